@@ -1,5 +1,5 @@
 #!/bin/bash
-# Every test file is in the list of exactly one stage; tests/local.mk describes the lists.
+# Every test file is in the list of exactly one stage; tests/local.mk describes the lists.  No test imports another.
 set -euo pipefail
 . "${srcdir:?}/tests/cli/lib.sh"
 
@@ -14,3 +14,5 @@ list TESTS='$(UNIT_TESTS) $(FUZZ_TARGETS)' | sort -u - staged >listed
 ! uniq -d staged | grep . || fail "these tests are listed more than once"
 list TESTS='$(SANITIZE_TESTS)' | sort >sanitized
 ! comm -23 sanitized staged | grep . || fail "these tests are in SANITIZE_TESTS twice, or in no other list"
+! grep -rnIE --exclude-dir=node_modules '^\s*(import|from [a-z_.]+ import|from) \(?([a-z_]+(\.|, ))*test_' "$srcdir/tests" ||
+	fail "these lines import a test; move the shared code to a support module"

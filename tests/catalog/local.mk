@@ -133,6 +133,7 @@ DEFAULT_TESTS += %D%/export/test_clients.py
 SERVICES_TESTS += %D%/export/test_strangers.sh
 SERVICES_TESTS += %D%/export/test_shapes.sh
 SYSTEM_TESTS += %D%/export/test_citation_tools.py
+EXTRA_DIST += %D%/export/export_case.py
 EXTRA_DIST += %D%/export/items.h %D%/export/hard.py %D%/export/shapes/check.js %D%/export/shapes/package.json
 
 UNIT_TESTS += %D%/search/index/test_best

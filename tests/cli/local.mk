@@ -1,6 +1,6 @@
 # Scripts that run the built programs.  lib.sh is what they share, nodes.sh what
 # those that run fedcatd do.
-EXTRA_DIST += %D%/addresses.py %D%/deep_pages.py
+EXTRA_DIST += %D%/addresses.py %D%/deep_pages.py %D%/hosted/custody_host.py
 EXTRA_DIST += %D%/downloads.py %D%/file_server.py
 EXTRA_DIST += %D%/auditor.py %D%/ckan.py %D%/ckan_paging.py %D%/door.py %D%/engine.py %D%/gateway.py %D%/lib.sh %D%/nodes.sh %D%/portal.py \
 	%D%/bad_input.py %D%/guide.py %D%/mapped_portal.py %D%/paged_portal.py %D%/secrets.py %D%/within.sh

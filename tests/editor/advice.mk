@@ -10,4 +10,4 @@ DEFAULT_TESTS += %D%/form/test_default_place.py
 
 # Access requests, scan results and code snippets on a dataset's public page.
 DEFAULT_TESTS += %D%/attached/test_dataset_page.py
-SYSTEM_TESTS += %D%/attached/test_dataset_page_r.py
+SYSTEM_TESTS += %D%/attached/test_dataset_page_r.sh

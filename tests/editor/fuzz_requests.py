@@ -34,7 +34,7 @@ from downloading import path_of, stored
 from inboxing import APPLICATION, FIELDS, InboxSite
 from mutations import encode
 from officer import URL, appoint
-from hosted.test_enrolment import Key
+from hosted.enrolling import Key
 
 SOURCES = pathlib.Path(__file__).resolve().parents[2] / "tools/editor"
 FOUND = BUILD / "tests/fuzz/found-requests"

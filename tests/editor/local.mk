@@ -1,5 +1,10 @@
 # Tests of the web editor.  Scripts use client.py; unit tests link $(EDITOR).
 EXTRA_DIST += %D%/client.py %D%/officer.py %D%/runner.py
+EXTRA_DIST += %D%/account/authenticator.py %D%/form/editing.py %D%/hosted/applicant.py %D%/hosted/enrolling.py
+EXTRA_DIST += %D%/hosted/kept_member.py %D%/hosted/tenancy.py %D%/inbox/usage_peer.py %D%/node_requests.py
+EXTRA_DIST += %D%/officers/registering.py %D%/officers/voting.py %D%/operate/proxied.py %D%/portals/ckan_harvests.py
+EXTRA_DIST += %D%/portals/connecting.py %D%/portals/harvesting.py %D%/public_pages.py %D%/review/reviewing.py
+EXTRA_DIST += %D%/review/source_rows.py %D%/upload/answering.py %D%/upload/book.py
 DEFAULT_TESTS += %D%/operate/test_backup.py %D%/attached/test_files_backup.py
 DEFAULT_TESTS += %D%/operate/test_services.py %D%/operate/test_failures.py
 DEFAULT_TESTS += %D%/operate/test_clock.py

@@ -15,7 +15,7 @@ from random import Random
 from typing import Any
 
 from client import Pairs
-from upload.test_upload import workbook
+from upload.answering import workbook
 
 # Most are just above a usual limit.
 COUNTS = (2, 3, 11, 25, 33, 51, 65, 101, 257, 501, 600, 1001, 1500, 5001)

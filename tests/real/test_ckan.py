@@ -14,7 +14,7 @@ from typing import Any
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "editor"))
 import ckan_mock  # noqa: E402
 import ckan_server  # noqa: E402
-from portals import test_ckan_harvest as harvests  # noqa: E402
+from portals import ckan_harvests as harvests  # noqa: E402
 
 ACTIONS = ("package_show?id=unknown", "package_show?id=secret", "organization_show?id=unknown", "group_show?id=unknown",
            "package_search?rows=many", "package_search?page=2", "package_search?rows=0", "unknown_action")

@@ -31,7 +31,7 @@ import xlwt  # noqa: E402
 from files import Server  # noqa: E402
 from client import Site  # noqa: E402
 from tables import ALL, LONG, MIXED, NAMES, ROWS, TABLES, Table, scan_tables, text  # noqa: E402
-from form.test_member import portal  # noqa: E402
+from public_pages import portal  # noqa: E402
 
 
 def other_formats() -> dict[str, Table]:

@@ -21,7 +21,7 @@ import servers  # noqa: E402
 from client import BUILD, Site  # noqa: E402
 from repositories import MD5, TABLE  # noqa: E402
 from runner import run_tests  # noqa: E402
-from portals.test_repositories import DOI, by_title, download, harvest, public_titles  # noqa: E402
+from portals.harvesting import DOI, by_title, download, harvest, public_titles  # noqa: E402
 from uploading import listings  # noqa: E402
 
 OPEN = {"Old yields", "Yields", "Seeds", "Notes", "Last"}

@@ -1,5 +1,5 @@
 # Tests of `fedcat scan` and of its page in the editor.
-EXTRA_DIST += %D%/files.py %D%/tables.py
+EXTRA_DIST += %D%/dialects.py %D%/files.py %D%/scanning.py %D%/tables.py
 DEFAULT_TESTS += %D%/test_editor.py
 DEFAULT_TESTS += %D%/test_dialect.py %D%/test_headers.py
 DEFAULT_TESTS += %D%/test_exports.py

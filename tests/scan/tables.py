@@ -8,7 +8,7 @@ from xml.sax.saxutils import escape
 
 from files import File, Server
 from client import Site
-from test_scan import publish, scan
+from scanning import publish, scan
 
 LONG = 2**53 + 1
 NAMES = ["town", "year", "rate"]

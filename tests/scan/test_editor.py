@@ -8,7 +8,7 @@ import threading
 
 from files import OPTIONS, TABLE, File, Server
 from client import BUILD, Page, Site, wait_for
-from test_scan import digest, publish, sha256
+from scanning import digest, publish, sha256
 
 START, PASSWORD = "Scan and publish", "a password that is long enough"
 

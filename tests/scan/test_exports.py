@@ -1,30 +1,13 @@
 #!/usr/bin/env python3
 """Data packages, CKAN and Croissant describe irregular tables. tests/real/test_clients.py loads them."""
-import json
 from typing import Any
 
 from files import Server
 from client import Site
 from runner import run_tests
 from tables import ALL, NAMES, TABLES, scan_tables
-from attached.test_dataset_page import snippets
-from form.test_member import listing_page, portal
-from test_scan import publish, scan
-
-KEYS = ("encoding", "dialect", "schema")
-
-
-def exports(site: Site, name: str) -> tuple[dict[str, Any], dict[str, Any]]:
-    """The CKAN resource and the Croissant description of a table."""
-    node, name = portal(site), name.replace(".", "-")
-    resource, = json.loads(node.get(f"/api/3/action/package_show?id=nbs_{name}").body)["result"]["resources"]
-    return resource, json.loads(node.get(f"/listing/nbs/{name}.croissant.json").body)
-
-
-def package(site: Site, name: str, folder: str = "") -> dict[str, Any]:
-    path = site.work / f"{folder}{name}"
-    site.fedcat("get", f"nbs/{name.replace('.', '-')}", "--output", path, "--private-addresses", "yes")
-    return dict(json.loads((path / "datapackage.json").read_bytes())["resources"][0])
+from public_pages import listing_page, snippets
+from scanning import KEYS, exports, package, publish, scan
 
 
 def extracted(site: Site, name: str) -> dict[str, Any]:

@@ -9,8 +9,7 @@ from typing import Any
 from files import Server
 from client import BUILD, Site
 from tables import TABLES, scan_tables
-from test_exports import KEYS, exports, package
-from test_scan import scan
+from scanning import KEYS, exports, package, scan
 
 NAMES = ("semicolons.csv", "unnamed.csv", "zeros.csv", "stated.csv", "second.xlsx", "table.txt")
 

@@ -4,7 +4,7 @@ import json
 
 from files import File, Server
 from client import Site, wait_for
-from test_scan import publish, scan, shown
+from scanning import publish, scan, shown
 
 PAGE, USE = "/scan/headers", "Use as header"
 ROWS = b"Amina Okello,Kisumu\nBaraka Otieno,Siaya\nChen Wei,Nakuru\n"

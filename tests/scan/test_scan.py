@@ -12,35 +12,12 @@ from typing import Any
 
 from files import OPTIONS, TABLE, File, Server
 from client import BUILD, TIMEOUT_S, Site, wait_for
-
-
-def publish(site: Site, datasets: list[dict[str, Any]], *options: str) -> None:
-    (site.work / "data.json").write_text(json.dumps({"@type": "dcat:Catalog", "dataset": datasets}))
-    site.fedcat("publish", site.work / "data.json", "--yes", *options)
+from scanning import digest, publish, scan, sha256, shown
 
 
 def replace_all(site: Site, server: Server, datasets: list[dict[str, Any]]) -> None:
     publish(site, datasets, "--withdraw-missing")
     server.requests.clear()
-
-
-def scan(site: Site, server: Server, *arguments: str, status: int = 0) -> dict[str, Any]:
-    server.downloads.clear()
-    tries = () if "--tries" in arguments else ("--tries", "1")
-    result = json.loads(site.fedcat("scan", *OPTIONS, *tries, "--json", *arguments, status=status).stdout)
-    return {**result, "states": {one["id"]: one["state"] for one in result["results"]}}
-
-
-def shown(site: Site, name: str) -> dict[str, Any]:
-    return site.json("show", name)["listing"]["distribution"][0]
-
-
-def digest(site: Site, name: str) -> str | None:
-    return shown(site, name).get("checksum", {}).get("value")
-
-
-def sha256(body: bytes) -> str:
-    return hashlib.sha256(body).hexdigest()
 
 
 def log(site: Site) -> Any:

@@ -7,7 +7,9 @@ import subprocess
 import sys
 from typing import Any
 
-from test_dialect import TABLES, Site, listing_page, main, snippets
+from dialects import TABLES, main
+from client import Site
+from public_pages import listing_page, snippets
 
 
 def check(site: Site, name: str, _body: bytes) -> None:

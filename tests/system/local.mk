@@ -1,4 +1,4 @@
-EXTRA_DIST += %D%/cluster.py %D%/guest.py %D%/make_guest.sh %D%/make_image.sh
+EXTRA_DIST += %D%/cluster.py %D%/guest.py %D%/make_guest.sh %D%/make_image.sh %D%/production.py
 EXTRA_DIST += %D%/packages.py %D%/server.py %D%/services.py %D%/windows-python
 SYSTEM_TESTS += %D%/test_apt.py
 SYSTEM_TESTS += %D%/test_arm64.sh

@@ -16,8 +16,7 @@ from pathlib import Path
 import packages
 from guest import TOP, check_host, image, wait_for
 from server import ADMIN, DATA, EDITOR, NODE, PACKAGES, Server, TlsBrowser
-from test_production import (DAEMONS, KEYS, SETTINGS, SETUP, Step, check_units, doctor, link_in, play, publish,
-                             request_access)
+from production import DAEMONS, KEYS, SETTINGS, SETUP, Step, check_units, doctor, link_in, play, publish, request_access
 
 SUITE = platform.freedesktop_os_release().get("VERSION_CODENAME", "")
 RELEASE, PEBBLE, TRUSTED = "/srv/fedcat-release", "/root/pebble", "/etc/ssl/certs/ca-certificates.crt"

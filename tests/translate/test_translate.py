@@ -15,9 +15,10 @@ from typing import Any
 from unittest import mock
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "editor"))
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "cli"))
 from client import BUILD, Browser, Page, Site, wait_for  # noqa: E402
 from runner import needs, run_tests  # noqa: E402
-from form.test_scan_results import pack  # noqa: E402
+from signing import pack  # noqa: E402
 from translator import Response, Translator, completion, label, translations  # noqa: E402
 from uploading import listings, publish  # noqa: E402
 

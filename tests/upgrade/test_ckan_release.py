@@ -9,7 +9,7 @@ import sys
 HERE = pathlib.Path(__file__).resolve().parent
 sys.path.append(str(HERE.parent / "editor"))
 import ckan_mock  # noqa: E402
-from portals import test_ckan_harvest as harvests  # noqa: E402
+from portals import ckan_harvests as harvests  # noqa: E402
 
 
 def check_copies(ckan: ckan_mock.Ckan, release: pathlib.Path) -> None:

@@ -9,7 +9,7 @@ import sys
 HERE = pathlib.Path(__file__).resolve().parent
 sys.path.append(str(HERE.parent / "editor"))
 import client  # noqa: E402
-from review.test_review import counts, ids, press  # noqa: E402
+from review.reviewing import counts, ids, press  # noqa: E402
 from uploading import listings, publish, settle  # noqa: E402
 
 HEADING = "Identifier,Title,Description,Licence\n"

@@ -20,7 +20,7 @@ from typing import Any
 from client import Page, Site, wait_for
 from model import MARKER, OPEN, OWN, Attachment, Conflicts, Listing, Row, Source, View
 from signer import Signer
-from form.test_scan_results import ask
+from node_requests import ask
 from translator import translations
 from uploading import columns, meanings, proceed, review, settle
 

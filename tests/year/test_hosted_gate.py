@@ -9,7 +9,7 @@ sys.dont_write_bytecode = True
 sys.path += [str(pathlib.Path(__file__).resolve().parents[1] / name) for name in ("editor", "cli")]
 from client import Page  # noqa: E402
 from signer import Signer  # noqa: E402
-from portals.test_portals import PASSWORD, Host, titles  # noqa: E402
+from portals.connecting import PASSWORD, Host, titles  # noqa: E402
 from uploading import listings, meanings, proceed, review, settle  # noqa: E402
 
 TABLE = "ID,Title,Description,Access,Classification\n1,Wells,Dug by Okoth,Restricted,Open\n"

@@ -4,7 +4,7 @@ import json
 import re
 import unittest
 
-from test_clients import CITED, ExportCase
+from export_case import CITED, ExportCase
 
 
 class Citations(ExportCase):

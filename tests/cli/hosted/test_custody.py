@@ -7,8 +7,6 @@ import json
 import os
 import re
 import shutil
-import socket
-import struct
 import subprocess
 import sys
 import tempfile
@@ -17,59 +15,11 @@ from pathlib import Path
 from typing import Any
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
-from hosting import Node, fedcat, unpack, wait_for  # noqa: E402
-from signing import pack  # noqa: E402
+from hosting import Node, fedcat, wait_for  # noqa: E402
+from hosted.custody_host import NEW_PATH, Session, amend, host, items, peer, sizes, start, sweep  # noqa: E402
 
 DAY = 86400
 PASSPHRASE = "four words or more"
-NEW_PATH = os.environ["top_builddir"] = str(Path(os.environ["top_builddir"]).resolve())
-os.environ["PATH"] = f"{NEW_PATH}:{os.environ['PATH']}"
-host, peer = Node("host"), Node("peer")
-
-
-class Session:
-    """A connection that stays open between requests."""
-
-    def __init__(self, member: str = "", has_token: bool = True, path: str = "publish/sock") -> None:
-        self.socket = socket.socket(socket.AF_UNIX)
-        self.socket.connect(str(host.directory / path))
-        self.replies = self.socket.makefile("rb")
-        if member:
-            token = (host.directory / "editor/custody-token").read_text() if has_token else "0" * 64
-            self.custody = self.ask("act-as", member=member, token=token)["custody"]
-
-    def send(self, op: str, **fields: Any) -> None:
-        request = pack({"op": op, **fields})
-        self.socket.sendall(struct.pack(">I", len(request)) + request)
-
-    def reply(self, op: str, **fields: Any) -> Any:
-        self.send(op, **fields)
-        return unpack(self.replies.read(int.from_bytes(self.replies.read(4), "big")))[0]
-
-    def ask(self, op: str, **fields: Any) -> Any:
-        reply = self.reply(op, **fields)
-        assert "ok" in reply, (op, reply)
-        return reply["ok"]
-
-    def refuses(self, reason: str, op: str, **fields: Any) -> None:
-        error = self.reply(op, **fields).get("error", {})
-        assert reason in (error.get("code"), error.get("kind")), (op, reason, error)
-
-    def signs_nothing(self, reason: str) -> None:
-        before = sizes()
-        self.refuses(reason, "publish-begin", items=items("refused"))
-        self.refuses(reason, "withdraw", id="a")
-        self.refuses(reason, "member-set", contact="refused@example.org")
-        self.refuses(reason, "custody-sign")
-        assert sizes() == before
-
-
-def items(*ids: str) -> list[dict[str, Any]]:
-    return [{"id": one, "listing": {"title": {"en": one}, "description": {"en": "Water points."}}} for one in ids]
-
-
-def sizes(node: Node = host) -> dict[str, int]:
-    return {one["name"]: one["entries"] for one in node.status()["members"]}
 
 
 def details(member: str) -> Any:
@@ -86,19 +36,6 @@ def field(path: Path, name: str) -> int:
 
 def set_field(path: Path, name: str, value: int) -> None:
     path.write_text(re.sub(f"{name} [0-9]+", f"{name} {value}", path.read_text()))
-
-
-def sweep() -> int:
-    return int(Session(path="control.sock").ask("custody-sweep")["deleted"])
-
-
-def amend(*change: str) -> None:
-    fedcat("host", "charter", "propose", *change)
-
-
-def start(*flags: str, kill: bool = False, **more: str) -> None:
-    host.stop(kill)
-    host.start(*(flags or ["--custody=on"]), **more)
 
 
 def connect() -> None:

@@ -14,7 +14,7 @@ from downloading import OPEN, path_of, stored as with_file  # noqa: E402
 from inboxing import InboxSite  # noqa: E402
 from mutations import workbook  # noqa: E402
 from runner import run_tests  # noqa: E402
-from form.test_form import REVIEW, SAVE, edit, publish, stored  # noqa: E402
+from form.editing import REVIEW, SAVE, edit, publish, stored  # noqa: E402
 
 LICENSED = {"/terms/access": "open", "/license": "https://creativecommons.org/licenses/by/4.0/"}
 

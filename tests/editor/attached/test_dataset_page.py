@@ -2,7 +2,7 @@
 """A dataset's public page: "Request access", the results of a scan, and "Download with code".
 
 The snippets are run against a local server, with seeded hostile ids and URLs.  Stand-ins for fedcat, pandas and
-geopandas print their arguments.  test_dataset_page_r.py also runs the R snippets.
+geopandas print their arguments.  test_dataset_page_r.sh also runs the R snippets.
 """
 import ast
 import hashlib
@@ -14,14 +14,13 @@ import random
 import subprocess
 import sys
 import threading
-import unicodedata
 import urllib.parse
 from typing import Any
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
-from client import Page, Site  # noqa: E402
+from client import Site  # noqa: E402
 from downloading import key_of  # noqa: E402
-from form.test_member import listing_page, mails, portal  # noqa: E402
+from public_pages import listing_page, mails, portal, snippets  # noqa: E402
 
 TABLE = b"district,cases\nKisumu,3\nSiaya,5\n"
 ID_PARTS = ["'", '"', "\\", "$(touch+x)", "`id`", "${HOME}", "--url", "-", "*", "[a-c]", "{a,b}", "!", "#", ";", "&", "|",
@@ -49,12 +48,6 @@ class Files(http.server.BaseHTTPRequestHandler):
 
 def record(name: str, **listing: Any) -> dict[str, Any]:
     return {"id": name, "listing": {"title": {"en": "Cases"}, **listing}}
-
-
-def snippets(page: Page) -> list[str]:
-    found = [code.raw_text().strip() for section in page.all("#snippets") for code in section.all("code")]
-    assert not [c for c in "".join(found) if unicodedata.category(c) in ("Cc", "Cf") and c != "\n"], found
-    return found
 
 
 def run(site: Site, *command: str) -> str:
@@ -345,7 +338,7 @@ def check_terms(site: Site, _: str) -> None:
     assert page.text.count("CC BY 3.0") == page.text.count("CC BY 3.0 IT") > 1, page
 
 
-def main(with_r: bool = False) -> None:
+def main(with_r: bool) -> None:
     seed = int(os.environ.get("SEED", "1"))
     print("seed", seed)
     with Site(start=False) as site, http.server.HTTPServer(("127.0.0.1", 0), Files) as server:
@@ -363,4 +356,4 @@ def main(with_r: bool = False) -> None:
 
 
 if __name__ == "__main__":
-    main()
+    main(with_r="--with-r" in sys.argv)

@@ -14,7 +14,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import BUILD, Page, wait_for  # noqa: E402
 from inboxing import InboxSite  # noqa: E402
 from runner import run_tests  # noqa: E402
-from form.test_form import REVIEW, publish  # noqa: E402
+from form.editing import REVIEW, publish  # noqa: E402
 
 PAGE, HOSTED, OLD_INBOX = "/settings/files", "/hosted/ngo", "https://old-host.example.org/hosted/nbs"
 FIRST, SECOND = b"well,depth\nA,12\n", b"well,depth\nA,14\n"

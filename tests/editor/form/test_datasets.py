@@ -9,15 +9,7 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import Browser, Page, Site, wait_for  # noqa: E402
 from runner import run_tests  # noqa: E402
-from form.test_form import REVIEW, SAVE, dataset, edit, publish, stored  # noqa: E402
-
-BY = "https://creativecommons.org/licenses/by/4.0/"
-
-
-def titles(user: Browser, query: str) -> list[str]:
-    page = user.get("/listings?" + query)
-    assert page.status == 200, page
-    return [cell.all("bdi")[0].text for cell in page.all(".pick")]
+from form.editing import BY, REVIEW, SAVE, dataset, edit, publish, stored, titles  # noqa: E402
 
 
 def marks(page: Page) -> list[str]:

@@ -5,9 +5,9 @@ import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import Site, wait_for  # noqa: E402
-from hosted.test_enrolment import SPEC, accept, run_suggestion  # noqa: E402
-from hosted.test_kept_keys import BASE, details, prepare, publish  # noqa: E402
-from form.test_member import listing_page, portal  # noqa: E402
+from hosted.enrolling import SPEC, accept, run_suggestion  # noqa: E402
+from hosted.kept_member import BASE, details, prepare, publish  # noqa: E402
+from public_pages import listing_page, portal  # noqa: E402
 
 LISTINGS = {
     "rain": {"title": {"en": "Rainfall"}},

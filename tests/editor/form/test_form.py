@@ -5,37 +5,12 @@ from __future__ import annotations
 import json
 import pathlib
 import sys
-from typing import Any
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import Browser, Page, Site  # noqa: E402
 from runner import run_tests  # noqa: E402
-
-REVIEW, SAVE = "Review changes", "Save draft"
-
-
-def dataset(name: str, **more: Any) -> dict[str, Any]:
-    return {"identifier": name, "title": name.title(), **more}
-
-
-def stored(site: Site, name: str) -> Any:
-    return site.json("show", f"{site.member}/{name}")["listing"]
-
-
-def publish(review: Page, choices: dict[str, str] | None = None) -> None:
-    assert review.path.startswith("/drafts/") and review.path.count("/") == 2, review
-    form = review.form("/publish")
-    form.submit({**({"number": "1"} if "number" in form.fields else {}), **(choices or {})})
-    meta = review.browser.site.dir / "editor" / review.path.lstrip("/") / "draft.json"
-    review.browser.wait(review.path, lambda _: json.loads(meta.read_text())["state"] == "published")
-    assert " account_client=127.0.0.1 " in (review.browser.site.work / "fedcatd.log").read_text()
-
-
-def edit(user: Browser, name: str) -> Page:
-    page = user.get("/listing", {"id": name})
-    assert page.status == 200, page
-    return page
+from form.editing import REVIEW, SAVE, check_untouched, dataset, edit, publish, stored  # noqa: E402
 
 
 def test_errors_keep_the_input(site: Site, user: Browser) -> None:
@@ -203,16 +178,6 @@ def test_erasure_leaves_no_title(site: Site, user: Browser) -> None:
 def test_untouched_forms_make_no_draft(site: Site, user: Browser) -> None:
     records = [dataset("odd", description="a\u202eb\n\n\tc &amp; d", license="Own terms", theme=["x"], keyword=["a, b"])]
     check_untouched(site, user, records)
-
-
-def check_untouched(site: Site, user: Browser, records: list[dict[str, Any]]) -> None:
-    site.publish(records)
-    before = set(site.dir.glob("editor/drafts/*"))
-    for record in records:
-        page = edit(user, record["identifier"])
-        assert page.size < 40_000, (page.url, page.size)
-        assert "no changes to save" in page.submit(REVIEW).text, page
-    assert set(site.dir.glob("editor/drafts/*")) == before
 
 
 def test_the_form_starts_with_the_essentials(site: Site, user: Browser) -> None:

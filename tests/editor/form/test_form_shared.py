@@ -6,7 +6,7 @@ import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import Site  # noqa: E402
-from form.test_form import check_untouched  # noqa: E402
+from form.editing import check_untouched  # noqa: E402
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2]))
 from shared_data import require_shared  # noqa: E402

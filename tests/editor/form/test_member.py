@@ -4,24 +4,16 @@ import json
 import pathlib
 import subprocess
 import sys
-import urllib.parse
 from typing import Any
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
-from client import BUILD, Browser, Page, Site  # noqa: E402
+from client import BUILD, Site  # noqa: E402
+from public_pages import listing_page, mails, portal  # noqa: E402
 
 ODD_ID, ODD_TITLE = "a/b?c=d&e#f", "Rain &bcc=x@example.net?cc=y 100% <b>"
 EMPTY = {"applications": False,
          "contact": None, "homepage": None, "url": None, "inbox": None, "host": None, "interval": None,
          "description": {}}
-
-
-def portal(site: Site) -> Browser:
-    """A browser for the pages of the node."""
-    node = Site.__new__(Site)
-    node.address = dict(line.split()[:2] for line in (site.dir / "addresses").read_text().splitlines())["http"]
-    node.url = f"http://{node.address}"
-    return Browser(node)
 
 
 def details(site: Site) -> Any:
@@ -30,17 +22,6 @@ def details(site: Site) -> Any:
 
 def entries(site: Site) -> int:
     return int(site.json("status")["entries"])
-
-
-def mails(page: Page, selector: str = "#report") -> list[tuple[str, dict[str, str]]]:
-    """The recipient and the headers of each mailto link."""
-    urls = [urllib.parse.urlsplit(a.attrs.get("href", "")) for a in page.all(selector)[0].all("a")]
-    return [(urllib.parse.unquote(url.path), dict(urllib.parse.parse_qsl(url.query)))
-            for url in urls if url.scheme == "mailto"]
-
-
-def listing_page(site: Site, name: str) -> Page:
-    return portal(site).get("/listing/nbs/" + urllib.parse.quote(name, safe=""))
 
 
 def list_members(site: Site) -> str:

@@ -7,21 +7,17 @@ import copy
 import http.server
 import json
 import pathlib
-import socket
 import sys
 import threading
-import urllib.request
 from collections.abc import Iterator
 from typing import Any
 
 sys.dont_write_bytecode = True
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "cli"))
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import Browser, Site  # noqa: E402
-from hosting import unpack  # noqa: E402
 from runner import run_tests  # noqa: E402
-from signing import pack  # noqa: E402
 from uploading import listings, publish, review, upload  # noqa: E402
+from node_requests import ask, fetch, publish_file, put  # noqa: E402
 
 SHA = "0123456789abcdef" * 4
 FIELDS = [{"name": "county", "type": "string"}, {"name": "grainMoisture <%>", "type": "number"}]
@@ -36,35 +32,10 @@ def source(title: str = "Rice", access: str = "public", **file: Any) -> bytes:
         "distribution": [{"downloadURL": "https://example.org/rice.csv", **file}]}]}).encode()
 
 
-def publish_file(site: Site, content: bytes, *options: str, name: str = "data.json") -> tuple[int, int]:
-    """Returns the numbers of changed and unchanged listings."""
-    (site.work / name).write_bytes(content)
-    report = site.json("publish", site.work / name, *options)
-    return report["changed"], report["unchanged"]
-
-
-def ask(site: Site, *requests: dict[str, Any], path: str = "publish/sock") -> Any:
-    """Send requests, by default to the restricted socket, and return the first error or the last answer."""
-    with socket.socket(socket.AF_UNIX) as connection:
-        connection.connect(str(site.dir / path))
-        with connection.makefile("rb") as replies:
-            for request in map(pack, requests):
-                connection.sendall(len(request).to_bytes(4, "big") + request)
-                reply = unpack(replies.read(int.from_bytes(replies.read(4), "big")))[0]
-                if "ok" not in reply:
-                    return reply
-    return reply["ok"]
-
-
 def scanned_item(site: Site) -> dict[str, Any]:
     current = ask(site, {"op": "version", "id": "rice"})
     current["listing"]["distribution"][0].update(copy.deepcopy(RESULTS))
     return {"id": "rice", "listing": current["listing"], "expected_entry": current["entry"], "scanned": True}
-
-
-def put(site: Site, item: dict[str, Any]) -> Any:
-    return ask(site, {"op": "publish-begin", "exact": True}, {"op": "publish-put", "items": [item]},
-               {"op": "publish-end"})
 
 
 def reset(site: Site) -> None:
@@ -82,14 +53,6 @@ def has_results(site: Site) -> bool:
     kept = {key: file[key] for key in RESULTS if key in file}
     assert kept in (RESULTS, {}), file
     return bool(kept)
-
-
-def fetch(site: Site, path: str, body: bytes | None = None, token: str = "") -> str:
-    address = dict(line.split()[:2] for line in (site.dir / "addresses").read_text().splitlines())["http"]
-    request = urllib.request.Request(f"http://{address}{path}", body, method="PUT" if body else "GET",
-                                     headers={"Authorization": f"Bearer {token}"} if token else {})
-    with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request) as response:
-        return response.read().decode()
 
 
 def test_publish(site: Site) -> None:

@@ -10,8 +10,7 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import USER_HEADER, Browser, Page, Site  # noqa: E402
 from runner import run_tests  # noqa: E402
-from form.test_datasets import BY, titles  # noqa: E402
-from form.test_form import REVIEW, SAVE, dataset, edit, stored  # noqa: E402
+from form.editing import BY, REVIEW, SAVE, dataset, edit, stored, titles  # noqa: E402
 from uploading import listings, publish  # noqa: E402
 
 

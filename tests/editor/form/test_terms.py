@@ -13,7 +13,7 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import Browser, Site  # noqa: E402
 from runner import run_tests  # noqa: E402
-from form.test_form import REVIEW, SAVE, dataset, edit, publish, stored  # noqa: E402
+from form.editing import REVIEW, SAVE, dataset, edit, publish, stored  # noqa: E402
 
 BY = "https://creativecommons.org/licenses/by/4.0/"
 PARTNERS = {"/terms/access": "request", "/terms/fee": "EUR 90", "/terms/contract": "yes",

@@ -17,7 +17,7 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import Browser, Parser, Site  # noqa: E402
 from runner import run_tests  # noqa: E402
-from form.test_scan_results import ask, fetch, publish_file, put  # noqa: E402
+from node_requests import ask, fetch, publish_file, put  # noqa: E402
 from uploading import listings, publish, review, upload  # noqa: E402
 
 KEY = "fedcat:translations"

@@ -9,8 +9,8 @@ import sys
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import Site  # noqa: E402
 from runner import run_tests  # noqa: E402
-from hosted.test_applicant_drafts import Applicant  # noqa: E402
-from hosted.test_enrolment import Key, run_suggestion  # noqa: E402
+from hosted.applicant import Applicant  # noqa: E402
+from hosted.enrolling import Key, run_suggestion  # noqa: E402
 
 
 def restore(site: Site, *options: str, loses_disk: bool = False) -> None:

@@ -14,20 +14,12 @@ from client import Browser, Page, Site, wait_for  # noqa: E402
 from inboxing import InboxSite  # noqa: E402
 from officer import ask  # noqa: E402
 from runner import run_tests  # noqa: E402
-from hosted.test_enrolment import PASSWORD, SPEC, Key, accept, run_suggestion, waiting  # noqa: E402
-from form.test_member import portal  # noqa: E402
+from hosted.enrolling import PASSWORD, SPEC, accept, run_suggestion, waiting  # noqa: E402
+from public_pages import portal  # noqa: E402
+from hosted.kept_member import BASE, REVIEW, admit_lab, details, prepare, publish  # noqa: E402
 
-BASE = "/hosted/ngo"
 DOWNLOAD = f"{BASE}/key/download"
 PASSPHRASE = dict.fromkeys(("passphrase", "repeat"), "seven boats cross the lake")
-REVIEW = "Review changes"
-
-
-def admit_lab(site: Site) -> None:
-    """Add a member that has its own key."""
-    federation = bytes.fromhex(site.json("status")["federation"]["id"])
-    (site.work / "lab.txt").write_text(Key(site, "lab").request(federation, name="lab", title="Soil Laboratory"))
-    site.fedcat("charter", "propose", "--admit-request", site.work / "lab.txt")
 
 
 def member(site: Site, name: str = "ngo") -> Any:
@@ -40,10 +32,6 @@ def entries(site: Site, name: str) -> str:
     return result.stdout
 
 
-def details(site: Site) -> Any:
-    return ask(site.dir, {"op": "act-as", "member": "ngo"}, {"op": "member"})["details"]
-
-
 def sign_in(site: Site, name: str) -> Browser:
     return site.visitor().get(f"{BASE}/sign-in").submit("Sign in", {"name": name, "password": PASSWORD}).browser
 
@@ -51,21 +39,6 @@ def sign_in(site: Site, name: str) -> Browser:
 def invite(site: Site, name: str, role: str) -> Page:
     link = site.json("editor", "invite", name, "--role", role, "--member", "ngo", "--email", f"{name}@ngo.example")
     return accept(site.visitor(), link["link"])
-
-
-def prepare(user: Browser, title: str, base: str = BASE) -> Page:
-    return user.get(f"{base}/listing/new").submit(REVIEW, {"/title/en": title})
-
-
-def finish(page: Page) -> Page:
-    assert page.status == 200, page
-    return page.browser.wait(page.path, lambda now: not now.path.endswith("/progress"))
-
-
-def publish(review: Page) -> Page:
-    page = finish(review.form("/publish").submit({"number": "1"} if review.all("#number") else {}))
-    assert "Changes published" in page.text and not page.all("#signing"), page
-    return page
 
 
 def post(user: Browser, path: str, **fields: str) -> Page:

@@ -16,7 +16,7 @@ from client import Browser, Form, Page, wait_for  # noqa: E402
 from inboxing import InboxSite  # noqa: E402
 from officer import URL, Node, Passkey, appoint  # noqa: E402
 from runner import run_tests  # noqa: E402
-from hosted.test_enrolment import PASSWORD, SPEC, Key, accept  # noqa: E402
+from hosted.enrolling import PASSWORD, SPEC, Key, accept  # noqa: E402
 
 BASE, KEYS, CONTACT = "/hosted/ngo", "/council/keys/ngo", "/council/members/ngo"
 CHECK, REPLACED = "Check the motion", "a successor replaces all accounts of Water Network"

@@ -12,7 +12,7 @@ from client import Page  # noqa: E402
 from officer import ask  # noqa: E402
 from resetting import PASSWORD, Host, is_signed_in, running  # noqa: E402
 from runner import run_tests  # noqa: E402
-from hosted.test_enrolment import SPEC, Key  # noqa: E402
+from hosted.enrolling import SPEC, Key  # noqa: E402
 
 BASE, KEYS = "/hosted/ngo", "/council/keys/ngo"
 

@@ -8,16 +8,15 @@ import shutil
 import socket
 import subprocess
 import sys
-from collections.abc import Iterator
 from typing import Any
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
-from account.test_accounts import Authenticator  # noqa: E402
+from account.authenticator import Authenticator  # noqa: E402
 from client import BUILD, SECRET_HEADER, TIMEOUT_S, USER_HEADER, Browser, Page, Site, wait_for  # noqa: E402
-from uploading import proceed, review, settle  # noqa: E402
+from uploading import proceed, review  # noqa: E402
+from hosted.tenancy import MEMBERS, base, routes, upload  # noqa: E402
 
 PASSWORD = "a password that is long enough"
-MEMBERS = ("nbs", "ngo", "lab")  # the first is the host
 QUOTA = 256 * 1024 * 1024
 
 
@@ -46,21 +45,6 @@ class Host(Site):
                            stdout=subprocess.DEVNULL, env=self.environment)
         if member != self.member:
             self.fedcat("bundle", "import", bundle)
-
-
-def base(member: str) -> str:
-    return "" if member == MEMBERS[0] else f"/hosted/{member}"
-
-
-def routes(draft: str) -> Iterator[tuple[str, str, str]]:
-    for line in subprocess.check_output([BUILD / "fedcat-editor", "--routes"], text=True).splitlines():
-        method, template, role, _ = line.split()
-        yield method, re.sub(r"\{\w+\}", draft, template), role
-
-
-def upload(browser: Browser, member: str, table: str) -> Page:
-    page = browser.get(base(member) + "/upload")
-    return settle(page.submit("Upload and continue", files={"file": (f"only-{member}.csv", table.encode())}))
 
 
 def sign_in(browser: Browser, prefix: str, name: str, password: str) -> Page:

@@ -20,12 +20,7 @@ from client import BUILD, Browser, wait_for  # noqa: E402
 from inboxing import InboxSite, send_application, send_request  # noqa: E402
 from runner import needs, no_setup, run_tests, using  # noqa: E402
 from uploading import publish, review, settle, upload  # noqa: E402
-
-try:
-    from smtp import PASSWORD, USER, MailServer
-except ImportError:
-    print("skipped: install python3-aiosmtpd")
-    sys.exit(77)
+from smtp import PASSWORD, USER, MailServer  # noqa: E402
 
 ANN, CAI, NGO = "ann@example.org", "o'cai@example.org", "steward@ngo.example"
 NEW_PASSWORD = dict.fromkeys(("password", "repeat"), "a password that is long enough")

@@ -12,51 +12,17 @@ import random
 import shutil
 import struct
 import sys
-import threading
-import time
 from typing import Any
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import Site, wait_for  # noqa: E402
 from runner import run_tests  # noqa: E402
-from form.test_scan_results import ask  # noqa: E402
+from node_requests import ask  # noqa: E402
+from inbox.usage_peer import NOW, Peer, month, row, totals  # noqa: E402
 
-NOW = time.gmtime().tm_year * 12 + time.gmtime().tm_mon - 1
 MANY = [f"many-{number}" for number in range(100)]
 ODD = 'a/"é<&'
-
-
-def month(ago: int = 0) -> str:
-    return f"{(NOW - ago) // 12}-{(NOW - ago) % 12 + 1:02}"
-
-
-def row(name: str, views: Any, clicks: Any = 0, ago: int = 0, member: str = "nbs") -> dict[str, Any]:
-    return {"member": member, "id": name, "month": month(ago), "views": views, "clicks": clicks}
-
-
-class Peer(http.server.ThreadingHTTPServer):
-    """Answers /api/v1/usage with a fixed page, or with 404 as version 0.4.0 does."""
-
-    page: Any = None
-
-    def __init__(self) -> None:
-        peer = self
-
-        class Handler(http.server.BaseHTTPRequestHandler):
-            def do_GET(self) -> None:
-                body = peer.page if isinstance(peer.page, bytes) else json.dumps(peer.page).encode()
-                self.send_response(200 if peer.page and self.path.startswith("/api/v1/usage?") else 404)
-                self.send_header("Content-Length", str(len(body)))
-                self.end_headers()
-                self.wfile.write(body)
-
-            def log_message(self, *_: Any) -> None:
-                pass
-
-        super().__init__(("127.0.0.1", 0), Handler)
-        self.url = f"http://127.0.0.1:{self.server_port}"
-        threading.Thread(target=self.serve_forever, daemon=True).start()
 
 
 def address(site: Site, kind: str = "http") -> str:
@@ -81,14 +47,6 @@ def served(site: Site, query: str = "member=nbs") -> Any:
     status, _, text = send(site, "/api/v1/usage?" + query)
     assert status == 200, text
     return json.loads(text)
-
-
-def totals(site: Site, *before: dict[str, Any], **fields: Any) -> dict[str, tuple[int, int]]:
-    answer = ask(site, *before, {"op": "usage", "limit": 500, **fields})
-    assert "error" not in answer, answer
-    for key in ("views", "clicks"):
-        assert sum(one[key] for one in answer["months"]) == sum(one[key] for one in answer["listings"])
-    return {one["id"]: (one["views"], one["clicks"]) for one in answer["listings"]}
 
 
 def record(name: str) -> bytes:

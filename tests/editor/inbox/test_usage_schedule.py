@@ -7,8 +7,8 @@ import sys
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import BUILD, Site, wait_for  # noqa: E402
-from form.test_scan_results import ask  # noqa: E402
-from inbox.test_usage_counts import Peer, row, totals  # noqa: E402
+from node_requests import ask  # noqa: E402
+from inbox.usage_peer import Peer, row, totals  # noqa: E402
 
 peer, own, site = Peer(), Peer(), Site(start=False)
 peer.page = {"node": "a" * 16, "usage": [row("rice", 7, 2)]}

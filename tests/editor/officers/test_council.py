@@ -5,68 +5,23 @@ from __future__ import annotations
 import contextlib
 import json
 import pathlib
-import shutil
 import subprocess
 import sys
 from collections.abc import Iterator
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
-from client import BUILD, Browser, Page, Site  # noqa: E402
+from client import Browser, Page, Site  # noqa: E402
 from officer import Passkey, appoint, encode  # noqa: E402
 from runner import needs, no_setup, run_tests, using  # noqa: E402
-from operate.test_prefix import ORIGIN, Proxied  # noqa: E402
-
-PREFIX = "/staff"
-URL, COUNCIL, CHECK = ORIGIN + PREFIX, PREFIX + "/council", "Check the motion"
-MARKUP = 'Santé <b id="injected">& Co'
-
-
-def run(*arguments: str | pathlib.Path) -> str:
-    return subprocess.check_output([BUILD / "fedcat", *arguments], text=True, stdin=subprocess.DEVNULL)
-
-
-def found(site: Site, *options: str) -> None:
-    """Replace the site's federation with a larger one."""
-    shutil.rmtree(site.dir.parent)
-    run("federation", "create", "Test", "--out", site.dir.parent, "--member=nbs=Statistics,country=KE",
-        "--member=uni=University,country=TZ", "--member=met=Weather,country=RW", "--member=moh=Health,country=UG",
-        *options)
-
-
-def sign_in(site: Site, name: str) -> Browser:
-    browser = Proxied(site, PREFIX, False)
-    browser.headers.update(site.sign_in(name, "editor").headers)
-    return browser
-
-
-def problem(page: Page) -> str:
-    assert page.status == 422 and page.all("#officer-problem")[0].all("p")[0].text, page
-    return page.all("#officer-problem")[0].attrs["data-code"]
-
-
-def press(page: Page, passkey: Passkey, **typed: str) -> Page:
-    """Press the passkey button, as passkey.js does."""
-    assert page.all("#passkey-controls"), page
-    data, [form] = page.all("#passkey-controls")[0].attrs, page.forms
-    if data["data-handle"]:
-        return form.submit(passkey.create(data["data-challenge"], ORIGIN))
-    reply = page.browser.post(data["data-url"], {"_token": form.fields["_token"], "action": data["data-council"],
-                                                 "subject": data["data-subject"], **typed,
-                                                 "statement": form.fields.get("statement", "")})
-    if reply.status != 200:
-        return form.submit(typed)
-    issued = json.loads(reply.body)
-    return form.submit({"nonce": issued["nonce"], **typed, **passkey.get(issued["challenge"], ORIGIN)})
+from operate.proxied import Proxied  # noqa: E402
+from officers.voting import (  # noqa: E402
+    CHECK, COUNCIL, MARKUP, PREFIX, URL, found, press, problem, run, sign_in, start)
 
 
 def adopt(page: Page, passkey: Passkey, text: str) -> None:
     assert text in page.text and "Your vote decides" in page.text and not page.all("#injected"), page
     page = press(page, passkey)
     assert "Your vote is recorded" in page.text and "Adopted" in page.text and not page.forms, page
-
-
-def start(browser: Browser, kind: str) -> Page:
-    return browser.get(COUNCIL).click("New motion").click(kind)
 
 
 def candidates(page: Page) -> list[str]:

@@ -11,7 +11,7 @@ from typing import Any
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import BUILD, Browser, Site  # noqa: E402
 from runner import run_tests  # noqa: E402
-from hosted.test_enrolment import Key  # noqa: E402
+from hosted.enrolling import Key  # noqa: E402
 
 sys.path.append(str(pathlib.Path(__file__).parents[2] / "cli"))
 from signing import MEMBER, STATE, Log  # noqa: E402

@@ -14,13 +14,8 @@ from typing import Any
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import BUILD, Parser, Site, wait_for  # noqa: E402
 from runner import needs, run_tests  # noqa: E402
-from form.test_scan_results import ask  # noqa: E402
-
-try:
-    from smtp import USER, MailServer
-except ImportError:
-    print("skipped: install python3-aiosmtpd")
-    sys.exit(77)
+from node_requests import ask  # noqa: E402
+from smtp import USER, MailServer  # noqa: E402
 
 ANN, OFFICER = "ann@example.org", "officer@example.org"
 

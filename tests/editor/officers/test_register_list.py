@@ -9,13 +9,13 @@ import sys
 import zipfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
-from officers import test_register as register  # noqa: E402
 from client import Page, wait_for  # noqa: E402
 from officer import URL, Node, Passkey, appoint  # noqa: E402
 from runner import needs, run_tests  # noqa: E402
-from hosted.test_enrolment import accept  # noqa: E402
-from form.test_member import portal  # noqa: E402
-from officers.test_register import REGISTER, MailServer, as_csv, names, press, stages, upload  # noqa: E402
+from hosted.enrolling import accept  # noqa: E402
+from public_pages import portal  # noqa: E402
+from officers.registering import REGISTER, Desk, as_csv, names  # noqa: E402
+from smtp import MailServer  # noqa: E402
 
 HEADER = ["序号", "单位名称（中文）", "单位名称（英文）", "国家/地区", "联系人", "联系电话", "电子邮箱"]
 # A country as it is written, and a phrase of the invitation that it gets.
@@ -27,7 +27,7 @@ PARAGRAPH = "We agreed on this in May. <b id=injected>\n.\n五月的会议已作
 
 
 def small(*rows: tuple[str, str], country: str = "KE") -> Page:
-    return upload(as_csv([["Name", "Country", "Email"], *([title, country, email] for title, email in rows)]))
+    return desk.upload(as_csv([["Name", "Country", "Email"], *([title, country, email] for title, email in rows)]))
 
 
 def problems(page: Page) -> dict[str, str]:
@@ -59,9 +59,9 @@ def test_short_names() -> None:
 def test_columns() -> None:
     for header, has_second in ((["Name", "English name"], True), (["Name (French)", "Name"], True),
                                (["Institution", "Name"], False), (["中文名称", "英文名称"], True)):
-        page = upload(as_csv([header + ["Country", "Email"], ["Un", "Deux", "SN", "a@example.org"]]))
+        page = desk.upload(as_csv([header + ["Country", "Email"], ["Un", "Deux", "SN", "a@example.org"]]))
         assert ("Deux" in page.all("#line-0")[0].text) == has_second, header
-    assert upload(b"no address,here\n" * 200000).status == 422
+    assert desk.upload(b"no address,here\n" * 200000).status == 422
 
 
 def test_spellings() -> None:
@@ -72,9 +72,10 @@ def test_spellings() -> None:
 
 
 def test_corrections() -> None:
-    page = upload(as_csv([["Our members"], [], ["Name", "Country", "Email"], ["One", "KE", "jean dupont@example.org"],
-                          ["Two", "Atlantis", "two@example.org"], ["", "KE", "a..b.@exa..mple.org"],
-                          ["Fo\u202eur", "KE", "four@example.org"]]))
+    page = desk.upload(as_csv([["Our members"], [], ["Name", "Country", "Email"],
+                               ["One", "KE", "jean dupont@example.org"],
+                               ["Two", "Atlantis", "two@example.org"], ["", "KE", "a..b.@exa..mple.org"],
+                               ["Fo\u202eur", "KE", "four@example.org"]]))
     assert problems(page) == {"line-0": "email", "line-1": "country", "line-2": "title"} and names(page) == ["four"]
     assert "Row 4" in page.all("#line-0")[0].text and "Row 6" in page.all("#line-2")[0].text, page
     page = page.submit("Continue", {"email-0": "jean.dupont@example.org", "country-1": "Utopia", "title-2": "Three"})
@@ -95,8 +96,8 @@ def test_ambiguous_countries() -> None:
     clear = {"CD": ["Democratic Republic of Congo", "Congo (Kinshasa)", "Congo, Dem. Rep.", "DR Congo", "cd"],
              "CG": ["Republic of the Congo", "Congo-Brazzaville"], "GN": ["Guinea"]}
     countries = doubtful + [name for group in clear.values() for name in group]
-    page = upload(as_csv([["Name", "Country", "Email"],
-                          *([f"N{i}", country, f"a{i}@example.org"] for i, country in enumerate(countries))]))
+    page = desk.upload(as_csv([["Name", "Country", "Email"],
+                               *([f"N{i}", country, f"a{i}@example.org"] for i, country in enumerate(countries))]))
     assert problems(page) == {f"line-{i}": "country" for i in range(len(doubtful))}, page
     page.submit("Continue")
     assert {countries[int(name[1:])]: entry["country"] for name, entry in entries().items()} == {
@@ -107,7 +108,7 @@ def test_ambiguous_countries() -> None:
 
 def test_corrected_contact_stays() -> None:
     with_sector = [["Name", "Country", "Email", "Sector"], ["One", "KE", "old@example.org", "Health"]]
-    upload(as_csv(with_sector)).submit("Continue")
+    desk.upload(as_csv(with_sector)).submit("Continue")
     page = small(("One", "old@example.org"))
     assert "Its contact does not change" in page.text and not page.all("#doubts"), page
     small(("One", "listed@example.org")).submit("Continue")
@@ -138,15 +139,15 @@ def test_everyone_is_reached() -> dict[str, str]:
     site.fedcat("member", "set", "--contact", "office@example.org", "--url", "https://data.example.org")
     amina.get("/member").submit("Publish the details", {"other_title": "国家统计局"})
     restart(1)
-    page = upload(as_csv([HEADER, *rows]))
+    page = desk.upload(as_csv([HEADER, *rows]))
     assert problems(page) == {"line-199": "email"} and "Row 201" in page.all("#line-199")[0].text, page
     page = page.submit("Continue")
     assert page.submit("Preview", {"paragraph": "x" * 4001}).status == 422
     page = page.submit("Preview", {"paragraph": PARAGRAPH})
     preview = page.all("#previews")[0].text
     assert "Invitation for" in preview and preview.count("五月的会议") == 6 and not page.all("#injected"), preview
-    assert site.json("host")["members"] == [] and press(page).path == REGISTER
-    assert len(stages(show="queued")) == 50
+    assert site.json("host")["members"] == [] and desk.press(page).path == REGISTER
+    assert len(desk.stages(show="queued")) == 50
     assert "Remind" not in amina.get(REGISTER, {"show": "queued"}).all("tbody")[0].text
     restart(360000)
     links = {}
@@ -157,9 +158,9 @@ def test_everyone_is_reached() -> dict[str, str]:
                                              "https://data.example.org", "国家统计局")), text
         links[text.split("/hosted/")[1].split("/")[0]] = link_in(text)
     assert len(links) == 199 and not server.received
-    wait_for(lambda: not stages(show="queued"), "the empty queue")
-    assert register.remind("institute-6").form("Preview").fields["paragraph"].split() == PARAGRAPH.split()
-    swapped = upload(as_csv([[row[2], row[1], *row[3:]] for row in [HEADER, *rows[:199]]]))
+    wait_for(lambda: not desk.stages(show="queued"), "the empty queue")
+    assert desk.remind("institute-6").form("Preview").fields["paragraph"].split() == PARAGRAPH.split()
+    swapped = desk.upload(as_csv([[row[2], row[1], *row[3:]] for row in [HEADER, *rows[:199]]]))
     assert "New: 0. Already in the register: 199." in swapped.text, swapped
     before = {name: entry.get("other_title") for name, entry in entries().items()}
     swapped.submit("Continue")
@@ -188,12 +189,12 @@ def test_account_without_key(links: dict[str, str]) -> None:
     assert "Institute 14 Co., Ltd." in page.text and page.all("#short-name")[0].text == "institute-14", page
     assert "第14" not in site.visitor().get("/hosted/institute-14/invitation/wrong").text
     accept(page.browser, links["institute-14"])
-    assert stages(show="help") == {"institute-14": "account"} and "Remind all (199)" in amina.get(REGISTER).text
-    register.join(page.browser, "institute-14", "第14研究院", "KE")
-    assert stages(show="help") == {}
+    assert desk.stages(show="help") == {"institute-14": "account"} and "Remind all (199)" in amina.get(REGISTER).text
+    desk.join(page.browser, "institute-14", "第14研究院", "KE")
+    assert desk.stages(show="help") == {}
     assert "+86 10 5550 0014" in amina.get(f"{REGISTER}/institute-14").all("#known-number")[0].text
-    press(amina.get(REGISTER).submit("Propose"))
-    wait_for(lambda: stages(q="desk14@") == {"institute-14": "member"}, "the admission")
+    desk.press(amina.get(REGISTER).submit("Propose"))
+    wait_for(lambda: desk.stages(q="desk14@") == {"institute-14": "member"}, "the admission")
     state = json.loads(page.browser.get("/hosted/institute-14/signing/state").body)
     form = page.browser.get("/hosted/institute-14/member").form("/member")
     assert state["other_title"] == form.fields["other_title"] == "Institute 14 Co., Ltd.", state
@@ -216,25 +217,25 @@ def test_another_short_name(links: dict[str, str]) -> None:
         pass
     assert "第30研究院" in mail[1] and "Short name requested: lake" in mail[1], mail
     assert not amina.get("/").all("#nothing-to-do") and ask(second, "lake").all("#wanted-name")
-    assert set(stages(show="rename")) == {"institute-30", "institute-38"} and "lake" not in entries()
+    assert set(desk.stages(show="rename")) == {"institute-30", "institute-38"} and "lake" not in entries()
     approval, rival = (amina.get(REGISTER, {"q": name}).click("Approve the name") for name in ("desk30@", "desk38@"))
-    assert press(approval, Passkey()).status == 422 and "lake" not in entries()
+    assert desk.press(approval, Passkey()).status == 422 and "lake" not in entries()
     ask(first, "sea")
-    assert press(approval).status == 409, "the passkey signed another name"
+    assert desk.press(approval).status == 409, "the passkey signed another name"
     ask(first, "lake")
-    assert press(approval).path == REGISTER and press(rival).status == 409
+    assert desk.press(approval).path == REGISTER and desk.press(rival).status == 409
     assert site.visitor().get(first).status == 404 and "institute-30" not in entries()
     page = site.visitor().get(link_in(server.take("desk30@example.org")[1]))
     assert page.all("#short-name")[0].text == "lake" and not page.all("#wanted-name"), page
     assert entries()["lake"]["phone"] == "+86 10 5550 0030"
-    press(amina.get(REGISTER, {"q": "desk38@"}).click("Keep the old name"))
-    assert "/hosted/institute-38/" in server.take("desk38@example.org")[1] and not stages(show="rename")
+    desk.press(amina.get(REGISTER, {"q": "desk38@"}).click("Keep the old name"))
+    assert "/hosted/institute-38/" in server.take("desk38@example.org")[1] and not desk.stages(show="rename")
     ask(third, "river")
     approval = amina.get(REGISTER).click("Approve the name")
     page = accept(site.visitor(), third)
     assert "river" in page.all("#wanted-name")[0].text and page.all("#short-name")[0].text == "institute-54", page
-    register.join(page.browser, "institute-54", "第54研究院", "KE")
-    assert press(approval).status == 409 and stages(q="desk54@") == {"institute-54": "ready"}
+    desk.join(page.browser, "institute-54", "第54研究院", "KE")
+    assert desk.press(approval).status == 409 and desk.stages(q="desk54@") == {"institute-54": "ready"}
 
 
 @needs(links=test_everyone_is_reached)
@@ -246,13 +247,13 @@ def test_download(links: dict[str, str]) -> None:
     sheet = zipfile.ZipFile(io.BytesIO(data)).read("xl/worksheets/sheet1.xml").decode()
     assert "<t>=1+1</t>" in sheet and "<t>0123</t>" in sheet and "<f>" not in sheet and "<v>" not in sheet
     assert "<t>Key ready</t>" in sheet and "<t>ready</t>" not in sheet
-    assert f"New: 0. Already in the register: {len(links)}. Left out: 1." in upload(data).text
+    assert f"New: 0. Already in the register: {len(links)}. Left out: 1." in desk.upload(data).text
     assert site.sign_in("ben").get(REGISTER, {"download": "yes"}).status == 403
 
 
 if __name__ == "__main__":
     with Node() as site:
         amina, server = site.sign_in("amina"), MailServer(site.work, "plain")
-        register.site, register.amina = site, amina
         site.passkey = appoint(site.dir, "amina", URL)
+        desk = Desk(site, amina)
         run_tests(in_order=True)

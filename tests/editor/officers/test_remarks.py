@@ -14,9 +14,8 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import Browser, Site, wait_for  # noqa: E402
 from officer import Node, Passkey, appoint, ask  # noqa: E402
 from runner import needs, run_tests  # noqa: E402
-from officers.test_council import (  # noqa: E402
-    COUNCIL, MARKUP, ORIGIN, PREFIX, URL, found, press, problem, run, sign_in, start)
-from operate.test_prefix import Proxied  # noqa: E402
+from officers.voting import COUNCIL, MARKUP, PREFIX, URL, found, press, problem, run, sign_in, start  # noqa: E402
+from operate.proxied import ORIGIN, Proxied  # noqa: E402
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "cli"))
 from signing import MEMBER, Log  # noqa: E402

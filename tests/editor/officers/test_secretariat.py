@@ -18,7 +18,7 @@ from client import BUILD, Browser, Page, wait_for  # noqa: E402
 from inboxing import InboxSite, send_application  # noqa: E402
 from officer import Passkey, appoint  # noqa: E402
 from runner import needs, run_tests, using  # noqa: E402
-from hosted.test_enrolment import Key, accept  # noqa: E402
+from hosted.enrolling import Key, accept  # noqa: E402
 
 QUEUE = "/council/applications"
 REGISTER = "/council/members"

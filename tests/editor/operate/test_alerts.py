@@ -14,12 +14,7 @@ import time
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import Site, wait_for  # noqa: E402
 from runner import run_tests  # noqa: E402
-
-try:
-    from smtp import MailServer
-except ImportError:
-    print("skipped: install python3-aiosmtpd")
-    sys.exit(77)
+from smtp import MailServer  # noqa: E402
 
 OPERATOR = "ops@example.org"
 NAMESPACE = ["unshare", "--map-root-user", "--mount"]

@@ -9,7 +9,7 @@ import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import Site, wait_for  # noqa: E402
-from form.test_scan_results import ask  # noqa: E402
+from node_requests import ask  # noqa: E402
 from uploading import listings, publish, review, upload  # noqa: E402
 
 with Site() as site:

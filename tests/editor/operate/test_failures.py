@@ -17,7 +17,7 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import BUILD, Site  # noqa: E402
 from runner import run_tests  # noqa: E402
-from form.test_scan_results import ask  # noqa: E402
+from node_requests import ask  # noqa: E402
 
 PAGE = resource.getpagesize()
 LISTINGS = 300

@@ -16,7 +16,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import BUILD, TIMEOUT_S, Site  # noqa: E402
 from repositories import TABLE, Dataverse, Deposit, Json, Query, Response  # noqa: E402
 from runner import needs, run_tests, using  # noqa: E402
-from portals.test_portals import ALLOW, connect, fetched  # noqa: E402
+from portals.connecting import ALLOW, connect, fetched  # noqa: E402
 from uploading import listings, publish, review  # noqa: E402
 
 DOI = Dataverse.DOI

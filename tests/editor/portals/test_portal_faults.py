@@ -8,7 +8,7 @@ import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import Browser, Page, Site  # noqa: E402
-from portals.test_portals import ALLOW, connect, fetched  # noqa: E402
+from portals.connecting import ALLOW, connect, fetched  # noqa: E402
 from uploading import listings, publish, review, upload  # noqa: E402
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "cli"))

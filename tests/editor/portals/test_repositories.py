@@ -7,36 +7,13 @@ import json
 import pathlib
 import sys
 from collections.abc import Iterator
-from typing import Any
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import Site  # noqa: E402
-from repositories import MD5, TABLE, Dataverse, Deposit, Invenio, Json, Nada, Record  # noqa: E402
+from repositories import MD5, TABLE, Dataverse, Deposit, Invenio, Nada, Record  # noqa: E402
 from runner import run_tests  # noqa: E402
 from uploading import listings  # noqa: E402
-
-OPTIONS = ("--private-addresses", "yes", "--rate", "60000")
-DOI = "https://doi.org/10.5072/"
-
-
-def harvest(site: Site, url: str, *options: str, status: int = 0) -> Json:
-    result = site.fedcat("publish", url, *OPTIONS, "--tries", "1", "--json", *options, status=status)
-    return json.loads(result.stdout) if result.stdout else {}
-
-
-def by_title(site: Site) -> dict[str, Any]:
-    return {next(iter(one["title"].values())): one for one in listings(site).values()}
-
-
-def public_titles(site: Site) -> set[str]:
-    exported = json.loads(site.fedcat("export", "--format", "datajson").stdout)["dataset"]
-    return {one["title"] for one in exported if one["accessLevel"] == "public"}
-
-
-def download(site: Site, name: str) -> str:
-    site.fedcat("get", name, "--output", site.work / "got", "--private-addresses", "yes")
-    (path,) = (site.work / "got").rglob("*.csv")
-    return path.read_text()
+from portals.harvesting import DOI, OPTIONS, by_title, download, harvest, public_titles  # noqa: E402
 
 
 def test_dataverse_terms(site: Site) -> None:

@@ -13,7 +13,7 @@ import sys
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import BUILD, Site  # noqa: E402
 from repositories import MD5, Invenio, Record  # noqa: E402
-from portals.test_repositories import OPTIONS, public_titles  # noqa: E402
+from portals.harvesting import OPTIONS, public_titles  # noqa: E402
 from uploading import listings  # noqa: E402
 
 SECTION = "[harvest rdm]\nurl = {}\nrate = 60000\nprivate-addresses = yes\n"

@@ -11,7 +11,7 @@ from collections.abc import Iterator
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import Browser, Page, Site  # noqa: E402
 from runner import run_tests, using  # noqa: E402
-from review.test_review import HEADER, finish, has_button, post, upload  # noqa: E402
+from review.reviewing import HEADER, finish, has_button, post, upload  # noqa: E402
 
 BOTH = {"withdraw_missing": "yes", "erase_older": "yes"}
 SUBMIT = "Submit for approval"

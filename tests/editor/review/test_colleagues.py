@@ -14,12 +14,7 @@ from client import BUILD, SECRET_HEADER, USER_HEADER, Browser, Page, Site, wait_
 from officer import appoint  # noqa: E402
 from runner import run_tests  # noqa: E402
 from uploading import review, upload  # noqa: E402
-
-try:
-    from smtp import USER, MailServer
-except ImportError:
-    print("skipped: install python3-aiosmtpd")
-    sys.exit(77)
+from smtp import USER, MailServer  # noqa: E402
 
 PASSWORD = dict.fromkeys(("password", "repeat"), "a password that is long enough")
 HOSTED = "/hosted/ngo"

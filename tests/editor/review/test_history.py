@@ -15,7 +15,7 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import Browser, Element, Page, Site  # noqa: E402
 from runner import run_tests  # noqa: E402
-from review.test_review import press  # noqa: E402
+from review.reviewing import events, press, undo  # noqa: E402
 from uploading import listings, publish, review as go_on, upload  # noqa: E402
 
 HEADINGS = "ID,Title,Description,Download URL,Access,Keywords,Ward,Publish on portal?"
@@ -31,17 +31,6 @@ def run(site: Site, *rows: str, options: tuple[str, ...] = ()) -> None:
     path = site.work / "list.csv"
     path.write_text("\n".join((HEADINGS, *rows, "")))
     site.fedcat("publish", path, "--source", "survey", "--accept-layout", "--withdraw-missing", "--yes", *options)
-
-
-def events(browser: Browser, **query: str) -> list[Element]:
-    return browser.get("/history", query).all("li.event")
-
-
-def undo(browser: Browser, position: int = 0) -> Page:
-    action = events(browser)[position].all("form")[0].attrs["action"]
-    page = browser.get("/history").form(action).submit()
-    assert page.status == 200 and "/drafts/" in page.path, page
-    return page
 
 
 def text(site: Site, key: str, name: str = "description") -> str:

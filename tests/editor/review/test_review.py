@@ -6,66 +6,13 @@ import json
 import pathlib
 import re
 import sys
-from collections.abc import Sequence
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
-from client import Browser, Page, Site, Values, uncounted  # noqa: E402
+from client import Browser, Page, Site  # noqa: E402
 from runner import needs, run_tests  # noqa: E402
-from uploading import review  # noqa: E402
+from review.reviewing import counts, finish, has_button, ids, post, press, upload  # noqa: E402
 
-HEADER = "Identifier,Title,Description,Keywords,Contact email\n"
 LONG = "Rainfall in each county, as measured by the stations of the national network. " * 8
-
-
-def upload(browser: Browser, rows: Sequence[str]) -> Page:
-    """Upload a table and return its review page."""
-    content = (HEADER + "".join(row + "\n" for row in rows)).encode()
-    page = browser.get("/upload").submit("Upload", files={"file": ("list.csv", content)})
-    page = browser.wait(page.url, lambda now: now.headers["Refresh"] is None)
-    return review(page, {"source": "list"} if page.all("#source") else None)
-
-
-def finish(page: Page) -> Page:
-    if page.path.endswith("/progress"):
-        assert page.headers["Refresh"] and page.link("Reload this page"), page
-    return page.browser.wait(page.url, lambda now: not now.path.endswith("/progress"))
-
-
-def counts(page: Page) -> dict[str, int]:
-    """The number of rows in each list of a review, of all changed datasets, and of contact details."""
-    def number(text: str) -> int:
-        return int(re.findall(r"[\d,]+", text)[0].replace(",", ""))
-
-    found = {"new": 0, "changed": 0}
-    found |= {link.attrs["href"].split("#list-")[1]: number(link.text) for totals in page.all(".totals") for link in totals.all("a")}
-    found = {name: len(ids(page, name)) for name in (group.attrs["id"][len("list-"):] for group in page.all(".group"))} | found
-    for fold in page.all("details"):
-        if (name := fold.attrs.get("id", "")).startswith("list-") or name == "contacts":
-            found[name.removeprefix("list-")] = number(fold.all("summary")[0].text)
-    return found | {"changed": number(link.text) for link in page.all("a") if "?show=changed&" in link.attrs.get("href", "")}
-
-
-def ids(page: Page, name: str) -> list[str]:
-    """The ids of the rows that a review shows in a list."""
-    return [row.attrs["data-id"] for row in page.all(f".row-{name}")]
-
-
-def press(page: Page, verb: str, name: str, key: str | None = None) -> Page:
-    """Press the button for a row of a list, or for the whole list."""
-    for button in page.form("/rows").buttons:
-        words = button.attrs["value"].split()
-        if words[:2] == [verb, name] and words[4:] == ([key] if key else []):
-            return page.form("/rows").submit(button=button.attrs["value"])
-    raise AssertionError(f"no button {verb} {name} {key}: {page}")
-
-
-def post(page: Page, action: str, values: Values) -> Page:
-    """Post fields that the review of 0.4.0 had."""
-    return page.browser.post(page.path + action, {**page.form("/rows").fields, **values})
-
-
-def has_button(page: Page, label: str) -> bool:
-    return any(uncounted(button.text) == label for button in page.all("button"))
 
 
 def test_first_upload(site: Site, eve: Browser, ann: Browser) -> Page:

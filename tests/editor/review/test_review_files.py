@@ -16,9 +16,9 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import SECRET_HEADER, USER_HEADER, Browser, Page  # noqa: E402
 from inboxing import InboxSite  # noqa: E402
 from runner import run_tests  # noqa: E402
-from hosted.test_enrolment import SPEC, accept, run_suggestion  # noqa: E402
-from review.test_history import undo  # noqa: E402
-from hosted.test_kept_keys import admit_lab, finish  # noqa: E402
+from hosted.enrolling import SPEC, accept, run_suggestion  # noqa: E402
+from review.reviewing import undo  # noqa: E402
+from hosted.kept_member import admit_lab, finish  # noqa: E402
 from uploading import listings, publish, review as go_on, upload  # noqa: E402
 
 CC_BY = "https://creativecommons.org/licenses/by/4.0/"

@@ -2,20 +2,18 @@
 """The review shows what the gate holds or keeps back, and only a choice confirms it."""
 from __future__ import annotations
 
-import contextlib
 import json
 import pathlib
 import sys
-from collections.abc import Iterator
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import Browser, Page, Site, wait_for  # noqa: E402
 from runner import run_tests  # noqa: E402
-from portals.test_portals import ALLOW, Portal  # noqa: E402
-from review.test_review import counts, has_button, ids, post, press  # noqa: E402
-from review.test_review_rows import prepare  # noqa: E402
-from upload.test_source_requests import call  # noqa: E402
-from upload.test_upload import field  # noqa: E402
+from portals.connecting import ALLOW, Portal  # noqa: E402
+from review.reviewing import counts, has_button, ids, post, press, two_people  # noqa: E402
+from review.source_rows import prepare  # noqa: E402
+from node_requests import call  # noqa: E402
+from upload.answering import field  # noqa: E402
 from uploading import listings, meanings, publish, review, settle, upload  # noqa: E402
 
 REVIEW = "Review changes"
@@ -418,12 +416,6 @@ def test_stored_mapping(site: Site, ann: Browser, ben: Browser) -> None:
     wait_for(lambda: not list(site.dir.glob("spool/run*")), "the editor to read the run")
     publish(ben.get("/sources/shop").click("Open the draft"))
     check(7)
-
-
-@contextlib.contextmanager
-def two_people() -> Iterator[dict[str, object]]:
-    with Site("--two-people", "yes") as site:
-        yield {"site": site, "ann": site.sign_in("ann"), "ben": site.sign_in("ben")}
 
 
 if __name__ == "__main__":

@@ -10,8 +10,8 @@ from collections.abc import Iterator
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import Browser, Page, Site  # noqa: E402
 from runner import run_tests  # noqa: E402
-from review.test_review import counts, ids, press  # noqa: E402
-from review.test_review_rows import control, prepare, table  # noqa: E402
+from review.reviewing import counts, ids, press  # noqa: E402
+from review.source_rows import control, prepare, table  # noqa: E402
 from uploading import publish, upload  # noqa: E402
 
 ROWS = [f"{name},Counts of {name},All {name} by county,CC-BY-4.0," for name in ("ants", "bees", "cats", "dogs", "eels")]

@@ -11,8 +11,9 @@ from collections.abc import Iterator
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import Browser, Page, Site, Values  # noqa: E402
 from runner import run_tests, using  # noqa: E402
-from review.test_review import counts, finish, has_button, ids, post, press  # noqa: E402
-from uploading import listings, publish, review, upload  # noqa: E402
+from review.reviewing import counts, finish, has_button, ids, post, press  # noqa: E402
+from uploading import listings, publish, review  # noqa: E402
+from review.source_rows import control, prepare, table  # noqa: E402
 
 SURVEYS = """Identifier,Title,Description,Publish on portal?
 rain,Rainfall,Daily rainfall in each county,yes
@@ -26,20 +27,12 @@ Forest cover,trees,2021-03-04,monthly,Forestry unit,1
 """
 
 
-def prepare(user: Browser, content: str, name: str = "surveys.csv") -> Page:
-    return review(upload(user, name, content.encode()))
-
-
 def choose(page: Page, values: Values) -> Page:
     """Post the checkboxes of 0.4.0.  A row is ticked unless its "publish:ID" is None."""
     rows = sorted({name.partition(":")[2] for name in values})
     page = post(page, "/rows", {"row": rows, **{f"publish:{key}": "yes" for key in rows}, **values})
     assert page.status == 200, page
     return page
-
-
-def control(page: Page, start: str) -> str:
-    return next(name for one in page.all("input") if (name := one.attrs.get("name", "")).startswith(start))
 
 
 @contextlib.contextmanager
@@ -140,10 +133,6 @@ def test_posted_checkboxes(site: Site, ann: Browser, ben: Browser) -> None:
     for user, action, left in ((ann, "/submit", 2), (ben, "/publish", 1)):
         page = post(user.get(page.path), action, {"row": keys[left]})
         assert counts(page)["new"] == left and "Waiting for" not in page.text and listings(site) == before, page
-
-
-def table(*rows: str) -> str:
-    return "Identifier,Title,Description,Licence,Issued\n" + "".join(row + "\n" for row in rows)
 
 
 @using(one_person)

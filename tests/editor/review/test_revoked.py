@@ -12,7 +12,7 @@ from collections.abc import Iterator
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import Site, wait_for  # noqa: E402
 from runner import run_tests, using  # noqa: E402
-from form.test_scan_results import ask  # noqa: E402
+from node_requests import ask  # noqa: E402
 
 WARNING = "key rotation is pending"
 

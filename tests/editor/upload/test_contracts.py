@@ -9,7 +9,7 @@ import sys
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import Browser, Page, Site  # noqa: E402
 from runner import run_tests  # noqa: E402
-from review.test_history import undo  # noqa: E402
+from review.reviewing import undo  # noqa: E402
 from uploading import columns, listings, publish, review, settle, upload  # noqa: E402
 
 # Every value that must stay private contains SECRET.

@@ -9,7 +9,7 @@ import urllib.request
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import Site  # noqa: E402
-from upload.test_upload import workbook  # noqa: E402
+from upload.answering import workbook  # noqa: E402
 from uploading import listings, publish, review, upload  # noqa: E402
 
 HEADER = "ID,Name,Shelf,Colour\n"

@@ -6,7 +6,7 @@ import sys
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import Browser, Page, Site  # noqa: E402
 from runner import run_tests  # noqa: E402
-from upload.test_upload import field  # noqa: E402
+from upload.answering import field  # noqa: E402
 from uploading import publish, review, upload  # noqa: E402
 
 TABLE = ("Water inventory,,,,\n"

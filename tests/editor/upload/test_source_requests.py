@@ -11,13 +11,7 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import Site  # noqa: E402
 from runner import run_tests  # noqa: E402
-from form.test_scan_results import ask  # noqa: E402
-
-
-def call(site: Site, op: str, **fields: Any) -> Any:
-    answer = ask(site, {"op": op, **fields})
-    assert "error" not in answer, answer
-    return answer
+from node_requests import ask, call  # noqa: E402
 
 
 def refuse(site: Site, words: str, op: str, **fields: Any) -> None:

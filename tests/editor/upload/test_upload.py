@@ -2,19 +2,17 @@
 """Uploading a file, and correcting how it is read."""
 import contextlib
 import gzip
-import io
 import json
 import os
 import pathlib
 import signal
 import sys
-import zipfile
-from xml.sax.saxutils import escape
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
-from client import Browser, Page, Site, Values, wait_for  # noqa: E402
+from client import Browser, Page, Site, wait_for  # noqa: E402
 from runner import run_tests  # noqa: E402
 from uploading import access, columns, listings, proceed, publish, review, settle, upload  # noqa: E402
+from upload.answering import change, doubtful, field, use, workbook  # noqa: E402
 
 TABLE = ("Identifier;Title;Issued;Regal;Bemerkung X;Publish\n"
          "wells;Wells <b>;03/04/2019;Kisumu;ask Omar;yes\n"
@@ -22,49 +20,8 @@ TABLE = ("Identifier;Title;Issued;Regal;Bemerkung X;Publish\n"
          "staff;Staff;05/06/2019;Nairobi;secret;no\n").encode()
 
 
-def field(page: Page, heading: str, name: str = "use") -> str:
-    """The name of a field of the column with this heading."""
-    label = next(one for one in columns(page).all(".column-name") if one.text == heading)
-    return label.attrs["id"].replace("name", name)
-
-
-def value(page: Page, name: str) -> str:
-    return columns(page).form("/columns").fields[name]
-
-
-def use(page: Page, heading: str) -> str:
-    page = columns(page)
-    return value(page, field(page, heading))
-
-
-def doubtful(page: Page) -> list[str]:
-    return [item.all(".column-name")[0].text for item in columns(page).all(".column-doubtful")]
-
-
-def change(page: Page, values: Values) -> Page:
-    """Change fields of the columns step, and show that step again."""
-    return columns(proceed(columns(page), values))
-
-
 def cells(page: Page) -> list[list[str]]:
     return [[cell.text for cell in row.all("td")] for row in page.all(".cells")[0].all("tbody")[0].all("tr")]
-
-
-def workbook(sheets: dict[str, list[list[str]]]) -> bytes:
-    """An OpenDocument spreadsheet."""
-    tables = "".join(
-        f'<table:table table:name="{name}">' + "".join(
-            "<table:table-row>" + "".join(f"<table:table-cell><text:p>{escape(cell)}</text:p></table:table-cell>"
-                                          for cell in row) + "</table:table-row>" for row in rows) + "</table:table>"
-        for name, rows in sheets.items())
-    spaces = " ".join(f'xmlns:{name}="urn:oasis:names:tc:opendocument:xmlns:{name}:1.0"'
-                      for name in ("office", "table", "text"))
-    content = io.BytesIO()
-    with zipfile.ZipFile(content, "w") as book:
-        book.writestr("mimetype", "application/vnd.oasis.opendocument.spreadsheet")
-        book.writestr("content.xml", f"<office:document-content {spaces}><office:body><office:spreadsheet>{tables}"
-                      "</office:spreadsheet></office:body></office:document-content>")
-    return content.getvalue()
 
 
 def test_form(site: Site, amina: Browser) -> None:

@@ -1,34 +1,21 @@
 #!/usr/bin/env python3
 """Later uploads: the suggested source, its layout, and the adoption of listings without a source."""
-import contextlib
 import hashlib
 import json
 import pathlib
 import re
 import sys
-from collections.abc import Iterator
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
-from client import Browser, Page, Site  # noqa: E402
+from client import Browser, Site  # noqa: E402
 from runner import run_tests  # noqa: E402
-from upload.test_source_requests import call  # noqa: E402
-from upload.test_upload import change, doubtful, field, use, value, workbook  # noqa: E402
+from node_requests import call  # noqa: E402
+from upload.answering import change, decide, doubtful, field, new_site, titles, use, value, workbook  # noqa: E402
 from uploading import access, columns, listings, meanings, proceed, publish, review, settle, upload  # noqa: E402
 
 HEALTH = b"ID,Title,Description,Keywords\n1,Clinics,All clinics,gossip\n2,Budget,Health budget,gossip\n"
 ROADS = b"ID,Title,Description,Keywords\n1,Bridges,All bridges,steel\n2,Budget,Road budget,money\n"
-
-
-def decide(page: Page, key: str) -> Page:
-    """Say that a column decides who can get the data."""
-    page = access(page)
-    index = next(name for name, text in page.form("/columns").fields.items() if name.startswith("key-") and text == key)
-    return proceed(page, {index.replace("key", "hold"): "yes"})
-
-
-def titles(site: Site) -> dict[str, str]:
-    return {name: next(iter(listing["title"].values())) for name, listing in listings(site).items()}
 
 
 def prefix(site: Site, name: str) -> str:
@@ -375,12 +362,6 @@ def test_sheets_and_open_drafts(site: Site, amina: Browser) -> None:
 
     page = upload(amina, "copy.csv", b'"ID\n[id]","Title (en)\n[title@en]","Version\n[version]"\nw,Wells,17\n')
     assert value(page, field(page, "Version [version]")) == "omit", page
-
-
-@contextlib.contextmanager
-def new_site() -> Iterator[dict[str, object]]:
-    with Site() as site:
-        yield {"site": site, "amina": site.sign_in("amina")}
 
 
 if __name__ == "__main__":

@@ -8,9 +8,8 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import Browser, Page, Site  # noqa: E402
 from runner import run_tests, using  # noqa: E402
-from review.test_review_gate import two_people  # noqa: E402
-from upload.test_upload import doubtful, field, use  # noqa: E402
-from upload.test_upload_sources import decide, new_site, titles  # noqa: E402
+from review.reviewing import two_people  # noqa: E402
+from upload.answering import decide, doubtful, field, new_site, titles, use  # noqa: E402
 from uploading import access, columns, listings, meanings, proceed, publish, review, step, upload  # noqa: E402
 
 DEMO = pathlib.Path(__file__).resolve().parents[3] / "tools/demo-data/inventory.csv"

@@ -13,50 +13,15 @@ import zipfile
 from collections.abc import Iterator
 from typing import Any
 
-import openpyxl
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 import uploading  # noqa: E402
 from client import Browser, Page, Site  # noqa: E402
 from runner import run_tests  # noqa: E402
+from upload.book import Book, assert_signs_nothing, listings, outcomes  # noqa: E402
 
-LISTS = ("new", "changed", "rejected", "missing", "conflict")
 HOSTILE = ["=1+1", "@SUM(A1)", "+1", "-1", "007", "1E5", "TRUE", "#N/A", "2020-03-04", "'a", "a_x000D_b_x005F_x0041_",
            "<r><t>a</t></r>", "]]> &amp; \uffff 🌾", '=HYPERLINK("https://example.org")']
-
-
-class Book:
-    def __init__(self, browser: Browser, url: str = "/workbook/listings", language: str = "en") -> None:
-        self.browser, self.download = browser, browser.get(url, headers={"Accept-Language": language})
-        assert self.download.status == 200, self.download
-        self.book = openpyxl.load_workbook(io.BytesIO(self.download.body))
-        self.sheet = self.book.worksheets[0]
-
-    def column(self, key: str) -> int:
-        return next(cell.column for cell in self.sheet[1] if f"[{key}]" in (cell.value or ""))
-
-    def cell(self, id: str | int, key: str) -> Any:
-        ids = self.column("id") - 1
-        return self.sheet.cell(next(row[0].row for row in self.sheet.rows if row[ids].value == id), self.column(key))
-
-    def add(self, cells: dict[str, Any]) -> None:
-        self.sheet.append({self.column(key): value for key, value in cells.items()})
-
-    def content(self) -> bytes:
-        self.book.save(content := io.BytesIO())
-        return content.getvalue()
-
-    def upload(self, content: bytes | None = None) -> Page:
-        form = self.browser.get("/upload").form("/upload")
-        return form.submit(files={"file": ("book.xlsx", content or self.content())})
-
-
-def outcomes(review: Page) -> dict[str, list[str]]:
-    """The ids in each list that has items, except the unchanged ones."""
-    assert review.status == 200 and re.fullmatch(r"/drafts/\w+", review.path), review
-    found = {name: sorted(row.attrs["data-id"] for row in review.browser.get(review.path, {"show": name}).all(f".row-{name}"))
-             for name in LISTS}
-    return {name: ids for name, ids in found.items() if ids}
 
 
 def publish(review: Page) -> None:
@@ -64,17 +29,8 @@ def publish(review: Page) -> None:
     review.browser.wait(review.path, lambda page: "Changes published" in page.text)
 
 
-def listings(site: Site) -> dict[str, Any]:
-    lines = site.fedcat("export", "--format", "native").stdout.split("\n")
-    return {item["id"]: item["listing"] for item in map(json.loads, filter(None, lines))}
-
-
 def put(site: Site, items: dict[str, Any], *options: str) -> None:
     site.publish([{"id": id, "listing": listing} for id, listing in items.items()], *options)
-
-
-def assert_signs_nothing(review: Page) -> None:
-    assert outcomes(review) == {} and "nothing to publish" in review.text, (outcomes(review), review)
 
 
 def test_template(site: Site, browser: Browser) -> None:

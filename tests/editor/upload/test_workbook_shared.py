@@ -5,7 +5,7 @@ import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import Site  # noqa: E402
-from upload.test_workbook import Book, assert_signs_nothing, listings  # noqa: E402
+from upload.book import Book, assert_signs_nothing, listings  # noqa: E402
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2]))
 from shared_data import require_shared  # noqa: E402

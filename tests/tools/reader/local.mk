@@ -8,6 +8,7 @@ DEFAULT_TESTS += tests/cli/publish/test_reader.sh
 
 check_PROGRAMS += %D%/print_profile
 %C%_print_profile_LDADD = $(PROGRAM)
+EXTRA_DIST += %D%/profiling.py
 DEFAULT_TESTS += %D%/test_profile.py
 SLOW_TESTS += %D%/test_profile_shared.py
 EXTRA_DIST += tests/bench/bench_scan

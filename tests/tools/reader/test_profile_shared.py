@@ -4,7 +4,7 @@ import csv
 import pathlib
 import sys
 
-from test_profile import NO_HEADER, Profile, by_python, profiles
+from profiling import NO_HEADER, Profile, by_python, profiles
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2]))
 from shared_data import require_shared  # noqa: E402
