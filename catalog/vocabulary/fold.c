@@ -37,7 +37,7 @@ bool catalog_fold_compact(const char *text, size_t len, char *ret_word, size_t r
 }
 
 /* The base letters of U+00C0..U+00FF; 0 leaves the character unchanged. */
-static const char plain[64] =
+static const char plain[65] =
 	"aaaaaaaceeeeiiiidnooooo\0ouuuuy\0saaaaaaaceeeeiiiidnooooo\0ouuuuy\0y";
 
 /* The base letters of U+0100..U+017F. */

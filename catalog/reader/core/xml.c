@@ -111,6 +111,14 @@ static void on_unparsed_entity(void *parser, const xmlChar *name, const xmlChar 
 	refuse(parser, NO_EXTERNAL);
 }
 
+/* An undeclared entity is left to the real parser, so any character can replace it here. */
+static xmlEntity *on_reference(void *parser, const xmlChar *name)
+{
+	xmlEntity *declared = xmlSAX2GetEntity(parser, name);
+
+	return declared != NULL ? declared : xmlGetPredefinedEntity((const xmlChar *)"apos");
+}
+
 static xmlEntity *on_parameter_reference(void *parser, const xmlChar *name)
 {
 	(void)name;
@@ -118,7 +126,7 @@ static xmlEntity *on_parameter_reference(void *parser, const xmlChar *name)
 	return NULL;
 }
 
-static void on_error(void *parser, xmlError *error)
+static void on_error(void *parser, CATALOG_READER_XML_ERROR *error)
 {
 	if (error->level == XML_ERR_FATAL)
 		refuse(parser, error->message != NULL ? error->message : "not valid XML");
@@ -159,7 +167,7 @@ static int check(struct catalog_reader_xml_gate *gate)
 				 .internalSubset = on_doctype,
 				 .entityDecl = on_entity,
 				 .unparsedEntityDecl = on_unparsed_entity,
-				 .getEntity = xmlSAX2GetEntity,
+				 .getEntity = on_reference,
 				 .getParameterEntity = on_parameter_reference,
 				 .startElementNs = on_root,
 				 .serror = on_error};
@@ -170,7 +178,6 @@ static int check(struct catalog_reader_xml_gate *gate)
 		return -ENOMEM;
 	gate->is_ascii_based = is_ascii_based(&gate->held);
 	parser->_private = gate;
-	parser->hasExternalSubset = 1; /* undeclared entities are left to the real parser */
 	r = parse_chunk(parser, catalog_buffer_span(&gate->held));
 	if (r == 0 && is_whole && !gate->is_open)
 		r = parse_chunk(parser, (struct catalog_span){NULL, 0});

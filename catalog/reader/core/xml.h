@@ -14,7 +14,16 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include <libxml/xmlversion.h>
+
 #include "catalog/base/buffer.h"
+
+/* The type that libxml2 passes to an error callback. */
+#if LIBXML_VERSION >= 21200
+#define CATALOG_READER_XML_ERROR const struct _xmlError
+#else
+#define CATALOG_READER_XML_ERROR struct _xmlError
+#endif
 
 /* The prolog and the start tag of the root element together. */
 #define CATALOG_READER_XML_PROLOG_BYTES_MAX ((size_t)64 * 1024)

@@ -35,6 +35,8 @@ struct reading {
 	struct catalog_buffer clean; /* sanitised input for the parser */
 	char cut[4];                 /* a character that continues in the next block */
 	size_t cut_len;
+	xmlEntity stand_in; /* for the latest undeclared entity */
+	char stand_in_text[CATALOG_READER_XML_ENTITY_BYTES_MAX];
 
 	unsigned outer;                      /* open elements that are not collected whole */
 	struct catalog_reader_element whole; /* the element being collected */
@@ -388,22 +390,31 @@ static void on_text(void *parser, const xmlChar *bytes, int len)
 		count(reading, (size_t)len);
 }
 
-/* Undeclared HTML entities such as "&eacute;" are kept verbatim, to be decoded with the text.  In
- * an attribute they are lost. */
-static void on_reference(void *parser, const xmlChar *name)
+/* An undeclared entity, such as HTML's "&eacute;", expands to its own reference, which is decoded
+ * later with the text.  The expansion refers only to a predefined entity, so one stand-in suffices.
+ */
+static xmlEntity *on_reference(void *parser, const xmlChar *name)
 {
-	static const char *const parts[] = {"&", NULL, ";"};
+	struct reading *reading = reading_of(parser);
+	xmlEntity *declared = xmlSAX2GetEntity(parser, name);
+	int len;
 
-	if (((xmlParserCtxt *)parser)->instate == XML_PARSER_ATTRIBUTE_VALUE)
-		return;
-	for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) {
-		const char *part = parts[i] != NULL ? parts[i] : (const char *)name;
-
-		on_text(parser, (const xmlChar *)part, (int)strlen(part));
-	}
+	if (declared != NULL)
+		return declared;
+	len = snprintf(reading->stand_in_text, sizeof reading->stand_in_text, "&amp;%s;",
+		       (const char *)name);
+	if ((size_t)len >= sizeof reading->stand_in_text)
+		return NULL;
+	reading->stand_in = (xmlEntity){.type = XML_ENTITY_DECL,
+					.etype = XML_INTERNAL_GENERAL_ENTITY,
+					.name = name,
+					.orig = (xmlChar *)reading->stand_in_text,
+					.content = (xmlChar *)reading->stand_in_text,
+					.length = len};
+	return &reading->stand_in;
 }
 
-static void on_error(void *parser, xmlError *error)
+static void on_error(void *parser, CATALOG_READER_XML_ERROR *error)
 {
 	struct reading *reading = reading_of(parser);
 	const char *text = error->message == NULL ? "not valid XML" : error->message;
@@ -521,7 +532,8 @@ static xmlParserCtxt *new_parser(struct reading *reading)
 	handler.cdataBlock = on_text;
 	handler.comment = NULL;
 	handler.processingInstruction = NULL;
-	handler.reference = on_reference;
+	handler.reference = NULL;
+	handler.getEntity = on_reference;
 	handler.externalSubset = NULL;
 	handler.resolveEntity = NULL;
 	handler.serror = on_error;
@@ -529,7 +541,6 @@ static xmlParserCtxt *new_parser(struct reading *reading)
 	if (parser == NULL)
 		return NULL;
 	parser->_private = reading;
-	parser->hasExternalSubset = 1; /* makes undeclared entities non-fatal */
 	return parser;
 }
 

@@ -4,6 +4,7 @@
 #include <libxml/HTMLparser.h>
 #include <libxml/xpath.h>
 
+#include "catalog/reader/core/xml.h"
 #define THEME "http://publications.europa.eu/resource/authority/data-theme/"
 
 static void publish(void)
@@ -64,7 +65,7 @@ static const char *const targets[] = {
 #define TARGETS (sizeof targets / sizeof targets[0])
 
 /* The parser is older than some elements. */
-static void on_error(void *arg, xmlErrorPtr error)
+static void on_error(void *arg, CATALOG_READER_XML_ERROR *error)
 {
 	unsigned *count = arg;
 

@@ -133,11 +133,27 @@ static void test_entities_of_the_file_are_read(void **state)
 	tells("<!DOCTYPE r [<!ENTITY a \"h\xc3\xa4\">]><r k=\"&a;\">&a;, &a; &amp; &#228;</r>",
 	      "{\"@value\":\"h\xc3\xa4, h\xc3\xa4 & \xc3\xa4\",\"k\":\"h\xc3\xa4\"} ");
 	/* HTML's stay for who reads the text. */
-	tells("<r k=\"a&nbsp;b\">caf&eacute;</r>", "{\"@value\":\"caf&eacute;\",\"k\":\"ab\"} ");
+	tells("<r k=\"a&nbsp;b\">caf&eacute;</r>", "{\"@value\":\"caf&eacute;\",\"k\":\"a&nbsp;b\"} ");
+	tells("<?xml version=\"1.0\" standalone=\"yes\"?><r>&Eacute;t&eacute;&eacute;</r>",
+	      "\"&Eacute;t&eacute;&eacute;\" ");
 	tells("<!DOCTYPE r SYSTEM \"http://example.org/ddi.dtd\"><r>caf&eacute;</r>",
 	      "\"caf&eacute;\" ");
 	assert_int_equal(read_bytes(bomb, strlen(bomb), &told, &error), -EBADMSG);
 	assert_non_null(strstr(error.text, "contain elements or other entities"));
+}
+
+/* libxml2 2.9 reports a loop after 10,000 references that it cannot resolve. */
+static void test_a_large_file_may_have_many_undeclared_entities(void **state)
+{
+	struct catalog_buffer text = {0};
+
+	(void)state;
+	assert_int_equal(catalog_buffer_print(&text, "<a>"), 0);
+	for (int i = 0; i < 50000; i++)
+		assert_int_equal(catalog_buffer_print(&text, "caf&eacute; "), 0);
+	assert_int_equal(catalog_buffer_print(&text, "<r>th&eacute;</r></a>%c", 0), 0);
+	tells((const char *)text.bytes, "<a \"th&eacute;\" a> ");
+	catalog_buffer_close(&text);
 }
 
 static void test_a_bad_byte_costs_its_record_alone(void **state)
@@ -246,6 +262,7 @@ static void test_random_elements_are_what_they_say(void **state)
 TEST_MAIN("catalog/reader/xml/elements", cmocka_unit_test(test_elements_are_values),
 	  cmocka_unit_test(test_markup_is_text),
 	  cmocka_unit_test(test_entities_of_the_file_are_read),
+	  cmocka_unit_test(test_a_large_file_may_have_many_undeclared_entities),
 	  cmocka_unit_test(test_a_bad_byte_costs_its_record_alone), cmocka_unit_test(test_limits),
 	  cmocka_unit_test(test_a_file_that_breaks_off_tells_what_came_before),
 	  cmocka_unit_test(test_random_elements_are_what_they_say))
