@@ -28,7 +28,7 @@ def is_text_field:
 # A level in an unknown field counts too, because its name may be misspelt.
 def classification:
   (member("classification"),
-   (objects | to_entries[] | select((.value | strings | is_level) and (.key | is_text_field | not)) | .value),
+   (objects | to_entries[] | select((.key | is_text_field | not) and (.value | strings | is_level)) | .value),
    (member("customProperties") | arrays[] | select(word("property") | names_level) | member("value")
     | if type == "array" then .[] else . end | select(tostring | test("^(none|open|unclassified|false)$"; "i") | not)),
    (member("tags") | arrays[] | strings | [splits("\\s*[:=]\\s*")]
