@@ -62,7 +62,9 @@ AS_IF([test -z "$PKG_CONFIG"],
 # Debian names it, with the command that brings it.
 AC_DEFUN([FC_PACKAGE], [
   PKG_CHECK_MODULES([$1], [$2], [], [
-    AC_MSG_ERROR([$2 not found: apt-get install $3])])])
+    found=`$PKG_CONFIG --modversion m4_bpatsubst([$2], [ .*]) 2>/dev/null`
+    AS_IF([test -z "$found"], [AC_MSG_ERROR([$2 not found: apt-get install $3])])
+    AC_MSG_ERROR([$2 is required, and this system has version $found: $$1_PKG_ERRORS])])])
 
 FC_PACKAGE([SODIUM],   [libsodium >= 1.0.18], [libsodium-dev])
 FC_PACKAGE([NETTLE],   [nettle >= 3.7], [nettle-dev])
