@@ -41,7 +41,6 @@ lint: $(BUILT_SOURCES)
 
 # What npm brought for tests.
 distclean-local:
-	rm -rf lint-cache
 	rm -rf tests/assistant/node_modules tests/assistant/npm.log tests/browser/node_modules tests/browser/npm.log
 	rm -rf tests/catalog/export/shapes/node_modules tests/catalog/export/shapes/package-lock.json
 	test "$(srcdir)" = . || rm -f tests/assistant/package.json tests/browser/package.json \

@@ -3,6 +3,7 @@
 # shellcheck source=tests/cli/nodes.sh
 . "${srcdir:?}/tests/cli/nodes.sh"
 unset FEDCAT_URL XDG_STATE_HOME XDG_DATA_HOME http_proxy https_proxy HTTPS_PROXY all_proxy ALL_PROXY no_proxy NO_PROXY || :
+export RELEASES_CACHE="${RELEASES_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/fedcat/releases}"
 export HOME="$work/home"
 mkdir "$HOME"
 

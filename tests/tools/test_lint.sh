@@ -9,10 +9,11 @@ cd "$srcdir"
 cp -R --parents .clang-format .clang-tidy .gitignore tools/dev/lint tools/dev/lint-paths tools/dev/linting "$work/first"
 chmod -R u+w "$work"
 cd "$work/first"
-for installed in "${LINT_CACHE:-$top_builddir/lint-cache}"/npm-*/installed; do
+for installed in "${LINT_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/fedcat/lint}"/npm-*/installed; do
 	[ ! -e "$installed" ] || ln -s "${installed%/*}" "$work/cache/"
 done
 export LINT_CACHE=$work/cache
+unset LINT_ANALYSE_SINCE
 
 fail() {
 	echo "FAILED: $*"
@@ -72,6 +73,21 @@ END
 rm typed.js tools/typed # the slowest checks
 lint 1
 says core.DivideZero SC2034 F401 no-undef
+
+# Only the analyser is limited to changed files, and a result without it never counts as a full one.
+printf '#include <stdlib.h>\n\nint parse(const char *text)\n{\n\treturn atoi(text);\n}\n' >tools/parse.c
+LINT_ANALYSE_SINCE=HEAD lint 1 tools/share.c
+says "analysing all files" core.DivideZero
+git init -q . && git add tools/share.c tools/parse.c
+release=$(git write-tree)
+LINT_ANALYSE_SINCE=$release lint 0 tools/share.c
+LINT_ANALYSE_SINCE=$release lint 1 tools/parse.c
+says cert-err34-c
+lint 1 tools/share.c
+cp tools/share.c tools/new.c
+echo '/* Edited. */' >>tools/share.c
+LINT_ANALYSE_SINCE=$release lint 1 tools/share.c tools/new.c
+says 'share.c.*core.DivideZero' 'new.c.*core.DivideZero'
 
 mkdir "$work/bin"
 ln -s "$(python3 -c 'import sys; print(sys.executable)')" "$work/bin/python3"

@@ -2,7 +2,8 @@
 # Build the programs of a release from the git history, and print the directory that contains them.
 # Usage: build_release.sh VERSION
 # The file tests/upgrade/releases gives the commit of each version.
-# The programs are cached in build-releases/COMMIT.  Exits with 77 (skip) if the history is absent.
+# The programs are cached by commit in RELEASES_CACHE, by default $XDG_CACHE_HOME/fedcat/releases.
+# Exits with 77 (skip) if the history is absent.
 set -euo pipefail
 version=${1:?usage: build_release.sh VERSION}
 top=$(cd "$(dirname "$0")/../.." && pwd)
@@ -11,7 +12,7 @@ commit=$(awk -v version="$version" '$1 == version {print $2}' "$top/tests/upgrad
 	echo "FAILED: tests/upgrade/releases does not list the version $version" >&2
 	exit 1
 }
-programs=$top/build-releases/$commit
+programs=${RELEASES_CACHE:-${XDG_CACHE_HOME:-~/.cache}/fedcat/releases}/$commit
 
 skip() {
 	echo "SKIPPED: cannot build release $version: $*" >&2
@@ -21,7 +22,7 @@ skip() {
 git -C "$top" rev-parse --git-dir >/dev/null # any other problem with git is a failure
 git -C "$top" cat-file -e "$commit^{commit}" 2>/dev/null || skip "the clone lacks that commit; run git fetch --unshallow"
 
-mkdir -p "$top/build-releases"
+mkdir -p "${programs%/*}"
 exec 9>"$programs.lock"
 flock 9 # tools/check starts this build ahead of the test that needs it
 
@@ -40,9 +41,10 @@ if ! libraries=$(LC_ALL=C ldd "${names[@]/#/$programs/}" 2>&1) || [[ $libraries 
 	# The empty environment keeps out the flags of the make that runs the tests.
 	(cd "$source" && nice -n 19 env -i PATH="$PATH" sh -ec '
 		autoreconf -i
-		./configure --disable-dependency-tracking --with-build-id="$1" CFLAGS="-O0 -pipe" LDFLAGS=-s
+		./configure --disable-dependency-tracking --with-build-id="$1" LDFLAGS=-s \
+			CFLAGS="-O0 -pipe -w -ftrack-macro-expansion=0"
 		shift
-		make -j"$(nproc)" "$@"' sh "$commit" "${names[@]}") >"$programs.log" 2>&1 || {
+		make -j"$(nproc)" SHELL=/bin/sh "$@"' sh "$commit" "${names[@]}") >"$programs.log" 2>&1 || {
 		tail -n 30 "$programs.log" >&2
 		echo "FAILED: cannot build release $version; the full output is in $programs.log" >&2
 		exit 1
