@@ -14,5 +14,7 @@ list TESTS='$(UNIT_TESTS) $(FUZZ_TARGETS)' | sort -u - staged >listed
 ! uniq -d staged | grep . || fail "these tests are listed more than once"
 list TESTS='$(SANITIZE_TESTS)' | sort >sanitized
 ! comm -23 sanitized staged | grep . || fail "these tests are in SANITIZE_TESTS twice, or in no other list"
+awk '!/^#/ {print $1}' "$srcdir/tests/short.txt" | sort >shortened
+! comm -23 shortened listed | grep . || fail "tests/short.txt names tests that do not exist"
 ! grep -rnIE --exclude-dir=node_modules '^\s*(import|from [a-z_.]+ import|from) \(?([a-z_]+(\.|, ))*test_' "$srcdir/tests" ||
 	fail "these lines import a test; move the shared code to a support module"

@@ -4,7 +4,7 @@ AM_DEFAULT_SOURCE_EXT = .c
 
 # Add each test to exactly one of these lists: the stage of tools/check that runs it.  It may use the packages of that
 # stage in tools/packages.  A script needs no other line; a program also goes into check_PROGRAMS.
-# Under 10 CPU seconds:
+# Under 10 CPU seconds, or with short cases in tests/short.txt:
 DEFAULT_TESTS =
 # cmocka programs of the default stage; these are added to check_PROGRAMS and SANITIZE_TESTS below:
 UNIT_TESTS =
@@ -34,7 +34,7 @@ SANITIZE_TESTS =
 
 EXTRA_DIST += %D%/shared_data.h %D%/shared_data.py %D%/shared_data.sh
 EXTRA_DIST += %D%/lsan.supp %D%/needs.sh %D%/relevance/queries.json %D%/founder.h %D%/scratch.h %D%/test.h
-EXTRA_DIST += %D%/changed.sh %D%/json_file.h %D%/timed.sh %D%/threats.md
+EXTRA_DIST += %D%/changed.sh %D%/json_file.h %D%/short.txt %D%/skips.txt %D%/timed.sh %D%/threats.md
 LOG_COMPILER = $(srcdir)/%D%/timed.sh
 
 # =2: cmocka catches these signals itself and would hide ASan's stack trace.  SIGILL is what
@@ -59,6 +59,7 @@ DEFAULT_TESTS += %D%/check_lists.sh
 DEFAULT_TESTS += %D%/check_security.sh
 DEFAULT_TESTS += %D%/check_word_scripts.py
 DEFAULT_TESTS += %D%/check_words.sh
+DEFAULT_TESTS += %D%/tools/test_check.sh
 LINT_TESTS += %D%/check_dist.sh
 LINT_TESTS += %D%/tools/test_lint.sh
 
@@ -112,6 +113,7 @@ $(CHECK): AM_MAKEFLAGS = PROGRAMS= LIBRARIES= MANS= DATA= check_PROGRAMS="`$(NEE
 # For tools/check.  To select a stage: make list-tests TESTS='$(SLOW_TESTS)'
 list-tests:
 	@printf '%s\n' $(TESTS)
+test-programs: $(check_PROGRAMS)
 list-needs:
 	@$(NEEDS) $(TESTS)
 

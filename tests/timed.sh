@@ -1,4 +1,10 @@
 #!/bin/bash
 # Run a test, and end its log with the seconds that it took, for tools/check.  Usage: timed.sh TEST
+# With TEST_CASES=short, a test in tests/short.txt runs only its short cases.
+if [ "${TEST_CASES:-}" = short ]; then
+	while read -r test variable; do
+		[[ /$1 != */"$test" ]] || export "${variable?}"
+	done <"${srcdir:?}/tests/short.txt"
+fi
 TIMEFORMAT=$'\ntest time: %1R elapsed, %1U user, %1S system'
 time "$@"

@@ -4,6 +4,8 @@ PATH=$top_builddir:$PATH
 unset FEDCAT_DIR NO_COLOR COLUMNS LC_ALL LC_MESSAGES LANG || :
 # shellcheck source=tests/cli/omit.sh
 . "${srcdir:?}/tests/cli/omit.sh"
+# shellcheck source=tests/cli/jq.sh
+. "${srcdir:?}/tests/cli/jq.sh"
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 cd "$work"

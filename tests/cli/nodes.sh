@@ -6,6 +6,8 @@ PATH=$top_builddir:$PATH
 unset FEDCAT_DIR NOTIFY_SOCKET NO_COLOR COLUMNS LC_ALL LANG || :
 # shellcheck source=tests/cli/omit.sh
 . "${srcdir:?}/tests/cli/omit.sh"
+# shellcheck source=tests/cli/jq.sh
+. "${srcdir:?}/tests/cli/jq.sh"
 work=$(mktemp -d /tmp/fedcat.XXXXXX) # short: the path of a socket has 107 bytes
 nodes=
 clean() {

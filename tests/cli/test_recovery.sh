@@ -93,6 +93,8 @@ published 301 305
 are_good 305 a b c
 [ "$(ask a .signing.confirmed)" = true ] || fail "a: $(ask a .signing)"
 
+[ -z "${TEST_SHORT:-}" ] || exit 0
+
 # Last week's backup is put back.
 stop a
 cp -a "$a/store" kept

@@ -63,6 +63,8 @@ code=0
 fedcat verify after.proof --charter federation/charter >out 2>&1 || code=$?
 [ "$code" -eq 6 ] && grep -q "download the current charter" out || fail "an old charter: $code, $(cat out)"
 
+[ -z "${TEST_SHORT:-}" ] || exit 0
+
 # By a file.
 fedcat key rotate --output rotate.txt --dir "$(dir two)" >out || fail "rotate by a file"
 grep -q "Signatures: 1 of 2 required (new council: 1 of 2)" out || fail "both keys do not sign: $(cat out)"

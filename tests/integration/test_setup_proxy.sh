@@ -5,8 +5,9 @@ set -eu
 PATH=$PATH:/usr/sbin
 if [ -z "${OWN_SYSTEM:-}" ]; then
 	namespaces=(unshare --user --map-root-user --net --mount --pid --fork --kill-child --mount-proc)
-	if ! hash caddy nginx || ! "${namespaces[@]}" true; then
-		echo "skipped: needs caddy, nginx and namespaces"
+	hash caddy nginx || exit
+	if ! "${namespaces[@]}" true; then
+		echo "skipped: cannot create namespaces"
 		exit 77
 	fi
 	OWN_SYSTEM=yes exec "${namespaces[@]}" "$0"

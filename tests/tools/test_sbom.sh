@@ -3,6 +3,7 @@
 # works without dpkg, and is not written if it would be incomplete.
 set -euo pipefail
 : "${srcdir:?}" "${top_builddir:?}"
+. "$srcdir/tests/cli/jq.sh"
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 cd "$work"
@@ -56,6 +57,8 @@ if version=$(dpkg-query -W -f '${Version}' libsodium23 2>/dev/null); then
 	holds packages.json "a library without a package" 'all(libraries; .externalRefs[0].referenceLocator | startswith("pkg:deb/"))'
 	holds packages.json "the NTIA minimum elements" 'all(.packages[]; .name and .versionInfo and .supplier)'
 fi
+
+[ -z "${TEST_SHORT:-}" ] || exit 0
 
 TZ=Asia/Tokyo sbom | cmp - packages.json || fail "a second run gives another document"
 programs=("${programs[0]}")

@@ -3,7 +3,7 @@
 set -eu
 . "${srcdir:?}/tests/cli/nodes.sh"
 
-facts() { jq -cS '{member, id, listing}' "$1" | sort; }
+facts() { jq -c '{member, id, listing}' "$1" | sort; }
 are_alike() { [ "$(ask harbour .vector)" = "$(ask museum .vector)" ]; }
 # holds DIRECTORY: the listings are those that were exported.
 holds() {

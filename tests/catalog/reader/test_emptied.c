@@ -105,8 +105,14 @@ static void test_whatever_is_left_out_the_rest_is_read_or_refused(void **state)
 	(void)state;
 	assert_true(emptied_each("reader_xml", vary_markup) > 500);
 	assert_true(emptied_each("reader_rdf", vary_text) > 50);
+}
+
+static void test_yaml_with_parts_left_out(void **state)
+{
+	(void)state;
 	assert_true(emptied_each("reader_yaml", vary_text) > 50);
 }
 
 TEST_MAIN("catalog/reader emptied",
-	  cmocka_unit_test(test_whatever_is_left_out_the_rest_is_read_or_refused))
+	  cmocka_unit_test(test_whatever_is_left_out_the_rest_is_read_or_refused),
+	  cmocka_unit_test(test_yaml_with_parts_left_out))

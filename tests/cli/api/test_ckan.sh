@@ -39,7 +39,7 @@ ask_as refuse "$url"
 # Both nodes say the same, but for where they are and when it came.
 for one in nbs uni; do
 	get $one '/api/3/action/package_search?sort=name+asc' |
-		jq -S '[.result.results[] | {id, name, title, tags, resources: [.resources[] | {id, url}]}]' >"$one.json"
+		jq '[.result.results[] | {id, name, title, tags, resources: [.resources[] | {id, url}]}]' >"$one.json"
 done
 cmp nbs.json uni.json || fail "two nodes give other names"
 

@@ -36,8 +36,8 @@ same() {
 	[ -s local.txt ] || fail "$* printed nothing"
 }
 text() { grep -v '^Attested \|^Citation '; }
-listing() { jq -S 'del(.receipt, .log, .verification, .member.state, .member.has_node, .member.current, .member.old, .checkpoint.note)'; }
-hits() { jq -S 'del(.hits[].receipt, .hits[].log)'; }
+listing() { jq 'del(.receipt, .log, .verification, .member.state, .member.has_node, .member.current, .member.old, .checkpoint.note)'; }
+hits() { jq 'del(.hits[].receipt, .hits[].log)'; }
 same text show nbs/rice-1
 same text show rice-2
 same text show nbs/rice-12

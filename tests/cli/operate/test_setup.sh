@@ -44,6 +44,8 @@ expect 4 setup node --as nbs=Other,country=KE
 expect 4 setup node --create Other
 snapshot node | diff before - || fail "a repeated run changed files"
 
+[ -z "${TEST_SHORT:-}" ] || exit 0
+
 # Changed options take effect, and the others keep their values.
 echo 'pass # word' >password
 closed_port=$(python3 -c 'import socket; print(socket.create_server(("127.0.0.1", 0)).getsockname()[1])')

@@ -32,6 +32,8 @@ has hd/nbs/config "old-urls = second.localhost,third.localhost/data"
 expect 0 setup hd/nbs --old-urls second.localhost
 has hd/nbs/editor/config "old-inbox-urls = second.localhost/requests"
 
+[ -z "${TEST_SHORT:-}" ] || exit 0
+
 # The editor's host name needs its own confirmation, and a refusal or failure changes nothing.
 snapshot hd/nbs >before
 expect 4 setup hd/nbs --yes --url https://fourth.localhost --editor-url https://work.localhost

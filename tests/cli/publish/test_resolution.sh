@@ -29,7 +29,7 @@ cp -a "$(dir a)" empty
 for file in rdf.ttl data.json ckan.json table.csv; do
 	fedcat publish $file --dir "$(dir a)" >out || fail "cannot publish $file"
 done
-listings() { fedcat export --format native --dir "$1" | jq -cS '{id, listing}' | sort; }
+listings() { fedcat export --format native --dir "$1" | jq -c '{id, listing}' | sort; }
 listings "$(dir a)" >stored
 [ "$(jq -c 'select(.id == "table" or .id == "json").listing.extra' stored | tr -d '\n')" = \
 	'{"spatialResolutionInMeters":30.5,"temporalResolution":"PT1H30M"}{"Spatial resolution in meters":"30.5","Temporal resolution":"PT1H30M"}' ] ||

@@ -60,7 +60,7 @@ printf '%s\t%s\n' hôpital hospital lit bed pluie rain école school route road 
 
 # Translations enter the main list, unless they are turned off.
 first() {
-	fedcat search "$@" --json --lang en | jq -S 'del(.others, .searched, .untranslated)'
+	fedcat search "$@" --json --lang en | jq 'del(.others, .searched, .untranslated)'
 }
 first hospital beds >without
 expect 0 fedcat dictionary

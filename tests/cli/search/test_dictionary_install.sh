@@ -120,3 +120,4 @@ finds sun es-sun
 expect 0 fedcat dictionary remove terms-eng-spa freedict-eng-fra freedict-fra-eng
 expect 0 fedcat search rain --lang en --json
 ! grep -q fr-rain out || fail "the removed dictionaries still translate"
+[ "$(id -u)" -eq 0 ] || end_test "the installation of packages for another user's node, which needs root"

@@ -300,6 +300,8 @@ def main() -> None:
         test_pages(site, amina)
         test_language(site)
         test_host(site, amina)
+        if os.environ.get("TEST_SHORT"):
+            return
         test_every_route(site, amina)
         test_origin_substitutes(site, amina)
         test_many_parameters(site)
