@@ -18,7 +18,8 @@ EXTRA_DIST += %D%/check %D%/demo %D%/demo-data/health.csv %D%/demo-data/statisti
 	%D%/demo-data/ferries.odcs.yaml %D%/demo-data/inventory.csv %D%/demo-data/files %D%/demo-serve \
 	%D%/demo-hosted \
 	%D%/demo-data/university.ttl %D%/install-packages %D%/packages
-EXTRA_DIST += %D%/dev/check-debian %D%/dev/docs-tables %D%/dev/draw-world %D%/dev/install-engine %D%/dev/lint \
+EXTRA_DIST += %D%/dev/check-debian %D%/dev/check-minimal
+EXTRA_DIST += %D%/dev/docs-tables %D%/dev/draw-world %D%/dev/install-engine %D%/dev/lint \
 	%D%/dev/lint-paths %D%/dev/linting %D%/dev/reference %D%/dev/screenshots %D%/dev/state_table.py %D%/dev/words
 
 # What fedcat is made of, but its main(), so that tests can link it.

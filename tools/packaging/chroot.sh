@@ -1,9 +1,10 @@
 # shellcheck shell=bash
-# Minimal Debian systems in directories, for tools/release, tools/dev/check-debian and tests.  They need root.
+# Minimal Debian systems in directories, for tools/release, the checks in tools/dev and tests.  They need root.
 #
 # The caller defines `fail MESSAGE`, and sets these variables:
 #   root         the directory of the system
 #   environment  an array of NAME=VALUE for scripts that run in it
+#   mounts       optional; an array with three items for each directory: the source, its path in the system, and ro or rw
 
 # Print the address of the machine's apt mirror with this label, or nothing.
 apt_mirror() { # Debian|Debian-Security
@@ -11,12 +12,27 @@ apt_mirror() { # Debian|Debian-Security
 	apt-get indextargets --format '$(REPO_URI)' 'Created-By: Packages' "Label: $1" | sed -n 1p
 }
 
+# In a new mount namespace: mount the directories, and run the command in the system.
+enter_system() { # ROOT [SOURCE TARGET ro|rw]... -- COMMAND...
+	local system=$1
+	shift
+	mount --rbind "$system" "$system"
+	mount -t proc proc "$system/proc"
+	mount --rbind /dev "$system/dev"
+	while [ "$1" != -- ]; do
+		mount --bind --mkdir -o "$3" "$1" "$system$2"
+		shift 3
+	done
+	# The kernel allows user namespaces only if the root directory is that of the mount namespace.
+	cd "$system" && mount --move . / && exec chroot . "${@:2}"
+}
+
 # Run a script in the system's /src.  Its mounts and processes end with its namespaces.
 inside() { # SCRIPT [ARGUMENT]...
 	# shellcheck disable=SC2016,SC2154
 	unshare --mount --propagation private --pid --fork --kill-child \
-		sh -ec 'mount -t proc proc "$0/proc"; mount --rbind /dev "$0/dev"; exec chroot "$0" "$@"' \
-		"$root" env -i PATH=/usr/lib/ccache:/usr/sbin:/usr/bin HOME=/root LANG=C.UTF-8 DEBIAN_FRONTEND=noninteractive \
+		bash -ec "$(declare -f enter_system)"'; enter_system "$@"' bash "$root" "${mounts[@]}" -- \
+		env -i PATH=/usr/lib/ccache:/usr/sbin:/usr/bin HOME=/root LANG=C.UTF-8 DEBIAN_FRONTEND=noninteractive \
 		${http_proxy:+"http_proxy=$http_proxy"} CCACHE_DIR=/root/.cache/ccache "${environment[@]}" \
 		bash -o pipefail -ec "cd /src; $1"$'\nexit' bash "${@:2}"
 }
