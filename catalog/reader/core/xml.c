@@ -35,13 +35,14 @@ static void disable_loading(void)
 xmlParserCtxt *catalog_reader_xml_parser_new(xmlSAXHandler *handler, void *arg)
 {
 	static pthread_once_t once = PTHREAD_ONCE_INIT;
+	/* In current versions of libxml2, these options also silence the error callback. */
+	int quiet = handler->serror == NULL ? XML_PARSE_NOERROR | XML_PARSE_NOWARNING : 0;
 	xmlParserCtxt *parser;
 
 	(void)pthread_once(&once, disable_loading); /* fails only for invalid arguments */
 	parser = xmlCreatePushParserCtxt(handler, arg, NULL, 0, NULL);
 	if (parser != NULL) /* all of these options are known */
-		(void)xmlCtxtUseOptions(parser, XML_PARSE_NOENT | XML_PARSE_NONET |
-							XML_PARSE_NOERROR | XML_PARSE_NOWARNING);
+		(void)xmlCtxtUseOptions(parser, XML_PARSE_NOENT | XML_PARSE_NONET | quiet);
 	return parser;
 }
 

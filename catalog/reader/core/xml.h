@@ -30,6 +30,9 @@
 #define CATALOG_READER_XML_ENTITY_BYTES_MAX 256 /* an entity's text */
 #define CATALOG_READER_XML_NAME_BYTES       64
 
+/* The versions of libxml2 have different messages for this. */
+#define CATALOG_READER_XML_TRUNCATED "unexpected end of file (a closing tag is missing)"
+
 struct _xmlParserCtxt;
 struct _xmlSAXHandler;
 

@@ -30,6 +30,7 @@ struct catalog_reader_raptor {
 	bool is_xml;
 	struct catalog_reader_xml_gate gate;
 	uint64_t silent_bytes; /* XML since the last statement, with its entities expanded */
+	uint64_t newlines;     /* in the XML so far */
 };
 
 static void fail(struct catalog_reader_raptor *raptor, int line, const char *text)
@@ -252,6 +253,19 @@ static bool is_answer(const char *root)
 	return strcmp(root, "OAI-PMH") == 0 || strncmp(root, "GetRecord", 9) == 0;
 }
 
+static int end_xml(struct catalog_reader_raptor *raptor)
+{
+	struct catalog_reader_raptor_error *error = &raptor->error;
+
+	if (parse(raptor, (struct catalog_span){NULL, 0}, true) == -EBADMSG &&
+	    (strstr(error->text, "Extra content") != NULL ||
+	     strstr(error->text, "Premature end") != NULL)) {
+		error->line = raptor->newlines + 1;
+		snprintf(error->text, sizeof error->text, CATALOG_READER_XML_TRUNCATED);
+	}
+	return raptor->result;
+}
+
 /* A catalog_reader_xml_parse. */
 static int parse_xml(void *arg, struct catalog_span bytes)
 {
@@ -267,11 +281,13 @@ static int parse_xml(void *arg, struct catalog_span bytes)
 	    raptor_parser_set_option(raptor->parser, RAPTOR_OPTION_SCANNING, NULL, 1) != 0)
 		return -ENOMEM;
 	raptor->silent_bytes += bytes.len;
-	for (size_t i = 0; i < bytes.len; i++)
+	for (size_t i = 0; i < bytes.len; i++) {
+		raptor->newlines += bytes.bytes[i] == '\n';
 		if (bytes.bytes[i] == '&')
 			raptor->silent_bytes += raptor->gate.entity_bytes;
+	}
 	if (raptor->silent_bytes <= SILENT_BYTES_MAX)
-		return parse(raptor, bytes, bytes.len == 0);
+		return bytes.len > 0 ? parse(raptor, bytes, false) : end_xml(raptor);
 	fail(raptor, line_of(raptor), "more than 16 MiB of input without an RDF statement");
 	return raptor->result;
 }

@@ -422,9 +422,10 @@ static void on_error(void *parser, CATALOG_READER_XML_ERROR *error)
 	/* Ignore non-fatal errors, such as an undeclared prefix. */
 	if (error->level != XML_ERR_FATAL || reading->message[0] != '\0')
 		return;
-	if (error->code == XML_ERR_DOCUMENT_END && reading->depth + reading->outer > 0)
-		text = "unexpected end of file (a closing tag is missing)";
-	if (strstr(text, "Huge input lookup") != NULL)
+	if ((error->code == XML_ERR_DOCUMENT_END || error->code == XML_ERR_TAG_NOT_FINISHED) &&
+	    reading->depth + reading->outer > 0)
+		text = CATALOG_READER_XML_TRUNCATED;
+	if (strstr(text, "Huge input lookup") != NULL || strstr(text, "Buffer size limit") != NULL)
 		text = "a tag, comment or CDATA section is too long (limit 10 MB)";
 	reading->line = error->line;
 	snprintf(reading->message, sizeof reading->message, "%s", text);

@@ -5,6 +5,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include <libxml/xmlversion.h>
 #include <unicode/ucnv.h>
 
 #include "catalog/reader/rdf/raptor.h"
@@ -135,7 +136,9 @@ static void test_a_short_entity_does_not_grow_without_end(void **state)
 	text[at] = '\0';
 	reading_rdf(text, CATALOG_READER_RDFXML, &reading);
 	assert_int_equal(reading.result, -EBADMSG);
-	assert_non_null(strstr(reading.error.text, "16 MiB"));
+	/* Since 2.11, libxml2 has a lower limit of its own. */
+	assert_non_null(
+		strstr(reading.error.text, LIBXML_VERSION >= 21100 ? "amplification" : "16 MiB"));
 	reading_close(&reading);
 	free(text);
 }
