@@ -150,7 +150,7 @@ holds '.extra.tables == null'
 printf '%s\n' 'ID,Dataset,column_name,data_type' 'kept,Kept,x,y' >kept.csv
 publish kept.csv --source kept --accept-layout --map column_name=extra --map data_type=extra
 publish kept.csv --source kept
-listing kept
+listing kept-kept
 holds '.extra == {column_name: "x", data_type: "y"}'
 
 {
