@@ -2,9 +2,9 @@
 """The dialect that a scan records reaches the snippets, datapackage.json and Croissant."""
 import json
 
+from dialects import TABLES, main
 from client import Site
 from public_pages import portal
-from dialects import TABLES, main
 
 CSVW = "http://www.w3.org/ns/csvw#"
 
