@@ -437,14 +437,11 @@ static void free_secrets(struct node_home_secrets *secrets)
 /* Run the daemon until it stops or restarts.  Automatically assigned ports are saved in the
  * settings, so that a restart keeps them. */
 static int run_once(struct node_reload_settings *settings, const struct node_reload_source *source,
-		    struct node_daemon_kept *kept, bool *ret_restart,
-		    struct node_error *ret_error)
+		    struct node_daemon_kept *kept, bool *ret_restart, struct node_error *ret_error)
 {
 	struct node_config *config = &settings->now;
-	struct node_daemon daemon = {.config = config,
-				     .settings = settings,
-				     .source = source,
-				     .kept = kept};
+	struct node_daemon daemon = {
+		.config = config, .settings = settings, .source = source, .kept = kept};
 	int r;
 
 	/* Name lookups cannot be cancelled, and shutdown waits for them. */
@@ -475,7 +472,7 @@ static int run_once(struct node_reload_settings *settings, const struct node_rel
 	}
 	free_secrets(&kept->secrets);
 	kept->secrets = (struct node_home_secrets){daemon.home.secret, daemon.home.node_secret,
-					      daemon.home.custody_secret};
+						   daemon.home.custody_secret};
 	daemon.home.secret = NULL; /* kept for the next run */
 	daemon.home.node_secret = NULL;
 	daemon.home.custody_secret = NULL;

@@ -133,7 +133,8 @@ static void test_entities_of_the_file_are_read(void **state)
 	tells("<!DOCTYPE r [<!ENTITY a \"h\xc3\xa4\">]><r k=\"&a;\">&a;, &a; &amp; &#228;</r>",
 	      "{\"@value\":\"h\xc3\xa4, h\xc3\xa4 & \xc3\xa4\",\"k\":\"h\xc3\xa4\"} ");
 	/* HTML's stay for who reads the text. */
-	tells("<r k=\"a&nbsp;b\">caf&eacute;</r>", "{\"@value\":\"caf&eacute;\",\"k\":\"a&nbsp;b\"} ");
+	tells("<r k=\"a&nbsp;b\">caf&eacute;</r>",
+	      "{\"@value\":\"caf&eacute;\",\"k\":\"a&nbsp;b\"} ");
 	tells("<?xml version=\"1.0\" standalone=\"yes\"?><r>&Eacute;t&eacute;&eacute;</r>",
 	      "\"&Eacute;t&eacute;&eacute;\" ");
 	tells("<!DOCTYPE r SYSTEM \"http://example.org/ddi.dtd\"><r>caf&eacute;</r>",
