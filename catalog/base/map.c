@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <stddef.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "catalog/base/date.h"
 
@@ -88,7 +89,8 @@ void catalog_map_time(struct catalog_value **map, const char *key, int64_t time_
 {
 	char date[CATALOG_DATE_BYTES_MAX + 1];
 
-	catalog_date_from_seconds(time_s, date);
+	/* An entry's time can be any number, but readers of a date expect the years 1 to 9999. */
+	catalog_date_from_seconds(MIN(MAX(time_s, -62135596800), 253402300799), date);
 	catalog_map_text(map, key, date);
 }
 

@@ -102,6 +102,7 @@ static int write_rdf(struct catalog_export *export, const struct catalog_export_
 	struct catalog_buffer good = {0};
 	int r = 0;
 
+	named.is_for_xml = export->format == CATALOG_EXPORT_RDFXML;
 	if (catalog_url_check(item->uri) != 0) {
 		r = catalog_url_repair(item->uri, &good);
 		if (r == -EBADMSG) {

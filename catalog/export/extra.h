@@ -1,7 +1,15 @@
-/* catalog/export/extra.h - what a reader of RDF has kept of a source, as JSON-LD again.
+/* catalog/export/extra.h - converts "extra" and "policy", which may contain any value, to terms
+ * that the RDF writers can write without further checks.
  *
- * A node that says something loses its name: it is an owl:sameAs, since others may say something
- * else of it.  What is no JSON-LD is left out.
+ * A value that the format cannot express, such as {"@value": null}, is left out.  Terms must not
+ * look looser as a result.  A permission that loses any part is therefore left out as a whole.  If
+ * another part of a policy loses something, such as a prohibition, maker->omits_permissions is set,
+ * and the caller must convert the listing again, which then leaves out all its permissions.  A
+ * policy that lacks a rule inherits from an unknown one, or a licence beside it would seem to be
+ * the whole terms.
+ *
+ * A node with properties loses its IRI to an owl:sameAs, because other listings may describe the
+ * same resource differently.
  */
 #ifndef CATALOG_EXPORT_EXTRA_H
 #define CATALOG_EXPORT_EXTRA_H

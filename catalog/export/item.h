@@ -24,6 +24,7 @@ struct catalog_export_item {
 			    "/checkpoint" etc. are appended; may be NULL */
 	const struct catalog_value *listing;
 	bool shares_landing_page; /* with other listings of the member, so it identifies none */
+	bool is_for_xml; /* its RDF is written as RDF/XML, which cannot express all of it */
 };
 
 /* Hydra pagination of an RDF catalogue. */

@@ -1,10 +1,12 @@
 #include "catalog/export/make.h"
 
+#include <ctype.h>
 #include <errno.h>
 #include <string.h>
 
 #include "catalog/base/iri.h"
 #include "catalog/base/map.h"
+#include "catalog/base/one_of.h"
 #include "catalog/base/url.h"
 
 struct catalog_value *catalog_export_make_pair(struct catalog_export_make *maker, const char *a,
@@ -33,6 +35,23 @@ bool catalog_export_make_is_iri(const char *text)
 	return is;
 }
 
+static bool has_namespace(const char *iri, size_t len, const char *namespace)
+{
+	return strlen(namespace) == len && memcmp(iri, namespace, len) == 0;
+}
+
+/* Whether an element of this name would be syntax (Namespaces in XML, 3; RDF 1.1 XML, 5.1). */
+static bool is_reserved(const char *iri, size_t split)
+{
+	static const char rdf[] = "http://www.w3.org/1999/02/22-rdf-syntax-ns#";
+
+	if (strncmp(iri, rdf, strlen(rdf)) != 0)
+		return has_namespace(iri, split, "http://www.w3.org/2000/xmlns/");
+	return split != strlen(rdf) ||
+	       catalog_one_of_words(iri + split, "RDF Description ID about parseType resource li "
+						 "nodeID datatype bagID aboutEach aboutEachPrefix");
+}
+
 size_t catalog_export_make_split(const char *iri)
 {
 	static const char letters[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_";
@@ -45,6 +64,43 @@ size_t catalog_export_make_split(const char *iri)
 	while (iri[begin] != '\0' && strchr(letters, iri[begin]) == NULL)
 		begin++;
 	return begin < len ? begin : 0;
+}
+
+/* Whether an authority is absent, or is a host with at most a numeric port. */
+static bool has_plain_authority(const char *iri)
+{
+	const char *at = iri + strcspn(iri, ":");
+	size_t digits;
+
+	if (strncmp(at, "://", 3) != 0)
+		return true;
+	at += 3 + strcspn(at + 3, ":@/?#");
+	digits = *at == ':' ? strspn(at + 1, "0123456789") : 0;
+	if (digits > 0 && digits <= 5)
+		at += 1 + digits;
+	return strchr("/?#", *at) != NULL;
+}
+
+/* Parsers that use libxml2 reject a whole document for a namespace that is not a valid URI (RFC
+ * 3986).  They check it with each "&" still escaped. */
+static bool is_namespace(const char *iri, size_t len)
+{
+	const unsigned char *bytes = (const unsigned char *)iri;
+
+	for (size_t i = 0; i < len; i++) {
+		bool is_escape = i + 2 < len && isxdigit(bytes[i + 1]) && isxdigit(bytes[i + 2]);
+
+		if (strchr("&[]", bytes[i]) != NULL || (bytes[i] == '%' && !is_escape))
+			return false;
+	}
+	return has_plain_authority(iri);
+}
+
+bool catalog_export_make_is_element(const char *iri)
+{
+	size_t split = catalog_export_make_split(iri);
+
+	return split > 0 && !is_reserved(iri, split) && is_namespace(iri, split);
 }
 
 struct catalog_value *catalog_export_make_literal(struct catalog_export_make *maker,

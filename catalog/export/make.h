@@ -14,6 +14,8 @@ struct catalog_export_make {
 	const char *tag; /* the language of text, where a format has one of each; may be NULL */
 	struct catalog_export_label *label; /* for shapes only; see catalog/export/label.h */
 	int error;       /* 0, -ENOMEM; then every function does nothing */
+	bool omits_permissions; /* see catalog/export/extra.h */
+	bool is_in_rule;        /* for shapes only: of a policy, where no value may be dropped */
 };
 
 /* Makes the JSON-LD of a property, or NULL if it has none. */
@@ -31,6 +33,9 @@ bool catalog_export_make_is_iri(const char *text);
 /* Where the name of a property begins that RDF/XML can write, after its namespace; 0 if there is
  * none in iri. */
 size_t catalog_export_make_split(const char *iri);
+
+/* Whether RDF/XML can write a property or a type with this IRI as an element. */
+bool catalog_export_make_is_element(const char *iri);
 
 /* value itself, and a list of what make makes of each of list's. */
 struct catalog_value *catalog_export_make_literal(struct catalog_export_make *maker,

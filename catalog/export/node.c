@@ -316,16 +316,27 @@ static void add_services(struct catalog_export_make *maker, struct catalog_value
 	catalog_value_free(all);
 }
 
+static struct catalog_value *make_graph(struct catalog_export_make *maker)
+{
+	struct catalog_value *graph = catalog_map_check(&maker->error, catalog_value_new_list());
+
+	if (graph != NULL)
+		add_dataset(maker, graph);
+	if (maker->error == 0)
+		add_services(maker, graph);
+	return graph;
+}
+
 int catalog_export_node_make(const struct catalog_export_item *item,
 			     struct catalog_value **ret_graph)
 {
 	struct catalog_export_make maker = {.item = item};
-	struct catalog_value *graph = catalog_map_check(&maker.error, catalog_value_new_list());
+	struct catalog_value *graph = make_graph(&maker);
 
-	if (graph != NULL)
-		add_dataset(&maker, graph);
-	if (maker.error == 0)
-		add_services(&maker, graph);
+	if (maker.omits_permissions) { /* also those that were converted before this was known */
+		catalog_value_free(graph);
+		graph = make_graph(&maker);
+	}
 	if (maker.error < 0) {
 		catalog_value_free(graph);
 		return maker.error;

@@ -164,7 +164,7 @@ static void put_node(struct writer *writer, const struct catalog_value *node)
 
 	if (element != NULL && catalog_iri_expand(element, &whole) != 0)
 		writer->error = -ENOMEM;
-	if (whole.len == 0 || catalog_export_make_split((const char *)whole.bytes) == 0) {
+	if (whole.len == 0 || !catalog_export_make_is_element((const char *)whole.bytes)) {
 		element = "rdf:Description";
 		first = 0;
 	}

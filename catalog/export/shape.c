@@ -20,8 +20,7 @@
 #include "catalog/format/build/build.h"
 #include "catalog/base/utf8.h"
 
-#define LIST_COUNT_MAX                                                                             \
-	50 /* of an ordered list: RDF/XML nests each element two levels below the last */
+#define ODRL_RULES "odrl:permission odrl:prohibition odrl:obligation odrl:constraint"
 
 enum kind {
 	TEXT, /* a literal, typed if the rule has a type */
@@ -310,14 +309,12 @@ static struct catalog_value *make_of_words(struct catalog_export_make *maker,
 static struct catalog_value *make_one(struct catalog_export_make *maker, const struct rule *rule,
 				      const struct catalog_value *value);
 
-/* Make {"@list": ...}.  Returns NULL above LIST_COUNT_MAX elements. */
+/* Make {"@list": ...}. */
 static struct catalog_value *make_list(struct catalog_export_make *maker,
 				       const struct catalog_value *list)
 {
 	struct catalog_value *made, *all, *one;
 
-	if (catalog_value_count(list) > LIST_COUNT_MAX)
-		return NULL;
 	made = catalog_map_check(&maker->error, catalog_value_new_map());
 	all = made != NULL ? catalog_map_check(&maker->error, catalog_value_new_list()) : NULL;
 	for (size_t i = 0; i < catalog_value_count(list) && all != NULL; i++) {
@@ -375,7 +372,9 @@ static void join_texts(struct catalog_export_make *maker, const struct rule *rul
 static struct catalog_value *make_property(struct catalog_export_make *maker, const char *name,
 					   const struct catalog_value *values)
 {
-	const struct rule *rule = bsearch(name, rules, COUNT(rules), sizeof *rules, compare_rule);
+	const struct rule *rule =
+		maker->is_in_rule ? NULL
+				  : bsearch(name, rules, COUNT(rules), sizeof *rules, compare_rule);
 	enum often often = rule != NULL ? rule->often : MANY;
 	struct catalog_value *all = catalog_map_check(&maker->error, catalog_value_new_list()),
 			     *one;
@@ -482,6 +481,7 @@ static struct catalog_value *make_node(struct catalog_export_make *maker,
 {
 	struct catalog_value *made = catalog_map_check(&maker->error, catalog_value_new_map()),
 			     *one;
+	const bool is_in_rule = maker->is_in_rule;
 	const char *name;
 
 	for (size_t i = 0; made != NULL && i < catalog_value_count(node) && maker->error == 0;
@@ -490,9 +490,12 @@ static struct catalog_value *make_node(struct catalog_export_make *maker,
 
 		if (strcmp(name, "@id") == 0)
 			catalog_map_put(&maker->error, made, name, catalog_value_clone(value));
-		if (name[0] == '@' || catalog_one_of_texts(name, left_out, COUNT(left_out)))
+		if (name[0] == '@' ||
+		    (!is_in_rule && catalog_one_of_texts(name, left_out, COUNT(left_out))))
 			continue;
+		maker->is_in_rule = is_in_rule || catalog_one_of_words(name, ODRL_RULES);
 		one = make_property(maker, name, value);
+		maker->is_in_rule = is_in_rule;
 		if (one != NULL)
 			catalog_map_put(&maker->error, made, name, one);
 	}

@@ -460,3 +460,5 @@ UNIT_TESTS += %D%/search/translate/test_table
 EXTRA_DIST += tests/cases
 UNIT_TESTS += tests/cases/test_cases
 tests_cases_test_cases_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/export/test_extra
+%C%_export_test_extra_LDADD = $(CATALOG) $(CMOCKA_LIBS)
