@@ -349,7 +349,8 @@ static const char *strategy_of(const struct policy *policy)
 	return strategy != NULL ? strategy : "i";
 }
 
-/* A policy cannot be evaluated if it has an unknown profile or has been replaced. */
+/* A policy cannot be evaluated if it has an unknown profile, has been replaced, or only wraps other
+ * policies. */
 static bool can_be_judged(const struct catalog_value *policy)
 {
 	static const char core[] = "http://www.w3.org/ns/odrl/2";
@@ -367,7 +368,9 @@ static bool can_be_judged(const struct catalog_value *policy)
 	for (size_t i = 0; i < sizeof replaced / sizeof *replaced; i++)
 		if (catalog_value_get(policy, replaced[i]) != NULL)
 			return false;
-	return true;
+	return catalog_value_get(policy, "@graph") == NULL &&
+	       catalog_value_get(policy, "@set") == NULL &&
+	       catalog_value_get(policy, "@list") == NULL;
 }
 
 static bool is_a(const struct catalog_value *policy, const char *kind)
