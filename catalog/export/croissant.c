@@ -611,8 +611,9 @@ static struct catalog_value *make_others(struct catalog_export_make *maker,
 static void add_own(struct catalog_export_make *maker, struct catalog_value *plain,
 		    struct catalog_value *node)
 {
-	static const char *const kept[] = {"license",      "publisher", "datePublished",
-					   "dateModified", "keywords",  "inLanguage"};
+	static const char *const kept[] = {
+		"license",    "publisher",          "datePublished", "dateModified", "keywords",
+		"inLanguage", "conditionsOfAccess", "usageInfo",     "offers"};
 	const struct catalog_export_item *item = maker->item;
 	struct catalog_buffer reference = {0};
 	char version[NAME_BYTES], room[CATALOG_EXPORT_FACTS_LINK_BYTES];

@@ -63,6 +63,8 @@ def test_readers(site: InboxSite) -> None:
     markup = json.loads(script[script.index(">") + 1:script.index("</script>")])
     assert markup["offers"]["eligibleRegion"] == terms["countries"]["codes"] and not markup["isAccessibleForFree"]
     assert markup["conditionsOfAccess"].startswith("On request.") and markup["usageInfo"]["text"] == terms["summary"]
+    croissant = json.loads(reader.get("/listing/nbs/sold.croissant.json").body)
+    assert all(croissant[key] == markup[key] for key in ("conditionsOfAccess", "usageInfo", "offers")), croissant
     buttons = {name: "/request?id=" in reader.get(f"/listing/nbs/{name}").html
                for name in ("sold", "imported", "reserved", "unsaid", "closed", "open")}
     assert [name for name, is_shown in buttons.items() if not is_shown] == ["closed", "open"], buttons
