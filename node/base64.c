@@ -1,6 +1,7 @@
 #include "node/base64.h"
 
 #include "catalog/ledger/proof/note.h"
+#include "node/wipe.h"
 
 struct catalog_value *node_base64_value(struct catalog_span bytes)
 {
@@ -9,7 +10,7 @@ struct catalog_value *node_base64_value(struct catalog_span bytes)
 
 	if (catalog_note_append_base64(&text, bytes) == 0)
 		value = catalog_value_new_string_n((const char *)text.bytes, text.len);
-	catalog_buffer_close(&text);
+	node_wipe_close(&text);
 	return value;
 }
 

@@ -4,6 +4,8 @@
 #include <errno.h>
 #include <stdlib.h>
 
+#include "node/crash.h"
+
 struct queue {
 	struct node_jobs_job *first, *last;
 	size_t waiting, running, running_max;
@@ -39,7 +41,9 @@ static void on_work(uv_work_t *work)
 {
 	struct node_jobs_job *job = work->data;
 
+	node_crash_note_handler("a background job");
 	job->run(job->arg);
+	node_crash_note_handler(NULL);
 }
 
 static void start(struct node_jobs *jobs, enum node_jobs_kind kind);

@@ -9,6 +9,8 @@ libnode_a_SOURCES = \
 	%D%/answer/cut_off.c %D%/answer/cut_off.h \
 	%D%/answer/revoked.c %D%/answer/revoked.h \
 	%D%/answer/expected.c %D%/answer/expected.h \
+	%D%/crash.c %D%/crash.h \
+	%D%/wipe.c %D%/wipe.h \
 	%D%/ask/listeners.c %D%/ask/listeners.h \
 	%D%/ask/relay.c %D%/ask/relay.h \
 	%D%/ask/restricted.c %D%/ask/restricted.h \

@@ -13,6 +13,7 @@
 #include "catalog/base/map.h"
 #include "node/build.h"
 #include "node/clock.h"
+#include "node/crash.h"
 #include "node/home/age.h"
 #include "node/home/services.h"
 #include "node/notify.h"
@@ -269,6 +270,7 @@ int main(int argc, char **argv)
 	struct tools_call call = {0};
 	int r, status = TOOLS_EXIT_OK;
 
+	node_crash_disable_dumps();
 	if (argc == 2 && strcmp(argv[1], "--routes") == 0)
 		return print_routes();
 	words = argc > 0 ? calloc((size_t)argc + 2, sizeof *words) : NULL;

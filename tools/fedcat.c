@@ -9,6 +9,7 @@
 #include "node/ask/relay.h"
 #include "node/ask/signer.h"
 #include "node/build.h"
+#include "node/crash.h"
 #include "node/home/sigbus.h"
 #include "tools/command/call.h"
 #include "tools/command/search/search.h"
@@ -131,6 +132,7 @@ int main(int argc, char **argv)
 	int r, status;
 
 	keep_some_memory();
+	node_crash_disable_dumps();
 	node_sigbus_install();
 	if (argc >= 2 && strcmp(argv[1], NODE_SIGNER_OPTION) == 0)
 		return node_relay_main(argc - 2, argv + 2);

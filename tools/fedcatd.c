@@ -11,6 +11,7 @@
 
 #include "catalog/base/map.h"
 #include "node/build.h"
+#include "node/crash.h"
 #include "node/daemon/check.h"
 #include "node/daemon/daemon.h"
 #include "node/daemon/join.h"
@@ -123,6 +124,7 @@ int main(int argc, char **argv)
 	int status;
 
 	keep_little_memory();
+	node_crash_disable_dumps();
 	node_sigbus_install();
 
 	for (int i = 1; i < argc; i++) {

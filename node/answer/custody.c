@@ -53,6 +53,7 @@
 #include "node/hosting/limits.h"
 #include "node/hosting/list.h"
 #include "node/security.h"
+#include "node/wipe.h"
 
 #define READING   "custody"
 #define NAMED_MAX 25 /* admissions recorded in one sweep; each write delays all publishing */
@@ -406,6 +407,7 @@ static int seal(const struct node_control_options *options, const struct catalog
 	sodium_memzero(&passphrase, sizeof passphrase);
 	if (r == 0 && node_recovery_file_format(&file, text) != 0)
 		r = node_answer_failed(error, -ENOMEM, READING);
+	sodium_memzero(&file, sizeof file);
 	return r;
 }
 
@@ -439,7 +441,7 @@ int node_custody_download(const struct node_control_options *options,
 		r = node_hosting_custody_write(options->dir, &kept, ret_error);
 	if (r == 0)
 		r = answer_key(&kept, "file", &text, ret_answer, ret_error);
-	catalog_buffer_close(&text);
+	node_wipe_close(&text);
 	return r;
 }
 

@@ -16,6 +16,7 @@
 #include "node/answer/control.h"
 #include "node/ask/restricted.h"
 #include "node/home/datadir.h"
+#include "node/wipe.h"
 
 #define READ_BYTES 65536
 /* Replies are asked for one by one, a window of them at most. */
@@ -109,7 +110,7 @@ void node_channel_free(struct node_channel *channel)
 	if (channel == NULL)
 		return;
 	(void)close(channel->fd); /* what matters was acknowledged */
-	catalog_buffer_close(&channel->in);
+	node_wipe_close(&channel->in);
 	free(channel);
 }
 
@@ -190,8 +191,7 @@ static int take_reply(struct node_channel *channel, struct catalog_value **ret_r
 				 ret_reply);
 	if (r != 0)
 		return r == -ENOMEM ? r : -EPROTO;
-	memmove(in->bytes, in->bytes + whole, in->len - whole);
-	in->len -= whole;
+	node_wipe_consume(in, whole);
 	return 0;
 }
 

@@ -29,6 +29,7 @@
 #include "node/ask/reply.h"
 #include "node/ask/signer.h"
 #include "node/home/datadir.h"
+#include "node/wipe.h"
 
 #define GATHERED_BYTES (256u * 1024) /* send when it is more */
 #define OPEN_TRIES     200
@@ -314,7 +315,7 @@ static int receive(struct node_client *client, struct catalog_value **ret_answer
 	else
 		r = node_error_set(error, r, "request to fedcatd in %s failed: %s", client->dir,
 				   node_error_words(r));
-	catalog_value_free(reply);
+	node_wipe_free(reply);
 	return r;
 }
 
@@ -597,7 +598,7 @@ static int ask(struct node_client *client, const struct catalog_value *request,
 		r = no_memory(error);
 	else
 		r = receive(client, ret_answer, error);
-	catalog_buffer_close(&frame);
+	node_wipe_close(&frame);
 	return r;
 }
 
@@ -648,7 +649,7 @@ int node_client_call(struct node_client *client, struct catalog_value *request,
 		r = client->channel != NULL ? ask(client, request, ret_answer, ret_error)
 					    : ask_alone(client, request, ret_answer, ret_error);
 	}
-	catalog_value_free(request);
+	node_wipe_free(request);
 	catalog_value_free(unwanted);
 	return r;
 }

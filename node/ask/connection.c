@@ -17,6 +17,8 @@
 #include "node/ask/restricted.h"
 #include "node/ask/waiting.h"
 #include "node/budget.h"
+#include "node/crash.h"
+#include "node/wipe.h"
 
 enum request_state {
 	REQUEST_DECODING,
@@ -83,7 +85,7 @@ static void free_connection(struct node_connection *connection)
 
 	shared->ended(shared->server, connection);
 	free_requests(connection->idle);
-	catalog_buffer_close(&connection->in);
+	node_wipe_close(&connection->in);
 	free(connection);
 }
 
@@ -157,7 +159,7 @@ static void on_written(uv_write_t *req, int status)
 
 	connection->unsent -= write->bytes.len;
 	connection->writes--;
-	catalog_buffer_close(&write->bytes);
+	node_wipe_close(&write->bytes);
 	free(write);
 	if (connection->closing) {
 		finish_connection(connection);
@@ -192,11 +194,12 @@ static void reply(struct node_connection *connection)
 		if (uv_write(&write->req, (uv_stream_t *)&connection->pipe, &buf, 1, on_written) !=
 		    0) {
 			connection->writes--;
-			catalog_buffer_close(&write->bytes);
+			node_wipe_close(&write->bytes);
 			free(write);
 			write = NULL;
 		}
 	}
+	node_request_wipe(&request->it);
 	request->next = connection->idle;
 	connection->idle = request;
 	if (write == NULL)
@@ -253,6 +256,9 @@ static void run_handle(void *arg)
 					       .arg = request,
 					       .client = (uintptr_t)request->connection};
 	node_budget_set(&request->budget);
+	node_crash_note_handler(node_requests_find(request->it.value)->name);
+	node_crash_note_listing(catalog_value_get_text(request->it.value, "member"),
+				catalog_value_get_text(request->it.value, "id"));
 	node_request_handle(&request->it, request->connection->session);
 	node_budget_set(NULL);
 	if (request->job.kind == NODE_JOBS_WRITE)
@@ -549,6 +555,8 @@ static void on_read(uv_stream_t *stream, ssize_t n, const uv_buf_t *buf)
 	} else if (catalog_buffer_append(&connection->in, buf->base, (size_t)n) != 0) {
 		close_connection(connection);
 	}
+	if (n > 0)
+		explicit_bzero(buf->base, (size_t)n);
 	if (!connection->closing)
 		advance(connection);
 }

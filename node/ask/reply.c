@@ -11,6 +11,7 @@
 #include "catalog/ledger/log/hidden.h"
 #include "catalog/model/stored.h"
 #include "node/answer/control.h"
+#include "node/wipe.h"
 
 int node_reply_frame(const struct catalog_value *message, size_t len_max,
 		     struct catalog_buffer *buffer)
@@ -19,7 +20,9 @@ int node_reply_frame(const struct catalog_value *message, size_t len_max,
 	size_t before = buffer->len, len;
 	int r;
 
-	r = catalog_buffer_append(buffer, header, sizeof header);
+	r = catalog_buffer_reserve(buffer, NODE_WIPE_RESERVED_BYTES);
+	if (r == 0)
+		r = catalog_buffer_append(buffer, header, sizeof header);
 	if (r == 0)
 		r = catalog_value_encode(message, buffer);
 	len = buffer->len - before - (r == 0 ? sizeof header : 0);

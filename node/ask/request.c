@@ -6,13 +6,22 @@
 #include "catalog/base/number.h"
 #include "catalog/base/value_read.h"
 #include "node/ask/reply.h"
+#include "node/wipe.h"
+
+void node_request_wipe(struct node_request *request)
+{
+	node_wipe_consume(&request->bytes, request->bytes.len);
+	if (request->value != NULL)
+		explicit_bzero(request->room.bytes, request->room.room);
+	request->value = NULL;
+}
 
 void node_request_close(struct node_request *request)
 {
+	node_request_wipe(request);
 	catalog_buffer_close(&request->bytes);
-	catalog_buffer_close(&request->reply);
+	node_wipe_close(&request->reply);
 	catalog_buffer_close(&request->room);
-	request->value = NULL;
 }
 
 int node_request_cut(struct catalog_buffer *in, struct node_request *request)
@@ -32,8 +41,7 @@ int node_request_cut(struct catalog_buffer *in, struct node_request *request)
 	r = catalog_buffer_append(&request->bytes, in->bytes + NODE_CONTROL_HEADER_BYTES, len);
 	if (r != 0)
 		return r;
-	in->len -= NODE_CONTROL_HEADER_BYTES + len;
-	memmove(in->bytes, in->bytes + NODE_CONTROL_HEADER_BYTES + len, in->len);
+	node_wipe_consume(in, NODE_CONTROL_HEADER_BYTES + len);
 	return 0;
 }
 
@@ -71,5 +79,5 @@ void node_request_answer(struct node_request *request, int code, struct catalog_
 		/* Short: it fails for want of memory alone, and then the connection ends. */
 		(void)node_reply_frame(value, NODE_CONTROL_REPLY_MAX, &request->reply);
 	}
-	catalog_value_free(value);
+	node_wipe_free(value);
 }

@@ -34,4 +34,7 @@ void node_request_handle(struct node_request *request, struct node_session *sess
 void node_request_answer(struct node_request *request, int code, struct catalog_value *answer,
 			 const struct node_error *error);
 
+/* Overwrite the request once it is answered (node/wipe.h).  Its buffers can be used again. */
+void node_request_wipe(struct node_request *request);
+
 #endif

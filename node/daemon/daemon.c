@@ -22,6 +22,7 @@
 
 #include "node/branding/branding.h"
 #include "node/build.h"
+#include "node/crash.h"
 #include "node/daemon/state.h"
 #include "node/home/datadir.h"
 #include "node/home/keyfile.h"
@@ -275,6 +276,7 @@ static void reload(struct node_daemon *daemon)
 			      "SIGHUP: reload failed, settings unchanged: %s", error.text);
 		return;
 	}
+	node_crash_resume();
 	node_reload_take(daemon->settings, &config, &changed);
 	take_branding(daemon->settings, branding, &changed);
 	node_log_set_level(daemon->log, daemon->config->log_level);

@@ -9,6 +9,7 @@
 #include "gossip/roster.h"
 #include "node/answer/via.h"
 #include "node/ask/channel.h"
+#include "node/crash.h"
 #include "node/decision/file.h"
 #include "node/home/datadir.h"
 #include "node/home/keyfile.h"
@@ -296,6 +297,7 @@ static int open_all(const struct node_config *config, const struct node_home_sec
 		r = node_datadir_charter(dir, &home->charter, ret_error);
 	if (r != 0)
 		return r;
+	node_crash_watch(dir, log, (int64_t)time(NULL));
 	node_results_watch_store(dir);
 	r = node_datadir_store(dir, &home->store, ret_error);
 	if (r == 0)

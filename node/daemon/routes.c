@@ -368,12 +368,14 @@ static const struct node_http_route reads[] = {
 	 .is_for_operator = true,
 	 .is_urgent = true},
 	{.path = "/charter",
+	 .is_replication = true,
 	 .forms = {NODE_HTTP_REQUEST_BYTES},
 	 .parameters = "",
 	 .answer = node_http_node_charter,
 	 .name = "charter",
 	 .summary = "Download the federation's charter"},
 	{.path = "/link",
+	 .is_replication = true,
 	 .forms = {NODE_HTTP_REQUEST_JSON},
 	 .parameters = "",
 	 .answer = node_http_upgrade_answer,
@@ -500,6 +502,7 @@ static const struct node_http_route reads[] = {
 	 .name = "follow",
 	 .summary = "Get changes after a position, to update an external database or index"},
 	{.path = "/api/v1/bundles/{member}",
+	 .is_replication = true,
 	 .forms = {NODE_HTTP_REQUEST_BYTES},
 	 .parameters = "from",
 	 .answer = node_http_bundles_get,
@@ -648,18 +651,21 @@ static const struct node_http_route reads[] = {
 
 	/* Members' logs, for auditors */
 	{.path = "/log/{member}",
+	 .is_replication = true,
 	 .forms = {NODE_HTTP_REQUEST_TEXT},
 	 .parameters = "",
 	 .answer = node_http_log_checkpoint,
 	 .name = "log",
 	 .summary = "Get the signed checkpoint of a member's log"},
 	{.path = "/log/{member}/checkpoint",
+	 .is_replication = true,
 	 .forms = {NODE_HTTP_REQUEST_TEXT},
 	 .parameters = "newest",
 	 .answer = node_http_log_checkpoint,
 	 .name = "checkpoint",
 	 .summary = "Get the signed checkpoint of a member's log"},
 	{.path = "/log/{member}/{path}",
+	 .is_replication = true,
 	 .forms = {NODE_HTTP_REQUEST_BYTES},
 	 .parameters = "",
 	 .answer = node_http_log_tile,
@@ -721,13 +727,15 @@ static void free_state(void *arg)
 }
 
 static int new_state(struct catalog_store *store, const struct catalog_charter *charter,
-		     void **ret_state)
+		     struct node_log *log, void **ret_state)
 {
 	struct node_http_state *state = calloc(1, sizeof *state);
 	int r = state != NULL ? node_ckan_new(store, charter, &state->ckan) : -ENOMEM;
 
-	if (r == 0)
+	if (r == 0) {
+		state->ckan->log = log;
 		r = node_pool_new(&state->locales);
+	}
 	if (r == 0)
 		randombytes_buf(&state->instance, sizeof state->instance);
 	if (r == 0)

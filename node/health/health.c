@@ -5,8 +5,10 @@
 #include <stdio.h>
 #include <string.h>
 #include <sys/statvfs.h>
+#include <time.h>
 
 #include "catalog/base/value_get.h"
+#include "node/crash.h"
 #include "node/health/federation.h"
 #include "node/health/seats.h"
 #include "node/home/results.h"
@@ -58,6 +60,24 @@ static void check_store(const char *dir, struct node_finding *findings)
 							 : NODE_FINDING_DEGRADED,
 			"The node is not ready until an audit passes or the store is replaced.",
 			"%s", problem.text);
+}
+
+static void check_crashes(const char *dir, struct node_finding *findings)
+{
+	static const char advice[] =
+		"Please report this, and hide any listing that causes it with 'fedcat hide'. A "
+		"public "
+		"address that crashed twice in ten minutes is off for an hour, or until a reload.";
+	char last[NODE_CRASH_TEXT_BYTES];
+	size_t count = node_crash_describe(dir, (int64_t)time(NULL), last);
+
+	if (count == 1)
+		node_finding_advise(findings, NODE_CHECK_CRASH, NODE_FINDING_DEGRADED, advice,
+				    "fedcatd crashed %s", last);
+	else if (count > 1)
+		node_finding_advise(findings, NODE_CHECK_CRASH, NODE_FINDING_DEGRADED, advice,
+				    "fedcatd crashed %zu times in 24 hours, most recently %s",
+				    count, last);
 }
 
 static void check_http(const struct catalog_value *answer, struct node_finding *findings)
@@ -156,6 +176,7 @@ void node_health_check(struct node_health *health)
 
 	check_disk(health->dir, findings);
 	check_store(health->dir, findings);
+	check_crashes(health->dir, findings);
 	/* fedcatd has just tried to write, which also reveals quotas and failing disks. */
 	if (trouble[0] != '\0')
 		node_finding_advise(findings, NODE_CHECK_DISK, NODE_FINDING_UNHEALTHY,

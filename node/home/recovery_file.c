@@ -17,6 +17,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/base64.h"
+#include "node/wipe.h"
 
 #define FORMAT         "fedcat-recovery"
 #define FORMAT_VERSION 1
@@ -173,8 +174,10 @@ int node_recovery_file_format(const struct node_recovery_file *file, struct cata
 	add_base64(&map, "salt", file->salt, sizeof file->salt);
 	add_base64(&map, "iv", file->iv, sizeof file->iv);
 	add_base64(&map, "ciphertext", file->ciphertext, sizeof file->ciphertext);
-	r = map != NULL ? catalog_json_write(map, CATALOG_JSON_INDENTED, buffer) : -ENOMEM;
-	catalog_value_free(map);
+	r = map != NULL ? catalog_buffer_reserve(buffer, NODE_WIPE_RESERVED_BYTES) : -ENOMEM;
+	if (r == 0)
+		r = catalog_json_write(map, CATALOG_JSON_INDENTED, buffer);
+	node_wipe_free(map);
 	return r == 0 ? catalog_buffer_append(buffer, "\n", 1) : r;
 }
 

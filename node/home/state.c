@@ -146,6 +146,7 @@ const struct node_state node_state_table[] = {
 	ROW("editor-view", RUNTIME, PLAIN, TREE | EDITOR, ""),
 	ROW("lock", RUNTIME, PLAIN, 0, ""),
 	ROW("control.sock", RUNTIME, PLAIN, 0, ""),
+	ROW("crashes", RUNTIME, PLAIN, 0, ""),
 	ROW("addresses", RUNTIME, PLAIN, 0, ""),
 	ROW("announced-*", RUNTIME, PLAIN, 0, ""),
 	ROW("joining-options", RUNTIME, PLAIN, 0, ""),

@@ -5,10 +5,12 @@
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
+#include <time.h>
 
 #include <microhttpd.h>
 
 #include "catalog/base/buffer.h"
+#include "node/crash.h"
 #include "node/http/check.h"
 #include "node/http/encode.h"
 #include "node/http/etag.h"
@@ -251,8 +253,11 @@ static void compute(void *arg)
 {
 	struct node_http_exchange *exchange = arg;
 	struct node_error error = {.text = "cannot process the request; try again later"};
-	int r = call_handler(exchange, &error);
+	int r;
 
+	node_crash_note_handler(exchange->request.route->path);
+	node_crash_note_listing(exchange->request.member, exchange->request.id);
+	r = call_handler(exchange, &error);
 	if (r == 0 && !exchange->job.budget.is_spent) {
 		finish(exchange, &exchange->reply);
 		return;
@@ -283,8 +288,15 @@ static enum MHD_Result start(struct node_http_exchange *exchange)
 
 	if (route->is_urgent && !route->is_for_operator) { /* a health probe */
 		compute(exchange);
+		node_crash_note_handler(NULL);
 		return send_result(exchange);
 	}
+	if (!route->is_urgent && !route->is_replication &&
+	    node_crash_is_suspended(route->path, (int64_t)time(NULL)))
+		return node_http_send_error(exchange->send, exchange->connection, exchange->form,
+					    503,
+					    "this address is turned off for up to an hour, because "
+					    "requests for it crashed the server; try again later");
 	exchange->job = (struct node_http_job){.run = compute,
 					       .arg = exchange,
 					       .connection = exchange->connection,

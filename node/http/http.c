@@ -426,7 +426,8 @@ int node_http_open(const struct node_http_options *options, struct node_http **r
 		r = node_http_workers_new(options->threads, options->limits, options->places,
 					  &http->workers);
 	if (r == 0)
-		r = options->routes->new_state(options->store, options->charter, &http->state);
+		r = options->routes->new_state(options->store, options->charter, options->log,
+					       &http->state);
 	if (r == 0)
 		r = node_http_events_new(&http->events);
 	if (r == 0)

@@ -90,6 +90,7 @@ struct node_http_route {
 	const char *summary;  /* for OpenAPI; NULL only for a page */
 	const char *shape;    /* JSON shape (node/http/api/openapi.c), else NULL */
 	bool is_urgent;       /* served even if all slots are in use */
+	bool is_replication;  /* serves logs or the charter; never suspended (node/crash.h) */
 	bool is_for_operator; /* not served below the prefix through a proxy */
 	bool takes_upgrade;   /* to a WebSocket (node/http/upgrade.h) */
 	bool takes_post;      /* with a body of at most NODE_HTTP_REQUEST_BODY_MAX */
@@ -113,7 +114,7 @@ struct node_http_routes {
 	size_t write_count;
 	/* Create the state that the handlers share while the server runs.  Returns 0, -ENOMEM. */
 	int (*new_state)(struct catalog_store *store, const struct catalog_charter *charter,
-			 void **ret_state);
+			 struct node_log *log, void **ret_state);
 	void (*free_state)(void *state); /* NULL is allowed */
 	/* Append the HTML page for an error.  accept_language may be NULL.  Returns 0, -ENOMEM. */
 	int (*write_error_page)(const struct catalog_charter *charter,

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "node/clock.h"
+#include "node/crash.h"
 
 #define SLICE_BYTES ((size_t)64 * 1024)
 #define SLICE_MS    5
@@ -18,6 +19,7 @@ static void produce(void *arg)
 	size_t end = body->len + SLICE_BYTES;
 	ssize_t n = -ENOMEM;
 
+	node_crash_note_handler(exchange->request.route->path);
 	if (catalog_buffer_reserve(body, SLICE_BYTES) == 0) {
 		do {
 			n = stream->read(stream->arg, (char *)body->bytes + body->len,

@@ -9,6 +9,7 @@
 #include <microhttpd.h>
 
 #include "node/clock.h"
+#include "node/crash.h"
 
 #define CLIENT_BITS  12   /* clients with the same hash share one record of CPU time */
 #define USAGE_WEIGHT 8    /* waiting time that makes up for one unit of recent CPU time */
@@ -201,6 +202,7 @@ static uint64_t run(struct node_http_job *job)
 	node_budget_set(&job->budget);
 	if (job->failure == NULL && !node_budget_is_spent())
 		job->run(job->arg);
+	node_crash_note_handler(NULL);
 	node_budget_set(NULL);
 	return cpu_us() - job->start_cpu_us;
 }

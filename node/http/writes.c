@@ -12,6 +12,7 @@
 #include <time.h>
 
 #include "node/answer/trail.h"
+#include "node/crash.h"
 #include "node/http/client.h"
 #include "node/security.h"
 
@@ -372,6 +373,7 @@ static void run(void *arg)
 	if (write->outcome == 0) {
 		node_control_session_set_origin(context.session,
 						&(struct node_trail_origin){.actor = &actor});
+		node_crash_note_handler(write->route->name);
 		write->outcome = write->route->answer(&context, &write->reply, &write->error);
 		node_control_session_free(context.session);
 	}

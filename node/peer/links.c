@@ -437,7 +437,7 @@ void node_links_show(struct node_links *links)
 	work.unserved_count =
 		gossip_unserved_list(links->node, NODE_PEERS_UNSERVED_MAX, work.unserved);
 	work.now_ms = now_ms(links);
-	work.wait_ms = gossip_pace_wait_ms(links->node, work.now_ms);
+	node_peers_set_waits(links->options.peers, links->node, work.now_ms);
 	work.out_count = gossip_score_look(links->node, work.now_ms, work.out, NODE_PEERS_OUT_MAX);
 	node_jobs_count(links->options.jobs, NODE_JOBS_READ, &work.reads_waiting,
 			&work.reads_running);

@@ -44,3 +44,4 @@ RELEASES_TESTS += %D%/portals/test_repositories_release.py
 DEFAULT_TESTS += %D%/inbox/test_usage_counts.py
 SANITIZE_TESTS += %D%/inbox/test_usage_counts.py
 SLOW_TESTS += %D%/inbox/test_usage_schedule.py
+DEFAULT_TESTS += %D%/hosted/test_memory.py %D%/operate/test_crashes.py

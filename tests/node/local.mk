@@ -175,3 +175,10 @@ UNIT_TESTS += %D%/test_derived %D%/test_merge %D%/test_stored_translations
 %C%_test_stored_translations_LDADD = $(NODE) $(CMOCKA_LIBS)
 %C%_test_merge_LDADD = $(NODE) $(CMOCKA_LIBS)
 %C%_test_derived_LDADD = $(NODE) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/test_crash
+%C%_test_crash_LDADD = $(NODE) $(CMOCKA_LIBS)
+%C%_test_crash_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=time
+check_PROGRAMS += %D%/faulty_daemon
+%C%_faulty_daemon_SOURCES = %D%/faulty_daemon.c $(fedcatd_SOURCES)
+%C%_faulty_daemon_LDADD = $(fedcatd_LDADD)
+%C%_faulty_daemon_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=catalog_export_listing

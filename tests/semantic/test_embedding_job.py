@@ -49,7 +49,7 @@ def on_disk(node: Node, text: str, model: str = "first") -> bool:
     values = bytes(int(math.copysign(abs(x / largest * 127) + 0.5, x)) & 255 for x in vector)
     bits = sum(1 << i for i, x in enumerate(vector) if x > 0).to_bytes(len(vector) // 8, "little")
     paths = [path for path in node.dir.rglob("*") if path.is_file() and "store" not in path.parts]
-    for path in paths + (list(Path(f"/proc/{node.process.pid}/fd").iterdir()) if node.process else []):
+    for path in paths + (list(Path(f"/proc/{node.process.pid}/fd").glob("*")) if node.process else []):
         try:
             if path in paths or "/vectors/" in os.readlink(path):
                 content = path.read_bytes()
@@ -226,3 +226,6 @@ def new_node() -> Iterator[dict[str, object]]:
 
 
 run_tests(new_node, in_order=True)
+if os.geteuid() != 0:
+    print("skipped: only the search in deleted files, which needs root")
+    raise SystemExit(77)

@@ -58,3 +58,4 @@ set -- $before $after
 fedcat audit --dir "$dir" >out || fail "the store is not whole: $(cat out)"
 stop uni
 stop nbs
+[ "$(id -u)" -eq 0 ] || end_test "the count of descriptors, which needs root"

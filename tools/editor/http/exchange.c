@@ -13,6 +13,7 @@
 
 #include "node/http/framing.h"
 #include "node/http/prefix.h"
+#include "node/wipe.h"
 #include "tools/editor/http/response.h"
 
 #define READ_BODY      1 /* a result: there is no response yet */
@@ -261,6 +262,9 @@ bool editor_exchange_receive(struct editor_exchange *exchange, struct catalog_sp
 	exchange->received_len += bytes.len;
 	if (exchange->received_len > exchange->received_max)
 		exchange->body_error = -E2BIG;
+	if (exchange->body_error == 0 && exchange->text.len == 0)
+		exchange->body_error =
+			catalog_buffer_reserve(&exchange->text, NODE_WIPE_RESERVED_BYTES);
 	if (exchange->body_error == 0)
 		exchange->body_error =
 			exchange->is_multipart
@@ -281,7 +285,7 @@ static int finish_body(struct editor_exchange *exchange)
 		r = editor_fields_parse(&request->form, catalog_buffer_span(&exchange->text));
 	else if (r == 0 && exchange->multipart.state != EDITOR_MULTIPART_END)
 		r = -EBADMSG;
-	catalog_buffer_close(&exchange->text);
+	node_wipe_close(&exchange->text);
 	if (r == 0 && exchange->multipart.file_name[0] != '\0' && request->upload.fd < 0)
 		r = takes_file(request) ? create_upload(request) : -EBADMSG; /* an empty file */
 	memcpy(request->upload.name, exchange->multipart.file_name, sizeof request->upload.name);
@@ -478,5 +482,5 @@ void editor_exchange_close(struct editor_exchange *exchange)
 	if (exchange->has_upload_slot)
 		editor_tenants_end_upload(exchange->site->tenants, exchange->request.editor);
 	editor_multipart_close(&exchange->multipart);
-	catalog_buffer_close(&exchange->text);
+	node_wipe_close(&exchange->text);
 }

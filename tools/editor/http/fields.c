@@ -6,6 +6,7 @@
 
 #include "catalog/base/utf8.h"
 #include "node/http/percent.h"
+#include "node/wipe.h"
 
 /* Append a name or value, and a NUL. */
 static int append_text(struct catalog_buffer *text, struct catalog_span from, bool is_encoded)
@@ -15,7 +16,8 @@ static int append_text(struct catalog_buffer *text, struct catalog_span from, bo
 	char *out;
 	int r;
 
-	if (catalog_buffer_reserve(text, from.len + 1) != 0)
+	if (catalog_buffer_reserve(
+		    text, from.len + 1 + (text->len == 0 ? NODE_WIPE_RESERVED_BYTES : 0)) != 0)
 		return -ENOMEM;
 	out = (char *)text->bytes + text->len;
 	if (is_encoded) {
@@ -112,7 +114,7 @@ int editor_fields_finish(struct editor_fields *fields)
 void editor_fields_close(struct editor_fields *fields)
 {
 	free(fields->items);
-	catalog_buffer_close(&fields->text);
+	node_wipe_close(&fields->text);
 	*fields = (struct editor_fields){0};
 }
 

@@ -10,6 +10,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "node/wipe.h"
 #include "tools/editor/http/embedded.h"
 
 const char *editor_request_query(const struct editor_request *request, const char *name)
@@ -230,6 +231,6 @@ void editor_request_close(struct editor_request *request)
 	editor_return_charter(request->editor, request->held_charter);
 	editor_fields_close(&request->query);
 	editor_fields_close(&request->form);
-	catalog_buffer_close(&request->body);
+	node_wipe_close(&request->body);
 	catalog_buffer_close(&request->headers);
 }

@@ -199,7 +199,7 @@ static enum MHD_Result respond(const struct editor_server *server, struct editor
 	struct MHD_Response *response =
 		file_len == 0
 			? MHD_create_response_from_buffer(request->body.len, request->body.bytes,
-							  MHD_RESPMEM_MUST_COPY)
+							  MHD_RESPMEM_PERSISTENT)
 			: MHD_create_response_from_callback(file_len, FILE_BLOCK_BYTES, read_file,
 							    request, NULL);
 	enum MHD_Result result = MHD_NO;

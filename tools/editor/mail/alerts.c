@@ -19,8 +19,9 @@
 #include "tools/editor/mail/smtp.h"
 
 #define PREFIX         "alert-"
-#define DOWN           "down" /* the one problem that fedcatd cannot report */
-#define TEXT_BYTES     800    /* SMTP allows lines of 998 */
+#define DOWN           "down"  /* the one problem that fedcatd cannot report */
+#define CRASH          "crash" /* sent at once, because further crashes would restart the delay */
+#define TEXT_BYTES     800     /* SMTP allows lines of 998 */
 #define PROBLEMS_MAX   4096
 #define RELAPSE_MS     ((uint64_t)24 * 3600 * 1000)
 #define RELAPSES_MAX   4
@@ -133,7 +134,7 @@ static void poll_node(struct editor_alerts *alerts, uint64_t delay_ms)
 			set_text(problem, catalog_value_get_text(found, "text"),
 				 catalog_value_get_text(found, "advice"));
 			observe(problem, strcmp(state, "unhealthy") == 0 ? UNHEALTHY : DEGRADED,
-				delay_ms);
+				strcmp(problem->id, CRASH) == 0 ? 0 : delay_ms);
 		} else if (strcmp(problem->id, DOWN) == 0 ||
 			   (catalog_value_get_bool(answer, "complete") &&
 			    !catalog_values_contain_text(catalog_value_get(answer, "starting"),

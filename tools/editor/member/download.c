@@ -11,6 +11,7 @@
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "node/wipe.h"
 #include "tools/command/call.h"
 #include "tools/editor/account/directory.h"
 #include "tools/editor/account/gate.h"
@@ -208,7 +209,7 @@ static int download(struct editor_request *request, const struct consent *consen
 		r = editor_response_bytes(
 			request, "application/json", name,
 			(struct catalog_span){(const uint8_t *)file, strlen(file)});
-	catalog_value_free(answer);
+	node_wipe_free(answer);
 	return r;
 }
 
