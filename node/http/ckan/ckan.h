@@ -15,6 +15,7 @@
 struct node_ckan {
 	struct catalog_store *store;
 	const struct catalog_charter *charter;
+	struct node_log *log;                   /* may be NULL */
 	struct node_ckan_orders *orders;        /* node/http/ckan/order.h */
 	struct node_ckan_roster_cache *rosters; /* node/http/ckan/roster.h */
 	int64_t founded_s;                      /* when the federation was founded */

@@ -13,6 +13,7 @@
 struct dump {
 	struct catalog_store *store;
 	struct node_http_item_place place;
+	struct node_log *log;
 	const struct catalog_member *only; /* NULL: all members */
 	uint64_t from;                     /* the place to go on from */
 	bool has_ended;
@@ -42,7 +43,7 @@ static int write_some(struct dump *dump, struct catalog_txn *txn)
 		if (r == -ENOENT)
 			r = 0;
 		else if (r == 0)
-			r = catalog_export_listing(&dump->export, &item.item, &dump->text);
+			node_http_item_export(&item, &dump->export, dump->log, &dump->text);
 		node_http_item_close(&item);
 	}
 	if (walk != NULL)
@@ -128,6 +129,7 @@ static int answer(struct node_http_context *context, enum catalog_export_format 
 		dump->contact = strdup(context->contact); /* NULL: as if nobody had told it */
 	if (dump->site == NULL || dump->uri == NULL)
 		return node_error_set(ret_error, -ENOMEM, "out of memory");
+	dump->log = context->log;
 	dump->place = (struct node_http_item_place){context->charter, dump->site};
 	dump->export = (struct catalog_export){
 		.format = format,

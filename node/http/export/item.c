@@ -1,5 +1,6 @@
 #include "node/http/export/item.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -8,6 +9,7 @@
 #include "catalog/model/address.h"
 #include "catalog/base/value_get.h"
 #include "catalog/model/stored.h"
+#include "node/crash.h"
 #include "node/evidence.h"
 #include "node/http/api/api.h"
 #include "node/http/send.h"
@@ -19,6 +21,7 @@ static int name_it(const struct node_http_item_place *place, const struct catalo
 	char segment[3 * CATALOG_ID_BYTES_MAX + 1];
 	int r;
 
+	node_crash_note_listing(member->name, id);
 	catalog_name_of(catalog_charter_federation(place->charter), member->name, id, &item->name);
 	(void)catalog_address_segment(CATALOG_ADDRESS_PAGE, id, segment);
 	item->links = catalog_value_new_map();
@@ -205,6 +208,24 @@ int node_http_item_redirect(struct node_http_context *context, const struct node
 		r = node_http_reply_redirect(reply, (const char *)target.bytes);
 	catalog_buffer_close(&target);
 	return r == 0 ? 1 : r;
+}
+
+bool node_http_item_has_failed(const struct node_http_item *item, int r, struct node_log *log)
+{
+	if (r != 0 && log != NULL)
+		node_log_line(log, NODE_LOG_WARNING,
+			      "cannot convert the listing %s/%s; it is left out of an export",
+			      item->item.member, item->item.id);
+	return r != 0;
+}
+
+void node_http_item_export(const struct node_http_item *item, struct catalog_export *export,
+			   struct node_log *log, struct catalog_buffer *buffer)
+{
+	assert(export->format != CATALOG_EXPORT_NATIVE);
+	/* A failure leaves the buffer unchanged. */
+	(void)node_http_item_has_failed(item, catalog_export_listing(export, &item->item, buffer),
+					log);
 }
 
 void node_http_item_close(struct node_http_item *item)

@@ -6,6 +6,7 @@
 
 #include "catalog/base/date.h"
 #include "catalog/export/cite.h"
+#include "catalog/export/export.h"
 #include "catalog/ledger/log/arrival.h"
 #include "catalog/model/name.h"
 #include "node/http/route.h"
@@ -56,5 +57,13 @@ int node_http_item_redirect(struct node_http_context *context, const struct node
 			    struct node_http_reply *reply);
 
 void node_http_item_close(struct node_http_item *item);
+
+/* Return whether the conversion of a listing has failed with the result r, and then log its name.
+ * A caller that exports many listings continues without it.  log may be NULL. */
+bool node_http_item_has_failed(const struct node_http_item *item, int r, struct node_log *log);
+
+/* Append a listing to a converted export, or skip it as above. */
+void node_http_item_export(const struct node_http_item *item, struct catalog_export *export,
+			   struct node_log *log, struct catalog_buffer *buffer);
 
 #endif

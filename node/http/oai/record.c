@@ -144,17 +144,20 @@ static int write_dcat(const struct catalog_export_item *item, struct catalog_buf
 	return r;
 }
 
-static void write_metadata(const struct node_http_item_place *place,
+/* Returns false if the listing cannot be converted. */
+static bool write_metadata(const struct node_http_item_place *place,
 			   const struct catalog_arrival *arrival,
-			   enum node_http_token_prefix prefix, struct catalog_export_xml *xml)
+			   enum node_http_token_prefix prefix, struct node_log *log,
+			   struct catalog_export_xml *xml)
 {
 	struct node_http_item item;
+	bool has_failed;
 
 	if (is_deleted(arrival) || xml->error != 0)
-		return;
+		return true;
 	xml->error = node_http_item_read(place, arrival, &item);
 	if (xml->error != 0)
-		return;
+		return true;
 	catalog_export_xml_put(xml, "<metadata>\n");
 	switch (prefix) {
 	case NODE_HTTP_TOKEN_OAI_DC:
@@ -167,21 +170,32 @@ static void write_metadata(const struct node_http_item_place *place,
 	case NODE_HTTP_TOKEN_PREFIXES: break;
 	}
 	catalog_export_xml_put(xml, "</metadata>\n");
+	has_failed = node_http_item_has_failed(&item, xml->error, log);
 	node_http_item_close(&item);
+	return !has_failed;
 }
 
 int node_http_record_write(const struct node_http_item_place *place, struct catalog_txn *txn,
 			   const struct catalog_arrival *arrival,
 			   enum node_http_token_prefix prefix, enum node_http_record_part part,
-			   struct catalog_export_xml *xml)
+			   struct node_log *log, struct catalog_export_xml *xml)
 {
+	struct catalog_arrival deleted = *arrival;
+	size_t len;
+
 	if (part == NODE_HTTP_RECORD_WHOLE)
 		catalog_export_xml_put(xml, "<record>\n");
+	len = xml->buffer->len;
 	write_header(place, txn, arrival, xml);
-	if (part == NODE_HTTP_RECORD_WHOLE) {
-		write_metadata(place, arrival, prefix, xml);
-		catalog_export_xml_put(xml, "</record>\n");
+	if (part != NODE_HTTP_RECORD_WHOLE)
+		return xml->error;
+	if (!write_metadata(place, arrival, prefix, log, xml)) {
+		deleted.is_hidden = true; /* so that a harvester removes its older copy */
+		xml->buffer->len = len;
+		xml->error = 0;
+		write_header(place, txn, &deleted, xml);
 	}
+	catalog_export_xml_put(xml, "</record>\n");
 	return xml->error;
 }
 

@@ -76,9 +76,16 @@ static int write_items(struct export *export, const struct catalog_value *items)
 		if (r == 0)
 			r = catalog_export_listing(&export->catalogue, &item.item, &export->text);
 		tools_item_close(&item);
-		if (r != 0)
+		if (r == 0)
+			export->written++;
+		else if (export->catalogue.format == CATALOG_EXPORT_NATIVE)
 			return out_of_memory(export);
-		export->written++;
+		else
+			tools_terminal_print(&export->call->err,
+					     "fedcat: skipped %s/%s, which cannot be converted; "
+					     "--format native includes it\n",
+					     catalog_value_get_text(said, "member"),
+					     catalog_value_get_text(said, "id"));
 	}
 	return flush(export);
 }

@@ -75,9 +75,9 @@ static void test_a_late_search_stops_only_beyond_the_page(void **state)
 }
 
 static int new_state(struct catalog_store *store, const struct catalog_charter *charter,
-		     void **ret_state)
+		     struct node_log *log, void **ret_state)
 {
-	assert_int_equal(node_routes.new_state(store, charter, ret_state), 0);
+	assert_int_equal(node_routes.new_state(store, charter, log, ret_state), 0);
 	ckan = ((struct node_http_state *)*ret_state)->ckan;
 	ckan->count_ms = -1; /* every search is late from the start */
 	return 0;
