@@ -5,7 +5,7 @@ creates a missing index on the first write, and guesses the mapping of new field
 `documents` and `mappings`, and each request to `requests`.  Files in the working directory control its faults:
 
     calm      never respond with 429
-    refuse    reject the documents with these ids
+    refuse    reject the listings with these ids; refuse-all also rejects their withdrawals
     away      lose everything and close the connection
     vanish    delete the index just before the next bulk request
     block     reject the items of the next bulk request with a write block
@@ -81,7 +81,7 @@ def put_item(index: Index, action: Json, source: Json, is_busy: bool) -> Json:
     key, version = action["_id"], action["version"]
     assert len(key.encode()) <= 512
     step = {"external": 1, "external_gte": 0}[action["version_type"]]
-    if key in setting("refuse").split():
+    if key in setting("refuse").split() and "listing" in source or key in setting("refuse-all").split():
         return failure(400, "mapper_parsing_exception", "failed to parse")[1]
     if is_busy:
         return failure(429, "rejected_execution_exception", "busy")[1]

@@ -163,4 +163,21 @@ publish_one
 within 60 has_all
 kill -INT "$feeder"
 wait "$feeder" || fail "the feed did not exit cleanly"
+
+# A rejected listing is named, and its older copy is removed.  Other forms of connection strings work too.
+pairs="host=$work/sockets user=feeder dbname = $catalogue"
+state_of() { sql "select withdrawn, title from fedcat.listing where id = '$1'"; }
+sql "alter table fedcat.listing add constraint picky check (title <> 'Rice harvest in county 21')"
+lines 20 22 harvest | fedcat publish - --dir "$dir" >out || fail "not published"
+fedcat feed "$pairs" --once --dir "$dir" >out 2>err || fail "one listing stopped the feed: $(cat err)"
+grep -q 'nbs/rice-21 was rejected: .*picky' err || fail "it is not named: $(cat err)"
+[ "$(state_of rice-21) $(state_of rice-22)" = "t| f|Rice harvest in county 22" ] || fail "$(state_of rice-21)"
+
+# A withdrawal is never skipped.
+sql "alter table fedcat.listing add constraint keeps check (id <> 'rice-22' or not withdrawn)"
+fedcat withdraw rice-22 --erase --dir "$dir" >out || fail "not erased"
+! fedcat feed "$pairs" --once --dir "$dir" >out 2>err || fail "an erasure was skipped"
+sql "alter table fedcat.listing drop constraint keeps"
+PGHOST=$work/sockets PGUSER=feeder PGDATABASE=$catalogue fedcat feed "" --once --dir "$dir" >out || fail "no defaults"
+[ "$(state_of rice-22)" = "t|" ] || fail "the erasure was lost"
 stop nbs

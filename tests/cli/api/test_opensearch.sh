@@ -34,8 +34,18 @@ lines 2 3 harvest >two.jsonl
 fedcat publish --dir "$dir" two.jsonl >out || fail "not published"
 fedcat feed opensearch "$url" --once --dir "$dir" >out 2>err || fail "not fed: $(cat err)"
 grep -q 'nbs/rice-2 was rejected (HTTP 400): failed to parse' err || fail "it is not named: $(cat err)"
-holds '.fedcat["nbs/rice-1"].withdrawn and (.fedcat["nbs/rice-3"].title[0] | contains("harvest")) and (.fedcat["nbs/rice-2"].title[0] | contains("yield"))'
+holds '.fedcat["nbs/rice-1"].withdrawn and (.fedcat["nbs/rice-3"].title[0] | contains("harvest")) and (.fedcat["nbs/rice-2"] | .withdrawn and .listing == null and .title == null)'
 rm refuse
+
+# A rejected withdrawal stops the feed, which delivers it later.
+echo nbs/rice-2 >refuse-all
+version=$(jq '.fedcat["nbs/rice-2"].version' documents)
+fedcat withdraw rice-2 --dir "$dir" >out || fail "not withdrawn"
+! fedcat feed opensearch "$url" --once --dir "$dir" >out 2>err || fail "a withdrawal was skipped"
+rm refuse-all
+fedcat feed opensearch "$url" --once --dir "$dir" >out 2>err || fail "not fed: $(cat err)"
+holds ".fedcat[\"nbs/rice-2\"].version > $version"
+fedcat publish --dir "$dir" two.jsonl >out || fail "not published"
 
 # Hiding removes a listing's text and unhiding restores it, although the version is the same.
 shown=$(jq -c '.fedcat["nbs/odd"]' documents)

@@ -109,7 +109,8 @@ lines 33 40 >>more.jsonl
 publish more.jsonl
 echo 5000 >limit
 feed small
-expect_index small 41
+expect_index small 42
+expect documents '.small["nbs/huge"] | .withdrawn and .listing == null'
 expect out '.level'
 grep -q 'nbs/huge was rejected (HTTP 413)' err || fail "the large listing is not named: $(cat err)"
 stop nbs

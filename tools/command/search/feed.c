@@ -182,7 +182,14 @@ static int report(const struct feed *feed)
 	return status;
 }
 
-/* "postgresql://...", or "opensearch URL".  Returns 0 or an exit status. */
+/* libpq accepts a URL, KEYWORD=VALUE pairs, or nothing, which selects its defaults. */
+static bool is_connection_string(const char *text)
+{
+	return strncmp(text, "postgresql://", 13) == 0 || strncmp(text, "postgres://", 11) == 0 ||
+	       text[strcspn(text, "=:/")] == '=' || text[strspn(text, " \t\r\n")] == '\0';
+}
+
+/* A connection string, or "opensearch URL".  Returns 0 or an exit status. */
 static int choose_engine(const struct tools_call *call, const char *federation,
 			 struct tools_feed_engine *ret_engine)
 {
@@ -190,14 +197,15 @@ static int choose_engine(const struct tools_call *call, const char *federation,
 
 	if (call->word_count == 2 && strcmp(url, "opensearch") == 0)
 		return tools_feed_opensearch_new(call, call->words[1], federation, ret_engine);
-	if (call->word_count == 1 &&
-	    (strncmp(url, "postgresql://", 13) == 0 || strncmp(url, "postgres://", 11) == 0))
+	if (call->word_count == 1 && is_connection_string(url))
 		return tools_feed_postgresql_new(call, url, federation, ret_engine);
-	return tools_call_fail(call, TOOLS_EXIT_USAGE,
-			       "invalid target \"%.60s\"; expected a PostgreSQL URL such as "
-			       "postgresql://user@host/catalogue, or 'opensearch URL'; for other "
-			       "systems, use 'fedcat changes'",
-			       url);
+	return tools_call_fail(
+		call, TOOLS_EXIT_USAGE,
+		"invalid target \"%.60s\"; expected a PostgreSQL connection string such as "
+		"postgresql://user@host/catalogue or dbname=catalogue, or 'opensearch URL'; for "
+		"other "
+		"systems, use 'fedcat changes'",
+		url);
 }
 
 int tools_command_feed_run(const struct tools_call *call)

@@ -150,3 +150,15 @@ int tools_feed_document_append(const struct catalog_value *change, struct catalo
 
 	return r == 0 ? add_line(bulk, document_of(change)) : r;
 }
+
+struct catalog_value *tools_feed_document_removal(const struct catalog_value *change)
+{
+	static const char *const kept[] = {"uri", "member", "id", "version", "signed"};
+	struct catalog_value *removal = catalog_map_new();
+
+	for (size_t i = 0; i < sizeof kept / sizeof *kept; i++)
+		catalog_map_value(&removal, kept[i],
+				  catalog_value_clone(catalog_value_get(change, kept[i])));
+	catalog_map_bool(&removal, "withdrawn", true);
+	return removal;
+}

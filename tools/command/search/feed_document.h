@@ -28,4 +28,8 @@ void tools_feed_document_add_area(struct catalog_value **change);
  * -ENOMEM. */
 int tools_feed_document_append(const struct catalog_value *change, struct catalog_buffer *bulk);
 
+/* Make the withdrawal that replaces a change which the target has rejected, so that no older copy
+ * of the listing stays there.  The caller owns it; NULL when out of memory. */
+struct catalog_value *tools_feed_document_removal(const struct catalog_value *change);
+
 #endif

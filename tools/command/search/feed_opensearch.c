@@ -59,8 +59,10 @@ struct engine {
 /* Changes on their way into the index. */
 struct batch {
 	const struct catalog_value *items;
-	bool *done;
+	enum progress { PENDING, REMOVING, DONE } * progress; /* of each change */
 	size_t count, left;
+	size_t rejected;
+	bool is_stuck;    /* a withdrawal was rejected */
 	char reason[200]; /* why the engine last postponed a document */
 };
 
@@ -344,16 +346,26 @@ static int open_engine(void *arg, struct catalog_value **ret_after, struct node_
 
 /* --- bulk requests -------------------------------------------------------------------------- */
 
-/* Record the final status of a change.  A rejected one is reported and does not hold up the rest;
- * 409 means that the index already has a newer version. */
+/* Record the final status of a change.  A rejected one is reported and replaced by a withdrawal,
+ * which is never skipped.  409 means that the index already has a newer version. */
 static void finish(struct engine *engine, struct batch *batch, size_t i, int status,
 		   const char *reason)
 {
 	const struct catalog_value *change = catalog_value_at(batch->items, i, NULL);
 
-	batch->done[i] = true;
-	batch->left--;
-	if (status >= 300 && status != 409 && ++engine->refused <= REFUSALS_SHOWN)
+	if (status < 300 || status == 409) {
+		batch->progress[i] = DONE;
+		batch->left--;
+		return;
+	}
+	(void)snprintf(batch->reason, sizeof batch->reason, "%s", reason); /* may be cut */
+	if (batch->progress[i] == REMOVING) {
+		batch->is_stuck = true;
+		return;
+	}
+	batch->progress[i] = REMOVING;
+	batch->rejected++;
+	if (++engine->refused <= REFUSALS_SHOWN)
 		tools_terminal_print(&engine->call->err,
 				     "fedcat: %s/%s was rejected (HTTP %d): %.200s\n",
 				     catalog_value_get_text(change, "member"),
@@ -371,7 +383,7 @@ static void read_outcomes(struct engine *engine, struct batch *batch, size_t fir
 		const struct catalog_value *outcome;
 		int status;
 
-		if (batch->done[i])
+		if (batch->progress[i] == DONE)
 			continue;
 		outcome = catalog_value_get(catalog_value_at(outcomes, sent++, NULL), "index");
 		status = (int)catalog_value_get_int(outcome, "status", 429);
@@ -383,6 +395,19 @@ static void read_outcomes(struct engine *engine, struct batch *batch, size_t fir
 	}
 }
 
+static int append_change(const struct batch *batch, size_t i, struct catalog_buffer *bulk)
+{
+	const struct catalog_value *change = catalog_value_at(batch->items, i, NULL);
+	struct catalog_value *removal = NULL;
+	int r;
+
+	if (batch->progress[i] == REMOVING)
+		change = removal = tools_feed_document_removal(change);
+	r = change != NULL ? tools_feed_document_append(change, bulk) : -ENOMEM;
+	catalog_value_free(removal);
+	return r;
+}
+
 /* Write pending changes from first on: at least one, and as many as fit in bytes_max. */
 static int fill_bulk(const struct batch *batch, size_t first, size_t bytes_max,
 		     struct catalog_buffer *bulk, size_t *ret_end, size_t *ret_count)
@@ -392,10 +417,9 @@ static int fill_bulk(const struct batch *batch, size_t first, size_t bytes_max,
 	for (; end < batch->count; end++) {
 		size_t len = bulk->len;
 
-		if (batch->done[end])
+		if (batch->progress[end] == DONE)
 			continue;
-		if (tools_feed_document_append(catalog_value_at(batch->items, end, NULL), bulk) !=
-		    0)
+		if (append_change(batch, end, bulk) != 0)
 			return -ENOMEM;
 		if (count > 0 && bulk->len > bytes_max) {
 			bulk->len = len;
@@ -431,7 +455,7 @@ static int send_bulk(struct engine *engine, struct batch *batch, size_t *next,
 		engine->bulk_bytes_max = bulk.len / 2;
 		r = 0;
 	} else if (response.status == 413) {
-		finish(engine, batch, *next, 413,
+		finish(engine, batch, (*next)++, 413,
 		       "too large; raise the request size limit of the server or its proxy");
 	} else if (response.status == 404) {
 		r = fail_replaced(engine, error);
@@ -454,10 +478,14 @@ static int send_batch(struct engine *engine, struct batch *batch, const char *af
 	int r = 0;
 
 	for (size_t next = 0; r == 0 && next < batch->count;) {
-		if (batch->done[next])
+		size_t first = next, rejected = batch->rejected;
+
+		if (batch->progress[next] == DONE)
 			next++;
 		else
 			r = send_bulk(engine, batch, &next, error);
+		if (batch->rejected > rejected) /* send their withdrawals */
+			next = first;
 	}
 	if (r == 0)
 		r = verify(engine, error);
@@ -465,7 +493,10 @@ static int send_batch(struct engine *engine, struct batch *batch, const char *af
 		return r;
 	if (batch->left == 0)
 		return write_place(engine, after, error);
-	engine->is_lost = true;
+	engine->is_lost = !batch->is_stuck;
+	if (batch->is_stuck)
+		return node_error_set(error, -EIO, "%s rejected a withdrawal: %s", engine->url,
+				      batch->reason);
 	return node_error_set(error, -EBUSY, "%s: %zu %s not indexed: %s", engine->url, batch->left,
 			      batch->left == 1 ? "document was" : "documents were", batch->reason);
 }
@@ -478,8 +509,8 @@ static int take(void *arg, const struct catalog_value *items, const char *after,
 	int r;
 
 	batch.count = batch.left = catalog_value_count(items);
-	batch.done = calloc(batch.count + 1, sizeof *batch.done); /* never 0 bytes */
-	if (batch.done == NULL)
+	batch.progress = calloc(batch.count + 1, sizeof *batch.progress); /* never 0 bytes */
+	if (batch.progress == NULL)
 		return node_error_set(error, -ENOMEM, "out of memory");
 	r = send_batch(engine, &batch, after, error);
 	for (unsigned tries = 1; is_worth_retrying(engine, r, tries);) {
@@ -490,7 +521,7 @@ static int take(void *arg, const struct catalog_value *items, const char *after,
 			r = send_batch(engine, &batch, after, error);
 		tries = batch.left < left ? 1 : tries + 1;
 	}
-	free(batch.done);
+	free(batch.progress);
 	return r;
 }
 

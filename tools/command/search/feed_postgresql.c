@@ -10,6 +10,9 @@
 #include <libpq-fe.h>
 
 #include "catalog/base/json.h"
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "tools/command/search/feed_document.h"
 
 static const char place_table[] =
 	"create table fedcat.place (federation text primary key, after text);\n"
@@ -128,10 +131,12 @@ static const char keep_place[] = "insert into fedcat.place (federation, after) v
 				 "on conflict (federation) do update set after = excluded.after";
 
 struct engine {
+	const struct tools_call *call;
 	const char *url;
 	char federation[CATALOG_HASH_HEX_BYTES];
 	PGconn *database;
 	bool is_lost;
+	bool is_rejected; /* the last failure can have been caused by one row */
 };
 
 /* Whether an error may pass, by its SQLSTATE or class (PostgreSQL's manual, appendix A). */
@@ -157,12 +162,20 @@ static bool is_temporary(const char *state)
 	return false;
 }
 
+/* The classes of data exceptions, violated constraints and exceeded limits. */
+static bool is_about_data(const char *state)
+{
+	return state != NULL && (strncmp(state, "22", 2) == 0 || strncmp(state, "23", 2) == 0 ||
+				 strncmp(state, "54", 2) == 0);
+}
+
 /* Report the failure of a statement, or of the connection if result is NULL. */
 static int say_why(struct engine *engine, const PGresult *result, struct node_error *error)
 {
 	bool may_pass = is_temporary(PQresultErrorField(result, PG_DIAG_SQLSTATE));
 	char text[NODE_ERROR_BYTES];
 
+	engine->is_rejected = is_about_data(PQresultErrorField(result, PG_DIAG_SQLSTATE));
 	engine->is_lost = may_pass || PQstatus(engine->database) != CONNECTION_OK;
 	(void)snprintf(text, sizeof text, "%s",
 		       PQerrorMessage(engine->database)); /* cut: for people */
@@ -262,36 +275,81 @@ static void leave_out_nuls(char *json)
 			memcpy(at, instead, sizeof instead - 1);
 }
 
-/* One batch and its place: all or nothing. */
-static int store(struct engine *engine, const char *items, const char *after,
-		 struct node_error *error)
-{
-	const char *const batch[] = {items}, *const place[] = {engine->federation, after};
-	int r = run(engine, "begin", 0, NULL, NULL, error);
-
-	if (r == 0)
-		r = run(engine, upsert, 1, batch, NULL, error);
-	if (r == 0)
-		r = run(engine, keep_place, 2, place, NULL, error);
-	return end_transaction(engine, r, error);
-}
-
-static int take(void *arg, const struct catalog_value *items, const char *after,
-		struct node_error *error)
+static int write_rows(struct engine *engine, const struct catalog_value *items,
+		      struct node_error *error)
 {
 	struct catalog_buffer json = {0};
-	int r = catalog_json_write(items, CATALOG_JSON_COMPACT, &json);
+	int r = items != NULL ? catalog_json_write(items, CATALOG_JSON_COMPACT, &json) : -ENOMEM;
 
+	engine->is_rejected = false;
 	if (r == 0)
 		r = catalog_buffer_append(&json, "", 1);
 	if (r == 0) {
+		const char *const batch[] = {(const char *)json.bytes};
+
 		leave_out_nuls((char *)json.bytes);
-		r = store(arg, (const char *)json.bytes, after, error);
+		r = run(engine, upsert, 1, batch, NULL, error);
 	} else {
 		(void)node_error_set(error, r, "out of memory");
 	}
 	catalog_buffer_close(&json);
 	return r;
+}
+
+/* Write one change, which is taken.  The transaction continues if the database rejects it. */
+static int try_row(struct engine *engine, struct catalog_value *change, struct node_error *error)
+{
+	struct catalog_value *items = catalog_value_new_list();
+	int r = 0;
+
+	catalog_map_push(&r, items, change);
+	r = r == 0 ? run_script(engine, "savepoint change", error)
+		   : node_error_set(error, r, "out of memory");
+	if (r == 0)
+		r = write_rows(engine, items, error);
+	catalog_value_free(items);
+	/* If this fails, so does the next statement. */
+	PQclear(PQexec(engine->database,
+		       r == 0 ? "release change" : "rollback to change; release change"));
+	return r;
+}
+
+/* A rejected listing is written as withdrawn.  If that is rejected too, the feed stops. */
+static int write_singly(struct engine *engine, const struct catalog_value *items,
+			struct node_error *error)
+{
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(items); i++) {
+		const struct catalog_value *change = catalog_value_at(items, i, NULL);
+
+		r = try_row(engine, catalog_value_clone(change), error);
+		if (r == 0 || !engine->is_rejected)
+			continue;
+		tools_terminal_print(&engine->call->err, "fedcat: %s/%s was rejected: %s\n",
+				     catalog_value_get_text(change, "member"),
+				     catalog_value_get_text(change, "id"), error->text);
+		r = try_row(engine, tools_feed_document_removal(change), error);
+	}
+	return r;
+}
+
+/* One batch and its place: all or nothing. */
+static int take(void *arg, const struct catalog_value *items, const char *after,
+		struct node_error *error)
+{
+	struct engine *engine = arg;
+	const char *const place[] = {engine->federation, after};
+	int r = run_script(engine, "begin", error);
+
+	if (r == 0)
+		r = write_rows(engine, items, error);
+	if (r != 0 && engine->is_rejected &&
+	    (r = run_script(engine, "rollback; begin", error)) == 0)
+		r = write_singly(engine, items, error);
+	if (r == 0)
+		r = run(engine, keep_place, 2, place, NULL, error);
+	return end_transaction(engine, r, error);
 }
 
 static bool is_lost(void *arg)
@@ -317,6 +375,7 @@ int tools_feed_postgresql_new(const struct tools_call *call, const char *url,
 
 	if (engine == NULL)
 		return tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
+	engine->call = call;
 	engine->url = url;
 	(void)snprintf(engine->federation, sizeof engine->federation, "%s",
 		       federation); /* it fits */
