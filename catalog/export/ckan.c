@@ -141,14 +141,6 @@ static void make_licence(struct making *making)
 	set(making, "isopen", catalog_value_new_bool(is_open(making->listing)));
 }
 
-static bool has_name(const struct catalog_value *list, const char *name)
-{
-	for (size_t i = 0; i < catalog_value_count(list); i++)
-		if (strcmp(text_at(catalog_value_at(list, i, NULL), "name"), name) == 0)
-			return true;
-	return false;
-}
-
 /* Make tags from the keywords of all languages.  If any keyword is changed or dropped, an extra
  * holds the complete list. */
 static void make_tags(struct making *making)
@@ -158,6 +150,8 @@ static void make_tags(struct making *making)
 		catalog_map_check(&making->make.error, catalog_value_new_list());
 	struct catalog_value *all =
 		catalog_map_check(&making->make.error, catalog_value_new_list());
+	struct catalog_value *seen =
+		catalog_map_check(&making->make.error, catalog_value_new_map());
 	char tag[CATALOG_EXPORT_CKAN_PART_TAG_BYTES];
 	bool has_lost = false;
 
@@ -172,15 +166,17 @@ static void make_tags(struct making *making)
 			catalog_map_push(&making->make.error, all,
 					 catalog_value_new_string(keyword));
 			has_lost = has_lost || !fits || strcmp(tag, keyword) != 0;
-			if (fits && !has_name(tags, tag))
-				catalog_map_push(
-					&making->make.error, tags,
-					catalog_export_ckan_part_make_tag(&making->make, tag));
+			if (!fits || catalog_value_get(seen, tag) != NULL)
+				continue;
+			catalog_map_put(&making->make.error, seen, tag, catalog_value_new_null());
+			catalog_map_push(&making->make.error, tags,
+					 catalog_export_ckan_part_make_tag(&making->make, tag));
 		}
 	}
 	if (has_lost)
 		catalog_export_ckan_extra_add_list(&making->make, making->extras, "keywords", all);
 	catalog_value_free(all);
+	catalog_value_free(seen);
 	set(making, "num_tags", catalog_value_new_int((int64_t)catalog_value_count(tags)));
 	set(making, "tags", tags);
 }

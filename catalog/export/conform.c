@@ -114,20 +114,12 @@ static struct catalog_value *limit(const char *text, enum catalog_export_conform
 	return catalog_export_conform_cut(text, characters_max, SIZE_MAX);
 }
 
-static bool has_text(const struct catalog_value *list, const struct catalog_value *text)
-{
-	for (size_t i = 0; i < catalog_value_count(list); i++)
-		if (catalog_value_equal(catalog_value_at(list, i, NULL), text))
-			return true;
-	return false;
-}
-
 /* The texts of value that fit, each once. */
 static int fit_list(const struct catalog_value *value, enum catalog_export_conform_kind kind,
 		    struct catalog_value **ret_list)
 {
-	struct catalog_value *list = catalog_value_new_list();
-	int r = list == NULL ? -ENOMEM : 0;
+	struct catalog_value *list = catalog_value_new_list(), *seen = catalog_value_new_map();
+	int r = list == NULL || seen == NULL ? -ENOMEM : 0;
 
 	for (size_t i = 0; i < catalog_reader_build_count(value) && r == 0; i++) {
 		const char *text = catalog_value_text(catalog_reader_build_at(value, i));
@@ -138,11 +130,13 @@ static int fit_list(const struct catalog_value *value, enum catalog_export_confo
 		one = kind == CATALOG_EXPORT_CONFORM_SHORT_TAGS
 			      ? catalog_value_new_string_n(text, 2)
 			      : limit(text, kind);
-		if (one != NULL && has_text(list, one))
+		if (one != NULL && catalog_value_get(seen, catalog_value_text(one)) != NULL)
 			catalog_value_free(one);
-		else
-			r = catalog_value_append(list, one);
+		else if ((r = catalog_value_append(list, one)) == 0)
+			r = catalog_value_set(seen, catalog_value_text(one),
+					      catalog_value_new_null());
 	}
+	catalog_value_free(seen);
 	if (r == 0 && catalog_value_count(list) > 0) {
 		*ret_list = list;
 		return 0;

@@ -8,6 +8,7 @@
 
 #include <unicode/uchar.h>
 
+#include "catalog/base/map.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/wordlist.h"
@@ -162,10 +163,9 @@ bool catalog_attached_read(const char *id, const struct catalog_value *distribut
 	return true;
 }
 
-bool catalog_attached_is_open(const struct catalog_value *listing,
+bool catalog_attached_is_open(const struct catalog_value *terms,
 			      const struct catalog_value *distribution)
 {
-	struct catalog_value *terms = catalog_terms_read(listing);
 	struct catalog_attached sample, file;
 	bool is_open = strcmp(catalog_value_get_text(terms, "access"), "open") == 0 ||
 		       (catalog_attached_parse(catalog_value_get_text(terms, "sample"), &sample) &&
@@ -173,28 +173,42 @@ bool catalog_attached_is_open(const struct catalog_value *listing,
 					       &file) &&
 			strcmp(sample.key, file.key) == 0 && strcmp(sample.name, file.name) == 0);
 
-	catalog_value_free(terms);
 	return is_open && !catalog_access_restricts_file(distribution);
+}
+
+struct catalog_value *catalog_attached_served(const char *id, const struct catalog_value *listing,
+					      const struct catalog_value *terms)
+{
+	const struct catalog_value *files = catalog_value_get(listing, "distribution");
+	struct catalog_value *served = catalog_map_new();
+
+	for (size_t i = 0; i < catalog_value_count(files); i++) {
+		const struct catalog_value *one = catalog_value_at(files, i, NULL);
+		struct catalog_attached file;
+
+		if (!catalog_attached_read(id, one, &file) || is_refused(file.name))
+			continue;
+		if (!catalog_attached_is_open(terms, one))
+			catalog_map_named(&served, file.name, catalog_value_new_int(-EACCES));
+		else if (catalog_value_get(served, file.name) == NULL)
+			catalog_map_named(&served, file.name, catalog_value_new_int((int64_t)i));
+	}
+	return served;
 }
 
 int catalog_attached_find(const char *id, const struct catalog_value *listing, const char *name,
 			  struct catalog_attached *ret_file)
 {
 	const struct catalog_value *files = catalog_value_get(listing, "distribution");
-	int r = -ENOENT;
+	struct catalog_value *terms = catalog_terms_read(listing);
+	struct catalog_value *served = catalog_attached_served(id, listing, terms);
+	int64_t position = catalog_value_get_int(served, name, -ENOENT);
 
-	for (size_t i = 0; i < catalog_value_count(files) && !is_refused(name); i++) {
-		const struct catalog_value *one = catalog_value_at(files, i, NULL);
-		struct catalog_attached file;
-
-		if (!catalog_attached_read(id, one, &file) || strcmp(file.name, name) != 0)
-			continue;
-		if (r == 0 ? catalog_access_restricts_file(one)
-			   : !catalog_attached_is_open(listing, one))
-			return -EACCES;
-		if (r != 0)
-			*ret_file = file;
-		r = 0;
-	}
-	return r;
+	catalog_value_free(served);
+	catalog_value_free(terms);
+	if (position < 0)
+		return (int)position;
+	return catalog_attached_read(id, catalog_value_at(files, (size_t)position, NULL), ret_file)
+		       ? 0
+		       : -ENOENT;
 }

@@ -57,8 +57,9 @@ bool catalog_attached_read(const char *id, const struct catalog_value *distribut
 			   struct catalog_attached *ret_file);
 
 /* Whether the terms allow serving an attached file: the listing is open or has the file as its
- * sample, and the distribution has no restricting access rights.  False when out of memory. */
-bool catalog_attached_is_open(const struct catalog_value *listing,
+ * sample, and the distribution has no restricting access rights.  terms come from
+ * catalog_terms_read(), which visits every file, so read them once. */
+bool catalog_attached_is_open(const struct catalog_value *terms,
 			      const struct catalog_value *distribution);
 
 /* Find the file that a listing serves under a name.  If several distributions have the name, the
@@ -66,5 +67,10 @@ bool catalog_attached_is_open(const struct catalog_value *listing,
  * refused, -EACCES if the terms do not allow it. */
 int catalog_attached_find(const char *id, const struct catalog_value *listing, const char *name,
 			  struct catalog_attached *ret_file);
+
+/* The same for all names: a map from each to the position of its distribution, or to -EACCES.  The
+ * caller owns it; NULL when out of memory. */
+struct catalog_value *catalog_attached_served(const char *id, const struct catalog_value *listing,
+					      const struct catalog_value *terms);
 
 #endif

@@ -9,6 +9,7 @@
 #include "catalog/ledger/log/view.h"
 #include "catalog/model/stored.h"
 #include "catalog/vocabulary/attached.h"
+#include "catalog/vocabulary/terms.h"
 #include "node/answer/answer.h"
 #include "node/answer/confirm.h"
 #include "node/answer/own_log.h"
@@ -118,7 +119,7 @@ int node_attached_file(const struct node_control_options *options,
 static struct catalog_value *list_files(const struct reader *reader)
 {
 	const struct catalog_value *all = catalog_value_get(reader->listing, "distribution");
-	struct catalog_value *files = catalog_value_new_list();
+	struct catalog_value *files = catalog_value_new_list(), *terms = NULL;
 
 	for (size_t i = 0; files != NULL && i < catalog_value_count(all); i++) {
 		const struct catalog_value *one = catalog_value_at(all, i, NULL);
@@ -127,14 +128,17 @@ static struct catalog_value *list_files(const struct reader *reader)
 
 		if (!catalog_attached_read(reader->entry.id, one, &file))
 			continue;
+		if (terms == NULL)
+			terms = catalog_terms_read(reader->listing);
 		fields = catalog_map_of("size", catalog_value_new_int(file.size));
 		catalog_map_text(&fields, "name", file.name);
 		catalog_map_text(&fields, "url", catalog_value_get_text(one, "downloadURL"));
 		catalog_map_text(&fields, "sha256", file.sha256);
-		catalog_map_bool(&fields, "open", catalog_attached_is_open(reader->listing, one));
+		catalog_map_bool(&fields, "open", catalog_attached_is_open(terms, one));
 		if (catalog_map_append(&fields, files) != 0)
 			catalog_map_drop(&files);
 	}
+	catalog_value_free(terms);
 	return files;
 }
 

@@ -82,3 +82,4 @@ BENCH_CPPFLAGS += -DHAVE_XAPIAN
 BENCH += libbenchxapian.a $(XAPIAN_LIBS) -lstdc++
 endif
 BENCH += libbench.a $(NODE) $(SQLITE_LIBS)
+EXTRA_DIST += %D%/bench_growth

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/values.h"
 #include "catalog/format/text/markdown.h"
 #include "catalog/format/text/separator.h"
 #include "catalog/format/text/text.h"
@@ -13,8 +14,9 @@
 #include "catalog/model/translations.h"
 #include "catalog/vocabulary/reader_language.h"
 
-#define LIST_COUNT_MAX   5000
-#define SOURCE_BYTES_MAX ((size_t)256 * 1024) /* of one text with its markup */
+#define LIST_COUNT_MAX    5000
+#define INDEXED_COUNT_MIN 32
+#define SOURCE_BYTES_MAX  ((size_t)256 * 1024) /* of one text with its markup */
 
 /* The limits of catalog/model/listing.c. */
 static const size_t bytes_max[] = {
@@ -28,6 +30,7 @@ struct lang {
 	struct catalog_reader_build *build;
 	const struct catalog_reader_build_target *target;
 	enum catalog_reader_lang_kind kind;
+	struct catalog_value *indexes; /* by language, the keywords of a long list as keys */
 	bool changed;
 };
 
@@ -157,6 +160,28 @@ static struct catalog_value *lang_map(struct lang *lang)
 	return lang->build->error < 0 ? NULL : (struct catalog_value *)(uintptr_t)map;
 }
 
+static bool has_keyword(struct lang *lang, const char *tag, const struct catalog_value *list,
+			const char *text)
+{
+	int *error = &lang->build->error;
+	struct catalog_value *index;
+	bool has;
+
+	if (catalog_value_count(list) < INDEXED_COUNT_MIN)
+		return catalog_values_contain_text(list, text);
+	if (lang->indexes == NULL)
+		lang->indexes = catalog_map_check(error, catalog_value_new_map());
+	index = *error == 0 ? catalog_value_take(lang->indexes, tag) : NULL;
+	if (index == NULL)
+		index = catalog_map_check(error, catalog_value_new_map());
+	for (size_t i = catalog_value_count(index); i < catalog_value_count(list); i++)
+		catalog_map_put(error, index, catalog_value_text(catalog_value_at(list, i, NULL)),
+				catalog_value_new_null());
+	has = catalog_value_get(index, text) != NULL;
+	catalog_map_put(error, lang->indexes, tag, index);
+	return has;
+}
+
 static void put_text(struct lang *lang, const char *tag, const char *text, size_t len)
 {
 	struct catalog_reader_build_target target = {.key = tag, .from = tag, .path = ""};
@@ -169,10 +194,13 @@ static void put_text(struct lang *lang, const char *tag, const char *text, size_
 	if (target.into == NULL)
 		return;
 	if (lang->kind == CATALOG_READER_LANG_KEYWORDS) {
-		if (catalog_value_count(catalog_value_get(target.into, tag)) < LIST_COUNT_MAX)
-			catalog_reader_build_append_text(lang->build, &target, text);
-		else
+		const struct catalog_value *list = catalog_value_get(target.into, tag);
+
+		if (catalog_value_count(list) >= LIST_COUNT_MAX)
 			lang->changed = true;
+		else if (!has_keyword(lang, tag, list, text))
+			catalog_reader_build_append(lang->build, &target,
+						    catalog_value_new_string(text));
 		return;
 	}
 	old = catalog_value_text(catalog_value_get(target.into, tag));
@@ -251,6 +279,7 @@ static void put_lang(struct lang *lang, const struct catalog_value *value)
 	}
 	if (lang->changed)
 		catalog_reader_build_repaired(lang->build, lang->target, value);
+	catalog_value_free(lang->indexes);
 }
 
 static bool is_machine_translation(const struct catalog_value *text)

@@ -6,6 +6,7 @@
 
 #include "catalog/base/count.h"
 #include "catalog/base/map.h"
+#include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "catalog/model/columns.h"
@@ -95,8 +96,13 @@ static bool has_access(const struct catalog_value *listing, const char *access)
 
 bool editor_form_files_is_closed(const struct catalog_value *work, const struct catalog_value *file)
 {
-	return (has_access(work, "request") || has_access(work, "none")) &&
-	       (file == NULL || !catalog_attached_is_open(work, file));
+	struct catalog_value *terms = work != NULL ? catalog_terms_read(work) : NULL;
+	bool is_closed =
+		catalog_one_of_words(catalog_value_get_text(terms, "access"), "request none") &&
+		(file == NULL || !catalog_attached_is_open(terms, file));
+
+	catalog_value_free(terms);
+	return is_closed;
 }
 
 /* --- changes ---------------------------------------------------------------------------- */
@@ -258,21 +264,34 @@ static bool lacks_link(const struct catalog_value *work, const struct catalog_va
 				     catalog_value_get(work, "accessRights"));
 }
 
-const char *editor_form_files_question(const struct editor_form_state *state)
+static const char *question_about_uploads(const struct catalog_value *work,
+					  const struct catalog_value *terms)
 {
-	const struct catalog_value *work = state->work, *file;
+	const struct catalog_value *file;
 
-	if (editor_form_grid_any_unconfirmed(work))
-		return "headings";
 	for (size_t i = 0; (file = file_at(work, i)) != NULL; i++) {
-		if (is_uploaded(file) && !catalog_attached_is_open(work, file))
+		if (is_uploaded(file) && !catalog_attached_is_open(terms, file))
 			return "access";
-		if (is_uploaded(file) && has_access(work, "open") &&
+		if (is_uploaded(file) &&
+		    strcmp(catalog_value_get_text(terms, "access"), "open") == 0 &&
 		    catalog_value_get(work, "license") == NULL &&
 		    catalog_value_get(file, "license") == NULL)
 			return "licence";
 	}
-	return lacks_link(work, state->base) ? "link" : NULL;
+	return NULL;
+}
+
+const char *editor_form_files_question(const struct editor_form_state *state)
+{
+	struct catalog_value *terms;
+	const char *question;
+
+	if (editor_form_grid_any_unconfirmed(state->work))
+		return "headings";
+	terms = catalog_terms_read(state->work);
+	question = question_about_uploads(state->work, terms);
+	catalog_value_free(terms);
+	return question == NULL && lacks_link(state->work, state->base) ? "link" : question;
 }
 
 void editor_form_files_add(struct node_view *view, const struct editor_form_state *state,

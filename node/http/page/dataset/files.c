@@ -15,6 +15,7 @@
 #include "catalog/vocabulary/attached.h"
 #include "catalog/vocabulary/format.h"
 #include "catalog/base/value_get.h"
+#include "node/budget.h"
 #include "node/http/page/names.h"
 #include "catalog/vocabulary/sign_in.h"
 #include "catalog/vocabulary/storage.h"
@@ -38,8 +39,7 @@ enum reach { REACH_NONE, REACH_ADDRESS, REACH_LINK, REACH_FILE, REACH_DATA };
 struct files {
 	struct node_page *page;
 	const struct catalog_value *listing;
-	const char *id;
-	bool all_need_sign_in;
+	const struct node_files_access *access;
 	size_t table_count;                   /* files that have rows, or may have */
 	int64_t rows;                         /* of the last of them; 0 if unknown */
 	const struct catalog_value *featured; /* the distribution in the section "Columns" */
@@ -107,7 +107,7 @@ static void add_columns(const struct node_page *page, struct node_view *view,
 	struct node_view *list = node_view_list(view, "columns");
 	bool is_typed = false, is_described = false;
 
-	for (size_t i = from; i < to; i++) {
+	for (size_t i = from; i < to && !node_budget_is_spent(); i++) {
 		struct catalog_column column = catalog_columns_at(table, i);
 		const char *about =
 			column.description[0] != '\0' ? column.description : column.title;
@@ -277,13 +277,30 @@ static bool is_data(const struct catalog_value *one, const char *url)
 	       (strstr(url, "/rest/services/") == NULL || strchr(url, '?') != NULL);
 }
 
-bool node_files_is_withheld(const char *id, const struct catalog_value *listing,
-			    const struct catalog_value *one)
+void node_files_access_init(struct node_files_access *access, const struct catalog_value *show)
 {
-	struct catalog_attached file, served;
+	const struct catalog_value *listing = catalog_value_get(show, "listing");
 
-	return catalog_attached_read(id, one, &file) &&
-	       catalog_attached_find(id, listing, file.name, &served) != 0;
+	*access = (struct node_files_access){.id = catalog_value_get_text(show, "id")};
+	if (catalog_value_count(catalog_value_get(listing, "distribution")) == 0)
+		return;
+	access->terms = catalog_terms_read(listing);
+	access->served = catalog_attached_served(access->id, listing, access->terms);
+	access->all_need_sign_in = catalog_sign_in_is_for_all(listing);
+}
+
+void node_files_access_close(struct node_files_access *access)
+{
+	catalog_value_free(access->terms);
+	catalog_value_free(access->served);
+}
+
+bool node_files_is_withheld(const struct node_files_access *access, const struct catalog_value *one)
+{
+	struct catalog_attached file;
+
+	return catalog_attached_read(access->id, one, &file) &&
+	       catalog_value_get_int(access->served, file.name, -1) < 0;
 }
 
 /* The number of rows that a scan or an upload counted; 0 if unknown. */
@@ -308,9 +325,9 @@ static enum reach add_access(const struct files *files, struct node_view *view,
 	add_format(files->page, view, one);
 	node_view_bytes(view, "size", bytes > 0 ? bytes : 0);
 	node_view_count(view, "row_count", count_rows(one));
-	if (catalog_attached_read(files->id, one, &attached))
+	if (catalog_attached_read(files->access->id, one, &attached))
 		node_view_text(view, "attached_name", attached.name);
-	if (node_files_is_withheld(files->id, files->listing, one)) {
+	if (node_files_is_withheld(files->access, one)) {
 		node_view_flag(view, "withheld", true);
 		return REACH_NONE;
 	}
@@ -327,7 +344,7 @@ static enum reach add_access(const struct files *files, struct node_view *view,
 		return REACH_NONE;
 	if (catalog_storage_read(url, &storage) != 0) {
 		node_view_text(view, "address", url);
-	} else if (files->all_need_sign_in || catalog_sign_in_is_for_file(one)) {
+	} else if (files->access->all_need_sign_in || catalog_sign_in_is_for_file(one)) {
 		node_view_text(view, "command", storage.address);
 		node_view_flag(view, "sign_in", true);
 	} else {
@@ -373,7 +390,8 @@ static void add_files(struct files *files, struct node_view *parent, size_t from
 		catalog_value_get_text(catalog_value_get(listing, "extra"), CATALOG_TERMS_SAMPLE);
 	struct node_page *page = files->page;
 
-	for (size_t i = from; i < to && i < catalog_value_count(all); i++) {
+	for (size_t i = from; i < to && i < catalog_value_count(all) && !node_budget_is_spent();
+	     i++) {
 		const struct catalog_value *one = catalog_value_at(all, i, NULL);
 		const char *licence = catalog_value_get_text(one, "license");
 		struct node_view *view = node_view_map(list, NULL);
@@ -445,7 +463,7 @@ static const char *add_action(const struct files *files, const char *service)
 			node_view_text(view, "source_url", landing);
 		return "request";
 	}
-	node_view_flag(view, "sign_in", files->all_need_sign_in);
+	node_view_flag(view, "sign_in", files->access->all_need_sign_in);
 	if (files->reach >= REACH_LINK) {
 		add_access(files, view, files->main);
 		if (files->reach > REACH_LINK)
@@ -462,15 +480,15 @@ static const char *add_action(const struct files *files, const char *service)
 	return files->reach == REACH_ADDRESS ? "address" : "contact";
 }
 
-bool node_files_add(struct node_page *page, const struct catalog_value *show)
+bool node_files_add(struct node_page *page, const struct catalog_value *show,
+		    const struct node_files_access *access)
 {
 	const struct catalog_value *listing = catalog_value_get(show, "listing");
 	size_t count = catalog_value_count(catalog_value_get(listing, "distribution"));
 	struct files files = {
 		.page = page,
 		.listing = listing,
-		.id = catalog_value_get_text(show, "id"),
-		.all_need_sign_in = count > 0 && catalog_sign_in_is_for_all(listing),
+		.access = access,
 	};
 	const char *service = add_services(page, listing), *kind;
 	bool is_lone;

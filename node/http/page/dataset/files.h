@@ -6,17 +6,30 @@
 
 #include "node/http/page/page.h"
 
+/* The facts about a whole listing that decide the access to each of its files.  Finding them visits
+ * all files, so a page does it once. */
+struct node_files_access {
+	const char *id;
+	struct catalog_value *terms, *served; /* catalog/vocabulary/attached.h */
+	bool all_need_sign_in;
+};
+
+/* Read them from the response to `show`, which is borrowed.  Without memory, no file is open. */
+void node_files_access_init(struct node_files_access *access, const struct catalog_value *show);
+void node_files_access_close(struct node_files_access *access);
+
 /* Add the data of files.html and action.html: the distributions and services in the response
  * to `show`, and the main action of its page.  Returns whether that action is to contact the
  * publisher, because nothing leads to the data. */
-bool node_files_add(struct node_page *page, const struct catalog_value *show);
+bool node_files_add(struct node_page *page, const struct catalog_value *show,
+		    const struct node_files_access *access);
 
 /* Add "title", the name of a distribution, for text.html. */
 void node_files_add_title(const struct node_page *page, struct node_view *view,
 			  const struct catalog_value *listing, const struct catalog_value *one);
 
 /* Whether a distribution is an attached file that the inbox refuses to serve. */
-bool node_files_is_withheld(const char *id, const struct catalog_value *listing,
+bool node_files_is_withheld(const struct node_files_access *access,
 			    const struct catalog_value *one);
 
 #endif

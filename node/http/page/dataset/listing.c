@@ -17,6 +17,7 @@
 #include "node/answer/trust.h"
 #include "node/http/page/dataset/facts.h"
 #include "node/http/page/dataset/files.h"
+#include "node/http/page/dataset/preview.h"
 #include "node/http/page/dataset/report.h"
 #include "node/http/page/dataset/versions.h"
 #include "node/http/page/names.h"
@@ -109,7 +110,8 @@ static bool read_file(const struct catalog_value *listing, const struct catalog_
 	return true;
 }
 
-static bool choose_file(const char *id, const struct catalog_value *listing, struct file *ret_file)
+static bool choose_file(const struct node_files_access *access, const struct catalog_value *listing,
+			struct file *ret_file)
 {
 	const struct catalog_value *files = catalog_value_get(listing, "distribution");
 	bool is_found = false;
@@ -120,7 +122,7 @@ static bool choose_file(const char *id, const struct catalog_value *listing, str
 
 		if (read_file(listing, one, &file) &&
 		    (!is_found || file.format < ret_file->format) &&
-		    node_derived_is_public_file(one) && !node_files_is_withheld(id, listing, one)) {
+		    node_derived_is_public_file(one) && !node_files_is_withheld(access, one)) {
 			*ret_file = file;
 			ret_file->distribution = one;
 			is_found = true;
@@ -190,7 +192,8 @@ static void add_file(struct node_view *view, const struct file *file)
 }
 
 /* Add the data of snippets.html, unless the listing has no file that anyone can download. */
-static void add_snippets(struct node_page *page, const struct node_listing_answers *answers)
+static void add_snippets(struct node_page *page, const struct node_listing_answers *answers,
+			 const struct node_files_access *access)
 {
 	const struct catalog_value *listing = catalog_value_get(answers->show, "listing");
 	const struct catalog_value *member = catalog_value_get(answers->show, "member");
@@ -198,8 +201,7 @@ static void add_snippets(struct node_page *page, const struct node_listing_answe
 	struct file file = {0};
 	struct node_view *view;
 
-	if (catalog_contact_needs_request(listing) ||
-	    !choose_file(catalog_value_get_text(answers->show, "id"), listing, &file) ||
+	if (catalog_contact_needs_request(listing) || !choose_file(access, listing, &file) ||
 	    !node_derived_is_public_listing(listing))
 		return;
 	view = node_view_map(page->view, "snippets");
@@ -339,12 +341,13 @@ static void add_common(struct node_page *page, const struct node_listing_answers
 	node_hits_add_titles(page, view, catalog_value_get(answers->like, "hits"), LIKE);
 }
 
-bool node_listing_add(struct node_page *page, const struct node_listing_answers *answers)
+static bool add_dataset(struct node_page *page, const struct node_listing_answers *answers,
+			const struct node_files_access *access)
 {
 	const struct catalog_value *show = answers->show;
 	const struct catalog_value *listing = catalog_value_get(show, "listing");
 	struct node_view *view = page->view;
-	bool needs_contact = node_files_add(page, show);
+	bool needs_contact = node_files_add(page, show, access);
 
 	add_common(page, answers);
 	add_heading(page, show);
@@ -360,16 +363,31 @@ bool node_listing_add(struct node_page *page, const struct node_listing_answers 
 	return needs_contact;
 }
 
+bool node_listing_add(struct node_page *page, const struct node_listing_answers *answers)
+{
+	struct node_files_access access;
+	bool needs_contact;
+
+	node_files_access_init(&access, answers->show);
+	needs_contact = add_dataset(page, answers, &access);
+	node_files_access_close(&access);
+	return needs_contact;
+}
+
 void node_listing_write(struct node_page *page, const struct node_listing_answers *answers)
 {
+	struct node_files_access access;
 	const struct catalog_value *listing = catalog_value_get(answers->show, "listing");
 	const char *title =
 		catalog_listing_text(catalog_value_get(listing, "title"), page->texts, NULL);
 
-	if (node_listing_add(page, answers) ||
+	node_files_access_init(&access, answers->show);
+	node_preview_add(page, answers->show, &access, answers->is_local, answers->policy);
+	if (add_dataset(page, answers, &access) ||
 	    catalog_value_get_bool(catalog_value_get(answers->show, "terms"), "requestable"))
 		node_report_add_request(page, answers, title);
-	add_snippets(page, answers);
+	add_snippets(page, answers, &access);
+	node_files_access_close(&access);
 	node_report_add(page, answers, title);
 	node_page_render(page, "listing", title != NULL ? title : "");
 }

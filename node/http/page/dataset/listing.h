@@ -13,6 +13,8 @@ struct node_listing_answers {
 	const char *cite;
 	const struct catalog_value *member; /* the response to `member` */
 	const char *base;                   /* the URL of this node; "" or NULL: not known */
+	bool is_local;                      /* for node_preview_add() */
+	struct catalog_buffer *policy;      /* likewise */
 };
 
 void node_listing_write(struct node_page *page, const struct node_listing_answers *answers);

@@ -9,6 +9,7 @@
 #include "catalog/model/scanned.h"
 #include "catalog/vocabulary/attached.h"
 #include "catalog/vocabulary/sign_in.h"
+#include "node/budget.h"
 #include "node/http/page/assets/embedded.h"
 #include "node/http/page/dataset/files.h"
 
@@ -49,8 +50,8 @@ bool node_preview_origin(const char *url, bool is_local, struct node_url *ret_or
 }
 
 /* Whether a distribution is an open text file with rows under a known header. */
-static bool is_readable(const char *id, const struct catalog_value *listing,
-			const struct catalog_value *file, struct catalog_scanned *ret_scan)
+static bool is_readable(const struct node_files_access *access, const struct catalog_value *file,
+			struct catalog_scanned *ret_scan)
 {
 	const struct catalog_dialect *dialect = &ret_scan->dialect;
 
@@ -60,13 +61,14 @@ static bool is_readable(const char *id, const struct catalog_value *listing,
 	    catalog_scanned_url(file) == NULL ||
 	    (catalog_file_classes(file) & CATALOG_FILE_GZIP) != 0)
 		return false;
-	if (catalog_attached_read(id, file, NULL))
-		return !node_files_is_withheld(id, listing, file);
-	return catalog_attached_is_open(listing, file) && !catalog_sign_in_is_for_file(file) &&
-	       !catalog_sign_in_is_for_all(listing);
+	if (catalog_attached_read(access->id, file, NULL))
+		return !node_files_is_withheld(access, file);
+	return catalog_attached_is_open(access->terms, file) &&
+	       !catalog_sign_in_is_for_file(file) && !access->all_need_sign_in;
 }
 
-void node_preview_add(struct node_page *page, const struct catalog_value *show, bool is_local,
+void node_preview_add(struct node_page *page, const struct catalog_value *show,
+		      const struct node_files_access *access, bool is_local,
 		      struct catalog_buffer *policy)
 {
 	const struct catalog_value *listing = catalog_value_get(show, "listing");
@@ -76,7 +78,9 @@ void node_preview_add(struct node_page *page, const struct catalog_value *show, 
 	char origins[NODE_PREVIEW_FILES_MAX * NODE_URL_BYTES + 1] = "", *end = origins;
 	size_t count = 0;
 
-	for (size_t i = 0; i < catalog_value_count(files) && count < NODE_PREVIEW_FILES_MAX; i++) {
+	for (size_t i = 0; i < catalog_value_count(files) && count < NODE_PREVIEW_FILES_MAX &&
+			   !node_budget_is_spent();
+	     i++) {
 		const struct catalog_value *file = catalog_value_at(files, i, NULL);
 		const char *url = catalog_scanned_url(file);
 		struct catalog_scanned scan;
@@ -84,7 +88,7 @@ void node_preview_add(struct node_page *page, const struct catalog_value *show, 
 		size_t same = 0;
 
 		if (url == NULL || !node_preview_origin(url, is_local, &found[count]) ||
-		    !is_readable(catalog_value_get_text(show, "id"), listing, file, &scan))
+		    !is_readable(access, file, &scan))
 			continue;
 		view = node_view_map(list, NULL);
 		node_files_add_title(page, view, listing, file);

@@ -7,6 +7,7 @@
 #ifndef NODE_HTTP_PAGE_DATASET_PREVIEW_H
 #define NODE_HTTP_PAGE_DATASET_PREVIEW_H
 
+#include "node/http/page/dataset/files.h"
 #include "node/http/page/page.h"
 #include "node/transport/url.h"
 
@@ -21,7 +22,8 @@ bool node_preview_origin(const char *url, bool is_local, struct node_url *ret_or
 
 /* Add the data of first-rows.html for the response to `show`.  If there is a preview, the page gets
  * its script, and policy is written as by node_page_use_script(). */
-void node_preview_add(struct node_page *page, const struct catalog_value *show, bool is_local,
+void node_preview_add(struct node_page *page, const struct catalog_value *show,
+		      const struct node_files_access *access, bool is_local,
 		      struct catalog_buffer *policy);
 
 #endif

@@ -511,7 +511,10 @@ int node_pages_listing(struct node_http_context *context, struct node_http_reply
 	if (r == 0) {
 		bool is_gone = strcmp(catalog_value_get_text(show, "state"), "withdrawn") == 0;
 		const struct catalog_value *listing = catalog_value_get(show, "listing");
-		struct node_listing_answers answers = {.show = show, .base = context->base};
+		struct node_listing_answers answers = {.show = show,
+						       .base = context->base,
+						       .is_local = is_local(context),
+						       .policy = &reply->policy};
 
 		answers.member = member = ask_member(context->session, context->request->member);
 		answers.history = history =
@@ -529,7 +532,6 @@ int node_pages_listing(struct node_http_context *context, struct node_http_reply
 		r = node_http_links_add(context, show, &reply->links, &canonical, &schema);
 		node_page_take(page.view, "canonical", &canonical, r);
 		node_page_take(page.view, "schema", &schema, r);
-		node_preview_add(&page, show, is_local(context), &reply->policy);
 		if (is_gone)
 			node_listing_write_gone(&page, &answers);
 		else
