@@ -159,6 +159,11 @@ FUZZ_TARGETS += %D%/fuzz_peer
 %C%_fuzz_peer_SOURCES = %D%/fuzz_peer.c tests/sim/twist.c tests/sim/twist.h $(GOSSIP_WORLD) $(FUZZ_MAIN)
 %C%_fuzz_peer_LDADD = $(GOSSIP) $(FUZZ_ENGINE)
 
+FUZZ_TARGETS += %D%/fuzz_export
+%C%_fuzz_export_SOURCES = %D%/fuzz_export.c %D%/export_oracle.c %D%/export_oracle.h %D%/odd_listing.c %D%/odd_listing.h \
+	$(FUZZ_MAIN)
+%C%_fuzz_export_LDADD = $(NODE) $(FUZZ_ENGINE)
+
 FUZZ_TARGETS += %D%/fuzz_peer_entry
 %C%_fuzz_peer_entry_SOURCES = %D%/fuzz_peer_entry.c %D%/mutate.c %D%/mutate.h %D%/peer_entry_seeds.h \
 	%D%/peer_requests.c %D%/peer_requests.h $(FUZZ_MAIN)

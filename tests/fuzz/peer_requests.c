@@ -492,7 +492,7 @@ void peer_requests_send(const struct peer_requests_node *node,
 		.public_url = SITE};
 	void *state;
 
-	require(node_routes.new_state(node->store, node->charter, &state) == 0);
+	require(node_routes.new_state(node->store, node->charter, NULL, &state) == 0);
 	if (shared.state == NULL) {
 		shared.state = state;
 		shared.tools = node_mcp_tool_list();
