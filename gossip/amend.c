@@ -23,9 +23,16 @@ bool gossip_amend_is_same(const struct gossip_node *node, const struct gossip_li
 	return link->amendment == catalog_charter_number(node->charter) && !link->is_astray;
 }
 
+bool gossip_amend_is_same_branch(const struct gossip_link *link)
+{
+	/* An amendment of the peer that is not yet verified may be a rival of ours. */
+	return !link->is_astray && link->rival.number == 0 && link->amendments.len == 0 &&
+	       link->judged == 0;
+}
+
 bool gossip_amend_is_to_blame(const struct gossip_link *link, uint64_t said, uint64_t judged)
 {
-	return said == judged && !link->is_astray && link->rival.number == 0;
+	return said == judged && gossip_amend_is_same_branch(link);
 }
 
 /* --- saying ---------------------------------------------------------------------------------- */
@@ -140,7 +147,8 @@ static void forget_said(struct gossip_node *node, struct gossip_link *link)
 {
 	for (size_t log = 0; log < node->log_count; log++) {
 		*gossip_pull_known(node->pull, link->id, log) = (struct gossip_pull_known){0};
-		link->told_of[log] = (struct gossip_link_told){0};
+		link->told_of[log] =
+			(struct gossip_link_told){.delivery = link->told_of[log].delivery};
 		link->compared[log] = 0;
 	}
 	link->exchange_ms = 0; /* at once */

@@ -190,6 +190,16 @@ static void take_place(struct gossip_node *node, struct gossip_link *link,
 		link->compared[log] |= GOSSIP_LINK_OWED;
 }
 
+/* Whether the peer may lack our checkpoint only because it has not yet read or verified it. */
+static bool is_on_its_way(const struct gossip_standing *ours, struct gossip_link *link, size_t log)
+{
+	const struct gossip_link_told *told = &link->told_of[log];
+
+	return ours->fork.len == 0 && told->size == ours->status.target_size &&
+	       told->attested_s == (uint64_t)ours->status.attested_s &&
+	       !gossip_delivery_await(&link->delivery, &told->delivery);
+}
+
 void gossip_compare_vector(struct gossip_node *node, struct gossip_link *link,
 			   const struct gossip_vector *vector)
 {
@@ -203,7 +213,8 @@ void gossip_compare_vector(struct gossip_node *node, struct gossip_link *link,
 		note_rest(node, link);
 	for (size_t i = 0; i < node->log_count; i++)
 		if (gossip_compare_is_behind(node, &node->logs[i],
-					     gossip_pull_known(node->pull, link->id, i)))
+					     gossip_pull_known(node->pull, link->id, i)) &&
+		    !is_on_its_way(&node->logs[i], link, i))
 			gossip_link_touch(link, i);
 	if (!vector->is_answer)
 		answer(node, link);

@@ -13,7 +13,6 @@
 #include "catalog/ledger/proof/note.h"
 #include "catalog/ledger/proof/note_pack.h"
 
-#define REPEATS_MAX         64
 #define TELL_PAUSE_MS       100  /* between two words of our vector */
 #define TELL_BUSY_PAUSE_MS  5000 /* likewise while much is under way */
 #define CONTROL_WAITING_MAX (256u * 1024)
@@ -53,7 +52,8 @@ static void origin_of(const struct gossip_node *node, size_t log,
 }
 
 /* Take the next logs that the peer must be told of, as many as one message holds.  The notes are
- * packed, one behind the other.  Returns 0, -ENOMEM. */
+ * packed, one behind the other.  Returns 0, -ECONNRESET if the connection must be renewed,
+ * -ENOMEM. */
 static int gather_heads(struct gossip_node *node, struct gossip_link *link,
 			struct gossip_head *heads, size_t *ret_count, struct catalog_buffer *packed,
 			uint64_t now_ms, uint64_t *due_ms)
@@ -67,7 +67,8 @@ static int gather_heads(struct gossip_node *node, struct gossip_link *link,
 		const struct gossip_standing *log = &node->logs[i];
 		size_t before = packed->len;
 
-		if (!gossip_pace_may_tell(node, link, i, now_ms, due_ms))
+		if (!gossip_delivery_has_room(&link->delivery, &link->told_of[i].delivery) ||
+		    !gossip_pace_may_tell(node, link, i, now_ms, due_ms))
 			continue;
 		if (count == GOSSIP_MESSAGE_HEADS_MAX ||
 		    (count > 0 && before + log->note.len > GOSSIP_MESSAGE_HEADS_BYTES))
@@ -83,6 +84,11 @@ static int gather_heads(struct gossip_node *node, struct gossip_link *link,
 		    link->told_of[i].size == log->status.target_size &&
 		    link->told_of[i].attested_s == (uint64_t)log->status.attested_s)
 			continue;
+		if (!gossip_delivery_add(&link->delivery, &link->told_of[i].delivery,
+					 log->status.target_size, (uint64_t)log->status.attested_s)) {
+			r = -ECONNRESET;
+			break;
+		}
 		origin_of(node, i, origin);
 		r = catalog_note_pack_make(catalog_buffer_span(&log->note), origin,
 					   log->status.target_size, packed);
@@ -109,9 +115,11 @@ static bool say_heads(struct gossip_node *node, struct gossip_link *link, uint64
 	struct gossip_message message = {.kind = GOSSIP_MESSAGE_HEADS};
 	struct catalog_buffer packed = {0};
 	size_t count = 0, at = 0, before = link->dirty_count;
+	int r;
 
 	gossip_forks_say(node, link); /* ahead of all else */
-	if (gather_heads(node, link, heads, &count, &packed, now_ms, due_ms) != 0) {
+	r = gather_heads(node, link, heads, &count, &packed, now_ms, due_ms);
+	if (r == -ENOMEM) {
 		gossip_link_close(link, GOSSIP_BOOK_FAILED, "out of memory");
 		count = 0;
 	}
@@ -122,6 +130,9 @@ static bool say_heads(struct gossip_node *node, struct gossip_link *link, uint64
 	message.as.heads = (struct gossip_heads){count, heads};
 	if (count > 0)
 		gossip_link_say(link, &message);
+	if (r == -ECONNRESET)
+		gossip_link_close(link, GOSSIP_BOOK_CLOSED,
+				  "reconnecting to announce missing checkpoints again");
 	catalog_buffer_close(&packed);
 	return link->dirty_count < before;
 }
@@ -312,16 +323,17 @@ static void queue_head(struct gossip_node *node, struct gossip_link *link,
 					       .size = head->size,
 					       .held = head->held,
 					       .attested_s = head->attested_s,
-					       .is_step = is_step};
+					       .is_step = is_step,
+					       .is_same_branch = gossip_amend_is_same_branch(link)};
 
 	for (size_t i = 0; i < node->head_count; i++)
 		if (node->heads[i].log == head->log && node->heads[i].size == head->size &&
 		    node->heads[i].note.len == head->note.len &&
 		    memcmp(node->heads[i].note.bytes, head->note.bytes, head->note.len) == 0)
 			return;
-	/* The whole vector, and some more: nobody honest has so many. */
+	/* This is no offence: an honest peer can be faster than our disk. */
 	if (link->heads_pending > node->log_count + GOSSIP_MESSAGE_HEADS_MAX) {
-		gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED, "too many pending checkpoints");
+		gossip_link_close(link, GOSSIP_BOOK_FAILED, "too many pending checkpoints");
 		return;
 	}
 	if (add_head(node, queued, head->note))
@@ -380,21 +392,8 @@ static bool is_news(const struct gossip_node *node, const struct gossip_standing
 	       ours->attest_ms <= now_ms + credit_ms;
 }
 
-/* Nobody honest tells one peer of a checkpoint twice, unless the charter has changed meanwhile, or
- * we do not take it because of our clock, or of its member's. */
-static void note_repeat(struct gossip_node *node, struct gossip_link *link, size_t log,
-			const struct gossip_head *head)
+static void note_sent(struct gossip_pull_known *known, const struct gossip_head *head)
 {
-	struct gossip_pull_known *known = gossip_pull_known(node->pull, link->id, log);
-
-	/* A step is offered as often as we ask for more. */
-	if (known->sent == head->size && known->sent_s == head->attested_s &&
-	    head->size >= known->target && !is_ahead(node, (int64_t)head->attested_s) &&
-	    ++link->repeats > REPEATS_MAX)
-		gossip_link_close(link,
-				  gossip_link_is_divided(link) ? GOSSIP_BOOK_FAILED
-							       : GOSSIP_BOOK_MISBEHAVED,
-				  "too many repeated checkpoint announcements");
 	if (head->size < known->sent ||
 	    (head->size == known->sent && head->attested_s < known->sent_s))
 		return;
@@ -430,8 +429,8 @@ static void take_head(struct gossip_node *node, struct gossip_link *link,
 	if (r == 0) {
 		ours = &node->logs[log];
 		head.note = catalog_buffer_span(&note);
-		note_repeat(node, link, log, &head);
 		known = gossip_pull_known(node->pull, link->id, log);
+		note_sent(known, &head);
 		gossip_compare_note(known, head.size, head.held, head.attested_s);
 		gossip_step_look(node, log);
 		is_step = gossip_step_is_wanted(node, log, &head, known);
@@ -534,7 +533,11 @@ static void on_message(struct gossip_node *node, struct gossip_link *link,
 		pong.as.ping = message->as.ping;
 		gossip_link_say(link, &pong);
 		break;
-	case GOSSIP_MESSAGE_PONG: gossip_confirm_pong(link, message->as.ping); break;
+	case GOSSIP_MESSAGE_PONG:
+		gossip_confirm_pong(link, message->as.ping);
+		if (message->as.ping == GOSSIP_DELIVERY_PING)
+			gossip_delivery_pong(&link->delivery, now_ms);
+		break;
 	case GOSSIP_MESSAGE_BYE:
 		if (strstr(message->as.bye, GOSSIP_ROSTER_WITHDRAWN) != NULL)
 			node->totals.is_key_withdrawn = true;
@@ -614,16 +617,26 @@ static void tell_vector(struct gossip_node *node, uint64_t now_ms, uint64_t *due
 	node->is_told = is_told;
 }
 
+static void track_delivery(struct gossip_link *link, uint64_t now_ms, uint64_t *due_ms)
+{
+	struct gossip_message ping = {.kind = GOSSIP_MESSAGE_PING, .as.ping = GOSSIP_DELIVERY_PING};
+
+	if (is_greeted(link) && gossip_delivery_tick(&link->delivery, now_ms, due_ms))
+		gossip_link_say(link, &ping);
+}
+
 void gossip_exchange_tell(struct gossip_node *node, uint64_t now_ms, uint64_t *due_ms)
 {
 	for (size_t i = 0; i < node->link_count; i++) {
 		struct gossip_link *link = node->links[i];
 
 		gossip_amend_say(node, link);
+		track_delivery(link, now_ms, due_ms);
 		if (link->dirty_count == 0 || !gossip_thin_may_tell(link, now_ms, due_ms))
 			continue;
 		if (say_news(node, link, now_ms, due_ms))
 			gossip_thin_told(link, now_ms);
+		track_delivery(link, now_ms, due_ms);
 	}
 	tell_vector(node, now_ms, due_ms);
 	gossip_compare_due(node, now_ms, due_ms);

@@ -61,6 +61,7 @@ struct gossip_job_head {
 	uint64_t attested_s;
 	struct catalog_buffer note;
 	bool is_step; /* entries come that are proven under it: keep it below the target, too */
+	bool is_same_branch; /* of the peer, when this arrived */
 	/* What came of it: 0 it is the target now, or its newer attestation is taken; -EEXIST,
 	 * -ESTALE known (an attestation far ahead of the clock counts as none); -EROFS the log is
 	 * marked; -EPROTO the member signed two histories, and its log is marked; -EKEYREJECTED,

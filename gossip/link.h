@@ -16,6 +16,7 @@
 #include "catalog/base/hash.h"
 #include "gossip/book.h"
 #include "gossip/channel.h"
+#include "gossip/delivery.h"
 #include "gossip/frame.h"
 #include "gossip/introduction.h"
 #include "gossip/message.h"
@@ -48,6 +49,7 @@ struct gossip_link_told {
 	uint64_t attested_s;
 	uint64_t reported; /* a size that was sent without its rate-limited checkpoint */
 	bool is_forked; /* the proof of its fork */
+	struct gossip_delivery_log delivery; /* kept when the charter changes */
 };
 
 /* What a comparison of vectors has shown of a log (gossip/compare.c). */
@@ -115,7 +117,6 @@ struct gossip_link {
 
 	bool has_told, has_ponged; /* where its logs stand; and what we asked after its hello */
 	bool must_ask, was_asked;  /* for a list of all logs that differ (gossip/confirm.c) */
-	unsigned repeats;          /* checkpoints that it sent before */
 	bool is_disputed;          /* it has another checkpoint of our own log than we */
 	uint64_t asked_ms;         /* its member's answer is waited for since; 0: it is not */
 
@@ -123,6 +124,7 @@ struct gossip_link {
 	struct gossip_link_told *told_of; /* by log */
 	bool *is_dirty;                   /* by log: it must be told */
 	size_t dirty_count;
+	struct gossip_delivery delivery;
 	uint8_t *compared;            /* by log: GOSSIP_LINK_OPENED, _OWED */
 	uint64_t amendment;           /* the newest that it says it knows */
 	uint64_t amendment_told;      /* the newest that it was sent, or knows */

@@ -6,6 +6,7 @@ libgossip_a_SOURCES = \
 	%D%/compare.c \
 	%D%/confirm.c %D%/confirm.h \
 	%D%/course.c \
+	%D%/delivery.c %D%/delivery.h \
 	%D%/exchange.c \
 	%D%/forks.c \
 	%D%/frame.c %D%/frame.h \

@@ -6,12 +6,13 @@
  * Only what is told is paced.  Whatever a peer tells is taken, and may be signed as fast as a disk
  * writes.
  *
- * Entries of one publishing that are signed in many checkpoints leave half of the turns: so what
+ * Entries of one publishing that are signed in many checkpoints leave most of the turns: so what
  * ends it is told at once. */
 #include "gossip/pace.h"
 
 #include <sys/param.h>
 
+#include "catalog/base/count.h"
 #include "gossip/state.h"
 
 static uint64_t turn_ms(const struct gossip_node *node, const struct gossip_standing *log)
@@ -23,11 +24,15 @@ static uint64_t turn_ms(const struct gossip_node *node, const struct gossip_stan
 	return (seconds > 0 ? seconds : GOSSIP_PACE_S) * 1000;
 }
 
+static unsigned burst_of(const struct gossip_node *node, const struct gossip_standing *log)
+{
+	return log->index == node->options.self ? GOSSIP_PACE_TURNS : 2 * GOSSIP_PACE_TURNS;
+}
+
 /* A charter that lets turns come sooner counts for those that were used before it, too. */
 static void shorten(const struct gossip_node *node, struct gossip_standing *log, uint64_t now_ms)
 {
-	uint64_t turns =
-		log->index == node->options.self ? GOSSIP_PACE_TURNS : 2 * GOSSIP_PACE_TURNS;
+	uint64_t turns = burst_of(node, log);
 
 	if (log->paced_ms > now_ms + turns * turn_ms(node, log))
 		log->paced_ms = now_ms + turns * turn_ms(node, log);
@@ -44,9 +49,8 @@ static uint64_t next_ms(const struct gossip_node *node, const struct gossip_stan
 
 static unsigned turns_of(const struct gossip_node *node, const struct gossip_standing *log)
 {
-	if (log->index != node->options.self)
-		return 2 * GOSSIP_PACE_TURNS;
-	return node->is_publishing ? GOSSIP_PACE_TURNS / 2 : GOSSIP_PACE_TURNS;
+	return log->index == node->options.self && node->is_publishing ? GOSSIP_PACE_RUN_TURNS
+								       : burst_of(node, log);
 }
 
 /* Whoever asks where its own log stands must hear it at once; and no witness signs what it does not
@@ -109,15 +113,21 @@ void gossip_pace_set_urgent(struct gossip_node *node, const uint32_t *members, s
 	}
 }
 
-uint64_t gossip_pace_wait_ms(const struct gossip_node *node, uint64_t now_ms)
+void gossip_pace_list_waits(const struct gossip_node *node, uint64_t now_ms,
+			    struct gossip_pace_waits *ret_waits)
 {
-	size_t own = gossip_node_position(node, node->options.self);
-	uint64_t at_ms =
-		own < node->log_count ? next_ms(node, &node->logs[own], GOSSIP_PACE_TURNS) : 0;
+	size_t count = 0;
 
-	if (at_ms <= now_ms)
-		return 0;
-	return MIN(at_ms - now_ms, turn_ms(node, &node->logs[own]));
+	for (size_t i = 0; i < node->log_count && count < COUNT(ret_waits->items); i++) {
+		const struct gossip_standing *log = &node->logs[i];
+		uint64_t at_ms = log->paced_ms > now_ms ? next_ms(node, log, burst_of(node, log)) : 0;
+
+		if (at_ms <= now_ms)
+			continue;
+		ret_waits->items[count].member = log->index;
+		ret_waits->items[count++].ms = MIN(at_ms - now_ms, turn_ms(node, log));
+	}
+	ret_waits->count = count;
 }
 
 bool gossip_pace_gathers(const struct gossip_node *node)

@@ -10,11 +10,20 @@
 
 #include "gossip/node.h"
 
-#define GOSSIP_PACE_TURNS 6
-#define GOSSIP_PACE_S     60
+#define GOSSIP_PACE_TURNS     60
+#define GOSSIP_PACE_RUN_TURNS 3 /* for the checkpoints before the end of a publishing run */
+#define GOSSIP_PACE_S         60
 
-/* How long a checkpoint that our member signs now is kept before others are told of it. */
-uint64_t gossip_pace_wait_ms(const struct gossip_node *node, uint64_t now_ms);
+/* The members whose next checkpoint must wait at this node, and for how long. */
+struct gossip_pace_waits {
+	size_t count;
+	struct {
+		uint32_t member;
+		uint64_t ms;
+	} items[CATALOG_CHARTER_MEMBERS_MAX];
+};
+void gossip_pace_list_waits(const struct gossip_node *node, uint64_t now_ms,
+			    struct gossip_pace_waits *ret_waits);
 
 /* From now on, announce exactly these members' logs every second.  The council is voting on their
  * cut-offs, and a checkpoint that waits would be revoked. */

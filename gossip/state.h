@@ -397,6 +397,9 @@ void gossip_amend_done(struct gossip_node *node, struct gossip_job *job, uint64_
  * held against it: either may have learned of others since. */
 bool gossip_amend_is_to_blame(const struct gossip_link *link, uint64_t said, uint64_t judged);
 
+/* Whether nothing suggests that the peer follows another branch of the charter. */
+bool gossip_amend_is_same_branch(const struct gossip_link *link);
+
 /* Whether a peer goes by the charter that we go by: what it says can be held against it. */
 bool gossip_amend_is_same(const struct gossip_node *node, const struct gossip_link *link);
 

@@ -337,6 +337,17 @@ static void hear_again(struct gossip_node *node, uint32_t index, uint64_t now_ms
 	}
 }
 
+/* A peer sent what it must not, whether it has taken its leave since or not. */
+static void blame(struct gossip_node *node, uint64_t link_id, const char *reason, uint64_t now_ms)
+{
+	struct gossip_link *link = gossip_node_link(node, link_id);
+
+	if (link != NULL && link->is_joined)
+		gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED, "%s", reason);
+	else
+		gossip_score_add_left(&node->score, link_id, reason, now_ms);
+}
+
 static void after_heads(struct gossip_node *node, struct gossip_job *job, uint64_t now_ms)
 {
 	if (job->outcome != 0)
@@ -357,22 +368,11 @@ static void after_heads(struct gossip_node *node, struct gossip_job *job, uint64
 		if (head->outcome != -EKEYREJECTED && head->outcome != -EBADMSG &&
 		    head->outcome != -E2BIG)
 			continue;
-		if (link != NULL && gossip_amend_is_to_blame(link, head->amendment, job->amendment))
-			gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED,
-					  "checkpoint not signed by its member");
+		if (head->is_same_branch && head->amendment == job->amendment &&
+		    (link == NULL || gossip_amend_is_same_branch(link)))
+			blame(node, head->link, "checkpoint not signed by its member", now_ms);
 		hear_again(node, head->log, now_ms);
 	}
-}
-
-/* A peer sent what it must not, whether it has taken its leave since or not. */
-static void blame(struct gossip_node *node, uint64_t link_id, const char *reason, uint64_t now_ms)
-{
-	struct gossip_link *link = gossip_node_link(node, link_id);
-
-	if (link != NULL && link->is_joined)
-		gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED, "%s", reason);
-	else
-		gossip_score_add_left(&node->score, link_id, reason, now_ms);
 }
 
 static void after_parse(struct gossip_node *node, struct gossip_job *job, uint64_t now_ms)

@@ -13,6 +13,7 @@
 #include "node/answer/answer.h"
 #include "node/answer/kept.h"
 #include "node/answer/own_log.h"
+#include "node/peer/peers.h"
 
 #define VERB         "change the member's details"
 #define QUOTED_BYTES 60 /* of a refused value */
@@ -228,6 +229,10 @@ int node_details_set(const struct node_control_options *options,
 		r = answer(options, NULL, &fields, ret_error);
 	if (r == 0) {
 		catalog_map_bool(&fields, "changed", body.len > 0);
+		catalog_map_count(
+			&fields, "wait_s",
+			body.len > 0 ? node_peers_wait_s(options->peers, options->member->index)
+				     : 0);
 		if (catalog_map_close(&fields, ret_answer) != 0)
 			r = node_answer_failed(ret_error, -ENOMEM, VERB);
 	}

@@ -710,7 +710,8 @@ int node_publish_end(struct node_publish *run, const struct catalog_value *reque
 	catalog_map_count(&fields, "live", after.live);
 	catalog_map_count(&fields, "delisted", count_delisted(run->options));
 	node_own_log_add_checkpoint(&fields, &after);
-	catalog_map_count(&fields, "wait_s", node_peers_wait_s(run->options->peers));
+	catalog_map_count(&fields, "wait_s",
+			  node_peers_wait_s(run->options->peers, run->options->member->index));
 	r = node_source_run_end(&run->sourced,
 				node_withdrawing_looks(run->withdrawing) &&
 					!catalog_value_get_bool(request, "keep_missing"),

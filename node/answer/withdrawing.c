@@ -628,7 +628,8 @@ int node_withdrawing_one(const struct node_control_options *options,
 	if (r == 0) {
 		fields = catalog_map_new();
 		node_own_log_add_checkpoint(&fields, &after);
-		catalog_map_count(&fields, "wait_s", node_peers_wait_s(options->peers));
+		catalog_map_count(&fields, "wait_s",
+				  node_peers_wait_s(options->peers, options->member->index));
 		r = catalog_map_close(&fields, ret_answer);
 	}
 	return r == 0 ? 0 : node_own_log_failed(options, ret_error, r);

@@ -6,6 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "gossip/pace.h"
+
 struct node_peers {
 	pthread_mutex_t mutex;
 	struct gossip_peer_status table[NODE_PEERS_MAX];
@@ -14,6 +16,7 @@ struct node_peers {
 	struct gossip_confirm confirm;
 	struct gossip_confirm_logs logs;
 	struct node_peers_work work;
+	struct gossip_pace_waits waits;
 };
 
 int node_peers_new(struct node_peers **ret_peers)
@@ -109,12 +112,23 @@ bool node_peers_has_confirmed(struct node_peers *peers, uint32_t member, bool ho
 	return is_confirmed;
 }
 
-uint64_t node_peers_wait_s(struct node_peers *peers)
+void node_peers_set_waits(struct node_peers *peers, const struct gossip_node *node, uint64_t now_ms)
 {
-	struct node_peers_work work;
+	(void)pthread_mutex_lock(&peers->mutex); /* cannot fail: it is a plain mutex */
+	gossip_pace_list_waits(node, now_ms, &peers->waits);
+	(void)pthread_mutex_unlock(&peers->mutex); /* likewise */
+}
+
+uint64_t node_peers_wait_s(struct node_peers *peers, uint32_t member)
+{
+	uint64_t wait_ms = 0;
 
 	if (peers == NULL)
 		return 0;
-	node_peers_get_work(peers, &work);
-	return (work.wait_ms + 999) / 1000;
+	(void)pthread_mutex_lock(&peers->mutex); /* cannot fail: it is a plain mutex */
+	for (size_t i = 0; i < peers->waits.count; i++)
+		if (peers->waits.items[i].member == member)
+			wait_ms = peers->waits.items[i].ms;
+	(void)pthread_mutex_unlock(&peers->mutex); /* likewise */
+	return (wait_ms + 999) / 1000;
 }

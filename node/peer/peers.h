@@ -42,7 +42,6 @@ struct node_peers_work {
 	uint32_t unserved[NODE_PEERS_UNSERVED_MAX]; /* gossip_unserved_list() */
 	size_t unserved_count;
 	uint64_t now_ms;  /* when this was so */
-	uint64_t wait_ms; /* gossip_pace_wait_ms() */
 	size_t out_count; /* nodes that are kept out, or were lately */
 	struct gossip_score_entry out[NODE_PEERS_OUT_MAX];
 	size_t reads_waiting, reads_running, writes_waiting, writes_running; /* node/jobs.h */
@@ -50,8 +49,9 @@ struct node_peers_work {
 void node_peers_set_work(struct node_peers *peers, const struct node_peers_work *work);
 void node_peers_get_work(struct node_peers *peers, struct node_peers_work *ret_work);
 
-/* In how many seconds others are told of what our member signs now; 0 also when peers is NULL. */
-uint64_t node_peers_wait_s(struct node_peers *peers);
+/* In how many seconds others are told of what a member signs now; 0 also when peers is NULL. */
+void node_peers_set_waits(struct node_peers *peers, const struct gossip_node *node, uint64_t now_ms);
+uint64_t node_peers_wait_s(struct node_peers *peers, uint32_t member);
 
 /* The same for whether our member may sign.  Before the first one is put in it may not. */
 void node_peers_set_confirm(struct node_peers *peers, const struct gossip_confirm *confirm);

@@ -76,13 +76,25 @@ within 60 is_at 4 two
 published=0
 until [ "$(jq .wait_s out 2>/dev/null)" -gt 0 ] 2>/dev/null; do
 	published=$((published + 1))
-	[ $published -le 60 ] || fail "after $published publishings in a row others still hear of each at once"
+	[ $published -le 600 ] || fail "after $published publishings in a row others still hear of each at once"
 	lines $((100 + published)) $((100 + published)) >one.jsonl
 	expect 0 fedcat publish --dir "$(dir one)" one.jsonl --json
 done
-lines 200 200 >one.jsonl
-expect 0 fedcat publish --dir "$(dir one)" one.jsonl
-says out "Other nodes will be notified in"
-within 60 are_equal $((35 + published)) one two
+# A turn can pass between two commands, and then one of them does not wait.
+must_wait() { # COMMAND...
+	published=$((published + 1))
+	lines $((100 + published)) $((100 + published)) >one.jsonl
+	expect 0 fedcat publish --dir "$(dir one)" one.jsonl
+	"$@"
+	grep -q "Other nodes will be notified in" out
+}
+erase() {
+	expect 0 fedcat withdraw "rice-$((100 + published))" --erase --dir "$(dir one)"
+	erased=$((erased + 1))
+}
+set_contact() { expect 0 fedcat member set --contact "desk$published@example.org" --dir "$(dir one)"; }
+erased=0
+for change in : erase set_contact; do within 60 must_wait $change; done
+within 60 are_equal $((34 + published - erased)) one two
 stop one
 stop two

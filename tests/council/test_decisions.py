@@ -158,7 +158,7 @@ def test_late_rival_of_edition() -> None:
 
 
 def test_ten_decisions() -> None:
-    """At the default announcement rate, each decision needs the burst that the previous one refills."""
+    """At the default announcement rate, a series of decisions does not wait."""
     with Federation("abc", council="abc") as federation:
         a, b, c = federation.start("abc")
         start = time.monotonic()

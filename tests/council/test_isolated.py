@@ -68,7 +68,7 @@ def test_rate_limit_hides_nothing_from_a_suspension() -> None:
         a, b, c = federation.start("abc")
         federation.decide([a, b], "--checkpoint-seconds=3600")
         c.await_amendment(1)
-        for number in range(13):
+        for number in range(121):
             c.put("private", f"Version {number}")
         c.put("kept", "Kept")
         motion = a.move("--suspend", "c")

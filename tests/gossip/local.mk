@@ -96,3 +96,5 @@ UNIT_TESTS += %D%/test_strangers
 UNIT_TESTS += %D%/test_witness
 %C%_test_witness_SOURCES = %D%/test_witness.c $(GOSSIP_WORLD)
 %C%_test_witness_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/test_delivery
+%C%_test_delivery_LDADD = $(GOSSIP) $(CMOCKA_LIBS)

@@ -386,19 +386,21 @@ static void test_an_amendment_refills_the_burst_of_seats(void **state)
 {
 	struct world *world =
 		begin((struct world_options){.seed = 1, .node_count = 3}, CATALOG_EDITION_BALLOTS);
+	const unsigned seconds = 2 * GOSSIP_PACE_TURNS + 30;
 
 	(void)state;
 	world_part(world, 0, 2, true); /* node 1 is the relay */
 	profile("Next");
-	for (unsigned i = 0; i < 4 * GOSSIP_PACE_TURNS; i++) {
-		if (i % 4 == 0)
+	for (unsigned i = 0; i < seconds; i++) {
+		if (i % (GOSSIP_PACE_TURNS - 2) == 0)
 			amend(world, 0, 1);
 		world_publish(world, 0, i, 1);
 		world_publish(world, 1, i, 1);
 		world_pass(world, 1000);
 		assert_int_equal(world_status(world, 2, 0).live, i + 1);
 	}
-	assert_int_equal(world_status(world, 2, 1).live, GOSSIP_PACE_TURNS);
+	/* The other member was last announced in the second minute. */
+	assert_in_range(world_status(world, 2, 1).live, 2 * GOSSIP_PACE_S, 2 * GOSSIP_PACE_S + 1);
 	world_free(world);
 }
 

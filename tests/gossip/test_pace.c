@@ -16,6 +16,18 @@ static uint64_t heads_at(struct world *world, size_t node)
 	return totals.heads_in;
 }
 
+/* How long a member's next checkpoint would wait at node 0. */
+static uint64_t wait_ms(struct world *world, uint32_t member)
+{
+	static struct gossip_pace_waits waits; /* large */
+
+	gossip_pace_list_waits(world_node(world, 0), world_now_ms(world), &waits);
+	for (size_t i = 0; i < waits.count; i++)
+		if (waits.items[i].member == member)
+			return waits.items[i].ms;
+	return 0;
+}
+
 static struct world *begin(uint64_t seed, size_t node_count)
 {
 	struct world_options options = {.seed = seed, .node_count = node_count};
@@ -47,7 +59,7 @@ static void test_what_comes_faster_is_gathered(void **state)
 	}
 	assert_in_range(told, GOSSIP_PACE_TURNS + seconds / GOSSIP_PACE_S - 1,
 			GOSSIP_PACE_TURNS + seconds / GOSSIP_PACE_S);
-	assert_in_range(gossip_pace_wait_ms(world_node(world, 0), world_now_ms(world)), 1, TURN_MS);
+	assert_in_range(wait_ms(world, 0), 1, TURN_MS);
 	/* The newest comes in its turn, and no other. */
 	world_pass(world, TURN_MS);
 	assert_int_equal(world_status(world, 1, 0).live, seconds);
@@ -55,7 +67,7 @@ static void test_what_comes_faster_is_gathered(void **state)
 	/* Who rests may hurry again. */
 	world_pass(world, GOSSIP_PACE_TURNS * TURN_MS);
 	for (unsigned i = 0; i < GOSSIP_PACE_TURNS; i++) {
-		assert_int_equal(gossip_pace_wait_ms(world_node(world, 0), world_now_ms(world)), 0);
+		assert_int_equal(wait_ms(world, 0), 0);
 		world_publish(world, 0, 1000 + i, 1);
 		world_pass(world, 1000);
 	}
@@ -78,7 +90,7 @@ static void test_what_ends_a_large_publishing_is_told_at_once(void **state)
 	world_pass(world, 1000);
 	assert_int_equal(world_status(world, 1, 0).live, 10 * batches);
 	/* The last is its turn, too; and our member has attested to one of them. */
-	assert_in_range(heads_at(world, 1), 2, GOSSIP_PACE_TURNS / 2 + 2);
+	assert_in_range(heads_at(world, 1), 2, GOSSIP_PACE_RUN_TURNS + 2);
 	world_free(world);
 }
 
@@ -86,7 +98,7 @@ static void test_what_ends_a_large_publishing_is_told_at_once(void **state)
 static void test_others_are_paced_where_they_are_passed_on(void **state)
 {
 	struct world *world = begin(603, 3);
-	const unsigned seconds = 110;
+	const unsigned seconds = 2 * GOSSIP_PACE_TURNS + 110;
 	uint64_t size;
 
 	(void)state;
@@ -97,6 +109,8 @@ static void test_others_are_paced_where_they_are_passed_on(void **state)
 		world_pass(world, 1000);
 	}
 	size = world_status(world, 0, 1).target_size;
+	assert_in_range(wait_ms(world, 1), 1, TURN_MS);
+	assert_int_equal(wait_ms(world, 0), 0);
 	assert_in_range(world_status(world, 2, 1).target_size, 1, size - 1);
 	assert_in_range(heads_at(world, 2), 2 * GOSSIP_PACE_TURNS,
 			2 * GOSSIP_PACE_TURNS + seconds / GOSSIP_PACE_S);

@@ -123,7 +123,7 @@ static void test_who_misbehaved_is_kept_out_for_longer_each_time(void **state)
 	world_free(world);
 }
 
-static void test_who_repeats_itself_is_hung_up_on(void **state)
+static void test_repeated_checkpoints_are_no_offence(void **state)
 {
 	struct world_options options = {.seed = 502, .node_count = 2};
 	struct world *world = world_new(&options);
@@ -146,16 +146,13 @@ static void test_who_repeats_itself_is_hung_up_on(void **state)
 	heads.as.heads = (struct gossip_heads){1, &head};
 	stranger = world_stranger_of(world, 0, 1);
 	speak(stranger, &first);
-	for (unsigned i = 0; i < 40; i++)
+	world_pass(world, 1000);
+	world_hold(world, 0, true);
+	for (unsigned i = 0; i < 1000; i++)
 		speak(stranger, &heads);
 	world_pass(world, 5000);
 	assert_false(world_stranger_is_closed(stranger));
-	for (unsigned i = 0; i < 60; i++)
-		speak(stranger, &heads);
-	world_pass(world, 5000);
-	assert_true(world_stranger_is_closed(stranger));
-	assert_non_null(
-		strstr(world_counts(world)->reasons, "too many repeated checkpoint announcements"));
+	assert_false(world_work(world, 0)); /* none of them has to be verified */
 	catalog_buffer_close(&note);
 	world_free(world);
 }
@@ -387,7 +384,7 @@ TEST_MAIN("gossip/score", cmocka_unit_test(test_pauses_grow_to_a_limit),
 	  cmocka_unit_test(test_one_more_takes_the_place_of_the_least),
 	  cmocka_unit_test(test_an_earlier_run_is_remembered),
 	  cmocka_unit_test(test_who_misbehaved_is_kept_out_for_longer_each_time),
-	  cmocka_unit_test(test_who_repeats_itself_is_hung_up_on),
+	  cmocka_unit_test(test_repeated_checkpoints_are_no_offence),
 	  cmocka_unit_test(test_who_compares_without_end_is_hung_up_on),
 	  cmocka_unit_test(test_who_stalls_is_kept_out_for_longer_each_time),
 	  cmocka_unit_test(test_unknown_keys_displace_nobody),

@@ -9,6 +9,7 @@
 #include "gossip/frame.h"
 #include "gossip/message.h"
 #include "gossip/random.h"
+#include "gossip/score.h"
 #include "tests/gossip/held.h"
 #include "tests/gossip/speak.h"
 #include "tests/gossip/world.h"
@@ -567,6 +568,10 @@ static void test_a_flood_of_checkpoints_ends_the_link(void **state)
 		assert_true(held.waiting > 0);
 		assert_true(world_stranger_is_closed(stranger));
 		assert_string_equal(world_counts(world)->reason, "too many pending checkpoints");
+		/* Only the forger is banned. */
+		assert_int_equal(gossip_score_look(world_node(world, 0), world_now_ms(world),
+						   &(struct gossip_score_entry){0}, 1),
+				 signer == 0);
 		/* What it had said by then is all that was ever held. */
 		gossip_node_totals(world_node(world, 0), &totals);
 		assert_in_range(totals.heads_in, GOSSIP_MESSAGE_HEADS_MAX,

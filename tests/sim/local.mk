@@ -28,3 +28,8 @@ DEFAULT_TESTS += %D%/sim_hosting
 %C%_sim_hosting_LDADD = $(GOSSIP)
 %C%_sim_hosting_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=crypto_sign_verify_detached
 SLOW_TESTS += %D%/test_many_tenants.sh
+check_PROGRAMS += %D%/sim_burst
+DEFAULT_TESTS += %D%/sim_burst
+%C%_sim_burst_SOURCES = %D%/sim_burst.c %D%/crypto_cache.c %D%/writer.c %D%/writer.h $(SIM_NET)
+%C%_sim_burst_LDADD = $(GOSSIP)
+%C%_sim_burst_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=crypto_sign_verify_detached

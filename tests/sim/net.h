@@ -95,6 +95,9 @@ void net_busy(struct net *net, uint64_t job_ms_max);
 /* What a node sends passes a line of so many bytes a second (0: of any). */
 void net_thin(struct net *net, size_t node, uint64_t bytes_s);
 
+/* Nothing that a node sends from now on arrives until so much time has passed. */
+void net_stall(struct net *net, size_t node, uint64_t ms);
+
 /* Of a rough federation: the power of a node goes at the write after so many more; it is down then,
  * as if it were killed. */
 void net_crash(struct net *net, size_t node, unsigned long writes);

@@ -98,6 +98,11 @@ void net_thin(struct net *net, size_t number, uint64_t bytes_s)
 	net->nodes[number].bytes_s = bytes_s;
 }
 
+void net_stall(struct net *net, size_t number, uint64_t ms)
+{
+	net->nodes[number].stalled_us = net->now_us + 1000 * ms;
+}
+
 void net_deafen(struct net *net, unsigned percent)
 {
 	net->deaf_percent = percent;

@@ -108,6 +108,8 @@ static uint64_t arrival(struct net *net, struct net_wire *wire, size_t to, size_
 
 		at_us += 1000 * (slow_ms < SLOW_MS_MAX ? slow_ms : SLOW_MS_MAX);
 	}
+	if (at_us < from->stalled_us)
+		at_us = from->stalled_us;
 	if (at_us < wire->sides[to].arrive_us)
 		at_us = wire->sides[to].arrive_us;
 	wire->sides[to].arrive_us = at_us;

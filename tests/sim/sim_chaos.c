@@ -40,6 +40,7 @@
 #define ONLY_COPY_SEED  1099 /* a suspension is discarded after the only copy of a batch is lost */
 #define DISPUTE_SEED    440  /* a node restarts with a forked log, which a rotation then repairs */
 #define CUT_OFF_SEED    16   /* a disconnected seat casts the last vote for a suspension */
+#define RIVAL_SEED      5079 /* a checkpoint is verified before its sender's rival amendment */
 #define CONTROL_SEED    12  /* fails without the ballots, and without the rotation record */
 #define SHRINK_RUNS_MAX 400
 #define SHRINK_S_MAX    300
@@ -302,6 +303,7 @@ static int run_all(struct task *task)
 		run_seed(task, task->seed + i, result);
 	if (task->is_twice && task->count == TEST_SEEDS) {
 		run_seed(task, CUT_OFF_SEED, result);
+		run_seed(task, RIVAL_SEED, result);
 		task->lacks_years = true; /* these seeds depend on their exact schedules */
 		run_seed(task, BUSY_SEED, result);
 		run_seed(task, FORK_SEED, result);

@@ -203,3 +203,13 @@ int tools_signing_ask(const struct tools_call *call, struct node_client *client,
 {
 	return tools_signing_ask_awaited(call, client, request, NULL, ret_answer);
 }
+
+void tools_signing_show_wait(const struct tools_terminal *terminal,
+			     const struct catalog_value *answer)
+{
+	if (catalog_value_get_count(answer, "wait_s") > 0)
+		tools_terminal_print(terminal,
+				     "Other nodes will be notified in %" PRIu64
+				     " s, because announcements are rate-limited.\n",
+				     catalog_value_get_count(answer, "wait_s"));
+}

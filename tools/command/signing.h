@@ -33,4 +33,8 @@ int tools_signing_check_custody(const struct tools_call *call, const char *actio
 bool tools_signing_is_rotating(struct node_client *client);
 void tools_signing_warn_rotation(const struct tools_call *call);
 
+/* Say so if the signed change must wait before the node announces it. */
+void tools_signing_show_wait(const struct tools_terminal *terminal,
+			     const struct catalog_value *answer);
+
 #endif

@@ -16,6 +16,7 @@
 #include "node/hosting/authorization.h"
 #include "node/hosting/batch.h"
 #include "node/http/writes.h"
+#include "node/peer/peers.h"
 
 _Static_assert(NODE_HTTP_WRITES_SCREEN_BYTES >= CATALOG_SUBMISSION_HEAD_BYTES,
 	       "the screen sees the whole checkpoint");
@@ -96,8 +97,17 @@ int node_http_bundles_post(struct node_http_context *context, struct node_http_r
 	struct node_hosting_batch batch = batch_of(context);
 	struct catalog_value *answer;
 	int r = node_hosting_batch_submit(&batch, &answer, ret_error);
+	const struct catalog_member *member;
 
-	return r != 0 ? r : send_answer(context, answer, reply, ret_error);
+	if (r != 0)
+		return r;
+	member = catalog_charter_member_named(context->charter,
+					      catalog_value_get_text(answer, "member"));
+	if (member != NULL && catalog_value_get(answer, "code") == NULL)
+		catalog_map_count(&answer, "wait_s",
+				  node_peers_wait_s(node_control_options(context->session)->peers,
+						    member->index));
+	return send_answer(context, answer, reply, ret_error);
 }
 
 /* --- GET -------------------------------------------------------------------------------------- */

@@ -116,7 +116,7 @@
 
 #define BATCH_SHAPE                                                                                \
 	"{member:text,size:int,root:text,entries:int,listings:int,repeated:bool,batches_today:"    \
-	"int}"
+	"int,wait_s:int}"
 
 #define SIGNED "{size:int,root:text}|null"
 #define FINDINGS                                                                                   \

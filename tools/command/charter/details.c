@@ -214,8 +214,10 @@ int tools_command_details_set(const struct tools_call *call)
 				   catalog_value_get_bool(answer, "changed")
 					   ? "The details are published."
 					   : "The details are unchanged; nothing was signed.");
-	if (status == 0 && !call->json)
+	if (status == 0 && !call->json) {
+		tools_signing_show_wait(&call->out, answer);
 		tools_via_show(&call->out, answer);
+	}
 	tools_via_free(via);
 	catalog_value_free(answer);
 	node_client_close(client);

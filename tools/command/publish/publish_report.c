@@ -15,6 +15,7 @@
 #include "tools/command/output.h"
 #include "tools/command/publish/notes.h"
 #include "tools/command/publish/source_print.h"
+#include "tools/command/signing.h"
 #include "tools/command/terminal.h"
 
 /* --- input counts ----------------------------------------------------------------------------- */
@@ -457,11 +458,7 @@ void tools_publish_report_show(const struct tools_terminal *t, const struct cata
 	if (catalog_value_get(report, "live") == NULL)
 		return;
 	show_log(t, report);
-	if (catalog_value_get_count(report, "wait_s") > 0)
-		tools_terminal_print(t,
-				     "Other nodes will be notified in %" PRIu64
-				     " s, because announcements are rate-limited.\n",
-				     catalog_value_get_count(report, "wait_s"));
+	tools_signing_show_wait(t, report);
 	if (witnesses != NULL) {
 		tools_output_count(catalog_value_get_count(witnesses, "found"), count);
 		tools_terminal_print(t, "Cosigned by %s other member%s.\n", count,

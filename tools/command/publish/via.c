@@ -75,6 +75,7 @@ struct tools_via {
 	bool is_rotating; /* the host knows of a motion to replace the member's key */
 	size_t asked;     /* other nodes that answered */
 	uint64_t sent, recovered, discarded;
+	uint64_t wait_s; /* until the host announces the last batch */
 };
 
 #define NODES_TRIED 8
@@ -342,6 +343,7 @@ static int post(struct tools_via *via, struct catalog_span bundle, uint64_t to, 
 			r = node_error_set(&via->error, -EIO, "%s did not acknowledge the batch",
 					   via->url.text);
 		(void)snprintf(ret_code, 32, "%s", catalog_value_get_text(answer, "code"));
+		via->wait_s = catalog_value_get_count(answer, "wait_s");
 		/* A host that has just started needs a moment to confirm the log. */
 		is_final = ret_code[0] != '\0' &&
 			   catalog_value_get_count(answer, "retry_after_s") != 1;
@@ -736,6 +738,8 @@ int tools_via_send(struct tools_via *via, struct catalog_value **answer)
 	catalog_map_count(&fields, "entries_recovered", via->recovered);
 	catalog_map_count(&fields, "entries_discarded", via->discarded);
 	catalog_map_value(answer, "via", fields);
+	if (via->wait_s > 0)
+		catalog_map_count(answer, "wait_s", via->wait_s);
 	if (via->is_rotating)
 		catalog_map_text(answer, "warning", NODE_REVOKED_WARNING);
 	return r;

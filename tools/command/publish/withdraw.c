@@ -111,6 +111,7 @@ int tools_command_withdraw_run(const struct tools_call *call)
 				     erases ? "withdrawn and erased" : "withdrawn",
 				     call->out.columns > 0 ? "\n" : " ", count,
 				     catalog_value_text(catalog_value_get(checkpoint, "root")));
+		tools_signing_show_wait(&call->out, answer);
 		tools_via_show(&call->out, answer);
 		if (erases)
 			tools_terminal_say(&call->out, "Also remove it from your input files, or it "
