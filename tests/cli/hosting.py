@@ -181,7 +181,7 @@ def test_host_list(host: Node, peer: Node, ngo: Log) -> None:
     fedcat("host", "host", "add", "ngo")
     assert (host.state(ngo)["checkpoint"], host.state(ngo)["view"]) == (None, "")
     assert host.accept(first) == {"member": "ngo", "size": 4, "root": tree_root(ngo.leaves).hex(), "entries": 4,
-                                  "listings": 2, "repeated": False, "batches_today": 1}
+                                  "listings": 2, "repeated": False, "batches_today": 1, "wait_s": 0}
     wait_for(lambda: peer.entries(ngo) == 4)
     peer.refuse(first, 403, "not-hosted")
     assert host.submit("ngo", ngo.put("c").batch())["batches_today"] == 2
