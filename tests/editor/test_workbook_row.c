@@ -228,7 +228,7 @@ static void test_escapes_survive(void **state)
 		assert_int_equal(editor_workbook_cell_escape((const char *)text.bytes, &stored), 0);
 		assert_null(strstr((const char *)stored.bytes, "\xef\xbf\xbf"));
 		catalog_reader_xlsx_strings_unescape(&stored, 0);
-		assert_string_equal(stored.bytes, text.bytes);
+		assert_string_equal((const char *)stored.bytes, (const char *)text.bytes);
 		catalog_buffer_close(&text);
 		catalog_buffer_close(&stored);
 	}

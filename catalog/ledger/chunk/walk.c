@@ -157,7 +157,7 @@ int catalog_chunk_walk_gather(struct catalog_txn *txn, uint32_t log, uint64_t fr
 {
 	struct walker walker = {txn, log, walk};
 	const struct catalog_chunk_walk_item *last;
-	uint64_t first, whole;
+	uint64_t first = 0, whole = 0;
 	int r = find_whole(&walker, from, &first, &whole);
 
 	assert(from < to);

@@ -30,7 +30,7 @@ static void test_international_addresses_become_ascii(void **state)
 		struct catalog_buffer url = {0};
 
 		assert_int_equal(tools_address_ascii(rows[i][0], &url), 0);
-		assert_string_equal(url.bytes, rows[i][1]);
+		assert_string_equal((const char *)url.bytes, rows[i][1]);
 		catalog_buffer_close(&url);
 	}
 }
