@@ -24,8 +24,14 @@ done
 echo "--- XML"
 xmllint --nonet --noout "$work"/hard.{rdfxml,datacite,oai_dc}
 
+echo "--- RDF: only XML lacks a property whose name it cannot write"
+uses() { rapper -q -i "$1" -o ntriples "$work/hard.$1" "http://example.org/" | awk '$2 == "<http://example.org/1>"' | wc -l; }
+[ "$(uses turtle) $(uses ntriples) $(uses rdfxml)" = "2 2 0" ]
+
 echo "--- RDF: three formats, the same statements"
+sed -i 's|"http://example.org/1"|"http://example.org/p1"|g' "$work/hard.jsonl"
 for format in turtle rdfxml ntriples; do
+	"$convert" "$format" "$work/hard.jsonl" >"$work/hard.$format"
 	rapper -q -i "$format" -o ntriples "$work/hard.$format" "http://example.org/" |
 	sed -E 's/_:[A-Za-z0-9]+/_:b/g' | sort >"$work/said.$format"
 done

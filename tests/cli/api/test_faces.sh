@@ -3,7 +3,8 @@
 . "${srcdir:?}/tests/cli/nodes.sh"
 
 found nbs uni
-python3 "$srcdir/tests/catalog/export/hard.py" >listings.jsonl
+# RDF/XML alone would omit a property that is named by a digit; test_strangers.sh checks that.
+python3 "$srcdir/tests/catalog/export/hard.py" | sed 's|"http://example.org/1"|"http://example.org/p1"|g' >listings.jsonl
 lines 1 150 >>listings.jsonl
 start nbs --public-url=https://data.example.org --contact=data@example.org
 fedcat publish listings.jsonl --dir "$(dir nbs)" >out || fail "cannot publish"
