@@ -46,9 +46,10 @@ with Site(start=False) as site:
     for pid in pids:
         assert re.search(r"Max core file size +0 +0 ", pathlib.Path(f"/proc/{pid}/limits").read_text())
         assert os.stat(f"/proc/{pid}/mem").st_uid != os.geteuid() or os.geteuid() == 0, "the process is dumpable"
+    texts = [str(site.dir), PASSWORD, PASSPHRASE, file["ciphertext"]]
     try:
         for pid in pids:  # the directory shows that the search works
-            wait_for(lambda: found_in(pid, [str(site.dir), PASSWORD, PASSPHRASE, file["ciphertext"]]) == {str(site.dir)},
+            wait_for(lambda: found_in(pid, texts) == {str(site.dir)},
                      f"the wiping of the memory of {'fedcatd' if pid == pids[0] else 'the editor'}")
     except PermissionError:
         print("skipped: only the search in memory, which needs root")
