@@ -226,6 +226,8 @@ static bool take(int fd, void *bytes, size_t len)
 	for (size_t got = 0; got < len;) {
 		ssize_t n = recv(fd, (char *)bytes + got, len - got, 0);
 
+		if (n < 0 && errno == EINTR) /* this happens with Debian 13's libuv */
+			continue;
 		if (n < 0 && errno != ECONNRESET)
 			fail_msg("no reply: %s", strerror(errno));
 		if (n <= 0)
