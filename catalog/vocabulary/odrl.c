@@ -349,8 +349,23 @@ static const char *strategy_of(const struct policy *policy)
 	return strategy != NULL ? strategy : "i";
 }
 
-/* A policy cannot be evaluated if it has an unknown profile, has been replaced, or only wraps other
- * policies. */
+/* Whether a value, or an item of it, is a further container: [["Agreement"]] or {"@set": [...]}. */
+static bool is_wrapped(const struct catalog_value *value)
+{
+	for (size_t i = 0; i < list_count(value); i++) {
+		const struct catalog_value *item = list_at(value, i);
+
+		if (catalog_value_type(item) == CATALOG_VALUE_LIST ||
+		    catalog_value_get(item, "@graph") != NULL ||
+		    catalog_value_get(item, "@set") != NULL ||
+		    catalog_value_get(item, "@list") != NULL)
+			return true;
+	}
+	return false;
+}
+
+/* A policy cannot be evaluated if it has an unknown profile or has been replaced, or if the policy,
+ * its type or its rules are wrapped. */
 static bool can_be_judged(const struct catalog_value *policy)
 {
 	static const char core[] = "http://www.w3.org/ns/odrl/2";
@@ -368,9 +383,9 @@ static bool can_be_judged(const struct catalog_value *policy)
 	for (size_t i = 0; i < sizeof replaced / sizeof *replaced; i++)
 		if (catalog_value_get(policy, replaced[i]) != NULL)
 			return false;
-	return catalog_value_get(policy, "@graph") == NULL &&
-	       catalog_value_get(policy, "@set") == NULL &&
-	       catalog_value_get(policy, "@list") == NULL;
+	return !is_wrapped(policy) && !is_wrapped(catalog_value_get(policy, "@type")) &&
+	       !is_wrapped(get(policy, "type")) && !is_wrapped(get(policy, "permission")) &&
+	       !is_wrapped(get(policy, "prohibition"));
 }
 
 static bool is_a(const struct catalog_value *policy, const char *kind)

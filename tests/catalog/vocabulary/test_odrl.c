@@ -182,6 +182,12 @@ static void test_what_stands_at_the_policy_counts_for_its_rules(void **state)
 			     NULL)
 				 .answer,
 			 CATALOG_ODRL_PERMITS);
+	assert_int_equal(
+		ask("{\"@type\":[[\"Agreement\"]],\"permission\":{\"action\":\"use\"}}", NULL)
+			.answer,
+		CATALOG_ODRL_DOUBTFUL);
+	assert_int_equal(ask("{\"prohibition\":{\"@set\":[{\"action\":\"sell\"}]}}", NULL).answer,
+			 CATALOG_ODRL_DOUBTFUL);
 	assert_int_equal(ask("{\"@graph\":[{\"prohibition\":{\"action\":\"sell\"}}]}", NULL).answer,
 			 CATALOG_ODRL_DOUBTFUL);
 	assert_int_equal(ask("{\"profile\":\"http://example.org/p\",\"permission\":{\"action\":"
