@@ -237,3 +237,11 @@ int catalog_export_end(struct catalog_export *export, struct catalog_buffer *buf
 	}
 	return 0;
 }
+
+bool catalog_export_lacked_memory(int r)
+{
+	bool has_lacked = r == -ENOMEM && errno == ENOMEM; /* set by malloc() */
+
+	errno = 0; /* so that it does not count for a later listing */
+	return has_lacked;
+}

@@ -35,4 +35,8 @@ int catalog_export_listing(struct catalog_export *export, const struct catalog_e
 			   struct catalog_buffer *buffer);
 int catalog_export_end(struct catalog_export *export, struct catalog_buffer *buffer);
 
+/* Whether a writer that has just returned r failed because an allocation did.  The writers also
+ * return -ENOMEM for a value that they could not build, which is the listing's fault. */
+bool catalog_export_lacked_memory(int r);
+
 #endif

@@ -121,9 +121,9 @@ static int make(const struct node_ckan *ckan, const struct catalog_arrival *arri
 	catalog_date_from_seconds(created_s, created);
 	catalog_date_from_seconds(ckan->founded_s, founded);
 	r = add_links(&item, base, &receipt);
-	if (r == 0 &&
-	    node_http_item_has_failed(&item, function(&item.item, &since, ret_dataset), ckan->log))
-		r = -ENOENT;
+	if (r == 0)
+		r = node_http_item_result(&item, function(&item.item, &since, ret_dataset),
+					  ckan->log);
 	node_http_item_close(&item);
 	catalog_buffer_close(&receipt);
 	return r;

@@ -43,7 +43,7 @@ static int write_some(struct dump *dump, struct catalog_txn *txn)
 		if (r == -ENOENT)
 			r = 0;
 		else if (r == 0)
-			node_http_item_export(&item, &dump->export, dump->log, &dump->text);
+			r = node_http_item_export(&item, &dump->export, dump->log, &dump->text);
 		node_http_item_close(&item);
 	}
 	if (walk != NULL)

@@ -210,22 +210,25 @@ int node_http_item_redirect(struct node_http_context *context, const struct node
 	return r == 0 ? 1 : r;
 }
 
-bool node_http_item_has_failed(const struct node_http_item *item, int r, struct node_log *log)
+int node_http_item_result(const struct node_http_item *item, int r, struct node_log *log)
 {
-	if (r != 0 && log != NULL)
+	if (r == 0 || catalog_export_lacked_memory(r))
+		return r;
+	if (log != NULL)
 		node_log_line(log, NODE_LOG_WARNING,
 			      "cannot convert the listing %s/%s; it is left out of an export",
 			      item->item.member, item->item.id);
-	return r != 0;
+	return -ENOENT;
 }
 
-void node_http_item_export(const struct node_http_item *item, struct catalog_export *export,
-			   struct node_log *log, struct catalog_buffer *buffer)
+int node_http_item_export(const struct node_http_item *item, struct catalog_export *export,
+			  struct node_log *log, struct catalog_buffer *buffer)
 {
+	int r;
+
 	assert(export->format != CATALOG_EXPORT_NATIVE);
-	/* A failure leaves the buffer unchanged. */
-	(void)node_http_item_has_failed(item, catalog_export_listing(export, &item->item, buffer),
-					log);
+	r = node_http_item_result(item, catalog_export_listing(export, &item->item, buffer), log);
+	return r == -ENOENT ? 0 : r; /* a failure leaves the buffer unchanged */
 }
 
 void node_http_item_close(struct node_http_item *item)

@@ -58,12 +58,12 @@ int node_http_item_redirect(struct node_http_context *context, const struct node
 
 void node_http_item_close(struct node_http_item *item);
 
-/* Return whether the conversion of a listing has failed with the result r, and then log its name.
- * A caller that exports many listings continues without it.  log may be NULL. */
-bool node_http_item_has_failed(const struct node_http_item *item, int r, struct node_log *log);
+/* Interpret the result r of a listing's conversion.  Returns 0, -ENOMEM, or -ENOENT if the listing
+ * is at fault.  Its name is then logged, and the caller continues without it.  log may be NULL. */
+int node_http_item_result(const struct node_http_item *item, int r, struct node_log *log);
 
-/* Append a listing to a converted export, or skip it as above. */
-void node_http_item_export(const struct node_http_item *item, struct catalog_export *export,
-			   struct node_log *log, struct catalog_buffer *buffer);
+/* Append a listing to a converted export, or skip it as above.  Returns 0, -ENOMEM. */
+int node_http_item_export(const struct node_http_item *item, struct catalog_export *export,
+			  struct node_log *log, struct catalog_buffer *buffer);
 
 #endif

@@ -374,7 +374,8 @@ static int write_arrivals(struct page *page, struct catalog_arrival_walk *walk)
 		int r = next_item(page, walk, &looked_at, &arrival, &item);
 
 		if (r == 0) {
-			node_http_item_export(&item, &page->export, page->context->log, page->body);
+			r = node_http_item_export(&item, &page->export, page->context->log,
+						  page->body);
 			node_http_item_close(&item);
 		}
 		if (r == -EAGAIN)
@@ -478,7 +479,7 @@ static int write_hit(struct page *page, const struct catalog_value *hit)
 	context.request = request;
 	r = node_http_item_find(&context, &item, page->error);
 	if (r == 0) {
-		node_http_item_export(&item, &page->export, page->context->log, page->body);
+		r = node_http_item_export(&item, &page->export, page->context->log, page->body);
 		node_http_item_close(&item);
 	} else if (r == -ENOENT || r == -ENODATA || r == CATALOG_HIDDEN_ERROR ||
 		   r == CATALOG_STORED_INVALID_ERROR) {

@@ -170,7 +170,7 @@ static bool write_metadata(const struct node_http_item_place *place,
 	case NODE_HTTP_TOKEN_PREFIXES: break;
 	}
 	catalog_export_xml_put(xml, "</metadata>\n");
-	has_failed = node_http_item_has_failed(&item, xml->error, log);
+	has_failed = node_http_item_result(&item, xml->error, log) == -ENOENT;
 	node_http_item_close(&item);
 	return !has_failed;
 }

@@ -70,7 +70,7 @@ static int make_record(struct page *page, uint32_t log, uint64_t index,
 	if (r == 0) {
 		r = catalog_export_ogc_record_make(&item.item, (const char *)page->collection.bytes,
 						   ret_record);
-		r = node_http_item_has_failed(&item, r, page->context->log) ? -ENOENT : 0;
+		r = node_http_item_result(&item, r, page->context->log);
 		node_http_item_close(&item);
 	}
 	page->entry_bytes += bytes.len;

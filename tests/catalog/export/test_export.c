@@ -1,3 +1,5 @@
+#include <errno.h>
+
 #include "tests/catalog/export/items.h"
 
 #include "catalog/base/map.h"
@@ -432,10 +434,21 @@ static void test_a_record_set_with_a_value_is_exported(void **state)
 	items_close(&items);
 }
 
+static void test_only_a_failed_allocation_stops_an_export(void **state)
+{
+	(void)state;
+	errno = ENOMEM;
+	assert_true(catalog_export_lacked_memory(-ENOMEM));
+	assert_false(catalog_export_lacked_memory(-ENOMEM));
+	errno = ENOMEM;
+	assert_false(catalog_export_lacked_memory(-E2BIG));
+}
+
 TEST_MAIN("catalog/export", cmocka_unit_test(test_a_listing_with_everything_comes_back),
 	  cmocka_unit_test(test_equal_ids_of_two_members_stay_apart),
 	  cmocka_unit_test(test_more_files_than_the_limit_are_exported),
 	  cmocka_unit_test(test_a_record_set_with_a_value_is_exported),
+	  cmocka_unit_test(test_only_a_failed_allocation_stops_an_export),
 	  cmocka_unit_test(test_an_empty_catalogue_is_one),
 	  cmocka_unit_test(test_every_policy_is_exported_with_an_iri),
 		cmocka_unit_test(test_no_policy_is_lost),

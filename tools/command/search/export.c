@@ -78,7 +78,8 @@ static int write_items(struct export *export, const struct catalog_value *items)
 		tools_item_close(&item);
 		if (r == 0)
 			export->written++;
-		else if (export->catalogue.format == CATALOG_EXPORT_NATIVE)
+		else if (export->catalogue.format == CATALOG_EXPORT_NATIVE ||
+			 catalog_export_lacked_memory(r))
 			return out_of_memory(export);
 		else
 			tools_terminal_print(&export->call->err,
