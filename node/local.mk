@@ -123,7 +123,10 @@ libnode_a_SOURCES = \
 	%D%/hosting/custody.c %D%/hosting/custody.h \
 	%D%/answer/custody.c %D%/answer/custody.h \
 	%D%/answer/kept.c %D%/answer/kept.h \
+	%D%/hosting/daily.c %D%/hosting/daily.h \
+	%D%/hosting/key_list.c %D%/hosting/key_list.h \
 	%D%/hosting/limits.h \
+	%D%/hosting/lost.c %D%/hosting/lost.h \
 	%D%/hosting/list.c %D%/hosting/list.h \
 	%D%/officer/draft.c %D%/officer/draft.h \
 	%D%/officer/policy.c %D%/officer/policy.h \

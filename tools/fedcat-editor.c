@@ -20,6 +20,7 @@
 #include "tools/command/call.h"
 #include "tools/command/manual.h"
 #include "tools/editor/account/recovery.h"
+#include "tools/editor/account/restored.h"
 #include "tools/editor/erasure/follower.h"
 #include "tools/editor/home/scan.h"
 #include "tools/editor/desk/module.h"
@@ -170,6 +171,7 @@ static int serve(const struct tools_call *call, struct editor *editor, struct no
 		editor_follower_tick(&follower);
 		editor_succession_tick(&successions, node_clock_ms());
 		editor_register_tick(&contacts, node_clock_ms());
+		editor_restored_announce(editor);
 		announce(call, editor);
 		while (sigtimedwait(stop, NULL, &(struct timespec){.tv_sec = 1}) < 0) {
 			if (node_age_is_due(age, (int64_t)time(NULL), node_clock_ms()))

@@ -5,6 +5,7 @@ include $(srcdir)/tools/load/local.mk
 fedcatd_SOURCES = %D%/fedcatd.c
 fedcatd_LDADD = libtools.a $(PROGRAM)
 EXTRA_DIST += .dockerignore %D%/container/Containerfile %D%/container/compose.yaml %D%/container/kubernetes.yaml \
+	%D%/container/backup-offsite \
 	%D%/container/backup-nightly %D%/container/harvest-when-ready %D%/container/links-weekly \
 	%D%/container/setup-member %D%/container/member/Caddyfile %D%/container/member/compose.yaml \
 	%D%/container/member/env.example %D%/container/relay-files %D%/container/audit-weekly %D%/container/chart \
@@ -57,6 +58,8 @@ libtools_a_SOURCES = \
 	%D%/command/operate/audit.c %D%/command/operate/audit.h \
 	%D%/command/backup/backup.c %D%/command/backup/backup.h \
 	%D%/command/backup/files.c %D%/command/backup/files.h \
+	%D%/command/backup/facts.c %D%/command/backup/facts.h \
+	%D%/command/backup/newcomers.c %D%/command/backup/newcomers.h \
 	%D%/command/backup/later.c %D%/command/backup/later.h \
 	%D%/command/backup/custody.c %D%/command/backup/custody.h \
 	%D%/command/backup/restore.c %D%/command/backup/restore.h \
@@ -270,16 +273,18 @@ EXTRA_DIST += %D%/systemd/fedcatd.service.in %D%/systemd/fedcat-audit.service.in
 	%D%/systemd/fedcat-scan.service.in %D%/systemd/fedcat-scan.timer %D%/systemd/fedcat-scan.path \
 	%D%/systemd/fedcat-scan-hosted.path \
 	%D%/systemd/fedcat-backup.service.in %D%/systemd/fedcat-backup.timer \
+	%D%/systemd/fedcat-offsite.service.in %D%/systemd/fedcat-offsite-copy.service.in %D%/systemd/fedcat-offsite.timer \
 	%D%/systemd/fedcat-links.service.in %D%/systemd/fedcat-links.timer \
 	%D%/systemd/fedcat-embedder.service %D%/systemd/fedcat.sysusers %D%/systemd/fedcat.tmpfiles
 UNITS = %D%/systemd/fedcatd.service %D%/systemd/fedcat-audit.service %D%/systemd/fedcat-harvest.service \
 	%D%/systemd/fedcat-editor.service %D%/systemd/fedcat-scan.service %D%/systemd/fedcat-backup.service \
-	%D%/systemd/fedcat-links.service
+	%D%/systemd/fedcat-links.service %D%/systemd/fedcat-offsite.service %D%/systemd/fedcat-offsite-copy.service
 CLEANFILES += $(UNITS) %D%/systemd/sysusers.d/fedcat.conf %D%/systemd/tmpfiles.d/fedcat.conf
 if SYSTEMD
 nodist_systemdsystemunit_DATA = $(UNITS) %D%/systemd/fedcat-scan-hosted.service
 dist_systemdsystemunit_DATA = %D%/systemd/fedcat-audit.timer %D%/systemd/fedcat-scan.timer %D%/systemd/fedcat-scan.path \
 	%D%/systemd/fedcat-scan-hosted.path %D%/systemd/fedcat-backup.timer %D%/systemd/fedcat-links.timer \
+	%D%/systemd/fedcat-offsite.timer \
 	%D%/systemd/fedcat-embedder.service
 nodist_systemdsysusers_DATA = %D%/systemd/sysusers.d/fedcat.conf
 nodist_systemdtmpfiles_DATA = %D%/systemd/tmpfiles.d/fedcat.conf
@@ -291,6 +296,8 @@ $(UNITS): Makefile
 %D%/systemd/fedcat-harvest.service: %D%/systemd/fedcat-harvest.service.in
 %D%/systemd/fedcat-editor.service: %D%/systemd/fedcat-editor.service.in
 %D%/systemd/fedcat-backup.service: %D%/systemd/fedcat-backup.service.in
+%D%/systemd/fedcat-offsite.service: %D%/systemd/fedcat-offsite.service.in
+%D%/systemd/fedcat-offsite-copy.service: %D%/systemd/fedcat-offsite-copy.service.in
 %D%/systemd/fedcat-links.service: %D%/systemd/fedcat-links.service.in
 %D%/systemd/fedcat-scan.service: %D%/systemd/fedcat-scan.service.in
 CLEANFILES += %D%/systemd/fedcat-scan-hosted.service

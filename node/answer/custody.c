@@ -50,8 +50,11 @@
 #include "node/home/datadir.h"
 #include "node/home/keyfile.h"
 #include "node/home/recovery_file.h"
+#include "node/home/services.h"
+#include "node/hosting/key_list.h"
 #include "node/hosting/limits.h"
 #include "node/hosting/list.h"
+#include "node/hosting/lost.h"
 #include "node/security.h"
 #include "node/wipe.h"
 
@@ -173,6 +176,8 @@ struct description {
 	const struct node_control_options *options;
 	struct catalog_txn *txn;
 	struct catalog_value *all;
+	struct catalog_buffer restored, uploaded; /* as in key_list.h */
+	bool awaits_uploads;
 };
 
 static int describe_key(const struct node_hosting_custody_key *kept, void *arg)
@@ -192,27 +197,73 @@ static int describe_key(const struct node_hosting_custody_key *kept, void *arg)
 		catalog_map_bool(&map, "is_current", state.is_current);
 		catalog_map_count(&map, "downloaded", (uint64_t)kept->downloaded_s);
 		catalog_map_count(&map, "succeeded", state.succeeded_s);
+		if (node_hosting_key_list_has(&it->restored, kept->member, &kept->key))
+			catalog_map_bool(&map, "restored", true);
 	} else if (member == NULL && !was_named(kept) && map != NULL) {
 		struct catalog_value *list = catalog_value_take(map, "waiting");
 
 		sodium_bin2hex(hex, sizeof hex, kept->key.bytes, sizeof kept->key.bytes);
 		catalog_map_push(&r, list, catalog_value_new_string(hex));
 		catalog_map_value(&map, "waiting", list);
+		if (it->awaits_uploads &&
+		    !node_hosting_key_list_has(&it->uploaded, kept->member, &kept->key))
+			catalog_map_bool(&map, "unsaved", true);
 	}
 	catalog_map_named(&it->all, kept->member, map);
 	return it->all != NULL ? r : -ENOMEM;
 }
 
+struct catalog_value *node_custody_find_lost(const struct node_control_options *options,
+					     struct catalog_txn *txn, const char *member)
+{
+	struct node_hosting_keeper keeper = {.dir = options->dir,
+					     .charter = options->charter,
+					     .txn = txn,
+					     .is_running = options->custody != NULL};
+
+	if (options->dir == NULL || options->member == NULL)
+		return catalog_map_new();
+	keeper.name = options->member->name;
+	keeper.secret = keeper.is_running ? options->custody->secret : NULL;
+	return node_hosting_lost_find(&keeper, member);
+}
+
+static void describe_lost(struct description *it, const char *only)
+{
+	struct catalog_value *lost = node_custody_find_lost(it->options, it->txn, only);
+
+	for (size_t i = 0; it->all != NULL && i < catalog_value_count(lost); i++) {
+		const char *member,
+			*problem = catalog_value_text(catalog_value_at(lost, i, &member));
+		struct catalog_value *map = catalog_value_take(it->all, member);
+
+		if (map == NULL)
+			map = describe_none(it->options);
+		catalog_map_text(&map, "lost", problem);
+		catalog_map_named(&it->all, member, map);
+	}
+	catalog_value_free(lost);
+}
+
 int node_custody_describe(const struct node_control_options *options, struct catalog_txn *txn,
 			  const char *member, struct catalog_value **ret_all)
 {
-	struct description it = {options, txn, catalog_map_new()};
+	struct description it = {.options = options, .txn = txn, .all = catalog_map_new()};
 	int r = 0;
 
 	if (member != NULL)
 		catalog_map_named(&it.all, member, describe_none(options));
-	if (options->dir != NULL && it.all != NULL)
+	if (options->dir != NULL && it.all != NULL) {
+		it.awaits_uploads = node_services_is_on(options->dir, NODE_SERVICE_OFFSITE);
+		node_hosting_key_list_read(options->dir, NODE_HOSTING_KEY_LIST_RESTORED,
+					   &it.restored);
+		node_hosting_key_list_read(options->dir, NODE_HOSTING_KEY_LIST_UPLOADED,
+					   &it.uploaded);
 		r = node_hosting_custody_each(options->dir, member, describe_key, &it);
+		catalog_buffer_close(&it.restored);
+		catalog_buffer_close(&it.uploaded);
+		describe_lost(&it, member);
+	}
 	/* A user who may only read the catalogue is shown no keys. */
 	if (r == 0 || r == -EACCES)
 		r = catalog_map_close(&it.all, ret_all);
@@ -461,6 +512,22 @@ static int find_only_copy(const struct node_hosting_custody_key *kept, void *arg
 		catalog_charter_member_named(options->charter, kept->member) == NULL);
 }
 
+/* The member's details still name this host, so the removal must outlast the key's file. */
+static int note_removal(const struct node_control_options *options, const char *name)
+{
+	const struct catalog_member *member = catalog_charter_member_named(options->charter, name);
+	struct catalog_buffer list = {0};
+	int r, saved;
+
+	if (member == NULL)
+		return 0;
+	node_hosting_key_list_read(options->dir, NODE_HOSTING_KEY_LIST_REMOVED, &list);
+	r = node_hosting_key_list_add(&list, name, &member->key);
+	saved = node_hosting_key_list_save(options->dir, NODE_HOSTING_KEY_LIST_REMOVED, &list,
+					   NULL);
+	return r != 0 ? r : saved;
+}
+
 static int mark_removed(const struct node_hosting_custody_key *kept, void *arg)
 {
 	struct node_hosting_custody_key marked = *kept;
@@ -485,6 +552,8 @@ int node_custody_remove(const struct node_control_options *options, const char *
 	}
 	if (r == 0)
 		r = node_hosting_custody_each(options->dir, member, mark_removed, &sweep);
+	if (r == 0)
+		r = note_removal(options, member);
 	return r == 0 ? 0
 		      : node_error_set(ret_error, r, "cannot update the kept keys of %s: %s",
 				       member, node_error_words(r));

@@ -11,8 +11,12 @@
  *             is_current  kept, and the member's details say so (false before the first batch)
  *             downloaded  of that key, in seconds since 1970; 0: never
  *             succeeded   the last succession in the details, likewise
- *             waiting: [key]  its kept keys that the charter has never named}
- * hosted has the same map for each member of which the node has a key.
+ *             waiting: [key]  its kept keys that the charter has never named
+ *             [unsaved]   off-site backups are on, and one of those keys has not been uploaded
+ *             [restored]  a restore may have forgotten a download of the key
+ *             [lost]      the node should keep the key, but cannot use it (node/hosting/lost.h)}
+ * hosted has the same map for each member of which the node has or has lost a key.  Its own "lost"
+ * also covers members that are not on the host list.
  *
  * With the token, the connection may also send:
  *
@@ -75,6 +79,10 @@ bool node_custody_is_token(const struct node_custody *custody, const char *token
  * have a kept key.  The caller owns it.  Returns 0, -ENOMEM, -EIO. */
 int node_custody_describe(const struct node_control_options *options, struct catalog_txn *txn,
 			  const char *member, struct catalog_value **ret_all);
+
+/* node_hosting_lost_find() for this node. */
+struct catalog_value *node_custody_find_lost(const struct node_control_options *options,
+					     struct catalog_txn *txn, const char *member);
 
 /* What a member's log says about its kept key. */
 struct node_custody_state {

@@ -160,9 +160,10 @@ int node_hosting_answer(const struct node_control_options *options,
 	r = list != NULL ? node_custody_describe(options, txn, NULL, &custody) : -ENOMEM;
 	while (r == 0 && (r = node_hosting_list_next(txn, row.name, &row)) == 0)
 		r = append_row(options, txn, &row, custody, list);
+	answer = catalog_map_of("members", list);
+	catalog_map_value(&answer, "lost", node_custody_find_lost(options, txn, NULL));
 	catalog_store_end(txn);
 	catalog_value_free(custody);
-	answer = catalog_map_of("members", list);
 	catalog_map_count(&answer, "edition", catalog_charter_edition(options->charter));
 	if (r == -ENOENT)
 		r = catalog_map_close(&answer, ret_answer);

@@ -10,7 +10,8 @@
  * - The member is in good standing, and its log is neither forked nor broken.
  * - Peers have confirmed this log since the start (node/peer/recovery.c gives an overview).
  * - The log is as long as it is known to have been, by the key's file, the charter and the peers.
- * - The member is below its daily limit of batches.
+ *
+ * The daily limit depends on the entries, so the publisher applies it (node/hosting/daily.h).
  *
  * For example, the host has signed 12 entries, and is restored from a backup with 7.  It first
  * answers "unconfirmed", while it asks its peers and fetches the other five.  If no peer has them,
@@ -41,7 +42,6 @@
 #include "node/answer/own_log.h"
 #include "node/answer/via.h"
 #include "node/home/keyfile.h"
-#include "node/hosting/limits.h"
 #include "node/hosting/list.h"
 #include "node/log.h"
 
@@ -58,14 +58,7 @@ int node_kept_check(const struct node_kept *kept, struct node_error *ret_error)
 	catalog_store_end(txn);
 	if (r == -ENOENT)
 		return node_error_set(ret_error, -EPERM, "this node no longer hosts %s", name);
-	if (r != 0)
-		return node_answer_failed(ret_error, r, "publish");
-	if (node_hosting_list_batches(&row, (int64_t)time(NULL)) < NODE_HOSTING_BATCHES_MAX)
-		return 0;
-	return node_error_refuse(ret_error, NODE_CUSTODY_TOO_MANY_BATCHES,
-				 "%s has reached the limit of %d batches a day; publish again "
-				 "after 00:00 UTC",
-				 name, NODE_HOSTING_BATCHES_MAX);
+	return r == 0 ? 0 : node_answer_failed(ret_error, r, "publish");
 }
 
 static int check_request(const struct node_kept *kept, const struct catalog_value *request,
@@ -115,7 +108,7 @@ static int open_key(struct node_kept *kept, const struct catalog_value *request,
 			"%" PRIu64 ", so signing could fork it; import the rest with "
 			"'fedcat bundle import', or ask the council to replace the key",
 			member->name, state.needed_size, state.size);
-	return r != 0 ? r : node_kept_check(kept, error);
+	return r;
 }
 
 int node_kept_new(const struct node_control_options *host,
@@ -224,8 +217,7 @@ int node_kept_sign(const struct node_control_options *options, const struct cata
 	assert(options->kept != NULL);
 	if (r != 0)
 		return r;
-	r = catalog_publisher_new(options->store, options->charter, options->member->index,
-				  options->secret, &publisher);
+	r = node_own_log_publisher(options, &publisher);
 	if (r == 0)
 		r = node_via_add_details(options, publisher);
 	randombytes_buf(salt, sizeof salt);

@@ -25,8 +25,7 @@ int node_kept_new(const struct node_control_options *host,
 		  struct node_kept **ret_kept, struct node_error *ret_error);
 void node_kept_free(struct node_kept *kept); /* NULL is allowed */
 
-/* Check that the member is still on the host list, and below its daily limit of batches.  Returns
- * 0, -EPERM, -ENOMEM, -EIO. */
+/* Check that the member is still on the host list.  Returns 0, -EPERM, -ENOMEM, -EIO. */
 int node_kept_check(const struct node_kept *kept, struct node_error *ret_error);
 
 /* After each request, also a failed one: record the signed size with the key, and count the new

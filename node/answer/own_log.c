@@ -10,16 +10,38 @@
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/publish/publisher.h"
 #include "node/answer/confirm.h"
+#include "node/answer/custody.h"
 #include "node/answer/via.h"
 #include "node/home/datadir.h"
+#include "node/hosting/daily.h"
+#include "node/hosting/limits.h"
 #include "node/peer/recovery.h"
 #include "node/peer/seen.h"
+
+int node_own_log_publisher(const struct node_control_options *options,
+			   struct catalog_publisher **ret_publisher)
+{
+	int r = catalog_publisher_new(options->store, options->charter, options->member->index,
+				      options->secret, ret_publisher);
+
+	if (r == 0 && node_via_signs_for_host(options))
+		catalog_publisher_screen(*ret_publisher, options->kept != NULL
+								 ? node_hosting_daily_check
+								 : node_hosting_daily_predict);
+	return r;
+}
 
 int node_own_log_failed(const struct node_control_options *options, struct node_error *error, int r)
 {
 	const char *name = options->member->name;
 
 	switch (r) {
+	case NODE_HOSTING_DAILY_ERROR:
+		r = node_error_set(error, options->kept != NULL ? -EPERM : -EBUSY,
+				   "%s has reached the limit of %d batches a day; until 00:00 UTC, "
+				   "it can only withdraw, restrict or erase; publish again tomorrow",
+				   name, NODE_HOSTING_BATCHES_MAX);
+		return node_error_classify(error, r, NODE_CUSTODY_TOO_MANY_BATCHES, "");
 	case -ESTALE:
 		return node_error_set(
 			error, r,
@@ -197,8 +219,7 @@ int node_own_log_append(const struct node_control_options *options,
 		r = node_own_log_check(options, request, verb, &before, ret_error);
 	if (r != 0)
 		return r;
-	r = catalog_publisher_new(options->store, options->charter, options->member->index,
-				  options->secret, &publisher);
+	r = node_own_log_publisher(options, &publisher);
 	for (size_t i = 0; i < count && r == 0; i++) {
 		randombytes_buf(salt, sizeof salt);
 		r = catalog_publisher_append(publisher, entries[i].kind, entries[i].id,

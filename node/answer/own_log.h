@@ -61,4 +61,10 @@ bool node_own_log_is_joining(const struct node_control_options *options);
 /* The reason why this node cannot act for a member, with the next step. */
 const char *node_own_log_no_key(const struct node_control_options *options);
 
+struct catalog_publisher;
+
+/* catalog_publisher_new() for the session's member, under a host's daily limit if it is hosted. */
+int node_own_log_publisher(const struct node_control_options *options,
+			   struct catalog_publisher **ret_publisher);
+
 #endif

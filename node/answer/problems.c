@@ -3,6 +3,7 @@
 #include <errno.h>
 
 #include "catalog/base/map.h"
+#include "node/answer/custody.h"
 #include "node/answer/details.h"
 #include "node/answer/harvests.h"
 #include "node/answer/revoked.h"
@@ -16,8 +17,9 @@ void node_problems_check(const struct node_control_options *options,
 			 struct node_health *health)
 {
 	struct catalog_value *request = catalog_map_of("limit", catalog_value_new_int(1));
-	struct catalog_value *member = NULL, *revoked = NULL;
+	struct catalog_value *member = NULL, *revoked = NULL, *lost = NULL;
 	struct node_error ignored;
+	struct catalog_txn *txn;
 
 	/* A mirror refuses both. */
 	(void)node_details_answer(options, request, &member, &ignored);
@@ -30,7 +32,12 @@ void node_problems_check(const struct node_control_options *options,
 	health->harvests = harvests;
 	health->with_node = node_trust_count_with_node(status);
 	health->omits_events = options->log != NULL && node_log_level(options->log) < NODE_LOG_INFO;
+	if (catalog_store_begin(options->store, &txn) == 0) {
+		health->lost_keys = lost = node_custody_find_lost(options, txn, NULL);
+		catalog_store_end(txn);
+	}
 	node_health_check(health);
+	catalog_value_free(lost);
 	catalog_value_free(request);
 	catalog_value_free(member);
 	catalog_value_free(revoked);

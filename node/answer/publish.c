@@ -165,8 +165,7 @@ int node_publish_begin(const struct node_control_options *options,
 		node_publish_free(run);
 		return r;
 	}
-	r = catalog_publisher_new(options->store, options->charter, options->member->index,
-				  options->secret, &run->publisher);
+	r = node_own_log_publisher(options, &run->publisher);
 	if (r == 0)
 		catalog_publisher_watch(run->publisher, node_erased_record);
 	if (r == 0 && !run->dry)

@@ -187,7 +187,7 @@ static int make_details(const struct node_control_options *options, struct catal
 	return r;
 }
 
-static bool is_hosted(const struct node_control_options *options)
+bool node_via_signs_for_host(const struct node_control_options *options)
 {
 	return node_via_is_ready(options) || options->kept != NULL;
 }
@@ -201,7 +201,7 @@ int node_via_add_details(const struct node_control_options *options,
 	struct catalog_txn *txn;
 	int r;
 
-	if (!is_hosted(options) ||
+	if (!node_via_signs_for_host(options) ||
 	    catalog_charter_edition(options->charter) < catalog_entry_edition(CATALOG_ENTRY_MEMBER))
 		return 0;
 	r = catalog_store_begin(options->store, &txn);
@@ -224,7 +224,7 @@ bool node_via_is_full(const struct node_control_options *options,
 {
 	bool has_room = status->live + created < NODE_HOSTING_LISTINGS_MAX;
 
-	if (!is_hosted(options) ||
+	if (!node_via_signs_for_host(options) ||
 	    (has_room && status->live + status->withdrawn + created < NODE_HOSTING_RECORDS_MAX))
 		return false;
 	*ret_problem = (struct catalog_problem){.found = "too many listings"};

@@ -73,4 +73,7 @@ int node_via_check_sent(const char *dir, struct catalog_store *store,
 int node_via_leave(const char *dir, struct catalog_store *store,
 		   const struct catalog_charter *charter, struct node_error *ret_error);
 
+/* Whether the session signs for a hosted member, with a kept key or with --via. */
+bool node_via_signs_for_host(const struct node_control_options *options);
+
 #endif

@@ -600,8 +600,7 @@ int node_withdrawing_one(const struct node_control_options *options,
 		r = node_expected_check(options, id, request, ret_error);
 	if (r != 0)
 		return r;
-	r = catalog_publisher_new(options->store, options->charter, options->member->index,
-				  options->secret, &publisher);
+	r = node_own_log_publisher(options, &publisher);
 	if (r != 0)
 		return node_own_log_failed(options, ret_error, r);
 	catalog_publisher_watch(publisher, node_erased_record);

@@ -91,6 +91,19 @@ static bool is_hosted(const struct node_snapshot *snapshot, const char *name)
 	return false;
 }
 
+/* A member that was added later stays.  An earlier state may have one that was since removed. */
+static int add_hosted(struct catalog_txn *txn, const struct node_decision_merge *merge,
+		      const struct node_snapshot_row *row)
+{
+	struct catalog_span own;
+	bool is_new = merge->is_later &&
+		      catalog_store_get(txn, CATALOG_TABLE_META, row->key, &own) == -ENOENT;
+
+	return is_new || merge->is_rebuild
+		       ? catalog_store_put(txn, CATALOG_TABLE_META, row->key, row->value)
+		       : 0;
+}
+
 static int remove_hosted(struct catalog_txn *txn, struct node_decision_merge *merge)
 {
 	struct node_hosting_row row = {.name = ""};
@@ -112,10 +125,7 @@ static int merge_row(struct catalog_txn *txn, struct node_decision_merge *merge,
 	switch (row->kind) {
 	case NODE_SNAPSHOT_HIDING: return merge_hiding(txn, merge, row);
 	case NODE_SNAPSHOT_OFFICERS: return merge_officers(txn, merge, row);
-	case NODE_SNAPSHOT_HOSTED:
-		return merge->is_rebuild
-			       ? catalog_store_put(txn, CATALOG_TABLE_META, row->key, row->value)
-			       : 0;
+	case NODE_SNAPSHOT_HOSTED: return add_hosted(txn, merge, row);
 	case NODE_SNAPSHOT_ROTATION:
 		if (merge->is_related && !merge->is_later)
 			return 0; /* the store may have cancelled them */

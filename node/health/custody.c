@@ -1,4 +1,4 @@
-/* node/health/custody.c - advice about the keys that hosts keep for their members. */
+/* node/health/custody.c - checks the keys that hosts keep for their members. */
 #include "node/health/health.h"
 
 #include <string.h>
@@ -54,6 +54,33 @@ static void check_seats(struct node_health *health)
 	}
 }
 
+static void check_lost(struct node_health *health)
+{
+	size_t count = catalog_value_count(health->lost_keys);
+	struct catalog_buffer names = {0};
+
+	for (size_t i = 0; i < count; i++) {
+		const char *member,
+			*problem =
+				catalog_value_text(catalog_value_at(health->lost_keys, i, &member));
+
+		(void)catalog_buffer_print(&names, "%s%s (%s)", i > 0 ? ", " : "", member,
+					   problem != NULL && strcmp(problem, "no-secret") != 0
+						   ? problem
+						   : "no usable custody.key"); /* or only counted */
+	}
+	if (count > 0)
+		node_finding_advise(
+			health->findings, NODE_CHECK_CUSTODY_LOST, NODE_FINDING_DEGRADED,
+			"Restore a backup that has the key over this node. If there is none, the "
+			"member requests a new key in its editor; without an account, it needs "
+			"'fedcat host invite NAME'. For an unlisted member, run 'fedcat host add "
+			"NAME'.",
+			"%zu kept key%s cannot be used: %.*s", count, count == 1 ? "" : "s",
+			(int)names.len, names.len > 0 ? (const char *)names.bytes : "");
+	catalog_buffer_close(&names);
+}
+
 void node_custody_check_health(struct node_health *health)
 {
 	struct keys keys = {.health = health};
@@ -61,6 +88,7 @@ void node_custody_check_health(struct node_health *health)
 	struct catalog_key key;
 	bool is_encrypted;
 
+	check_lost(health);
 	if (health->charter != NULL)
 		check_seats(health);
 	node_setup_read_saved(health->dir, &keys.saved);

@@ -14,10 +14,11 @@ struct node_health {
 	const struct catalog_charter *charter; /* NULL: unknown */
 	/* fedcatd's responses to the requests of these names; NULL if one failed. */
 	const struct catalog_value *status, *member, *revoked, *harvests;
-	size_t with_node;    /* node_trust_count_with_node() */
-	const char *awaited; /* node_confirm_awaited(); may be NULL */
-	bool omits_events;   /* the log level is below info */
-	bool lacks_contact;  /* public-url is set, but operator-contact is not */
+	const struct catalog_value *lost_keys; /* node/hosting/lost.h; NULL: unknown */
+	size_t with_node;                      /* node_trust_count_with_node() */
+	const char *awaited;                   /* node_confirm_awaited(); may be NULL */
+	bool omits_events;                     /* the log level is below info */
+	bool lacks_contact;                    /* public-url is set, but operator-contact is not */
 
 	struct node_service_state services[NODE_SERVICES];
 	struct node_finding findings[NODE_FINDINGS];

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "catalog/base/value_get.h"
+#include "node/health/seats.h"
 #include "node/home/config.h"
 #include "node/home/keyfile.h"
 #include "node/home/mounted.h"
@@ -113,6 +114,30 @@ static void check_spare_key(const char *dir, const char *name, struct node_findi
 				    "the spare council key is still on this machine: %s", path);
 }
 
+/* Without a backup, only the council can give hosted members new keys. */
+static void check_host_seat(struct node_health *health)
+{
+	const struct catalog_council *council = catalog_charter_council(health->charter);
+	size_t others = 0, spares = 0;
+
+	for (size_t i = 0; i < council->count; i++) {
+		const struct catalog_member *owner =
+			node_seats_owner(health->charter, &council->keys[i]);
+
+		spares += owner == NULL;
+		others +=
+			owner == NULL ||
+			strcmp(owner->name, catalog_value_get_text(health->status, "member")) != 0;
+	}
+	others -= spares > 0 && health->findings[NODE_CHECK_SPARE_KEY].state != NODE_FINDING_OK;
+	if (others < council->threshold)
+		NODE_FINDING_ADVISE(health->findings, HOST_SEAT,
+				    "Move any spare council key off this machine, or add seats "
+				    "with 'fedcat charter propose --council'.",
+				    "if this host is lost, the council cannot reach its threshold "
+				    "to replace the keys of hosted members");
+}
+
 /* Hosted members have no node of their own, so they depend on the backups of their host. */
 static void check_host_backup(struct node_health *health)
 {
@@ -122,6 +147,17 @@ static void check_host_backup(struct node_health *health)
 
 	for (size_t i = 0; i < catalog_value_count(members); i++)
 		count += node_health_hosts(health->status, catalog_value_at(members, i, NULL));
+	if (count > 0 && health->charter != NULL)
+		check_host_seat(health);
+	if (count > 0 && !health->services[NODE_SERVICE_OFFSITE].is_watched &&
+	    !node_services_is_off(health->dir, NODE_SERVICE_OFFSITE) &&
+	    !node_services_is_off(health->dir, NODE_SERVICE_BACKUP))
+		NODE_FINDING_ADVISE(
+			health->findings, HOST_OFFSITE,
+			"Run 'fedcat setup --backup-to REPOSITORY'. If you copy the backups "
+			"elsewhere yourself, run 'fedcat doctor --watch offsite=off'.",
+			"no backup leaves this machine, although it hosts %zu member%s", count,
+			count == 1 ? "" : "s");
 	if (count > 0 && backup->success_s == 0 && !backup->is_failing &&
 	    !node_services_is_off(health->dir, NODE_SERVICE_BACKUP))
 		NODE_FINDING_ADVISE(health->findings, HOST_BACKUP,

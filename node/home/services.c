@@ -24,11 +24,11 @@ static const struct service {
 	const char *name, *title;
 	const char *sign;   /* if this file exists, the service needs no declaration */
 	const char *result; /* of a job, in a directory that its sandbox can write */
-	unsigned days;      /* the default limit on the age of its last success */
+	unsigned hours;     /* the default limit on the age of its last success */
 	const char *advice;
 	const char *legacy; /* up to version 0.4.0, each successful run wrote this file */
 } services[NODE_SERVICES] = {
-	{"backup", "backup", NULL, "backup.result", 2,
+	{"backup", "backup", NULL, "backup.result", 2 * 24,
 	 "Check its schedule and log ('journalctl -u fedcat-backup'), and run 'fedcat backup'.",
 	 "last-backup"},
 	{"editor", "editor", NODE_SERVICES_EDITOR_URL, NULL, 0,
@@ -41,13 +41,13 @@ static const struct service {
 	 NULL},
 	{"harvester", "harvester", NULL, NULL, 0,
 	 "Start it ('systemctl restart fedcat-harvest') and check its log.", NULL},
-	{"scanner", "scanner", NULL, "scan/scanner.result", 9,
+	{"scanner", "scanner", NULL, "scan/scanner.result", 9 * 24,
 	 "Check its schedule and log ('journalctl -u fedcat-scan'), and run 'fedcat scan'.",
 	 "scan/last-success"},
-	{"audit", "audit", NULL, "store/audit.result", 9,
+	{"audit", "audit", NULL, "store/audit.result", 9 * 24,
 	 "Check its schedule and log ('journalctl -u fedcat-audit'), and run 'fedcat audit'.",
 	 NULL},
-	{"links", "link check", NULL, "link-check/links.result", 9,
+	{"links", "link check", NULL, "link-check/links.result", 9 * 24,
 	 "Check its schedule and log ('journalctl -u fedcat-links'), and run 'fedcat links'.",
 	 NULL},
 	{"translation", "translation", NULL, "harvest/translation.result", 0,
@@ -61,6 +61,10 @@ static const struct service {
 	{"embedder", "embedding service", NULL, "embedder.result", 0,
 	 "Check the service, its log and the settings that start with embedder. Until it works, "
 	 "searches match words alone.",
+	 NULL},
+	{"offsite", "off-site backup", NULL, "offsite/upload.result", 1,
+	 "Check the repository and the log ('journalctl -u fedcat-offsite -u "
+	 "fedcat-offsite-copy').",
 	 NULL},
 };
 
@@ -162,6 +166,13 @@ bool node_services_is_off(const char *dir, enum node_service service)
 	return read_choice(dir, service, choice) != 0 && strcmp(choice, "off") == 0;
 }
 
+bool node_services_is_on(const char *dir, enum node_service service)
+{
+	char choice[CHOICE_BYTES];
+
+	return read_choice(dir, service, choice) != 0 && strcmp(choice, "off") != 0;
+}
+
 int node_services_watch(const char *dir, const char *choice, struct node_error *ret_error)
 {
 	size_t len = strcspn(choice, "="), i = 0;
@@ -175,7 +186,7 @@ int node_services_watch(const char *dir, const char *choice, struct node_error *
 		i++;
 	if (i == NODE_SERVICES ||
 	    (strcmp(value, "on") != 0 && strcmp(value, "off") != 0 &&
-	     (services[i].days == 0 || node_config_value_digits(value, 0, DAYS_MAX, &days) != 0)))
+	     (services[i].hours == 0 || node_config_value_digits(value, 0, DAYS_MAX, &days) != 0)))
 		return node_error_set(ret_error, -EINVAL,
 				      "invalid service or value \"%s\"; see 'fedcat doctor --help'",
 				      choice);
@@ -199,19 +210,19 @@ static void report_failure(const char *title, const struct node_result *result,
 	char when[CATALOG_DATE_BYTES_MAX + 1];
 
 	catalog_date_from_seconds(result->time_s, when);
-	state->is_failing = true;
+	state->is_failing = !state->is_retrying;
 	(void)snprintf(state->text, sizeof state->text, "the %.30s failed at %.24s: %.500s", title,
 		       when, result->failure.text);
 }
 
-static void check_age(const char *title, int64_t declared_s, unsigned days,
+static void check_age(const char *title, int64_t declared_s, unsigned hours_max,
 		      struct node_service_state *state)
 {
 	int64_t hours =
 		(time(NULL) - (state->success_s != 0 ? state->success_s : declared_s)) / HOUR_S;
 
 	/* A time in the future would hide failures until then. */
-	state->is_failing = days > 0 && (hours / 24 >= days || hours < 0);
+	state->is_failing = hours_max > 0 && (hours >= hours_max || hours < 0);
 	if (state->success_s == 0 && !state->is_failing) {
 		(void)snprintf(state->text, sizeof state->text,
 			       "waiting for the first successful run");
@@ -268,10 +279,10 @@ void node_services_check(const char *dir, const char *inbox,
 		char choice[CHOICE_BYTES];
 		int64_t declared_s = read_choice(dir, i, choice);
 		struct node_result result = {0};
-		unsigned days;
+		unsigned days, hours = service->hours;
 
-		if (node_config_value_digits(choice, 0, DAYS_MAX, &days) != 0)
-			days = service->days;
+		if (node_config_value_digits(choice, 0, DAYS_MAX, &days) == 0)
+			hours = days * 24;
 		if (service->result != NULL)
 			node_results_read(dir, service->result, &result);
 		if (node_error_is(&result.failure, NODE_ERROR_STORE_DAMAGED) &&
@@ -293,13 +304,17 @@ void node_services_check(const char *dir, const char *inbox,
 		if (!state->is_watched)
 			continue;
 		if (result.failure.text[0] != '\0') {
+			/* An upload is repeated every 15 minutes, so one failure is no alarm. */
+			check_age(service->title, declared_s, hours, state);
+			state->is_retrying = i == NODE_SERVICE_OFFSITE && result.success_s != 0 &&
+					     hours > 0 && !state->is_failing;
 			report_failure(service->title, &result, state);
 		} else if (i == NODE_SERVICE_SCANNER && has_unserved_scan(dir)) {
 			state->is_failing = true;
 			(void)snprintf(state->text, sizeof state->text,
 				       "a requested scan has not started for over an hour");
 		} else if (state->is_periodic) {
-			check_age(service->title, declared_s, days, state);
+			check_age(service->title, declared_s, hours, state);
 		} else if (i == NODE_SERVICE_MAIL) {
 			check_mail(dir, state);
 		} else if (i == NODE_SERVICE_EMBEDDER) {

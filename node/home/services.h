@@ -35,6 +35,7 @@ enum node_service {
 	NODE_SERVICE_USAGE,
 	NODE_SERVICE_URL,
 	NODE_SERVICE_EMBEDDER, /* fedcatd records each change of its state */
+	NODE_SERVICE_OFFSITE,  /* the script fedcat-offsite records its runs */
 	NODE_SERVICES,
 	NODE_SERVICE_RESTORE = 100 /* only for node_services_enter() */
 };
@@ -42,7 +43,7 @@ enum node_service {
 struct node_service_state {
 	const char *name, *advice;
 	bool is_watched, is_failing, is_periodic;
-	bool is_retrying;  /* mail is queued after an error */
+	bool is_retrying;  /* after an error of the mail or of an off-site backup */
 	int64_t success_s; /* of a periodic service; 0: never */
 	int64_t queued;    /* mail messages */
 	char text[NODE_ERROR_BYTES];
@@ -64,6 +65,9 @@ void node_services_forget(const char *dir, enum node_service service);
 
 /* Whether the operator has switched the service's check off. */
 bool node_services_is_off(const char *dir, enum node_service service);
+
+/* Whether the operator has declared the service, and has not switched it off. */
+bool node_services_is_on(const char *dir, enum node_service service);
 
 /* Apply "NAME", which keeps an earlier choice, "NAME=on", "NAME=off" or "NAME=DAYS".
  * Returns 0, -EINVAL, or an error of the file system. */

@@ -17,6 +17,7 @@
 #define HARVESTER NODE_STATE_HARVESTER
 #define SCANNER   NODE_STATE_SCANNER
 #define LINKS     NODE_STATE_LINKS
+#define OFFSITE   NODE_STATE_OFFSITE
 #define WRITABLE  NODE_STATE_WRITABLE
 #define REQUIRED  NODE_STATE_REQUIRED
 #define DIRECTORY NODE_STATE_DIRECTORY
@@ -55,6 +56,9 @@ const struct node_state node_state_table[] = {
 	    "authorities from `fedcat join --ca`"),
 	ROW("host", SETTING, PLAIN, PUBLIC, "a hosted member's host"),
 	ROW("seen", SETTING, PLAIN, 0, "peer addresses, and the largest size of the member's log"),
+	ROW("restored-keys", SETTING, PLAIN, 0,
+	    "kept keys whose downloads a restore may have lost"),
+	ROW("removed-keys", SETTING, PLAIN, 0, "kept keys of removed members"),
 	ROW("clock", SETTING, PLAIN, 0, "last known time"),
 	ROW("site", SETTING, PLAIN, TREE | REQUIRED | EDITOR, "files of the web pages"),
 	ROW("watch", SETTING, PLAIN, TREE | MACHINE, "watched services"),
@@ -71,23 +75,26 @@ const struct node_state node_state_table[] = {
 	ROW("editor/two-people", DECISION, MARKER, 0, ""),
 	ROW("editor/accounts", DECISION, ACCOUNTS, TREE, "accounts"),
 	ROW("editor/account-changes.json", DECISION, GRANTS, 0, ""),
+	ROW("editor/scan-proposal*", DECISION, ENROLMENT, 0, ""),
 	ROW("editor/inbox", WORK, INBOX, TREE, "access requests and applications"),
 	ROW("editor/drafts", WORK, DRAFTS, TREE, "drafts"),
 	ROW("editor/files", WORK, FILES, TREE, "attached files"),
 	ROW("editor/files.json", DECISION, LATEST, 0, ""),
 	ROW("editor/register.json", DECISION, REGISTER, 0, "register of members"),
 	ROW("editor/terms.json", WORK, PLAIN, 0, "saved terms"),
+	ROW("editor/set-aside", WORK, PLAIN, TREE, "files of candidates whose names were reused"),
 	ROW("editor/invitation-text", WORK, PLAIN, 0, ""),
 	ROW("editor/mailed-*", DECISION, LATEST, 0, ""),
 	ROW("editor/clock", DECISION, LATEST, 0, ""),
 	ROW("editor/custody-token", RUNTIME, PLAIN, 0, "lets the editor publish with kept keys"),
 	ROW("editor/reset-epoch", RUNTIME, PLAIN, 0, ""),
 	ROW("editor/mail", RUNTIME, PLAIN, TREE, "mail queue"),
-	ROW("editor/hosted/*/key-download.json", RUNTIME, PLAIN, HOSTED, ""),
+	ROW("editor/hosted/*/key-download.json", DECISION, GRANTS, HOSTED, ""),
 	ROW("editor/hosted/*/invitation", DECISION, ENROLMENT, HOSTED, ""),
 	ROW("editor/hosted/*/join-request.txt", DECISION, ENROLMENT, HOSTED, ""),
 	ROW("editor/hosted/*/application", DECISION, ENROLMENT, HOSTED, ""),
 	ROW("editor/hosted/*/next-key", DECISION, ENROLMENT, HOSTED, ""),
+	ROW("editor/hosted/*/scan-proposal*", DECISION, ENROLMENT, HOSTED, ""),
 	ROW("editor/hosted/*/config", DECISION, CONFIG, HOSTED, ""),
 	ROW("editor/hosted/*/accounts", DECISION, ACCOUNTS, TREE | HOSTED,
 	    "accounts of hosted members"),
@@ -127,6 +134,8 @@ const struct node_state node_state_table[] = {
 	ROW("links", WORK, PLAIN, PUBLIC | LINKS, ""),
 	ROW("link-report", CACHE, PLAIN, 0, ""),
 
+	ROW("offsite", RUNTIME, PLAIN, TREE | REQUIRED | WRITABLE | OFFSITE,
+	    "result of the last off-site backup"),
 	ROW("usage", WORK, PLAIN, TREE, "numbers of views and clicks"),
 	ROW("vectors", RUNTIME, PLAIN, DIRECTORY, ""),
 	ROW("vectors/*", CACHE, PLAIN, SWEPT, "vectors for semantic search, which a restore keeps"),

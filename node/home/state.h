@@ -19,6 +19,10 @@
 /* In a folder of accounts: the last one was removed, so an empty folder is not a lost one. */
 #define NODE_STATE_EMPTIED ".emptied"
 
+/* The folders NAME.TIME of institutions whose short names were given to others. */
+#define NODE_STATE_SET_ASIDE     "editor/set-aside"
+#define NODE_STATE_KEY_SET_ASIDE "custody/set-aside." /* precedes the names of their keys */
+
 enum node_state_class {
 	NODE_STATE_SECRET,
 	NODE_STATE_SETTING,
@@ -55,6 +59,7 @@ enum node_state_flag {
 	NODE_STATE_HARVESTER = 1 << 1,
 	NODE_STATE_SCANNER = 1 << 2,
 	NODE_STATE_LINKS = 1 << 3,
+	NODE_STATE_OFFSITE = 1 << 13,
 
 	NODE_STATE_WRITABLE = 1 << 4,  /* by these services */
 	NODE_STATE_REQUIRED = 1 << 5,  /* they do not start without it */

@@ -14,6 +14,7 @@
 #include "catalog/ledger/proof/merkle.h"
 #include "catalog/ledger/proof/note.h"
 #include "catalog/model/stored.h"
+#include "node/hosting/daily.h"
 #include "node/hosting/limits.h"
 #include "node/hosting/list.h"
 #include "node/source/erased.h"
@@ -200,12 +201,6 @@ static int check_log(struct review *review, struct catalog_txn *txn)
 	    !batch->is_confirmed(batch->confirm_arg, review->member->index))
 		return refuse(review, UNCONFIRMED, NODE_HOSTING_BATCH_UNCONFIRMED,
 			      review->member->name);
-	if (node_hosting_list_batches(&review->row, review->batch->now_s) >=
-	    NODE_HOSTING_BATCHES_MAX)
-		return refuse(review, TOO_MANY_BATCHES,
-			      "%s has reached the limit of %d batches a day; send the batch again "
-			      "after 00:00 UTC",
-			      review->member->name, NODE_HOSTING_BATCHES_MAX);
 	return 0;
 }
 
@@ -382,8 +377,16 @@ static int store_batch(struct catalog_txn *txn, void *arg)
 {
 	struct review *review = arg;
 	const struct catalog_submission *submission = review->submission;
-	int r = record_erasures(review, txn);
+	int r = node_hosting_daily_check(txn, review->member, submission->entries,
+					 submission->to - submission->from, review->batch->now_s);
 
+	if (r == NODE_HOSTING_DAILY_ERROR)
+		return refuse(review, TOO_MANY_BATCHES,
+			      "%s has reached the limit of %d batches a day; send the batch again "
+			      "after 00:00 UTC",
+			      review->member->name, NODE_HOSTING_BATCHES_MAX);
+	if (r == 0)
+		r = record_erasures(review, txn);
 	if (r == 0)
 		r = append(review, txn);
 	for (uint64_t index = submission->from; r == 0 && index < submission->to; index++)

@@ -259,6 +259,48 @@ static unsigned restrictions(int *error, const struct node_gate *gate,
 	       (is(field, "policy") ? HAS_POLICY : 0);
 }
 
+/* Whether a statement of terms prohibits a purpose or a country that another does not. */
+static bool bans_more(const struct catalog_value *one, const struct catalog_value *other)
+{
+	const char *purpose;
+
+	for (size_t i = 0; (purpose = catalog_terms_purpose(i)) != NULL; i++)
+		if (catalog_terms_check(one, purpose, NULL) >
+		    catalog_terms_check(other, purpose, NULL))
+			return true;
+	for (int i = 0; catalog_value_get(one, "countries") != NULL && i < 26 * 26; i++) {
+		const char code[] = {(char)('A' + i / 26), (char)('A' + i % 26), '\0'};
+
+		if (catalog_terms_check(one, NULL, code) > catalog_terms_check(other, NULL, code))
+			return true;
+	}
+	return false;
+}
+
+enum node_gate_direction node_gate_compare(const struct catalog_value *old,
+					   const struct catalog_value *now)
+{
+	struct catalog_value *before = catalog_terms_statement(old),
+			     *after = catalog_terms_statement(now);
+	bool adds = bans_more(after, before), lifts = bans_more(before, after);
+	int error = before != NULL && after != NULL ? 0 : -ENOMEM;
+	struct node_field field;
+
+	catalog_value_free(before);
+	catalog_value_free(after);
+	for (size_t i = 0; node_gate_term(old, i, &field); i++) {
+		unsigned had = restrictions(&error, NULL, &field, LISTING), has;
+
+		field.value[RECORD] = value_in(now, &field);
+		has = restrictions(&error, NULL, &field, RECORD);
+		if (is(&field, "accessRights") && has > had)
+			return NODE_GATE_STRICTER;
+		adds |= (has & ~had) != 0;
+		lifts |= (had & ~has) != 0;
+	}
+	return lifts || error != 0 ? NODE_GATE_LOOSER : adds ? NODE_GATE_STRICTER : NODE_GATE_SAME;
+}
+
 /* Whether a value is missing, empty or a placeholder such as "not specified". */
 static bool is_blank(const struct node_gate *gate, const struct catalog_value *value)
 {

@@ -46,6 +46,13 @@ struct node_gate_verdict node_gate_judge(int *error, const struct node_gate *gat
 /* Whether the record's value denies something that the listing's allows. */
 bool node_gate_is_stricter(int *error, const struct node_field *field);
 
+enum node_gate_direction { NODE_GATE_LOOSER, NODE_GATE_SAME, NODE_GATE_STRICTER };
+
+/* Compare the terms of two versions of a dataset.  A stricter access level decides.  Otherwise the
+ * new one is looser if it lifts any restriction, and after a failure. */
+enum node_gate_direction node_gate_compare(const struct catalog_value *old,
+					   const struct catalog_value *now);
+
 /* Make field the nth field of a published dataset or file that can hold a restriction.  Its value
  * may be NULL.  Returns false after the last. */
 bool node_gate_term(const struct catalog_value *part, size_t n, struct node_field *ret_field);

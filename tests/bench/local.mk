@@ -83,3 +83,4 @@ BENCH += libbenchxapian.a $(XAPIAN_LIBS) -lstdc++
 endif
 BENCH += libbench.a $(NODE) $(SQLITE_LIBS)
 EXTRA_DIST += %D%/bench_growth
+EXTRA_DIST += %D%/bench_offsite

@@ -290,6 +290,7 @@ class Site:
 
     member = "nbs"
     build = BUILD  # the programs for fedcat() and start_node()
+    editor_build = BUILD
     others: Sequence[str] = ()  # further founding members, which run no node
 
     def __init__(self, *options: str, proxy: bool = True, start: bool = True) -> None:
@@ -374,8 +375,9 @@ class Site:
         """Start the editor. After a restart it has the same port, so that cookies stay valid."""
         with open(self.work / "editor.log", "ab") as log:
             self.editor = subprocess.Popen(
-                [BUILD / "fedcat", "editor", "serve", "--dir", self.dir, "--listen", self.address or "127.0.0.1:0",
-                 "--json", *self.options, *options], stdout=subprocess.PIPE, stderr=log, env=self.environment)
+                [self.editor_build / "fedcat", "editor", "serve", "--dir", self.dir, "--listen",
+                 self.address or "127.0.0.1:0", "--json", *self.options, *options],
+                stdout=subprocess.PIPE, stderr=log, env=self.environment)
         assert self.editor.stdout is not None
         text = b""
         while not text.rstrip().endswith(b"}"):

@@ -105,6 +105,8 @@ UNIT_TESTS += %D%/test_handover
 %C%_test_handover_LDADD = $(NODE) $(CMOCKA_LIBS) -lpthread
 UNIT_TESTS += %D%/hosting/test_custody
 %C%_hosting_test_custody_LDADD = $(NODE) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/hosting/test_daily
+%C%_hosting_test_daily_LDADD = $(NODE) $(CMOCKA_LIBS)
 UNIT_TESTS += %D%/home/test_recovery_file
 %C%_home_test_recovery_file_LDADD = $(NODE) $(CMOCKA_LIBS)
 

@@ -15,7 +15,7 @@ install -d -m 770 -o 10001 -g 0 backup
 echo 'fedcat:x:10001:10001::/var/lib/fedcat:/usr/sbin/nologin' >etc/passwd
 echo 'fedcat:x:10001:' >etc/group
 install -s "$top_builddir"/{fedcat,fedcatd,fedcat-editor,fedcat-reader} usr/bin
-install "$top_builddir/fedcat-setup" usr/bin
+install "$top_builddir/fedcat-setup" "$top_builddir/fedcat-offsite" usr/bin
 find "$srcdir/tools/container" -maxdepth 1 -type f -executable -exec install -t usr/local/bin {} +
 dpkg -L bash coreutils dash diffutils findutils grep mawk sed tar | grep -E '^(/usr)?/bin/.' | xargs cp -t usr/bin /usr/bin/flock
 ln -s mawk usr/bin/awk

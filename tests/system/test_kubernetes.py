@@ -162,6 +162,7 @@ def load_images(cluster: Cluster, release: Path) -> None:
     subprocess.run(["tar", "-x", "-C", source], input=archive, check=True)
     for path in *release.iterdir(), BUILD / "tools":
         (source / "build" / path.name).symlink_to(path)
+    (source / "build/fedcat-offsite").write_bytes((source / "tools/setup/fedcat-offsite.sh").read_bytes())
     (source / "build/fedcat-setup").touch()  # not built, and not used in Kubernetes
     (new, new_config), (old, old_config) = make_image(TOP, BUILD), make_image(source, source / "build")
     cluster.load_images(image_archive({

@@ -1,5 +1,7 @@
 #!/usr/bin/env python3
-"""The Debian package under systemd, with Caddy and a mail server.  Usage: test_production.py [install|join|upgrade]...
+"""The Debian package under systemd, with Caddy and a mail server.
+
+Usage: test_production.py [install|join|upgrade|usual]...
 
 Each scenario boots a new guest and runs its steps in order.  The units are the package's own, except for the timers'
 random delay and the documented options that allow requests to the file server on the guest's loopback address.  See
@@ -8,10 +10,11 @@ packages.py and guest.py for the variables.
 import hashlib
 import json
 import re
+import subprocess
 import sys
 
 import packages
-from guest import check_host, image, wait_for
+from guest import TOP, check_host, image, wait_for
 from server import ADMIN, AUTHORITY, DATA, EDITOR, FILES, NODE, PACKAGES, SERVICES, Server
 
 from production import (
@@ -203,10 +206,17 @@ def set_up_after_upgrade(server: Server) -> None:
     repeat_setup(server)
 
 
+def usual_federation(server: Server) -> None:
+    """The host uses the units, and the other two nodes run beside it."""
+    server.run("tar -x -C /root", subprocess.check_output(["tar", "-c", "-C", TOP, "tests/editor"]))
+    print(server.run("top_builddir=/usr/bin python3 /root/tests/editor/usual/test_usual.py --packaged", timeout_s=3600))
+
+
 SCENARIOS: dict[str, list[Step]] = {
     "install": [install, set_up_and_sign_in, publish, request_access, doctor, repeat_setup, allow_file_server, harvest,
                 scan_on_request, check_links, check_units, cut_power, restore, doctor, fire_timers],
     "join": [install, join, publish, request_access, doctor],
+    "usual": [install, usual_federation],
     "upgrade": [install_release, publish, upgrade, set_up_after_upgrade, request_access, doctor],
 }
 
@@ -217,6 +227,7 @@ def main() -> None:
         sys.exit(__doc__)
     check_host()
     needed = packages.dependencies(packages.released("0.3.0")) if "upgrade" in names else []
+    needed += ["python3-cryptography", "rclone", "restic"] if "usual" in names else []
     source = image([*needed, *packages.dependencies(packages.current()), *PACKAGES])
     for name in names:
         play(name, Server(source), SCENARIOS[name])

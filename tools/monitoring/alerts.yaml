@@ -125,7 +125,7 @@ groups:
           summary: "The harvest {{ $labels.harvest }} on {{ $labels.instance }} is overdue"
           description: "Check that `fedcat harvest` is running."
       - alert: FedcatBackupOverdue
-        expr: fedcat_service_failing{service="backup"} == 1
+        expr: fedcat_service_failing{service=~"backup|offsite"} == 1
         for: 1h
         labels: {severity: ticket}
         annotations:

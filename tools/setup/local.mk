@@ -1,13 +1,16 @@
 # `fedcat setup` executes the script fedcat-setup, so building fedcat builds it.
-bin_SCRIPTS = fedcat-setup
-EXTRA_fedcat_DEPENDENCIES += fedcat-setup
-CLEANFILES += fedcat-setup
+bin_SCRIPTS = fedcat-setup fedcat-offsite
+EXTRA_fedcat_DEPENDENCIES += fedcat-setup fedcat-offsite
+CLEANFILES += fedcat-setup fedcat-offsite
 SETUP_TEMPLATES = %D%/templates/node %D%/templates/editor %D%/templates/caddy-site %D%/templates/caddy-route \
 	%D%/templates/nginx-site %D%/templates/nginx-route %D%/templates/nginx-redirect catalog/data/tables/countries.txt
 SETUP_FILES = tools/generate/setup.awk %D%/main.sh %D%/actions.sh %D%/options.sh %D%/proxy.sh \
-	%D%/questions.sh %D%/move.sh $(SETUP_TEMPLATES)
-EXTRA_DIST += $(SETUP_FILES)
+	%D%/questions.sh %D%/move.sh %D%/offsite.sh $(SETUP_TEMPLATES)
+EXTRA_DIST += $(SETUP_FILES) %D%/fedcat-offsite.sh
 
 fedcat-setup: $(SETUP_FILES)
 	$(AM_V_GEN)(cd $(srcdir) && $(AWK) -v top=. -f tools/generate/setup.awk $(SETUP_TEMPLATES)) >$@.tmp && \
 	chmod +x $@.tmp && mv -f $@.tmp $@
+
+fedcat-offsite: %D%/fedcat-offsite.sh
+	$(AM_V_GEN)$(INSTALL_SCRIPT) $(srcdir)/%D%/fedcat-offsite.sh $@

@@ -22,6 +22,7 @@ dir='' site='' password='' has_asked='' link='' request='' is_unsent='' takes_ap
 . tools/setup/questions.sh
 . tools/setup/proxy.sh
 . tools/setup/move.sh
+. tools/setup/offsite.sh
 
 read_arguments() {
 	local argument
@@ -347,6 +348,7 @@ main() {
 	exec 4>&1
 	read_settings
 	read_proxy_settings
+	read_offsite_settings
 	check_system
 	read_state
 	recall_request
@@ -359,6 +361,7 @@ main() {
 	check_node_settings
 	check_mail_settings
 	mail_before=$(mail_settings)
+	prepare_repository
 	begin_move
 	set_up_node
 	if [[ ! -v SETUP_IN_COMPOSE ]]; then # the compose file has its own proxy and services
@@ -369,6 +372,7 @@ main() {
 	commit_move
 	prepare_secretariat
 	test_mail "$mail_before"
+	[[ -v SETUP_IN_COMPOSE ]] || set_up_offsite
 	[[ $is_unsent ]] || is_given dry-run || rm -f "$answers_file" 2>/dev/null || :
 	report
 }

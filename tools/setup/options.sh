@@ -22,7 +22,8 @@ problem() {
 		pattern="^[A-Za-z0-9_][A-Za-z0-9._+-]*@$HOST\.$HOST"
 		pattern="$pattern( *, *${pattern#^})*\$" expected="email addresses, separated by commas"
 		;;
-	files-quota) pattern='^(0|[0-9]{1,6} ?[kKmMgGtT][bB]?)$' expected="0, or a size such as 500M or 2G" ;;
+	backup-to) pattern='^(/|[a-z0-9]+:).' expected="a restic repository, such as sftp:USER@HOST:PATH or an absolute path" ;;
+	*files-quota) pattern='^(0|[0-9]{1,6} ?[kKmMgGtT][bB]?)$' expected="0, or a size such as 500M or 2G" ;;
 	custody) pattern='^(on|off)$' expected="yes or no" ;;
 	*contact | *-email | mail-from) pattern="^[A-Za-z0-9._+-]+@$HOST\.$HOST\$" expected="an email address" ;;
 	apply) pattern="^(https?:/.+/status/.+|[^ @/]+@$HOST)\$" expected="a status link or an email address" ;;
@@ -102,9 +103,10 @@ read_settings() {
 	for name in listen address http contact operator-contact old-urls trusted-proxies custody; do
 		default "$name" "$(setting "$dir/config" "$name")"
 	done
-	for name in inbox-listen files-quota operator-email trusted-proxies "${MAIL_SETTINGS[@]}"; do
+	for name in inbox-listen {,hosted-}files-quota operator-email trusted-proxies "${MAIL_SETTINGS[@]}"; do
 		default "$name" "$(setting "$dir/editor/config" "$name")"
 	done
+	[[ -e $dir/editor/config || -d $dir/editor/hosted ]] || default hosted-files-quota 200M # not in an upgrade
 	old_url=$(setting "$dir/config" public-url)
 	old_editor_url=$(setting "$dir/editor/config" url)
 	old_inbox_url=$(setting "$dir/editor/config" inbox-url)

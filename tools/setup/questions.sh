@@ -297,6 +297,11 @@ an application that you have started
 		ask_secretariat
 		ask_quota
 	fi
+	if [[ ${value[custody]-} == on && $(setting "$dir/config" custody) != on ]] && is_interactive; then
+		ask backup-to "restic repository for an off-site backup every 15 minutes, such as sftp:fedcat@backup.example.org:fedcat. \
+It receives personal data in encrypted form, so choose its country with care.
+(empty: keep backups only on this machine)" optional
+	fi
 }
 
 # Show the values.  Fail if the operator wants to change one.
@@ -309,7 +314,7 @@ confirm() {
 	asked=("${asked[@]}")
 	for i in "${!asked[@]}"; do printf '%3d  %-17s%s\n' $((i + 1)) "${asked[i]}" "${value[${asked[i]}]:-(none)}"; done
 	for name in join create as apply url editor-url inbox-url admin contact mail-server operator-email officers \
-		custody files-quota proxy-server dir; do
+		custody backup-to files-quota proxy-server dir; do
 		[[ -z ${value[$name]-} || " ${asked[*]/#country/as} " == *" $name "* ]] ||
 			printf '     %-17s%s\n' "$name" "${value[$name]}"
 	done

@@ -67,6 +67,14 @@ typedef int catalog_publisher_watcher(struct catalog_txn *txn, uint32_t log,
 				      struct catalog_span entry, struct catalog_span next);
 void catalog_publisher_watch(struct catalog_publisher *publisher, catalog_publisher_watcher *watch);
 
+/* Before the first entry: have screen called with each batch's encoded entries, in its transaction
+ * and before it is signed.  An error drops the batch, and is returned as by flush. */
+typedef int catalog_publisher_screener(struct catalog_txn *txn, const struct catalog_member *member,
+				       const struct catalog_span *entries, size_t count,
+				       int64_t now_s);
+void catalog_publisher_screen(struct catalog_publisher *publisher,
+			      catalog_publisher_screener *screen);
+
 enum catalog_publisher_withdrawal {
 	CATALOG_PUBLISHER_WITHDRAW,
 	CATALOG_PUBLISHER_ERASE, /* and the bodies of all its versions go from every node that this

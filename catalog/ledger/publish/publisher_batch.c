@@ -243,6 +243,16 @@ static int watch_withdrawals(struct catalog_txn *txn, const struct catalog_publi
 	return r;
 }
 
+static int screen(struct catalog_txn *txn, const struct catalog_publisher_batch *closed)
+{
+	struct catalog_span entries[CATALOG_PUBLISHER_BATCH_MAX];
+
+	for (size_t i = 0; i < closed->count; i++)
+		entries[i] = closed->entries[i].bytes;
+	return closed->signer->screen(txn, closed->signer->member, entries, closed->count,
+				      closed->now_s);
+}
+
 static int write_body(struct catalog_txn *txn, void *arg)
 {
 	const struct catalog_publisher_batch *closed = arg;
@@ -253,6 +263,8 @@ static int write_body(struct catalog_txn *txn, void *arg)
 
 	if (r == 0)
 		r = check_place(txn, closed, &before);
+	if (r == 0 && signer->screen != NULL)
+		r = screen(txn, closed);
 	if (r == 0 && before.size > before.target_size)
 		r = sign_kept(txn, closed);
 	if (r == 0)

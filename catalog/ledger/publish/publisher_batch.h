@@ -30,6 +30,8 @@ struct catalog_publisher_signer {
 	struct catalog_secret *secret; /* in guarded memory */
 	int (*watch)(struct catalog_txn *txn, uint32_t log, struct catalog_span entry,
 		     struct catalog_span next); /* see catalog_publisher_watch(); may be NULL */
+	int (*screen)(struct catalog_txn *txn, const struct catalog_member *member,
+		      const struct catalog_span *entries, size_t count, int64_t now_s); /* likewise */
 };
 
 /* Whether the charter lets who signs publish, as it is now.  Returns 0, -EKEYREJECTED if its key is

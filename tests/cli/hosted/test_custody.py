@@ -179,8 +179,12 @@ def test_limits() -> None:
     session.ask("publish-put", items=items("a"))
     session.ask("publish-withdraw", items=[])  # this closes the 60th batch
     if time.time() // DAY == day:
-        session.refuses("too-many-batches", "publish-put", items=items("b"))
-        session.signs_nothing("too-many-batches")
+        before = sizes()
+        session.ask("publish-put", items=items("b"))
+        session.refuses("too-many-batches", "publish-end")
+        session.reply("publish-abort")
+        session.refuses("too-many-batches", "custody-sign")
+        assert sizes() == before
     session.reply("publish-abort")
     session = Session("big")
     session.ask("publish-begin")

@@ -24,7 +24,7 @@ expect 2 check-volume echo started
 [ ! -s out ] || fail "the command ran"
 says err "docker compose run --rm --no-deps --entrypoint fedcat backup restore $BACKUP_DIR/Mon --yes"
 expect 2 env POD=fedcat-0 prepare-volume
-says err "kubectl exec fedcat-0 -c prepare -- fedcat restore $BACKUP_DIR/Mon --yes --exact"
+says err "kubectl exec fedcat-0 -c prepare -- fedcat restore $BACKUP_DIR/Mon --yes"
 [ "$(ls empty)" = charter ] || fail "the empty volume was changed"
 
 # The nightly job fails, and waits for its next attempt.

@@ -6,7 +6,7 @@ from pathlib import Path
 
 TOOLS = Path(__file__).resolve().parents[3] / "tools"
 TABLE = {row.pattern: row.flags for row in runpy.run_path(str(TOOLS / "dev/state_table.py"))["rows"]()}
-SERVICES = {"editor": "EDITOR", "harvest": "HARVESTER", "scan": "SCANNER", "links": "LINKS"}
+SERVICES = {"editor": "EDITOR", "harvest": "HARVESTER", "scan": "SCANNER", "links": "LINKS", "offsite": "OFFSITE"}
 
 
 def check(where: str, service: str, mounts: dict[str, bool]) -> None:
@@ -23,7 +23,8 @@ def check_unit(unit: str, service: str) -> None:
     text = (TOOLS / f"systemd/fedcat-{unit}.service.in").read_text()
     assert "\nTemporaryFileSystem=/var/lib/fedcat:ro" in text, f"{unit} sees the whole node directory"
     lines = re.findall(r"(?m)^(StateDirectory|Bind\w+|Read\w+Paths)=(.*)", text)
-    mounts = {path.split("fedcat/")[-1]: "ReadOnly" not in key for key, paths in lines for path in paths.split()}
+    mounts = {path.split("fedcat/")[-1]: "ReadOnly" not in key for key, paths in lines for path in paths.split()
+              if service != "OFFSITE" or path not in ("-/mnt", "-/media", "-/srv")}  # repositories on mounted shares
     check(unit, service, mounts)
     assert set(mounts) == {name for name, flags in TABLE.items() if service in flags} - {"editor-view"}, unit
 
@@ -47,6 +48,6 @@ def check_containers(file: str, heading: str, count: int) -> None:
 
 for pair in SERVICES.items():
     check_unit(*pair)
-check_containers("member/compose.yaml", r"(?m)^  ([\w-]+):$", 4)
+check_containers("member/compose.yaml", r"(?m)^  ([\w-]+):$", 5)
 check_containers("compose.yaml", r"(?m)^  ([\w-]+):$", 3)
 check_containers("kubernetes.yaml", r"(?m)^ {8}- name: ([\w-]+)", 4)

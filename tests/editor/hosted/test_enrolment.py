@@ -44,6 +44,7 @@ def test_joining(site: Site) -> Browser:
     assert site.fedcat("host", "request").stdout.count("BEGIN") == 1
 
     # The request survives a new link, but not a new description.
+    site.fedcat("host", "invite", SPEC, "--user", "grace")
     result = site.fedcat("host", "invite", "ngo=Water Board,country=MW", "--user", "grace")
     assert "1 other account" in result.stderr, result  # it may belong to another institution
     assert waiting(site) == []

@@ -43,6 +43,12 @@ def asks_for_key(link: str) -> bool:
     return bool(site.visitor().get(link).all("#result"))
 
 
+def check_restored_key() -> None:
+    """A lost node may have forgotten a download. The later tests need a key that is known to have had none."""
+    assert asks_for_key(name("restored@example.org", "successor"))
+    (site.dir / "restored-keys").unlink()
+
+
 def test_objection() -> None:
     site.fedcat("backup", site.work / "before")
     link = name("first@example.org")
@@ -59,6 +65,7 @@ def test_objection() -> None:
         site.restore("named", is_lost)
         site.restart(hours=8 * 24)
         assert users() == ["helper", "old"] and asks_for_key(link)
+    check_restored_key()
 
 
 def test_fingerprint() -> None:
@@ -103,6 +110,7 @@ def test_older_backup() -> None:
     site.invite("last")
     site.restart()
     assert users() == ["last"]
+    check_restored_key()
 
 
 def test_download() -> None:

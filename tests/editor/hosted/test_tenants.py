@@ -249,7 +249,7 @@ def check_life_cycle(site: Host, browser: Browser, draft: str) -> None:
     assert "only-ngo.csv" in (page := browser.get("/hosted/ngo/")).text, page
     site.stop_editor()
     shutil.rmtree(site.dir)
-    site.fedcat("restore", site.work / "backup")
+    site.fedcat("restore", site.work / "backup", "--exact")
     site.start_node()
     site.start_editor()
     assert "only-ngo.csv" in browser.get(f"/hosted/ngo/drafts/{draft}").text

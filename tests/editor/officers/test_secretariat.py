@@ -165,12 +165,15 @@ def test_offer() -> Applicant:
     assert [user["role"] for user in site.json("editor", "users", "--member", "wn")["users"]] == ["admin"]
     assert "invitation" not in one.editor_link() and browser.get("/hosted/wn" + QUEUE).path.endswith("/key/new")
 
-    # Declining ends the sessions.  Only the same application can get the name again.
+    # Declining ends the sessions.  Only the same application gets the folder again.
     one.join(browser)
     one.reply("requested", "refused")
     assert browser.get("/hosted/wn/key").path.endswith("/sign-in") and site.json("host")["requests"] == []
     assert not rival.page("received", name="wn").all("#host-form")
-    assert "earlier applicant" in site.fedcat("host", "invite", "wn=Other,country=UG", status=None).stderr
+    copy = shutil.copytree(site.dir, site.work / "copy", ignore=shutil.ignore_patterns("*sock"))
+    subprocess.run([BUILD / "fedcat", "host", "invite", "wn=Other,country=UG", "--dir", copy], env=site.environment,
+                   check=True)
+    assert list(copy.glob("editor/*/wn.*/application")) and not (copy / "editor/hosted/wn/application").exists()
     one.reply("declined", "asked")
     press(one.page("received", name="wn"))
     accept(browser, one.editor_link())

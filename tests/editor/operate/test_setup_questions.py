@@ -123,8 +123,8 @@ def test_founder() -> None:
     output = converse([
         ("editor", "edit.localhost"), ("first user", ""), ("complaints", ""), ("Mail server", ""),
         ("your officers", "amina"), ("separated by commas", "amina@example.org, li@example.org"),
-        ("publish in their names", "maybe"), ("yes or no", "Y"), ("7 files-quota (none)", "7"),
-        ("Disk space", "lots"), ("500M or 2G", "2G"), ("custody on", "")],
+        ("publish in their names", "maybe"), ("yes or no", "Y"), ("restic repository", ""),
+        ("7 files-quota (none)", "7"), ("Disk space", "lots"), ("500M or 2G", "2G"), ("custody on", "")],
         "--create", "F", "--as", "a=A,country=KE", "--url", "https://data.localhost", has_ca=False)
     assert output.count("becomes an officer") == 2 and "--applications yes" in output, output
     assert "custody = on\n" in (site.work / "new/config").read_text()

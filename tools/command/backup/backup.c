@@ -42,6 +42,7 @@
 #include "node/home/services.h"
 #include "node/hosting/custody.h"
 #include "tools/command/backup/custody.h"
+#include "tools/command/backup/facts.h"
 #include "tools/command/backup/files.h"
 #include "tools/command/backup/generations.h"
 #include "tools/command/backup/inventory.h"
@@ -49,6 +50,8 @@
 #include "tools/command/operate/copy.h"
 #include "tools/command/operate/named_files.h"
 #include "tools/command/output.h"
+
+#define VERIFY_S ((int64_t)20 * 3600) /* so that every nightly backup reads all attached files */
 
 /* Whether the copy is what it should be. */
 static int compare(const struct tools_call *call, const char *to, const struct tools_keys *keys)
@@ -195,7 +198,8 @@ static int copy(const struct tools_call *call, struct backup *backup)
 	const struct tools_keys *keys = &backup->keys;
 	const char *dir = backup->dir, *part = backup->set.part;
 	struct node_error error;
-	bool has_store = false;
+	int64_t now_s = (int64_t)time(NULL), verified_s = tools_facts_verified(backup->set.newest);
+	bool has_store = false, is_recent = verified_s <= now_s && verified_s > now_s - VERIFY_S;
 	int status, r = tools_copy_make(dir, part, keys, &has_store, &error);
 
 	if (r == -EIO || r == -EBADMSG)
@@ -210,17 +214,22 @@ static int copy(const struct tools_call *call, struct backup *backup)
 	if (has_store)
 		r = tools_copy_entries(part, keys->charter, &backup->entries, &error);
 	if (r == 0) /* after the store, because a file is stored before its listing is signed */
-		r = tools_files_copy(dir, backup->set.newest, part, backup->damaged, &error);
+		r = tools_files_copy(dir, backup->set.newest, is_recent, part, backup->damaged,
+				     &error);
 	if (r == 0 && has_store)
 		r = tools_erased_apply(part, keys, backup->clean, &error);
 	if (r == 0)
 		r = tools_inventory_inherit(backup->set.newest, part, &error);
 	if (r == 0)
 		r = tools_named_files_save(dir, part, keys, backup->files, backup->omitted, &error);
+	if (r == 0 && (status = tools_keys_look(call, part, true, &backup->saved)) != 0)
+		return status;
+	if (r == 0)
+		r = tools_facts_write(call, dir, part, &backup->saved,
+				      is_recent ? verified_s : now_s, &error);
 	if (r == 0)
 		r = tools_copy_mark(part, backup->time, &error);
-	return r == 0 ? tools_keys_look(call, part, true, &backup->saved)
-		      : tools_call_fail_code(call, r, &error);
+	return r == 0 ? 0 : tools_call_fail_code(call, r, &error);
 }
 
 static void print_paths(const struct tools_terminal *t, const struct catalog_value *paths,

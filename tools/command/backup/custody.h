@@ -14,4 +14,9 @@ void tools_custody_note_saved(const char *dir, const char *backup);
 int tools_custody_merge(const char *replaced, const char *dir, const struct tools_keys *keys,
 			bool has_later_key, struct node_error *ret_error);
 
+/* Keep the lists of node/hosting/key_list.h.  Unless is_exact, a key counts as possibly downloaded
+ * if the replaced node, which may be NULL, has no record of it.  Returns likewise. */
+int tools_custody_note_restored(const char *replaced, const char *dir, bool is_exact,
+				struct node_error *ret_error);
+
 #endif

@@ -10,6 +10,8 @@
  *   damaged      intact                  as in the first row, and the file is reported
  *   damaged      damaged or missing      the file is left out and reported
  *
+ * Reading a gigabyte twice costs about 20 CPU seconds, so an unchanged file is read once a day.
+ *
  * A file that the node has lost completely is not visited.  tools_files_has_only_copy() then keeps
  * the earlier backup, for as long as a current listing names the file.
  *
@@ -21,6 +23,7 @@
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <sodium.h>
@@ -100,22 +103,52 @@ static int copy_file(const char *from, const char *shared, const char *to, const
 	return r;
 }
 
-int tools_files_copy(const char *from, const char *shared, const char *to,
+/* When the contents of a file, or with is_status anything about it, last changed; 0: unknown. */
+static int64_t changed_ns(const char *dir, const char *name, bool is_status)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+	struct stat file;
+	const struct timespec *time = is_status ? &file.st_ctim : &file.st_mtim;
+
+	if (node_datadir_path(dir, name, path, NULL) != 0 || lstat(path, &file) != 0 ||
+	    !S_ISREG(file.st_mode))
+		return 0;
+	return (int64_t)(uint32_t)time->tv_sec * 1000000000 + time->tv_nsec;
+}
+
+/* Each new link changes the status of a backup's file, so only its contents count. */
+static bool is_unchanged(const char *from, const char *shared, const char *name, int64_t since_ns)
+{
+	int64_t own_ns = changed_ns(from, name, true), saved_ns = changed_ns(shared, name, false);
+
+	return own_ns != 0 && own_ns < since_ns && saved_ns != 0 && saved_ns < since_ns;
+}
+
+int tools_files_copy(const char *from, const char *shared, bool trusts_shared, const char *to,
 		     struct catalog_value *damaged, struct node_error *ret_error)
 {
 	glob_t found = {0};
+	struct catalog_buffer reported = {0};
+	int64_t since_ns = trusts_shared ? changed_ns(shared, TOOLS_COPY_MARK, false) : 0;
 	int r = find_files(from, &found);
 
+	(void)tools_tree_read(from, NODE_STATE_DAMAGED_FILES, &reported); /* it rarely exists */
 	if (r != 0)
 		r = node_error_set(ret_error, r, "out of memory");
 	for (size_t i = 0; r == 0 && i < found.gl_pathc; i++) {
 		const char *name = found.gl_pathv[i] + strlen(from) + 1;
 		struct catalog_hash digest;
 
-		if (catalog_hash_from_hex(strrchr(name, '/') + 1, &digest) == 0 &&
-		    tools_tree_check_absent(to, NULL, name, NULL) == 0)
+		if (catalog_hash_from_hex(strrchr(name, '/') + 1, &digest) != 0 ||
+		    tools_tree_check_absent(to, NULL, name, NULL) != 0)
+			continue;
+		if (since_ns == 0 || !is_unchanged(from, shared, name, since_ns) ||
+		    (reported.len > 0 &&
+		     memmem(reported.bytes, reported.len, name, strlen(name)) != NULL) ||
+		    tools_tree_link(shared, to, name) != 0)
 			r = copy_file(from, shared, to, name, damaged, ret_error);
 	}
+	catalog_buffer_close(&reported);
 	globfree(&found);
 	return r;
 }

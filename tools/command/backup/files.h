@@ -16,8 +16,9 @@
 #include "node/error.h"
 
 /* Give `to` each file that `from` has and `to` lacks.  If the directory `shared`, which may be
- * NULL or `from`, has an intact copy, `to` gets a hard link to it where possible. */
-int tools_files_copy(const char *from, const char *shared, const char *to,
+ * NULL or `from`, has an intact copy, `to` gets a hard link to it where possible.  With
+ * trusts_shared, that is a backup, and files that are unchanged since it was made are not read. */
+int tools_files_copy(const char *from, const char *shared, bool trusts_shared, const char *to,
 		     struct catalog_value *damaged, struct node_error *ret_error);
 
 /* Record that list in a node directory for `fedcat health`, if possible. */

@@ -30,6 +30,7 @@
 #include "node/hosting/list.h"
 #include "node/motion/disclosure.h"
 #include "node/peer/seen.h"
+#include "tools/command/backup/facts.h"
 #include "tools/command/backup/files.h"
 
 /* Encrypting a key again changes about 165 of its 176 random digits.  Fewer indicate damage. */
@@ -227,13 +228,14 @@ static bool has_entries(const char *older, const char *newer, const struct catal
 }
 
 struct comparison {
-	const char *newer;
+	const char *older, *newer;
 	const struct catalog_charter *charter;
 	struct catalog_txn *txn; /* NULL if the store cannot be read */
 };
 
 /* Returns 1 if the newer backup lacks a key that is still in use, which fedcatd never deletes.
- * After a failure, the key counts as in use. */
+ * After a failure, the key counts as in use.  Both backups have the same custody.key, so other
+ * sealed bytes mean that one copy is damaged. */
 static int find_lost_key(const struct node_hosting_custody_key *kept, void *arg)
 {
 	const struct comparison *new = arg;
@@ -245,7 +247,10 @@ static int find_lost_key(const struct node_hosting_custody_key *kept, void *arg)
 	int r;
 
 	if (member == NULL || member->standing == CATALOG_STANDING_EXPELLED ||
-	    node_hosting_custody_read(new->newer, kept->member, &kept->key, &same, NULL) == 0)
+	    (node_hosting_custody_read(new->newer, kept->member, &kept->key, &same, NULL) == 0 &&
+	     (memcmp(same.sealed, kept->sealed, sizeof same.sealed) == 0 ||
+	      (tools_facts_has_lost_key(new->older, kept->member) &&
+	       !tools_facts_has_lost_key(new->newer, kept->member)))))
 		return 0;
 	r = new->txn != NULL ? node_hosting_list_get(new->txn, kept->member, &row) : -EIO;
 	if (r != 0)
@@ -257,7 +262,7 @@ static int find_lost_key(const struct node_hosting_custody_key *kept, void *arg)
 static bool has_kept_keys(const char *older, const char *newer,
 			  const struct catalog_charter *charter)
 {
-	struct comparison new = {newer, charter, NULL};
+	struct comparison new = {older, newer, charter, NULL};
 	struct catalog_store *store = NULL;
 	bool has_all;
 

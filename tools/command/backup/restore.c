@@ -17,14 +17,16 @@
  * that directory, the log has 101 entries, the token stays revoked, and the key is still kept.
  * After a restore on a new machine, there is no replaced node.  The node then fetches entry 101
  * from its peers before it signs, the command warns that later decisions are missing, and the new
- * kept key is lost.
+ * kept key is lost.  Accounts whose later state is unknown are reset, unless --exact states that
+ * nothing has changed.
  *
  * carry_out() has the steps.  Those after the copy depend on the replaced node:
  *
  *   Taken from the replaced node                 Same node  With --exact  Another node
  *   the log size that this member key reached    yes        yes           only for the same key
- *   the inbox, if that size is known             yes        yes           only for the same key
+ *   the inboxes                                  yes        yes           only for the same key
  *   decisions, amendments and entries (later.c)  yes        no            no
+ *   later hosted members (newcomers.h)           yes        no            no
  *   a rotated member key or node key             see below  no            no
  *   kept keys of hosted members (custody.c)      yes        yes           no
  *   attached files (files.h), and queued mail    yes        yes           no
@@ -36,7 +38,8 @@
  * The file "restoring" makes an interrupted restore safe to repeat.  It contains "moving NAME"
  * while the node is moved to NAME, and "copying NAME" afterwards.  A repetition either completes
  * the move, or moves the half-restored files to a second directory.  In both cases it merges from
- * NAME, the real predecessor.  This is why `aside` and `previous` can differ.
+ * NAME, the real predecessor.  This is why `aside` and `previous` can differ.  If there was no
+ * predecessor, the word "new" precedes NAME, which then has only half-restored files.
  *
  * Invariants:
  *   - Nothing changes while fedcatd or a service runs there, and no node is replaced without --yes.
@@ -79,6 +82,7 @@
 #include "tools/command/backup/files.h"
 #include "tools/command/backup/generations.h"
 #include "tools/command/backup/later.h"
+#include "tools/command/backup/newcomers.h"
 #include "tools/command/operate/copy.h"
 #include "tools/command/operate/named_files.h"
 #include "tools/command/operate/running.h"
@@ -93,6 +97,9 @@ struct restore {
 	char previous[NODE_DATADIR_PATH_BYTES]; /* the replaced node: aside, or that of an
 						   interrupted restore */
 	struct tools_later later;
+	tools_restore_resetter reset;
+	int reset_count; /* of accounts */
+	bool is_exact, was_empty;
 	bool is_merged;     /* later decisions are kept: it is the same node, without --exact */
 	bool has_kept_mail; /* the mail queue is the replaced node's */
 	bool has_kept_key;  /* so is the member key; unrelated to the kept keys of hosted members */
@@ -173,12 +180,15 @@ static int choose_aside(struct restore *restore)
 
 	(void)node_services_read(restore->dir, NODE_STATE_RESTORING, name, sizeof name); /* or "" */
 	earlier = strstr(name, "replaced-");
-	if (earlier != NULL && strchr(earlier, '/') == NULL)
+	restore->was_empty = strstr(name, " new ") != NULL;
+	if (earlier != NULL && strchr(earlier, '/') == NULL) {
 		r = node_datadir_path(restore->dir, earlier, restore->previous, &error);
-	else if (!tools_copy_is_taken(restore->dir) &&
-		 tools_named_files_each(restore->from, tools_tree_check_absent, restore->dir, NULL,
-					&error) != -EEXIST)
+	} else if (!tools_copy_is_taken(restore->dir) &&
+		   tools_named_files_each(restore->from, tools_tree_check_absent, restore->dir,
+					  NULL, &error) != -EEXIST) {
+		restore->was_empty = true;
 		return 0;
+	}
 	if (strncmp(name, "moving", strlen("moving")) == 0)
 		memcpy(restore->aside, restore->previous, sizeof restore->aside);
 	while (r == 0 && restore->aside[0] == '\0') {
@@ -198,7 +208,7 @@ static int mark_step(const struct restore *restore, const char *step, struct nod
 	const char *slash = strrchr(restore->previous, '/');
 	int r = node_datadir_path(restore->dir, NODE_STATE_RESTORING, path, error);
 
-	(void)snprintf(line, sizeof line, "%s %.100s\n", step,
+	(void)snprintf(line, sizeof line, "%s%s %.100s\n", step, restore->was_empty ? " new" : "",
 		       slash != NULL ? slash + 1 : ""); /* it fits */
 	return r != 0 ? r
 		      : node_datadir_write(
@@ -246,14 +256,14 @@ static int renew_store(const char *dir, const struct catalog_charter *charter,
 
 /* Carry over the size of this member's log from the replaced node.  The backup may be older, and
  * nothing may be signed until the missing entries are recovered. */
-static int keep_newer(struct restore *restore, struct node_error *error)
+static int keep_newer(struct restore *restore, bool is_same, struct node_error *error)
 {
 	const struct catalog_key *key = &restore->keys.member_key;
 	struct node_seen *old = NULL, *new = NULL;
 	int64_t now_s = (int64_t)time(NULL);
 	int r;
 
-	if (restore->aside[0] == '\0' || !restore->keys.has_member)
+	if (restore->aside[0] == '\0')
 		return 0;
 	r = node_seen_open(restore->previous, now_s, &old, error);
 	if (r == 0)
@@ -264,9 +274,10 @@ static int keep_newer(struct restore *restore, struct node_error *error)
 	}
 	/* If that was this member's node, its inbox is newer than the backup's.  Withdrawn requests
 	 * must not return, and those that were moved aside would never expire. */
-	if (r == 0 && node_seen_own(old, key) > 0)
+	is_same = !restore->was_empty && (is_same || (r == 0 && node_seen_own(old, key) > 0));
+	if (r == 0 && is_same)
 		r = tools_copy_keep_inbox(restore->dir, restore->aside, error);
-	if (r == 0 && node_seen_own(old, key) > 0) /* unless an interrupted restore has moved it */
+	if (r == 0 && is_same) /* unless an interrupted restore has moved it */
 		r = tools_copy_keep_inbox(restore->dir, restore->previous, error);
 	node_seen_free(old);
 	node_seen_free(new);
@@ -279,9 +290,6 @@ static int keep_restrictions(struct restore *restore, struct node_error *error)
 	int r;
 
 	restore->later = (struct tools_later){.dir = restore->dir, .replaced = restore->previous};
-	restore->is_merged = restore->previous[0] != '\0' &&
-			     tools_call_option(restore->call, "exact") == NULL &&
-			     tools_later_is_same(restore->previous, &restore->keys);
 	if (!restore->is_merged)
 		return 0;
 	r = node_datadir_charter(restore->dir, &charter,
@@ -398,9 +406,9 @@ static int keep_attached(const struct restore *restore, bool is_same, struct nod
 	int r = damaged != NULL ? 0 : node_error_set(error, -ENOMEM, "out of memory");
 
 	if (r == 0 && is_same)
-		r = tools_files_copy(previous, previous, restore->dir, damaged, error);
+		r = tools_files_copy(previous, previous, false, restore->dir, damaged, error);
 	if (r == 0)
-		r = tools_files_copy(restore->from, NULL, restore->dir, damaged, error);
+		r = tools_files_copy(restore->from, NULL, false, restore->dir, damaged, error);
 	for (size_t i = 0; r == 0 && i < catalog_value_count(damaged); i++) {
 		const char *name = catalog_value_text(catalog_value_at(damaged, i, NULL));
 
@@ -412,6 +420,36 @@ static int keep_attached(const struct restore *restore, bool is_same, struct nod
 	tools_files_note_damaged(restore->dir, NULL); /* only intact files were taken */
 	catalog_value_free(damaged);
 	return r;
+}
+
+/* A new machine may have empty settings files, and so count as the same node.  The merge then lists
+ * its folders of accounts as unknown. */
+static int reset_accounts(struct restore *restore, struct node_error *error)
+{
+	const struct catalog_buffer *unknown = &restore->later.unknown;
+	char host_dir[NODE_DATADIR_PATH_BYTES];
+	glob_t found = {0};
+	int r = node_datadir_path(restore->dir, "editor", host_dir, error);
+
+	for (const struct node_state *state = node_state_table; r == 0 && state->pattern != NULL;
+	     state++)
+		if (state->format == NODE_STATE_ACCOUNTS)
+			r = tools_copy_find(restore->dir, state, &found);
+	for (size_t i = 0; r >= 0 && i < found.gl_pathc; i++) {
+		char *name = found.gl_pathv[i] + strlen(restore->dir) + 1;
+
+		if (restore->is_merged && (unknown->len == 0 || memmem(unknown->bytes, unknown->len,
+								       name, strlen(name)) == NULL))
+			continue;
+		*strrchr(name, '/') = '\0';
+		r = restore->reset(host_dir, found.gl_pathv[i], restore->time);
+		restore->reset_count += r;
+	}
+	globfree(&found);
+	return r >= 0 ? 0
+		      : node_error_set(error, r,
+				       "cannot reset the restored accounts: %s; repeat the restore",
+				       node_error_words(r));
 }
 
 static void resume_rotation(const struct restore *restore)
@@ -479,8 +517,8 @@ static int carry_out(struct restore *restore)
 
 	assert(restore->aside[0] == '\0' || restore->previous[0] != '\0');
 	r = move_aside(restore, &error);
-	is_same = restore->previous[0] != '\0' &&
-		  tools_later_is_same(restore->previous, &restore->keys);
+	is_same = !restore->was_empty && tools_later_is_same(restore->previous, &restore->keys);
+	restore->is_merged = is_same && !restore->is_exact;
 	if (r == 0)
 		r = mark_step(restore, "copying", &error);
 	if (r == 0) /* first, so that an interrupted restore is marked too */
@@ -489,8 +527,11 @@ static int carry_out(struct restore *restore)
 		r = tools_copy_make(restore->from, restore->dir, &restore->keys, &has_store,
 				    &error);
 	give_mark_to_owner(restore->dir);
+	if (r == 0 && restore->is_merged)
+		r = tools_newcomers_keep(restore->previous, restore->dir, restore->keys.charter,
+					 &error);
 	if (r == 0)
-		r = keep_newer(restore, &error);
+		r = keep_newer(restore, is_same, &error);
 	if (r == 0)
 		r = tools_named_files_each(restore->from, tools_tree_copy, restore->from,
 					   restore->dir, &error);
@@ -502,6 +543,14 @@ static int carry_out(struct restore *restore)
 		r = keep_node_key(restore, &error);
 	if (r == 0)
 		r = keep_custody(restore, &error);
+	if (r == 0)
+		r = tools_custody_note_restored(is_same ? restore->previous : NULL, restore->dir,
+						restore->is_exact, &error);
+	if (r == 0 && !restore->is_exact)
+		r = reset_accounts(restore, &error);
+	if (restore->is_exact && !restore->was_empty) /* these approvals may have been used */
+		(void)node_state_remove(restore->dir, "editor/hosted/*/key-download.json",
+					INT64_MAX);
 	if (r == 0)
 		r = keep_attached(restore, is_same, &error);
 	tools_custody_note_saved(restore->dir, restore->from);
@@ -662,7 +711,8 @@ static void tell_decisions(const struct restore *restore)
 	    tools_tree_check_absent(restore->previous, NULL, "editor", NULL) != 0)
 		tools_terminal_say(
 			t,
-			"If any accounts were invited after the backup, they no longer work; "
+			"If any accounts were invited after the backup, other than those of new "
+			"hosted members, they no longer work; "
 			"invite them again. The editor's earlier files are in %s/editor. %s",
 			restore->previous,
 			restore->has_kept_mail
@@ -682,11 +732,18 @@ static void tell_decisions(const struct restore *restore)
 	tools_terminal_say(
 		t, "Before you start the node, repeat any later hiding rule, change to a source or "
 		   "password, and removal of an account, token, officer or hosted member.");
-	if (!restore->is_merged &&
+	if (restore->reset_count > 0)
+		tools_terminal_say(
+			t, "Sessions, invitations and pending proposals have ended, and the editor "
+			   "will ask its users to repeat their later changes. For seven days, "
+			   "restored accounts cannot download a key, erase, delete files or add "
+			   "colleagues; 'fedcat editor confirm' ends this.");
+	if (!restore->is_merged && !restore->is_exact &&
 	    tools_tree_check_absent(restore->dir, NULL, "custody", NULL) != 0)
 		tools_terminal_say(
 			t, "Warning: later downloads of kept keys are forgotten. A key that "
-			   "is shown as never downloaded may have a copy elsewhere.");
+			   "is shown as never downloaded may have a copy elsewhere, so a successor "
+			   "now needs a vote.");
 }
 
 static int report_restored(const struct restore *restore)
@@ -784,9 +841,12 @@ static int replace(struct restore *restore)
 	return status;
 }
 
-int tools_command_restore_run(const struct tools_call *call)
+int tools_command_restore_run(const struct tools_call *call, tools_restore_resetter reset)
 {
-	struct restore restore = {.call = call, .from = call->words[0]};
+	struct restore restore = {.call = call,
+				  .from = call->words[0],
+				  .reset = reset,
+				  .is_exact = tools_call_option(call, "exact") != NULL};
 	int status = tools_call_dir(call, restore.dir);
 	struct tools_generations set;
 

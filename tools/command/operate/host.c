@@ -70,6 +70,8 @@ static const char *describe_key(const struct catalog_value *member)
 {
 	const struct catalog_value *custody = catalog_value_get(member, "custody");
 
+	if (catalog_value_get(custody, "lost") != NULL)
+		return "lost";
 	if (catalog_value_get_bool(custody, "kept"))
 		return catalog_value_get_count(custody, "downloaded") != 0 ? "downloaded" : "kept";
 	return catalog_value_count(catalog_value_get(custody, "waiting")) > 0 ? "requested" : "own";

@@ -44,8 +44,13 @@ embedder:
 # Serve and announce the public forms for access requests.
 inbox: true
 # Space for public data files that your staff attach to datasets, such as 2G.  The inbox serves them.  Add this much
-# to storage.data, and eight times as much to storage.backup.
+# to storage.data, and eight times as much to storage.backup.  On a new volume, each hosted member also gets 200M;
+# change that with hosted-files-quota in editorSettings.
 filesQuota: ""
+# Advised if you host members: a restic repository for an off-site backup every 15 minutes.  The key "settings" of the
+# secret has the line RESTIC_PASSWORD=TEXT and any credentials of the storage.
+backupTo: ""
+backupSecret: ""
 # Scan the member's files weekly, and publish the results.  Otherwise they are scanned only on request.
 weeklyScan: true
 
@@ -91,6 +96,7 @@ resources:
   harvester: {requests: {cpu: 50m, memory: 64Mi}, limits: {memory: 2Gi}}
   scanner: {requests: {cpu: 10m, memory: 32Mi}, limits: {memory: 2Gi}}
   links: {requests: {cpu: 10m, memory: 32Mi}, limits: {memory: 1Gi}}
+  offsite: {requests: {cpu: 10m, memory: 32Mi}, limits: {memory: 1Gi}}
   embedder: {requests: {cpu: 500m, memory: 768Mi}, limits: {memory: 1Gi}} # for the tested model
 
 podAnnotations: {}

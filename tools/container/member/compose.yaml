@@ -10,8 +10,8 @@
 #   docker load -i fedcat-VERSION-image-amd64.tar
 #   docker tag localhost/fedcat:VERSION fedcat
 #
-# Only setup, node and backup can read the keys.  The other services mount parts of the node directory, and use the
-# node's restricted socket.
+# Only setup, node, backup and offsite can read the keys.  The other services mount parts of the node directory, and use
+# the node's restricted socket.
 name: fedcat-member
 
 x-confined: &confined
@@ -39,6 +39,13 @@ x-hosts: &hosts
 x-restore: &restore
   RESTORE_NEXT_STEP: "Start the node with: docker compose up -d"
 
+x-offsite: &offsite
+  BACKUP_TO: ${BACKUP_TO:-}
+  RESTIC_REPOSITORY: ${BACKUP_TO:-}
+  RESTIC_CACHE_DIR: /tmp/restic
+  OFFSITE_SETTINGS: /run/secrets/backup
+  OFFSITE_PLATFORM: compose
+
 services:
   # Runs at every `docker compose up`, and exits.
   setup:
@@ -48,7 +55,7 @@ services:
     restart: "no"
     healthcheck: {disable: true}
     environment:
-      <<: [*hosts, *restore]
+      <<: [*hosts, *restore, *offsite]
       MEMBER: ${MEMBER:?set it in .env}
       ADMIN: ${ADMIN:?set it in .env}
       CONTACT: ${CONTACT:-}
@@ -64,7 +71,8 @@ services:
       OPERATOR_EMAIL: ${OPERATOR_EMAIL:-}
       TRUSTED_PROXIES: ${TRUSTED_PROXIES:-}
       FILES_QUOTA: ${FILES_QUOTA:-}
-    secrets: [mail-password]
+      HOSTED_FILES_QUOTA: ${HOSTED_FILES_QUOTA:-}
+    secrets: [mail-password, backup]
     volumes: ["node:/var/lib/fedcat", "backup:/backup"]
 
   # Other nodes connect to port 7420, or to /link through Caddy.
@@ -124,11 +132,23 @@ services:
   # Seven nightly backups, which contain the keys, and a weekly audit.  Also passes the charter to the editor.
   backup:
     <<: *service
-    entrypoint: [sh, -c, "relay-files & audit-weekly & exec backup-nightly /backup"]
+    entrypoint: [sh, -c, "relay-files & audit-weekly & backup-offsite copy /backup/offsite & exec backup-nightly /backup"]
     mem_limit: ${NODE_MEMORY:-6g}
-    environment: *restore
+    environment:
+      <<: *restore
+      BACKUP_TO: ${BACKUP_TO:-}
     network_mode: none
     volumes: ["node:/var/lib/fedcat", "backup:/backup"]
+
+  # With BACKUP_TO, uploads a backup every 15 minutes.
+  offsite:
+    <<: *service
+    entrypoint: [backup-offsite, upload, /backup/offsite]
+    environment: *offsite
+    secrets: [backup]
+    volumes:
+      - {type: volume, source: backup, target: /backup/offsite, read_only: true, volume: {subpath: offsite}}
+      - {type: volume, source: node, target: /var/lib/fedcat/offsite, volume: {subpath: offsite}}
 
   caddy:
     <<: *confined
@@ -155,5 +175,7 @@ volumes:
   caddy:
 
 secrets:
+  backup:
+    file: ${BACKUP_SECRET_FILE:-/dev/null}
   mail-password:
     file: ${MAIL_PASSWORD_FILE:-/dev/null}

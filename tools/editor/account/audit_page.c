@@ -57,6 +57,8 @@ static const struct {
 	{"name-successor", NODE_WORDS("Named a successor")},
 	{"council-cancel-successor", NODE_WORDS("Cancelled the successor")},
 	{"cancel-successor", NODE_WORDS("Cancelled the successor")},
+	{"restore-host", NODE_WORDS("The server was restored from a backup")},
+	{"end-delay", NODE_WORDS("Ended the delay after the restore")},
 	{"replace-accounts", NODE_WORDS("The successor replaced all accounts")},
 	{"council-failed", NODE_WORDS("The officer's action failed")},
 	{"file-repair", NODE_WORDS("Uploaded a missing file")},

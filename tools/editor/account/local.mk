@@ -4,6 +4,7 @@ libeditor_a_SOURCES += \
 	%D%/audit_page.c \
 	%D%/challenge.c %D%/challenge.h \
 	%D%/commands.c %D%/commands.h \
+	%D%/consent.c %D%/consent.h %D%/consent_record.c \
 	%D%/credentials.c \
 	%D%/directory.c %D%/directory.h \
 	%D%/gate.c %D%/gate.h \
@@ -14,8 +15,10 @@ libeditor_a_SOURCES += \
 	%D%/password.c %D%/password.h \
 	%D%/record.c %D%/record.h \
 	%D%/recovery.c %D%/recovery.h \
+	%D%/restored.c %D%/restored.h %D%/restored_notice.c \
 	%D%/session.c %D%/session.h \
 	%D%/sign_in.c \
+	%D%/state.c %D%/state.h \
 	%D%/store.c %D%/store.h \
 	%D%/throttle.c %D%/throttle.h \
 	%D%/webauthn.c %D%/webauthn.h \

@@ -31,6 +31,18 @@ static struct catalog_value *write_reset(const struct editor_reset *reset)
 	return map;
 }
 
+static struct catalog_value *write_restored(const struct editor_restoration *restored)
+{
+	struct catalog_value *map = catalog_map_new();
+
+	catalog_map_count(&map, "wall", (uint64_t)restored->start.wall_s);
+	catalog_map_count(&map, "steady", (uint64_t)restored->start.steady_s);
+	catalog_map_text(&map, "backup", restored->backup);
+	catalog_map_bool(&map, "delayed", restored->is_delayed);
+	catalog_map_bool(&map, "announced", restored->is_announced);
+	return map;
+}
+
 static struct catalog_value *write_passkey(const struct editor_passkey *passkey)
 {
 	struct catalog_value *map = catalog_map_new();
@@ -74,6 +86,8 @@ int editor_record_write(const struct editor_account *account, struct catalog_buf
 	catalog_map_count(&map, "recovered_steady", (uint64_t)account->recovered.steady_s);
 	if (account->reset.link.hash[0] != '\0')
 		catalog_map_value(&map, "reset", write_reset(&account->reset));
+	if (account->restored.start.wall_s != 0)
+		catalog_map_value(&map, "restored", write_restored(&account->restored));
 	catalog_map_value(&map, "sessions", sessions);
 	catalog_map_value(&map, "passkeys", passkeys);
 	if (r == 0)
@@ -114,6 +128,15 @@ static bool read_reset(const struct catalog_value *map, struct editor_reset *ret
 	ret_reset->is_from_officer = catalog_value_get_bool(map, "officer");
 	return read_token(map, &ret_reset->link) &&
 	       read_text(map, "epoch", ret_reset->epoch, sizeof ret_reset->epoch);
+}
+
+static bool read_restored(const struct catalog_value *map, struct editor_restoration *ret_restored)
+{
+	ret_restored->start =
+		(struct node_age_mark){read_count(map, "wall"), read_count(map, "steady")};
+	ret_restored->is_delayed = catalog_value_get_bool(map, "delayed");
+	ret_restored->is_announced = catalog_value_get_bool(map, "announced");
+	return read_text(map, "backup", ret_restored->backup, sizeof ret_restored->backup);
 }
 
 static bool read_passkey(const struct catalog_value *map, struct editor_passkey *ret_passkey)
@@ -157,6 +180,7 @@ static bool read_account(const struct catalog_value *map, struct editor_account 
 			return false;
 	return strcmp(role, editor_store_role(account)) == 0 &&
 	       read_token(catalog_value_get(map, "invitation"), &account->invitation) &&
+	       read_restored(catalog_value_get(map, "restored"), &account->restored) &&
 	       read_reset(catalog_value_get(map, "reset"), &account->reset) &&
 	       read_text(map, uses_name ? "name" : "email", account->email,
 			 sizeof account->email) &&

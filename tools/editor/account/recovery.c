@@ -15,6 +15,7 @@
 #include "tools/command/operate/tree.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/account/outbox.h"
+#include "tools/editor/account/restored.h"
 #include "tools/editor/account/session.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/http/tenants.h"
@@ -315,7 +316,7 @@ void editor_recovery_tick(struct editor *host)
 
 struct notices {
 	const struct editor *host;
-	struct node_view *list;
+	struct node_view *view, *list;
 };
 
 static void add_notice(struct node_view *list, const char *name, const char *kind, int64_t time_s)
@@ -334,6 +335,8 @@ static int add_notices(const struct editor_account *account, void *context)
 	if (account->reset.is_delayed && wait_of(notices->host, &account->reset) >= 0)
 		add_notice(notices->list, account->name, "pending",
 			   account->reset.requested.wall_s);
+	if (editor_restored_is_delayed(notices->host->dir, account))
+		node_view_flag(notices->view, "is_delayed", true);
 	if (editor_session_is_account_restricted(notices->host, account))
 		add_notice(notices->list, account->name, "done", account->recovered.wall_s);
 	return 0;
@@ -346,5 +349,6 @@ void editor_recovery_add_notices(const struct editor *host, const char *member,
 
 	snprintf(dir, sizeof dir, "%s/" EDITOR_HOSTED_DIR "/%s", host->dir, member);
 	(void)editor_store_each(dir, add_notices, /* the readable accounts suffice */
-				&(struct notices){host, node_view_list(view, "resets")}, NULL);
+				&(struct notices){host, view, node_view_list(view, "resets")},
+				NULL);
 }

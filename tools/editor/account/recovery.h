@@ -47,7 +47,8 @@ int editor_recovery_check(const struct editor *editor, const struct editor_accou
 /* Send a kind of templates/mail.html, with a link to Home, to all accounts of a hosted member. */
 void editor_recovery_announce(const struct editor *tenant, const char *kind);
 
-/* Add "resets" for reset-notices.html: a member's delayed links and restricted accounts. */
+/* Add "resets" for reset-notices.html: a member's delayed links and restricted accounts.
+ * "is_delayed" is set during the delay after a restore. */
 void editor_recovery_add_notices(const struct editor *host, const char *member,
 				 struct node_view *view);
 

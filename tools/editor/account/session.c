@@ -13,6 +13,7 @@
 #include "tools/editor/account/audit.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/account/password.h"
+#include "tools/editor/account/restored.h"
 #include "tools/editor/http/response.h"
 
 #define RECENT_S       (15 * 60)
@@ -236,11 +237,25 @@ bool editor_session_is_account_restricted(const struct editor *host,
 		       EDITOR_SESSION_RESTRICTED_S;
 }
 
+bool editor_session_is_delayed(const struct editor_request *request)
+{
+	const struct editor *editor = request->editor;
+	struct editor_account user;
+
+	/* A candidate has published nothing yet. */
+	return (editor == editor->host ||
+		catalog_charter_member_named(request->charter, editor->hosted) != NULL) &&
+	       editor_store_read(editor->dir, request->user.name, &user) == 0 &&
+	       editor_restored_is_delayed(editor->host->dir, &user);
+}
+
 bool editor_session_is_restricted(const struct editor_request *request)
 {
 	const struct editor *editor = request->editor;
 	struct editor_account user;
 
+	if (editor_session_is_delayed(request))
+		return true;
 	return editor->hosted[0] != '\0' &&
 	       (editor_store_read(editor->dir, request->user.name, &user) != 0 ||
 		editor_session_is_account_restricted(editor->host, &user));

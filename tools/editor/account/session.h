@@ -32,11 +32,15 @@ bool editor_session_is_fresh(const struct editor_request *request);
 
 /* Whether the request's user is in the seven days after a reset or succession, in which a hosted
  * member's account cannot download the key, manage colleagues, delete files or erase.
- * True if such an account cannot be read. */
+ * True if such an account cannot be read, and if the user is delayed. */
 #define EDITOR_SESSION_RESTRICTED_S ((int64_t)7 * 24 * 3600)
 bool editor_session_is_restricted(const struct editor_request *request);
 bool editor_session_is_account_restricted(const struct editor *host,
 					  const struct editor_account *account);
+
+/* Whether the user is in the delay after a restore (restored.h).  It has the same limits, except
+ * that an admin can still remove accounts, lower roles and turn on the two-people rule. */
+bool editor_session_is_delayed(const struct editor_request *request);
 
 /* Sign in.  admit runs under the store's lock and checks or sets the credential; it returns 0 to
  * start a session.  The browser's previous session ends.  action and detail are for the audit log.

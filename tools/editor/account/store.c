@@ -281,6 +281,7 @@ int editor_store_reset(struct editor_account *account, void *context)
 	memset(account->sessions, 0, sizeof account->sessions);
 	memset(&account->invitation, 0, sizeof account->invitation);
 	account->reset = (struct editor_reset){0};
+	account->restored = (struct editor_restoration){0};
 	account->is_proxy = invitation->is_proxy;
 	account->revision++;
 	if (invitation->role != NULL)

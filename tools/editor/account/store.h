@@ -55,6 +55,14 @@ struct editor_reset {
 	bool is_delayed, is_from_officer;
 };
 
+/* The account has come from a backup without its later changes (restored.h).  All zero: it has not.
+ */
+struct editor_restoration {
+	struct node_age_mark start;
+	char backup[40]; /* its time */
+	bool is_delayed, is_announced;
+};
+
 struct editor_account {
 	char name[EDITOR_STORE_NAME_BYTES_MAX + 1];
 	char handle[EDITOR_STORE_HANDLE_BYTES];     /* the random WebAuthn user handle */
@@ -63,12 +71,13 @@ struct editor_account {
 	char language[EDITOR_STORE_LANGUAGE_BYTES]; /* of email; "": not chosen */
 	/* The address of the last invitation.  Unlike email, the user cannot change it. */
 	char invited_email[EDITOR_STORE_EMAIL_BYTES];
-	int64_t revision;           /* increases with each reset and change of role */
+	int64_t revision;           /* increases with each reset, restore and change of role */
 	bool is_approver, is_admin; /* an admin is also an approver */
 	bool is_proxy;              /* signs in through the sign-on proxy only */
 	bool declines_monthly;      /* has turned off the monthly email */
 	int64_t created_s, signed_in_s;
 	struct node_age_mark recovered; /* the last reset or succession; all zero: none */
+	struct editor_restoration restored;
 	struct editor_reset reset;
 	struct editor_token invitation, sessions[EDITOR_STORE_SESSIONS_MAX];
 	struct editor_passkey passkeys[EDITOR_STORE_PASSKEYS_MAX];

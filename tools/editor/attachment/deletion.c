@@ -138,7 +138,7 @@ void editor_deletion_judge(const struct editor_file_uses *uses, int64_t erased,
 		file->since = MIN(file->since, uses->log_size);
 	if (is_used && strcmp(catalog_value_get_text(listing, "state"), "current") == 0) {
 		file->since = (uint64_t)newest + 1;
-		file->proposer[0] = '\0';
+		file->proposal = (struct editor_consent){0};
 	}
 	if (!is_used && listing != NULL && erased >= (int64_t)file->since)
 		file->is_deleted = true;

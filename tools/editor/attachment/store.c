@@ -104,11 +104,10 @@ static void visit_file(struct visit *visit, int folder, struct editor_attachment
 	struct catalog_value *note;
 	char name[NAME_BYTES];
 
-	(void)snprintf(name, sizeof name, "%s/%s", file->key, file->sha256); /* all three fit */
+	(void)snprintf(name, sizeof name, "%s/%s", file->key, file->sha256); /* both fit */
 	old = catalog_value_get(visit->old_notes, name);
 	(void)snprintf(file->id, sizeof file->id, "%s", catalog_value_get_text(old, "id"));
-	(void)snprintf(file->proposer, sizeof file->proposer, "%s",
-		       catalog_value_get_text(old, "proposer"));
+	file->proposal = editor_consent_read(old, "proposer");
 	file->since = catalog_value_get_count(old, "since");
 	file->released = (struct node_age_mark){(int64_t)catalog_value_get_count(old, "wall"),
 						(int64_t)catalog_value_get_count(old, "steady")};
@@ -122,7 +121,7 @@ static void visit_file(struct visit *visit, int folder, struct editor_attachment
 	catalog_map_count(&note, "since", file->since);
 	catalog_map_count(&note, "wall", (uint64_t)file->released.wall_s);
 	catalog_map_count(&note, "steady", (uint64_t)file->released.steady_s);
-	catalog_map_text(&note, "proposer", file->proposer);
+	editor_consent_write(&file->proposal, "proposer", &note);
 	catalog_map_named(&visit->notes, name, note);
 }
 
@@ -299,7 +298,8 @@ int editor_attachment_room(const struct editor *editor, uint64_t bytes,
 	    usage.count >= EDITOR_ATTACHMENT_FILES_MAX)
 		return node_error_set(ret_error, -EDQUOT,
 				      "no room for the file; delete unused files under Settings, "
-				      "Files, or ask the operator to raise files-quota");
+				      "Files, or ask the operator to raise %sfiles-quota",
+				      editor != editor->host ? "hosted-" : "");
 	if (is_disk_low(editor->dir, bytes))
 		return node_error_set(ret_error, -ENOSPC,
 				      "the server's disk is almost full; ask the operator");

@@ -14,6 +14,7 @@
 #include "catalog/base/hash.h"
 #include "catalog/model/id.h"
 #include "node/home/age.h"
+#include "tools/editor/account/consent.h"
 #include "tools/editor/http/request.h"
 
 #define EDITOR_ATTACHMENT_DIR       "files"
@@ -66,7 +67,7 @@ struct editor_attachment {
 	char id[CATALOG_ID_BYTES_MAX + 1]; /* of the listing; "": unknown */
 	uint64_t since;                    /* entries before this index cannot release the file */
 	struct node_age_mark released;     /* all zero: it is not waiting for deletion */
-	char proposer[EDITOR_USER_BYTES];  /* the approver who asked to delete it; "": none */
+	struct editor_consent proposal;    /* to delete it */
 	bool is_deleted;
 };
 

@@ -189,6 +189,11 @@ int editor_colleague_check(struct editor_request *request, struct editor_colleag
 	rise = rank_of(change->role) - rank_of(editor_store_role(&change->subject));
 	change->excluded = invites || rise > 0 ? change->name : "";
 	change->has_link = invites && !change->is_proxy;
+	if ((invites || rise > 0) && editor_session_is_delayed(request))
+		return editor_colleague_refuse(
+			request, "main",
+			NODE_WORDS("Your account cannot do this for seven days after a reset, a "
+				   "succession or a restore of the server."));
 	if (is_verb(change, "role") && rise == 0)
 		return editor_colleague_refuse(request, "role",
 					       NODE_WORDS("Choose a different role."));

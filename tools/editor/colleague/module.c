@@ -35,7 +35,8 @@ static int begin(struct editor_request *request, bool needs_admin)
 	node_view_flag(request->view, "has_mail", editor_colleague_has_mail(request));
 	node_view_flag(request->view, "has_proxy",
 		       request->editor->settings.proxy_header[0] != '\0');
-	if (request->is_post && editor_session_is_restricted(request))
+	if (request->is_post && request->editor != request->editor->host &&
+	    editor_session_is_account_restricted(request->editor->host, &user))
 		return editor_colleague_refuse(
 			request, "main",
 			NODE_WORDS("An account cannot manage colleagues for seven days after a "

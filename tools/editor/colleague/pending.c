@@ -3,37 +3,36 @@
 #include <errno.h>
 #include <string.h>
 #include <time.h>
-#include <unistd.h>
 
 #include "catalog/base/count.h"
-#include "catalog/base/json.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
-#include "tools/editor/account/directory.h"
+#include "tools/editor/account/consent.h"
+#include "tools/editor/account/state.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/mail/notify.h"
 
-#define PENDING_FILE "account-changes.json" /* {ID: {change, expires}} */
-#define CHANGES_MAX  20
-#define BYTES_MAX    ((size_t)CHANGES_MAX * 4096)
-#define LIFETIME_S   ((int64_t)7 * 24 * 3600)
+#define CHANGES_MAX 20
+
+/* {ID: {change, expires}}.  A damaged file must not block new requests. */
+static struct editor_state_file pending_file =
+	EDITOR_STATE_FILE("account-changes.json", (size_t)CHANGES_MAX * 4096, true);
 
 static int id_of(const char *dir, const struct catalog_value *change,
 		 char ret_id[CATALOG_HASH_HEX_BYTES])
 {
 	static const char *const people[] = {"requester", "name"};
 	struct catalog_buffer text = {0};
-	struct editor_account account;
 	struct catalog_hash hash;
 	int r = catalog_value_encode(change, &text);
 
 	for (size_t i = 0; r == 0 && i < COUNT(people); i++) {
-		r = editor_store_read(dir, catalog_value_get_text(change, people[i]), &account);
-		if (r == 0)
-			r = catalog_buffer_print(&text, "%s %lld\n", account.handle,
-						 (long long)account.revision);
-		else if (r == -ENOENT || r == -EBADMSG)
-			r = i == 0 ? -ESTALE : 0;
+		struct editor_consent person =
+			editor_consent_give(dir, catalog_value_get_text(change, people[i]));
+
+		if (person.name[0] != '\0')
+			r = catalog_buffer_print(&text, "%s %lld\n", person.handle,
+						 (long long)person.revision);
 	}
 	catalog_hash_of(text.bytes, text.len, &hash);
 	catalog_hash_to_hex(&hash, ret_id);
@@ -41,51 +40,42 @@ static int id_of(const char *dir, const struct catalog_value *change,
 	return r;
 }
 
-/* Read the changes that have not lapsed.  The caller frees *ret_all in every case. */
-static int load(const char *dir, struct catalog_value **ret_all)
+/* Remove the changes that have lapsed.  The file has the handles and revisions only in its ids. */
+static int drop_lapsed(const char *dir, struct catalog_value *all)
 {
-	struct catalog_value *stored = NULL;
-	int fd = editor_directory_open(dir, NULL, false);
-	int r = fd < 0 ? fd : editor_directory_load(fd, PENDING_FILE, BYTES_MAX, &stored);
+	int r = 0;
 
-	if (r == -ENOENT || r == -EBADMSG || r == -E2BIG)
-		r = 0; /* a damaged file must not block new requests */
-	*ret_all = catalog_map_check(&r, catalog_value_new_map());
-	for (size_t i = 0; r == 0 && i < catalog_value_count(stored); i++) {
-		const struct catalog_value *item = catalog_value_at(stored, i, NULL);
+	for (size_t i = catalog_value_count(all); r == 0 && i-- > 0;) {
+		const char *key;
+		const struct catalog_value *item = catalog_value_at(all, i, &key);
 		const struct catalog_value *change = catalog_value_get(item, "change");
-		char id[CATALOG_HASH_HEX_BYTES];
+		struct editor_consent requester =
+			editor_consent_give(dir, catalog_value_get_text(change, "requester"));
+		char id[CATALOG_HASH_HEX_BYTES] = "";
 
-		if (change == NULL || catalog_value_get_int(item, "expires", 0) <= time(NULL))
-			continue;
-		r = id_of(dir, change, id);
-		if (r == 0 && catalog_value_get(stored, id) == item)
-			r = catalog_value_set(*ret_all, id, catalog_value_clone(item));
-		else if (r == -ESTALE)
-			r = 0;
+		requester.time_s =
+			(int64_t)catalog_value_get_count(item, "expires") - EDITOR_CONSENT_S;
+		if (editor_consent_check(dir, EDITOR_CONSENT_S, &requester))
+			r = id_of(dir, change, id);
+		if (id[0] == '\0' || strcmp(id, key) != 0)
+			catalog_value_free(catalog_value_take(all, key));
 	}
-	if (fd >= 0)
-		close(fd);
-	catalog_value_free(stored);
 	return r;
 }
 
-static int save(const char *dir, const struct catalog_value *all)
+static int open_changes(struct editor_request *request, struct editor_state *ret_all)
 {
-	int r, fd = editor_directory_open(dir, NULL, false);
+	int r = editor_state_open(request->editor->dir, &pending_file, ret_all, &request->error);
 
-	if (fd < 0)
-		return fd;
-	r = editor_directory_save(fd, PENDING_FILE, all, CATALOG_JSON_INDENTED);
-	close(fd);
-	return r;
+	return r != 0 ? r : drop_lapsed(ret_all->dir, ret_all->map);
 }
 
 int editor_pending_ask(struct editor_request *request, const struct editor_colleague_change *change)
 {
-	struct catalog_value *all, *item, *map = catalog_map_new();
+	struct catalog_value *item, *map = catalog_map_new();
 	char id[CATALOG_HASH_HEX_BYTES];
-	int r = load(request->editor->dir, &all);
+	struct editor_state all;
+	int r = open_changes(request, &all);
 
 	catalog_map_text(&map, "verb", change->verb);
 	catalog_map_text(&map, "name", change->name);
@@ -103,22 +93,22 @@ int editor_pending_ask(struct editor_request *request, const struct editor_colle
 	if (r == 0)
 		r = map != NULL ? id_of(request->editor->dir, map, id) : -ENOMEM;
 	item = catalog_map_of("change", map);
-	catalog_map_count(&item, "expires", (uint64_t)(time(NULL) + LIFETIME_S));
-	catalog_map_put(&r, all, id, item);
-	if (r == 0 && catalog_value_count(all) > CHANGES_MAX)
+	catalog_map_count(&item, "expires", (uint64_t)(time(NULL) + EDITOR_CONSENT_S));
+	catalog_map_put(&r, all.map, id, item);
+	if (r == 0 && catalog_value_count(all.map) > CHANGES_MAX)
 		r = editor_colleague_refuse(
 			request, "main",
 			NODE_WORDS("Too many changes are waiting for approval. Cancel one first."));
 	if (r == 0)
 		r = editor_colleague_audit(request, change, "account-propose");
 	if (r == 0)
-		r = save(request->editor->dir, all);
+		r = editor_state_save(&all, &request->error);
 	if (r == 0 && editor_colleague_has_mail(request))
 		editor_notify_colleague(request->editor, id, change->requester, change->excluded);
 	if (r == 0 && change->needs_officer)
 		editor_notify_officers(request->editor->host, "colleague",
 				       EDITOR_PENDING_OFFICER_PATH, request->editor->hosted, NULL);
-	catalog_value_free(all);
+	editor_state_close(&all);
 	return r;
 }
 
@@ -158,18 +148,18 @@ static int decide(struct editor_request *request, const struct catalog_value *ma
 
 int editor_pending_decide(struct editor_request *request, const char *id, bool approves)
 {
-	struct catalog_value *all;
-	int r = load(request->editor->dir, &all);
+	struct editor_state all;
+	int r = open_changes(request, &all);
 
 	if (r == 0)
-		r = decide(request, catalog_value_get(catalog_value_get(all, id), "change"),
+		r = decide(request, catalog_value_get(catalog_value_get(all.map, id), "change"),
 			   approves);
 	if (r == 0) {
-		catalog_value_free(catalog_value_take(all, id));
-		r = save(request->editor->dir, all);
+		catalog_value_free(catalog_value_take(all.map, id));
+		r = editor_state_save(&all, &request->error);
 		r = approves ? 0 : r; /* an applied change has lapsed in any case */
 	}
-	catalog_value_free(all);
+	editor_state_close(&all);
 	return r;
 }
 
@@ -177,8 +167,10 @@ int editor_pending_list(struct editor_request *request, const char *dir, const c
 {
 	struct node_view *list = node_view_list(request->view, "account_changes");
 	struct catalog_value *all = NULL;
-	int r = load(dir, &all);
+	int r = editor_state_read(dir, &pending_file, &all, &request->error);
 
+	if (r == 0)
+		r = drop_lapsed(dir, all);
 	for (size_t i = 0; r == 0 && i < catalog_value_count(all); i++) {
 		const char *id;
 		const struct catalog_value *item = catalog_value_at(all, i, &id);

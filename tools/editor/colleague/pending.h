@@ -5,7 +5,7 @@
  * when either account is reset, removed or given another role.
  *
  * Errors   as in change.h.
- * Threads  any number of readers, and one writer.
+ * Threads  any.
  */
 #ifndef TOOLS_EDITOR_COLLEAGUE_PENDING_H
 #define TOOLS_EDITOR_COLLEAGUE_PENDING_H

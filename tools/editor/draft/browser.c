@@ -26,6 +26,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "node/hosting/daily.h"
 #include "node/hosting/limits.h"
 #include "tools/editor/draft/job.h"
 #include "tools/editor/draft/partial.h"
@@ -33,6 +34,7 @@
 
 /* One look at a draft and the log. */
 struct round {
+	bool is_at_limit, exceeds_limit; /* the daily one, which allows only some changes */
 	struct editor_job job;
 	struct editor_attempt attempt;
 	struct editor_draft draft;
@@ -102,6 +104,10 @@ static int add_change(void *arg, const struct editor_item *item, bool is_put)
 	bool erases_older = is_put && round->job.erases_older && editor_item_has_older(item);
 	struct catalog_value *change;
 
+	if (round->is_at_limit && is_put &&
+	    !(erases_older &&
+	      (item->outcome == EDITOR_OUTCOME_UNCHANGED || item->listing.len < item->old.len)))
+		round->exceeds_limit |= !node_hosting_daily_restricts(item->old, item->listing);
 	round->unsigned_count++;
 	round->new_count += item->outcome == EDITOR_OUTCOME_NEW;
 	round->removed_count += !is_put;
@@ -187,6 +193,8 @@ static int hand_out(struct round *round, struct catalog_value **ret_batch)
 		return end_failed(round, "too-many-listings",
 				  "the draft exceeds the host's limit on listings; withdraw some "
 				  "listings first");
+	if (round->exceeds_limit)
+		return node_error_set(&job->error, NODE_HOSTING_DAILY_ERROR, "daily limit reached");
 	r = editor_job_mark_partial(job);
 	if (r != 0)
 		return r;
@@ -198,7 +206,8 @@ static int hand_out(struct round *round, struct catalog_value **ret_batch)
 }
 
 int editor_browser_next(struct editor_drafts *drafts, const char *id, const char *digest,
-			struct catalog_value **ret_batch, struct node_error *ret_error)
+			bool is_at_limit, struct catalog_value **ret_batch,
+			struct node_error *ret_error)
 {
 	struct round round;
 	int r = open_round(&round, drafts, id);
@@ -207,6 +216,7 @@ int editor_browser_next(struct editor_drafts *drafts, const char *id, const char
 	if (r != 0 || !editor_browser_is_signing(drafts, &round.draft) ||
 	    strcmp(digest, round.draft.digest) != 0)
 		return close_round(&round, r, ret_error);
+	round.is_at_limit = is_at_limit;
 	round.changes = catalog_value_new_list();
 	r = round.changes != NULL ? survey(&round) : editor_storage_fail(-ENOMEM, &round.job.error);
 	if (r == 0)

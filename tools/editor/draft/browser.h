@@ -30,9 +30,11 @@ int editor_browser_start(struct editor_drafts *drafts, const char *id,
 
 /* Get {changes, done, total}: the changes of the next batch, as signer.js takes them, and the
  * numbers of signed and of all changes.  The caller owns *ret_batch.  It is NULL if the draft is
- * not, or no longer, being published with this digest. */
+ * not, or no longer, being published with this digest.  With is_at_limit, returns
+ * NODE_HOSTING_DAILY_ERROR if the host would refuse the changes (node/hosting/daily.h). */
 int editor_browser_next(struct editor_drafts *drafts, const char *id, const char *digest,
-			struct catalog_value **ret_batch, struct node_error *ret_error);
+			bool is_at_limit, struct catalog_value **ret_batch,
+			struct node_error *ret_error);
 
 /* End a draft that is being published if all of it is signed, if it is abandoned, or if stops.  In
  * the last two cases, this succeeds even without the node. */

@@ -130,7 +130,7 @@ static int attempt_with_retries(struct job *job, struct editor_attempt *attempt)
 	}
 }
 
-static const char *problem_of(int r, const struct node_error *error)
+static const char *problem_of(int r, bool uses_kept_key, const struct node_error *error)
 {
 	if (node_error_is(error, NODE_CUSTODY_TOO_MANY_BATCHES))
 		return NODE_CUSTODY_TOO_MANY_BATCHES;
@@ -144,6 +144,8 @@ static const char *problem_of(int r, const struct node_error *error)
 	case -EPIPE:
 	case -ETIMEDOUT:
 	case -ESHUTDOWN: return "unreachable";
+	case -ENOKEY:
+	case -EKEYREJECTED: return uses_kept_key ? "key-lost" : "node";
 	case -EBUSY: return "busy";
 	case -EINPROGRESS: return "unconfirmed";
 	case -ENOSPC:
@@ -155,7 +157,8 @@ static const char *problem_of(int r, const struct node_error *error)
 /* Returns false if the failure should be saved again later. */
 static bool end_failed(struct job *job, int code)
 {
-	int r = editor_job_end_failed(&job->draft, problem_of(code, &job->draft.error));
+	int r = editor_job_end_failed(
+		&job->draft, problem_of(code, job->draft.uses_kept_key, &job->draft.error));
 
 	return r != -ENOSPC && r != -EDQUOT && r != -ENOMEM;
 }

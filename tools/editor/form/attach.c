@@ -50,10 +50,11 @@ static int show(const struct upload *upload)
 		request->status = 422;
 		node_page_label(&request->page, view, "refusal", upload->refusal);
 	}
-	return editor_response_form(request, "form-attach",
-				    upload->id == NULL && upload->draft[0] == '\0'
-					    ? NODE_WORDS("Add a dataset")
-					    : NODE_WORDS("Attach a file"));
+	return editor_response_form(
+		request, "form-attach",
+		upload->id == NULL && upload->draft[0] == '\0' ? NODE_WORDS("Add a dataset")
+		: upload->obstacle != NULL ? NODE_WORDS("Read the columns from a file")
+					   : NODE_WORDS("Attach a file"));
 }
 
 static const char *extension_of(const char *name)

@@ -296,12 +296,13 @@ static void add_conflict(struct editor_request *request, const struct catalog_va
 	}
 }
 
-/* Say why files cannot be stored, if that is so. */
-static void add_obstacle(struct editor_request *request)
+/* Offer to attach files if they can be stored.  If explains, say why they cannot. */
+static void add_obstacle(struct editor_request *request, bool explains)
 {
 	const char *obstacle = editor_attachment_explain(editor_attachment_obstacle(request));
 
-	if (obstacle != NULL)
+	node_view_flag(request->view, "may_attach", obstacle == NULL);
+	if (obstacle != NULL && explains)
 		node_page_label(&request->page, request->view, "obstacle", obstacle);
 }
 
@@ -347,8 +348,7 @@ static int render(struct edit *edit)
 			(refusal[0] != '\0' &&
 			 catalog_one_of_words(refusal,
 					      "language full terms headings access licence link")));
-	if (strcmp(refusal, "file") == 0 || strcmp(refusal, "link") == 0)
-		add_obstacle(request);
+	add_obstacle(request, strcmp(refusal, "file") == 0 || strcmp(refusal, "link") == 0);
 	editor_form_saved_add(request);
 	if (state->conflict != NULL)
 		add_conflict(request, state->conflict);

@@ -14,15 +14,13 @@
 #include "catalog/model/mention.h"
 #include "catalog/vocabulary/access.h"
 #include "catalog/vocabulary/terms.h"
-#include "node/home/jsonfile.h"
+#include "tools/editor/account/state.h"
 #include "tools/editor/form/model.h"
 #include "tools/editor/form/terms.h"
 #include "tools/editor/form/tree.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/review/changes.h"
 
-#define FILE_NAME      "terms.json"
-#define FILE_BYTES_MAX ((size_t)1024 * 1024)
 #define NAME_BYTES_MAX 240 /* 60 characters */
 #define SAVED_MAX      50
 
@@ -30,8 +28,8 @@ static const char *const names[] = {"accessRights", "license", "rights", "policy
 static const char *const marks[] = {CATALOG_TERMS_FEE, CATALOG_TERMS_CONTRACT,
 				    CATALOG_TERMS_PERSONAL, CATALOG_TERMS_CLOSED};
 
-/* Makes reading and replacing the file atomic. */
-static pthread_mutex_t changing = PTHREAD_MUTEX_INITIALIZER;
+static struct editor_state_file terms_file =
+	EDITOR_STATE_FILE("terms.json", (size_t)1024 * 1024, false);
 
 struct catalog_value *editor_form_saved_extract(const struct catalog_value *listing)
 {
@@ -126,50 +124,29 @@ static int rename_overridden(struct catalog_value **saved)
 static int load(const struct editor *editor, struct catalog_value **ret_saved,
 		struct node_error *error)
 {
-	char path[NODE_DATADIR_PATH_BYTES];
-	int r = node_datadir_path(editor->dir, FILE_NAME, path, error);
+	int r = editor_state_read(editor->dir, &terms_file, ret_saved, error);
 
-	*ret_saved = NULL;
-	if (r == 0)
-		r = node_jsonfile_load(path, FILE_BYTES_MAX, ret_saved, error);
-	if (r == -ENOENT) {
-		*error = (struct node_error){0};
-		r = (*ret_saved = catalog_value_new_map()) != NULL ? 0 : -ENOMEM;
-	} else if (r == -EBADMSG) {
-		r = node_error_set(error, -EIO,
-				   "the editor's " FILE_NAME " is damaged; restore or remove it");
-	} else if (r == 0) {
-		r = rename_overridden(ret_saved);
-	}
-	return r;
+	return r != 0 ? r : rename_overridden(ret_saved);
 }
 
 /* Set the terms of a name, or delete them if part is NULL.  Returns 1 beyond the limits. */
 static int store(struct editor_request *request, const char *name, const struct catalog_value *part)
 {
-	char path[NODE_DATADIR_PATH_BYTES];
-	struct catalog_buffer bytes = {0};
-	struct catalog_value *saved;
-	int r;
+	struct editor_state saved;
+	int r = editor_state_open(request->editor->dir, &terms_file, &saved, &request->error);
 
-	pthread_mutex_lock(&changing);
-	r = load(request->editor, &saved, &request->error);
+	if (r == 0)
+		r = rename_overridden(&saved.map);
 	if (r == 0 && part == NULL)
-		editor_form_tree_unset(saved, name);
+		editor_form_tree_unset(saved.map, name);
 	else if (r == 0)
-		r = catalog_value_set(saved, name, catalog_value_clone(part));
-	if (r == 0)
-		r = catalog_json_write(saved, CATALOG_JSON_COMPACT, &bytes);
+		r = catalog_value_set(saved.map, name, catalog_value_clone(part));
 	if (r == 0 && part != NULL)
-		r = catalog_value_count(saved) > SAVED_MAX || bytes.len > FILE_BYTES_MAX;
+		r = catalog_value_count(saved.map) > SAVED_MAX;
 	if (r == 0)
-		r = node_datadir_path(request->editor->dir, FILE_NAME, path, &request->error);
-	if (r == 0)
-		r = node_datadir_write(path, catalog_buffer_span(&bytes), 0600, &request->error);
-	pthread_mutex_unlock(&changing);
-	catalog_buffer_close(&bytes);
-	catalog_value_free(saved);
-	return r;
+		r = editor_state_save(&saved, &request->error);
+	editor_state_close(&saved);
+	return r == -E2BIG ? 1 : r;
 }
 
 int editor_form_saved_use(struct editor_request *request, const char *name,

@@ -1,13 +1,14 @@
 #include "tools/editor/home/headers.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 #include <time.h>
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "tools/editor/account/consent.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/http/response.h"
 #include "tools/scan/directory.h"
@@ -16,6 +17,8 @@
 
 #define FILES_SHOWN 20
 
+static const struct editor_consent_action choice = {"header-propose", "header-confirm",
+						    "header-cancel"};
 static pthread_mutex_t writing = PTHREAD_MUTEX_INITIALIZER;
 
 static struct catalog_value *load(const struct editor *editor, const char *name)
@@ -47,7 +50,7 @@ static bool is_row(const struct catalog_value *row, uint64_t number, const char 
 static void add_row(const struct editor_request *request, struct node_view *list,
 		    const struct catalog_value *row, const struct catalog_value *chosen)
 {
-	const char *proposer = catalog_value_get_text(chosen, "proposer");
+	struct editor_consent proposal = editor_consent_read(chosen, "proposer");
 	uint64_t number = catalog_value_get_count(row, "row");
 	struct node_view *view = node_view_map(list, NULL);
 
@@ -55,9 +58,11 @@ static void add_row(const struct editor_request *request, struct node_view *list
 	node_view_print(view, "number", "%u", (unsigned)number);
 	if (!is_row(chosen, number, catalog_value_get_text(row, "digest")))
 		return;
-	view = node_view_map(view, "chosen");
-	node_view_text(view, "proposer", proposer);
-	node_view_flag(view, "is_own", strcasecmp(proposer, request->user.name) == 0);
+	/* A row whose proposal has lapsed is not chosen. */
+	if (proposal.name[0] == '\0' ||
+	    (request->editor->settings.needs_two_people &&
+	     editor_consent_check(request->editor->dir, EDITOR_CONSENT_S, &proposal)))
+		(void)editor_consent_show(request, proposal, node_view_map(view, "chosen"));
 }
 
 int editor_headers_show(struct editor_request *request)
@@ -103,30 +108,36 @@ static int choose(struct editor_request *request, const struct catalog_value *fi
 {
 	const struct catalog_value *rows = catalog_value_get(file, "candidates");
 	const struct catalog_value *old = catalog_value_get(*all, key);
-	const char *digest = editor_request_field(request, "digest"), *user = request->user.name;
+	const char *digest = editor_request_field(request, "digest");
 	uint64_t number = strtoul(editor_request_field(request, "row"), NULL, 10);
-	bool needs_two = request->editor->settings.needs_two_people, is_offered = false;
-	bool proposes = needs_two && !is_row(old, number, digest);
+	struct editor_consent proposal =
+		editor_consent_read(is_row(old, number, digest) ? old : NULL, "proposer");
+	bool is_offered = false, is_due;
 	struct catalog_value *entry;
+	int r;
 
 	for (size_t i = 0; i < catalog_value_count(rows); i++)
 		is_offered |= is_row(catalog_value_at(rows, i, NULL), number, digest);
 	if (!is_offered || catalog_value_get(file, "ids") == NULL)
 		return node_error_set(&request->error, -ESTALE,
 				      "the file has changed; reload the page");
-	if (needs_two && !proposes &&
-	    strcasecmp(catalog_value_get_text(old, "proposer"), user) == 0)
-		return node_error_set(&request->error, -EPERM,
-				      "you proposed this row, so another approver must confirm it");
+	if (is_row(old, number, digest) && proposal.name[0] == '\0')
+		return 0; /* it is confirmed already */
+	r = editor_consent_step(
+		request, &choice,
+		catalog_value_text(catalog_value_first(catalog_value_get(file, "ids"))), &proposal,
+		&is_due);
+	if (r != 0)
+		return r;
+	assert(is_due ==
+	       (proposal.name[0] == '\0')); /* the scanner uses an entry without a proposer */
 	entry = catalog_map_of("ids", catalog_value_clone(catalog_value_get(file, "ids")));
 	catalog_map_count(&entry, "row", number);
 	catalog_map_text(&entry, "digest", digest);
 	catalog_map_count(&entry, "time", (uint64_t)time(NULL));
-	catalog_map_optional(&entry, "proposer", proposes ? user : NULL);
+	editor_consent_write(&proposal, "proposer", &entry);
 	catalog_map_named(all, key, entry);
-	return editor_gate_record_first(
-		request, proposes ? "header-propose" : "header-confirm",
-		catalog_value_text(catalog_value_first(catalog_value_get(file, "ids"))));
+	return 0;
 }
 
 int editor_headers_post(struct editor_request *request)
@@ -143,7 +154,7 @@ int editor_headers_post(struct editor_request *request)
 		r = choose(request, catalog_value_get(files, url), key, &all);
 	else if (all != NULL && (old = catalog_value_take(all, key)) != NULL)
 		r = editor_gate_record_first(
-			request, "header-cancel",
+			request, choice.cancel,
 			catalog_value_text(catalog_value_first(catalog_value_get(old, "ids"))));
 	if (r == 0)
 		r = save(request->editor, all, &request->error);

@@ -3,39 +3,52 @@
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
-#include <strings.h>
 #include <time.h>
 #include <unistd.h>
 
-#include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/scan_results.h"
+#include "node/home/services.h"
 #include "tools/command/operate/tree.h"
+#include "tools/editor/account/consent.h"
 #include "tools/editor/account/gate.h"
+#include "tools/editor/account/state.h"
 #include "tools/editor/draft/drafts.h"
 #include "tools/editor/http/response.h"
 #include "tools/scan/directory.h"
 #include "tools/scan/report.h"
 
-#define PROPOSAL "scan-proposal"  /* in the editor's directory: the name of its author */
-#define PROPOSER "fedcat publish" /* of a scan that replaces dropped results */
-#define LATE_S   60               /* after which a request should have been taken */
+#define OLD_PROPOSAL "scan-proposal" /* of version 0.6.0: the name of its author */
+#define LATE_S       60              /* after which a request should have been taken */
 
-static pthread_mutex_t posting = PTHREAD_MUTEX_INITIALIZER;
+static struct editor_state_file proposal_file = EDITOR_STATE_FILE("scan-proposal.json", 4096, true);
 
-/* The user who proposed a scan; "" if there is none. */
-static void read_proposal(const struct editor *editor, char ret_user[EDITOR_USER_BYTES])
+/* Lock the proposal, and return it if it is pending.  Close *ret_state in every case. */
+static struct editor_consent open_proposal(const struct editor *editor,
+					   struct editor_state *ret_state)
 {
-	char path[NODE_DATADIR_PATH_BYTES];
-	struct catalog_buffer text = {0};
+	struct editor_consent proposal = {0};
 
-	memset(ret_user, 0, EDITOR_USER_BYTES);
-	if (editor->settings.needs_two_people &&
-	    node_datadir_path(editor->dir, PROPOSAL, path, NULL) == 0 &&
-	    node_datadir_read(path, EDITOR_USER_BYTES - 1, &text, NULL) == 0 && text.len > 0 &&
-	    catalog_utf8_check((const char *)text.bytes, text.len) == 0)
-		memcpy(ret_user, text.bytes, text.len);
-	catalog_buffer_close(&text);
+	if (editor_state_open(editor->dir, &proposal_file, ret_state, NULL) != 0 ||
+	    !editor->settings.needs_two_people)
+		return proposal;
+	proposal = editor_consent_read(ret_state->map, "proposer");
+	if (proposal.name[0] == '\0')
+		(void)node_services_read(editor->dir, OLD_PROPOSAL, proposal.name,
+					 sizeof proposal.name);               /* or "" */
+	(void)editor_consent_check(editor->dir, EDITOR_CONSENT_S, &proposal); /* or it is cleared */
+	return proposal;
+}
+
+static int save_proposal(struct editor_state *state, const struct editor_consent *proposal,
+			 struct node_error *error)
+{
+	int r = tools_tree_remove(state->dir, OLD_PROPOSAL, error);
+
+	if (r != 0 || proposal->name[0] == '\0')
+		return r != 0 ? r : tools_tree_remove(state->dir, proposal_file.name, error);
+	editor_consent_write(proposal, "proposer", &state->map);
+	return editor_state_save(state, error);
 }
 
 static int64_t count_of(const struct catalog_value *status, const char *key)
@@ -118,7 +131,7 @@ static bool add_state(struct editor_request *request)
 	struct catalog_value *status =
 		tools_scan_directory_read(dir, TOOLS_SCAN_STATUS, TOOLS_SCAN_STATUS_BYTES_MAX);
 	struct node_view *view = node_view_map(request->view, "scan"), *part;
-	char proposer[EDITOR_USER_BYTES];
+	struct editor_state state;
 
 	if (!is_running && editor->hosted[0] != '\0')
 		is_running = add_draft(editor, view);
@@ -136,11 +149,10 @@ static bool add_state(struct editor_request *request)
 	} else if (requested_s != 0) {
 		node_view_flag(node_view_map(view, "requested"), "late", is_late);
 	} else {
-		read_proposal(request->editor, proposer);
 		part = node_view_map(view, "idle");
 		node_view_flag(part, "has_quota", has_quota(editor));
-		node_view_text(part, "proposer", proposer);
-		node_view_flag(part, "is_own", strcasecmp(proposer, request->user.name) == 0);
+		(void)editor_consent_show(request, open_proposal(editor, &state), part);
+		editor_state_close(&state);
 	}
 	if (!is_running && status != NULL)
 		add_result(node_view_map(view, "last"), status);
@@ -161,16 +173,6 @@ int editor_scan_show(struct editor_request *request)
 	return r != 0 ? r : editor_response_page(request, "scan", NODE_WORDS("File scan"));
 }
 
-static int write_file(const struct editor *editor, const char *name, const char *text,
-		      struct node_error *error)
-{
-	const struct catalog_span bytes = {(const uint8_t *)text, strlen(text)};
-	char path[NODE_DATADIR_PATH_BYTES];
-	int r = node_datadir_path(editor->dir, name, path, error);
-
-	return r != 0 ? r : node_datadir_write(path, bytes, 0600, error);
-}
-
 static int start(const struct editor *editor, struct node_error *error)
 {
 	return editor->hosted[0] != '\0'
@@ -178,47 +180,41 @@ static int start(const struct editor *editor, struct node_error *error)
 		       : tools_scan_directory_request(editor->node_dir, error);
 }
 
-static int act(struct editor_request *request)
-{
-	const struct editor *editor = request->editor;
-	const char *user = request->user.name;
-	bool cancels = strcmp(editor_request_field(request, "action"), "cancel") == 0;
-	char proposer[EDITOR_USER_BYTES], dir[NODE_DATADIR_PATH_BYTES];
-	int r;
-
-	tools_scan_hosted_dir(editor->node_dir, editor->hosted, dir);
-	read_proposal(editor, proposer);
-	if (cancels ? proposer[0] == '\0'
-		    : tools_scan_directory_requested_s(dir) != 0 ||
-			      tools_scan_directory_is_locked(dir) || !has_quota(editor))
-		return 0; /* the page was outdated */
-	if (!cancels && editor->settings.needs_two_people && proposer[0] == '\0') {
-		r = editor_gate_record_first(request, "scan-propose", NULL);
-		return r != 0 ? r : write_file(editor, PROPOSAL, user, &request->error);
-	}
-	if (!cancels && strcasecmp(proposer, user) == 0)
-		return node_error_set(&request->error, -EPERM,
-				      "you proposed this scan, so another approver must start it");
-	r = editor_gate_record_first(request, cancels ? "scan-cancel" : "scan-start", proposer);
-	if (r == 0)
-		r = tools_tree_remove(editor->dir, PROPOSAL, &request->error);
-	return r != 0 || cancels ? r : start(editor, &request->error);
-}
-
 int editor_scan_post(struct editor_request *request)
 {
-	int r;
+	static const struct editor_consent_action scan = {"scan-propose", "scan-start",
+							  "scan-cancel"};
+	const struct editor *editor = request->editor;
+	char dir[NODE_DATADIR_PATH_BYTES];
+	struct editor_state state;
+	struct editor_consent proposal = open_proposal(editor, &state);
+	bool is_outdated, is_due = false;
+	int r = 0;
 
-	(void)pthread_mutex_lock(&posting); /* cannot fail */
-	r = act(request);
-	(void)pthread_mutex_unlock(&posting); /* likewise */
+	tools_scan_hosted_dir(editor->node_dir, editor->hosted, dir);
+	is_outdated = strcmp(editor_request_field(request, "action"), "cancel") == 0
+			      ? proposal.name[0] == '\0'
+			      : tools_scan_directory_requested_s(dir) != 0 ||
+					tools_scan_directory_is_locked(dir) || !has_quota(editor);
+	if (!is_outdated &&
+	    (r = editor_consent_step(request, &scan, proposal.name, &proposal, &is_due)) == 0)
+		r = save_proposal(&state, &proposal, &request->error);
+	if (r == 0 && is_due)
+		r = start(editor, &request->error);
+	editor_state_close(&state);
 	return r != 0 ? r : editor_response_redirect(request, NULL, "/scan");
 }
 
 int editor_scan_declare_rule(const struct editor *host, struct node_error *ret_error)
 {
+	char path[NODE_DATADIR_PATH_BYTES];
+	int r = node_datadir_path(host->dir, NODE_SCAN_RESULTS_TWO_PEOPLE, path, ret_error);
+
+	if (r != 0)
+		return r;
 	return host->settings.needs_two_people
-		       ? write_file(host, NODE_SCAN_RESULTS_TWO_PEOPLE, "", ret_error)
+		       ? node_datadir_write(path, (struct catalog_span){(const uint8_t *)"", 0},
+					    0600, ret_error)
 		       : tools_tree_remove(host->dir, NODE_SCAN_RESULTS_TWO_PEOPLE, ret_error);
 }
 
@@ -228,18 +224,23 @@ static int schedule(struct editor *editor, const char *path, struct node_error *
 {
 	const struct editor_audit_event event = {
 		.action = editor->settings.needs_two_people ? "scan-propose" : "scan-start",
-		.user = PROPOSER};
-	char proposer[EDITOR_USER_BYTES], dir[NODE_DATADIR_PATH_BYTES];
+		.user = EDITOR_CONSENT_AUTOMATIC};
+	const struct editor_consent automatic = {.name = EDITOR_CONSENT_AUTOMATIC};
+	char dir[NODE_DATADIR_PATH_BYTES];
+	struct editor_state state;
+	int r = 0;
 
 	tools_scan_hosted_dir(editor->node_dir, editor->hosted, dir);
 	if (tools_scan_directory_is_locked(dir) || !has_quota(editor) || unlink(path) != 0)
 		return 0;
-	read_proposal(editor, proposer);
-	if (proposer[0] != '\0' || tools_scan_directory_requested_s(dir) != 0)
-		return 0;
-	(void)editor_gate_record(editor, &event); /* it logs a failure */
-	return editor->settings.needs_two_people ? write_file(editor, PROPOSAL, PROPOSER, error)
-						 : start(editor, error);
+	if (open_proposal(editor, &state).name[0] == '\0' &&
+	    tools_scan_directory_requested_s(dir) == 0) {
+		(void)editor_gate_record(editor, &event); /* it logs a failure */
+		r = editor->settings.needs_two_people ? save_proposal(&state, &automatic, error)
+						      : start(editor, error);
+	}
+	editor_state_close(&state);
+	return r;
 }
 
 void editor_scan_tick(struct editor *host, struct editor_tenants *tenants)
@@ -256,11 +257,9 @@ void editor_scan_tick(struct editor *host, struct editor_tenants *tenants)
 			(void)unlink(path); /* nobody could sign the results */
 			continue;
 		}
-		(void)pthread_mutex_lock(&posting); /* cannot fail */
 		if (schedule(editor, path, &error) != 0)
 			node_log_line(host->log, NODE_LOG_WARNING, "cannot schedule a scan: %s",
 				      error.text);
-		(void)pthread_mutex_unlock(&posting); /* likewise */
 	}
 	globfree(&found);
 }

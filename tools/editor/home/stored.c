@@ -3,7 +3,6 @@
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
-#include <strings.h>
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
@@ -85,7 +84,6 @@ static int add_named(struct page *page, const struct catalog_value *listing,
 static void add_stored(void *arg, struct editor_attachment *file)
 {
 	struct page *page = arg;
-	bool is_own = strcasecmp(file->proposer, page->request->user.name) == 0;
 	struct node_view *view;
 
 	page->bytes += (int64_t)file->bytes;
@@ -97,9 +95,7 @@ static void add_stored(void *arg, struct editor_attachment *file)
 	node_view_text(view, "sha256", file->sha256);
 	node_view_text_n(view, "name", file->sha256, 12);
 	node_view_bytes(view, "bytes", (int64_t)file->bytes);
-	node_view_text(view, "proposer", file->proposer);
-	node_view_flag(view, "is_own", is_own);
-	page->proposed_count += file->proposer[0] != '\0' && !is_own;
+	page->proposed_count += editor_consent_show(page->request, file->proposal, view);
 }
 
 static int add_files(struct editor_request *request)
@@ -217,31 +213,17 @@ int editor_stored_repair(struct editor_request *request)
 
 static void decide(void *arg, struct editor_attachment *file)
 {
+	static const struct editor_consent_action deletion = {"file-propose", "file-delete",
+							      "file-keep"};
 	struct page *page = arg;
 	struct editor_request *request = page->request;
-	const char *user = request->user.name;
-	bool cancels = strcmp(editor_request_field(request, "action"), "cancel") == 0;
-	bool proposes = request->editor->settings.needs_two_people && file->proposer[0] == '\0';
 
 	if (strcmp(file->key, editor_request_field(request, "key")) != 0 ||
 	    strcmp(file->sha256, page->sha256) != 0 || page->uses.is_recovering ||
 	    editor_deletion_is_used(&page->uses, file))
 		return;
-	if (!cancels && strcasecmp(file->proposer, user) == 0)
-		page->error = node_error_set(
-			&request->error, -EPERM,
-			"you proposed this deletion, so another approver must confirm it");
-	else
-		page->error = editor_gate_record_first(request,
-						       cancels    ? "file-keep"
-						       : proposes ? "file-propose"
-								  : "file-delete",
-						       file->sha256);
-	if (page->error != 0)
-		return;
-	(void)snprintf(file->proposer, sizeof file->proposer, "%s",
-		       cancels ? "" : user); /* it fits */
-	file->is_deleted = !cancels && !proposes;
+	page->error = editor_consent_step(request, &deletion, file->sha256, &file->proposal,
+					  &file->is_deleted);
 	page->notice = file->is_deleted ? NODE_WORDS("The file is deleted.") : "";
 }
 
@@ -251,9 +233,10 @@ int editor_stored_delete(struct editor_request *request)
 	int r;
 
 	if (editor_session_is_restricted(request))
-		return editor_response_error(request, 403, NODE_WORDS("Files"),
-					     NODE_WORDS("An account cannot delete files for seven "
-							"days after a reset or succession."));
+		return editor_response_error(
+			request, 403, NODE_WORDS("Files"),
+			NODE_WORDS("Your account cannot do this for seven days after a reset, a "
+				   "succession or a restore of the server."));
 	r = editor_deletion_find_uses(request->editor, false, &page.uses, &request->error);
 	if (r == 0)
 		r = editor_attachment_visit(request->editor->dir, decide, &page);

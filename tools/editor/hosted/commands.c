@@ -1,17 +1,25 @@
 #include "tools/editor/hosted/commands.h"
 
 #include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
 #include <stdio.h>
 #include <string.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
+#include "node/file.h"
+#include "node/home/state.h"
+#include "node/hosting/custody.h"
 #include "tools/command/charter/charter_change.h"
 #include "tools/command/operate/host.h"
+#include "tools/command/operate/tree.h"
 #include "tools/editor/account/audit.h"
 #include "tools/editor/account/commands.h"
+#include "tools/editor/account/directory.h"
 #include "tools/editor/account/store.h"
 #include "tools/editor/hosted/enrolment.h"
 #include "tools/editor/http/settings.h"
@@ -90,14 +98,6 @@ static int read_new_member(const struct host *host, const char *spec,
 				       "%s is already a member; invite it with 'fedcat host invite "
 				       "%s', or choose another name for a new member",
 				       name, name);
-	if (has_file(host, name, "/" EDITOR_ENROLMENT_OWNER_FILE) &&
-	    has_file(host, name, "/" EDITOR_AUDIT_FILE) &&
-	    !has_file(host, name, "/" EDITOR_STORE_DIR))
-		return tools_call_fail(host->call, TOOLS_EXIT_REFUSED,
-				       "%s/" EDITOR_DIR "/" EDITOR_HOSTED_DIR
-				       "/%s has the files of an earlier applicant; choose another "
-				       "name, or delete it while the editor is stopped",
-				       host->dir, name);
 	return 0;
 }
 
@@ -118,15 +118,91 @@ static int read_name(const struct host *host, const char *name, struct catalog_m
 	return 0;
 }
 
+/* An unadopted key would be offered to the next applicant with this name. */
+static int set_keys_aside(const struct host *host, const char *member)
+{
+	char pattern[128], to[2 * PATH_MAX];
+	glob_t found = {0};
+	int r = 0;
+
+	(void)snprintf(pattern, sizeof pattern, "/" NODE_HOSTING_CUSTODY_DIR "/%s.*",
+		       member);                            /* it fits */
+	(void)tools_tree_find(host->dir, pattern, &found); /* or none */
+	for (size_t i = 0; r == 0 && i < found.gl_pathc; i++) {
+		(void)snprintf(to, sizeof to, "%s/" NODE_STATE_KEY_SET_ASIDE "%s", host->dir,
+			       strrchr(found.gl_pathv[i], '/') + 1); /* likewise */
+		r = node_file_move(AT_FDCWD, found.gl_pathv[i], to, NODE_FILE_REPLACE);
+	}
+	globfree(&found);
+	return r;
+}
+
+/* Move another institution's folder to NODE_STATE_SET_ASIDE. */
+static int set_aside(const struct host *host, const char *member, bool is_new)
+{
+	char dir[NODE_DATADIR_PATH_BYTES], name[128], from[128];
+	int r = editor_directory_make(host->dir, NULL, dir);
+	int to = r == 0 ? editor_directory_open(dir, strchr(NODE_STATE_SET_ASIDE, '/') + 1, true)
+			: r;
+	long long now_s = time(NULL);
+
+	r = to < 0 ? to : is_new ? set_keys_aside(host, member) : 0;
+	do
+		(void)snprintf(name, sizeof name, "%s.%lld", member, now_s++); /* it fits */
+	while (r == 0 && faccessat(to, name, F_OK, AT_SYMLINK_NOFOLLOW) == 0);
+	(void)snprintf(from, sizeof from, "../" EDITOR_HOSTED_DIR "/%s", member); /* likewise */
+	if (r == 0)
+		r = node_file_move(to, from, name, NODE_FILE_REPLACE);
+	if (to >= 0)
+		(void)close(to); /* a directory */
+	if (r == 0)
+		tools_terminal_say(&host->call->err,
+				   "The name %s belonged to another institution. Its accounts have "
+				   "ended, and its files are now in %s/" NODE_STATE_SET_ASIDE
+				   "/%s. Delete them when you no longer need them.",
+				   member, host->dir, name);
+	return r;
+}
+
+/* Another institution inherits nothing.  A member's own enrolment is outdated if a restore has lost
+ * its request. */
+static int prepare_folder(const struct host *host, const struct catalog_member *member, bool is_new,
+			  bool was_listed)
+{
+	const char *name = member->name, *user = tools_call_option(host->call, "user");
+	struct editor_account account;
+	char dir[NODE_DATADIR_PATH_BYTES];
+	struct editor_enrolment old;
+	int r = read_enrolment(host, name, &old, NULL);
+
+	if (r != 0 || !has_file(host, name, "") ||
+	    (old.step == EDITOR_ENROLMENT_UNINVITED && was_listed) ||
+	    (!is_new && old.step != EDITOR_ENROLMENT_TAKEN))
+		return r;
+	/* The invitation of a person who has an account there only corrects the description. */
+	if ((r = path_of(host, name, "", dir)) != 0 ||
+	    (is_new && was_listed && user != NULL && editor_store_read(dir, user, &account) == 0))
+		return r;
+	if (!editor_enrolment_describes(&old, member) || (!is_new && old.has_request) ||
+	    (has_file(host, name, "/" EDITOR_ENROLMENT_OWNER_FILE) &&
+	     has_file(host, name, "/" EDITOR_AUDIT_FILE) &&
+	     !has_file(host, name, "/" EDITOR_STORE_DIR)))
+		return set_aside(host, name, is_new);
+	return is_new ? 0 : editor_enrolment_finish(dir);
+}
+
 static int add_member(const struct host *host, const struct catalog_member *member, bool is_new)
 {
 	struct catalog_value *answer = NULL;
 	int r, status = tools_host_ask(host->call, "host-add", member->name, &answer);
+	bool was_listed = !catalog_value_get_bool(answer, "changed");
 
 	catalog_value_free(answer);
-	if (status != 0 || !is_new)
+	if (status != 0)
 		return status;
-	r = editor_enrolment_invite(host->dir, member);
+	r = prepare_folder(host, member, is_new, was_listed);
+	if (r == 0 && is_new)
+		r = editor_enrolment_invite(host->dir, member);
 	return r == 0 ? 0 : fail_files(host, member->name, r);
 }
 
@@ -137,8 +213,7 @@ static int count_account(const struct editor_account *account, void *count)
 	return 0;
 }
 
-/* Accounts outlive an invitation and `host remove`, and until the council admits a member, its name
- * can pass to another institution. */
+/* Accounts outlive an invitation and `host remove`. */
 static void report_other_accounts(const struct host *host, const char *member)
 {
 	char dir[NODE_DATADIR_PATH_BYTES];
@@ -174,7 +249,10 @@ static void explain_invitation(const struct host *host, const char *member)
 	char path[NODE_DATADIR_PATH_BYTES];
 
 	if (catalog_charter_member_named(host->charter, member) != NULL)
-		tools_terminal_say(t, "To publish, %s needs its recovery file.", member);
+		tools_terminal_say(t,
+				   "To publish, %s needs its recovery file or a new key, unless "
+				   "this node keeps its key.",
+				   member);
 	else
 		tools_terminal_say(t,
 				   "When %s has created its key, 'fedcat host' shows the request "
@@ -242,6 +320,9 @@ static int add_request(const struct host *host, const struct catalog_value *row,
 		catalog_map_text(&map, "key", key_text.hex);
 		catalog_map_text(&map, "fingerprint", key_text.fingerprint);
 		catalog_map_bool(&map, "kept", catalog_values_contain_text(kept, key_text.hex));
+		catalog_map_bool(
+			&map, "unsaved",
+			catalog_value_get_bool(catalog_value_get(row, "custody"), "unsaved"));
 		if (is_join)
 			catalog_map_text_n(&map, "request", (const char *)text.bytes, text.len);
 		else
@@ -283,6 +364,9 @@ static void print_summary(const struct tools_terminal *t, const struct catalog_v
 	if (catalog_value_get_bool(request, "kept"))
 		tools_terminal_print(t, "Its host keeps this key. State that in the motion, with "
 					"--online --note.\n");
+	if (catalog_value_get_bool(request, "unsaved"))
+		tools_terminal_print(
+			t, "The key is in no off-site backup yet. Wait for the next one.\n");
 }
 
 static void print_rotation(const struct tools_terminal *t, const struct catalog_value *request)

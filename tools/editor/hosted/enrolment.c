@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <sys/file.h>
 #include <unistd.h>
 
@@ -160,6 +161,13 @@ int editor_enrolment_read(const char *dir, const char *name, const struct catalo
 				? EDITOR_ENROLMENT_ADMITTED
 				: EDITOR_ENROLMENT_TAKEN;
 	return r == 0 && member != NULL ? read_next_key(dir, charter, ret_enrolment) : r;
+}
+
+bool editor_enrolment_describes(const struct editor_enrolment *enrolment,
+				const struct catalog_member *member)
+{
+	return strcasecmp(enrolment->applicant.title, member->title) == 0 &&
+	       strcmp(enrolment->applicant.country, member->country) == 0;
 }
 
 bool editor_enrolment_is_owner(const char *dir, const char *id)

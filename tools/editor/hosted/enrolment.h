@@ -44,6 +44,10 @@ int editor_enrolment_read(const char *dir, const char *name, const struct catalo
  * if it still matches, and an earlier offer only if it has led to an account. */
 int editor_enrolment_invite(const char *node_dir, const struct catalog_member *applicant);
 
+/* Whether the invitation was for this institution, by its title and country. */
+bool editor_enrolment_describes(const struct editor_enrolment *enrolment,
+				const struct catalog_member *member);
+
 /* Whether the directory belongs to the application with this id. */
 bool editor_enrolment_is_owner(const char *dir, const char *id);
 

@@ -43,7 +43,7 @@ static int load(struct editor_request *request, struct editor_enrolment *ret_enr
 	return r == 0 ? 0 : fail_file(request, r);
 }
 
-/* Also add "kept_request", "offered" and "downloaded" to the view. */
+/* Also add "kept_request", "key_lost", "offered" and "downloaded" to the view. */
 static int load_custody(struct editor_request *request, struct editor_enrolment *ret_enrolment,
 			struct editor_custody *ret_custody)
 {
@@ -57,7 +57,7 @@ static int load_custody(struct editor_request *request, struct editor_enrolment 
 					ret_custody, &request->error);
 	if (r != 0)
 		return r;
-	/* `restore --exact` forgets the request, but not the key that this editor had created. */
+	/* A restore can forget the request for a key that this editor has created. */
 	if (ret_enrolment->step == EDITOR_ENROLMENT_TAKEN && !ret_enrolment->has_request &&
 	    ret_custody->is_kept && ret_enrolment->member != NULL &&
 	    strcmp(ret_enrolment->member->title, ret_enrolment->applicant.title) == 0 &&
@@ -66,6 +66,7 @@ static int load_custody(struct editor_request *request, struct editor_enrolment 
 	if (ret_enrolment->step == EDITOR_ENROLMENT_TAKEN) /* it is another institution's */
 		*ret_custody = (struct editor_custody){0};
 	node_view_flag(request->view, "kept_request", ret_custody->keeps_requested);
+	node_view_flag(request->view, "key_lost", ret_custody->is_lost);
 	node_view_flag(request->view, "offered", ret_custody->is_offered);
 	editor_response_add_time(request->view, "downloaded", NODE_VIEW_DATE,
 				 ret_custody->downloaded_s);

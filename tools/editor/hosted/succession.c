@@ -40,7 +40,6 @@
 #include <stdatomic.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/file.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -48,18 +47,18 @@
 
 #include "catalog/base/count.h"
 #include "catalog/base/date.h"
-#include "catalog/base/json.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/council/remark.h"
 #include "node/home/mail.h"
 #include "tools/command/call.h"
 #include "tools/command/operate/tree.h"
-#include "tools/editor/account/directory.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/account/outbox.h"
 #include "tools/editor/account/record.h"
 #include "tools/editor/account/recovery.h"
+#include "tools/editor/account/restored.h"
+#include "tools/editor/account/state.h"
 #include "tools/editor/hosted/enrolment.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/signing/custody.h"
@@ -68,7 +67,9 @@
 #define CHECK_MS 60000 /* after a restore, a motion can arrive later than its amendment */
 #define NOTICE_S ((int64_t)7 * 24 * 3600)
 
-static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
+/* A damaged file is an error, because the accounts may be due to be closed. */
+static struct editor_state_file successor_file =
+	EDITOR_STATE_FILE(EDITOR_SUCCESSION_FILE, EDITOR_RECORD_BYTES_MAX, false);
 static atomic_bool has_saved; /* since the last check of all members */
 
 /* A member's file, from open_file() to close_file(), which hold the mutex. */
@@ -76,18 +77,14 @@ struct file {
 	struct editor *host;
 	const char *member;
 	struct editor_succession *state;
-	struct catalog_value *record;
-	int fd;
+	struct editor_state record;
+	bool has_editor; /* the member has a directory here */
 };
 
 static int save(const struct file *file)
 {
-	int r = flock(file->fd, LOCK_EX) == 0 ? 0 : -errno;
+	int r = editor_state_save(&file->record, NULL);
 
-	if (r == 0)
-		r = editor_directory_save(file->fd, EDITOR_SUCCESSION_FILE, file->record,
-					  CATALOG_JSON_COMPACT);
-	(void)flock(file->fd, LOCK_UN); /* at the latest, closing releases it */
 	atomic_store(&has_saved, true);
 	return r;
 }
@@ -139,8 +136,8 @@ static int warn_account(const struct editor_account *account, void *context)
 	const struct file *file = context;
 
 	tell(file,
-	     catalog_value_get(file->record, "notice") != NULL ? "successor_notice"
-							       : "successor_named",
+	     catalog_value_get(file->record.map, "notice") != NULL ? "successor_notice"
+								   : "successor_named",
 	     account);
 	return 0;
 }
@@ -202,7 +199,7 @@ static int complete(struct file *file, const char *text, int64_t signed_s)
 		r = editor_store_change(dir, account.name, true, copy_account, &account);
 	if (r == 0)
 		r = audit(file, "replace-accounts", "");
-	catalog_map_bool(&file->record, "done", true);
+	catalog_map_bool(&file->record.map, "done", true);
 	if (r == 0 && (r = save(file)) == 0)
 		tell(file, signed_s > 0 ? "successor_done" : "successor_admin", &account);
 	file->state->step = EDITOR_SUCCESSION_DONE;
@@ -211,10 +208,10 @@ static int complete(struct file *file, const char *text, int64_t signed_s)
 
 static int interpret(struct file *file, const struct catalog_charter *charter)
 {
-	const struct catalog_value *named = catalog_value_get(file->record, "named"),
-				   *ready = catalog_value_get(file->record, "ready");
+	const struct catalog_value *named = catalog_value_get(file->record.map, "named"),
+				   *ready = catalog_value_get(file->record.map, "ready");
 	const struct catalog_member *member = catalog_charter_member_named(charter, file->member);
-	bool is_done = catalog_value_get_bool(file->record, "done");
+	bool is_done = catalog_value_get_bool(file->record.map, "done");
 	struct editor_succession *state = file->state;
 	struct catalog_hash key;
 
@@ -227,15 +224,15 @@ static int interpret(struct file *file, const struct catalog_charter *charter)
 	state->link.expires_s = catalog_value_get_int(named, "expires", 0);
 	state->step = state->link.expires_s > time(NULL) ? EDITOR_SUCCESSION_NAMED
 							 : EDITOR_SUCCESSION_EXPIRED;
-	state->has_objection = catalog_value_get_bool(file->record, "objection");
-	state->has_notice =
-		state->step == EDITOR_SUCCESSION_NAMED && !is_done &&
-		strcmp(catalog_value_get_text(catalog_value_get(file->record, "notice"), "epoch"),
-		       editor_recovery_epoch()) == 0;
+	state->has_objection = catalog_value_get_bool(file->record.map, "objection");
+	state->has_notice = state->step == EDITOR_SUCCESSION_NAMED && !is_done &&
+			    strcmp(catalog_value_get_text(
+					   catalog_value_get(file->record.map, "notice"), "epoch"),
+				   editor_recovery_epoch()) == 0;
 	state->notice_end_s =
-		catalog_value_get_int(catalog_value_get(file->record, "notice"), "wall", 0) +
+		catalog_value_get_int(catalog_value_get(file->record.map, "notice"), "wall", 0) +
 		NOTICE_S;
-	state->has_heir = state->has_notice && catalog_value_get(file->record, "heir") != NULL;
+	state->has_heir = state->has_notice && catalog_value_get(file->record.map, "heir") != NULL;
 	if (catalog_hash_from_hex(is_done && ready == NULL ? state->link.hash
 							   : catalog_value_get_text(ready, "key"),
 				  &key) != 0)
@@ -248,29 +245,26 @@ static int interpret(struct file *file, const struct catalog_charter *charter)
 		       : 0;
 }
 
-/* A damaged file is an error, because the accounts may be due to be closed. */
 static int open_file(struct editor *host, const struct catalog_charter *charter, const char *member,
 		     struct editor_succession *state, struct file *ret_file)
 {
-	int fd, r;
+	int r;
 
 	*state = (struct editor_succession){0};
 	snprintf(state->dir, sizeof state->dir, "%s/" EDITOR_HOSTED_DIR "/%s", host->dir, member);
-	fd = editor_directory_open(state->dir, NULL, false);
-	*ret_file = (struct file){.host = host, .member = member, .state = state, .fd = fd};
-	pthread_mutex_lock(&mutex);
-	r = fd < 0 ? fd
-		   : editor_directory_load(fd, EDITOR_SUCCESSION_FILE, EDITOR_RECORD_BYTES_MAX,
-					   &ret_file->record);
-	return r == 0 ? interpret(ret_file, charter) : r == -ENOENT ? 0 : r;
+	*ret_file = (struct file){.host = host,
+				  .member = member,
+				  .state = state,
+				  .has_editor = access(state->dir, F_OK) == 0};
+	r = editor_state_open(state->dir, &successor_file, &ret_file->record, NULL);
+	return r == 0 && tools_tree_check_absent(state->dir, NULL, successor_file.name, NULL) != 0
+		       ? interpret(ret_file, charter)
+		       : r;
 }
 
 static int close_file(struct file *file, int r, struct node_error *error)
 {
-	pthread_mutex_unlock(&mutex);
-	catalog_value_free(file->record);
-	if (file->fd >= 0)
-		close(file->fd);
+	editor_state_close(&file->record);
 	return r >= 0 || r == -ESTALE
 		       ? r
 		       : node_error_set(error, r == -ENOSPC ? r : -EIO,
@@ -303,6 +297,8 @@ static struct catalog_value *ask(const struct editor *host, const char *member,
 static bool is_exclusive(const struct catalog_value *custody)
 {
 	return catalog_value_get_bool(custody, "kept") &&
+	       !catalog_value_get_bool(custody, "restored") &&
+	       catalog_value_get(custody, "lost") == NULL &&
 	       catalog_value_get_count(custody, "downloaded") == 0;
 }
 
@@ -319,7 +315,7 @@ static bool give_notice(struct file *file)
 	catalog_map_count(&notice, "wall", (uint64_t)mark.wall_s);
 	catalog_map_count(&notice, "steady", (uint64_t)mark.steady_s);
 	catalog_map_text(&notice, "epoch", editor_recovery_epoch());
-	catalog_map_value(&file->record, "notice", notice);
+	catalog_map_value(&file->record.map, "notice", notice);
 	return true;
 }
 
@@ -328,7 +324,7 @@ static int end_notice(struct file *file)
 	char link[EDITOR_SUCCESSION_LINK_BYTES];
 	int r;
 
-	catalog_value_free(catalog_value_take(file->record, "notice"));
+	catalog_value_free(catalog_value_take(file->record.map, "notice"));
 	r = save(file);
 	if (r == 0)
 		(void)send_mail(
@@ -337,7 +333,7 @@ static int end_notice(struct file *file)
 				.kind = "successor_vote",
 				.to = file->state->email,
 				.language = catalog_value_get_text(
-					catalog_value_get(file->record, "named"), "language"),
+					catalog_value_get(file->record.map, "named"), "language"),
 				.link = ""},
 			link);
 	return r;
@@ -359,7 +355,7 @@ static int invite(struct file *file, const char *language,
 	catalog_map_text(&named, "language", language);
 	catalog_map_hash(&named, "link", &hash);
 	catalog_map_count(&named, "expires", (uint64_t)time(NULL) + EDITOR_SUCCESSION_LINK_S);
-	catalog_map_value(&file->record, "named", named);
+	catalog_map_value(&file->record.map, "named", named);
 	r = save(file);
 	if (r == 0)
 		r = editor_store_each(file->state->dir, warn_account, file, NULL);
@@ -389,10 +385,8 @@ int editor_succession_name(struct editor_request *request, const char *member, c
 	if (r == 0)
 		r = audit(&file, email != NULL ? "name-successor" : "cancel-successor",
 			  request->user.name);
-	if (file.record == NULL)
-		file.record = catalog_map_new();
-	for (size_t i = 0; file.record != NULL && i < COUNT(keys); i++)
-		catalog_value_free(catalog_value_take(file.record, keys[i]));
+	for (size_t i = 0; file.record.map != NULL && i < COUNT(keys); i++)
+		catalog_value_free(catalog_value_take(file.record.map, keys[i]));
 	/* The charter forgets a key that has signed nothing, so its request would seem refused. */
 	if (r == 0 && email != NULL)
 		r = editor_enrolment_finish(state.dir);
@@ -419,15 +413,15 @@ int editor_succession_accept(struct editor_request *request, const struct catalo
 	if (r == 0)
 		r = audit(&file, key != NULL ? "request-key" : "accept-invitation", account->name);
 	if (r == 0 && key == NULL) {
-		catalog_map_text_n(&file.record, "heir", (const char *)text.bytes, text.len);
+		catalog_map_text_n(&file.record.map, "heir", (const char *)text.bytes, text.len);
 		r = save(&file);
 	} else if (r == 0) {
 		struct catalog_value *ready = catalog_map_new();
 
 		catalog_map_text(&ready, "key", editor_enrolment_key_text(key).hex);
 		catalog_map_text_n(&ready, "account", (const char *)text.bytes, text.len);
-		catalog_map_value(&file.record, "ready", ready);
-		catalog_map_named(&file.record, editor_enrolment_key_text(key).hex,
+		catalog_map_value(&file.record.map, "ready", ready);
+		catalog_map_named(&file.record.map, editor_enrolment_key_text(key).hex,
 				  catalog_value_new_bool(true));
 		r = save(&file);
 	}
@@ -445,7 +439,7 @@ int editor_succession_object(struct editor_request *request)
 	if (r == 0 && !state.has_notice)
 		r = -ESTALE;
 	if (r == 0) {
-		catalog_map_bool(&file.record, "objection", true);
+		catalog_map_bool(&file.record.map, "objection", true);
 		r = end_notice(&file);
 	}
 	if (r == 0)
@@ -492,9 +486,7 @@ static int repeat(struct file *file, const char *key, const char *time)
 		if (r == 0)
 			r = audit(file, "replace-accounts", "");
 	}
-	if (file->record == NULL)
-		file->record = catalog_map_new();
-	catalog_map_named(&file->record, key, catalog_value_new_bool(true));
+	catalog_map_named(&file->record.map, key, catalog_value_new_bool(true));
 	return r != 0 ? r : save(file);
 }
 
@@ -517,7 +509,7 @@ static void check_motion(struct editor *host, const struct catalog_charter *char
 		    strcmp(catalog_value_get_text(change, "verb"), "rotate") != 0)
 			continue;
 		r = open_file(host, charter, member, &state, &file);
-		if (r == 0 && file.fd >= 0 && catalog_value_get(file.record, key) == NULL)
+		if (r == 0 && file.has_editor && catalog_value_get(file.record.map, key) == NULL)
 			r = repeat(&file, key, catalog_value_get_text(motion, "time"));
 		if (close_file(&file, r, &error) != 0) /* the next check tries again */
 			node_log_line(host->log, NODE_LOG_WARNING, "%s", error.text);
@@ -556,28 +548,29 @@ static bool check_motions(struct editor *host, const struct catalog_charter *cha
 
 static int adopt_date(struct file *file, int64_t date_s)
 {
-	const struct catalog_value *heir = catalog_value_get(file->record, "heir");
+	const struct catalog_value *heir = catalog_value_get(file->record.map, "heir");
 	char date[CATALOG_DATE_BYTES_MAX + 1];
 
 	catalog_date_from_seconds(date_s, date);
-	if (catalog_value_get(file->record, date) != NULL)
+	if (catalog_value_get(file->record.map, date) != NULL)
 		return 0;
-	if (heir == NULL || catalog_value_get_int(file->record, "signing", 0) != date_s) {
+	if (heir == NULL || catalog_value_get_int(file->record.map, "signing", 0) != date_s) {
 		/* A successor who was named before that date is one of a restored state. */
 		if (file->state->link.expires_s - EDITOR_SUCCESSION_LINK_S <= date_s &&
-		    file->record != NULL)
-			catalog_value_free(catalog_value_take(file->record, "named"));
+		    file->record.map != NULL)
+			catalog_value_free(catalog_value_take(file->record.map, "named"));
 		return repeat(file, date, date);
 	}
-	catalog_map_named(&file->record, date, catalog_value_new_bool(true));
-	return file->record != NULL ? complete(file, catalog_value_text(heir), date_s) : -ENOMEM;
+	catalog_map_named(&file->record.map, date, catalog_value_new_bool(true));
+	return file->record.map != NULL ? complete(file, catalog_value_text(heir), date_s)
+					: -ENOMEM;
 }
 
 /* The date is stored first, so that adopt_date() recognises it after a crash.  The caller's mutex
  * orders this and an objection. */
 static int sign_date(struct file *file, int64_t last_s)
 {
-	const struct catalog_value *notice = catalog_value_get(file->record, "notice");
+	const struct catalog_value *notice = catalog_value_get(file->record.map, "notice");
 	const struct node_age_mark mark = {catalog_value_get_int(notice, "wall", 0),
 					   catalog_value_get_int(notice, "steady", 0)};
 	int64_t now_s = (int64_t)time(NULL), date_s = now_s > last_s ? now_s : last_s + 1;
@@ -587,7 +580,7 @@ static int sign_date(struct file *file, int64_t last_s)
 
 	if (node_age_elapsed(file->host->dir, mark, now_s) < NOTICE_S)
 		return 0;
-	catalog_map_count(&file->record, "signing", (uint64_t)date_s);
+	catalog_map_count(&file->record.map, "signing", (uint64_t)date_s);
 	r = save(file);
 	if (r != 0)
 		return r;
@@ -614,10 +607,10 @@ static bool follow(struct editor *host, const struct catalog_charter *charter, c
 	struct file file;
 	int r = open_file(host, charter, member, &state, &file);
 
-	if (r == 0 && file.fd >= 0 && last_s > 0)
+	if (r == 0 && file.has_editor && last_s > 0)
 		r = adopt_date(&file, last_s);
 	if (r == 0 && state.has_notice && state.step == EDITOR_SUCCESSION_NAMED &&
-	    catalog_value_get(file.record, "named") != NULL)
+	    catalog_value_get(file.record.map, "named") != NULL)
 		r = !is_exclusive(custody)       ? end_notice(&file)
 		    : may_sign && state.has_heir ? sign_date(&file, last_s)
 						 : 0;
@@ -677,6 +670,9 @@ int editor_succession_identify(struct editor_request *request)
 	    strcspn(request->target, "?") == 1)
 		editor_recovery_add_notices(request->editor->host, member,
 					    node_view_map(request->view, "own_resets"));
+	if (request->user.role != EDITOR_ROLE_NONE && strcspn(request->target, "?") == 1)
+		editor_restored_add_notice(request->editor,
+					   node_view_map(request->view, "own_restore"));
 	return r;
 }
 

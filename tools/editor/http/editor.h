@@ -54,6 +54,7 @@ struct editor {
 
 	/* Private to this folder.  A tenant borrows the log, locales, branding and charter. */
 	struct editor *next;
+	ino_t folder;                         /* the inode of a tenant's directory */
 	unsigned handler_count, upload_count; /* guarded by tenants.c */
 	struct node_pool *locales;
 	struct node_branding *branding; /* only the place names; NULL: none */

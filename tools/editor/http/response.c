@@ -156,6 +156,9 @@ int editor_response_page(struct editor_request *request, const char *template, c
 	node_view_flag(frame, "approver", request->user.role == EDITOR_ROLE_APPROVER);
 	node_view_flag(frame, "two_people", request->editor->settings.needs_two_people);
 	node_view_flag(frame, "hosted", request->editor->hosted[0] != '\0');
+	node_view_flag(frame, "stores_files",
+		       request->editor->settings.files_quota > 0 &&
+			       request->editor->public_side != NULL);
 	node_view_flag(frame, "inbox", request->editor->public_side != NULL);
 	node_view_flag(frame, "moved", request->has_moved);
 	node_page_member(page, frame, "new_host", request->new_host);

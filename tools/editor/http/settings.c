@@ -233,6 +233,12 @@ static int set_quota(struct editor_settings *settings, const char *text, struct 
 	return read_size(text, &settings->files_quota, error);
 }
 
+static int set_hosted_quota(struct editor_settings *settings, const char *text,
+			    struct node_error *error)
+{
+	return read_size(text, &settings->hosted_files_quota, error);
+}
+
 static int set_traffic(struct editor_settings *settings, const char *text, struct node_error *error)
 {
 	return read_size(text, &settings->files_traffic, error);
@@ -250,6 +256,7 @@ static const struct {
 	{"trusted-proxies", set_proxies},
 	{"two-people", set_two_people},
 	{"files-quota", set_quota},
+	{"hosted-files-quota", set_hosted_quota},
 	{"files-traffic", set_traffic},
 	{"inbox-hook", set_hook},
 	{"inbox-hook-timeout", set_hook_timeout},
@@ -386,7 +393,7 @@ int editor_settings_load_hosted(const struct editor_settings *host, const char *
 	*settings = *host;
 	settings->is_hosted = true;
 	settings->needs_two_people = false;
-	settings->files_quota = 0;
+	settings->files_quota = host->hosted_files_quota;
 	settings->inbox_hook[0] = '\0'; /* the host's program must not get the member's requests */
 	(void)snprintf(below, sizeof below, EDITOR_HOSTED_DIR "/%s", member); /* it fits */
 	r = node_datadir_path(host->dir, below, settings->dir, ret_error);

@@ -39,8 +39,9 @@ struct editor_settings {
 	char inbox_hook[NODE_CONFIG_PATH_BYTES]; /* an absolute path; "": none */
 	unsigned inbox_hook_timeout_s;
 	struct editor_mail_settings mail;
-	uint64_t files_quota;   /* in bytes; 0: no files are stored */
-	uint64_t files_traffic; /* bytes that the inbox sends in a day */
+	uint64_t hosted_files_quota; /* the default of each hosted member */
+	uint64_t files_quota;        /* in bytes; 0: no files are stored */
+	uint64_t files_traffic;      /* bytes that the inbox sends in a day */
 	bool is_hosted;
 	_Atomic bool needs_two_people; /* an admin can turn it on while the editor runs */
 	bool is_rule_fixed;            /* the command line or environment overrides the file */
@@ -56,7 +57,7 @@ int editor_settings_load(const struct tools_call *call, struct editor_settings *
 bool editor_settings_is_member(const char *name);
 
 /* The settings for a hosted member, whose name is valid, below the host's URL.  Its file
- * editor/hosted/NAME/config can set two-people and files-*; the rule and quota are not inherited.
+ * editor/hosted/NAME/config can set two-people and files-*; the rule is not inherited.
  * Returns 0, -ENOENT if the member has no directory, -ENAMETOOLONG, or as above. */
 int editor_settings_load_hosted(const struct editor_settings *host, const char *host_url,
 				const char *member, struct editor_settings *ret_settings,

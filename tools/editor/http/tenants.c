@@ -60,6 +60,14 @@ size_t editor_tenants_parse(const char *target, char ret_name[EDITOR_MEMBER_BYTE
 	return editor_settings_is_member(ret_name) ? start + len : 0;
 }
 
+/* Returns 0 if the directory is missing. */
+static ino_t folder_of(const struct editor *tenant)
+{
+	struct stat folder;
+
+	return stat(tenant->dir, &folder) == 0 ? folder.st_ino : 0;
+}
+
 static int open_tenant(struct editor_tenants *tenants, const char *name, struct editor **ret_editor)
 {
 	struct editor *editor = NULL;
@@ -76,6 +84,7 @@ static int open_tenant(struct editor_tenants *tenants, const char *name, struct 
 		editor_close(editor);
 		return -EIO;
 	}
+	editor->folder = folder_of(editor);
 	editor->next = tenants->first;
 	*ret_editor = tenants->first = editor;
 	return 0;
@@ -89,7 +98,9 @@ int editor_tenants_find(struct editor_tenants *tenants, const char *name,
 
 	pthread_mutex_lock(&tenants->list_mutex);
 	editor = tenants->first;
-	while (editor != NULL && strcmp(editor->hosted, name) != 0)
+	/* After a folder was set aside, its tenant stays in the list for running requests. */
+	while (editor != NULL &&
+	       (strcmp(editor->hosted, name) != 0 || editor->folder != folder_of(editor)))
 		editor = editor->next;
 	r = editor != NULL ? 0 : open_tenant(tenants, name, &editor);
 	pthread_mutex_unlock(&tenants->list_mutex);

@@ -14,11 +14,13 @@
 #include "tools/editor/account/directory.h"
 #include "tools/editor/account/audit.h"
 #include "tools/editor/account/outbox.h"
+#include "tools/editor/account/recovery.h"
 #include "tools/editor/account/store.h"
 #include "tools/editor/hosted/enrolment.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/inbox/application.h"
 #include "tools/editor/inbox/visit.h"
+#include "tools/editor/signing/custody.h"
 
 /* Keeps invitations apart from each other and from revocations. */
 static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
@@ -190,7 +192,20 @@ int editor_offer_end(struct editor_request *request, const char *name)
 static int refuse_used(const struct editor_account *account, void *arg)
 {
 	(void)arg;
-	return account->signed_in_s != 0 || account->is_proxy ? -EEXIST : 0;
+	return editor_recovery_is_possible(account) || account->is_proxy ? -EEXIST : 0;
+}
+
+/* An invitation must not replace a succession, which is the only way into a used editor. */
+bool editor_offer_is_vacant(const struct editor_offer_tenant *tenant)
+{
+	const struct editor_enrolment *enrolment = &tenant->enrolment;
+	size_t damaged;
+
+	if (enrolment->member == NULL || enrolment->has_request ||
+	    (enrolment->step == EDITOR_ENROLMENT_TAKEN &&
+	     !editor_enrolment_describes(enrolment, enrolment->member)))
+		return false;
+	return editor_store_each(tenant->dir, refuse_used, NULL, &damaged) == 0 && damaged == 0;
 }
 
 static int invite_unused(struct editor_account *account, void *invitation)
@@ -215,6 +230,22 @@ static int remove_unused(const struct editor_account *account, void *dir)
 	return r != 0 ? r : editor_store_remove(dir, account->name);
 }
 
+/* The link must give no right to sign, so the host must not have the member's key. */
+static int receive_member(struct editor_request *request, struct editor_offer_tenant *tenant)
+{
+	const char *name = tenant->enrolment.member->name;
+	struct editor_custody custody;
+	int r = editor_custody_read(request->editor, name, NULL, &custody, &request->error);
+
+	if (r == 0 && (custody.has_file || !editor_offer_is_vacant(tenant)))
+		return -ESTALE;
+	if (r == 0)
+		r = editor_directory_make(request->editor->node_dir, name, tenant->dir);
+	if (r == 0)
+		r = editor_enrolment_finish(tenant->dir);
+	return r != 0 ? r : editor_store_each(tenant->dir, remove_unused, tenant->dir, NULL);
+}
+
 int editor_offer_invite(struct editor_request *request, const struct catalog_member *member,
 			struct editor_invitation *invitation)
 {
@@ -224,7 +255,11 @@ int editor_offer_invite(struct editor_request *request, const struct catalog_mem
 
 	pthread_mutex_lock(&mutex);
 	r = editor_offer_read(request, member->name, &tenant, NULL);
-	if (r == 0 && editor_offer_is_free(&tenant, NULL))
+	if (r == 0 && tenant.enrolment.member != NULL)
+		r = strcmp(tenant.enrolment.member->title, member->title) == 0
+			    ? receive_member(request, &tenant)
+			    : -ESTALE;
+	else if (r == 0 && editor_offer_is_free(&tenant, NULL))
 		r = editor_enrolment_invite(request->editor->node_dir, member);
 	else if (r == 0 && !editor_offer_is_for(&tenant, member->title))
 		r = -ESTALE;

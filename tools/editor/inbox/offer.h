@@ -33,6 +33,9 @@ bool editor_offer_is_free(const struct editor_offer_tenant *tenant, const char *
 /* Whether the tenant's accounts are those of an invitee with this title. */
 bool editor_offer_is_for(const struct editor_offer_tenant *tenant, const char *title);
 
+/* Whether the name is that of a member, and nobody has used its editor on this host. */
+bool editor_offer_is_vacant(const struct editor_offer_tenant *tenant);
+
 /* Check that a name can be offered to the application with this id.  Returns -EINVAL for an invalid
  * name, -EEXIST if it belongs to a member or to another hosted institution, and -EMLINK if the host
  * list is full. */
@@ -49,7 +52,7 @@ int editor_offer_revoke(struct editor_request *request, const char *id);
 
 /* Create an invitee's tenant, and invite its first account for EDITOR_OFFER_INVITATION_S, in place
  * of any unused one.  If an account has been used, nothing changes and the token stays empty.
- * Returns -ESTALE if the name belongs to another institution. */
+ * A member needs a vacant tenant.  Returns -ESTALE if the name belongs to another institution. */
 #define EDITOR_OFFER_INVITATION_S ((int64_t)30 * 24 * 3600)
 int editor_offer_invite(struct editor_request *request, const struct catalog_member *member,
 			struct editor_invitation *invitation);

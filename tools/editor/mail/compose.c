@@ -96,7 +96,7 @@ static int render(struct editor *host, const struct catalog_value *message,
 			       ? host->branding->contact
 			       : host->settings.mail.from);
 	add_link(page.view, host, message);
-	node_view_copy(page.view, facts, "title wanted_name account");
+	node_view_copy(page.view, facts, "title wanted_name account accounts is_delayed");
 	node_view_time(page.view, "time", NODE_VIEW_MOMENT, catalog_value_get_text(facts, "time"));
 	add_invitation(node_view_map(page.view, "invitation"),
 		       catalog_value_get(message, "invitation"));

@@ -51,7 +51,7 @@ static bool is_invitation(const struct catalog_value *message)
 	const char *kind = catalog_value_get_text(message, "kind");
 
 	return strcmp(kind, "invitation") == 0 || strcmp(kind, "joining") == 0 ||
-	       strcmp(kind, "officer_invitation") == 0;
+	       strcmp(kind, "moving") == 0 || strcmp(kind, "officer_invitation") == 0;
 }
 
 /* Whether the message's request is deleted, or its invitation no longer works. */

@@ -2,102 +2,76 @@
 
 #include <errno.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
-#include <sys/file.h>
-#include <time.h>
-#include <unistd.h>
 
-#include "catalog/base/json.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/wipe.h"
 #include "tools/command/call.h"
-#include "tools/editor/account/directory.h"
+#include "tools/editor/account/consent.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/account/session.h"
+#include "tools/editor/account/state.h"
 #include "tools/editor/hosted/module.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/mail/notify.h"
 #include "tools/editor/signing/custody.h"
 
 #define PATH                    "/key/download"
-#define CONSENT_FILE            "key-download.json" /* {time, requester, [approver]} */
-#define CONSENT_BYTES_MAX       4096
 #define CONSENT_S               ((int64_t)3 * 24 * 3600)
 #define PASSPHRASE_BYTES_MIN    16 /* these two as in assets/modules/key.js */
 #define PASSPHRASE_DISTINCT_MIN 8
 #define PASSPHRASE_BYTES_MAX    1024
 
-/* An account whose name is "" is absent. */
 struct consent {
-	struct editor_account user, requester, approver;
-	int64_t time_s;
+	struct editor_account user;
+	struct editor_consent requester, approver;
+	struct editor_state *state; /* during a POST, so that a consent is used only once */
 };
 
-/* Held from reading a consent until it is used up. */
-static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
+/* {time, requester, [approver]} */
+static struct editor_state_file consent_file = EDITOR_STATE_FILE("key-download.json", 4096, true);
 
 /* --- the second approver ---------------------------------------------------------------------- */
 
-static struct catalog_value *describe(const struct editor_account *account)
+static bool read_person(const char *dir, const struct catalog_value *stored, const char *key,
+			struct editor_consent *ret_person)
 {
-	struct catalog_value *map = catalog_map_of("name", catalog_value_new_string(account->name));
-
-	catalog_map_text(&map, "handle", account->handle);
-	catalog_map_count(&map, "revision", (uint64_t)account->revision);
-	return map;
+	*ret_person = editor_consent_read(catalog_value_get(stored, key), "name");
+	ret_person->time_s = (int64_t)catalog_value_get_count(stored, "time");
+	return editor_consent_check(dir, CONSENT_S, ret_person);
 }
 
-static void read_person(const char *dir, const struct catalog_value *map,
-			struct editor_account *ret_account)
-{
-	if (editor_store_read(dir, catalog_value_get_text(map, "name"), ret_account) != 0 ||
-	    strcmp(ret_account->handle, catalog_value_get_text(map, "handle")) != 0 ||
-	    ret_account->revision != catalog_value_get_int(map, "revision", -1))
-		ret_account->name[0] = '\0';
-}
-
-/* A file that cannot be read permits nothing. */
 static int load(const struct editor_request *request, struct consent *ret_consent)
 {
 	const char *dir = request->editor->dir;
-	int fd = editor_directory_open(dir, NULL, false);
-	struct catalog_value *stored = NULL;
+	struct catalog_value *stored;
 
-	if (fd < 0)
-		return fd;
-	(void)editor_directory_load(fd, CONSENT_FILE, CONSENT_BYTES_MAX, &stored); /* or NULL */
-	ret_consent->time_s = (int64_t)catalog_value_get_count(stored, "time");
-	read_person(dir, catalog_value_get(stored, "requester"), &ret_consent->requester);
-	read_person(dir, catalog_value_get(stored, "approver"), &ret_consent->approver);
-	if (ret_consent->requester.name[0] == '\0' ||
-	    llabs(time(NULL) - ret_consent->time_s) > CONSENT_S)
-		ret_consent->requester.name[0] = ret_consent->approver.name[0] = '\0';
+	*ret_consent = (struct consent){0};
+	if (editor_state_read(dir, &consent_file, &stored, NULL) == 0 && /* or it permits nothing */
+	    read_person(dir, stored, "requester", &ret_consent->requester))
+		(void)read_person(dir, stored, "approver", &ret_consent->approver); /* or nobody */
 	catalog_value_free(stored);
-	(void)close(fd); /* only read */
 	return editor_store_read(dir, request->user.name, &ret_consent->user);
 }
 
-/* Replace the consent.  Either account may be NULL. */
-static int save(struct editor_request *request, const struct editor_account *requester,
-		const struct editor_account *approver)
+/* Add the user as the "requester" or the "approver".  NULL ends the consent. */
+static int save(struct editor_request *request, struct editor_state *state, const char *key)
 {
-	struct catalog_value *map = catalog_map_new();
-	int fd = editor_directory_open(request->editor->dir, NULL, false);
-	int r = fd < 0 ? fd : flock(fd, LOCK_EX) == 0 ? 0 : -errno;
+	struct editor_consent own = editor_consent_give(state->dir, request->user.name);
 
-	catalog_map_count(&map, "time", (uint64_t)time(NULL));
-	if (requester != NULL)
-		catalog_map_value(&map, "requester", describe(requester));
-	if (approver != NULL)
-		catalog_map_value(&map, "approver", describe(approver));
-	if (r == 0)
-		r = editor_directory_save(fd, CONSENT_FILE, map, CATALOG_JSON_COMPACT);
-	catalog_value_free(map);
-	if (fd >= 0)
-		(void)close(fd); /* a directory */
-	return r;
+	if (key == NULL || strcmp(key, "requester") == 0) {
+		catalog_value_free(state->map);
+		state->map = catalog_map_new();
+	}
+	catalog_map_count(&state->map, "time", (uint64_t)own.time_s);
+	if (key != NULL) {
+		struct catalog_value *person = catalog_map_new();
+
+		editor_consent_write(&own, "name", &person);
+		catalog_map_value(&state->map, key, person);
+	}
+	return editor_state_save(state, &request->error);
 }
 
 /* What the user does next: "ask", "agree", "wait", "download", or "none" for the lack of a role. */
@@ -201,7 +175,7 @@ static int download(struct editor_request *request, const struct consent *consen
 	editor_notify_key(request->editor, "downloaded", "/key", request->user.name);
 	r = editor_gate_record_first(request, "download-key", consent->approver.name);
 	if (r == 0)
-		r = save(request, NULL, NULL);
+		r = save(request, consent->state, NULL);
 	file = catalog_value_get_text(answer, "file");
 	(void)snprintf(name, sizeof name, "%s-recovery-%.8s.json", request->editor->hosted,
 		       catalog_value_get_text(answer, "key")); /* it fits */
@@ -236,11 +210,7 @@ static int take_step(struct editor_request *request, const struct consent *conse
 					      : "cancel-download",
 				     consent->requester.name);
 	if (r == 0)
-		r = save(request,
-			 asks     ? &consent->user
-			 : agrees ? &consent->requester
-				  : NULL,
-			 agrees ? &consent->user : NULL);
+		r = save(request, consent->state, asks ? "requester" : agrees ? "approver" : NULL);
 	if (r == 0 && asks)
 		editor_notify_key(request->editor, "download_requested", PATH, request->user.name);
 	return r != 0 ? r : editor_response_redirect(request, NULL, PATH);
@@ -249,12 +219,14 @@ static int take_step(struct editor_request *request, const struct consent *conse
 int editor_download_post(struct editor_request *request)
 {
 	struct consent consent;
-	int r;
+	struct editor_state state;
+	int r = editor_state_open(request->editor->dir, &consent_file, &state, &request->error);
 
-	(void)pthread_mutex_lock(&mutex); /* a default mutex cannot fail */
-	r = open_page(request, &consent);
+	if (r == 0)
+		r = open_page(request, &consent);
+	consent.state = &state;
 	if (r == 0)
 		r = take_step(request, &consent);
-	(void)pthread_mutex_unlock(&mutex);
+	editor_state_close(&state);
 	return r == 1 ? editor_response_redirect(request, NULL, "/key") : r;
 }

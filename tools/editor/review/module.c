@@ -10,6 +10,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/ask/hosting.h"
+#include "node/hosting/daily.h"
 #include "node/http/page/assets/embedded.h"
 #include "tools/editor/account/audit.h"
 #include "tools/editor/account/gate.h"
@@ -339,7 +340,6 @@ static int show_signing(struct editor_review *review)
 static int send_changes(struct editor_request *request)
 {
 	struct catalog_value *state = NULL, *batch = NULL;
-	bool is_refused = false;
 	int r;
 
 	if (request->editor->hosted[0] == '\0')
@@ -347,14 +347,11 @@ static int send_changes(struct editor_request *request)
 	r = editor_signing_state(request, -1, &state);
 	if (r != 0)
 		return editor_signing_send_error(request, r);
-	if (editor_signing_is_at_limit(state))
-		r = settle(request, &is_refused);
-	else
-		r = editor_browser_next(request->editor->drafts, request->segment,
-					editor_request_field(request, "digest"), &batch,
-					&request->error);
+	r = editor_browser_next(request->editor->drafts, request->segment,
+				editor_request_field(request, "digest"),
+				editor_signing_is_at_limit(state), &batch, &request->error);
 	catalog_value_free(state);
-	if (is_refused)
+	if (r == NODE_HOSTING_DAILY_ERROR)
 		return editor_signing_send_limit(request);
 	if (r != 0 && r != -ENOENT) /* the draft's page explains that it is gone */
 		return editor_signing_send_error(request, -EIO);
@@ -547,7 +544,7 @@ static int start(struct editor_review *review, struct editor_approval *approval,
 	}
 	r = editor_browser_start(editor->drafts, id, approval, error);
 	if (r == 0 && !needs_key) /* this ends the draft */
-		r = editor_browser_next(editor->drafts, id, approval->digest, &batch, error);
+		r = editor_browser_next(editor->drafts, id, approval->digest, false, &batch, error);
 	catalog_value_free(batch);
 	return r;
 }
@@ -577,9 +574,9 @@ static int publish(struct editor_review *review)
 	if (editor_overview_delays_erasure(review, choices))
 		return editor_response_error(
 			request, 403, NODE_WORDS("You cannot publish this draft"),
-			NODE_WORDS("Your account cannot erase for seven days after a reset or "
-				   "succession. You can withdraw the datasets, and ask your host "
-				   "to hide them."));
+			NODE_WORDS("Your account cannot erase for seven days after a reset, a "
+				   "succession or a restore of the server. You can withdraw the "
+				   "datasets, and ask your host to hide them."));
 	if (review->plan != NULL && strcmp(approval.digest, review->summary->digest) == 0 &&
 	    review->draft.state != EDITOR_DRAFT_PUBLISHED &&
 	    editor_plan_signed(review->summary, approval.withdraws_missing,

@@ -45,8 +45,7 @@ static const struct {
 	 NODE_WORDS("The terms under which others may reuse the data.")},
 	{CATALOG_PROPERTY_DATASET, COMMON, "landingPage", NODE_WORDS("Web page"),
 	 NODE_WORDS("The page about this dataset on your website.")},
-	{CATALOG_PROPERTY_DATASET, COMMON, "distribution", NULL,
-	 NODE_WORDS("Attach a file, or link to a file on another website.")},
+	{CATALOG_PROPERTY_DATASET, COMMON, "distribution", NULL, NULL},
 	{CATALOG_PROPERTY_DISTRIBUTION, COMMON, "title", NULL, NULL},
 	{CATALOG_PROPERTY_DISTRIBUTION, COMMON, "downloadURL", NODE_WORDS("Download link"),
 	 NODE_WORDS("The direct address of the file. Replacing it removes the details of the old "

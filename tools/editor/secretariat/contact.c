@@ -92,7 +92,7 @@ static int remove_row(struct editor_rows *rows, const struct editor_row *row)
 {
 	if (row->member != NULL || row->stage == EDITOR_ROW_PROPOSED)
 		return editor_pages_reject_stale(rows->request);
-	catalog_value_free(catalog_value_take(rows->stored.entries, row->name));
+	catalog_value_free(catalog_value_take(rows->stored.map, row->name));
 	return row->has_editor ? editor_offer_end(rows->request, row->name) : 0;
 }
 
@@ -109,7 +109,7 @@ static int take_form(struct editor_rows *rows, const struct editor_row *row)
 		r = editor_gate_record_first(
 			request, is_check ? "application-confirm" : "register-change", row->name);
 	if (r == 0)
-		r = editor_register_save(&rows->stored, &request->error);
+		r = editor_state_save(&rows->stored, &request->error);
 	return r != 0 ? r
 		      : editor_response_redirect(request, NODE_WORDS("The register is updated."),
 						 EDITOR_REGISTER_PATH "?q=%s",

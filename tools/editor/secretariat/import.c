@@ -293,7 +293,7 @@ static void propose_name(const struct editor_rows *rows, const UTransliterator *
 static int choose_names(const struct editor_rows *rows, const struct editor_sheet *sheet,
 			const struct editor_fields *form, struct line *lines, size_t count)
 {
-	struct catalog_value *taken = catalog_value_clone(rows->stored.entries);
+	struct catalog_value *taken = catalog_value_clone(rows->stored.map);
 	UErrorCode status = U_ZERO_ERROR;
 	UTransliterator *latin = NULL;
 	char field[32];
@@ -648,13 +648,14 @@ static int save(struct editor_rows *rows, const struct editor_sheet *sheet,
 				catalog_map_text(&entry, "sector", line->sector);
 			has_uninvited = true;
 		}
+		has_uninvited |= !line->is_new && line->same->may_move && !line->same->has_editor;
 		r = editor_rows_put(rows, line->is_new ? &line->row : line->same, entry);
 	}
 	if (r == -E2BIG)
 		return node_error_set(&request->error, r, "the register is limited to %d contacts",
 				      EDITOR_REGISTER_ENTRIES_MAX);
 	if (r == 0)
-		r = editor_register_save(&rows->stored, &request->error);
+		r = editor_state_save(&rows->stored, &request->error);
 	if (r != 0 || has_uninvited)
 		return r != 0 ? r
 			      : editor_response_redirect(

@@ -17,6 +17,7 @@
 #include "node/hosting/limits.h"
 #include "tools/command/operate/tree.h"
 #include "tools/editor/account/directory.h"
+#include "tools/editor/account/outbox.h"
 #include "tools/editor/desk/module.h"
 #include "tools/editor/council/officer.h"
 #include "tools/editor/http/response.h"
@@ -67,6 +68,8 @@ static int select_rows(struct editor_rows *rows, struct catalog_buffer *list)
 	int64_t used = (int64_t)catalog_value_count(catalog_value_get(rows->hosted, "members"));
 	int64_t room = NODE_HOSTING_MEMBERS_MAX - used, left_out = 0;
 	struct editor_request *request = rows->request;
+	/* "Invite all" must not reach the members of other hosts. */
+	bool is_chosen = !matches(request, "member", "") || !matches(request, "batch", "");
 	size_t count = 0;
 	int r = 0;
 
@@ -74,10 +77,11 @@ static int select_rows(struct editor_rows *rows, struct catalog_buffer *list)
 	node_view_number(request->view, "used", used);
 	for (const struct editor_row *row = rows->items; r == 0 && row < rows->items + rows->count;
 	     row++) {
-		const struct catalog_value *entry =
-			catalog_value_get(rows->stored.entries, row->name);
+		const struct catalog_value *entry = catalog_value_get(rows->stored.map, row->name);
 
-		if (!editor_rows_may_invite(row) || !matches(request, "member", row->name) ||
+		if (!(editor_rows_may_invite(row) ||
+		      (row->may_move && is_chosen && editor_outbox_is_address(row->email))) ||
+		    !matches(request, "member", row->name) ||
 		    !matches(request, "show", editor_rows_audience(row)) ||
 		    !matches(request, "batch", catalog_value_get_text(entry, "batch")))
 			continue;
@@ -121,6 +125,8 @@ static struct catalog_value *add_texts(const struct editor_rows *rows, const str
 
 static const char *kind_of(const struct editor_row *row, bool has_token)
 {
+	if (row->may_move)
+		return "moving";
 	return has_token ? "joining" : row->member == NULL ? "unfinished" : "unpublished";
 }
 
@@ -132,7 +138,7 @@ static int rename_row(struct editor_rows *rows, struct editor_row *row)
 
 	if (r != 0)
 		return r;
-	entry = catalog_value_take(rows->stored.entries, row->name);
+	entry = catalog_value_take(rows->stored.map, row->name);
 	snprintf(row->name, sizeof row->name, "%s", catalog_value_get_text(entry, "wanted_name"));
 	return editor_register_put(&rows->stored, row->name, entry);
 }
@@ -154,7 +160,7 @@ static int invite(struct editor_rows *rows, const struct editor_row *row,
 	memcpy(member.title, row->title, sizeof member.title);
 	memcpy(member.country, row->country, sizeof member.country);
 	snprintf(member.sector, sizeof member.sector, "%s", sector[0] != '\0' ? sector : "general");
-	if (row->member == NULL)
+	if (row->member == NULL || row->may_move)
 		r = editor_offer_invite(rows->request, &member, &invitation);
 	if (r == 0)
 		r = editor_register_mail(rows->request->editor, row->name, entry,
@@ -220,7 +226,7 @@ static int invite_all(struct editor_rows *rows, const char *paragraph)
 			r = invite(rows, row, entry, &table);
 		catalog_value_free(entry);
 	}
-	saved = editor_register_save(&rows->stored, &request->error);
+	saved = editor_state_save(&rows->stored, &request->error);
 	node_page_take(request->view, "links", &table, 0);
 	if (r != 0 || saved != 0)
 		return r != 0 ? r : saved;
@@ -275,7 +281,8 @@ static int has_address(const struct editor_account *account, void *address)
 /* A reminder creates no account, so the officer must know if its recipient cannot sign in. */
 static void add_kind(const struct editor_rows *rows, struct editor_row *row, struct node_view *view)
 {
-	bool is_reminder = row->member != NULL || row->stage == EDITOR_ROW_ACCOUNT;
+	bool is_reminder =
+		(row->member != NULL && !row->may_move) || row->stage == EDITOR_ROW_ACCOUNT;
 	struct editor_offer_tenant tenant;
 
 	if (is_reminder && editor_offer_read(rows->request, row->name, &tenant, NULL) == 0)

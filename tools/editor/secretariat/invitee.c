@@ -14,27 +14,26 @@
 #include "tools/editor/inbox/offer.h"
 #include "tools/editor/mail/notify.h"
 
-bool editor_invitee_is_free(const struct editor_request *request,
-			    const struct editor_register *stored,
+bool editor_invitee_is_free(const struct editor_request *request, const struct editor_state *stored,
 			    const struct catalog_value *hosted, const char *name)
 {
 	struct editor_offer_tenant tenant;
 
-	return catalog_value_get(stored->entries, name) == NULL &&
+	return catalog_value_get(stored->map, name) == NULL &&
 	       catalog_values_find(catalog_value_get(hosted, "members"), "name", name) == NULL &&
 	       editor_offer_read(request, name, &tenant, NULL) == 0 &&
 	       editor_offer_is_free(&tenant, NULL);
 }
 
 /* Note the wanted name.  Returns 1 to show the page again. */
-static int ask(struct editor_request *request, struct editor_register *stored, const char *name)
+static int ask(struct editor_request *request, struct editor_state *stored, const char *name)
 {
 	const char *own = request->editor->hosted;
-	bool is_first = catalog_value_get_text(catalog_value_get(stored->entries, own),
+	bool is_first = catalog_value_get_text(catalog_value_get(stored->map, own),
 					       "wanted_name")[0] == '\0';
 	struct catalog_value *hosted = NULL;
 	struct node_client *client = NULL;
-	int r = editor_connect(stored->host, &client, &request->error);
+	int r = editor_connect(request->editor->host, &client, &request->error);
 	bool is_free;
 
 	if (r == 0)
@@ -53,9 +52,9 @@ static int ask(struct editor_request *request, struct editor_register *stored, c
 		r = editor_register_put(
 			stored, own, catalog_map_of("wanted_name", catalog_value_new_string(name)));
 	if (r == 0)
-		r = editor_register_save(stored, &request->error);
+		r = editor_state_save(stored, &request->error);
 	if (r == 0 && is_first)
-		editor_notify_name(stored->host, catalog_value_get(stored->entries, own));
+		editor_notify_name(request->editor->host, catalog_value_get(stored->map, own));
 	return r != 0 ? r
 		      : editor_response_redirect(request, NULL, "/invitation/%s", request->segment);
 }
@@ -68,13 +67,13 @@ static int describe(struct editor_request *request, const struct catalog_member 
 	const struct catalog_member *sender;
 	const struct catalog_value *entry;
 	char own[EDITOR_MEMBER_BYTES] = "", tidy[4 * EDITOR_MEMBER_BYTES] = "";
-	struct editor_register stored;
+	struct editor_state stored;
 	int r = 1;
 
 	(void)editor_member(request->editor->host, own, NULL); /* or the federation is the sender */
 	(void)editor_register_open(request->editor->host, &stored, NULL); /* or there is no entry */
 	sender = catalog_charter_member_named(request->charter, own);
-	entry = catalog_value_get(stored.entries, invited->name);
+	entry = catalog_value_get(stored.map, invited->name);
 	if (strcmp(catalog_value_get_text(entry, "title"), invited->title) != 0 ||
 	    catalog_value_get_count(entry, "invited") == 0)
 		entry = NULL;
@@ -92,7 +91,7 @@ static int describe(struct editor_request *request, const struct catalog_member 
 		tidy[i] = (char)tolower((unsigned char)wanted[i]);
 	if (wanted != NULL && entry != NULL)
 		r = ask(request, &stored, catalog_trim(tidy, " \t"));
-	editor_register_close(&stored);
+	editor_state_close(&stored);
 	return r;
 }
 

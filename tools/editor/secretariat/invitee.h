@@ -12,8 +12,7 @@
 
 /* Whether a short name is valid, and unused in the charter, the register and the host list.  hosted
  * is the answer to the request of that name. */
-bool editor_invitee_is_free(const struct editor_request *request,
-			    const struct editor_register *stored,
+bool editor_invitee_is_free(const struct editor_request *request, const struct editor_state *stored,
 			    const struct catalog_value *hosted, const char *name);
 
 /* The handler of /invitation/{token}, for every account. */

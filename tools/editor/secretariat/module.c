@@ -10,6 +10,7 @@
 #include "tools/editor/account/gate.h"
 #include "tools/editor/account/outbox.h"
 #include "tools/editor/account/recovery.h"
+#include "tools/editor/account/restored.h"
 #include "tools/editor/colleague/module.h"
 #include "tools/editor/colleague/pending.h"
 #include "tools/editor/council/officer.h"
@@ -29,7 +30,8 @@
 #include "tools/editor/secretariat/pages.h"
 #include "tools/editor/secretariat/successor.h"
 
-#define PATH "/" EDITOR_APPLICATION_PATH
+#define PATH      "/" EDITOR_APPLICATION_PATH
+#define END_DELAY "end-delay" /* in place of the id of an account change */
 
 /* The application in the path. */
 struct queue {
@@ -82,6 +84,9 @@ static int take_reset_form(struct editor_request *request, struct editor *tenant
 	if (name[0] != '\0') {
 		notice = NODE_WORDS("The link is being sent by email.");
 		r = editor_recovery_start(tenant, name, link);
+	} else if (strcmp(change, END_DELAY) == 0) {
+		r = editor_restored_end_delay(host->dir, tenant->dir, request->user.name);
+		r = r < 0 ? r : 0;
 	} else {
 		request->editor = tenant;
 		r = editor_colleague_approve_as_officer(request, change);
@@ -126,7 +131,10 @@ static int reset_handle(struct editor_request *request)
 	}
 	editor_officer_add_passkey(request, action, subject,
 				   name[0] != '\0' ? NODE_WORDS("Send a new sign-in link")
-						   : NODE_WORDS("Approve"));
+				   : strcmp(change, END_DELAY) == 0 ? NODE_WORDS("End the delay")
+								    : NODE_WORDS("Approve"));
+	node_view_flag(request->view, "ends_delay", strcmp(change, END_DELAY) == 0);
+	editor_restored_add_notice(tenant, request->view);
 	node_view_text(request->view, "member_name", member);
 	node_view_text(request->view, "title",
 		       (enrolment.member != NULL ? enrolment.member : &enrolment.applicant)->title);

@@ -7,7 +7,6 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "catalog/base/json.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/wordlist.h"
@@ -29,55 +28,19 @@
 
 extern const struct catalog_wordlist catalog_list_register_languages;
 
-static pthread_mutex_t mutex = PTHREAD_RECURSIVE_MUTEX_INITIALIZER_NP;
+static struct editor_state_file register_file = EDITOR_STATE_FILE(FILE_NAME, FILE_BYTES_MAX, false);
 
-static int finish_file(int fd, int r, struct node_error *error)
-{
-	if (fd >= 0)
-		close(fd);
-	return r == 0 ? 0
-		      : node_error_set(error, r == -ENOSPC ? r : -EIO,
-				       "cannot use editor/" FILE_NAME ": %s", node_error_words(r));
-}
-
-int editor_register_open(struct editor *host, struct editor_register *ret_register,
+int editor_register_open(struct editor *host, struct editor_state *ret_register,
 			 struct node_error *ret_error)
 {
-	int r, fd = editor_directory_open(host->dir, NULL, false);
-
-	pthread_mutex_lock(&mutex);
-	*ret_register = (struct editor_register){.host = host};
-	r = fd < 0 ? fd
-		   : editor_directory_load(fd, FILE_NAME, FILE_BYTES_MAX, &ret_register->entries);
-	if (r == -ENOENT)
-		r = (ret_register->entries = catalog_value_new_map()) != NULL ? 0 : -ENOMEM;
-	return finish_file(fd, r, ret_error);
+	return editor_state_open(host->dir, &register_file, ret_register, ret_error);
 }
 
-int editor_register_save(const struct editor_register *stored, struct node_error *ret_error)
+int editor_register_put(struct editor_state *stored, const char *name, struct catalog_value *fields)
 {
-	int fd = editor_directory_open(stored->host->dir, NULL, false);
-	int r = fd < 0 ? fd
-		       : editor_directory_save(fd, FILE_NAME, stored->entries,
-					       CATALOG_JSON_INDENTED);
+	const struct catalog_value *old = catalog_value_get(stored->map, name);
 
-	return finish_file(fd, r, ret_error);
-}
-
-void editor_register_close(struct editor_register *stored)
-{
-	catalog_value_free(stored->entries);
-	if (stored->host != NULL)
-		pthread_mutex_unlock(&mutex);
-	*stored = (struct editor_register){0};
-}
-
-int editor_register_put(struct editor_register *stored, const char *name,
-			struct catalog_value *fields)
-{
-	const struct catalog_value *old = catalog_value_get(stored->entries, name);
-
-	if (old == NULL && catalog_value_count(stored->entries) >= EDITOR_REGISTER_ENTRIES_MAX) {
+	if (old == NULL && catalog_value_count(stored->map) >= EDITOR_REGISTER_ENTRIES_MAX) {
 		catalog_value_free(fields);
 		return -E2BIG;
 	}
@@ -89,7 +52,7 @@ int editor_register_put(struct editor_register *stored, const char *name,
 		if (catalog_value_get(fields, key) == NULL)
 			catalog_map_named(&fields, key, catalog_value_clone(value));
 	}
-	return catalog_value_set(stored->entries, name, fields);
+	return catalog_value_set(stored->map, name, fields);
 }
 
 bool editor_register_is_of(const struct catalog_value *entry, const struct catalog_member *member)
@@ -137,7 +100,7 @@ int editor_register_mail(const struct editor *host, const char *name,
 
 struct follower {
 	struct editor_request context;
-	struct editor_register stored;
+	struct editor_state stored;
 };
 
 static int keep_contact(void *arg, const struct editor_inbox_request *item)
@@ -149,7 +112,7 @@ static int keep_contact(void *arg, const struct editor_inbox_request *item)
 	if (item->kind != EDITOR_INBOX_APPLICATION ||
 	    editor_application_read(&follower->context, item, NULL, &application, NULL) != 0 ||
 	    application.admitted == NULL ||
-	    catalog_value_get(follower->stored.entries, application.admitted->name) != NULL)
+	    catalog_value_get(follower->stored.map, application.admitted->name) != NULL)
 		return 0;
 	fields = catalog_map_of("member", catalog_value_new_bool(true));
 	catalog_map_text(&fields, "title", application.admitted->title);
@@ -178,9 +141,9 @@ static int follow_successor(struct follower *follower, const struct catalog_memb
 
 static int follow_entry(struct follower *follower, size_t i, int64_t now_s)
 {
-	struct editor_register *stored = &follower->stored;
+	struct editor_state *stored = &follower->stored;
 	const char *name = "";
-	const struct catalog_value *entry = catalog_value_at(stored->entries, i, &name);
+	const struct catalog_value *entry = catalog_value_at(stored->map, i, &name);
 	const struct catalog_member *member =
 		catalog_charter_member_named(follower->context.charter, name);
 	char link[EDITOR_REGISTER_LINK_BYTES];
@@ -189,14 +152,15 @@ static int follow_entry(struct follower *follower, size_t i, int64_t now_s)
 	if (!editor_register_is_of(entry, member) ||
 	    member->standing == CATALOG_STANDING_EXPELLED) {
 		if (catalog_value_get_int(entry, "changed", now_s) < now_s - KEEP_S)
-			catalog_value_free(catalog_value_take(stored->entries, name));
+			catalog_value_free(catalog_value_take(stored->map, name));
 		return 0;
 	}
 	if (catalog_value_get_bool(entry, "member"))
 		return follow_successor(follower, member, entry);
 	if (catalog_value_get_count(entry, "invited") != 0 &&
 	    editor_outbox_is_address(catalog_value_get_text(entry, "email")))
-		r = editor_register_mail(stored->host, name, entry, "welcome", "", link, NULL);
+		r = editor_register_mail(follower->context.editor, name, entry, "welcome", "", link,
+					 NULL);
 	return r != 0 ? r
 		      : editor_register_put(stored, member->name,
 					    catalog_map_of("member", catalog_value_new_bool(true)));
@@ -210,19 +174,19 @@ static void follow(struct editor *host, const struct catalog_charter *charter)
 	int r;
 
 	r = editor_register_open(host, &follower.stored, NULL);
-	old = r == 0 ? catalog_value_clone(follower.stored.entries) : NULL;
+	old = r == 0 ? catalog_value_clone(follower.stored.map) : NULL;
 	if (r == 0)
 		r = editor_inbox_each(host->dir, keep_contact, &follower);
-	for (size_t i = catalog_value_count(follower.stored.entries); r == 0 && i > 0; i--)
+	for (size_t i = catalog_value_count(follower.stored.map); r == 0 && i > 0; i--)
 		r = follow_entry(&follower, i - 1, now_s);
-	if (old != NULL && !catalog_value_equal(old, follower.stored.entries) &&
-	    editor_register_save(&follower.stored, NULL) != 0)
+	if (old != NULL && !catalog_value_equal(old, follower.stored.map) &&
+	    editor_state_save(&follower.stored, NULL) != 0)
 		r = -EIO;
 	if (r != 0)
 		node_log_line(host->log, NODE_LOG_WARNING, "cannot update editor/" FILE_NAME ": %s",
 			      node_error_words(r));
 	catalog_value_free(old);
-	editor_register_close(&follower.stored);
+	editor_state_close(&follower.stored);
 }
 
 void editor_register_tick(struct editor_register_follower *state, uint64_t now_ms)
@@ -231,9 +195,9 @@ void editor_register_tick(struct editor_register_follower *state, uint64_t now_m
 	const struct catalog_hash *head = catalog_charter_head(held->charter);
 
 	if ((!catalog_hash_equal(head, &state->head) || now_ms >= state->due_ms) &&
-	    pthread_mutex_trylock(&mutex) == 0) {
+	    pthread_mutex_trylock(&register_file.mutex) == 0) {
 		follow(state->host, held->charter);
-		pthread_mutex_unlock(&mutex);
+		pthread_mutex_unlock(&register_file.mutex);
 		state->head = *head;
 		state->due_ms = now_ms + FOLLOW_MS;
 	}

@@ -14,26 +14,20 @@
 #define TOOLS_EDITOR_SECRETARIAT_REGISTER_H
 
 #include "catalog/base/value.h"
+#include "tools/editor/account/state.h"
 #include "tools/editor/http/editor.h"
 
 #define EDITOR_REGISTER_PATH           "/council/members"
 #define EDITOR_REGISTER_ENTRIES_MAX    5000
 #define EDITOR_REGISTER_TEXT_BYTES_MAX 200 /* of other_title, phone and person */
 
-struct editor_register {
-	struct editor *host;
-	struct catalog_value *entries;
-};
-
 /* Lock and read the register.  Close it in every case. */
-int editor_register_open(struct editor *host, struct editor_register *ret_register,
+int editor_register_open(struct editor *host, struct editor_state *ret_register,
 			 struct node_error *ret_error);
-int editor_register_save(const struct editor_register *stored, struct node_error *ret_error);
-void editor_register_close(struct editor_register *stored);
 
 /* Set some fields of an entry, which is created if necessary.  fields is taken.  Also returns
  * -E2BIG if the register is full. */
-int editor_register_put(struct editor_register *stored, const char *name,
+int editor_register_put(struct editor_state *stored, const char *name,
 			struct catalog_value *fields);
 
 /* Whether an entry, which may be NULL, describes this member and not an unrelated candidate. */

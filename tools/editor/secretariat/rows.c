@@ -27,8 +27,8 @@
 #define COPY(field, text) snprintf(field, sizeof(field), "%s", text)
 
 const char *const editor_row_stage_names[EDITOR_ROW_STAGES] = {
-	"check",  "new_key", "rename",  "applied",  "taken",  "ready",      "uninvited",
-	"queued", "invited", "account", "proposed", "member", "publishing", "closed"};
+	"check",     "new_key", "rename",  "applied", "taken",    "ready",  "ended",      "unsaved",
+	"uninvited", "queued",  "invited", "account", "proposed", "member", "publishing", "closed"};
 
 static bool is_applicant(const struct editor_row *row)
 {
@@ -52,6 +52,11 @@ static int append(struct editor_rows *rows, struct editor_row *row)
 {
 	int r;
 
+	if (row->stage == EDITOR_ROW_READY &&
+	    catalog_value_get_bool(catalog_value_get(row->hosted, "custody"), "unsaved")) {
+		row->stage = EDITOR_ROW_UNSAVED;
+		row->is_waiting = false;
+	}
 	if (row->stage != EDITOR_ROW_CLOSED && has_failed(rows, row, row->email, NULL))
 		memcpy(row->undelivered, row->email, sizeof row->email);
 	if (row->undelivered[0] != '\0') {
@@ -99,12 +104,36 @@ static void examine_request(const struct editor_rows *rows,
 	row->stage = row->motion != NULL ? EDITOR_ROW_PROPOSED : EDITOR_ROW_NEW_KEY;
 }
 
+static int is_restored(const struct editor_account *account, void *unused)
+{
+	(void)unused;
+	return account->restored.start.wall_s != 0;
+}
+
+/* A member that has published through this host is already here, whatever its accounts are. */
+static void examine_move(const struct editor_rows *rows, const struct catalog_member *member,
+			 struct editor_row *row)
+{
+	struct editor_offer_tenant tenant;
+
+	row->may_move =
+		member->standing == CATALOG_STANDING_MEMBER &&
+		member->node_count + member->address_count == 0 &&
+		strcmp(row->name, rows->request->member) != 0 &&
+		catalog_value_get_text(row->hosted, "last_batch")[0] == '\0' &&
+		!catalog_value_get_bool(catalog_value_get(row->hosted, "custody"), "kept") &&
+		editor_offer_read(rows->request, row->name, &tenant, NULL) == 0 &&
+		(row->hosted != NULL || !tenant.exists) && editor_offer_is_vacant(&tenant);
+	if (row->may_move && editor_store_each(tenant.dir, is_restored, NULL, NULL) == 1)
+		row->stage = EDITOR_ROW_ENDED;
+}
+
 static int add_member(struct editor_rows *rows, const struct catalog_value *item)
 {
 	const char *name = catalog_value_get_text(item, "name");
 	const struct catalog_member *member =
 		catalog_charter_member_named(rows->request->charter, name);
-	const struct catalog_value *entry = catalog_value_get(rows->stored.entries, name);
+	const struct catalog_value *entry = catalog_value_get(rows->stored.map, name);
 	struct editor_offer_tenant tenant;
 	struct editor_row row;
 
@@ -122,7 +151,8 @@ static int add_member(struct editor_rows *rows, const struct catalog_value *item
 			tenant.has_accounts && tenant.enrolment.step != EDITOR_ENROLMENT_TAKEN;
 		examine_request(rows, &tenant.enrolment, &row);
 	}
-	row.is_waiting = row.stage == EDITOR_ROW_NEW_KEY;
+	examine_move(rows, member, &row);
+	row.is_waiting = row.stage <= EDITOR_ROW_ENDED;
 	row.needs = editor_needs_find(rows, &row);
 	return append(rows, &row);
 }
@@ -170,6 +200,8 @@ static enum editor_row_stage examine_invitation(const struct editor_rows *rows,
 		return EDITOR_ROW_RENAME;
 	if (editor_store_each(dir, is_used, NULL, NULL) == 1)
 		return EDITOR_ROW_ACCOUNT;
+	if (editor_store_each(dir, is_restored, NULL, NULL) == 1)
+		return EDITOR_ROW_ENDED;
 	return row->email[0] != '\0' && strcmp(catalog_value_get_text(rows->queued, row->name),
 					       row->email) == 0
 		       ? EDITOR_ROW_QUEUED
@@ -206,7 +238,7 @@ static int add_invitee(struct editor_rows *rows, const char *name,
 	else
 		row.stage = examine_invitation(rows, &row, entry, tenant.dir);
 	row.needs = row.stage == EDITOR_ROW_ACCOUNT ? editor_needs_named("keyless") : 0;
-	row.is_waiting = row.stage <= EDITOR_ROW_READY;
+	row.is_waiting = row.stage <= EDITOR_ROW_ENDED;
 	return append(rows, &row);
 }
 
@@ -291,7 +323,7 @@ static int add_all(struct editor_rows *rows)
 {
 	const struct catalog_value *members = catalog_value_get(rows->members, "members"),
 				   *hosted = catalog_value_get(rows->hosted, "members"),
-				   *entries = rows->stored.entries;
+				   *entries = rows->stored.map;
 	const char *name = "";
 	int r = 0;
 
@@ -342,7 +374,7 @@ int editor_rows_open(struct editor_request *request, struct editor_rows *ret_row
 
 void editor_rows_close(struct editor_rows *rows)
 {
-	editor_register_close(&rows->stored);
+	editor_state_close(&rows->stored);
 	catalog_value_free(rows->members);
 	catalog_value_free(rows->status);
 	catalog_value_free(rows->hosted);
@@ -366,7 +398,7 @@ const struct editor_row *editor_rows_find(const struct editor_rows *rows, const 
 const struct catalog_value *editor_rows_entry(const struct editor_rows *rows,
 					      const struct editor_row *row)
 {
-	const struct catalog_value *entry = catalog_value_get(rows->stored.entries, row->name);
+	const struct catalog_value *entry = catalog_value_get(rows->stored.map, row->name);
 	const struct catalog_member *member =
 		catalog_charter_member_named(rows->request->charter, row->name);
 
@@ -377,6 +409,8 @@ const struct catalog_value *editor_rows_entry(const struct editor_rows *rows,
 
 const char *editor_rows_audience(const struct editor_row *row)
 {
+	if (row->may_move && !row->has_editor && row->stage != EDITOR_ROW_ENDED)
+		return editor_row_stage_names[EDITOR_ROW_UNINVITED];
 	return editor_row_stage_names[row->stage == EDITOR_ROW_ACCOUNT ? EDITOR_ROW_INVITED
 								       : row->stage];
 }
@@ -395,6 +429,7 @@ bool editor_rows_may_invite(const struct editor_row *row)
 	return !is_applicant(row) && editor_outbox_is_address(row->email) &&
 	       (row->stage == EDITOR_ROW_UNINVITED || row->stage == EDITOR_ROW_INVITED ||
 		row->stage == EDITOR_ROW_ACCOUNT || row->stage == EDITOR_ROW_RENAME ||
+		row->stage == EDITOR_ROW_ENDED ||
 		(row->stage == EDITOR_ROW_MEMBER && row->has_editor));
 }
 
@@ -405,8 +440,8 @@ void editor_rows_describe(const struct editor_rows *rows, const struct editor_ro
 	const struct catalog_value *custody = catalog_value_get(row->hosted, "custody");
 	const char *contact =
 		row->email[0] != '\0' ? row->email : catalog_value_get_text(details, "contact");
-	const char *invited = catalog_value_get_text(
-		catalog_value_get(rows->stored.entries, row->name), "invited_email");
+	const char *invited = catalog_value_get_text(catalog_value_get(rows->stored.map, row->name),
+						     "invited_email");
 	struct editor_request *request = rows->request;
 	struct editor_application application;
 	struct editor_inbox_request item;
@@ -429,6 +464,7 @@ void editor_rows_describe(const struct editor_rows *rows, const struct editor_ro
 	node_view_flag(view, "has_editor", row->has_editor);
 	node_view_flag(view, "is_confirmed", row->is_confirmed);
 	node_view_flag(view, "is_asked", row->is_asked);
+	node_view_flag(view, "may_move", row->may_move && editor_outbox_is_address(row->email));
 	node_view_flag(view, "may_invite", editor_rows_may_invite(row));
 	node_view_text(view, "other_recipient",
 		       row->member == NULL && row->invited_s != 0 &&

@@ -18,6 +18,8 @@ enum editor_row_stage {
 	EDITOR_ROW_APPLIED,
 	EDITOR_ROW_TAKEN, /* another institution has the short name or the key */
 	EDITOR_ROW_READY,
+	EDITOR_ROW_ENDED,   /* a restore has ended its invitation */
+	EDITOR_ROW_UNSAVED, /* its kept key is in no off-site backup yet */
 	EDITOR_ROW_UNINVITED,
 	EDITOR_ROW_QUEUED, /* its invitation has not been sent yet */
 	EDITOR_ROW_INVITED,
@@ -43,6 +45,7 @@ struct editor_row {
 	bool is_confirmed; /* the fingerprint of key */
 	bool is_asked;     /* the applicant has yet to answer a question */
 	bool has_editor;   /* on this host, with an account or an offer */
+	bool may_move; /* a member without a node, which an invitation would bring to this host */
 	int64_t invited_s; /* 0: the register has sent no link */
 	/* Borrowed items of the node's answers, or NULL. */
 	const struct catalog_value *member, *hosted, *motion;
@@ -50,7 +53,7 @@ struct editor_row {
 
 struct editor_rows {
 	struct editor_request *request;
-	struct editor_register stored;
+	struct editor_state stored;
 	struct catalog_value *members, *status, *hosted, *council; /* the node's answers */
 	struct catalog_value *queued; /* the recipients of unsent invitations, by short name */
 	struct editor_row *items;

@@ -54,7 +54,9 @@ int editor_custody_read(const struct editor *editor, const char *member, const c
 	custody = catalog_value_get(answer, "custody");
 	waiting = catalog_value_get(custody, "waiting");
 	ret_custody->is_offered = catalog_value_get_bool(custody, "offered");
-	ret_custody->is_kept = catalog_value_get_bool(custody, "kept");
+	ret_custody->is_lost = catalog_value_get(custody, "lost") != NULL;
+	ret_custody->has_file = catalog_value_get_bool(custody, "kept");
+	ret_custody->is_kept = ret_custody->is_lost || ret_custody->has_file;
 	if (ret_custody->is_kept)
 		ret_custody->downloaded_s = catalog_value_get_int(custody, "downloaded", 0);
 	ret_custody->keeps_requested =
@@ -102,6 +104,9 @@ const char *editor_custody_explain(int r, const struct node_error *error)
 	if (r == -EINPROGRESS)
 		return NODE_WORDS("The server is still checking your earlier changes with other "
 				  "members. Try again in a few minutes.");
+	if (r == -ENOKEY || r == -EKEYREJECTED)
+		return NODE_WORDS("Your host cannot open your key. Ask its operator to restore it, "
+				  "or request a new key.");
 	if (r != -EPERM)
 		return NULL;
 	if (node_error_is(error, NODE_CUSTODY_TOO_MANY_BATCHES))

@@ -11,6 +11,8 @@
 struct editor_custody {
 	bool is_offered;      /* the host creates new keys */
 	bool is_kept;         /* it signs with the key in the charter */
+	bool is_lost;         /* it should, but cannot; this implies is_kept */
+	bool has_file;        /* of that key, even if it does not open */
 	bool keeps_requested; /* it has the key that the council is asked to adopt */
 	int64_t downloaded_s; /* of the kept key; 0: never */
 };

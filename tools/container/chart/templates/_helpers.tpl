@@ -5,6 +5,7 @@
 {{- if ne (empty .join.url) (empty .join.as) }}{{ fail "set both join.url and join.as, or neither" }}{{ end }}
 {{- if not (or .join.url .keysSecret) }}{{ fail "set keysSecret or join.url" }}{{ end }}
 {{- if and .filesQuota (ne (toString .filesQuota) "0") (not .inbox) }}{{ fail "filesQuota requires inbox" }}{{ end }}
+{{- if ne (empty .backupTo) (empty .backupSecret) }}{{ fail "set both backupTo and backupSecret, or neither" }}{{ end }}
 {{- with .mail }}
 {{- if ne (empty .server) (empty .from) }}{{ fail "set both mail.server and mail.from, or neither" }}{{ end }}
 {{- if ne (empty .user) (empty .passwordSecret) }}{{ fail "set both mail.user and mail.passwordSecret, or neither" }}{{ end }}

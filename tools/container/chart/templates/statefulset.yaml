@@ -12,8 +12,14 @@
 {{- include "fedcat.set" (list $trusted "FEDCAT_" (dict "charter-file" "/run/secrets/fedcat/charter"
   "member-key-file" "/run/secrets/fedcat/member.key" "node-key-file" "/run/secrets/fedcat/node.key")) }}
 {{- end }}
+{{- $offsite := dict }}
+{{- with $v.backupTo }}
+{{- $offsite = dict "BACKUP_TO" . "RESTIC_REPOSITORY" . "RESTIC_CACHE_DIR" "/tmp/restic" "POD" $trusted.POD
+  "OFFSITE_SETTINGS" "/run/secrets/backup/settings" "OFFSITE_PLATFORM" "chart"
+  "OFFSITE_HOSTS" (list $v.host $v.editorHost $v.peers.address | compact | join " ") }}
+{{- end }}
 {{- $prepare := merge (dict "MAINTENANCE" ($v.maintenance | ternary "yes" "no")
-  "RESTORE_NEXT_STEP" "To start the node, end the maintenance.") $trusted }}
+  "RESTORE_NEXT_STEP" "To start the node, end the maintenance.") $trusted $offsite }}
 
 {{- $node := deepCopy $trusted }}
 {{- include "fedcat.set" (list $node "FEDCAT_" (dict "http" "0.0.0.0:7480" "http-open" "yes" "behind-tls" "yes"
@@ -64,6 +70,9 @@ spec:
             - {name: backup, mountPath: /backup}
             {{- if not $v.join.url }}
             - {name: secrets, mountPath: /run/secrets/fedcat, readOnly: true}
+            {{- end }}
+            {{- if $v.backupTo }}
+            - {name: backup-secret, mountPath: /run/secrets/backup, readOnly: true}
             {{- end }}
       containers:
         # This container checks the volume too, because it can restart without the init container.
@@ -131,14 +140,26 @@ spec:
         # Seven nightly backups, which contain the keys, and a weekly audit.  Also passes the charter to the editor.
         # A CronJob on another machine could not mount the node's volume.
         - name: backup
-          command: [sh, -c, "relay-files & audit-weekly & exec backup-nightly /backup"]
-          {{- include "fedcat.container" (list . "backup" $trusted) | nindent 10 }}
+          command: [sh, -c, "relay-files & audit-weekly & {{ if $v.backupTo }}backup-offsite copy /backup/offsite & {{ end }}exec backup-nightly /backup"]
+          {{- include "fedcat.container" (list . "backup" (merge (dict "BACKUP_TO" $v.backupTo) $trusted)) | nindent 10 }}
             - {name: data, mountPath: /var/lib/fedcat}
             - {name: backup, mountPath: /backup}
             {{- if not $v.join.url }}
             - {name: secrets, mountPath: /run/secrets/fedcat, readOnly: true}
             {{- end }}
+        {{- if $v.backupTo }}
+        - name: offsite
+          command: [backup-offsite, upload, /backup/offsite]
+          {{- include "fedcat.container" (list . "offsite" $offsite) | nindent 10 }}
+            - {name: backup, mountPath: /backup/offsite, subPath: offsite, readOnly: true}
+            - {name: data, mountPath: /var/lib/fedcat/offsite, subPath: offsite}
+            - {name: backup-secret, mountPath: /run/secrets/backup, readOnly: true}
+        {{- end }}
       volumes:
+        {{- with $v.backupSecret }}
+        - {name: offsite-tmp, emptyDir: {}}
+        - {name: backup-secret, secret: {secretName: {{ quote . }}, defaultMode: 0440}}
+        {{- end }}
         {{- range list "node" "editor" "harvester" "scanner" "links" "backup" }}
         - {name: {{ . }}-tmp, emptyDir: {}}
         {{- end }}

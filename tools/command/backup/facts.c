@@ -1,0 +1,106 @@
+#include "tools/command/backup/facts.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <sodium.h>
+
+#include "catalog/ledger/charter/armour.h"
+#include "catalog/ledger/charter/join.h"
+#include "node/home/services.h"
+#include "node/hosting/custody.h"
+#include "tools/command/operate/running.h"
+#include "tools/command/operate/tree.h"
+
+#define FACTS "offsite/facts"
+
+/* The tag is on the recovery sheet, so neither the admission nor a new key may change it. */
+static int append_tag(const char *backup, const struct tools_keys *keys,
+		      struct catalog_buffer *text)
+{
+	const struct catalog_hash *federation = catalog_charter_federation(keys->charter);
+	const struct catalog_member *member = keys->member;
+	char id[CATALOG_HASH_HEX_BYTES], node[CATALOG_HASH_HEX_BYTES];
+	struct catalog_buffer armour = {0}, request = {0};
+	struct catalog_member applicant;
+
+	if (member == NULL && tools_tree_read(backup, NODE_DATADIR_JOINING, &armour) == 0 &&
+	    catalog_armour_read("JOIN REQUEST", catalog_buffer_span(&armour), &request) == 0 &&
+	    catalog_join_read(catalog_buffer_span(&request), federation, &applicant) == 0)
+		member = &applicant;
+	catalog_buffer_close(&armour);
+	catalog_buffer_close(&request);
+	catalog_hash_to_hex(federation, id);
+	sodium_bin2hex(node, sizeof node, keys->node_key.bytes, 8); /* for a mirror */
+	return catalog_buffer_print(text, "tag fedcat-%.16s-%s\n", id,
+				    member != NULL ? member->name : node);
+}
+
+static int append_lost(const struct tools_call *call, const char *dir, struct catalog_buffer *text)
+{
+	struct catalog_value *answer = NULL;
+	const struct catalog_value *lost;
+	int r = 0;
+
+	(void)tools_running_ask(dir, "hosted", &answer, &(struct node_error){0}); /* or NULL */
+	lost = catalog_value_get(answer, "lost");
+	if (lost == NULL && tools_tree_check_absent(dir, NULL, NODE_HOSTING_CUSTODY_DIR, NULL) != 0)
+		r = catalog_buffer_print(text, "unchecked-keys\n");
+	for (size_t i = 0; r == 0 && i < catalog_value_count(lost); i++) {
+		const char *member,
+			*problem = catalog_value_text(catalog_value_at(lost, i, &member));
+
+		if (problem == NULL || strcmp(problem, "unlisted") == 0)
+			continue;
+		r = catalog_buffer_print(text, "lost-key %s\n", member);
+		if (!call->json)
+			tools_terminal_say(&call->err,
+					   "Warning: the kept key of %s is missing or does not "
+					   "open; see 'fedcat doctor'.",
+					   member);
+	}
+	catalog_value_free(answer);
+	return r;
+}
+
+int tools_facts_write(const struct tools_call *call, const char *dir, const char *backup,
+		      const struct tools_keys *keys, int64_t verified_s,
+		      struct node_error *ret_error)
+{
+	struct catalog_buffer text = {0};
+	int r = catalog_buffer_print(&text, "verified %" PRId64 "\n", verified_s);
+
+	if (r == 0)
+		r = append_tag(backup, keys, &text);
+	if (r == 0)
+		r = append_lost(call, dir, &text);
+	if (r == 0)
+		r = tools_tree_write(backup, FACTS, catalog_buffer_span(&text));
+	catalog_buffer_close(&text);
+	return r == 0 ? 0
+		      : node_error_set(ret_error, r, "cannot write %s/" FACTS ": %s", backup,
+				       node_error_words(r));
+}
+
+int64_t tools_facts_verified(const char *backup)
+{
+	char line[24];
+
+	(void)node_services_read(backup, FACTS, line, sizeof line); /* or "" */
+	return strtoll(line + strcspn(line, " "), NULL, 10);
+}
+
+bool tools_facts_has_lost_key(const char *backup, const char *member)
+{
+	char line[CATALOG_MEMBER_NAME_BYTES_MAX + sizeof "lost-key \n"];
+	struct catalog_buffer text = {0};
+	bool has;
+
+	(void)snprintf(line, sizeof line, "lost-key %s\n", member); /* it fits */
+	has = tools_tree_read(backup, FACTS, &text) == 0 && text.len > 0 &&
+	      memmem(text.bytes, text.len, line, strlen(line)) != NULL;
+	catalog_buffer_close(&text);
+	return has;
+}

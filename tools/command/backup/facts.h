@@ -1,0 +1,25 @@
+/* tools/command/backup/facts.h - the file in which a backup describes itself, for the next backup
+ * and for fedcat-offsite, which sees nothing else of the node.  For example:
+ *
+ *   verified 1798761600               when all attached files were last read
+ *   tag fedcat-3f9c1a7be02d4c55-nbs   the federation and member, which mark the node's snapshots
+ *   lost-key museum                   this member's kept key is missing or damaged
+ *   unchecked-keys                    fedcatd was not running, so no key was decrypted
+ */
+#ifndef TOOLS_COMMAND_BACKUP_FACTS_H
+#define TOOLS_COMMAND_BACKUP_FACTS_H
+
+#include "tools/command/operate/keys.h"
+
+/* Describe a new backup of the node in dir, and warn of each lost key.  Returns 0, or an error with
+ * a message. */
+int tools_facts_write(const struct tools_call *call, const char *dir, const char *backup,
+		      const struct tools_keys *keys, int64_t verified_s,
+		      struct node_error *ret_error);
+
+/* The time of "verified"; 0 if it is unknown. */
+int64_t tools_facts_verified(const char *backup);
+
+bool tools_facts_has_lost_key(const char *backup, const char *member);
+
+#endif

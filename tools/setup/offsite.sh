@@ -1,0 +1,85 @@
+# shellcheck shell=bash disable=SC2154 # tools/setup/main.sh defines the shared variables
+# Turns on off-site backups.  Their settings are outside the node directory, so that no service can read them and
+# delete the snapshots.
+
+offsite_file=/etc/fedcat-offsite.env offsite_backup=/var/backups/fedcat-offsite/latest old_repository=''
+
+offsite_setting() {
+	[[ ! -r $offsite_file ]] ||
+		sed -nE "s/\r\$//; s/^(export +)?$1=//; T; s/^([\"'])(.*)\\1\$/\\2/; p" "$offsite_file" | tail -n 1
+}
+
+offsite() { OFFSITE_SETTINGS=$offsite_file "$@"; }
+
+read_offsite_settings() {
+	if is_given no-services; then offsite_file=$dir-offsite/settings offsite_backup=$dir-offsite/latest; fi
+	old_repository=$(offsite_setting RESTIC_REPOSITORY)
+	default backup-to "$old_repository"
+}
+
+# Print the settings file with the repository, its credentials from the environment, and a password.
+offsite_settings() {
+	local name names secret=${RESTIC_PASSWORD-} RESTIC_REPOSITORY=${value[backup-to]}
+	local -A prefixes=([s3]=AWS [b2]=B2 [azure]=AZURE [gs]=GOOGLE [swift]='OS|ST' [rclone]=RCLONE [rest]=RESTIC_REST)
+	name=${RESTIC_REPOSITORY%%:*}
+	names=$(echo RESTIC_REPOSITORY && compgen -e | grep -E "^((${prefixes[${name:-none}]:-none})_|OFFSITE_KEEP_DAYS$)") || :
+	[[ ! -r $offsite_file ]] || grep -vE "^(export +)?(${names//$'\n'/|})=" "$offsite_file" || :
+	for name in $names; do echo "$name='${!name}'"; done
+	[[ -z $(offsite_setting RESTIC_PASSWORD) ]] || return 0
+	[[ -z ${RESTIC_PASSWORD_FILE-} ]] || secret=$(<"$RESTIC_PASSWORD_FILE")
+	echo "RESTIC_PASSWORD='${secret:-$(od -An -N16 -tx2 /dev/urandom | xargs | tr ' ' -)}'"
+}
+
+is_offsite_changed() { is_given backup-to || [[ ${value[backup-to]} != "$old_repository" ]]; }
+
+# The settings are stored only if they open the repository, so a mistake never fixes a wrong password.
+prepare_repository() {
+	local stored text
+	is_offsite_changed && [[ ${value[backup-to]}$old_repository ]] || return 0
+	[[ -z ${value[backup-to]} ]] || hash restic 2>/dev/null || unmet "restic is not installed; install it, or omit --backup-to"
+	stored=$(offsite_setting RESTIC_PASSWORD)
+	[[ -z $stored || ${RESTIC_PASSWORD:-$stored} == "$stored" ]] ||
+		fail refused "$offsite_file has another password, which is never replaced; unset RESTIC_PASSWORD, or edit the file"
+	[[ -d ${offsite_backup%/*} ]] || must mkdir -p -m 700 "${offsite_backup%/*}"
+	echo "Write $offsite_file"
+	if is_given dry-run; then return; fi
+	text=$(offsite_settings)
+	write_file "$offsite_file.new" 600 <<<"$text"
+	if [[ ${value[backup-to]} ]] && ! text=$(OFFSITE_SETTINGS=$offsite_file.new fedcat-offsite init 2>&1); then
+		rm -f "$offsite_file.new"
+		fail failed "${text#fedcat-offsite: }; check --backup-to, and give its credentials and any existing \
+RESTIC_PASSWORD as environment variables"
+	fi
+	mv -f "$offsite_file.new" "$offsite_file"
+	[[ ${value[backup-to]} == "$old_repository" || ! -d $dir ]] || as_owner rm -f "$dir"/{watch/offsite,offsite/{keys,upload.result}}
+}
+
+upload_backup() {
+	if ! is_given no-services; then
+		must systemctl enable --quiet --now fedcat-offsite.timer
+		run systemctl start fedcat-offsite.service
+		return
+	fi
+	add_step "Run this every 15 minutes:" "$(quote flock "${offsite_backup%/*}" fedcat backup "$offsite_backup" --dir "$dir") && \
+$(quote env FEDCAT_DIR="$dir" OFFSITE_SETTINGS="$offsite_file" fedcat-offsite upload "$offsite_backup")"
+	run fedcat backup "$offsite_backup" >/dev/null && offsite run fedcat-offsite upload "$offsite_backup"
+}
+
+set_up_offsite() {
+	if [[ -z ${value[backup-to]} ]]; then
+		[[ -z $old_repository ]] || is_given no-services || must systemctl disable --quiet --now fedcat-offsite.timer
+		! is_given backup-to || must as_owner rm -f "$dir/watch/offsite"
+		[[ ${value[custody]-} != on && ! -e $dir/watch/offsite ]] ||
+			add_step "No backup leaves this machine. To send one elsewhere every 15 minutes, repeat the command with \
+--backup-to REPOSITORY."
+		return
+	fi
+	is_offsite_changed || [[ $is_moving || ! -e $dir/offsite/keys ]] || return 0
+	[[ -d $dir/offsite ]] || must as_owner mkdir -m 700 "$dir/offsite"
+	must fedcat doctor --watch offsite=on "${dir_option[@]}" >/dev/null
+	if ! upload_backup || ! offsite run fedcat-offsite try "$offsite_backup"; then
+		add_step "The first off-site backup FAILED. See 'fedcat doctor' and the messages above, and repeat the command."
+	elif ! is_given dry-run; then
+		steps+=($'Print or copy the following sheet.\n\n'"$(offsite fedcat-offsite sheet "$offsite_backup")")
+	fi
+}
