@@ -178,6 +178,9 @@ static void take_place(struct gossip_node *node, struct gossip_link *link,
 	ours = gossip_compare_place(&node->logs[log]);
 	known = gossip_pull_known(node->pull, link->id, log);
 	gossip_compare_note(known, place->target, place->held, place->attested_s);
+	/* A peer whose clock was behind may have discarded an attestation that it once had. */
+	if (known->target == place->target)
+		known->attested_s = place->attested_s;
 	gossip_step_look(node, log);
 	known->is_forked |= place->is_forked;
 	/* One size and two roots: the peer must see ours, and we shall see its. */

@@ -41,6 +41,8 @@
 #define DISPUTE_SEED    440  /* a node restarts with a forked log, which a rotation then repairs */
 #define CUT_OFF_SEED    16   /* a disconnected seat casts the last vote for a suspension */
 #define RIVAL_SEED      5079 /* a checkpoint is verified before its sender's rival amendment */
+#define PRUNED_SEED     20231 /* a log is rolled back to a checkpoint that has been pruned since */
+#define DOUBT_SEED      20262 /* a node with a slow clock discards a log's last attestation */
 #define CONTROL_SEED    12  /* fails without the ballots, and without the rotation record */
 #define SHRINK_RUNS_MAX 400
 #define SHRINK_S_MAX    300
@@ -304,6 +306,8 @@ static int run_all(struct task *task)
 	if (task->is_twice && task->count == TEST_SEEDS) {
 		run_seed(task, CUT_OFF_SEED, result);
 		run_seed(task, RIVAL_SEED, result);
+		run_seed(task, PRUNED_SEED, result);
+		run_seed(task, DOUBT_SEED, result);
 		task->lacks_years = true; /* these seeds depend on their exact schedules */
 		run_seed(task, BUSY_SEED, result);
 		run_seed(task, FORK_SEED, result);

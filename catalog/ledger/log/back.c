@@ -317,6 +317,9 @@ static int check_view(struct back *back)
 	    catalog_entry_decode_state(entry.body, &state) == 0 &&
 	    !catalog_hash_equal(&state.view_root, &status->view_root))
 		r = -ENODATA;
+	/* The state entry has been pruned since, and with it perhaps entries of its view. */
+	if (r == -ENOENT && back->size == status->settled)
+		r = -ENODATA;
 	catalog_buffer_close(&bytes);
 	return r == -ENOENT ? 0 : r;
 }
