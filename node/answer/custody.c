@@ -316,6 +316,11 @@ int node_custody_open(const struct node_control_options *options,
 	if (r == 0)
 		r = node_hosting_custody_read(options->dir, member->name, &member->key, ret_kept,
 					      ret_error);
+	if (r == -EBADMSG)
+		return node_error_set(
+			ret_error, -EKEYREJECTED,
+			"the kept key of %s is damaged; ask the host's operator to restore it",
+			member->name);
 	if (r == -ENOENT)
 		return node_error_set(ret_error, -ENOKEY,
 				      "this host does not keep the key of %s; sign with the "

@@ -21,7 +21,9 @@ grep -qxF "Build-Depends-Indep: $manual" "$srcdir/debian/control" || fail "debia
 
 # dpkg-shlibdeps finds the libraries.  Every other package that the programs need at run time must be named.
 for package in $(awk '$1 == "run" && $2 !~ /^z?lib/ {print $2}' "$srcdir/tools/packages"); do
-	grep -qE "^Depends:.* $package(,|\$)" "$srcdir/debian/control" || fail "debian/control does not depend on $package"
+	field=Depends
+	[ "$package" != restic ] || field=Recommends # only off-site backups need it
+	grep -qE "^$field:.* $package(,|\$)" "$srcdir/debian/control" || fail "debian/control does not depend on $package"
 done
 
 version=$(sed -n 's/^AC_INIT(\[fedcat\], \[\(.*\)\])$/\1/p' "$srcdir/configure.ac")

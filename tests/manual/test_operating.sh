@@ -3,7 +3,7 @@
 set -euo pipefail
 : "${srcdir:?}" "${top_builddir:?}"
 pages='installation containers configuration networking reverse-proxy backup monitoring troubleshooting
-	mail charter keys hosting takedown ../security'
+	host-loss mail charter keys hosting takedown ../security'
 # shellcheck source=tests/manual/lib.sh
 . "$srcdir/tests/manual/lib.sh"
 prepare
@@ -188,6 +188,7 @@ editor/review/test_revoked.py fedcat revoked --sign DIGEST
 editor/review/test_revoked.py fedcat revoked --dismiss DIGEST
 cli/operate/test_confirm.sh fedcat confirm moh=1204 uni=1198
 integration/test_setup_proxy.sh sudo fedcat setup
+editor/usual/test_usual.py sudo AWS_ACCESS_KEY_ID=... AWS_SECRET_ACCESS_KEY=... fedcat setup --backup-to s3:https://storage.example.org/moh
 integration/test_container.sh sudo make install && sudo systemd-sysusers && sudo systemd-tmpfiles --create
 cli/hosted/test_via.sh fedcat join https://data.example.org --as "ngo=Water Network,country=MW" --hosted
 cli/hosted/test_via.sh fedcat publish wells.csv --via https://data.example.org

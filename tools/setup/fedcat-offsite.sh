@@ -63,7 +63,7 @@ run_restic() {
 # The cause of restic's failure, in one line of ASCII.  Monitoring shows it, so it has no URL.
 cause() {
 	{ grep -m 1 -E 'Fatal|locked|^error' <<<"$output" || tail -n 1 <<<"${output:-restic did not finish in time}"; } |
-		sed -E 's#[a-z0-9:]+://[^ ]*#the repository#g; s/^Fatal: //' | tr -cd ' -~' | tr '\042\134' "'/" | cut -c -300
+		sed -E 's#[a-z0-9:]+://[^ "]*#the repository#g; s/^Fatal: //' | tr -cd ' -~' | tr '\042\134' "'/" | cut -c -300
 }
 
 init() {
@@ -107,7 +107,7 @@ expire() {
 	today=$(date -u +%F)
 	[[ $days != 0 && $(cat "$node/offsite/expired" 2>/dev/null) != "$today" ]] || return 0
 	if grep -qE '^(lost-key|unchecked-keys)' offsite/facts; then
-		echo "No snapshot expires, because a kept key is damaged or fedcatd was not running to check the keys."
+		sed -n 's/^lost-key \(.*\)/No snapshot expires, because the kept key of \1 is damaged./p' offsite/facts
 		return
 	fi
 	run_restic forget --tag "$tag" --group-by '' --keep-within 1d --keep-daily "$days" --prune && save expired <<<"$today"
@@ -193,6 +193,11 @@ $variables
 5. Start the node, and delete the directory "recovered" once it works:
 
     $start
+
+If a kept key is damaged, list the snapshots with "restic snapshots --tag $tag".
+Stop the node, and repeat steps 2 and 3 with an earlier ID instead of "latest".
+
+The backups do not contain the spare council key. It is kept at: ______________
 
 Passphrase of the keys, if you have run 'fedcat key encrypt': ______________
 

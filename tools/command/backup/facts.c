@@ -14,7 +14,8 @@
 #include "tools/command/operate/running.h"
 #include "tools/command/operate/tree.h"
 
-#define FACTS "offsite/facts"
+#define FACTS     "offsite/facts"
+#define SPARE_KEY "council-spare.key"
 
 /* The tag is on the recovery sheet, so neither the admission nor a new key may change it. */
 static int append_tag(const char *backup, const struct tools_keys *keys,
@@ -76,12 +77,37 @@ int tools_facts_write(const struct tools_call *call, const char *dir, const char
 		r = append_tag(backup, keys, &text);
 	if (r == 0)
 		r = append_lost(call, dir, &text);
+	if (r == 0 && tools_tree_check_absent(dir, NULL, SPARE_KEY, NULL) != 0)
+		r = catalog_buffer_print(&text, "omitted " SPARE_KEY "\n");
 	if (r == 0)
 		r = tools_tree_write(backup, FACTS, catalog_buffer_span(&text));
 	catalog_buffer_close(&text);
 	return r == 0 ? 0
 		      : node_error_set(ret_error, r, "cannot write %s/" FACTS ": %s", backup,
 				       node_error_words(r));
+}
+
+void tools_facts_warn(const struct tools_call *call, const char *backup, bool is_new_machine)
+{
+	struct catalog_buffer text = {0};
+	char *rest, *line = NULL;
+
+	if (tools_tree_read(backup, FACTS, &text) == 0 && catalog_buffer_append(&text, "", 1) == 0)
+		line = strtok_r((char *)text.bytes, "\n", &rest);
+	for (; line != NULL; line = strtok_r(NULL, "\n", &rest))
+		if (strncmp(line, "lost-key ", strlen("lost-key ")) == 0)
+			tools_terminal_say(
+				&call->err,
+				"Warning: this backup has no usable kept key of %s. Unless it has "
+				"been repaired, restore an earlier backup over this node.",
+				line + strlen("lost-key "));
+		else if (strcmp(line, "omitted " SPARE_KEY) == 0 && is_new_machine)
+			tools_terminal_say(&call->err,
+					   "Warning: " SPARE_KEY
+					   " was still on the old machine, and backups never "
+					   "contain it. If you have no copy, replace its seat with "
+					   "'fedcat charter propose --council'.");
+	catalog_buffer_close(&text);
 }
 
 int64_t tools_facts_verified(const char *backup)

@@ -22,4 +22,7 @@ int64_t tools_facts_verified(const char *backup);
 
 bool tools_facts_has_lost_key(const char *backup, const char *member);
 
+/* After a restore, warn of the keys that the backup is known to lack. */
+void tools_facts_warn(const struct tools_call *call, const char *backup, bool is_new_machine);
+
 #endif

@@ -79,6 +79,7 @@
 #include "node/peer/seen.h"
 #include "tools/command/backup/backup.h"
 #include "tools/command/backup/custody.h"
+#include "tools/command/backup/facts.h"
 #include "tools/command/backup/files.h"
 #include "tools/command/backup/generations.h"
 #include "tools/command/backup/later.h"
@@ -718,6 +719,7 @@ static void tell_decisions(const struct restore *restore)
 			restore->has_kept_mail
 				? "The mail queue was kept, except for their invitations."
 				: "Any queued mail is there too, and will not be sent.");
+	tools_facts_warn(restore->call, restore->from, restore->was_empty);
 	if (!restore->later.has_entries && !node_via_is_hosted(restore->dir))
 		tools_terminal_say(t,
 				   "Later withdrawals, erasures and other changes to listings are "
