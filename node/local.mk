@@ -91,6 +91,8 @@ libnode_a_SOURCES = \
 	%D%/source/merge.c %D%/source/merge.h %D%/source/merge_defaults.c \
 	%D%/source/merge_edits.c \
 	%D%/source/gate_holds.c %D%/source/gate_holds.h \
+	%D%/source/hold.c %D%/source/hold.h \
+	%D%/source/wording.c %D%/source/wording.h \
 	%D%/source/derived.c %D%/source/derived.h \
 	%D%/error.c %D%/error.h \
 	%D%/file.c %D%/file.h \

@@ -8,6 +8,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
+#include "catalog/vocabulary/attached.h"
 
 #define PADDING_MAX      32  /* empty columns that get a field */
 #define COMMENT_ROWS_MAX 100 /* frictionless compares no header below this row */
@@ -18,6 +19,25 @@ static const char *find_word(const char *const *words, size_t count, const char 
 		if (strcmp(words[i], text) == 0)
 			return words[i];
 	return NULL;
+}
+
+/* The steward may have corrected the types of an attached file. */
+static const struct catalog_value *corrected(const struct catalog_value *distribution,
+					     const struct catalog_value *columns)
+{
+	const struct catalog_value *stated = catalog_value_get(
+		catalog_value_get(catalog_value_get(distribution, "extra"), "schema"), "fields");
+	struct catalog_attached file;
+	bool is_same =
+		columns != NULL && catalog_value_type(stated) == CATALOG_VALUE_LIST &&
+		catalog_value_count(stated) == catalog_value_count(columns) &&
+		catalog_attached_parse(catalog_value_get_text(distribution, "downloadURL"), &file);
+
+	for (size_t i = 0; is_same && i < catalog_value_count(columns); i++)
+		is_same = strcmp(catalog_value_get_text(catalog_value_at(stated, i, NULL), "name"),
+				 catalog_value_get_text(catalog_value_at(columns, i, NULL),
+							"name")) == 0;
+	return is_same ? stated : columns;
 }
 
 bool catalog_export_table_read(const struct catalog_value *distribution,
@@ -31,7 +51,7 @@ bool catalog_export_table_read(const struct catalog_value *distribution,
 		return false;
 	ret_table->format =
 		find_word(formats, COUNT(formats), catalog_value_get_text(scan->table, "format"));
-	ret_table->columns = catalog_scanned_columns(scan);
+	ret_table->columns = corrected(distribution, catalog_scanned_columns(scan));
 	return true;
 }
 

@@ -3,8 +3,10 @@
 #include <stdbool.h>
 #include <stddef.h>
 #include <string.h>
+#include <strings.h>
 
 #include "catalog/base/count.h"
+#include "catalog/base/heading.h"
 #include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/wordlist.h"
@@ -17,7 +19,8 @@
 #define EU_PUBLIC "http://publications.europa.eu/resource/authority/access-right/PUBLIC"
 
 extern const struct catalog_wordlist catalog_list_access_embargoed, catalog_list_access_restricted,
-	catalog_list_access_closed, catalog_list_access_values;
+	catalog_list_access_closed, catalog_list_access_values, catalog_list_release_yes,
+	catalog_list_release_no;
 
 static bool is_value(const char *text, size_t len, const char *kind)
 {
@@ -92,6 +95,43 @@ unsigned catalog_access_strictness(const char *text)
 	char access = catalog_access_read(text);
 
 	return access == '\0' ? 0 : 1 + (unsigned)(strchr(order, access) - order);
+}
+
+bool catalog_access_is_limited(const char *text)
+{
+	char level = catalog_access_read(text);
+
+	return level == 'r' || level == 'c';
+}
+
+bool catalog_access_is_yes_or_no(const char *text)
+{
+	char word[CATALOG_HEADING_BYTES_MAX + 1];
+
+	catalog_heading_normalise(text, strlen(text), word);
+	return (strlen(word) <= 1 && strlen(text) <= strlen("✔️")) ||
+	       catalog_wordlist_has(&catalog_list_release_yes, word) ||
+	       catalog_wordlist_has(&catalog_list_release_no, word);
+}
+
+static bool is_entry(const char *text, const struct catalog_wordlist *list)
+{
+	for (size_t i = 0; i < list->count; i++)
+		if (strcasecmp(text, list->entries[i].word) == 0)
+			return true;
+	return false;
+}
+
+bool catalog_access_has_wording(const char *text)
+{
+	char level = catalog_access_read(text);
+
+	if (level == '\0')
+		return text != NULL && strstr(text, ". ") != NULL;
+	return !catalog_access_is_yes_or_no(text) && !is_value(text, strlen(text), "closed") &&
+	       !is_entry(text, &catalog_list_access_restricted) &&
+	       !is_entry(text, &catalog_list_access_closed) &&
+	       (level == 'u' || catalog_url_check(text) != 0);
 }
 
 static bool is_restriction(const struct catalog_value *rights)

@@ -13,6 +13,15 @@ char catalog_access_read(const char *text);
 /* Return the access level as a rank: 0 is public, and higher is stricter. */
 unsigned catalog_access_strictness(const char *text);
 
+/* Whether a text says that access is restricted or closed, and not only embargoed. */
+bool catalog_access_is_limited(const char *text);
+
+/* Whether a text is only "yes", "no" or a mark, whose meaning depends on its heading. */
+bool catalog_access_is_yes_or_no(const char *text);
+
+/* Whether a text says more than yes, no or an access level, as "Public, no AI training" does. */
+bool catalog_access_has_wording(const char *text);
+
 /* Whether a distribution has access rights of its own that are not clearly public. */
 bool catalog_access_restricts_file(const struct catalog_value *distribution);
 

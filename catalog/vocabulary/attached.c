@@ -5,6 +5,7 @@
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #include <unicode/uchar.h>
 
@@ -141,6 +142,20 @@ bool catalog_attached_parse(const char *url, struct catalog_attached *ret_file)
 	return strlen(ret_file->name) == len && memcmp(ret_file->name, name, len) == 0;
 }
 
+const char *catalog_attached_label(const struct catalog_value *distribution, const char *name)
+{
+	const char *title = catalog_value_get_text(catalog_value_get(distribution, "title"), "und");
+	const char *own = strrchr(title, '.'), *other = strrchr(name, '.');
+	size_t len = strlen(title);
+
+	return len > 0 && len < CATALOG_ATTACHED_LABEL_BYTES && title[0] != '.' &&
+			       strpbrk(title, "/\\") == NULL &&
+			       catalog_utf8_is_text(title, len, false) &&
+			       strcasecmp(own != NULL ? own : "", other != NULL ? other : "") == 0
+		       ? title
+		       : name;
+}
+
 bool catalog_attached_read(const char *id, const struct catalog_value *distribution,
 			   struct catalog_attached *ret_file)
 {
@@ -157,6 +172,8 @@ bool catalog_attached_read(const char *id, const struct catalog_value *distribut
 	if (strcmp(key, file.key) != 0)
 		return false;
 	memcpy(file.sha256, digest.hex, sizeof file.sha256);
+	(void)snprintf(file.label, sizeof file.label, "%s",
+		       catalog_attached_label(distribution, file.name)); /* it fits */
 	file.size = catalog_value_get_int(distribution, "byteSize", -1);
 	if (ret_file != NULL)
 		*ret_file = file;

@@ -24,14 +24,16 @@
 #include "catalog/base/url.h"
 #include "catalog/base/value.h"
 
-#define CATALOG_ATTACHED_PATH       "/files/"
-#define CATALOG_ATTACHED_NAME_BYTES 161 /* with the NUL */
-#define CATALOG_ATTACHED_BYTES_MAX  ((int64_t)50 * 1000 * 1000)
-#define CATALOG_ATTACHED_COUNT_MAX  20 /* files of one listing */
+#define CATALOG_ATTACHED_PATH        "/files/"
+#define CATALOG_ATTACHED_NAME_BYTES  161 /* with the NUL */
+#define CATALOG_ATTACHED_LABEL_BYTES 256
+#define CATALOG_ATTACHED_BYTES_MAX   ((int64_t)50 * 1000 * 1000)
+#define CATALOG_ATTACHED_COUNT_MAX   20 /* files of one listing */
 
 struct catalog_attached {
 	char key[CATALOG_HASH_HEX_BYTES]; /* lower-case hexadecimal, like sha256 */
 	char name[CATALOG_ATTACHED_NAME_BYTES];
+	char label[CATALOG_ATTACHED_LABEL_BYTES]; /* see catalog_attached_label() */
 	char sha256[CATALOG_HASH_HEX_BYTES];
 	int64_t size; /* -1 if the distribution states none */
 };
@@ -43,6 +45,10 @@ void catalog_attached_key(const char *id, char ret_key[CATALOG_HASH_HEX_BYTES]);
  * of all scripts stay, and a long name keeps its extension.  ret_name is always set.  Returns 0, or
  * -EPERM for HTML, SVG and executables (catalog/data/refused_files.txt). */
 int catalog_attached_name(const char *given, char ret_name[CATALOG_ATTACHED_NAME_BYTES]);
+
+/* The name under which a file is shown and saved: its title, if that is a file name with the
+ * extension of the sanitised name, or else that name.  The result is borrowed. */
+const char *catalog_attached_label(const struct catalog_value *distribution, const char *name);
 
 /* Build the URL for a sanitised name.  Returns 0, -ENAMETOOLONG. */
 int catalog_attached_url(const char *inbox, const char *id, const char *name,

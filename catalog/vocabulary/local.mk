@@ -62,6 +62,7 @@ VOCABULARY_LISTS = \
 	catalog/list/purpose_nouns.c \
 	catalog/list/purpose_verbs.c \
 	catalog/list/refused_files.c \
+	catalog/list/release.c \
 	catalog/list/restrictions.c \
 	catalog/list/sectors.c \
 	catalog/list/sign_in.c \

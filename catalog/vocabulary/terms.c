@@ -130,8 +130,7 @@ static struct catalog_value *read_terms(int *error, const struct catalog_value *
 	copy_marks(error, terms, catalog_value_get(listing, "extra"), true);
 	read_access(error, listing, terms);
 	put_text(error, terms, "licence", catalog_value_get_text(listing, "license"));
-	put_text(error, terms, "conditions",
-		 catalog_value_text(catalog_value_first(catalog_value_get(listing, "rights"))));
+	put_text(error, terms, "conditions", catalog_terms_conditions(listing));
 	duties = catalog_terms_policy_duties(error, terms);
 	for (size_t i = 0; i < catalog_value_count(policies); i++) {
 		const struct catalog_value *policy = catalog_value_at(policies, i, NULL);
@@ -503,6 +502,54 @@ int catalog_terms_write(struct catalog_value *listing, const struct catalog_valu
 	catalog_value_free(custom);
 	catalog_value_free(old);
 	catalog_value_free(now);
+	return r;
+}
+
+const char *catalog_terms_conditions(const struct catalog_value *listing)
+{
+	const char *text =
+		catalog_value_text(catalog_value_first(catalog_value_get(listing, "rights")));
+
+	return text != NULL ? text : "";
+}
+
+bool catalog_terms_has_condition(const struct catalog_value *listing, const char *text, size_t len)
+{
+	for (const char *line = catalog_terms_conditions(listing); *line != '\0';
+	     line += strspn(line, "\n")) {
+		size_t own = strcspn(line, "\n");
+
+		if (own == len && memcmp(line, text, len) == 0)
+			return true;
+		line += own;
+	}
+	return false;
+}
+
+int catalog_terms_add_conditions(struct catalog_value *listing, const char *text)
+{
+	struct catalog_buffer all = {0};
+	int r = 0;
+
+	for (size_t len; r == 0 && *text != '\0'; text += len + (text[len] == '\n')) {
+		const char *old = catalog_terms_conditions(listing), *language = "und";
+		struct catalog_value *value;
+
+		len = strcspn(text, "\n");
+		if (len == 0 || catalog_terms_has_condition(listing, text, len))
+			continue;
+		if (old[0] != '\0')
+			(void)catalog_value_at(catalog_value_get(listing, "rights"), 0, &language);
+		all.len = 0;
+		r = catalog_buffer_print(&all, "%s%s%.*s", old, old[0] != '\0' ? "\n" : "",
+					 (int)len, text);
+		value = r == 0 ? catalog_map_check(&r, catalog_value_new_string_n(
+							       (const char *)all.bytes, all.len))
+			       : NULL;
+		replace_in(&r, listing, "rights", language, value);
+		catalog_value_free(value);
+	}
+	catalog_buffer_close(&all);
 	return r;
 }
 

@@ -45,6 +45,13 @@ struct catalog_value *catalog_terms_statement(const struct catalog_value *listin
  * requestable is true.  Returns 0, -EINVAL for an invalid value (nothing is changed), -ENOMEM. */
 int catalog_terms_write(struct catalog_value *listing, const struct catalog_value *terms);
 
+/* The rights of a listing in their first language, or "".  Each line is one condition. */
+const char *catalog_terms_conditions(const struct catalog_value *listing);
+bool catalog_terms_has_condition(const struct catalog_value *listing, const char *text, size_t len);
+
+/* Append each line of a text that the conditions lack.  Returns 0, -ENOMEM. */
+int catalog_terms_add_conditions(struct catalog_value *listing, const char *text);
+
 /* A list of codes with the id of each complete group (catalog_country_groups_table) in place of
  * its members.  The caller owns it; NULL when out of memory. */
 struct catalog_value *catalog_terms_fold(const struct catalog_value *codes);

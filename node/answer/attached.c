@@ -112,6 +112,7 @@ int node_attached_file(const struct node_control_options *options,
 	if (r != 0)
 		return node_answer_failed(ret_error, r, "file");
 	fields = catalog_map_of("sha256", catalog_value_new_string(file.sha256));
+	catalog_map_text(&fields, "label", file.label);
 	return catalog_map_close(&fields, ret_answer);
 }
 

@@ -39,7 +39,7 @@ int node_own_log_failed(const struct node_control_options *options, struct node_
 	case NODE_HOSTING_DAILY_ERROR:
 		r = node_error_set(error, options->kept != NULL ? -EPERM : -EBUSY,
 				   "%s has reached the limit of %d batches a day; until 00:00 UTC, "
-				   "it can only withdraw, restrict or erase; publish again tomorrow",
+				   "it can only withdraw, restrict or erase; send such changes alone, or publish again tomorrow",
 				   name, NODE_HOSTING_BATCHES_MAX);
 		return node_error_classify(error, r, NODE_CUSTODY_TOO_MANY_BATCHES, "");
 	case -ESTALE:

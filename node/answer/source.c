@@ -20,6 +20,7 @@
 #include "node/source/fields.h"
 #include "node/source/gate.h"
 #include "node/source/gate_holds.h"
+#include "node/source/hold.h"
 
 #define PAGE_ROWS       1000
 #define PAGE_FULL       1    /* ends a walk */
@@ -55,11 +56,12 @@ static int read_waiting(const struct node_source_call *call, const char *id,
 	if (catalog_one_of_words(ret_waiting->reason, "undecided " NODE_SOURCE_REMARK))
 		is_over = state->hold != NODE_SOURCE_VISIBILITY;
 	else
-		is_over = state->hold != NODE_SOURCE_NOT_HELD ||
-			  strcmp(ret_waiting->reason, NODE_SOURCE_EDITED) == 0 ||
-			  strchr(ret_waiting->like, '\n') != NULL || /* it is answered */
-			  (node_source_row_is_held(ret_waiting) ? state->row.is_released
-								: !state->is_listed);
+		is_over =
+			state->hold != NODE_SOURCE_NOT_HELD ||
+			strcmp(ret_waiting->reason, NODE_SOURCE_EDITED) == 0 ||
+			strchr(ret_waiting->like, '\n') != NULL || /* it is answered */
+			(node_hold_named(ret_waiting->reason)->waits_whole ? state->row.is_released
+									   : !state->is_listed);
 	if (is_over)
 		ret_waiting->reason = NULL;
 	return r;
@@ -94,7 +96,8 @@ static int count_row(void *arg, const char *id, const struct node_source_row *ro
 					  &state);
 	if (r == 0 || r == -ENOENT)
 		r = read_waiting(call, id, &state, &waiting);
-	count->held += state.hold != NODE_SOURCE_NOT_HELD || node_source_row_is_held(&waiting);
+	count->held +=
+		state.hold != NODE_SOURCE_NOT_HELD || node_hold_named(waiting.reason)->waits_whole;
 	return r;
 }
 
@@ -282,7 +285,7 @@ static int add_row(struct node_source_call *call, const char *id, const struct n
 	/* The erased rows of a removed source concern its successor, whatever the prefix. */
 	if (r != 0 || (only_waiting && waiting.reason == NULL) ||
 	    (only_held && state.hold == NODE_SOURCE_NOT_HELD &&
-	     !node_source_row_is_held(&waiting)) ||
+	     !node_hold_named(waiting.reason)->waits_whole) ||
 	    (claim == NODE_SOURCE_OUTSIDE && state.hold != NODE_SOURCE_ERASED))
 		return r;
 	fields = catalog_map_new();
@@ -304,7 +307,7 @@ static int add_row(struct node_source_call *call, const char *id, const struct n
 	if (only_held || only_waiting)
 		node_gate_holds_add(&waiting, &fields);
 	catalog_map_optional(&fields, "waiting", waiting.reason);
-	if (node_source_row_is_held(&waiting))
+	if (node_hold_named(waiting.reason)->waits_whole)
 		catalog_map_text(&fields, "like", waiting.like);
 	r = add_keys(call, &state, &fields);
 	if (r == 0)

@@ -8,6 +8,7 @@
 #include "catalog/base/value_get.h"
 #include "node/answer/source.h"
 #include "node/source/gate_record.h"
+#include "node/source/hold.h"
 #include "node/source/migrate.h"
 #include "node/source/question_record.h"
 
@@ -54,7 +55,7 @@ static bool restricts(const struct catalog_value *item)
 	return catalog_value_get(item, "record") != NULL &&
 	       catalog_value_get(item, "listing") == NULL &&
 	       (catalog_value_get_bool(hold, "restricts") ||
-		strcmp(catalog_value_get_text(hold, "reason"), "unticked") == 0);
+		node_hold_parse(catalog_value_get_text(hold, "reason")) == NODE_SOURCE_UNTICKED);
 }
 
 /* Only the first item about a listing may restrict it.  A later one would be merged with the stored

@@ -1,7 +1,8 @@
 /* CSV is sent as NODE_READER_PROFILE_STREAM, ITEMs with pieces of the file, and DONE.  A workbook
  * is the file of NODE_READER_PROFILE_WORKBOOK.  Both requests have the confirmed header.  The
  * response is one RESULT: the outcome, the row count, the columns, the dialect, the candidates and
- * the rest of the table's description.
+ * the rest of the table's description.  If a workbook's request also names a sheet, or "", each
+ * sheet's rows come first, as in cells.h, and end with a NOTE.
  */
 #include "node/reader/profile.h"
 
@@ -21,6 +22,7 @@
 struct node_reader_profile {
 	struct node_reader *reader;
 	struct catalog_reader_result_header confirmed;
+	const struct node_reader_profile_visitor *visitor;
 	uint8_t magic[MAGIC_BYTES];
 	uint64_t len;                  /* of the file so far */
 	struct node_reader_out *items; /* the open message, while CSV is being sent */
@@ -78,6 +80,12 @@ void node_reader_profile_confirm(struct node_reader_profile *profile,
 	profile->confirmed = *header;
 }
 
+void node_reader_profile_visit(struct node_reader_profile *profile,
+			       const struct node_reader_profile_visitor *visitor)
+{
+	profile->visitor = visitor;
+}
+
 void node_reader_profile_free(struct node_reader_profile *profile)
 {
 	if (profile == NULL)
@@ -126,6 +134,8 @@ static void request(struct node_reader_profile *profile, enum node_reader_type t
 		return;
 	node_reader_wire_put_number(out, profile->confirmed.row);
 	node_reader_wire_put_text(out, profile->confirmed.digest);
+	if (type == NODE_READER_PROFILE_WORKBOOK && profile->visitor != NULL)
+		node_reader_wire_put_text(out, profile->visitor->wanted);
 }
 
 /* Workbooks are ZIP or OLE2 files. */
@@ -279,10 +289,8 @@ static int take_table(struct node_reader_profile *profile, struct node_reader_in
 	return profile->table == NULL ? -ENOMEM : take_lists(&profile->result, in, profile->table);
 }
 
-/* A node_reader_response.  node_reader_call() reports a message that is marked as bad. */
-static int take_result(void *arg, struct node_reader_in *in)
+static int take_result(struct node_reader_profile *profile, struct node_reader_in *in)
 {
-	struct node_reader_profile *profile = arg;
 	struct node_reader_profile_result *result = &profile->result;
 	uint64_t outcome = node_reader_wire_number(in, CATALOG_READER_RESULT_OUTCOME_COUNT - 1);
 	/* A row of CSV takes at least one byte; a workbook is compressed. */
@@ -301,13 +309,35 @@ static int take_result(void *arg, struct node_reader_in *in)
 	return take_table(profile, in);
 }
 
+/* A node_reader_response.  node_reader_call() reports a message that is marked as bad. */
+static int take_response(void *arg, struct node_reader_in *in)
+{
+	const struct node_reader_profile_visitor *visitor =
+		((struct node_reader_profile *)arg)->visitor;
+	struct catalog_reader_result_sheet sheet;
+	struct node_reader_cells_row row;
+
+	if (visitor != NULL && in->type == NODE_READER_ITEM)
+		return node_reader_cells_take(in, &row) == 0 ? visitor->row(visitor->arg, &row) : 0;
+	if (visitor == NULL || in->type != NODE_READER_NOTE)
+		return take_result(arg, in);
+	(void)snprintf(sheet.name, sizeof sheet.name, "%s", take_heading(in)); /* it fits */
+	sheet.is_hidden = node_reader_wire_flag(in);
+	sheet.is_described = node_reader_wire_flag(in);
+	sheet.is_unread = node_reader_wire_flag(in);
+	sheet.hidden_rows = node_reader_wire_number(in, INT64_MAX);
+	sheet.hidden_columns = node_reader_wire_number(in, INT64_MAX);
+	sheet.comments = node_reader_wire_number(in, INT64_MAX);
+	return node_reader_wire_is_done(in) ? visitor->sheet(visitor->arg, &sheet) : 0;
+}
+
 static int call(struct node_reader_profile *profile, enum node_reader_type type, int file)
 {
 	int r;
 
 	profile->items = NULL;
 	request(profile, type);
-	r = node_reader_call(profile->reader, file, take_result, profile, &profile->error);
+	r = node_reader_call(profile->reader, file, take_response, profile, &profile->error);
 	if (r != 0 || profile->has_result)
 		return r;
 	node_reader_cancel(profile->reader);

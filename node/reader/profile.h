@@ -12,6 +12,7 @@
 
 #include "catalog/base/value.h"
 #include "catalog/reader/profile/result.h"
+#include "node/reader/cells.h"
 #include "node/reader/reader.h"
 
 #define NODE_READER_PROFILE_COLUMNS_MAX    CATALOG_READER_RESULT_COLUMNS_MAX
@@ -46,6 +47,18 @@ int node_reader_profile_new(struct node_reader *reader, struct node_reader_profi
 /* Use a candidate of an earlier result as the header.  Call it before the first bytes. */
 void node_reader_profile_confirm(struct node_reader_profile *profile,
 				 const struct catalog_reader_result_header *header);
+
+/* As struct catalog_reader_book_visitor, in catalog/reader/profile/book.h. */
+struct node_reader_profile_visitor {
+	const char *wanted;
+	int (*row)(void *arg, const struct node_reader_cells_row *row);
+	int (*sheet)(void *arg, const struct catalog_reader_result_sheet *sheet);
+	void *arg;
+};
+
+/* If the file is a workbook, visit all its sheets in the same pass.  visitor is borrowed. */
+void node_reader_profile_visit(struct node_reader_profile *profile,
+			       const struct node_reader_profile_visitor *visitor);
 
 /* A profile may be freed without being ended.  NULL is allowed. */
 void node_reader_profile_free(struct node_reader_profile *profile);

@@ -169,6 +169,8 @@ int node_reader_records_put(struct node_reader_out *out, const struct node_reade
 		node_reader_wire_put_text(out, record->problem->expected);
 		node_reader_wire_put_text(out,
 					  record->hold.title != NULL ? record->hold.title : "");
+		if (record->duplicate.len > 0)
+			node_reader_wire_put_bytes(out, record->duplicate);
 	} else if (record->hidden == CATALOG_READER_SHOWN) {
 		node_reader_wire_put_bytes(out, record->encoded);
 		node_reader_wire_put_bytes(out, sent->repairs);
@@ -228,6 +230,11 @@ int node_reader_records_take(struct node_reader_in *in, struct node_reader_recor
 		node_reader_wire_copy(in, ret_problem->expected, sizeof ret_problem->expected);
 		record.hold.title = take_hold_text(in);
 		record.problem = ret_problem;
+		if (in->rest.len > 0) {
+			record.duplicate = node_reader_wire_bytes(in, CATALOG_LISTING_BYTES_MAX);
+			in->is_bad |= record.id == NULL ||
+				      catalog_unpack_check(record.duplicate, NULL) != 0;
+		}
 	} else if (record.hidden == CATALOG_READER_SHOWN) {
 		record.encoded = node_reader_wire_bytes(in, CATALOG_LISTING_BYTES_MAX);
 		repairs = node_reader_wire_bytes(in, (size_t)2 * CATALOG_LISTING_BYTES_MAX);

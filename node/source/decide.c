@@ -23,10 +23,10 @@
  *
  * For example, a steward withdraws listing 7, but its row stays in the file.  Every run holds the
  * record, however it changes, until a person releases it, as with --release 7.  If the source
- * itself withdrew 7, because the row was missing or private, no release is needed: the next public
- * record is merged with the version before the withdrawal.  But if the column that made a row
- * private leaves the file, the hold becomes `unticked`, because losing a column does not state that
- * the row is public.
+ * itself withdrew 7, because the row was missing, no release is needed: the next public record is
+ * merged with the version before the withdrawal.  If the row was private, a review asks first.
+ * If the column that made a row private leaves the file, the hold becomes `unticked`, because
+ * losing a column does not state that the row is public.
  *
  * Other items take other paths.  decide_row() stores a hold that the reader found, or the outcome
  * of a review in the editor, which has merged already.  decide_plain() handles a listing without a
@@ -53,6 +53,7 @@
 #include "catalog/model/stored.h"
 #include "node/source/evidence.h"
 #include "node/source/gate_holds.h"
+#include "node/source/hold.h"
 #include "node/source/layout.h"
 #include "node/source/restore.h"
 
@@ -300,11 +301,11 @@ static int keep_waiting(struct node_source_step *step, const char *reason)
 	struct node_base base = {0};
 
 	step->waits.reason = reason;
-	if (!node_source_row_is_held(&step->waits) &&
-	    !catalog_one_of_words(reason, "absent erased loosened"))
+	if (!node_hold_named(step->waits.reason)->waits_whole &&
+	    !catalog_one_of_words(reason, "absent erased loosened wording"))
 		return -EINVAL;
 	/* A held record does not replace the base of a listing, so its hash is not known here. */
-	if (!node_source_row_is_held(&step->waits) || step->state.index == NONE)
+	if (!node_hold_named(step->waits.reason)->waits_whole || step->state.index == NONE)
 		(void)node_base_decode(given.len > 0 ? given : step->base, &base);
 	step->waits.hash = base.keys.exact[NODE_BASE_CONTENT];
 	step->waits.like = catalog_id_check(like) == 0 ? like : "";
@@ -317,6 +318,7 @@ static int decide_row(struct node_source_step *step)
 	const struct catalog_value *base = catalog_value_get(step->item, "base"),
 				   *hold = catalog_value_get(step->item, "hold");
 	const char *reason = catalog_value_get_text(hold, "reason");
+	enum node_source_hold kind = node_hold_parse(reason);
 	const char *waiting = catalog_value_text(catalog_value_get(step->item, "waiting"));
 	bool releases = catalog_value_get_bool(step->item, "release");
 	int r = 0;
@@ -333,18 +335,17 @@ static int decide_row(struct node_source_step *step)
 			step->waits = step->waited;
 		return waiting != NULL ? keep_waiting(step, waiting) : 0;
 	}
-	if (node_source_row_is_held(&(struct node_source_waiting){.reason = reason})) {
+	if (node_hold_get(kind)->waits_whole) {
 		r = identify(step, catalog_value_get(step->item, "record"));
 		return r != 0 ? r : keep_waiting(step, reason);
 	}
 	if (catalog_value_get_bool(hold, "undecided") && was_marked_by(step, "missing"))
 		return identify(step, catalog_value_get(step->item, "record"));
-	if (strcmp(reason, "unticked") == 0)
+	if (kind == NODE_SOURCE_UNTICKED)
 		set_hold(&step->row, NODE_SOURCE_UNTICKED, hold);
-	else if (strcmp(reason, "visibility") != 0 && strcmp(reason, "erased") != 0 &&
-		 strcmp(reason, "withdrawn") != 0)
+	else if (kind == NODE_SOURCE_NOT_HELD || kind == NODE_SOURCE_OTHER_HOLD)
 		return -EINVAL;
-	else if (strcmp(reason, "visibility") == 0 && step->row.hold != NODE_SOURCE_UNTICKED)
+	else if (kind == NODE_SOURCE_VISIBILITY && step->row.hold != NODE_SOURCE_UNTICKED)
 		set_hold(&step->row, NODE_SOURCE_VISIBILITY, step->state.is_erased ? NULL : hold);
 	if ((catalog_value_get_bool(hold, "undecided") || catalog_value_get_bool(hold, "remark")) &&
 	    (step->state.hold == NODE_SOURCE_NOT_HELD ||

@@ -11,6 +11,7 @@
  *   non-commercial only   "see notes"     likewise, because unrecognised text would hide the ban
  *   non-commercial only   a default       likewise, because the record itself says nothing
  *   CC BY 4.0             empty           published: a duty such as attribution is no restriction
+ *   a ban and a fee       only the fee    the ban waits ("absent"): each rule counts separately
  *   anything              an erased text  the listing's value waits ("erased"); for any property
  *
  * A value that waits is a `change` question; merge.c explains the effect of each answer.  The same
@@ -28,7 +29,7 @@
  *
  * Invariants
  * - A stricter value that the record states and that lifts nothing never waits, unless it is an
- *   erased text.
+ *   erased text or may be private wording (wording.h).
  * - Text is judged by catalog_use_judge(), which also tells readers whether they may use a dataset,
  *   so the gate and the dataset's page cannot disagree.
  */
@@ -301,6 +302,68 @@ enum node_gate_direction node_gate_compare(const struct catalog_value *old,
 	return lifts || error != 0 ? NODE_GATE_LOOSER : adds ? NODE_GATE_STRICTER : NODE_GATE_SAME;
 }
 
+/* Compare two policies rule by rule.  Returns whether a ban has gone without a statement.  A custom
+ * policy is one statement as a whole. */
+static bool drops_ban(int *error, const struct node_gate_parts *parts,
+		      const struct node_field *field, bool *loosens)
+{
+	struct catalog_value *sides[2];
+	const char *purpose;
+	bool drops;
+
+	for (int side = RECORD; side <= LISTING; side++) {
+		struct catalog_value *part = catalog_map_check(
+			error, catalog_map_of("policy", catalog_value_clone(field->value[side])));
+		const struct catalog_value *extra =
+			catalog_value_get(side == RECORD ? parts->record : parts->listing, "extra");
+
+		if (extra != NULL) /* the rule about a fee is recognised by the fee */
+			catalog_map_put(error, part, "extra", catalog_value_clone(extra));
+		sides[side] = catalog_map_check(error, catalog_terms_statement(part));
+		catalog_value_free(part);
+	}
+	*loosens |= bans_more(sides[LISTING], sides[RECORD]);
+	drops = catalog_value_get(sides[LISTING], "countries") != NULL &&
+		catalog_value_get(sides[RECORD], "countries") == NULL;
+	for (size_t i = 0; (purpose = catalog_terms_purpose(i)) != NULL; i++)
+		drops |= catalog_terms_check(sides[LISTING], purpose, NULL) != 0 &&
+			 catalog_value_get(catalog_value_get(sides[RECORD], "purposes"), purpose) ==
+				 NULL;
+	drops &= !catalog_value_get_bool(sides[RECORD], "custom");
+	catalog_value_free(sides[RECORD]);
+	catalog_value_free(sides[LISTING]);
+	return drops;
+}
+
+bool node_gate_add_bans(int *error, struct catalog_value *listing,
+			const struct catalog_value *record)
+{
+	struct catalog_value *own = catalog_map_check(error, catalog_terms_read(listing));
+	struct catalog_value *given = catalog_map_check(error, catalog_terms_read(record));
+	const char *purpose;
+	bool adds = false;
+
+	for (size_t i = 0; *error == 0 && (purpose = catalog_terms_purpose(i)) != NULL; i++) {
+		struct catalog_value *rules;
+
+		if (catalog_terms_check(given, purpose, NULL) <=
+		    catalog_terms_check(own, purpose, NULL))
+			continue;
+		rules = catalog_value_take(own, "purposes");
+		rules = rules != NULL ? rules : catalog_map_new();
+		catalog_map_text(&rules, purpose, "prohibited");
+		catalog_map_put(error, own, "purposes", rules);
+		adds = true;
+	}
+	if (adds && *error == 0) {
+		catalog_value_free(catalog_value_take(own, "access")); /* it stays as it is */
+		*error = catalog_terms_write(listing, own);
+	}
+	catalog_value_free(own);
+	catalog_value_free(given);
+	return adds;
+}
+
 /* Whether a value is missing, empty or a placeholder such as "not specified". */
 static bool is_blank(const struct node_gate *gate, const struct catalog_value *value)
 {
@@ -342,7 +405,8 @@ struct node_gate_verdict node_gate_judge(int *error, const struct node_gate *gat
 	struct node_gate_verdict verdict = {0};
 	struct node_field whole = *field;
 	unsigned old, now;
-	bool is_obscured;
+	bool is_rights = is(field, "rights") && (field->path & NODE_FIELDS_IN_FILE) == 0;
+	bool is_obscured, lacks_part = is_rights && gate->wording.is_lost;
 
 	if (field->subkey != NULL && !is(field, "extra")) { /* all languages count together */
 		whole.subkey = NULL;
@@ -353,14 +417,18 @@ struct node_gate_verdict node_gate_judge(int *error, const struct node_gate *gat
 	    (gate->erased != NULL && whole.value[RECORD] != NULL &&
 	     node_phrase_is_in(error, &gate->erased->phrases, whole.key, whole.subkey, NULL)))
 		verdict.reason = "erased";
+	else if (is_rights && gate->wording.is_unconfirmed)
+		verdict.reason = "wording";
 	if (!is_term(&whole) || (old = restrictions(error, gate, &whole, LISTING)) == 0)
 		return verdict;
 	now = restrictions(error, gate, &whole, RECORD);
 	is_obscured = obscures(error, gate, &whole);
-	verdict.loosens = (old & ~now) != 0 || is_obscured;
+	verdict.loosens = (old & ~now) != 0 || is_obscured || lacks_part;
+	if (is(field, "policy") && whole.value[RECORD] != NULL)
+		lacks_part = drops_ban(error, parts, &whole, &verdict.loosens);
 	if (verdict.reason != NULL || gate->only_reports)
 		return verdict;
-	if (is_blank(gate, value_in(parts->raw, &whole))) {
+	if (lacks_part || is_blank(gate, value_in(parts->raw, &whole))) {
 		if (catalog_value_get_bool(catalog_value_get(gate->changes, "stated"),
 					   name_of(&whole)) ||
 		    (is(field, "accessRights") && now > old))

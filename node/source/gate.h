@@ -8,6 +8,7 @@
 #define NODE_SOURCE_GATE_H
 
 #include "node/source/fields.h"
+#include "node/source/wording.h"
 
 #define NODE_GATE_TERMS "license rights policy"
 
@@ -26,6 +27,7 @@ struct node_gate {
 	const struct catalog_value *listing; /* as published */
 	const struct node_erased *erased;
 	struct catalog_licence_memory *memory;
+	struct node_wording wording;
 };
 
 /* A dataset or file as the source gave it, with defaults, and as it was published. */
@@ -45,6 +47,10 @@ struct node_gate_verdict node_gate_judge(int *error, const struct node_gate *gat
 
 /* Whether the record's value denies something that the listing's allows. */
 bool node_gate_is_stricter(int *error, const struct node_field *field);
+
+/* Give a listing whose policy waits the record's new bans.  Returns whether there were any. */
+bool node_gate_add_bans(int *error, struct catalog_value *listing,
+			const struct catalog_value *record);
 
 enum node_gate_direction { NODE_GATE_LOOSER, NODE_GATE_SAME, NODE_GATE_STRICTER };
 

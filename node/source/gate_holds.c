@@ -13,6 +13,8 @@
  *   duplicate       is not listed, and matches a listing of another source; --yes permits that
  *   replaced        has the id of an edited listing, but is another dataset
  *   no_terms        is new or another dataset, and the source's column of terms is missing
+ *   was_private     was withdrawn as private; only a review asks whether the file is outdated
+ *   old_answer      is new, and has wording that its answer used to delete (wording.h)
  *
  * The first reason that applies is given.  "Another dataset" means that none of the three hashes
  * agrees with the base and at least two differ, so a new title alone is an ordinary change.
@@ -42,6 +44,7 @@
 #include "catalog/base/values.h"
 #include "node/source/erased.h"
 #include "node/source/gate.h"
+#include "node/source/hold.h"
 #include "node/source/index.h"
 #include "node/source/layout.h"
 
@@ -49,12 +52,13 @@
 enum match { NO_MATCH, DUPLICATE, WITHHELD, PHRASE, ERASED };
 
 static const struct {
-	const char *reason, *noun;
+	enum node_source_hold hold;
+	const char *noun;
 } matches[] = {
-	[DUPLICATE] = {"duplicate", "a source's listing"},
-	[WITHHELD] = {"like_withheld", "the withheld row"},
-	[PHRASE] = {"like_erased", "removed personal data"},
-	[ERASED] = {"like_erased", "the erased listing"},
+	[DUPLICATE] = {NODE_SOURCE_DUPLICATE, "a source's listing"},
+	[WITHHELD] = {NODE_SOURCE_LIKE_WITHHELD, "the withheld row"},
+	[PHRASE] = {NODE_SOURCE_LIKE_ERASED, "removed personal data"},
+	[ERASED] = {NODE_SOURCE_LIKE_ERASED, "the erased listing"},
 };
 
 struct search {
@@ -329,7 +333,7 @@ void node_gate_holds_add(const struct node_source_waiting *waiting, struct catal
 {
 	struct catalog_value *hold;
 
-	if (!node_source_row_is_held(waiting))
+	if (!node_hold_named(waiting->reason)->waits_whole)
 		return;
 	hold = catalog_map_of("reason", catalog_value_new_string(waiting->reason));
 	catalog_map_optional(&hold, "like", waiting->like[0] != '\0' ? waiting->like : NULL);
@@ -344,8 +348,7 @@ static int match_forgotten(struct search *search)
 	struct node_source_row row;
 	int r;
 
-	if (waited->reason == NULL || strcmp(waited->reason, matches[WITHHELD].reason) != 0 ||
-	    waited->like[0] == '\0')
+	if (node_hold_parse(waited->reason) != NODE_SOURCE_LIKE_WITHHELD || waited->like[0] == '\0')
 		return 0;
 	r = node_source_row_get(step->txn, step->source->log, waited->like, &row);
 	if (r != -ENOENT)
@@ -362,6 +365,7 @@ int node_gate_holds_check(struct node_source_step *step)
 	bool has_source = step->source->settings != NULL;
 	struct search search = {.step = step, .like = step->id};
 	struct node_base base = {0};
+	enum node_source_hold hold;
 	bool lacks_terms = next_lost(step, &(size_t){0}) != NULL ||
 			   catalog_values_contain_text(waiting_of(step), "terms");
 	int r = 0;
@@ -386,14 +390,20 @@ int node_gate_holds_check(struct node_source_step *step)
 		search.like = "";
 	}
 	if (search.match != NO_MATCH)
-		step->waits.reason = matches[search.match].reason;
+		hold = matches[search.match].hold;
 	else if (decision->merged.has_edits && is_replaced(step, &base.keys))
-		step->waits.reason = "replaced";
+		hold = NODE_SOURCE_REPLACED;
 	else if (lacks_terms && (!step->state.is_listed || is_replaced(step, &base.keys)))
-		step->waits.reason = "no_terms";
+		hold = NODE_SOURCE_NO_TERMS;
+	else if (has_source && step->source->is_review && step->state.was_private)
+		hold = NODE_SOURCE_WAS_PRIVATE;
+	else if (step->has_old_wording)
+		hold = NODE_SOURCE_OLD_ANSWER;
 	else
 		return 0;
-	step->waits.like = strcmp(step->waits.reason, "no_terms") != 0 ? search.like : "";
+	step->waits.reason = node_hold_get(hold)->name;
+	step->waits.like =
+		node_hold_get(hold)->is_copy || hold == NODE_SOURCE_REPLACED ? search.like : "";
 	node_merge_close(&decision->merged);
 	decision->verdict =
 		has_source || step->source->is_review ? NODE_SOURCE_HELD : NODE_SOURCE_INVALID;

@@ -29,6 +29,7 @@
 #include "node/source/erased.h"
 #include "node/source/gate.h"
 #include "node/source/gate_holds.h"
+#include "node/source/hold.h"
 
 #define CONFIRMED_BYTES_MAX 4096 /* of the paths that are stored for one record */
 
@@ -195,6 +196,8 @@ static int merge(struct node_source_step *step, const struct catalog_value *list
 		.take = take,
 		.listing = listing,
 		.erased = &erased,
+		.wording = node_wording_compare(catalog_value_get(source->settings, "layout"),
+						node_gate_record_of(step), listing),
 		.memory = source->memory};
 	const struct node_merge_input input = {
 		.source = &source->hashing,
@@ -219,6 +222,7 @@ static int merge(struct node_source_step *step, const struct catalog_value *list
 	if (r == 0 && (has_source || erased.hashes.len > 0 || erased.phrases.fingerprints.len > 0 ||
 		       node_gate_terms_differ(listing, input.record)))
 		r = node_merge_record(&input, merged);
+	step->has_old_wording = listing == NULL && gate.wording.is_unconfirmed;
 	step->has_phrase =
 		listing == NULL &&
 		node_phrase_is_in(&r, &erased.phrases, NULL, NULL,
@@ -325,7 +329,8 @@ int node_gate_record_answer(struct node_source_step *step, const struct catalog_
 	int r = node_source_row_waiting(step->txn, step->source->log, NODE_SOURCE_WAITING, step->id,
 					&waiting);
 
-	if (r != 0 || (waiting.reason == NULL && !is_refusal) || node_source_row_is_held(&waiting))
+	if (r != 0 || (waiting.reason == NULL && !is_refusal) ||
+	    node_hold_named(waiting.reason)->waits_whole)
 		return r;
 	same = answered_paths(&r, paths, waiting.like, is_refusal);
 	other = answered_paths(&r, NULL, waiting.like, !is_refusal);

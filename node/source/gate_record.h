@@ -18,8 +18,9 @@ struct node_source_step {
 	struct catalog_span base;                 /* the stored one */
 	struct node_source_waiting waited, waits; /* stored, and to be stored */
 	struct node_source_decision *decision;
-	bool is_held;    /* as in node/source/merge.h */
-	bool has_phrase; /* a new listing would have a text of node/source/phrase.h */
+	bool is_held;         /* as in node/source/merge.h */
+	bool has_phrase;      /* a new listing would have a text of node/source/phrase.h */
+	bool has_old_wording; /* or unconfirmed wording (node/source/wording.h) */
 };
 
 /* The record that the item gives. */

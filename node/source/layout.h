@@ -11,7 +11,8 @@
  *   holds        [KEY]
  *   accepted     {public: ["KEY=value"], private: [...], complete}: the values of `holds`
  *   remarks      {id: checksum}: the remark despite which a row is published; negated if it is not
- *   meanings     {salt, values: {KEY: {value: terms}}, hashes: {KEY: {hash: terms}}}
+ *   meanings     {salt, values: {KEY: {value: terms}}, hashes: {KEY: {hash: terms}},
+ *                wording: {KEY: {hash: whether further wording of the cell is published}}}
  *
  * For example, {"columns": {"name": "title", "class": "omit"}, "holds": ["class"], "accepted":
  * {"private": ["class=Secret"]}, "meanings": {"values": {"class": {"Paid": {"access":
@@ -47,6 +48,7 @@ struct node_layout_value {
 	bool is_hash;
 	enum node_layout_meaning meaning;
 	const struct catalog_value *terms; /* a part of the map of catalog/vocabulary/terms.h */
+	char wording; /* with terms: a sign of catalog/reader/core/meaning.h, or 0 (wording.h) */
 };
 
 /* What a value without a meaning does to its rows. */

@@ -25,6 +25,8 @@ static int append_meanings(struct catalog_buffer *texts, const struct node_layou
 							    : CATALOG_READER_MEANING_ACCEPTED);
 		if (r == 0 && v->meaning == NODE_LAYOUT_TERMS)
 			r = catalog_json_write(v->terms, CATALOG_JSON_COMPACT, texts);
+		if (r == 0 && v->wording != 0)
+			r = catalog_buffer_print(texts, "\t%c", v->wording);
 		if (r == 0)
 			r = catalog_buffer_append(texts, "\n", 1);
 	}

@@ -8,9 +8,13 @@
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
 #include "catalog/base/values.h"
+#include "catalog/reader/core/meaning.h"
 #include "catalog/reader/core/target.h"
+#include "catalog/vocabulary/access.h"
 #include "node/source/question.h"
 #include "node/source/shape.h"
+
+#define LABEL_BYTES_MAX 50 /* a longer value that occurs once is free text */
 
 void node_layout_changes_open(struct node_planner *p, const struct node_plan_input *input)
 {
@@ -75,7 +79,8 @@ const char *node_layout_changes_missing(struct node_planner *p,
 static void add_lists(struct node_planner *p)
 {
 	static const char *const lists[] = {"questions",  "deciding", "new_columns",
-					    "new_values", "missing",  "unmatched_columns"};
+					    "new_values", "missing",  "unmatched_columns",
+					    "candidates"};
 
 	for (size_t i = 0; i < sizeof lists / sizeof *lists; i++)
 		catalog_map_value(&p->plan, lists[i], catalog_value_new_list());
@@ -142,6 +147,60 @@ static void ask_value(struct node_planner *p, const struct node_layout_column *c
 	add(p, "new_values", item);
 }
 
+bool node_layout_changes_is_free_text(const struct node_layout_column *column)
+{
+	const struct catalog_value *values = catalog_value_get(column->described, "values");
+	size_t filled = 0, sentences = 0;
+
+	for (size_t i = 0; i < catalog_value_count(values); i++) {
+		const struct catalog_value *value = catalog_value_at(values, i, NULL);
+		const char *text = catalog_value_get_text(value, "value");
+
+		filled += text[0] != '\0';
+		sentences += (strlen(text) > LABEL_BYTES_MAX || strstr(text, "://") != NULL) &&
+			     catalog_value_get_count(value, "rows") == 1;
+	}
+	return 2 * sentences > filled;
+}
+
+/* List a column that does not decide, but could. */
+static void add_candidate(struct node_planner *p, const struct node_layout_column *column,
+			  const char *name)
+{
+	const struct catalog_value *values = catalog_value_get(column->described, "values");
+	size_t count = catalog_value_count(values);
+	char room[NODE_LAYOUT_KEY_BYTES];
+	struct catalog_value *item;
+
+	if (count < 2 || count > NODE_PLAN_FEW_VALUES || node_layout_changes_is_free_text(column) ||
+	    (!column->is_ignored &&
+	     !catalog_one_of_words(node_plan_columns_property(column->target, room),
+				   "omit extra type theme keyword license rights")) ||
+	    catalog_value_get_bool(column->described, "names"))
+		return;
+	item = catalog_map_of("values", catalog_value_clone(values));
+	catalog_map_text(&item, "key", column->key);
+	catalog_map_text(&item, "name", name);
+	add(p, "candidates", item);
+}
+
+/* Add what the text of a published cell does besides its meaning. */
+static void add_effects(struct catalog_value **item, const struct node_layout_column *column,
+			const struct node_layout_value *value, const char *text)
+{
+	char level = catalog_access_read(text);
+
+	if (strcmp(column->target, "accessRights") == 0 && level != 0 && level != 'u')
+		catalog_map_text(item, "effect", level == 'c' ? "none" : "request");
+	if (catalog_reader_meaning_takes_wording(column->target) &&
+	    catalog_access_has_wording(text))
+		catalog_map_text(item, "wording",
+				 value->wording == CATALOG_READER_MEANING_LABEL ? "label"
+				 : value->wording == 0 && catalog_value_count(value->terms) > 0
+					 ? "unconfirmed"
+					 : "condition");
+}
+
 static void compare_values(struct node_planner *p, const struct node_layout_column *column,
 			   const char *name)
 {
@@ -152,8 +211,11 @@ static void compare_values(struct node_planner *p, const struct node_layout_colu
 	    (column->is_ignored || !column->has_values || catalog_value_count(values) == 0 ||
 	     catalog_value_count(values) > NODE_PLAN_FEW_VALUES ||
 	     !catalog_reader_target_gives_terms(column->target) ||
-	     strcasestr(column->target, "license") != NULL || strcmp(column->target, "fee") == 0))
+	     node_layout_changes_is_free_text(column) ||
+	     strcasestr(column->target, "license") != NULL || strcmp(column->target, "fee") == 0)) {
+		add_candidate(p, column, name);
 		return;
+	}
 	list = catalog_value_new_list();
 	for (size_t i = 0; i < catalog_value_count(values); i++) {
 		const struct catalog_value *described = catalog_value_at(values, i, NULL);
@@ -167,6 +229,7 @@ static void compare_values(struct node_planner *p, const struct node_layout_colu
 			ask_value(p, column, name, described);
 		item = catalog_value_clone(described);
 		catalog_map_text(&item, "meaning", word);
+		add_effects(&item, column, value, catalog_value_get_text(described, "value"));
 		if (strcmp(word, "terms") == 0)
 			catalog_map_value(&item, "terms", catalog_value_clone(value->terms));
 		catalog_map_push(&p->layout.error, list, item);

@@ -49,6 +49,21 @@ static void decode_lists(struct node_layout *layout, const struct catalog_value 
 	}
 }
 
+static char wording_of(const struct node_layout *layout, const char *key,
+		       const struct node_layout_value *value)
+{
+	const struct catalog_value *answers = catalog_value_get(
+		catalog_value_get(catalog_value_get(layout->origin, "meanings"), "wording"), key);
+	char room[CATALOG_HASH_HEX_BYTES];
+	const char *hash = value->is_hash ? value->text : room;
+
+	catalog_reader_meaning_hash(layout->salt, value->text, room);
+	if (catalog_value_get(answers, hash) == NULL)
+		return 0;
+	return catalog_value_get_bool(answers, hash) ? CATALOG_READER_MEANING_CONDITION
+						     : CATALOG_READER_MEANING_LABEL;
+}
+
 static void decode_meanings(struct node_layout *layout, const struct catalog_value *columns,
 			    bool is_hash)
 {
@@ -59,10 +74,11 @@ static void decode_meanings(struct node_layout *layout, const struct catalog_val
 
 		for (size_t k = 0; k < catalog_value_count(values); k++) {
 			value.terms = catalog_value_at(values, k, &value.text);
-			if (key != NULL && value.text != NULL &&
-			    catalog_value_type(value.terms) == CATALOG_VALUE_MAP)
-				node_layout_set_value(layout, node_layout_column(layout, key),
-						      value);
+			if (key == NULL || value.text == NULL ||
+			    catalog_value_type(value.terms) != CATALOG_VALUE_MAP)
+				continue;
+			value.wording = wording_of(layout, key, &value);
+			node_layout_set_value(layout, node_layout_column(layout, key), value);
 		}
 	}
 }
@@ -159,6 +175,14 @@ static void encode_values(int *error, const struct node_layout *layout,
 		catalog_reader_meaning_hash(layout->salt, value->text, hash);
 		to = part(error, map, "meanings", catalog_value_new_map);
 		catalog_map_put(error, to, "salt", catalog_value_new_string(layout->salt));
+		if (value->wording != 0)
+			catalog_map_put(error,
+					part(error,
+					     part(error, to, "wording", catalog_value_new_map),
+					     column->key, catalog_value_new_map),
+					value->is_hash ? value->text : hash,
+					catalog_value_new_bool(value->wording ==
+							       CATALOG_READER_MEANING_CONDITION));
 		to = part(error, to, is_published || value->is_hash ? "hashes" : "values",
 			  catalog_value_new_map);
 		catalog_map_put(error, part(error, to, column->key, catalog_value_new_map),

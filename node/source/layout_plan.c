@@ -194,6 +194,24 @@ static bool hides_restriction(struct node_planner *p, const struct node_layout_c
 	return false;
 }
 
+/* Whether a reviewer must say if a closed dataset is listed, and if it takes requests. */
+static bool is_closed_value(const struct node_planner *p, const struct node_layout_column *column,
+			    const struct catalog_value *value)
+{
+	return p->in->is_reviewed && node_plan_checks_rows(p) &&
+	       strcmp(column->target, "accessRights") == 0 &&
+	       catalog_access_read(catalog_value_get_text(value, "value")) == 'c';
+}
+
+/* A heading alone does not make a column of sentences decide: "Reason for not publishing". */
+static bool withholds(const struct node_layout_column *column)
+{
+	return has(column, "withholds") &&
+	       (!has(column, "guessed") || !node_layout_changes_is_free_text(column) ||
+		catalog_values_find(catalog_value_get(column->described, "values"), "verdict",
+				    "private") != NULL);
+}
+
 /* Whether a column of few values seems to be about access, although the reader does not know its
  * heading: "DATASETCLASSIFICATIONNAME", or a "Tier" that is either "Public" or "Restricted". */
 static bool may_decide(struct node_planner *p, const struct node_layout_column *column)
@@ -202,12 +220,15 @@ static bool may_decide(struct node_planner *p, const struct node_layout_column *
 	bool has_public = false, has_restriction = false;
 
 	if ((p->is_first && !node_plan_checks_rows(p)) || !column->has_values ||
-	    catalog_value_count(values) == 0 ||
+	    catalog_value_count(values) == 0 || node_layout_changes_is_free_text(column) ||
 	    catalog_value_count(values) >
 		    (has(column, "about_access") ? 2U : 1U) * NODE_PLAN_FEW_VALUES)
 		return false;
 	if (node_plan_purpose(column) != NULL) /* "Probably" is neither yes nor no */
 		return catalog_values_find(values, "verdict", "undecided") != NULL;
+	for (size_t i = 0; i < catalog_value_count(values); i++)
+		if (is_closed_value(p, column, catalog_value_at(values, i, NULL)))
+			return true;
 	if (!catalog_one_of_words(column->target, "extra omit"))
 		return false;
 	for (size_t i = 0; i < catalog_value_count(values); i++) {
@@ -248,7 +269,7 @@ static void propose_roles(struct node_planner *p, bool has_visibility)
 		}
 		if (column->role == NODE_LAYOUT_PLAIN && is_fresh(p, column) &&
 		    (column->answer == NULL || strcmp(column->answer, "none") != 0) &&
-		    (has(column, "withholds") || (column->hides = hides_restriction(p, column)) ||
+		    (withholds(column) || (column->hides = hides_restriction(p, column)) ||
 		     may_decide(p, column))) {
 			node_layout_set_role(&p->layout, column, NODE_LAYOUT_HOLDS);
 			column->is_proposed = true;
@@ -292,7 +313,8 @@ static enum node_layout_meaning propose_meaning(struct node_planner *p,
 		accepts = strcmp(verdict, "undecided") != 0 || p->in->is_migrated ||
 			  (!has(column, "withholds") && node_plan_purpose(column) == NULL &&
 			   catalog_reader_target_gives_terms(column->target));
-	if (strcmp(verdict, "synonym") == 0 || (!is_visibility && strcmp(verdict, "exempt") == 0))
+	if (strcmp(verdict, "synonym") == 0 || is_closed_value(p, column, value) ||
+	    (!is_visibility && strcmp(verdict, "exempt") == 0))
 		return NODE_LAYOUT_UNANSWERED;
 	return accepts ? NODE_LAYOUT_ACCEPTED : NODE_LAYOUT_UNANSWERED;
 }
@@ -427,6 +449,8 @@ static void plan_described(struct node_planner *p)
 		plan_first(p);
 	node_plan_columns_follow_file(p);
 	propose_roles(p, has_visibility(p));
+	for (size_t i = 0; !p->is_first && i < p->file_count; i++)
+		node_plan_columns_keep_meanings(p, p->file[i]);
 	node_plan_answers_values(p);
 	for (size_t i = 0; i < p->file_count; i++)
 		propose_meanings(p, p->file[i]);

@@ -57,6 +57,7 @@
 #include "node/reader/read.h"
 #include "node/reader/records.h"
 #include "node/source/fields.h"
+#include "node/source/hold.h"
 #include "node/source/layout.h"
 #include "node/source/pairing.h"
 
@@ -187,7 +188,9 @@ struct node_match {
 	uint32_t *by_content, *by_id;
 	size_t slot_count;
 	struct catalog_multimap origins; /* of the rows; a position in entries for each */
-	bool has_bare_number;            /* of an erased row, only its number is known */
+	struct catalog_multimap
+		repeated;     /* the hashes of the rows' ids that several records have */
+	bool has_bare_number; /* of an erased row, only its number is known */
 	FILE *spool;
 	size_t waiting;
 	struct node_reader_out message;
@@ -234,6 +237,7 @@ void node_match_free(struct node_match *match)
 	free(match->by_content);
 	free(match->by_id);
 	catalog_multimap_close(&match->origins);
+	catalog_multimap_close(&match->repeated);
 	free(match);
 }
 
@@ -328,7 +332,8 @@ static enum node_pairing_kind kind_of(const struct catalog_value *row)
 	const struct catalog_value *hold = catalog_value_get(row, "hold");
 	const char *state = catalog_value_get_text(row, "state");
 
-	if (hold != NULL && strcmp(catalog_value_get_text(hold, "reason"), "visibility") != 0)
+	if (hold != NULL &&
+	    node_hold_parse(catalog_value_get_text(hold, "reason")) != NODE_SOURCE_VISIBILITY)
 		return NODE_PAIRING_HELD;
 	return strcmp(state, "listed") == 0 ? NODE_PAIRING_LISTED : NODE_PAIRING_DORMANT;
 }
@@ -435,8 +440,9 @@ static int add_record(struct node_match *match, const struct catalog_reader_reco
 	int r = -EBADMSG;
 
 	if (content != 0)
-		r = catalog_stored_read(record->encoded, CATALOG_LISTING_KNOWN_KEYS, NULL,
-					&match->scratch, &listing);
+		r = catalog_stored_read(
+			record->problem != NULL ? record->duplicate : record->encoded,
+			CATALOG_LISTING_KNOWN_KEYS, NULL, &match->scratch, &listing);
 	if (r == 0)
 		r = node_base_keys_of(&match->source, listing, &item.keys);
 	else if (r != -ENOMEM)
@@ -626,6 +632,24 @@ static uint32_t dataset_row(struct node_match *match, const struct catalog_reade
 	return row;
 }
 
+/* The reader rejects every record after the first with an id.  If the first has changed, it may be
+ * the copy, so this one takes part in the pairing. */
+static int contest_id(struct node_match *match, const struct catalog_reader_record *record)
+{
+	uint64_t content =
+		node_base_hash(&match->source, record->duplicate.bytes, record->duplicate.len);
+	uint32_t position = *content_slot(match, content);
+	int r;
+
+	if (position != NONE && position >= match->row_entries)
+		return deliver(match, *record, NULL); /* it repeats another waiting record */
+	position = (uint32_t)match->entry_count;
+	r = catalog_multimap_add(&match->repeated, hash_text(match, record->id), position);
+	if (r == 0)
+		r = add_record(match, record, content);
+	return r != 0 ? r : spool(match, position, record, NULL);
+}
+
 int node_match_record(void *arg, const struct catalog_reader_record *record,
 		      const struct catalog_value *repairs)
 {
@@ -651,6 +675,10 @@ int node_match_record(void *arg, const struct catalog_reader_record *record,
 	if (match->options.is_plain && !record->is_taken &&
 	    (record->id == NULL || *id_slot(match, record->id) == NONE))
 		return match->options.each(match->options.arg, record, repairs);
+	if (record->duplicate.len > 0 && record->origin == NULL &&
+	    (position = find_entry(match, record->id)) != NONE &&
+	    !match->entries[position].is_paired)
+		return contest_id(match, record);
 	if (record->encoded.len > 0)
 		content =
 			node_base_hash(&match->source, record->encoded.bytes, record->encoded.len);
@@ -839,6 +867,46 @@ static int reject_group(struct node_match *match, const struct catalog_reader_re
 		       NULL);
 }
 
+/* Of the records with a listing's id, accept only the one that is paired with its row.  That can be
+ * a private record, which the reader does not count as a duplicate. */
+static void settle_contest(struct node_match *match, uint32_t position,
+			   struct catalog_reader_record *record)
+{
+	static const struct catalog_problem copy = {
+		.path = "/identifier",
+		.found = "a duplicate of the id of a published dataset in another row",
+		.expected = "an identifier that is unique within the file"};
+	size_t count;
+	const struct catalog_multimap_item *rivals =
+		catalog_multimap_find(&match->repeated, hash_text(match, record->id), &count);
+	const struct node_pairing_item *item = &match->items[position];
+	uint32_t row = record->has_identifier && record->origin == NULL
+			       ? find_row(match, record->id)
+			       : NONE;
+	bool is_copy = row != NONE && !item->is_paired &&
+		       match->items[row].kind == NODE_PAIRING_LISTED &&
+		       (count > 0 || match->items[row].is_paired) &&
+		       !is_displaced(match, item, record->id);
+
+	for (size_t i = 0; i < count; i++) {
+		uint32_t rival = match->entries[rivals[i].value].item;
+
+		if (!match->items[rival].is_paired ||
+		    strcmp(id_of(match, match->items[rival].partner), record->id) != 0)
+			continue;
+		if (rival == position) {
+			record->encoded = record->duplicate;
+			record->problem = NULL;
+			record->is_taken = false;
+		}
+		is_copy |= rival != position;
+	}
+	if (is_copy && record->problem == NULL) {
+		record->encoded.len = 0;
+		record->problem = &copy;
+	}
+}
+
 /* Pass a spooled record on with the first id that applies: that of its paired row, its origin's,
  * its own identifier or an opaque one.  A record that could bypass a hold is rejected instead. */
 static int resolve(struct node_match *match, uint32_t position, struct catalog_reader_record record,
@@ -864,6 +932,8 @@ static int resolve(struct node_match *match, uint32_t position, struct catalog_r
 	if (r != 0 || combined != NONE)
 		return r != 0 ? r
 			      : reject_group(match, &record, is_held ? item->partner : combined);
+	if (record.id != NULL && record.hidden == CATALOG_READER_SHOWN)
+		settle_contest(match, position, &record);
 	if (item->is_paired)
 		return pass_on(match, id_of(match, item->partner), record, repairs);
 	if (item->is_suspect && record.problem == NULL && record.hidden == CATALOG_READER_SHOWN)

@@ -52,6 +52,7 @@
 #include "catalog/ledger/publish/equivalent.h"
 #include "catalog/model/exact.h"
 #include "catalog/model/scanned.h"
+#include "catalog/vocabulary/access.h"
 #include "catalog/vocabulary/terms.h"
 #include "catalog/vocabulary/terms_policy.h"
 #include "node/source/derived.h"
@@ -218,9 +219,11 @@ struct merge {
 	struct node_gate_parts parts;    /* that are being merged */
 	struct catalog_value *inherited; /* paths of the terms that new files took from old ones */
 	struct catalog_value *duties[2]; /* of the record and the listing, if they differ */
+	struct node_field *policy;       /* of the dataset, if the gate has kept it */
 	bool may_lose_terms;
 	bool keeps_terms;   /* the record lacks them, so default terms do not apply */
 	bool refuses_terms; /* and a person has refused that, so their absence is an edit too */
+	bool stays_closed;  /* the record opens the data, and that waits or was refused */
 	bool drops_edits;   /* they do not fit together with stricter terms */
 	bool has_kept, has_taken, has_same_originals;
 	int error;
@@ -259,6 +262,10 @@ static bool is_stopped(struct merge *merge, struct node_field *field, const char
 	const struct node_gate *gate = merge->input->gate;
 	struct node_gate_verdict verdict;
 	bool is_term = field->key != NULL && catalog_one_of_words(field->key, NODE_GATE_TERMS);
+	bool is_own = field->key != NULL && (field->path & NODE_FIELDS_IN_FILE) == 0;
+	bool opens = is_own && strcmp(field->key, "accessRights") == 0 &&
+		     field->value[RECORD] != NULL &&
+		     catalog_access_strictness(catalog_value_text(field->value[RECORD])) == 0;
 	const char *path;
 
 	if (gate == NULL)
@@ -269,6 +276,10 @@ static bool is_stopped(struct merge *merge, struct node_field *field, const char
 					 field->value[RECORD] != NULL &&
 					 catalog_value_get(merge->parts.raw, field->key) == NULL;
 
+		/* The licence of open data must not be put on data that stays closed. */
+		is_barred_default |= merge->stays_closed && is_own &&
+				     field->value[LISTING] == NULL &&
+				     strcmp(field->key, "license") == 0;
 		if (is_barred_default && !merge->refuses_terms)
 			field->next = field->hash[BASE];
 		return is_barred_default;
@@ -280,7 +291,8 @@ static bool is_stopped(struct merge *merge, struct node_field *field, const char
 	}
 	if (node_fields_selects(merge->input->keep, path)) {
 		merge->keeps_terms |= is_term;
-		merge->refuses_terms |= is_term;
+		merge->stays_closed |= opens;
+		merge->refuses_terms |= is_term || opens;
 		return merge->result->has_edits = true;
 	}
 	if (verdict.reason == NULL || node_fields_selects(gate->take, path)) {
@@ -292,6 +304,7 @@ static bool is_stopped(struct merge *merge, struct node_field *field, const char
 	if (merge->result->reason == NULL)
 		merge->result->reason = verdict.reason;
 	merge->keeps_terms |= is_term;
+	merge->stays_closed |= opens;
 	field->next = field->hash[BASE];
 	merge->result->is_open = true;
 	return true;
@@ -440,15 +453,21 @@ static void follow_duties(struct merge *merge)
 /* Returns true if the listing's value must replace the record's. */
 static bool keeps(struct merge *merge, struct node_field *field, const char *url)
 {
+	bool is_policy = field->key != NULL && strcmp(field->key, "policy") == 0 &&
+			 (field->path & NODE_FIELDS_IN_FILE) == 0;
 	bool is_kept;
 
 	if (field->hash[RECORD] == field->hash[LISTING] || differs_in_duties(merge, field))
 		return false;
-	if (merge->input->is_held)
+	if (merge->input->is_held) {
+		if (is_policy && field->hash[RECORD] != field->hash[BASE])
+			merge->policy = field;
 		return keeps_while_held(merge, field);
+	}
 	is_kept = field->hash[LISTING] != field->hash[BASE] && keeps_edit(merge, field, url);
 	merge->result->has_edits |= is_kept;
 	if (!is_kept && is_stopped(merge, field, url)) {
+		merge->policy = is_policy ? field : merge->policy;
 		is_kept = true;
 	} else if (!is_kept && catalog_values_contain_text(merge->input->keep, "/license") &&
 		   field->value[RECORD] == NULL && !merge->drops_edits && field->key != NULL &&
@@ -687,6 +706,22 @@ static bool merge_tables(struct merge *merge, const struct node_field *field)
 	return true;
 }
 
+/* New bans do not wait for the rest of a policy.  The resulting mixture is no edit. */
+static void follow_bans(struct merge *merge, struct node_field *policy)
+{
+	struct node_fields merged = {.source = merge->input->source};
+
+	merge->has_taken |=
+		node_gate_add_bans(&merge->error, merge->result->listing, merge->input->record);
+	if (merge->error == 0 && policy->next == policy->hash[LISTING])
+		merge->error = node_fields_align(&merged, merge->result->listing, NULL,
+						 &(struct node_base){0});
+	for (size_t i = 0; i < merged.count; i++)
+		if (merged.items[i].path == policy->path)
+			policy->next = merged.items[i].hash[RECORD];
+	node_fields_close(&merged);
+}
+
 static void merge_fields(struct merge *merge)
 {
 	for (size_t i = 0, end; merge->error == 0 && i < merge->fields.count; i = end) {
@@ -716,6 +751,8 @@ static void merge_fields(struct merge *merge)
 	if (merge->error == 0 && merge->has_kept &&
 	    !catalog_values_match(merge->duties[0], merge->duties[1]))
 		follow_duties(merge);
+	if (merge->error == 0 && merge->policy != NULL)
+		follow_bans(merge, merge->policy);
 	if (merge->error == 0 && merge->has_kept)
 		merge_originals(merge);
 }
@@ -845,7 +882,8 @@ static int run(struct merge *merge, size_t bytes_max)
 		merge->drops_edits |= field->hash[RECORD] != field->hash[BASE] &&
 				      node_gate_is_stricter(&merge->error, field);
 	}
-	if (merge->drops_edits || (merge->keeps_terms && input->source->defaults != NULL))
+	if (merge->drops_edits || merge->stays_closed ||
+	    (merge->keeps_terms && input->source->defaults != NULL))
 		r = build(merge, bytes_max);
 	if (r == 0)
 		r = follow_chosen(merge);
@@ -869,6 +907,19 @@ static int run(struct merge *merge, size_t bytes_max)
 	return result->listing == NULL ? -ENOMEM : 0;
 }
 
+/* The wording of an answered cell adds to the default terms, while other rights replace them. */
+static int add_defaults_to_wording(const struct node_merge_input *input,
+				   struct catalog_value *record)
+{
+	int r;
+
+	catalog_value_free(catalog_value_take(record, "rights"));
+	r = node_merge_defaults(record, input->source->defaults);
+	return r != 0 ? r
+		      : catalog_terms_add_conditions(record,
+						     catalog_terms_conditions(input->record));
+}
+
 int node_merge_record(const struct node_merge_input *input, struct node_merge_result *ret_result)
 {
 	struct merge merge = {.input = input,
@@ -882,6 +933,8 @@ int node_merge_record(const struct node_merge_input *input, struct node_merge_re
 
 	assert(!input->is_held || (input->gate != NULL && input->listing != NULL));
 	*ret_result = (struct node_merge_result){0};
+	if (r == 0 && record != NULL && input->gate != NULL && input->gate->wording.is_all)
+		r = add_defaults_to_wording(input, record);
 	if (r == 0)
 		r = catalog_listing_check(merge.record, &ret_result->problem);
 	if (r == 0)

@@ -14,13 +14,15 @@
  *   2. All keys, across identifiers, which follows renumbered rows.  Two of link, title and
  *      description must then agree, unless the row is held or has no others.  Other digits in the
  *      title rule it out: "Budget 2025" is not "Budget 2024".  If only one side has an identifier,
- *      one key is enough.
+ *      one key is enough.  Tables with the same name then pair by their schema, or if only their
+ *      columns have changed.
  *   3. Similarity, which pairs nothing.  It notes the most similar row in `partner` for match.c.
  *   4. The identifier alone, unless the record may be a renumbered held row (is_suspect).
  *
  * Invariants
  * - Each round sorts by key and takes only unique pairs, so the order of the items does not matter.
- * - An item is paired at most once, and paired items still count when uniqueness is judged.
+ * - An item is paired at most once, and paired items still count when uniqueness is judged, except
+ *   for LEFT_OVER.
  */
 #include "node/source/pairing.h"
 
@@ -37,6 +39,8 @@
 #define DESCRIPTION (1u << NODE_BASE_DESCRIPTION)
 #define IDENTIFIER  (1u << NODE_BASE_IDENTIFIER)
 #define FIRST_FILE  (1u << NODE_BASE_KEY_COUNT)
+#define KEYWORDS    (FIRST_FILE << 1) /* in a data dictionary, they name the schema */
+#define LEFT_OVER   (FIRST_FILE << 2) /* all but "extra", among the unpaired items alone */
 #define FEATURES    (NODE_BASE_KEY_COUNT + NODE_BASE_TRAITS + NODE_BASE_SKETCH / 2)
 #define OMISSIONS   ((size_t)NODE_BASE_WORDS * NODE_BASE_WORDS)
 #define CORRECTION  120 /* added to the score of a held row that differs by one word */
@@ -96,6 +100,15 @@ static uint64_t combined_key(const struct node_pairing_item *item, unsigned mask
 	uint64_t key = (mask & FIRST_FILE) != 0 ? item->file : 0;
 
 	if ((mask & FIRST_FILE) != 0 && key == 0)
+		return 0;
+	if ((mask & KEYWORDS) != 0)
+		key = item->keys.traits[0];
+	if ((mask & LEFT_OVER) != 0)
+		key = item->file +
+		      catalog_hash_quick(item->keys.traits,
+					 (NODE_BASE_TRAITS - 1) * sizeof *item->keys.traits);
+	if (((mask & KEYWORDS) != 0 && (key == 0 || item->file != 0)) ||
+	    ((mask & LEFT_OVER) != 0 && item->is_paired))
 		return 0;
 	for (unsigned i = 0; i < NODE_BASE_KEY_COUNT; i++)
 		if ((mask >> i & 1) != 0)
@@ -408,6 +421,10 @@ int node_pairing_run(struct node_pairing_item *items, size_t count)
 			pair_twins(&pairing);
 		pair_by(&pairing, masks[i % COUNT(masks)]);
 	}
+	pairing.keeps_identifiers = true;
+	pair_by(&pairing, LINK | TITLE | KEYWORDS);
+	pair_by(&pairing, LINK | TITLE | DESCRIPTION | LEFT_OVER);
+	pairing.keeps_identifiers = false;
 	mark_common(&pairing, NODE_BASE_LINK);
 	mark_common(&pairing, NODE_BASE_DESCRIPTION);
 	for (size_t i = 0; i < FEATURES + OMISSIONS; i++)

@@ -23,6 +23,7 @@
  *   meanings     {KEY: {value: meaning}}; the column then decides.  A meaning is "open",
  *                "request", "listed", "private", "none" or a map of terms; for a purpose, also
  *                "permitted", "prohibited" or "unspecified"
+ *   wording      {KEY: {value: whether its further wording is published as a condition}}
  *   remarks      {id: the remark despite which that row is published}
  *   refusals     {id: the remark because of which it is not}
  *   visibility   KEY, or "" for none
@@ -64,7 +65,10 @@ struct node_plan_input {
  *   questions     of the kinds `rows`, `column` and `value` (question.h)
  *   deciding      [{key, name, values: [{value, rows, meaning, [terms]}]}]: the columns whose
  *                 values have or may get meanings, in the order of the file.  The meaning
- *                 is a word as in the answers, "terms", or "" while its rows wait
+ *                 is a word as in the answers, "terms", or "" while its rows wait.  A value with
+ *                 further wording has `wording`: "condition", "label" or "unconfirmed".  In a
+ *                 published column of access, a restricting text has `effect`: "request" or "none"
+ *   candidates    [{key, name, values}]: the other columns with a few short values
  *   marks         {KEY: "new" | "filled" | "unknown" | "guessed" | "saved" | ""}
  *   replacements  {KEY: the target that a new column seems to have, or "visibility"}
  *   replaced      {KEY: the key of the missing column that it seems to replace}

@@ -5,6 +5,8 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
+#include "catalog/base/values.h"
+#include "catalog/reader/core/meaning.h"
 #include "catalog/reader/core/target.h"
 #include "catalog/vocabulary/terms.h"
 #include "node/source/shape.h"
@@ -206,7 +208,9 @@ static void answer_meaning(struct node_planner *p, struct node_layout_column *co
 			   const char *text, const struct catalog_value *answer)
 {
 	const char *word = catalog_value_text(answer);
+	const struct node_layout_value *old = node_layout_value(&p->layout, column, text);
 	const struct catalog_value *terms;
+	char wording = 0;
 
 	if (word != NULL && strcmp(word, "private") == 0) {
 		set_public(p, column, text, false);
@@ -225,9 +229,37 @@ static void answer_meaning(struct node_planner *p, struct node_layout_column *co
 	     (catalog_one_of_words(catalog_value_get_text(terms, "access"), "request none") &&
 	      !catalog_value_get_bool(column->described, "more_values"))))
 		node_layout_set_role(&p->layout, column, NODE_LAYOUT_HOLDS);
+	/* A script that repeats or changes its answer has not seen the wording. */
+	if (catalog_value_count(terms) > 0)
+		wording = CATALOG_READER_MEANING_CONDITION;
+	if (wording != 0 && catalog_value_count(old->terms) > 0 &&
+	    (catalog_reader_meaning_takes_wording(column->target) ||
+	     catalog_values_match(old->terms, terms)))
+		wording = old->wording;
 	node_layout_set_value(&p->layout, column,
-			      (struct node_layout_value){
-				      .text = text, .meaning = NODE_LAYOUT_TERMS, .terms = terms});
+			      (struct node_layout_value){.text = text,
+							 .meaning = NODE_LAYOUT_TERMS,
+							 .terms = terms,
+							 .wording = wording});
+}
+
+static void answer_wording(struct node_planner *p, struct node_layout_column *column)
+{
+	const struct catalog_value *cells =
+		catalog_value_get(catalog_value_get(p->in->answers, "wording"), column->key);
+
+	for (size_t i = 0; i < catalog_value_count(cells); i++) {
+		struct node_layout_value value;
+		const char *text;
+
+		(void)catalog_value_at(cells, i, &text); /* only for the key */
+		value = *node_layout_value(&p->layout, column, text);
+		value.wording = catalog_value_get_bool(cells, text)
+					? CATALOG_READER_MEANING_CONDITION
+					: CATALOG_READER_MEANING_LABEL;
+		if (catalog_value_count(value.terms) > 0)
+			node_layout_set_value(&p->layout, column, value);
+	}
 }
 
 /* Two sets of saved terms cannot be combined. */
@@ -282,5 +314,7 @@ void node_plan_answers_values(struct node_planner *p)
 			answer_meaning(p, column, text, answer);
 		}
 	}
+	NODE_PLAN_EACH (p, column)
+		answer_wording(p, column);
 	check_saved_terms(p);
 }

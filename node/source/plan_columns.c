@@ -33,6 +33,7 @@
 #include "catalog/base/one_of.h"
 #include "catalog/base/values.h"
 #include "catalog/reader/core/target.h"
+#include "catalog/vocabulary/access.h"
 
 /* Add a text to a list in the settings, or remove it.  A list without items is dropped. */
 static void set_listed(struct node_planner *p, const char *name, const char *text, bool is_listed)
@@ -154,6 +155,76 @@ static void replace(struct node_planner *p, struct node_layout_column *column)
 		}
 		return;
 	}
+}
+
+/* The meaning that a described value had in the column `old`, if it can pass to this one.  "Yes"
+ * below "Confidential" does not mean what it meant below "Publish". */
+static struct node_layout_value former_meaning(struct node_planner *p,
+					       const struct node_layout_column *column,
+					       const struct node_layout_column *old,
+					       const struct catalog_value *described)
+{
+	const char *text = catalog_value_get_text(described, "value");
+	struct node_layout_value value = *node_layout_value(&p->stored, old, text);
+	size_t own = strlen(column->key), other = strlen(old->key);
+
+	value.text = text;
+	value.is_hash = false;
+	if (catalog_access_is_yes_or_no(text) &&
+	    strncmp(column->key, old->key, own < other ? own : other) != 0 &&
+	    !node_plan_is(described, "verdict",
+			  node_layout_restricts(&value) ? "private" : "public"))
+		value.meaning = NODE_LAYOUT_UNANSWERED;
+	return value;
+}
+
+/* Copy the meanings of old, if it has those of most rows. */
+static void copy_meanings(struct node_planner *p, struct node_layout_column *column,
+			  const struct node_layout_column *old)
+{
+	const struct catalog_value *values = catalog_value_get(column->described, "values");
+	uint64_t rows[2] = {0, 0}; /* without and with a meaning */
+	bool has_words = false;
+
+	for (size_t i = 0; i < catalog_value_count(values); i++) {
+		const struct catalog_value *described = catalog_value_at(values, i, NULL);
+		struct node_layout_value value = former_meaning(p, column, old, described);
+
+		if (value.text[0] != '\0')
+			rows[value.meaning != NODE_LAYOUT_UNANSWERED] +=
+				catalog_value_get_count(described, "rows");
+		has_words |= !catalog_access_is_yes_or_no(value.text);
+	}
+	if (rows[1] <= rows[0])
+		return;
+	if (column->role == NODE_LAYOUT_PLAIN)
+		node_layout_set_role(&p->layout, column, NODE_LAYOUT_HOLDS);
+	for (const struct node_layout_value *v = old->values; has_words && v != NULL; v = v->next)
+		if (!v->is_hash && (v->text[0] == '\0' || !catalog_access_is_yes_or_no(v->text)))
+			node_layout_set_value(&p->layout, column,
+					      *v); /* a later file may have it */
+	for (size_t i = 0; i < catalog_value_count(values); i++) {
+		struct node_layout_value value =
+			former_meaning(p, column, old, catalog_value_at(values, i, NULL));
+
+		if (value.meaning != NODE_LAYOUT_UNANSWERED)
+			node_layout_set_value(&p->layout, column, value);
+	}
+}
+
+void node_plan_columns_keep_meanings(struct node_planner *p, struct node_layout_column *column)
+{
+	const struct node_layout_column *own = node_layout_column(&p->stored, column->key);
+	bool is_chosen = column->role != NODE_LAYOUT_PLAIN && !column->is_proposed;
+
+	if (own->values != NULL || column->is_ignored ||
+	    (!is_chosen &&
+	     (!p->in->is_reviewed || !node_plan_is_unlisted(own) || node_plan_is_unlisted(column))))
+		return;
+	for (const struct node_layout_column *old = p->stored.columns; old != NULL; old = old->next)
+		if (node_plan_is_omitted(old) &&
+		    !node_layout_describes(p->in->description, old->key))
+			copy_meanings(p, column, old);
 }
 
 /* Whether column i of the file is where old was: at its index if no column has moved, or else

@@ -40,6 +40,12 @@ void node_plan_columns_follow_file(struct node_planner *p);
 const char *node_layout_changes_missing(struct node_planner *p,
 					const struct node_layout_column *column);
 
+/* Whether most values of a column are sentences, and not categories. */
+bool node_layout_changes_is_free_text(const struct node_layout_column *column);
+
+/* Give a new column the meanings of the missing deciding column whose values it has. */
+void node_plan_columns_keep_meanings(struct node_planner *p, struct node_layout_column *column);
+
 /* Add the members of node_layout_changes() to the plan, and release the rest of the state.  Returns
  * the plan; NULL after an error. */
 struct catalog_value *node_layout_changes_close(struct node_planner *p);

@@ -10,6 +10,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/model/listing.h"
 #include "catalog/vocabulary/terms.h"
+#include "node/source/hold.h"
 #include "node/source/row.h"
 
 #define WORDS_BYTES 240 /* of a title, a label or a value; longer ones are cut */
@@ -167,20 +168,22 @@ int node_question_record_row(struct catalog_value *list, const char *id,
 	const char *reason = catalog_value_get_text(hold, "reason");
 	char title[WORDS_BYTES] = "";
 
-	if (!node_source_row_is_held(&(struct node_source_waiting){.reason = reason}))
+	if (!node_hold_named(reason)->waits_whole)
 		return 0;
-	if (strcmp(reason, "no_terms") == 0 && /* the question is about the column */
+	if (node_hold_parse(reason) ==
+		    NODE_SOURCE_NO_TERMS && /* the question is about the column */
 	    catalog_value_get(catalog_value_get(settings, "layout"), "waiting") != NULL)
 		return 0;
 	return node_question_add(
-		list, &(struct node_question){.kind = NODE_QUESTION_ROW,
-					      .subject = id,
-					      .title = title_of(record, title),
-					      .reason = reason,
-					      .like = catalog_value_get_text(hold, "like"),
-					      .answers = strcmp(reason, "duplicate") != 0
-								 ? "accept refuse"
-								 : NULL});
+		list,
+		&(struct node_question){.kind = NODE_QUESTION_ROW,
+					.subject = id,
+					.title = title_of(record, title),
+					.reason = reason,
+					.like = catalog_value_get_text(hold, "like"),
+					.answers = node_hold_parse(reason) != NODE_SOURCE_DUPLICATE
+							   ? "accept refuse"
+							   : NULL});
 }
 
 int node_question_record_remark(struct catalog_value *list, const char *id,

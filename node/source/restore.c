@@ -29,6 +29,7 @@
 #include "node/source/derived.h"
 #include "node/source/erased.h"
 #include "node/source/gate.h"
+#include "node/source/hold.h"
 #include "node/source/layout.h"
 #include "node/source/publication.h"
 
@@ -305,7 +306,7 @@ static struct catalog_problem explain(const struct node_source_step *step, bool 
 	struct catalog_problem problem = {.found = "a private dataset",
 					  .expected = "a dataset that is public in its source"};
 
-	if (step->state.is_erased || strcmp(reason, "like_erased") == 0)
+	if (step->state.is_erased || node_hold_parse(reason) == NODE_SOURCE_LIKE_ERASED)
 		return (struct catalog_problem){.found = "erased data",
 						.expected = "a dataset without erased data"};
 	if (step->state.row.hold == NODE_SOURCE_UNTICKED)
@@ -314,7 +315,7 @@ static struct catalog_problem explain(const struct node_source_step *step, bool 
 	if (is_withheld)
 		return problem;
 	(void)snprintf(problem.expected, sizeof problem.expected, "no copy of a dataset that is %s",
-		       strcmp(reason, "duplicate") == 0 ? "listed" : "withheld");
+		       node_hold_parse(reason) == NODE_SOURCE_DUPLICATE ? "listed" : "withheld");
 	problem.found[0] = '\0';
 	if (strlen(step->waits.like) < sizeof problem.found)
 		memcpy(problem.found, step->waits.like, strlen(step->waits.like) + 1);

@@ -24,7 +24,6 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/number.h"
-#include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/log/erased.h"
 #include "catalog/ledger/log/log.h"
@@ -204,6 +203,8 @@ static int read_withdrawal(struct catalog_span bytes, struct node_source_state *
 		return -ENOMEM;
 	state->is_erased = catalog_value_get_bool(body, "erase");
 	state->hold = NODE_SOURCE_WITHDRAWN;
+	state->was_private = strcmp(catalog_value_get_text(body, "reason"),
+				    reasons[CATALOG_READER_PRIVATE]) == 0;
 	for (size_t i = 0; i < CATALOG_READER_HIDDEN_COUNT; i++)
 		if (strcmp(catalog_value_get_text(body, "reason"), reasons[i]) == 0)
 			state->hold = NODE_SOURCE_NOT_HELD;
@@ -323,13 +324,12 @@ int node_source_row_at(struct catalog_txn *txn, uint32_t log, uint64_t index,
 
 void node_source_row_add_hold(const struct node_source_state *state, struct catalog_value **fields)
 {
-	static const char *const names[] = {NULL, "unticked", "visibility", "withdrawn", "erased"};
 	struct catalog_value *hold;
 
 	if (state->hold == NODE_SOURCE_NOT_HELD)
 		return;
 	hold = catalog_map_new();
-	catalog_map_text(&hold, "reason", names[state->hold]);
+	catalog_map_text(&hold, "reason", node_hold_get(state->hold)->name);
 	if (state->hold == state->row.hold &&
 	    (state->row.column[0] != '\0' || state->row.value[0] != '\0')) {
 		catalog_map_text(&hold, "column", state->row.column);
@@ -379,13 +379,6 @@ int node_source_row_waiting(struct catalog_txn *txn, uint32_t log, enum node_sou
 
 	*ret_waiting = (struct node_source_waiting){.like = ""};
 	return bytes.len > 0 ? take_waiting(&bytes, ret_waiting) : r;
-}
-
-bool node_source_row_is_held(const struct node_source_waiting *waiting)
-{
-	return waiting->reason != NULL &&
-	       catalog_one_of_words(waiting->reason,
-				    "like_erased like_withheld duplicate replaced no_terms");
 }
 
 /* In a queue, an empty id introduces it. */

@@ -9,15 +9,8 @@
 
 #include "catalog/format/build/hidden.h"
 #include "catalog/model/entry.h"
+#include "node/source/hold.h"
 #include "node/source/store.h"
-
-enum node_source_hold {
-	NODE_SOURCE_NOT_HELD,
-	NODE_SOURCE_UNTICKED,
-	NODE_SOURCE_VISIBILITY,
-	NODE_SOURCE_WITHDRAWN, /* these two follow from the log, and are not stored */
-	NODE_SOURCE_ERASED,
-};
 
 struct node_source_version {
 	uint64_t index; /* of the entry, or CATALOG_ENTRY_PREV_NONE */
@@ -41,6 +34,7 @@ struct node_source_state {
 	struct node_source_version valid; /* the newest version that was not revoked */
 	uint64_t index, mark, prev;       /* of the newest entry */
 	bool is_listed, is_erased;
+	bool was_private;         /* its source withdrew it as private */
 	struct catalog_span body; /* of the listing, in the scratch buffer */
 };
 
@@ -65,9 +59,6 @@ int node_source_row_waiting(struct catalog_txn *txn, uint32_t log, enum node_sou
 int node_source_row_queue_waiting(enum node_source_part part, const char *id,
 				  const struct node_source_waiting *waiting,
 				  struct catalog_buffer *queue);
-
-/* Whether the whole record waits, and not only some of its properties. */
-bool node_source_row_is_held(const struct node_source_waiting *waiting);
 
 /* The reason with which a source withdraws a listing that it hides or, for CATALOG_READER_SHOWN,
  * lacks.  A withdrawal with any other reason holds the id. */

@@ -120,6 +120,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/publish/prefix.h"
 #include "node/source/gate.h"
+#include "node/source/hold.h"
 #include "node/source/restore.h"
 
 bool node_source_is_kind(const struct catalog_value *settings, const char *kind)
@@ -345,7 +346,7 @@ static int find_copy(void *arg, const char *id, struct catalog_span bytes)
 					&waiting);
 
 	(void)bytes;
-	if (r == 0 && strcmp(waiting.reason, "duplicate") == 0 &&
+	if (r == 0 && node_hold_parse(waiting.reason) == NODE_SOURCE_DUPLICATE &&
 	    (r = node_source_row_get(copies->txn, copies->log, id, &row)) == 0 &&
 	    (r = node_source_row_get(copies->txn, copies->log, waiting.like, &original)) == 0 &&
 	    row.versions[0].index == CATALOG_ENTRY_PREV_NONE &&

@@ -12,4 +12,6 @@ SERVICES_TESTS += %D%/upload/test_source_requests.py
 SLOW_TESTS += %D%/upload/test_upload_sources.py
 DEFAULT_TESTS += %D%/upload/test_upload_steps.py
 SLOW_TESTS += %D%/upload/test_upload_shared.py
+DEFAULT_TESTS += %D%/upload/test_statements.py
+RELEASES_TESTS += %D%/upload/test_old_answers.py
 DEFAULT_TESTS += %D%/upload/test_contracts.py

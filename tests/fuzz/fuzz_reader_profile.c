@@ -1,5 +1,6 @@
 /* The profile of a data file.  Whatever the bytes are, the result passes the checks of
  * node/reader/profile.c, and splitting does not depend on where the pieces end. */
+#include <stdlib.h>
 #include <string.h>
 
 #include "catalog/base/utf8.h"
@@ -7,6 +8,23 @@
 #include "catalog/reader/profile/split.h"
 #include "catalog/reader/profile/stream.h"
 #include "tests/fuzz/target.h"
+
+static int check_row(const struct catalog_reader_row *row)
+{
+	if (row->cells != NULL && catalog_value_count(row->cells) == 0)
+		abort();
+	return 0;
+}
+
+static int check_sheet(const struct catalog_reader_result_sheet *sheet)
+{
+	if (!catalog_reader_result_is_heading(sheet->name) ||
+	    sheet->hidden_columns > CATALOG_READER_RESULT_COLUMNS_MAX)
+		abort();
+	return 0;
+}
+
+static const struct catalog_reader_book_visitor visitor = {"", check_row, check_sheet};
 
 static struct catalog_reader_result result;
 
@@ -68,7 +86,7 @@ static void check_workbook(struct catalog_span bytes)
 	struct catalog_reader_source source;
 
 	require(catalog_reader_source_of_bytes(bytes, &source) == 0);
-	if (catalog_reader_book_profile(&source, NULL, &result) == 0)
+	if (catalog_reader_book_profile(&source, NULL, &visitor, &result) == 0)
 		check_result();
 	catalog_reader_source_close(&source);
 }

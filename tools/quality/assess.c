@@ -8,6 +8,7 @@
 #include "catalog/vocabulary/access.h"
 #include "catalog/vocabulary/format.h"
 #include "catalog/vocabulary/placeholder.h"
+#include "catalog/vocabulary/terms.h"
 #include "catalog/vocabulary/use.h"
 #include "tools/quality/overdue.h"
 
@@ -206,9 +207,12 @@ static void assess_licence(struct tools_quality_assessment *a,
 	catalog_use_judge(listing, &context->licences, &any_use, &use, &licences);
 	for (size_t i = 0; i < licences.count && i < CATALOG_USE_NAMES_MAX; i++)
 		is_known |= licences.each[i].licence.name[0] != '\0';
-	/* Restricted data usually has terms of its own instead of a standard licence. */
+	/* A public licence would let the recipients of closed or sold data pass it on. */
 	report(a, TOOLS_QUALITY_LICENCE,
 	       licences.count == 0 &&
+		       !catalog_access_is_limited(
+			       catalog_value_text(catalog_value_get(listing, "accessRights"))) &&
+		       !catalog_terms_is_marked(catalog_value_get(listing, "extra")) &&
 		       !(is_restricted && (has(listing, "rights") || has(listing, "policy"))));
 	report(a, TOOLS_QUALITY_KNOWN_LICENCE, licences.count > 0 && !is_known && !is_restricted);
 }
@@ -240,7 +244,7 @@ struct tools_quality_assessment tools_quality_assess(struct tools_quality_contex
 						    "country")); /* NA: Namibia */
 	report(&a, TOOLS_QUALITY_PERIOD, !has(listing, "temporal"));
 	report(&a, TOOLS_QUALITY_CONTACT,
-	       !any_has(contacts, "email") && !any_has(contacts, "url") &&
+	       !context->has_contact && !any_has(contacts, "email") && !any_has(contacts, "url") &&
 		       !any_has(contacts, "phone"));
 	report(&a, TOOLS_QUALITY_ACCESS_RIGHTS, !is_restricted && !has(listing, "accessRights"));
 	report(&a, TOOLS_QUALITY_PUBLISHER, !has(listing, "publisher"));

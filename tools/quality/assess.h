@@ -20,6 +20,7 @@
 /* Set now_s and dead, and zero the rest. Reuse the context for many listings. */
 struct tools_quality_context {
 	int64_t now_s;
+	bool has_contact;                 /* the member's own, which counts for all its listings */
 	const struct catalog_value *dead; /* a map whose keys are dead URLs; may be NULL */
 	struct catalog_licence_memory licences;
 };

@@ -233,6 +233,23 @@ static void rank_indicators(struct tools_quality_report *report)
 	}
 }
 
+/* The member's own address counts for every listing, so a change of it needs a whole report. */
+static void read_contact(struct scan *scan)
+{
+	struct catalog_value *request = catalog_map_of("op", catalog_value_new_string("member")),
+			     *answer = NULL;
+
+	catalog_map_optional(&request, "member", scan->member);
+	(void)node_client_call(scan->client, request, &answer, NULL); /* else it has none */
+	scan->report->has_contact = scan->context.has_contact =
+		catalog_value_get_text(catalog_value_get(answer, "details"), "contact")[0] != '\0';
+	if (scan->base != NULL && scan->base->has_contact != scan->report->has_contact) {
+		scan->base = NULL;
+		scan->after = NULL;
+	}
+	catalog_value_free(answer);
+}
+
 static int build(struct scan *scan, const char *id, struct tools_quality_report **ret_report)
 {
 	struct tools_quality_report *report = scan->report = calloc(1, sizeof *report);
@@ -240,6 +257,7 @@ static int build(struct scan *scan, const char *id, struct tools_quality_report 
 
 	if (report == NULL)
 		return out_of_memory(scan->error);
+	read_contact(scan);
 	scan->context.dead = report->dead = catalog_value_new_map();
 	r = report->dead != NULL ? read_dead_links(scan) : out_of_memory(scan->error);
 	if (r == 0)

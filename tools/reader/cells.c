@@ -12,7 +12,7 @@
 
 #define SAMPLE_ROWS 100 /* that decide the delimiter */
 
-static int send_row(const struct catalog_reader_row *row)
+int tools_cells_send_row(const struct catalog_reader_row *row)
 {
 	struct node_reader_out *out = tools_channel_begin(NODE_READER_ITEM);
 	/* The CSV parser leaves it to its caller to reject a row that is too wide. */
@@ -47,7 +47,7 @@ static int send_sheet(void *arg, const struct catalog_reader_rows *rows,
 	while (r == 0) {
 		r = rows->next(rows->arg, &row);
 		if (r == 0)
-			r = send_row(&row);
+			r = tools_cells_send_row(&row);
 	}
 	return r == -ENODATA ? tools_channel_numbers(&errors, 1) : r;
 }

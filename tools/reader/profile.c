@@ -5,6 +5,7 @@
 
 #include "catalog/reader/profile/book.h"
 #include "catalog/reader/profile/stream.h"
+#include "tools/reader/cells.h"
 #include "tools/reader/channel.h"
 
 static struct catalog_reader_result_header take_header(struct node_reader_in *in)
@@ -89,15 +90,34 @@ int tools_profile_stream(struct tools_request *request)
 	return r;
 }
 
+static int send_sheet(const struct catalog_reader_result_sheet *sheet)
+{
+	struct node_reader_out *out = tools_channel_begin(NODE_READER_NOTE);
+
+	node_reader_wire_put_text(out, sheet->name);
+	node_reader_wire_put_number(out, sheet->is_hidden);
+	node_reader_wire_put_number(out, sheet->is_described);
+	node_reader_wire_put_number(out, sheet->is_unread);
+	node_reader_wire_put_number(out, sheet->hidden_rows);
+	node_reader_wire_put_number(out, sheet->hidden_columns);
+	node_reader_wire_put_number(out, sheet->comments);
+	return tools_channel_end();
+}
+
 int tools_profile_workbook(struct tools_request *request)
 {
 	struct catalog_reader_result *result = malloc(sizeof *result);
 	struct catalog_reader_source source = {0};
 	int r = result == NULL ? -ENOMEM : catalog_reader_source_open("-", NULL, &source);
 	struct catalog_reader_result_header confirmed = take_header(&request->in);
+	struct catalog_reader_book_visitor visitor = {NULL, tools_cells_send_row, send_sheet};
 
+	if (request->in.rest.len > 0)
+		visitor.wanted =
+			node_reader_wire_text(&request->in, CATALOG_READER_RESULT_NAME_BYTES_MAX);
 	if (r == 0)
-		r = catalog_reader_book_profile(&source, &confirmed, result);
+		r = catalog_reader_book_profile(&source, &confirmed,
+						visitor.wanted != NULL ? &visitor : NULL, result);
 	if (r == 0)
 		r = send_result(result);
 	catalog_reader_source_close(&source);

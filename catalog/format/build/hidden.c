@@ -84,6 +84,16 @@ void catalog_reader_hidden_add(struct catalog_reader_hidden_flags *flags,
 	flags->reasons |= BIT(reason);
 }
 
+/* Whether a text gave the year of a date in the 1900s as two digits. */
+static bool has_short_year(const char *text, const char *date)
+{
+	char year[5];
+
+	(void)snprintf(year, sizeof year, "%.4s", date); /* it fits */
+	return strncmp(year, "19", 2) == 0 && strstr(text, year) == NULL &&
+	       strstr(text, year + 2) != NULL && strspn(text, "0123456789") <= 2;
+}
+
 void catalog_reader_hidden_embargo(struct catalog_reader_hidden_flags *flags, const char *text)
 {
 	static const char *const none[] = {"no", "none", "false", "0", "n", "n/a", "-", "never"};
@@ -95,6 +105,10 @@ void catalog_reader_hidden_embargo(struct catalog_reader_hidden_flags *flags, co
 		(void)snprintf(flags->until, sizeof flags->until, "%s", text); /* it fits */
 	else if (catalog_date_repair(text, flags->until) != 0)
 		flags->until[0] = '\0';
+	if (has_short_year(text, flags->until)) {
+		flags->until[0] = '2';
+		flags->until[1] = '0';
+	}
 	catalog_reader_hidden_add(flags, CATALOG_READER_EMBARGOED, false);
 }
 

@@ -2,7 +2,6 @@ libreader_a_SOURCES += \
 	%D%/dates.c %D%/dates.h \
 	%D%/encoding.c %D%/encoding.h \
 	%D%/fact.h %D%/rows.h \
-	%D%/excerpt.c %D%/excerpt.h \
 	%D%/meaning.h \
 	%D%/files.c %D%/files.h \
 	%D%/oversize.c %D%/oversize.h \
@@ -20,6 +19,9 @@ libreader_a_SOURCES += \
 	%D%/source.c %D%/source.h \
 	%D%/target.h %D%/types.h \
 	%D%/xml.c %D%/xml.h
+
+# The node and the editor shorten values as the reader does.
+libvocab_a_SOURCES += %D%/excerpt.c %D%/excerpt.h
 
 WORD_LISTS += catalog/list/identifiers.c
 nodist_libreader_a_SOURCES += catalog/list/identifiers.c

@@ -434,6 +434,8 @@ static int put(struct catalog_reader_sink *sink, const struct catalog_reader_pla
 		note_shortened(sink, id, left_out,
 			       "omitted because the listing would be too large (limit 255 KiB)");
 	if (r < 0) {
+		if (r == -EEXIST && sink->is_source)
+			record.duplicate = catalog_buffer_span(&sink->bytes);
 		record.problem = &problem;
 		record.hold.title = title_of(build->listing, excerpt);
 	} else {

@@ -58,15 +58,16 @@ struct catalog_reader_record {
 	const struct catalog_value *listing;   /* borrowed; NULL if rejected or left out */
 	struct catalog_span encoded;           /* the listing as msgpack; borrowed */
 	const struct catalog_problem *problem; /* why rejected; NULL if not */
-	unsigned repairs;                      /* how many properties were repaired */
-	unsigned files;                        /* as catalog_input_counts_files() counts them */
-	bool is_row;                           /* it begins at a row of a table */
-	bool is_repeat;                        /* identical to an earlier record */
-	bool has_identifier;               /* id comes from its identifier, not its page or title */
-	bool is_taken;                     /* rejected: another file of the run has the id */
-	bool is_open;                      /* the source's flags say that access is open */
-	bool is_stated;                    /* native format: absent properties are deliberate */
-	bool is_export;                    /* written by fedcat, in any format */
+	struct catalog_span duplicate; /* a source's listing, if only its repeated id is wrong */
+	unsigned repairs;              /* how many properties were repaired */
+	unsigned files;                /* as catalog_input_counts_files() counts them */
+	bool is_row;                   /* it begins at a row of a table */
+	bool is_repeat;                /* identical to an earlier record */
+	bool has_identifier;           /* id comes from its identifier, not its page or title */
+	bool is_taken;                 /* rejected: another file of the run has the id */
+	bool is_open;                  /* the source's flags say that access is open */
+	bool is_stated;                /* native format: absent properties are deliberate */
+	bool is_export;                /* written by fedcat, in any format */
 	enum catalog_reader_hidden hidden; /* why it is left out */
 	bool is_doubtful; /* left out, but some sources use the same flag for public records */
 	/* Set for a record that is left out.  With options->is_source, the record also has

@@ -40,6 +40,14 @@ def element_name: [word("name", "physicalName") | select(. != "")][:1][];
 def with_items: ., (member("items") | with_items);
 def contents: with_items | member("properties") | arrays[];
 
+# Some contracts list columns directly in the schema.  They become one table, named after the id.
+def tables:
+  [member("schema") | arrays[]] as $all
+  | if $all != [] and all($all[]; [contents] == [] and ([word("logicalType", "type")] - ["", "object", "table", "view"] != []))
+    then {name: word("id"), properties: $all}
+    else $all[]
+    end;
+
 # An element and all that it contains, in the shape that catalog/reader/json/schema.h describes.
 def elements($prefix; $depth; $inherited):
   element_name as $name
@@ -87,7 +95,7 @@ def rank:
 def outline:
   def names($prefix): ($prefix + element_name) as $name | $name, (contents | names($name + "."));
   select(word("apiVersion") | startswith("v3."))
-  | {id: " \(word("id"))", rank: rank, names: [member("schema") | arrays[] | names("")]};
+  | {id: " \(word("id"))", rank: rank, names: [tables | names("")]};
 
 def names_terms: test("licen[cs]|(^|[^a-z])terms([^a-z]|$)|terms[^a-z]*(of|and)|conditions"; "i");
 def is_terms_link: (word("type") | names_terms) and (prose("url") | test("^https?://"; "i"));
@@ -131,7 +139,7 @@ def notes:
      (member("price") | objects | check("price."; {priceAmount: $word, priceCurrency: $word, priceUnit: $word}),
         (select(length > 0 and word("priceAmount") == "") | "price" | misshapen)),
      (member("tags") | arrays[] | iterables | "tags" | misshapen),
-     (member("schema") | arrays[] | element("schema."),
+     (tables | element("schema."),
         (select([contents | element_name] == []) | {name: element_name, text: "table not published, because it has no columns"}))]
   | unique_by([.text, .name]);
 
@@ -146,7 +154,7 @@ def record:
        "@outline": {id: " \(word("id"))", rank: rank, "label": "\(word("id")) \(word("version"))"},
        "@notes": (notes + [select($title == null)
                            | {name: word("id"), text: "the contract has no name, so its id is the title; add a name"}]),
-       "@schema": [member("schema") | arrays[] | elements(""; 0; "")]}
+       "@schema": [tables | elements(""; 0; "")]}
       + (word("status") | state)
       + ([(., $about) | classification] | if . == [] then {} else {"@classified": .[0]} end)
       + ({version: word("version"),

@@ -30,7 +30,7 @@ def with_access:
   | set_list("terms"; custom("Rights"), (select(.levels != null) | custom("Access Level Comment")))
   | .["@open"] = ($levels != [] and .levels == null);
 
-# Grants and approvals concern the data and the catalogue separately, so they withdraw nothing.
+# A view that only named users may read is private. A pending approval withdraws nothing.
 # Grants to individual users are private.
 def with_audience:
   [.grants | items] as $grants
@@ -38,7 +38,7 @@ def with_audience:
   | [at("approvals", "metadata.approvals") | items
      | select(first_text("targetAudience", "target_audience") == "public") | text("state")] as $states
   | when($is_public | not;
-         when($grants != []; .public = false)
+         when($grants != []; .public = false | .["@private"] = true)
          | .["@draft"] = ($states != [] and all($states[]; . != "approved")))
   | when($grants != []; .grants = ($grants | map(select([member("userId", "userEmail")] == []))));
 

@@ -28,6 +28,8 @@ int catalog_reader_datajson_put(struct catalog_reader_sink *sink,
 	/* A classification may concern only the data, so it withdraws nothing. */
 	if (catalog_value_get(marks, "@classified") != NULL)
 		catalog_reader_hidden_add(&build.hidden, CATALOG_READER_PRIVATE, false);
+	if (catalog_value_get_bool(marks, "@private"))
+		catalog_reader_hidden_add(&build.hidden, CATALOG_READER_PRIVATE, true);
 	if (catalog_value_get_bool(marks, "@deleted"))
 		catalog_reader_hidden_add(&build.hidden, CATALOG_READER_DELETED, true);
 	if (omitted > 0) {

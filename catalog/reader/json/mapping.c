@@ -208,9 +208,9 @@ void catalog_reader_mapping_free(struct catalog_reader_mapping *mapping)
  */
 static int take_marks(struct catalog_value *record, struct catalog_value *marks)
 {
-	static const char *const names[] = {"@open",    "@copy",   "@language",   "@versions",
-					    "@omitted", "@draft",  "@deleted",    "@reject",
-					    "@notes",   "@schema", "@classified", "@outline"};
+	static const char *const names[] = {
+		"@open",   "@copy",  "@language", "@versions",   "@omitted", "@draft",  "@deleted",
+		"@reject", "@notes", "@schema",   "@classified", "@outline", "@private"};
 	int r = 0;
 
 	for (size_t i = 0; r == 0 && i < COUNT(names); i++)

@@ -5,10 +5,18 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/reader/profile/tally.h"
 #include "catalog/reader/workbook/parser.h"
 
-#define FOUND 1 /* stops reading */
+struct pass {
+	struct catalog_reader_parser parser;
+	const struct catalog_reader_result_header *confirmed;
+	const struct catalog_reader_book_visitor *visitor;
+	struct catalog_reader_result *result;
+	struct catalog_reader_result_sheet sheet; /* the current one */
+	bool is_filled[CATALOG_READER_RESULT_COLUMNS_MAX];
+};
 
 static void add_row(struct catalog_reader_tally *tally, const struct catalog_reader_row *row)
 {
@@ -27,76 +35,149 @@ static void add_row(struct catalog_reader_tally *tally, const struct catalog_rea
 	catalog_reader_tally_end_row(tally, '\n');
 }
 
-static int profile_rows(const struct catalog_reader_rows *rows,
-			const struct catalog_reader_result_header *confirmed,
-			struct catalog_reader_result *result)
+static int visit_row(struct pass *pass, const struct catalog_reader_rows *rows,
+		     const struct catalog_reader_row *row)
+{
+	bool has_content = row->cells == NULL;
+
+	for (size_t i = 0;
+	     i < catalog_value_count(row->cells) && i < CATALOG_READER_RESULT_COLUMNS_MAX; i++) {
+		const struct catalog_value *cell = catalog_value_at(row->cells, i, NULL);
+
+		if (catalog_value_text_len(cell) + catalog_value_count(cell) == 0)
+			continue;
+		pass->sheet.hidden_columns += !pass->is_filled[i] && rows->hides(rows->arg, i);
+		pass->is_filled[i] = has_content = true;
+	}
+	pass->sheet.hidden_rows += has_content && row->is_hidden;
+	return has_content ? pass->visitor->row(row) : 0;
+}
+
+static int read_rows(struct pass *pass, const struct catalog_reader_rows *rows, bool profiles)
 {
 	struct catalog_reader_tally *tally = calloc(1, sizeof *tally);
 	struct catalog_reader_row row;
-	int r;
+	int r = 0;
 
 	if (tally == NULL)
 		return -ENOMEM;
 	tally->is_workbook = true;
-	while ((r = rows->next(rows->arg, &row)) == 0)
-		add_row(tally, &row);
-	catalog_reader_tally_result(tally, '\0', confirmed, result);
+	while (r == 0 && (r = rows->next(rows->arg, &row)) == 0) {
+		if (profiles)
+			add_row(tally, &row);
+		if (pass->visitor != NULL)
+			r = visit_row(pass, rows, &row);
+	}
+	if (profiles && r == -ENODATA) {
+		catalog_reader_tally_result(tally, '\0', pass->confirmed, pass->result);
+		pass->sheet.is_described = pass->result->outcome != CATALOG_READER_RESULT_NO_TABLE;
+	}
 	free(tally);
 	return r == -ENODATA ? 0 : r;
 }
 
-/* Returns FOUND if tab i has a table, 0, or an error. */
-static int profile_sheet(struct catalog_reader_parser *parser, size_t i,
-			 const struct catalog_reader_result_header *confirmed,
-			 struct catalog_reader_result *result)
+static int visit_sheet(struct pass *pass, const struct catalog_reader_workbook_gaps *gaps)
 {
-	const char *name = parser->workbook->tabs[i].name;
-	struct catalog_reader_workbook_gaps gaps = {0};
-	struct catalog_reader_sheet *sheet = NULL;
-	struct catalog_reader_error error; /* not passed on: it may quote the file */
-	struct catalog_reader_rows rows;
-	int r = catalog_reader_sheet_new(NULL, catalog_reader_zip_bytes_max(&parser->workbook->zip),
-					 &sheet);
+	const struct catalog_buffer *text = gaps->comment_text;
+	struct catalog_value *cells = catalog_value_new_list();
+	int r = 0;
 
-	if (r == 0) {
-		catalog_reader_sheet_keep_gaps(sheet);
-		r = catalog_reader_parser_read(parser, i, sheet, &gaps, &error);
+	pass->sheet.comments = gaps->comments;
+	if (text->len > 0 && text->len <= CATALOG_READER_WORKBOOK_COMMENT_BYTES) {
+		catalog_map_push(&r, cells,
+				 catalog_value_new_string_n((const char *)text->bytes, text->len));
+		r = r != 0 ? r : pass->visitor->row(&(struct catalog_reader_row){.cells = cells});
+	} else {
+		pass->sheet.is_unread |= gaps->comments > 0;
 	}
-	if (r == 0 && (r = catalog_reader_sheet_rows(sheet, &rows)) == 0)
-		r = profile_rows(&rows, confirmed, result);
-	catalog_reader_sheet_free(sheet);
-	if (r != 0 || result->outcome == CATALOG_READER_RESULT_NO_TABLE)
-		return r == -ENOENT ? 0 : r; /* a chart has no cells */
+	catalog_value_free(cells);
+	return r != 0 ? r : pass->visitor->sheet(&pass->sheet);
+}
+
+static void name_table(const struct pass *pass, uint64_t errors)
+{
+	const struct catalog_reader_parser *parser = &pass->parser;
+	struct catalog_reader_result *result = pass->result;
+
 	(void)snprintf(result->format, sizeof result->format, "%s",
 		       parser->xlsx != NULL  ? "xlsx"
 		       : parser->xls != NULL ? "xls"
 		       : parser->is_docx     ? "docx"
 					     : "ods"); /* it fits */
-	if (!parser->is_docx && catalog_reader_result_is_heading(name))
-		(void)snprintf(result->sheet, sizeof result->sheet, "%s", name); /* it fits */
-	result->flaws[CATALOG_READER_RESULT_ERROR_CELLS] = gaps.errors;
-	return FOUND;
+	if (!parser->is_docx)
+		memcpy(result->sheet, pass->sheet.name, sizeof result->sheet);
+	result->flaws[CATALOG_READER_RESULT_ERROR_CELLS] = errors;
+}
+
+static int read_sheet(struct pass *pass, size_t i, bool profiles)
+{
+	const struct catalog_reader_workbook *workbook = pass->parser.workbook;
+	struct catalog_buffer comments = {0};
+	struct catalog_reader_workbook_gaps gaps = {
+		.comment_text = pass->visitor != NULL ? &comments : NULL};
+	struct catalog_reader_sheet *sheet = NULL;
+	struct catalog_reader_error error; /* not passed on: it may quote the file */
+	struct catalog_reader_rows rows;
+	int r = catalog_reader_sheet_new(NULL, catalog_reader_zip_bytes_max(&workbook->zip),
+					 &sheet);
+
+	pass->sheet = (struct catalog_reader_result_sheet){
+		.is_hidden = workbook->tabs[i].is_hidden,
+		.is_unread = pass->parser.is_docx || i + 1 == CATALOG_READER_WORKBOOK_SHEETS_MAX};
+	memset(pass->is_filled, 0, sizeof pass->is_filled);
+	if (catalog_reader_result_is_heading(workbook->tabs[i].name))
+		(void)snprintf(pass->sheet.name, sizeof pass->sheet.name, "%s",
+			       workbook->tabs[i].name); /* it fits */
+	if (r == 0) {
+		catalog_reader_sheet_keep_gaps(sheet);
+		r = catalog_reader_parser_read(&pass->parser, i, sheet, &gaps, &error);
+	}
+	if (r == 0 && (r = catalog_reader_sheet_rows(sheet, &rows)) == 0)
+		r = read_rows(pass, &rows, profiles);
+	catalog_reader_sheet_free(sheet);
+	r = r == -ENOENT ? 0 : r; /* a chart has no cells */
+	if (pass->sheet.is_described)
+		name_table(pass, gaps.errors);
+	pass->sheet.is_unread |= r != 0;
+	if (pass->visitor != NULL && (r == 0 || r == -EBADMSG || r == -E2BIG))
+		r = visit_sheet(pass, &gaps);
+	catalog_buffer_close(&comments);
+	return r;
 }
 
 int catalog_reader_book_profile(struct catalog_reader_source *source,
 				const struct catalog_reader_result_header *confirmed,
+				const struct catalog_reader_book_visitor *visitor,
 				struct catalog_reader_result *ret_result)
 {
 	struct catalog_reader_workbook workbook = {
 		.zip = {source->file, source->total_bytes},
 		.tabs = calloc(CATALOG_READER_WORKBOOK_SHEETS_MAX, sizeof *workbook.tabs)};
-	struct catalog_reader_parser parser = {.workbook = &workbook};
+	struct pass pass = {.parser.workbook = &workbook,
+			    .confirmed = confirmed,
+			    .visitor = visitor,
+			    .result = ret_result};
 	struct catalog_reader_error error;
+	size_t wanted = SIZE_MAX;
+	bool is_found = false;
 	int r = workbook.tabs == NULL ? -ENOMEM : -EBADMSG;
 
 	if (r != -ENOMEM && catalog_reader_workbook_is(source->file))
-		r = catalog_reader_parser_open(&parser, &error);
-	for (size_t i = 0; r == 0 && i < workbook.tab_count; i++)
-		if (!workbook.tabs[i].is_hidden)
-			r = profile_sheet(&parser, i, confirmed, ret_result);
-	catalog_reader_parser_close(&parser);
+		r = catalog_reader_parser_open(&pass.parser, &error);
+	for (size_t i = 0; r == 0 && visitor != NULL && i < workbook.tab_count; i++)
+		if (strcmp(workbook.tabs[i].name, visitor->wanted) == 0)
+			wanted = i;
+	for (size_t i = 0; r == 0 && i < workbook.tab_count; i++) {
+		bool profiles =
+			wanted != SIZE_MAX ? i == wanted : !is_found && !workbook.tabs[i].is_hidden;
+
+		if (profiles || visitor != NULL)
+			r = read_sheet(&pass, i, profiles);
+		is_found |= pass.sheet.is_described;
+	}
+	catalog_reader_parser_close(&pass.parser);
 	free(workbook.tabs);
-	if (r == FOUND)
+	if (r == 0 && is_found)
 		return 0;
 	memset(ret_result, 0, sizeof *ret_result);
 	ret_result->outcome =

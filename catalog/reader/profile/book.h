@@ -4,11 +4,21 @@
 
 #include "catalog/reader/core/source.h"
 #include "catalog/reader/profile/result.h"
+#include "catalog/reader/workbook/parser.h"
+
+/* Receives the rows of every sheet, then its comments as row 0, and then its facts.  A result other
+ * than 0 stops the reading, and is returned. */
+struct catalog_reader_book_visitor {
+	const char *wanted; /* the sheet to profile, if the workbook has it */
+	int (*row)(const struct catalog_reader_row *row);
+	int (*sheet)(const struct catalog_reader_result_sheet *sheet);
+};
 
 /* Profile the first visible sheet that holds a table.  A damaged file is an outcome, not an error.
- * confirmed may be NULL.  Returns 0, -ENOMEM, or an error of the temporary file. */
+ * confirmed and visitor may be NULL.  Returns 0, -ENOMEM, or an error of the temporary file. */
 int catalog_reader_book_profile(struct catalog_reader_source *source,
 				const struct catalog_reader_result_header *confirmed,
+				const struct catalog_reader_book_visitor *visitor,
 				struct catalog_reader_result *ret_result);
 
 #endif

@@ -24,8 +24,19 @@ struct catalog_reader_result_header {
 	char digest[33]; /* of the row's cells, in hexadecimal */
 };
 
-/* A digest that accepts the likeliest row, for a caller that then asks a person to confirm it. */
+/* Digests for a caller that asks a person.  The first accepts a clear header, or else the given or
+ * likeliest row, which is then also the only candidate.  The second accepts the given row. */
 #define CATALOG_READER_RESULT_LIKELIEST "likeliest"
+#define CATALOG_READER_RESULT_CHOSEN    "chosen"
+
+/* The parts of a sheet that its author may overlook.  Only rows and columns with content count. */
+struct catalog_reader_result_sheet {
+	char name[CATALOG_READER_RESULT_NAME_BYTES_MAX + 1];
+	bool is_hidden;
+	bool is_described; /* by the profile */
+	bool is_unread;    /* wholly or in part */
+	uint64_t hidden_rows, hidden_columns, comments;
+};
 
 /* A row that may be the header.  It may also be data, so it must never be published. */
 struct catalog_reader_result_candidate {

@@ -46,6 +46,12 @@ static const uint8_t *take_quoted(struct catalog_reader_split *split, const uint
 	const uint8_t *quote = memchr(at, '"', (size_t)(end - at));
 
 	keep(split, at, (size_t)((quote != NULL ? quote : end) - at));
+	for (; split->delimiter == '\t' && at != quote && at != end; at++) {
+		split->quoted_tabs += *at == '\t';
+		split->has_quoted_line |= *at == '\n';
+	}
+	split->is_ambiguous |= split->has_quoted_line && split->tally.cells_max > 1 &&
+			       split->quoted_tabs + 1 >= split->tally.cells_max;
 	if (quote == NULL)
 		return end;
 	split->state = CATALOG_READER_SPLIT_AFTER_QUOTE;
@@ -87,6 +93,8 @@ static const uint8_t *take_cells(struct catalog_reader_split *split, const uint8
 							  mark[1] != '\r')
 					return cell;
 				quotes++;
+			} else if (quotes == 1 && *mark == '\t') {
+				return cell;
 			} else if (quotes != 1) {
 				catalog_reader_tally_cell(&split->tally,
 							  (const char *)cell + quotes / 2,
@@ -113,8 +121,12 @@ void catalog_reader_split_feed(struct catalog_reader_split *split, struct catalo
 		} else if (*at != '"' || split->state == CATALOG_READER_SPLIT_PLAIN) {
 			at = take_plain(split, &stops, at, end);
 		} else {
-			if (split->state == CATALOG_READER_SPLIT_AFTER_QUOTE)
+			if (split->state == CATALOG_READER_SPLIT_AFTER_QUOTE) {
 				keep(split, at, 1);
+			} else {
+				split->quoted_tabs = 0;
+				split->has_quoted_line = false;
+			}
 			split->state = CATALOG_READER_SPLIT_QUOTED;
 			at++;
 		}
@@ -123,7 +135,7 @@ void catalog_reader_split_feed(struct catalog_reader_split *split, struct catalo
 
 bool catalog_reader_split_end(struct catalog_reader_split *split)
 {
-	if (split->state == CATALOG_READER_SPLIT_QUOTED)
+	if (split->state == CATALOG_READER_SPLIT_QUOTED || split->is_ambiguous)
 		return false;
 	catalog_reader_split_feed(split, (struct catalog_span){(const uint8_t *)"\n", 1});
 	return true;

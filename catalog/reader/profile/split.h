@@ -21,6 +21,9 @@ struct catalog_reader_split {
 	} state;
 	char kept[CATALOG_READER_RESULT_NAME_BYTES_MAX + 1]; /* of the open cell */
 	size_t kept_len;
+	/* In TSV, a quotation mark may be plain text.  It has then swallowed whole lines. */
+	uint64_t quoted_tabs;
+	bool has_quoted_line, is_ambiguous;
 	struct catalog_reader_tally tally;
 };
 

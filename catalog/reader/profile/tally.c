@@ -213,17 +213,27 @@ find_header(const struct catalog_reader_tally *tally,
 	    struct catalog_reader_result *result, size_t *ret_row)
 {
 	const struct catalog_reader_sample *sample = &tally->sample;
+	const char *digest = confirmed != NULL ? confirmed->digest : "";
+	bool is_clear = catalog_reader_tally_has_header(tally);
+	bool is_chosen = strcmp(digest, CATALOG_READER_RESULT_CHOSEN) == 0;
+	bool guesses =
+		!is_clear && (is_chosen || strcmp(digest, CATALOG_READER_RESULT_LIKELIEST) == 0);
 
 	for (*ret_row = 0; confirmed != NULL && *ret_row < sample->count; ++*ret_row)
 		if (sample->rows[*ret_row].number == confirmed->row &&
 		    take_names(tally, *ret_row, result) &&
-		    strcmp(result->candidates[0].header.digest, confirmed->digest) == 0)
+		    (is_chosen || guesses ||
+		     strcmp(result->candidates[0].header.digest, digest) == 0)) {
+			result->candidate_count = guesses && !is_chosen;
 			return CATALOG_READER_RESULT_COMPLETE;
+		}
 	*ret_row = catalog_reader_header_skip_titles(sample);
-	if (catalog_reader_tally_has_header(tally) ||
-	    (confirmed != NULL && strcmp(confirmed->digest, CATALOG_READER_RESULT_LIKELIEST) == 0))
-		return take_names(tally, *ret_row, result) ? CATALOG_READER_RESULT_COMPLETE
-							   : CATALOG_READER_RESULT_TOO_WIDE;
+	if (is_clear || guesses) {
+		if (!take_names(tally, *ret_row, result))
+			return CATALOG_READER_RESULT_TOO_WIDE;
+		result->candidate_count = guesses;
+		return CATALOG_READER_RESULT_COMPLETE;
+	}
 	for (size_t row = *ret_row > TITLES_OFFERED ? *ret_row - TITLES_OFFERED : 0;
 	     row < sample->count && result->candidate_count < CATALOG_READER_RESULT_CANDIDATES_MAX;
 	     row++)

@@ -12,6 +12,7 @@
 #include "catalog/base/iri.h"
 #include "catalog/format/build/rights.h"
 #include "catalog/format/text/unmark.h"
+#include "catalog/reader/core/excerpt.h"
 #include "catalog/reader/table/cell/box.h"
 #include "catalog/reader/table/fields.h"
 #include "catalog/reader/table/guess.h"
@@ -262,6 +263,22 @@ static void put_term(struct catalog_reader_dataset *dataset, const struct catalo
 				       catalog_value_new_string(text != NULL ? text : ""));
 }
 
+/* Keep a cell's wording as one line, beside the cells of terms. */
+static void put_condition(struct catalog_reader_dataset *dataset, const char *text)
+{
+	const struct catalog_reader_header header = {.property =
+							     catalog_reader_property_named("fee")};
+	size_t size = 3 * strlen(text) + 8; /* nothing is cut */
+	char *line = malloc(size);
+
+	if (line != NULL)
+		catalog_reader_excerpt(text, line, size);
+	catalog_reader_put_add(dataset, catalog_reader_put_map(dataset, &header, 0),
+			       CATALOG_READER_TERM_COLUMNS_WORDING,
+			       line != NULL ? catalog_value_new_string(line) : NULL);
+	free(line);
+}
+
 /* Whether a cell names a licence that its column would lose, as "CC BY-NC" below "Access/Licence".
  * Sources that are older than the row check keep their listings. */
 static bool is_stray_licence(const struct catalog_reader_columns *columns,
@@ -314,6 +331,7 @@ static void put_row(struct catalog_reader_dataset *dataset, const struct catalog
 		const struct catalog_reader_column *column = &columns->columns[i];
 		char room[32];
 		const char *text = catalog_reader_columns_value(columns, cells, i, room);
+		enum catalog_reader_meanings_fate fate;
 		bool is_answer;
 
 		if (is_stray_licence(columns, column, text)) {
@@ -324,7 +342,10 @@ static void put_row(struct catalog_reader_dataset *dataset, const struct catalog
 			catalog_reader_put_text(dataset, &licence, text);
 			continue;
 		}
-		if (catalog_reader_meanings_replace(columns, column, text))
+		fate = catalog_reader_meanings_replace(columns, column, text);
+		if (fate == CATALOG_READER_MEANINGS_CONDITION)
+			put_condition(dataset, text);
+		if (fate != CATALOG_READER_MEANINGS_STAYS)
 			continue;
 		is_answer = is_first && take_answer(dataset, column, text);
 		if (catalog_reader_term_columns_is(column)) {

@@ -13,6 +13,7 @@
 #include "catalog/reader/table/evidence.h"
 #include "catalog/reader/table/fields.h"
 #include "catalog/reader/table/guess.h"
+#include "catalog/reader/table/header/names.h"
 #include "catalog/reader/table/heading.h"
 #include "catalog/reader/table/meanings.h"
 #include "catalog/reader/table/order.h"
@@ -20,7 +21,8 @@
 #include "catalog/reader/table/withheld.h"
 #include "catalog/reader/table/words.h"
 
-extern const struct catalog_wordlist catalog_list_signs_deciding;
+extern const struct catalog_wordlist catalog_list_signs_deciding, catalog_list_patterns_row_count,
+	catalog_list_patterns_column_count, catalog_list_patterns_file_count;
 
 #define SAMPLES          CATALOG_READER_FACT_SAMPLES
 #define SAMPLE_BYTES     CATALOG_READER_FACT_SAMPLE_BYTES
@@ -50,7 +52,7 @@ struct catalog_reader_describe {
 
 extern const struct catalog_wordlist catalog_list_signs_contact, catalog_list_signs_person,
 	catalog_list_signs_organisation, catalog_list_signs_other_date,
-	catalog_list_patterns_unrelated;
+	catalog_list_signs_conditions, catalog_list_patterns_unrelated;
 
 /* Whether the heading of a column suggests the names of people: "Officer", "Data owner". */
 static bool proposal_has_names(const struct catalog_reader_column *column)
@@ -72,6 +74,10 @@ static const char *find_by_values(const struct catalog_reader_column *column,
 	/* The other cells are usually terms that are stricter than a licence. */
 	if (2 * census->kinds[CATALOG_READER_CENSUS_LICENCE] >= census->filled)
 		return "license";
+	if (catalog_reader_census_is(census, CATALOG_READER_CENSUS_TEXT) &&
+	    catalog_reader_names_is_among(column->name, strlen(column->name),
+					  &catalog_list_signs_conditions))
+		return "rights";
 	return catalog_reader_census_is(census, CATALOG_READER_CENSUS_DATE) &&
 			       !catalog_reader_words_has(column->name,
 							 &catalog_list_patterns_unrelated) &&
@@ -142,8 +148,12 @@ static void add_signs(struct signs *signs, const struct catalog_reader_column *c
 		column, "spatial.latitude spatial.longitude contact.phone");
 
 	signs->columns++;
-	signs->numeric += HOLDS(census, NUMBER) && (is_unknown || is_physical) &&
-			  !column->is_left_out && !catalog_reader_guess_counts(column);
+	signs->numeric +=
+		HOLDS(census, NUMBER) && (is_unknown || is_physical) && !column->is_left_out &&
+		!catalog_reader_guess_counts(column) &&
+		!catalog_reader_words_has(column->name, &catalog_list_patterns_row_count) &&
+		!catalog_reader_words_has(column->name, &catalog_list_patterns_column_count) &&
+		!catalog_reader_words_has(column->name, &catalog_list_patterns_file_count);
 	if (HOLDS(census, LINK) && census->distinct > signs->links)
 		signs->links = census->distinct;
 	if (HOLDS(census, FIELD) && is_unknown && census->distinct > signs->fields)

@@ -86,7 +86,8 @@ const char *catalog_reader_meanings_find(const struct catalog_reader_columns *co
 		const char *other =
 			catalog_reader_meanings_exact(columns, column, synonyms->entries[i].word);
 
-		if (other != NULL && found != NULL && !is_line(other, found, strcspn(found, "\n")))
+		if (other != NULL && found != NULL &&
+		    strncmp(other, found, strcspn(found, "\t\n")) != 0)
 			return NULL;
 		found = other != NULL ? other : found;
 	}
@@ -111,7 +112,7 @@ static struct catalog_value *parse(int *error, const char *meaning)
 {
 	struct catalog_value *terms = NULL;
 	int r = catalog_json_read(
-		(struct catalog_span){(const uint8_t *)meaning, strcspn(meaning, "\n")}, &terms,
+		(struct catalog_span){(const uint8_t *)meaning, strcspn(meaning, "\t\n")}, &terms,
 		NULL);
 
 	if (r != 0)
@@ -119,25 +120,47 @@ static struct catalog_value *parse(int *error, const char *meaning)
 	return terms;
 }
 
-bool catalog_reader_meanings_replace(const struct catalog_reader_columns *columns,
-				     const struct catalog_reader_column *column, const char *text)
+/* 0 for an answer of release 0.6.0, under which an unchanged row must keep its terms. */
+static int sign_of(const char *meaning)
+{
+	meaning += strcspn(meaning, "\t\n");
+	return meaning[0] == '\t' ? meaning[1] : 0;
+}
+
+enum catalog_reader_meanings_fate
+catalog_reader_meanings_replace(const struct catalog_reader_columns *columns,
+				const struct catalog_reader_column *column, const char *text)
 {
 	const struct catalog_reader_property *property = column->header.property;
 	const char *meaning = catalog_reader_meanings_find(columns, column, text);
+	bool stays = false, has_wording, is_old;
 	struct catalog_value *terms;
-	bool stays;
+	int level;
 
 	if (!has_terms(meaning) || property == NULL ||
-	    !catalog_reader_target_gives_terms(property->name))
-		return false;
-	/* An error recurs when the terms are written. */
-	terms = parse(&(int){0}, meaning);
-	stays = strcasestr(property->name, "license") != NULL ||
-		(strcmp(property->name, "accessRights") == 0 &&
-		 rank(catalog_value_get_text(terms, "access")) ==
-			 (int)catalog_access_strictness(text));
+	    !catalog_reader_target_gives_terms(property->name) ||
+	    strcasestr(property->name, "license") != NULL)
+		return CATALOG_READER_MEANINGS_STAYS;
+	terms = parse(&(int){0}, meaning); /* an error recurs when the terms are written */
+	level = rank(catalog_value_get_text(terms, "access"));
+	is_old = sign_of(meaning) == 0;
+	has_wording = !column->is_left_out &&
+		      catalog_reader_meaning_takes_wording(property->name) &&
+		      catalog_access_has_wording(text);
+	if (strcmp(property->name, "accessRights") == 0)
+		stays = level < 0 ? !is_old
+				  : level == (int)catalog_access_strictness(text) &&
+					    (is_old || !has_wording);
+	else if (!is_old && strcmp(property->name, "rights") != 0)
+		stays = catalog_value_get(terms, property->key) == NULL &&
+			catalog_value_get(catalog_value_get(terms, "purposes"), property->key) ==
+				NULL;
 	catalog_value_free(terms);
-	return !stays;
+	if (stays)
+		return CATALOG_READER_MEANINGS_STAYS;
+	return has_wording && sign_of(meaning) != CATALOG_READER_MEANING_LABEL
+		       ? CATALOG_READER_MEANINGS_CONDITION
+		       : CATALOG_READER_MEANINGS_REPLACED;
 }
 
 void catalog_reader_meanings_add(struct catalog_reader_meanings *to, const char *meaning)
@@ -184,8 +207,10 @@ int catalog_reader_meanings_write(const struct catalog_reader_meanings *meanings
 				  struct catalog_value *listing)
 {
 	const char *stated = catalog_value_text(catalog_value_get(listing, "accessRights"));
-	struct catalog_value *terms;
 	int r = meanings->count > CATALOG_READER_MEANINGS_MAX ? -EINVAL : 0;
+	int own = stated != NULL ? (int)catalog_access_strictness(stated) : -1, answered = -1;
+	struct catalog_buffer conditions = {0};
+	struct catalog_value *terms;
 
 	if (r != 0 || meanings->count == 0)
 		return r;
@@ -195,16 +220,29 @@ int catalog_reader_meanings_write(const struct catalog_reader_meanings *meanings
 	catalog_value_free(catalog_value_take(terms, "access")); /* it may follow from a licence */
 	for (size_t i = 0; r == 0 && i < meanings->count; i++) {
 		struct catalog_value *more = parse(&r, meanings->terms[i]);
+		int level = rank(catalog_value_get_text(more, "access"));
 
 		tighten(&r, terms, more);
+		if (r == 0 && sign_of(meanings->terms[i]) != 0) {
+			answered = level > answered ? level : answered;
+			r = catalog_buffer_print(&conditions, "%s\n",
+						 catalog_value_get_text(more, "conditions"));
+		}
 		catalog_value_free(more);
 	}
-	if (stated != NULL &&
-	    (int)catalog_access_strictness(stated) >= rank(catalog_value_get_text(terms, "access")))
+	if (r == 0) /* another column's answer may be about to replace the stated access */
+		r = catalog_buffer_print(
+			&conditions, "%s%c",
+			answered > own && catalog_access_has_wording(stated) ? stated : "", '\0');
+	/* Unlike a closed level, the answer also ends requests. */
+	if (own >= rank(catalog_value_get_text(terms, "access")) && answered != rank("none"))
 		catalog_value_free(catalog_value_take(terms, "access"));
 	catalog_value_free(catalog_value_take(terms, "requestable"));
 	if (r == 0)
 		r = catalog_terms_write(listing, terms);
+	if (r == 0)
+		r = catalog_terms_add_conditions(listing, (const char *)conditions.bytes);
+	catalog_buffer_close(&conditions);
 	catalog_value_free(terms);
 	return r;
 }

@@ -3,7 +3,10 @@
  *
  * If "Class: Paid" means access on request and "AI: No" prohibits AI training, a row with both
  * cells gets both terms.  The strictest access and all prohibitions apply, whichever column gives
- * them.  A licence, fee or condition of a meaning applies only if the row has none.
+ * them.  A licence or fee of a meaning applies only if the row has none.
+ *
+ * A meaning sets only the terms that it names.  If "Public, no AI training" in a published column
+ * of access means open, its text stays as a condition, unless the answer calls it a mere label.
  */
 #ifndef CATALOG_READER_TABLE_MEANINGS_H
 #define CATALOG_READER_TABLE_MEANINGS_H
@@ -33,10 +36,16 @@ const char *catalog_reader_meanings_find(const struct catalog_reader_columns *co
 					 const struct catalog_reader_column *column,
 					 const char *text);
 
-/* Whether the meaning of a cell replaces its text in a column of terms.  A cell that states the
- * access level of its meaning stays. */
-bool catalog_reader_meanings_replace(const struct catalog_reader_columns *columns,
-				     const struct catalog_reader_column *column, const char *text);
+enum catalog_reader_meanings_fate {
+	CATALOG_READER_MEANINGS_STAYS,
+	CATALOG_READER_MEANINGS_REPLACED,
+	CATALOG_READER_MEANINGS_CONDITION, /* it is replaced, and becomes a line of the rights */
+};
+
+/* What its meaning does to a cell of a published column. */
+enum catalog_reader_meanings_fate
+catalog_reader_meanings_replace(const struct catalog_reader_columns *columns,
+				const struct catalog_reader_column *column, const char *text);
 
 /* Add a meaning if it has terms, or all those of another row. */
 void catalog_reader_meanings_add(struct catalog_reader_meanings *to, const char *meaning);

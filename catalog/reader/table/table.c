@@ -97,12 +97,14 @@ static int put_record(struct table *table, struct catalog_value *record, const c
 	catalog_reader_datajson_build(table->options->default_language, record, &own, &build);
 	if (terms != NULL && build.error == 0)
 		build.error = catalog_reader_term_columns_write(terms, build.listing);
-	catalog_value_free(terms);
 	if (table->open_withheld.flags.reasons != 0 || table->options->is_closed)
 		build.hidden = table->open_withheld.flags;
 	r = build.error != 0
 		    ? 0
 		    : catalog_reader_meanings_write(&table->open_withheld.meanings, build.listing);
+	if (r == 0 && build.error == 0)
+		r = catalog_reader_term_columns_add_wording(terms, build.listing);
+	catalog_value_free(terms);
 	if (r == -EINVAL) /* the row must not appear without its terms */
 		catalog_reader_hidden_add(&build.hidden, CATALOG_READER_PRIVATE, false);
 	else if (r != 0)

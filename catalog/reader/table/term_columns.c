@@ -125,17 +125,38 @@ int catalog_reader_term_columns_write(const struct catalog_value *rows,
 			const char *key;
 			const struct catalog_value *cells = catalog_value_at(row, k, &key);
 
-			for (size_t n = 0; n < catalog_reader_build_count(cells); n++)
+			for (size_t n = 0; strcmp(key, CATALOG_READER_TERM_COLUMNS_WORDING) != 0 &&
+					   n < catalog_reader_build_count(cells);
+			     n++)
 				read_cell(&r, key,
 					  catalog_value_text(catalog_reader_build_at(cells, n)),
 					  terms, purposes);
 		}
 	}
-	catalog_map_put(&r, terms, "purposes", purposes);
+	if (catalog_value_count(purposes) > 0)
+		catalog_map_put(&r, terms, "purposes", purposes);
+	else
+		catalog_value_free(purposes);
 	if (r == 0) {
 		catalog_value_free(catalog_value_take(terms, "access")); /* it stays as it is */
 		r = catalog_terms_write(listing, terms);
 	}
 	catalog_value_free(terms);
+	return r;
+}
+
+int catalog_reader_term_columns_add_wording(const struct catalog_value *rows,
+					    struct catalog_value *listing)
+{
+	int r = 0;
+
+	for (size_t i = 0; i < catalog_reader_build_count(rows); i++) {
+		const struct catalog_value *cells = catalog_value_get(
+			catalog_reader_build_at(rows, i), CATALOG_READER_TERM_COLUMNS_WORDING);
+
+		for (size_t n = 0; r == 0 && n < catalog_reader_build_count(cells); n++)
+			r = catalog_terms_add_conditions(
+				listing, catalog_value_text(catalog_reader_build_at(cells, n)));
+	}
 	return r;
 }

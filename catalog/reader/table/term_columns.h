@@ -7,7 +7,8 @@
 
 #include "catalog/reader/table/columns.h"
 
-#define CATALOG_READER_TERM_COLUMNS_KEY "@terms"
+#define CATALOG_READER_TERM_COLUMNS_KEY     "@terms"
+#define CATALOG_READER_TERM_COLUMNS_WORDING "wording" /* the member for conditions (meanings.h) */
 
 /* The target that the heading of an otherwise unrecognised column names; NULL if there is none. */
 const char *catalog_reader_term_columns_target(const struct catalog_reader_column *column);
@@ -26,5 +27,9 @@ bool catalog_reader_term_columns_is_clear(const char *text);
  * and an empty one ("") is stricter than a permission.  Returns 0, -ENOMEM. */
 int catalog_reader_term_columns_write(const struct catalog_value *rows,
 				      struct catalog_value *listing);
+
+/* Add their wording to the rights, after all other terms.  Returns 0, -ENOMEM. */
+int catalog_reader_term_columns_add_wording(const struct catalog_value *rows,
+					    struct catalog_value *listing);
 
 #endif

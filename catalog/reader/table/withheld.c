@@ -131,7 +131,7 @@ void catalog_reader_withheld_omit_internal(struct catalog_reader_columns *column
 }
 
 /* Whether a cell says what its column did not ask for.  column is NULL beside the table. */
-static bool is_marked(const struct catalog_reader_column *column, const char *text,
+static bool is_marked(const struct catalog_reader_column *column, const char *text, bool may_ask,
 		      enum catalog_reader_hidden *ret_hidden)
 {
 	static const char *const others[] = {"accessRights", "rights"};
@@ -149,7 +149,10 @@ static bool is_marked(const struct catalog_reader_column *column, const char *te
 			if (strcmp(property->name, others[i]) == 0)
 				return false; /* it is said of the data */
 	}
-	return catalog_reader_withhold_marker_is(text, place, ret_hidden);
+	*ret_hidden = CATALOG_READER_PRIVATE;
+	return catalog_reader_withhold_marker_is(text, place, ret_hidden) ||
+	       (may_ask && column != NULL && column->is_left_out && column->meanings == NULL &&
+		catalog_reader_withhold_marker_is_within(text));
 }
 
 static bool says_open(const char *text)
@@ -471,7 +474,7 @@ static void read_field(const struct catalog_reader_columns *columns,
 		if (cause.text == NULL || cause.text == room ||
 		    (strcmp(column->header.property->key, "name") == 0 &&
 		     strchr(cause.text, ' ') == NULL) ||
-		    !is_marked(NULL, cause.text, &hidden))
+		    !is_marked(NULL, cause.text, false, &hidden))
 			continue;
 		withheld->is_of_field |= withheld->flags.reasons == 0;
 		withheld->mark = cause.text;
@@ -517,7 +520,8 @@ catalog_reader_withheld_row(const struct catalog_reader_columns *columns,
 			/* In the row of a field, an empty cell leaves the answer to the first row.
 			 */
 			withheld.is_answered |= text != NULL || !columns->has_fields;
-		} else if (text != NULL && text != room && is_marked(column, text, &hidden)) {
+		} else if (text != NULL && text != room &&
+			   is_marked(column, text, options->is_closed, &hidden)) {
 			catalog_reader_hidden_add(&cause.flags, hidden, !options->is_closed);
 			withheld.mark = text;
 			withheld.remarks++;

@@ -16,7 +16,8 @@ extern const struct catalog_wordlist catalog_list_remarks_draft, catalog_list_re
 	catalog_list_remarks_afterwords, catalog_list_remarks_prohibitions,
 	catalog_list_remarks_internal_use, catalog_list_remarks_subjects;
 
-#define TEXT_BYTES_MAX 200 /* longer is a text about something else */
+#define TEXT_BYTES_MAX   200 /* longer is a text about something else */
+#define PHRASE_BYTES_MAX 60
 
 /* These count where nothing else is said. */
 static const struct {
@@ -126,6 +127,24 @@ bool catalog_reader_withhold_marker_is(const char *text,
 		}
 		before = end;
 		begin = end + sign;
+	}
+	return false;
+}
+
+bool catalog_reader_withhold_marker_is_within(const char *text)
+{
+	const struct catalog_wordlist *list = &catalog_list_remarks_prohibitions;
+	char part[CATALOG_HEADING_BYTES_MAX + 1];
+
+	for (const char *at = text; *at != '\0'; at++) {
+		unsigned char byte = (unsigned char)*at;
+
+		/* Scripts without spaces have characters of three bytes. */
+		if (byte < 0xe0 && (byte < 'A' || (at > text && (unsigned char)at[-1] >= 'A')))
+			continue;
+		catalog_heading_normalise(at, strnlen(at, PHRASE_BYTES_MAX), part);
+		if (catalog_wordlist_prefix(list, part, strlen(part)) != NULL)
+			return true;
 	}
 	return false;
 }

@@ -21,6 +21,11 @@ bool catalog_reader_withhold_marker_is(const char *text,
 				       enum catalog_reader_withhold_marker_place place,
 				       enum catalog_reader_hidden *ret_hidden);
 
+/* Test whether a prohibition begins at any word of a text: "Do not publish until legal has
+ * checked".
+ */
+bool catalog_reader_withhold_marker_is_within(const char *text);
+
 /* Test whether a heading has both a word such as "internal" and one such as "notes". */
 bool catalog_reader_withhold_marker_has_word(const char *heading);
 

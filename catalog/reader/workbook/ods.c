@@ -273,6 +273,10 @@ static int on_begin(void *arg, const struct catalog_reader_zip_element *element)
 	} else if (strcmp(name, "table-cell") == 0 || strcmp(name, "covered-table-cell") == 0) {
 		return begin_cell(reading, element);
 	} else if (reading->is_cell) {
+		reading->gaps->comments += strcmp(name, "annotation") == 0;
+		if (reading->aside > 0 && strcmp(name, "span") != 0 &&
+		    catalog_reader_workbook_comment(reading->gaps, "\n", 1) != 0)
+			return -ENOMEM;
 		return begin_text(reading, element);
 	}
 	return 0;
@@ -282,8 +286,9 @@ static int on_text(void *arg, const char *text, size_t len)
 {
 	struct reading *reading = arg;
 
-	if (!reading->is_cell || reading->paragraph == 0 || reading->aside > 0 ||
-	    reading->depth != 1)
+	if (reading->is_cell && reading->aside > 0)
+		return catalog_reader_workbook_comment(reading->gaps, text, len);
+	if (!reading->is_cell || reading->paragraph == 0 || reading->depth != 1)
 		return 0;
 	return add_text(reading, text, len);
 }

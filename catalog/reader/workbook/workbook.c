@@ -633,6 +633,15 @@ static int pass_sheet(struct opened *opened, size_t i, catalog_reader_workbook_s
 	return r;
 }
 
+int catalog_reader_workbook_comment(void *gaps, const char *text, size_t len)
+{
+	struct catalog_buffer *all = ((struct catalog_reader_workbook_gaps *)gaps)->comment_text;
+
+	return all != NULL && all->len <= CATALOG_READER_WORKBOOK_COMMENT_BYTES
+		       ? catalog_buffer_append(all, text, len)
+		       : 0;
+}
+
 int catalog_reader_workbook_each_sheet(struct catalog_reader_source *source, const char *marker,
 				       catalog_reader_workbook_sheet each, void *arg,
 				       struct catalog_reader_error *ret_error)

@@ -28,7 +28,14 @@ struct catalog_reader_workbook_tab {
 struct catalog_reader_workbook_gaps {
 	uint64_t errors;  /* "#REF!" */
 	uint64_t unsaved; /* formulas without a cached result */
+	uint64_t comments;
+	struct catalog_buffer *comment_text; /* NULL, or where their text is collected */
 };
+
+#define CATALOG_READER_WORKBOOK_COMMENT_BYTES ((size_t)200 * 1000) /* of one sheet */
+
+/* Collect a piece of a comment, unless the limit has been passed.  Returns 0, -ENOMEM. */
+int catalog_reader_workbook_comment(void *gaps, const char *text, size_t len);
 
 struct catalog_reader_workbook {
 	struct catalog_reader_zip zip;

@@ -36,6 +36,7 @@ enum {
 	TRUTH_OR_ERROR = 0x205,
 	MERGED = 0xe5,
 	LINK = 0x1b8,
+	COMMENT = 0x1c,
 	ROW = 0x208,
 	COLUMNS = 0x7d,
 };
@@ -451,6 +452,7 @@ static int take_record(struct reading *reading)
 	case ROW: take_row(reading); return 0;
 	case COLUMNS: take_columns(reading); return 0;
 	case MERGED: return take_merged(reading);
+	case COMMENT: reading->gaps->comments++; return 0;
 	case LINK: return take_link(reading);
 	default: return 0;
 	}

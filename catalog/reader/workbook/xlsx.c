@@ -442,6 +442,15 @@ static int on_end(void *arg, const char *name)
 	return 0;
 }
 
+static int on_comment(void *gaps, const struct catalog_reader_zip_element *element)
+{
+	bool is_comment = strcmp(element->name, "comment") == 0;
+
+	((struct catalog_reader_workbook_gaps *)gaps)->comments += is_comment;
+	return catalog_reader_workbook_comment(gaps, "\n",
+					       is_comment || strcmp(element->name, "author") == 0);
+}
+
 int catalog_reader_xlsx_read(struct catalog_reader_xlsx *xlsx,
 			     const struct catalog_reader_workbook_tab *tab,
 			     struct catalog_reader_sheet *sheet,
@@ -450,12 +459,20 @@ int catalog_reader_xlsx_read(struct catalog_reader_xlsx *xlsx,
 {
 	struct reading reading = {.xlsx = xlsx, .sheet = sheet, .gaps = gaps};
 	const struct catalog_reader_zip_told told = {on_begin, on_text, on_end, &reading};
+	const struct catalog_reader_zip_told comments = {
+		on_comment, catalog_reader_workbook_comment, NULL, gaps};
 	struct catalog_reader_zip *zip = &xlsx->workbook->zip;
 	int r = catalog_reader_xlsx_links_read(zip, tab->part, xlsx->workbook->temporary_dir,
 					       &reading.links, ret_error);
 
 	if (r == 0)
 		r = catalog_reader_zip_read(zip, tab->part, &told, ret_error);
+	/* The caller notices that a damaged part has given no text. */
+	if (r == 0 && gaps->comment_text != NULL && reading.links.comments[0] != '\0' &&
+	    catalog_reader_zip_read(zip, reading.links.comments, &comments, ret_error) != 0) {
+		gaps->comments += gaps->comments == 0;
+		gaps->comment_text->len = 0;
+	}
 	catalog_reader_xlsx_links_close(&reading.links);
 	catalog_buffer_close(&reading.value);
 	catalog_buffer_close(&reading.formula);

@@ -63,6 +63,8 @@ static int on_relationship(void *arg, const struct catalog_reader_zip_element *e
 			memcpy(links->document, path, sizeof path);
 		else if (ends_with(type, "/sharedStrings"))
 			memcpy(links->strings, path, sizeof path);
+		else if (ends_with(type, "/comments"))
+			memcpy(links->comments, path, sizeof path);
 		else if (ends_with(type, "/styles"))
 			memcpy(links->styles, path, sizeof path);
 	}

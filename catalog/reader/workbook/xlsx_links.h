@@ -13,6 +13,7 @@
  * once. */
 struct catalog_reader_xlsx_links {
 	struct catalog_reader_spool *targets; /* full paths in the ZIP file; URLs unchanged */
+	char comments[CATALOG_READER_XLSX_LINKS_PART_BYTES];
 	char document[CATALOG_READER_XLSX_LINKS_PART_BYTES];
 	char strings[CATALOG_READER_XLSX_LINKS_PART_BYTES],
 		styles[CATALOG_READER_XLSX_LINKS_PART_BYTES];

@@ -78,7 +78,7 @@ async function admit(user) {
 	await user.press("summary:has-text('Do the rows look wrong?')");
 	await user.select("#language", "English");
 	await select(user, "Continue");
-	await user.select("#date_order", "day-first");
+	await user.press("[name=date_order][value=day-first]");
 	await take(user, "columns", await endOf(user, "form > .page") + BAR);
 
 	await select(user, "Continue");

@@ -169,7 +169,7 @@ const steps = {
 		assert(await editor.count("a[href='#date_order']") > 0, "no warning about the dates");
 		await editor.press("[name=use-5][value=more]");
 		await editor.select("[name=more-5]", "keyword");
-		await editor.select("#date_order", "day-first");
+		await editor.press("[name=date_order][value=day-first]");
 		await editor.follow(TO_REVIEW);
 		await editor.follow(".steps a[href$='/columns']");
 		await see(editor, "columns-corrected", "form.upload");

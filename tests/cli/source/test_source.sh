@@ -2,20 +2,21 @@
 # `publish --source` and `source`, without and with a running node.
 . "${srcdir:?}/tests/cli/source.sh"
 
-# answers CODE KEYS ARGUMENT...: type the keys at the question on a terminal.
+# answers CODE KEYS ARGUMENT...: type one key at each question on a terminal, and then Enter.  LAST answers the last one.
 answers() {
 	python3 - "$@" <<'PYTHON' || fail "at the question: $*"
-import os, pty, sys
+import os, pty, re, sys
 pid, terminal = pty.fork()
 if pid == 0:
     os.execvp("fedcat", ["fedcat", *sys.argv[3:]])
-screen = b""
-while b"[Y/n]" not in screen:
-    screen += os.read(terminal, 4096)
-os.write(terminal, sys.argv[2].encode() + b"\n" * 4)
+keys, screen = iter(sys.argv[2].split()), b""
 try:
-    while os.read(terminal, 4096):
-        pass
+    while chunk := os.read(terminal, 4096):
+        screen += chunk
+        if re.search(rb"(n\]|N\]|\]:|\):|none:) $", screen):
+            key = os.environ.get("LAST", "") if b"[y/N]" in screen else next(keys, "")
+            os.write(terminal, key.encode() + b"\n")
+            screen = b""
 except OSError:
     pass
 sys.exit(os.waitstatus_to_exitcode(os.waitpid(pid, 0)[1]) != int(sys.argv[1]))
@@ -35,10 +36,11 @@ layouts() {
 	says 'Shelf not published shelf-a'
 	gives '.new == 2' publish health.csv --source health --dry-run --accept-layout
 	answers 4 "$(printf 'y\nn')" publish health.csv --source health
+	answers 4 y publish health.csv --source health
 	answers 130 "$(printf '\003')" publish health.csv --source health
 	gives '.sources == []' source
 	is_absent Clinics
-	answers 0 y publish health.csv --source health --prefix h-
+	LAST=y answers 0 y publish health.csv --source health --prefix h-
 	is_absent shelf-a
 
 	sed -i '1s/$/,Keywords/; 2,$s/$/,wards/' health.csv

@@ -3,9 +3,12 @@
 from __future__ import annotations
 
 import hashlib
+import io
 import pathlib
 import sys
 from typing import Any
+
+import openpyxl
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
@@ -81,7 +84,7 @@ def test_attach_replace_copy_and_remove(site: InboxSite, user: Browser) -> None:
     copy = edit(user, "wells").submit("Copy")
     assert "village_wells" not in copy.html, copy
     publish(send(edit(user, "wells").submit("Attach a file"), "map.pdf", b"%PDF-1.4").submit(REVIEW))
-    publish(edit(user, "wells").submit("Remove village_wells.csv").submit(REVIEW))
+    publish(edit(user, "wells").submit("Remove other.CSV").submit(REVIEW))
     assert [one["format"] for one in stored(site, "wells")["distribution"]] == ["PDF"]
     publish(edit(user, "wells").submit(REVIEW, {"/terms/access": "request"}))
     assert "distribution" not in stored(site, "wells")
@@ -186,6 +189,41 @@ def test_storing_is_off() -> None:
         assert "does not store files" in page.text and "ask your host or operator" in page.text, page
         page = page.submit(REVIEW, LICENSED)
         assert "needs a file or a link" in problem(page) and "does not store files" in problem(page)
+
+
+def test_all_sheets_are_read_and_one_is_chosen(site: InboxSite, user: Browser) -> None:
+    book, content = openpyxl.Workbook(), io.BytesIO()
+    book.remove(book.active)
+    for title, rows in {"Totals": [["quay", "tonnes"], ["north", 4], ["south", 5]],
+                        "Calls": [["draft", "copy"], ["ship", "hours"], ["Tern", 3], ["Skua", 6]],
+                        "Crew": [["person", "mail"], ["Ann", "ann@example.org"]]}.items():
+        sheet = book.create_sheet(title)
+        for row in rows:
+            sheet.append(row)
+    book["Crew"].sheet_state = "hidden"
+    book["Calls"].row_dimensions[4].hidden = book["Totals"].column_dimensions["B"].hidden = True
+    book["Calls"]["A3"].comment = openpyxl.comments.Comment("Ask bo@example.org", "Bo")
+    book.save(content)
+    page = start(user, "port.xlsx", content.getvalue()).submit("Choose the sheet").click("Calls")
+    page = page.submit("Continue", {"row": "2"})
+    assert names(page) == ["ship", "hours"], page
+    page = page.submit(REVIEW, {**LICENSED, "id": "port"})
+    totals, calls, crew = (item.text for item in page.all(".sheets")[0].all("li"))
+    assert "Hidden columns: 1" in totals and "Hidden sheet" in crew, page
+    assert "Hidden rows: 1" in calls and "Email addresses in comments: 1" in calls, page
+    publish(page)
+    [file] = stored(site, "port")["distribution"]
+    assert [one["name"] for one in fields(file)] == ["ship", "hours"] and "tonnes" not in str(file), file
+
+
+def test_files_keep_their_names_in_any_script(site: InboxSite, user: Browser) -> None:
+    page = start(user, "水井.csv", wells("First"))
+    for name, mark in ("河流.csv", "Second"), ("水井.csv", "Third"):
+        page = send(page.submit("Attach a file"), name, wells(mark))
+    publish(page.submit(REVIEW, {**LICENSED, "id": "scripts"}))
+    assert {next(iter(file["title"].values())): site.requester().get(file["downloadURL"]).body
+            for file in stored(site, "scripts")["distribution"]} == {"水井.csv": wells("Third"),
+                                                                     "河流.csv": wells("Second")}
 
 
 if __name__ == "__main__":

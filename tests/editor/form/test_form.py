@@ -53,7 +53,7 @@ def test_new_listing(site: Site, user: Browser) -> None:
 def test_pickers_have_names(user: Browser) -> None:
     page = user.get("/listing/new", headers={"Accept-Language": "fr"})
     names = [e.text for e in page.all("option") + page.all("label.check")]
-    assert {"Santé", "Quotidienne", "CC BY 4.0", "swahili"} <= {*names, *map(str.lower, names)}, names
+    assert {"Santé", "Quotidienne", "CC BY-SA 4.0", "swahili"} <= {*names, *map(str.lower, names)}, names
     assert not [name for name in names if "://" in name], names
 
 

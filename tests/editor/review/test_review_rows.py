@@ -49,7 +49,7 @@ def one_person() -> Iterator[dict[str, object]]:
 
 def test_unticking(site: Site, ann: Browser, ben: Browser, cai: Browser) -> None:
     first = prepare(ann, SURVEYS)
-    assert "New source" in first.text and "Public values yes" in first.text, first
+    assert "New source" in first.text and "yes Published with the terms in its row" in first.text, first
     assert "The column “Publish on portal?” has the value “no”." in first.text
     assert "Visibility column Publish on portal?" in first.text and "publishonportal" not in first.text, first
     first.submit("Submit for approval")

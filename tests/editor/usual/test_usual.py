@@ -27,7 +27,7 @@ from usual.federation import OFFICER, Company, PackagedServer, Server, Storage  
 NAMES = ["ferries", "mills"] + ["c" + hashlib.sha256(str(number).encode()).hexdigest()[:9]
                                 for number in range(int(os.environ.get("USUAL_MEMBERS", "3")) - 2)]
 LIST = ("id,title,description,access,version\nsales,Sales by month,Monthly sales of each branch.,On request,secret-1\n"
-        "fuel,Fuel use,Litres for each vehicle.,On request,secret-2\n"
+        "fuel,Fuel use,Litres for each vehicle.,Tier 2; no resale,secret-2\n"
         "staff,Staff rota,Shifts of the crews.,On request,\n")
 companies: dict[str, Company] = {}
 links: dict[str, str] = {}
@@ -74,7 +74,8 @@ def test_companies_publish_lists_and_files() -> None:
     for company in companies.values():
         page = columns(upload_list(company, LIST))
         page = access(proceed(page, {field(page, "version"): "omit"}))
-        publish(review(page, meanings(page, {"On request": "request"})))
+        publish(review(page, meanings(page, {"On request": "request", "Tier 2; no resale": "request"})))
+        assert list(company.listing("fuel")["rights"].values()) == ["Tier 2; no resale"]
         company.attach("fares", f"route_name,fare_usd\n{company.name},4\nnorth,7\n".encode())
     await_agreement()
     assert peers[1].json("search", "sales")["total"] == len(NAMES)

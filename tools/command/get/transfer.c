@@ -416,6 +416,12 @@ static void explain(const struct download *download, int r)
 			&file->note, r,
 			"%s: the server is still preparing the file (HTTP 202); try again later",
 			file->url);
+	else if (r == -EPROTO && download->answer.retry_after_s > 0)
+		(void)node_error_set(&file->note, r,
+				     "%s: the server returned HTTP %d, because it is busy or has "
+				     "reached a download limit; try again in %" PRIu64 " min",
+				     file->url, status,
+				     (download->answer.retry_after_s - 1) / 60 + 1);
 	else if (r == -EPROTO)
 		(void)node_error_set(
 			&file->note, r, "%s: the server returned HTTP %d%s", file->url, status,

@@ -293,6 +293,10 @@ static int publish(struct tools_publish_run *run, struct catalog_reader_options 
 	if (run->ending == ENDING_WHOLE && run->tally.broken == NULL)
 		r = hide_all(run);
 	tools_publish_tally_note_staying(&run->tally);
+	if (run->named == NULL && run->tally.has_own_table && !run->is_rehearsal && !run->call->json)
+		tools_terminal_say(&run->call->err,
+				   "Warning: without --source NAME, all columns of a table become public, "
+				   "including names of people, and nothing is asked about access.");
 	if (r == 0 && run->ending != ENDING_NODE)
 		r = end(run, ret_why, &answer);
 	note_missing(run, answer);

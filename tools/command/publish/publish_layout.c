@@ -15,10 +15,10 @@
  *      there, the source adopts them and their prefix, instead of publishing duplicates.
  *   2. Otherwise ask, on a terminal, what one row is.  Another answer needs another survey.
  *   3. Plan, with the layout of a source that has similar headings, if there is one.
- *   4. Print the proposal.  On a terminal, ask whether the columns are correct and what the
- *      deciding values mean, and plan again.  A script must give --accept-layout instead, which
- *      does not settle a doubt about what one row is.  This step is skipped if the input has no
- *      columns, or the stored layout is marked `open`.
+ *   4. Print the proposal.  On a terminal, ask whether the columns are correct, which of them
+ *      decide and what their values mean, and plan again.  A script must give --accept-layout
+ * instead, which does not settle a doubt about what one row is.  This step is skipped if the input
+ * has no columns, or the stored layout is marked `open`.
  *
  * An update (plan_update()) never prompts.  It surveys the file with the stored layout.  If a
  * required column is missing, it looks for that column under a new heading.  New columns and values
@@ -149,16 +149,77 @@ static bool ask_value(const struct tools_call *call, const char *key,
 			 call, key, text,
 			 letter == 't' ? word : words[strchr(letters, letter) - letters],
 			 answers) != 0);
+	if (letter == '\0' || strchr("orlt", letter) == NULL ||
+	    catalog_value_get(value, "wording") == NULL)
+		return letter != '\0';
+	letter = choose(
+		call, "    Publish this wording as a condition? Answer no for a mere label. [Y/n] ",
+		"yn");
+	if (letter == 'n') {
+		struct catalog_value *all = tools_source_options_copy(*answers, "wording");
+
+		node_plan_answers_put(&all, key, text, catalog_value_new_bool(false));
+		catalog_map_value(answers, "wording", all);
+	}
 	return letter != '\0';
 }
 
-/* Confirm the columns, which have been printed, and ask what the values of a plan mean. */
+/* Show the columns with few values, and ask which of them decide. */
+static bool ask_about_candidates(const struct tools_call *call, const struct catalog_value *plan,
+				 struct catalog_value **answers)
+{
+	const struct catalog_value *columns = catalog_value_get(plan, "candidates");
+	const struct catalog_value *deciding = catalog_value_get(plan, "deciding");
+	size_t count = catalog_value_count(columns);
+	char line[LINE_BYTES], *at;
+
+	if (count == 0)
+		return true;
+	tools_terminal_print(&call->out, "Which columns decide who can get the data?\n");
+	for (size_t i = 0; i < catalog_value_count(deciding); i++)
+		print_quoted(call, "     ",
+			     catalog_value_get_text(catalog_value_at(deciding, i, NULL), "name"),
+			     " (already selected)\n");
+	for (size_t i = 0; i < count; i++) {
+		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
+		const struct catalog_value *values = catalog_value_get(column, "values");
+
+		tools_terminal_print(&call->out, "%3zu", i + 1);
+		print_quoted(call, "  ", catalog_value_get_text(column, "name"), ":");
+		for (size_t k = 0; k < catalog_value_count(values); k++)
+			print_quoted(
+				call, " \"",
+				catalog_value_get_text(catalog_value_at(values, k, NULL), "value"),
+				"\"");
+		tools_terminal_print(&call->out, "\n");
+	}
+	do {
+		if (!tools_question_read(call, "Their numbers, or Enter to add none: ", line,
+					 sizeof line))
+			return false;
+		for (at = line; *at != '\0'; at += strspn(at, " ,")) {
+			char *end;
+			unsigned long number = strtoul(at, &end, 10);
+
+			if (number == 0 || number > count)
+				break;
+			node_plan_answers_put(
+				answers, "holds",
+				catalog_value_get_text(catalog_value_at(columns, number - 1, NULL),
+						       "key"),
+				catalog_value_new_bool(true));
+			at = end;
+		}
+	} while (*at != '\0');
+	return true;
+}
+
+/* Ask what the values of a plan mean, and for the final confirmation. */
 static bool ask_about_plan(const struct tools_call *call, const struct catalog_value *plan,
 			   struct catalog_value **answers)
 {
 	const struct catalog_value *columns = catalog_value_get(plan, "deciding");
-	char letter = choose(call, "Are these columns correct? [Y/n] ", "yn");
-	bool goes_on = letter == 'y' || letter == '\n';
+	bool goes_on = true;
 
 	for (size_t i = 0; goes_on && i < catalog_value_count(columns); i++) {
 		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
@@ -179,7 +240,7 @@ static bool ask_about_plan(const struct tools_call *call, const struct catalog_v
 		for (size_t k = 0; goes_on && k < catalog_value_count(values); k++)
 			goes_on = ask_value(call, key, catalog_value_at(values, k, NULL), answers);
 	}
-	return goes_on;
+	return goes_on && choose(call, "Publish now? This cannot be undone. [y/N] ", "yn") == 'y';
 }
 
 /* --- deciding the settings -------------------------------------------------------------------- */
@@ -407,7 +468,7 @@ static int confirm(struct planning *p)
 	const struct catalog_value *rows =
 		catalog_values_find(catalog_value_get(p->plan, "questions"), "kind", "rows");
 	int status = call->json ? 0 : print_proposal(&p->survey);
-	char reason[500];
+	char reason[500], letter;
 
 	if (status == 0 && rows != NULL &&
 	    (tools_call_option(call, "dry-run") == NULL ||
@@ -422,6 +483,11 @@ static int confirm(struct planning *p)
 		return status;
 	if (!converses(call))
 		return refuse(p, NOT_CONFIRMED ", or accept it with --accept-layout");
+	letter = choose(call, "Are these columns correct? [Y/n] ", "yn");
+	if ((letter != 'y' && letter != '\n') || !ask_about_candidates(call, p->plan, &p->answers))
+		return refuse(p, NOT_CONFIRMED);
+	if ((status = plan(p)) != 0)
+		return status;
 	if (!ask_about_plan(call, p->plan, &p->answers))
 		return refuse(p, NOT_CONFIRMED);
 	status = plan(p);

@@ -100,6 +100,7 @@ void tools_publish_tally_add(struct tools_publish_tally *tally,
 			     const struct catalog_value *repairs)
 {
 	tally->read++;
+	tally->has_own_table |= record->is_row && record->encoded.len > 0 && !record->is_export;
 	node_input_counts_record(&tally->input_counts, record);
 	if (record->hidden != CATALOG_READER_SHOWN) {
 		bool waits = record->hold.is_undecided && record->hidden == CATALOG_READER_PRIVATE;

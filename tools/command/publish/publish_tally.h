@@ -22,7 +22,8 @@ struct tools_publish_tally_unnamed {
 
 /* Borrowed strings must outlive the tally. */
 struct tools_publish_tally {
-	const char *file; /* being read; borrowed */
+	bool has_own_table; /* a record is from a table that fedcat did not write */
+	const char *file;   /* being read; borrowed */
 	unsigned long named_max;
 	uint64_t read, good, repaired, rejected;
 	uint64_t dropped; /* repaired with loss of data */

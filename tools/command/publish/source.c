@@ -1,3 +1,4 @@
+#include "node/source/hold.h"
 #include "node/source/layout.h"
 #include "node/source/row.h"
 #include "tools/command/publish/source.h"
@@ -416,7 +417,7 @@ static int check_id(const struct command *command, bool is_row, bool refuses, co
 				   command->name, id);
 	else if (is_row && !refuses &&
 		 strcmp(catalog_value_get_text(result, "waiting"), NODE_SOURCE_REMARK) != 0 &&
-		 strcmp(catalog_value_get_text(hold, "reason"), "visibility") == 0)
+		 node_hold_parse(catalog_value_get_text(hold, "reason")) == NODE_SOURCE_VISIBILITY)
 		status = tools_call_fail(call, TOOLS_EXIT_REFUSED,
 					 "%.200s is not public at the source; change the row, or "
 					 "use --answer value:COLUMN=VALUE=MEANING",

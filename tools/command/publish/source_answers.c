@@ -31,6 +31,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "catalog/model/exact.h"
+#include "node/source/hold.h"
 #include "node/source/layout.h"
 #include "node/source/question_record.h"
 #include "node/source/row.h"
@@ -160,7 +161,8 @@ int tools_source_answers_move(const struct tools_call *call, struct node_client 
 		if (catalog_value_count(waiting) == 0)
 			status = tools_source_answers_rows(call, client, name, "waiting", waiting);
 		row = catalog_values_find(waiting, "id", answer.subject);
-		if (status == 0 && strcmp(catalog_value_get_text(row, "waiting"), "duplicate") != 0)
+		if (status == 0 && node_hold_parse(catalog_value_get_text(row, "waiting")) !=
+					   NODE_SOURCE_DUPLICATE)
 			status = tools_call_fail(
 				call, TOOLS_EXIT_NOT_FOUND,
 				"row:%.200s: the last run of %s reported no listing "

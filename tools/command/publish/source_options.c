@@ -349,11 +349,14 @@ const char *tools_source_options_unmatched(const struct tools_call *call,
 
 	for (size_t i = 0; (text = next_value(call, "map", &i)) != NULL;) {
 		const char *equals = strrchr(text, '=');
-		char heading[1024];
+		char heading[1024], key[NODE_LAYOUT_KEY_BYTES];
 
 		(void)snprintf(heading, sizeof heading, "%.*s", (int)(equals - text), text);
 		if (catalog_one_of_words(equals + 1, "omit none visibility") &&
-		    node_layout_target(layout, heading) == NULL &&
+		    node_layout_target(layout, heading) ==
+			    NULL && /* a renamed column keeps its heading */
+		    catalog_value_get(catalog_value_get(layout, "headings"),
+				      node_layout_key(heading, key)) == NULL &&
 		    !node_layout_describes(description, heading))
 			return text;
 	}

@@ -5,6 +5,7 @@
 
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
+#include "node/source/hold.h"
 #include "tools/command/table.h"
 #include "node/source/layout.h"
 
@@ -216,12 +217,9 @@ static void print_held(const struct tools_terminal *t, const struct catalog_valu
 		print_text(t, "\"", catalog_value_get_text(hold, "column"), "\" is ");
 		print_text(t, "\"", catalog_value_get_text(hold, "value"), "\"");
 	} else {
-		print_text(t, "",
-			   strcmp(reason, "unticked") == 0 ? "not published until it is accepted"
-			   : strcmp(reason, "visibility") == 0 ? "not public at the source"
-			   : strcmp(reason, "no_terms") == 0   ? "waiting for a column of terms"
-							       : reason,
-			   "");
+		const char *text = node_hold_named(reason)->text;
+
+		print_text(t, "", text != NULL ? text : reason, "");
 	}
 	tools_terminal_print(t, "\n");
 }

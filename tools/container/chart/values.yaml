@@ -81,7 +81,7 @@ peers:
 
 # Kubernetes does not allow changes to these values after the installation.  An empty class is the cluster's default.
 storage:
-  data: {size: 10Gi, className: ""}
+  data: {size: 10Gi, className: ""} # block storage: the store is not safe on NFS or SMB
   backup: {size: 80Gi, className: ""}
 
 # Any ids work, but change runAsUser only together with fsGroup.  On OpenShift, which assigns them, set this to null.

@@ -3,6 +3,7 @@
 #include <limits.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 #include <unistd.h>
 
 #include "node/http/page/order.h"
@@ -88,6 +89,35 @@ static void copy_trimmed(const char *text, char ret_name[EDITOR_STORE_NAME_BYTES
 		 len <= EDITOR_STORE_NAME_BYTES_MAX ? (int)len : 0, text);
 }
 
+struct address {
+	const char *typed;
+	struct editor_account *account;
+	size_t count;
+};
+
+/* A user cannot change the address of the invitation, and so cannot claim a colleague's. */
+static int match_address(const struct editor_account *account, void *context)
+{
+	struct address *address = context;
+
+	if (strcasecmp(account->invited_email, address->typed) == 0 && address->count++ == 0)
+		*address->account = *account;
+	return 0;
+}
+
+/* Read the account with a name, or else the only one with that address. */
+static int find_account(const char *dir, const char *name, struct editor_account *ret_account)
+{
+	struct address address = {.typed = name, .account = ret_account};
+	int r = editor_store_read(dir, name, ret_account);
+
+	if (r != -ENOENT || strchr(name, '@') == NULL)
+		return r;
+	return editor_store_each(dir, match_address, &address, NULL) == 0 && address.count == 1
+		       ? 0
+		       : -ENOENT;
+}
+
 static int use_password(struct editor_request *request, const char **ret_problem)
 {
 	char name[EDITOR_STORE_NAME_BYTES_MAX + 1];
@@ -95,7 +125,7 @@ static int use_password(struct editor_request *request, const char **ret_problem
 	int r;
 
 	copy_trimmed(editor_request_field(request, "name"), name);
-	r = editor_store_read(request->editor->dir, name, &account);
+	r = find_account(request->editor->dir, name, &account);
 	if (r == -ENOENT || r == -EBADMSG) {
 		memset(&account, 0, sizeof account);
 		memcpy(account.name, name, sizeof name);

@@ -56,6 +56,32 @@ struct catalog_value *editor_pending_findings(struct editor_drafts *drafts, cons
 	return findings;
 }
 
+void editor_pending_add_sheets(struct node_view *view, const struct catalog_value *findings)
+{
+	static const char *const counts[] = {"rows",     "hidden_rows", "hidden_columns",
+					     "comments", "emails",      "phones"};
+	struct node_view *list = node_view_list(view, "sheets"), *item;
+	bool is_hiding = false, is_unread = false;
+
+	for (size_t i = 0; i < catalog_value_count(findings); i++) {
+		const struct catalog_value *one = catalog_value_at(findings, i, NULL);
+
+		is_unread |= catalog_value_get_bool(one, "unread");
+		if (catalog_value_get(one, "name") != NULL ||
+		    catalog_value_get_text(one, "sheet")[0] == '\0')
+			continue;
+		item = node_view_map(list, NULL);
+		node_view_copy(item, one, "sheet described hidden");
+		is_hiding |= catalog_value_get_bool(one, "hidden");
+		for (size_t k = 0; k < sizeof counts / sizeof *counts; k++) {
+			node_view_count(item, counts[k], catalog_value_get_int(one, counts[k], 0));
+			is_hiding |= k > 0 && catalog_value_get_count(one, counts[k]) > 0;
+		}
+	}
+	node_view_flag(view, "has_hidden_parts", is_hiding);
+	node_view_flag(view, "has_unread_parts", is_unread);
+}
+
 int editor_pending_prune(struct editor_drafts *drafts, const char *draft,
 			 const struct catalog_value *distributions, struct node_error *ret_error)
 {

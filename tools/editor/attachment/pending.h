@@ -8,11 +8,15 @@
  *
  *   [{"name": "caretaker_phone", "emails": 0, "phones": 287}]
  *
+ * Each sheet has an item without a name too: {sheet, described, hidden, unread, rows, hidden_rows,
+ * hidden_columns, comments}, with the emails and phones in its comments.
+ *
  * sha256 is in lower-case hexadecimal.  Errors and threads are as in draft/drafts.h.
  */
 #ifndef TOOLS_EDITOR_ATTACHMENT_PENDING_H
 #define TOOLS_EDITOR_ATTACHMENT_PENDING_H
 
+#include "node/http/page/view.h"
 #include "tools/editor/draft/drafts.h"
 
 /* Keep a copy of a file, whose descriptor is borrowed, and of its findings, which may be NULL.  The
@@ -30,6 +34,9 @@ int editor_pending_open(struct editor_drafts *drafts, const char *draft, const c
  * the draft does not have it. */
 struct catalog_value *editor_pending_findings(struct editor_drafts *drafts, const char *draft,
 					      const char *sha256);
+
+/* Add the data of sheets.html. */
+void editor_pending_add_sheets(struct node_view *view, const struct catalog_value *findings);
 
 /* Delete all files but those whose checksums are in a list of distributions, which may be NULL. */
 int editor_pending_prune(struct editor_drafts *drafts, const char *draft,

@@ -8,6 +8,7 @@
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/compare.h"
+#include "node/source/hold.h"
 #include "tools/editor/draft/plan_file.h"
 #include "tools/editor/draft/storage.h"
 
@@ -118,7 +119,8 @@ static int pass_on(struct editor_comparer *comparer, const struct editor_item *g
 	const char *state = catalog_value_get_text(result, "state"),
 		   *outcome = catalog_value_get_text(result, "outcome");
 	const struct catalog_value *hold = catalog_value_get(result, "hold");
-	bool is_visibility = strcmp(catalog_value_get_text(hold, "reason"), "visibility") == 0;
+	bool is_visibility =
+		node_hold_parse(catalog_value_get_text(hold, "reason")) == NODE_SOURCE_VISIBILITY;
 	struct editor_item item = *given;
 	struct editor_compared compared = {
 		.id = catalog_value_get_text(result, "id"),

@@ -7,6 +7,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "node/source/hold.h"
 #include "tools/editor/draft/partial.h"
 #include "tools/editor/draft/plan_file.h"
 #include "tools/editor/draft/retention.h"
@@ -28,8 +29,7 @@ enum extent { EXTENT_NONE, EXTENT_PLAN, EXTENT_FILES };
 static bool is_held_erased(const struct editor_item *item)
 {
 	return editor_item_is_kept_back(item, "erased") ||
-	       (editor_item_is_left_out(item) &&
-		(strcmp(item->hold, "erased") == 0 || strcmp(item->hold, "like_erased") == 0));
+	       (editor_item_is_left_out(item) && node_hold_named(item->hold)->is_erasure);
 }
 
 static bool is_erased(const struct cleaning *cleaning, const struct editor_item *item)
@@ -37,10 +37,11 @@ static bool is_erased(const struct cleaning *cleaning, const struct editor_item 
 	const struct node_erasure *erasure = node_erasures_find(cleaning->set, item->id);
 	const struct node_erasure *former = node_erasures_find(cleaning->set, item->former_id);
 	const struct node_erasure *like =
-		editor_hold_is_match(item->hold) ? node_erasures_find(cleaning->set, item->expected)
-						 : NULL;
+		node_hold_named(item->hold)->waits_whole
+			? node_erasures_find(cleaning->set, item->expected)
+			: NULL;
 
-	if (like != NULL && strcmp(item->hold, "like_erased") != 0 &&
+	if (like != NULL && node_hold_parse(item->hold) != NODE_SOURCE_LIKE_ERASED &&
 	    cleaning->draft->created_s <= like->time_s)
 		return true;
 	if (former != NULL && cleaning->draft->created_s <= former->time_s)

@@ -5,6 +5,7 @@ libeditor_a_SOURCES += \
 	%D%/builder.c %D%/builder.h \
 	%D%/classify.c %D%/classify.h \
 	%D%/comparer.c %D%/comparer.h \
+	%D%/description.c %D%/description.h \
 	%D%/drafts.c %D%/drafts.h \
 	%D%/erased.c %D%/erased.h \
 	%D%/job.c %D%/job.h \

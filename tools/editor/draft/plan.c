@@ -14,6 +14,7 @@
 #include "catalog/format/build/hidden.h"
 #include "catalog/model/stored.h"
 #include "node/answer/control.h"
+#include "node/source/hold.h"
 #include "tools/editor/draft/plan_file.h"
 
 #define MAGIC_BYTES (sizeof EDITOR_PLAN_FILE_MAGIC - 1)
@@ -315,13 +316,6 @@ bool editor_item_has_question(const struct editor_item *item)
 	       (item->conflicts.len > 0 || (item->former_id != NULL && item->former_id[0] != '\0'));
 }
 
-bool editor_hold_is_match(const char *reason)
-{
-	return strcmp(reason, "like_erased") == 0 || strcmp(reason, "like_withheld") == 0 ||
-	       strcmp(reason, "duplicate") == 0 || strcmp(reason, "replaced") == 0 ||
-	       strcmp(reason, "no_terms") == 0;
-}
-
 int editor_item_decode(struct catalog_span listing, struct catalog_value **ret_listing)
 {
 	int r = catalog_stored_decode(listing, CATALOG_LISTING_KNOWN_KEYS, ret_listing);
@@ -370,10 +364,10 @@ bool editor_item_is_kept_back(const struct editor_item *item, const char *reason
 
 const char *editor_item_waiting(const struct editor_item *item)
 {
-	static const char *const reasons[] = {"erased", "absent", "loosened"};
+	static const char *const reasons[] = {"erased", "absent", "loosened", "wording"};
 
 	if (editor_item_is_left_out(item))
-		return editor_item_is_optional(item) && editor_hold_is_match(item->hold)
+		return editor_item_is_optional(item) && node_hold_named(item->hold)->waits_whole
 			       ? item->hold
 			       : NULL;
 	for (size_t i = 0; i < sizeof reasons / sizeof *reasons; i++)

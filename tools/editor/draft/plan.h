@@ -187,9 +187,6 @@ bool editor_item_is_left_out(const struct editor_item *item);
 /* Whether the source lacks the item's listing, which may be kept or withdrawn. */
 bool editor_item_is_missing(const struct editor_item *item);
 
-/* Whether a hold has one of the reasons of the gate (node/answer/source.h). */
-bool editor_hold_is_match(const char *reason);
-
 /* Whether an item has an undecided conflict with this reason of the gate. */
 bool editor_item_is_kept_back(const struct editor_item *item, const char *reason);
 

@@ -28,7 +28,7 @@ struct upload {
 	int fd;
 	const char *given; /* the name as it was uploaded */
 	char name[CATALOG_ATTACHED_NAME_BYTES];
-	struct catalog_value *file, *findings; /* owned; see profile.h */
+	struct editor_form_profile profile;
 	/* NODE_WORDS() texts, or NULL. */
 	const char *obstacle; /* why the file cannot be attached */
 	const char *refusal;  /* why nothing of it is used */
@@ -65,11 +65,13 @@ static const char *extension_of(const char *name)
 /* "village_wells.csv" becomes "Village wells". */
 static int propose_title(struct catalog_value *work, const char *name)
 {
-	char title[CATALOG_ATTACHED_NAME_BYTES];
+	char title[CATALOG_ATTACHED_LABEL_BYTES];
 
 	snprintf(title, sizeof title, "%.*s", (int)(extension_of(name) - name), name);
 	for (char *c = title; (c = strpbrk(c, "-_")) != NULL; c++)
-		if (*c == '_' || c == title || c[-1] > '9' || c[1] > '9') /* not in "2020-2025" */
+		if (*c == '_' ||
+		    (strchr(name, ' ') == NULL && /* not in "2020-2025" */
+		     (c == title || (unsigned char)c[-1] > '9' || (unsigned char)c[1] > '9')))
 			*c = ' ';
 	if (title[0] >= 'a' && title[0] <= 'z')
 		title[0] = (char)(title[0] - 'a' + 'A');
@@ -92,14 +94,34 @@ static void judge(struct upload *upload, const struct editor_form_state *state)
 	}
 	if (old == NULL && editor_form_files_count(state) >= CATALOG_ATTACHED_COUNT_MAX)
 		upload->refusal = NODE_WORDS("A dataset can have at most 20 attached files.");
-	else if (old != NULL || editor_form_grid_of(upload->file) == NULL)
+	else if (old != NULL || editor_form_grid_of(upload->profile.file) == NULL)
 		upload->refusal = upload->obstacle;
 	if (old != NULL)
 		upload->notice =
 			NODE_WORDS("The file is replaced in this draft. Its link stays the same.");
 }
 
-/* An editor_form_edit_visitor. */
+static void place(struct upload *upload, const struct editor_form_state *state)
+{
+	bool replaces = upload->replaces[0] != '\0';
+
+	(void)catalog_attached_name(replaces ? upload->replaces : upload->given,
+				    upload->name); /* examine() checks it */
+	if (!replaces)
+		editor_form_files_place(state, upload->given, upload->name);
+}
+
+/* An editor_form_edit_visitor.  A new version of a file has the same sheet and heading row. */
+static int recall(void *arg, struct editor_form_state *state)
+{
+	struct upload *upload = arg;
+
+	place(upload, state);
+	editor_form_profile_follow(&upload->profile, editor_form_files_find(state, upload->name));
+	return 0;
+}
+
+/* Likewise. */
 static int save(void *arg, struct editor_form_state *state)
 {
 	struct upload *upload = arg;
@@ -108,10 +130,11 @@ static int save(void *arg, struct editor_form_state *state)
 	bool is_first = upload->draft[0] == '\0';
 	int r;
 
+	place(upload, state);
 	judge(upload, state);
 	if (upload->refusal != NULL)
 		return 0;
-	r = propose_title(state->work, upload->name);
+	r = propose_title(state->work, upload->given);
 	if (r == 0 && is_first)
 		r = editor_drafts_create(drafts, EDITOR_DRAFT_FORM, "", request->user.name, NULL,
 					 upload->draft, &request->error);
@@ -119,16 +142,16 @@ static int save(void *arg, struct editor_form_state *state)
 		if (upload->notice == NULL)
 			upload->notice = NODE_WORDS(
 				"The file was deleted. Its headings are this dataset's columns.");
-		r = editor_form_files_describe(state->work, upload->file);
+		r = editor_form_files_describe(state->work, upload->profile.file);
 	} else if (r == 0) {
 		r = editor_pending_add(
 			drafts, upload->draft,
-			catalog_value_get_text(catalog_value_get(upload->file, "checksum"),
+			catalog_value_get_text(catalog_value_get(upload->profile.file, "checksum"),
 					       "value"),
-			upload->fd, upload->findings, &request->error);
+			upload->fd, upload->profile.findings, &request->error);
 		if (r == 0) {
-			r = editor_form_files_attach(state, upload->name, upload->file);
-			upload->file = NULL;
+			r = editor_form_files_attach(state, upload->name, upload->profile.file);
+			upload->profile.file = NULL;
 		}
 	}
 	if (r == 0)
@@ -143,7 +166,7 @@ static int save(void *arg, struct editor_form_state *state)
 }
 
 /* Check and describe the file.  This is slow, so no lock is held. */
-static int examine(struct upload *upload, uint64_t header_row)
+static int examine(struct upload *upload)
 {
 	struct editor_request *request = upload->request;
 	int r = catalog_attached_name(upload->given, upload->name);
@@ -155,19 +178,23 @@ static int examine(struct upload *upload, uint64_t header_row)
 					   "the format, remove the file and attach another.");
 		r = catalog_attached_name(upload->replaces, upload->name);
 	}
+	if (r == 0 && (upload->id != NULL || upload->draft[0] != '\0'))
+		r = editor_form_edit_visit(request, upload->draft, upload->id, recall, upload);
 	if (r == 0 && upload->refusal == NULL)
-		r = editor_form_profile_read(upload->fd, upload->name, header_row, &upload->file,
+		r = editor_form_profile_read(upload->fd, upload->given, &upload->profile,
 					     &request->error);
 	if (r == -EPERM)
 		upload->refusal =
-			NODE_WORDS("Web pages, SVG images and programs cannot be attached.");
+			strcasecmp(extension_of(upload->name), ".xls") == 0
+				? NODE_WORDS("This file is a web page with the name of a workbook. "
+					     "Open it in Excel, and save it as .xlsx.")
+				: NODE_WORDS(
+					  "Web pages, SVG images and programs cannot be attached.");
 	if (r != 0 || upload->refusal != NULL || upload->obstacle != NULL)
 		return r == -EPERM ? 0 : r;
 	r = editor_attachment_room(request->editor,
-				   catalog_value_get_count(upload->file, "byteSize"),
+				   catalog_value_get_count(upload->profile.file, "byteSize"),
 				   &request->error);
-	if (r == 0)
-		upload->findings = editor_form_profile_search(upload->fd, upload->file);
 	if (r != -EDQUOT && r != -ENOSPC)
 		return r;
 	upload->obstacle = NODE_WORDS("There is no space for this file. Delete unused files, or "
@@ -179,15 +206,14 @@ static int examine(struct upload *upload, uint64_t header_row)
 	return 0;
 }
 
-static int take(struct upload *upload, uint64_t header_row)
+static int take(struct upload *upload)
 {
 	struct editor_request *request = upload->request;
-	int r = examine(upload, header_row);
+	int r = examine(upload);
 
 	if (r == 0 && upload->refusal == NULL)
 		r = editor_form_edit_visit(request, upload->draft, upload->id, save, upload);
-	catalog_value_free(upload->file);
-	catalog_value_free(upload->findings);
+	editor_form_profile_close(&upload->profile);
 	if (r != 0 || upload->refusal != NULL)
 		return r != 0 ? r : show(upload);
 	return editor_response_redirect(request, upload->notice,
@@ -220,7 +246,7 @@ int editor_form_attach_handle(struct editor_request *request)
 		upload.refusal = NODE_WORDS("Select a file to upload.");
 	else if (request->is_post && request->upload.len == 0)
 		upload.refusal = NODE_WORDS("The file is empty. Select another file.");
-	return request->is_post && upload.refusal == NULL ? take(&upload, 0) : show(&upload);
+	return request->is_post && upload.refusal == NULL ? take(&upload) : show(&upload);
 }
 
 int editor_form_attach_new(struct editor_request *request, int fd, const char *name,
@@ -231,7 +257,8 @@ int editor_form_attach_new(struct editor_request *request, int fd, const char *n
 		.replaces = "",
 		.fd = fd,
 		.given = name,
+		.profile.header_row = header_row,
 		.obstacle = editor_attachment_explain(editor_attachment_obstacle(request))};
 
-	return take(&upload, header_row);
+	return take(&upload);
 }

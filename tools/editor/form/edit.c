@@ -332,6 +332,8 @@ static int render(struct edit *edit)
 	node_view_print(view, "entry", "%" PRId64, state->entry);
 	node_view_print(view, "revision", "%" PRIu64, state->revision);
 	node_view_text(view, "main_language", catalog_value_get_text(state->work, "@language"));
+	node_view_flag(view, "pastes_columns",
+		       strcmp(editor_request_query(request, "at"), "/columns") == 0);
 	node_view_text(view, "at", editor_request_query(request, "at"));
 	node_view_text(view, "heading",
 		       catalog_listing_text(catalog_value_get(state->work, "title"),
@@ -442,14 +444,14 @@ static int add_language(struct edit *edit)
 }
 
 /* The button: "save", "review", "on-request", "add:PATH", "remove:PATH", "delete:PATH PLACE",
- * "source:PATH", "show:PATH", "terms:NAME" or "file:NAME". */
+ * "source:PATH", "show:PATH", "terms:NAME", "table:NAME" or "file:NAME". */
 static int apply_button(struct edit *edit, const char *action)
 {
 	const char *colon = strchr(action, ':');
 	char path[EDITOR_FORM_PATH_BYTES], *place;
 	int r = 0;
 
-	if (colon == NULL || strncmp(action, "file:", 5) == 0)
+	if (colon == NULL || strncmp(action, "file:", 5) == 0 || strncmp(action, "table:", 6) == 0)
 		return 0;
 	if (strncmp(action, "terms:", 6) == 0) {
 		snprintf(edit->at, sizeof edit->at, "/terms");
@@ -598,7 +600,7 @@ static int take_form(struct edit *edit)
 	}
 	if (r == 0 && !edit->is_recovered) /* its path may name another part now */
 		r = apply_button(edit, field(edit, "action"));
-	if (r == 0 && !edit->state.is_automatic)
+	if (r == 0 && !edit->state.is_automatic && strncmp(field(edit, "action"), "table:", 6) != 0)
 		r = editor_form_files_close(&edit->state);
 	is_changed = r == 0 && !catalog_value_equal(shown, edit->state.work);
 	if (r == 0 && edit->draft[0] != '\0')
@@ -625,6 +627,9 @@ static int redirect(struct edit *edit, bool is_ready)
 			NODE_WORDS("The draft was discarded. Your entries on this page are saved "
 				   "in a new draft."),
 			"/drafts/%s/form", edit->draft);
+	if (edit->refusal == NULL && edit->draft[0] != '\0' && strncmp(action, "table:", 6) == 0)
+		return editor_response_redirect(request, NULL, "/drafts/%s/table?file=%s",
+						edit->draft, action + 6);
 	if (edit->refusal == NULL && strncmp(action, "file:", 5) == 0)
 		return edit->draft[0] != '\0'
 			       ? editor_response_redirect(request, NULL,

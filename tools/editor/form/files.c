@@ -4,12 +4,14 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/compose.h"
 #include "catalog/base/count.h"
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "catalog/model/columns.h"
+#include "catalog/model/file.h"
 #include "catalog/model/id.h"
 #include "catalog/model/scanned.h"
 #include "catalog/vocabulary/attached.h"
@@ -19,7 +21,8 @@
 #include "tools/editor/form/model.h"
 #include "tools/editor/form/tree.h"
 
-#define UPLOAD EDITOR_FORM_FILES_UPLOAD
+#define UPLOAD         EDITOR_FORM_FILES_UPLOAD
+#define STEM_BYTES_MAX 140 /* leaves room for a number and an extension */
 
 /* Item i of map[key]; NULL after the last. */
 static struct catalog_value *item_at(const struct catalog_value *map, const char *key, size_t i)
@@ -73,6 +76,35 @@ const struct catalog_value *editor_form_files_find(const struct editor_form_stat
 		if ((own = name_of(state, file, &room)) != NULL && strcmp(own, name) == 0)
 			break;
 	return file;
+}
+
+void editor_form_files_place(const struct editor_form_state *state, const char *given,
+			     char name[CATALOG_ATTACHED_NAME_BYTES])
+{
+	size_t len = strlen(name), stem = len - catalog_file_extension_len(name, len);
+	char first[CATALOG_ATTACHED_NAME_BYTES], numbered[2 * CATALOG_ATTACHED_NAME_BYTES];
+	const struct catalog_value *file;
+	struct catalog_attached room;
+
+	for (size_t i = 0; (file = file_at(state->work, i)) != NULL; i++) {
+		const char *own = name_of(state, file, &room);
+		/* Release 0.6.0 kept only the sanitised name, which may be cut, and no release
+		 * date. */
+		bool is_old = catalog_value_get(file, "issued") == NULL && stem <= STEM_BYTES_MAX;
+
+		if (own != NULL && catalog_compose_are_same(catalog_attached_label(file, own),
+							    is_old ? name : given)) {
+			snprintf(name, CATALOG_ATTACHED_NAME_BYTES, "%s", own);
+			return;
+		}
+	}
+	memcpy(first, name, len + 1);
+	for (unsigned number = 2; editor_form_files_find(state, name) != NULL; number++) {
+		snprintf(numbered, sizeof numbered, "%.*s-%u%s",
+			 stem < STEM_BYTES_MAX ? (int)stem : STEM_BYTES_MAX, first, number,
+			 first + stem);
+		(void)catalog_attached_name(numbered, name); /* its type was accepted */
+	}
 }
 
 size_t editor_form_files_count(const struct editor_form_state *state)
@@ -152,29 +184,64 @@ int editor_form_files_describe(struct catalog_value *work, const struct catalog_
 	return r;
 }
 
-/* The URL and all that the steward has added stay. */
-static int replace(struct catalog_value *old, struct catalog_value *file)
+static bool has_same_bytes(const struct catalog_value *a, const struct catalog_value *b)
 {
-	static const char *const own[] = {"byteSize", "checksum", "modified", UPLOAD};
+	return catalog_values_match(catalog_value_get(a, "checksum"),
+				    catalog_value_get(b, "checksum"));
+}
+
+static int take_columns(struct catalog_value *old, struct catalog_value *file)
+{
 	static const char *const extras[] = {"schema", CATALOG_SCANNED_KEY};
 	struct catalog_value *extra = editor_form_tree_own(catalog_value_get(file, "extra"));
 	struct catalog_scanned scan = {0};
 	int r;
 
-	if (catalog_values_match(catalog_value_get(old, "checksum"),
-				 catalog_value_get(file, "checksum")))
-		return 0;
 	(void)catalog_scanned_read(old, &scan); /* else nothing was measured */
 	r = editor_form_grid_inherit(editor_form_tree_own(editor_form_grid_of(file)),
 				     editor_form_grid_of(old), catalog_scanned_columns(&scan));
-	for (size_t i = 0; i < COUNT(own); i++)
-		catalog_map_put(&r, old, own[i], catalog_value_take(file, own[i]));
 	for (size_t i = 0; r == 0 && i < COUNT(extras); i++) {
 		editor_form_tree_remove(old, "extra", extras[i]);
 		if (catalog_value_get(extra, extras[i]) != NULL)
 			r = editor_form_tree_set(old, "extra", extras[i],
 						 catalog_value_take(extra, extras[i]));
 	}
+	return r;
+}
+
+int editor_form_files_describe_again(struct editor_form_state *state, const char *name,
+				     struct catalog_value *file)
+{
+	struct catalog_value *old = editor_form_tree_own(editor_form_files_find(state, name));
+
+	return has_same_bytes(old, file) ? take_columns(old, file) : -ESTALE;
+}
+
+/* The URL and all that the steward has added stay. */
+static int replace(struct catalog_value *work, struct catalog_value *old,
+		   struct catalog_value *file)
+{
+	static const char *const own[] = {"byteSize", "checksum", "modified", UPLOAD};
+	const struct catalog_value *today = catalog_value_get(file, "modified"),
+				   *then = catalog_value_get(old, "modified");
+	bool is_same = has_same_bytes(old, file);
+	int r = 0;
+
+	if (is_same &&
+	    catalog_values_match(catalog_value_get(old, "title"), catalog_value_get(file, "title")))
+		return 0;
+	if (catalog_value_get(old, "issued") == NULL)
+		catalog_map_put(&r, old, "issued",
+				catalog_value_clone(then != NULL ? then : today));
+	catalog_map_put(&r, old, "title", catalog_value_take(file, "title"));
+	if (r != 0 || is_same)
+		return r;
+	r = take_columns(old, file);
+	if (catalog_value_get(work, "modified") != NULL ||
+	    catalog_value_get(work, "issued") != NULL)
+		catalog_map_put(&r, work, "modified", catalog_value_clone(today));
+	for (size_t i = 0; i < COUNT(own); i++)
+		catalog_map_put(&r, old, own[i], catalog_value_take(file, own[i]));
 	return r;
 }
 
@@ -186,7 +253,7 @@ int editor_form_files_attach(struct editor_form_state *state, const char *name,
 
 	if (r == 0)
 		r = old != NULL
-			    ? replace(old, file)
+			    ? replace(state->work, old, file)
 			    : absorb_table(state->work,
 					   editor_form_tree_own(editor_form_grid_of(file)), false);
 	if (r != 0 || old != NULL) {
@@ -317,16 +384,19 @@ void editor_form_files_add(struct node_view *view, const struct editor_form_stat
 		(void)catalog_scanned_digest(file, &digest); /* an attached file has one */
 		item = node_view_map(list, NULL);
 		node_view_text(item, "file", name);
+		node_view_text(item, "file_label", catalog_attached_label(file, name));
 		node_view_print(item, "index", "%zu", i);
 		node_view_bytes(item, "size", catalog_value_get_int(file, "byteSize", 0));
 		if (catalog_value_get(editor_form_grid_of(file), EDITOR_FORM_GRID_UNCONFIRMED) !=
 		    NULL)
-			scan.rows++; /* no row is the header yet */
+			scan.rows = 0; /* no row is the header yet */
 		node_view_count(item, "row_count", scan.rows);
 		node_view_flag(item, "stays",
 			       !is_uploaded(file) &&
 				       editor_form_files_is_closed(state->base, NULL));
 		findings = editor_pending_findings(drafts, draft, digest.hex);
+		node_view_flag(item, "may_choose", findings != NULL);
+		editor_pending_add_sheets(item, findings);
 		editor_form_grid_add(item, editor_form_grid_of(file), digest.hex, findings);
 		catalog_value_free(findings);
 	}

@@ -10,6 +10,7 @@
 #ifndef TOOLS_EDITOR_FORM_FILES_H
 #define TOOLS_EDITOR_FORM_FILES_H
 
+#include "catalog/vocabulary/attached.h"
 #include "tools/editor/form/state.h"
 #include "node/http/page/view.h"
 
@@ -23,6 +24,11 @@ const struct catalog_value *editor_form_files_find(const struct editor_form_stat
 						   const char *name);
 size_t editor_form_files_count(const struct editor_form_state *state);
 
+/* Change the sanitised name of an upload into that of the file which it replaces, because both have
+ * the same given name, or else number it if it is taken. */
+void editor_form_files_place(const struct editor_form_state *state, const char *given,
+			     char name[CATALOG_ATTACHED_NAME_BYTES]);
+
 /* Whether the terms say that the data is on request or not available.  file may be NULL; if it is
  * the dataset's sample, the answer is false. */
 bool editor_form_files_is_closed(const struct catalog_value *work,
@@ -32,6 +38,10 @@ bool editor_form_files_is_closed(const struct catalog_value *work,
  * keep their descriptions.  All functions from here on return 0 or -ENOMEM. */
 int editor_form_files_attach(struct editor_form_state *state, const char *name,
 			     struct catalog_value *file);
+
+/* Take the columns from another reading of an attached file.  -ESTALE if it has been replaced. */
+int editor_form_files_describe_again(struct editor_form_state *state, const char *name,
+				     struct catalog_value *file);
 
 /* Add only the columns of a distribution, as a table of the dataset. */
 int editor_form_files_describe(struct catalog_value *work, const struct catalog_value *file);

@@ -88,8 +88,7 @@ int editor_form_grid_apply(struct catalog_value *grid, const char *key,
 	return r;
 }
 
-/* The row that was taken for the header is data: count it, and remove it from the scan's record. */
-static int reject_header(struct catalog_value *file)
+int editor_form_grid_reject(struct catalog_value *file)
 {
 	struct catalog_value *files = catalog_value_new_list(), *listing;
 	struct catalog_scanned scan = {0};
@@ -97,7 +96,7 @@ static int reject_header(struct catalog_value *file)
 	int r = 0;
 
 	(void)catalog_scanned_read(file, &scan); /* else no record is made */
-	scan.rows += scan.rows >= 0;
+	scan.rows = -1;
 	scan.columns = scan.table = NULL;
 	scan.dialect = (struct catalog_dialect){0};
 	editor_form_tree_remove(file, "extra", "schema");
@@ -147,7 +146,7 @@ int editor_form_grid_apply_files(struct catalog_value *work, const struct catalo
 			continue;
 		r = editor_form_grid_apply(grid, digest.hex, fields);
 		if (r == 0 && count_columns(grid) == 0)
-			r = reject_header(file);
+			r = editor_form_grid_reject(file);
 	}
 	return r;
 }

@@ -42,4 +42,7 @@ int editor_form_grid_inherit(struct catalog_value *grid, const struct catalog_va
 void editor_form_grid_add(struct node_view *view, const struct catalog_value *grid, const char *key,
 			  const struct catalog_value *findings);
 
+/* Remove all that depends on a file's header: its columns, row count, sheet and dialect. */
+int editor_form_grid_reject(struct catalog_value *file);
+
 #endif

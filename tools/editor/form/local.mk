@@ -2,6 +2,7 @@ libeditor_a_SOURCES += \
 	%D%/attach.c %D%/attach.h \
 	%D%/bulk.c %D%/bulk.h \
 	%D%/columns.c %D%/columns.h \
+	%D%/contents.c %D%/contents.h \
 	%D%/copy.c %D%/copy.h \
 	%D%/corrections.c %D%/corrections.h \
 	%D%/edit.c %D%/edit.h \
@@ -22,6 +23,7 @@ libeditor_a_SOURCES += \
 	%D%/saved.c %D%/saved.h \
 	%D%/selection.c %D%/selection.h \
 	%D%/state.c %D%/state.h \
+	%D%/table.c %D%/table.h \
 	%D%/terms.c %D%/terms.h \
 	%D%/text.c %D%/text.h \
 	%D%/tree.c %D%/tree.h

@@ -9,6 +9,7 @@
 #include "tools/editor/form/personal.h"
 #include "tools/editor/form/publications.h"
 #include "tools/editor/form/saved.h"
+#include "tools/editor/form/table.h"
 
 #define EDITOR EDITOR_ROLE_EDITOR
 
@@ -27,6 +28,8 @@ static const struct editor_route routes[] = {
 	{"POST", "/drafts/{draft}/form", EDITOR, EDITOR_BODY_LONG_FORM, editor_form_edit_submit},
 	{"GET", "/listing/file", EDITOR, 0, editor_form_attach_handle},
 	{"POST", "/listing/file", EDITOR, EDITOR_BODY_UPLOAD, editor_form_attach_handle},
+	{"GET", "/drafts/{draft}/table", EDITOR, 0, editor_form_table_handle},
+	{"POST", "/drafts/{draft}/table", EDITOR, EDITOR_BODY_FORM, editor_form_table_handle},
 	{"GET", "/drafts/{draft}/file", EDITOR, 0, editor_form_attach_handle},
 	{"POST", "/drafts/{draft}/file", EDITOR, EDITOR_BODY_UPLOAD, editor_form_attach_handle},
 	{"GET", "/terms", EDITOR, 0, editor_form_saved_handle},

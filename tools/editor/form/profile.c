@@ -19,12 +19,11 @@
 #include "catalog/model/scanned.h"
 #include "node/reader/cells.h"
 #include "node/reader/profile.h"
+#include "tools/editor/form/contents.h"
 #include "tools/editor/form/grid.h"
 #include "tools/editor/review/addresses.h"
 
-#define HEAD_BYTES  ((size_t)16 * 1024)
-#define COLUMNS_MAX NODE_READER_CELLS_COLUMNS_MAX
-#define MISSES_MAX  2000 /* numbers in a column, after which it has no telephone numbers */
+#define HEAD_BYTES ((size_t)16 * 1024)
 
 static const struct node_reader_options limits = {.temporary_bytes = (uint64_t)2048 * 1024 * 1024,
 						  .total_ms = 60000};
@@ -131,6 +130,7 @@ static struct catalog_value *describe(const char *name, struct catalog_scanned s
 		format[i - 1] = (char)(c >= 'a' ? c - 'a' + 'A' : c);
 	}
 	catalog_map_optional(&file, "format", tail > 0 ? format : NULL);
+	catalog_map_text(&file, "issued", scan.date);
 	catalog_map_text(&file, "modified", scan.date);
 	catalog_map_count(&file, "byteSize", (uint64_t)scan.size);
 	catalog_map_text(&checksum, "value", scan.sha256);
@@ -170,10 +170,14 @@ static int stop_at_address(void *context, const struct editor_address *address)
 	return 1;
 }
 
-/* Whether the header that the reader found on its own needs no confirmation. */
-static bool is_clear(const struct node_reader_profile_result *result, uint64_t header_row)
+/* Whether the header needs no confirmation. */
+static bool is_clear(const struct node_reader_profile_result *result,
+		     const struct editor_form_profile *profile)
 {
-	if (result == NULL || (header_row > 0 && header_row != result->dialect.header_row))
+	if (result == NULL || result->candidate_count > 0 ||
+	    (profile->header_row > 0 && profile->header_row != result->dialect.header_row) ||
+	    (profile->sheet[0] != '\0' &&
+	     strcmp(profile->sheet, catalog_value_get_text(result->table, "sheet")) != 0))
 		return false;
 	for (size_t i = 0; i < result->column_count; i++)
 		if (editor_addresses_find_text(result->columns[i].name, stop_at_address, NULL) != 0)
@@ -181,140 +185,83 @@ static bool is_clear(const struct node_reader_profile_result *result, uint64_t h
 	return true;
 }
 
-int editor_form_profile_read(int fd, const char *name, uint64_t header_row,
-			     struct catalog_value **ret_file, struct node_error *ret_error)
+static int ignore_end(void *arg, uint64_t formula_errors)
 {
-	const char *dot = strrchr(name, '.');
-	bool is_table = dot == NULL || header_row > 0 || strcasecmp(dot, ".txt") == 0 ||
-			(catalog_file_format_classes(dot + 1) & CATALOG_FILE_TABULAR) != 0;
-	struct catalog_reader_result_header header = {0};
-	const struct node_reader_profile_result *result = NULL;
-	struct node_reader_profile *profile = NULL;
-	struct catalog_scanned scan = {.rows = -1};
-	struct node_reader *reader = NULL;
-	int r = is_table ? node_reader_new(&limits, &reader) : measure(fd, NULL, &scan);
-
-	while (r == 0 && is_table) {
-		node_reader_profile_free(profile);
-		profile = NULL;
-		result = NULL;
-		r = node_reader_profile_new(reader, &profile);
-		if (r == 0) {
-			node_reader_profile_confirm(profile, &header);
-			r = measure(fd, profile, &scan);
-		}
-		if (r == 0)
-			r = node_reader_profile_end(profile, &result, ret_error);
-		if (r != 0 || result->candidate_count == 0 || header.digest[0] != '\0')
-			break;
-		header = (struct catalog_reader_result_header){
-			.digest = CATALOG_READER_RESULT_LIKELIEST};
-		for (size_t i = 0; i < result->candidate_count; i++)
-			if (result->candidates[i].header.row == header_row)
-				header = result->candidates[i].header;
-	}
-	if (r == 0 || r == -ECHILD) { /* a file that defeats the reader can still be attached */
-		*ret_error = (struct node_error){0};
-		*ret_file = describe(name, scan, result,
-				     header.digest[0] == '\0' && is_clear(result, header_row));
-		r = *ret_file == NULL ? -ENOMEM : 0;
-	}
-	node_reader_profile_free(profile);
-	node_reader_free(reader);
-	return r;
-}
-
-/* --- contact details -------------------------------------------------------------------- */
-
-struct search {
-	struct catalog_value *findings;
-	const struct catalog_value *columns; /* of the current sheet; NULL after the first */
-	unsigned sheet;
-	bool has_rows;
-	struct tally {
-		uint32_t emails, phones, misses;
-	} tallies[COLUMNS_MAX];
-};
-
-static const char *name_at(const struct search *search, size_t i)
-{
-	return i < catalog_value_count(search->columns)
-		       ? catalog_value_get_text(catalog_value_at(search->columns, i, NULL), "name")
-		       : "";
-}
-
-static int count_address(void *context, const struct editor_address *address)
-{
-	struct tally *tally = context;
-
-	++*(address->is_phone ? &tally->phones : &tally->emails);
+	(void)arg;
+	(void)formula_errors;
 	return 0;
 }
 
-static int search_row(void *arg, const struct node_reader_cells_row *row)
+/* The profile of text keeps only the start of each cell, so the search needs its own pass. */
+static int search_text(struct node_reader *reader, int fd, struct editor_form_contents *contents)
 {
-	struct search *search = arg;
-	int r = 0;
-
-	search->has_rows |= row->count > 0;
-	for (size_t i = 0; r == 0 && i < row->count; i++) {
-		const char *text = row->cells[i].text;
-		struct tally *tally = &search->tallies[i];
-		bool is_figure = text[strspn(text, "0123456789.-")] == '\0';
-		struct catalog_value *cell;
-
-		if (strlen(text) < 5 ||
-		    (is_figure && tally->phones == 0 && ++tally->misses > MISSES_MAX))
-			continue;
-		cell = catalog_map_of(name_at(search, i), catalog_value_new_string(text));
-		r = cell == NULL ? -ENOMEM : editor_addresses_find(cell, count_address, tally);
-		catalog_value_free(cell);
-	}
-	return r;
-}
-
-static int end_sheet(void *arg, uint64_t formula_errors)
-{
-	struct search *search = arg;
-	int r = 0;
-
-	(void)formula_errors;
-	search->sheet++;
-	for (size_t i = 0; i < COLUMNS_MAX; i++) {
-		const struct tally *tally = &search->tallies[i];
-		struct catalog_value *finding;
-		char place[32];
-
-		if (tally->emails + tally->phones == 0)
-			continue;
-		snprintf(place, sizeof place, "%u:%zu", search->sheet, i + 1);
-		finding = catalog_map_new();
-		catalog_map_text(&finding, "name",
-				 name_at(search, i)[0] != '\0' ? name_at(search, i) : place);
-		catalog_map_count(&finding, "emails", tally->emails);
-		catalog_map_count(&finding, "phones", tally->phones);
-		catalog_map_push(&r, search->findings, finding);
-	}
-	memset(search->tallies, 0, sizeof search->tallies);
-	if (search->has_rows)
-		search->columns = NULL;
-	return r;
-}
-
-struct catalog_value *editor_form_profile_search(int fd, const struct catalog_value *file)
-{
-	struct search search = {.columns = editor_form_grid_columns(editor_form_grid_of(file))};
-	const struct node_reader_cells_handler handler = {search_row, end_sheet, &search};
-	struct node_reader *reader = NULL;
+	const struct node_reader_cells_handler handler = {editor_form_contents_line, ignore_end,
+							  contents};
+	struct catalog_reader_result_sheet sheet = {.is_described = true};
 	struct node_error ignored;
-	int r;
 
-	if (search.columns == NULL || node_reader_new(&limits, &reader) != 0)
-		return NULL;
-	search.findings = catalog_value_new_list();
-	r = node_reader_cells_read(reader, fd, "", &handler, &ignored);
+	sheet.is_unread = node_reader_cells_read(reader, fd, "", &handler, &ignored) != 0;
+	return editor_form_contents_sheet(contents, &sheet);
+}
+
+void editor_form_profile_follow(struct editor_form_profile *profile,
+				const struct catalog_value *file)
+{
+	struct catalog_scanned scan = {0};
+
+	(void)catalog_scanned_read(file, &scan); /* else the reader chooses */
+	profile->header_row = scan.dialect.header_row;
+	snprintf(profile->sheet, sizeof profile->sheet, "%s",
+		 catalog_value_get_text(scan.table, "sheet"));
+}
+
+int editor_form_profile_read(int fd, const char *name, struct editor_form_profile *profile,
+			     struct node_error *ret_error)
+{
+	const char *dot = strrchr(name, '.');
+	bool is_table = dot == NULL || profile->header_row > 0 || strcasecmp(dot, ".txt") == 0 ||
+			(catalog_file_format_classes(dot + 1) & CATALOG_FILE_TABULAR) != 0;
+	struct catalog_reader_result_header header = {(uint32_t)profile->header_row,
+						      CATALOG_READER_RESULT_LIKELIEST};
+	struct editor_form_contents *contents = editor_form_contents_new();
+	const struct node_reader_profile_visitor visitor = {
+		profile->sheet, editor_form_contents_row, editor_form_contents_sheet, contents};
+	const struct node_reader_profile_result *result = NULL;
+	struct node_reader_profile *pass = NULL;
+	struct catalog_scanned scan = {.rows = -1};
+	struct node_reader *reader = NULL;
+	int r = contents != NULL ? 0 : -ENOMEM;
+
+	if (profile->is_chosen)
+		snprintf(header.digest, sizeof header.digest, CATALOG_READER_RESULT_CHOSEN);
+	if (r == 0 && is_table && (r = node_reader_new(&limits, &reader)) == 0 &&
+	    (r = node_reader_profile_new(reader, &pass)) == 0) {
+		node_reader_profile_confirm(pass, &header);
+		node_reader_profile_visit(pass, &visitor);
+	}
+	if (r == 0)
+		r = measure(fd, pass, &scan);
+	if (r == 0 && is_table)
+		r = node_reader_profile_end(pass, &result, ret_error);
+	if (r == -ECHILD) /* a file that defeats the reader can still be attached */
+		r = editor_form_contents_sheet(
+			contents, &(struct catalog_reader_result_sheet){.is_unread = true});
+	if (r == 0 && result != NULL && result->dialect.delimiter[0] != '\0')
+		r = search_text(reader, fd, contents);
+	if (r == 0) {
+		*ret_error = (struct node_error){0};
+		profile->file = catalog_map_check(
+			&r, describe(name, scan, result, is_clear(result, profile)));
+	}
+	profile->findings = editor_form_contents_close(contents, result, &profile->top);
+	node_reader_profile_free(pass);
 	node_reader_free(reader);
-	if (r != 0 && (end_sheet(&search, 0) != 0 || catalog_value_count(search.findings) == 0))
-		catalog_map_drop(&search.findings);
-	return search.findings;
+	return r;
+}
+
+void editor_form_profile_close(struct editor_form_profile *profile)
+{
+	catalog_map_drop(&profile->file);
+	catalog_map_drop(&profile->findings);
+	catalog_map_drop(&profile->top);
 }

@@ -10,21 +10,31 @@
 #define TOOLS_EDITOR_FORM_PROFILE_H
 
 #include "catalog/base/value.h"
+#include "catalog/reader/profile/result.h"
 #include "node/error.h"
 
 /* Whether the first bytes of a file are those of HTML, SVG or a program. */
 bool editor_form_profile_is_active(struct catalog_span head);
 
-/* Describe a file, whose descriptor is borrowed.  header_row is the row that an earlier page showed
- * as the header, UINT64_MAX if the user said that there is none, or 0.  It selects among unclear
- * rows, but confirms none.  A file that is not a readable table gets no columns.  The caller owns
- * *ret_file.  Returns 0, -EPERM if the content is active, -ENOEXEC, -EIO, -ENOMEM. */
-int editor_form_profile_read(int fd, const char *name, uint64_t header_row,
-			     struct catalog_value **ret_file, struct node_error *ret_error);
+struct editor_form_profile {
+	char sheet[CATALOG_READER_RESULT_NAME_BYTES_MAX + 1]; /* to describe, if the file has it */
+	/* The row that an earlier page showed as the header, UINT64_MAX if the user said that there
+	 * is none, or 0.  Unless it is chosen, it selects among unclear rows, but confirms none. */
+	uint64_t header_row;
+	bool is_chosen;
+	/* The results, which are owned.  The last two are those of contents.h. */
+	struct catalog_value *file, *findings, *top;
+};
 
-/* The findings (attachment/pending.h) in all visible sheets of a described file.  A column outside
- * the described table is named by its sheet and position, as "2:5".  The caller owns the result;
- * NULL if the file is not a table, or if the search failed before it found anything. */
-struct catalog_value *editor_form_profile_search(int fd, const struct catalog_value *file);
+/* Start with the sheet and the header row of a described file, which may be NULL. */
+void editor_form_profile_follow(struct editor_form_profile *profile,
+				const struct catalog_value *file);
+
+/* Describe and search a file, whose descriptor is borrowed.  A file that is not a readable table
+ * gets no columns.  Close the profile in any case.  Returns 0, -EPERM if the content is active,
+ * -ENOEXEC, -EIO, -ENOMEM. */
+int editor_form_profile_read(int fd, const char *name, struct editor_form_profile *profile,
+			     struct node_error *ret_error);
+void editor_form_profile_close(struct editor_form_profile *profile);
 
 #endif

@@ -7,6 +7,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/vocabulary/attached.h"
+#include "node/clock.h"
 #include "tools/command/operate/tree.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/account/session.h"
@@ -107,6 +108,10 @@ static int add_files(struct editor_request *request)
 			    .unused = node_view_list(view, "unused")};
 	int r = each_named(&page, add_named);
 
+	node_view_flag(view, "is_spent",
+		       editor_download_is_spent(&request->editor->traffic,
+						request->editor->settings.files_traffic,
+						node_clock_ms()));
 	if (r == 0)
 		r = editor_attachment_visit(request->editor->dir, add_stored, &page);
 	if (page.outdated_count > 0 &&

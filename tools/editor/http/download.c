@@ -46,7 +46,8 @@ int editor_download_begin(struct editor_download_traffic *traffic, uint64_t byte
 		else
 			count += IN6_ARE_ADDR_EQUAL(&slots[i].client, &client);
 	if (now_ms >= traffic->day_end_ms)
-		*traffic = (struct editor_download_traffic){0, now_ms + EDITOR_DOWNLOAD_DAY_MS};
+		*traffic = (struct editor_download_traffic){.day_end_ms = now_ms +
+									  EDITOR_DOWNLOAD_DAY_MS};
 	if (traffic->bytes >= bytes_max) {
 		*ret_wait_s = (unsigned)((traffic->day_end_ms - now_ms + 999) / 1000);
 		r = -EDQUOT;
@@ -72,6 +73,28 @@ void editor_download_end(struct editor_download *download, uint64_t sent_len)
 		download->traffic->bytes -= download->len - sent_len;
 	download->traffic = NULL;
 	pthread_mutex_unlock(&mutex);
+}
+
+bool editor_download_is_spent(const struct editor_download_traffic *traffic, uint64_t bytes_max,
+			      uint64_t now_ms)
+{
+	bool is_spent;
+
+	pthread_mutex_lock(&mutex);
+	is_spent = now_ms < traffic->day_end_ms && traffic->bytes >= bytes_max;
+	pthread_mutex_unlock(&mutex);
+	return is_spent;
+}
+
+bool editor_download_is_news(struct editor_download_traffic *traffic)
+{
+	bool is_news;
+
+	pthread_mutex_lock(&mutex);
+	is_news = !traffic->is_reported;
+	traffic->is_reported = true;
+	pthread_mutex_unlock(&mutex);
+	return is_news;
 }
 
 unsigned editor_download_range(const char *header, uint64_t size,

@@ -12,6 +12,7 @@
 #ifndef TOOLS_EDITOR_HTTP_DOWNLOAD_H
 #define TOOLS_EDITOR_HTTP_DOWNLOAD_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 #define EDITOR_DOWNLOADS_MAX        64
@@ -22,6 +23,7 @@
 /* The traffic of one member.  It starts as zero, and only this module uses its fields. */
 struct editor_download_traffic {
 	uint64_t bytes, day_end_ms;
+	bool is_reported;
 };
 
 struct editor_download_range {
@@ -37,6 +39,13 @@ int editor_download_begin(struct editor_download_traffic *traffic, uint64_t byte
 			  const char *address, uint64_t len, uint64_t now_ms,
 			  struct editor_download **ret_download, unsigned *ret_wait_s);
 void editor_download_end(struct editor_download *download, uint64_t sent_len); /* NULL is allowed */
+
+/* Whether the day's traffic has reached bytes_max. */
+bool editor_download_is_spent(const struct editor_download_traffic *traffic, uint64_t bytes_max,
+			      uint64_t now_ms);
+
+/* True once in each of the member's days. */
+bool editor_download_is_news(struct editor_download_traffic *traffic);
 
 /* Apply a Range header, which may be NULL, to a file of size bytes.  Returns the HTTP status: 206,
  * 416, or 200 with the whole file if the header is not one valid range of bytes. */

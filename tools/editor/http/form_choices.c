@@ -141,13 +141,31 @@ static void sort_by_name(const struct node_page *page, struct offer *offers, siz
 	ucol_close(collator);
 }
 
-static void add_option(struct node_view *list, const char *value, const char *name, size_t index,
-		       bool is_selected)
+/* The usual licences in plain words; NULL for any other name. */
+static const char *explain(const char *name)
+{
+	static const char *const licences[][2] = {
+		{"CC BY 4.0", NODE_WORDS("Attribution required")},
+		{"CC0 1.0", NODE_WORDS("Free to reuse")},
+		{"CC BY-NC 4.0", NODE_WORDS("Non-commercial use only")}};
+
+	for (size_t i = 0; i < sizeof licences / sizeof *licences; i++)
+		if (strcmp(name, licences[i][0]) == 0)
+			return licences[i][1];
+	return NULL;
+}
+
+static void add_option(const struct node_page *page, struct node_view *list, const char *value,
+		       const char *name, size_t index, bool is_selected)
 {
 	struct node_view *option = node_view_map(list, NULL);
 
 	node_view_text(option, "value", value);
-	node_view_text(option, "label", name);
+	if (explain(name) != NULL)
+		node_view_print(option, "label", "%s (%s)",
+				node_words_text(page->words, explain(name)), name);
+	else
+		node_view_text(option, "label", name);
 	node_view_print(option, "index", "%zu", index);
 	node_view_flag(option, "selected", is_selected);
 }
@@ -157,7 +175,7 @@ void editor_form_choices_add(struct node_page *page, struct node_view *view,
 {
 	bool is_list = catalog_value_type(current) == CATALOG_VALUE_LIST;
 	size_t current_count = is_list ? catalog_value_count(current) : current != NULL, count;
-	struct node_view *options = node_view_list(view, "options");
+	struct node_view *more, *options = node_view_list(view, "options");
 	struct node_view *kept = node_view_list(view, "kept");
 	struct offer *offers = calloc(OFFERS_MAX, sizeof *offers);
 	char room[NODE_LOCALE_NAME_BYTES];
@@ -185,14 +203,17 @@ void editor_form_choices_add(struct node_page *page, struct node_view *view,
 		bool is_quoted = type == CATALOG_PROPERTY_THEME && name == value &&
 				 snprintf(room, sizeof room, "“%s”", value) < (int)sizeof room;
 
-		add_option(is_list ? kept : options, value, is_quoted ? room : name, i, true);
+		add_option(page, is_list ? kept : options, value, is_quoted ? room : name, i, true);
 		for (size_t k = 0; k < count; k++)
 			if (is_closed ? is_same_url(offers[k].value, value)
 				      : strcmp(offers[k].name, name) == 0)
 				offers[k].value[0] = '\0';
 	}
+	more = type == CATALOG_PROPERTY_LICENCE && !is_closed ? node_view_list(view, "more_options")
+							      : options;
 	for (size_t i = 0; i < count; i++)
 		if (offers[i].value[0] != '\0')
-			add_option(options, offers[i].value, offers[i].name, i, false);
+			add_option(page, explain(offers[i].name) != NULL ? options : more,
+				   offers[i].value, offers[i].name, i, false);
 	free(offers);
 }

@@ -70,6 +70,11 @@ static void clean_file_name(struct catalog_span given, char ret_name[EDITOR_MULT
 		uint32_t c;
 		int n = catalog_utf8_next(text + at, given.len - at, &c);
 
+		if (given.len - at >= 3 &&
+		    memcmp(text + at, "%22", 3) == 0) { /* as browsers escape it */
+			c = '"';
+			n = 3;
+		}
 		if (n > 0 && catalog_utf8_is_text(text + at, (size_t)n, false) &&
 		    !is_direction_control(c))
 			len += catalog_utf8_write(c, ret_name + len);

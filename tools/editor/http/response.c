@@ -229,6 +229,8 @@ int editor_response_redirect(struct editor_request *request, const char *notice,
 /* --- files -------------------------------------------------------------------------------- */
 
 /* RFC 6266: the name in ASCII, then in UTF-8. */
+#define PLAIN_NAME_BYTES 160 /* leaves room for the end of a name */
+
 int editor_response_attachment(struct editor_request *request, const char *name)
 {
 	struct catalog_buffer text = {0};
@@ -237,9 +239,18 @@ int editor_response_attachment(struct editor_request *request, const char *name)
 	if (name == NULL)
 		return 0;
 	node_html_raw(&value, "attachment; filename=\"");
-	for (const char *c = name; *c != '\0'; c++)
-		node_html_raw_n(&value,
-				isalnum((unsigned char)*c) || *c == '.' || *c == '-' ? c : "_", 1);
+	for (const char *c = name; *c != '\0'; c++) {
+		const char *shown =
+			isalnum((unsigned char)*c) || strchr(".- ()", *c) != NULL ? c : "_";
+		char hex[3];
+
+		/* Different names must not collide in a client that reads only this one. */
+		(void)snprintf(hex, sizeof hex, "%02x", (unsigned char)*c);
+		if ((unsigned char)*c < 0x80)
+			node_html_raw_n(&value, shown, 1);
+		else if (text.len < PLAIN_NAME_BYTES)
+			node_html_raw(&value, hex);
+	}
 	node_html_raw(&value, "\"; filename*=UTF-8''");
 	node_html_segment(&value, name);
 	return take_header(request, "Content-Disposition", &value);

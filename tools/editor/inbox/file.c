@@ -27,7 +27,8 @@ static bool has_editor_origin(const struct editor_request *request)
 	       (strlen(asked) == strcspn(own, "/") && strncasecmp(asked, own, strlen(asked)) == 0);
 }
 
-/* Set file->sha256.  Returns as the request "file", or -EPERM if the member is no longer hosted. */
+/* Set the digest and the label.  Returns as the request "file", or -EPERM if the member is no
+ * longer hosted. */
 static int ask_node(struct editor_request *request, struct catalog_attached *file)
 {
 	struct catalog_value *message, *answer = NULL;
@@ -42,6 +43,8 @@ static int ask_node(struct editor_request *request, struct catalog_attached *fil
 	r = node_client_call(client, message, &answer, NULL);
 	(void)snprintf(file->sha256, sizeof file->sha256, "%s",
 		       catalog_value_get_text(answer, "sha256")); /* a digest fits */
+	(void)snprintf(file->label, sizeof file->label, "%s",
+		       catalog_value_get_text(answer, "label"));
 	catalog_value_free(answer);
 	node_client_close(client);
 	return r;
@@ -73,6 +76,10 @@ static int refuse_for(struct editor_request *request, int code, unsigned wait_s)
 	if (code == -ESTALE || code == -EPERM || code == CATALOG_HIDDEN_ERROR)
 		return refuse(request, code == CATALOG_HIDDEN_ERROR ? 451 : 410, 0,
 			      NODE_WORDS("This file is no longer available here."));
+	if (code == -EBUSY)
+		return refuse(request, 503, wait_s,
+			      NODE_WORDS("Too many downloads are running, perhaps from your own "
+					 "network. Try again in a minute."));
 	return refuse(request, 503, wait_s,
 		      code == -EDQUOT
 			      ? NODE_WORDS("The publisher's daily download limit has been reached. "
@@ -95,12 +102,14 @@ static int add_headers(struct editor_request *request, const char *const headers
 static int send_file(struct editor_request *request, const struct catalog_attached *file, int fd)
 {
 	const char *cached = editor_request_header(request, "If-None-Match");
+	const char *wanted = editor_request_header(request, "If-Match");
 	const char *resumed = editor_request_header(request, "If-Range");
 	struct editor_download_range *range = &request->file_range;
 	char etag[sizeof file->sha256 + 2], part[80] = "";
 	const char *const headers[][2] = {{"ETag", etag},
 					  {"Cache-Control", "no-cache"},
 					  {"Accept-Ranges", "bytes"},
+					  {"X-Accel-Buffering", "no"}, /* or nginx takes it all */
 					  {"Content-Range", part}};
 	struct editor *owner = request->editor->owner;
 	int r = editor_response_file(request, "application/octet-stream", NULL, fd);
@@ -108,6 +117,9 @@ static int send_file(struct editor_request *request, const struct catalog_attach
 	unsigned wait_s = EDITOR_DOWNLOAD_RETRY_S;
 
 	(void)snprintf(etag, sizeof etag, "\"%s\"", file->sha256); /* all three fit */
+	if (wanted != NULL && strstr(wanted, etag) == NULL && strcmp(wanted, "*") != 0)
+		return refuse(request, 412, 0,
+			      NODE_WORDS("This file is no longer available here."));
 	if (cached != NULL && (strstr(cached, etag) != NULL || strcmp(cached, "*") == 0))
 		request->status = 304;
 	else if (resumed == NULL || strcmp(resumed, etag) == 0)
@@ -124,10 +136,29 @@ static int send_file(struct editor_request *request, const struct catalog_attach
 		r = editor_download_begin(&owner->traffic, owner->settings.files_traffic,
 					  request->peer, range->len, node_clock_ms(),
 					  &request->download, &wait_s);
+	if (r == -EDQUOT && editor_download_is_news(&owner->traffic))
+		node_log_line(owner->log, NODE_LOG_WARNING,
+			      "%s has used up its daily traffic, so its downloads are refused for "
+			      "%u minutes; to allow more, raise files-traffic",
+			      owner->hosted[0] != '\0' ? owner->hosted : "this member",
+			      (wait_s + 59) / 60);
 	if (r != 0)
 		return refuse_for(request, r, wait_s);
 	r = add_headers(request, headers, COUNT(headers));
-	return r != 0 ? r : editor_response_attachment(request, file->name);
+	return r != 0 ? r
+		      : editor_response_attachment(request, file->label[0] != '\0' ? file->label
+										   : file->name);
+}
+
+int editor_inbox_file_preflight(struct editor_request *request)
+{
+	static const char *const headers[][2] = {
+		{"Access-Control-Allow-Origin", "*"},
+		{"Access-Control-Allow-Headers", "Range, If-Range, If-Match, If-None-Match"},
+		{"Access-Control-Max-Age", "86400"}};
+
+	request->status = 204;
+	return add_headers(request, headers, COUNT(headers));
 }
 
 int editor_inbox_file_serve(struct editor_request *request)
@@ -137,7 +168,8 @@ int editor_inbox_file_serve(struct editor_request *request)
 		{"Connection", "close"},
 		{"Content-Security-Policy", "sandbox"},
 		{"Access-Control-Allow-Origin", "*"},
-		{"Access-Control-Expose-Headers", "Content-Range, ETag, Retry-After"}};
+		{"Access-Control-Expose-Headers",
+		 "Accept-Ranges, Content-Range, ETag, Retry-After"}};
 	char path[CATALOG_URL_BYTES_MAX];
 	struct catalog_attached file;
 	int fd = -1, r = add_headers(request, headers, COUNT(headers));

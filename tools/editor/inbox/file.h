@@ -11,4 +11,7 @@
 
 int editor_inbox_file_serve(struct editor_request *request);
 
+/* Answer OPTIONS, which a browser sends before it asks for the end of a file. */
+int editor_inbox_file_preflight(struct editor_request *request);
+
 #endif

@@ -51,6 +51,7 @@ static const struct editor_route routes[] = {
 	{"POST", "/status/{token}/editor", EDITOR_ROLE_NONE, BODY_MAX, editor_offer_accept},
 	{"GET", "/withdrawn", EDITOR_ROLE_NONE, 0, editor_inbox_status_withdrawn},
 	{"GET", "/files/{key}/*", EDITOR_ROLE_NONE, 0, editor_inbox_file_serve},
+	{"OPTIONS", "/files/{key}/*", EDITOR_ROLE_NONE, 0, editor_inbox_file_preflight},
 	{0},
 };
 static const struct editor_module module = {.routes = routes};

@@ -188,6 +188,11 @@ static enum hint hint_of_key(const char *key)
 	return best;
 }
 
+bool editor_addresses_is_heading(const char *text)
+{
+	return hint_of_key(text) != HINT_NONE;
+}
+
 /* Digits with separators.  The shape has the length of each group as a letter, "a" for 1, and the
  * first separator between groups: 555-0123 is "c-d". */
 struct number {

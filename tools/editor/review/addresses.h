@@ -31,4 +31,7 @@ int editor_addresses_find(const struct catalog_value *listing, editor_addresses_
 			  void *context);
 int editor_addresses_find_text(const char *text, editor_addresses_visitor *visit, void *context);
 
+/* Whether a heading suggests that plain digits below it may be telephone numbers. */
+bool editor_addresses_is_heading(const char *text);
+
 #endif

@@ -8,6 +8,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
+#include "node/source/hold.h"
 #include "tools/editor/draft/builder.h"
 #include "tools/editor/draft/proposal.h"
 #include "tools/editor/review/rows.h"
@@ -174,8 +175,7 @@ static bool restores_erased(const struct editor_choice *choice, const struct edi
 {
 	return strcmp(choice->verb, "take") == 0
 		       ? strcmp(choice->list, "erased") == 0
-		       : strcmp(choice->verb, "in") == 0 &&
-				 catalog_one_of_words(item->hold, "erased like_erased");
+		       : strcmp(choice->verb, "in") == 0 && node_hold_named(item->hold)->is_erasure;
 }
 
 /* A choice for a list applies to its open rows, or to all if none is open. */

@@ -149,12 +149,16 @@ static void add_contents(struct editor_review *review, struct node_view *view,
 			node_view_text(names, NULL, catalog_columns_at(&table, i).name);
 	for (size_t i = 0; i < catalog_value_count(findings); i++) {
 		const struct catalog_value *one = catalog_value_at(findings, i, NULL);
-		struct node_view *column = node_view_map(personal, NULL);
+		struct node_view *column;
 
+		if (catalog_value_get(one, "name") == NULL)
+			continue;
+		column = node_view_map(personal, NULL);
 		node_view_text(column, "column", catalog_value_get_text(one, "name"));
 		node_view_count(column, "emails", catalog_value_get_int(one, "emails", 0));
 		node_view_count(column, "phones", catalog_value_get_int(one, "phones", 0));
 	}
+	editor_pending_add_sheets(view, findings);
 	node_view_flag(view, "is_unsearched", findings == NULL && found->pending >= 0);
 	catalog_value_free(findings);
 }
@@ -178,7 +182,7 @@ static int add_file(struct editor_review *review, void *arg, const struct found 
 	page->shown++;
 	view = node_view_map(page->list, NULL);
 	editor_review_add_item(review, view, found->item);
-	node_view_text(view, "file_name", found->file.name);
+	node_view_text(view, "file_name", found->file.label);
 	node_view_text(view, "sha256", found->is_missing ? "" : found->file.sha256);
 	node_view_text(view, "effect", is_lacking ? "missing" : effects[found->effect]);
 	node_view_flag(view, "is_upload", found->pending >= 0);

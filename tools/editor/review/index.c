@@ -10,23 +10,26 @@
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
+#include "catalog/vocabulary/access.h"
+#include "catalog/vocabulary/licence.h"
 #include "catalog/vocabulary/terms.h"
 #include "node/source/gate.h"
+#include "node/source/hold.h"
 #include "tools/command/publish/publish_findings.h"
 #include "tools/editor/review/diff.h"
 #include "tools/editor/review/files.h"
 
 #define FILE_NAME    "review-index"
-#define HEADER       "7 %-12.12s %.64s " /* layout, program version, digest */
+#define HEADER       "8 %-12.12s %.64s " /* layout, program version, digest */
 #define HEADER_BYTES 80
 #define EXAMPLES_MAX 5 /* new and known repairs of each property */
 #define PROPERTIES   (catalog_property_table[CATALOG_PROPERTY_DATASET].properties)
 
 static const char *const names[] = {
-	"loosened", "absent",    "erased",  "edited", "held",      "no-terms", "superseded",
-	"waiting",  "renamed",   "missing", "erase",  "withdraw",  "moved",    "removed",
-	"terms",    "new",       "field",   "added",  "changed",   "rejected", "conflict",
-	"left-out", "unchanged", "repairs", "files",  "on-request"};
+	"loosened",   "absent",   "erased",    "wording", "edited", "held",     "no-terms",
+	"superseded", "waiting",  "renamed",   "missing", "erase",  "withdraw", "moved",
+	"removed",    "terms",    "new",       "field",   "added",  "changed",  "rejected",
+	"conflict",   "left-out", "unchanged", "repairs", "files",  "licensed", "on-request"};
 
 struct indexer {
 	struct catalog_buffer *out;
@@ -184,16 +187,40 @@ static void add_repairs(struct indexer *indexer, const struct editor_item *item)
 	catalog_value_free(repairs);
 }
 
-static void add_request(struct indexer *indexer, const struct editor_item *item)
+/* Whether a listing's data is closed or sold, although its licence lets recipients share it. */
+static bool is_licensed_closed(const struct catalog_value *listing)
+{
+	const char *text = catalog_value_get_text(listing, "license");
+	struct catalog_licence licence;
+
+	return text[0] != '\0' &&
+	       (catalog_access_is_limited(
+			catalog_value_text(catalog_value_get(listing, "accessRights"))) ||
+		catalog_value_get(catalog_value_get(listing, "extra"), CATALOG_TERMS_FEE) !=
+			NULL) &&
+	       catalog_licence_read(text, strlen(text), &licence) == 0 &&
+	       (catalog_licence_is_open(licence.terms) || strncmp(licence.name, "CC", 2) == 0);
+}
+
+static void add_closed(struct indexer *indexer, const struct editor_item *item)
 {
 	struct catalog_value *listing = decode_listing(indexer, item->listing);
-	struct catalog_value *terms = listing != NULL ? catalog_terms_read(listing) : NULL;
+	struct catalog_value *terms =
+		listing != NULL && !indexer->has_request ? catalog_terms_read(listing) : NULL;
 	const char *access = catalog_value_get_text(terms, "access");
 
-	indexer->has_request = strcmp(access, "request") == 0 ||
-			       (access[0] == '\0' && catalog_value_get(listing, "policy") != NULL &&
-				catalog_value_get_bool(terms, "requestable"));
-	if (indexer->has_request)
+	if (is_licensed_closed(listing)) {
+		struct catalog_value *old = decode_listing(indexer, item->old);
+
+		if (!is_licensed_closed(old))
+			add(indexer, EDITOR_LIST_LICENSED, NULL, 0, true);
+		catalog_value_free(old);
+	}
+	indexer->has_request |=
+		strcmp(access, "request") == 0 ||
+		(access[0] == '\0' && catalog_value_get(listing, "policy") != NULL &&
+		 catalog_value_get_bool(terms, "requestable"));
+	if (indexer->has_request && terms != NULL)
 		add(indexer, EDITOR_LIST_ON_REQUEST, NULL, 0, true);
 	catalog_value_free(terms);
 	catalog_value_free(listing);
@@ -209,7 +236,7 @@ static void add_item(struct indexer *indexer, const struct editor_item *item)
 	bool is_unticked = (item->flags & EDITOR_ITEM_UNTICKED) != 0;
 	bool is_superseded = strcmp(item->hold, "changed") == 0;
 	bool is_held = editor_item_is_optional(item) &&
-		       (is_superseded || editor_hold_is_match(item->hold));
+		       (is_superseded || node_hold_named(item->hold)->waits_whole);
 	/* For a published row, the question is whether it may stay public. */
 	bool has_remark =
 		editor_item_has_remark(item) && item->hold[0] == '\0' && item->old.len == 0;
@@ -217,15 +244,15 @@ static void add_item(struct indexer *indexer, const struct editor_item *item)
 		item->outcome == EDITOR_OUTCOME_UNCHANGED ? editor_item_paths(item, "move") : NULL;
 
 	indexer->is_included = item->outcome != EDITOR_OUTCOME_LEFT_OUT;
-	if (item->outcome <= EDITOR_OUTCOME_CHANGED && !indexer->has_request)
-		add_request(indexer, item);
+	if (item->outcome <= EDITOR_OUTCOME_CHANGED)
+		add_closed(indexer, item);
 	if (editor_files_may_be_in(item))
 		add(indexer, EDITOR_LIST_FILES, NULL, 0, true);
 	if (is_held)
 		add(indexer,
-		    is_superseded                         ? EDITOR_LIST_SUPERSEDED
-		    : strcmp(item->hold, "no_terms") == 0 ? EDITOR_LIST_NO_TERMS
-							  : EDITOR_LIST_HELD,
+		    is_superseded                                         ? EDITOR_LIST_SUPERSEDED
+		    : node_hold_parse(item->hold) == NODE_SOURCE_NO_TERMS ? EDITOR_LIST_NO_TERMS
+									  : EDITOR_LIST_HELD,
 		    NULL, 0, (item->flags & (EDITOR_ITEM_RELEASED | EDITOR_ITEM_REFUSED)) == 0);
 	if (has_remark)
 		add(indexer, EDITOR_LIST_HELD, NULL, 0, true);

@@ -17,6 +17,7 @@ enum editor_list {
 	EDITOR_LIST_LOOSENED,
 	EDITOR_LIST_ABSENT,
 	EDITOR_LIST_ERASED,
+	EDITOR_LIST_WORDING,
 	EDITOR_LIST_EDITED,
 	EDITOR_LIST_HELD,
 	EDITOR_LIST_NO_TERMS,   /* held, because a column of terms has gone */
@@ -41,6 +42,7 @@ enum editor_list {
 	EDITOR_LIST_UNCHANGED,
 	EDITOR_LIST_REPAIRS,    /* examples for the notes */
 	EDITOR_LIST_FILES,      /* items that may add, change or remove attached files */
+	EDITOR_LIST_LICENSED,   /* listings that newly combine closed data with a public licence */
 	EDITOR_LIST_ON_REQUEST, /* the first new or changed listing that is on request */
 };
 

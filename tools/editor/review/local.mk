@@ -9,6 +9,7 @@ libeditor_a_SOURCES += \
 	%D%/index.c %D%/index.h \
 	%D%/item.c %D%/item.h \
 	%D%/marks.c %D%/marks.h \
+	%D%/meanings.c %D%/meanings.h \
 	%D%/module.c %D%/module.h \
 	%D%/overview.c %D%/overview.h \
 	%D%/rows.c %D%/rows.h \

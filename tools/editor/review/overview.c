@@ -12,6 +12,7 @@
 #include "catalog/format/input_counts.h"
 #include "catalog/model/exact.h"
 #include "node/hosting/limits.h"
+#include "node/source/hold.h"
 #include "tools/command/publish/publish_findings.h"
 #include "tools/editor/account/session.h"
 #include "tools/editor/draft/plan_file.h"
@@ -482,6 +483,17 @@ static int add_lists(struct editor_review *review, const struct catalog_buffer *
 	return r;
 }
 
+static void add_licensed(struct editor_review *review, const struct editor_index_list *list)
+{
+	struct node_view *titles = node_view_list(review->request->view, "closed_titles");
+	struct editor_item item;
+
+	node_view_count(review->request->view, "closed_licensed", (int64_t)list->count);
+	for (size_t i = 0; i < list->count && i < FIRST_ROWS; i++)
+		if (editor_plan_next(review->plan, &(size_t){list->rows[i].cursor}, &item) == 0)
+			node_view_text(titles, NULL, item.title);
+}
+
 static bool lacks_inbox(struct editor_request *request)
 {
 	struct catalog_value *answer = NULL;
@@ -521,6 +533,8 @@ static int sections_add(struct editor_review *review, uint64_t signed_count)
 		editor_review_add_item(review, node_view_map(view, "predecessor"), &item);
 	if (r == 0 && editor_index_find(&index, "moved", &list)) /* a move signs nothing */
 		signed_count += list.count;
+	if (r == 0 && editor_index_find(&index, "licensed", &list))
+		add_licensed(review, &list);
 	if (r == 0 && editor_index_find(&index, "on-request", &list))
 		node_view_flag(view, "lacks_inbox", lacks_inbox(request));
 	node_view_count(view, "change_count", (int64_t)signed_count);
@@ -648,9 +662,10 @@ static const char *releases_erased(const struct editor_plan *plan)
 	struct editor_item item;
 
 	for (uint64_t i = 0; editor_plan_at(plan, EDITOR_OUTCOME_NEW, i, &item) == 0; i++)
-		if (strcmp(item.hold, "like_erased") == 0 && item.expected[0] == '\0')
+		if (node_hold_parse(item.hold) == NODE_SOURCE_LIKE_ERASED &&
+		    item.expected[0] == '\0')
 			what = "text";
-		else if (strcmp(item.hold, "erased") == 0 || strcmp(item.hold, "like_erased") == 0)
+		else if (node_hold_named(item.hold)->is_erasure)
 			return "dataset";
 	return what;
 }

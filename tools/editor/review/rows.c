@@ -13,6 +13,7 @@
 #include "catalog/model/translations.h"
 #include "catalog/vocabulary/attached.h"
 #include "catalog/vocabulary/terms.h"
+#include "node/source/hold.h"
 #include "node/source/merge.h"
 #include "tools/editor/draft/proposal.h"
 #include "tools/editor/review/changes.h"
@@ -144,7 +145,7 @@ static void add_summary(struct editor_review *review, struct node_view *view, co
 
 	if (link == NULL)
 		link = catalog_attached_read(id, file, &attached)
-			       ? attached.name
+			       ? attached.label
 			       : catalog_value_text(catalog_value_get(file, "downloadURL"));
 	editor_review_add_excerpt(view, "abstract", text != NULL ? text : "");
 	editor_review_add_excerpt(view, "address",
@@ -250,7 +251,7 @@ int editor_review_add_row(struct editor_review *review, struct node_view *view,
 	node_view_flag(view, "decided", !row->is_open);
 	node_view_text(view, "hold",
 		       (item->flags & EDITOR_ITEM_UNTICKED) != 0 ? "unticked" : item->hold);
-	node_view_text(view, "cause", editor_hold_is_match(item->hold) ? item->hold : "");
+	node_view_text(view, "cause", node_hold_named(item->hold)->waits_whole ? item->hold : "");
 	node_view_text(view, "remark", editor_item_has_remark(item) ? item->found : "");
 	node_view_flag(view, "is_text", item->expected[0] == '\0');
 	node_view_text(view, "match", list->kind == EDITOR_LIST_HELD ? item->expected : "");

@@ -6,9 +6,11 @@
 #include "catalog/base/values.h"
 #include "catalog/reader/core/target.h"
 #include "node/http/page/names.h"
+#include "tools/editor/draft/description.h"
 #include "tools/editor/draft/source.h"
 #include "tools/editor/review/changes.h"
 #include "node/source/layout.h"
+#include "tools/editor/review/meanings.h"
 #include "tools/editor/review/wording.h"
 
 static const struct {
@@ -28,11 +30,7 @@ static const struct {
 	{NODE_WORDS("Date order"), {"layout", "date_order"}, false},
 	{NODE_WORDS("Language of the text"), {"layout", "language"}, false},
 	{NODE_WORDS("Visibility column"), {"layout", "visibility", "column"}, true},
-	{NODE_WORDS("Public values"), {"layout", "visibility", "public"}, false},
-	{NODE_WORDS("Values that are not public"), {"layout", "visibility", "private"}, false},
 	{NODE_WORDS("Other columns that mark rows as not public"), {"layout", "holds"}, true},
-	{NODE_WORDS("Public values"), {"layout", "accepted", "public"}, false},
-	{NODE_WORDS("Values that are not public"), {"layout", "accepted", "private"}, false},
 	{NODE_WORDS("Publish new columns automatically"), {"layout", "open"}, false},
 };
 
@@ -158,6 +156,37 @@ static void add_columns(struct editor_review *review, struct node_view *list)
 	}
 }
 
+static void add_meanings(struct editor_review *review, struct node_view *view)
+{
+	static const char *const keys[] = {"visibility", "accepted", "meanings"};
+	const struct catalog_value *old = catalog_value_get(review->summary->old_source, "layout"),
+				   *new = catalog_value_get(review->summary->source, "layout");
+	bool differs = false;
+
+	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
+		differs |= !catalog_values_match(catalog_value_get(old, keys[i]),
+						 catalog_value_get(new, keys[i]));
+	if (differs && old != NULL)
+		editor_meanings_add(&review->request->page, node_view_map(view, "old_answers"),
+				    old);
+	if (differs)
+		editor_meanings_add(&review->request->page, node_view_map(view, "new_answers"),
+				    new);
+}
+
+/* The review is the last step of an upload, and warns of what the earlier ones left open. */
+static void add_upload(struct editor_review *review)
+{
+	struct catalog_value *description =
+		editor_description_load(review->request->editor->drafts, review->draft.id);
+	struct node_view *view = review->request->view;
+
+	node_view_flag(view, "has_rows_step", catalog_value_get(description, "rows") != NULL);
+	node_view_flag(view, "has_access_step", catalog_value_get(description, "top") != NULL);
+	node_view_count(view, "unclear_dates", catalog_value_get_int(description, "unclear", 0));
+	catalog_value_free(description);
+}
+
 void editor_review_add_settings(struct editor_review *review)
 {
 	static const char *const defaults[3] = {"defaults"};
@@ -168,6 +197,7 @@ void editor_review_add_settings(struct editor_review *review)
 
 	if (summary == NULL || summary->source == NULL)
 		return;
+	add_upload(review);
 	portal = catalog_value_get(summary->source, "portal");
 	view = node_view_map(page->view, "origin");
 	node_view_copy(view, summary->source, "name title");
@@ -207,6 +237,7 @@ void editor_review_add_settings(struct editor_review *review)
 		add_value(node_view_list(row, "after"), new, layout);
 	}
 	add_columns(review, list);
+	add_meanings(review, view);
 	editor_changes_add(page, view, find(summary->old_source, defaults),
 			   find(summary->source, defaults), EDITOR_CHANGES_FULL);
 }

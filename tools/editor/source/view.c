@@ -11,6 +11,7 @@
 #include "tools/command/call.h"
 #include "tools/editor/draft/drafts.h"
 #include "tools/editor/http/paging.h"
+#include "tools/editor/review/meanings.h"
 #include "tools/editor/source/waiting.h"
 #include "tools/editor/upload/menus.h"
 #include "tools/harvest/plan.h"
@@ -176,7 +177,6 @@ int editor_source_view_list(struct editor_request *request, const struct catalog
 static void add_columns(struct editor_request *request, const struct catalog_value *layout)
 {
 	const struct catalog_value *columns = catalog_value_get(layout, "columns");
-	const struct catalog_value *visibility = catalog_value_get(layout, "visibility");
 	struct node_view *list = node_view_list(request->view, "columns"), *view;
 
 	for (size_t i = 0; i < catalog_value_count(columns); i++) {
@@ -184,8 +184,7 @@ static void add_columns(struct editor_request *request, const struct catalog_val
 			   *use = catalog_value_text(catalog_value_at(columns, i, &heading));
 		char property[64];
 
-		if (use == NULL ||
-		    strcmp(heading, catalog_value_get_text(visibility, "column")) == 0)
+		if (use == NULL)
 			continue;
 		(void)snprintf(property, sizeof property, "%.*s", (int)strcspn(use, "@"), use);
 		view = node_view_map(list, NULL);
@@ -194,12 +193,7 @@ static void add_columns(struct editor_request *request, const struct catalog_val
 		editor_menus_add_label(&request->page, view, property);
 		node_view_text(view, "tag", strchr(use, '@') != NULL ? strchr(use, '@') + 1 : "");
 	}
-	if (visibility == NULL)
-		return;
-	view = node_view_map(request->view, "visibility");
-	node_view_text(view, "column",
-		       node_layout_heading(layout, catalog_value_get_text(visibility, "column")));
-	add_texts(view, "public", visibility);
+	editor_meanings_add(&request->page, request->view, layout);
 }
 
 static int add_held(struct editor_request *request, const struct catalog_value *source)

@@ -266,6 +266,8 @@ static int read_meaning(const struct editor_fields *form, size_t i,
 {
 	const char *was = field(form, "was-meaning", i, ""), *word = field(form, "meaning", i, was);
 	const char *key = field(form, "column", i, "");
+	const char *was_wording = field(form, "was-wording", i, ""),
+		   *wording = field(form, "wording", i, was_wording);
 	bool is_changed = strcmp(word, was) != 0;
 	struct catalog_value *meaning;
 
@@ -275,6 +277,12 @@ static int read_meaning(const struct editor_fields *form, size_t i,
 	if (strcmp(word, "open") == 0)
 		is_changed |= strcmp(editor_fields_text(form, "open-licence"),
 				     editor_fields_text(form, "was-open-licence")) != 0;
+	if (strcmp(wording, was_wording) != 0 && is_name(key)) {
+		answer_value(changes, "wording", key, field(form, "text", i, ""),
+			     catalog_value_new_bool(strcmp(wording, "label") != 0));
+		is_changed |=
+			strcmp(word, "request") == 0; /* it may have come from the text alone */
+	}
 	if (!is_changed)
 		return 0;
 	if (key[0] == '\0' || !is_name(key) || (meaning = meaning_of(form, i, saved)) == NULL)

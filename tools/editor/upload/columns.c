@@ -14,10 +14,11 @@
 #include "node/source/layout.h"
 #include "node/source/plan.h"
 #include "tools/editor/http/form_choices.h"
-#include "tools/editor/upload/description.h"
+#include "tools/editor/draft/description.h"
 #include "tools/editor/upload/menus.h"
 
-#define KEY_BYTES (CATALOG_HEADING_BYTES_MAX + 1)
+#define KEY_BYTES    (CATALOG_HEADING_BYTES_MAX + 1)
+#define VALUES_SHOWN 12
 
 /* --- data contracts --------------------------------------------------------------------------- */
 
@@ -205,6 +206,28 @@ static const char *place_of(const struct table *table, const struct catalog_valu
 	return is_omitted ? "private" : "public";
 }
 
+/* Show the values of a column that decides, or could. */
+static void add_few_values(struct node_view *view, const struct catalog_value *description,
+			   const char *key)
+{
+	const struct catalog_value *found = editor_description_find(description, "candidates",
+								    "key", key),
+				   *values;
+	struct node_view *list = node_view_list(view, "few_values");
+
+	found = found != NULL ? found
+			      : editor_description_find(description, "deciding", "key", key);
+	values = catalog_value_get(found, "values");
+	node_view_flag(view, "is_candidate", found != NULL);
+	for (size_t i = 0; i < catalog_value_count(values) && i < VALUES_SHOWN; i++) {
+		view = node_view_map(list, NULL);
+		node_view_copy(view, catalog_value_at(values, i, NULL), "value");
+		node_view_number(
+			view, "rows",
+			catalog_value_get_int(catalog_value_at(values, i, NULL), "rows", 0));
+	}
+}
+
 static void add_column(const struct table *table, struct node_view *view,
 		       const struct catalog_value *column, size_t i)
 {
@@ -244,6 +267,7 @@ static void add_column(const struct table *table, struct node_view *view,
 	node_view_text(view, "doubt", doubt);
 	node_view_text(view, "place", place_of(table, column));
 	node_view_flag(view, "decides", decides);
+	add_few_values(view, table->description, key);
 	node_view_flag(view, "is_again", /* in another sheet */
 		       editor_description_column(table->description, key) != column);
 	node_view_flag(view, "groups_rows",
@@ -411,6 +435,7 @@ static void add_sheets(struct node_view *settings, const struct catalog_value *d
 		catalog_value_get(layout, "sheet") != NULL ? layout : description, "sheet");
 	struct node_view *list = node_view_list(settings, "sheets");
 
+	node_view_flag(settings, "has_other_sheets", catalog_value_count(sheets) > 1);
 	node_view_flag(settings, "has_several", several != NULL || strcmp(one, "all") == 0);
 	for (size_t i = 0; i < catalog_value_count(sheets); i++) {
 		const struct catalog_value *sheet = catalog_value_at(sheets, i, NULL);

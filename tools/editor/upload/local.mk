@@ -3,7 +3,6 @@ libeditor_a_SOURCES += \
 	%D%/choices.c %D%/choices.h \
 	%D%/columns.c %D%/columns.h \
 	%D%/defaults.c %D%/defaults.h \
-	%D%/description.c %D%/description.h \
 	%D%/menus.c %D%/menus.h \
 	%D%/migration.c %D%/migration.h \
 	%D%/module.c %D%/module.h \

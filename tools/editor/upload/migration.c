@@ -11,7 +11,7 @@
 #include "node/home/columns.h"
 #include "node/home/datadir.h"
 #include "node/home/jsonfile.h"
-#include "tools/editor/upload/description.h"
+#include "tools/editor/draft/description.h"
 #include "node/source/layout.h"
 
 #define FILE_BYTES_MAX ((size_t)1024 * 1024)

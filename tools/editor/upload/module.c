@@ -9,8 +9,10 @@
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
-#include "catalog/vocabulary/access.h"
+#include "catalog/reader/core/target.h"
 #include "catalog/vocabulary/terms.h"
+#include "node/answer/brief.h"
+#include "node/http/page/terms.h"
 #include "node/source/layout.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/draft/drafts.h"
@@ -23,7 +25,7 @@
 #include "tools/editor/upload/choices.h"
 #include "tools/editor/upload/columns.h"
 #include "tools/editor/upload/defaults.h"
-#include "tools/editor/upload/description.h"
+#include "tools/editor/draft/description.h"
 #include "tools/editor/upload/queue.h"
 #include "tools/editor/upload/reading.h"
 #include "tools/editor/workbook/import.h"
@@ -69,7 +71,7 @@ static void add_value(struct meanings *all, struct node_view *view,
 {
 	const struct catalog_value *terms = catalog_value_get(value, "terms");
 	struct node_view *options = node_view_list(view, "options");
-	const char *name, *selected = "";
+	const char *name, *selected = "", *word = catalog_value_get_text(value, "meaning");
 
 	for (size_t i = 0; i < catalog_value_count(all->saved); i++) {
 		struct node_view *option = node_view_map(options, NULL);
@@ -81,14 +83,15 @@ static void add_value(struct meanings *all, struct node_view *view,
 		node_view_text(option, "label", name);
 		node_view_flag(option, "selected", selected == name);
 	}
-	node_view_copy(view, value, "value");
+	node_view_copy(view, value, "value wording");
 	node_view_print(view, "index", "%zu", all->count++);
 	node_view_count(view, "rows", catalog_value_get_int(value, "rows", 0));
 	node_view_text(view, "saved", selected);
+	if (strcmp(word, "none") == 0 &&
+	    strcmp(catalog_value_get_text(value, "effect"), "request") == 0)
+		word = "request"; /* the text of the cell already says so */
 	node_view_text(view, "meaning",
-		       terms != NULL && selected[0] == '\0'
-			       ? word_of(terms, purpose)
-			       : catalog_value_get_text(value, "meaning"));
+		       terms != NULL && selected[0] == '\0' ? word_of(terms, purpose) : word);
 }
 
 static void add_column(struct meanings *all, struct node_view *list,
@@ -109,6 +112,7 @@ static void add_column(struct meanings *all, struct node_view *list,
 	node_view_copy(view, column, "key name");
 	node_view_copy(view, described, "more_values");
 	node_view_text(view, "purpose", purpose);
+	node_view_flag(view, "gives_terms", catalog_reader_target_gives_terms(target));
 	node_view_flag(view, "is_yes_no", is_yes_no);
 	node_view_flag(view, "offers_terms",
 		       all->with_terms == key && (catalog_value_count(all->saved) > 0 ||
@@ -127,6 +131,7 @@ static void access_add(struct editor_request *request, const struct catalog_valu
 		       bool is_all)
 {
 	const struct catalog_value *deciding = catalog_value_get(description, "deciding");
+	static const char *const levels[] = {"open", "request", "none"};
 	const struct catalog_value *licence = NULL; /* of open rows */
 	struct meanings all = {description, editor_form_saved_terms(request), .is_all = is_all};
 	struct node_view *view = node_view_list(request->view, "deciding");
@@ -149,6 +154,9 @@ static void access_add(struct editor_request *request, const struct catalog_valu
 	for (size_t i = 0; i < catalog_value_count(deciding); i++)
 		add_column(&all, view, catalog_value_at(deciding, i, NULL));
 	node_view_flag(request->view, "has_values", all.count > 0);
+	view = node_view_map(request->view, "words");
+	for (size_t i = 0; i < sizeof levels / sizeof *levels; i++)
+		node_page_label(&request->page, view, levels[i], node_terms_english(levels[i]));
 	view = node_view_map(request->view, "open_licence");
 	node_view_text(view, "current", catalog_value_text(licence));
 	editor_form_choices_add(&request->page, view, CATALOG_PROPERTY_LICENCE, licence);
@@ -167,56 +175,59 @@ static bool has_link(const struct catalog_value *listing)
 }
 
 /* The names of the groups are those of the levels of access, and these. */
-static const char *group_of(const struct editor_item *item, const struct catalog_value *listing,
-			    const struct catalog_value *terms)
+static const char *group_of(const struct editor_item *item, const struct catalog_value *use)
 {
-	const char *stated = catalog_value_get_text(listing, "accessRights");
+	const char *availability = catalog_value_get_text(use, "availability");
 
 	if ((item->flags & EDITOR_ITEM_UNDECIDED) != 0 ||
 	    (editor_item_is_left_out(item) && editor_item_waiting(item) != NULL))
 		return "waiting";
 	if (item->outcome > EDITOR_OUTCOME_UNCHANGED || editor_item_is_left_out(item))
 		return "unpublished";
-	if (catalog_value_get(terms, "access") != NULL)
-		return catalog_value_get_text(terms, "access");
-	/* The terms know only the code for open access, not the words in a publisher's language. */
-	return stated[0] != '\0' && catalog_access_read(stated) == 0 ? "open" : "unstated";
+	if (strcmp(availability, "unspecified") != 0)
+		return availability;
+	return strcmp(catalog_value_get_text(use, "value"), "ask") == 0 ? "unclear" : "unstated";
 }
 
 /* Add the data of upload-access.html from a draft's plan to view, which may be NULL.  Returns
  * whether a link to data that is not open would become public. */
-static bool access_add_result(struct editor_drafts *drafts, const char *id, struct node_view *view)
+static bool access_add_result(struct editor_request *request, const char *id,
+			      struct node_view *view)
 {
-	enum { GROUPS = 7 };
-	static const char *const names[GROUPS] = {"links",    "open",    "request",    "none",
-						  "unstated", "waiting", "unpublished"};
+	enum { GROUPS = 8 };
+	static const char *const names[GROUPS] = {"links",   "open",     "request", "none",
+						  "unclear", "unstated", "waiting", "unpublished"};
 	struct node_view *list = node_view_list(view, "result"), *groups[GROUPS], *titles[GROUPS];
 	struct editor_plan *plan = NULL;
 	struct editor_item item;
 	int64_t counts[GROUPS] = {0};
 
-	if (editor_drafts_plan(drafts, id, &plan, &(struct node_error){0}) != 0)
+	if (editor_drafts_plan(request->editor->drafts, id, &plan, &(struct node_error){0}) != 0)
 		return false;
 	for (size_t i = 0; i < GROUPS; i++)
 		titles[i] = node_view_list(groups[i] = node_view_map(list, NULL), "titles");
 	for (size_t cursor = 0; editor_plan_next(plan, &cursor, &item) == 0;) {
-		struct catalog_value *listing = NULL, *terms;
+		struct catalog_value *listing = NULL, *use;
 		const char *group;
 		bool warns;
 
 		if (editor_item_is_missing(&item) ||
 		    editor_item_decode(item.listing, &listing) != 0)
 			continue;
-		terms = catalog_terms_read(listing);
-		group = group_of(&item, listing, terms);
+		use = listing != NULL ? node_brief_use(listing) : NULL;
+		group = group_of(&item, use);
 		warns = item.outcome != EDITOR_OUTCOME_UNCHANGED && has_link(listing) &&
 			catalog_one_of_words(group, "request none");
-		for (size_t i = 0; i < GROUPS; i++)
-			if ((i == 0 ? warns : strcmp(group, names[i]) == 0) &&
-			    counts[i]++ < NAMED_MAX)
-				node_view_text(titles[i], NULL,
-					       item.title[0] != '\0' ? item.title : item.id);
-		catalog_value_free(terms);
+		for (size_t i = 0; i < GROUPS; i++) {
+			if ((i == 0 ? !warns : strcmp(group, names[i]) != 0) ||
+			    counts[i]++ >= NAMED_MAX)
+				continue;
+			node_view_text(titles[i], NULL,
+				       item.title[0] != '\0' ? item.title : item.id);
+			if (counts[i] == 1 && !catalog_one_of_words(group, "waiting unpublished"))
+				(void)node_terms_add_use(&request->page, groups[i], use);
+		}
+		catalog_value_free(use);
 		catalog_value_free(listing);
 	}
 	for (size_t i = 0; i < GROUPS; i++) {
@@ -505,7 +516,7 @@ static int go_on(struct editor_request *request, const struct upload *upload, co
 		 editor_choices_has_unseen(upload->description) ||
 		 (next[0] == '\0' && editor_columns_has_questions(upload->description)))
 		next = "columns";
-	else if (strcmp(next, "result") == 0 && access_add_result(drafts_of(request), id, NULL))
+	else if (strcmp(next, "result") == 0 && access_add_result(request, id, NULL))
 		next = "access";
 	if (!is_editable(upload) || !catalog_one_of_words(next, "rows columns access"))
 		return editor_response_redirect(request, NULL, "/drafts/%s", id);
@@ -557,7 +568,7 @@ static int show_step(struct editor_request *request, const struct upload *upload
 	} else if (strcmp(step, "access") == 0 && catalog_value_get(description, "top") != NULL &&
 		   upload->draft.state != EDITOR_DRAFT_PREPARING) {
 		title = NODE_WORDS("Who can get the data?");
-		(void)access_add_result(drafts_of(request), upload->draft.id, request->view);
+		(void)access_add_result(request, upload->draft.id, request->view);
 	} else {
 		step = "columns";
 	}
@@ -692,6 +703,9 @@ static const char *next_of(const struct editor_request *request, const struct up
 		return step;
 	if (catalog_one_of_words(next, "rows columns access"))
 		return next;
+	if (is_first(upload) && next[0] == '\0' && catalog_one_of_words(step, "rows columns") &&
+	    catalog_value_count(catalog_value_get(upload->description, "candidates")) > 0)
+		return "access";
 	if (catalog_value_get(changes, "meanings") != NULL)
 		return "result";
 	return upload->is_described ? "review" : "";

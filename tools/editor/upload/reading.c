@@ -7,7 +7,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "tools/editor/upload/choices.h"
-#include "tools/editor/upload/description.h"
+#include "tools/editor/draft/description.h"
 #include "tools/editor/upload/source.h"
 #include "node/source/plan.h"
 

@@ -13,7 +13,7 @@
 #include "node/source/shape.h"
 #include "tools/editor/draft/source.h"
 #include "tools/editor/upload/choices.h"
-#include "tools/editor/upload/description.h"
+#include "tools/editor/draft/description.h"
 #include "tools/editor/upload/migration.h"
 
 #define STEM_LEN_MAX 20 /* of a name, without its number */

@@ -13,7 +13,7 @@ from typing import Any
 from ._encoding import lookup
 from ._errors import Error
 from ._files import File
-from ._table import dialect_of, scanned_columns, table_of
+from ._table import corrected_to_text, dialect_of, scanned_columns, table_of
 from ._values import Preserver
 
 COMPRESSED = r"\.(gz|bz2|xz|zip)$"
@@ -80,6 +80,7 @@ def _signed_types(file: File, labels: list[Hashable]) -> dict[Hashable, str | No
     """The signed type of each label. pandas and the scan name irregular headings differently, so positions help."""
     scanned = scanned_columns(file)
     signed = dict(scanned) | file.columns
+    signed |= dict.fromkeys(corrected_to_text(file), "text")
     names = {label: name for label, (name, _) in zip(labels, scanned) if len(scanned) <= len(labels)}
     return {label: signed.get(str(label)) or signed.get(names.get(label, " ".join(str(label).split())))
             for label in labels}

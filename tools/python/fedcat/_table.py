@@ -1,4 +1,5 @@
 """The description of a scanned table: docs/formats.md, "Scan results". catalog/export/table.c has the same rules."""
+import re
 from contextlib import suppress
 from typing import Any
 
@@ -33,9 +34,19 @@ def table_of(file: File) -> dict[str, Any]:
 def scanned_columns(file: File) -> list[tuple[str, str]]:
     """The names and types that the scan found, in the order of the file, also if the source has its own schema."""
     is_added = "schema" in lookup(file.scan, list[Any](), "added")
-    fields = (lookup(file.distribution, list[Any](), "extra", "schema", "fields") if is_added
-              else lookup(table_of(file), list[Any](), "fields"))
+    stated = lookup(file.distribution, list[Any](), "extra", "schema", "fields")
+    fields = stated if is_added else lookup(table_of(file), list[Any](), "fields")
+    if (re.search(r"/files/[0-9a-f]{64}/[^/?#]+$", lookup(file.distribution, "", "downloadURL"))
+            and [lookup(each, "", "name") for each in stated] == [lookup(each, "", "name") for each in fields]):
+        fields = stated  # the steward may have corrected the types of an attached file
     return [(lookup(each, "", "name"), lookup(each, "any", "type")) for each in fields]
+
+
+def corrected_to_text(file: File) -> list[str]:
+    """The columns that the steward has declared to be text, although the scan found another type."""
+    found = lookup(table_of(file), list[Any](), "fields")
+    return [name for (name, kind), each in zip(scanned_columns(file), found)
+            if kind == "string" != lookup(each, "any", "type")]
 
 
 def _fields(file: File) -> list[dict[str, Any]]:

@@ -122,7 +122,8 @@ class Preserver:
     def _column(self, label: Hashable, position: int, kind: str | None) -> Column:
         given = set(_listed(self._option("na_values", label, position)))
         markers = {*given, *map(str, given), *(MARKERS if self._options.get("keep_default_na", True) else ())}
-        return Column(position, kind == "string", given, markers if self._options.get("na_filter", True) else set())
+        return Column(position, kind == "string", given, markers if self._options.get("na_filter", True) else set(),
+                      is_text=kind == "text" and self._is_free(label, position))
 
     def _is_free(self, label: Hashable, position: int) -> bool:
         """Whether the caller leaves the column to the defaults, or asks for its text."""
@@ -132,7 +133,10 @@ class Preserver:
                 and (dtype is None or any(dtype == each for each in TEXT_TYPES)))
 
     def examine(self, find_types: Callable[[list[Hashable]], dict[Hashable, str | None]]) -> None:
-        """Make the first pass. find_types gives the signed types for the labels of all columns."""
+        """Make the first pass. find_types gives the signed types for the labels of all columns.
+
+        A "string" column that holds only numbers is read as numbers, and a "text" column never is.
+        """
         plain = {key: value for key, value in self._options.items() if key not in INTERPRETING}
         plain |= {"dtype": object, "na_filter": False, "index_col": False if self._is_csv else None}
         pending: list[Hashable] | None = None

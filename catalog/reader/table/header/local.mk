@@ -11,7 +11,6 @@ READER_WORD_LISTS = \
 	catalog/list/field_guesses.c \
 	catalog/list/headings.c \
 	catalog/list/patterns.c \
-	catalog/list/release.c \
 	catalog/list/remarks.c \
 	catalog/list/resource_columns.c \
 	catalog/list/signs.c \

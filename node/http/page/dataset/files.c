@@ -326,7 +326,7 @@ static enum reach add_access(const struct files *files, struct node_view *view,
 	node_view_bytes(view, "size", bytes > 0 ? bytes : 0);
 	node_view_count(view, "row_count", count_rows(one));
 	if (catalog_attached_read(files->access->id, one, &attached))
-		node_view_text(view, "attached_name", attached.name);
+		node_view_text(view, "attached_name", attached.label);
 	if (node_files_is_withheld(files->access, one)) {
 		node_view_flag(view, "withheld", true);
 		return REACH_NONE;

@@ -1,4 +1,4 @@
-/* tools/editor/upload/description.h - the result of reading a draft's file, for the columns page.
+/* tools/editor/draft/description.h - the result of reading a draft's file, for the columns page.
  *
  * It is the map of node/source/description.h with these members.  In drafts of release 0.3.0,
  * there is no source, and columns have no key.
@@ -12,8 +12,8 @@
  *   choices            those with which the file was read (choices.h)
  *   problem, detail    if no plan was made: a kind (see reading.c), and the English message
  */
-#ifndef TOOLS_EDITOR_UPLOAD_DESCRIPTION_H
-#define TOOLS_EDITOR_UPLOAD_DESCRIPTION_H
+#ifndef TOOLS_EDITOR_DRAFT_DESCRIPTION_H
+#define TOOLS_EDITOR_DRAFT_DESCRIPTION_H
 
 #include "tools/editor/draft/drafts.h"
 #include "node/source/description.h"

@@ -1,4 +1,4 @@
-#include "tools/editor/upload/description.h"
+#include "tools/editor/draft/description.h"
 
 #include <errno.h>
 
