@@ -92,24 +92,28 @@
  *               need no source.  Outside a review, they confirm only the record that the last run
  *               reported, if it reported one.
  * conflict      gains [reason]: "absent" (a restriction has no value in the record), "erased" (the
- *               record restores an erased value), "wording" (node/source/wording.h) or, only in a
- * review, "loosened".  The listing's value stays until take selects the path.  With a source, keep
- * makes it an edit, and also stops looser terms outside a review. hold          gains the reasons
- * "like_erased", "like_withheld" (a withdrawn, unticked or private row), "duplicate" (another
- * source's listing) and "replaced" (another dataset under an edited id), with [like: the matching
- * id].  release confirms them.  Without a source, the item is rejected instead, with the problem's
- * path "id".  A review still has the outcome "held".  With exact, publish-put signs reviewed
- * listings unjudged. "like_erased" without like is a new row that contains a phrase. gate_holds.c
- * explains "was_private" and "old_answer". "no_terms" is a new row that lacks a property of the
- * layout's `lost`. row           gains [waiting: reason] and [like] if it still waits after a
- * review.  reset confirms these paths of the record that waits, and release confirms its hold.
- * compare Results gain [reset: [path]]: edits that go because their column is now omitted.
- * publish-end   adds {loosened, loosened_ids: [{id, paths: [path]}]}, and conflict_ids gain
- * [reason], the first one. An item of loosened_ids with the reason "erased" and no paths has
- * published erased content again. Without a source, these and conflicts appear unless 0. result has
- * counts.loosened, counts.waiting (records held or kept back by the gate), counts.newly_waiting
- * (those that no earlier run reported) and [loosened_ids], which have a time and stay for 30 days.
- * publish-end has waiting and newly_waiting too, and rows_waiting: those that wait as a whole.
+ *               record restores an erased value) or, only in a review, "loosened".  The listing's
+ *               value stays until take selects the path.  With a source, keep makes it an edit,
+ *               and also stops looser terms outside a review.  node/source/wording.h explains the
+ *               reason "wording".
+ * hold          gains the reasons "like_erased", "like_withheld" (a withdrawn, unticked or private
+ *               row), "duplicate" (another source's listing) and "replaced" (another dataset under
+ *               an edited id), with [like: the matching id].  release confirms them.  Without a
+ *               source, the item is rejected instead, with the problem's path "id".  A review still
+ *               has the outcome "held".  With exact, publish-put signs reviewed listings unjudged.
+ *               "like_erased" without like is a new row that contains a phrase.
+ *               node/source/gate_holds.c explains "was_private" and "old_answer".
+ *               "no_terms" is a new row that lacks a property of the layout's `lost`.
+ * row           gains [waiting: reason] and [like] if it still waits after a review.  reset
+ * confirms these paths of the record that waits, and release confirms its hold. compare Results
+ * gain [reset: [path]]: edits that go because their column is now omitted. publish-end   adds
+ * {loosened, loosened_ids: [{id, paths: [path]}]}, and conflict_ids gain [reason], the first one.
+ * An item of loosened_ids with the reason "erased" and no paths has published erased content again.
+ * Without a source, these and conflicts appear unless 0.
+ * result        has counts.loosened, counts.waiting (records held or kept back by the gate),
+ * counts.newly_waiting (those that no earlier run reported) and [loosened_ids], which have a time
+ * and stay for 30 days.  publish-end has waiting and newly_waiting too, and rows_waiting: those
+ * that wait as a whole.
  * source-rows   Rows gain [waiting: a reason of the gate] and [like].  "waiting": true in the
  * request lists only those.
  *

@@ -375,7 +375,8 @@ class Round:
         self.get(requester, path_of("wells"))
         page = self.submit(editor, self.get(editor, "/listing/file").form("/file"), table)
         page = self.submit(editor, page.form("/form").fill({"action": "file:data.csv"}))
-        self.submit(editor, page.form("/file"), table)
+        page = self.submit(editor, page.form("/file"), table)
+        self.submit(editor, page.form("/form").fill({"action": "table:data.csv"}))
 
     # --- changed requests ---
 

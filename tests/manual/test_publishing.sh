@@ -40,13 +40,13 @@ excerpt() {
 	local line
 	while read -r line; do
 		cat out err | tr -s ' ' | grep -F -e "$line" >/dev/null || fail "sources.md shows \"$line\", but: $(cat out err)"
-	done < <(block sources.md "$1" | tr -s ' ' | sed -E '1d; /^\.\.\.$/d; s/: [or]$/:/')
+	done < <(block sources.md "$1" | tr -s ' ' | sed -E '1d; /^\.\.\.$/d; s/([]:]) [ory]$/\1/')
 }
 
 expect 0 fedcat federation create Sources --out sources --member "bw=Water Board,country=GB"
 block sources.md 1 >register.csv
 update='fedcat publish register.csv --source assets'
-printf '\n\no\nr\n\n' | FEDCAT_DIR=sources/bw NO_COLOR=1 script -qec "$update" /dev/null >out 2>err || fail "$(cat out)"
+printf '\n\n\no\nr\n\ny\n' | FEDCAT_DIR=sources/bw NO_COLOR=1 script -qec "$update" /dev/null >out 2>err || fail "$(cat out)"
 excerpt 2
 typed sources/bw 'fedcat publish register.csv' .csv '.csv; [ $? = 4 ]'
 excerpt 3

@@ -226,6 +226,9 @@ class Institution:
         if loses_disk:
             shutil.rmtree(site.dir)
         site.fedcat("restore", backup, "--yes")
+        if loses_disk:
+            site.fedcat("editor", "confirm")
+            site.fedcat("editor", "confirm", "--member", "lab")
         site.start_node()
         site.fedcat("bundle", "import", bundle)
         site.start_editor()

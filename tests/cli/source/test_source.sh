@@ -211,7 +211,7 @@ categories() {
 	sed -i '1s/Classification/Tier/' class.csv
 	! fedcat "$@" >out 2>err || fail "no classification column"
 	says 'column "Classification" is missing'
-	gives '.new == 0 and .unchanged == 1' "$@" --map Classification=none --map Tier=omit --public Tier=Open
+	gives '.new == 0 and .unchanged == 2' "$@" --map Classification=none --map Tier=omit --public Tier=Open
 
 	printf 'ID,Title,Tier,Sensitivity\nm,Moles,Open,Eyes only\nv,Vaults,Open,Secret\n' >class.csv
 	gives '.new == 0' "$@"

@@ -122,7 +122,7 @@ def test_an_unclear_header_is_a_question(site: Site, user: Browser) -> None:
         assert "names of the columns?" in problem(page)
         publish(page.submit(REVIEW, {cell(page, "/headings"): answer}))
         assert ("Zomba" in str(stored(site, answer))) == (answer == "yes")
-        assert stored(site, answer)["distribution"][0]["extra"]["fedcat:scan"]["rows"] == (2 if answer == "yes" else 3)
+        assert stored(site, answer)["distribution"][0]["extra"]["fedcat:scan"].get("rows") == {"yes": 2}.get(answer)
 
 
 def test_a_row_of_closed_data_is_neither_published_nor_kept(site: Site, user: Browser) -> None:
@@ -135,7 +135,7 @@ def test_a_row_of_closed_data_is_neither_published_nor_kept(site: Site, user: Br
             if route == "/upload":
                 page = user.wait(page.url, lambda one: not one.path.endswith("/reading"))
                 page = page.submit("Continue", {"rows": "data"})
-            assert f"Rows: {len(text.splitlines())}" in page.text, page
+            assert "Rows:" not in page.text, page  # it is unknown where the table starts
             page = page.submit(REVIEW, {"/terms/access": "request"})
             assert "names of the columns?" in problem(page)
             publish(page.submit(REVIEW, {cell(page, "/headings"): "no"}))

@@ -348,23 +348,20 @@ def test_reassigned() -> None:
 
 @using(outside_the_council)
 def test_restore() -> None:
-    """Restoring keeps the applications, but not the editors that were offered after the backup."""
-    kept, again, lost, rival = (Applicant(name) for name in ("kept", "again", "lost", "next"))
+    """Restoring over the node keeps the applications, and the editors that were offered after the backup."""
+    kept, later, rival = (Applicant(name) for name in ("kept", "later", "next"))
     press(kept.page("received"))
     site.fedcat("backup", site.work / "backup")
-    press(again.page("received"))
-    press(lost.page("received"))
+    press(later.page("received"))
     site.stop_editor()
     site.stop_node()
     site.fedcat("restore", site.work / "backup", "--yes")
     site.start_node()
     site.start_editor()
-    for one in kept, again, lost, rival:
+    for one in kept, later, rival:
         one.link = site.ready["inbox"].rstrip("/") + one.link[one.link.index("/status/"):]
-    press(rival.page("received", name="lost"))
-    check_lost_offer(lost, rival.editor_link())
-    press(again.page("received"))
-    assert "/invitation/" in kept.editor_link() and "/invitation/" in again.editor_link()
+    assert "Short name already in use" in rival.page("received", name="later").text
+    assert "/invitation/" in kept.editor_link() and "/invitation/" in later.editor_link()
 
 
 run_tests(on_the_council, in_order=True)

@@ -17,14 +17,17 @@ TITLES = ["Tide levels", "Berth depths", "Rail slots", "Crane hours", "Fuel sale
 WORDED = 'ID,Title,Access\n1,Tide levels,"Public, no AI training"\n2,Berth depths,Green tier\n3,Wages,Confidential\n'
 
 
-def update(user: Browser, text: str) -> Page:
-    """Upload a new version of the only source, accept what is preselected, and publish if anything changes."""
+def update_review(user: Browser, text: str) -> Page:
+    """Upload a new version of the only source, and accept what is preselected."""
     [source] = user.site.json("source")["sources"]
     page = user.get("/upload", {"source": source["name"]})
-    page = review(settle(page.submit("Upload and continue", files={"file": ("list.csv", text.encode())})))
+    return review(settle(page.submit("Upload and continue", files={"file": ("list.csv", text.encode())})))
+
+
+def update(user: Browser, text: str) -> None:
+    page = update_review(user, text)
     if any(button.text.startswith("Publish") for button in page.all("button.primary")):
         publish(page)
-    return page
 
 
 def first(user: Browser, text: str, answers: dict[str, str]) -> None:
@@ -79,7 +82,7 @@ def test_a_licence_waits_with_the_question_about_access(site: Site, amina: Brows
     text = text.replace("Restricted,", "Public,CC0")
     update(amina, text.replace("Tide", "Water"))
     assert "license" not in listings(site)["2"]
-    publish(review(upload(amina, "list.csv", text.encode())).submit("Use new terms"))
+    publish(update_review(amina, text).submit("Use new terms"))
     assert listings(site)["2"]["license"] == "CC0"
 
 

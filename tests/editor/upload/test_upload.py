@@ -283,6 +283,8 @@ def test_placeholder_ids_of_earlier_releases(site: Site, amina: Browser) -> None
                                    ("yes", "no", {"Asthma": False})):
         table = f"Title,DOI,Released\nAsthma,In Progress,{asthma}\nStroke,In Progress,{stroke}\nFlu,,no\n"
         page = review(upload(amina, "audits.csv", table.encode()))
+        if stroke == "no":  # the other row was private in the last file
+            page = page.submit("Publish this row")
         publish(page, {"number": "1"} if "no" in (asthma, stroke) else None)
         assert {title: name == "In-Progress" for name, listing in listings(site).items()
                 if (title := listing["title"].get("und")) in ("Asthma", "Stroke")} == titles

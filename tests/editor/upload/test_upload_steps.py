@@ -132,7 +132,7 @@ def test_one_answer_changes_no_other_value(amina: Browser) -> None:
 def test_access_rights_in_words(site: Site, amina: Browser) -> None:
     table = "标题,描述,开放属性\n甲,水,无条件开放\n乙,电,有条件开放\n丙,气,Public\n"
     page = access(upload(amina, "open.csv", table.encode()))
-    assert result(page) == {"open": "甲 · 丙", "request": "乙"}, page
+    assert result(page) == {"unstated": "甲 · 丙", "request": "乙"}, page  # without a licence
 
 
 def test_meanings(site: Site, amina: Browser) -> None:

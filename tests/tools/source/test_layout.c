@@ -153,7 +153,7 @@ static void test_second_month(void **state)
 	catalog_value_free(catalog_value_take(changes, "questions"));
 	catalog_value_free(catalog_value_take(changes, "deciding"));
 	assert_json(changes,
-		    "{'missing':[],'new_columns':['Keywords'],'new_sheets':[],"
+		    "{'candidates':[],'missing':[],'new_columns':['Keywords'],'new_sheets':[],"
 		    "'new_values':[{'column':'Publish on portal?','rows':1,'value':'Ask Ann'}],"
 		    "'unmatched_columns':['descriptioninternal']}");
 	assert_int_equal(node_layout_match(layout, result.description), 66);

@@ -17,8 +17,8 @@
  *   3. Plan, with the layout of a source that has similar headings, if there is one.
  *   4. Print the proposal.  On a terminal, ask whether the columns are correct, which of them
  *      decide and what their values mean, and plan again.  A script must give --accept-layout
- * instead, which does not settle a doubt about what one row is.  This step is skipped if the input
- * has no columns, or the stored layout is marked `open`.
+ *      instead, which does not settle a doubt about what one row is.  This step is skipped if the
+ *      input has no columns, or the stored layout is marked `open`.
  *
  * An update (plan_update()) never prompts.  It surveys the file with the stored layout.  If a
  * required column is missing, it looks for that column under a new heading.  New columns and values
