@@ -49,6 +49,8 @@ class Row:
 
 def read_listing(listing: Any) -> Values:
     values = {name: "|".join(listing.get(name, {}).values()) for name in ("title", "description", "rights")}
+    # The wording of a published access column belongs to the level, and changes when the file states another.
+    values["rights"] = re.sub(r"(?m)^(Commercial|Tier \d+)$", "", values["rights"]).strip()
     level = listing.get("accessRights", "").rsplit("/", 1)[-1]
     return {**values, "fee": listing.get("extra", {}).get("accessFee", ""),
             "access": {"RESTRICTED": "request", "NON_PUBLIC": "listed"}.get(level, "")}

@@ -59,7 +59,7 @@ static const char *const limits[] = {
 	"5?? 5.4.5 *",                 /* Gmail */
 	"*daily*relay*limit*",         /* the relay of Google Workspace */
 	"5?? 5.1.90 *",                /* Exchange Online */
-	"5?? 5.2.25[0-9] *",           /* likewise */
+	"5?? 5.2.255 *",               /* likewise */
 	"5?? 5.7.23[23] *",            /* likewise */
 	"*submission*quota*exceeded*", /* likewise */
 	"*daily message quota*",       /* Amazon SES */
