@@ -76,19 +76,18 @@ static int read_rows(struct pass *pass, const struct catalog_reader_rows *rows, 
 	return r == -ENODATA ? 0 : r;
 }
 
-static int visit_sheet(struct pass *pass, const struct catalog_reader_workbook_gaps *gaps)
+static int visit_sheet(struct pass *pass, uint64_t comments, const struct catalog_buffer *text)
 {
-	const struct catalog_buffer *text = gaps->comment_text;
 	struct catalog_value *cells = catalog_value_new_list();
 	int r = 0;
 
-	pass->sheet.comments = gaps->comments;
+	pass->sheet.comments = comments;
 	if (text->len > 0 && text->len <= CATALOG_READER_WORKBOOK_COMMENT_BYTES) {
 		catalog_map_push(&r, cells,
 				 catalog_value_new_string_n((const char *)text->bytes, text->len));
 		r = r != 0 ? r : pass->visitor->row(&(struct catalog_reader_row){.cells = cells});
 	} else {
-		pass->sheet.is_unread |= gaps->comments > 0;
+		pass->sheet.is_unread |= comments > 0;
 	}
 	catalog_value_free(cells);
 	return r != 0 ? r : pass->visitor->sheet(&pass->sheet);
@@ -140,7 +139,7 @@ static int read_sheet(struct pass *pass, size_t i, bool profiles)
 		name_table(pass, gaps.errors);
 	pass->sheet.is_unread |= r != 0;
 	if (pass->visitor != NULL && (r == 0 || r == -EBADMSG || r == -E2BIG))
-		r = visit_sheet(pass, &gaps);
+		r = visit_sheet(pass, gaps.comments, &comments);
 	catalog_buffer_close(&comments);
 	return r;
 }

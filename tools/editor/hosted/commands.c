@@ -164,6 +164,20 @@ static int set_aside(const struct host *host, const char *member, bool is_new)
 	return r;
 }
 
+/* An operator may write a member's settings before inviting it. */
+static bool has_only_settings(const struct host *host, const char *member)
+{
+	char dir[NODE_DATADIR_PATH_BYTES];
+	glob_t found = {0};
+	size_t count;
+
+	if (path_of(host, member, "", dir) == 0)
+		(void)tools_tree_find(dir, "/*", &found); /* or none */
+	count = found.gl_pathc;
+	globfree(&found);
+	return count == 1 && has_file(host, member, "/config");
+}
+
 /* Another institution inherits nothing.  A member's own enrolment is outdated if a restore has lost
  * its request. */
 static int prepare_folder(const struct host *host, const struct catalog_member *member, bool is_new,
@@ -175,7 +189,7 @@ static int prepare_folder(const struct host *host, const struct catalog_member *
 	struct editor_enrolment old;
 	int r = read_enrolment(host, name, &old, NULL);
 
-	if (r != 0 || !has_file(host, name, "") ||
+	if (r != 0 || !has_file(host, name, "") || has_only_settings(host, name) ||
 	    (old.step == EDITOR_ENROLMENT_UNINVITED && was_listed) ||
 	    (!is_new && old.step != EDITOR_ENROLMENT_TAKEN))
 		return r;
