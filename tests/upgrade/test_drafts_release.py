@@ -26,7 +26,7 @@ def main() -> None:
     if built.returncode != 0:
         sys.exit(built.returncode)
     current = client.BUILD
-    client.BUILD = client.Site.build = pathlib.Path(built.stdout.strip())
+    client.BUILD = client.Site.build = client.Site.editor_build = pathlib.Path(built.stdout.strip())
     with client.Site() as site:
         ann = site.sign_in("ann")
         publish(prepare(ann, "a,Ants,Nests,CC-BY-4.0\nb,Bees,Hives,\nc,Cats,Strays,\n"))
@@ -35,7 +35,7 @@ def main() -> None:
         page.submit("Submit for approval", {"withdraw_missing": "yes"})
         site.stop_editor()
         site.stop_node()
-        client.BUILD = client.Site.build = current
+        client.BUILD = client.Site.build = client.Site.editor_build = current
         site.start_node()
         site.start_editor()
         page = ann.get(page.path, {"tab": "questions"})

@@ -53,9 +53,8 @@ static int drop_lapsed(const char *dir, struct catalog_value *all)
 			editor_consent_give(dir, catalog_value_get_text(change, "requester"));
 		char id[CATALOG_HASH_HEX_BYTES] = "";
 
-		requester.time_s =
-			(int64_t)catalog_value_get_count(item, "expires") - EDITOR_CONSENT_S;
-		if (editor_consent_check(dir, EDITOR_CONSENT_S, &requester))
+		if (catalog_value_get_int(item, "expires", 0) > time(NULL) &&
+		    editor_consent_check(dir, EDITOR_CONSENT_S, &requester))
 			r = id_of(dir, change, id);
 		if (id[0] == '\0' || strcmp(id, key) != 0)
 			catalog_value_free(catalog_value_take(all, key));
