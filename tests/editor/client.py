@@ -394,6 +394,16 @@ class Site:
         with contextlib.suppress(OSError):  # it is bound already
             self.reservation.bind(("127.0.0.1", urllib.parse.urlsplit(f"//{self.address}").port or 0))
 
+    def queued_mail(self) -> list[Any]:
+        """The queued messages, oldest first.  The editor may remove an obsolete one at any moment."""
+        messages = []
+        for path in sorted(self.dir.glob("editor/mail/[0-9]*.json")):
+            try:
+                messages.append(json.loads(path.read_text()))
+            except FileNotFoundError:
+                continue
+        return messages
+
     def visitor(self) -> Browser:
         """A browser that is not signed in."""
         return Browser(self)

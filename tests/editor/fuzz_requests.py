@@ -359,8 +359,8 @@ class Round:
         self.submit(admin, self.get(admin, "/upload").form("/upload"), table)
         site.fedcat("charter", "propose", "--online", "--suspend", "ngo")
         self.submit(officer, self.get(officer, "/council/keys/ngo?email=next@example.org").form())
-        for path in sorted((site.dir / "editor/mail").glob("[0-9]*")):
-            if (message := json.loads(path.read_text()))["kind"] == "successor":
+        for message in site.queued_mail():
+            if message["kind"] == "successor":
                 self.get(self.users[6], message["link"])
         self.get(visitor, site.fedcat("editor", "invite", "gil", "--role", "editor").stdout.strip())
         self.get(editor, site.json("charter", "officer", "add", "eli", "--url", URL)["link"].removeprefix(URL))

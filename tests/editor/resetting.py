@@ -50,8 +50,7 @@ class Host(Node):
 
     def mail(self, to: str, kind: str) -> list[str]:
         """The links of the queued messages."""
-        messages = (json.loads(path.read_text()) for path in sorted((self.dir / "editor/mail").glob("[0-9]*.json")))
-        return [one["link"] for one in messages if (one["to"], one["kind"]) == (to, kind)]
+        return [one["link"] for one in self.queued_mail() if (one["to"], one["kind"]) == (to, kind)]
 
     def press(self, page: Page, key: Passkey | None = None, subject: str = "") -> Page:
         """Press the passkey button, optionally with another key or for another subject."""

@@ -51,8 +51,7 @@ def account_file(site: Site, name: str) -> pathlib.Path:
 
 
 def recipients(site: Site, kind: str) -> set[str]:
-    messages = [json.loads(path.read_text()) for path in (site.dir / "editor/mail").glob("[0-9]*")]
-    return {message["to"] for message in messages if message["kind"] == kind}
+    return {message["to"] for message in site.queued_mail() if message["kind"] == kind}
 
 
 def test_joining(site: Site) -> None:
@@ -159,7 +158,7 @@ def test_two_people(site: Site) -> None:
     assert json.loads(saved.body)["publicKey"].startswith(details(site)["custody"]["fingerprint"]), saved
     assert is_refused(ann, "download") and ann.get(f"{BASE}/").all("#downloaded")
     assert recipients(site, "downloaded") == {"ann@ngo.example", "bob@ngo.example"}
-    queued = [json.loads(path.read_text()) for path in (site.dir / "editor/mail").glob("[0-9]*")]
+    queued = site.queued_mail()
     facts = [one["facts"] for one in queued if one["kind"] == "downloaded"]
     assert facts and all(one["account"] == "ann" and one["time"] for one in facts), facts
     assert "Downloaded the key" in ann.get(f"{BASE}/audit").text

@@ -45,8 +45,7 @@ def problem(page: Page) -> str:
 
 def mail(to: str, kind: str) -> list[str]:
     """The links of the queued messages."""
-    messages = (json.loads(path.read_text()) for path in sorted((site.dir / "editor/mail").glob("[0-9]*")))
-    return [one["link"] for one in messages if (one["to"], one["kind"]) == (to, kind)]
+    return [one["link"] for one in site.queued_mail() if (one["to"], one["kind"]) == (to, kind)]
 
 
 def users() -> list[tuple[str, str]]:

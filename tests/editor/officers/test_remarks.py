@@ -131,7 +131,7 @@ def test_notice_of_objection(motion: str) -> None:
     site.stop_editor()
     site.start_editor()
     wait_for(lambda: record.exists() and f"{motion} objection uni" in record.read_text(), "the notice")
-    queued = [json.loads(path.read_text()) for path in sorted(site.dir.glob("editor/mail/*.json"))]
+    queued = site.queued_mail()
     assert [(one["kind"], one.get("named")) for one in queued if one["to"] == "ben@example.org"] == [
         ("officer", None), ("proposed", None), ("objection", "uni")], queued
     assert OBJECTION not in str(queued)

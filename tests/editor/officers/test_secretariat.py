@@ -77,8 +77,7 @@ class Applicant:
         return self.page(stage).submit("Send the reply", {"reply": reply, "message": "Which ministry?"})
 
     def messages(self) -> list[dict[str, str]]:
-        messages = (json.loads(path.read_text()) for path in (site.dir / "editor/mail").glob("[0-9]*"))
-        return [message for message in messages if message["to"] == self.email]
+        return [message for message in site.queued_mail() if message["to"] == self.email]
 
     def mail(self) -> list[str]:
         return [message["kind"] for message in self.messages()]
