@@ -43,6 +43,7 @@
 #define RIVAL_SEED      5079 /* a checkpoint is verified before its sender's rival amendment */
 #define PRUNED_SEED     20231 /* a log is rolled back to a checkpoint that has been pruned since */
 #define DOUBT_SEED      20262 /* a node with a slow clock discards a log's last attestation */
+#define CARRIED_SEED    20107 /* a routine rotation is discarded after the retention period */
 #define CONTROL_SEED    12  /* fails without the ballots, and without the rotation record */
 #define SHRINK_RUNS_MAX 400
 #define SHRINK_S_MAX    300
@@ -308,6 +309,7 @@ static int run_all(struct task *task)
 		run_seed(task, RIVAL_SEED, result);
 		run_seed(task, PRUNED_SEED, result);
 		run_seed(task, DOUBT_SEED, result);
+		run_seed(task, CARRIED_SEED, result);
 		task->lacks_years = true; /* these seeds depend on their exact schedules */
 		run_seed(task, BUSY_SEED, result);
 		run_seed(task, FORK_SEED, result);

@@ -16,6 +16,7 @@
 #include "catalog/ledger/chunk/chunk.h"
 #include "catalog/ledger/chunk/data.h"
 #include "catalog/ledger/log/log.h"
+#include "catalog/ledger/log/rotation.h"
 #include "catalog/ledger/log/row.h"
 #include "catalog/base/number.h"
 
@@ -172,21 +173,39 @@ static int keep_body(struct catalog_txn *txn, void *arg)
 	return r;
 }
 
+static int keep_from(struct catalog_store *store, struct keep *keep, uint64_t from)
+{
+	int r = 0;
+
+	keep->now = (struct place){.from = from, .is_done = keep->count == 0};
+	while (r == 0 && !keep->now.is_done) {
+		r = catalog_store_write(store, keep_body, keep);
+		keep->now = keep->next;
+	}
+	return r;
+}
+
 int catalog_beyond_keep(struct catalog_store *store, uint32_t log, uint64_t from,
 			const struct catalog_beyond_cause *cause, uint64_t bytes_max)
 {
 	struct keep keep = {.log = log, .cause = *cause, .bytes_max = bytes_max, .now.from = from};
 	struct catalog_txn *txn;
+	uint64_t earliest = from;
 	int r = catalog_store_begin(store, &txn);
 
 	if (r != 0)
 		return r;
 	r = list_checkpoints(txn, &keep);
+	if (r == 0)
+		r = catalog_rotation_earliest(txn, log, from, &earliest);
 	catalog_store_end(txn);
-	keep.now.is_done = keep.count == 0;
-	while (r == 0 && !keep.now.is_done) {
-		r = catalog_store_write(store, keep_body, &keep);
-		keep.now = keep.next;
+	if (r == 0)
+		r = keep_from(store, &keep, from);
+	/* The key of a discarded rotation can be adopted again with an earlier cut-off.  Its first
+	 * checkpoint must then prove the entries between the two cut-offs as well. */
+	if (r == 0 && earliest < from && keep.count > 0) {
+		keep.count = 1;
+		r = keep_from(store, &keep, earliest);
 	}
 	free(keep.sizes);
 	return r;

@@ -149,7 +149,9 @@ static int compare_history(const void *left, const void *right)
 		return order;
 	if (a->amendment != b->amendment)
 		return a->amendment < b->amendment ? -1 : 1;
-	return (a->index > b->index) - (a->index < b->index);
+	if (a->index != b->index)
+		return a->index < b->index ? -1 : 1;
+	return (a->cut_off > b->cut_off) - (a->cut_off < b->cut_off); /* copies may overlap */
 }
 
 static int compare_position(const void *left, const void *right)

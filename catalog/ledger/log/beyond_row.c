@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "catalog/ledger/log/log.h"
+#include "catalog/ledger/log/rotation.h"
 #include "catalog/ledger/proof/note.h"
 #include "catalog/base/number.h"
 
@@ -262,7 +263,12 @@ int catalog_beyond_row_expire(struct catalog_txn *txn, int64_t before_s, size_t 
 	while (count < max && (r = catalog_beyond_row_next(txn, &row, &row)) == 0) {
 		if (row.cause.time_s >= before_s || is_exempt(arg, row.log))
 			continue;
-		r = catalog_beyond_row_drop(txn, &row);
+		/* If a rival discards a routine rotation, only the old key's copy is valid. */
+		r = catalog_rotation_covers(txn, row.log, row.size);
+		if (r == 1)
+			continue;
+		if (r == 0)
+			r = catalog_beyond_row_drop(txn, &row);
 		if (r != 0)
 			return r;
 		count++;

@@ -309,6 +309,35 @@ int catalog_rotation_keeps_next(struct catalog_txn *txn, uint32_t log,
 	return r;
 }
 
+int catalog_rotation_covers(struct catalog_txn *txn, uint32_t log, uint64_t size)
+{
+	struct records records;
+	int r = load(txn, log, &records);
+
+	for (size_t i = 0; i < records.count && r == 0; i++)
+		r = size_of(&records.items[i].cut_off) < size &&
+		    size <= size_of(&records.items[i].end);
+	return r;
+}
+
+int catalog_rotation_earliest(struct catalog_txn *txn, uint32_t log, uint64_t cut_off,
+			      uint64_t *ret_size)
+{
+	struct records records;
+	int r = load(txn, log, &records);
+
+	*ret_size = cut_off;
+	for (size_t i = 0; i < records.count; i++) {
+		if (size_of(&records.items[i].cut_off) != cut_off)
+			continue;
+		for (size_t k = 0; k < records.count; k++)
+			if (matches(&records.items[k], &records.items[i].new_key, NULL) &&
+			    size_of(&records.items[k].cut_off) < *ret_size)
+				*ret_size = size_of(&records.items[k].cut_off);
+	}
+	return r;
+}
+
 int catalog_rotation_advance(struct catalog_txn *txn, const struct catalog_member *member,
 			     const struct catalog_hash *previous_root)
 {

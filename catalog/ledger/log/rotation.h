@@ -55,6 +55,13 @@ int catalog_rotation_lacks_entries(struct catalog_txn *txn, uint32_t log,
 int catalog_rotation_keeps_next(struct catalog_txn *txn, uint32_t log,
 				const struct catalog_key *key, const struct catalog_line *cut_off);
 
+/* Whether a recorded rotation keeps the entry before this size.  Returns 1 or 0. */
+int catalog_rotation_covers(struct catalog_txn *txn, uint32_t log, uint64_t size);
+
+/* The earliest cut-off that was proposed for the same key as this one, or else cut_off itself. */
+int catalog_rotation_earliest(struct catalog_txn *txn, uint32_t log, uint64_t cut_off,
+			      uint64_t *ret_size);
+
 /* In a batch's transaction: the member has signed the batch that follows the tree with this root.
  */
 int catalog_rotation_advance(struct catalog_txn *txn, const struct catalog_member *member,

@@ -12,6 +12,7 @@
 #include "catalog/ledger/chunk/data.h"
 #include "catalog/ledger/log/back.h"
 #include "catalog/ledger/log/prune.h"
+#include "catalog/ledger/log/rotation.h"
 #include "catalog/ledger/proof/note.h"
 #include "catalog/search/index/subscriber.h"
 #include "tests/catalog/pair.h"
@@ -449,6 +450,40 @@ static void test_pruned_history_comes_back(void **state)
 	pair_assert_equal(pair, 0, 1);
 }
 
+/* Propose the same key twice, with a batch after each proposal, and set the last batch aside. */
+static void rotate_twice(struct pair *pair)
+{
+	const struct catalog_key key = {{7}};
+	uint64_t cut_off;
+
+	for (int i = 0; i < 2; i++) {
+		assert_int_equal(catalog_rotation_begin(pair->stores[0], pair->charter, PAIR_SELF, &key, &cut_off), 0);
+		pair_publish(pair, 0, BATCH, i == 0 ? "between" : "carried", TIME_S);
+	}
+	assert_int_equal(catalog_beyond_keep(pair->stores[0], PAIR_SELF, cut_off, &lost, CATALOG_BEYOND_BYTES_MAX), 0);
+}
+
+static void test_a_copy_reaches_the_earliest_cut_off_of_its_key(void **state)
+{
+	size_t found;
+
+	rotate_twice(*state);
+	assert_int_equal(count_rows(*state, 0, "between", &found), 2);
+	assert_int_equal(found, BATCH);
+}
+
+static void test_the_copy_of_a_routine_rotation_does_not_expire(void **state)
+{
+	struct pair *pair = *state;
+	size_t count, found;
+
+	rotate_twice(pair);
+	do
+		assert_int_equal(catalog_prune_step(pair->stores[0], TIME_S + 1, &count), 0);
+	while (count > 0);
+	assert_int_equal(count_rows(pair, 0, "carried", &found), 2);
+}
+
 #define TEST(function) cmocka_unit_test_setup_teardown(function, set_up, tear_down)
 
 TEST_MAIN("catalog/beyond", TEST(test_what_counts_again_comes_back), TEST(test_it_survives_a_crash),
@@ -459,4 +494,6 @@ TEST_MAIN("catalog/beyond", TEST(test_what_counts_again_comes_back), TEST(test_i
 	  TEST(test_no_more_is_set_aside_than_its_bound), TEST(test_what_is_damaged_is_let_go),
 	  TEST(test_a_damaged_checkpoint_keeps_no_line_from_being_drawn),
 	  TEST(test_the_copies_of_other_keys_remain),
+	  TEST(test_a_copy_reaches_the_earliest_cut_off_of_its_key),
+	  TEST(test_the_copy_of_a_routine_rotation_does_not_expire),
 	  TEST(test_a_malformed_line_keeps_nothing_away), TEST(test_pruned_history_comes_back))
