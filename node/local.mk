@@ -74,6 +74,7 @@ libnode_a_SOURCES = \
 	%D%/source/layout_codec.c \
 	%D%/source/layout_plan.c %D%/source/plan.h %D%/source/plan_state.h \
 	%D%/source/plan_answers.c %D%/source/layout_changes.c %D%/source/plan_columns.c \
+	%D%/source/duties.c %D%/source/duties.h %D%/source/grouped.c %D%/source/grouped.h \
 	%D%/source/match.c %D%/source/match.h \
 	%D%/source/pairing.c %D%/source/pairing.h \
 	%D%/source/fields.c %D%/source/fields.h \

@@ -42,6 +42,7 @@
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
+#include "node/source/duties.h"
 #include "node/source/erased.h"
 #include "node/source/gate.h"
 #include "node/source/hold.h"
@@ -122,6 +123,19 @@ static void keep_waiting(int *error, struct catalog_value *record, const char *k
 	catalog_map_put(error, record, key, own);
 }
 
+/* `kept` is the record `given` with some values of the listing. */
+static void keep_duties(int *error, struct catalog_value *kept, const struct catalog_value *given,
+			const struct catalog_value *listing)
+{
+	struct catalog_value *known[] = {node_duties_of(error, given),
+					 node_duties_of(error, listing)};
+
+	if (!catalog_values_match(known[0], known[1]))
+		node_duties_follow(error, kept, known);
+	catalog_value_free(known[0]);
+	catalog_value_free(known[1]);
+}
+
 struct catalog_value *node_gate_holds_keep_lost(int *error, const struct node_source_step *step,
 						const struct catalog_value *listing)
 {
@@ -147,6 +161,8 @@ struct catalog_value *node_gate_holds_keep_lost(int *error, const struct node_so
 		if (record != NULL && catalog_value_get(listing, key) != NULL)
 			keep_waiting(error, record, key, catalog_value_get(listing, key));
 	}
+	if (*error == 0 && record != NULL && listing != NULL)
+		keep_duties(error, record, node_gate_record_of(step), listing);
 	return record;
 }
 

@@ -57,6 +57,7 @@
 #include "node/reader/read.h"
 #include "node/reader/records.h"
 #include "node/source/fields.h"
+#include "node/source/grouped.h"
 #include "node/source/hold.h"
 #include "node/source/layout.h"
 #include "node/source/pairing.h"
@@ -66,101 +67,6 @@
 
 #define FILTER_BITS ((size_t)1 << 20)
 #define ENTRIES_MAX (1u << 28)
-
-/* --- grouped rows ----------------------------------------------------------------------------- */
-
-/* Detects a record that combines several rows, one of which may be a held, erased or edited
- * listing.  Such a record would bypass the restrictions of that listing. */
-
-struct group_row {
-	uint64_t title;
-	uint32_t item;
-	bool is_ordinary; /* it is listed, and has no edited terms */
-};
-
-/* The held or listed rows that no record matches, by title; {0} is empty. */
-struct group {
-	struct group_row *rows;
-	size_t count;
-};
-
-static int compare_rows(const void *a, const void *b)
-{
-	const struct group_row *x = a, *y = b;
-
-	if (x->is_ordinary != y->is_ordinary)
-		return x->is_ordinary ? 1 : -1;
-	return (x->title > y->title) - (x->title < y->title);
-}
-
-/* Fill an empty index from rows that have been through pairing.  Returns 0, -ENOMEM. */
-static int index_group(struct group *group, const struct node_pairing_item *rows, size_t count)
-{
-	group->rows = calloc(count, sizeof *group->rows);
-	if (group->rows == NULL)
-		return -ENOMEM;
-	for (uint32_t i = 0; i < count; i++) {
-		const struct node_pairing_item *row = &rows[i];
-
-		if (row->kind != NODE_PAIRING_DORMANT && !row->is_paired &&
-		    row->keys.exact[NODE_BASE_TITLE] != 0)
-			group->rows[group->count++] = (struct group_row){
-				row->keys.exact[NODE_BASE_TITLE], i,
-				row->kind != NODE_PAIRING_HELD && !row->has_edited_terms};
-	}
-	qsort(group->rows, group->count, sizeof *group->rows, compare_rows);
-	return 0;
-}
-
-static void close_group(struct group *group)
-{
-	free(group->rows);
-	*group = (struct group){0};
-}
-
-/* Find an indexed row with one of the titles (may be NULL), each of which ends with a newline.
- * is_ordinary selects the listed rows without edited terms, and false selects the others.  *ret_row
- * is its position among the rows, or NODE_PAIRING_NONE.  Returns 0, -ENOMEM. */
-static int find_in_group(const struct group *group, const struct node_base_source *source,
-			 const char *titles, bool is_ordinary, uint32_t *ret_row)
-{
-	struct group_row wanted = {.is_ordinary = is_ordinary};
-	const struct group_row *found = NULL;
-	int r = 0;
-
-	for (const char *end; r == 0 && found == NULL && group->count > 0 && titles != NULL &&
-			      (end = strchr(titles, '\n')) != NULL;
-	     titles = end + 1) {
-		char *title = strndup(titles, (size_t)(end - titles));
-		struct node_base_keys keys;
-
-		r = title != NULL ? node_pairing_guess(source, NULL, title, &keys) : -ENOMEM;
-		if (r == 0) {
-			wanted.title = keys.exact[NODE_BASE_TITLE];
-			found = bsearch(&wanted, group->rows, group->count, sizeof *group->rows,
-					compare_rows);
-		}
-		free(title);
-	}
-	*ret_row = found != NULL ? found->item : NODE_PAIRING_NONE;
-	return r;
-}
-
-/* The reason for rejecting a record that may include the listing with this id. */
-static struct catalog_problem group_problem(const char *id, bool is_edited)
-{
-	struct catalog_problem problem = {.path = "/title"};
-
-	(void)snprintf(problem.found, sizeof problem.found,
-		       "grouped rows that may include the %s listing %.60s",
-		       is_edited ? "edited" : "erased or held", id);
-	(void)snprintf(problem.expected, sizeof problem.expected, "%s",
-		       is_edited ? "that listing's access and terms in its row; publish the row "
-				   "with them before you group it"
-				 : "the release of that listing; first delete its row if it is not "
-				   "public");
-	return problem;
-}
 
 /* --- the state -------------------------------------------------------------------------------- */
 
@@ -196,7 +102,7 @@ struct node_match {
 	struct node_reader_out message;
 	struct catalog_buffer scratch;
 	const char *renamed;
-	struct group group;
+	struct node_grouped group;
 };
 
 /* Precedes each message in the spool. */
@@ -233,7 +139,7 @@ void node_match_free(struct node_match *match)
 	catalog_buffer_close(&match->message.bytes);
 	catalog_buffer_close(&match->scratch);
 	free(match->items);
-	close_group(&match->group);
+	node_grouped_close(&match->group);
 	free(match->by_content);
 	free(match->by_id);
 	catalog_multimap_close(&match->origins);
@@ -856,7 +762,7 @@ static int reject_group(struct node_match *match, const struct catalog_reader_re
 {
 	bool is_edited = match->items[row].kind != NODE_PAIRING_HELD;
 	struct catalog_problem problem =
-		group_problem(id_of(match, row) - match->prefix_len, is_edited);
+		node_grouped_problem(id_of(match, row) - match->prefix_len, is_edited);
 
 	/* With its id, the edited listing is never withdrawn as missing, and keeps its terms. */
 	return pass_on(match, is_edited ? id_of(match, row) : NULL,
@@ -927,7 +833,7 @@ static int resolve(struct node_match *match, uint32_t position, struct catalog_r
 	char id[ID_BYTES];
 	uint32_t named, combined;
 	/* A new group is rejected whether the held row or a listed one would give it its id. */
-	int r = find_in_group(&match->group, &match->source, record.titles, is_held, &combined);
+	int r = node_grouped_find(&match->group, &match->source, record.titles, is_held, &combined);
 
 	if (r != 0 || combined != NONE)
 		return r != 0 ? r
@@ -1030,7 +936,7 @@ int node_match_finish(struct node_match *match)
 	if (r == 0)
 		r = settle_claims(match);
 	if (r == 0)
-		r = index_group(&match->group, match->items, match->row_count);
+		r = node_grouped_index(&match->group, match->items, match->row_count);
 	if (match->has_bare_number)
 		suspect_renumbered(match);
 	for (; r == 0 && match->waiting > 0; match->waiting--)

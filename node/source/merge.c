@@ -54,8 +54,8 @@
 #include "catalog/model/scanned.h"
 #include "catalog/vocabulary/access.h"
 #include "catalog/vocabulary/terms.h"
-#include "catalog/vocabulary/terms_policy.h"
 #include "node/source/derived.h"
+#include "node/source/duties.h"
 #include "node/source/erased.h"
 #include "node/source/fields.h"
 #include "node/source/gate.h"
@@ -391,31 +391,7 @@ static bool keeps_while_held(struct merge *merge, struct node_field *field)
 	return !is_taken;
 }
 
-/* The policy that a listing's fee or contract implies, or NULL. */
-static struct catalog_value *duties_of(struct merge *merge, const struct catalog_value *listing)
-{
-	struct catalog_value *terms = catalog_map_check(&merge->error, catalog_terms_read(listing));
-	struct catalog_value *duties = catalog_terms_policy_duties(&merge->error, terms);
-
-	catalog_value_free(terms);
-	return duties;
-}
-
-static struct catalog_value *without_duties(struct merge *merge, const struct catalog_value *list)
-{
-	struct catalog_value *rest = catalog_map_check(&merge->error, catalog_value_new_list());
-
-	for (size_t i = 0; i < catalog_value_count(list); i++) {
-		const struct catalog_value *policy = catalog_value_at(list, i, NULL);
-
-		if (!catalog_values_match(policy, merge->duties[0]) &&
-		    !catalog_values_match(policy, merge->duties[1]))
-			catalog_map_push(&merge->error, rest, catalog_value_clone(policy));
-	}
-	return rest;
-}
-
-/* Whether the policies differ only in those duties.  They are no decision of their own. */
+/* Whether the policies differ only in their duties.  They are no decision of their own. */
 static bool differs_in_duties(struct merge *merge, const struct node_field *field)
 {
 	struct catalog_value *ours, *theirs;
@@ -425,29 +401,12 @@ static bool differs_in_duties(struct merge *merge, const struct node_field *fiel
 	    (field->path & NODE_FIELDS_IN_FILE) != 0 ||
 	    catalog_values_match(merge->duties[0], merge->duties[1]))
 		return false;
-	ours = without_duties(merge, field->value[LISTING]);
-	theirs = without_duties(merge, field->value[RECORD]);
+	ours = node_duties_omit(&merge->error, field->value[LISTING], merge->duties);
+	theirs = node_duties_omit(&merge->error, field->value[RECORD], merge->duties);
 	is_same = catalog_values_match(ours, theirs);
 	catalog_value_free(ours);
 	catalog_value_free(theirs);
 	return is_same;
-}
-
-/* Give the result the duties of the fee and contract that it has ended up with. */
-static void follow_duties(struct merge *merge)
-{
-	struct catalog_value *listing = merge->result->listing;
-	struct catalog_value *duties = duties_of(merge, listing);
-	struct catalog_value *policies =
-		without_duties(merge, catalog_value_get(listing, "policy"));
-
-	if (duties != NULL)
-		catalog_map_push(&merge->error, policies, duties);
-	catalog_value_free(catalog_value_take(listing, "policy"));
-	if (catalog_value_count(policies) > 0)
-		catalog_map_put(&merge->error, listing, "policy", policies);
-	else
-		catalog_value_free(policies);
 }
 
 /* Returns true if the listing's value must replace the record's. */
@@ -750,7 +709,7 @@ static void merge_fields(struct merge *merge)
 		close_files(merge);
 	if (merge->error == 0 && merge->has_kept &&
 	    !catalog_values_match(merge->duties[0], merge->duties[1]))
-		follow_duties(merge);
+		node_duties_follow(&merge->error, merge->result->listing, merge->duties);
 	if (merge->error == 0 && merge->policy != NULL)
 		follow_bans(merge, merge->policy);
 	if (merge->error == 0 && merge->has_kept)
@@ -871,8 +830,8 @@ static int run(struct merge *merge, size_t bytes_max)
 	if (merge->listing != NULL &&
 	    (catalog_terms_is_marked(catalog_value_get(merge->record, "extra")) ||
 	     catalog_terms_is_marked(catalog_value_get(merge->listing, "extra")))) {
-		merge->duties[0] = duties_of(merge, merge->record);
-		merge->duties[1] = duties_of(merge, merge->listing);
+		merge->duties[0] = node_duties_of(&merge->error, merge->record);
+		merge->duties[1] = node_duties_of(&merge->error, merge->listing);
 	}
 	/* A second build drops edits that block stricter terms, or defaults beside kept terms. */
 	r = build(merge, bytes_max);

@@ -10,6 +10,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/model/listing.h"
 #include "catalog/vocabulary/terms.h"
+#include "node/source/duties.h"
 #include "node/source/hold.h"
 #include "node/source/row.h"
 
@@ -73,9 +74,12 @@ static int describe_policy(char words[WORDS_BYTES], const struct catalog_value *
 		append(words, ", ", catalog_value_get_text(countries, "rule"));
 		append(words, " in ", codes);
 	}
-	describe(words, catalog_value_get(terms, "policy"));
-	if (words[0] == '\0')
-		describe(words, policy);
+	if (words[0] != '\0')
+		policy = catalog_value_get(terms, "policy");
+	for (size_t i = 0; i < catalog_value_count(policy); i++)
+		if (!node_duties_is(
+			    &r, catalog_value_at(policy, i, NULL))) /* fees are asked separately */
+			describe(words, catalog_value_at(policy, i, NULL));
 	catalog_value_free(terms);
 	catalog_value_free(listing);
 	return r;
