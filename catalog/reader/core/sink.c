@@ -375,6 +375,11 @@ static int take_origin(struct catalog_reader_sink *sink, int r, char *id,
 	return taken;
 }
 
+static const struct catalog_problem without_id = {
+	.path = "/identifier",
+	.found = "nothing",
+	.expected = "an identifier, landing page, distribution or title from which to derive an id"};
+
 static int put(struct catalog_reader_sink *sink, const struct catalog_reader_place *place,
 	       const char *identifier, const struct catalog_reader_build *build)
 {
@@ -409,11 +414,7 @@ static int put(struct catalog_reader_sink *sink, const struct catalog_reader_pla
 	if (omitted > 0)
 		catalog_reader_sink_omit_files(sink, title_of(build->listing, excerpt), omitted);
 	if (r == 0 && record.id == NULL) {
-		snprintf(problem.path, sizeof problem.path, "/identifier");
-		snprintf(problem.found, sizeof problem.found, "nothing");
-		snprintf(problem.expected, sizeof problem.expected,
-			 "an identifier, landing page, distribution or title from which to derive "
-			 "an id");
+		problem = without_id;
 		r = -EBADMSG;
 	}
 	sink->bytes.len = 0;

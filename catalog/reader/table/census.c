@@ -49,6 +49,7 @@ void catalog_reader_census_add(struct catalog_reader_census *census,
 	if (census->filled++ == 0)
 		catalog_reader_excerpt(text, census->first, sizeof census->first);
 	census->kinds[kind_of(text)]++;
+	census->phrases += strchr(text, ' ') != strrchr(text, ' ');
 	census->hashes[census->distinct] = (uint32_t)catalog_hash_quick(text, strlen(text));
 	while (census->hashes[same] != census->hashes[census->distinct])
 		same++;

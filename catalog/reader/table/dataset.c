@@ -320,6 +320,44 @@ static void begin_row(struct catalog_reader_dataset *dataset)
 	memset(dataset->more_links, 0, sizeof dataset->more_links);
 }
 
+/* Whether a row's licence cell has other terms than the licence that `text` names. */
+static bool has_other_licence(const struct catalog_reader_columns *columns,
+			      const struct catalog_value *cells, const char *text)
+{
+	char room[32];
+	const char *cell = catalog_reader_columns_text(
+		columns, cells, catalog_reader_property_named("license"), room);
+	struct catalog_licence own, named;
+	int r = cell != NULL ? catalog_licence_read(cell, strlen(cell), &own) : -ENODATA;
+
+	return r != -ENODATA && catalog_licence_read(text, strlen(text), &named) == 0 &&
+	       (r != 0 || own.terms != named.terms);
+}
+
+/* Returns true if the cell is a licence in another column, or if its meaning replaces it. */
+static bool put_as_other_terms(struct catalog_reader_dataset *dataset,
+			       const struct catalog_value *cells,
+			       const struct catalog_reader_column *column, const char *text)
+{
+	enum catalog_reader_meanings_fate fate;
+
+	if (is_stray_licence(dataset->columns, column, text)) {
+		struct catalog_reader_column licence = *column;
+
+		licence.header = (struct catalog_reader_header){
+			.property = catalog_reader_property_named("license")};
+		if (has_other_licence(dataset->columns, cells, text))
+			put_condition(dataset, text);
+		else
+			catalog_reader_put_text(dataset, &licence, text);
+		return true;
+	}
+	fate = catalog_reader_meanings_replace(dataset->columns, column, text);
+	if (fate == CATALOG_READER_MEANINGS_CONDITION)
+		put_condition(dataset, text);
+	return fate != CATALOG_READER_MEANINGS_STAYS;
+}
+
 /* file_link is the result of find_file_link(). */
 static void put_row(struct catalog_reader_dataset *dataset, const struct catalog_value *cells,
 		    bool is_first, size_t file_link)
@@ -331,21 +369,9 @@ static void put_row(struct catalog_reader_dataset *dataset, const struct catalog
 		const struct catalog_reader_column *column = &columns->columns[i];
 		char room[32];
 		const char *text = catalog_reader_columns_value(columns, cells, i, room);
-		enum catalog_reader_meanings_fate fate;
 		bool is_answer;
 
-		if (is_stray_licence(columns, column, text)) {
-			struct catalog_reader_column licence = *column;
-
-			licence.header = (struct catalog_reader_header){
-				.property = catalog_reader_property_named("license")};
-			catalog_reader_put_text(dataset, &licence, text);
-			continue;
-		}
-		fate = catalog_reader_meanings_replace(columns, column, text);
-		if (fate == CATALOG_READER_MEANINGS_CONDITION)
-			put_condition(dataset, text);
-		if (fate != CATALOG_READER_MEANINGS_STAYS)
+		if (put_as_other_terms(dataset, cells, column, text))
 			continue;
 		is_answer = is_first && take_answer(dataset, column, text);
 		if (catalog_reader_term_columns_is(column)) {

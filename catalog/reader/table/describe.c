@@ -103,6 +103,10 @@ static const char *proposal_target(const struct catalog_reader_columns *columns,
 	if (catalog_reader_columns_is(column, "description") &&
 	    column->better != CATALOG_READER_COLUMNS_NONE)
 		return "omit"; /* "Notes" beside "Description" */
+	if (catalog_reader_columns_is(column, "identifier") && columns->group == 0 &&
+	    !columns->has_fields && censuses[i].distinct < censuses[i].filled &&
+	    2 * censuses[i].phrases > censuses[i].filled)
+		return "omit"; /* a "Reference" with citations, which several datasets share */
 	/* Names cannot be recognised by their values. */
 	if (catalog_reader_columns_is(column, "contact.email contact.phone") ||
 	    (column->header.property != NULL && proposal_has_names(column)))

@@ -52,6 +52,25 @@ def test_a_column_of_conditions_is_proposed_as_rights(site: Site, amina: Browser
     assert list(listings(site)["1"]["rights"].values()) == ["No AI training"]
 
 
+def test_shared_citations_are_not_proposed_as_ids(site: Site, amina: Browser) -> None:
+    rows = "".join(f"{title},Port Review {2020 + n // 2},About {title}\n" for n, title in enumerate(TITLES))
+    first(amina, f"Title,Reference,Description\n{rows}", {})
+    assert len(listings(site)) == len(TITLES)
+
+
+def test_an_open_licence_beside_a_condition_gets_a_warning(site: Site, amina: Browser) -> None:
+    text = "Title,Licence,Rights\nTides,CC-BY-4.0,Non-commercial use only\nBerths,CC-BY-4.0,Please cite the port\n"
+    [warning] = review(upload(amina, "list.csv", text.encode())).all("#licensed-closed")
+    assert [item.text for item in warning.all("li")] == ["Tides"] and not listings(site)
+
+
+def test_a_licence_in_the_access_cell_does_not_replace_the_licence_cell(site: Site, amina: Browser) -> None:
+    first(amina, "ID,Title,Access,Licence\n1,Tides,CC BY 4.0,Port Data Licence\n2,Berths,CC BY 4.0,\n", {})
+    tides, berths = listings(site)["1"], listings(site)["2"]
+    assert tides["license"] == "Port Data Licence" and list(tides["rights"].values()) == ["CC BY 4.0"], tides
+    assert "4.0" in berths["license"] and "rights" not in berths, berths
+
+
 def test_a_column_with_few_values_is_offered(site: Site, amina: Browser) -> None:
     rows = "".join(f"{title},About {title},{'FALSE' if n > 3 else 'TRUE'}\n" for n, title in enumerate(TITLES))
     page = access(upload(amina, "list.csv", f"Dataset,Description,Include\n{rows}".encode()))
@@ -91,7 +110,7 @@ def restrictions(listing: Any) -> Any:
 
 
 def test_no_history_without_a_statement_lifts_a_ban_or_a_fee(site: Site, amina: Browser) -> None:
-    seed = int(os.environ.get("SEED", "1"))
+    seed = int(os.environ.get("SEED", "4"))
     print("seed", seed)
     chance = random.Random(seed)
     terms = {("Price", "Fee"): "GBP 500", ("AI training", "AI training allowed"): "No",

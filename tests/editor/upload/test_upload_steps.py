@@ -189,7 +189,7 @@ def test_fee_purposes_and_saved_terms(site: Site, amina: Browser) -> None:
 def test_deciding_columns(amina: Browser) -> None:
     table = b"Title,Description,Ampel\nWells,Deep,green\nStaff,Names,red\n"
     page = access(upload(amina, "a.csv", table))
-    assert "No column decides" in page.text and result(page) == {"unstated": "Wells · Staff"}, page
+    assert "If a column should decide" in page.text and result(page) == {"unstated": "Wells · Staff"}, page
     page = decide(page, "ampel")
     assert answers(page, "ampel") == {"green": "", "red": ""} and result(page) == {"waiting": "Wells · Staff"}, page
     assert result(proceed(page, {"hold-2": None})) == {"unstated": "Wells · Staff"}

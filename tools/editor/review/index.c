@@ -12,6 +12,7 @@
 #include "catalog/base/values.h"
 #include "catalog/vocabulary/access.h"
 #include "catalog/vocabulary/licence.h"
+#include "catalog/vocabulary/restriction.h"
 #include "catalog/vocabulary/terms.h"
 #include "node/source/gate.h"
 #include "node/source/hold.h"
@@ -187,19 +188,24 @@ static void add_repairs(struct indexer *indexer, const struct editor_item *item)
 	catalog_value_free(repairs);
 }
 
-/* Whether a listing's data is closed or sold, although its licence lets recipients share it. */
+/* Whether a listing's licence permits what its access level, fee or conditions restrict. */
 static bool is_licensed_closed(const struct catalog_value *listing)
 {
 	const char *text = catalog_value_get_text(listing, "license");
+	const char *conditions = catalog_terms_conditions(listing);
 	struct catalog_licence licence;
-
-	return text[0] != '\0' &&
-	       (catalog_access_is_limited(
+	bool is_closed =
+		catalog_access_is_limited(
 			catalog_value_text(catalog_value_get(listing, "accessRights"))) ||
-		catalog_value_get(catalog_value_get(listing, "extra"), CATALOG_TERMS_FEE) !=
-			NULL) &&
-	       catalog_licence_read(text, strlen(text), &licence) == 0 &&
-	       (catalog_licence_is_open(licence.terms) || strncmp(licence.name, "CC", 2) == 0);
+		catalog_value_get(catalog_value_get(listing, "extra"), CATALOG_TERMS_FEE) != NULL;
+
+	if (text[0] == '\0' || (!is_closed && catalog_value_get(listing, "rights") == NULL) ||
+	    catalog_licence_read(text, strlen(text), &licence) != 0)
+		return false;
+	if (!catalog_licence_is_open(licence.terms))
+		return is_closed && strncmp(licence.name, "CC", 2) == 0;
+	return is_closed || catalog_restriction_is_said(conditions) ||
+	       catalog_restriction_is_of_commerce(conditions);
 }
 
 static void add_closed(struct indexer *indexer, const struct editor_item *item)
