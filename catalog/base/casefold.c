@@ -57,7 +57,7 @@ static uint32_t plain_of(const UNormalizer2 *form, uint32_t lower)
 
 /* Consume the character at text[*at] with its combining accents, and write its lower case.  Returns
  * the bytes written.  Stored hashes depend on the result (node/source/phrase.h). */
-static size_t take(const char *text, size_t len, size_t *at, bool is_plain, char ret_bytes[4])
+static size_t take_any(const char *text, size_t len, size_t *at, bool is_plain, char ret_bytes[4])
 {
 	const UNormalizer2 *form = unorm2_getNFCInstance(&(UErrorCode){U_ZERO_ERROR});
 	uint32_t character, mark;
@@ -80,6 +80,16 @@ static size_t take(const char *text, size_t len, size_t *at, bool is_plain, char
 	if (is_plain && character >= 0x80 && form != NULL)
 		character = plain_of(form, character);
 	return catalog_utf8_write(character, ret_bytes);
+}
+
+/* The same, with a short cut for ASCII without an accent. */
+static inline size_t take(const char *text, size_t len, size_t *at, bool is_plain,
+			  char ret_bytes[4])
+{
+	if (*at >= len || (signed char)(text[*at] | text[*at + 1]) < 0)
+		return take_any(text, len, at, is_plain, ret_bytes);
+	ret_bytes[0] = (char)lower_of((unsigned char)text[(*at)++] & 0x7fU);
+	return 1;
 }
 
 size_t catalog_casefold_spaces(const char *text)
@@ -145,4 +155,35 @@ size_t catalog_casefold_write_as(const char *text, bool is_plain, char *ret_lowe
 size_t catalog_casefold_write(const char *text, char *ret_lower, size_t room)
 {
 	return catalog_casefold_write_as(text, false, ret_lower, room);
+}
+
+void catalog_casefold_sieve_add(struct catalog_casefold_sieve *sieve, const char *text)
+{
+	size_t len = strlen(text);
+	uint32_t window = 0;
+
+	for (size_t at = 0; at < len;) {
+		char bytes[4];
+		size_t written = take(text, len, &at, false, bytes);
+
+		for (size_t i = 0; i < written; i++) {
+			uint64_t bit;
+
+			window = bytes[i] == ' ' ? 0
+						 : (window & 0xffff) << 8 | (unsigned char)bytes[i];
+			bit = (window * UINT64_C(0x9e3779b1) >> 21) % (8 * sizeof sieve->bits);
+			if (window > 0xffff)
+				sieve->bits[bit / 8] |= (unsigned char)(1U << bit % 8);
+		}
+	}
+}
+
+bool catalog_casefold_sieve_has(const struct catalog_casefold_sieve *sieve,
+				const struct catalog_casefold_sieve *query)
+{
+	unsigned char missing = 0;
+
+	for (size_t i = 0; i < sizeof sieve->bits; i++)
+		missing |= query->bits[i] & ~sieve->bits[i];
+	return missing == 0;
 }

@@ -21,4 +21,13 @@ size_t catalog_casefold_spaces(const char *text);
 const char *catalog_casefold_find(const char *text, const char *lower, bool is_plain,
 				  size_t *ret_len);
 
+/* A bit for each three consecutive bytes of lower-case words.  A text can only contain the words of
+ * a query if its sieve has all bits of the query's.  {0} is empty. */
+struct catalog_casefold_sieve {
+	unsigned char bits[256];
+};
+void catalog_casefold_sieve_add(struct catalog_casefold_sieve *sieve, const char *text);
+bool catalog_casefold_sieve_has(const struct catalog_casefold_sieve *sieve,
+				const struct catalog_casefold_sieve *query);
+
 #endif

@@ -1,7 +1,6 @@
 #include "node/answer/overview.h"
 
 #include <errno.h>
-#include <pthread.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -26,7 +25,6 @@ enum state { CURRENT, PUBLISHED, HIDDEN, DELISTED, WITHDRAWN, INVALID, HELD, STA
 
 static const char *const state_names[] = {"current",   "published", "hidden", "delisted",
 					  "withdrawn", "invalid",   "held"};
-static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER; /* for node/answer/titles.h */
 
 struct line {
 	const struct node_title *title; /* NULL: a held row that was never published */
@@ -53,6 +51,7 @@ struct overview {
 	size_t count, room, hidden_count, hidden_room, counts[STATE_COUNT];
 	struct catalog_value *by_source; /* counts by name */
 	const char *phrase;
+	struct catalog_casefold_sieve sieve;  /* of the words of the filter */
 	struct catalog_buffer bytes, scratch; /* of the last version that was read */
 	struct catalog_value *version;        /* the same, unless it is in scratch */
 	struct catalog_value *places;         /* of the item that is being written, or NULL */
@@ -129,7 +128,7 @@ static int add_row(void *arg, const char *id, const struct node_source_row *row)
 
 static int read_lines(struct overview *overview)
 {
-	int r = node_titles_read(overview->txn, overview->log, &overview->titles);
+	int r = node_titles_read(overview->titles, overview->txn, overview->log);
 
 	if (r == 0)
 		r = node_source_store_load(overview->txn, overview->log, &overview->sources);
@@ -216,23 +215,51 @@ static void find_word(void *arg, const char *property, const char *text)
 			catalog_casefold_find(text, search->word, false, &(size_t){0}) != NULL;
 }
 
+static void sift(void *arg, const char *property, const char *text)
+{
+	(void)property;
+	catalog_casefold_sieve_add(arg, text);
+}
+
+/* Read the listing that the filter searches.  Its sieve spares most later filters this work. */
+static const struct catalog_value *read_searched(struct overview *overview, const struct line *line)
+{
+	const struct catalog_value *listing;
+	struct node_title *title;
+	uint64_t index;
+
+	if (line->title == NULL)
+		return NULL;
+	title = &overview->titles->items[line->title - overview->titles->items];
+	index = title->entry;
+	if (title->is_withdrawn)
+		(void)read_version(overview, &index); /* the withdrawal */
+	listing = read_version(overview, &index);
+	if (listing != NULL && title->sieve == NULL &&
+	    (title->sieve = calloc(1, sizeof *title->sieve)) != NULL) {
+		catalog_casefold_sieve_add(title->sieve, line->id);
+		catalog_mention_texts(NULL, listing, sift, title->sieve);
+	}
+	return listing;
+}
+
 /* words has a NUL after each word, and len bytes. */
 static bool has_all_words(struct overview *overview, const struct line *line, const char *words,
 			  size_t len)
 {
-	uint64_t index = line->title != NULL ? line->title->entry : CATALOG_ENTRY_PREV_NONE;
 	const struct catalog_value *listing = NULL;
 
+	if (len > 0 && line->title != NULL && line->title->sieve != NULL &&
+	    !catalog_casefold_sieve_has(line->title->sieve, &overview->sieve))
+		return false;
 	for (const char *word = words; word < words + len; word += strlen(word) + 1) {
 		struct word_search search = {.word = word};
 
 		if (word[0] == '\0' ||
 		    catalog_casefold_find(line->id, word, false, &(size_t){0}) != NULL)
 			continue;
-		if (listing == NULL && line->title != NULL && line->title->is_withdrawn)
-			(void)read_version(overview, &index); /* the withdrawal */
 		if (listing == NULL)
-			listing = read_version(overview, &index);
+			listing = read_searched(overview, line);
 		catalog_mention_texts(NULL, listing, find_word, &search);
 		if (!search.is_found)
 			return false;
@@ -312,6 +339,8 @@ static void filter(struct overview *overview)
 		wanted--;
 	len = catalog_casefold_write(catalog_value_get_text(overview->request, "q"), words,
 				     sizeof words);
+	catalog_casefold_sieve_add(&overview->sieve,
+				   catalog_value_get_text(overview->request, "q"));
 	for (char *space = words; (space = strchr(space, ' ')) != NULL;)
 		*space++ = '\0';
 	for (size_t i = 0; i < overview->count; i++) {
@@ -461,7 +490,7 @@ int node_overview_answer(const struct node_control_options *options,
 	if (options->member == NULL)
 		return node_error_set(ret_error, -ENOKEY, "this node has no member");
 	overview.log = options->member->index;
-	pthread_mutex_lock(&mutex); /* first, so that the snapshot is never older than the table */
+	overview.titles = node_titles_take(overview.log);
 	r = node_answer_begin(options, &overview.txn, "overview", ret_error);
 	if (r == 0) {
 		overview.texts = catalog_value_new_list();
@@ -477,7 +506,7 @@ int node_overview_answer(const struct node_control_options *options,
 			r = node_answer_failed(ret_error, r, "overview");
 		catalog_store_end(overview.txn);
 	}
-	pthread_mutex_unlock(&mutex);
+	node_titles_return(overview.titles);
 	catalog_value_free(overview.texts);
 	catalog_value_free(overview.sources);
 	catalog_value_free(overview.by_source);

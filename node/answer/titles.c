@@ -1,6 +1,7 @@
 #include "node/answer/titles.h"
 
 #include <errno.h>
+#include <pthread.h>
 #include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -16,13 +17,23 @@
 #define SORTED_BYTES 200 /* of a sort key */
 
 static struct node_titles tables[NODE_TITLES_TABLES_MAX];
+
+/* Who has each table.  The mutex guards this array and the counter. */
+static struct lease {
+	uint32_t log;
+	uint64_t last_use; /* 0: never */
+	bool is_taken;
+} leases[NODE_TITLES_TABLES_MAX];
 static uint64_t use_count;
+static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
+static pthread_cond_t returned = PTHREAD_COND_INITIALIZER;
 
 static void clear(struct node_titles *titles)
 {
 	for (size_t i = 0; i < titles->count; i++) {
 		free(titles->items[i].id);
 		free(titles->items[i].sort_key);
+		free(titles->items[i].sieve);
 	}
 	free(titles->items);
 	free(titles->slots);
@@ -88,6 +99,7 @@ static int store(struct node_titles *titles, uint64_t index, const struct catalo
 	} else {
 		free(titles->items[*slot - 1].id);
 		free(titles->items[*slot - 1].sort_key);
+		free(titles->items[*slot - 1].sieve);
 	}
 	titles->items[*slot - 1] = (struct node_title){
 		.id = block,
@@ -131,8 +143,8 @@ static int store_put(struct node_titles *titles, uint64_t index, const struct ca
 		     is_invalid ? "" : catalog_use_availability(&use));
 }
 
-static int add_entry(struct node_titles *titles, struct catalog_txn *txn, uint64_t index,
-		     struct scratch *scratch)
+static int add_entry(struct node_titles *titles, struct catalog_txn *txn, uint32_t log,
+		     uint64_t index, struct scratch *scratch)
 {
 	struct catalog_buffer *bytes = &scratch->entry;
 	const struct node_title *before;
@@ -141,7 +153,7 @@ static int add_entry(struct node_titles *titles, struct catalog_txn *txn, uint64
 	int r;
 
 	bytes->len = 0;
-	r = catalog_log_read(txn, titles->log, index, bytes);
+	r = catalog_log_read(txn, log, index, bytes);
 	if (r != 0 || catalog_entry_decode(catalog_buffer_span(bytes), &entry) != 0)
 		return r == -ENOMEM ? r : -EIO;
 	if (entry.kind == CATALOG_ENTRY_PUT)
@@ -158,23 +170,46 @@ static int add_entry(struct node_titles *titles, struct catalog_txn *txn, uint64
 		     "");
 }
 
-static struct node_titles *table_of(uint32_t log)
+/* The lease of a log, or else the oldest free one.  NULL if the caller must wait. */
+static struct lease *find_lease(uint32_t log)
 {
-	struct node_titles *oldest = tables;
+	struct lease *oldest = NULL;
 
-	for (size_t i = 0; i < NODE_TITLES_TABLES_MAX; i++) {
-		if (tables[i].last_use > 0 && tables[i].log == log)
-			return &tables[i];
-		if (tables[i].last_use < oldest->last_use)
-			oldest = &tables[i];
+	for (struct lease *one = leases; one < leases + NODE_TITLES_TABLES_MAX; one++) {
+		if (one->last_use > 0 && one->log == log)
+			return one->is_taken ? NULL : one;
+		if (!one->is_taken && (oldest == NULL || one->last_use < oldest->last_use))
+			oldest = one;
 	}
-	clear(oldest);
 	return oldest;
 }
 
-int node_titles_read(struct catalog_txn *txn, uint32_t log, struct node_titles **ret_titles)
+struct node_titles *node_titles_take(uint32_t log)
 {
-	struct node_titles *titles = table_of(log);
+	struct lease *lease;
+	bool is_other;
+
+	pthread_mutex_lock(&mutex);
+	while ((lease = find_lease(log)) == NULL)
+		pthread_cond_wait(&returned, &mutex);
+	is_other = lease->log != log;
+	*lease = (struct lease){log, ++use_count, true};
+	pthread_mutex_unlock(&mutex);
+	if (is_other)
+		clear(&tables[lease - leases]);
+	return &tables[lease - leases];
+}
+
+void node_titles_return(struct node_titles *titles)
+{
+	pthread_mutex_lock(&mutex);
+	leases[titles - tables].is_taken = false;
+	pthread_cond_broadcast(&returned);
+	pthread_mutex_unlock(&mutex);
+}
+
+int node_titles_read(struct node_titles *titles, struct catalog_txn *txn, uint32_t log)
+{
 	struct catalog_log_tree tree = {txn, log};
 	struct scratch scratch = {0};
 	struct catalog_log_status status;
@@ -187,11 +222,9 @@ int node_titles_read(struct catalog_txn *txn, uint32_t log, struct node_titles *
 	    catalog_merkle_root_at(titles->size, catalog_log_tree_read, &tree, &root) != 0 ||
 	    memcmp(&root, &titles->root, sizeof root) != 0)
 		clear(titles);
-	titles->log = log;
-	titles->last_use = ++use_count;
 	for (uint64_t index = titles->size;
 	     r == 0 && (r = catalog_log_next(txn, log, index, &index)) == 0; index++)
-		r = add_entry(titles, txn, index, &scratch);
+		r = add_entry(titles, txn, log, index, &scratch);
 	catalog_buffer_close(&scratch.entry);
 	catalog_buffer_close(&scratch.listing);
 	catalog_buffer_close(&scratch.title);
@@ -201,7 +234,6 @@ int node_titles_read(struct catalog_txn *txn, uint32_t log, struct node_titles *
 	}
 	titles->size = status.size;
 	titles->root = status.root;
-	*ret_titles = titles;
 	return 0;
 }
 
