@@ -109,7 +109,8 @@ static int apply_languages(struct apply *apply, const struct target *target)
 	const struct catalog_value *texts = catalog_value_get(target->part, name);
 	struct catalog_value *tags = catalog_value_clone(languages);
 	const char *tag;
-	int r = tags == NULL ? -ENOMEM : 0;
+	/* The form always offers an English title. */
+	int r = tags == NULL ? -ENOMEM : catalog_value_set(tags, "en", catalog_value_new_null());
 
 	for (size_t i = 0; r == 0 && i < catalog_value_count(texts); i++) {
 		(void)catalog_value_at(texts, i, &tag); /* the key */

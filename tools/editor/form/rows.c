@@ -240,6 +240,37 @@ static void add_machine_translations(struct rows *rows, const struct field *fiel
 	end_fold(rows, fold);
 }
 
+/* Whether a map has a key for English, such as "en-GB". */
+static bool has_english(const struct catalog_value *map)
+{
+	for (size_t i = 0; i < catalog_value_count(map); i++) {
+		const char *tag;
+
+		(void)catalog_value_at(map, i, &tag); /* the key */
+		if (editor_form_text_is_english(tag))
+			return true;
+	}
+	return false;
+}
+
+/* Most readers of a federation cannot read the member's language. */
+static void ask_english_title(struct rows *rows, struct field field,
+			      const struct catalog_value *texts)
+{
+	const char *unknown = catalog_value_get_text(texts, "und");
+	/* Most spreadsheets state no language. */
+	bool seems_english =
+		unknown[0] != '\0' && editor_form_text_is_english(rows->page->words->tag);
+
+	for (; *unknown != '\0'; unknown++)
+		seems_english &= (unsigned char)*unknown < 0x80;
+	if (seems_english || has_english(texts) ||
+	    has_english(catalog_value_get(rows->work, "@languages")))
+		return;
+	field.wording.hint = NODE_WORDS("Optional. Readers in other countries see this title.");
+	add_translation(rows, &field, "", "en", NULL, &(size_t){0});
+}
+
 /* The languages that the text has, and empty fields for those that it is likely to get. */
 static void add_multilingual(struct rows *rows, const struct field *field)
 {
@@ -266,6 +297,8 @@ static void add_multilingual(struct rows *rows, const struct field *field)
 		     catalog_value_get(catalog_value_get(field->part, "@typed"), key) != NULL))
 			add_translation(rows, field, "", tag, NULL, &count);
 	}
+	if (field->part == rows->work && strcmp(field->property->name, "title") == 0)
+		ask_english_title(rows, *field, texts);
 	add_machine_translations(rows, field);
 	add_row(rows, "untexts", NULL, "");
 }

@@ -308,3 +308,8 @@ int editor_form_text_read(const struct catalog_property *property, const char *t
 	free(copy);
 	return r;
 }
+
+bool editor_form_text_is_english(const char *tag)
+{
+	return strcspn(tag, "-") == 2 && strncmp(tag, "en", 2) == 0;
+}

@@ -40,4 +40,7 @@ int editor_form_text_read(const struct catalog_property *property, const char *t
 int editor_form_text_probe(const struct catalog_property *property, const char *key,
 			   const struct catalog_value *member, struct catalog_value **ret_value);
 
+/* Whether a language tag is "en", with or without a region. */
+bool editor_form_text_is_english(const char *tag);
+
 #endif

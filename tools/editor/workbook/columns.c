@@ -139,6 +139,9 @@ void editor_workbook_columns_make(const struct catalog_value *usage, const char 
 			continue;
 		if (!is_multilingual(&column) || catalog_value_count(counts) == 0) {
 			add(ret_columns, column, is_multilingual(&column) ? language : "");
+			if (strcmp(field->key, "title") == 0 &&
+			    !editor_form_text_is_english(language))
+				add(ret_columns, column, "en");
 			continue;
 		}
 		for (size_t i = 0; i < EDITOR_WORKBOOK_LANGUAGES_MAX &&

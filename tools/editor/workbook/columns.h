@@ -46,7 +46,7 @@ struct editor_workbook_columns {
 int editor_workbook_columns_count(struct catalog_value *usage, const struct catalog_value *listing);
 
 /* The columns for listings with that usage.  Fields that no listing has get `language`.  A
- * template, whose usage is NULL, has no version and note. */
+ * template, whose usage is NULL, has no version and note, and always has an English title. */
 void editor_workbook_columns_make(const struct catalog_value *usage, const char *language,
 				  struct editor_workbook_columns *ret_columns);
 
