@@ -15,6 +15,7 @@
 #include "tools/editor/draft/browser.h"
 #include "tools/editor/home/advice.h"
 #include "tools/editor/home/cache.h"
+#include "tools/editor/home/checklist.h"
 #include "tools/editor/home/headers.h"
 #include "tools/editor/home/revoked.h"
 #include "tools/editor/home/scan.h"
@@ -223,32 +224,6 @@ static void add_public_page(struct editor_request *request)
 				request->member);
 }
 
-/* Add "checklist" while a step of the first day is open.  Before edition 3 there are no member
- * details, and so no checklist. */
-static void add_checklist(struct editor_request *request, bool has_dataset)
-{
-	struct catalog_value *answer = NULL;
-	const struct catalog_value *details;
-	bool has_contact, has_description;
-
-	if (request->has_moved ||
-	    catalog_charter_edition(request->charter) <
-		    catalog_entry_edition(CATALOG_ENTRY_MEMBER) ||
-	    editor_request_ask(request, tools_call_request("member"), &answer) != 0)
-		return;
-	details = catalog_value_get(answer, "details");
-	has_contact = catalog_value_get_text(details, "contact")[0] != '\0';
-	has_description = catalog_value_count(catalog_value_get(details, "description")) > 0;
-	if (!has_contact || !has_description || !has_dataset) {
-		struct node_view *view = node_view_map(request->view, "checklist");
-
-		node_view_flag(view, "has_contact", has_contact);
-		node_view_flag(view, "has_description", has_description);
-		node_view_flag(view, "has_dataset", has_dataset);
-	}
-	catalog_value_free(answer);
-}
-
 static int add_catalogue(struct editor_request *request)
 {
 	struct editor_cached cached;
@@ -269,7 +244,7 @@ static int add_catalogue(struct editor_request *request)
 		add_problem(request, "dead_links", cached.report, TOOLS_QUALITY_DEAD_LINK);
 		add_problem(request, "overdue_updates", cached.report, TOOLS_QUALITY_OVERDUE);
 	}
-	add_checklist(request, cached.listing_count > 0);
+	editor_checklist_add(request, cached.listing_count > 0);
 	editor_cache_return(&cached);
 	add_public_page(request);
 	return 0;
@@ -341,6 +316,8 @@ static const struct editor_route routes[] = {
 	{"POST", "/scan", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, editor_scan_post},
 	{"GET", "/scan/headers", EDITOR_ROLE_EDITOR, 0, editor_headers_show},
 	{"POST", "/scan/headers", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, editor_headers_post},
+	{"POST", "/start/no-place", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM,
+	 editor_checklist_decline_place},
 	{"GET", "/usage", EDITOR_ROLE_EDITOR, 0, editor_usage_show},
 	{"GET", "/usage.csv", EDITOR_ROLE_EDITOR, 0, editor_usage_send_csv},
 	{0},

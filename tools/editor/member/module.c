@@ -485,7 +485,7 @@ static int save_details(struct editor_request *request)
 			request,
 			has_changes ? NODE_WORDS("The details are published.")
 				    : NODE_WORDS("There were no changes to publish."),
-			"/member");
+			strcmp(posted(request, "from", 0), "home") == 0 ? "/" : "/member");
 	if (r == -ENOMEM)
 		return r;
 	request->status = r == -EINVAL || r == -E2BIG ? 422 : r == -EPERM ? 409 : 503;

@@ -1,0 +1,14 @@
+/* tools/editor/home/checklist.h - "Getting started" on the home page. */
+#ifndef TOOLS_EDITOR_HOME_CHECKLIST_H
+#define TOOLS_EDITOR_HOME_CHECKLIST_H
+
+#include "tools/editor/http/request.h"
+
+/* Add "checklist" while a step of the first day is open.  Before edition 3 there are no member
+ * details, and so no checklist. */
+void editor_checklist_add(struct editor_request *request, bool has_dataset);
+
+/* The handler of POST /start/no-place, which ends the question about the default place. */
+int editor_checklist_decline_place(struct editor_request *request);
+
+#endif
