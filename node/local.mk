@@ -339,6 +339,7 @@ libnode_a_SOURCES = \
 	%D%/http/page/names.c %D%/http/page/names.h \
 	%D%/http/page/search/examples.c %D%/http/page/search/examples.h \
 	%D%/http/page/order.c %D%/http/page/order.h \
+	%D%/http/page/asset.c %D%/http/page/asset.h \
 	%D%/http/page/page.c %D%/http/page/page.h \
 	%D%/http/page/site/pages.c %D%/http/page/site/pages.h \
 	%D%/http/page/dataset/versions.c %D%/http/page/dataset/versions.h \
@@ -369,16 +370,17 @@ libnode_a_SOURCES = \
 PAGE_STYLES = %D%/http/page/assets/style.css %D%/http/page/assets/search.css %D%/http/page/assets/dataset.css \
 	%D%/http/page/assets/hits.css %D%/http/page/assets/federation.css %D%/http/page/assets/coverage.css \
 	%D%/http/page/assets/preview.css
-EXTRA_DIST += %D%/http/page/assets/embed.awk $(PAGE_STYLES) %D%/http/page/assets/script.js %D%/http/page/assets/preview.js \
+PAGE_JS = %D%/http/page/assets/script.js %D%/http/page/assets/preview.js %D%/http/page/assets/check.js
+EXTRA_DIST += %D%/http/page/assets/embed.awk $(PAGE_STYLES) $(PAGE_JS) \
 	%D%/http/page/assets/world.svg %D%/http/page/places.inc %D%/http/page/words.awk %D%/http/page/words
 nodist_libnode_a_SOURCES = %D%/http/page/assets/embedded.c %D%/http/page/words_made.c
 CLEANFILES += %D%/http/page/assets/embedded.c %D%/http/page/words_made.c
 
 %D%/http/page/assets/embedded.c: %D%/http/page/assets/embed.awk $(PAGE_STYLES) \
-		%D%/http/page/assets/script.js %D%/http/page/assets/preview.js %D%/http/page/assets/world.svg
+		$(PAGE_JS) %D%/http/page/assets/world.svg
 	$(AM_V_GEN)$(MKDIR_P) $(@D) && cd $(srcdir)/%D%/http/page/assets && \
 		LC_ALL=C $(AWK) -f embed.awk NAME=node_embedded_style style.css search.css hits.css dataset.css federation.css coverage.css \
-		preview.css NAME=node_embedded_script script.js NAME=node_embedded_preview script.js preview.js \
+		preview.css NAME=node_embedded_script script.js preview.js check.js \
 		NAME=node_embedded_world world.svg >$(abs_top_builddir)/$@
 
 # The source distribution of the Python client, which the node serves.  The archive is reproducible.

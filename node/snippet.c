@@ -23,6 +23,7 @@
 #define FORMS_MAX         (4 * CATALOG_INDEX_QUERY_WORDS_MAX)
 #define CHARACTERS_BEFORE 60 /* of context before the word */
 #define CHARACTERS_BRIEF  16 /* likewise, on the single line of a row */
+#define BYTES_VISIBLE     48 /* a word this near the start needs no cut on that line */
 #define NO_LANGUAGE       UINT32_MAX
 #define BREAK_BEFORE      30 /* how far back from a cut we look for a space */
 
@@ -315,10 +316,10 @@ int node_snippet_beyond(struct node_snippet *snippet, const struct catalog_value
 	}
 	if (r < 0)
 		return r;
-	if (r == 0 && title != NULL)
-		return -ENOENT;
 	span = span_of(text);
-	from = begin_of(span, at, title != NULL ? CHARACTERS_BRIEF : CHARACTERS_BEFORE);
+	from = begin_of(span, at, CHARACTERS_BEFORE);
+	if (title != NULL && at > BYTES_VISIBLE)
+		from = begin_of(span, at, CHARACTERS_BRIEF);
 	r = write_line(span, from, end_of(span, from), ret_text);
 	if (r == 0)
 		*ret_tag = tag;

@@ -28,7 +28,7 @@ struct catalog_licence_memory *node_snippet_licences(struct node_snippet *snippe
 int node_snippet_of(struct node_snippet *snippet, const struct catalog_value *description,
 		    const char *lang, struct catalog_buffer *ret_text, const char **ret_tag);
 
-/* The same, but around a word of the query that title lacks; -ENOENT if there is no such word.  A
+/* The same, but around a word of the query that title lacks, or else from the start.  A
  * title of NULL gives the result of node_snippet_of(). */
 int node_snippet_beyond(struct node_snippet *snippet, const struct catalog_value *description,
 			const char *title, const char *lang, struct catalog_buffer *ret_text,

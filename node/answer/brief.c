@@ -119,25 +119,38 @@ static struct catalog_value *formats_of(const struct catalog_value *listing)
 	return NULL;
 }
 
-static struct catalog_value *countries_of(const struct catalog_value *listing,
-					  const char *member_country,
-					  const struct catalog_value *details)
+/* Finding places in titles is the costliest part of a row, and readers who filter or reword a
+ * search get many of the same rows again. */
+static struct node_memo origins = NODE_MEMO_OF(struct node_brief_origin, 2048);
+
+void node_brief_read_origin(const struct catalog_value *listing, const struct catalog_hash *key,
+			    const struct catalog_member *member,
+			    const struct catalog_value *details,
+			    struct node_brief_origin *ret_origin)
 {
-	struct catalog_mention_coverage titles;
-	struct catalog_index_derive_places places;
+	if (!node_memo_get(&origins, key, ret_origin)) {
+		catalog_index_derive_coverage(listing, member->country, &ret_origin->titles);
+		catalog_index_derive_places(listing, member->country, &ret_origin->titles,
+					    &ret_origin->places);
+		node_memo_put(&origins, key, ret_origin);
+	}
+	ret_origin->member_country = member->country;
+	ret_origin->default_city = catalog_index_derive_default(&ret_origin->places, details);
+}
+
+static struct catalog_value *countries_of(const struct node_brief_origin *origin)
+{
+	const struct catalog_index_derive_places *places = &origin->places;
 	struct catalog_value *list = catalog_value_new_list();
 	int r = list == NULL ? -1 : 0;
 
-	catalog_index_derive_coverage(listing, member_country, &titles);
-	catalog_index_derive_places(listing, member_country, &titles, &places);
-	(void)catalog_index_derive_default(&places, details); /* its city is not needed */
-	for (size_t i = 0; r == 0 && i < titles.country_count; i++)
-		r = add_once(list, titles.countries[i], 2);
-	for (size_t i = 0; r == 0 && i < places.count && catalog_value_count(list) < COUNTRIES_MAX;
+	for (size_t i = 0; r == 0 && i < origin->titles.country_count; i++)
+		r = add_once(list, origin->titles.countries[i], 2);
+	for (size_t i = 0; r == 0 && i < places->count && catalog_value_count(list) < COUNTRIES_MAX;
 	     i++)
-		r = add_once(list, places.codes[i], 2);
-	if (r == 0 && places.is_silent && places.count == 0 && member_country[0] != '\0')
-		r = add_once(list, member_country, strlen(member_country));
+		r = add_once(list, places->codes[i], 2);
+	if (r == 0 && places->is_silent && places->count == 0 && origin->member_country[0] != '\0')
+		r = add_once(list, origin->member_country, strlen(origin->member_country));
 	if (r == 0)
 		return list;
 	catalog_value_free(list);
@@ -160,19 +173,19 @@ static void add_period(struct catalog_value **fields, const struct catalog_value
 }
 
 void node_brief_add(struct catalog_value **fields, const struct catalog_value *listing,
-		    const char *lang, const char *member_country,
-		    const struct catalog_value *details, struct catalog_licence_memory *memory)
+		    const char *lang, const struct node_brief_origin *origin,
+		    struct catalog_licence_memory *memory)
 {
 	const struct catalog_value *publisher = catalog_value_get(listing, "publisher"),
 				   *periods = catalog_value_get(listing, "temporal");
 	struct catalog_use_wording wording;
 	char site[CATALOG_EXPORT_FACTS_LABEL_BYTES];
 
-	if (member_country == NULL && memory != NULL) {
+	if (origin == NULL && memory != NULL) {
 		read_use(listing, memory, &wording);
 		catalog_map_value(fields, "use", use_of(&wording));
 	}
-	if (member_country == NULL)
+	if (origin == NULL)
 		return;
 	catalog_map_text(fields, "publisher",
 			 catalog_export_facts_label(publisher, lang, NULL, site));
@@ -189,7 +202,7 @@ void node_brief_add(struct catalog_value **fields, const struct catalog_value *l
 		add_period(fields, periods);
 	else
 		catalog_map_null(fields, "temporal");
-	catalog_map_value(fields, "countries", countries_of(listing, member_country, details));
+	catalog_map_value(fields, "countries", countries_of(origin));
 }
 
 /* The city or subdivision of a country that the listing's only place below a country names, or
@@ -273,15 +286,6 @@ static bool is_member(const struct catalog_value *names, const struct catalog_me
 	return false;
 }
 
-/* Finding places in titles is the costliest part of a row, and readers who filter or reword a
- * search get many of the same rows again. */
-struct origin {
-	struct catalog_mention_coverage titles;
-	struct catalog_index_derive_places places;
-};
-
-static struct node_memo origins = NODE_MEMO_OF(struct origin, 2048);
-
 void node_brief_add_publisher(struct catalog_value **fields, const struct catalog_value *listing,
 			      const char *lang, const struct catalog_member *member,
 			      const struct catalog_value *details)
@@ -302,31 +306,31 @@ void node_brief_add_publisher(struct catalog_value **fields, const struct catalo
 					 : catalog_value_text(catalog_value_first(names)));
 }
 
-void node_brief_add_origin(struct catalog_value **fields, const struct catalog_value *listing,
-			   const struct catalog_hash *key, const char *lang,
-			   const struct catalog_member *member, const struct catalog_value *details)
+struct catalog_value *node_brief_place(const struct catalog_value *listing, const char *lang,
+				       const struct node_brief_origin *origin,
+				       const char **ret_locality)
 {
-	struct origin origin;
-	struct catalog_index_derive_places *places = &origin.places;
-	char codes[2 * CATALOG_INDEX_FACET_VALUES_MAX];
-	const char *city;
+	const struct catalog_index_derive_places *places = &origin->places;
+	struct catalog_value *list = catalog_value_new_list();
+	int r = 0;
 
-	if (!node_memo_get(&origins, key, &origin)) {
-		catalog_index_derive_coverage(listing, member->country, &origin.titles);
-		catalog_index_derive_places(listing, member->country, &origin.titles, places);
-		node_memo_put(&origins, key, &origin);
-	}
-	city = catalog_index_derive_default(places, details);
+	*ret_locality = origin->default_city[0] != '\0' ? origin->default_city : NULL;
 	if (places->city != NULL)
-		city = catalog_place_name(places->city, lang);
-	else if (city[0] == '\0' && places->count == 1)
-		city = locality_of(listing, places->codes[0], lang);
+		*ret_locality = catalog_place_name(places->city, lang);
+	else if (*ret_locality == NULL && places->count == 1)
+		*ret_locality = locality_of(listing, places->codes[0], lang);
 	for (size_t i = 0; i < places->count; i++)
-		memcpy(codes + 2 * i, places->codes[i], 2);
-	if (places->count > 0)
-		catalog_map_text_n(fields, "places", codes, 2 * places->count);
-	catalog_map_optional(fields, "locality", city);
-	add_years(fields, catalog_value_get(listing, "temporal"), &origin.titles);
+		catalog_map_push(&r, list, catalog_value_new_string(places->codes[i]));
+	if (r != 0)
+		catalog_map_drop(&list);
+	return list;
+}
+
+void node_brief_add_row(struct catalog_value **fields, const struct catalog_value *listing,
+			const struct node_brief_origin *origin)
+{
+	add_years(fields, catalog_value_get(listing, "temporal"), &origin->titles);
+	catalog_map_value(fields, "formats", formats_of(listing));
 }
 
 int node_brief_add_match(struct catalog_txn *txn, const struct catalog_hit *hit,

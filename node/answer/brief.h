@@ -5,19 +5,32 @@
 #define NODE_ANSWER_BRIEF_H
 
 #include "catalog/base/map.h"
+#include "catalog/search/index/derive.h"
 #include "catalog/vocabulary/use_wording.h"
 #include "catalog/base/value.h"
 #include "catalog/ledger/charter/charter.h"
 #include "catalog/search/query/index.h"
 #include "catalog/vocabulary/licence.h"
 
+/* The places and years that the index derives for a listing. */
+struct node_brief_origin {
+	struct catalog_mention_coverage titles;
+	struct catalog_index_derive_places places; /* with the member's default */
+	const char *member_country, *default_city; /* borrowed from the member and its details */
+};
+
+/* key identifies the listing in this snapshot (node_memo_key()).  details may be NULL. */
+void node_brief_read_origin(const struct catalog_value *listing, const struct catalog_hash *key,
+			    const struct catalog_member *member,
+			    const struct catalog_value *details,
+			    struct node_brief_origin *ret_origin);
+
 /* Add a listing's publisher, licence, use, formats, issued, temporal and countries, as specified
- * for `search` in node/answer/control.h.  member_country is the default for a listing without a
- * place, unless the member's details (may be NULL) have a default place; NULL adds only use.
- * memory is a cache shared between listings; NULL omits licence, use and formats. */
+ * for `search` in node/answer/control.h.  Without an origin, add only use.  memory is a cache
+ * shared between listings; NULL omits licence, use and formats. */
 void node_brief_add(struct catalog_value **fields, const struct catalog_value *listing,
-		    const char *lang, const char *member_country,
-		    const struct catalog_value *details, struct catalog_licence_memory *memory);
+		    const char *lang, const struct node_brief_origin *origin,
+		    struct catalog_licence_memory *memory);
 
 /* Add the publisher that a web page shows, unless it is the member: publisher, publisher_lang and
  * publisher_value (of the facet; null if it has no name).  The member's details may be NULL. */
@@ -25,13 +38,15 @@ void node_brief_add_publisher(struct catalog_value **fields, const struct catalo
 			      const char *lang, const struct catalog_member *member,
 			      const struct catalog_value *details);
 
-/* Add the coverage that a row of a web page shows: [places: the codes of the facet, as in "KEUG"],
- * [locality: a city or district], [from], [to] (years).  The member's details may be NULL.
- * key identifies the listing in this snapshot (node_memo_key()). */
-void node_brief_add_origin(struct catalog_value **fields, const struct catalog_value *listing,
-			   const struct catalog_hash *key, const char *lang,
-			   const struct catalog_member *member,
-			   const struct catalog_value *details);
+/* The codes of the facet "place" as a new list; NULL when out of memory.  *ret_locality is a city
+ * or district, or NULL.  It does not borrow from the listing. */
+struct catalog_value *node_brief_place(const struct catalog_value *listing, const char *lang,
+				       const struct node_brief_origin *origin,
+				       const char **ret_locality);
+
+/* Add what else a row of a web page shows: [from], [to] (years) and formats. */
+void node_brief_add_row(struct catalog_value **fields, const struct catalog_value *listing,
+			const struct node_brief_origin *origin);
 
 /* Add the fields that only web pages show, from struct catalog_hit: [missing], [by_translation],
  * [matched], [other_members], [series: a key, as in like], [years: [{id, from, to}]].

@@ -143,7 +143,7 @@
  *          [semantic: "yes"; adds semantic: {used, pending}, and semantic: true to similar hits],
  *          [skip_tail, and with it partial: "no" for full matches only],
  *          [skip_labels], [skip_details: no snippet or countries; publisher as for_page],
- *          [for_page: fields of node_brief_add_origin(), _match()]} ->
+ *          [for_page: fields of node_brief_add_row(), _match()]} ->
  *          {total, [more: those with some of the words, which follow], offset, hits: [{member,
  *          member_title, id, title, title_lang, snippet|null, snippet_lang|null, entry, score,
  *          modified|null, publisher|null, licence|null (names), use: {value:

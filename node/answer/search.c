@@ -29,9 +29,8 @@
 #include "node/answer/display_case.h"
 #include "node/snippet.h"
 
-#define HIT_FIELDS 24 /* enough for most hits */
+#define HIT_FIELDS 28 /* enough for most hits */
 #define HIT_BYTES  1280
-#define DETECTED   200 /* bytes of a description that show its language */
 #define OPENING    600 /* bytes of a description in which a row looks for a translation */
 #define MEMBERS    16  /* whose details are cached */
 
@@ -49,6 +48,7 @@ struct search {
 		uint32_t log;
 		struct catalog_value *details; /* NULL: not read */
 	} members[MEMBERS];
+	bool marks_partial; /* not in the list of translations alone, which has no such kinds */
 	bool skip_labels;
 	bool skip_details; /* hits have no snippet or countries */
 };
@@ -200,26 +200,6 @@ static const struct catalog_value *details_of(struct search *search, uint32_t lo
 	return *details;
 }
 
-/* Whether a hit may get a snippet or a column.  A row has one reason, and these come last. */
-static bool may_quote(const struct search *search, const struct catalog_hit *hit)
-{
-	if (search->snippet == NULL)
-		return false;
-	return !search->query->for_page ||
-	       (hit->missing == NULL && !hit->translated && !hit->is_similar);
-}
-
-/* The stated or apparent language of a description; NULL if there is none. */
-static const char *language_of(const struct catalog_value *description, const char *lang)
-{
-	const char *tag = NULL, *text = catalog_listing_text(description, lang, &tag);
-
-	if (text == NULL || strcmp(tag, "und") != 0)
-		return tag;
-	return catalog_index_detect_tag(
-		(struct catalog_span){(const uint8_t *)text, strnlen(text, DETECTED)});
-}
-
 /* Add the title and the snippet.  Returns 0, -ENOMEM. */
 static int add_texts(struct search *search, const struct catalog_value *listing, bool quotes,
 		     struct catalog_value **fields)
@@ -232,9 +212,7 @@ static int add_texts(struct search *search, const struct catalog_value *listing,
 	int r = -ENOENT;
 
 	search->line.len = 0;
-	if (for_page && !quotes) /* a row may name the language instead */
-		tag = language_of(description, search->lang);
-	else if (quotes)
+	if (quotes)
 		r = node_snippet_beyond(search->snippet, description, for_page ? title : NULL,
 					search->lang, &search->line, &tag);
 	catalog_map_text(fields, "title", title);
@@ -285,21 +263,61 @@ static int read_hit(struct search *search, const struct catalog_hit *hit,
 	return r == -EBADMSG ? -EIO : r;
 }
 
+/* Add the fields that come from the listing's properties.  The result is the list of its places,
+ * which goes after the released fields; NULL if there is none to add. */
+static struct catalog_value *add_facts(struct search *search, const struct catalog_member *member,
+				       const struct catalog_value *listing, const struct catalog_hash *key,
+				       struct catalog_value **fields, const char **ret_locality)
+{
+	const struct catalog_value *details = details_of(search, member->index);
+	bool is_row = search->query->for_page || search->skip_details;
+	struct node_brief_origin origin;
+
+	if (!search->skip_details)
+		node_brief_read_origin(listing, key, member, details, &origin);
+	catalog_map_text(fields, "modified", modified_of(listing));
+	node_brief_add(fields, listing, search->lang, is_row ? NULL : &origin,
+		       search->snippet != NULL ? node_snippet_licences(search->snippet) : NULL);
+	add_usage(search, listing, fields);
+	if (is_row)
+		node_brief_add_publisher(fields, listing, search->lang, member, details);
+	if (search->skip_details)
+		return NULL;
+	if (is_row)
+		node_brief_add_row(fields, listing, &origin);
+	return node_brief_place(listing, search->lang, &origin, ret_locality);
+}
+
+static void add_match(const struct search *search, const struct catalog_hit *hit,
+		      struct catalog_value **fields)
+{
+	if (hit->like > 0)
+		catalog_map_value(fields, "like", like_of(hit));
+	catalog_map_bool(fields, "translated", hit->translated);
+	if (hit->is_similar)
+		catalog_map_bool(fields, "semantic", true);
+	if (hit->is_chosen && search->query->for_page)
+		catalog_map_bool(fields, "chosen", true);
+	if (hit->explanation != NULL)
+		catalog_map_text(fields, "explanation", hit->explanation);
+	if (hit->by_translation != NULL)
+		catalog_map_text(fields, "query_lang", search->query_lang);
+}
+
 static int add_hit(struct search *search, const struct catalog_hit *hit, struct catalog_value *hits)
 {
 	const struct catalog_member *member =
 		catalog_charter_member(search->options->charter, hit->log);
-	bool for_page = search->query->for_page, quotes = may_quote(search, hit);
+	bool for_page = search->query->for_page, quotes = search->snippet != NULL;
 	const struct catalog_value *listing;
 	struct catalog_entry entry;
-	struct catalog_value *fields, *copies = NULL;
-	struct catalog_hash key = {0};
+	struct catalog_value *fields, *place, *copies = NULL;
+	const char *locality = NULL;
+	struct catalog_hash key;
 	bool wants_column;
 	int r;
 
-	if (for_page || search->copies != NULL)
-		node_memo_key(search->txn, (uint64_t[]){hit->log, hit->index}, 2 * sizeof(uint64_t),
-			      &key);
+	node_memo_key(search->txn, (uint64_t[]){hit->log, hit->index}, 2 * sizeof(uint64_t), &key);
 	/* The index has listings of members alone. */
 	r = member != NULL ? read_hit(search, hit, &key, &entry, &listing, &copies) : -EIO;
 	if (r != 0)
@@ -312,40 +330,27 @@ static int add_hit(struct search *search, const struct catalog_hit *hit, struct 
 	catalog_map_count(&fields, "entry", hit->index);
 	if (!for_page)
 		catalog_map_value(&fields, "score", catalog_value_new_double(hit->score));
-	catalog_map_text(&fields, "modified", modified_of(listing));
-	node_brief_add(&fields, listing, search->lang,
-		       for_page || search->skip_details ? NULL : member->country, details_of(search, hit->log),
-		       search->snippet != NULL ? node_snippet_licences(search->snippet) : NULL);
-	if (for_page || search->skip_details)
-		node_brief_add_publisher(&fields, listing, search->lang, member, details_of(search, hit->log));
-	if (for_page)
-		node_brief_add_origin(&fields, listing, &key, search->lang, member,
-				      details_of(search, hit->log));
+	place = add_facts(search, member, listing, &key, &fields, &locality);
 	if (for_page && hit->by_translation != NULL)
 		add_opening(listing, search->lang, &fields);
-	add_usage(search, listing, &fields);
 	wants_column = quotes && !search->skip_details && search->query->text[0] != '\0' &&
 		       node_snippet_wants_column(search->snippet, listing, search->lang);
 	add_translations(search, entry.body, quotes, &fields);
 	if (wants_column)
 		add_column(search, entry.body, &fields);
-	if (hit->like > 0)
-		catalog_map_value(&fields, "like", like_of(hit));
-	catalog_map_bool(&fields, "translated", hit->translated);
-	if (hit->is_similar)
-		catalog_map_bool(&fields, "semantic", true);
-	if (hit->is_chosen && for_page)
-		catalog_map_bool(&fields, "chosen", true);
-	if (hit->explanation != NULL)
-		catalog_map_text(&fields, "explanation", hit->explanation);
+	add_match(search, hit, &fields);
 	if (!for_page)
 		node_evidence_fields(&fields, search->options->public_url, member->name, entry.id);
-	if (hit->by_translation != NULL)
-		catalog_map_text(&fields, "query_lang", search->query_lang);
 	if (r == 0 && for_page)
 		r = node_brief_add_match(search->txn, hit, &fields);
 	if (copies != NULL)
 		catalog_map_value(&fields, "copies", copies);
+	if (!search->skip_details) {
+		catalog_map_value(&fields, "place", place);
+		catalog_map_text(&fields, "locality", locality);
+	}
+	if (search->marks_partial)
+		catalog_map_bool(&fields, "partial_match", hit->is_partial);
 	if (r != 0) {
 		catalog_map_drop(&fields);
 		return r;
@@ -461,6 +466,23 @@ static void add_facets(const struct search *search, const struct catalog_found *
 	catalog_map_value(to, "facet_totals", r == 0 ? facet_totals(query, found) : NULL);
 }
 
+/* For a page with a filter by place, count the matches without one from members in that country. */
+static int add_unplaced(const struct search *search, struct catalog_found *found,
+			struct catalog_value **to)
+{
+	struct catalog_query query = *search->query;
+	uint64_t count;
+	int r;
+
+	if (!query.for_page || query.values[CATALOG_INDEX_FACET_PLACE] == NULL ||
+	    query.values[CATALOG_INDEX_FACET_COUNTRY] != NULL)
+		return 0;
+	query.values[CATALOG_INDEX_FACET_COUNTRY] = query.values[CATALOG_INDEX_FACET_PLACE];
+	r = catalog_index_left_out_count(search->txn, &query, CATALOG_INDEX_FACET_PLACE, found, &count);
+	catalog_map_count(to, "unplaced", count);
+	return r;
+}
+
 /* For each filter, how many matches it left out for stating nothing.  Later pages do not pay for it. */
 static int add_left_out(const struct search *search, struct catalog_found *found,
 			struct catalog_value **to)
@@ -480,7 +502,7 @@ static int add_left_out(const struct search *search, struct catalog_found *found
 		catalog_map_count(&fields, catalog_index_left_out_name(f), count);
 	}
 	catalog_map_value(to, "left_out", catalog_map_close(&fields, &counts) == 0 ? counts : NULL);
-	return r;
+	return r == 0 ? add_unplaced(search, found, to) : r;
 }
 
 static struct catalog_value *country_list(const char *codes)
@@ -497,7 +519,7 @@ static struct catalog_value *country_list(const char *codes)
 }
 
 /* The places and periods that were recognised in the query's text. */
-static struct catalog_value *understood_list(const char *text, const struct catalog_found *found)
+static struct catalog_value *understood_list(const struct catalog_query *query, const struct catalog_found *found)
 {
 	struct catalog_value *list = catalog_value_new_list();
 	int r = list == NULL ? -ENOMEM : 0;
@@ -507,12 +529,14 @@ static struct catalog_value *understood_list(const char *text, const struct cata
 		struct catalog_value *fields = catalog_map_new();
 
 		catalog_map_text(&fields, "kind", item->is_place ? "place" : "period");
-		catalog_map_text_n(&fields, "text", text + item->start, item->len);
+		catalog_map_text_n(&fields, "text", query->text + item->start, item->len);
 		if (item->is_place) {
 			catalog_map_text(&fields, "code", item->code);
 			catalog_map_value(&fields, "countries", country_list(item->countries));
 			catalog_map_text(&fields, "name", item->name);
 		}
+		if (query->for_page)
+			catalog_map_bool(&fields, "met", item->is_met);
 		if (item->from > 0)
 			catalog_map_count(&fields, "from", (uint64_t)item->from);
 		if (item->to > 0)
@@ -525,15 +549,35 @@ static struct catalog_value *understood_list(const char *text, const struct cata
 	return NULL;
 }
 
-/* Add the spelling correction, unless the words were translated and found listings.  others is NULL
- * if the search did not translate. */
-static void add_suggestion(const struct catalog_found *found,
+/* The search has included the corrected words, but its full matches may all be of the typed ones. */
+static bool finds_correction(const struct search *search, const struct catalog_found *found)
+{
+	struct catalog_query query = *search->query;
+	struct catalog_hit hit;
+	uint64_t total = 0;
+	size_t count;
+
+	if (found->total == 0 || (found->count > 0 && found->hits[0].translated))
+		return found->total > 0;
+	query.text = found->did_you_mean;
+	query.partial = CATALOG_QUERY_PARTIAL_NONE;
+	query.sort = CATALOG_QUERY_BY_ENTRY;
+	query.widen = NULL;
+	query.cursor = NULL;
+	query.offset = query.facets = 0;
+	query.limit = 1;
+	return catalog_index_search(search->txn, &query, &hit, &count, &total) == 0 && total > 0;
+}
+
+/* Add a spelling correction that has a full match, unless the typed words have translations.  others
+ * is NULL if the search did not translate. */
+static void add_suggestion(const struct search *search, const struct catalog_found *found,
 			   const struct node_translations *others, struct catalog_value **fields)
 {
 	const char *meant = found->did_you_mean;
 
-	if (meant != NULL &&
-	    (found->total == 0 || others == NULL || !node_translations_know(others, meant)))
+	if (meant != NULL && (others == NULL || !node_translations_know(others, meant)) &&
+	    finds_correction(search, found))
 		catalog_map_text(fields, "did_you_mean", meant);
 }
 
@@ -560,6 +604,7 @@ static int add_others(struct search *search, struct node_translations *others,
 	struct catalog_value *own;
 	int r = list == NULL ? -ENOMEM : node_translations_find(others, search->txn, first, &found);
 
+	search->marks_partial = false;
 	if (r == 0)
 		r = node_translations_text(others, &text);
 	if (r == 0) {
@@ -614,10 +659,10 @@ static int write_answer(struct search *search, struct node_search_semantic *sema
 	catalog_map_count(&fields, "offset", query->offset);
 	catalog_map_value(&fields, "hits", list);
 	r = add_left_out(search, found, &fields);
-	catalog_map_value(&fields, "understood", understood_list(query->text, found));
+	catalog_map_value(&fields, "understood", understood_list(query, found));
 	add_remarks(found, unindexed, &fields);
 	node_search_semantic_report(semantic, found, &fields);
-	add_suggestion(found, query->widen != NULL ? others : NULL, &fields);
+	add_suggestion(search, found, query->widen != NULL ? others : NULL, &fields);
 	if (query->facets != 0)
 		add_facets(search, found, &fields);
 	if (query->widen != NULL)
@@ -649,6 +694,7 @@ static int answer(const struct node_control_options *options, const struct catal
 	int r;
 
 	r = node_search_query_read(options, request, &asked, ret_error);
+	asked.query.for_reader = !asked.query.rarest;
 	if (r == 0)
 		r = node_translations_new(options, request, &asked.query, &others, ret_error);
 	asked.query.continues = !catalog_value_get_bool(request, "skip_tail");
@@ -661,6 +707,7 @@ static int answer(const struct node_control_options *options, const struct catal
 		return r;
 	}
 	search.query = &asked.query;
+	search.marks_partial = asked.query.for_reader;
 	search.query_lang = others->widen.question.language;
 	r = node_search_semantic_find(&semantic, search.txn, &found, &why);
 	r = r == -ENODATA ? 0 : r; /* nothing to translate, and nothing else was asked for */

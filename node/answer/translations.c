@@ -46,7 +46,7 @@ static void ask_for_others(struct node_translations *others, struct catalog_quer
 	query->postings_max = NODE_TRANSLATIONS_POSTINGS_MAX;
 	query->sort = CATALOG_QUERY_RELEVANCE;
 	query->facets = 0;
-	query->gather = false;
+	query->gather = query->for_reader = false;
 	query->cursor = NULL;
 }
 

@@ -3,7 +3,10 @@
 #include <ctype.h>
 #include <errno.h>
 #include <stdlib.h>
+#include <string.h>
+#include <unicode/uchar.h>
 
+#include "catalog/base/buffer.h"
 #include "catalog/base/utf8.h"
 
 int node_http_percent_byte(const char *text, size_t len)
@@ -33,4 +36,45 @@ int node_http_percent_decode(const char *text, size_t len, unsigned flags, char 
 	}
 	ret_text[out] = '\0';
 	return catalog_utf8_check(ret_text, out);
+}
+
+/* The length of the readable character whose escapes start text; 0 if there is none. */
+static size_t decode_readable(const char *text, char ret_bytes[4])
+{
+	uint32_t character = 0;
+	size_t count = 0;
+	int byte, len;
+
+	for (; count < 4 && (byte = node_http_percent_byte(text, strnlen(text, 3))) >= 0x80;
+	     text += 3)
+		ret_bytes[count++] = (char)byte;
+	len = count > 0 ? catalog_utf8_next(ret_bytes, count, &character) : 0;
+	return len > 0 &&
+			       (U_GET_GC_MASK((UChar32)character) &
+				(U_GC_L_MASK | U_GC_M_MASK | U_GC_ND_MASK)) != 0 &&
+			       !u_hasBinaryProperty((UChar32)character,
+						    UCHAR_DEFAULT_IGNORABLE_CODE_POINT)
+		       ? (size_t)len
+		       : 0;
+}
+
+int node_http_percent_display(const char *text, struct catalog_buffer *out)
+{
+	const char *path = NULL; /* of the link that text is in */
+	int r = catalog_buffer_reserve(out, strlen(text) + 1);
+
+	while (r == 0 && *text != '\0') {
+		char bytes[4];
+		size_t len;
+
+		if (*text == ' ')
+			path = NULL;
+		else if (path == NULL && strncmp(text, "://", 3) == 0)
+			path = text + 3 + strcspn(text + 3, "/ ");
+		len = path != NULL && text > path ? decode_readable(text, bytes) : 0;
+		r = len > 0 ? catalog_buffer_append(out, bytes, len)
+			    : catalog_buffer_append(out, text, 1);
+		text += len > 0 ? 3 * len : 1;
+	}
+	return r;
 }

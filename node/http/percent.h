@@ -14,4 +14,10 @@ int node_http_percent_byte(const char *text, size_t len);
  * start after it.  Returns 0, or -EBADMSG for an incomplete escape, a NUL or invalid UTF-8. */
 int node_http_percent_decode(const char *text, size_t len, unsigned flags, char *ret_text);
 
+/* Append text with readable web links: "https://a.example/%E6%B0%B4%20x" ends with "水%20x".  Only
+ * visible letters, marks and digits beyond ASCII are decoded, so a copied link still works and
+ * cannot hide or reverse anything.  Returns 0, -ENOMEM. */
+struct catalog_buffer;
+int node_http_percent_display(const char *text, struct catalog_buffer *out);
+
 #endif

@@ -2,6 +2,7 @@
 
 #include <assert.h>
 #include <errno.h>
+#include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -215,43 +216,14 @@ void node_http_reply_name(struct node_http_reply *reply, const char *member, con
 		reply->disposition[0] = '\0';
 }
 
-/* The style sheet within a page; empty for any other body.  Members' text cannot contain a tag. */
-static struct catalog_span find_style(const uint8_t *bytes, size_t len)
-{
-	static const char doctype[] = "<!DOCTYPE html>", open[] = "<style>";
-	const uint8_t *start = NULL, *end = NULL;
-
-	if (len > strlen(doctype) && memcmp(bytes, doctype, strlen(doctype)) == 0)
-		start = memmem(bytes, len, open, strlen(open));
-	if (start != NULL)
-		end = memchr(start + 1, '<', len - (size_t)(start + 1 - bytes));
-	return end != NULL ? (struct catalog_span){start, (size_t)(end - start)}
-			   : (struct catalog_span){bytes, 0};
-}
-
-/* The style sheet is half of a page.  Nobody outside this node chooses it, so a quick hash does. */
 void node_http_reply_tag(struct node_http_reply *reply, const void *bytes, size_t len)
 {
-	const uint8_t *body = len > 0 ? bytes : (const uint8_t *)"";
-	struct catalog_span style = find_style(body, len);
-	size_t before = (size_t)(style.bytes - body);
-	uint64_t of_style = catalog_hash_quick(style.bytes, style.len);
-	const struct catalog_span parts[] = {
-		{body, before},
-		{(const uint8_t *)&of_style, style.len > 0 ? sizeof of_style : 0},
-		{style.bytes + style.len, len - before - style.len}};
-	struct {
-		struct catalog_hash of_bytes;
-		char version[16];
-	} both = {0};
-	char hex[CATALOG_HASH_HEX_BYTES];
-	struct catalog_hash hash;
+	static const unsigned char version[crypto_generichash_KEYBYTES] = PACKAGE_VERSION;
+	unsigned char hash[16];
+	char hex[2 * sizeof hash + 1];
 
-	catalog_hash_of_parts(parts, 3, &both.of_bytes);
-	(void)snprintf(both.version, sizeof both.version, "%s", PACKAGE_VERSION); /* cut: fine */
-	catalog_hash_of(&both, sizeof both, &hash);
-	catalog_hash_to_hex(&hash, hex);
-	(void)snprintf(reply->etag, sizeof reply->etag, "\"%.32s\"", hex); /* it fits */
+	(void)crypto_generichash(hash, sizeof hash, bytes, len, version, sizeof version); /* valid sizes */
+	(void)snprintf(reply->etag, sizeof reply->etag, "\"%s\"", sodium_bin2hex(hex, sizeof hex, hash, sizeof hash)); /* it fits */
 }
 
 /* --- streams ------------------------------------------------------------------------------ */

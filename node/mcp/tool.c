@@ -81,10 +81,10 @@ static struct catalog_value *tell_use(const struct catalog_value *use)
 
 static struct catalog_value *tell_hits(const struct node_mcp *mcp, const struct catalog_value *hits)
 {
-	static const char *const kept[] = {"member",       "member_title", "id",      "title",
-					   "publisher",    "licence",      "formats", "countries",
-					   "temporal",     "modified",     "issued",  "usage",
-					   "usage_reason", "like",         "copies",  "column"};
+	static const char *const kept[] = {
+		"member",       "member_title", "id",       "title",    "publisher", "licence",
+		"formats",      "countries",    "temporal", "modified", "issued",    "usage",
+		"usage_reason", "like",         "copies",   "column",   "place",     "locality"};
 	struct catalog_value *list = catalog_value_new_list();
 
 	for (size_t i = 0; i < catalog_value_count(hits) && list != NULL; i++) {
@@ -95,6 +95,8 @@ static struct catalog_value *tell_hits(const struct node_mcp *mcp, const struct 
 		fields = catalog_map_new();
 		for (size_t k = 0; k < sizeof kept / sizeof *kept; k++)
 			node_mcp_response_copy(&fields, hit, kept[k]);
+		if (catalog_value_get_bool(hit, "partial_match"))
+			catalog_map_bool(&fields, "partial_match", true);
 		if (catalog_value_get_bool(hit, "translated"))
 			catalog_map_bool(&fields, "translated", true);
 		if (catalog_value_get_bool(hit, "semantic")) {
@@ -646,7 +648,9 @@ static const struct node_mcp_tool tools[] = {
 	 "Search the datasets of all members by keywords and filters. Results are sorted by "
 	 "relevance and include the publisher and reuse terms. Places and periods in q raise "
 	 "matching datasets but do not filter; understood lists them. total counts full matches, "
-	 "and more the partial matches that follow. A result with translated matched through a "
+	 "and more the partial matches that follow, which have partial_match. place has the "
+	 "countries "
+	 "that the data covers. A result with translated matched through a "
 	 "translation or synonym. A result with semantic is only similar in meaning, and may be "
 	 "unrelated. left_out counts the matches that each filter excluded because "
 	 "they state no value. Pass the member and id of a result to get_dataset for full details.",

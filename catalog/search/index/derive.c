@@ -282,3 +282,29 @@ size_t catalog_index_derive_sectors(const struct catalog_value *listing, const c
 	drop_lone_hints(listing, of_member, &scores);
 	return add_sector(ret_names, 0, best_sector(scores.all, TITLE_FACTOR - 1));
 }
+
+unsigned catalog_index_derive_evidence(const struct catalog_value *listing, const char *sector)
+{
+	const struct catalog_value *themes = catalog_value_get(listing, "theme");
+	struct catalog_topic_scores title = {0}, keywords = {0};
+	bool is_theme = false;
+	size_t at = 0;
+
+	while (strcmp(catalog_theme_industry(at)->name, sector) != 0)
+		at++;
+	score_texts(catalog_value_get(listing, "title"), 1, &title);
+	if (title.clear[at] == 0)
+		return 0;
+	for (size_t i = 0; i < catalog_value_count(themes) && !is_theme; i++) {
+		struct catalog_span text = span_of(catalog_value_at(themes, i, NULL));
+		struct catalog_span tail = catalog_url_tail((const char *)text.bytes, text.len);
+		struct catalog_theme found[CATALOG_THEME_PARTS_MAX];
+		size_t parts = catalog_theme_find_all((const char *)tail.bytes, tail.len, found);
+
+		for (size_t k = 0; k < parts; k++)
+			is_theme |=
+				found[k].industry != NULL && strcmp(found[k].industry, sector) == 0;
+	}
+	score_texts(catalog_value_get(listing, "keyword"), 1, &keywords);
+	return 1U + is_theme + (keywords.clear[at] > 0);
+}

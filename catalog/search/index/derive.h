@@ -43,4 +43,12 @@ const char *catalog_index_derive_default(struct catalog_index_derive_places *pla
 size_t catalog_index_derive_sectors(const struct catalog_value *listing, const char *member_sector,
 				    const char *ret_names[CATALOG_THEME_INDUSTRIES]);
 
+/* The evidence for one of a listing's sectors: 0 unless the title has a clear term for it, and then
+ * 1, plus 1 if a theme agrees, plus 1 if a keyword does. */
+#define CATALOG_INDEX_DERIVE_EVIDENCE_MAX 3
+unsigned catalog_index_derive_evidence(const struct catalog_value *listing, const char *sector);
+
+/* The filter value of the listings with exactly this evidence for a sector; a printf format. */
+#define CATALOG_INDEX_DERIVE_EVIDENCE "evidence://%u/%.*s"
+
 #endif

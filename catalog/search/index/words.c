@@ -3,6 +3,7 @@
 
 #include <assert.h>
 #include <errno.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -506,6 +507,19 @@ bool catalog_index_words_are_stale(const struct catalog_index_words *words,
 	       strcmp(words->member_sector, member->sector) != 0;
 }
 
+static int add_sector(struct catalog_index_words *words, const struct catalog_value *listing,
+		      const char *sector)
+{
+	unsigned evidence = catalog_index_derive_evidence(listing, sector);
+	char value[CATALOG_INDEX_FACET_INDUSTRY_BYTES];
+	int r = each_value(words, CATALOG_INDEX_FACET_INDUSTRY, sector, strlen(sector));
+
+	if (r != 0 || evidence == 0)
+		return r;
+	(void)snprintf(value, sizeof value, CATALOG_INDEX_DERIVE_EVIDENCE, evidence, (int)strlen(sector), sector); /* it fits */
+	return each_value(words, CATALOG_INDEX_FACET_THEME_URL, value, strlen(value));
+}
+
 /* What the titles say in place of what the listing does not state. */
 static int add_derived(struct catalog_index_words *words, const struct catalog_member *member,
 		       const struct catalog_value *listing)
@@ -532,7 +546,7 @@ static int add_derived(struct catalog_index_words *words, const struct catalog_m
 			r = each_value(words, CATALOG_INDEX_FACET_COUNTRY, places.codes[i], 2);
 	}
 	for (size_t i = 0; r == 0 && i < sector_count; i++)
-		r = each_value(words, CATALOG_INDEX_FACET_INDUSTRY, sectors[i], strlen(sectors[i]));
+		r = add_sector(words, listing, sectors[i]);
 	return r;
 }
 

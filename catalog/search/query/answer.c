@@ -32,8 +32,7 @@ static int explain_leaf(const struct catalog_index_plan *plan,
 		leaf->meant > 0 ? &plan->terms[leaf->first + leaf->meant] : &none;
 	int r = catalog_buffer_print(buffer, "%s %.3f (%s\"%.*s\"", plus, (double)gives,
 				     leaf->title				     ? "whole title "
-				     : leaf->kind == CATALOG_INDEX_LEAF_VALUE ? "format "
-									      : "",
+				     : leaf->kind != CATALOG_INDEX_LEAF_VALUE ? "" : leaf->facet == CATALOG_INDEX_FACET_FORMAT ? "format " : "sector ",
 				     (int)typed.len,
 				     (const char *)typed.bytes);
 

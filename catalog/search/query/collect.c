@@ -41,7 +41,7 @@ void catalog_index_collect_newest(struct catalog_index_search *search,
 			}
 			hit.translated =
 				grades != NULL && has(grades->translated, hit.slot - start);
-			if (search->query->for_page)
+			if (search->query->for_reader)
 				catalog_index_missing_note(search, &hit);
 			catalog_index_best_keep(&search->best, &hit);
 			left--;
@@ -240,7 +240,7 @@ static bool offer(struct catalog_index_search *search, struct catalog_index_hit 
 		return false;
 	if (search->query->least > 0 && is_poor(search, hit))
 		return false;
-	if (search->query->for_page || search->places != NULL)
+	if (search->query->for_reader || search->places != NULL)
 		catalog_index_missing_note(search, hit);
 	return catalog_index_best_keep(&search->best, hit);
 }

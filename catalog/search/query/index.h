@@ -75,8 +75,11 @@ struct catalog_query {
 	bool recognise;      /* places and periods in the text (catalog/search/query/concept.h) */
 	bool anywhere;       /* stems count in listings of every language: to compare totals */
 	bool gather;         /* by relevance: of listings with one title only the best is a hit */
-	bool for_page;       /* gather series in any order, prefer the reader's language among
-				translations, and describe how each hit matched */
+	bool for_reader;     /* the order of relevance that people get: translations count nearly as
+				typed words, most in the reader's language; with `continues`, all
+				full matches come first, and `more` is exact on every page */
+	bool for_page;       /* the same in any order; also gather series, let members take turns,
+				and describe how each hit matched */
 	uint32_t title;      /* only those with this title or series (catalog_hit); 0: any */
 	uint8_t unstated;    /* 1 + a filter to replace (catalog/search/query/left_out.h); 0: none */
 	bool rarest;         /* match any of the rarest words only (catalog/search/query/relax.h) */
@@ -123,6 +126,7 @@ struct catalog_hit {
 	uint64_t like;     /* how many others with this title match, if they are gathered */
 	char *explanation; /* NULL if it was not asked for */
 	bool translated;   /* a word matched only through a translation or synonym */
+	bool is_partial;   /* it lacks a word, place or period; only with for_reader or for_page */
 	bool is_chosen;    /* one of the first hits of a semantic search */
 	bool is_similar;   /* chosen for its vector alone; its score is 0 */
 	/* The rest is set only with for_page.  For a hit of a series, title is the series. */
@@ -142,6 +146,7 @@ struct catalog_hit {
 #define CATALOG_INDEX_UNDERSTOOD_MAX 8
 struct catalog_understood {
 	bool is_place;
+	bool is_met;       /* by a full or partial match */
 	size_t start, len; /* bytes of the query's text */
 	char code[48];     /* of a place (catalog/search/mention/place.h) */
 	char name[128];    /* in English */

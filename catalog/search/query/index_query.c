@@ -134,6 +134,9 @@ static void add_found(struct catalog_index_search *search, const uint64_t *bits,
 	for (size_t i = 0; i < WINDOW_WORDS; i++)
 		both[i] &= ~grades->translated[i];
 	search->as_typed += catalog_index_bits_count(both);
+	for (size_t k = 0; k < search->found->understood_count; k++)
+		for (size_t i = 0; i < WINDOW_WORDS && !search->found->understood[k].is_met; i++)
+			search->found->understood[k].is_met = (bits[i] & grades->met[k][i]) != 0;
 }
 
 /* Count and rank what matches in a window, and count its facets. */
@@ -165,7 +168,7 @@ static int take_window(struct catalog_index_search *search,
 	if (r != 0 || (search->query->facets & facets) == 0 ||
 	    search->doing != CATALOG_INDEX_SEARCH_RANK)
 		return r;
-	if (!search->is_one_list && (search->relaxed || search->plan->concepts.count > 0))
+	if (search->relaxed || search->plan->concepts.count > 0)
 		return catalog_index_facet_filter_count(search, segment, window, facets, bits);
 	return catalog_index_tally_window(&search->tally, facets,
 					  &search->state.segments[segment->at], window, slots, count);
@@ -394,7 +397,7 @@ static bool gathers(const struct catalog_index_search *search)
 	const struct catalog_query *query = search->query;
 
 	return query->gather && query->title == 0 &&
-	       (query->for_page || (query->sort == CATALOG_QUERY_RELEVANCE && !is_flat(search)));
+	       (query->for_page || (query->sort == CATALOG_QUERY_RELEVANCE && query->text[0] != '\0' && !is_flat(search)));
 }
 
 /* Rank the matches after the cursor, without the titles of earlier pages. */
@@ -456,7 +459,7 @@ static int find(struct catalog_index_search *search, const char **ret_why)
 		search->prefers_latest = catalog_index_results_prefers_latest(search);
 		search->best.spare = 0;
 		search->best.titles = calloc(search->best.room, sizeof *search->best.titles);
-		r = search->best.titles == NULL ? -ENOMEM : catalog_index_mix_open(search);
+		r = search->best.titles == NULL ? -ENOMEM : is_flat(search) ? catalog_index_mix_open(search) : 0;
 	}
 	if (r == 0)
 		r = rank(search);
@@ -525,11 +528,11 @@ static int open_search(struct catalog_index_search *search, bool is_semantic)
 	if (best->hits == NULL || (search->question = new_question()) == NULL)
 		return -ENOMEM;
 	search->plan = &search->question->plan;
-	/* A cursor continues the kind of list that it came from, such as that of the API. */
-	search->is_one_list = query->for_page && query->lenient && query->least <= 0 &&
+	/* A cursor continues the kind of list that it came from. */
+	search->is_one_list = (query->for_page || (query->for_reader && query->continues && query->sort == CATALOG_QUERY_RELEVANCE)) && query->lenient && query->least <= 0 &&
 			      query->partial == CATALOG_QUERY_PARTIAL_BY_ORDER &&
 			      (search->from == NULL || search->from->is_one_list);
-	search->question->raises_translations = search->is_one_list;
+	search->question->raises_translations = search->is_one_list || (query->for_reader && !query->continues);
 	return 0;
 }
 
@@ -569,6 +572,7 @@ int catalog_index_query_run(struct catalog_txn *txn, const struct catalog_query 
 	int r;
 
 	*ret_why = "";
+	words.for_reader |= query->for_page;
 	if (query->limit < 1 || query->limit > CATALOG_INDEX_HITS_MAX ||
 	    query->offset > CATALOG_INDEX_WINDOW_MAX - query->limit) {
 		*ret_why = "only the first 10,000 results are available by offset; use a cursor "

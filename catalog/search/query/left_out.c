@@ -165,7 +165,7 @@ int catalog_index_left_out_count(struct catalog_txn *txn, const struct catalog_q
 	counting.sort = CATALOG_QUERY_BY_ENTRY; /* the cheapest */
 	counting.facets = 0;
 	counting.cursor = NULL;
-	counting.explain = counting.gather = counting.for_page = false;
+	counting.explain = counting.gather = counting.for_page = counting.for_reader = false;
 	counting.offset = 0;
 	counting.limit = 1;
 	counting.least = 0;

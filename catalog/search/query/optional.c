@@ -1,9 +1,11 @@
 #include "catalog/search/query/optional.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "catalog/base/wordlist.h"
+#include "catalog/search/index/derive.h"
 #include "catalog/search/query/filter.h"
 #include "catalog/search/query/plan_builder.h"
 
@@ -86,27 +88,64 @@ static float rarity_of(const struct catalog_index_plan *plan, uint16_t nth)
 	return most;
 }
 
-/* Add an optional condition after the node of a format's name, which scores listings in it. */
-static int prefer(struct catalog_index_prepared *question, uint16_t word, const char *formats,
-		  float rarity)
+/* Add an optional condition after a node, which scores the listings with one of its values. Returns
+ * NULL if the query is too long to have a preference. */
+static struct catalog_index_leaf *add_preference(struct catalog_index_plan *plan, uint16_t after,
+						 const char *text, float rarity)
 {
-	struct catalog_index_plan *plan = &question->plan;
 	struct catalog_index_plan_builder maker = {.plan = plan};
 	struct catalog_index_leaf *leaf;
 	uint16_t node;
 
 	if (catalog_index_plan_builder_leaf(&maker, CATALOG_INDEX_LEAF_VALUE, &node, &leaf) != 0)
-		return 0; /* too long a query has no preference */
-	leaf->facet = CATALOG_INDEX_FACET_FORMAT;
+		return NULL;
 	leaf->scored = leaf->small = true;
 	leaf->rarity = rarity;
-	leaf->text = formats;
-	leaf->text_len = strlen(formats);
+	leaf->text = text;
+	leaf->text_len = strlen(text);
 	plan->nodes[node].optional = true;
-	plan->nodes[node].next = plan->nodes[word].next;
-	plan->nodes[word].next = node;
+	plan->nodes[node].next = plan->nodes[after].next;
+	plan->nodes[after].next = node;
+	return leaf;
+}
+
+static int prefer(struct catalog_index_prepared *question, uint16_t word, const char *formats,
+		  float rarity)
+{
+	struct catalog_index_leaf *leaf = add_preference(&question->plan, word, formats, rarity);
+
+	if (leaf == NULL)
+		return 0;
+	leaf->facet = CATALOG_INDEX_FACET_FORMAT;
 	return catalog_index_filter_read(question->txn, question->state, question->text,
 					 leaf->facet, formats, leaf->text_len, &leaf->values);
+}
+
+/* Sectors are estimates, so a list of one starts with the strongest evidence. */
+static int prefer_evidence(struct catalog_index_prepared *question, const char *sectors)
+{
+	struct catalog_index_plan *plan = &question->plan;
+	int r = 0;
+
+	for (unsigned evidence = 1; r == 0 && evidence <= CATALOG_INDEX_DERIVE_EVIDENCE_MAX;
+	     evidence++) {
+		struct catalog_index_leaf *leaf = add_preference(
+			plan, plan->nodes[plan->root].child, sectors, (float)evidence);
+
+		for (const char *at = sectors; r == 0 && leaf != NULL && *at != '\0';) {
+			size_t len = strcspn(at, "\n");
+			char value[CATALOG_INDEX_FACET_INDUSTRY_BYTES];
+
+			(void)snprintf(value, sizeof value, CATALOG_INDEX_DERIVE_EVIDENCE, evidence,
+				       (int)len, at);
+			leaf->facet = CATALOG_INDEX_FACET_THEME_URL;
+			r = catalog_index_filter_read(question->txn, question->state,
+						      question->text, leaf->facet, value,
+						      strlen(value), &leaf->values);
+			at += len + (at[len] == '\n');
+		}
+	}
+	return r;
 }
 
 int catalog_index_optional_mark(struct catalog_index_prepared *question)
@@ -115,9 +154,13 @@ int catalog_index_optional_mark(struct catalog_index_prepared *question)
 	struct catalog_index_plan *plan = &question->plan;
 	uint16_t first = plan->nodes[plan->root].child;
 	bool has_format = false;
+	const struct catalog_query *query = question->query;
 	float topic = 0;
 	int r = 0;
 
+	if (query->text[0] == '\0' && query->values[CATALOG_INDEX_FACET_INDUSTRY] != NULL &&
+	    query->for_reader && query->sort == CATALOG_QUERY_RELEVANCE)
+		return prefer_evidence(question, query->values[CATALOG_INDEX_FACET_INDUSTRY]);
 	for (uint16_t at = first; at != NONE; at = plan->nodes[at].next) {
 		find_terms(plan, at, entries);
 		if (entries[at] == NULL)

@@ -84,6 +84,7 @@ static int give_hit(struct catalog_index_search *search, const struct catalog_in
 	ret_hit->score = hit->key;
 	ret_hit->title = hit->title;
 	ret_hit->translated = hit->translated;
+	ret_hit->is_partial = hit->missing != 0;
 	if (search->query->for_page)
 		r = describe(search, hit, ret_hit);
 	if (r == 0 && search->query->explain && ret_hit->is_similar) {
@@ -294,7 +295,6 @@ int catalog_index_results_fill(struct catalog_index_search *search)
 	return catalog_index_answer_usage(
 		search->txn, search->query->usage, search->tally.counts[CATALOG_INDEX_FACET_POLICY],
 		search->state.values[CATALOG_INDEX_FACET_POLICY],
-		search->found->total > 0 && !search->is_one_list ? search->found->total
-								 : search->all,
+		search->found->total > 0 ? search->found->total : search->all,
 		search->found->usage);
 }

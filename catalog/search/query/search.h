@@ -43,7 +43,7 @@ struct catalog_index_search {
 	uint32_t bound;                    /* documents from this one on are ignored */
 	bool flat;                         /* unscored: ordered by entry only */
 	bool relaxed;
-	/* The list of a results page: one pass finds and counts everything that has a word, and in
+	/* The list that people get: one pass finds and counts everything that has a word, and in
 	 * every order all full matches precede all partial ones.  It has no tail. */
 	bool is_one_list;
 	bool prefers_latest; /* a series is shown as its latest full match, not its best */

@@ -328,7 +328,7 @@ static int add_chosen(struct page *page)
 		}
 		page->order[page->count++] = at;
 	}
-	/* A results page counts every match, however far down, so none may be called similar. */
+	/* The list counts every match, however far down, so none may be called similar. */
 	query.sieve = keep_chosen;
 	query.sieve_arg = page;
 	query.gather = false;
@@ -404,8 +404,8 @@ static int keep_page(const struct page *page)
 	return 0;
 }
 
-/* A results page puts even weak full matches first, where they would displace better candidates.
- * It therefore takes the choice of an ordinary search, whose cursor records it. */
+/* The list for readers puts even weak full matches first, where they would displace better
+ * candidates. It therefore takes the choice of an ordinary search, whose cursor records it. */
 static int choose(struct page *page, const struct catalog_index_admission *admission)
 {
 	struct catalog_query query = *page->search->query;

@@ -705,7 +705,7 @@ int catalog_words_expand_plan(void *arg, struct catalog_index_prepared *question
 	plan->concepts.reader =
 		question->query->lang != NULL ? question->query->languages : english;
 	plan->concepts.has_reader =
-		question->query->for_page &&
+		question->query->for_reader &&
 		(plan->concepts.reader != english || strcmp(widen->question.language, "en") != 0);
 	if (question->query->values[CATALOG_INDEX_FACET_LANGUAGE] != NULL) {
 		plan->concepts.promotes = true;

@@ -150,6 +150,8 @@ static const struct {
 	{"/api/action/", "200", "application/javascript", NULL},
 	{"/api/action/", "default", "application/json", NULL},
 	{"/dataset/", "303", NULL, "A redirect to the listing's page"},
+	{"/assets/", "200", "text/css", NULL},
+	{"/assets/", "200", "text/javascript", NULL},
 	{"/dataset/", "default", "text/html", NULL},
 	{"/link", "101", NULL, "The connection is now a WebSocket"},
 	{"/listing/", "default", "text/html", NULL},

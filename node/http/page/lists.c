@@ -16,7 +16,7 @@
 #include "node/http/api/search.h"
 #include "node/http/export/item.h"
 
-#define COLUMNS      13
+#define COLUMNS      16
 #define STEP_BYTES   ((size_t)64 * 1024) /* written with one snapshot, or one longer hit */
 #define LIMIT_DIGITS 9
 #define BOM          "\xef\xbb\xbf" /* U+FEFF */
@@ -105,8 +105,9 @@ static int join_licences(const char *brief, const struct catalog_value *listing,
 static int put_header(const struct node_http_request *request, struct catalog_buffer *csv)
 {
 	static const char *const titles[COLUMNS] = {
-		"title", "publisher", "country", "licence", "formats", "changed",      "url",
-		"use",   "member",    "id",      "doi",     "files",   "files_omitted"};
+		"title",         "publisher", "country",  "licence",      "formats", "changed",
+		"url",           "use",       "member",   "id",           "doi",     "files",
+		"files_omitted", "place",     "locality", "partial_match"};
 	int r = 0;
 
 	/* CKAN's dumps have the same parameter: programs want no mark, Excel does. */
@@ -120,7 +121,7 @@ static int put_row(struct saving *saving, const struct catalog_value *hit,
 {
 	const char *publisher = catalog_value_get_text(hit, "publisher");
 	struct catalog_buffer url = {0}, countries = {0}, formats = {0}, files = {0},
-			      licences = {0};
+			      licences = {0}, place = {0};
 	char day[sizeof "2024-05-01"]; /* one form in the column: spreadsheets and pandas know it */
 	char doi[CATALOG_EXPORT_FACTS_DOI_BYTES], number[24];
 	size_t omitted = 0;
@@ -129,6 +130,8 @@ static int put_row(struct saving *saving, const struct catalog_value *hit,
 
 	if (r == 0)
 		r = join(catalog_value_get(hit, "countries"), &countries);
+	if (r == 0)
+		r = join(catalog_value_get(hit, "place"), &place);
 	if (r == 0)
 		r = join(catalog_value_get(hit, "formats"), &formats);
 	if (r == 0)
@@ -152,11 +155,15 @@ static int put_row(struct saving *saving, const struct catalog_value *hit,
 			item->item.id,
 			catalog_export_facts_doi(&item->item, doi) ? doi : NULL,
 			(const char *)files.bytes,
-			number};
+			number,
+			(const char *)place.bytes,
+			catalog_value_get_text(hit, "locality"),
+			catalog_value_get_bool(hit, "partial_match") ? "true" : "false"};
 
 		r = catalog_csv_row(cells, COLUMNS, CATALOG_CSV_QUOTE_ALL, &saving->text);
 	}
 	catalog_buffer_close(&countries);
+	catalog_buffer_close(&place);
 	catalog_buffer_close(&formats);
 	catalog_buffer_close(&files);
 	catalog_buffer_close(&licences);

@@ -29,8 +29,8 @@ struct node_locale_name {
 	char key[KEY_BYTES], name[NODE_LOCALE_NAME_BYTES];
 };
 
-enum date { YEAR, MONTH, DAY, MOMENT };
-_Static_assert(MOMENT + 1 == NODE_LOCALE_DATES, "a formatter for each kind of date");
+enum date { YEAR, MONTH, DAY, MOMENT, SHORT_DAY };
+_Static_assert(SHORT_DAY + 1 == NODE_LOCALE_DATES, "a formatter for each kind of date");
 
 void node_locale_init(struct node_locale *locale, const char *tag)
 {
@@ -43,6 +43,9 @@ void node_locale_init(struct node_locale *locale, const char *tag)
 				  sizeof locale->id, NULL, &status);
 	if (U_SUCCESS(status))
 		(void)uloc_setKeywordValue("calendar", "gregorian", locale->id, sizeof locale->id,
+					   &status);
+	if (U_SUCCESS(status)) /* as in the titles, ids and licences beside our numbers */
+		(void)uloc_setKeywordValue("numbers", "latn", locale->id, sizeof locale->id,
 					   &status);
 	if (U_FAILURE(status) || status == U_STRING_NOT_TERMINATED_WARNING)
 		memcpy(locale->id, "en", 3);
@@ -212,8 +215,11 @@ static void use_iso_calendar(const struct node_locale *locale, UDateFormat *form
 
 static void *open_date(const struct node_locale *locale, enum date kind)
 {
-	static const UChar *const skeletons[] = {
-		[YEAR] = u"y", [MONTH] = u"yMMMM", [DAY] = u"yMMMMd", [MOMENT] = u"yMMMMdHmz"};
+	static const UChar *const skeletons[] = {[YEAR] = u"y",
+						 [MONTH] = u"yMMMM",
+						 [DAY] = u"yMMMMd",
+						 [MOMENT] = u"yMMMMdHmz",
+						 [SHORT_DAY] = u"yMMMd"};
 	static const UChar utc[] = u"UTC";
 	UErrorCode status = U_ZERO_ERROR;
 	UDateTimePatternGenerator *patterns = udatpg_open(locale->id, &status);
@@ -231,8 +237,9 @@ static void *open_date(const struct node_locale *locale, enum date kind)
 	return format;
 }
 
-int node_locale_date(struct node_locale *locale, const char *date, bool with_time,
-		     struct catalog_buffer *text)
+/* A whole date is written as DAY or SHORT_DAY, or as MOMENT if it also has a time. */
+static int format_date(struct node_locale *locale, const char *date, enum date wanted,
+		       struct catalog_buffer *text)
 {
 	UErrorCode status = U_ZERO_ERROR;
 	UChar written[TEXT_MAX];
@@ -240,8 +247,8 @@ int node_locale_date(struct node_locale *locale, const char *date, bool with_tim
 	int kind = read_date(date, &time_s);
 	int32_t len;
 
-	if (kind == MOMENT && !with_time)
-		kind = DAY;
+	if (kind >= DAY && wanted != MOMENT)
+		kind = (int)wanted;
 	if (kind >= 0 && locale->dates[kind] == NULL)
 		locale->dates[kind] = open_date(locale, (enum date)kind);
 	if (kind < 0 || locale->dates[kind] == NULL)
@@ -250,6 +257,18 @@ int node_locale_date(struct node_locale *locale, const char *date, bool with_tim
 			  &status);
 	return U_FAILURE(status) ? catalog_buffer_append(text, date, strlen(date))
 				 : append(written, len, text);
+}
+
+int node_locale_date(struct node_locale *locale, const char *date, bool with_time,
+		     struct catalog_buffer *text)
+{
+	return format_date(locale, date, with_time ? MOMENT : DAY, text);
+}
+
+int node_locale_short_date(struct node_locale *locale, const char *date,
+			   struct catalog_buffer *text)
+{
+	return format_date(locale, date, SHORT_DAY, text);
 }
 
 /* The number of calendar years or months since 1900. */

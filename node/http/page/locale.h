@@ -15,7 +15,7 @@
 #include "catalog/base/buffer.h"
 
 #define NODE_LOCALE_NAME_BYTES 160
-#define NODE_LOCALE_DATES      4 /* year, month, day, timestamp */
+#define NODE_LOCALE_DATES      5 /* year, month, day, timestamp */
 #define NODE_LOCALE_SIZES      6 /* bytes to petabytes */
 
 struct node_locale {
@@ -51,6 +51,9 @@ int node_locale_bytes(struct node_locale *locale, int64_t bytes, struct catalog_
  * adds the time of day in UTC. */
 int node_locale_date(struct node_locale *locale, const char *date, bool with_time,
 		     struct catalog_buffer *text);
+/* The same without a time, and with the short name of the month. */
+int node_locale_short_date(struct node_locale *locale, const char *date,
+			   struct catalog_buffer *text);
 
 /* Format a date relative to now_s: "14 months ago". */
 int node_locale_ago(struct node_locale *locale, const char *date, int64_t now_s,

@@ -5,75 +5,51 @@
 #include <string.h>
 #include <time.h>
 
-#include <sodium.h>
-
 #include "catalog/model/listing.h"
 #include "node/branding/branding.h"
 #include "node/http/page/form.h"
 #include "node/http/page/join.h"
-#include "node/http/page/assets/embedded.h"
 #include "node/http/page/template.h"
+#include "node/http/percent.h"
 
 /* --- policy ------------------------------------------------------------------------------- */
 
-/* The base64 of the SHA-256 of a text and its continuation, as a policy has it. */
-#define HASH_BYTES                                                                                 \
-	sodium_base64_ENCODED_LEN(crypto_hash_sha256_BYTES, sodium_base64_VARIANT_ORIGINAL)
-static void hash_text(const char *text, const char *more, char ret_base64[HASH_BYTES])
-{
-	unsigned char hash[crypto_hash_sha256_BYTES];
-	crypto_hash_sha256_state state;
-
-	(void)crypto_hash_sha256_init(&state); /* none of these can fail */
-	(void)crypto_hash_sha256_update(&state, (const unsigned char *)text, strlen(text));
-	(void)crypto_hash_sha256_update(&state, (const unsigned char *)more, strlen(more));
-	(void)crypto_hash_sha256_final(&state, hash);
-	(void)sodium_bin2base64(ret_base64, HASH_BYTES, hash, sizeof hash,
-				sodium_base64_VARIANT_ORIGINAL);
-}
-
-static void write_policy(const char *style_text, const char *more_style, const char *script_text,
-			 const char *origins, char *ret_policy)
+static void write_policy(const char *accent, struct node_asset *script, const char *origins,
+			 char *ret_policy)
 {
 	size_t room = NODE_PAGE_POLICY_BYTES + strlen(origins);
-	char style[HASH_BYTES], script[HASH_BYTES];
+	char style[NODE_ASSET_HASH_BYTES] = "";
 	int n;
 
-	hash_text(style_text, more_style, style);
-	hash_text(script_text, "", script);
+	if (accent[0] != '\0')
+		node_asset_hash(accent, style);
 	n = snprintf(ret_policy, room,
-		     "default-src 'none'; style-src 'sha256-%s'; script-src 'sha256-%s'; "
+		     "default-src 'none'; style-src 'self%s%s'; script-src '%s'; "
 		     "connect-src 'self'%s; img-src 'self' data:; form-action 'self'; "
 		     "base-uri 'none'; frame-ancestors 'none'",
-		     style, script, origins);
+		     accent[0] != '\0' ? "' '" : "", style, node_asset_prepare(script)->hash,
+		     origins);
 	assert(n > 0 && (size_t)n < room);
 	(void)n;
 }
 
 void node_page_policy(const struct node_branding *branding, char ret_policy[NODE_PAGE_POLICY_BYTES])
 {
-	write_policy(node_embedded_style, branding != NULL ? branding->style : "",
-		     node_embedded_script, "", ret_policy);
+	write_policy(branding != NULL ? branding->style : "", &node_asset_script, "", ret_policy);
 }
 
-void node_page_policy_for(const char *style_text, const char *script_text,
-			  char ret_policy[NODE_PAGE_POLICY_BYTES])
+void node_page_policy_for(struct node_asset *script, char ret_policy[NODE_PAGE_POLICY_BYTES])
 {
-	write_policy(style_text, "", script_text, "", ret_policy);
+	write_policy("", script, "", ret_policy);
 }
 
-void node_page_use_script(struct node_page *page, const char *script, const char *origins,
-			  struct catalog_buffer *policy)
+void node_page_allow(struct node_page *page, const char *origins, struct catalog_buffer *policy)
 {
-	const struct node_branding *branding = page->reader.branding;
-
-	page->script = script;
 	if (catalog_buffer_reserve(policy, NODE_PAGE_POLICY_BYTES + strlen(origins)) != 0) {
 		node_view_fail(page->view);
 		return;
 	}
-	write_policy(node_embedded_style, branding != NULL ? branding->style : "", script, origins,
-		     (char *)policy->bytes);
+	write_policy(page->accent, page->script, origins, (char *)policy->bytes);
 	policy->len = strlen((const char *)policy->bytes) + 1;
 }
 
@@ -85,8 +61,13 @@ void node_page_open(struct node_page *page, const struct node_page_reader *reade
 	const struct node_http_request *request = reader->request;
 	char tag[NODE_WORDS_TAG_BYTES], first[NODE_HTTP_REQUEST_LANG_BYTES];
 
-	*page = (struct node_page){
-		.html = {.buffer = buffer}, .reader = *reader, .now_s = (int64_t)time(NULL)};
+	*page = (struct node_page){.html = {.buffer = buffer},
+				   .reader = *reader,
+				   .now_s = (int64_t)time(NULL),
+				   .style = &node_asset_style,
+				   .script = &node_asset_script,
+				   .accent =
+					   reader->branding != NULL ? reader->branding->style : ""};
 	page->view = node_view_root(&page->arena);
 	page->lang = request != NULL ? node_http_request_parameter(request, "lang") : NULL;
 	page->words = node_words_choose(page->lang, reader->accept_language, tag);
@@ -155,7 +136,15 @@ void node_page_link(struct node_view *parent, const char *key, const char *url, 
 	struct node_view *view = node_view_map(parent, key);
 
 	node_view_text(view, "url", node_html_is_safe(url) ? url : "");
-	node_view_text(view, "text", text);
+	node_page_readable(view, "text", text);
+}
+
+void node_page_readable(struct node_view *parent, const char *key, const char *text)
+{
+	struct catalog_buffer shown = {0};
+
+	node_page_take(parent, key, &shown,
+		       node_http_percent_display(text != NULL ? text : "", &shown));
 }
 
 void node_page_member(const struct node_page *page, struct node_view *parent, const char *key,

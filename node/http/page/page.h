@@ -1,7 +1,7 @@
 /* node/http/page/page.h - what all pages share: the reader's language, the data of the header and
  * footer, and data that several templates use.
  *
- * A page is HTML that needs no script and loads nothing but the outline of the world.  Its module
+ * A page is HTML that needs no script and loads nothing from other sites.  Its module
  * adds data to page->view and then renders a template.  The page records the first failure, so
  * these functions return no error.
  */
@@ -15,6 +15,7 @@
 #include "catalog/base/value.h"
 #include "catalog/model/address.h"
 #include "node/html.h"
+#include "node/http/page/asset.h"
 #include "node/http/page/locale.h"
 #include "node/http/page/highlight.h"
 #include "node/http/page/pool.h"
@@ -54,22 +55,21 @@ struct node_page {
 	struct node_view_arena arena;
 	struct node_view *view; /* the root of the template's data */
 	int64_t now_s;
-	const char *style, *script; /* inserted by the helpers; NULL: those of the portal */
+	struct node_asset *style, *script; /* linked by the helpers */
+	const char *accent;                /* CSS rules that follow the style sheet; "": none */
 };
 
-/* Build the Content-Security-Policy of every page.  It allows our style sheet and script by their
- * hashes, our images, and requests to this node. */
+/* Build the Content-Security-Policy of every page.  It allows our script and the operator's colours
+ * by their hashes, and our style sheets, images and requests by their origin. */
 void node_page_policy(const struct node_branding *branding,
 		      char ret_policy[NODE_PAGE_POLICY_BYTES]);
 
-/* Do the same for pages with another style sheet and script. */
-void node_page_policy_for(const char *style_text, const char *script_text,
-			  char ret_policy[NODE_PAGE_POLICY_BYTES]);
+/* Do the same for pages with another script, and without those colours. */
+void node_page_policy_for(struct node_asset *script, char ret_policy[NODE_PAGE_POLICY_BYTES]);
 
-/* Give a page another script, which may contact origins, each after a space.  Writes the page's
- * policy, with a NUL, to an empty buffer. */
-void node_page_use_script(struct node_page *page, const char *script, const char *origins,
-			  struct catalog_buffer *policy);
+/* Let a page's script contact origins, each after a space.  Replaces the contents of policy with
+ * the page's own, which ends with a NUL. */
+void node_page_allow(struct node_page *page, const char *origins, struct catalog_buffer *policy);
 
 /* Begin writing to buffer; node_page_close() returns 0, or the first failure. */
 void node_page_open(struct node_page *page, const struct node_page_reader *reader,
@@ -107,6 +107,9 @@ void node_page_original(struct node_view *parent, const char *key, const char *t
 
 /* Add the data of link.html. */
 void node_page_link(struct node_view *parent, const char *key, const char *url, const char *text);
+
+/* Add a text whose links are made readable by node_http_percent_display(). */
+void node_page_readable(struct node_view *parent, const char *key, const char *text);
 
 /* Add the data of member-link.html: a member's name, and its title in the charter; false if name is
  * "". */

@@ -4,8 +4,6 @@
 #include <string.h>
 
 #include "catalog/base/date.h"
-#include "node/branding/branding.h"
-#include "node/http/page/assets/embedded.h"
 #include "node/http/page/highlight.h"
 #include "node/http/page/page.h"
 #include "node/http/page/prose.h"
@@ -94,6 +92,7 @@ static const char *format(struct renderer *renderer, const struct node_view *vie
 	case NODE_VIEW_NUMBER: r = node_locale_number(locale, view->number, text); break;
 	case NODE_VIEW_BYTES: r = node_locale_bytes(locale, view->number, text); break;
 	case NODE_VIEW_DATE: r = node_locale_date(locale, view->text, false, text); break;
+	case NODE_VIEW_SHORT_DATE: r = node_locale_short_date(locale, view->text, text); break;
 	case NODE_VIEW_MOMENT: r = node_locale_date(locale, view->text, true, text); break;
 	case NODE_VIEW_AGO:
 		r = node_locale_ago(locale, view->text, renderer->page->now_s, text);
@@ -249,6 +248,15 @@ static void write_jsonld(struct node_html *html, const char *json)
 	node_html_raw(html, "</script>");
 }
 
+/* Write the start of a tag, followed by an asset's URL. */
+static void begin_asset(struct renderer *renderer, const char *start, struct node_asset *asset)
+{
+	node_html_raw(renderer->html, start);
+	node_html_text(renderer->html, renderer->page->reader.prefix);
+	node_html_print(renderer->html, NODE_ASSET_PATH "%s?v=%s", asset->name,
+			node_asset_prepare(asset)->version);
+}
+
 static void call_helper(struct renderer *renderer, const struct node_template_op *op,
 			const struct scope *scope)
 {
@@ -269,19 +277,22 @@ static void call_helper(struct renderer *renderer, const struct node_template_op
 		break;
 	case NODE_TEMPLATE_JSONLD: write_jsonld(html, text); break;
 	case NODE_TEMPLATE_STYLESHEET:
+		begin_asset(renderer, "<link rel=\"stylesheet\" href=\"", page->style);
+		node_html_raw(html, "\">");
+		if (page->accent[0] == '\0')
+			break;
 		node_html_raw(html, "<style>");
-		node_html_raw(html, page->style != NULL ? page->style : node_embedded_style);
-		if (page->style == NULL && page->reader.branding != NULL)
-			node_html_raw(html, page->reader.branding->style);
+		node_html_raw(html, page->accent);
 		node_html_raw(html, "</style>");
 		break;
 	case NODE_TEMPLATE_SCRIPT:
 		if (renderer->has_script)
 			break;
 		renderer->has_script = true;
-		node_html_raw(html, "<script>");
-		node_html_raw(html, page->script != NULL ? page->script : node_embedded_script);
-		node_html_raw(html, "</script>");
+		begin_asset(renderer, "<script src=\"", page->script);
+		node_html_raw(html, "\" integrity=\"");
+		node_html_raw(html, page->script->hash);
+		node_html_raw(html, "\"></script>");
 		break;
 	}
 }

@@ -24,7 +24,8 @@ enum node_view_kind {
 	NODE_VIEW_TEXT,
 	NODE_VIEW_NUMBER,
 	NODE_VIEW_BYTES,
-	NODE_VIEW_DATE,   /* "9 March 2026" */
+	NODE_VIEW_DATE, /* "9 March 2026" */
+	NODE_VIEW_SHORT_DATE,
 	NODE_VIEW_MOMENT, /* with the time of day */
 	NODE_VIEW_AGO,    /* "14 months ago" */
 };

@@ -224,6 +224,8 @@ static void show_hit(const struct tools_terminal *t, const struct catalog_value 
 	}
 	show_column(t, catalog_value_get(hit, "column"));
 	show_facts(t, hit);
+	if (catalog_value_get_bool(hit, "partial_match"))
+		show_remark(t, "Partial match: only some of the words");
 	if (catalog_value_get_bool(hit, "translated"))
 		show_remark(t, "Found by translation or synonym");
 	if (catalog_value_get_bool(hit, "semantic"))

@@ -14,6 +14,7 @@
 #include "node/http/framing.h"
 #include "node/http/prefix.h"
 #include "node/wipe.h"
+#include "tools/editor/http/assets.h"
 #include "tools/editor/http/response.h"
 
 #define READ_BODY      1 /* a result: there is no response yet */
@@ -320,6 +321,8 @@ static int admit(struct editor_exchange *exchange, const struct editor_site *sit
 		return answer_text(request, 414, "the address is too long\n");
 	if (framing_error != NULL)
 		return answer_text(request, 400, framing_error);
+	if (strcmp(method, "GET") == 0 && editor_assets_find(path) != NULL)
+		return editor_assets_send(request, editor_assets_find(path));
 	/* The links of a page start with the current prefix, which the old URL does not serve. */
 	if (exchange->old_url[0] != '\0' && strcmp(method, "GET") == 0 &&
 	    strcmp(node_http_prefix_of(exchange->old_url), site->editor->prefix) != 0)
@@ -364,7 +367,8 @@ static bool is_route(const void *arg, const char *target)
 
 	target += editor_tenants_parse(target, member);
 	(void)snprintf(path, sizeof path, "%.*s", (int)strcspn(target, "?"), target); /* it fits */
-	return editor_routes_find(site->modules, "GET", path[0] != '\0' ? path : "/", &route,
+	return editor_assets_find(path) != NULL ||
+	       editor_routes_find(site->modules, "GET", path[0] != '\0' ? path : "/", &route,
 				  segment) != -ENOENT;
 }
 

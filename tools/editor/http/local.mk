@@ -1,4 +1,5 @@
 libeditor_a_SOURCES += \
+	%D%/assets.c %D%/assets.h \
 	%D%/download.c %D%/download.h \
 	%D%/editor.c %D%/editor.h \
 	%D%/embedded.h \

@@ -11,6 +11,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/wipe.h"
+#include "tools/editor/http/assets.h"
 #include "tools/editor/http/embedded.h"
 
 const char *editor_request_query(const struct editor_request *request, const char *name)
@@ -167,8 +168,9 @@ static void open_page(struct editor_request *request)
 						  .locales = request->editor->locales,
 						  .branding = request->editor->branding},
 		       &request->body);
-	page->style = editor_style;
-	page->script = editor_script;
+	page->style = &editor_assets_style;
+	page->script = &editor_assets_script;
+	page->accent = "";
 	request->view = page->view;
 	for (size_t i = 0; i < editor_words_count; i++)
 		if (strcmp(editor_words_table[i].tag, page->words->tag) == 0) {

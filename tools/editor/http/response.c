@@ -17,6 +17,7 @@
 #include "node/branding/branding.h"
 #include "node/http/page/names.h"
 #include "tools/command/call.h"
+#include "tools/editor/http/assets.h"
 #include "tools/editor/http/embedded.h"
 
 #define NOTICE_BYTES_MAX 512
@@ -261,9 +262,9 @@ int editor_response_form(struct editor_request *request, const char *template, c
 	char policy[NODE_PAGE_POLICY_BYTES];
 	int r;
 
-	request->page.style = editor_form_style;
-	request->page.script = editor_form_script;
-	node_page_policy_for(editor_form_style, editor_form_script, policy);
+	request->page.style = &editor_assets_form_style;
+	request->page.script = &editor_assets_form_script;
+	node_page_policy_for(request->page.script, policy);
 	r = editor_response_header(request, "Content-Security-Policy", policy);
 	return r != 0 ? r : editor_response_page(request, template, title);
 }

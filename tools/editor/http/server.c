@@ -14,7 +14,7 @@
 
 #include "node/clock.h"
 #include "node/http/encode.h"
-#include "tools/editor/http/embedded.h"
+#include "tools/editor/http/assets.h"
 
 #define CONNECTION_BYTES ((size_t)128 * 1024) /* for headers and the read buffer */
 #define FILE_BLOCK_BYTES 65536
@@ -319,7 +319,7 @@ int editor_server_open(const struct editor_site *site, int listen_fd,
 	server->silence_s = is_public ? EDITOR_SERVER_PUBLIC_SILENCE_S : EDITOR_SERVER_SILENCE_S;
 	(void)sem_init(&server->workers, 0, /* cannot fail with these values */
 		       is_public ? EDITOR_SERVER_PUBLIC_WORKERS_MAX : connections_max);
-	node_page_policy_for(editor_style, editor_script, server->policy);
+	node_page_policy_for(&editor_assets_script, server->policy);
 	server->daemon = MHD_start_daemon(
 		MHD_USE_POLL_INTERNAL_THREAD | MHD_USE_THREAD_PER_CONNECTION | MHD_USE_ITC, 0, NULL,
 		NULL, on_request, server, MHD_OPTION_LISTEN_SOCKET, listen_fd,

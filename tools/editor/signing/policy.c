@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "catalog/base/value_get.h"
-#include "tools/editor/http/embedded.h"
+#include "tools/editor/http/assets.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/signing/json.h"
 #include "tools/editor/signing/state.h"
@@ -28,7 +28,7 @@ static int allow(struct editor_request *request, const struct catalog_value *pee
 	const char *rest = standard;
 	int r;
 
-	node_page_policy_for(editor_style, editor_script, standard);
+	node_page_policy_for(&editor_assets_script, standard);
 	copy_directive(&policy, &rest, "script-src");
 	node_html_raw(&policy, " 'self'");
 	copy_directive(&policy, &rest, "connect-src");

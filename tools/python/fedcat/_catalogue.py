@@ -1,5 +1,6 @@
 """Connecting to a node, searching, and fetching verified listings."""
 import os
+import re
 import sys
 import time
 from dataclasses import dataclass, field
@@ -20,7 +21,9 @@ from ._receipt import RECEIPT_BYTES_MAX, read_receipt
 from ._trust import Trust
 
 PAGE_HITS_MAX = 100
+AMBIGUOUS_ID = re.compile(r"^\.\.?$|\.(bib|ris|csl\.json|datacite\.xml|croissant\.json)$")
 HIT_FIELDS = ("member", "id", "title", "licence", "modified")
+FRAME_FIELDS = (*HIT_FIELDS, "publisher", "formats", "url", "place", "locality", "partial_match")
 
 
 @dataclass(frozen=True)
@@ -38,19 +41,35 @@ class Hit:
         """Whether the hit was added because it is similar in meaning."""
         return self.data.get("semantic") is True
 
+    @property
+    def partial_match(self) -> bool:
+        """Whether the hit lacks one of the query's words, places or periods."""
+        return self.data.get("partial_match") is True
+
+
+def _frame_row(hit: Hit, site: str) -> list[Any]:
+    def joined(key: str) -> str:
+        return ", ".join(plain(str(item)) for item in lookup(hit.data, list[Any](), key))
+
+    # A trailing space tells the node that a suffix such as ".bib" belongs to the id.
+    url = f"{site}/listing/{hit.member}/{quote(hit.id, safe='')}" + ("%20" if AMBIGUOUS_ID.search(hit.id) else "")
+    return [*(getattr(hit, key) for key in HIT_FIELDS), plain(lookup(hit.data, "", "publisher")), joined("formats"), url,
+            joined("place"), plain(lookup(hit.data, "", "locality")), hit.partial_match]
+
 
 class Results(list[Hit]):
     """Search results. `total` counts all full matches in the catalogue."""
     total = 0
+    _site = ""
 
     def to_pandas(self) -> Any:
-        return import_pandas().DataFrame([[getattr(hit, key) for key in HIT_FIELDS] for hit in self],
-                                         columns=HIT_FIELDS)
+        return import_pandas().DataFrame([_frame_row(hit, self._site) for hit in self], columns=FRAME_FIELDS)
 
     def _repr_html_(self) -> str:
         return table("Search results", [f"Shown: {len(self):,}. Full matches: {self.total:,}."],
                      ["", "Dataset", "Title", "Licence", "Modified"],
-                     ([i, f"{hit.member}/{hit.id}", hit.title + (" (similar in meaning)" if hit.semantic else ""),
+                     ([i, f"{hit.member}/{hit.id}",
+                       hit.title + (" (similar in meaning)" if hit.semantic else " (partial match)" * hit.partial_match),
                        hit.licence, hit.modified[:10]]
                       for i, hit in enumerate(self)))
 
@@ -82,6 +101,7 @@ class Catalogue:
         parameters = {"q": query, "limit": min(limit, PAGE_HITS_MAX), "lang": self._lang or "",
                       **{name: _parameter(name, value) for name, value in filters.items()}}
         results = Results()
+        results._site = self.url
         while len(results) < limit:
             page = self._node.json("/api/v1/search?" + urlencode(parameters, doseq=True))
             hits = lookup(page, list[Any](), "hits")

@@ -6,10 +6,9 @@
 
 #include <stddef.h>
 
-extern const char node_embedded_style[];   /* all style sheets */
-extern const char node_embedded_script[];  /* script.js */
-extern const char node_embedded_preview[]; /* script.js and preview.js */
-extern const char node_embedded_world[];   /* world.svg */
+extern const char node_embedded_style[];  /* all style sheets */
+extern const char node_embedded_script[]; /* all scripts */
+extern const char node_embedded_world[];  /* world.svg */
 
 /* tools/python as a gzipped tar archive (node/local.mk). */
 extern const unsigned char node_embedded_client[];

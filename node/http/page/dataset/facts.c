@@ -296,7 +296,7 @@ static void add_places(const struct facts *facts, const struct catalog_value *de
 		    !add_bounds(boxes, place) && id[0] != '\0' && derived.count == 0)
 			node_view_text(node_view_map(list, NULL), "text", id);
 	}
-	node_view_flag(fact, "named", countries->number + list->number + boxes->number > 0);
+	node_view_flag(fact, "named", countries->number + list->number > 0);
 	node_order_by_name(facts->page, list, "text");
 	node_order_by_name(facts->page, countries, "country");
 	node_map_add_places(fact, places);
@@ -497,12 +497,12 @@ void node_facts_add(struct node_page *page, const struct catalog_value *show,
 	add_periods(&summary);
 	add_agents(is_other ? &summary : &facts, "publisher");
 	add_updated(&summary);
+	add_frequency(&summary);
 	add_sectors(&facts);
 	add_terms(&legal, &facts, catalog_value_get(catalog_value_get(show, "use"), "because"));
 	add_names(&facts, "accessRights", "access");
 	add_agents(&facts, "creator");
 	add_contact(&facts);
-	add_frequency(&facts);
 	add_themes(&facts);
 	add_keywords(&facts);
 	add_names(&facts, "language", "language");

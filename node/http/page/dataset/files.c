@@ -45,6 +45,9 @@ struct files {
 	const struct catalog_value *featured; /* the distribution in the section "Columns" */
 	const struct catalog_value *main;     /* the first distribution with the best reach */
 	enum reach reach;
+	struct node_view *bare_formats; /* see is_bare() */
+	size_t bare_count;
+	bool is_checkable; /* a file has a digest that check.js can compute */
 };
 
 static bool is_web(const char *url)
@@ -167,7 +170,8 @@ static void add_tables(struct files *files)
 }
 
 /* The digest, and the usual name of its algorithm: "SHA-256". */
-static void add_checksum(struct node_view *view, const struct catalog_value *one)
+static void add_checksum(struct files *files, struct node_view *view,
+			 const struct catalog_value *one)
 {
 	const struct catalog_value *checksum = catalog_value_get(one, "checksum");
 	const char *algorithm = catalog_value_get_text(checksum, "algorithm");
@@ -182,10 +186,13 @@ static void add_checksum(struct node_view *view, const struct catalog_value *one
 		return;
 	view = node_view_map(view, "checksum");
 	node_view_copy(view, checksum, "value");
-	if (catalog_scanned_source_digest(one, &digest))
+	if (catalog_scanned_source_digest(one, &digest)) {
 		algorithm = names[digest.algorithm];
-	else if (strstr(algorithm, SPDX) != NULL)
+		node_view_text(view, "digest", digest.hex);
+		files->is_checkable = true;
+	} else if (strstr(algorithm, SPDX) != NULL) {
 		algorithm = strstr(algorithm, SPDX) + strlen(SPDX);
+	}
 	for (size_t i = 0; strlen(algorithm) <= FORMAT_MAX && algorithm[i] != '\0'; i++)
 		name[i] = (char)toupper((unsigned char)algorithm[i]);
 	if (strncmp(name, "SHA", 3) == 0 && isdigit((unsigned char)name[3]) &&
@@ -196,7 +203,7 @@ static void add_checksum(struct node_view *view, const struct catalog_value *one
 }
 
 /* The results of `fedcat scan`.  Its digest is added only if the checksum is another one. */
-static void add_scan(struct node_view *view, const struct catalog_value *one)
+static void add_scan(struct files *files, struct node_view *view, const struct catalog_value *one)
 {
 	const char *shown = catalog_value_get_text(catalog_value_get(one, "checksum"), "value");
 	struct catalog_scanned scan;
@@ -204,6 +211,8 @@ static void add_scan(struct node_view *view, const struct catalog_value *one)
 	if (!catalog_scanned_read(one, &scan))
 		return;
 	view = node_view_map(view, "scan");
+	node_view_text(view, "digest", scan.sha256);
+	files->is_checkable |= scan.sha256[0] != '\0';
 	node_view_time(view, "date", NODE_VIEW_DATE, scan.date);
 	/* The size is shown already, unless the source states none or another. */
 	if (scan.size == 0 || scan.size != catalog_value_get_int(one, "byteSize", 0))
@@ -380,6 +389,15 @@ static void add_properties(const struct node_page *page, struct node_view *list,
 	}
 }
 
+/* Whether a distribution only names a format, as the rows of a closed register do. */
+static bool is_bare(const struct catalog_value *one)
+{
+	size_t named = (catalog_value_get(one, "format") != NULL) +
+		       (catalog_value_get(one, "mediaType") != NULL);
+
+	return named > 0 && named == catalog_value_count(one);
+}
+
 /* Add "files": the distributions from one index up to another. */
 static void add_files(struct files *files, struct node_view *parent, size_t from, size_t to)
 {
@@ -394,12 +412,14 @@ static void add_files(struct files *files, struct node_view *parent, size_t from
 	     i++) {
 		const struct catalog_value *one = catalog_value_at(all, i, NULL);
 		const char *licence = catalog_value_get_text(one, "license");
-		struct node_view *view = node_view_map(list, NULL);
+		struct node_view *view =
+			node_view_map(is_bare(one) ? files->bare_formats : list, NULL);
 		bool is_sample = sample[0] != '\0' &&
 				 strcmp(catalog_value_get_text(one, "downloadURL"), sample) == 0;
 		struct catalog_columns_table table;
 		enum reach reach;
 
+		files->bare_count += is_bare(one);
 		node_files_add_title(page, view, listing, one);
 		node_page_text(page, view, "description", catalog_value_get(one, "description"),
 			       SIZE_MAX);
@@ -413,8 +433,8 @@ static void add_files(struct files *files, struct node_view *parent, size_t from
 			files->main = one;
 		}
 		node_view_flag(view, "data", reach == REACH_DATA);
-		add_checksum(view, one);
-		add_scan(view, one);
+		add_checksum(files, view, one);
+		add_scan(files, view, one);
 		if (strcmp(licence, catalog_value_get_text(listing, "license")) != 0)
 			node_names_add(page, view, "licence", "licence", licence);
 		add_properties(page, node_view_list(view, "properties"), one);
@@ -489,6 +509,7 @@ bool node_files_add(struct node_page *page, const struct catalog_value *show,
 		.page = page,
 		.listing = listing,
 		.access = access,
+		.bare_formats = node_view_list(page->view, "bare_formats"),
 	};
 	const char *service = add_services(page, listing), *kind;
 	bool is_lone;
@@ -497,11 +518,14 @@ bool node_files_add(struct node_page *page, const struct catalog_value *show,
 	add_files(&files, page->view, 0, SHOWN);
 	if (count > SHOWN) {
 		struct node_view *view = node_view_map(page->view, "folded");
+		size_t shown = SHOWN - files.bare_count;
 
-		node_view_number(view, "count", (int64_t)(count - SHOWN));
 		node_view_flag(view, "truncated", count > MORE);
 		add_files(&files, view, SHOWN, MORE);
+		node_view_number(view, "count", (int64_t)(count - files.bare_count - shown));
 	}
+	count -= files.bare_count;
+	node_view_flag(page->view, "checkable", files.is_checkable);
 	kind = add_action(&files, service);
 	node_view_text(page->view, "action_kind", kind);
 	node_view_count(page->view, "several_files", count > 1 ? (int64_t)count : 0);

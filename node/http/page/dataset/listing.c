@@ -354,7 +354,7 @@ static bool add_dataset(struct node_page *page, const struct node_listing_answer
 	node_terms_add_statement(page, view, catalog_value_get(show, "use"), listing);
 	add_text(page, listing, "description", "description", "original_text", LONG_TEXT);
 	add_other_languages(page, listing);
-	node_view_text(view, "citation", answers->cite);
+	node_page_readable(view, "citation", answers->cite);
 	node_page_reference(view, catalog_value_get_text(catalog_value_get(show, "member"), "name"),
 			    catalog_value_get_text(show, "id"));
 	node_facts_add(page, show, catalog_value_get(answers->member, "details"));

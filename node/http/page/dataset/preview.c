@@ -10,7 +10,6 @@
 #include "catalog/vocabulary/attached.h"
 #include "catalog/vocabulary/sign_in.h"
 #include "node/budget.h"
-#include "node/http/page/assets/embedded.h"
 #include "node/http/page/dataset/files.h"
 
 #define ROWS 10 /* as in preview.js */
@@ -109,5 +108,5 @@ void node_preview_add(struct node_page *page, const struct catalog_value *show,
 			end = stpcpy(stpcpy(end, " "), found[same].text);
 	}
 	if (count > 0)
-		node_page_use_script(page, node_embedded_preview, origins, policy);
+		node_page_allow(page, origins, policy);
 }

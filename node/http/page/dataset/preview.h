@@ -20,8 +20,8 @@ bool node_preview_is_loopback(const char *url);
  * public host name, or both it and the page (is_local) are on the loopback interface. */
 bool node_preview_origin(const char *url, bool is_local, struct node_url *ret_origin);
 
-/* Add the data of first-rows.html for the response to `show`.  If there is a preview, the page gets
- * its script, and policy is written as by node_page_use_script(). */
+/* Add the data of first-rows.html for the response to `show`.  If there is a preview, policy is
+ * written as by node_page_allow(). */
 void node_preview_add(struct node_page *page, const struct catalog_value *show,
 		      const struct node_files_access *access, bool is_local,
 		      struct catalog_buffer *policy);

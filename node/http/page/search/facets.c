@@ -249,7 +249,8 @@ static bool is_idle(const struct node_page *page, const struct catalog_value *fo
 	    strcmp(node_page_parameter(page, "facets"), name) == 0)
 		return false;
 	if (count ==
-	    catalog_value_get_int(found, "total", 0) + catalog_value_get_int(found, "more", 0))
+	    catalog_value_get_int(
+		    found, catalog_value_get_count(found, "total") > 0 ? "total" : "more", 0))
 		return true;
 	return strcmp(name, "permits") == 0 && strcmp(value, "commercial") != 0 &&
 	       count == count_of(values_of(found, name),

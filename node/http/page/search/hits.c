@@ -1,6 +1,5 @@
 #include "node/http/page/search/hits.h"
 
-#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -13,6 +12,7 @@
 #include "node/http/page/terms.h"
 
 #define PLACES_MAX  3    /* countries that a row names */
+#define FORMATS_MAX 2    /* likewise */
 #define SNIPPET_MAX 1000 /* bytes: 200 characters are fewer */
 
 static struct node_view *add_title(struct node_page *page, struct node_view *list,
@@ -67,7 +67,8 @@ static void add_snippet(struct node_view *view, const struct catalog_value *hit)
 	const struct catalog_value *translation = catalog_value_get(hit, "snippet_translation");
 	char words[SNIPPET_MAX];
 
-	if (snippet[0] == '\0' && translation == NULL)
+	if (translation == NULL &&
+	    (snippet[0] == '\0' || strcmp(snippet, catalog_value_get_text(hit, "title")) == 0))
 		return;
 	strip(translation != NULL ? catalog_value_get_text(translation, "text") : snippet, words);
 	node_view_flag(view, "machine_snippet", translation != NULL);
@@ -119,36 +120,45 @@ static void add_maker(struct node_view *view, const struct catalog_value *hit)
 
 	if (name[0] == '\0')
 		return;
-	node_view_copy(view, hit, "member_title");
 	view = node_view_map(view, "maker");
 	node_view_text(view, "name", name);
 	node_view_text(view, "value", value);
 	node_page_lang(view, catalog_value_get_text(hit, "publisher_lang"));
-	if (isdigit((unsigned char)name[0]) && strchr(name, ' ') != NULL)
-		name = strchr(name, ' '); /* some portals put an agency's number first */
-	node_names_add_monogram(view, value[0] != '\0' ? value : name, name);
 }
 
 /* Add "places", as in "Bonn, Germany".  A locality may already include its country. */
 static void add_places(struct node_page *page, struct node_view *view,
 		       const struct catalog_value *hit)
 {
-	const char *codes = catalog_value_get_text(hit, "places");
+	const struct catalog_value *codes = catalog_value_get(hit, "place");
 	const char *locality = catalog_value_get_text(hit, "locality");
 	struct node_view *list = node_view_list(view, "places");
-	size_t count = strlen(codes) / 2;
+	size_t count = catalog_value_count(codes);
 
 	if (locality[0] != '\0')
 		node_view_text(list, NULL, locality);
 	for (size_t i = 0; i < count && i < PLACES_MAX; i++) {
-		char code[] = {codes[2 * i], codes[2 * i + 1], '\0'}, room[NODE_LOCALE_NAME_BYTES];
-		const char *name = node_names_of(page, "place", code, room);
+		char room[NODE_LOCALE_NAME_BYTES];
+		const char *name = node_names_of(
+			page, "place", catalog_value_text(catalog_value_at(codes, i, NULL)), room);
 		const char *last = strrchr(locality, ',');
 
 		if (last == NULL ? strcmp(locality, name) != 0 : strstr(last, name) == NULL)
 			node_view_text(list, NULL, name);
 	}
 	node_view_count(view, "more_places", (int64_t)count - PLACES_MAX);
+}
+
+static void add_formats(struct node_page *page, struct node_view *view,
+			const struct catalog_value *hit)
+{
+	const struct catalog_value *formats = catalog_value_get(hit, "formats");
+	struct node_view *list = node_view_list(view, "formats");
+
+	for (size_t i = 0; i < catalog_value_count(formats) && i < FORMATS_MAX; i++)
+		node_names_add(page, list, NULL, "format",
+			       catalog_value_text(catalog_value_at(formats, i, NULL)));
+	node_view_count(view, "more_formats", (int64_t)catalog_value_count(formats) - FORMATS_MAX);
 }
 
 static void add_period(struct node_view *view, const struct catalog_value *hit)
@@ -227,32 +237,58 @@ static bool is_confirmed(const struct catalog_value *hit, const struct catalog_v
 	return left.count == 0;
 }
 
-/* Add the first explanation that applies. */
+/* List the translations and synonyms that the listing visibly has, one for each word. */
+static void list_visible(const struct catalog_value *hit, const struct catalog_value *searched,
+			 const char *tag, char ret_words[SNIPPET_MAX])
+{
+	size_t len = 0;
+
+	ret_words[0] = '\0';
+	for (size_t i = 0; i < catalog_value_count(searched); i++) {
+		const struct catalog_value *one = catalog_value_at(searched, i, NULL);
+		const struct catalog_value *words = catalog_value_get(one, "translations");
+
+		if (strncmp(tag, catalog_value_get_text(one, "language"), 2) != 0)
+			continue;
+		for (size_t k = 0; k < catalog_value_count(words); k++) {
+			const char *word = catalog_value_text(catalog_value_at(words, k, NULL));
+
+			if (len + strlen(word) + 3 > SNIPPET_MAX ||
+			    !has_translation(hit, word, tag))
+				continue;
+			if (strstr(ret_words, word) == NULL)
+				len += (size_t)snprintf(ret_words + len, SNIPPET_MAX - len, "%s%s",
+							len > 0 ? ", " : "", word);
+			break;
+		}
+	}
+}
+
+/* Add the note beside the title.  If the listing does not confirm a translation, the note has the
+ * listing's own words instead of the reader's. */
 static void add_reason(struct node_page *page, struct node_view *view,
 		       const struct catalog_value *hit, const struct catalog_value *searched)
 {
 	const char *words = catalog_value_get_text(hit, "matched"), *language = language_of(hit);
-	const struct catalog_value *column = catalog_value_get(hit, "column");
+	const char *own =
+		language[0] != '\0' ? language : catalog_value_get_text(hit, "query_lang");
 	const char *reason = "";
-	char tag[NODE_WORDS_TAG_BYTES];
+	char tag[NODE_WORDS_TAG_BYTES], visible[SNIPPET_MAX];
 
-	if (catalog_value_get_bool(hit, "semantic"))
-		reason = "similar";
-	else if (catalog_value_get(hit, "missing") != NULL)
-		reason = words[0] != '\0' ? "partial" : "";
-	else if (catalog_value_get_bool(hit, "translated"))
-		reason = has_telling_title(page, hit) ? "" : "translation";
-	else if (column != NULL)
-		node_view_copy(node_view_map(view, "column"), column, "name table description");
-	else
-		add_snippet(view, hit);
-	if ((strcmp(reason, "partial") == 0 || strcmp(reason, "translation") == 0) &&
-	    !is_confirmed(hit, searched,
-			  language[0] != '\0' ? language
-					      : catalog_value_get_text(hit, "query_lang"))) {
+	if (catalog_value_get(hit, "missing") != NULL)
+		reason = "partial";
+	else if (catalog_value_get_bool(hit, "translated") && !has_telling_title(page, hit))
+		reason = "translation";
+	if (reason[0] != '\0' && !is_confirmed(hit, searched, own)) {
+		list_visible(hit, searched, own, visible);
+		words = visible;
 		reason = "translation";
 		language = "";
 	}
+	if (words[0] == '\0')
+		reason = "";
+	if (catalog_value_get_bool(hit, "semantic"))
+		reason = "similar";
 	node_view_text(view, "reason", reason);
 	node_view_text(view, "words", words);
 	(void)snprintf(tag, sizeof tag, "%.*s", (int)strcspn(language, "-"), language); /* fits */
@@ -263,7 +299,7 @@ static void add_hit(struct node_page *page, struct node_view *list, const struct
 		    const struct catalog_value *found, bool is_nested)
 {
 	struct node_view *view = add_title(page, list, hit);
-	char year[5] = "";
+	const struct catalog_value *column = catalog_value_get(hit, "column");
 
 	node_page_reference(view, catalog_value_get_text(hit, "member"),
 			    catalog_value_get_text(hit, "id"));
@@ -272,10 +308,12 @@ static void add_hit(struct node_page *page, struct node_view *list, const struct
 	add_period(view, hit);
 	add_reason(page, view, hit, catalog_value_get(found, "searched"));
 	add_usage(view, hit);
-	if (page->search != NULL && strcmp(node_page_parameter(page, "sort"), "modified") == 0)
-		(void)snprintf(year, sizeof year, "%.4s",
-			       catalog_value_get_text(hit, "modified")); /* fits */
-	node_names_add(page, view, "updated", "year", year);
+	add_formats(page, view, hit);
+	if (column != NULL)
+		node_view_copy(node_view_map(view, "column"), column, "name table description");
+	else
+		add_snippet(view, hit);
+	node_view_time(view, "date", NODE_VIEW_SHORT_DATE, catalog_value_get_text(hit, "modified"));
 	node_view_copy(view, hit, "explanation translated");
 	node_view_flag(view, "nested", is_nested);
 	node_page_copies_add(page, view, catalog_value_get(hit, "copies"),

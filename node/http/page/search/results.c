@@ -151,7 +151,7 @@ static void add_understood(struct node_page *page, const struct catalog_value *f
 	const struct catalog_value *items = catalog_value_get(found, "understood");
 	bool is_literal = strcmp(node_page_parameter(page, "literal"), "yes") == 0;
 	const struct node_http_search_change other = {"literal", is_literal ? NULL : "yes"};
-	struct node_view *view, *list;
+	struct node_view *view, *list, *uncovered = node_view_list(page->view, "uncovered");
 
 	if (is_literal && node_page_is_given(page, "q"))
 		node_page_target(page, page->view, "recognise_url", "/", &other, 1);
@@ -163,10 +163,14 @@ static void add_understood(struct node_page *page, const struct catalog_value *f
 	for (size_t i = 0; i < catalog_value_count(items); i++) {
 		const struct catalog_value *item = catalog_value_at(items, i, NULL);
 
-		if (strcmp(catalog_value_get_text(item, "kind"), "place") == 0)
-			add_place(page, node_view_map(list, NULL), item);
-		else
+		if (strcmp(catalog_value_get_text(item, "kind"), "place") != 0) {
 			add_period(page, node_view_map(list, NULL), item);
+			continue;
+		}
+		add_place(page, node_view_map(list, NULL), item);
+		if (!catalog_value_get_bool(item, "met") &&
+		    !catalog_value_get_bool(found, "partial"))
+			add_place(page, node_view_map(uncovered, NULL), item);
 	}
 }
 
@@ -207,6 +211,21 @@ static void add_meant(const struct node_page *page, const char *meant)
 	view = node_view_map(page->view, "meant");
 	node_page_target(page, view, "url", "/", &other, 1);
 	node_view_text(view, "words", meant);
+}
+
+/* Offer the datasets that name no place, but whose members are in the selected countries. */
+static void add_unplaced(struct node_page *page, int64_t count)
+{
+	const char *places = node_page_parameter(page, "place");
+	const struct node_http_search_change wider[] = {{"place", NULL}, {"country", places}};
+	struct node_view *view;
+
+	if (count == 0)
+		return;
+	view = node_view_map(page->view, "unplaced");
+	node_view_number(view, "count", count);
+	node_page_target(page, view, "url", "/", wider, 2);
+	node_names_add(page, view, "country", "place", strchr(places, '\n') == NULL ? places : "");
 }
 
 /* Link to the same query without filters, if any are set. */
@@ -318,7 +337,10 @@ static void write_found(struct node_page *page, const struct catalog_value *foun
 		more = catalog_value_get_int(found, "more", 0);
 	struct node_view *view = page->view;
 
-	node_view_number(view, "count", total + more);
+	node_view_number(view, "count", total);
+	node_view_count(view, "further", more);
+	node_view_flag(view, "closest", total == 0 && more > 0);
+	add_unplaced(page, catalog_value_get_int(found, "unplaced", 0));
 	node_view_copy(view, found, "total shortened partial");
 	if (total + more > 0) /* other orders have only matches of the words */
 		add_orders(page);

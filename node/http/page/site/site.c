@@ -9,6 +9,22 @@
 #include "node/http/page/dataset/report.h"
 #include "node/http/page/site/pages.h"
 
+int node_site_asset(struct node_http_context *context, struct node_http_reply *reply,
+		    struct node_error *ret_error)
+{
+	static struct node_asset *const all[] = {&node_asset_style, &node_asset_script, NULL};
+	const char *version = node_http_request_parameter(context->request, "v");
+	const struct node_asset *asset = node_asset_find(all, context->request->member);
+
+	if (asset == NULL)
+		return node_error_set(ret_error, -ENOENT, NODE_HTTP_REQUEST_NO_PATH);
+	if (catalog_buffer_append(&reply->body, asset->text, strlen(asset->text)) != 0)
+		return node_error_set(ret_error, -ENOMEM, "out of memory");
+	reply->type = asset->type;
+	reply->lasting = version != NULL && strcmp(version, asset->version) == 0;
+	return 0;
+}
+
 int node_site_logo(struct node_http_context *context, struct node_http_reply *reply,
 		   struct node_error *ret_error)
 {

@@ -10,4 +10,7 @@ node_http_route_answer node_site_logo, node_site_imprint, node_site_privacy;
 /* The page for developers, and the Python client that it offers. */
 node_http_route_answer node_site_developers, node_site_client;
 
+/* The style sheet or the script (node/http/page/asset.h). */
+node_http_route_answer node_site_asset;
+
 #endif
