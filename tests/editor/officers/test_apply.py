@@ -88,7 +88,7 @@ def test_form() -> str:
     change(link, messages=[{"state": "asked", "time": int(time.time()), "text": "Which ministry?"}])
     page = expect(link, "received")
     assert "Which ministry?" in page.all("#question")[0].text
-    assert "You answered" in page.submit("Send the answer", {"answer": "Health"}).text
+    assert "You wrote" in page.submit("Send the answer", {"answer": "Health"}).text
     return link
 
 

@@ -192,6 +192,11 @@ static int rank(const struct catalog_value *account)
 	return strcmp(role, "admin") == 0 ? 2 : strcmp(role, "approver") == 0;
 }
 
+static bool lacks_requests(const struct catalog_value *account)
+{
+	return catalog_value_get(account, "requests") != NULL && !catalog_value_get_bool(account, "requests");
+}
+
 /* The replaced node may itself come from an older backup. */
 static bool is_older(const struct catalog_value *a, const struct catalog_value *b)
 {
@@ -202,7 +207,7 @@ static bool is_older(const struct catalog_value *a, const struct catalog_value *
 	return catalog_value_get_count(a, key) < catalog_value_get_count(b, key);
 }
 
-/* An account has the later credentials and sessions, and the lower role. */
+/* An account has the later credentials and sessions, and the lesser rights. */
 static int merge_account(struct tools_later *later, const char *folder, const char *name)
 {
 	struct catalog_value *own = read_object(later->dir, name), *merged = NULL;
@@ -222,8 +227,12 @@ static int merge_account(struct tools_later *later, const char *folder, const ch
 		catalog_map_text(
 			&merged, "role",
 			catalog_value_get_text(rank(other) < rank(own) ? other : own, "role"));
+		if (lacks_requests(own) || lacks_requests(other))
+			catalog_map_bool(&merged, "requests", false);
 		if (!agree(own, merged, "role"))
 			outcome = "keeps its lower role and later credentials";
+		else if (lacks_requests(own) != lacks_requests(other))
+			outcome = "cannot read requests, and keeps its later credentials";
 		else if (!agree(own, merged, "password") || !agree(own, merged, "passkeys") ||
 			 !agree(own, merged, "invitation"))
 			outcome = "keeps its later credentials";

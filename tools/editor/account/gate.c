@@ -230,5 +230,6 @@ int editor_gate_identify(struct editor_request *request)
 				      node_error_words(r));
 	snprintf(request->user.name, sizeof request->user.name, "%s", account.name);
 	request->user.role = account.is_approver ? EDITOR_ROLE_APPROVER : EDITOR_ROLE_EDITOR;
+	request->user.reads_requests = editor_store_reads_requests(&account);
 	return 0;
 }

@@ -60,6 +60,11 @@ void editor_store_set_role(struct editor_account *account, const char *role)
 	account->revision++;
 }
 
+bool editor_store_reads_requests(const struct editor_account *account)
+{
+	return account->is_admin || !account->lacks_requests;
+}
+
 const char *editor_store_state(const struct editor_account *account)
 {
 	if (account->invitation.hash[0] == '\0')

@@ -74,6 +74,7 @@ struct editor_account {
 	int64_t revision;           /* increases with each reset, restore and change of role */
 	bool is_approver, is_admin; /* an admin is also an approver */
 	bool is_proxy;              /* signs in through the sign-on proxy only */
+	bool lacks_requests; /* see editor_store_reads_requests() */
 	bool declines_monthly;      /* has turned off the monthly email */
 	int64_t created_s, signed_in_s;
 	struct node_age_mark recovered; /* the last reset or succession; all zero: none */
@@ -91,6 +92,9 @@ bool editor_store_is_name(const char *name);
 /* A role is "editor", "approver" or "admin". */
 const char *editor_store_role(const struct editor_account *account);
 void editor_store_set_role(struct editor_account *account, const char *role);
+
+/* Whether the account may use the inbox.  An admin always may. */
+bool editor_store_reads_requests(const struct editor_account *account);
 
 /* "active", or "invited" or "expired" until the invitation is accepted. */
 const char *editor_store_state(const struct editor_account *account);

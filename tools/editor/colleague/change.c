@@ -175,6 +175,21 @@ static int rank_of(const char *role)
 	return rank;
 }
 
+/* Complete change->requests.  Returns 1 if the subject gains a right, else -1 if it loses one. */
+static int weigh(struct editor_colleague_change *change)
+{
+	int rise = rank_of(change->role) - rank_of(editor_store_role(&change->subject));
+	bool could = editor_store_reads_requests(&change->subject), can = could;
+
+	if ((is_verb(change, "invite") || is_verb(change, "role")) && change->requests[0] != '\0')
+		can = strcmp(change->requests, "yes") == 0;
+	can = can || strcmp(change->role, "admin") == 0;
+	change->requests = can ? "yes" : "no";
+	if (rise > 0 || (can && !could))
+		return 1;
+	return rise < 0 || can != could ? -1 : 0;
+}
+
 int editor_colleague_check(struct editor_request *request, struct editor_colleague_change *change)
 {
 	bool invites = is_verb(change, "invite") || is_verb(change, "reset");
@@ -186,7 +201,7 @@ int editor_colleague_check(struct editor_request *request, struct editor_colleag
 	    !(invites || is_verb(change, "role") || is_verb(change, "remove")) ||
 	    (is_verb(change, "reset") && change->is_proxy))
 		return node_error_set(&request->error, -EBADMSG, "invalid role or action");
-	rise = rank_of(change->role) - rank_of(editor_store_role(&change->subject));
+	rise = weigh(change);
 	change->excluded = invites || rise > 0 ? change->name : "";
 	change->has_link = invites && !change->is_proxy;
 	if ((invites || rise > 0) && editor_session_is_delayed(request))
@@ -211,8 +226,8 @@ int editor_colleague_audit(struct editor_request *request,
 {
 	char detail[EDITOR_AUDIT_TEXT_BYTES_MAX];
 
-	snprintf(detail, sizeof detail, "%s %s (%s%s%s%s), requested by %s", change->verb,
-		 change->name, change->role, change->is_proxy ? ", proxy" : "",
+	snprintf(detail, sizeof detail, "%s %s (%s%s%s%s%s), requested by %s", change->verb,
+		 change->name, change->role, change->is_proxy ? ", proxy" : "", strcmp(change->requests, "no") == 0 ? ", no requests" : "",
 		 change->email[0] != '\0' ? ", " : "", change->email, change->requester);
 	return editor_gate_record_first(request, action, detail);
 }
@@ -236,6 +251,7 @@ static int update_account(struct editor_account *account, void *context)
 
 	if (account->revision != change->subject.revision)
 		return -ESTALE; /* a command changed it after the check */
+	account->lacks_requests = strcmp(change->requests, "no") == 0;
 	if (is_verb(change, "role")) {
 		editor_store_set_role(account, change->role);
 		return editor_colleague_audit(request, change, "change-role");

@@ -73,7 +73,7 @@ static int render_list(struct editor_request *request)
 
 		(void)editor_outbox_add_failure(request->editor->host->dir, &mail,
 						view); /* or none */
-		node_view_copy(view, account, "name role email state proxy");
+		node_view_copy(view, account, "name role email state proxy requests");
 		node_view_flag(view, "is_own", strcmp(name, request->user.name) == 0);
 	}
 	catalog_value_free(all);
@@ -98,6 +98,7 @@ static int render_account(struct editor_request *request, const char *name)
 	node_view_text(view, "name", account.name);
 	node_page_take(view, "quoted_name", &quoted, catalog_quote_shell(account.name, &quoted));
 	node_view_text(view, "role", editor_store_role(&account));
+	node_view_text(view, "requests", editor_store_reads_requests(&account) ? "yes" : "no");
 	/* Whoever has taken over the account could have changed its other address. */
 	node_view_text(view, "email", typed != NULL ? typed : account.invited_email);
 	node_view_flag(view, "proxy", account.is_proxy);
@@ -113,6 +114,16 @@ static int show(struct editor_request *request)
 	return r != 0 ? r : name[0] != '\0' ? render_account(request, name) : render_list(request);
 }
 
+/* Each role has its own box, because only that of an editor starts unticked. */
+static const char *posted_requests(const struct editor_request *request)
+{
+	bool is_editor = strcmp(editor_request_field(request, "role"), "editor") == 0;
+
+	if (editor_request_field(request, is_editor ? "requests" : "approver-requests")[0] != '\0')
+		return "yes";
+	return editor_request_field(request, "asks-requests")[0] != '\0' ? "no" : "";
+}
+
 static int post_change(struct editor_request *request)
 {
 	const struct editor_settings *settings = &request->editor->settings;
@@ -120,6 +131,7 @@ static int post_change(struct editor_request *request)
 		.verb = editor_request_field(request, "verb"),
 		.name = editor_request_field(request, "name"),
 		.role = editor_request_field(request, "role"),
+		.requests = posted_requests(request),
 		.email = editor_request_field(request, "email"),
 		.language = request->page.words->tag,
 		.requester = request->user.name,
@@ -138,6 +150,7 @@ static int post_change(struct editor_request *request)
 	pthread_mutex_unlock(&mutex);
 	node_view_text(request->view, "name", change.name);
 	node_view_text(request->view, "role", change.role);
+	node_view_text(request->view, "requests", change.requests);
 	node_view_text(request->view, "email", change.email);
 	node_view_flag(request->view, "proxy", change.is_proxy);
 	if (r == -EINVAL)

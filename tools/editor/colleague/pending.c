@@ -79,6 +79,7 @@ int editor_pending_ask(struct editor_request *request, const struct editor_colle
 	catalog_map_text(&map, "verb", change->verb);
 	catalog_map_text(&map, "name", change->name);
 	catalog_map_text(&map, "role", change->role);
+	catalog_map_text(&map, "requests", change->requests);
 	catalog_map_text(&map, "email", change->email);
 	catalog_map_text(&map, "language", change->language);
 	catalog_map_text(&map, "requester", change->requester);
@@ -126,6 +127,7 @@ static int decide(struct editor_request *request, const struct catalog_value *ma
 		.verb = catalog_value_get_text(map, "verb"),
 		.name = catalog_value_get_text(map, "name"),
 		.role = catalog_value_get_text(map, "role"),
+		.requests = catalog_value_get_text(map, "requests"),
 		.email = catalog_value_get_text(map, "email"),
 		.language = catalog_value_get_text(map, "language"),
 		.requester = catalog_value_get_text(map, "requester"),
@@ -179,7 +181,7 @@ int editor_pending_list(struct editor_request *request, const char *dir, const c
 		node_view_text(view, "id", id);
 		node_view_flag(view, "is_chosen", strcmp(id, chosen) == 0);
 		node_view_copy(view, change,
-			       "verb name role email old_email requester proxy has_link");
+			       "verb name role requests email old_email requester proxy has_link");
 		node_view_flag(view, "may_approve", may_decide(change, request->user.name, true));
 		node_view_flag(view, "may_cancel", may_decide(change, request->user.name, false));
 		editor_response_add_time(view, "expires", NODE_VIEW_DATE,

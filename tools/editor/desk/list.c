@@ -4,62 +4,128 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/count.h"
+#include "catalog/base/casefold.h"
+#include "catalog/base/value_get.h"
+#include "tools/editor/account/record.h"
 #include "tools/editor/http/paging.h"
 #include "tools/editor/http/response.h"
 
 #define ITEMS_PER_PAGE 25
-#define TAB_COUNT      EDITOR_DESK_NONE
+#define READERS_SHOWN 8
+#define QUERY_BYTES_MAX 800
 
-static const char *const tab_names[TAB_COUNT] = {"open", "asked", "done"};
+/* A request has exactly one of the first three, which say whose turn it is. */
+enum show { OPEN, ASKED, DONE, GRANTED, REFUSED, ALL, SHOW_COUNT };
+
+static const char *const show_names[SHOW_COUNT] = {"open", "asked", "done", "granted", "refused", "all"};
 
 struct row {
 	char id[EDITOR_INBOX_ID_BYTES];
+	bool is_open;
 	int64_t changed_s;
 };
 
-/* The requests of one tab, and the sizes of all tabs. */
+/* The requests that match a search and one value of "show", and the counts for all its values. */
 struct selection {
-	const struct editor_desk_filter *filter;
-	enum editor_desk_tab tab;
+	enum editor_desk_list list;
+	enum show show; /* SHOW_COUNT: only count */
+	char words[2 * QUERY_BYTES_MAX]; /* in lower case, each with a NUL */
+	size_t words_len;
 	struct catalog_buffer rows; /* of struct row */
-	size_t counts[TAB_COUNT];
+	size_t counts[SHOW_COUNT];
 };
+
+static enum show turn_of(const struct editor_inbox_request *item)
+{
+	if (item->state == EDITOR_INBOX_NEW || item->state == EDITOR_INBOX_ANSWERED)
+		return OPEN;
+	return editor_inbox_decision(item) != NULL ? DONE : ASKED;
+}
 
 void editor_desk_list_describe(struct node_view *view, const struct editor_inbox_request *item)
 {
+	const struct editor_inbox_message *decision = editor_inbox_decision(item);
+
 	node_view_text(view, "id", item->id);
 	node_view_print(view, "revision", "%zu", item->message_count);
 	node_view_text(view, "kind", editor_inbox_kind_name(item->kind));
 	node_view_text(view, "state", editor_inbox_state_name(item->state));
+	node_view_text(view, "turn", show_names[turn_of(item)]);
 	node_view_text(view, "title", item->title[0] != '\0' ? item->title : item->listing);
 	node_view_text(view, "name", item->name);
 	node_view_text(view, "institution", item->institution);
 	node_view_text(view, "purpose", item->purpose);
 	node_view_flag(view, "conflicts", item->terms.broken != 0);
 	editor_response_add_time(view, "ago", NODE_VIEW_AGO, item->changed_s);
+	if (decision == NULL) {
+		node_view_flag(view, "decision", false);
+		return;
+	}
+	view = node_view_map(view, "decision");
+	node_view_text(view, "state", editor_inbox_state_name(decision->state));
+	editor_response_add_time(view, "date", NODE_VIEW_DATE, decision->time_s);
+}
+
+static bool has_word(const struct editor_inbox_request *item, const char *word)
+{
+	const char *const texts[] = {item->name, item->email, item->institution, item->title, item->listing, item->purpose};
+	size_t len;
+
+	for (size_t i = 0; i < COUNT(texts); i++)
+		if (catalog_casefold_find(texts[i], word, true, &len) != NULL)
+			return true;
+	for (size_t i = 0; i < item->message_count; i++)
+		if (catalog_casefold_find(item->messages[i].text, word, true, &len) != NULL)
+			return true;
+	return strcmp(item->id, word) == 0; /* the reference in an email */
 }
 
 static int select_one(void *arg, const struct editor_inbox_request *item)
 {
 	struct selection *selection = arg;
-	struct row row = {.changed_s = item->changed_s};
-	enum editor_desk_tab tab = selection->filter->classify(selection->filter->arg, item);
+	const struct editor_inbox_message *decision = editor_inbox_decision(item);
+	struct row row = {.changed_s = item->changed_s, .is_open = turn_of(item) == OPEN};
+	bool is_in[SHOW_COUNT + 1] = {[GRANTED] = decision != NULL && decision->state == EDITOR_INBOX_GRANTED, [REFUSED] = decision != NULL && decision->state == EDITOR_INBOX_REFUSED, [ALL] = true};
 
-	if (tab == EDITOR_DESK_NONE)
+	if (item->kind == EDITOR_INBOX_APPLICATION || (item->kind == EDITOR_INBOX_COMPLAINT) != (selection->list == EDITOR_DESK_COMPLAINTS))
 		return 0;
-	selection->counts[tab]++;
+	for (const char *word = selection->words; word < selection->words + selection->words_len; word += strlen(word) + 1)
+		if (word[0] != '\0' && !has_word(item, word))
+			return 0;
+	is_in[turn_of(item)] = true;
+	for (size_t i = 0; i < SHOW_COUNT; i++)
+		selection->counts[i] += is_in[i];
 	memcpy(row.id, item->id, sizeof row.id);
-	return tab == selection->tab ? catalog_buffer_append(&selection->rows, &row, sizeof row)
-				     : 0;
+	return is_in[selection->show] ? catalog_buffer_append(&selection->rows, &row, sizeof row) : 0;
 }
 
-static int compare_newest_first(const void *a, const void *b)
+/* Waiting requests come first, and then the newest. */
+static int compare_rows(const void *a, const void *b)
 {
 	const struct row *one = a, *other = b;
 
+	if (one->is_open != other->is_open)
+		return one->is_open ? -1 : 1;
 	if (one->changed_s != other->changed_s)
 		return one->changed_s > other->changed_s ? -1 : 1;
 	return strcmp(one->id, other->id);
+}
+
+static int read_query(struct editor_request *request, struct selection *selection)
+{
+	const char *text = editor_request_query(request, "q");
+
+	if (strlen(text) > QUERY_BYTES_MAX)
+		return node_error_set(&request->error, -EINVAL, "the search is too long (limit %d bytes)", QUERY_BYTES_MAX);
+	selection->show = selection->list == EDITOR_DESK_REQUESTS ? ALL : OPEN;
+	for (enum show show = OPEN; show < SHOW_COUNT; show++)
+		if (strcmp(editor_request_query(request, "show"), show_names[show]) == 0)
+			selection->show = show;
+	selection->words_len = catalog_casefold_write_as(text, true, selection->words, sizeof selection->words);
+	for (char *space = selection->words; (space = strchr(space, ' ')) != NULL;)
+		*space++ = '\0';
+	return 0;
 }
 
 /* The caller closes selection->rows, also after a failure. */
@@ -68,104 +134,137 @@ static int select_all(struct editor_request *request, struct selection *selectio
 	int r = editor_inbox_each(request->editor->dir, select_one, selection);
 
 	if (r != 0)
-		return node_error_set(&request->error, -EIO, "cannot read the inbox: %s",
-				      node_error_words(r));
+		return node_error_set(&request->error, -EIO, "cannot read the inbox: %s", node_error_words(r));
 	if (selection->rows.len > 0)
-		qsort(selection->rows.bytes, selection->counts[selection->tab], sizeof(struct row),
-		      compare_newest_first);
+		qsort(selection->rows.bytes, selection->counts[selection->show], sizeof(struct row), compare_rows);
 	return 0;
 }
 
-static void add_selection(const struct editor_request *request, struct node_view *view,
-			  const struct selection *selection, struct editor_paging range)
+static int visit_range(const struct editor_request *request, const struct selection *selection, struct editor_paging range, editor_inbox_visit each, void *arg)
 {
 	const struct row *rows = (const void *)selection->rows.bytes;
-	struct node_view *list = node_view_list(view, "requests");
-	struct node_view *counts = node_view_map(view, "counts");
+	int r = 0;
 
-	for (size_t i = 0; i < TAB_COUNT; i++)
-		node_view_number(counts, tab_names[i], (int64_t)selection->counts[i]);
-	node_view_count(view, "open", (int64_t)selection->counts[EDITOR_DESK_OPEN]);
-	if (selection->rows.len > 0)
-		editor_response_add_time(view, "oldest", NODE_VIEW_AGO,
-					 rows[selection->counts[selection->tab] - 1].changed_s);
-	for (size_t i = range.first; i < range.end && i < selection->counts[selection->tab]; i++) {
+	for (size_t i = range.first; r == 0 && i < range.end && i < selection->rows.len / sizeof *rows; i++) {
 		struct editor_inbox_request item;
 
-		if (editor_inbox_get(request->editor->dir, rows[i].id, &item) != 0)
-			continue; /* it has just been deleted */
-		view = node_view_map(list, NULL);
-		if (selection->filter->describe != NULL)
-			selection->filter->describe(selection->filter->arg, view, &item);
-		editor_desk_list_describe(view, &item);
+		r = editor_inbox_get(request->editor->dir, rows[i].id, &item);
+		if (r == 0)
+			r = each(arg, &item);
 		editor_inbox_close(&item);
+		r = r == -ENOENT ? 0 : r; /* it has just been deleted */
 	}
+	return r;
 }
 
-int editor_desk_list_fill(struct editor_request *request, const struct editor_desk_filter *filter,
-			  struct node_view *view, size_t count_max)
-{
-	struct selection selection = {.filter = filter, .tab = EDITOR_DESK_OPEN};
-	const size_t *counts = selection.counts;
-	int r;
+struct listing {
+	const struct editor_request *request;
+	struct node_view *list;
+};
 
-	for (enum editor_desk_tab tab = EDITOR_DESK_OPEN; count_max == 0 && tab < TAB_COUNT; tab++)
-		if (strcmp(editor_request_query(request, "show"), tab_names[tab]) == 0)
-			selection.tab = tab;
-	node_view_text(view, "show", tab_names[selection.tab]);
-	r = select_all(request, &selection);
+static int add_row(void *arg, const struct editor_inbox_request *item)
+{
+	const struct listing *listing = arg;
+	struct node_view *view = node_view_map(listing->list, NULL);
+
+	editor_desk_list_describe(view, item);
+	node_view_print(view, "url", "/inbox/%s%s", item->id, strchrnul(listing->request->target, '?'));
+	node_view_flag(view, "current", strcmp(item->id, listing->request->segment) == 0);
+	return 0;
+}
+
+static void add_counts(struct node_view *view, const struct selection *selection)
+{
+	const struct row *rows = (const void *)selection->rows.bytes;
+	struct node_view *counts = node_view_map(view, "counts");
+
+	for (size_t i = 0; i < SHOW_COUNT; i++)
+		node_view_number(counts, show_names[i], (int64_t)selection->counts[i]);
+	node_view_text(view, "show", show_names[selection->show]);
+	node_view_count(view, "open", (int64_t)selection->counts[OPEN]);
+	if (selection->rows.len > 0)
+		editor_response_add_time(view, "oldest", NODE_VIEW_AGO, rows[selection->counts[selection->show] - 1].changed_s);
+}
+
+int editor_desk_list_fill(struct editor_request *request, enum editor_desk_list list, struct node_view *view, size_t count_max)
+{
+	struct selection selection = {.list = list, .show = OPEN};
+	struct editor_paging range = {0, count_max};
+	int r = count_max == 0 ? read_query(request, &selection) : 0;
+
 	if (r == 0)
-		add_selection(request, view, &selection,
-			      count_max > 0 ? (struct editor_paging){0, count_max}
-					    : editor_paging_add(request, counts[selection.tab],
-								ITEMS_PER_PAGE));
-	node_view_flag(view, "in_use",
-		       r != 0 || request->editor->settings.inbox_listen.host[0] != '\0' ||
-			       counts[EDITOR_DESK_OPEN] + counts[EDITOR_DESK_ASKED] +
-					       counts[EDITOR_DESK_DONE] >
-				       0);
+		r = select_all(request, &selection);
+	if (r == 0) {
+		if (count_max == 0)
+			range = editor_paging_add(request, selection.counts[selection.show], ITEMS_PER_PAGE);
+		add_counts(view, &selection);
+		r = visit_range(request, &selection, range, add_row, &(struct listing){request, node_view_list(view, "requests")});
+	}
 	catalog_buffer_close(&selection.rows);
 	return r;
 }
 
 /* --- the stewards' lists ---------------------------------------------------------------------- */
 
-enum editor_desk_tab editor_desk_list_tab(const struct editor_inbox_request *item)
+int editor_desk_list_each(struct editor_request *request, editor_inbox_visit each, void *arg)
 {
-	if (item->state == EDITOR_INBOX_NEW || item->state == EDITOR_INBOX_ANSWERED)
-		return EDITOR_DESK_OPEN;
-	return item->state == EDITOR_INBOX_ASKED ? EDITOR_DESK_ASKED : EDITOR_DESK_DONE;
-}
+	struct selection selection = {.list = EDITOR_DESK_REQUESTS};
+	int r = read_query(request, &selection);
 
-static enum editor_desk_tab classify(void *arg, const struct editor_inbox_request *item)
-{
-	(void)arg;
-	return item->kind < EDITOR_INBOX_APPLICATION ? editor_desk_list_tab(item)
-						     : EDITOR_DESK_NONE;
+	if (r == 0)
+		r = select_all(request, &selection);
+	if (r == 0)
+		r = visit_range(request, &selection, (struct editor_paging){0, SIZE_MAX}, each, arg);
+	catalog_buffer_close(&selection.rows);
+	return r;
 }
-
-static const struct editor_desk_filter for_stewards = {.classify = classify};
 
 size_t editor_desk_list_count(const char *dir)
 {
-	struct selection selection = {.filter = &for_stewards, .tab = EDITOR_DESK_NONE};
+	struct selection selection = {.list = EDITOR_DESK_REQUESTS, .show = SHOW_COUNT};
 
 	(void)editor_inbox_each(dir, select_one, &selection); /* Home reports a failure */
-	return selection.counts[EDITOR_DESK_OPEN];
+	return selection.counts[OPEN];
 }
 
-int editor_desk_list_show(struct editor_request *request)
+/* Say who can read the requests. */
+static int add_readers(struct editor_request *request)
 {
-	int r = editor_desk_list_fill(request, &for_stewards, request->view, 0);
+	struct node_view *view = node_view_map(request->view, "readers"), *names = node_view_list(view, "names");
+	struct catalog_value *all = catalog_value_new_map();
+	int64_t count = 0;
+	int r = all != NULL ? editor_store_each(request->editor->dir, editor_record_collect, all, NULL) : -ENOMEM;
 
-	node_view_flag(request->view, "selectable", request->user.role == EDITOR_ROLE_APPROVER);
-	return r != 0 ? r : editor_response_page(request, "desk-list", NODE_WORDS("Inbox"));
+	for (size_t i = 0; i < catalog_value_count(all); i++) {
+		const char *name;
+
+		if (catalog_value_get_bool(catalog_value_at(all, i, &name), "requests") && count++ < READERS_SHOWN)
+			node_view_text(names, NULL, name);
+	}
+	node_view_number(view, "count", count);
+	node_view_number(view, "total", (int64_t)catalog_value_count(all));
+	node_view_flag(view, "more", count > READERS_SHOWN);
+	node_view_flag(view, "is_admin", strcmp(catalog_value_get_text(catalog_value_get(all, request->user.name), "role"), "admin") == 0);
+	catalog_value_free(all);
+	return r;
+}
+
+int editor_desk_list_show(struct editor_request *request, const char *title)
+{
+	int r = editor_desk_list_fill(request, EDITOR_DESK_REQUESTS, request->view, 0);
+
+	if (r == 0)
+		r = add_readers(request);
+	node_view_text(request->view, "q", editor_request_query(request, "q"));
+	return r != 0 ? r : editor_response_page(request, "desk-list", title);
 }
 
 void editor_desk_list_add(struct editor_request *request, size_t count_max)
 {
-	struct node_view *view = node_view_map(request->view, "inbox");
-	int r = editor_desk_list_fill(request, &for_stewards, view, count_max);
+	struct node_view *view;
 
-	node_view_text(view, "problem", r != 0 ? request->error.text : "");
+	if (!request->user.reads_requests)
+		return;
+	view = node_view_map(request->view, "inbox");
+	node_view_text(view, "problem", editor_desk_list_fill(request, EDITOR_DESK_REQUESTS, view, count_max) != 0 ? request->error.text : "");
 }

@@ -5,31 +5,21 @@
 #include "tools/editor/http/request.h"
 #include "tools/editor/inbox/store.h"
 
-enum editor_desk_tab { EDITOR_DESK_OPEN, EDITOR_DESK_ASKED, EDITOR_DESK_DONE, EDITOR_DESK_NONE };
+/* Add "requests" and "counts" to a view: the newest count_max open requests or, if that is 0, the
+ * page that the parameters show, q and page select.  Returns 0, or an error with request->error. */
+enum editor_desk_list { EDITOR_DESK_REQUESTS, EDITOR_DESK_COMPLAINTS };
+int editor_desk_list_fill(struct editor_request *request, enum editor_desk_list list, struct node_view *view, size_t count_max);
 
-enum editor_desk_tab editor_desk_list_tab(const struct editor_inbox_request *item);
-
-/* Sorts requests into tabs, and optionally adds further values to those that are shown. */
-struct editor_desk_filter {
-	enum editor_desk_tab (*classify)(void *arg, const struct editor_inbox_request *item);
-	void (*describe)(void *arg, struct node_view *view,
-			 const struct editor_inbox_request *item);
-	void *arg;
-};
-
-/* Add "requests", "counts" and "in_use" to a view: the newest count_max open requests or, if that
- * is 0, the tab and page of the query.  Returns 0, or -EIO with request->error. */
-int editor_desk_list_fill(struct editor_request *request, const struct editor_desk_filter *filter,
-			  struct node_view *view, size_t count_max);
+/* Visit the stewards' requests that show and q select, in the order of the list. */
+int editor_desk_list_each(struct editor_request *request, editor_inbox_visit each, void *arg);
 
 /* The number of requests that wait for a steward, as far as they can be read. */
 size_t editor_desk_list_count(const char *dir);
 
-/* GET /inbox?show=open|asked|done&page=N */
-int editor_desk_list_show(struct editor_request *request);
+/* Respond with the inbox, beside any request that the view already has. */
+int editor_desk_list_show(struct editor_request *request, const char *title);
 
-/* Add "inbox" to the home page, with at most count_max requests that wait for a steward.  A tenant
- * gets nothing.  A failure is shown on the page. */
+/* Add "inbox" to the home page, with at most count_max requests that wait for a steward.  A failure is shown on the page. */
 void editor_desk_list_add(struct editor_request *request, size_t count_max);
 
 /* Add the values that both a list and the page of a request show. */

@@ -1,4 +1,5 @@
 libeditor_a_SOURCES += \
+	%D%/export.c %D%/export.h \
 	%D%/hook.c %D%/hook.h \
 	%D%/list.c %D%/list.h \
 	%D%/module.c %D%/module.h

@@ -15,6 +15,7 @@
 #include "tools/editor/account/audit.h"
 #include "tools/editor/account/directory.h"
 #include "tools/editor/account/outbox.h"
+#include "tools/editor/desk/export.h"
 #include "tools/editor/desk/hook.h"
 #include "tools/editor/desk/list.h"
 #include "tools/editor/http/response.h"
@@ -45,11 +46,14 @@ static const struct reply {
 	 NODE_WORDS("Access is granted."), NODE_WORDS("Explain how to get the data.")},
 	{EDITOR_INBOX_REFUSED, EDITOR_ROLE_APPROVER, "inbox-refuse",
 	 NODE_WORDS("Your refusal is saved."), NULL},
-	{EDITOR_INBOX_ASKED, EDITOR_ROLE_EDITOR, "inbox-ask", NODE_WORDS("Your question is saved."),
-	 NODE_WORDS("Enter your question.")},
+	{EDITOR_INBOX_ASKED, EDITOR_ROLE_EDITOR, "inbox-ask", NODE_WORDS("Your reply is saved."),
+	 NODE_WORDS("Enter your reply.")},
 	{EDITOR_INBOX_CLOSED, EDITOR_ROLE_EDITOR, "inbox-close",
 	 NODE_WORDS("The report is closed."), NULL},
 };
+
+/* "No reply needed" */
+static const struct reply noted = {EDITOR_INBOX_ASKED, EDITOR_ROLE_EDITOR, "inbox-note", NULL, NULL};
 
 static bool is_complaints(const struct editor_request *request)
 {
@@ -104,13 +108,6 @@ static int audit(struct editor_request *request, const char *action,
 
 /* --- one request ------------------------------------------------------------------------------ */
 
-/* Any reply replaces a decision, so only approvers and officers may reply after one. */
-static bool may_reply(const struct editor_request *request, const struct editor_inbox_request *item)
-{
-	return request->user.role == EDITOR_ROLE_APPROVER || is_queue(request) ||
-	       (item->state != EDITOR_INBOX_GRANTED && item->state != EDITOR_INBOX_REFUSED);
-}
-
 void editor_desk_describe(struct editor_request *request, const struct editor_inbox_request *item)
 {
 	struct node_view *view = request->view, *list = node_view_list(view, "messages");
@@ -127,10 +124,7 @@ void editor_desk_describe(struct editor_request *request, const struct editor_in
 	editor_response_add_time(view, "created", NODE_VIEW_MOMENT, item->created_s);
 	editor_response_add_time(view, "expires", NODE_VIEW_DATE, item->expires_s);
 	node_view_flag(view, "folded",
-		       !request->is_post && (item->state == EDITOR_INBOX_GRANTED ||
-					     item->state == EDITOR_INBOX_REFUSED ||
-					     item->state == EDITOR_INBOX_CLOSED));
-	node_view_flag(view, "may_reply", may_reply(request, item));
+		       !request->is_post && editor_inbox_decision(item) != NULL);
 	node_view_flag(view, "sends_mail",
 		       request->editor->settings.inbox_hook[0] != '\0' ||
 			       (request->editor->settings.mail.server[0] != '\0' &&
@@ -144,6 +138,7 @@ void editor_desk_describe(struct editor_request *request, const struct editor_in
 			       message->state == EDITOR_INBOX_ANSWERED ? item->name
 								       : message->user);
 		node_view_text(entry, "text", message->text);
+		node_view_flag(entry, "is_silent", editor_inbox_is_silent(message));
 		editor_response_add_time(entry, "time", NODE_VIEW_MOMENT, message->time_s);
 	}
 }
@@ -156,7 +151,9 @@ static int show_request(struct editor_request *request)
 	if (r == 0) {
 		editor_desk_describe(request, &item);
 		editor_inbox_terms_add_accepted(request, &item);
-		r = editor_response_page(request, "desk-request",
+		node_view_flag(request->view, "opened", true);
+		node_view_text(request->view, "action", request->target);
+		r = editor_desk_list_show(request,
 					 item.kind == EDITOR_INBOX_ACCESS
 						 ? NODE_WORDS("Access request")
 						 : NODE_WORDS("Problem report"));
@@ -208,6 +205,8 @@ static int reject_stale(struct editor_request *request)
 static const struct reply *chosen_reply(const struct editor_request *request,
 					const struct editor_inbox_request *item)
 {
+	if (strcmp(editor_request_field(request, "reply"), "noted") == 0)
+		return editor_inbox_check_message(item, noted.state, "") != -EINVAL ? &noted : NULL;
 	for (const struct reply *reply = replies; reply < replies + COUNT(replies); reply++)
 		if ((reply->state != EDITOR_INBOX_GRANTED || item->kind == EDITOR_INBOX_ACCESS) &&
 		    strcmp(editor_inbox_state_name(reply->state),
@@ -235,9 +234,10 @@ static int store_reply(struct editor_request *request, const struct reply *reply
 	r = editor_inbox_append(request->editor->dir, item->id, item->message_count, &message,
 				&changed);
 	if (r == 0) {
-		editor_hook_notify(desk->hook, editor_inbox_state_name(reply->state), &changed,
-				   NULL);
+		if (reply != &noted) {
+		editor_hook_notify(desk->hook, editor_inbox_state_name(reply->state), &changed, NULL);
 		editor_notify_request(request->editor, &changed, NULL);
+		}
 		editor_inbox_close(&changed);
 		return editor_response_return(
 			request, declines ? NODE_WORDS("Application declined") : reply->notice,
@@ -263,12 +263,12 @@ static int check_reply(struct editor_request *request, const struct editor_inbox
 		return -EPERM;
 	if (!is_current(item, editor_request_field(request, "revision")))
 		return reject_stale(request);
-	if (!may_reply(request, item))
-		return -EPERM;
 	if (reply == NULL)
 		return editor_desk_reject(request, 422, "reply", NODE_WORDS("Choose a reply."));
 	if (text[0] == '\0' && reply->if_empty != NULL)
 		return editor_desk_reject(request, 422, "message", reply->if_empty);
+	if (text[0] != '\0' && reply == &noted)
+		return editor_desk_reject(request, 422, "message", NODE_WORDS("Send your reply, or delete its text."));
 	if (strlen(text) > EDITOR_INBOX_MESSAGE_MAX)
 		return editor_desk_reject(request, 422, "message",
 					  NODE_WORDS("Shorten the message."));
@@ -382,7 +382,7 @@ static void notify(struct editor *editor, const char *event,
 void editor_desk_add_menu(struct editor_request *request)
 {
 	struct desk *desk = request->editor->desk;
-	int fd = editor_directory_open(request->editor->dir, EDITOR_INBOX_DIR, false);
+	int fd = request->user.reads_requests ? editor_directory_open(request->editor->dir, EDITOR_INBOX_DIR, false) : -EPERM;
 	time_t now_s = time(NULL);
 	struct stat folder;
 
@@ -435,11 +435,27 @@ static void close_desk(struct editor *editor)
 	editor->on_inbox = NULL;
 }
 
+/* All routes pass through here, so that none can lack the check. */
+static int handle(struct editor_request *request)
+{
+	if (!request->user.reads_requests)
+		return editor_response_error(request, 403, NODE_WORDS("Your account cannot read requests"), NODE_WORDS("To change an account, ask an admin or the server's operator."));
+	if (strcmp(request->route->path, "/inbox.xlsx") == 0)
+		return editor_desk_export(request);
+	if (strcmp(request->route->path, "/inbox") != 0)
+		return request->is_post ? take_reply(request) : show_request(request);
+	if (request->is_post)
+		return editor_desk_delete(request);
+	node_view_flag(request->view, "selectable", request->user.role == EDITOR_ROLE_APPROVER);
+	return editor_desk_list_show(request, NODE_WORDS("Inbox"));
+}
+
 static const struct editor_route routes[] = {
-	{"GET", "/inbox", EDITOR_ROLE_EDITOR, 0, editor_desk_list_show},
-	{"POST", "/inbox", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, editor_desk_delete},
-	{"GET", "/inbox/{name}", EDITOR_ROLE_EDITOR, 0, show_request},
-	{"POST", "/inbox/{name}", EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM, take_reply},
+	{"GET", "/inbox", EDITOR_ROLE_EDITOR, 0, handle},
+	{"POST", "/inbox", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, handle},
+	{"GET", "/inbox.xlsx", EDITOR_ROLE_EDITOR, 0, handle},
+	{"GET", "/inbox/{name}", EDITOR_ROLE_EDITOR, 0, handle},
+	{"POST", "/inbox/{name}", EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM, handle},
 	{0},
 };
 

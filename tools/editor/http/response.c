@@ -137,7 +137,7 @@ static void add_operator(struct editor_request *request, struct node_view *frame
 	const struct editor *editor = request->editor;
 	char host[EDITOR_MEMBER_BYTES] = "";
 
-	if (editor->hosted[0] != '\0' && !editor->is_public) /* or the footer has no name */
+	if (editor->hosted[0] != '\0') /* or the page has no name */
 		(void)editor_member(editor->host, host, &(struct node_error){0});
 	node_page_member(&request->page, frame, "operator",
 			 editor->hosted[0] != '\0' ? host : request->member);
@@ -155,6 +155,7 @@ int editor_response_page(struct editor_request *request, const char *template, c
 	node_view_text(frame, "user", request->user.name);
 	node_view_text(frame, "token", request->user.token);
 	node_view_flag(frame, "approver", request->user.role == EDITOR_ROLE_APPROVER);
+	node_view_flag(frame, "reads_requests", request->user.reads_requests);
 	node_view_flag(frame, "two_people", request->editor->settings.needs_two_people);
 	node_view_flag(frame, "hosted", request->editor->hosted[0] != '\0');
 	node_view_flag(frame, "stores_files",

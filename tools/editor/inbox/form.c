@@ -470,6 +470,7 @@ static int create(struct editor_request *request, const struct form *form, const
 						     .institution = form->values[INSTITUTION],
 						     .country = country_of(form),
 						     .period = form->values[PERIOD],
+.notice = strcmp(editor_request_field(request, "notice"), "2") == 0 ? EDITOR_INBOX_NOTICE_COPY : 0,
 						     .terms = terms,
 						     .application = application};
 	int r = clean != NULL ? editor_inbox_create(request->editor->dir, token, &typed, &stored)

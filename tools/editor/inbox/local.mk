@@ -1,6 +1,7 @@
 libeditor_a_SOURCES += \
 	%D%/applicant.c %D%/applicant.h \
 	%D%/application.c %D%/application.h \
+	%D%/conversation.c \
 	%D%/file.c %D%/file.h \
 	%D%/form.c %D%/form.h \
 	%D%/listener.c %D%/listener.h \

@@ -71,7 +71,6 @@ static void write_application(struct catalog_value **map,
 	catalog_map_optional(map, "confirmed_key", application->confirmed_key);
 	catalog_map_optional(map, "confirmed_by", application->confirmed_by);
 	catalog_map_count(map, "confirmed", (uint64_t)application->confirmed_s);
-	catalog_map_optional(map, "links", application->links);
 	catalog_map_bool(map, "notified", application->is_notified);
 }
 
@@ -96,6 +95,9 @@ int editor_inbox_record_write(const struct editor_inbox_request *request, const 
 	catalog_map_optional(&map, "institution", request->institution);
 	catalog_map_optional(&map, "country", request->country);
 	catalog_map_optional(&map, "period", request->period);
+	catalog_map_optional(&map, "links", request->links);
+	if (request->notice > 0)
+		catalog_map_count(&map, "notice", request->notice);
 	if (request->kind == EDITOR_INBOX_ACCESS) {
 		catalog_map_count(&map, "entry", request->terms.entry);
 		catalog_map_optional(&map, "terms", request->terms.digest);
@@ -153,7 +155,6 @@ static void read_application(const struct catalog_value *map,
 	application->hosted = catalog_value_get_text(map, "hosted");
 	application->confirmed_key = catalog_value_get_text(map, "confirmed_key");
 	application->confirmed_by = catalog_value_get_text(map, "confirmed_by");
-	application->links = catalog_value_get_text(map, "links");
 	application->is_notified = catalog_value_get_bool(map, "notified");
 	if (!read_time(map, "confirmed", &application->confirmed_s))
 		application->confirmed_s = 0;
@@ -183,6 +184,8 @@ static bool read_request(const struct catalog_value *map, struct editor_inbox_re
 	request->institution = catalog_value_get_text(map, "institution");
 	request->country = catalog_value_get_text(map, "country");
 	request->period = catalog_value_get_text(map, "period");
+	request->links = catalog_value_get_text(map, "links");
+	request->notice = (unsigned)catalog_value_get_count(map, "notice");
 	request->terms = (struct editor_inbox_terms){
 		.entry = catalog_value_get_count(map, "entry"),
 		.digest = catalog_value_get_text(map, "terms"),

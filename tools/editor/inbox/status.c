@@ -11,13 +11,35 @@
 #include "tools/editor/inbox/text.h"
 #include "tools/editor/inbox/visit.h"
 
-/* The stewards' account names are left out. */
+/* The heading has the decision, or else the last message.  The stewards' names are left out. */
+static void add_conversation(struct node_view *view, const struct editor_inbox_request *stored)
+{
+	const struct editor_inbox_message *head = editor_inbox_decision(stored);
+	const struct editor_inbox_message *end = stored->messages + stored->message_count;
+	struct node_view *messages = node_view_list(view, "messages");
+	int r = editor_inbox_check_message(stored, EDITOR_INBOX_ANSWERED, "?");
+
+	if (head == NULL && stored->state == EDITOR_INBOX_ASKED)
+		head = end - 1;
+	node_view_text(view, "state", editor_inbox_state_name(head != NULL ? head->state : stored->state));
+	node_view_text(view, "latest", head != NULL ? head->text : "");
+	editor_response_add_time(view, "changed", NODE_VIEW_DATE, head != NULL ? head->time_s : stored->changed_s);
+	node_view_text(view, "writing", r == 0 ? "open" : stored->kind >= EDITOR_INBOX_APPLICATION ? "" : r == -EBUSY ? "wait" : "full");
+	for (const struct editor_inbox_message *one = stored->messages; one < end; one++) {
+		struct node_view *message;
+
+		if (editor_inbox_is_silent(one) || (one == head && one + 1 == end))
+			continue;
+		message = node_view_map(messages, NULL);
+		node_view_text(message, "state", editor_inbox_state_name(one->state));
+		node_view_text(message, "text", one != head ? one->text : "");
+		editor_response_add_time(message, "date", NODE_VIEW_DATE, one->time_s);
+	}
+}
+
 static void add_request(struct editor_request *request, const struct editor_inbox_request *stored)
 {
 	struct node_view *view = request->view, *sent = node_view_map(view, "sent");
-	struct node_view *messages = node_view_list(view, "messages");
-	size_t count = stored->message_count;
-	bool has_latest = count > 0 && stored->state != EDITOR_INBOX_ANSWERED;
 	char link[EDITOR_INBOX_LINK_BYTES];
 
 	node_view_text(view, "token", request->segment);
@@ -25,26 +47,16 @@ static void add_request(struct editor_request *request, const struct editor_inbo
 	node_view_text(view, "action", request->target);
 	node_view_flag(view, "access", stored->kind == EDITOR_INBOX_ACCESS);
 	node_view_flag(view, "complaint", stored->kind == EDITOR_INBOX_COMPLAINT);
-	node_view_text(view, "state", editor_inbox_state_name(stored->state));
-	node_view_print(view, "revision", "%zu", count);
+	node_view_print(view, "revision", "%zu", stored->message_count);
 	node_view_text(node_view_map(view, "dataset"), "text", stored->title);
 	node_view_text(view, "dataset_id", stored->listing);
 	if (!stored->is_erased)
 		editor_inbox_visit_add_dataset(request, stored->kind, stored->listing);
-	node_view_text(view, "latest", has_latest ? stored->messages[count - 1].text : "");
-	editor_response_add_time(view, "changed", NODE_VIEW_DATE, stored->changed_s);
 	editor_response_add_time(view, "expires", NODE_VIEW_DATE, stored->expires_s);
 	editor_response_add_time(sent, "date", NODE_VIEW_DATE, stored->created_s);
 	node_view_copy(sent, stored->record, "name email institution country purpose period");
-	for (size_t i = 0; i < count - has_latest; i++) {
-		struct node_view *message = node_view_map(messages, NULL);
-
-		node_view_text(message, "state",
-			       editor_inbox_state_name(stored->messages[i].state));
-		node_view_text(message, "text", stored->messages[i].text);
-		editor_response_add_time(message, "date", NODE_VIEW_DATE,
-					 stored->messages[i].time_s);
-	}
+	node_view_flag(view, "may_copy", stored->notice >= EDITOR_INBOX_NOTICE_COPY);
+	add_conversation(view, stored);
 }
 
 int editor_inbox_status_missing(struct editor_request *request)
@@ -103,9 +115,11 @@ static int store_answer(struct editor_request *request, const char *text)
 
 	if (r != 0)
 		return r;
-	r = stored.state == EDITOR_INBOX_ASKED
-		    ? editor_inbox_append(dir, stored.id, revision, &message, &changed)
-		    : -ESTALE;
+	if (revision < stored.message_count && editor_inbox_is_silent(&stored.messages[revision]))
+		revision++;
+	r = editor_inbox_append(dir, stored.id, revision, &message, &changed);
+	if (r == -EBUSY || r == -EMLINK) /* the page that had a form is out of date */
+		r = -ESTALE;
 	editor_inbox_close(&stored);
 	if (r == 0) {
 		editor_inbox_visit_notify(request, "answered", &changed, request->segment);

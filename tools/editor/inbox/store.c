@@ -24,7 +24,7 @@
 #include "tools/editor/inbox/record.h"
 #include "tools/editor/inbox/text.h"
 
-#define LINKS_BYTES (8 * (CATALOG_HASH_HEX_BYTES - 1) + 1)
+#define LINKS_BYTES (EDITOR_INBOX_MESSAGES_MAX * (CATALOG_HASH_HEX_BYTES - 1) + 1)
 #define ID_LEN      (EDITOR_INBOX_ID_BYTES - 1)
 #define SUFFIX      ".json"
 #define COUNTED     ".count"
@@ -185,7 +185,7 @@ int editor_inbox_find(const char *dir, const char *token, struct editor_inbox_re
 	r = editor_inbox_get(dir, id, ret_request);
 	if (r != 0 ||
 	    sodium_memcmp(hash, editor_inbox_record_hash(ret_request), sizeof hash) == 0 ||
-	    strstr(ret_request->application.links, hash) != NULL)
+	    strstr(ret_request->links, hash) != NULL)
 		return r;
 	editor_inbox_close(ret_request);
 	return -ENOENT;
@@ -195,8 +195,8 @@ int editor_inbox_find(const char *dir, const char *token, struct editor_inbox_re
 static int add_link(void *links, struct editor_inbox_request *request)
 {
 	snprintf((char *)links + strlen(links), LINKS_BYTES - strlen(links), "%s",
-		 request->application.links);
-	request->application.links = links;
+		 request->links);
+	request->links = links;
 	return 0;
 }
 
@@ -280,7 +280,7 @@ static int count_request(void *arg, const struct editor_inbox_request *request)
 	    (request->kind >= EDITOR_INBOX_APPLICATION || usage->kind >= EDITOR_INBOX_APPLICATION))
 		usage->file_count--;
 	else if (!request->application.is_notified) /* an admission needs no reply */
-		usage->waiting_count += request->state == EDITOR_INBOX_NEW;
+		usage->waiting_count += editor_inbox_count_answers(request) == request->message_count;
 	return usage->waiting_count < EDITOR_INBOX_WAITING_MAX ? 0 : -EMLINK;
 }
 
@@ -324,29 +324,6 @@ int editor_inbox_create(const char *dir, const char *token,
 	return r;
 }
 
-static int check_message(const struct editor_inbox_request *request, enum editor_inbox_state state,
-			 const char *text)
-{
-	size_t needed = state == EDITOR_INBOX_ASKED ? 3 : 1;
-	bool fits = false;
-
-	switch (state) {
-	case EDITOR_INBOX_NEW: break;
-	case EDITOR_INBOX_ASKED: fits = text[0] != '\0'; break;
-	case EDITOR_INBOX_ANSWERED:
-		fits = text[0] != '\0' && request->state == EDITOR_INBOX_ASKED;
-		break;
-	case EDITOR_INBOX_GRANTED: fits = request->kind == EDITOR_INBOX_ACCESS; break;
-	case EDITOR_INBOX_REFUSED: fits = !editor_inbox_is_report(request->kind); break;
-	case EDITOR_INBOX_CLOSED: fits = editor_inbox_is_report(request->kind); break;
-	}
-	if (!fits)
-		return -EINVAL;
-	if (strlen(text) > EDITOR_INBOX_MESSAGE_MAX)
-		return -E2BIG;
-	return request->message_count + needed <= EDITOR_INBOX_MESSAGES_MAX ? 0 : -EMLINK;
-}
-
 int editor_inbox_append(const char *dir, const char *id, size_t revision,
 			const struct editor_inbox_message *message,
 			struct editor_inbox_request *ret_request)
@@ -361,7 +338,7 @@ int editor_inbox_append(const char *dir, const char *id, size_t revision,
 	r = read_current(dir, fd, id, &request);
 	if (r == 0)
 		r = request.message_count == revision
-			    ? check_message(&request, message->state, text)
+			    ? editor_inbox_check_message(&request, message->state, text)
 			    : -ESTALE;
 	if (r == 0) {
 		request.messages[request.message_count++] = (struct editor_inbox_message){

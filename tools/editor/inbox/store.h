@@ -20,9 +20,11 @@
 #define EDITOR_INBOX_ID_BYTES     17   /* 16 hexadecimal digits and a NUL */
 #define EDITOR_INBOX_TEXT_MAX     8000 /* bytes that the requester types into one form */
 #define EDITOR_INBOX_MESSAGE_MAX  4000 /* bytes of one later message */
-#define EDITOR_INBOX_MESSAGES_MAX 20
+#define EDITOR_INBOX_MESSAGES_MAX 20 /* release 0.6.0 cannot read more */
+#define EDITOR_INBOX_ANSWERS_MAX 3 /* that a requester may send in a row */
+#define EDITOR_INBOX_NOTICE_COPY 2 /* the privacy notice that mentions the member's own copy */
 /* Applications and complaints are each counted separately from the other requests. */
-#define EDITOR_INBOX_WAITING_MAX  1000 /* requests in the state EDITOR_INBOX_NEW */
+#define EDITOR_INBOX_WAITING_MAX  1000 /* requests that no steward has replied to */
 #define EDITOR_INBOX_REQUESTS_MAX 5000
 
 #define EDITOR_INBOX_COMPLAINTS_PATH "council/complaints" /* of the officers' pages */
@@ -36,8 +38,8 @@ enum editor_inbox_kind {
 
 enum editor_inbox_state {
 	EDITOR_INBOX_NEW,      /* waits for a steward */
-	EDITOR_INBOX_ASKED,    /* waits for the requester's answer */
-	EDITOR_INBOX_ANSWERED, /* waits for a steward again */
+	EDITOR_INBOX_ASKED,    /* a steward's message; without text: no reply is needed */
+	EDITOR_INBOX_ANSWERED, /* the requester's message, which waits for a steward */
 	EDITOR_INBOX_GRANTED,  /* only access requests */
 	EDITOR_INBOX_REFUSED,  /* access requests and applications */
 	EDITOR_INBOX_CLOSED,   /* only problem reports */
@@ -61,7 +63,6 @@ struct editor_inbox_application {
 	const char *confirmed_key; /* in hexadecimal; "": no fingerprint was confirmed */
 	const char *confirmed_by;  /* the officer */
 	int64_t confirmed_s;
-	const char *links; /* the hashes of the tokens of editor_inbox_add_token() */
 	bool is_notified;  /* of its admission */
 };
 
@@ -87,6 +88,8 @@ struct editor_inbox_request {
 	const char *name, *email;    /* not verified; a problem report may have neither */
 	const char *purpose; /* or the description of the problem, or the applicant's message */
 	const char *institution, *country, *period; /* as typed; "" in a problem report */
+	const char *links; /* the hashes of the tokens of editor_inbox_add_token() */
+	unsigned notice; /* the version of the privacy notice in the form; 0: the first */
 	struct editor_inbox_terms terms;
 	struct editor_inbox_application application;
 	struct editor_inbox_message messages[EDITOR_INBOX_MESSAGES_MAX]; /* the oldest first */
@@ -100,6 +103,19 @@ const char *editor_inbox_state_name(enum editor_inbox_state state);
 
 /* Whether requests of this kind are closed, instead of granted or refused. */
 bool editor_inbox_is_report(enum editor_inbox_kind kind);
+
+/* The last message that grants, refuses or closes; NULL if there is none.  An officer's question
+ * reopens an application or a complaint, but no message undoes a steward's decision. */
+const struct editor_inbox_message *editor_inbox_decision(const struct editor_inbox_request *request);
+
+/* Whether a message only records that no reply is needed.  The requester never sees it. */
+bool editor_inbox_is_silent(const struct editor_inbox_message *message);
+
+/* The number of messages that the requester has sent since the last reply. */
+size_t editor_inbox_count_answers(const struct editor_inbox_request *request);
+
+/* Whether a message could be added now.  Returns 0, or as editor_inbox_append(). */
+int editor_inbox_check_message(const struct editor_inbox_request *request, enum editor_inbox_state state, const char *text);
 
 /* Copy the member of a complaint's listing, and return the id, which is "" if there is none. */
 const char *editor_inbox_split_target(const char *target,
@@ -123,7 +139,8 @@ int editor_inbox_each_ever(const char *dir, editor_inbox_visit each, void *arg);
  *   -ESTALE    if the request has changed since
  *   -EINVAL    if the state does not fit the request, or a question or answer has no text
  *   -E2BIG     if the text exceeds EDITOR_INBOX_MESSAGE_MAX
- *   -EMLINK    if the conversation is full; a question needs room for an answer and a decision */
+ *   -EBUSY     if the requester must wait for a reply
+ *   -EMLINK    if the conversation is full; the last message is reserved for a decision */
 int editor_inbox_append(const char *dir, const char *id, size_t revision,
 			const struct editor_inbox_message *message,
 			struct editor_inbox_request *ret_request);
@@ -148,7 +165,7 @@ int editor_inbox_create(const char *dir, const char *token,
 			const struct editor_inbox_request *fields,
 			struct editor_inbox_request *ret_request);
 
-/* Make another secret for the status link of an application.  Only the newest few are kept. */
+/* Make another secret for a request's status link.  One for each message is kept. */
 #define EDITOR_INBOX_TOKEN_BYTES (EDITOR_INBOX_ID_BYTES + 40)
 int editor_inbox_add_token(const char *dir, const char *id,
 			   char ret_token[EDITOR_INBOX_TOKEN_BYTES]);

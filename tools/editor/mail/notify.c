@@ -82,11 +82,15 @@ struct catalog_value *editor_notify_ask(struct editor *editor, struct catalog_va
 	return answer;
 }
 
+/* Accounts, by whether they can read requests. */
+enum audience { EVERYONE, READERS, OTHERS };
+
 struct notice {
 	struct editor *editor;
 	struct editor_message message;
 	const char *except, *subject;     /* users who are left out; NULL: none */
 	const struct editor_draft *draft; /* its authors are left out; NULL: none */
+	enum audience audience;
 	bool is_queued;
 };
 
@@ -119,6 +123,7 @@ static int queue_for_approver(const struct editor_account *account, void *arg)
 	struct notice *notice = arg;
 
 	if ((notice->message.figures != NULL ? is_subscriber : account->is_approver) &&
+	    notice->audience != (editor_store_reads_requests(account) ? OTHERS : READERS) &&
 	    (notice->except == NULL || strcmp(account->name, notice->except) != 0) &&
 	    (notice->subject == NULL || strcmp(account->name, notice->subject) != 0) &&
 	    (notice->draft == NULL || editor_draft_may_approve(notice->draft, account->name)))
@@ -291,7 +296,7 @@ void editor_notify_request(struct editor *editor, const struct editor_inbox_requ
 	bool is_new = request->state == EDITOR_INBOX_NEW,
 	     is_answer = request->state == EDITOR_INBOX_ANSWERED,
 	     is_application = request->kind == EDITOR_INBOX_APPLICATION;
-	struct notice notice = {.editor = editor,
+	struct notice notice = {.editor = editor, .audience = READERS,
 				.message = {.kind = is_new ? "receipt" : "reply",
 					    .link = link,
 					    .request = request->id}};
@@ -308,7 +313,7 @@ void editor_notify_request(struct editor *editor, const struct editor_inbox_requ
 		notify_approvers(notice, is_new ? editor_inbox_kind_name(request->kind) : "answer",
 				 "inbox", request->id);
 	notice.message.is_for_inbox = true;
-	if (is_application && !is_new && !is_answer)
+	if (!is_new && !is_answer)
 		editor_notify_applicant(editor, notice.message.kind, request);
 	else if (!is_answer)
 		queue(&notice, request->email, request->language);
@@ -424,6 +429,14 @@ static struct catalog_value *gather_figures(struct editor *editor, const char *m
 	return figures;
 }
 
+static void send_figures(struct editor *editor, const struct catalog_value *figures, enum audience audience)
+{
+	const struct editor_message message = {.figures = figures, .is_bulk = true};
+
+	if (catalog_value_get_bool(figures, "has_usage") || catalog_value_get_count(figures, "overdue") > 0 || catalog_value_get_count(figures, "unanswered") > 0)
+		notify_approvers((struct notice){.editor = editor, .message = message, .audience = audience}, "monthly", "", "");
+}
+
 /* A month is due a day after its end, when the daily collection has completed it.  It is recorded
  * first, so that a full disk cannot repeat the email.  Without a valid record, or after the clock
  * was set back, it is only recorded.  It stays due while the bulk queue is long.  Returns
@@ -447,12 +460,11 @@ static bool send_monthly(struct editor *editor)
 		figures = gather_figures(editor, month);
 	if ((order > 0 || figures != NULL) && editor_directory_replace(fd, MONTH_FILE, text) == 0)
 		order = 0;
-	if (order == 0 && (catalog_value_get_bool(figures, "has_usage") ||
-			   catalog_value_get_count(figures, "overdue") > 0 ||
-			   catalog_value_get_count(figures, "unanswered") > 0))
-		notify_approvers((struct notice){.editor = editor,
-						 .message = {.figures = figures, .is_bulk = true}},
-				 "monthly", "", "");
+	if (order == 0 && figures != NULL) {
+		send_figures(editor, figures, READERS);
+		catalog_map_count(&figures, "unanswered", 0);
+		send_figures(editor, figures, OTHERS);
+	}
 	catalog_value_free(figures);
 	catalog_buffer_close(&mailed);
 	close(fd);

@@ -18,18 +18,10 @@
 
 #define TITLE_MAX 1000
 
-static enum editor_desk_tab classify(void *arg, const struct editor_inbox_request *item)
-{
-	(void)arg;
-	return item->kind == EDITOR_INBOX_COMPLAINT ? editor_desk_list_tab(item) : EDITOR_DESK_NONE;
-}
-
-static const struct editor_desk_filter filter = {.classify = classify};
-
 void editor_complaints_add(struct editor_request *request, size_t count_max)
 {
 	if (request->editor->hosted[0] == '\0') /* the inbox's section reports a failure */
-		(void)editor_desk_list_fill(request, &filter,
+		(void)editor_desk_list_fill(request, EDITOR_DESK_COMPLAINTS,
 					    node_view_map(request->view, "complaints"), count_max);
 }
 
@@ -135,6 +127,6 @@ int editor_complaints_handle(struct editor_request *request)
 	if (request->is_post)
 		return editor_desk_delete(request);
 	node_view_flag(request->view, "selectable", true);
-	r = editor_desk_list_fill(request, &filter, request->view, 0);
+	r = editor_desk_list_fill(request, EDITOR_DESK_COMPLAINTS, request->view, 0);
 	return r != 0 ? r : editor_response_page(request, "complaints", NODE_WORDS("Complaints"));
 }

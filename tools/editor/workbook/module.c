@@ -4,6 +4,7 @@
 #include <stdio.h>
 
 #include "catalog/base/date.h"
+#include "catalog/base/map.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/workbook/write.h"
@@ -53,6 +54,28 @@ static int send_workbook(struct editor_request *request, bool is_template)
 		       is_template ? "template" : today);
 	editor_gate_note(request, "download", NULL, name);
 	return editor_response_file(request, XLSX_TYPE, name, file);
+}
+
+int editor_workbook_add_row(struct catalog_value *table, const char *const *cells, size_t count)
+{
+	struct catalog_value *row = catalog_value_new_list();
+	int r = 0;
+
+	for (size_t i = 0; i < count; i++)
+		catalog_map_push(&r, row, catalog_value_new_string(cells[i]));
+	catalog_map_push(&r, table, row);
+	return r;
+}
+
+int editor_workbook_send_table(struct editor_request *request, const struct catalog_value *table, const char *name)
+{
+	char dir[PATH_MAX];
+	const struct editor_workbook_content content = {.table = table, .temporary_dir = dir};
+	int file = -1, r;
+
+	(void)snprintf(dir, sizeof dir, "%s/" EDITOR_UPLOADS_DIR, request->editor->dir); /* it fits */
+	r = editor_workbook_write(&content, &file, &request->error);
+	return r != 0 ? r : editor_response_file(request, XLSX_TYPE, name, file);
 }
 
 static int send_listings(struct editor_request *request)

@@ -6,4 +6,10 @@
 
 extern const struct editor_module editor_workbook_module;
 
+/* Append a row of texts to a table, which is a list or NULL.  Returns 0, -ENOMEM. */
+int editor_workbook_add_row(struct catalog_value *table, const char *const *cells, size_t count);
+
+/* Respond with such a table as a workbook.  Its first row has the headings. */
+int editor_workbook_send_table(struct editor_request *request, const struct catalog_value *table, const char *name);
+
 #endif

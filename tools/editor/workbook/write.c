@@ -323,6 +323,13 @@ static int write_row(void *arg, const char *id, int64_t entry, const struct cata
 	return writer->error;
 }
 
+/* libxlsxwriter does not check its writes to the temporary file of a sheet. */
+static void check_rows(struct writer *writer, lxw_worksheet *sheet)
+{
+	if (fflush(sheet->optimize_tmpfile) != 0 || ferror(sheet->optimize_tmpfile))
+		fail(writer, -ENOSPC);
+}
+
 static void write_content(struct writer *writer)
 {
 	struct editor_workbook_snapshot *snapshot = writer->content->snapshot;
@@ -340,30 +347,31 @@ static void write_content(struct writer *writer)
 		     editor_workbook_snapshot_each(snapshot, EDITOR_ENTRY_NONE, write_row, writer));
 	check(writer, worksheet_autofilter(writer->data, 0, 0, writer->row,
 					   (lxw_col_t)(writer->columns.count - 1)));
-	/* libxlsxwriter does not check its writes to this file. */
-	if (fflush(writer->data->optimize_tmpfile) != 0 || ferror(writer->data->optimize_tmpfile))
-		fail(writer, -ENOSPC);
+	check_rows(writer, writer->data);
 }
 
 static void write_table(struct writer *writer, const struct catalog_value *table)
 {
 	lxw_worksheet *sheet = workbook_add_worksheet(writer->book, NULL);
+	lxw_col_t last = (lxw_col_t)(catalog_value_count(catalog_value_first(table)) - 1);
 
 	writer->text = add_format(writer, LXW_COLOR_UNSET, LXW_COLOR_UNSET);
-	check(writer,
-	      sheet != NULL
-		      ? worksheet_set_column(
-				sheet, 0,
-				(lxw_col_t)(catalog_value_count(catalog_value_first(table)) - 1),
-				30, writer->text)
-		      : LXW_ERROR_MEMORY_MALLOC_FAILED);
+	writer->heading = add_format(writer, LXW_COLOR_WHITE, BLUE);
+	if (sheet == NULL) {
+		fail(writer, -ENOMEM);
+		return;
+	}
+	worksheet_freeze_panes(sheet, 1, 0);
+	check(writer, worksheet_set_column(sheet, 0, last, 30, writer->text));
+	check(writer, worksheet_autofilter(sheet, 0, 0, (lxw_row_t)(catalog_value_count(table) - 1), last));
 	for (size_t i = 0; writer->error == 0 && i < catalog_value_count(table); i++) {
 		const struct catalog_value *row = catalog_value_at(table, i, NULL);
 
 		for (size_t k = 0; k < catalog_value_count(row); k++)
 			put(writer, sheet, (lxw_row_t)i, k,
-			    catalog_value_text(catalog_value_at(row, k, NULL)), writer->text);
+			    catalog_value_text(catalog_value_at(row, k, NULL)), i > 0 ? writer->text : writer->heading);
 	}
+	check_rows(writer, sheet);
 }
 
 static int write_file(const struct editor_workbook_content *content, const char *path)

@@ -1,0 +1,100 @@
+#include "tools/editor/desk/export.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+#include "catalog/base/count.h"
+#include "catalog/base/date.h"
+#include "catalog/base/map.h"
+#include "node/http/page/names.h"
+#include "tools/editor/account/gate.h"
+#include "tools/editor/desk/list.h"
+#include "tools/editor/workbook/module.h"
+
+#define DAY_BYTES sizeof "2027-01-31"
+
+static const char *const headings[] = {
+	NODE_WORDS("Request"), NODE_WORDS("Date received"), NODE_WORDS("Dataset ID"), NODE_WORDS("Title"),
+	NODE_WORDS("Full name"), NODE_WORDS("Email address"), NODE_WORDS("Institution"), NODE_WORDS("Country or area"),
+	NODE_WORDS("Purpose category"), NODE_WORDS("Purpose"), NODE_WORDS("Period of use"), NODE_WORDS("Accepted entry"),
+	NODE_WORDS("Conflicts with the terms"), NODE_WORDS("Decision"), NODE_WORDS("Decided on"), NODE_WORDS("Decided by"),
+	NODE_WORDS("Delete by"),
+};
+
+struct sheet {
+	struct editor_request *request;
+	struct catalog_value *table;
+};
+
+static const char *day_of(int64_t time_s, char room[CATALOG_DATE_BYTES_MAX + 1])
+{
+	catalog_date_from_seconds(time_s, room);
+	room[DAY_BYTES - 1] = '\0';
+	return room;
+}
+
+static const char *name_decision(enum editor_inbox_state state)
+{
+	return state == EDITOR_INBOX_GRANTED ? NODE_WORDS("Granted") : state == EDITOR_INBOX_REFUSED ? NODE_WORDS("Refused") : NODE_WORDS("Closed");
+}
+
+static const char *name_category(struct editor_request *request, const struct editor_inbox_request *item, char room[NODE_LOCALE_NAME_BYTES])
+{
+	if (item->kind == EDITOR_INBOX_PROBLEM)
+		return editor_request_words(request, NODE_WORDS("Problem report"));
+	return item->terms.category[0] != '\0' ? node_names_of(&request->page, "permits", item->terms.category, room) : "";
+}
+
+static int add_request(void *arg, const struct editor_inbox_request *item)
+{
+	const struct sheet *sheet = arg;
+	struct editor_request *request = sheet->request;
+	const struct editor_inbox_message *decision = editor_inbox_decision(item);
+	bool may_copy = item->notice >= EDITOR_INBOX_NOTICE_COPY;
+	char days[3][CATALOG_DATE_BYTES_MAX + 1], names[2][NODE_LOCALE_NAME_BYTES], entry[24] = "";
+	const char *const cells[] = {
+		item->id,
+		day_of(item->created_s, days[0]),
+		item->listing,
+		item->is_erased ? "" : item->title,
+		may_copy ? item->name : "",
+		may_copy ? item->email : "",
+		item->institution,
+		item->terms.country[0] != '\0' ? node_names_of(&request->page, "country", item->terms.country, names[0]) : item->country,
+		name_category(request, item, names[1]),
+		may_copy ? item->purpose : "",
+		may_copy ? item->period : "",
+		entry,
+		item->terms.broken != 0 ? editor_request_words(request, NODE_WORDS("Yes")) : "",
+		decision != NULL ? editor_request_words(request, name_decision(decision->state)) : "",
+		decision != NULL ? day_of(decision->time_s, days[1]) : "",
+		decision != NULL ? decision->user : "",
+		day_of(item->expires_s, days[2]),
+	};
+
+	_Static_assert(sizeof cells == sizeof headings, "each cell has a heading");
+	if (item->terms.entry > 0)
+		(void)snprintf(entry, sizeof entry, "%" PRIu64, item->terms.entry); /* it fits */
+	return editor_workbook_add_row(sheet->table, cells, COUNT(cells));
+}
+
+int editor_desk_export(struct editor_request *request)
+{
+	struct sheet sheet = {request, catalog_value_new_list()};
+	char today[CATALOG_DATE_BYTES_MAX + 1], name[EDITOR_FILE_NAME_BYTES];
+	const char *cells[COUNT(headings)];
+	int r;
+
+	for (size_t i = 0; i < COUNT(headings); i++)
+		cells[i] = editor_request_words(request, headings[i]);
+	(void)snprintf(name, sizeof name, "%s-requests-%s.xlsx", request->member, day_of(request->page.now_s, today)); /* it fits */
+	r = editor_workbook_add_row(sheet.table, cells, COUNT(cells));
+	if (r == 0)
+		r = editor_desk_list_each(request, add_request, &sheet);
+	if (r == 0) /* without the search, which may be a person's name */
+		r = editor_gate_record_first(request, "inbox-download", name);
+	if (r == 0)
+		r = editor_workbook_send_table(request, sheet.table, name);
+	catalog_value_free(sheet.table);
+	return r;
+}

@@ -1,0 +1,66 @@
+/* tools/editor/inbox/conversation.c - the rules of store.h for who may write which message. */
+#include "tools/editor/inbox/store.h"
+
+#include <errno.h>
+#include <string.h>
+
+static bool is_for_officers(const struct editor_inbox_request *request)
+{
+	return request->kind >= EDITOR_INBOX_APPLICATION;
+}
+
+const struct editor_inbox_message *editor_inbox_decision(const struct editor_inbox_request *request)
+{
+	for (size_t i = request->message_count; i > 0; i--) {
+		if (request->messages[i - 1].state >= EDITOR_INBOX_GRANTED)
+			return &request->messages[i - 1];
+		if (is_for_officers(request))
+			break;
+	}
+	return NULL;
+}
+
+bool editor_inbox_is_silent(const struct editor_inbox_message *message)
+{
+	return message->state == EDITOR_INBOX_ASKED && message->text[0] == '\0';
+}
+
+size_t editor_inbox_count_answers(const struct editor_inbox_request *request)
+{
+	size_t first = request->message_count;
+
+	while (first > 0 && request->messages[first - 1].state == EDITOR_INBOX_ANSWERED)
+		first--;
+	return request->message_count - first;
+}
+
+int editor_inbox_check_message(const struct editor_inbox_request *request, enum editor_inbox_state state, const char *text)
+{
+	bool is_decided = !is_for_officers(request) && editor_inbox_decision(request) != NULL;
+	bool fits = false;
+	size_t needed = 1;
+
+	/* Before a decision, a question needs room for its answer.  Afterwards, the requester's
+	 * message needs room for a reply, or it would wait for ever. */
+	switch (state) {
+	case EDITOR_INBOX_NEW: break;
+	case EDITOR_INBOX_ASKED:
+		fits = text[0] != '\0' || (is_decided && request->state == EDITOR_INBOX_ANSWERED);
+		needed = is_decided ? 2 : 3;
+		break;
+	case EDITOR_INBOX_ANSWERED:
+		if (is_for_officers(request) ? request->state != EDITOR_INBOX_ASKED : editor_inbox_count_answers(request) >= EDITOR_INBOX_ANSWERS_MAX)
+			return -EBUSY;
+		fits = text[0] != '\0';
+		needed = is_decided ? 3 : 2;
+		break;
+	case EDITOR_INBOX_GRANTED: fits = request->kind == EDITOR_INBOX_ACCESS; break;
+	case EDITOR_INBOX_REFUSED: fits = !editor_inbox_is_report(request->kind); break;
+	case EDITOR_INBOX_CLOSED: fits = editor_inbox_is_report(request->kind); break;
+	}
+	if (!fits)
+		return -EINVAL;
+	if (strlen(text) > EDITOR_INBOX_MESSAGE_MAX)
+		return -E2BIG;
+	return request->message_count + needed <= EDITOR_INBOX_MESSAGES_MAX ? 0 : -EMLINK;
+}
