@@ -202,6 +202,7 @@ libnode_a_SOURCES = \
 	%D%/http/route.c %D%/http/route.h \
 	%D%/http/api/search.c %D%/http/api/search.h \
 	%D%/http/api/shapes.h \
+	%D%/http/scope.c %D%/http/scope.h \
 	%D%/http/send.c %D%/http/send.h \
 	%D%/http/stream.c %D%/http/stream.h \
 	%D%/http/watch.c %D%/http/watch.h \
@@ -341,6 +342,7 @@ libnode_a_SOURCES = \
 	%D%/http/page/order.c %D%/http/page/order.h \
 	%D%/http/page/asset.c %D%/http/page/asset.h \
 	%D%/http/page/page.c %D%/http/page/page.h \
+	%D%/http/page/site/brand.c %D%/http/page/site/brand.h \
 	%D%/http/page/site/pages.c %D%/http/page/site/pages.h \
 	%D%/http/page/dataset/versions.c %D%/http/page/dataset/versions.h \
 	%D%/http/page/prose.c %D%/http/page/prose.h \
@@ -360,6 +362,7 @@ libnode_a_SOURCES = \
 	%D%/http/page/federation/operator.c %D%/http/page/federation/operator.h \
 	%D%/http/page/site/site.c %D%/http/page/site/site.h \
 	%D%/branding/branding.c %D%/branding/branding.h \
+	%D%/branding/domains.c %D%/branding/domains.h \
 	%D%/branding/colour.c %D%/branding/colour.h \
 	%D%/branding/filter.c %D%/branding/filter.h \
 	%D%/branding/places.c %D%/branding/places.h \
@@ -369,7 +372,7 @@ libnode_a_SOURCES = \
 # What the pages say, and look like, stands in files of its own, which become C.
 PAGE_STYLES = %D%/http/page/assets/style.css %D%/http/page/assets/search.css %D%/http/page/assets/dataset.css \
 	%D%/http/page/assets/hits.css %D%/http/page/assets/federation.css %D%/http/page/assets/coverage.css \
-	%D%/http/page/assets/preview.css
+	%D%/http/page/assets/preview.css %D%/http/page/assets/member.css
 PAGE_JS = %D%/http/page/assets/script.js %D%/http/page/assets/preview.js %D%/http/page/assets/check.js
 EXTRA_DIST += %D%/http/page/assets/embed.awk $(PAGE_STYLES) $(PAGE_JS) \
 	%D%/http/page/assets/world.svg %D%/http/page/places.inc %D%/http/page/words.awk %D%/http/page/words
@@ -380,7 +383,7 @@ CLEANFILES += %D%/http/page/assets/embedded.c %D%/http/page/words_made.c
 		$(PAGE_JS) %D%/http/page/assets/world.svg
 	$(AM_V_GEN)$(MKDIR_P) $(@D) && cd $(srcdir)/%D%/http/page/assets && \
 		LC_ALL=C $(AWK) -f embed.awk NAME=node_embedded_style style.css search.css hits.css dataset.css federation.css coverage.css \
-		preview.css NAME=node_embedded_script script.js preview.js check.js \
+		preview.css member.css NAME=node_embedded_script script.js preview.js check.js \
 		NAME=node_embedded_world world.svg >$(abs_top_builddir)/$@
 
 # The source distribution of the Python client, which the node serves.  The archive is reproducible.

@@ -46,7 +46,7 @@ struct node_session {
 	struct node_publish *run; /* the writer's */
 	struct node_trail trail;  /* likewise */
 	struct node_acting acting;
-	struct node_control_options as_member; /* for the current request, if it acts as one */
+	struct node_control_options as_member; /* while it acts as one, or has a scope */
 	struct node_kept *kept; /* the member's key, during a request or run that signs with it */
 	struct node_hosting_pieces pieces;     /* of the bundle that "hosted-submit" is receiving */
 };
@@ -216,8 +216,15 @@ bool node_control_session_is_acting(const struct node_session *session)
 
 const struct node_control_options *node_control_options(const struct node_session *session)
 {
-	return node_control_session_is_acting(session) ? &session->as_member
+	return node_control_session_is_acting(session) || session->as_member.scope != NULL ? &session->as_member
 						       : &session->control->options;
+}
+
+void node_control_session_set_scope(struct node_session *session, const struct catalog_member *member)
+{
+	assert(!node_control_session_is_acting(session));
+	session->as_member = session->control->options;
+	session->as_member.scope = member->name;
 }
 
 static uint64_t uptime_of(const struct node_control *control)

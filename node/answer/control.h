@@ -58,7 +58,8 @@
  *          url|null, description: {language: text}}|null}.  details, which `members` also has, is
  *          null if the member is hidden.  Without member: this node's own, even if it is hidden
  * member-set  {[contact], [homepage], [url], [description], [force_new_log]} -> likewise, with
- *          changed.  The fields are those of catalog_details_update()
+ *          changed.  The fields are those of catalog_details_update(), and logo
+ * member-logo  {} -> {[logo]}, of this node's own member.  A logo is a PNG image in base64
  * show     {member, id, [lang]} -> {member: {name, title, country, sector, key, fingerprint, state,
  *          current: time|null, old (all three as in status)}, id, state: "current"|"withdrawn",
  *          use|null (as in search), terms|null (catalog/vocabulary/terms.h),
@@ -320,6 +321,7 @@ struct node_control_options {
 	const struct node_kept *kept; /* while a kept key signs (node/answer/kept.h); else NULL */
 	const char *words;  /* path of the table of translations (catalog/search/translate/table);
 			       NULL: none */
+	const char *scope; /* the only member whose listings searches find; NULL: all */
 	const char *dir;    /* of the node, for what is told of it; NULL: not known */
 	struct catalog_words_shared_table
 		*shared_table;                  /* of that table, which node_control_new() makes */
@@ -336,6 +338,9 @@ struct node_display_case *node_control_display_case(const struct node_control *c
 /* Returns 0, -ENOMEM.  Ending a session ends its publishing run: on the writer. */
 int node_control_session_new(struct node_control *control, struct node_session **ret_session);
 void node_control_session_free(struct node_session *session);
+
+/* Limit the searches of a session, which acts as no member, to the listings of one. */
+void node_control_session_set_scope(struct node_session *session, const struct catalog_member *member);
 
 /* Say who makes the session's requests, for the security log (node/answer/trail.h). */
 struct node_trail_origin;

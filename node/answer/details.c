@@ -10,9 +10,11 @@
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/log/details.h"
 #include "catalog/ledger/log/hidden.h"
+#include "catalog/ledger/log/logo.h"
 #include "node/answer/answer.h"
 #include "node/answer/kept.h"
 #include "node/answer/own_log.h"
+#include "node/base64.h"
 #include "node/peer/peers.h"
 
 #define VERB         "change the member's details"
@@ -202,15 +204,74 @@ static int make_body(const struct node_control_options *options,
 	return r;
 }
 
+static int find_logo(const struct node_control_options *options, struct catalog_buffer *bytes, struct catalog_span *ret_body)
+{
+	struct catalog_txn *txn;
+	int r = options->member != NULL ? catalog_store_begin(options->store, &txn) : -ENOKEY;
+
+	if (r != 0)
+		return r;
+	r = catalog_logo_find(txn, options->member->index, bytes, ret_body);
+	catalog_store_end(txn);
+	return r;
+}
+
+int node_details_answer_logo(const struct node_control_options *options, const struct catalog_value *request, struct catalog_value **ret_answer, struct node_error *ret_error)
+{
+	struct catalog_value *fields = catalog_map_new();
+	struct catalog_buffer bytes = {0};
+	struct catalog_span body = {0};
+	int r = find_logo(options, &bytes, &body);
+
+	(void)request; /* takes nothing */
+	if (catalog_logo_decode(body).len > 0)
+		catalog_map_value(&fields, "logo", node_base64_value(catalog_logo_decode(body)));
+	if (r == 0)
+		r = catalog_map_close(&fields, ret_answer);
+	catalog_map_drop(&fields);
+	catalog_buffer_close(&bytes);
+	return r == 0 ? 0 : node_answer_failed(ret_error, r, "logo");
+}
+
+int node_details_update_logo(struct catalog_span old, const struct catalog_value *logo, struct catalog_buffer *body)
+{
+	struct catalog_buffer png = {0};
+	int r = 0;
+
+	if (logo == NULL)
+		return 0;
+	if (catalog_value_text(logo) == NULL || catalog_value_text_len(logo) > 0)
+		r = node_base64_read(logo, &png);
+	if (r == 0)
+		r = catalog_logo_update(old, catalog_buffer_span(&png), body);
+	catalog_buffer_close(&png);
+	return r == -EBADMSG ? -EINVAL : r;
+}
+
+static int make_logo(const struct node_control_options *options, const struct catalog_value *request, struct catalog_buffer *body, struct node_error *error)
+{
+	struct catalog_buffer bytes = {0};
+	struct catalog_span old = {0};
+	int r = find_logo(options, &bytes, &old);
+
+	if (r == 0)
+		r = node_details_update_logo(old, catalog_value_get(request, "logo"), body);
+	catalog_buffer_close(&bytes);
+	if (r == -EINVAL)
+		return node_error_set(error, r, "invalid logo; expected " CATALOG_LOGO_EXPECTED);
+	return r == 0 ? 0 : node_answer_failed(error, r, VERB);
+}
+
 int node_details_set(const struct node_control_options *options,
 		     const struct catalog_value *request, struct catalog_value **ret_answer,
 		     struct node_error *ret_error)
 {
-	struct node_own_log_entry entry = {.kind = CATALOG_ENTRY_MEMBER, .id = CATALOG_DETAILS_ID};
-	unsigned edition = catalog_entry_edition(entry.kind);
+	struct node_own_log_entry entries[2];
+	size_t count = 0;
+	unsigned edition = catalog_entry_edition(CATALOG_ENTRY_MEMBER);
 	struct catalog_value *fields = NULL;
 	struct catalog_log_status status;
-	struct catalog_buffer body = {0};
+	struct catalog_buffer body = {0}, logo = {0};
 	int r = node_own_log_check_key(options, ret_error);
 
 	if (r == 0 && catalog_charter_edition(options->charter) < edition)
@@ -220,22 +281,28 @@ int node_details_set(const struct node_control_options *options,
 				   edition, edition);
 	if (r == 0)
 		r = make_body(options, request, &body, ret_error);
-	entry.body = catalog_buffer_span(&body);
+	if (r == 0)
+		r = make_logo(options, request, &logo, ret_error);
+	if (body.len > 0)
+		entries[count++] = (struct node_own_log_entry){.kind = CATALOG_ENTRY_MEMBER, .id = CATALOG_DETAILS_ID, .body = catalog_buffer_span(&body)};
+	if (logo.len > 0)
+		entries[count++] = (struct node_own_log_entry){.kind = CATALOG_ENTRY_MEMBER, .id = CATALOG_LOGO_ID, .body = catalog_buffer_span(&logo)};
 	/* "Unchanged" is only true if this node has the member's newest entries. */
 	if (r == 0)
-		r = body.len > 0 ? node_own_log_append(options, request, VERB, &entry, 1, ret_error)
+		r = count > 0 ? node_own_log_append(options, request, VERB, entries, count, ret_error)
 				 : node_own_log_check(options, request, VERB, &status, ret_error);
 	if (r == 0)
 		r = answer(options, NULL, &fields, ret_error);
 	if (r == 0) {
-		catalog_map_bool(&fields, "changed", body.len > 0);
+		catalog_map_bool(&fields, "changed", count > 0);
 		catalog_map_count(
 			&fields, "wait_s",
-			body.len > 0 ? node_peers_wait_s(options->peers, options->member->index)
+			count > 0 ? node_peers_wait_s(options->peers, options->member->index)
 				     : 0);
 		if (catalog_map_close(&fields, ret_answer) != 0)
 			r = node_answer_failed(ret_error, -ENOMEM, VERB);
 	}
 	catalog_buffer_close(&body);
+	catalog_buffer_close(&logo);
 	return r;
 }

@@ -8,6 +8,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/log/details.h"
 #include "catalog/ledger/log/erased.h"
+#include "catalog/ledger/log/logo.h"
 #include "catalog/ledger/log/view.h"
 #include "catalog/ledger/proof/merkle.h"
 #include "node/answer/answer.h"
@@ -132,17 +133,17 @@ static int add_view(struct snapshot *snapshot)
 	return 0;
 }
 
-static int add_details(struct snapshot *snapshot)
+static int add_member_entry(struct snapshot *snapshot, const char *key, const char *id)
 {
 	struct catalog_hash proof[CATALOG_MERKLE_PROOF_MAX];
 	struct catalog_value *details;
 	uint64_t index;
 	size_t count;
 	int r = catalog_log_find(snapshot->tree.txn, snapshot->tree.log, CATALOG_ENTRY_MEMBER,
-				 CATALOG_DETAILS_ID, &index, NULL);
+				 id, &index, NULL);
 
 	if (r == -ENOENT) {
-		catalog_map_null(&snapshot->answer, "details");
+		catalog_map_null(&snapshot->answer, key);
 		return 0;
 	}
 	if (r == 0)
@@ -154,8 +155,15 @@ static int add_details(struct snapshot *snapshot)
 	details = catalog_map_of("proof", hash_list(proof, count));
 	catalog_map_count(&details, "index", index);
 	r = add_entry(snapshot, &details, "entry", index);
-	catalog_map_value(&snapshot->answer, "details", details);
+	catalog_map_value(&snapshot->answer, key, details);
 	return r;
+}
+
+static int add_details(struct snapshot *snapshot)
+{
+	int r = add_member_entry(snapshot, "details", CATALOG_DETAILS_ID);
+
+	return r == 0 ? add_member_entry(snapshot, "logo", CATALOG_LOGO_ID) : r;
 }
 
 static int add_erased(struct snapshot *snapshot)

@@ -1,6 +1,7 @@
 #include "node/answer/search.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "catalog/base/map.h"
@@ -549,6 +550,26 @@ static struct catalog_value *understood_list(const struct catalog_query *query, 
 	return NULL;
 }
 
+/* Corrections come from all members' words, and a query with OR or NOT can match without them. */
+static bool has_foreign_word(const struct search *search, const char *meant)
+{
+	static const char signs[] = " \"()-:";
+	char word[CATALOG_INDEX_TEXT_WORD_BYTES_MAX + 1];
+	const struct catalog_query query = {.text = word, .scope = search->query->scope, .limit = 1};
+
+	for (size_t len; *meant != '\0'; meant += len + strspn(meant + len, signs)) {
+		struct catalog_hit hit;
+		uint64_t total = 0;
+		size_t count;
+
+		len = strcspn(meant, signs);
+		(void)snprintf(word, sizeof word, "%.*s", (int)len, meant); /* the index cuts it too */
+		if (strstr(search->query->text, word) == NULL && (catalog_index_search(search->txn, &query, &hit, &count, &total) != 0 || total == 0))
+			return true;
+	}
+	return false;
+}
+
 /* The search has included the corrected words, but its full matches may all be of the typed ones. */
 static bool finds_correction(const struct search *search, const struct catalog_found *found)
 {
@@ -557,6 +578,8 @@ static bool finds_correction(const struct search *search, const struct catalog_f
 	uint64_t total = 0;
 	size_t count;
 
+	if (query.scope != NULL && has_foreign_word(search, found->did_you_mean))
+		return false;
 	if (found->total == 0 || (found->count > 0 && found->hits[0].translated))
 		return found->total > 0;
 	query.text = found->did_you_mean;
@@ -743,7 +766,7 @@ int node_search_answer(const struct node_control_options *options,
 	if (with_copies && strcmp(copies, "yes") != 0)
 		return node_error_set(ret_error, -EINVAL, "copies: \"%.40s\" is not one of yes, no",
 				      copies);
-	return answer(options, request, with_copies, ret_answer, ret_error);
+	return answer(options, request, with_copies && options->scope == NULL, ret_answer, ret_error);
 }
 
 int node_search_suggest(const struct node_control_options *options,

@@ -322,6 +322,7 @@ int node_search_query_read(const struct node_control_options *options,
 
 	memset(ret_query, 0, sizeof *ret_query);
 	query->text = text != NULL ? text : "";
+	query->scope = options->scope;
 	query->lenient = true;
 	query->rarest = catalog_value_get_bool(request, "rarest");
 	query->for_page = catalog_value_get_bool(request, "for_page");

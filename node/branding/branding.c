@@ -11,6 +11,7 @@
 
 #include "catalog/base/url.h"
 #include "catalog/base/utf8.h"
+#include "node/branding/domains.h"
 
 #define BYTE_ORDER_MARK "\xef\xbb\xbf"
 
@@ -271,6 +272,12 @@ static int load(struct node_branding *branding, const struct node_config *config
 	if (site->colour[0] != '\0')
 		node_branding_colour_style((uint32_t)strtoul(site->colour, NULL, 16),
 					   branding->style);
+	memcpy(branding->member_sites, site->member_sites, sizeof branding->member_sites);
+	branding->hides_member_logos = site->hides_member_logos;
+	*ret_setting = "member-sites";
+	r = node_branding_domains_check(config, charter, error);
+	if (r != 0)
+		return r;
 	*ret_setting = "site-logo";
 	r = load_logo(branding, config, error);
 	if (r != 0)

@@ -44,6 +44,8 @@ struct node_branding {
 	struct node_branding_document imprint, privacy;
 	struct node_branding_filter filter;
 	struct node_branding_places places;
+	char member_sites[NODE_CONFIG_LIST_BYTES]; /* node/branding/domains.h */
+	bool hides_member_logos;
 	struct catalog_hash digest; /* of all files */
 };
 

@@ -62,7 +62,8 @@ struct node_config_site {
 	char title[NODE_CONFIG_URL_BYTES], colour[8], filter[NODE_CONFIG_URL_BYTES];
 	char logo[NODE_CONFIG_PATH_BYTES], place_names[NODE_CONFIG_PATH_BYTES];
 	char imprint[NODE_CONFIG_PATH_BYTES], privacy[NODE_CONFIG_PATH_BYTES]; /* or a URL */
-	char editor[NODE_CONFIG_URL_BYTES];
+	char editor[NODE_CONFIG_URL_BYTES], member_sites[NODE_CONFIG_LIST_BYTES];
+	bool hides_member_logos;
 };
 
 struct node_config {

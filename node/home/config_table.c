@@ -76,6 +76,15 @@ static int set_colour(const char *text, struct node_config_site *site, struct no
 	return 0;
 }
 
+/* node/branding/domains.h checks the items. */
+static int set_member_sites(const char *text, struct node_config_site *site, struct node_error *ret_error)
+{
+	if (strlen(text) >= sizeof site->member_sites)
+		return node_error_set(ret_error, -EINVAL, "the list is too long (limit %zu bytes)", sizeof site->member_sites - 1);
+	memcpy(site->member_sites, text, strlen(text) + 1);
+	return 0;
+}
+
 /* Set a row whose value is one of a few words, listed in the order of their enum. */
 static int set_word(struct node_config *config, enum setting setting, const char *text,
 		    struct node_error *ret_error)
@@ -90,6 +99,7 @@ static int set_word(struct node_config *config, enum setting setting, const char
 				   : setting == SETTING_LOG_FORMAT        ? formats
 				   : setting == SETTING_LOG_TO            ? outputs
 				   : setting == SETTING_USAGE             ? switches
+				   : setting == SETTING_MEMBER_LOGOS      ? switches
 				   : setting == SETTING_CUSTODY           ? switches
 				   : setting == SETTING_PRIVATE_ADDRESSES ? whens
 									  : searches;
@@ -106,6 +116,8 @@ static int set_word(struct node_config *config, enum setting setting, const char
 		config->logs_to_stdout = at == 1;
 	else if (setting == SETTING_CUSTODY)
 		config->offers_custody = at == 0;
+	else if (setting == SETTING_MEMBER_LOGOS)
+		config->site.hides_member_logos = at == 1;
 	else if (words == switches)
 		config->counts_usage = at == 0;
 	else if (words == whens)
@@ -171,6 +183,8 @@ static int set_site_or_service(struct node_config *config, enum setting setting,
 	case SETTING_SITE_FILTER: return set_line(text, config->site.filter, ret_error);
 	case SETTING_SITE_PLACE_NAMES:
 		return node_config_value_path(text, config->site.place_names, ret_error);
+	case SETTING_MEMBER_SITES: return set_member_sites(text, &config->site, ret_error);
+	case SETTING_MEMBER_LOGOS:
 	case SETTING_CUSTODY:
 	case SETTING_USAGE: return set_word(config, setting, text, ret_error);
 	case SETTING_COLLECT_USAGE:

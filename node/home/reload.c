@@ -51,6 +51,8 @@ static const struct {
 	FIELD("site-privacy", site.privacy, NODE_RELOAD_ANEW),
 	FIELD("site-filter", site.filter, NODE_RELOAD_ANEW),
 	FIELD("site-place-names", site.place_names, NODE_RELOAD_ANEW),
+	FIELD("member-sites", site.member_sites, NODE_RELOAD_ANEW),
+	FIELD("member-logos", site.hides_member_logos, NODE_RELOAD_ANEW),
 	FIELD("collect-usage", collects_usage, NODE_RELOAD_AT_ONCE),
 	FIELD("usage", counts_usage, NODE_RELOAD_ANEW),
 	FIELD("send-referrer", sends_referrer, NODE_RELOAD_ANEW),

@@ -99,21 +99,6 @@ static int unpack_multipart(struct MHD_Connection *connection, struct catalog_bu
 
 /* --- requests --------------------------------------------------------------------------------- */
 
-/* Write the base URL by which the client reaches this server, or "" if it is unknown, because
- * HTTP/1.0 needs no Host header. */
-static void print_base(const struct node_http *http, struct MHD_Connection *connection,
-		       char base[BASE_BYTES])
-{
-	const char *url = http->options.public_url,
-		   *host = node_http_send_header(connection, "Host");
-	int n = url != NULL && url[0] != '\0'     ? snprintf(base, BASE_BYTES, "%s", url)
-		: host != NULL && host[0] != '\0' ? snprintf(base, BASE_BYTES, "http://%s", host)
-						  : -1;
-
-	if (n < 0 || n >= BASE_BYTES)
-		base[0] = '\0'; /* links are then relative */
-}
-
 /* Return the base URL for identifiers: the federation's, or else this node's public URL. */
 static const char *site_of(const struct node_http *http)
 {
@@ -211,7 +196,8 @@ static int call_handler(struct node_http_exchange *exchange, struct node_error *
 		.lang = lang,
 		.accept_language = accept_language,
 		.base = base,
-		.prefix = http->send.prefix,
+		.prefix = exchange->send->prefix,
+		.scope = exchange->send->scope,
 		.site = site_of(http),
 		.contact = http->options.contact,
 		.operator_contact = http->options.operator_contact,
@@ -240,7 +226,9 @@ static int call_handler(struct node_http_exchange *exchange, struct node_error *
 					  .chosen = request->route->forms[1] !=
 						    NODE_HTTP_REQUEST_NO_FORM};
 	node_http_request_language(accept_language, lang);
-	print_base(http, exchange->connection, base);
+	node_http_send_base(exchange->connection, http->options.public_url, base, sizeof base);
+	if (r == 0 && context.scope != NULL)
+		node_control_session_set_scope(context.session, context.scope->member);
 	if (r == 0)
 		r = node_http_etag_answer(&context, reply, error);
 	if (context.session != NULL)
@@ -391,6 +379,8 @@ enum MHD_Result node_http_dispatch(struct node_http_exchange *exchange)
 				   &error);
 	if (r == 0 && exchange->is_post)
 		r = read_body(exchange, request, &error);
+	if (r == 0 && exchange->send->scope != NULL)
+		r = node_http_scope_narrow(exchange->send->scope, request, &error);
 	chosen = r == 0 ? node_http_route_choose(request->route,
 						 node_http_send_header(exchange->connection,
 								       MHD_HTTP_HEADER_ACCEPT))

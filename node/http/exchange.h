@@ -9,6 +9,7 @@
 #include "node/http/framing.h"
 #include "node/http/http.h"
 #include "node/http/request.h"
+#include "node/http/scope.h"
 #include "node/http/send.h"
 #include "node/http/watch.h"
 #include "node/http/workers.h"
@@ -27,6 +28,7 @@ struct node_http {
 	struct node_http_events *events;
 	struct node_http_writes *writes; /* NULL: nothing is written */
 	struct node_http_send send;
+	struct node_http_scope_tables sites;
 };
 
 struct node_http_exchange {
@@ -35,6 +37,8 @@ struct node_http_exchange {
 	struct node_http_client client;
 	struct MHD_Connection *connection;
 	const struct node_http_send *send;
+	struct node_http_send scoped_send; /* what send points to on a member's site */
+	struct node_http_scope scope;
 	bool seen;      /* the headers have been checked */
 	bool has_place; /* holds a slot; otherwise it gets a busy response */
 	bool has_moved; /* the request is for one of old_urls */

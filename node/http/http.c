@@ -115,6 +115,10 @@ static unsigned begin(struct node_http *http, struct node_http_exchange *exchang
 	exchange->is_post = strcmp(method, MHD_HTTP_METHOD_POST) == 0 && !check.may_write;
 	exchange->is_options = strcmp(method, MHD_HTTP_METHOD_OPTIONS) == 0;
 	status = node_http_check_headers(exchange->connection, &check, &exchange->framing, ret_why);
+	if (exchange->scope.is_domain && exchange->scope.member == NULL) {
+		*ret_why = "no site is served at this domain";
+		return 404;
+	}
 	if (writes != NULL && !check.may_write)
 		node_http_writes_log_disabled(http->writes, exchange->connection, &exchange->client,
 					      http->options.log);
@@ -212,7 +216,7 @@ static enum MHD_Result refuse(const struct node_http *http, struct node_http_exc
 
 	(void)node_error_set(&error, -EINVAL, "%s", why);
 	if (node_http_send_make_error(
-		    &http->send, exchange->connection,
+		    exchange->send, exchange->connection,
 		    node_http_request_guess(exchange->send->routes, exchange->target), status,
 		    &error, &reply) == 0) {
 		reply.allow = list_methods(http, exchange, allow);
@@ -246,7 +250,7 @@ static enum MHD_Result go_on(struct node_http *http, struct node_http_exchange *
 }
 
 /* Remove the path of the request's public URL from its target.  Returns that URL, which is in room
- * if it is an old one. */
+ * if it is an old one or a member's own domain. */
 static const char *remove_prefix(const struct node_http *http, struct node_http_exchange *exchange,
 				 const char *version, char room[NODE_CONFIG_URL_BYTES])
 {
@@ -257,6 +261,10 @@ static const char *remove_prefix(const struct node_http *http, struct node_http_
 						room);
 	size_t len = strlen(exchange->target);
 
+	if (node_http_scope_enter_domain(exchange)) {
+		(void)snprintf(room, NODE_CONFIG_URL_BYTES, "https://%s", host); /* or it is refused */
+		return room;
+	}
 	node_http_prefix_remove_for(
 		node_http_prefix_of(is_old ? room : url),
 		node_http_send_header(connection, "X-Forwarded-Prefix") != NULL,
@@ -266,6 +274,8 @@ static const char *remove_prefix(const struct node_http *http, struct node_http_
 	/* A redirect with the same host and target would be a loop. */
 	exchange->has_moved = is_old && (!node_http_request_is_public(host, url) ||
 					 strlen(exchange->target) != len);
+	if (!exchange->has_moved)
+		node_http_scope_enter_path(exchange);
 	return is_old ? room : url;
 }
 
@@ -426,6 +436,8 @@ int node_http_open(const struct node_http_options *options, struct node_http **r
 		r = node_http_workers_new(options->threads, options->limits, options->places,
 					  &http->workers);
 	if (r == 0)
+		r = node_http_scope_tables(options->routes, &http->sites);
+	if (r == 0)
 		r = options->routes->new_state(options->store, options->charter, options->log,
 					       &http->state);
 	if (r == 0)
@@ -466,6 +478,7 @@ void node_http_close(struct node_http *http)
 	node_http_watch_free(http->watch);
 	node_http_changed_free(http->changed);
 	http->options.routes->free_state(http->state);
+	free(http->sites.rows);
 	free(http);
 }
 

@@ -35,6 +35,8 @@ struct MHD_Connection;
 struct node_branding;
 struct node_http_client;
 struct node_http_events;
+struct node_http_scope;
+struct node_http_send;
 struct node_http_writer;
 
 /* The inputs of a handler.  All fields are borrowed. */
@@ -47,6 +49,7 @@ struct node_http_context {
 	const char *accept_language;      /* the header; NULL: none */
 	const char *base;                 /* where the client reaches this server; "": not known */
 	const char *prefix;  /* starts every local link (node/http/prefix.h); "": none */
+	const struct node_http_scope *scope; /* a member's site (node/http/scope.h); NULL: none */
 	const char *site;    /* base URL of names (catalog/model/name.h), the same in all responses:
 				the federation's, else this node's public URL; "": none */
 	const char *contact; /* e-mail address for questions; NULL or "": none */
@@ -77,6 +80,13 @@ struct node_http_context {
 typedef int node_http_route_answer(struct node_http_context *context, struct node_http_reply *reply,
 				   struct node_error *ret_error);
 
+/* Where a read route is served besides the whole catalogue (node/http/scope.h). */
+enum node_http_route_reach {
+	NODE_HTTP_ROUTE_CATALOGUE, /* nowhere */
+	NODE_HTTP_ROUTE_SITES, /* on members' sites; it must show nothing of other members */
+	NODE_HTTP_ROUTE_DOMAINS, /* only on those with their own domain */
+};
+
 struct node_http_route {
 	/* A template.  {member} and {number} match one segment, {id} and {path} any number.  The
 	 * first placeholder is the request's member, the second its id.  The first matching row
@@ -86,6 +96,7 @@ struct node_http_route {
 	const char *parameters;                                       /* space-separated */
 	const char *repeated; /* repeatable parameters, likewise; NULL: none */
 	node_http_route_answer *answer;
+	enum node_http_route_reach reach;
 	const char *name;     /* OpenAPI's operationId; NULL unless it is fedcat's own API */
 	const char *summary;  /* for OpenAPI; NULL only for a page */
 	const char *shape;    /* JSON shape (node/http/api/openapi.c), else NULL */
@@ -117,8 +128,7 @@ struct node_http_routes {
 			 struct node_log *log, void **ret_state);
 	void (*free_state)(void *state); /* NULL is allowed */
 	/* Append the HTML page for an error.  accept_language may be NULL.  Returns 0, -ENOMEM. */
-	int (*write_error_page)(const struct catalog_charter *charter,
-				const struct node_branding *branding, const char *prefix,
+	int (*write_error_page)(const struct node_http_send *send,
 				const char *accept_language, unsigned status,
 				const struct node_error *error, struct catalog_buffer *body);
 	/* Write the Content-Security-Policy of HTML responses, in NODE_HTTP_ROUTE_POLICY_BYTES. */

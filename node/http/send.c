@@ -7,6 +7,7 @@
 #include "node/http/date.h"
 #include "node/http/encode.h"
 #include "node/http/prefix.h"
+#include "node/http/scope.h"
 #include "node/transport/upgrade.h"
 
 #define METHODS          "GET, HEAD"
@@ -30,6 +31,15 @@ void node_http_send_init(struct node_http_send *send, const struct node_http_rou
 const char *node_http_send_header(struct MHD_Connection *connection, const char *name)
 {
 	return MHD_lookup_connection_value(connection, MHD_HEADER_KIND, name);
+}
+
+void node_http_send_base(struct MHD_Connection *connection, const char *public_url, char *ret_base, size_t room)
+{
+	const char *host = node_http_send_header(connection, "Host");
+	int n = public_url != NULL && public_url[0] != '\0' ? snprintf(ret_base, room, "%s", public_url) : host != NULL && host[0] != '\0' ? snprintf(ret_base, room, "http://%s", host) : -1;
+
+	if (n < 0 || (size_t)n >= room)
+		ret_base[0] = '\0'; /* links are then relative */
 }
 
 /* Add a header.  Failing is being out of memory: the answer is then sent without. */
@@ -70,7 +80,7 @@ static void add_variants(struct MHD_Response *response, const struct node_http_r
 static void add_links(const struct node_http_send *send, struct MHD_Response *response,
 		      const struct node_http_reply *reply)
 {
-	char text[NODE_CONFIG_URL_BYTES + NODE_HTTP_REPLY_LOCATION_BYTES]; /* both values fit */
+	char text[NODE_HTTP_SCOPE_URL_BYTES + NODE_HTTP_REPLY_LOCATION_BYTES]; /* both values fit */
 
 	if (reply->location[0] != '\0') {
 		(void)snprintf(text, sizeof text, "%s%s",
@@ -80,7 +90,7 @@ static void add_links(const struct node_http_send *send, struct MHD_Response *re
 	if (reply->links.len > 0)
 		add(response, MHD_HTTP_HEADER_LINK, (const char *)reply->links.bytes);
 	if (reply->status == 451) { /* RFC 7725 */
-		(void)snprintf(text, sizeof text, "<%s/hidden>; rel=\"blocked-by\"", send->prefix);
+		(void)snprintf(text, sizeof text, "<%s/hidden>; rel=\"blocked-by\"", send->scope != NULL ? send->scope->outside : send->prefix);
 		add(response, MHD_HTTP_HEADER_LINK, text);
 	}
 }
@@ -209,9 +219,9 @@ int node_http_send_make_error(const struct node_http_send *send, struct MHD_Conn
 					      .type = "text/html; charset=utf-8",
 					      .fresh = true,
 					      .speaks = form == NODE_HTTP_REQUEST_HTML};
-	if (form != NODE_HTTP_REQUEST_HTML)
+	if (form != NODE_HTTP_REQUEST_HTML || (send->scope != NULL && send->scope->member == NULL))
 		return node_http_reply_error(ret_reply, status, error);
-	return send->routes->write_error_page(send->charter, send->branding, send->prefix,
+	return send->routes->write_error_page(send,
 					      languages, status, error, &ret_reply->body);
 }
 

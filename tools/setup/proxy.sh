@@ -5,12 +5,16 @@ declare -A SITES=([caddy]=/etc/caddy/fedcat.caddy [nginx]=/etc/nginx/conf.d/fedc
 CADDYFILE=/etc/caddy/Caddyfile
 CADDY_AUTHORITY=/var/lib/caddy/.local/share/caddy/pki/authorities/local/root.crt
 
-# Print each public URL, old ones included, with the name of its listener.
+# Print each public URL, old ones and members' domains included, with the name of its listener.
 list_routes() {
 	local service url
 	for service in url:http editor-url:editor-listen inbox-url:inbox-listen old-urls:http old-inbox-urls:inbox-listen; do
 		url=${value[${service%:*}]}
 		for url in ${url//,/ }; do echo "$url ${service#*:}"; done
+	done
+	url=$(setting "$dir/config" member-sites)
+	for url in ${url//,/ }; do
+		if [[ $url =~ =([A-Za-z0-9.-]+)$ ]]; then echo "https://${BASH_REMATCH[1],,} http"; fi
 	done
 }
 

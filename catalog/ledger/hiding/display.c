@@ -2,8 +2,10 @@
 #include "catalog/ledger/hiding/display.h"
 
 #include <errno.h>
+#include <string.h>
 
 #include "catalog/ledger/log/log.h"
+#include "catalog/ledger/log/logo.h"
 
 static int check_entry(struct catalog_txn *txn, uint32_t log, struct catalog_span bytes,
 		       struct catalog_hidden *ret_hidden)
@@ -13,7 +15,7 @@ static int check_entry(struct catalog_txn *txn, uint32_t log, struct catalog_spa
 	if (catalog_entry_decode(bytes, &entry) != 0)
 		return -EIO; /* it was validated when it was stored */
 	if (entry.kind == CATALOG_ENTRY_MEMBER)
-		return catalog_hidden_check(txn, log, NULL, ret_hidden);
+		return catalog_hidden_check(txn, log, strcmp(entry.id, CATALOG_LOGO_ID) == 0 ? entry.id : NULL, ret_hidden);
 	if (!catalog_entry_is_listing(entry.kind) && entry.kind != CATALOG_ENTRY_REMARK)
 		return 0;
 	return catalog_hidden_check(txn, log, entry.id, ret_hidden);

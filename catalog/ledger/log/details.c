@@ -66,6 +66,20 @@ static bool is_url(const struct catalog_value *value)
 	return is_homepage(value) && strpbrk(catalog_value_text(value), "?#") == NULL;
 }
 
+static bool is_origin(const struct catalog_value *value)
+{
+	const char *text = catalog_value_text(value);
+
+	return is_url(value) && strncmp(text, "https://", 8) == 0 && text[8 + strspn(text + 8, ALPHANUMERIC ".-:")] == '\0';
+}
+
+static bool is_colour(const struct catalog_value *value)
+{
+	const char *text = text_of(value, strlen("#rrggbb"));
+
+	return text[0] == '#' && strspn(text + 1, "0123456789abcdefABCDEF") == 6;
+}
+
 static bool is_text(const struct catalog_value *value)
 {
 	const char *text = text_of(value, CATALOG_DETAILS_TEXT_BYTES_MAX);
@@ -131,6 +145,7 @@ static bool is_flag(const struct catalog_value *value)
 enum field {
 	APPLICATIONS,
 	CITY,
+	COLOUR,
 	CONTACT,
 	CUSTODY,
 	DESCRIPTION,
@@ -140,6 +155,7 @@ enum field {
 	INTERVAL,
 	OTHER_TITLE,
 	PLACE,
+	SITE,
 	URL,
 	FIELDS
 };
@@ -155,6 +171,7 @@ static const struct {
 	[APPLICATIONS] = {"applications", is_flag, "true or false"},
 	[CITY] = {"city", is_title,
 		  "one line of at most " NUMBER(CATALOG_CHARTER_TITLE_BYTES_MAX) " bytes"},
+	[COLOUR] = {"colour", is_colour, "# and six hexadecimal digits, such as #17468f"},
 	[CONTACT] = {"contact", is_contact,
 		     "one e-mail address in ASCII, such as data@example.org"},
 	[CUSTODY] = {"custody", is_custody, "a host and a fingerprint"},
@@ -172,6 +189,7 @@ static const struct {
 	[OTHER_TITLE] = {"other_title", is_title,
 			 "one line of at most " NUMBER(CATALOG_CHARTER_TITLE_BYTES_MAX) " bytes"},
 	[PLACE] = {"place", is_country, "a country code of two capital letters, such as KE"},
+	[SITE] = {"site", is_origin, "an https URL in ASCII without a path, such as https://data.example.org" URL_LIMIT},
 	[URL] = {"url", is_url,
 		 "an http or https URL in ASCII without a user name, query or fragment, such as "
 		 "https://data.example.org" URL_LIMIT},

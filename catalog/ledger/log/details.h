@@ -8,6 +8,8 @@
  *   other_title   its name in a second language; show it only beside the charter's title
  *   place         the alpha-2 code of the country that its listings cover if they name no place
  *   city          a city or area in that country, as one line of text; ignore it without place
+ *   colour        of its site, as "#17468f"
+ *   site          the https origin of that site, if it has its own domain
  *   url           the public http or https URL of the member's node, without query or fragment
  *   inbox         likewise, the URL of its forms for access requests and problem reports
  *   applications  true if that inbox also accepts applications for membership

@@ -7,6 +7,7 @@ libledger_a_SOURCES += \
 	%D%/charter_lines.c %D%/charter_lines.h \
 	%D%/entry.c %D%/entry.h \
 	%D%/details.c %D%/details.h \
+	%D%/logo.c %D%/logo.h \
 	%D%/erased.c %D%/erased.h \
 	%D%/fork.c %D%/fork.h \
 	%D%/growth.c %D%/growth.h \

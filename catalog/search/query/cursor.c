@@ -34,6 +34,8 @@ uint64_t catalog_index_cursor_hash(const struct catalog_query *query, uint64_t i
 	hash = hash_bytes(hash, &incarnation, sizeof incarnation);
 	hash = hash_text(hash, query->text);
 	hash = hash_text(hash, query->member);
+	if (query->scope != NULL)
+		hash = hash_text(hash, query->scope);
 	hash = hash_text(hash, query->country);
 	hash = hash_text(hash, query->theme);
 	hash = hash_text(hash, query->usage);

@@ -50,6 +50,7 @@ struct catalog_query {
 	uint32_t languages;  /* of who asks, a set (catalog/search/text/text); 0: not known */
 	const char *lang;    /* the same as a BCP 47 tag, or NULL */
 	const char *member;  /* short name */
+	const char *scope;   /* a member; unlike a filter, it is never set aside to count facets */
 	const char *country; /* ISO 3166-1 alpha-2: where the data is of (spatial), else its
 				member's country */
 	const char

@@ -272,6 +272,12 @@ static int take_filters(struct catalog_index_plan_builder *maker, const struct c
 		maker->plan->nodes[node].filter = (uint8_t)(1 + f);
 		catalog_index_plan_builder_append(maker, first, last, node);
 	}
+	if (query->scope != NULL) {
+		r = take_value(maker, CATALOG_INDEX_FACET_MEMBER, query->scope, strlen(query->scope), &node);
+		if (r != 0)
+			return r;
+		catalog_index_plan_builder_append(maker, first, last, node);
+	}
 	if (query->usage != NULL) {
 		if ((r = take_usage(maker, query, &node)) != 0)
 			return r;

@@ -96,7 +96,7 @@ static void write_link(struct node_html *out, const struct node_feed *feed, cons
 	node_html_raw(out, type);
 	node_html_raw(out, "\" href=\"");
 	if (target[0] == '/')
-		node_html_text(out, feed->base);
+		node_html_text(out, feed->member != NULL && strcmp(rel, "related") == 0 ? feed->node_base : feed->base);
 	node_html_text(out, target);
 	node_html_raw(out, "\"/>\n");
 }
@@ -175,6 +175,8 @@ int node_feed_atom(const struct node_feed *feed, const struct catalog_value *cha
 			    "xmlns:at=\"http://purl.org/atompub/tombstones/1.0\">\n<id>");
 	write_urn(&out, feed);
 	node_html_raw(&out, ":feed:");
+	if (feed->member != NULL)
+		node_html_segment(&out, feed->member->name);
 	node_html_segment(&out, feed->identity);
 	node_html_raw(&out, "</id>\n<title>");
 	write_title(&out, feed);

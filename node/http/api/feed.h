@@ -14,6 +14,8 @@
 struct node_feed {
 	const struct catalog_charter *charter;
 	const char *base;     /* "https://data.example.org": before every target */
+	const struct catalog_member *member; /* whose site has this feed; NULL: none */
+	const char *node_base; /* then precedes the receipts, which a site does not serve */
 	const char *query;    /* what is searched for, "" for nothing, to be shown */
 	const char *identity; /* what tells this feed from others, and is the same for ever */
 	const char *self;     /* targets: of this page of the feed, the first, the next */

@@ -11,6 +11,7 @@
 #include "node/http/api/feed.h"
 #include "node/http/api/api.h"
 #include "node/http/api/search.h"
+#include "node/http/scope.h"
 
 #define DAY_SECONDS (24 * 60 * 60)
 
@@ -60,7 +61,9 @@ static int write_feed(const struct node_http_context *context,
 	if (r == 0) {
 		const struct node_feed feed = {
 			.charter = context->charter,
-			.base = context->base,
+			.base = context->scope != NULL ? context->scope->url : context->base,
+			.node_base = context->base,
+			.member = context->scope != NULL ? context->scope->member : NULL,
 			.query = query != NULL ? query : "",
 			.identity = (const char *)targets[IDENTITY].bytes,
 			.self = (const char *)targets[SELF].bytes,

@@ -148,6 +148,7 @@ void node_form_add_refine(struct node_page *page, struct node_view *view, bool h
 	const char *until = add_field(page, view, "from", time, "..");
 
 	add_hidden(hidden, "q", node_page_parameter(page, "q"));
+	add_hidden(hidden, "embed", page->is_framed ? "1" : NULL);
 	add_hidden(hidden, "literal", node_page_parameter(page, "literal"));
 	add_hidden(hidden, "translate", node_page_parameter(page, "translate"));
 	for (size_t i = 0; i < UNSEEN; i++)

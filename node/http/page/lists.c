@@ -15,6 +15,7 @@
 #include "node/answer/search.h"
 #include "node/http/api/search.h"
 #include "node/http/export/item.h"
+#include "node/http/scope.h"
 
 #define COLUMNS      16
 #define STEP_BYTES   ((size_t)64 * 1024) /* written with one snapshot, or one longer hit */
@@ -355,7 +356,7 @@ int node_lists_answer(struct node_http_context *context, struct node_http_reply 
 				  .store = context->store,
 				  .charter = context->charter,
 				  .site = strdup(context->site),
-				  .base = strdup(context->base),
+				  .base = strdup(context->scope != NULL ? context->scope->url : context->base),
 				  .is_table = is_table,
 				  .request = catalog_value_new_map()};
 	context->session = NULL; /* taken */

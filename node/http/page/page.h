@@ -14,6 +14,7 @@
 #include "catalog/ledger/charter/charter.h"
 #include "catalog/base/value.h"
 #include "catalog/model/address.h"
+#include "node/branding/colour.h"
 #include "node/html.h"
 #include "node/http/page/asset.h"
 #include "node/http/page/locale.h"
@@ -22,6 +23,7 @@
 #include "node/http/page/view.h"
 #include "node/http/page/words.h"
 #include "node/http/api/search.h"
+#include "node/http/scope.h"
 
 #define NODE_PAGE_POLICY_BYTES 384
 
@@ -33,6 +35,7 @@ struct node_page_reader {
 	const struct node_http_request *request; /* NULL: it could not be parsed */
 	const char *target;                      /* path and query, as received */
 	const char *prefix;          /* starts every local link (node/http/prefix.h); NULL: none */
+	const struct node_http_scope *scope; /* a member's site; NULL: none */
 	const char *accept_language; /* the header; NULL: none */
 	struct catalog_store *store;
 	struct node_display_case *display_case; /* NULL: show names as indexed */
@@ -55,6 +58,8 @@ struct node_page {
 	struct node_view_arena arena;
 	struct node_view *view; /* the root of the template's data */
 	int64_t now_s;
+	bool is_framed; /* a site's list with embed=1, which any website may frame */
+	char own_accent[NODE_BRANDING_COLOUR_STYLE_BYTES]; /* room for a member's accent */
 	struct node_asset *style, *script; /* linked by the helpers */
 	const char *accent;                /* CSS rules that follow the style sheet; "": none */
 };

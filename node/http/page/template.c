@@ -113,6 +113,22 @@ static bool is_local(const char *url)
 	       (url[1] == '\0' || ((unsigned char)url[1] > ' ' && url[1] != '/' && url[1] != '\\'));
 }
 
+static void write_prefix(struct renderer *renderer, const char *path)
+{
+	const struct node_page_reader *reader = &renderer->page->reader;
+
+	node_html_text(renderer->html, reader->scope != NULL ? node_http_scope_prefix(reader->scope, path) : reader->prefix);
+}
+
+/* Keep a link to a search inside its frame.  Returns whether a parameter was added. */
+static bool keep_frame(struct renderer *renderer, const char *url)
+{
+	if (!renderer->page->is_framed || url[0] != '/' || (url[1] != '\0' && url[1] != '?'))
+		return false;
+	node_html_raw(renderer->html, url[1] == '?' ? "&amp;embed=1" : "?embed=1");
+	return true;
+}
+
 static void write_value(struct renderer *renderer, const struct node_view *view,
 			enum node_template_position position)
 {
@@ -124,9 +140,10 @@ static void write_value(struct renderer *renderer, const struct node_view *view,
 		node_html_segment(html, text);
 	} else if (position == NODE_TEMPLATE_AS_URL) {
 		if (is_local(text))
-			node_html_text(html, renderer->page->reader.prefix);
+			write_prefix(renderer, text);
 		node_html_text(html,
 			       is_local(text) || node_html_is_safe(text) ? text : "about:invalid");
+		keep_frame(renderer, text);
 	} else if (position == NODE_TEMPLATE_IN_TEXT && view != NULL &&
 		   view->kind >= NODE_VIEW_DATE) {
 		catalog_date_whole(view->text, datetime);
@@ -146,13 +163,14 @@ static void keep_language(struct renderer *renderer, const struct node_template_
 	static const char *const others[] = {"/api/",     "/log/",         "/charter", "/feed",
 					     "/metrics",  "/coverage.csv", "/oai",     "/ogc",
 					     "/catalog.", "/data.json",    "/dcat-us", "/llms.txt"};
+	const char *mark = keep_frame(renderer, op->text) ? "&amp;" : op->other;
 
 	if (renderer->page->lang == NULL)
 		return;
 	for (size_t i = 0; i < sizeof others / sizeof others[0]; i++)
 		if (strncmp(op->text, others[i], strlen(others[i])) == 0)
 			return;
-	node_html_raw(renderer->html, op->other);
+	node_html_raw(renderer->html, mark);
 	node_html_raw(renderer->html, "lang=");
 	node_html_segment(renderer->html, renderer->page->lang);
 }
@@ -252,7 +270,7 @@ static void write_jsonld(struct node_html *html, const char *json)
 static void begin_asset(struct renderer *renderer, const char *start, struct node_asset *asset)
 {
 	node_html_raw(renderer->html, start);
-	node_html_text(renderer->html, renderer->page->reader.prefix);
+	write_prefix(renderer, NODE_ASSET_PATH);
 	node_html_print(renderer->html, NODE_ASSET_PATH "%s?v=%s", asset->name,
 			node_asset_prepare(asset)->version);
 }
@@ -347,7 +365,7 @@ static void run(struct renderer *renderer, const struct node_template_op *ops, s
 		case NODE_TEMPLATE_HELPER: call_helper(renderer, op, scope); break;
 		case NODE_TEMPLATE_LANGUAGE: keep_language(renderer, op); break;
 		case NODE_TEMPLATE_PREFIX:
-			node_html_text(renderer->html, renderer->page->reader.prefix);
+			write_prefix(renderer, op[1].text); /* the literal start of the path */
 			break;
 		}
 	}

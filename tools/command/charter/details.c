@@ -1,5 +1,6 @@
 #include "tools/command/charter/details.h"
 
+#include <errno.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -7,8 +8,11 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/log/details.h"
+#include "catalog/ledger/log/logo.h"
 #include "catalog/model/entry.h"
 #include "catalog/vocabulary/reader_country.h"
+#include "node/base64.h"
+#include "node/home/datadir.h"
 #include "tools/command/charter/charter_edition.h"
 #include "tools/command/publish/via.h"
 #include "tools/command/signing.h"
@@ -59,6 +63,10 @@ static int print_member(const struct tools_call *call, const struct catalog_valu
 		print_line(out, "Default place", catalog_value_get_text(details, "place"));
 	if (catalog_value_get(details, "city") != NULL)
 		print_line(out, "Default city", catalog_value_get_text(details, "city"));
+	if (catalog_value_get(details, "colour") != NULL)
+		print_line(out, "Colour", catalog_value_get_text(details, "colour"));
+	if (catalog_value_get(details, "site") != NULL)
+		print_line(out, "Own domain", catalog_value_get_text(details, "site"));
 	print_line(out, "Node URL", catalog_value_get_text(details, "url"));
 	print_line(out, "Inbox", catalog_value_get_text(details, "inbox"));
 	if (catalog_value_get_bool(details, "applications"))
@@ -141,12 +149,34 @@ static int add_descriptions(const struct tools_call *call, struct catalog_value 
 	return 0;
 }
 
+/* Add the file that --logo names.  Returns 0 or an exit status. */
+static int add_logo(const struct tools_call *call, struct catalog_value **request)
+{
+	const char *path = tools_call_option(call, "logo");
+	struct catalog_buffer png = {0};
+	struct node_error error;
+	int r;
+
+	if (path == NULL || path[0] == '\0') {
+		catalog_map_optional(request, "logo", path);
+		return 0;
+	}
+	r = node_datadir_read(path, CATALOG_LOGO_BYTES_MAX, &png, &error);
+	if (r == -E2BIG || (r == 0 && png.len == 0))
+		r = node_error_set(&error, -EINVAL, "invalid logo; expected " CATALOG_LOGO_EXPECTED);
+	if (r == 0)
+		catalog_map_value(request, "logo", node_base64_value(catalog_buffer_span(&png)));
+	catalog_buffer_close(&png);
+	return r == 0 ? 0 : tools_call_fail_code(call, r, &error);
+}
+
 /* The caller owns *ret_request, also after a failure.  Returns 0 or an exit status. */
 static int make_request(const struct tools_call *call, struct catalog_value **ret_request)
 {
 	const char *applications = tools_call_option(call, "applications");
 	const char *place = tools_call_option(call, "place");
 	unsigned long days = 0;
+	int status;
 
 	if (tools_call_number(call, "interval", 1, CATALOG_DETAILS_INTERVAL_DAYS_MAX, 0, &days) !=
 	    0)
@@ -169,12 +199,18 @@ static int make_request(const struct tools_call *call, struct catalog_value **re
 	catalog_map_optional(ret_request, "city", tools_call_option(call, "city"));
 	catalog_map_optional(ret_request, "url", tools_call_option(call, "url"));
 	catalog_map_optional(ret_request, "inbox", tools_call_option(call, "inbox"));
+	catalog_map_optional(ret_request, "colour", tools_call_option(call, "colour"));
+	catalog_map_optional(ret_request, "site", tools_call_option(call, "site"));
+	status = add_logo(call, ret_request);
+	if (status != 0)
+		return status;
 	if (tools_call_option(call, "description") != NULL)
 		return add_descriptions(call, ret_request);
 	if (catalog_value_count(*ret_request) == 1 && tools_call_option(call, "via") == NULL)
 		return tools_call_fail(call, TOOLS_EXIT_USAGE,
 				       "nothing to set; give --contact, --homepage, --description, "
-				       "--place, --url, --inbox or --applications");
+				       "--place, --logo, --colour, --site, --url, --inbox or "
+"--applications");
 	return 0;
 }
 

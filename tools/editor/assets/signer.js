@@ -506,14 +506,16 @@ const packEntry = (kind, id, time, prev, salt, body) => concat([0x96], ...[kind,
 
 /**
  * @typedef {object} Change
- * @property {"put" | "withdraw" | "details"} type
+ * @property {"put" | "withdraw" | "details" | "logo"} type
  * @property {string} [id] of the listing
  * @property {number | null} prev the index of the entry that the change was compared with
- * @property {string} [body] the listing or the details, as MessagePack in base64
+ * @property {string} [body] the listing, the details or the logo, as MessagePack in base64
  * @property {boolean} [eraseOlder] for a put
  * @property {boolean} [erase] for a withdrawal
  * @property {string} [reason] for a withdrawal
  */
+
+const MEMBER_IDS = new Map([["details", "details"], ["logo", "@logo"]]), MEMBER_BYTES_MAX = 65536;
 
 /**
  * The kinds and bodies of the entries for a change.
@@ -526,8 +528,11 @@ function entriesFor({ type, body = "", eraseOlder, erase, reason }, state) {
 	const { map, raw } = unpack(bytes);
 	check(map && raw.length === bytes.length, "bad-change");
 	if (type === "put") return eraseOlder ? [[WITHDRAW, pack({ erase: true })], [PUT, bytes]] : [[PUT, bytes]];
-	check(type === "details" && state.edition >= 3, "bad-change");
-	return [[MEMBER, withHosting(bytes, state)]];
+	check(MEMBER_IDS.has(type) && state.edition >= 3, "bad-change");
+	const signed = type === "details" ? withHosting(bytes, state) : bytes;
+	// Nodes accept a larger body, but then ignore all its fields.
+	check(signed.length <= MEMBER_BYTES_MAX, "too-large", { id: MEMBER_IDS.get(type) });
+	return [[MEMBER, signed]];
 }
 
 /**
@@ -540,7 +545,7 @@ async function makeEntries({ state, view, details }, changes, time) {
 	let bytes = 0;
 	/** @param {Change} change */
 	const add = async (change) => {
-		const id = change.type === "details" ? "details" : (change.id ?? "");
+		const id = MEMBER_IDS.get(change.type) ?? change.id ?? "";
 		check(/^[^\0- \x7f]+$/.test(id) && concat(id).length <= 200, "bad-change", { id });
 		const bodies = await attempt("bad-change", () => entriesFor(change, state));
 		const key = await recordKey(bodies[0][0], id);

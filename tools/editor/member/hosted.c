@@ -7,6 +7,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/log/details.h"
 #include "catalog/model/entry.h"
+#include "node/answer/details.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/signing/custody.h"
@@ -49,45 +50,47 @@ static int read_changes(const struct editor_request *request, struct catalog_val
 	return 0;
 }
 
-static struct catalog_value *batch_of(const struct catalog_value *details, struct catalog_span body)
+/* Apply changes to the bytes of the current entry of a type, which keeps the keys of later
+ * versions.  If the body changes, it is added to list. */
+static int apply(const struct catalog_value *state, const char *type, const struct catalog_value *changes, struct catalog_value *list)
 {
-	struct catalog_value *change = catalog_map_new(), *list = catalog_value_new_list();
-	int r = 0;
-
-	catalog_map_text(&change, "type", "details");
-	if (catalog_value_get(details, "index") != NULL)
-		catalog_map_count(&change, "prev", catalog_value_get_count(details, "index"));
-	else
-		catalog_map_null(&change, "prev");
-	editor_signing_map_bytes(&change, "body", body);
-	catalog_map_push(&r, list, change);
-	if (r == 0)
-		return catalog_map_of("changes", list);
-	catalog_value_free(list);
-	return NULL;
-}
-
-/* Apply changes to the bytes of the current entry, which keeps the keys of later versions.
- * *ret_batch stays NULL if nothing changes. */
-static int apply(const struct catalog_value *details, const struct catalog_value *changes,
-		 struct catalog_value **ret_batch)
-{
+	const struct catalog_value *current = catalog_value_get(state, type);
 	struct catalog_buffer bytes = {0}, body = {0};
 	struct catalog_details_problem problem;
 	struct catalog_entry entry = {0};
-	int r = editor_signing_decode(catalog_value_get_text(details, "entry"), &bytes);
+	int r = editor_signing_decode(catalog_value_get_text(current, "entry"), &bytes);
 
 	if (r == 0 && bytes.len > 0)
 		r = catalog_entry_decode(catalog_buffer_span(&bytes), &entry);
 	if (r == 0)
-		r = catalog_details_update(entry.body, changes, &body, &problem);
-	if (r == 0 && (entry.body.len == 0 || body.len != entry.body.len ||
-		       memcmp(body.bytes, entry.body.bytes, body.len) != 0)) {
-		*ret_batch = batch_of(details, catalog_buffer_span(&body));
-		r = *ret_batch == NULL ? -ENOMEM : 0;
+		r = strcmp(type, "logo") == 0 ? node_details_update_logo(entry.body, catalog_value_get(changes, "logo"), &body) : catalog_details_update(entry.body, changes, &body, &problem);
+	if (r == 0 && body.len > 0 && (entry.body.len == 0 || body.len != entry.body.len || memcmp(body.bytes, entry.body.bytes, body.len) != 0)) {
+		struct catalog_value *change = catalog_map_of("type", catalog_value_new_string(type));
+
+		if (catalog_value_get(current, "index") != NULL)
+			catalog_map_count(&change, "prev", catalog_value_get_count(current, "index"));
+		else
+			catalog_map_null(&change, "prev");
+		editor_signing_map_bytes(&change, "body", catalog_buffer_span(&body));
+		catalog_map_push(&r, list, change);
 	}
 	catalog_buffer_close(&bytes);
 	catalog_buffer_close(&body);
+	return r;
+}
+
+/* *ret_batch stays NULL if nothing changes. */
+static int make_batch(const struct catalog_value *state, const struct catalog_value *changes, struct catalog_value **ret_batch)
+{
+	struct catalog_value *list = catalog_value_new_list();
+	int r = apply(state, "details", changes, list);
+
+	if (r == 0)
+		r = apply(state, "logo", changes, list);
+	if (r == 0 && catalog_value_count(list) > 0)
+		*ret_batch = catalog_map_check(&r, catalog_map_of("changes", list));
+	else
+		catalog_value_free(list);
 	return r;
 }
 
@@ -103,7 +106,7 @@ int editor_member_send_changes(struct editor_request *request)
 	if (r == 0)
 		r = editor_signing_state(request, -1, &state);
 	if (r == 0)
-		r = apply(catalog_value_get(state, "details"), changes, &batch);
+		r = make_batch(state, changes, &batch);
 	is_at_limit = editor_signing_is_at_limit(state);
 	catalog_value_free(changes);
 	catalog_value_free(state);

@@ -15,11 +15,13 @@
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/log/details.h"
 #include "catalog/model/entry.h"
+#include "node/answer/details.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/http/form_choices.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/member/download.h"
 #include "tools/editor/member/hosted.h"
+#include "tools/editor/member/site.h"
 #include "tools/editor/signing/custody.h"
 #include "tools/editor/signing/first_title.h"
 #include "tools/editor/signing/page.h"
@@ -33,9 +35,26 @@ struct input {
 	const char *error; /* a NODE_WORDS() text, or NULL */
 };
 
+enum field { OTHER_TITLE, CONTACT, HOMEPAGE, PLACE, CITY, INBOX, LOGO, COLOUR, SITE, FIELDS };
+
+static const struct {
+	const char *key, *error;
+} fields[FIELDS] = {
+	[OTHER_TITLE] = {"other_title", NODE_WORDS("This text is too long.")},
+	[CONTACT] = {"contact", NODE_WORDS("Enter one email address, such as data@example.org.")},
+	[HOMEPAGE] = {"homepage", NODE_WORDS("Enter a web address, such as https://example.org/data.")},
+	[PLACE] = {"place", NODE_WORDS("Select a country.")},
+	[CITY] = {"city", NODE_WORDS("This text is too long.")},
+	[INBOX] = {"inbox", NODE_WORDS("Enter a web address without ? or #, such as https://requests.example.org.")},
+	[LOGO] = {"logo", NODE_WORDS("This image is too large or cannot be read. Choose a PNG, JPEG, WebP or SVG file of at most 20 MB.")},
+	[COLOUR] = {"colour", NODE_WORDS("Enter a colour with six digits, such as #17468f.")},
+	[SITE] = {"site", NODE_WORDS("Enter a domain without a path, such as data.example.org.")},
+};
+
 /* The last description is the one that can be added. */
 struct form {
-	struct input other_title, contact, homepage, inbox, place, city, texts[TEXTS_MAX];
+	struct input inputs[FIELDS], texts[TEXTS_MAX];
+	char colour[EDITOR_MEMBER_SITE_BYTES], site[EDITOR_MEMBER_SITE_BYTES];
 	char first_title[EDITOR_FIRST_TITLE_BYTES];
 	size_t text_count;
 	bool applications, old_applications;      /* only of the node's own member */
@@ -103,14 +122,13 @@ static void add_intervals(struct node_view *view, const struct form *form)
 static void add_place(struct editor_request *request, struct node_view *errors,
 		      const struct form *form)
 {
-	struct catalog_value *code = catalog_value_new_string(form->place.value);
+	struct catalog_value *code = catalog_value_new_string(form->inputs[PLACE].value);
 	struct node_view *view = node_view_map(request->view, "place");
 
-	add_input(request, view, errors, &form->place, "place");
+	add_input(request, view, errors, &form->inputs[PLACE], "place");
 	editor_form_choices_add(&request->page, view, CATALOG_PROPERTY_COUNTRY,
-				form->place.value[0] != '\0' ? code : NULL);
+				form->inputs[PLACE].value[0] != '\0' ? code : NULL);
 	catalog_value_free(code);
-	add_input(request, node_view_map(request->view, "city"), errors, &form->city, "city");
 }
 
 static bool is_loopback_url(const char *url)
@@ -168,18 +186,21 @@ static int show_form(struct editor_request *request, const struct form *form)
 	node_view_flag(root, "unavailable", !has_details(request));
 	if (request->editor->hosted[0] != '\0')
 		add_intervals(node_view_map(root, "interval"), form);
-	add_input(request, node_view_map(root, "other_title"), errors, &form->other_title,
-		  "other_title");
-	add_input(request, node_view_map(root, "contact"), errors, &form->contact, "contact");
-	add_input(request, node_view_map(root, "homepage"), errors, &form->homepage, "homepage");
-	add_inbox(request, errors, &form->inbox);
-	add_place(request, errors, form);
+	for (enum field i = 0; i < FIELDS; i++) {
+		if (i == INBOX)
+			add_inbox(request, errors, &form->inputs[i]);
+		else if (i == PLACE)
+			add_place(request, errors, form);
+		else
+			add_input(request, node_view_map(root, fields[i].key), errors, &form->inputs[i], fields[i].key);
+	}
 	for (size_t i = 0; i <= last; i++)
 		add_text(request, i < last ? node_view_map(texts, NULL) : added, errors,
 			 &form->texts[i], i);
 	editor_form_choices_add(&request->page, added, CATALOG_PROPERTY_LANGUAGE,
 				form->texts[last].tag[0] != '\0' ? language : NULL);
 	catalog_value_free(language);
+	editor_member_site_add(request);
 	editor_response_warn_rotation(request);
 	return editor_response_page(request, "member-details", NODE_WORDS("Member details"));
 }
@@ -193,22 +214,20 @@ static struct input stored(const char *key, const char *tag, const struct catalo
 
 static int show_details(struct editor_request *request)
 {
-	struct catalog_value *answer = NULL;
+	struct catalog_value *answer = NULL, *logo = NULL;
 	int r = editor_request_ask(
 		request, catalog_map_of("op", catalog_value_new_string("member")), &answer);
 	const struct catalog_value *details = catalog_value_get(answer, "details");
 	const struct catalog_value *texts = catalog_value_get(details, "description");
-	struct form form = {.other_title = stored("other_title", NULL, details),
-			    .contact = stored("contact", NULL, details),
-			    .homepage = stored("homepage", NULL, details),
-			    .place = stored("place", NULL, details),
-			    .city = stored("city", NULL, details),
-			    .inbox = stored("inbox", NULL, details)};
+	struct form form = {0};
 
 	if (r != 0)
 		return r;
+	(void)editor_request_ask(request, catalog_map_of("op", catalog_value_new_string("member-logo")), &logo); /* an older node refuses */
+	for (enum field i = 0; i < FIELDS; i++)
+		form.inputs[i] = stored(fields[i].key, NULL, i == LOGO ? logo : details);
 	if (editor_first_title_read(request, form.first_title)[0] != '\0')
-		form.other_title.value = form.first_title;
+		form.inputs[OTHER_TITLE].value = form.first_title;
 	for (size_t i = 0; i < catalog_value_count(texts) && i < TEXTS_MAX - 1; i++) {
 		const char *tag;
 
@@ -227,6 +246,7 @@ static int show_details(struct editor_request *request)
 	editor_signing_add_nodes(request);
 	r = show_form(request, &form);
 	catalog_value_free(answer);
+	catalog_value_free(logo);
 	return r;
 }
 
@@ -252,32 +272,26 @@ static int64_t posted_interval(const struct editor_request *request, const char 
 
 static void read_form(struct editor_request *request, struct form *ret_form)
 {
+	struct input *inputs = ret_form->inputs;
+
 	*ret_form = (struct form){
-		.other_title = {.key = "other_title",
-				.value = posted(request, "other_title", 0),
-				.old = posted(request, "old-other_title", 0)},
-		.contact = {.key = "contact",
-			    .value = posted(request, "contact", 0),
-			    .old = posted(request, "old-contact", 0)},
-		.homepage = {.key = "homepage",
-			     .value = posted(request, "homepage", 0),
-			     .old = posted(request, "old-homepage", 0)},
-		.inbox = {.key = "inbox",
-			  .value = posted(request, "inbox", 0),
-			  .old = posted(request, "old-inbox", 0)},
-		.place = {.key = "place",
-			  .value = posted(request, "place", 0),
-			  .old = posted(request, "old-place", 0)},
-		.city = {.key = "city",
-			 .value = posted(request, "city", 0),
-			 .old = posted(request, "old-city", 0)},
 		.applications = posted(request, "applications", 0)[0] != '\0',
 		.old_applications = posted(request, "old-applications", 0)[0] != '\0',
 		.interval_days = posted_interval(request, "interval"),
 		.old_interval_days = posted_interval(request, "old-interval"),
 	};
+	for (enum field i = 0; i < FIELDS; i++) {
+		char old[32];
+
+		(void)snprintf(old, sizeof old, "old-%s", fields[i].key); /* it fits */
+		inputs[i] = (struct input){.key = fields[i].key, .value = posted(request, fields[i].key, 0), .old = posted(request, old, 0)};
+	}
+	if (strcmp(inputs[COLOUR].value, inputs[COLOUR].old) != 0)
+		inputs[COLOUR].value = editor_member_site_colour(inputs[COLOUR].value, ret_form->colour);
+	if (strcmp(inputs[SITE].value, inputs[SITE].old) != 0)
+		inputs[SITE].value = editor_member_site_origin(inputs[SITE].value, ret_form->site);
 	if (editor_fields_at(&request->form, "other_title", 0) == NULL) /* the form for the inbox */
-		ret_form->other_title.value =
+		inputs[OTHER_TITLE].value =
 			editor_first_title_read(request, ret_form->first_title);
 	for (size_t i = 0; i < TEXTS_MAX; i++) {
 		bool is_added =
@@ -324,7 +338,9 @@ static int check_value(const char *key, const char *tag, const struct catalog_va
 	if (tag != NULL)
 		change = catalog_map_of(tag, change);
 	change = catalog_map_of(key, change);
-	if (change != NULL)
+	if (strcmp(key, fields[LOGO].key) == 0)
+		r = node_details_update_logo((struct catalog_span){0}, value, &body);
+	else if (change != NULL)
 		r = catalog_details_update((struct catalog_span){NULL, 0}, change, &body, &problem);
 	catalog_buffer_close(&body);
 	catalog_value_free(change);
@@ -372,37 +388,19 @@ static int collect_all(struct form *form, struct catalog_value *changes)
 {
 	struct catalog_value *texts = catalog_value_new_map();
 	int r = texts == NULL ? -ENOMEM : 0;
-	bool has_error;
+	bool has_error = false;
 
-	if (r == 0)
-		r = collect(&form->other_title, NODE_WORDS("This text is too long."), changes);
-	if (r == 0)
-		r = collect(&form->contact,
-			    NODE_WORDS("Enter one email address, such as data@example.org."),
-			    changes);
-	if (r == 0)
-		r = collect(&form->homepage,
-			    NODE_WORDS("Enter a web address, such as https://example.org/data."),
-			    changes);
-	if (r == 0)
-		r = collect(&form->inbox,
-			    NODE_WORDS("Enter a web address without ? or #, such as "
-				       "https://requests.example.org."),
-			    changes);
-	if (form->place.value[0] == '\0' && form->city.value[0] != '\0')
-		form->place.error = NODE_WORDS("Select a country.");
-	if (r == 0)
-		r = collect(&form->place, NODE_WORDS("Select a country."), changes);
-	if (r == 0)
-		r = collect(&form->city, NODE_WORDS("This text is too long."), changes);
+	if (form->inputs[PLACE].value[0] == '\0' && form->inputs[CITY].value[0] != '\0')
+		form->inputs[PLACE].error = fields[PLACE].error;
+	for (enum field i = 0; i < FIELDS && r == 0; i++) {
+		r = collect(&form->inputs[i], fields[i].error, changes);
+		has_error = has_error || form->inputs[i].error != NULL;
+	}
 	if (r == 0 && form->interval_days != form->old_interval_days)
 		r = catalog_value_put_int(changes, "interval", form->interval_days);
 	if (r == 0 && form->applications != form->old_applications)
 		r = catalog_value_set(changes, "applications",
 				      catalog_value_new_bool(form->applications));
-	has_error = form->other_title.error != NULL || form->contact.error != NULL ||
-		    form->homepage.error != NULL || form->inbox.error != NULL ||
-		    form->place.error != NULL || form->city.error != NULL;
 	check_added(form);
 	for (size_t i = 0; i < form->text_count && r == 0; i++) {
 		r = collect(
@@ -426,7 +424,7 @@ static int publish(struct editor_request *request, const struct catalog_value *c
 	const char *hosted = request->editor->hosted;
 	struct editor_custody custody;
 	struct catalog_value *message;
-	char keys[128] = "";
+	char keys[256] = "";
 	int r;
 
 	for (size_t i = 0, len = 0; i < catalog_value_count(changes); i++, len = strlen(keys)) {

@@ -12,7 +12,7 @@
 
 	/** @returns {string} the path of the home page, which ends with a slash */
 	function home() {
-		return q.form.getAttribute("action");
+		return document.querySelector("a.name").getAttribute("href").split("?")[0];
 	}
 
 	function show(before, words) {
@@ -66,7 +66,7 @@
 	}
 
 	/* Chinese is composed of letters, which are no words yet. */
-	if (q && window.fetch) {
+	if (list && window.fetch) {
 		q.addEventListener("input", function (event) { if (!event.isComposing) typed(); });
 		q.addEventListener("compositionend", typed);
 	}

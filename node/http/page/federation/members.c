@@ -13,9 +13,7 @@
 #include "node/answer/display.h"
 #include "catalog/model/listing.h"
 #include "node/answer/trust.h"
-#include "node/http/page/search/facets.h"
 #include "node/http/page/dataset/facts.h"
-#include "node/http/page/search/hits.h"
 #include "node/http/page/map.h"
 #include "node/http/page/member_search.h"
 #include "node/http/page/names.h"
@@ -23,7 +21,6 @@
 #include "node/http/page/dataset/report.h"
 #include "node/http/page/trust.h"
 
-#define VALUES  8 /* of a member's facets */
 #define LETTERS 26
 
 /* The name in a second language; "" if there is none or the member is hidden. */
@@ -155,23 +152,6 @@ int node_members_write(struct node_page *page, struct node_error *ret_error)
 
 /* --- one member --------------------------------------------------------------------------- */
 
-static void add_facets(struct node_page *page, const struct catalog_value *found)
-{
-	static const char *const facets[][2] = {{"availability", NODE_WORDS("Access to data")},
-						{"industry", NODE_WORDS("Sector (estimated)")},
-						{"format", NODE_WORDS("Format")}};
-	struct node_view *list = node_view_list(page->view, "facets");
-
-	for (size_t i = 0; i < sizeof facets / sizeof facets[0]; i++) {
-		struct node_view *view = node_view_map(list, NULL);
-
-		node_view_text(view, "facet", facets[i][0]);
-		node_page_label(page, view, "label", facets[i][1]);
-		node_facets_add_values(page, node_view_list(view, "values"), found, facets[i][0],
-				       VALUES);
-	}
-}
-
 /* The description is plain text, with a paragraph for each line. */
 static void add_details(struct node_page *page, const struct catalog_value *details)
 {
@@ -230,44 +210,19 @@ static void add_hosted(struct node_page *page, const struct catalog_value *membe
 	node_order_by_name(page, list, "title");
 }
 
-int node_members_write_one(struct node_page *page, const struct catalog_value *members,
-			   const struct catalog_value *member, const struct catalog_value *found,
-			   const struct catalog_value *newest, struct node_error *ret_error)
+void node_members_write_one(struct node_page *page, const struct catalog_value *members, const struct catalog_value *member, const struct catalog_value *newest)
 {
-	const struct catalog_member *own = catalog_charter_member_named(
-		page->reader.charter, catalog_value_get_text(member, "name"));
 	const char *industry = catalog_sector_of_member(catalog_value_get_text(member, "sector"));
 	struct node_view *view = page->view;
-	struct catalog_txn *txn;
-	int r = own != NULL ? catalog_store_begin(page->reader.store, &txn) : -ENOENT;
 
-	if (r == 0) {
-		r = add_member(
-			page, txn, view, "profile", own,
-			catalog_value_get_text(catalog_value_get(member, "details"), "other_title"),
-			false);
-		catalog_store_end(txn);
-	}
-	if (r != 0)
-		return node_answer_failed(ret_error, r, "member");
-	node_view_flag(view, "has_search", node_display_shown(member, "live") > 0);
-	node_view_flag(view, "nested", true);
-	node_view_text(view, "member", own->name);
 	node_view_text(view, "key", catalog_value_get_text(member, "fingerprint"));
 	node_names_add(page, view, "sector", "industry", industry != NULL ? industry : "");
 	node_view_flag(view, "has_log", catalog_value_get_int(member, "entries", 0) > 0);
 	node_view_number(view, "count", (int64_t)node_display_shown(member, "live"));
-	node_view_count(view, "hidden", catalog_value_get_int(member, "hidden", 0));
-	node_view_text(view, "reason", catalog_value_get_text(member, "hidden_reason"));
-	node_view_text(view, "by", catalog_value_get_text(member, "hidden_by"));
-	node_hits_add(page, view, found);
-	node_view_flag(view, "has_more", catalog_value_get_text(found, "cursor")[0] != '\0');
-	add_facets(page, found);
 	add_details(page, catalog_value_get(member, "details"));
 	add_hosting(page, member);
 	add_hosted(page, members, catalog_value_get_text(member, "name"));
 	node_facts_add_contacts(view,
 				catalog_value_get(catalog_value_get(newest, "listing"), "contact"));
-	node_page_render(page, "member", catalog_value_get_text(member, "title"));
-	return 0;
+	node_page_render(page, "member", node_words_text(page->words, NODE_WORDS("About")));
 }

@@ -29,6 +29,7 @@ static const struct facet {
 /* The facets under "More filters", in their order.  Those that nearly repeat another are left out,
  * such as themes beside sectors and access rights beside availability. */
 #define MORE_FACETS "member,publisher,language,licence,frequency,keyword,country"
+#define MORE_SITE_FACETS "industry,language,licence,frequency,keyword"
 
 /* --- active filters ----------------------------------------------------------------------- */
 
@@ -181,24 +182,6 @@ static void add_toggle(struct node_page *page, struct node_view *list, const cha
 		with[0].value = catalog_value_get_text(one, "value");
 	node_page_target(page, view, "url", "/", with, 3);
 	node_view_flag(view, "current", is_chosen);
-}
-
-void node_facets_add_values(struct node_page *page, struct node_view *list,
-			    const struct catalog_value *found, const char *name, size_t max_count)
-{
-	const struct catalog_value *values =
-		catalog_value_get(catalog_value_get(found, "facets"), name);
-
-	for (size_t i = 0; i < catalog_value_count(values) && i < max_count; i++) {
-		const struct catalog_value *one = catalog_value_at(values, i, NULL);
-		const struct node_http_search_change with = {name,
-							     catalog_value_get_text(one, "value")};
-		struct node_view *view = add_value(page, list, name, one);
-
-		if (page->search != NULL) /* keep the filters of the home page */
-			node_page_target(page, view, "search_url", "/", &with, 1);
-	}
-	node_order_by_count(page, list, "name");
 }
 
 /* --- the list of facets ------------------------------------------------------------------- */
@@ -355,16 +338,17 @@ void node_facets_add(struct node_page *page, const struct catalog_value *found)
 	const struct node_http_search_change all[] = {{"facets", "all"}, {"values", NULL}};
 	const char *asked = node_page_parameter(page, "facets");
 	struct node_view *list = node_view_list(page->view, "facets"), *more;
-	bool is_all = strcmp(asked, "all") == 0;
+	bool is_all = strcmp(asked, "all") == 0, is_site = page->reader.scope != NULL;
+	const char *usual = is_site ? NODE_HTTP_API_SITE_FACETS : NODE_HTTP_API_MAIN_FACETS;
 
 	node_view_flag(page->view, "expanded", asked[0] != '\0');
-	add_named(page, list, found, asked[0] == '\0' || is_all ? NODE_HTTP_API_MAIN_FACETS : asked,
+	add_named(page, list, found, asked[0] == '\0' || is_all ? usual : asked,
 		  is_all ? 0 : OPEN);
 	if (!is_all) {
 		node_page_target(page, page->view, "more_filters_url", "/", all, 2);
 		return;
 	}
 	more = node_view_map(page->view, "more_filters");
-	add_named(page, node_view_list(more, "facets"), found, MORE_FACETS, 0);
+	add_named(page, node_view_list(more, "facets"), found, is_site ? MORE_SITE_FACETS : MORE_FACETS, 0);
 	node_form_add_refine(page, node_view_map(more, "refine"), has_coordinates(found));
 }

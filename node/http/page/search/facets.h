@@ -12,8 +12,4 @@ void node_facets_add_filters(struct node_page *page, const struct catalog_value 
  * the parameter facets=all, also add "more_filters". */
 void node_facets_add(struct node_page *page, const struct catalog_value *found);
 
-/* Add to a list the max_count most frequent values of a facet of found, as {value, name, count}. */
-void node_facets_add_values(struct node_page *page, struct node_view *list,
-			    const struct catalog_value *found, const char *name, size_t max_count);
-
 #endif

@@ -185,8 +185,11 @@ static void add_orders(const struct node_page *page)
 		      {"entry", NODE_WORDS("Recently added")}};
 	const char *sort = node_page_parameter(page, "sort");
 	struct node_view *list = node_view_list(page->view, "orders");
+	bool is_by_date = page->reader.scope != NULL && !node_page_is_given(page, "q");
 
-	for (size_t i = 0; i < sizeof orders / sizeof orders[0]; i++) {
+	if (is_by_date && strcmp(sort, "entry") != 0)
+		sort = "modified";
+	for (size_t i = is_by_date ? 1 : 0; i < sizeof orders / sizeof orders[0]; i++) {
 		const struct node_http_search_change with = {"sort", orders[i].sort};
 		struct node_view *view = node_view_map(list, NULL);
 
@@ -358,7 +361,15 @@ static void write_found(struct node_page *page, const struct catalog_value *foun
 		add_unfiltered(page, query);
 	node_view_flag(view, "inexact", total + more == 0 && catalog_value_count(hits) > 0);
 	node_view_flag(view, "nothing", catalog_value_count(hits) == 0);
-	node_member_search_add(page, total > 0);
+	if (page->reader.scope == NULL) {
+		node_member_search_add(page, total > 0);
+	} else {
+		bool welcomes = !node_http_search_asks(page->search) && !page->is_framed;
+
+		node_view_flag(view, "welcomes", welcomes);
+		node_view_flag(view, "nested", welcomes);
+		node_view_flag(view, "has_search", true);
+	}
 	add_paging(page, found);
 	node_page_render(page, "search", query);
 }
@@ -366,7 +377,7 @@ static void write_found(struct node_page *page, const struct catalog_value *foun
 void node_results_write(struct node_page *page, struct node_session *session,
 			const struct catalog_value *status, const struct catalog_value *found)
 {
-	if ((node_http_search_asks(page->search) && !node_front_is_filtered(page)) ||
+	if (page->reader.scope != NULL || (node_http_search_asks(page->search) && !node_front_is_filtered(page)) ||
 	    node_page_is_given(page, "facets") || node_page_is_given(page, "sort")) {
 		/* A successful spelling correction needs no advice. */
 		if (catalog_value_get_bool(found, "untranslated") &&

@@ -34,8 +34,6 @@
 #include "node/http/page/trust.h"
 #include "node/http/state.h"
 
-#define NEWEST 10 /* datasets on a member's page */
-
 #define LANG_BYTES_MAX 35
 
 void node_pages_open(const struct node_http_context *context, struct node_http_reply *reply,
@@ -46,6 +44,7 @@ void node_pages_open(const struct node_http_context *context, struct node_http_r
 						.request = context->request,
 						.target = context->target,
 						.prefix = context->prefix,
+						.scope = context->scope,
 						.accept_language = context->accept_language,
 						.store = context->store,
 						.display_case = context->display_case,
@@ -55,6 +54,8 @@ void node_pages_open(const struct node_http_context *context, struct node_http_r
 						.branding = context->branding};
 
 	node_page_open(ret_page, &reader, &reply->body);
+	if (context->scope != NULL)
+		node_page_allow(ret_page, "", &reply->policy);
 }
 
 /* Close a page.  If r is not 0, write an error page instead. */
@@ -110,7 +111,7 @@ static int add_summary(struct node_page *page, struct node_session *session,
 
 	begin_request(&fields, "summary");
 	catalog_map_bool(&fields, "skip_hidden",
-			 ret_summary == NULL ||
+			 ret_summary == NULL || page->reader.scope != NULL ||
 				 (page->search != NULL && node_http_search_asks(page->search)));
 	r = ask(session, &fields, &summary, ret_error);
 	node_trust_add_warnings(page, summary);
@@ -219,69 +220,62 @@ static const struct catalog_value *find_member(const struct catalog_value *answe
 	return NULL;
 }
 
-/* Request a member's newest datasets, with facet counts over all its datasets. */
-static int ask_newest(struct node_session *session, const char *member, const char *lang,
-		      struct catalog_value **ret_found, struct node_error *ret_error)
+/* Return the full record of the dataset that was updated last, or NULL. */
+static struct catalog_value *show_newest(struct node_session *session)
 {
-	struct catalog_value *fields;
+	struct catalog_value *fields, *found, *show = NULL;
+	const struct catalog_value *hit;
 
 	begin_request(&fields, "search");
-	catalog_map_text(&fields, "member", member);
 	catalog_map_text(&fields, "sort", "modified");
-	catalog_map_text(&fields, "facets", "availability,industry,format");
-	catalog_map_bool(&fields, "for_page", true);
-	catalog_map_text(&fields, "like", "all");
-	catalog_map_count(&fields, "limit", NEWEST);
-	if (lang[0] != '\0')
-		catalog_map_text(&fields, "lang", lang);
-	return ask(session, &fields, ret_found, ret_error);
+	catalog_map_bool(&fields, "skip_details", true);
+	catalog_map_count(&fields, "limit", 1);
+	found = ask_anyway(session, &fields);
+	hit = catalog_value_first(catalog_value_get(found, "hits"));
+	if (hit != NULL) {
+		begin_request(&fields, "show");
+		catalog_map_text(&fields, "member", catalog_value_get_text(hit, "member"));
+		catalog_map_text(&fields, "id", catalog_value_get_text(hit, "id"));
+		show = ask_anyway(session, &fields);
+	}
+	catalog_value_free(found);
+	return show;
 }
 
-/* Return the full record of the first hit, or NULL. */
-static struct catalog_value *show_first(struct node_session *session,
-					const struct catalog_value *found)
-{
-	const struct catalog_value *hits = catalog_value_get(found, "hits");
-	struct catalog_value *fields;
-
-	if (catalog_value_count(hits) == 0)
-		return NULL;
-	begin_request(&fields, "show");
-	catalog_map_text(&fields, "member",
-			 catalog_value_get_text(catalog_value_first(hits), "member"));
-	catalog_map_text(&fields, "id", catalog_value_get_text(catalog_value_first(hits), "id"));
-	return ask_anyway(session, &fields);
-}
-
+/* A known name arrives here in an unusual spelling, such as with percent signs. */
 int node_pages_member(struct node_http_context *context, struct node_http_reply *reply,
 		      struct node_error *ret_error)
 {
 	const char *name = context->request->member;
-	struct catalog_value *fields, *members = NULL, *found = NULL, *newest = NULL;
-	const struct catalog_value *member = NULL;
+	char path[sizeof "/members/" + CATALOG_MEMBER_NAME_BYTES_MAX];
 	struct node_page page;
-	int r = 0;
 
 	if (catalog_charter_member_named(context->charter, name) != NULL) {
-		begin_request(&fields, "members");
-		catalog_map_text(&fields, "with_hosted", name);
-		r = ask(context->session, &fields, &members, ret_error);
+		(void)snprintf(path, sizeof path, "/members/%s", name); /* it fits */
+		return node_http_reply_redirect(reply, path);
 	}
 	node_pages_open(context, reply, &page);
-	if (r == 0 && (member = find_member(members, name)) == NULL)
-		r = node_error_set(ret_error, -ENOENT, "member \"%.40s\" not found", name);
-	if (r == 0)
-		r = ask_newest(context->session, name, page.texts, &found, ret_error);
-	if (r == 0 || r == -EPROTONOSUPPORT)
-		r = add_summary(&page, context->session, NULL, ret_error);
+	return close_page(&page, node_error_set(ret_error, -ENOENT, "member \"%.40s\" not found", name), ret_error, reply);
+}
+
+int node_pages_about(struct node_http_context *context, struct node_http_reply *reply, struct node_error *ret_error)
+{
+	struct catalog_value *fields, *members = NULL, *newest = NULL;
+	struct node_page page;
+	int r;
+
+	if (context->scope == NULL)
+		return node_http_reply_redirect(reply, "/federation");
+	begin_request(&fields, "members");
+	catalog_map_text(&fields, "with_hosted", context->scope->member->name);
+	r = ask(context->session, &fields, &members, ret_error);
+	node_pages_open(context, reply, &page);
 	if (r == 0) {
-		newest = show_first(context->session, found);
-		r = node_members_write_one(&page, catalog_value_get(members, "members"), member,
-					   found, newest, ret_error);
+		newest = show_newest(context->session);
+		node_members_write_one(&page, catalog_value_get(members, "members"), find_member(members, context->scope->member->name), newest);
 	}
 	r = close_page(&page, r, ret_error, reply);
 	catalog_value_free(members);
-	catalog_value_free(found);
 	catalog_value_free(newest);
 	return r;
 }
@@ -519,7 +513,7 @@ int node_pages_listing(struct node_http_context *context, struct node_http_reply
 		answers.member = member = ask_member(context->session, context->request->member);
 		answers.history = history =
 			ask_history(context->session, context->request, page.texts);
-		if (!is_gone)
+		if (!is_gone && context->scope == NULL)
 			copies = find_copies(&page, context->request->member, show);
 		node_page_copies_add(&page, page.view, copies, NULL);
 		answers.like = like = node_similar_find(

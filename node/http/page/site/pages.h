@@ -9,7 +9,7 @@
 void node_pages_open(const struct node_http_context *context, struct node_http_reply *reply,
 		     struct node_page *ret_page);
 
-node_http_route_answer node_pages_search, node_pages_help, node_pages_members, node_pages_member,
+node_http_route_answer node_pages_search, node_pages_help, node_pages_members, node_pages_member, node_pages_about,
 	node_pages_federation, node_pages_listing, node_pages_coverage, node_pages_status,
 	node_pages_operator;
 

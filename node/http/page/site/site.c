@@ -7,6 +7,7 @@
 #include "node/branding/branding.h"
 #include "node/http/page/assets/embedded.h"
 #include "node/http/page/dataset/report.h"
+#include "node/http/page/site/brand.h"
 #include "node/http/page/site/pages.h"
 
 int node_site_asset(struct node_http_context *context, struct node_http_reply *reply,
@@ -31,6 +32,8 @@ int node_site_logo(struct node_http_context *context, struct node_http_reply *re
 	const char *version = node_http_request_parameter(context->request, "v");
 	const struct node_branding *branding = context->branding;
 
+	if (context->scope != NULL)
+		return node_brand_logo(context, reply, ret_error);
 	if (branding == NULL || branding->logo_type == NULL)
 		return node_error_set(ret_error, -ENOENT, "this node has no logo");
 	if (catalog_buffer_append(&reply->body, branding->logo.bytes, branding->logo.len) != 0)

@@ -1,0 +1,18 @@
+/* node/http/page/site/brand.h - the logo, colour and introduction of a member's site.
+ *
+ * A hidden or expelled member has no logo or colour.  The charter's title always stands beside the
+ * logo, because a member could sign another institution's.
+ */
+#ifndef NODE_HTTP_PAGE_SITE_BRAND_H
+#define NODE_HTTP_PAGE_SITE_BRAND_H
+
+#include "node/http/page/page.h"
+#include "node/http/route.h"
+
+/* Add "brand" to a page with a scope, and set its accent.  Without a store, it has only the name. */
+void node_brand_add(struct node_page *page);
+
+/* GET /logo with a scope. */
+node_http_route_answer node_brand_logo;
+
+#endif
