@@ -17,7 +17,7 @@ EXTRA_DIST += %D%/package debian/changelog debian/control debian/copyright debia
 EXTRA_DIST += %D%/README.md %D%/release %D%/packaging %D%/manual %D%/dev/diagrams
 EXTRA_DIST += %D%/check %D%/demo %D%/demo-data/health.csv %D%/demo-data/statistics.json \
 	%D%/demo-data/ferries.odcs.yaml %D%/demo-data/inventory.csv %D%/demo-data/files %D%/demo-serve \
-	%D%/demo-hosted \
+	%D%/demo-hosted %D%/demo-data/ferries.png \
 	%D%/demo-data/university.ttl %D%/install-packages %D%/packages
 EXTRA_DIST += %D%/dev/check-debian %D%/dev/check-minimal
 EXTRA_DIST += %D%/dev/docs-tables %D%/dev/draw-world %D%/dev/install-engine %D%/dev/lint \
