@@ -204,7 +204,8 @@ static int make_body(const struct node_control_options *options,
 	return r;
 }
 
-static int find_logo(const struct node_control_options *options, struct catalog_buffer *bytes, struct catalog_span *ret_body)
+static int find_logo(const struct node_control_options *options, struct catalog_buffer *bytes,
+		     struct catalog_span *ret_body)
 {
 	struct catalog_txn *txn;
 	int r = options->member != NULL ? catalog_store_begin(options->store, &txn) : -ENOKEY;
@@ -216,7 +217,9 @@ static int find_logo(const struct node_control_options *options, struct catalog_
 	return r;
 }
 
-int node_details_answer_logo(const struct node_control_options *options, const struct catalog_value *request, struct catalog_value **ret_answer, struct node_error *ret_error)
+int node_details_answer_logo(const struct node_control_options *options,
+			     const struct catalog_value *request, struct catalog_value **ret_answer,
+			     struct node_error *ret_error)
 {
 	struct catalog_value *fields = catalog_map_new();
 	struct catalog_buffer bytes = {0};
@@ -233,7 +236,8 @@ int node_details_answer_logo(const struct node_control_options *options, const s
 	return r == 0 ? 0 : node_answer_failed(ret_error, r, "logo");
 }
 
-int node_details_update_logo(struct catalog_span old, const struct catalog_value *logo, struct catalog_buffer *body)
+int node_details_update_logo(struct catalog_span old, const struct catalog_value *logo,
+			     struct catalog_buffer *body)
 {
 	struct catalog_buffer png = {0};
 	int r = 0;
@@ -248,7 +252,9 @@ int node_details_update_logo(struct catalog_span old, const struct catalog_value
 	return r == -EBADMSG ? -EINVAL : r;
 }
 
-static int make_logo(const struct node_control_options *options, const struct catalog_value *request, struct catalog_buffer *body, struct node_error *error)
+static int make_logo(const struct node_control_options *options,
+		     const struct catalog_value *request, struct catalog_buffer *body,
+		     struct node_error *error)
 {
 	struct catalog_buffer bytes = {0};
 	struct catalog_span old = {0};
@@ -284,21 +290,25 @@ int node_details_set(const struct node_control_options *options,
 	if (r == 0)
 		r = make_logo(options, request, &logo, ret_error);
 	if (body.len > 0)
-		entries[count++] = (struct node_own_log_entry){.kind = CATALOG_ENTRY_MEMBER, .id = CATALOG_DETAILS_ID, .body = catalog_buffer_span(&body)};
+		entries[count++] = (struct node_own_log_entry){.kind = CATALOG_ENTRY_MEMBER,
+							       .id = CATALOG_DETAILS_ID,
+							       .body = catalog_buffer_span(&body)};
 	if (logo.len > 0)
-		entries[count++] = (struct node_own_log_entry){.kind = CATALOG_ENTRY_MEMBER, .id = CATALOG_LOGO_ID, .body = catalog_buffer_span(&logo)};
+		entries[count++] = (struct node_own_log_entry){.kind = CATALOG_ENTRY_MEMBER,
+							       .id = CATALOG_LOGO_ID,
+							       .body = catalog_buffer_span(&logo)};
 	/* "Unchanged" is only true if this node has the member's newest entries. */
 	if (r == 0)
-		r = count > 0 ? node_own_log_append(options, request, VERB, entries, count, ret_error)
-				 : node_own_log_check(options, request, VERB, &status, ret_error);
+		r = count > 0
+			    ? node_own_log_append(options, request, VERB, entries, count, ret_error)
+			    : node_own_log_check(options, request, VERB, &status, ret_error);
 	if (r == 0)
 		r = answer(options, NULL, &fields, ret_error);
 	if (r == 0) {
 		catalog_map_bool(&fields, "changed", count > 0);
 		catalog_map_count(
 			&fields, "wait_s",
-			count > 0 ? node_peers_wait_s(options->peers, options->member->index)
-				     : 0);
+			count > 0 ? node_peers_wait_s(options->peers, options->member->index) : 0);
 		if (catalog_map_close(&fields, ret_answer) != 0)
 			r = node_answer_failed(ret_error, -ENOMEM, VERB);
 	}

@@ -17,11 +17,14 @@ int node_details_answer(const struct node_control_options *options,
 			struct node_error *ret_error);
 
 /* Answer `member-logo`.  Returns 0, -ENOKEY, -ENOMEM, -EIO. */
-int node_details_answer_logo(const struct node_control_options *options, const struct catalog_value *request, struct catalog_value **ret_answer, struct node_error *ret_error);
+int node_details_answer_logo(const struct node_control_options *options,
+			     const struct catalog_value *request, struct catalog_value **ret_answer,
+			     struct node_error *ret_error);
 
 /* As catalog_logo_update(), for the field "logo" of a change: an image in base64, or "" for none.
  * Nothing is appended if logo is NULL. */
-int node_details_update_logo(struct catalog_span old, const struct catalog_value *logo, struct catalog_buffer *body);
+int node_details_update_logo(struct catalog_span old, const struct catalog_value *logo,
+			     struct catalog_buffer *body);
 
 /* Returns 0, -EINVAL, -E2BIG, -EPERM before edition 3, or as node_own_log_append(). */
 int node_details_set(const struct node_control_options *options,

@@ -139,8 +139,8 @@ static int add_member_entry(struct snapshot *snapshot, const char *key, const ch
 	struct catalog_value *details;
 	uint64_t index;
 	size_t count;
-	int r = catalog_log_find(snapshot->tree.txn, snapshot->tree.log, CATALOG_ENTRY_MEMBER,
-				 id, &index, NULL);
+	int r = catalog_log_find(snapshot->tree.txn, snapshot->tree.log, CATALOG_ENTRY_MEMBER, id,
+				 &index, NULL);
 
 	if (r == -ENOENT) {
 		catalog_map_null(&snapshot->answer, key);

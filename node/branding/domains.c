@@ -10,7 +10,8 @@
 #define HOST_BYTES 254
 
 struct domain {
-	char member[CATALOG_MEMBER_NAME_BYTES_MAX + 1], host[HOST_BYTES]; /* "" if missing or too long */
+	char member[CATALOG_MEMBER_NAME_BYTES_MAX + 1],
+		host[HOST_BYTES]; /* "" if missing or too long */
 };
 
 /* Read the next item, and advance *list.  Returns false at the end. */
@@ -48,7 +49,8 @@ bool node_branding_domains_is_in(const char *host, const char *urls)
 	return false;
 }
 
-bool node_branding_domains_find(const char *setting, const char *host, char ret_member[CATALOG_MEMBER_NAME_BYTES_MAX + 1])
+bool node_branding_domains_find(const char *setting, const char *host,
+				char ret_member[CATALOG_MEMBER_NAME_BYTES_MAX + 1])
 {
 	struct domain domain;
 
@@ -67,28 +69,41 @@ static bool is_host_name(const char *host)
 	const char *dot = strrchr(host, '.');
 
 	for (const char *c = host; *c != '\0'; c++)
-		if (!isalnum((unsigned char)*c) && *c != '-' && (*c != '.' || c == host || c[-1] == '.'))
+		if (!isalnum((unsigned char)*c) && *c != '-' &&
+		    (*c != '.' || c == host || c[-1] == '.'))
 			return false;
 	return dot != NULL && isalpha((unsigned char)dot[1]);
 }
 
-int node_branding_domains_check(const struct node_config *config, const struct catalog_charter *charter, struct node_error *ret_error)
+int node_branding_domains_check(const struct node_config *config,
+				const struct catalog_charter *charter, struct node_error *ret_error)
 {
-	const char *const own[] = {config->public_url, config->old_urls, config->site.editor, config->public_inbox, charter != NULL ? catalog_charter_base(charter) : ""};
+	const char *const own[] = {config->public_url, config->old_urls, config->site.editor,
+				   config->public_inbox,
+				   charter != NULL ? catalog_charter_base(charter) : ""};
 	struct domain domain, other;
 
 	for (const char *list = config->site.member_sites; next(&list, &domain);) {
 		if (domain.member[0] == '\0' || !is_host_name(domain.host))
-			return node_error_set(ret_error, -EINVAL, "expected MEMBER=HOST, such as ferries=data.ferries.example");
+			return node_error_set(
+				ret_error, -EINVAL,
+				"expected MEMBER=HOST, such as ferries=data.ferries.example");
 		if (config->public_url[0] == '\0')
-			return node_error_set(ret_error, -EINVAL, "set public-url too, because each site links to the catalogue");
+			return node_error_set(
+				ret_error, -EINVAL,
+				"set public-url too, because each site links to the catalogue");
 		if (charter != NULL && catalog_charter_member_named(charter, domain.member) == NULL)
-			return node_error_set(ret_error, -EINVAL, "unknown member \"%s\"; see 'fedcat members'", domain.member);
+			return node_error_set(ret_error, -EINVAL,
+					      "unknown member \"%s\"; see 'fedcat members'",
+					      domain.member);
 		if (node_branding_domains_find(list, domain.host, other.member))
 			return node_error_set(ret_error, -EINVAL, "%s is given twice", domain.host);
 		for (size_t i = 0; i < sizeof own / sizeof *own; i++)
 			if (node_branding_domains_is_in(domain.host, own[i]))
-				return node_error_set(ret_error, -EINVAL, "%s is a host name of the catalogue or its editor", domain.host);
+				return node_error_set(
+					ret_error, -EINVAL,
+					"%s is a host name of the catalogue or its editor",
+					domain.host);
 	}
 	return 0;
 }

@@ -780,12 +780,13 @@ static int new_state(struct catalog_store *store, const struct catalog_charter *
 	return r;
 }
 
-static int write_error_page(const struct node_http_send *send,
-			    const char *accept_language, unsigned status,
-			    const struct node_error *error, struct catalog_buffer *body)
+static int write_error_page(const struct node_http_send *send, const char *accept_language,
+			    unsigned status, const struct node_error *error,
+			    struct catalog_buffer *body)
 {
 	const struct node_page_reader reader = {.charter = send->charter,
-						.prefix = send->prefix, .scope = send->scope,
+						.prefix = send->prefix,
+						.scope = send->scope,
 						.accept_language = accept_language,
 						.branding = send->branding};
 	struct node_page page;

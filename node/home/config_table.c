@@ -77,10 +77,12 @@ static int set_colour(const char *text, struct node_config_site *site, struct no
 }
 
 /* node/branding/domains.h checks the items. */
-static int set_member_sites(const char *text, struct node_config_site *site, struct node_error *ret_error)
+static int set_member_sites(const char *text, struct node_config_site *site,
+			    struct node_error *ret_error)
 {
 	if (strlen(text) >= sizeof site->member_sites)
-		return node_error_set(ret_error, -EINVAL, "the list is too long (limit %zu bytes)", sizeof site->member_sites - 1);
+		return node_error_set(ret_error, -EINVAL, "the list is too long (limit %zu bytes)",
+				      sizeof site->member_sites - 1);
 	memcpy(site->member_sites, text, strlen(text) + 1);
 	return 0;
 }

@@ -29,7 +29,9 @@ static bool hash_state(const struct node_http_context *context, struct catalog_h
 	bool is_known;
 
 	catalog_map_text(&request, "op", "volatile");
-	catalog_map_optional(&request, "member", context->scope != NULL ? context->scope->member->name : context->request->member);
+	catalog_map_optional(&request, "member",
+			     context->scope != NULL ? context->scope->member->name
+						    : context->request->member);
 	(void)catalog_charter_conflicts(context->charter, &conflicts);
 	catalog_hash_to_hex(catalog_charter_head(context->charter), head);
 	is_known = request != NULL &&
@@ -42,7 +44,8 @@ static bool hash_state(const struct node_http_context *context, struct catalog_h
 			   node_control_words_stamp(context->session),
 			   catalog_value_get_int(live, "vectors", 0), head, conflicts,
 			   (long long)time(NULL) / HOUR_S, catalog_value_get_bool(live, "cut_off"),
-			   catalog_value_get_bool(live, "old"), context->scope != NULL ? context->scope->url : context->base,
+			   catalog_value_get_bool(live, "old"),
+			   context->scope != NULL ? context->scope->url : context->base,
 			   context->accept_language != NULL ? context->accept_language : "",
 			   accept != NULL ? accept : "", context->target) == 0;
 	if (is_known)

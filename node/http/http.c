@@ -262,7 +262,8 @@ static const char *remove_prefix(const struct node_http *http, struct node_http_
 	size_t len = strlen(exchange->target);
 
 	if (node_http_scope_enter_domain(exchange)) {
-		(void)snprintf(room, NODE_CONFIG_URL_BYTES, "https://%s", host); /* or it is refused */
+		(void)snprintf(room, NODE_CONFIG_URL_BYTES, "https://%s",
+			       host); /* or it is refused */
 		return room;
 	}
 	node_http_prefix_remove_for(

@@ -48,7 +48,7 @@ struct node_http_context {
 	const char *lang;                 /* the reader's, for human-readable formats; "": none */
 	const char *accept_language;      /* the header; NULL: none */
 	const char *base;                 /* where the client reaches this server; "": not known */
-	const char *prefix;  /* starts every local link (node/http/prefix.h); "": none */
+	const char *prefix; /* starts every local link (node/http/prefix.h); "": none */
 	const struct node_http_scope *scope; /* a member's site (node/http/scope.h); NULL: none */
 	const char *site;    /* base URL of names (catalog/model/name.h), the same in all responses:
 				the federation's, else this node's public URL; "": none */
@@ -83,8 +83,8 @@ typedef int node_http_route_answer(struct node_http_context *context, struct nod
 /* Where a read route is served besides the whole catalogue (node/http/scope.h). */
 enum node_http_route_reach {
 	NODE_HTTP_ROUTE_CATALOGUE, /* nowhere */
-	NODE_HTTP_ROUTE_SITES, /* on members' sites; it must show nothing of other members */
-	NODE_HTTP_ROUTE_DOMAINS, /* only on those with their own domain */
+	NODE_HTTP_ROUTE_SITES,     /* on members' sites; it must show nothing of other members */
+	NODE_HTTP_ROUTE_DOMAINS,   /* only on those with their own domain */
 };
 
 struct node_http_route {
@@ -128,9 +128,9 @@ struct node_http_routes {
 			 struct node_log *log, void **ret_state);
 	void (*free_state)(void *state); /* NULL is allowed */
 	/* Append the HTML page for an error.  accept_language may be NULL.  Returns 0, -ENOMEM. */
-	int (*write_error_page)(const struct node_http_send *send,
-				const char *accept_language, unsigned status,
-				const struct node_error *error, struct catalog_buffer *body);
+	int (*write_error_page)(const struct node_http_send *send, const char *accept_language,
+				unsigned status, const struct node_error *error,
+				struct catalog_buffer *body);
 	/* Write the Content-Security-Policy of HTML responses, in NODE_HTTP_ROUTE_POLICY_BYTES. */
 	void (*write_policy)(const struct node_branding *branding, char *ret_policy);
 };

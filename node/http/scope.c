@@ -13,7 +13,8 @@
 
 #define MEMBERS "/members/"
 
-int node_http_scope_tables(const struct node_http_routes *routes, struct node_http_scope_tables *ret_tables)
+int node_http_scope_tables(const struct node_http_routes *routes,
+			   struct node_http_scope_tables *ret_tables)
 {
 	struct node_http_route *rows = calloc(routes->read_count + 1, sizeof *rows);
 	struct node_http_routes table = *routes;
@@ -43,17 +44,21 @@ static void enter(struct node_http_exchange *exchange, const struct node_http_ro
 }
 
 /* Copy the origin that a member has stated; "" if it has none or may have none. */
-static void read_origin(struct catalog_store *store, const struct catalog_member *member, char ret_url[NODE_HTTP_SCOPE_URL_BYTES])
+static void read_origin(struct catalog_store *store, const struct catalog_member *member,
+			char ret_url[NODE_HTTP_SCOPE_URL_BYTES])
 {
 	struct catalog_value *details = NULL;
 	struct catalog_txn *txn;
 
-	if (member != NULL && member->standing != CATALOG_STANDING_EXPELLED && catalog_store_begin(store, &txn) == 0) {
+	if (member != NULL && member->standing != CATALOG_STANDING_EXPELLED &&
+	    catalog_store_begin(store, &txn) == 0) {
 		if (catalog_hidden_check(txn, member->index, NULL, NULL) == 0)
-			(void)catalog_details_read(txn, member->index, &details); /* or there is none */
+			(void)catalog_details_read(txn, member->index,
+						   &details); /* or there is none */
 		catalog_store_end(txn);
 	}
-	(void)snprintf(ret_url, NODE_HTTP_SCOPE_URL_BYTES, "%s", catalog_value_get_text(details, "site")); /* it fits */
+	(void)snprintf(ret_url, NODE_HTTP_SCOPE_URL_BYTES, "%s",
+		       catalog_value_get_text(details, "site")); /* it fits */
 	catalog_value_free(details);
 }
 
@@ -64,7 +69,8 @@ bool node_http_scope_enter_domain(struct node_http_exchange *exchange)
 	struct node_http_scope *scope = &exchange->scope;
 	char name[CATALOG_MEMBER_NAME_BYTES_MAX + 1];
 
-	if (host == NULL || options->branding == NULL || !node_branding_domains_find(options->branding->member_sites, host, name))
+	if (host == NULL || options->branding == NULL ||
+	    !node_branding_domains_find(options->branding->member_sites, host, name))
 		return false;
 	scope->member = catalog_charter_member_named(options->charter, name);
 	read_origin(options->store, scope->member, scope->url);
@@ -72,7 +78,8 @@ bool node_http_scope_enter_domain(struct node_http_exchange *exchange)
 		scope->member = NULL;
 	scope->is_domain = true;
 	scope->outside = scope->catalogue;
-	node_http_send_base(exchange->connection, options->public_url, scope->catalogue, sizeof scope->catalogue);
+	node_http_send_base(exchange->connection, options->public_url, scope->catalogue,
+			    sizeof scope->catalogue);
 	enter(exchange, &exchange->http->sites.domain);
 	return true;
 }
@@ -85,7 +92,8 @@ void node_http_scope_enter_path(struct node_http_exchange *exchange)
 	const char *rest = target + strlen(MEMBERS);
 
 	/* A target that is too long may have been truncated, and must still be refused. */
-	if (strncmp(target, MEMBERS, strlen(MEMBERS)) != 0 || strcspn(rest, "/?") >= sizeof name || strlen(target) > NODE_HTTP_REQUEST_TARGET_MAX)
+	if (strncmp(target, MEMBERS, strlen(MEMBERS)) != 0 || strcspn(rest, "/?") >= sizeof name ||
+	    strlen(target) > NODE_HTTP_REQUEST_TARGET_MAX)
 		return;
 	memcpy(name, rest, strcspn(rest, "/?"));
 	scope->member = catalog_charter_member_named(http->options.charter, name);
@@ -94,17 +102,21 @@ void node_http_scope_enter_path(struct node_http_exchange *exchange)
 	rest += strlen(name);
 	memmove(target + (*rest != '/'), rest, strlen(rest) + 1);
 	scope->outside = http->send.prefix;
-	node_http_send_base(exchange->connection, http->options.public_url, scope->catalogue, sizeof scope->catalogue);
-	(void)snprintf(scope->prefix, sizeof scope->prefix, "%s" MEMBERS "%s", scope->outside, name); /* both fit */
+	node_http_send_base(exchange->connection, http->options.public_url, scope->catalogue,
+			    sizeof scope->catalogue);
+	(void)snprintf(scope->prefix, sizeof scope->prefix, "%s" MEMBERS "%s", scope->outside,
+		       name); /* both fit */
 	(void)snprintf(scope->url, sizeof scope->url, "%s" MEMBERS "%s", scope->catalogue, name);
 	enter(exchange, &http->sites.path);
 }
 
-int node_http_scope_narrow(const struct node_http_scope *scope, struct node_http_request *request, struct node_error *ret_error)
+int node_http_scope_narrow(const struct node_http_scope *scope, struct node_http_request *request,
+			   struct node_error *ret_error)
 {
 	size_t kept = 0;
 
-	if (strstr(request->route->path, "{member}") != NULL && strcmp(request->member, scope->member->name) != 0)
+	if (strstr(request->route->path, "{member}") != NULL &&
+	    strcmp(request->member, scope->member->name) != 0)
 		return node_error_set(ret_error, -ENOENT, NODE_HTTP_REQUEST_NO_PATH);
 	for (size_t i = 0; i < request->parameter_count; i++)
 		if (strcmp(request->parameters[i].name, "member") != 0)

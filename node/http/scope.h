@@ -1,8 +1,8 @@
 /* node/http/scope.h - recognises a request for a member's site.
  *
- * /members/ferries/feed.atom, and /feed.atom at that member's own domain, both become /feed.atom with
- * the scope "ferries".  The usual handlers then answer, and their searches find only that member's
- * listings.
+ * /members/ferries/feed.atom, and /feed.atom at that member's own domain, both become /feed.atom
+ * with the scope "ferries".  The usual handlers then answer, and their searches find only that
+ * member's listings.
  *
  * Invariants:
  * - A request with a scope is matched against a table that has only the routes marked for sites.  A
@@ -15,7 +15,8 @@
 #include "node/home/config.h"
 #include "node/http/route.h"
 
-#define NODE_HTTP_SCOPE_URL_BYTES (NODE_CONFIG_URL_BYTES + sizeof "/members/" + CATALOG_MEMBER_NAME_BYTES_MAX)
+#define NODE_HTTP_SCOPE_URL_BYTES                                                                  \
+	(NODE_CONFIG_URL_BYTES + sizeof "/members/" + CATALOG_MEMBER_NAME_BYTES_MAX)
 
 struct node_http_exchange;
 
@@ -36,7 +37,8 @@ struct node_http_scope_tables {
 };
 
 /* Returns 0, -ENOMEM. */
-int node_http_scope_tables(const struct node_http_routes *routes, struct node_http_scope_tables *ret_tables);
+int node_http_scope_tables(const struct node_http_routes *routes,
+			   struct node_http_scope_tables *ret_tables);
 
 /* If the Host header is in member-sites, give the exchange a scope and return true.  The scope has
  * a member only if that member names the domain too, and is neither hidden nor expelled. */
@@ -46,7 +48,8 @@ bool node_http_scope_enter_domain(struct node_http_exchange *exchange);
 void node_http_scope_enter_path(struct node_http_exchange *exchange);
 
 /* Drop a request's filter by member.  Returns 0, or -ENOENT if its path names another member. */
-int node_http_scope_narrow(const struct node_http_scope *scope, struct node_http_request *request, struct node_error *ret_error);
+int node_http_scope_narrow(const struct node_http_scope *scope, struct node_http_request *request,
+			   struct node_error *ret_error);
 
 /* The text that precedes a local link.  path may end early, where a placeholder's value starts, or
  * continue after a quotation mark. */

@@ -15,7 +15,9 @@ static int check_entry(struct catalog_txn *txn, uint32_t log, struct catalog_spa
 	if (catalog_entry_decode(bytes, &entry) != 0)
 		return -EIO; /* it was validated when it was stored */
 	if (entry.kind == CATALOG_ENTRY_MEMBER)
-		return catalog_hidden_check(txn, log, strcmp(entry.id, CATALOG_LOGO_ID) == 0 ? entry.id : NULL, ret_hidden);
+		return catalog_hidden_check(
+			txn, log, strcmp(entry.id, CATALOG_LOGO_ID) == 0 ? entry.id : NULL,
+			ret_hidden);
 	if (!catalog_entry_is_listing(entry.kind) && entry.kind != CATALOG_ENTRY_REMARK)
 		return 0;
 	return catalog_hidden_check(txn, log, entry.id, ret_hidden);

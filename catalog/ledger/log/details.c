@@ -70,7 +70,8 @@ static bool is_origin(const struct catalog_value *value)
 {
 	const char *text = catalog_value_text(value);
 
-	return is_url(value) && strncmp(text, "https://", 8) == 0 && text[8 + strspn(text + 8, ALPHANUMERIC ".-:")] == '\0';
+	return is_url(value) && strncmp(text, "https://", 8) == 0 &&
+	       text[8 + strspn(text + 8, ALPHANUMERIC ".-:")] == '\0';
 }
 
 static bool is_colour(const struct catalog_value *value)
@@ -189,7 +190,9 @@ static const struct {
 	[OTHER_TITLE] = {"other_title", is_title,
 			 "one line of at most " NUMBER(CATALOG_CHARTER_TITLE_BYTES_MAX) " bytes"},
 	[PLACE] = {"place", is_country, "a country code of two capital letters, such as KE"},
-	[SITE] = {"site", is_origin, "an https URL in ASCII without a path, such as https://data.example.org" URL_LIMIT},
+	[SITE] = {"site", is_origin,
+		  "an https URL in ASCII without a path, such as "
+		  "https://data.example.org" URL_LIMIT},
 	[URL] = {"url", is_url,
 		 "an http or https URL in ASCII without a user name, query or fragment, such as "
 		 "https://data.example.org" URL_LIMIT},

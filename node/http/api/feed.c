@@ -87,6 +87,11 @@ static void write_lang(struct node_html *out, const char *tag)
 }
 
 /* target is of this server, or a whole URL. */
+static const char *owner_of(const struct node_feed *feed)
+{
+	return feed->member != NULL ? feed->member->title : catalog_charter_name(feed->charter);
+}
+
 static void write_link(struct node_html *out, const struct node_feed *feed, const char *rel,
 		       const char *type, const char *target)
 {
@@ -156,7 +161,7 @@ static void write_deleted(struct node_html *out, const struct node_feed *feed,
 
 static void write_title(struct node_html *out, const struct node_feed *feed)
 {
-	write_text(out, catalog_charter_name(feed->charter));
+	write_text(out, owner_of(feed));
 	if (feed->query[0] != '\0') {
 		node_html_raw(out, ": ");
 		write_text(out, feed->query);
@@ -183,7 +188,7 @@ int node_feed_atom(const struct node_feed *feed, const struct catalog_value *cha
 	node_html_raw(&out, "</title>\n<updated>");
 	node_html_text(&out, updated_of(changes));
 	node_html_raw(&out, "</updated>\n<author><name>");
-	write_text(&out, catalog_charter_name(feed->charter));
+	write_text(&out, owner_of(feed));
 	node_html_raw(&out, "</name></author>\n<generator version=\"" PACKAGE_VERSION
 			    "\">fedcat</generator>\n");
 	write_link(&out, feed, "self", "application/atom+xml", feed->self);
@@ -314,7 +319,7 @@ static struct catalog_value *list_value(const struct node_feed *feed,
 int node_feed_json(const struct node_feed *feed, const struct catalog_value *changes,
 		   struct catalog_buffer *buffer)
 {
-	const char *name = catalog_charter_name(feed->charter);
+	const char *name = owner_of(feed);
 	const struct catalog_value *others = catalog_value_get(changes, "not_understood");
 	struct catalog_buffer title = {0};
 	struct catalog_value *fields, *inner;

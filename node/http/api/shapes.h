@@ -65,7 +65,7 @@
 	"fingerprint:text,verifier_key:text,council:bool,addresses:[text],"                        \
 	"details:{contact:text|null,homepage:text|null,url:text|null,host:text|null,"              \
 	"custody?:{host:text,fingerprint:text,succeeded?:int},other_title?:text,"                  \
-	"place?:text,city?:text,colour?:text,site?:text,"                                                                  \
+	"place?:text,city?:text,colour?:text,site?:text,"                                          \
 	"inbox:text|null,applications:bool,interval:int|null,description:map}|null}],rotating:["   \
 	"text]}"
 #define USAGE_SHAPE                                                                                \

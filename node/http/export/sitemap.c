@@ -23,9 +23,15 @@ int node_http_sitemap_robots(struct node_http_context *context, struct node_http
 			     struct node_error *ret_error)
 {
 	/* There is a search for each combination of words and filters: no end of pages. */
-	int r = context->scope != NULL ? catalog_buffer_print(&reply->body, "User-agent: *\nDisallow: /?\nDisallow: /search.\n") : catalog_buffer_print(&reply->body,
-"User-agent: *\nDisallow: %s/?\nDisallow: %s/api/v1/search\n"
-"Disallow: %s/members/*?\n\nSitemap: %s/sitemap.xml\n", context->prefix, context->prefix, context->prefix, address_of(context));
+	int r = context->scope != NULL
+			? catalog_buffer_print(&reply->body,
+					       "User-agent: *\nDisallow: /?\nDisallow: /search.\n")
+			: catalog_buffer_print(
+				  &reply->body,
+				  "User-agent: *\nDisallow: %s/?\nDisallow: %s/api/v1/search\n"
+				  "Disallow: %s/members/*?\n\nSitemap: %s/sitemap.xml\n",
+				  context->prefix, context->prefix, context->prefix,
+				  address_of(context));
 
 	return r == 0 ? 0 : node_error_set(ret_error, r, "out of memory");
 }

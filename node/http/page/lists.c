@@ -352,13 +352,14 @@ int node_lists_answer(struct node_http_context *context, struct node_http_reply 
 
 	if (saving == NULL)
 		return node_error_set(ret_error, -ENOMEM, "out of memory");
-	*saving = (struct saving){.session = context->session,
-				  .store = context->store,
-				  .charter = context->charter,
-				  .site = strdup(context->site),
-				  .base = strdup(context->scope != NULL ? context->scope->url : context->base),
-				  .is_table = is_table,
-				  .request = catalog_value_new_map()};
+	*saving = (struct saving){
+		.session = context->session,
+		.store = context->store,
+		.charter = context->charter,
+		.site = strdup(context->site),
+		.base = strdup(context->scope != NULL ? context->scope->url : context->base),
+		.is_table = is_table,
+		.request = catalog_value_new_map()};
 	context->session = NULL; /* taken */
 	reply->stream = (struct node_http_reply_stream){.read = read_saving,
 							.end = end_saving,

@@ -15,7 +15,8 @@
 
 /* --- policy ------------------------------------------------------------------------------- */
 
-static void write_policy(const char *accent, struct node_asset *script, const char *origins, bool is_framed, char *ret_policy)
+static void write_policy(const char *accent, struct node_asset *script, const char *origins,
+			 bool is_framed, char *ret_policy)
 {
 	size_t room = NODE_PAGE_POLICY_BYTES + strlen(origins);
 	char style[NODE_ASSET_HASH_BYTES] = "";
@@ -27,14 +28,16 @@ static void write_policy(const char *accent, struct node_asset *script, const ch
 		     "default-src 'none'; style-src 'self%s%s'; script-src '%s'; "
 		     "connect-src 'self'%s; img-src 'self' data:; form-action 'self'; "
 		     "base-uri 'none'%s",
-		     accent[0] != '\0' ? "' '" : "", style, node_asset_prepare(script)->hash, origins, is_framed ? "" : "; frame-ancestors 'none'");
+		     accent[0] != '\0' ? "' '" : "", style, node_asset_prepare(script)->hash,
+		     origins, is_framed ? "" : "; frame-ancestors 'none'");
 	assert(n > 0 && (size_t)n < room);
 	(void)n;
 }
 
 void node_page_policy(const struct node_branding *branding, char ret_policy[NODE_PAGE_POLICY_BYTES])
 {
-	write_policy(branding != NULL ? branding->style : "", &node_asset_script, "", false, ret_policy);
+	write_policy(branding != NULL ? branding->style : "", &node_asset_script, "", false,
+		     ret_policy);
 }
 
 void node_page_policy_for(struct node_asset *script, char ret_policy[NODE_PAGE_POLICY_BYTES])
@@ -75,7 +78,8 @@ void node_page_open(struct node_page *page, const struct node_page_reader *reade
 	(void)snprintf(page->texts, sizeof page->texts, "%s",
 		       page->lang != NULL ? page->lang : first); /* cut: a region less */
 	if (reader->scope != NULL) {
-		const char *embed = request != NULL ? node_http_request_parameter(request, "embed") : NULL;
+		const char *embed =
+			request != NULL ? node_http_request_parameter(request, "embed") : NULL;
 
 		page->is_framed = embed != NULL && strcmp(embed, "1") == 0;
 		node_brand_add(page);
@@ -170,7 +174,8 @@ void node_page_member(const struct node_page *page, struct node_view *parent, co
 
 static bool has_home_filter(const struct node_page *page)
 {
-	return page->reader.scope == NULL && page->reader.branding != NULL && page->reader.branding->filter.count > 0;
+	return page->reader.scope == NULL && page->reader.branding != NULL &&
+	       page->reader.branding->filter.count > 0;
 }
 
 /* The home page applies the operator's filter unless its URL has a parameter besides "lang".  An
@@ -365,7 +370,9 @@ void node_page_add_frame(struct node_page *page, const char *title)
 	node_view_text(frame, "lang", page->locale.tag);
 	node_view_flag(frame, "rtl", node_locale_is_rtl(&page->locale));
 	node_view_flag(frame, "noindex", is_endless(page));
-	node_view_flag(frame, "solitary", page->reader.scope != NULL || catalog_charter_member_count(page->reader.charter) == 1);
+	node_view_flag(frame, "solitary",
+		       page->reader.scope != NULL ||
+			       catalog_charter_member_count(page->reader.charter) == 1);
 	if (target != NULL && target[0] == '/')
 		node_view_text_n(frame, "section", target + 1, strcspn(target + 1, "/?"));
 	if (page->search != NULL) {

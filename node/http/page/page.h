@@ -34,9 +34,9 @@ struct node_page_reader {
 	const struct catalog_charter *charter;
 	const struct node_http_request *request; /* NULL: it could not be parsed */
 	const char *target;                      /* path and query, as received */
-	const char *prefix;          /* starts every local link (node/http/prefix.h); NULL: none */
+	const char *prefix; /* starts every local link (node/http/prefix.h); NULL: none */
 	const struct node_http_scope *scope; /* a member's site; NULL: none */
-	const char *accept_language; /* the header; NULL: none */
+	const char *accept_language;         /* the header; NULL: none */
 	struct catalog_store *store;
 	struct node_display_case *display_case; /* NULL: show names as indexed */
 	struct node_pool *locales;              /* NULL: the page creates its own */
@@ -60,8 +60,8 @@ struct node_page {
 	int64_t now_s;
 	bool is_framed; /* a site's list with embed=1, which any website may frame */
 	char own_accent[NODE_BRANDING_COLOUR_STYLE_BYTES]; /* room for a member's accent */
-	struct node_asset *style, *script; /* linked by the helpers */
-	const char *accent;                /* CSS rules that follow the style sheet; "": none */
+	struct node_asset *style, *script;                 /* linked by the helpers */
+	const char *accent; /* CSS rules that follow the style sheet; "": none */
 };
 
 /* Build the Content-Security-Policy of every page.  It allows our script and the operator's colours

@@ -117,7 +117,9 @@ static void write_prefix(struct renderer *renderer, const char *path)
 {
 	const struct node_page_reader *reader = &renderer->page->reader;
 
-	node_html_text(renderer->html, reader->scope != NULL ? node_http_scope_prefix(reader->scope, path) : reader->prefix);
+	node_html_text(renderer->html, reader->scope != NULL
+					       ? node_http_scope_prefix(reader->scope, path)
+					       : reader->prefix);
 }
 
 /* Keep a link to a search inside its frame.  Returns whether a parameter was added. */

@@ -35,17 +35,20 @@ void node_trust_add_warnings(struct node_page *page, const struct catalog_value 
 		node_view_print(conflict, "id", "%" PRIu64, numbers[i]);
 	}
 	for (size_t i = 0; i < catalog_value_count(forked); i++) {
-		const char *name = catalog_value_get_text(catalog_value_at(forked, i, NULL), "name");
+		const char *name =
+			catalog_value_get_text(catalog_value_at(forked, i, NULL), "name");
 		struct node_view *fork;
 
-		if (page->reader.scope != NULL && strcmp(name, page->reader.scope->member->name) != 0)
+		if (page->reader.scope != NULL &&
+		    strcmp(name, page->reader.scope->member->name) != 0)
 			continue;
 		fork = node_view_map(forks, NULL);
 		node_view_copy(fork, catalog_value_at(forked, i, NULL), "name");
 		node_view_text(fork, "member",
 			       catalog_value_get_text(catalog_value_at(forked, i, NULL), "title"));
 	}
-	node_view_copy(page->view, summary, page->reader.scope != NULL ? "cut_off" : "hiding cut_off");
+	node_view_copy(page->view, summary,
+		       page->reader.scope != NULL ? "cut_off" : "hiding cut_off");
 	if (catalog_value_get(summary, "indexed") != NULL)
 		add_progress(node_view_map(page->view, "indexing"), summary);
 }

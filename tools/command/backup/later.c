@@ -194,7 +194,8 @@ static int rank(const struct catalog_value *account)
 
 static bool lacks_requests(const struct catalog_value *account)
 {
-	return catalog_value_get(account, "requests") != NULL && !catalog_value_get_bool(account, "requests");
+	return catalog_value_get(account, "requests") != NULL &&
+	       !catalog_value_get_bool(account, "requests");
 }
 
 /* The replaced node may itself come from an older backup. */

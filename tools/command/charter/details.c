@@ -163,7 +163,8 @@ static int add_logo(const struct tools_call *call, struct catalog_value **reques
 	}
 	r = node_datadir_read(path, CATALOG_LOGO_BYTES_MAX, &png, &error);
 	if (r == -E2BIG || (r == 0 && png.len == 0))
-		r = node_error_set(&error, -EINVAL, "invalid logo; expected " CATALOG_LOGO_EXPECTED);
+		r = node_error_set(&error, -EINVAL,
+				   "invalid logo; expected " CATALOG_LOGO_EXPECTED);
 	if (r == 0)
 		catalog_map_value(request, "logo", node_base64_value(catalog_buffer_span(&png)));
 	catalog_buffer_close(&png);
@@ -210,7 +211,7 @@ static int make_request(const struct tools_call *call, struct catalog_value **re
 		return tools_call_fail(call, TOOLS_EXIT_USAGE,
 				       "nothing to set; give --contact, --homepage, --description, "
 				       "--place, --logo, --colour, --site, --url, --inbox or "
-"--applications");
+				       "--applications");
 	return 0;
 }
 

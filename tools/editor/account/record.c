@@ -168,7 +168,8 @@ static bool read_account(const struct catalog_value *map, struct editor_account 
 	account->revision = read_count(map, "revision");
 	account->is_proxy = catalog_value_get_bool(map, "proxy");
 	account->declines_monthly = catalog_value_get_bool(map, "declines_monthly");
-	account->lacks_requests = catalog_value_get(map, "requests") != NULL && !catalog_value_get_bool(map, "requests");
+	account->lacks_requests = catalog_value_get(map, "requests") != NULL &&
+				  !catalog_value_get_bool(map, "requests");
 	account->created_s = read_count(map, "created");
 	account->signed_in_s = read_count(map, "signed_in");
 	account->recovered.wall_s = read_count(map, "recovered");

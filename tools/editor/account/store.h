@@ -74,7 +74,7 @@ struct editor_account {
 	int64_t revision;           /* increases with each reset, restore and change of role */
 	bool is_approver, is_admin; /* an admin is also an approver */
 	bool is_proxy;              /* signs in through the sign-on proxy only */
-	bool lacks_requests; /* see editor_store_reads_requests() */
+	bool lacks_requests;        /* see editor_store_reads_requests() */
 	bool declines_monthly;      /* has turned off the monthly email */
 	int64_t created_s, signed_in_s;
 	struct node_age_mark recovered; /* the last reset or succession; all zero: none */

@@ -227,7 +227,8 @@ int editor_colleague_audit(struct editor_request *request,
 	char detail[EDITOR_AUDIT_TEXT_BYTES_MAX];
 
 	snprintf(detail, sizeof detail, "%s %s (%s%s%s%s%s), requested by %s", change->verb,
-		 change->name, change->role, change->is_proxy ? ", proxy" : "", strcmp(change->requests, "no") == 0 ? ", no requests" : "",
+		 change->name, change->role, change->is_proxy ? ", proxy" : "",
+		 strcmp(change->requests, "no") == 0 ? ", no requests" : "",
 		 change->email[0] != '\0' ? ", " : "", change->email, change->requester);
 	return editor_gate_record_first(request, action, detail);
 }

@@ -14,10 +14,22 @@
 #define DAY_BYTES sizeof "2027-01-31"
 
 static const char *const headings[] = {
-	NODE_WORDS("Request"), NODE_WORDS("Date received"), NODE_WORDS("Dataset ID"), NODE_WORDS("Title"),
-	NODE_WORDS("Full name"), NODE_WORDS("Email address"), NODE_WORDS("Institution"), NODE_WORDS("Country or area"),
-	NODE_WORDS("Purpose category"), NODE_WORDS("Purpose"), NODE_WORDS("Period of use"), NODE_WORDS("Accepted entry"),
-	NODE_WORDS("Conflicts with the terms"), NODE_WORDS("Decision"), NODE_WORDS("Decided on"), NODE_WORDS("Decided by"),
+	NODE_WORDS("Request"),
+	NODE_WORDS("Date received"),
+	NODE_WORDS("Dataset ID"),
+	NODE_WORDS("Title"),
+	NODE_WORDS("Full name"),
+	NODE_WORDS("Email address"),
+	NODE_WORDS("Institution"),
+	NODE_WORDS("Country or area"),
+	NODE_WORDS("Purpose category"),
+	NODE_WORDS("Purpose"),
+	NODE_WORDS("Period of use"),
+	NODE_WORDS("Accepted entry"),
+	NODE_WORDS("Conflicts with the terms"),
+	NODE_WORDS("Decision"),
+	NODE_WORDS("Decided on"),
+	NODE_WORDS("Decided by"),
 	NODE_WORDS("Delete by"),
 };
 
@@ -35,14 +47,20 @@ static const char *day_of(int64_t time_s, char room[CATALOG_DATE_BYTES_MAX + 1])
 
 static const char *name_decision(enum editor_inbox_state state)
 {
-	return state == EDITOR_INBOX_GRANTED ? NODE_WORDS("Granted") : state == EDITOR_INBOX_REFUSED ? NODE_WORDS("Refused") : NODE_WORDS("Closed");
+	return state == EDITOR_INBOX_GRANTED   ? NODE_WORDS("Granted")
+	       : state == EDITOR_INBOX_REFUSED ? NODE_WORDS("Refused")
+					       : NODE_WORDS("Closed");
 }
 
-static const char *name_category(struct editor_request *request, const struct editor_inbox_request *item, char room[NODE_LOCALE_NAME_BYTES])
+static const char *name_category(struct editor_request *request,
+				 const struct editor_inbox_request *item,
+				 char room[NODE_LOCALE_NAME_BYTES])
 {
 	if (item->kind == EDITOR_INBOX_PROBLEM)
 		return editor_request_words(request, NODE_WORDS("Problem report"));
-	return item->terms.category[0] != '\0' ? node_names_of(&request->page, "permits", item->terms.category, room) : "";
+	return item->terms.category[0] != '\0'
+		       ? node_names_of(&request->page, "permits", item->terms.category, room)
+		       : "";
 }
 
 static int add_request(void *arg, const struct editor_inbox_request *item)
@@ -60,13 +78,16 @@ static int add_request(void *arg, const struct editor_inbox_request *item)
 		may_copy ? item->name : "",
 		may_copy ? item->email : "",
 		item->institution,
-		item->terms.country[0] != '\0' ? node_names_of(&request->page, "country", item->terms.country, names[0]) : item->country,
+		item->terms.country[0] != '\0'
+			? node_names_of(&request->page, "country", item->terms.country, names[0])
+			: item->country,
 		name_category(request, item, names[1]),
 		may_copy ? item->purpose : "",
 		may_copy ? item->period : "",
 		entry,
 		item->terms.broken != 0 ? editor_request_words(request, NODE_WORDS("Yes")) : "",
-		decision != NULL ? editor_request_words(request, name_decision(decision->state)) : "",
+		decision != NULL ? editor_request_words(request, name_decision(decision->state))
+				 : "",
 		decision != NULL ? day_of(decision->time_s, days[1]) : "",
 		decision != NULL ? decision->user : "",
 		day_of(item->expires_s, days[2]),
@@ -87,7 +108,8 @@ int editor_desk_export(struct editor_request *request)
 
 	for (size_t i = 0; i < COUNT(headings); i++)
 		cells[i] = editor_request_words(request, headings[i]);
-	(void)snprintf(name, sizeof name, "%s-requests-%s.xlsx", request->member, day_of(request->page.now_s, today)); /* it fits */
+	(void)snprintf(name, sizeof name, "%s-requests-%s.xlsx", request->member,
+		       day_of(request->page.now_s, today)); /* it fits */
 	r = editor_workbook_add_row(sheet.table, cells, COUNT(cells));
 	if (r == 0)
 		r = editor_desk_list_each(request, add_request, &sheet);

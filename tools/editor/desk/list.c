@@ -11,14 +11,15 @@
 #include "tools/editor/http/paging.h"
 #include "tools/editor/http/response.h"
 
-#define ITEMS_PER_PAGE 25
-#define READERS_SHOWN 8
+#define ITEMS_PER_PAGE  25
+#define READERS_SHOWN   8
 #define QUERY_BYTES_MAX 800
 
 /* A request has exactly one of the first three, which say whose turn it is. */
 enum show { OPEN, ASKED, DONE, GRANTED, REFUSED, ALL, SHOW_COUNT };
 
-static const char *const show_names[SHOW_COUNT] = {"open", "asked", "done", "granted", "refused", "all"};
+static const char *const show_names[SHOW_COUNT] = {"open",    "asked",   "done",
+						   "granted", "refused", "all"};
 
 struct row {
 	char id[EDITOR_INBOX_ID_BYTES];
@@ -29,7 +30,7 @@ struct row {
 /* The requests that match a search and one value of "show", and the counts for all its values. */
 struct selection {
 	enum editor_desk_list list;
-	enum show show; /* SHOW_COUNT: only count */
+	enum show show;                  /* SHOW_COUNT: only count */
 	char words[2 * QUERY_BYTES_MAX]; /* in lower case, each with a NUL */
 	size_t words_len;
 	struct catalog_buffer rows; /* of struct row */
@@ -69,7 +70,8 @@ void editor_desk_list_describe(struct node_view *view, const struct editor_inbox
 
 static bool has_word(const struct editor_inbox_request *item, const char *word)
 {
-	const char *const texts[] = {item->name, item->email, item->institution, item->title, item->listing, item->purpose};
+	const char *const texts[] = {item->name,  item->email,   item->institution,
+				     item->title, item->listing, item->purpose};
 	size_t len;
 
 	for (size_t i = 0; i < COUNT(texts); i++)
@@ -86,18 +88,24 @@ static int select_one(void *arg, const struct editor_inbox_request *item)
 	struct selection *selection = arg;
 	const struct editor_inbox_message *decision = editor_inbox_decision(item);
 	struct row row = {.changed_s = item->changed_s, .is_open = turn_of(item) == OPEN};
-	bool is_in[SHOW_COUNT + 1] = {[GRANTED] = decision != NULL && decision->state == EDITOR_INBOX_GRANTED, [REFUSED] = decision != NULL && decision->state == EDITOR_INBOX_REFUSED, [ALL] = true};
+	bool is_in[SHOW_COUNT + 1] = {
+		[GRANTED] = decision != NULL && decision->state == EDITOR_INBOX_GRANTED,
+		[REFUSED] = decision != NULL && decision->state == EDITOR_INBOX_REFUSED,
+		[ALL] = true};
 
-	if (item->kind == EDITOR_INBOX_APPLICATION || (item->kind == EDITOR_INBOX_COMPLAINT) != (selection->list == EDITOR_DESK_COMPLAINTS))
+	if (item->kind == EDITOR_INBOX_APPLICATION ||
+	    (item->kind == EDITOR_INBOX_COMPLAINT) != (selection->list == EDITOR_DESK_COMPLAINTS))
 		return 0;
-	for (const char *word = selection->words; word < selection->words + selection->words_len; word += strlen(word) + 1)
+	for (const char *word = selection->words; word < selection->words + selection->words_len;
+	     word += strlen(word) + 1)
 		if (word[0] != '\0' && !has_word(item, word))
 			return 0;
 	is_in[turn_of(item)] = true;
 	for (size_t i = 0; i < SHOW_COUNT; i++)
 		selection->counts[i] += is_in[i];
 	memcpy(row.id, item->id, sizeof row.id);
-	return is_in[selection->show] ? catalog_buffer_append(&selection->rows, &row, sizeof row) : 0;
+	return is_in[selection->show] ? catalog_buffer_append(&selection->rows, &row, sizeof row)
+				      : 0;
 }
 
 /* Waiting requests come first, and then the newest. */
@@ -117,12 +125,14 @@ static int read_query(struct editor_request *request, struct selection *selectio
 	const char *text = editor_request_query(request, "q");
 
 	if (strlen(text) > QUERY_BYTES_MAX)
-		return node_error_set(&request->error, -EINVAL, "the search is too long (limit %d bytes)", QUERY_BYTES_MAX);
+		return node_error_set(&request->error, -EINVAL,
+				      "the search is too long (limit %d bytes)", QUERY_BYTES_MAX);
 	selection->show = selection->list == EDITOR_DESK_REQUESTS ? ALL : OPEN;
 	for (enum show show = OPEN; show < SHOW_COUNT; show++)
 		if (strcmp(editor_request_query(request, "show"), show_names[show]) == 0)
 			selection->show = show;
-	selection->words_len = catalog_casefold_write_as(text, true, selection->words, sizeof selection->words);
+	selection->words_len =
+		catalog_casefold_write_as(text, true, selection->words, sizeof selection->words);
 	for (char *space = selection->words; (space = strchr(space, ' ')) != NULL;)
 		*space++ = '\0';
 	return 0;
@@ -134,18 +144,22 @@ static int select_all(struct editor_request *request, struct selection *selectio
 	int r = editor_inbox_each(request->editor->dir, select_one, selection);
 
 	if (r != 0)
-		return node_error_set(&request->error, -EIO, "cannot read the inbox: %s", node_error_words(r));
+		return node_error_set(&request->error, -EIO, "cannot read the inbox: %s",
+				      node_error_words(r));
 	if (selection->rows.len > 0)
-		qsort(selection->rows.bytes, selection->counts[selection->show], sizeof(struct row), compare_rows);
+		qsort(selection->rows.bytes, selection->counts[selection->show], sizeof(struct row),
+		      compare_rows);
 	return 0;
 }
 
-static int visit_range(const struct editor_request *request, const struct selection *selection, struct editor_paging range, editor_inbox_visit each, void *arg)
+static int visit_range(const struct editor_request *request, const struct selection *selection,
+		       struct editor_paging range, editor_inbox_visit each, void *arg)
 {
 	const struct row *rows = (const void *)selection->rows.bytes;
 	int r = 0;
 
-	for (size_t i = range.first; r == 0 && i < range.end && i < selection->rows.len / sizeof *rows; i++) {
+	for (size_t i = range.first;
+	     r == 0 && i < range.end && i < selection->rows.len / sizeof *rows; i++) {
 		struct editor_inbox_request item;
 
 		r = editor_inbox_get(request->editor->dir, rows[i].id, &item);
@@ -168,7 +182,8 @@ static int add_row(void *arg, const struct editor_inbox_request *item)
 	struct node_view *view = node_view_map(listing->list, NULL);
 
 	editor_desk_list_describe(view, item);
-	node_view_print(view, "url", "/inbox/%s%s", item->id, strchrnul(listing->request->target, '?'));
+	node_view_print(view, "url", "/inbox/%s%s", item->id,
+			strchrnul(listing->request->target, '?'));
 	node_view_flag(view, "current", strcmp(item->id, listing->request->segment) == 0);
 	return 0;
 }
@@ -183,10 +198,12 @@ static void add_counts(struct node_view *view, const struct selection *selection
 	node_view_text(view, "show", show_names[selection->show]);
 	node_view_count(view, "open", (int64_t)selection->counts[OPEN]);
 	if (selection->rows.len > 0)
-		editor_response_add_time(view, "oldest", NODE_VIEW_AGO, rows[selection->counts[selection->show] - 1].changed_s);
+		editor_response_add_time(view, "oldest", NODE_VIEW_AGO,
+					 rows[selection->counts[selection->show] - 1].changed_s);
 }
 
-int editor_desk_list_fill(struct editor_request *request, enum editor_desk_list list, struct node_view *view, size_t count_max)
+int editor_desk_list_fill(struct editor_request *request, enum editor_desk_list list,
+			  struct node_view *view, size_t count_max)
 {
 	struct selection selection = {.list = list, .show = OPEN};
 	struct editor_paging range = {0, count_max};
@@ -196,9 +213,11 @@ int editor_desk_list_fill(struct editor_request *request, enum editor_desk_list 
 		r = select_all(request, &selection);
 	if (r == 0) {
 		if (count_max == 0)
-			range = editor_paging_add(request, selection.counts[selection.show], ITEMS_PER_PAGE);
+			range = editor_paging_add(request, selection.counts[selection.show],
+						  ITEMS_PER_PAGE);
 		add_counts(view, &selection);
-		r = visit_range(request, &selection, range, add_row, &(struct listing){request, node_view_list(view, "requests")});
+		r = visit_range(request, &selection, range, add_row,
+				&(struct listing){request, node_view_list(view, "requests")});
 	}
 	catalog_buffer_close(&selection.rows);
 	return r;
@@ -214,7 +233,8 @@ int editor_desk_list_each(struct editor_request *request, editor_inbox_visit eac
 	if (r == 0)
 		r = select_all(request, &selection);
 	if (r == 0)
-		r = visit_range(request, &selection, (struct editor_paging){0, SIZE_MAX}, each, arg);
+		r = visit_range(request, &selection, (struct editor_paging){0, SIZE_MAX}, each,
+				arg);
 	catalog_buffer_close(&selection.rows);
 	return r;
 }
@@ -230,21 +250,28 @@ size_t editor_desk_list_count(const char *dir)
 /* Say who can read the requests. */
 static int add_readers(struct editor_request *request)
 {
-	struct node_view *view = node_view_map(request->view, "readers"), *names = node_view_list(view, "names");
+	struct node_view *view = node_view_map(request->view, "readers"),
+			 *names = node_view_list(view, "names");
 	struct catalog_value *all = catalog_value_new_map();
 	int64_t count = 0;
-	int r = all != NULL ? editor_store_each(request->editor->dir, editor_record_collect, all, NULL) : -ENOMEM;
+	int r = all != NULL
+			? editor_store_each(request->editor->dir, editor_record_collect, all, NULL)
+			: -ENOMEM;
 
 	for (size_t i = 0; i < catalog_value_count(all); i++) {
 		const char *name;
 
-		if (catalog_value_get_bool(catalog_value_at(all, i, &name), "requests") && count++ < READERS_SHOWN)
+		if (catalog_value_get_bool(catalog_value_at(all, i, &name), "requests") &&
+		    count++ < READERS_SHOWN)
 			node_view_text(names, NULL, name);
 	}
 	node_view_number(view, "count", count);
 	node_view_number(view, "total", (int64_t)catalog_value_count(all));
 	node_view_flag(view, "more", count > READERS_SHOWN);
-	node_view_flag(view, "is_admin", strcmp(catalog_value_get_text(catalog_value_get(all, request->user.name), "role"), "admin") == 0);
+	node_view_flag(
+		view, "is_admin",
+		strcmp(catalog_value_get_text(catalog_value_get(all, request->user.name), "role"),
+		       "admin") == 0);
 	catalog_value_free(all);
 	return r;
 }
@@ -266,5 +293,8 @@ void editor_desk_list_add(struct editor_request *request, size_t count_max)
 	if (!request->user.reads_requests)
 		return;
 	view = node_view_map(request->view, "inbox");
-	node_view_text(view, "problem", editor_desk_list_fill(request, EDITOR_DESK_REQUESTS, view, count_max) != 0 ? request->error.text : "");
+	node_view_text(view, "problem",
+		       editor_desk_list_fill(request, EDITOR_DESK_REQUESTS, view, count_max) != 0
+			       ? request->error.text
+			       : "");
 }

@@ -8,7 +8,8 @@
 /* Add "requests" and "counts" to a view: the newest count_max open requests or, if that is 0, the
  * page that the parameters show, q and page select.  Returns 0, or an error with request->error. */
 enum editor_desk_list { EDITOR_DESK_REQUESTS, EDITOR_DESK_COMPLAINTS };
-int editor_desk_list_fill(struct editor_request *request, enum editor_desk_list list, struct node_view *view, size_t count_max);
+int editor_desk_list_fill(struct editor_request *request, enum editor_desk_list list,
+			  struct node_view *view, size_t count_max);
 
 /* Visit the stewards' requests that show and q select, in the order of the list. */
 int editor_desk_list_each(struct editor_request *request, editor_inbox_visit each, void *arg);
@@ -19,7 +20,8 @@ size_t editor_desk_list_count(const char *dir);
 /* Respond with the inbox, beside any request that the view already has. */
 int editor_desk_list_show(struct editor_request *request, const char *title);
 
-/* Add "inbox" to the home page, with at most count_max requests that wait for a steward.  A failure is shown on the page. */
+/* Add "inbox" to the home page, with at most count_max requests that wait for a steward.  A failure
+ * is shown on the page. */
 void editor_desk_list_add(struct editor_request *request, size_t count_max);
 
 /* Add the values that both a list and the page of a request show. */

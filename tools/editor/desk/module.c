@@ -53,7 +53,8 @@ static const struct reply {
 };
 
 /* "No reply needed" */
-static const struct reply noted = {EDITOR_INBOX_ASKED, EDITOR_ROLE_EDITOR, "inbox-note", NULL, NULL};
+static const struct reply noted = {EDITOR_INBOX_ASKED, EDITOR_ROLE_EDITOR, "inbox-note", NULL,
+				   NULL};
 
 static bool is_complaints(const struct editor_request *request)
 {
@@ -123,8 +124,7 @@ void editor_desk_describe(struct editor_request *request, const struct editor_in
 	node_view_text(view, "period", item->period);
 	editor_response_add_time(view, "created", NODE_VIEW_MOMENT, item->created_s);
 	editor_response_add_time(view, "expires", NODE_VIEW_DATE, item->expires_s);
-	node_view_flag(view, "folded",
-		       !request->is_post && editor_inbox_decision(item) != NULL);
+	node_view_flag(view, "folded", !request->is_post && editor_inbox_decision(item) != NULL);
 	node_view_flag(view, "sends_mail",
 		       request->editor->settings.inbox_hook[0] != '\0' ||
 			       (request->editor->settings.mail.server[0] != '\0' &&
@@ -153,10 +153,9 @@ static int show_request(struct editor_request *request)
 		editor_inbox_terms_add_accepted(request, &item);
 		node_view_flag(request->view, "opened", true);
 		node_view_text(request->view, "action", request->target);
-		r = editor_desk_list_show(request,
-					 item.kind == EDITOR_INBOX_ACCESS
-						 ? NODE_WORDS("Access request")
-						 : NODE_WORDS("Problem report"));
+		r = editor_desk_list_show(request, item.kind == EDITOR_INBOX_ACCESS
+							   ? NODE_WORDS("Access request")
+							   : NODE_WORDS("Problem report"));
 	}
 	editor_inbox_close(&item);
 	return r == -ENOENT ? editor_inbox_status_missing(request) : r;
@@ -235,8 +234,9 @@ static int store_reply(struct editor_request *request, const struct reply *reply
 				&changed);
 	if (r == 0) {
 		if (reply != &noted) {
-		editor_hook_notify(desk->hook, editor_inbox_state_name(reply->state), &changed, NULL);
-		editor_notify_request(request->editor, &changed, NULL);
+			editor_hook_notify(desk->hook, editor_inbox_state_name(reply->state),
+					   &changed, NULL);
+			editor_notify_request(request->editor, &changed, NULL);
 		}
 		editor_inbox_close(&changed);
 		return editor_response_return(
@@ -268,7 +268,8 @@ static int check_reply(struct editor_request *request, const struct editor_inbox
 	if (text[0] == '\0' && reply->if_empty != NULL)
 		return editor_desk_reject(request, 422, "message", reply->if_empty);
 	if (text[0] != '\0' && reply == &noted)
-		return editor_desk_reject(request, 422, "message", NODE_WORDS("Send your reply, or delete its text."));
+		return editor_desk_reject(request, 422, "message",
+					  NODE_WORDS("Send your reply, or delete its text."));
 	if (strlen(text) > EDITOR_INBOX_MESSAGE_MAX)
 		return editor_desk_reject(request, 422, "message",
 					  NODE_WORDS("Shorten the message."));
@@ -382,7 +383,9 @@ static void notify(struct editor *editor, const char *event,
 void editor_desk_add_menu(struct editor_request *request)
 {
 	struct desk *desk = request->editor->desk;
-	int fd = request->user.reads_requests ? editor_directory_open(request->editor->dir, EDITOR_INBOX_DIR, false) : -EPERM;
+	int fd = request->user.reads_requests
+			 ? editor_directory_open(request->editor->dir, EDITOR_INBOX_DIR, false)
+			 : -EPERM;
 	time_t now_s = time(NULL);
 	struct stat folder;
 
@@ -439,7 +442,9 @@ static void close_desk(struct editor *editor)
 static int handle(struct editor_request *request)
 {
 	if (!request->user.reads_requests)
-		return editor_response_error(request, 403, NODE_WORDS("Your account cannot read requests"), NODE_WORDS("To change an account, ask an admin or the server's operator."));
+		return editor_response_error(
+			request, 403, NODE_WORDS("Your account cannot read requests"),
+			NODE_WORDS("To change an account, ask an admin or the server's operator."));
 	if (strcmp(request->route->path, "/inbox.xlsx") == 0)
 		return editor_desk_export(request);
 	if (strcmp(request->route->path, "/inbox") != 0)

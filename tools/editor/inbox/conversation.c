@@ -34,7 +34,8 @@ size_t editor_inbox_count_answers(const struct editor_inbox_request *request)
 	return request->message_count - first;
 }
 
-int editor_inbox_check_message(const struct editor_inbox_request *request, enum editor_inbox_state state, const char *text)
+int editor_inbox_check_message(const struct editor_inbox_request *request,
+			       enum editor_inbox_state state, const char *text)
 {
 	bool is_decided = !is_for_officers(request) && editor_inbox_decision(request) != NULL;
 	bool fits = false;
@@ -49,7 +50,9 @@ int editor_inbox_check_message(const struct editor_inbox_request *request, enum 
 		needed = is_decided ? 2 : 3;
 		break;
 	case EDITOR_INBOX_ANSWERED:
-		if (is_for_officers(request) ? request->state != EDITOR_INBOX_ASKED : editor_inbox_count_answers(request) >= EDITOR_INBOX_ANSWERS_MAX)
+		if (is_for_officers(request)
+			    ? request->state != EDITOR_INBOX_ASKED
+			    : editor_inbox_count_answers(request) >= EDITOR_INBOX_ANSWERS_MAX)
 			return -EBUSY;
 		fits = text[0] != '\0';
 		needed = is_decided ? 3 : 2;

@@ -460,19 +460,22 @@ static int create(struct editor_request *request, const struct form *form, const
 		.category = form->values[CATEGORY],
 		.country = form->country,
 		.broken = catalog_terms_check(form->terms, form->values[CATEGORY], form->country)};
-	struct editor_inbox_request stored, typed = {.kind = form->kind,
-						     .listing = form->id,
-						     .title = clean,
-						     .language = request->page.words->tag,
-						     .name = form->values[NAME],
-						     .email = form->values[EMAIL],
-						     .purpose = form->values[PURPOSE],
-						     .institution = form->values[INSTITUTION],
-						     .country = country_of(form),
-						     .period = form->values[PERIOD],
-.notice = strcmp(editor_request_field(request, "notice"), "2") == 0 ? EDITOR_INBOX_NOTICE_COPY : 0,
-						     .terms = terms,
-						     .application = application};
+	struct editor_inbox_request stored,
+		typed = {.kind = form->kind,
+			 .listing = form->id,
+			 .title = clean,
+			 .language = request->page.words->tag,
+			 .name = form->values[NAME],
+			 .email = form->values[EMAIL],
+			 .purpose = form->values[PURPOSE],
+			 .institution = form->values[INSTITUTION],
+			 .country = country_of(form),
+			 .period = form->values[PERIOD],
+			 .notice = strcmp(editor_request_field(request, "notice"), "2") == 0
+					   ? EDITOR_INBOX_NOTICE_COPY
+					   : 0,
+			 .terms = terms,
+			 .application = application};
 	int r = clean != NULL ? editor_inbox_create(request->editor->dir, token, &typed, &stored)
 			      : -ENOMEM;
 

@@ -21,10 +21,16 @@ static void add_conversation(struct node_view *view, const struct editor_inbox_r
 
 	if (head == NULL && stored->state == EDITOR_INBOX_ASKED)
 		head = end - 1;
-	node_view_text(view, "state", editor_inbox_state_name(head != NULL ? head->state : stored->state));
+	node_view_text(view, "state",
+		       editor_inbox_state_name(head != NULL ? head->state : stored->state));
 	node_view_text(view, "latest", head != NULL ? head->text : "");
-	editor_response_add_time(view, "changed", NODE_VIEW_DATE, head != NULL ? head->time_s : stored->changed_s);
-	node_view_text(view, "writing", r == 0 ? "open" : stored->kind >= EDITOR_INBOX_APPLICATION ? "" : r == -EBUSY ? "wait" : "full");
+	editor_response_add_time(view, "changed", NODE_VIEW_DATE,
+				 head != NULL ? head->time_s : stored->changed_s);
+	node_view_text(view, "writing",
+		       r == 0                                     ? "open"
+		       : stored->kind >= EDITOR_INBOX_APPLICATION ? ""
+		       : r == -EBUSY                              ? "wait"
+								  : "full");
 	for (const struct editor_inbox_message *one = stored->messages; one < end; one++) {
 		struct node_view *message;
 

@@ -194,8 +194,7 @@ int editor_inbox_find(const char *dir, const char *token, struct editor_inbox_re
 /* links starts with the new hash. */
 static int add_link(void *links, struct editor_inbox_request *request)
 {
-	snprintf((char *)links + strlen(links), LINKS_BYTES - strlen(links), "%s",
-		 request->links);
+	snprintf((char *)links + strlen(links), LINKS_BYTES - strlen(links), "%s", request->links);
 	request->links = links;
 	return 0;
 }
@@ -280,7 +279,8 @@ static int count_request(void *arg, const struct editor_inbox_request *request)
 	    (request->kind >= EDITOR_INBOX_APPLICATION || usage->kind >= EDITOR_INBOX_APPLICATION))
 		usage->file_count--;
 	else if (!request->application.is_notified) /* an admission needs no reply */
-		usage->waiting_count += editor_inbox_count_answers(request) == request->message_count;
+		usage->waiting_count +=
+			editor_inbox_count_answers(request) == request->message_count;
 	return usage->waiting_count < EDITOR_INBOX_WAITING_MAX ? 0 : -EMLINK;
 }
 

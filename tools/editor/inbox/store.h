@@ -20,9 +20,9 @@
 #define EDITOR_INBOX_ID_BYTES     17   /* 16 hexadecimal digits and a NUL */
 #define EDITOR_INBOX_TEXT_MAX     8000 /* bytes that the requester types into one form */
 #define EDITOR_INBOX_MESSAGE_MAX  4000 /* bytes of one later message */
-#define EDITOR_INBOX_MESSAGES_MAX 20 /* release 0.6.0 cannot read more */
-#define EDITOR_INBOX_ANSWERS_MAX 3 /* that a requester may send in a row */
-#define EDITOR_INBOX_NOTICE_COPY 2 /* the privacy notice that mentions the member's own copy */
+#define EDITOR_INBOX_MESSAGES_MAX 20   /* release 0.6.0 cannot read more */
+#define EDITOR_INBOX_ANSWERS_MAX  3    /* that a requester may send in a row */
+#define EDITOR_INBOX_NOTICE_COPY  2    /* the privacy notice that mentions the member's own copy */
 /* Applications and complaints are each counted separately from the other requests. */
 #define EDITOR_INBOX_WAITING_MAX  1000 /* requests that no steward has replied to */
 #define EDITOR_INBOX_REQUESTS_MAX 5000
@@ -63,7 +63,7 @@ struct editor_inbox_application {
 	const char *confirmed_key; /* in hexadecimal; "": no fingerprint was confirmed */
 	const char *confirmed_by;  /* the officer */
 	int64_t confirmed_s;
-	bool is_notified;  /* of its admission */
+	bool is_notified; /* of its admission */
 };
 
 /* What the sender of an access request chose and accepted; terms.h interprets it. */
@@ -89,7 +89,7 @@ struct editor_inbox_request {
 	const char *purpose; /* or the description of the problem, or the applicant's message */
 	const char *institution, *country, *period; /* as typed; "" in a problem report */
 	const char *links; /* the hashes of the tokens of editor_inbox_add_token() */
-	unsigned notice; /* the version of the privacy notice in the form; 0: the first */
+	unsigned notice;   /* the version of the privacy notice in the form; 0: the first */
 	struct editor_inbox_terms terms;
 	struct editor_inbox_application application;
 	struct editor_inbox_message messages[EDITOR_INBOX_MESSAGES_MAX]; /* the oldest first */
@@ -106,7 +106,8 @@ bool editor_inbox_is_report(enum editor_inbox_kind kind);
 
 /* The last message that grants, refuses or closes; NULL if there is none.  An officer's question
  * reopens an application or a complaint, but no message undoes a steward's decision. */
-const struct editor_inbox_message *editor_inbox_decision(const struct editor_inbox_request *request);
+const struct editor_inbox_message *
+editor_inbox_decision(const struct editor_inbox_request *request);
 
 /* Whether a message only records that no reply is needed.  The requester never sees it. */
 bool editor_inbox_is_silent(const struct editor_inbox_message *message);
@@ -115,7 +116,8 @@ bool editor_inbox_is_silent(const struct editor_inbox_message *message);
 size_t editor_inbox_count_answers(const struct editor_inbox_request *request);
 
 /* Whether a message could be added now.  Returns 0, or as editor_inbox_append(). */
-int editor_inbox_check_message(const struct editor_inbox_request *request, enum editor_inbox_state state, const char *text);
+int editor_inbox_check_message(const struct editor_inbox_request *request,
+			       enum editor_inbox_state state, const char *text);
 
 /* Copy the member of a complaint's listing, and return the id, which is "" if there is none. */
 const char *editor_inbox_split_target(const char *target,

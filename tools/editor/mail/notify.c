@@ -296,7 +296,8 @@ void editor_notify_request(struct editor *editor, const struct editor_inbox_requ
 	bool is_new = request->state == EDITOR_INBOX_NEW,
 	     is_answer = request->state == EDITOR_INBOX_ANSWERED,
 	     is_application = request->kind == EDITOR_INBOX_APPLICATION;
-	struct notice notice = {.editor = editor, .audience = READERS,
+	struct notice notice = {.editor = editor,
+				.audience = READERS,
 				.message = {.kind = is_new ? "receipt" : "reply",
 					    .link = link,
 					    .request = request->id}};
@@ -429,12 +430,17 @@ static struct catalog_value *gather_figures(struct editor *editor, const char *m
 	return figures;
 }
 
-static void send_figures(struct editor *editor, const struct catalog_value *figures, enum audience audience)
+static void send_figures(struct editor *editor, const struct catalog_value *figures,
+			 enum audience audience)
 {
 	const struct editor_message message = {.figures = figures, .is_bulk = true};
 
-	if (catalog_value_get_bool(figures, "has_usage") || catalog_value_get_count(figures, "overdue") > 0 || catalog_value_get_count(figures, "unanswered") > 0)
-		notify_approvers((struct notice){.editor = editor, .message = message, .audience = audience}, "monthly", "", "");
+	if (catalog_value_get_bool(figures, "has_usage") ||
+	    catalog_value_get_count(figures, "overdue") > 0 ||
+	    catalog_value_get_count(figures, "unanswered") > 0)
+		notify_approvers(
+			(struct notice){.editor = editor, .message = message, .audience = audience},
+			"monthly", "", "");
 }
 
 /* A month is due a day after its end, when the daily collection has completed it.  It is recorded

@@ -52,7 +52,8 @@ static int read_changes(const struct editor_request *request, struct catalog_val
 
 /* Apply changes to the bytes of the current entry of a type, which keeps the keys of later
  * versions.  If the body changes, it is added to list. */
-static int apply(const struct catalog_value *state, const char *type, const struct catalog_value *changes, struct catalog_value *list)
+static int apply(const struct catalog_value *state, const char *type,
+		 const struct catalog_value *changes, struct catalog_value *list)
 {
 	const struct catalog_value *current = catalog_value_get(state, type);
 	struct catalog_buffer bytes = {0}, body = {0};
@@ -63,12 +64,19 @@ static int apply(const struct catalog_value *state, const char *type, const stru
 	if (r == 0 && bytes.len > 0)
 		r = catalog_entry_decode(catalog_buffer_span(&bytes), &entry);
 	if (r == 0)
-		r = strcmp(type, "logo") == 0 ? node_details_update_logo(entry.body, catalog_value_get(changes, "logo"), &body) : catalog_details_update(entry.body, changes, &body, &problem);
-	if (r == 0 && body.len > 0 && (entry.body.len == 0 || body.len != entry.body.len || memcmp(body.bytes, entry.body.bytes, body.len) != 0)) {
-		struct catalog_value *change = catalog_map_of("type", catalog_value_new_string(type));
+		r = strcmp(type, "logo") == 0
+			    ? node_details_update_logo(entry.body,
+						       catalog_value_get(changes, "logo"), &body)
+			    : catalog_details_update(entry.body, changes, &body, &problem);
+	if (r == 0 && body.len > 0 &&
+	    (entry.body.len == 0 || body.len != entry.body.len ||
+	     memcmp(body.bytes, entry.body.bytes, body.len) != 0)) {
+		struct catalog_value *change =
+			catalog_map_of("type", catalog_value_new_string(type));
 
 		if (catalog_value_get(current, "index") != NULL)
-			catalog_map_count(&change, "prev", catalog_value_get_count(current, "index"));
+			catalog_map_count(&change, "prev",
+					  catalog_value_get_count(current, "index"));
 		else
 			catalog_map_null(&change, "prev");
 		editor_signing_map_bytes(&change, "body", catalog_buffer_span(&body));
@@ -80,7 +88,8 @@ static int apply(const struct catalog_value *state, const char *type, const stru
 }
 
 /* *ret_batch stays NULL if nothing changes. */
-static int make_batch(const struct catalog_value *state, const struct catalog_value *changes, struct catalog_value **ret_batch)
+static int make_batch(const struct catalog_value *state, const struct catalog_value *changes,
+		      struct catalog_value **ret_batch)
 {
 	struct catalog_value *list = catalog_value_new_list();
 	int r = apply(state, "details", changes, list);

@@ -42,11 +42,14 @@ static const struct {
 } fields[FIELDS] = {
 	[OTHER_TITLE] = {"other_title", NODE_WORDS("This text is too long.")},
 	[CONTACT] = {"contact", NODE_WORDS("Enter one email address, such as data@example.org.")},
-	[HOMEPAGE] = {"homepage", NODE_WORDS("Enter a web address, such as https://example.org/data.")},
+	[HOMEPAGE] = {"homepage",
+		      NODE_WORDS("Enter a web address, such as https://example.org/data.")},
 	[PLACE] = {"place", NODE_WORDS("Select a country.")},
 	[CITY] = {"city", NODE_WORDS("This text is too long.")},
-	[INBOX] = {"inbox", NODE_WORDS("Enter a web address without ? or #, such as https://requests.example.org.")},
-	[LOGO] = {"logo", NODE_WORDS("This image is too large or cannot be read. Choose a PNG, JPEG, WebP or SVG file of at most 20 MB.")},
+	[INBOX] = {"inbox", NODE_WORDS("Enter a web address without ? or #, such as "
+				       "https://requests.example.org.")},
+	[LOGO] = {"logo", NODE_WORDS("This image is too large or cannot be read. Choose a PNG, "
+				     "JPEG, WebP or SVG file of at most 20 MB.")},
 	[COLOUR] = {"colour", NODE_WORDS("Enter a colour with six digits, such as #17468f.")},
 	[SITE] = {"site", NODE_WORDS("Enter a domain without a path, such as data.example.org.")},
 };
@@ -192,7 +195,8 @@ static int show_form(struct editor_request *request, const struct form *form)
 		else if (i == PLACE)
 			add_place(request, errors, form);
 		else
-			add_input(request, node_view_map(root, fields[i].key), errors, &form->inputs[i], fields[i].key);
+			add_input(request, node_view_map(root, fields[i].key), errors,
+				  &form->inputs[i], fields[i].key);
 	}
 	for (size_t i = 0; i <= last; i++)
 		add_text(request, i < last ? node_view_map(texts, NULL) : added, errors,
@@ -223,7 +227,9 @@ static int show_details(struct editor_request *request)
 
 	if (r != 0)
 		return r;
-	(void)editor_request_ask(request, catalog_map_of("op", catalog_value_new_string("member-logo")), &logo); /* an older node refuses */
+	(void)editor_request_ask(request,
+				 catalog_map_of("op", catalog_value_new_string("member-logo")),
+				 &logo); /* an older node refuses */
 	for (enum field i = 0; i < FIELDS; i++)
 		form.inputs[i] = stored(fields[i].key, NULL, i == LOGO ? logo : details);
 	if (editor_first_title_read(request, form.first_title)[0] != '\0')
@@ -284,15 +290,17 @@ static void read_form(struct editor_request *request, struct form *ret_form)
 		char old[32];
 
 		(void)snprintf(old, sizeof old, "old-%s", fields[i].key); /* it fits */
-		inputs[i] = (struct input){.key = fields[i].key, .value = posted(request, fields[i].key, 0), .old = posted(request, old, 0)};
+		inputs[i] = (struct input){.key = fields[i].key,
+					   .value = posted(request, fields[i].key, 0),
+					   .old = posted(request, old, 0)};
 	}
 	if (strcmp(inputs[COLOUR].value, inputs[COLOUR].old) != 0)
-		inputs[COLOUR].value = editor_member_site_colour(inputs[COLOUR].value, ret_form->colour);
+		inputs[COLOUR].value =
+			editor_member_site_colour(inputs[COLOUR].value, ret_form->colour);
 	if (strcmp(inputs[SITE].value, inputs[SITE].old) != 0)
 		inputs[SITE].value = editor_member_site_origin(inputs[SITE].value, ret_form->site);
 	if (editor_fields_at(&request->form, "other_title", 0) == NULL) /* the form for the inbox */
-		inputs[OTHER_TITLE].value =
-			editor_first_title_read(request, ret_form->first_title);
+		inputs[OTHER_TITLE].value = editor_first_title_read(request, ret_form->first_title);
 	for (size_t i = 0; i < TEXTS_MAX; i++) {
 		bool is_added =
 			i == TEXTS_MAX - 1 || editor_fields_at(&request->form, "tag", i) == NULL;

@@ -38,7 +38,8 @@ void editor_member_site_add(struct editor_request *request)
 }
 
 /* Copy start and a trimmed text, in lower case. */
-static const char *complete(const char *start, const char *text, char room[EDITOR_MEMBER_SITE_BYTES])
+static const char *complete(const char *start, const char *text,
+			    char room[EDITOR_MEMBER_SITE_BYTES])
 {
 	size_t len;
 
@@ -46,7 +47,8 @@ static const char *complete(const char *start, const char *text, char room[EDITO
 	len = catalog_trim_end(text, strlen(text), " /");
 	if (len == 0 || strlen(start) + len >= EDITOR_MEMBER_SITE_BYTES)
 		return text;
-	(void)snprintf(room, EDITOR_MEMBER_SITE_BYTES, "%s%.*s", start, (int)len, text); /* it fits */
+	(void)snprintf(room, EDITOR_MEMBER_SITE_BYTES, "%s%.*s", start, (int)len,
+		       text); /* it fits */
 	for (char *c = room; *c != '\0'; c++)
 		*c = (char)tolower((unsigned char)*c);
 	return room;

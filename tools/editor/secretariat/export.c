@@ -28,15 +28,18 @@ int editor_pages_export(struct editor_rows *rows)
 
 	if (r == 0)
 		r = editor_workbook_add_row(table, headings, COUNT(headings));
-	for (const struct editor_row *row = rows->items; r == 0 && row < rows->items + rows->count; row++) {
+	for (const struct editor_row *row = rows->items; r == 0 && row < rows->items + rows->count;
+	     row++) {
 		const struct catalog_value *entry = editor_rows_entry(rows, row);
 
-		r = editor_workbook_add_row(table,
+		r = editor_workbook_add_row(
+			table,
 			(const char *[]){
 				row->title, catalog_value_get_text(entry, "other_title"), row->name,
 				row->country, row->email, catalog_value_get_text(entry, "person"),
 				catalog_value_get_text(entry, "phone"),
-				catalog_value_get_text(entry, "language"), stages[row->stage]}, COUNT(headings));
+				catalog_value_get_text(entry, "language"), stages[row->stage]},
+			COUNT(headings));
 	}
 	if (r == 0)
 		r = editor_workbook_send_table(request, table, NAME);

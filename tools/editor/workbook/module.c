@@ -67,13 +67,15 @@ int editor_workbook_add_row(struct catalog_value *table, const char *const *cell
 	return r;
 }
 
-int editor_workbook_send_table(struct editor_request *request, const struct catalog_value *table, const char *name)
+int editor_workbook_send_table(struct editor_request *request, const struct catalog_value *table,
+			       const char *name)
 {
 	char dir[PATH_MAX];
 	const struct editor_workbook_content content = {.table = table, .temporary_dir = dir};
 	int file = -1, r;
 
-	(void)snprintf(dir, sizeof dir, "%s/" EDITOR_UPLOADS_DIR, request->editor->dir); /* it fits */
+	(void)snprintf(dir, sizeof dir, "%s/" EDITOR_UPLOADS_DIR,
+		       request->editor->dir); /* it fits */
 	r = editor_workbook_write(&content, &file, &request->error);
 	return r != 0 ? r : editor_response_file(request, XLSX_TYPE, name, file);
 }

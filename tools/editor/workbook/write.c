@@ -363,13 +363,15 @@ static void write_table(struct writer *writer, const struct catalog_value *table
 	}
 	worksheet_freeze_panes(sheet, 1, 0);
 	check(writer, worksheet_set_column(sheet, 0, last, 30, writer->text));
-	check(writer, worksheet_autofilter(sheet, 0, 0, (lxw_row_t)(catalog_value_count(table) - 1), last));
+	check(writer,
+	      worksheet_autofilter(sheet, 0, 0, (lxw_row_t)(catalog_value_count(table) - 1), last));
 	for (size_t i = 0; writer->error == 0 && i < catalog_value_count(table); i++) {
 		const struct catalog_value *row = catalog_value_at(table, i, NULL);
 
 		for (size_t k = 0; k < catalog_value_count(row); k++)
 			put(writer, sheet, (lxw_row_t)i, k,
-			    catalog_value_text(catalog_value_at(row, k, NULL)), i > 0 ? writer->text : writer->heading);
+			    catalog_value_text(catalog_value_at(row, k, NULL)),
+			    i > 0 ? writer->text : writer->heading);
 	}
 	check_rows(writer, sheet);
 }

@@ -210,7 +210,8 @@ static void add_hosted(struct node_page *page, const struct catalog_value *membe
 	node_order_by_name(page, list, "title");
 }
 
-void node_members_write_one(struct node_page *page, const struct catalog_value *members, const struct catalog_value *member, const struct catalog_value *newest)
+void node_members_write_one(struct node_page *page, const struct catalog_value *members,
+			    const struct catalog_value *member, const struct catalog_value *newest)
 {
 	const char *industry = catalog_sector_of_member(catalog_value_get_text(member, "sector"));
 	struct node_view *view = page->view;

@@ -28,7 +28,7 @@ static const struct facet {
 
 /* The facets under "More filters", in their order.  Those that nearly repeat another are left out,
  * such as themes beside sectors and access rights beside availability. */
-#define MORE_FACETS "member,publisher,language,licence,frequency,keyword,country"
+#define MORE_FACETS      "member,publisher,language,licence,frequency,keyword,country"
 #define MORE_SITE_FACETS "industry,language,licence,frequency,keyword"
 
 /* --- active filters ----------------------------------------------------------------------- */
@@ -342,13 +342,13 @@ void node_facets_add(struct node_page *page, const struct catalog_value *found)
 	const char *usual = is_site ? NODE_HTTP_API_SITE_FACETS : NODE_HTTP_API_MAIN_FACETS;
 
 	node_view_flag(page->view, "expanded", asked[0] != '\0');
-	add_named(page, list, found, asked[0] == '\0' || is_all ? usual : asked,
-		  is_all ? 0 : OPEN);
+	add_named(page, list, found, asked[0] == '\0' || is_all ? usual : asked, is_all ? 0 : OPEN);
 	if (!is_all) {
 		node_page_target(page, page->view, "more_filters_url", "/", all, 2);
 		return;
 	}
 	more = node_view_map(page->view, "more_filters");
-	add_named(page, node_view_list(more, "facets"), found, is_site ? MORE_SITE_FACETS : MORE_FACETS, 0);
+	add_named(page, node_view_list(more, "facets"), found,
+		  is_site ? MORE_SITE_FACETS : MORE_FACETS, 0);
 	node_form_add_refine(page, node_view_map(more, "refine"), has_coordinates(found));
 }

@@ -49,7 +49,8 @@ bool node_front_is_filtered(const struct node_page *page)
 {
 	const struct node_http_request *request = page->reader.request;
 
-	if (page->reader.scope != NULL || page->reader.branding == NULL || page->reader.branding->filter.count == 0)
+	if (page->reader.scope != NULL || page->reader.branding == NULL ||
+	    page->reader.branding->filter.count == 0)
 		return false;
 	for (size_t i = 0; i < request->parameter_count; i++)
 		if (strcmp(request->parameters[i].name, "lang") != 0)

@@ -377,7 +377,8 @@ static void write_found(struct node_page *page, const struct catalog_value *foun
 void node_results_write(struct node_page *page, struct node_session *session,
 			const struct catalog_value *status, const struct catalog_value *found)
 {
-	if (page->reader.scope != NULL || (node_http_search_asks(page->search) && !node_front_is_filtered(page)) ||
+	if (page->reader.scope != NULL ||
+	    (node_http_search_asks(page->search) && !node_front_is_filtered(page)) ||
 	    node_page_is_given(page, "facets") || node_page_is_given(page, "sort")) {
 		/* A successful spelling correction needs no advice. */
 		if (catalog_value_get_bool(found, "untranslated") &&

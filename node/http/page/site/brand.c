@@ -26,15 +26,20 @@
 static struct node_memo versions = NODE_MEMO_OF(char[VERSION_BYTES], 256);
 
 /* Returns 0 if the logo may be shown, -ENOENT, or as node_display_check(). */
-static int check_logo(struct catalog_txn *txn, const struct catalog_member *member, const struct node_branding *branding, struct node_error *ret_error)
+static int check_logo(struct catalog_txn *txn, const struct catalog_member *member,
+		      const struct node_branding *branding, struct node_error *ret_error)
 {
 	int r = node_display_check(txn, member->index, CATALOG_LOGO_ID, ret_error);
 
-	return r == 0 && (member->standing == CATALOG_STANDING_EXPELLED || (branding != NULL && branding->hides_member_logos)) ? -ENOENT : r;
+	return r == 0 && (member->standing == CATALOG_STANDING_EXPELLED ||
+			  (branding != NULL && branding->hides_member_logos))
+		       ? -ENOENT
+		       : r;
 }
 
 /* Append the image to out, unless that is NULL.  Without an image, the version is "". */
-static int read_logo(struct catalog_txn *txn, uint32_t log, struct catalog_buffer *out, char ret_version[VERSION_BYTES])
+static int read_logo(struct catalog_txn *txn, uint32_t log, struct catalog_buffer *out,
+		     char ret_version[VERSION_BYTES])
 {
 	struct catalog_buffer bytes = {0};
 	struct catalog_span body;
@@ -52,7 +57,8 @@ static int read_logo(struct catalog_txn *txn, uint32_t log, struct catalog_buffe
 	return r;
 }
 
-int node_brand_logo(struct node_http_context *context, struct node_http_reply *reply, struct node_error *ret_error)
+int node_brand_logo(struct node_http_context *context, struct node_http_reply *reply,
+		    struct node_error *ret_error)
 {
 	const char *wanted = node_http_request_parameter(context->request, "v");
 	const struct catalog_member *member = context->scope->member;
@@ -85,15 +91,19 @@ static void add_logo(const struct node_page *page, struct catalog_txn *txn, stru
 	struct catalog_hash key;
 
 	node_memo_key(txn, &member->index, sizeof member->index, &key);
-	if (check_logo(txn, member, page->reader.branding, NULL) == 0 && !node_memo_get(&versions, &key, version) && read_logo(txn, member->index, NULL, version) == 0)
+	if (check_logo(txn, member, page->reader.branding, NULL) == 0 &&
+	    !node_memo_get(&versions, &key, version) &&
+	    read_logo(txn, member->index, NULL, version) == 0)
 		node_memo_put(&versions, &key, version);
 	node_view_text(view, "logo", version);
 }
 
-static void add_details(struct node_page *page, const struct catalog_value *details, struct node_view *view)
+static void add_details(struct node_page *page, const struct catalog_value *details,
+			struct node_view *view)
 {
 	const char *tag = NULL, *colour = catalog_value_get_text(details, "colour");
-	const char *text = catalog_listing_text(catalog_value_get(details, "description"), page->texts, &tag);
+	const char *text =
+		catalog_listing_text(catalog_value_get(details, "description"), page->texts, &tag);
 	const char *host = strstr(catalog_value_get_text(details, "homepage"), "://");
 
 	node_view_copy(view, details, "contact homepage other_title");
@@ -103,7 +113,8 @@ static void add_details(struct node_page *page, const struct catalog_value *deta
 	if (page->reader.scope->member->standing == CATALOG_STANDING_EXPELLED)
 		return;
 	if (colour[0] != '\0') {
-		node_branding_colour_style((uint32_t)strtoul(colour + 1, NULL, 16), page->own_accent);
+		node_branding_colour_style((uint32_t)strtoul(colour + 1, NULL, 16),
+					   page->own_accent);
 		page->accent = page->own_accent;
 	}
 	if (text != NULL) {
@@ -154,7 +165,8 @@ void node_brand_add(struct node_page *page)
 {
 	const struct node_http_scope *scope = page->reader.scope;
 	const char *contact = page->reader.branding != NULL ? page->reader.branding->contact : "";
-	struct node_view *view = node_names_add_member(page, page->view, "brand", scope->member->name);
+	struct node_view *view =
+		node_names_add_member(page, page->view, "brand", scope->member->name);
 	struct catalog_txn *txn;
 	int r;
 
@@ -162,7 +174,9 @@ void node_brand_add(struct node_page *page)
 	node_view_flag(view, "framed", page->is_framed);
 	node_view_text(view, "federation", catalog_charter_name(page->reader.charter));
 	node_view_text(view, "site_url", scope->url);
-	node_view_print(view, "catalogue_url", "%s/%s%s", scope->catalogue, page->lang != NULL ? "?lang=" : "", page->lang != NULL ? page->words->tag : "");
+	node_view_print(view, "catalogue_url", "%s/%s%s", scope->catalogue,
+			page->lang != NULL ? "?lang=" : "",
+			page->lang != NULL ? page->words->tag : "");
 	if (contact[0] != '\0')
 		node_report_add_mailto(node_view_map(view, "complaints"), contact);
 	if (page->reader.store == NULL)

@@ -9,7 +9,8 @@
 #include "node/http/page/page.h"
 #include "node/http/route.h"
 
-/* Add "brand" to a page with a scope, and set its accent.  Without a store, it has only the name. */
+/* Add "brand" to a page with a scope, and set its accent.  Without a store, it has only the name.
+ */
 void node_brand_add(struct node_page *page);
 
 /* GET /logo with a scope. */

@@ -255,10 +255,13 @@ int node_pages_member(struct node_http_context *context, struct node_http_reply 
 		return node_http_reply_redirect(reply, path);
 	}
 	node_pages_open(context, reply, &page);
-	return close_page(&page, node_error_set(ret_error, -ENOENT, "member \"%.40s\" not found", name), ret_error, reply);
+	return close_page(&page,
+			  node_error_set(ret_error, -ENOENT, "member \"%.40s\" not found", name),
+			  ret_error, reply);
 }
 
-int node_pages_about(struct node_http_context *context, struct node_http_reply *reply, struct node_error *ret_error)
+int node_pages_about(struct node_http_context *context, struct node_http_reply *reply,
+		     struct node_error *ret_error)
 {
 	struct catalog_value *fields, *members = NULL, *newest = NULL;
 	struct node_page page;
@@ -272,7 +275,8 @@ int node_pages_about(struct node_http_context *context, struct node_http_reply *
 	node_pages_open(context, reply, &page);
 	if (r == 0) {
 		newest = show_newest(context->session);
-		node_members_write_one(&page, catalog_value_get(members, "members"), find_member(members, context->scope->member->name), newest);
+		node_members_write_one(&page, catalog_value_get(members, "members"),
+				       find_member(members, context->scope->member->name), newest);
 	}
 	r = close_page(&page, r, ret_error, reply);
 	catalog_value_free(members);

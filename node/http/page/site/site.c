@@ -18,7 +18,7 @@ int node_site_asset(struct node_http_context *context, struct node_http_reply *r
 	const struct node_asset *asset = node_asset_find(all, context->request->member);
 
 	if (asset == NULL)
-		return node_error_set(ret_error, -ENOENT, NODE_HTTP_REQUEST_NO_PATH);
+		return node_error_set(ret_error, -ENOENT, "there is no such style sheet or script");
 	if (catalog_buffer_append(&reply->body, asset->text, strlen(asset->text)) != 0)
 		return node_error_set(ret_error, -ENOMEM, "out of memory");
 	reply->type = asset->type;
