@@ -75,9 +75,8 @@ run(Scene, "contract", async (scene) => {
 			await steward.follow(".desk-list a");
 			await scene.see(steward, "request", "#message");
 			for (const text of [/Malawi/, /research/i, /200 USD/]) assert.match(await steward.find("main").textContent(), text);
-			await steward.press("[name=reply][value=granted]");
 			await steward.type("#message", GRANT);
-			await steward.submit("#message");
+			await steward.follow("[name=reply][value=granted]");
 			await steward.find(".notice.success").waitFor();
 			await reader.page.reload();
 			await scene.see(reader, "granted", "main");

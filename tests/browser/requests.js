@@ -29,9 +29,8 @@ run(Scene, "requests", async (scene) => {
 
 	/** @param {string} choice @param {string} text */
 	async function reply(choice, text) {
-		await steward.press(`[name=reply][value=${choice}]`);
 		await steward.type("#message", text);
-		await steward.submit("#message");
+		await steward.follow(`[name=reply][value=${choice}]`);
 	}
 
 	/** @type {Record<string, () => Promise<void>>} */
@@ -104,7 +103,7 @@ run(Scene, "requests", async (scene) => {
 		async "grant access"() {
 			await steward.page.goto(editor);
 			await steward.follow("#to-do #inbox small a");
-			assert((await steward.text(".desk-messages")).includes(ANSWER));
+			assert((await steward.text(".thread")).includes(ANSWER));
 			await reply("granted", " ");
 			await scene.see(steward, "invalid", ".error-summary");
 			await reply("granted", GRANT);
@@ -117,6 +116,21 @@ run(Scene, "requests", async (scene) => {
 			await scene.see(reader, "status-granted", "main");
 			const shown = await reader.text();
 			assert(/granted/i.test(shown) && shown.includes(GRANT) && !shown.includes("amina"), shown);
+		},
+		async "the conversation continues"() {
+			await reader.type("[name=answer]", "Signed. Could we have the files as Parquet?");
+			await reader.submit("[name=answer]");
+			const [path] = steward.page.url().split("?");
+			for (const lang of ["zh", "ar", "en"]) {
+				scene.inspector.language = lang;
+				await steward.page.goto(`${path}?lang=${lang}`);
+				for (const width of [360, 1280]) {
+					await steward.page.setViewportSize({ width, height: 800 });
+					await scene.see(steward, `continued-${lang}-${width}`, "[value=noted]");
+				}
+			}
+			await reply("asked", "Yes.");
+			assert.match(await steward.text("#decision"), /Granted/);
 		},
 	};
 	for (const [name, action] of Object.entries(steps))

@@ -462,3 +462,6 @@ UNIT_TESTS += tests/cases/test_cases
 tests_cases_test_cases_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 UNIT_TESTS += %D%/export/test_extra
 %C%_export_test_extra_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+
+UNIT_TESTS += %D%/base/test_casefold
+%C%_base_test_casefold_LDADD = $(CATALOG) $(CMOCKA_LIBS)

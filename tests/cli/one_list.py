@@ -64,7 +64,8 @@ def rows(page: str) -> list[str]:
 
 
 def count(page: str) -> int:
-    return int(re.findall(r"<h1>\s*(\d+) dataset", page)[0])
+    """The number of full matches."""
+    return 0 if "Closest matches" in page else int(re.findall(r"<h1>\s*(\d+) dataset", page)[0])
 
 
 def pages(target: str) -> list[str]:
@@ -88,7 +89,8 @@ def check_list(target: str, matches: list[Listing], full: set[str], by_title: bo
             wanted = whole[at * limit:][:limit]
             partial = [name for name in wanted if name not in full]
             assert wanted and rows(page) == wanted[:len(wanted) - len(partial)] + [DIVIDER][:len(partial)] + partial
-            assert count(page) == len(matches), (target, at)
+            assert count(page) == len(full), (target, at)
+            assert not partial or f"<h2><b>{len(matches) - len(full)} " in page, (target, at)
         assert (at + 1) * limit >= len(whole), (target, limit)
     assert [name for name in rows(get(target + "&offset=3&limit=100")) if name != DIVIDER] == whole[3:], target
 
@@ -99,6 +101,14 @@ def test_paging_shows_each_row_once_and_full_matches_first() -> None:
             matches = [one for one in LISTINGS.values() if one.words > 0 and place in ("", one.country)]
             full = {one.name for one in matches if one.words == 2}
             check_list(f"{QUERY}{options}&place={place}", matches, full, by_title=not options)
+
+
+def test_the_api_has_the_order_of_the_page() -> None:
+    for options in "", "&like=all", "&place=UG", "&translate=no":
+        hits = json.loads(get(f"/api/v1/search{QUERY[1:]}&limit=100{options}"))["hits"]
+        assert [hit["id"] for hit in hits] == [name for name in rows(get(f"{QUERY}&limit=100{options}")) if name != DIVIDER]
+        assert all(hit["partial_match"] == (LISTINGS[hit["id"]].words < 2) for hit in hits), options
+        assert all(hit["place"] == [LISTINGS[hit["id"]].country] for hit in hits), options
 
 
 def test_a_named_place_and_no_translation() -> None:

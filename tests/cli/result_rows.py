@@ -33,7 +33,8 @@ def listings(member: str) -> None:
         listing(f"survey-{n}", f"Harbour survey {'ABCDE'[n]}x", keyword={"en": ["survey"]})
     listing("cranes", "Cranes", publisher={"name": {"de": "Stadt Bonn"}},
             temporal=[{"start": "1990-05", "end": "2001"}],
-            spatial=[{"country": "DE", "name": {"de": "Bonn"}}], description={"en": "Cranes with their lifting loads."})
+            spatial=[{"country": "DE", "name": {"de": "Bonn"}}], description={"en": "Cranes with their lifting loads."},
+            modified="2026-03-09", distribution=[{"format": "CSV"}])
     listing("cranes-own", "Mobile cranes", publisher={"name": {"en": "Port", "sw": "HARBOUR OFFICE"}},
             temporal=[{"start": "2010"}],
             spatial=[{"country": "US", "name": {"en": "USA"}}, {"name": {"en": "Federal agencies"}}])
@@ -71,12 +72,16 @@ def get(target: str) -> str:
 
 def rows(page: str) -> dict[str, str]:
     """The markup of each row, by the member and id of its listing."""
-    found = re.findall(r'(?s)<li class="hit">.*?</div>', page)
+    found = re.findall(r'(?s)<li class="hit">.*?</div>.*?</div>', page)
     return {re.findall(r'href="/listing/([^"?]*)', row)[0]: row for row in found}
 
 
 def text(markup: str) -> str:
     return " ".join(html.unescape(re.sub(r"<[^>]+>", "", markup)).split())
+
+
+def reason(row: str) -> str:
+    return " | ".join(map(text, re.findall(r'(?s)<small class="reason">(.*?)</small>', row)))
 
 
 def years(row: str) -> list[int]:
@@ -138,46 +143,56 @@ def test_an_equal_title_of_another_member_is_declared() -> None:
 
 def test_a_partial_match_says_what_it_lacks() -> None:
     for options in ("", "&translate=no"):
-        full, partial = get("/?q=tunnel+tolls" + options).split("<h2>Partial matches: only some of your words</h2>")
+        full, partial = get("/?q=tunnel+tolls" + options).split('<li class="divider">')
         assert list(rows(full)) == ["a/tolls"] and "Matches" not in full
-        assert text(rows(partial)["b/tolls"]).endswith("Matches only “tolls”")
-    assert text(rows(get("/?q=tunnel+Chile+1950"))["a/tolls"]).endswith("Matches only “tunnel”")
+        assert reason(rows(partial)["b/tolls"]) == "Matches only “tolls”"
+    assert reason(rows(get("/?q=tunnel+Chile+1950"))["a/tolls"]) == "Matches only “tunnel”"
 
 
 def test_only_adjacent_words_are_quoted_as_a_phrase() -> None:
     for query, words in (("tunnel+tolls+unicorns", "tunnel tolls"), ("tunnel+unicorns+tolls", "tunnel, tolls"),
                          ("tunnel-tolls+unicorns", "tunnel tolls")):
-        assert text(rows(get(f"/?q={query}"))["a/tolls"]).endswith(f"Matches only “{words}”"), query
-    assert text(rows(get("/?q=cranes+unicorns+Germany"))["a/cranes"]).endswith("Matches only “cranes, Germany”")
+        assert reason(rows(get(f"/?q={query}"))["a/tolls"]) == f"Matches only “{words}”", query
+    assert reason(rows(get("/?q=cranes+unicorns+Germany"))["a/cranes"]) == "Matches only “cranes, Germany”"
 
 
 def test_a_word_is_quoted_only_if_its_translation_is_visible() -> None:
     for query, said in ("accident", "Matches “accident” in German"), ("accident+tunnel", "only “accident” in German"):
         found = rows(get(f"/?q={query}&lang=en"))
-        assert text(found["a/crash"]).endswith(said), query
-        assert text(found["a/crash-ending"]).endswith("Found by translation or synonym"), query
+        assert reason(found["a/crash"]).endswith(said), query
+        assert "“accident”" not in reason(found["a/crash-ending"]), query
 
 
 def test_the_country_of_a_member_is_not_that_of_the_data() -> None:
     found = {name: text(row) for name, row in rows(get("/?q=tolls+Peru")).items()}
     assert found["b/tolls"].endswith("Lake Institute")
     assert found["b/tolls-stated"].endswith("Lake Institute Place: Peru")
-    assert found["a/tolls"].endswith("Matches only “tolls”")
+    assert "Matches only “tolls”" in found["a/tolls"]
+
+
+def test_a_place_offers_the_unplaced_datasets_of_its_members() -> None:
+    page = get("/?q=tolls&place=PE")
+    [link] = re.findall(r'class="unplaced"><a href="([^"]*)', page)
+    assert list(rows(page)) == ["b/tolls-stated"] and "from members in Peru (1)" in text(page)
+    assert rows(get(html.unescape(link))).keys() == {"b/tolls-stated", "b/tolls"}
+    hits = json.loads(get("/api/v1/search?q=bridge"))["hits"]
+    assert [(hit["countries"], hit["place"]) for hit in hits] == [(["PE"], [])]
 
 
 def test_a_row_names_its_origin() -> None:
     found = {name: text(row) for name, row in rows(get("/?q=cranes")).items()}
-    assert found["a/cranes"].endswith("Stadt Bonn via Harbour Office Place: Bonn, Germany Period: 1990–2001"), found
+    assert found["a/cranes"].endswith("Harbour Office · Stadt Bonn Place: Bonn, Germany Period: 1990–2001 Format: CSV")
+    assert "Cranes with their lifting loads." in found["a/cranes"] and re.search("Updated.*Mar.*2026", get("/?q=cranes"))
     assert found["a/cranes-own"].endswith("HHarbour Office Place: United States Period: From 2010"), found
     assert found["a/cranes-vague"].endswith("HHarbour Office"), found
     assert list(rows(get("/?publisher=Stadt%20Bonn"))) == ["a/cranes"]
 
 
 def test_a_row_has_one_reason_at_most() -> None:
-    assert re.search(r"only “\w{4}”$", text(rows(get("/?q=空氣品質+tunnel&translate=no"))["a/air-zh"]))
+    assert re.search(r"only “\w{4}”$", reason(rows(get("/?q=空氣品質+tunnel&translate=no"))["a/air-zh"]))
     assert "their <mark>lifting</mark> loads" in rows(get("/?q=cranes+lifting"))["a/cranes"]
     partial = rows(get("/?q=lifting+tunnel"))["a/cranes"]
-    assert text(partial).endswith("Matches only “lifting”") and "loads" not in partial
+    assert reason(partial) == "Matches only “lifting”"
     assert 'class="reason' not in rows(get("/?q=air+quality&lang=fr"))["a/air-fr"]
 
 
@@ -213,7 +228,7 @@ def test_a_compound_of_two_translations_is_a_full_match() -> None:
 
 
 def test_translations() -> None:
-    assert text(rows(get("/?q=ماء&lang=ar"))["a/gauges"]).endswith("الإنجليزية")
+    assert reason(rows(get("/?q=ماء&lang=ar"))["a/gauges"]).endswith("الإنجليزية")
     assert "Matches “air quality” in French" not in text(rows(get("/?q=air+quality"))["a/air-en"])
     assert "Matches “air quality” in French" in text(rows(get("/?q=air+quality"))["a/air-fr"])
     for lang, first in (("ar", ["a/air-en"]), ("fr", ["a/air-fr", "a/air-en"]), ("zh", ["a/air-zh", "a/air-en"])):

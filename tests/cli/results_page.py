@@ -65,7 +65,7 @@ def test_every_example_of_the_help_page_works() -> None:
         page, wanted = get(url), full_matches[query]
         assert fields(part(page, r"<form.*?</form>"))["q"][0] == query
         full = titles(page.split('<li class="divider">')[0])
-        if not headline(page).startswith(f"{len(titles(page))} ") or sorted(full) != sorted(wanted):
+        if not headline(page).startswith(f"{len(wanted)} ") or sorted(full) != sorted(wanted):
             wrong[query] = (headline(page), titles(page))
     assert not wrong, wrong
 
@@ -100,10 +100,12 @@ def test_translated_hits_are_marked_and_listed_once() -> None:
 
 def test_partial_matches_are_counted() -> None:
     page = get("/?q=maize+census")
-    assert headline(page) == "2 datasets" and len(titles(page)) == 2 and "No datasets match" not in page
+    assert headline(page) == "Closest matches" and len(titles(page)) == 2 and "No datasets match" not in page
     assert not titles(page.split('<li class="divider">')[0])
     assert "Export partial matches" in page and "Export full matches" not in page
-    assert headline(get("/?q=maize+rice")) == "2 datasets"
+    assert headline(get("/?q=maize+rice")) == "1 dataset"
+    assert "2 datasets match only some" in text(page) and "1 more dataset matches" in text(get("/?q=maize+rice"))
+    assert "None covers Japan." in text(get("/?q=rice+Japan")) and "None covers" not in get("/?q=rice+census+Kenya")
     assert "No datasets match" in get("/?q=zzzzzz")
 
 

@@ -37,7 +37,7 @@ PARAMETERS = {
     "limit": ["20"], "absent": ["1"], "page": ["1"], "usage": ["research"], "translate": ["yes"],
     "id": [f"nbs/{CURRENT}"], "format": ["ris", "bibtex"], "newest": ["1"], "copies": ["yes"],
     "amendment": ["0"], "literal": ["yes"], "partial": ["yes"], "ids": ["nbs_case-17"], "type": ["dataset"],
-    "semantic": ["yes", "no"],
+    "semantic": ["yes", "no"], "embed": ["1"],
 }
 # These only narrow, page or format a response that the walk also requests without them.
 NARROWING = set("""access after bbox bom box cursor doi east frequency from keyword language licence may north offset

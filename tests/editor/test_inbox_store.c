@@ -51,7 +51,7 @@ static void a_conversation_can_always_be_decided(void **state)
 	fields.purpose++;
 	assert_int_equal(editor_inbox_create(*state, "token", &fields, &request), 0);
 	assert_int_equal(editor_inbox_create(*state, "token", &fields, NULL), -EEXIST);
-	assert_int_equal(append(*state, request.id, 0, EDITOR_INBOX_ANSWERED, "a"), -EINVAL);
+	assert_int_equal(append(*state, request.id, 0, EDITOR_INBOX_ANSWERED, " "), -EINVAL);
 	assert_int_equal(append(*state, request.id, 0, EDITOR_INBOX_CLOSED, "a"), -EINVAL);
 	assert_int_equal(append(*state, request.id, 0, EDITOR_INBOX_ASKED, " \r\n"), -EINVAL);
 	assert_int_equal(append(*state, request.id, 0, EDITOR_INBOX_ASKED, message - 1), -E2BIG);
@@ -72,6 +72,40 @@ static void a_conversation_can_always_be_decided(void **state)
 	assert_int_equal(editor_inbox_expire(*state, request.expires_s, NULL), 0);
 	assert_int_equal(editor_inbox_remove(*state, request.id), -ENOENT);
 	editor_inbox_close(&request);
+}
+
+/* No message changes a decision, leaves a request waiting for ever, or takes the last place. */
+static void any_conversation_keeps_its_decision(void **state)
+{
+	unsigned seed = SEED;
+
+	(void)state;
+	print_message("seed %u\n", seed);
+	for (int round = 0; round < 300; round++) {
+		struct editor_inbox_request request = {.kind = EDITOR_INBOX_ACCESS};
+		const struct editor_inbox_message *decision = NULL;
+
+		for (int step = 0; step < 60; step++) {
+			int choice = rand_r(&seed) % 20;
+			enum editor_inbox_state next = choice == 0  ? EDITOR_INBOX_GRANTED
+						       : choice < 7 ? EDITOR_INBOX_ASKED
+								    : EDITOR_INBOX_ANSWERED;
+
+			if (editor_inbox_check_message(&request, next, "a") != 0)
+				continue;
+			if (choice == 0)
+				decision = &request.messages[request.message_count];
+			request.state = request.messages[request.message_count++].state = next;
+			assert_ptr_equal(editor_inbox_decision(&request), decision);
+			assert_true(choice == 0 ||
+				    request.message_count < EDITOR_INBOX_MESSAGES_MAX);
+			assert_in_range(editor_inbox_count_answers(&request), 0, 3);
+			assert_int_equal(
+				editor_inbox_check_message(&request, EDITOR_INBOX_ASKED, "") == 0,
+				decision != NULL && next == EDITOR_INBOX_ANSWERED);
+		}
+		assert_true(request.message_count >= EDITOR_INBOX_MESSAGES_MAX - 2);
+	}
 }
 
 static void any_text_is_cleaned_and_stored(void **state)
@@ -110,4 +144,5 @@ static void any_text_is_cleaned_and_stored(void **state)
 
 TEST_MAIN("inbox",
 	  cmocka_unit_test_setup_teardown(a_conversation_can_always_be_decided, set_up, tear_down),
+	  cmocka_unit_test(any_conversation_keeps_its_decision),
 	  cmocka_unit_test(any_text_is_cleaned_and_stored))

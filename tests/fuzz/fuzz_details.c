@@ -8,6 +8,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/log/details.h"
+#include "catalog/ledger/log/logo.h"
 #include "tests/fuzz/target.h"
 
 #define CONTACT "data@example.org"
@@ -35,6 +36,19 @@ static void try_changes(struct catalog_span bytes)
 	catalog_value_free(changes);
 }
 
+/* Use the bytes as the body of a logo, and as its image. */
+static void try_logo(struct catalog_span bytes)
+{
+	struct catalog_span png = catalog_logo_decode(bytes);
+	struct catalog_buffer body = {0};
+
+	require(png.len == 0 ||
+		(png.len <= CATALOG_LOGO_BYTES_MAX && memcmp(png.bytes, "\x89PNG", 4) == 0));
+	if (catalog_logo_update((struct catalog_span){0}, bytes, &body) == 0)
+		require(catalog_logo_decode(catalog_buffer_span(&body)).len == bytes.len);
+	catalog_buffer_close(&body);
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	struct catalog_value *changes =
@@ -46,10 +60,12 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	int r;
 
 	try_changes(body);
+	try_logo(body);
 	require(catalog_details_decode(body, &before) == 0);
 	check_link(catalog_value_get_text(before, "homepage"));
 	check_link(catalog_value_get_text(before, "url"));
 	check_link(catalog_value_get_text(before, "inbox"));
+	check_link(catalog_value_get_text(before, "site"));
 	require(strpbrk(catalog_value_get_text(before, "contact"), " \r\n,;<>") == NULL);
 	require(strpbrk(catalog_value_get_text(before, "host"), " \r\n/.<>") == NULL);
 	require(catalog_value_get_count(before, "interval") <= CATALOG_DETAILS_INTERVAL_DAYS_MAX);

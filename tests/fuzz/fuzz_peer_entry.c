@@ -93,6 +93,7 @@ static int64_t now_s(void)
 /* Append what a text such as "$key1" stands for.  The digit is the number of a key. */
 static int put_reference(const char *name, struct catalog_buffer *out)
 {
+	static const char png[40] = "\x89PNG\r\n\x1a\n\0\0\0\rIHDR\0\0\0\1\0\0\0\1";
 	size_t key = (size_t)(name[strlen(name) - 1] - '0');
 	struct catalog_signature signature;
 	struct catalog_hash empty;
@@ -100,6 +101,8 @@ static int put_reference(const char *name, struct catalog_buffer *out)
 	catalog_hash_of("", 0, &empty);
 	if (strcmp(name, "$later") == 0)
 		return catalog_pack_int(out, NOW_S + 86400);
+	if (strcmp(name, "$png") == 0)
+		return catalog_pack_bin(out, png, sizeof png);
 	if (strcmp(name, "$body") == 0)
 		return catalog_pack_bin(out, world.body.bytes, world.body.len);
 	if (strcmp(name, "$hash") == 0 || strcmp(name, "$empty") == 0)
@@ -284,7 +287,7 @@ static void add_listing(struct catalog_txn *txn, const char *seed)
 static void add_member(struct catalog_txn *txn)
 {
 	/* The details are read in the most places. */
-	static const size_t turns[] = {0, 0, 0, 0, 1, 2, 4, 4};
+	static const size_t turns[] = {0, 0, 0, 5, 1, 2, 4, 4};
 	size_t turn = turns[world.header[CHANGED_VALUE] % COUNT(turns)];
 
 	world.countdown = turn;
@@ -293,8 +296,9 @@ static void add_member(struct catalog_txn *txn)
 	add(txn, PEER, CATALOG_ENTRY_FIRST_UNKNOWN + world.header[HISTORY] % 200, world.node.id,
 	    details);
 	add(txn, PEER, CATALOG_ENTRY_PUT, world.node.id, listings[0]);
-	if (turn == 4)
+	if (turn >= 4)
 		add(txn, PEER, CATALOG_ENTRY_WITHDRAW, world.node.id, withdrawal);
+	add(txn, PEER, CATALOG_ENTRY_MEMBER, "@logo", "{'png':'$png'}");
 }
 
 /* Append the body of amendment 1. */
@@ -498,7 +502,7 @@ static void check_routes(struct peer_requests_result results[][PEER_REQUESTS_MAX
 {
 	/* These need something that no entry can give. */
 	static const char exempt[] =
-		"/healthz /readyz /logo /imprint /privacy /link /api/v1/members/{member}/fork "
+		"/healthz /readyz /imprint /privacy /link /api/v1/members/{member}/fork "
 		"/api/v1/charter/{number}/conflict /api/v1/usage "
 		"/api/v1/usage/report /api/v1/bundles/{member} /api/v1/listings/{id}";
 	bool is_complete = true;

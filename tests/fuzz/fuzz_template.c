@@ -12,8 +12,12 @@ static size_t count_markup(const struct mustache_template *compiled, const char 
 	static const char *const names[] = {"a", "b", "c", "v"};
 	const struct node_template table[] = {{"main", compiled->ops, compiled->count}, {0}};
 	struct catalog_buffer body = {0};
-	struct node_page page = {
-		.html = {.buffer = &body}, .words = &node_words_english, .lang = value};
+	struct node_page page = {.html = {.buffer = &body},
+				 .words = &node_words_english,
+				 .lang = value,
+				 .style = &node_asset_style,
+				 .script = &node_asset_script,
+				 .accent = ""};
 	size_t count = 0;
 
 	node_locale_init(&page.locale, "en");

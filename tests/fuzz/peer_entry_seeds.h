@@ -148,6 +148,7 @@ static const char erasure[] = "{'erase':true}";
 static const char details[] =
 	"{'contact':'data@example.org','homepage':'https://example.org/','applications':true,"
 	"'url':'https://data.example.org','inbox':'https://requests.example.org/',"
+	"'colour':'#17468f','site':'https://own.example.org',"
 	"'description':{'en':'A bureau','fr':'Un bureau'},'host':'local','interval':30}";
 
 static const char delegation[] = "['$key4',1,'$later',['192.0.2.1:7420','node.example.org:7420']]";

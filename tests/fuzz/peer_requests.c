@@ -16,6 +16,7 @@
 #include "node/http/client.h"
 #include "node/http/events.h"
 #include "node/http/ogc/ogc.h"
+#include "node/http/scope.h"
 #include "node/http/state.h"
 #include "node/mcp/tool.h"
 #include "tests/fuzz/target.h"
@@ -64,6 +65,7 @@ static const char *const targets[] = {
 	"/oai?verb=ListRecords&metadataPrefix=oai_datacite",
 	"/dataset/{name}/resource/{resource}",
 	"/ogc/collections/{member}/items",
+	"/assets/style.css",
 };
 
 /* The editor's council pages and several commands are built from these. */
@@ -90,6 +92,7 @@ static struct run {
 	struct catalog_value *names; /* the values of placeholders */
 	struct peer_requests_result *results;
 	size_t count;
+	const struct node_http_scope *scope; /* while the member's site is requested */
 	bool wants_receipt;
 } run;
 
@@ -194,7 +197,8 @@ static void check_format(const char *target, const struct node_http_reply *reply
 	struct catalog_span body = catalog_buffer_span(&reply->body);
 	struct catalog_value *value = NULL;
 
-	if (body.len == 0 || strstr(reply->type, "octet-stream") != NULL)
+	if (body.len == 0 || strstr(reply->type, "octet-stream") != NULL ||
+	    strcmp(reply->type, "image/png") == 0)
 		return;
 	check(catalog_utf8_check((const char *)body.bytes, body.len) == 0, target, "invalid UTF-8");
 	for (size_t i = 0; strstr(reply->type, "xml") != NULL && i < body.len; i++)
@@ -220,6 +224,7 @@ static void answer(const char *target, const struct node_http_request *request,
 					    .accept_language = run.node->lang,
 					    .base = SITE,
 					    .prefix = "",
+					    .scope = run.scope,
 					    .site = SITE,
 					    .contact = "data@example.org",
 					    .store = run.node->store,
@@ -237,6 +242,8 @@ static void answer(const char *target, const struct node_http_request *request,
 	int r;
 
 	require(node_control_session_new(run.control, &context.session) == 0);
+	if (run.scope != NULL)
+		node_control_session_set_scope(context.session, run.scope->member);
 	r = request->route->answer(&context, &reply, &error);
 	if (r == 0)
 		r = read_stream(&reply);
@@ -306,6 +313,25 @@ static bool follows_same(const struct node_http_route *route, enum node_http_req
 	return false;
 }
 
+/* Request each handler that the member's site has. */
+static void request_site(void)
+{
+	const struct node_http_scope scope = {
+		.member = catalog_charter_member_named(run.node->charter, run.node->member),
+		.routes = &node_routes,
+		.outside = "",
+		.url = SITE,
+		.catalogue = SITE};
+
+	run.scope = scope.member != NULL ? &scope : NULL;
+	for (size_t i = 0; i < node_routes.read_count; i++)
+		if (node_routes.reads[i].reach == NODE_HTTP_ROUTE_SITES &&
+		    !follows_same(&node_routes.reads[i], NODE_HTTP_REQUEST_NO_FORM))
+			send_request(node_routes.reads[i].path, NULL, 0, NULL);
+	send_request("/", "q=rice+OR+yeild&embed=1", 0, NULL);
+	run.scope = NULL;
+}
+
 static void request_routes(void)
 {
 	static bool takes[PEER_REQUESTS_MAX][COUNT(queries)], is_known;
@@ -332,6 +358,7 @@ static void request_routes(void)
 	is_known = true;
 	for (size_t i = 0; i < COUNT(targets); i++)
 		send_request(targets[i], NULL, 0, NULL);
+	request_site();
 }
 
 /* Call each tool with those of the known arguments that it declares. */

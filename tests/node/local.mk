@@ -184,3 +184,6 @@ check_PROGRAMS += %D%/faulty_daemon
 %C%_faulty_daemon_SOURCES = %D%/faulty_daemon.c $(fedcatd_SOURCES)
 %C%_faulty_daemon_LDADD = $(fedcatd_LDADD)
 %C%_faulty_daemon_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=catalog_export_listing
+
+UNIT_TESTS += %D%/http/test_percent
+%C%_http_test_percent_LDADD = $(NODE) $(CMOCKA_LIBS)

@@ -189,8 +189,9 @@ static void test_a_row_quotes_only_a_word_that_its_title_lacks(void **state)
 	(void)state;
 	line.len = 0;
 	assert_int_equal(node_snippet_new(NULL, "the rice yields", &snippet), 0);
-	assert_int_equal(node_snippet_beyond(snippet, text, "Rice yield", "en", &line, &tag),
-			 -ENOENT);
+	assert_int_equal(node_snippet_beyond(snippet, text, "Rice yield", "en", &line, &tag), 0);
+	assert_memory_equal(line.bytes, "The rice of", 11);
+	line.len = 0;
 	assert_int_equal(node_snippet_beyond(snippet, text, "Rice", "en", &line, &tag), 0);
 	assert_int_equal(catalog_buffer_append(&line, "", 1), 0);
 	assert_string_equal((const char *)line.bytes, wanted);

@@ -47,13 +47,14 @@ def page_link(page: str, text: str) -> str | None:
 
 
 class Node:
-    def __init__(self) -> None:
+    def __init__(self, *others: str) -> None:
         self.service = Service()
         self.work = tempfile.TemporaryDirectory(prefix="fedcat.", dir="/tmp")
         self.dir = Path(self.work.name, "federation/nbs")
         self.process: subprocess.Popen[bytes] | None = None
         self.url = ""
-        self.fedcat("federation", "create", "Test", "--out", str(self.dir.parent), "--member", "nbs=NBS,country=FJ")
+        self.fedcat("federation", "create", "Test", "--out", str(self.dir.parent), "--member", "nbs=NBS,country=FJ",
+                    *(f"--member={name}=Other,country=FJ" for name in others))
 
     def __enter__(self) -> Node:
         return self

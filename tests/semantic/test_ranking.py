@@ -137,6 +137,12 @@ def call_mcp(node: Node, **arguments: str) -> Json:
     return dict(json.loads(node.fedcat("mcp", stdin=message))["result"]["structuredContent"])
 
 
+def test_a_site_has_no_neighbours_from_other_members(node: Node) -> None:
+    assert node.semantic(q="bosque", translate="no")["hits"]
+    assert "Similar in meaning" in node.get("/members/nbs", q="bosque", translate="no")
+    assert "/listing/" not in node.get("/members/other", q="bosque", translate="no")
+
+
 def test_commands(node: Node) -> None:
     """Each query is new to the node, so the request waits for the service."""
     answer = eventually(lambda: (found := call_mcp(node, q="bosque bosque"))["hits"] and found)
@@ -157,7 +163,7 @@ def test_weak_full_matches(node: Node) -> None:
                  [(f"strong{i}", {"title": {"en": f"Water s{i} t{i} u{i}"}}) for i in range(12)])
     node.settle()
     query = {"q": "water school", "translate": "no", "limit": 10}
-    assert ids(node.search(**query))[0].startswith("strong")
+    assert ids(node.search(**query))[0].startswith("weak") and "strong" in str(ids(node.semantic(**query)))
     expected = [{"id": hit["id"], "semantic": "semantic" in hit} for hit in node.semantic(**query)["hits"]]
     assert page_hits(node.get("/", **query)) == expected
 
@@ -222,5 +228,5 @@ def main(node: Node) -> None:
     run_tests(node=node)
 
 
-with Node() as started:
+with Node("other") as started:
     main(started)

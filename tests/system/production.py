@@ -50,7 +50,7 @@ def request_access(server: Server) -> None:
     status = server.visitor.get("/requests/request", {"id": "malaria"}).submit("Send the request", FIELDS)
     assert status.status == 200, status
     page = server.admin.get(link_in(server.mail(ADMIN, f"https://{EDITOR}/inbox/")))
-    page.submit("Send the reply", {"reply": "granted", "message": "Collect it in room 7"})
+    page.submit("Grant access", {"message": "Collect it in room 7"})
     assert "Collect it in room 7" in server.visitor.get(status.url).text
     server.mail(FIELDS["email"], f"https://{DATA}{status.path}")
     server.mail(FIELDS["email"], "To read the reply")

@@ -4,7 +4,7 @@ const fs = require("fs");
 
 const AXE = fs.readFileSync(require.resolve("axe-core/axe.min.js"), "utf8");
 const TRANSFER_MAX = 40000; // bytes: two seconds at 20 kB/s
-const INJECTED = "img, iframe, [onerror], [onmouseover], [href^='javascript:' i], a[href^='data:' i]";
+const INJECTED = "img:not(.name > .logo), iframe, [onerror], [onmouseover], [href^='javascript:' i], a[href^='data:' i]";
 
 /** @typedef {import("playwright-core").Page} Page */
 /** @typedef {"structure" | "light" | "dark"} Audit the rules of axe-core except colours, or the colours of a scheme */

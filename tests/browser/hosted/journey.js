@@ -55,7 +55,7 @@ class Journey extends Scene {
 		await reader.follow(`main a.title:has-text("${this.listings[id]}")`);
 		assert.equal(await reader.text("h1"), this.listings[id]);
 		assert(reader.page.url().includes(`/ngo/${id}`), reader.page.url());
-		await reader.page.goto(`${federation.gamma.url}/members/ngo`);
+		await reader.page.goto(`${federation.gamma.url}/members/ngo/about`);
 		await this.see(reader, `member-${host?.name ?? "own"}`, "h1:has-text('Water Network')");
 		const links = await reader.page.locator("#host a").evaluateAll((all) => all.map((link) => link.pathname));
 		assert.deepEqual(links, host ? [`/members/${host.name}`] : []);

@@ -215,7 +215,7 @@ def test_only_current_custody_is_shown() -> None:
             assert all(set(one["details"]["custody"]) == {"host", "fingerprint"}
                        for one in members if one["name"] in names)
             assert names == {one["name"] for one in members if (one["hosting"] or {}).get("custody")}
-            assert names == {name for name in "abc" if 'id="custody"' in fetch(f"{url}/members/{name}")}
+            assert names == {name for name in "abc" if 'id="custody"' in fetch(f"{url}/members/{name}/about")}
         assert names == {name for name in "abc" if "kept by the host" in fedcat(f"member show {name}")}
         return names
 

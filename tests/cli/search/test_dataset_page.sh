@@ -53,9 +53,9 @@ done
 html=$(page /listing/a/mixed)
 [[ $html == *"--no-sign-request s3://ice/x"*">s3://ice-controlled/x"* ]] || fail "the two buckets are not told apart"
 
-for start in 'publisher=' 'q=creator'; do
+for start in 'member=a&amp;publisher=' 'q=creator'; do
 	link=$(page /listing/a/snow | grep -o "href=\"/?${start}[^\"]*" | sed -n '1s/href="//p') || fail "no link $start"
-	html=$(page "$link")
+	html=$(page "${link//amp;/}")
 	[[ $html == *"<h1>1 dataset</h1>"*'href="/listing/a/snow"'* ]] || fail "$link does not find the dataset"
 done
 

@@ -37,7 +37,8 @@ corrects null garbage --lang en
 corrects null garbage
 corrects null garbage --lang en --no-translate
 corrects garage garagge --lang en
-corrects "garbage spaces" garbage spcaes --lang en
+corrects null garbage spcaes --lang en # no listing has both words
+corrects "garbage household" garbage houshold --lang en
 corrects "traffic accidents" trafic accidents --lang en
 corrects null trafic --lang fr
 

@@ -32,7 +32,7 @@ lists sector=RESEARCH 'b a'
 lists 'sector=research&q=zinc' a
 has /members 'Kenya · 1 dataset<'
 lacks /members '0 datasets'
-has /members/a 'name="member" value="a"'
+has /members/a '<form action="/members/a/"'
 
 has '/?q=ecole+des+mines' 'class="chip" href="/members/b"'
 has '/?q=mines' 'class="chip" href="/members/b"'

@@ -89,7 +89,7 @@ for path in / /members /listing/a/near /nothing; do
 	hash=$(python3 -c 'import base64, hashlib, re
 style = re.search(b"<style>(.*--accent:#ffcc00.*?)</style>", open("page", "rb").read(), re.S)[1]
 print(base64.b64encode(hashlib.sha256(style).digest()).decode())')
-	headers $path | grep -qF "style-src 'sha256-$hash';" || fail "the policy of $path blocks its style"
+	headers $path | grep -qF "style-src 'self' 'sha256-$hash';" || fail "the policy of $path blocks its style"
 done
 headers /logo | grep -qi "^content-security-policy: default-src 'none';.* sandbox" || fail "the logo may run script"
 
@@ -116,7 +116,7 @@ has '/?q=' 'href="/?q=&amp;lang=fr"'
 has '/?q=rice' /listing/a/far
 has /api/v1/search 'Rice far'
 
-for path in / '/?q=rice' /coverage /members /members/a /listing/a/near '/?usage=research+in+KE'; do
+for path in / '/?q=rice' /coverage /members /members/a/about /listing/a/near '/?usage=research+in+KE'; do
 	has "$path" 'Republic &lt;of&gt; Kenya'
 	lacks "$path" '>Kenya'
 done

@@ -180,7 +180,8 @@ def check_sparse_records(site: Site, base: str) -> None:
                          publisher={"name": {"en": "Archive"}, "email": "archive@example.org"}),
                   record("two", distribution=[{"downloadURL": f"{base}/part_{i}", "format": "CSV"} for i in (1, 2)])])
     page = listing_page(site, "paper")
-    assert "PDF" in page.all("#files")[0].text and mails(page, "#use") == [("archive@example.org", {})], page
+    assert "PDF" in page.all(".facts")[0].text and not page.all("#files"), page
+    assert mails(page, "#use") == [("archive@example.org", {})], page
     assert mails(page)[0][0] == "archive@example.org" and "archive@example.org" in page.all("#details")[0].text, page
     page = listing_page(site, "two")
     assert snippets(page)[-1].endswith(f'to_pandas("{base}/part_1")') and "part_2" in page.text, page

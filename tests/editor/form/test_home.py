@@ -53,7 +53,7 @@ def check_empty(site: Site, amina: Browser) -> None:
         assert site.visitor().get(url, follow=False).headers["Location"].startswith("/sign-in"), url
     home = current(amina, "/")
     assert "Publish your first dataset" in home.text and not home.all("#sources"), home
-    assert len(home.all("#checklist")[0].all("li")) == 3 and not home.all("#nothing-to-do"), home
+    assert len(home.all("#checklist")[0].all("li")) == 5 and not home.all("#nothing-to-do"), home
     assert [link.attrs["href"] for link in home.all("#add-datasets")[0].all("a")] == [
         "/listing/file", "/upload", "/upload", "/sources/new/portal", "/listing/new"]
     assert home.click("Upload a data contract").path == "/upload"
@@ -68,7 +68,7 @@ def check_checklist(site: Site, amina: Browser) -> None:
         return [item.attrs["id"] for item in current(amina, "/").all("#checklist")[0].all("li") if "Done" in item.text]
 
     approver = site.sign_in("omar")
-    for link in current(amina, "/").all("#checklist")[0].all("a"):
+    for link in current(amina, "/").all("#checklist")[0].all("a.title"):
         path, _, anchor = link.attrs["href"].partition("#")
         page = approver.get(path)
         assert page.status == 200 and (not anchor or page.all(f"#{anchor}")), page
@@ -76,6 +76,13 @@ def check_checklist(site: Site, amina: Browser) -> None:
     approver.get("/member").submit("Publish the details", {"contact": "data@example.org"})
     assert done() == ["first-contact", "first-dataset"]
     approver.get("/member").submit("Publish the details", {"new-description": "Official statistics."})
+    assert done() == ["first-contact", "first-description", "first-dataset"]
+    question = current(approver, "/")
+    assert "Getting started" not in question.submit("Several countries").text
+    assert "place" not in site.json("member", "show")["details"]
+    (site.dir / "editor/getting-started.json").unlink()
+    assert question.submit("Kenya").path == "/" and site.json("member", "show")["details"]["place"] == "KE"
+    site.fedcat("member", "set", "--place", "")
     assert "Getting started" not in current(amina, "/").text
 
 

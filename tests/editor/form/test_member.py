@@ -73,10 +73,10 @@ def check_public(site: Site) -> None:
     reader = portal(site)
     assert json.loads(reader.get("/api/v1/members").body)["members"][0]["details"] == details(site)
     assert "data@example.org" in list_members(site)
-    page = reader.get("/members/nbs")
+    page = reader.get("/members/nbs/about")
     assert page.all("#description")[0].text == "Official <b>statistics", page
     assert page.link("data@example.org") == "mailto:data@example.org"
-    french = reader.get("/members/nbs", headers={"Accept-Language": "fr"}).all("#description")[0]
+    french = reader.get("/members/nbs/about", headers={"Accept-Language": "fr"}).all("#description")[0]
     assert french.attrs["lang"] == "fr" and [p.text for p in french.all("p")] == ["Statistiques", "officielles"]
 
 
@@ -130,7 +130,7 @@ def check_editor(site: Site) -> None:
 
 def check_hidden(site: Site) -> None:
     def shown() -> list[bool]:
-        answers = [portal(site).get(url).body.decode() for url in ("/members/nbs", "/api/v1/members")]
+        answers = [portal(site).get(url).body.decode() for url in ("/members/nbs/about", "/api/v1/members")]
         answers += [list_members(site), site.fedcat("member", "show", "nbs").stdout]
         return ["help@example.org" in answer or "Takwimu" in answer for answer in answers]
 

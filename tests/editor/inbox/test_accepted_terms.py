@@ -108,7 +108,7 @@ def test_links(site: InboxSite) -> None:
     [path] = set(site.requests()) - before
     reply = "Get it at https://example.org/a?b&c. <b>Not</b> javascript:alert(1)"
     desk = site.sign_in("amina").get(f"/inbox/{path.stem}")
-    desk = desk.submit("Send the reply", {"reply": "granted", "message": reply}).browser.get(desk.url)
+    desk = desk.submit("Grant access", {"message": reply}).browser.get(desk.url)
     for text in desk.all(".desk-text")[-1], status.browser.get(status.url).all("#status")[0].all(".typed")[0]:
         assert text.text == reply and [e.attrs["href"] for e in text.walk()] == ["https://example.org/a?b&c"], text
 

@@ -65,12 +65,14 @@ def reload(page: Page) -> Page:
 
 
 def reply(page: Page, choice: str | None, message: str = "") -> Page:
-    return page.submit("Send the reply", {"reply": choice, "message": message})
+    """Post a reply, whether or not the page has its button."""
+    form = page.form("Send the reply")
+    return page.browser.post(form.action, {**form.fields, "reply": choice, "message": message.replace("\n", "\r\n")})
 
 
 def listed(page: Page) -> list[str]:
-    return [a.attrs["href"] for rows in page.all(".desk-list") + page.all("#inbox") for a in rows.all("a")
-            if "/inbox/" in a.attrs["href"]]
+    return [a.attrs["href"].partition("?")[0] for rows in page.all(".desk-list") + page.all("#inbox")
+            for a in rows.all("a") if "/inbox/" in a.attrs["href"]]
 
 
 def test_announcement(site: Desk, amina: Browser, eli: Browser) -> None:
@@ -123,10 +125,10 @@ def test_conversation(site: Desk, amina: Browser, eli: Browser) -> None:
     assert "were not deleted" in seen.submit("Delete").text
     stale = reply(seen, "granted", "Collect it in room 7")
     assert stale.status == 409 and "Since 2019 " + MARKUP in stale.text and not stale.all("img"), stale
-    assert "Access is granted" in stale.submit("Send the reply", {"reply": "granted"}).text
+    assert "Access is granted" in stale.submit("Grant access").text
     assert "Collect it in room 7" in reload(status).text
-    assert not eli.get(path).forms and page.submit("Send", {"reply": "asked", "message": "?", "revision": "3"}).status == 403
-    assert not listed(amina.get("/inbox")) and listed(amina.get("/inbox?show=done")) == [path]
+    assert reply(eli.get(path), "refused").status == 403
+    assert not listed(amina.get("/inbox?show=open")) and listed(amina.get("/inbox?show=done")) == [path]
     assert not eli.get("/listings").all("#menu")[0].all(".badge")
     assert [(e["action"], e["user"], e["detail"], e["ids"]) for e in site.audit()] == [
         ("inbox-ask", "eli", path[7:], ["census"]), ("inbox-grant", "amina", path[7:], ["census"])]
@@ -170,18 +172,18 @@ def test_spam(site: Desk, amina: Browser, eli: Browser) -> None:
     original = site.dir / f"editor{path}.json"
     for name in (secrets.token_hex(8) for _ in range(30)):
         original.with_stem(name).write_text(original.read_text().replace(original.stem, name))
-    first = eli.get("/inbox")
-    assert len(listed(eli.get("/"))) == 5 and len(listed(first)) == 25 and not first.all("main")[0].all("button")
+    first = eli.get("/inbox?show=open")
+    assert len(listed(eli.get("/"))) == 5 and len(listed(first)) == 25 and not first.all("#spam-form")[0].all("button")
     assert len({*listed(first), *listed(first.click("Next"))}) == 31
     assert "are deleted" in amina.get(path).submit("Delete").text
     assert amina.get(path).status == reload(status).status == 404
-    page = amina.get("/inbox")
+    page = amina.get("/inbox?show=open")
     assert "Nothing was selected" in page.submit("Delete the selected").text
     for wrong in ("", ".", "../accounts/amin.0", "a" * 17 + ".0"):
         assert page.submit("Delete the selected", {"request": wrong}).status in (200, 400)
     shown = [value for name, value in page.form("Delete the selected").pairs if name == "shown"]
-    assert "Waiting for you (28)" in page.submit("Delete the selected", {"request": shown[:2]}).text
-    assert "Waiting for you (5)" in page.submit("Delete all on this page").text
+    assert "Waiting for you 28" in page.submit("Delete the selected", {"request": shown[:2]}).text
+    assert "Waiting for you 5" in page.submit("Delete all on this page").text
     assert sum(event["action"] == "inbox-delete" for event in site.audit()) == 26
 
 

@@ -144,7 +144,7 @@ def test_conversation(site: InboxSite) -> None:
     browser = site.requester()
     url = send_request(browser, "rice").url
     [path] = site.requests()
-    assert browser.post(url, {"revision": "0", "answer": "Unasked"}).status == 409
+    assert browser.post(url, {"revision": "1", "answer": "Too early"}).status == 409
     reply(path, "asked", "Who else? " + MARKUP)
     page = browser.get(url)
     assert MARKUP in page.text and "steward-account" not in page.html and not page.all("#injected"), page
@@ -153,7 +153,7 @@ def test_conversation(site: InboxSite) -> None:
         assert again.status == 422 and again.forms[0].fields["answer"] == answer, again
     for _ in range(2):
         done = page.submit("Send the answer", {"answer": "Two students\nand I"})
-        assert done.status == 200 and "Two students and I" in done.text and not done.forms, done
+        assert done.status == 200 and "Two students and I" in done.text, done
     assert len(json.loads(path.read_text())["messages"]) == 2
     reply(path, "asked", "Which years?")
     page = browser.get(url)

@@ -181,12 +181,22 @@ def test_requests() -> None:
     path = f"/inbox/{site.requests()[0].stem}"
     mail = [server.take("ab@example.org"), server.take(ANN)]
     assert site.ready["inbox"] + status.path in mail[0][1] and site.url + path in mail[1][1], mail
-    ann.get(path).submit("Send the reply", {"reply": "asked", "message": "CHOSEN"})
+    ann.get(path).submit("Send the reply", {"message": "CHOSEN"})
     status.browser.get(status.url).submit("Send", {"answer": "CHOSEN"})
-    ann.get(path).submit("Send the reply", {"reply": "granted", "message": "CHOSEN"})
+    ann.get(path).submit("Grant access", {"message": "CHOSEN"})
     mail += [server.take(to) for to in ("ab@example.org", ANN, "ab@example.org")]
     assert "CHOSEN" not in str(mail) and status.path not in str(mail[1:]), mail
-    assert "replied" in mail[4][0] and "answered" in mail[3][0], mail
+    assert "replied" in mail[4][0] and "sent a message" in mail[3][0], mail
+    [link] = (word for word in mail[4][1].split() if "/status/" in word)
+    status.browser.get(link).submit("Send", {"answer": "Thanks"})
+    server.take(ANN)
+    ann.get(path).submit("No reply needed")
+    [account] = (one for one in (site.dir / "editor/accounts").glob("*.json") if ANN in one.read_text())
+    allowed = account.read_text()
+    account.write_text(allowed.replace('"requests": true', '"requests": false'))
+    assert "Again" in status.browser.get(link).submit("Send", {"answer": "Again"}).text
+    check_nothing_else()
+    account.write_text(allowed)
     spellings = ["AB@example.org", "a.b@example.org", "ab+1@example.org", "ab%example.org@example.net"]
     for address in spellings:
         assert send_request(site.requester(), "rice", email=address).path.startswith("/status/")

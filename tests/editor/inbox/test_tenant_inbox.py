@@ -42,7 +42,7 @@ def test_separation(site: Host) -> None:
         assert site.requester().get(path).status == site.requester().post(path, FIELDS).status == 404, path
     amina = site.sign_in("amina")
     assert amina.get(f"/inbox/{file.stem}").status == amina.get(f"/hosted/lab/inbox/{file.stem}").status == 404
-    amina.get(f"/hosted/ngo/inbox/{file.stem}").submit("Send the reply", {"reply": "granted", "message": "By SFTP"})
+    amina.get(f"/hosted/ngo/inbox/{file.stem}").submit("Grant access", {"message": "By SFTP"})
     assert "By SFTP" in site.requester().get(status.path).text
     assert site.ready["inbox"] + "/hosted/ngo" in amina.get("/hosted/ngo/member").text
     send_request(site.requester(), "rice")

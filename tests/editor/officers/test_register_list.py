@@ -171,7 +171,7 @@ def test_everyone_is_reached() -> dict[str, str]:
 @needs(links=test_everyone_is_reached)
 def test_public_pages(links: dict[str, str]) -> None:
     def shown() -> list[bool]:
-        pages = [portal(site).get("/members/nbs"), portal(site).get("/members", {"q": "统计"})]
+        pages = [portal(site).get("/members/nbs/about"), portal(site).get("/members", {"q": "统计"})]
         return ["国家统计局" in page.text and "National Bureau of Statistics" in page.text for page in pages]
 
     answer = portal(site).get("/api/v1/members").body.decode()

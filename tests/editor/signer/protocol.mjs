@@ -403,6 +403,9 @@ scenario("invalid changes are refused", async (world) => {
 		{ ...put, id: "x y" }, { ...put, id: "\u00e9".repeat(101) }, { ...put, body: "kA==" }, { ...put, body: "gIA=" }, { ...put, body: "gQ==" }])
 		await refuses(world.signer.publish([change]), "bad-change");
 	await refuses(world.signer.publish([world.host.put("x", "x".repeat(256 * 1024))]), "too-large");
+	// These fit only until the signer adds the host.
+	const body = encode({ later: "x".repeat(65520) }).toString("base64");
+	await refuses(world.signer.publish([{ type: "details", prev: 0, body }]), "too-large");
 	assert.equal(world.posts, 0);
 });
 

@@ -6,6 +6,7 @@ USUAL_MEMBERS sets the number of companies (default 3).
 """
 from __future__ import annotations
 
+import base64
 import contextlib
 import hashlib
 import os
@@ -18,11 +19,13 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import Browser, Page, wait_for  # noqa: E402
 from hosted.kept_member import REVIEW, publish  # noqa: E402
 from officers.registering import REGISTER  # noqa: E402
+from public_pages import portal  # noqa: E402
 from runner import run_tests  # noqa: E402
 from smtp import MailServer  # noqa: E402
 from upload.answering import field  # noqa: E402
 from uploading import access, columns, meanings, proceed, review, settle  # noqa: E402
 from usual.federation import OFFICER, Company, PackagedServer, Server, Storage  # noqa: E402
+from usual.logos import png  # noqa: E402
 
 NAMES = ["ferries", "mills"] + ["c" + hashlib.sha256(str(number).encode()).hexdigest()[:9]
                                 for number in range(int(os.environ.get("USUAL_MEMBERS", "3")) - 2)]
@@ -77,6 +80,7 @@ def test_companies_publish_lists_and_files() -> None:
         publish(review(page, meanings(page, {"On request": "request", "Tier 2; no resale": "request"})))
         assert list(company.listing("fuel")["rights"].values()) == ["Tier 2; no resale"]
         company.attach("fares", f"route_name,fare_usd\n{company.name},4\nnorth,7\n".encode())
+        company.get("/member").submit("Publish the details", {"logo": base64.b64encode(png()).decode()})
     await_agreement()
     assert peers[1].json("search", "sales")["total"] == len(NAMES)
 
@@ -84,7 +88,7 @@ def test_companies_publish_lists_and_files() -> None:
 def test_a_day_of_changes() -> None:
     ferries, mills = companies["ferries"], companies["mills"]
     links["status"] = ferries.receive_request("sales", "Hill College").url
-    ferries.get("/inbox").click("Sales by month").submit("Send the reply", {"reply": "granted", "message": "Room 7"})
+    ferries.get("/inbox").click("Sales by month").submit("Grant access", {"message": "Room 7"})
     ferries.receive_request("fuel", "Vale College").click("Withdraw").submit("Withdraw")
     browsers.update({name: ferries.add_colleague(name) for name in ("leaver", "junior", "late-leaver", "forgetful")})
     ferries.post("/colleagues", verb="remove", name="leaver")
@@ -109,6 +113,8 @@ def test_a_day_of_changes() -> None:
 def test_recovery_from_the_sheet_alone() -> None:
     amendment = host.json("charter", "show")["amendment"]
     host.destroy()
+    assert "Sales by month" in portal(peers[0]).get("/members/ferries").text
+    assert portal(peers[0]).get("/members/ferries/logo").body == png()
     assert re.findall(r"(?m)^(\d)\. ", sheet) == list("12345") and "--exact" not in sheet, sheet
     assert sheet.index("stays off") < sheet.index("1. ") and "host.invalid" in sheet and "edit.example.org" in sheet
     assert sheet in host.shell("\n".join(re.findall(r"(?m)^    (\S.*)", sheet)))

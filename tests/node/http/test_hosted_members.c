@@ -74,7 +74,7 @@ static void test_a_member_that_misses_its_interval_is_overdue(void **state)
 	(void)state;
 	publish_hosted("{'host':'nbs','interval':30}", 36);
 	expect_page("/members", "Update overdue", "No contact");
-	expect_page("/members/uni", "Update overdue", "No contact");
+	expect_page("/members/uni/about", "Update overdue", "No contact");
 	expect_page("/listing/uni/wells", "is overdue", "no contact");
 	expect_page("/operator", "hosted member is overdue", "No contact");
 	expect_page("/metrics", "fedcat_member_old{member=\"uni\"} 1\n",
@@ -85,11 +85,11 @@ static void test_a_member_that_keeps_its_interval_is_current(void **state)
 {
 	(void)state;
 	publish_hosted("{'host':'nbs','interval':30,'url':'https://former.example.org'}", 34);
-	expect_page("/members/uni", "1 dataset", "former.example.org");
+	expect_page("/members/uni/about", "1 dataset", "former.example.org");
 	expect_no_text("Update overdue");
 	expect_text("href=\"/members/nbs\"");
 	expect_text("30 days");
-	expect_page("/members/nbs", "href=\"/members/uni\"", "id=\"host\"");
+	expect_page("/members/nbs/about", "href=\"/members/uni\"", "id=\"host\"");
 	expect_page("/listing/uni/wells", "The signature is valid", "out of date");
 	expect_page("/operator", "Node status", "not connected");
 	expect_page("/status", "No problems detected", "class=\"notice\"");
@@ -126,9 +126,9 @@ static void test_a_host_that_is_no_member_is_not_linked(void **state)
 {
 	(void)state;
 	publish_hosted("{'host':'nobody'}", 33);
-	expect_page("/members/uni", "<bdi>nobody</bdi>", "/members/nobody");
+	expect_page("/members/uni/about", "<bdi>nobody</bdi>", "/members/nobody");
 	expect_text("90 days");
-	expect_page("/members/nbs", "Bureau of Statistics", "Hosted members");
+	expect_page("/members/nbs/about", "Bureau of Statistics", "Hosted members");
 	expect_page("/api/v1/status", "\"host\":null,\"interval\":90}", "nobody");
 }
 
@@ -136,7 +136,7 @@ static void test_without_a_host_the_interval_has_no_effect(void **state)
 {
 	(void)state;
 	publish_hosted("{'interval':90}", 3);
-	expect_page("/members/uni", "No contact since", "id=\"host\"");
+	expect_page("/members/uni/about", "No contact since", "id=\"host\"");
 	expect_page("/operator", "No contact with 1 member", "in the future");
 	expect_page("/status", "have not been in contact", "No problems detected");
 }

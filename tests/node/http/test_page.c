@@ -122,14 +122,15 @@ static void test_pages_are_well_formed(void **state)
 {
 	/* What must not be there, whatever others wrote. */
 	static const char *const none[] = {
-		"//b[not(ancestor::section) and not(ancestor::ul) and not(ancestor::p)]",
+		"//b[not(ancestor::section) and not(ancestor::ul) and not(ancestor::p | parent::h2)]",
 		"//*[@id = preceding::*/@id]",
 		"//img | //iframe | //object | //embed | //base | //meta[@http-equiv]",
 		"//*[@onclick or @onload or @onerror or @style]",
 		"//a[not(@href)] | //a[not(normalize-space()) and not(@aria-label)]",
 		"//style[preceding::body]",
 		"//a[starts-with(@href, 'javascript:') or starts-with(@href, 'data:')]",
-		"//script[@src] | //link[@rel = 'stylesheet']",
+		"//script[@src][not(starts-with(@src, '/assets/'))]",
+		"//link[@rel = 'stylesheet'][not(starts-with(@href, '/assets/'))]",
 		"//li[not(parent::ul) and not(parent::ol)]",
 	};
 
@@ -185,8 +186,8 @@ static void test_a_member_names_whom_it_publishes_for(void **state)
 	htmlDocPtr doc = parse("/members/nbs");
 
 	(void)state;
-	expect_count(doc, "nbs", "//span[@class = 'by']/span/a[. = 'Mills of the lake']", 1);
-	expect_count(doc, "nbs", "//span[@class = 'by']/span/a", 1);
+	expect_count(doc, "nbs", "//span[@class = 'by']/a[. = 'Mills of the lake']", 1);
+	expect_count(doc, "nbs", "//span[@class = 'by']/a", 1);
 	xmlFreeDoc(doc);
 }
 
@@ -350,11 +351,11 @@ static void test_the_origin_of_a_harvested_listing_is_not_the_member(void **stat
 	assert_null(strstr(f.body, "\"KE\"")); /* its box is in Germany */
 	expect_on_page("/?q=prison", "//span[@class = 'by']/span/bdi[. = 'law.example']");
 	expect_on_page("/", "//p[@class = 'by meta']/span/bdi[. = 'law.example']");
-	expect_on_page("/listing/nbs/box", "//section[@class = 'like']//small[. = 'law.example']");
+	expect_on_page("/listing/nbs/box", "//section[@class = 'like']//small/bdi[2][. = 'law.example']");
 	expect_on_page("/listing/nbs/box",
-		       "//div[dt = 'Place']/dd/span[contains(., 'South')][contains(., '53.25')]");
+		       "//div[dt = 'Coordinates']/dd/span[contains(., 'South')][contains(., '53.25')]");
 	expect_on_page("/listing/nbs/ref", "//div[dt = 'Place'][contains(., 'places.example/7')]");
-	expect_on_page("/listing/nbs/ref", "//div[dt = 'Place'][contains(., '3.75')]");
+	expect_on_page("/listing/nbs/ref", "//div[dt = 'Coordinates'][contains(., '3.75')]");
 }
 
 int main(void)

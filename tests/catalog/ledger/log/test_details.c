@@ -12,6 +12,7 @@
 #include "catalog/base/pack.h"
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/log/details.h"
+#include "catalog/ledger/log/logo.h"
 #include "catalog/ledger/proof/checkpoint.h"
 
 #define SPAN(text) ((struct catalog_span){(const uint8_t *)(text), sizeof(text) - 1})
@@ -207,6 +208,8 @@ static void test_random_changes(void **state)
 		{"contact", NULL, {"", "a@example.org", "b@example.org"}},
 		{"homepage", NULL, {"", "https://example.org/", "http://example.net/?a"}},
 		{"url", NULL, {"", "https://a.example.org", "https://b.example.org"}},
+		{"colour", NULL, {"", "#17468f", "#FFFFFF"}},
+		{"site", NULL, {"", "https://a.example.org", "https://b.example.org:8443"}},
 		{"host", NULL, {"", "nbs", "uni"}},
 		{"description", "en", {"", "Statistics", "Two\nlines"}},
 		{"description", "pt-BR", {"", "Estat\303\255stica", "Dados"}},
@@ -271,7 +274,44 @@ static void test_custody_counts_only_with_its_host_and_key(void **state)
 	catalog_buffer_close(&body);
 }
 
-TEST_MAIN("details", cmocka_unit_test(test_reading_and_writing_accept_the_same_values),
+/* A peer's logo is shown only within the limits, and a truncated one is never signed. */
+static void test_random_logos(void **state)
+{
+	static uint8_t png[CATALOG_LOGO_BYTES_MAX + 1] = "\x89PNG\r\n\x1a\n\0\0\0\rIHDR";
+	static const size_t lengths[] = {8, 32, 33, CATALOG_LOGO_BYTES_MAX, sizeof png};
+	static const unsigned sides[] = {0, 1, 96, 97, 384, 385};
+	unsigned seed = 3;
+
+	(void)state;
+	print_message("seed %u\n", seed);
+	for (int round = 0; round < 1000; round++) {
+		size_t len = lengths[(size_t)rand_r(&seed) % COUNT(lengths)];
+		unsigned width = sides[(size_t)rand_r(&seed) % COUNT(sides)],
+			 height = sides[rand_r(&seed) % 4];
+		bool is_valid = round % 9 != 0 && len >= 33 && len <= 32768 && width >= 1 &&
+				width <= 384 && height >= 1 && height <= 96;
+		struct catalog_buffer body = {0};
+
+		png[0] = round % 9 != 0 ? 0x89 : '<';
+		png[18] = (uint8_t)(width >> 8);
+		png[19] = (uint8_t)width;
+		png[23] = (uint8_t)height;
+		assert_int_equal(
+			catalog_logo_update(SPAN(""), (struct catalog_span){png, len}, &body),
+			-EINVAL);
+		assert_int_equal(
+			catalog_buffer_append(&body, "\203" LATER "\243png", sizeof LATER + 4), 0);
+		assert_int_equal(catalog_pack_bin(&body, png, len), 0);
+		assert_int_equal(catalog_logo_decode(catalog_buffer_span(&body)).len,
+				 is_valid ? len : 0);
+		body.len--;
+		assert_int_equal(catalog_logo_decode(catalog_buffer_span(&body)).len, 0);
+		catalog_buffer_close(&body);
+	}
+}
+
+TEST_MAIN("details", cmocka_unit_test(test_random_logos),
+	  cmocka_unit_test(test_reading_and_writing_accept_the_same_values),
 	  cmocka_unit_test(test_malformed_parts_have_no_effect), cmocka_unit_test(test_limits),
 	  cmocka_unit_test(test_language_tags_get_their_conventional_case),
 	  cmocka_unit_test(test_custody_counts_only_with_its_host_and_key),

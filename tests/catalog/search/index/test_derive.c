@@ -200,5 +200,24 @@ static void test_sectors_of_members(void **state)
 	assert_null(catalog_sector_of_member(""));
 }
 
-TEST_MAIN("derive", cmocka_unit_test(test_places), cmocka_unit_test(test_cities_and_defaults),
-	  cmocka_unit_test(test_sectors), cmocka_unit_test(test_sectors_of_members))
+static void test_evidence_for_a_sector(void **state)
+{
+	static const char *const listings[] = {
+		TITLE("en", "Annual report") ",'theme':['energy']",
+		TITLE("en", "Electricity"),
+		TITLE("en", "Electricity") ",'theme':['energy']",
+		TITLE("en", "Electricity") ",'theme':['energy'],'keyword':{'en':['electricity']}",
+	};
+
+	(void)state;
+	for (unsigned i = 0; i <= CATALOG_INDEX_DERIVE_EVIDENCE_MAX; i++) {
+		struct catalog_value *listing = listing_of(listings[i]);
+
+		assert_int_equal(catalog_index_derive_evidence(listing, "energy"), i);
+		catalog_value_free(listing);
+	}
+}
+
+TEST_MAIN("derive", cmocka_unit_test(test_evidence_for_a_sector), cmocka_unit_test(test_places),
+	  cmocka_unit_test(test_cities_and_defaults), cmocka_unit_test(test_sectors),
+	  cmocka_unit_test(test_sectors_of_members))

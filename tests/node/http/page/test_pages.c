@@ -7,7 +7,8 @@ static void test_pages_are_of_a_piece(void **state)
 {
 	(void)state;
 	get("/");
-	expect(200, "Content-Security-Policy: default-src 'none'; style-src 'sha256-");
+	expect(200, "Content-Security-Policy: default-src 'none'; style-src 'self'; script-src "
+		    "'sha256-");
 	expect_text("<form action=\"/\"");
 	expect_text("East African Data");
 	expect_text("Bureau of Statistics");
@@ -26,7 +27,7 @@ static void test_pages_are_of_a_piece(void **state)
 	expect_text("No datasets yet");
 	get("/members/nbs");
 	expect(200, NULL);
-	expect_text("href=\"/listing/nbs/rice\"");
+	expect_text("href=\"/members/nbs/listing/nbs/rice\"");
 	get("/members/none");
 	expect(404, "Content-Type: text/html");
 	get("/federation");
@@ -104,8 +105,9 @@ static void test_tables_are_for_spreadsheets(void **state)
 	(void)state;
 	get("/search.csv?q=rice+yield");
 	expect(200, "Content-Type: text/csv");
-	expect_text("title,publisher,country,licence,formats,changed,url,use,"
-		    "member,id,doi,files,files_omitted\r\n\"Rice yield\"");
+	expect_text(
+		"title,publisher,country,licence,formats,changed,url,use,"
+		"member,id,doi,files,files_omitted,place,locality,partial_match\r\n\"Rice yield\"");
 	assert_int_equal(f.body[0], 't');
 	get("/search.csv?q=rice+yield&bom=true");
 	assert_int_equal(strncmp(f.body, "\xef\xbb\xbftitle,", 9), 0);
@@ -257,9 +259,7 @@ static void expect_no_script_but_ours(void)
 		at = strstr(strstr(at, "</script>"), "<script");
 	if (at == NULL)
 		return;
-	if (strncmp(at, "<script>", 8) != 0 ||
-	    strncmp(at + 8, node_embedded_script, strlen(node_embedded_script)) != 0 ||
-	    strncmp(at + 8 + strlen(node_embedded_script), "</script>", 9) != 0 ||
+	if (strncmp(at, "<script src=\"/assets/script.js?", 31) != 0 ||
 	    strstr(at + 8, "<script") != NULL)
 		fail_msg("a script that is not ours: %.2000s", at);
 }
@@ -274,27 +274,30 @@ static void test_no_text_turns_what_follows(void **state)
 	expect_no_text("\342\200\256");
 }
 
-static void test_the_policy_names_style_and_script_by_their_hashes(void **state)
+static void test_style_and_script_are_named_by_their_hashes(void **state)
 {
-	const char *const texts[] = {node_embedded_script, node_embedded_style};
-	const char *const names[] = {"script-src", "style-src"};
+	const char *const texts[] = {node_embedded_style, node_embedded_script};
+	const char *const names[] = {"style.css", "script.js"};
+	unsigned char hash[crypto_hash_sha256_BYTES];
+	char digits[64], text[128];
 
 	(void)state;
-	get("/");
 	for (size_t i = 0; i < 2; i++) {
-		unsigned char hash[crypto_hash_sha256_BYTES];
-		char base64[64], directive[128];
-
 		crypto_hash_sha256(hash, (const unsigned char *)texts[i], strlen(texts[i]));
-		sodium_bin2base64(base64, sizeof base64, hash, sizeof hash,
-				  sodium_base64_VARIANT_ORIGINAL);
-		snprintf(directive, sizeof directive, "%s 'sha256-%s';", names[i], base64);
-		if (strstr(f.answer, directive) == NULL)
-			fail_msg("no %s in %.600s", directive, f.answer);
+		snprintf(text, sizeof text, "/assets/%s?v=%s", names[i],
+			 sodium_bin2hex(digits, sizeof digits, hash, 8));
+		get(text);
+		expect(200, "Cache-Control: public, max-age=31536000, immutable");
+		assert_string_equal(f.body, texts[i]);
+		get("/");
+		expect_text(text);
 	}
-	assert_null(strstr(node_embedded_script, "</"));
-	assert_null(strstr(node_embedded_style, "</"));
+	sodium_bin2base64(digits, sizeof digits, hash, sizeof hash, sodium_base64_VARIANT_ORIGINAL);
+	snprintf(text, sizeof text, "script-src 'sha256-%s';", digits);
+	assert_non_null(strstr(f.answer, text));
 	assert_null(strstr(f.answer, "unsafe"));
+	get("/assets/style.css?v=0");
+	expect(200, "Cache-Control: no-cache");
 }
 
 static void test_what_others_wrote_is_text(void **state)
@@ -338,7 +341,7 @@ int main(void)
 		cmocka_unit_test(test_who_mistypes_a_page_gets_a_page),
 		cmocka_unit_test(test_errors_are_explained_in_the_readers_language),
 		cmocka_unit_test(test_a_page_passes_over_parameters_that_it_does_not_know),
-		cmocka_unit_test(test_the_policy_names_style_and_script_by_their_hashes),
+		cmocka_unit_test(test_style_and_script_are_named_by_their_hashes),
 		cmocka_unit_test(test_what_others_wrote_is_text),
 		cmocka_unit_test(test_no_text_turns_what_follows),
 		cmocka_unit_test(test_stored_values_are_shown_with_labels),
