@@ -69,7 +69,8 @@ def test_search_and_spreadsheet(host: Server, ferries: Company) -> None:
             path.write_text(json.dumps({key: value for key, value in record.items() if key != "notice"}))
     desk(ferries, "Earlier").submit("Refuse the request")
     assert listed(ferries)[2:] == listed(ferries, show="refused") == ["Earlier"]
-    assert listed(ferries, q="KOWHAI wanjiru@") == ["=1+1"] and list(sheet(ferries, q="海事")) == ["珊瑚峡海事大学"]
+    assert listed(ferries, q="“KOWHAI” wanjiru@") == ["=1+1"]
+    assert list(sheet(ferries, q="海事")) == ["珊瑚峡海事大学"]
     rows = sheet(ferries)
     assert {name: row["Decision"] for name, row in rows.items()} == {"=1+1": "Granted", "珊瑚峡海事大学": None,
                                                                      "Earlier": "Refused"}

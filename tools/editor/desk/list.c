@@ -68,6 +68,8 @@ void editor_desk_list_describe(struct node_view *view, const struct editor_inbox
 	editor_response_add_time(view, "date", NODE_VIEW_DATE, decision->time_s);
 }
 
+static const char *const separators[] = {" ", "\"", "'", "‘", "’", "“", "”"};
+
 static bool has_word(const struct editor_inbox_request *item, const char *word)
 {
 	const char *const texts[] = {item->name,  item->email,   item->institution,
@@ -133,8 +135,11 @@ static int read_query(struct editor_request *request, struct selection *selectio
 			selection->show = show;
 	selection->words_len =
 		catalog_casefold_write_as(text, true, selection->words, sizeof selection->words);
-	for (char *space = selection->words; (space = strchr(space, ' ')) != NULL;)
-		*space++ = '\0';
+	/* Keyboards differ in their quotes and apostrophes, so these separate words too. */
+	for (char *at = selection->words; at < selection->words + selection->words_len; at++)
+		for (size_t i = 0; i < COUNT(separators); i++)
+			if (strncmp(at, separators[i], strlen(separators[i])) == 0)
+				memset(at, 0, strlen(separators[i]));
 	return 0;
 }
 

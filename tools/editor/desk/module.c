@@ -11,7 +11,7 @@
 
 #include "catalog/base/count.h"
 #include "catalog/vocabulary/fold.h"
-#include "node/http/page/dataset/report.h"
+#include "node/http/page/mailto.h"
 #include "tools/editor/account/audit.h"
 #include "tools/editor/account/directory.h"
 #include "tools/editor/account/outbox.h"
@@ -117,7 +117,7 @@ void editor_desk_describe(struct editor_request *request, const struct editor_in
 
 	editor_desk_list_describe(view, item);
 	node_view_text(view, "email", item->email);
-	node_report_add_mailto(view, item->email);
+	node_mailto_add(view, item->email);
 	(void)editor_outbox_add_failure(request->editor->host->dir, &mail, view); /* for the view */
 	node_view_text(view, "listing", item->listing);
 	node_view_text(view, "country", item->country);
@@ -246,6 +246,10 @@ static int store_reply(struct editor_request *request, const struct reply *reply
 	(void)audit(request, "inbox-failed", item); /* the user is told about the first failure */
 	if (r == -ESTALE)
 		return reject_stale(request);
+	if (r == -EMLINK && item->message_count == EDITOR_INBOX_MESSAGES_MAX)
+		return editor_desk_reject(
+			request, 422, "reply",
+			NODE_WORDS("This conversation is full. Continue by email."));
 	if (r == -EMLINK)
 		return editor_desk_reject(
 			request, 422, "reply",
