@@ -2,7 +2,7 @@
 # Run the commands of the reference pages on publishing.
 set -euo pipefail
 : "${srcdir:?}" "${top_builddir:?}"
-pages='editor sources tables publishing files inbox harvesting input-formats mappings listing translation
+pages='editor sources tables publishing files inbox member-site harvesting input-formats mappings listing translation
 	usage write-api'
 # shellcheck source=tests/manual/lib.sh
 . "$srcdir/tests/manual/lib.sh"
