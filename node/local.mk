@@ -337,12 +337,13 @@ libnode_a_SOURCES = \
 	%D%/http/page/map.c %D%/http/page/map.h \
 	%D%/http/page/highlight.c %D%/http/page/highlight.h \
 	%D%/http/page/federation/members.c %D%/http/page/federation/members.h \
+	%D%/http/page/mailto.c %D%/http/page/mailto.h \
 	%D%/http/page/names.c %D%/http/page/names.h \
 	%D%/http/page/search/examples.c %D%/http/page/search/examples.h \
 	%D%/http/page/order.c %D%/http/page/order.h \
 	%D%/http/page/asset.c %D%/http/page/asset.h \
 	%D%/http/page/page.c %D%/http/page/page.h \
-	%D%/http/page/site/brand.c %D%/http/page/site/brand.h \
+	%D%/http/page/brand.c %D%/http/page/brand.h \
 	%D%/http/page/site/pages.c %D%/http/page/site/pages.h \
 	%D%/http/page/dataset/versions.c %D%/http/page/dataset/versions.h \
 	%D%/http/page/prose.c %D%/http/page/prose.h \

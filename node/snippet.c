@@ -23,6 +23,7 @@
 #define FORMS_MAX         (4 * CATALOG_INDEX_QUERY_WORDS_MAX)
 #define CHARACTERS_BEFORE 60 /* of context before the word */
 #define CHARACTERS_BRIEF  16 /* likewise, on the single line of a row */
+#define KEYWORDS_SEARCHED 100
 #define BYTES_VISIBLE     48 /* a word this near the start needs no cut on that line */
 #define NO_LANGUAGE       UINT32_MAX
 #define BREAK_BEFORE      30 /* how far back from a cut we look for a space */
@@ -414,6 +415,38 @@ static int find_wanted(struct node_snippet *snippet, const struct catalog_value 
 	if (strstr(snippet->query, "column:") == NULL)
 		*ret_wanted &= ~words_in(snippet, title);
 	return 0;
+}
+
+uint64_t node_snippet_unseen(struct node_snippet *snippet, const char *title, const char *line)
+{
+	uint64_t words = snippet->words & ~words_in(snippet, line);
+
+	return words != 0 ? words & ~words_in(snippet, title) : 0;
+}
+
+const char *node_snippet_keyword(struct node_snippet *snippet, const struct catalog_value *listing,
+				 uint64_t words)
+{
+	const struct catalog_value *lists = catalog_value_get(listing, "keyword");
+	const char *best = NULL;
+	int most = 0, left = KEYWORDS_SEARCHED;
+
+	for (size_t i = 0; i < catalog_value_count(lists); i++) {
+		const struct catalog_value *list = catalog_value_at(lists, i, NULL);
+
+		for (size_t k = 0; k < catalog_value_count(list) && left > 0; k++, left--) {
+			const char *keyword = catalog_value_text(catalog_value_at(list, k, NULL));
+			uint64_t found = words_in(snippet, keyword) & words;
+
+			if (found == words)
+				return keyword;
+			if (__builtin_popcountll(found) > most) {
+				most = __builtin_popcountll(found);
+				best = keyword;
+			}
+		}
+	}
+	return best;
 }
 
 bool node_snippet_wants_column(struct node_snippet *snippet, const struct catalog_value *listing,

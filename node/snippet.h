@@ -39,6 +39,13 @@ int node_snippet_beyond(struct node_snippet *snippet, const struct catalog_value
 int node_snippet_column(struct node_snippet *snippet, const struct catalog_value *listing,
 			const char *lang, struct catalog_value **ret_column);
 
+/* The set of the query's words that are in neither text, read in the last listing's language. */
+uint64_t node_snippet_unseen(struct node_snippet *snippet, const char *title, const char *line);
+
+/* The keyword with the most words of such a set, borrowed from listing; NULL if none has one. */
+const char *node_snippet_keyword(struct node_snippet *snippet, const struct catalog_value *listing,
+				 uint64_t words);
+
 /* False if node_snippet_column() would find nothing, judging by the listing's title alone. */
 bool node_snippet_wants_column(struct node_snippet *snippet, const struct catalog_value *listing,
 			       const char *lang);

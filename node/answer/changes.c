@@ -530,7 +530,8 @@ static int walk(struct changes *changes)
 
 			if (one->index >= place->log &&
 			    (next == NULL || one->index < next->index) &&
-			    is_asked_for(names, one->name) && is_asked_for(changes->options->scope, one->name))
+			    is_asked_for(names, one->name) &&
+			    is_asked_for(changes->options->scope, one->name))
 				next = one;
 		}
 		if (next == NULL) {

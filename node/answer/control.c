@@ -216,11 +216,13 @@ bool node_control_session_is_acting(const struct node_session *session)
 
 const struct node_control_options *node_control_options(const struct node_session *session)
 {
-	return node_control_session_is_acting(session) || session->as_member.scope != NULL ? &session->as_member
-						       : &session->control->options;
+	return node_control_session_is_acting(session) || session->as_member.scope != NULL
+		       ? &session->as_member
+		       : &session->control->options;
 }
 
-void node_control_session_set_scope(struct node_session *session, const struct catalog_member *member)
+void node_control_session_set_scope(struct node_session *session,
+				    const struct catalog_member *member)
 {
 	assert(!node_control_session_is_acting(session));
 	session->as_member = session->control->options;

@@ -186,6 +186,26 @@ static void add_column(struct search *search, struct catalog_span body,
 		catalog_map_value(fields, "column", column);
 }
 
+/* Name a keyword with words that the row does not show.  This overwrites the decoded listing. */
+static void add_keyword(struct search *search, struct catalog_span body,
+			struct catalog_value **fields)
+{
+	static const struct catalog_value_unread unread[] = {{"distribution", NULL},
+							     {"extra", NULL},
+							     {"original", NULL},
+							     {"spatial", NULL},
+							     {NULL, NULL}};
+	uint64_t unseen =
+		node_snippet_unseen(search->snippet, catalog_value_get_text(*fields, "title"),
+				    catalog_value_get_text(*fields, "snippet"));
+	const struct catalog_value *listing;
+
+	if (unseen != 0 && catalog_stored_read(body, CATALOG_LISTING_ANY_KEYS, unread,
+					       &search->room.body, &listing) == 0)
+		catalog_map_optional(fields, "keyword",
+				     node_snippet_keyword(search->snippet, listing, unseen));
+}
+
 /* A member's details, borrowed until the next call.  After a failure they are NULL, and a row only
  * lacks the default place. */
 static const struct catalog_value *details_of(struct search *search, uint32_t log)
@@ -267,7 +287,8 @@ static int read_hit(struct search *search, const struct catalog_hit *hit,
 /* Add the fields that come from the listing's properties.  The result is the list of its places,
  * which goes after the released fields; NULL if there is none to add. */
 static struct catalog_value *add_facts(struct search *search, const struct catalog_member *member,
-				       const struct catalog_value *listing, const struct catalog_hash *key,
+				       const struct catalog_value *listing,
+				       const struct catalog_hash *key,
 				       struct catalog_value **fields, const char **ret_locality)
 {
 	const struct catalog_value *details = details_of(search, member->index);
@@ -339,6 +360,8 @@ static int add_hit(struct search *search, const struct catalog_hit *hit, struct 
 	add_translations(search, entry.body, quotes, &fields);
 	if (wants_column)
 		add_column(search, entry.body, &fields);
+	if (wants_column && for_page && !hit->translated && !hit->is_partial)
+		add_keyword(search, entry.body, &fields);
 	add_match(search, hit, &fields);
 	if (!for_page)
 		node_evidence_fields(&fields, search->options->public_url, member->name, entry.id);
@@ -479,7 +502,8 @@ static int add_unplaced(const struct search *search, struct catalog_found *found
 	    query.values[CATALOG_INDEX_FACET_COUNTRY] != NULL)
 		return 0;
 	query.values[CATALOG_INDEX_FACET_COUNTRY] = query.values[CATALOG_INDEX_FACET_PLACE];
-	r = catalog_index_left_out_count(search->txn, &query, CATALOG_INDEX_FACET_PLACE, found, &count);
+	r = catalog_index_left_out_count(search->txn, &query, CATALOG_INDEX_FACET_PLACE, found,
+					 &count);
 	catalog_map_count(to, "unplaced", count);
 	return r;
 }
@@ -520,7 +544,8 @@ static struct catalog_value *country_list(const char *codes)
 }
 
 /* The places and periods that were recognised in the query's text. */
-static struct catalog_value *understood_list(const struct catalog_query *query, const struct catalog_found *found)
+static struct catalog_value *understood_list(const struct catalog_query *query,
+					     const struct catalog_found *found)
 {
 	struct catalog_value *list = catalog_value_new_list();
 	int r = list == NULL ? -ENOMEM : 0;
@@ -536,8 +561,10 @@ static struct catalog_value *understood_list(const struct catalog_query *query, 
 			catalog_map_value(&fields, "countries", country_list(item->countries));
 			catalog_map_text(&fields, "name", item->name);
 		}
-		if (query->for_page)
+		if (query->for_page) {
 			catalog_map_bool(&fields, "met", item->is_met);
+			catalog_map_bool(&fields, "by_metadata", item->by_metadata);
+		}
 		if (item->from > 0)
 			catalog_map_count(&fields, "from", (uint64_t)item->from);
 		if (item->to > 0)
@@ -555,7 +582,8 @@ static bool has_foreign_word(const struct search *search, const char *meant)
 {
 	static const char signs[] = " \"()-:";
 	char word[CATALOG_INDEX_TEXT_WORD_BYTES_MAX + 1];
-	const struct catalog_query query = {.text = word, .scope = search->query->scope, .limit = 1};
+	const struct catalog_query query = {
+		.text = word, .scope = search->query->scope, .limit = 1};
 
 	for (size_t len; *meant != '\0'; meant += len + strspn(meant + len, signs)) {
 		struct catalog_hit hit;
@@ -563,14 +591,18 @@ static bool has_foreign_word(const struct search *search, const char *meant)
 		size_t count;
 
 		len = strcspn(meant, signs);
-		(void)snprintf(word, sizeof word, "%.*s", (int)len, meant); /* the index cuts it too */
-		if (strstr(search->query->text, word) == NULL && (catalog_index_search(search->txn, &query, &hit, &count, &total) != 0 || total == 0))
+		(void)snprintf(word, sizeof word, "%.*s", (int)len,
+			       meant); /* the index cuts it too */
+		if (strstr(search->query->text, word) == NULL &&
+		    (catalog_index_search(search->txn, &query, &hit, &count, &total) != 0 ||
+		     total == 0))
 			return true;
 	}
 	return false;
 }
 
-/* The search has included the corrected words, but its full matches may all be of the typed ones. */
+/* The search has included the corrected words, but its full matches may all be of the typed ones.
+ */
 static bool finds_correction(const struct search *search, const struct catalog_found *found)
 {
 	struct catalog_query query = *search->query;
@@ -592,7 +624,7 @@ static bool finds_correction(const struct search *search, const struct catalog_f
 	return catalog_index_search(search->txn, &query, &hit, &count, &total) == 0 && total > 0;
 }
 
-/* Add a spelling correction that has a full match, unless the typed words have translations.  others
+/* Add a spelling correction that has a full match, unless the typed words have translations. others
  * is NULL if the search did not translate. */
 static void add_suggestion(const struct search *search, const struct catalog_found *found,
 			   const struct node_translations *others, struct catalog_value **fields)
@@ -766,7 +798,8 @@ int node_search_answer(const struct node_control_options *options,
 	if (with_copies && strcmp(copies, "yes") != 0)
 		return node_error_set(ret_error, -EINVAL, "copies: \"%.40s\" is not one of yes, no",
 				      copies);
-	return answer(options, request, with_copies && options->scope == NULL, ret_answer, ret_error);
+	return answer(options, request, with_copies && options->scope == NULL, ret_answer,
+		      ret_error);
 }
 
 int node_search_suggest(const struct node_control_options *options,

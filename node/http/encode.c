@@ -129,6 +129,9 @@ int node_http_encode_body(enum node_http_encode_coding coding, struct catalog_bu
 	bool is_done = false;
 	int r = encoder_open(coding, &encoder);
 
+	if (r == 0 &&
+	    encoder.zstd != NULL) /* a page is small, so speed matters more; cannot fail */
+		(void)ZSTD_CCtx_setParameter(encoder.zstd, ZSTD_c_compressionLevel, 1);
 	while (r == 0 && !is_done) {
 		size_t len = 0;
 

@@ -222,8 +222,10 @@ void node_http_reply_tag(struct node_http_reply *reply, const void *bytes, size_
 	unsigned char hash[16];
 	char hex[2 * sizeof hash + 1];
 
-	(void)crypto_generichash(hash, sizeof hash, bytes, len, version, sizeof version); /* valid sizes */
-	(void)snprintf(reply->etag, sizeof reply->etag, "\"%s\"", sodium_bin2hex(hex, sizeof hex, hash, sizeof hash)); /* it fits */
+	(void)crypto_generichash(hash, sizeof hash, bytes, len, version,
+				 sizeof version); /* valid sizes */
+	(void)snprintf(reply->etag, sizeof reply->etag, "\"%s\"",
+		       sodium_bin2hex(hex, sizeof hex, hash, sizeof hash)); /* it fits */
 }
 
 /* --- streams ------------------------------------------------------------------------------ */

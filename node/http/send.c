@@ -33,10 +33,14 @@ const char *node_http_send_header(struct MHD_Connection *connection, const char 
 	return MHD_lookup_connection_value(connection, MHD_HEADER_KIND, name);
 }
 
-void node_http_send_base(struct MHD_Connection *connection, const char *public_url, char *ret_base, size_t room)
+void node_http_send_base(struct MHD_Connection *connection, const char *public_url, char *ret_base,
+			 size_t room)
 {
 	const char *host = node_http_send_header(connection, "Host");
-	int n = public_url != NULL && public_url[0] != '\0' ? snprintf(ret_base, room, "%s", public_url) : host != NULL && host[0] != '\0' ? snprintf(ret_base, room, "http://%s", host) : -1;
+	int n = public_url != NULL && public_url[0] != '\0'
+			? snprintf(ret_base, room, "%s", public_url)
+		: host != NULL && host[0] != '\0' ? snprintf(ret_base, room, "http://%s", host)
+						  : -1;
 
 	if (n < 0 || (size_t)n >= room)
 		ret_base[0] = '\0'; /* links are then relative */
@@ -90,7 +94,8 @@ static void add_links(const struct node_http_send *send, struct MHD_Response *re
 	if (reply->links.len > 0)
 		add(response, MHD_HTTP_HEADER_LINK, (const char *)reply->links.bytes);
 	if (reply->status == 451) { /* RFC 7725 */
-		(void)snprintf(text, sizeof text, "<%s/hidden>; rel=\"blocked-by\"", send->scope != NULL ? send->scope->outside : send->prefix);
+		(void)snprintf(text, sizeof text, "<%s/hidden>; rel=\"blocked-by\"",
+			       send->scope != NULL ? send->scope->outside : send->prefix);
 		add(response, MHD_HTTP_HEADER_LINK, text);
 	}
 }
@@ -221,8 +226,7 @@ int node_http_send_make_error(const struct node_http_send *send, struct MHD_Conn
 					      .speaks = form == NODE_HTTP_REQUEST_HTML};
 	if (form != NODE_HTTP_REQUEST_HTML || (send->scope != NULL && send->scope->member == NULL))
 		return node_http_reply_error(ret_reply, status, error);
-	return send->routes->write_error_page(send,
-					      languages, status, error, &ret_reply->body);
+	return send->routes->write_error_page(send, languages, status, error, &ret_reply->body);
 }
 
 enum MHD_Result node_http_send_error(const struct node_http_send *send,

@@ -14,7 +14,7 @@ struct node_http_send {
 	const struct catalog_charter *charter;
 	const struct node_branding *branding; /* NULL: none */
 	const char *prefix;                   /* node/http/prefix.h; "": none */
-	const struct node_http_scope *scope; /* NULL: the whole catalogue */
+	const struct node_http_scope *scope;  /* NULL: the whole catalogue */
 	bool hides_referrer;
 	bool is_public; /* pages from anywhere may read us */
 	char policy[NODE_HTTP_ROUTE_POLICY_BYTES];
@@ -31,7 +31,8 @@ const char *node_http_send_header(struct MHD_Connection *connection, const char 
 
 /* Write the base URL by which the client reaches this server, or "" if it is unknown, because
  * HTTP/1.0 needs no Host header. */
-void node_http_send_base(struct MHD_Connection *connection, const char *public_url, char *ret_base, size_t room);
+void node_http_send_base(struct MHD_Connection *connection, const char *public_url, char *ret_base,
+			 size_t room);
 
 /* Whether the client has what reply tags, or has it from after it was modified. */
 bool node_http_send_has(struct MHD_Connection *connection, const struct node_http_reply *reply);

@@ -126,7 +126,7 @@ def test_a_filter_finds_as_many_as_it_says() -> None:
         for page in pages(f"{QUERY}&limit=30{options}"):
             for name, code in ("Kenya", "KE"), ("Uganda", "UG"):
                 said = re.findall(rf"{name}</bdi>\s*<small>(\d+)", page)
-                assert said == [str(count(get(f"{QUERY}&place={code}")))], (options, name, said)
+                assert (said or ["0"]) == [str(count(get(f"{QUERY}&place={code}")))], (options, name, said)
 
 
 def test_the_export_has_the_full_matches() -> None:

@@ -52,6 +52,8 @@ def listings(member: str) -> None:
         listing(f"dengue-{year}", f"{year}年登革熱病例", "zh-Hant")
     for month in ("2020-01", "2020-02", "2021-01"):
         listing(f"tide-{month}", f"Tides {month}")
+    listing("tenants", "Tenants", keyword={"en": ["desk", "Desk comfort"]}, description={"en": "Sensors from Japan."})
+    listing("fund", "Unemployment fund")
     listing("quake-en", "Earthquake")
     listing("quake-de", "Erdbeben", "de")
     listing("crash-ending", "Fahrradunfall", "de")
@@ -96,6 +98,23 @@ def all_rows(target: str) -> list[str]:
 
 def test_another_place_or_publisher_is_not_another_year() -> None:
     assert rows(get("/?q=copra")).keys() == {"a/copra-to", "a/copra-ws", "a/copra-mill"}
+
+
+def test_a_row_names_what_really_matched() -> None:
+    assert "Keyword: Desk comfort" in text(rows(get("/?q=desk+comfort"))["a/tenants"])
+    assert "Keyword" not in rows(get("/?q=sensors"))["a/tenants"]
+    said = reason(rows(get("/?q=失业率&lang=zh"))["a/fund"])
+    assert "unemployment" in said and "失业率" not in said, said
+
+
+def test_a_mentioned_country_is_not_a_covered_one() -> None:
+    assert "None lists Japan as its place" in text(get("/?q=sensors+Japan"))
+    assert "None " not in text(get("/?q=tolls+Peru")) + text(get("/?q=cranes+Bonn"))
+
+
+def test_the_export_starts_with_the_full_matches() -> None:
+    marks = [line.rsplit(",", 1)[1].strip('"') for line in get("/search.csv?q=earthquake+districts").splitlines()[1:]]
+    assert marks == ["false", "true", "true"], marks
 
 
 def test_a_series_is_one_row_on_all_pages() -> None:

@@ -93,7 +93,8 @@ node=$(sed -n 's/^Publish your own file: .* --dir //p' "$work/out")
 
 # The hosted member has published with its kept key, and repeating --more changes nothing.
 "$top_builddir/fedcat" status --wait-equal 3 --timeout 60 --dir "$node" >/dev/null
-curl -fsS --max-time 30 -o "$work/page" "$(sed -n 's/^   its page, which tells readers so: //p' "$work/out")"
+about=$(sed -n 's/^   its page, which tells readers so: //p' "$work/out")
+curl -fsS --max-time 30 "$about" "${about%/about}" >"$work/page"
 grep -q 'id="custody"' "$work/page" && grep -q fish-landings "$work/page" || fail "no member with a kept key"
 url=$(sed -n 's/^   its editor: //p' "$work/out")
 "$demo" --more | grep -F "$url" >/dev/null || fail "a second --more replaces the invitation"

@@ -175,7 +175,8 @@ def test_counted_or_similar(node: Node) -> None:
                   ("near", {"title": {"en": "Einwohner jobless"}})])
     node.settle()
     query = {"q": "population unemployment", "translate": "no"}
-    assert {hit["id"] for hit in node.semantic(**query)["hits"] if "semantic" in hit} == {"counted", "near"}
+    hits = {hit["id"]: hit for hit in node.semantic(**query)["hits"]}
+    assert [name for name, hit in hits.items() if "semantic" in hit] == ["near"] and hits["counted"]["partial_match"]
     page = node.get("/", **query)
     assert {"id": "counted", "semantic": False} in page_hits(page)[:10] and "may be unrelated: 1." in page
     assert [hit["id"] for hit in page_hits(page) if hit["semantic"]] == ["near"]

@@ -378,7 +378,8 @@ static int take_origin(struct catalog_reader_sink *sink, int r, char *id,
 static const struct catalog_problem without_id = {
 	.path = "/identifier",
 	.found = "nothing",
-	.expected = "an identifier, landing page, distribution or title from which to derive an id"};
+	.expected =
+		"an identifier, landing page, distribution or title from which to derive an id"};
 
 static int put(struct catalog_reader_sink *sink, const struct catalog_reader_place *place,
 	       const char *identifier, const struct catalog_reader_build *build)

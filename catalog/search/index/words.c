@@ -516,7 +516,8 @@ static int add_sector(struct catalog_index_words *words, const struct catalog_va
 
 	if (r != 0 || evidence == 0)
 		return r;
-	(void)snprintf(value, sizeof value, CATALOG_INDEX_DERIVE_EVIDENCE, evidence, (int)strlen(sector), sector); /* it fits */
+	(void)snprintf(value, sizeof value, CATALOG_INDEX_DERIVE_EVIDENCE, evidence,
+		       (int)strlen(sector), sector); /* it fits */
 	return each_value(words, CATALOG_INDEX_FACET_THEME_URL, value, strlen(value));
 }
 

@@ -31,10 +31,11 @@ static int explain_leaf(const struct catalog_index_plan *plan,
 	const struct catalog_index_term *meant =
 		leaf->meant > 0 ? &plan->terms[leaf->first + leaf->meant] : &none;
 	int r = catalog_buffer_print(buffer, "%s %.3f (%s\"%.*s\"", plus, (double)gives,
-				     leaf->title				     ? "whole title "
-				     : leaf->kind != CATALOG_INDEX_LEAF_VALUE ? "" : leaf->facet == CATALOG_INDEX_FACET_FORMAT ? "format " : "sector ",
-				     (int)typed.len,
-				     (const char *)typed.bytes);
+				     leaf->title                                 ? "whole title "
+				     : leaf->kind != CATALOG_INDEX_LEAF_VALUE    ? ""
+				     : leaf->facet == CATALOG_INDEX_FACET_FORMAT ? "format "
+										 : "sector ",
+				     (int)typed.len, (const char *)typed.bytes);
 
 	if (r == 0 && meant->len > 0)
 		r = catalog_buffer_print(buffer, ", corrected to \"%.*s\"", (int)meant->len,

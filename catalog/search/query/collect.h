@@ -14,7 +14,12 @@
 /* Whether full matches precede partial ones, whatever the order and their scores. */
 static inline bool catalog_index_collect_has_divider(const struct catalog_index_search *search)
 {
-	return search->is_one_list && (search->relaxed || search->plan->concepts.count > 0);
+	const struct catalog_query *query = search->query;
+	bool is_export = query->for_reader && !query->continues && !search->flat &&
+			 query->least <= 0 && query->sort == CATALOG_QUERY_RELEVANCE;
+
+	return (search->is_one_list || is_export) &&
+	       (search->relaxed || search->plan->concepts.count > 0);
 }
 
 /* Collect the newest matches of an unscored window that begins at slot start. */

@@ -148,6 +148,7 @@ struct catalog_hit {
 struct catalog_understood {
 	bool is_place;
 	bool is_met;       /* by a full or partial match */
+	bool by_metadata;  /* and not only by words in its text */
 	size_t start, len; /* bytes of the query's text */
 	char code[48];     /* of a place (catalog/search/mention/place.h) */
 	char name[128];    /* in English */

@@ -134,9 +134,15 @@ static void add_found(struct catalog_index_search *search, const uint64_t *bits,
 	for (size_t i = 0; i < WINDOW_WORDS; i++)
 		both[i] &= ~grades->translated[i];
 	search->as_typed += catalog_index_bits_count(both);
-	for (size_t k = 0; k < search->found->understood_count; k++)
-		for (size_t i = 0; i < WINDOW_WORDS && !search->found->understood[k].is_met; i++)
-			search->found->understood[k].is_met = (bits[i] & grades->met[k][i]) != 0;
+	for (size_t k = 0; k < search->found->understood_count; k++) {
+		struct catalog_understood *item = &search->found->understood[k];
+
+		for (size_t i = 0; i < WINDOW_WORDS && !item->by_metadata; i++)
+			if ((bits[i] & grades->met[k][i]) != 0) {
+				item->is_met = true;
+				item->by_metadata = grades->by_metadata[k];
+			}
+	}
 }
 
 /* Count and rank what matches in a window, and count its facets. */
@@ -397,7 +403,8 @@ static bool gathers(const struct catalog_index_search *search)
 	const struct catalog_query *query = search->query;
 
 	return query->gather && query->title == 0 &&
-	       (query->for_page || (query->sort == CATALOG_QUERY_RELEVANCE && query->text[0] != '\0' && !is_flat(search)));
+	       (query->for_page || (query->sort == CATALOG_QUERY_RELEVANCE &&
+				    query->text[0] != '\0' && !is_flat(search)));
 }
 
 /* Rank the matches after the cursor, without the titles of earlier pages. */
@@ -459,7 +466,9 @@ static int find(struct catalog_index_search *search, const char **ret_why)
 		search->prefers_latest = catalog_index_results_prefers_latest(search);
 		search->best.spare = 0;
 		search->best.titles = calloc(search->best.room, sizeof *search->best.titles);
-		r = search->best.titles == NULL ? -ENOMEM : is_flat(search) ? catalog_index_mix_open(search) : 0;
+		r = search->best.titles == NULL ? -ENOMEM
+		    : is_flat(search)           ? catalog_index_mix_open(search)
+						: 0;
 	}
 	if (r == 0)
 		r = rank(search);
@@ -529,10 +538,13 @@ static int open_search(struct catalog_index_search *search, bool is_semantic)
 		return -ENOMEM;
 	search->plan = &search->question->plan;
 	/* A cursor continues the kind of list that it came from. */
-	search->is_one_list = (query->for_page || (query->for_reader && query->continues && query->sort == CATALOG_QUERY_RELEVANCE)) && query->lenient && query->least <= 0 &&
+	search->is_one_list = (query->for_page || (query->for_reader && query->continues &&
+						   query->sort == CATALOG_QUERY_RELEVANCE)) &&
+			      query->lenient && query->least <= 0 &&
 			      query->partial == CATALOG_QUERY_PARTIAL_BY_ORDER &&
 			      (search->from == NULL || search->from->is_one_list);
-	search->question->raises_translations = search->is_one_list || (query->for_reader && !query->continues);
+	search->question->raises_translations =
+		search->is_one_list || (query->for_reader && !query->continues);
 	return 0;
 }
 

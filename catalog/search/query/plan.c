@@ -273,7 +273,8 @@ static int take_filters(struct catalog_index_plan_builder *maker, const struct c
 		catalog_index_plan_builder_append(maker, first, last, node);
 	}
 	if (query->scope != NULL) {
-		r = take_value(maker, CATALOG_INDEX_FACET_MEMBER, query->scope, strlen(query->scope), &node);
+		r = take_value(maker, CATALOG_INDEX_FACET_MEMBER, query->scope,
+			       strlen(query->scope), &node);
 		if (r != 0)
 			return r;
 		catalog_index_plan_builder_append(maker, first, last, node);

@@ -280,6 +280,7 @@ static int score_concept(struct catalog_index_scorer *scorer, size_t nth, const 
 	pass->met = memset(scorer->grades.met[nth], 0, sizeof bits);
 	pass->indirect = memset(scorer->grades.indirect[nth], 0, sizeof bits);
 	memset(pass->own, 0, sizeof pass->own);
+	scorer->grades.by_metadata[nth] = false;
 	for (size_t i = 0; i < concepts->way_count; i++) {
 		const struct catalog_index_way *way = &concepts->ways[i];
 		int r;
@@ -297,6 +298,8 @@ static int score_concept(struct catalog_index_scorer *scorer, size_t nth, const 
 			catalog_index_bits_remove(pass->indirect, bits);
 		else if (!catalog_index_bits_are_none(bits))
 			take_way(scorer, pass, way, bits);
+		if (way->kind > CATALOG_INDEX_WAY_TEXT && !catalog_index_bits_are_none(bits))
+			scorer->grades.by_metadata[nth] = true;
 	}
 	catalog_index_bits_and(scorer->grades.full, pass->met);
 	return add_concept(scorer, pass);

@@ -24,6 +24,7 @@ struct catalog_index_grades {
 	uint64_t met[CATALOG_INDEX_CONCEPTS_MAX][CATALOG_INDEX_LIST_WINDOW_WORDS];
 	/* Met only by a translation or synonym, or by a country that is only the member's. */
 	uint64_t indirect[CATALOG_INDEX_CONCEPTS_MAX][CATALOG_INDEX_LIST_WINDOW_WORDS];
+	bool by_metadata[CATALOG_INDEX_CONCEPTS_MAX]; /* some slot meets a place outside its text */
 };
 
 struct catalog_index_scorer {

@@ -122,7 +122,7 @@ static int choose(struct choice *choice, float weight)
 
 		if (!is_wanted(choice, item->language))
 			continue;
-		*meant = (struct catalog_words_meant){.is_built_in = true};
+		*meant = (struct catalog_words_meant){.is_built_in = true, .is_loose = weight < 1};
 		r = catalog_words_terms_find(choice->senses, item, choice->stems, false, meant,
 					     &meant->found);
 		if (r != 0)

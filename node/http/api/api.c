@@ -100,17 +100,18 @@ static const char *lang_of(const struct node_http_request *from, const char *lan
 }
 
 /* The page shows what a search can be narrowed down by, and few listings when there is none. */
-static int shape_page(const struct node_http_search *search, bool is_site, struct catalog_value *request,
-		      struct node_error *error)
+static int shape_page(const struct node_http_search *search, bool is_site,
+		      struct catalog_value *request, struct node_error *error)
 {
 	const char *facets = is_site ? NODE_HTTP_API_SITE_FACETS : NODE_HTTP_API_MAIN_FACETS;
-	bool is_home = !is_site &&
-		!node_http_search_asks(search) && node_http_search_get(search, "sort") == NULL;
+	bool is_home = !is_site && !node_http_search_asks(search) &&
+		       node_http_search_get(search, "sort") == NULL;
 	int r = node_http_search_get(search, "facets") == NULL
 			? put_text(request, "facets", is_home ? "industry" : facets)
 			: 0;
 
-	if (r == 0 && is_site && node_http_search_get(search, "q") == NULL && node_http_search_get(search, "sort") == NULL)
+	if (r == 0 && is_site && node_http_search_get(search, "q") == NULL &&
+	    node_http_search_get(search, "sort") == NULL)
 		r = put_text(request, "sort", "modified");
 	if (r == 0) /* the page labels only the few values that it shows */
 		r = catalog_value_set(request, "skip_labels", catalog_value_new_bool(true));
@@ -182,7 +183,8 @@ int node_http_api_ask_search(struct node_session *session, const struct node_htt
 	    catalog_value_set(request, "limit", catalog_value_new_int(NODE_SEARCH_HITS_MAX)) != 0)
 		r = node_error_set(ret_error, -ENOMEM, "out of memory");
 	if (r == 0 && question == NODE_HTTP_API_PAGE)
-		r = shape_page(&search, node_control_options(session)->scope != NULL, request, ret_error);
+		r = shape_page(&search, node_control_options(session)->scope != NULL, request,
+			       ret_error);
 	if (r == 0 && question == NODE_HTTP_API_PAGE)
 		return ask_page(session, request, ret_answer, ret_error);
 	if (r == 0)

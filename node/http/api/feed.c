@@ -101,7 +101,9 @@ static void write_link(struct node_html *out, const struct node_feed *feed, cons
 	node_html_raw(out, type);
 	node_html_raw(out, "\" href=\"");
 	if (target[0] == '/')
-		node_html_text(out, feed->member != NULL && strcmp(rel, "related") == 0 ? feed->node_base : feed->base);
+		node_html_text(out, feed->member != NULL && strcmp(rel, "related") == 0
+					    ? feed->node_base
+					    : feed->base);
 	node_html_text(out, target);
 	node_html_raw(out, "\"/>\n");
 }

@@ -9,7 +9,7 @@
 #include "node/branding/branding.h"
 #include "node/http/page/form.h"
 #include "node/http/page/join.h"
-#include "node/http/page/site/brand.h"
+#include "node/http/page/brand.h"
 #include "node/http/page/template.h"
 #include "node/http/percent.h"
 

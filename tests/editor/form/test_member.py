@@ -107,7 +107,7 @@ def check_editor(site: Site) -> None:
     assert "no changes" in page.submit("Publish").text
     typed = {"contact": "nobody", "new-tag": "fr", "new-description": "Takwimu\r\nrasmi"}
     page = page.submit("Publish", typed)
-    assert page.status == 422 and len(page.all("p.error")) == 2, page
+    assert page.status == 422 and sum("hidden" not in error.attrs for error in page.all("p.error")) == 2, page
     assert typed.items() <= page.form("/member").fields.items()
     assert details(site) == before and entries(site) == count
 

@@ -159,6 +159,8 @@ static void check_seen(const struct catalog_value *schema, const char *where)
 		"/api/v1/members/members/*/details/other_title", /* see test_register_list.py */
 		"/api/v1/members/members/*/details/place", /* see test_default_place.py */
 		"/api/v1/members/members/*/details/city",
+		"/api/v1/members/members/*/details/colour", /* see test_member_site.py */
+		"/api/v1/members/members/*/details/site",
 		"/api/v1/search/hits/*/semantic",
 		"/api/v1/listings/{member}/{id}/history/versions/*/invalid",
 		"/api/v1/search/partial", "/api/v1/search/index_missing",

@@ -122,7 +122,8 @@ static void test_pages_are_well_formed(void **state)
 {
 	/* What must not be there, whatever others wrote. */
 	static const char *const none[] = {
-		"//b[not(ancestor::section) and not(ancestor::ul) and not(ancestor::p | parent::h2)]",
+		"//b[not(ancestor::section) and not(ancestor::ul) and not(ancestor::p | "
+		"parent::h2 | parent::small[@class = 'reason'])]",
 		"//*[@id = preceding::*/@id]",
 		"//img | //iframe | //object | //embed | //base | //meta[@http-equiv]",
 		"//*[@onclick or @onload or @onerror or @style]",
@@ -351,9 +352,11 @@ static void test_the_origin_of_a_harvested_listing_is_not_the_member(void **stat
 	assert_null(strstr(f.body, "\"KE\"")); /* its box is in Germany */
 	expect_on_page("/?q=prison", "//span[@class = 'by']/span/bdi[. = 'law.example']");
 	expect_on_page("/", "//p[@class = 'by meta']/span/bdi[. = 'law.example']");
-	expect_on_page("/listing/nbs/box", "//section[@class = 'like']//small/bdi[2][. = 'law.example']");
 	expect_on_page("/listing/nbs/box",
-		       "//div[dt = 'Coordinates']/dd/span[contains(., 'South')][contains(., '53.25')]");
+		       "//section[@class = 'like']//small/bdi[2][. = 'law.example']");
+	expect_on_page(
+		"/listing/nbs/box",
+		"//div[dt = 'Coordinates']/dd/span[contains(., 'South')][contains(., '53.25')]");
 	expect_on_page("/listing/nbs/ref", "//div[dt = 'Place'][contains(., 'places.example/7')]");
 	expect_on_page("/listing/nbs/ref", "//div[dt = 'Coordinates'][contains(., '3.75')]");
 }

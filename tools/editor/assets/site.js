@@ -47,7 +47,7 @@ document.querySelectorAll("#data-site").forEach((section) => {
 		const text = texts.find((one) => one.lang === document.documentElement.lang) ?? texts[0];
 		if (digits) picker.value = `#${digits}`;
 		style.setProperty("--chosen", digits ? `#${digits}` : "");
-		style.setProperty("--band", digits ? legible(digits) : "");
+		style.setProperty("--band", digits ? `color-mix(in srgb, ${legible(digits)} 70%, #1a2328)` : "");
 		style.setProperty("--on-band", digits ? "#fff" : "");
 		if (logo.value) part("img").src = PNG + logo.value;
 		part("img").hidden = !logo.value;

@@ -12,7 +12,7 @@
 #include "catalog/base/values.h"
 #include "node/answer/display.h"
 #include "node/home/mail.h"
-#include "node/http/page/dataset/report.h"
+#include "node/http/page/mailto.h"
 #include "node/http/page/names.h"
 #include "tools/command/call.h"
 #include "tools/command/operate/tree.h"
@@ -452,7 +452,7 @@ void editor_rows_describe(const struct editor_rows *rows, const struct editor_ro
 	node_names_add_monogram(view, row->name, row->title);
 	node_names_add(&request->page, view, "country", "country", row->country);
 	node_view_text(view, "contact", contact);
-	node_report_add_mailto(view, contact);
+	node_mailto_add(view, contact);
 	node_view_text(view, "filter", editor_row_stage_names[row->stage]);
 	node_view_text(view, "application", row->application);
 	node_view_copy(view, row->member, "standing");

@@ -17,10 +17,10 @@
 #include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
 #include "catalog/search/index/derive.h"
+#include "node/http/page/mailto.h"
 #include "node/http/page/map.h"
 #include "node/http/page/names.h"
 #include "node/http/page/order.h"
-#include "node/http/page/dataset/report.h"
 
 #define TERMS_MAX    40 /* keywords, themes: of each */
 #define CONTACTS_MAX 5
@@ -150,7 +150,7 @@ void node_facts_add_contacts(struct node_view *view, const struct catalog_value 
 		if (strncasecmp(email, "mailto:", 7) == 0)
 			email += 7;
 		node_view_text(view, "email", email);
-		node_report_add_mailto(view, email);
+		node_mailto_add(view, email);
 		if (url[0] != '\0')
 			node_page_link(view, "site", url, url);
 	}
@@ -170,7 +170,7 @@ static void add_contact(const struct facts *facts)
 			     NULL);
 	node_view_copy(view, NULL, "name phone site");
 	node_view_text(view, "email", room);
-	node_report_add_mailto(view, room);
+	node_mailto_add(view, room);
 }
 
 /* --- when --------------------------------------------------------------------------------- */

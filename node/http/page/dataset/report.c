@@ -3,46 +3,17 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/base/url.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
 #include "catalog/format/contact.h"
 #include "catalog/ledger/log/details.h"
 #include "catalog/model/address.h"
 #include "node/answer/powers.h"
+#include "node/http/page/mailto.h"
 
 /* Mail programs cut long URLs, and each byte can take three characters. */
 #define TITLE_BYTES_MAX 150
 #define ELLIPSIS        "\xe2\x80\xa6"
-
-/* Append text with everything percent-encoded except unreserved characters. */
-static int encode(struct catalog_buffer *url, const char *text)
-{
-	int r = catalog_buffer_reserve(url, 3 * strlen(text) + 1);
-
-	if (r == 0)
-		url->len += catalog_url_segment(text, (char *)url->bytes + url->len);
-	return r;
-}
-
-/* Append "mailto:" and an address, in which only the last "@" is not encoded. */
-static int begin_url(struct catalog_buffer *url, const char *address)
-{
-	const char *at = strrchr(address, '@');
-	int r = catalog_buffer_print(url, "mailto:");
-
-	for (const char *c = address; *c != '\0' && r == 0; c++)
-		r = c == at ? catalog_buffer_append(url, c, 1)
-			    : encode(url, (const char[]){*c, '\0'});
-	return r;
-}
-
-void node_report_add_mailto(struct node_view *parent, const char *address)
-{
-	struct catalog_buffer url = {0};
-
-	node_page_take(parent, "mailto", &url, begin_url(&url, address));
-}
 
 /* Copy the start of a title as one line, because it becomes part of a header. */
 static void shorten(const char *title, char ret_line[TITLE_BYTES_MAX + sizeof ELLIPSIS])
@@ -94,20 +65,20 @@ static void add_mail(struct node_view *report, const char *key, const char *addr
 	}
 	view = node_view_map(report, key);
 	node_view_text(view, "address", address);
-	node_report_add_mailto(node_view_map(view, "blank"), address);
-	r = begin_url(&url, address);
+	node_mailto_add(node_view_map(view, "blank"), address);
+	r = node_mailto_begin(&url, address);
 	if (r == 0)
 		r = catalog_buffer_print(&url, "?subject=");
 	if (r == 0)
-		r = encode(&url, subject);
+		r = node_mailto_encode(&url, subject);
 	if (r == 0)
-		r = encode(&url, ": ");
+		r = node_mailto_encode(&url, ": ");
 	if (r == 0)
-		r = encode(&url, title);
+		r = node_mailto_encode(&url, title);
 	if (r == 0)
 		r = catalog_buffer_print(&url, "&body=");
 	if (r == 0)
-		r = encode(&url, (const char *)body->bytes);
+		r = node_mailto_encode(&url, (const char *)body->bytes);
 	node_page_take(view, "mailto", &url, r);
 }
 

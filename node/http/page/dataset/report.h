@@ -1,5 +1,4 @@
-/* node/http/page/dataset/report.h - "Request access" and "Report a problem" on a listing's page,
- * and safe mailto URLs. */
+/* node/http/page/dataset/report.h - "Request access" and "Report a problem" on a listing's page. */
 #ifndef NODE_HTTP_PAGE_DATASET_REPORT_H
 #define NODE_HTTP_PAGE_DATASET_REPORT_H
 
@@ -12,8 +11,5 @@ void node_report_add(struct node_page *page, const struct node_listing_answers *
 /* Likewise for access.html and contact-action.html. */
 void node_report_add_request(struct node_page *page, const struct node_listing_answers *answers,
 			     const char *title);
-
-/* Add "mailto", a URL (RFC 6068) for any text as an address.  The text cannot add a header. */
-void node_report_add_mailto(struct node_view *parent, const char *address);
 
 #endif

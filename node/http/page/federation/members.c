@@ -14,11 +14,11 @@
 #include "catalog/model/listing.h"
 #include "node/answer/trust.h"
 #include "node/http/page/dataset/facts.h"
+#include "node/http/page/mailto.h"
 #include "node/http/page/map.h"
 #include "node/http/page/member_search.h"
 #include "node/http/page/names.h"
 #include "node/http/page/order.h"
-#include "node/http/page/dataset/report.h"
 #include "node/http/page/trust.h"
 
 #define LETTERS 26
@@ -162,7 +162,7 @@ static void add_details(struct node_page *page, const struct catalog_value *deta
 	struct node_view *paragraphs = node_view_list(view, "paragraphs");
 
 	node_view_copy(view, details, "contact homepage url");
-	node_report_add_mailto(view, contact);
+	node_mailto_add(view, contact);
 	node_page_lang(view, tag);
 	while (text != NULL && *text != '\0') {
 		size_t len = strcspn(text, "\n");

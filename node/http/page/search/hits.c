@@ -285,6 +285,10 @@ static void add_reason(struct node_page *page, struct node_view *view,
 		reason = "translation";
 		language = "";
 	}
+	if (catalog_value_get(hit, "keyword") != NULL && catalog_value_get(hit, "column") == NULL) {
+		words = catalog_value_get_text(hit, "keyword");
+		reason = "keyword";
+	}
 	if (words[0] == '\0')
 		reason = "";
 	if (catalog_value_get_bool(hit, "semantic"))

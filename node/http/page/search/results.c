@@ -105,6 +105,14 @@ static void suggest_languages(struct node_page *page, struct node_session *sessi
 
 /* The places and periods that were recognised in a query. */
 
+static bool is_country(const struct catalog_value *item)
+{
+	const struct catalog_place *place =
+		catalog_place_find(catalog_value_get_text(item, "code"));
+
+	return place != NULL && catalog_place_kind(place) == CATALOG_PLACE_COUNTRY;
+}
+
 /* A country has the same name as on the other pages, which the operator may have chosen. */
 static void add_place(struct node_page *page, struct node_view *view,
 		      const struct catalog_value *item)
@@ -152,6 +160,7 @@ static void add_understood(struct node_page *page, const struct catalog_value *f
 	bool is_literal = strcmp(node_page_parameter(page, "literal"), "yes") == 0;
 	const struct node_http_search_change other = {"literal", is_literal ? NULL : "yes"};
 	struct node_view *view, *list, *uncovered = node_view_list(page->view, "uncovered");
+	struct node_view *mentioned = node_view_list(page->view, "mentioned");
 
 	if (is_literal && node_page_is_given(page, "q"))
 		node_page_target(page, page->view, "recognise_url", "/", &other, 1);
@@ -168,9 +177,13 @@ static void add_understood(struct node_page *page, const struct catalog_value *f
 			continue;
 		}
 		add_place(page, node_view_map(list, NULL), item);
-		if (!catalog_value_get_bool(item, "met") &&
-		    !catalog_value_get_bool(found, "partial"))
+		if (catalog_value_get_bool(item, "by_metadata") ||
+		    catalog_value_get_bool(found, "partial"))
+			continue;
+		if (!catalog_value_get_bool(item, "met"))
 			add_place(page, node_view_map(uncovered, NULL), item);
+		else if (is_country(item)) /* a smaller place is always found by its name */
+			add_place(page, node_view_map(mentioned, NULL), item);
 	}
 }
 

@@ -6,8 +6,8 @@
 
 #include "node/branding/branding.h"
 #include "node/http/page/assets/embedded.h"
-#include "node/http/page/dataset/report.h"
-#include "node/http/page/site/brand.h"
+#include "node/http/page/brand.h"
+#include "node/http/page/mailto.h"
 #include "node/http/page/site/pages.h"
 
 int node_site_asset(struct node_http_context *context, struct node_http_reply *reply,
@@ -119,7 +119,7 @@ int node_site_developers(struct node_http_context *context, struct node_http_rep
 		       context->base[0] != '\0' ? context->base : context->prefix);
 	node_view_text(page.view, "contact", context->contact);
 	if (context->contact != NULL && context->contact[0] != '\0')
-		node_report_add_mailto(page.view, context->contact);
+		node_mailto_add(page.view, context->contact);
 	node_view_flag(page.view, "has_index", catalog_store_later(context->store) != 0);
 	node_page_render(&page, "developers",
 			 node_words_text(page.words, NODE_WORDS("API for developers")));

@@ -457,10 +457,14 @@ static void rotate_twice(struct pair *pair)
 	uint64_t cut_off;
 
 	for (int i = 0; i < 2; i++) {
-		assert_int_equal(catalog_rotation_begin(pair->stores[0], pair->charter, PAIR_SELF, &key, &cut_off), 0);
+		assert_int_equal(catalog_rotation_begin(pair->stores[0], pair->charter, PAIR_SELF,
+							&key, &cut_off),
+				 0);
 		pair_publish(pair, 0, BATCH, i == 0 ? "between" : "carried", TIME_S);
 	}
-	assert_int_equal(catalog_beyond_keep(pair->stores[0], PAIR_SELF, cut_off, &lost, CATALOG_BEYOND_BYTES_MAX), 0);
+	assert_int_equal(catalog_beyond_keep(pair->stores[0], PAIR_SELF, cut_off, &lost,
+					     CATALOG_BEYOND_BYTES_MAX),
+			 0);
 }
 
 static void test_a_copy_reaches_the_earliest_cut_off_of_its_key(void **state)

@@ -1,4 +1,4 @@
-#include "node/http/page/site/brand.h"
+#include "node/http/page/brand.h"
 
 #include <errno.h>
 #include <stdlib.h>
@@ -14,7 +14,7 @@
 #include "node/answer/answer.h"
 #include "node/answer/display.h"
 #include "node/branding/branding.h"
-#include "node/http/page/dataset/report.h"
+#include "node/http/page/mailto.h"
 #include "node/http/page/names.h"
 #include "node/http/page/trust.h"
 #include "node/http/scope.h"
@@ -107,7 +107,7 @@ static void add_details(struct node_page *page, const struct catalog_value *deta
 	const char *host = strstr(catalog_value_get_text(details, "homepage"), "://");
 
 	node_view_copy(view, details, "contact homepage other_title");
-	node_report_add_mailto(view, catalog_value_get_text(details, "contact"));
+	node_mailto_add(view, catalog_value_get_text(details, "contact"));
 	if (host != NULL)
 		node_view_text_n(view, "host", host + 3, strcspn(host + 3, "/?#"));
 	if (page->reader.scope->member->standing == CATALOG_STANDING_EXPELLED)
@@ -178,7 +178,7 @@ void node_brand_add(struct node_page *page)
 			page->lang != NULL ? "?lang=" : "",
 			page->lang != NULL ? page->words->tag : "");
 	if (contact[0] != '\0')
-		node_report_add_mailto(node_view_map(view, "complaints"), contact);
+		node_mailto_add(node_view_map(view, "complaints"), contact);
 	if (page->reader.store == NULL)
 		return;
 	r = catalog_store_begin(page->reader.store, &txn);

@@ -1,10 +1,10 @@
-/* node/http/page/site/brand.h - the logo, colour and introduction of a member's site.
+/* node/http/page/brand.h - the logo, colour and introduction of a member's site.
  *
  * A hidden or expelled member has no logo or colour.  The charter's title always stands beside the
  * logo, because a member could sign another institution's.
  */
-#ifndef NODE_HTTP_PAGE_SITE_BRAND_H
-#define NODE_HTTP_PAGE_SITE_BRAND_H
+#ifndef NODE_HTTP_PAGE_BRAND_H
+#define NODE_HTTP_PAGE_BRAND_H
 
 #include "node/http/page/page.h"
 #include "node/http/route.h"
