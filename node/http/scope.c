@@ -124,17 +124,3 @@ int node_http_scope_narrow(const struct node_http_scope *scope, struct node_http
 	request->parameter_count = kept;
 	return 0;
 }
-
-const char *node_http_scope_prefix(const struct node_http_scope *scope, const char *path)
-{
-	size_t len = strcspn(path, "\"?#");
-
-	for (size_t i = 0; i < scope->routes->read_count; i++) {
-		const char *template = scope->routes->reads[i].path;
-		size_t fixed = strcspn(template, "{");
-
-		if (strncmp(path, template, fixed) == 0 && (len == fixed || template[fixed] == '{'))
-			return scope->prefix;
-	}
-	return scope->outside;
-}

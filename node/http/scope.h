@@ -12,6 +12,8 @@
 #ifndef NODE_HTTP_SCOPE_H
 #define NODE_HTTP_SCOPE_H
 
+#include <string.h>
+
 #include "node/home/config.h"
 #include "node/http/route.h"
 
@@ -52,7 +54,20 @@ int node_http_scope_narrow(const struct node_http_scope *scope, struct node_http
 			   struct node_error *ret_error);
 
 /* The text that precedes a local link.  path may end early, where a placeholder's value starts, or
- * continue after a quotation mark. */
-const char *node_http_scope_prefix(const struct node_http_scope *scope, const char *path);
+ * continue after a quotation mark.  It is inline, so that templates need no HTTP server. */
+static inline const char *node_http_scope_prefix(const struct node_http_scope *scope,
+						 const char *path)
+{
+	size_t len = strcspn(path, "\"?#");
+
+	for (size_t i = 0; i < scope->routes->read_count; i++) {
+		const char *template = scope->routes->reads[i].path;
+		size_t fixed = strcspn(template, "{");
+
+		if (strncmp(path, template, fixed) == 0 && (len == fixed || template[fixed] == '{'))
+			return scope->prefix;
+	}
+	return scope->outside;
+}
 
 #endif
