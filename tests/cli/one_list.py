@@ -106,7 +106,8 @@ def test_paging_shows_each_row_once_and_full_matches_first() -> None:
 def test_the_api_has_the_order_of_the_page() -> None:
     for options in "", "&like=all", "&place=UG", "&translate=no":
         hits = json.loads(get(f"/api/v1/search{QUERY[1:]}&limit=100{options}"))["hits"]
-        assert [hit["id"] for hit in hits] == [name for name in rows(get(f"{QUERY}&limit=100{options}")) if name != DIVIDER]
+        assert [hit["id"] for hit in hits] == [name for name in rows(get(f"{QUERY}&limit=100{options}"))
+                                               if name != DIVIDER]
         assert all(hit["partial_match"] == (LISTINGS[hit["id"]].words < 2) for hit in hits), options
         assert all(hit["place"] == [LISTINGS[hit["id"]].country] for hit in hits), options
 

@@ -201,7 +201,8 @@ def test_a_place_offers_the_unplaced_datasets_of_its_members() -> None:
 def test_a_row_names_its_origin() -> None:
     found = {name: text(row) for name, row in rows(get("/?q=cranes")).items()}
     assert found["a/cranes"].endswith("Harbour Office · Stadt Bonn Place: Bonn, Germany Period: 1990–2001 Format: CSV")
-    assert "Cranes with their lifting loads." in found["a/cranes"] and re.search("Updated.*Mar.*2026", get("/?q=cranes"))
+    assert "Cranes with their lifting loads." in found["a/cranes"]
+    assert re.search("Updated.*Mar.*2026", get("/?q=cranes"))
     assert found["a/cranes-own"].endswith("HHarbour Office Place: United States Period: From 2010"), found
     assert found["a/cranes-vague"].endswith("HHarbour Office"), found
     assert list(rows(get("/?publisher=Stadt%20Bonn"))) == ["a/cranes"]

@@ -184,6 +184,22 @@ check_old_urls https://third.localhost/data "https://data.localhost https://seco
 	caddy run --config /etc/caddy/Caddyfile
 expect 0 fedcat setup --url https://data.localhost
 
+# One line gives a member's site its own domain.
+echo 'member-sites = moh=site.localhost' >>/var/lib/fedcat/config
+expect 0 fedcat setup
+caddy run --config /etc/caddy/Caddyfile >proxy.log 2>&1 &
+proxy=$!
+fedcatd 2>node.log &
+node=$!
+eventually answers 404 https://site.localhost/about
+eventually fedcat member set --site https://site.localhost
+eventually answers 200 https://site.localhost/about
+answers 404 https://site.localhost/members || fail "the member's domain serves the catalogue"
+kill $proxy $node
+wait $proxy $node
+sed -i '/^member-sites/d' /var/lib/fedcat/config
+expect 0 fedcat setup
+
 # On a new server, a restored node gets the same proxy.
 cp /etc/caddy/fedcat.caddy good
 expect 0 fedcat backup backup

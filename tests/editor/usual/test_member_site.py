@@ -24,9 +24,11 @@ SITE, DOMAIN, MARKER, PUBLISH = "/members/ferries", "data.ferries.example", "zor
 URL = "https://example.org/sales/2026"
 # No value contains the marker, because responses repeat their request.
 PLACEHOLDERS = {"member": ["ferries", "host"], "id": ["sales", "gone"], "name": ["style.css", "host_sales"]}
-WIDENING = ["member=host", "member=ferries&member=host", "q=sales", "q=sales+OR+member:host", "q=member:ferries+OR+sales",
+WIDENING = ["member=host", "member=ferries&member=host", "q=sales", "q=sales+OR+member:host",
+            "q=member:ferries+OR+sales",
             "q=NOT+member:ferries", "q=zorb*", "q=zorblaty", "q=sales+zorblaty", "q=sales+OR+zorblaty",
-            "q=sales+-zorblaty", "q=sales&explain=1&like=all", "facets=all", "facets=member,publisher,keyword&member=ferries",
+            "q=sales+-zorblaty", "q=sales&explain=1&like=all", "facets=all",
+            "facets=member,publisher,keyword&member=ferries",
             "q=sales+by+month+in+Peru&sort=entry", "place=KE", "since=2000-01-01", "embed=1", "q=" + URL]
 OPEN = {"/", "/about", "/help", "/logo", "/search.csv", "/search.bib", "/feed.atom", "/feed.json",
         "/api/v1/usage/report", "/listing/{member}/{id}",
@@ -62,6 +64,9 @@ def test_settings(host: Server, ferries: Company) -> None:
     page = save(ferries, png(384, 96), colour=" 17468F", site="Data.Ferries.example/",
                 **{"new-description": "We sail <b>daily</b>.\nSince 1950."})
     assert f'<iframe src="https://host.invalid{SITE}?embed=1"' in page.all("#snippet")[0].text, page
+    details = json.loads(portal(host).get("/api/v1/members").body)["members"]
+    assert [(one["details"]["colour"], one["details"]["site"]) for one in details if one["name"] == "ferries"] == [
+        ("#17468f", f"https://{DOMAIN}")]
     assert "no changes" in page.submit(PUBLISH).text and "colour, description, logo, site" in ferries.get("/audit").text
     page = get(host, "")
     assert "We sail <b>daily</b>." in page.text and "1950" not in page.text and "1950" in get(host, "/about").text

@@ -92,7 +92,8 @@ def test_an_account_without_permission_finds_no_requester(host: Server, ferries:
     ferries.get("/colleagues", {"name": "sales"}).submit("Change the role", {"approver-requests": None})
     assert "(2 of 4)" in ferries.get("/inbox").all("#readers")[0].text
     assert form.submit("Send the reply", {"message": "?"}).status == form.submit("Delete").status == 403
-    for route in re.findall(r"(?m)^GET\s+(\S+)", subprocess.check_output([BUILD / "fedcat-editor", "--routes"], text=True)):
+    for route in re.findall(r"(?m)^GET\s+(\S+)",
+                            subprocess.check_output([BUILD / "fedcat-editor", "--routes"], text=True)):
         page = sales.get(ferries.base + re.sub(r"{\w+}", request[-16:], route), {"id": "sales", "q": "anjir"})
         assert not re.search(b'(?i)wanjiru|=1\\+1|href="[^"]*/inbox"', page.body), page
         assert page.status == 403 or not route.startswith("/inbox"), page

@@ -53,8 +53,8 @@ def _frame_row(hit: Hit, site: str) -> list[Any]:
 
     # A trailing space tells the node that a suffix such as ".bib" belongs to the id.
     url = f"{site}/listing/{hit.member}/{quote(hit.id, safe='')}" + ("%20" if AMBIGUOUS_ID.search(hit.id) else "")
-    return [*(getattr(hit, key) for key in HIT_FIELDS), plain(lookup(hit.data, "", "publisher")), joined("formats"), url,
-            joined("place"), plain(lookup(hit.data, "", "locality")), hit.partial_match]
+    return [*(getattr(hit, key) for key in HIT_FIELDS), plain(lookup(hit.data, "", "publisher")), joined("formats"),
+            url, joined("place"), plain(lookup(hit.data, "", "locality")), hit.partial_match]
 
 
 class Results(list[Hit]):
@@ -69,7 +69,8 @@ class Results(list[Hit]):
         return table("Search results", [f"Shown: {len(self):,}. Full matches: {self.total:,}."],
                      ["", "Dataset", "Title", "Licence", "Modified"],
                      ([i, f"{hit.member}/{hit.id}",
-                       hit.title + (" (similar in meaning)" if hit.semantic else " (partial match)" * hit.partial_match),
+                       hit.title
+                       + (" (similar in meaning)" if hit.semantic else " (partial match)" * hit.partial_match),
                        hit.licence, hit.modified[:10]]
                       for i, hit in enumerate(self)))
 
