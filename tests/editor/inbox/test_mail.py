@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import datetime
+import fcntl
 import functools
 import http.server
 import json
@@ -191,7 +192,7 @@ def test_requests() -> None:
     status.browser.get(link).submit("Send", {"answer": "Thanks"})
     server.take(ANN)
     ann.get(path).submit("No reply needed")
-    [account] = (one for one in (site.dir / "editor/accounts").glob("*.json") if ANN in one.read_text())
+    [account] = (one for one in (site.dir / "editor/accounts").iterdir() if ANN in one.read_text())
     allowed = account.read_text()
     account.write_text(allowed.replace('"requests": true', '"requests": false'))
     assert "Again" in status.browser.get(link).submit("Send", {"answer": "Again"}).text
@@ -232,6 +233,26 @@ def test_outage() -> None:
     assert link in server.take("late@example.org")[1]
     check_nothing_else()
     wait_for(lambda: not (site.dir / "editor/mail/error").exists(), "the error to be cleared")
+
+
+def test_an_invitation_waits_for_its_account() -> None:
+    """The editor queues an invitation while it holds the lock, before it writes the account."""
+    accounts, queue = site.dir / "editor/accounts", site.dir / "editor/mail"
+    site.stop_editor()
+    before = {*accounts.iterdir(), *queue.glob("[0-9]*")}
+    link = site.invite("early@example.org")
+    account, message = sorted({*accounts.iterdir(), *queue.glob("[0-9]*")} - before)
+    for path in account, message:
+        path.rename(site.work / path.name)
+    site.start_editor()
+    lock = os.open(accounts, os.O_RDONLY)
+    fcntl.flock(lock, fcntl.LOCK_EX)
+    (site.work / message.name).rename(message)
+    wait_for(lambda: pathlib.Path("/proc/locks").read_text().count(f":{accounts.stat().st_ino} ") > 1
+             or not message.exists(), "the sender to find the message")
+    (site.work / account.name).rename(account)
+    os.close(lock)
+    assert link.rpartition("/")[2] in server.take("early@example.org")[1]
 
 
 def test_new_urls() -> None:

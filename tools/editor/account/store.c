@@ -349,6 +349,14 @@ int editor_store_read_by_token(const char *dir, const char *token,
 	return read_file(dir, file, ret_account);
 }
 
+void editor_store_await_change(const char *dir)
+{
+	int fd = lock(dir, false);
+
+	if (fd >= 0)
+		close(fd);
+}
+
 int editor_store_find_invitation(const char *dir, const char *token, int64_t now_s,
 				 struct editor_account *ret_account)
 {

@@ -108,6 +108,9 @@ int editor_store_read(const char *dir, const char *name, struct editor_account *
 int editor_store_each(const char *dir, int (*visit)(const struct editor_account *, void *),
 		      void *context, size_t *ret_damaged);
 
+/* Wait until any change that is under way has been written or abandoned. */
+void editor_store_await_change(const char *dir);
+
 /* Read, change and write an account under the lock.  Nothing is written unless change returns 0.
  * With may_create, a missing or damaged account starts empty.  Returns change's result, -EINVAL for
  * an invalid name, -E2BIG if there are too many accounts, or as editor_store_read(). */

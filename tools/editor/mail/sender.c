@@ -69,8 +69,10 @@ static bool is_obsolete(const struct pass *pass, const struct catalog_value *mes
 	if (r == 0 && id[0] != '\0')
 		r = editor_inbox_get(editor->dir, id, &request);
 	snprintf(token, sizeof token, "%s", slash != NULL ? slash + 1 : "");
-	if (r == 0 && slash != NULL && is_invitation(message))
+	if (r == 0 && slash != NULL && is_invitation(message)) {
+		editor_store_await_change(editor->dir); /* the message can precede its account */
 		r = editor_store_find_invitation(editor->dir, token, pass->now_s, &account);
+	}
 	editor_inbox_close(&request);
 	return r == -ENOENT;
 }
