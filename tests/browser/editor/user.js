@@ -77,7 +77,7 @@ class User {
 
 	/** Submit the form that has this field. @param {string} field */
 	async submit(field) {
-		await this.follow(`form:has(${field}) button`);
+		await this.follow(`form:has(${field}) button:not([type=button])`);
 	}
 
 	/** @param {string} selector @param {string} directory @returns {Promise<string>} the path of the saved file */
