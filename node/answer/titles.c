@@ -1,5 +1,6 @@
 #include "node/answer/titles.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <pthread.h>
 #include <sodium.h>
@@ -20,8 +21,8 @@ static struct node_titles tables[NODE_TITLES_TABLES_MAX];
 
 /* Who has each table.  The mutex guards this array and the counter. */
 static struct lease {
-	uint32_t log;
 	uint64_t last_use; /* 0: never */
+	uint32_t log;
 	bool is_taken;
 } leases[NODE_TITLES_TABLES_MAX];
 static uint64_t use_count;
@@ -37,7 +38,7 @@ static void clear(struct node_titles *titles)
 	}
 	free(titles->items);
 	free(titles->slots);
-	*titles = (struct node_titles){0};
+	memset(titles, 0, sizeof *titles);
 }
 
 static uint32_t *slot_of(const struct node_titles *titles, const char *id)
@@ -93,6 +94,7 @@ static int store(struct node_titles *titles, uint64_t index, const struct catalo
 	memcpy(block, entry->id, id_len);
 	if (title.len > 0)
 		memcpy(block + id_len, title.bytes, title.len);
+	assert(titles->items != NULL);
 	slot = slot_of(titles, entry->id);
 	if (*slot == 0) {
 		*slot = (uint32_t)++titles->count;
@@ -193,7 +195,7 @@ struct node_titles *node_titles_take(uint32_t log)
 	while ((lease = find_lease(log)) == NULL)
 		pthread_cond_wait(&returned, &mutex);
 	is_other = lease->log != log;
-	*lease = (struct lease){log, ++use_count, true};
+	*lease = (struct lease){++use_count, log, true};
 	pthread_mutex_unlock(&mutex);
 	if (is_other)
 		clear(&tables[lease - leases]);
