@@ -53,7 +53,7 @@ run(Scene, "moving", async (scene) => {
 		async "a member without an inbox announces it with one button"() {
 			await user.page.goto(`${editor}/member`);
 			await user.find("#inbox").fill("");
-			await user.press("form:has(#inbox) button");
+			await user.press("form:has(#inbox) .primary");
 			await user.press("#inbox-warning button");
 			await user.find("#inbox[value^=http]").waitFor();
 			assert.equal((await alpha.member("ngo")).details.inbox, firstInbox);

@@ -402,7 +402,7 @@ const steps = {
 		await user.select("#interval", "30");
 		await user.select("#place", "TZ");
 		await user.type("#city", "Arusha");
-		await user.press("form:has(#contact) button");
+		await user.press("form:has(#contact) .primary");
 		await scene.see(user, "details", "#nodes");
 		assert(Buffer.from((await scene.state()).details.entry, "base64").includes(unknown));
 		await scene.expectGrowth(before, 2);
