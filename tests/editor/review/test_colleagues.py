@@ -156,7 +156,8 @@ def test_approval() -> None:
     path = propose(ann, "invite", "dee", email="dee@example.org")
     assert site.url + path in server.take("bob@example.org")[1] and "dee" not in roles()
     card = bob.get("/").click("account change").all("form.card")[0].text
-    assert "User name dee Role Approver Email address dee@example.org" in card and "by ann" in card, card
+    assert "User name dee Role Approver Can read requests Yes Email address dee@example.org" in card, card
+    assert "by ann" in card, card
     assert decide(ann, path).status == decide(site.sign_in("eve", "editor"), path).status == 403
     other = propose(ann, "invite", "dee", email="other@example.org", role="admin")
     restart(two_people=True, mail=True)
