@@ -6,5 +6,7 @@ if [ "${TEST_CASES:-}" = short ]; then
 		[[ /$1 != */"$test" ]] || export "${variable?}"
 	done <"${srcdir:?}/tests/short.txt"
 fi
+# The tests import Debian's Python packages, which another Python, such as pyenv's, does not have.
+[ "$(command -v python3)" -ef /usr/bin/python3 ] || PATH=/usr/bin:$PATH
 TIMEFORMAT=$'\ntest time: %1R elapsed, %1U user, %1S system'
 time "$@"
