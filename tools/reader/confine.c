@@ -208,9 +208,11 @@ static int allow_arguments(scmp_filter_ctx filter)
 	return r;
 }
 
+/* ENOSYS makes glibc fall back to an older call, such as from clone3(), whose flags a filter cannot
+ * read, to clone(). */
 static int restrict_calls(void)
 {
-	scmp_filter_ctx filter = seccomp_init(SCMP_ACT_ERRNO(EPERM));
+	scmp_filter_ctx filter = seccomp_init(SCMP_ACT_ERRNO(ENOSYS));
 	int r = filter == NULL ? -ENOMEM : seccomp_attr_set(filter, SCMP_FLTATR_API_SYSRAWRC, 1);
 
 	if (r == 0)
@@ -219,8 +221,6 @@ static int restrict_calls(void)
 		r = allow_calls(filter, sanitizer_calls);
 	if (r == 0)
 		r = allow_arguments(filter);
-	if (r == 0) /* a filter cannot read its flags; glibc then uses clone() */
-		r = seccomp_rule_add(filter, SCMP_ACT_ERRNO(ENOSYS), SCMP_SYS(clone3), 0);
 	if (r == 0)
 		r = seccomp_load(filter);
 	seccomp_release(filter);

@@ -100,9 +100,9 @@ static int remove_key(const char *dir)
 static void test_no_file_can_be_changed(void **state)
 {
 	write_file(*state, "member.key", "not a real key");
-	expect_refused(create_file, *state, EPERM);
-	expect_refused(truncate_key, *state, EPERM);
-	expect_refused(remove_key, *state, EPERM);
+	expect_refused(create_file, *state, ENOSYS);
+	expect_refused(truncate_key, *state, ENOSYS);
+	expect_refused(remove_key, *state, ENOSYS);
 }
 
 static int run_program(const char *dir)
@@ -117,7 +117,7 @@ static int run_program(const char *dir)
 static void test_no_program_can_be_started(void **state)
 {
 	write_file(*state, "program", "#!/bin/sh\nexit 0\n");
-	expect_refused(run_program, *state, EPERM);
+	expect_refused(run_program, *state, ENOSYS);
 }
 
 static struct sockaddr_un address_in(const char *dir)
@@ -149,8 +149,8 @@ static void test_no_socket_can_be_opened(void **state)
 
 	assert_int_equal(bind(listener, (struct sockaddr *)&address, sizeof address), 0);
 	assert_int_equal(listen(listener, 2), 0);
-	expect_refused(connect_socket, *state, EPERM);
-	expect_refused(make_internet_socket, *state, EPERM);
+	expect_refused(connect_socket, *state, ENOSYS);
+	expect_refused(make_internet_socket, *state, ENOSYS);
 	assert_int_equal(close(listener), 0);
 }
 
