@@ -198,6 +198,10 @@ static int open_control(struct node_daemon *daemon, struct node_error *ret_error
 			r = node_usage_counter_new(options.dir, options.store, options.charter,
 						   options.log, &daemon->usage);
 	}
+	if (r == -EAGAIN) /* the counter's thread is the first */
+		return node_error_set(ret_error, r,
+				      "cannot start a thread; raise the limits on processes and "
+				      "memory, or upgrade a Docker that is older than 20.10.10");
 	return r == 0 ? 0 : node_error_set(ret_error, r, "cannot start: %s", node_error_words(r));
 }
 
