@@ -18,7 +18,6 @@
 #include "catalog/ledger/log/signed.h"
 #include "node/answer/details.h"
 #include "node/answer/own_log.h"
-#include "node/answer/requests.h"
 #include "node/home/datadir.h"
 #include "node/home/jsonfile.h"
 #include "node/hosting/authorization.h"
@@ -102,11 +101,6 @@ bool node_via_is_hosted(const char *dir)
 
 	return node_datadir_path(dir, NODE_DATADIR_HOST, path, NULL) == 0 &&
 	       access(path, F_OK) == 0;
-}
-
-bool node_via_is_request(const struct catalog_value *request)
-{
-	return node_requests_find(request)->handler == NODE_REQUESTS_ON_VIA;
 }
 
 int node_via_answer(const struct node_control_options *options, struct node_via *via,

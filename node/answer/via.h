@@ -33,11 +33,8 @@ struct node_via {
 /* Whether the directory publishes through a host. */
 bool node_via_is_hosted(const char *dir);
 
-/* Whether a request is one of the above. */
-bool node_via_is_request(const struct catalog_value *request);
-
-/* Answer it.  via is options->via.  The caller owns *ret_answer.  Returns 0, -EINVAL, -ENOKEY,
- * -ENOMEM, -ENOSPC, -EIO. */
+/* Answer one of the above.  via is options->via.  The caller owns *ret_answer.  Returns 0, -EINVAL,
+ * -ENOKEY, -ENOMEM, -ENOSPC, -EIO. */
 int node_via_answer(const struct node_control_options *options, struct node_via *via,
 		    const struct catalog_value *request, struct catalog_value **ret_answer,
 		    struct node_error *ret_error);

@@ -19,6 +19,7 @@
 #include "catalog/upkeep/index_renames.h"
 #include "catalog/upkeep/index_rebuild.h"
 #include "gossip/confirm.h"
+#include "node/answer/requests.h"
 #include "node/decision/file.h"
 #include "node/home/age.h"
 #include "node/home/config.h"
@@ -416,7 +417,7 @@ int node_standalone_ask(struct node_standalone *alone, const struct catalog_valu
 			struct catalog_value **ret_answer, struct node_error *ret_error)
 {
 	assert(node_standalone_may(alone, request));
-	if (node_via_is_request(request))
+	if (node_requests_find(request)->handler == NODE_REQUESTS_ON_VIA)
 		return node_via_answer(&alone->options, &alone->via, request, ret_answer,
 				       ret_error);
 	return node_control_handle(alone->session, request, ret_answer, ret_error);
