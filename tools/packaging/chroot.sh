@@ -5,6 +5,7 @@
 #   root         the directory of the system
 #   environment  an array of NAME=VALUE for scripts that run in it
 #   mounts       optional; an array with three items for each directory: the source, its path in the system, and ro or rw
+#   launcher     optional; an array with a command that starts these scripts, such as tools/packaging/emulate
 
 # Print the address of the machine's apt mirror with this label, or nothing.
 apt_mirror() { # Debian|Debian-Security
@@ -30,7 +31,7 @@ enter_system() { # ROOT [SOURCE TARGET ro|rw]... -- COMMAND...
 # Run a script in the system's /src.  Its mounts and processes end with its namespaces.
 inside() { # SCRIPT [ARGUMENT]...
 	# shellcheck disable=SC2016,SC2154
-	unshare --mount --propagation private --pid --fork --kill-child \
+	"${launcher[@]}" unshare --mount --propagation private --pid --fork --kill-child \
 		bash -ec "$(declare -f enter_system)"'; enter_system "$@"' bash "$root" "${mounts[@]}" -- \
 		env -i PATH=/usr/lib/ccache:/usr/sbin:/usr/bin HOME=/root LANG=C.UTF-8 DEBIAN_FRONTEND=noninteractive \
 		${http_proxy:+"http_proxy=$http_proxy"} CCACHE_DIR=/root/.cache/ccache "${environment[@]}" \
@@ -50,21 +51,25 @@ step() { # NAME COMMAND...
 	fail "failed; see $root/$1.log"
 }
 
-bootstrap() { # SUITE MIRROR
-	unshare --mount --propagation private debootstrap --variant=minbase "$1" "$root" "$2"
+bootstrap() { # SUITE MIRROR [FOREIGN-ARCHITECTURE]
+	unshare --mount --propagation private debootstrap --variant=minbase ${3:+--foreign "--arch=$3"} "$1" "$root" "$2"
+	if [ -n "${3:-}" ]; then
+		mkdir "$root/src"
+		inside 'container=lxc /debootstrap/debootstrap --second-stage' # a user namespace cannot create devices
+	fi
 	cp /etc/hosts "$root/etc/hosts"
 	echo "$1" >"$root/suite"
 }
 
 # Create the system, unless an earlier run has, and empty its /src.
-open_system() { # SUITE
+open_system() { # SUITE [FOREIGN-ARCHITECTURE]
 	local mirror
 	if [ ! -e "$root/suite" ]; then
 		mkdir -p "$root"
 		[ -z "$(ls -A "$root")" ] || fail "$root is not a complete system from an earlier run; remove it"
 		mirror=$(apt_mirror Debian)
 		[ -n "$mirror" ] || fail "apt knows no Debian mirror; run apt-get update"
-		step system bootstrap "$1" "$mirror"
+		step system bootstrap "$1" "$mirror" "${2:-}"
 	fi
 	[ "$(cat "$root/suite")" = "$1" ] || fail "$root contains another release"
 	printf '#!/bin/sh\nexit 101\n' >"$root/usr/sbin/policy-rc.d" # start no services
