@@ -35,7 +35,7 @@ include $(srcdir)/catalog/reader/profile/local.mk
 include $(srcdir)/catalog/reader/rdf/local.mk
 include $(srcdir)/catalog/reader/table/local.mk
 include $(srcdir)/catalog/reader/table/cell/local.mk
-include $(srcdir)/catalog/reader/table/header/local.mk
+include $(srcdir)/catalog/reader/header/local.mk
 include $(srcdir)/catalog/reader/workbook/local.mk
 include $(srcdir)/catalog/reader/xml/local.mk
 include $(srcdir)/catalog/search/index/local.mk

@@ -70,10 +70,10 @@ libnode_a_SOURCES = \
 	%D%/source/evidence.c %D%/source/evidence.h \
 	%D%/source/description.c %D%/source/description.h \
 	%D%/source/layout.c %D%/source/layout.h \
-	%D%/source/layout_apply.c \
+	%D%/source/plan/layout_apply.c \
 	%D%/source/layout_codec.c \
-	%D%/source/layout_plan.c %D%/source/plan.h %D%/source/plan_state.h \
-	%D%/source/plan_answers.c %D%/source/layout_changes.c %D%/source/plan_columns.c \
+	%D%/source/plan/layout_plan.c %D%/source/plan/plan.h %D%/source/plan/plan_state.h \
+	%D%/source/plan/plan_answers.c %D%/source/plan/layout_changes.c %D%/source/plan/plan_columns.c \
 	%D%/source/duties.c %D%/source/duties.h %D%/source/grouped.c %D%/source/grouped.h \
 	%D%/source/match.c %D%/source/match.h \
 	%D%/source/pairing.c %D%/source/pairing.h \
@@ -85,7 +85,7 @@ libnode_a_SOURCES = \
 	%D%/source/publication.c %D%/source/publication.h \
 	%D%/source/question.c %D%/source/question.h \
 	%D%/source/question_record.c %D%/source/question_record.h \
-	%D%/source/renamed.c %D%/source/renamed.h \
+	%D%/source/plan/renamed.c %D%/source/plan/renamed.h \
 	%D%/source/restore.c %D%/source/restore.h \
 	%D%/source/index.c %D%/source/index.h \
 	%D%/source/migrate.c %D%/source/migrate.h \
@@ -303,9 +303,9 @@ libnode_a_SOURCES = \
 	%D%/memo.c %D%/memo.h \
 	%D%/missing.c %D%/missing.h \
 	%D%/source/row.c %D%/source/row.h \
-	%D%/source/recognise.c %D%/source/recognise.h \
-	%D%/source/survey.c %D%/source/survey.h \
-	%D%/source/shape.c %D%/source/shape.h \
+	%D%/source/plan/recognise.c %D%/source/plan/recognise.h \
+	%D%/source/plan/survey.c %D%/source/plan/survey.h \
+	%D%/source/plan/shape.c %D%/source/plan/shape.h \
 	%D%/source/source.c %D%/source/source.h %D%/source/decide.c \
 	%D%/source/store.c %D%/source/store.h \
 	%D%/decision/file.c %D%/decision/file.h \

@@ -13,7 +13,7 @@
 #include "catalog/reader/core/format.h"
 #include "catalog/reader/json/records.h"
 #include "catalog/reader/json/unfold.h"
-#include "catalog/reader/table/header/property.h"
+#include "catalog/reader/header/property.h"
 #include "catalog/reader/table/describe.h"
 #include "catalog/reader/table/table.h"
 #include "catalog/reader/workbook/sheet.h"

@@ -8,7 +8,7 @@
 #include "catalog/base/json.h"
 #include "catalog/base/trim.h"
 #include "catalog/base/wordlist.h"
-#include "catalog/reader/table/header/names.h"
+#include "catalog/reader/header/names.h"
 #include "catalog/format/text/markdown.h"
 #include "catalog/base/value.h"
 

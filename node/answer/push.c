@@ -13,7 +13,7 @@
 #include "catalog/base/value_get.h"
 #include "node/answer/body.h"
 #include "node/home/columns.h"
-#include "node/source/recognise.h"
+#include "node/source/plan/recognise.h"
 #include "node/source/source.h"
 #include "node/reader/input_counts.h"
 #include "node/source/layout.h"

@@ -44,7 +44,7 @@ int node_push_put(const struct node_push *push, const char *id, const struct cat
 /* Publish the listings in a body (node/answer/body.h).  The response is {new, changed, unchanged,
  * rejected, rejections: [{record: text|null, id: text|null, path, found, expected}], checkpoint:
  * {size, root}|null}.  This and the response above also have the held, conflicting and loosened
- * listings of publish-end.  The file of a source gives -EPERM (source/recognise.h), an unknown
+ * listings of publish-end.  The file of a source gives -EPERM (source/plan/recognise.h), an unknown
  * source -ENOENT, and one outside the prefix -EACCES.
  * Returns 0, -EBADMSG if they cannot be read to their end (earlier ones are published), -ENOEXEC if
  * fedcat-reader is needed and cannot run, -ESHUTDOWN, or as node_control_handle(). */

@@ -3,7 +3,7 @@
  *
  * settings  {name, [title], [prefix], [salt], [kind: "config"],
  *            [layout: {[sheet], [encoding], [date_order], [language], [open], [holds: [heading]],
- *                      [sheets], [known_sheets], [heading_row], [group] (node/source/shape.h),
+ *                      [sheets], [known_sheets], [heading_row], [group] (node/source/plan/shape.h),
  *                      [grouped: as is_grouped in catalog/reader/core/types.h],
  *                      [headings: {heading: its spelling in the file}],
  *                      [columns: {heading: text}], [visibility: {column, [public], [private]}]}],

@@ -23,7 +23,7 @@
 #include "node/answer/own_log.h"
 #include "node/home/config_file.h"
 #include "node/hosting/list.h"
-#include "node/source/shape.h"
+#include "node/source/plan/shape.h"
 
 #define SOURCES_MAX        200
 #define HOSTED_SOURCES_MAX 20

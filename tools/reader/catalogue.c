@@ -9,7 +9,7 @@
 #include "catalog/reader/core/files.h"
 #include "catalog/reader/json/json.h"
 #include "catalog/reader/reader.h"
-#include "catalog/reader/table/header/property.h"
+#include "catalog/reader/header/property.h"
 #include "catalog/reader/table/table.h"
 #include "node/reader/facts.h"
 #include "node/reader/read.h"

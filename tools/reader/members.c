@@ -8,7 +8,7 @@
 #include "catalog/reader/core/source.h"
 #include "catalog/reader/table/columns.h"
 #include "catalog/reader/table/csv.h"
-#include "catalog/reader/table/header/names.h"
+#include "catalog/reader/header/names.h"
 #include "tools/reader/channel.h"
 
 #define HEADER_ROWS_MAX 20

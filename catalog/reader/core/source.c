@@ -12,7 +12,7 @@
 
 #include "catalog/format/spool/input.h"
 #include "catalog/reader/core/preamble.h"
-#include "catalog/reader/table/header/names.h"
+#include "catalog/reader/header/names.h"
 #include "catalog/base/utf8.h"
 
 /* A byte gives a unit of UTF-16, in few encodings two, and a unit at most three bytes of UTF-8. */

@@ -129,7 +129,7 @@ struct catalog_reader_options {
 	 * distinct datasets if their schemas or publishers differ. */
 	enum catalog_reader_row_kind rows;
 	const char *const *maps; /* "COLUMN=property" for tables, with the property names of
-				    catalog/reader/table/header/property.h; "none" omits a column */
+				    catalog/reader/header/property.h; "none" omits a column */
 	size_t map_count;
 	/* The records are for a named source.  A table need not look like a catalogue.  Records
 	 * without an identifier are distinct unless they are equal, and their ids may repeat. */

@@ -10,7 +10,7 @@
 #include "catalog/base/utf8.h"
 #include "catalog/reader/profile/type.h"
 #include "catalog/reader/table/cell/placeholder.h"
-#include "catalog/reader/table/header/names.h"
+#include "catalog/reader/header/names.h"
 
 #define TEXT_BYTES       CATALOG_READER_SAMPLE_CELL_BYTES
 #define TITLES_MAX       30

@@ -6,7 +6,7 @@
 
 #include "catalog/base/wordlist.h"
 #include "catalog/reader/table/columns.h"
-#include "catalog/reader/table/header/names.h"
+#include "catalog/reader/header/names.h"
 #include "catalog/format/text/literature.h"
 
 extern const struct catalog_wordlist catalog_list_cells_totals,

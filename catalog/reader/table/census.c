@@ -5,7 +5,7 @@
 
 #include "catalog/base/hash.h"
 #include "catalog/reader/core/excerpt.h"
-#include "catalog/reader/table/header/names.h"
+#include "catalog/reader/header/names.h"
 #include "catalog/reader/table/words.h"
 #include "catalog/vocabulary/licence.h"
 

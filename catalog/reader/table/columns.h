@@ -9,7 +9,7 @@
 
 #include "catalog/base/date.h"
 #include "catalog/reader/core/types.h"
-#include "catalog/reader/table/header/property.h"
+#include "catalog/reader/header/property.h"
 #include "catalog/reader/table/release.h"
 #include "catalog/reader/table/rows.h"
 

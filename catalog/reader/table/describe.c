@@ -13,7 +13,7 @@
 #include "catalog/reader/table/evidence.h"
 #include "catalog/reader/table/fields.h"
 #include "catalog/reader/table/guess.h"
-#include "catalog/reader/table/header/names.h"
+#include "catalog/reader/header/names.h"
 #include "catalog/reader/table/heading.h"
 #include "catalog/reader/table/meanings.h"
 #include "catalog/reader/table/order.h"

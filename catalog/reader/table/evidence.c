@@ -5,7 +5,7 @@
 
 #include "catalog/base/quote.h"
 #include "catalog/reader/table/guess.h"
-#include "catalog/reader/table/header/names.h"
+#include "catalog/reader/header/names.h"
 #include "catalog/reader/table/put.h"
 #include "catalog/reader/table/words.h"
 

@@ -6,7 +6,7 @@
 #include "catalog/base/wordlist.h"
 #include "catalog/reader/table/cell/links.h"
 #include "catalog/reader/table/evidence.h"
-#include "catalog/reader/table/header/names.h"
+#include "catalog/reader/header/names.h"
 #include "catalog/reader/table/put.h"
 #include "catalog/reader/table/resources.h"
 #include "catalog/reader/table/words.h"

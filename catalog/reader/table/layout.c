@@ -12,7 +12,7 @@
 #include "catalog/reader/core/sink.h"
 #include "catalog/reader/core/target.h"
 #include "catalog/reader/table/guess.h"
-#include "catalog/reader/table/header/unit.h"
+#include "catalog/reader/header/unit.h"
 #include "catalog/reader/table/meanings.h"
 #include "catalog/reader/table/reading.h"
 

@@ -4,7 +4,7 @@
 
 #include "catalog/reader/core/sink.h"
 #include "catalog/base/wordlist.h"
-#include "catalog/reader/table/header/names.h"
+#include "catalog/reader/header/names.h"
 
 extern const struct catalog_wordlist catalog_list_headings_listopad_november_letters,
 	catalog_list_headings_listopad_november, catalog_list_headings_listopad_october_letters,

@@ -11,7 +11,7 @@
 #include "catalog/reader/core/fact.h"
 #include "catalog/reader/core/meaning.h"
 #include "catalog/reader/core/target.h"
-#include "catalog/reader/table/header/names.h"
+#include "catalog/reader/header/names.h"
 #include "catalog/vocabulary/access.h"
 #include "catalog/vocabulary/terms.h"
 

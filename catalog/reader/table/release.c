@@ -10,8 +10,8 @@
 
 #include "catalog/base/count.h"
 #include "catalog/base/wordlist.h"
-#include "catalog/reader/table/header/names.h"
-#include "catalog/reader/table/header/phrase.h"
+#include "catalog/reader/header/names.h"
+#include "catalog/reader/header/phrase.h"
 #include "catalog/reader/table/words.h"
 
 extern const struct catalog_wordlist catalog_list_release_ask_publish,

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "catalog/base/wordlist.h"
-#include "catalog/reader/table/header/names.h"
+#include "catalog/reader/header/names.h"
 
 extern const struct catalog_wordlist catalog_list_headings_package_prefixes,
 	catalog_list_resource_columns;

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "catalog/reader/table/header/unit.h"
+#include "catalog/reader/header/unit.h"
 
 #define UNIT_BYTES_MAX 22
 

@@ -6,7 +6,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
-#include "catalog/reader/table/header/names.h"
+#include "catalog/reader/header/names.h"
 #include "catalog/vocabulary/placeholder.h"
 #include "catalog/vocabulary/terms.h"
 

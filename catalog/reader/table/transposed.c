@@ -8,7 +8,7 @@
 #include "catalog/base/wordlist.h"
 #include "catalog/reader/core/format.h"
 #include "catalog/reader/table/columns.h"
-#include "catalog/reader/table/header/names.h"
+#include "catalog/reader/header/names.h"
 
 extern const struct catalog_wordlist catalog_list_cells_dictionary_types,
 	catalog_list_cells_dictionary_names, catalog_list_cells_form_names,

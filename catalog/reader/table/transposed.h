@@ -9,7 +9,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "catalog/reader/table/header/property.h"
+#include "catalog/reader/header/property.h"
 #include "catalog/reader/table/rows.h"
 
 #define CATALOG_READER_TRANSPOSED_COLUMNS   3 /* leading columns searched for headings */

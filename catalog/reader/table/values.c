@@ -10,7 +10,7 @@
 #include "catalog/base/trim.h"
 #include "catalog/reader/table/cell/box.h"
 #include "catalog/reader/table/cell/links.h"
-#include "catalog/reader/table/header/unit.h"
+#include "catalog/reader/header/unit.h"
 #include "catalog/reader/table/listopad.h"
 #include "catalog/reader/table/order.h"
 #include "catalog/format/text/phone.h"

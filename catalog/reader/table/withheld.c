@@ -8,7 +8,7 @@
 #include "catalog/reader/core/excerpt.h"
 #include "catalog/reader/core/meaning.h"
 #include "catalog/reader/table/fields.h"
-#include "catalog/reader/table/header/names.h"
+#include "catalog/reader/header/names.h"
 #include "catalog/reader/table/term_columns.h"
 #include "catalog/reader/table/withhold_marker.h"
 #include "catalog/reader/table/words.h"

@@ -9,7 +9,7 @@
 
 #include "catalog/base/count.h"
 #include "catalog/base/wordlist.h"
-#include "catalog/reader/table/header/names.h"
+#include "catalog/reader/header/names.h"
 
 extern const struct catalog_wordlist catalog_list_remarks_draft, catalog_list_remarks_confidential,
 	catalog_list_remarks_internal, catalog_list_remarks_deleted,

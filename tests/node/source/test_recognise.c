@@ -7,7 +7,7 @@
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
-#include "node/source/recognise.h"
+#include "node/source/plan/recognise.h"
 
 #define SALT "00112233445566778899aabbccddeeff"
 #define ROWS 3

@@ -9,7 +9,7 @@
 
 #include "catalog/base/json.h"
 #include "catalog/reader/reader.h"
-#include "node/source/plan.h"
+#include "node/source/plan/plan.h"
 
 struct result {
 	int r;

@@ -8,7 +8,7 @@
 
 #include "catalog/base/json.h"
 #include "catalog/base/value_get.h"
-#include "node/source/plan.h"
+#include "node/source/plan/plan.h"
 
 #define TITLE                "{'key':'t','name':'T','target':'title','samples':['x']}"
 #define FILE_WITH(column)    "{'columns':[" TITLE ",{" column "}]}"

@@ -2,7 +2,7 @@
  *
  * A table does not say which of its columns may be public, or what a value such as "Internal"
  * means, and publishing cannot be undone.  The source's layout (node/source/layout.h) records these
- * decisions.  The planner (node/source/plan.h) makes it, but does no I/O.  This file gives the
+ * decisions.  The planner (node/source/plan/plan.h) makes it, but does no I/O.  This file gives the
  * planner its inputs: the stored layout, the answers from options and from the terminal, and a
  * description of the file from a survey, which is a pass that publishes nothing (survey.h).
  *
@@ -48,8 +48,8 @@
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "node/source/layout.h"
-#include "node/source/renamed.h"
-#include "node/source/shape.h"
+#include "node/source/plan/renamed.h"
+#include "node/source/plan/shape.h"
 #include "node/source/source.h"
 #include "tools/command/call.h"
 #include "tools/command/interrupt.h"
@@ -63,8 +63,8 @@
 
 /* The questions of a first upload on a terminal.
  *
- * Each function adds to the planner's answers (node/source/plan.h), a map of catalog/base/map.h.
- * It returns false if the user declines or the input ends.
+ * Each function adds to the planner's answers (node/source/plan/plan.h), a map of
+ * catalog/base/map.h. It returns false if the user declines or the input ends.
  */
 
 #define LINE_BYTES 256

@@ -5,7 +5,7 @@
 
 #include "tools/command/publish/publish_read.h"
 #include "node/source/match.h"
-#include "node/source/plan.h"
+#include "node/source/plan/plan.h"
 
 /* {0} is empty. */
 struct tools_publish_named {

@@ -12,7 +12,7 @@
 #include "catalog/ledger/publish/prefix.h"
 #include "catalog/format/spool/input.h"
 #include "catalog/format/spool/queue.h"
-#include "node/source/recognise.h"
+#include "node/source/plan/recognise.h"
 #include "node/source/source.h"
 #include "node/temporary.h"
 #include "tools/command/interrupt.h"

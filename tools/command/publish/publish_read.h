@@ -5,7 +5,7 @@
 
 #include "catalog/model/id.h"
 #include "node/reader/read.h"
-#include "node/source/survey.h"
+#include "node/source/plan/survey.h"
 #include "tools/command/progress.h"
 #include "tools/command/publish/publish_options.h"
 #include "tools/command/publish/publish_sources.h"

@@ -19,7 +19,8 @@ int tools_source_answers_open(const struct tools_call *call, struct node_client 
 int tools_source_answers_move(const struct tools_call *call, struct node_client *client,
 			      const char *name);
 
-/* Add the reported remark of each row:ID=accept to the planner's answers (node/source/plan.h). */
+/* Add the reported remark of each row:ID=accept to the planner's answers (node/source/plan/plan.h).
+ */
 int tools_source_answers_remarks(const struct tools_call *call, struct node_client *client,
 				 const struct catalog_value *settings,
 				 struct catalog_value **answers);

@@ -15,7 +15,7 @@
 #include "node/home/jsonfile.h"
 #include "tools/harvest/plan.h"
 #include "node/source/layout.h"
-#include "node/source/shape.h"
+#include "node/source/plan/shape.h"
 
 #define DAY_S           86400
 #define TERMS_BYTES_MAX ((size_t)1024 * 1024)

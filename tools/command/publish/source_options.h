@@ -7,7 +7,7 @@
 #ifndef TOOLS_COMMAND_PUBLISH_SOURCE_OPTIONS_H
 #define TOOLS_COMMAND_PUBLISH_SOURCE_OPTIONS_H
 
-#include "node/source/plan.h"
+#include "node/source/plan/plan.h"
 #include "node/source/question.h"
 #include "tools/command/call.h"
 

@@ -2,7 +2,7 @@
 #ifndef TOOLS_COMMAND_PUBLISH_SURVEY_H
 #define TOOLS_COMMAND_PUBLISH_SURVEY_H
 
-#include "node/source/recognise.h"
+#include "node/source/plan/recognise.h"
 #include "tools/command/publish/publish_layout.h"
 
 struct tools_survey {

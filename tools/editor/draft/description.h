@@ -6,7 +6,7 @@
  *   source             {name, title, prefix, choice, portal, state: "new"|"adopting"|"saved"}
  *   sources            [{name, title, prefix, adopts}] that the user can select
  *   similar            one of them whose columns resemble those of a new source
- *   layout, marks, ... the members of the plan; see node/source/plan.h
+ *   layout, marks, ... the members of the plan; see node/source/plan/plan.h
  *   rows               the row check, only for a new source
  *   detected           the encoding, unless the user chose one
  *   choices            those with which the file was read (choices.h)

@@ -13,8 +13,8 @@
 #include "catalog/vocabulary/reader_language.h"
 #include "catalog/vocabulary/terms.h"
 #include "node/source/description.h"
-#include "node/source/plan.h"
-#include "node/source/shape.h"
+#include "node/source/plan/plan.h"
+#include "node/source/plan/shape.h"
 #include "tools/editor/upload/menus.h"
 
 #define NAME_BYTES_MAX 255 /* of a sheet, a column's key or a source */
@@ -229,7 +229,7 @@ static void read_boxes(const struct editor_fields *form, size_t i, struct catalo
 	}
 }
 
-/* The answer of node/source/plan.h for value i; NULL if it is invalid. */
+/* The answer of node/source/plan/plan.h for value i; NULL if it is invalid. */
 static struct catalog_value *meaning_of(const struct editor_fields *form, size_t i,
 					const struct catalog_value *saved)
 {

@@ -7,7 +7,7 @@
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
-#include "node/source/plan.h"
+#include "node/source/plan/plan.h"
 #include "node/source/question.h"
 
 /* Maps are merged down to a depth, and replaced below it. */

@@ -7,7 +7,7 @@
  *   defaults        of a new source, as in its settings
  *   shown_prefix    the suggested prefix that the user accepted; it does not select a source
  *
- * The other members are the answers of node/source/plan.h.
+ * The other members are the answers of node/source/plan/plan.h.
  */
 #ifndef TOOLS_EDITOR_UPLOAD_CHOICES_H
 #define TOOLS_EDITOR_UPLOAD_CHOICES_H

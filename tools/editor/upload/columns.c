@@ -12,7 +12,7 @@
 #include "catalog/base/values.h"
 #include "catalog/reader/core/target.h"
 #include "node/source/layout.h"
-#include "node/source/plan.h"
+#include "node/source/plan/plan.h"
 #include "tools/editor/http/form_choices.h"
 #include "tools/editor/draft/description.h"
 #include "tools/editor/upload/menus.h"

@@ -2,7 +2,7 @@
 #ifndef TOOLS_EDITOR_UPLOAD_PASS_H
 #define TOOLS_EDITOR_UPLOAD_PASS_H
 
-#include "node/source/recognise.h"
+#include "node/source/plan/recognise.h"
 #include "tools/editor/draft/builder.h"
 #include "tools/editor/draft/listings.h"
 #include "tools/editor/upload/reading.h"

@@ -9,7 +9,7 @@
 #include "tools/editor/upload/choices.h"
 #include "tools/editor/draft/description.h"
 #include "tools/editor/upload/source.h"
-#include "node/source/plan.h"
+#include "node/source/plan/plan.h"
 
 #define UNDECIDED (-EDOM)
 

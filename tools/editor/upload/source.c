@@ -8,9 +8,9 @@
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "node/source/layout.h"
-#include "node/source/plan.h"
-#include "node/source/renamed.h"
-#include "node/source/shape.h"
+#include "node/source/plan/plan.h"
+#include "node/source/plan/renamed.h"
+#include "node/source/plan/shape.h"
 #include "tools/editor/draft/source.h"
 #include "tools/editor/upload/choices.h"
 #include "tools/editor/draft/description.h"
@@ -148,7 +148,7 @@ static void unmark(const struct catalog_value *replaced, const struct catalog_va
 	}
 }
 
-/* Add the members of the plan (node/source/plan.h) to the map *findings.  Returns as
+/* Add the members of the plan (node/source/plan/plan.h) to the map *findings.  Returns as
  * editor_upload_source_find(). */
 static int layout_make(struct editor_pass *pass, const struct layout *origin,
 		       struct catalog_value **findings)

@@ -10,7 +10,7 @@
 #include "catalog/base/casefold.h"
 #include "catalog/base/wordlist.h"
 #include "catalog/format/build/build.h"
-#include "catalog/reader/table/header/names.h"
+#include "catalog/reader/header/names.h"
 #include "catalog/format/text/degrees.h"
 
 extern const struct catalog_wordlist catalog_list_headings_o_is_east,

@@ -7,7 +7,7 @@
 
 #include "catalog/base/json.h"
 #include "catalog/format/build/build.h"
-#include "catalog/reader/table/header/property.h"
+#include "catalog/reader/header/property.h"
 #include "catalog/base/utf8.h"
 
 #define CAPITALS "ABCDEFGHIJKLMNOPQRSTUVWXYZ"

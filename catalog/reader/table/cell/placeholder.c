@@ -5,7 +5,7 @@
 
 #include "catalog/base/trim.h"
 #include "catalog/base/wordlist.h"
-#include "catalog/reader/table/header/names.h"
+#include "catalog/reader/header/names.h"
 
 extern const struct catalog_wordlist catalog_list_cells_prompts, catalog_list_cells_missing,
 	catalog_list_cells_unassigned, catalog_list_cells_ongoing;

@@ -2,9 +2,9 @@
 
 #include <string.h>
 
-#include "catalog/reader/table/header/names.h"
+#include "catalog/reader/header/names.h"
 #include "catalog/base/wordlist.h"
-#include "catalog/reader/table/header/property.h"
+#include "catalog/reader/header/property.h"
 
 extern const struct catalog_wordlist catalog_list_columns;
 

@@ -1,4 +1,4 @@
-/* node/source/layout_apply.c - converts a layout into the reader's options; see layout.h. */
+/* node/source/plan/layout_apply.c - converts a layout into the reader's options; see layout.h. */
 #include "node/source/layout.h"
 
 #include <errno.h>
@@ -8,7 +8,7 @@
 #include "catalog/base/json.h"
 #include "catalog/base/value_get.h"
 #include "catalog/reader/core/meaning.h"
-#include "node/source/shape.h"
+#include "node/source/plan/shape.h"
 
 /* Append the meanings of a column as in catalog/reader/core/meaning.h. */
 static int append_meanings(struct catalog_buffer *texts, const struct node_layout_column *column)

@@ -1,5 +1,5 @@
 /* The headings are in catalog/data/columns.txt. */
-#include "catalog/reader/table/header/names.h"
+#include "catalog/reader/header/names.h"
 
 #include <string.h>
 

@@ -1,15 +1,15 @@
-/* node/source/renamed.h - recognises a renamed column by its cells.
+/* node/source/plan/renamed.h - recognises a renamed column by its cells.
  *
  * If "Licence" is missing and "License" is new, the planner suggests that one replaces the other.
  * The file is read that way on trial, and its records are compared with the listings that have the
  * same title.  The suggestion is taken if most of the filled cells are unchanged.  A heading alone
  * is not enough, because "Notes" is a synonym of "Description".
  */
-#ifndef NODE_SOURCE_RENAMED_H
-#define NODE_SOURCE_RENAMED_H
+#ifndef NODE_SOURCE_PLAN_RENAMED_H
+#define NODE_SOURCE_PLAN_RENAMED_H
 
-#include "node/source/plan.h"
-#include "node/source/survey.h"
+#include "node/source/plan/plan.h"
+#include "node/source/plan/survey.h"
 
 /* Add the confirmed replacements of a plan to the "columns" of *answers, which are those of its
  * input.  source has the settings.  Returns 0, or an error with survey->error. */

@@ -1,4 +1,4 @@
-#include "node/source/renamed.h"
+#include "node/source/plan/renamed.h"
 
 #include <errno.h>
 #include <string.h>

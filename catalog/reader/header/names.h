@@ -1,6 +1,6 @@
-/* catalog/reader/table/header/names.h - looks up column headings in the members' languages. */
-#ifndef CATALOG_READER_TABLE_HEADER_NAMES_H
-#define CATALOG_READER_TABLE_HEADER_NAMES_H
+/* catalog/reader/header/names.h - looks up column headings in the members' languages. */
+#ifndef CATALOG_READER_HEADER_NAMES_H
+#define CATALOG_READER_HEADER_NAMES_H
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -13,7 +13,7 @@ bool catalog_reader_names_is_among(const char *name, size_t len,
 				   const struct catalog_wordlist *words);
 
 /* Return the property for a normalised heading ("title", "publisher.name", ...; see
- * catalog/reader/table/header/property.h), or NULL. */
+ * catalog/reader/header/property.h), or NULL. */
 const char *catalog_reader_names_find(const char *normal);
 
 #endif

@@ -1,5 +1,5 @@
-/* node/source/plan_answers.c - applies a person's answers to a layout; see plan.h. */
-#include "node/source/plan_state.h"
+/* node/source/plan/plan_answers.c - applies a person's answers to a layout; see plan.h. */
+#include "node/source/plan/plan_state.h"
 
 #include <errno.h>
 
@@ -9,7 +9,7 @@
 #include "catalog/reader/core/meaning.h"
 #include "catalog/reader/core/target.h"
 #include "catalog/vocabulary/terms.h"
-#include "node/source/shape.h"
+#include "node/source/plan/shape.h"
 
 void node_plan_answers_put(struct catalog_value **map, const char *name, const char *key,
 			   struct catalog_value *value)

@@ -1,6 +1,6 @@
-/* catalog/reader/table/header/property.h - maps a heading to a property. */
-#ifndef CATALOG_READER_TABLE_HEADER_PROPERTY_H
-#define CATALOG_READER_TABLE_HEADER_PROPERTY_H
+/* catalog/reader/header/property.h - maps a heading to a property. */
+#ifndef CATALOG_READER_HEADER_PROPERTY_H
+#define CATALOG_READER_HEADER_PROPERTY_H
 
 #include <stdbool.h>
 

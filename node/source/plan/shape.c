@@ -1,4 +1,4 @@
-#include "node/source/shape.h"
+#include "node/source/plan/shape.h"
 
 #include <errno.h>
 #include <stdlib.h>

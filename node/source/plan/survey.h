@@ -1,8 +1,8 @@
-/* node/source/survey.h - reads a file without publishing it, to describe it and to sample its
+/* node/source/plan/survey.h - reads a file without publishing it, to describe it and to sample its
  * records.  The command, the editor and POST differ only in their two callbacks.
  */
-#ifndef NODE_SOURCE_SURVEY_H
-#define NODE_SOURCE_SURVEY_H
+#ifndef NODE_SOURCE_PLAN_SURVEY_H
+#define NODE_SOURCE_PLAN_SURVEY_H
 
 #include "node/source/published.h"
 #include "node/reader/read.h"

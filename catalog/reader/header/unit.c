@@ -1,4 +1,4 @@
-#include "catalog/reader/table/header/unit.h"
+#include "catalog/reader/header/unit.h"
 
 #include <string.h>
 #include <strings.h>
@@ -6,7 +6,7 @@
 #include "catalog/base/casefold.h"
 #include "catalog/base/count.h"
 #include "catalog/base/wordlist.h"
-#include "catalog/reader/table/header/names.h"
+#include "catalog/reader/header/names.h"
 
 extern const struct catalog_wordlist catalog_list_sizes, catalog_list_headings_unit_prepositions,
 	catalog_list_headings_unit_words, catalog_list_headings_other_units;

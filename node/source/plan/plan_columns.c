@@ -1,4 +1,4 @@
-/* node/source/plan_columns.c - follows columns that are new, renamed, empty or gone.
+/* node/source/plan/plan_columns.c - follows columns that are new, renamed, empty or gone.
  *
  * If a missing column were read as empty, one renamed heading would strip a property from every
  * listing, or publish every private row.  So the reading stops, and the planner works out how much
@@ -25,7 +25,7 @@
  * released (NODE_LAYOUT_GONE).  Mapping a column to "omit" is different: that is a statement, and
  * removes its terms (gate.c).
  */
-#include "node/source/plan_state.h"
+#include "node/source/plan/plan_state.h"
 
 #include <stdio.h>
 

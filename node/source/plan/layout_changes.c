@@ -1,5 +1,6 @@
-/* node/source/layout_changes.c - compares a layout with a file, and asks about it; see plan.h. */
-#include "node/source/plan_state.h"
+/* node/source/plan/layout_changes.c - compares a layout with a file, and asks about it; see plan.h.
+ */
+#include "node/source/plan/plan_state.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -12,7 +13,7 @@
 #include "catalog/reader/core/target.h"
 #include "catalog/vocabulary/access.h"
 #include "node/source/question.h"
-#include "node/source/shape.h"
+#include "node/source/plan/shape.h"
 
 #define LABEL_BYTES_MAX 50 /* a longer value that occurs once is free text */
 

@@ -1,4 +1,4 @@
-/* node/source/plan.h - decides the layout (layout.h) of a source, and what to ask about it.
+/* node/source/plan/plan.h - decides the layout (layout.h) of a source, and what to ask about it.
  *
  * The command and the editor take the same steps:
  *
@@ -36,8 +36,8 @@
  *   - A proposal never replaces an answer, and never means "open".
  *   - Only the first upload of a new source has "private" as a proposal, so no guess withdraws.
  */
-#ifndef NODE_SOURCE_PLAN_H
-#define NODE_SOURCE_PLAN_H
+#ifndef NODE_SOURCE_PLAN_PLAN_H
+#define NODE_SOURCE_PLAN_PLAN_H
 
 #include "node/error.h"
 #include "node/source/layout.h"

@@ -1,4 +1,4 @@
-#include "node/source/recognise.h"
+#include "node/source/plan/recognise.h"
 
 #include <errno.h>
 #include <stdio.h>

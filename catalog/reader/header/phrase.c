@@ -1,4 +1,4 @@
-#include "catalog/reader/table/header/phrase.h"
+#include "catalog/reader/header/phrase.h"
 
 #include <string.h>
 

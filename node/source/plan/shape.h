@@ -1,4 +1,4 @@
-/* node/source/shape.h - the members of a layout (layout.h) that say where the datasets are.
+/* node/source/plan/shape.h - the members of a layout (layout.h) that say where the datasets are.
  *
  *   sheet          the only sheet to read, or "all"
  *   sheets         [name]: several, instead of `sheet`
@@ -8,8 +8,8 @@
  *
  * Functions that return int return 0 or -ENOMEM, unless they say otherwise.
  */
-#ifndef NODE_SOURCE_SHAPE_H
-#define NODE_SOURCE_SHAPE_H
+#ifndef NODE_SOURCE_PLAN_SHAPE_H
+#define NODE_SOURCE_PLAN_SHAPE_H
 
 #include "catalog/base/value.h"
 

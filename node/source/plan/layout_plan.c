@@ -1,4 +1,4 @@
-/* node/source/layout_plan.c - plans how a file is read: proposes targets, roles and meanings.
+/* node/source/plan/layout_plan.c - plans how a file is read: proposes targets, roles and meanings.
  *
  * A table can disclose data through a column that nobody has looked at, or through a value such as
  * "Secret" that nobody has explained.  So a source has a *closed* layout: it lists the columns with
@@ -24,7 +24,7 @@
  * (plan_columns.c), makes proposals for whatever is still open (this file), and lists the questions
  * (layout_changes.c).  plan.h has the interface and the invariants.
  */
-#include "node/source/plan_state.h"
+#include "node/source/plan/plan_state.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -35,7 +35,7 @@
 #include "catalog/reader/core/meaning.h"
 #include "catalog/reader/core/target.h"
 #include "catalog/vocabulary/access.h"
-#include "node/source/shape.h"
+#include "node/source/plan/shape.h"
 
 #define CLAUSE_ENDS     ",;("
 #define NAMED_BYTES_MAX 32000 /* a larger layout gets no more headings: settings have a limit */

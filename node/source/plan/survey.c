@@ -1,4 +1,4 @@
-#include "node/source/survey.h"
+#include "node/source/plan/survey.h"
 
 #include <errno.h>
 #include <inttypes.h>

@@ -1,6 +1,6 @@
 /* A heading is first looked up unchanged.  Only if it is unknown are its hints, its second half and
  * its number removed, one after another.  A rule therefore never hides a name in the table. */
-#include "catalog/reader/table/header/property.h"
+#include "catalog/reader/header/property.h"
 
 #include <ctype.h>
 #include <stdio.h>
@@ -12,9 +12,9 @@
 #include "catalog/base/count.h"
 #include "catalog/base/one_of.h"
 #include "catalog/base/wordlist.h"
-#include "catalog/reader/table/header/names.h"
-#include "catalog/reader/table/header/phrase.h"
-#include "catalog/reader/table/header/unit.h"
+#include "catalog/reader/header/names.h"
+#include "catalog/reader/header/phrase.h"
+#include "catalog/reader/header/unit.h"
 #include "catalog/vocabulary/denial.h"
 #include "catalog/vocabulary/reader_language.h"
 

@@ -1,12 +1,12 @@
-/* node/source/plan_state.h - the state that the parts of the planner (plan.h) share. */
-#ifndef NODE_SOURCE_PLAN_STATE_H
-#define NODE_SOURCE_PLAN_STATE_H
+/* node/source/plan/plan_state.h - the state that the parts of the planner (plan.h) share. */
+#ifndef NODE_SOURCE_PLAN_PLAN_STATE_H
+#define NODE_SOURCE_PLAN_PLAN_STATE_H
 
 #include <string.h>
 
 #include "catalog/base/value_get.h"
 #include "catalog/reader/core/target.h"
-#include "node/source/plan.h"
+#include "node/source/plan/plan.h"
 
 #define NODE_PLAN_FEW_VALUES 12
 

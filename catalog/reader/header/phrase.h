@@ -1,12 +1,12 @@
-/* catalog/reader/table/header/phrase.h - interprets headings that are phrases: "What is the name of
+/* catalog/reader/header/phrase.h - interprets headings that are phrases: "What is the name of
  * the dataset?", "URL of the open data".
  */
-#ifndef CATALOG_READER_TABLE_HEADER_PHRASE_H
-#define CATALOG_READER_TABLE_HEADER_PHRASE_H
+#ifndef CATALOG_READER_HEADER_PHRASE_H
+#define CATALOG_READER_HEADER_PHRASE_H
 
 #include <stdbool.h>
 
-#include "catalog/reader/table/header/names.h"
+#include "catalog/reader/header/names.h"
 
 /* Write text, normalised, without stop words (articles, prepositions, "data").  Returns false if it
  * has none. */

@@ -1,4 +1,4 @@
-/* node/source/recognise.h - finds the source or the prefix to which a file belongs.
+/* node/source/plan/recognise.h - finds the source or the prefix to which a file belongs.
  *
  * A file is recognised by its records (evidence.h), not by its name or headings.  For example, if
  * the source "health" omits the column "Officer", and three rows of wells.csv have the titles of
@@ -11,10 +11,10 @@
  *
  * Unless stated, functions return 0, -ENOMEM, or an error of the survey's callbacks.
  */
-#ifndef NODE_SOURCE_RECOGNISE_H
-#define NODE_SOURCE_RECOGNISE_H
+#ifndef NODE_SOURCE_PLAN_RECOGNISE_H
+#define NODE_SOURCE_PLAN_RECOGNISE_H
 
-#include "node/source/survey.h"
+#include "node/source/plan/survey.h"
 
 /* A plain run.  All fields are borrowed. */
 struct node_recognise_run {

@@ -1,8 +1,8 @@
-/* catalog/reader/table/header/unit.h - recognises the unit of a file size in a heading, or in a
+/* catalog/reader/header/unit.h - recognises the unit of a file size in a heading, or in a
  * column of its own.  The units are in catalog/data/sizes.txt.
  */
-#ifndef CATALOG_READER_TABLE_HEADER_UNIT_H
-#define CATALOG_READER_TABLE_HEADER_UNIT_H
+#ifndef CATALOG_READER_HEADER_UNIT_H
+#define CATALOG_READER_HEADER_UNIT_H
 
 #include <stdbool.h>
 #include <stddef.h>
