@@ -12,15 +12,13 @@ expect 0 fedcat publish "$srcdir/tests/manual/datasets.csv" --dir hd/nbs
 
 # search.md, semantic-search.md, dictionaries.md and reuse.md
 shows search.md hd/nbs 'fedcat search rice yield'
-shows search.md hd/nbs 'fedcat search "rice Kenya 2024"'
 shows search.md hd/nbs 'fedcat search --country KE --country TZ --facets year'
-shows search.md hd/nbs 'fedcat search "primery schools"'
 shows search.md hd/nbs 'fedcat search riz --lang fr'
-shows search.md hd/nbs 'fedcat search rice --explain'
 shows semantic-search.md hd/nbs 'fedcat search "where can children learn to read" --semantic'
 shows dictionaries.md hd/nbs 'fedcat dictionary'
 shows reuse.md hd/nbs 'fedcat show nbs/rice-prices'
 shows reuse.md hd/nbs 'fedcat search rice --availability open --permits commercial'
+says out '1  Rice yield 2024'
 
 # receipts.md
 typed hd/nbs 'fedcat prove nbs/rice-yield-2024 --output rice.tlog-proof'
@@ -52,11 +50,8 @@ contains() {
 
 # api.md
 responds api.md "curl -s 'localhost:7480/api/v1/search?q=rice+yield&limit=1' | jq '.total, (.hits[] | {member, id, title})'"
-responds api.md "curl -s 'localhost:7480/api/v1/search?q=accidents+Taiwan+2015' | jq -c '.understood[]'"
-responds api.md "curl -s 'localhost:7480/api/v1/search?q=where+children+learn&semantic=yes' | jq -c .semantic"
-responds api.md "curl -s 'localhost:7480/api/v1/search?q=rice+yield' | jq -c '.hits[0].use.because'"
 responds api.md "curl -s 'localhost:7480/search.csv?q=rice&bom=true'"
-responds api.md "curl -s 'localhost:7480/api/v1/search?limit=0'"
+says out '"Rice prices","Bureau of Statistics","TZ","CC BY-NC 4.0","xlsx","2024-06-10",'
 typed '' 'curl -OJ localhost:7480/api/v1/listings/nbs/rice-yield-2024/receipt' localhost:7480 "$http"
 contains 'fedcat verify nbs-rice-yield-2024.tlog-proof --charter charter' 'newest version' '--charter ' '--charter hd/'
 curl -fsS "$http/api/openapi.json" | jq -r '.components.parameters as $all |
@@ -65,6 +60,36 @@ curl -fsS "$http/api/openapi.json" | jq -r '.components.parameters as $all |
 in_table api.md
 [ "$(curl -s -H 'Accept: image/png' -w '%{http_code} ' -o out "$http/catalog" -o out "$http/api/v1/search")" = "406 200 " ] ||
 	fail "api.md says that only a path with several formats gives 406"
+
+# Behaviour that search.md and api.md describe without an example.
+cat >unprinted <<'END'
+    $ fedcat search "rice Kenya 2024"
+    ...
+    Understood: in Kenya; 2024. Add --literal to search for the words only.
+    ...
+    $ fedcat search "primery schools"
+    ...
+    Did you mean: primary schools
+    ...
+    $ fedcat search rice --explain
+    ...
+         1.408 = 1.408 ("rice": rarity 0.693, weight in the listing 2.031)
+    ...
+    $ curl -s 'localhost:7480/api/v1/search?q=accidents+Taiwan+2015' | jq -c '.understood[]'
+    {"code":"TW","countries":["TW"],"kind":"place","name":"Taiwan","text":"Taiwan"}
+    {"from":2015,"kind":"period","text":"2015","to":2015}
+    $ curl -s 'localhost:7480/api/v1/search?q=where+children+learn&semantic=yes' | jq -c .semantic
+    {"pending":0,"used":false}
+    $ curl -s 'localhost:7480/api/v1/search?q=rice+yield' | jq -c '.hits[0].use.because'
+    {"by":"CC BY 4.0","terms":["source","changes"],"why":"licence-permits"}
+    $ curl -s 'localhost:7480/api/v1/search?limit=0'
+    {"detail":"limit: 0 is out of range; expected a number from 1 to 100","status":400,"title":"Bad Request","type":"about:blank"}
+END
+mapfile -t commands < <(sed -n 's/^    \$ //p' unprinted)
+for line in "${commands[@]}"; do
+	FEDCAT_DIR=hd/nbs bash -c "${line//localhost:7480/$http}" >out 2>err || fail "$line: $(cat err)"
+	python3 "$srcdir/tests/manual/shown_output.py" unprinted "$line" out err || fail "unexpected output of: $line"
+done
 
 # ckan.md, standards.md, mcp.md and feeds.md
 responds ckan.md \
