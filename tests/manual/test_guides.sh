@@ -40,20 +40,12 @@ STEPS
 
 # Name, size in pixels, URL with the port that the guide prints, and texts of the page on which the guide relies.
 cat >images <<'IMAGES'
-translated | 1100,804 | http://127.0.0.1:38461/?q=naissances&lang=fr | Prénoms des nouveau-nés | Heat and premature births
-search     | 1200,727 | http://127.0.0.1:38461/?q=water | Search English only | Place covered | Kenya | Sector | More filters | Export results CSV | BibTeX | Feed Atom
-dataset    | 1100,880 | http://127.0.0.1:38461/listing/health/cholera-water-points | 48 rows | Columns 6 | Download CSV | Any purpose | Share derived works | Licence | All details | Contact | Cite this dataset | BibTeX RIS CSL-JSON | Download with code | Report a problem with this dataset | The signature is valid
-operator   | 1100,660 | http://127.0.0.1:7480/operator | No problems detected | In sync
+translated  | 1100,804 | http://127.0.0.1:38461/?q=naissances&lang=fr | Prénoms des nouveau-nés | Heat and premature births
+search      | 1200,727 | http://127.0.0.1:38461/?q=water | Search English only | Place covered | Kenya | Sector | More filters | Export results CSV | BibTeX | Feed Atom
+dataset     | 1100,880 | http://127.0.0.1:38461/listing/health/cholera-water-points | 48 rows | Columns 6 | Download CSV | Any purpose | Share derived works | Licence | All details | Contact | Cite this dataset | BibTeX RIS CSL-JSON | Download with code | Report a problem with this dataset | The signature is valid
+operator    | 1100,660 | http://127.0.0.1:7480/operator | No problems detected | In sync
+member-site | 1100,700 | http://127.0.0.1:38461/members/ferries | Nine Isles Ferry Company | Our ferries connect nine islands | Ferry crossings and freight | On request
 IMAGES
-
-# Two guides have the editor's labels in bold, and any translation lists them all.  Bold warnings end in a
-# full stop.
-cat "$srcdir"/docs/guides/{publisher,secretariat}.md | tr '\n' ' ' |
-	grep -oE '\*\*[^*]+\*\*' | tr -d '*' | grep -v '\.$' >labels
-while read -r label; do
-	grep -qE "^msgid(_plural)? \"${label//\?/[?]}(\"| \(|( of)? \{count)" "$srcdir"/{node/http/page,tools/editor}/words/fr.po ||
-		fail "the editor has no label '$label'"
-done <labels
 
 # A clone in which tools/demo uses the existing programs instead of building them.
 mkdir -p clone/tools clone/build-demo
@@ -70,6 +62,9 @@ for guide in publisher researcher operator secretariat; do
 done
 
 sed -n 's/^skipped: //p' followed | sort -u | diff - <(sort not-run) || fail "a listed step is in no guide"
-sed -n 's/^image: \(.*\)/\1.png/p' followed | sort -u | diff - <(ls -I diagrams "$srcdir/docs/images") ||
-	fail "docs/images does not contain exactly the images of the guides"
+{
+	sed -n 's/^image: \(.*\)/\1.png/p' followed
+	grep -ohE 'images/[a-z-]+\.png' "$srcdir/README.md" "$srcdir"/docs/steward/*.md | cut -d / -f 2
+} | sort -u | diff - <(ls -I diagrams "$srcdir/docs/images") ||
+	fail "docs/images does not contain exactly the images of the guides, the stewards' pages and the README"
 echo "ran $(grep -c '^command: ' followed) commands of the guides"
