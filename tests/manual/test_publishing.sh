@@ -48,14 +48,21 @@ block sources.md 1 >register.csv
 update='fedcat publish register.csv --source assets'
 printf '\n\n\no\nr\n\ny\n' | FEDCAT_DIR=sources/bw NO_COLOR=1 script -qec "$update" /dev/null >out 2>err || fail "$(cat out)"
 excerpt 2
+says out 'Each row is a dataset, such as "Reservoir levels". Correct?'
+says out 'Which columns decide who can get the data?'
+expect 0 fedcat show bw/BW-1 --dir sources/bw
+says out 'CC BY 4.0'
 typed sources/bw 'fedcat publish register.csv' .csv '.csv; [ $? = 4 ]'
 excerpt 3
-sed -i '/^BW-2/s/Public/Commercial/; $a BW-5,Leak reports,,A. Okello,Partners' register.csv
+sed -i '/^BW-2/s/Public/Commercial/; $a BW-5,Leak reports,,,A. Okello,Partners' register.csv
 typed sources/bw "$update"
 excerpt 4
+grep -qE '^ +changed +1$' out || fail "$(cat out)"
 sed -i 's/GBP 500 per year//' register.csv
 typed sources/bw "$update"
-excerpt 5
+says out 'change:BW-3  Smart meter readings'
+says out 'The fee was "GBP 500 per year", and the input no longer states it.'
+says out 'Answers: accept, refuse'
 shows sources.md sources/bw 'fedcat source set assets --answer change:BW-3=refuse'
 shows sources.md sources/bw 'fedcat withdraw BW-1'
 typed sources/bw "$update"
