@@ -202,8 +202,8 @@ integration/test_container.sh buildah bud --format docker -t fedcat -f tools/con
 integration/test_container.sh docker compose exec -T bureau fedcat publish - <data.json
 integration/test_container.sh docker build -t fedcat -f tools/container/Containerfile .
 integration/test_container.sh docker run --rm -it --no-healthcheck -p 127.0.0.1:7500-7509:7500-7509 --entrypoint fedcat-demo fedcat
-- docker load -i fedcat-0.6.0-image-amd64.tar
-- docker tag localhost/fedcat:0.6.0 fedcat
+- docker load -i fedcat-0.7.0-image-amd64.tar
+- docker tag localhost/fedcat:0.7.0 fedcat
 system/test_compose.py docker compose up -d
 system/test_compose.py docker compose logs setup
 cli/operate/test_first_start.sh docker run -v fedcat:/var/lib/fedcat -e FEDCAT_JOIN=https://example.org -e FEDCAT_JOIN_AS=moh=MoH,country=UG fedcat
