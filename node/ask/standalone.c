@@ -130,32 +130,30 @@ static int renew_some(struct catalog_txn *txn, void *arg)
 	return catalog_index_rebuild_step(txn, renewal->charter, &done, &renewal->more);
 }
 
-/* Rebuild a search index that an earlier release wrote in another format, as fedcatd does.
- * Searching and publishing are impossible until then.  An index in the current format is rebuilt
- * only if a member has been renamed.  Changed default places are applied too. */
-static int renew_index(struct node_standalone *alone, struct node_error *error)
+int node_standalone_renew_index(const char *dir, struct catalog_store *store,
+				const struct catalog_charter *charter, struct node_error *ret_error)
 {
-	struct renewal renewal = {.charter = alone->charter, .more = true};
+	struct renewal renewal = {.charter = charter, .more = true};
 	struct catalog_txn *txn;
 	bool readable, has_moved = false;
-	int r = catalog_store_begin(alone->store, &txn);
+	int r = catalog_store_begin(store, &txn);
 
 	if (r == 0) {
 		r = catalog_index_is_readable(txn, &readable);
 		catalog_store_end(txn);
 	}
 	if (r == 0)
-		r = catalog_index_renames_check(alone->store, alone->charter, &has_moved);
+		r = catalog_index_renames_check(store, charter, &has_moved);
 	while (r == 0 && (!readable || has_moved) && renewal.more)
-		r = catalog_store_write(alone->store, renew_some, &renewal);
+		r = catalog_store_write(store, renew_some, &renewal);
 	/* After a failure, such as a full disk, some listings keep their old default place for now.
 	 */
 	for (size_t turn = 0; r == 0;)
-		if (catalog_index_default_place_step(alone->store, alone->charter, &turn) <= 0)
+		if (catalog_index_default_place_step(store, charter, &turn) <= 0)
 			break;
 	return r == 0 ? 0
-		      : node_error_set(error, r, "%s: cannot rebuild the search index: %s",
-				       alone->dir, node_error_words(r));
+		      : node_error_set(ret_error, r, "%s: cannot rebuild the search index: %s", dir,
+				       node_error_words(r));
 }
 
 /* A command records clock jumps, but adds no running time.  After a failure, such as a full disk,
@@ -187,7 +185,7 @@ static int open_store(struct node_standalone *alone, struct node_error *error)
 	if (r == 0)
 		r = node_datadir_amended(alone->dir, alone->store, alone->charter, error);
 	if (r == 0)
-		r = renew_index(alone, error);
+		r = node_standalone_renew_index(alone->dir, alone->store, alone->charter, error);
 	if (r == 0)
 		expire_rules(alone);
 	if (r == 0)
@@ -391,7 +389,8 @@ void node_standalone_free(struct node_standalone *alone)
 	if (alone->use != NODE_STANDALONE_READ && alone->store != NULL)
 		(void)node_datadir_keep_charter(alone->dir, alone->charter, NULL);
 	if (alone->use != NODE_STANDALONE_READ && alone->session != NULL)
-		(void)renew_index(alone, NULL); /* likewise */
+		(void)node_standalone_renew_index(alone->dir, alone->store, alone->charter,
+						  NULL); /* likewise */
 	if (alone->use != NODE_STANDALONE_READ && alone->store != NULL)
 		purge_vectors(alone);
 	catalog_store_close(alone->store);

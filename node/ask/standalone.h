@@ -13,6 +13,8 @@
 #include <stdbool.h>
 
 #include "catalog/base/value.h"
+#include "catalog/ledger/charter/charter.h"
+#include "catalog/store/store.h"
 #include "node/error.h"
 
 struct node_standalone;
@@ -44,5 +46,13 @@ bool node_standalone_signs_at_once(const char *dir);
 /* Handle a request.  Returns as node_control_handle(). */
 int node_standalone_ask(struct node_standalone *alone, const struct catalog_value *request,
 			struct catalog_value **ret_answer, struct node_error *ret_error);
+
+/* Rebuild a search index that an earlier release wrote in another format, as fedcatd does.
+ * Searching and publishing are impossible until then.  An index in the current format is rebuilt
+ * only if a member has been renamed.  Changed default places are applied too.  Returns 0 or an
+ * error of the store. */
+int node_standalone_renew_index(const char *dir, struct catalog_store *store,
+				const struct catalog_charter *charter,
+				struct node_error *ret_error);
 
 #endif

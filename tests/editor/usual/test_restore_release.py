@@ -34,6 +34,14 @@ def test_backup_of_the_release(host: Server) -> None:
     assert ferries.get("/").all("#host-restored") and not ferries.download_key()
 
 
+def test_later_changes_survive_a_restore_over_the_node(host: Server) -> None:
+    """The backup's search index has an older format, which must not keep the later entries out."""
+    before = host.json("status")["vector"]
+    host.restore_over(host.work / "night")
+    assert host.json("status")["vector"] == before
+    assert host.json("search", "unfinished")["total"] == 1
+
+
 built = subprocess.run([pathlib.Path(__file__).resolve().parents[2] / "upgrade/build_release.sh", "0.6.0"],
                        stdout=subprocess.PIPE, text=True, check=False)
 if built.returncode != 0:
@@ -42,4 +50,4 @@ with Server("host") as server:
     server.set_up("--create=Trade", "--custody=on", "--hosted-files-quota=")
     server.build = server.editor_build = pathlib.Path(built.stdout.strip())
     server.run()
-    run_tests(host=server)
+    run_tests(in_order=True, host=server)

@@ -57,6 +57,7 @@
 #include "catalog/ledger/proof/merkle.h"
 #include "node/answer/bundle.h"
 #include "node/answer/via.h"
+#include "node/ask/standalone.h"
 #include "node/base64.h"
 #include "node/decision/file.h"
 #include "node/decision/merge.h"
@@ -861,6 +862,10 @@ static int keep_store(struct tools_later *later, struct catalog_charter *charter
 		r = node_datadir_amended(later->dir, store, charter, error);
 	if (r == 0)
 		r = node_decision_file_save(later->dir, store, charter);
+	/* An earlier release's index accepts no entries.  The import reports any that are missing.
+	 */
+	if (r == 0)
+		(void)node_standalone_renew_index(later->dir, store, charter, NULL);
 out:
 	if (r == 0 && !later->is_related)
 		r = catalog_buffer_print(&later->unknown, NODE_DATADIR_STORE "\n");
