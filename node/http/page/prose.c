@@ -113,18 +113,18 @@ static const char *markup_of(cmark_node *node, bool is_begin)
 }
 
 /* Whether the text of a link is worth one: a safe address, which is not the text of another. */
-static bool is_link(cmark_node *node)
+static bool is_link(cmark_node *node, bool is_document)
 {
 	const char *url = cmark_node_get_url(node);
 
 	return url != NULL &&
 	       (strncasecmp(url, "https://", 8) == 0 || strncasecmp(url, "http://", 7) == 0 ||
-		strncasecmp(url, "mailto:", 7) == 0);
+		strncasecmp(url, "mailto:", 7) == 0 || (is_document && url[0] == '?'));
 }
 
-static void write_link(struct node_html *html, cmark_node *node, bool is_begin)
+static void write_link(struct node_html *html, cmark_node *node, bool is_begin, bool is_document)
 {
-	if (!is_link(node))
+	if (!is_link(node, is_document))
 		return;
 	if (!is_begin) {
 		node_html_raw(html, "</a>");
@@ -267,7 +267,7 @@ static void write_prose(struct node_html *html, const char *text, bool is_docume
 		bool is_begin = event == CMARK_EVENT_ENTER;
 
 		if (cmark_node_get_type(node) == CMARK_NODE_LINK) {
-			write_link(html, node, is_begin);
+			write_link(html, node, is_begin, is_document);
 			links = is_begin ? links + 1 : links - 1;
 		} else if (is_document && cmark_node_get_type(node) == CMARK_NODE_HEADING) {
 			write_heading(html, node, is_begin);

@@ -10,7 +10,8 @@
 
 void node_prose_write(struct node_html *html, const char *text);
 
-/* Do the same for the operator's own text, in which headings stay headings. */
+/* Do the same for the operator's own text, in which headings stay headings, and a link may be only
+ * a query. */
 void node_prose_write_document(struct node_html *html, const char *text);
 
 /* Write a text that is not Markdown.  Its http and https URLs become links that show the URL. */

@@ -94,9 +94,19 @@ def check_settings_and_help(site: Site, amina: Browser) -> None:
     assert links(site.sign_in("chen")) - links(amina) == {"/colleagues", "/audit"}
     page = amina.get("/").click("Help")
     guide = page.all(".guide")[0]
-    assert guide.all("h1")[0].text == "Publisher's guide" and len(guide.all("h2")) > 4, page
-    assert not guide.all("img") and not guide.all("a") and not page.all(".notice"), page
-    assert "](" not in guide.text and "tools/demo" not in guide.text, page
+    assert guide.all("h1")[0].text == "Help for data stewards" and not page.all(".notice"), page
+    links = {link.attrs["href"] for link in guide.all("a")}
+    pages = pathlib.Path(__file__).resolve().parents[3].glob("docs/steward/[a-z]*.md")
+    assert links == {f"?topic={path.stem}" for path in pages} and len(links) > 10, links
+    for language in ("en", "zh"):
+        for link in links:
+            guide = (page := amina.get(f"/help{link}&lang={language}")).all(".guide")[0]
+            assert guide.attrs["lang"] == language and ("模型" in guide.text) == (language == "zh"), page
+            assert not guide.all("img") and not guide.all("br") and not page.all(".notice"), page
+            assert "](" not in guide.text and "**" not in guide.text, page
+            assert {inner.attrs["href"] for inner in guide.all("a")} <= links, page
+    for topic in ("absent", "zh/sell", "../overview", "sell" + "l" * 100):
+        assert amina.get(f"/help?lang=en&topic={topic}").status == 404, topic
     page = amina.get("/help?lang=fr")
     assert "anglais" in section(page, ".notice") and page.all(".guide")[0].attrs["lang"] == "en", page
     amina.get("/?lang=en")

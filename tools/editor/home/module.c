@@ -2,6 +2,7 @@
 #include "tools/editor/home/module.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "catalog/base/date.h"
@@ -290,7 +291,24 @@ static int show_settings(struct editor_request *request)
 
 static int show_help(struct editor_request *request)
 {
-	node_view_text(request->view, "guide", editor_guide);
+	const char *topic = editor_request_query(request, "topic");
+	const char *tag = request->page.locale.tag;
+	bool is_chinese = strncmp(tag, "zh", 2) == 0;
+	const char *language = is_chinese ? "zh" : "en";
+	const struct editor_embedded_file *page = editor_help_pages;
+	char name[64]; /* a longer name is cut, and matches no page */
+
+	if (topic == NULL || topic[0] == '\0')
+		topic = "README";
+	(void)snprintf(name, sizeof name, "%s%s", is_chinese ? "zh/" : "", topic);
+	while (page->name != NULL && strcmp(page->name, name) != 0)
+		page++;
+	if (page->name == NULL || strchr(topic, '/') != NULL)
+		return -ENOENT;
+	node_view_text(request->view, "guide", page->text);
+	node_view_text(request->view, "guide_language", language);
+	node_view_flag(request->view, "is_translated", strcmp(tag, language) == 0);
+	node_view_flag(request->view, "is_topic", strcmp(topic, "README") != 0);
 	return editor_response_page(request, "guide", NODE_WORDS("Help"));
 }
 

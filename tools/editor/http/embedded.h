@@ -11,14 +11,16 @@ extern const char editor_style[], editor_script[];
 /* The same with listing.css and form.js, which only forms need, so other pages stay small. */
 extern const char editor_form_style[], editor_form_script[];
 
-/* docs/guides/publisher.md as Markdown, without its images, links and the command line. */
-extern const char *const editor_guide;
-
-/* assets/signer.js and the files in assets/modules/, named without ".js".  Ends with {0}. */
-struct editor_module_script {
+/* A name has no extension.  A table of files ends with {0}. */
+struct editor_embedded_file {
 	const char *name, *text;
 };
-extern const struct editor_module_script editor_module_scripts[];
+
+/* The Markdown of docs/steward, such as "sell" and "zh/sell", with links to "?topic=NAME". */
+extern const struct editor_embedded_file editor_help_pages[];
+
+/* assets/signer.js and the files in assets/modules/. */
+extern const struct editor_embedded_file editor_module_scripts[];
 
 /* The portal's templates, and those in templates/. */
 extern const struct node_template editor_template_table[];

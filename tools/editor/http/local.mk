@@ -37,20 +37,23 @@ scan-editor: # never a file
 	rm -f $@.css $@.js && $(EDITOR_RENAME)
 
 # Modules are embedded byte for byte, so that users can compare the signer with its published hash.
-# The guide's images and links lead to parts of the manual that the editor does not have.
+# The pages of Help lose their images and the line breaks inside paragraphs.
 %D%/scripts_made.c: scan-editor
-	$(AM_V_at)$(MKDIR_P) $(@D) && assets=$(srcdir)/tools/editor/assets && { \
+	$(AM_V_at)$(MKDIR_P) $(@D) && assets=$(srcdir)/tools/editor/assets && ( \
 	echo '#include "tools/editor/http/embedded.h"' && \
-	echo 'const struct editor_module_script editor_module_scripts[] = {' && \
+	echo 'const struct editor_embedded_file editor_module_scripts[] = {' && \
 	for file in $$assets/signer.js $$assets/modules/*.js; do \
 		test -f $$file || continue; \
 		echo "{\"`basename $$file .js`\", (const char *)(const unsigned char[]){" && \
 		od -An -v -tu1 $$file | sed 's/[0-9][0-9]*/&,/g' && echo '0}},' || exit 1; \
 	done && echo '{0}};' && \
-	echo 'const char *const editor_guide = (const char *)(const unsigned char[]){' && \
-	sed -e '/^## Using the command line/,$$d' -e '/^!\[/d' -e 's/\[\([^]]*\)\]([^)]*)/\1/g' \
-		$(srcdir)/docs/guides/publisher.md | od -An -v -tu1 | sed 's/[0-9][0-9]*/&,/g' && \
-	echo '0};'; } >$@.new && $(EDITOR_RENAME)
+	echo 'const struct editor_embedded_file editor_help_pages[] = {' && cd $(srcdir)/docs/steward && \
+	for file in *.md zh/*.md; do \
+		echo "{\"$${file%.md}\", (const char *)(const unsigned char[]){" && \
+		sed -E '/^ *!\[/d; s/\]\(([A-Za-z-]+)\.md\)/](?topic=\1)/g' $$file | \
+			sed -Ez 's/([^\n])\n *([^-\n0-9 ])/\1 \2/g' | \
+			od -An -v -tu1 | sed 's/[0-9][0-9]*/&,/g' && echo '0}},' || exit 1; \
+	done && echo '{0}};'; ) >$@.new && $(EDITOR_RENAME)
 
 %D%/templates_made.c: tools/mktemplates$(EXEEXT) scan-editor
 	$(AM_V_at)$(MKDIR_P) $(@D) && $(EMULATOR) tools/mktemplates$(EXEEXT) $(srcdir)/node/http/page/templates/*.html \

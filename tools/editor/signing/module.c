@@ -11,7 +11,7 @@
 
 static const char *find_script(const char *name)
 {
-	const struct editor_module_script *script = editor_module_scripts;
+	const struct editor_embedded_file *script = editor_module_scripts;
 
 	while (script->name != NULL && strcmp(script->name, name) != 0)
 		script++;
