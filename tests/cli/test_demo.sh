@@ -15,6 +15,8 @@ fail() {
 	echo "FAILED: $*" >&2
 	exit 1
 }
+# shellcheck source=tests/cli/within.sh
+. "$srcdir/tests/cli/within.sh"
 says() { grep -qE -e "$1" "$work/out" || fail "the demo does not say: $1"; }
 pids() { awk '{print $1}' "$FEDCAT_DEMO_DIR/pids"; }
 none_run() { # PID...
@@ -83,6 +85,19 @@ grep -q freight_tonnes "$work/page" || fail "the company's page lacks its column
 ! grep -E 'captain|warehouse' "$work/page" || fail "the company's page shows a private field"
 [ "$(curl -fsS --max-time 30 "$(link /request)" | grep -c 'name="purpose"')" -eq 1 ] || fail "the company has no request form"
 
+# The page's command works as copied, the dates are recent, and a visit on another node reaches the company.
+command=$(curl -fsS --max-time 30 "$page" | grep -o 'fedcat get [^<]*')
+(cd "$work" && XDG_STATE_HOME=$work PATH=$top_builddir:$PATH $command) || fail "this does not work: $command"
+modified=$(sed -n 's/^air-quality-clinics,.*,2023-04-04,\([^,]*\),.*/\1/p' "$FEDCAT_DEMO_DIR/health.csv")
+[[ $modified > $(date -u -d '3 days ago' +%F) && $modified < $(date -u +%F) ]] || fail "daily data is from $modified"
+curl -fsS --max-time 30 --json '{"member": "ferries", "id": "ferry-crossings", "event": "view"}' \
+	"${page%/listing/*}/api/v1/usage/report"
+has_visit() {
+	"$top_builddir/fedcat" usage --dir "$FEDCAT_DEMO_DIR/federation/ferries" >"$work/usage" 2>&1 &&
+		grep -q '^ferry-crossings  *1 ' "$work/usage" && grep -q '4 of 4' "$work/usage"
+}
+within 400 has_visit # a busy node may keep a count in memory for five minutes
+
 # An application waits with the printed fingerprint, and two members have an officer.
 curl -fsS --max-time 30 -o "$work/page" "$(sed -n "s/^.*the applicant's page: //p" "$work/out")"
 grep -q 'data-stage="requested"' "$work/page" || fail "no application is waiting"
@@ -101,7 +116,7 @@ url=$(sed -n 's/^   its editor: //p' "$work/out")
 [ "$(curl -sS --max-time 30 "$url" | grep -c 'type="password"')" -ge 1 ] || fail "$url is not an invitation"
 
 started=$(pids)
-[ "$(wc -w <<<"$started")" -eq 9 ] || fail "not four nodes, three editors, a harvester and a website: $started"
+[ "$(wc -w <<<"$started")" -eq 10 ] || fail "not four nodes, three editors, a harvester, a collector and a website: $started"
 kill -0 $started || fail "not all nodes run on"
 
 code=0

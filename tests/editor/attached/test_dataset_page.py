@@ -72,9 +72,10 @@ def check_quoting(site: Site, base: str, seed: int, with_r: bool) -> None:
         page = listing_page(site, name)
         curl, python, r, get, client = snippets(page)
         literals = [node.value for node in ast.walk(ast.parse(client)) if isinstance(node, ast.Constant)]
-        assert literals == [page.browser.site.url, f"nbs/{name}"], client
+        assert literals == [page.browser.site.url, f"nbs/{name}", True], client
         url = page.all("ul.files")[0].all("a")[0].attrs["href"]
-        assert arguments(site, get) == ["get", f"nbs/{name}", "--url", page.browser.site.url], get
+        assert arguments(site, get) == ["get", f"nbs/{name}", "--url", page.browser.site.url,
+                                        "--private-addresses", "yes"], get
         Files.paths.clear()
         run(site, "sh", "-c", curl + " --silent")
         assert Files.paths == [url.removeprefix(base)], (curl, Files.paths)
@@ -110,7 +111,10 @@ def check_formats(site: Site, base: str) -> None:
     assert snippets(listing_page(site, "dump"))[0] == f"curl -fL -o data.csv {base}/dump"
     assert not snippets(listing_page(site, "portal")) and not snippets(listing_page(site, "viewer"))
     page = portal(site).get("/listing/nbs/csv", headers={"Host": "[::1]:7480"})
-    assert snippets(page)[3] == "fedcat get nbs/csv --url 'http://[::1]:7480'", page
+    assert snippets(page)[3] == "fedcat get nbs/csv --url 'http://[::1]:7480' --private-addresses yes", page
+    for host in ("files.example.org", "10.0.0.1"):  # only a loopback file on a loopback site gets that option
+        site.publish([record("elsewhere", distribution=[{"downloadURL": f"https://{host}/a.csv"}])])
+        assert "private" not in "".join(snippets(listing_page(site, "elsewhere"))[3:5]), host
 
 
 def check_request(site: Site, base: str) -> None:

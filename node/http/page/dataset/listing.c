@@ -218,6 +218,7 @@ static void add_snippets(struct node_page *page, const struct node_listing_answe
 		       catalog_quote_python(catalog_value_get_text(answers->show, "id"), &id));
 	node_view_flag(view, "several",
 		       catalog_value_count(catalog_value_get(listing, "distribution")) > 1);
+	node_view_flag(view, "loopback", answers->is_local && node_preview_is_loopback(file.url));
 	add_file(view, &file);
 }
 
