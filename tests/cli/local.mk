@@ -179,6 +179,7 @@ SLOW_TESTS += %D%/api/test_prefix.sh
 SLOW_TESTS += %D%/api/test_route_walk.sh
 SLOW_TESTS += %D%/api/test_slow_uploads.sh
 SLOW_TESTS += %D%/operate/test_soak.sh
+DEFAULT_TESTS += %D%/operate/test_no_threads.py
 SLOW_TESTS += %D%/operate/test_websocket.sh
 # What test_audit.sh damages stores with.
 check_PROGRAMS += %D%/flip
