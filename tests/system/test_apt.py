@@ -49,7 +49,7 @@ class PublicServer(Server):
 
 
 def package() -> Path:
-    [found] = packages.release()[0].glob(f"apt/pool/{SUITE}/fedcat_*.deb")
+    [found] = packages.release()[0].glob(f"apt/pool/{SUITE}/fedcat_*_amd64.deb")
     return found
 
 

@@ -103,11 +103,22 @@ class Contents(Case):
 
     def test_packages_have_the_published_bills_of_materials(self) -> None:
         for suite, number in (("bookworm", 12), ("trixie", 13)):
-            run("dpkg-deb", "--extract", self.one(f"apt/pool/{suite}/fedcat_*+deb{number}_*.deb"), self.work / suite)
+            package = self.one(f"apt/pool/{suite}/fedcat_*+deb{number}_amd64.deb")
+            run("dpkg-deb", "--extract", package, self.work / suite)
             bill = self.one(f"sbom/{suite}.spdx.json").read_text()
             self.assertEqual(bill, (self.work / suite / "usr/share/fedcat/fedcat.spdx.json").read_text())
             self.assertIn(f"distro=debian-{number}", bill)
             self.assertIn(self.commit[:10], bill)
+
+    def test_arm64_is_included_if_the_machine_can_emulate_it(self) -> None:
+        if subprocess.call([packages.release()[1] / "tools/packaging/emulate", "true"]):
+            self.skipTest("this machine cannot run arm64 programs")
+        run("dpkg-deb", "--extract", self.one("apt/pool/bookworm/fedcat_*_arm64.deb"), self.work)
+        self.assertIn("AArch64", run("readelf", "--file-header", self.work / "usr/bin/fedcatd"))
+        for name in ("bookworm", "image"):
+            bill = self.one(f"sbom/{name}-arm64.spdx.json").read_text()
+            self.assertEqual(set(re.findall(r"arch=(\w+64)", bill)), {"arm64"})
+        self.assertIn("Architectures: amd64 arm64\n", self.one("apt/dists/bookworm/Release").read_text())
 
     def test_manual_is_in_the_archive_and_the_packages(self) -> None:
         run("tar", "-xf", self.one("*-manual.tar.gz"), "-C", self.work)
@@ -123,13 +134,13 @@ class Contents(Case):
     def test_image_runs_the_packaged_programs(self) -> None:
         buildah = ["buildah", "--root", self.work / "images", "--runroot", self.work / "run", "--storage-driver", "vfs"]
         name = f"localhost/fedcat:{self.version}"
-        run(*buildah, "pull", "--quiet", f"docker-archive:{self.one('*-image-*')}")
+        run(*buildah, "pull", "--quiet", f"docker-archive:{self.one('*-image-amd64.tar')}")
         config = json.loads(run(*buildah, "inspect", "--type", "image", name))["Docker"]["config"]
         self.assertEqual(config["Labels"]["org.opencontainers.image.revision"], self.commit)
         self.assertEqual(config["Healthcheck"]["Test"], ["CMD", "/usr/bin/fedcat", "health"])
         inside = [*buildah, "run", "--isolation", "chroot", run(*buildah, "from", "--pull-never", name), "--"]
         self.assertIn(f"{self.version} ({self.commit[:10]})", run(*inside, "fedcat", "--version"))
-        run("dpkg-deb", "--extract", self.one("apt/pool/bookworm/fedcat_*.deb"), self.work / "package")
+        run("dpkg-deb", "--extract", self.one("apt/pool/bookworm/fedcat_*_amd64.deb"), self.work / "package")
         sums = ["sh", "-c", "cd $0/usr/bin && sha256sum fedcat fedcatd fedcat-editor fedcat-reader fedcat-setup"]
         self.assertEqual(run(*inside, *sums, "/"), run(*sums, self.work / "package"))
         self.assertEqual(run(*inside, "cat", "/usr/share/fedcat/fedcat.spdx.json"),
@@ -152,7 +163,9 @@ class Reproduction(unittest.TestCase):
         suites = os.environ.get("RELEASE_SUITES", "bookworm")
         print(output := run(source / "tools/release", "--reproduce", "--suites", suites, release), file=sys.stderr)
         for name in ("fedcat", "fedcat-doc"):
-            self.assertEqual(len(re.findall(rf"(?m)^identical: .*/{name}_.*\.deb$", output)), len(suites.split(",")))
+            published = [file for suite in suites.split(",") for file in release.glob(f"apt/pool/{suite}/{name}_*.deb")]
+            self.assertGreaterEqual(len(published), len(suites.split(",")))
+            self.assertEqual(len(re.findall(rf"(?m)^identical: .*/{name}_.*\.deb$", output)), len(published))
 
 
 if __name__ == "__main__":
