@@ -26,6 +26,7 @@ function checkLinks() {
 		}
 	}
 	console.log(`${links} links in ${texts.size} pages`);
+	assert(texts.has(`${site}security.html`) && !texts.has(`${site}architecture.html`));
 	assert(texts.size > 100 && links > texts.size);
 }
 
@@ -65,7 +66,7 @@ async function checkAppearance(page) {
 	for (const [colorScheme, width] of [["light", 1280], ["dark", 360]]) {
 		await page.emulateMedia({ colorScheme });
 		await page.setViewportSize({ width, height: 800 });
-		for (const name of ["index", "guides/publisher", "architecture", "overview"]) {
+		for (const name of ["index", "guides/publisher", "steward/zh/upload", "overview"]) {
 			await page.goto(`${site}${name}.html`);
 			assert(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${name} is too wide`);
 			assert(await page.$$eval("img", images => images.every(image => image.naturalWidth)), `${name} has a broken image`);

@@ -17,7 +17,7 @@ function blocks(folder) {
 	return fs.readdirSync(folder, { withFileTypes: true }).flatMap(entry => {
 		const path = `${folder}/${entry.name}`;
 		if (entry.isDirectory()) return blocks(path);
-		if (!path.endsWith(".md")) return [];
+		if (!path.endsWith(".md") || path === "docs/architecture.md") return []; // the website omits that page
 		return [...fs.readFileSync(path, "utf8").matchAll(/^```mermaid\n(.*?)^```/gms)].map(match => match[1]);
 	});
 }

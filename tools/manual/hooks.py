@@ -10,6 +10,9 @@ A link may leave docs/.  Its target then becomes a page under source/, so that t
     catalog/data/sectors.txt      source/catalog/data/sectors.txt.html, which shows the file
     catalog/data/lang             source/catalog/data/lang.html, which lists the directory
 
+The pages under the last heading of docs/README.md are for contributors, who have the source.  They are left out, and a
+link to one becomes its path.
+
 All pages are rendered and checked in on_files(), before MkDocs writes any.  Paths are relative to the top of the tree.
 """
 import hashlib
@@ -32,11 +35,13 @@ HERE = Path(__file__).resolve().parent
 TOP = HERE.parents[1]
 HOME = "docs/README.md"
 COMMANDS = "docs/commands/README.md"
+CONTRIBUTING = "\n## Design and contributing\n"
 LUNR = Path("/usr/share/javascript/lunr/lunr.js")
 
 # A page's weight in the search is that of the first pattern that matches.  Pages with weight 0 are not indexed.
-WEIGHTS = [(r"docs/(README|changelog)\.md", 0), (r"docs/(guides/|overview)", 1.1), (r"docs/(reference|recipes)/", 1),
-           (r"docs/(upgrading|glossary)", 0.85), (r"docs/commands/", 0.8), (r"docs/|[A-Z]+\.md", 0.7), (r"", 0)]
+WEIGHTS = [(r"docs/(README|changelog|steward/zh/)", 0), (r"docs/(guides/|steward/|overview)", 1.1),
+           (r"docs/(reference|recipes)/", 1), (r"docs/(upgrading|glossary)", 0.85), (r"docs/commands/", 0.8),
+           (r"docs/|[A-Z]+\.md", 0.7), (r"", 0)]
 UNINDEXED_HEADINGS = {"Exit status", "See also", "Synopsis", "Next steps", "Further reading"}
 # These headings of a command's page say nothing, so their text is indexed under the command's name.
 GENERIC_HEADINGS = {"Example", "Examples", "Description"}
@@ -55,6 +60,7 @@ class Document:
 
 
 documents: dict[str, Document] = {}
+omitted: set[str] = set()
 errors: list[str] = []
 
 
@@ -84,10 +90,15 @@ def relative(target: str, page: str) -> str:
     return quote(posixpath.relpath("/" + address(target), "/" + posixpath.dirname(address(page))))
 
 
+def markdown_of(path: str) -> str:
+    return (TOP / path).read_text("utf-8").partition(CONTRIBUTING)[0]
+
+
 def to_html(path: str) -> str:
     file = TOP / path
     if path.endswith(".md"):
-        return subprocess.check_output(["cmark-gfm", "-e", "table", "-e", "strikethrough", file], encoding="utf-8")
+        return subprocess.check_output(["cmark-gfm", "-e", "table", "-e", "strikethrough"], input=markdown_of(path),
+                                       encoding="utf-8")
     if file.is_dir():
         names = (child.name + "/" * child.is_dir() for child in file.iterdir())
         text = "\n".join(sorted(name for name in names if not re.search(r"^\.|\.o$", name)))  # without build products
@@ -138,6 +149,11 @@ def resolve_links(path: str, document: Document) -> None:
         document.links.append((written, target, unquote(url.fragment)))
         return f'<{match[1]}="{relative(target, path)}{"#" * bool(url.fragment)}{url.fragment}"'
 
+    def unlink(match: re.Match[str]) -> str:
+        target = posixpath.normpath(posixpath.join(posixpath.dirname(path), match[1]))
+        return f"{match[2]} (<code>{target}</code> in the source code)" if target in omitted else match[0]
+
+    document.html = re.sub(r'(?s)<a href="([^"#]+)[^"]*">(.*?)</a>', unlink, document.html)
     document.html = re.sub(r'<(a href|img src)="([^"]*)"', link, document.html)
 
 
@@ -176,7 +192,7 @@ def check() -> None:
             if anchor and anchor not in documents.get(target, Document()).anchors:
                 errors.append(f"{path}: broken link {written}: {target} has no such heading")
     for file in sorted(TOP.glob("docs/**/*.md")):
-        if (path := str(file.relative_to(TOP))) not in documents:
+        if (path := str(file.relative_to(TOP))) not in documents and path not in omitted:
             errors.append(f"{path}: no page links to this one; add it to {HOME}")
     if errors:
         raise PluginError("the manual has these errors:\n" + "\n".join(errors))
@@ -185,7 +201,7 @@ def check() -> None:
 def listed_pages(path: str, heading: str) -> list[dict[str, Any]]:
     """Returns a menu for each heading of a page.  Its entries are the links with which list items start."""
     menus = []
-    for section in re.split(f"(?m)^{heading} ", (TOP / path).read_text("utf-8"))[1:]:
+    for section in re.split(f"(?m)^{heading} ", markdown_of(path))[1:]:
         items = [{label.strip("`"): page_name(posixpath.normpath(f"{posixpath.dirname(path)}/{target}"))}
                  for label, target in re.findall(r"(?m)^- \[(.+?)\]\(([^)#]+)\)", section)]
         if items:
@@ -244,13 +260,16 @@ def search_index() -> str:
 def on_files(files: Files, config: Any) -> Files:
     documents.clear()
     errors.clear()
+    listed = re.findall(r"\]\((.+?)\)", (TOP / HOME).read_text("utf-8").partition(CONTRIBUTING)[2])
+    omitted.update(posixpath.normpath(f"docs/{target}") for target in listed)
     load(HOME)
     check()
     config["nav"] = [{"Contents": "README.md"}, *listed_pages(HOME, "##"), {"Commands": listed_pages(COMMANDS, "###")}]
     config["extra"]["version"] = re.findall(r"AC_INIT\(\[fedcat\], \[(.*?)\]", (TOP / "configure.ac").read_text())[0]
     config["extra"]["documents"] = {page_name(path): document for path, document in documents.items()}
     config["theme"].static_templates.clear()  # a sitemap needs a public address
-    files = Files([file for file in files if not file.src_uri.endswith(".mk")])
+    files = Files([file for file in files
+                   if not file.src_uri.endswith(".mk") and f"docs/{file.src_uri}" not in omitted])
     for path in documents:
         if not files.get_file_from_path(page_name(path)):
             file = File(page_name(path), config["docs_dir"], config["site_dir"], False)

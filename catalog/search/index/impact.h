@@ -2,7 +2,7 @@
  * does not depend on what else there is, so that it is computed once and outlives every merge.
  *
  * A field's occurrences count by its weight, diluted by its length against a fixed reference
- * (docs/reference/search.md has the table), and are summed; the byte is the logarithm of the sum.
+ * (impact.c has the table), and are summed; the byte is the logarithm of the sum.
  */
 #ifndef CATALOG_SEARCH_INDEX_IMPACT_H
 #define CATALOG_SEARCH_INDEX_IMPACT_H

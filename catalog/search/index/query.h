@@ -1,4 +1,4 @@
-/* catalog/search/index/query.h - what a person types into a search, as a tree.  docs/reference/search.md has the grammar.
+/* catalog/search/index/query.h - what a person types into a search, as a tree.  catalog/search/README.md has the grammar.
  *
  * Words that stand beside one another are all wanted.  Nothing that a person may plainly type is a
  * mistake: what has no meaning in the grammar is text.  What is refused is what would cost too

@@ -1,7 +1,7 @@
 /* catalog/search/query/concept.h - the concepts of a question: topic words, places and periods.
  *
  * A listing meets a concept in one of several ways, and only the best way counts. A plan has
- * concepts only if the question has a place, a period or a translation. docs/reference/search.md
+ * concepts only if the question has a place, a period or a translation. catalog/search/README.md
  * gives the ranking rule.
  */
 #ifndef CATALOG_SEARCH_QUERY_CONCEPT_H
