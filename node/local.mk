@@ -92,6 +92,7 @@ libnode_a_SOURCES = \
 	%D%/source/merge.c %D%/source/merge.h %D%/source/merge_defaults.c \
 	%D%/source/merge_edits.c \
 	%D%/source/gate_holds.c %D%/source/gate_holds.h \
+	%D%/source/forgotten.c %D%/source/forgotten.h \
 	%D%/source/hold.c %D%/source/hold.h \
 	%D%/source/wording.c %D%/source/wording.h \
 	%D%/source/derived.c %D%/source/derived.h \

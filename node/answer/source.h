@@ -34,7 +34,8 @@
  *               prefix, salt}]] has the removed sources that withheld anything
  * source-set    {source: settings, [expected_revision], [dry], [adopt]} -> {source: settings}
  *               Use dry to complete a new source.  With adopt, the default prefix is "" even if
- *               there are listings without a prefix.
+ *               there are listings without a prefix.  With dry, a new source may have
+ *               [forgotten: true] (node/source/forgotten.h).
  * source-remove {name} -> {}.  Listings and holds stay, and the prefix becomes a plain one
  * source-result {name, result: map} -> {}.  Adds result.time (seconds) if it is absent, and clears
  *               run_requested.  publish-end stores {time, counts} itself.  result.waiting_runs
@@ -102,7 +103,7 @@
  *               source, the item is rejected instead, with the problem's path "id".  A review still
  *               has the outcome "held".  With exact, publish-put signs reviewed listings unjudged.
  *               "like_erased" without like is a new row that contains a phrase.
- *               node/source/gate_holds.c explains "was_private" and "old_answer".
+ *               node/source/gate_holds.c explains "was_private", "old_answer" and "forgotten".
  *               "no_terms" is a new row that lacks a property of the layout's `lost`.
  * row           gains [waiting: reason] and [like] if it still waits after a review.  reset
  * confirms these paths of the record that waits, and release confirms its hold. compare Results

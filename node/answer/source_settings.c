@@ -23,6 +23,7 @@
 #include "node/answer/own_log.h"
 #include "node/home/config_file.h"
 #include "node/hosting/list.h"
+#include "node/source/forgotten.h"
 #include "node/source/plan/shape.h"
 
 #define SOURCES_MAX        200
@@ -399,9 +400,9 @@ static void add_salt(const struct node_control_options *options, const struct ca
 
 static bool is_read_only(const char *key)
 {
-	static const char *const keys[] = {"kind",          "revision", "has_run", "result",
-					   "run_requested", "listings", "held",    "unconfigured",
-					   "rebuilt",       "reviewed"};
+	static const char *const keys[] = {"kind",          "revision", "has_run",  "result",
+					   "run_requested", "listings", "held",     "unconfigured",
+					   "rebuilt",       "reviewed", "forgotten"};
 
 	return catalog_one_of_texts(key, keys, COUNT(keys));
 }
@@ -501,6 +502,9 @@ int node_source_settings_open(const struct node_control_options *options,
 		r = add_sections(options->dir, ret_source);
 	if (r == 0 && catalog_value_get(request, "source") != NULL)
 		r = select_source(options, txn, request, ret_source, ret_error);
+	if (r == 0 && ret_source->settings != NULL && catalog_value_get_bool(request, "dry") &&
+	    !catalog_value_get_bool(ret_source->settings, "has_run"))
+		r = node_forgotten_check(ret_source, txn);
 	catalog_store_end(txn);
 	return r == -ENOMEM || r == -EIO ? node_answer_failed(ret_error, r, "sources") : r;
 }

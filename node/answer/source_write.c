@@ -53,6 +53,7 @@ static int set(struct node_source_call *call, struct node_error *error)
 	const struct node_source *source = &call->source;
 	const struct catalog_value *old = catalog_value_get(source->all, source->name);
 	int64_t revision = catalog_value_get_int(old, "revision", 0);
+	struct catalog_value *settings;
 	int r = 0;
 
 	if (catalog_value_get_int(call->request, "expected_revision", revision) != revision)
@@ -65,7 +66,10 @@ static int set(struct node_source_call *call, struct node_error *error)
 						       "it in the configuration file",
 						       source->name)
 				      : commit(call, error);
-	catalog_map_value(&call->answer, "source", catalog_value_clone(source->settings));
+	settings = catalog_value_clone(source->settings);
+	if (source->may_have_forgotten)
+		catalog_map_bool(&settings, "forgotten", true);
+	catalog_map_value(&call->answer, "source", settings);
 	return r;
 }
 

@@ -19,6 +19,7 @@ struct node_erased;
 struct node_gate {
 	bool only_reports;                   /* no source is involved */
 	bool is_review;                      /* a stated loosening waits too */
+	bool may_have_forgotten;             /* see forgotten.h */
 	bool is_verbatim;                    /* unrecognised text is a statement too */
 	bool is_stated, is_open;             /* absence is a statement: always, or about access */
 	const struct catalog_value *changes; /* from node_gate_changes() */

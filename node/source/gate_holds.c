@@ -15,6 +15,7 @@
  *   no_terms        is new or another dataset, and the source's column of terms is missing
  *   was_private     was withdrawn as private; only a review asks whether the file is outdated
  *   old_answer      is new, and has wording that its answer used to delete (wording.h)
+ *   forgotten       is not listed, and a review found that decisions may be lost (forgotten.h)
  *
  * The first reason that applies is given.  "Another dataset" means that none of the three hashes
  * agrees with the base and at least two differ, so a new title alone is an ordinary change.
@@ -415,6 +416,10 @@ int node_gate_holds_check(struct node_source_step *step)
 		hold = NODE_SOURCE_WAS_PRIVATE;
 	else if (step->has_old_wording)
 		hold = NODE_SOURCE_OLD_ANSWER;
+	else if (!step->state.is_listed &&
+		 (step->source->may_have_forgotten ||
+		  node_hold_parse(step->waited.reason) == NODE_SOURCE_FORGOTTEN))
+		hold = NODE_SOURCE_FORGOTTEN;
 	else
 		return 0;
 	step->waits.reason = node_hold_get(hold)->name;

@@ -27,6 +27,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/vocabulary/licence.h"
 #include "node/source/erased.h"
+#include "node/source/forgotten.h"
 #include "node/source/gate.h"
 #include "node/source/gate_holds.h"
 #include "node/source/hold.h"
@@ -162,6 +163,8 @@ int node_gate_record_prepare(struct node_source *source, struct catalog_txn *txn
 				catalog_map_check(&r, node_gate_changes(choices, source->settings));
 		catalog_value_free(choices);
 	}
+	if (r == 0 && source->is_review && source->settings != NULL)
+		r = node_forgotten_check(source, txn);
 	if (r == 0 && (source->memory = calloc(1, sizeof *source->memory)) == NULL)
 		r = -ENOMEM;
 	return r;
@@ -188,6 +191,7 @@ static int merge(struct node_source_step *step, const struct catalog_value *list
 				!node_source_is_named(
 					catalog_value_get(source->all, step->state.row.source)),
 		.is_review = source->is_review && (has_source || restores) && !source->erases_older,
+		.may_have_forgotten = source->may_have_forgotten,
 		.is_stated = source->is_stated || catalog_value_get_bool(step->item, "stated"),
 		.is_verbatim = source->erases_older || catalog_value_get_bool(step->item, "stated"),
 		.is_open = catalog_value_get_bool(step->item, "open"),

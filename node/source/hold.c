@@ -18,6 +18,8 @@ static const struct node_hold holds[] = {
 	[NODE_SOURCE_WAS_PRIVATE] = {"was_private", "withdrawn as private", .waits_whole = true},
 	[NODE_SOURCE_OLD_ANSWER] = {"old_answer", "its conditions may be private",
 				    .waits_whole = true},
+	[NODE_SOURCE_FORGOTTEN] = {"forgotten", "earlier decisions may be lost",
+				   .waits_whole = true},
 	[NODE_SOURCE_OTHER_HOLD] = {.name = "unknown"},
 };
 

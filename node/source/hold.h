@@ -19,6 +19,7 @@ enum node_source_hold {
 	NODE_SOURCE_NO_TERMS,
 	NODE_SOURCE_WAS_PRIVATE,
 	NODE_SOURCE_OLD_ANSWER,
+	NODE_SOURCE_FORGOTTEN,
 	NODE_SOURCE_OTHER_HOLD, /* an unknown name, which never counts as NODE_SOURCE_NOT_HELD */
 };
 

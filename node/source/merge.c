@@ -794,8 +794,9 @@ static int add_inherited(struct merge *merge)
 	return r;
 }
 
-/* Without a base, only an attached file that the record lacks counts as an edit. */
-static void assume_base(struct node_fields *fields)
+/* Without a base, only an attached file that the record lacks counts as an edit.  If the base was
+ * lost, any other difference may be one too, so it gets a base that agrees with neither side. */
+static void assume_base(struct node_fields *fields, bool was_lost)
 {
 	bool is_added = false;
 
@@ -806,6 +807,30 @@ static void assume_base(struct node_fields *fields)
 			is_added = field->value[RECORD] == NULL &&
 				   node_derived_is_attached(field->value[LISTING]);
 		field->hash[BASE] = is_added ? 0 : field->hash[LISTING];
+		if (was_lost && !is_added && field->hash[RECORD] != field->hash[LISTING])
+			field->hash[BASE] = ~field->hash[LISTING];
+	}
+}
+
+/* A file is identified by its link.  If a person has removed one and the source replaces it, the
+ * new files inherit its base, so that they conflict with the removal. */
+static void follow_removed_file(struct node_fields *fields)
+{
+	uint32_t removed = 0;
+
+	for (size_t i = 0; i < fields->count; i = node_fields_end(fields, i)) {
+		const struct node_field *file = &fields->items[i];
+
+		if ((file->path & NODE_FIELDS_IN_FILE) != 0 && file->hash[RECORD] == 0 &&
+		    file->hash[LISTING] == 0)
+			removed = file->hash[BASE];
+	}
+	for (size_t i = 0; removed != 0 && i < fields->count; i = node_fields_end(fields, i)) {
+		struct node_field *file = &fields->items[i];
+
+		if ((file->path & NODE_FIELDS_IN_FILE) != 0 && file->hash[BASE] == 0 &&
+		    file->hash[LISTING] == 0)
+			file->hash[BASE] = removed;
 	}
 }
 
@@ -824,7 +849,9 @@ static int run(struct merge *merge, size_t bytes_max)
 	if (r != 0)
 		return r;
 	if (base.count == 0)
-		assume_base(&merge->fields);
+		assume_base(&merge->fields, merge->listing != NULL && input->gate != NULL &&
+						    input->gate->may_have_forgotten);
+	follow_removed_file(&merge->fields);
 	node_fields_follow_languages(&merge->fields);
 	merge->may_lose_terms = node_gate_terms_differ(merge->listing, merge->record);
 	if (merge->listing != NULL &&

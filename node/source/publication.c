@@ -124,6 +124,29 @@ int node_publication_find(struct catalog_txn *txn, uint32_t log, const char *sou
 	return find_batch(txn, log, end, before, ret_publication);
 }
 
+int node_publication_has_gap(struct catalog_txn *txn, uint32_t log, uint64_t first, uint64_t end)
+{
+	struct catalog_log_status status = {0};
+	struct catalog_buffer bytes = {0};
+	int r = catalog_log_status(txn, log, &status);
+
+	for (end = end < status.size ? end : status.size; r == 0 && end > first;) {
+		struct catalog_value *record;
+		struct catalog_entry entry;
+
+		r = find_record(txn, log, "", end, &record);
+		while (r == 0 && end > first && end > catalog_value_get_count(record, "end")) {
+			r = node_publication_entry(txn, log, --end, &bytes, &entry);
+			if (r == 0 || r == -ENOENT)
+				r = r == 0 && catalog_entry_is_listing(entry.kind);
+		}
+		end = catalog_value_get_count(record, "first");
+		catalog_value_free(record);
+	}
+	catalog_buffer_close(&bytes);
+	return r;
+}
+
 struct catalog_value *node_publication_describe(const struct catalog_value *request, const char *by,
 						const char *author, const char *run)
 {

@@ -31,6 +31,9 @@ int node_publication_add(struct catalog_txn *txn, uint32_t log, uint64_t first, 
 int node_publication_find(struct catalog_txn *txn, uint32_t log, const char *source,
 			  uint64_t before, struct catalog_value **ret_publication);
 
+/* Returns 1 if an entry from first to end - 1 is about a listing and has no record. */
+int node_publication_has_gap(struct catalog_txn *txn, uint32_t log, uint64_t first, uint64_t end);
+
 /* Read an entry, which borrows bytes.  A pruned state entry has only its kind.  Also returns
  * -ENOENT if another entry is no longer stored. */
 int node_publication_entry(struct catalog_txn *txn, uint32_t log, uint64_t index,

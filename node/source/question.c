@@ -79,6 +79,9 @@ static const struct sentence {
 	{NODE_QUESTION_ROW, "old_answer",
 	 "This row's access or rights cell has wording that used to be left out. Accepting "
 	 "publishes it as a condition. If the column has only labels, map it to \"omit\" instead."},
+	{NODE_QUESTION_ROW, "forgotten",
+	 "Earlier decisions about this list may be lost. Check that this row and its columns "
+	 "contain nothing private or erased."},
 	{NODE_QUESTION_ROW, "remark", "This row has the remark \"{now}\". Publish it anyway?"},
 	{NODE_QUESTION_ROW, NULL, "This row may not be meant for publication."},
 	{NODE_QUESTION_MISSING, NULL,

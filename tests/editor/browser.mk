@@ -26,6 +26,7 @@ SLOW_TESTS += %D%/hosted/test_applicant_drafts.py
 SLOW_TESTS += %D%/officers/test_council_members.py
 SLOW_TESTS += %D%/hosted/test_enrolment_restore.py
 EXTRA_DIST += %D%/usual/federation.py %D%/usual/logos.py
+DEFAULT_TESTS += %D%/usual/test_forgotten.py
 DEFAULT_TESTS += %D%/usual/test_host_loss.py %D%/usual/test_member_site.py %D%/usual/test_requests_desk.py
 DEFAULT_TESTS += %D%/usual/test_findable.py
 SLOW_TESTS += %D%/usual/test_consent.py %D%/usual/test_other_host.py

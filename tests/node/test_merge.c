@@ -132,6 +132,7 @@ static void examples(void **state)
 		 0},
 		{FILES(A("")), "", FILES(A("") "," B("")), FILES(B("")), 0, 0},
 		{FILES(A("")), "", FILES(A(",'byteSize':1")), "", 1, 1},
+		{FILES(A("")), "", FILES(B("")), "", 1, 1},
 		{FILES(A("")), FILES(A("") "," B("")), "", FILES(B("")), 0, 0},
 		{FILES(A("")), FILES(A(",'byteSize':1")), "", FILES(A(",'byteSize':1")), 1, 1},
 		{FILES(A(",'id':'1'")), FILES(A(",'id':'1'" CC("by"))), FILES(B(",'id':'1'")),

@@ -22,6 +22,7 @@ static const struct {
 	{"submit", NODE_WORDS("Submitted for approval")},
 	{"return", NODE_WORDS("Returned for changes")},
 	{"discard", NODE_WORDS("Discarded a draft")},
+	{"discard-erased", NODE_WORDS("A draft was discarded because of an erasure")},
 	{"approve", NODE_WORDS("Approved")},
 	{"approve-erase-older", NODE_WORDS("Approved, with the erasure of older versions")},
 	{"publish", NODE_WORDS("Published")},

@@ -29,7 +29,8 @@ struct editor_approval {
 /* A fact for the audit log.  Everything is borrowed for the call. */
 struct editor_publish_event {
 	/* "approved" before anything is signed; then "published", "changed" or "failed".
-	 * "partial" follows a failure or a kill, once the node has told what was signed. */
+	 * "partial" follows a failure or a kill, once the node has told what was signed.
+	 * "erased": the open draft is discarded, because it has an erased listing. */
 	const char *what;
 	const struct editor_draft
 		*draft; /* creator, people, submitter, approver, digest, problem */

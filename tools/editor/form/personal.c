@@ -244,6 +244,13 @@ static int add_results(struct removal *removal)
 			node_view_copy(node_view_map(defaults, NULL), source, "name");
 	}
 	catalog_value_free(sources);
+	catalog_map_drop(&answer);
+	if (r == 0 &&
+	    editor_request_ask(request, catalog_map_of("op", catalog_value_new_string("member")),
+			       &answer) == 0)
+		node_view_flag(request->view, "in_details",
+			       catalog_mention_each(catalog_value_get(answer, "details"),
+						    removal->lower, NULL, NULL) > 0);
 	catalog_value_free(answer);
 	return r;
 }

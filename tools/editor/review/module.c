@@ -142,6 +142,10 @@ static int trail_note_publishing(void *editor, const struct editor_publish_event
 					   .detail = trail_file_name(draft)};
 	int r = 0;
 
+	if (strcmp(event->what, "erased") == 0) /* the draft's title may be the erased text */
+		return editor_audit_write(((struct editor *)editor)->dir,
+					  &(struct editor_audit_event){.action = "discard-erased",
+								       .draft = draft->id});
 	for (size_t i = 0; r == 0 && event->result != NULL && i < sizeof groups / sizeof *groups;
 	     i++) {
 		entry.action = groups[i].action;

@@ -7,10 +7,13 @@
 
 #include "catalog/base/heading.h"
 #include "catalog/base/map.h"
+#include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
+#include "catalog/reader/core/target.h"
 #include "node/home/columns.h"
 #include "node/home/datadir.h"
 #include "node/home/jsonfile.h"
+#include "node/source/plan/plan.h"
 #include "tools/editor/draft/description.h"
 #include "node/source/layout.h"
 
@@ -150,8 +153,9 @@ int editor_migration_recall(struct editor_pass *pass, bool adopts, struct catalo
 struct usage {
 	const struct editor_pass *pass;
 	const char *prefix;
-	struct catalog_value *unused;    /* keys: the normalised headings that no listing has */
-	struct catalog_value *languages; /* keys: those of titles, up to two */
+	struct catalog_value *unused;     /* keys: the normalised headings that no listing has */
+	struct catalog_value *languages;  /* keys: those of titles, up to two */
+	struct catalog_value *properties; /* keys: those that any listing has */
 };
 
 /* An editor_listings_visit. */
@@ -162,6 +166,7 @@ static int note_usage(void *arg, const char *id, int64_t entry, const struct cat
 	struct usage *usage = arg;
 	const char *name;
 	char key[KEY_BYTES];
+	int r = 0;
 
 	(void)entry;
 	if (strncmp(id, usage->prefix, strlen(usage->prefix)) != 0 ||
@@ -172,8 +177,12 @@ static int note_usage(void *arg, const char *id, int64_t entry, const struct cat
 		catalog_heading_normalise(name, strlen(name), key);
 		catalog_value_free(catalog_value_take(usage->unused, key));
 	}
-	if (catalog_value_count(title) != 1 || catalog_value_count(usage->languages) > 1)
-		return 0;
+	for (size_t i = 0; i < catalog_value_count(listing); i++) {
+		(void)catalog_value_at(listing, i, &name); /* the key */
+		catalog_map_put(&r, usage->properties, name, catalog_value_new_null());
+	}
+	if (r != 0 || catalog_value_count(title) != 1 || catalog_value_count(usage->languages) > 1)
+		return r;
 	(void)catalog_value_at(title, 0, &name); /* the key */
 	return catalog_value_set(usage->languages, name, catalog_value_new_null());
 }
@@ -186,16 +195,45 @@ static const char *heading_of(const struct catalog_value *column, char room[KEY_
 	return room;
 }
 
-int editor_migration_follow(struct editor_pass *pass, const char *prefix,
+/* The target that the listings show for a column, or NULL to leave the proposal to the planner. */
+static const char *follow_column(const struct usage *usage, const struct catalog_value *column,
+				 bool is_strict)
+{
+	const char *target = catalog_value_get_text(column, "target");
+	char heading[KEY_BYTES], room[NODE_LAYOUT_KEY_BYTES];
+	bool is_in_extra = catalog_value_get(usage->unused, heading_of(column, heading)) == NULL;
+
+	if (!is_strict)
+		return strcmp(target, "extra") == 0 && !is_in_extra ? "omit" : NULL;
+	if (strcmp(target, "extra") == 0)
+		return is_in_extra ? "extra" : NULL;
+	if (catalog_value_count(usage->properties) == 0 ||
+	    catalog_one_of_words(target, "title identifier omit") ||
+	    catalog_reader_target_gives_terms(target))
+		return NULL;
+	/* A column of links gives files as well as pages. */
+	if (strcmp(target, "landingPage") == 0 &&
+	    catalog_value_get(usage->properties, "distribution") != NULL)
+		return NULL;
+	return catalog_value_get(usage->properties, node_plan_columns_property(target, room)) ==
+			       NULL
+		       ? "omit"
+		       : NULL;
+}
+
+int editor_migration_follow(struct editor_pass *pass, const char *prefix, bool is_strict,
 			    struct catalog_value *layout)
 {
 	const struct catalog_value *columns = catalog_value_get(pass->description, "columns");
 	const struct catalog_value *title =
 		editor_description_find(pass->description, "columns", "target", "title");
-	struct usage usage = {pass, prefix, catalog_value_new_map(), catalog_value_new_map()};
+	struct usage usage = {pass, prefix, catalog_value_new_map(), catalog_value_new_map(),
+			      catalog_value_new_map()};
 	const char *language = "und";
 	char room[KEY_BYTES];
-	int r = usage.unused == NULL || usage.languages == NULL ? -ENOMEM : 0;
+	int r = usage.unused == NULL || usage.languages == NULL || usage.properties == NULL
+			? -ENOMEM
+			: 0;
 
 	for (size_t i = 0; i < catalog_value_count(columns); i++)
 		catalog_map_put(&r, usage.unused,
@@ -205,11 +243,11 @@ int editor_migration_follow(struct editor_pass *pass, const char *prefix,
 		r = editor_listings_each(pass->listings, note_usage, &usage, &pass->error);
 	for (size_t i = 0; r == 0 && i < catalog_value_count(columns); i++) {
 		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
+		const char *target = follow_column(&usage, column, is_strict);
 
-		if (strcmp(catalog_value_get_text(column, "target"), "extra") == 0 &&
-		    catalog_value_get(usage.unused, heading_of(column, room)) != NULL)
+		if (target != NULL)
 			r = node_layout_set_column(layout, catalog_value_get_text(column, "key"),
-						   "omit");
+						   target);
 	}
 	if (catalog_value_count(usage.languages) == 1 &&
 	    catalog_value_get_text(title, "language")[0] == '\0')
@@ -218,5 +256,6 @@ int editor_migration_follow(struct editor_pass *pass, const char *prefix,
 		catalog_map_put(&r, layout, "language", catalog_value_new_string(language));
 	catalog_value_free(usage.unused);
 	catalog_value_free(usage.languages);
+	catalog_value_free(usage.properties);
 	return r;
 }

@@ -45,6 +45,8 @@ struct layout {
 	const struct catalog_value *first;   /* the description of the first pass */
 	const struct catalog_value *answers; /* instead of the draft's choices */
 	const char *adopted;                 /* the prefix of the listings that the source adopts */
+	bool is_forgotten; /* they had a layout, so the questions of a first upload are asked again
+			    */
 };
 
 static struct node_plan_input input_of(const struct editor_pass *pass, const struct layout *origin)
@@ -56,8 +58,8 @@ static struct node_plan_input input_of(const struct editor_pass *pass, const str
 				   : catalog_value_get(pass->draft->options, "choices"),
 		.similar = origin->similar,
 		.salt = pass->draft->id,
-		.is_migrated =
-			origin->adopted != NULL || catalog_value_get_bool(origin->stored, "open"),
+		.is_migrated = (origin->adopted != NULL && !origin->is_forgotten) ||
+			       catalog_value_get_bool(origin->stored, "open"),
 		.is_reviewed = true,
 		.notes_empty = pass->draft->kind == EDITOR_DRAFT_UPLOAD};
 }
@@ -166,7 +168,7 @@ static int layout_make(struct editor_pass *pass, const struct layout *origin,
 	if (r == 0)
 		input.read = layout = catalog_map_check(&r, catalog_value_clone(pass->layout));
 	if (r == 0 && origin->adopted != NULL)
-		r = editor_migration_follow(pass, origin->adopted, layout);
+		r = editor_migration_follow(pass, origin->adopted, origin->is_forgotten, layout);
 	input.description = pass->description;
 	input.is_stopped = pass->failure != 0;
 	if (r == 0)
@@ -185,7 +187,8 @@ static int layout_make(struct editor_pass *pass, const struct layout *origin,
 		/* The reading that follows finds out whether a missing column stops it. */
 		catalog_value_free(catalog_value_take(plan, "missing"));
 		/* Only this reading checks the rows, because the next one has a closed layout. */
-		if (origin->source == NULL && catalog_value_get(pass->description, "rows") != NULL)
+		if ((origin->source == NULL || origin->is_forgotten) &&
+		    catalog_value_get(pass->description, "rows") != NULL)
 			catalog_map_value(
 				&before, "rows",
 				catalog_value_clone(catalog_value_get(pass->description, "rows")));
@@ -578,15 +581,36 @@ static void report(const struct search *search, const struct catalog_value *sett
 		catalog_map_drop(findings);
 }
 
+/* Even a new source adopts listings if it has the name of their removed source.  The caller frees
+ * the result, from which origin borrows.  Any error of the node recurs in complete(). */
+static struct catalog_value *check_forgotten(const struct search *search,
+					     const struct catalog_value *settings,
+					     struct layout *origin)
+{
+	bool adopts = is_adoption(search->found);
+	struct catalog_value *completed = NULL;
+
+	if (settings != NULL && (adopts || search->found == NULL) &&
+	    !editor_migration_knows(search->pass))
+		(void)editor_draft_source_complete(search->pass->listings, settings, adopts,
+						   &completed, &(struct node_error){0});
+	origin->is_forgotten = catalog_value_get_bool(completed, "forgotten");
+	if (origin->is_forgotten)
+		origin->adopted = catalog_value_get_text(completed, "prefix");
+	return completed;
+}
+
 static int conclude(struct search *search, struct catalog_value **findings,
 		    struct catalog_value **ret_settings)
 {
 	const struct catalog_value *portal =
 		catalog_value_get(search->pass->draft->options, "portal");
-	const struct layout origin = origin_of(search, search->found);
+	struct layout origin = origin_of(search, search->found);
 	struct catalog_value *settings = settings_of(search, search->found);
+	struct catalog_value *checked = check_forgotten(search, settings, &origin);
 	int r = layout_make(search->pass, &origin, findings);
 
+	catalog_value_free(checked);
 	if (portal != NULL)
 		catalog_map_value(&settings, "portal", catalog_value_clone(portal));
 	if (r == 0) {

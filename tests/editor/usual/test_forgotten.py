@@ -1,0 +1,118 @@
+#!/usr/bin/env python3
+"""An upload publishes nothing private after the decisions about its list were lost, by a restore or with its source."""
+from __future__ import annotations
+
+import pathlib
+import sys
+
+sys.dont_write_bytecode = True
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
+from client import Page  # noqa: E402
+from hosted.kept_member import publish  # noqa: E402
+from runner import run_tests  # noqa: E402
+from uploading import review, settle, step  # noqa: E402
+from usual.federation import REVIEW, Company, Server, lone_host  # noqa: E402
+
+LIST = ("ID,Title,Description,Access,Price,Link,Keywords,Owner,Notes\n"
+        "s1,Ships,Ship positions,On request,EUR 5,https://ferries.example/secret1.csv,secret2,Secret desk,secret3\n"
+        "s2,Secret merger,Its target,On request,EUR 5,,secret2,Secret desk,secret3\n"
+        "s3,Ports,Calls by secret agent,On request,EUR 5,,secret2,Secret desk,secret3\n"
+        "s4,Fuel,Litres by month,On request,EUR 5,,secret2,Secret desk,secret3\n")
+NEW_ROW = "s5,Tides,Ask the secret agent,On request,EUR 5,,,,\n"
+LOST = "Earlier decisions about this list may be lost"
+
+
+def upload(company: Company, text: str, name: str = "list.csv") -> Page:
+    return settle(company.get("/upload").submit("Upload and continue", files={"file": (name, text.encode())}))
+
+
+def choose(page: Page, action: str, name: str) -> Page:
+    values = (button.attrs.get("value", "") for button in page.all("button"))
+    choice = next(value for value in values if value.startswith(f"{action} ") and value.endswith(f" {name}"))
+    return page.browser.post(page.path + "/rows", {**page.form("/rows").fields, "choice": choice})
+
+
+def publish_list(company: Company) -> None:
+    page = review(upload(company, LIST), {f"use-{column}": "omit" for column in (6, 7, 8)})
+    publish(choose(page, "out", "s2"))
+    publish(company.edit("s1", {"/distribution/0/downloadURL": ""}))
+
+
+def assert_private(host: Server) -> None:
+    public = host.fedcat("export", "--format", "native").stdout
+    assert "Ships" in public and "secret" not in public.lower(), public
+
+
+def lose_host(host: Server, company: Company) -> None:
+    host.lose_disk(host.work / "night")
+    company.sign_in()
+
+
+def test_list_from_after_the_backup(host: Server, ferries: Company) -> None:
+    host.fedcat("backup", host.work / "night")
+    publish(ferries.describe("first"))  # so that the list gets a prefix, which the restore forgets
+    page = review(upload(ferries, LIST), {f"use-{column}": "omit" for column in (6, 7, 8)})
+    prefix = next(one.attrs["value"] for one in page.all("button") if one.attrs.get("value", "").endswith("s1"))
+    prefix = prefix.split()[-1].removesuffix("s1")
+    publish(choose(page, "out", prefix + "s2"))
+    publish(ferries.edit(prefix + "s1", {"/distribution/0/downloadURL": ""}))
+    publish(ferries.erase(prefix + "s3"))
+    lose_host(host, ferries)
+    page = upload(ferries, LIST)
+    assert step(page) == "rows" and LOST in (page := review(page)).text, page
+    assert "Restriction no longer stated" not in page.text, page
+    publish(page)
+    publish(review(upload(ferries, LIST.replace("by month", "by week"))))
+    assert "by week" in str(ferries.listing(prefix + "s4"))
+    assert_private(host)
+
+
+def test_removed_source(host: Server, ferries: Company) -> None:
+    publish_list(ferries)
+    publish(ferries.erase("s3"))
+    for name in ("list.csv", "other.csv"):
+        publish(ferries.get("/sources/list").forms[-1].submit())
+        assert step(page := upload(ferries, LIST, name)) == "rows", page
+        publish(review(page))
+        assert_private(host)
+        assert "EUR 5" in str(ferries.listing("s4"))
+
+
+def test_text_removed_after_the_backup(host: Server, ferries: Company) -> None:
+    publish_list(ferries)
+    draft = ferries.edit("s3", {"/version": "2"}).path
+    host.fedcat("backup", host.work / "night")
+    publish(ferries.get("/personal-data").submit("Search", {"text": "secret agent"}).submit(REVIEW))
+    lose_host(host, ferries)
+    ferries.browser.wait(draft, lambda page: page.status == 404)
+    assert "A draft was discarded because of an erasure" in ferries.get("/audit").text
+    for period in ("week", "day"):  # the row goes on waiting after a publication
+        text = LIST.replace("month", period) + NEW_ROW
+        assert LOST in (page := review(upload(ferries, text))).text, page
+        publish(page)
+        assert_private(host)
+    text = text.replace("Ask the secret agent", "Heights") + "s6,Winds,Speeds,On request,EUR 5,,,,\n"
+    publish(choose(review(upload(ferries, text)), "in", "s5"))
+    assert ferries.listing("s5") and ferries.listing("s6")
+
+
+def test_restore_without_later_publications_asks_nothing(host: Server, ferries: Company) -> None:
+    publish_list(ferries)
+    host.fedcat("backup", host.work / "night")
+    ferries.get("/member").submit("Publish the details", {"contact": "agent@ferries.example"})
+    lose_host(host, ferries)
+    assert LOST not in (page := review(upload(ferries, LIST + NEW_ROW))).text and "New dataset" in page.text, page
+    for text, is_found in (("agent@ferries", True), ("secret agent", False)):
+        assert bool(ferries.get("/personal-data").submit("Search", {"text": text}).all("#in-details")) == is_found
+
+
+def test_removed_link_that_changes(host: Server, ferries: Company) -> None:
+    publish_list(ferries)
+    for period in ("week", "day"):
+        page = review(upload(ferries, LIST.replace("secret1", "secret-" + period).replace("month", period)))
+        assert "Changed here and in the source" in page.text, page
+        publish(page)
+        assert "distribution" not in ferries.listing("s1")
+
+
+run_tests(lone_host, fresh=True)
