@@ -84,4 +84,4 @@ endif
 BENCH += libbench.a $(NODE) $(SQLITE_LIBS)
 EXTRA_DIST += %D%/bench_growth
 EXTRA_DIST += %D%/bench_offsite
-EXTRA_DIST += %D%/bench_inbox %D%/bench_releases
+EXTRA_DIST += %D%/bench_collection %D%/bench_inbox %D%/bench_releases %D%/make_node
