@@ -275,7 +275,7 @@ static int find_adoptable(void *arg, uint64_t index, const struct catalog_hash *
 	int r = node_source_row_at(search->txn, source->log, index, &source->entry, id, &row);
 
 	(void)thing;
-	return r != 0 ? r : node_source_claim(source, id, &row) == NODE_SOURCE_ADOPTABLE;
+	return r != 0 ? r : node_source_may_change(source, id, &row);
 }
 
 /* Returns -EEXIST if another source has the prefix.  The empty prefix can be shared to adopt
@@ -498,6 +498,8 @@ int node_source_settings_open(const struct node_control_options *options,
 	if (r != 0)
 		return r;
 	r = node_source_open(txn, options->charter, options->member->index, ret_source);
+	ret_source->is_hosted = node_hosting_list_get(txn, options->member->name,
+						      &(struct node_hosting_row){0}) == 0;
 	if (r == 0 && options->dir != NULL)
 		r = add_sections(options->dir, ret_source);
 	if (r == 0 && catalog_value_get(request, "source") != NULL)

@@ -5,8 +5,9 @@
  * but not the name's hash, so the gate would let a new row publish that name again.
  *
  * The sign of such a loss is an entry about a listing that no stored publication covers
- * (publication.h).  A source is affected until its next publication.  A new source is affected if
- * it adopts such a listing, as after a change of host, or one of a removed source.
+ * (publication.h).  A source is affected until it adds a listing, which a person must then have
+ * confirmed.  A new source is affected if it adopts such a listing, as after a change of host, or
+ * one of a removed source.
  *
  * In a review of an affected source, unlisted rows wait (gate_holds.c), and every difference from a
  * listing without a base is a conflict (merge.c).

@@ -124,6 +124,17 @@ int node_publication_find(struct catalog_txn *txn, uint32_t log, const char *sou
 	return find_batch(txn, log, end, before, ret_publication);
 }
 
+int node_publication_has_record(struct catalog_txn *txn, uint32_t log, uint64_t before)
+{
+	struct catalog_value *record;
+	int r = find_record(txn, log, "", before, &record);
+
+	if (r == 0)
+		r = record != NULL;
+	catalog_value_free(record);
+	return r;
+}
+
 int node_publication_has_gap(struct catalog_txn *txn, uint32_t log, uint64_t first, uint64_t end)
 {
 	struct catalog_log_status status = {0};

@@ -31,6 +31,9 @@ int node_publication_add(struct catalog_txn *txn, uint32_t log, uint64_t first, 
 int node_publication_find(struct catalog_txn *txn, uint32_t log, const char *source,
 			  uint64_t before, struct catalog_value **ret_publication);
 
+/* Returns 1 if a record starts before an entry. */
+int node_publication_has_record(struct catalog_txn *txn, uint32_t log, uint64_t before);
+
 /* Returns 1 if an entry from first to end - 1 is about a listing and has no record. */
 int node_publication_has_gap(struct catalog_txn *txn, uint32_t log, uint64_t first, uint64_t end);
 

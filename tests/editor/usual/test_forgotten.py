@@ -49,8 +49,8 @@ def lose_host(host: Server, company: Company) -> None:
 
 
 def test_list_from_after_the_backup(host: Server, ferries: Company) -> None:
-    host.fedcat("backup", host.work / "night")
-    publish(ferries.describe("first"))  # so that the list gets a prefix, which the restore forgets
+    publish(review(upload(ferries, "Title,Description\nCrews,Shifts on board\n", "first.csv")))
+    host.fedcat("backup", host.work / "night")  # the next list gets a prefix, which the restore forgets
     page = review(upload(ferries, LIST), {f"use-{column}": "omit" for column in (6, 7, 8)})
     prefix = next(one.attrs["value"] for one in page.all("button") if one.attrs.get("value", "").endswith("s1"))
     prefix = prefix.split()[-1].removesuffix("s1")
@@ -64,6 +64,9 @@ def test_list_from_after_the_backup(host: Server, ferries: Company) -> None:
     publish(page)
     publish(review(upload(ferries, LIST.replace("by month", "by week"))))
     assert "by week" in str(ferries.listing(prefix + "s4"))
+    assert_private(host)
+    publish(ferries.get("/sources/list").forms[-1].submit())
+    publish(review(upload(ferries, LIST)))
     assert_private(host)
 
 
@@ -86,14 +89,19 @@ def test_text_removed_after_the_backup(host: Server, ferries: Company) -> None:
     lose_host(host, ferries)
     ferries.browser.wait(draft, lambda page: page.status == 404)
     assert "A draft was discarded because of an erasure" in ferries.get("/audit").text
+    publish(review(upload(ferries, LIST.replace("month", "year"))))  # an update without new rows confirms nothing
     for period in ("week", "day"):  # the row goes on waiting after a publication
         text = LIST.replace("month", period) + NEW_ROW
         assert LOST in (page := review(upload(ferries, text))).text, page
         publish(page)
         assert_private(host)
-    text = text.replace("Ask the secret agent", "Heights") + "s6,Winds,Speeds,On request,EUR 5,,,,\n"
-    publish(choose(review(upload(ferries, text)), "in", "s5"))
-    assert ferries.listing("s5") and ferries.listing("s6")
+    publish(choose(review(upload(ferries, text)), "out", "s5"))
+    assert LOST not in review(upload(ferries, text)).text
+    text += "s6,Winds,Speeds,On request,EUR 5,,,,\n"
+    publish(choose(review(upload(ferries, text)), "in", "s6"))
+    publish(review(upload(ferries, text + "s7,Waves,Heights,On request,EUR 5,,,,\n")))
+    assert ferries.listing("s6") and ferries.listing("s7")
+    assert_private(host)
 
 
 def test_restore_without_later_publications_asks_nothing(host: Server, ferries: Company) -> None:

@@ -38,6 +38,7 @@
 #include "catalog/model/listing.h"
 #include "catalog/model/stored.h"
 #include "node/answer/withdrawing.h"
+#include "node/source/hold.h"
 #include "tools/editor/draft/comparer.h"
 #include "tools/editor/draft/plan_file.h"
 #include "tools/editor/draft/retention.h"
@@ -193,7 +194,9 @@ static bool saves_row(const struct classifier *classifier, const struct editor_i
 			 strcmp(catalog_value_get_text(compared->visibility, "value"),
 				item->found) != 0));
 	return editor_item_is_optional(item) &&
-	       (compared->changes_row || (item->flags & EDITOR_ITEM_UNTICKED) != 0);
+	       (compared->changes_row || (item->flags & EDITOR_ITEM_UNTICKED) != 0 ||
+		((item->flags & EDITOR_ITEM_REFUSED) != 0 &&
+		 node_hold_named(item->hold)->waits_whole));
 }
 
 /* The edits that an omitted column resets are listed as conflicts with the reason "omitted". */

@@ -367,7 +367,8 @@ const char *editor_item_waiting(const struct editor_item *item)
 	static const char *const reasons[] = {"erased", "absent", "loosened", "wording"};
 
 	if (editor_item_is_left_out(item))
-		return editor_item_is_optional(item) && node_hold_named(item->hold)->waits_whole
+		return editor_item_is_optional(item) && (item->flags & EDITOR_ITEM_REFUSED) == 0 &&
+				       node_hold_named(item->hold)->waits_whole
 			       ? item->hold
 			       : NULL;
 	for (size_t i = 0; i < sizeof reasons / sizeof *reasons; i++)

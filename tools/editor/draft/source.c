@@ -8,6 +8,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
+#include "node/source/hold.h"
 #include "tools/editor/draft/comparer.h"
 #include "tools/editor/draft/plan_file.h"
 #include "tools/editor/draft/storage.h"
@@ -257,9 +258,11 @@ struct catalog_value *editor_draft_source_row(const struct editor_plan_summary *
 		catalog_map_text(&row, "base", "");
 	hold = catalog_map_new();
 	catalog_map_text(&hold, "reason",
-			 is_hidden                                   ? "visibility"
-			 : item->hold[0] != '\0' && item->entry >= 0 ? item->hold
-								     : "unticked");
+			 is_hidden ? "visibility"
+			 : item->hold[0] != '\0' && item->entry >= 0 &&
+					 !node_hold_named(item->hold)->waits_whole
+				 ? item->hold
+				 : "unticked");
 	if (item->path[0] != '\0') {
 		catalog_map_text(&hold, "column", item->path);
 		catalog_map_text(&hold, "value", item->found);

@@ -581,11 +581,10 @@ static void report(const struct search *search, const struct catalog_value *sett
 		catalog_map_drop(findings);
 }
 
-/* Even a new source adopts listings if it has the name of their removed source.  The caller frees
- * the result, from which origin borrows.  Any error of the node recurs in complete(). */
-static struct catalog_value *check_forgotten(const struct search *search,
-					     const struct catalog_value *settings,
-					     struct layout *origin)
+/* Even a new source adopts listings if it has the name of their removed source.  Any error of the
+ * node recurs in complete(). */
+static void check_forgotten(const struct search *search, const struct catalog_value *settings,
+			    struct layout *origin)
 {
 	bool adopts = is_adoption(search->found);
 	struct catalog_value *completed = NULL;
@@ -596,8 +595,8 @@ static struct catalog_value *check_forgotten(const struct search *search,
 						   &completed, &(struct node_error){0});
 	origin->is_forgotten = catalog_value_get_bool(completed, "forgotten");
 	if (origin->is_forgotten)
-		origin->adopted = catalog_value_get_text(completed, "prefix");
-	return completed;
+		origin->adopted = ""; /* their prefix may be lost too */
+	catalog_value_free(completed);
 }
 
 static int conclude(struct search *search, struct catalog_value **findings,
@@ -607,10 +606,10 @@ static int conclude(struct search *search, struct catalog_value **findings,
 		catalog_value_get(search->pass->draft->options, "portal");
 	struct layout origin = origin_of(search, search->found);
 	struct catalog_value *settings = settings_of(search, search->found);
-	struct catalog_value *checked = check_forgotten(search, settings, &origin);
-	int r = layout_make(search->pass, &origin, findings);
+	int r;
 
-	catalog_value_free(checked);
+	check_forgotten(search, settings, &origin);
+	r = layout_make(search->pass, &origin, findings);
 	if (portal != NULL)
 		catalog_map_value(&settings, "portal", catalog_value_clone(portal));
 	if (r == 0) {
