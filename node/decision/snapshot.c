@@ -72,6 +72,7 @@ static bool is_source_decision(struct catalog_span key, struct catalog_span valu
 	case NODE_SOURCE_ERASED_KEYS:
 	case NODE_SOURCE_ERASED_PHRASE:
 	case NODE_SOURCE_ERASED_TEXTS: return true;
+	case NODE_SOURCE_PUBLICATION: return is_full;
 	case NODE_SOURCE_ROW:
 		return node_source_row_decode(&value, &row) == 0 &&
 		       (is_full || row.hold != NODE_SOURCE_NOT_HELD);

@@ -36,7 +36,7 @@ struct node_snapshot {
 	struct catalog_buffer rows; /* the caller closes it, also after an error */
 };
 
-/* Copy a store's decisions.  Without is_full, a source's published rows are left out. */
+/* Copy a store's decisions.  Without is_full, published rows and publications are left out. */
 int node_snapshot_take(struct catalog_store *store, const struct catalog_charter *charter,
 		       bool is_full, struct node_snapshot *ret_snapshot);
 

@@ -255,11 +255,14 @@ int node_decision_sources_take_bases(struct catalog_txn *txn, void *bases)
 
 		if (row.kind != NODE_SNAPSHOT_SOURCE || row.key.len < KEY_HEAD_BYTES ||
 		    row.key.len - KEY_HEAD_BYTES >= sizeof item.name ||
-		    row.key.bytes[4] != NODE_SOURCE_ROW ||
 		    catalog_number_get(row.key.bytes, 4) != item.log)
 			continue;
 		memcpy(item.name, row.key.bytes + KEY_HEAD_BYTES, row.key.len - KEY_HEAD_BYTES);
-		r = merge_row(&item, &row);
+		if (row.key.bytes[4] == NODE_SOURCE_ROW)
+			r = merge_row(&item, &row);
+		else if (row.key.bytes[4] ==
+			 NODE_SOURCE_PUBLICATION) /* see node/source/forgotten.h */
+			r = catalog_store_put(txn, CATALOG_TABLE_SOURCES, row.key, row.value);
 	}
 	return r;
 }

@@ -15,7 +15,8 @@ struct node_decision_bases {
 };
 
 /* For catalog_store_write(): take the later bases, without which a later edit could pass for the
- * source's value.  Releases no row.  Returns as node_decision_merge(). */
+ * source's value, and the later publications.  Releases no row.  Returns as node_decision_merge().
+ */
 int node_decision_sources_take_bases(struct catalog_txn *txn, void *bases);
 
 #endif

@@ -109,6 +109,7 @@ class Institution:
         self.portal = Portal(Source("portal", True, [*COMMON], {*COMMON}, ("harvester",)))
         self.sources = [*self.sheets, self.portal.source]
         self.turn = self.seed = seed
+        self.has_lost_disk = False
         self.file_random = random.Random(f"files {seed}")  # so that files do not change a seed's other steps
         self.files: list[Attachment] = []
         for member in ("ngo", "lab"):
@@ -225,6 +226,7 @@ class Institution:
         site.stop_node(kill=True)
         if loses_disk:
             shutil.rmtree(site.dir)
+            self.has_lost_disk = True
         site.fedcat("restore", backup, "--yes")
         if loses_disk:
             site.fedcat("editor", "confirm")
@@ -321,6 +323,9 @@ class Institution:
     def approve(self, page: Page, wait: bool = True) -> None:
         """Publish a draft with its withdrawals, or discard it if it changes nothing."""
         page = page.browser.get(page.path)
+        while rows := [row for row in page.all(".doubt") if "decisions about this list may be lost" in row.text]:
+            assert self.has_lost_disk, f"a false alarm: {page}"
+            page = self.choose(page, rows[0].all("button")[1].attrs["value"])
         if any(button.attrs["value"].startswith("take missing") for button in page.form("/rows").buttons):
             page = self.choose(page, "take missing")
         if "nothing to publish" in page.text:

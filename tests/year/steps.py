@@ -190,8 +190,10 @@ def untick(world: Institution) -> Actions:
     row = world.add_row(source)
     row.hold, row.cells["cited"] = "unticked", "yes"
     page = world.upload(source)
-    page = page.browser.get(page.path, {"show": "new"})
-    [choice] = [one.attrs["value"] for one in page.form("/rows").buttons if one.attrs["value"].startswith("out new")]
+    page = page.browser.get(page.path, {"show": (kind := "new" if page.all("#list-new") else "held")})
+    assert kind == "new" or world.has_lost_disk, page
+    values = [one.attrs["value"] for one in page.form("/rows").buttons]
+    [choice] = [value for value in values if value.startswith(f"out {kind}")]
     row.id = choice.split()[-1]
     world.approve(world.choose(page, choice))
     yield run(world, source)

@@ -114,6 +114,15 @@ def test_restore_without_later_publications_asks_nothing(host: Server, ferries: 
         assert bool(ferries.get("/personal-data").submit("Search", {"text": text}).all("#in-details")) == is_found
 
 
+def test_restore_in_place_asks_nothing(host: Server, ferries: Company) -> None:
+    publish_list(ferries)
+    host.fedcat("backup", host.work / "night")
+    publish(ferries.withdraw("s4"))
+    host.restore_over(host.work / "night")
+    ferries.sign_in()
+    assert LOST not in (page := review(upload(ferries, LIST + NEW_ROW))).text and "New dataset" in page.text, page
+
+
 def test_removed_link_that_changes(host: Server, ferries: Company) -> None:
     publish_list(ferries)
     for period in ("week", "day"):
