@@ -1,6 +1,10 @@
 """Compare the CPU time of a search in fedcatd, Meilisearch, OpenSearch and Tantivy.  See docs/benchmarks.md.
 
-Every round measures every variant of every engine, so each has one figure, and all figures are comparable."""
+Every round measures every variant of every engine, so each has one figure, and all figures are comparable.
+
+The run fails if an engine's mean agreement with fedcat is below 90%.  For one query, that is the lowest of three
+ratios: the smaller total to the larger, the shorter page to the longer, and the sum of each facet value's smaller count
+to the sum of its larger one.  Ranking is not compared."""
 import csv
 import io
 import json
