@@ -18,14 +18,14 @@ demo --stop
 
 export FEDCAT_DIR=/node
 chown -R fedcat: /node
-as_user fedcat doctor >/tmp/doctor || : # this node has no backup or peer
-grep 'sandboxed with Landlock and seccomp' /tmp/doctor
 as_user fedcat publish /usr/share/fedcat/tools/demo-data/university.ttl
 as_user fedcatd --listen=0.0.0.0:7420 --http=0.0.0.0:7480 --http-open=yes &
 until [ -s /node/addresses ]; do
 	kill -0 $!
 	sleep 1
 done
+as_user fedcat doctor >/tmp/doctor || : # this node has no backup or peer
+grep 'sandboxed with Landlock and seccomp' /tmp/doctor
 echo "the node has started"
 as_user fedcat status --wait-equal 1 --timeout 600
 as_user fedcat show amd/rice | grep 'Rice yield 水稻'
