@@ -260,8 +260,7 @@ int node_decision_sources_take_bases(struct catalog_txn *txn, void *bases)
 		memcpy(item.name, row.key.bytes + KEY_HEAD_BYTES, row.key.len - KEY_HEAD_BYTES);
 		if (row.key.bytes[4] == NODE_SOURCE_ROW)
 			r = merge_row(&item, &row);
-		else if (row.key.bytes[4] ==
-			 NODE_SOURCE_PUBLICATION) /* see node/source/forgotten.h */
+		else if (row.key.bytes[4] == NODE_SOURCE_PUBLICATION)
 			r = catalog_store_put(txn, CATALOG_TABLE_SOURCES, row.key, row.value);
 	}
 	return r;

@@ -10,6 +10,7 @@
 #include "catalog/base/json.h"
 #include "catalog/ledger/publish/equivalent.h"
 #include "catalog/model/scanned.h"
+#include "node/source/gate.h"
 #include "node/source/merge.h"
 
 #define SEED     20261227
@@ -298,6 +299,19 @@ static void an_attached_file_stays_even_without_a_base(void **state)
 		are_equivalent(input.listing, parse(",'modified':'2026-05-01'" FILES(ATTACHED))));
 }
 
+static void every_difference_conflicts_if_the_base_was_lost(void **state)
+{
+	struct node_gate gate = {.may_have_forgotten = true};
+	struct node_merge_input input = {.listing = parse(V("1")), .gate = &gate};
+
+	(void)state;
+	for (int i = 0; i < 2; i++) {
+		assert_int_equal(run(&input, parse(V("2") FILES(A("")))), 2);
+		assert_true(are_equivalent(input.listing, parse(V("1"))));
+		gate.may_have_forgotten = false; /* the new base keeps the questions open */
+	}
+}
+
 static void an_attached_file_returns_with_its_profile(void **state)
 {
 	struct node_merge_input input = {.listing = parse("")};
@@ -311,6 +325,7 @@ static void an_attached_file_returns_with_its_profile(void **state)
 TEST_MAIN("merge", TEST(examples), TEST(a_reordered_choice_is_no_edit),
 	  TEST(defaults_fill_only_empty_properties),
 	  TEST(an_attached_file_stays_even_without_a_base),
+	  TEST(every_difference_conflicts_if_the_base_was_lost),
 	  TEST(an_attached_file_returns_with_its_profile),
 	  TEST(edits_that_do_not_fit_yield_only_to_stricter_terms),
 	  TEST(random_histories_follow_the_rule))

@@ -231,19 +231,21 @@ def test_pages(site: Site, browser: Browser) -> None:
 
 
 def test_restore(site: Site, browser: Browser) -> None:
-    """The backup has the authors, and a later publication returns from the log without one."""
+    """A plain restore keeps all authors. With --exact, a later publication returns from the log without one."""
     site.fedcat("backup", site.work / "backup")
     site.publish([listing("d", version="7")])
     site.fedcat("bundle", "export", site.work / "later.bundle")
-    site.stop_editor()
-    site.stop_node()
-    site.fedcat("restore", site.work / "backup", "--yes")
-    site.start_node()
-    site.fedcat("bundle", "import", site.work / "later.bundle")
-    site.start_editor()
-    browser = site.sign_in("colleague")
-    later, put, *_ = events(browser)
-    assert "1 changed dataset" in later.text and "by " not in later.text and "by nightly" in put.text
+    for options in ([], ["--exact"]):
+        site.stop_editor()
+        site.stop_node()
+        site.fedcat("restore", site.work / "backup", "--yes", *options)
+        site.start_node()
+        site.fedcat("bundle", "import", site.work / "later.bundle")
+        site.start_editor()
+        browser = site.sign_in("colleague")
+        later, put, *_ = events(browser)
+        assert "1 changed dataset" in later.text and "by nightly" in put.text
+        assert ("by " in later.text) == (not options), later.text
     publish(undo(browser))
     assert "version" not in listings(site)["d"]
 

@@ -862,8 +862,7 @@ static int keep_store(struct tools_later *later, struct catalog_charter *charter
 		r = node_datadir_amended(later->dir, store, charter, error);
 	if (r == 0)
 		r = node_decision_file_save(later->dir, store, charter);
-	/* An earlier release's index accepts no entries.  The import reports any that are missing.
-	 */
+	/* An earlier release's index accepts no entries.  The import reports missing ones. */
 	if (r == 0)
 		(void)node_standalone_renew_index(later->dir, store, charter, NULL);
 out:

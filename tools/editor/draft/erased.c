@@ -223,8 +223,8 @@ static int clean_open(struct cleaning *cleaning, const struct editor_plan *plan,
 	    editor_plan_verify(plan) != 0 ||
 	    (extent == EXTENT_FILES && draft->state == EDITOR_DRAFT_PREPARING)) {
 		cleaning->discarded++;
-		if (cleaning->drafts->audit !=
-		    NULL) /* the erasure must not wait for the audit log */
+		/* The erasure must not wait for the audit log. */
+		if (cleaning->drafts->audit != NULL)
 			(void)cleaning->drafts->audit(
 				cleaning->drafts->audit_arg,
 				&(struct editor_publish_event){.what = "erased", .draft = draft});
