@@ -99,6 +99,9 @@ const stages = {
 		assert.match(await user.text(), /Boreholes in Zomba/);
 
 		const draft = await prepare(user, editor, journey.table({ dedza: "Daily rainfall in Dedza", mzuzu: "Wells in Mzuzu" }));
+		// The new host knows neither the edits nor the private rows, so it asks about both changes.
+		assert.equal(await user.count(".question.doubt"), 2);
+		for (const choice of ["take edited", "in held"]) await user.follow(`button[value^='${choice}']`);
 		assert.equal(await user.count(PUBLISH), 0);
 		await user.follow("form[action$='/submit'] button");
 		assert.match(await user.text("#decision"), /another approver must publish/);
