@@ -506,7 +506,7 @@ int node_source_settings_open(const struct node_control_options *options,
 		r = select_source(options, txn, request, ret_source, ret_error);
 	if (r == 0 && ret_source->settings != NULL && catalog_value_get_bool(request, "dry") &&
 	    !catalog_value_get_bool(ret_source->settings, "has_run"))
-		r = node_forgotten_check(ret_source, txn);
+		r = node_forgotten_check(ret_source, txn, true);
 	catalog_store_end(txn);
 	return r == -ENOMEM || r == -EIO ? node_answer_failed(ret_error, r, "sources") : r;
 }

@@ -5,6 +5,8 @@
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "catalog/ledger/log/log.h"
+#include "catalog/model/stored.h"
+#include "node/source/gate.h"
 #include "node/source/publication.h"
 
 struct search {
@@ -12,6 +14,8 @@ struct search {
 	const struct node_source *source;
 	struct catalog_buffer scratch;
 };
+
+/* --- a new source ----------------------------------------------------------------------------- */
 
 /* Returns 1 if the source would adopt this listing without its decisions. */
 static int find_orphan(void *arg, uint64_t index, const struct catalog_hash *key)
@@ -34,9 +38,9 @@ static int find_orphan(void *arg, uint64_t index, const struct catalog_hash *key
 }
 
 /* The first tests spare most uploads a visit of every listing. */
-static int adopts_orphan(const struct node_source *source, struct catalog_txn *txn)
+static int adopts_orphan(struct search *search)
 {
-	struct search search = {.txn = txn, .source = source};
+	const struct node_source *source = search->source;
 	int r = 0;
 
 	if (source->prefix[0] != '\0' && catalog_value_get(source->all, source->name) == NULL &&
@@ -45,55 +49,114 @@ static int adopts_orphan(const struct node_source *source, struct catalog_txn *t
 	for (size_t i = 0; i < catalog_value_count(source->all); i++)
 		r |= catalog_value_get_bool(catalog_value_at(source->all, i, NULL), "withheld");
 	if (r == 0)
-		r = node_publication_has_gap(txn, source->log, 0, UINT64_MAX);
-	if (r > 0)
-		r = catalog_log_current(txn, source->log, find_orphan, &search);
-	catalog_buffer_close(&search.scratch);
-	return r;
+		r = node_publication_has_gap(search->txn, source->log, 0, UINT64_MAX);
+	return r > 0 ? catalog_log_current(search->txn, source->log, find_orphan, search) : r;
 }
 
-/* Returns 1 if a publication has the first version of a listing. */
-static int adds_listing(struct catalog_txn *txn, uint32_t log, uint64_t first, uint64_t end)
+/* --- a source that has run -------------------------------------------------------------------- */
+
+/* Compare a put with the version before it.  Returns 1 if test holds, or that version is gone. */
+static int compare(struct search *search, const struct catalog_entry *put,
+		   bool (*test)(const struct catalog_value *old, const struct catalog_value *now))
 {
+	struct catalog_value *old = NULL, *now = NULL;
+	struct catalog_entry previous;
+	int r = node_publication_entry(search->txn, search->source->log, put->prev,
+				       &search->scratch, &previous);
+
+	if (r == 0 && previous.kind == CATALOG_ENTRY_PUT)
+		r = catalog_stored_decode(previous.body, CATALOG_LISTING_ANY_KEYS, &old);
+	if (r == 0)
+		r = catalog_stored_decode(put->body, CATALOG_LISTING_ANY_KEYS, &now);
+	if (r == 0)
+		r = test(old, now);
+	catalog_value_free(old);
+	catalog_value_free(now);
+	return r == -ENOENT || r == -EBADMSG ? 1 : r;
+}
+
+static int adds_listing(void *search, const struct catalog_entry *entry)
+{
+	(void)search;
+	return entry->kind == CATALOG_ENTRY_PUT && entry->prev == CATALOG_ENTRY_PREV_NONE;
+}
+
+static int adds_value(void *search, const struct catalog_entry *entry)
+{
+	if (entry->kind != CATALOG_ENTRY_PUT)
+		return 0;
+	return adds_listing(search, entry) ? 1 : compare(search, entry, node_gate_reveals);
+}
+
+static int removes_value(void *search, const struct catalog_entry *entry)
+{
+	bool erases;
+	int r;
+
+	if (entry->kind == CATALOG_ENTRY_PUT)
+		return adds_listing(search, entry) ? 0 : compare(search, entry, node_gate_removes);
+	r = catalog_entry_erases(entry->kind, entry->body, &erases);
+	return r != 0 ? r : erases;
+}
+
+/* Returns 1 if an entry of a publication passes a test.  One that is gone passes, or pruning would
+ * take a confirmation back. */
+static int has_entry(struct search *search, const struct catalog_value *publication,
+		     node_publication_test *test)
+{
+	uint64_t end = catalog_value_get_count(publication, "end");
 	struct catalog_buffer bytes = {0};
 	struct catalog_entry entry;
 	int r = 0;
 
-	for (uint64_t i = first; r == 0 && i < end; i++)
-		if ((r = node_publication_entry(txn, log, i, &bytes, &entry)) == 0 || r == -ENOENT)
-			r = r == 0 && catalog_entry_is_listing(entry.kind) &&
-			    entry.prev == CATALOG_ENTRY_PREV_NONE;
+	for (uint64_t i = catalog_value_get_count(publication, "first"); r == 0 && i < end; i++) {
+		r = node_publication_entry(search->txn, search->source->log, i, &bytes, &entry);
+		if (r == 0)
+			r = test(search, &entry);
+	}
 	catalog_buffer_close(&bytes);
-	return r;
+	return r == -ENOENT ? 1 : r;
 }
 
-/* Returns 1 if a gap follows one of the source's publications, and none has added a listing since.
+/* Returns 1 if a gap with the sign follows a publication of the source, and no later one confirms.
  */
-static int has_open_gap(const struct node_source *source, struct catalog_txn *txn)
+static int has_open_gap(struct search *search, node_publication_test *sign,
+			node_publication_test *confirms)
 {
+	const struct node_source *source = search->source;
 	uint64_t since = UINT64_MAX;
-	int r = node_publication_has_gap(txn, source->log, 0, UINT64_MAX);
+	int r;
 
-	if (r <= 0)
-		return r;
 	do {
 		struct catalog_value *last;
 
-		r = node_publication_find(txn, source->log, source->name, since, &last);
+		r = node_publication_find(search->txn, source->log, source->name, since, &last);
 		if (last == NULL)
 			break;
 		since = catalog_value_get_count(last, "first");
-		r = adds_listing(txn, source->log, since, catalog_value_get_count(last, "end"));
+		r = has_entry(search, last, confirms);
 		catalog_value_free(last);
 	} while (r == 0);
-	return r < 0 ? r : node_publication_has_gap(txn, source->log, since, UINT64_MAX);
+	if (r < 0)
+		return r;
+	return node_publication_search_gaps(search->txn, source->log, since, UINT64_MAX, sign,
+					    search);
 }
 
-int node_forgotten_check(struct node_source *source, struct catalog_txn *txn)
+int node_forgotten_check(struct node_source *source, struct catalog_txn *txn, bool is_review)
 {
-	int r = catalog_value_get_bool(source->settings, "has_run") ? has_open_gap(source, txn)
-								    : adopts_orphan(source, txn);
+	struct search search = {.txn = txn, .source = source};
+	int r;
 
+	if (!catalog_value_get_bool(source->settings, "has_run")) {
+		r = is_review ? adopts_orphan(&search) : 0;
+	} else if ((r = node_publication_has_gap(txn, source->log, 0, UINT64_MAX)) > 0) {
+		r = has_open_gap(&search, removes_value, adds_value);
+		source->has_lost_removal = r > 0;
+		if (r == 0 && is_review)
+			r = has_open_gap(&search, NULL, adds_listing);
+	}
+	catalog_buffer_close(&search.scratch);
 	source->may_have_forgotten = r > 0;
 	return r > 0 ? 0 : r;
 }

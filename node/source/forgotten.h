@@ -4,20 +4,29 @@
  * steward removes a name at noon, and the morning's backup is restored.  Peers return her erasure,
  * but not the name's hash, so the gate would let a new row publish that name again.
  *
- * The sign of such a loss is an entry about a listing that no stored publication covers
- * (publication.h).  A source is affected until it adds a listing, which a person must then have
- * confirmed.  A new source is affected if it adopts such a listing, as after a change of host, or
- * one of a removed source.
+ * The sign of such a loss is a gap: an entry about a listing that no stored publication covers
+ * (publication.h).
  *
- * In a review of an affected source, unlisted rows wait (gate_holds.c), and every difference from a
- * listing without a base is a conflict (merge.c).
+ *   the gap has                      these wait                       until the source publishes
+ *   any entry                        new rows, in a review            a new listing
+ *   an erasure or a removed value    new rows and values, in any run  a new listing or value
+ *
+ * A person must have confirmed that publication, so no further state is stored.  The first line
+ * also applies to a new source that adopts a listing of a gap, as after a change of host, or one of
+ * a removed source.  In both cases, every difference from a listing without a base is a conflict.
+ * gate_holds.c holds the rows, and merge.c the values.
+ *
+ * Invariants
+ * - Withdrawals, removed values and stricter terms do not wait for this, and confirm nothing.
+ * - A row or value that has begun to wait needs its own answer.
  */
 #ifndef NODE_SOURCE_FORGOTTEN_H
 #define NODE_SOURCE_FORGOTTEN_H
 
 #include "node/source/source.h"
 
-/* Set source->may_have_forgotten for the selected source.  Returns 0, -ENOMEM, -EIO. */
-int node_forgotten_check(struct node_source *source, struct catalog_txn *txn);
+/* Set may_have_forgotten and has_lost_removal for the selected source.  Returns 0, -ENOMEM, -EIO.
+ */
+int node_forgotten_check(struct node_source *source, struct catalog_txn *txn, bool is_review);
 
 #endif

@@ -443,6 +443,72 @@ struct node_gate_verdict node_gate_judge(int *error, const struct node_gate *gat
 	return verdict;
 }
 
+/* --- new and removed values ------------------------------------------------------------------- */
+
+/* Whether a key, at any depth, is ignored.  An original follows its repaired value. */
+static bool is_routine(const char *key)
+{
+	for (size_t i = 0; key != NULL && i < COUNT(terms); i++)
+		if (strcmp(key, terms[i].subkey != NULL ? terms[i].subkey : terms[i].key) == 0)
+			return true;
+	return key != NULL && catalog_one_of_words(key, "modified byteSize checksum original");
+}
+
+/* The search starts at the item's own position, where it usually ends. */
+static bool is_new_item(const struct catalog_value *old, const struct catalog_value *item,
+			size_t position)
+{
+	size_t count = catalog_value_count(old);
+
+	for (size_t i = 0; i < count; i++)
+		if (!node_gate_reveals(catalog_value_at(old, (position + i) % count, NULL), item))
+			return false;
+	return true;
+}
+
+bool node_gate_reveals(const struct catalog_value *old, const struct catalog_value *now)
+{
+	bool is_map = catalog_value_type(now) == CATALOG_VALUE_MAP;
+
+	if (!is_map && catalog_value_type(now) != CATALOG_VALUE_LIST)
+		return now != NULL && differ(old, now);
+	for (size_t i = 0; i < catalog_value_count(now); i++) {
+		const char *key;
+		const struct catalog_value *child = catalog_value_at(now, i, &key);
+
+		if (is_map ? !is_routine(key) &&
+				     node_gate_reveals(catalog_value_get(old, key), child)
+			   : is_new_item(old, child, i))
+			return true;
+	}
+	return false;
+}
+
+bool node_gate_reveals_field(const struct node_field *field)
+{
+	return !is_routine(field->key) && !is_routine(field->subkey) &&
+	       node_gate_reveals(field->value[LISTING], field->value[RECORD]);
+}
+
+bool node_gate_removes(const struct catalog_value *old, const struct catalog_value *now)
+{
+	bool is_map = catalog_value_type(old) == CATALOG_VALUE_MAP;
+
+	if (!is_map && old != NULL &&
+	    (now == NULL || catalog_value_count(now) < catalog_value_count(old)))
+		return true;
+	for (size_t i = 0; i < catalog_value_count(old); i++) {
+		const char *key;
+		const struct catalog_value *child = catalog_value_at(old, i, &key);
+
+		if (is_map ? !is_routine(key) &&
+				     node_gate_removes(child, catalog_value_get(now, key))
+			   : node_gate_removes(child, catalog_value_at(now, i, NULL)))
+			return true;
+	}
+	return false;
+}
+
 /* --- changed settings ------------------------------------------------------------------------- */
 
 static const struct catalog_value *columns_of(const struct catalog_value *settings)

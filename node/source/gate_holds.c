@@ -15,7 +15,7 @@
  *   no_terms        is new or another dataset, and the source's column of terms is missing
  *   was_private     was withdrawn as private; only a review asks whether the file is outdated
  *   old_answer      is new, and has wording that its answer used to delete (wording.h)
- *   forgotten       is not listed, and a review found that decisions may be lost (forgotten.h)
+ *   forgotten       is not listed, and earlier decisions may be lost (forgotten.h)
  *
  * The first reason that applies is given.  "Another dataset" means that none of the three hashes
  * agrees with the base and at least two differ, so a new title alone is an ordinary change.

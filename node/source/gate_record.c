@@ -163,11 +163,35 @@ int node_gate_record_prepare(struct node_source *source, struct catalog_txn *txn
 				catalog_map_check(&r, node_gate_changes(choices, source->settings));
 		catalog_value_free(choices);
 	}
-	if (r == 0 && source->is_review && source->settings != NULL)
-		r = node_forgotten_check(source, txn);
+	if (r == 0 && source->settings != NULL)
+		r = node_forgotten_check(source, txn, source->is_review);
 	if (r == 0 && (source->memory = calloc(1, sizeof *source->memory)) == NULL)
 		r = -ENOMEM;
 	return r;
+}
+
+static struct node_gate gate_of(const struct node_source_step *step,
+				const struct catalog_value *listing)
+{
+	const struct node_source *source = step->source;
+	bool has_source = source->settings != NULL;
+	bool restores = catalog_value_get_bool(step->item, "restores");
+
+	return (struct node_gate){
+		.only_reports = !has_source && !restores &&
+				!node_source_is_named(
+					catalog_value_get(source->all, step->state.row.source)),
+		.is_review = source->is_review && (has_source || restores) && !source->erases_older,
+		.may_have_forgotten = source->may_have_forgotten,
+		.has_lost_removal = source->has_lost_removal,
+		.is_stated = source->is_stated || catalog_value_get_bool(step->item, "stated"),
+		.is_verbatim = source->erases_older || catalog_value_get_bool(step->item, "stated"),
+		.is_open = catalog_value_get_bool(step->item, "open"),
+		.changes = source->changes,
+		.listing = listing,
+		.wording = node_wording_compare(catalog_value_get(source->settings, "layout"),
+						node_gate_record_of(step), listing),
+		.memory = source->memory};
 }
 
 static int merge(struct node_source_step *step, const struct catalog_value *listing,
@@ -176,7 +200,6 @@ static int merge(struct node_source_step *step, const struct catalog_value *list
 	struct node_source *source = step->source;
 	struct node_merge_result *merged = &step->decision->merged;
 	bool has_source = source->settings != NULL;
-	bool restores = catalog_value_get_bool(step->item, "restores");
 	struct node_erased erased = {.hashings = catalog_buffer_span(&source->hashings),
 				     .phrases = {catalog_buffer_span(&source->phrases), listing}};
 	int r = 0;
@@ -186,23 +209,7 @@ static int merge(struct node_source_step *step, const struct catalog_value *list
 			? catalog_map_check(&r, node_gate_changes(choices, source->settings))
 			: NULL;
 	struct catalog_value *kept = node_gate_holds_keep_lost(&r, step, listing);
-	const struct node_gate gate = {
-		.only_reports = !has_source && !restores &&
-				!node_source_is_named(
-					catalog_value_get(source->all, step->state.row.source)),
-		.is_review = source->is_review && (has_source || restores) && !source->erases_older,
-		.may_have_forgotten = source->may_have_forgotten,
-		.is_stated = source->is_stated || catalog_value_get_bool(step->item, "stated"),
-		.is_verbatim = source->erases_older || catalog_value_get_bool(step->item, "stated"),
-		.is_open = catalog_value_get_bool(step->item, "open"),
-		.changes = source->changes,
-		.missed = missed,
-		.take = take,
-		.listing = listing,
-		.erased = &erased,
-		.wording = node_wording_compare(catalog_value_get(source->settings, "layout"),
-						node_gate_record_of(step), listing),
-		.memory = source->memory};
+	struct node_gate gate = gate_of(step, listing);
 	const struct node_merge_input input = {
 		.source = &source->hashing,
 		.record = kept != NULL ? kept : node_gate_record_of(step),
@@ -216,6 +223,9 @@ static int merge(struct node_source_step *step, const struct catalog_value *list
 		.gate = &gate,
 		.is_held = step->is_held};
 
+	gate.missed = missed;
+	gate.take = take;
+	gate.erased = &erased;
 	if (r == 0 && listing != NULL)
 		r = node_erased_load(step->txn, source->log, step->id, listing, &erased);
 	if (gate.only_reports) {

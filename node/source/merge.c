@@ -310,6 +310,12 @@ static bool is_stopped(struct merge *merge, struct node_field *field, const char
 	return true;
 }
 
+/* The base that marks a field whose new value may be private; see doubt_new_values(). */
+static uint32_t doubtful_base(const struct node_field *field)
+{
+	return field->hash[LISTING] ^ UINT32_C(0x55555555);
+}
+
 /* Whether the source's new value for an edited field may repeat an erased text, and needs to be
  * confirmed.  Hashes recognise only whole texts, so any value of such a property may. */
 static bool may_restore(struct merge *merge, const struct node_field *field, const char *path)
@@ -321,18 +327,22 @@ static bool may_restore(struct merge *merge, const struct node_field *field, con
 	return gate != NULL && path != NULL && field->value[RECORD] != NULL &&
 	       !merge->drops_edits && !node_fields_selects(gate->take, path) &&
 	       !node_fields_selects(merge->input->keep, path) && !node_gate_resets(gate, field) &&
-	       (node_erased_was_in(gate->erased, property) ||
+	       (field->hash[BASE] == doubtful_base(field) ||
+		node_erased_was_in(gate->erased, property) ||
 		node_erased_is_in(&merge->error, gate->erased, field->key, field->value[RECORD]));
+}
+
+static bool is_default(const struct merge *merge, const struct node_field *field)
+{
+	return (field->path & NODE_FIELDS_IN_FILE) == 0 && field->value[RECORD] != NULL &&
+	       catalog_value_get(merge->input->record, field->key) == NULL;
 }
 
 /* Decide about an edited field. Returns true if the edit stays. */
 static bool keeps_edit(struct merge *merge, struct node_field *field, const char *url)
 {
 	const char *path = node_fields_path(&merge->fields, field);
-	bool is_default = (field->path & NODE_FIELDS_IN_FILE) == 0 &&
-			  field->value[RECORD] != NULL &&
-			  catalog_value_get(merge->input->record, field->key) == NULL;
-	bool is_conflict = field->hash[RECORD] != field->hash[BASE] && !is_default;
+	bool is_conflict = field->hash[RECORD] != field->hash[BASE] && !is_default(merge, field);
 
 	if (path == NULL)
 		merge->error = -ENOMEM;
@@ -649,6 +659,7 @@ static bool merge_tables(struct merge *merge, const struct node_field *field)
 	if (path == NULL || merge->input->is_held || merge->drops_edits ||
 	    field->hash[LISTING] == field->hash[BASE] || field->hash[RECORD] == field->hash[BASE] ||
 	    field->hash[RECORD] == field->hash[LISTING] ||
+	    field->hash[BASE] == doubtful_base(field) ||
 	    (node_fields_selects(merge->input->take, path) &&
 	     !node_fields_selects(merge->input->take, "")))
 		return false;
@@ -812,6 +823,27 @@ static void assume_base(struct node_fields *fields, bool was_lost)
 	}
 }
 
+/* If the record of a removal was lost (forgotten.h), any new value may be the removed one.  Its
+ * field gets a base that agrees with neither side, so it waits until a person answers.  The mark of
+ * an earlier run goes when the record no longer has a new value, because it is not an edit. */
+static void doubt_new_values(struct merge *merge)
+{
+	const struct node_merge_input *input = merge->input;
+	bool doubts_all = input->gate != NULL && input->gate->has_lost_removal;
+
+	for (size_t i = 0; merge->listing != NULL && i < merge->fields.count; i++) {
+		struct node_field *field = &merge->fields.items[i];
+		bool is_new;
+
+		if (field->hash[BASE] != doubtful_base(field) &&
+		    !(doubts_all && field->hash[BASE] == field->hash[LISTING]))
+			continue;
+		is_new = node_gate_reveals_field(field) &&
+			 !node_fields_is_column(&merge->fields, field) && !is_default(merge, field);
+		field->hash[BASE] = is_new ? doubtful_base(field) : field->hash[LISTING];
+	}
+}
+
 /* A file is identified by its link.  If a person has removed one and the source replaces it, the
  * new files inherit its base, so that they conflict with the removal. */
 static void follow_removed_file(struct node_fields *fields)
@@ -853,6 +885,7 @@ static int run(struct merge *merge, size_t bytes_max)
 						    input->gate->may_have_forgotten);
 	follow_removed_file(&merge->fields);
 	node_fields_follow_languages(&merge->fields);
+	doubt_new_values(merge);
 	merge->may_lose_terms = node_gate_terms_differ(merge->listing, merge->record);
 	if (merge->listing != NULL &&
 	    (catalog_terms_is_marked(catalog_value_get(merge->record, "extra")) ||

@@ -137,6 +137,12 @@ int node_publication_has_record(struct catalog_txn *txn, uint32_t log, uint64_t 
 
 int node_publication_has_gap(struct catalog_txn *txn, uint32_t log, uint64_t first, uint64_t end)
 {
+	return node_publication_search_gaps(txn, log, first, end, NULL, NULL);
+}
+
+int node_publication_search_gaps(struct catalog_txn *txn, uint32_t log, uint64_t first,
+				 uint64_t end, node_publication_test *test, void *arg)
+{
 	struct catalog_log_status status = {0};
 	struct catalog_buffer bytes = {0};
 	int r = catalog_log_status(txn, log, &status);
@@ -148,8 +154,10 @@ int node_publication_has_gap(struct catalog_txn *txn, uint32_t log, uint64_t fir
 		r = find_record(txn, log, "", end, &record);
 		while (r == 0 && end > first && end > catalog_value_get_count(record, "end")) {
 			r = node_publication_entry(txn, log, --end, &bytes, &entry);
-			if (r == 0 || r == -ENOENT)
-				r = r == 0 && catalog_entry_is_listing(entry.kind);
+			if (r == -ENOENT)
+				r = 0;
+			else if (r == 0 && catalog_entry_is_listing(entry.kind))
+				r = test != NULL ? test(arg, &entry) : 1;
 		}
 		end = catalog_value_get_count(record, "first");
 		catalog_value_free(record);

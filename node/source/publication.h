@@ -37,6 +37,12 @@ int node_publication_has_record(struct catalog_txn *txn, uint32_t log, uint64_t 
 /* Returns 1 if an entry from first to end - 1 is about a listing and has no record. */
 int node_publication_has_gap(struct catalog_txn *txn, uint32_t log, uint64_t first, uint64_t end);
 
+/* The same, but the entry must also pass a test, if there is one.  A test returns 1, 0 or an error.
+ */
+typedef int node_publication_test(void *arg, const struct catalog_entry *entry);
+int node_publication_search_gaps(struct catalog_txn *txn, uint32_t log, uint64_t first,
+				 uint64_t end, node_publication_test *test, void *arg);
+
 /* Read an entry, which borrows bytes.  A pruned state entry has only its kind.  Also returns
  * -ENOENT if another entry is no longer stored. */
 int node_publication_entry(struct catalog_txn *txn, uint32_t log, uint64_t index,

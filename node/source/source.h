@@ -28,7 +28,7 @@ struct node_source {
 	struct catalog_buffer entry, bytes; /* scratch */
 	/* For node/source/gate_record.h: */
 	bool is_stated, is_review, is_reviewed, erases_older, permits_duplicates;
-	bool is_hosted, may_have_forgotten; /* see forgotten.h */
+	bool is_hosted, may_have_forgotten, has_lost_removal; /* see forgotten.h */
 	struct catalog_value *changes;
 	struct catalog_buffer hashings, erased_texts, phrases;
 	struct catalog_licence_memory *memory;

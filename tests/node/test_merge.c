@@ -312,6 +312,48 @@ static void every_difference_conflicts_if_the_base_was_lost(void **state)
 	}
 }
 
+static void new_values_wait_after_a_lost_removal(void **state)
+{
+	struct node_gate gate = {0};
+	struct node_merge_input input = {.gate = &gate};
+
+	(void)state;
+	assert_int_equal(run(&input, parse(V("1") D("'en':'Calls'"))), 0);
+	gate.has_lost_removal = true;
+	for (int i = 0; i < 2; i++) {
+		assert_int_equal(run(&input, parse(V("2") FILES(A("")) ACCESS("RESTRICTED"))), 2);
+		assert_true(are_equivalent(input.listing, parse(V("1") ACCESS("RESTRICTED"))));
+		gate.has_lost_removal = false; /* each value needs its own answer */
+	}
+	assert_int_equal(run(&input, parse(ACCESS("RESTRICTED"))), 0);
+	assert_true(are_equivalent(input.listing, parse(ACCESS("RESTRICTED"))));
+}
+
+static void new_and_removed_values_are_recognised(void **state)
+{
+	static const struct {
+		const char *old, *now;
+		bool reveals, removes;
+	} cases[] = {
+		{V("1"), V("1"), false, false},
+		{V("1"), V("2"), true, false},
+		{V("1"), "", false, true},
+		{D("'en':'a'"), D("'fr':'a'"), true, true},
+		{CC("by"), ACCESS("RESTRICTED") ",'modified':'2026-05-01'", false, false},
+		{FILES(A("") "," B("")), FILES(B("") "," A(",'byteSize':5")), false, false},
+		{FILES(A("") "," B("")), FILES(B("")), false, true},
+		{FILES(A("")), FILES(A(D("'en':'a'"))), true, false},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < COUNT(cases); i++) {
+		const struct catalog_value *old = parse(cases[i].old), *now = parse(cases[i].now);
+
+		assert_int_equal(node_gate_reveals(old, now), cases[i].reveals);
+		assert_int_equal(node_gate_removes(old, now), cases[i].removes);
+	}
+}
+
 static void an_attached_file_returns_with_its_profile(void **state)
 {
 	struct node_merge_input input = {.listing = parse("")};
@@ -326,6 +368,7 @@ TEST_MAIN("merge", TEST(examples), TEST(a_reordered_choice_is_no_edit),
 	  TEST(defaults_fill_only_empty_properties),
 	  TEST(an_attached_file_stays_even_without_a_base),
 	  TEST(every_difference_conflicts_if_the_base_was_lost),
+	  TEST(new_values_wait_after_a_lost_removal), TEST(new_and_removed_values_are_recognised),
 	  TEST(an_attached_file_returns_with_its_profile),
 	  TEST(edits_that_do_not_fit_yield_only_to_stricter_terms),
 	  TEST(random_histories_follow_the_rule))

@@ -2,8 +2,10 @@
 """An upload publishes nothing private after the decisions about its list were lost, by a restore or with its source."""
 from __future__ import annotations
 
+import json
 import pathlib
 import sys
+from typing import Any
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
@@ -101,6 +103,45 @@ def test_text_removed_after_the_backup(host: Server, ferries: Company) -> None:
     publish(choose(review(upload(ferries, text)), "in", "s6"))
     publish(review(upload(ferries, text + "s7,Waves,Heights,On request,EUR 5,,,,\n")))
     assert ferries.listing("s6") and ferries.listing("s7")
+    assert_private(host)
+
+
+def test_changed_row_with_a_text_removed_after_the_backup(host: Server, ferries: Company) -> None:
+    publish_list(ferries)
+    host.fedcat("backup", host.work / "night")
+    publish(ferries.get("/personal-data").submit("Search", {"text": "secret agent"}).submit(REVIEW))
+    lose_host(host, ferries)
+    text = LIST.replace("Ship positions", "Ask the secret agent")
+    page = review(upload(ferries, text.replace("month", "week")))
+    assert "may contain erased text" in page.text, page
+    publish(choose(page, "take", "s4"))
+    publish(review(upload(ferries, text.replace("month", "day"))))
+    assert "by day" in str(ferries.listing("s4"))
+    assert_private(host)
+
+
+def test_unattended_run_with_a_column_omitted_after_the_backup(host: Server) -> None:
+    def run(rows: str, *options: str) -> Any:
+        (host.work / "list.csv").write_text("ID,Title,Keywords\ns1,Ships,secret1\n" + rows)
+        return json.loads(host.fedcat("publish", host.work / "list.csv", "--source=list", "--yes", "--json", *options,
+                                      status=None).stdout)
+
+    run("s2,Ports,\n", "--accept-layout")
+    host.fedcat("backup", host.work / "night")
+    run("s2,Harbours,\n")
+    host.lose_disk(host.work / "night")
+    assert run("s2,Harbours,\ns3,Fuel,\n")["new"] == 1  # the lost publication removed nothing
+
+    host.fedcat("backup", host.work / "noon")
+    run("s2,Harbours,\ns3,Fuel,\n", "--map=Keywords=omit")
+    host.lose_disk(host.work / "noon")
+    rows = "s2,Harbours,secret2\ns3,Fuel,\ns4,Tides,secret4\n"
+    for _ in range(2):
+        assert run(rows)["waiting"] == 2
+        assert_private(host)
+    assert run(rows, "--map=Keywords=omit")["waiting"] == 1
+    assert run(rows, "--release=s4")["new"] == 1
+    assert run(rows + "s5,Winds,secret5\n")["new"] == 1
     assert_private(host)
 
 
