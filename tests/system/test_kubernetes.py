@@ -162,7 +162,6 @@ def load_images(cluster: Cluster, release: Path) -> None:
     subprocess.run(["tar", "-x", "-C", source], input=archive, check=True)
     for path in *release.iterdir(), BUILD / "tools":
         (source / "build" / path.name).symlink_to(path)
-    (source / "build/fedcat-offsite").write_bytes((source / "tools/setup/fedcat-offsite.sh").read_bytes())
     (source / "build/fedcat-setup").touch()  # not built, and not used in Kubernetes
     (new, new_config), (old, old_config) = make_image(TOP, BUILD), make_image(source, source / "build")
     cluster.load_images(image_archive({
@@ -244,7 +243,7 @@ def test_restore(member: Member) -> None:
     print(member.kubectl(*command.split()))
     prepare = f"kubectl -n {member.namespace} exec -i {POD} -c prepare --"
     member.cluster.run("sh", "-ec", f"""{prepare} tar -C /backup -c --exclude lost+found . >backups.tar
-        {prepare} sh -c 'rm -r /backup/newest /backup/???'
+        {prepare} sh -c 'rm -r /backup/newest /backup/??? /backup/offsite'
         {prepare} tar -C /backup -xp --strip-components 1 <backups.tar""")
     member.kubectl(*command.split())
 
