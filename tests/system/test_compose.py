@@ -15,7 +15,7 @@ from server import NODE, Server
 from runner import run_tests
 
 SOURCE = TOP / "tools/container"
-SERVICES = {"node", "editor", "harvester", "scanner", "links", "backup", "caddy"}
+SERVICES = {"node", "editor", "harvester", "scanner", "links", "backup", "offsite", "caddy"}
 AUTHORITY = "/var/lib/docker/volumes/fedcat-member_caddy/_data/caddy/pki/authorities/local/root.crt"
 
 
