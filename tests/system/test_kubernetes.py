@@ -243,8 +243,8 @@ def test_restore(member: Member) -> None:
     print(member.kubectl(*command.split()))
     prepare = f"kubectl -n {member.namespace} exec -i {POD} -c prepare --"
     member.cluster.run("sh", "-ec", f"""{prepare} tar -C /backup -c --exclude lost+found . >backups.tar
-        {prepare} sh -c 'rm -r /backup/newest /backup/??? /backup/offsite'
-        {prepare} tar -C /backup -xp --strip-components 1 <backups.tar""")
+        {prepare} sh -c 'rm -r /backup/newest /backup/???'
+        {prepare} tar -C /backup -xp --strip-components 1 --exclude ./offsite <backups.tar""")
     member.kubectl(*command.split())
 
 
