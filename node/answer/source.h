@@ -96,7 +96,7 @@
  *               record restores an erased value) or, only in a review, "loosened".  The listing's
  *               value stays until take selects the path.  With a source, keep makes it an edit,
  *               and also stops looser terms outside a review.  node/source/wording.h explains the
- *               reason "wording".
+ *               reason "wording", and node/source/forgotten.h the reason "unchecked".
  * hold          gains the reasons "like_erased", "like_withheld" (a withdrawn, unticked or private
  *               row), "duplicate" (another source's listing) and "replaced" (another dataset under
  *               an edited id), with [like: the matching id].  release confirms them.  Without a

@@ -302,7 +302,7 @@ static int keep_waiting(struct node_source_step *step, const char *reason)
 
 	step->waits.reason = reason;
 	if (!node_hold_named(step->waits.reason)->waits_whole &&
-	    !catalog_one_of_words(reason, "absent erased loosened wording"))
+	    !catalog_one_of_words(reason, "absent erased loosened wording unchecked"))
 		return -EINVAL;
 	/* A held record does not replace the base of a listing, so its hash is not known here. */
 	if (!node_hold_named(step->waits.reason)->waits_whole || step->state.index == NONE)

@@ -13,7 +13,7 @@
  * For example, a steward removes a telephone number from a description, and erases the older
  * versions.  The file still has the number, but its cell is unchanged, so the edit stays.  Later
  * someone corrects a word in that cell.  No hash matches the new text, but the description has a
- * mark, so the conflict is reported as one that may restore erased text (may_restore() in merge.c).
+ * mark, so the conflict is reported as one that may restore erased text (find_risk() in merge.c).
  *
  * Invariants
  * - A text that the listing has again, after a confirmation, no longer counts as erased.

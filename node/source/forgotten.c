@@ -55,9 +55,10 @@ static int adopts_orphan(struct search *search)
 
 /* --- a source that has run -------------------------------------------------------------------- */
 
-/* Compare a put with the version before it.  Returns 1 if test holds, or that version is gone. */
-static int compare(struct search *search, const struct catalog_entry *put,
-		   bool (*test)(const struct catalog_value *old, const struct catalog_value *now))
+enum direction { ADDS, REMOVES };
+
+/* Returns 1 if a put adds or removes a value, or the version before it is gone. */
+static int compare(struct search *search, const struct catalog_entry *put, enum direction direction)
 {
 	struct catalog_value *old = NULL, *now = NULL;
 	struct catalog_entry previous;
@@ -69,7 +70,7 @@ static int compare(struct search *search, const struct catalog_entry *put,
 	if (r == 0)
 		r = catalog_stored_decode(put->body, CATALOG_LISTING_ANY_KEYS, &now);
 	if (r == 0)
-		r = test(old, now);
+		r = direction == ADDS ? node_gate_reveals(old, now) : node_gate_reveals(now, old);
 	catalog_value_free(old);
 	catalog_value_free(now);
 	return r == -ENOENT || r == -EBADMSG ? 1 : r;
@@ -85,18 +86,25 @@ static int adds_value(void *search, const struct catalog_entry *entry)
 {
 	if (entry->kind != CATALOG_ENTRY_PUT)
 		return 0;
-	return adds_listing(search, entry) ? 1 : compare(search, entry, node_gate_reveals);
+	return adds_listing(search, entry) ? 1 : compare(search, entry, ADDS);
 }
 
-static int removes_value(void *search, const struct catalog_entry *entry)
+/* A source may have withdrawn a listing because of a new answer.  A person's withdrawal holds its
+ * row without any local record. */
+static int removes_value(void *arg, const struct catalog_entry *entry)
 {
+	struct search *search = arg;
+	struct node_source_state state;
 	bool erases;
 	int r;
 
 	if (entry->kind == CATALOG_ENTRY_PUT)
-		return adds_listing(search, entry) ? 0 : compare(search, entry, node_gate_removes);
+		return adds_listing(search, entry) ? 0 : compare(search, entry, REMOVES);
 	r = catalog_entry_erases(entry->kind, entry->body, &erases);
-	return r != 0 ? r : erases;
+	if (r == 0)
+		r = node_source_row_state(search->txn, search->source->log, entry->id,
+					  &search->scratch, &state);
+	return r != 0 ? r : erases || state.hold != NODE_SOURCE_WITHDRAWN;
 }
 
 /* Returns 1 if an entry of a publication passes a test.  One that is gone passes, or pruning would

@@ -9,15 +9,15 @@
  *
  *   the gap has                      these wait                       until the source publishes
  *   any entry                        new rows, in a review            a new listing
- *   an erasure or a removed value    new rows and values, in any run  a new listing or value
+ *   a removed or replaced value      new rows and values, in any run  a new listing or value
  *
  * A person must have confirmed that publication, so no further state is stored.  The first line
  * also applies to a new source that adopts a listing of a gap, as after a change of host, or one of
  * a removed source.  In both cases, every difference from a listing without a base is a conflict.
- * gate_holds.c holds the rows, and merge.c the values.
+ * gate_holds.c holds the rows as "forgotten", and merge.c the values as "unchecked".
  *
  * Invariants
- * - Withdrawals, removed values and stricter terms do not wait for this, and confirm nothing.
+ * - Withdrawals, removed values, access levels and bans do not wait for this, and confirm nothing.
  * - A row or value that has begun to wait needs its own answer.
  */
 #ifndef NODE_SOURCE_FORGOTTEN_H

@@ -45,6 +45,7 @@
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/model/columns.h"
+#include "catalog/model/scanned.h"
 #include "catalog/vocabulary/access.h"
 #include "catalog/vocabulary/placeholder.h"
 #include "catalog/vocabulary/terms.h"
@@ -443,15 +444,22 @@ struct node_gate_verdict node_gate_judge(int *error, const struct node_gate *gat
 	return verdict;
 }
 
-/* --- new and removed values ------------------------------------------------------------------- */
+/* --- new values ------------------------------------------------------------------------------- */
 
-/* Whether a key, at any depth, is ignored.  An original follows its repaired value. */
-static bool is_routine(const char *key)
+/* Whether a key, at any depth, is ignored.  Terms count if they are free text. */
+static bool is_routine(const char *key, const struct catalog_value *value)
 {
-	for (size_t i = 0; key != NULL && i < COUNT(terms); i++)
+	const char *text = catalog_value_text(value);
+
+	if (key == NULL || catalog_one_of_words(key, "rights " CATALOG_TERMS_FEE))
+		return false;
+	if (text != NULL && catalog_one_of_words(key, "accessRights license"))
+		return strncmp(text, "http", strlen("http")) == 0;
+	for (size_t i = 0; i < COUNT(terms); i++)
 		if (strcmp(key, terms[i].subkey != NULL ? terms[i].subkey : terms[i].key) == 0)
 			return true;
-	return key != NULL && catalog_one_of_words(key, "modified byteSize checksum original");
+	return catalog_one_of_words(key,
+				    "modified byteSize checksum original " CATALOG_SCANNED_KEY);
 }
 
 /* The search starts at the item's own position, where it usually ends. */
@@ -476,7 +484,7 @@ bool node_gate_reveals(const struct catalog_value *old, const struct catalog_val
 		const char *key;
 		const struct catalog_value *child = catalog_value_at(now, i, &key);
 
-		if (is_map ? !is_routine(key) &&
+		if (is_map ? !is_routine(key, child) &&
 				     node_gate_reveals(catalog_value_get(old, key), child)
 			   : is_new_item(old, child, i))
 			return true;
@@ -486,27 +494,9 @@ bool node_gate_reveals(const struct catalog_value *old, const struct catalog_val
 
 bool node_gate_reveals_field(const struct node_field *field)
 {
-	return !is_routine(field->key) && !is_routine(field->subkey) &&
+	return !is_routine(field->key, field->value[RECORD]) &&
+	       !is_routine(field->subkey, field->value[RECORD]) &&
 	       node_gate_reveals(field->value[LISTING], field->value[RECORD]);
-}
-
-bool node_gate_removes(const struct catalog_value *old, const struct catalog_value *now)
-{
-	bool is_map = catalog_value_type(old) == CATALOG_VALUE_MAP;
-
-	if (!is_map && old != NULL &&
-	    (now == NULL || catalog_value_count(now) < catalog_value_count(old)))
-		return true;
-	for (size_t i = 0; i < catalog_value_count(old); i++) {
-		const char *key;
-		const struct catalog_value *child = catalog_value_at(old, i, &key);
-
-		if (is_map ? !is_routine(key) &&
-				     node_gate_removes(child, catalog_value_get(now, key))
-			   : node_gate_removes(child, catalog_value_at(now, i, NULL)))
-			return true;
-	}
-	return false;
 }
 
 /* --- changed settings ------------------------------------------------------------------------- */

@@ -69,14 +69,12 @@ bool node_gate_term(const struct catalog_value *part, size_t n, struct node_fiel
 bool node_gate_terms_differ(const struct catalog_value *listing,
 			    const struct catalog_value *record);
 
-/* Whether a new version of a listing, or of a part of it, has a value that the old one lacks. Terms
- * do not count, nor does the date, size or checksum of an update. */
+/* Whether a new version of a listing, or of a part of it, has a value that the old one lacks.
+ * Standard access levels, licences and policies do not count, nor does an update's date, size or
+ * checksum.
+ */
 bool node_gate_reveals(const struct catalog_value *old, const struct catalog_value *now);
 bool node_gate_reveals_field(const struct node_field *field);
-
-/* Whether the new version lacks a key of the old one, or has a shorter list.  The same keys count.
- */
-bool node_gate_removes(const struct catalog_value *old, const struct catalog_value *now);
 
 /* The part of a source's settings that node_gate_changes() compares; NULL when out of memory. */
 struct catalog_value *node_gate_choices(const struct catalog_value *settings);

@@ -316,20 +316,22 @@ static uint32_t doubtful_base(const struct node_field *field)
 	return field->hash[LISTING] ^ UINT32_C(0x55555555);
 }
 
-/* Whether the source's new value for an edited field may repeat an erased text, and needs to be
- * confirmed.  Hashes recognise only whole texts, so any value of such a property may. */
-static bool may_restore(struct merge *merge, const struct node_field *field, const char *path)
+/* Why the source's new value for an edited field must be confirmed, or NULL.  Hashes recognise only
+ * whole texts, so any value of a property with an erasure may repeat the erased text. */
+static const char *find_risk(struct merge *merge, const struct node_field *field, const char *path)
 {
 	const struct node_gate *gate = merge->input->gate;
 	const char *property =
 		(field->path & NODE_FIELDS_IN_FILE) != 0 ? "distribution" : field->key;
 
-	return gate != NULL && path != NULL && field->value[RECORD] != NULL &&
-	       !merge->drops_edits && !node_fields_selects(gate->take, path) &&
-	       !node_fields_selects(merge->input->keep, path) && !node_gate_resets(gate, field) &&
-	       (field->hash[BASE] == doubtful_base(field) ||
-		node_erased_was_in(gate->erased, property) ||
-		node_erased_is_in(&merge->error, gate->erased, field->key, field->value[RECORD]));
+	if (gate == NULL || path == NULL || field->value[RECORD] == NULL || merge->drops_edits ||
+	    node_fields_selects(gate->take, path) ||
+	    node_fields_selects(merge->input->keep, path) || node_gate_resets(gate, field))
+		return NULL;
+	if (node_erased_was_in(gate->erased, property) ||
+	    node_erased_is_in(&merge->error, gate->erased, field->key, field->value[RECORD]))
+		return "erased";
+	return field->hash[BASE] == doubtful_base(field) ? "unchecked" : NULL;
 }
 
 static bool is_default(const struct merge *merge, const struct node_field *field)
@@ -343,13 +345,14 @@ static bool keeps_edit(struct merge *merge, struct node_field *field, const char
 {
 	const char *path = node_fields_path(&merge->fields, field);
 	bool is_conflict = field->hash[RECORD] != field->hash[BASE] && !is_default(merge, field);
+	const char *risk = is_conflict ? find_risk(merge, field, path) : NULL;
 
 	if (path == NULL)
 		merge->error = -ENOMEM;
-	if (is_conflict && may_restore(merge, field, path)) {
-		report(merge, field, path, url, false, "erased");
+	if (risk != NULL) {
+		report(merge, field, path, url, false, risk);
 		if (merge->result->reason == NULL)
-			merge->result->reason = "erased";
+			merge->result->reason = risk;
 		field->next = field->hash[BASE];
 		merge->result->is_open = true;
 		return true;
@@ -389,6 +392,7 @@ static bool keeps_while_held(struct merge *merge, struct node_field *field)
 	bool is_taken = field->value[RECORD] == NULL
 				? is_omitted
 				: is_allowed && field->hash[RECORD] != field->hash[BASE] &&
+					  field->hash[BASE] != doubtful_base(field) &&
 					  node_gate_is_stricter(&merge->error, field);
 
 	if (!is_taken && is_omitted && (field->path & NODE_FIELDS_IN_FILE) == 0 &&
@@ -833,14 +837,14 @@ static void doubt_new_values(struct merge *merge)
 
 	for (size_t i = 0; merge->listing != NULL && i < merge->fields.count; i++) {
 		struct node_field *field = &merge->fields.items[i];
-		bool is_new;
+		bool is_marked = field->hash[BASE] == doubtful_base(field);
 
-		if (field->hash[BASE] != doubtful_base(field) &&
-		    !(doubts_all && field->hash[BASE] == field->hash[LISTING]))
-			continue;
-		is_new = node_gate_reveals_field(field) &&
-			 !node_fields_is_column(&merge->fields, field) && !is_default(merge, field);
-		field->hash[BASE] = is_new ? doubtful_base(field) : field->hash[LISTING];
+		if ((is_marked || (doubts_all && field->hash[RECORD] != field->hash[BASE])) &&
+		    node_gate_reveals_field(field) &&
+		    !node_fields_is_column(&merge->fields, field) && !is_default(merge, field))
+			field->hash[BASE] = doubtful_base(field);
+		else if (is_marked)
+			field->hash[BASE] = field->hash[LISTING];
 	}
 }
 

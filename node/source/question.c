@@ -20,6 +20,9 @@ static const struct kind {
 	[NODE_QUESTION_MISSING] = {"missing", "accept refuse", false, false},
 };
 
+#define FORGOTTEN                                                                                  \
+	"Earlier decisions about this list may be lost. Check that this row and its columns "      \
+	"contain nothing private or erased."
 #define ACCENTS " The match can ignore accents; if it is a different word, answer \"accept\"."
 
 /* The first sentence applies whose kind and reason match, and whose {fields} the question has. */
@@ -62,6 +65,8 @@ static const struct sentence {
 	{NODE_QUESTION_CHANGE, "wording",
 	 "The input has wording that used to be left out. Publish \"{now}\" as the conditions?"},
 	{NODE_QUESTION_CHANGE, "wording", "The input has conditions that used to be left out."},
+	{NODE_QUESTION_CHANGE, "unchecked", "The input's {label} is now \"{now}\". " FORGOTTEN},
+	{NODE_QUESTION_CHANGE, "unchecked", FORGOTTEN},
 	{NODE_QUESTION_CHANGE, NULL, "The {label} was \"{was}\", and the input now has \"{now}\"."},
 	{NODE_QUESTION_CHANGE, NULL, "The input has looser terms."},
 	{NODE_QUESTION_ROW, "like_erased", "This row looks like the erased listing {like}."},
@@ -79,9 +84,7 @@ static const struct sentence {
 	{NODE_QUESTION_ROW, "old_answer",
 	 "This row's access or rights cell has wording that used to be left out. Accepting "
 	 "publishes it as a condition. If the column has only labels, map it to \"omit\" instead."},
-	{NODE_QUESTION_ROW, "forgotten",
-	 "Earlier decisions about this list may be lost. Check that this row and its columns "
-	 "contain nothing private or erased."},
+	{NODE_QUESTION_ROW, "forgotten", FORGOTTEN},
 	{NODE_QUESTION_ROW, "remark", "This row has the remark \"{now}\". Publish it anyway?"},
 	{NODE_QUESTION_ROW, NULL, "This row may not be meant for publication."},
 	{NODE_QUESTION_MISSING, NULL,

@@ -336,7 +336,9 @@ static void new_and_removed_values_are_recognised(void **state)
 		bool reveals, removes;
 	} cases[] = {
 		{V("1"), V("1"), false, false},
-		{V("1"), V("2"), true, false},
+		{V("1"), V("2"), true, true},
+		{"", ",'rights':{'en':'Ask first'}", true, false},
+		{"", ",'accessRights':'Ask first'", true, false},
 		{V("1"), "", false, true},
 		{D("'en':'a'"), D("'fr':'a'"), true, true},
 		{CC("by"), ACCESS("RESTRICTED") ",'modified':'2026-05-01'", false, false},
@@ -350,7 +352,7 @@ static void new_and_removed_values_are_recognised(void **state)
 		const struct catalog_value *old = parse(cases[i].old), *now = parse(cases[i].now);
 
 		assert_int_equal(node_gate_reveals(old, now), cases[i].reveals);
-		assert_int_equal(node_gate_removes(old, now), cases[i].removes);
+		assert_int_equal(node_gate_reveals(now, old), cases[i].removes);
 	}
 }
 

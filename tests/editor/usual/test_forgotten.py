@@ -97,7 +97,7 @@ def test_text_removed_after_the_backup(host: Server, ferries: Company) -> None:
         assert LOST in (page := review(upload(ferries, text))).text, page
         publish(page)
         assert_private(host)
-    publish(choose(review(upload(ferries, text)), "out", "s5"))
+    publish(choose(settle(choose(review(upload(ferries, text)), "out", "s5")), "keep", "s4"))
     assert LOST not in review(upload(ferries, text)).text
     text += "s6,Winds,Speeds,On request,EUR 5,,,,\n"
     publish(choose(review(upload(ferries, text)), "in", "s6"))
@@ -111,38 +111,53 @@ def test_changed_row_with_a_text_removed_after_the_backup(host: Server, ferries:
     host.fedcat("backup", host.work / "night")
     publish(ferries.get("/personal-data").submit("Search", {"text": "secret agent"}).submit(REVIEW))
     lose_host(host, ferries)
-    text = LIST.replace("Ship positions", "Ask the secret agent")
+    text = LIST.replace("Ship positions,On request,EUR 5", "Ask the secret agent,On request,EUR 9 to the secret agent")
     page = review(upload(ferries, text.replace("month", "week")))
-    assert "may contain erased text" in page.text, page
+    assert LOST in page.text and "erased text" not in page.text, page
     publish(choose(page, "take", "s4"))
     publish(review(upload(ferries, text.replace("month", "day"))))
     assert "by day" in str(ferries.listing("s4"))
     assert_private(host)
 
 
-def test_unattended_run_with_a_column_omitted_after_the_backup(host: Server) -> None:
-    def run(rows: str, *options: str) -> Any:
-        (host.work / "list.csv").write_text("ID,Title,Keywords\ns1,Ships,secret1\n" + rows)
-        return json.loads(host.fedcat("publish", host.work / "list.csv", "--source=list", "--yes", "--json", *options,
-                                      status=None).stdout)
+def run(host: Server, rows: str, *options: str) -> Any:
+    """Publish the host's own list as a script would."""
+    (host.work / "list.csv").write_text("ID,Title,Access,Keywords\ns1,Ships,Public,\n" + rows)
+    return json.loads(host.fedcat("publish", host.work / "list.csv", "--source=list", "--yes", "--json", *options,
+                                  status=None).stdout)
 
-    run("s2,Ports,\n", "--accept-layout")
+
+def test_unattended_run_after_a_column_was_omitted(host: Server) -> None:
+    run(host, rows := "s2,Ports,Public,secret2\ns3,Fuel,Public,\n", "--accept-layout")
     host.fedcat("backup", host.work / "night")
-    run("s2,Harbours,\n")
+    run(host, rows, "--map=Keywords=omit")
     host.lose_disk(host.work / "night")
-    assert run("s2,Harbours,\ns3,Fuel,\n")["new"] == 1  # the lost publication removed nothing
-
-    host.fedcat("backup", host.work / "noon")
-    run("s2,Harbours,\ns3,Fuel,\n", "--map=Keywords=omit")
-    host.lose_disk(host.work / "noon")
-    rows = "s2,Harbours,secret2\ns3,Fuel,\ns4,Tides,secret4\n"
+    rows = rows.replace("Fuel,Public,", "Fuel,Public,secret3") + "s4,Tides,Public,secret4\n"
     for _ in range(2):
-        assert run(rows)["waiting"] == 2
+        assert run(host, rows)["waiting"] == 2
         assert_private(host)
-    assert run(rows, "--map=Keywords=omit")["waiting"] == 1
-    assert run(rows, "--release=s4")["new"] == 1
-    assert run(rows + "s5,Winds,secret5\n")["new"] == 1
+    assert run(host, rows, "--map=Keywords=omit")["waiting"] == 1
+    assert run(host, rows, "--release=s4")["new"] == 1
+    assert run(host, rows + "s5,Winds,Public,secret5\n")["new"] == 1
     assert_private(host)
+
+
+def test_unattended_run_after_a_value_became_private(host: Server) -> None:
+    run(host, rows := "s2,Secret merger,On request,\n", "--accept-layout")
+    host.fedcat("backup", host.work / "night")
+    assert run(host, rows, "--answer=value:Access=On request=private")["withdrawn"] == 1
+    host.lose_disk(host.work / "night")
+    assert run(host, rows)["waiting"] == 1
+    assert_private(host)
+
+
+def test_unattended_run_after_additions_and_a_manual_withdrawal(host: Server) -> None:
+    run(host, "s2,Ports,Public,\ns3,Fuel,Public,\n", "--accept-layout")
+    host.fedcat("backup", host.work / "night")
+    run(host, rows := "s2,Ports,Public,calls\ns3,Fuel,Public,\ns4,Tides,Public,\n")
+    host.fedcat("withdraw", "s3")
+    host.lose_disk(host.work / "night")
+    assert run(host, rows + "s5,Winds,Public,\n")["new"] == 1
 
 
 def test_restore_without_later_publications_asks_nothing(host: Server, ferries: Company) -> None:

@@ -364,7 +364,8 @@ bool editor_item_is_kept_back(const struct editor_item *item, const char *reason
 
 const char *editor_item_waiting(const struct editor_item *item)
 {
-	static const char *const reasons[] = {"erased", "absent", "loosened", "wording"};
+	static const char *const reasons[] = {"erased", "absent", "loosened", "wording",
+					      "unchecked"};
 
 	if (editor_item_is_left_out(item))
 		return editor_item_is_optional(item) && (item->flags & EDITOR_ITEM_REFUSED) == 0 &&
