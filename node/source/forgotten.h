@@ -17,7 +17,8 @@
  * gate_holds.c holds the rows as "forgotten", and merge.c the values as "unchecked".
  *
  * Invariants
- * - Withdrawals, removed values, access levels and bans do not wait for this, and confirm nothing.
+ * - Withdrawals, removed values, access levels and policies do not wait for this, and confirm
+ *   nothing.  Terms in free text do wait, because they can contain a name.
  * - A row or value that has begun to wait needs its own answer.
  */
 #ifndef NODE_SOURCE_FORGOTTEN_H

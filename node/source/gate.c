@@ -43,6 +43,7 @@
 #include "catalog/base/count.h"
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
+#include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
 #include "catalog/model/columns.h"
 #include "catalog/model/scanned.h"
@@ -453,8 +454,10 @@ static bool is_routine(const char *key, const struct catalog_value *value)
 
 	if (key == NULL || catalog_one_of_words(key, "rights " CATALOG_TERMS_FEE))
 		return false;
-	if (text != NULL && catalog_one_of_words(key, "accessRights license"))
-		return strncmp(text, "http", strlen("http")) == 0;
+	if (text != NULL && strcmp(key, "accessRights") == 0)
+		return !catalog_access_has_wording(text);
+	if (text != NULL && strcmp(key, "license") == 0)
+		return catalog_url_check(text) == 0;
 	for (size_t i = 0; i < COUNT(terms); i++)
 		if (strcmp(key, terms[i].subkey != NULL ? terms[i].subkey : terms[i].key) == 0)
 			return true;

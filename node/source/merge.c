@@ -827,6 +827,13 @@ static void assume_base(struct node_fields *fields, bool was_lost)
 	}
 }
 
+static bool would_apply(struct merge *merge, const struct node_field *field)
+{
+	return field->hash[RECORD] != field->hash[BASE] &&
+	       (field->hash[LISTING] == field->hash[BASE] ||
+		node_gate_is_stricter(&merge->error, field));
+}
+
 /* If the record of a removal was lost (forgotten.h), any new value may be the removed one.  Its
  * field gets a base that agrees with neither side, so it waits until a person answers.  The mark of
  * an earlier run goes when the record no longer has a new value, because it is not an edit. */
@@ -839,7 +846,7 @@ static void doubt_new_values(struct merge *merge)
 		struct node_field *field = &merge->fields.items[i];
 		bool is_marked = field->hash[BASE] == doubtful_base(field);
 
-		if ((is_marked || (doubts_all && field->hash[RECORD] != field->hash[BASE])) &&
+		if ((is_marked || (doubts_all && would_apply(merge, field))) &&
 		    node_gate_reveals_field(field) &&
 		    !node_fields_is_column(&merge->fields, field) && !is_default(merge, field))
 			field->hash[BASE] = doubtful_base(field);

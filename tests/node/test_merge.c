@@ -339,6 +339,7 @@ static void new_and_removed_values_are_recognised(void **state)
 		{V("1"), V("2"), true, true},
 		{"", ",'rights':{'en':'Ask first'}", true, false},
 		{"", ",'accessRights':'Ask first'", true, false},
+		{",'accessRights':'Public'", ",'accessRights':'On request'", false, false},
 		{V("1"), "", false, true},
 		{D("'en':'a'"), D("'fr':'a'"), true, true},
 		{CC("by"), ACCESS("RESTRICTED") ",'modified':'2026-05-01'", false, false},

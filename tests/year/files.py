@@ -7,7 +7,7 @@ import string
 from client import Page, wait_for
 from institution import Institution
 from model import OWN, Attachment
-from steps import Action, Actions
+from steps import Action, Actions, confirm_sources
 
 SAVE = "Review"
 TERMS = {"/terms/access": "open", "/license": "https://creativecommons.org/licenses/by/4.0/"}
@@ -105,6 +105,7 @@ def restore_files(world: Institution) -> Actions:
     open_page(world, replaced, "/settings/files").form("/repair").submit(files={"file": ("a", replaced.versions[-1])})
     yield Action(f"repair {replaced.name}", [], lambda: None)
     assert world.look().log_size == size, "the repair signed an entry"
+    yield from confirm_sources(world)
 
 
 FILES = (attach_and_restrict, restore_files)

@@ -110,7 +110,7 @@ class Institution:
         self.sources = [*self.sheets, self.portal.source]
         self.turn = self.seed = seed
         self.has_lost_disk = False
-        self.file_random = random.Random(f"files {seed}")  # so that files do not change a seed's other steps
+        self.file_random = random.Random(f"files {seed}")
         self.files: list[Attachment] = []
         for member in ("ngo", "lab"):
             site.fedcat("host", "add", member)
@@ -267,12 +267,24 @@ class Institution:
             options += ("--map", "Case worker=omit", *(["--prefix", "farms-"] if source.member != OWN else []))
         report = json.loads(self.publish(source, "--source", source.name, "--accept-layout", "--withdraw-missing",
                                          "--yes", "--json", *options))
+        if self.confirm_rows(source, report["questions"]):
+            return self.run_command(source, *options)
         return {(one["id"], pointer.split("/")[1]) for one in report["conflict_ids"] for pointer in one["paths"]}
 
     def run_harvester(self) -> Conflicts:
         self.site.fedcat("harvest", "--once", "--yes", *LOOPBACK)
+        if self.confirm_rows(self.portal.source, self.site.json("source", "show", "portal")["questions"]):
+            return self.run_harvester()
         result = ask(self.site, {"op": "source-list", "name": "portal"})["sources"][0]["result"]
         return {(one["id"], one["path"].split("/")[1]) for one in result.get("conflicts", [])}
+
+    def confirm_rows(self, source: Source, questions: list[Any]) -> bool:
+        """Accept the rows that wait because decisions may be lost, and return whether there were any."""
+        answers = [f"--answer={one['name']}=accept" for one in questions if one.get("reason") == "forgotten"]
+        if answers:
+            assert self.has_lost_disk, f"a false alarm: {questions}"
+            self.command(source, "source", "set", source.name, *answers)
+        return bool(answers)
 
     def upload(self, source: Source) -> Page:
         """Upload a spreadsheet, accept the editor's suggestions, including the source, and return the review."""
@@ -309,6 +321,10 @@ class Institution:
                           for marker in MARKER.findall(row.all(".values")[0].text) if marker in names}
             if decision and kind == "edited":
                 page = self.choose(page, f"{decision} edited")
+            elif decision:  # after an erasure, a conflict with an edit is in this list, and needs its own answer
+                for question in page.all(".row-erased"):
+                    if not any(value in question.text for row in source.rows for value in row.erased_values):
+                        page = self.choose(page, question.all("button")[decision == "take"].attrs["value"])
         if decision == "take" and (page := page.browser.get(page.path)).all("#list-loosened"):
             page = self.choose(page, "take loosened")
         self.approve(page)

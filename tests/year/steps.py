@@ -286,6 +286,14 @@ def restore(world: Institution) -> Actions:
         row.is_known = row in known or row.is_live
     for source in world.sources:
         yield dataclasses.replace(run(world, source), scope=[])
+    yield from confirm_sources(world)
+
+
+def confirm_sources(world: Institution) -> Actions:
+    """After the loss of the disk, a source's changes wait until its steward has confirmed a row."""
+    for source in world.sources:
+        world.add_row(source).cells["cited"] = "yes"
+        yield run(world, source)
 
 
 # Each step, and how often it occurs in a year. The seed decides the order.
