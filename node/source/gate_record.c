@@ -183,7 +183,9 @@ static struct node_gate gate_of(const struct node_source_step *step,
 					catalog_value_get(source->all, step->state.row.source)),
 		.is_review = source->is_review && (has_source || restores) && !source->erases_older,
 		.may_have_forgotten = source->may_have_forgotten,
-		.has_lost_removal = source->has_lost_removal,
+		/* A correction that waited would leave the text public that it is meant to erase.
+		 */
+		.has_lost_removal = source->has_lost_removal && !source->erases_older,
 		.is_stated = source->is_stated || catalog_value_get_bool(step->item, "stated"),
 		.is_verbatim = source->erases_older || catalog_value_get_bool(step->item, "stated"),
 		.is_open = catalog_value_get_bool(step->item, "open"),

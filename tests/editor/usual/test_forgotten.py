@@ -151,6 +151,15 @@ def test_unattended_run_after_a_value_became_private(host: Server) -> None:
     assert_private(host)
 
 
+def test_erasure_does_not_wait(host: Server) -> None:
+    run(host, "s2,Ports of the secret agent,Public,calls\n", "--accept-layout")
+    host.fedcat("backup", host.work / "night")
+    run(host, "s2,Ports of the secret agent,Public,\n")
+    host.lose_disk(host.work / "night")
+    run(host, "s2,Ports,Public,\n", "--erase-older")
+    assert_private(host)
+
+
 def test_unattended_run_after_additions_and_a_manual_withdrawal(host: Server) -> None:
     run(host, "s2,Ports,Public,\ns3,Fuel,Public,\n", "--accept-layout")
     host.fedcat("backup", host.work / "night")
