@@ -10,15 +10,16 @@ def prose($name): (member($name) | strings) // "";
 def word($name): (member($name) | scalar | strings) // "";
 
 # The defaults of datacontract-cli's `import` and `init`.
-def is_placeholder: test("^\\W*my[\\W_]*data[\\W_]*contract([\\W_]*id)?\\W*$"; "i");
+def is_placeholder: test("^\\W*my(\\W|_)*data(\\W|_)*contract((\\W|_)*id)?\\W*$"; "i");
 
 # A physical type can list values or nested columns, as ENUM('a') and STRUCT<a INT> do.
 def type_name:
   [prose("logicalType", "physicalType") | select(. != "")][0] // ""
   | split("(")[0] // "" | split("<")[0] // "" | cut(60);
 
-def names_level: test("^\\W*((data|information|security)[\\W_]*)?(classification|sensitivity|confidentiality)([\\W_]*level)?\\W*$"; "i");
-def is_level: test("^\\W*((top|highly|strictly)[\\W_]*)?(secret|confidential|restricted|sensitive|private|internal([\\W_]*use)?([\\W_]*only)?)\\W*$"; "i");
+# jq compiles a pattern at each call.  A character class with the flag "i" makes that far slower.
+def names_level: test("^\\W*((data|information|security)(\\W|_)*)?(classification|sensitivity|confidentiality)((\\W|_)*level)?\\W*$"; "i");
+def is_level: test("^\\W*((top|highly|strictly)(\\W|_)*)?(secret|confidential|restricted|sensitive|private|internal((\\W|_)*use)?((\\W|_)*only)?)\\W*$"; "i");
 
 def is_text_field:
   IN("id", "name", "status", "version", "domain", "tenant", "dataProduct", "purpose", "usage", "limitations")
@@ -51,7 +52,7 @@ def tables:
 # An element and all that it contains, in the shape that catalog/reader/json/schema.h describes.
 def elements($prefix; $depth; $inherited):
   element_name as $name
-  | ([with_items | classification][0] // $inherited) as $class
+  | (first(with_items | classification) // $inherited) as $class
   | {name: ($prefix + $name), depth: $depth, classification: $class,
      type: (if $depth == 0 then "" else type_name end),
      description: ([prose("description", "businessName") | select(. != "")][0] // "")},
@@ -97,7 +98,7 @@ def outline:
   select(word("apiVersion") | startswith("v3."))
   | {id: " \(word("id"))", rank: rank, names: [tables | names("")]};
 
-def names_terms: test("licen[cs]|(^|[^a-z])terms([^a-z]|$)|terms[^a-z]*(of|and)|conditions"; "i");
+def names_terms: ascii_downcase | test("licen[cs]|(^|[^a-z])terms([^a-z]|$)|terms[^a-z]*(of|and)|conditions");
 def is_terms_link: (word("type") | names_terms) and (prose("url") | test("^https?://"; "i"));
 def terms_links: member("authoritativeDefinitions") | arrays[] | select(is_terms_link) | .url;
 
