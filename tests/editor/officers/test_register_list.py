@@ -243,9 +243,11 @@ def test_download(links: dict[str, str]) -> None:
     page = amina.get(f"{REGISTER}/institute-0")
     assert page.submit("Save", {"person": "长" * 70}).status == 422
     page.submit("Save", {"person": "=1+1", "phone": "0123"})
+    site.publish([{"id": "rice", "listing": {"title": {"en": "Rice"}}}])
     data = amina.get(REGISTER).click("Download the register").body
     sheet = zipfile.ZipFile(io.BytesIO(data)).read("xl/worksheets/sheet1.xml").decode()
     assert "<t>=1+1</t>" in sheet and "<t>0123</t>" in sheet and "<f>" not in sheet and "<v>" not in sheet
+    assert sheet.count("<t>Publishing datasets</t>") == 1 and "<t>Invited</t>" in sheet
     assert "<t>Key ready</t>" in sheet and "<t>ready</t>" not in sheet
     assert f"New: 0. Already in the register: {len(links)}. Left out: 1." in desk.upload(data).text
     assert site.sign_in("ben").get(REGISTER, {"download": "yes"}).status == 403

@@ -14,11 +14,13 @@ static const char *const headings[] = {"Institution", "Second name", "Short name
 
 /* As in register-stage.html, and English like the headings. */
 /* clang-format off */
-static const char *const stages[EDITOR_ROW_STAGES] = {
+static const char *const stages[] = {
 	"Key to check", "New key requested", "Short name requested", "Application",
-	"Name or key in use", "Key ready", "Not invited", "Email queued", "Invited",
+	"Name or key in use", "Key ready", "Invitation ended by a restore",
+	"Waiting for the next backup", "Not invited", "Email queued", "Invited",
 	"Account created", "In a vote", "No datasets yet", "Publishing datasets", "Inactive"};
 /* clang-format on */
+_Static_assert(COUNT(stages) == EDITOR_ROW_STAGES, "every stage needs a name");
 
 int editor_pages_export(struct editor_rows *rows)
 {
