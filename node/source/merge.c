@@ -316,6 +316,12 @@ static uint32_t doubtful_base(const struct node_field *field)
 	return field->hash[LISTING] ^ UINT32_C(0x55555555);
 }
 
+/* The base that assume_base() gives a field whose own was lost. */
+static uint32_t lost_base(const struct node_field *field)
+{
+	return ~field->hash[LISTING];
+}
+
 /* Why the source's new value for an edited field must be confirmed, or NULL.  Hashes recognise only
  * whole texts, so any value of a property with an erasure may repeat the erased text. */
 static const char *find_risk(struct merge *merge, const struct node_field *field, const char *path)
@@ -663,7 +669,7 @@ static bool merge_tables(struct merge *merge, const struct node_field *field)
 	if (path == NULL || merge->input->is_held || merge->drops_edits ||
 	    field->hash[LISTING] == field->hash[BASE] || field->hash[RECORD] == field->hash[BASE] ||
 	    field->hash[RECORD] == field->hash[LISTING] ||
-	    field->hash[BASE] == doubtful_base(field) ||
+	    field->hash[BASE] == doubtful_base(field) || field->hash[BASE] == lost_base(field) ||
 	    (node_fields_selects(merge->input->take, path) &&
 	     !node_fields_selects(merge->input->take, "")))
 		return false;
@@ -823,20 +829,22 @@ static void assume_base(struct node_fields *fields, bool was_lost)
 				   node_derived_is_attached(field->value[LISTING]);
 		field->hash[BASE] = is_added ? 0 : field->hash[LISTING];
 		if (was_lost && !is_added && field->hash[RECORD] != field->hash[LISTING])
-			field->hash[BASE] = ~field->hash[LISTING];
+			field->hash[BASE] = lost_base(field);
 	}
 }
 
+/* Edited tables do not conflict, because they are merged by column. */
 static bool would_apply(struct merge *merge, const struct node_field *field)
 {
 	return field->hash[RECORD] != field->hash[BASE] &&
-	       (field->hash[LISTING] == field->hash[BASE] ||
+	       (field->hash[LISTING] == field->hash[BASE] || node_fields_is_tables(field) ||
 		node_gate_is_stricter(&merge->error, field));
 }
 
 /* If the record of a removal was lost (forgotten.h), any new value may be the removed one.  Its
  * field gets a base that agrees with neither side, so it waits until a person answers.  The mark of
- * an earlier run goes when the record no longer has a new value, because it is not an edit. */
+ * an earlier run goes when the record no longer has a new value, because it is not an edit.  Tables
+ * keep it, because they may also contain edits. */
 static void doubt_new_values(struct merge *merge)
 {
 	const struct node_merge_input *input = merge->input;
@@ -850,7 +858,7 @@ static void doubt_new_values(struct merge *merge)
 		    node_gate_reveals_field(field) &&
 		    !node_fields_is_column(&merge->fields, field) && !is_default(merge, field))
 			field->hash[BASE] = doubtful_base(field);
-		else if (is_marked)
+		else if (is_marked && !node_fields_is_tables(field))
 			field->hash[BASE] = field->hash[LISTING];
 	}
 }

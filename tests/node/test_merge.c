@@ -329,6 +329,78 @@ static void new_values_wait_after_a_lost_removal(void **state)
 	assert_true(are_equivalent(input.listing, parse(ACCESS("RESTRICTED"))));
 }
 
+static void a_held_row_does_not_apply_a_doubtful_term(void **state)
+{
+	struct node_gate gate = {.has_lost_removal = true};
+	struct node_merge_input input = edited("", "");
+
+	(void)state;
+	input.gate = &gate;
+	input.is_held = true;
+	(void)run(&input, parse(",'rights':{'en':'Ask the agent'}" ACCESS("RESTRICTED")));
+	assert_true(are_equivalent(input.listing, parse(ACCESS("RESTRICTED"))));
+}
+
+#define COLUMNS(x)            ",'extra':{'tables':[{'columns':[" x "]}]}"
+#define COLUMN(name)          "{'name':'" name "'}"
+#define DESCRIBED(name, text) "{'name':'" name "','description':'" text "'}"
+
+static void new_columns_wait_after_a_lost_removal(void **state)
+{
+	static const char old[] = COLUMNS(DESCRIBED("a", "agent")),
+			  now[] = COLUMNS(DESCRIBED("a", "agent") "," DESCRIBED("b", "agent"));
+	static const char *const listings[] = {old, COLUMNS(COLUMN("a"))};
+
+	(void)state;
+	for (size_t i = 0; i < 2 * COUNT(listings); i++) {
+		struct node_gate gate = {.has_lost_removal = true};
+		struct node_merge_input input = edited(old, listings[i / 2]);
+		bool takes = i % 2 == 1;
+
+		input.gate = &gate;
+		assert_int_equal(run(&input, parse(old)), 0);
+		assert_int_equal(run(&input, parse(now)), 1);
+		gate.has_lost_removal = false;
+		assert_int_equal(run(&input, parse(now)), 1);
+		assert_true(are_equivalent(input.listing, parse(listings[i / 2])));
+		if (takes)
+			input.take = gate.take = parse("['/extra/tables']");
+		else
+			input.keep = parse("['/extra/tables']");
+		assert_int_equal(run(&input, parse(now)), 0);
+		input.keep = input.take = gate.take = NULL;
+		assert_int_equal(run(&input, parse(now)), 0);
+		assert_true(are_equivalent(input.listing, parse(takes ? now : listings[i / 2])));
+	}
+}
+
+static void waiting_columns_keep_their_edits(void **state)
+{
+	static const char edit[] = COLUMNS(DESCRIBED("a", "Yield"));
+	struct node_gate gate = {.has_lost_removal = true};
+	struct node_merge_input input = edited(COLUMNS(COLUMN("a")), edit);
+
+	(void)state;
+	input.gate = &gate;
+	assert_int_equal(run(&input, parse(COLUMNS(COLUMN("a") "," COLUMN("b")))), 1);
+	assert_int_equal(run(&input, parse(COLUMNS(COLUMN("a")))), 1);
+	assert_true(are_equivalent(input.listing, parse(edit)));
+}
+
+static void different_columns_conflict_if_the_base_was_lost(void **state)
+{
+	static const char published[] = COLUMNS(COLUMN("a") "," COLUMN("b"));
+	struct node_gate gate = {.may_have_forgotten = true};
+	struct node_merge_input input = {.listing = parse(published), .gate = &gate};
+
+	(void)state;
+	for (int i = 0; i < 2; i++) {
+		assert_int_equal(run(&input, parse(COLUMNS(COLUMN("a") "," COLUMN("c")))), 1);
+		assert_true(are_equivalent(input.listing, parse(published)));
+		gate.may_have_forgotten = false;
+	}
+}
+
 static void new_and_removed_values_are_recognised(void **state)
 {
 	static const struct {
@@ -372,6 +444,9 @@ TEST_MAIN("merge", TEST(examples), TEST(a_reordered_choice_is_no_edit),
 	  TEST(an_attached_file_stays_even_without_a_base),
 	  TEST(every_difference_conflicts_if_the_base_was_lost),
 	  TEST(new_values_wait_after_a_lost_removal), TEST(new_and_removed_values_are_recognised),
+	  TEST(a_held_row_does_not_apply_a_doubtful_term),
+	  TEST(new_columns_wait_after_a_lost_removal), TEST(waiting_columns_keep_their_edits),
+	  TEST(different_columns_conflict_if_the_base_was_lost),
 	  TEST(an_attached_file_returns_with_its_profile),
 	  TEST(edits_that_do_not_fit_yield_only_to_stricter_terms),
 	  TEST(random_histories_follow_the_rule))
