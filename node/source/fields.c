@@ -296,11 +296,10 @@ int node_fields_align(struct node_fields *fields, const struct catalog_value *re
 	return 0;
 }
 
-const struct node_field *node_fields_column(const struct node_fields *fields,
-					    const struct catalog_value *table,
-					    const struct catalog_value *column)
+struct node_field *node_fields_column(struct node_fields *fields, const struct catalog_value *table,
+				      const struct catalog_value *column)
 {
-	const struct node_field *found =
+	struct node_field *found =
 		bsearch(&(struct node_field){.path = column_path(fields, table, column)},
 			fields->items, fields->count, sizeof *fields->items, compare_fields);
 

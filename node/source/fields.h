@@ -46,11 +46,10 @@ uint32_t node_fields_first_file_of_base(const struct node_base *base);
  * Otherwise the replaced text would be published again as a translation. */
 void node_fields_follow_languages(struct node_fields *fields);
 
-/* Each column of the dataset's tables also has a field, which only node/source/merge.c
+/* Each column of the dataset's tables also has a field, which only merge_columns.c
  * uses. The first function finds that of a column of the aligned record or listing. */
-const struct node_field *node_fields_column(const struct node_fields *fields,
-					    const struct catalog_value *table,
-					    const struct catalog_value *column);
+struct node_field *node_fields_column(struct node_fields *fields, const struct catalog_value *table,
+				      const struct catalog_value *column);
 /* The hash that a column has in its field.  Returns 0, -ENOMEM. */
 int node_fields_column_hash(struct node_fields *fields, const struct catalog_value *column,
 			    uint32_t *ret_hash);

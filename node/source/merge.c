@@ -43,13 +43,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/base/casefold.h"
 #include "catalog/base/count.h"
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "catalog/ledger/publish/equivalent.h"
+#include "catalog/model/columns.h"
 #include "catalog/model/exact.h"
 #include "catalog/model/scanned.h"
 #include "catalog/vocabulary/access.h"
@@ -59,155 +59,16 @@
 #include "node/source/erased.h"
 #include "node/source/fields.h"
 #include "node/source/gate.h"
+#include "node/source/merge_columns.h"
 
 #define RECORD  NODE_FIELDS_RECORD
 #define LISTING NODE_FIELDS_LISTING
 #define BASE    NODE_FIELDS_BASE
 
-/* --- the columns of a dataset ----------------------------------------------------------------- */
-
-/* These are the columns that a dataset describes, not those of the source's own table.  They are
- * merged into an edited listing one by one, without conflicts.
- *
- * A column that the source no longer gives is removed, even if it was edited.  Otherwise a
- * deleted or added column stays so, as does an edited description.  An edited type stays until
- * the source changes it.  Names may change their case, unless one side has both spellings.  Pure
- * functions.
- *
- * A listing stores all its columns in one value.  Merging that as a whole would either restore
- * the columns that a steward deleted, or keep those that the source now omits. */
-
-struct columns {
-	struct node_fields *fields;
-	bool only_removes;
-	int error;
-};
-
-/* Find the counterpart of a table or column of the list `own` in the other side's list. */
-static const struct catalog_value *counterpart(const struct catalog_value *item,
-					       const struct catalog_value *own,
-					       const struct catalog_value *others)
-{
-	const char *name = catalog_value_get_text(item, "name");
-	const struct catalog_value *found = catalog_values_find(others, "name", name);
-	char lower[400], other[sizeof lower];
-	size_t len = catalog_casefold_write(name, lower, sizeof lower);
-
-	for (size_t i = 0; found == NULL && i < catalog_value_count(others); i++) {
-		name = catalog_value_get_text(catalog_value_at(others, i, NULL), "name");
-		if (catalog_casefold_write(name, other, sizeof other) == len &&
-		    strcmp(lower, other) == 0 && catalog_values_find(own, "name", name) == NULL)
-			found = catalog_value_at(others, i, NULL);
-	}
-	return found;
-}
-
-/* Replace a property of an owned map with that of another.  NULL when out of memory. */
-static struct catalog_value *with(struct catalog_value *to, const struct catalog_value *from,
-				  const char *key)
-{
-	catalog_value_free(to != NULL ? catalog_value_take(to, key) : NULL);
-	if (catalog_value_get(from, key) != NULL)
-		catalog_map_named(&to, key, catalog_value_clone(catalog_value_get(from, key)));
-	return to;
-}
-
-/* A base has one hash for a column.  The mixture of both versions that has it shows which side has
- * changed which property.  If there is none, both sides have changed the same one. */
-static struct catalog_value *merge_column(struct columns *merge,
-					  const struct catalog_value *published,
-					  const struct catalog_value *given, uint32_t base)
-{
-	const struct catalog_value *sides[] = {[RECORD] = given, [LISTING] = published};
-	const struct catalog_value *type = merge->only_removes ? published : given,
-				   *text = published;
-
-	/* The old type is that of side i / 2, and the old description that of side i % 2. */
-	for (size_t i = 0; i < 4 && merge->error == 0 && !merge->only_removes; i++) {
-		struct catalog_value *old =
-			with(catalog_value_clone(published), sides[i / 2], "type");
-		uint32_t hash = 0;
-
-		old = with(old, sides[i % 2], "description");
-		merge->error = old ? node_fields_column_hash(merge->fields, old, &hash) : -ENOMEM;
-		catalog_value_free(old);
-		if (hash == base && i == 3) /* it is not edited */
-			return catalog_value_clone(given);
-		type = hash == base ? sides[1 - i / 2] : type;
-		text = hash == base ? sides[1 - i % 2] : text;
-	}
-	return with(with(with(catalog_value_clone(published), given, "name"), type, "type"), text,
-		    "description");
-}
-
-/* Append the columns of one side's table that the result has.  other is the other side's table. */
-static void add_columns(struct columns *merge, const struct catalog_value *table,
-			const struct catalog_value *other, enum node_fields_side side,
-			struct catalog_value *list)
-{
-	const struct catalog_value *columns = catalog_value_get(table, "columns");
-
-	for (size_t i = 0; i < catalog_value_count(columns); i++) {
-		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
-		const struct catalog_value *pair =
-			counterpart(column, columns, catalog_value_get(other, "columns"));
-		uint32_t base = node_fields_column(merge->fields, table, column)->hash[BASE];
-
-		if (side == RECORD ? merge->only_removes || base != 0 || pair != NULL
-				   : base != 0 && pair == NULL)
-			continue;
-		catalog_map_push(&merge->error, list,
-				 base == 0 ? catalog_value_clone(column)
-					   : merge_column(merge, column, pair, base));
-	}
-}
-
-/* Either version of the table may be NULL. */
-static void add_table(struct columns *merge, const struct catalog_value *published,
-		      const struct catalog_value *given, struct catalog_value *tables)
-{
-	struct catalog_value *list = catalog_value_new_list(), *table;
-
-	add_columns(merge, published, given, LISTING, list);
-	add_columns(merge, given, published, RECORD, list);
-	if (catalog_value_count(list) == 0) {
-		catalog_value_free(list);
-		return;
-	}
-	table = with(catalog_value_clone(published != NULL ? published : given),
-		     given != NULL ? given : published, "name");
-	catalog_map_value(&table, "columns", list);
-	catalog_map_push(&merge->error, tables, table);
-}
-
-/* field is that of the tables (catalog/model/columns.h), among the aligned fields.  The caller owns
- * *ret_tables, which is NULL if no column remains.  Returns 0, -ENOMEM. */
-static int merge_columns(struct node_fields *fields, const struct node_field *field,
-			 bool only_removes, struct catalog_value **ret_tables)
-{
-	const struct catalog_value *published = field->value[LISTING],
-				   *given = field->value[RECORD];
-	struct columns merge = {fields, only_removes, 0};
-	struct catalog_value *tables = catalog_map_check(&merge.error, catalog_value_new_list());
-
-	for (size_t i = 0; i < catalog_value_count(published); i++) {
-		const struct catalog_value *table = catalog_value_at(published, i, NULL);
-
-		add_table(&merge, table, counterpart(table, published, given), tables);
-	}
-	for (size_t i = 0; i < catalog_value_count(given); i++) {
-		const struct catalog_value *table = catalog_value_at(given, i, NULL);
-
-		if (counterpart(table, given, published) == NULL)
-			add_table(&merge, NULL, table, tables);
-	}
-	if (merge.error != 0 || catalog_value_count(tables) == 0)
-		catalog_map_drop(&tables);
-	*ret_tables = tables;
-	return merge.error;
-}
-
-/* --- single fields ---------------------------------------------------------------------------- */
+/* Bases that mark tables of columns, from a question until a change is accepted.  They cannot
+ * depend on the listing, because removals go on changing it. */
+#define TABLES_DOUBTED          UINT32_C(0x33333333)
+#define TABLES_DOUBTED_UNEDITED UINT32_C(0x33333334)
 
 struct merge {
 	const struct node_merge_input *input;
@@ -246,6 +107,17 @@ static void report(struct merge *merge, const struct node_field *field, const ch
 	if (merge->result->conflicts == NULL)
 		merge->result->conflicts = catalog_value_new_list();
 	catalog_map_push(&merge->error, merge->result->conflicts, conflict);
+}
+
+/* Report a value that waits for an answer. */
+static void ask(struct merge *merge, struct node_field *field, const char *path, const char *url,
+		const char *reason)
+{
+	report(merge, field, path, url, false, reason);
+	if (merge->result->reason == NULL)
+		merge->result->reason = reason;
+	field->next = field->hash[BASE];
+	merge->result->is_open = true;
 }
 
 static void add_path(struct merge *merge, struct catalog_value **paths, const char *path)
@@ -300,13 +172,9 @@ static bool is_stopped(struct merge *merge, struct node_field *field, const char
 			add_path(merge, &merge->result->loosened, path);
 		return false;
 	}
-	report(merge, field, path, url, false, verdict.reason);
-	if (merge->result->reason == NULL)
-		merge->result->reason = verdict.reason;
+	ask(merge, field, path, url, verdict.reason);
 	merge->keeps_terms |= is_term;
 	merge->stays_closed |= opens;
-	field->next = field->hash[BASE];
-	merge->result->is_open = true;
 	return true;
 }
 
@@ -331,11 +199,11 @@ static const char *find_risk(struct merge *merge, const struct node_field *field
 		(field->path & NODE_FIELDS_IN_FILE) != 0 ? "distribution" : field->key;
 
 	if (gate == NULL || path == NULL || field->value[RECORD] == NULL || merge->drops_edits ||
-	    node_fields_selects(gate->take, path) ||
-	    node_fields_selects(merge->input->keep, path) || node_gate_resets(gate, field))
+	    node_fields_selects(gate->take, path) || node_fields_selects(merge->input->keep, path))
 		return NULL;
-	if (node_erased_was_in(gate->erased, property) ||
-	    node_erased_is_in(&merge->error, gate->erased, field->key, field->value[RECORD]))
+	if (!node_gate_resets(gate, field) &&
+	    (node_erased_was_in(gate->erased, property) ||
+	     node_erased_is_in(&merge->error, gate->erased, field->key, field->value[RECORD])))
 		return "erased";
 	return field->hash[BASE] == doubtful_base(field) ? "unchecked" : NULL;
 }
@@ -356,11 +224,7 @@ static bool keeps_edit(struct merge *merge, struct node_field *field, const char
 	if (path == NULL)
 		merge->error = -ENOMEM;
 	if (risk != NULL) {
-		report(merge, field, path, url, false, risk);
-		if (merge->result->reason == NULL)
-			merge->result->reason = risk;
-		field->next = field->hash[BASE];
-		merge->result->is_open = true;
+		ask(merge, field, path, url, risk);
 		return true;
 	}
 	/* The empty path selects only conflicts; any other edit must be named. */
@@ -380,9 +244,7 @@ static bool keeps_edit(struct merge *merge, struct node_field *field, const char
 		report(merge, field, path, url, true, NULL);
 		return false;
 	}
-	report(merge, field, path, url, false, NULL);
-	field->next = field->hash[BASE];
-	merge->result->is_open = true;
+	ask(merge, field, path, url, NULL);
 	return true;
 }
 
@@ -657,32 +519,70 @@ static void merge_originals(struct merge *merge)
 		catalog_value_free(originals);
 }
 
-/* Returns false if the tables are not edited, or a decision or a hold concerns them as a whole. */
-static bool merge_tables(struct merge *merge, const struct node_field *field)
+/* Why any new text in the source's tables must be confirmed, or NULL. */
+static const char *find_risk_of_tables(struct merge *merge, const struct node_field *field)
 {
-	const char *path = node_fields_path(&merge->fields, field);
 	const struct node_gate *gate = merge->input->gate;
-	struct node_field merged = *field;
-	struct catalog_value *tables = NULL;
-	bool may_be_erased;
+	uint32_t base = field->hash[BASE];
+	bool is_doubted =
+		base == TABLES_DOUBTED || base == TABLES_DOUBTED_UNEDITED ||
+		base == lost_base(field) ||
+		(gate != NULL && gate->has_lost_removal && node_gate_reveals_field(field));
 
-	if (path == NULL || merge->input->is_held || merge->drops_edits ||
-	    field->hash[LISTING] == field->hash[BASE] || field->hash[RECORD] == field->hash[BASE] ||
+	if (gate != NULL && (is_doubted || base != field->hash[LISTING]) &&
+	    (node_erased_was_in(gate->erased, "extra") ||
+	     node_erased_is_in(&merge->error, gate->erased, "extra", field->value[RECORD])))
+		return "erased";
+	return is_doubted ? "unchecked" : NULL;
+}
+
+/* Merge the tables by column (merge_columns.h).  Returns false if they are neither edited nor
+ * doubtful, or a decision or a hold concerns them as a whole. */
+static bool merge_tables(struct merge *merge, struct node_field *field)
+{
+	static const char path[] = "/extra/" CATALOG_COLUMNS_KEY;
+	const struct node_merge_input *input = merge->input;
+	uint32_t base = field->hash[BASE];
+	bool is_unedited = base == field->hash[LISTING] || base == TABLES_DOUBTED_UNEDITED;
+	bool is_lost = base == lost_base(field), refuses = node_fields_selects(input->keep, path);
+	bool accepts = node_fields_selects(input->gate ? input->gate->take : input->take, path);
+	struct node_field choice = *field;
+	struct node_merge_columns merged = {0};
+	const char *risk;
+	bool asks;
+
+	if (input->is_held || merge->drops_edits || field->hash[RECORD] == base ||
 	    field->hash[RECORD] == field->hash[LISTING] ||
-	    field->hash[BASE] == doubtful_base(field) || field->hash[BASE] == lost_base(field) ||
-	    (node_fields_selects(merge->input->take, path) &&
-	     !node_fields_selects(merge->input->take, "")))
+	    (is_lost && field->value[RECORD] == NULL))
 		return false;
-	/* After an erasure, any new text of the source could be the erased one. */
-	may_be_erased = gate != NULL && (node_erased_was_in(gate->erased, "extra") ||
-					 node_erased_is_in(&merge->error, gate->erased, "extra",
-							   field->value[RECORD]));
-	if (merge->error == 0)
-		merge->error = merge_columns(&merge->fields, field, may_be_erased, &tables);
-	merged.value[LISTING] = tables;
-	node_fields_put(&merge->error, merge->result->listing, &merged, LISTING);
-	catalog_value_free(tables);
-	merge->has_kept = merge->has_taken = merge->result->has_edits = true;
+	risk = find_risk_of_tables(merge, field);
+	if (merge->error != 0 || (is_unedited && risk == NULL))
+		return false;
+	merge->error = node_merge_columns(
+		&merge->fields, field,
+		(struct node_merge_columns_options){risk != NULL, accepts || refuses}, &merged);
+	choice.value[LISTING] = merged.safe;
+	choice.value[RECORD] = is_unedited || is_lost ? field->value[RECORD] : merged.offered;
+	asks = node_gate_reveals(merged.safe, choice.value[RECORD]) ||
+	       node_gate_reveals(choice.value[RECORD], merged.safe);
+	if (asks && !accepts && !refuses) {
+		ask(merge, &choice, path, NULL, risk != NULL ? risk : "unchecked");
+		field->next = is_unedited || is_lost ? TABLES_DOUBTED_UNEDITED : TABLES_DOUBTED;
+	} else if (asks ? !accepts : base == TABLES_DOUBTED) {
+		field->next = TABLES_DOUBTED;
+	}
+	node_fields_put(&merge->error, merge->result->listing, &choice,
+			asks && !accepts ? LISTING : RECORD);
+	catalog_value_free(merged.safe);
+	catalog_value_free(merged.offered);
+	if (!asks && node_fields_selects(input->take, path) &&
+	    !node_fields_selects(input->take, "")) {
+		field->next = field->hash[RECORD]; /* a named path resets all edits */
+		node_fields_put(&merge->error, merge->result->listing, field, RECORD);
+		return false;
+	}
+	merge->has_kept = merge->has_taken = true;
+	merge->result->has_edits |= !(is_unedited || is_lost) || (asks && !accepts);
 	return true;
 }
 
@@ -833,18 +733,17 @@ static void assume_base(struct node_fields *fields, bool was_lost)
 	}
 }
 
-/* Edited tables do not conflict, because they are merged by column. */
 static bool would_apply(struct merge *merge, const struct node_field *field)
 {
 	return field->hash[RECORD] != field->hash[BASE] &&
-	       (field->hash[LISTING] == field->hash[BASE] || node_fields_is_tables(field) ||
+	       (field->hash[LISTING] == field->hash[BASE] ||
+		node_gate_resets(merge->input->gate, field) ||
 		node_gate_is_stricter(&merge->error, field));
 }
 
 /* If the record of a removal was lost (forgotten.h), any new value may be the removed one.  Its
  * field gets a base that agrees with neither side, so it waits until a person answers.  The mark of
- * an earlier run goes when the record no longer has a new value, because it is not an edit.  Tables
- * keep it, because they may also contain edits. */
+ * an earlier run goes when the record no longer has a new value, because it is not an edit. */
 static void doubt_new_values(struct merge *merge)
 {
 	const struct node_merge_input *input = merge->input;
@@ -855,10 +754,10 @@ static void doubt_new_values(struct merge *merge)
 		bool is_marked = field->hash[BASE] == doubtful_base(field);
 
 		if ((is_marked || (doubts_all && would_apply(merge, field))) &&
-		    node_gate_reveals_field(field) &&
+		    node_gate_reveals_field(field) && !node_fields_is_tables(field) &&
 		    !node_fields_is_column(&merge->fields, field) && !is_default(merge, field))
 			field->hash[BASE] = doubtful_base(field);
-		else if (is_marked && !node_fields_is_tables(field))
+		else if (is_marked)
 			field->hash[BASE] = field->hash[LISTING];
 	}
 }

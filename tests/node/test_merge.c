@@ -341,64 +341,113 @@ static void a_held_row_does_not_apply_a_doubtful_term(void **state)
 	assert_true(are_equivalent(input.listing, parse(ACCESS("RESTRICTED"))));
 }
 
-#define COLUMNS(x)            ",'extra':{'tables':[{'columns':[" x "]}]}"
-#define COLUMN(name)          "{'name':'" name "'}"
-#define DESCRIBED(name, text) "{'name':'" name "','description':'" text "'}"
-
-static void new_columns_wait_after_a_lost_removal(void **state)
+static void an_omitted_column_does_not_undo_a_lost_removal(void **state)
 {
-	static const char old[] = COLUMNS(DESCRIBED("a", "agent")),
-			  now[] = COLUMNS(DESCRIBED("a", "agent") "," DESCRIBED("b", "agent"));
-	static const char *const listings[] = {old, COLUMNS(COLUMN("a"))};
-
-	(void)state;
-	for (size_t i = 0; i < 2 * COUNT(listings); i++) {
-		struct node_gate gate = {.has_lost_removal = true};
-		struct node_merge_input input = edited(old, listings[i / 2]);
-		bool takes = i % 2 == 1;
-
-		input.gate = &gate;
-		assert_int_equal(run(&input, parse(old)), 0);
-		assert_int_equal(run(&input, parse(now)), 1);
-		gate.has_lost_removal = false;
-		assert_int_equal(run(&input, parse(now)), 1);
-		assert_true(are_equivalent(input.listing, parse(listings[i / 2])));
-		if (takes)
-			input.take = gate.take = parse("['/extra/tables']");
-		else
-			input.keep = parse("['/extra/tables']");
-		assert_int_equal(run(&input, parse(now)), 0);
-		input.keep = input.take = gate.take = NULL;
-		assert_int_equal(run(&input, parse(now)), 0);
-		assert_true(are_equivalent(input.listing, parse(takes ? now : listings[i / 2])));
-	}
-}
-
-static void waiting_columns_keep_their_edits(void **state)
-{
-	static const char edit[] = COLUMNS(DESCRIBED("a", "Yield"));
-	struct node_gate gate = {.has_lost_removal = true};
-	struct node_merge_input input = edited(COLUMNS(COLUMN("a")), edit);
+	struct node_gate gate = {.has_lost_removal = true,
+				 .changes = parse("{'omitted':{'description':true}}")};
+	struct node_merge_input input =
+		edited(D("'en':'Calls by agent. Notes'"), D("'en':'Calls. Notes'"));
 
 	(void)state;
 	input.gate = &gate;
-	assert_int_equal(run(&input, parse(COLUMNS(COLUMN("a") "," COLUMN("b")))), 1);
-	assert_int_equal(run(&input, parse(COLUMNS(COLUMN("a")))), 1);
-	assert_true(are_equivalent(input.listing, parse(edit)));
+	assert_int_equal(run(&input, parse(D("'en':'Calls by agent.'"))), 1);
+	assert_true(are_equivalent(input.listing, parse(D("'en':'Calls. Notes'"))));
 }
 
-static void different_columns_conflict_if_the_base_was_lost(void **state)
+/* A listing with a column for each pair of characters: its name, and its description or "-". */
+static struct catalog_value *with_columns(const char *pairs)
 {
-	static const char published[] = COLUMNS(COLUMN("a") "," COLUMN("b"));
-	struct node_gate gate = {.may_have_forgotten = true};
-	struct node_merge_input input = {.listing = parse(published), .gate = &gate};
+	char json[400] = ",'extra':{'tables':[{'columns':[";
+
+	for (const char *at = pairs; *at != '\0'; at += 2 + (at[2] == ' ')) {
+		char text[24] = "";
+
+		if (at[1] != '-')
+			(void)snprintf(text, sizeof text, ",'description':'%c'", at[1]);
+		(void)snprintf(json + strlen(json), sizeof json - strlen(json), "{'name':'%c'%s}%s",
+			       at[0], text, at[2] != '\0' ? "," : "]}]}");
+	}
+	return parse(*pairs != '\0' ? json : "");
+}
+
+/* The second run has no answer and no sign of a loss, and must change nothing. */
+static void expect_columns(struct node_merge_input *input, const char *record, size_t questions,
+			   const char *listing)
+{
+	for (int i = 0; i < 2; i++) {
+		if (run(input, with_columns(record)) != questions ||
+		    !are_equivalent(input->listing, with_columns(listing)))
+			fail_msg("run %d of \"%s\": expected \"%s\" and %zu questions", i, record,
+				 listing, questions);
+		input->keep = input->take = NULL;
+		input->gate = NULL;
+	}
+}
+
+static void doubtful_columns_wait(void **state)
+{
+	static const struct {
+		bool has_lost_removal;
+		const char *before, *edit, *after, *safe, *accepted; /* no before: a lost base */
+	} cases[] = {
+		{true, "a1", "a1", "a1 b1", "a1", "a1 b1"},
+		{true, "a1 b1", "a1 b1", "c1 a2", "a1", "c1 a2"},
+		{true, "a1", "a-", "a1 b1", "a-", "a- b1"},
+		{true, "a1 b2", "a3 b2 d4", "a1 b1", "a3 b2 d4", "a3 b1 d4"},
+		{true, "a1 b2", "b2", "a1 b3", "b2", "b3"},
+		{true, "a1 b2", "b2", "a3 b2", "b2", "b2 a3"},
+		{true, "a1 b2 c3", "a4 b2 c3", "a1 b-", "a4 b-", "a4 b-"},
+		{true, "", "", "a1", "", "a1"},
+		{false, "a1 b2", "a3 b2", "c1 b4 d5", "b4 d5", "b4 d5 c1"},
+		{false, "a1 b2", "b2", "c1 b2", "b2", "b2 c1"},
+		{false, "a1", "a2", "b3", "b3", "b3"},
+		{false, NULL, "a2 b2", "a1 c1", "a2", "a1 c1"},
+		{false, NULL, "a1 b2", "a1", "a1", "a1"},
+	};
 
 	(void)state;
-	for (int i = 0; i < 2; i++) {
-		assert_int_equal(run(&input, parse(COLUMNS(COLUMN("a") "," COLUMN("c")))), 1);
-		assert_true(are_equivalent(input.listing, parse(published)));
-		gate.may_have_forgotten = false;
+	for (size_t i = 0; i < COUNT(cases); i++) {
+		struct node_gate gate = {.has_lost_removal = cases[i].has_lost_removal,
+					 .may_have_forgotten = cases[i].before == NULL};
+		struct node_merge_input input = {0}, refused;
+
+		if (cases[i].before != NULL)
+			expect_columns(&input, cases[i].before, 0, cases[i].before);
+		input.listing = with_columns(cases[i].edit);
+		input.gate = &gate;
+		expect_columns(&input, cases[i].after,
+			       strcmp(cases[i].safe, cases[i].accepted) != 0, cases[i].safe);
+		refused = input;
+		refused.keep = input.take = parse("['']");
+		expect_columns(&refused, cases[i].after, 0, cases[i].safe);
+		expect_columns(&input, cases[i].after, 0, cases[i].accepted);
 	}
+}
+
+static void a_refused_column_is_offered_again_when_it_changes(void **state)
+{
+	struct node_gate gate = {.has_lost_removal = true};
+	struct node_merge_input input = {0};
+
+	(void)state;
+	expect_columns(&input, "a1", 0, "a1");
+	input.listing = with_columns("a2");
+	input.gate = &gate;
+	input.keep = parse("['/extra/tables']");
+	expect_columns(&input, "a1 b1", 0, "a2");
+	expect_columns(&input, "a1 b3", 1, "a2");
+	input.take = parse("['/extra/tables']");
+	expect_columns(&input, "a1 b3", 0, "a2 b3");
+	expect_columns(&input, "a1 b4", 0, "a2 b4");
+}
+
+static void added_tables_conflict_if_the_base_was_lost(void **state)
+{
+	struct node_gate gate = {.may_have_forgotten = true};
+	struct node_merge_input input = {.listing = with_columns("a1"), .gate = &gate};
+
+	(void)state;
+	expect_columns(&input, "", 1, "a1");
 }
 
 static void new_and_removed_values_are_recognised(void **state)
@@ -445,8 +494,9 @@ TEST_MAIN("merge", TEST(examples), TEST(a_reordered_choice_is_no_edit),
 	  TEST(every_difference_conflicts_if_the_base_was_lost),
 	  TEST(new_values_wait_after_a_lost_removal), TEST(new_and_removed_values_are_recognised),
 	  TEST(a_held_row_does_not_apply_a_doubtful_term),
-	  TEST(new_columns_wait_after_a_lost_removal), TEST(waiting_columns_keep_their_edits),
-	  TEST(different_columns_conflict_if_the_base_was_lost),
+	  TEST(an_omitted_column_does_not_undo_a_lost_removal), TEST(doubtful_columns_wait),
+	  TEST(a_refused_column_is_offered_again_when_it_changes),
+	  TEST(added_tables_conflict_if_the_base_was_lost),
 	  TEST(an_attached_file_returns_with_its_profile),
 	  TEST(edits_that_do_not_fit_yield_only_to_stricter_terms),
 	  TEST(random_histories_follow_the_rule))
