@@ -89,6 +89,29 @@ bool editor_review_asks_together(const struct catalog_value *conflicts, size_t p
 						      "reason")) == 0);
 }
 
+/* Tables can have hundreds of columns, so only their differences are shown. */
+static void add_tables(struct node_page *page, struct node_view *view,
+		       const struct catalog_value *conflict)
+{
+	static const char *const keys[] = {"listing", "source"};
+	struct catalog_value *sides[2];
+
+	for (size_t i = 0; i < 2; i++) {
+		const struct catalog_value *tables = catalog_value_get(conflict, keys[i]);
+
+		sides[i] = catalog_map_new();
+		if (tables != NULL)
+			catalog_map_value(
+				&sides[i], "extra",
+				catalog_map_of(CATALOG_COLUMNS_KEY, catalog_value_clone(tables)));
+		if (sides[i] == NULL)
+			node_view_fail(view);
+	}
+	editor_changes_add(page, view, sides[0], sides[1], EDITOR_CHANGES_FULL);
+	catalog_value_free(sides[0]);
+	catalog_value_free(sides[1]);
+}
+
 static void add_conflict(struct editor_review *review, struct node_view *view,
 			 const struct catalog_value *conflict)
 {
@@ -97,6 +120,10 @@ static void add_conflict(struct editor_review *review, struct node_view *view,
 	char room[FIELD_BYTES];
 
 	node_view_copy(view, conflict, "file applied");
+	if (strcmp(path, "/extra/" CATALOG_COLUMNS_KEY) == 0) {
+		add_tables(&review->request->page, node_view_map(view, "tables"), conflict);
+		return;
+	}
 	if (strncmp(path, FILES, strlen(FILES)) == 0) { /* omit the hash of the file */
 		(void)snprintf(room, sizeof room, FILES "%s", strchrnul(path + strlen(FILES), '/'));
 		path = room;
