@@ -84,3 +84,16 @@ def publish(page: Page, values: dict[str, str] | None = None) -> None:
 def listings(site: Site) -> dict[str, Any]:
     lines = site.fedcat("export", "--format", "native").stdout.split("\n")
     return {record["id"]: record["listing"] for record in map(json.loads, filter(None, lines))}
+
+
+def tick(page: Page, changes: dict[str, bool]) -> Page:
+    """Submit a data contract's Columns page as a browser does, with these boxes changed."""
+    page = columns(page)
+    pairs = list(page.form("review").pairs)
+    for label in page.all("label.check"):
+        if label.all("b") and (name := label.all("b")[0].text) in changes:
+            box = label.all("input")[0].attrs
+            pairs = [pair for pair in pairs if pair != (box["name"], box["value"])]
+            if changes[name]:
+                pairs.insert(0, (box["name"], box["value"]))
+    return settle(page.browser.post(page.path, [*pairs, ("next", "review")]))

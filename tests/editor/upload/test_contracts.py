@@ -7,10 +7,10 @@ import subprocess
 import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
-from client import Browser, Page, Site  # noqa: E402
+from client import Browser, Site  # noqa: E402
 from runner import run_tests  # noqa: E402
 from review.reviewing import undo  # noqa: E402
-from uploading import columns, listings, publish, review, settle, upload  # noqa: E402
+from uploading import listings, publish, review, tick, upload  # noqa: E402
 
 # Every value that must stay private contains SECRET.
 CONTRACT = """\
@@ -81,19 +81,6 @@ def run(site: Site, text: str, *options: str) -> subprocess.CompletedProcess[str
     result.stdout += result.stderr
     assert "SECRET" not in result.stdout, result.stdout
     return result
-
-
-def tick(page: Page, changes: dict[str, bool]) -> Page:
-    """Submit the Columns page as a browser does, with these boxes changed."""
-    page = columns(page)
-    pairs = list(page.form("review").pairs)
-    for label in page.all("label.check"):
-        if label.all("b") and (name := label.all("b")[0].text) in changes:
-            box = label.all("input")[0].attrs
-            pairs = [pair for pair in pairs if pair != (box["name"], box["value"])]
-            if changes[name]:
-                pairs.insert(0, (box["name"], box["value"]))
-    return settle(page.browser.post(page.path, [*pairs, ("next", "review")]))
 
 
 def test_fields(site: Site) -> None:

@@ -4,15 +4,16 @@ from __future__ import annotations
 
 import json
 import pathlib
+import subprocess
 import sys
 from typing import Any
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
-from client import Page  # noqa: E402
+from client import BUILD, Page  # noqa: E402
 from hosted.kept_member import publish  # noqa: E402
 from runner import run_tests  # noqa: E402
-from uploading import review, settle, step  # noqa: E402
+from uploading import review, settle, step, tick  # noqa: E402
 from usual.federation import REVIEW, Company, Server, lone_host  # noqa: E402
 
 LIST = ("ID,Title,Description,Access,Price,Link,Keywords,Owner,Notes\n"
@@ -120,6 +121,38 @@ def test_changed_row_with_a_text_removed_after_the_backup(host: Server, ferries:
     assert_private(host)
 
 
+def contract(**columns: str) -> str:
+    lines = (f"      - {{name: {name}, description: {text}}}\n" for name, text in columns.items())
+    return ("apiVersion: v3.1.0\nkind: DataContract\nid: s1\nname: Ships\nversion: 1\nstatus: active\n"
+            "schema:\n  - name: trips\n    properties:\n" + "".join(lines))
+
+
+def test_contract_after_a_lost_removal(host: Server, ferries: Company) -> None:
+    columns = {"port": "Set by the secret agent", "deck": "Level", "crew": "Names"}
+    publish(review(upload(ferries, contract(**columns), "list.yaml")))
+    host.fedcat("backup", host.work / "night")
+    publish(ferries.get("/personal-data").submit("Search", {"text": "secret agent"}).submit(REVIEW))
+    lose_host(host, ferries)
+    text = contract(**columns | {"deck": "Storey"})
+    page = review(tick(upload(ferries, text, "list.yaml"), {"trips.crew": False}))
+    question = page.all("li.question")[0].text
+    assert LOST in question and "Storey" in question and "Set by" not in question, page
+    publish(page)
+    assert "Level" in (public := str(ferries.listing("s1"))) and "crew" not in public, public
+    publish(choose(review(upload(ferries, text, "list.yaml")), "take", "s1"))
+    assert "Storey" in str(ferries.listing("s1"))
+    assert_private(host)
+
+
+def test_removed_source_of_a_contract(host: Server, ferries: Company) -> None:
+    text = contract(port="Harbour", crew="Secret names")
+    publish(review(tick(upload(ferries, text, "list.yaml"), {"trips.crew": False})))
+    publish(ferries.get("/sources/list").forms[-1].submit())
+    publish(review(upload(ferries, text, "list.yaml")))
+    assert "Harbour" in str(ferries.listing("s1"))
+    assert_private(host)
+
+
 def run(host: Server, rows: str, *options: str) -> Any:
     """Publish the host's own list as a script would."""
     (host.work / "list.csv").write_text("ID,Title,Access,Keywords\ns1,Ships,Public,\n" + rows)
@@ -140,6 +173,27 @@ def test_unattended_run_after_a_column_was_omitted(host: Server) -> None:
     assert run(host, rows, "--release=s4")["new"] == 1
     assert run(host, rows + "s5,Winds,Public,secret5\n")["new"] == 1
     assert_private(host)
+
+
+def prune(host: Server) -> None:
+    host.halt()
+    subprocess.run([BUILD / "tests/cli/flip", host.dir / "store", "prune"], check=True)
+    host.run()
+
+
+def test_pruning_hides_neither_a_removal_nor_its_confirmation(host: Server) -> None:
+    run(host, "s2,Ports,Public,secret2\n", "--accept-layout")
+    host.fedcat("backup", host.work / "night")
+    run(host, rows := "s2,Ports,Public,\n")
+    host.lose_disk(host.work / "night")
+    prune(host)
+    for keyword in ("secret2", "litres"):
+        assert run(host, rows + f"s3,Fuel,Public,{keyword}\n")["waiting"] == 1
+        assert_private(host)
+    assert run(host, rows + "s3,Fuel,Public,litres\n", "--release=s3")["new"] == 1
+    run(host, rows := rows + "s3,Fuel,Public,\n")
+    prune(host)
+    assert run(host, rows + "s4,Tides,Public,\n")["new"] == 1
 
 
 def test_unattended_run_after_a_value_became_private(host: Server) -> None:

@@ -9,6 +9,8 @@
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
+#include "catalog/model/columns.h"
+#include "catalog/reader/core/excerpt.h"
 #include "catalog/reader/core/target.h"
 #include "node/home/columns.h"
 #include "node/home/datadir.h"
@@ -156,7 +158,29 @@ struct usage {
 	struct catalog_value *unused;     /* keys: the normalised headings that no listing has */
 	struct catalog_value *languages;  /* keys: those of titles, up to two */
 	struct catalog_value *properties; /* keys: those that any listing has */
+	bool is_contract;
 };
+
+static void note_heading(struct usage *usage, const char *name)
+{
+	char key[KEY_BYTES];
+
+	catalog_heading_normalise(name, strlen(name), key);
+	catalog_value_free(catalog_value_take(usage->unused, key));
+}
+
+/* A catalog_columns_fn.  The headings of a data contract are "TABLE" and "TABLE.COLUMN". */
+static int note_element(void *usage, const struct catalog_columns_table *table,
+			const struct catalog_column *column)
+{
+	char path[2 * KEY_BYTES], name[KEY_BYTES];
+
+	(void)snprintf(path, sizeof path, "%s.%s", table->name, column->name); /* is cut anyway */
+	catalog_reader_excerpt(path, name, sizeof name);
+	note_heading(usage, table->name);
+	note_heading(usage, name);
+	return 0;
+}
 
 /* An editor_listings_visit. */
 static int note_usage(void *arg, const char *id, int64_t entry, const struct catalog_value *listing)
@@ -165,7 +189,6 @@ static int note_usage(void *arg, const char *id, int64_t entry, const struct cat
 	const struct catalog_value *title = catalog_value_get(listing, "title");
 	struct usage *usage = arg;
 	const char *name;
-	char key[KEY_BYTES];
 	int r = 0;
 
 	(void)entry;
@@ -174,9 +197,10 @@ static int note_usage(void *arg, const char *id, int64_t entry, const struct cat
 		return 0;
 	for (size_t i = 0; i < catalog_value_count(extra); i++) {
 		(void)catalog_value_at(extra, i, &name); /* the key */
-		catalog_heading_normalise(name, strlen(name), key);
-		catalog_value_free(catalog_value_take(usage->unused, key));
+		note_heading(usage, name);
 	}
+	if (usage->is_contract)
+		r = catalog_columns_walk(listing, note_element, usage);
 	for (size_t i = 0; i < catalog_value_count(listing); i++) {
 		(void)catalog_value_at(listing, i, &name); /* the key */
 		catalog_map_put(&r, usage->properties, name, catalog_value_new_null());
@@ -203,7 +227,7 @@ static const char *follow_column(const struct usage *usage, const struct catalog
 	char heading[KEY_BYTES], room[NODE_LAYOUT_KEY_BYTES];
 	bool is_in_extra = catalog_value_get(usage->unused, heading_of(column, heading)) == NULL;
 
-	if (!is_strict)
+	if (!is_strict || (usage->is_contract && catalog_value_count(usage->properties) > 0))
 		return strcmp(target, "extra") == 0 && !is_in_extra ? "omit" : NULL;
 	if (strcmp(target, "extra") == 0)
 		return is_in_extra ? "extra" : NULL;
@@ -227,8 +251,12 @@ int editor_migration_follow(struct editor_pass *pass, const char *prefix, bool i
 	const struct catalog_value *columns = catalog_value_get(pass->description, "columns");
 	const struct catalog_value *title =
 		editor_description_find(pass->description, "columns", "target", "title");
-	struct usage usage = {pass, prefix, catalog_value_new_map(), catalog_value_new_map(),
-			      catalog_value_new_map()};
+	struct usage usage = {pass,
+			      prefix,
+			      catalog_value_new_map(),
+			      catalog_value_new_map(),
+			      catalog_value_new_map(),
+			      catalog_value_get_bool(catalog_value_first(columns), "table")};
 	const char *language = "und";
 	char room[KEY_BYTES];
 	int r = usage.unused == NULL || usage.languages == NULL || usage.properties == NULL
@@ -239,7 +267,7 @@ int editor_migration_follow(struct editor_pass *pass, const char *prefix, bool i
 		catalog_map_put(&r, usage.unused,
 				heading_of(catalog_value_at(columns, i, NULL), room),
 				catalog_value_new_null());
-	if (r == 0 && title != NULL)
+	if (r == 0 && (title != NULL || usage.is_contract))
 		r = editor_listings_each(pass->listings, note_usage, &usage, &pass->error);
 	for (size_t i = 0; r == 0 && i < catalog_value_count(columns); i++) {
 		const struct catalog_value *column = catalog_value_at(columns, i, NULL);

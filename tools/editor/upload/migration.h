@@ -14,8 +14,8 @@ bool editor_migration_knows(const struct editor_pass *pass);
 int editor_migration_recall(struct editor_pass *pass, bool adopts, struct catalog_value *layout);
 
 /* Correct a proposed layout from the listings under a prefix: take their language, and omit other
- * metadata that none of them has.  With is_strict, also omit the properties that none has, except
- * for terms.  Returns as in listings.h. */
+ * metadata and columns of a data contract that none of them has.  With is_strict, also omit the
+ * properties that none has, except for terms.  Returns as in listings.h. */
 int editor_migration_follow(struct editor_pass *pass, const char *prefix, bool is_strict,
 			    struct catalog_value *layout);
 
