@@ -209,20 +209,27 @@ int node_fields_column_hash(struct node_fields *fields, const struct catalog_val
 	return r;
 }
 
+static int add_column(struct node_fields *fields, enum node_fields_side side, uint64_t path,
+		      const struct catalog_value *value)
+{
+	struct node_field field = {.path = path};
+	int r = node_fields_column_hash(fields, value, &field.hash[side]);
+
+	field.value[side] = value;
+	return r != 0 ? r : push(fields, &field);
+}
+
 static int add_columns(struct node_fields *fields, enum node_fields_side side,
 		       const struct catalog_value *table)
 {
 	const struct catalog_value *columns = catalog_value_get(table, "columns");
-	int r = 0;
+	const struct catalog_value *text = catalog_value_get(table, "description");
+	int r = text != NULL ? add_column(fields, side, column_path(fields, table, NULL), text) : 0;
 
 	for (size_t i = 0; r == 0 && i < catalog_value_count(columns); i++) {
 		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
-		struct node_field field = {.path = column_path(fields, table, column)};
 
-		field.value[side] = column;
-		r = node_fields_column_hash(fields, column, &field.hash[side]);
-		if (r == 0)
-			r = push(fields, &field);
+		r = add_column(fields, side, column_path(fields, table, column), column);
 	}
 	return r;
 }
@@ -312,14 +319,26 @@ bool node_fields_is_column(const struct node_fields *fields, const struct node_f
 	return field->key == NULL && field->path >> 32 == property_path(fields, COLUMNS) >> 32;
 }
 
+/* Whether a value is a list of maps, each of which has such a list under a key, if one is given. */
+static bool is_list_of_maps(const struct catalog_value *list, const char *key)
+{
+	for (size_t i = 0; i < catalog_value_count(list); i++) {
+		const struct catalog_value *item = catalog_value_at(list, i, NULL);
+
+		if (catalog_value_type(item) != CATALOG_VALUE_MAP ||
+		    (key != NULL && !is_list_of_maps(catalog_value_get(item, key), NULL)))
+			return false;
+	}
+	return catalog_value_type(list) == CATALOG_VALUE_LIST;
+}
+
 bool node_fields_is_tables(const struct node_field *field)
 {
 	if ((field->path & NODE_FIELDS_IN_FILE) != 0 || field->subkey == NULL ||
 	    strcmp(field->key, "extra") != 0 || strcmp(field->subkey, CATALOG_COLUMNS_KEY) != 0)
 		return false;
 	for (size_t side = 0; side < COUNT(field->value); side++)
-		if (field->value[side] != NULL &&
-		    catalog_value_get(catalog_value_first(field->value[side]), "columns") == NULL)
+		if (field->value[side] != NULL && !is_list_of_maps(field->value[side], "columns"))
 			return false;
 	return true;
 }

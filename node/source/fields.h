@@ -47,7 +47,8 @@ uint32_t node_fields_first_file_of_base(const struct node_base *base);
 void node_fields_follow_languages(struct node_fields *fields);
 
 /* Each column of the dataset's tables also has a field, which only merge_columns.c
- * uses. The first function finds that of a column of the aligned record or listing. */
+ * uses. The first function finds that of a column of the aligned record or listing.  A NULL column
+ * stands for the description of a table that has one. */
 struct node_field *node_fields_column(struct node_fields *fields, const struct catalog_value *table,
 				      const struct catalog_value *column);
 /* The hash that a column has in its field.  Returns 0, -ENOMEM. */

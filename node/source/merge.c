@@ -536,6 +536,21 @@ static const char *find_risk_of_tables(struct merge *merge, const struct node_fi
 	return is_doubted ? "unchecked" : NULL;
 }
 
+static void ask_about_tables(struct merge *merge, struct node_field choice, const char *path,
+			     const char *reason)
+{
+	struct catalog_value *old = node_merge_columns_abridge(&merge->error, choice.value[LISTING],
+							       choice.value[RECORD]);
+	struct catalog_value *now = node_merge_columns_abridge(&merge->error, choice.value[RECORD],
+							       choice.value[LISTING]);
+
+	choice.value[LISTING] = old;
+	choice.value[RECORD] = now;
+	ask(merge, &choice, path, NULL, reason);
+	catalog_value_free(old);
+	catalog_value_free(now);
+}
+
 /* Merge the tables by column (merge_columns.h).  Returns false if they are neither edited nor
  * doubtful, or a decision or a hold concerns them as a whole. */
 static bool merge_tables(struct merge *merge, struct node_field *field)
@@ -566,7 +581,7 @@ static bool merge_tables(struct merge *merge, struct node_field *field)
 	asks = node_gate_reveals(merged.safe, choice.value[RECORD]) ||
 	       node_gate_reveals(choice.value[RECORD], merged.safe);
 	if (asks && !accepts && !refuses) {
-		ask(merge, &choice, path, NULL, risk != NULL ? risk : "unchecked");
+		ask_about_tables(merge, choice, path, risk != NULL ? risk : "unchecked");
 		field->next = is_unedited || is_lost ? TABLES_DOUBTED_UNEDITED : TABLES_DOUBTED;
 	} else if (asks ? !accepts : base == TABLES_DOUBTED) {
 		field->next = TABLES_DOUBTED;

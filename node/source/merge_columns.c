@@ -125,7 +125,7 @@ static void add_published(struct columns *merge, struct node_field *field,
 }
 
 /* Whether a column has left the source that a person had deleted, or whose replaced description
- * this new one has. */
+ * this new one has.  The edited description of a table counts like a deletion. */
 static bool may_undo_edit(struct columns *merge, const struct catalog_value *given)
 {
 	const struct catalog_value *text = catalog_value_get(given, "description");
@@ -138,7 +138,8 @@ static bool may_undo_edit(struct columns *merge, const struct catalog_value *giv
 		    old->hash[LISTING] == old->hash[BASE] ||
 		    !node_fields_is_column(merge->fields, old))
 			continue;
-		if (edited == NULL || ++merge->comparisons > COMPARISONS_MAX ||
+		if (catalog_value_get(edited, "name") == NULL ||
+		    ++merge->comparisons > COMPARISONS_MAX ||
 		    (text != NULL && (was(merge, edited, edited, given, old->hash[BASE]) ||
 				      was(merge, edited, given, given, old->hash[BASE]))))
 			return true;
@@ -179,8 +180,32 @@ static void add_columns(struct columns *merge, const struct catalog_value *table
 	}
 }
 
-/* Takes the list of columns. */
-static void append_table(int *error, const struct catalog_value *published,
+enum choice { STAYS, IS_OFFERED, APPLIES };
+
+/* Decide about the source's description of a table that both sides have. */
+static enum choice choose_description(struct columns *merge, const struct catalog_value *published,
+				      const struct catalog_value *given)
+{
+	const struct catalog_value *old = catalog_value_get(published, "description"),
+				   *text = catalog_value_get(given, "description");
+	struct node_field *field;
+	uint32_t base;
+
+	if (published == NULL || given == NULL || catalog_values_match(old, text))
+		return STAYS;
+	field = node_fields_column(merge->fields, old != NULL ? published : given, NULL);
+	base = field->hash[BASE];
+	if (text != NULL && node_fields_column(merge->fields, given, NULL)->hash[RECORD] == base)
+		return STAYS;
+	if (text == NULL ? base != 0 : base == field->hash[LISTING] && !merge->options.doubts_all)
+		return APPLIES;
+	if (!merge->options.is_answered)
+		field->next = base;
+	return IS_OFFERED;
+}
+
+/* Takes the list of columns.  The name is that of the given table, if there is one. */
+static void append_table(int *error, const struct catalog_value *model,
 			 const struct catalog_value *given, struct catalog_value *columns,
 			 struct catalog_value **tables)
 {
@@ -190,8 +215,8 @@ static void append_table(int *error, const struct catalog_value *published,
 		catalog_value_free(columns);
 		return;
 	}
-	table = with(catalog_value_clone(published != NULL ? published : given),
-		     given != NULL ? given : published, "name");
+	table = with(catalog_value_clone(model != NULL ? model : given),
+		     given != NULL ? given : model, "name");
 	catalog_map_value(&table, "columns", columns);
 	if (*tables == NULL)
 		*tables = catalog_value_new_list();
@@ -202,12 +227,16 @@ static void append_table(int *error, const struct catalog_value *published,
 static void add_table(struct columns *merge, const struct catalog_value *published,
 		      const struct catalog_value *given, struct node_merge_columns *result)
 {
+	enum choice choice = choose_description(merge, published, given);
+
 	merge->safe = catalog_value_new_list();
 	merge->offered = catalog_value_new_list();
 	add_columns(merge, published, given, LISTING);
 	add_columns(merge, given, published, RECORD);
-	append_table(&merge->error, published, given, merge->safe, &result->safe);
-	append_table(&merge->error, published, given, merge->offered, &result->offered);
+	append_table(&merge->error, choice == APPLIES ? given : published, given, merge->safe,
+		     &result->safe);
+	append_table(&merge->error, choice != STAYS ? given : published, given, merge->offered,
+		     &result->offered);
 }
 
 int node_merge_columns(struct node_fields *fields, const struct node_field *tables,
@@ -231,4 +260,32 @@ int node_merge_columns(struct node_fields *fields, const struct node_field *tabl
 			add_table(&merge, NULL, table, ret_result);
 	}
 	return merge.error;
+}
+
+struct catalog_value *node_merge_columns_abridge(int *error, const struct catalog_value *tables,
+						 const struct catalog_value *others)
+{
+	struct catalog_value *list =
+		tables != NULL ? catalog_map_check(error, catalog_value_new_list()) : NULL;
+
+	for (size_t i = 0; *error == 0 && i < catalog_value_count(tables); i++) {
+		const struct catalog_value *table = catalog_value_at(tables, i, NULL);
+		const struct catalog_value *other = counterpart(table, tables, others);
+		const struct catalog_value *columns = catalog_value_get(table, "columns");
+		struct catalog_value *copy, *differing;
+
+		if (catalog_values_match(table, other))
+			continue;
+		copy = catalog_value_clone(table);
+		differing = catalog_value_new_list();
+		for (size_t k = 0; k < catalog_value_count(columns); k++) {
+			const struct catalog_value *column = catalog_value_at(columns, k, NULL);
+
+			if (!catalog_values_contain(catalog_value_get(other, "columns"), column))
+				catalog_map_push(error, differing, catalog_value_clone(column));
+		}
+		catalog_map_value(&copy, "columns", differing);
+		catalog_map_push(error, list, copy);
+	}
+	return list;
 }

@@ -2,7 +2,7 @@
  *
  * A listing stores all its columns in one value.  Merging that as a whole would either restore the
  * columns that a steward deleted, or keep those that the source now omits.  So the base also has a
- * hash for each column, and they are merged one by one.
+ * hash for each column and each table's description, and they are merged one by one.
  *
  * A column that the source no longer gives is removed, even if it was edited.  Otherwise a deleted
  * or added column stays so, as does an edited description.  An edited type stays until the source
@@ -37,5 +37,10 @@ struct node_merge_columns_options {
 int node_merge_columns(struct node_fields *fields, const struct node_field *tables,
 		       struct node_merge_columns_options options,
 		       struct node_merge_columns *ret_result);
+
+/* Copy a list of tables without the tables and columns that another list has too, for a question.
+ * Either may be NULL.  The caller owns the result.  Sets *error when out of memory. */
+struct catalog_value *node_merge_columns_abridge(int *error, const struct catalog_value *tables,
+						 const struct catalog_value *others);
 
 #endif

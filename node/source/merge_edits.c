@@ -28,6 +28,11 @@ static int add_edited(struct node_fields *fields, size_t first, struct catalog_v
 
 		if (fields->items[i].hash[LISTING] == fields->items[i].hash[BASE])
 			continue;
+		/* Old bases lack the descriptions of tables.  A real addition also changes the
+		 * field of all tables. */
+		if (fields->items[i].hash[BASE] == 0 &&
+		    node_fields_is_column(fields, &fields->items[i]))
+			continue;
 		path = node_fields_path(fields, &fields->items[i]);
 		if (path == NULL)
 			return -ENOMEM;

@@ -12,6 +12,7 @@
 #include "catalog/model/scanned.h"
 #include "node/source/gate.h"
 #include "node/source/merge.h"
+#include "node/source/merge_columns.h"
 
 #define SEED     20261227
 #define FILES(x) ",'distribution':[" x "]"
@@ -354,11 +355,17 @@ static void an_omitted_column_does_not_undo_a_lost_removal(void **state)
 	assert_true(are_equivalent(input.listing, parse(D("'en':'Calls. Notes'"))));
 }
 
-/* A listing with a column for each pair of characters: its name, and its description or "-". */
+/* A listing with a column for each pair of characters: its name, and its description or "-".  A
+ * first pair with the name T describes the table. */
 static struct catalog_value *with_columns(const char *pairs)
 {
 	char json[400] = ",'extra':{'tables':[{'columns':[";
 
+	if (pairs[0] == 'T') {
+		(void)snprintf(json, sizeof json,
+			       ",'extra':{'tables':[{'description':'%c','columns':[", pairs[1]);
+		pairs += 3;
+	}
 	for (const char *at = pairs; *at != '\0'; at += 2 + (at[2] == ' ')) {
 		char text[24] = "";
 
@@ -401,6 +408,13 @@ static void doubtful_columns_wait(void **state)
 		{false, "a1 b2", "a3 b2", "c1 b4 d5", "b4 d5", "b4 d5 c1"},
 		{false, "a1 b2", "b2", "c1 b2", "b2", "b2 c1"},
 		{false, "a1", "a2", "b3", "b3", "b3"},
+		{false, "T1 a1", "T1 a2", "T2 a1", "T2 a2", "T2 a2"},
+		{false, "a1", "a2", "T2 a1", "T2 a2", "T2 a2"},
+		{false, "T1 a1", "T2 a1", "T1 a2", "T2 a2", "T2 a2"},
+		{false, "T1 a1", "T2 a1", "T3 a1", "T2 a1", "T3 a1"},
+		{true, "T1 a1", "T1 a2", "a1", "a2", "a2"},
+		{true, "T1 a1", "T1 a2", "T2 a1", "T1 a2", "T2 a2"},
+		{true, "T1 a1", "a1", "T1 a2", "a1", "a2"},
 		{false, NULL, "a2 b2", "a1 c1", "a2", "a1 c1"},
 		{false, NULL, "a1 b2", "a1", "a1", "a1"},
 	};
@@ -439,6 +453,30 @@ static void a_refused_column_is_offered_again_when_it_changes(void **state)
 	input.take = parse("['/extra/tables']");
 	expect_columns(&input, "a1 b3", 0, "a2 b3");
 	expect_columns(&input, "a1 b4", 0, "a2 b4");
+}
+
+static void a_question_has_only_the_columns_that_differ(void **state)
+{
+	int error = 0;
+	const struct catalog_value *abridged = pooled(node_merge_columns_abridge(
+		&error, parse("[{'name':'t','columns':[1]},{'name':'u','columns':[2,3]}]"),
+		parse("[{'name':'t','columns':[1]},{'name':'u','columns':[2,4]}]")));
+
+	(void)state;
+	assert_int_equal(error, 0);
+	assert_true(catalog_value_equal(abridged, parse("[{'name':'u','columns':[3]}]")));
+}
+
+static void tables_of_another_shape_wait_as_a_whole(void **state)
+{
+	static const char old[] = ",'extra':{'tables':[{'columns':['a']}]}";
+	struct node_gate gate = {.has_lost_removal = true};
+	struct node_merge_input input = edited(old, old);
+
+	(void)state;
+	input.gate = &gate;
+	assert_int_equal(run(&input, parse(",'extra':{'tables':[{'columns':['b']},5]}")), 1);
+	assert_true(are_equivalent(input.listing, parse(old)));
 }
 
 static void added_tables_conflict_if_the_base_was_lost(void **state)
@@ -496,6 +534,8 @@ TEST_MAIN("merge", TEST(examples), TEST(a_reordered_choice_is_no_edit),
 	  TEST(a_held_row_does_not_apply_a_doubtful_term),
 	  TEST(an_omitted_column_does_not_undo_a_lost_removal), TEST(doubtful_columns_wait),
 	  TEST(a_refused_column_is_offered_again_when_it_changes),
+	  TEST(a_question_has_only_the_columns_that_differ),
+	  TEST(tables_of_another_shape_wait_as_a_whole),
 	  TEST(added_tables_conflict_if_the_base_was_lost),
 	  TEST(an_attached_file_returns_with_its_profile),
 	  TEST(edits_that_do_not_fit_yield_only_to_stricter_terms),
