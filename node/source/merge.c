@@ -552,7 +552,7 @@ static void ask_about_tables(struct merge *merge, struct node_field choice, cons
 }
 
 /* Merge the tables by column (merge_columns.h).  Returns false if they are neither edited nor
- * doubtful, or a decision or a hold concerns them as a whole. */
+ * doubtful, or must be treated as a whole.  An answer covers only the offered columns. */
 static bool merge_tables(struct merge *merge, struct node_field *field)
 {
 	static const char path[] = "/extra/" CATALOG_COLUMNS_KEY;
@@ -590,12 +590,6 @@ static bool merge_tables(struct merge *merge, struct node_field *field)
 			asks && !accepts ? LISTING : RECORD);
 	catalog_value_free(merged.safe);
 	catalog_value_free(merged.offered);
-	if (!asks && node_fields_selects(input->take, path) &&
-	    !node_fields_selects(input->take, "")) {
-		field->next = field->hash[RECORD]; /* a named path resets all edits */
-		node_fields_put(&merge->error, merge->result->listing, field, RECORD);
-		return false;
-	}
 	merge->has_kept = merge->has_taken = true;
 	merge->result->has_edits |= !(is_unedited || is_lost) || (asks && !accepts);
 	return true;

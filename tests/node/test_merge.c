@@ -453,6 +453,8 @@ static void a_refused_column_is_offered_again_when_it_changes(void **state)
 	input.take = parse("['/extra/tables']");
 	expect_columns(&input, "a1 b3", 0, "a2 b3");
 	expect_columns(&input, "a1 b4", 0, "a2 b4");
+	input.take = parse("['/extra/tables']"); /* the answer outlasts its question */
+	expect_columns(&input, "a1", 0, "a2");
 }
 
 static void a_question_has_only_the_columns_that_differ(void **state)
