@@ -4,10 +4,12 @@ AM_DEFAULT_SOURCE_EXT = .c
 
 # Add each test to exactly one of these lists: the stage of tools/check that runs it.  It may use the packages of that
 # stage in tools/packages.  A script needs no other line; a program also goes into check_PROGRAMS.
-# Under 10 CPU seconds, or with short cases in tests/short.txt:
+# At most 2 CPU seconds, and a few broad tests:
 DEFAULT_TESTS =
 # cmocka programs of the default stage; these are added to check_PROGRAMS and SANITIZE_TESTS below:
 UNIT_TESTS =
+# Under 10 CPU seconds, or with short cases in tests/short.txt; these have only the default stage's packages:
+THOROUGH_TESTS =
 # Need the linters or git:
 LINT_TESTS =
 # Over 10 CPU seconds, or wait for a minute:
@@ -27,7 +29,7 @@ SYSTEM_TESTS =
 # Run the benchmarks:
 BENCH_TESTS =
 TESTS = $(SYSTEM_TESTS) $(BROWSER_TESTS) $(SLOW_TESTS) $(SERVICES_TESTS) $(RELEASES_TESTS) $(BENCH_TESTS) \
-	$(MODELS_TESTS) $(REAL_TESTS) $(LINT_TESTS) $(DEFAULT_TESTS)
+	$(MODELS_TESTS) $(REAL_TESTS) $(LINT_TESTS) $(THOROUGH_TESTS) $(DEFAULT_TESTS)
 
 # Tests from the lists above that run a second time, with sanitizers, because they send input to a parser or server.
 SANITIZE_TESTS =
