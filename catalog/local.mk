@@ -38,6 +38,7 @@ include $(srcdir)/catalog/reader/table/cell/local.mk
 include $(srcdir)/catalog/reader/header/local.mk
 include $(srcdir)/catalog/reader/workbook/local.mk
 include $(srcdir)/catalog/reader/xml/local.mk
+include $(srcdir)/catalog/search/encoder/local.mk
 include $(srcdir)/catalog/search/index/local.mk
 include $(srcdir)/catalog/search/lists/local.mk
 include $(srcdir)/catalog/search/mention/local.mk

@@ -81,6 +81,14 @@ FUZZ_TARGETS += %D%/fuzz_embeddings
 %C%_fuzz_embeddings_SOURCES = %D%/fuzz_embeddings.c $(FUZZ_MAIN)
 %C%_fuzz_embeddings_LDADD = $(NODE) $(FUZZ_ENGINE)
 
+FUZZ_TARGETS += %D%/fuzz_model
+%C%_fuzz_model_SOURCES = %D%/fuzz_model.c $(FUZZ_MAIN)
+%C%_fuzz_model_LDADD = $(CORE) $(FUZZ_ENGINE)
+
+FUZZ_TARGETS += %D%/fuzz_model_tokens
+%C%_fuzz_model_tokens_SOURCES = %D%/fuzz_model_tokens.c $(FUZZ_MAIN)
+%C%_fuzz_model_tokens_LDADD = $(CORE) $(FUZZ_ENGINE)
+
 FUZZ_TARGETS += %D%/fuzz_response
 %C%_fuzz_response_SOURCES = %D%/fuzz_response.c $(FUZZ_MAIN)
 %C%_fuzz_response_LDADD = $(NODE) $(FUZZ_ENGINE)
