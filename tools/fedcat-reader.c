@@ -17,6 +17,7 @@
 #include "tools/reader/cells.h"
 #include "tools/reader/channel.h"
 #include "tools/reader/confine.h"
+#include "tools/reader/encode.h"
 #include "tools/reader/members.h"
 #include "tools/reader/portal.h"
 #include "tools/reader/profile.h"
@@ -69,6 +70,8 @@ static const struct handler {
 	[NODE_READER_CELLS] = {tools_cells_read, OPEN_FILE},
 	[NODE_READER_PROFILE_STREAM] = {tools_profile_stream, NO_FILE},
 	[NODE_READER_PROFILE_WORKBOOK] = {tools_profile_workbook, OPEN_FILE},
+	[NODE_READER_MODEL] = {tools_encode_load, OPEN_FILE},
+	[NODE_READER_ENCODE] = {tools_encode_text, NO_FILE},
 };
 
 static int run_mapped(const struct handler *handler, struct tools_request *request)

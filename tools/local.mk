@@ -10,10 +10,10 @@ EXTRA_DIST += .dockerignore %D%/container/Containerfile %D%/container/compose.ya
 	%D%/container/setup-member %D%/container/member/Caddyfile %D%/container/member/compose.yaml \
 	%D%/container/member/env.example %D%/container/relay-files %D%/container/audit-weekly %D%/container/chart \
 	%D%/container/check-volume %D%/container/fedcat-demo %D%/container/prepare-volume \
-	%D%/container/member/semantic.yaml %D%/make-model
+	%D%/container/member/semantic.yaml %D%/make-model %D%/fetch-model
 EXTRA_DIST += %D%/package debian/changelog debian/control debian/copyright debian/docs debian/examples debian/postinst \
 	debian/postrm debian/rules debian/source/format debian/clean debian/fedcat-doc.doc-base debian/fedcat-doc.install \
-	debian/fedcat-doc.links
+	debian/fedcat-doc.links debian/fedcat-model.postinst debian/fedcat-model.postrm
 EXTRA_DIST += %D%/README.md %D%/release %D%/packaging %D%/manual %D%/dev/diagrams
 EXTRA_DIST += %D%/check %D%/demo %D%/demo-data/health.csv %D%/demo-data/statistics.json \
 	%D%/demo-data/ferries.odcs.yaml %D%/demo-data/inventory.csv %D%/demo-data/files %D%/demo-serve \
@@ -120,6 +120,7 @@ libtools_a_SOURCES = \
 	%D%/command/search/dictionary.c %D%/command/search/dictionary.h \
 	%D%/command/search/install.c %D%/command/search/install.h \
 	%D%/command/search/packages.c %D%/command/search/packages.h \
+	%D%/command/search/model.c %D%/command/search/model.h \
 	%D%/command/search/mcp.c %D%/command/search/mcp.h \
 	%D%/command/charter/members.c %D%/command/charter/members.h \
 	%D%/command/operate/status.c %D%/command/operate/status.h \

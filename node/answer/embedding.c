@@ -18,6 +18,7 @@ int node_embedding_check(const struct node_control_options *options,
 		return node_error_set(ret_error, -EAGAIN, "waiting for the embedding service");
 	fields = catalog_map_new();
 	catalog_map_optional(&fields, "problem", options->embedder != NULL ? problem.text : NULL);
+	catalog_map_bool(&fields, "built_in", node_embedder_is_built_in(options->embedder));
 	return catalog_map_close(&fields, ret_answer) == 0
 		       ? 0
 		       : node_error_set(ret_error, -ENOMEM, "out of memory");

@@ -1,7 +1,7 @@
 /* node/answer/embedding.h - the request that tests the embedding service, for `fedcat doctor`.
  *
- * embedder {} -> {[problem]}.  fedcatd sends the fixed sentence now.  problem is "" if the service
- *          works, and absent without the setting embedder.
+ * embedder {} -> {[problem], built_in}.  fedcatd sends the fixed sentence now.  problem is "" if
+ *          the service works, and absent if the node searches by words alone.
  *
  * Threads  as node/answer/answer.h says.
  */

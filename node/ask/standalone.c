@@ -366,13 +366,15 @@ static void purge_vectors(const struct node_standalone *alone)
 	const char *flags[] = {flag}, *environment[] = {NULL}, *url = getenv("FEDCAT_EMBEDDER");
 	struct node_config_embedder embedder;
 	struct node_config config;
-	bool has_embedder = url != NULL && url[0] != '\0';
+	bool has_embedder;
 
 	(void)snprintf(flag, sizeof flag, "--dir=%s", alone->dir); /* it fits */
 	/* Invalid settings are no reason to discard hours of work. */
-	has_embedder = has_embedder ||
-		       node_config_load(1, flags, environment, &config, NULL) != 0 ||
-		       node_config_embedder_get(&config, &embedder);
+	if (url != NULL && url[0] != '\0')
+		has_embedder = strcmp(url, NODE_CONFIG_EMBEDDER_OFF) != 0;
+	else
+		has_embedder = node_config_load(1, flags, environment, &config, NULL) != 0 ||
+			       node_config_embedder_get(&config, &embedder) || embedder.is_built_in;
 	(void)node_cache_purge(alone->dir, alone->store, has_embedder);
 }
 

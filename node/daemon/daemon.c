@@ -24,6 +24,7 @@
 #include "node/build.h"
 #include "node/crash.h"
 #include "node/daemon/state.h"
+#include "node/home/config_embedder.h"
 #include "node/home/datadir.h"
 #include "node/home/keyfile.h"
 #include "node/home/nodekey.h"
@@ -263,6 +264,18 @@ static void take_branding(struct node_reload_settings *settings, struct node_bra
 	settings->next_branding = branding;
 }
 
+/* The built-in model may have been installed or removed. */
+static void take_model(const struct node_daemon *daemon, const struct node_config *config,
+		       struct node_reload *changed)
+{
+	char *names = changed->names[NODE_RELOAD_ANEW];
+	struct node_config_embedder next;
+
+	if (names[0] == '\0' && !node_config_embedder_get(config, &next) &&
+	    next.is_built_in != node_embedder_is_built_in(daemon->embedder))
+		(void)snprintf(names, NODE_RELOAD_NAMES_BYTES, "built-in model"); /* it fits */
+}
+
 static void reload(struct node_daemon *daemon)
 {
 	struct node_branding *branding = NULL;
@@ -279,6 +292,7 @@ static void reload(struct node_daemon *daemon)
 	node_crash_resume();
 	node_reload_take(daemon->settings, &config, &changed);
 	take_branding(daemon->settings, branding, &changed);
+	take_model(daemon, &config, &changed);
 	node_log_set_level(daemon->log, daemon->config->log_level);
 	node_log_set_format(daemon->log, daemon->config->log_format);
 	node_links_limited(daemon->links);

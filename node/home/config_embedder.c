@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "node/home/config_table.h"
+#include "node/home/system_data.h"
 
 static const char *text_of(const struct node_config *config, const char *name)
 {
@@ -30,10 +31,14 @@ bool node_config_embedder_get(const struct node_config *config,
 			      struct node_config_embedder *ret_embedder)
 {
 	const char *key_file = text_of(config, "embedder-key-file");
+	const char *choice = text_of(config, "embedder");
 	bool is_relative = key_file[0] != '\0' && key_file[0] != '/';
 
 	memset(ret_embedder, 0, sizeof *ret_embedder);
-	if (node_url_parse(text_of(config, "embedder"), &ret_embedder->url, NULL) != 0)
+	ret_embedder->is_off = strcmp(choice, NODE_CONFIG_EMBEDDER_OFF) == 0;
+	ret_embedder->is_built_in =
+		choice[0] == '\0' && node_system_data_model(ret_embedder->model_file);
+	if (node_url_parse(choice, &ret_embedder->url, NULL) != 0)
 		return false;
 	(void)snprintf(ret_embedder->key_file, sizeof ret_embedder->key_file, "%s%s%s",
 		       is_relative ? config->dir : "", is_relative ? "/" : "",

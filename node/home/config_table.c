@@ -7,6 +7,7 @@
 
 #include "catalog/base/utf8.h"
 #include "catalog/model/translations.h"
+#include "node/home/config_embedder.h"
 #include "node/home/config_list.h"
 #include "node/home/config_proxy.h"
 #include "node/home/config_value.h"
@@ -151,12 +152,13 @@ static int check_embedder(enum setting setting, const char *text, struct node_er
 		return node_config_value_path(text, line, ret_error);
 	if (setting != SETTING_EMBEDDER)
 		return set_line(text, line, ret_error);
-	if (text[0] == '\0' || node_url_parse(text, &url, NULL) == 0)
+	if (text[0] == '\0' || strcmp(text, NODE_CONFIG_EMBEDDER_OFF) == 0 ||
+	    node_url_parse(text, &url, NULL) == 0)
 		return 0;
 	return node_error_set(
 		ret_error, -EINVAL,
 		"expected a URL such as http://127.0.0.1:8080/v1, without a user name "
-		"or query; http:// is only for loopback and private networks");
+		"or query, or \"off\"; http:// is only for loopback and private networks");
 }
 
 /* The settings of the site and of outside services. */

@@ -105,7 +105,7 @@ static bool is_same_embedder(const struct node_config *a, const struct node_conf
 	(void)node_config_embedder_get(a, &of_a); /* all zero without one */
 	(void)node_config_embedder_get(b, &of_b);
 	return strcmp(of_a.url.text, of_b.url.text) == 0 && strcmp(of_a.model, of_b.model) == 0 &&
-	       strcmp(of_a.key_file, of_b.key_file) == 0 &&
+	       of_a.is_off == of_b.is_off && strcmp(of_a.key_file, of_b.key_file) == 0 &&
 	       strcmp(of_a.query_prefix, of_b.query_prefix) == 0 &&
 	       strcmp(of_a.listing_prefix, of_b.listing_prefix) == 0;
 }

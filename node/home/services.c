@@ -59,8 +59,8 @@ static const struct service {
 	 "--probe'.",
 	 NULL},
 	{"embedder", "embedding service", NULL, "embedder.result", 0,
-	 "Check the service, its log and the settings that start with embedder. Until it works, "
-	 "searches match words alone.",
+	 "For an external service, check its log and the settings that start with embedder. "
+	 "Until it works, searches match words alone.",
 	 NULL},
 	{"offsite", "off-site backup", NULL, "offsite/upload.result", 1,
 	 "Check the repository and the log ('journalctl -u fedcat-offsite -u "

@@ -4,6 +4,7 @@
 #ifndef NODE_HOME_SYSTEM_DATA_H
 #define NODE_HOME_SYSTEM_DATA_H
 
+#include <limits.h>
 #include <stdbool.h>
 
 #include "node/home/datadir.h"
@@ -13,5 +14,11 @@
 
 /* Find the first readable file with this relative name. Returns whether there is one. */
 bool node_system_data_find(const char *name, char ret_path[NODE_DATADIR_PATH_BYTES]);
+
+/* Write the path of the built-in model, and return whether the file exists.  Its format depends on
+ * the version, so it belongs to the running program's installation, whatever XDG_DATA_DIRS says: it
+ * is in PREFIX/share/fedcat for PREFIX/bin, and otherwise beside the program.  Tests and build
+ * scripts name another file in the variable _FEDCAT_MODEL. */
+bool node_system_data_model(char ret_path[PATH_MAX]);
 
 #endif

@@ -15,8 +15,8 @@
 
 #include "catalog/base/buffer.h"
 
-#define NODE_READER_WIRE_VERSION      9 /* increase it when a message changes */
-#define NODE_READER_WIRE_FD           3 /* the reader's end of the socket pair */
+#define NODE_READER_WIRE_VERSION      10 /* increase it when a message changes */
+#define NODE_READER_WIRE_FD           3  /* the reader's end of the socket pair */
 #define NODE_READER_WIRE_HEADER_BYTES 5
 #define NODE_READER_WIRE_BYTES_MAX    ((size_t)16 * 1024 * 1024) /* of a payload */
 
@@ -59,6 +59,10 @@ enum node_reader_type {
 	/* Requests of node/reader/profile.c. */
 	NODE_READER_PROFILE_STREAM,
 	NODE_READER_PROFILE_WORKBOOK,
+
+	/* Requests of node/semantic/encoder.c; see tools/reader/encode.h. */
+	NODE_READER_MODEL,
+	NODE_READER_ENCODE,
 	NODE_READER_TYPE_COUNT
 };
 

@@ -4,6 +4,9 @@
  *
  * A failed batch is first repeated at once, because a load balancer then picks another server.
  * Status 429 with Retry-After is no failure: it only pauses all requests, including the probe.
+ *
+ * The built-in model follows the same rules.  It only has a queue for queries, whereas an external
+ * service gets at most two at a time.
  */
 #include "node/semantic/embedder.h"
 
@@ -21,6 +24,7 @@
 #include "node/home/services.h"
 #include "node/memo.h"
 #include "node/semantic/embeddings.h"
+#include "node/semantic/encoder.h"
 #include "node/semantic/post.h"
 
 #define SENTENCE   "Annual statistics on population, water and schools"
@@ -29,9 +33,10 @@
 #define TOO_MANY_REQUESTS 429
 #define RATE_LIMITED      "HTTP status 429: the service asks to wait; check its rate limit"
 
-#define QUERIES_MAX   2
-#define QUERY_WAIT_MS 1000
-#define CHECK_WAIT_MS 3000
+#define QUERIES_MAX          128
+#define EXTERNAL_QUERIES_MAX 2
+#define QUERY_WAIT_MS        1000
+#define CHECK_WAIT_MS        3000
 /* A query continues after its search has stopped waiting.  Otherwise, a slow service would get ever
  * more of them, and Ollama would never finish loading its model. */
 #define TIMEOUT_S       20
@@ -42,10 +47,18 @@
 #define FAILURES_MAX    2 /* in a row, before the node is degraded */
 #define PAUSES_MAX      5 /* likewise */
 
+/* Texts on their way.  The job describes them, also for an external service. */
+struct request {
+	struct node_encoder_job job;
+	struct node_post *post;
+	bool is_sent;
+};
+
 /* A request to the service, for which one of the node's requests may wait. */
 struct call {
 	struct node_embedder *embedder;
-	struct node_post *post;
+	struct request request;
+	struct catalog_vector vector;
 	uv_timer_t deadline; /* of the waiter */
 	uint64_t model;      /* at the start */
 	/* Under the mutex: */
@@ -59,8 +72,9 @@ struct call {
 struct batch {
 	node_embedder_done *done; /* NULL: there is none */
 	void *arg;
-	struct node_post *post;
+	struct request request;
 	struct catalog_passage passages[NODE_EMBEDDER_BATCH_MAX];
+	struct catalog_vector vectors[NODE_EMBEDDER_BATCH_MAX];
 	size_t count;
 	uint64_t model;
 	int held; /* its error, while the probe looks for the cause */
@@ -73,6 +87,7 @@ struct batch {
 struct node_embedder {
 	struct node_config_embedder settings;
 	struct node_post_target target;
+	struct node_encoder *encoder; /* NULL for an external service */
 	struct node_log *log;
 	uv_async_t wake;
 	uv_timer_t probe_due;
@@ -105,36 +120,70 @@ static void key_of(uint64_t model, const struct catalog_passage *passage,
 	catalog_hash_of_parts(parts, 2, ret_key);
 }
 
+bool node_embedder_is_built_in(const struct node_embedder *embedder)
+{
+	return embedder != NULL && embedder->settings.is_built_in;
+}
+
+static const char *name_of(const struct node_embedder *embedder)
+{
+	return embedder->settings.is_built_in ? "built-in model" : embedder->settings.url.text;
+}
+
 static int send_texts(struct node_embedder *embedder, const char *prefix,
-		      const struct catalog_passage *passages, size_t count, unsigned timeout_s,
-		      node_post_done *done, void *arg, struct node_post **ret_post)
+		      struct node_encoder_job job, struct request *request)
 {
 	struct catalog_buffer json = {0};
-	int r = node_embeddings_write(embedder->settings.model, prefix, passages, count, &json);
+	int r = 0;
 
-	if (r == 0)
-		r = node_post_start(&embedder->target, catalog_buffer_span(&json), timeout_s, done,
-				    arg, ret_post);
+	assert(!request->is_sent);
+	request->job = job;
+	if (embedder->encoder != NULL)
+		node_encoder_add(embedder->encoder, &request->job);
+	else if ((r = node_embeddings_write(embedder->settings.model, prefix, job.passages,
+					    job.count, &json)) == 0)
+		r = node_post_start(&embedder->target, catalog_buffer_span(&json),
+				    job.is_background ? BATCH_TIMEOUT_S : TIMEOUT_S, job.done,
+				    job.arg, &request->post);
 	catalog_buffer_close(&json);
+	request->is_sent = r == 0;
 	return r;
 }
 
-/* Only the probe's errors quote the service, which may repeat a query or a listing. */
+/* End a request.  On success, its job has the vectors.  Only the probe's errors quote the service,
+ * which may repeat a query or a listing. */
 static int read_vectors(const struct node_embedder *embedder, const struct node_post_result *result,
-			size_t count, bool is_probe, struct catalog_vector *ret_vectors,
-			struct node_error *ret_error)
+			struct request *request, struct node_error *ret_error)
 {
+	const struct node_encoder_job *job = &request->job;
+	bool is_probe = request == &embedder->probe->request;
 	int r;
 
+	request->post = NULL;
+	request->is_sent = false;
 	if (result->status == 0) {
 		(void)node_error_set(ret_error, -EIO, "%s", result->error.text);
 		return -EIO;
 	}
-	r = node_embeddings_read(result->status, result->body, count, is_probe, ret_vectors,
+	if (embedder->settings.is_built_in)
+		return 0;
+	r = node_embeddings_read(result->status, result->body, job->count, is_probe, job->vectors,
 				 ret_error);
-	if (r == 0 && !is_probe && ret_vectors->dimensions != embedder->fingerprint.dimensions)
+	if (r == 0 && !is_probe && job->vectors->dimensions != embedder->fingerprint.dimensions)
 		return node_error_set(ret_error, -EIO, "the embeddings differ in length");
 	return r;
+}
+
+static int send_call(struct call *call, const char *prefix, node_post_done *done, void *arg)
+{
+	const struct node_encoder_job job = {.passages = &call->passage,
+					     .vectors = &call->vector,
+					     .count = 1,
+					     .client = call->client,
+					     .done = done,
+					     .arg = arg};
+
+	return send_texts(call->embedder, prefix, job, &call->request);
 }
 
 static uint64_t retry_ms(unsigned failures)
@@ -170,11 +219,14 @@ static void set_problem(struct node_embedder *embedder, const char *problem)
 static void on_deadline(uv_timer_t *timer)
 {
 	struct call *call = timer->data;
+	struct node_encoder *encoder = call->embedder->encoder;
 
 	if (call == call->embedder->probe)
 		set_problem(call->embedder, "no response within 3 seconds; the service may be "
 					    "overloaded, or loading its model");
-	release(call, false);
+	else if (encoder != NULL && node_encoder_withdraw(encoder, &call->request.job))
+		call->request.is_sent = false;
+	release(call, !call->request.is_sent);
 }
 
 /* With the mutex, on the request's thread.  Returns whether the request waits. */
@@ -195,7 +247,7 @@ static bool enter(struct call *call)
 /* Log and record a change of state.  problem is "" if the service works. */
 static void report(struct node_embedder *embedder, const char *problem)
 {
-	const char *url = embedder->settings.url.text;
+	const char *name = name_of(embedder);
 	struct node_error text;
 	int job;
 
@@ -203,13 +255,17 @@ static void report(struct node_embedder *embedder, const char *problem)
 		return;
 	embedder->has_reported = true;
 	(void)node_error_set(&embedder->reported, -EIO, "%s", problem);
-	(void)node_error_set(&text, -EIO, "%s: %s", url, problem);
+	(void)node_error_set(&text, -EIO, "%s: %s", name, problem);
 	if (problem[0] != '\0')
 		node_log_line(embedder->log, NODE_LOG_WARNING, "the embedding service failed: %s",
 			      text.text);
+	else if (embedder->settings.is_built_in)
+		node_log_line(embedder->log, NODE_LOG_INFO,
+			      "searching by meaning with the built-in model %s",
+			      embedder->settings.model_file);
 	else
 		node_log_line(embedder->log, NODE_LOG_INFO,
-			      "the embedding service at %s works, with %zu dimensions", url,
+			      "the embedding service at %s works, with %zu dimensions", name,
 			      embedder->fingerprint.dimensions);
 	job = node_services_begin(embedder->target.config->dir, NODE_SERVICE_EMBEDDER);
 	if (job < 0 || node_results_end(job, problem[0] != '\0' ? text.text : "", "") != 0)
@@ -283,10 +339,18 @@ static void note_failure(struct node_embedder *embedder, int error, bool is_batc
 	embedder->failures = MAX(embedder->failures, 1);
 	if (error != -EINVAL)
 		embedder->is_up = false;
-	if (embedder->probe->post == NULL)
+	if (!embedder->probe->request.is_sent)
 		schedule_probe(embedder, 0);
 	else if (error != -EINVAL || is_batch)
 		embedder->is_probe_outdated = true;
+}
+
+static void on_child_lost(void *arg, const struct node_error *error)
+{
+	struct node_embedder *embedder = arg;
+
+	node_log_line(embedder->log, NODE_LOG_WARNING, "%s: %s", name_of(embedder), error->text);
+	note_failure(embedder, -EIO, false);
 }
 
 /* --- batches ---------------------------------------------------------------------------------- */
@@ -304,18 +368,16 @@ static int send_batch(struct node_embedder *embedder);
 
 static void on_batch(void *arg, const struct node_post_result *result)
 {
-	struct catalog_vector vectors[NODE_EMBEDDER_BATCH_MAX];
 	struct node_embedder *embedder = arg;
 	struct batch *batch = &embedder->batch;
-	int r = read_vectors(embedder, result, batch->count, false, vectors, &batch->error);
+	int r = read_vectors(embedder, result, &batch->request, &batch->error);
 
-	batch->post = NULL;
 	if (embedder->is_stopped || batch->model != embedder->model) {
 		end_batch(batch, embedder->is_stopped ? -ECANCELED : -ESTALE, NULL);
 	} else if (r == 0) {
 		batch->failures = embedder->pauses = 0;
 		review(embedder);
-		end_batch(batch, 0, vectors);
+		end_batch(batch, 0, batch->vectors);
 	} else if (take_pause(embedder, result) || is_paused(embedder)) {
 		end_batch(batch, -EBUSY, NULL);
 	} else if (!batch->is_repeated && result->status != TOO_MANY_REQUESTS) {
@@ -331,11 +393,16 @@ static void on_batch(void *arg, const struct node_post_result *result)
 static int send_batch(struct node_embedder *embedder)
 {
 	struct batch *batch = &embedder->batch;
+	const struct node_encoder_job job = {.passages = batch->passages,
+					     .vectors = batch->vectors,
+					     .count = batch->count,
+					     .is_background = true,
+					     .done = on_batch,
+					     .arg = embedder};
 
 	batch->model = embedder->model;
 	batch->held = 0;
-	return send_texts(embedder, embedder->settings.listing_prefix, batch->passages,
-			  batch->count, BATCH_TIMEOUT_S, on_batch, embedder, &batch->post);
+	return send_texts(embedder, embedder->settings.listing_prefix, job, &batch->request);
 }
 
 /* The probe has ended: decide why the batch failed. */
@@ -374,7 +441,7 @@ int node_embedder_batch(struct node_embedder *embedder, const struct catalog_pas
 
 bool node_embedder_is_idle(const struct node_embedder *embedder)
 {
-	for (size_t i = 0; i < QUERIES_MAX; i++)
+	for (size_t i = 0; embedder->encoder == NULL && i < EXTERNAL_QUERIES_MAX; i++)
 		if (embedder->calls[i].is_taken)
 			return false;
 	return embedder->is_up && embedder->batch.done == NULL && !is_paused(embedder) &&
@@ -396,11 +463,9 @@ static void take_fingerprint(struct node_embedder *embedder, const struct catalo
 static void on_probe(void *arg, const struct node_post_result *result)
 {
 	struct node_embedder *embedder = arg;
-	struct catalog_vector vector;
 	struct node_error error = {0};
-	int r = read_vectors(embedder, result, 1, true, &vector, &error);
+	int r = read_vectors(embedder, result, &embedder->probe->request, &error);
 
-	embedder->probe->post = NULL;
 	if (embedder->is_stopped)
 		return;
 	if ((r == 0 && embedder->is_probe_outdated) || take_pause(embedder, result)) {
@@ -408,7 +473,7 @@ static void on_probe(void *arg, const struct node_post_result *result)
 		return;
 	}
 	if (r == 0)
-		take_fingerprint(embedder, &vector);
+		take_fingerprint(embedder, &embedder->probe->vector);
 	if (r != 0 || embedder->backlog != NODE_EMBEDDER_PENDING)
 		embedder->pauses = 0;
 	embedder->is_up = r == 0;
@@ -428,10 +493,9 @@ static void on_probe(void *arg, const struct node_post_result *result)
 
 static void on_probe_due(uv_timer_t *timer)
 {
-	static const struct catalog_passage sentence = {sizeof SENTENCE - 1, SENTENCE};
 	struct node_embedder *embedder = timer->data;
 
-	assert(embedder->probe->post == NULL);
+	assert(!embedder->probe->request.is_sent);
 	if (is_paused(embedder)) {
 		schedule_probe(embedder, embedder->paused_until_ms - uv_now(timer->loop));
 		set_problem(embedder, RATE_LIMITED);
@@ -439,8 +503,7 @@ static void on_probe_due(uv_timer_t *timer)
 		return;
 	}
 	embedder->is_probe_outdated = false;
-	if (send_texts(embedder, embedder->settings.listing_prefix, &sentence, 1, TIMEOUT_S,
-		       on_probe, embedder, &embedder->probe->post) != 0)
+	if (send_call(embedder->probe, embedder->settings.listing_prefix, on_probe, embedder) != 0)
 		schedule_probe(embedder, RETRY_MS);
 }
 
@@ -462,7 +525,7 @@ int node_embedder_check(struct node_embedder *embedder, struct node_error *ret_e
 	if (enter(embedder->probe))
 		r = -EAGAIN;
 	else if (embedder->problem.text[0] != '\0')
-		r = node_error_set(ret_error, -EIO, "%s: %s", embedder->settings.url.text,
+		r = node_error_set(ret_error, -EIO, "%s: %s", name_of(embedder),
 				   embedder->problem.text);
 	(void)pthread_mutex_unlock(&embedder->mutex);
 	return r;
@@ -473,14 +536,12 @@ int node_embedder_check(struct node_embedder *embedder, struct node_error *ret_e
 static void on_query(void *arg, const struct node_post_result *result)
 {
 	struct call *call = arg;
-	struct catalog_vector vector;
 	struct catalog_hash key;
-	int r = read_vectors(call->embedder, result, 1, false, &vector, NULL);
+	int r = read_vectors(call->embedder, result, &call->request, NULL);
 
-	call->post = NULL;
 	if (r == 0) {
 		key_of(call->model, &call->passage, &key);
-		node_memo_put(&recent_queries, &key, &vector);
+		node_memo_put(&recent_queries, &key, &call->vector);
 		if (call->embedder->backlog != NODE_EMBEDDER_PENDING)
 			call->embedder->pauses = 0;
 	} else if (!call->embedder->is_stopped && !take_pause(call->embedder, result)) {
@@ -496,11 +557,10 @@ static void start_call(struct node_embedder *embedder, struct call *call)
 	(void)uv_timer_start(&call->deadline, on_deadline, is_probe ? CHECK_WAIT_MS : QUERY_WAIT_MS,
 			     0); /* it is open */
 	call->model = embedder->model;
-	if (is_probe && call->post == NULL)
+	if (is_probe && !call->request.is_sent)
 		schedule_probe(embedder, 0);
 	if (!is_probe && (!embedder->is_up || is_paused(embedder) ||
-			  send_texts(embedder, embedder->settings.query_prefix, &call->passage, 1,
-				     TIMEOUT_S, on_query, call, &call->post) != 0))
+			  send_call(call, embedder->settings.query_prefix, on_query, call) != 0))
 		release(call, true);
 }
 
@@ -520,17 +580,20 @@ static void on_wake(uv_async_t *wake)
 	}
 }
 
-/* With the mutex.  Returns NULL if all calls are taken, or the client has one. */
+/* With the mutex.  A client gets a call only while it has fewer than are free, so that it can
+ * take at most half of those that the others have left.  Otherwise, this returns NULL. */
 static struct call *find_free_call(struct node_embedder *embedder, uint64_t client)
 {
+	size_t count = embedder->settings.is_built_in ? QUERIES_MAX : EXTERNAL_QUERIES_MAX;
+	size_t free_count = 0, own_count = 0;
 	struct call *found = NULL;
 
-	for (struct call *call = embedder->calls; call < embedder->probe; call++)
-		if (!call->is_taken)
+	for (struct call *call = embedder->calls; call < embedder->calls + count; call++)
+		if (call->is_taken)
+			own_count += call->client == client;
+		else if (free_count++ == 0)
 			found = call;
-		else if (call->client == client)
-			return NULL;
-	return found;
+	return own_count < free_count ? found : NULL;
 }
 
 int node_embedder_query(struct node_embedder *embedder, const char *query,
@@ -571,7 +634,12 @@ int node_embedder_new(uv_loop_t *loop, const struct node_config *config, struct 
 	*ret_embedder = NULL;
 	if (embedder == NULL)
 		return -ENOMEM;
-	if (!node_config_embedder_get(config, &embedder->settings)) {
+	if (!node_config_embedder_get(config, &embedder->settings) &&
+	    !embedder->settings.is_built_in) {
+		if (!embedder->settings.is_off)
+			node_log_line(log, NODE_LOG_INFO,
+				      "searching by words alone; to search by meaning, run 'fedcat "
+				      "model install'");
 		node_services_forget(config->dir, NODE_SERVICE_EMBEDDER);
 		free(embedder);
 		return 0;
@@ -583,14 +651,19 @@ int node_embedder_new(uv_loop_t *loop, const struct node_config *config, struct 
 						     .path = "/embeddings",
 						     .key_file = embedder->settings.key_file};
 	(void)pthread_mutex_init(&embedder->mutex, NULL); /* it cannot fail in glibc */
-	r = node_tls_trust_new(config->ca_file, &embedder->target.trust);
+	r = embedder->settings.is_built_in
+		    ? node_encoder_new(loop, embedder->settings.model_file, on_child_lost, embedder,
+				       &embedder->encoder)
+		    : node_tls_trust_new(config->ca_file, &embedder->target.trust);
 	if (r == 0)
 		r = uv_async_init(loop, &embedder->wake, on_wake);
 	if (r != 0) {
+		node_encoder_stop(embedder->encoder);
 		node_embedder_free(embedder);
 		return r;
 	}
 	embedder->probe = &embedder->calls[QUERIES_MAX];
+	catalog_passage_of_query(SENTENCE, &embedder->probe->passage);
 	for (struct call *call = embedder->calls; call <= embedder->probe; call++) {
 		(void)uv_timer_init(loop, &call->deadline); /* never fails */
 		call->deadline.data = call;
@@ -621,11 +694,13 @@ void node_embedder_stop(struct node_embedder *embedder)
 	(void)node_error_set(&embedder->problem, -ESHUTDOWN, "fedcatd is shutting down");
 	(void)pthread_mutex_unlock(&embedder->mutex);
 	for (struct call *call = embedder->calls; call <= embedder->probe; call++) {
-		node_post_cancel(call->post);
+		node_post_cancel(call->request.post);
 		release(call, false);
 		uv_close((uv_handle_t *)&call->deadline, NULL);
 	}
-	node_post_cancel(embedder->batch.post);
+	node_post_cancel(embedder->batch.request.post);
+	node_encoder_stop(embedder->encoder);
+	embedder->encoder = NULL;
 	uv_close((uv_handle_t *)&embedder->probe_due, NULL);
 	uv_close((uv_handle_t *)&embedder->wake, on_closed);
 }

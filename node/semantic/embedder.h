@@ -1,4 +1,5 @@
-/* node/semantic/embedder.h - requests vectors from a service with OpenAI's /v1/embeddings.
+/* node/semantic/embedder.h - requests vectors from the built-in model, or from a service with
+ * OpenAI's /v1/embeddings.  "The service" means either.
  *
  * Threads  the loop's, except where stated.
  */
@@ -20,7 +21,7 @@ struct node_log;
 struct uv_loop_s;
 
 /* Start to use the service in the settings.  The arguments are borrowed.  The caller owns
- * *ret_embedder, which is NULL without the setting embedder.  Returns 0, -ENOMEM. */
+ * *ret_embedder, which is NULL if there is none.  Returns 0, -ENOMEM. */
 int node_embedder_new(struct uv_loop_s *loop, const struct node_config *config,
 		      struct node_log *log, struct node_embedder **ret_embedder);
 
@@ -28,6 +29,9 @@ int node_embedder_new(struct uv_loop_s *loop, const struct node_config *config,
  * are closed, and free the embedder when the loop has ended.  Both accept NULL. */
 void node_embedder_stop(struct node_embedder *embedder);
 void node_embedder_free(struct node_embedder *embedder);
+
+/* Return whether the built-in model is in use, on any thread.  NULL is allowed. */
+bool node_embedder_is_built_in(const struct node_embedder *embedder);
 
 /* Return the vector of a fixed sentence with the listing prefix, which identifies the model.  It is
  * borrowed, and is requested at the start, every minute and after each failure.  NULL: the service
@@ -37,7 +41,8 @@ const struct catalog_vector *node_embedder_fingerprint(const struct node_embedde
 /* Return whether the first request for the fixed sentence has yet to succeed or fail. */
 bool node_embedder_is_starting(const struct node_embedder *embedder);
 
-/* Return whether a batch may start: the service is up, and no query or batch is waiting for it. */
+/* Return whether a batch may start: the service is up, and has no batch.  An external service
+ * must have no query either. */
 bool node_embedder_is_idle(const struct node_embedder *embedder);
 
 /* Whether failed batches are a problem of the node depends on the listings that are left. */

@@ -28,6 +28,7 @@
 #include <sys/param.h>
 #include <unistd.h>
 
+#include "catalog/search/index/later.h"
 #include "node/error.h"
 #include "node/home/datadir.h"
 
@@ -162,11 +163,26 @@ static void on_answer(void *arg, int result, const struct catalog_vector *vector
 	continue_or_free(updater);
 }
 
+/* The built-in model would compete with the indexer for the processors. */
+static bool yields_to_index(const struct node_updater *updater)
+{
+	struct catalog_txn *txn;
+	uint64_t deferred = 0;
+
+	if (!node_embedder_is_built_in(updater->options.embedder) ||
+	    catalog_store_begin(updater->options.store, &txn) != 0)
+		return false;
+	(void)catalog_index_later_count(txn, &deferred); /* the next step reports a failure */
+	catalog_store_end(txn);
+	return deferred > 0;
+}
+
 static bool may_send(const struct node_updater *updater)
 {
 	return updater->phase == IDLE && updater->has_waiting &&
 	       uv_now(updater->options.loop) >= updater->send_from_ms &&
-	       node_embedder_is_idle(updater->options.embedder) && !has_new_model(updater);
+	       node_embedder_is_idle(updater->options.embedder) && !has_new_model(updater) &&
+	       !yields_to_index(updater);
 }
 
 /* After a step, judge the listings that are left, and plan the next pass over the skipped ones. */

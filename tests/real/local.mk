@@ -13,3 +13,5 @@ REAL_TESTS += %D%/test_embedders.py
 REAL_TESTS += %D%/test_duckdb.py
 EXTRA_DIST += %D%/openid_provider.py
 REAL_TESTS += %D%/test_single_sign_on.py
+EXTRA_DIST += %D%/granite_reference.py
+REAL_TESTS += %D%/test_granite_reference.py

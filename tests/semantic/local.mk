@@ -18,3 +18,17 @@ DEFAULT_TESTS += %D%/test_thresholds.py
 DEFAULT_TESTS += %D%/test_failures.py
 UNIT_TESTS += %D%/test_nonsense
 %C%_test_nonsense_LDADD = $(CORE) $(CMOCKA_LIBS)
+
+# The built-in model.
+EXTRA_DIST += %D%/built_in.py %D%/weights.h
+check_PROGRAMS += %D%/encode
+%C%_encode_LDADD = $(CORE)
+UNIT_TESTS += %D%/test_model
+%C%_test_model_LDADD = $(CORE) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/test_encoder
+%C%_test_encoder_LDADD = $(NODE) $(CMOCKA_LIBS)
+EXTRA_%C%_test_encoder_DEPENDENCIES = fedcat-reader$(EXEEXT)
+THOROUGH_TESTS += %D%/test_built_in.py
+SANITIZE_TESTS += %D%/test_built_in.py
+SERVICES_TESTS += %D%/test_granite.py
+SYSTEM_TESTS += %D%/test_processors.sh

@@ -66,7 +66,7 @@ qemu-aarch64 ./fedcat --version
 qemu-aarch64 ./fedcatd --version
 
 # These need what qemu-user lacks: seccomp and Landlock, errors from posix_spawn(), and the whole of TCP_INFO.
-unsupported='tools/reader/test_confine|node/test_reader|node/peer/test_link|node/http/test_watch'
+unsupported='tools/reader/test_confine|node/test_reader|semantic/test_encoder|node/peer/test_link|node/http/test_watch'
 echo "not run: $unsupported"
 # shellcheck disable=SC2016
 tests=$(make -s list-tests TESTS='$(UNIT_TESTS)' | grep -E "${ARM64_TESTS:-.}" | grep -vxE "tests/($unsupported)" | xargs)

@@ -3,7 +3,7 @@
 bin_PROGRAMS += fedcat-reader
 fedcat_reader_SOURCES = tools/fedcat-reader.c %D%/channel.c %D%/channel.h %D%/request.h \
 	%D%/catalogue.c %D%/catalogue.h %D%/members.c %D%/members.h %D%/portal.c %D%/portal.h \
-	%D%/cells.c %D%/cells.h %D%/profile.c %D%/profile.h
+	%D%/cells.c %D%/cells.h %D%/encode.c %D%/encode.h %D%/profile.c %D%/profile.h
 fedcat_reader_LDADD = libtools.a $(NODE) $(CURL_LIBS) $(SECCOMP_LIBS)
 EXTRA_fedcat_DEPENDENCIES = fedcat-reader$(EXEEXT)
 EXTRA_fedcatd_DEPENDENCIES = fedcat-reader$(EXEEXT)

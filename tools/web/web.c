@@ -231,7 +231,9 @@ static void set_up(struct tools_web *web, const struct curl_slist *headers)
 	if (request->is_api &&
 	    fnmatch(LOOPBACK_URL, request->url, FNM_EXTMATCH | FNM_CASEFOLD) == 0)
 		(void)curl_easy_setopt(curl, CURLOPT_PROXY, ""); /* the key stays on this machine */
-	(void)curl_easy_setopt(curl, CURLOPT_CONNECTTIMEOUT, (long)CONNECT_SECONDS);
+	(void)curl_easy_setopt(curl, CURLOPT_CONNECTTIMEOUT,
+			       web->limits.connect_s > 0 ? (long)web->limits.connect_s
+							 : CONNECT_SECONDS);
 	(void)curl_easy_setopt(curl, CURLOPT_TIMEOUT_MS, (long)left_ms(web) + ROUNDING_MS);
 	(void)curl_easy_setopt(curl, CURLOPT_LOW_SPEED_LIMIT, (long)SLOW_BYTES);
 	(void)curl_easy_setopt(curl, CURLOPT_LOW_SPEED_TIME, (long)SLOW_SECONDS);

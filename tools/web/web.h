@@ -28,6 +28,7 @@ struct tools_web_limits {
 	uint64_t bytes_max;   /* for all responses together */
 	unsigned seconds_max; /* for all requests together */
 	const char *ca_file;  /* certificates to trust instead of the system's, borrowed; or NULL */
+	unsigned connect_s;   /* time to connect; 0: the default */
 };
 
 enum tools_web_want {

@@ -11,6 +11,7 @@
 #include "gossip/channel.h"
 #include "node/answer/trust.h"
 #include "node/health/turns.h"
+#include "node/home/config_embedder.h"
 #include "node/home/config.h"
 #include "node/home/nodekey.h"
 #include "node/home/services.h"
@@ -487,11 +488,40 @@ static void test_embedder(const struct tools_doctor *doctor, struct node_service
 	if (problem != NULL) {
 		state->is_watched = true;
 		state->is_failing = problem[0] != '\0';
-		(void)snprintf(state->text, sizeof state->text, "the embedding service %s%.500s",
-			       state->is_failing ? "failed: " : "works", problem); /* it fits */
+		if (catalog_value_get_bool(answer, "built_in")) {
+			state->advice = "Until the model works, searches match words alone.";
+			(void)snprintf(state->text, sizeof state->text, "%.500s",
+				       state->is_failing ? problem : "the built-in model works");
+		} else {
+			(void)snprintf(
+				state->text, sizeof state->text, "the embedding service %s%.500s",
+				state->is_failing ? "failed: " : "works", problem); /* it fits */
+		}
 		add_progress(catalog_value_get(doctor->status, "semantic"), state);
 	}
 	catalog_value_free(answer);
+}
+
+/* A node without the model works, so this is no warning. */
+static void suggest_model(struct tools_doctor *doctor)
+{
+	struct node_config_embedder settings;
+
+	for (size_t i = 0; i < catalog_value_count(doctor->settings); i++) {
+		const struct catalog_value *one = catalog_value_at(doctor->settings, i, NULL);
+
+		if (strcmp(catalog_value_get_text(one, "name"), "embedder") == 0 &&
+		    catalog_value_get_text(one, "value")[0] != '\0')
+			return;
+	}
+	if (doctor->network == NULL || node_services_is_off(doctor->dir, NODE_SERVICE_EMBEDDER) ||
+	    node_config_embedder_get(&doctor->network->config, &settings) || settings.is_off ||
+	    (settings.is_built_in && doctor->status == NULL))
+		return;
+	tools_doctor_report_add(
+		doctor, TOOLS_DOCTOR_GOOD, "embedder", "",
+		"searches match words alone; to search by meaning, %sreload fedcatd",
+		settings.is_built_in ? "" : "run 'fedcat model install' and ");
 }
 
 void tools_doctor_network_check_services(struct tools_doctor *doctor,
@@ -505,6 +535,8 @@ void tools_doctor_network_check_services(struct tools_doctor *doctor,
 
 	(void)node_services_read(doctor->dir, NODE_SERVICES_EDITOR_URL, editor, sizeof editor);
 	test_embedder(doctor, &states[NODE_SERVICE_EMBEDDER]);
+	if (!states[NODE_SERVICE_EMBEDDER].is_watched)
+		suggest_model(doctor);
 	for (size_t i = 0; i < NODE_SERVICES; i++) {
 		const struct node_service_state *one = &states[i];
 
