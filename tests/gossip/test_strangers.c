@@ -226,6 +226,9 @@ static void test_a_false_checkpoint_is_refused(void **state)
 	head.note = (struct catalog_span){(const uint8_t *)note, sizeof note - 1};
 	heads.as.heads = (struct gossip_heads){1, &head};
 	assert_refused(&heads, 1, true, "checkpoint not signed by its member");
+	head.size = head.held = 0;
+	assert_refused(&heads, 1, true, "invalid checkpoint");
+	head.size = head.held = 400;
 	head.note.len = 0;
 	assert_refused(&heads, 1, true, "invalid checkpoint");
 }
@@ -257,6 +260,35 @@ static void test_bytes_that_are_no_frames_are_refused(void **state)
 	world_free(world);
 }
 
+static void test_digests_with_a_wrong_span_or_range_are_refused(void **state)
+{
+	struct gossip_range ranges[] = {{.first = 0, .count = 2}, {.first = 4, .count = 1}};
+	struct gossip_message message = {.kind = GOSSIP_MESSAGE_DIGESTS};
+	const struct gossip_digests wrong[] = {
+		{.span = 3, .count = 1, .ranges = ranges},      /* an unknown span */
+		{.span = 4, .count = 2, .ranges = ranges},      /* overlapping ranges */
+		{.span = 64, .count = 1, .ranges = ranges + 1}, /* an unaligned range */
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof wrong / sizeof *wrong; i++) {
+		message.as.digests = wrong[i];
+		assert_refused(&message, 1, true, "invalid digests message");
+	}
+}
+
+static void test_a_frame_with_unknown_flags_is_refused(void **state)
+{
+	static const uint8_t frame[] = {0, 1, 0x80, 0};
+	struct world *world = world_new(&(struct world_options){.seed = 7, .node_count = 1});
+
+	(void)state;
+	world_stranger_say(world_stranger_new(world, 0), frame, sizeof frame);
+	assert_true(world_settle(world, STEPS));
+	assert_string_equal(world_counts(world)->reason, "invalid frame");
+	world_free(world);
+}
+
 TEST_MAIN("gossip/strangers", cmocka_unit_test(test_a_node_that_nobody_has_named_is_refused),
 	  cmocka_unit_test(test_a_node_that_claims_to_be_another_members_is_refused),
 	  cmocka_unit_test(test_who_makes_no_handshake_has_five_seconds_and_no_answer),
@@ -265,4 +297,6 @@ TEST_MAIN("gossip/strangers", cmocka_unit_test(test_a_node_that_nobody_has_named
 	  cmocka_unit_test(test_another_version_is_refused),
 	  cmocka_unit_test(test_who_breaks_the_rules_is_refused),
 	  cmocka_unit_test(test_a_false_checkpoint_is_refused),
-	  cmocka_unit_test(test_bytes_that_are_no_frames_are_refused))
+	  cmocka_unit_test(test_bytes_that_are_no_frames_are_refused),
+	  cmocka_unit_test(test_digests_with_a_wrong_span_or_range_are_refused),
+	  cmocka_unit_test(test_a_frame_with_unknown_flags_is_refused))

@@ -656,6 +656,44 @@ static void test_a_chunk_against_the_rules_is_named_and_the_others_are_taken(voi
 	assert_int_equal(pair_status(pair, TO).size, 512);
 }
 
+/* The chunk has no leaf in common with the receiver, so only its proof shows the other history. */
+static void test_a_chunk_with_another_left_sibling_is_refused(void **state)
+{
+	struct pair *pair = *state;
+	struct catalog_buffer wire = {0};
+
+	publish(pair, 0, 7, 7, 20);
+	assert_int_equal(catalog_store_write(pair->stores[TO], append_one, NULL), 0);
+	pair_tell(pair, FROM, TO);
+	make_part(pair, 1, 2, &wire);
+	assert_int_equal(take(pair, &wire), -EPROTO);
+	assert_int_equal(pair_status(pair, TO).size, 1);
+	catalog_buffer_close(&wire);
+}
+
+static int mark_forked(struct catalog_txn *txn, void *arg)
+{
+	(void)arg;
+	return catalog_log_mark(txn, PAIR_SELF, CATALOG_LOG_FORKED);
+}
+
+static void test_a_forked_log_takes_no_chunk(void **state)
+{
+	struct pair *pair = *state;
+	struct catalog_buffer wire = {0};
+
+	publish(pair, 0, 7, 7, 20);
+	pair_tell(pair, FROM, TO);
+	make_part(pair, 0, 4, &wire);
+	assert_int_equal(take(pair, &wire), 0);
+	assert_int_equal(catalog_store_write(pair->stores[TO], mark_forked, NULL), 0);
+	assert_int_equal(take(pair, &wire), -EROFS); /* a healthy log would report -ESTALE */
+	make_part(pair, 4, 8, &wire);
+	assert_int_equal(take(pair, &wire), -EROFS);
+	assert_int_equal(pair_status(pair, TO).size, 4);
+	catalog_buffer_close(&wire);
+}
+
 #define CHUNK_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 TEST_MAIN("catalog/ledger/chunk", CHUNK_TEST(test_a_log_arrives_whole_in_chunks),
@@ -672,4 +710,6 @@ TEST_MAIN("catalog/ledger/chunk", CHUNK_TEST(test_a_log_arrives_whole_in_chunks)
 	  CHUNK_TEST(test_a_chunk_that_does_not_follow_what_is_held_is_refused),
 	  CHUNK_TEST(test_many_chunks_are_taken_at_once),
 	  CHUNK_TEST(test_a_refused_chunk_keeps_only_its_followers_out),
-	  CHUNK_TEST(test_a_chunk_against_the_rules_is_named_and_the_others_are_taken))
+	  CHUNK_TEST(test_a_chunk_against_the_rules_is_named_and_the_others_are_taken),
+	  CHUNK_TEST(test_a_chunk_with_another_left_sibling_is_refused),
+	  CHUNK_TEST(test_a_forked_log_takes_no_chunk))

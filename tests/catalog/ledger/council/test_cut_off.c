@@ -444,6 +444,24 @@ static void test_a_motion_suspends_pruning_until_it_expires(void **state)
 	assert_int_equal(prune(PEER, TIME_S + 11), 1);
 }
 
+static int check_cut_offs(struct catalog_txn *txn, void *charter)
+{
+	return catalog_charter_lines_check(txn, charter, PAIR_SELF, 0);
+}
+
+static void test_another_history_cannot_pass_the_cut_off(void **state)
+{
+	struct catalog_charter *amended = amend();
+	struct pair rival = *pair;
+
+	(void)state;
+	rival.stores[OWN] = pair->stores[FRESH];
+	pair_publish(&rival, 0, CUT_OFF + 1, "other", TIME_S);
+	assert_int_equal(catalog_store_write(pair->stores[OWN], check_cut_offs, amended), 0);
+	assert_int_equal(catalog_store_write(rival.stores[OWN], check_cut_offs, amended), -EPROTO);
+	catalog_charter_free(amended);
+}
+
 #define TEST(function) cmocka_unit_test_setup_teardown(function, set_up, tear_down)
 
 TEST_MAIN("catalog/cut_off", TEST(test_own_entries_are_kept),
@@ -455,4 +473,5 @@ TEST_MAIN("catalog/cut_off", TEST(test_own_entries_are_kept),
 	  TEST(test_a_discarded_rotation_can_be_adopted_again),
 	  TEST(test_a_rotation_keeps_the_entries_that_its_rival_revoked),
 	  TEST(test_a_rotation_file_outlasts_the_retention_period),
-	  TEST(test_a_motion_suspends_pruning_until_it_expires))
+	  TEST(test_a_motion_suspends_pruning_until_it_expires),
+	  TEST(test_another_history_cannot_pass_the_cut_off))

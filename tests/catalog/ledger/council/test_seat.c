@@ -648,6 +648,27 @@ static void test_the_motion_of_a_former_seat_is_overtaken(void **state)
 	assert_int_equal(count_motions(CATALOG_MOTION_OVERTAKEN), 1);
 }
 
+static void test_a_vote_without_a_seat_invalidates_a_ballot_with_enough_votes(void **state)
+{
+	struct catalog_amendment *motion = renaming(D, NOW);
+
+	(void)state;
+	assert_true(show(C, with_votes(motion, "abc"), NULL, NULL));
+	assert_false(show(C, with_votes(motion, "abd"), NULL, NULL));
+}
+
+static void test_only_the_ballot_of_an_active_member_is_awaited(void **state)
+{
+	const struct catalog_member active = {.standing = CATALOG_STANDING_MEMBER};
+	const struct catalog_member suspended = {.standing = CATALOG_STANDING_SUSPENDED};
+	const struct catalog_poll poll = {3, {{.member = &active}, {.member = &suspended}}};
+
+	(void)state;
+	assert_true(catalog_poll_awaits(&poll, &poll.seats[0]));
+	assert_false(catalog_poll_awaits(&poll, &poll.seats[1]));
+	assert_false(catalog_poll_awaits(&poll, &poll.seats[2]));
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 TEST_MAIN("seat", TEST(test_votes_alone_adopt_nothing),
@@ -670,4 +691,6 @@ TEST_MAIN("seat", TEST(test_votes_alone_adopt_nothing),
 	  TEST(test_a_ballot_can_only_raise_a_permitted_cut_off),
 	  TEST(test_a_rotation_or_an_incoming_key_fixes_the_cut_off),
 	  TEST(test_a_damaged_ballot_is_never_valid_for_another_amendment),
-	  TEST(test_an_oversized_motion_does_not_block_others))
+	  TEST(test_an_oversized_motion_does_not_block_others),
+	  TEST(test_a_vote_without_a_seat_invalidates_a_ballot_with_enough_votes),
+	  TEST(test_only_the_ballot_of_an_active_member_is_awaited))

@@ -481,6 +481,22 @@ static void test_the_vector_hash_tells_catalogues_apart(void **state)
 	assert_false(catalog_hash_equal(&before, &after));
 }
 
+/* The wrong entry is not the last, which is also compared with the view. */
+static void test_a_wrong_count_of_withdrawals_is_refused(void **state)
+{
+	struct fixture *f = *state;
+	struct batch batch = {&f->model, 0};
+
+	f->model.withdrawn = 1;
+	add_state(&f->model, 0);
+	f->model.withdrawn = 0;
+	add_state(&f->model, 0);
+	refuse(f, &batch);
+	add_state(&f->model, 0);
+	add_state(&f->model, 0);
+	assert_int_equal(catalog_store_write(f->store, append, &batch), 0);
+}
+
 #define LOG_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 TEST_MAIN("catalog/ledger/log", LOG_TEST(test_random_batches_leave_what_the_plain_way_leaves),
@@ -490,4 +506,5 @@ TEST_MAIN("catalog/ledger/log", LOG_TEST(test_random_batches_leave_what_the_plai
 	  LOG_TEST(test_a_target_only_ever_grows),
 	  LOG_TEST(test_checkpoints_without_end_are_not_all_kept),
 	  LOG_TEST(test_a_note_is_read_without_its_malformed_lines),
-	  LOG_TEST(test_the_vector_hash_tells_catalogues_apart))
+	  LOG_TEST(test_the_vector_hash_tells_catalogues_apart),
+	  LOG_TEST(test_a_wrong_count_of_withdrawals_is_refused))

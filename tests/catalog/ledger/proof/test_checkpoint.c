@@ -6,6 +6,7 @@
 #include <sodium.h>
 
 #include "catalog/ledger/proof/checkpoint.h"
+#include "catalog/ledger/proof/note.h"
 
 struct fixture {
 	struct catalog_secret secret;
@@ -148,6 +149,29 @@ static void test_another_key_or_origin_is_refused(void **state)
 	assert_int_equal(verify(), -EKEYREJECTED);
 }
 
+/* Sign a text with this origin under the member's own name, and verify the note. */
+static int verify_with_origin(const char *origin)
+{
+	static const char root[] = "BQYHAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA=";
+	uint8_t blob[CATALOG_NOTE_KEY_ID_BYTES + crypto_sign_BYTES];
+
+	f.note.len = 0;
+	assert_int_equal(catalog_buffer_print(&f.note, "%s\n7\n%s\n\n", origin, root), 0);
+	catalog_note_key_id(f.checkpoint.origin, CATALOG_NOTE_ED25519, f.key.bytes, blob);
+	crypto_sign_detached(blob + CATALOG_NOTE_KEY_ID_BYTES, NULL, f.note.bytes, f.note.len - 1,
+			     f.secret.bytes);
+	assert_int_equal(catalog_note_append(&f.note, f.checkpoint.origin, blob, sizeof blob), 0);
+	return verify();
+}
+
+/* A signature does not cover its name, so anyone can relabel another federation's note. */
+static void test_a_foreign_origin_under_the_right_name_is_refused(void **state)
+{
+	(void)state;
+	assert_int_equal(verify_with_origin(f.checkpoint.origin), 0);
+	assert_int_equal(verify_with_origin("fedcat/ffff000000000000/nbs"), -EKEYREJECTED);
+}
+
 #define NOTE_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 TEST_MAIN("catalog/ledger/proof/checkpoint", NOTE_TEST(test_a_note_reads_as_c2sp_says),
@@ -156,4 +180,5 @@ TEST_MAIN("catalog/ledger/proof/checkpoint", NOTE_TEST(test_a_note_reads_as_c2sp
 	  NOTE_TEST(test_signatures_by_strangers_are_ignored),
 	  NOTE_TEST(test_a_false_signature_by_the_member_refuses_the_note),
 	  NOTE_TEST(test_extension_lines_are_signed_and_ignored),
-	  NOTE_TEST(test_another_key_or_origin_is_refused))
+	  NOTE_TEST(test_another_key_or_origin_is_refused),
+	  NOTE_TEST(test_a_foreign_origin_under_the_right_name_is_refused))

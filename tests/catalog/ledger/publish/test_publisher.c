@@ -502,6 +502,20 @@ static void test_pairs_continue_across_batches(void **state)
 	assert_int_equal(catalog_publisher_kept(f->publisher), 1200);
 }
 
+static void test_a_batch_is_refused_if_another_publisher_extended_the_log(void **state)
+{
+	struct fixture *f = *state, other = *f;
+
+	put(f, "a", "A");
+	assert_int_equal(
+		catalog_publisher_new(f->store, f->charter, SELF, &f->secret, &other.publisher), 0);
+	put(&other, "b", "B");
+	flush(&other);
+	catalog_publisher_free(other.publisher);
+	assert_int_equal(catalog_publisher_flush(f->publisher, 1795511520, f->salt), -ESTALE);
+	assert_int_equal(status_of(f).size, 2);
+}
+
 #define PUBLISHER_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 TEST_MAIN("catalog/publisher", PUBLISHER_TEST(test_what_is_flushed_is_signed),
@@ -522,4 +536,5 @@ TEST_MAIN("catalog/publisher", PUBLISHER_TEST(test_what_is_flushed_is_signed),
 	  PUBLISHER_TEST(test_a_pair_is_not_split_at_the_entry_limit),
 	  PUBLISHER_TEST(test_a_pair_is_not_split_at_the_size_limit),
 	  PUBLISHER_TEST(test_pairs_continue_across_batches),
-	  PUBLISHER_TEST(test_another_key_may_not_publish))
+	  PUBLISHER_TEST(test_another_key_may_not_publish),
+	  PUBLISHER_TEST(test_a_batch_is_refused_if_another_publisher_extended_the_log))
