@@ -5,8 +5,8 @@ set -euo pipefail
 
 list() { MAKEFLAGS='' make -s --no-print-directory -C "${top_builddir:?}" list-tests "$@"; }
 list | sort >staged
-# Some configurations leave these two lists out of the default stage.
-list TESTS='$(UNIT_TESTS) $(FUZZ_TARGETS)' | sort -u - staged >listed
+# Some configurations leave these lists out of their stages.
+list TESTS='$(UNIT_TESTS) $(THOROUGH_UNIT_TESTS) $(FUZZ_TARGETS)' | sort -u - staged >listed
 (cd "$srcdir" && find tests -name node_modules -prune -o -type f -print) |
 	grep -E '/(test|check|fuzz|sim)_[^/]*\.(c|sh|py|m?js)$' | sed 's/\.c$//' | sort >files
 

@@ -4,12 +4,14 @@ AM_DEFAULT_SOURCE_EXT = .c
 
 # Add each test to exactly one of these lists: the stage of tools/check that runs it.  It may use the packages of that
 # stage in tools/packages.  A script needs no other line; a program also goes into check_PROGRAMS.
-# At most 2 CPU seconds, and a few broad tests:
+# About one CPU second at most, and a few broad tests:
 DEFAULT_TESTS =
 # cmocka programs of the default stage; these are added to check_PROGRAMS and SANITIZE_TESTS below:
 UNIT_TESTS =
 # Under 10 CPU seconds, or with short cases in tests/short.txt; these have only the default stage's packages:
 THOROUGH_TESTS =
+# cmocka programs of the thorough stage, which run scenarios with many nodes; otherwise like UNIT_TESTS:
+THOROUGH_UNIT_TESTS =
 # Need the linters or git:
 LINT_TESTS =
 # Over 10 CPU seconds, or wait for a minute:
@@ -18,8 +20,10 @@ SLOW_TESTS =
 BROWSER_TESTS =
 # Need other projects' servers, clients or validators, or Node.js:
 SERVICES_TESTS =
-# Build an earlier release:
+# Build the first, the second or the latest release:
 RELEASES_TESTS =
+# Build any other release:
+HISTORY_TESTS =
 # Check a model with Spin:
 MODELS_TESTS =
 # Install and run real portals, services and clients from conda-forge, PyPI or Maven:
@@ -29,7 +33,7 @@ SYSTEM_TESTS =
 # Run the benchmarks:
 BENCH_TESTS =
 TESTS = $(SYSTEM_TESTS) $(BROWSER_TESTS) $(SLOW_TESTS) $(SERVICES_TESTS) $(RELEASES_TESTS) $(BENCH_TESTS) \
-	$(MODELS_TESTS) $(REAL_TESTS) $(LINT_TESTS) $(THOROUGH_TESTS) $(DEFAULT_TESTS)
+	$(HISTORY_TESTS) $(MODELS_TESTS) $(REAL_TESTS) $(LINT_TESTS) $(THOROUGH_TESTS) $(DEFAULT_TESTS)
 
 # Tests from the lists above that run a second time, with sanitizers, because they send input to a parser or server.
 SANITIZE_TESTS =
@@ -51,17 +55,17 @@ AM_TESTS_ENVIRONMENT = \
 
 DEFAULT_TESTS += %D%/check_docs.py
 DEFAULT_TESTS += %D%/check_docs_tables.sh
-DEFAULT_TESTS += %D%/check_reference.sh
+THOROUGH_TESTS += %D%/check_reference.sh
 DEFAULT_TESTS += %D%/check_explanations.py
 DEFAULT_TESTS += %D%/check_layers.sh
 DEFAULT_TESTS += %D%/check_decoders.sh
 DEFAULT_TESTS += %D%/check_errors.sh
 EXTRA_DIST += %D%/decoders.txt
-DEFAULT_TESTS += %D%/check_lists.sh
+THOROUGH_TESTS += %D%/check_lists.sh
 DEFAULT_TESTS += %D%/check_security.sh
 DEFAULT_TESTS += %D%/check_word_scripts.py
-DEFAULT_TESTS += %D%/check_words.sh
-DEFAULT_TESTS += %D%/tools/test_check.sh
+THOROUGH_TESTS += %D%/check_words.sh
+THOROUGH_TESTS += %D%/tools/test_check.sh
 LINT_TESTS += %D%/check_dist.sh
 LINT_TESTS += %D%/tools/test_lint.sh
 
@@ -94,9 +98,10 @@ check_PROGRAMS += %D%/gossip/test_noise_dissononce
 SERVICES_TESTS += %D%/gossip/test_noise_dissononce
 %C%_gossip_test_noise_dissononce_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
 if HAVE_CMOCKA
-check_PROGRAMS += $(UNIT_TESTS)
+check_PROGRAMS += $(UNIT_TESTS) $(THOROUGH_UNIT_TESTS)
 DEFAULT_TESTS += $(UNIT_TESTS)
-SANITIZE_TESTS += $(UNIT_TESTS)
+THOROUGH_TESTS += $(THOROUGH_UNIT_TESTS)
+SANITIZE_TESTS += $(UNIT_TESTS) $(THOROUGH_UNIT_TESTS)
 endif
 
 # Automake also copies tests/cases from the build directory, so its build products must be removed.

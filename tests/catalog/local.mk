@@ -129,7 +129,7 @@ UNIT_TESTS += %D%/export/test_round_trip
 
 check_PROGRAMS += %D%/export/convert
 %C%_export_convert_LDADD = $(CATALOG)
-DEFAULT_TESTS += %D%/export/test_clients.py
+THOROUGH_TESTS += %D%/export/test_clients.py
 SERVICES_TESTS += %D%/export/test_strangers.sh
 SERVICES_TESTS += %D%/export/test_shapes.sh
 SYSTEM_TESTS += %D%/export/test_citation_tools.py

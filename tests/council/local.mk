@@ -1,5 +1,6 @@
-EXTRA_DIST += %D%/federation.py %D%/history.py %D%/network.py
+EXTRA_DIST += %D%/federation.py %D%/history.py %D%/network.py %D%/released.py
 SLOW_TESTS += %D%/test_decisions.py
 SLOW_TESTS += %D%/test_faults.py
 SLOW_TESTS += %D%/test_isolated.py
 RELEASES_TESTS += %D%/test_releases.py
+HISTORY_TESTS += %D%/test_other_releases.py

@@ -3,12 +3,12 @@ UNIT_TESTS += %D%/account/test_audit %D%/account/test_password %D%/account/test_
 %C%_account_test_audit_LDADD = $(EDITOR) $(CMOCKA_LIBS)
 %C%_account_test_password_LDADD = $(EDITOR) $(CMOCKA_LIBS)
 %C%_account_test_webauthn_LDADD = $(EDITOR) $(CMOCKA_LIBS)
-DEFAULT_TESTS += %D%/account/test_accounts.py %D%/hosted/test_reset.py %D%/hosted/test_succession.py
+THOROUGH_TESTS += %D%/account/test_accounts.py %D%/hosted/test_reset.py %D%/hosted/test_succession.py
 EXTRA_DIST += %D%/account/passkey.mjs %D%/resetting.py
 SERVICES_TESTS += %D%/account/test_passkey.sh
 SLOW_TESTS += %D%/hosted/test_many_tenants.py
 SLOW_TESTS += %D%/officers/test_officers.py
-RELEASES_TESTS += %D%/officers/test_officers_release.py
+HISTORY_TESTS += %D%/officers/test_officers_release.py
 
 FUZZ_TARGETS += tests/fuzz/fuzz_webauthn
 tests_fuzz_fuzz_webauthn_SOURCES = tests/fuzz/fuzz_webauthn.c $(FUZZ_MAIN)

@@ -1,7 +1,7 @@
 # Tests of the stewards' side of the inbox.
 EXTRA_DIST += tests/browser/requests.js
 BROWSER_TESTS += tests/browser/test_requests.sh
-DEFAULT_TESTS += %D%/inbox/test_desk.py %D%/officers/test_register.py %D%/officers/test_register_list.py %D%/officers/test_secretariat.py
+THOROUGH_TESTS += %D%/inbox/test_desk.py %D%/officers/test_register.py %D%/officers/test_register_list.py %D%/officers/test_secretariat.py
 EXTRA_DIST += %D%/smtp.py
 SERVICES_TESTS += %D%/operate/test_alerts.py %D%/inbox/test_mail.py %D%/review/test_colleagues.py %D%/officers/test_motions.py
 EXTRA_DIST += tests/browser/contract.js

@@ -1,6 +1,7 @@
 # Tests of the public side of the inbox, and of its storage.
 EXTRA_DIST += %D%/inboxing.py
-DEFAULT_TESTS += %D%/inbox/test_inbox.py %D%/officers/test_apply.py %D%/inbox/test_usage.py %D%/inbox/test_accepted_terms.py
+DEFAULT_TESTS += %D%/inbox/test_usage.py
+THOROUGH_TESTS += %D%/inbox/test_inbox.py %D%/officers/test_apply.py %D%/inbox/test_accepted_terms.py
 
 UNIT_TESTS += %D%/test_inbox_store
 %C%_test_inbox_store_LDADD = $(EDITOR) $(CMOCKA_LIBS)
@@ -14,12 +15,12 @@ tests_fuzz_fuzz_editor_inbox_SOURCES = tests/fuzz/fuzz_editor_inbox.c $(FUZZ_MAI
 tests_fuzz_fuzz_editor_inbox_LDADD = $(EDITOR) $(FUZZ_ENGINE)
 
 # Successors and legal complaints.
-DEFAULT_TESTS += %D%/hosted/test_leaving.py
+THOROUGH_TESTS += %D%/hosted/test_leaving.py
 BROWSER_TESTS += tests/browser/test_succession.sh
 
 # Downloads of attached files.
 EXTRA_DIST += %D%/downloading.py
-DEFAULT_TESTS += %D%/attached/test_downloads.py
+THOROUGH_TESTS += %D%/attached/test_downloads.py
 SANITIZE_TESTS += %D%/attached/test_downloads.py
 SLOW_TESTS += %D%/attached/test_download_timeout.py
 

@@ -5,13 +5,13 @@ EXTRA_DIST += %D%/hosted/kept_member.py %D%/hosted/tenancy.py %D%/inbox/usage_pe
 EXTRA_DIST += %D%/officers/registering.py %D%/officers/voting.py %D%/operate/proxied.py %D%/portals/ckan_harvests.py
 EXTRA_DIST += %D%/portals/connecting.py %D%/portals/harvesting.py %D%/public_pages.py %D%/review/reviewing.py
 EXTRA_DIST += %D%/review/source_rows.py %D%/upload/answering.py %D%/upload/book.py
-DEFAULT_TESTS += %D%/operate/test_backup.py %D%/attached/test_files_backup.py
-DEFAULT_TESTS += %D%/operate/test_services.py %D%/operate/test_failures.py
+THOROUGH_TESTS += %D%/operate/test_backup.py %D%/attached/test_files_backup.py
+THOROUGH_TESTS += %D%/operate/test_services.py %D%/operate/test_failures.py
 DEFAULT_TESTS += %D%/operate/test_clock.py
-DEFAULT_TESTS += %D%/review/test_erasure.py
-DEFAULT_TESTS += %D%/portals/test_portal_faults.py
+THOROUGH_TESTS += %D%/review/test_erasure.py
+THOROUGH_TESTS += %D%/portals/test_portal_faults.py
 DEFAULT_TESTS += %D%/upload/test_input_counts.py
-DEFAULT_TESTS += %D%/operate/test_invalid_listings.py
+THOROUGH_TESTS += %D%/operate/test_invalid_listings.py
 include $(srcdir)/tests/editor/server.mk
 include $(srcdir)/tests/editor/account.mk
 include $(srcdir)/tests/editor/engine.mk
@@ -39,9 +39,10 @@ EXTRA_DIST += %D%/mutations.py
 SLOW_TESTS += %D%/fuzz_requests.py
 SANITIZE_TESTS += %D%/fuzz_requests.py
 EXTRA_DIST += %D%/repositories.py tests/cli/oai_arguments.py
-DEFAULT_TESTS += %D%/portals/test_repositories.py
-RELEASES_TESTS += %D%/portals/test_repositories_release.py
-DEFAULT_TESTS += %D%/inbox/test_usage_counts.py
+THOROUGH_TESTS += %D%/portals/test_repositories.py
+HISTORY_TESTS += %D%/portals/test_repositories_release.py
+THOROUGH_TESTS += %D%/inbox/test_usage_counts.py
 SANITIZE_TESTS += %D%/inbox/test_usage_counts.py
 SLOW_TESTS += %D%/inbox/test_usage_schedule.py
-DEFAULT_TESTS += %D%/hosted/test_memory.py %D%/operate/test_crashes.py
+DEFAULT_TESTS += %D%/operate/test_crashes.py
+THOROUGH_TESTS += %D%/hosted/test_memory.py

@@ -10,7 +10,7 @@ FUZZ_TARGETS += tests/fuzz/fuzz_editor_hosted
 tests_fuzz_fuzz_editor_hosted_SOURCES = tests/fuzz/fuzz_editor_hosted.c $(FUZZ_MAIN)
 tests_fuzz_fuzz_editor_hosted_LDADD = $(EDITOR) $(FUZZ_ENGINE)
 
-DEFAULT_TESTS += %D%/operate/test_prefix.py
+THOROUGH_TESTS += %D%/operate/test_prefix.py
 DEFAULT_TESTS += %D%/operate/test_server.py
 SLOW_TESTS += %D%/hosted/test_tenants.py
 EXTRA_DIST += tests/bench/bench_tenants

@@ -314,6 +314,6 @@ fuzz: $(FUZZ_TARGETS)
 fuzz-requests: $(bin_PROGRAMS)
 	$(AM_TESTS_ENVIRONMENT) FUZZ_SECONDS=$(FUZZ_SECONDS) $(srcdir)/tests/editor/fuzz_requests.py
 else
-DEFAULT_TESTS += $(FUZZ_TARGETS)
+THOROUGH_TESTS += $(FUZZ_TARGETS)
 SANITIZE_TESTS += $(FUZZ_TARGETS)
 endif

@@ -1,7 +1,7 @@
 # Each test: UNIT_TESTS += %D%/test_NAME, and its LDADD: $(GOSSIP) $(CMOCKA_LIBS).
 GOSSIP_WORLD = %D%/world.c %D%/world.h %D%/world_state.h %D%/world_stranger.c %D%/world_wires.c
 EXTRA_DIST += %D%/amending.h %D%/held.h %D%/speak.h
-UNIT_TESTS += %D%/test_amend
+THOROUGH_UNIT_TESTS += %D%/test_amend
 %C%_test_amend_SOURCES = %D%/test_amend.c $(GOSSIP_WORLD)
 %C%_test_amend_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
 
@@ -15,15 +15,15 @@ UNIT_TESTS += %D%/test_confirm
 %C%_test_confirm_SOURCES = %D%/test_confirm.c $(GOSSIP_WORLD)
 %C%_test_confirm_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/test_course
+THOROUGH_UNIT_TESTS += %D%/test_course
 %C%_test_course_SOURCES = %D%/test_course.c $(GOSSIP_WORLD)
 %C%_test_course_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/test_discovery
+THOROUGH_UNIT_TESTS += %D%/test_discovery
 %C%_test_discovery_SOURCES = %D%/test_discovery.c $(GOSSIP_WORLD)
 %C%_test_discovery_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/test_flood
+THOROUGH_UNIT_TESTS += %D%/test_flood
 %C%_test_flood_SOURCES = %D%/test_flood.c $(GOSSIP_WORLD)
 %C%_test_flood_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
 
@@ -33,11 +33,11 @@ UNIT_TESTS += %D%/test_frame
 UNIT_TESTS += %D%/test_introduction
 %C%_test_introduction_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/test_heads
+THOROUGH_UNIT_TESTS += %D%/test_heads
 %C%_test_heads_SOURCES = %D%/test_heads.c $(GOSSIP_WORLD)
 %C%_test_heads_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/test_histories
+THOROUGH_UNIT_TESTS += %D%/test_histories
 %C%_test_histories_SOURCES = %D%/test_histories.c %D%/history.c %D%/history.h $(GOSSIP_WORLD)
 %C%_test_histories_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
 
@@ -73,15 +73,15 @@ UNIT_TESTS += %D%/test_score
 %C%_test_score_SOURCES = %D%/test_score.c $(GOSSIP_WORLD)
 %C%_test_score_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/test_share
+THOROUGH_UNIT_TESTS += %D%/test_share
 %C%_test_share_SOURCES = %D%/test_share.c $(GOSSIP_WORLD)
 %C%_test_share_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/test_thin
+THOROUGH_UNIT_TESTS += %D%/test_thin
 %C%_test_thin_SOURCES = %D%/test_thin.c $(GOSSIP_WORLD)
 %C%_test_thin_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/test_trust
+THOROUGH_UNIT_TESTS += %D%/test_trust
 %C%_test_trust_SOURCES = %D%/test_trust.c $(GOSSIP_WORLD)
 %C%_test_trust_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
 

@@ -1,10 +1,11 @@
 # Tests of `fedcat scan` and of its page in the editor.
 EXTRA_DIST += %D%/dialects.py %D%/files.py %D%/scanning.py %D%/tables.py
-DEFAULT_TESTS += %D%/test_editor.py
-DEFAULT_TESTS += %D%/test_dialect.py %D%/test_headers.py
+THOROUGH_TESTS += %D%/test_editor.py
+DEFAULT_TESTS += %D%/test_dialect.py
+THOROUGH_TESTS += %D%/test_headers.py
 DEFAULT_TESTS += %D%/test_exports.py
-RELEASES_TESTS += %D%/test_exports_release.py
+HISTORY_TESTS += %D%/test_exports_release.py
 SYSTEM_TESTS += %D%/test_snippets.py
-DEFAULT_TESTS += %D%/test_scan.py
+THOROUGH_TESTS += %D%/test_scan.py
 
 SANITIZE_TESTS += %D%/test_exports.py %D%/test_scan.py

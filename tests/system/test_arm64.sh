@@ -69,5 +69,6 @@ qemu-aarch64 ./fedcatd --version
 unsupported='tools/reader/test_confine|node/test_reader|semantic/test_encoder|node/peer/test_link|node/http/test_watch'
 echo "not run: $unsupported"
 # shellcheck disable=SC2016
-tests=$(make -s list-tests TESTS='$(UNIT_TESTS)' | grep -E "${ARM64_TESTS:-.}" | grep -vxE "tests/($unsupported)" | xargs)
+tests=$(make -s list-tests TESTS='$(UNIT_TESTS) $(THOROUGH_UNIT_TESTS)' |
+	grep -E "${ARM64_TESTS:-.}" | grep -vxE "tests/($unsupported)" | xargs)
 make -sk -j"$jobs" check TESTS="$tests" LOG_FLAGS=qemu-aarch64

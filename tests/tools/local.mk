@@ -31,6 +31,6 @@ UNIT_TESTS += %D%/quality/test_assess
 
 DEFAULT_TESTS += %D%/generate/test_help_files.sh
 DEFAULT_TESTS += %D%/generate/test_mkwords.sh
-DEFAULT_TESTS += %D%/test_sbom.sh
+THOROUGH_TESTS += %D%/test_sbom.sh
 DEFAULT_TESTS += %D%/test_tables.sh
 include $(srcdir)/tests/tools/reader/local.mk

@@ -1,8 +1,8 @@
 #!/bin/bash
-# tools/check and tools/demo on unsupported systems, and tools/check's rules for warnings and skips, in a tiny project.
+# tools/check and tools/demo on unsupported systems, and tools/check's stages, warnings and skips in a tiny project.
 set -euo pipefail
 . "${srcdir:?}/tests/cli/lib.sh"
-unset CI CC MAKEFLAGS MAKELEVEL
+unset CI CC TEST_CASES RELEASES_ALLOWED MAKEFLAGS MAKELEVEL
 export CCACHE_DIR=$work/ccache
 
 mkdir bin tools tests
@@ -11,7 +11,7 @@ cp "$srcdir/tests/skips.txt" tests
 stand_in() { printf '#!/bin/sh\n%s\n' "$2" >"bin/$1" && chmod +x "bin/$1"; } # PROGRAM SCRIPT
 
 ln -s "$(command -v dirname)" bin
-echo 'default absent' >tools/packages
+printf '%s absent\n' default releases >tools/packages
 refuses() { # REASON
 	for command in check demo; do
 		expect 1 env PATH="$work/bin" "tools/$command"
@@ -33,9 +33,13 @@ stand_in dpkg-query 'echo installed'
 stand_in autoreconf :
 stand_in configure 'cp ../rules Makefile' && mv bin/configure .
 cat >rules <<'END'
-list-tests: ; @printf '%s\n' passes skips
+DEFAULT_TESTS = passes skips
+THOROUGH_TESTS = long
+RELEASES_TESTS = old
+HISTORY_TESTS = old
+list-tests: ; @printf '%s\n' $(TESTS)
 list-needs: ; @echo Makefile
-passes.log: ; @echo :test-result: PASS >passes.trs; : >$@
+passes.log long.log old.log: ; @echo :test-result: PASS >$(@:.log=.trs); echo "$$TEST_CASES/$$RELEASES_ALLOWED/" >$@
 skips.log: ; @echo :test-result: SKIP >skips.trs; echo "$$REASON" >$@
 END
 
@@ -46,6 +50,24 @@ stand_in gcc 'echo "gcc (Debian 17.1.0-1) 17.1.0"'
 expect 0 tools/check
 says build-check/options --disable-werror
 says err 'warnings are not errors'
+
+tail -n 3 out >last
+says last 'Not run: thorough slow '
+says last '"tools/check thorough"'
+[ ! -e build-check/long.log ] || fail "the default stage ran a thorough test"
+expect 0 tools/check thorough
+says out 'Not run: default slow '
+says build-check/long.log short/
+
+mkdir tests/upgrade
+cp "$srcdir/tests/upgrade/build_release.sh" tests/upgrade
+printf '0.%d.0 commit\n' 1 2 3 4 5 >tests/upgrade/releases
+expect 0 tools/check releases
+says build-check/old.log '/0.1.0 0.2.0 0.5.0/'
+expect 1 env RELEASES_ALLOWED='0.1.0 0.2.0 0.5.0' tests/upgrade/build_release.sh 0.3.0
+says err HISTORY_TESTS
+expect 0 tools/check history
+says build-check/old.log //
 
 for reason in 'skipped: install python3-pandas' 'SKIPPED: PostgreSQL is not installed' ''; do
 	expect 0 env REASON="$reason" tools/check

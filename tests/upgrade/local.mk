@@ -2,12 +2,13 @@
 EXTRA_DIST += %D%/build_release.sh %D%/make_store.sh %D%/offers.sh %D%/releases \
 	%D%/listings-harbour.jsonl %D%/listings-museum.jsonl \
 	%D%/offers-7998aae.txt %D%/store-7998aae.tar.xz
-DEFAULT_TESTS += %D%/test_offers.sh
-DEFAULT_TESTS += %D%/test_store.sh
+THOROUGH_TESTS += %D%/test_offers.sh
+THOROUGH_TESTS += %D%/test_store.sh
 RELEASES_TESTS += %D%/test_charter_edition_3.sh
-RELEASES_TESTS += %D%/test_ckan_release.py
+HISTORY_TESTS += %D%/test_ckan_release.py
+HISTORY_TESTS += %D%/test_custody_other_release.sh
 RELEASES_TESTS += %D%/test_custody_release.sh
-RELEASES_TESTS += %D%/test_drafts_release.py
+HISTORY_TESTS += %D%/test_drafts_release.py
 RELEASES_TESTS += %D%/test_erase_older_release.sh
 RELEASES_TESTS += %D%/test_first_release.sh
 RELEASES_TESTS += %D%/test_hidden_store.sh
@@ -18,7 +19,7 @@ RELEASES_TESTS += %D%/test_relay_release.sh
 RELEASES_TESTS += %D%/test_remote_release.sh
 RELEASES_TESTS += %D%/test_rotation_release.sh
 RELEASES_TESTS += %D%/test_scanned_release.sh
-RELEASES_TESTS += %D%/test_translated_release.sh
-RELEASES_TESTS += %D%/test_sources_release.sh
-RELEASES_TESTS += %D%/test_terms_release.py
+HISTORY_TESTS += %D%/test_translated_release.sh
+HISTORY_TESTS += %D%/test_sources_release.sh
+HISTORY_TESTS += %D%/test_terms_release.py
 RELEASES_TESTS += %D%/test_via_release.sh

@@ -1,0 +1,68 @@
+#!/usr/bin/env python3
+"""The releases that CI omits, as the relay, a seat or an ordinary member of an edition 4 federation."""
+import sys
+
+sys.dont_write_bytecode = True
+from federation import PATIENT, Federation, await_charter, wait_for  # noqa: E402
+from released import check_relay, check_seat, release, start_relayed  # noqa: E402
+from runner import run_tests  # noqa: E402
+
+
+def test_relay_0_4() -> None:
+    check_relay("0.4.0")
+
+
+def test_relay_0_3() -> None:
+    check_relay("0.3.0")
+
+
+def test_seat_0_6() -> None:
+    check_seat("0.6.0")
+
+
+def test_seat_0_5() -> None:
+    check_seat("0.5.0")
+
+
+def test_seat_0_4() -> None:
+    """Its vote counts as an approval."""
+    check_seat("0.4.0")
+
+
+def test_relayed_remarks() -> None:
+    """0.4.0 stores and forwards a reason, an objection and their clearing."""
+    with Federation("abr", council="ab") as federation:
+        a, b, relay = start_relayed(federation, "0.4.0")
+        motion = a.move("--name", "Relayed", "--note", "It is shorter.", PATIENT)
+        assert b.motion(motion)["note"]["text"] == "It is shorter."
+        b.fedcat("charter", "object", motion["id"], "--note", "It is unclear.", PATIENT)
+        a.fedcat("charter", "clear", motion["id"])
+        wait_for(lambda: a.motion(motion)["objections"] and "note" not in b.motion(motion), "the remarks")
+        federation.adopt(motion, [b])
+        await_charter(a.charter(), b, relay)
+        relay.fedcat("audit")
+
+
+def test_routine_rotation() -> None:
+    """0.4.0 rolls the log back to the cut-off, and accepts the same entries again under the new key."""
+    with Federation("abr", council="ab") as federation:
+        federation.members["r"].build = release("0.4.0")
+        federation.hurry()
+        a, b, old = federation.start("abr")
+        for identifier in ("withdrawn", "erased"):
+            a.put(identifier, "Early")
+        motion = a.json("key", "rotate", "--online")
+        a.fedcat("withdraw", "withdrawn")
+        a.fedcat("withdraw", "erased", "--erase")
+        a.put("late", "Late")
+        old.await_catalogue({"a/late": "Late"})
+        federation.adopt(motion, [b])
+        await_charter(b.charter(), a, old)
+        a.await_new_key()
+        wait_for(lambda: old.status()["vector"] == a.status()["vector"], "the checkpoint of the new key")
+        a.put("new", "New")
+        old.await_catalogue({"a/late": "Late", "a/new": "New"})
+        old.fedcat("audit")
+
+
+run_tests()
