@@ -32,6 +32,12 @@ within 60 are_equal 326 a b c
 [ "$(get b /api/v1/listings/a/rice-1 | jq -r '[.status, .reason] | @tsv')" = "410	counted twice" ] ||
 	fail "b does not say that it was withdrawn"
 
+# A node that was killed recovers.
+crash b
+start b --peers="a@$(address gossip a)"
+[ "$(ask b .listings)" = 326 ] || fail "b has $(ask b .listings) listings after it was killed"
+within 60 are_equal 326 a b c
+
 # A new one gets everything, from one that published none of it.
 # It has the key of a node of d's, and not d's own.
 fedcat init --charter federation/charter --node-key "$(dir d)/node.key" --dir "$(dir mirror)" >/dev/null ||
