@@ -36,6 +36,7 @@ static const struct catalog_reader_property exceptions[] = {
 	ROW("distribution.mediaType", DISTRIBUTION, "mediaType", LIST, PLAIN),
 	ROW("distribution.byteSize", DISTRIBUTION, "byteSize", LIST, SIZE),
 	ROW("column.name", COLUMN, "name", ONE, PLAIN),
+	ROW("column.names", COLUMN, "names", ONE, PLAIN),
 	ROW("column.type", COLUMN, "type", ONE, PLAIN),
 	ROW("column.description", COLUMN, "description", ONE, PLAIN),
 	ROW("column.table", COLUMN, "table", ONE, PLAIN),

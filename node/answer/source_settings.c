@@ -24,6 +24,7 @@
 #include "node/home/config_file.h"
 #include "node/hosting/list.h"
 #include "node/source/forgotten.h"
+#include "node/source/plan/on_request.h"
 #include "node/source/plan/shape.h"
 
 #define SOURCES_MAX        200
@@ -81,6 +82,8 @@ static const struct node_parameter layout_fields[NODE_PARAMETERS_MAX] = {
 	{"positions", CATALOG_VALUE_MAP, OPTIONAL, 0},
 	{"several", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 	{"grouped", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+	{"states_language", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+	{"states_open", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 	{"open", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 };
 static const struct node_parameter visibility_fields[NODE_PARAMETERS_MAX] = {
@@ -452,6 +455,7 @@ static struct catalog_value *complete(const struct node_control_options *options
 			catalog_map_named(&settings, key, catalog_value_clone(value));
 	}
 	keep_mapping(old, &settings);
+	node_on_request_spare_open(old, &settings);
 	/* An applicant's drafts can be published in any order, so no source is the first. */
 	if (options->member->index == NODE_ACTING_APPLICANT_LOG)
 		is_bare = false;

@@ -11,6 +11,7 @@ READER_WORD_LISTS = \
 	catalog/list/field_guesses.c \
 	catalog/list/headings.c \
 	catalog/list/patterns.c \
+	catalog/list/proposed_columns.c \
 	catalog/list/remarks.c \
 	catalog/list/resource_columns.c \
 	catalog/list/signs.c \

@@ -6,6 +6,7 @@
 #include "catalog/base/hash.h"
 #include "catalog/reader/core/excerpt.h"
 #include "catalog/reader/header/names.h"
+#include "catalog/reader/table/fields.h"
 #include "catalog/reader/table/words.h"
 #include "catalog/vocabulary/licence.h"
 
@@ -50,6 +51,7 @@ void catalog_reader_census_add(struct catalog_reader_census *census,
 		catalog_reader_excerpt(text, census->first, sizeof census->first);
 	census->kinds[kind_of(text)]++;
 	census->phrases += strchr(text, ' ') != strrchr(text, ' ');
+	census->lists += catalog_reader_fields_are_several(text);
 	census->hashes[census->distinct] = (uint32_t)catalog_hash_quick(text, strlen(text));
 	while (census->hashes[same] != census->hashes[census->distinct])
 		same++;

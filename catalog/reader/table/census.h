@@ -22,6 +22,7 @@ enum catalog_reader_census_kind {
 struct catalog_reader_census {
 	size_t filled, distinct, kinds[CATALOG_READER_CENSUS_KINDS];
 	size_t phrases;   /* cells of three or more words */
+	size_t lists;     /* cells with several names: "date, origin" */
 	bool has_heading; /* a title is also a heading of the table, or a part of a form */
 	char first[CATALOG_READER_FACT_SAMPLE_BYTES];
 	uint32_t hashes[CATALOG_READER_CENSUS_ROWS];

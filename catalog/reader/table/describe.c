@@ -5,6 +5,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/base/count.h"
 #include "catalog/reader/core/excerpt.h"
 #include "catalog/reader/core/fact.h"
 #include "catalog/reader/core/meaning.h"
@@ -52,7 +53,11 @@ struct catalog_reader_describe {
 
 extern const struct catalog_wordlist catalog_list_signs_contact, catalog_list_signs_person,
 	catalog_list_signs_organisation, catalog_list_signs_other_date,
-	catalog_list_signs_conditions, catalog_list_patterns_unrelated;
+	catalog_list_signs_conditions, catalog_list_patterns_unrelated,
+	catalog_list_proposed_columns, catalog_list_patterns_title_unless;
+
+#define KIND(name)          CATALOG_READER_ROWS_##name
+#define HOLDS(census, kind) catalog_reader_census_is(census, CATALOG_READER_CENSUS_##kind)
 
 /* Whether the heading of a column suggests the names of people: "Officer", "Data owner". */
 static bool proposal_has_names(const struct catalog_reader_column *column)
@@ -123,6 +128,101 @@ static const char *proposal_target(const struct catalog_reader_columns *columns,
 	return target;
 }
 
+/* Whether a target, which may be NULL, is this property in any language. */
+static bool is_target(const char *target, const char *property)
+{
+	return target != NULL && strcspn(target, "@") == strlen(property) &&
+	       strncmp(target, property, strlen(property)) == 0;
+}
+
+static bool has_titles(const struct catalog_reader_census *census)
+{
+	return 3 * census->distinct > 2 * census->filled && HOLDS(census, TEXT);
+}
+
+/* The target that proposed_columns.txt has for a column whose cells suit it, or NULL. */
+static const char *find_by_heading(const struct catalog_reader_columns *columns,
+				   const struct catalog_reader_column *column,
+				   const struct catalog_reader_census *census)
+{
+	const char *target = catalog_wordlist_concept(&catalog_list_proposed_columns, column->key);
+	bool has_lists = 2 * census->lists >= census->filled && HOLDS(census, TEXT);
+
+	if (columns->has_fields) { /* perhaps only because a list of names was mapped */
+		for (size_t i = 0; i < columns->count; i++)
+			has_lists &= !catalog_reader_columns_is(
+				&columns->columns[i],
+				"column.type column.description column.table");
+		if (has_lists && columns->options->rows != KIND(COLUMN) &&
+		    catalog_reader_columns_is(column, "column.name"))
+			return "column.names";
+		if (columns->options->rows != KIND(DATASET))
+			return NULL;
+	}
+	if (target == NULL || census->filled == 0 || column->is_mapped || column->is_left_out ||
+	    (column->header.property != NULL && !column->header.is_likely && !column->is_guessed &&
+	     !is_target(target, column->header.property->name)))
+		return NULL;
+	if (strcmp(target, "identifier") == 0)
+		return census->distinct == census->filled ? target : NULL;
+	if (strcmp(target, "title") == 0)
+		return has_titles(census) ? target : NULL;
+	return strcmp(target, "column.names") != 0 || has_lists ? target : NULL;
+}
+
+/* Whether a column without a proposal already has a target, in the same language. */
+static bool has_target(const struct catalog_reader_column *column, const char *target)
+{
+	const char *language = strchr(target, '@');
+
+	return column->header.property != NULL &&
+	       is_target(target, column->header.property->name) &&
+	       strcmp(column->header.language, language != NULL ? language + 1 : "") == 0;
+}
+
+/* Write the proposed target of each column, or NULL if its present one stays. */
+static void propose(const struct catalog_reader_columns *columns,
+		    const struct catalog_reader_census *censuses, const char **targets)
+{
+	for (size_t i = 0; i < columns->count; i++)
+		targets[i] = find_by_heading(columns, &columns->columns[i], &censuses[i]);
+	for (size_t i = 0; i < columns->count; i++) {
+		for (size_t k = 0; targets[i] != NULL && k < columns->count; k++)
+			if (targets[k] == NULL ? has_target(&columns->columns[k], targets[i])
+					       : k < i && strcmp(targets[k], targets[i]) == 0)
+				targets[i] = NULL;
+		if (targets[i] == NULL)
+			targets[i] = proposal_target(columns, censuses, i);
+	}
+}
+
+/* Propose the first unknown column with distinct texts, other than codes or names, as the
+ * title.  Returns its census, or NULL. */
+static const struct catalog_reader_census *
+propose_title(const struct catalog_reader_columns *columns,
+	      const struct catalog_reader_census *censuses, size_t rows, const char **targets)
+{
+	for (size_t i = 0; i < columns->count; i++) {
+		const struct catalog_reader_column *column = &columns->columns[i];
+		const char *first = censuses[i].first;
+
+		if (catalog_reader_columns_is(column, "description landingPage") ||
+		    is_target(targets[i], "description"))
+			break; /* a title comes before these */
+		if (column->has_name && column->header.property == NULL && targets[i] == NULL &&
+		    !column->is_mapped && !column->is_left_out &&
+		    column->release == CATALOG_READER_RELEASE_NONE &&
+		    2 * censuses[i].filled > rows && has_titles(&censuses[i]) &&
+		    first[strspn(first, "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_./")] != '\0' &&
+		    !proposal_has_names(column) &&
+		    !catalog_reader_words_has(column->name, &catalog_list_patterns_title_unless)) {
+			targets[i] = "title";
+			return &censuses[i];
+		}
+	}
+	return NULL;
+}
+
 /* --- the kind of a row ------------------------------------------------------------------------ */
 
 /* The headings propose what one row of a table is, and the cells check that proposal.
@@ -133,21 +233,22 @@ static const char *proposal_target(const struct catalog_reader_columns *columns,
  * The cells are reliable enough to stop a run, but not to start one.  The check therefore never
  * changes how a table is read, and it never doubts an answer or the headings of a dictionary. */
 
-#define KIND(name)          CATALOG_READER_ROWS_##name
-#define HOLDS(census, kind) catalog_reader_census_is(census, CATALOG_READER_CENSUS_##kind)
-
 /* What the filled columns of a table show. */
 struct signs {
 	size_t columns, numeric;
 	size_t links, fields; /* the most distinct values in a column of links, or of field names */
 	bool has_types, has_field_heading, has_files, has_heading;
 	bool is_catalogue, is_described, is_physical;
+	const struct catalog_reader_census *fee; /* or NULL */
+	bool has_frequency;
 };
 
 static void add_signs(struct signs *signs, const struct catalog_reader_column *column,
-		      const struct catalog_reader_census *census)
+		      const struct catalog_reader_census *census, const char *proposed)
 {
-	bool is_unknown = column->header.property == NULL;
+	bool is_unknown = column->header.property == NULL && !is_target(proposed, "identifier") &&
+			  !is_target(proposed, "temporal.start") &&
+			  !is_target(proposed, "temporal.end");
 	bool is_physical = catalog_reader_columns_is(
 		column, "spatial.latitude spatial.longitude contact.phone");
 
@@ -174,7 +275,12 @@ static void add_signs(struct signs *signs, const struct catalog_reader_column *c
 			       catalog_reader_columns_is(
 				       column, "description landingPage accessRights rights "
 					       "distribution.accessURL distribution.downloadURL");
+	signs->is_described |=
+		is_target(proposed, "description") || is_target(proposed, "column.names");
 	signs->is_physical |= is_physical;
+	signs->has_frequency |= catalog_reader_columns_is(column, "frequency");
+	if (is_unknown && is_target(proposed, "fee"))
+		signs->fee = census;
 }
 
 /* title is NULL if the table has none.  is_supported is the verdict of evidence.h. */
@@ -218,13 +324,14 @@ static const char *find_doubt(const struct catalog_reader_row_check *check,
 	return !may_repeat && 2 * title->distinct < title->filled ? "repeated" : NULL;
 }
 
-/* censuses has one item for each column, over `count` rows.  The result borrows from it. */
+/* censuses has one item for each column, over `count` rows.  The result borrows from it.  If a list
+ * has no title, the likeliest one is added to the proposed targets. */
 static struct catalog_reader_row_check row_kind_check(const struct catalog_reader_columns *columns,
 						      const struct catalog_reader_census *censuses,
-						      size_t count)
+						      size_t count, const char **targets)
 {
 	const struct catalog_reader_options *options = columns->options;
-	const struct catalog_reader_census *title = NULL;
+	const struct catalog_reader_census *title = NULL, *product = NULL;
 	struct catalog_reader_row_check check = {.headings = KIND(DATASET), .count = count};
 	struct signs signs = {0};
 	bool is_supported;
@@ -233,17 +340,24 @@ static struct catalog_reader_row_check row_kind_check(const struct catalog_reade
 		const struct catalog_reader_column *column = &columns->columns[i];
 
 		if (censuses[i].filled > 0)
-			add_signs(&signs, column, &censuses[i]);
+			add_signs(&signs, column, &censuses[i], targets[i]);
+		if (is_target(targets[i], "title") &&
+		    (product == NULL || strcmp(targets[i], "title") == 0))
+			product = &censuses[i];
 		if (catalog_reader_columns_is(column, "title") &&
+		    (targets[i] == NULL || is_target(targets[i], "title")) &&
 		    (title == NULL || title->filled == 0 ||
 		     (column->better == CATALOG_READER_COLUMNS_NONE &&
 		      censuses[i].filled >= title->filled)))
 			title = &censuses[i];
 	}
 	is_supported = title != NULL && catalog_reader_evidence_lacks(columns) == NULL;
+	title = title != NULL ? title : product;
+	/* A price list has no measurements besides its prices. */
+	if (signs.fee != NULL && (product != NULL || signs.has_frequency))
+		signs.is_catalogue |=
+			!signs.is_physical && signs.numeric <= (HOLDS(signs.fee, NUMBER) ? 1U : 0U);
 	check.cells = count > 0 ? read_cells(&signs, title, is_supported) : KIND(DATASET);
-	check.example = title != NULL ? title->first : "";
-	check.titles = title != NULL ? title->distinct : 0;
 	if (title == NULL || (!is_supported && check.cells == KIND(DATA)))
 		check.headings = KIND(DATA);
 	else if (columns->has_fields)
@@ -255,6 +369,10 @@ static struct catalog_reader_row_check row_kind_check(const struct catalog_reade
 	else
 		check.doubt = find_doubt(&check, title, &signs,
 					 signs.has_files || options->group_column != NULL);
+	if (title == NULL && check.cells == KIND(DATASET))
+		title = propose_title(columns, censuses, count, targets);
+	check.example = title != NULL ? title->first : "";
+	check.titles = title != NULL ? title->distinct : 0;
 	return check;
 }
 
@@ -495,20 +613,20 @@ void catalog_reader_describe_table(const struct catalog_reader_describe *samples
 				   const struct catalog_reader_options *options)
 {
 	struct catalog_reader_fact fact = {.kind = CATALOG_READER_FACT_TABLE, .name = sheet};
+	const char *targets[COUNT(columns->columns)] = {NULL};
 
 	if (samples == NULL)
 		return;
 	fact.line = columns->line;
+	if (samples->censuses != NULL)
+		propose(columns, samples->censuses, targets);
 	if (samples->censuses != NULL && (samples->counted > 0 || columns->has_title))
-		fact.rows = row_kind_check(columns, samples->censuses, samples->counted);
+		fact.rows = row_kind_check(columns, samples->censuses, samples->counted, targets);
 	options->described(options->described_arg, &fact);
 	for (size_t i = 0; i < columns->count; i++)
 		if (columns->columns[i].has_name || samples->columns[i].count > 0)
 			describe_column(columns, &columns->columns[i], &samples->columns[i],
-					samples->censuses != NULL
-						? proposal_target(columns, samples->censuses, i)
-						: NULL,
-					options);
+					targets[i], options);
 }
 
 /* --- tables without a title column ----------------------------------------------------------- */

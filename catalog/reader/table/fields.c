@@ -2,9 +2,11 @@
 
 #include <string.h>
 
+#include "catalog/base/count.h"
 #include "catalog/base/heading.h"
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
+#include "catalog/base/trim.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/wordlist.h"
 #include "catalog/model/columns.h"
@@ -102,7 +104,8 @@ void catalog_reader_fields_find(struct catalog_reader_columns *columns)
 bool catalog_reader_fields_is_column(const struct catalog_reader_column *column)
 {
 	return column != NULL && column->header.property != NULL &&
-	       column->header.property->part == CATALOG_READER_PROPERTY_COLUMN;
+	       column->header.property->part == CATALOG_READER_PROPERTY_COLUMN &&
+	       !is(column->header.property, "column.names");
 }
 
 bool catalog_reader_fields_is_row(const struct catalog_reader_columns *columns,
@@ -165,10 +168,67 @@ static struct catalog_value *columns_of(struct catalog_value *tables, const char
 	return *error == 0 ? own(catalog_value_get(table, "columns")) : NULL;
 }
 
+static bool starts(const char *text, const char *sign)
+{
+	return strncmp(text, sign, strlen(sign)) == 0;
+}
+
+/* Return the length of the first name in a list, and advance *list past its separator.  Brackets
+ * protect separators: "rate (EUR, net), lane" has two names. */
+static size_t take_name(const char **list)
+{
+	static const char *const separators[] = {",", ";", "|", "\n", "，", "；", "、", "،"};
+	const char *start = *list, *at;
+	bool is_bracketed = false;
+
+	for (at = start; *at != '\0'; at++) {
+		if (*at == '(' || starts(at, "（"))
+			is_bracketed = true;
+		else if (*at == ')' || starts(at, "）") || *at == '\n')
+			is_bracketed = false;
+		for (size_t i = 0; !is_bracketed && i < COUNT(separators); i++)
+			if (starts(at, separators[i])) {
+				*list = at + strlen(separators[i]);
+				return (size_t)(at - start);
+			}
+	}
+	*list = at;
+	return (size_t)(at - start);
+}
+
+bool catalog_reader_fields_are_several(const char *text)
+{
+	return take_name(&text) > 0 && *text != '\0';
+}
+
+/* Add a column for each name in the cells of "column.names" that is not in the set `seen`. */
+static void add_names(int *error, struct catalog_value *tables, struct catalog_value *seen,
+		      const struct catalog_value *cells)
+{
+	for (size_t i = 0; i < catalog_reader_build_count(cells); i++) {
+		const char *list = catalog_value_text(catalog_reader_build_at(cells, i));
+
+		while (*error == 0 && list != NULL && *list != '\0') {
+			const char *start = list += strspn(list, " \t\r");
+			size_t len = catalog_trim_end(start, take_name(&list), " \t\r");
+			struct catalog_value *copy =
+				catalog_map_check(error, catalog_value_new_string_n(start, len));
+			const char *name = catalog_value_text(copy);
+
+			if (*error == 0 && len > 0 && catalog_value_get(seen, name) == NULL) {
+				catalog_map_put(error, seen, name, catalog_value_new_bool(true));
+				catalog_map_push(error, columns_of(tables, "", error),
+						 catalog_columns_new(name, "", ""));
+			}
+			catalog_value_free(copy);
+		}
+	}
+}
+
 int catalog_reader_fields_store(struct catalog_value *record)
 {
 	struct catalog_value *fields = catalog_value_take(record, CATALOG_READER_FIELDS_KEY);
-	struct catalog_value *tables, *extra;
+	struct catalog_value *tables, *extra, *seen;
 	int r = 0;
 
 	if (fields == NULL)
@@ -177,6 +237,7 @@ int catalog_reader_fields_store(struct catalog_value *record)
 		catalog_map_put(&r, record, "extra", catalog_value_new_map());
 	extra = own(catalog_value_get(record, "extra"));
 	tables = catalog_map_check(&r, catalog_value_new_list());
+	seen = catalog_map_check(&r, catalog_value_new_map());
 	for (size_t i = 0; r == 0 && i < catalog_reader_build_count(fields); i++) {
 		const struct catalog_value *field = catalog_reader_build_at(fields, i);
 		const char *name = catalog_value_get_text(field, "name");
@@ -186,6 +247,7 @@ int catalog_reader_fields_store(struct catalog_value *record)
 				&r, columns_of(tables, catalog_value_get_text(field, "table"), &r),
 				catalog_columns_new(name, catalog_value_get_text(field, "type"),
 						    catalog_value_get_text(field, "description")));
+		add_names(&r, tables, seen, catalog_value_get(field, "names"));
 	}
 	/* An unknown column with the same heading. */
 	if (catalog_value_get(extra, CATALOG_COLUMNS_KEY) != NULL)
@@ -196,5 +258,6 @@ int catalog_reader_fields_store(struct catalog_value *record)
 	else
 		catalog_value_free(tables);
 	catalog_value_free(fields);
+	catalog_value_free(seen);
 	return r;
 }

@@ -30,6 +30,9 @@ int catalog_reader_fields_inherit(const struct catalog_value *first, struct cata
  */
 int catalog_reader_fields_store(struct catalog_value *record);
 
+/* Whether a cell has several names, as the target "column.names" reads it. */
+bool catalog_reader_fields_are_several(const char *text);
+
 /* Whether a column of such a table has examples or defaults, which are values of the data. */
 bool catalog_reader_fields_has_values(const struct catalog_reader_columns *columns,
 				      const struct catalog_reader_column *column);

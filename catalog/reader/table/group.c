@@ -755,8 +755,6 @@ static int put_group(struct table *table, struct group *group, catalog_reader_gr
 	if (combined.excess > 0)
 		catalog_reader_sink_omit_files(table->sink, name, combined.excess);
 	if (r == 0)
-		r = catalog_reader_fields_store(combined.record);
-	if (r == 0)
 		r = put(table, combined.record,
 			is_several ? (const char *)group->titles.bytes : NULL);
 	catalog_value_free(combined.record);

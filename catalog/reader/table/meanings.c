@@ -17,6 +17,8 @@
 
 extern const struct catalog_wordlist catalog_list_release_yes, catalog_list_release_no;
 
+#define PUBLIC "http://publications.europa.eu/resource/authority/access-right/PUBLIC"
+
 static const char *next_line(const char *line)
 {
 	line += strcspn(line, "\n");
@@ -244,5 +246,21 @@ int catalog_reader_meanings_write(const struct catalog_reader_meanings *meanings
 		r = catalog_terms_add_conditions(listing, (const char *)conditions.bytes);
 	catalog_buffer_close(&conditions);
 	catalog_value_free(terms);
+	return r;
+}
+
+int catalog_reader_meanings_state_open(const struct catalog_reader_meanings *meanings, bool is_open,
+				       struct catalog_value *listing)
+{
+	int r = 0;
+
+	for (size_t i = 0; i < meanings->count && i < CATALOG_READER_MEANINGS_MAX; i++) {
+		struct catalog_value *terms = parse(&r, meanings->terms[i]);
+
+		is_open |= rank(catalog_value_get_text(terms, "access")) == 0;
+		catalog_value_free(terms);
+	}
+	if (is_open && catalog_value_get(listing, "accessRights") == NULL)
+		catalog_map_put(&r, listing, "accessRights", catalog_value_new_string(PUBLIC));
 	return r;
 }

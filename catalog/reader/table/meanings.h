@@ -56,4 +56,10 @@ void catalog_reader_meanings_join(struct catalog_reader_meanings *to,
 int catalog_reader_meanings_write(const struct catalog_reader_meanings *meanings,
 				  struct catalog_value *listing);
 
+/* If a meaning or is_open says that access is open, state that in a listing without access rights,
+ * even if its licence implies it.  A default then cannot replace it.  Returns 0, -EINVAL, -ENOMEM.
+ */
+int catalog_reader_meanings_state_open(const struct catalog_reader_meanings *meanings, bool is_open,
+				       struct catalog_value *listing);
+
 #endif

@@ -91,9 +91,16 @@ static int put_record(struct table *table, struct catalog_value *record, const c
 	struct catalog_reader_build build;
 	struct catalog_reader_own own;
 	const char *name = table->name.len > 0 ? (const char *)table->name.bytes : NULL;
-	int r;
+	int r = catalog_reader_fields_store(record);
 
+	if (r != 0) {
+		catalog_value_free(terms);
+		return r;
+	}
 	catalog_reader_own_take(record, &own);
+	if (table->options->states_language && own.language[0] == '\0')
+		(void)snprintf(own.language, sizeof own.language, "%s",
+			       table->options->default_language); /* it fits */
 	catalog_reader_datajson_build(table->options->default_language, record, &own, &build);
 	if (terms != NULL && build.error == 0)
 		build.error = catalog_reader_term_columns_write(terms, build.listing);
@@ -102,6 +109,9 @@ static int put_record(struct table *table, struct catalog_value *record, const c
 	r = build.error != 0
 		    ? 0
 		    : catalog_reader_meanings_write(&table->open_withheld.meanings, build.listing);
+	if (r == 0 && build.error == 0 && table->options->states_open)
+		r = catalog_reader_meanings_state_open(&table->open_withheld.meanings,
+						       place.is_open, build.listing);
 	if (r == 0 && build.error == 0)
 		r = catalog_reader_term_columns_add_wording(terms, build.listing);
 	catalog_value_free(terms);

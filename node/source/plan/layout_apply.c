@@ -143,6 +143,9 @@ int node_layout_apply(const struct catalog_value *layout, struct node_layout_opt
 	set_option(layout, "encoding", &options->encoding);
 	set_option(layout, "date_order", &options->date_order);
 	set_option(layout, "language", &options->default_language);
+	options->states_language = catalog_value_get_bool(layout, "states_language") &&
+				   catalog_value_get(layout, "language") != NULL;
+	options->states_open = catalog_value_get_bool(layout, "states_open");
 	return 0;
 }
 

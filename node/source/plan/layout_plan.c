@@ -437,6 +437,31 @@ static void add_headings(struct node_planner *p)
 			p->file[i]->position = (int64_t)i;
 }
 
+/* If a new choice of "column.name" concerns cells such as "date, origin", they are lists. */
+static void follow_name_lists(struct node_planner *p, struct node_layout_column *column)
+{
+	const char *stored = stored_of(p, column)->target;
+
+	if (strcmp(column->target, "column.name") == 0 &&
+	    (strcmp(stored, "column.names") == 0 ||
+	     (node_plan_checks_rows(p) &&
+	      node_plan_is(column->described, "proposed", "column.names"))))
+		column->target = "column.names";
+}
+
+/* A language that is stated from now on applies to a table's text.  With one that an earlier
+ * release stored, the column "language" still decides, so that no listing changes. */
+static void follow_language(struct node_planner *p)
+{
+	const char *language = catalog_value_get_text(p->layout.settings, "language");
+
+	if (language[0] != '\0' &&
+	    (p->is_first ? p->file_count > 0 && node_plan_checks_rows(p)
+			 : !node_plan_is(p->in->stored, "language", language)))
+		catalog_map_put(&p->layout.error, p->layout.settings, "states_language",
+				catalog_value_new_bool(true));
+}
+
 static void plan_described(struct node_planner *p)
 {
 	struct catalog_value *marks = catalog_value_new_map();
@@ -481,6 +506,9 @@ int node_layout_plan(const struct node_plan_input *input, struct catalog_value *
 		plan_described(&p);
 	if (p.layout.error == 0)
 		p.layout.error = node_shape_follow_group(&p.layout, input->stored);
+	NODE_PLAN_EACH (&p, column)
+		follow_name_lists(&p, column);
+	follow_language(&p);
 	r = p.layout.error;
 	catalog_map_value(&p.plan, "layout", node_layout_codec_encode(&p.layout));
 	*ret_plan = node_layout_changes_close(&p);

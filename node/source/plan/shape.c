@@ -194,6 +194,28 @@ int node_shape_suggest(struct catalog_value *layout, const struct catalog_value 
 		       : suggest_group(layout, description);
 }
 
+int node_shape_suggest_title(struct catalog_value *layout, const struct catalog_value *description)
+{
+	const struct catalog_value *rows = catalog_value_get(description, "rows");
+	const struct catalog_value *columns = catalog_value_get(description, "columns");
+	int r = 0;
+
+	if (strcmp(catalog_value_get_text(rows, "headings"), "dataset") != 0 ||
+	    catalog_value_get(rows, "doubt") != NULL)
+		return 0;
+	for (size_t i = 0; r >= 0 && i < catalog_value_count(columns); i++) {
+		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
+		const char *target = catalog_value_get_text(column, "proposed");
+
+		if (strncmp(target, "title", strlen("title")) == 0)
+			r = node_layout_set_column(layout, catalog_value_get_text(column, "key"),
+						   target) == 0
+				    ? 1
+				    : -ENOMEM;
+	}
+	return r;
+}
+
 int node_shape_confirm(struct catalog_value *layout, const struct catalog_value *description)
 {
 	const struct catalog_value *sheets = catalog_value_get(description, "sheets");

@@ -37,6 +37,10 @@ int node_shape_answer_sheets(struct catalog_value *layout, const struct catalog_
  * if nothing was added, -ENOMEM. */
 int node_shape_suggest(struct catalog_value *layout, const struct catalog_value *description);
 
+/* If the reader refused a table that the row check takes for a list, add its proposed titles to
+ * that layout.  Returns likewise. */
+int node_shape_suggest_title(struct catalog_value *layout, const struct catalog_value *description);
+
 /* Store the described sheets in a proposed layout. */
 int node_shape_confirm(struct catalog_value *layout, const struct catalog_value *description);
 

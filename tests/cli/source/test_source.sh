@@ -14,7 +14,7 @@ try:
     while chunk := os.read(terminal, 4096):
         screen += chunk
         if re.search(rb"(n\]|N\]|\]:|\):|none:) $", screen):
-            key = os.environ.get("LAST", "") if b"[y/N]" in screen else next(keys, "")
+            key = os.environ.get("LAST", "") if b"Publish now?" in screen else next(keys, "")
             os.write(terminal, key.encode() + b"\n")
             screen = b""
 except OSError:

@@ -16,9 +16,9 @@
  *   2. Otherwise ask, on a terminal, what one row is.  Another answer needs another survey.
  *   3. Plan, with the layout of a source that has similar headings, if there is one.
  *   4. Print the proposal.  On a terminal, ask whether the columns are correct, which of them
- *      decide and what their values mean, and plan again.  A script must give --accept-layout
- *      instead, which does not settle a doubt about what one row is.  This step is skipped if the
- *      input has no columns, or the stored layout is marked `open`.
+ *      decide, what their values mean and whether the other rows are on request.  A script must
+ * give --accept-layout instead, which does not settle a doubt about what one row is.  This step is
+ * skipped if the input has no columns, or the stored layout is marked `open`.
  *
  * An update (plan_update()) never prompts.  It surveys the file with the stored layout.  If a
  * required column is missing, it looks for that column under a new heading.  New columns and values
@@ -47,7 +47,10 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
+#include "catalog/model/stored.h"
 #include "node/source/layout.h"
+#include "node/source/merge.h"
+#include "node/source/plan/on_request.h"
 #include "node/source/plan/renamed.h"
 #include "node/source/plan/shape.h"
 #include "node/source/source.h"
@@ -214,7 +217,7 @@ static bool ask_about_candidates(const struct tools_call *call, const struct cat
 	return true;
 }
 
-/* Ask what the values of a plan mean, and for the final confirmation. */
+/* Ask what the values of a plan mean. */
 static bool ask_about_plan(const struct tools_call *call, const struct catalog_value *plan,
 			   struct catalog_value **answers)
 {
@@ -240,7 +243,7 @@ static bool ask_about_plan(const struct tools_call *call, const struct catalog_v
 		for (size_t k = 0; goes_on && k < catalog_value_count(values); k++)
 			goes_on = ask_value(call, key, catalog_value_at(values, k, NULL), answers);
 	}
-	return goes_on && choose(call, "Publish now? This cannot be undone. [y/N] ", "yn") == 'y';
+	return goes_on;
 }
 
 /* --- deciding the settings -------------------------------------------------------------------- */
@@ -412,6 +415,9 @@ static int survey_first(struct planning *p)
 		       (survey->pass.unpublished = catalog_value_new_map()) == NULL))
 		return fail_memory(survey->run);
 	r = tools_survey_describe(survey, is_new);
+	if (r == -EBADMSG && is_new && !p->input.is_migrated &&
+	    node_shape_suggest_title(survey->layout, survey->description) == 1)
+		r = tools_survey_describe(survey, false);
 	if (r == 0 && is_new)
 		status = tools_survey_adopt(survey);
 	catalog_map_drop(&survey->pass.samples);
@@ -461,6 +467,92 @@ static int print_proposal(const struct tools_survey *survey)
 	return r == 0 ? 0 : fail_memory(survey->run);
 }
 
+static bool has_default_access(const struct planning *p)
+{
+	return catalog_value_get(catalog_value_get(p->survey.run->named->settings, "defaults"),
+				 "accessRights") != NULL;
+}
+
+/* Offer the default "on request".  Returns false if the input ends. */
+static bool ask_about_default(const struct planning *p)
+{
+	const struct tools_call *call = p->survey.run->call;
+	struct tools_publish_named *named = p->survey.run->named;
+	bool is_proposed =
+		!p->input.adopts && node_on_request_is_proposed(p->plan, p->survey.description);
+	char letter;
+
+	if (has_default_access(p) || !node_on_request_is_offered(p->plan))
+		return true;
+	tools_terminal_print(&call->out, "Are all of these datasets available on request%s? ",
+			     catalog_value_count(catalog_value_get(p->plan, "deciding")) > 0
+				     ? ", unless a column decides"
+				     : "");
+	letter = choose(call, is_proposed ? "[Y/n] " : "[y/N] ", "yn");
+	if (letter == 'y' || (letter == '\n' && is_proposed)) {
+		struct catalog_value *defaults =
+			tools_source_options_copy(named->settings, "defaults");
+
+		catalog_map_text(&defaults, "accessRights", NODE_ON_REQUEST);
+		catalog_map_value(&named->changes, "defaults", defaults);
+	}
+	return letter != '\0';
+}
+
+/* A node_reader_read_each that names a restricted row with an open licence or a download link. */
+static int name_open_row(void *arg, const struct catalog_reader_record *record,
+			 const struct catalog_value *repairs)
+{
+	const struct tools_publish_run *run = arg;
+	struct catalog_value *listing = NULL;
+	int r = tools_interrupt_came() ? -EINTR : 0;
+
+	(void)repairs;
+	if (r != 0 || record->hidden != CATALOG_READER_SHOWN || record->encoded.len == 0)
+		return r;
+	r = catalog_stored_decode(record->encoded, CATALOG_LISTING_KNOWN_KEYS, &listing);
+	if (r == 0)
+		r = node_merge_defaults(listing,
+					catalog_value_get(run->named->settings, "defaults"));
+	if (r == 0) {
+		const char *title =
+			catalog_listing_text(catalog_value_get(listing, "title"), NULL, NULL);
+
+		if (node_on_request_has_licence(listing))
+			print_quoted(run->call, "Not open, but has a public licence: ", title,
+				     "\n");
+		if (node_on_request_has_download(listing))
+			print_quoted(run->call, "Not open, but has a public download link: ", title,
+				     "\n");
+	}
+	catalog_value_free(listing);
+	return r;
+}
+
+/* Name the rows that contradict the default "on request", or tell a script how to set it. */
+static int review_default(struct planning *p)
+{
+	struct tools_survey *survey = &p->survey;
+	struct tools_publish_run *run = survey->run;
+	struct catalog_value *description = NULL;
+	int r = 0;
+
+	if (run->call->json)
+		return 0;
+	if (node_on_request_is_default(run->named->settings)) {
+		survey->pass.keeps_maps = false;
+		r = node_survey_run(&survey->pass, survey->options,
+				    catalog_value_get(run->named->settings, "layout"),
+				    name_open_row, run, &description);
+	} else if (!converses(run->call) && !has_default_access(p) &&
+		   node_on_request_is_proposed(p->plan, survey->description)) {
+		tools_terminal_print(&run->call->out, "To offer all of these datasets on request, "
+						      "add --default accessRights=restricted.\n");
+	}
+	catalog_value_free(description);
+	return r == 0 ? 0 : tools_survey_fail(survey, r);
+}
+
 /* Show the layout of a first upload, and refuse the run unless it is accepted or a dry run. */
 static int confirm(struct planning *p)
 {
@@ -479,6 +571,8 @@ static int confirm(struct planning *p)
 			catalog_reader_row_doubt_text(catalog_value_get_text(rows, "reason")));
 		return refuse(p, reason);
 	}
+	if (status == 0 && !converses(call))
+		status = review_default(p);
 	if (status != 0 || tools_source_options_find(call, "accept-layout dry-run") != NULL)
 		return status;
 	if (!converses(call))
@@ -490,8 +584,15 @@ static int confirm(struct planning *p)
 		return status;
 	if (!ask_about_plan(call, p->plan, &p->answers))
 		return refuse(p, NOT_CONFIRMED);
-	status = plan(p);
-	return status == 0 ? accept_layout(p) : status;
+	if ((status = plan(p)) != 0)
+		return status;
+	if (!ask_about_default(p))
+		return refuse(p, NOT_CONFIRMED);
+	if ((status = accept_layout(p)) != 0 || (status = review_default(p)) != 0)
+		return status;
+	return choose(call, "Publish now? This cannot be undone. [y/N] ", "yn") == 'y'
+		       ? 0
+		       : refuse(p, NOT_CONFIRMED);
 }
 
 /* Plan an update.  If a column is missing, look for it under a new heading, and then try to read

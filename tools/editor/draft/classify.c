@@ -154,8 +154,9 @@ static void decide(struct editor_item *item, const struct editor_compared *compa
 					: EDITOR_OUTCOME_LEFT_OUT;
 		if (!compared->is_listed)
 			item->entry = EDITOR_ENTRY_NONE;
-		else if (item->action == EDITOR_ACTION_STAY) /* it stays public until a decision */
-			item->flags |= EDITOR_ITEM_UNDECIDED;
+		else if (item->action == EDITOR_ACTION_STAY &&
+			 item->hidden != CATALOG_READER_ROW_HIDDEN)
+			item->flags |= EDITOR_ITEM_UNDECIDED; /* it stays public until a decision */
 		if (compared->listing != NULL) /* but with stricter terms, or fewer columns */
 			item->outcome = EDITOR_OUTCOME_CHANGED;
 		break;

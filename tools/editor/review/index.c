@@ -10,18 +10,17 @@
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
-#include "catalog/vocabulary/access.h"
-#include "catalog/vocabulary/licence.h"
-#include "catalog/vocabulary/restriction.h"
+#include "catalog/format/build/hidden.h"
 #include "catalog/vocabulary/terms.h"
 #include "node/source/gate.h"
 #include "node/source/hold.h"
+#include "node/source/plan/on_request.h"
 #include "tools/command/publish/publish_findings.h"
 #include "tools/editor/review/diff.h"
 #include "tools/editor/review/files.h"
 
 #define FILE_NAME    "review-index"
-#define HEADER       "9 %-12.12s %.64s " /* layout, program version, digest */
+#define HEADER       "A %-12.12s %.64s " /* layout, program version, digest */
 #define HEADER_BYTES 80
 #define EXAMPLES_MAX 5 /* new and known repairs of each property */
 #define PROPERTIES   (catalog_property_table[CATALOG_PROPERTY_DATASET].properties)
@@ -31,13 +30,14 @@ static const char *const names[] = {"loosened", "absent",   "erased",   "wording
 				    "renamed",  "missing",  "erase",    "withdraw",   "moved",
 				    "removed",  "terms",    "new",      "field",      "added",
 				    "changed",  "rejected", "conflict", "left-out",   "unchanged",
-				    "repairs",  "files",    "licensed", "on-request"};
+				    "repairs",  "files",    "licensed", "linked",     "on-request"};
 
 struct indexer {
 	struct catalog_buffer *out;
 	uint32_t cursor;
 	size_t item_at; /* in out: the first row of the current item */
 	bool is_included, has_request;
+	bool is_on_request;              /* by the default of the source */
 	struct catalog_value *old, *new; /* of a changed item */
 	struct catalog_value *examples;  /* the repaired values of each property */
 	int error;
@@ -189,37 +189,21 @@ static void add_repairs(struct indexer *indexer, const struct editor_item *item)
 	catalog_value_free(repairs);
 }
 
-/* Whether a listing's licence permits what its access level, fee or conditions restrict. */
-static bool is_licensed_closed(const struct catalog_value *listing)
-{
-	const char *text = catalog_value_get_text(listing, "license");
-	const char *conditions = catalog_terms_conditions(listing);
-	struct catalog_licence licence;
-	bool is_closed =
-		catalog_access_is_limited(
-			catalog_value_text(catalog_value_get(listing, "accessRights"))) ||
-		catalog_value_get(catalog_value_get(listing, "extra"), CATALOG_TERMS_FEE) != NULL;
-
-	if (text[0] == '\0' || (!is_closed && catalog_value_get(listing, "rights") == NULL) ||
-	    catalog_licence_read(text, strlen(text), &licence) != 0)
-		return false;
-	if (!catalog_licence_is_open(licence.terms))
-		return is_closed && strncmp(licence.name, "CC", 2) == 0;
-	return is_closed || catalog_restriction_is_said(conditions) ||
-	       catalog_restriction_is_of_commerce(conditions);
-}
-
 static void add_closed(struct indexer *indexer, const struct editor_item *item)
 {
 	struct catalog_value *listing = decode_listing(indexer, item->listing);
 	struct catalog_value *terms =
 		listing != NULL && !indexer->has_request ? catalog_terms_read(listing) : NULL;
 	const char *access = catalog_value_get_text(terms, "access");
+	bool has_licence = node_on_request_has_licence(listing);
+	bool has_download = indexer->is_on_request && node_on_request_has_download(listing);
 
-	if (is_licensed_closed(listing)) {
+	if (has_licence || has_download) {
 		struct catalog_value *old = decode_listing(indexer, item->old);
 
-		if (!is_licensed_closed(old))
+		if (has_download && !node_on_request_has_download(old))
+			add(indexer, EDITOR_LIST_LINKED, NULL, 0, true);
+		if (has_licence && !node_on_request_has_licence(old))
 			add(indexer, EDITOR_LIST_LICENSED, NULL, 0, true);
 		catalog_value_free(old);
 	}
@@ -263,7 +247,8 @@ static void add_item(struct indexer *indexer, const struct editor_item *item)
 		    NULL, 0, (item->flags & (EDITOR_ITEM_RELEASED | EDITOR_ITEM_REFUSED)) == 0);
 	if (has_remark)
 		add(indexer, EDITOR_LIST_HELD, NULL, 0, true);
-	else if (item->outcome != EDITOR_OUTCOME_WITHDRAW && item->hidden != 0 && item->old.len > 0)
+	else if (item->outcome != EDITOR_OUTCOME_WITHDRAW && item->hidden != 0 &&
+		 item->hidden != CATALOG_READER_ROW_HIDDEN && item->old.len > 0)
 		add(indexer, EDITOR_LIST_WAITING, NULL, 0, true);
 	if (editor_item_is_missing(item))
 		add(indexer, EDITOR_LIST_MISSING, NULL, 0,
@@ -302,7 +287,8 @@ static int compare_rows(const void *a, const void *b)
 int editor_index_open(const struct editor_review *review, struct catalog_buffer *index)
 {
 	struct editor_drafts *drafts = review->request->editor->drafts;
-	struct indexer indexer = {.out = index};
+	struct indexer indexer = {
+		.out = index, .is_on_request = node_on_request_is_default(review->summary->source)};
 	char header[HEADER_BYTES + 1];
 	struct editor_item item;
 	int r = 0;

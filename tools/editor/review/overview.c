@@ -9,6 +9,7 @@
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
+#include "catalog/format/build/hidden.h"
 #include "catalog/format/input_counts.h"
 #include "catalog/model/exact.h"
 #include "node/hosting/limits.h"
@@ -483,12 +484,14 @@ static int add_lists(struct editor_review *review, const struct catalog_buffer *
 	return r;
 }
 
-static void add_licensed(struct editor_review *review, const struct editor_index_list *list)
+static void add_titles(struct editor_review *review, const char *key,
+		       const struct editor_index_list *list)
 {
-	struct node_view *titles = node_view_list(review->request->view, "closed_titles");
+	struct node_view *view = node_view_map(review->request->view, key);
+	struct node_view *titles = node_view_list(view, "closed_titles");
 	struct editor_item item;
 
-	node_view_count(review->request->view, "closed_licensed", (int64_t)list->count);
+	node_view_number(view, "count", (int64_t)list->count);
 	for (size_t i = 0; i < list->count && i < FIRST_ROWS; i++)
 		if (editor_plan_next(review->plan, &(size_t){list->rows[i].cursor}, &item) == 0)
 			node_view_text(titles, NULL, item.title);
@@ -534,7 +537,9 @@ static int sections_add(struct editor_review *review, uint64_t signed_count)
 	if (r == 0 && editor_index_find(&index, "moved", &list)) /* a move signs nothing */
 		signed_count += list.count;
 	if (r == 0 && editor_index_find(&index, "licensed", &list))
-		add_licensed(review, &list);
+		add_titles(review, "closed_licensed", &list);
+	if (r == 0 && editor_index_find(&index, "linked", &list))
+		add_titles(review, "closed_linked", &list);
 	if (r == 0 && editor_index_find(&index, "on-request", &list))
 		node_view_flag(view, "lacks_inbox", lacks_inbox(request));
 	node_view_count(view, "change_count", (int64_t)signed_count);
@@ -675,13 +680,16 @@ static void add_staying(struct editor_review *review, struct node_view *view)
 {
 	struct node_view *list = node_view_list(view, "staying");
 	struct editor_item item;
-	int64_t count = 0;
+	int64_t count = 0, filtered = 0;
 
 	for (uint64_t i = 0; editor_plan_at(review->plan, EDITOR_OUTCOME_LEFT_OUT, i, &item) == 0;
 	     i++)
-		if (item.hidden != 0 && item.old.len > 0 && count++ < STAYING_MAX)
+		if (item.hidden == CATALOG_READER_ROW_HIDDEN)
+			filtered += item.old.len > 0;
+		else if (item.hidden != 0 && item.old.len > 0 && count++ < STAYING_MAX)
 			editor_review_add_item(review, node_view_map(list, NULL), &item);
 	node_view_count(view, "staying_count", count);
+	node_view_count(view, "filtered_count", filtered);
 	node_view_flag(view, "staying_more", count > STAYING_MAX);
 }
 

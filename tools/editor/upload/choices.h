@@ -5,6 +5,7 @@
  *   source          a source's name; ":" and a prefix to adopt listings; or EDITOR_CHOICES_NEW
  *   title, prefix   of a new source
  *   defaults        of a new source, as in its settings
+ *   saw_request     true once the user has accepted or declined the proposed default "On request"
  *   shown_prefix    the suggested prefix that the user accepted; it does not select a source
  *
  * The other members are the answers of node/source/plan/plan.h.

@@ -72,6 +72,7 @@ static const char *const labels[][2] = {
 	{"spatial.longitude", NODE_WORDS("Longitude")},
 	{"spatial.latitude", NODE_WORDS("Latitude")},
 	{"column.name", NODE_WORDS("Column: name")},
+	{"column.names", NODE_WORDS("List of column names")},
 	{"column.type", NODE_WORDS("Column: type")},
 	{"column.description", NODE_WORDS("Column: description")},
 	{"column.table", NODE_WORDS("Column: table")},
@@ -152,6 +153,8 @@ void editor_menus_add_label(const struct node_page *page, struct node_view *view
 
 static enum group group_of(const struct catalog_reader_property *property)
 {
+	if (strcmp(property->name, "column.names") == 0)
+		return BASIC;
 	if (property->part != CATALOG_READER_PROPERTY_DATASET)
 		return part_groups[property->part];
 	return strcmp(property->name, "type") == 0 ? BASIC : type_groups[property->origin->type];

@@ -14,6 +14,7 @@
 #include "node/answer/brief.h"
 #include "node/http/page/terms.h"
 #include "node/source/layout.h"
+#include "node/source/plan/on_request.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/draft/drafts.h"
 #include "tools/editor/form/attach.h"
@@ -163,6 +164,36 @@ static void access_add(struct editor_request *request, const struct catalog_valu
 	catalog_value_free(all.saved);
 }
 
+/* Whether the page preselects the default "On request", which the draft does not have yet. */
+static bool proposes_request(const struct catalog_value *description)
+{
+	const struct catalog_value *choices = catalog_value_get(description, "choices");
+
+	return strcmp(catalog_value_get_text(catalog_value_get(description, "source"), "state"),
+		      "new") == 0 &&
+	       !node_on_request_is_default(choices) &&
+	       !catalog_value_get_bool(choices, "saw_request") &&
+	       node_on_request_is_proposed(description, description);
+}
+
+/* Add the data of upload-request.html. */
+static void access_add_default(struct node_view *view, const struct catalog_value *description)
+{
+	const struct catalog_value *source = catalog_value_get(description, "source");
+	const char *state = catalog_value_get_text(source, "state");
+	bool is_chosen = node_on_request_is_default(catalog_value_get(description, "choices"));
+
+	if (strcmp(state, "adopting") == 0 ||
+	    (!is_chosen && !node_on_request_is_offered(description)))
+		return;
+	view = node_view_map(view, "on_request");
+	node_view_text(view, "saved_source",
+		       strcmp(state, "saved") == 0 ? catalog_value_get_text(source, "name") : "");
+	node_view_text(view, "value", NODE_ON_REQUEST);
+	node_view_flag(view, "is_proposed", proposes_request(description));
+	node_view_flag(view, "selected", is_chosen || proposes_request(description));
+}
+
 static bool has_link(const struct catalog_value *listing)
 {
 	const struct catalog_value *files = catalog_value_get(listing, "distribution");
@@ -191,7 +222,7 @@ static const char *group_of(const struct editor_item *item, const struct catalog
 
 /* Add the data of upload-access.html from a draft's plan to view, which may be NULL.  Returns
  * whether a link to data that is not open would become public. */
-static bool access_add_result(struct editor_request *request, const char *id,
+static bool access_add_result(struct editor_request *request, const char *id, bool assumes_request,
 			      struct node_view *view)
 {
 	enum { GROUPS = 8 };
@@ -214,6 +245,8 @@ static bool access_add_result(struct editor_request *request, const char *id,
 		if (editor_item_is_missing(&item) ||
 		    editor_item_decode(item.listing, &listing) != 0)
 			continue;
+		if (assumes_request && catalog_value_get(listing, "accessRights") == NULL)
+			catalog_map_text(&listing, "accessRights", NODE_ON_REQUEST);
 		use = listing != NULL ? node_brief_use(listing) : NULL;
 		group = group_of(&item, use);
 		warns = item.outcome != EDITOR_OUTCOME_UNCHANGED && has_link(listing) &&
@@ -312,6 +345,9 @@ static void rows_add(struct node_view *parent, const struct catalog_value *descr
 	node_view_flag(view, "is_answered",
 		       catalog_value_get(catalog_value_get(description, "choices"), "rows") !=
 			       NULL);
+	node_view_flag(view, "has_likely_title",
+		       strcmp(catalog_value_get_text(check, "doubt"), "title") == 0 &&
+			       catalog_value_get_text(check, "example")[0] != '\0');
 	node_view_flag(view, "has_parts",
 		       catalog_one_of_words(catalog_value_get_text(layout, "rows"), "file column"));
 	node_view_flag(view, "is_cut", catalog_value_get_count(check, "count") >= 1000);
@@ -516,7 +552,7 @@ static int go_on(struct editor_request *request, const struct upload *upload, co
 		 editor_choices_has_unseen(upload->description) ||
 		 (next[0] == '\0' && editor_columns_has_questions(upload->description)))
 		next = "columns";
-	else if (strcmp(next, "result") == 0 && access_add_result(request, id, NULL))
+	else if (strcmp(next, "result") == 0 && access_add_result(request, id, false, NULL))
 		next = "access";
 	if (!is_editable(upload) || !catalog_one_of_words(next, "rows columns access"))
 		return editor_response_redirect(request, NULL, "/drafts/%s", id);
@@ -568,7 +604,9 @@ static int show_step(struct editor_request *request, const struct upload *upload
 	} else if (strcmp(step, "access") == 0 && catalog_value_get(description, "top") != NULL &&
 		   upload->draft.state != EDITOR_DRAFT_PREPARING) {
 		title = NODE_WORDS("Who can get the data?");
-		(void)access_add_result(request, upload->draft.id, request->view);
+		(void)access_add_result(request, upload->draft.id, proposes_request(description),
+					request->view);
+		access_add_default(request->view, description);
 	} else {
 		step = "columns";
 	}
@@ -619,6 +657,9 @@ static int read_defaults(const struct editor_request *request, const struct uplo
 	if (editor_request_field(request, "defaults")[0] == '\0')
 		return 0;
 	defaults = editor_defaults_read(request, NULL);
+	if (proposes_request(upload->description) &&
+	    strcmp(editor_request_field(request, "step"), "access") == 0)
+		catalog_map_bool(changes, "saw_request", true);
 	if (defaults != NULL &&
 	    catalog_values_match(old, catalog_value_count(defaults) > 0 ? defaults : NULL))
 		catalog_value_free(defaults);

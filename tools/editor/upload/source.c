@@ -104,12 +104,15 @@ static int layout_try(struct editor_pass *pass, const struct layout *origin)
 	return r;
 }
 
-/* Read the file again with the suggested sheets and grouping. */
+/* Read the file again with the suggested title, sheets and grouping. */
 static int suggest_layout(struct editor_pass *pass)
 {
 	struct catalog_value *layout = catalog_value_clone(pass->layout);
 	int r = layout != NULL ? 0 : -ENOMEM;
 
+	if (r == 0 && pass->failure == -EBADMSG &&
+	    (r = node_shape_suggest_title(layout, pass->description)) == 1)
+		r = editor_pass_run(pass, layout);
 	while (r == 0 && pass->failure == 0 &&
 	       (r = node_shape_suggest(layout, pass->description)) == 1)
 		r = editor_pass_run(pass, layout);

@@ -134,6 +134,9 @@ static void test_row_check(void **state)
 		 "dataset data ?data"},
 		{"Title,Description,Box\nHives,Text 1,5\nHoney,Text 2,9\n", "dataset dataset"},
 		{"Name,Description,Weight\nJar,Glass,5\nTin,Steel,9\n", "data data"},
+		{"Product,Price\nRates,5\nCalls,9\n", "dataset dataset"},
+		{"Product,Sold,Price\nJar,3,5\nTin,8,9\n", "data data"},
+		{"Product,Buyer,Price\nJar,Ann,5\nJar,Bo,5\nTin,Cy,9\n", "data data"},
 		{files, "file file"},
 		{"table_name,column_name,data_type\nhives,site,text\nhives,frames,int\n",
 		 "column column"},
@@ -206,6 +209,16 @@ static void test_proposals(void **state)
 		{"Dataset,,Contact,\nTitle,Description,Name,Email\nA,B,Amina,a@example.org\n",
 		 "Name= names;"},
 		{"Title,Data owner\nA,Amina\n", "Data owner=omit names;"},
+		{"SKU,Product,History from\nA1,Rates,2015\nA2,Calls,2019\n",
+		 "SKU=identifier;Product=title;History from=temporal.start;"},
+		{"ID,SKU,Title,Product\n1,A1,Rates,Road\n2,A2,Calls,Sea\n", ""},
+		{"SKU,Title\nA1,Rates\nA1,Calls\n", ""},
+		{"标题,English title\n甲,Rates\n", "English title=title@en;"},
+		{"标题,英文标题,英文名称\n甲,Rates,Road\n", "英文标题=title@en;"},
+		{"标题,Title (EN),英文名称\n甲,Rates,Road\n", ""},
+		{"表名,字段名称,字段类型,英文名称\nt,甲,int,rate\n", ""},
+		{"Title,Fields,Columns\nA,Biology,\"1,200\"\n", ""},
+		{"Title,Fields\nA,\"date, lane\"\n", "Fields=column.names;"},
 		{"Title,Owner team,Publisher\nA,Grid,Grid\n", ""},
 		{"Title,Price,Personal data? (Y/N)\nA,5,Y\n",
 		 "Price=fee;Personal data? (Y/N)=personal_data;"},
@@ -267,6 +280,9 @@ static void test_dictionaries(void **state)
 	       "hives a b d;hives c;");
 	expect(COLUMNS, OPTIONS(.rows = CATALOG_READER_ROWS_COLUMN), publishers,
 	       "hives a b;hives c;");
+	expect(COLUMNS, MAPPED("F=column.names"), "Title,F\nA,\" a ,,b(c,d)、e|a\nf(\"\nB,\nC,g\n",
+	       "A a b(c,d) e f(;B;C g;");
+	expect(COLUMNS, MAPPED("F=column.name"), "Title,F\nA,\"a,b\"\n", "A a,b;");
 	expect(COLUMNS, NEW, schemas, "hives a b c d;");
 	expect(COLUMNS, NEW, publishers, "hives a b c;");
 	expect(MARKS, NEW, schemas, "table_schema=keyword;");

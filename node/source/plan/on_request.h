@@ -1,0 +1,34 @@
+/* node/source/plan/on_request.h - offers a whole list on request.
+ *
+ * A price list rarely has a column of access.  Its first upload therefore offers the source's
+ * default {accessRights: NODE_ON_REQUEST}.  Like every default, it fills only an empty property, so
+ * a row that a deciding column makes open stays open, and a row that waits goes on waiting.
+ */
+#ifndef NODE_SOURCE_PLAN_ON_REQUEST_H
+#define NODE_SOURCE_PLAN_ON_REQUEST_H
+
+#include "catalog/base/value.h"
+
+#define NODE_ON_REQUEST "http://publications.europa.eu/resource/authority/access-right/RESTRICTED"
+
+/* Whether the columns of a plan (plan.h) leave the access to some rows undecided. */
+bool node_on_request_is_offered(const struct catalog_value *plan);
+
+/* Whether to preselect it: the described file has prices, but no licences or levels of access. */
+bool node_on_request_is_proposed(const struct catalog_value *plan,
+				 const struct catalog_value *description);
+
+/* Whether the `defaults` in a source's settings, or in a draft's choices, restrict access. */
+bool node_on_request_is_default(const struct catalog_value *settings);
+
+/* If *settings, a map of catalog/base/map.h, newly restricts a table by default, set states_open in
+ * its layout.  An earlier default keeps its effect, so that an unchanged file signs nothing. */
+void node_on_request_spare_open(const struct catalog_value *old, struct catalog_value **settings);
+
+/* Whether a listing's licence permits what its access level, fee or conditions restrict. */
+bool node_on_request_has_licence(const struct catalog_value *listing);
+
+/* Whether a listing restricts access, but links to its data. */
+bool node_on_request_has_download(const struct catalog_value *listing);
+
+#endif

@@ -1,0 +1,141 @@
+#!/usr/bin/env python3
+"""A company's list of products: its headings, the default "On request", its language and a filter left on."""
+import io
+import pathlib
+import shlex
+import subprocess
+import sys
+from typing import Any
+
+import openpyxl
+
+sys.dont_write_bytecode = True
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
+from client import BUILD, Browser, Page, Site  # noqa: E402
+from runner import run_tests  # noqa: E402
+from upload.answering import new_site, titles  # noqa: E402
+from uploading import access, listings, meanings, proceed, publish, review, step, upload  # noqa: E402
+
+RESTRICTED = "http://publications.europa.eu/resource/authority/access-right/RESTRICTED"
+PRODUCTS = b"""SKU,Product,Summary,History from,Fields,Price (EUR)
+FR-1,Truck rates,Spot rates by lane,2015,"date, origin, rate (EUR, net)",8000
+FR-2,Port calls,Arrivals of ships,2019,port; ship,
+"""
+MIXED = b"""ID,Title,Licence,Download URL,Classification
+1,Tides,CC BY 4.0,https://example.org/1.csv,Public
+2,Berths,CC BY 4.0,,Standard
+3,Cranes,,https://example.org/3.csv,Standard
+4,Debts,,,Confidential
+5,Gates,,,Partners
+"""
+
+
+def levels(site: Site) -> dict[str, str]:
+    return {name: one.get("accessRights", "").rpartition("/")[2].lower() for name, one in listings(site).items()}
+
+
+def names(listing: dict[str, Any]) -> list[str]:
+    return [column["name"] for column in listing["extra"]["tables"][0]["columns"]]
+
+
+def accept_proposals(page: Page) -> None:
+    for expected in "rows", "columns", "access":
+        assert step(page) == expected and "Select the title" not in page.text, page
+        page = proceed(page)
+    publish(page)
+
+
+def save(site: Site, content: bytes) -> pathlib.Path:
+    (path := site.dir.parent / "list.csv").write_bytes(content)
+    return path
+
+
+def test_proposals_suffice(site: Site, amina: Browser) -> None:
+    accept_proposals(upload(amina, "products.csv", PRODUCTS))
+    found = listings(site)
+    assert titles(site) == {"FR-1": "Truck rates", "FR-2": "Port calls"}, found
+    assert set(levels(site).values()) == {"restricted"} and found["FR-1"]["extra"]["accessFee"] == "8000 EUR", found
+    assert names(found["FR-1"]) == ["date", "origin", "rate (EUR, net)"] and names(found["FR-2"]) == ["port", "ship"]
+    assert found["FR-1"]["temporal"] == [{"start": "2015"}], found
+    page = upload(amina, "new.csv", PRODUCTS + b"FR-3,Rail slots,Free paths,2020,,50\n")
+    assert "Publish 1 change" in page.text, page
+    publish(page)
+    assert levels(site)["FR-3"] == "restricted"
+
+
+def test_chinese_headings(site: Site, amina: Browser) -> None:
+    book = openpyxl.Workbook()
+    for row in "产品目录", "产品编号,英文名称,产品名称,产品简介,价格", "P1,Orders,充电订单,按小时汇总,8万元", "P2,,电池健康度,曲线,面议":
+        book.active.append(row.split(","))
+    book.save(content := io.BytesIO())
+    accept_proposals(upload(amina, "产品.xlsx", content.getvalue()))
+    found = listings(site)["P1"]
+    assert found["title"] == {"und": "充电订单", "en": "Orders"} and found["description"] == {"und": "按小时汇总"}, found
+
+
+def test_likeliest_title(site: Site, amina: Browser) -> None:
+    table = b"Our key,What we sell,Description,Price\nA-1,Truck rates,By lane,EUR 5\nA-2,Port calls,By ship,EUR 9\n"
+    assert site.fedcat("publish", save(site, table), "--source=s", "--accept-layout", status=None).returncode != 0
+    accept_proposals(upload(amina, "a.csv", table))
+    assert sorted(titles(site).values()) == ["Port calls", "Truck rates"]
+    assert upload(amina, "b.csv", b"Product,Quantity,Price\nJar,4,5\nTin,7,9\n").all("#is-data")
+
+
+def test_declined_proposal(site: Site, amina: Browser) -> None:
+    page = access(upload(amina, "products.csv", PRODUCTS))
+    assert page.all("#result-request"), page
+    page = access(proceed(page, {"access": ""}))
+    assert page.form("/columns").fields["access"] == "" and not page.all("#result-request"), page
+    publish(proceed(page))
+    assert set(levels(site).values()) == {""}
+
+
+def test_columns_still_decide(site: Site, amina: Browser) -> None:
+    page = access(upload(amina, "mixed.csv", MIXED))
+    assert page.form("/columns").fields["access"] == "", page
+    page = review(page, {**meanings(page, {"Public": "open", "Standard": "none"}), "access": RESTRICTED})
+    assert [[item.text for item in page.all(name)[0].all("li")] for name in ("#licensed-closed", "#linked-closed")] == [
+        ["Berths"], ["Cranes"]], page
+    publish(page)
+    assert levels(site) == {"1": "public", "2": "restricted", "3": "restricted"}
+    assert not access(upload(amina, "b.csv", b"Title,Access,Price\nWells,Public,5\n")).all("#default-access")
+
+
+def test_terminal(site: Site) -> None:
+    command = ["publish", str(save(site, MIXED)), "--source=s"]
+    keys = "", "", "", "o", "n", "", "", "y", "y"  # rows, columns, deciding columns, four values, default, publish
+    line = shlex.join([f"{BUILD}/fedcat", *command, f"--dir={site.dir}"])
+    screen = subprocess.run(["script", "-qec", line, "/dev/null"],
+                            input="\n".join(keys) + "\n", text=True, capture_output=True).stdout
+    assert levels(site) == {"1": "public", "2": "restricted", "3": "restricted"}, screen
+    before = screen.partition("Publish now?")[0]
+    assert "licence: Berths" in before and "link: Cranes" in before and ": Tides" not in before, screen
+    assert site.json(*command)["unchanged"] == 3
+
+
+def test_language_and_mapped_names(site: Site) -> None:
+    path = save(site, b'ID,Title,Language,Inside\n1,Calls,German,"speaker, text"\n')
+    for _ in range(2):
+        site.fedcat("publish", path, "--source=s", "--accept-layout", "--lang=en", "--map=Inside=column.name")
+        found = listings(site)["1"]
+        assert (found["title"], found["language"], names(found)) == ({"en": "Calls"}, ["de"], ["speaker", "text"])
+
+
+def test_filter_left_on(site: Site, amina: Browser) -> None:
+    for text, hidden in ("Weekly", ()), ("Daily", (3, 4)), ("Hourly", ()):
+        book = openpyxl.Workbook()
+        for row in "ID,Title,Description", f"a,Tides,{text}", "b,Berths,Depths", "c,Cranes,Moves":
+            book.active.append(row.split(","))
+        for number in hidden:
+            book.active.row_dimensions[number].hidden = True
+        book.save(content := io.BytesIO())
+        page = review(upload(amina, "port.xlsx", content.getvalue()))
+        assert not page.all(".question") and not page.all("#staying"), page
+        assert ("rows are hidden: 2" in page.text) == bool(hidden), page
+        publish(page)
+        assert len(found := listings(site)) == 3 and found["a"]["description"] == {"und": text}, found
+        assert not site.json("source", "show", "port").get("questions")
+
+
+if __name__ == "__main__":
+    run_tests(new_site, fresh=True)
