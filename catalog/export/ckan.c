@@ -12,6 +12,7 @@
 #include "catalog/export/ckan_part.h"
 #include "catalog/export/conform.h"
 #include "catalog/export/dcat.h"
+#include "catalog/vocabulary/attached.h"
 #include "catalog/vocabulary/licence.h"
 #include "catalog/vocabulary/licence_text.h"
 #include "catalog/model/listing.h"
@@ -291,6 +292,7 @@ int catalog_export_ckan_make(const struct catalog_export_item *item,
 			     struct catalog_value **ret_package)
 {
 	struct making *making = calloc(1, sizeof *making);
+	struct catalog_value *copy;
 	struct catalog_name_uuid uuid;
 	int r;
 
@@ -299,7 +301,7 @@ int catalog_export_ckan_make(const struct catalog_export_item *item,
 	making->make.item = item;
 	making->item = item;
 	making->since = since;
-	making->listing = item->listing;
+	making->listing = catalog_attached_omit_sample(&making->make.error, item->listing, &copy);
 	catalog_name_uuid_of(item->urn, &uuid);
 	catalog_name_uuid_write(&uuid, making->id);
 	making->created = write_time(since->created != NULL ? since->created : item->taken,
@@ -318,6 +320,7 @@ int catalog_export_ckan_make(const struct catalog_export_item *item,
 		*ret_package = making->package;
 	else
 		catalog_value_free(making->package);
+	catalog_value_free(copy);
 	free(making);
 	return r;
 }

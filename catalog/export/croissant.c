@@ -26,6 +26,7 @@
 #include "catalog/model/listing.h"
 #include "catalog/format/build/build.h"
 #include "catalog/model/scanned.h"
+#include "catalog/vocabulary/attached.h"
 #include "catalog/vocabulary/storage.h"
 
 #define CROISSANT  "http://mlcommons.org/croissant/"
@@ -558,7 +559,10 @@ static bool write_version(const char *said, char ret_version[NAME_BYTES])
 static void add_parts(struct catalog_export_make *maker, struct catalog_value *files,
 		      struct catalog_value *records)
 {
-	const struct catalog_value *list = catalog_value_get(maker->item->listing, "distribution");
+	struct catalog_value *copy;
+	const struct catalog_value *list = catalog_value_get(
+		catalog_attached_omit_sample(&maker->error, maker->item->listing, &copy),
+		"distribution");
 	struct catalog_value *one;
 	char id[NAME_BYTES];
 
@@ -579,6 +583,7 @@ static void add_parts(struct catalog_export_make *maker, struct catalog_value *f
 		if (one != NULL)
 			catalog_map_push(&maker->error, records, one);
 	}
+	catalog_value_free(copy);
 }
 
 /* Set a list, which is taken, unless it is empty. */

@@ -10,6 +10,7 @@
 #include "catalog/export/facts.h"
 #include "catalog/export/person.h"
 #include "catalog/export/xml.h"
+#include "catalog/vocabulary/attached.h"
 
 #define KERNEL "http://datacite.org/schema/kernel-4"
 
@@ -267,6 +268,9 @@ int catalog_export_datacite_write(const struct catalog_export_item *item,
 	const struct catalog_value *listing = item->listing;
 	const struct catalog_value *languages = catalog_value_get(listing, "language");
 	struct catalog_export_xml xml = {.buffer = buffer};
+	struct catalog_value *copy;
+	const struct catalog_value *data =
+		catalog_attached_omit_sample(&xml.error, item->listing, &copy);
 
 	put(&xml,
 	    "<resource xmlns=\"" KERNEL "\" "
@@ -283,7 +287,7 @@ int catalog_export_datacite_write(const struct catalog_export_item *item,
 		 "</subjects>\n");
 	catalog_export_xml_element(&xml, "language", NULL, NULL,
 				   catalog_value_text(catalog_value_first(languages)));
-	put_files(&xml, catalog_value_get(listing, "distribution"));
+	put_files(&xml, catalog_value_get(data, "distribution"));
 	catalog_export_xml_element(&xml, "version", NULL, NULL,
 				   catalog_value_text(catalog_value_get(listing, "version")));
 	put_rights(&xml, item);
@@ -293,5 +297,6 @@ int catalog_export_datacite_write(const struct catalog_export_item *item,
 	put(&xml, "</descriptions>\n");
 	put_places(&xml, catalog_value_get(listing, "spatial"));
 	put(&xml, "</resource>\n");
+	catalog_value_free(copy);
 	return xml.error;
 }

@@ -10,6 +10,7 @@
 #include "catalog/base/json.h"
 #include "catalog/model/listing.h"
 #include "catalog/format/datajson.h"
+#include "catalog/vocabulary/attached.h"
 
 #define POD     "https://project-open-data.cio.gov/v1.1/schema"
 #define DCAT_US "https://raw.githubusercontent.com/DOI-DO/dcat-us/main/context/dcat-us-3.0.jsonld"
@@ -78,14 +79,17 @@ int catalog_export_datajson_make(enum catalog_export_datajson_version version,
 				 const struct catalog_export_item *item,
 				 struct catalog_value **ret_record)
 {
-	struct catalog_export_make maker = {.item = item, .tag = "und"};
-	struct catalog_value *record, *read = NULL, *patch = NULL;
+	struct catalog_export_item data = *item;
+	struct catalog_export_make maker = {.item = &data, .tag = "und"};
+	struct catalog_value *record, *copy, *read = NULL, *patch = NULL;
 	int r;
 
 	(void)catalog_listing_text(catalog_value_get(item->listing, "title"), NULL, &maker.tag);
+	data.listing = catalog_attached_omit_sample(&maker.error, item->listing, &copy);
 	record = version == CATALOG_EXPORT_DATAJSON_1_1
 			 ? catalog_export_dcat_us_1_make(&maker, catalogue)
 			 : catalog_export_dcat_us_3_make(&maker, catalogue);
+	catalog_value_free(copy);
 	if (record == NULL)
 		return -ENOMEM;
 	catalog_map_put(&maker.error, record, "fedcat:id", catalog_value_new_string(item->id));

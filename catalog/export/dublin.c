@@ -8,6 +8,7 @@
 #include "catalog/export/facts.h"
 #include "catalog/export/xml.h"
 #include "catalog/model/listing.h"
+#include "catalog/vocabulary/attached.h"
 
 /* Writes what a property says as elements of one name. */
 typedef void (*write_function)(struct catalog_export_xml *xml, const char *name,
@@ -152,6 +153,9 @@ int catalog_export_dublin_write(const struct catalog_export_item *item,
 	const struct catalog_value *creators = catalog_value_get(item->listing, "creator");
 	const char *date = catalog_export_facts_date(item);
 	struct catalog_export_xml xml = {.buffer = buffer};
+	struct catalog_value *copy;
+	const struct catalog_value *data =
+		catalog_attached_omit_sample(&xml.error, item->listing, &copy);
 
 	catalog_export_xml_put(
 		&xml, "<oai_dc:dc xmlns:oai_dc=\"http://www.openarchives.org/OAI/2.0/oai_dc/\" "
@@ -161,7 +165,7 @@ int catalog_export_dublin_write(const struct catalog_export_item *item,
 		      "http://www.openarchives.org/OAI/2.0/oai_dc.xsd\">\n");
 	write_identifiers(&xml, item);
 	for (size_t i = 0; i < COUNT(rows); i++)
-		rows[i].write(&xml, rows[i].name, catalog_value_get(item->listing, rows[i].key));
+		rows[i].write(&xml, rows[i].name, catalog_value_get(data, rows[i].key));
 	for (size_t i = 0; i < catalog_value_count(creators); i++)
 		catalog_export_xml_element(
 			&xml, "dc:creator", NULL, NULL,
@@ -178,5 +182,6 @@ int catalog_export_dublin_write(const struct catalog_export_item *item,
 	catalog_export_xml_element(&xml, "dc:rights", NULL, NULL,
 				   access[catalog_export_facts_access(item)]);
 	catalog_export_xml_put(&xml, "</oai_dc:dc>\n");
+	catalog_value_free(copy);
 	return xml.error;
 }

@@ -14,15 +14,19 @@
 
 #include "catalog/base/count.h"
 #include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
 #include "catalog/export/extra.h"
 #include "catalog/export/facts.h"
 #include "catalog/export/make.h"
 #include "catalog/export/measured.h"
 #include "catalog/export/shape.h"
 #include "catalog/export/term.h"
+#include "catalog/format/build/build.h"
 #include "catalog/model/listing.h"
 #include "catalog/model/name.h"
+#include "catalog/vocabulary/attached.h"
 #include "catalog/vocabulary/licence.h"
+#include "catalog/vocabulary/terms.h"
 
 #define LICENSE_BYTES 200 /* of one that is said at each distribution again: a name, no text */
 
@@ -274,14 +278,39 @@ static struct catalog_value *add(struct catalog_export_make *maker, struct catal
 	return maker->error == 0 ? shaped : NULL;
 }
 
+/* Add the sample, which is a file or only a link, if the terms offer it. */
+static void add_sample(struct catalog_export_make *maker, struct catalog_value *node)
+{
+	const struct catalog_value *listing = maker->item->listing;
+	const struct catalog_value *file = catalog_attached_sample_in(listing, listing);
+	struct catalog_value *terms =
+		catalog_map_check(&maker->error, catalog_terms_statement(listing));
+	const char *url = catalog_value_get_text(terms, "sample");
+	struct catalog_value *link = catalog_export_make_pair(maker, "accessURL", url, NULL, NULL);
+	struct catalog_value *sample = NULL;
+
+	if (maker->error == 0 && catalog_export_make_is_iri(url))
+		sample = distribution(maker, file != NULL ? file : link);
+	if (sample != NULL && catalog_reader_build_add(node, "adms:sample", sample) < 0)
+		maker->error = -ENOMEM;
+	catalog_value_free(link);
+	catalog_value_free(terms);
+}
+
 static void add_dataset(struct catalog_export_make *maker, struct catalog_value *graph)
 {
 	const struct catalog_value *listing = maker->item->listing;
+	struct catalog_value *copy;
+	const struct catalog_value *data =
+		catalog_attached_omit_sample(&maker->error, listing, &copy);
 	const char *source =
 		catalog_value_text(catalog_value_get(catalog_value_get(listing, "extra"), "@id"));
-	struct catalog_value *node =
-		node_of(maker, listing, "dcat:Dataset", CATALOG_PROPERTY_DATASET);
+	struct catalog_value *node = node_of(maker, data, "dcat:Dataset", CATALOG_PROPERTY_DATASET);
 
+	if (node != NULL && catalog_attached_sample_url(data)[0] != '\0' &&
+	    catalog_attached_sample_in(data, data) == NULL)
+		add_sample(maker, node);
+	catalog_value_free(copy);
 	if (node != NULL)
 		complete(maker, node);
 	node = add(maker, node, "dcat:Dataset", graph);

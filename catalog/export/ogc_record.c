@@ -13,6 +13,7 @@
 #include "catalog/export/facts.h"
 #include "catalog/model/listing.h"
 #include "catalog/model/name.h"
+#include "catalog/vocabulary/attached.h"
 #include "catalog/vocabulary/format.h"
 #include "catalog/vocabulary/licence_text.h"
 
@@ -354,7 +355,9 @@ static void add_file(struct record *record, const struct catalog_value *file)
 
 static void add_properties(struct record *record, const struct catalog_export_item *item)
 {
-	const struct catalog_value *files = catalog_value_get(item->listing, "distribution");
+	struct catalog_value *copy;
+	const struct catalog_value *files = catalog_value_get(
+		catalog_attached_omit_sample(&record->error, item->listing, &copy), "distribution");
 
 	set_text(record, "type", CATALOG_EXPORT_OGC_RECORD_TYPE);
 	set_text(record, "title", catalog_export_facts_title(item));
@@ -375,6 +378,7 @@ static void add_properties(struct record *record, const struct catalog_export_it
 	add_licence(record, item);
 	for (size_t i = 0; i < catalog_value_count(files); i++)
 		add_file(record, catalog_value_at(files, i, NULL));
+	catalog_value_free(copy);
 }
 
 int catalog_export_ogc_record_make(const struct catalog_export_item *item, const char *collection,

@@ -14,6 +14,7 @@
 #include "catalog/export/measured.h"
 #include "catalog/export/person.h"
 #include "catalog/model/listing.h"
+#include "catalog/vocabulary/attached.h"
 #include "catalog/vocabulary/licence.h"
 #include "catalog/vocabulary/storage.h"
 #include "catalog/vocabulary/terms.h"
@@ -284,7 +285,9 @@ static void set_terms(struct catalog_export_make *maker, struct catalog_value *n
 
 static void fill(struct catalog_export_make *maker, struct catalog_value *node)
 {
-	const struct catalog_value *listing = maker->item->listing;
+	struct catalog_value *copy;
+	const struct catalog_value *listing =
+		catalog_attached_omit_sample(&maker->error, maker->item->listing, &copy);
 
 	for (size_t i = 0; i < COUNT(rows) && maker->error == 0; i++) {
 		const struct catalog_value *value = catalog_value_get(listing, rows[i].key);
@@ -293,6 +296,7 @@ static void fill(struct catalog_export_make *maker, struct catalog_value *node)
 		if (one != NULL)
 			catalog_map_put(&maker->error, node, rows[i].name, one);
 	}
+	catalog_value_free(copy);
 }
 
 int catalog_export_schema_org_make(const struct catalog_export_catalogue *catalogue,

@@ -42,6 +42,7 @@ static const struct catalog_reader_property exceptions[] = {
 	ROW("column.table", COLUMN, "table", ONE, PLAIN),
 	ROW("fee", TERMS, "fee", ONE, PLAIN),
 	ROW("personal_data", TERMS, "personal_data", ONE, PLAIN),
+	ROW("sample", TERMS, "sample", ONE, LINK),
 	ROW("purpose.research", TERMS, "research", ONE, PLAIN),
 	ROW("purpose.education", TERMS, "education", ONE, PLAIN),
 	ROW("purpose.commercial", TERMS, "commercial", ONE, PLAIN),

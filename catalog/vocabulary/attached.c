@@ -180,15 +180,88 @@ bool catalog_attached_read(const char *id, const struct catalog_value *distribut
 	return true;
 }
 
+static bool is_same_file(const char *url, const struct catalog_value *distribution)
+{
+	struct catalog_attached named, file;
+
+	return catalog_attached_parse(url, &named) &&
+	       catalog_attached_parse(catalog_value_get_text(distribution, "downloadURL"), &file) &&
+	       strcmp(named.key, file.key) == 0 && strcmp(named.name, file.name) == 0;
+}
+
+const char *catalog_attached_sample_url(const struct catalog_value *listing)
+{
+	return catalog_value_get_text(catalog_value_get(listing, "extra"), CATALOG_TERMS_SAMPLE);
+}
+
+bool catalog_attached_is_sample(const struct catalog_value *listing,
+				const struct catalog_value *distribution)
+{
+	const char *url = catalog_attached_sample_url(listing);
+
+	return url[0] != '\0' &&
+	       (strcmp(url, catalog_value_get_text(distribution, "downloadURL")) == 0 ||
+		is_same_file(url, distribution));
+}
+
+const struct catalog_value *catalog_attached_sample_in(const struct catalog_value *listing,
+						       const struct catalog_value *version)
+{
+	const struct catalog_value *files = catalog_value_get(version, "distribution");
+
+	if (catalog_attached_sample_url(listing)[0] == '\0')
+		return NULL;
+	for (size_t i = 0; i < catalog_value_count(files); i++)
+		if (catalog_attached_is_sample(listing, catalog_value_at(files, i, NULL)))
+			return catalog_value_at(files, i, NULL);
+	return NULL;
+}
+
+int catalog_attached_remove_sample(const struct catalog_value *listing,
+				   struct catalog_value *version)
+{
+	struct catalog_value *files = catalog_value_take(version, "distribution");
+	struct catalog_value *kept = catalog_value_new_list();
+	int r = 0;
+
+	for (size_t i = 0; i < catalog_value_count(files); i++)
+		if (!catalog_attached_is_sample(listing, catalog_value_at(files, i, NULL)))
+			catalog_map_push(&r, kept,
+					 catalog_value_clone(catalog_value_at(files, i, NULL)));
+	if (catalog_value_count(kept) > 0)
+		catalog_map_put(&r, version, "distribution", kept);
+	else
+		catalog_value_free(kept);
+	catalog_value_free(files);
+	return r;
+}
+
+const struct catalog_value *catalog_attached_omit_sample(int *error,
+							 const struct catalog_value *listing,
+							 struct catalog_value **ret_copy)
+{
+	struct catalog_value *terms;
+
+	*ret_copy = NULL;
+	if (catalog_attached_sample_in(listing, listing) == NULL)
+		return listing;
+	terms = catalog_map_check(error, catalog_terms_read(listing));
+	if (strcmp(catalog_value_get_text(terms, "access"), "open") != 0) {
+		*ret_copy = catalog_value_clone(listing);
+		if (*ret_copy == NULL || catalog_attached_remove_sample(listing, *ret_copy) != 0)
+			*error = -ENOMEM;
+	}
+	catalog_value_free(terms);
+	return *ret_copy != NULL ? *ret_copy : listing;
+}
+
 bool catalog_attached_is_open(const struct catalog_value *terms,
 			      const struct catalog_value *distribution)
 {
-	struct catalog_attached sample, file;
-	bool is_open = strcmp(catalog_value_get_text(terms, "access"), "open") == 0 ||
-		       (catalog_attached_parse(catalog_value_get_text(terms, "sample"), &sample) &&
-			catalog_attached_parse(catalog_value_get_text(distribution, "downloadURL"),
-					       &file) &&
-			strcmp(sample.key, file.key) == 0 && strcmp(sample.name, file.name) == 0);
+	const char *access = catalog_value_get_text(terms, "access");
+	bool is_open = strcmp(access, "open") == 0 ||
+		       (strcmp(access, "none") != 0 &&
+			is_same_file(catalog_value_get_text(terms, "sample"), distribution));
 
 	return is_open && !catalog_access_restricts_file(distribution);
 }

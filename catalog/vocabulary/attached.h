@@ -62,9 +62,31 @@ bool catalog_attached_parse(const char *url, struct catalog_attached *ret_file);
 bool catalog_attached_read(const char *id, const struct catalog_value *distribution,
 			   struct catalog_attached *ret_file);
 
-/* Whether the terms allow serving an attached file: the listing is open or has the file as its
- * sample, and the distribution has no restricting access rights.  terms come from
- * catalog_terms_read(), which visits every file, so read them once. */
+/* A listing's sampleURL, or "". */
+const char *catalog_attached_sample_url(const struct catalog_value *listing);
+
+/* Whether that URL leads to a distribution, which may be NULL or belong to another version. */
+bool catalog_attached_is_sample(const struct catalog_value *listing,
+				const struct catalog_value *distribution);
+
+/* The first such distribution of a version, borrowed; NULL if it has none. */
+const struct catalog_value *catalog_attached_sample_in(const struct catalog_value *listing,
+						       const struct catalog_value *version);
+
+/* Remove these distributions from a version.  Returns 0, -ENOMEM. */
+int catalog_attached_remove_sample(const struct catalog_value *listing,
+				   struct catalog_value *version);
+
+/* The listing as exports describe it: unless the data is open, its sample is not one of its files.
+ * Returns listing itself, or a copy.  The caller frees *ret_copy, which is that copy or NULL.  Sets
+ * *error when out of memory. */
+const struct catalog_value *catalog_attached_omit_sample(int *error,
+							 const struct catalog_value *listing,
+							 struct catalog_value **ret_copy);
+
+/* Whether the terms allow serving an attached file: the listing is open, or has the file as its
+ * sample and is not "Not available", and the distribution has no restricting access rights.  terms
+ * come from catalog_terms_read(), which visits every file, so read them once. */
 bool catalog_attached_is_open(const struct catalog_value *terms,
 			      const struct catalog_value *distribution);
 

@@ -10,6 +10,7 @@
 #include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
+#include "catalog/vocabulary/attached.h"
 #include "catalog/vocabulary/tables.h"
 #include "catalog/vocabulary/terms_policy.h"
 #include "catalog/vocabulary/use_wording.h"
@@ -98,6 +99,15 @@ static struct catalog_use judge(const struct catalog_value *listing, const char 
 	return use;
 }
 
+/* Whether a listing has a distribution other than its sample. */
+static bool has_data(const struct catalog_value *listing)
+{
+	const struct catalog_value *files = catalog_value_get(listing, "distribution");
+
+	return files != NULL && (catalog_value_count(files) != 1 ||
+				 !catalog_attached_is_sample(listing, catalog_value_first(files)));
+}
+
 static void read_access(int *error, const struct catalog_value *listing,
 			struct catalog_value *terms)
 {
@@ -105,9 +115,8 @@ static void read_access(int *error, const struct catalog_value *listing,
 	const char *access = catalog_use_availability(&use);
 	bool is_closed = use.access == 'c' &&
 			 flag_of(catalog_value_get(listing, "extra"), CATALOG_TERMS_CLOSED) == 1;
-	bool must_ask = use.answer == CATALOG_USE_UNSAID
-				? catalog_value_get(listing, "distribution") == NULL
-				: use.answer != CATALOG_USE_YES;
+	bool must_ask = use.answer == CATALOG_USE_UNSAID ? !has_data(listing)
+							 : use.answer != CATALOG_USE_YES;
 
 	if (strcmp(access, "unspecified") != 0)
 		put_text(error, terms, "access", access);
@@ -338,6 +347,11 @@ struct catalog_value *catalog_terms_statement(const struct catalog_value *listin
 		name_file_licence(&r, terms, listing);
 	if (r == 0)
 		add_duties(&r, terms, listing, conditions);
+	if (r == 0 && is(terms, "access", "none") &&
+	    (!catalog_value_get_bool(terms, "requestable") ||
+	     catalog_attached_parse(catalog_attached_sample_url(listing),
+				    &(struct catalog_attached){0})))
+		catalog_value_free(catalog_value_take(terms, "sample"));
 	/* The stored terms are no offer while the publisher takes no requests. */
 	if (r == 0 && is(terms, "access", "none") &&
 	    !catalog_value_get_bool(terms, "requestable")) {

@@ -18,6 +18,7 @@
 #include "catalog/model/listing.h"
 #include "catalog/model/name.h"
 #include "catalog/search/index/facets.h"
+#include "catalog/vocabulary/attached.h"
 #include "node/answer/display.h"
 #include "node/answer/prove.h"
 #include "node/answer/repeats.h"
@@ -348,7 +349,7 @@ static int get_dataset(const struct node_mcp *mcp, struct catalog_value *given,
 	const char *lang = catalog_value_text(catalog_value_get(given, "lang"));
 	const struct catalog_value *member, *listing;
 	struct catalog_value *request = catalog_value_clone(given), *show = NULL;
-	struct catalog_value *fields;
+	struct catalog_value *fields, *copy;
 	size_t files;
 	int r;
 
@@ -361,7 +362,7 @@ static int get_dataset(const struct node_mcp *mcp, struct catalog_value *given,
 	if (r != 0)
 		return r;
 	member = catalog_value_get(show, "member");
-	listing = catalog_value_get(show, "listing");
+	listing = catalog_attached_omit_sample(&r, catalog_value_get(show, "listing"), &copy);
 	files = catalog_value_count(catalog_value_get(listing, "distribution"));
 	fields = catalog_map_new();
 	catalog_map_text(&fields, "member", catalog_value_get_text(member, "name"));
@@ -372,7 +373,7 @@ static int get_dataset(const struct node_mcp *mcp, struct catalog_value *given,
 		catalog_map_value(&fields, "terms", tell_terms(catalog_value_get(show, "terms")));
 	node_mcp_response_links(&fields, mcp, show, catalog_value_get_text(member, "name"),
 				catalog_value_get_text(show, "id"));
-	if (catalog_value_type(listing) == CATALOG_VALUE_MAP) {
+	if (r == 0 && catalog_value_type(listing) == CATALOG_VALUE_MAP) {
 		catalog_map_value(&fields, "listing", tell(listing, lang, DATASET_CHARACTERS));
 		r = add_citation(mcp, show, &fields);
 	}
@@ -380,6 +381,7 @@ static int get_dataset(const struct node_mcp *mcp, struct catalog_value *given,
 		r = add_columns(listing, &fields);
 	if (files > DATASET_ITEMS)
 		catalog_map_count(&fields, "files_in_all", files);
+	catalog_value_free(copy);
 	catalog_value_free(show);
 	if (r == 0)
 		return catalog_map_close(&fields, ret_answer);

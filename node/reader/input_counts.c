@@ -125,9 +125,9 @@ static void add_extra(struct node_input_counts *counts, struct catalog_span obje
 						  NAME_BYTES - sizeof PREFIX);
 		memcpy(name + start, key.bytes, key.len);
 		name[start + key.len] = '\0';
-		if (catalog_one_of_words(name, CATALOG_TERMS_FEE " " CATALOG_TERMS_CONTRACT
-								 " " CATALOG_TERMS_PERSONAL
-								 " " CATALOG_TERMS_CLOSED))
+		if (catalog_one_of_words(name, CATALOG_TERMS_FEE
+					 " " CATALOG_TERMS_CONTRACT " " CATALOG_TERMS_PERSONAL
+					 " " CATALOG_TERMS_CLOSED " " CATALOG_TERMS_SAMPLE))
 			continue; /* readers see these as terms */
 		field = find_field(counts, name);
 		if (field == NULL || field->last == counts->listings)

@@ -53,6 +53,7 @@
 #include "catalog/model/exact.h"
 #include "catalog/model/scanned.h"
 #include "catalog/vocabulary/access.h"
+#include "catalog/vocabulary/attached.h"
 #include "catalog/vocabulary/terms.h"
 #include "node/source/derived.h"
 #include "node/source/duties.h"
@@ -291,6 +292,21 @@ static bool differs_in_duties(struct merge *merge, const struct node_field *fiel
 	return is_same;
 }
 
+static bool is_sample_link(const struct node_field *field)
+{
+	return (field->path & NODE_FIELDS_IN_FILE) == 0 && field->subkey != NULL &&
+	       strcmp(field->subkey, CATALOG_TERMS_SAMPLE) == 0;
+}
+
+/* Whether the sample of one side is a file that was attached to the listing in the editor.  Only a
+ * record with its checksum, such as an export, gives that file itself. */
+static bool names_attached(const struct merge *merge, const struct catalog_value *side)
+{
+	return node_derived_is_attached(catalog_attached_sample_in(side, merge->listing)) &&
+	       catalog_value_get(catalog_attached_sample_in(side, merge->record), "checksum") ==
+		       NULL;
+}
+
 /* Returns true if the listing's value must replace the record's. */
 static bool keeps(struct merge *merge, struct node_field *field, const char *url)
 {
@@ -304,6 +320,11 @@ static bool keeps(struct merge *merge, struct node_field *field, const char *url
 		if (is_policy && field->hash[RECORD] != field->hash[BASE])
 			merge->policy = field;
 		return keeps_while_held(merge, field);
+	}
+	/* A cell with the link of an attached file must not make that whole file public. */
+	if (is_sample_link(field) && names_attached(merge, merge->record)) {
+		field->next = field->hash[BASE];
+		return merge->has_kept = true;
 	}
 	is_kept = field->hash[LISTING] != field->hash[BASE] && keeps_edit(merge, field, url);
 	merge->result->has_edits |= is_kept;
@@ -637,6 +658,11 @@ static void merge_fields(struct merge *merge)
 	}
 	if (merge->files != NULL)
 		close_files(merge);
+	if (merge->error == 0 && names_attached(merge, merge->listing) &&
+	    catalog_attached_sample_in(merge->result->listing, merge->listing) !=
+		    catalog_attached_sample_in(merge->listing, merge->listing))
+		merge->error =
+			catalog_attached_remove_sample(merge->listing, merge->result->listing);
 	if (merge->error == 0 && merge->has_kept &&
 	    !catalog_values_match(merge->duties[0], merge->duties[1]))
 		node_duties_follow(&merge->error, merge->result->listing, merge->duties);
@@ -742,6 +768,19 @@ static void assume_base(struct node_fields *fields, bool was_lost)
 	}
 }
 
+/* The link of an attached sample is an edit like its file, even without a base or after a cell has
+ * repeated it. */
+static void mark_attached_sample(struct merge *merge)
+{
+	for (size_t i = 0; i < merge->fields.count; i++) {
+		struct node_field *field = &merge->fields.items[i];
+
+		if (is_sample_link(field) && names_attached(merge, merge->listing) &&
+		    (field->hash[BASE] == field->hash[LISTING] || field->value[RECORD] == NULL))
+			field->hash[BASE] = 0;
+	}
+}
+
 static bool would_apply(struct merge *merge, const struct node_field *field)
 {
 	return field->hash[RECORD] != field->hash[BASE] &&
@@ -810,6 +849,7 @@ static int run(struct merge *merge, size_t bytes_max)
 	if (base.count == 0)
 		assume_base(&merge->fields, merge->listing != NULL && input->gate != NULL &&
 						    input->gate->may_have_forgotten);
+	mark_attached_sample(merge);
 	follow_removed_file(&merge->fields);
 	node_fields_follow_languages(&merge->fields);
 	doubt_new_values(merge);

@@ -93,6 +93,7 @@ static void name_property(char label[WORDS_BYTES], const char *path, bool is_fil
 		{"accessRights", "access level"},
 		{"description", "description"},
 		{"extra/" CATALOG_TERMS_FEE, "fee"},
+		{"extra/" CATALOG_TERMS_SAMPLE, "sample"},
 		{"issued", "release date"},
 		{"landingPage", "web page"},
 		{"license", "licence"},

@@ -11,3 +11,4 @@ SLOW_TESTS += %D%/form/test_form_shared.py
 FUZZ_TARGETS += tests/fuzz/fuzz_editor_form
 tests_fuzz_fuzz_editor_form_SOURCES = tests/fuzz/fuzz_editor_form.c $(FUZZ_MAIN)
 tests_fuzz_fuzz_editor_form_LDADD = $(EDITOR) $(FUZZ_ENGINE)
+SLOW_TESTS += %D%/attached/test_sample.py

@@ -6,6 +6,7 @@
 #include <strings.h>
 
 #include "catalog/base/count.h"
+#include "catalog/base/url.h"
 #include "catalog/reader/core/excerpt.h"
 #include "catalog/reader/core/fact.h"
 #include "catalog/reader/core/meaning.h"
@@ -103,6 +104,14 @@ static const char *proposal_target(const struct catalog_reader_columns *columns,
 		return NULL;
 	if (target != NULL)
 		return target;
+	if (!columns->has_fields && catalog_reader_term_columns_names_sample(column) &&
+	    (censuses[i].kinds[CATALOG_READER_CENSUS_LINK] > 0 ||
+	     catalog_url_has_bare_host(censuses[i].first) ||
+	     (column->header.property != NULL &&
+	      column->header.property->kind == CATALOG_READER_PROPERTY_LINK) ||
+	     (column->contents &
+	      (1U << CATALOG_READER_COLUMNS_LINKS | 1U << CATALOG_READER_COLUMNS_LINKED)) != 0))
+		return "sample";
 	if (catalog_reader_fields_is_schema(columns, column))
 		return "keyword"; /* it tells tables with the same name apart */
 	if (catalog_reader_columns_is(column, "description") &&

@@ -1,10 +1,12 @@
 #include "catalog/reader/table/term_columns.h"
 
+#include <errno.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
 #include "catalog/reader/header/names.h"
 #include "catalog/vocabulary/placeholder.h"
@@ -40,11 +42,21 @@ const char *catalog_reader_term_columns_target(const struct catalog_reader_colum
 		len -= entry->len;
 	entry = catalog_wordlist_find(&catalog_list_term_columns, column->key, len);
 	if (entry != NULL)
-	return entry->concept;
+	return strcmp(entry->concept, "sample") != 0 ? entry->concept : NULL;
 	/* "Price (GBP)".  The hint of a purpose could reverse it. */
 	catalog_heading_normalise(column->name, find_unit(column->name), key);
 	entry = catalog_wordlist_find(&catalog_list_term_columns, key, strlen(key));
 	return entry != NULL && strcmp(entry->concept, "fee") == 0 ? entry->concept : NULL;
+}
+
+bool catalog_reader_term_columns_names_sample(const struct catalog_reader_column *column)
+{
+	const struct catalog_wordlist_entry *entry;
+	char key[CATALOG_HEADING_BYTES_MAX + 1];
+
+	catalog_heading_normalise(column->name, find_unit(column->name), key);
+	entry = catalog_wordlist_find(&catalog_list_term_columns, key, strlen(key));
+	return entry != NULL && strcmp(entry->concept, "sample") == 0;
 }
 
 bool catalog_reader_term_columns_is(const struct catalog_reader_column *column)
@@ -85,6 +97,21 @@ bool catalog_reader_term_columns_is_clear(const char *text)
 	return text == NULL || permits(text) || says(text, &catalog_list_release_no);
 }
 
+/* Other text, such as "On request", is no sample. */
+static void read_sample(int *error, const char *text, struct catalog_value *terms)
+{
+	struct catalog_buffer url = {0};
+	int r = catalog_url_repair(text, &url);
+
+	if (r == 0 && catalog_url_check((char *)url.bytes) == 0 &&
+	    strstr((char *)url.bytes, "://") != NULL && strncasecmp(text, "file:", 5) != 0)
+		catalog_map_put(error, terms, "sample",
+				catalog_value_new_string((char *)url.bytes));
+	else if (r == -ENOMEM)
+		*error = r;
+	catalog_buffer_close(&url);
+}
+
 static void read_cell(int *error, const char *key, const char *text, struct catalog_value *terms,
 		      struct catalog_value *purposes)
 {
@@ -95,6 +122,9 @@ static void read_cell(int *error, const char *key, const char *text, struct cata
 	if (strcmp(key, "fee") == 0) {
 		if (!is_no && !is_unknown && catalog_value_get(terms, key) == NULL)
 			catalog_map_put(error, terms, key, catalog_value_new_string(text));
+	} else if (strcmp(key, "sample") == 0) {
+		if (catalog_value_get(terms, key) == NULL)
+			read_sample(error, text, terms);
 	} else if (strcmp(key, "personal_data") == 0) {
 		if (is_no ? catalog_value_get(terms, key) == NULL
 			  : !catalog_value_get_bool(terms, key))

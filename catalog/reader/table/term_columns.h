@@ -13,6 +13,9 @@
 /* The target that the heading of an otherwise unrecognised column names; NULL if there is none. */
 const char *catalog_reader_term_columns_target(const struct catalog_reader_column *column);
 
+/* Whether its heading names a sample, although its links may have been taken for the data. */
+bool catalog_reader_term_columns_names_sample(const struct catalog_reader_column *column);
+
 /* Whether a column has one of these targets. */
 bool catalog_reader_term_columns_is(const struct catalog_reader_column *column);
 

@@ -10,6 +10,7 @@
 #include "catalog/export/ckan_part.h"
 #include "catalog/ledger/hiding/display.h"
 #include "catalog/model/address.h"
+#include "catalog/vocabulary/attached.h"
 #include "catalog/vocabulary/storage.h"
 #include "node/http/export/item.h"
 
@@ -177,6 +178,7 @@ int node_ckan_dataset_brief(const struct node_http_context *http, struct catalog
 			    struct node_ckan_entry at, bool with_resources,
 			    struct node_answer_room *room, struct catalog_value **ret_dataset)
 {
+	struct catalog_value *copy;
 	static const struct catalog_value_unread unread[] = {
 		{"contact", NULL},  {"description", NULL}, {"extra", NULL}, {"keyword", NULL},
 		{"original", NULL}, {"publisher", NULL},   {"title", NULL}, {NULL, NULL}};
@@ -201,12 +203,14 @@ int node_ckan_dataset_brief(const struct node_http_context *http, struct catalog
 				'\0');
 		url = page.len > 0 ? (const char *)page.bytes : "";
 	}
+	listing = catalog_attached_omit_sample(&maker.error, listing, &copy);
 	files = with_resources ? catalog_value_get(listing, "distribution") : NULL;
 	resources = catalog_map_check(&maker.error, catalog_value_new_list());
 	for (size_t i = 0; maker.error == 0 && i < catalog_value_count(files); i++)
 		catalog_map_push(&maker.error, resources,
 				 catalog_export_ckan_part_make_brief(
 					 &maker, catalog_value_at(files, i, NULL), url));
+	catalog_value_free(copy);
 	fields = catalog_map_new();
 	catalog_map_value(&fields, "resources", resources);
 	catalog_map_text(&fields, "url", url);

@@ -10,6 +10,7 @@
 #include "catalog/ledger/log/arrival.h"
 #include "catalog/ledger/log/hidden.h"
 #include "catalog/model/stored.h"
+#include "catalog/vocabulary/attached.h"
 #include "node/answer/answer.h"
 #include "node/budget.h"
 #include "node/memo.h"
@@ -68,6 +69,7 @@ static int read_row(struct building *building, struct node_ckan_roster_row row, 
 	struct catalog_buffer *text = &building->roster->text;
 	const struct catalog_value *listing = NULL, *files;
 	struct catalog_name_uuid *uuids;
+	struct catalog_value *copy;
 	struct catalog_entry entry;
 	struct catalog_name name;
 	int r = node_answer_entry_head(building->txn, row.log, row.index, &building->room.bytes,
@@ -78,15 +80,18 @@ static int read_row(struct building *building, struct node_ckan_roster_row row, 
 					&building->room.body, &listing);
 	if (r != 0)
 		return r == -ENOMEM || r == -EIO ? r : 0; /* an invalid listing is not shown */
-	files = catalog_value_get(listing, "distribution");
+	files = catalog_value_get(catalog_attached_omit_sample(&r, listing, &copy), "distribution");
 	row.files = (uint32_t)catalog_value_count(files);
-	if ((uuids = calloc(row.files + 1, sizeof *uuids)) == NULL)
+	if ((uuids = calloc(row.files + 1, sizeof *uuids)) == NULL) {
+		catalog_value_free(copy);
 		return -ENOMEM;
+	}
 	catalog_name_of(&building->member->federation, building->member->name, entry.id, &name);
 	catalog_name_parts(name.urn, files, uuids);
 	for (size_t i = 0; r == 0 && i < row.files; i++)
 		r = catalog_buffer_append(text, uuids[i].bytes, UUID_PREFIX);
 	free(uuids);
+	catalog_value_free(copy);
 	row.text = text->len;
 	row.keys.uuid = (uint32_t)catalog_number_get(name.uuid.bytes, UUID_PREFIX);
 	row.keys.is_first = is_placed && entry.prev == CATALOG_ENTRY_PREV_NONE;

@@ -9,6 +9,7 @@
 #include "catalog/export/schema_org.h"
 #include "catalog/base/json.h"
 #include "catalog/base/url.h"
+#include "catalog/vocabulary/attached.h"
 #include "node/http/export/item.h"
 
 #define HEADER_MAX                                                                                 \
@@ -63,7 +64,8 @@ static int say_links(const struct node_http_item *item, size_t files_max, link_f
 		     void *arg)
 {
 	const struct catalog_value *listing = item->item.listing;
-	const struct catalog_value *files = catalog_value_get(listing, "distribution");
+	const struct catalog_value *files;
+	struct catalog_value *copy;
 	const char *license = catalog_value_text(catalog_value_get(listing, "license"));
 	char doi[CATALOG_EXPORT_FACTS_DOI_BYTES], url[CATALOG_EXPORT_FACTS_DOI_BYTES + 20];
 	int r = 0;
@@ -81,6 +83,7 @@ static int say_links(const struct node_http_item *item, size_t files_max, link_f
 		r = say(arg, "license", url, NULL);
 	if (r == 0)
 		r = say_descriptions(item, say, arg);
+	files = catalog_value_get(catalog_attached_omit_sample(&r, listing, &copy), "distribution");
 	for (size_t i = 0; i < catalog_value_count(files) && i < files_max && r == 0; i++) {
 		const struct catalog_value *file = catalog_value_at(files, i, NULL);
 		const char *address = catalog_value_text(catalog_value_get(file, "downloadURL"));
@@ -88,6 +91,7 @@ static int say_links(const struct node_http_item *item, size_t files_max, link_f
 		if (address != NULL)
 			r = say(arg, "item", address, catalog_export_facts_media_type(file));
 	}
+	catalog_value_free(copy);
 	return r;
 }
 

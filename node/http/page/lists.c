@@ -1,4 +1,5 @@
 #include "node/answer/copies.h"
+#include "catalog/vocabulary/attached.h"
 #include "node/http/page/lists.h"
 
 #include <errno.h>
@@ -52,10 +53,12 @@ static int join(const struct catalog_value *list, struct catalog_buffer *text)
 static int join_files(const struct catalog_value *listing, struct catalog_buffer *text,
 		      size_t *ret_omitted)
 {
-	const struct catalog_value *files = catalog_value_get(listing, "distribution");
+	const struct catalog_value *files;
+	struct catalog_value *copy;
 	int r = 0;
 
 	*ret_omitted = 0;
+	files = catalog_value_get(catalog_attached_omit_sample(&r, listing, &copy), "distribution");
 	for (size_t i = 0; i < catalog_value_count(files) && r == 0; i++) {
 		const struct catalog_value *file = catalog_value_at(files, i, NULL);
 		const char *url = catalog_value_get_text(file, "downloadURL");
@@ -73,6 +76,7 @@ static int join_files(const struct catalog_value *listing, struct catalog_buffer
 			(*ret_omitted)++;
 		}
 	}
+	catalog_value_free(copy);
 	return r == 0 ? catalog_buffer_append(text, "", 1) : r;
 }
 

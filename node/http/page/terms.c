@@ -6,6 +6,7 @@
 #include "catalog/base/count.h"
 #include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
+#include "catalog/vocabulary/attached.h"
 #include "catalog/vocabulary/terms.h"
 #include "catalog/vocabulary/use.h"
 #include "node/http/page/names.h"
@@ -227,6 +228,7 @@ void node_terms_add_statement(struct node_page *page, struct node_view *view,
 			       catalog_value_get_bool(terms, "personal_data") ? "yes" : "no");
 	url = catalog_value_get_text(terms, "sample");
 	node_view_text(view, "sample", node_html_is_safe(url) ? url : "");
+	node_view_flag(view, "sample_file", catalog_attached_sample_in(listing, listing) != NULL);
 	node_view_flag(view, "any",
 		       !is(use, "value", "unsaid") || node_html_is_safe(url) ||
 			       catalog_terms_is_marked(catalog_value_get(listing, "extra")) ||

@@ -305,7 +305,7 @@ static void suggest(struct node_planner *p)
 const char *node_plan_columns_property(const char *target, char room[NODE_LAYOUT_KEY_BYTES])
 {
 	(void)snprintf(room, NODE_LAYOUT_KEY_BYTES, "%.*s", (int)strcspn(target, ".@"), target);
-	if (catalog_one_of_words(room, "column fee personal_data"))
+	if (catalog_one_of_words(room, "column fee personal_data sample"))
 		return "extra";
 	return strcmp(room, "purpose") == 0 ? "policy" : room;
 }

@@ -140,6 +140,32 @@ const steps = {
 		assert.deepEqual(await output("/usr/bin/python3", "-c", PYTHON, gamma.url, `ngo/${ID}`, `${work}/python`), { [NAME]: "verified" });
 		for (const copy of [saved, `${work}/command/${NAME}`, `${work}/python/${NAME}`]) assert.equal(fs.readFileSync(copy, "utf8"), CSV);
 	},
+
+	async "the data is sold instead, and gets a sample in four clicks"(scene) {
+		const { federation, steward, reader } = scene;
+		await steward.page.goto(new URL(`../listing?id=${ID}`, steward.page.url()).href);
+		await steward.press("[name='/terms/access'][value=request]");
+		await steward.follow("button[value=review]");
+		await steward.press(PUBLISH);
+		await steward.find(RESULT).waitFor();
+
+		await steward.follow("a[href$='as=sample']");
+		await see(scene, steward, "sample-start", ".drop");
+		const [chooser] = await Promise.all([steward.page.waitForEvent("filechooser"), steward.press("[type=file]")]);
+		await chooser.setFiles(federation.file(NAME, CSV.slice(0, CSV.indexOf("W-21"))));
+		await see(scene, steward, "sample-form", "#field-sample");
+		await steward.follow("button[value=review]");
+		await see(scene, steward, "sample-review", ".sample-rows");
+		assert.deepEqual(await steward.page.locator(".sample-rows td").allTextContents(), ROWS.slice(0, 20).flat());
+		await steward.press(PUBLISH);
+		await steward.find(RESULT).waitFor();
+
+		await waitFor(async () => (await (await fetch(reader.page.url())).text()).includes("View a sample"), "replication");
+		await reader.page.reload();
+		await reader.press("[data-view-sample]");
+		await see(scene, reader, "sample-preview", "#first-rows table");
+		assert.match(await reader.text("#first-rows summary"), /Preview the sample\s+10 of 20/);
+	},
 };
 
 run(Scene, "files", async (scene) => {

@@ -9,7 +9,9 @@
 #include "catalog/base/count.h"
 #include "catalog/base/json.h"
 #include "catalog/base/utf8.h"
+#include "catalog/base/value_get.h"
 #include "catalog/vocabulary/attached.h"
+#include "catalog/vocabulary/terms.h"
 
 #define SEED   92
 #define INBOX  "https://inbox.example.org/hosted/wells"
@@ -147,6 +149,7 @@ static void test_serving(void **state)
 		{CC_BY ACCESS "RESTRICTED'," ONLY_A, -EACCES},
 		{CC_BY ACCESS "NON_PUBLIC'," ONLY_A, -EACCES},
 		{ACCESS "RESTRICTED','extra':{'sampleURL':'@a.csv'}," ONLY_A, 0},
+		{ACCESS "NON_PUBLIC','extra':{'sampleURL':'@a.csv'}," ONLY_A, -EACCES},
 		{ACCESS "RESTRICTED','extra':{'sampleURL':'@b.csv'}," ONLY_A, -EACCES},
 		{"'extra':{'sampleURL':'https://x.org/files/" DIGEST "/a.csv'}," ONLY_A, -EACCES},
 		{CC_BY "'extra':{'sampleURL':'@a.csv'}", -ENOENT},
@@ -188,6 +191,43 @@ static void test_refused_type_is_attached_but_not_served(void **state)
 	catalog_value_free(listing);
 }
 
+static void test_a_sample_is_not_the_data(void **state)
+{
+	static const struct {
+		const char *listing;
+		size_t exported;
+		bool has_link, is_requestable;
+	} cases[] = {
+		{CC_BY "'extra':{'sampleURL':'@a.csv'}," ONLY_A, 1, true, false},
+		{"'extra':{'sampleURL':'@a.csv'}," ONLY_A, 0, true, true},
+		{ACCESS "RESTRICTED','extra':{'sampleURL':'@a.csv'}," ONLY_A, 0, true, true},
+		{ACCESS "RESTRICTED','extra':{'sampleURL':'@b.csv'}," ONLY_A, 1, true, true},
+		{ACCESS "NON_PUBLIC','extra':{'sampleURL':'@a.csv'}," ONLY_A, 0, false, true},
+		{ACCESS "NON_PUBLIC','extra':{'sampleURL':'https://x.org/a'}", 0, true, true},
+		{ACCESS "NON_PUBLIC','extra':{'sampleURL':'https://x.org/a','requestsClosed':true}",
+		 0, false, false},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < COUNT(cases); i++) {
+		struct catalog_value *listing = parse(cases[i].listing), *copy;
+		struct catalog_value *terms = catalog_terms_statement(listing);
+		int r = 0;
+		const struct catalog_value *data = catalog_attached_omit_sample(&r, listing, &copy);
+
+		if (r != 0 ||
+		    catalog_value_count(catalog_value_get(data, "distribution")) !=
+			    cases[i].exported ||
+		    (catalog_value_get(terms, "sample") != NULL) != cases[i].has_link ||
+		    catalog_value_get_bool(terms, "requestable") != cases[i].is_requestable)
+			fail_msg("wrong result for %s", cases[i].listing);
+		catalog_value_free(copy);
+		catalog_value_free(terms);
+		catalog_value_free(listing);
+	}
+}
+
 TEST_MAIN("attached", cmocka_unit_test(test_names), cmocka_unit_test(test_random_names),
 	  cmocka_unit_test(test_other_paths), cmocka_unit_test(test_serving),
+	  cmocka_unit_test(test_a_sample_is_not_the_data),
 	  cmocka_unit_test(test_refused_type_is_attached_but_not_served))

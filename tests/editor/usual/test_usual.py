@@ -79,6 +79,8 @@ def test_companies_publish_lists_and_files() -> None:
         page = access(proceed(page, {field(page, "version"): "omit"}))
         publish(review(page, meanings(page, {"On request": "request", "Tier 2; no resale": "request"})))
         assert list(company.listing("fuel")["rights"].values()) == ["Tier 2; no resale"]
+        page = company.get("/listing", {"id": "fuel"}).submit("Attach a public sample")
+        publish(page.submit("Upload", files={"file": ("a.csv", b"port_name,price\nLamu,4\nTanga,7\n")}).submit(REVIEW))
         company.attach("fares", f"route_name,fare_usd\n{company.name},4\nnorth,7\n".encode())
         company.get("/member").submit("Publish the details", {"logo": base64.b64encode(png()).decode()})
     await_agreement()
@@ -132,6 +134,7 @@ def test_nothing_from_before_the_upload_is_lost() -> None:
     assert ferries.roles() == {ferries.user: "admin", "junior": "editor", "late-leaver": "admin", "forgetful": "admin"}
     assert host.enter("forgetful", ferries.base).get(ferries.base + "/").path.endswith("/sign-in")
     assert "Room 7" in ferries.fetch(links["status"]).text and "Vale College" not in ferries.get("/inbox").text
+    assert b"Lamu,4" in ferries.fetch(ferries.listing("fuel")["extra"]["sampleURL"]).body
     assert b"south,9" in ferries.fetch(ferries.listing("fares")["distribution"][0]["downloadURL"]).body
     assert ferries.listing("after-the-upload") and mills.fetch(links["hidden"]).status != 200
     assert "Staff rota" not in ferries.get("/listings").text and mills.get("/key").all("#downloaded")

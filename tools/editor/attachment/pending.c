@@ -8,6 +8,7 @@
 
 #define PREFIX     "data-"
 #define FINDINGS   ".c"
+#define SAMPLE     ".s"
 #define NAME_BYTES (sizeof PREFIX + 32 + sizeof FINDINGS)
 
 static const char *name_of(const char *sha256, const char *suffix, char room[NAME_BYTES])
@@ -30,6 +31,25 @@ int editor_pending_add(struct editor_drafts *drafts, const char *draft, const ch
 	return r != 0 ? r
 		      : editor_drafts_attach_file(drafts, draft, NULL, name_of(sha256, "", name),
 						  file, ret_error);
+}
+
+int editor_pending_mark_sample(struct editor_drafts *drafts, const char *draft, const char *sha256,
+			       struct node_error *ret_error)
+{
+	char name[NAME_BYTES];
+
+	return editor_drafts_attach(drafts, draft, NULL, name_of(sha256, SAMPLE, name),
+				    (struct catalog_span){(const uint8_t *)"1", 1}, ret_error);
+}
+
+bool editor_pending_is_sample(struct editor_drafts *drafts, const char *draft, const char *sha256)
+{
+	struct catalog_buffer bytes = {0};
+	char name[NAME_BYTES];
+	int r = editor_drafts_read_file(drafts, draft, name_of(sha256, SAMPLE, name), &bytes, NULL);
+
+	catalog_buffer_close(&bytes);
+	return r == 0;
 }
 
 int editor_pending_open(struct editor_drafts *drafts, const char *draft, const char *sha256,
@@ -96,6 +116,7 @@ int editor_pending_prune(struct editor_drafts *drafts, const char *draft,
 
 		catalog_map_named(&kept, name_of(sha256, "", name), catalog_value_new_null());
 		catalog_map_named(&kept, name_of(sha256, FINDINGS, name), catalog_value_new_null());
+		catalog_map_named(&kept, name_of(sha256, SAMPLE, name), catalog_value_new_null());
 	}
 	r = kept == NULL ? -ENOMEM : editor_drafts_detach(drafts, draft, PREFIX, kept, ret_error);
 	catalog_value_free(kept);

@@ -25,6 +25,12 @@ int editor_pending_add(struct editor_drafts *drafts, const char *draft, const ch
 		       int file, const struct catalog_value *findings,
 		       struct node_error *ret_error);
 
+/* Record that a file was uploaded as a sample and has passed its checks, and ask for that record.
+ */
+int editor_pending_mark_sample(struct editor_drafts *drafts, const char *draft, const char *sha256,
+			       struct node_error *ret_error);
+bool editor_pending_is_sample(struct editor_drafts *drafts, const char *draft, const char *sha256);
+
 /* Open a file to read; the caller closes *ret_file.  -ENOENT if the draft does not have it, as for
  * a file that was published earlier.  The bytes are not verified. */
 int editor_pending_open(struct editor_drafts *drafts, const char *draft, const char *sha256,

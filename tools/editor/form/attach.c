@@ -9,6 +9,7 @@
 #include "catalog/model/file.h"
 #include "catalog/vocabulary/attached.h"
 #include "tools/editor/attachment/pending.h"
+#include "tools/editor/attachment/sample.h"
 #include "tools/editor/attachment/store.h"
 #include "tools/editor/form/edit.h"
 #include "tools/editor/form/files.h"
@@ -26,6 +27,7 @@ struct upload {
 	char draft[EDITOR_DRAFT_ID_BYTES]; /* "": none yet */
 	const char *replaces;              /* "": nothing */
 	int fd;
+	bool is_sample;
 	const char *given; /* the name as it was uploaded */
 	char name[CATALOG_ATTACHED_NAME_BYTES];
 	struct editor_form_profile profile;
@@ -50,6 +52,9 @@ static int show(const struct upload *upload)
 		request->status = 422;
 		node_page_label(&request->page, view, "refusal", upload->refusal);
 	}
+	if (upload->is_sample)
+		return editor_response_form(request, "form-sample",
+					    NODE_WORDS("Attach a public sample"));
 	return editor_response_form(
 		request, "form-attach",
 		upload->id == NULL && upload->draft[0] == '\0' ? NODE_WORDS("Add a dataset")
@@ -87,7 +92,12 @@ static void judge(struct upload *upload, const struct editor_form_state *state)
 {
 	const struct catalog_value *old = editor_form_files_find(state, upload->name);
 
-	if (upload->obstacle == NULL && editor_form_files_is_closed(state->work, old)) {
+	if (old != NULL && old == editor_form_files_sample(state)) {
+		upload->refusal = NODE_WORDS("To publish a sample, select “Attach a public sample” "
+					     "or “Replace the sample” in the form.");
+		return;
+	}
+	if (upload->obstacle == NULL && editor_form_files_is_closed(state->work, NULL)) {
 		upload->obstacle = NODE_WORDS("Only open data can have attached files.");
 		upload->notice = NODE_WORDS("The data is not open, so the file was deleted. Only "
 					    "its columns were kept.");
@@ -99,6 +109,17 @@ static void judge(struct upload *upload, const struct editor_form_state *state)
 	if (old != NULL)
 		upload->notice =
 			NODE_WORDS("The file is replaced in this draft. Its link stays the same.");
+}
+
+static void judge_sample(struct upload *upload, const struct editor_form_state *state)
+{
+	upload->refusal = upload->obstacle;
+	if (editor_form_files_bars_sample(state->work))
+		upload->refusal = NODE_WORDS("Data that is not available has no public sample. To "
+					     "offer one, choose “On request”.");
+	else if (editor_form_files_sample(state) == NULL &&
+		 editor_form_files_count(state) >= CATALOG_ATTACHED_COUNT_MAX)
+		upload->refusal = NODE_WORDS("A dataset can have at most 20 attached files.");
 }
 
 static void place(struct upload *upload, const struct editor_form_state *state)
@@ -121,7 +142,26 @@ static int recall(void *arg, struct editor_form_state *state)
 	return 0;
 }
 
-/* Likewise. */
+/* Put the file into the draft and the working copy. */
+static int attach(struct upload *upload, struct editor_form_state *state)
+{
+	struct editor_request *request = upload->request;
+	struct editor_drafts *drafts = request->editor->drafts;
+	struct catalog_value *file = upload->profile.file;
+	const char *sha256 = catalog_value_get_text(catalog_value_get(file, "checksum"), "value");
+	int r = editor_pending_add(drafts, upload->draft, sha256, upload->fd,
+				   upload->profile.findings, &request->error);
+
+	if (r == 0 && upload->is_sample)
+		r = editor_pending_mark_sample(drafts, upload->draft, sha256, &request->error);
+	if (r != 0)
+		return r;
+	upload->profile.file = NULL;
+	return upload->is_sample ? editor_form_files_attach_sample(state, upload->name, file)
+				 : editor_form_files_attach(state, upload->name, file);
+}
+
+/* An editor_form_edit_visitor. */
 static int save(void *arg, struct editor_form_state *state)
 {
 	struct upload *upload = arg;
@@ -130,11 +170,15 @@ static int save(void *arg, struct editor_form_state *state)
 	bool is_first = upload->draft[0] == '\0';
 	int r;
 
-	place(upload, state);
-	judge(upload, state);
+	if (upload->is_sample) {
+		judge_sample(upload, state);
+	} else {
+		place(upload, state);
+		judge(upload, state);
+	}
 	if (upload->refusal != NULL)
 		return 0;
-	r = propose_title(state->work, upload->given);
+	r = upload->is_sample ? 0 : propose_title(state->work, upload->given);
 	if (r == 0 && is_first)
 		r = editor_drafts_create(drafts, EDITOR_DRAFT_FORM, "", request->user.name, NULL,
 					 upload->draft, &request->error);
@@ -144,15 +188,7 @@ static int save(void *arg, struct editor_form_state *state)
 				"The file was deleted. Its headings are this dataset's columns.");
 		r = editor_form_files_describe(state->work, upload->profile.file);
 	} else if (r == 0) {
-		r = editor_pending_add(
-			drafts, upload->draft,
-			catalog_value_get_text(catalog_value_get(upload->profile.file, "checksum"),
-					       "value"),
-			upload->fd, upload->profile.findings, &request->error);
-		if (r == 0) {
-			r = editor_form_files_attach(state, upload->name, upload->profile.file);
-			upload->profile.file = NULL;
-		}
+		r = attach(upload, state);
 	}
 	if (r == 0)
 		r = editor_form_state_save(drafts, upload->draft, request->user.name, state,
@@ -178,7 +214,10 @@ static int examine(struct upload *upload)
 					   "the format, remove the file and attach another.");
 		r = catalog_attached_name(upload->replaces, upload->name);
 	}
-	if (r == 0 && (upload->id != NULL || upload->draft[0] != '\0'))
+	if (r == 0 && upload->is_sample)
+		r = editor_sample_check(upload->fd, upload->name, &upload->refusal,
+					&request->error);
+	else if (r == 0 && (upload->id != NULL || upload->draft[0] != '\0'))
 		r = editor_form_edit_visit(request, upload->draft, upload->id, recall, upload);
 	if (r == 0 && upload->refusal == NULL)
 		r = editor_form_profile_read(upload->fd, upload->given, &upload->profile,
@@ -218,8 +257,27 @@ static int take(struct upload *upload)
 		return r != 0 ? r : show(upload);
 	return editor_response_redirect(request, upload->notice,
 					upload->obstacle != NULL ? "/drafts/%s/form?refused=file"
+					: upload->is_sample      ? "/drafts/%s/form#field-sample"
 								 : "/drafts/%s/form",
 					upload->draft);
+}
+
+/* "rates.csv" and "Sample_rates.csv" become "sample-rates.csv". */
+static int take_sample(struct upload *upload)
+{
+	const size_t word = strlen(EDITOR_SAMPLE_PREFIX) - 1;
+	char title[sizeof EDITOR_SAMPLE_PREFIX + CATALOG_ATTACHED_NAME_BYTES];
+	const char *name = upload->name;
+	struct upload named = *upload;
+
+	(void)catalog_attached_name(upload->given, upload->name); /* examine() checks it */
+	if (strncasecmp(name, EDITOR_SAMPLE_PREFIX, word) == 0 &&
+	    (name[word] == '-' || name[word] == '_'))
+		name += word + 1;
+	snprintf(title, sizeof title, EDITOR_SAMPLE_PREFIX "%s", name);
+	named.given = title;
+	named.replaces = "";
+	return take(&named);
 }
 
 int editor_form_attach_handle(struct editor_request *request)
@@ -230,6 +288,7 @@ int editor_form_attach_handle(struct editor_request *request)
 		.id = id[0] != '\0' ? id : NULL,
 		.replaces = editor_request_query(request, "replace"),
 		.fd = request->upload.fd,
+		.is_sample = strcmp(editor_request_query(request, "as"), "sample") == 0,
 		.given = request->upload.name,
 		.obstacle = editor_attachment_explain(editor_attachment_obstacle(request))};
 	struct editor_draft draft = {0};
@@ -246,7 +305,9 @@ int editor_form_attach_handle(struct editor_request *request)
 		upload.refusal = NODE_WORDS("Select a file to upload.");
 	else if (request->is_post && request->upload.len == 0)
 		upload.refusal = NODE_WORDS("The file is empty. Select another file.");
-	return request->is_post && upload.refusal == NULL ? take(&upload) : show(&upload);
+	if (!request->is_post || upload.refusal != NULL)
+		return show(&upload);
+	return upload.is_sample ? take_sample(&upload) : take(&upload);
 }
 
 int editor_form_attach_new(struct editor_request *request, int fd, const char *name,

@@ -1,5 +1,6 @@
 /* tools/editor/form/attach.h - the upload of a data file: /listing/file, /listing/file?id= and
  * /drafts/ID/file.  With "replace=NAME", the file takes the place of that attached file.
+ * With "as=sample", it becomes the public sample, or is refused.
  *
  * The form of a dataset accepts no files, so its buttons save the draft and lead here.  A file that
  * cannot be attached gives only its columns, and is deleted when the request ends.

@@ -264,6 +264,8 @@ static int check(struct edit *edit, struct verdict *ret_verdict)
 		!editor_form_model_has_errors(CATALOG_PROPERTY_DATASET, edit->state.work);
 
 	ret_verdict->listing = editor_form_model_finish(edit->state.work);
+	if (r == 0 && ret_verdict->listing != NULL)
+		r = editor_form_files_fill_columns(&edit->state, ret_verdict->listing);
 	if (r != 0 || ret_verdict->listing == NULL || carry_derived(&edit->state, ret_verdict) != 0)
 		return r != 0 ? r : -ENOMEM;
 	ret_verdict->has_problem = is_complete && catalog_listing_check(ret_verdict->listing,
@@ -348,8 +350,9 @@ static int render(struct edit *edit)
 		view, "invalid",
 		(state->revision > 0 && !verdict.is_valid) ||
 			(refusal[0] != '\0' &&
-			 catalog_one_of_words(refusal,
-					      "language full terms headings access licence link")));
+			 catalog_one_of_words(
+				 refusal,
+				 "language full terms headings sample access licence link")));
 	add_obstacle(request, strcmp(refusal, "file") == 0 || strcmp(refusal, "link") == 0);
 	editor_form_saved_add(request);
 	if (state->conflict != NULL)
@@ -443,8 +446,8 @@ static int add_language(struct edit *edit)
 	return r == -ENOMEM ? r : 0;
 }
 
-/* The button: "save", "review", "on-request", "add:PATH", "remove:PATH", "delete:PATH PLACE",
- * "source:PATH", "show:PATH", "terms:NAME", "table:NAME" or "file:NAME". */
+/* The button: "save", "review", "on-request", "sample", "add:PATH", "remove:PATH",
+ * "delete:PATH PLACE", "source:PATH", "show:PATH", "terms:NAME", "table:NAME" or "file:NAME". */
 static int apply_button(struct edit *edit, const char *action)
 {
 	const char *colon = strchr(action, ':');
@@ -602,6 +605,8 @@ static int take_form(struct edit *edit)
 		r = apply_button(edit, field(edit, "action"));
 	if (r == 0 && !edit->state.is_automatic && strncmp(field(edit, "action"), "table:", 6) != 0)
 		r = editor_form_files_close(&edit->state);
+	if (r == 0)
+		editor_form_files_unlink_sample(edit->state.work, shown);
 	is_changed = r == 0 && !catalog_value_equal(shown, edit->state.work);
 	if (r == 0 && edit->draft[0] != '\0')
 		r = join_newest(edit, shown);
@@ -630,6 +635,13 @@ static int redirect(struct edit *edit, bool is_ready)
 	if (edit->refusal == NULL && edit->draft[0] != '\0' && strncmp(action, "table:", 6) == 0)
 		return editor_response_redirect(request, NULL, "/drafts/%s/table?file=%s",
 						edit->draft, action + 6);
+	if (edit->refusal == NULL && strcmp(action, "sample") == 0)
+		return edit->draft[0] != '\0'
+			       ? editor_response_redirect(request, NULL,
+							  "/drafts/%s/file?as=sample", edit->draft)
+			       : editor_response_redirect(request, NULL,
+							  "/listing/file?id=%s&as=sample",
+							  id_of(edit));
 	if (edit->refusal == NULL && strncmp(action, "file:", 5) == 0)
 		return edit->draft[0] != '\0'
 			       ? editor_response_redirect(request, NULL,

@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #include "catalog/base/compose.h"
 #include "catalog/base/count.h"
@@ -19,9 +20,11 @@
 #include "tools/editor/attachment/pending.h"
 #include "tools/editor/form/grid.h"
 #include "tools/editor/form/model.h"
+#include "tools/editor/form/terms.h"
 #include "tools/editor/form/tree.h"
 
 #define UPLOAD         EDITOR_FORM_FILES_UPLOAD
+#define SAMPLE         EDITOR_FORM_FILES_SAMPLE
 #define STEM_BYTES_MAX 140 /* leaves room for a number and an extension */
 
 /* Item i of map[key]; NULL after the last. */
@@ -78,6 +81,35 @@ const struct catalog_value *editor_form_files_find(const struct editor_form_stat
 	return file;
 }
 
+/* A typed link does not make a file the sample. */
+static bool is_sample(const struct editor_form_state *state, const struct catalog_value *file)
+{
+	if (is_uploaded(file))
+		return catalog_value_get(file, SAMPLE) != NULL;
+	return catalog_attached_is_sample(state->base, file) &&
+	       name_of(state, file, &(struct catalog_attached){0}) != NULL;
+}
+
+const struct catalog_value *editor_form_files_sample(const struct editor_form_state *state)
+{
+	const struct catalog_value *file;
+
+	for (size_t i = 0; (file = file_at(state->work, i)) != NULL; i++)
+		if (is_sample(state, file))
+			break;
+	return file;
+}
+
+/* sampleURL reserves its name even if the file has gone. */
+static bool is_taken(const struct editor_form_state *state, const char *name)
+{
+	struct catalog_attached sample;
+
+	return editor_form_files_find(state, name) != NULL ||
+	       (catalog_attached_parse(catalog_attached_sample_url(state->work), &sample) &&
+		strcmp(sample.name, name) == 0);
+}
+
 void editor_form_files_place(const struct editor_form_state *state, const char *given,
 			     char name[CATALOG_ATTACHED_NAME_BYTES])
 {
@@ -92,14 +124,15 @@ void editor_form_files_place(const struct editor_form_state *state, const char *
 		 * date. */
 		bool is_old = catalog_value_get(file, "issued") == NULL && stem <= STEM_BYTES_MAX;
 
-		if (own != NULL && catalog_compose_are_same(catalog_attached_label(file, own),
-							    is_old ? name : given)) {
+		if (own != NULL && given != NULL && !is_sample(state, file) &&
+		    catalog_compose_are_same(catalog_attached_label(file, own),
+					     is_old ? name : given)) {
 			snprintf(name, CATALOG_ATTACHED_NAME_BYTES, "%s", own);
 			return;
 		}
 	}
 	memcpy(first, name, len + 1);
-	for (unsigned number = 2; editor_form_files_find(state, name) != NULL; number++) {
+	for (unsigned number = 2; is_taken(state, name); number++) {
 		snprintf(numbered, sizeof numbered, "%.*s-%u%s",
 			 stem < STEM_BYTES_MAX ? (int)stem : STEM_BYTES_MAX, first, number,
 			 first + stem);
@@ -124,6 +157,11 @@ static bool has_access(const struct catalog_value *listing, const char *access)
 
 	catalog_value_free(terms);
 	return has;
+}
+
+bool editor_form_files_bars_sample(const struct catalog_value *work)
+{
+	return has_access(work, "none");
 }
 
 bool editor_form_files_is_closed(const struct catalog_value *work, const struct catalog_value *file)
@@ -245,6 +283,17 @@ static int replace(struct catalog_value *work, struct catalog_value *old,
 	return r;
 }
 
+/* Takes file. */
+static int append(struct catalog_value *work, struct catalog_value *file)
+{
+	int r = 0;
+
+	if (file_at(work, 0) == NULL)
+		catalog_map_put(&r, work, "distribution", catalog_value_new_list());
+	catalog_map_push(&r, editor_form_tree_own(catalog_value_get(work, "distribution")), file);
+	return r;
+}
+
 int editor_form_files_attach(struct editor_form_state *state, const char *name,
 			     struct catalog_value *file)
 {
@@ -260,33 +309,120 @@ int editor_form_files_attach(struct editor_form_state *state, const char *name,
 		catalog_value_free(file);
 		return r;
 	}
-	if (file_at(state->work, 0) == NULL)
-		catalog_map_put(&r, state->work, "distribution", catalog_value_new_list());
-	catalog_map_push(&r, editor_form_tree_own(catalog_value_get(state->work, "distribution")),
-			 file);
+	return append(state->work, file);
+}
+
+static int remove_file(struct editor_form_state *state, const struct catalog_value *file)
+{
+	char path[EDITOR_FORM_PATH_BYTES];
+	size_t i = 0;
+
+	while (file_at(state->work, i) != file)
+		i++;
+	snprintf(path, sizeof path, "/distribution/%zu", i);
+	state->is_shifted = true;
+	return editor_form_model_remove(state->work, path);
+}
+
+static bool has_same_extension(const char *a, const char *b)
+{
+	return strcasecmp(a + strlen(a) - catalog_file_extension_len(a, strlen(a)),
+			  b + strlen(b) - catalog_file_extension_len(b, strlen(b))) == 0;
+}
+
+int editor_form_files_attach_sample(struct editor_form_state *state, const char *name,
+				    struct catalog_value *file)
+{
+	const struct catalog_value *old = editor_form_files_sample(state);
+	struct catalog_attached room;
+	const char *old_name = old != NULL ? name_of(state, old, &room) : NULL;
+	char own[CATALOG_ATTACHED_NAME_BYTES];
+	int r = 0;
+	struct catalog_value *terms;
+
+	editor_form_tree_remove(state->work, "extra", CATALOG_TERMS_SAMPLE);
+	editor_form_tree_remove(state->work, "@typed", "terms/sample");
+	terms = catalog_map_check(&r, catalog_terms_read(state->work));
+	snprintf(own, sizeof own, "%s",
+		 old_name != NULL && has_same_extension(old_name, name) ? old_name : name);
+	if (r == 0 && old != NULL)
+		r = editor_form_grid_inherit(editor_form_tree_own(editor_form_grid_of(file)),
+					     editor_form_grid_of(old),
+					     editor_form_grid_columns(editor_form_grid_of(old)));
+	if (r == 0 && old != NULL)
+		r = remove_file(state, old);
+	editor_form_files_place(state, NULL, own);
+	/* The dates of a file count as updates of the data. */
+	editor_form_tree_unset(file, "issued");
+	editor_form_tree_unset(file, "modified");
+	catalog_map_put(&r, file, UPLOAD, catalog_value_new_string(own));
+	catalog_map_put(&r, file, SAMPLE, catalog_value_new_bool(true));
+	if (r == 0)
+		r = append(state->work, file);
+	else
+		catalog_value_free(file);
+	/* If only the terms of the other files closed the data, a file without terms could open it.
+	 */
+	if (r == 0 && strcmp(catalog_value_get_text(terms, "access"), "request") == 0 &&
+	    !has_access(state->work, "request"))
+		r = editor_form_terms_write(state->work, terms);
+	catalog_value_free(terms);
 	return r;
+}
+
+static bool fills_columns(const struct catalog_value *work, const struct catalog_value *sample)
+{
+	struct catalog_columns_table table = {0};
+
+	while (catalog_columns_next(work, &table))
+		if (table.file != sample)
+			return false;
+	return is_uploaded(sample);
+}
+
+int editor_form_files_fill_columns(const struct editor_form_state *state,
+				   struct catalog_value *listing)
+{
+	const struct catalog_value *sample = editor_form_files_sample(state);
+
+	return sample != NULL && fills_columns(state->work, sample)
+		       ? editor_form_files_describe(listing, sample)
+		       : 0;
+}
+
+void editor_form_files_unlink_sample(struct catalog_value *work, const struct catalog_value *shown)
+{
+	if (catalog_attached_parse(catalog_attached_sample_url(work),
+				   &(struct catalog_attached){0}) &&
+	    catalog_attached_sample_in(work, shown) != NULL &&
+	    catalog_attached_sample_in(work, work) == NULL)
+		editor_form_tree_remove(work, "extra", CATALOG_TERMS_SAMPLE);
+}
+
+/* A published sample outlasts "Not available", like the fee, but goes with its link. */
+static bool must_go(const struct editor_form_state *state, const struct catalog_value *file)
+{
+	if (is_sample(state, file))
+		return is_uploaded(file) ? editor_form_files_bars_sample(state->work)
+					 : !catalog_attached_is_sample(state->work, file);
+	return name_of(state, file, &(struct catalog_attached){0}) != NULL &&
+	       editor_form_files_is_closed(state->work, file) &&
+	       (is_uploaded(file) || !editor_form_files_is_closed(state->base, file));
 }
 
 int editor_form_files_close(struct editor_form_state *state)
 {
 	const struct catalog_value *file;
-	struct catalog_attached room;
 	int r = 0;
 
 	for (size_t i = 0; r == 0 && (file = file_at(state->work, i)) != NULL;) {
-		char path[EDITOR_FORM_PATH_BYTES];
-
-		if (name_of(state, file, &room) == NULL ||
-		    !editor_form_files_is_closed(state->work, file) ||
-		    (!is_uploaded(file) && editor_form_files_is_closed(state->base, file))) {
+		if (!must_go(state, file)) {
 			i++;
 			continue;
 		}
-		snprintf(path, sizeof path, "/distribution/%zu", i);
-		state->is_shifted = true;
-		r = editor_form_files_describe(state->work, file);
+		r = is_sample(state, file) ? 0 : editor_form_files_describe(state->work, file);
 		if (r == 0)
-			r = editor_form_model_remove(state->work, path);
+			r = remove_file(state, file);
 	}
 	return r;
 }
@@ -303,6 +439,11 @@ int editor_form_files_link(struct editor_form_state *state, const char *inbox)
 		if (is_uploaded(file) && !catalog_attached_read(id, file, NULL) &&
 		    catalog_attached_url(inbox, id, catalog_value_get_text(file, UPLOAD), url) == 0)
 			catalog_map_put(&r, file, "downloadURL", catalog_value_new_string(url));
+	file = editor_form_tree_own(editor_form_files_sample(state));
+	if (r == 0 && is_uploaded(file) && catalog_value_get(file, "downloadURL") != NULL)
+		r = editor_form_tree_set(
+			state->work, "extra", CATALOG_TERMS_SAMPLE,
+			catalog_value_clone(catalog_value_get(file, "downloadURL")));
 	return r;
 }
 
@@ -313,8 +454,9 @@ static bool has_link(const struct catalog_value *listing)
 	const struct catalog_value *file;
 
 	for (size_t i = 0; (file = file_at(listing, i)) != NULL; i++)
-		if (is_uploaded(file) || catalog_scanned_url(file) != NULL ||
-		    catalog_value_get(file, "accessService") != NULL)
+		if (!catalog_attached_is_sample(listing, file) &&
+		    (is_uploaded(file) || catalog_scanned_url(file) != NULL ||
+		     catalog_value_get(file, "accessService") != NULL))
 			return true;
 	return catalog_value_get(listing, "landingPage") != NULL;
 }
@@ -331,12 +473,15 @@ static bool lacks_link(const struct catalog_value *work, const struct catalog_va
 				     catalog_value_get(work, "accessRights"));
 }
 
-static const char *question_about_uploads(const struct catalog_value *work,
+static const char *question_about_uploads(const struct editor_form_state *state,
 					  const struct catalog_value *terms)
 {
-	const struct catalog_value *file;
+	const struct catalog_value *work = state->work, *file;
 
 	for (size_t i = 0; (file = file_at(work, i)) != NULL; i++) {
+		if (catalog_attached_is_sample(work, file) && !is_sample(state, file) &&
+		    name_of(state, file, &(struct catalog_attached){0}) != NULL)
+			return "sample";
 		if (is_uploaded(file) && !catalog_attached_is_open(terms, file))
 			return "access";
 		if (is_uploaded(file) &&
@@ -356,7 +501,7 @@ const char *editor_form_files_question(const struct editor_form_state *state)
 	if (editor_form_grid_any_unconfirmed(state->work))
 		return "headings";
 	terms = catalog_terms_read(state->work);
-	question = question_about_uploads(state->work, terms);
+	question = question_about_uploads(state, terms);
 	catalog_value_free(terms);
 	return question == NULL && lacks_link(state->work, state->base) ? "link" : question;
 }
@@ -365,7 +510,7 @@ void editor_form_files_add(struct node_view *view, const struct editor_form_stat
 			   struct editor_drafts *drafts, const char *draft)
 {
 	struct node_view *list = node_view_list(view, "attached");
-	const struct catalog_value *file;
+	const struct catalog_value *sample = editor_form_files_sample(state), *file;
 
 	node_view_flag(view, "is_split",
 		       state->is_new && (table_at(state->work, 0) != NULL ||
@@ -382,7 +527,8 @@ void editor_form_files_add(struct node_view *view, const struct editor_form_stat
 			continue;
 		(void)catalog_scanned_read(file, &scan);     /* else the rows are not shown */
 		(void)catalog_scanned_digest(file, &digest); /* an attached file has one */
-		item = node_view_map(list, NULL);
+		item = file == sample ? node_view_map(view, "attached_sample")
+				      : node_view_map(list, NULL);
 		node_view_text(item, "file", name);
 		node_view_text(item, "file_label", catalog_attached_label(file, name));
 		node_view_print(item, "index", "%zu", i);
@@ -397,7 +543,11 @@ void editor_form_files_add(struct node_view *view, const struct editor_form_stat
 		findings = editor_pending_findings(drafts, draft, digest.hex);
 		node_view_flag(item, "may_choose", findings != NULL);
 		editor_pending_add_sheets(item, findings);
-		editor_form_grid_add(item, editor_form_grid_of(file), digest.hex, findings);
+		node_view_flag(item, "is_sample", file == sample);
+		if (file != sample || fills_columns(state->work, file) ||
+		    catalog_value_get(editor_form_grid_of(file), EDITOR_FORM_GRID_UNCONFIRMED) !=
+			    NULL)
+			editor_form_grid_add(item, editor_form_grid_of(file), digest.hex, findings);
 		catalog_value_free(findings);
 	}
 }

@@ -7,6 +7,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/vocabulary/attached.h"
+#include "catalog/vocabulary/terms.h"
 #include "node/clock.h"
 #include "tools/command/operate/tree.h"
 #include "tools/editor/account/gate.h"
@@ -256,7 +257,7 @@ int editor_stored_delete(struct editor_request *request)
 
 /* --- new links ---------------------------------------------------------------------------- */
 
-/* Replace every text in a tree that is exactly old_url, such as the listing's sampleURL. */
+/* Replace every text in a tree that is exactly old_url. */
 static int replace_url(struct catalog_value *tree, const char *old_url, const char *url)
 {
 	int r = 0;
@@ -290,8 +291,12 @@ static int relink_listing(const void *editor, struct editor_builder *builder, co
 		(void)snprintf(old_url, sizeof old_url, "%s",
 			       catalog_value_get_text(one, "downloadURL")); /* a valid URL fits */
 		if (catalog_attached_read(id, one, &file) &&
-		    is_outdated(editor, id, old_url, file.sha256, url))
+		    is_outdated(editor, id, old_url, file.sha256, url)) {
 			r = replace_url(listing, old_url, url);
+			if (r == 0 && catalog_attached_is_sample(listing, one))
+				r = editor_form_tree_set(listing, "extra", CATALOG_TERMS_SAMPLE,
+							 catalog_value_new_string(url));
+		}
 	}
 	if (r == 0)
 		r = catalog_value_encode(listing, &bytes);

@@ -4,17 +4,20 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "catalog/base/count.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "catalog/model/columns.h"
 #include "catalog/model/scanned.h"
 #include "catalog/vocabulary/terms.h"
 #include "tools/editor/attachment/pending.h"
+#include "tools/editor/attachment/sample.h"
 #include "tools/editor/attachment/store.h"
 #include "tools/editor/draft/proposal.h"
 #include "tools/editor/http/response.h"
 
 #define SHOWN_MAX 40 /* files on the page; as many again may be new or missing */
+#define READ_MAX  3  /* samples whose rows are on the page */
 
 /* An attached file of an item.  Everything is borrowed for one call of a visitor. */
 struct found {
@@ -24,11 +27,12 @@ struct found {
 	enum editor_files_effect effect;
 	int pending; /* a descriptor of the draft's copy, or -1 */
 	bool is_needed, is_missing;
+	bool is_sample, is_false_sample;
 };
 
 struct page {
 	struct node_view *list;
-	int64_t shown, omitted, missing;
+	int64_t shown, omitted, missing, read;
 };
 
 typedef int visitor(struct editor_review *review, void *arg, const struct found *found);
@@ -40,6 +44,31 @@ static bool serves(const char *id, const struct catalog_value *listing,
 
 	return listing != NULL && catalog_attached_find(id, listing, file->name, &served) == 0 &&
 	       strcmp(served.sha256, file->sha256) == 0;
+}
+
+/* Whether the terms may have become stricter.  Another price is no restriction. */
+static bool adds_restriction(const struct catalog_value *old, const struct catalog_value *listing)
+{
+	static const char *const keys[] = {"licence", "conditions", "purposes",     "countries",
+					   "custom",  "contract",   "personal_data"};
+	struct catalog_value *then = catalog_terms_read(old), *now = catalog_terms_read(listing);
+	const char *access = catalog_value_get_text(now, "access");
+	bool adds =
+		(strcmp(access, "open") != 0 &&
+		 strcmp(access, catalog_value_get_text(then, "access")) != 0) ||
+		(catalog_value_get(then, "fee") == NULL && catalog_value_get(now, "fee") != NULL);
+
+	for (size_t i = 0; i < COUNT(keys); i++) {
+		const struct catalog_value *value = catalog_value_get(now, keys[i]);
+
+		if (catalog_value_type(value) == CATALOG_VALUE_BOOL
+			    ? catalog_value_get_bool(now, keys[i])
+			    : value != NULL)
+			adds |= !catalog_values_match(value, catalog_value_get(then, keys[i]));
+	}
+	catalog_value_free(then);
+	catalog_value_free(now);
+	return adds;
 }
 
 enum editor_files_effect editor_files_effect(const char *id, const struct catalog_value *old,
@@ -59,7 +88,10 @@ enum editor_files_effect editor_files_effect(const char *id, const struct catalo
 
 	*ret_is_needed = !was_named || (is_served && !was_served);
 	if (was_named && was_served == is_served)
-		return EDITOR_FILES_UNCHANGED;
+		return is_served && catalog_attached_is_sample(listing, distribution) &&
+				       adds_restriction(old, listing)
+			       ? EDITOR_FILES_STAYS
+			       : EDITOR_FILES_UNCHANGED;
 	if (is_served)
 		return was_served ? EDITOR_FILES_MOVED : EDITOR_FILES_SERVED;
 	terms = catalog_terms_read(listing);
@@ -93,6 +125,30 @@ bool editor_files_may_be_in(const struct editor_item *item)
 	return signs_files(item) || (may_remove && may_have_files(item->id, item->old));
 }
 
+/* Whether the sample has the bytes of an ordinary file, from this draft or the published version.
+ */
+static bool is_false_sample(const struct editor_review *review, const struct catalog_value *old,
+			    const struct found *found)
+{
+	const struct catalog_value *files = catalog_value_get(old, "distribution");
+	bool is_ordinary = found->pending >= 0;
+
+	for (size_t i = 0; i < catalog_value_count(files); i++) {
+		const struct catalog_value *one = catalog_value_at(files, i, NULL);
+		struct catalog_attached file;
+
+		if (!catalog_attached_read(found->item->id, one, &file) ||
+		    strcmp(file.sha256, found->file.sha256) != 0)
+			continue;
+		if (catalog_attached_is_sample(old, one))
+			return false;
+		is_ordinary = true;
+	}
+	return is_ordinary && review->draft.kind != EDITOR_DRAFT_RESTORE &&
+	       !editor_pending_is_sample(review->request->editor->drafts, review->draft.id,
+					 found->file.sha256);
+}
+
 /* A result other than 0 ends the walk, and is returned. */
 static int visit_item(struct editor_review *review, const struct editor_item *item, visitor *each,
 		      void *arg)
@@ -118,6 +174,8 @@ static int visit_item(struct editor_review *review, const struct editor_item *it
 					&found.pending, NULL);
 		found.is_missing = r != 0 && !editor_attachment_has(editor->dir, found.file.key,
 								    found.file.sha256);
+		found.is_sample = catalog_attached_is_sample(listing, found.distribution);
+		found.is_false_sample = found.is_sample && is_false_sample(review, old, &found);
 		if (r == 0 || r == -ENOENT)
 			r = each(review, arg, &found);
 		if (found.pending >= 0)
@@ -163,16 +221,34 @@ static void add_contents(struct editor_review *review, struct node_view *view,
 	catalog_value_free(findings);
 }
 
+/* The rows are read from the very file that would be served. */
+static void add_sample(const struct editor *editor, struct node_view *view,
+		       const struct found *found)
+{
+	int stored;
+
+	if (found->pending >= 0) {
+		editor_sample_add_rows(view, found->pending);
+	} else if (editor_attachment_open(editor->dir, found->file.key, found->file.sha256,
+					  &stored) == 0) {
+		editor_sample_add_rows(view, stored);
+		(void)close(stored); /* only read */
+	}
+}
+
 static int add_file(struct editor_review *review, void *arg, const struct found *found)
 {
-	static const char *const effects[] = {"",       "served",  "moved", "unclear",
-					      "closed", "stopped", "erased"};
+	static const char *const effects[] = {"",       "served",  "moved",  "unclear",
+					      "closed", "stopped", "erased", "stays"};
 	struct page *page = arg;
 	bool is_lacking = found->is_missing && found->is_needed;
-	bool is_urgent = is_lacking || found->pending >= 0;
+	bool is_urgent = is_lacking || found->pending >= 0 || found->is_false_sample;
+	bool shows_sample =
+		found->is_sample && !is_lacking && !found->is_false_sample &&
+		(found->effect == EDITOR_FILES_SERVED || found->effect == EDITOR_FILES_STAYS);
 	struct node_view *view;
 
-	if (found->effect == EDITOR_FILES_UNCHANGED)
+	if (found->effect == EDITOR_FILES_UNCHANGED && !found->is_false_sample)
 		return 0;
 	page->missing += is_lacking;
 	if (page->shown >= (is_urgent ? 2 * SHOWN_MAX : SHOWN_MAX)) {
@@ -184,9 +260,15 @@ static int add_file(struct editor_review *review, void *arg, const struct found 
 	editor_review_add_item(review, view, found->item);
 	node_view_text(view, "file_name", found->file.label);
 	node_view_text(view, "sha256", found->is_missing ? "" : found->file.sha256);
-	node_view_text(view, "effect", is_lacking ? "missing" : effects[found->effect]);
+	node_view_text(view, "effect",
+		       is_lacking               ? "missing"
+		       : found->is_false_sample ? "ordinary"
+						: effects[found->effect]);
 	node_view_flag(view, "is_upload", found->pending >= 0);
 	add_contents(review, view, found);
+	node_view_flag(view, "shows_sample", shows_sample);
+	if (shows_sample && page->read++ < READ_MAX)
+		add_sample(review->request->editor, view, found);
 	return 0;
 }
 
@@ -289,6 +371,8 @@ static int require_file(struct editor_review *review, void *count, const struct 
 {
 	(void)review;
 	*(size_t *)count += 1;
+	if (found->is_false_sample)
+		return -EMEDIUMTYPE;
 	return found->is_needed && found->is_missing ? -ENODATA : 0;
 }
 

@@ -7,6 +7,7 @@
  * Invariants: a file enters the store only after a valid approval of a plan that has its checksum.
  * No plan is signed if it adds or starts to serve a file that the store lacks.  A file that was
  * already missing does not prevent other changes, so its listing can always be restricted.
+ * No plan is signed that turns an ordinary file into the sample, unless it restores a version.
  */
 #ifndef TOOLS_EDITOR_REVIEW_FILES_H
 #define TOOLS_EDITOR_REVIEW_FILES_H
@@ -26,6 +27,7 @@ enum editor_files_effect {
 	EDITOR_FILES_CLOSED,  /* the terms restrict it */
 	EDITOR_FILES_STOPPED, /* it is served now, but is removed, or its listing is withdrawn */
 	EDITOR_FILES_ERASED,  /* its listing is erased */
+	EDITOR_FILES_STAYS,   /* it is the sample, and stays public despite a new restriction */
 };
 
 /* The effect on one distribution when listing replaces old, which may be NULL.  file is the
@@ -47,7 +49,8 @@ int editor_files_add(struct editor_review *review, const struct editor_index_lis
 int editor_files_send(struct editor_review *review);
 
 /* If the approval is valid, store the plan's files.  Returns 0, -ENODATA if a needed file is
- * missing, or as editor_publisher_check() and editor_attachment_keep(). */
+ * missing, -EMEDIUMTYPE if an ordinary file would become the sample, or as
+ * editor_publisher_check() and editor_attachment_keep(). */
 int editor_files_keep(struct editor_review *review, const struct editor_approval *approval);
 
 /* Whether a listing has a download link other than that of an attached file. */

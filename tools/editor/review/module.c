@@ -9,6 +9,7 @@
 #include "catalog/base/casefold.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/vocabulary/terms.h"
 #include "node/ask/hosting.h"
 #include "node/hosting/daily.h"
 #include "node/http/page/assets/embedded.h"
@@ -16,8 +17,10 @@
 #include "tools/editor/account/gate.h"
 #include "tools/editor/account/session.h"
 #include "tools/editor/attachment/pending.h"
+#include "tools/editor/attachment/store.h"
 #include "tools/editor/draft/batch.h"
 #include "tools/editor/draft/browser.h"
+#include "tools/editor/draft/listings.h"
 #include "tools/editor/draft/publisher.h"
 #include "tools/editor/draft/source.h"
 #include "tools/editor/hosted/module.h"
@@ -200,7 +203,27 @@ static void add_lead(struct editor_review *review, const char *site)
 		node_view_print(view, "public_url", "%s/members/%s", site, review->request->member);
 }
 
-static int add_items(struct editor_review *review, const char *site)
+/* Whether an item is data on request that has no sample. */
+static bool lacks_sample(struct editor_listings *listings, const struct editor_item *item)
+{
+	struct catalog_value *listing = NULL, *terms = NULL;
+	bool lacks;
+
+	if (item->outcome <= EDITOR_OUTCOME_CHANGED &&
+	    editor_listings_version(listings, item->id, EDITOR_ENTRY_ANY, &listing, NULL,
+				    &(struct node_error){0}) == 0)
+		terms = catalog_terms_read(listing);
+	lacks = strcmp(catalog_value_get_text(terms, "access"), "request") == 0 &&
+		catalog_value_get(terms, "sample") == NULL &&
+		!catalog_value_get_bool(terms, "personal_data");
+	catalog_value_free(terms);
+	catalog_value_free(listing);
+	return lacks;
+}
+
+/* listings is NULL unless samples can be attached. */
+static int add_items(struct editor_review *review, const char *site,
+		     struct editor_listings *listings)
 {
 	struct node_view *view = review->request->view, *counts = node_view_map(view, "counts");
 	struct node_view *list = node_view_list(view, "items");
@@ -226,6 +249,8 @@ static int add_items(struct editor_review *review, const char *site)
 						item.entry + 1); /* within the publication */
 			view = node_view_map(list, NULL);
 			editor_review_add_item(review, view, &item);
+			node_view_flag(view, "offers_sample",
+				       listings != NULL && lacks_sample(listings, &item));
 			node_view_flag(view, "is_kept", (item.flags & EDITOR_ITEM_KEPT) != 0);
 			editor_portal_url_add_listing(view, site, review->request->member, item.id);
 		}
@@ -249,6 +274,7 @@ static void add_delisted(struct editor_request *request)
 
 static int result_write(struct editor_review *review)
 {
+	struct editor_listings *listings = NULL;
 	struct node_view *view = review->request->view;
 	char site[NODE_CONFIG_URL_BYTES];
 	int r;
@@ -263,7 +289,11 @@ static int result_write(struct editor_review *review)
 	if (review->summary == NULL || editor_plan_changes(review->summary, false) > 0)
 		editor_signing_add_nodes(review->request);
 	node_view_flag(view, "expired", review->plan == NULL);
-	r = review->summary != NULL ? add_items(review, site) : 0;
+	if (editor_attachment_obstacle(review->request) == EDITOR_ATTACHMENT_READY)
+		(void)editor_listings_open(review->request->editor->drafts, &listings,
+					   &(struct node_error){0}); /* else it stays NULL */
+	r = review->summary != NULL ? add_items(review, site, listings) : 0;
+	editor_listings_close(listings);
 	return r != 0 ? r
 		      : editor_response_page(review->request, "review-result",
 					     NODE_WORDS("Changes published"));
@@ -591,6 +621,8 @@ static int publish(struct editor_review *review)
 		needs_key = false;
 	}
 	r = start(review, &approval, needs_key);
+	if (r == -EMEDIUMTYPE)
+		return show_mistake(review, "sample");
 	if (r == -ERANGE || r == -ENODATA || r == -EDQUOT)
 		return show_mistake(review, r == -ERANGE    ? "number"
 					    : r == -ENODATA ? "file"

@@ -22,11 +22,28 @@
 #define FIELD_BYTES (CATALOG_ID_BYTES_MAX + 32)
 #define FILES       "/distribution/"
 
-static int add_name(void *names, const struct catalog_columns_table *table,
+struct names {
+	const struct catalog_value *sample; /* a distribution, or NULL */
+	struct catalog_value *list;
+};
+
+/* A sample usually repeats the dataset's columns. */
+static int add_name(void *arg, const struct catalog_columns_table *table,
 		    const struct catalog_column *column)
 {
-	(void)table;
-	return catalog_value_append(names, catalog_value_new_string(column->name));
+	const struct names *names = arg;
+
+	if (table->file != NULL && table->file == names->sample &&
+	    catalog_values_contain_text(names->list, column->name))
+		return 0;
+	return catalog_value_append(names->list, catalog_value_new_string(column->name));
+}
+
+static int list_names(const struct catalog_value *listing, struct catalog_value *list)
+{
+	return catalog_columns_walk(
+		listing, add_name,
+		&(struct names){catalog_attached_sample_in(listing, listing), list});
 }
 
 /* Column names can be confidential, so all are shown unless they are public already. */
@@ -35,12 +52,11 @@ static int add_columns(struct node_view *view, const struct catalog_value *old,
 {
 	struct catalog_value *before = catalog_value_new_list(), *after = catalog_value_new_list();
 	struct node_view *list = node_view_list(view, "column_names");
-	int r = before != NULL && after != NULL ? catalog_columns_walk(new, add_name, after)
-						: -ENOMEM;
+	int r = before != NULL && after != NULL ? list_names(new, after) : -ENOMEM;
 	bool is_same;
 
 	if (r == 0 && old != NULL)
-		r = catalog_columns_walk(old, add_name, before);
+		r = list_names(old, before);
 	is_same = catalog_values_match(before, after);
 	for (size_t i = 0; r == 0 && !is_same && i < catalog_value_count(after); i++)
 		node_view_text(list, NULL, catalog_value_text(catalog_value_at(after, i, NULL)));

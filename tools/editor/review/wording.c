@@ -151,6 +151,7 @@ const char *editor_wording_of_term(const char *target)
 	static const char *const labels[][2] = {
 		{"fee", NODE_WORDS("Fee")},
 		{"personal_data", NODE_WORDS("Personal data")},
+		{"sample", NODE_WORDS("Link to a sample")},
 		{"purpose.research", NODE_WORDS("Research")},
 		{"purpose.education", NODE_WORDS("Education")},
 		{"purpose.commercial", NODE_WORDS("Commercial use")},

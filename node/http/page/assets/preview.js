@@ -173,3 +173,13 @@
 		card.hidden = false;
 	}
 })();
+
+/* "View a sample" opens the sample's preview, if it has one. */
+document.querySelector("[data-view-sample]")?.addEventListener("click", (event) => {
+	const fold = document.querySelector("#first-rows:not([hidden]) [data-sample]");
+	if (!fold) return;
+	event.preventDefault();
+	fold.setAttribute("open", "");
+	fold.querySelector("summary")?.focus();
+	fold.scrollIntoView();
+});

@@ -46,7 +46,8 @@ struct files {
 	const struct catalog_value *main;     /* the first distribution with the best reach */
 	enum reach reach;
 	struct node_view *bare_formats; /* see is_bare() */
-	size_t bare_count;
+	size_t bare_count;              /* with a withheld sample, which has no row either */
+	bool has_sample;
 	bool is_checkable; /* a file has a digest that check.js can compute */
 };
 
@@ -404,21 +405,24 @@ static void add_files(struct files *files, struct node_view *parent, size_t from
 	const struct catalog_value *listing = files->listing;
 	const struct catalog_value *all = catalog_value_get(listing, "distribution");
 	struct node_view *list = node_view_list(parent, "files");
-	const char *sample =
-		catalog_value_get_text(catalog_value_get(listing, "extra"), CATALOG_TERMS_SAMPLE);
 	struct node_page *page = files->page;
 
 	for (size_t i = from; i < to && i < catalog_value_count(all) && !node_budget_is_spent();
 	     i++) {
 		const struct catalog_value *one = catalog_value_at(all, i, NULL);
 		const char *licence = catalog_value_get_text(one, "license");
-		struct node_view *view =
-			node_view_map(is_bare(one) ? files->bare_formats : list, NULL);
-		bool is_sample = sample[0] != '\0' &&
-				 strcmp(catalog_value_get_text(one, "downloadURL"), sample) == 0;
+		bool is_sample = catalog_attached_is_sample(listing, one);
+		struct node_view *view;
 		struct catalog_columns_table table;
 		enum reach reach;
 
+		if (is_sample && node_files_is_withheld(files->access, one)) {
+			files->bare_count++;
+			continue;
+		}
+		view = node_view_map(is_bare(one) ? files->bare_formats : list, NULL);
+		node_view_flag(view, "is_sample", is_sample);
+		files->has_sample |= is_sample;
 		files->bare_count += is_bare(one);
 		node_files_add_title(page, view, listing, one);
 		node_page_text(page, view, "description", catalog_value_get(one, "description"),
@@ -531,6 +535,8 @@ bool node_files_add(struct node_page *page, const struct catalog_value *show,
 	node_view_count(page->view, "several_files", count > 1 ? (int64_t)count : 0);
 	/* The main action stands for a single download, which then needs no section. */
 	is_lone = count == 1 && service == NULL && strcmp(kind, "download") == 0;
+	node_view_flag(page->view, "lone_sample",
+		       count == 1 && service == NULL && files.has_sample);
 	node_view_flag(page->view, "lone_file", is_lone);
 	node_view_flag(page->view, "has_files", !is_lone && (count > 0 || service != NULL));
 	node_view_count(page->view, "dataset_rows", files.table_count == 1 ? files.rows : 0);

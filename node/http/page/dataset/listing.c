@@ -13,7 +13,9 @@
 #include "catalog/model/listing.h"
 #include "catalog/model/scanned.h"
 #include "catalog/model/translations.h"
+#include "catalog/vocabulary/attached.h"
 #include "catalog/vocabulary/format.h"
+#include "catalog/vocabulary/terms.h"
 #include "node/answer/trust.h"
 #include "node/http/page/dataset/facts.h"
 #include "node/http/page/dataset/files.h"
@@ -120,7 +122,7 @@ static bool choose_file(const struct node_files_access *access, const struct cat
 		const struct catalog_value *one = catalog_value_at(files, i, NULL);
 		struct file file;
 
-		if (read_file(listing, one, &file) &&
+		if (!catalog_attached_is_sample(listing, one) && read_file(listing, one, &file) &&
 		    (!is_found || file.format < ret_file->format) &&
 		    node_derived_is_public_file(one) && !node_files_is_withheld(access, one)) {
 			*ret_file = file;
@@ -301,9 +303,12 @@ static void add_json(struct node_view *view, const struct catalog_value *listing
 	struct catalog_value *rest = NULL;
 	struct catalog_buffer json = {0};
 
-	if (catalog_value_get(value, CATALOG_TRANSLATIONS_KEY) != NULL &&
-	    (value = rest = catalog_value_clone(value)) != NULL)
+	if ((catalog_value_get(value, CATALOG_TRANSLATIONS_KEY) != NULL ||
+	     catalog_value_get(value, CATALOG_TERMS_SAMPLE) != NULL) &&
+	    (value = rest = catalog_value_clone(value)) != NULL) {
 		catalog_value_free(catalog_value_take(rest, CATALOG_TRANSLATIONS_KEY));
+		catalog_value_free(catalog_value_take(rest, CATALOG_TERMS_SAMPLE));
+	}
 	if (catalog_value_count(value) > 0)
 		node_page_take(view, key, &json,
 			       catalog_json_write(value, CATALOG_JSON_INDENTED, &json));

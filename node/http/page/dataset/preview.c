@@ -92,6 +92,7 @@ void node_preview_add(struct node_page *page, const struct catalog_value *show,
 		view = node_view_map(list, NULL);
 		node_files_add_title(page, view, listing, file);
 		node_view_text(view, "url", url);
+		node_view_flag(view, "is_sample", catalog_attached_is_sample(listing, file));
 		node_view_text(view, "sha256",
 			       catalog_attached_read(catalog_value_get_text(show, "id"), file, NULL)
 				       ? scan.sha256

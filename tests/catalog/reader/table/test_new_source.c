@@ -222,6 +222,10 @@ static void test_proposals(void **state)
 		{"Title,Owner team,Publisher\nA,Grid,Grid\n", ""},
 		{"Title,Price,Personal data? (Y/N)\nA,5,Y\n",
 		 "Price=fee;Personal data? (Y/N)=personal_data;"},
+		{"Title,Sample\nA,https://a.example/a.csv\nB,Ask us\n", "Sample=sample;"},
+		{"Title,Sample URL\nA,www.example.org/a.csv\n", "Sample URL=sample;"},
+		{"标题,样例链接\n甲,https://a.example/a.csv\n", "样例链接=sample;"},
+		{"Title,Sample\nA,400 households\n", ""},
 	};
 
 	(void)state;
