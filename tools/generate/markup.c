@@ -140,7 +140,8 @@ const char *markup_value(struct markup *markup, enum node_template_position *ret
 		return "a value cannot be escaped for this attribute";
 	*ret_position = NODE_TEMPLATE_IN_ATTRIBUTE;
 	markup->is_prefix_closed = true;
-	if (!is_url(markup) || strcmp(markup->prefix, "mailto:") == 0)
+	if (!is_url(markup) || strcmp(markup->prefix, "mailto:") == 0 ||
+	    strcmp(markup->prefix, "data:image/png;base64,") == 0)
 		return NULL;
 	*ret_position = NODE_TEMPLATE_IN_URL;
 	if (is_path(markup->prefix))

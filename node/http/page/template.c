@@ -218,6 +218,13 @@ static bool write_mark(struct renderer *renderer, const struct node_template_op 
 	return false;
 }
 
+static bool ends_in_full_stop(const struct node_view *view)
+{
+	size_t len = view != NULL ? strlen(view->text) : 0;
+
+	return len > 0 && view->text[len - 1] == '.';
+}
+
 /* A translation is text: only the places and marks that the page defines are replaced in it. */
 static void write_sentence(struct renderer *renderer, const struct node_template_op *op,
 			   const struct scope *scope)
@@ -227,6 +234,7 @@ static void write_sentence(struct renderer *renderer, const struct node_template
 	const char *at = op->other != NULL ? node_words_plural(words, op->text, op->other,
 							       count != NULL ? count->number : 0)
 					   : node_words_text(words, op->text);
+	bool has_stop = false; /* the last value, such as "B.V.", can also end the sentence */
 
 	while (*at != '\0') {
 		const char *end = *at == '{'   ? strchr(at, '}')
@@ -236,9 +244,14 @@ static void write_sentence(struct renderer *renderer, const struct node_template
 
 		if (len > 0 && (*at == '{' ? write_place(renderer, op, scope, at + 1, len)
 					   : write_mark(renderer, op, scope, at + 1, len))) {
+			if (*at == '{')
+				has_stop = ends_in_full_stop(find_in_scope(scope, at + 1, len));
 			at = end + 1;
+			if (has_stop && at[0] == '.' && (at[1] == '\0' || at[1] == ' '))
+				at++;
 			continue;
 		}
+		has_stop = false;
 		len = 1 + strcspn(at + 1, "{<");
 		node_html_text_n(renderer->html, at, len);
 		at += len;

@@ -115,6 +115,21 @@ static void test_sections_and_names_follow_mustache(void **state)
 	expect_all(cases, sizeof cases / sizeof cases[0]);
 }
 
+static void test_a_sentence_has_one_full_stop(void **state)
+{
+	static const char *const cases[][2] = {
+		{"{{#t}}To {{v}}. Wait.{{/t}}", "To <bdi>B.V.</bdi> Wait."},
+		{"{{#t}}To <b>{{v}}</b>.{{/t}}", "To <b><bdi>B.V.</bdi></b>"},
+		{"{{#t}}{{v}} is <b>late</b>.{{/t}}", "<bdi>B.V.</bdi> is <b>late</b>."},
+		{"{{#t}}{{v}}.csv is {{state}}.{{/t}}", "<bdi>B.V.</bdi>.csv is <bdi>open</bdi>."},
+	};
+
+	(void)state;
+	lang = NULL;
+	v = "B.V.";
+	expect_all(cases, sizeof cases / sizeof cases[0]);
+}
+
 static void test_a_value_is_escaped_for_its_position(void **state)
 {
 	static const char *const cases[][2] = {
@@ -122,6 +137,8 @@ static void test_a_value_is_escaped_for_its_position(void **state)
 		{"<a href=\"{{v}}\">", "<a href=\"about:invalid\">"},
 		{"<a href=\"/?q={{v}}\">",
 		 "<a href=\"/?q=%22%27%3E%3Cimg%20src%3Dx%20onerror%3Dy%3E%26%7B%7Ba%7D%7D\">"},
+		{"<img src=\"data:image/png;base64,{{v}}\">",
+		 "<img src=\"data:image/png;base64," ESCAPED "\">"},
 		{"{{#t}}by {{v}}{{/t}}", "by <bdi>" ESCAPED "</bdi>"},
 		{"<p title=\"{{#t}}by {{v}}{{/t}}\">",
 		 "<p title=\"by \342\201\250" ESCAPED "\342\201\251\">"},
@@ -330,6 +347,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_print_keeps_any_length),
 		cmocka_unit_test(test_sections_and_names_follow_mustache),
+		cmocka_unit_test(test_a_sentence_has_one_full_stop),
 		cmocka_unit_test(test_a_value_is_escaped_for_its_position),
 		cmocka_unit_test(test_only_safe_urls_are_written),
 		cmocka_unit_test(test_sentences_and_links_use_the_readers_language),
