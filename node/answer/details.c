@@ -217,16 +217,38 @@ static int find_logo(const struct node_control_options *options, struct catalog_
 	return r;
 }
 
+/* A hidden logo leaves the body unchanged. */
+static int find_shown_logo(struct catalog_store *store, uint32_t log, struct catalog_buffer *bytes,
+			   struct catalog_span *ret_body)
+{
+	struct catalog_txn *txn;
+	int r = catalog_store_begin(store, &txn);
+
+	if (r != 0)
+		return r;
+	r = catalog_hidden_check(txn, log, CATALOG_LOGO_ID, NULL);
+	if (r == 0)
+		r = catalog_logo_find(txn, log, bytes, ret_body);
+	catalog_store_end(txn);
+	return r == CATALOG_HIDDEN_ERROR ? 0 : r;
+}
+
 int node_details_answer_logo(const struct node_control_options *options,
 			     const struct catalog_value *request, struct catalog_value **ret_answer,
 			     struct node_error *ret_error)
 {
-	struct catalog_value *fields = catalog_map_new();
+	const char *name = catalog_value_text(catalog_value_get(request, "member"));
+	const struct catalog_member *member = NULL;
 	struct catalog_buffer bytes = {0};
 	struct catalog_span body = {0};
-	int r = find_logo(options, &bytes, &body);
+	struct catalog_value *fields;
+	int r = name != NULL ? node_answer_member(options, name, &member, ret_error) : 0;
 
-	(void)request; /* takes nothing */
+	if (r != 0)
+		return r;
+	r = member != NULL ? find_shown_logo(options->store, member->index, &bytes, &body)
+			   : find_logo(options, &bytes, &body);
+	fields = catalog_map_new();
 	if (catalog_logo_decode(body).len > 0)
 		catalog_map_value(&fields, "logo", node_base64_value(catalog_logo_decode(body)));
 	if (r == 0)

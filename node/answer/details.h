@@ -16,7 +16,8 @@ int node_details_answer(const struct node_control_options *options,
 			const struct catalog_value *request, struct catalog_value **ret_answer,
 			struct node_error *ret_error);
 
-/* Answer `member-logo`.  Returns 0, -ENOKEY, -ENOMEM, -EIO. */
+/* Answer `member-logo`.  With "member", the response has that member's logo unless it is hidden.
+ * Returns 0, -ENOENT, -ENOKEY, -ENOMEM, -EIO. */
 int node_details_answer_logo(const struct node_control_options *options,
 			     const struct catalog_value *request, struct catalog_value **ret_answer,
 			     struct node_error *ret_error);

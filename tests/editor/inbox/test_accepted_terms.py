@@ -150,7 +150,7 @@ def test_requests(site: InboxSite) -> None:
         assert "now has different terms" in side.text and side.all(".conflict"), side
     site.fedcat("withdraw", "sold", "--erase")
     for side in status, page:
-        side = side.browser.get(side.url)
+        side = side.browser.wait(side.url, lambda page: "Cargo sold" not in page.text)
         assert "is no longer stored" in side.text and "KES" not in side.text, side
 
 

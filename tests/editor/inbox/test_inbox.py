@@ -203,14 +203,15 @@ def test_full(site: InboxSite) -> None:
         for digest in [secrets.token_hex(32) for _ in range(count)]:
             first.with_stem(digest[:16]).write_text(json.dumps({**record, "hash": digest, "messages": messages}))
 
+    form = site.requester().get("/request?id=rice")
     add(999, [])
-    page = send_request(site.requester(), "rice")
+    page = form.submit("Send the request", FIELDS)
     assert page.status == 503 and "inbox is full" in page.text and typed(page) == FIELDS, page
     reply(first, "granted", "")
     assert page.submit("Send").status == 200
     clear(site)
     add(5000, [{"state": "refused", "time": record["created"]}])
-    assert "inbox is full" in send_request(site.requester(), "rice").text
+    assert "inbox is full" in site.requester().post("/request?id=rice", FIELDS).text
 
 
 def test_flood(site: InboxSite) -> None:

@@ -177,7 +177,7 @@ def test_hosted_request() -> None:
 
 
 def test_requests() -> None:
-    site.publish([{"id": "rice", "listing": {"title": {"en": "CHOSEN"}}}])
+    site.publish([{"id": "rice", "listing": {"title": {"en": "Rice yields"}}}])
     status = send_request(site.requester(), "rice", email="ab@example.org", name="CHOSEN", purpose="CHOSEN")
     path = f"/inbox/{site.requests()[0].stem}"
     mail = [server.take("ab@example.org"), server.take(ANN)]
@@ -187,7 +187,9 @@ def test_requests() -> None:
     ann.get(path).submit("Grant access", {"message": "CHOSEN"})
     mail += [server.take(to) for to in ("ab@example.org", ANN, "ab@example.org")]
     assert "CHOSEN" not in str(mail) and status.path not in str(mail[1:]), mail
-    assert "replied" in mail[4][0] and "sent a message" in mail[3][0], mail
+    assert all("Rice yields" in text and "Rice" not in subject for subject, text in mail), mail
+    assert server.last["From"] == f"National Bureau of Statistics <{USER}>"
+    assert "replied" in mail[2][0] and "granted" in mail[4][0] and "sent a message" in mail[3][0], mail
     [link] = (word for word in mail[4][1].split() if "/status/" in word)
     status.browser.get(link).submit("Send", {"answer": "Thanks"})
     server.take(ANN)
@@ -212,6 +214,7 @@ def test_application() -> None:
     mail = [server.take("cd@example.org"), server.take(ANN)]
     assert "your application" in mail[0][0] and link in mail[0][1] and "CHOSEN" not in str(mail), mail
     assert site.url + "/council/applications/" in mail[1][1] and link not in mail[1][1], mail
+    assert "code" not in mail[0][1] and "Do not reply" not in mail[0][1], mail
 
 
 def test_outage() -> None:

@@ -42,6 +42,7 @@ static const struct {
 	{"application-download", NODE_WORDS("Downloaded a join request")},
 	{"inbox-grant", NODE_WORDS("Granted access")},
 	{"inbox-refuse", NODE_WORDS("Refused access")},
+	{"inbox-end", NODE_WORDS("Access ended")},
 	{"inbox-ask", NODE_WORDS("Replied to a request")},
 	{"inbox-note", NODE_WORDS("No reply needed")},
 	{"inbox-download", NODE_WORDS("Downloaded the requests")},

@@ -1,14 +1,20 @@
 #include "tools/editor/desk/export.h"
 
+#include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
+#include <string.h>
 
 #include "catalog/base/count.h"
 #include "catalog/base/date.h"
 #include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "catalog/vocabulary/terms_wording.h"
 #include "node/http/page/names.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/desk/list.h"
+#include "tools/editor/inbox/terms_copy.h"
+#include "tools/editor/workbook/cell.h"
 #include "tools/editor/workbook/module.h"
 
 #define DAY_BYTES sizeof "2027-01-31"
@@ -31,11 +37,17 @@ static const char *const headings[] = {
 	NODE_WORDS("Decided on"),
 	NODE_WORDS("Decided by"),
 	NODE_WORDS("Delete by"),
+	NODE_WORDS("Listed fee"),
+	NODE_WORDS("Terms of use"),
+	NODE_WORDS("Email confirmed"),
+	NODE_WORDS("Granted on"),
+	NODE_WORDS("Ended on"),
 };
 
 struct sheet {
 	struct editor_request *request;
 	struct catalog_value *table;
+	struct node_client *client; /* NULL: the node is not running */
 };
 
 static const char *day_of(int64_t time_s, char room[CATALOG_DATE_BYTES_MAX + 1])
@@ -45,8 +57,10 @@ static const char *day_of(int64_t time_s, char room[CATALOG_DATE_BYTES_MAX + 1])
 	return room;
 }
 
-static const char *name_decision(enum editor_inbox_state state)
+static const char *name_decision(enum editor_inbox_state state, bool is_ended)
 {
+	if (is_ended)
+		return NODE_WORDS("Access ended");
 	return state == EDITOR_INBOX_GRANTED   ? NODE_WORDS("Granted")
 	       : state == EDITOR_INBOX_REFUSED ? NODE_WORDS("Refused")
 					       : NODE_WORDS("Closed");
@@ -63,13 +77,15 @@ static const char *name_category(struct editor_request *request,
 		       : "";
 }
 
-static int add_request(void *arg, const struct editor_inbox_request *item)
+static int add_row(const struct sheet *sheet, const struct editor_inbox_request *item,
+		   const char *fee, const char *terms)
 {
-	const struct sheet *sheet = arg;
 	struct editor_request *request = sheet->request;
 	const struct editor_inbox_message *decision = editor_inbox_decision(item);
+	const struct editor_inbox_message *grant = editor_inbox_grant(item);
+	bool is_ended = editor_inbox_is_ending(item, decision);
 	bool may_copy = item->notice >= EDITOR_INBOX_NOTICE_COPY;
-	char days[3][CATALOG_DATE_BYTES_MAX + 1], names[2][NODE_LOCALE_NAME_BYTES], entry[24] = "";
+	char days[5][CATALOG_DATE_BYTES_MAX + 1], names[2][NODE_LOCALE_NAME_BYTES], entry[24] = "";
 	const char *const cells[] = {
 		item->id,
 		day_of(item->created_s, days[0]),
@@ -86,11 +102,17 @@ static int add_request(void *arg, const struct editor_inbox_request *item)
 		may_copy ? item->period : "",
 		entry,
 		item->terms.broken != 0 ? editor_request_words(request, NODE_WORDS("Yes")) : "",
-		decision != NULL ? editor_request_words(request, name_decision(decision->state))
-				 : "",
+		decision != NULL
+			? editor_request_words(request, name_decision(decision->state, is_ended))
+			: "",
 		decision != NULL ? day_of(decision->time_s, days[1]) : "",
 		decision != NULL ? decision->user : "",
 		day_of(item->expires_s, days[2]),
+		fee,
+		terms,
+		item->is_confirmed ? editor_request_words(request, NODE_WORDS("Yes")) : "",
+		grant != NULL ? day_of(grant->time_s, days[3]) : "",
+		decision != NULL && is_ended ? day_of(decision->time_s, days[4]) : "",
 	};
 
 	_Static_assert(sizeof cells == sizeof headings, "each cell has a heading");
@@ -99,13 +121,54 @@ static int add_request(void *arg, const struct editor_inbox_request *item)
 	return editor_workbook_add_row(sheet->table, cells, COUNT(cells));
 }
 
+/* Write a text as a string that fits into a cell.  Returns 0, -ENOMEM. */
+static int fit(const char *text, struct catalog_buffer *cell)
+{
+	int r = catalog_buffer_append(cell, text, strlen(text) + 1);
+
+	if (r == 0)
+		(void)editor_workbook_cell_shorten(cell); /* it marks the cut */
+	return r;
+}
+
+static int add_request(void *arg, const struct editor_inbox_request *item)
+{
+	const struct sheet *sheet = arg;
+	struct catalog_value *listing = NULL, *terms = NULL;
+	struct catalog_buffer fee = {0}, summary = {0};
+	int r = editor_inbox_terms_find(sheet->client, sheet->request->member, item, &listing);
+	const char *text =
+		r == 0 || r == -ENOENT
+			? ""
+			: editor_request_words(
+				  sheet->request,
+				  NODE_WORDS("The terms cannot be shown at the moment."));
+
+	if (r == 0) {
+		terms = catalog_terms_wording_statement(listing);
+		text = catalog_value_text(catalog_value_get(terms, "summary"));
+	}
+	r = text != NULL ? fit(text, &summary) : -ENOMEM;
+	if (r == 0)
+		r = fit(catalog_value_get_text(terms, "fee"), &fee);
+	if (r == 0)
+		r = add_row(sheet, item, (const char *)fee.bytes, (const char *)summary.bytes);
+	catalog_buffer_close(&summary);
+	catalog_buffer_close(&fee);
+	catalog_value_free(terms);
+	catalog_value_free(listing);
+	return r;
+}
+
 int editor_desk_export(struct editor_request *request)
 {
-	struct sheet sheet = {request, catalog_value_new_list()};
+	struct sheet sheet = {request, catalog_value_new_list(), NULL};
 	char today[CATALOG_DATE_BYTES_MAX + 1], name[EDITOR_FILE_NAME_BYTES];
 	const char *cells[COUNT(headings)];
 	int r;
 
+	(void)editor_request_node(request, &sheet.client); /* copies of terms need no node */
+	request->error.text[0] = '\0';
 	for (size_t i = 0; i < COUNT(headings); i++)
 		cells[i] = editor_request_words(request, headings[i]);
 	(void)snprintf(name, sizeof name, "%s-requests-%s.xlsx", request->member,

@@ -14,12 +14,14 @@
 #define ITEMS_PER_PAGE  25
 #define READERS_SHOWN   8
 #define QUERY_BYTES_MAX 800
+#define WARNING_PERCENT 90 /* of a limit */
+#define EXPIRY_NOTICE_S ((int64_t)30 * 24 * 3600)
 
 /* A request has exactly one of the first three, which say whose turn it is. */
-enum show { OPEN, ASKED, DONE, GRANTED, REFUSED, ALL, SHOW_COUNT };
+enum show { OPEN, ASKED, DONE, GRANTED, REFUSED, ENDED, ALL, SHOW_COUNT };
 
-static const char *const show_names[SHOW_COUNT] = {"open",    "asked",   "done",
-						   "granted", "refused", "all"};
+static const char *const show_names[SHOW_COUNT] = {"open",    "asked", "done", "granted",
+						   "refused", "ended", "all"};
 
 struct row {
 	char id[EDITOR_INBOX_ID_BYTES];
@@ -35,6 +37,8 @@ struct selection {
 	size_t words_len;
 	struct catalog_buffer rows; /* of struct row */
 	size_t counts[SHOW_COUNT];
+	size_t unanswered_count;
+	int64_t expiry_s; /* the earliest of a request that was ever granted; 0: none */
 };
 
 static enum show turn_of(const struct editor_inbox_request *item)
@@ -64,7 +68,7 @@ void editor_desk_list_describe(struct node_view *view, const struct editor_inbox
 		return;
 	}
 	view = node_view_map(view, "decision");
-	node_view_text(view, "state", editor_inbox_state_name(decision->state));
+	node_view_text(view, "state", editor_inbox_shown_state(item, decision));
 	editor_response_add_time(view, "date", NODE_VIEW_DATE, decision->time_s);
 }
 
@@ -90,9 +94,12 @@ static int select_one(void *arg, const struct editor_inbox_request *item)
 	struct selection *selection = arg;
 	const struct editor_inbox_message *decision = editor_inbox_decision(item);
 	struct row row = {.changed_s = item->changed_s, .is_open = turn_of(item) == OPEN};
+	bool is_ended = editor_inbox_is_ending(item, decision);
 	bool is_in[SHOW_COUNT + 1] = {
 		[GRANTED] = decision != NULL && decision->state == EDITOR_INBOX_GRANTED,
-		[REFUSED] = decision != NULL && decision->state == EDITOR_INBOX_REFUSED,
+		[REFUSED] =
+			decision != NULL && decision->state == EDITOR_INBOX_REFUSED && !is_ended,
+		[ENDED] = is_ended,
 		[ALL] = true};
 
 	if (item->kind == EDITOR_INBOX_APPLICATION ||
@@ -105,6 +112,10 @@ static int select_one(void *arg, const struct editor_inbox_request *item)
 	is_in[turn_of(item)] = true;
 	for (size_t i = 0; i < SHOW_COUNT; i++)
 		selection->counts[i] += is_in[i];
+	selection->unanswered_count += editor_inbox_is_unanswered(item);
+	if (editor_inbox_grant(item) != NULL &&
+	    (selection->expiry_s == 0 || item->expires_s < selection->expiry_s))
+		selection->expiry_s = item->expires_s;
 	memcpy(row.id, item->id, sizeof row.id);
 	return is_in[selection->show] ? catalog_buffer_append(&selection->rows, &row, sizeof row)
 				      : 0;
@@ -207,6 +218,32 @@ static void add_counts(struct node_view *view, const struct selection *selection
 					 rows[selection->counts[selection->show] - 1].changed_s);
 }
 
+static void warn_of_limit(struct node_view *list, const char *name, size_t count, size_t limit)
+{
+	struct node_view *view;
+
+	if (count * 100 < limit * WARNING_PERCENT)
+		return;
+	view = node_view_map(list, NULL);
+	node_view_text(view, "counted", name);
+	node_view_number(view, "used", (int64_t)count);
+	node_view_number(view, "limit", (int64_t)limit);
+	node_view_flag(view, "is_full", count >= limit);
+}
+
+/* For Home, whose selection has no search. */
+static void add_warnings(const struct editor_request *request, struct node_view *view,
+			 const struct selection *selection)
+{
+	struct node_view *limits = node_view_list(view, "limits");
+	bool is_due = selection->expiry_s <= request->page.now_s + EXPIRY_NOTICE_S;
+
+	warn_of_limit(limits, "unanswered", selection->unanswered_count,
+		      editor_inbox_waiting_max(request->editor->hosted));
+	warn_of_limit(limits, "stored", selection->counts[ALL], EDITOR_INBOX_REQUESTS_MAX);
+	editor_response_add_time(view, "expires", NODE_VIEW_DATE, is_due ? selection->expiry_s : 0);
+}
+
 int editor_desk_list_fill(struct editor_request *request, enum editor_desk_list list,
 			  struct node_view *view, size_t count_max)
 {
@@ -220,6 +257,8 @@ int editor_desk_list_fill(struct editor_request *request, enum editor_desk_list 
 		if (count_max == 0)
 			range = editor_paging_add(request, selection.counts[selection.show],
 						  ITEMS_PER_PAGE);
+		else if (list == EDITOR_DESK_REQUESTS)
+			add_warnings(request, view, &selection);
 		add_counts(view, &selection);
 		r = visit_range(request, &selection, range, add_row,
 				&(struct listing){request, node_view_list(view, "requests")});

@@ -56,6 +56,10 @@ static const struct reply {
 static const struct reply noted = {EDITOR_INBOX_ASKED, EDITOR_ROLE_EDITOR, "inbox-note", NULL,
 				   NULL};
 
+/* A refusal after a grant. */
+static const struct reply ending = {EDITOR_INBOX_REFUSED, EDITOR_ROLE_APPROVER, "inbox-end",
+				    NODE_WORDS("Access ended"), NULL};
+
 static bool is_complaints(const struct editor_request *request)
 {
 	return strstr(request->route->path, EDITOR_INBOX_COMPLAINTS_PATH) != NULL;
@@ -117,6 +121,7 @@ void editor_desk_describe(struct editor_request *request, const struct editor_in
 
 	editor_desk_list_describe(view, item);
 	node_view_text(view, "email", item->email);
+	node_view_flag(view, "email_confirmed", item->is_confirmed);
 	node_mailto_add(view, item->email);
 	(void)editor_outbox_add_failure(request->editor->host->dir, &mail, view); /* for the view */
 	node_view_text(view, "listing", item->listing);
@@ -133,7 +138,7 @@ void editor_desk_describe(struct editor_request *request, const struct editor_in
 		const struct editor_inbox_message *message = &item->messages[i];
 		struct node_view *entry = node_view_map(list, NULL);
 
-		node_view_text(entry, "state", editor_inbox_state_name(message->state));
+		node_view_text(entry, "state", editor_inbox_shown_state(item, message));
 		node_view_text(entry, "author",
 			       message->state == EDITOR_INBOX_ANSWERED ? item->name
 								       : message->user);
@@ -206,6 +211,9 @@ static const struct reply *chosen_reply(const struct editor_request *request,
 {
 	if (strcmp(editor_request_field(request, "reply"), "noted") == 0)
 		return editor_inbox_check_message(item, noted.state, "") != -EINVAL ? &noted : NULL;
+	if (strcmp(editor_request_field(request, "reply"), "refused") == 0 &&
+	    editor_inbox_grant(item) != NULL)
+		return &ending;
 	for (const struct reply *reply = replies; reply < replies + COUNT(replies); reply++)
 		if ((reply->state != EDITOR_INBOX_GRANTED || item->kind == EDITOR_INBOX_ACCESS) &&
 		    strcmp(editor_inbox_state_name(reply->state),
@@ -246,7 +254,8 @@ static int store_reply(struct editor_request *request, const struct reply *reply
 	(void)audit(request, "inbox-failed", item); /* the user is told about the first failure */
 	if (r == -ESTALE)
 		return reject_stale(request);
-	if (r == -EMLINK && item->message_count == EDITOR_INBOX_MESSAGES_MAX)
+	if (r == -EMLINK && (item->message_count == EDITOR_INBOX_MESSAGES_MAX ||
+			     editor_inbox_decision(item) != NULL))
 		return editor_desk_reject(
 			request, 422, "reply",
 			NODE_WORDS("This conversation is full. Continue by email."));

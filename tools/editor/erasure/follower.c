@@ -15,6 +15,7 @@
 #include "tools/editor/draft/erased.h"
 #include "tools/editor/home/headers.h"
 #include "tools/editor/inbox/store.h"
+#include "tools/editor/inbox/terms_copy.h"
 #include "tools/scan/hosted.h"
 
 #define READ_MS     500 /* of one tick; a long log takes several */
@@ -31,6 +32,7 @@ struct editor_followed {
 	unsigned pass_count;
 	bool is_behind;  /* the log may have unread entries */
 	bool has_copies; /* the member had a folder when that was last checked */
+	bool is_filled;  /* older requests have got their copies of the terms */
 };
 
 /* Returns 0 at the end of the log, -EAGAIN before it, or as node_client_call(). */
@@ -142,6 +144,27 @@ static void clean_files(const struct editor_follower *follower, const char *memb
 							     : REPEAT_MS);
 }
 
+/* Copy the terms of older requests before they are pruned.  The erasures have been applied. */
+static void fill_requests(const struct editor_follower *follower, struct node_client *client,
+			  const char *member, bool is_own, struct editor_followed *log)
+{
+	struct editor *editor = follower->host;
+	int r = 0;
+
+	if (is_own || has_folder(editor, member, EDITOR_INBOX_DIR)) {
+		r = is_own ? 0 : editor_tenants_find(follower->tenants, member, &editor);
+		if (r == 0)
+			r = editor_inbox_terms_fill(client, member, editor->dir,
+						    node_clock_ms() + READ_MS);
+	}
+	if (r != 0 && r != -EAGAIN)
+		node_log_line(editor->log, NODE_LOG_WARNING,
+			      "cannot store the terms of older requests to %s: %s; will retry",
+			      member, node_error_words(r));
+	log->is_filled = r == 0;
+	log->is_behind |= r == -EAGAIN; /* continue at the next tick */
+}
+
 /* Mark the logs whose size has changed, and those of members that may have a new folder. */
 static void find_growth(struct editor_follower *follower, struct node_client *client,
 			const char *own)
@@ -208,6 +231,10 @@ void editor_follower_tick(struct editor_follower *follower)
 			clean(follower, member, is_own, log);
 		if (r == 0 && node_clock_ms() >= log->files_due_ms)
 			clean_files(follower, member, is_own, log);
+		if (r == 0 && !log->is_filled && node_clock_ms() >= now_ms + READ_MS)
+			log->is_behind = true;
+		else if (r == 0 && !log->is_filled)
+			fill_requests(follower, client, member, is_own, log);
 	}
 	node_client_close(client);
 }

@@ -12,6 +12,16 @@
 
 #define ADDRESSES_BYTES_MAX 4096
 
+/* The caller owns the result.  It is NULL after a failure, and pages then have no public links. */
+static struct catalog_value *ask_config(struct editor_request *request)
+{
+	struct catalog_value *config = NULL;
+
+	(void)editor_request_ask(request, catalog_map_of("op", catalog_value_new_string("config")),
+				 &config);
+	return config;
+}
+
 static const char *setting_of(const struct catalog_value *config, const char *name)
 {
 	const struct catalog_value *settings = catalog_value_get(config, "settings");
@@ -40,14 +50,11 @@ static unsigned long assigned_port(const char *node_dir)
 bool editor_portal_url(struct editor_request *request, char ret_url[NODE_CONFIG_URL_BYTES])
 {
 	static const char loopback[] = "http://127.0.0.1:";
-	struct catalog_value *config = NULL;
+	struct catalog_value *config = ask_config(request);
 	const char *url, *port;
 	unsigned long number;
 	bool is_public;
 
-	/* Without an answer, the pages have no public links. */
-	(void)editor_request_ask(request, catalog_map_of("op", catalog_value_new_string("config")),
-				 &config);
 	url = setting_of(config, "public-url");
 	is_public = node_html_is_safe(url);
 	port = strrchr(setting_of(config, "http"), ':');
@@ -62,6 +69,15 @@ bool editor_portal_url(struct editor_request *request, char ret_url[NODE_CONFIG_
 		(void)snprintf(ret_url, NODE_CONFIG_URL_BYTES, "%s", is_public ? url : "");
 	catalog_value_free(config);
 	return is_public;
+}
+
+bool editor_portal_url_shows_logos(struct editor_request *request)
+{
+	struct catalog_value *config = ask_config(request);
+	bool is_on = config != NULL && strcmp(setting_of(config, "member-logos"), "off") != 0;
+
+	catalog_value_free(config);
+	return is_on;
 }
 
 void editor_portal_url_add_listing(struct node_view *view, const char *site, const char *member,

@@ -9,6 +9,9 @@
  * Returns whether it is the configured public-url. */
 bool editor_portal_url(struct editor_request *request, char ret_url[NODE_CONFIG_URL_BYTES]);
 
+/* Whether the node's setting member-logos is known to be on. */
+bool editor_portal_url_shows_logos(struct editor_request *request);
+
 /* Add "public_url", the page of a listing, unless site, the base URL, is "". */
 void editor_portal_url_add_listing(struct node_view *view, const char *site, const char *member,
 				   const char *id);

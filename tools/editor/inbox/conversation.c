@@ -20,6 +20,30 @@ const struct editor_inbox_message *editor_inbox_decision(const struct editor_inb
 	return NULL;
 }
 
+const struct editor_inbox_message *editor_inbox_grant(const struct editor_inbox_request *request)
+{
+	for (size_t i = 0; i < request->message_count; i++)
+		if (request->messages[i].state == EDITOR_INBOX_GRANTED)
+			return &request->messages[i];
+	return NULL;
+}
+
+bool editor_inbox_is_ending(const struct editor_inbox_request *request,
+			    const struct editor_inbox_message *message)
+{
+	const struct editor_inbox_message *grant = editor_inbox_grant(request);
+
+	return message != NULL && message->state == EDITOR_INBOX_REFUSED && grant != NULL &&
+	       grant < message;
+}
+
+const char *editor_inbox_shown_state(const struct editor_inbox_request *request,
+				     const struct editor_inbox_message *message)
+{
+	return editor_inbox_is_ending(request, message) ? "ended"
+							: editor_inbox_state_name(message->state);
+}
+
 bool editor_inbox_is_silent(const struct editor_inbox_message *message)
 {
 	return message->state == EDITOR_INBOX_ASKED && message->text[0] == '\0';
@@ -34,20 +58,38 @@ size_t editor_inbox_count_answers(const struct editor_inbox_request *request)
 	return request->message_count - first;
 }
 
+/* An admission needs no reply. */
+bool editor_inbox_is_unanswered(const struct editor_inbox_request *request)
+{
+	return !request->application.is_notified &&
+	       editor_inbox_count_answers(request) == request->message_count;
+}
+
+/* The places that only decisions may take: one for the next and, if that could be a grant, one for
+ * the end of access. */
+static size_t count_reserved(const struct editor_inbox_request *request)
+{
+	const struct editor_inbox_message *decision = editor_inbox_decision(request);
+	bool is_granted = decision != NULL && decision->state == EDITOR_INBOX_GRANTED;
+
+	return request->kind == EDITOR_INBOX_ACCESS && !is_granted ? 2 : 1;
+}
+
 int editor_inbox_check_message(const struct editor_inbox_request *request,
 			       enum editor_inbox_state state, const char *text)
 {
 	bool is_decided = !is_for_officers(request) && editor_inbox_decision(request) != NULL;
-	bool fits = false;
-	size_t needed = 1;
+	bool is_owed = is_decided && request->state == EDITOR_INBOX_ANSWERED, fits = false;
+	size_t needed = 1, reserved = count_reserved(request);
 
 	/* Before a decision, a question needs room for its answer.  Afterwards, the requester's
-	 * message needs room for a reply, or it would wait for ever. */
+	 * message needs room for a reply, or it would wait for ever.  Earlier releases reserved
+	 * only one place, so a first grant and a reply that is owed may take one of the two. */
 	switch (state) {
 	case EDITOR_INBOX_NEW: break;
 	case EDITOR_INBOX_ASKED:
-		fits = text[0] != '\0' || (is_decided && request->state == EDITOR_INBOX_ANSWERED);
-		needed = is_decided ? 2 : 3;
+		fits = text[0] != '\0' || is_owed;
+		needed = is_owed ? 2 : reserved + (is_decided ? 1 : 2);
 		break;
 	case EDITOR_INBOX_ANSWERED:
 		if (is_for_officers(request)
@@ -55,9 +97,12 @@ int editor_inbox_check_message(const struct editor_inbox_request *request,
 			    : editor_inbox_count_answers(request) >= EDITOR_INBOX_ANSWERS_MAX)
 			return -EBUSY;
 		fits = text[0] != '\0';
-		needed = is_decided ? 3 : 2;
+		needed = reserved + (is_decided ? 2 : 1);
 		break;
-	case EDITOR_INBOX_GRANTED: fits = request->kind == EDITOR_INBOX_ACCESS; break;
+	case EDITOR_INBOX_GRANTED:
+		fits = request->kind == EDITOR_INBOX_ACCESS;
+		needed = is_decided ? 2 : 1;
+		break;
 	case EDITOR_INBOX_REFUSED: fits = !editor_inbox_is_report(request->kind); break;
 	case EDITOR_INBOX_CLOSED: fits = editor_inbox_is_report(request->kind); break;
 	}

@@ -16,7 +16,6 @@
 #include "catalog/model/id.h"
 #include "catalog/model/listing.h"
 #include "catalog/model/stored.h"
-#include "catalog/vocabulary/licence.h"
 #include "catalog/vocabulary/reader_country.h"
 #include "catalog/vocabulary/sector.h"
 #include "catalog/vocabulary/terms.h"
@@ -26,7 +25,9 @@
 #include "tools/editor/http/form_choices.h"
 #include "tools/editor/hosted/enrolment.h"
 #include "tools/editor/inbox/applicant.h"
+#include "tools/editor/inbox/brand.h"
 #include "tools/editor/inbox/terms.h"
+#include "tools/editor/inbox/terms_copy.h"
 #include "tools/editor/inbox/text.h"
 #include "tools/editor/inbox/visit.h"
 
@@ -122,26 +123,6 @@ static bool has_terms(const struct form *form)
 	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
 		found |= catalog_value_get(form->terms, keys[i]) != NULL;
 	return found;
-}
-
-/* Whether a licence or the conditions say anything.  "Not specified" does not. */
-static bool is_stated(const struct form *form, const char *key)
-{
-	const char *text = catalog_value_get_text(form->terms, key);
-
-	return text[0] != '\0' &&
-	       catalog_licence_read(text, strlen(text), &(struct catalog_licence){0}) != -ENODATA;
-}
-
-/* Whether the form shows rules for using the data.  A fee, a note on personal data and a policy
- * without a summary leave nothing to accept. */
-static bool needs_acceptance(const struct form *form)
-{
-	return is_stated(form, "licence") || is_stated(form, "conditions") ||
-	       catalog_value_count(catalog_value_get(form->terms, "purposes")) > 0 ||
-	       catalog_value_get(form->terms, "countries") != NULL ||
-	       catalog_value_get_bool(form->terms, "contract") ||
-	       catalog_value_get_text(form->terms, "policy")[0] != '\0';
 }
 
 /* Ask as a reader does, so that hiding rules apply.  Returns 0, -ENOENT, -EREMOTE, or as the node.
@@ -275,7 +256,8 @@ static void add_terms(struct editor_request *request, const struct form *form)
 	/* Without the listing, the form keeps the digest of the terms that it showed before. */
 	node_view_text(request->view, "digest", form->terms != NULL ? form->digest : shown);
 	node_view_flag(request->view, "has_terms", has_terms(form));
-	node_view_flag(request->view, "needs_acceptance", needs_acceptance(form));
+	node_view_flag(request->view, "needs_acceptance",
+		       editor_inbox_terms_need_acceptance(form->terms));
 	node_view_flag(request->view, "is_accepted",
 		       editor_request_field(request, "accept")[0] != '\0' &&
 			       strcmp(shown, form->digest) == 0);
@@ -288,6 +270,9 @@ static int show(struct editor_request *request, const struct form *form)
 {
 	struct node_view *view = request->view, *errors = node_view_list(view, "errors");
 	bool is_access = form->kind == EDITOR_INBOX_ACCESS;
+	bool is_full = !request->is_post && form->kind < EDITOR_INBOX_APPLICATION &&
+		       editor_inbox_check_room(request->editor->dir, request->editor->hosted,
+					       form->kind) == -EMLINK;
 	char key[CATALOG_HASH_HEX_BYTES];
 
 	make_key(key);
@@ -295,8 +280,7 @@ static int show(struct editor_request *request, const struct form *form)
 	node_view_text(view, "action", request->target);
 	node_view_flag(view, "access", is_access);
 	node_view_text(view, "dataset_id", form->listing != NULL ? form->id : "");
-	if (form->listing != NULL)
-		editor_inbox_visit_add_dataset(request, form->kind, form->id);
+	editor_inbox_brand_add(request, form->kind, form->listing != NULL ? form->id : "");
 	node_page_text(&request->page, view, "dataset", catalog_value_get(form->listing, "title"),
 		       TITLE_MAX);
 	for (size_t i = 0; i < FIELD_COUNT; i++) {
@@ -326,7 +310,9 @@ static int show(struct editor_request *request, const struct form *form)
 	if (form->kind == EDITOR_INBOX_APPLICATION)
 		return editor_response_page(request, "inbox-form",
 					    NODE_WORDS("Apply for membership"));
-	return editor_response_page(request, "inbox-form",
+	if (is_full)
+		editor_inbox_visit_fail(request, -EMLINK);
+	return editor_response_page(request, is_full ? "inbox-full" : "inbox-form",
 				    is_access ? NODE_WORDS("Request access")
 					      : NODE_WORDS("Report a problem"));
 }
@@ -376,7 +362,8 @@ static void check_choices(const struct editor_request *request, struct form *for
 		is_known |= strcmp(category, catalog_terms_purpose(i)) == 0;
 	if (!is_known)
 		form->errors[CATEGORY] = fields[CATEGORY].missing;
-	if (is_needed && needs_acceptance(form) && form->values[ACCEPT][0] == '\0')
+	if (is_needed && editor_inbox_terms_need_acceptance(form->terms) &&
+	    form->values[ACCEPT][0] == '\0')
 		form->errors[ACCEPT] = fields[ACCEPT].missing;
 	if (catalog_reader_country_find(form->values[COUNTRY], form->country) == 0)
 		return;
@@ -476,9 +463,15 @@ static int create(struct editor_request *request, const struct form *form, const
 					   : 0,
 			 .terms = terms,
 			 .application = application};
-	int r = clean != NULL ? editor_inbox_create(request->editor->dir, token, &typed, &stored)
-			      : -ENOMEM;
+	struct catalog_buffer copy = {0};
+	int r = clean != NULL ? 0 : -ENOMEM;
 
+	if (r == 0 && terms.entry > 0)
+		r = editor_inbox_terms_copy(form->listing, &copy);
+	typed.terms.copy = (const char *)copy.bytes;
+	if (r == 0)
+		r = editor_inbox_create(request->editor->dir, token, &typed, &stored);
+	catalog_buffer_close(&copy);
 	free(cut);
 	free(clean);
 	if (r != 0)

@@ -45,6 +45,7 @@ static const struct editor_route routes[] = {
 	{"POST", "/status/{token}/join", EDITOR_ROLE_NONE, BODY_MAX, editor_inbox_status_join},
 	{"GET", "/status/{token}", EDITOR_ROLE_NONE, 0, editor_inbox_status_show},
 	{"POST", "/status/{token}", EDITOR_ROLE_NONE, BODY_MAX, editor_inbox_status_answer},
+	{"POST", "/status/{token}/code", EDITOR_ROLE_NONE, BODY_MAX, editor_inbox_status_code},
 	{"GET", "/status/{token}/withdraw", EDITOR_ROLE_NONE, 0, editor_inbox_status_confirm},
 	{"POST", "/status/{token}/withdraw", EDITOR_ROLE_NONE, BODY_MAX,
 	 editor_inbox_status_withdraw},

@@ -96,11 +96,14 @@ int editor_inbox_record_write(const struct editor_inbox_request *request, const 
 	catalog_map_optional(&map, "country", request->country);
 	catalog_map_optional(&map, "period", request->period);
 	catalog_map_optional(&map, "links", request->links);
+	catalog_map_optional(&map, "code", request->code);
+	catalog_map_bool(&map, "email_confirmed", request->is_confirmed);
 	if (request->notice > 0)
 		catalog_map_count(&map, "notice", request->notice);
 	if (request->kind == EDITOR_INBOX_ACCESS) {
 		catalog_map_count(&map, "entry", request->terms.entry);
 		catalog_map_optional(&map, "terms", request->terms.digest);
+		catalog_map_optional(&map, "terms_copy", request->terms.copy);
 		catalog_map_optional(&map, "category", request->terms.category);
 		catalog_map_optional(&map, "country_code", request->terms.country);
 		catalog_map_count(&map, "broken", request->terms.broken);
@@ -185,10 +188,13 @@ static bool read_request(const struct catalog_value *map, struct editor_inbox_re
 	request->country = catalog_value_get_text(map, "country");
 	request->period = catalog_value_get_text(map, "period");
 	request->links = catalog_value_get_text(map, "links");
+	request->code = catalog_value_get_text(map, "code");
+	request->is_confirmed = catalog_value_get_bool(map, "email_confirmed");
 	request->notice = (unsigned)catalog_value_get_count(map, "notice");
 	request->terms = (struct editor_inbox_terms){
 		.entry = catalog_value_get_count(map, "entry"),
 		.digest = catalog_value_get_text(map, "terms"),
+		.copy = catalog_value_get_text(map, "terms_copy"),
 		.category = catalog_value_get_text(map, "category"),
 		.country = catalog_value_get_text(map, "country_code"),
 		.broken = (unsigned)catalog_value_get_count(map, "broken")};

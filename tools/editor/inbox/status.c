@@ -4,8 +4,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/http/page/names.h"
+#include "tools/editor/account/outbox.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/inbox/applicant.h"
+#include "tools/editor/inbox/brand.h"
 #include "tools/editor/inbox/offer.h"
 #include "tools/editor/inbox/terms.h"
 #include "tools/editor/inbox/text.h"
@@ -22,7 +25,8 @@ static void add_conversation(struct node_view *view, const struct editor_inbox_r
 	if (head == NULL && stored->state == EDITOR_INBOX_ASKED)
 		head = end - 1;
 	node_view_text(view, "state",
-		       editor_inbox_state_name(head != NULL ? head->state : stored->state));
+		       head != NULL ? editor_inbox_shown_state(stored, head)
+				    : editor_inbox_state_name(stored->state));
 	node_view_text(view, "latest", head != NULL ? head->text : "");
 	editor_response_add_time(view, "changed", NODE_VIEW_DATE,
 				 head != NULL ? head->time_s : stored->changed_s);
@@ -37,7 +41,7 @@ static void add_conversation(struct node_view *view, const struct editor_inbox_r
 		if (editor_inbox_is_silent(one) || (one == head && one + 1 == end))
 			continue;
 		message = node_view_map(messages, NULL);
-		node_view_text(message, "state", editor_inbox_state_name(one->state));
+		node_view_text(message, "state", editor_inbox_shown_state(stored, one));
 		node_view_text(message, "text", one != head ? one->text : "");
 		editor_response_add_time(message, "date", NODE_VIEW_DATE, one->time_s);
 	}
@@ -56,11 +60,18 @@ static void add_request(struct editor_request *request, const struct editor_inbo
 	node_view_print(view, "revision", "%zu", stored->message_count);
 	node_view_text(node_view_map(view, "dataset"), "text", stored->title);
 	node_view_text(view, "dataset_id", stored->listing);
-	if (!stored->is_erased)
-		editor_inbox_visit_add_dataset(request, stored->kind, stored->listing);
+	editor_inbox_brand_add(request, stored->kind, stored->is_erased ? "" : stored->listing);
 	editor_response_add_time(view, "expires", NODE_VIEW_DATE, stored->expires_s);
 	editor_response_add_time(sent, "date", NODE_VIEW_DATE, stored->created_s);
-	node_view_copy(sent, stored->record, "name email institution country purpose period");
+	node_view_copy(sent, stored->record, "name email institution purpose period");
+	if (stored->terms.country[0] != '\0')
+		node_names_add(&request->page, sent, "country", "country", stored->terms.country);
+	else
+		node_view_text(sent, "country", stored->country);
+	node_view_flag(view, "email_confirmed", stored->is_confirmed);
+	node_view_flag(view, "asks_code",
+		       request->editor->host->settings.mail.server[0] != '\0' &&
+			       stored->code[0] != '\0' && editor_outbox_is_address(stored->email));
 	node_view_flag(view, "may_copy", stored->notice >= EDITOR_INBOX_NOTICE_COPY);
 	add_conversation(view, stored);
 }
@@ -167,6 +178,26 @@ int editor_inbox_status_answer(struct editor_request *request)
 	return show(request, "inbox-status");
 }
 
+int editor_inbox_status_code(struct editor_request *request)
+{
+	struct editor_inbox_request stored;
+	int r = editor_inbox_find(request->editor->dir, request->segment, &stored);
+
+	if (r == 0)
+		r = editor_inbox_confirm(request->editor->dir, stored.id,
+					 editor_request_field(request, "code"));
+	editor_inbox_close(&stored);
+	if (r == 0)
+		return editor_inbox_visit_redirect(request, request->segment);
+	if (r == -EKEYREJECTED) {
+		request->status = 422;
+		node_view_flag(request->view, "wrong_code", true);
+	} else {
+		editor_inbox_visit_fail(request, r);
+	}
+	return show(request, "inbox-status");
+}
+
 int editor_inbox_status_join(struct editor_request *request)
 {
 	const char *problem = editor_applicant_attach(request);
@@ -209,6 +240,8 @@ int editor_inbox_status_withdraw(struct editor_request *request)
 
 int editor_inbox_status_withdrawn(struct editor_request *request)
 {
+	if (request->editor->hosted[0] != '\0') /* otherwise it may have been a complaint */
+		editor_inbox_brand_add(request, EDITOR_INBOX_ACCESS, "");
 	return editor_response_page(request, "inbox-withdrawn",
 				    NODE_WORDS("Withdrawn and deleted"));
 }

@@ -8,6 +8,10 @@
 int editor_inbox_status_show(struct editor_request *request);
 int editor_inbox_status_answer(struct editor_request *request);
 
+/* Receive the code from an email.  Opening a link confirms nothing: mail scanners do that, and the
+ * form gives a link to anyone who types another person's address. */
+int editor_inbox_status_code(struct editor_request *request);
+
 /* Receive an applicant's join request.  With the field format=text, which `fedcat join` sends, the
  * response is plain text: "ok", or the reason for a failure. */
 int editor_inbox_status_join(struct editor_request *request);

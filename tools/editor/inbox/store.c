@@ -2,6 +2,7 @@
  * finds its file without an index.  Files are replaced atomically, so readers take no lock. */
 #include "tools/editor/inbox/store.h"
 
+#include <ctype.h>
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -17,9 +18,11 @@
 
 #include "catalog/base/count.h"
 #include "catalog/base/hash.h"
+#include "catalog/vocabulary/fold.h"
 #include "node/file.h"
 #include "node/home/age.h"
 #include "node/answer/erasures.h"
+#include "node/memo.h"
 #include "tools/editor/account/directory.h"
 #include "tools/editor/inbox/record.h"
 #include "tools/editor/inbox/text.h"
@@ -191,11 +194,33 @@ int editor_inbox_find(const char *dir, const char *token, struct editor_inbox_re
 	return -ENOENT;
 }
 
-/* links starts with the new hash. */
-static int add_link(void *links, struct editor_inbox_request *request)
+/* Give a request a code, if its address needs one. */
+static void add_code(struct editor_inbox_request *request, char room[EDITOR_INBOX_CODE_BYTES])
 {
-	snprintf((char *)links + strlen(links), LINKS_BYTES - strlen(links), "%s", request->links);
-	request->links = links;
+	static const char base32[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
+
+	if (request->kind >= EDITOR_INBOX_APPLICATION || request->is_confirmed ||
+	    (request->code != NULL && request->code[0] != '\0'))
+		return;
+	for (size_t i = 0; i < EDITOR_INBOX_CODE_BYTES - 1; i++)
+		room[i] = base32[randombytes_uniform(sizeof base32 - 1)];
+	room[EDITOR_INBOX_CODE_BYTES - 1] = '\0';
+	request->code = room;
+}
+
+struct secrets {
+	char links[LINKS_BYTES]; /* starts with the new hash */
+	char code[EDITOR_INBOX_CODE_BYTES];
+};
+
+static int add_secrets(void *arg, struct editor_inbox_request *request)
+{
+	struct secrets *secrets = arg;
+	size_t len = strlen(secrets->links);
+
+	snprintf(secrets->links + len, LINKS_BYTES - len, "%s", request->links);
+	request->links = secrets->links;
+	add_code(request, secrets->code);
 	return 0;
 }
 
@@ -203,14 +228,43 @@ int editor_inbox_add_token(const char *dir, const char *id,
 			   char ret_token[EDITOR_INBOX_TOKEN_BYTES])
 {
 	uint8_t secret[(EDITOR_INBOX_TOKEN_BYTES - EDITOR_INBOX_ID_BYTES) / 2];
-	char links[LINKS_BYTES];
+	struct secrets secrets;
 
 	randombytes_buf(secret, sizeof secret);
 	memcpy(ret_token, id, ID_LEN);
 	sodium_bin2hex(ret_token + ID_LEN, EDITOR_INBOX_TOKEN_BYTES - ID_LEN, secret,
 		       sizeof secret);
-	hash_token(ret_token, links);
-	return editor_inbox_update(dir, id, add_link, links, NULL);
+	hash_token(ret_token, secrets.links);
+	return editor_inbox_update(dir, id, add_secrets, &secrets, NULL);
+}
+
+static int use_code(void *code, struct editor_inbox_request *request)
+{
+	if (request->is_confirmed)
+		return -EALREADY;
+	if (strlen(request->code) != EDITOR_INBOX_CODE_BYTES - 1 ||
+	    sodium_memcmp(code, request->code, EDITOR_INBOX_CODE_BYTES) != 0)
+		return -EKEYREJECTED;
+	request->is_confirmed = true;
+	request->code = "";
+	return 0;
+}
+
+int editor_inbox_confirm(const char *dir, const char *id, const char *typed)
+{
+	char code[4 * EDITOR_INBOX_CODE_BYTES] = "";
+	int r;
+
+	if (!catalog_fold_compact(typed, strlen(typed), code, sizeof code))
+		code[0] = '\0';
+	/* Base32 lacks the digits that look like these letters. */
+	for (char *c = code; *c != '\0'; c++)
+		*c = (char)(*c == '0'   ? 'O'
+			    : *c == '1' ? 'I'
+			    : *c == '8' ? 'B'
+					: toupper((unsigned char)*c));
+	r = editor_inbox_update(dir, id, use_code, code, NULL);
+	return r == -EALREADY ? 0 : r;
 }
 
 struct visitor {
@@ -268,7 +322,7 @@ static int count_file(void *arg, int fd, const char *name)
 /* The use of the limits for one kind.  Access requests and problem reports share theirs. */
 struct usage {
 	enum editor_inbox_kind kind;
-	size_t file_count, waiting_count;
+	size_t file_count, waiting_count, waiting_max;
 };
 
 static int count_request(void *arg, const struct editor_inbox_request *request)
@@ -278,20 +332,48 @@ static int count_request(void *arg, const struct editor_inbox_request *request)
 	if (request->kind != usage->kind &&
 	    (request->kind >= EDITOR_INBOX_APPLICATION || usage->kind >= EDITOR_INBOX_APPLICATION))
 		usage->file_count--;
-	else if (!request->application.is_notified) /* an admission needs no reply */
-		usage->waiting_count +=
-			editor_inbox_count_answers(request) == request->message_count;
-	return usage->waiting_count < EDITOR_INBOX_WAITING_MAX ? 0 : -EMLINK;
+	else
+		usage->waiting_count += editor_inbox_is_unanswered(request);
+	return usage->waiting_count < usage->waiting_max ? 0 : -EMLINK;
 }
 
-static int check_room(int fd, enum editor_inbox_kind kind, int64_t now_s)
+size_t editor_inbox_waiting_max(const char *hosted)
 {
-	struct usage usage = {.kind = kind};
+	return hosted[0] != '\0' ? EDITOR_INBOX_HOSTED_MAX : EDITOR_INBOX_WAITING_MAX;
+}
+
+static int check_room(int fd, enum editor_inbox_kind kind, size_t waiting_max, int64_t now_s)
+{
+	struct usage usage = {.kind = kind, .waiting_max = waiting_max};
 	int r = walk(fd, count_file, &usage.file_count);
 
-	if (r == 0 && usage.file_count >= EDITOR_INBOX_WAITING_MAX)
+	if (r == 0 && usage.file_count >= waiting_max)
 		r = walk(fd, visit_file, &(struct visitor){count_request, &usage, now_s, false});
 	return r == 0 && usage.file_count >= EDITOR_INBOX_REQUESTS_MAX ? -EMLINK : r;
+}
+
+/* Anyone can load a form, so that must not read thousands of files each time.  Every change of a
+ * request changes the folder's time, unless the previous change was in the same second. */
+static struct node_memo rooms = NODE_MEMO_OF(int, 64);
+
+int editor_inbox_check_room(const char *dir, const char *hosted, enum editor_inbox_kind kind)
+{
+	int64_t now_s = (int64_t)time(NULL);
+	int fd = editor_directory_open(dir, EDITOR_INBOX_DIR, false);
+	struct stat folder = {0};
+	int r = fd < 0 ? fd : fstat(fd, &folder) == 0 ? 0 : -errno;
+	const uint64_t version[] = {folder.st_dev, folder.st_ino, (uint64_t)folder.st_ctime, kind};
+	struct catalog_hash key;
+
+	catalog_hash_of(version, sizeof version, &key);
+	if (r == 0 && !node_memo_get(&rooms, &key, &r)) {
+		r = check_room(fd, kind, editor_inbox_waiting_max(hosted),
+			       node_age_now(dir, now_s));
+		if ((r == 0 || r == -EMLINK) && folder.st_ctime < now_s - 1)
+			node_memo_put(&rooms, &key, &r);
+	}
+	close_folder(fd);
+	return r == -ENOENT ? 0 : r;
 }
 
 int editor_inbox_create(const char *dir, const char *token,
@@ -301,7 +383,7 @@ int editor_inbox_create(const char *dir, const char *token,
 	const char *typed[] = {fields->name,        fields->email,   fields->purpose,
 			       fields->institution, fields->country, fields->period};
 	struct editor_inbox_request request = *fields;
-	char hash[CATALOG_HASH_HEX_BYTES], name[NAME_BYTES];
+	char hash[CATALOG_HASH_HEX_BYTES], name[NAME_BYTES], code[EDITOR_INBOX_CODE_BYTES];
 	size_t len = 0;
 	int fd, r;
 
@@ -315,9 +397,11 @@ int editor_inbox_create(const char *dir, const char *token,
 	hash_token(token, hash);
 	request.created_s = (int64_t)time(NULL);
 	request.message_count = 0;
+	add_code(&request, code);
 	r = faccessat(fd, name_of(hash, name), F_OK, 0) == 0
 		    ? -EEXIST
-		    : check_room(fd, request.kind, node_age_now(dir, request.created_s));
+		    : check_room(fd, request.kind, EDITOR_INBOX_WAITING_MAX,
+				 node_age_now(dir, request.created_s));
 	if (r == 0)
 		r = write_file(fd, &request, hash, ret_request);
 	close_folder(fd);
@@ -366,6 +450,16 @@ int editor_inbox_update(const char *dir, const char *id, editor_inbox_change cha
 	return r;
 }
 
+/* The number of the entry saves the terms of a request that follows an erasure within the margin.
+ * It does not decide alone, because a restore can give that number to another entry. */
+static bool precedes(const struct editor_inbox_request *request, const struct node_erasure *erasure)
+{
+	if (request->terms.entry == 0)
+		return request->created_s - ERASURE_MARGIN_S <= erasure->time_s;
+	return request->terms.entry <= (uint64_t)erasure->entry ||
+	       request->created_s < erasure->time_s;
+}
+
 static int erase_title(void *set, int fd, const char *name)
 {
 	const struct node_erasure *erasure;
@@ -376,9 +470,9 @@ static int erase_title(void *set, int fd, const char *name)
 	if (r != 0)
 		return r == -ENOENT || r == -EBADMSG ? 0 : r;
 	erasure = node_erasures_find(set, request.listing);
-	if (erasure != NULL && request.created_s - ERASURE_MARGIN_S <= erasure->time_s &&
-	    !request.is_erased) {
+	if (erasure != NULL && precedes(&request, erasure) && !request.is_erased) {
 		request.title = request.listing;
+		request.terms.copy = "";
 		request.is_erased = true;
 		r = is_counted ? (unlinkat(fd, name, 0) == 0 ? 0 : -errno)
 			       : write_file(fd, &request, editor_inbox_record_hash(&request), NULL);

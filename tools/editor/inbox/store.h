@@ -17,14 +17,17 @@
 
 #define EDITOR_INBOX_DIR          "inbox"
 #define EDITOR_INBOX_DAYS         365
-#define EDITOR_INBOX_ID_BYTES     17   /* 16 hexadecimal digits and a NUL */
-#define EDITOR_INBOX_TEXT_MAX     8000 /* bytes that the requester types into one form */
-#define EDITOR_INBOX_MESSAGE_MAX  4000 /* bytes of one later message */
-#define EDITOR_INBOX_MESSAGES_MAX 20   /* release 0.6.0 cannot read more */
-#define EDITOR_INBOX_ANSWERS_MAX  3    /* that a requester may send in a row */
-#define EDITOR_INBOX_NOTICE_COPY  2    /* the privacy notice that mentions the member's own copy */
+#define EDITOR_INBOX_ID_BYTES     17    /* 16 hexadecimal digits and a NUL */
+#define EDITOR_INBOX_TEXT_MAX     8000  /* bytes that the requester types into one form */
+#define EDITOR_INBOX_MESSAGE_MAX  4000  /* bytes of one later message */
+#define EDITOR_INBOX_MESSAGES_MAX 20    /* release 0.6.0 cannot read more */
+#define EDITOR_INBOX_ANSWERS_MAX  3     /* that a requester may send in a row */
+#define EDITOR_INBOX_NOTICE_COPY  2     /* the privacy notice that mentions the member's own copy */
+#define EDITOR_INBOX_COPY_MAX     32000 /* bytes of a request's copy of the terms */
+#define EDITOR_INBOX_CODE_BYTES   11    /* ten base32 characters and a NUL */
 /* Applications and complaints are each counted separately from the other requests. */
 #define EDITOR_INBOX_WAITING_MAX  1000 /* requests that no steward has replied to */
+#define EDITOR_INBOX_HOSTED_MAX   500  /* the same, for a hosted member */
 #define EDITOR_INBOX_REQUESTS_MAX 5000
 
 #define EDITOR_INBOX_COMPLAINTS_PATH "council/complaints" /* of the officers' pages */
@@ -70,6 +73,7 @@ struct editor_inbox_application {
 struct editor_inbox_terms {
 	uint64_t entry;       /* counted from 1; 0: no terms were accepted */
 	const char *digest;   /* of the terms in that entry */
+	const char *copy;     /* of those terms, in JSON; "": none, as in every erased request */
 	const char *category; /* of catalog_terms_purpose(), "other" or "" */
 	const char *country;  /* an ISO 3166 code, or "" */
 	unsigned broken;      /* of catalog_terms_check(), when the request was made */
@@ -85,7 +89,9 @@ struct editor_inbox_request {
 	const char *listing, *title; /* the id without the member; the title at that time */
 	bool is_erased;              /* the listing was erased after the request */
 	const char *language;        /* of the form */
-	const char *name, *email;    /* not verified; a problem report may have neither */
+	const char *name, *email;    /* as typed; a problem report may have neither */
+	const char *code;    /* confirms the address, so only emails to it may show it; "": none */
+	bool is_confirmed;   /* the code has been typed */
 	const char *purpose; /* or the description of the problem, or the applicant's message */
 	const char *institution, *country, *period; /* as typed; "" in a problem report */
 	const char *links; /* the hashes of the tokens of editor_inbox_add_token() */
@@ -108,6 +114,28 @@ bool editor_inbox_is_report(enum editor_inbox_kind kind);
  * reopens an application or a complaint, but no message undoes a steward's decision. */
 const struct editor_inbox_message *
 editor_inbox_decision(const struct editor_inbox_request *request);
+
+/* The first message that grants access; NULL if there is none. */
+const struct editor_inbox_message *editor_inbox_grant(const struct editor_inbox_request *request);
+
+/* Whether one of the request's messages, or NULL, ends access.  That is stored as a refusal after a
+ * grant, because release 0.7.0 cannot read a further state. */
+bool editor_inbox_is_ending(const struct editor_inbox_request *request,
+			    const struct editor_inbox_message *message);
+
+/* The name of a message's state for pages and emails, which can also be "ended". */
+const char *editor_inbox_shown_state(const struct editor_inbox_request *request,
+				     const struct editor_inbox_message *message);
+
+/* Whether no steward has written yet, so that the request counts against the limit below. */
+bool editor_inbox_is_unanswered(const struct editor_inbox_request *request);
+
+/* The limit on unanswered requests.  hosted is a tenant's member, or "". */
+size_t editor_inbox_waiting_max(const char *hosted);
+
+/* Check that a new request would fit.  An unchanged folder is not read again.  Also returns
+ * -EMLINK if the inbox is full. */
+int editor_inbox_check_room(const char *dir, const char *hosted, enum editor_inbox_kind kind);
 
 /* Whether a message only records that no reply is needed.  The requester never sees it. */
 bool editor_inbox_is_silent(const struct editor_inbox_message *message);
@@ -142,7 +170,8 @@ int editor_inbox_each_ever(const char *dir, editor_inbox_visit each, void *arg);
  *   -EINVAL    if the state does not fit the request, or a question or answer has no text
  *   -E2BIG     if the text exceeds EDITOR_INBOX_MESSAGE_MAX
  *   -EBUSY     if the requester must wait for a reply
- *   -EMLINK    if the conversation is full; the last message is reserved for a decision */
+ *   -EMLINK    if the conversation is full; the last messages are reserved for a decision and
+ *              for the end of access */
 int editor_inbox_append(const char *dir, const char *id, size_t revision,
 			const struct editor_inbox_message *message,
 			struct editor_inbox_request *ret_request);
@@ -153,7 +182,12 @@ typedef int (*editor_inbox_change)(void *arg, struct editor_inbox_request *reque
 int editor_inbox_update(const char *dir, const char *id, editor_inbox_change change, void *arg,
 			struct editor_inbox_request *ret_request);
 
-/* Replace the title with the listing's id in the requests that are older than its erasure. */
+/* Confirm the requester's address with the code as it was typed, in any case and with any spaces or
+ * punctuation.  Also returns -EKEYREJECTED for a wrong code. */
+int editor_inbox_confirm(const char *dir, const char *id, const char *typed);
+
+/* In the requests that are older than their listing's erasure, replace the title with the listing's
+ * id, and delete the copy of the terms. */
 struct node_erasures;
 int editor_inbox_erase(const char *dir, const struct node_erasures *set);
 
@@ -167,7 +201,8 @@ int editor_inbox_create(const char *dir, const char *token,
 			const struct editor_inbox_request *fields,
 			struct editor_inbox_request *ret_request);
 
-/* Make another secret for a request's status link.  One for each message is kept. */
+/* Make another secret for a request's status link.  One for each message is kept.  An unconfirmed
+ * request from an earlier release also gets its code. */
 #define EDITOR_INBOX_TOKEN_BYTES (EDITOR_INBOX_ID_BYTES + 40)
 int editor_inbox_add_token(const char *dir, const char *id,
 			   char ret_token[EDITOR_INBOX_TOKEN_BYTES]);

@@ -4,39 +4,31 @@
 #include <string.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "catalog/ledger/log/hidden.h"
+#include "catalog/vocabulary/licence.h"
 #include "catalog/vocabulary/terms.h"
 #include "node/answer/brief.h"
 #include "node/http/page/names.h"
 #include "node/http/page/terms.h"
-#include "node/source/gate.h"
-#include "tools/command/call.h"
+#include "tools/editor/inbox/terms_copy.h"
 
-int editor_inbox_terms_digest(const struct catalog_value *listing,
-			      char ret_digest[CATALOG_HASH_HEX_BYTES])
+/* Whether a licence or the conditions say anything.  "Not specified" does not. */
+static bool is_stated(const struct catalog_value *terms, const char *key)
 {
-	const struct catalog_value *files = catalog_value_get(listing, "distribution");
-	struct catalog_buffer bytes = {0};
-	struct catalog_hash hash;
-	int r = catalog_buffer_append(&bytes, "", 1);
+	const char *text = catalog_value_get_text(terms, key);
 
-	for (size_t i = 0; i <= catalog_value_count(files); i++) {
-		const struct catalog_value *part =
-			i == 0 ? listing : catalog_value_at(files, i - 1, NULL);
-		struct node_field term;
+	return text[0] != '\0' &&
+	       catalog_licence_read(text, strlen(text), &(struct catalog_licence){0}) != -ENODATA;
+}
 
-		for (size_t n = 0; r == 0 && node_gate_term(part, n, &term); n++) {
-			if (term.value[NODE_FIELDS_LISTING] == NULL)
-				continue;
-			r = catalog_buffer_print(&bytes, "%zu/%s", i,
-						 term.subkey != NULL ? term.subkey : term.key);
-			if (r == 0)
-				r = catalog_value_encode(term.value[NODE_FIELDS_LISTING], &bytes);
-		}
-	}
-	catalog_hash_of_parts(&(struct catalog_span){bytes.bytes, bytes.len}, 1, &hash);
-	catalog_hash_to_hex(&hash, ret_digest);
-	catalog_buffer_close(&bytes);
-	return r;
+bool editor_inbox_terms_need_acceptance(const struct catalog_value *terms)
+{
+	return is_stated(terms, "licence") || is_stated(terms, "conditions") ||
+	       catalog_value_count(catalog_value_get(terms, "purposes")) > 0 ||
+	       catalog_value_get(terms, "countries") != NULL ||
+	       catalog_value_get_bool(terms, "contract") ||
+	       catalog_value_get_text(terms, "policy")[0] != '\0';
 }
 
 void editor_inbox_terms_add(struct editor_request *request, struct node_view *view,
@@ -50,31 +42,6 @@ void editor_inbox_terms_add(struct editor_request *request, struct node_view *vi
 	catalog_value_free(use);
 }
 
-/* Ask for a listing; entry is NULL for the current one.  Returns 0 if it has the accepted terms,
- * -ESTALE if it has others, or as the node.  The caller frees *ret_listing in any case. */
-static int fetch(struct editor_request *request, const struct editor_inbox_request *stored,
-		 const uint64_t *entry, struct catalog_value **ret_listing)
-{
-	struct catalog_value *message = tools_call_request(entry != NULL ? "version" : "show"),
-			     *answer = NULL;
-	char digest[CATALOG_HASH_HEX_BYTES];
-	int r;
-
-	catalog_map_text(&message, "id", stored->listing);
-	catalog_map_text(&message, "member", request->member);
-	if (entry != NULL)
-		catalog_map_count(&message, "entry", *entry - 1);
-	r = editor_request_ask(request, message, &answer);
-	request->error.text[0] = '\0'; /* the page is shown without the terms */
-	*ret_listing = r == 0 ? catalog_value_take(answer, "listing") : NULL;
-	catalog_value_free(answer);
-	if (r == 0 && catalog_value_type(*ret_listing) != CATALOG_VALUE_MAP)
-		r = -ENOENT; /* withdrawn */
-	if (r == 0)
-		r = editor_inbox_terms_digest(*ret_listing, digest);
-	return r == 0 && strcmp(digest, stored->terms.digest) != 0 ? -ESTALE : r;
-}
-
 void editor_inbox_terms_add_conflict(struct editor_request *request, struct node_view *view,
 				     const struct editor_inbox_terms *chosen)
 {
@@ -85,11 +52,33 @@ void editor_inbox_terms_add_conflict(struct editor_request *request, struct node
 	node_view_flag(view, "breaks_country", (chosen->broken & CATALOG_TERMS_COUNTRY) != 0);
 }
 
+/* A sample is no part of the agreement, so the link is that of the current terms, if any. */
+static void add_found(struct editor_request *request, struct node_view *view,
+		      struct catalog_value *listing, const struct catalog_value *current)
+{
+	struct catalog_value *extra = catalog_value_take(listing, "extra"), *terms;
+	int r = 0;
+
+	if (catalog_value_type(extra) != CATALOG_VALUE_MAP) {
+		catalog_value_free(extra);
+		extra = catalog_map_new();
+	}
+	catalog_map_text(&extra, CATALOG_TERMS_SAMPLE, catalog_value_get_text(current, "sample"));
+	catalog_map_put(&r, listing, "extra", extra);
+	terms = catalog_terms_statement(listing);
+	if (r != 0 || terms == NULL)
+		node_view_fail(view);
+	node_view_flag(view, "was_accepted", editor_inbox_terms_need_acceptance(terms));
+	editor_inbox_terms_add(request, view, listing);
+	catalog_value_free(terms);
+}
+
 void editor_inbox_terms_add_accepted(struct editor_request *request,
 				     const struct editor_inbox_request *stored)
 {
 	const struct editor_inbox_terms *accepted = &stored->terms;
-	struct catalog_value *listing = NULL, *terms;
+	struct catalog_value *listing = NULL, *current = NULL;
+	struct node_client *client = NULL;
 	struct node_view *view;
 	int r;
 
@@ -100,27 +89,21 @@ void editor_inbox_terms_add_accepted(struct editor_request *request,
 	node_view_number(view, "entry", (int64_t)accepted->entry);
 	if (accepted->entry == 0)
 		return;
-	r = fetch(request, stored, NULL, &listing);
-	if (r == -ESTALE) {
-		terms = catalog_terms_statement(listing);
-		if (terms == NULL)
-			node_view_fail(view);
-		node_view_flag(view, "changed", true);
-		node_view_flag(view, "breaks_current",
-			       catalog_terms_check(terms, accepted->category, accepted->country) !=
-				       0);
-		catalog_value_free(terms);
-	}
-	if (r == -ESTALE || r == -ENOENT) {
-		catalog_value_free(listing);
-		/* After a restore, the number can belong to another entry: -ESTALE. */
-		r = fetch(request, stored, &accepted->entry, &listing);
-	}
+	(void)editor_request_node(request, &client); /* a copy needs no node */
+	request->error.text[0] = '\0';
+	r = editor_inbox_terms_current(client, request->member, stored, &listing);
+	if ((r == 0 || r == -ESTALE) && (current = catalog_terms_statement(listing)) == NULL)
+		node_view_fail(view);
+	catalog_map_drop(&listing);
+	node_view_flag(view, "changed", r == -ESTALE);
+	node_view_flag(view, "breaks_current",
+		       r == -ESTALE && catalog_terms_check(current, accepted->category,
+							   accepted->country) != 0);
+	if (r != CATALOG_HIDDEN_ERROR)
+		r = editor_inbox_terms_find(client, request->member, stored, &listing);
 	if (r == 0)
-		editor_inbox_terms_add(request, view, listing);
-	node_view_text(view, "version",
-		       r == 0                         ? "shown"
-		       : r == -ENOENT || r == -ESTALE ? "gone"
-						      : "unavailable");
+		add_found(request, view, listing, current);
+	node_view_text(view, "version", r == 0 ? "shown" : r == -ENOENT ? "gone" : "unavailable");
 	catalog_value_free(listing);
+	catalog_value_free(current);
 }

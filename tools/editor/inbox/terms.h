@@ -1,14 +1,13 @@
-/* tools/editor/inbox/terms.h - the terms that a requester accepts.  A request keeps only the number
- * of the entry and a digest, so that erasing the listing leaves none of its text in the inbox. */
+/* tools/editor/inbox/terms.h - shows the terms that a requester accepts. */
 #ifndef TOOLS_EDITOR_INBOX_TERMS_H
 #define TOOLS_EDITOR_INBOX_TERMS_H
 
 #include "tools/editor/http/request.h"
 #include "tools/editor/inbox/store.h"
 
-/* Identify the stored terms of a listing and its files.  Returns 0, -ENOMEM. */
-int editor_inbox_terms_digest(const struct catalog_value *listing,
-			      char ret_digest[CATALOG_HASH_HEX_BYTES]);
+/* Whether a statement of terms has rules for using the data.  A fee, a note on personal data and a
+ * policy without a summary leave nothing to accept. */
+bool editor_inbox_terms_need_acceptance(const struct catalog_value *terms);
 
 /* Add the statement of a listing's terms, for inbox-terms.html. */
 void editor_inbox_terms_add(struct editor_request *request, struct node_view *view,

@@ -6,9 +6,6 @@
 #include "node/clock.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/account/throttle.h"
-#include "tools/editor/http/portal_url.h"
-
-#define HOSTED_REQUESTS_MAX 500 /* that one tenant stores */
 
 /* Each uses other buckets of the throttle: an address and all addresses, for one inbox; an address,
  * for all inboxes. */
@@ -42,14 +39,6 @@ int editor_inbox_visit_admit(struct editor_request *request)
 	return r;
 }
 
-static int count_stored(void *arg, const struct editor_inbox_request *stored)
-{
-	size_t *count = arg;
-
-	(void)stored;
-	return ++*count < HOSTED_REQUESTS_MAX ? 0 : -EMLINK;
-}
-
 int editor_inbox_visit_count(struct editor_request *request, enum editor_inbox_kind kind)
 {
 	/* No member can have the names of the officers' buckets. */
@@ -60,7 +49,7 @@ int editor_inbox_visit_count(struct editor_request *request, enum editor_inbox_k
 		     request_limits);
 
 	if (r == 0 && request->editor->hosted[0] != '\0')
-		r = editor_inbox_each(request->editor->dir, count_stored, &(size_t){0});
+		r = editor_inbox_check_room(request->editor->dir, request->editor->hosted, kind);
 	return r;
 }
 
@@ -70,21 +59,6 @@ const char *editor_inbox_visit_link(const struct editor_request *request, const 
 	(void)snprintf(room, EDITOR_INBOX_LINK_BYTES, "%s/status/%s", request->editor->url,
 		       token); /* it fits */
 	return room;
-}
-
-void editor_inbox_visit_add_dataset(struct editor_request *request, enum editor_inbox_kind kind,
-				    const char *id)
-{
-	char site[NODE_CONFIG_URL_BYTES], other[EDITOR_MEMBER_BYTES];
-	const char *member = kind == EDITOR_INBOX_COMPLAINT ? other : request->member;
-
-	if (kind == EDITOR_INBOX_COMPLAINT)
-		id = editor_inbox_split_target(id, other);
-	if (id[0] == '\0' || member[0] == '\0')
-		return;
-	(void)editor_portal_url(request, site); /* any URL */
-	request->error.text[0] = '\0';          /* the page is shown without the link */
-	editor_portal_url_add_listing(request->view, site, member, id);
 }
 
 int editor_inbox_visit_redirect(struct editor_request *request, const char *token)
@@ -131,6 +105,7 @@ const char *editor_inbox_visit_fail(struct editor_request *request, int code)
 		text = NODE_WORDS(
 			"The terms have changed. Read them before you send the form again.");
 	} else if (code == -EMLINK) {
+		node_view_flag(request->view, "is_full", true);
 		text = NODE_WORDS("The recipient's inbox is full. Try again later, or contact the "
 				  "recipient.");
 	} else if (code == -ENOSPC || code == -EDQUOT || code == -EFBIG) {

@@ -28,10 +28,6 @@ int editor_inbox_visit_count(struct editor_request *request, enum editor_inbox_k
 const char *editor_inbox_visit_link(const struct editor_request *request, const char *token,
 				    char room[EDITOR_INBOX_LINK_BYTES]);
 
-/* Add "public_url", the page of a request's dataset, if the node has a public address. */
-void editor_inbox_visit_add_dataset(struct editor_request *request, enum editor_inbox_kind kind,
-				    const char *id);
-
 /* Redirect to the status page of a token, in the same language. */
 int editor_inbox_visit_redirect(struct editor_request *request, const char *token);
 

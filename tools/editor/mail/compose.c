@@ -1,6 +1,7 @@
 #include "tools/editor/mail/compose.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "catalog/base/count.h"
@@ -8,7 +9,10 @@
 #include "node/branding/branding.h"
 #include "node/http/page/amendment.h"
 #include "tools/editor/http/embedded.h"
+#include "tools/editor/inbox/text.h"
 #include "tools/editor/signing/custody.h"
+
+#define TITLE_CHARACTERS_MAX 120
 
 /* Convert the template's output in place. */
 static void remove_markup(char *text)
@@ -61,8 +65,39 @@ static void add_invitation(struct node_view *view, const struct catalog_value *t
 	}
 }
 
+/* Add a title as one line.  An ellipsis marks a cut, and counts as a character. */
+static void add_title(struct node_view *view, const char *title)
+{
+	char *line = editor_inbox_text_clean(title, false);
+	size_t count = 0, cut = 0;
+
+	if (line == NULL) {
+		node_view_fail(view);
+		return;
+	}
+	for (size_t i = 0; line[i] != '\0'; i++)
+		if ((line[i] & 0xc0) != 0x80 && ++count == TITLE_CHARACTERS_MAX)
+			cut = i;
+	if (count > TITLE_CHARACTERS_MAX)
+		node_view_print(view, "dataset", "%.*s…", (int)cut, line);
+	else
+		node_view_text(view, "dataset", line);
+	free(line);
+}
+
+static void add_request(struct node_view *view, const struct editor_compose_request *request)
+{
+	if (request == NULL)
+		return;
+	if (request->title != NULL)
+		add_title(view, request->title);
+	node_view_flag(view, "is_for_requester", request->is_for_requester);
+	node_view_text(view, "code", request->code);
+	node_view_text(view, "reply_to", request->reply_to);
+}
+
 static int render(struct editor *host, const struct catalog_value *message,
-		  struct catalog_buffer *text)
+		  const struct editor_compose_request *request, struct catalog_buffer *text)
 {
 	const char *hosted = catalog_value_get_text(message, "hosted");
 	struct editor_charter *charter = editor_take_charter(host);
@@ -96,7 +131,8 @@ static int render(struct editor *host, const struct catalog_value *message,
 			       ? host->branding->contact
 			       : host->settings.mail.from);
 	add_link(page.view, host, message);
-	node_view_copy(page.view, facts, "title wanted_name account accounts is_delayed");
+	add_request(page.view, request);
+	node_view_copy(page.view, facts, "title wanted_name account accounts is_delayed decision");
 	node_view_time(page.view, "time", NODE_VIEW_MOMENT, catalog_value_get_text(facts, "time"));
 	add_invitation(node_view_map(page.view, "invitation"),
 		       catalog_value_get(message, "invitation"));
@@ -123,9 +159,10 @@ static int render(struct editor *host, const struct catalog_value *message,
 }
 
 int editor_compose_message(struct editor *host, const struct catalog_value *message,
+			   const struct editor_compose_request *request,
 			   struct catalog_buffer *ret_text, const char **ret_body)
 {
-	int r = render(host, message, ret_text);
+	int r = render(host, message, request, ret_text);
 	char *body;
 
 	if (r != 0)

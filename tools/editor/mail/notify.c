@@ -88,8 +88,9 @@ enum audience { EVERYONE, READERS, OTHERS };
 struct notice {
 	struct editor *editor;
 	struct editor_message message;
-	const char *except, *subject;     /* users who are left out; NULL: none */
-	const struct editor_draft *draft; /* its authors are left out; NULL: none */
+	const char *except, *subject;                    /* users who are left out; NULL: none */
+	const struct editor_draft *draft;                /* its authors are left out; NULL: none */
+	const struct editor_inbox_request *conversation; /* its writers are added; NULL: none */
 	enum audience audience;
 	bool is_queued;
 };
@@ -117,12 +118,23 @@ static void queue(struct notice *notice, const char *to, const char *language)
 			      message.request != NULL ? message.request : topic, error.text);
 }
 
+static bool has_written(const struct editor_inbox_request *request, const char *user)
+{
+	for (size_t i = 0; request != NULL && i < request->message_count; i++)
+		if (strcmp(request->messages[i].user, user) == 0 &&
+		    !editor_inbox_is_silent(&request->messages[i]))
+			return true;
+	return false;
+}
+
 static int queue_for_approver(const struct editor_account *account, void *arg)
 {
 	bool is_subscriber = !account->declines_monthly && account->invitation.hash[0] == '\0';
 	struct notice *notice = arg;
+	bool is_concerned =
+		account->is_approver || has_written(notice->conversation, account->name);
 
-	if ((notice->message.figures != NULL ? is_subscriber : account->is_approver) &&
+	if ((notice->message.figures != NULL ? is_subscriber : is_concerned) &&
 	    notice->audience != (editor_store_reads_requests(account) ? OTHERS : READERS) &&
 	    (notice->except == NULL || strcmp(account->name, notice->except) != 0) &&
 	    (notice->subject == NULL || strcmp(account->name, notice->subject) != 0) &&
@@ -281,13 +293,22 @@ void editor_notify_applicant(struct editor *editor, const char *kind,
 		.editor = editor,
 		.message = {.kind = kind, .request = request->id, .is_for_inbox = true}};
 	char token[EDITOR_INBOX_TOKEN_BYTES], link[2 * NODE_CONFIG_URL_BYTES];
+	struct catalog_value *facts = NULL;
 
+	/* The kind stays "reply", so that all decisions share its rate limit. */
+	if (request->kind < EDITOR_INBOX_APPLICATION && request->state >= EDITOR_INBOX_GRANTED) {
+		facts = catalog_map_new();
+		catalog_map_text(&facts, "decision",
+				 editor_inbox_shown_state(request, editor_inbox_decision(request)));
+	}
+	notice.message.facts = facts;
 	if (editor->settings.mail.server[0] != '\0' && editor->public_side != NULL &&
 	    editor_inbox_add_token(editor->dir, request->id, token) == 0) {
 		snprintf(link, sizeof link, "%s/status/%s", editor->public_side->url, token);
 		notice.message.link = link;
 	}
 	queue(&notice, request->email, request->language);
+	catalog_value_free(facts);
 }
 
 void editor_notify_request(struct editor *editor, const struct editor_inbox_request *request,
@@ -297,6 +318,7 @@ void editor_notify_request(struct editor *editor, const struct editor_inbox_requ
 	     is_answer = request->state == EDITOR_INBOX_ANSWERED,
 	     is_application = request->kind == EDITOR_INBOX_APPLICATION;
 	struct notice notice = {.editor = editor,
+				.conversation = request,
 				.audience = READERS,
 				.message = {.kind = is_new ? "receipt" : "reply",
 					    .link = link,

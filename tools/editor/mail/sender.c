@@ -15,6 +15,7 @@
 #include "node/clock.h"
 #include "node/home/age.h"
 #include "node/home/mail.h"
+#include "tools/command/call.h"
 #include "tools/command/operate/tree.h"
 #include "tools/editor/account/directory.h"
 #include "tools/editor/account/outbox.h"
@@ -35,6 +36,7 @@
 #define TICK_MS        1000
 #define FAILURE_KEEP_S ((int64_t)90 * 24 * 3600)
 #define PRUNE_MS       3600000
+#define SENDER_BYTES   ((size_t)2 * CATALOG_CHARTER_TITLE_BYTES_MAX + sizeof " via ")
 
 struct pass {
 	struct editor_sender *sender;
@@ -54,26 +56,26 @@ static bool is_invitation(const struct catalog_value *message)
 	       strcmp(kind, "moving") == 0 || strcmp(kind, "officer_invitation") == 0;
 }
 
-/* Whether the message's request is deleted, or its invitation no longer works. */
-static bool is_obsolete(const struct pass *pass, const struct catalog_value *message)
+/* Whether the message's request is deleted, or its invitation no longer works.  The caller closes
+ * *ret_request, which stays empty if there is none. */
+static bool is_obsolete(const struct pass *pass, const struct catalog_value *message,
+			struct editor_inbox_request *ret_request)
 {
 	const char *id = catalog_value_get_text(message, "request");
 	const char *hosted = catalog_value_get_text(message, "hosted");
 	char token[EDITOR_STORE_TOKEN_BYTES]; /* without any query */
 	const char *slash = strrchr(catalog_value_get_text(message, "link"), '/');
 	struct editor *editor = pass->sender->host;
-	struct editor_inbox_request request = {0};
 	struct editor_account account;
 	int r = hosted[0] != '\0' ? editor_tenants_find(pass->sender->tenants, hosted, &editor) : 0;
 
 	if (r == 0 && id[0] != '\0')
-		r = editor_inbox_get(editor->dir, id, &request);
+		r = editor_inbox_get(editor->dir, id, ret_request);
 	snprintf(token, sizeof token, "%s", slash != NULL ? slash + 1 : "");
 	if (r == 0 && slash != NULL && is_invitation(message)) {
 		editor_store_await_change(editor->dir); /* the message can precede its account */
 		r = editor_store_find_invitation(editor->dir, token, pass->now_s, &account);
 	}
-	editor_inbox_close(&request);
 	return r == -ENOENT;
 }
 
@@ -84,8 +86,50 @@ static struct editor_message recipient_of(const struct catalog_value *message)
 				       .request = catalog_value_get_text(message, "request")};
 }
 
-static int deliver(struct pass *pass, const struct catalog_value *message, const char *name,
-		   int64_t queued_s)
+/* Returns room, or NULL unless the member is known to have an address that fits into a header. */
+static const char *find_contact(struct editor *host, const char *member,
+				char room[EDITOR_STORE_EMAIL_BYTES])
+{
+	struct catalog_value *request = tools_call_request("member"), *answer;
+	const char *contact;
+
+	catalog_map_text(&request, "member", member);
+	answer = editor_notify_ask(host, request);
+	contact = catalog_value_get_text(catalog_value_get(answer, "details"), "contact");
+	snprintf(room, EDITOR_STORE_EMAIL_BYTES, "%s",
+		 editor_outbox_is_address(contact) ? contact : "");
+	catalog_value_free(answer);
+	return room[0] != '\0' ? room : NULL;
+}
+
+/* The kind identifies the requester's mail, because a steward may have the same address. */
+static struct editor_compose_request describe(const struct catalog_value *message,
+					      const struct editor_inbox_request *request)
+{
+	const char *kind = catalog_value_get_text(message, "kind");
+	bool is_for_requester = strcmp(kind, "receipt") == 0 || strcmp(kind, "reply") == 0;
+
+	if (request->record == NULL || request->kind >= EDITOR_INBOX_APPLICATION)
+		return (struct editor_compose_request){0};
+	return (struct editor_compose_request){.title = request->title,
+					       .is_for_requester = is_for_requester,
+					       .code = is_for_requester ? request->code : NULL};
+}
+
+/* "COMPANY via HOST", or the one title that is known.  Returns room. */
+static const char *name_sender(const struct catalog_charter *charter, const char *own,
+			       const char *hosted, char room[SENDER_BYTES])
+{
+	const struct catalog_member *host = catalog_charter_member_named(charter, own);
+	const struct catalog_member *company = catalog_charter_member_named(charter, hosted);
+
+	snprintf(room, SENDER_BYTES, "%s%s%s", company != NULL ? company->title : "",
+		 company != NULL && host != NULL ? " via " : "", host != NULL ? host->title : "");
+	return room;
+}
+
+static int deliver(struct pass *pass, const struct catalog_value *message,
+		   const struct editor_inbox_request *request, const char *name, int64_t queued_s)
 {
 	struct editor_smtp_message letter = {
 		.to = catalog_value_get_text(message, "to"), .id = name, .time_s = queued_s};
@@ -93,7 +137,8 @@ static int deliver(struct pass *pass, const struct catalog_value *message, const
 	const struct editor_message recipient = recipient_of(message);
 	char own[EDITOR_MEMBER_BYTES] = "", account_url[2 * NODE_CONFIG_URL_BYTES];
 	struct catalog_buffer text = {0};
-	const struct catalog_member *member;
+	struct editor_compose_request about = describe(message, request);
+	char sender[SENDER_BYTES], contact[EDITOR_STORE_EMAIL_BYTES];
 	struct editor_charter *charter;
 	int r;
 
@@ -101,12 +146,16 @@ static int deliver(struct pass *pass, const struct catalog_value *message, const
 		return node_error_set(&pass->failure.error, -ENOTCONN, "mail-server is not set");
 	(void)editor_member(host, own, NULL); /* or the sender has no name */
 	charter = editor_take_charter(host);
-	member = catalog_charter_member_named(charter->charter, own);
-	letter.sender = member != NULL ? member->title : NULL;
+	letter.sender = name_sender(charter->charter, own,
+				    about.is_for_requester ? recipient.hosted : "", sender);
+	if (about.is_for_requester)
+		about.reply_to = find_contact(
+			host, recipient.hosted[0] != '\0' ? recipient.hosted : own, contact);
+	letter.reply_to = about.reply_to;
 	snprintf(account_url, sizeof account_url, "%s%s%s/account", host->url,
 		 recipient.hosted[0] != '\0' ? "/" EDITOR_HOSTED_DIR "/" : "", recipient.hosted);
 	letter.unsubscribe = catalog_value_get(message, "figures") != NULL ? account_url : NULL;
-	r = editor_compose_message(host, message, &text, &letter.body);
+	r = editor_compose_message(host, message, &about, &text, &letter.body);
 	letter.subject = (const char *)text.bytes;
 	if (r == 0)
 		r = editor_smtp_send(&host->settings.mail, &letter, &pass->sender->is_stopped,
@@ -205,6 +254,7 @@ static void keep(struct pass *pass, const char *path, int64_t age_s)
 static void process(struct pass *pass, const char *name)
 {
 	struct catalog_value *message = NULL;
+	struct editor_inbox_request request = {0};
 	struct stat file = {.st_mtime = pass->now_s};
 	char path[sizeof pass->sender->kept];
 	/* On a read-only disk, the message would be sent again and again. */
@@ -219,10 +269,11 @@ static void process(struct pass *pass, const char *name)
 		pass->failure.reply[0] = '\0';
 		node_error_set(&pass->failure.error, r, "cannot use mail/%s: %s", path,
 			       node_error_words(r));
-	} else if (is_obsolete(pass, message)) {
+	} else if (is_obsolete(pass, message, &request)) {
 		r = -ESTALE;
 	} else {
-		r = pass->is_down ? -ENOTCONN : deliver(pass, message, name, file.st_mtime);
+		r = pass->is_down ? -ENOTCONN
+				  : deliver(pass, message, &request, name, file.st_mtime);
 		if (r == 0 || !atomic_load(&pass->sender->is_stopped))
 			record(pass, message, r == 0 ? NULL : path);
 	}
@@ -236,6 +287,7 @@ static void process(struct pass *pass, const char *name)
 		finish(pass, message, name, r == 0 ? NULL : pass->failure.error.text);
 	else
 		keep(pass, path, pass->now_s - file.st_mtime);
+	editor_inbox_close(&request);
 	catalog_value_free(message);
 }
 

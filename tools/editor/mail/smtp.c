@@ -297,6 +297,8 @@ static int format(const char *from, const struct editor_smtp_message *message,
 	node_http_date_write(message->time_s, date);
 	snprintf(id, sizeof id, "%010u%010u", randombytes_random(), randombytes_random());
 	r = format_from(from, message->sender, text);
+	if (r == 0 && message->reply_to != NULL)
+		r = catalog_buffer_print(text, "Reply-To: %s\r\n", message->reply_to);
 	if (r == 0 && message->unsubscribe != NULL && is_plain(message->unsubscribe))
 		r = catalog_buffer_print(text, "List-Unsubscribe: <%s>\r\n", message->unsubscribe);
 	if (r != 0)

@@ -14,6 +14,7 @@ struct editor_smtp_message {
 	const char *id;             /* 20 digits for the Message-ID; NULL: random */
 	int64_t time_s;
 	const char *sender;      /* the name in From; NULL or "": none */
+	const char *reply_to;    /* a valid address; NULL: none */
 	const char *unsubscribe; /* the URL in List-Unsubscribe; NULL: none */
 };
 

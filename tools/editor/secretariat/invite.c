@@ -265,7 +265,7 @@ static void add_preview(const struct editor_rows *rows, const struct editor_row 
 	catalog_map_text(&message, "invitee", row->title);
 	catalog_map_text(&message, "link", link);
 	if (message != NULL &&
-	    editor_compose_message(rows->request->editor, message, &text, &body) == 0) {
+	    editor_compose_message(rows->request->editor, message, NULL, &text, &body) == 0) {
 		node_view_text(view, "subject", (const char *)text.bytes);
 		node_view_text(view, "body", body);
 	}
