@@ -4,11 +4,13 @@
 
 #include "catalog/reader/profile/header.h"
 
-#define COLUMNS_MAX    CATALOG_READER_RESULT_COLUMNS_MAX
-#define CELL_BYTES     CATALOG_READER_SAMPLE_CELL_BYTES
-#define POINT          CATALOG_READER_TYPE_BIT(NUMBER)
-#define COMMA          CATALOG_READER_TYPE_COMMA
-#define TITLES_OFFERED 2 /* as candidates */
+#define COLUMNS_MAX        CATALOG_READER_RESULT_COLUMNS_MAX
+#define CELL_BYTES         CATALOG_READER_SAMPLE_CELL_BYTES
+#define POINT              CATALOG_READER_TYPE_BIT(NUMBER)
+#define COMMA              CATALOG_READER_TYPE_COMMA
+#define DIGITS             "0123456789"
+#define CURRENCY_BYTES_MAX 5 /* before an amount, with a space and a sign */
+#define TITLES_OFFERED     2 /* as candidates */
 
 static unsigned types_of(const struct catalog_reader_tally *tally, const char *text, size_t len)
 {
@@ -108,28 +110,58 @@ bool catalog_reader_tally_has_header(const struct catalog_reader_tally *tally)
 	       catalog_reader_header_is_clear(&tally->sample, row, width);
 }
 
-/* The more frequent decimal mark, or NUL.  "1,234" may have a thousands separator, so it counts
- * only in a file with semicolons and without decimal points. */
+/* Whether the first number in a text has both marks in this order, as "1.234,50 EUR" has. */
+static bool has_both_marks(const char *text, char thousands, char decimal)
+{
+	const char *start = text + strcspn(text, DIGITS), *at = start + strspn(start, DIGITS);
+
+	if (start - text > CURRENCY_BYTES_MAX || at - start > 3 || *at != thousands)
+		return false;
+	while (*at == thousands && strspn(at + 1, DIGITS) == 3)
+		at += 4;
+	return *at == decimal && strspn(at + 1, DIGITS) > 0 && strpbrk(at + 1, ".,") == NULL;
+}
+
+/* The numbers with one of the two marks. */
+struct marks {
+	size_t sure;     /* "1.5" */
+	size_t doubtful; /* "1.200" */
+	size_t grouped;  /* "1,234.50" */
+};
+
+/* The more frequent decimal mark, or NUL.  In "1,234" and "1.234", the mark may be a thousands
+ * separator.  Other numbers decide that, or else the delimiter: semicolons go with decimal commas.
+ */
 static char find_decimal(const struct catalog_reader_tally *tally, char delimiter)
 {
-	size_t points = 0, commas = 0, doubtful = 0, width = width_from(tally, 0);
+	struct marks points = {0}, commas = {0};
 
-	for (size_t i = 0; i < width; i++) {
-		points += tally->types[i] == POINT;
-		doubtful += tally->types[i] == COMMA;
+	for (size_t i = 0, width = width_from(tally, 0); i < width; i++) {
+		if (tally->types[i] == POINT)
+			++*(tally->has_fraction ? &points.sure : &points.doubtful);
+		commas.doubtful += tally->types[i] == COMMA;
 		for (size_t row = 0; row < tally->sample.count; row++) {
 			const char *text = catalog_reader_sample_cell(&tally->sample, row, i);
 			size_t len = strlen(text);
 			unsigned types = types_of(tally, text, len);
 
-			points += types == POINT;
-			doubtful += types == COMMA;
-			commas += types == COMMA && (len - strcspn(text, ",") != 4 || *text == '0');
+			if (types == POINT)
+				++*(catalog_reader_tally_may_group(text, len) ? &points.doubtful
+									      : &points.sure);
+			if (types == COMMA)
+				++*(len - strcspn(text, ",") == 4 && *text != '0' ? &commas.doubtful
+										  : &commas.sure);
+			points.grouped += has_both_marks(text, ',', '.');
+			commas.grouped += has_both_marks(text, '.', ',');
 		}
 	}
-	if (commas > points || (points == 0 && doubtful > 0 && delimiter == ';'))
+	if (delimiter == ',' && commas.grouped == 0) /* a quoted "1,5" may be a list */
+		points.sure += points.doubtful;
+	if (commas.sure + commas.grouped > points.sure + points.grouped ||
+	    (delimiter == ';' && points.sure + points.grouped == 0 &&
+	     commas.doubtful + points.doubtful > 0))
 		return ',';
-	return points > 0 ? '.' : '\0';
+	return points.sure + points.doubtful > 0 ? '.' : '\0';
 }
 
 static enum catalog_reader_result_type type_below(const struct catalog_reader_tally *tally,
@@ -272,6 +304,9 @@ void catalog_reader_tally_result(const struct catalog_reader_tally *tally, char 
 		ret_result->columns[i].type = type_below(tally, row, i, dialect->decimal[0]);
 		ret_result->columns[i].hint =
 			hint_below(tally, row, i, ret_result->columns[i].type);
+		if (dialect->decimal[0] == ',' &&
+		    ret_result->columns[i].hint == CATALOG_READER_RESULT_NUMBERS)
+			ret_result->columns[i].hint = CATALOG_READER_RESULT_FRAGILE; /* "1.200" */
 	}
 	describe_layout(tally, row, ret_result);
 }

@@ -170,6 +170,12 @@ def test_dialects() -> None:
         "이름,주소,인구\n공원,서울특별시,1\n".encode("cp949"): ", cp949  1",
         "\r\rid\tvalue\r1\t2".encode("utf-16"): "tab utf-16  3",
         b'id,value\n1,"1,234"\n': ", utf-8  1",
+        b"id;people;sales\n1;1.200;1.234,50\n2;850;2.241,75\n": "; utf-8 , 1",
+        b'id,people,sales\n1,1.200,"EUR 1.234,50"\n': ", utf-8 , 1",
+        b"id;people;sales\n1;1,200;1,234.50\n": "; utf-8  1",
+        b'id,depth,place\n1,1.200,"52.516,13.377"\n': ", utf-8 . 1",
+        b"id;people\n" + b"1;850\n" * 2000 + b"2;1.200\n": "; utf-8 , 1",
+        b"id;depth\n" + b"1;1.200\n" * 2000 + b"2;0.125\n": "; utf-8 . 1",
         ("id,name\n" + "1,a\n" * (HEAD_BYTES // 3) + "2,Größe und Höhe\n").encode("cp1252"): ", windows-1252  1",
         ods([["Wells"], [], [], ["name", "depth"], ["Amla", "1.5"]]): "   4",
     }
