@@ -105,6 +105,28 @@ def test_closed_data_keeps_only_its_columns(site: Site, user: Browser) -> None:
     assert not is_kept(site, "Likangala")
 
 
+def test_a_column_is_left_out(site: InboxSite, user: Browser) -> None:
+    page = start(user, "part.csv", wells("Nsanje")).submit("Leave out village")
+    assert "file still contains this column" in page.text, page
+    publish(page.submit(REVIEW, LICENSED))
+    publish(edit(user, "part").submit("Leave out caretaker_phone").submit(REVIEW))
+    assert "caretaker" not in str(stored(site, "part")), stored(site, "part")
+    page = send(edit(user, "part").submit("Replace the file"), "part.csv", wells("Mwanza")).submit(REVIEW)
+    assert "caretaker_phone" in page.text and "telephone numbers" in page.text.lower(), page  # the warning stays
+    publish(page)
+    [file] = stored(site, "part")["distribution"]
+    assert [one["name"] for one in fields(file)] == ["well_id", "field2", "depth_m", "last_visit", "field5"], file
+    assert file["extra"]["fedcat:scan"]["table"]["headings"] == ["well_id", "", "depth_m", "last_visit", ""], file
+    assert "village" not in str(file) and site.requester().get(path_of("part", "part.csv")).body == wells("Mwanza")
+    page = send(edit(user, "part").submit("Replace the file"), "part.csv", wells("Neno").replace(b"depth_m", b"depth"))
+    assert "names of the columns?" in problem(page.submit(REVIEW))
+
+    page = start(user, "sold.csv", wells("Balaka")).submit("Leave out village", {"/terms/access": "request"})
+    publish(page.submit("Leave out well_id").submit(REVIEW))
+    [table] = stored(site, "sold")["extra"]["tables"]
+    assert [column["name"] for column in table["columns"]] == ["depth_m", "last_visit", "caretaker_phone"], table
+
+
 def test_formats(user: Browser) -> None:
     text = wells("Côte").decode()
     columns, rows = text.split("\n")[0].split(","), [line.split(",") for line in text.splitlines()]

@@ -19,6 +19,7 @@
 #include "tools/editor/attachment/store.h"
 #include "tools/editor/draft/listings.h"
 #include "tools/editor/form/files.h"
+#include "tools/editor/form/grid.h"
 #include "tools/editor/form/history.h"
 #include "tools/editor/form/origin.h"
 #include "tools/editor/form/recover.h"
@@ -456,6 +457,11 @@ static int apply_button(struct edit *edit, const char *action)
 
 	if (colon == NULL || strncmp(action, "file:", 5) == 0 || strncmp(action, "table:", 6) == 0)
 		return 0;
+	if (strncmp(action, "omit:", 5) == 0) {
+		snprintf(edit->at, sizeof edit->at, "/files");
+		edit->state.is_shifted = true;
+		return editor_form_grid_omit(edit->state.work, colon + 1);
+	}
 	if (strncmp(action, "terms:", 6) == 0) {
 		snprintf(edit->at, sizeof edit->at, "/terms");
 		return editor_form_saved_use(edit->request, colon + 1, edit->state.work);

@@ -214,7 +214,7 @@ int editor_form_files_describe(struct catalog_value *work, const struct catalog_
 
 	if (editor_form_grid_columns(grid) == NULL)
 		return 0;
-	table = catalog_map_of("columns", catalog_value_clone(editor_form_grid_columns(grid)));
+	table = catalog_map_of("columns", editor_form_grid_named(grid));
 	if (catalog_value_get(grid, EDITOR_FORM_GRID_UNCONFIRMED) != NULL)
 		catalog_map_bool(&table, EDITOR_FORM_GRID_UNCONFIRMED, true);
 	r = table == NULL ? -ENOMEM : absorb_table(work, table, true);
@@ -274,7 +274,9 @@ static int replace(struct catalog_value *work, struct catalog_value *old,
 	catalog_map_put(&r, old, "title", catalog_value_take(file, "title"));
 	if (r != 0 || is_same)
 		return r;
-	r = take_columns(old, file);
+	r = editor_form_grid_omit_again(file, editor_form_grid_of(old));
+	if (r == 0)
+		r = take_columns(old, file);
 	if (catalog_value_get(work, "modified") != NULL ||
 	    catalog_value_get(work, "issued") != NULL)
 		catalog_map_put(&r, work, "modified", catalog_value_clone(today));

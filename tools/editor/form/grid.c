@@ -2,6 +2,7 @@
 
 #include <errno.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "catalog/base/map.h"
@@ -19,6 +20,8 @@
 
 #define ROWS_SHOWN 8   /* before the fold */
 #define ROWS_MAX   500 /* a longer grid is edited as text */
+
+#define BLANK_BYTES 48
 
 static const char *const parts[] = {"type", "description"};
 
@@ -185,6 +188,138 @@ int editor_form_grid_inherit(struct catalog_value *grid, const struct catalog_va
 	return r;
 }
 
+/* The name that column i of a file has if it is left out. */
+static const char *blank_name(const struct catalog_value *grid, size_t i, char room[BLANK_BYTES])
+{
+	const struct catalog_value *namesake;
+
+	snprintf(room, BLANK_BYTES, "field%zu", i + 1);
+	namesake = catalog_values_find(editor_form_grid_columns(grid), "name", room);
+	if (namesake != NULL && namesake != column_at(grid, i))
+		snprintf(room, BLANK_BYTES, "field%zu_%zu", i + 1, i + 1);
+	return room;
+}
+
+static bool is_blank(const struct catalog_value *grid, size_t i)
+{
+	char room[BLANK_BYTES];
+
+	return catalog_value_get(grid, "fields") != NULL &&
+	       catalog_value_count(column_at(grid, i)) == 1 &&
+	       strcmp(catalog_value_get_text(column_at(grid, i), "name"),
+		      blank_name(grid, i, room)) == 0;
+}
+
+/* Remove all that a file's schema and scan say about one column. */
+static int make_blank(struct catalog_value *file, size_t at)
+{
+	const struct catalog_value *grid = editor_form_grid_of(file), *old;
+	struct catalog_scanned scan = {0};
+	struct catalog_value *headings;
+	char name[BLANK_BYTES];
+	int r = 0;
+
+	editor_form_tree_unset(column_at(grid, at), "type");
+	editor_form_tree_unset(column_at(grid, at), "description");
+	catalog_map_put(&r, column_at(grid, at), "name",
+			catalog_value_new_string(blank_name(grid, at, name)));
+	if (!catalog_scanned_read(file, &scan) || scan.table == NULL)
+		return r;
+	if (at < count_columns(scan.table)) {
+		catalog_map_put(&r, column_at(scan.table, at), "name",
+				catalog_value_new_string(name));
+		catalog_map_put(&r, column_at(scan.table, at), "type",
+				catalog_value_new_string("string"));
+	}
+	old = catalog_value_get(scan.table, "headings");
+	headings = catalog_value_new_list();
+	for (size_t i = 0; i < (old != NULL ? catalog_value_count(old) : count_columns(grid));
+	     i++) {
+		const char *text = old != NULL ? catalog_value_text(catalog_value_at(old, i, NULL))
+					       : catalog_value_get_text(column_at(grid, i), "name");
+
+		catalog_map_push(&r, headings,
+				 catalog_value_new_string(i != at && text != NULL ? text : ""));
+	}
+	catalog_map_put(&r, editor_form_tree_own(scan.table), "headings", headings);
+	return r;
+}
+
+/* A copy of a grid's columns, without the blank ones and the one at `skipped`. */
+static struct catalog_value *copy_columns(const struct catalog_value *grid, size_t skipped)
+{
+	struct catalog_value *columns = catalog_value_new_list();
+	int r = 0;
+
+	for (size_t i = 0; i < count_columns(grid); i++)
+		if (i != skipped && !is_blank(grid, i))
+			catalog_map_push(&r, columns, catalog_value_clone(column_at(grid, i)));
+	if (r != 0)
+		catalog_map_drop(&columns);
+	return columns;
+}
+
+struct catalog_value *editor_form_grid_named(const struct catalog_value *grid)
+{
+	return copy_columns(grid, SIZE_MAX);
+}
+
+int editor_form_grid_omit(struct catalog_value *work, const char *path)
+{
+	const struct catalog_value *files = catalog_value_get(work, "distribution");
+	const struct catalog_value *tables =
+		catalog_value_get(catalog_value_get(work, "extra"), CATALOG_COLUMNS_KEY);
+	size_t len = strcspn(path, "/"),
+	       at = path[len] != '\0' ? strtoul(path + len + 1, NULL, 10) : SIZE_MAX;
+	char *end;
+	size_t number = strtoul(path, &end, 10);
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(files); i++) {
+		struct catalog_value *file = editor_form_tree_own(catalog_value_at(files, i, NULL));
+		const struct catalog_value *grid = editor_form_grid_of(file);
+		struct catalog_scanned_digest digest;
+
+		if (catalog_scanned_digest(file, &digest) && strlen(digest.hex) == len &&
+		    strncmp(digest.hex, path, len) == 0 && at < count_columns(grid) &&
+		    is_editable(column_at(grid, at), "type"))
+			r = make_blank(file, at);
+	}
+	if (end == path + len && number < catalog_value_count(tables)) {
+		struct catalog_value *table =
+			editor_form_tree_own(catalog_value_at(tables, number, NULL));
+
+		if (count_columns(table) > 1)
+			catalog_map_put(&r, table, "columns", copy_columns(table, at));
+	}
+	return r;
+}
+
+static bool is_new(const struct catalog_value *grid, size_t i, const struct catalog_value *named)
+{
+	return catalog_values_find(named, "name",
+				   catalog_value_get_text(column_at(grid, i), "name")) == NULL;
+}
+
+int editor_form_grid_omit_again(struct catalog_value *file, const struct catalog_value *old)
+{
+	struct catalog_value *grid = editor_form_tree_own(editor_form_grid_of(file));
+	struct catalog_value *named = editor_form_grid_named(old);
+	size_t blanks = count_columns(old) - catalog_value_count(named), count = 0;
+	int r = named != NULL ? 0 : -ENOMEM;
+
+	for (size_t i = 0; blanks > 0 && i < count_columns(grid); i++)
+		count += is_new(grid, i, named);
+	if (count > blanks)
+		catalog_map_put(&r, grid, EDITOR_FORM_GRID_UNCONFIRMED,
+				catalog_value_new_bool(true));
+	for (size_t i = 0; r == 0 && count > 0 && count <= blanks && i < count_columns(grid); i++)
+		if (is_new(grid, i, named))
+			r = make_blank(file, i);
+	catalog_value_free(named);
+	return r;
+}
+
 void editor_form_grid_add(struct node_view *view, const struct catalog_value *grid, const char *key,
 			  const struct catalog_value *findings)
 {
@@ -196,6 +331,7 @@ void editor_form_grid_add(struct node_view *view, const struct catalog_value *gr
 	view = node_view_map(view, "grid");
 	node_view_text(view, "key", key);
 	node_view_number(view, "count", (int64_t)count);
+	node_view_flag(view, "has_several", count > 1);
 	node_view_flag(view, "is_long", count > ROWS_SHOWN);
 	node_view_flag(view, "unconfirmed",
 		       catalog_value_get(grid, EDITOR_FORM_GRID_UNCONFIRMED) != NULL);
@@ -216,7 +352,9 @@ void editor_form_grid_add(struct node_view *view, const struct catalog_value *gr
 					type, "string integer number date datetime boolean"));
 		node_view_flag(row, "is_fixed",
 			       !is_editable(column, "type") || !is_editable(column, "description"));
-		node_view_flag(row, "is_folded", i >= ROWS_SHOWN && found == NULL);
+		node_view_flag(row, "is_folded",
+			       i >= ROWS_SHOWN && found == NULL && !is_blank(grid, i));
+		node_view_flag(row, "is_blank", is_blank(grid, i));
 		node_view_flag(row, "has_contacts", found != NULL);
 		node_view_count(row, "emails", catalog_value_get_int(found, "emails", 0));
 		node_view_count(row, "phones", catalog_value_get_int(found, "phones", 0));

@@ -6,6 +6,9 @@
  *   /columns/KEY/type/N, /columns/KEY/description/N    of column N
  *   /columns/KEY/headings    "yes" confirms the names of an unconfirmed grid, "no" removes them
  *
+ * A column can be left out.  A table simply loses it.  Programs read an attached file by position,
+ * so there it becomes a blank column: one without a heading or type, called "field3" or the like.
+ *
  * The names of an unconfirmed grid may be data, so a working copy with one must not get a plan.
  * Pure functions.
  */
@@ -41,6 +44,17 @@ int editor_form_grid_inherit(struct catalog_value *grid, const struct catalog_va
 /* Add "grid" for form-grid.html.  findings are those of attachment/pending.h, or NULL. */
 void editor_form_grid_add(struct node_view *view, const struct catalog_value *grid, const char *key,
 			  const struct catalog_value *findings);
+
+/* Leave the column "KEY/N" out of a working copy, if it exists.  Returns 0, -ENOMEM. */
+int editor_form_grid_omit(struct catalog_value *work, const char *path);
+
+/* Leave the columns out of a file that its older grid left out.  If it also has new columns, the
+ * two cannot be told apart, and its grid becomes unconfirmed.  Returns 0, -ENOMEM. */
+int editor_form_grid_omit_again(struct catalog_value *file, const struct catalog_value *old);
+
+/* The columns of a file's grid that are not blank.  The caller owns them; NULL when out of memory.
+ */
+struct catalog_value *editor_form_grid_named(const struct catalog_value *grid);
 
 /* Remove all that depends on a file's header: its columns, row count, sheet and dialect. */
 int editor_form_grid_reject(struct catalog_value *file);
