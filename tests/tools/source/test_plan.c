@@ -8,6 +8,7 @@
 
 #include "catalog/base/json.h"
 #include "catalog/base/value_get.h"
+#include "node/source/plan/on_request.h"
 #include "node/source/plan/plan.h"
 
 #define TITLE                "{'key':'t','name':'T','target':'title','samples':['x']}"
@@ -105,6 +106,16 @@ static const struct rule {
 	 .file = FILE_WITH(
 		 "'key':'c','name':'C','grant':'extra@x','internal':true,'target':'omit'"),
 	 .has = "'c':'omit'"},
+	{"a new source states its language", .answers = "{'language':'en'}", .file = TITLE_ONLY,
+	 .has = "states_language"},
+	{"adopted listings keep theirs", .answers = "{'language':'en'}", .file = TITLE_ONLY,
+	 .adopts = true, .lacks = "states_language"},
+	{"so does an older source", .stored = LAYOUT("language", ",'language':'en'"),
+	 "{'language':'en'}", .lacks = "states_language"},
+	{"until its language changes", .stored = LAYOUT("language", ""), "{'language':'en'}",
+	 .has = "states_language"},
+	{"an older source splits no names", .stored = LAYOUT("column.name", ""),
+	 TARGET("column.name"), C_WITH("'proposed':'column.names'"), .lacks = "column.names"},
 	{"doubtful rows are asked",
 	 .file = "{'columns':[" TITLE "],'rows':{'headings':'dataset','doubt':'data'}}",
 	 .has = "'name':'rows:'", .lacks = "'rows':'dataset'"},
@@ -593,11 +604,34 @@ static void test_restore(void **state)
 	catalog_value_free(later);
 }
 
+#define ON_REQUEST(more)                                                                           \
+	"{'defaults':{'accessRights':'restricted'},'layout':" LAYOUT("omit", more) "}"
+
+static void test_only_a_new_default_spares_open_rows(void **state)
+{
+	static const struct rule cases[] = {
+		{"a new source", "{}", .has = "states_open"},
+		{"a new default", "{'layout':" TITLES "}", .has = "states_open"},
+		{"a default of 0.7.0", ON_REQUEST(""), .lacks = "states_open"},
+		{"a later run", ON_REQUEST(",'states_open':true"), .has = "states_open"}};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct catalog_value *old = parse(cases[i].stored), *now = parse(ON_REQUEST(""));
+
+		node_on_request_spare_open(old, &now);
+		check(&cases[i], now);
+		catalog_value_free(old);
+		catalog_value_free(now);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_rules), cmocka_unit_test(test_unanswered),
-		cmocka_unit_test(test_stored_layouts), cmocka_unit_test(test_restore)};
+		cmocka_unit_test(test_stored_layouts), cmocka_unit_test(test_restore),
+		cmocka_unit_test(test_only_a_new_default_spares_open_rows)};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
