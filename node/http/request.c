@@ -7,6 +7,9 @@
 #include <string.h>
 #include <strings.h>
 
+#include <unicode/uchar.h>
+
+#include "catalog/base/utf8.h"
 #include "catalog/model/address.h"
 #include "node/http/percent.h"
 #include "node/http/route.h"
@@ -167,6 +170,27 @@ static bool ignores(const struct node_http_route *route, const char *name)
 	return is_listed(name, trackers);
 }
 
+/* Whether "from" is the tag of a link, such as "newsletter" or "mail_2027", and not an attempt at a
+ * date, such as "2027-13" or "May 2027". */
+static bool is_link_tag(const struct node_http_request_parameter *parameter)
+{
+	const char *text = parameter->value;
+	bool has_digit = false;
+	size_t letters = 0;
+
+	if (strcmp(parameter->name, "from") != 0)
+		return false;
+	for (size_t at = 0, len = strlen(text); at < len;) {
+		uint32_t character = 0;
+		int used = catalog_utf8_next(text + at, len - at, &character);
+
+		has_digit |= u_isdigit((UChar32)character) != 0;
+		letters += u_isalpha((UChar32)character) && (character < 0x80 || !has_digit);
+		at += used > 0 ? (size_t)used : 1;
+	}
+	return has_digit ? letters > 1 && strpbrk(text, " :") == NULL : letters > 0;
+}
+
 static int read_parameter(const char *text, size_t len, char **at,
 			  struct node_http_request *request, struct node_error *ret_error)
 {
@@ -193,6 +217,8 @@ static int read_parameter(const char *text, size_t len, char **at,
 			request->route->parameters[0] != '\0' ? "valid parameters: "
 							      : "this path takes no parameters",
 			request->route->parameters);
+	if (request->route->forms[0] == NODE_HTTP_REQUEST_HTML && is_link_tag(&parameter))
+		return 0;
 	if (request->route->repeated != NULL)
 		takes_any = takes_any || is_listed(parameter.name, request->route->repeated);
 	for (size_t i = 0; i < request->parameter_count && !takes_any; i++) {

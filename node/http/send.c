@@ -174,6 +174,36 @@ bool node_http_send_has(struct MHD_Connection *connection, const struct node_htt
 	       node_http_date_read(reply->modified, &modified_s) == 0 && since_s >= modified_s;
 }
 
+/* A 304 may state no length other than that of the full body (RFC 9110, 8.6). */
+#if MHD_VERSION >= 0x01000000
+static struct MHD_Response *make_not_modified(void)
+{
+	return MHD_create_response_empty(MHD_RF_HEAD_ONLY_RESPONSE);
+}
+#else
+/* NOLINTNEXTLINE(readability-non-const-parameter): the type is that of libmicrohttpd */
+static ssize_t read_nothing(void *arg, uint64_t position, char *bytes, size_t room)
+{
+	(void)arg;
+	(void)position;
+	(void)bytes;
+	(void)room;
+	return MHD_CONTENT_READER_END_OF_STREAM;
+}
+
+/* Older versions omit only an unknown length, and must close the connection to send no chunk. */
+static struct MHD_Response *make_not_modified(void)
+{
+	struct MHD_Response *response =
+		MHD_create_response_from_callback(MHD_SIZE_UNKNOWN, 1, read_nothing, NULL, NULL);
+
+	if (response != NULL)
+		(void)MHD_set_response_options(response, MHD_RF_HTTP_VERSION_1_0_ONLY,
+					       MHD_RO_END); /* the flag is valid */
+	return response;
+}
+#endif
+
 enum MHD_Result node_http_send_reply(const struct node_http_send *send,
 				     struct MHD_Connection *connection,
 				     struct node_http_reply *reply)
@@ -183,6 +213,7 @@ enum MHD_Result node_http_send_reply(const struct node_http_send *send,
 	if (reply->status == 200 && node_http_send_has(connection, reply)) {
 		reply->status = 304;
 		catalog_buffer_close(&reply->body);
+		return node_http_send_response(send, connection, reply, make_not_modified());
 	}
 	response = MHD_create_response_from_buffer(reply->body.len, reply->body.bytes,
 						   MHD_RESPMEM_MUST_FREE);

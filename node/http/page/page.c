@@ -15,6 +15,7 @@
 
 /* --- policy ------------------------------------------------------------------------------- */
 
+/* Before version 116, Firefox applies a hash only to inline scripts, and so needs 'self'. */
 static void write_policy(const char *accent, struct node_asset *script, const char *origins,
 			 bool is_framed, char *ret_policy)
 {
@@ -25,7 +26,7 @@ static void write_policy(const char *accent, struct node_asset *script, const ch
 	if (accent[0] != '\0')
 		node_asset_hash(accent, style);
 	n = snprintf(ret_policy, room,
-		     "default-src 'none'; style-src 'self%s%s'; script-src '%s'; "
+		     "default-src 'none'; style-src 'self%s%s'; script-src '%s' 'self'; "
 		     "connect-src 'self'%s; img-src 'self' data:; form-action 'self'; "
 		     "base-uri 'none'%s",
 		     accent[0] != '\0' ? "' '" : "", style, node_asset_prepare(script)->hash,

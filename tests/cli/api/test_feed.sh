@@ -67,6 +67,11 @@ fedcat unhide nbs/rice-9 --dir "$dir" >out || fail "not unhidden"
 fedcat feed "$url" --once --dir "$dir" >out || fail "not fed"
 [ "$(row)" = "$shown" ] || fail "still hidden: $(row)"
 
+# An unsuitable encoding is refused before anything is written.
+sql "create database latin encoding 'LATIN1' locale 'C' template template0" >out
+fedcat feed "postgresql://feeder@/latin?host=$work/sockets" --dir "$dir" >out 2>err && fail "fed a LATIN1 database"
+grep -q 'encoding LATIN1 cannot store' err || fail "the encoding is not reported: $(cat err)"
+
 # A role that has its own schema, but may not create one.
 sql 'create role guest login' >out
 sql 'create database hosted' >out

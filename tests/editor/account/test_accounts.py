@@ -76,6 +76,9 @@ def test_invitation(site: Site) -> None:
     assert choose(late, OTHER).status == 404 and site.visitor().get(link).status == 404
     stored = "".join(p.read_text() for p in [*site.dir.glob("editor/accounts/*"), site.dir / "editor/audit.jsonl"])
     assert not any(secret in stored for secret in [link[-40:], PASSWORD, *browser.cookies.values()])
+    own = "; ".join(map("=".join, browser.cookies.items()))
+    for other in 'screen=15"', "a=1,2; flag;;", 'consent={"ads": false}', "n=\xff", own.replace("=", "x=0"):
+        assert browser.get("/account", headers={"Cookie": f"{other}; {own}; {other}"}).path == "/account", other
     assert "password" in site.fedcat("editor", "users").stdout
 
     link = site.json("editor", "invite", "AMINA")["link"]

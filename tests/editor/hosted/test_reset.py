@@ -12,6 +12,7 @@ from client import Browser, Page, wait_for  # noqa: E402
 from officer import Passkey  # noqa: E402
 from resetting import Host, is_signed_in, running  # noqa: E402
 from runner import run_tests  # noqa: E402
+from smtp import MailServer  # noqa: E402
 
 BASE, ACCOUNTS, NEW = "/hosted/ngo", "/council/accounts/ngo", "another password that is long"
 markers = (f"marker{i}" for i in itertools.count())
@@ -185,6 +186,19 @@ def test_forgotten_member_option() -> None:
         assert result.returncode != 0 and "--member ngo" in result.stderr and not result.stdout, result
     assert "--member ngo" in site.fedcat("editor", "invite", "head", "--role", "editor").stderr
     assert "--member" not in site.fedcat("editor", "invite", "head").stderr
+
+
+def test_the_hour_starts_with_the_delivery() -> None:
+    site.invite("late", "zoo")
+    for path in site.dir.glob("editor/mail/**/*.json"):
+        path.unlink()
+    replaced, link = link_for("late", base="/hosted/zoo"), link_for("late", base="/hosted/zoo")
+    site.mail_options = ("--mail-server", MailServer(site.work, "plain").url, *site.mail_options[2:])
+    site.restart(hours=2)
+    wait_for(lambda: state(link) == "form", "the delivery")
+    assert state(replaced) == "invalid"
+    site.restart(hours=1.1)
+    assert state(link) == "invalid"
 
 
 with running(Site(start=False)) as site:

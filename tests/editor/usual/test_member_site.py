@@ -139,7 +139,7 @@ def test_every_link_works(host: Server) -> None:
 
 
 def test_only_the_list_may_be_framed(host: Server) -> None:
-    for path in "?embed=1", "?embed=1&q=sales&facets=all&lang=fr", "?embed=1&q=nothing&year=2000", "?embed=1&from=x":
+    for path in "?embed=1", "?embed=1&q=sales&facets=all&lang=fr", "?embed=1&q=nothing&year=2000", "?embed=1&to=x":
         page = get(host, path)
         assert "frame-ancestors" not in page.headers["Content-Security-Policy"] and not page.all("header"), page
         assert all(form.fields["embed"] == "1" for form in page.forms) and "Ferries" in page.all("footer")[0].text

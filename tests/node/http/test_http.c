@@ -222,6 +222,8 @@ static void test_what_the_client_has_is_not_sent_again(void **state)
 		snprintf(header, sizeof header, "If-None-Match: W/\"x\", %s\r\n", etag);
 		ask_with("GET", targets[i], header);
 		expect(304, "ETag: \"");
+		assert_null(strstr(f.answer, "Content-Length"));
+		assert_null(strstr(f.answer, "Transfer-Encoding"));
 		assert_string_equal(f.body, "");
 		ask_with("GET", targets[i], "If-None-Match: \"other\"\r\n");
 		expect(200, NULL);

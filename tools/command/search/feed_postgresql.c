@@ -245,6 +245,26 @@ static int set_up(struct engine *engine, struct node_error *error)
 	return end_transaction(engine, r, error);
 }
 
+/* In another encoding, listings would be rejected one by one.  SQL_ASCII stores any bytes. */
+static int check_encoding(struct engine *engine, struct node_error *error)
+{
+	struct catalog_value *name = NULL;
+	int r = run(engine,
+		    "select e from current_setting('server_encoding') e\n"
+		    "where e not in ('UTF8', 'SQL_ASCII')",
+		    0, NULL, &name, error);
+
+	if (name != NULL) {
+		engine->is_lost = false;
+		r = node_error_set(error, -EIO,
+				   "the database's encoding %s cannot store all listings; use a "
+				   "database made with 'createdb -E UTF8 -T template0'",
+				   catalog_value_text(name));
+	}
+	catalog_value_free(name);
+	return r;
+}
+
 static int open_engine(void *arg, struct catalog_value **ret_after, struct node_error *error)
 {
 	struct engine *engine = arg;
@@ -259,7 +279,9 @@ static int open_engine(void *arg, struct catalog_value **ret_after, struct node_
 	if (PQstatus(engine->database) != CONNECTION_OK)
 		return say_why(engine, NULL, error);
 	(void)PQsetClientEncoding(engine->database, "UTF8"); /* it says so when it cannot */
-	r = set_up(engine, error);
+	r = check_encoding(engine, error);
+	if (r == 0)
+		r = set_up(engine, error);
 	return r == 0 ? run(engine, "select after from fedcat.place where federation = $1", 1,
 			    federation, ret_after, error)
 		      : r;

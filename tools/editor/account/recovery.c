@@ -214,6 +214,30 @@ int editor_recovery_start(struct editor *tenant, const char *name,
 	return r;
 }
 
+static int restart_hour(struct editor_account *account, void *token)
+{
+	struct editor_token *link = &account->reset.link;
+
+	if (!editor_store_matches(link, token, 0))
+		return -ENOENT;
+	link->created_s = (int64_t)time(NULL);
+	link->expires_s = link->created_s + HOUR_S;
+	return 0;
+}
+
+int editor_recovery_note_sent(const struct editor *tenant, const char *link)
+{
+	const char *slash = strrchr(link, '/');
+	char token[EDITOR_STORE_TOKEN_BYTES];
+	struct editor_account account;
+	int r;
+
+	snprintf(token, sizeof token, "%s", slash != NULL ? slash + 1 : "");
+	r = editor_store_read_by_token(tenant->dir, token, &account);
+	return r != 0 ? r
+		      : editor_store_change(tenant->dir, account.name, false, restart_hour, token);
+}
+
 /* --- the public form -------------------------------------------------------------------------- */
 
 bool editor_recovery_is_offered(const struct editor *editor)

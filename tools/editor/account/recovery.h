@@ -39,6 +39,10 @@ bool editor_recovery_is_possible(const struct editor_account *account);
 int editor_recovery_start(struct editor *tenant, const char *name,
 			  char ret_link[EDITOR_RECOVERY_LINK_BYTES]);
 
+/* Restart the hour of a link whose email has just been sent, unless the link has been replaced or
+ * cancelled.  Returns -ENOENT then, or as editor_store_change(). */
+int editor_recovery_note_sent(const struct editor *tenant, const char *link);
+
 /* Return 0 if token is the account's reset link and works now, the seconds until it will work, or
  * -ENOENT. */
 int editor_recovery_check(const struct editor *editor, const struct editor_account *account,

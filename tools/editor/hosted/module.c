@@ -159,7 +159,7 @@ int editor_hosted_add_key_check(struct editor_request *request)
 	catalog_hash_to_hex(catalog_charter_federation(request->charter), federation);
 	node_view_text(view, "federation", federation);
 	add_key(view, "key", &enrolment.member->key);
-	return editor_signing_allow_modules(request);
+	return 0;
 }
 
 int editor_hosted_render(struct editor_request *request, const struct editor_enrolment *enrolment,

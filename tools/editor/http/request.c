@@ -4,6 +4,7 @@
 #include <netdb.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 #include <unistd.h>
 
 #include <microhttpd.h>
@@ -47,12 +48,36 @@ void editor_request_cookie_name(const struct editor_request *request, const char
 		       editor->hosted); /* it fits */
 }
 
+/* Browsers also send the cookies of the parent domain, with any text but a semicolon.
+ * libmicrohttpd stops at the first one that it finds invalid, so the headers are split here. */
+static enum MHD_Result add_cookies(void *arg, enum MHD_ValueKind kind, const char *name,
+				   const char *text)
+{
+	(void)kind;
+	if (text == NULL || strcasecmp(name, MHD_HTTP_HEADER_COOKIE) != 0)
+		return MHD_YES;
+	while (*(text += strspn(text, "; \t")) != '\0') {
+		size_t len = strcspn(text, ";");
+
+		if (catalog_buffer_print(arg, "%.*s%c", (int)len, text, '\0') != 0)
+			return MHD_NO; /* the other cookies count as absent */
+		text += len;
+	}
+	return MHD_YES;
+}
+
 const char *editor_request_cookie(const struct editor_request *request, const char *name)
 {
+	const char *all = (const char *)request->cookies.bytes;
 	char stored[EDITOR_COOKIE_BYTES];
+	size_t len;
 
 	editor_request_cookie_name(request, name, stored);
-	return MHD_lookup_connection_value(request->connection, MHD_COOKIE_KIND, stored);
+	len = strlen(stored);
+	for (size_t at = 0; at < request->cookies.len; at += strlen(all + at) + 1)
+		if (strncmp(all + at, stored, len) == 0 && all[at + len] == '=')
+			return all + at + len + 1;
+	return NULL;
 }
 
 const char *editor_request_words(const struct editor_request *request, const char *english)
@@ -203,6 +228,8 @@ int editor_request_init(struct editor_request *request, struct editor *editor,
 	request->editor = editor;
 	memcpy(request->member, editor->hosted, sizeof request->member);
 	request->connection = connection;
+	(void)MHD_get_connection_values(connection, MHD_HEADER_KIND, add_cookies,
+					&request->cookies); /* returns a count */
 	request->target = target;
 	request->status = MHD_HTTP_OK;
 	request->type = "text/html; charset=utf-8";
@@ -234,5 +261,6 @@ void editor_request_close(struct editor_request *request)
 	editor_fields_close(&request->query);
 	editor_fields_close(&request->form);
 	node_wipe_close(&request->body);
+	node_wipe_close(&request->cookies);
 	catalog_buffer_close(&request->headers);
 }

@@ -64,6 +64,7 @@ struct editor_request {
 	struct node_http_request address; /* the query, for the language menu */
 	struct catalog_buffer body;
 	struct catalog_buffer headers; /* names and values, each with a NUL */
+	struct catalog_buffer cookies; /* of the request: "name=value", each with a NUL */
 	const char *chosen_language;   /* by the query; NULL: none */
 	const char *type;
 	int file_fd; /* sent instead of body, unless its range is empty; -1: none */

@@ -19,6 +19,7 @@
 #include "tools/command/operate/tree.h"
 #include "tools/editor/account/directory.h"
 #include "tools/editor/account/outbox.h"
+#include "tools/editor/account/recovery.h"
 #include "tools/editor/account/store.h"
 #include "tools/editor/inbox/offer.h"
 #include "tools/editor/mail/compose.h"
@@ -251,6 +252,18 @@ static void keep(struct pass *pass, const char *path, int64_t age_s)
 		snprintf(pass->sender->kept, sizeof pass->sender->kept, "%s", path);
 }
 
+/* The time that a reset link has spent in the queue does not count. */
+static void note_sent(const struct pass *pass, const struct catalog_value *message)
+{
+	struct editor *tenant;
+
+	if (strcmp(catalog_value_get_text(message, "kind"), "reset") == 0 &&
+	    editor_tenants_find(pass->sender->tenants, catalog_value_get_text(message, "hosted"),
+				&tenant) == 0)
+		(void)editor_recovery_note_sent(tenant, /* or its first hour applies */
+						catalog_value_get_text(message, "link"));
+}
+
 static void process(struct pass *pass, const char *name)
 {
 	struct catalog_value *message = NULL;
@@ -277,6 +290,8 @@ static void process(struct pass *pass, const char *name)
 		if (r == 0 || !atomic_load(&pass->sender->is_stopped))
 			record(pass, message, r == 0 ? NULL : path);
 	}
+	if (r == 0)
+		note_sent(pass, message);
 	if (r == -EPERM && is_invitation(message))
 		node_error_set(&pass->lost, r, "the invitation to %s was given up: %s",
 			       catalog_value_get_text(message, "to"), pass->failure.error.text);

@@ -29,8 +29,6 @@ static int allow(struct editor_request *request, const struct catalog_value *pee
 	int r;
 
 	node_page_policy_for(&editor_assets_script, standard);
-	copy_directive(&policy, &rest, "script-src");
-	node_html_raw(&policy, " 'self'");
 	copy_directive(&policy, &rest, "connect-src");
 	for (size_t i = 0; i < catalog_value_count(peers); i++) {
 		node_html_raw(&policy, " ");
@@ -46,11 +44,6 @@ static int allow(struct editor_request *request, const struct catalog_value *pee
 							(const char *)text.bytes);
 	catalog_buffer_close(&text);
 	return r;
-}
-
-int editor_signing_allow_modules(struct editor_request *request)
-{
-	return allow(request, NULL);
 }
 
 int editor_signing_allow(struct editor_request *request)

@@ -4,13 +4,10 @@
 
 #include "tools/editor/http/request.h"
 
-/* Let the page import the editor's modules and fetch the member's checkpoint from other members'
+/* Let the page fetch the member's checkpoint from other members'
  * nodes.  If the node reports no state, as before the member's admission, no other node is allowed,
  * so the page must not sign; the view then has the code "signing_obstacle" and "signing_detail".
  * Call it once for a response.  Returns 0, -ENOMEM. */
 int editor_signing_allow(struct editor_request *request);
-
-/* The same for a page whose modules ask no other node. */
-int editor_signing_allow_modules(struct editor_request *request);
 
 #endif

@@ -6,6 +6,16 @@
 static void test_pages_are_of_a_piece(void **state)
 {
 	(void)state;
+	get("/?from=newsletter");
+	expect(200, NULL);
+	assert_null(strstr(f.body, "newsletter"));
+	get("/?from=2000&from=mail_2027&from=%E5%BE%AE%E4%BF%A1");
+	expect(200, NULL);
+	expect_text("from=2000");
+	get("/?from=May+2027");
+	expect(400, NULL);
+	get("/api/v1/search?from=newsletter");
+	expect(400, NULL);
 	get("/");
 	expect(200, "Content-Security-Policy: default-src 'none'; style-src 'self'; script-src "
 		    "'sha256-");
@@ -293,7 +303,7 @@ static void test_style_and_script_are_named_by_their_hashes(void **state)
 		expect_text(text);
 	}
 	sodium_bin2base64(digits, sizeof digits, hash, sizeof hash, sodium_base64_VARIANT_ORIGINAL);
-	snprintf(text, sizeof text, "script-src 'sha256-%s';", digits);
+	snprintf(text, sizeof text, "script-src 'sha256-%s' 'self';", digits);
 	assert_non_null(strstr(f.answer, text));
 	assert_null(strstr(f.answer, "unsafe"));
 	get("/assets/style.css?v=0");
