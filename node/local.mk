@@ -245,6 +245,7 @@ libnode_a_SOURCES = \
 	%D%/log.c %D%/log.h \
 	%D%/http/api/metrics.c %D%/http/api/metrics.h \
 	%D%/mcp/mcp.c %D%/mcp/mcp.h \
+	%D%/mcp/names.c %D%/mcp/names.h \
 	%D%/mcp/response.c %D%/mcp/response.h \
 	%D%/mcp/tool.c %D%/mcp/tool.h \
 	%D%/answer/council.c %D%/answer/council.h \
@@ -330,6 +331,7 @@ libnode_a_SOURCES = \
 	%D%/http/page/error_page.c %D%/http/page/error_page.h \
 	%D%/http/page/federation/federation.c %D%/http/page/federation/federation.h \
 	%D%/http/page/dataset/files.c %D%/http/page/dataset/files.h \
+	%D%/http/page/site/follow.c %D%/http/page/site/follow.h \
 	%D%/http/page/dataset/preview.c %D%/http/page/dataset/preview.h \
 	%D%/http/page/form.c %D%/http/page/form.h \
 	%D%/http/page/search/front.c %D%/http/page/search/front.h \

@@ -20,6 +20,7 @@ EXTRA_DIST += %D%/check %D%/demo %D%/demo-data/health.csv %D%/demo-data/statisti
 	%D%/demo-hosted %D%/demo-data/ferries.png \
 	%D%/demo-data/university.ttl %D%/install-packages %D%/packages
 EXTRA_DIST += %D%/dev/check-debian %D%/dev/check-minimal
+EXTRA_DIST += %D%/demo-data/titles.tsv
 EXTRA_DIST += %D%/dev/docs-tables %D%/dev/draw-world %D%/dev/install-engine %D%/dev/lint \
 	%D%/dev/lint-paths %D%/dev/linting %D%/dev/reference %D%/dev/screenshots %D%/dev/state_table.py %D%/dev/words
 
@@ -103,6 +104,7 @@ libtools_a_SOURCES = \
 	%D%/command/prove/prove.c %D%/command/prove/prove.h \
 	%D%/command/remote/listing.c %D%/command/remote/listing.h \
 	%D%/command/remote/node.c %D%/command/remote/node.h \
+	%D%/command/remote/page.c %D%/command/remote/page.h \
 	%D%/command/remote/search.c %D%/command/remote/search.h \
 	%D%/command/remote/state.c %D%/command/remote/state.h \
 	%D%/command/publish/publish.c %D%/command/publish/publish.h \
@@ -317,6 +319,7 @@ PYTHON_CLIENT = %D%/python/pyproject.toml %D%/python/fedcat/__init__.py %D%/pyth
 	%D%/python/fedcat/_display.py %D%/python/fedcat/_encoding.py %D%/python/fedcat/_errors.py \
 	%D%/python/fedcat/_files.py %D%/python/fedcat/_folder.py %D%/python/fedcat/_frame.py \
 	%D%/python/fedcat/_http.py %D%/python/fedcat/_merkle.py %D%/python/fedcat/_names.py \
+	%D%/python/fedcat/_pages.py \
 	%D%/python/fedcat/_receipt.py %D%/python/fedcat/_transfer.py %D%/python/fedcat/_trust.py \
 	%D%/python/fedcat/_citation.py %D%/python/fedcat/_table.py %D%/python/fedcat/_values.py \
 	%D%/python/fedcat/py.typed

@@ -73,7 +73,7 @@ const char *catalog_translations_original(const struct catalog_value *listing, c
 		catalog_value_get(texts, catalog_value_get(texts, from) != NULL ? from : "und"));
 }
 
-static bool is_same_language(const char *a, const char *b)
+bool catalog_translations_is_same_language(const char *a, const char *b)
 {
 	size_t len = strcspn(a, "-");
 
@@ -83,7 +83,7 @@ static bool is_same_language(const char *a, const char *b)
 static bool is_language(const char *tag)
 {
 	return strlen(tag) <= TAG_BYTES_MAX && catalog_language_tag_is_valid(tag) &&
-	       !is_same_language(tag, "und");
+	       !catalog_translations_is_same_language(tag, "und");
 }
 
 bool catalog_translations_is_allowed(const struct catalog_value *listing, const char *property,
@@ -94,9 +94,11 @@ bool catalog_translations_is_allowed(const struct catalog_value *listing, const 
 
 	for (size_t i = 0; i < catalog_value_count(texts); i++)
 		if (catalog_value_type(texts) != CATALOG_VALUE_MAP ||
-		    (catalog_value_at(texts, i, &tag) != NULL && is_same_language(tag, to)))
+		    (catalog_value_at(texts, i, &tag) != NULL &&
+		     catalog_translations_is_same_language(tag, to)))
 			return false;
-	return is_language(from) && is_language(to) && !is_same_language(from, to);
+	return is_language(from) && is_language(to) &&
+	       !catalog_translations_is_same_language(from, to);
 }
 
 static bool is_text(const char *property, const char *text, size_t len)
@@ -163,7 +165,7 @@ bool catalog_translations_find(const struct catalog_value *listing, const char *
 		int rank = (strcasecmp(all[i].to, lang) == 0) +
 			   (is_traditional(all[i].to) == is_traditional(lang));
 
-		if (is_same_language(all[i].to, lang) && rank > best) {
+		if (catalog_translations_is_same_language(all[i].to, lang) && rank > best) {
 			*ret_translation = all[i];
 			best = rank;
 		}

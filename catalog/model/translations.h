@@ -39,6 +39,9 @@ int catalog_translations_strip(struct catalog_value *listing);
 const char *catalog_translations_original(const struct catalog_value *listing, const char *property,
 					  const char *from);
 
+/* Whether two language tags have the same first subtag. */
+bool catalog_translations_is_same_language(const char *a, const char *b);
+
 /* Whether to and from are valid tags of different languages, and the property has no person's text
  * in the language to. Only the first subtags are compared. */
 bool catalog_translations_is_allowed(const struct catalog_value *listing, const char *property,

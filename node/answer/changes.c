@@ -15,10 +15,10 @@
 #include "catalog/model/edition.h"
 #include "catalog/model/stored.h"
 #include "catalog/search/query/index.h"
-#include "catalog/model/listing.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/search/index/entry.h"
 #include "catalog/search/index/later.h"
+#include "catalog/search/text/readable.h"
 #include "node/answer/answer.h"
 #include "node/evidence.h"
 #include "node/memo.h"
@@ -294,22 +294,22 @@ static int add_item(struct changes *changes, const struct catalog_member *member
 {
 	const struct catalog_value *publisher = catalog_value_get(listing, "publisher");
 	char site[CATALOG_EXPORT_FACTS_LABEL_BYTES];
-	const char *title_tag = NULL, *tag = NULL;
+	struct catalog_readable title = catalog_readable_choose(listing, "title", changes->lang);
+	const char *tag = NULL;
 	struct catalog_value *fields;
 	int r;
 
 	changes->line.len = 0;
 	r = node_snippet_of(changes->snippet, catalog_value_get(listing, "description"),
-			    changes->lang, &changes->line, &tag);
+			    catalog_readable_choose(listing, "description", changes->lang).tag,
+			    &changes->line, &tag);
 	if (r != 0 && r != -ENOENT)
 		return r;
 	fields = catalog_map_new();
 	catalog_map_text(&fields, "member", member->name);
 	catalog_map_text(&fields, "id", entry->id);
-	catalog_map_text(&fields, "title",
-			 catalog_listing_text(catalog_value_get(listing, "title"), changes->lang,
-					      &title_tag));
-	catalog_map_text(&fields, "title_lang", title_tag);
+	catalog_map_text(&fields, "title", title.text);
+	catalog_map_text(&fields, "title_lang", title.tag);
 	if (r == 0)
 		catalog_map_value(&fields, "summary",
 				  catalog_value_new_string_n((const char *)changes->line.bytes,
@@ -319,7 +319,7 @@ static int add_item(struct changes *changes, const struct catalog_member *member
 	catalog_map_text(&fields, "summary_lang", tag);
 	catalog_map_text(&fields, "publisher",
 			 catalog_export_facts_label(publisher, changes->lang, NULL, site));
-	catalog_map_value(&fields, "keywords", keywords_of(listing, title_tag));
+	catalog_map_value(&fields, "keywords", keywords_of(listing, title.tag));
 	catalog_map_count(&fields, "entry", index);
 	catalog_map_time(&fields, "updated", entry->time_s);
 	node_evidence_fields(&fields, changes->options->public_url, member->name, entry->id);

@@ -14,6 +14,7 @@
 #include "catalog/search/index/later.h"
 #include "catalog/search/index/verbatim.h"
 #include "catalog/search/text/detect.h"
+#include "catalog/search/text/readable.h"
 #include "catalog/upkeep/index_rebuild.h"
 #include "catalog/model/listing.h"
 #include "catalog/ledger/log/details.h"
@@ -137,13 +138,14 @@ static struct catalog_value *translation_of(const struct catalog_translation *on
 	return fields;
 }
 
-/* Add machine translations into the reader's language.  This overwrites the decoded listing. */
+/* Add the machine translations that the reader sees.  This overwrites the decoded listing. */
 static void add_translations(struct search *search, struct catalog_span body, bool quotes,
 			     struct catalog_value **fields)
 {
 	static const struct catalog_value_unread files[] = {{"distribution", NULL}, {NULL, NULL}};
 	static const char key[] = CATALOG_TRANSLATIONS_KEY;
 	const struct catalog_value *listing;
+	struct catalog_readable shown;
 	struct catalog_translation one;
 	struct catalog_value *texts;
 	const char *title;
@@ -152,13 +154,20 @@ static void add_translations(struct search *search, struct catalog_span body, bo
 	    catalog_stored_read(body, CATALOG_LISTING_ANY_KEYS, files, &search->room.body,
 				&listing) != 0)
 		return;
-	title = catalog_listing_text(catalog_value_get(listing, "title"), search->lang, NULL);
-	if (catalog_translations_find(listing, "title", search->lang, &one)) {
+	shown = catalog_readable_choose(listing, "title", search->lang);
+	title = shown.text;
+	one = shown.machine;
+	if (title != NULL) { /* add_texts() did not know the language that the translator found */
+		catalog_map_text(fields, "title", title);
+		catalog_map_text(fields, "title_lang", shown.tag);
+	}
+	if (one.text != NULL) {
 		title = one.text;
 		catalog_map_value(fields, "title_translation",
 				  translation_of(&one, title, strlen(title)));
 	}
-	if (!quotes || !catalog_translations_find(listing, "description", search->lang, &one))
+	one = catalog_readable_choose(listing, "description", search->lang).machine;
+	if (!quotes || one.text == NULL)
 		return;
 	texts = catalog_map_new();
 	catalog_map_named(&texts, one.to, catalog_value_new_string(one.text));
@@ -227,17 +236,18 @@ static int add_texts(struct search *search, const struct catalog_value *listing,
 {
 	const struct catalog_value *description = catalog_value_get(listing, "description");
 	bool for_page = search->query->for_page;
-	const char *title_tag = NULL, *tag = NULL;
-	const char *title =
-		catalog_listing_text(catalog_value_get(listing, "title"), search->lang, &title_tag);
+	struct catalog_readable title = catalog_readable_choose(listing, "title", search->lang);
+	const char *tag = NULL;
 	int r = -ENOENT;
 
 	search->line.len = 0;
 	if (quotes)
-		r = node_snippet_beyond(search->snippet, description, for_page ? title : NULL,
-					search->lang, &search->line, &tag);
-	catalog_map_text(fields, "title", title);
-	catalog_map_text(fields, "title_lang", title_tag);
+		r = node_snippet_beyond(
+			search->snippet, description, for_page ? title.text : NULL,
+			catalog_readable_choose(listing, "description", search->lang).tag,
+			&search->line, &tag);
+	catalog_map_text(fields, "title", title.text);
+	catalog_map_text(fields, "title_lang", title.tag);
 	if (r == 0)
 		catalog_map_text_n(fields, "snippet", (const char *)search->line.bytes,
 				   search->line.len);

@@ -34,6 +34,7 @@
 #include "node/http/page/error_page.h"
 #include "node/http/page/lists.h"
 #include "node/http/page/page.h"
+#include "node/http/page/site/follow.h"
 #include "node/http/page/site/pages.h"
 #include "node/http/page/site/site.h"
 #include "node/http/send.h"
@@ -377,6 +378,13 @@ static const struct node_http_route reads[] = {
 	 .name = "feed",
 	 .summary = "Get new and changed listings for a search as a JSON Feed",
 	 .shape = JSON_FEED_SHAPE},
+	{.path = "/feed/{member}/{id}",
+	 .reach = NODE_HTTP_ROUTE_SITES,
+	 .forms = {NODE_HTTP_REQUEST_ATOM_FEED},
+	 .parameters = "lang",
+	 .has_state_tag = true,
+	 .answer = node_page_follow_answer,
+	 .summary = "Get the latest change of a listing as an Atom feed"},
 
 	/* The node */
 	{.path = "/healthz",

@@ -123,6 +123,7 @@ const struct node_state node_state_table[] = {
 	ROW("spool/result..*", CACHE, PLAIN, 0, ""),
 	ROW("spool/run..", CACHE, PLAIN, 0, ""),
 	ROW("spool/translated..", CACHE, PLAIN, 0, ""),
+	ROW("spool/unchanged..", CACHE, PLAIN, 0, ""),
 	ROW("spool/result.[!.]*", CACHE, PLAIN, HOSTED, ""),
 	ROW("spool/run.[!.]*", CACHE, PLAIN, HOSTED, ""),
 	ROW("link-check", RUNTIME, PLAIN, DIRECTORY | REQUIRED | WRITABLE | LINKS,

@@ -18,10 +18,12 @@
 #include "catalog/model/listing.h"
 #include "catalog/model/name.h"
 #include "catalog/search/index/facets.h"
+#include "catalog/search/text/readable.h"
 #include "catalog/vocabulary/attached.h"
 #include "node/answer/display.h"
 #include "node/answer/prove.h"
 #include "node/answer/repeats.h"
+#include "node/mcp/names.h"
 #include "node/mcp/response.h"
 
 #define PARAMETERS_MAX (CATALOG_INDEX_FACETS_COUNT + 15)
@@ -96,6 +98,7 @@ static struct catalog_value *tell_hits(const struct node_mcp *mcp, const struct 
 		fields = catalog_map_new();
 		for (size_t k = 0; k < sizeof kept / sizeof *kept; k++)
 			node_mcp_response_copy(&fields, hit, kept[k]);
+		node_mcp_response_copy(&fields, hit, "title_translation");
 		if (catalog_value_get_bool(hit, "partial_match"))
 			catalog_map_bool(&fields, "partial_match", true);
 		if (catalog_value_get_bool(hit, "translated"))
@@ -230,6 +233,22 @@ static struct catalog_value *tell(const struct catalog_value *value, const char 
 		return tell_list(value, lang);
 	return type == CATALOG_VALUE_MAP ? tell_map(value, lang, characters_max)
 					 : catalog_value_clone(value);
+}
+
+/* The reader's language may be that of an untagged title or description. */
+static struct catalog_value *tell_listing(const struct catalog_value *listing, const char *lang)
+{
+	struct catalog_value *map = tell(listing, lang, DATASET_CHARACTERS);
+
+	for (size_t i = 0; i < COUNT(catalog_translations_properties); i++) {
+		const char *property = catalog_translations_properties[i];
+		const char *text = catalog_readable_choose(listing, property, lang).text;
+
+		if (text != NULL)
+			catalog_map_named(&map, property,
+					  node_mcp_response_cut(text, DATASET_CHARACTERS));
+	}
+	return map;
 }
 
 struct columns {
@@ -374,7 +393,7 @@ static int get_dataset(const struct node_mcp *mcp, struct catalog_value *given,
 	node_mcp_response_links(&fields, mcp, show, catalog_value_get_text(member, "name"),
 				catalog_value_get_text(show, "id"));
 	if (r == 0 && catalog_value_type(listing) == CATALOG_VALUE_MAP) {
-		catalog_map_value(&fields, "listing", tell(listing, lang, DATASET_CHARACTERS));
+		catalog_map_value(&fields, "listing", tell_listing(listing, lang));
 		r = add_citation(mcp, show, &fields);
 	}
 	if (r == 0)
@@ -655,7 +674,8 @@ static const struct node_mcp_tool tools[] = {
 	 "that the data covers. A result with translated matched through a "
 	 "translation or synonym. A result with semantic is only similar in meaning, and may be "
 	 "unrelated. left_out counts the matches that each filter excluded because "
-	 "they state no value. Pass the member and id of a result to get_dataset for full details.",
+	 "they state no value. title_translation is a machine translation of the title. "
+	 "Pass the member and id of a result to get_dataset for full details.",
 	 search_datasets,
 	 {{"q", TEXT, OPTIONAL, NULL,
 	   "Topic words, and optionally a place and a period, such as: traffic accidents Taiwan "
@@ -694,7 +714,7 @@ static const struct node_mcp_tool tools[] = {
 	 "Get the details of a dataset: description, files, columns, terms of use, contact, "
 	 "citation and signature verification status.",
 	 get_dataset,
-	 {{"member", TEXT, NEEDED, NULL, "Short name of the member, from a search result."},
+	 {{"member", TEXT, NEEDED, NULL, "Short name or title of the member."},
 	  {"id", TEXT, NEEDED, NULL, "Dataset id, from a search result."},
 	  LANG_PARAMETER}},
 	{"list_members",
@@ -704,7 +724,7 @@ static const struct node_mcp_tool tools[] = {
 	 list_members,
 	 {{"q", TEXT, OPTIONAL, NULL, "Only members whose name or title contains this text."},
 	  {"country", TEXT, OPTIONAL, NULL,
-	   "Only members in this country: a two-letter code, such as KE."},
+	   "Only members in this country: a code, such as KE, or a name."},
 	  {"sector", TEXT, OPTIONAL, NULL, "Only members in this sector."},
 	  {"limit", NUMBER, OPTIONAL, NULL, "Maximum number of members, 1 to 200 (default 50)."},
 	  {"offset", NUMBER, OPTIONAL, NULL, "Number of members to skip."}}},
@@ -713,7 +733,7 @@ static const struct node_mcp_tool tools[] = {
 	 "Verify the signed proof that a member lists a dataset, has changed or withdrawn it, or "
 	 "never listed it. Pass either member and id, or the text of an existing receipt.",
 	 check_receipt,
-	 {{"member", TEXT, OPTIONAL, NULL, "Short name of the member."},
+	 {{"member", TEXT, OPTIONAL, NULL, "Short name or title of the member."},
 	  {"id", TEXT, OPTIONAL, NULL, "Dataset id."},
 	  {"receipt", TEXT, OPTIONAL, NULL,
 	   "Full text of a receipt (a .tlog-proof file), instead of member and id."}}},
@@ -895,6 +915,8 @@ int node_mcp_tool_call(const struct node_mcp_tool *tool, const struct node_mcp *
 		if (one->need == NEEDED && catalog_value_get(given, one->name) == NULL)
 			r = node_error_set(ret_error, -EINVAL, "%s: missing parameter \"%s\"",
 					   tool->name, one->name);
+	if (r == 0)
+		r = node_mcp_names_resolve(mcp, given, ret_error);
 	if (r == 0)
 		r = tool->answer(mcp, given, ret_answer, ret_error);
 	catalog_value_free(given);

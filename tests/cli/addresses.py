@@ -51,7 +51,8 @@ def check_page(node: Node, link: str, titles: dict[str, str]) -> str:
     own = set(LINK.findall(str(page.headers["Link"])))
     own |= {other for other in links_in(page) if other.startswith("/api/")}
     own |= set(re.findall(r'href="([^"]*)">(?:BibTeX|RIS|CSL-JSON)<', page.body.decode()))
-    assert len(own) >= 10, own
+    own |= set(re.findall(r'href="(/feed/[^"]*)"', page.body.decode()))
+    assert len(own) >= 11, own
     for other in own:
         response = follow(node, other, "*/*")
         assert response.has(titles[one][6:]) or other.startswith("/linkset/"), (link, other)

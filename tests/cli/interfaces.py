@@ -161,7 +161,8 @@ def compare(**query: str) -> tuple[list[str], Json]:
         assert get(link(page, "/search.bib")).count("@misc{") == len(exported), query
         assert by_dcat(link(page, "/catalog.jsonld")) == exported, query
     for got in by_json_feed(link(page, "/feed.json")), by_atom(link(page, "/feed.atom")):
-        assert sorted(got) == sorted(ids), (query, got, ids)
+        assert sorted(got) == sorted(full), (query, got, full)
+    assert sorted(by_json_feed(url("/feed.json", {**query, "lang": "en", "partial": "yes"}))) == sorted(ids), query
     assert len(by_json_feed(url("/feed.json", {**query, "lang": "en"}))) == first["total"], query
     return ids, first
 

@@ -58,6 +58,7 @@ grep -o 'href="/listing/[a-z]*/[a-z0-9-]*' "$work/page" | cut -d/ -f3,4 >"$work/
 [ "$(head -n 1 "$work/found")" = health/cholera-water-points ] || fail "the first result has no working file"
 [ "$(cut -d/ -f1 "$work/found" | sort -u | wc -l)" -ge 3 ] || fail "the first search shows fewer than three members"
 grep -q university/shuidao-shiyan "$work/page" || fail "water finds no Chinese listing"
+grep -q "Trials of efficient rice" "$work/page" || fail "the Chinese title is not translated"
 grep -qi niebla "$work/page" || fail "water finds no Spanish listing"
 curl -fsS --max-time 30 -o "$work/page" "${url%%/\?*}/?lang=en"
 grep -q 'Agriculture, forestry and fishing' "$work/page" || fail "the home page lacks a sector"

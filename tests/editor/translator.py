@@ -8,6 +8,9 @@ import contextlib
 import http.server
 import json
 import re
+import shutil
+import subprocess
+import sys
 import threading
 from collections.abc import Callable
 from typing import Any
@@ -17,7 +20,20 @@ Engine = Callable[[str, str, str], "str | Response"]
 
 
 def label(text: str, source: str, target: str) -> str:
-    return f"{source}>{target} {text}"
+    """A translation needs letters of its script."""
+    return f"{source}>{target} {text}" + ("译" if target.startswith(("zh", "zt")) else "")
+
+
+def apertium(text: str, source: str, target: str) -> str | Response:
+    if (source, target) != ("es", "en"):
+        return 400, {"error": f"{target} is not available as a target language from {source}"}
+    return subprocess.check_output(["apertium", "-u", "spa-eng"], input=text, encoding="utf-8")
+
+
+def require_apertium() -> None:
+    if not shutil.which("apertium") or b"spa-eng" not in subprocess.check_output(["apertium", "-l"]):
+        print("skipped: needs apertium and apertium-eng-spa")
+        sys.exit(77)
 
 
 def completion(content: object, reason: str | None = "stop") -> Response:

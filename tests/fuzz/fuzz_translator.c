@@ -14,7 +14,7 @@
 
 static void check(const char *instruction, int status, const struct catalog_value *json)
 {
-	const struct tools_translate_sent sent = {TEXT, KEY, instruction};
+	const struct tools_translate_sent sent = {TEXT, KEY, instruction, "en", "fr"};
 	struct catalog_value *translation = NULL;
 	struct node_error error;
 

@@ -292,6 +292,10 @@ FUZZ_TARGETS += %D%/fuzz_translator
 %C%_fuzz_translator_SOURCES = %D%/fuzz_translator.c $(FUZZ_MAIN)
 %C%_fuzz_translator_LDADD = libtools.a $(NODE) $(FUZZ_ENGINE)
 
+FUZZ_TARGETS += %D%/fuzz_page_address
+%C%_fuzz_page_address_SOURCES = %D%/fuzz_page_address.c $(FUZZ_MAIN)
+%C%_fuzz_page_address_LDADD = libtools.a $(NODE) $(FUZZ_ENGINE)
+
 FUZZ_TARGETS += %D%/fuzz_transducer
 %C%_fuzz_transducer_SOURCES = %D%/fuzz_transducer.c $(FUZZ_MAIN)
 %C%_fuzz_transducer_LDADD = $(CATALOG) $(FUZZ_ENGINE)

@@ -168,6 +168,11 @@ class RealNode(Case):
         for name, text in (("nbs/7", "Duplicate"), ("nbs/none", "no dataset"), ("none/7", "no member")):
             self.assertRaisesRegex(fedcat.NotFoundError, text, catalogue.dataset, name)
 
+    def test_equal_titles_without_a_limit(self) -> None:
+        self.publish_all({f"town-{number}": {"title": {"en": "Population"}} for number in range(105)})
+        hits = self.connect().search("population", limit=None)
+        self.assertEqual((len(hits), len(set(hits)), hits.total), (105, 105, 105))
+
     def test_examples_in_the_manual(self) -> None:
         self.publish(self.file("a.csv"))
         for page in ("guides/researcher.md", "reference/python.md"):
@@ -199,6 +204,9 @@ class RealNode(Case):
         self.assertFalse(catalogue.search("rice", semantic=True)[0].semantic)
         self.assertTrue(fedcat.Hit("nbs", "rice", "Rice", "", "", {"semantic": True}).semantic)
         self.assertEqual(catalogue.dataset(f"{NODE}/listing/nbs/%72ice?lang=fr#files").id, "rice")
+        page = f"{NODE}/members/nbs/listing/nbs/rice"
+        for start in NODE, f"{NODE}/members/nbs", page:
+            self.assertEqual(self.connect(start).dataset(page).url, dataset.url)
         self.assertRaisesRegex(ValueError, "MEMBER/ID", catalogue.dataset, f"{self.web.url}/listing/nbs/rice")
         for name in (dataset.url, f"urn:fedcat:{catalogue.federation}:nbs:rice"):
             self.assertIn("with: nbs/rice", self.command("show", name, *local, status=3))

@@ -20,7 +20,8 @@ KEY = "key-of-the-test-server"
 SERVER = """
 import os, argostranslate.translate as argos, libretranslate.api_keys
 argos.MiniSBDSentencizer = lambda package: None
-argos.PackageTranslation.hypotheses = lambda self, text, count: [argos.Hypothesis(f"{text} {self.to_lang.code}", 0)]
+argos.PackageTranslation.hypotheses = lambda self, text, count: [
+    argos.Hypothesis(f"{text} {self.to_lang.code.replace('zh', '井')}", 0)]
 libretranslate.api_keys.Database(os.environ["LT_API_KEYS_DB_PATH"]).add(6, os.environ["TEST_KEY"])
 libretranslate.main()
 """
@@ -50,7 +51,7 @@ def main() -> None:
             assert "translator-key-file" in translate("--to", "no", key="another-long-key", status=4)
             assert "zh-Hant is not among" in translate("--to", "no,fil,pt-BR,zh,zh-Hant", status=5)
             assert translations(listings(site)["wells"]) == {
-                "no": "Wells nb", "fil": "Wells tl", "pt-BR": "Wells pb", "zh": "Wells zh"}
+                "no": "Wells nb", "fil": "Wells tl", "pt-BR": "Wells pb", "zh": "Wells 井"}
             site.publish([{"id": "long", "title": "Long " * 20}, {"id": "rivers", "title": "Rivers"},
                           {"id": "lakes", "title": "Lakes"}], "--lang", "en")
             assert "exceeds its limit" in translate("--to", "no", status=5)

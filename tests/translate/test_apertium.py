@@ -2,30 +2,21 @@
 """Translate real Spanish listings with Apertium behind the LibreTranslate API."""
 import json
 import pathlib
-import shutil
-import subprocess
 import sys
 
 TESTS = pathlib.Path(__file__).resolve().parents[1]
 sys.path += [str(TESTS), str(TESTS / "editor")]
 from client import Site  # noqa: E402
 from shared_data import require_shared  # noqa: E402
-from translator import Translator, translations  # noqa: E402
+from translator import Translator, apertium, require_apertium, translations  # noqa: E402
 from uploading import listings  # noqa: E402
 
 TOPICS = {"energía": "energy", "precios": "prices", "agua": "water"}
 
 
-def apertium(text: str, source: str, target: str) -> str:
-    assert (source, target) == ("es", "en")
-    return subprocess.check_output(["apertium", "-u", "spa-eng"], input=text, encoding="utf-8")
-
-
 def main() -> None:
     catalogue = json.loads(require_shared("data/datos-argentina/data.json").read_bytes())
-    if not shutil.which("apertium") or b"spa-eng" not in subprocess.check_output(["apertium", "-l"]):
-        print("skipped: needs apertium and apertium-eng-spa")
-        sys.exit(77)
+    require_apertium()
     chosen = {english: next(one for one in catalogue["dataset"] if spanish in one["title"].lower().split())
               for spanish, english in TOPICS.items()}
     service = Translator(apertium)
@@ -35,7 +26,7 @@ def main() -> None:
         for expected in (len(chosen), 0):
             service.texts.clear()
             site.fedcat("publish", site.work / "data.json")
-            result = site.json("translate", "--from", "es", "--to", "en", *service.options)
+            result = site.json("translate", "--to", "en", *service.options)
             assert result["published"] == expected and bool(service.texts) == bool(expected), result
         for word, dataset in chosen.items():
             listing = listings(site)[dataset["identifier"]]

@@ -65,8 +65,8 @@ def test_selection(site: Node) -> None:
         site.translate(service, *wrong, status=2)
     assert "unknown language" in site.translate(service, "--to", "en,zh-hant")
     assert sorted(service.texts) == ["Pozos", "Pozos", "Water"], service.texts
-    assert translations(listings(site)["a"]) == {"zh-Hant": "en>zt Water"}
-    assert translations(listings(site)["a"], "description") == {"en": "es>en Pozos", "zh-Hant": "es>zt Pozos"}
+    assert translations(listings(site)["a"]) == {"zh-Hant": "en>zt Water译"}
+    assert translations(listings(site)["a"], "description") == {"en": "es>en Pozos", "zh-Hant": "es>zt Pozos译"}
     size = site.json("status")["entries"]
     site.publish(native[:3])
     site.translate(service, "--to", "en,zh-Hant")
@@ -104,6 +104,14 @@ def test_bad_responses(site: Node) -> None:
     service.shutdown()
     service.socket.shutdown(socket.SHUT_RDWR)
     assert site.translate(service, status=1).count("cannot") == 1
+
+
+def test_unchanged_names(site: Node) -> None:
+    service = Translator(lambda text, *_: text)
+    site.titles("Mercosur")
+    for options, count in ((), 1), ((), 1), (("--again",), 2), (("--translator-model", "other"), 3):
+        site.translate(service, *options)
+        assert service.texts == ["Mercosur"] * count and not site.english(), service.texts
 
 
 def test_proxy(site: Node) -> None:
@@ -151,7 +159,7 @@ def test_codes(site: Node) -> None:
     output = site.translate(service, "--to", "no,fil,pt-BR,fr-CA,zh,zh-Hant", status=5)
     assert translations(listings(site)["mapa"]) == {
         "no": "es>nb mapa", "fil": "es>tl mapa", "pt-BR": "es>pt-BR mapa", "fr-CA": "es>fr mapa",
-        "zh": "es>zh-Hans mapa"}
+        "zh": "es>zh-Hans mapa译"}
     assert "zh-Hant is not among" in output and len(service.keys) == 5, output
 
 
@@ -255,7 +263,7 @@ def test_resume(site: Node) -> None:
     def engine(text: str, *_: str) -> str:
         if len(service.texts) == 52:
             process.kill()
-        return text
+        return text + " in English"
 
     site.titles(*(f"r{number}" for number in range(55)))
     service = Translator(engine)

@@ -20,6 +20,7 @@ dir='' site='' password='' has_asked='' link='' request='' is_unsent='' takes_ap
 . tools/setup/actions.sh
 . tools/setup/options.sh
 . tools/setup/questions.sh
+. tools/setup/translation.sh
 . tools/setup/proxy.sh
 . tools/setup/move.sh
 . tools/setup/offsite.sh
@@ -192,6 +193,7 @@ set_up_node() {
 		echo "Write $dir/editor/${value[mail-password-file]}"
 		write_file "$dir/editor/${value[mail-password-file]}" 600 <<<"$password"
 	fi
+	store_translator_key
 	write_settings "$dir/editor/config" editor
 	write_settings "$dir/config" node
 	[[ ! -e $dir/council-spare.key ]] ||
@@ -347,6 +349,7 @@ main() {
 	if is_given json; then exec >&2; fi
 	exec 4>&1
 	read_settings
+	read_translation_settings
 	read_proxy_settings
 	read_offsite_settings
 	check_system

@@ -31,7 +31,7 @@ problem() {
 	certificate*) pattern='^/[A-Za-z0-9_./@+-]+$' expected="an absolute path of letters, digits and _./@+-" ;;
 	http | *-listen) [[ -z $site ]] || pattern='^[][a-zA-Z0-9.:]+:[1-9][0-9]*$' expected="an address with a fixed port" ;;
 	mail-server) pattern=$MAIL_URL expected="smtps://HOST[:PORT] or smtp://HOST[:PORT]" ;;
-	mail-* | dir) pattern='^[^# ]([^#]*[^# ])?$' expected="text without # or surrounding spaces" ;;
+	mail-* | translat* | dir) pattern='^[^# ]([^#]*[^# ])?$' expected="text without # or surrounding spaces" ;;
 	esac
 	if [[ $1 == old-urls && $2 != *[[:cntrl:]]* && ${#2} -le $limit ]]; then
 		split_urls "$2"
@@ -190,7 +190,7 @@ complete_operator_email() {
 
 check_files() {
 	local name
-	for name in ca certificate certificate-key mail-password-file mail-ca-file; do
+	for name in ca certificate certificate-key mail-password-file mail-ca-file translator-key-file; do
 		[[ -z ${given[$name]-} || (-r ${given[$name]} && ! -d ${given[$name]}) ]] || is_given dry-run ||
 			fail bad-request "--$name: cannot read ${given[$name]}"
 	done

@@ -112,6 +112,9 @@ check_answer() {
 		;;
 	url | editor-url) check_url "$1" "$2" ;;
 	contact | mail-from | operator-email) FEDCAT_CONTACT=$2 try_fedcat config --dir /nonexistent ;;
+	translator) FEDCAT_TRANSLATOR=$2 try_fedcat config --dir /nonexistent ;;
+	translate-to) FEDCAT_TRANSLATE_TO=$2 try_fedcat config --dir /nonexistent ;;
+	translator-key-file) [[ -f $2 && -r $2 ]] || error="cannot read $2" ;;
 	certificate)
 		grep -qs 'BEGIN CERTIFICATE' "$2" || error="cannot read a PEM certificate from $2"
 		[[ $error ]] || check_certificate "$2" "${value[url]}" "${value[editor-url]}"
@@ -302,6 +305,7 @@ an application that you have started
 It receives personal data in encrypted form, so choose its country with care.
 (empty: keep backups only on this machine)" optional
 	fi
+	ask_translation
 }
 
 # Show the values.  Fail if the operator wants to change one.

@@ -24,8 +24,10 @@
 #include "tools/command/progress.h"
 #include "tools/harvest/idset.h"
 #include "tools/harvest/spool.h"
+#include "tools/translate/language.h"
 #include "tools/translate/pending.h"
 #include "tools/translate/service.h"
+#include "tools/translate/unchanged.h"
 #include "tools/web/outgoing.h"
 #include "tools/web/web_options.h"
 
@@ -53,11 +55,15 @@ struct translate {
 #define SAVE_EVERY_BYTES ((size_t)512 * 1024) /* of listings to sign */
 #define RECENT_MAX       1000                 /* responses that are kept for repeated texts */
 #define RECORD_BYTES     200                  /* that a translation needs besides its text */
+#define POSITION_BYTES   (CATALOG_MEMBER_NAME_BYTES_MAX + 24) /* MEMBER/ENTRY */
 
 struct run {
 	struct translate *shared;
 	struct tools_translate_pending pending;
+	struct tools_translate_unchanged unchanged;
+	struct tools_translate_tally *tally; /* NULL until a text needs it */
 	struct catalog_value *sources, *recent;
+	const char *member;
 	const char *from; /* for texts of unknown language, or "" */
 	struct tools_progress progress;
 	uint64_t listings, total, translated, removed, failed, unknown, unsaved, saved_ms;
@@ -67,8 +73,8 @@ struct run {
 	struct node_error error;
 };
 
-/* The language of a listing's untagged texts, or "". */
-static const char *default_language(const struct run *run, const char *source)
+/* The language that is stated for a source's untagged texts, or "". */
+static const char *stated_language(const struct run *run, const char *source)
 {
 	const struct catalog_value *list = catalog_value_get(run->sources, "sources");
 
@@ -83,6 +89,79 @@ static const char *default_language(const struct run *run, const char *source)
 	return run->from;
 }
 
+/* Read the page of listings after a position, and advance that.  Returns an exit status. */
+static int read_page(struct run *run, char after[POSITION_BYTES], struct catalog_value **ret_page)
+{
+	struct catalog_value *request = tools_call_request("export");
+	int status;
+
+	catalog_map_text(&request, "member", run->member);
+	catalog_map_text(&request, "after", after);
+	status = tools_translate_pending_ask(&run->pending, request, ret_page);
+	(void)snprintf(after, POSITION_BYTES, "%s", catalog_value_get_text(*ret_page, "after"));
+	return status;
+}
+
+static bool has_untagged(const struct catalog_value *listing, const char *property)
+{
+	return catalog_translations_original(listing, property, "und") != NULL;
+}
+
+static int tally_listing(struct run *run, const struct catalog_value *item)
+{
+	const struct catalog_value *listing = catalog_value_get(item, "listing");
+	struct catalog_value *request, *origin = NULL;
+	int status;
+
+	if (!has_untagged(listing, "title") && !has_untagged(listing, "description"))
+		return 0;
+	request = tools_call_request("origin");
+	catalog_map_text(&request, "id", catalog_value_get_text(item, "id"));
+	status = tools_translate_pending_ask(&run->pending, request, &origin);
+	if (status == 0 &&
+	    tools_translate_language_count(&run->tally, catalog_value_get_text(origin, "source"),
+					   listing) != 0)
+		status = tools_call_fail(run->shared->call, TOOLS_EXIT_FAILED, "out of memory");
+	catalog_value_free(origin);
+	return status;
+}
+
+static int tally_member(struct run *run)
+{
+	char after[POSITION_BYTES];
+	int status = 0;
+
+	(void)snprintf(after, sizeof after, "%s/0", run->member);
+	while (status == 0 && after[0] != '\0') {
+		struct catalog_value *page = NULL;
+		const struct catalog_value *items;
+
+		status = read_page(run, after, &page);
+		items = catalog_value_get(page, "items");
+		for (size_t i = 0; status == 0 && i < catalog_value_count(items); i++)
+			status = tally_listing(run, catalog_value_at(items, i, NULL));
+		catalog_value_free(page);
+	}
+	return status;
+}
+
+/* Find the language of a property's untagged text, or "".  Returns an exit status. */
+static int find_language(struct run *run, const struct catalog_value *version, const char *property,
+			 const char **ret_tag)
+{
+	const struct catalog_value *listing = catalog_value_get(version, "listing");
+	const char *source = catalog_value_get_text(version, "source");
+	int status = 0;
+
+	*ret_tag = stated_language(run, source);
+	if (**ret_tag != '\0' || run->shared->is_removal)
+		return 0;
+	if (run->tally == NULL && tools_translate_language_needs_tally(listing, property))
+		status = tally_member(run);
+	*ret_tag = tools_translate_language_infer(run->tally, source, listing, property);
+	return status;
+}
+
 /* The original of a translation to request, or NULL.  ret_from may be "". */
 static const char *find_original(const struct run *run, const struct catalog_value *listing,
 				 const char *property, const char *to, const char *fallback,
@@ -92,6 +171,8 @@ static const char *find_original(const struct run *run, const struct catalog_val
 	size_t count = catalog_translations_read(listing, property, all);
 	const char *from = NULL, *text;
 
+	if (has_untagged(listing, property) && catalog_translations_is_same_language(fallback, to))
+		return NULL;
 	for (size_t i = 0; i < count; i++)
 		if (strcmp(all[i].to, to) == 0 && (all[i].is_corrected || !run->shared->is_again))
 			return NULL;
@@ -131,6 +212,8 @@ static int add_translation(struct run *run, struct catalog_value *listing, const
 	size_t len = 0;
 	int r = 0;
 
+	if (tools_translate_unchanged_has(&run->unchanged, key))
+		return -EALREADY;
 	/* Every run would send a text again if its translation could not be stored. */
 	(void)catalog_value_measure(listing, CATALOG_VALUE_DEPTH_MAX, &len); /* decoded */
 	if (len + strlen(text.text) + RECORD_BYTES >
@@ -173,6 +256,8 @@ static void translate_text(struct run *run, const char *id, struct catalog_value
 		run->failed++;
 	} else if ((r = add_translation(run, listing, property, text, key)) == 0) {
 		run->translated++;
+	} else if (r == -EALREADY) {
+		tools_translate_unchanged_keep(&run->unchanged, key);
 	} else if (r == -EBADMSG || r == -ENOTSUP) {
 		run->failed++;
 		run->stop = tools_idset_add(failed, r == -ENOTSUP ? pair : key);
@@ -204,7 +289,7 @@ static void remove_text(struct run *run, struct catalog_value *listing, const ch
 static int change_text(struct run *run, const struct catalog_value *item, const char *property,
 		       const char *to)
 {
-	const char *id = catalog_value_get_text(item, "id"), *text;
+	const char *id = catalog_value_get_text(item, "id"), *text, *language = "";
 	const struct catalog_value *exported = catalog_value_get(item, "listing");
 	struct catalog_value *version = NULL, *listing, *old;
 	char from[CATALOG_LANGUAGE_TAG_BYTES];
@@ -215,13 +300,15 @@ static int change_text(struct run *run, const struct catalog_value *item, const 
 	if (run->shared->is_removal ? machine_text(exported, property, to)[0] != '\0'
 				    : find_original(run, exported, property, to, "", from) != NULL)
 		status = tools_translate_pending_read(&run->pending, id, &version);
-	if (version == NULL)
+	if (version != NULL)
+		status = find_language(run, version, property, &language);
+	if (version == NULL || status != 0) {
+		catalog_value_free(version);
 		return status;
+	}
 	listing = catalog_value_take(version, "listing");
 	old = catalog_value_new_string(machine_text(listing, property, to));
-	text = find_original(run, listing, property, to,
-			     default_language(run, catalog_value_get_text(version, "source")),
-			     from);
+	text = find_original(run, listing, property, to, language, from);
 	if (run->shared->is_removal)
 		remove_text(run, listing, property, to);
 	else if (text != NULL && from[0] == '\0')
@@ -290,20 +377,18 @@ static int translate_listing(struct run *run, const struct catalog_value *item)
 }
 
 /* Entries that this run appends are not visited.  After a full draft, the next run continues. */
-static int walk(struct run *run, const char *member, uint64_t first, uint64_t end)
+static int walk(struct run *run, uint64_t first, uint64_t end)
 {
-	char after[CATALOG_MEMBER_NAME_BYTES_MAX + 24];
+	char after[POSITION_BYTES];
 	bool is_over = false;
 	int status = 0;
 
-	(void)snprintf(after, sizeof after, "%s/%" PRIu64, member, first);
+	(void)snprintf(after, sizeof after, "%s/%" PRIu64, run->member, first);
 	while (status == 0 && !is_over && after[0] != '\0') {
-		struct catalog_value *request = tools_call_request("export"), *page = NULL;
+		struct catalog_value *page = NULL;
 		const struct catalog_value *items;
 
-		catalog_map_text(&request, "member", member);
-		catalog_map_text(&request, "after", after);
-		status = tools_translate_pending_ask(&run->pending, request, &page);
+		status = read_page(run, after, &page);
 		items = catalog_value_get(page, "items");
 		for (size_t i = 0; status == 0 && !is_over && i < catalog_value_count(items); i++) {
 			const struct catalog_value *item = catalog_value_at(items, i, NULL);
@@ -316,10 +401,12 @@ static int walk(struct run *run, const char *member, uint64_t first, uint64_t en
 				is_over = run->is_full = true;
 			status = is_over ? 0 : translate_listing(run, item);
 		}
-		(void)snprintf(after, sizeof after, "%s", catalog_value_get_text(page, "after"));
 		catalog_value_free(page);
 	}
 	tools_progress_clear(&run->progress);
+	if (status == 0 && !run->shared->is_dry && !run->shared->is_removal)
+		tools_translate_unchanged_save(&run->unchanged,
+					       first == 0 && run->stop == 0 && !run->is_full);
 	return status != 0 ? status : tools_translate_pending_save(&run->pending, true);
 }
 
@@ -379,6 +466,7 @@ static int translate_member(struct translate *shared, const struct catalog_value
 	const char *name = catalog_value_get_text(member, "name");
 	struct catalog_value *request = tools_call_request("source-list");
 	struct run run = {.shared = shared,
+			  .member = name,
 			  .total = catalog_value_get_count(member, "live"),
 			  .saved_ms = tools_progress_now_ms()};
 	struct tools_translate_pending *pending = &run.pending;
@@ -388,6 +476,11 @@ static int translate_member(struct translate *shared, const struct catalog_value
 	run.from = is_hosted && tools_call_option(shared->call, "from") == NULL ? "" : shared->from;
 	pending->file =
 		(struct tools_spool_file){shared->dir, "translated", is_hosted ? name : "", ""};
+	run.unchanged.file =
+		(struct tools_spool_file){shared->dir, "unchanged", pending->file.member, ""};
+	run.unchanged.service = &shared->service;
+	if (!shared->is_again)
+		tools_translate_unchanged_load(&run.unchanged);
 	pending->listing_bytes_max = shared->listing_bytes_max;
 	pending->is_changed = !shared->is_scheduled; /* restores a discarded draft */
 	pending->batch.is_dry = shared->is_dry;
@@ -406,11 +499,13 @@ static int translate_member(struct translate *shared, const struct catalog_value
 	else if (status == 0)
 		status = tools_translate_pending_load(pending);
 	if (status == 0)
-		status = walk(&run, name, pending->needs_approval ? 0 : first,
+		status = walk(&run, pending->needs_approval ? 0 : first,
 			      catalog_value_get_count(member, "entries"));
 	if (status == 0)
 		status = report(&run, name);
 	tools_scan_batch_close(&pending->batch);
+	tools_translate_unchanged_close(&run.unchanged);
+	tools_translate_language_free(run.tally);
 	catalog_value_free(run.sources);
 	catalog_value_free(run.recent);
 	return status;

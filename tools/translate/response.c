@@ -10,6 +10,7 @@
 #include "catalog/base/trim.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
+#include "tools/translate/language.h"
 
 #define GROWTH_MAX        10  /* a translation has at most this multiple of the original's bytes, */
 #define GROWTH_SLACK      200 /* plus these */
@@ -17,6 +18,7 @@
 #define ECHO_BYTES        30  /* a passage of this length is a quotation of the instruction, */
 #define QUOTE_BYTES       16  /* and one of this length is a quotation of the text */
 #define MESSAGE_BYTES_MAX 300
+#define UNKNOWN_WORD      "⁇" /* as SentencePiece decodes it */
 
 /* OpenAI's finish_reason, and those of Together, Text Generation Inference and Bedrock's gateway.
  */
@@ -184,6 +186,29 @@ static const char *check_text(const struct tools_translate_sent *sent, const cha
 	return NULL;
 }
 
+/* Whether the response only repeats a text that readers of the target language can spell.  Names in
+ * Latin letters are usual in every language. */
+static bool is_unchanged_name(const struct tools_translate_sent *sent, const char *text)
+{
+	const char *original = sent->text + strspn(sent->text, " \t\r\n");
+	size_t len = strlen(text);
+
+	return strncasecmp(original, text, len) == 0 &&
+	       original[len + strspn(original + len, " \t\r\n")] == '\0' &&
+	       (tools_translate_language_letters(text, sent->from, sent->to) == 0 ||
+		tools_translate_language_letters(text, sent->from, "en") == 0);
+}
+
+/* Letters that the original has too, as in "PM2.5 ⁇", are no sign of a translation. */
+static bool is_in_target_script(const struct tools_translate_sent *sent, const char *text)
+{
+	size_t count = tools_translate_language_letters(text, sent->to, NULL);
+
+	return count > tools_translate_language_letters(sent->text, sent->to, NULL) ||
+	       (count > 0 && count_of(text, UNKNOWN_WORD) <= count_of(sent->text, UNKNOWN_WORD) &&
+		tools_translate_language_letters(text, sent->from, sent->to) == 0);
+}
+
 static bool is_finished(const struct catalog_value *choice)
 {
 	for (size_t i = 0; i < COUNT(normal_ends); i++)
@@ -205,6 +230,7 @@ int tools_translate_response_read(const struct tools_translate_sent *sent, int s
 			: catalog_value_get(json, "translatedText");
 	struct catalog_buffer buffer = {0};
 	const char *problem, *text;
+	int r = -EBADMSG;
 
 	if (status != 200)
 		return explain(sent, status, json, ret_error);
@@ -215,9 +241,15 @@ int tools_translate_response_read(const struct tools_translate_sent *sent, int s
 	} else {
 		text = skip_reasoning(catalog_trim((char *)buffer.bytes, " \t\n"), sent->text);
 		problem = check_text(sent, text);
+		if (problem == NULL && is_unchanged_name(sent, text)) {
+			problem = "the translation equals the original";
+			r = -EALREADY;
+		} else if (problem == NULL && !is_in_target_script(sent, text)) {
+			problem = "the response is not in the script of the target language";
+		}
 		if (problem == NULL && (*ret_text = catalog_value_new_string(text)) == NULL)
 			problem = "out of memory";
 	}
 	catalog_buffer_close(&buffer);
-	return problem != NULL ? node_error_set(ret_error, -EBADMSG, "%s", problem) : 0;
+	return problem != NULL ? node_error_set(ret_error, r, "%s", problem) : 0;
 }

@@ -9,6 +9,7 @@
 struct tools_translate_sent {
 	const char *text, *key;
 	const char *instruction; /* to a chat model; "" for LibreTranslate */
+	const char *from, *to;   /* language tags */
 };
 
 /* Get the translation from a response, whose JSON is NULL if it is invalid.  The caller owns

@@ -232,7 +232,8 @@ int tools_translate_service_ask(struct tools_translate_service *service,
 				struct catalog_value **ret_text, struct node_error *ret_error)
 {
 	char url[sizeof service->url + 32], instruction[2 * sizeof PROMPT] = "";
-	const struct tools_translate_sent sent = {original->text, service->key, instruction};
+	const struct tools_translate_sent sent = {original->text, service->key, instruction,
+						  original->from, original->to};
 	struct exchange exchange = {0};
 	struct catalog_buffer json = {0};
 	int r = 0;

@@ -16,8 +16,9 @@ struct tools_translate_service {
 };
 
 /* Translate original->text.  The caller owns *ret_text, a string.  Returns 0, -EBADMSG if this text
- * failed, -ENOTSUP for an unsupported language pair, or another negative errno if further requests
- * would fail too.  The error contains neither the key nor the text. */
+ * failed, -EALREADY if it needs no translation, -ENOTSUP for an unsupported language pair, or
+ * another negative errno if further requests would fail too.  The error contains neither the key
+ * nor the text. */
 int tools_translate_service_ask(struct tools_translate_service *service,
 				const struct catalog_translation *original,
 				struct catalog_value **ret_text, struct node_error *ret_error);

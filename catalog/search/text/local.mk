@@ -7,6 +7,7 @@ libsearch_a_SOURCES += \
 	%D%/irregular.c %D%/irregular.h \
 	%D%/word_cache.c %D%/word_cache.h \
 	%D%/letter.c %D%/letter.h \
+	%D%/readable.c %D%/readable.h \
 	%D%/run.c %D%/run.h \
 	%D%/stem.c %D%/stem.h \
 	%D%/stemmed.c %D%/stemmed.h \

@@ -52,6 +52,10 @@ static void write_item_id(struct node_html *out, const struct node_feed *feed,
 	node_html_segment(out, catalog_value_get_text(item, "member"));
 	node_html_raw(out, ":");
 	node_html_segment(out, catalog_value_get_text(item, "id"));
+	if (catalog_value_get(item, "version") != NULL) {
+		node_html_raw(out, ":");
+		node_html_segment(out, catalog_value_get_text(item, "version"));
+	}
 }
 
 static void write_listing_target(struct node_html *out, const struct catalog_value *item)

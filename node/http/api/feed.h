@@ -2,7 +2,7 @@
  * 5005), with what was withdrawn as deleted entries (RFC 6721); or JSON Feed 1.1.  Pure functions.
  *
  * The id of a listing is the same at every node and for ever: "urn:fedcat:" federation ":" member
- * ":" id, the last two percent-encoded.
+ * ":" id, the last two percent-encoded.  If an item has a "version", that follows after another ":".
  */
 #ifndef NODE_HTTP_API_FEED_H
 #define NODE_HTTP_API_FEED_H

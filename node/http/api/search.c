@@ -413,7 +413,7 @@ int node_http_search_feed(const struct node_http_search *search, const char *pat
 	struct node_http_search_change changes[] = {
 		{"q", text},
 		{"translate", is_literal ? translate : NULL},
-		{"partial", search->has_partial ? "yes" : NULL},
+		{"partial", NULL},
 		{"lang", needs_lang ? lang : node_http_search_get(search, "lang")},
 		{"sort", NULL},
 		{"facets", NULL},

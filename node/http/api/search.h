@@ -34,7 +34,6 @@ struct node_http_search {
 	char lists[NODE_HTTP_REQUEST_TARGET_MAX];    /* several values of facets, one a line */
 	char usage[NODE_HTTP_SEARCH_PART_BYTES], time[NODE_HTTP_SEARCH_PART_BYTES],
 		bbox[NODE_HTTP_SEARCH_PART_BYTES], since[NODE_HTTP_SEARCH_PART_BYTES];
-	bool has_partial; /* the page lists partial matches, so its feeds must too */
 };
 
 /* Read; what it holds is the request's or its own: it is not to be copied.  What the values mean

@@ -6,6 +6,7 @@
 const assert = require("assert/strict");
 const { once } = require("events");
 const fs = require("fs");
+const http = require("http");
 const path = require("path");
 const { waitFor } = require("../editor/site");
 const { User } = require("../editor/user");
@@ -511,6 +512,30 @@ const steps = {
 		await user.follow(LOOSEN);
 		await publish(user);
 		assert.equal((await stored()).accessRights, undefined);
+	},
+
+	async "the browser signs the translation of an untagged title"(scene) {
+		const { alpha, gamma } = scene.federation;
+		const user = await scene.open();
+		const editor = await acceptInvitation(user, await invite(alpha, "roads=Road Union,country=CN"));
+		await createKey(user, scene.federation);
+		await admit(alpha, "roads");
+		const file = path.join(alpha.dir, "../roads.csv");
+		fs.writeFileSync(file, "ID,Title\n1,道路事故\n");
+		await prepare(user, editor, file);
+		await publish(user);
+		const service = http.createServer((request, response) => response.end(JSON.stringify(
+			request.method === "GET" ? [] : { translatedText: "Road accidents" })));
+		await once(service.listen(0, "127.0.0.1").unref(), "listening");
+		await alpha.fedcat("translate", "--hosted", "--to", "en", "--rate", "60000",
+			"--translator", `http://127.0.0.1:${service.address().port}`);
+		service.close();
+		await waitFor(async () => !fs.existsSync(path.join(alpha.dir, "spool/run.roads.")), "the draft");
+		await user.page.goto(`${editor}/drafts`);
+		await user.follow(".draft-waiting a.title");
+		await publish(user);
+		await waitFor(async () => /Road accidents[^]*Machine translation/.test(
+			await (await fetch(`${gamma.url}/listing/roads/1?lang=en`)).text()), "the translation on another node");
 	},
 };
 

@@ -16,6 +16,7 @@ from client import BUILD  # noqa: E402
 from inboxing import InboxSite  # noqa: E402
 from runner import run_tests  # noqa: E402
 from smtp import MailServer, PASSWORD, USER  # noqa: E402
+from translator import Translator  # noqa: E402
 
 CANCEL = "\x04"
 
@@ -33,7 +34,7 @@ def converse(dialogue: list[tuple[str, str]], *options: str, status: int = 0, ha
         nonlocal output
         assert select.select([terminal], [], [], 60)[0], output
         try:
-            output += os.read(terminal, 65536).decode()
+            output += os.read(terminal, 65536).decode(errors="replace")
         except OSError:
             return False
         return True
@@ -79,6 +80,7 @@ def test_first_run() -> None:
 
 def test_second_run() -> None:
     output = converse([("Password", PASSWORD), ("accepts applications", "amina@example.org"),
+                       ("translation service", ""),
                        ("5 url https://typo.localhost", "5"), ("URL of your catalogue", "\x15data.localhost"),
                        ("5 url https://data.localhost", "")])
     assert "Follow your application" in output and applications() == 1 and len(mail.received) == 2, output
@@ -120,10 +122,15 @@ def test_private_authority() -> None:
 
 def test_founder() -> None:
     shutil.rmtree(site.work / "state/fedcat")
+    useless, service = Translator(lambda *_: "⁇"), Translator()
+    (site.work / "key").write_text("secret-key\n")
     output = converse([
         ("editor", "edit.localhost"), ("first user", ""), ("complaints", ""), ("Mail server", ""),
         ("your officers", "amina"), ("separated by commas", "amina@example.org, li@example.org"),
         ("publish in their names", "maybe"), ("yes or no", "Y"), ("restic repository", ""),
+        ("translation service", "here"), ("translation service", useless.url), ("Languages", ""), ("Model", ""),
+        ("API key", ""), ("(no translation)", ""), ("translation service", "\x15" + service.url), ("Languages", ""),
+        ("Model", ""), ("API key", str(site.work / "key")), ("de>en Standorte", ""),
         ("7 files-quota (none)", "7"), ("Disk space", "lots"), ("500M or 2G", "2G"), ("custody on", "")],
         "--create", "F", "--as", "a=A,country=KE", "--url", "https://data.localhost", has_ca=False)
     assert output.count("becomes an officer") == 2 and "--applications yes" in output, output
@@ -131,6 +138,14 @@ def test_founder() -> None:
     assert "files-quota = 2G\n" in (site.work / "new/editor/config").read_text()
     assert "becomes an officer" not in converse([], "--officers", "Li@example.org", has_ca=False)
     assert "custody = on\n" in (site.work / "new/config").read_text()
+    assert f"translator = {service.url}\ntranslate-to = en,zh\ntranslator-key-file = translator-key\n" in (
+        site.work / "new/config").read_text()
+    assert len(set(service.texts)) == 5 and service.keys == ["secret-key"] * 8, service.keys
+    assert (site.work / "new/translator-key").read_text() == "secret-key\n"
+    converse([("Use this service", "")], "--translator", useless.url, status=4, has_ca=False)
+    assert set(useless.keys) == {None}
+    converse([], "--translator=", has_ca=False)
+    assert "translat" not in (site.work / "new/config").read_text()
 
 
 with InboxSite(start=False) as site:

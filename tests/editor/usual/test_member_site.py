@@ -31,7 +31,7 @@ WIDENING = ["member=host", "member=ferries&member=host", "q=sales", "q=sales+OR+
             "facets=member,publisher,keyword&member=ferries",
             "q=sales+by+month+in+Peru&sort=entry", "place=KE", "since=2000-01-01", "embed=1", "q=" + URL]
 OPEN = {"/", "/about", "/help", "/logo", "/search.csv", "/search.bib", "/feed.atom", "/feed.json",
-        "/api/v1/usage/report", "/listing/{member}/{id}",
+        "/api/v1/usage/report", "/listing/{member}/{id}", "/feed/{member}/{id}",
         *("/listing/{member}/{id}." + end for end in ("bib", "ris", "csl.json", "datacite.xml", "croissant.json"))}
 
 

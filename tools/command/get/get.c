@@ -23,6 +23,7 @@
 #include "catalog/export/table.h"
 #include "catalog/format/contact.h"
 #include "catalog/model/listing.h"
+#include "catalog/search/text/readable.h"
 #include "catalog/vocabulary/terms.h"
 #include "catalog/vocabulary/terms_wording.h"
 #include "catalog/vocabulary/use_wording.h"
@@ -33,7 +34,6 @@
 #include "tools/command/get/transfer.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/remote/listing.h"
-#include "tools/command/remote/node.h"
 #include "tools/command/search/item.h"
 #include "tools/command/search/phrase.h"
 #include "tools/web/outgoing.h"
@@ -388,7 +388,7 @@ static struct catalog_value *ask_member(const struct run *run)
  * listing's page on that node, which links to it. */
 static int find_access(struct run *run)
 {
-	bool is_remote = tools_remote_node_is_wanted(run->call);
+	bool is_remote = run->remote.is_remote;
 	const char *page = is_remote ? run->item.item.page : NULL;
 	struct catalog_value *member, *terms;
 	int r;
@@ -445,8 +445,7 @@ static void show_terms(const struct run *run)
 {
 	const struct tools_terminal *out = &run->call->out;
 	const char *title =
-		catalog_listing_text(catalog_value_get(run->remote.listing, "title"),
-				     run->call->lang[0] != '\0' ? run->call->lang : NULL, NULL);
+		catalog_readable_choose(run->remote.listing, "title", run->call->lang).text;
 	char age[TOOLS_REMOTE_LISTING_AGE_BYTES];
 
 	if (run->call->json)

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 #include <time.h>
+#include <unistd.h>
 
 #include "catalog/base/date.h"
 #include "catalog/base/map.h"
@@ -13,7 +14,6 @@
 #include "catalog/ledger/log/tile.h"
 #include "catalog/ledger/proof/merkle.h"
 #include "catalog/ledger/proof/note.h"
-#include "catalog/model/address.h"
 #include "catalog/model/listing.h"
 #include "catalog/model/name.h"
 #include "catalog/model/stored.h"
@@ -24,9 +24,9 @@
 #include "node/answer/verify.h"
 #include "node/evidence.h"
 #include "node/home/keyfile.h"
-#include "node/http/percent.h"
 #include "tools/command/output.h"
 #include "tools/command/remote/node.h"
+#include "tools/command/remote/page.h"
 
 /* --- checkpoint consistency ------------------------------------------------------------------- */
 
@@ -252,7 +252,6 @@ static void warn_of_consistency(const struct consistency *check)
 
 /* --- listings --------------------------------------------------------------------------------- */
 
-#define PAGE_URL_BYTES    2048
 #define ASKED_MEMBERS_MAX 50 /* for an id without a member, a remote node is asked about each */
 
 /* The local node, or else the remote one. */
@@ -436,12 +435,12 @@ static const struct catalog_member *own_member(const struct source *source)
 	return member;
 }
 
-/* Returns 0 or an exit status. */
-static int find(struct source *source, const char *text, struct tools_remote_listing *listing)
+/* Find MEMBER/ID or ID.  Returns as prove(). */
+static int find(struct source *source, const char *text, struct tools_remote_listing *listing,
+		struct node_error *error)
 {
 	char name[CATALOG_MEMBER_NAME_BYTES_MAX + 1];
 	const struct catalog_member *member;
-	struct node_error error;
 	const char *id;
 	int r = tools_call_split(source->call, source->charter, text, name, &id);
 
@@ -449,12 +448,83 @@ static int find(struct source *source, const char *text, struct tools_remote_lis
 		return r;
 	member = name[0] != '\0' ? catalog_charter_member_named(source->charter, name)
 				 : own_member(source);
-	r = member != NULL ? prove(source, member, id, listing, &error) : -ENOENT;
+	r = member != NULL ? prove(source, member, id, listing, error) : -ENOENT;
 	if (member == NULL || (r == -ENOENT && name[0] == '\0')) {
 		clear_receipt(listing);
-		r = prove_anywhere(source, id, listing, &error);
+		r = prove_anywhere(source, id, listing, error);
 	}
-	return r >= 0 ? r : tools_call_fail_code(source->call, r, &error);
+	return r;
+}
+
+/* Open the node of a page's site, or that of the options if site is NULL.  Returns an exit status.
+ */
+static int open_source(struct source *source, const char *site,
+		       struct tools_remote_listing *listing)
+{
+	const struct tools_call *call = source->call;
+	int status;
+
+	node_client_close(source->client);
+	tools_remote_listing_close(listing);
+	*source = (struct source){.call = call, .name = "this node"};
+	listing->is_remote = site != NULL || tools_remote_node_is_wanted(call);
+	if (listing->is_remote) {
+		status = site != NULL ? tools_remote_node_open_site(call, site, &source->remote)
+				      : tools_remote_node_open(call, &source->remote);
+		listing->charter = source->remote.charter;
+		source->remote.charter = NULL;
+		source->name = source->remote.url.text;
+	} else {
+		status = tools_call_open_restricted(call, &source->client);
+		if (status == 0)
+			status = tools_call_charter(call, &listing->charter);
+		if (status != 0 && !call->json)
+			tools_remote_node_notice(
+				call, "To use a catalogue's website instead of a local node, "
+				      "run: fedcat get MEMBER/ID --url URL");
+	}
+	source->charter = listing->charter;
+	return status;
+}
+
+/* Whether the user has a node without naming one in the options. */
+static bool has_default_node(const struct tools_call *call)
+{
+	char dir[NODE_DATADIR_PATH_BYTES], path[NODE_DATADIR_PATH_BYTES];
+
+	if (tools_remote_node_is_wanted(call))
+		return tools_remote_node_url(call) != NULL;
+	return node_datadir_default(dir, &(struct node_error){0}) == 0 &&
+	       node_datadir_path(dir, "store", path, NULL) == 0 && access(path, W_OK) == 0;
+}
+
+/* Find the dataset of a page at its own site, unless the options name a node.  An id can have the
+ * same form as the URL, so the user's node is first asked for that.  Returns as prove(). */
+static int find_page(struct source *source, const char *url, const struct tools_remote_page *page,
+		     struct tools_remote_listing *listing, struct node_error *error)
+{
+	const struct tools_call *call = source->call;
+	bool is_named =
+		tools_call_option(call, "url") != NULL || tools_call_option(call, "dir") != NULL;
+	const struct catalog_member *member;
+	int r = is_named || has_default_node(call) ? open_source(source, NULL, listing) : 0;
+
+	if (r != 0)
+		return r;
+	if (source->charter != NULL && catalog_id_check(url) == 0 &&
+	    (source->client != NULL ||
+	     catalog_charter_member_count(source->charter) <= ASKED_MEMBERS_MAX) &&
+	    (r = find(source, url, listing, error)) != -ENOENT)
+		return r;
+	clear_receipt(listing);
+	if (!is_named && (r = open_source(source, page->site, listing)) != 0)
+		return r;
+	member = catalog_charter_member_named(source->charter, page->member);
+	if (member == NULL)
+		return node_error_set(error, -ENOENT,
+				      "the federation of %s has no member \"%s\"; check the URL",
+				      source->name, page->member);
+	return prove(source, member, page->id, listing, error);
 }
 
 /* A remote node may ignore the council's decision.  Returns 0 or an exit status. */
@@ -667,28 +737,18 @@ static bool suggest_for_urn(const struct tools_call *call, const struct catalog_
 bool tools_remote_listing_suggest(const struct tools_call *call,
 				  const struct catalog_charter *charter, const char *name)
 {
-	char site[PAGE_URL_BYTES], target[PAGE_URL_BYTES], *path, *id;
+	struct tools_remote_page page;
+	char target[sizeof page.member + sizeof page.id];
 
 	if (!call->json && charter != NULL && suggest_for_urn(call, charter, name))
 		return true;
-	if (call->json || strlen(name) >= sizeof site ||
-	    (strncmp(name, "https://", 8) != 0 && strncmp(name, "http://", 7) != 0))
+	if (call->json || !tools_remote_page_read(name, &page))
 		return false;
-	(void)snprintf(site, sizeof site, "%.*s", (int)strcspn(name, "?#"), name);
-	path = strstr(site, "/listing/");
-	if (path == NULL)
-		return false;
-	*path = '\0';
-	path += strlen("/listing/");
-	id = node_http_percent_decode(path, strlen(path), 0, target) >= 0 ? strchr(target, '/')
-									  : NULL;
-	if (id == NULL)
-		return false;
-	catalog_address_trim(id + 1);
+	(void)snprintf(target, sizeof target, "%s/%s", page.member, page.id); /* it fits */
 	tools_terminal_print(&call->err, "Replace the page's URL with: ");
 	tools_terminal_argument(&call->err, target);
 	tools_terminal_print(&call->err, " --url ");
-	tools_terminal_argument(&call->err, site);
+	tools_terminal_argument(&call->err, page.site);
 	tools_terminal_print(&call->err, "\n");
 	return true;
 }
@@ -696,31 +756,22 @@ bool tools_remote_listing_suggest(const struct tools_call *call,
 int tools_remote_listing_fetch(const struct tools_call *call, const char *name,
 			       struct tools_remote_listing *ret_listing)
 {
-	struct source source = {.call = call, .name = "this node"};
+	struct source source = {.call = call};
+	struct tools_remote_page page;
+	bool is_page = tools_remote_page_read(name, &page);
+	struct node_error error;
 	int status;
 
 	*ret_listing = (struct tools_remote_listing){0};
-	if (tools_remote_node_is_wanted(call)) {
-		status = tools_remote_node_open(call, &source.remote);
-		ret_listing->charter = source.remote.charter;
-		source.remote.charter = NULL;
-		source.name = source.remote.url.text;
-	} else {
-		status = tools_call_open_restricted(call, &source.client);
-		if (status == 0)
-			status = tools_call_charter(call, &ret_listing->charter);
-		if (status != 0 && !call->json &&
-		    !tools_remote_listing_suggest(call, ret_listing->charter, name))
-			tools_remote_node_notice(
-				call, "To use a catalogue's website instead of a local node, "
-				      "run: fedcat get MEMBER/ID --url URL");
-	}
-	source.charter = ret_listing->charter;
-	if (status == 0) {
-		status = find(&source, name, ret_listing);
-		if (status != 0)
-			(void)tools_remote_listing_suggest(call, ret_listing->charter, name);
-	}
+	if (is_page)
+		status = find_page(&source, name, &page, ret_listing, &error);
+	else if ((status = open_source(&source, NULL, ret_listing)) == 0)
+		status = find(&source, name, ret_listing, &error);
+	if (status < 0)
+		status = tools_call_fail_code(call, status, &error);
+	if (status != 0 && !is_page)
+		(void)tools_remote_listing_suggest(call, ret_listing->charter,
+						   name); /* only a hint */
 	if (status == 0)
 		status = check_delisting(&source, ret_listing);
 	if (status == 0)

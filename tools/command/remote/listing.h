@@ -21,12 +21,14 @@ struct tools_remote_listing {
 	int64_t attested_s;
 	struct catalog_value *answer; /* as printed by `fedcat show --json`; has "use", "reason" */
 	struct catalog_value *about;  /* for tools_item_read(), together with answer */
+	bool is_remote;
 };
 
-/* Fetch and verify the listing that name ("MEMBER/ID" or "ID") refers to.  A withdrawn listing is
- * not a failure.  Notices, such as the first use of a URL or an old attestation, go to standard
- * error.  The caller ends *ret_listing with tools_remote_listing_close(), also after a failure.
- * Returns 0, or an exit status after printing the error. */
+/* Fetch and verify the listing that name ("MEMBER/ID", "ID" or the URL of a page) refers to.  A
+ * withdrawn listing is not a failure.  Notices, such as the first use of a URL or an old
+ * attestation, go to standard error.  The caller ends *ret_listing with
+ * tools_remote_listing_close(), also after a failure. Returns 0, or an exit status after printing
+ * the error. */
 int tools_remote_listing_fetch(const struct tools_call *call, const char *name,
 			       struct tools_remote_listing *ret_listing);
 void tools_remote_listing_close(struct tools_remote_listing *listing);

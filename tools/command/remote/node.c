@@ -13,11 +13,13 @@
 #include "catalog/ledger/log/hidden.h"
 #include "tools/command/output.h"
 #include "tools/command/prove/belief.h"
+#include "tools/command/remote/page.h"
 #include "tools/web/outgoing.h"
 #include "tools/web/web.h"
 
 #define REQUEST_SECONDS   120
 #define PROBLEM_BYTES_MAX 65536
+#define PAGE_BYTES_MAX    ((size_t)1 << 20)
 #define DETAIL_BYTES_MAX  300
 
 void tools_remote_node_notice(const struct tools_call *call, const char *format, ...)
@@ -86,10 +88,20 @@ static int report_status(const struct tools_remote_node *node, int status, struc
 	return r;
 }
 
+/* A public site must not direct requests into the user's own network. */
+static bool may_be_private(const struct tools_remote_node *node)
+{
+	const char *option = tools_call_option(node->call, "private-addresses");
+
+	return strcmp(node->url.authority, node->given.authority) == 0 ||
+	       node_url_is_private_host(node->given.place.host) ||
+	       (option != NULL && strcmp(option, "yes") == 0);
+}
+
 int tools_remote_node_get(const struct tools_remote_node *node, const char *path, size_t len_max,
 			  struct catalog_buffer *ret_body, struct node_error *ret_error)
 {
-	const struct tools_web_limits limits = {.may_first = true,
+	const struct tools_web_limits limits = {.may_first = may_be_private(node),
 						.tries = 1,
 						.a_minute = 60000,
 						.bytes_max = len_max,
@@ -154,6 +166,22 @@ int tools_remote_node_check_read(struct tools_remote_node *node, int r,
 	return 0;
 }
 
+/* If the URL is that of a member's site, replace it with its node's.  Returns whether it was. */
+static bool leave_site(struct tools_remote_node *node)
+{
+	struct catalog_buffer html = {0};
+	struct node_error ignored;
+	struct node_url url;
+	bool is_site = tools_remote_node_get(node, "/help", PAGE_BYTES_MAX, &html, &ignored) == 0 &&
+		       catalog_buffer_append(&html, "", 1) == 0 &&
+		       tools_remote_page_find_node(&node->given, (const char *)html.bytes, &url);
+
+	if (is_site)
+		node->url = url;
+	catalog_buffer_close(&html);
+	return is_site;
+}
+
 static int fetch_charter(struct tools_remote_node *node)
 {
 	struct catalog_buffer bytes = {0};
@@ -161,6 +189,11 @@ static int fetch_charter(struct tools_remote_node *node)
 	int status = 0;
 	int r = tools_remote_node_get(node, "/charter", CATALOG_CHARTER_BYTES_MAX, &bytes, &error);
 
+	if (r == -ENOENT && leave_site(node)) {
+		bytes.len = 0;
+		r = tools_remote_node_get(node, "/charter", CATALOG_CHARTER_BYTES_MAX, &bytes,
+					  &error);
+	}
 	if (r == -ENOENT || r == -EINVAL)
 		status = tools_call_fail(node->call, TOOLS_EXIT_FAILED,
 					 "%s has no charter; check that it is the URL of a fedcat "
@@ -226,7 +259,7 @@ static int check_federation(struct tools_remote_node *node, const struct catalog
 			       "the federation of %s has changed from %s to %s; someone may be "
 			       "impersonating the node; if its operator confirms the change, give "
 			       "the new charter with --charter FILE, or remove %s",
-			       node->url.text, expected_hex, hex, path);
+			       node->given.text, expected_hex, hex, path);
 }
 
 static int remember_node(struct tools_remote_node *node)
@@ -234,7 +267,7 @@ static int remember_node(struct tools_remote_node *node)
 	const struct catalog_hash *federation = catalog_charter_federation(node->charter);
 	char hex[CATALOG_HASH_HEX_BYTES];
 	struct node_error error;
-	int r = tools_remote_state_write_node(&node->state, node->url.text, federation, &error);
+	int r = tools_remote_state_write_node(&node->state, node->given.text, federation, &error);
 
 	catalog_hash_to_hex(federation, hex);
 	if (r != 0 && !is_pinned(node->call))
@@ -251,7 +284,8 @@ static int remember_node(struct tools_remote_node *node)
 					 "id with the one that the federation publishes. "
 					 "Another id will be refused from now on. The federation "
 					 "calls itself \"%s\".",
-					 node->url.text, hex, catalog_charter_name(node->charter));
+					 node->given.text, hex,
+					 catalog_charter_name(node->charter));
 	return 0;
 }
 
@@ -288,7 +322,7 @@ static int establish(struct tools_remote_node *node, const struct catalog_charte
 	struct catalog_charter *known = NULL;
 	struct catalog_hash remembered;
 	struct node_error error;
-	int r = tools_remote_state_read_node(&node->state, node->url.text, &remembered, &error);
+	int r = tools_remote_state_read_node(&node->state, node->given.text, &remembered, &error);
 	int status = is_pinned(node->call) ? 0 : tools_remote_node_check_read(node, r, &error);
 
 	memcpy(node_path, node->state.path, sizeof node_path);
@@ -330,7 +364,7 @@ out:
 
 /* --- options ---------------------------------------------------------------------------------- */
 
-static const char *url_of(const struct tools_call *call)
+const char *tools_remote_node_url(const struct tools_call *call)
 {
 	const char *url = tools_call_option(call, "url");
 
@@ -342,12 +376,18 @@ static const char *url_of(const struct tools_call *call)
 
 bool tools_remote_node_is_wanted(const struct tools_call *call)
 {
-	return url_of(call) != NULL || is_pinned(call);
+	return tools_remote_node_url(call) != NULL || is_pinned(call);
 }
 
 int tools_remote_node_open(const struct tools_call *call, struct tools_remote_node *ret_node)
 {
-	const char *url = url_of(call), *pin = tools_call_option(call, "federation");
+	return tools_remote_node_open_site(call, tools_remote_node_url(call), ret_node);
+}
+
+int tools_remote_node_open_site(const struct tools_call *call, const char *url,
+				struct tools_remote_node *ret_node)
+{
+	const char *pin = tools_call_option(call, "federation");
 	struct tools_belief belief = {0};
 	struct node_error error;
 	int status = 0;
@@ -366,9 +406,11 @@ int tools_remote_node_open(const struct tools_call *call, struct tools_remote_no
 				       "--url cannot be combined with --dir");
 	if (node_url_parse(url, &ret_node->url, &error) != 0)
 		return tools_call_fail(call, TOOLS_EXIT_USAGE, "%s: %s",
-				       tools_call_option(call, "url") != NULL ? "--url"
-									      : "FEDCAT_URL",
+				       url != tools_remote_node_url(call)       ? "the page's URL"
+				       : tools_call_option(call, "url") != NULL ? "--url"
+										: "FEDCAT_URL",
 				       error.text);
+	ret_node->given = ret_node->url;
 	if (tools_call_option(call, "charter") != NULL)
 		status = tools_belief_read(call, &belief);
 	if (status == 0) {

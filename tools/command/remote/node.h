@@ -1,6 +1,6 @@
 /* tools/command/remote/node.h - the node at --url or FEDCAT_URL: its HTTP requests and its charter.
  *
- * The host in the URL may have a private address, because the user chose it.  Requests are not
+ * The host in the URL may have a private address, if the user chose it.  Requests are not
  * repeated.  Functions that take no error return 0, or an exit status after printing the error.
  */
 #ifndef TOOLS_COMMAND_REMOTE_NODE_H
@@ -13,6 +13,7 @@
 struct tools_remote_node {
 	const struct tools_call *call;
 	struct node_url url;
+	struct node_url given;           /* by the user; it differs from url for a member's site */
 	struct catalog_charter *charter; /* verified, and not older than any seen before */
 	struct tools_remote_state state;
 	bool has_warned; /* that the state cannot be used */
@@ -22,9 +23,15 @@ struct tools_remote_node {
  */
 bool tools_remote_node_is_wanted(const struct tools_call *call);
 
+/* The value of --url or FEDCAT_URL, or NULL. */
+const char *tools_remote_node_url(const struct tools_call *call);
+
 /* Fetch the charter, compare it with the options and the remembered one, and remember it.  The
  * caller ends *ret_node with tools_remote_node_close(), also after a failure. */
 int tools_remote_node_open(const struct tools_call *call, struct tools_remote_node *ret_node);
+/* The same for the site of a page that the user has named. */
+int tools_remote_node_open_site(const struct tools_call *call, const char *url,
+				struct tools_remote_node *ret_node);
 void tools_remote_node_close(struct tools_remote_node *node);
 
 /* Get a path of the node into an empty buffer.  Returns 0 for HTTP 200.  Otherwise returns an error

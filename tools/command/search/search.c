@@ -198,17 +198,33 @@ static void show_column(const struct tools_terminal *t, const struct catalog_val
 		show_remark(t, line);
 }
 
+/* Show the title, or its machine translation with the original below it. */
+static void show_title(const struct tools_terminal *t, const struct catalog_value *hit)
+{
+	const char *title = catalog_value_get_text(hit, "title");
+	const char *machine =
+		catalog_value_get_text(catalog_value_get(hit, "title_translation"), "text");
+
+	tools_terminal_wrap(t, TOOLS_TERMINAL_BOLD, machine[0] != '\0' ? machine : title, 5);
+	if (machine[0] != '\0') {
+		tools_terminal_text(t, TOOLS_TERMINAL_DIM, "     Machine translation of: ");
+		tools_terminal_wrap(t, TOOLS_TERMINAL_DIM, title, 29);
+	}
+}
+
 static void show_hit(const struct tools_terminal *t, const struct catalog_value *hit,
 		     uint64_t number)
 {
+	const struct catalog_value *machine = catalog_value_get(hit, "snippet_translation");
 	const char *modified = catalog_value_get_text(hit, "modified"),
-		   *snippet = catalog_value_get_text(hit, "snippet");
+		   *snippet = machine != NULL ? catalog_value_get_text(machine, "text")
+					      : catalog_value_get_text(hit, "snippet");
 	char id[CATALOG_MEMBER_NAME_BYTES_MAX + CATALOG_ID_BYTES_MAX + 2];
 	char day[sizeof "2026-11-24"];
 
 	(void)snprintf(day, sizeof day, "%s", modified); /* without the time of day */
 	tools_terminal_print(t, "%3" PRIu64 "  ", number);
-	tools_terminal_wrap(t, TOOLS_TERMINAL_BOLD, catalog_value_get_text(hit, "title"), 5);
+	show_title(t, hit);
 	(void)snprintf(id, sizeof id, "%s/%s", catalog_value_get_text(hit, "member"),
 		       catalog_value_get_text(hit, "id"));
 	tools_terminal_print(t, "     ");
@@ -222,6 +238,8 @@ static void show_hit(const struct tools_terminal *t, const struct catalog_value 
 		tools_terminal_print(t, "     ");
 		tools_terminal_wrap(t, TOOLS_TERMINAL_PLAIN, snippet, 5);
 	}
+	if (machine != NULL && catalog_value_get(hit, "title_translation") == NULL)
+		show_remark(t, "The description is a machine translation");
 	show_column(t, catalog_value_get(hit, "column"));
 	show_facts(t, hit);
 	if (catalog_value_get_bool(hit, "partial_match"))

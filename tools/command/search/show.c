@@ -16,6 +16,7 @@
 #include "catalog/model/property.h"
 #include "catalog/model/scanned.h"
 #include "catalog/model/translations.h"
+#include "catalog/search/text/readable.h"
 #include "tools/command/search/item.h"
 #include "tools/command/output.h"
 #include "tools/command/remote/listing.h"
@@ -275,13 +276,13 @@ static int show_parts(const struct page *page, const char *name, enum catalog_pr
 }
 
 /* Which other languages a text has. */
-static void show_languages(const struct page *page, const struct catalog_value *title)
+static void show_languages(const struct page *page, const struct catalog_value *title,
+			   const char *shown)
 {
-	const char *shown = NULL, *key;
+	const char *key;
 	char words[200] = "";
 	size_t len = 0;
 
-	(void)catalog_listing_text(title, page->lang, &shown); /* for its tag */
 	for (size_t i = 0; i < catalog_value_count(title) && len + 40 < sizeof words; i++) {
 		(void)catalog_value_at(title, i, &key);
 		if (shown != NULL && strcmp(key, shown) != 0)
@@ -355,25 +356,36 @@ static int refer(const struct tools_call *call, const struct catalog_value *abou
 			       strerror(-r));
 }
 
+/* Show a text, or its machine translation with the original below it. */
+static void show_text(const struct page *page, const struct catalog_readable *shown, bool is_bold)
+{
+	tools_terminal_wrap(page->terminal, is_bold ? TOOLS_TERMINAL_BOLD : TOOLS_TERMINAL_PLAIN,
+			    shown->machine.text != NULL ? shown->machine.text : shown->text, 0);
+	if (shown->machine.text != NULL) {
+		tools_terminal_text(page->terminal, TOOLS_TERMINAL_DIM, "Machine translation of: ");
+		tools_terminal_wrap(page->terminal, TOOLS_TERMINAL_DIM, shown->text, 24);
+	}
+}
+
 static int show_listing(const struct page *page, const struct catalog_value *listing,
 			const struct catalog_value *answer, const char *reference, const char *name)
 {
-	const struct catalog_value *title = catalog_value_get(listing, "title");
-	const char *text = catalog_listing_text(title, page->lang, NULL);
+	struct catalog_readable title = catalog_readable_choose(listing, "title", page->lang);
+	struct catalog_readable about = catalog_readable_choose(listing, "description", page->lang);
 	int r;
 
-	tools_terminal_wrap(page->terminal, TOOLS_TERMINAL_BOLD, text != NULL ? text : name, 0);
+	title.text = title.text != NULL ? title.text : name;
+	show_text(page, &title, true);
 	tools_terminal_text(page->terminal, TOOLS_TERMINAL_GOOD, name);
 	tools_terminal_print(page->terminal, "\n\n");
-	text = catalog_listing_text(catalog_value_get(listing, "description"), page->lang, NULL);
-	if (text != NULL) {
-		tools_terminal_wrap(page->terminal, TOOLS_TERMINAL_PLAIN, text, 0);
+	if (about.text != NULL) {
+		show_text(page, &about, false);
 		tools_terminal_print(page->terminal, "\n");
 	}
 	show_use(page, answer);
 	show_words(page, "Citation", reference);
 	r = show_rows(page, CATALOG_PROPERTY_DATASET, listing);
-	show_languages(page, title);
+	show_languages(page, catalog_value_get(listing, "title"), title.tag);
 	if (r == 0)
 		r = show_parts(page, "Distribution", CATALOG_PROPERTY_DISTRIBUTION,
 			       catalog_value_get(listing, "distribution"));

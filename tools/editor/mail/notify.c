@@ -2,7 +2,9 @@
 
 #include <errno.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+#include <sys/file.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -31,6 +33,10 @@
 #define REMINDER_AGE_S    ((int64_t)12 * 3600) /* but at least this long after its proposal */
 #define MONTH_QUEUED_MAX  1000                 /* bulk messages; more postpone the monthly email */
 #define MINUTE_MS         ((uint64_t)60000)
+
+#define TRANSLATIONS_FILE      "mailed-translations" /* {time} of the last such email */
+#define TRANSLATIONS_BYTES_MAX 100
+#define WEEK_S                 ((int64_t)7 * 86400)
 
 _Static_assert(MONTH_QUEUED_MAX + EDITOR_STORE_ACCOUNTS_MAX <= EDITOR_OUTBOX_BULK_MAX,
 	       "a member's monthly emails must fit into the bulk queue");
@@ -499,6 +505,69 @@ static bool send_monthly(struct editor *editor)
 	return order == 0;
 }
 
+static bool has_translations_after(struct editor *editor, int64_t time_s)
+{
+	struct editor_draft *list = NULL;
+	struct node_error ignored;
+	bool is_found = false;
+	size_t count = 0;
+
+	if (editor_drafts_list(editor->drafts, EDITOR_DRAFTS_UNPUBLISHED, &list, &count,
+			       &ignored) != 0)
+		return false;
+	for (size_t i = 0; i < count; i++)
+		is_found |= list[i].kind == EDITOR_DRAFT_TRANSLATION &&
+			    list[i].created_s > time_s &&
+			    list[i].counts[EDITOR_OUTCOME_CHANGED] > 0;
+	editor_drafts_list_free(list, count);
+	return is_found;
+}
+
+/* Returns 0 if there has been no such email. */
+static int64_t translations_mailed_s(int fd)
+{
+	struct catalog_value *record = NULL;
+	int64_t time_s;
+
+	(void)editor_directory_load(fd, TRANSLATIONS_FILE, TRANSLATIONS_BYTES_MAX,
+				    &record); /* or none */
+	time_s = (int64_t)catalog_value_get_count(record, "time");
+	catalog_value_free(record);
+	return time_s;
+}
+
+/* The time is recorded first, so that a full disk cannot repeat the email.  The link leads to the
+ * list of drafts, because each run of the translator replaces its draft. */
+static void report_translations(struct editor *editor, bool is_new)
+{
+	int fd = editor_directory_open(editor->dir, NULL, false);
+	int64_t now_s = (int64_t)time(NULL), mailed_s;
+	struct catalog_value *record;
+	bool is_due;
+
+	if (fd < 0)
+		return;
+	mailed_s = translations_mailed_s(fd);
+	record = catalog_map_of("time", catalog_value_new_int(now_s));
+	is_due = (is_new || mailed_s > 0) && llabs(now_s - mailed_s) >= WEEK_S &&
+		 has_translations_after(editor, is_new ? 0 : mailed_s);
+	is_due = is_due && record != NULL && flock(fd, LOCK_EX) == 0 &&
+		 translations_mailed_s(fd) == mailed_s &&
+		 editor_directory_save(fd, TRANSLATIONS_FILE, record, CATALOG_JSON_COMPACT) == 0;
+	catalog_value_free(record);
+	close(fd);
+	if (is_due)
+		notify_approvers((struct notice){.editor = editor,
+						 .message.is_bulk = editor->hosted[0] != '\0'},
+				 "translation", "drafts", "");
+}
+
+void editor_notify_translations(struct editor *editor)
+{
+	if (editor->host->settings.mail.server[0] != '\0')
+		report_translations(editor, true);
+}
+
 /* Returns whether nothing is left to report. */
 static bool check_member(struct editor *editor)
 {
@@ -509,6 +578,7 @@ static bool check_member(struct editor *editor)
 	answer = editor_notify_ask(editor, request);
 	is_done = answer != NULL && report_sources(editor, catalog_value_get(answer, "sources"));
 	catalog_value_free(answer);
+	report_translations(editor, false);
 	return send_monthly(editor) && is_done;
 }
 

@@ -32,6 +32,10 @@ bool editor_notify_invitation(struct editor *editor, const char *to, const char 
  * any message was queued. */
 bool editor_notify_source(struct editor *editor, const char *kind, const char *name);
 
+/* Tell the approvers about a new draft of machine translations, at most once a week.  A draft that
+ * comes sooner is reported at the end of that week, if it is still waiting. */
+void editor_notify_translations(struct editor *editor);
+
 /* Tell the approvers that an officer has hidden one of their listings. */
 void editor_notify_hidden(struct editor *editor, const char *reason);
 

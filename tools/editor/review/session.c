@@ -8,6 +8,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
+#include "node/home/config_file.h"
 #include "node/http/page/dataset/versions.h"
 #include "node/http/page/names.h"
 #include "tools/editor/http/response.h"
@@ -15,6 +16,38 @@
 #include "tools/editor/review/explanation.h"
 
 #define EXCERPT_BYTES 400
+
+/* The harvester applies this setting without a restart, so it is read each time. */
+static bool has_translator(const struct editor *editor)
+{
+	const char *variable = getenv("FEDCAT_TRANSLATOR");
+	struct node_config_file file;
+	struct node_error ignored;
+	bool is_set = false;
+	int r;
+
+	if (variable != NULL)
+		return variable[0] != '\0';
+	r = node_config_file_open(editor->node_dir, &file, &ignored);
+	while (r == 0 && node_config_file_next(&file, &ignored) > 0)
+		if (file.key != NULL && strcmp(file.key, "translator") == 0)
+			is_set = file.value[0] != '\0';
+	catalog_buffer_close(&file.text);
+	return is_set;
+}
+
+/* Add "translator" if publishing the draft may send text to a translation service. */
+static void add_translator(const struct editor_review *review, struct node_view *view)
+{
+	const struct editor *editor = review->request->editor;
+	const struct editor_draft *draft = &review->draft;
+
+	if (draft->kind != EDITOR_DRAFT_TRANSLATION && draft->kind != EDITOR_DRAFT_SCAN &&
+	    draft->counts[EDITOR_OUTCOME_NEW] + draft->counts[EDITOR_OUTCOME_CHANGED] > 0 &&
+	    has_translator(editor))
+		node_view_flag(node_view_map(view, "translator"), "needs_approval",
+			       editor->hosted[0] != '\0' || editor->settings.needs_two_people);
+}
 
 static void add_draft(struct editor_review *review, struct node_view *view)
 {
@@ -37,6 +70,7 @@ static void add_draft(struct editor_review *review, struct node_view *view)
 	node_view_text(view, "commenter", draft->commenter);
 	node_view_text(view, "problem", draft->problem);
 	node_view_text(view, "problem_text", draft->problem_text);
+	add_translator(review, view);
 	node_view_flag(view, "partial", draft->is_partial);
 	editor_response_add_time(view, "created", NODE_VIEW_MOMENT, draft->created_s);
 	editor_response_add_time(view, "submitted", NODE_VIEW_MOMENT, draft->submitted_s);

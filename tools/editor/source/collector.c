@@ -236,6 +236,8 @@ static void collect(void *arg, const struct tools_spool_file *file, const struct
 			node_log_line(run.editor->log, NODE_LOG_WARNING,
 				      "cannot make a draft of %s/spool/run.%s.: %s", file->dir,
 				      file->member, run.error.text);
+		else if (is_translation)
+			editor_notify_translations(run.editor);
 	}
 	/* The source may have been changed or removed since the run. */
 	if (r == 0 && catalog_value_get(source, "portal") != NULL &&

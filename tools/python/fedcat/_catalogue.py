@@ -6,17 +6,18 @@ import time
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
-from urllib.parse import quote, unquote, urlencode
+from urllib.parse import quote, urlencode
 
 from ._charter import CHARTER_BYTES_MAX, Charter
 from ._checkpoint import DAY_S
 from ._dataset import Dataset
 from ._display import plain, table
 from ._encoding import lookup
-from ._errors import AccessError, Error, NotFoundError, require, warn
+from ._errors import AccessError, DownloadError, Error, NotFoundError, require, warn
 from ._folder import PathLike
 from ._frame import import_pandas
-from ._http import Node
+from ._http import Node, require_public
+from ._pages import Page, find_node, read_page
 from ._receipt import RECEIPT_BYTES_MAX, read_receipt
 from ._trust import Trust
 
@@ -57,6 +58,11 @@ def _frame_row(hit: Hit, site: str) -> list[Any]:
             url, joined("place"), plain(lookup(hit.data, "", "locality")), hit.partial_match]
 
 
+def _shown_title(hit: Hit) -> str:
+    machine = plain(lookup(hit.data, "", "title_translation", "text"))
+    return f"{machine} (machine translation of: {hit.title})" if machine else hit.title
+
+
 class Results(list[Hit]):
     """Search results. `total` counts all full matches in the catalogue."""
     total = 0
@@ -69,7 +75,7 @@ class Results(list[Hit]):
         return table("Search results", [f"Shown: {len(self):,}. Full matches: {self.total:,}."],
                      ["", "Dataset", "Title", "Licence", "Modified"],
                      ([i, f"{hit.member}/{hit.id}",
-                       hit.title
+                       _shown_title(hit)
                        + (" (similar in meaning)" if hit.semantic else " (partial match)" * hit.partial_match),
                        hit.licence, hit.modified[:10]]
                       for i, hit in enumerate(self)))
@@ -85,26 +91,31 @@ class Catalogue:
     """A federation's catalogue, as served by one node. Use connect() to create it."""
 
     def __init__(self, node: Node, federation: str | None, trust: Trust, cache: Path, lang: str | None) -> None:
-        self._node, self._trust, self._cache, self._lang = node, trust, cache, lang
-        self._charter = Charter(node.read("/charter", CHARTER_BYTES_MAX))
+        self._trust, self._cache, self._lang = trust, cache, lang
+        self._given = node.url  # the federation is remembered for this URL, which may be a member's site
+        self._node, self._charter = find_node(node)
         self._charter.expect(federation)
-        self.url, self.name, self.federation = node.url, self._charter.name, self._charter.federation
+        self.url, self.name, self.federation = self._node.url, self._charter.name, self._charter.federation
         self._pin = federation or self.federation
-        if trust.accept_charter(self.url, self._charter, federation) and federation is None:
-            print(f"First use of {self.url}. Compare its federation id with the published one: {self.federation}",
+        if trust.accept_charter(self._given, self._charter, federation) and federation is None:
+            print(f"First use of {self._given}. Compare its federation id with the published one: {self.federation}",
                   file=sys.stderr)
 
-    def search(self, query: str = "", *, limit: int = 20, **filters: Any) -> Results:
-        """Return up to `limit` hits. Filters are those of the HTTP API: country="KE", format=["csv", "xlsx"].
+    def search(self, query: str = "", *, limit: int | None = 20, **filters: Any) -> Results:
+        """Return up to `limit` hits, or all with None. Datasets with equal titles are separate hits.
 
+        Filters are those of the HTTP API: country="KE", format=["csv", "xlsx"].
         With semantic=True, a node may add hits that are only similar in meaning; see Hit.semantic.
         """
-        parameters = {"q": query, "limit": min(limit, PAGE_HITS_MAX), "lang": self._lang or "",
-                      **{name: _parameter(name, value) for name, value in filters.items()}}
+        limit = sys.maxsize if limit is None else limit
+        parameters: dict[str, Any] = {
+            "q": query, "limit": min(limit, PAGE_HITS_MAX), "lang": self._lang or "", "like": "all",
+            **{name: _parameter(name, value) for name, value in filters.items()}}
         results = Results()
         results._site = self.url
+        cursors = {""}
         while len(results) < limit:
-            page = self._node.json("/api/v1/search?" + urlencode(parameters, doseq=True))
+            page = self._search_page(parameters)
             hits = lookup(page, list[Any](), "hits")
             results.total = max(results.total, lookup(page, 0, "total"))
             results.extend(Hit(data=hit, **{key: plain(lookup(hit, "", key)) for key in HIT_FIELDS})
@@ -112,28 +123,60 @@ class Catalogue:
             if page.get("partial"):
                 warn("the node's search index is incomplete; repeat the search later")
             parameters["cursor"] = lookup(page, "", "cursor")
-            parameters.pop("offset", None)
-            if not hits or not parameters["cursor"]:
+            offset = int(parameters.pop("offset", 0)) + len(hits)
+            if hits and parameters.get("translate") == "only" and offset < results.total:
+                parameters.update(offset=offset, cursor="")  # this list has no cursor
+            elif not hits or parameters["cursor"] in cursors:
                 break
+            cursors.add(parameters["cursor"])
         return results
+
+    def _search_page(self, parameters: dict[str, Any]) -> dict[str, Any]:
+        try:
+            return self._node.json("/api/v1/search?" + urlencode(parameters, doseq=True))
+        except Error as error:
+            if error._status != 400 or parameters.get("like") != "all" or parameters.get("cursor"):
+                raise
+        del parameters["like"]  # release 0.1.0 lacks this parameter, and groups nothing
+        return self._search_page(parameters)
 
     def _refresh(self) -> Charter:
         """Fetch the charter again, because a notebook may outlive a key rotation."""
         data = self._node.read("/charter", CHARTER_BYTES_MAX)
         charter = self._charter if data == self._charter.data else Charter(data)
         charter.expect(self._pin)
-        self._trust.accept_charter(self.url, charter, None)
+        self._trust.accept_charter(self._given, charter, None)
         self._charter = charter
         return charter
 
+    def _check_site(self, page: Page) -> None:
+        """Another federation may use the same names for other data."""
+        if page.site in (self.url, self._given):
+            return
+        for member in lookup(self._node.json("/api/v1/members"), list[Any](), "members"):
+            if (lookup(member, "", "name"), lookup(member, "", "details", "site")) == (page.member, page.site):
+                return
+        try:
+            if not self._node.private:
+                require_public(page.site)
+            is_ours = find_node(Node(page.site, self._node.private))[1].federation == self.federation
+        except (AccessError, DownloadError) as error:
+            warn(f"cannot confirm that {page.site!r} belongs to this federation: {error}")
+            return
+        except Error:
+            is_ours = False
+        if not is_ours:
+            raise ValueError(f"{page.site!r} is not a site of this federation; connect to it, or give MEMBER/ID")
+
     def dataset(self, name: str | Hit) -> Dataset:
-        """Fetch and verify the current listing of "MEMBER/ID", of a search result, or of a page of this site."""
+        """Fetch and verify the current listing of "MEMBER/ID", of a search result, or of a page's URL."""
         name = f"{name.member}/{name.id}" if isinstance(name, Hit) else name
-        if name.startswith(prefix := f"{self.url}/listing/"):
-            name = unquote(name.removeprefix(prefix).partition("#")[0].partition("?")[0]).rstrip(" ")
+        if page := read_page(name):
+            self._check_site(page)
+            name = f"{page.member}/{page.id}"
         owner, _, local = name.partition("/")
         if not local or ":" in owner:
-            raise ValueError(f"invalid dataset name {name!r}: expected MEMBER/ID, or a page's URL at {self.url}")
+            raise ValueError(f"invalid dataset name {name!r}: expected MEMBER/ID, or the URL of a dataset's page")
         charter = self._refresh()
         if owner not in charter.members:
             raise NotFoundError(f"the federation has no member {owner!r}")
@@ -187,11 +230,13 @@ def connect(url: str, *, federation: str | None = None, private_addresses: bool 
             state_dir: PathLike | None = None, cache_dir: PathLike | None = None) -> Catalogue:
     """Connect to any node of a federation, and verify its charter.
 
+    `url` may also be that of a member's site, or of a dataset's page.
     `federation` is a trusted federation id, or the hash of any amendment that the charter must contain.
     Without it, the first id seen at this URL is required from then on.
     `private_addresses` allows downloads from private networks. `lang` is the language of queries and titles.
     """
     state = Path(state_dir or _user_directory("state", ".local/state", "Library/Application Support"))
     cache = Path(cache_dir or _user_directory("cache", ".cache", "Library/Caches"))
+    url = page.site if (page := read_page(url)) else url
     return Catalogue(Node(url, private_addresses), federation, Trust(state.expanduser().absolute()),
                      cache.expanduser().absolute(), lang)

@@ -72,6 +72,16 @@ def _proxy(scheme: str, host: str) -> SplitResult:
     return urlsplit(setting if "://" in setting else f"http://{setting}")
 
 
+def require_public(url: str) -> None:
+    """Raise AccessError if the host of a URL has a private address."""
+    try:
+        parts = urlsplit(url)
+        host = parts.hostname or ""
+        _resolve(host, parts.port or 443, False, bool(_proxy(parts.scheme, host).hostname))
+    except (OSError, ValueError) as error:
+        raise DownloadError(f"cannot fetch {url!r}: {error}") from error
+
+
 def _dial(addresses: list[str], port: int) -> socket.socket:
     for address in addresses[:-1]:
         try:

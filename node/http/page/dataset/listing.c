@@ -13,6 +13,7 @@
 #include "catalog/model/listing.h"
 #include "catalog/model/scanned.h"
 #include "catalog/model/translations.h"
+#include "catalog/search/text/readable.h"
 #include "catalog/vocabulary/attached.h"
 #include "catalog/vocabulary/format.h"
 #include "catalog/vocabulary/terms.h"
@@ -231,20 +232,21 @@ static void add_text(const struct node_page *page, const struct catalog_value *l
 		     const char *property, const char *key, const char *original_key,
 		     size_t long_bytes)
 {
-	const struct catalog_value *texts = catalog_value_get(listing, property);
-	const char *tag = "", *text = catalog_listing_text(texts, page->texts, &tag);
-	struct catalog_translation one;
+	struct catalog_readable shown = catalog_readable_choose(listing, property, page->texts);
+	bool is_machine = shown.machine.text != NULL;
+	const char *text = is_machine ? shown.machine.text : shown.text;
 	struct node_view *view;
 
-	if (!catalog_translations_find(listing, property, page->texts, &one)) {
-		node_page_text(page, page->view, key, texts, long_bytes);
+	if (text == NULL) {
+		node_view_flag(page->view, key, false);
 		return;
 	}
 	view = node_view_map(page->view, key);
-	node_view_text(view, "text", one.text);
-	node_page_lang(view, one.to);
-	node_view_flag(view, "long", strlen(one.text) > long_bytes);
-	node_page_original(view, original_key, text, tag, one.from);
+	node_view_text(view, "text", text);
+	node_page_lang(view, is_machine ? shown.machine.to : shown.tag);
+	node_view_flag(view, "long", strlen(text) > long_bytes);
+	if (is_machine)
+		node_page_original(view, original_key, shown.text, shown.tag, shown.machine.from);
 }
 
 static void add_heading(const struct node_page *page, const struct catalog_value *show)
@@ -274,11 +276,13 @@ static void add_other_languages(const struct node_page *page, const struct catal
 {
 	const struct catalog_value *title = catalog_value_get(listing, "title");
 	const struct catalog_value *description = catalog_value_get(listing, "description");
-	const char *shown = "", *described = "", *tag, *text;
+	const char *shown = catalog_readable_choose(listing, "title", page->texts).tag;
+	const char *described = catalog_readable_choose(listing, "description", page->texts).tag;
+	const char *tag, *text;
 	struct node_view *list = node_view_list(page->view, "languages");
 
-	(void)catalog_listing_text(title, page->texts, &shown); /* for its tag */
-	(void)catalog_listing_text(description, page->texts, &described);
+	shown = shown != NULL ? shown : "";
+	described = described != NULL ? described : "";
 	if (catalog_value_count(title) < 2 && catalog_value_count(description) < 2)
 		return;
 	node_view_flag(page->view, "multilingual", true);
@@ -331,6 +335,7 @@ static void add_common(struct node_page *page, const struct node_listing_answers
 	(void)snprintf(file_id, sizeof file_id, "%s", catalog_value_get_text(show, "id"));
 	node_http_reply_file_id(file_id);
 	node_view_text(view, "file_id", file_id);
+	node_view_text(view, "feed_lang", page->texts[0] != '\0' ? page->texts : "en");
 	node_page_terminator(view, CATALOG_ADDRESS_API, catalog_value_get_text(show, "id"));
 	node_view_text(view, "member", catalog_value_get_text(member, "title"));
 	node_view_time(view, "date", NODE_VIEW_DATE,
@@ -384,8 +389,7 @@ void node_listing_write(struct node_page *page, const struct node_listing_answer
 {
 	struct node_files_access access;
 	const struct catalog_value *listing = catalog_value_get(answers->show, "listing");
-	const char *title =
-		catalog_listing_text(catalog_value_get(listing, "title"), page->texts, NULL);
+	const char *title = catalog_readable_choose(listing, "title", page->texts).text;
 
 	node_files_access_init(&access, answers->show);
 	node_preview_add(page, answers->show, &access, answers->is_local, answers->policy);

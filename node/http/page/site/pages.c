@@ -171,7 +171,6 @@ int node_pages_search(struct node_http_context *context, struct node_http_reply 
 		r = 0;
 	if (r == 0 && catalog_value_get(found, "shortened") != NULL) /* use it in links */
 		node_http_search_reword(&search, catalog_value_get_text(found, "shortened"));
-	search.has_partial = catalog_value_get_int(found, "more", 0) > 0;
 	if (r == 0)
 		node_results_write(&page, context->session, status, found);
 	r = close_page(&page, r, ret_error, reply);

@@ -1,0 +1,25 @@
+/* A page's URL gives a valid id and a prefix of that URL, and a site's HTML gives a valid URL. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "tests/fuzz/target.h"
+#include "tools/command/remote/page.h"
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+{
+	char *text = strndup(size > 0 ? (const char *)data : "", size);
+	struct tools_remote_page page;
+	struct node_url site, node;
+
+	if (text == NULL)
+		return 0;
+	if (tools_remote_page_read(text, &page)) {
+		require(strncmp(text, page.site, strlen(page.site)) == 0);
+		require(strpbrk(page.site, "?#") == NULL && catalog_id_check(page.id) == 0);
+	}
+	require(node_url_parse("https://data.example.org/members/a", &site, NULL) == 0);
+	if (tools_remote_page_find_node(&site, text, &node))
+		require(node_url_parse(node.text, &site, NULL) == 0);
+	free(text);
+	return 0;
+}

@@ -1,0 +1,50 @@
+"""Finds a dataset and its node from the address of a web page, as tools/command/remote/page.c does."""
+import re
+from contextlib import suppress
+from typing import NamedTuple
+from urllib.parse import unquote, urljoin, urlsplit
+
+from ._charter import CHARTER_BYTES_MAX, Charter
+from ._errors import NotFoundError
+from ._http import Node, is_public_name, require_public
+
+PAGE_BYTES_MAX = 1 << 20
+
+
+class Page(NamedTuple):
+    site: str  # a node, or a member's own domain
+    member: str
+    id: str
+
+
+def read_page(url: str) -> Page | None:
+    """Read SITE[/members/MEMBER]/listing/MEMBER/ID or SITE/dataset/MEMBER/ID."""
+    for route in "listing", "dataset":
+        if found := re.match(rf"(https?://[^?#]+?)/{route}/([a-z0-9-]+)/([^?#]+)", url):
+            return Page(found[1].removesuffix(f"/members/{found[2]}"), found[2], unquote(found[3]).rstrip(" "))
+    return None
+
+
+def _leave_site(site: Node) -> Node | None:
+    """A member's site has no API, but the unAPI link of its pages leads to the node."""
+    html = b""
+    with suppress(NotFoundError):
+        html = site.read("/help", PAGE_BYTES_MAX)
+    if not (link := re.search(rb'<link rel="unapi-server"[^>]{0,200} href="([!#-~]{0,255}/)unapi"', html)):
+        return None
+    url, given = urljoin(site.url, link[1].decode()), urlsplit(site.url)
+    if given.scheme == "https" != urlsplit(url).scheme:
+        return None
+    if not site.private and urlsplit(url).netloc != given.netloc and is_public_name(given.hostname or ""):
+        require_public(url)  # a public site must not direct requests into the user's own network
+    return Node(url, site.private)
+
+
+def find_node(site: Node) -> tuple[Node, Charter]:
+    """Fetch the charter of a node, or of the node that serves a member's site."""
+    try:
+        return site, Charter(site.read("/charter", CHARTER_BYTES_MAX))
+    except NotFoundError:
+        if (node := _leave_site(site)) is None:
+            raise
+    return node, Charter(node.read("/charter", CHARTER_BYTES_MAX))

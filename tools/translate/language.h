@@ -1,0 +1,33 @@
+/* tools/translate/language.h - infers the language of untagged text, and recognises its letters.
+ *
+ * "Ventas" is too short for detection.  If most other listings of its source are detected as
+ * Spanish, it counts as Spanish too.  That majority also decides whether 人口統計 is Chinese or
+ * Japanese.  If no listing of a source can be detected alone, its titles are examined together.
+ */
+#ifndef TOOLS_TRANSLATE_LANGUAGE_H
+#define TOOLS_TRANSLATE_LANGUAGE_H
+
+#include "catalog/base/value.h"
+
+/* The languages that were detected in each source of one member.  NULL is an empty tally. */
+struct tools_translate_tally;
+
+/* Count a listing.  Those without a source share the name "".  Returns 0, -ENOMEM. */
+int tools_translate_language_count(struct tools_translate_tally **tally, const char *source,
+				   const struct catalog_value *listing);
+void tools_translate_language_free(struct tools_translate_tally *tally);
+
+/* Whether the language of a property's untagged text depends on the tally. */
+bool tools_translate_language_needs_tally(const struct catalog_value *listing,
+					  const char *property);
+
+/* The language of a property's untagged text as a static tag, or "" if it is unknown. */
+const char *tools_translate_language_infer(const struct tools_translate_tally *tally,
+					   const char *source, const struct catalog_value *listing,
+					   const char *property);
+
+/* Count the letters of a text that the language lang uses, unless the language except uses them
+ * too. except may be NULL.  A language of unknown script uses all letters. */
+size_t tools_translate_language_letters(const char *text, const char *lang, const char *except);
+
+#endif
