@@ -8,7 +8,7 @@ if [ "${TEST_CASES:-}" = short ]; then
 fi
 # The tests import Debian's Python packages, which another Python, such as pyenv's, does not have.
 [ "$(command -v python3)" -ef /usr/bin/python3 ] || PATH=/usr/bin:$PATH
-# No test finds or downloads the built-in model, except through tests/semantic/built_in.py.
+# No test finds or downloads the built-in model.  Those that need a model from Hugging Face use TEST_HF_ENDPOINT.
 export TEST_HF_ENDPOINT=${TEST_HF_ENDPOINT-${HF_ENDPOINT:-}}
 export _FEDCAT_MODEL=/dev/null/none MODEL_CACHE=/dev/null/none HF_ENDPOINT=none://
 TIMEFORMAT=$'\ntest time: %1R elapsed, %1U user, %1S system'

@@ -23,7 +23,7 @@
 #include "node/reader/child.h"
 #include "node/reader/wire.h"
 
-#define MEMORY_BYTES    (UINT64_C(64) << 20) /* besides the mapped model */
+#define MEMORY_BYTES    (UINT64_C(128) << 20) /* besides the mapped model */
 #define LOAD_TIMEOUT_MS 120000
 #define TEXT_TIMEOUT_MS 30000
 #define INPUT_BYTES_MAX 8192

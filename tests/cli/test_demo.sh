@@ -43,7 +43,8 @@ sed -n '/Three things to try/,$p' "$work/out" >"$work/end"
 	fail "not four nodes with 71 listings each"
 [ "$(awk '$4 == "yes" {print $3}' "$work/out" | sort -u | wc -l)" -eq 1 ] || fail "the vectors differ"
 says 'health/bed-net-use'
-! grep -i semantic "$work/out" || fail "semantic search is shown without --embedder"
+! grep -i semantic "$work/out" || fail "semantic search is shown without a model"
+says '^Searches match words alone'
 says 'university/shuidao-shiyan'
 says '^Signed by +Universidad de los Tres Vientos'
 says '^Verified +yes'

@@ -82,7 +82,7 @@ build bud --isolation chroot --layers=false -t localhost/base -f Containerfile.b
 rm -rf base
 took "an image of it"
 build bud --isolation chroot --layers=false --pull-never --format docker -t localhost/fedcat \
-	--build-arg BASE=localhost/base --build-arg CFLAGS=-O0 \
+	--build-arg BASE=localhost/base --build-arg CFLAGS=-O0 --build-arg HF_ENDPOINT=none:// \
 	-f "$srcdir/tools/container/Containerfile" "$srcdir" >image.log 2>&1 || fail "the image"
 took "the image"
 

@@ -10,8 +10,9 @@ fail() {
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
-# dpkg-buildpackage has a compiler, and debhelper has autotools.
-awk '$1 == "build" && $2 !~ /^(autoconf|automake|build-essential)$/ {print $2}' "$srcdir/tools/packages" | sort >"$work/build"
+# dpkg-buildpackage has a compiler, and debhelper has autotools.  The package's build downloads nothing.
+awk '$1 == "build" && $2 !~ /^(autoconf|automake|build-essential|ca-certificates|curl)$/ {print $2}' "$srcdir/tools/packages" |
+	sort >"$work/build"
 sed -n '/^Build-Depends:/,/^[A-Z]/s/^ \([a-z0-9.+-]*\),$/\1/p' "$srcdir/debian/control" |
 	grep -vE '^(bash-completion|dh-sequence-installsysusers)$' | sort >"$work/control"
 cmp "$work/build" "$work/control" || fail "debian/control builds with other packages: $(diff "$work/build" "$work/control")"

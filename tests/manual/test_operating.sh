@@ -194,7 +194,7 @@ cli/hosted/test_via.sh fedcat join https://data.example.org --as "ngo=Water Netw
 cli/hosted/test_via.sh fedcat publish wells.csv --via https://data.example.org
 editor/signer/test_nodes.sh curl -fsS https://edit.example.org/hosted/ngo/scripts/signer.js | sha256sum
 cli/operate/test_reload.sh systemctl reload fedcatd
-integration/test_package.sh sudo apt install ./build-package/fedcat_*.deb
+integration/test_package.sh sudo apt install ./build-package/*.deb
 system/test_apt.py sudo install -D -m 644 /srv/fedcat-release/fedcat.gpg /etc/apt/keyrings/fedcat.gpg
 system/test_apt.py echo "deb [signed-by=/etc/apt/keyrings/fedcat.gpg] file:/srv/fedcat-release/apt $VERSION_CODENAME main" |
 system/test_apt.py sudo apt-get update --error-on=any && sudo apt-get install fedcat

@@ -98,7 +98,8 @@ def model() -> Path:
     if "EMBEDDING_MODEL" in os.environ:
         return Path(os.environ["EMBEDDING_MODEL"]).resolve()
     programs = install("make-model", "pip", "gguf==0.19.0", "huggingface_hub", "safetensors")
-    subprocess.run([programs / "python", TOP / "tools/make-model", programs.parent / "model.gguf"], check=True)
+    subprocess.run([programs / "python", TOP / "tools/make-model", programs.parent / "model.gguf"], check=True,
+                   env={**os.environ, "HF_ENDPOINT": os.environ.get("TEST_HF_ENDPOINT") or "https://huggingface.co"})
     return programs.parent / "model.gguf"
 
 

@@ -24,6 +24,7 @@ SYNONYMS = {word: group.split()[0] for group in (
     "hospital hospitals clinic clinics hôpital krankenhaus", "population inhabitants población einwohner",
     "road roads highway carretera route straße", "bicycle bicycles bike cycling bicicleta vélo fahrrad",
     "forest forests woodland bosque forêt wald", "budget spending presupuesto haushalt",
+    "immunisation vaccinazioni", "childhood bambini",  # for the query of tools/demo
     "unemployment jobless desempleo chômage arbeitslosigkeit") for word in group.split()}
 
 # Ways to spoil the list "data" of a response.

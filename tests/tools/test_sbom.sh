@@ -40,7 +40,8 @@ for file in files.json packages.json; do
 	holds $file "the versions and suppliers of data" '[.packages[] | select(.primaryPackagePurpose == "OTHER") |
 		.versionInfo + " " + .supplier] == [
 		("fedcat-" + .packages[0].versionInfo + " Organization: Publications Office of the European Union" | ., .),
-		"42 Organization: Unicode, Inc.", "4.1.0 Organization: Natural Earth"]'
+		"42 Organization: Unicode, Inc.", "4.1.0 Organization: Natural Earth",
+		"d6cffd338414d6a1c1f5decfad5fec62eebc90d5 Organization: IBM"]'
 done
 [ "$(jq -r '"fedcat " + .packages[0].versionInfo' files.json)" = "$("${programs[0]}" --version | cut -d ' ' -f 1,2)" ] ||
 	fail "the version"

@@ -33,6 +33,7 @@ services:
     build:
       context: ../..
       dockerfile: tools/container/Containerfile
+      args: [HF_ENDPOINT]
     profiles: [found]
     read_only: true
     network_mode: none
@@ -150,7 +151,7 @@ services:
     ports: ["443:443"]
     volumes: ["./nginx.conf:/etc/nginx/conf.d/default.conf:ro", "./tls:/etc/nginx/tls:ro"]
 
-  # Optional semantic search on the bureau's node.  Save the model as ./models/model.gguf, readable by all users (see
+  # Replaces the built-in model on the bureau's node.  Save yours as ./models/model.gguf, readable by all users (see
   # docs/reference/semantic-search.md), set FEDCAT_EMBEDDER above, and run: docker compose --profile semantic up -d
   embedder:
     image: ghcr.io/ggml-org/llama.cpp:server-b9282

@@ -28,7 +28,6 @@ int tools_encode_load(struct tools_request *request)
 	if (bytes == MAP_FAILED)
 		return -errno;
 	r = catalog_encoder_model_open((struct catalog_span){bytes, len}, &model);
-	(void)madvise(bytes, len, MADV_DONTNEED); /* a hint: most tokens will never occur */
 	is_loaded = r == 0;
 	return r;
 }

@@ -201,6 +201,16 @@ set_up_node() {
 			"$dir/council-spare.key"
 }
 
+# The model belongs to the installation, which --no-services leaves alone.  The node also works without it.
+install_model() {
+	if is_given no-services || [[ $(setting "$dir/config" embedder)$(setting /etc/default/fedcatd FEDCAT_EMBEDDER) ]]; then
+		return
+	fi
+	run fedcat model install >/dev/null ||
+		add_step "The node searches by words alone. To search by meaning, run:" \
+			"sudo fedcat model install && sudo systemctl reload fedcatd"
+}
+
 start_services() {
 	if is_given no-services; then
 		add_step "Start or restart the node, the editor and the harvester:" \
@@ -369,6 +379,7 @@ main() {
 	set_up_node
 	if [[ ! -v SETUP_IN_COMPOSE ]]; then # the compose file has its own proxy and services
 		set_up_proxy
+		install_model
 		start_services
 	fi
 	invite_admin

@@ -39,8 +39,7 @@ struct product {
 	const float *in, *panel;
 	float *out;
 	size_t in_step, panel_step, out_step, rows, depth;
-	bool is_added;      /* to the values that out has */
-	const int8_t *next; /* depth * PANEL bytes to bring into the cache meanwhile */
+	bool is_added; /* to the values that out has */
 };
 
 typedef void multiplier(const struct product *product);
@@ -88,7 +87,6 @@ INLINE void apply(multiplier *multiply, struct linear map, const float *in, size
 			product.in = in + k;
 			product.out = out + c;
 			product.is_added = k > 0;
-			product.next = map.weights;
 			multiply(&product);
 		}
 	for (size_t r = 0; r < rows; r++, out += map.outputs)
@@ -135,15 +133,13 @@ INLINE void attend(multiplier *multiply, struct work *work, size_t count, size_t
 				  .panel_step = PANEL,
 				  .out_step = step,
 				  .rows = rows,
-				  .depth = HEAD,
-				  .next = (int8_t *)work->panel};
+				  .depth = HEAD};
 	struct product mixing = {.in = work->scores,
 				 .in_step = step,
 				 .panel_step = WIDTH,
 				 .out_step = WIDTH,
 				 .rows = rows,
-				 .depth = count,
-				 .next = (int8_t *)work->panel};
+				 .depth = count};
 
 	for (size_t h = 0; h < WIDTH; h += HEAD) {
 		for (size_t first = 0; first < count; first += PANEL) {
@@ -232,7 +228,6 @@ INLINE void run(multiplier *multiply, const struct catalog_encoder_model *model,
 			for (size_t k = 0; k < p.depth; k++) {                                     \
 				const lanes *w = (const lanes *)(p.panel + k * p.panel_step + c);  \
                                                                                                    \
-				__builtin_prefetch(p.next + k * PANEL);                            \
 				for (size_t r = 0; r < rows; r++) {                                \
 					sums[r][0] += in[r * p.in_step + k] * w[0];                \
 					sums[r][1] += in[r * p.in_step + k] * w[1];                \

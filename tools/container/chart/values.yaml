@@ -30,7 +30,8 @@ mail:
   passwordSecret: "" # a secret with the key "password"
   operator: "" # this address is told when something breaks and when it recovers
 
-# Optional semantic search; see docs/reference/semantic-search.md.  Set either url or llama.modelClaim.
+# The node searches by meaning with the image's model; `settings: {embedder: "off"}` turns that off.  For another model,
+# set either url or llama.modelClaim.  See docs/reference/semantic-search.md.
 embedder:
   url: "" # an existing service, such as https://embed.example.org/v1
   model: "" # the model's name at that service

@@ -50,7 +50,7 @@ services:
   # Runs at every `docker compose up`, and exits.
   setup:
     <<: [*confined, *image]
-    build: {context: ../../.., dockerfile: tools/container/Containerfile}
+    build: {context: ../../.., dockerfile: tools/container/Containerfile, args: [HF_ENDPOINT]}
     entrypoint: [setup-member]
     restart: "no"
     healthcheck: {disable: true}

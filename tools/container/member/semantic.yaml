@@ -1,4 +1,4 @@
-# Adds llama.cpp to compose.yaml, for semantic search.  Save the model as models/model.gguf, readable by all users, and
+# Replaces the built-in model with llama.cpp.  Save its model as models/model.gguf, readable by all users, and
 # set COMPOSE_FILE in .env.  See docs/reference/semantic-search.md.
 services:
   node:
