@@ -50,11 +50,17 @@ uint64_t node_budget_client(void)
 
 struct node_budget *node_budget_wait(void)
 {
-	if (current == NULL || current->resume == NULL || current->is_spent)
+	if (current == NULL || current->resume == NULL || current->is_spent || current->waits > 0)
 		return NULL;
 	current->is_spent = current->is_waiting = true;
 	current->holders = 2;
 	return current;
+}
+
+void node_budget_allow_second_wait(void)
+{
+	if (current != NULL && current->waits == 1)
+		current->waits = 0;
 }
 
 void node_budget_release(struct node_budget *budget)

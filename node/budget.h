@@ -18,6 +18,7 @@ struct node_budget {
 	void (*resume)(void *arg);    /* runs the request again; NULL: it may not wait */
 	void *arg;
 	uint64_t client; /* equal for the requests of one client */
+	unsigned waits;  /* so far, less the extra one that this run has allowed */
 	uint64_t checked_ms;
 	bool is_spent;   /* a loop was told to stop, so its result must be discarded */
 	bool is_partial; /* a search was cut short or fell back, so its result must not be cached */
@@ -48,6 +49,9 @@ uint64_t node_budget_client(void);
 /* Abandon the request until the caller has released the result.  Returns NULL if the request may
  * not wait, and then changes nothing. */
 struct node_budget *node_budget_wait(void);
+
+/* A request may wait only once, or twice if its handler has called this. */
+void node_budget_allow_second_wait(void);
 
 /* Both the caller of node_budget_wait() and the server call this once, in any order.  The second
  * call resumes the request.  The budget may be freed as soon as either call returns. */

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "catalog/model/entry.h"
+#include "catalog/search/index/epoch.h"
 #include "catalog/search/index/index.h"
 #include "catalog/search/index/later.h"
 #include "catalog/search/index/mask.h"
@@ -106,6 +107,8 @@ int catalog_index_rebuild_ask(struct catalog_txn *txn)
 {
 	int r = put_marker(txn, &(struct marker){.place = 0});
 
+	if (r == 0)
+		r = catalog_index_epoch_renumber(txn, false);
 	/* Whoever goes on with another version of ICU sees that its words are not all alike. */
 	return r != 0 ? r : catalog_index_origin_put(txn);
 }
@@ -116,7 +119,7 @@ int catalog_index_rebuild_check(struct catalog_txn *txn, bool *ret_asked,
 	char was[CATALOG_INDEX_ORIGIN_BYTES];
 	struct catalog_index_state state;
 	uint32_t doc_next;
-	bool is_other;
+	enum catalog_index_origin_change change;
 	int r = catalog_index_segment_state_open(txn, &state);
 
 	*ret_asked = false;
@@ -124,11 +127,11 @@ int catalog_index_rebuild_check(struct catalog_txn *txn, bool *ret_asked,
 		return r == -EPROTONOSUPPORT ? 0 : r; /* it is made anew as it is */
 	doc_next = state.doc_next;
 	catalog_index_segment_state_close(&state);
-	r = catalog_index_origin_get(txn, was, &is_other);
-	if (r != 0 || doc_next == 0 || !is_other)
+	r = catalog_index_origin_get(txn, was, &change);
+	if (r != 0 || doc_next == 0 || change == CATALOG_INDEX_ORIGIN_SAME)
 		return r;
 	r = catalog_index_rebuild_ask(txn);
-	if (r == 0 && was[0] != '\0')
+	if (r == 0 && change == CATALOG_INDEX_ORIGIN_OTHER_WORDS)
 		r = set_rebuild(txn, 1);
 	if (r == 0) {
 		*ret_asked = true;
@@ -299,7 +302,8 @@ int catalog_index_rebuild_step(struct catalog_txn *txn, const struct catalog_cha
 	}
 	if (r == 0 && marker.place == ALL_CAME &&
 	    marker.member >= catalog_charter_member_count(charter)) {
-		if ((r = purge_hidden(txn, charter)) == 0 && (r = set_rebuild(txn, 0)) == 0)
+		if ((r = purge_hidden(txn, charter)) == 0 && (r = set_rebuild(txn, 0)) == 0 &&
+		    (r = catalog_index_epoch_renumber(txn, true)) == 0)
 			r = catalog_store_del(txn, CATALOG_TABLE_INDEX, marker_key);
 		if (r == 0) {
 			*ret_more = false;

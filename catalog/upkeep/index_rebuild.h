@@ -1,8 +1,8 @@
 /* catalog/upkeep/index_rebuild.h - makes the search index anew, a little at a time, while it serves.
  *
  * Each current listing is taken out and put in again, in the order in which they came, so that an
- * index that is whole stays whole, and the newest are found first as before.  One that another
- * version wrote is emptied first: searches say that they are partial until it is done.
+ * index that is whole stays whole, and the newest are found first as before.  One with another
+ * layout is emptied first: searches say that they are partial until it is done.
  */
 #ifndef CATALOG_UPKEEP_INDEX_REBUILD_H
 #define CATALOG_UPKEEP_INDEX_REBUILD_H
@@ -20,8 +20,8 @@ int catalog_index_rebuild_ask(struct catalog_txn *txn);
 
 /* Inside catalog_store_write(), once after the store was opened: ask for it if the index was made
  * with other versions of ICU, Snowball or fedcat than this process's.  Until it is done, searches
- * say that they are partial.  An index that does not say what it was made with (fedcat did not keep
- * it at first) is most likely as good, so they do not.  *ret_was: what it was made with, or "".
+ * say that they are partial, but only if ICU, Snowball or the facets have changed.
+ * *ret_was: what it was made with, or "".
  * Returns 0, -ENOMEM, -ENOSPC, -EIO. */
 int catalog_index_rebuild_check(struct catalog_txn *txn, bool *ret_asked,
 				char ret_was[CATALOG_INDEX_ORIGIN_BYTES]);

@@ -329,6 +329,18 @@ struct catalog_value *node_brief_place(const struct catalog_value *listing, cons
 void node_brief_add_row(struct catalog_value **fields, const struct catalog_value *listing,
 			const struct node_brief_origin *origin)
 {
+	const struct catalog_place *regions[CATALOG_INDEX_DERIVE_REGIONS_MAX];
+	size_t count = catalog_index_derive_regions(listing, regions);
+	struct catalog_value *codes = count > 0 ? catalog_value_new_list() : NULL;
+	int r = 0;
+
+	for (size_t i = 0; i < count; i++)
+		catalog_map_push(&r, codes,
+				 catalog_value_new_string(catalog_place_code(regions[i])));
+	if (r != 0)
+		catalog_map_drop(&codes);
+	if (count > 0)
+		catalog_map_value(fields, "regions", codes);
 	add_years(fields, catalog_value_get(listing, "temporal"), &origin->titles);
 	catalog_map_value(fields, "formats", formats_of(listing));
 }

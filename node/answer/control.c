@@ -30,6 +30,7 @@
 #include "node/home/system_data.h"
 #include "node/log.h"
 #include "node/source/store.h"
+#include "node/semantic/embedder.h"
 
 #define OP_MAX 40 /* bytes of a name that is quoted in an error */
 
@@ -165,6 +166,12 @@ const char *node_control_session_dir(const struct node_session *session)
 bool node_control_has_embedder(const struct node_session *session)
 {
 	return session->control->options.embedder != NULL;
+}
+
+bool node_control_has_embedding_service(const struct node_session *session)
+{
+	return node_control_has_embedder(session) &&
+	       !node_embedder_is_built_in(session->control->options.embedder);
 }
 
 uint64_t node_control_words_stamp(const struct node_session *session)

@@ -333,6 +333,8 @@ bool node_control_session_is_acting(const struct node_session *session);
 
 /* Whether the node has semantic search. */
 bool node_control_has_embedder(const struct node_session *session);
+/* Whether queries go to a service for that, instead of the built-in model. */
+bool node_control_has_embedding_service(const struct node_session *session);
 
 /* A number that changes when the dictionaries do, by which a session's searches are translated. */
 uint64_t node_control_words_stamp(const struct node_session *session);

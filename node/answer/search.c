@@ -328,8 +328,8 @@ static void add_match(const struct search *search, const struct catalog_hit *hit
 	catalog_map_bool(fields, "translated", hit->translated);
 	if (hit->is_similar)
 		catalog_map_bool(fields, "semantic", true);
-	if (hit->is_chosen && search->query->for_page)
-		catalog_map_bool(fields, "chosen", true);
+	if (hit->is_closest && search->query->for_page)
+		catalog_map_bool(fields, "closest", true);
 	if (hit->explanation != NULL)
 		catalog_map_text(fields, "explanation", hit->explanation);
 	if (hit->by_translation != NULL)
@@ -721,6 +721,10 @@ static int write_answer(struct search *search, struct node_search_semantic *sema
 	catalog_map_count(&fields, "total", found->total);
 	if (found->more > 0)
 		catalog_map_count(&fields, "more", found->more);
+	if (query->for_page) {
+		catalog_map_count(&fields, "accidents", found->accidents);
+		catalog_map_bool(&fields, "counts_closest", found->counts_closest);
+	}
 	catalog_map_count(&fields, "offset", query->offset);
 	catalog_map_value(&fields, "hits", list);
 	r = add_left_out(search, found, &fields);

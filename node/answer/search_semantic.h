@@ -18,6 +18,8 @@ struct node_search_semantic {
 	struct catalog_vector vector;
 	bool is_wanted;
 	bool is_unavailable; /* the service is busy or down */
+	bool is_preparing;   /* over a tenth of the listings await a vector */
+	double cosine_min;   /* as in the query */
 	uint64_t pending;
 };
 
@@ -34,7 +36,7 @@ int node_search_semantic_find(const struct node_search_semantic *semantic, struc
 			      struct catalog_found *ret_found, const char **ret_why);
 
 /* Add "semantic" to a response, if it was requested or the cursor is that of a semantic search.
- * For a page, it has "unavailable" if the service gave no vector. */
+ * For a page, it has "preparing", or else "unavailable" if the model gave no vector. */
 void node_search_semantic_report(const struct node_search_semantic *semantic,
 				 const struct catalog_found *found, struct catalog_value **fields);
 

@@ -37,7 +37,7 @@ struct request {
 	size_t witnesses;  /* that it waits for; 0: it waits for something else */
 	uint64_t own_size; /* of our own log, afterwards; UINT64_MAX: not looked at */
 	struct node_budget budget;
-	bool has_waited;
+	unsigned waits;
 };
 
 struct node_connection {
@@ -242,7 +242,7 @@ static void resume(void *arg)
 {
 	struct request *request = arg;
 
-	request->has_waited = true;
+	request->waits++;
 	request->it.reply.len = 0;
 	node_jobs_add(request->connection->shared->jobs, NODE_JOBS_READ, &request->job);
 }
@@ -250,10 +250,11 @@ static void resume(void *arg)
 static void run_handle(void *arg)
 {
 	struct request *request = arg;
-	bool may_wait = request->job.kind == NODE_JOBS_READ && !request->has_waited;
+	bool may_wait = request->job.kind == NODE_JOBS_READ;
 
 	request->budget = (struct node_budget){.resume = may_wait ? resume : NULL,
 					       .arg = request,
+					       .waits = request->waits,
 					       .client = (uintptr_t)request->connection};
 	node_budget_set(&request->budget);
 	node_crash_note_handler(node_requests_find(request->it.value)->name);

@@ -122,6 +122,12 @@ struct renewal {
 	bool more;
 };
 
+static int ask_renewal(struct catalog_txn *txn, void *arg)
+{
+	(void)arg;
+	return catalog_index_rebuild_ask(txn);
+}
+
 static int renew_some(struct catalog_txn *txn, void *arg)
 {
 	struct renewal *renewal = arg;
@@ -135,16 +141,23 @@ int node_standalone_renew_index(const char *dir, struct catalog_store *store,
 {
 	struct renewal renewal = {.charter = charter, .more = true};
 	struct catalog_txn *txn;
-	bool readable, has_moved = false;
+	enum catalog_index_origin_change change = CATALOG_INDEX_ORIGIN_SAME;
+	char origin[CATALOG_INDEX_ORIGIN_BYTES];
+	bool readable, is_outdated, has_moved = false;
 	int r = catalog_store_begin(store, &txn);
 
 	if (r == 0) {
 		r = catalog_index_is_readable(txn, &readable);
+		if (r == 0 && readable)
+			r = catalog_index_origin_get(txn, origin, &change);
 		catalog_store_end(txn);
 	}
+	is_outdated = change == CATALOG_INDEX_ORIGIN_OTHER_TERMS;
+	if (r == 0 && is_outdated)
+		r = catalog_store_write(store, ask_renewal, NULL);
 	if (r == 0)
 		r = catalog_index_renames_check(store, charter, &has_moved);
-	while (r == 0 && (!readable || has_moved) && renewal.more)
+	while (r == 0 && (!readable || is_outdated || has_moved) && renewal.more)
 		r = catalog_store_write(store, renew_some, &renewal);
 	/* After a failure, such as a full disk, some listings keep their old default place for now.
 	 */

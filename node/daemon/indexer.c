@@ -180,8 +180,7 @@ static void tell_other(struct node_indexer *indexer)
 	catalog_index_origin_own(own);
 	if (indexer->was[0] != '\0')
 		node_log_line(indexer->options.log, NODE_LOG_WARNING,
-			      "the search index was built with %s; rebuilding it with %s; searches "
-			      "may miss some words until this finishes",
+			      "the search index was built with %s; rebuilding it with %s",
 			      indexer->was, own);
 	else
 		node_log_line(indexer->options.log, NODE_LOG_INFO,

@@ -183,7 +183,7 @@ static void resume(void *arg)
 	struct node_http_workers *workers = job->workers;
 
 	(void)pthread_mutex_lock(&workers->mutex);
-	job->has_waited = true;
+	job->waits++;
 	move(job, NULL, &workers->queued);
 	(void)pthread_cond_signal(&workers->wake);
 	(void)pthread_mutex_unlock(&workers->mutex);
@@ -192,12 +192,13 @@ static void resume(void *arg)
 /* Returns the CPU time used. */
 static uint64_t run(struct node_http_job *job)
 {
-	bool may_wait = job->kind != NODE_HTTP_JOB_SLICE && !job->has_waited;
+	bool may_wait = job->kind != NODE_HTTP_JOB_SLICE;
 
 	job->start_cpu_us = cpu_us();
 	job->budget = (struct node_budget){.must_stop = must_stop,
 					   .resume = may_wait ? resume : NULL,
 					   .arg = job,
+					   .waits = job->waits,
 					   .client = job->client};
 	node_budget_set(&job->budget);
 	if (job->failure == NULL && !node_budget_is_spent())

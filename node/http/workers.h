@@ -53,7 +53,7 @@ struct node_http_job {
 	struct node_http_workers *workers;
 	struct node_http_job *next;
 	uint64_t since_ms, start_cpu_us;
-	bool has_waited;
+	unsigned waits;
 };
 
 /* Start the workers.  limits (NULL: the defaults) and counters are borrowed.  The caller owns

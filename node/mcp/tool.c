@@ -669,7 +669,7 @@ static const struct node_mcp_tool tools[] = {
 	 "Search the datasets of all members by keywords and filters. Results are sorted by "
 	 "relevance and include the publisher and reuse terms. Places and periods in q raise "
 	 "matching datasets but do not filter; understood lists them. total counts full matches, "
-	 "and more the partial matches that follow, which have partial_match. place has the "
+	 "and more the partial matches, which have partial_match. place has the "
 	 "countries "
 	 "that the data covers. A result with translated matched through a "
 	 "translation or synonym. A result with semantic is only similar in meaning, and may be "

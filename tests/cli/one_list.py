@@ -65,7 +65,11 @@ def rows(page: str) -> list[str]:
 
 def count(page: str) -> int:
     """The number of full matches."""
-    return 0 if "Closest matches" in page else int(re.findall(r"<h1>\s*(\d+) dataset", page)[0])
+    return sum(map(int, re.findall(r"<h1>\s*(\d+) dataset", page)))
+
+
+def closest(page: str) -> int:
+    return sum(map(int, re.findall(r"(?:The filters include |<b>)(\d+) (?:closest|more)", page)))
 
 
 def pages(target: str) -> list[str]:
@@ -78,6 +82,10 @@ def pages(target: str) -> list[str]:
 def check_list(target: str, matches: list[Listing], full: set[str], by_title: bool) -> None:
     """Each match, or each title, has one row, and every page puts its divider before the partial matches."""
     whole = [name for name in rows(get(target + "&limit=100")) if name != DIVIDER]
+    if len(full) < 10 and "sort=" not in target:  # accidents are among the closest matches
+        hits = json.loads(get(f"/api/v1/search{target[1:].replace('&like=all', '')}&like=all&limit=100"))["hits"]
+        bar = max((hit["score"] for hit in hits if hit["id"] not in full), default=0) / 2
+        full = full - {hit["id"] for hit in hits if hit["score"] < bar}
     if by_title:
         assert sorted(LISTINGS[name].title for name in whole) == sorted({one.title for one in matches}), target
         assert {LISTINGS[name].title for name in full.intersection(whole)} == {LISTINGS[name].title for name in full}
@@ -90,7 +98,7 @@ def check_list(target: str, matches: list[Listing], full: set[str], by_title: bo
             partial = [name for name in wanted if name not in full]
             assert wanted and rows(page) == wanted[:len(wanted) - len(partial)] + [DIVIDER][:len(partial)] + partial
             assert count(page) == len(full), (target, at)
-            assert not partial or f"<h2><b>{len(matches) - len(full)} " in page, (target, at)
+            assert closest(page) == len(matches) - len(full), (target, at)
         assert (at + 1) * limit >= len(whole), (target, limit)
     assert [name for name in rows(get(target + "&offset=3&limit=100")) if name != DIVIDER] == whole[3:], target
 
@@ -112,6 +120,14 @@ def test_the_api_has_the_order_of_the_page() -> None:
         assert all(hit["place"] == [LISTINGS[hit["id"]].country] for hit in hits), options
 
 
+def test_a_title_with_the_typed_word_precedes_translations() -> None:
+    for word in "Wasser", "eau":
+        titled = {one.name for one in LISTINGS.values() if word in one.title.split()}
+        found = [name for page in pages(f"/?q={word}&lang=en&like=all&limit=4") for name in rows(page)]
+        assert titled and set(found[:len(titled)]) == titled and len(found) == len(set(found)), (word, found)
+        assert any(LISTINGS[name].lang == "en" for name in found), word
+
+
 def test_a_named_place_and_no_translation() -> None:
     matches = [one for one in LISTINGS.values() if one.words > 0]
     english = [one for one in matches if one.lang == "en"]
@@ -127,7 +143,9 @@ def test_a_filter_finds_as_many_as_it_says() -> None:
         for page in pages(f"{QUERY}&limit=30{options}"):
             for name, code in ("Kenya", "KE"), ("Uganda", "UG"):
                 said = re.findall(rf"{name}</bdi>\s*<small>(\d+)", page)
-                assert (said or ["0"]) == [str(count(get(f"{QUERY}&place={code}")))], (options, name, said)
+                chosen = get(f"{QUERY}&place={code}&sort=entry")
+                wanted = count(chosen) + (closest(chosen) if "The filters include" in page else 0)
+                assert (said or ["0"]) == [str(wanted)], (options, name, said)
 
 
 def test_the_export_has_the_full_matches() -> None:

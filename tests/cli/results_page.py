@@ -100,11 +100,12 @@ def test_translated_hits_are_marked_and_listed_once() -> None:
 
 def test_partial_matches_are_counted() -> None:
     page = get("/?q=maize+census")
-    assert headline(page) == "Closest matches" and len(titles(page)) == 2 and "No datasets match" not in page
+    assert headline(page) == "No dataset has all your words" and len(titles(page)) == 2
+    assert text(part(page, r'<li class="divider">.*?</li>')) == "Closest matches" and "No datasets match" not in page
     assert not titles(page.split('<li class="divider">')[0])
     assert "Export partial matches" in page and "Export full matches" not in page
     assert headline(get("/?q=maize+rice")) == "1 dataset"
-    assert "2 datasets match only some" in text(page) and "1 more dataset matches" in text(get("/?q=maize+rice"))
+    assert "include 2 closest matches." in text(page) and "include 1 closest match." in text(get("/?q=maize+rice"))
     assert "None covers Japan." in text(get("/?q=rice+Japan")) and "None covers" not in get("/?q=rice+census+Kenya")
     assert "No datasets match" in get("/?q=zzzzzz")
 

@@ -13,7 +13,7 @@ SEED = int(os.environ.get("PAGING_SEED") or 77)
 RANDOM = random.Random(SEED)
 WORDS = "water water water agua wasser school school escuela forest wald quokka zebu okapi tapir ibex".split()
 # Each query has many full matches, few, a tail after more than ten, or no match at all.
-QUERIES = "water", "water school", "forest quokka zebu", "zebu okapi", "maji"
+QUERIES = "water", "water school", "forest quokka zebu", "zebu okapi", "lluvia"
 FILTERS: list[tuple[Json, Callable[[Json], bool]]] = [
     ({}, lambda one: True),
     ({"member": "nbs"}, lambda one: True),
@@ -35,6 +35,8 @@ def make(count: int) -> list[tuple[str, Json]]:
         is_series = number % 10 == 0
         country = "KE" if is_series else RANDOM.choice(["KE", "PE"])
         title = " ".join(RANDOM.sample(WORDS, 2)) + RANDOM.choice(["", f" n{number}", f" n{number}"])
+        if number % 30 == 1:  # rare enough to stand out as neighbours
+            title = f"rain n{number}"
         one = {"title": {"en": f"{RANDOM.choice(['Water', 'Agua'])} census {1800 + number}" if is_series else title},
                "description": {"en": " ".join(RANDOM.sample(WORDS, 2))},
                "spatial": [{"country": country, "bbox": [35, -1, 36, 1] if country == "KE" else [-76, -9, -75, -8]}],
@@ -82,7 +84,7 @@ class Walk:
         for hit in chosen:
             assert (hit["score"], "semantic" in hit) == (scores.get(hit["id"], 0), hit["id"] not in scores), hit
         groups = {self.group(hit["id"]) for hit in chosen}
-        assert len(groups) == 10, self.query
+        assert len(groups) == len(chosen) and sum("semantic" in hit for hit in chosen) <= 3, self.query
         expected = chosen + [hit for hit in words if self.group(hit["id"]) not in groups]
         assert self.node.all_hits(**self.query, semantic="yes", limit=max(self.limit, 3)) == expected, self.query
 

@@ -45,29 +45,40 @@ def cosine(a: list[float], b: list[float]) -> float:
 
 
 def test_formula(node: Node) -> None:
-    """Stored vectors are rounded, so close candidates may swap."""
-    query = {"q": "forest", "translate": "no", "like": "all"}
-    words = {hit["id"]: hit["score"] for hit in node.search(**query, limit=50)["hits"]}
+    """Nothing matches fully, so all candidates are in one group.  Vectors are rounded, so close ones may swap."""
     texts = {name: f"{one['title']['en']} {one.get('description', {}).get('en', '')[:300]}"
              for name, one in LISTINGS.items()}
-    cosines = {name: cosine(embed("forest"), embed(text)) for name, text in texts.items()}
-    mean, deviation = statistics.mean(cosines.values()), statistics.pstdev(cosines.values())
-    ranks = {name: words.get(name, 0) / max(words.values()) + 0.2 * (value - mean) / deviation
-             for name, value in cosines.items()}
-    chosen = ids(node.semantic(**query, limit=10))
-    assert set(chosen) - set(words) and set(chosen) & set(words), chosen
-    for name, expected in zip(chosen, sorted(ranks.values(), reverse=True)):
-        assert abs(ranks[name] - expected) < 0.02, (chosen, name)
+    for place, lang, weight in ("", "en", 5), ("", "fr", 1), (" Germany", "en", 5):
+        query = {"q": "forest absent" + place, "translate": "no", "like": "all", "lang": lang}
+        words = {hit["id"]: hit["score"] for hit in node.search(**query, limit=50)["hits"]}
+        whole, topic = embed(query["q"]), embed("forest absent")
+        vector = [x / math.hypot(*whole) + y / math.hypot(*topic) for x, y in zip(whole, topic)]
+        cosines = {name: cosine(vector, embed(text)) for name, text in texts.items()}
+        mean, deviation = statistics.mean(cosines.values()), statistics.pstdev(cosines.values())
+        z = {name: (value - mean) / deviation for name, value in cosines.items()}
+        ranks = {name: z[name] + 1.5 * bool(place and "spatial" in one) +
+                 weight * words.get(name, 0) / max(words.values()) for name, one in LISTINGS.items()}
+        near = sorted(ranks[name] for name in z if name not in words and z[name] >= 3)[-3:]
+        chosen = ids(node.semantic(**query, limit=10))
+        assert near and len(chosen) == len(words) + len(near), (query, chosen)
+        for name, expected in zip(chosen, sorted([ranks[name] for name in words] + near, reverse=True)):
+            assert abs(ranks[name] - expected) < 0.1, (query, chosen, name)
+
+
+def test_a_place_is_also_left_out_of_the_query(node: Node) -> None:
+    eventually(lambda: node.semantic(q="old Kenya bosque") and "old bosque" in node.service.texts)
 
 
 def test_exceptions(node: Node) -> None:
-    for query, name, place in ("Budget hospital", "title", 0), ("rain-pluie", "named", 0), ("cycling route", "full", 2):
+    for query, name, added in ("Budget hospital", "title", 3), ("rain-pluie", "named", 0), ("cycling route", "full", 3):
         hits = node.semantic(q=query, translate="no")["hits"]
-        assert hits[place]["id"] == name and all(hit.get("semantic") for hit in hits[:4] if hit["id"] != name), hits
+        assert hits[0]["id"] == name and [hit.get("semantic") for hit in hits[1:]] == [True] * added, hits
+    assert node.semantic(q="bosque bosque7", translate="no")["hits"]
+    assert not node.semantic(q="bosque-bosque7", translate="no")["hits"]
     question = "wald " + " ".join(f"topic{i}" for i in range(140))
     assert "shortened" in node.semantic(q=question)
     hits = node.semantic(q="bosque", translate="no", explain=1, copies="yes")["hits"]
-    assert len(hits) == 10 and all("similar in meaning" in hit["explanation"] for hit in hits)
+    assert len(hits) == 3 and all("similar in meaning" in hit["explanation"] for hit in hits)
 
 
 def test_words_alone(node: Node) -> None:
@@ -99,15 +110,17 @@ def test_nonsense(node: Node) -> None:
     eventually(lambda: not node.search(q="zxqv blorft", semantic="yes")["hits"] and "zxqv blorft" in node.service.texts)
     assert not page_hits(node.get("/", q="zxqv blorft"))
     assert len(node.semantic(q="zxqv forest")["hits"]) > 6
-    assert len(node.semantic(q="การว่างงาน")["hits"]) == 10
+    assert not node.semantic(q="การว่างงาน")["hits"]  # it is no nonsense, but nothing is near
+    assert "No datasets match" in node.get("/", q="การว่างงาน")
 
 
 def test_pages(node: Node) -> None:
     api = node.semantic(q="bosque", translate="no")
     page = node.get("/", q="bosque", translate="no")
     assert api["total"] == 0 and page_hits(page) == [{"id": name, "semantic": True} for name in ids(api)]
-    assert "No exact matches" in page and "No datasets match" not in page
-    assert "may be unrelated: 10." in page and "temporarily" not in page
+    assert "No dataset has all your words" in page and "No datasets match" not in page
+    assert page.index("Closest matches") < page.index("may be unrelated") < page.index('<li class="hit">')
+    assert "temporarily" not in page and "being prepared" not in page
     assert page_link(page, "Last updated") is None and page_link(page, "CSV") is None
     words = node.get(str(page_link(page, "Search by words only")))
     assert "No datasets match" in words and page_link(words, "Search by words only") is None
@@ -116,7 +129,7 @@ def test_pages(node: Node) -> None:
     api = node.semantic(q="forest tree10", translate="no")  # full and partial matches keep their order
     page = node.get("/", q="forest tree10", translate="no")
     assert [hit["id"] for hit in page_hits(page)] == ids(api)
-    assert f"may be unrelated: {sum('semantic' in hit for hit in api['hits'])}." in page
+    assert len(page_hits(page.split("Closest matches")[0])) == api["total"] == 3
     assert page_link(page, "Last updated")
     assert json.loads(node.get(str(page_link(page, "JSON"))))["hits"] == api["hits"]
     assert "semantic" not in str(page_link(page, "CSV"))
@@ -151,21 +164,26 @@ def test_commands(node: Node) -> None:
     for more in [], ["--url", node.url]:
         words = ["bosque " * (3 + len(more)), "--no-translate", "--semantic", *more]
         text = eventually(lambda: "Similar" in (out := node.fedcat("search", *words)) and out)
-        assert "No dataset matches" in text and text.count("Similar in meaning") == 10, text
-    assert "Similar" not in node.fedcat("search", "bosque", "--no-translate")
+        assert "No dataset matches" in text and text.count("Similar in meaning") == 3, text
+    text = node.fedcat("search", "bosque", "--no-translate")
+    assert "Similar" not in text and "add --semantic" in text
+    text = node.fedcat("search", "forest", "--lang=en", "--limit=1")
+    assert "--semantic" not in text and "In other languages" not in text
     assert "words only" in node.fedcat("search", "bosque", "--semantic", "--offset", "0")
 
 
-def test_weak_full_matches(node: Node) -> None:
-    """Although a page lists them first, they do not displace strong partial matches as candidates."""
-    text = {"en": " ".join(f"filler{k}" for k in range(400)) + " water school"}
-    node.publish([(f"weak{i}", {"title": {"en": f"Report r{i}"}, "description": text}) for i in range(60)] +
-                 [(f"strong{i}", {"title": {"en": f"Water s{i} t{i} u{i}"}}) for i in range(12)])
+def test_groups_outrank_vectors(node: Node) -> None:
+    """The later groups have the nearer vectors."""
+    def one(title: str, description: str, place: str) -> Json:
+        return {"title": {"en": title}, "description": {"en": description}, "spatial": [{"name": {"en": place}}]}
+
+    node.publish([("exact", one("School France", NOISE + " more noise", "France")),
+                  ("typed", one("List of each school that France has", NOISE, "France")),
+                  ("country", one("School list", "one two", "France")),
+                  ("region", one("School", "School", "Europe")), ("partial", one("Schools", "School", "Asia"))])
     node.settle()
-    query = {"q": "water school", "translate": "no", "limit": 10}
-    assert ids(node.search(**query))[0].startswith("weak") and "strong" in str(ids(node.semantic(**query)))
-    expected = [{"id": hit["id"], "semantic": "semantic" in hit} for hit in node.semantic(**query)["hits"]]
-    assert page_hits(node.get("/", **query)) == expected
+    assert ids(node.semantic(q="school France", translate="no"))[:5] == "exact typed country region partial".split()
+    assert "Europe" in node.get("/", q="school France", translate="no")
 
 
 def test_counted_or_similar(node: Node) -> None:
@@ -174,14 +192,15 @@ def test_counted_or_similar(node: Node) -> None:
                  [("counted", {"title": {"en": "Population jobless"}}),
                   ("near", {"title": {"en": "Einwohner jobless"}})])
     node.settle()
-    query = {"q": "population unemployment", "translate": "no"}
+    assert all(name.startswith("both") for name in ids(node.semantic(q="population unemployment", translate="no")))
+    query = {"q": "population unemployment chômage", "translate": "no", "lang": "de"}
     hits = {hit["id"]: hit for hit in node.semantic(**query)["hits"]}
     assert [name for name, hit in hits.items() if "semantic" in hit] == ["near"] and hits["counted"]["partial_match"]
     page = node.get("/", **query)
-    assert {"id": "counted", "semantic": False} in page_hits(page)[:10] and "may be unrelated: 1." in page
+    assert {"id": "counted", "semantic": False} in page_hits(page)[:10] and "may be unrelated" in page
     assert [hit["id"] for hit in page_hits(page) if hit["semantic"]] == ["near"]
     rows: list[Json] = []
-    target: str | None = "/?q=population+unemployment&translate=no&limit=7"
+    target: str | None = "/?q=population+unemployment+ch%C3%B4mage&lang=de&translate=no&limit=7"
     while target:
         page = node.get(target)
         rows += page_hits(page)
@@ -189,15 +208,24 @@ def test_counted_or_similar(node: Node) -> None:
     assert len(rows) == len({row["id"] for row in rows}) == 62 and sum(row["semantic"] for row in rows) == 1
 
 
+def test_an_erased_listing_is_no_neighbour(node: Node) -> None:
+    gone = ids(node.semantic(q="precipitation", translate="no"))[0]
+    node.fedcat("withdraw", gone, "--erase", "--reason", "test")
+    left = ids(node.semantic(q="precipitation", translate="no"))
+    assert left and gone not in left
+
+
 def test_missing_vectors(node: Node) -> None:
-    """A hit without a vector gets the median; if no hit has one, only words count."""
+    """A hit without a vector keeps its position; if no hit has one, only words count."""
     node.service.set(refuse="refused")
     node.publish([(f"late{i}", {"title": {"en": f"Forest quagga refused{i}"}}) for i in range(3)])
     node.settle()
     node.semantic(q="quagga", country="DE")  # the node now has the query's vector
     answer = node.search(q="quagga", semantic="yes", limit=2)
     assert not answer.pop("semantic")["used"] and answer == node.search(q="quagga", limit=2)
-    assert "late0" in ids(node.semantic(q="forest quagga", translate="no", limit=3))
+    for text in "forest", "forest tree10", "forest quagga":
+        words, both = (ids(search(q=text, translate="no")) for search in (node.search, node.semantic))
+        assert all(words.index(f"late{i}") == both.index(f"late{i}") for i in range(3)), (words, both)
 
 
 def test_outage(node: Node) -> None:
@@ -205,6 +233,9 @@ def test_outage(node: Node) -> None:
     assert "temporarily unavailable" in node.get("/", q="forest during an outage")
     assert "temporarily unavailable" not in node.get("/", q='"forest f1"')
     assert node.search(q="forest during an outage", semantic="yes")["semantic"] == {"used": False, "pending": 0}
+    node.publish([(f"waiting{i}", {"title": {"en": f"Waiting w{i}"}}) for i in range(40)])
+    page = node.get("/", q="forest during an outage")
+    assert "being prepared" in page and "temporarily" not in page
 
 
 def test_without_service(node: Node) -> None:

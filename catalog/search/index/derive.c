@@ -1,6 +1,7 @@
 #include "catalog/search/index/derive.h"
 
 #include <assert.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "catalog/base/date.h"
@@ -14,6 +15,8 @@
 #define KEYWORDS_MAX 20 /* that are read, in each language */
 
 #define CITY_BYTES_MAX 40 /* of the name of a publisher that may be a city */
+
+#define JOINT_BYTES_MAX 6 /* between the regions in a place's name, as in ", and " */
 
 /* These themes span several sectors, so a title may name a better one. */
 #define BROAD_THEMES "econ educ gove"
@@ -161,6 +164,66 @@ void catalog_index_derive_places(const struct catalog_value *listing, const char
 	    (city != NULL && strcmp(catalog_place_countries(city), ret_places->codes[0]) != 0))
 		city = NULL;
 	ret_places->city = city;
+}
+
+/* Add the regions of a name that has nothing else: "Europe and Asia", but not "Outside Europe". */
+static size_t add_regions(struct catalog_span name, const char *language,
+			  const struct catalog_place **regions, size_t count)
+{
+	const struct catalog_mention_options options = {.language = language};
+	struct catalog_mention mentions[CATALOG_MENTION_MAX];
+	size_t found = catalog_mention_find(name, &options, mentions), end = 0;
+
+	for (size_t i = 0; i < found; i++) {
+		if (mentions[i].place == NULL ||
+		    catalog_place_kind(mentions[i].place) != CATALOG_PLACE_REGION ||
+		    mentions[i].at > end + (i > 0 ? JOINT_BYTES_MAX : 0))
+			return count;
+		end = mentions[i].at + mentions[i].len;
+	}
+	/* A short ending is harmless: "EU-27", "Europe-wide". */
+	for (size_t i = 0; name.len <= end + JOINT_BYTES_MAX && i < found; i++) {
+		size_t at = 0;
+
+		while (at < count && regions[at] != mentions[i].place)
+			at++;
+		if (at == count && count < CATALOG_INDEX_DERIVE_REGIONS_MAX)
+			regions[count++] = mentions[i].place;
+	}
+	return count;
+}
+
+size_t catalog_index_derive_regions(
+	const struct catalog_value *listing,
+	const struct catalog_place *ret_regions[CATALOG_INDEX_DERIVE_REGIONS_MAX])
+{
+	const struct catalog_value *spatial = catalog_value_get(listing, "spatial");
+	size_t count = 0;
+
+	for (size_t i = 0; i < catalog_value_count(spatial); i++) {
+		const struct catalog_value *place = catalog_value_at(spatial, i, NULL);
+		const struct catalog_value *names = catalog_value_get(place, "name");
+		const char *id = catalog_value_get_text(place, "id"), *tag = NULL;
+
+		if (catalog_value_get(place, "country") != NULL)
+			continue;
+		if (strstr(id, "/authority/continent/") != NULL) /* the EU's table */
+			count = add_regions(catalog_url_tail(id, strlen(id)), "en", ret_regions,
+					    count);
+		for (size_t k = 0; k < catalog_value_count(names); k++) {
+			struct catalog_span name = span_of(catalog_value_at(names, k, &tag));
+
+			count = add_regions(name, tag, ret_regions, count);
+		}
+	}
+	return count;
+}
+
+size_t catalog_index_derive_region_value(const struct catalog_place *region,
+					 char ret_value[CATALOG_INDEX_DERIVE_REGION_BYTES])
+{
+	return (size_t)snprintf(ret_value, CATALOG_INDEX_DERIVE_REGION_BYTES, "region://%.3s",
+				catalog_place_code(region));
 }
 
 const char *catalog_index_derive_default(struct catalog_index_derive_places *places,

@@ -33,6 +33,19 @@ void catalog_index_derive_places(const struct catalog_value *listing, const char
 				 const struct catalog_mention_coverage *titles,
 				 struct catalog_index_derive_places *ret_places);
 
+#define CATALOG_INDEX_DERIVE_REGIONS_MAX  32
+#define CATALOG_INDEX_DERIVE_REGION_BYTES 16
+
+/* Get the distinct regions that a listing states as its places, and return their number.  The
+ * regions of its countries or title do not count, nor does the one in "Kenya, East Africa". */
+size_t catalog_index_derive_regions(
+	const struct catalog_value *listing,
+	const struct catalog_place *ret_regions[CATALOG_INDEX_DERIVE_REGIONS_MAX]);
+
+/* Write the filter value of the listings that state a region, and return its length. */
+size_t catalog_index_derive_region_value(const struct catalog_place *region,
+					 char ret_value[CATALOG_INDEX_DERIVE_REGION_BYTES]);
+
 /* Complete places with the default place in a member's details, which may be NULL.  Returns the
  * default city, borrowed from details, if that applies; otherwise "". */
 const char *catalog_index_derive_default(struct catalog_index_derive_places *places,

@@ -13,8 +13,6 @@
 #include "catalog/store/store.h"
 #include "catalog/base/value.h"
 
-#define CATALOG_INDEX_VERSION 27 /* of the stored terms: see catalog/search/README.md */
-
 /* Whether an entry is in the index.  Returns 0, -EIO. */
 int catalog_index_has(struct catalog_txn *txn, uint32_t log, uint64_t index, bool *ret_has);
 

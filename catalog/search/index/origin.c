@@ -14,7 +14,6 @@
 #include <unicode/uversion.h>
 
 #include "catalog/search/index/facet.h"
-#include "catalog/search/index/index.h"
 #include "catalog/search/index/lender.h"
 #include "catalog/base/number.h"
 
@@ -89,8 +88,19 @@ int catalog_index_origin_put(struct catalog_txn *txn)
 				 (struct catalog_span){(const uint8_t *)own, strlen(own)});
 }
 
+/* The facets and the libraries follow the first comma. */
+static enum catalog_index_origin_change compare(const char *stored, const char *own)
+{
+	if (stored[0] == '\0')
+		return CATALOG_INDEX_ORIGIN_UNKNOWN;
+	if (strcmp(stored + strcspn(stored, ","), own + strcspn(own, ",")) != 0)
+		return CATALOG_INDEX_ORIGIN_OTHER_WORDS;
+	return strcmp(stored, own) != 0 ? CATALOG_INDEX_ORIGIN_OTHER_TERMS
+					: CATALOG_INDEX_ORIGIN_SAME;
+}
+
 int catalog_index_origin_get(struct catalog_txn *txn, char ret_origin[CATALOG_INDEX_ORIGIN_BYTES],
-			     bool *ret_is_other)
+			     enum catalog_index_origin_change *ret_change)
 {
 	const char *own =
 		catalog_index_lender_origin(catalog_index_lender_of(catalog_store_of(txn)));
@@ -105,6 +115,6 @@ int catalog_index_origin_get(struct catalog_txn *txn, char ret_origin[CATALOG_IN
 	if (value.len > 0)
 		memcpy(ret_origin, value.bytes, value.len);
 	ret_origin[value.len] = '\0';
-	*ret_is_other = strcmp(ret_origin, own) != 0;
+	*ret_change = compare(ret_origin, own);
 	return 0;
 }

@@ -12,7 +12,15 @@
 
 #include "catalog/store/store.h"
 
+#define CATALOG_INDEX_VERSION      28  /* of the stored terms; segment.c has that of the layout */
 #define CATALOG_INDEX_ORIGIN_BYTES 120 /* with the NUL */
+
+enum catalog_index_origin_change {
+	CATALOG_INDEX_ORIGIN_SAME,
+	CATALOG_INDEX_ORIGIN_UNKNOWN,     /* none is recorded; most likely, searches miss nothing */
+	CATALOG_INDEX_ORIGIN_OTHER_TERMS, /* of another fedcat, whose terms still match */
+	CATALOG_INDEX_ORIGIN_OTHER_WORDS, /* of other libraries, so searches may miss listings */
+};
 
 /* Describe the versions that this process uses, as readable text.  The stemmers report no version,
  * so this reads their code.  That takes 0.5 ms, so catalog/search/index/lender.h caches the
@@ -23,9 +31,9 @@ void catalog_index_origin_own(char ret_origin[CATALOG_INDEX_ORIGIN_BYTES]);
  * Returns 0, -ENOMEM, -ENOSPC, -EIO. */
 int catalog_index_origin_put(struct catalog_txn *txn);
 
-/* Read the origin of the index ("" if none is recorded) and report whether it differs from that of
+/* Read the origin of the index ("" if none is recorded) and report how it differs from that of
  * this process.  Returns 0, -ENOMEM, -EIO. */
 int catalog_index_origin_get(struct catalog_txn *txn, char ret_origin[CATALOG_INDEX_ORIGIN_BYTES],
-			     bool *ret_is_other);
+			     enum catalog_index_origin_change *ret_change);
 
 #endif

@@ -12,6 +12,11 @@
 #include "catalog/search/index/index.h"
 #include "catalog/search/index/columns.h"
 
+/* These versions have one layout, and differ only in their terms (origin.h).  An index of any other
+ * version is emptied. */
+#define LAYOUT_VERSION_MIN 25
+#define LAYOUT_VERSION     27
+
 #define WINDOW         CATALOG_INDEX_LIST_WINDOW
 #define DEAD_KEY_BYTES 9
 
@@ -137,7 +142,7 @@ static void take_merging(struct catalog_span *bytes, struct catalog_index_mergin
 
 static int state_encode(const struct catalog_index_state *state, struct catalog_buffer *buffer)
 {
-	const uint32_t numbers[] = {CATALOG_INDEX_VERSION, state->doc_next,
+	const uint32_t numbers[] = {LAYOUT_VERSION,        state->doc_next,
 				    state->segment_next,   state->languages,
 				    state->rebuild,        state->count,
 				    state->merge_count,    state->garbage_count,
@@ -191,7 +196,7 @@ int catalog_index_segment_state_open(struct catalog_txn *txn, struct catalog_ind
 	if (r != 0)
 		return r;
 	version = take_u32(&value, &good);
-	if (version != CATALOG_INDEX_VERSION)
+	if (version < LAYOUT_VERSION_MIN || version > LAYOUT_VERSION)
 		return good ? -EPROTONOSUPPORT : -EIO;
 	state.doc_next = take_u32(&value, &good);
 	state.segment_next = take_u32(&value, &good);

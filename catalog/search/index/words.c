@@ -521,6 +521,19 @@ static int add_sector(struct catalog_index_words *words, const struct catalog_va
 	return each_value(words, CATALOG_INDEX_FACET_THEME_URL, value, strlen(value));
 }
 
+static int add_stated_regions(struct catalog_index_words *words, const struct catalog_value *listing)
+{
+	const struct catalog_place *regions[CATALOG_INDEX_DERIVE_REGIONS_MAX];
+	size_t count = catalog_index_derive_regions(listing, regions);
+	char value[CATALOG_INDEX_DERIVE_REGION_BYTES];
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < count; i++)
+		r = each_value(words, CATALOG_INDEX_FACET_THEME_URL, value,
+			       catalog_index_derive_region_value(regions[i], value));
+	return r;
+}
+
 /* What the titles say in place of what the listing does not state. */
 static int add_derived(struct catalog_index_words *words, const struct catalog_member *member,
 		       const struct catalog_value *listing)
@@ -548,7 +561,7 @@ static int add_derived(struct catalog_index_words *words, const struct catalog_m
 	}
 	for (size_t i = 0; r == 0 && i < sector_count; i++)
 		r = add_sector(words, listing, sectors[i]);
-	return r;
+	return r == 0 ? add_stated_regions(words, listing) : r;
 }
 
 static int add_words(struct catalog_index_words *words, const struct catalog_value *listing)

@@ -33,6 +33,25 @@ const char *catalog_place_countries(const struct catalog_place *place)
 	return catalog_gazetteer_strings + place->countries;
 }
 
+const struct catalog_place *catalog_place_next_region(const struct catalog_place *region)
+{
+	for (region = region != NULL ? region + 1 : catalog_gazetteer_places;
+	     region < catalog_gazetteer_places + catalog_gazetteer_place_count; region++)
+		if (region->kind == CATALOG_PLACE_REGION)
+			return region;
+	return NULL;
+}
+
+bool catalog_place_is_in(const struct catalog_place *place, const struct catalog_place *region)
+{
+	const char *codes = catalog_place_countries(place), *all = catalog_place_countries(region);
+	size_t count = (strlen(codes) + 1) / 3, len = strlen(all), outside = 0;
+
+	for (size_t i = 0; i < count && outside * 10 <= count; i++)
+		outside += memmem(all, len, codes + 3 * i, 2) == NULL;
+	return outside * 10 <= count;
+}
+
 static bool is_traditional_chinese(const char *language)
 {
 	UErrorCode status = U_ZERO_ERROR;

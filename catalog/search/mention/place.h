@@ -5,6 +5,7 @@
 #ifndef CATALOG_SEARCH_MENTION_PLACE_H
 #define CATALOG_SEARCH_MENTION_PLACE_H
 
+#include <stdbool.h>
 #include <stddef.h>
 
 #define CATALOG_PLACE_CODE_BYTES_MAX 47
@@ -31,6 +32,13 @@ const char *catalog_place_code(const struct catalog_place *place);
 /* Alpha-2 codes in capitals, separated by single spaces: all countries of a region, the country
  * itself, or the country in which a subdivision or city lies. */
 const char *catalog_place_countries(const struct catalog_place *place);
+
+/* The region after another one, or the first for NULL; NULL at the end.  The world is no region. */
+const struct catalog_place *catalog_place_next_region(const struct catalog_place *region);
+
+/* Whether a region has at least nine tenths of a place's countries.  The EU thus lies in Europe,
+ * although the UN counts Cyprus as Asian. */
+bool catalog_place_is_in(const struct catalog_place *place, const struct catalog_place *region);
 
 /* The name to show to a reader of a language (a BCP 47 tag).  It is the English name if language is
  * NULL or the place has no name in it. */

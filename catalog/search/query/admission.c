@@ -18,7 +18,8 @@ static bool has(const uint64_t *bits, uint32_t at)
 /* The plan knows most filters.  It does not count a negated one, such as usage=unknown. */
 static bool has_filter(const struct catalog_index_search *search)
 {
-	return search->plan->filters != 0 || search->query->usage != NULL;
+	return search->plan->filters != 0 || search->query->usage != NULL ||
+	       search->query->scope != NULL;
 }
 
 /* A sieve that records a window's matches, and leaves none to be ranked. */
@@ -40,6 +41,7 @@ static void note_window(void *arg, size_t segment, uint32_t window, uint64_t *bi
 			if (doc < admission->search->state.doc_next)
 				admission->allowed[doc / 64] |= UINT64_C(1) << doc % 64;
 		}
+	admission->count += catalog_index_bits_count(bits);
 	catalog_index_bits_keep_first(bits, 0);
 }
 
@@ -53,8 +55,13 @@ int catalog_index_admission_open(struct catalog_index_search *search,
 	int r;
 
 	*ret_admission = (struct catalog_index_admission){.search = search};
-	if (!has_filter(search))
+	if (!has_filter(search)) {
+		const struct catalog_index_segment *segments = search->state.segments;
+
+		for (size_t i = 0; i < search->state.count; i++)
+			ret_admission->count += segments[i].slots - segments[i].dead;
 		return 0;
+	}
 	ret_admission->allowed = calloc(search->state.doc_next / 64 + 1, sizeof(uint64_t));
 	if (ret_admission->allowed == NULL)
 		return -ENOMEM;
@@ -85,7 +92,8 @@ int catalog_index_admission_slots(const struct catalog_index_search *search,
 				  const struct catalog_index_segment *segment, uint32_t bound,
 				  uint32_t *ret_slots)
 {
-	uint32_t low = 0, high = segment->slots;
+	uint32_t low = 0, high = segment->slots, opened = UINT32_MAX;
+	struct catalog_index_column column = {0};
 
 	if (segment->doc_last < bound) {
 		*ret_slots = segment->slots;
@@ -93,11 +101,13 @@ int catalog_index_admission_slots(const struct catalog_index_search *search,
 	}
 	while (low < high) {
 		uint32_t middle = low + (high - low) / 2, w = middle / WINDOW;
-		struct catalog_index_column column;
-		int r = catalog_index_columns_get(
-			search->txn, segment->id, w, CATALOG_INDEX_COLUMNS_DOC,
-			catalog_index_segment_window_slots(segment->slots, w), &column);
+		int r = 0;
 
+		if (w != opened)
+			r = catalog_index_columns_get(
+				search->txn, segment->id, w, CATALOG_INDEX_COLUMNS_DOC,
+				catalog_index_segment_window_slots(segment->slots, w), &column);
+		opened = w;
 		if (r != 0)
 			return r;
 		if (catalog_index_columns_u32(&column, middle % WINDOW) < bound)

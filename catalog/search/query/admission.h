@@ -12,6 +12,7 @@
 struct catalog_index_admission {
 	struct catalog_index_search *search; /* borrowed */
 	uint64_t *allowed; /* a bit for each document that passes the filters; NULL: no filter */
+	uint64_t count;    /* of the listings that pass them */
 	int error;         /* while allowed is filled */
 };
 

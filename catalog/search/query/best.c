@@ -8,6 +8,8 @@ static bool is_worse(const struct catalog_index_hit *a, const struct catalog_ind
 {
 	if (a->whole != b->whole)
 		return b->whole;
+	if (a->tier != b->tier)
+		return a->tier < b->tier;
 	if (a->key < b->key || a->key > b->key)
 		return a->key < b->key;
 	if (a->segment != b->segment)

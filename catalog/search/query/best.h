@@ -10,9 +10,17 @@
 #include <stddef.h>
 #include <stdint.h>
 
+/* Of a full match (catalog/search/query/tiers.h); the highest comes first. */
+enum catalog_index_tier {
+	CATALOG_INDEX_TIER_REGION = -1,
+	CATALOG_INDEX_TIER_USUAL,
+	CATALOG_INDEX_TIER_TITLE,
+};
+
 struct catalog_index_hit {
 	double key;
 	bool whole;       /* matches all words; ranked first */
+	int8_t tier;      /* enum catalog_index_tier */
 	bool is_foreign;  /* in none of the user's languages */
 	bool translated;  /* as in struct catalog_hit */
 	uint32_t segment; /* index in the state */

@@ -89,6 +89,8 @@ static bool was_given(const struct catalog_index_cursor *from,
 {
 	if (hit->whole != from->whole)
 		return hit->whole;
+	if (hit->tier != from->tier)
+		return hit->tier > from->tier;
 	return hit->key > from->key || (hit->key >= from->key && hit->slot >= segment->after);
 }
 
@@ -99,6 +101,7 @@ static float floor_of(const struct catalog_index_search *search,
 	const struct catalog_index_hit *least = catalog_index_best_least(&search->best);
 
 	if (search->doing != CATALOG_INDEX_SEARCH_RANK || least == NULL || !least->whole ||
+	    least->tier == CATALOG_INDEX_TIER_REGION || catalog_index_tiers_is_watching(search) ||
 	    search->query->sort == CATALOG_QUERY_BY_MODIFIED)
 		return 0;
 	return lone != NULL ? catalog_index_leaf_least_sum(lone, least->key) : (float)least->key;
@@ -118,7 +121,9 @@ static struct catalog_index_floors floors_of(const struct catalog_index_search *
 	    catalog_index_match_lone(search->match) != NULL)
 		return floors;
 	/* With query->least, only the best are counted; with plan->guessed, no match is good. */
-	if (search->relaxed)
+	if (search->relaxed && catalog_index_tiers_is_watching(search))
+		floors.partial = fminf(key, (float)search->tiers.best_partial);
+	else if (search->relaxed)
 		floors.partial =
 			search->is_one_list && least != NULL && least->whole ? FLT_MAX : key;
 	else if (query->least > 0 && plan->guessed && plan->concepts.count == 0 &&
@@ -143,8 +148,11 @@ static bool is_outranked(const struct catalog_index_search *search,
 {
 	const struct catalog_index_hit *least = catalog_index_best_least(&search->best);
 
-	return search->doing == CATALOG_INDEX_SEARCH_RANK && least != NULL &&
-	       (hit->whole == least->whole ? hit->key < least->key : least->whole);
+	if (search->doing != CATALOG_INDEX_SEARCH_RANK || least == NULL)
+		return false;
+	if (hit->whole != least->whole)
+		return least->whole;
+	return hit->tier != least->tier ? hit->tier < least->tier : hit->key < least->key;
 }
 
 /* Whether enough newer hits are kept. */
@@ -280,6 +288,8 @@ int catalog_index_collect_best(struct catalog_index_search *search,
 
 	if (r == 0 && search->best.titles != NULL)
 		r = open_groups(search, segment, window, slots, count, &groups);
+	if (r == 0 && search->plan->in_title != CATALOG_INDEX_PLAN_NONE)
+		r = catalog_index_tiers_window(search, window, slots, count);
 	if (r == 0 && search->mix != NULL)
 		return catalog_index_mix_window(search, &groups, slots, count);
 	for (size_t i = count; r == 0 && i > 0; i--) {
@@ -287,8 +297,8 @@ int catalog_index_collect_best(struct catalog_index_search *search,
 		struct catalog_index_hit hit;
 		bool given;
 
-		if (!search->flat &&
-		    (scores[at] < floor || (scores[at] < partial_floor && !has(whole, at))))
+		if (!search->flat && ((scores[at] < floor && !has(search->tiers.titled, at)) ||
+				      (scores[at] < partial_floor && !has(whole, at))))
 			continue;
 		hit = (struct catalog_index_hit){
 			.key = by_time        ? catalog_index_columns_u32(&modified, at)
@@ -316,6 +326,8 @@ int catalog_index_collect_best(struct catalog_index_search *search,
 		}
 		if (has_divider)
 			hit.whole = has(whole, at);
+		if (has_divider && search->tiers.is_on && !search->flat)
+			catalog_index_tiers_assign(search, &hit);
 		if (is_outranked(search, &hit))
 			continue;
 		hit.title = group_of(search, &groups, at);

@@ -33,6 +33,8 @@ enum catalog_index_way_kind {
 	CATALOG_INDEX_WAY_NAME, /* in the member's or publisher's name; fixed worth from here on */
 	CATALOG_INDEX_WAY_TRANSLATED_NAME,
 	CATALOG_INDEX_WAY_COUNTRY,
+	CATALOG_INDEX_WAY_SUBREGION, /* the listing states the named region, or a part of it */
+	CATALOG_INDEX_WAY_REGION,    /* it states a region around the named country */
 	CATALOG_INDEX_WAY_TIME,
 	CATALOG_INDEX_WAY_UNDATED,
 	CATALOG_INDEX_WAY_STATED, /* after COUNTRY: it is the data's own; this has no worth */
@@ -44,6 +46,12 @@ struct catalog_index_way {
 	uint16_t node;  /* the condition; outside the plan's tree */
 	float factor;   /* multiplies the worth */
 };
+
+/* Whether a listing that meets a place in this way names the place itself. */
+static inline bool catalog_index_way_names_place(const struct catalog_index_way *way)
+{
+	return way->kind == CATALOG_INDEX_WAY_TEXT || way->kind == CATALOG_INDEX_WAY_STATED;
+}
 
 struct catalog_index_concept {
 	enum catalog_index_concept_kind kind;

@@ -5,8 +5,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/search/index/epoch.h"
+
 #define FORMAT_VERSION 2
-#define FIXED          29 /* bytes before the weights */
+#define FIXED          34 /* bytes besides the weights */
 #define CHOSEN_BYTES   (2 + 4 * CATALOG_INDEX_CURSOR_CHOSEN_MAX) /* after them, if semantic */
 
 static uint64_t hash_bytes(uint64_t hash, const void *bytes, size_t len)
@@ -60,14 +62,14 @@ int catalog_index_cursor_write(const struct catalog_index_cursor *cursor, char *
 	char *text = malloc(2 * (FIXED + 4 * (size_t)cursor->idf_count + CHOSEN_BYTES) + 1);
 	char *to = text;
 	uint64_t key;
-	uint32_t idf;
+	uint32_t idf, bar;
 
 	if (text == NULL)
 		return -ENOMEM;
 	memcpy(&key, &cursor->key, sizeof key);
 	put(&to, FORMAT_VERSION, 1);
 	put(&to,
-	    (uint64_t)cursor->is_one_list << 5 |
+	    (uint64_t)!cursor->is_untiered << 6 | (uint64_t)cursor->is_one_list << 5 |
 		    (uint64_t)cursor->in_tail << 4 | (uint64_t)cursor->promotes << 3 |
 		    (uint64_t)cursor->titled << 2 | (uint64_t)cursor->relaxed << 1 | cursor->whole,
 	    1);
@@ -79,6 +81,11 @@ int catalog_index_cursor_write(const struct catalog_index_cursor *cursor, char *
 	for (size_t i = 0; i < cursor->idf_count; i++) {
 		memcpy(&idf, &cursor->idfs[i], sizeof idf);
 		put(&to, idf, 4);
+	}
+	if (!cursor->is_untiered) {
+		memcpy(&bar, &cursor->bar, sizeof bar);
+		put(&to, (uint8_t)cursor->tier, 1);
+		put(&to, bar, 4);
 	}
 	if (cursor->chosen.count > 0) {
 		put(&to, cursor->chosen.count, 1);
@@ -133,6 +140,7 @@ int catalog_index_cursor_read(const char *text, struct catalog_index_cursor *ret
 
 	good = take(&text, 1, &good) == FORMAT_VERSION && good;
 	tiers = take(&text, 1, &good);
+	cursor.is_untiered = (tiers & 64) == 0;
 	cursor.is_one_list = (tiers & 32) != 0;
 	cursor.in_tail = (tiers & 16) != 0;
 	cursor.promotes = (tiers & 8) != 0;
@@ -153,11 +161,39 @@ int catalog_index_cursor_read(const char *text, struct catalog_index_cursor *ret
 		memcpy(&cursor.idfs[i], &idf, sizeof idf);
 		good = good && isfinite(cursor.idfs[i]);
 	}
+	if (!cursor.is_untiered) {
+		uint32_t bar;
+
+		cursor.tier = (int8_t)take(&text, 1, &good);
+		bar = (uint32_t)take(&text, 4, &good);
+		memcpy(&cursor.bar, &bar, sizeof bar);
+	}
 	if (good && *text != '\0')
 		good = take_chosen(&text, &cursor.chosen);
-	if (!good || *text != '\0' || !isfinite(cursor.key) ||
+	if (!good || *text != '\0' || !isfinite(cursor.key) || !isfinite(cursor.bar) ||
 	    (cursor.is_one_list && cursor.in_tail))
 		return -ESTALE;
 	*ret_cursor = cursor;
 	return 0;
+}
+
+/* A rebuild keeps the order, and closes the gaps of deleted documents.  If there were any, the
+ * cursor lands too early in its list, which repeats hits instead of losing them. */
+bool catalog_index_cursor_follow(struct catalog_txn *txn, uint32_t doc_next,
+				 struct catalog_index_cursor *cursor)
+{
+	struct catalog_index_renumbering last = catalog_index_epoch_renumbering(txn);
+	uint32_t shift = last.first - last.old_first;
+
+	if (cursor->bound >= last.end || cursor->bound >= doc_next)
+		return true;
+	if (last.end == UINT32_MAX || cursor->bound > last.first || cursor->bound <= last.old_first)
+		return false;
+	cursor->doc += shift;
+	cursor->bound = last.end;
+	if (last.end - last.first != shift)
+		cursor->chosen = (struct catalog_index_chosen){0};
+	for (size_t i = 0; i < cursor->chosen.count; i++)
+		cursor->chosen.docs[i] += shift;
+	return true;
 }

@@ -31,6 +31,9 @@ struct catalog_index_cursor {
 	bool titled;    /* the question is a title */
 	bool promotes;  /* see struct catalog_index_concepts */
 	bool is_one_list;         /* see struct catalog_index_search */
+	bool is_untiered; /* it continues a list of 0.7.0 or earlier, without tiers or regions */
+	int8_t tier;      /* of the last hit */
+	float bar;        /* see struct catalog_index_tiers */
 	struct catalog_index_chosen chosen;
 	uint16_t idf_count;
 	float idfs[CATALOG_INDEX_PLAN_LEAVES_MAX];
@@ -45,5 +48,10 @@ int catalog_index_cursor_write(const struct catalog_index_cursor *cursor, char *
 
 /* Returns 0, -ESTALE if the text is no cursor. */
 int catalog_index_cursor_read(const char *text, struct catalog_index_cursor *ret_cursor);
+
+/* Give a cursor from before the last rebuild the new document numbers.  Returns false if it
+ * overlaps a rebuild, and may therefore miss listings.  doc_next is that of the index. */
+bool catalog_index_cursor_follow(struct catalog_txn *txn, uint32_t doc_next,
+				 struct catalog_index_cursor *cursor);
 
 #endif

@@ -34,7 +34,8 @@ int catalog_index_facet_filter_count(struct catalog_index_search *search,
 	size_t found = 0;
 
 	memcpy(full, bits, sizeof full);
-	catalog_index_bits_and(full, catalog_index_match_whole(search->match));
+	if (!search->found->counts_closest)
+		catalog_index_bits_and(full, catalog_index_match_whole(search->match));
 	if (!catalog_index_bits_are_none(full)) {
 		catalog_index_tally_reset(&search->tally, facets & ~search->aside.full);
 		search->aside.full |= facets;

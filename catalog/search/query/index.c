@@ -45,6 +45,7 @@ static int count_freely(struct catalog_txn *txn, const struct catalog_query *que
 	free_query.facets = UINT32_C(1) << facet;
 	free_query.cursor = NULL;
 	free_query.vectors = NULL;
+	free_query.counts_closest = found->counts_closest;
 	free_query.explain = free_query.gather = free_query.continues = false;
 	free_query.offset = 0;
 	free_query.limit = 1;

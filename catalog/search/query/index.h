@@ -84,6 +84,7 @@ struct catalog_query {
 	uint32_t title;      /* only those with this title or series (catalog_hit); 0: any */
 	uint8_t unstated;    /* 1 + a filter to replace (catalog/search/query/left_out.h); 0: none */
 	bool rarest;         /* match any of the rarest words only (catalog/search/query/relax.h) */
+	bool counts_closest; /* facets count partial matches too, however many match fully */
 	bool explain;
 	size_t offset, limit;  /* limit 1..CATALOG_INDEX_HITS_MAX */
 	/* Results to skip before offset, also after a cursor: at most CATALOG_INDEX_SKIP_MAX, or any
@@ -116,6 +117,7 @@ struct catalog_query {
 	 * chosen (catalog/search/query/semantic.h).  Later pages need neither. */
 	const struct catalog_vector *vector;
 	const struct catalog_vectors *vectors;
+	double cosine_min; /* that the model needs of a neighbour among many listings; 0: none */
 };
 
 struct catalog_hit {
@@ -128,7 +130,7 @@ struct catalog_hit {
 	char *explanation; /* NULL if it was not asked for */
 	bool translated;   /* a word matched only through a translation or synonym */
 	bool is_partial;   /* it lacks a word, place or period; only with for_reader or for_page */
-	bool is_chosen;    /* one of the first hits of a semantic search */
+	bool is_closest;   /* partial, similar or an accident (catalog/search/query/tiers.h) */
 	bool is_similar;   /* chosen for its vector alone; its score is 0 */
 	/* The rest is set only with for_page.  For a hit of a series, title is the series. */
 	bool is_series;
@@ -171,6 +173,8 @@ struct catalog_found {
 	size_t count;
 	uint64_t total;     /* that meet all words, places and periods; exact unless partial */
 	uint64_t more;      /* that have some of them, and come after those; 0 if not asked for */
+	uint64_t accidents; /* of total, those that are ordered among the partial matches */
+	bool counts_closest; /* the facets count total and more together */
 	bool partial;       /* the budget was spent, or the index is made anew: some of what matches
 			       was not looked at */
 	bool is_semantic;   /* vectors have chosen the hits that start the first page */
@@ -185,6 +189,7 @@ struct catalog_found {
 };
 
 /* Search.  Facets count the full matches, or the partial ones if there is no full match.
+ * For a page with fewer than CATALOG_INDEX_ENOUGH full matches, they count both.
  * A facet that is filtered by and counted is counted as if it were not filtered by: so one
  * sees what another value would add.  The caller owns what *ret_found holds and ends it with
  * catalog_index_found_close(). Returns 0, -E2BIG if the query has too many bytes, words or parts,

@@ -34,11 +34,11 @@
 static int prepare(struct catalog_index_search *search, const char **ret_why)
 {
 	char origin[CATALOG_INDEX_ORIGIN_BYTES];
-	bool is_other = false;
+	enum catalog_index_origin_change change;
 	int r;
 
 	if ((r = catalog_index_segment_state_open(search->txn, &search->state)) != 0 ||
-	    (r = catalog_index_origin_get(search->txn, origin, &is_other)) != 0 ||
+	    (r = catalog_index_origin_get(search->txn, origin, &change)) != 0 ||
 	    (r = catalog_index_lender_borrow(search->lender, &search->text)) != 0)
 		return r;
 	search->question->txn = search->txn;
@@ -54,8 +54,11 @@ static int prepare(struct catalog_index_search *search, const char **ret_why)
 	search->found->understood = search->question->understood;
 	search->found->understood_count = search->plan->concepts.mention_count;
 	search->question->understood = NULL;
-	/* Words that another version made may be missed; what does not say has most likely none. */
-	search->found->partial = search->state.rebuild != 0 || (is_other && origin[0] != '\0');
+	search->found->partial =
+		search->state.rebuild != 0 || change == CATALOG_INDEX_ORIGIN_OTHER_WORDS;
+	if (search->from != NULL &&
+	    !catalog_index_cursor_follow(search->txn, search->state.doc_next, search->from))
+		search->found->partial = true;
 	search->bound = search->from != NULL ? search->from->bound : search->state.doc_next;
 	r = catalog_store_cursor_open(search->txn, CATALOG_TABLE_DOCS, &search->columns);
 	if (r != 0)
@@ -318,7 +321,8 @@ static int run(struct catalog_index_search *search)
 	search->flat = is_flat(search);
 	search->thin = thin_of(search->plan);
 	search->good = search->as_typed = 0;
-	search->top = 0;
+	search->top = search->tiers.best_partial = 0;
+	search->tiers.full_count = 0;
 	search->best.count = 0;
 	search->best.is_full = false;
 	search->met.len = search->met_head_len;
@@ -451,6 +455,30 @@ static int add_tail(struct catalog_index_search *search)
 	return r == 0 ? catalog_index_results_add_hits(search) : r;
 }
 
+/* With few full matches, a second pass moves the accidents down, and counts a page's facets over
+ * all matches.  Facets that have seen no full match have done so already. */
+static int settle_few(struct catalog_index_search *search)
+{
+	const struct catalog_query *query = search->query;
+	struct catalog_found *found = search->found;
+	bool is_due;
+	int r;
+
+	if (found->total >= CATALOG_INDEX_ENOUGH ||
+	    (found->partial && query->is_over != NULL && query->is_over(query->over_arg)))
+		return 0;
+	found->accidents = catalog_index_tiers_settle(search);
+	is_due = found->accidents > 0 && search->from == NULL;
+	if (query->for_page && search->is_one_list && !found->counts_closest) {
+		found->counts_closest = true;
+		is_due = is_due || search->aside.full != 0;
+	}
+	r = is_due ? run_aside(search) : 0;
+	if (found->accidents > found->total) /* the second pass ran out of time */
+		found->accidents = found->total;
+	return r;
+}
+
 static int find(struct catalog_index_search *search, const char **ret_why)
 {
 	int r = prepare(search, ret_why);
@@ -470,13 +498,17 @@ static int find(struct catalog_index_search *search, const char **ret_why)
 		    : is_flat(search)           ? catalog_index_mix_open(search)
 						: 0;
 	}
-	if (r == 0)
-		r = rank(search);
+	if (r != 0)
+		return r;
+	catalog_index_tiers_init(search);
+	r = rank(search);
 	if (r == 0 && wants_more(search) && catalog_index_relax_words(search->plan)) {
 		search->relaxed = true;
 		search->plan->concepts.promotes |= search->as_typed == 0;
 		r = run_aside(search);
 	}
+	if (r == 0)
+		r = settle_few(search);
 	search->found->more = search->all - search->found->total;
 	if (r == 0 && search->places != NULL)
 		catalog_index_results_start(search, &search->start);
@@ -571,7 +603,7 @@ int catalog_index_query_run(struct catalog_txn *txn, const struct catalog_query 
 			    struct catalog_found *ret_found, uint32_t *ret_free,
 			    const char **ret_why)
 {
-	struct catalog_found found = {0};
+	struct catalog_found found = {.counts_closest = query->counts_closest};
 	struct catalog_index_cursor cursor, *from = query->cursor != NULL ? &cursor : NULL;
 	struct catalog_query words = *query;
 	struct catalog_index_search search = {

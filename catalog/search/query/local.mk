@@ -27,6 +27,7 @@ libsearch_a_SOURCES += \
 	%D%/phrase.c %D%/phrase.h \
 	%D%/plan.c %D%/plan.h \
 	%D%/prepared.c %D%/prepared.h \
+	%D%/rank.c %D%/rank.h \
 	%D%/relax.c %D%/relax.h \
 	%D%/results.c %D%/results.h \
 	%D%/search.h \
@@ -37,6 +38,7 @@ libsearch_a_SOURCES += \
 	%D%/sums.c %D%/sums.h \
 	%D%/tally.c %D%/tally.h \
 	%D%/threshold.c %D%/threshold.h \
+	%D%/tiers.c %D%/tiers.h \
 	%D%/user_terms.c %D%/user_terms.h \
 	%D%/typo.c %D%/typo.h
 

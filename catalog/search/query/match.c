@@ -523,6 +523,13 @@ int catalog_index_match_filter(struct catalog_index_match *match, int facet, uin
 	return leaf_window(match, plan->nodes[at].leaf, window, need, ret_bits, match->sums[0]);
 }
 
+int catalog_index_match_node(struct catalog_index_match *match, uint16_t node, uint32_t window,
+			     const uint64_t *need, uint64_t *ret_bits)
+{
+	memset(match->scored, 0, sizeof match->scored);
+	return node_window(match, node, window, need, ret_bits);
+}
+
 int catalog_index_match_trace(struct catalog_index_match *match,
 			      const struct catalog_index_segment *segment,
 			      const struct catalog_index_list *lists, uint32_t slot,

@@ -33,6 +33,11 @@ int catalog_index_match_filter(struct catalog_index_match *match, int facet, uin
 			       const uint64_t need[CATALOG_INDEX_LIST_WINDOW_WORDS],
 			       uint64_t ret_bits[CATALOG_INDEX_LIST_WINDOW_WORDS]);
 
+/* Find which of the needed slots meet a node that the window at hand has not yet evaluated.
+ * Windows ascend.  Returns 0, -EIO. */
+int catalog_index_match_node(struct catalog_index_match *match, uint16_t node, uint32_t window,
+			     const uint64_t *need, uint64_t *ret_bits);
+
 /* The scores that matches need from the next window on; 0: any will do. */
 struct catalog_index_floors {
 	float partial; /* a partial match of concepts below this may be given a lower score */

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/search/index/derive.h"
 #include "catalog/search/index/value.h"
 #include "catalog/search/mention/mention.h"
 #include "catalog/search/mention/place.h"
@@ -20,7 +21,7 @@
 /* --- matching a place ------------------------------------------------------------------------- */
 
 /* The ways in which a listing meets a place: by its countries, by its member's or publisher's
- * name, or by a name of the place in its text. */
+ * name, by a name of the place in its text, or by a region that it states. */
 
 #define LANGUAGES_MAX 64 /* of the index, in which names are looked for */
 #define NAMES_MAX     32
@@ -62,6 +63,36 @@ static int add_countries(struct catalog_index_prepared *question, uint16_t owner
 		r = catalog_index_filter_read(question->txn, question->state, question->text,
 					      leaf->facet, codes + at, 2, &leaf->values);
 	return r != 0 ? r : catalog_index_concept_add_way(&question->plan, owner, kind, node, 1);
+}
+
+/* A country is met by the regions around it, and a region by itself and its parts. */
+static int add_regions(struct catalog_index_prepared *question, uint16_t owner,
+		       const struct catalog_place *place)
+{
+	bool is_country = catalog_place_kind(place) == CATALOG_PLACE_COUNTRY;
+	struct catalog_index_plan_builder maker = {.plan = &question->plan};
+	const struct catalog_place *region = NULL;
+	struct catalog_index_leaf *leaf;
+	uint16_t node;
+	int r = catalog_index_plan_builder_leaf(&maker, CATALOG_INDEX_LEAF_VALUE, &node, &leaf);
+
+	if (r != 0)
+		return r;
+	leaf->facet = CATALOG_INDEX_FACET_THEME_URL;
+	while (r == 0 && (region = catalog_place_next_region(region)) != NULL) {
+		char value[CATALOG_INDEX_DERIVE_REGION_BYTES];
+
+		if (is_country ? catalog_place_is_in(place, region)
+			       : catalog_place_is_in(region, place))
+			r = catalog_index_filter_read(
+				question->txn, question->state, question->text, leaf->facet, value,
+				catalog_index_derive_region_value(region, value), &leaf->values);
+	}
+	if (r != 0)
+		return r;
+	return catalog_index_concept_add_way(
+		&question->plan, owner,
+		is_country ? CATALOG_INDEX_WAY_REGION : CATALOG_INDEX_WAY_SUBREGION, node, 1);
 }
 
 static void list_language(struct names *names, const struct catalog_place *place, const char *tag,
@@ -250,7 +281,8 @@ static int place_ways_add(struct catalog_index_prepared *question, uint16_t owne
 
 	if (r == 0 && has_countries)
 		r = add_countries(question, owner, codes, CATALOG_INDEX_WAY_COUNTRY);
-	if (r == 0 && has_countries && question->query->for_page)
+	if (r == 0 && has_countries &&
+	    (question->is_untiered ? question->query->for_page : question->query->for_reader))
 		r = add_countries(question, owner, codes, CATALOG_INDEX_WAY_STATED);
 	for (size_t i = 0; r == 0 && i < names.count; i++)
 		r = read_name(question->text, &names.items[i]);
@@ -265,6 +297,8 @@ static int place_ways_add(struct catalog_index_prepared *question, uint16_t owne
 			r = add_phrase(&question->plan, owner, &names.items[i]);
 		phrases += is;
 	}
+	if (r == 0 && has_countries && !question->is_untiered)
+		r = add_regions(question, owner, place);
 	return r;
 }
 
@@ -308,17 +342,17 @@ static void copy_plain(struct catalog_index_plan *plan, const char *text, size_t
 static bool is_embedded(const struct catalog_index_leaf *leaf, const char *start, const char *end)
 {
 	size_t outside = 0;
+	bool has_number = false;
 
 	for (const char *at = leaf->text; at < leaf->text + leaf->text_len; at++) {
 		if ((uint8_t)*at >= DENSE)
 			return false;
 		if (at >= start && at < end)
 			continue;
-		if (*at >= '0' && *at <= '9')
-			return true;
+		has_number |= *at >= '0' && *at <= '9';
 		outside += (*at | 0x20) >= 'a' && (*at | 0x20) <= 'z';
 	}
-	return outside > CLITIC_MAX;
+	return has_number || outside > CLITIC_MAX;
 }
 
 struct comparison {

@@ -336,6 +336,8 @@ int catalog_index_plan_make(struct catalog_txn *txn, const struct catalog_index_
 	plan->terms = NULL;
 	plan->term_room = 0;
 	plan->guessed = false;
+	plan->typed_count = 0;
+	plan->in_title = NONE;
 	memset(&plan->concepts, 0, offsetof(struct catalog_index_concepts, items));
 	plan->asked =
 		query->languages | catalog_index_detect_language((struct catalog_span){

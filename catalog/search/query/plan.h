@@ -116,6 +116,8 @@ struct catalog_index_plan {
 	struct catalog_index_term *terms; /* CATALOG_INDEX_PLAN_TERMS_MAX at most */
 	uint16_t node_count, leaf_count, root;
 	size_t term_count, term_room, word_count;
+	uint16_t typed[CATALOG_INDEX_QUERY_WORDS_MAX], typed_count; /* the required words' leaves */
+	uint16_t in_title; /* a node outside the tree: a title has all of those; or none */
 	uint32_t filters; /* as in struct catalog_found */
 	uint32_t asked; /* languages that the question is in; 0: not known */
 	uint32_t own;   /* of who asks, and of the question's small words: they come first; 0: none */

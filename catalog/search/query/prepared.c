@@ -14,6 +14,7 @@
 #include "catalog/search/query/compound.h"
 #include "catalog/search/query/mentions.h"
 #include "catalog/search/query/optional.h"
+#include "catalog/search/query/tiers.h"
 #include "catalog/search/query/typo.h"
 #include "catalog/search/text/detect.h"
 
@@ -763,8 +764,10 @@ int catalog_index_prepared_open(struct catalog_index_prepared *question,
 	const struct catalog_query *query = question->query;
 	struct catalog_query corrected = *query;
 	struct catalog_index_typos typos = {.count = 0};
-	int r = make_plan(question, &typos, ret_why);
+	int r;
 
+	question->is_untiered = from != NULL && from->is_untiered;
+	r = make_plan(question, &typos, ret_why);
 	if (r == 0 && typos.count > 0) {
 		corrected.text = question->corrected;
 		question->query = &corrected;
@@ -776,6 +779,7 @@ int catalog_index_prepared_open(struct catalog_index_prepared *question,
 	question->query = query;
 	if (r != 0 || query->rarest)
 		return r;
+	catalog_index_tiers_note_words(&question->plan);
 	r = catalog_index_concept_finish(&question->plan, docs_of(question->state));
 	if (r != 0)
 		*ret_why = "the query is too complex; remove some words";

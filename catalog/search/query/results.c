@@ -85,6 +85,8 @@ static int give_hit(struct catalog_index_search *search, const struct catalog_in
 	ret_hit->title = hit->title;
 	ret_hit->translated = hit->translated;
 	ret_hit->is_partial = hit->missing != 0;
+	ret_hit->is_closest = ret_hit->is_partial || ret_hit->is_similar ||
+			      (search->tiers.bar > 0 && !hit->whole);
 	if (search->query->for_page)
 		r = describe(search, hit, ret_hit);
 	if (r == 0 && search->query->explain && ret_hit->is_similar) {
@@ -117,6 +119,9 @@ void catalog_index_results_start(const struct catalog_index_search *search,
 		.in_tail = search->in_tail,
 		.is_one_list = search->is_one_list,
 		.whole = true,
+		.is_untiered = search->question->is_untiered,
+		.tier = CATALOG_INDEX_TIER_TITLE,
+		.bar = search->tiers.bar,
 		.promotes = search->plan->concepts.promotes,
 		.titled = search->question->titled,
 		.idf_count = search->plan->leaf_count};
@@ -136,6 +141,7 @@ static int cursor_after(const struct catalog_index_search *search,
 	catalog_index_results_start(search, ret_cursor);
 	ret_cursor->key = last->key;
 	ret_cursor->whole = last->whole;
+	ret_cursor->tier = last->tier;
 	ret_cursor->doc = catalog_index_columns_u32(&doc, last->slot % WINDOW);
 	return 0;
 }
@@ -155,7 +161,7 @@ static int append_hit(struct catalog_index_search *search, const struct catalog_
 
 	if (r != 0 || search->places == NULL)
 		return r;
-	search->places[at].is_full = !search->in_tail && hit->missing == 0;
+	search->places[at].hit = *hit;
 	return cursor_after(search, hit, &search->places[at].cursor);
 }
 
@@ -239,6 +245,7 @@ int catalog_index_results_add_chosen(struct catalog_index_search *search,
 			if (matches->hits[k].segment == hits[i].segment &&
 			    matches->hits[k].slot == hits[i].slot) {
 				*hit = matches->hits[k];
+				hit->is_closest |= hit->score < (double)search->tiers.bar;
 				hit->title = hit->is_series ? hit->title : hits[i].title;
 				matches->hits[k] = matches->hits[--matches->count];
 			}
@@ -295,6 +302,7 @@ int catalog_index_results_fill(struct catalog_index_search *search)
 	return catalog_index_answer_usage(
 		search->txn, search->query->usage, search->tally.counts[CATALOG_INDEX_FACET_POLICY],
 		search->state.values[CATALOG_INDEX_FACET_POLICY],
-		search->found->total > 0 ? search->found->total : search->all,
+		search->found->total > 0 && !search->found->counts_closest ? search->found->total
+									   : search->all,
 		search->found->usage);
 }

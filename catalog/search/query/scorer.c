@@ -33,6 +33,8 @@ static const struct rule {
 	[CATALOG_INDEX_WAY_TRANSLATED_NAME] = {"translated, in the member's or publisher's name",
 					       1.6f, 1, .is_fixed = true, .is_translated = true},
 	[CATALOG_INDEX_WAY_COUNTRY] = {"by country", 1.6f, 1, .is_fixed = true},
+	[CATALOG_INDEX_WAY_SUBREGION] = {"by region", 1.6f, 1, .is_fixed = true},
+	[CATALOG_INDEX_WAY_REGION] = {"by a region around it", 0.8f, 1, .is_fixed = true},
 	[CATALOG_INDEX_WAY_TIME] = {"by period", 1.8f, 1, .is_fixed = true},
 	[CATALOG_INDEX_WAY_UNDATED] = {"undated", 0, 0.3f, .is_fixed = true, .is_partial = true},
 };
@@ -272,7 +274,7 @@ static int score_concept(struct catalog_index_scorer *scorer, size_t nth, const 
 {
 	const struct catalog_index_plan *plan = scorer->hands->plan;
 	const struct catalog_index_concepts *concepts = &plan->concepts;
-	uint64_t bits[WORDS];
+	uint64_t bits[WORDS], named[WORDS] = {0};
 
 	pass->concept = &concepts->items[nth];
 	pass->weight = weight_of(plan, pass->concept);
@@ -300,6 +302,12 @@ static int score_concept(struct catalog_index_scorer *scorer, size_t nth, const 
 			take_way(scorer, pass, way, bits);
 		if (way->kind > CATALOG_INDEX_WAY_TEXT && !catalog_index_bits_are_none(bits))
 			scorer->grades.by_metadata[nth] = true;
+		if (catalog_index_way_names_place(way))
+			catalog_index_bits_or(named, bits);
+		if (way->kind == CATALOG_INDEX_WAY_REGION) { /* the last way of its concept */
+			catalog_index_bits_remove(bits, named);
+			catalog_index_bits_or(scorer->grades.regional, bits);
+		}
 	}
 	catalog_index_bits_and(scorer->grades.full, pass->met);
 	return add_concept(scorer, pass);
@@ -487,6 +495,7 @@ int catalog_index_scorer_window(struct catalog_index_scorer *scorer, uint32_t wi
 	memcpy(bits, need, sizeof placed);
 	memset(scorer->grades.full, 0xff, sizeof scorer->grades.full);
 	memset(scorer->grades.translated, 0, sizeof scorer->grades.translated);
+	memset(scorer->grades.regional, 0, sizeof scorer->grades.regional);
 	if (r == 0)
 		r = take_literal(scorer, need);
 	if (r == 0)

@@ -16,6 +16,7 @@
 #include "catalog/search/query/match.h"
 #include "catalog/search/query/prepared.h"
 #include "catalog/search/query/tally.h"
+#include "catalog/search/query/tiers.h"
 
 /* The part of a segment that is searched. */
 struct catalog_index_part {
@@ -27,7 +28,7 @@ struct catalog_index_part {
 /* Where a hit is in the order of the word search. */
 struct catalog_index_place {
 	struct catalog_index_cursor cursor; /* continues after it */
-	bool is_full;                       /* it meets all words, places and periods */
+	struct catalog_index_hit hit;
 };
 
 struct catalog_index_search {
@@ -52,6 +53,7 @@ struct catalog_index_search {
 	uint64_t good; /* full matches that are not below thin */
 	uint64_t as_typed; /* full matches of concepts that need no translation */
 	double top;        /* the highest key so far, if query->least is set */
+	struct catalog_index_tiers tiers;
 	struct catalog_index_best best;
 	size_t first;                   /* of the best hits, the first that is returned */
 	uint64_t skip;                  /* unscored matches that remain to be skipped by counting */

@@ -1,9 +1,9 @@
 /* catalog/search/query/semantic.h - builds the pages of a semantic search.
  *
- * The first page chooses up to ten hits by words and vectors (catalog/search/query/semantic.c). The
+ * The first page chooses up to ten hits by words and vectors (catalog/search/query/rank.h). The
  * word search's hits follow in their own order, without the chosen ones and their title groups.
  * Each page runs the word search for somewhat more hits than it returns.  A results page may run
- * it twice more: to choose as the API does, and to learn which of the chosen hits it has counted.
+ * it again on the chosen neighbours alone, to learn which of them it has counted.
  */
 #ifndef CATALOG_SEARCH_QUERY_SEMANTIC_H
 #define CATALOG_SEARCH_QUERY_SEMANTIC_H

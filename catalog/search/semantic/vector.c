@@ -38,3 +38,24 @@ double catalog_vector_cosine(const struct catalog_vector *vector, const int8_t *
 	}
 	return own == 0 || other == 0 ? 0 : product / sqrt((double)own * other);
 }
+
+static double length_of(const struct catalog_vector *vector)
+{
+	int32_t squares = 0;
+
+	for (size_t i = 0; i < vector->dimensions; i++)
+		squares += vector->values[i] * vector->values[i];
+	return sqrt(squares);
+}
+
+void catalog_vector_blend(struct catalog_vector *vector, const struct catalog_vector *other)
+{
+	double sums[CATALOG_VECTOR_DIMENSIONS_MAX] = {0},
+	       scale = length_of(vector) / length_of(other);
+
+	if (vector->dimensions != other->dimensions)
+		return;
+	for (size_t i = 0; i < vector->dimensions; i++)
+		sums[i] = vector->values[i] + scale * other->values[i];
+	(void)catalog_vector_init(sums, vector->dimensions, vector); /* a failure changes nothing */
+}

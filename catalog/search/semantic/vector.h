@@ -24,4 +24,8 @@ int catalog_vector_init(const double *values, size_t dimensions, struct catalog_
 /* Return the cosine of a vector and as many stored values; 0 if all of these are zero. */
 double catalog_vector_cosine(const struct catalog_vector *vector, const int8_t *values);
 
+/* Replace a vector with the mean direction of it and another.  It stays as it is if their
+ * dimensions differ, or they are opposite. */
+void catalog_vector_blend(struct catalog_vector *vector, const struct catalog_vector *other);
+
 #endif

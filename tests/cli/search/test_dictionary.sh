@@ -191,7 +191,7 @@ expect 0 fedcat publish alone.json --rejects 0
 expect 0 fedcat search raz --language de --lang fr --json
 [ "$(jq -r '.hits[].id' out)" = de-wave ] || fail "tsunami in German: $(cat out)"
 expect 0 fedcat search hospital beds --language de --lang en --json
-[ "$(jq -r '[.hits[].id] | join(" ")' out)" = "de-beds de-report de-clinics" ] || fail "the order is $(jq -c '[.hits[].id]' out)"
+[ "$(jq -r '[.hits[].id] | join(" ")' out)" = "de-beds de-clinics de-report" ] || fail "the order is $(jq -c '[.hits[].id]' out)"
 
 # A listing that has a word in two languages is no better for it, and what dictionaries give without English in between
 # is likelier than what its English also means.

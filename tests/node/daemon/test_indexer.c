@@ -157,7 +157,7 @@ static void renew(const char *origin, bool is_partial)
 {
 	struct catalog_span bytes = {(const uint8_t *)origin, strlen(origin)};
 	char now[CATALOG_INDEX_ORIGIN_BYTES];
-	bool is_other;
+	enum catalog_index_origin_change change;
 	struct node_indexer *indexer;
 	struct catalog_txn *txn;
 	bool partial;
@@ -178,9 +178,9 @@ static void renew(const char *origin, bool is_partial)
 	assert_int_equal(found(&partial), LISTINGS);
 	assert_false(partial);
 	assert_int_equal(catalog_store_begin(f.store, &txn), 0);
-	assert_int_equal(catalog_index_origin_get(txn, now, &is_other), 0);
+	assert_int_equal(catalog_index_origin_get(txn, now, &change), 0);
 	catalog_store_end(txn);
-	assert_false(is_other);
+	assert_int_equal(change, CATALOG_INDEX_ORIGIN_SAME);
 }
 
 static void test_an_index_made_with_other_libraries_is_made_anew(void **state)
@@ -188,6 +188,32 @@ static void test_an_index_made_with_other_libraries_is_made_anew(void **state)
 	(void)state;
 	renew("fedcat 0.1.0, ICU 67.1 (data 67.1), Snowball 0011223344556677", true);
 	renew("", false); /* a release that did not keep it */
+}
+
+static void test_an_upgrade_keeps_searches_and_cursors_complete(void **state)
+{
+	struct catalog_value *answer = ask("{'op':'search','text':'census','limit':3,'like':'all'}");
+	char own[CATALOG_INDEX_ORIGIN_BYTES], old[2 * sizeof own], next[400];
+	struct catalog_value *before;
+
+	(void)state;
+	(void)snprintf(next, sizeof next,
+		       "{'op':'search','text':'census','limit':1,'like':'all','cursor':'%s'}",
+		       scratch_text(answer, "cursor"));
+	catalog_value_free(answer);
+	before = ask(next);
+	catalog_index_origin_own(own);
+	(void)snprintf(old, sizeof old, "fedcat 0.6.0 (index 25%s", own + strcspn(own, ","));
+	renew(old, false);
+	answer = ask(next);
+	assert_null(scratch_at(answer, "partial"));
+	assert_string_equal(scratch_text(answer, "hits/0/id"), scratch_text(before, "hits/0/id"));
+	catalog_value_free(answer);
+	renew(old, false); /* only the last rebuild is remembered */
+	answer = ask(next);
+	assert_non_null(scratch_at(answer, "partial"));
+	catalog_value_free(answer);
+	catalog_value_free(before);
 }
 
 static void test_an_index_made_with_the_same_libraries_stays(void **state)
@@ -253,5 +279,6 @@ TEST_MAIN("node/indexer", TEST(test_an_index_of_an_older_version_is_made_anew),
 	  TEST(test_an_index_that_is_made_anew_serves_all_meanwhile),
 	  TEST(test_an_index_made_with_other_libraries_is_made_anew),
 	  TEST(test_an_index_made_with_the_same_libraries_stays),
+	  TEST(test_an_upgrade_keeps_searches_and_cursors_complete),
 	  TEST(test_work_that_was_cut_short_goes_on),
 	  TEST(test_what_is_published_meanwhile_is_found))

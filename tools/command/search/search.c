@@ -445,6 +445,9 @@ static void show_hits(const struct tools_call *call, struct node_client *client,
 		tools_terminal_say(t, "The query was shortened to its most informative words.");
 	tools_understood_print(t, answer);
 	show_semantic(t, answer);
+	if (total == 0 && query[0] != '\0' && strpbrk(query, "\":*") == NULL &&
+	    tools_call_option(call, "semantic") == NULL)
+		tools_terminal_say(t, "To search by meaning too, add --semantic.");
 	if (all == 0 && catalog_value_count(hits) == 0) {
 		show_help(t, answer);
 		show_way_on(call, client);
@@ -568,7 +571,10 @@ int tools_command_search_run(const struct tools_call *call)
 	else if (status == 0) {
 		show_hits(call, client, answer, query);
 		show_searched(&call->out, answer);
-		show_others(&call->out, answer);
+		if (tools_call_option(call, "others") != NULL ||
+		    catalog_value_count(catalog_value_get(answer, "hits")) == 0 ||
+		    catalog_value_get(catalog_value_get(answer, "others"), "left_out") != NULL)
+			show_others(&call->out, answer);
 	}
 	catalog_value_free(answer);
 	node_client_close(client);

@@ -37,6 +37,7 @@ static bool can_join(const struct catalog_value *hits, const size_t *leaders, si
 	const struct catalog_value *later = catalog_value_at(hits, hit, NULL);
 
 	if (!is_equal(first, later, "missing") ||
+	    catalog_value_get_bool(first, "closest") != catalog_value_get_bool(later, "closest") ||
 	    catalog_value_get_bool(first, "semantic") != catalog_value_get_bool(later, "semantic"))
 		return false;
 	for (size_t i = leader; i < hit; i++)

@@ -227,13 +227,14 @@ static bool is_idle(const struct node_page *page, const struct catalog_value *fo
 {
 	const char *value = catalog_value_get_text(one, "value");
 	int64_t count = catalog_value_get_int(one, "count", 0);
+	int64_t all = catalog_value_get_int(found, "total", 0);
 
 	if (node_page_is_given(page, name) ||
 	    strcmp(node_page_parameter(page, "facets"), name) == 0)
 		return false;
-	if (count ==
-	    catalog_value_get_int(
-		    found, catalog_value_get_count(found, "total") > 0 ? "total" : "more", 0))
+	if (all == 0 || catalog_value_get_bool(found, "counts_closest"))
+		all += catalog_value_get_int(found, "more", 0);
+	if (count == all)
 		return true;
 	return strcmp(name, "permits") == 0 && strcmp(value, "commercial") != 0 &&
 	       count == count_of(values_of(found, name),

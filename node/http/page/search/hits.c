@@ -6,6 +6,7 @@
 #include "catalog/base/scratch.h"
 #include "catalog/base/value_get.h"
 #include "catalog/search/index/query.h"
+#include "catalog/search/mention/place.h"
 #include "catalog/search/text/detect.h"
 #include "node/http/page/search/copies.h"
 #include "node/http/page/names.h"
@@ -131,6 +132,7 @@ static void add_places(struct node_page *page, struct node_view *view,
 		       const struct catalog_value *hit)
 {
 	const struct catalog_value *codes = catalog_value_get(hit, "place");
+	const struct catalog_value *regions = catalog_value_get(hit, "regions");
 	const char *locality = catalog_value_get_text(hit, "locality");
 	struct node_view *list = node_view_list(view, "places");
 	size_t count = catalog_value_count(codes);
@@ -144,6 +146,13 @@ static void add_places(struct node_page *page, struct node_view *view,
 		const char *last = strrchr(locality, ',');
 
 		if (last == NULL ? strcmp(locality, name) != 0 : strstr(last, name) == NULL)
+			node_view_text(list, NULL, name);
+	}
+	for (size_t i = 0; i < catalog_value_count(regions); i++) {
+		const char *code = catalog_value_text(catalog_value_at(regions, i, NULL));
+		const char *name = catalog_place_name(catalog_place_find(code), page->locale.tag);
+
+		if (strcmp(name, locality) != 0 && count++ < PLACES_MAX)
 			node_view_text(list, NULL, name);
 	}
 	node_view_count(view, "more_places", (int64_t)count - PLACES_MAX);
@@ -333,23 +342,20 @@ void node_hits_add(struct node_page *page, struct node_view *view,
 	struct node_view *full = node_view_list(view, "full_hits");
 	struct node_view *partial = node_view_list(view, "partial_hits");
 	bool folded[NODE_SEARCH_HITS_MAX], is_nested = view != page->view || page->search == NULL;
-	int64_t similar = 0;
+	bool has_similar = false;
 
 	node_page_copies_fold(page, hits, folded);
 	for (size_t i = 0; i < catalog_value_count(hits); i++) {
 		const struct catalog_value *hit = catalog_value_at(hits, i, NULL);
-		/* The first hits of a semantic search keep their order. */
-		bool is_partial = !is_nested && catalog_value_get(hit, "missing") != NULL &&
-				  !catalog_value_get_bool(hit, "chosen");
+		bool is_partial = !is_nested && catalog_value_get_bool(hit, "closest");
 
 		node_view_flag(all, NULL, true);
 		if (!folded[i])
 			add_hit(page, is_partial ? partial : full, hit, found,
 				is_nested || is_partial);
-		similar += !folded[i] && catalog_value_get_bool(hit, "semantic");
+		has_similar |= !folded[i] && catalog_value_get_bool(hit, "semantic");
 	}
-	if (similar > 0)
-		node_view_number(node_view_map(view, "similar"), "count", similar);
+	node_view_flag(view, "has_similar", has_similar);
 }
 
 void node_hits_add_titles(struct node_page *page, struct node_view *view,

@@ -283,7 +283,9 @@ static void add_semantic(const struct node_page *page, const struct node_session
 	struct node_http_search_change other = {"semantic", "no"};
 
 	node_view_flag(page->view, "only_words", catalog_value_get_bool(semantic, "unavailable"));
-	if (catalog_value_get_bool(semantic, "used")) {
+	node_view_copy(page->view, semantic, "preparing");
+	if (catalog_value_get_bool(semantic, "used") &&
+	    catalog_value_count(catalog_value_get(found, "hits")) > 0) {
 		node_page_target(page, page->view, "words_url", "/", &other, 1);
 	} else if (strcmp(node_page_parameter(page, "semantic"), "no") == 0 &&
 		   node_page_is_given(page, "q") && node_control_has_embedder(session)) {
@@ -322,7 +324,8 @@ static void add_paging(const struct node_page *page, const struct catalog_value 
 static void add_downloads(const struct node_page *page, const struct catalog_value *found)
 {
 	bool is_semantic = catalog_value_get_bool(catalog_value_get(found, "semantic"), "used");
-	bool has_full = catalog_value_get_count(found, "total") > 0;
+	bool has_full = catalog_value_get_count(found, "total") >
+			catalog_value_get_count(found, "accidents");
 	bool has_partial = catalog_value_get_count(found, "more") > 0;
 	struct node_http_search_change all[] = {
 		{"limit", NULL},
@@ -351,13 +354,15 @@ static void write_found(struct node_page *page, const struct catalog_value *foun
 	const char *query = node_page_parameter(page, "q");
 	int64_t total = catalog_value_get_int(found, "total", 0),
 		more = catalog_value_get_int(found, "more", 0);
+	int64_t accidents = catalog_value_get_int(found, "accidents", 0);
 	struct node_view *view = page->view;
 
-	node_view_number(view, "count", total);
-	node_view_count(view, "further", more);
-	node_view_flag(view, "closest", total == 0 && more > 0);
+	node_view_number(view, "count", total - accidents);
+	node_view_count(view, "further", more + accidents);
+	node_view_flag(view, "closest", total == 0 && (more > 0 || catalog_value_count(hits) > 0));
+	node_view_flag(view, "inexact", total > 0 && total == accidents);
 	add_unplaced(page, catalog_value_get_int(found, "unplaced", 0));
-	node_view_copy(view, found, "total shortened partial");
+	node_view_copy(view, found, "total shortened partial counts_closest");
 	if (total + more > 0) /* other orders have only matches of the words */
 		add_orders(page);
 	add_meant(page, catalog_value_get_text(found, "did_you_mean"));
@@ -372,7 +377,6 @@ static void write_found(struct node_page *page, const struct catalog_value *foun
 		add_downloads(page, found);
 	else if (query[0] != '\0')
 		add_unfiltered(page, query);
-	node_view_flag(view, "inexact", total + more == 0 && catalog_value_count(hits) > 0);
 	node_view_flag(view, "nothing", catalog_value_count(hits) == 0);
 	if (page->reader.scope == NULL) {
 		node_member_search_add(page, total > 0);

@@ -187,6 +187,8 @@ int node_pages_help(struct node_http_context *context, struct node_http_reply *r
 	(void)ret_error;
 	node_pages_open(context, reply, &page);
 	node_view_flag(page.view, "has_embedder", node_control_has_embedder(context->session));
+	node_view_flag(page.view, "has_service",
+		       node_control_has_embedding_service(context->session));
 	node_page_render(&page, "help", node_words_text(page.words, NODE_WORDS("Search help")));
 	return node_page_close(&page);
 }
