@@ -140,10 +140,9 @@ python3 "$srcdir/tests/semantic/service.py" >"$work/service" &
 service=$!
 read -r url <"$work/service"
 "$demo" --embedder "$url" --embedder-model=first >"$work/out" 2>&1 || fail "with --embedder, it ended with $?"
-# The mock cannot understand the query, so no listing need be near enough to be shown.
-link=$(sed -n 's/^   a semantic search: //p' "$work/out")
-curl -fsS --max-time 30 -o "$work/page" "${link%%/\?*}/api/v1/search?${link#*\?}&semantic=yes"
-grep -Eq '"used": ?true' "$work/page" || fail "the link does not use semantic search"
+says '[Ss]imilar in meaning'
+curl -fsS --max-time 30 -o "$work/page" "$(sed -n 's/^   a semantic search: //p' "$work/out")&lang=en"
+grep -q 'Similar in meaning' "$work/page" || fail "the link does not show semantic search"
 "$demo" --stop >"$work/out" 2>&1 || fail "--stop ended with $?"
 
 # Interrupted when the nodes are there.
