@@ -111,8 +111,12 @@ static bool is_id(struct catalog_span id, enum catalog_entry_kind kind)
 	       catalog_utf8_check((const char *)id.bytes, id.len) == 0;
 }
 
+/* All releases must agree on which entries a log can have, so is_id() accepts ids such as "a b",
+ * which no command or rule can name.  A put with such an id is given the body nil.  Every reader
+ * then treats it as an invalid listing, while its bytes are stored and relayed unchanged. */
 int catalog_entry_decode(struct catalog_span bytes, struct catalog_entry *ret_entry)
 {
+	static const uint8_t nil[] = {0xc0};
 	struct catalog_unpack in = catalog_unpack_of(bytes);
 	struct catalog_entry entry;
 	struct catalog_span id;
@@ -132,6 +136,8 @@ int catalog_entry_decode(struct catalog_span bytes, struct catalog_entry *ret_en
 		return -EBADMSG;
 	memcpy(entry.id, id.bytes, id.len);
 	entry.id[id.len] = '\0';
+	if (entry.kind == CATALOG_ENTRY_PUT && catalog_id_check(entry.id) != 0)
+		entry.body = (struct catalog_span){nil, sizeof nil};
 	*ret_entry = entry;
 	return 0;
 }

@@ -298,6 +298,10 @@ static int check_entry(struct review *review, struct catalog_txn *txn, uint64_t 
 			      "entry %" PRIu64 " has kind %u, which the federation's edition or "
 			      "this node does not support",
 			      index, (unsigned)entry.kind);
+	if (entry.kind == CATALOG_ENTRY_PUT && catalog_id_check(entry.id) != 0)
+		return refuse(review, INVALID,
+			      "the id of entry %" PRIu64 " has white space or a control character",
+			      index);
 	return entry.kind == CATALOG_ENTRY_PUT ? check_listing(review, txn, &entry) : 0;
 }
 

@@ -2,8 +2,8 @@
  * node stores the log, and answers every public request (peer_requests.h).
  *
  * An input has a header (enum header), which selects valid entries (peer_entry_seeds.h), and then
- * changes to one of them (mutate.h).  With FUZZ_VERBOSE set, the changed value and the status of
- * each request are printed.
+ * changes to one of them (mutate.h).  Some inputs change the rest of the entry instead of its body.
+ * With FUZZ_VERBOSE set, the changed value and the status of each request are printed.
  */
 #include <stdio.h>
 #include <string.h>
@@ -47,6 +47,9 @@ enum charter { EDITION_4, EDITION_3, AMENDED, CHARTERS };
 /* Mostly, a byte of 0 is the ordinary choice. */
 enum header { SCENARIO, CHANGED_VALUE, HISTORY, TIME, LANGUAGE, ID, SAMPLE, CHANGES, HEADER };
 
+/* The byte ID, modulo 8. */
+enum { ANY_FIELD = 5, ODD_ID, LONG_ID };
+
 #define INPUT_BYTES (HEADER + CHANGES_MAX * MUTATE_CHANGE_BYTES)
 
 const unsigned fuzz_random_inputs = 300;
@@ -64,6 +67,7 @@ static struct {
 static struct world {
 	const uint8_t *header;
 	struct catalog_span changes;
+	bool changes_entry;
 	size_t changed_len;
 	size_t countdown; /* of values before the one that is changed */
 	struct peer_requests_node node;
@@ -166,7 +170,7 @@ static void change(struct catalog_buffer *value, size_t len_max)
 	struct catalog_buffer json = {0};
 	struct catalog_value *decoded = NULL;
 
-	if (world.countdown-- != 0)
+	if (world.countdown-- != 0 || world.changes_entry)
 		return;
 	for (size_t at = 0; at + MUTATE_CHANGE_BYTES <= world.changes.len;
 	     at += MUTATE_CHANGE_BYTES)
@@ -195,6 +199,39 @@ static int64_t time_of(uint32_t log)
 	return log == PEER && i < 4 * COUNT(times) ? times[i % COUNT(times)] : NOW_S - 60;
 }
 
+/* Change the kind, id, time and salt of the peer's listings, as far as a log accepts the result. */
+static void change_entry(struct catalog_entry *entry)
+{
+	static const char *const ids[] = {
+		"rice 2026",    " ", "a\nb", "\x1b[2J", "\x01", "a\xc2\xa0", "\xe2\x80\x8b",
+		"\xef\xbf\xbf", ".", "..",   "/",       "%",    "<a>\"'\\",  "?#",
+		"a.json",       "-"};
+	struct catalog_entry bare = *entry, changed;
+	struct catalog_buffer bytes = {0};
+
+	if (world.header[ID] % 8 == ODD_ID) {
+		(void)snprintf(entry->id, sizeof entry->id, "%s",
+			       ids[world.header[ID] / 8 % COUNT(ids)]); /* it fits */
+		return;
+	}
+	bare.body = (struct catalog_span){(const uint8_t *)"\xc0", 1};
+	for (size_t at = 0; at + MUTATE_CHANGE_BYTES <= world.changes.len;
+	     at += MUTATE_CHANGE_BYTES) {
+		bytes.len = 0;
+		require(catalog_entry_encode(&bare, &bytes) == 0);
+		mutate_value(&bytes, catalog_buffer_span(&fixed.donors), world.changes.bytes + at,
+			     LARGE_BYTES);
+		if (catalog_entry_decode(catalog_buffer_span(&bytes), &changed) != 0 ||
+		    changed.kind == CATALOG_ENTRY_STATE)
+			continue;
+		changed.body = bare.body;
+		bare = changed;
+	}
+	bare.body = entry->body;
+	*entry = bare;
+	catalog_buffer_close(&bytes);
+}
+
 /* Unlike a publisher, this takes the path of replicated entries, which nobody has checked. */
 static void append(struct catalog_txn *txn, uint32_t log, struct catalog_entry entry)
 {
@@ -202,6 +239,8 @@ static void append(struct catalog_txn *txn, uint32_t log, struct catalog_entry e
 	struct catalog_span span;
 
 	entry.time_s = time_of(log);
+	if (world.changes_entry && log == PEER && catalog_entry_is_listing(entry.kind))
+		change_entry(&entry);
 	if (entry.kind == CATALOG_ENTRY_STATE ||
 	    catalog_log_find(txn, log, entry.kind, entry.id, &entry.prev, NULL) != 0)
 		entry.prev = CATALOG_ENTRY_PREV_NONE;
@@ -387,9 +426,11 @@ static void select_requests(size_t scenario, bool ret_is_skipped[PEER_REQUESTS_M
 	size_t step = 1 + world.changed_len / LARGE_BYTES;
 
 	for (size_t i = 0; i < PEER_REQUESTS_MAX; i++)
-		ret_is_skipped[i] = (i + world.header[SAMPLE]) %
-					    (fixed.is_rare[scenario][i] ? RARITY * step : step) !=
-				    0;
+		ret_is_skipped[i] =
+			(i + world.header[SAMPLE]) %
+				(fixed.is_rare[scenario][i] && !world.changes_entry ? RARITY * step
+										    : step) !=
+			0;
 }
 
 /* Each input has a new store in memory.  The scenario SCENARIOS leaves it empty. */
@@ -402,8 +443,11 @@ static void run(size_t scenario, const uint8_t header[HEADER], struct catalog_sp
 
 	world = (struct world){.header = header,
 			       .changes = changes,
+			       .changes_entry =
+				       scenario <= MEMBER_SCENARIO &&
+				       (header[ID] % 8 == ANY_FIELD || header[ID] % 8 == ODD_ID),
 			       .node = {.member = "peer",
-					.id = header[ID] % 8 == 7 ? fixed.long_id : "rice",
+					.id = header[ID] % 8 == LONG_ID ? fixed.long_id : "rice",
 					.lang = languages[header[LANGUAGE] % COUNT(languages)],
 					.checks_formats = header[SAMPLE] >= 128,
 					.is_skipped = ret_results != NULL ? NULL : is_skipped}};

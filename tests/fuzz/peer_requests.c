@@ -4,6 +4,7 @@
 #include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "catalog/base/count.h"
 #include "catalog/base/json.h"
@@ -20,6 +21,10 @@
 #include "node/http/state.h"
 #include "node/mcp/tool.h"
 #include "tests/fuzz/target.h"
+#include "tools/command/search/changes.h"
+#include "tools/command/search/export.h"
+#include "tools/command/search/list.h"
+#include "tools/command/search/search.h"
 #include "tools/command/search/show.h"
 
 #define SITE "https://data.example.org"
@@ -71,6 +76,19 @@ static const char *const targets[] = {
 /* The editor's council pages and several commands are built from these. */
 static const char *const operations[] = {
 	"status", "summary", "volatile", "charter-motions", "council", "nodes", "hosted",
+};
+
+/* No member's entry may make one of these fail. */
+static const struct command {
+	int (*run)(const struct tools_call *call);
+	const char *name, *argument;
+} commands[] = {
+	{tools_command_export_run, "export", "--format=native"},
+	{tools_command_export_run, "export", "--format=turtle"},
+	{tools_command_export_run, "export", "--format=ckan"},
+	{tools_command_changes_run, "changes", "--json"},
+	{tools_command_list_run, "list", "--member=peer"},
+	{tools_command_search_run, "search", "--member=peer"},
 };
 
 /* clang-format on */
@@ -486,6 +504,37 @@ static void show(bool wants_receipt)
 	tools_call_close(&call);
 }
 
+static void run_command(const struct command *command)
+{
+	char name[32], argument[32], dir[] = "--dir=unused", text[4096];
+	char *const words[] = {name, argument, dir};
+	struct node_error error;
+	struct tools_call call;
+	FILE *output;
+	int saved, status;
+
+	if (is_next_skipped())
+		return;
+	(void)snprintf(name, sizeof name, "%s", command->name); /* both fit */
+	(void)snprintf(argument, sizeof argument, "%s", command->argument);
+	require(tools_call_parse(COUNT(words), words, &call, &error) == 0);
+	output = tmpfile();
+	saved = dup(STDOUT_FILENO);
+	require(output != NULL && saved >= 0 && fflush(stdout) == 0 &&
+		dup2(fileno(output), STDOUT_FILENO) >= 0);
+	call.out = call.err = (struct tools_terminal){stdout, .columns = 60};
+	status = command->run(&call);
+	require(fflush(stdout) == 0 && dup2(saved, STDOUT_FILENO) >= 0 && close(saved) == 0);
+	require(fseek(output, 0, SEEK_SET) == 0);
+	text[fread(text, 1, sizeof text - 1, output)] = '\0';
+	require(fclose(output) == 0);
+	check(status == 0, name, text);
+	check(strchr(text, '\x1b') == NULL || command->run == tools_command_export_run, name,
+	      "an escape character reaches the terminal");
+	record(command->name, 200, (struct catalog_span){(const uint8_t *)text, strlen(text)});
+	tools_call_close(&call);
+}
+
 static void operate(const char *op)
 {
 	struct catalog_value *request, *result = NULL;
@@ -538,6 +587,8 @@ void peer_requests_send(const struct peer_requests_node *node,
 	call_tools();
 	show(false);
 	show(true);
+	for (size_t i = 0; i < COUNT(commands); i++)
+		run_command(&commands[i]);
 	for (size_t i = 0; i < COUNT(operations); i++)
 		operate(operations[i]);
 	if (ret_results != NULL)

@@ -1,8 +1,8 @@
 /* tests/fuzz/peer_requests.h - sends every public read request to a node, within the process.
  *
  * The requests are derived from the route table and the list of MCP tools.  A response must not be
- * a server error, and must be valid in its format.  `fedcat show` runs as well; the linker connects
- * it to the node.
+ * a server error, and must be valid in its format.  The commands that read other members' listings
+ * run as well; the linker connects them to the node.
  */
 #ifndef TESTS_FUZZ_PEER_REQUESTS_H
 #define TESTS_FUZZ_PEER_REQUESTS_H

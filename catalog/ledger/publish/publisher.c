@@ -357,7 +357,9 @@ static int begin(struct catalog_publisher *publisher, enum catalog_entry_kind ki
 {
 	int r;
 
-	assert(catalog_id_check(id) == 0);
+	/* A listing that other software has signed under an invalid id can go missing too. */
+	assert(kind == CATALOG_ENTRY_WITHDRAW ? id[0] != '\0' && strlen(id) <= CATALOG_ID_BYTES_MAX
+					      : catalog_id_check(id) == 0);
 	*ret_entry = (struct catalog_entry){.kind = kind, .time_s = now_s};
 	memcpy(ret_entry->id, id, strlen(id) + 1);
 	memcpy(ret_entry->salt, salt, sizeof ret_entry->salt);

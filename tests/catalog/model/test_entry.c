@@ -54,6 +54,24 @@ static void test_an_entry_cut_short_anywhere_is_refused(void **state)
 	catalog_buffer_close(&buffer);
 }
 
+static void test_a_put_with_an_invalid_id_has_no_listing(void **state)
+{
+	struct catalog_entry in = sample(), out;
+
+	(void)state;
+	strcpy(in.id, "rice 2026");
+	for (in.kind = CATALOG_ENTRY_PUT; in.kind <= CATALOG_ENTRY_WITHDRAW; in.kind++) {
+		struct catalog_buffer buffer = {0};
+
+		assert_int_equal(catalog_entry_encode(&in, &buffer), 0);
+		assert_int_equal(catalog_entry_decode(catalog_buffer_span(&buffer), &out), 0);
+		assert_string_equal(out.id, in.id);
+		/* A withdrawal keeps its body, so that it still erases. */
+		assert_int_equal(out.body.bytes[0], in.kind == CATALOG_ENTRY_PUT ? 0xc0 : body[0]);
+		catalog_buffer_close(&buffer);
+	}
+}
+
 static void test_an_entry_past_the_limit_is_refused(void **state)
 {
 	static uint8_t big[CATALOG_ENTRY_BYTES_MAX] = {0xc6, 0, 3, 0xff, 0xfb}; /* bin32 */
@@ -234,6 +252,7 @@ static void test_a_withdrawal_is_about_the_thing_that_was_put(void **state)
 
 TEST_MAIN("catalog/model/entry", cmocka_unit_test(test_an_entry_is_read_as_it_was_written),
 	  cmocka_unit_test(test_an_entry_cut_short_anywhere_is_refused),
+	  cmocka_unit_test(test_a_put_with_an_invalid_id_has_no_listing),
 	  cmocka_unit_test(test_an_entry_past_the_limit_is_refused),
 	  cmocka_unit_test(test_only_a_state_entry_has_no_id),
 	  cmocka_unit_test(test_kinds_of_a_later_version_are_read_as_all_are),

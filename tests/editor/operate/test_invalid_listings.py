@@ -210,6 +210,24 @@ def test_personal_data_is_removed_from_invalid_versions(site: Site, user: Browse
     assert "No datasets were found" in user.get("/personal-data").submit("Search", {"text": "700123456"}).text
 
 
+def test_an_id_that_no_command_can_name() -> None:
+    with Site() as site:
+        valid = "水/&%\u00ad"
+        site.publish(OTHERS)
+        sign(site, **{key: {"title": TITLE} for key in ("rice 2026", "rice\x1b[2J")},
+             **{valid: {"title": {"en": "Wild rice"}}})
+        for command in ("export",), ("search", "rice"), ("changes",), ("list",):
+            output = site.fedcat(*command).stdout
+            assert "Wild rice" in output and SECRET not in output, (command, output)
+        for path in "/listing/nbs/rice%202026", "/api/v1/listings/nbs/rice%202026":
+            status, text = fetch(site, path)
+            assert 400 <= status < 500 and SECRET not in text, (path, status, text)
+        assert site.sign_in("amina").get("/").status == 200
+        site.fedcat("audit")
+        (site.work / "all.jsonl").write_text(site.fedcat("export", "--format", "native").stdout)
+        assert site.json("publish", site.work / "all.jsonl", "--withdraw-missing")["withdrawn"] == 2
+
+
 if __name__ == "__main__":
     with Site() as main_site:
         run_tests(site=main_site, user=main_site.sign_in("amina"))
