@@ -88,12 +88,17 @@ on_file() {
 	if [[ $1 == "$dir"/* ]]; then as_owner "${@:2}"; else "${@:2}"; fi
 }
 
+# move_file FROM TO: rename a file within its directory, so that a power cut leaves the old file or all of the new one.
+move_file() {
+	on_file "$2" sync "$1" && on_file "$2" mv -fT "$1" "$2" && on_file "$2" sync "$(dirname "$2")"
+}
+
 # write_file FILE MODE: replace FILE atomically with standard input.
 write_file() {
 	if is_given dry-run; then return; fi
 	# shellcheck disable=SC2016 # for the inner shell
-	on_file "$1" sh -c 'umask 077 && cat >"$1" && chmod "$3" "$1" && sync "$1" && mv -fT "$1" "$2"' \
-		sh "${1%/*}/.fedcat-setup" "$1" "$2" || fail failed "cannot write $1"
+	on_file "$1" sh -c 'umask 077 && cat >"$1" && chmod "$2" "$1"' sh "${1%/*}/.fedcat-setup" "$2" &&
+		move_file "${1%/*}/.fedcat-setup" "$1" || fail failed "cannot write $1"
 }
 
 copy_file() {

@@ -76,7 +76,9 @@ save() {
 	file=$(mktemp "$node/offsite/.new.XXXXXX")
 	cat >"$file"
 	chmod 644 "$file"
+	sync "$file"
 	mv -fT "$file" "$node/offsite/$1"
+	sync "$node/offsite"
 }
 
 # record FAILURE: write the result in the format of node/home/results.h.

@@ -102,6 +102,8 @@ create_federation() {
 	fi
 	for file in council-spare.key "$member"/{member.key,node.key,new,charter}; do
 		[[ -e $dir/${file#*/} ]] || must as_owner mv -n "$draft/$file" "$dir"
+		is_given dry-run || as_owner sync "$dir/${file#*/}" "$dir" "$(dirname "$draft/$file")" ||
+			fail failed "cannot flush $dir/${file#*/} to disk"
 	done
 	must as_owner rm "$draft/charter"
 	must as_owner rmdir "$draft/$member" "$draft"

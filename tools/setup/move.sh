@@ -210,7 +210,7 @@ undo_move() {
 	local file arguments failed=
 	for file in "${saved_files[@]}"; do
 		if [[ -e $(copy_of "$file") ]]; then
-			on_file "$file" mv -fT "$(copy_of "$file")" "$file"
+			move_file "$(copy_of "$file")" "$file"
 		else
 			on_file "$file" rm -f "$file"
 		fi || failed+=", $file"

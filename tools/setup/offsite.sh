@@ -50,7 +50,7 @@ prepare_repository() {
 		fail failed "${text#fedcat-offsite: }; check --backup-to, and give its credentials and any existing \
 RESTIC_PASSWORD as environment variables"
 	fi
-	mv -f "$offsite_file.new" "$offsite_file"
+	move_file "$offsite_file.new" "$offsite_file" || fail failed "cannot write $offsite_file"
 	[[ ${value[backup-to]} == "$old_repository" || ! -d $dir ]] || as_owner rm -f "$dir"/{watch/offsite,offsite/{keys,upload.result}}
 }
 

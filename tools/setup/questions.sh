@@ -35,7 +35,7 @@ save_answers() {
 		umask 077
 		mkdir -p "${answers_file%/*}" &&
 			for name in "${!answers[@]}"; do printf '%s=%s\n' "$name" "${answers[$name]}"; done >"$answers_file.new" &&
-			mv -f "$answers_file.new" "$answers_file"
+			move_file "$answers_file.new" "$answers_file"
 	) 2>/dev/null || say "Note: cannot save the answers in $answers_file."
 }
 
