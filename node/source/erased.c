@@ -15,6 +15,12 @@
  * someone corrects a word in that cell.  No hash matches the new text, but the description has a
  * mark, so the conflict is reported as one that may restore erased text (find_risk() in merge.c).
  *
+ * The type in catalog/data/properties.txt decides whether a value is a text.  A date or a country
+ * code is none, nor is a standard access level, licence or policy, so stricter terms do not wait.
+ *
+ * Many datasets share a place, a theme or a version.  So only the texts of SHARED are compared with
+ * other datasets.  The hashes of all others are inverted, which keeps the two sets apart.
+ *
  * Invariants
  * - A text that the listing has again, after a confirmation, no longer counts as erased.
  * - Hashes match only whole values.  phrase.c finds removed personal data inside other text.
@@ -28,14 +34,21 @@
 
 #include <sodium.h>
 
+#include "catalog/base/map.h"
 #include "catalog/base/number.h"
 #include "catalog/base/one_of.h"
+#include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "catalog/format/origin.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/publish/canonical.h"
+#include "catalog/model/property.h"
 #include "catalog/model/stored.h"
+#include "catalog/vocabulary/access.h"
+#include "catalog/vocabulary/format.h"
+#include "catalog/vocabulary/licence.h"
+#include "catalog/vocabulary/terms_policy.h"
 #include "node/source/derived.h"
 #include "node/source/index.h"
 #include "node/source/source.h"
@@ -44,7 +57,9 @@
 #define KEYS_BYTES   (3 * HASH_BYTES)
 #define VERSIONS_MAX 1000                 /* the newest ones of an erasure */
 #define BYTES_MAX    (KEYS_BYTES * 20000) /* of one id's keys or texts; the newest stay */
-#define TEXTS                                                                                      \
+#define AUTHORITY    "http://publications.europa.eu/resource/authority/"
+/* Until release 0.7.0, only these properties were covered. */
+#define SHARED                                                                                     \
 	"title description keyword provenance versionNotes rights contact creator publisher "      \
 	"extra original landingPage page downloadURL accessURL"
 
@@ -91,36 +106,130 @@ static int add_hash(struct catalog_buffer *set, uint64_t hash)
 	return catalog_buffer_append(set, bytes, sizeof bytes);
 }
 
-static int add_strings(struct node_erased *set, const struct catalog_value *value)
+/* --- texts ------------------------------------------------------------------------------------ */
+
+/* Which hashes a text gets: the one that an erasure stores, the same but none outside SHARED, or
+ * both, so that it is found after moving to another property. */
+enum purpose { STORED, ONLY_SHARED, ANYWHERE };
+enum { PLAIN = 1, INVERTED = 2 };
+
+/* catalog_format_find() returns a part of the text unless it knows the name. */
+static bool is_format(const char *text)
+{
+	struct catalog_span name = catalog_format_find(text, strlen(text));
+
+	return strchr(text, ' ') == NULL && name.len > 0 &&
+	       (uintptr_t)name.bytes - (uintptr_t)text > strlen(text);
+}
+
+/* Whether a string in a value of this type may be somebody's own words. */
+static bool is_text(enum catalog_property_type type, const char *text)
+{
+	struct catalog_licence licence;
+
+	switch (type) {
+	case CATALOG_PROPERTY_DATE:
+	case CATALOG_PROPERTY_DECIMAL:
+	case CATALOG_PROPERTY_DURATION:
+	case CATALOG_PROPERTY_LANGUAGE:
+	case CATALOG_PROPERTY_COUNTRY: return false;
+	case CATALOG_PROPERTY_MAP: return true;
+	case CATALOG_PROPERTY_ACCESS: return catalog_access_has_wording(text);
+	case CATALOG_PROPERTY_LICENCE:
+		return catalog_url_check(text) != 0 &&
+		       catalog_licence_read(text, strlen(text), &licence) == -ENOENT;
+	case CATALOG_PROPERTY_POLICY: /* not the terms of ODRL, such as "odrl:use" */
+		while (*text > ' ' && *text < 0x7f && *text != '@')
+			text++;
+		return *text != '\0';
+	default: return strncmp(text, AUTHORITY, strlen(AUTHORITY)) != 0;
+	}
+}
+
+static int add_strings(struct node_erased *set, unsigned forms, enum catalog_property_type type,
+		       const struct catalog_value *value)
 {
 	const struct node_base_source *hashings = (const void *)set->hashings.bytes;
+	const char *given = catalog_value_text(value);
 	struct catalog_buffer text = {0};
-	int r = catalog_value_text(value) != NULL
-			? catalog_canonical_write(catalog_value_text(value), &text)
-			: 0;
+	int r = given != NULL && is_text(type, given) ? catalog_canonical_write(given, &text) : 0;
 
-	for (size_t i = 0; r == 0 && text.len > 0 && i < set->hashings.len / sizeof *hashings; i++)
-		r = add_hash(&set->hashes, node_base_hash(&hashings[i], text.bytes, text.len));
+	for (size_t i = 0; r == 0 && text.len > 0 && i < set->hashings.len / sizeof *hashings;
+	     i++) {
+		uint64_t hash = node_base_hash(&hashings[i], text.bytes, text.len);
+
+		if ((forms & PLAIN) != 0)
+			r = add_hash(&set->hashes, hash);
+		if (r == 0 && (forms & INVERTED) != 0)
+			r = add_hash(&set->hashes, ~hash);
+	}
 	catalog_buffer_close(&text);
-	for (size_t i = 0; r == 0 && i < catalog_value_count(value); i++)
-		r = add_strings(set, catalog_value_at(value, i, NULL));
+	for (size_t i = 0; r == 0 && i < catalog_value_count(value); i++) {
+		const char *key = NULL;
+		const struct catalog_value *child = catalog_value_at(value, i, &key);
+		const struct catalog_property *part = key != NULL && type < CATALOG_PROPERTY_CLASSES
+							      ? catalog_property_find(type, key)
+							      : NULL;
+
+		if (type != CATALOG_PROPERTY_CHECKSUM || key == NULL ||
+		    strcmp(key, "algorithm") != 0)
+			r = add_strings(set, forms, part != NULL ? part->type : type, child);
+	}
 	return r;
 }
 
+/* The policies that fedcat writes for purposes and countries have no text. */
+static int add_policies(struct node_erased *set, unsigned forms, const struct catalog_value *value)
+{
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(value); i++) {
+		const struct catalog_value *policy = catalog_value_at(value, i, NULL);
+		struct catalog_value *terms = catalog_map_check(&r, catalog_value_new_map());
+
+		if (r == 0 && !catalog_terms_policy_read(&r, policy, terms) && r == 0)
+			r = add_strings(set, forms, CATALOG_PROPERTY_POLICY, policy);
+		catalog_value_free(terms);
+	}
+	return r;
+}
+
+static int add_property(struct node_erased *set, enum purpose purpose, const char *key,
+			const struct catalog_value *value)
+{
+	const struct catalog_property *property =
+		catalog_property_find(CATALOG_PROPERTY_DATASET, key);
+	bool is_shared = catalog_one_of_words(key, SHARED);
+	unsigned forms = purpose == ANYWHERE ? PLAIN | INVERTED : is_shared ? PLAIN : INVERTED;
+	const char *text = catalog_value_text(value);
+
+	if (is_shared)
+		return add_strings(set, forms, CATALOG_PROPERTY_MAP, value);
+	if (property == NULL)
+		property = catalog_property_find(CATALOG_PROPERTY_DISTRIBUTION, key);
+	if (property == NULL || value == NULL || purpose == ONLY_SHARED ||
+	    (text != NULL && catalog_one_of_words(key, "format mediaType") && is_format(text)))
+		return 0;
+	return property->type == CATALOG_PROPERTY_POLICY
+		       ? add_policies(set, forms, value)
+		       : add_strings(set, forms, property->type, value);
+}
+
 /* key is as in node_erased_is_in(). */
-static int add_texts(struct node_erased *set, const char *key, const struct catalog_value *value)
+static int add_texts(struct node_erased *set, enum purpose purpose, const char *key,
+		     const struct catalog_value *value)
 {
 	bool is_map = catalog_value_type(value) == CATALOG_VALUE_MAP;
 	int r = 0;
 
 	if (key != NULL && strcmp(key, "distribution") != 0)
-		return catalog_one_of_words(key, TEXTS) ? add_strings(set, value) : 0;
+		return add_property(set, purpose, key, value);
 	for (size_t i = 0; r == 0 && i < catalog_value_count(value); i++) {
 		const char *name = NULL;
 		const struct catalog_value *child =
 			catalog_value_at(value, i, is_map ? &name : NULL);
 
-		r = add_texts(set, name, child);
+		r = add_texts(set, purpose, name, child);
 	}
 	return r;
 }
@@ -128,7 +237,7 @@ static int add_texts(struct node_erased *set, const char *key, const struct cata
 static int remove_texts(struct node_erased *set, const struct catalog_value *listing)
 {
 	struct node_erased present = {.hashings = set->hashings};
-	int r = add_texts(&present, NULL, listing);
+	int r = add_texts(&present, ANYWHERE, NULL, listing);
 
 	make_set(&present.hashes, HASH_BYTES, NULL);
 	make_set(&set->hashes, HASH_BYTES, &present.hashes);
@@ -142,7 +251,7 @@ static uint64_t mark_of(const struct node_base_source *hashing, const char *prop
 {
 	char input[32];
 
-	(void)snprintf(input, sizeof input, "\xff%s", property); /* those of TEXTS fit */
+	(void)snprintf(input, sizeof input, "\xff%s", property); /* a property's name fits */
 	return node_base_hash(hashing, input, strlen(input));
 }
 
@@ -171,7 +280,7 @@ static int add_marks(struct node_erased *set, const struct catalog_value *versio
 		const struct catalog_value *value = catalog_value_at(version, i, &key);
 
 		if (!catalog_values_match(value, catalog_value_get(kept, key)))
-			r = add_texts(&lost, key, value);
+			r = add_texts(&lost, STORED, key, value);
 		if (r == 0 && lost.hashes.len > 0)
 			r = remove_texts(&lost, kept);
 		for (int k = 0; r == 0 && lost.hashes.len > 0 && k < 2; k++)
@@ -284,11 +393,26 @@ bool node_erased_is_in(int *error, const struct node_erased *erased, const char 
 	if (*error != 0 || erased == NULL || erased->hashes.len == 0)
 		return false;
 	given.hashings = erased->hashings;
-	*error = add_texts(&given, key, value);
+	*error = add_texts(&given,
+			   erased->is_foreign || !has_mark(erased, "") ? ONLY_SHARED : ANYWHERE,
+			   key, value);
 	for (size_t at = 0; at < given.hashes.len; at += HASH_BYTES)
 		is_found |= contains(&erased->hashes, given.hashes.bytes + at);
 	catalog_buffer_close(&given.hashes);
 	return is_found;
+}
+
+bool node_erased_has_text(int *error, const char *key, const struct catalog_value *value)
+{
+	static const struct node_base_source any;
+	struct node_erased given = {.hashings = {(const uint8_t *)&any, sizeof any}};
+	bool has;
+
+	if (*error == 0)
+		*error = add_texts(&given, STORED, key, value);
+	has = given.hashes.len > 0 || (key != NULL && catalog_one_of_words(key, SHARED));
+	catalog_buffer_close(&given.hashes);
+	return has;
 }
 
 bool node_erased_was_in(const struct node_erased *erased, const char *property)
@@ -297,7 +421,7 @@ bool node_erased_was_in(const struct node_erased *erased, const char *property)
 		return false;
 	/* The erasures of earlier releases have no marks. */
 	return has_mark(erased, "") ? has_mark(erased, property)
-				    : catalog_one_of_words(property, TEXTS " distribution");
+				    : catalog_one_of_words(property, SHARED " distribution");
 }
 
 /* --- writing ---------------------------------------------------------------------------------- */
@@ -389,7 +513,7 @@ static int add_version(const struct catalog_entry *entry, const struct catalog_v
 	if (r == 0 && node_erased_dataset_keys((const void *)texts->hashings.bytes, listing, &keys))
 		r = add_keys(all_keys, &keys);
 	if (r == 0 && texts->hashes.len < BYTES_MAX) {
-		r = add_texts(texts, NULL, listing);
+		r = add_texts(texts, STORED, NULL, listing);
 		if (r == 0 && kept != NULL)
 			r = add_marks(texts, listing, kept);
 		make_set(&texts->hashes, HASH_BYTES, NULL);

@@ -12,6 +12,8 @@ struct node_erased {
 	struct catalog_span hashings;   /* borrowed, from node_erased_hashings() */
 	struct catalog_buffer hashes;   /* sorted; the caller closes it */
 	struct node_phrase_set phrases; /* removed from any listing; optional */
+	bool is_foreign; /* the hashes are compared with another dataset, so places, themes and the
+			    like do not count */
 };
 
 /* Append a struct node_base_source for each salt of a member.  There is usually one. */
@@ -47,6 +49,9 @@ int node_erased_load_all(struct catalog_txn *txn, uint32_t log, struct catalog_b
  * may be NULL. */
 bool node_erased_is_in(int *error, const struct node_erased *erased, const char *key,
 		       const struct catalog_value *value);
+
+/* Whether such a value can contain an erased text at all. */
+bool node_erased_has_text(int *error, const char *key, const struct catalog_value *value);
 
 /* Whether a text may have been erased from a property of the dataset.  erased may be NULL. */
 bool node_erased_was_in(const struct node_erased *erased, const char *property);

@@ -21,6 +21,9 @@ struct node_field {
 	const char *key;    /* NULL for a whole file, or if only the base has the field */
 	const char *subkey; /* a language, a key of "extra", or NULL */
 	size_t position;    /* of a whole file in the record */
+	/* For the caller: the listing's value stays; and it does so, or did in the last run, only
+	 * because the link that replaces it is not published. */
+	bool is_kept, is_replaced, was_replaced;
 };
 
 struct node_fields {

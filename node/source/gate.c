@@ -445,6 +445,29 @@ struct node_gate_verdict node_gate_judge(int *error, const struct node_gate *gat
 	return verdict;
 }
 
+bool node_gate_loosens(int *error, const struct node_gate *gate,
+		       const struct node_gate_parts *parts, const struct node_field *field)
+{
+	return is_term(field) && node_gate_judge(error, gate, parts, field).loosens;
+}
+
+bool node_gate_grants(int *error, const struct node_field *field)
+{
+	const char *text = catalog_value_text(field->value[RECORD]);
+	struct catalog_licence licence;
+
+	if (text != NULL && is(field, "rights"))
+		return catalog_licence_read(text, strlen(text), &licence) == 0 &&
+		       catalog_licence_is_open(licence.terms);
+	if (text == NULL || !is(field, "license"))
+		return false;
+	if (field->value[LISTING] == NULL)
+		return denials(error, NULL, field, RECORD) != DENIES_ALL;
+	return !node_gate_is_stricter(error, field) ||
+	       (restrictions(error, NULL, field, LISTING) &
+		~restrictions(error, NULL, field, RECORD)) != 0;
+}
+
 /* --- new values ------------------------------------------------------------------------------- */
 
 /* Whether a key, at any depth, is ignored.  Terms count if they are free text. */

@@ -50,6 +50,13 @@ struct node_gate_verdict node_gate_judge(int *error, const struct node_gate *gat
 /* Whether the record's value denies something that the listing's allows. */
 bool node_gate_is_stricter(int *error, const struct node_field *field);
 
+/* Whether the record's value would lift a restriction of the listing's. */
+bool node_gate_loosens(int *error, const struct node_gate *gate,
+		       const struct node_gate_parts *parts, const struct node_field *field);
+
+/* Whether the record's value is a new or looser licence. */
+bool node_gate_grants(int *error, const struct node_field *field);
+
 /* Give a listing whose policy waits the record's new bans.  Returns whether there were any. */
 bool node_gate_add_bans(int *error, struct catalog_value *listing,
 			const struct catalog_value *record);

@@ -26,7 +26,8 @@
  * rejects such a record.  If the erased listing had no source either, it is published and reported.
  *
  * A missing column must not look like a column of empty cells.  node_gate_holds_keep_lost() copies
- * the listing's values of such a column into the record before the merge.
+ * the listing's values of such a column into the record before the merge.  If that keeps a
+ * restriction, new licences and links wait (merge.c).
  *
  * Invariants
  * - A record that waits here changes its listing, if it has one, only as a held record does.
@@ -211,13 +212,20 @@ static bool matches_row(const struct node_base_keys *keys, const struct node_sou
 	return node_index_matches(keys, &base.keys);
 }
 
-/* Whether the record has a text that was erased from another id. */
-static bool restores_text(int *error, const struct node_source_step *step, const char *id)
+/* Whether the record has a text that was erased from another id.  With the title of an erased
+ * version, it counts as the same dataset. */
+static bool restores_text(int *error, const struct search *search, const char *id)
 {
+	const struct node_source_step *step = search->step;
+	const struct node_base_keys title = {.exact[NODE_BASE_TITLE] =
+						     search->keys.exact[NODE_BASE_TITLE]};
 	struct node_erased erased = {.hashings = catalog_buffer_span(&step->source->hashings)};
-	bool restores;
+	bool restores, is_same = false;
 
-	*error = node_erased_load(step->txn, step->source->log, id, NULL, &erased);
+	*error = node_erased_match(step->txn, step->source->log, id, &title, &is_same);
+	erased.is_foreign = !is_same;
+	if (*error == 0)
+		*error = node_erased_load(step->txn, step->source->log, id, NULL, &erased);
 	restores = node_erased_is_in(error, &erased, NULL, node_gate_record_of(step));
 	catalog_buffer_close(&erased.hashes);
 	return restores;
@@ -287,7 +295,7 @@ static int consider(void *arg, const char *id)
 	match = classify(step, id, &state);
 	/* After a restore, the log may lack the erased listing. */
 	if ((was_erased && state.index == CATALOG_ENTRY_PREV_NONE) ||
-	    (strcmp(id, step->id) != 0 && restores_text(&r, step, id)))
+	    (strcmp(id, step->id) != 0 && restores_text(&r, search, id)))
 		match = ERASED;
 	if (r == 0 && match > search->match && strcmp(id, step->id) != 0)
 		r = has_evidence(search, id, &state.row, &is_copy);

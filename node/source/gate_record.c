@@ -223,6 +223,9 @@ static int merge(struct node_source_step *step, const struct catalog_value *list
 			     (step->waited.hash == 0 || step->waits.hash != step->waited.hash),
 		.bytes_max = step->state.body.len > source->bytes_max ? 0 : source->bytes_max,
 		.gate = &gate,
+		.lacks_terms = kept != NULL && node_gate_compare(kept, node_gate_record_of(step)) ==
+						       NODE_GATE_LOOSER,
+		.erases = source->erases_older,
 		.is_held = step->is_held};
 
 	gate.missed = missed;

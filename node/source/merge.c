@@ -27,8 +27,19 @@
  *   refused    the record's hash is stored, so the listing's value becomes an ordinary edit, and
  *              is questioned again only when the source changes that field again
  *
+ * Terms wait together.  For example, a dataset is sold, and an old file says "Public", "CC BY" and
+ * has a download link.  Keeping only the fee would give the data away.  So if the first build keeps
+ * a restriction that the record lacks, a second one withholds each *grant*: a new or looser
+ * licence, or a new link (withholds_grant()).
+ *
+ *   the restriction                   a grant
+ *   waits                             waits in the same question, even if it is accepted
+ *   is refused in this run            is refused with it
+ *   is an edit, or was refused before has a question of its own
+ *
  * Invariants
- * - Fields are independent: an open question about one does not delay the others.
+ * - Apart from grants, fields are independent: a question about one does not delay the others.
+ * - A link that the record replaces stays until its replacement is published, and is no edit.
  * - While a question is open, the base has the stamp 0, so decide.c cannot skip the record as
  *   unchanged.
  * - Nothing of a held record becomes public but stricter terms (keeps_while_held()).
@@ -43,7 +54,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/base/count.h"
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
@@ -61,15 +71,20 @@
 #include "node/source/fields.h"
 #include "node/source/gate.h"
 #include "node/source/merge_columns.h"
+#include "node/source/merge_links.h"
 
 #define RECORD  NODE_FIELDS_RECORD
 #define LISTING NODE_FIELDS_LISTING
 #define BASE    NODE_FIELDS_BASE
+#define ACCESS  "http://publications.europa.eu/resource/authority/access-right/"
 
 /* Bases that mark tables of columns, from a question until a change is accepted.  They cannot
  * depend on the listing, because removals go on changing it. */
 #define TABLES_DOUBTED          UINT32_C(0x33333333)
 #define TABLES_DOUBTED_UNEDITED UINT32_C(0x33333334)
+
+/* What keeps a restriction that the record lacks.  With several, the last of these counts. */
+enum restraint { UNRESTRAINED, EDITED, ASKED, REFUSED };
 
 struct merge {
 	const struct node_merge_input *input;
@@ -82,17 +97,28 @@ struct merge {
 	struct catalog_value *inherited; /* paths of the terms that new files took from old ones */
 	struct catalog_value *duties[2]; /* of the record and the listing, if they differ */
 	struct node_field *policy;       /* of the dataset, if the gate has kept it */
+	struct node_field *access;       /* if the record's is stricter, but has erased wording */
+	enum restraint restraint;
+	struct catalog_value *leader; /* the conflict with which grants wait, or NULL */
+	struct catalog_value *links;  /* of the listing; NULL until grants are withheld */
+	struct catalog_value *grants; /* their conflicts */
 	bool may_lose_terms;
 	bool keeps_terms;   /* the record lacks them, so default terms do not apply */
 	bool refuses_terms; /* and a person has refused that, so their absence is an edit too */
-	bool stays_closed;  /* the record opens the data, and that waits or was refused */
 	bool drops_edits;   /* they do not fit together with stricter terms */
 	bool has_kept, has_taken, has_same_originals;
 	int error;
 };
 
-static void report(struct merge *merge, const struct node_field *field, const char *path,
-		   const char *url, bool is_applied, const char *reason)
+static void append(struct merge *merge, struct catalog_value **list, struct catalog_value *item)
+{
+	if (*list == NULL)
+		*list = catalog_value_new_list();
+	catalog_map_push(&merge->error, *list, item);
+}
+
+static struct catalog_value *new_conflict(const struct node_field *field, const char *path,
+					  const char *url, bool is_applied, const char *reason)
 {
 	struct catalog_value *conflict = catalog_map_new();
 
@@ -105,16 +131,14 @@ static void report(struct merge *merge, const struct node_field *field, const ch
 		catalog_map_value(&conflict, "source", catalog_value_clone(field->value[RECORD]));
 	if (is_applied)
 		catalog_map_bool(&conflict, "applied", true);
-	if (merge->result->conflicts == NULL)
-		merge->result->conflicts = catalog_value_new_list();
-	catalog_map_push(&merge->error, merge->result->conflicts, conflict);
+	return conflict;
 }
 
 /* Report a value that waits for an answer. */
 static void ask(struct merge *merge, struct node_field *field, const char *path, const char *url,
 		const char *reason)
 {
-	report(merge, field, path, url, false, reason);
+	append(merge, &merge->result->conflicts, new_conflict(field, path, url, false, reason));
 	if (merge->result->reason == NULL)
 		merge->result->reason = reason;
 	field->next = field->hash[BASE];
@@ -123,9 +147,95 @@ static void ask(struct merge *merge, struct node_field *field, const char *path,
 
 static void add_path(struct merge *merge, struct catalog_value **paths, const char *path)
 {
-	if (*paths == NULL)
-		*paths = catalog_value_new_list();
-	catalog_map_push(&merge->error, *paths, catalog_value_new_string(path));
+	append(merge, paths, catalog_value_new_string(path));
+}
+
+/* Call this for a value that stays, directly after its conflict, if any, has been reported. */
+static void note_restraint(struct merge *merge, const struct node_field *field)
+{
+	const struct node_gate *gate = merge->input->gate;
+	size_t count = catalog_value_count(merge->result->conflicts);
+	const struct catalog_value *last =
+		count > 0 ? catalog_value_at(merge->result->conflicts, count - 1, NULL) : NULL;
+	enum restraint restraint = EDITED;
+	const char *path;
+
+	if (gate == NULL || merge->links != NULL ||
+	    !node_gate_loosens(&merge->error, gate, &merge->parts, field))
+		return;
+	path = node_fields_path(&merge->fields, field);
+	if (path == NULL)
+		merge->error = -ENOMEM;
+	else if (strcmp(catalog_value_get_text(last, "path"), path) == 0)
+		restraint = ASKED;
+	else if (node_fields_selects(merge->input->keep, path))
+		restraint = REFUSED;
+	if (restraint > merge->restraint)
+		merge->restraint = restraint;
+	/* A stated loosening explains a grant better than an empty cell does. */
+	if (restraint == ASKED &&
+	    (merge->leader == NULL ||
+	     strcmp(catalog_value_get_text(last, "reason"), "loosened") == 0)) {
+		catalog_value_free(merge->leader);
+		merge->leader = catalog_map_check(&merge->error, catalog_value_clone(last));
+	}
+}
+
+/* Whether a file's licence is new or looser.  old may be NULL. */
+static bool licenses_file(struct merge *merge, const struct catalog_value *old,
+			  const struct catalog_value *now)
+{
+	struct node_field licence = {.key = "license"};
+
+	licence.value[RECORD] = catalog_value_get(now, licence.key);
+	licence.value[LISTING] = catalog_value_get(old, licence.key);
+	licence.hash[RECORD] = !catalog_values_match(licence.value[RECORD], licence.value[LISTING]);
+	return licence.hash[RECORD] != 0 && node_gate_grants(&merge->error, &licence);
+}
+
+static bool is_grant(struct merge *merge, const struct node_field *field)
+{
+	return node_merge_links_has_new(field, RECORD, merge->links) ||
+	       (field->key == NULL ? licenses_file(merge, NULL, field->value[RECORD])
+				   : field->hash[RECORD] != field->hash[LISTING] &&
+					     node_gate_grants(&merge->error, field));
+}
+
+/* A link that is being erased, or whose column is omitted, cannot wait for its replacement. */
+static bool must_go(const struct merge *merge, const struct node_field *field)
+{
+	return merge->input->erases || node_gate_resets(merge->input->gate, field);
+}
+
+/* Returns true if a value that would apply is a grant that waits or is refused.  A refusal covers
+ * only the grants that the person has seen. */
+static bool withholds_grant(struct merge *merge, struct node_field *field, const char *url)
+{
+	const struct node_merge_input *input = merge->input;
+	struct catalog_value *conflict;
+	const char *path;
+
+	if (merge->links == NULL || !is_grant(merge, field))
+		return false;
+	path = node_fields_path(&merge->fields, field);
+	if (path == NULL)
+		merge->error = -ENOMEM;
+	if (path == NULL ||
+	    (merge->restraint == EDITED && node_fields_selects(input->gate->take, path)))
+		return false;
+	if (must_go(merge, field) && node_merge_links_has_new(field, LISTING, NULL)) {
+		field->value[LISTING] = NULL;
+		field->hash[LISTING] = field->hash[BASE] = 0;
+		merge->has_taken = true;
+	}
+	if (!input->is_unseen &&
+	    (merge->restraint == REFUSED || node_fields_selects(input->keep, path)))
+		return merge->result->has_edits = true;
+	conflict = new_conflict(field, path, url, false, "loosened");
+	catalog_map_text(&conflict, "with", catalog_value_get_text(merge->leader, "path"));
+	append(merge, &merge->grants, conflict);
+	field->next = field->hash[BASE];
+	return merge->result->is_open = true;
 }
 
 /* Ask the gate about a value that would be replaced. Returns true if it stays.  While the question
@@ -135,10 +245,6 @@ static bool is_stopped(struct merge *merge, struct node_field *field, const char
 	const struct node_gate *gate = merge->input->gate;
 	struct node_gate_verdict verdict;
 	bool is_term = field->key != NULL && catalog_one_of_words(field->key, NODE_GATE_TERMS);
-	bool is_own = field->key != NULL && (field->path & NODE_FIELDS_IN_FILE) == 0;
-	bool opens = is_own && strcmp(field->key, "accessRights") == 0 &&
-		     field->value[RECORD] != NULL &&
-		     catalog_access_strictness(catalog_value_text(field->value[RECORD])) == 0;
 	const char *path;
 
 	if (gate == NULL)
@@ -149,13 +255,9 @@ static bool is_stopped(struct merge *merge, struct node_field *field, const char
 					 field->value[RECORD] != NULL &&
 					 catalog_value_get(merge->parts.raw, field->key) == NULL;
 
-		/* The licence of open data must not be put on data that stays closed. */
-		is_barred_default |= merge->stays_closed && is_own &&
-				     field->value[LISTING] == NULL &&
-				     strcmp(field->key, "license") == 0;
 		if (is_barred_default && !merge->refuses_terms)
 			field->next = field->hash[BASE];
-		return is_barred_default;
+		return is_barred_default || withholds_grant(merge, field, url);
 	}
 	path = node_fields_path(&merge->fields, field);
 	if (path == NULL) {
@@ -164,18 +266,18 @@ static bool is_stopped(struct merge *merge, struct node_field *field, const char
 	}
 	if (node_fields_selects(merge->input->keep, path)) {
 		merge->keeps_terms |= is_term;
-		merge->stays_closed |= opens;
-		merge->refuses_terms |= is_term || opens;
+		merge->refuses_terms |= is_term;
 		return merge->result->has_edits = true;
 	}
 	if (verdict.reason == NULL || node_fields_selects(gate->take, path)) {
+		if (withholds_grant(merge, field, url))
+			return true;
 		if (verdict.loosens)
 			add_path(merge, &merge->result->loosened, path);
 		return false;
 	}
 	ask(merge, field, path, url, verdict.reason);
 	merge->keeps_terms |= is_term;
-	merge->stays_closed |= opens;
 	return true;
 }
 
@@ -183,6 +285,12 @@ static bool is_stopped(struct merge *merge, struct node_field *field, const char
 static uint32_t doubtful_base(const struct node_field *field)
 {
 	return field->hash[LISTING] ^ UINT32_C(0x55555555);
+}
+
+/* The base that marks a link whose replacement is withheld; see find_replaced(). */
+static uint32_t replaced_base(const struct node_field *field)
+{
+	return field->hash[LISTING] ^ UINT32_C(0x66666666);
 }
 
 /* The base that assume_base() gives a field whose own was lost. */
@@ -203,7 +311,8 @@ static const char *find_risk(struct merge *merge, const struct node_field *field
 	    node_fields_selects(gate->take, path) || node_fields_selects(merge->input->keep, path))
 		return NULL;
 	if (!node_gate_resets(gate, field) &&
-	    (node_erased_was_in(gate->erased, property) ||
+	    ((node_erased_was_in(gate->erased, property) &&
+	      node_erased_has_text(&merge->error, field->key, field->value[RECORD])) ||
 	     node_erased_is_in(&merge->error, gate->erased, field->key, field->value[RECORD])))
 		return "erased";
 	return field->hash[BASE] == doubtful_base(field) ? "unchecked" : NULL;
@@ -242,7 +351,8 @@ static bool keeps_edit(struct merge *merge, struct node_field *field, const char
 	      !(merge->input->is_unseen && node_gate_is_stricter(&merge->error, field)))))
 		return true;
 	if (merge->drops_edits || node_gate_is_stricter(&merge->error, field)) {
-		report(merge, field, path, url, true, NULL);
+		append(merge, &merge->result->conflicts,
+		       new_conflict(field, path, url, true, NULL));
 		return false;
 	}
 	ask(merge, field, path, url, NULL);
@@ -307,6 +417,16 @@ static bool names_attached(const struct merge *merge, const struct catalog_value
 		       NULL;
 }
 
+/* Whether the record limits access in erased words, such as "Restricted; ask Mary Otieno". */
+static bool is_erased_limit(struct merge *merge, const struct node_field *field)
+{
+	return merge->input->gate != NULL && field->key != NULL &&
+	       strcmp(field->key, "accessRights") == 0 &&
+	       node_erased_was_in(merge->input->gate->erased, field->key) &&
+	       catalog_access_is_limited(catalog_value_text(field->value[RECORD])) &&
+	       node_gate_is_stricter(&merge->error, field);
+}
+
 /* Returns true if the listing's value must replace the record's. */
 static bool keeps(struct merge *merge, struct node_field *field, const char *url)
 {
@@ -316,10 +436,18 @@ static bool keeps(struct merge *merge, struct node_field *field, const char *url
 
 	if (field->hash[RECORD] == field->hash[LISTING] || differs_in_duties(merge, field))
 		return false;
+	if (field->is_replaced) {
+		field->next = replaced_base(field);
+		return merge->has_kept = true;
+	}
 	if (merge->input->is_held) {
 		if (is_policy && field->hash[RECORD] != field->hash[BASE])
 			merge->policy = field;
-		return keeps_while_held(merge, field);
+		is_kept = keeps_while_held(merge, field);
+		if (is_kept && field->hash[RECORD] != field->hash[BASE] &&
+		    is_erased_limit(merge, field))
+			merge->access = field;
+		return is_kept;
 	}
 	/* A cell with the link of an attached file must not make that whole file public. */
 	if (is_sample_link(field) && names_attached(merge, merge->record)) {
@@ -336,9 +464,13 @@ static bool keeps(struct merge *merge, struct node_field *field, const char *url
 		   strcmp(field->key, "license") == 0) {
 		is_kept = merge->result->has_edits = true; /* also a file's; it becomes an edit */
 	}
+	if (is_kept)
+		note_restraint(merge, field);
+	if (is_kept && field->next != field->hash[RECORD] && is_erased_limit(merge, field))
+		merge->access = field;
 	merge->has_kept |= is_kept;
 	merge->has_taken |= !is_kept;
-	return is_kept;
+	return field->is_kept = is_kept;
 }
 
 static bool open_files(struct merge *merge)
@@ -380,28 +512,13 @@ static void close_files(struct merge *merge)
 static const struct catalog_value *predecessor(const struct merge *merge,
 					       const struct node_field *file)
 {
-	static const char *const keys[] = {"downloadURL", "title", "accessURL", "format"};
 	const struct catalog_value *best = NULL;
 	unsigned best_score = 0;
 
 	for (size_t i = 0; i < merge->fields.count; i++) {
 		const struct node_field *old = &merge->fields.items[i];
-		unsigned score = 1;
+		unsigned score = old->key == NULL ? node_merge_links_likeness(old, file) : 0;
 
-		if (old->key != NULL || old->value[LISTING] == NULL || old->value[RECORD] != NULL ||
-		    node_derived_is_attached(old->value[LISTING]))
-			continue;
-		/* Each comparison is one binary digit, so an earlier key outweighs all later ones.
-		 */
-		for (size_t k = 0; k < COUNT(keys); k++) {
-			const struct catalog_value *a = catalog_value_get(old->value[LISTING],
-									  keys[k]),
-						   *b = catalog_value_get(file->value[RECORD],
-									  keys[k]);
-
-			score = 2 * score + (a != NULL && b != NULL && catalog_value_equal(a, b));
-		}
-		score = 2 * score + node_gate_terms_differ(old->value[LISTING], NULL);
 		if (score > best_score) {
 			best_score = score;
 			best = old->value[LISTING];
@@ -426,6 +543,8 @@ static void inherit_terms(struct merge *merge, const struct node_field *file, co
 		if (term.value[LISTING] == NULL || !is_stopped(merge, &term, url) ||
 		    !open_files(merge))
 			continue;
+		if (licenses_file(merge, merge->parts.listing, file->value[RECORD]))
+			note_restraint(merge, &term);
 		node_fields_put(&merge->error, merge->files[file->position], &term, LISTING);
 		path = node_fields_path(&merge->fields, &term);
 		if (path == NULL || !node_fields_selects(merge->input->keep, path))
@@ -616,20 +735,38 @@ static bool merge_tables(struct merge *merge, struct node_field *field)
 	return true;
 }
 
-/* New bans do not wait for the rest of a policy.  The resulting mixture is no edit. */
-static void follow_bans(struct merge *merge, struct node_field *policy)
+/* The result has a mixture of both values of a field, which must not count as an edit. */
+static void adopt_mixture(struct merge *merge, struct node_field *field)
 {
 	struct node_fields merged = {.source = merge->input->source};
 
-	merge->has_taken |=
-		node_gate_add_bans(&merge->error, merge->result->listing, merge->input->record);
-	if (merge->error == 0 && policy->next == policy->hash[LISTING])
+	if (merge->error == 0 && field->next == field->hash[LISTING])
 		merge->error = node_fields_align(&merged, merge->result->listing, NULL,
 						 &(struct node_base){0});
 	for (size_t i = 0; i < merged.count; i++)
-		if (merged.items[i].path == policy->path)
-			policy->next = merged.items[i].hash[RECORD];
+		if (merged.items[i].path == field->path)
+			field->next = merged.items[i].hash[RECORD];
 	node_fields_close(&merged);
+}
+
+/* New bans do not wait for the rest of a policy. */
+static void follow_bans(struct merge *merge, struct node_field *policy)
+{
+	merge->has_taken |=
+		node_gate_add_bans(&merge->error, merge->result->listing, merge->input->record);
+	adopt_mixture(merge, policy);
+}
+
+/* Nor does a stricter access level wait for its wording. */
+static void follow_level(struct merge *merge, struct node_field *access)
+{
+	bool is_closed = catalog_access_read(catalog_value_text(access->value[RECORD])) == 'c';
+
+	catalog_map_put(
+		&merge->error, merge->result->listing, access->key,
+		catalog_value_new_string(is_closed ? ACCESS "NON_PUBLIC" : ACCESS "RESTRICTED"));
+	merge->has_taken = true;
+	adopt_mixture(merge, access);
 }
 
 static void merge_fields(struct merge *merge)
@@ -668,6 +805,13 @@ static void merge_fields(struct merge *merge)
 		node_duties_follow(&merge->error, merge->result->listing, merge->duties);
 	if (merge->error == 0 && merge->policy != NULL)
 		follow_bans(merge, merge->policy);
+	if (merge->error == 0 && merge->access != NULL)
+		follow_level(merge, merge->access);
+	for (size_t i = 0; i < catalog_value_count(merge->grants); i++)
+		append(merge, &merge->result->conflicts,
+		       catalog_value_clone(catalog_value_at(merge->grants, i, NULL)));
+	if (merge->grants != NULL && merge->result->reason == NULL)
+		merge->result->reason = "loosened";
 	if (merge->error == 0 && merge->has_kept)
 		merge_originals(merge);
 }
@@ -726,6 +870,8 @@ static int build(struct merge *merge, size_t bytes_max)
 
 	node_merge_close(result);
 	result->listing = catalog_map_check(&merge->error, catalog_value_clone(merge->record));
+	catalog_map_drop(&merge->inherited);
+	catalog_map_drop(&merge->grants);
 	merge->has_kept = false;
 	for (size_t i = 0; i < merge->fields.count; i++)
 		merge->fields.items[i].next = merge->fields.items[i].hash[RECORD];
@@ -832,6 +978,72 @@ static void follow_removed_file(struct node_fields *fields)
 	}
 }
 
+/* The removed field that a withheld one most probably replaces, or NULL.  A link that was refused
+ * in an earlier run replaces only what it replaced then. */
+static struct node_field *next_replaced(struct merge *merge, const struct node_field *added)
+{
+	bool is_new = merge->restraint != UNRESTRAINED && added->hash[RECORD] != added->hash[BASE];
+	struct node_field *best = NULL;
+	unsigned best_score = 0;
+
+	for (size_t i = 0; i < merge->fields.count; i++) {
+		struct node_field *old = &merge->fields.items[i];
+		unsigned score = !old->is_kept && !old->is_replaced && (is_new || old->was_replaced)
+					 ? node_merge_links_likeness(old, added)
+					 : 0;
+
+		if (score > best_score && !must_go(merge, old)) {
+			best_score = score;
+			best = old;
+		}
+	}
+	/* The old file would outlast its terms. */
+	if (best != NULL && best->key == NULL && added->key == NULL &&
+	    node_gate_compare(best->value[LISTING], added->value[RECORD]) == NODE_GATE_STRICTER)
+		return NULL;
+	return best;
+}
+
+/* After a build, mark what the withheld links replace: for each, one link and any files without a
+ * link.  Other removals apply.  Returns whether anything was marked. */
+static bool find_replaced(struct merge *merge)
+{
+	bool is_found = false;
+
+	for (size_t i = 0; i < merge->fields.count; i++) {
+		const struct node_field *added = &merge->fields.items[i];
+		bool is_open = added->is_kept && added->value[LISTING] == NULL &&
+			       node_merge_links_has_new(added, RECORD, NULL);
+		struct node_field *old;
+
+		while (is_open && (old = next_replaced(merge, added)) != NULL) {
+			is_found = old->is_replaced = true;
+			is_open = !node_merge_links_has_new(old, LISTING, NULL);
+		}
+	}
+	return is_found;
+}
+
+/* Later builds apply what an earlier one has found: edits that block stricter terms, defaults and
+ * grants beside kept terms, and replaced links. */
+static int build_all(struct merge *merge, size_t bytes_max)
+{
+	int r = build(merge, bytes_max);
+
+	for (size_t i = 0; r == -EBADMSG && i < merge->fields.count; i++) {
+		const struct node_field *field = &merge->fields.items[i];
+
+		merge->drops_edits |= field->hash[RECORD] != field->hash[BASE] &&
+				      node_gate_is_stricter(&merge->error, field);
+	}
+	if (merge->restraint != UNRESTRAINED)
+		merge->links = node_merge_links_published(&merge->error, &merge->fields);
+	if (merge->drops_edits || merge->links != NULL ||
+	    (merge->keeps_terms && merge->input->source->defaults != NULL))
+		r = build(merge, bytes_max);
+	return r == 0 && find_replaced(merge) ? build(merge, bytes_max) : r;
+}
+
 static int run(struct merge *merge, size_t bytes_max)
 {
 	const struct node_merge_input *input = merge->input;
@@ -850,6 +1062,13 @@ static int run(struct merge *merge, size_t bytes_max)
 		assume_base(&merge->fields, merge->listing != NULL && input->gate != NULL &&
 						    input->gate->may_have_forgotten);
 	mark_attached_sample(merge);
+	for (size_t i = 0; i < merge->fields.count; i++) {
+		struct node_field *field = &merge->fields.items[i];
+
+		field->was_replaced = field->hash[BASE] == replaced_base(field);
+		if (field->was_replaced)
+			field->hash[BASE] = field->hash[LISTING];
+	}
 	follow_removed_file(&merge->fields);
 	node_fields_follow_languages(&merge->fields);
 	doubt_new_values(merge);
@@ -860,17 +1079,7 @@ static int run(struct merge *merge, size_t bytes_max)
 		merge->duties[0] = node_duties_of(&merge->error, merge->record);
 		merge->duties[1] = node_duties_of(&merge->error, merge->listing);
 	}
-	/* A second build drops edits that block stricter terms, or defaults beside kept terms. */
-	r = build(merge, bytes_max);
-	for (size_t i = 0; r == -EBADMSG && i < merge->fields.count; i++) {
-		const struct node_field *field = &merge->fields.items[i];
-
-		merge->drops_edits |= field->hash[RECORD] != field->hash[BASE] &&
-				      node_gate_is_stricter(&merge->error, field);
-	}
-	if (merge->drops_edits || merge->stays_closed ||
-	    (merge->keeps_terms && input->source->defaults != NULL))
-		r = build(merge, bytes_max);
+	r = build_all(merge, bytes_max);
 	if (r == 0)
 		r = follow_chosen(merge);
 	if (r == 0)
@@ -912,6 +1121,8 @@ int node_merge_record(const struct node_merge_input *input, struct node_merge_re
 			      .result = ret_result,
 			      .record = input->record,
 			      .listing = input->listing,
+			      .restraint =
+				      input->lacks_terms && !input->is_held ? EDITED : UNRESTRAINED,
 			      .fields.source = input->source};
 	bool has_limit = input->bytes_max > 0 && input->bytes_max < CATALOG_LISTING_BYTES_MAX;
 	struct catalog_value *record = NULL, *listing = NULL;
@@ -929,6 +1140,9 @@ int node_merge_record(const struct node_merge_input *input, struct node_merge_re
 		r = run(&merge, has_limit ? input->bytes_max : CATALOG_LISTING_BYTES_MAX);
 	node_fields_close(&merge.fields);
 	catalog_value_free(merge.inherited);
+	catalog_value_free(merge.leader);
+	catalog_value_free(merge.links);
+	catalog_value_free(merge.grants);
 	catalog_value_free(merge.duties[0]);
 	catalog_value_free(merge.duties[1]);
 	catalog_value_free(record);

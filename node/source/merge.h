@@ -31,14 +31,20 @@ struct node_merge_input {
 	bool is_unseen;   /* whoever refused saw another record, so stricter terms still apply */
 	size_t bytes_max; /* the charter's limit for a listing, or 0 */
 	const struct node_gate *gate; /* judges the values that would be replaced; may be NULL */
-	bool is_held; /* apply only stricter terms and omissions; needs a gate and a listing */
+	bool is_held;     /* apply only stricter terms and omissions; needs a gate and a listing */
+	bool lacks_terms; /* the record has a restriction only because it was copied from the
+			     listing */
+	bool erases;      /* the older versions will be erased, so no replaced link may stay */
 };
 
 struct node_merge_result {
 	struct catalog_value *listing; /* with defaults and derived values */
 	struct catalog_buffer base;
 	/* NULL, or a list of {path, listing?, source?, file?, applied?}: the two values, the URL of
-	 * the file concerned, and true if the source's value replaced the edit. */
+	 * the file concerned, and true if the source's value replaced the edit.  A licence or link
+	 * that waits with a restriction comes last, and has `with`: the path of that one's
+	 * conflict, or
+	 * "" if it has none. */
 	struct catalog_value *conflicts;
 	const char *reason; /* of the first conflict that the gate added, with "reason"; or NULL */
 	struct catalog_value *loosened, *reset; /* NULL, or lists of paths */

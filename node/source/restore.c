@@ -75,17 +75,30 @@ int node_restore_note_omitted(struct node_source *source, struct catalog_txn *tx
 	return r;
 }
 
+/* Whether the column of the landing page can have given a property of the version.  It gives files
+ * instead of a page if its cell links to one, and documentation if it has several links. */
+static bool may_be_from_link(const struct limits *limits, const char *key)
+{
+	const struct catalog_value *version = catalog_value_get(limits->step->item, "listing");
+
+	return catalog_one_of_words(key, "distribution page") &&
+	       catalog_value_get(version, "landingPage") == NULL;
+}
+
 /* Whether a version from before a column of the property was omitted has this value. */
 static bool predates_omission(struct limits *limits, const char *key,
 			      const struct catalog_value *value)
 {
 	const struct node_source_step *step = limits->step;
 	uint64_t size = catalog_value_get_count(limits->omitted, key);
+	uint64_t link_size = catalog_value_get_count(limits->omitted, "landingPage");
 	struct catalog_entry entry = {.prev = step->state.index};
 	struct catalog_buffer bytes = {0};
 	bool is_found = false;
 	int r = 0;
 
+	if (link_size > size && may_be_from_link(limits, key))
+		size = link_size;
 	for (size_t i = 0; r == 0 && size > 0 && !is_found && entry.prev != CATALOG_ENTRY_PREV_NONE;
 	     i++) {
 		struct catalog_value *version = NULL;
@@ -151,6 +164,7 @@ static bool lacks_column(const struct limits *limits, const char *key,
 			return true;
 	}
 	if (current != NULL ||
+	    (may_be_from_link(limits, key) && node_layout_gives(layout, "landingPage")) ||
 	    catalog_one_of_words(key, "extra original accessRights license policy") ||
 	    catalog_values_contain_text(catalog_value_get(layout, "lost"), key) ||
 	    catalog_value_get(catalog_value_get(limits->settings, "defaults"), key) != NULL)
@@ -185,8 +199,8 @@ static bool is_barred(struct limits *limits, const char *key, const struct catal
 
 	if (catalog_values_match(value, catalog_value_get(limits->current, key)))
 		return false;
-	return node_erased_is_in(&limits->error, is_common ? &limits->own : &limits->all, key,
-				 value) ||
+	return node_erased_is_in(&limits->error, &limits->own, key, value) ||
+	       (!is_common && node_erased_is_in(&limits->error, &limits->all, key, value)) ||
 	       (!are_attached(value) && ((!is_supplied && predates_omission(limits, key, value)) ||
 					 lacks_column(limits, key, value)));
 }
@@ -348,7 +362,7 @@ int node_restore_record(struct node_source_step *step, const struct catalog_valu
 	struct node_source_decision *decision = step->decision;
 	struct catalog_value *item = catalog_value_clone(given), *allowed = catalog_value_new_map(),
 			     *paths = catalog_value_new_list();
-	struct limits limits = {.step = step};
+	struct limits limits = {.step = step, .all.is_foreign = true};
 	int r;
 
 	limits.error = load(&limits, listing);

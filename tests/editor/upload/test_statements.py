@@ -105,6 +105,39 @@ def test_a_licence_waits_with_the_question_about_access(site: Site, amina: Brows
     assert listings(site)["2"]["license"] == "CC0"
 
 
+def test_links_and_licences_are_part_of_the_question(site: Site, amina: Browser) -> None:
+    text = "ID,Title,Licence,Price,Link\n1,Tide levels,CC0,,https://example.org/tides.csv\n2,Tug costs,{}\n"
+    free = text.format("CC0,,https://example.org/tugs.csv")
+    first(amina, free, {})
+    update(amina, text.format(",GBP 500,https://example.org/shop"))
+    sold = listings(site)["2"]
+    undo = amina.get("/history").submit("Undo")
+    (site.work / "list.csv").write_text(free)
+    assert 'adds "CC0"' in site.fedcat("publish", site.work / "list.csv", "--source", "list").stdout
+    assert "A new licence waits" in site.fedcat("source", "show", "list").stdout
+    for page in undo, update_review(amina, free.replace("Tide", "Water")):
+        [question] = page.all("li.question")
+        assert all(word in question.text for word in ("GBP 500", "CC0", "tugs.csv")), question.text
+    publish(page.submit(question.all("button")[0].text))
+    assert listings(site)["2"] == sold
+    page = update_review(amina, free.replace("tugs.csv", "costs.csv"))
+    [question] = page.all("li.question")
+    publish(page.submit(question.all("button")[1].text))
+    after = str(listings(site)["2"])
+    assert "GBP 500" in after and "costs.csv" in after and "shop" not in after and "CC0" not in after, after
+    assert "only to the links" in update_review(amina, free).all("li.question")[0].text
+
+
+def test_undo_restores_a_link_beside_a_private_column(site: Site, amina: Browser) -> None:
+    text = "ID,Title,Data owner,Link\n1,Tides,P. Example,https://example.org/a.csv\n2,Tugs,Q. Sample,{}\n"
+    first(amina, text.format("https://example.org/b.csv"), {})
+    before = listings(site)
+    update(amina, text.format(""))
+    assert "b.csv" not in str(listings(site)) and "Sample" not in str(before)
+    publish(amina.get("/history").submit("Undo"))
+    assert listings(site) == before
+
+
 def restrictions(listing: Any) -> Any:
     return listing.get("policy"), listing.get("extra", {}).get("accessFee"), listing.get("rights")
 
@@ -117,12 +150,18 @@ def test_no_history_without_a_statement_lifts_a_ban_or_a_fee(site: Site, amina: 
              ("Commercial use", "Commercial use allowed"): "No", ("Access", "Access level"): "Public; no resale"}
 
     def table(version: int, damage: float) -> str:
-        """The list with moved, renamed and missing columns, and with cells that state nothing."""
+        """The list with moved, renamed and missing columns, and with cells that state nothing.  A row that has lost
+        its price also has a licence and another link."""
         kept = [names for names in chance.sample(list(terms), len(terms)) if chance.random() >= damage / 3]
-        rows = [["ID", "Title", "Version", *(names[chance.random() < damage / 2] for names in kept)]]
+        rows = [["ID", "Title", "Version", "Licence", "Link",
+                 *(names[chance.random() < damage / 2] for names in kept)]]
         for n, title in chance.sample(list(enumerate(TITLES)), len(TITLES)):
-            rows.append([str(n), title, str(version), *(
-                chance.choice(["", "", "n/a", "-"]) if chance.random() < damage else terms[names] for names in kept)])
+            cells = [chance.choice(["", "", "n/a", "-"]) if chance.random() < damage else terms[names]
+                     for names in kept]
+            licence, link = ("", "shop") if "GBP 500" in cells else ("CC-BY-4.0", f"free{version}")
+            licence = "Port Data Licence" if n == 5 and not licence else licence
+            ending = ".csv" if (n if link == "shop" else version) % 2 else ""
+            rows.append([str(n), title, str(version), licence, f"https://example.org/{n}/{link}{ending}", *cells])
         return "".join(",".join(row) + "\n" for row in rows)
 
     first(amina, table(0, 0), {"Public; no resale": "request"})
@@ -137,6 +176,8 @@ def test_no_history_without_a_statement_lifts_a_ban_or_a_fee(site: Site, amina: 
             site.fedcat("publish", site.work / "list.csv", "--source", "list", "--accept-layout", status=None)
         for name, listing in listings(site).items():
             assert restrictions(listing) == stated, (text, name, listing)
+            assert "/shop" in str(listing) and "/free" not in str(listing), (text, name, listing)
+            assert listing.get("license") == ("Port Data Licence" if name == "5" else None), (text, name, listing)
             versions.add(listing["version"])
     assert len(versions) > 2, "the other changes were not published"
 

@@ -5,7 +5,9 @@
 #include "catalog/base/count.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/model/property.h"
 #include "node/source/pairing.h"
+#include "node/source/store.h"
 
 #define STEPS_MAX  8
 #define TEXT_BYTES 4096
@@ -22,11 +24,16 @@
 #define LICENCE(name) ",'license':'https://creativecommons.org/licenses/" name "/4.0/'"
 #define FILE_AT(path, rest)                                                                        \
 	",'distribution':[{'downloadURL':'https://example.org/" path "'" rest "}]"
-#define OPEN       ACCESS("public")
-#define RESTRICTED ACCESS("restricted")
-#define CLOSED     ACCESS("non-public")
-#define PORTAL     TEXT("From the county") LINK("")
-#define ODRL(name) "'http://www.w3.org/ns/odrl/2/" name "'"
+#define OPEN        ACCESS("public")
+#define RESTRICTED  ACCESS("restricted")
+#define CLOSED      ACCESS("non-public")
+#define GIVEN(path) LICENCE("by") FILE_AT(path, "")
+#define TWO_FILES(a, b)                                                                            \
+	",'distribution':[{'downloadURL':'https://example.org/" a                                  \
+	"'},{'downloadURL':'https://example.org/" b "'}]"
+#define PLACE(name) ",'spatial':[{'name':{'en':'" name "'}}]"
+#define PORTAL      TEXT("From the county") LINK("")
+#define ODRL(name)  "'http://www.w3.org/ns/odrl/2/" name "'"
 #define FEE                                                                                              \
 	",'extra':{'accessFee':'5'},'policy':[{'@type':" ODRL("Set") "," ODRL(                           \
 		"conflict") ":{'@id':" ODRL("prohibit") "}," ODRL("obligation") ":{" ODRL("actio"        \
@@ -51,7 +58,10 @@
 #define ASK(request)   .options = NULL, "{" request "}"
 #define ANSWER(row)    ASK("'op':'source-commit','rows':[{'id':'a'," row "}]")
 #define HOLD(what, id) ASK("'op':'source-hold','name':'s','" what "':['" id "']")
-#define WITHDRAW(id)   ASK("'op':'withdraw','id':'" id "'")
+#define RESTORE(id, title, rest)                                                                   \
+	ASK("'op':'compare','review':true,'items':[" ITEM(id, "'stated':true,'restores':true,",    \
+							  title, rest) "]")
+#define WITHDRAW(id) ASK("'op':'withdraw','id':'" id "'")
 
 struct step {
 	const char *options;     /* of publish-begin; NULL: json is a request */
@@ -81,6 +91,73 @@ static const struct history {
 	 {{RUN(A(RESTRICTED)), ""},
 	  {RUN(REFUSE(OPEN LICENCE("by"))), "", "restricted", "licenses"},
 	  {RUN(A(OPEN LICENCE("by") TEXT("Depths"))), "", "Depths", "licenses"}}},
+	{"a licence and a link wait with a fee",
+	 {{RUN(A(FEE)), ""},
+	  {RUN(A(GIVEN("1.csv") TEXT("Depths"))), "absent", "Depths", "licenses"},
+	  {RUN(ITEM("a", "'take':['/distribution'],", "Wells", GIVEN("1.csv") TEXT("Depths"))),
+	   "absent", NULL, "1.csv"},
+	  {ANSWER("'accept':['/extra/accessFee']")},
+	  {RUN(A(GIVEN("1.csv") TEXT("Depths"))), "loosened", "1.csv", "accessFee"},
+	  {RUN(A(GIVEN("1.csv"))), "", "licenses"}}},
+	{"a replaced link outlasts a refusal, and a different link asks again",
+	 {{RUN(A(FEE FILE_AT("1.csv", ""))), ""},
+	  {RUN(A(GIVEN("2.csv"))), "absent", "1.csv", "2.csv"},
+	  {RUN(REFUSE(GIVEN("2.csv"))), "", "1.csv", "2.csv"},
+	  {RUN(A(GIVEN("2.csv") TEXT("Depths"))), "", "1.csv", "licenses"},
+	  {RUN(A(GIVEN("3.csv"))), "edited", "1.csv", "3.csv"},
+	  {RUN(ACCEPT(GIVEN("3.csv"))), "", "3.csv", "1.csv"},
+	  {RUN(A(GIVEN("4.csv"))), "loosened", "3.csv", "4.csv"},
+	  {RUN(A(LICENCE("by"))), "", "accessFee", ".csv"}}},
+	{"a page stays while the file that replaces it waits",
+	 {{RUN(A(FEE LINK("shop"))), ""},
+	  {RUN(A(FILE_AT("1.csv", ""))), "absent", "shop", "1.csv"},
+	  {RUN(A(LINK("get"))), "absent", "shop", "org/get"},
+	  {RUN(A(FILE_AT("1.csv", ""))), "absent", "shop", "1.csv"},
+	  {RUN(ACCEPT(FILE_AT("1.csv", ""))), "loosened", "1.csv", "shop"}}},
+	{"a refused link does not delay a later removal",
+	 {{RUN(A(FEE FILE_AT("1.csv", ""))), ""},
+	  {RUN(REFUSE(TWO_FILES("1.csv", "2.csv"))), "", "1.csv", "2.csv"},
+	  {RUN(A(FILE_AT("2.csv", ""))), "", NULL, ".csv"}}},
+	{"a stored refusal does not cover a link that nobody saw",
+	 {{RUN(A(FEE)), ""},
+	  {RUN(A(LINK("one"))), "absent"},
+	  {ANSWER("'keep':['/extra/accessFee','/landingPage']")},
+	  {RUN(A(LINK("two"))), "loosened", "accessFee", "org/two"},
+	  {RUN(ACCEPT(LINK("two"))), "", "org/two"}}},
+	{"a stricter licence and a removal do not wait with a fee",
+	 {{RUN(A(FEE GIVEN("1.csv"))), ""},
+	  {RUN(A(LICENCE("by-nc"))), "absent", "by-nc", "1.csv"},
+	  {RUN(A(LICENCE("by"))), "absent", "by-nc"}}},
+	{"a new file with a licence waits for the terms of the old one",
+	 {{RUN(A(FILE_AT("1.csv", ",'rights':{'en':'No commercial use'}"))), ""},
+	  {RUN(A(FILE_AT("2.csv", LICENCE("by")))), "loosened", "1.csv", "licenses"},
+	  {RUN(ACCEPT(FILE_AT("2.csv", LICENCE("by")))), "loosened", "2.csv", "commercial"}}},
+	{"an erased link does not wait for its replacement",
+	 {{RUN(A(LINK("zebulon"))), ""},
+	  {EDIT(RESTRICTED LINK("zebulon")), ""},
+	  {ERASING(A(LINK("new"))), "loosened", "restricted", "example.org"},
+	  {RUN(ACCEPT(LINK("new"))), "", "org/new"}}},
+	{"standard terms are no erased text",
+	 {{RUN(A(CLOSED LICENCE("by-nc") TEXT("Ask Zebulon"))), ""},
+	  {ERASING(A(OPEN LICENCE("by"))), "loosened"},
+	  {RUN(A(CLOSED LICENCE("by-nc"))), "", "by-nc"}}},
+	{"a stricter access level applies without its erased wording",
+	 {{RUN(A(ACCESS("Restricted, ask Zebulon"))), ""},
+	  {ERASING(A(OPEN)), "loosened"},
+	  {RUN(A(ACCESS("Restricted, ask Zebulon"))), "erased", "RESTRICTED", "Zebulon"},
+	  {RUN(A(ACCESS("Restricted, ask Zebulon"))), "erased", "RESTRICTED", "Zebulon"},
+	  {RUN(A(OPEN)), "loosened", NULL, "RESTRICTED"}}},
+	{"an erased place holds back only its own dataset",
+	 {{RUN(A(PORTAL PLACE("Kenya")) "," ROW("b", "Rain", "")), ""},
+	  {ERASING(A(PORTAL PLACE("Uganda"))), ""},
+	  {RESTORE("a", "Wells", PORTAL PLACE("Kenya")), NULL, "'/spatial'"},
+	  {RESTORE("b", "Rain", PLACE("Kenya") TEXT("Kenya")), NULL, "changed", "reset"},
+	  {RUN(ROW("c", "Roads", PORTAL PLACE("Kenya"))), "", "Kenya"},
+	  {OTHER(ROW("t-a", "Wells", PORTAL PLACE("Kenya"))), "like_erased"}}},
+	{"a replaced description waits under another name although the type was edited too",
+	 {{RUN(A(TABLE("t", COLUMN("fare", "integer", "Agent")))), ""},
+	  {EDIT(TABLE("t", COLUMN("fare", "money", "Edited"))), ""},
+	  {RUN(A(TABLE("t", COLUMN("cost", "integer", "Agent")))), "unchecked", NULL, "Agent"}}},
 	{"an edited description survives a new type and another case",
 	 {{RUN(A(TABLE("t", COLUMN("fare", "integer", "Old")))), ""},
 	  {EDIT(TABLE("t", COLUMN("fare", "integer", "Edited"))), ""},
@@ -280,6 +357,108 @@ static void check_history(void **state)
 		check_step(&history->steps[i], i + 1);
 }
 
+/* --- erased text ------------------------------------------------------------------------------ */
+
+/* A value of a type with a person's name; NULL if the type has no free text. */
+static const char *value_with_name(enum catalog_property_type type)
+{
+	switch (type) {
+	case CATALOG_PROPERTY_DATE:
+	case CATALOG_PROPERTY_DECIMAL:
+	case CATALOG_PROPERTY_DURATION:
+	case CATALOG_PROPERTY_LANGUAGE:
+	case CATALOG_PROPERTY_BYTES: return NULL;
+	case CATALOG_PROPERTY_DISTRIBUTION:
+	case CATALOG_PROPERTY_SERVICE: return "{'title':{'en':'Ada Zebulon'}}";
+	case CATALOG_PROPERTY_AGENT:
+	case CATALOG_PROPERTY_PLACE: return "{'name':{'en':'Ada Zebulon'}}";
+	case CATALOG_PROPERTY_CONTACT:
+	case CATALOG_PROPERTY_POLICY:
+	case CATALOG_PROPERTY_MAP: return "{'name':'Ada Zebulon'}";
+	case CATALOG_PROPERTY_PERIOD: return "{'text':'Ada Zebulon'}";
+	case CATALOG_PROPERTY_CHECKSUM: return "{'algorithm':'md5','value':'Ada Zebulon'}";
+	case CATALOG_PROPERTY_TITLE:
+	case CATALOG_PROPERTY_DESCRIPTION:
+	case CATALOG_PROPERTY_TEXT:
+	case CATALOG_PROPERTY_RIGHTS: return "{'en':'Ada Zebulon'}";
+	case CATALOG_PROPERTY_KEYWORDS: return "{'en':['Ada Zebulon']}";
+	case CATALOG_PROPERTY_URL: return "'https://example.org/Zebulon'";
+	default: return "'Ada Zebulon'";
+	}
+}
+
+static void check_erasure(const struct catalog_property *property, bool is_of_file)
+{
+	bool is_extra = property->extra_keys != NULL;
+	char item[TEXT_BYTES / 2];
+
+	print_message("%s%s\n", is_of_file ? "distribution." : "", property->name);
+	(void)snprintf(
+		item, sizeof item, "{'id':'a','listing':{%s%s%s'%s':%s%s%s%s%s}}",
+		is_of_file || strcmp(property->name, "title") != 0 ? "'title':{'en':'Wells'}," : "",
+		is_of_file ? "'distribution':[{" : "", is_extra ? "'extra':{" : "", property->name,
+		property->is_list ? "[" : "", value_with_name(property->type),
+		property->is_list ? "]" : "", is_extra ? "}" : "", is_of_file ? "}]" : "");
+	assert_int_equal(set_up(NULL), 0);
+	check_step(&(struct step){RUN(item), "", "Zebulon"}, 1);
+	catalog_value_free(run(&(struct step){ERASING(A(""))}));
+	/* An original value is left out without a question. */
+	check_step(&(struct step){RUN(item),
+				  strcmp(property->name, "original") != 0 ? "erased" : "", "Wells",
+				  "Zebulon"},
+		   3);
+	assert_int_equal(tear_down(NULL), 0);
+}
+
+static void test_erased_text_waits_in_every_property(void **state)
+{
+	(void)state;
+	for (int class = CATALOG_PROPERTY_DATASET; class <= CATALOG_PROPERTY_DISTRIBUTION; class ++)
+		for (const struct catalog_property *one = catalog_property_table[class].properties;
+		     one->name != NULL; one++)
+			if (value_with_name(one->type) != NULL)
+				check_erasure(one, class == CATALOG_PROPERTY_DISTRIBUTION);
+}
+
+/* --- lost decisions --------------------------------------------------------------------------- */
+
+static int copy_name(void *room, const char *name, struct catalog_span bytes)
+{
+	(void)bytes;
+	(void)snprintf(room, TEXT_BYTES, "%s", name);
+	return 1;
+}
+
+/* As a restore does, if peers return the entries.  The newest publication has the first name. */
+static int forget_publication(struct catalog_txn *txn, void *unused)
+{
+	char name[TEXT_BYTES];
+
+	(void)unused;
+	assert_int_equal(node_source_store_each(txn, SCRATCH_NBS, NODE_SOURCE_PUBLICATION, "",
+						copy_name, name),
+			 1);
+	return node_source_store_put(txn, SCRATCH_NBS, NODE_SOURCE_PUBLICATION, name, NULL);
+}
+
+static void test_after_a_lost_addition_only_a_review_holds_new_rows(void **state)
+{
+	static const struct step steps[] = {
+		{RUN(A("")), ""},
+		{EDIT(TEXT("Depths")), ""},
+		{ASK("'op':'compare','source':{'name':'s'},'review':true,'items':[" ROW("b", "Rain",
+											"") "]"),
+		 NULL, "forgotten"},
+		{RUN(ROW("b", "Rain", "")), "", "Rain"}};
+
+	(void)state;
+	for (size_t i = 0; i < COUNT(steps); i++) {
+		if (i == 2)
+			assert_int_equal(catalog_store_write(f.store, forget_publication, NULL), 0);
+		check_step(&steps[i], i + 1);
+	}
+}
+
 /* --- pairing ---------------------------------------------------------------------------------- */
 
 static struct node_pairing_item item_of(const char *title, uint32_t identifier,
@@ -341,12 +520,15 @@ static void test_common_text_does_not_resemble_a_held_row(void **state)
 
 int main(void)
 {
-	struct CMUnitTest tests[COUNT(histories) + 2] = {
+	struct CMUnitTest tests[COUNT(histories) + 4] = {
+		cmocka_unit_test(test_erased_text_waits_in_every_property),
+		cmocka_unit_test_setup_teardown(
+			test_after_a_lost_addition_only_a_review_holds_new_rows, set_up, tear_down),
 		cmocka_unit_test(test_a_new_edition_gets_its_own_id),
 		cmocka_unit_test(test_common_text_does_not_resemble_a_held_row)};
 
 	for (size_t i = 0; i < COUNT(histories); i++)
-		tests[i + 2] = (struct CMUnitTest){histories[i].name, check_history, set_up,
+		tests[i + 4] = (struct CMUnitTest){histories[i].name, check_history, set_up,
 						   tear_down, (void *)(uintptr_t)&histories[i]};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -261,6 +261,24 @@ void tools_publish_named_report(struct tools_publish_run *run, const struct cata
 	catalog_map_value(report, "findings", tools_publish_findings_list(run->tally.finds));
 }
 
+/* A row has only its first reason, which does not describe the licences and links that follow. */
+static const char *reason_of(const struct catalog_value *report, const struct catalog_value *row,
+			     const char *path)
+{
+	const struct catalog_value *questions = catalog_value_get(report, "questions");
+
+	for (size_t i = 0; i < catalog_value_count(questions); i++) {
+		const struct catalog_value *one = catalog_value_at(questions, i, NULL);
+
+		if (strcmp(catalog_value_get_text(one, "reason"), "loosened") == 0 &&
+		    strcmp(catalog_value_get_text(one, "property"), path) == 0 &&
+		    strcmp(catalog_value_get_text(one, "subject"),
+			   catalog_value_get_text(row, "id")) == 0)
+			return "loosened";
+	}
+	return catalog_value_text(catalog_value_get(row, "reason"));
+}
+
 /* Make [{id, path, [reason], [applied]}] of the first conflicts; NULL when out of memory. */
 static struct catalog_value *list_conflicts(const struct catalog_value *report)
 {
@@ -279,8 +297,9 @@ static struct catalog_value *list_conflicts(const struct catalog_value *report)
 				"path", catalog_value_clone(catalog_value_at(paths, k, NULL)));
 
 			catalog_map_text(&conflict, "id", catalog_value_get_text(row, "id"));
-			catalog_map_optional(&conflict, "reason",
-					     catalog_value_text(catalog_value_get(row, "reason")));
+			catalog_map_optional(
+				&conflict, "reason",
+				reason_of(report, row, catalog_value_get_text(conflict, "path")));
 			if (catalog_values_find(catalog_value_get(report, "questions"), "subject",
 						catalog_value_get_text(row, "id")) == NULL)
 				catalog_map_bool(&conflict, "applied", true);

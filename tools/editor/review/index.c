@@ -18,6 +18,7 @@
 #include "tools/command/publish/publish_findings.h"
 #include "tools/editor/review/diff.h"
 #include "tools/editor/review/files.h"
+#include "tools/editor/review/rows.h"
 
 #define FILE_NAME    "review-index"
 #define HEADER       "A %-12.12s %.64s " /* layout, program version, digest */
@@ -136,8 +137,7 @@ static void add_questions(struct indexer *indexer, const struct editor_item *ite
 
 		while (list < EDITOR_LIST_EDITED && strcmp(reason, names[list]) != 0)
 			list++;
-		if (list <= EDITOR_LIST_ABSENT &&
-		    catalog_values_find(conflicts, "reason", reason) != conflict)
+		if (!editor_review_is_question(conflicts, i))
 			continue;
 		if (strcmp(reason, "omitted") != 0) /* there is nothing to choose */
 			add(indexer, list, NULL, i,

@@ -92,17 +92,31 @@ static bool shows_terms(const struct editor_index_list *list, const struct catal
 	return differ;
 }
 
+/* The conflict whose question covers the one at a position. */
+static const struct catalog_value *question_of(const struct catalog_value *conflicts, size_t part)
+{
+	const struct catalog_value *conflict = catalog_value_at(conflicts, part, NULL);
+	const char *with = catalog_value_get_text(conflict, "with"), *reason;
+	const struct catalog_value *leader =
+		with[0] != '\0' ? catalog_values_find(conflicts, "path", with) : NULL;
+
+	if (leader != NULL)
+		conflict = leader;
+	reason = catalog_value_get_text(conflict, "reason");
+	return catalog_one_of_words(reason, "loosened absent")
+		       ? catalog_values_find(conflicts, "reason", reason)
+		       : conflict;
+}
+
+bool editor_review_is_question(const struct catalog_value *conflicts, size_t part)
+{
+	return question_of(conflicts, part) == catalog_value_at(conflicts, part, NULL);
+}
+
 bool editor_review_asks_together(const struct catalog_value *conflicts, size_t part, size_t other)
 {
-	const char *reason =
-		part < catalog_value_count(conflicts)
-			? catalog_value_get_text(catalog_value_at(conflicts, part, NULL), "reason")
-			: "";
-
-	return part == other ||
-	       (catalog_one_of_words(reason, "loosened absent") &&
-		strcmp(reason, catalog_value_get_text(catalog_value_at(conflicts, other, NULL),
-						      "reason")) == 0);
+	return part < catalog_value_count(conflicts) &&
+	       question_of(conflicts, part) == question_of(conflicts, other);
 }
 
 /* Tables can have hundreds of columns, so only their differences are shown. */
@@ -166,6 +180,9 @@ static int add_conflicts(struct editor_review *review, struct node_view *view,
 		if (!editor_review_asks_together(conflicts, part, i))
 			continue;
 		*ret_takes |= catalog_values_contain(take, catalog_value_get(conflict, "path"));
+		if (i == part)
+			node_view_flag(view, "only_grants",
+				       catalog_value_get(conflict, "with") != NULL);
 		add_conflict(review, node_view_map(values, NULL), conflict);
 	}
 	catalog_value_free(conflicts);

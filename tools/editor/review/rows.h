@@ -14,7 +14,10 @@ bool editor_review_may_leave_out(const struct editor_review *review,
 				 const struct editor_item *item);
 
 /* Whether the question about the conflict at part also covers the one at other.  The terms of a
- * dataset are asked about together. */
+ * dataset are asked about together, and with the licences and links that wait for them. */
 bool editor_review_asks_together(const struct catalog_value *conflicts, size_t part, size_t other);
+
+/* Whether the conflict at part is the first of its question. */
+bool editor_review_is_question(const struct catalog_value *conflicts, size_t part);
 
 #endif
