@@ -59,6 +59,7 @@ libtools_a_SOURCES = \
 	%D%/command/operate/audit.c %D%/command/operate/audit.h \
 	%D%/command/backup/backup.c %D%/command/backup/backup.h \
 	%D%/command/backup/files.c %D%/command/backup/files.h \
+	%D%/command/backup/records.c %D%/command/backup/records.h \
 	%D%/command/backup/facts.c %D%/command/backup/facts.h \
 	%D%/command/backup/newcomers.c %D%/command/backup/newcomers.h \
 	%D%/command/backup/later.c %D%/command/backup/later.h \

@@ -113,6 +113,7 @@ int node_attached_file(const struct node_control_options *options,
 		return node_answer_failed(ret_error, r, "file");
 	fields = catalog_map_of("sha256", catalog_value_new_string(file.sha256));
 	catalog_map_text(&fields, "label", file.label);
+	catalog_map_value(&fields, "size", catalog_value_new_int(file.size));
 	return catalog_map_close(&fields, ret_answer);
 }
 

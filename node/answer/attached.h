@@ -2,7 +2,8 @@
  * may serve, and which ones the listings name.  Both requests are about the node's own member, or
  * the hosted member of "act-as".  "files" can also name any hosted or formerly hosted member.
  *
- * file   {key, name} -> {sha256}.  It fails with not-found if no open distribution has the name,
+ * file   {key, name} -> {sha256, label, size}, where size is -1 if the listing states none.
+ *        It fails with not-found if no open distribution has the name,
  *        stale if the listing is withdrawn or erased, hidden if it is hidden or delisted, and
  *        unconfirmed while the log is being recovered, because an old version could look current.
  *

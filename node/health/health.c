@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <sys/statvfs.h>
 #include <time.h>
 
@@ -11,11 +12,15 @@
 #include "node/crash.h"
 #include "node/health/federation.h"
 #include "node/health/seats.h"
+#include "node/home/datadir.h"
 #include "node/home/results.h"
+#include "node/home/state.h"
 #include "node/size.h"
 
-#define NOTHING_FITS (1u << 20) /* bytes free */
-#define FREE_SPACE   "Free some disk space, or move the node directory to a larger disk."
+#define NOTHING_FITS      (1u << 20) /* bytes free */
+#define DAMAGED_BYTES_MAX ((size_t)64 * 1024 * 1024)
+#define NAMED_MAX         3
+#define FREE_SPACE        "Free some disk space, or move the node directory to a larger disk."
 
 static void check_disk(const char *dir, struct node_finding *findings)
 {
@@ -60,6 +65,49 @@ static void check_store(const char *dir, struct node_finding *findings)
 							 : NODE_FINDING_DEGRADED,
 			"The node is not ready until an audit passes or the store is replaced.",
 			"%s", problem.text);
+}
+
+/* When a file was last written or replaced; INT64_MAX if it is gone. */
+static int64_t changed_ns(const char *dir, const char *name)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+	struct stat file;
+
+	if (node_datadir_path(dir, name, path, NULL) != 0 || lstat(path, &file) != 0)
+		return INT64_MAX;
+	return (int64_t)(uint32_t)file.st_ctim.tv_sec * 1000000000 + file.st_ctim.tv_nsec;
+}
+
+/* A record that has changed since the last backup's report counts as repaired until the next. */
+static void check_records(const char *dir, struct node_finding *findings)
+{
+	int64_t reported_ns = changed_ns(dir, NODE_STATE_DAMAGED_FILES);
+	struct catalog_buffer list = {0}, names = {0};
+	char path[NODE_DATADIR_PATH_BYTES], *rest = NULL;
+	size_t count = 0;
+
+	if (reported_ns != INT64_MAX &&
+	    node_datadir_path(dir, NODE_STATE_DAMAGED_FILES, path, NULL) == 0 &&
+	    node_datadir_read(path, DAMAGED_BYTES_MAX, &list, NULL) == 0 &&
+	    catalog_buffer_append(&list, "", 1) == 0)
+		rest = (char *)list.bytes;
+	for (const char *name; (name = strsep(&rest, "\n")) != NULL;)
+		if (name[0] != '\0' && !node_state_is_files(name) &&
+		    changed_ns(dir, name) <= reported_ns && count++ < NAMED_MAX)
+			(void)catalog_buffer_print(&names, "%s%s", count > 1 ? ", " : "",
+						   name); /* or only counted */
+	if (count > 0)
+		node_finding_refer(node_finding_advise(
+			findings, NODE_CHECK_RECORDS, NODE_FINDING_DEGRADED,
+			"Replace an account with 'fedcat editor invite'. Copy any other record "
+			"from last-good in the newest backup, "
+			"and restart the editor, which applies later erasures. Or delete the file.",
+			"%zu record%s of the editor %s damaged: %.*s%s", count,
+			count == 1 ? "" : "s", count == 1 ? "is" : "are", (int)names.len,
+			names.len > 0 ? (const char *)names.bytes : "",
+			count > NAMED_MAX ? ", ..." : ""));
+	catalog_buffer_close(&list);
+	catalog_buffer_close(&names);
 }
 
 static void check_crashes(const char *dir, struct node_finding *findings)
@@ -176,6 +224,7 @@ void node_health_check(struct node_health *health)
 
 	check_disk(health->dir, findings);
 	check_store(health->dir, findings);
+	check_records(health->dir, findings);
 	check_crashes(health->dir, findings);
 	/* fedcatd has just tried to write, which also reveals quotas and failing disks. */
 	if (trouble[0] != '\0')

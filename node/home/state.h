@@ -14,7 +14,7 @@
 #define NODE_STATE_LINK_DIR  "link-check"
 /* The public keys in the last backup; see node/health/setup.c. */
 #define NODE_STATE_KEYS_SAVED "keys-saved"
-/* The attached files that the last backup found damaged, one relative path per line. */
+/* The attached files and records that the last backup found damaged, one relative path per line. */
 #define NODE_STATE_DAMAGED_FILES "damaged-files"
 /* In a folder of accounts: the last one was removed, so an empty folder is not a lost one. */
 #define NODE_STATE_EMPTIED ".emptied"

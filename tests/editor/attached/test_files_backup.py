@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""Backups and restores keep every attached file that a listing names, and `fedcat health` lists the lost ones."""
+"""Backups and restores keep every attached file that a listing names, and `fedcat health` lists the lost ones.
+Backups also notice damaged records."""
 from __future__ import annotations
 
 import hashlib
@@ -12,8 +13,8 @@ from contextlib import contextmanager
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import wait_for  # noqa: E402
-from downloading import key_of, stored  # noqa: E402
-from inboxing import InboxSite  # noqa: E402
+from downloading import key_of, path_of, stored  # noqa: E402
+from inboxing import InboxSite, send_request  # noqa: E402
 from runner import run_tests  # noqa: E402
 from uploading import publish  # noqa: E402
 
@@ -159,6 +160,64 @@ def test_links_and_pipes_are_not_read() -> None:
         os.mkfifo(site.dir / name_of("pipe", b"pipe"))
         assert len(site.json("backup", site.work / "backup")["damaged"]) == 2
         assert contents(site.work / "backup") == set()
+
+
+def test_a_cut_file_is_not_served() -> None:
+    with InboxSite() as site:
+        record = stored(site, "rain", b"rain")
+        record["listing"]["distribution"][0]["byteSize"] = 1000
+        site.publish([record, stored(site, "wells", b"wells")])
+        for name in "rain", "wells":
+            assert site.requester().get(path_of(name)).status == 200
+            os.truncate(site.dir / name_of(name, name.encode()), 2)
+            assert site.requester().get(path_of(name)).status == 404
+
+
+def test_damaged_records() -> None:
+    with InboxSite() as site:
+        backup, terms = site.work / "backup", site.dir / "editor/terms.json"
+
+        def damaged() -> set[pathlib.Path]:
+            return {site.dir / name for name in site.json("backup", backup)["damaged"]}
+
+        def good(record: pathlib.Path) -> list[bytes]:
+            return [path.read_bytes() for path in backup.glob(f"last-good/*/{record.relative_to(site.dir)}")]
+
+        def age(days: int) -> None:
+            [folder] = backup.glob("last-good/*")
+            folder.rename(folder.with_name(str(int(folder.name) - days * 86400)))
+
+        site.publish([{"id": "rice", "listing": {"title": {"en": "Farm of Zebulon"}}}])
+        for _ in range(3):
+            send_request(site.requester(), "rice")
+        site.fedcat("editor", "invite", "ben", "--role", "admin")
+        [account], [request, deleted, newer] = site.dir.glob("editor/accounts/[!.]*"), site.requests()
+        terms.write_text("{}")
+        assert damaged() == set()
+        before = {path: path.read_bytes() for path in (account, request, terms)}
+        deleted.unlink()
+        newer.write_text(newer.read_text().replace("{", '{"unknown": [1],', 1))
+        for path, content in before.items():
+            path.write_bytes(content[:-9])
+        assert 'the admin "ben"' in site.fedcat("backup", backup).stderr
+        age(29)
+        assert damaged() == set(before) and not list(site.work.glob("backup.*")) and not good(deleted)
+        assert all(good(path) == [content] for path, content in before.items())
+        assert "3 records of the editor" in site.fedcat("health", "--strict", status=1).stdout
+
+        site.fedcat("withdraw", "rice", "--erase")
+        site.fedcat("editor", "invite", "ben", "--role", "admin")
+        assert "2 records of the editor" in site.fedcat("health").stdout
+        assert damaged() == {request, terms} and good(request) and not good(account)
+        assert not any(b"Zebulon" in path.read_bytes() for path in backup.rglob("*.json"))
+        age(1)
+        assert damaged() == {request, terms} and not (backup / "last-good").exists()
+
+        terms.unlink()
+        with stopped(site):
+            request.write_bytes(before[request])
+        wait_for(lambda: "Zebulon" not in request.read_text(), "the erasure in the restored request")
+        assert "damaged" not in site.fedcat("health").stdout and damaged() == set()
 
 
 run_tests()

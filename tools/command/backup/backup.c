@@ -9,7 +9,8 @@
  *      too, to tell the operator which disk is at fault.
  *   3. Copy the attached files (files.h).  The editor stores a file before it signs the listing,
  *      so copying them after the store includes the files of every listing in the copy.
- *   4. Apply the copied store's erasures to the copied files of the editor (erased.h).
+ *   4. Check the editor's records (records.h), and apply the copied store's erasures to its files
+ *      (erased.h).
  *   5. Take any current key that the node has lost from the previous backup (inventory.h).
  *   6. Add the files that settings name, write the file "backup", and rename DIR.part to DIR.
  *   7. Delete the generations beyond --keep, unless they have something that later ones lack.
@@ -22,7 +23,7 @@
  * Invariants:
  *   - A directory is a complete backup exactly if it has the file "backup", which is written last.
  *   - After a failure in steps 1 to 5, DIR is unchanged and no complete backup has been deleted.
- *   - A damaged attached file is a warning, not a failure, so it cannot stop all further backups.
+ *   - A damaged attached file or record is only a warning, so it cannot stop all further backups.
  */
 #include "tools/command/backup/backup.h"
 
@@ -148,7 +149,9 @@ struct backup {
 	struct tools_keys keys, saved; /* of the node and of the new backup */
 	uint64_t entries;
 	struct catalog_value *files, *omitted, *kept, *damaged;
+	struct catalog_value *warnings; /* about the damaged records */
 	tools_erased_cleaner clean;
+	const struct tools_record_kind *records;
 };
 
 /* After a bad copy, audit the original, so that the right disk is blamed.  Returns an exit status.
@@ -216,6 +219,9 @@ static int copy(const struct tools_call *call, struct backup *backup)
 	if (r == 0) /* after the store, because a file is stored before its listing is signed */
 		r = tools_files_copy(dir, backup->set.newest, is_recent, part, backup->damaged,
 				     &error);
+	if (r == 0)
+		r = tools_records_check(backup->records, backup->set.newest, part, backup->damaged,
+					backup->warnings, &error);
 	if (r == 0 && has_store)
 		r = tools_erased_apply(part, keys, backup->clean, &error);
 	if (r == 0)
@@ -238,7 +244,7 @@ static void print_paths(const struct tools_terminal *t, const struct catalog_val
 	for (size_t i = 0; i < catalog_value_count(paths); i++) {
 		tools_terminal_text(t, TOOLS_TERMINAL_PLAIN,
 				    catalog_value_text(catalog_value_at(paths, i, NULL)));
-		tools_terminal_print(t, " %s\n", remark);
+		tools_terminal_print(t, "%s%s\n", remark[0] != '\0' ? " " : "", remark);
 	}
 }
 
@@ -254,9 +260,16 @@ static void warn(const struct tools_call *call, const struct backup *backup)
 	if (!keys->has_node && saved->has_node)
 		tools_terminal_say(t, "Warning: node.key was not found, so it was copied from the "
 				      "previous backup. If the key is lost, restore it.");
-	print_paths(t, backup->damaged,
-		    "is damaged or unreadable on the node. Upload the file again, or restore a "
-		    "backup that has it.");
+	for (size_t i = 0; i < catalog_value_count(backup->damaged); i++) {
+		const char *path = catalog_value_text(catalog_value_at(backup->damaged, i, NULL));
+
+		if (!node_state_is_files(path))
+			continue;
+		tools_terminal_text(t, TOOLS_TERMINAL_PLAIN, path);
+		tools_terminal_print(t, " is damaged or unreadable on the node. Upload the file "
+					"again, or restore a backup that has it.\n");
+	}
+	print_paths(t, backup->warnings, "");
 	for (size_t i = 0; i < catalog_value_count(backup->kept); i++) {
 		const struct catalog_value *one = catalog_value_at(backup->kept, i, NULL);
 		const char *reason = catalog_value_get_text(one, "reason");
@@ -380,10 +393,13 @@ static int back_up(const struct tools_call *call, struct backup *backup, size_t 
 	return call->json ? report_json(call, backup) : report(call, backup);
 }
 
-int tools_command_backup_run(const struct tools_call *call, tools_erased_cleaner clean)
+int tools_command_backup_run(const struct tools_call *call, tools_erased_cleaner clean,
+			     const struct tools_record_kind *records)
 {
 	struct backup backup = {.set.lock = -1,
 				.clean = clean,
+				.records = records,
+				.warnings = catalog_value_new_list(),
 				.files = catalog_value_new_list(),
 				.omitted = catalog_value_new_list(),
 				.damaged = catalog_value_new_list(),
@@ -396,7 +412,7 @@ int tools_command_backup_run(const struct tools_call *call, tools_erased_cleaner
 
 	catalog_date_from_seconds((int64_t)time(NULL), backup.time);
 	if (backup.files == NULL || backup.omitted == NULL || backup.kept == NULL ||
-	    backup.damaged == NULL)
+	    backup.damaged == NULL || backup.warnings == NULL)
 		status = tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
 	if (status == 0)
 		status = tools_call_number(call, "keep", 1, TOOLS_GENERATIONS_KEEP_MAX, 1, &keep);
@@ -413,5 +429,6 @@ int tools_command_backup_run(const struct tools_call *call, tools_erased_cleaner
 	catalog_value_free(backup.omitted);
 	catalog_value_free(backup.kept);
 	catalog_value_free(backup.damaged);
+	catalog_value_free(backup.warnings);
 	return status;
 }

@@ -7,13 +7,15 @@
 #define TOOLS_COMMAND_BACKUP_BACKUP_H
 
 #include "tools/command/backup/erased.h"
+#include "tools/command/backup/records.h"
 #include "tools/command/call.h"
 
 /* Run `fedcat key backup`, which copies only the keys and charter. */
 int tools_command_backup_keys(const struct tools_call *call);
 
 /* Run `fedcat backup`; fedcatd may be running. */
-int tools_command_backup_run(const struct tools_call *call, tools_erased_cleaner clean);
+int tools_command_backup_run(const struct tools_call *call, tools_erased_cleaner clean,
+			     const struct tools_record_kind *records);
 
 /* Record a backup to path, or a restore from it, as the security event `name`. */
 void tools_backup_log(const char *dir, const char *name, const char *path,

@@ -5,13 +5,14 @@
 #include <unistd.h>
 
 #include "node/home/datadir.h"
+#include "tools/command/operate/copy.h"
+#include "tools/command/operate/tree.h"
 
-int tools_erased_apply(const char *path, const struct tools_keys *keys, tools_erased_cleaner clean,
-		       struct node_error *ret_error)
+static int apply(const char *path, struct catalog_store *store, const struct tools_keys *keys,
+		 tools_erased_cleaner clean, struct node_error *ret_error)
 {
 	const struct catalog_member *own = keys->member != NULL ? keys->member : keys->node_member;
-	struct catalog_store *store = NULL;
-	int r = node_datadir_store_shared(path, &store, ret_error);
+	int r = 0;
 
 	for (size_t i = 0; r == 0 && i < catalog_charter_member_count(keys->charter); i++) {
 		const struct catalog_member *member = catalog_charter_member_at(keys->charter, i);
@@ -32,6 +33,23 @@ int tools_erased_apply(const char *path, const struct tools_keys *keys, tools_er
 					   node_error_words(r));
 		node_erasures_close(&set);
 	}
+	return r;
+}
+
+int tools_erased_apply(const char *path, const struct tools_keys *keys, tools_erased_cleaner clean,
+		       struct node_error *ret_error)
+{
+	struct catalog_store *store = NULL;
+	glob_t good = {0};
+	int r = node_datadir_store_shared(path, &store, ret_error);
+
+	if (r == 0)
+		r = apply(path, store, keys, clean, ret_error);
+	if (r == 0 && tools_tree_find(path, "/" TOOLS_COPY_GOOD "/*", &good) == GLOB_NOSPACE)
+		r = node_error_set(ret_error, -ENOMEM, "out of memory");
+	for (size_t i = 0; r == 0 && i < good.gl_pathc; i++)
+		r = apply(good.gl_pathv[i], store, keys, clean, ret_error);
+	globfree(&good);
 	catalog_store_close(store);
 	return r;
 }

@@ -341,6 +341,7 @@ bool tools_copy_is_one(const char *path)
 bool tools_copy_is_reserved(const char *name)
 {
 	return fnmatch(TOOLS_COPY_MARK, name, FNM_LEADING_DIR) == 0 ||
+	       fnmatch(TOOLS_COPY_GOOD, name, FNM_LEADING_DIR) == 0 ||
 	       fnmatch(TOOLS_NAMED_FILES_LIST, name, FNM_LEADING_DIR) == 0;
 }
 
@@ -408,6 +409,8 @@ int tools_copy_remove(const char *path, struct node_error *ret_error)
 		remove_matches(path, "/*.key*.??????");
 	/* The mark is next, so that a partly removed backup does not look complete. */
 	r = tools_tree_remove(path, TOOLS_COPY_MARK, ret_error);
+	if (r == 0)
+		r = tools_tree_remove(path, TOOLS_COPY_GOOD, ret_error);
 	if (r == 0)
 		r = tools_named_files_each(path, remove_named, path, NULL, ret_error);
 	if (r == 0)

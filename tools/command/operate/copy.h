@@ -13,6 +13,7 @@
 #include "tools/command/operate/keys.h"
 
 #define TOOLS_COPY_MARK "backup"
+#define TOOLS_COPY_GOOD "last-good" /* see tools/command/backup/records.c */
 
 /* Find the paths of a row in dir.  The caller frees *ret_found.  Returns 0, -ENOMEM, -ENAMETOOLONG.
  */

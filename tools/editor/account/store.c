@@ -110,6 +110,13 @@ static int read_at(int dir_fd, const char *file, struct editor_account *ret_acco
 	return r == -E2BIG ? -EBADMSG : r;
 }
 
+int editor_store_check(int folder, const char *file)
+{
+	struct editor_account account;
+
+	return strlen(file) == FILE_BYTES - 1 ? read_at(folder, file, &account) : -ENOENT;
+}
+
 static int read_file(const char *dir, const char *file, struct editor_account *ret_account)
 {
 	int r, fd = editor_directory_open(dir, EDITOR_STORE_DIR, false);

@@ -163,4 +163,8 @@ int editor_store_find_invitation(const char *dir, const char *token, int64_t now
 int editor_store_find_session(const char *dir, const char *token, int64_t now_s,
 			      struct editor_account *ret_account);
 
+/* Load a file of an open folder of accounts.  Returns 0, -EBADMSG if it is damaged, -ENOENT if no
+ * account has such a name, or another error. */
+int editor_store_check(int folder, const char *file);
+
 #endif

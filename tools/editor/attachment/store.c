@@ -342,6 +342,22 @@ static int verify(int file, const char *sha256, FILE *copy)
 	return r == 0 && strcmp(hex, sha256) != 0 ? -EBADMSG : r;
 }
 
+int editor_attachment_open_whole(const char *dir, const char *key, const char *sha256, int64_t size,
+				 int *ret_file)
+{
+	struct stat status;
+	int r = editor_attachment_open(dir, key, sha256, ret_file);
+
+	if (r != 0 || (fstat(*ret_file, &status) == 0 && status.st_size == size))
+		return r;
+	r = verify(*ret_file, sha256, NULL);
+	if (r != 0) {
+		(void)close(*ret_file); /* only read */
+		*ret_file = -1;
+	}
+	return r == -EBADMSG ? -ENOENT : r;
+}
+
 static int install(const char *dir, const struct editor_attachment *kept, int file)
 {
 	char path[NODE_DATADIR_PATH_BYTES];

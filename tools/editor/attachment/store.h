@@ -60,6 +60,11 @@ int editor_attachment_keep(const struct editor *editor, const char *id, const ch
 bool editor_attachment_has(const char *dir, const char *key, const char *sha256);
 int editor_attachment_open(const char *dir, const char *key, const char *sha256, int *ret_file);
 
+/* The same for a download, where a cut file counts as missing.  size is the signed one, or -1.  If
+ * the file has another, its checksum decides. */
+int editor_attachment_open_whole(const char *dir, const char *key, const char *sha256, int64_t size,
+				 int *ret_file);
+
 /* A stored file with its note. */
 struct editor_attachment {
 	char key[CATALOG_HASH_HEX_BYTES], sha256[CATALOG_HASH_HEX_BYTES];

@@ -9,6 +9,9 @@
 #include "node/answer/attached.h"
 #include "node/home/state.h"
 #include "tools/command/backup/backup.h"
+#include "tools/command/operate/tree.h"
+#include "tools/editor/account/directory.h"
+#include "tools/editor/account/store.h"
 #include "tools/editor/attachment/deletion.h"
 #include "tools/editor/draft/erased.h"
 #include "tools/editor/inbox/store.h"
@@ -98,7 +101,24 @@ static int clean(const char *dir, struct catalog_store *store, uint32_t log,
 	return r;
 }
 
+static int check_object(int folder, const char *name)
+{
+	struct catalog_value *map;
+	int r = editor_directory_load(folder, name, TOOLS_TREE_READ_MAX, &map);
+
+	catalog_value_free(map);
+	return r == -E2BIG ? -EBADMSG : r;
+}
+
 int editor_backup_run(const struct tools_call *call)
 {
-	return tools_command_backup_run(call, clean);
+	static const struct tools_record_kind records[] = {
+		{EDITOR_STORE_DIR "/*", editor_store_check, .is_account = true},
+		{EDITOR_INBOX_DIR "/*", editor_inbox_check_file, .is_erasable = true},
+		{"drafts/*/draft.json", check_object, .is_erasable = true},
+		{"*.json", check_object, .is_erasable = false},
+		{0},
+	};
+
+	return tools_command_backup_run(call, clean, records);
 }

@@ -168,8 +168,9 @@ int editor_stored_download(struct editor_request *request)
 {
 	const char *sha256 = editor_request_query(request, "sha256");
 	char name[CATALOG_ATTACHED_NAME_BYTES];
-	int file, r = editor_attachment_open(request->editor->dir,
-					     editor_request_query(request, "key"), sha256, &file);
+	int file, r = editor_attachment_open_whole(request->editor->dir,
+						   editor_request_query(request, "key"), sha256, -1,
+						   &file);
 
 	if (r != 0)
 		return r;

@@ -27,7 +27,7 @@ static bool has_editor_origin(const struct editor_request *request)
 	       (strlen(asked) == strcspn(own, "/") && strncasecmp(asked, own, strlen(asked)) == 0);
 }
 
-/* Set the digest and the label.  Returns as the request "file", or -EPERM if the member is no
+/* Set the digest, label and size.  Returns as the request "file", or -EPERM if the member is no
  * longer hosted. */
 static int ask_node(struct editor_request *request, struct catalog_attached *file)
 {
@@ -45,6 +45,7 @@ static int ask_node(struct editor_request *request, struct catalog_attached *fil
 		       catalog_value_get_text(answer, "sha256")); /* a digest fits */
 	(void)snprintf(file->label, sizeof file->label, "%s",
 		       catalog_value_get_text(answer, "label"));
+	file->size = catalog_value_get_int(answer, "size", -1);
 	catalog_value_free(answer);
 	node_client_close(client);
 	return r;
@@ -181,7 +182,8 @@ int editor_inbox_file_serve(struct editor_request *request)
 	if (r == 0)
 		r = ask_node(request, &file);
 	if (r == 0)
-		r = editor_attachment_open(request->editor->dir, file.key, file.sha256, &fd);
+		r = editor_attachment_open_whole(request->editor->dir, file.key, file.sha256,
+						 file.size, &fd);
 	return r == 0 ? send_file(request, &file, fd)
 		      : refuse_for(request, r, EDITOR_DOWNLOAD_RETRY_S);
 }

@@ -178,6 +178,17 @@ int editor_inbox_get(const char *dir, const char *id, struct editor_inbox_reques
 	return r;
 }
 
+int editor_inbox_check_file(int folder, const char *name)
+{
+	struct editor_inbox_request request = {0};
+	int r = is_id_with(name, SUFFIX)    ? read_file(folder, name, (int64_t)time(NULL), &request)
+		: is_id_with(name, COUNTED) ? read_file(folder, name, 0, &request)
+					    : -ENOENT;
+
+	editor_inbox_close(&request);
+	return r == -ETIME ? -ENOENT : r;
+}
+
 int editor_inbox_find(const char *dir, const char *token, struct editor_inbox_request *ret_request)
 {
 	char hash[CATALOG_HASH_HEX_BYTES], id[EDITOR_INBOX_ID_BYTES] = "";

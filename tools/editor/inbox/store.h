@@ -191,6 +191,10 @@ int editor_inbox_confirm(const char *dir, const char *id, const char *typed);
 struct node_erasures;
 int editor_inbox_erase(const char *dir, const struct node_erasures *set);
 
+/* Load a file of an open inbox.  Returns -EBADMSG if it is damaged, and -ENOENT if it is no request
+ * or has expired. */
+int editor_inbox_check_file(int folder, const char *name);
+
 /* Delete a request. */
 int editor_inbox_remove(const char *dir, const char *id);
 

@@ -337,10 +337,11 @@ static int send_file(struct editor_review *review, void *arg, const struct found
 	(void)arg;
 	if (strcmp(found->file.sha256, editor_request_query(request, "sha256")) != 0)
 		return 0;
-	r = found->pending >= 0 ? editor_pending_open(request->editor->drafts, review->draft.id,
-						      found->file.sha256, &file, NULL)
-				: editor_attachment_open(request->editor->dir, found->file.key,
-							 found->file.sha256, &file);
+	r = found->pending >= 0
+		    ? editor_pending_open(request->editor->drafts, review->draft.id,
+					  found->file.sha256, &file, NULL)
+		    : editor_attachment_open_whole(request->editor->dir, found->file.key,
+						   found->file.sha256, found->file.size, &file);
 	if (r == 0)
 		r = editor_response_file(request, "application/octet-stream", found->file.name,
 					 file);
