@@ -375,7 +375,7 @@ static bool keeps_while_held(struct merge *merge, struct node_field *field)
 					  node_gate_is_stricter(&merge->error, field);
 
 	if (!is_taken && is_omitted && (field->path & NODE_FIELDS_IN_FILE) == 0 &&
-	    strcmp(field->key, "title") != 0) {
+	    field->key != NULL && strcmp(field->key, "title") != 0) {
 		field->value[LISTING] = NULL;
 		merge->has_taken = true;
 	}
