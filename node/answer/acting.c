@@ -74,6 +74,7 @@ int node_acting_apply(const struct node_acting *acting, const struct catalog_val
 		options->member = prepares_draft ? &acting->applicant : NULL;
 	else
 		options->member = catalog_charter_member_named(options->charter, acting->member);
+	options->is_tenant = true;
 	options->secret = NULL;
 	options->seen = NULL;
 	if ((allow & NODE_REQUESTS_WITH_DIR) == 0)

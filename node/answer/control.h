@@ -295,6 +295,7 @@ struct node_control_options {
 			*/
 	unsigned retention_days; /* the setting */
 	bool is_leaf;       /* the setting leaf */
+	bool is_tenant;     /* member is a hosted one (node/answer/acting.h) */
 	bool is_recovering; /* without fedcatd: as node_recovery_is_needed() */
 	const struct node_via *via; /* without fedcatd (node/answer/via.h); otherwise NULL */
 	struct node_custody *custody; /* node/answer/custody.h; NULL: no fedcatd */

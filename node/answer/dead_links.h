@@ -1,5 +1,5 @@
 /* node/answer/dead_links.h - reports the result of the last run of `fedcat links`, for processes
- * that cannot read the node directory.
+ * that cannot read the node directory.  A hosted member gets only its own report.
  *
  * Request  dead-links {[after]} -> a page of node/home/link_report.h
  * Threads  any.

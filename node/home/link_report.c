@@ -2,7 +2,9 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
 #include <stdio.h>
+#include <string.h>
 #include <unistd.h>
 
 #include "catalog/base/json.h"
@@ -10,6 +12,23 @@
 #include "node/home/datadir.h"
 #include "node/home/owner.h"
 #include "node/home/state.h"
+
+const char *node_link_report_key(const char *url, char ret_key[CATALOG_HASH_HEX_BYTES])
+{
+	struct catalog_hash hash;
+
+	catalog_hash_of(url, strlen(url), &hash);
+	catalog_hash_to_hex(&hash, ret_key);
+	return ret_key;
+}
+
+static const char *name_of(const char *hosted, char room[NAME_MAX])
+{
+	if (hosted == NULL)
+		return NODE_LINK_REPORT_FILE;
+	(void)snprintf(room, NAME_MAX, NODE_LINK_REPORT_FILE "-%s", hosted); /* a name fits */
+	return room;
+}
 
 static int append_line(struct catalog_buffer *text, const struct catalog_value *value)
 {
@@ -49,10 +68,11 @@ int node_link_report_save(const char *dir, const char *name, struct catalog_span
 	return r;
 }
 
-int node_link_report_write(const char *dir, const struct catalog_value *summary,
+int node_link_report_write(const char *dir, const char *hosted, const struct catalog_value *summary,
 			   const struct catalog_value *dead, struct node_error *ret_error)
 {
 	struct catalog_buffer text = {0};
+	char room[NAME_MAX];
 	int r = append_line(&text, summary);
 
 	for (size_t i = 0; r == 0 && i < catalog_value_count(dead); i++)
@@ -60,7 +80,7 @@ int node_link_report_write(const char *dir, const struct catalog_value *summary,
 	if (r != 0)
 		r = node_error_set(ret_error, r, "out of memory");
 	if (r == 0)
-		r = node_link_report_save(dir, NODE_LINK_REPORT_FILE, catalog_buffer_span(&text),
+		r = node_link_report_save(dir, name_of(hosted, room), catalog_buffer_span(&text),
 					  ret_error);
 	catalog_buffer_close(&text);
 	return r;
@@ -107,16 +127,17 @@ static int read_links(FILE *file, int64_t after, struct catalog_value *links)
 	return r;
 }
 
-int node_link_report_read(const char *dir, int64_t after, struct catalog_value **ret_page)
+int node_link_report_read(const char *dir, const char *hosted, int64_t after,
+			  struct catalog_value **ret_page)
 {
 	struct catalog_value *page = catalog_map_new(), *links = catalog_value_new_list();
 	struct catalog_value *summary = NULL;
-	char path[NODE_DATADIR_PATH_BYTES];
+	char path[NODE_DATADIR_PATH_BYTES], room[NAME_MAX];
 	FILE *file = NULL;
 	int fd = -1, r = -ENODATA;
 
 	/* The sandboxed check must not make the node read another file, or wait for a pipe. */
-	if (dir != NULL && node_link_report_find(dir, NODE_LINK_REPORT_FILE, path) == 0)
+	if (dir != NULL && node_link_report_find(dir, name_of(hosted, room), path) == 0)
 		fd = open(path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
 	if (fd >= 0 && (file = fdopen(fd, "r")) == NULL)
 		(void)close(fd); /* only read */

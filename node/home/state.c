@@ -130,6 +130,7 @@ const struct node_state node_state_table[] = {
 	    "files of the link check"),
 	ROW("link-check/links", WORK, PLAIN, 0, "dates of broken links"),
 	ROW("link-check/link-report", CACHE, PLAIN, 0, "last link report"),
+	ROW("link-check/link-report-*", CACHE, PLAIN, HOSTED, "link reports of hosted members"),
 	ROW("link-check/links.result", RUNTIME, PLAIN, 0, ""),
 	/* The link check used these two until version 0.4.0. */
 	ROW("links", WORK, PLAIN, PUBLIC | LINKS, ""),

@@ -24,7 +24,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		struct catalog_value *page;
 		int64_t next;
 
-		require(node_link_report_read(dir, after, &page) == 0);
+		require(node_link_report_read(dir, NULL, after, &page) == 0);
 		links = catalog_value_get(page, "links");
 		for (size_t i = 0; i < catalog_value_count(links); i++, found++)
 			require(catalog_value_type(catalog_value_at(links, i, NULL)) ==

@@ -10,6 +10,7 @@
 #include "catalog/vocabulary/placeholder.h"
 #include "catalog/vocabulary/terms.h"
 #include "catalog/vocabulary/use.h"
+#include "node/home/link_report.h"
 #include "tools/quality/overdue.h"
 
 _Static_assert(TOOLS_QUALITY_INDICATORS <= 32, "problems has one bit for each indicator");
@@ -157,6 +158,17 @@ static bool is_file_url(const char *url)
 	return format != NULL && (format->traits & TOOLS_QUALITY_PAGE) == 0;
 }
 
+const struct catalog_value *tools_quality_assess_dead(const struct catalog_value *dead,
+						      const char *url)
+{
+	const struct catalog_value *link = catalog_value_get(dead, url);
+	char key[CATALOG_HASH_HEX_BYTES];
+
+	return link != NULL || url[0] == '\0' || catalog_value_count(dead) == 0
+		       ? link
+		       : catalog_value_get(dead, node_link_report_key(url, key));
+}
+
 static void add_file(struct files *files, const struct catalog_value *file,
 		     const struct catalog_value *dead)
 {
@@ -171,9 +183,9 @@ static void add_file(struct files *files, const struct catalog_value *file,
 	files->has_modified |= has(file, "modified");
 	if (!add_formats(files, catalog_value_get_text(file, "format")))
 		add_formats(files, catalog_value_get_text(file, "mediaType"));
-	if (files->dead_url == NULL && catalog_value_get(dead, download) != NULL)
+	if (files->dead_url == NULL && tools_quality_assess_dead(dead, download) != NULL)
 		files->dead_url = download;
-	if (files->dead_url == NULL && catalog_value_get(dead, access) != NULL)
+	if (files->dead_url == NULL && tools_quality_assess_dead(dead, access) != NULL)
 		files->dead_url = access;
 }
 
@@ -223,6 +235,8 @@ struct tools_quality_assessment tools_quality_assess(struct tools_quality_contex
 	const struct catalog_value *list = catalog_value_get(listing, "distribution");
 	const struct catalog_value *contacts = catalog_value_get(listing, "contact");
 	const char *access = catalog_value_text(catalog_value_get(listing, "accessRights"));
+	const char *sample =
+		catalog_value_get_text(catalog_value_get(listing, "extra"), CATALOG_TERMS_SAMPLE);
 	bool is_restricted = catalog_access_read(access) != '\0';
 	bool has_description = has(listing, "description");
 	struct tools_quality_assessment a = {0};
@@ -231,6 +245,8 @@ struct tools_quality_assessment tools_quality_assess(struct tools_quality_contex
 	for (size_t i = 0; i < catalog_value_count(list); i++)
 		add_file(&files, catalog_value_at(list, i, NULL), context->dead);
 	a.dead_url = files.dead_url;
+	if (a.dead_url == NULL && tools_quality_assess_dead(context->dead, sample) != NULL)
+		a.dead_url = sample;
 	a.overdue_days = tools_quality_overdue_days(listing, context->now_s);
 	report(&a, TOOLS_QUALITY_DEAD_LINK, a.dead_url != NULL);
 	report(&a, TOOLS_QUALITY_OVERDUE, a.overdue_days > 0);
@@ -240,14 +256,14 @@ struct tools_quality_assessment tools_quality_assess(struct tools_quality_contex
 	report(&a, TOOLS_QUALITY_KEYWORDS, !has(listing, "keyword"));
 	report(&a, TOOLS_QUALITY_THEME, !has(listing, "theme"));
 	report(&a, TOOLS_QUALITY_PLACE,
-	       !has(listing, "spatial") && !any_has(catalog_value_get(listing, "spatial"),
-						    "country")); /* NA: Namibia */
+	       !context->has_place && !has(listing, "spatial") &&
+		       !any_has(catalog_value_get(listing, "spatial"),
+				"country")); /* NA: Namibia */
 	report(&a, TOOLS_QUALITY_PERIOD, !has(listing, "temporal"));
 	report(&a, TOOLS_QUALITY_CONTACT,
 	       !context->has_contact && !any_has(contacts, "email") && !any_has(contacts, "url") &&
 		       !any_has(contacts, "phone"));
 	report(&a, TOOLS_QUALITY_ACCESS_RIGHTS, !is_restricted && !has(listing, "accessRights"));
-	report(&a, TOOLS_QUALITY_PUBLISHER, !has(listing, "publisher"));
 	report(&a, TOOLS_QUALITY_ISSUED, !has(listing, "issued") && !files.has_issued);
 	report(&a, TOOLS_QUALITY_MODIFIED, !has(listing, "modified") && !files.has_modified);
 	assess_licence(&a, context, listing, is_restricted);

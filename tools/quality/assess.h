@@ -21,7 +21,8 @@
 struct tools_quality_context {
 	int64_t now_s;
 	bool has_contact;                 /* the member's own, which counts for all its listings */
-	const struct catalog_value *dead; /* a map whose keys are dead URLs; may be NULL */
+	bool has_place;                   /* likewise, its default place */
+	const struct catalog_value *dead; /* a map by dead URLs or their hashes; may be NULL */
 	struct catalog_licence_memory licences;
 };
 
@@ -34,6 +35,10 @@ struct tools_quality_assessment {
 
 struct tools_quality_assessment tools_quality_assess(struct tools_quality_context *context,
 						     const struct catalog_value *listing);
+
+/* The entry of a URL in the map of dead links, or NULL. */
+const struct catalog_value *tools_quality_assess_dead(const struct catalog_value *dead,
+						      const char *url);
 
 bool tools_quality_assess_has(const struct tools_quality_assessment *assessment, size_t indicator);
 

@@ -31,14 +31,16 @@ static struct catalog_value *new_request(const char *op)
 	return catalog_map_of("op", catalog_value_new_string(op));
 }
 
-/* The URLs arrive in ascending order, so each is appended to the map. */
+/* The URLs arrive in ascending order, so each is appended to the map.  A hosted member's keys do
+ * not, but they are few. */
 static int add_dead_links(struct tools_quality_report *report, const struct catalog_value *links)
 {
 	int r = 0;
 
 	for (size_t i = 0; r == 0 && i < catalog_value_count(links); i++) {
 		const struct catalog_value *link = catalog_value_at(links, i, NULL);
-		const char *url = catalog_value_get_text(link, "url");
+		const char *url = catalog_value_get_text(
+			link, catalog_value_get(link, "key") != NULL ? "key" : "url");
 
 		if (url[0] != '\0')
 			r = catalog_value_set(report->dead, url, catalog_value_clone(link));
@@ -233,8 +235,9 @@ static void rank_indicators(struct tools_quality_report *report)
 	}
 }
 
-/* The member's own address counts for every listing, so a change of it needs a whole report. */
-static void read_contact(struct scan *scan)
+/* The member's address and place count for every listing, so a change of them needs a whole report.
+ */
+static void read_details(struct scan *scan)
 {
 	struct catalog_value *request = catalog_map_of("op", catalog_value_new_string("member")),
 			     *answer = NULL;
@@ -243,7 +246,10 @@ static void read_contact(struct scan *scan)
 	(void)node_client_call(scan->client, request, &answer, NULL); /* else it has none */
 	scan->report->has_contact = scan->context.has_contact =
 		catalog_value_get_text(catalog_value_get(answer, "details"), "contact")[0] != '\0';
-	if (scan->base != NULL && scan->base->has_contact != scan->report->has_contact) {
+	scan->report->has_place = scan->context.has_place =
+		catalog_value_get(catalog_value_get(answer, "details"), "place") != NULL;
+	if (scan->base != NULL && (scan->base->has_contact != scan->report->has_contact ||
+				   scan->base->has_place != scan->report->has_place)) {
 		scan->base = NULL;
 		scan->after = NULL;
 	}
@@ -257,7 +263,7 @@ static int build(struct scan *scan, const char *id, struct tools_quality_report 
 
 	if (report == NULL)
 		return out_of_memory(scan->error);
-	read_contact(scan);
+	read_details(scan);
 	scan->context.dead = report->dead = catalog_value_new_map();
 	r = report->dead != NULL ? read_dead_links(scan) : out_of_memory(scan->error);
 	if (r == 0)

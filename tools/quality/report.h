@@ -21,6 +21,7 @@ struct tools_quality_report {
 	/* The summary of node/home/link_report.h; NULL if the links have never been checked. */
 	struct catalog_value *link_check;
 	bool has_contact;           /* the member has published an address */
+	bool has_place;             /* and a default place */
 	struct catalog_value *dead; /* {URL: {url, since, what}} */
 
 	struct tools_quality_listing *listings; /* by descending points, then by id */

@@ -18,7 +18,7 @@ static struct catalog_value *read_all(const char *dir, size_t *ret_pages)
 		const struct catalog_value *links;
 		struct catalog_value *page;
 
-		assert_int_equal(node_link_report_read(dir, after, &page), 0);
+		assert_int_equal(node_link_report_read(dir, NULL, after, &page), 0);
 		assert_string_equal(scratch_text(page, "summary/run"), "r");
 		links = catalog_value_get(page, "links");
 		for (size_t i = 0; i < catalog_value_count(links); i++)
@@ -63,7 +63,7 @@ static void test_round_trip(void **state)
 					     catalog_map_of("url", catalog_value_new_string(url))),
 			0);
 	}
-	assert_int_equal(node_link_report_write(dir, summary, dead, NULL), 0);
+	assert_int_equal(node_link_report_write(dir, NULL, summary, dead, NULL), 0);
 	found = read_all(dir, &pages);
 	assert_true(catalog_value_equal(found, dead));
 	assert_true(pages > 2);

@@ -31,7 +31,7 @@ static const char *const cases[][2] = {
 	{"{'spatial':[{'country':'NA'}]}", ""},
 	{"{'temporal':null}", "period"},
 	{"{'accessRights':null}", "access-rights"},
-	{"{'publisher':null}", "publisher"},
+	{"{'publisher':null}", ""},
 	{"{'issued':null}", "issued"},
 	{"{'modified':null}", "modified"},
 	{"{'contact':[{'name':'Data team'}]}", "contact"},

@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <time.h>
 
 #include "catalog/base/array.h"
@@ -16,8 +17,10 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "catalog/model/listing.h"
 #include "catalog/vocabulary/attached.h"
+#include "catalog/vocabulary/terms.h"
 #include "node/home/jsonfile.h"
 #include "node/home/link_report.h"
 #include "tools/command/call.h"
@@ -52,14 +55,33 @@ static struct catalog_value *load_since(const struct tools_call *call)
 	return r == 0 ? since : catalog_value_new_map(); /* every failure then counts as new */
 }
 
+/* The same for a hosted member, from its last report, whose links fit on one page. */
+static struct catalog_value *load_hosted_since(const struct tools_call *call, const char *hosted)
+{
+	struct catalog_value *since = catalog_map_new(), *head = NULL, *page = NULL;
+	const struct catalog_value *dead;
+	char dir[NODE_DATADIR_PATH_BYTES];
+
+	if (tools_call_dir(call, dir) == 0 && node_link_report_read(dir, hosted, 0, &head) == 0)
+		(void)node_link_report_read(dir, hosted, catalog_value_get_int(head, "after", 0),
+					    &page); /* else every failure counts as new */
+	dead = catalog_value_get(page, "links");
+	for (size_t i = 0; i < catalog_value_count(dead); i++) {
+		const struct catalog_value *one = catalog_value_at(dead, i, NULL);
+
+		catalog_map_text(&since, catalog_value_get_text(one, "key"),
+				 catalog_value_get_text(one, "since"));
+	}
+	catalog_value_free(head);
+	catalog_value_free(page);
+	return since;
+}
+
 /* Return a URL's day, or "", and get its key. */
 static const char *since_of(const struct catalog_value *since, const char *url,
 			    char ret_key[CATALOG_HASH_HEX_BYTES])
 {
-	struct catalog_hash hash;
-
-	catalog_hash_of(url, strlen(url), &hash);
-	catalog_hash_to_hex(&hash, ret_key);
+	node_link_report_key(url, ret_key);
 	/* Until version 0.3.0, the key was the URL. */
 	return catalog_value_get_text(since, catalog_value_get(since, url) != NULL ? url : ret_key);
 }
@@ -91,6 +113,10 @@ static void save_since(const struct tools_call *call, const struct catalog_value
 #define SHOWN_MAX 50 /* links in the table */
 #define DAY_BYTES 11
 
+/* For each hosted member. */
+#define HOSTED_URLS_MAX    1000
+#define HOSTED_SECONDS_MAX 1800
+
 struct address {
 	struct tools_link_check link; /* its URL is borrowed from a link */
 	size_t turn;                  /* position among the URLs of its host */
@@ -107,6 +133,7 @@ struct link {
 
 struct links {
 	const struct tools_call *call;
+	const char *hosted; /* NULL: the node's own member */
 	struct link *list;
 	size_t count, room;
 	struct address *addresses; /* sorted by URL */
@@ -151,8 +178,19 @@ static int add_listing(struct links *links, const char *id, const struct catalog
 	const struct catalog_value *files = catalog_value_get(listing, "distribution");
 	const char *title =
 		catalog_listing_text(catalog_value_get(listing, "title"), links->call->lang, NULL);
+	const char *sample =
+		catalog_value_get_text(catalog_value_get(listing, "extra"), CATALOG_TERMS_SAMPLE);
 	int r = 0;
 
+	/* A sample that is among the files is checked or skipped below. */
+	if (links->hosted != NULL && sample[0] != '\0' &&
+	    catalog_values_find(files, "downloadURL", sample) == NULL) {
+		char unnamed[] = ""; /* a hosted member's links are not printed */
+
+		r = add_link(links,
+			     &(struct link){.id = unnamed, .title = unnamed, .file = unnamed},
+			     sample);
+	}
 	for (size_t i = 0; r == 0 && i < catalog_value_count(files); i++) {
 		const struct catalog_value *file = catalog_value_at(files, i, NULL);
 		const char *download = catalog_value_get_text(file, "downloadURL");
@@ -176,19 +214,20 @@ static int add_listing(struct links *links, const char *id, const struct catalog
 	return r;
 }
 
-/* Collect the links of all listings of the node's own member.  Returns 0 or an exit status. */
+/* Collect the links of all listings of the member.  Returns 0 or an exit status. */
 static int gather(struct links *links, struct node_client *client)
 {
 	struct catalog_value *status_answer = NULL, *answer = NULL;
-	const char *member;
+	const char *member = links->hosted;
 	char *after = NULL;
-	int status =
-		tools_call_ask(links->call, client, tools_call_request("status"), &status_answer);
+	int status = 0;
 
-	if (status != 0)
-		return status;
-	member = catalog_value_text(catalog_value_get(status_answer, "member"));
-	if (member == NULL)
+	if (member == NULL) {
+		status = tools_call_ask(links->call, client, tools_call_request("status"),
+					&status_answer);
+		member = catalog_value_text(catalog_value_get(status_answer, "member"));
+	}
+	if (status == 0 && member == NULL)
 		status = tools_call_fail(
 			links->call, TOOLS_EXIT_REFUSED,
 			"nothing to check: this node awaits admission or has no member key");
@@ -311,7 +350,9 @@ static int ask_all(struct links *links, const struct tools_web_limits *limits)
 {
 	struct address **order = calloc(links->address_count + 1, sizeof(void *));
 	struct tools_link_check **asked = calloc(links->address_count + 1, sizeof(void *));
-	struct showing showing = {.total = links->address_count, .is_shown = !links->call->json};
+	size_t count =
+		MIN(links->address_count, links->hosted != NULL ? HOSTED_URLS_MAX : SIZE_MAX);
+	struct showing showing = {.total = count, .is_shown = !links->call->json};
 	int r = order == NULL || asked == NULL ? -ENOMEM : 0;
 
 	tools_progress_init(&showing.progress, &links->call->err, tools_progress_now_ms());
@@ -321,9 +362,9 @@ static int ask_all(struct links *links, const struct tools_web_limits *limits)
 		qsort(order, links->address_count, sizeof(void *), by_turn);
 	for (size_t i = 0; r == 0 && i < links->address_count; i++)
 		asked[i] = &order[i]->link;
-	if (r == 0)
-		r = tools_link_check_run(asked, links->address_count, limits, show_progress,
-					 &showing);
+	if (r == 0 && count > 0)
+		r = tools_link_check_run(asked, count, limits, show_progress, &showing);
+	links->is_cut_short = r != 0 || count < links->address_count;
 	for (size_t i = 0; i < links->address_count; i++)
 		links->counts[links->addresses[i].link.outcome.state] +=
 			links->addresses[i].link.is_asked;
@@ -336,7 +377,9 @@ static int ask_all(struct links *links, const struct tools_web_limits *limits)
 /* Determine and save the date since which each bad address has failed.  Returns 0, -ENOMEM. */
 static int find_since(struct links *links)
 {
-	struct catalog_value *before = load_since(links->call);
+	struct catalog_value *before = links->hosted != NULL
+					       ? load_hosted_since(links->call, links->hosted)
+					       : load_since(links->call);
 	struct catalog_value *now = catalog_value_new_map();
 	char today[DAY_BYTES] = "";
 	time_t time_now = time(NULL);
@@ -359,7 +402,7 @@ static int find_since(struct links *links)
 			       since[0] != '\0' ? since : today);
 		r = catalog_value_set(now, key, catalog_value_new_string(address->since));
 	}
-	if (r == 0)
+	if (r == 0 && links->hosted == NULL)
 		save_since(links->call, now);
 	catalog_value_free(before);
 	catalog_value_free(now);
@@ -370,7 +413,7 @@ static int find_since(struct links *links)
 static int save_report(const struct links *links)
 {
 	struct catalog_value *summary = catalog_map_new(), *dead = catalog_value_new_list();
-	char dir[NODE_DATADIR_PATH_BYTES];
+	char dir[NODE_DATADIR_PATH_BYTES], key[CATALOG_HASH_HEX_BYTES];
 	struct timespec now = {0};
 	struct node_error error;
 	int r = dead == NULL ? -ENOMEM : 0;
@@ -382,7 +425,10 @@ static int save_report(const struct links *links)
 		if (!address->link.is_asked || address->link.outcome.state != TOOLS_LINK_DEAD)
 			continue;
 		one = catalog_map_new();
-		catalog_map_text(&one, "url", address->link.url);
+		if (links->hosted != NULL)
+			catalog_map_text(&one, "key", node_link_report_key(address->link.url, key));
+		else
+			catalog_map_text(&one, "url", address->link.url);
 		catalog_map_text(&one, "since", address->since);
 		catalog_map_text(&one, "what", address->link.outcome.what);
 		r = catalog_map_append(&one, dead);
@@ -397,7 +443,7 @@ static int save_report(const struct links *links)
 	if (summary == NULL)
 		r = -ENOMEM;
 	if (r == 0 && tools_call_dir(links->call, dir) == 0 &&
-	    node_link_report_write(dir, summary, dead, &error) != 0)
+	    node_link_report_write(dir, links->hosted, summary, dead, &error) != 0)
 		tools_terminal_print(&links->call->err, "fedcat: cannot save the link report: %s\n",
 				     error.text);
 	catalog_value_free(summary);
@@ -564,9 +610,61 @@ static void close_links(struct links *links)
 	free(links->addresses);
 }
 
+/* Check the gathered links, and save the report.  Returns as ask_all(). */
+static int check_gathered(struct links *links, const struct tools_web_limits *limits)
+{
+	int r = find_addresses(links);
+
+	if (r == 0)
+		r = ask_all(links, limits);
+	return r == -ENOMEM || find_since(links) != 0 || save_report(links) != 0 ? -ENOMEM : r;
+}
+
+/* The member chooses the URLs, so none may lead into the host's network.  It sees in its report
+ * whether a limit was reached.  Returns 0 or an exit status. */
+static int check_hosted(const struct tools_call *call, const char *member,
+			struct tools_web_limits limits)
+{
+	struct links links = {.call = call, .hosted = member};
+	struct node_client *client = NULL;
+	int status = tools_call_open_restricted(call, &client);
+
+	if (status != 0)
+		return status;
+	limits.may_private = limits.may_first = false;
+	limits.seconds_max = MIN(limits.seconds_max, HOSTED_SECONDS_MAX);
+	status = gather(&links, client);
+	node_client_close(client);
+	if (status == 0 && !tools_interrupt_came() && check_gathered(&links, &limits) == -ENOMEM)
+		status = out_of_memory(&links);
+	if (status == 0 && tools_interrupt_came())
+		status = tools_call_fail(call, TOOLS_EXIT_INTERRUPTED,
+					 "interrupted; some hosted members' URLs were not checked");
+	close_links(&links);
+	return status;
+}
+
+/* Check the admitted members of the host list.  Returns 0 or an exit status. */
+static int check_host_list(const struct tools_call *call, const struct catalog_value *members,
+			   const struct tools_web_limits *limits)
+{
+	int status = 0;
+
+	(void)fflush(call->out.file); /* a failure is reported at the end */
+	for (size_t i = 0; status == 0 && i < catalog_value_count(members); i++) {
+		const struct catalog_value *member = catalog_value_at(members, i, NULL);
+
+		if (catalog_value_get_count(member, "entries") > 0)
+			status =
+				check_hosted(call, catalog_value_get_text(member, "name"), *limits);
+	}
+	return status;
+}
+
 static int check_links(const struct tools_call *call)
 {
 	struct links links = {.call = call};
+	struct catalog_value *hosted = NULL;
 	struct tools_web_limits limits;
 	struct node_client *client = NULL;
 	int status = tools_web_options_read(call, &limits), r = 0;
@@ -577,18 +675,20 @@ static int check_links(const struct tools_call *call)
 		return status;
 	tools_interrupt_catch();
 	status = gather(&links, client);
+	if (status == 0) /* an older fedcatd does not have this request */
+		(void)node_client_call(client, tools_call_request("hosted"), &hosted, NULL);
 	node_client_close(client); /* release the store before contacting servers */
 	if (status == 0) {
-		r = find_addresses(&links);
-		if (r == 0)
-			r = ask_all(&links, &limits);
-		links.is_cut_short = r != 0;
-		if (r == -ENOMEM || find_since(&links) != 0 || save_report(&links) != 0)
-			status = out_of_memory(&links);
+		r = check_gathered(&links, &limits);
+		status = r == -ENOMEM ? out_of_memory(&links) : tell(&links, r);
 	}
-	if (status == 0)
-		status = tell(&links, r);
 	close_links(&links);
+	if (status == 0 || r == -ETIMEDOUT) {
+		int later = check_host_list(call, catalog_value_get(hosted, "members"), &limits);
+
+		status = later != 0 ? later : status;
+	}
+	catalog_value_free(hosted);
 	return status;
 }
 

@@ -60,7 +60,7 @@ static void add_listing(struct editor_request *request, struct node_view *view,
 	}
 	if (assessment->dead_url != NULL) {
 		const struct catalog_value *link =
-			catalog_value_get(report->dead, assessment->dead_url);
+			tools_quality_assess_dead(report->dead, assessment->dead_url);
 		struct node_view *dead = node_view_map(view, "dead");
 
 		node_page_link(dead, "link", assessment->dead_url, assessment->dead_url);
