@@ -8,6 +8,9 @@
 #define LIGHT_SHADE 0xefefefU
 #define DARK_SHADE  0x2a2c2eU
 
+#define WHITE 0xffffffU
+#define INK   0x1a2328U
+
 #define CONTRAST_MIN 4.6 /* a little above the requirement, since checkers round differently */
 
 /* Relative luminance, as WCAG 2 defines it. */
@@ -48,11 +51,18 @@ static uint32_t legible(uint32_t colour, uint32_t background, uint32_t level)
 	return mixed;
 }
 
+/* The colour of text on the unchanged accent.  White or black always reaches 4.58:1. */
+static uint32_t text_on(uint32_t accent)
+{
+	return contrast(WHITE, accent) >= contrast(0, accent) ? WHITE : legible(INK, accent, 0);
+}
+
 void node_branding_colour_style(uint32_t accent, char ret_style[NODE_BRANDING_COLOUR_STYLE_BYTES])
 {
 	(void)snprintf(ret_style, NODE_BRANDING_COLOUR_STYLE_BYTES,
-		       "@media screen{:root{--accent:#%06x;--lead:#%06x}mark{color:var(--ink)}}"
+		       "@media screen{:root{--accent:#%06x;--on-accent:#%06x;--lead:#%06x}"
+		       "mark{color:var(--ink)}}"
 		       "@media screen and (prefers-color-scheme:dark){:root{--lead:#%06x}}",
-		       accent, legible(accent, LIGHT_SHADE, 0),
+		       accent, text_on(accent), legible(accent, LIGHT_SHADE, 0),
 		       legible(accent, DARK_SHADE, 255)); /* it fits */
 }

@@ -104,12 +104,14 @@ const steps = {
 		const reader = scene.reader = await scene.open();
 		inspector.watch(reader.page, scene.federation.beta.url);
 		inspector.audits = ["structure", "light", "dark"];
-		for (const [lang, colour] of [["en", "#17468f"], ["zh", "#fffde0"], ["ar", "#050505"]]) {
+		for (const [lang, colour] of [["en", "#ff6a00"], ["zh", "#ffcc00"], ["ar", "#050505"]]) {
 			await steward.type("#colour", colour);
 			await steward.follow(SAVE);
 			await waitFor(async () => (await (await fetch(site)).text()).includes(colour), "the colour");
 			await reader.page.goto(`${site}?lang=${lang}`);
 			inspector.language = lang;
+			assert.equal(await reader.find(".welcome").evaluate((band) => getComputedStyle(band).backgroundColor),
+				`rgb(${[...Buffer.from(colour.slice(1), "hex")].join(", ")})`);
 			for (const width of [360, 1280]) {
 				await reader.page.setViewportSize({ width, height: 800 });
 				await scene.see(reader, `list-${lang}-${width}`, ".logo");
@@ -121,12 +123,33 @@ const steps = {
 		await scene.see(reader, "about", "#custody");
 	},
 
+	async "a logo loses its margins, and a light one gets a dark tile"({ steward, federation }) {
+		/** @param {string} colour */
+		const bar = (colour) => `<path d="M400 450h200v100h-200z" fill="${colour}"/>`;
+		for (const [shapes, expected] of [
+			[bar("#fff"), [156, 96, 0x1a]],
+			[bar("#300"), [192, 96, 0x33]],
+			[`<path d="M0 0h1000v1000H0z" fill="#fdfdfd"/>${bar("#400")}`, [192, 96, 0x44]],
+			[`<path d="M0 0h1000v1000H0z" fill="#500"/>${bar("#fff")}`, [156, 96, 0x55]],
+			[`<path d="M390 440h240v120H390z" fill="#600"/>${bar("#fff")}`, [192, 96, 0x66]],
+		]) {
+			await chooseLogo(steward, federation.file(`logo-${expected[2]}.svg`, `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 1000 1000">${shapes}</svg>`));
+			assert.deepEqual(await steward.find(".site-preview img").evaluate(async (image) => {
+				const context = document.createElement("canvas").getContext("2d");
+				await image.decode();
+				context.drawImage(image, 0, 0);
+				return [image.naturalWidth, image.naturalHeight, context.getImageData(2, 2, 1, 1).data[0]];
+			}), expected, shapes);
+		}
+	},
+
 	async "another website frames the list, but no other page"(scene) {
 		const page = `<!DOCTYPE html>${scene.snippet}<iframe id="other" src="${scene.site}/about?embed=1"></iframe>`;
 		const website = http.createServer((_, response) => response.setHeader("Content-Type", "text/html").end(page)).unref();
 		await once(website.listen(0, "127.0.0.1"), "listening");
 		const visitor = await scene.open(), frame = visitor.page.frameLocator("iframe[title]");
 		await visitor.page.goto(`http://127.0.0.1:${website.address().port}/`);
+		assert.deepEqual(await visitor.find("iframe[title]").evaluate((one) => [one.clientTop, getComputedStyle(one).colorScheme]), [0, "light"]);
 		await frame.locator("#q").fill("fuel");
 		await frame.locator("#q").press("Enter");
 		await frame.locator("h1:has-text('1 dataset')").waitFor();

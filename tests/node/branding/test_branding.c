@@ -44,11 +44,15 @@ static void test_every_accent_is_legible(void **state)
 {
 	static const char *const backgrounds[] = {"--paper:#", "--shade:#", "--on-lead:#"};
 	char style[NODE_BRANDING_COLOUR_STYLE_BYTES];
+	double band;
 
 	(void)state;
 	for (uint32_t i = 0; i < 4096; i++) {
 		node_branding_colour_style(((i & 0xf00) << 8 | (i & 0xf0) << 4 | (i & 0xf)) * 17,
 					   style);
+		band = lightness(variable(style, "--accent:#", false)) /
+		       lightness(variable(style, "--on-accent:#", false));
+		assert_true(band >= 4.5 || band <= 1 / 4.5);
 		for (size_t k = 0; k < 6; k++) {
 			double ratio =
 				lightness(variable(style, "--lead:#", k % 2)) /

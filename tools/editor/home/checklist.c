@@ -36,6 +36,21 @@ static bool knows_place(struct editor_request *request, const struct catalog_val
 	return is_set || is_noted;
 }
 
+/* Either a colour or a logo completes that step. */
+static bool has_brand(struct editor_request *request, const struct catalog_value *details)
+{
+	struct catalog_value *answer = NULL;
+	bool is_set =
+		catalog_value_get(details, "colour") != NULL ||
+		(editor_request_ask(request,
+				    catalog_map_of("op", catalog_value_new_string("member-logo")),
+				    &answer) == 0 &&
+		 catalog_value_get_text(answer, "logo")[0] != '\0');
+
+	catalog_value_free(answer);
+	return is_set;
+}
+
 void editor_checklist_add(struct editor_request *request, bool has_dataset)
 {
 	const struct catalog_member *member =
@@ -61,6 +76,7 @@ void editor_checklist_add(struct editor_request *request, bool has_dataset)
 		node_view_flag(view, "has_description", has_description);
 		node_view_flag(view, "has_place", has_place);
 		node_view_flag(view, "has_dataset", has_dataset);
+		node_view_flag(view, "has_brand", has_brand(request, details));
 		node_view_text(view, "code", member->country);
 		node_names_add(&request->page, view, "country", "country", member->country);
 	}

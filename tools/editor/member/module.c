@@ -39,25 +39,35 @@ enum field { OTHER_TITLE, CONTACT, HOMEPAGE, PLACE, CITY, INBOX, LOGO, COLOUR, S
 
 static const struct {
 	const char *key, *error;
+	const char *(*complete)(const char *text,
+				char room[EDITOR_MEMBER_SITE_BYTES]); /* or NULL */
 } fields[FIELDS] = {
-	[OTHER_TITLE] = {"other_title", NODE_WORDS("This text is too long.")},
-	[CONTACT] = {"contact", NODE_WORDS("Enter one email address, such as data@example.org.")},
+	[OTHER_TITLE] = {"other_title", NODE_WORDS("This text is too long."), NULL},
+	[CONTACT] = {"contact", NODE_WORDS("Enter one email address, such as data@example.org."),
+		     NULL},
 	[HOMEPAGE] = {"homepage",
-		      NODE_WORDS("Enter a web address, such as https://example.org/data.")},
-	[PLACE] = {"place", NODE_WORDS("Select a country.")},
-	[CITY] = {"city", NODE_WORDS("This text is too long.")},
-	[INBOX] = {"inbox", NODE_WORDS("Enter a web address without ? or #, such as "
-				       "https://requests.example.org.")},
-	[LOGO] = {"logo", NODE_WORDS("This image is too large or cannot be read. Choose a PNG, "
-				     "JPEG, WebP or SVG file of at most 20 MB.")},
-	[COLOUR] = {"colour", NODE_WORDS("Enter a colour with six digits, such as #17468f.")},
-	[SITE] = {"site", NODE_WORDS("Enter a domain without a path, such as data.example.org.")},
+		      NODE_WORDS("Enter a web address, such as https://example.org/data."),
+		      editor_member_site_url},
+	[PLACE] = {"place", NODE_WORDS("Select a country."), NULL},
+	[CITY] = {"city", NODE_WORDS("This text is too long."), NULL},
+	[INBOX] = {"inbox",
+		   NODE_WORDS("Enter a web address without ? or #, such as "
+			      "https://requests.example.org."),
+		   editor_member_site_url},
+	[LOGO] = {"logo",
+		  NODE_WORDS("This image is too large or cannot be read. Choose a PNG, "
+			     "JPEG, WebP or SVG file of at most 20 MB."),
+		  NULL},
+	[COLOUR] = {"colour", NODE_WORDS("Enter a colour with six digits, such as #17468f."),
+		    editor_member_site_colour},
+	[SITE] = {"site", NODE_WORDS("Enter a domain without a path, such as data.example.org."),
+		  editor_member_site_origin},
 };
 
 /* The last description is the one that can be added. */
 struct form {
 	struct input inputs[FIELDS], texts[TEXTS_MAX];
-	char colour[EDITOR_MEMBER_SITE_BYTES], site[EDITOR_MEMBER_SITE_BYTES];
+	char completed[FIELDS][EDITOR_MEMBER_SITE_BYTES];
 	char first_title[EDITOR_FIRST_TITLE_BYTES];
 	size_t text_count;
 	bool applications, old_applications;      /* only of the node's own member */
@@ -204,7 +214,7 @@ static int show_form(struct editor_request *request, const struct form *form)
 	editor_form_choices_add(&request->page, added, CATALOG_PROPERTY_LANGUAGE,
 				form->texts[last].tag[0] != '\0' ? language : NULL);
 	catalog_value_free(language);
-	editor_member_site_add(request);
+	editor_member_site_add(request, form->inputs[SITE].old);
 	editor_response_warn_rotation(request);
 	return editor_response_page(request, "member-details", NODE_WORDS("Member details"));
 }
@@ -293,12 +303,10 @@ static void read_form(struct editor_request *request, struct form *ret_form)
 		inputs[i] = (struct input){.key = fields[i].key,
 					   .value = posted(request, fields[i].key, 0),
 					   .old = posted(request, old, 0)};
+		if (fields[i].complete != NULL && strcmp(inputs[i].value, inputs[i].old) != 0)
+			inputs[i].value =
+				fields[i].complete(inputs[i].value, ret_form->completed[i]);
 	}
-	if (strcmp(inputs[COLOUR].value, inputs[COLOUR].old) != 0)
-		inputs[COLOUR].value =
-			editor_member_site_colour(inputs[COLOUR].value, ret_form->colour);
-	if (strcmp(inputs[SITE].value, inputs[SITE].old) != 0)
-		inputs[SITE].value = editor_member_site_origin(inputs[SITE].value, ret_form->site);
 	if (editor_fields_at(&request->form, "other_title", 0) == NULL) /* the form for the inbox */
 		inputs[OTHER_TITLE].value = editor_first_title_read(request, ret_form->first_title);
 	for (size_t i = 0; i < TEXTS_MAX; i++) {

@@ -26,12 +26,12 @@
 #define EXAMPLES_MAX 5 /* new and known repairs of each property */
 #define PROPERTIES   (catalog_property_table[CATALOG_PROPERTY_DATASET].properties)
 
-static const char *const names[] = {"loosened", "absent",   "erased",   "wording",    "unchecked",
-				    "edited",   "held",     "no-terms", "superseded", "waiting",
-				    "renamed",  "missing",  "erase",    "withdraw",   "moved",
-				    "removed",  "terms",    "new",      "field",      "added",
-				    "changed",  "rejected", "conflict", "left-out",   "unchanged",
-				    "repairs",  "files",    "licensed", "linked",     "on-request"};
+static const char *const names[] = {
+	"loosened", "absent",     "erased",    "wording",  "unchecked", "edited",  "held",
+	"no-terms", "superseded", "waiting",   "renamed",  "missing",   "erase",   "withdraw",
+	"moved",    "removed",    "terms",     "prices",   "new",       "field",   "added",
+	"changed",  "rejected",   "conflict",  "left-out", "unchanged", "repairs", "files",
+	"licensed", "linked",     "on-request"};
 
 struct indexer {
 	struct catalog_buffer *out;
@@ -105,6 +105,36 @@ static int add_change(void *arg, const struct editor_diff_change *change)
 	return indexer->error;
 }
 
+struct catalog_value *editor_index_take_fee(int *error, struct catalog_value *listing)
+{
+	struct catalog_value *extra, *fee;
+
+	if (catalog_value_get(catalog_value_get(listing, "extra"), CATALOG_TERMS_FEE) == NULL)
+		return catalog_map_check(error, catalog_map_new());
+	extra = catalog_value_take(listing, "extra");
+	fee = catalog_value_take(extra, CATALOG_TERMS_FEE);
+	if (catalog_value_count(extra) > 0)
+		catalog_map_put(error, listing, "extra", extra);
+	else
+		catalog_value_free(extra);
+	return catalog_map_check(error,
+				 catalog_map_of("extra", catalog_map_of(CATALOG_TERMS_FEE, fee)));
+}
+
+/* The fee is stored in "extra", but has a list of its own. */
+static void add_price(struct indexer *indexer)
+{
+	struct catalog_value *old = editor_index_take_fee(&indexer->error, indexer->old);
+	struct catalog_value *new = editor_index_take_fee(&indexer->error, indexer->new);
+
+	if (!catalog_values_match(old, new))
+		add(indexer, EDITOR_LIST_PRICES,
+		    catalog_property_find(CATALOG_PROPERTY_DATASET, "extra"), 0,
+		    indexer->is_included);
+	catalog_value_free(old);
+	catalog_value_free(new);
+}
+
 static void add_changes(struct indexer *indexer, const struct editor_item *item)
 {
 	size_t len;
@@ -113,6 +143,7 @@ static void add_changes(struct indexer *indexer, const struct editor_item *item)
 	len = indexer->out->len;
 	indexer->old = decode_listing(indexer, item->old);
 	indexer->new = decode_listing(indexer, item->listing);
+	add_price(indexer);
 	if (indexer->error == 0)
 		indexer->error = editor_diff_known(indexer->old, indexer->new, add_change, indexer);
 	/* A listing of which nothing else changes must still be in the list of some property. */

@@ -32,6 +32,7 @@ enum editor_list {
 	EDITOR_LIST_MOVED,
 	EDITOR_LIST_REMOVED, /* this and the next: one list for each property */
 	EDITOR_LIST_TERMS,
+	EDITOR_LIST_PRICES,
 	EDITOR_LIST_NEW,
 	EDITOR_LIST_FIELD, /* likewise */
 	EDITOR_LIST_ADDED,
@@ -76,6 +77,10 @@ bool editor_index_next(const struct catalog_buffer *index, struct editor_index_l
 /* Find a list by its name.  If it has no rows, *ret_list is {0} and the result false. */
 bool editor_index_find(const struct catalog_buffer *index, const char *name,
 		       struct editor_index_list *ret_list);
+
+/* Move the fee of a listing, which may be NULL, to a new listing that has nothing else.  The caller
+ * owns that.  A failure sets *error. */
+struct catalog_value *editor_index_take_fee(int *error, struct catalog_value *listing);
 
 /* The item of a row.  Returns as editor_plan_next(). */
 int editor_index_item(const struct editor_review *review, const struct editor_index_row *row,

@@ -240,6 +240,17 @@ static void add_property(struct editor_review *review, struct node_view *view, c
 	catalog_value_free(parts[1]);
 }
 
+/* The list of prices shows only the fee, and those of other properties show everything else. */
+static void split_fee(int *error, const struct editor_index_list *list,
+		      struct catalog_value **listing)
+{
+	struct catalog_value *fee = editor_index_take_fee(error, *listing);
+
+	catalog_value_free(list->kind == EDITOR_LIST_PRICES ? *listing : fee);
+	if (list->kind == EDITOR_LIST_PRICES)
+		*listing = fee;
+}
+
 /* Add what a list shows of the published listing and the new one. */
 static int add_versions(struct editor_review *review, struct node_view *view,
 			const struct editor_index_list *list, const struct editor_item *item)
@@ -260,6 +271,10 @@ static int add_versions(struct editor_review *review, struct node_view *view,
 					 old);
 		editor_changes_add_terms(&review->request->page, node_view_map(view, "new_terms"),
 					 new);
+	}
+	if (r == 0 && list->property != NULL) {
+		split_fee(&r, list, &old);
+		split_fee(&r, list, &new);
 	}
 	if (r == 0 && new != NULL &&
 	    (list->kind == EDITOR_LIST_NEW || is_list_of(list, "extra distribution")))
