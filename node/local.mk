@@ -182,6 +182,7 @@ libnode_a_SOURCES = \
 	%D%/http/export/cite.c %D%/http/export/cite.h \
 	%D%/http/export/dump.c %D%/http/export/dump.h \
 	%D%/http/export/item.c %D%/http/export/item.h \
+	%D%/http/export/canonical.c %D%/http/export/canonical.h \
 	%D%/http/export/links.c %D%/http/export/links.h \
 	%D%/http/export/rdf.c %D%/http/export/rdf.h \
 	%D%/http/export/sitemap.c %D%/http/export/sitemap.h \

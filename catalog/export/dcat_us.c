@@ -107,6 +107,8 @@ catalog_export_dcat_us_contact(struct catalog_export_make *maker, const char *ty
 
 	if (catalog_export_facts_email(maker->item, email))
 		(void)snprintf(address, sizeof address, "mailto:%s", email);
+	else if (maker->item->member_email != NULL)
+		(void)snprintf(address, sizeof address, "mailto:%.300s", maker->item->member_email);
 	else if (catalogue->contact != NULL)
 		(void)snprintf(address, sizeof address, "mailto:%.300s", catalogue->contact);
 	else

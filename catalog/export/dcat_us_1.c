@@ -222,6 +222,9 @@ catalog_export_dcat_us_1_make(struct catalog_export_make *maker,
 		catalog_map_put(&maker->error, record, "modified", one);
 	catalog_export_dcat_us_fit(maker, record, fits, COUNT(fits));
 	catalog_export_dcat_us_complete(maker, record);
+	if (maker->item->landing_page != NULL)
+		catalog_map_put(&maker->error, record, "landingPage",
+				catalog_value_new_string(maker->item->landing_page));
 	catalog_export_dcat_us_fit(maker, record, completed, COUNT(completed));
 	/* Some harvesters go through the files without looking whether there are any. */
 	if (catalog_value_get(record, "distribution") == NULL)

@@ -186,6 +186,14 @@ catalog_export_dcat_us_3_make(struct catalog_export_make *maker,
 		return NULL;
 	catalog_export_dcat_us_fit(maker, record, fits, COUNT(fits));
 	catalog_export_dcat_us_complete(maker, record);
+	if (maker->item->landing_page != NULL) {
+		struct catalog_value *url =
+			catalog_export_dcat_us_text(maker, maker->item->landing_page);
+
+		if (url != NULL)
+			catalog_map_put(&maker->error, record, "landingPage", document(maker, url));
+		catalog_value_free(url);
+	}
 	catalog_map_put(&maker->error, record, "@id", catalog_value_new_string(maker->item->uri));
 	catalog_map_put(&maker->error, record, "publisher",
 			catalog_export_make_pair(maker, "@type", "Organization", "name",

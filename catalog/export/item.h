@@ -22,6 +22,8 @@ struct catalog_export_item {
 	const char *receipt;      /* URL, see catalog/ledger/publish/receipt.h; may be NULL */
 	const char *log; /* base URL of the member's log (catalog/ledger/log/tile.h), to which
 			    "/checkpoint" etc. are appended; may be NULL */
+	const char *member_email; /* from the member's details; may be NULL */
+	const char *landing_page; /* for DCAT, if the listing has none of its own; may be NULL */
 	const struct catalog_value *listing;
 	bool shares_landing_page; /* with other listings of the member, so it identifies none */
 	bool is_for_xml; /* its RDF is written as RDF/XML, which cannot express all of it */

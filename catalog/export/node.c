@@ -251,6 +251,10 @@ static void complete(struct catalog_export_make *maker, struct catalog_value *no
 
 	catalog_map_put(&maker->error, node, "@id", catalog_value_new_string(item->uri));
 	catalog_map_put(&maker->error, node, "dct:identifier", catalog_value_new_string(item->uri));
+	if (item->landing_page != NULL && catalog_value_get(node, "dcat:landingPage") == NULL)
+		catalog_map_put(&maker->error, node, "dcat:landingPage",
+				catalog_export_make_pair(maker, "@id", item->landing_page, NULL,
+							 NULL));
 	if (catalog_value_get(node, "dct:description") == NULL)
 		catalog_map_put(&maker->error, node, "dct:description",
 				catalog_value_clone(catalog_value_get(node, "dct:title")));

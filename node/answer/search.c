@@ -20,6 +20,7 @@
 #include "catalog/ledger/log/details.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/vocabulary/concept.h"
+#include "catalog/vocabulary/terms.h"
 #include "node/answer/answer.h"
 #include "node/answer/brief.h"
 #include "node/answer/copies.h"
@@ -270,6 +271,24 @@ static void add_opening(const struct catalog_value *listing, const char *lang,
 	catalog_map_text_n(fields, "opening", len > 0 ? text : "", len);
 }
 
+/* Few listings have a fee, so the others are not decoded again. */
+static void add_fee(struct search *search, struct catalog_span body, struct catalog_value **fields)
+{
+	static const char key[] = CATALOG_TERMS_FEE;
+	const struct catalog_value *listing;
+	struct catalog_value *terms;
+
+	if (memmem(body.bytes, body.len, key, sizeof key - 1) == NULL ||
+	    catalog_stored_read(body, CATALOG_LISTING_ANY_KEYS, NULL, &search->room.body,
+				&listing) != 0)
+		return;
+	terms = catalog_terms_statement(listing);
+	if (terms == NULL)
+		catalog_map_drop(fields);
+	catalog_map_optional(fields, "fee", catalog_value_text(catalog_value_get(terms, "fee")));
+	catalog_value_free(terms);
+}
+
 /* The listings that have no copies, which are nearly all. */
 static struct node_memo unique = NODE_MEMO_OF(bool, 2048);
 
@@ -385,6 +404,7 @@ static int add_hit(struct search *search, const struct catalog_hit *hit, struct 
 	}
 	if (search->marks_partial)
 		catalog_map_bool(&fields, "partial_match", hit->is_partial);
+	add_fee(search, entry.body, &fields);
 	if (r != 0) {
 		catalog_map_drop(&fields);
 		return r;

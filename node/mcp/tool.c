@@ -13,6 +13,7 @@
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/export/cite.h"
+#include "catalog/format/contact.h"
 #include "catalog/ledger/publish/receipt.h"
 #include "catalog/model/columns.h"
 #include "catalog/model/listing.h"
@@ -99,6 +100,10 @@ static struct catalog_value *tell_hits(const struct node_mcp *mcp, const struct 
 		for (size_t k = 0; k < sizeof kept / sizeof *kept; k++)
 			node_mcp_response_copy(&fields, hit, kept[k]);
 		node_mcp_response_copy(&fields, hit, "title_translation");
+		if (catalog_value_get(hit, "fee") != NULL)
+			catalog_map_value(&fields, "fee",
+					  node_mcp_response_cut(catalog_value_get_text(hit, "fee"),
+								SEARCH_CHARACTERS));
 		if (catalog_value_get_bool(hit, "partial_match"))
 			catalog_map_bool(&fields, "partial_match", true);
 		if (catalog_value_get_bool(hit, "translated"))
@@ -360,6 +365,35 @@ static int add_citation(const struct node_mcp *mcp, const struct catalog_value *
 	return r < 0 ? r : 0;
 }
 
+/* Add where to send questions, and where to request access.  Returns 0, -ENOMEM. */
+static int add_contacts(const struct node_mcp *mcp, const struct catalog_value *show,
+			struct catalog_value **fields)
+{
+	const struct catalog_value *listing = catalog_value_get(show, "listing"), *details;
+	struct catalog_value *request = node_mcp_response_request("member"), *member = NULL;
+	char room[CATALOG_READER_EMAIL_BYTES];
+	struct catalog_buffer text = {0};
+	struct node_error error;
+	const char *email;
+	int r = -ENOENT;
+
+	catalog_map_text(&request, "member",
+			 catalog_value_get_text(catalog_value_get(show, "member"), "name"));
+	(void)mcp->ask(mcp->arg, request, &member, &error); /* else only the listing's are known */
+	details = catalog_value_get(member, "details");
+	email = catalog_contact_email(listing, details, room);
+	if (email[0] != '\0')
+		catalog_map_text(fields, "contact_email", email);
+	if (catalog_value_get_bool(catalog_value_get(show, "terms"), "requestable"))
+		r = catalog_contact_for_request(listing, details,
+						catalog_value_get_text(show, "id"), &text);
+	if (r == 0)
+		catalog_map_text_n(fields, "request_access", (const char *)text.bytes, text.len);
+	catalog_buffer_close(&text);
+	catalog_value_free(member);
+	return r == -ENOENT ? 0 : r;
+}
+
 static int get_dataset(const struct node_mcp *mcp, struct catalog_value *given,
 		       struct catalog_value **ret_answer, struct node_error *ret_error)
 {
@@ -395,6 +429,8 @@ static int get_dataset(const struct node_mcp *mcp, struct catalog_value *given,
 	if (r == 0 && catalog_value_type(listing) == CATALOG_VALUE_MAP) {
 		catalog_map_value(&fields, "listing", tell_listing(listing, lang));
 		r = add_citation(mcp, show, &fields);
+		if (r == 0)
+			r = add_contacts(mcp, show, &fields);
 	}
 	if (r == 0)
 		r = add_columns(listing, &fields);
@@ -712,7 +748,7 @@ static const struct node_mcp_tool tools[] = {
 	{"get_dataset",
 	 "Get a dataset",
 	 "Get the details of a dataset: description, files, columns, terms of use, contact, "
-	 "citation and signature verification status.",
+	 "where to request access, citation and signature verification status.",
 	 get_dataset,
 	 {{"member", TEXT, NEEDED, NULL, "Short name or title of the member."},
 	  {"id", TEXT, NEEDED, NULL, "Dataset id, from a search result."},

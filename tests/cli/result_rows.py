@@ -113,7 +113,7 @@ def test_a_mentioned_country_is_not_a_covered_one() -> None:
 
 
 def test_the_export_starts_with_the_full_matches() -> None:
-    marks = [line.rsplit(",", 1)[1].strip('"') for line in get("/search.csv?q=earthquake+districts").splitlines()[1:]]
+    marks = [line.rsplit(",", 2)[1].strip('"') for line in get("/search.csv?q=earthquake+districts").splitlines()[1:]]
     assert marks == ["false", "true", "true"], marks
 
 

@@ -62,9 +62,22 @@ static const char *end_name(struct markup *markup)
 	return NULL;
 }
 
+/* Whether the attribute that has just ended is a tag's first, and makes it a description. */
+static bool starts_description(const struct markup *markup)
+{
+	if (markup->values != 1 || strcmp(markup->element, "meta") != 0 || markup->is_prefix_closed)
+		return false;
+	if (strcmp(markup->attribute, "name") == 0)
+		return strcmp(markup->prefix, "description") == 0;
+	return strcmp(markup->attribute, "property") == 0 && strncmp(markup->prefix, "og:", 3) == 0;
+}
+
 static const char *next_in_value(struct markup *markup, char c)
 {
+	if (markup->is_description && strcmp(markup->attribute, "content") != 0)
+		return "a description can have no further attribute but content";
 	if (c == '"') {
+		markup->is_description |= starts_description(markup);
 		markup->state = MARKUP_AFTER;
 		return NULL;
 	}
@@ -136,7 +149,8 @@ const char *markup_value(struct markup *markup, enum node_template_position *ret
 		return NULL;
 	if (markup->state != MARKUP_VALUE)
 		return "a value in a tag must be inside a quoted attribute";
-	if (strncasecmp(markup->attribute, "on", 2) == 0 || is_among(markup->attribute, code))
+	if (strncasecmp(markup->attribute, "on", 2) == 0 ||
+	    (is_among(markup->attribute, code) && !markup->is_description))
 		return "a value cannot be escaped for this attribute";
 	*ret_position = NODE_TEMPLATE_IN_ATTRIBUTE;
 	markup->is_prefix_closed = true;

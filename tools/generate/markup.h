@@ -32,6 +32,7 @@ struct markup {
 	char element[MARKUP_NAME_BYTES], attribute[MARKUP_NAME_BYTES];
 	char prefix[MARKUP_NAME_BYTES]; /* of the attribute value, up to its first variable part */
 	bool is_prefix_closed, is_whole_url, has_query;
+	bool is_description; /* a meta tag whose content is only text for other programs */
 };
 
 /* Move on by one byte of literal markup. */

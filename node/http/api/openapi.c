@@ -96,6 +96,7 @@ static const struct parameter {
 	{"newest", "Return the largest known checkpoint, even if this node lacks its entries.", "1"},
 	{"modified_since", "Only listings that arrived at this node since this date or time.", NULL},
 	{"page", "Page number. There is only one page.", "1..1"},
+	{"icon", "On a member's site, return the logo as a square image.", NULL},
 	{"v", "Version of the file, for caches.", NULL},
 };
 #define PARAMETERS (sizeof parameters / sizeof *parameters)

@@ -85,7 +85,7 @@
 	",like?:{count:int,key:text},translated?:bool,semantic?:bool,"                             \
 	"copies?:[{member:text,id:text,"                                                           \
 	"member_title?:text,title?:text,title_lang?:text|null}],explanation?:text," PROOF          \
-	",place?:[text],locality?:text|null,partial_match?:bool}]"
+	",place?:[text],locality?:text|null,partial_match?:bool,fee?:text}]"
 #define UNDERSTOOD                                                                                 \
 	"[{kind:text,text:text,code?:text,countries?:[text],name?:text,from?:int,to?:int}]"
 #define SEARCHED "[{word:text,language:text,translations:[text]}]"

@@ -20,7 +20,7 @@ struct dump {
 	struct catalog_export export;
 	struct catalog_buffer text;
 	size_t read; /* of text */
-	char *site, *uri, *contact;
+	char *site, *base, *uri, *contact;
 };
 
 /* Write what the next entries put.  Returns 0, -EIO, -ENOMEM. */
@@ -40,6 +40,9 @@ static int write_some(struct dump *dump, struct catalog_txn *txn)
 		if (r != 0)
 			break;
 		r = node_http_item_read(&dump->place, &arrival, &item);
+		if (r == 0)
+			r = node_http_item_add_contacts(&item, txn, dump->place.charter,
+							dump->base);
 		if (r == -ENOENT)
 			r = 0;
 		else if (r == 0)
@@ -91,6 +94,7 @@ static void end_dump(void *arg)
 	catalog_export_described_close(&dump->export.said);
 	catalog_buffer_close(&dump->text);
 	free(dump->site);
+	free(dump->base);
 	free(dump->uri);
 	free(dump->contact);
 	free(dump);
@@ -124,10 +128,11 @@ static int answer(struct node_http_context *context, enum catalog_export_format 
 	}
 	dump->store = context->store;
 	dump->site = strdup(context->site);
+	dump->base = strdup(context->base);
 	dump->uri = strdup(context->site[0] != '\0' ? context->site : "urn:fedcat:catalog");
 	if (context->contact != NULL && context->contact[0] != '\0')
 		dump->contact = strdup(context->contact); /* NULL: as if nobody had told it */
-	if (dump->site == NULL || dump->uri == NULL)
+	if (dump->site == NULL || dump->base == NULL || dump->uri == NULL)
 		return node_error_set(ret_error, -ENOMEM, "out of memory");
 	dump->log = context->log;
 	dump->place = (struct node_http_item_place){context->charter, dump->site};

@@ -5,13 +5,18 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 
+#include "catalog/base/url.h"
+#include "catalog/format/contact.h"
 #include "catalog/model/address.h"
 #include "catalog/base/value_get.h"
 #include "catalog/model/stored.h"
+#include "catalog/vocabulary/terms.h"
 #include "node/crash.h"
 #include "node/evidence.h"
 #include "node/http/api/api.h"
+#include "node/http/export/canonical.h"
 #include "node/http/send.h"
 
 /* Give the item its names and links; its listing is there. */
@@ -107,6 +112,34 @@ int node_http_item_of(struct node_http_context *context, const struct catalog_va
 	r = name_it(&place, member, catalog_value_get_text(show, "id"), ret_item);
 	if (r < 0)
 		node_http_item_close(ret_item);
+	return r;
+}
+
+static bool needs_landing_page(const struct catalog_value *listing)
+{
+	return catalog_value_get(listing, "landingPage") == NULL &&
+	       (catalog_contact_needs_request(listing) ||
+		catalog_terms_is_marked(catalog_value_get(listing, "extra")));
+}
+
+int node_http_item_add_contacts(struct node_http_item *item, struct catalog_txn *txn,
+				const struct catalog_charter *charter, const char *local)
+{
+	const char *name = item->item.member, *base;
+	struct node_http_canonical_home home;
+	int r = node_http_canonical_find(txn, charter, catalog_charter_member_named(charter, name),
+					 local, (int64_t)time(NULL), &home);
+
+	if (r != 0)
+		return r;
+	base = home.has_sites && home.url[0] != '\0' ? home.url : local;
+	if (home.contact[0] != '\0')
+		r = catalog_buffer_append(&item->email, home.contact, strlen(home.contact) + 1);
+	if (r == 0 && needs_landing_page(item->item.listing) && catalog_url_check(base) == 0)
+		r = catalog_buffer_print(&item->landing_page, "%s/members/%s/listing/%s%c", base,
+					 name, item->path.bytes, '\0');
+	item->item.member_email = (const char *)item->email.bytes;
+	item->item.landing_page = (const char *)item->landing_page.bytes;
 	return r;
 }
 
@@ -235,6 +268,8 @@ void node_http_item_close(struct node_http_item *item)
 {
 	catalog_buffer_close(&item->iri);
 	catalog_buffer_close(&item->page);
+	catalog_buffer_close(&item->email);
+	catalog_buffer_close(&item->landing_page);
 	catalog_buffer_close(&item->path);
 	catalog_value_free(item->links);
 	catalog_value_free(item->listing);

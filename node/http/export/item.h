@@ -16,7 +16,7 @@ struct node_http_item {
 	int64_t taken_s;
 	struct catalog_name name;
 	char taken[CATALOG_DATE_BYTES_MAX + 1];
-	struct catalog_buffer iri, page;
+	struct catalog_buffer iri, page, email, landing_page;
 	struct catalog_buffer path;    /* "MEMBER/ID", as in URLs */
 	struct catalog_value *links;   /* receipt and log */
 	struct catalog_value *listing; /* owned listing, or the response with it; may be NULL */
@@ -43,6 +43,12 @@ int node_http_item_find(struct node_http_context *context, struct node_http_item
  * Returns 0, -ENODATA, -ENOMEM, -EIO. */
 int node_http_item_of(struct node_http_context *context, const struct catalog_value *show,
 		      struct node_http_item *ret_item);
+
+/* Add where a harvested copy tells its readers to ask: the member's email address and, for closed
+ * or sold data without a landing page, its page on the member's site.  local is this node's URL.
+ * Returns 0, -ENOMEM, -EIO. */
+int node_http_item_add_contacts(struct node_http_item *item, struct catalog_txn *txn,
+				const struct catalog_charter *charter, const char *local);
 
 /* Append the citation of an item, with the date of the entry in show, which is the same on all
  * nodes. Without a public URL, its link is the one that the client used.  Returns 0, -ENOMEM. */

@@ -10,6 +10,7 @@
 #include "catalog/base/json.h"
 #include "catalog/base/url.h"
 #include "catalog/vocabulary/attached.h"
+#include "node/http/export/canonical.h"
 #include "node/http/export/item.h"
 
 #define HEADER_MAX                                                                                 \
@@ -150,8 +151,14 @@ int node_http_links_add(struct node_http_context *context, const struct catalog_
 	if (r == 0)
 		r = say_links(&item, FILES_MAX, say_header, header);
 	/* Every node has this page; search engines are to keep one. */
-	if (r == 0 && item.item.page != NULL)
-		r = catalog_buffer_print(canonical, "%s", item.item.page);
+	if (r == 0)
+		r = node_http_canonical_listing(context, item.item.member,
+						(const char *)item.path.bytes, canonical);
+	if (r == 0 && canonical->len > 0) {
+		item.item.page =
+			(const char *)canonical->bytes; /* only for the url of schema.org */
+		canonical->len--;
+	}
 	if (r == 0)
 		r = add_schema(context, &item, schema);
 	if (r == 0)

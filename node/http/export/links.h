@@ -8,7 +8,7 @@
 
 /* Append the value of the header, NUL-terminated, for the listing in show, the response to `show`;
  * the canonical URL of its page, if there is one; and its schema.org description as JSON-LD.
- * Nothing is appended for a withdrawn listing.  Returns 0, -ENOMEM. */
+ * Nothing is appended for a withdrawn listing.  Returns 0, -ENOMEM, -EIO. */
 int node_http_links_add(struct node_http_context *context, const struct catalog_value *show,
 			struct catalog_buffer *header, struct catalog_buffer *canonical,
 			struct catalog_buffer *schema);

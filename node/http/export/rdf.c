@@ -177,12 +177,32 @@ static void close_page(struct page *page)
 
 /* --- one dataset -------------------------------------------------------------------------- */
 
+/* As node_http_item_find(), with node_http_item_add_contacts(). */
+static int find_item(struct node_http_context *context, struct node_http_item *ret_item,
+		     struct node_error *ret_error)
+{
+	struct catalog_txn *txn;
+	int r = node_http_item_find(context, ret_item, ret_error);
+
+	if (r != 0)
+		return r;
+	r = catalog_store_begin(context->store, &txn);
+	if (r == 0) {
+		r = node_http_item_add_contacts(ret_item, txn, context->charter, context->base);
+		catalog_store_end(txn);
+	}
+	if (r == 0)
+		return 0;
+	node_http_item_close(ret_item);
+	return node_error_set(ret_error, r, "cannot read the store");
+}
+
 int node_http_rdf_dataset(struct node_http_context *context, struct node_http_reply *reply,
 			  struct node_error *ret_error)
 {
 	struct page page = {.context = context, .body = &reply->body, .error = ret_error};
 	struct node_http_item item;
-	int r = node_http_item_find(context, &item, ret_error);
+	int r = find_item(context, &item, ret_error);
 
 	if (r != 0)
 		return r;
@@ -364,7 +384,8 @@ static int open_walk(struct page *page, struct catalog_txn *txn,
 
 /* Write listings until the page is full.  Returns 0 after the last listing, 1 if there may be more,
  * or a negative errno. */
-static int write_arrivals(struct page *page, struct catalog_arrival_walk *walk)
+static int write_arrivals(struct page *page, struct catalog_txn *txn,
+			  struct catalog_arrival_walk *walk)
 {
 	size_t looked_at = 0, i = 0;
 
@@ -374,8 +395,11 @@ static int write_arrivals(struct page *page, struct catalog_arrival_walk *walk)
 		int r = next_item(page, walk, &looked_at, &arrival, &item);
 
 		if (r == 0) {
-			r = node_http_item_export(&item, &page->export, page->context->log,
-						  page->body);
+			r = node_http_item_add_contacts(&item, txn, page->context->charter,
+							page->context->base);
+			if (r == 0)
+				r = node_http_item_export(&item, &page->export, page->context->log,
+							  page->body);
 			node_http_item_close(&item);
 		}
 		if (r == -EAGAIN)
@@ -421,7 +445,7 @@ static int write_walk(struct page *page, struct catalog_txn *txn)
 	if (r == 0)
 		r = begin(page);
 	if (r == 0)
-		r = write_arrivals(page, walk);
+		r = write_arrivals(page, txn, walk);
 	if (r == 1)
 		r = link_next(page, walk);
 	catalog_arrival_walk_close(walk);
@@ -477,7 +501,7 @@ static int write_hit(struct page *page, const struct catalog_value *hit)
 	request->member = catalog_value_get_text(hit, "member");
 	request->id = catalog_value_get_text(hit, "id");
 	context.request = request;
-	r = node_http_item_find(&context, &item, page->error);
+	r = find_item(&context, &item, page->error);
 	if (r == 0) {
 		r = node_http_item_export(&item, &page->export, page->context->log, page->body);
 		node_http_item_close(&item);

@@ -10,13 +10,14 @@
 #include "catalog/model/address.h"
 #include "catalog/model/stored.h"
 #include "node/http/export/item.h"
+#include "node/http/scope.h"
 
 #define NAMESPACE "http://www.sitemaps.org/schemas/sitemap/0.9"
 
 /* Where the addresses begin; absolute ones are what the protocol wants. */
 static const char *address_of(const struct node_http_context *context)
 {
-	return context->site[0] != '\0' ? context->site : context->base;
+	return context->scope != NULL ? context->scope->url : context->base;
 }
 
 int node_http_sitemap_robots(struct node_http_context *context, struct node_http_reply *reply,
@@ -25,13 +26,16 @@ int node_http_sitemap_robots(struct node_http_context *context, struct node_http
 	/* There is a search for each combination of words and filters: no end of pages. */
 	int r = context->scope != NULL
 			? catalog_buffer_print(&reply->body,
-					       "User-agent: *\nDisallow: /?\nDisallow: /search.\n")
+					       "User-agent: *\nDisallow: /?\nDisallow: /search.\n"
+					       "\nSitemap: %s/sitemap.xml\n",
+					       address_of(context))
 			: catalog_buffer_print(
 				  &reply->body,
 				  "User-agent: *\nDisallow: %s/?\nDisallow: %s/api/v1/search\n"
-				  "Disallow: %s/members/*?\n\nSitemap: %s/sitemap.xml\n",
+				  "Allow: %s/members/*/logo?\nDisallow: %s/members/*?\n"
+				  "\nSitemap: %s/sitemap.xml\n",
 				  context->prefix, context->prefix, context->prefix,
-				  address_of(context));
+				  context->prefix, address_of(context));
 
 	return r == 0 ? 0 : node_error_set(ret_error, r, "out of memory");
 }
@@ -83,8 +87,10 @@ static int write_address(struct node_http_context *context, const struct catalog
 		return 0;
 	(void)catalog_address_segment(CATALOG_ADDRESS_PAGE, arrival->entry.id, segment);
 	catalog_date_from_seconds(arrival->time_s, date);
-	xml->error = catalog_buffer_print(&url, "%s/listing/%s/%s%c", address_of(context),
-					  member->name, segment, '\0');
+	xml->error = catalog_buffer_print(&url, "%s%s%s/listing/%s/%s%c", address_of(context),
+					  context->scope != NULL ? "" : "/members/",
+					  context->scope != NULL ? "" : member->name, member->name,
+					  segment, '\0');
 	if (xml->error == 0) {
 		catalog_export_xml_put(xml, "<url>");
 		catalog_export_xml_element(xml, "loc", NULL, NULL, (const char *)url.bytes);
@@ -100,8 +106,11 @@ static int write_part(struct node_http_context *context, struct catalog_txn *txn
 {
 	struct catalog_arrival_walk *walk = NULL;
 	struct catalog_arrival arrival;
+	uint32_t log = context->scope != NULL ? context->scope->member->index : 0;
 	int r = catalog_arrival_walk_open(txn, from, &walk);
 
+	if (r == 0 && context->scope != NULL)
+		catalog_arrival_walk_filter(walk, catalog_arrival_only(&log));
 	while (r == 0) {
 		r = catalog_arrival_walk_next(walk, NODE_HTTP_SITEMAP_PLACES, &arrival);
 		if (r != 0 || arrival.place >= from + NODE_HTTP_SITEMAP_PLACES)

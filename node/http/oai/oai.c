@@ -478,7 +478,7 @@ static int list(struct question *question, enum node_http_record_part part)
 	     i < NODE_HTTP_OAI_RECORDS && r == 0 && question->answer.len < NODE_HTTP_OAI_BYTES;
 	     i++) {
 		r = node_http_record_write(&question->place, question->txn, &arrival, token.prefix,
-					   part, question->context->log, &question->xml);
+					   part, question->context, &question->xml);
 		token.given++;
 		if (r == 0)
 			r = next_record(question, &token, walk, &arrival);
@@ -507,7 +507,7 @@ static int get_record(struct question *question)
 	    find_record(question, &bytes, &arrival)) {
 		put(question, "<GetRecord>\n");
 		r = node_http_record_write(&question->place, question->txn, &arrival, prefix,
-					   NODE_HTTP_RECORD_WHOLE, question->context->log,
+					   NODE_HTTP_RECORD_WHOLE, question->context,
 					   &question->xml);
 		put(question, "</GetRecord>\n");
 	}

@@ -145,10 +145,10 @@ static int write_dcat(const struct catalog_export_item *item, struct catalog_buf
 }
 
 /* Returns false if the listing cannot be converted. */
-static bool write_metadata(const struct node_http_item_place *place,
+static bool write_metadata(const struct node_http_item_place *place, struct catalog_txn *txn,
 			   const struct catalog_arrival *arrival,
-			   enum node_http_token_prefix prefix, struct node_log *log,
-			   struct catalog_export_xml *xml)
+			   enum node_http_token_prefix prefix,
+			   const struct node_http_context *context, struct catalog_export_xml *xml)
 {
 	struct node_http_item item;
 	bool has_failed;
@@ -163,14 +163,18 @@ static bool write_metadata(const struct node_http_item_place *place,
 	case NODE_HTTP_TOKEN_OAI_DC:
 		xml->error = catalog_export_dublin_write(&item.item, xml->buffer);
 		break;
-	case NODE_HTTP_TOKEN_DCAT_AP: xml->error = write_dcat(&item.item, xml->buffer); break;
+	case NODE_HTTP_TOKEN_DCAT_AP:
+		xml->error = node_http_item_add_contacts(&item, txn, place->charter, context->base);
+		if (xml->error == 0)
+			xml->error = write_dcat(&item.item, xml->buffer);
+		break;
 	case NODE_HTTP_TOKEN_OAI_DATACITE:
 		xml->error = catalog_export_datacite_write(&item.item, xml->buffer);
 		break;
 	case NODE_HTTP_TOKEN_PREFIXES: break;
 	}
 	catalog_export_xml_put(xml, "</metadata>\n");
-	has_failed = node_http_item_result(&item, xml->error, log) == -ENOENT;
+	has_failed = node_http_item_result(&item, xml->error, context->log) == -ENOENT;
 	node_http_item_close(&item);
 	return !has_failed;
 }
@@ -178,7 +182,7 @@ static bool write_metadata(const struct node_http_item_place *place,
 int node_http_record_write(const struct node_http_item_place *place, struct catalog_txn *txn,
 			   const struct catalog_arrival *arrival,
 			   enum node_http_token_prefix prefix, enum node_http_record_part part,
-			   struct node_log *log, struct catalog_export_xml *xml)
+			   const struct node_http_context *context, struct catalog_export_xml *xml)
 {
 	struct catalog_arrival deleted = *arrival;
 	size_t len;
@@ -189,7 +193,7 @@ int node_http_record_write(const struct node_http_item_place *place, struct cata
 	write_header(place, txn, arrival, xml);
 	if (part != NODE_HTTP_RECORD_WHOLE)
 		return xml->error;
-	if (!write_metadata(place, arrival, prefix, log, xml)) {
+	if (!write_metadata(place, txn, arrival, prefix, context, xml)) {
 		deleted.is_hidden = true; /* so that a harvester removes its older copy */
 		xml->buffer->len = len;
 		xml->error = 0;

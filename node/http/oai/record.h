@@ -23,7 +23,7 @@ bool node_http_record_is_in(const struct node_http_item_place *place, struct cat
 int node_http_record_write(const struct node_http_item_place *place, struct catalog_txn *txn,
 			   const struct catalog_arrival *arrival,
 			   enum node_http_token_prefix prefix, enum node_http_record_part part,
-			   struct node_log *log, struct catalog_export_xml *xml);
+			   const struct node_http_context *context, struct catalog_export_xml *xml);
 
 /* Serve the schema for RDF records, which the protocol requires. */
 node_http_route_answer node_http_record_schema;

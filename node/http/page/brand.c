@@ -16,6 +16,7 @@
 #include "node/branding/branding.h"
 #include "node/http/page/mailto.h"
 #include "node/http/page/names.h"
+#include "node/http/page/prose.h"
 #include "node/http/page/trust.h"
 #include "node/http/scope.h"
 #include "node/memo.h"
@@ -118,10 +119,16 @@ static void add_details(struct node_page *page, const struct catalog_value *deta
 		page->accent = page->own_accent;
 	}
 	if (text != NULL) {
+		struct catalog_buffer line = {0};
+		const struct node_view *shown;
+
 		text += strspn(text, "\n");
 		view = node_view_map(view, "introduction");
 		node_view_text_n(view, "text", text, strcspn(text, "\n"));
 		node_page_lang(view, tag);
+		if (view != NULL && (shown = node_view_get(view, "text", strlen("text"))) != NULL)
+			node_page_take(view, "abstract", &line,
+				       node_prose_summarise(shown->text, &line));
 	}
 }
 

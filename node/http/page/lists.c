@@ -18,7 +18,7 @@
 #include "node/http/export/item.h"
 #include "node/http/scope.h"
 
-#define COLUMNS      16
+#define COLUMNS      17
 #define STEP_BYTES   ((size_t)64 * 1024) /* written with one snapshot, or one longer hit */
 #define LIMIT_DIGITS 9
 #define BOM          "\xef\xbb\xbf" /* U+FEFF */
@@ -110,9 +110,10 @@ static int join_licences(const char *brief, const struct catalog_value *listing,
 static int put_header(const struct node_http_request *request, struct catalog_buffer *csv)
 {
 	static const char *const titles[COLUMNS] = {
-		"title",         "publisher", "country",  "licence",      "formats", "changed",
-		"url",           "use",       "member",   "id",           "doi",     "files",
-		"files_omitted", "place",     "locality", "partial_match"};
+		"title",         "publisher", "country",       "licence", "formats",
+		"changed",       "url",       "use",           "member",  "id",
+		"doi",           "files",     "files_omitted", "place",   "locality",
+		"partial_match", "fee"};
 	int r = 0;
 
 	/* CKAN's dumps have the same parameter: programs want no mark, Excel does. */
@@ -163,7 +164,8 @@ static int put_row(struct saving *saving, const struct catalog_value *hit,
 			number,
 			(const char *)place.bytes,
 			catalog_value_get_text(hit, "locality"),
-			catalog_value_get_bool(hit, "partial_match") ? "true" : "false"};
+			catalog_value_get_bool(hit, "partial_match") ? "true" : "false",
+			catalog_value_get_text(hit, "fee")};
 
 		r = catalog_csv_row(cells, COLUMNS, CATALOG_CSV_QUOTE_ALL, &saving->text);
 	}

@@ -8,6 +8,7 @@
 #include <cmark-gfm.h>
 
 #include "catalog/base/utf8.h"
+#include "catalog/export/conform.h"
 #include "catalog/format/text/markdown_tree.h"
 
 #define URL_MAX   2000
@@ -299,4 +300,70 @@ void node_prose_write_plain(struct node_html *html, const char *text)
 void node_prose_write_document(struct node_html *html, const char *text)
 {
 	write_prose(html, text, true);
+}
+
+/* --- summaries ---------------------------------------------------------------------------- */
+
+#define SUMMARY_CHARACTERS_MAX 200
+#define SUMMARY_SOURCE_MAX     2000 /* bytes that are parsed */
+
+/* Append text with one space for each run of white space. */
+static int append_words(struct catalog_buffer *line, const char *text)
+{
+	int r = 0;
+
+	for (; r == 0 && *text != '\0'; text++)
+		if ((unsigned char)*text > ' ')
+			r = catalog_buffer_append(line, text, 1);
+		else if (line->len > 0 && line->bytes[line->len - 1] != ' ')
+			r = catalog_buffer_append(line, " ", 1);
+	return r;
+}
+
+static int append_tree(struct catalog_buffer *line, cmark_node *document)
+{
+	cmark_iter *iter = cmark_iter_new(document);
+	int r = iter != NULL ? 0 : -ENOMEM;
+
+	while (r == 0 && cmark_iter_next(iter) != CMARK_EVENT_DONE) {
+		cmark_node *node = cmark_iter_get_node(iter);
+		cmark_node_type type = cmark_node_get_type(node);
+		const char *text = cmark_node_get_literal(node);
+
+		if (text != NULL)
+			r = append_words(line, is_break(text) ? " " : text);
+		else if (type != CMARK_NODE_EMPH && type != CMARK_NODE_STRONG &&
+			 type != CMARK_NODE_LINK)
+			r = append_words(line, " ");
+	}
+	if (iter != NULL)
+		cmark_iter_free(iter);
+	return r;
+}
+
+int node_prose_summarise(const char *text, struct catalog_buffer *summary)
+{
+	size_t len = strnlen(text, SUMMARY_SOURCE_MAX);
+	struct catalog_buffer line = {0};
+	cmark_node *document;
+	int r;
+
+	while (len > 0 && ((uint8_t)text[len] & 0xc0) == 0x80) /* inside a character */
+		len--;
+	document = catalog_reader_markdown_tree_parse(text, len);
+	r = document != NULL ? append_tree(&line, document) : append_words(&line, text);
+	if (document != NULL)
+		cmark_node_free(document);
+	if (r == 0 && (r = append_words(&line, " ")) == 0 && line.len > 0) {
+		struct catalog_value *cut;
+
+		line.bytes[line.len - 1] = '\0'; /* replaces the final space */
+		cut = catalog_export_conform_cut((const char *)line.bytes, SUMMARY_CHARACTERS_MAX,
+						 SIZE_MAX);
+		r = cut != NULL ? catalog_buffer_print(summary, "%s", catalog_value_text(cut))
+				: -ENOMEM;
+		catalog_value_free(cut);
+	}
+	catalog_buffer_close(&line);
+	return r;
 }

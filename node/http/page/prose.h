@@ -17,4 +17,8 @@ void node_prose_write_document(struct node_html *html, const char *text);
 /* Write a text that is not Markdown.  Its http and https URLs become links that show the URL. */
 void node_prose_write_plain(struct node_html *html, const char *text);
 
+/* Append the start of a description as one line without markup, for the preview of a link.  It has
+ * at most 200 characters, and is not escaped.  Returns 0, -ENOMEM. */
+int node_prose_summarise(const char *text, struct catalog_buffer *summary);
+
 #endif

@@ -110,7 +110,8 @@ def test_no_route_shows_a_competitor(host: Server, ferries: Company) -> None:
     for path in "/?q=sales+OR+zorblaty", "/listing/ferries/sales", "/feed.atom":
         assert MARKER.encode() in portal(host).get(path).body, path
     table = subprocess.check_output([BUILD / "tests/cli/route_table"], text=True).splitlines()
-    for fetch, more in (get, set()), (at_domain, {"/assets/{name}", "/robots.txt", "/world.svg"}):
+    crawled = {"/robots.txt", "/sitemap.xml", "/sitemap-{number}.xml"}
+    for fetch, more in (get, set()), (at_domain, {"/assets/{name}", "/world.svg", *crawled}):
         answering = set()
         for route in (line.split("\t")[0] for line in table):
             choices = [PLACEHOLDERS.get(name, ["1"]) for name in re.findall(r"{(\w+)}", route)]
@@ -131,7 +132,7 @@ def test_every_link_works(host: Server) -> None:
             assert page.status in (200, 303), (path, page)
     assert get(host, "").link("Sales by month") == SITE + "/listing/ferries/sales"
     page = at_domain(host, "/listing/ferries/sales")
-    assert 'rel="canonical" href="https://host.invalid/listing/ferries/sales"' in page.html
+    assert f'rel="canonical" href="https://{DOMAIN}/listing/ferries/sales"' in page.html
     assert json.loads(at_domain(host, "/feed.json").body)["items"][0]["url"] == f"https://{DOMAIN}{page.path}"
     assert portal(host).get("/members/%66erries").path == SITE
     tag = {"If-None-Match": portal(host).get("/?q=sales").headers["ETag"]}

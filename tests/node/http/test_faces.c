@@ -101,7 +101,8 @@ static void test_each_description_has_its_type(void **state)
 		{"/suggest.json", "application/x-suggestions+json", "[\"\",[]]"},
 		{"/robots.txt", "text/plain", "Sitemap: " PUBLIC "/sitemap.xml"},
 		{"/sitemap.xml", "text/xml", "<loc>" PUBLIC "/sitemap-1.xml</loc>"},
-		{"/sitemap-1.xml", "text/xml", "<loc>" PUBLIC "/listing/nbs/a%2Fb.ttl</loc>"},
+		{"/sitemap-1.xml", "text/xml",
+		 "<loc>" PUBLIC "/members/nbs/listing/nbs/a%2Fb.ttl</loc>"},
 		{"/oai/rdf.xsd", "text/xml", "name=\"RDF\""},
 	};
 
@@ -154,7 +155,7 @@ static void test_the_page_tells_programs_where_to_go(void **state)
 	assert_non_null(strstr(f.answer, ", <https://doi.org/10.5072/rice>; rel=\"cite-as\""));
 	assert_non_null(strstr(f.answer, "<https://nbs.example.org/rice.csv>; rel=\"item\"; "
 					 "type=\"text/csv\""));
-	expect_text("<link rel=\"canonical\" href=\"" PUBLIC "/listing/nbs/rice\">");
+	expect_text("<link rel=\"canonical\" href=\"" PUBLIC "/members/nbs/listing/nbs/rice\">");
 	expect_text("<link rel=\"unapi-server\" type=\"application/xml\" title=\"unAPI\" "
 		    "href=\"/unapi\">");
 	expect_text("<abbr class=\"unapi-id\" title=\"nbs/rice\"></abbr>");

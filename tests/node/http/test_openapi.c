@@ -22,7 +22,8 @@ static void publish(void)
 		"{'op':'publish-put','items':["
 		"{'id':'rice','listing':{'title':{'en':'Rice yield'},'description':{'en':'Of the "
 		"coast.'},'keyword':{'en':['rice']},'modified':'2020-06-01','extra':{'tables':[{"
-		"'name':'plots','columns':[{'name':'km','description':'To the coast'}]}]}}},"
+		"'name':'plots','columns':[{'name':'km','description':'To the coast'}]}],"
+		"'accessFee':'EUR 9'}}},"
 		"{'id':'maize','listing':{'title':{'en':'Maize yield'}}},"
 		"{'id':'more-maize','listing':{'title':{'en':'Maize yield'}}},"
 		"{'id':'gone','listing':{'title':{'en':'Wheat yield'}}}]}");

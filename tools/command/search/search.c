@@ -157,6 +157,11 @@ static void show_facts(const struct tools_terminal *t, const struct catalog_valu
 						  : "",
 					catalog_value_text(catalog_value_at(formats, i, NULL)));
 	show_remark(t, facts);
+	if (catalog_value_get(hit, "fee") != NULL) {
+		(void)snprintf(facts, sizeof facts, "Fee: %s",
+			       catalog_value_get_text(hit, "fee")); /* a long one is cut */
+		show_remark(t, facts);
+	}
 }
 
 /* That others have the same title, and how to see them. */

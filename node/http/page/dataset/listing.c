@@ -24,6 +24,7 @@
 #include "node/http/page/dataset/report.h"
 #include "node/http/page/dataset/versions.h"
 #include "node/http/page/names.h"
+#include "node/http/page/prose.h"
 #include "node/http/page/search/hits.h"
 #include "node/http/page/terms.h"
 #include "node/http/reply.h"
@@ -385,6 +386,17 @@ bool node_listing_add(struct node_page *page, const struct node_listing_answers 
 	return needs_contact;
 }
 
+/* Add the text for the preview of a link.  A machine translation could not be marked there. */
+static void add_link_preview(const struct node_page *page, const struct catalog_value *listing)
+{
+	const char *text =
+		catalog_listing_text(catalog_value_get(listing, "description"), page->texts, NULL);
+	struct catalog_buffer line = {0};
+
+	node_page_take(node_view_map(page->view, "link_preview"), "abstract", &line,
+		       text != NULL ? node_prose_summarise(text, &line) : 0);
+}
+
 void node_listing_write(struct node_page *page, const struct node_listing_answers *answers)
 {
 	struct node_files_access access;
@@ -399,6 +411,7 @@ void node_listing_write(struct node_page *page, const struct node_listing_answer
 	add_snippets(page, answers, &access);
 	node_files_access_close(&access);
 	node_report_add(page, answers, title);
+	add_link_preview(page, listing);
 	node_page_render(page, "listing", title != NULL ? title : "");
 }
 

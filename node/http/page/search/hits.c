@@ -30,7 +30,7 @@ static struct node_view *add_title(struct node_page *page, struct node_view *lis
 		title = catalog_value_get_text(translation, "text");
 		tag = catalog_value_get_text(translation, "lang");
 	}
-	node_view_copy(view, hit, "member id");
+	node_view_copy(view, hit, "member id fee");
 	node_page_terminator(view, CATALOG_ADDRESS_PAGE, catalog_value_get_text(hit, "id"));
 	node_view_text(view, "title", title[0] != '\0' ? title : catalog_value_get_text(hit, "id"));
 	node_page_lang(view, tag);

@@ -58,6 +58,17 @@ void node_pages_open(const struct node_http_context *context, struct node_http_r
 		node_page_allow(ret_page, "", &reply->policy);
 }
 
+/* The start page and "About" are canonical at an own domain, in any language. */
+static void add_own_canonical(const struct node_page *page)
+{
+	const struct node_http_scope *scope = page->reader.scope;
+	const struct node_http_request *request = page->reader.request;
+
+	if (scope != NULL && scope->is_domain &&
+	    request->parameter_count == (page->lang != NULL ? 1 : 0))
+		node_view_print(page->view, "canonical", "%s%s", scope->url, request->route->path);
+}
+
 /* Close a page.  If r is not 0, write an error page instead. */
 static int close_page(struct node_page *page, int r, const struct node_error *error,
 		      struct node_http_reply *reply)
@@ -159,6 +170,7 @@ int node_pages_search(struct node_http_context *context, struct node_http_reply 
 	if (redirect_urn(context, reply))
 		return 0;
 	node_pages_open(context, reply, &page);
+	add_own_canonical(&page);
 	node_front_request(&page, &request);
 	r = node_http_search_read(&request, &search, ret_error);
 	page.search = &search;
@@ -275,6 +287,7 @@ int node_pages_about(struct node_http_context *context, struct node_http_reply *
 	r = ask(context->session, &fields, &members, ret_error);
 	node_pages_open(context, reply, &page);
 	if (r == 0) {
+		add_own_canonical(&page);
 		newest = show_newest(context->session);
 		node_members_write_one(&page, catalog_value_get(members, "members"),
 				       find_member(members, context->scope->member->name), newest);

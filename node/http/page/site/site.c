@@ -1,9 +1,11 @@
 #include "node/http/page/site/site.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <string.h>
 #include <strings.h>
 
+#include "node/base64.h"
 #include "node/branding/branding.h"
 #include "node/http/page/assets/embedded.h"
 #include "node/http/page/brand.h"
@@ -26,14 +28,47 @@ int node_site_asset(struct node_http_context *context, struct node_http_reply *r
 	return 0;
 }
 
+#define PNG_WIDTH_AT 16 /* four bytes, followed by the height */
+
+/* Search engines accept only a square icon.  Nodes decode no image, so a member's logo of another
+ * shape is centred in an SVG image. */
+static int make_square(struct node_http_reply *reply, struct node_error *error)
+{
+	struct catalog_buffer *body = &reply->body;
+	struct catalog_value *digits;
+	int r = -ENOMEM;
+
+	assert(body->len >= PNG_WIDTH_AT + 8); /* catalog_logo_decode() has checked the header */
+	if (memcmp(body->bytes + PNG_WIDTH_AT, body->bytes + PNG_WIDTH_AT + 4, 4) == 0)
+		return 0;
+	digits = node_base64_value(catalog_buffer_span(body));
+	if (digits != NULL) {
+		body->len = 0;
+		reply->type = "image/svg+xml";
+		r = catalog_buffer_print(
+			body,
+			"<svg xmlns='http://www.w3.org/2000/svg' width='96' height='96' "
+			"viewBox='0 0 96 96'><rect width='96' height='96' rx='12' fill='#fff'/>"
+			"<image width='96' height='96' href='data:image/png;base64,%s'/></svg>",
+			catalog_value_text(digits));
+	}
+	catalog_value_free(digits);
+	return r == 0 ? 0 : node_error_set(error, r, "out of memory");
+}
+
 int node_site_logo(struct node_http_context *context, struct node_http_reply *reply,
 		   struct node_error *ret_error)
 {
 	const char *version = node_http_request_parameter(context->request, "v");
 	const struct node_branding *branding = context->branding;
 
-	if (context->scope != NULL)
-		return node_brand_logo(context, reply, ret_error);
+	if (context->scope != NULL) {
+		int r = node_brand_logo(context, reply, ret_error);
+
+		return r == 0 && node_http_request_parameter(context->request, "icon") != NULL
+			       ? make_square(reply, ret_error)
+			       : r;
+	}
 	if (branding == NULL || branding->logo_type == NULL)
 		return node_error_set(ret_error, -ENOENT, "this node has no logo");
 	if (catalog_buffer_append(&reply->body, branding->logo.bytes, branding->logo.len) != 0)

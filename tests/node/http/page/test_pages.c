@@ -115,9 +115,9 @@ static void test_tables_are_for_spreadsheets(void **state)
 	(void)state;
 	get("/search.csv?q=rice+yield");
 	expect(200, "Content-Type: text/csv");
-	expect_text(
-		"title,publisher,country,licence,formats,changed,url,use,"
-		"member,id,doi,files,files_omitted,place,locality,partial_match\r\n\"Rice yield\"");
+	expect_text("title,publisher,country,licence,formats,changed,url,use,"
+		    "member,id,doi,files,files_omitted,place,locality,partial_match,fee\r\n"
+		    "\"Rice yield\"");
 	assert_int_equal(f.body[0], 't');
 	get("/search.csv?q=rice+yield&bom=true");
 	assert_int_equal(strncmp(f.body, "\xef\xbb\xbftitle,", 9), 0);
