@@ -31,6 +31,7 @@ PLACEHOLDERS = {"member": ["nbs"], "id": [CURRENT, WITHDRAWN, "open-1"], "number
                 "package": ["nbs_case-17"], "group": ["agri"], "tag": ["glacier"]}
 PLACEHOLDERS |= {"collection": ["_all", "nbs"], "record": ["nbs_case-17"]}  # a record also answers to its slug
 PARAMETERS = {
+    "icon": ["1"],
     "q": ["glacier", "zorb", "zorb*", "zorblaty", "glacier zor"],
     "member": ["nbs"], "lang": ["fr"], "country": ["KE"], "facets": ["all"], "sort": ["modified", "entry"],
     "explain": ["yes"], "like": ["all"], "since": ["2000-01-01"], "modified_since": ["2000-01-01"],

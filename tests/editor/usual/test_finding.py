@@ -214,9 +214,17 @@ def test_a_retired_product(host: Server, ferries: Company) -> None:
 
 def test_a_suspended_node_is_no_home(host: Server) -> None:
     path = "/listing/other/0-sales"
-    wait_for(lambda: head(portal(host).get(path)).get("canonical") == f"https://other.invalid/members/other{path}", path)
+    wait_for(lambda: portal(host).get(path).status == 200, "the listing")
+    assert head(portal(host).get(path))["canonical"] == f"https://other.invalid/members/other{path}"
     host.fedcat("charter", "propose", "--suspend", "other")
     assert head(portal(host).get(path))["canonical"] == f"https://host.invalid/members/other{path}"
+
+
+def test_a_removed_member_does_not_stop_the_check(host: Server, proxy: str) -> None:
+    host.fedcat("hide", "ferries", "--reason", "other")
+    assert check_links(host, proxy)["addresses"] == 0
+    host.fedcat("charter", "propose", "--expel", "ferries")
+    assert "0 URLs" in host.shell(f"http_proxy={proxy} fedcat links --dir node")
 
 
 run_tests(federation, in_order=True)
