@@ -59,10 +59,9 @@ static const char *complete(const char *start, const char *text, const char *end
 
 	text += strspn(text, " ");
 	len = catalog_trim_end(text, strlen(text), ends);
-	if (len == 0 || strlen(start) + len >= EDITOR_MEMBER_SITE_BYTES)
+	if (len == 0 || snprintf(room, EDITOR_MEMBER_SITE_BYTES, "%s%.*s", start, (int)len, text) >=
+				EDITOR_MEMBER_SITE_BYTES)
 		return text;
-	(void)snprintf(room, EDITOR_MEMBER_SITE_BYTES, "%s%.*s", start, (int)len,
-		       text); /* it fits */
 	host = strstr(room, "://");
 	len = host != NULL ? (size_t)(host + 3 - room) + strcspn(host + 3, "/?#") : strlen(room);
 	for (size_t i = 0; i < len; i++)
