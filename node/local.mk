@@ -29,6 +29,7 @@ libnode_a_SOURCES = \
 	%D%/home/age.c %D%/home/age.h \
 	%D%/answer/problems.c %D%/answer/problems.h \
 	%D%/health/federation.c %D%/health/federation.h \
+	%D%/health/advice.c %D%/health/advice.h \
 	%D%/health/finding.c %D%/health/finding.h \
 	%D%/health/health.c %D%/health/health.h \
 	%D%/health/custody.c \

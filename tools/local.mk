@@ -5,7 +5,7 @@ include $(srcdir)/tools/load/local.mk
 fedcatd_SOURCES = %D%/fedcatd.c
 fedcatd_LDADD = libtools.a $(PROGRAM)
 EXTRA_DIST += .dockerignore %D%/container/Containerfile %D%/container/compose.yaml %D%/container/kubernetes.yaml \
-	%D%/container/backup-offsite \
+	%D%/container/backup-offsite %D%/container/fedcat-container %D%/container/prepare-keys %D%/container/ssh_config \
 	%D%/container/backup-nightly %D%/container/harvest-when-ready %D%/container/links-weekly \
 	%D%/container/setup-member %D%/container/member/Caddyfile %D%/container/member/compose.yaml \
 	%D%/container/member/env.example %D%/container/relay-files %D%/container/audit-weekly %D%/container/chart \

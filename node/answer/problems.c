@@ -9,6 +9,7 @@
 #include "node/answer/revoked.h"
 #include "node/answer/status.h"
 #include "node/answer/trust.h"
+#include "node/health/advice.h"
 #include "node/health/federation.h"
 #include "node/log.h"
 
@@ -70,8 +71,8 @@ int node_problems_answer(const struct node_control_options *options, uint64_t up
 		fields = catalog_map_new();
 		catalog_map_text(&fields, "id", findings[i].id);
 		catalog_map_text(&fields, "state", node_finding_word(findings[i].state));
-		catalog_map_text(&fields, "text", findings[i].message.text);
-		catalog_map_text(&fields, "advice", findings[i].advice);
+		catalog_map_text(&fields, "text", NODE_ADVICE(findings[i].message.text));
+		catalog_map_text(&fields, "advice", NODE_ADVICE(findings[i].advice));
 		catalog_map_push(&r, list, fields);
 	}
 	fields = catalog_map_of("problems", list);

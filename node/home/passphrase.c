@@ -211,7 +211,9 @@ static int get(const char *path, bool is_new, struct node_passphrase **ret_passp
 
 bool node_passphrase_is_in_file(void)
 {
-	return getenv(VARIABLE) != NULL;
+	const char *file = getenv(VARIABLE);
+
+	return file != NULL && file[0] != '\0';
 }
 
 int node_passphrase_get(const char *path, struct node_passphrase **ret_passphrase,

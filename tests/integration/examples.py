@@ -176,7 +176,8 @@ def compose_service(compose: dict[str, Any], name: str, prefix: str = "") -> Con
             secret = {"source": secret, "target": secret}
         mounts.append((WORK / compose["secrets"][secret["source"]]["file"],
                        os.path.join("/run/secrets", secret["target"]), True))
-    return Container(name, service.get("entrypoint", ["fedcatd"]), service.get("environment", {}), mounts,
+    env = {key: value for key, value in service.get("environment", {}).items() if value is not None}
+    return Container(name, service.get("entrypoint", ["fedcatd"]), env, mounts,
                      network(name, service.get("network_mode") != "none"))
 
 

@@ -1,7 +1,7 @@
 # Tests of the container image, the package and the service.  Those that need root or namespaces skip (77) without them.
 EXTRA_DIST += %D%/examples.py %D%/https_server.py %D%/proxied.sh %D%/unit_mounts.sh
 DEFAULT_TESTS += %D%/test_package.sh
-SERVICES_TESTS += %D%/test_chart.py
+SERVICES_TESTS += %D%/test_chart.py %D%/test_compose_setup.py
 SERVICES_TESTS += %D%/test_editor_unit.sh
 SERVICES_TESTS += %D%/test_harvest_unit.sh
 SERVICES_TESTS += %D%/test_keyless.sh

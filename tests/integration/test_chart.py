@@ -9,6 +9,7 @@ import re
 import shutil
 import subprocess
 import sys
+import tempfile
 from pathlib import Path
 from typing import Any
 
@@ -99,6 +100,31 @@ def test_compose_image() -> None:
         assert f"docker tag {released}:VERSION {name}\n" in path.read_text(), path
 
 
+def test_table_of_options() -> None:
+    """Each option of the setup has a variable and a value, or a reason."""
+    rows = [line.split(maxsplit=4) for line in (TOP / "tools/setup/templates/variables").read_text().splitlines()
+            if line[0] != "#"]
+    options = re.findall(r"(?m)^option --(\S+)", (TOP / "tools/command/help/setup.txt").read_text())
+    assert sorted(row[0] for row in rows if row[0] != "-") == sorted(options)
+    text = "".join(path.read_text() for path in SOURCE.glob("member/*.yaml"))
+    assert set(re.findall(r"\$\{(\w+)", text)) <= {row[1] for row in rows}
+    compose = yaml.safe_load((SOURCE / "member/compose.yaml").read_text())
+    setup, example = compose["services"]["setup"], (SOURCE / "member/env.example").read_text()
+    templates = "".join(path.read_text() for path in SOURCE.glob("chart/templates/*.yaml"))
+    defaults = yaml.safe_load((SOURCE / "chart/values.yaml").read_text())
+    for option, variable, rule, path, *reason in rows:
+        assert option == "-" or bool(reason) == ("-" in (variable, path)), option
+        assert variable == "-" or variable in setup["environment"], variable
+        assert "-" in (option, variable) or re.search(rf"(?m)^#?{variable}=", example), variable
+        if rule == "file":
+            secret = variable.removesuffix("_FILE").lower().replace("_", "-")
+            assert secret in setup["secrets"] and compose["secrets"][secret] == {"file": f"${{{variable}:-/dev/null}}"}
+        values = defaults
+        for key in path.split(".") if path != "-" else ():
+            assert key in values and key in templates, path
+            values = values[key]
+
+
 def test_shipped_file() -> None:
     assert render() == SHIPPED, "run: helm template tools/container/chart >tools/container/kubernetes.yaml"
 
@@ -120,6 +146,39 @@ def test_values() -> None:
     subprocess.run([Path(os.environ["top_builddir"], "fedcatd"), "--check", "--dir=/nonexistent"], env=node, check=True)
     objects = render(gateway={"enabled": False}, networkPolicy=False)
     assert {item["kind"] for item in objects} == {"StatefulSet", "Service"}
+
+
+def test_host() -> None:
+    """The container "prepare" founds a federation, and a backup of it has the values that give the same objects."""
+    objects = render(create={"name": "Trade", "as": "sec=Secretariat,country=KE"}, passphraseSecret="words", custody=True,
+                     memberSites=[{"member": "sec", "host": "own.example", "tlsSecret": "own"}], caSecret="ca",
+                     translator={"url": "https://translate.example", "keySecret": "key"}, mail=MAIL | {"caSecret": "ca"},
+                     backupTo="rest:https://a:unsaved@b.example/", backupSecret="backup", podSecurityContext=None,
+                     hostedFilesQuota=0, contact="a@b.example")
+    check_pod(objects)
+    containers = containers_of(objects)
+    for secret, names in ("passphrase", ["prepare", "fedcatd", "backup"]), ("translator", ["harvester"]):
+        assert [name for name, one in containers.items() if f'"/run/secrets/{secret}"' in json.dumps(one)] == names
+    assert variables(containers["fedcatd"]).items() >= {"FEDCAT_CUSTODY": "on", "FEDCAT_MEMBER_SITES": "sec=own.example",
+                                                        "FEDCAT_OPERATOR_CONTACT": "a@b.example"}.items()
+    assert variables(containers["editor"])["FEDCAT_EDITOR_HOSTED_FILES_QUOTA"] == "0"
+    assert ["own.example"] in [item["spec"].get("hostnames") for item in objects]
+    listener = next(item for item in objects if item["kind"] == "Gateway")["spec"]["listeners"][1]
+    assert (listener["hostname"], listener["tls"]["certificateRefs"]) == ("own.example", [{"name": "own"}])
+    with tempfile.TemporaryDirectory() as work:
+        env = variables(containers["prepare"]) | {
+            "PATH": f"{os.environ['top_builddir']}:{SOURCE}:/usr/bin:/bin", "FEDCAT_DIR": f"{work}/node",
+            "FEDCAT_PASSPHRASE_FILE": f"{work}/passphrase", "SECRETS_DIR": work, "BACKUP_DIR": f"{work}/none"}
+        del env["FEDCAT_CA_FILE"]
+        values, *secrets = yaml.safe_load_all(subprocess.check_output(["sh", "-ec", """
+            umask 077; mkdir node saved; echo unsaved words >passphrase
+            for name in ca mail mail-ca translator; do printf abc >saved/$name; done
+            { prepare-volume; prepare-volume; fedcat backup copy; grep encrypted copy/member.key; } >&2
+            if grep -r unsaved node copy; then exit 1; fi
+            fedcat-container values copy; fedcat-container secrets copy"""], env=env, cwd=work))
+    assert render(**values) == objects
+    assert {one["metadata"]["name"]: one["data"] for one in secrets} == {
+        "ca": {"ca.crt": "YWJj"}, "key": {"key": "YWJj"}, "mail": {"password": "YWJj"}}
 
 
 def test_boolean_settings() -> None:

@@ -137,6 +137,7 @@ spec:
             - {name: FEDCAT_EDITOR_INBOX_URL, value: "https://data.example.org/requests"}
             - {name: FEDCAT_EDITOR_LISTEN, value: "0.0.0.0:7490"}
             - {name: FEDCAT_EDITOR_URL, value: "https://edit.example.org"}
+            - {name: POD, value: "fedcat-0"}
           volumeMounts:
             - {name: editor-tmp, mountPath: /tmp}
             - {name: data, mountPath: /var/lib/fedcat, subPath: editor-view, readOnly: true}

@@ -7,7 +7,11 @@ is_given() { [[ -v given[$1] ]]; }
 say() { printf '%s\n' "$*" | fold -s -w 80 | sed 's/ $//'; }
 
 # add_step TEXT [LINES]: leave a step to the operator.  LINES are printed unwrapped, for copying.
-add_step() { steps+=("$(say "$1")${2:+$'\n\n'    ${2//$'\n'/$'\n'    }}"); }
+add_step() {
+	local lines=${2-}
+	if is_in_compose && [[ $lines == 'fedcat '* ]]; then lines="docker compose exec node $lines"; fi
+	steps+=("$(say "$1")${lines:+$'\n\n'    ${lines//$'\n'/$'\n'    }}")
+}
 
 json_string() {
 	local text=${1//\\/\\\\}
@@ -148,21 +152,27 @@ with_setting() {
 }
 
 # write_settings FILE TEMPLATE: write a configuration file.  In an edited one, change only URLs that move, and the
-# mail settings that belong to a new password or CA file; list the other changes that it needs.
+# mail settings that belong to a new password or CA file; list the other changes that it needs.  In Compose, the
+# variables of .env apply to an edited file too.
 write_settings() {
-	local name wanted current missing='' text changed=''
+	local name option wanted current missing='' text changed=''
 	if ! is_edited "$1"; then
-		write_stamped "$1" "$(render "$2")"
+		write_stamped "$1" "$(with_direct_settings "$2" "$(render "$2")")"
 		return
 	fi
-	while read -r name wanted; do
-		wanted=${value[$wanted]-} current=$(setting "$1" "$name")
-		if [[ ${current%/} == "$wanted" ]]; then
+	if is_in_compose && [[ ! -L $1 ]]; then
+		text=$(with_direct_settings "$2" "$(<"$1")")
+		[[ $text == "$(<"$1")" ]] || changed=", the variables FEDCAT_..."
+	fi
+	while read -r name option; do
+		wanted=${value[$option]-} current=$(setting "$1" "$name")
+		if [[ ${current%/} == "$wanted" || ${direct[$2 $name]-} ]]; then
 			continue
-		elif [[ $is_moving && $URL_SETTINGS == *" $name "* ]] || { [[ $name == mail-* ]] && has_mail_files; }; then
+		elif [[ ($is_moving && $URL_SETTINGS == *" $name "*) || (-v enforced[$option] && ! -L $1) ]] ||
+			{ [[ $name == mail-* ]] && has_mail_files; }; then
 			[[ $changed ]] || text=$(on_file "$1" cat "$1")
 			text=$(with_setting "$name" "$wanted" <<<"$text") changed+=", $name"
-		else
+		elif [[ $wanted ]] || ! is_in_compose; then
 			missing+=$'\n'"$name = $wanted"
 		fi
 	done < <(template "$2" | sed -n 's/ = {{\(.*\)}}$/ \1/p')

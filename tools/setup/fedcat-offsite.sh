@@ -23,6 +23,31 @@ fail() {
 	exit 1
 }
 
+percent_encode() {
+	local i
+	for ((i = 0; i < ${#1}; i++)); do
+		if [[ ${1:i:1} == [A-Za-z0-9._~-] ]]; then printf %s "${1:i:1}"; else printf %%%02X "'${1:i:1}"; fi
+	done
+}
+
+# Before version 0.16.1, restic reads a REST server's login only from the URL.  The image's ssh reads /tmp/fedcat-ssh.
+given_repository=${RESTIC_REPOSITORY-}
+pass_credentials() {
+	local login ssh=/tmp/fedcat-ssh
+	given_repository=${RESTIC_REPOSITORY-}
+	if [[ ${RESTIC_REST_USERNAME-} && $given_repository =~ ^rest:https?://[^/@]+(/|$) ]]; then
+		login=$(percent_encode "$RESTIC_REST_USERNAME"):$(percent_encode "${RESTIC_REST_PASSWORD-}")
+		RESTIC_REPOSITORY=${given_repository%%//*}//$login@${given_repository#*//}
+	elif [[ ${OFFSITE_PLATFORM-} && ${SSH_KEY-} ]]; then
+		[[ ${SSH_KNOWN_HOST-} ]] || fail "SSH_KEY requires SSH_KNOWN_HOST, with one line from ssh-keyscan"
+		mkdir -p $ssh
+		base64 -d <<<"$SSH_KEY" >$ssh/$$ || fail "SSH_KEY must be a private key file, encoded with 'base64 -w 0'"
+		mv $ssh/$$ $ssh/key
+		echo "$SSH_KNOWN_HOST" >$ssh/$$
+		mv $ssh/$$ $ssh/known_hosts
+	fi
+}
+
 # The file is not executed.  A value is literal, apart from a pair of quotation marks around it.
 read_settings() {
 	local line name text file=${OFFSITE_SETTINGS:-/etc/fedcat-offsite.env}
@@ -38,6 +63,7 @@ read_settings() {
 		[[ " ${names[*]} " == *" $name "* ]] || names+=("$name")
 	done <"$file"
 	[[ -z ${RESTIC_PASSWORD-} ]] || unset RESTIC_PASSWORD_FILE RESTIC_PASSWORD_COMMAND
+	pass_credentials
 }
 
 # Whoever replaces the backup holds this lock exclusively.
@@ -144,64 +170,148 @@ try() {
 	echo "The uploaded backup can be restored."
 }
 
-sheet() {
-	local name hosts variables='' install fetch restore start options='' latest="restic restore latest --tag $tag --target"
-	hosts=$(sed -snE 's#^\s*(public-url|url|inbox-url|address)\s*=\s*(https?://)?([^/: ]+).*#\3#p' "$backup"/{,editor/}config \
-		2>/dev/null | sort -u | xargs) || :
-	for name in "${names[@]}"; do variables+=$'\n'"    export $name=${!name@Q}"; done
-	case ${OFFSITE_PLATFORM-} in
-	compose)
-		install="Install the Compose files with the same .env, but do not start them. Save
-   these lines as its BACKUP_SECRET_FILE:"
-		fetch="docker compose run --rm --entrypoint fedcat-offsite setup $latest /backup/recovered"
-		restore="docker compose run --rm --entrypoint fedcat setup restore /backup/recovered --yes"
-		start="docker compose up -d"
-		;;
-	chart)
-		install="Install the chart with the same values and maintenance=true. Any keysSecret
-   needs the charter and keys from the snapshot. Save these lines as the key
-   \"settings\" of its backupSecret:"
-		fetch="kubectl exec ${POD-} -c prepare -- fedcat-offsite $latest /backup/recovered"
-		restore="kubectl exec ${POD-} -c prepare -- fedcat restore /backup/recovered --yes"
-		start="helm upgrade RELEASE CHART --reuse-values --set maintenance=false"
-		;;
-	*)
-		install="Install fedcat, restic and your reverse proxy. Run all commands in one shell,
-   as root if you use the package, and start with these:"
-		[[ $node == "$SERVICE_DIR" ]] || options=" --no-services --dir ${node@Q}"
-		fetch="mkdir -m 700 recovered && $latest recovered"
-		restore="fedcat restore recovered --dir ${node@Q}"
-		start="fedcat setup --backup-to \"\$RESTIC_REPOSITORY\"$options"
-		;;
-	esac
+# Print the settings for the sheet.  A shell reads them for the package, and read_settings() for containers, whose
+# repository is a setting of its own unless the secret overrides it.
+sheet_variables() {
+	local name
+	if [[ -z ${OFFSITE_PLATFORM-} ]]; then
+		for name in "${names[@]}"; do echo "    export $name=${!name@Q}"; done
+		return
+	fi
+	[[ $given_repository == "${BACKUP_TO-}" ]] || echo "    export RESTIC_REPOSITORY='$given_repository'"
+	for name in $({
+		printf '%s\n' "${names[@]:1}"
+		compgen -e | grep -E '^(RESTIC_REST_|AWS_|B2_|AZURE_|GOOGLE_|OS_|ST_|RCLONE_|SSH_K)' || :
+	} | sort -u); do echo "    export $name='${!name}'"; done
+}
+
+package_steps() {
+	local options=''
+	[[ $node == "$SERVICE_DIR" ]] || options=" --no-services --dir ${node@Q}"
 	cat <<END
-RECOVERY SHEET for $tag
+1. Install fedcat, restic and your reverse proxy. Run all commands in one shell,
+   as root if you use the package, and start with these:
 
-First make sure that the old host stays off. Two copies would fork the logs.
-
-1. $install
-$variables
+$(sheet_variables)
 
 2. Download the newest backup:
 
-    $fetch
+    mkdir -m 700 recovered && $latest recovered
 
-3. Restore it:
+3. Restore it. If the keys have a passphrase, also save it in a file of the
+   node's user, and name that as FEDCAT_PASSPHRASE_FILE in /etc/default/fedcatd.
 
-    $restore
+    fedcat restore recovered --dir ${node@Q}
 
-4. Point these DNS names to the new machine: ${OFFSITE_HOSTS:-$hosts}
+4. Point these DNS names to the new machine: $hosts
 
 5. Start the node, and delete the directory "recovered" once it works:
 
-    $start
+    fedcat setup --backup-to "\$RESTIC_REPOSITORY"$options
+END
+}
+
+compose_steps() {
+	local version repository=${BACKUP_TO:-$given_repository}
+	read -r _ version _ < <(fedcat --version)
+	cat <<END
+1. Install Docker, and load the image of fedcat $version. If the host was upgraded
+   later, use that version throughout. Work as root in an empty directory. Save
+   any passphrase of the keys as the file "passphrase", and these lines as
+   "backup-secret":
+
+$(sheet_variables)
+
+2. Recover the Compose files, .env and the mail password:
+
+    touch passphrase && chmod 600 passphrase backup-secret && chown 10001 passphrase backup-secret
+    BACKUP_TO=${repository@Q}
+    docker run --rm -i -e BACKUP_TO="\$BACKUP_TO" --entrypoint fedcat-container localhost/fedcat:$version recover $tag latest <backup-secret | tar -x
+
+3. Download and restore the newest backup:
+
+    docker compose run --rm --entrypoint fedcat-offsite setup $latest /backup/recovered
+    docker compose run --rm --entrypoint fedcat setup restore /backup/recovered --yes
+
+4. Point these DNS names to the new machine: $hosts
+
+5. Start the node, and delete the download:
+
+    docker compose up -d && docker compose exec backup rm -r /backup/recovered
+END
+}
+
+# The first installation needs only the values that let the pod run, and those that cannot change later.
+chart_steps() {
+	local name text options='' secret=SECRET passphrase='' run="kubectl exec ${POD-} -c prepare --"
+	while read -r name text; do
+		case $name in
+		backupSecret:) secret=${text//\"/} ;;&
+		passphraseSecret:) passphrase=${text//\"/} ;;
+		name: | image: | storage: | podSecurityContext: | nodeSelector: | tolerations: | backupTo: | backupSecret:)
+			text=${name%:}=$text
+			[[ $text == *=@(\{\}|\[\]) ]] || options+=$' \\\n'"      --set-json ${text@Q}"
+			;;
+		esac
+	done < <(base64 -d <<<"${CHART_VALUES-}")
+	cat <<END
+1. Save any passphrase of the keys as the file "passphrase", and these lines as
+   "backup-secret":
+
+$(sheet_variables)
+
+   Install the chart of the host's version, or a later one, in maintenance:
+
+    kubectl create secret generic $secret --from-file=settings=backup-secret${passphrase:+
+    kubectl create secret generic $passphrase --from-file=passphrase}
+    helm install fedcat CHART --set maintenance=true$options
+
+2. Once the container "prepare" runs, download and restore the newest backup:
+
+    $run fedcat-offsite $latest /backup/recovered
+    $run fedcat restore /backup/recovered --yes
+
+3. Recover the values and their secrets, and delete the download:
+
+    $run fedcat-container values /backup/recovered >values.yaml
+    $run fedcat-container secrets /backup/recovered | kubectl apply --server-side -f -
+    $run rm -r /backup/recovered
+
+4. Provide the certificates and any extra volumes in values.yaml. Give the
+   namespace of the gateway's proxy the label fedcat-gateway=true.
+   Point these DNS names to the new cluster: $hosts
+
+5. Start the node:
+
+    helm upgrade fedcat CHART -f values.yaml
+END
+}
+
+sheet() {
+	local hosts latest="restic restore latest --tag $tag --target"
+	RESTIC_SECONDS_MAX=120 run_restic snapshots --tag "$tag" --json --no-lock ||
+		fail "cannot find a snapshot, so there is no sheet: $(cause)"
+	[[ $output == *'"short_id"'* ]] || fail "the repository has no snapshot of this node yet, so there is no sheet; see 'fedcat doctor'"
+	hosts=$(sed -snE 's/#.*//; s/^\s*(public-url|url|inbox-url|address|old-urls|member-sites)\s*=//p' "$backup"/{,editor/}config \
+		2>/dev/null | tr -s ', \t\r' '\n' | sed -E 's#^(.*=|https?://)##; s#[/:].*##' | sort -u | xargs) || :
+	hosts=${OFFSITE_HOSTS:-$hosts}
+	cat <<END
+RECOVERY SHEET for $tag
+
+Following this sheet stops a running host: at its next upload, it stops signing
+and uploading. For a drill, run "fedcat-offsite try" on that host instead.
+
+Make sure that the old host stays off, because two copies can fork the logs.
+A host with version 0.7.0 ignores the backups' generations, so it does not stop.
+
+$("${OFFSITE_PLATFORM:-package}_steps")
 
 If a kept key is damaged, list the snapshots with "restic snapshots --tag $tag".
 Stop the node, and repeat steps 2 and 3 with an earlier ID instead of "latest".
 
 The backups do not contain the spare council key. It is kept at: ______________
 
-Passphrase of the keys, if you have run 'fedcat key encrypt': ______________
+Passphrase of the keys, if they are encrypted: ______________
 
 Keep this sheet away from the host, with a copy at a second institution that
 can change the DNS names. Its holder can read all private data, and can sign

@@ -6,7 +6,8 @@ SETUP_TEMPLATES = %D%/templates/node %D%/templates/editor %D%/templates/caddy-si
 	%D%/templates/nginx-site %D%/templates/nginx-route %D%/templates/nginx-redirect catalog/data/tables/countries.txt
 SETUP_FILES = tools/generate/setup.awk %D%/main.sh %D%/actions.sh %D%/options.sh %D%/proxy.sh \
 	%D%/questions.sh %D%/move.sh %D%/offsite.sh $(SETUP_TEMPLATES)
-SETUP_FILES += %D%/translation.sh
+SETUP_FILES += %D%/translation.sh %D%/compose.sh
+SETUP_TEMPLATES += %D%/templates/variables
 EXTRA_DIST += $(SETUP_FILES) %D%/fedcat-offsite.sh
 
 fedcat-setup: $(SETUP_FILES)

@@ -24,6 +24,7 @@ dir='' site='' password='' has_asked='' link='' request='' is_unsent='' takes_ap
 . tools/setup/proxy.sh
 . tools/setup/move.sh
 . tools/setup/offsite.sh
+. tools/setup/compose.sh
 
 read_arguments() {
 	local argument
@@ -33,6 +34,7 @@ read_arguments() {
 		given[${BASH_REMATCH[1]}]=${BASH_REMATCH[3]}
 		value[${BASH_REMATCH[1]}]=${BASH_REMATCH[3]}
 	done
+	if is_in_compose; then read_variables; fi
 	if is_given join && is_given create; then fail bad-request "give either --join or --create, not both"; fi
 	default dir "${FEDCAT_DIR:-$SERVICE_DIR}"
 	[[ ${value[dir]} ]] || fail bad-request "--dir: the path is empty"
@@ -54,7 +56,11 @@ unmet() {
 check_system() {
 	[[ ! -e $dir || -w $dir ]] || unmet "no access to $dir; run the command with sudo"
 	if is_given no-services; then return; fi
-	if [[ $dir != "$SERVICE_DIR" ]]; then
+	if [[ ${POD-} ]]; then
+		unmet "in Kubernetes, change the chart's values and run 'helm upgrade'"
+	elif [[ ${OFFSITE_PLATFORM-} == compose ]]; then
+		unmet "in Compose, change .env and run 'docker compose down' and 'docker compose up -d'"
+	elif [[ $dir != "$SERVICE_DIR" ]]; then
 		unmet "the services use $SERVICE_DIR; for another directory, add --no-services"
 	elif [[ $EUID != 0 ]]; then
 		unmet "only root can set up the services; run the command with sudo"
@@ -180,7 +186,7 @@ is a change. No confirmation is sent to this address, but later messages go ther
 }
 
 set_up_node() {
-	local name
+	local name spare=$dir/council-spare.key
 	[[ -d $dir ]] || must mkdir -p -m 700 "$dir"
 	if [[ $state == new && ${value[create]-} ]]; then
 		create_federation
@@ -198,9 +204,9 @@ set_up_node() {
 	store_translator_key
 	write_settings "$dir/editor/config" editor
 	write_settings "$dir/config" node
-	[[ ! -e $dir/council-spare.key ]] ||
-		add_step "Move the spare council key to offline storage. Anyone with it can amend the charter:" \
-			"$dir/council-spare.key"
+	[[ -e $spare ]] || return 0
+	if is_in_compose; then spare="docker compose cp node:$spare ."$'\n'"docker compose exec node rm $spare"; fi
+	add_step "Move the spare council key to offline storage. Anyone with it can amend the charter:" "$spare"
 }
 
 # The model belongs to the installation, which --no-services leaves alone.  The node also works without it.
@@ -294,7 +300,9 @@ appoint_officers() {
 }
 
 prepare_secretariat() {
-	if [[ ${value[officers]-} && $state == waiting ]]; then
+	if [[ ${value[officers]-} && $state == waiting ]] && is_in_compose; then
+		add_step "After admission, appoint your officers with:" "docker compose run --rm setup"
+	elif [[ ${value[officers]-} && $state == waiting ]]; then
 		add_step "After admission, repeat the command with --officers to appoint your officers."
 	elif [[ ${value[officers]-} ]]; then
 		appoint_officers
@@ -315,6 +323,9 @@ report() {
 to a council member."
 		elif [[ -r $dir/application ]]; then
 			add_step "Follow your application at this private link:" "$(<"$dir/application")"
+		elif is_in_compose && [[ -z ${value[apply]-} ]]; then
+			add_step "Send the join request to a council member${takes_applications:+, or set APPLY in .env}:" \
+				"docker compose exec node cat joining"
 		elif [[ -z ${value[apply]-} ]]; then
 			add_step "Send the join request in $dir/joining to a council member.${takes_applications:+ Or apply through \
 the form of the federation, by repeating the command with --apply EMAIL.}"
@@ -374,12 +385,13 @@ main() {
 	collect_values
 	plan_move
 	check_node_settings
+	check_member_sites
 	check_mail_settings
 	mail_before=$(mail_settings)
-	prepare_repository
+	if is_in_compose; then check_compose; else prepare_repository; fi
 	begin_move
 	set_up_node
-	if [[ ! -v SETUP_IN_COMPOSE ]]; then # the compose file has its own proxy and services
+	if ! is_in_compose; then # the compose file has its own proxy and services
 		set_up_proxy
 		install_model
 		start_services
@@ -388,7 +400,7 @@ main() {
 	commit_move
 	prepare_secretariat
 	test_mail "$mail_before"
-	[[ -v SETUP_IN_COMPOSE ]] || set_up_offsite
+	if is_in_compose; then finish_compose; else set_up_offsite; fi
 	[[ $is_unsent ]] || is_given dry-run || rm -f "$answers_file" 2>/dev/null || :
 	report
 }

@@ -24,6 +24,7 @@ problem() {
 		;;
 	backup-to) pattern='^(/|[a-z0-9]+:).' expected="a restic repository, such as sftp:USER@HOST:PATH or an absolute path" ;;
 	*files-quota) pattern='^(0|[0-9]{1,6} ?[kKmMgGtT][bB]?)$' expected="0, or a size such as 500M or 2G" ;;
+	member-sites) pattern="^[, ]*([a-z0-9-]+=$HOST\.[A-Za-z][A-Za-z0-9-]*([, ]+|\$))+\$" expected="MEMBER=HOST,..." limit=1023 ;;
 	custody) pattern='^(on|off)$' expected="yes or no" ;;
 	*contact | *-email | mail-from) pattern="^[A-Za-z0-9._+-]+@$HOST\.$HOST\$" expected="an email address" ;;
 	apply) pattern="^(https?:/.+/status/.+|[^ @/]+@$HOST)\$" expected="a status link or an email address" ;;
@@ -49,7 +50,7 @@ check_values() {
 		[[ ${value[$name]} ]] || continue
 		expected=$(problem "$name" "${value[$name]}")
 		[[ -z $expected ]] ||
-			fail bad-request "${given[$name]+--}$name: ${value[$name]@Q} is not valid; expected $expected"
+			fail bad-request "${variable_of[$name]:-${given[$name]+--}$name}: ${value[$name]@Q} is not valid; expected $expected"
 	done
 }
 
@@ -100,7 +101,7 @@ default() { is_given "$1" || value[$1]=${value[$1]:-$2}; }
 read_settings() {
 	local name
 	if [[ $dir == "$SERVICE_DIR" ]]; then default http "$(setting /etc/default/fedcatd FEDCAT_HTTP | tr -d "\"'")"; fi
-	for name in listen address http contact operator-contact old-urls trusted-proxies custody; do
+	for name in listen address http contact operator-contact old-urls trusted-proxies custody member-sites; do
 		default "$name" "$(setting "$dir/config" "$name")"
 	done
 	for name in inbox-listen {,hosted-}files-quota operator-email trusted-proxies "${MAIL_SETTINGS[@]}"; do
@@ -221,12 +222,22 @@ complete_values() {
 	if [[ ${value[mail-server]} ]]; then
 		ask mail-from "Sender address"
 		[[ ${value[mail-user]:+set} == "${value[mail-password-file]:+set}" ]] ||
-			fail bad-request "a mail login requires both --mail-user and --mail-password-file"
+			fail bad-request "a mail login requires both $(option_name mail-user) and $(option_name mail-password-file)"
 		return
 	fi
 	for name in "${MAIL_SETTINGS[@]}"; do
-		[[ -z ${given[$name]-} ]] || fail bad-request "--$name requires --mail-server"
+		[[ -z ${given[$name]-} ]] || fail bad-request "$(option_name "$name") requires $(option_name mail-server)"
 		if is_given mail-server || [[ -v answers[mail-server] ]]; then value[$name]=; fi
+	done
+}
+
+# fedcatd does not start with the site of an unknown member.
+check_member_sites() {
+	local item founder=${value[create]:+${value[as]-}}
+	[[ ${value[member-sites]} != "$(setting "$dir/config" member-sites)" ]] || return 0
+	for item in ${value[member-sites]//,/ }; do
+		[[ ${founder%%=*} == "${item%%=*}" || $(fedcat members --json 2>&1) == *"\"name\":\"${item%%=*}\""* ]] ||
+			fail bad-request "$(option_name member-sites): ${item%%=*} is not a member; add its domain after its admission"
 	done
 }
 

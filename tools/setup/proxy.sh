@@ -12,7 +12,7 @@ list_routes() {
 		url=${value[${service%:*}]}
 		for url in ${url//,/ }; do echo "$url ${service#*:}"; done
 	done
-	url=$(setting "$dir/config" member-sites)
+	url=${value[member-sites]}
 	for url in ${url//,/ }; do
 		if [[ $url =~ =([A-Za-z0-9.-]+)$ ]]; then echo "https://${BASH_REMATCH[1],,} http"; fi
 	done

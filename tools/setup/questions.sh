@@ -131,7 +131,7 @@ ask() {
 	local answer question=$2
 	if is_given "$1" && [[ ${value[$1]}${3-} ]]; then return; fi
 	if [[ ${value[$1]-} && ! -v answers[$1] && ! -v previous[$1] ]]; then return; fi
-	is_interactive || fail bad-request "--$1 is required; see 'fedcat setup --help'"
+	is_interactive || fail bad-request "$(option_name "$1") is required; see 'fedcat setup --help'"
 	has_asked=yes
 	while :; do
 		if [[ -v answers[$1] ]]; then

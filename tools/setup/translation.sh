@@ -13,6 +13,11 @@ translation_settings() {
 
 read_translation_settings() {
 	local name text
+	# Compose gives the key at each start, which must not wait for another trial.
+	if is_in_compose && [[ ${value[translator]-} && ${value[translator]%/} == "$(setting "$dir/config" translator)" &&
+		$(setting "$dir/config" translator-key-file) ]] && cmp -s "$(new_translator_key)" "$dir/translator-key"; then
+		unset 'given[translator-key-file]' 'value[translator-key-file]'
+	fi
 	for name in "${TRANSLATION_SETTINGS[@]}"; do
 		text=$(setting "$dir/config" "$name")
 		tried_translation+="${text%/}|"

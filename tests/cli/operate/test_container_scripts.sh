@@ -56,6 +56,20 @@ mkdir other backups/aside
 mv backups/{Mon,Tue} backups/aside
 expect 0 env FEDCAT_DIR="$work/other" check-volume
 
+# Advice names the commands of the installation.
+OFFSITE_PLATFORM=compose fedcat doctor --json >out || :
+says out "Start it ('docker compose restart editor')"
+says out "run 'docker compose exec node fedcat doctor --watch editor=off'"
+POD=moh-0 fedcat doctor --json >>out || :
+says out "run 'kubectl exec moh-0 -- fedcat doctor --watch editor=off'"
+! grep 'systemctl\|journalctl' out || fail "the advice is for the package"
+expect 4 env OFFSITE_PLATFORM=compose fedcat setup --contact a@b.example
+says err "change .env"
+
+expect 0 fedcat join hd/charter --as port=Port,country=UG --dir port --wait no
+expect 0 fedcat charter propose --admit-request - --output amendment <port/joining
+says out port
+
 expect 1 env -u FEDCAT_DEMO_BUILD PATH=/nonexistent "$srcdir/tools/demo"
 says err "no apt"
 grep '^    docker' err >commands
@@ -64,3 +78,4 @@ grep '^    docker' err >commands
 version=$(sed -n 's/^AC_INIT(\[fedcat\], \[\([^]]*\)\].*/\1/p' "$srcdir/configure.ac")
 says "$srcdir/tools/container/Containerfile" "org.opencontainers.image.version=\"$version\""
 says "$srcdir/tools/container/chart/Chart.yaml" "appVersion: $version"
+says "$srcdir/docs/reference/containers.md" "localhost/fedcat:$version compose"

@@ -104,7 +104,8 @@ static int read_file(struct requests *requests, const char *path)
 	struct catalog_buffer bytes = {0};
 	struct catalog_span text;
 	struct node_error error;
-	int status, r = node_datadir_read(path, TOOLS_CHARTER_REQUEST_BYTES_MAX, &bytes, &error);
+	int status, r = node_datadir_read(strcmp(path, "-") == 0 ? "/dev/stdin" : path,
+					  TOOLS_CHARTER_REQUEST_BYTES_MAX, &bytes, &error);
 
 	if (r != 0) {
 		catalog_buffer_close(&bytes);

@@ -33,6 +33,7 @@
 struct route_check {
 	size_t failure_count;
 	struct node_step_failure failures[NODE_ROUTE_COUNT]; /* each text names its route */
+	bool is_forbidden; /* the last failure is a private address that fedcatd does not dial */
 };
 
 #define REPLY_BYTES (2 + GOSSIP_NOISE_FIRST_BYTES) /* the second message, with its length */
@@ -126,11 +127,20 @@ static bool try_routes(const struct tools_network *network,
 	size_t count = node_route_list(&network->config, target->address, routes);
 
 	ret_check->failure_count = 0;
-	for (size_t i = 0; i < count; i++) {
+	ret_check->is_forbidden = false;
+	for (size_t i = 0; i < count && !ret_check->is_forbidden; i++) {
 		struct node_step_failure failure, *kept = &ret_check->failures[i];
+		int r = probe_keys(network, target, routes[i], &failure);
 
-		if (probe_keys(network, target, routes[i], &failure) == 0)
+		if (r == 0)
 			return true;
+		if (r == -EACCES && failure.step != NODE_STEP_PROXY_AUTH && target->is_announced &&
+		    !node_reach_may_dial_private(&network->config)) {
+			ret_check->is_forbidden = true;
+			failure.step = NODE_STEP_CONNECT;
+			(void)node_error_set(&failure.error, r,
+					     "private address announced only in the member's log");
+		}
 		kept->step = failure.step;
 		(void)node_error_set(&kept->error, -EIO, "%s (%s): step %s failed: %s",
 				     target->address,
@@ -190,9 +200,12 @@ static void report_failures(struct tools_doctor *doctor, enum tools_doctor_state
 	for (size_t i = 0; i < check->failure_count && doctor->count < TOOLS_DOCTOR_FINDINGS_MAX;
 	     i++) {
 		const struct node_step_failure *failure = &check->failures[i];
+		const char *advice = advice_for(failure->step);
 
-		tools_doctor_report_add(doctor, state, name, advice_for(failure->step), "%s",
-					failure->error.text);
+		if (check->is_forbidden && i + 1 == check->failure_count)
+			advice = "If the members share a private network, set private-addresses = "
+				 "yes.";
+		tools_doctor_report_add(doctor, state, name, advice, "%s", failure->error.text);
 		doctor->findings[doctor->count - 1].step = node_step_name(failure->step);
 	}
 }
@@ -431,6 +444,38 @@ static void check_proxy(struct tools_doctor *doctor)
 	catalog_buffer_close(&text);
 }
 
+/* Each item of member-sites is MEMBER=HOST. */
+static void check_member_sites(struct tools_doctor *doctor)
+{
+	const char *host = tools_health_setting(doctor->settings, "member-sites");
+
+	while ((host = strchr(host, '=')) != NULL) {
+		char url[NODE_CONFIG_LIST_BYTES + sizeof "https:///"];
+		struct catalog_buffer text = {0};
+		struct node_error error;
+		int r;
+
+		host++;
+		(void)snprintf(url, sizeof url, "https://%.*s/", (int)strcspn(host, ", \t"),
+			       host); /* it fits */
+		r = tools_fetch_get(url, NULL, PAGE_BYTES_MAX, &text, &error);
+		if (r == 0 && text.len == 0) /* as from Caddy, for a host without a route */
+			r = node_error_set(&error, -ENOENT, "%s: the response is empty", url);
+		catalog_buffer_close(&text);
+		if (r == 0) {
+			tools_doctor_report_add(doctor, TOOLS_DOCTOR_GOOD, "domain", "",
+						"%s is reachable", url);
+			continue;
+		}
+		(void)node_error_advise(&error, r, NULL); /* as in check_proxy() */
+		tools_doctor_report_add(doctor, TOOLS_DOCTOR_WARNING, "domain",
+					"The member must enter this domain in its editor, and "
+					"point it to this server. For its route and certificate, "
+					"run 'fedcat setup --member-sites MEMBER=HOST'.",
+					"a member's site is not reachable: %s", error.text);
+	}
+}
+
 void tools_doctor_network_check(struct tools_doctor *doctor)
 {
 	if (doctor->network != NULL)
@@ -438,6 +483,7 @@ void tools_doctor_network_check(struct tools_doctor *doctor)
 	check_peers(doctor);
 	check_address(doctor);
 	check_proxy(doctor);
+	check_member_sites(doctor);
 }
 
 /* --- the other services --------------------------------------------------------------------- */

@@ -4,6 +4,7 @@
 #include <stdio.h>
 
 #include "catalog/base/map.h"
+#include "node/health/advice.h"
 
 #define STATE_COLUMNS 9
 #define NAME_COLUMNS  10
@@ -14,6 +15,7 @@ void tools_doctor_report_add(struct tools_doctor *doctor, enum tools_doctor_stat
 			     const char *check, const char *advice, const char *format, ...)
 {
 	struct tools_doctor_finding *finding = &doctor->findings[doctor->count];
+	char text[NODE_ERROR_BYTES];
 	va_list args;
 
 	if (doctor->count == TOOLS_DOCTOR_FINDINGS_MAX)
@@ -22,10 +24,12 @@ void tools_doctor_report_add(struct tools_doctor *doctor, enum tools_doctor_stat
 	doctor->worst = state > doctor->worst ? state : doctor->worst;
 	finding->state = state;
 	finding->check = check;
-	(void)snprintf(finding->advice, sizeof finding->advice, "%s", advice); /* cut: for people */
+	(void)snprintf(finding->advice, sizeof finding->advice, "%s",
+		       NODE_ADVICE(advice)); /* cut: for people */
 	va_start(args, format);
-	(void)vsnprintf(finding->text, sizeof finding->text, format, args); /* likewise */
+	(void)vsnprintf(text, sizeof text, format, args); /* likewise */
 	va_end(args);
+	(void)snprintf(finding->text, sizeof finding->text, "%s", NODE_ADVICE(text)); /* likewise */
 }
 
 static int print_json(const struct tools_doctor *doctor)

@@ -12,6 +12,7 @@
 #include "node/answer/confirm.h"
 #include "node/answer/trust.h"
 #include "node/answer/via.h"
+#include "node/health/advice.h"
 #include "tools/command/operate/health_files.h"
 #include "tools/command/operate/running.h"
 
@@ -121,11 +122,11 @@ static int print_json(const struct tools_call *call, const struct node_finding *
 			continue;
 		one = catalog_value_new_map();
 		catalog_map_optional(&one, "check", i < NODE_CHECK_HARVESTS ? finding->id : "harvest");
-		catalog_map_optional(&one, "text", finding->message.text);
+		catalog_map_optional(&one, "text", NODE_ADVICE(finding->message.text));
 		if (is_advice) {
 			struct catalog_value *copy = catalog_value_clone(one);
 
-			catalog_map_text(&copy, "advice", finding->advice);
+			catalog_map_text(&copy, "advice", NODE_ADVICE(finding->advice));
 			catalog_map_push(&r, advice, copy);
 		}
 		/* Scripts compare the states in "checks" with "ok", so advice has its own list. */

@@ -8,6 +8,7 @@
 #include <sodium.h>
 
 #include "catalog/base/map.h"
+#include "node/health/advice.h"
 #include "node/home/keyfile.h"
 #include "node/home/mounted.h"
 #include "node/home/nodekey.h"
@@ -208,11 +209,12 @@ static int tell(const struct tools_call *call, const char *path, bool is_encrypt
 
 	if (!call->json) {
 		tools_terminal_text(&call->out, TOOLS_TERMINAL_PLAIN, path);
-		tools_terminal_print(&call->out,
-				     is_encrypted ? " is now encrypted with the passphrase.\n"
-						    "As a service, fedcatd needs FEDCAT_PASSPHRASE_FILE.\n"
-						    "Copies in backups and in replaced-*/ are unchanged.\n"
-						  : " is now unencrypted.\n");
+		tools_terminal_print(
+			&call->out, "%s",
+			is_encrypted ? NODE_ADVICE(" is now encrypted with the passphrase.\n"
+						   "As a service, fedcatd needs FEDCAT_PASSPHRASE_FILE.\n"
+						   "Copies in backups and in replaced-*/ are unchanged.\n")
+				     : " is now unencrypted.\n");
 		return 0;
 	}
 	answer = catalog_value_new_map();

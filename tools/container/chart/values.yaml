@@ -14,21 +14,45 @@ host: data.example.org
 oldHosts: []
 # Passkeys stop working if this name changes, and hosted members must first send their stored batches.
 editorHost: edit.example.org
+# Members' own domains, such as [{member: ferries, host: data.ferries.example, tlsSecret: ferries-tls}].  Without
+# tlsSecret, the gateway's certificate must include the host.
+memberSites: []
+# The public address for questions and complaints.
+contact: ""
 
-# A secret with the files charter, member.key and node.key.  It is not used if join.url is set.
+# A secret with the files charter, member.key and node.key.  It is not used if join or create is set.
 keysSecret: fedcat
 # Join a federation with new keys, which stay in the volume.  Keep these values after the admission.
 join:
   url: "" # any node of the federation
   as: "" # such as "moh=Ministry of Health,country=UG"
   federation: "" # optional: the id that you expect
+# Or found a federation, likewise.
+create:
+  name: "" # such as "Health Data Network"
+  as: ""
+# A secret with the key "passphrase", which encrypts the keys in the volume, or opens those in keysSecret.  No backup
+# has it, so keep a copy with the recovery sheet.
+passphraseSecret: ""
+# "on" offers to keep the keys of hosted members.
+custody: ""
+# A secret with the key "ca.crt": a private certificate authority that the node and its jobs trust.
+caSecret: ""
 
 mail:
   server: "" # such as smtps://mail.example.org
   from: ""
   user: ""
   passwordSecret: "" # a secret with the key "password"
+  caSecret: "" # a secret with the key "ca.crt"
   operator: "" # this address is told when something breaks and when it recovers
+
+# A service that translates published titles and descriptions, also those of hosted members.
+translator:
+  url: ""
+  to: en,zh
+  model: "" # selects the OpenAI API instead of LibreTranslate's
+  keySecret: "" # a secret with the key "key"
 
 # The node searches by meaning with the image's model; `settings: {embedder: "off"}` turns that off.  For another model,
 # set either url or llama.modelClaim.  See docs/reference/semantic-search.md.
@@ -45,11 +69,13 @@ embedder:
 # Serve and announce the public forms for access requests.
 inbox: true
 # Space for public data files that your staff attach to datasets, such as 2G.  The inbox serves them.  Add this much
-# to storage.data, and eight times as much to storage.backup.  On a new volume, each hosted member also gets 200M;
-# change that with hosted-files-quota in editorSettings.
+# to storage.data, and eight times as much to storage.backup.
 filesQuota: ""
+# The same for each hosted member.  A new volume starts with 200M.
+hostedFilesQuota: ""
 # Advised if you host members: a restic repository for an off-site backup every 15 minutes.  The key "settings" of the
-# secret has the line RESTIC_PASSWORD=TEXT and any credentials of the storage.
+# secret has the line RESTIC_PASSWORD=TEXT and any credentials of the storage.  Backups then include these values, and
+# their secrets except for passphraseSecret, backupSecret, certificates and pullSecrets.
 backupTo: ""
 backupSecret: ""
 # Scan the member's files weekly, and publish the results.  Otherwise they are scanned only on request.

@@ -27,6 +27,9 @@ x-image: &image
   image: fedcat
   pull_policy: never
 
+x-platform: &platform
+  OFFSITE_PLATFORM: compose # for the commands in advice and on the recovery sheet
+
 x-service: &service
   <<: [*confined, *image]
   depends_on: [node]
@@ -39,12 +42,15 @@ x-hosts: &hosts
 x-restore: &restore
   RESTORE_NEXT_STEP: "Start the node with: docker compose up -d"
 
+x-keys: &keys
+  FEDCAT_PASSPHRASE_FILE: ${PASSPHRASE_FILE:+/run/secrets/passphrase}
+
 x-offsite: &offsite
+  <<: *platform
   BACKUP_TO: ${BACKUP_TO:-}
   RESTIC_REPOSITORY: ${BACKUP_TO:-}
   RESTIC_CACHE_DIR: /tmp/restic
   OFFSITE_SETTINGS: /run/secrets/backup
-  OFFSITE_PLATFORM: compose
 
 services:
   # Runs at every `docker compose up`, and exits.
@@ -54,10 +60,13 @@ services:
     entrypoint: [setup-member]
     restart: "no"
     healthcheck: {disable: true}
+    env_file: [{path: .env, required: false}] # for the settings FEDCAT_...
     environment:
-      <<: [*hosts, *restore, *offsite]
-      MEMBER: ${MEMBER:?set it in .env}
-      ADMIN: ${ADMIN:?set it in .env}
+      <<: [*hosts, *restore, *offsite, *keys]
+      FEDCAT_DIR: /var/lib/fedcat
+      ENCRYPT_KEYS: ${PASSPHRASE_FILE:+PASSPHRASE_FILE}
+      MEMBER: ${MEMBER:-}
+      ADMIN: ${ADMIN:-}
       CONTACT: ${CONTACT:-}
       JOIN: ${JOIN:-}
       APPLY: ${APPLY:-}
@@ -69,13 +78,35 @@ services:
       MAIL_PASSWORD_FILE: ${MAIL_PASSWORD_FILE:-}
       MAIL_PASSWORD: ${MAIL_PASSWORD:-} # instead of the file; `docker inspect` shows it
       OPERATOR_EMAIL: ${OPERATOR_EMAIL:-}
-      TRANSLATOR: ${TRANSLATOR:-}
-      TRANSLATE_TO: ${TRANSLATE_TO:-}
-      TRANSLATOR_MODEL: ${TRANSLATOR_MODEL:-}
       TRUSTED_PROXIES: ${TRUSTED_PROXIES:-}
       FILES_QUOTA: ${FILES_QUOTA:-}
       HOSTED_FILES_QUOTA: ${HOSTED_FILES_QUOTA:-}
-    secrets: [mail-password, backup]
+      # These are passed on only if they are set.
+      CA_FILE:
+      OLD_PORTAL_HOSTS:
+      MEMBER_SITES:
+      OFFICERS:
+      CUSTODY:
+      TRANSLATOR:
+      TRANSLATE_TO:
+      TRANSLATOR_MODEL:
+      TRANSLATOR_KEY_FILE:
+      MAIL_CA_FILE:
+      HTTP_PORT:
+      TLS:
+      CERTIFICATE_FILE:
+      CERTIFICATE_KEY_FILE:
+      PASSPHRASE_FILE:
+      BACKUP_SECRET_FILE:
+      HTTP_ADDRESS:
+      IPV6:
+      NODE_MEMORY:
+      COMPOSE_FILE:
+      MODEL_DIR:
+      LLAMA_IMAGE:
+      EMBEDDER_THREADS:
+      EMBEDDER_MEMORY:
+    secrets: [mail-password, mail-ca, ca, translator-key, backup, passphrase]
     volumes: ["node:/var/lib/fedcat", "backup:/backup"]
 
   # Other nodes connect to port 7420, or to /link through Caddy.
@@ -85,10 +116,12 @@ services:
     depends_on: {setup: {condition: service_completed_successfully}}
     mem_limit: ${NODE_MEMORY:-6g} # includes the page cache, which holds the database
     environment:
+      <<: [*platform, *keys]
       FEDCAT_HTTP: 0.0.0.0:7480
       FEDCAT_HTTP_OPEN: "yes"
       FEDCAT_BEHIND_TLS: "yes"
     networks: [web]
+    secrets: [passphrase]
     ports: ["7420:7420"]
     volumes: ["node:/var/lib/fedcat", "backup:/backup:ro"]
 
@@ -97,6 +130,7 @@ services:
     <<: *service
     entrypoint: [fedcat, editor, serve]
     environment:
+      <<: *platform
       FEDCAT_EDITOR_LISTEN: 0.0.0.0:7490
       FEDCAT_EDITOR_INBOX_LISTEN: 0.0.0.0:7491
     networks: [web]
@@ -115,6 +149,7 @@ services:
     volumes:
       - {type: volume, source: node, target: /var/lib/fedcat/harvest, volume: {subpath: harvest}}
       - {type: volume, source: node, target: /var/lib/fedcat/columns, volume: {subpath: columns}}
+      - {type: volume, source: node, target: /var/lib/fedcat/translator-key, read_only: true, volume: {subpath: translator-key}}
       - *spool
       - *socket
       - *config
@@ -138,9 +173,10 @@ services:
     entrypoint: [sh, -c, "relay-files & audit-weekly & backup-offsite copy /backup/offsite & exec backup-nightly /backup"]
     mem_limit: ${NODE_MEMORY:-6g}
     environment:
-      <<: *restore
+      <<: [*restore, *platform, *keys]
       BACKUP_TO: ${BACKUP_TO:-}
     network_mode: none
+    secrets: [passphrase]
     volumes: ["node:/var/lib/fedcat", "backup:/backup"]
 
   # With BACKUP_TO, uploads a backup every 15 minutes.
@@ -156,6 +192,7 @@ services:
   caddy:
     <<: *confined
     image: caddy:2
+    depends_on: {setup: {condition: service_completed_successfully}}
     cap_add: [NET_BIND_SERVICE]
     environment:
       <<: *hosts
@@ -163,14 +200,29 @@ services:
       PROXIES_DIRECTIVE: ${TRUSTED_PROXIES:+trusted_proxies} ${TRUSTED_PROXIES:-}
       TLS: ${TLS:-}
       TLS_DIRECTIVE: ${TLS:+tls} ${TLS:-}
-    networks: [web]
-    ports: ["80:80", "443:443", "443:443/udp"]
+      CERTIFICATE_DIRECTIVE: ${CERTIFICATE_FILE:+tls /run/secrets/certificate /run/secrets/certificate-key}
+      HTTP_PORT: ${HTTP_PORT:-}
+      SITES: sites${HTTP_PORT:+-behind-proxy}
+    networks: [public, web]
+    secrets: [certificate, certificate-key]
+    # Ports 80 and 443, or only HTTP_ADDRESS:HTTP_PORT.  Compose drops the repeated entries.
+    ports:
+      - ${HTTP_PORT:+${HTTP_ADDRESS:-127.0.0.1}:${HTTP_PORT}:}${HTTP_PORT:-80:80}
+      - ${HTTP_PORT:+${HTTP_ADDRESS:-127.0.0.1}:${HTTP_PORT}:}${HTTP_PORT:-443:443}
+      - ${HTTP_PORT:+${HTTP_ADDRESS:-127.0.0.1}:${HTTP_PORT}:}${HTTP_PORT:-443:443/udp}
     tmpfs: [/tmp, /config]
-    volumes: ["./Caddyfile:/etc/caddy/Caddyfile:ro,z", "caddy:/data"]
+    volumes:
+      - ./Caddyfile:/etc/caddy/Caddyfile:ro,z
+      - caddy:/data
+      - {type: volume, source: node, target: /etc/caddy/sites, read_only: true, volume: {subpath: proxy-sites, nocopy: true}}
 
-# Unencrypted HTTP.  The services that download files from other servers are not on this network.
 networks:
+  # Unencrypted HTTP.  The services that download files from other servers are not on this network.
   web:
+  # Without IPv6 here, Docker gives all IPv6 visitors the address of its gateway.
+  public:
+    enable_ipv6: ${IPV6:-false}
+    ipam: {config: [{subnet: "fd7a:fedc:a742::/64"}]}
 
 volumes:
   node:
@@ -182,3 +234,15 @@ secrets:
     file: ${BACKUP_SECRET_FILE:-/dev/null}
   mail-password:
     file: ${MAIL_PASSWORD_FILE:-/dev/null}
+  mail-ca:
+    file: ${MAIL_CA_FILE:-/dev/null}
+  ca:
+    file: ${CA_FILE:-/dev/null}
+  translator-key:
+    file: ${TRANSLATOR_KEY_FILE:-/dev/null}
+  passphrase:
+    file: ${PASSPHRASE_FILE:-/dev/null}
+  certificate:
+    file: ${CERTIFICATE_FILE:-/dev/null}
+  certificate-key:
+    file: ${CERTIFICATE_KEY_FILE:-/dev/null}

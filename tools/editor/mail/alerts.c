@@ -11,6 +11,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "node/clock.h"
+#include "node/health/advice.h"
 #include "node/home/mail.h"
 #include "tools/command/call.h"
 #include "tools/command/operate/tree.h"
@@ -177,8 +178,8 @@ static int send_due(struct editor_alerts *alerts, int mail_fd, bool is_better,
 		return 0;
 	snprintf(subject, sizeof subject, "%s: %s (fedcat at %s)", news, ids + 2, site);
 	if (r == 0)
-		r = catalog_buffer_print(&body, "For the current state, run 'fedcat doctor'.\r\n%c",
-					 0);
+		r = catalog_buffer_print(&body, "For the current state, run %s.\r\n%c",
+					 NODE_ADVICE("'fedcat doctor'"), 0);
 	if (r == 0)
 		r = editor_smtp_send(settings,
 				     &(struct editor_smtp_message){.to = settings->operator_email,

@@ -5,6 +5,7 @@
 #include <time.h>
 
 #include "catalog/base/map.h"
+#include "node/health/advice.h"
 #include "node/home/mail.h"
 #include "node/home/owner.h"
 #include "tools/command/operate/doctor.h"
@@ -33,8 +34,9 @@ static int send_test(const struct tools_call *call, const char *dir, const char 
 	if (settings.mail.server[0] == '\0')
 		return tools_call_fail(call, TOOLS_EXIT_FAILED,
 				       "no mail server is set; add mail-server and mail-from to "
-				       "%s/config, or run 'fedcat setup'",
-				       settings.dir);
+				       "%s/config, or %s",
+				       settings.dir,
+				       NODE_ADVICE("run 'fedcat setup --mail-server URL'"));
 	if (editor_smtp_send(&settings.mail, &message, &is_stopped, &failure) != 0)
 		return tools_call_fail(call, TOOLS_EXIT_FAILED, "cannot send mail through %s: %s",
 				       settings.mail.server, failure.error.text);

@@ -7,6 +7,7 @@
 #include "catalog/base/values.h"
 #include "node/answer/trust.h"
 #include "node/disk_health.h"
+#include "node/health/advice.h"
 #include "node/health/federation.h"
 #include "node/http/page/order.h"
 #include "node/http/page/search/front.h"
@@ -140,7 +141,7 @@ static void add_findings(struct node_view *view, struct node_view *needs,
 							 : add_need(needs, "service", 1);
 
 			node_view_text(item, "why", one->message.text);
-			node_view_text(item, "steps", one->advice);
+			node_view_text(item, "steps", NODE_ADVICE(one->advice));
 		}
 	}
 	if (has_private)

@@ -3,7 +3,17 @@
 {{- if has .editorHost (append (.oldHosts | default list) .host) }}{{ fail "editorHost must differ from host and oldHosts" }}{{ end }}
 {{- if has .host .oldHosts }}{{ fail "oldHosts must not contain host" }}{{ end }}
 {{- if ne (empty .join.url) (empty .join.as) }}{{ fail "set both join.url and join.as, or neither" }}{{ end }}
-{{- if not (or .join.url .keysSecret) }}{{ fail "set keysSecret or join.url" }}{{ end }}
+{{- if ne (empty (.create).name) (empty (.create).as) }}{{ fail "set both create.name and create.as, or neither" }}{{ end }}
+{{- if and .join.url (.create).name }}{{ fail "set either join or create" }}{{ end }}
+{{- if not (or .join.url (.create).name .keysSecret) }}{{ fail "set keysSecret, join or create" }}{{ end }}
+{{- $hosts := concat (list .host .editorHost) (.oldHosts | default list) }}
+{{- range .memberSites }}
+{{- if has .host $hosts }}{{ fail (print "memberSites: " .host " is already in use") }}{{ end }}
+{{- $hosts = append $hosts .host }}
+{{- end }}
+{{- with .translator }}
+{{- if and (or .model .keySecret) (not .url) }}{{ fail "translator.model and translator.keySecret require translator.url" }}{{ end }}
+{{- end }}
 {{- if and .filesQuota (ne (toString .filesQuota) "0") (not .inbox) }}{{ fail "filesQuota requires inbox" }}{{ end }}
 {{- if ne (empty .backupTo) (empty .backupSecret) }}{{ fail "set both backupTo and backupSecret, or neither" }}{{ end }}
 {{- with .mail }}
@@ -19,6 +29,19 @@
 {{- fail "embedder.llama.modelClaim must not be one of the node's volumes, which contain its keys" }}
 {{- end }}
 {{- end }}
+{{- end }}
+
+{{/* The values for a recovery, with one line for each.  The storage's credentials are left out of extraEnv, and the
+     ids that null has removed become null again.  Argument: the values. */}}
+{{- define "fedcat.values" }}
+{{- $values := omit . "maintenance" "global" }}{{ $env := list }}
+{{- range .extraEnv }}
+{{- if not (regexMatch "^(RESTIC|AWS|B2|AZURE|GOOGLE|OS|ST|RCLONE|SSH)_" .name) }}{{ $env = append $env . }}{{ end }}
+{{- end }}
+{{- $ids := dict "runAsUser" nil "runAsGroup" nil "fsGroup" nil }}
+{{- range $name, $value := .podSecurityContext }}{{ $_ := set $ids $name $value }}{{ end }}
+{{- $_ := set (set $values "extraEnv" $env) "podSecurityContext" $ids }}
+{{- range $name, $value := $values }}{{ printf "%s: %s\n" $name (toRawJson $value) }}{{ end }}
 {{- end }}
 
 {{/* The fields that all pods have.  Argument: the values. */}}
@@ -64,6 +87,12 @@ env:
 {{- end }}
 volumeMounts:
   - {name: {{ $role }}-tmp, mountPath: /tmp}
+{{- if and $values.passphraseSecret $env.FEDCAT_PASSPHRASE_FILE }}
+  - {name: fedcat-passphrase, mountPath: /run/secrets/passphrase, readOnly: true}
+{{- end }}
+{{- if and $values.caSecret $env.FEDCAT_CA_FILE }}
+  - {name: fedcat-ca, mountPath: /run/secrets/ca, readOnly: true}
+{{- end }}
 {{- range $values.extraVolumeMounts }}
   - {{ toJson . }}
 {{- end }}

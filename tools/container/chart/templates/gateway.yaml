@@ -13,6 +13,15 @@ spec:
       protocol: HTTPS
       port: 443
       tls: {mode: Terminate, certificateRefs: [{name: {{ quote .Values.gateway.tlsSecret }}}]}
+    {{- range .Values.memberSites }}
+    {{- if .tlsSecret }}
+    - name: {{ quote .host }}
+      hostname: {{ quote .host }}
+      protocol: HTTPS
+      port: 443
+      tls: {mode: Terminate, certificateRefs: [{name: {{ quote .tlsSecret }}}]}
+    {{- end }}
+    {{- end }}
 ---
 apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute
@@ -40,4 +49,17 @@ spec:
   rules:
     - backendRefs: [{name: {{ $name }}, port: 7490}]
       timeouts: {request: 0s} # no limit, for slow uploads
+{{- range .Values.memberSites }}
+---
+apiVersion: gateway.networking.k8s.io/v1
+kind: HTTPRoute
+metadata: {name: {{ $.Values.name }}-{{ .host }}}
+spec:
+  parentRefs: [{name: {{ $name }}}]
+  hostnames: [{{ quote .host }}]
+  rules:
+    - matches: [{path: {type: Exact, value: /metrics}}]
+    - backendRefs: [{name: {{ $name }}, port: 7480}]
+      timeouts: {request: 0s}
+{{- end }}
 {{- end }}

@@ -6,22 +6,52 @@
 {{- $oldInboxes = append $oldInboxes (print "https://" . "/requests") }}
 {{- end }}
 
+{{- $domains := list }}{{ $sites := list }}
+{{- range $v.memberSites }}
+{{- $domains = append $domains .host }}{{ $sites = append $sites (print .member "=" .host) }}
+{{- end }}
+{{- $mountsKeys := not (or $v.join.url ($v.create).name) }}
+{{- $job := dict }}
+{{- if $v.caSecret }}{{ $job = dict "FEDCAT_CA_FILE" "/run/secrets/ca/ca.crt" }}{{ end }}
+{{- $translation := dict }}
+{{- with ($v.translator).url }}
+{{- $translation = dict "FEDCAT_TRANSLATOR" . "FEDCAT_TRANSLATE_TO" ($v.translator.to | default "en,zh")
+  "FEDCAT_TRANSLATOR_MODEL" $v.translator.model }}
+{{- end }}
+{{- $harvester := merge (dict) $job $translation }}
+{{- if ($v.translator).keySecret }}{{ $_ := set $harvester "FEDCAT_TRANSLATOR_KEY_FILE" "/run/secrets/translator/key" }}{{ end }}
+
+{{- /* The secrets that backups include: each has its name and key.  $files lists their copies in a backup. */}}
+{{- $saved := dict }}{{ $files := list }}
+{{- range $file, $secret := dict "mail" (list $v.mail.passwordSecret "password") "mail-ca" (list $v.mail.caSecret "ca.crt")
+  "ca" (list $v.caSecret "ca.crt") "translator" (list ($v.translator).keySecret "key") "embedder" (list ($v.embedder).keySecret "key") }}
+{{- if and $v.backupTo (first $secret) }}
+{{- $_ := set $saved $file $secret }}
+{{- $files = append $files (print (join " " $secret) " container/secret-" $file) }}
+{{- end }}
+{{- end }}
+
 {{- /* The variables of the containers that have the keys. */}}
 {{- $trusted := dict "POD" (print $v.name "-0") }}
-{{- if not $v.join.url }}
+{{- if $v.passphraseSecret }}{{ $_ := set $trusted "FEDCAT_PASSPHRASE_FILE" "/run/secrets/passphrase/passphrase" }}{{ end }}
+{{- if $mountsKeys }}
 {{- include "fedcat.set" (list $trusted "FEDCAT_" (dict "charter-file" "/run/secrets/fedcat/charter"
   "member-key-file" "/run/secrets/fedcat/member.key" "node-key-file" "/run/secrets/fedcat/node.key")) }}
+{{- range list "charter" "member.key" "node.key" }}{{ $files = append $files (list $v.keysSecret . . | join " ") }}{{ end }}
 {{- end }}
 {{- $offsite := dict }}
 {{- with $v.backupTo }}
 {{- $offsite = dict "BACKUP_TO" . "RESTIC_REPOSITORY" . "RESTIC_CACHE_DIR" "/tmp/restic" "POD" $trusted.POD
   "OFFSITE_SETTINGS" "/run/secrets/backup/settings" "OFFSITE_PLATFORM" "chart"
-  "OFFSITE_HOSTS" (list $v.host $v.editorHost $v.peers.address | compact | join " ") }}
+  "CHART_VALUES" (include "fedcat.values" $v | b64enc) "CHART_SECRETS" (join "," $files)
+  "OFFSITE_HOSTS" (concat (list $v.host $v.editorHost $v.peers.address) ($v.oldHosts | default list) $domains | compact | join " ") }}
 {{- end }}
-{{- $prepare := merge (dict "MAINTENANCE" ($v.maintenance | ternary "yes" "no")
+{{- $prepare := merge (dict "MAINTENANCE" ($v.maintenance | ternary "yes" "no") "FOUND" ($v.create).name "FOUND_AS" ($v.create).as
   "RESTORE_NEXT_STEP" "To start the node, end the maintenance.") $trusted $offsite }}
 
-{{- $node := deepCopy $trusted }}
+{{- $node := merge (dict) $trusted $job $translation }}
+{{- include "fedcat.set" (list $node "FEDCAT_" (dict "custody" (get $v "custody") "member-sites" (join "," $sites)
+  "contact" (get $v "contact") "operator-contact" (get $v "contact"))) }}
 {{- include "fedcat.set" (list $node "FEDCAT_" (dict "http" "0.0.0.0:7480" "http-open" "yes" "behind-tls" "yes"
   "log-format" "json" "address" $v.peers.address "public-url" (print "https://" $v.host) "old-urls" (join "," $oldUrls)
   "site-editor" (print "https://" $v.editorHost) "trusted-proxies" (join "," $v.trustedProxies)
@@ -31,10 +61,11 @@
   "embedder" (or $embedder.url (and (dig "llama" "modelClaim" "" $embedder) (print "http://" $v.name "-embedder:8080/v1")))
   "embedder-key-file" (empty $embedder.keySecret | ternary "" "/run/secrets/embedder/key"))) }}
 
-{{- $editor := dict }}
+{{- $editor := merge (dict "POD" $trusted.POD) $translation }}
 {{- include "fedcat.set" (list $editor "FEDCAT_EDITOR_" (dict "listen" "0.0.0.0:7490" "url" (print "https://" $v.editorHost)
   "trusted-proxies" (join "," $v.trustedProxies) "mail-server" $v.mail.server "mail-from" $v.mail.from
   "mail-user" $v.mail.user "mail-password-file" (and $v.mail.user "/run/secrets/mail/password")
+  "mail-ca-file" (empty $v.mail.caSecret | ternary "" "/run/secrets/mail-ca/ca.crt") "hosted-files-quota" (get $v "hostedFilesQuota")
   "operator-email" $v.mail.operator "files-quota" ($v.filesQuota | default ""))) }}
 {{- if $v.inbox }}
 {{- $url := print "https://" $v.host "/requests" }}
@@ -44,6 +75,11 @@
 {{- end }}
 {{- include "fedcat.set" (list $node "FEDCAT_" $v.settings) }}
 {{- include "fedcat.set" (list $editor "FEDCAT_EDITOR_" $v.editorSettings) }}
+{{- /* To encrypt new keys before their first backup, prepare sends the request to join. */}}
+{{- if $v.passphraseSecret }}
+{{- $prepare = merge $prepare (dict "ENCRYPT_KEYS" "passphraseSecret") (pick $node "FEDCAT_JOIN" "FEDCAT_JOIN_AS"
+  "FEDCAT_JOIN_FEDERATION" "FEDCAT_CA_FILE" "FEDCAT_PROXY" "FEDCAT_NO_PROXY" "FEDCAT_PROXY_CREDENTIALS_FILE") }}
+{{- end }}
 # Never run two nodes with the same member key.
 apiVersion: apps/v1
 kind: StatefulSet
@@ -68,11 +104,14 @@ spec:
           {{- include "fedcat.container" (list . "backup" $prepare) | nindent 10 }}
             - {name: data, mountPath: /var/lib/fedcat}
             - {name: backup, mountPath: /backup}
-            {{- if not $v.join.url }}
+            {{- if $mountsKeys }}
             - {name: secrets, mountPath: /run/secrets/fedcat, readOnly: true}
             {{- end }}
             {{- if $v.backupTo }}
             - {name: backup-secret, mountPath: /run/secrets/backup, readOnly: true}
+            {{- end }}
+            {{- if $saved }}
+            - {name: fedcat-saved, mountPath: /run/secrets/saved, readOnly: true}
             {{- end }}
       containers:
         # This container checks the volume too, because it can restart without the init container.
@@ -91,7 +130,7 @@ spec:
           {{- include "fedcat.container" (list . "node" $node) | nindent 10 }}
             - {name: data, mountPath: /var/lib/fedcat}
             - {name: backup, mountPath: /backup, readOnly: true}
-            {{- if not $v.join.url }}
+            {{- if $mountsKeys }}
             - {name: secrets, mountPath: /run/secrets/fedcat, readOnly: true}
             {{- end }}
             {{- if $embedder.keySecret }}
@@ -117,23 +156,29 @@ spec:
             {{- if $v.mail.user }}
             - {name: mail, mountPath: /run/secrets/mail, readOnly: true}
             {{- end }}
+            {{- if $v.mail.caSecret }}
+            - {name: fedcat-mail-ca, mountPath: /run/secrets/mail-ca, readOnly: true}
+            {{- end }}
         - name: harvester
           command: [harvest-when-ready]
-          {{- include "fedcat.container" (list . "harvester" dict) | nindent 10 }}
+          {{- include "fedcat.container" (list . "harvester" $harvester) | nindent 10 }}
             - {name: data, mountPath: /var/lib/fedcat/harvest, subPath: harvest}
             - {name: data, mountPath: /var/lib/fedcat/spool, subPath: spool}
             - {name: data, mountPath: /var/lib/fedcat/columns, subPath: columns}
             - {name: data, mountPath: /var/lib/fedcat/publish, subPath: publish, readOnly: true}
             - {name: data, mountPath: /var/lib/fedcat/config, subPath: config, readOnly: true}
+            {{- if ($v.translator).keySecret }}
+            - {name: fedcat-translator, mountPath: /run/secrets/translator, readOnly: true}
+            {{- end }}
         - name: scanner
           command: [sh, -c, "trap exit TERM; until [ -S publish/sock ]; do sleep 2; done; exec fedcat scan --watch {{ $v.weeklyScan | ternary 7 0 }}"]
-          {{- include "fedcat.container" (list . "scanner" dict) | nindent 10 }}
+          {{- include "fedcat.container" (list . "scanner" $job) | nindent 10 }}
             - {name: data, mountPath: /var/lib/fedcat/scan, subPath: scan}
             - {name: data, mountPath: /var/lib/fedcat/publish, subPath: publish, readOnly: true}
             - {name: data, mountPath: /var/lib/fedcat/config, subPath: config, readOnly: true}
         - name: links
           command: [links-weekly]
-          {{- include "fedcat.container" (list . "links" dict) | nindent 10 }}
+          {{- include "fedcat.container" (list . "links" $job) | nindent 10 }}
             - {name: data, mountPath: /var/lib/fedcat/link-check, subPath: link-check}
             - {name: data, mountPath: /var/lib/fedcat/publish, subPath: publish, readOnly: true}
             - {name: data, mountPath: /var/lib/fedcat/config, subPath: config, readOnly: true}
@@ -144,7 +189,7 @@ spec:
           {{- include "fedcat.container" (list . "backup" (merge (dict "BACKUP_TO" $v.backupTo) $trusted)) | nindent 10 }}
             - {name: data, mountPath: /var/lib/fedcat}
             - {name: backup, mountPath: /backup}
-            {{- if not $v.join.url }}
+            {{- if $mountsKeys }}
             - {name: secrets, mountPath: /run/secrets/fedcat, readOnly: true}
             {{- end }}
         {{- if $v.backupTo }}
@@ -163,14 +208,30 @@ spec:
         {{- range list "node" "editor" "harvester" "scanner" "links" "backup" }}
         - {name: {{ . }}-tmp, emptyDir: {}}
         {{- end }}
-        {{- if not $v.join.url }}
-        - {name: secrets, secret: {secretName: {{ quote $v.keysSecret }}, defaultMode: 0440}}
+        {{- if $mountsKeys }}
+        - {name: secrets, secret: {secretName: {{ quote $v.keysSecret }}, {{ if $v.maintenance }}optional: true, {{ end }}defaultMode: 0440}}
         {{- end }}
         {{- with $v.mail.passwordSecret }}
         - {name: mail, secret: {secretName: {{ quote . }}, defaultMode: 0440, items: [{key: password, path: password}]}}
         {{- end }}
         {{- with $embedder.keySecret }}
         - {name: embedder-key, secret: {secretName: {{ quote . }}, defaultMode: 0440, items: [{key: key, path: key}]}}
+        {{- end }}
+        {{- range $name, $secret := dict "passphrase" (list $v.passphraseSecret "passphrase") "ca" (list $v.caSecret "ca.crt")
+          "mail-ca" (list $v.mail.caSecret "ca.crt") "translator" (list ($v.translator).keySecret "key") }}
+        {{- with first $secret }}
+        - name: fedcat-{{ $name }}
+          secret: {secretName: {{ quote . }}, defaultMode: 0440, items: [{key: {{ last $secret }}, path: {{ last $secret }}}]}
+        {{- end }}
+        {{- end }}
+        {{- with $saved }}
+        - name: fedcat-saved
+          projected:
+            defaultMode: 0440
+            sources:
+              {{- range $file, $secret := . }}
+              - secret: {name: {{ first $secret | quote }}, items: [{key: {{ last $secret }}, path: {{ $file }}}]}
+              {{- end }}
         {{- end }}
         {{- range $v.extraVolumes }}
         - {{ toJson . }}

@@ -1,0 +1,169 @@
+#!/usr/bin/python3
+"""The setup of member/compose.yaml applies .env, checks the repository, and is recovered from its sheet.
+
+Each command gets its service's variables, and directories instead of mounts.  The stage "system" uses real Docker.
+"""
+import io
+import os
+import re
+import shlex
+import shutil
+import socket
+import subprocess
+import sys
+import tarfile
+import tempfile
+from pathlib import Path
+
+import yaml
+
+sys.path.append(str(Path(__file__).resolve().parents[1] / "editor"))
+from runner import run_tests  # noqa: E402
+
+SOURCE = Path(__file__).resolve().parents[2] / "tools/container"
+COMPOSE = yaml.safe_load((SOURCE / "member/compose.yaml").read_text())
+WORK = tempfile.TemporaryDirectory()
+CLOSED = socket.socket()  # refuses connections
+CLOSED.bind(("127.0.0.1", 0))
+MAIL = {"MAIL_SERVER": f"smtp://127.0.0.1:{CLOSED.getsockname()[1]}", "MAIL_FROM": "data@sec.invalid", "MAIL_USER": "data",
+        "MAIL_PASSWORD_FILE": "./mail-password"}
+HOSTS = {"PORTAL_HOST": "data.sec.invalid", "EDITOR_HOST": "edit.sec.invalid"}
+FOUNDER = HOSTS | {"MEMBER": "sec=The People's Secretariat,country=KE", "ADMIN": "amina", "CREATE": "Trade"}
+
+
+class Machine:
+    def __init__(self, env: dict[str, str]) -> None:
+        self.env, self.top = dict(env), Path(tempfile.mkdtemp(dir=WORK.name))
+        self.node, self.latest = self.top / "node", self.top / "backup/offsite/latest"
+        self.node.mkdir()
+        self.latest.parent.mkdir(parents=True)
+        (self.top / "bin").mkdir()
+
+    def expand(self, match: re.Match[str]) -> str:
+        name, sign, text = match.groups()
+        return self.env.get(name, "") and text if sign == "+" else self.env.get(name) or text
+
+    def execute(self, *command: object, status: int = 0, stdin: str = "") -> subprocess.CompletedProcess[bytes]:
+        env = self.env | {name: re.sub(r"\$\{(\w+):([-+?])([^}]*)\}", self.expand, text).replace("/run/secrets", str(self.top))
+                          for name, text in COMPOSE["services"]["setup"]["environment"].items() if text is not None}
+        env |= {"PATH": f"{self.top}/bin:{os.environ['top_builddir']}:{SOURCE}:/usr/bin:/bin", "HOME": str(self.top),
+                "FEDCAT_DIR": str(self.node), "BACKUP_DIR": f"{self.top}/backup", "SECRETS_DIR": str(self.top),
+                "OFFSITE_SETTINGS": f"{self.top}/backup-secret", "RESTIC_CACHE_DIR": f"{self.top}/cache"}
+        done = subprocess.run([str(word) for word in command], env=env, cwd=self.top, capture_output=True,
+                              input=stdin.encode())
+        assert done.returncode == status, done
+        return done
+
+    def run(self, *command: object, status: int = 0) -> str:
+        done = self.execute(*command, status=status)
+        return (done.stdout + done.stderr).decode()
+
+    def up(self, status: int = 0, **changes: str | None) -> str:
+        self.env = {name: text for name, text in (self.env | changes).items() if text is not None}
+        return " ".join(self.run("setup-member", status=status).split())
+
+    def settings(self) -> dict[str, str]:
+        return dict(re.findall(r"(?m)^(\S+) = (.*)", self.run("cat", "node/config", "node/editor/config")))
+
+    def extract(self, *arguments: str, stdin: str = "") -> None:
+        with tarfile.open(fileobj=io.BytesIO(self.execute("fedcat-container", *arguments, stdin=stdin).stdout)) as archive:
+            for item in archive:
+                assert (item.uid, item.mode) == {"mail-password": (10001, 0o600), ".env": (0, 0o600)}.get(item.name, (0, 0o644))
+                (self.top / item.name).write_bytes(archive.extractfile(item).read())
+        self.env = dict(word.split("=", 1) for word in shlex.split((self.top / ".env").read_text(), comments=True))
+
+
+def test_settings() -> None:
+    host = Machine(FOUNDER)
+    assert "CUSTODY: 'maybe' is not valid" in host.up(2, CUSTODY="maybe")
+    output = host.up(CUSTODY="on", MEMBER_SITES="sec=own.invalid", FEDCAT_SITE_TITLE="Trade data", FEDCAT_TITEL="x",
+                     FEDCAT_EDITOR_MAIL_RATE="7", OFFICERS="omar@sec.invalid")
+    assert "FEDCAT_TITEL in .env is ignored" in output and "docker compose exec node fedcat member set" in output, output
+    kept = {"custody": "on", "member-sites": "sec=own.invalid"}
+    assert host.settings().items() >= (kept | {"site-title": "Trade data", "mail-rate": "7"}).items()
+    assert "\nown.invalid {" in (host.node / "proxy-sites/members.caddy").read_text()
+    assert "ferries is not a member" in host.up(2, MEMBER_SITES="ferries=own.invalid", FEDCAT_TITEL=None)
+    assert "is a host name of the catalogue" in host.up(2, MEMBER_SITES="sec=edit.sec.invalid")
+
+    host.run("fedcat", "charter", "officer", "remove", "omar@sec.invalid")
+    with (host.node / "config").open("a") as config:
+        config.write("retention-days = 40\n")
+    assert "omar" not in host.up(CUSTODY=None, MEMBER_SITES=None, FEDCAT_SITE_TITLE=None, CONTACT="a@sec.invalid")
+    assert host.settings().items() >= (kept | {"retention-days": "40", "operator-contact": "a@sec.invalid"}).items()
+    (host.node / "site/imprint.txt").write_text("Secretariat")
+    host.up(CONTACT=None, MEMBER_SITES="", FEDCAT_SITE_IMPRINT="imprint.txt")
+    assert host.settings()["site-imprint"] == "imprint.txt"
+    assert not {"site-title", "contact", "member-sites"} & set(host.settings())
+    assert "own.invalid" not in (host.node / "proxy-sites/members.caddy").read_text()
+
+
+def test_passphrase() -> None:
+    host = Machine(FOUNDER)
+    host.up()
+    (host.top / "passphrase").write_text("the first passphrase\n")
+    assert "Encrypted the keys" in host.up(PASSPHRASE_FILE="./passphrase")
+    key = (host.node / "member.key").read_text()
+    assert "encrypted" in key
+    (host.top / "passphrase").write_text("another passphrase\n")
+    assert "correct PASSPHRASE_FILE" in host.up(2)
+    assert "set PASSPHRASE_FILE" in host.up(4, PASSPHRASE_FILE=None)
+    shutil.rmtree(host.node / "container")  # as in version 0.7.0
+    for _ in range(2):
+        assert "compose.override.yaml" in host.up()
+    assert (host.node / "member.key").read_text() == key
+
+
+def test_recovery() -> None:
+    old = Machine(FOUNDER | MAIL | {"PASSPHRASE_FILE": "./passphrase", "BACKUP_SECRET_FILE": "./backup-secret",
+                                    "HTTP_PORT": "8080", "FEDCAT_SITE_TITLE": "$5 data", "CONTACT": "a@sec.invalid"})
+    for name, text in (("passphrase", "unsaved passphrase"), ("mail-password", "a $ecret"),
+                       ("backup-secret", "RESTIC_PASSWORD=unsaved'password")):
+        (old.top / name).write_text(text + "\n")
+    assert "check BACKUP_TO" in old.up(1, BACKUP_TO="/dev/null/repository") and not (old.node / "charter").exists()
+    assert "FAILED" not in old.up(BACKUP_TO=f"{old.top}/unsaved-repository")
+    old.run("grep", "-r", "unsaved", "node", "backup", status=1)
+    sheet = old.run("fedcat-offsite", "sheet", old.latest)
+    assert re.findall(r"(?m)^\d", sheet) == list("12345") and "stops a running host" in sheet, sheet
+
+    new = Machine(dict(re.findall(r"(BACKUP_TO)='(.*)'", sheet)))
+    secret = "".join(re.findall(r" +export .*\n", sheet))
+    (new.top / "backup-secret").write_text(secret)
+    shutil.copy(old.top / "passphrase", new.top)
+    image, *arguments = re.findall(r"fedcat-container (.*) <", sheet)[0].split()
+    new.extract(*arguments, stdin=secret)
+    assert new.env == old.env, new.env
+    printed = yaml.safe_load((new.top / "compose.yaml").read_text())
+    assert {one["image"] for one in printed["services"].values()} == {image, "caddy:2"}
+    assert "build" not in printed["services"]["setup"] and printed | {"services": 0, "x-image": 0, "x-service": 0} == \
+        COMPOSE | {"services": 0, "x-image": 0, "x-service": 0}
+    for program, words in re.findall(r"--entrypoint (\S+) setup (.*)", sheet):
+        new.run(program, *words.replace("/backup/", "backup/").split())
+    for _ in range(2):
+        new.up()
+        assert new.settings() == old.settings() and (new.node / "editor/mail-password").read_text() == "a $ecret\n"
+
+    assert "FAILED" in new.up(BACKUP_TO="/dev/null/repository")
+    assert "no sheet" in new.run("fedcat-offsite", "sheet", new.latest, status=1)
+
+    # A backup of version 0.7.0 has no record of the variables.
+    shutil.rmtree(old.latest / "container")
+    third = Machine(HOSTS)
+    shutil.copy(old.top / "passphrase", third.top)
+    third.run("fedcat", "restore", old.latest, "--yes")
+    assert "fedcat-container setup env" in third.up(4)
+    third.extract("env")
+    third.up(FEDCAT_SITE_TITLE="$5 data")
+    assert third.settings() == old.settings()
+
+
+def test_rest_credentials() -> None:
+    """Debian 12's restic reads them only from the URL."""
+    host = Machine({"BACKUP_TO": "rest:http://127.0.0.1/moh"})
+    (host.top / "backup-secret").write_text("RESTIC_PASSWORD=a\nRESTIC_REST_USERNAME=moh\nRESTIC_REST_PASSWORD=p@/&é\n")
+    (host.top / "bin/restic").symlink_to("/usr/bin/printenv")
+    assert host.run("fedcat-offsite", "restic", "RESTIC_REPOSITORY") == "rest:http://moh:p%40%2F%26%C3%A9@127.0.0.1/moh\n"
+
+
+os.umask(0o077)
+with WORK:
+    run_tests()
