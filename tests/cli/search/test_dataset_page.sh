@@ -77,7 +77,7 @@ html=$(page "$path")
 [ "$(page "$path?lang=ar" | grep -o '?theme=' | wc -l)" -eq 1 ] || fail "the theme is not shown once"
 
 site=http://$(address http a)
-for node in "$(dir a)" missing; do
-	fedcat get "$site$path?lang=fr#use" --dir "$node" 2>err && fail "a URL was taken for an id"
-	grep -qF "with: 'a/ice:é/\$1' --url $site" err || fail "no arguments are suggested: $(cat err)"
+for node in --dir="$(dir a)" --url="$site"; do
+	XDG_STATE_HOME=$work/state fedcat get "$site$path?lang=fr#use" "$node" 2>err && fail "it has no files"
+	grep -qF "a/ice:é/\$1 has no files" err || fail "the page's dataset was not found: $(cat err)"
 done

@@ -153,7 +153,7 @@ def test_undo(site: InboxSite, user: Browser) -> None:
 
 
 def test_undo_of_restriction(site: InboxSite, user: Browser) -> None:
-    """The file returns with its profile, although the question about the terms is not answered."""
+    """The file waits with the looser terms, and then returns with its profile."""
     first, form = attached(site), user.get("/listing", {"id": "wells"}).form("review")
     review = form.submit({"/terms/access": "request"}, button="review")
     assert effects(review) == ["stopped"], review
@@ -161,12 +161,11 @@ def test_undo_of_restriction(site: InboxSite, user: Browser) -> None:
     assert "› added" not in review.text and "access-right" not in review.text, review
     publish(review)
     review = undo(user)
-    assert len(review.all(".question")) == 1 and effects(review) == ["closed"], review
-    assert "Columns or other metadata removed" in review.text and review.text.count(first["downloadURL"]) == 1, review
+    assert len(review.all(".question")) == 1 and effects(review) == [], review
+    assert first["downloadURL"] in review.all(".question")[0].text, review
+    review = review.submit("Use new terms")
+    assert effects(review) == ["served"] and served(site, first["downloadURL"]) is None, review
     publish(review)
-    assert attached(site) == first and served(site, first["downloadURL"]) is None
-    form = user.get("/listing", {"id": "wells"}).form("review")
-    publish(form.submit({"/terms/access": "open", "/license": CC_BY}, button="review"))
     assert attached(site) == first and served(site, first["downloadURL"]) == FIRST
 
 
