@@ -326,7 +326,8 @@ int catalog_audit_log(struct catalog_txn *txn, const struct catalog_charter *cha
 	if (r == 0 && !is_found(audit))
 		r = check_status(audit);
 	if (r == 0 && !is_found(audit))
-		r = catalog_audit_view_check(audit->view, txn, member, &audit->status, ret_finding);
+		r = catalog_audit_view_check(audit->view, txn, charter, member, &audit->status,
+					     ret_finding);
 	if (r == -EIO)
 		r = find(audit, CATALOG_AUDIT_VIEW, 0, "the view of %s cannot be read",
 			 member->name);

@@ -214,7 +214,23 @@ static int is_listing(struct catalog_txn *txn, uint32_t log, uint64_t index, boo
 	return r;
 }
 
-static int compare_index(struct catalog_txn *txn, const struct catalog_member *member,
+/* Whether compare_index() skips all logs before the member's. */
+static bool is_first_compared(struct catalog_txn *txn, const struct catalog_charter *charter,
+			      const struct catalog_member *member)
+{
+	for (size_t i = 0; i < catalog_charter_member_count(charter); i++) {
+		uint32_t log = catalog_charter_member_at(charter, i)->index;
+		struct catalog_index_later_mark mark;
+
+		if (catalog_index_later_get(txn, log, &mark) == 0 &&
+		    mark.indexed == CATALOG_INDEX_LATER_ALL)
+			return log == member->index;
+	}
+	return true;
+}
+
+static int compare_index(struct catalog_txn *txn, const struct catalog_charter *charter,
+			 const struct catalog_member *member,
 			 const struct catalog_view_row *rows, size_t count,
 			 struct catalog_audit_finding *finding)
 {
@@ -254,7 +270,9 @@ static int compare_index(struct catalog_txn *txn, const struct catalog_member *m
 	if (r == 0)
 		r = catalog_index_search(txn, &query, &hit, &hits, &total);
 	if (r == 0)
-		r = catalog_index_audit_check(txn, member->index, &live, &whole, &wrong);
+		r = catalog_index_audit_check(txn, member->index,
+					      is_first_compared(txn, charter, member), &live,
+					      &whole, &wrong);
 	if (r == 0 && !whole)
 		find(finding, CATALOG_AUDIT_INDEX, wrong,
 		     "the search index has wrong data for a listing", member->name);
@@ -270,6 +288,7 @@ static int compare_index(struct catalog_txn *txn, const struct catalog_member *m
 }
 
 int catalog_audit_view_check(struct catalog_audit_view *view, struct catalog_txn *txn,
+			     const struct catalog_charter *charter,
 			     const struct catalog_member *member,
 			     const struct catalog_log_status *status,
 			     struct catalog_audit_finding *ret_finding)
@@ -281,6 +300,6 @@ int catalog_audit_view_check(struct catalog_audit_view *view, struct catalog_txn
 	if (r == 0 && ret_finding->class == CATALOG_AUDIT_NOTHING)
 		r = compare_roots(view, txn, member, status, ret_finding);
 	if (r == 0 && ret_finding->class == CATALOG_AUDIT_NOTHING)
-		r = compare_index(txn, member, rows, count, ret_finding);
+		r = compare_index(txn, charter, member, rows, count, ret_finding);
 	return r;
 }

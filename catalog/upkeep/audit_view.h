@@ -32,6 +32,7 @@ const struct catalog_view_row *catalog_audit_view_rows(struct catalog_audit_view
  * with a gap the root says nothing.  Returns 0, -ENOMEM, -EIO; *ret_finding is written if something
  * is wrong. */
 int catalog_audit_view_check(struct catalog_audit_view *view, struct catalog_txn *txn,
+			     const struct catalog_charter *charter,
 			     const struct catalog_member *member,
 			     const struct catalog_log_status *status,
 			     struct catalog_audit_finding *ret_finding);

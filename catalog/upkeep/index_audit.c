@@ -22,13 +22,13 @@ struct audit {
 	struct catalog_txn *txn;
 	uint32_t log;
 	uint64_t live, wrong;
-	bool whole;
+	bool whole, with_facets;
 };
 
 /* Open all columns of a window, and see that the values of facets have numbers that were given. */
 static int window_open(struct catalog_txn *txn, const struct catalog_index_state *state,
 		       const struct catalog_index_segment *segment, uint32_t number,
-		       struct window *ret_window)
+		       bool with_facets, struct window *ret_window)
 {
 	const struct {
 		enum catalog_index_column_kind kind;
@@ -53,7 +53,7 @@ static int window_open(struct catalog_txn *txn, const struct catalog_index_state
 					      slots, columns[i].column);
 	if (r == 0 && ret_window->title.none != ret_window->group.none)
 		r = -EIO; /* a listing with a title is in a group */
-	for (uint8_t i = 0; r == 0 && i < CATALOG_INDEX_FACET_COUNTED; i++) {
+	for (uint8_t i = 0; r == 0 && with_facets && i < CATALOG_INDEX_FACET_COUNTED; i++) {
 		r = catalog_index_columns_get_facet(txn, segment->id, number,
 						    (enum catalog_index_facet)i, slots, &facet);
 		for (uint32_t slot = 0; r == 0 && slot < slots; slot++) {
@@ -150,7 +150,7 @@ static int audit_window(struct audit *audit, const struct catalog_index_state *s
 {
 	uint64_t dead[CATALOG_INDEX_LIST_WINDOW_WORDS] = {0};
 	struct window window;
-	int r = window_open(audit->txn, state, segment, number, &window);
+	int r = window_open(audit->txn, state, segment, number, audit->with_facets, &window);
 
 	if (r == 0)
 		r = catalog_index_segment_dead(audit->txn, segment, number, dead);
@@ -168,10 +168,10 @@ static int audit_window(struct audit *audit, const struct catalog_index_state *s
 	return r;
 }
 
-int catalog_index_audit_check(struct catalog_txn *txn, uint32_t log, uint64_t *ret_live,
-			      bool *ret_whole, uint64_t *ret_index)
+int catalog_index_audit_check(struct catalog_txn *txn, uint32_t log, bool with_facets,
+			      uint64_t *ret_live, bool *ret_whole, uint64_t *ret_index)
 {
-	struct audit audit = {.txn = txn, .log = log, .whole = true};
+	struct audit audit = {.txn = txn, .log = log, .whole = true, .with_facets = with_facets};
 	struct catalog_index_state state;
 	int r = catalog_index_segment_state_open(txn, &state);
 

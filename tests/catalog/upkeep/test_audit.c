@@ -5,11 +5,16 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include <sodium.h>
+
 #include "catalog/upkeep/audit.h"
 #include "catalog/upkeep/audit_repair.h"
 #include "catalog/search/index/index.h"
+#include "catalog/search/index/later.h"
+#include "catalog/search/index/segment.h"
 #include "catalog/ledger/log/prune.h"
 #include "gossip/random.h"
+#include "tests/founder.h"
 #include "tests/catalog/pair.h"
 #include "tests/catalog/taking.h"
 
@@ -219,6 +224,57 @@ static void test_a_lost_index_is_made_anew(void **state)
 	pair_assert_equal(pair, 0, DAMAGED);
 }
 
+/* The listings then have a member's number that was never given. */
+static int damage_facet(struct catalog_txn *txn, void *arg)
+{
+	struct catalog_index_state state;
+
+	(void)arg;
+	assert_int_equal(catalog_index_segment_state_open(txn, &state), 0);
+	state.values[CATALOG_INDEX_FACET_MEMBER] = 0;
+	assert_int_equal(catalog_index_segment_state_save(txn, &state), 0);
+	catalog_index_segment_state_close(&state);
+	return 0;
+}
+
+static int defer_first_log(struct catalog_txn *txn, void *arg)
+{
+	(void)arg;
+	return catalog_index_later_move(txn, 0, &(struct catalog_index_later_mark){0}, 0, 1);
+}
+
+static void test_facets_are_audited_once(void **state)
+{
+	struct pair *pair = *state;
+	struct catalog_member members[2] = {
+		{.index = 0, .name = "a", .title = "A", .country = "UG", .sector = "health"},
+		{.index = 1, .name = "b", .title = "B", .country = "UG", .sector = "health"}};
+	struct catalog_store *store = pair->stores[DAMAGED];
+	struct catalog_audit_finding finding;
+	struct catalog_charter *charter;
+	struct catalog_secret other;
+	struct catalog_txn *txn;
+
+	members[0].key = catalog_charter_member(pair->charter, PAIR_SELF)->key;
+	crypto_sign_seed_keypair(members[1].key.bytes, other.bytes, (uint8_t[32]){7});
+	charter = founder_charter("Test", members, 2, &pair->secret);
+	assert_int_equal(catalog_store_write(store, damage_facet, NULL), 0);
+	for (uint32_t first = 0; first < 2; first++) {
+		assert_int_equal(catalog_store_begin(store, &txn), 0);
+		for (uint32_t log = 0; log < 2; log++) {
+			assert_int_equal(catalog_audit_log(txn, charter,
+							   catalog_charter_member(charter, log),
+							   NULL, NULL, &finding),
+					 0);
+			assert_int_equal(finding.class, log == first ? CATALOG_AUDIT_INDEX
+								     : CATALOG_AUDIT_NOTHING);
+		}
+		catalog_store_end(txn);
+		assert_int_equal(catalog_store_write(store, defer_first_log, NULL), 0);
+	}
+	catalog_charter_free(charter);
+}
+
 static void test_any_flipped_bit_is_found_and_mended(void **state)
 {
 	static const enum catalog_table tables[] = {CATALOG_TABLE_ENTRIES, CATALOG_TABLE_TILES,
@@ -285,6 +341,7 @@ TEST_MAIN("catalog/audit", AUDIT_TEST(test_a_whole_store_is_found_whole),
 	  AUDIT_TEST(test_a_damaged_view_is_computed_anew),
 	  AUDIT_TEST(test_a_damaged_row_of_the_log_is_found),
 	  AUDIT_TEST(test_a_lost_index_is_made_anew),
+	  AUDIT_TEST(test_facets_are_audited_once),
 	  AUDIT_TEST(test_any_flipped_bit_is_found_and_mended),
 	  AUDIT_TEST(test_a_log_is_mended_before_an_erasure),
 	  AUDIT_TEST(test_a_gap_of_any_length_holds_no_repair_up))
