@@ -507,6 +507,12 @@ static int explain_store(int r, const char *path, struct node_error *error)
 			error, r,
 			"%s: the store was written by a newer version of fedcat; upgrade fedcat",
 			path);
+	if (r == -EAGAIN)
+		return node_error_set(error, r,
+				      "cannot open the store %s: it has too many readers, or one in "
+				      "another container has the same process id; repeat the command "
+				      "in a running container",
+				      path);
 	return r == 0 ? 0
 		      : node_error_set(error, r, "cannot open the store %s: %s", path,
 				       node_error_words(r));

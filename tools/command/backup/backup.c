@@ -32,6 +32,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <sys/wait.h>
 #include <time.h>
 
 #include "catalog/base/date.h"
@@ -393,6 +394,21 @@ static int back_up(const struct tools_call *call, struct backup *backup, size_t 
 	return call->json ? report_json(call, backup) : report(call, backup);
 }
 
+/* LMDB refuses a reader that has another reader's process id, and fedcatd is process 1 of its own
+ * container.  So process 1 leaves the work to a child. */
+static void avoid_first_process_id(void)
+{
+	pid_t child = getpid() == 1 ? fork() : 0;
+	int status;
+
+	if (child <= 0)
+		return;
+	while (waitpid(child, &status, 0) < 0)
+		if (errno != EINTR)
+			_exit(TOOLS_EXIT_FAILED);
+	_exit(WIFEXITED(status) ? WEXITSTATUS(status) : TOOLS_EXIT_FAILED);
+}
+
 int tools_command_backup_run(const struct tools_call *call, tools_erased_cleaner clean,
 			     const struct tools_record_kind *records)
 {
@@ -405,11 +421,12 @@ int tools_command_backup_run(const struct tools_call *call, tools_erased_cleaner
 				.damaged = catalog_value_new_list(),
 				.kept = catalog_value_new_list()};
 	unsigned long keep = 1;
-	int status = tools_call_dir(call, backup.dir);
-	int job = status == 0 && !tools_copy_is_one(backup.dir)
-			  ? tools_job_begin(backup.dir, NODE_SERVICE_BACKUP)
-			  : TOOLS_JOB_NONE;
+	int job, status = tools_call_dir(call, backup.dir);
 
+	avoid_first_process_id();
+	job = status == 0 && !tools_copy_is_one(backup.dir)
+		      ? tools_job_begin(backup.dir, NODE_SERVICE_BACKUP)
+		      : TOOLS_JOB_NONE;
 	catalog_date_from_seconds((int64_t)time(NULL), backup.time);
 	if (backup.files == NULL || backup.omitted == NULL || backup.kept == NULL ||
 	    backup.damaged == NULL || backup.warnings == NULL)
