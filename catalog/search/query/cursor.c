@@ -69,7 +69,8 @@ int catalog_index_cursor_write(const struct catalog_index_cursor *cursor, char *
 	memcpy(&key, &cursor->key, sizeof key);
 	put(&to, FORMAT_VERSION, 1);
 	put(&to,
-	    (uint64_t)!cursor->is_untiered << 6 | (uint64_t)cursor->is_one_list << 5 |
+	    (uint64_t)cursor->skips_rebuilt << 7 |
+		    (uint64_t)!cursor->is_untiered << 6 | (uint64_t)cursor->is_one_list << 5 |
 		    (uint64_t)cursor->in_tail << 4 | (uint64_t)cursor->promotes << 3 |
 		    (uint64_t)cursor->titled << 2 | (uint64_t)cursor->relaxed << 1 | cursor->whole,
 	    1);
@@ -140,6 +141,7 @@ int catalog_index_cursor_read(const char *text, struct catalog_index_cursor *ret
 
 	good = take(&text, 1, &good) == FORMAT_VERSION && good;
 	tiers = take(&text, 1, &good);
+	cursor.skips_rebuilt = (tiers & 128) != 0;
 	cursor.is_untiered = (tiers & 64) == 0;
 	cursor.is_one_list = (tiers & 32) != 0;
 	cursor.in_tail = (tiers & 16) != 0;
@@ -185,7 +187,7 @@ bool catalog_index_cursor_follow(struct catalog_txn *txn, uint32_t doc_next,
 	struct catalog_index_renumbering last = catalog_index_epoch_renumbering(txn);
 	uint32_t shift = last.first - last.old_first;
 
-	if (cursor->bound >= last.end || cursor->bound >= doc_next)
+	if (cursor->skips_rebuilt || cursor->bound >= last.end || cursor->bound >= doc_next)
 		return true;
 	if (last.end == UINT32_MAX || cursor->bound > last.first || cursor->bound <= last.old_first)
 		return false;

@@ -7,11 +7,15 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include <sodium.h>
+
 #include "catalog/base/csv.h"
 #include "catalog/base/value_get.h"
 #include "catalog/export/cite.h"
 #include "catalog/export/facts.h"
 #include "catalog/ledger/hiding/display.h"
+#include "catalog/search/index/epoch.h"
+#include "catalog/search/query/cursor.h"
 #include "catalog/vocabulary/use.h"
 #include "node/answer/search.h"
 #include "node/http/api/search.h"
@@ -20,6 +24,7 @@
 
 #define COLUMNS      17
 #define STEP_BYTES   ((size_t)64 * 1024) /* written with one snapshot, or one longer hit */
+#define DIGEST_BYTES crypto_generichash_BYTES_MIN
 #define LIMIT_DIGITS 9
 #define BOM          "\xef\xbb\xbf" /* U+FEFF */
 
@@ -34,6 +39,11 @@ struct saving {
 	size_t wanted;                         /* hits that may still be written */
 	struct catalog_buffer entry, text;
 	size_t read; /* of text */
+
+	/* See end_pass(). */
+	bool wants_all, is_second_pass;
+	struct catalog_index_renumbering rebuild; /* before the first page */
+	struct catalog_buffer written;            /* a digest for each hit of the first pass */
 };
 
 /* --- rows --------------------------------------------------------------------------------- */
@@ -230,6 +240,82 @@ static int ask(struct saving *saving, struct node_error *ret_error)
 	return r;
 }
 
+static int read_rebuild(struct catalog_store *store, struct catalog_index_renumbering *ret_rebuild)
+{
+	struct catalog_txn *txn;
+	int r = catalog_store_begin(store, &txn);
+
+	if (r == 0) {
+		*ret_rebuild = catalog_index_epoch_renumbering(txn);
+		catalog_store_end(txn);
+	}
+	return r;
+}
+
+static int compare_digests(const void *a, const void *b)
+{
+	return memcmp(a, b, DIGEST_BYTES);
+}
+
+/* Returns 0, -EEXIST if the first pass has written the listing, -ENOMEM. */
+static int note_written(struct saving *saving, const struct catalog_value *hit)
+{
+	const char *member = catalog_value_get_text(hit, "member");
+	const char *id = catalog_value_get_text(hit, "id");
+	uint8_t digest[DIGEST_BYTES];
+	crypto_generichash_state state;
+
+	crypto_generichash_init(&state, NULL, 0, sizeof digest);
+	crypto_generichash_update(&state, (const uint8_t *)member, strlen(member) + 1);
+	crypto_generichash_update(&state, (const uint8_t *)id, strlen(id));
+	crypto_generichash_final(&state, digest, sizeof digest);
+	if (!saving->is_second_pass)
+		return catalog_buffer_append(&saving->written, digest, sizeof digest);
+	return bsearch(digest, saving->written.bytes, saving->written.len / DIGEST_BYTES,
+		       DIGEST_BYTES, compare_digests) != NULL
+		       ? -EEXIST
+		       : 0;
+}
+
+/* A pass over the pages misses the listings that a rebuild of the index renumbers meanwhile.  One
+ * rebuild renumbers each listing once, so a second pass finds all that the first has missed.  They
+ * are then out of order, which would give the wrong rows to an export with a limit or an offset. */
+static int end_pass(struct saving *saving)
+{
+	struct catalog_index_renumbering before = saving->rebuild, now;
+	bool was_rebuilding = before.end == UINT32_MAX;
+	int r = read_rebuild(saving->store, &now);
+
+	if (r != 0)
+		return r;
+	if (now.first != before.first && (was_rebuilding || now.old_first != before.first))
+		return -EAGAIN; /* two rebuilds */
+	if (saving->is_second_pass || (now.first == before.first && !was_rebuilding)) {
+		saving->wanted = 0;
+		return 0;
+	}
+	saving->is_second_pass = true;
+	qsort(saving->written.bytes, saving->written.len / DIGEST_BYTES, DIGEST_BYTES,
+	      compare_digests);
+	catalog_value_free(catalog_value_take(saving->request, "cursor"));
+	return ask(saving, NULL);
+}
+
+static int set_cursor(struct saving *saving, const char *given)
+{
+	struct catalog_index_cursor cursor;
+	char *text = NULL;
+	int r = catalog_index_cursor_read(given, &cursor);
+
+	cursor.skips_rebuilt = saving->wants_all;
+	if (r == 0)
+		r = catalog_index_cursor_write(&cursor, &text);
+	if (r == 0)
+		r = catalog_value_set(saving->request, "cursor", catalog_value_new_string(text));
+	free(text);
+	return r;
+}
+
 /* Get the next page, or set wanted to 0 after the last. */
 static int turn_page(struct saving *saving)
 {
@@ -242,13 +328,17 @@ static int turn_page(struct saving *saving)
 	if (saving->next == 0 ||
 	    (by_offset ? offset >= catalog_value_get_int(saving->found, "total", 0)
 		       : cursor[0] == '\0')) {
+		if (saving->wants_all && catalog_value_get(saving->request, "cursor") != NULL)
+			return end_pass(saving);
 		saving->wanted = 0;
 		return 0;
 	}
+	if (by_offset && saving->rebuild.end == UINT32_MAX)
+		return -EAGAIN; /* a rebuild shifts the offsets */
 	r = catalog_value_set(saving->request, "offset",
 			      catalog_value_new_int(by_offset ? offset : 0));
 	if (r == 0 && !by_offset)
-		r = catalog_value_set(saving->request, "cursor", catalog_value_new_string(cursor));
+		r = set_cursor(saving, cursor);
 	return r == 0 ? ask(saving, NULL) : r;
 }
 
@@ -266,8 +356,15 @@ static int write_some(struct saving *saving)
 		return r;
 	while (r == 0 && saving->wanted > 0 && saving->next < catalog_value_count(hits) &&
 	       saving->text.len < STEP_BYTES) {
-		r = put_hit(saving, txn, catalog_value_at(hits, saving->next++, NULL));
-		saving->wanted--;
+		const struct catalog_value *hit = catalog_value_at(hits, saving->next++, NULL);
+
+		r = note_written(saving, hit);
+		if (r == 0) {
+			r = put_hit(saving, txn, hit);
+			saving->wanted--;
+		} else if (r == -EEXIST) {
+			r = 0;
+		}
 	}
 	catalog_store_end(txn);
 	return r;
@@ -304,6 +401,7 @@ static void end_saving(void *arg)
 	catalog_value_free(saving->found);
 	catalog_buffer_close(&saving->entry);
 	catalog_buffer_close(&saving->text);
+	catalog_buffer_close(&saving->written);
 	free(saving->site);
 	free(saving->base);
 	free(saving);
@@ -381,6 +479,11 @@ int node_lists_answer(struct node_http_context *context, struct node_http_reply 
 	if (r == 0)
 		r = fill_request(&search, saving->request, ret_error);
 	if (r == 0)
+		r = read_rebuild(saving->store, &saving->rebuild);
+	if (r == 0)
 		r = ask(saving, ret_error);
+	saving->wants_all = saving->wanted >= catalog_value_get_count(saving->found, "total") &&
+			    catalog_value_get_count(saving->found, "offset") == 0 &&
+			    catalog_value_get(saving->request, "cursor") == NULL;
 	return r == 0 ? node_http_reply_settle(reply) : r;
 }
