@@ -298,6 +298,7 @@ libnode_a_SOURCES = \
 	%D%/daemon/pruner.c %D%/daemon/pruner.h %D%/daemon/state.h \
 	%D%/daemon/purge.c %D%/daemon/purge.h \
 	%D%/peer/recovery.c %D%/peer/recovery.h \
+	%D%/peer/second_copy.c %D%/peer/second_copy.h \
 	%D%/peer/seen.c %D%/peer/seen.h \
 	%D%/ask/server.c %D%/ask/server.h \
 	%D%/answer/show.c %D%/answer/show.h \

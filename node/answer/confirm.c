@@ -15,6 +15,7 @@
 #include "node/peer/peers.h"
 #include "node/peer/recovery.h"
 #include "node/answer/verify.h"
+#include "node/peer/second_copy.h"
 
 static void look(const struct node_control_options *options, struct gossip_confirm *ret_confirm)
 {
@@ -136,6 +137,20 @@ static int check_lost(const struct node_control_options *options, const char *ve
 		verb, options->member->name, had, held);
 }
 
+int node_confirm_check_newest(const struct node_control_options *options, const char *verb,
+			      struct node_error *ret_error)
+{
+	int r;
+
+	if (!node_second_copy_is_superseded(options->dir))
+		return 0;
+	r = node_error_set(ret_error, -EINPROGRESS,
+			   "cannot %s: " NODE_SECOND_COPY_REASON
+			   ", so this copy no longer signs; its operator should run 'fedcat doctor'",
+			   verb);
+	return node_error_classify(ret_error, r, NODE_CONFIRM_SUPERSEDED, "");
+}
+
 int node_confirm_check(const struct node_control_options *options, const char *verb,
 		       struct node_error *ret_error)
 {
@@ -178,10 +193,15 @@ int node_confirm_check(const struct node_control_options *options, const char *v
 			      verb, name);
 }
 
-bool node_confirm_has_log(const struct node_control_options *options, uint32_t member)
+static bool has_log(const struct node_control_options *options, uint32_t member)
 {
 	return options->peers != NULL ? node_peers_has_confirmed(options->peers, member, false)
 				      : options->others == 0 || !options->is_recovering;
+}
+
+bool node_confirm_has_log(const struct node_control_options *options, uint32_t member)
+{
+	return has_log(options, member) && !node_second_copy_is_superseded(options->dir);
 }
 
 int node_confirm_check_hosted(const struct node_control_options *host,
@@ -202,7 +222,7 @@ int node_confirm_check_hosted(const struct node_control_options *host,
 	if ((host->peers != NULL ? node_peers_has_confirmed(host->peers, member->index, true)
 				 : host->others == 0) &&
 	    (status.size == status.target_size || status.health != CATALOG_LOG_GOOD))
-		return 0;
+		return node_confirm_check_newest(host, verb, ret_error);
 	return node_error_set(ret_error, -EINPROGRESS, "cannot %s yet: " NODE_HOSTING_BATCH_UNCONFIRMED,
 			      verb, member->name);
 }
@@ -216,7 +236,7 @@ bool node_confirm_is_recovering(const struct node_control_options *options)
 	if (node_own_log_status(options, &status) != 0 || status.size < status.target_size)
 		return true;
 	if (options->secret == NULL)
-		return !node_confirm_has_log(options, options->member->index);
+		return !has_log(options, options->member->index);
 	look(options, &confirm);
 	/* The mark covers the start of fedcatd, before its loop has reported anything. */
 	confirm.is_recovering |= options->dir != NULL && node_recovery_is_marked(options->dir);
@@ -278,6 +298,7 @@ void node_confirm_field(struct catalog_value **fields, const struct node_control
 	struct gossip_confirm confirm;
 	struct catalog_value *map = NULL;
 	uint64_t held = 0, had = 0;
+	bool is_superseded = node_second_copy_is_superseded(options->dir);
 	struct catalog_value *inner;
 
 	if (options->member == NULL || options->secret == NULL) {
@@ -285,7 +306,7 @@ void node_confirm_field(struct catalog_value **fields, const struct node_control
 		return;
 	}
 	look(options, &confirm);
-	if (look_for_lost(options, &held, &had) == -ENODATA)
+	if (look_for_lost(options, &held, &had) == -ENODATA || is_superseded)
 		confirm.is_confirmed = false;
 	inner = catalog_map_new();
 	catalog_map_bool(&inner, "confirmed", confirm.is_confirmed);
@@ -295,6 +316,7 @@ void node_confirm_field(struct catalog_value **fields, const struct node_control
 	catalog_map_bool(&inner, "recovering", confirm.is_recovering);
 	catalog_map_bool(&inner, "key_replaced", is_key_replaced(options));
 	catalog_map_bool(&inner, "key_spent", had == held && is_key_spent(options));
+	catalog_map_bool(&inner, "superseded", is_superseded);
 	add_awaited(&inner, options->charter, &confirm);
 	(void)catalog_map_close(&inner, &map); /* NULL says it */
 	catalog_map_value(fields, "signing", map);

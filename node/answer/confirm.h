@@ -22,6 +22,13 @@
 int node_confirm_check(const struct node_control_options *options, const char *verb,
 		       struct node_error *ret_error);
 
+#define NODE_CONFIRM_SUPERSEDED "superseded" /* a kind of error */
+
+/* Refuse on a copy that a recovery has superseded (node/peer/second_copy.h).  No option overrides
+ * the result.  Returns 0, or -EINPROGRESS of that kind. */
+int node_confirm_check_newest(const struct node_control_options *options, const char *verb,
+			      struct node_error *ret_error);
+
 /* Check that a batch may be added to a hosted member's log, by the rule of gossip/confirm.h.  host
  * is the node's own options, not those of a session that acts as the member.  No option overrides
  * the result.  The caller has no open transaction.  Returns 0, or with a sentence -EINPROGRESS,

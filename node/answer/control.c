@@ -14,6 +14,7 @@
 #include "catalog/ledger/log/rotation.h"
 #include "catalog/ledger/publish/prefix.h"
 #include "node/answer/acting.h"
+#include "node/answer/confirm.h"
 #include "node/answer/custody.h"
 #include "node/answer/hosting.h"
 #include "node/answer/kept.h"
@@ -344,6 +345,8 @@ static int handle_step(struct node_session *session, run_step step,
 		return r;
 	if (session->kept != NULL && !node_publish_is_dry(session->run))
 		r = node_kept_check(session->kept, ret_error);
+	if (r == 0 && !node_publish_is_dry(session->run))
+		r = node_confirm_check_newest(&session->control->options, "publish", ret_error);
 	if (r == 0)
 		r = step(session->run, request, ret_answer, ret_error);
 	if (r != 0)
@@ -358,7 +361,10 @@ static int handle_end(struct node_session *session, const struct catalog_value *
 
 	if (r != 0)
 		return r;
-	r = node_publish_end(session->run, request, ret_answer, ret_error);
+	if (!node_publish_is_dry(session->run))
+		r = node_confirm_check_newest(&session->control->options, "publish", ret_error);
+	if (r == 0)
+		r = node_publish_end(session->run, request, ret_answer, ret_error);
 	end_run(session);
 	return r;
 }

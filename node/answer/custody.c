@@ -414,6 +414,8 @@ int node_custody_create(const struct node_control_options *options,
 	struct catalog_buffer text = {0};
 	int r = check_listed(options, ret_error);
 
+	if (r == 0)
+		r = node_confirm_check_newest(options, "create a key", ret_error);
 	if (r == 0 && !is_offered(options))
 		r = node_error_refuse(ret_error, NODE_CUSTODY_OFF,
 				      "this host keeps no new keys; that needs 'custody = on', "

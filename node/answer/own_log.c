@@ -145,9 +145,11 @@ int node_own_log_check(const struct node_control_options *options,
 	if (r != 0)
 		return node_own_log_failed(options, error, r);
 	/* node_kept_new() has checked the confirmation of a kept key's log. */
-	if (catalog_value_get_bool(request, "dry") || node_via_is_ready(options) ||
-	    options->kept != NULL)
+	if (catalog_value_get_bool(request, "dry") || options->kept != NULL)
 		return 0;
+	r = node_confirm_check_newest(options, verb, error);
+	if (r != 0 || node_via_is_ready(options))
+		return r;
 	r = node_via_check(options, verb, error);
 	if (r != 0 || catalog_value_get_bool(request, "force_new_log"))
 		return r;

@@ -73,10 +73,21 @@ static void look_at_keys(struct node_daemon *daemon)
 		node_announce_look(daemon->announce);
 }
 
+static bool read_own_log(const struct node_home *home, struct node_second_copy_log *ret_log)
+{
+	return home->member != NULL &&
+	       node_second_copy_read(home->store, home->charter, home->member->index, ret_log) == 0;
+}
+
 static void on_advanced(void *arg)
 {
 	struct node_daemon *daemon = arg;
+	struct node_second_copy_log own;
 
+	if (read_own_log(&daemon->home, &own) &&
+	    node_second_copy_notice(&daemon->second_copy, daemon->config->dir, &own, time(NULL)))
+		node_log_line(daemon->log, NODE_LOG_WARNING,
+			      "another copy of this node has signed entries; see 'fedcat doctor'");
 	node_indexer_look(daemon->indexer);
 	look_for_votes(daemon);
 	if (node_rotation_is_on(daemon->config->dir, NODE_DATADIR_NODE_KEY))
@@ -300,6 +311,7 @@ static int open_links(struct node_daemon *daemon, struct node_error *ret_error)
 	const struct node_config *config = daemon->config;
 	bool is_member = daemon->home.member != NULL;
 	struct node_reach_places places = {.count = 0};
+	struct node_second_copy_log own;
 	struct gossip_node_options gossip = {
 		.secret = daemon->home.node_secret,
 		.self = is_member ? daemon->home.member->index : UINT32_MAX,
@@ -344,6 +356,9 @@ static int open_links(struct node_daemon *daemon, struct node_error *ret_error)
 	gossip.address_count = places.count;
 	gossip.score_count = places.score_count;
 	gossip.is_recovering = begin_recovery(daemon);
+	if (read_own_log(&daemon->home, &own))
+		node_second_copy_init(&daemon->second_copy, config->dir, &own, gossip.is_recovering,
+				      gossip.now_s);
 	if (is_member)
 		gossip.held_before = node_seen_own(daemon->seen, &daemon->home.member->key);
 	return node_links_open(&options, &daemon->links, ret_error);

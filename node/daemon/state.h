@@ -27,6 +27,7 @@
 #include "node/peer/arrivals.h"
 #include "node/peer/links.h"
 #include "node/peer/peers.h"
+#include "node/peer/second_copy.h"
 #include "node/peer/seen.h"
 #include "node/disk_health.h"
 #include "node/semantic/embedder.h"
@@ -77,6 +78,7 @@ struct node_daemon {
 	uv_timer_t deadline;
 	struct node_seen *seen;
 	uv_timer_t seen_due;
+	struct node_second_copy second_copy;
 	bool has_recovery_mark; /* node/peer/recovery.h */
 	bool stopping;
 	bool is_restarting; /* start again after stopping */

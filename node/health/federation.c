@@ -244,6 +244,7 @@ static void check_peers(const struct catalog_value *status, size_t with_node,
 			"%sno peers connected; the catalogue is served but not updated", waiting);
 	else if (!starting && catalog_value_type(signing) == CATALOG_VALUE_MAP &&
 		 !catalog_value_get_bool(signing, "confirmed") &&
+		 !catalog_value_get_bool(signing, "superseded") &&
 		 catalog_value_get_count(signing, "lost") == 0)
 		DEGRADE(findings, PEERS,
 			"this member cannot publish yet: %" PRIu64 " of %" PRIu64

@@ -11,6 +11,7 @@ static const struct node_finding_row rows[NODE_CHECK_SERVICES + 1] = {
 	[NODE_CHECK_STORE] = {"store", "store", NODE_FINDING_UNHEALTHY, false},
 	[NODE_CHECK_DISK] = {"disk", "disk", NODE_FINDING_UNHEALTHY, false},
 	[NODE_CHECK_CRASH] = {"crash", "health", NODE_FINDING_DEGRADED, false},
+	[NODE_CHECK_SECOND_COPY] = {"second-copy", "health", NODE_FINDING_DEGRADED, false},
 	[NODE_CHECK_LOGS] = {"logs", "health", NODE_FINDING_DEGRADED, false},
 	[NODE_CHECK_PEERS] = {"peers", NULL, NODE_FINDING_DEGRADED, false},
 	[NODE_CHECK_CLOCK] = {"clock", "health", NODE_FINDING_DEGRADED, false},

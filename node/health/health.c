@@ -15,6 +15,7 @@
 #include "node/home/datadir.h"
 #include "node/home/results.h"
 #include "node/home/state.h"
+#include "node/peer/second_copy.h"
 #include "node/size.h"
 
 #define NOTHING_FITS      (1u << 20) /* bytes free */
@@ -209,6 +210,24 @@ static void check_revoked(const struct catalog_value *revoked, struct node_findi
 				    count == 1 ? "" : "s");
 }
 
+static void check_second_copy(const char *dir, struct node_finding *findings)
+{
+	char line[NODE_ERROR_BYTES];
+
+	if (node_services_read(dir, NODE_SECOND_COPY_SUPERSEDED, line, sizeof line) != 0)
+		node_finding_add(findings, NODE_CHECK_SECOND_COPY, NODE_FINDING_DEGRADED,
+				 NODE_SECOND_COPY_REASON
+				 ", so this copy neither signs nor uploads; switch it off, or stop "
+				 "the other copy and run: %s",
+				 line);
+	else if (node_services_read(dir, NODE_SECOND_COPY_SEEN, line, sizeof line) != 0)
+		node_finding_advise(
+			findings, NODE_CHECK_SECOND_COPY, NODE_FINDING_DEGRADED,
+			"If you know of no other copy, the member key may have been stolen.",
+			"another copy of this node has signed entries of its log, which can fork "
+			"it; switch one copy off, then run 'fedcat confirm --sole-copy'");
+}
+
 bool node_health_hosts(const struct catalog_value *status, const struct catalog_value *member)
 {
 	const char *host = catalog_value_get_text(catalog_value_get(member, "hosting"), "host");
@@ -226,6 +245,7 @@ void node_health_check(struct node_health *health)
 	check_store(health->dir, findings);
 	check_records(health->dir, findings);
 	check_crashes(health->dir, findings);
+	check_second_copy(health->dir, findings);
 	/* fedcatd has just tried to write, which also reveals quotas and failing disks. */
 	if (trouble[0] != '\0')
 		node_finding_advise(findings, NODE_CHECK_DISK, NODE_FINDING_UNHEALTHY,

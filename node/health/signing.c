@@ -98,6 +98,9 @@ void node_signing_check(struct node_health *health)
 			"%s needs a new key: the current key has signed entries after its cut-off; "
 			"run 'fedcat key rotate', and then 'fedcat revoked'",
 			member);
+	else if (catalog_value_get_bool(signing, "superseded"))
+		NODE_FINDING_ADVISE(findings, SIGNING, "Publish on the recovered node.",
+				    "%s cannot sign on this copy of the node", member);
 	else if (is_barred)
 		NODE_FINDING_ADVISE(findings, SIGNING, "Contact the council.",
 				    "%s cannot publish, because the council has %s it", member,

@@ -154,6 +154,8 @@ const struct node_state node_state_table[] = {
 	    "restricted socket"),
 	ROW("new", RUNTIME, PLAIN, 0, "marks a member that has never signed"),
 	ROW("recovering", RUNTIME, PLAIN, 0, "marks a log that other members must confirm"),
+	ROW("recovery-time", RUNTIME, PLAIN, 0, ""),
+	ROW("second-copy", RUNTIME, PLAIN, 0, ""),
 	ROW("restoring", RUNTIME, PLAIN, 0, "marks an unfinished restore"),
 	ROW("replaced-*", SECRET, PLAIN, TREE | OMITTED, "the node that a restore replaced"),
 	ROW("editor-view", RUNTIME, PLAIN, TREE | EDITOR, ""),

@@ -15,6 +15,7 @@
 #include "gossip/pace.h"
 #include "gossip/unserved.h"
 #include "node/peer/links_state.h"
+#include "node/peer/second_copy.h"
 #include "node/socket.h"
 #include "node/security.h"
 
@@ -37,6 +38,8 @@ static void run_job(void *arg)
 	const struct node_links_options *options = &job->links->options;
 	struct gossip_signer signer = {options->secret, (int64_t)time(NULL), 0};
 
+	if (options->config != NULL && node_second_copy_is_superseded(options->config->dir))
+		signer.secret = NULL; /* it neither attests nor cosigns */
 	randombytes_buf(&signer.chance, sizeof signer.chance);
 	gossip_job_run(job->gossip, options->store, options->charter, &signer);
 }

@@ -32,5 +32,6 @@ DEFAULT_TESTS += %D%/usual/test_member_site.py
 THOROUGH_TESTS += %D%/usual/test_host_loss.py %D%/usual/test_requests_desk.py
 THOROUGH_TESTS += %D%/usual/test_findable.py
 SLOW_TESTS += %D%/usual/test_consent.py %D%/usual/test_other_host.py
-SERVICES_TESTS += %D%/usual/test_usual.py %D%/usual/test_offsite.py
+SERVICES_TESTS += %D%/usual/test_usual.py %D%/usual/test_offsite.py %D%/usual/test_old_host.py
+THOROUGH_TESTS += %D%/usual/test_rebuild_export.py
 HISTORY_TESTS += %D%/usual/test_restore_release.py

@@ -111,6 +111,8 @@ UNIT_TESTS += %D%/hosting/test_custody
 %C%_hosting_test_custody_LDADD = $(NODE) $(CMOCKA_LIBS)
 UNIT_TESTS += %D%/hosting/test_daily
 %C%_hosting_test_daily_LDADD = $(NODE) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/peer/test_second_copy
+%C%_peer_test_second_copy_LDADD = $(NODE) $(CMOCKA_LIBS)
 UNIT_TESTS += %D%/home/test_recovery_file
 %C%_home_test_recovery_file_LDADD = $(NODE) $(CMOCKA_LIBS)
 

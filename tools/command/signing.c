@@ -78,7 +78,7 @@ static int ask(const struct tools_call *call, struct node_client *client,
 		}
 		if ((r != -EINPROGRESS && (r != -ENOENT || awaited == NULL)) ||
 		    !node_client_running(client) || tools_interrupt_came() ||
-		    waited_ms >= timeout_ms)
+		    waited_ms >= timeout_ms || node_error_is(error, NODE_CONFIRM_SUPERSEDED))
 			break;
 		if (r == -ENOENT) {
 			tools_progress_clear(&progress);
@@ -183,7 +183,8 @@ int tools_signing_ask_awaited(const struct tools_call *call, struct node_client 
 		tools_signing_warn_rotation(call);
 	r = ask(call, client, request, awaited, insists ? 0 : timeout_s * 1000, ret_answer,
 		&error);
-	if ((r == -EINPROGRESS || r == -ENODATA) && insists) {
+	if ((r == -EINPROGRESS || r == -ENODATA) && insists &&
+	    !node_error_is(&error, NODE_CONFIRM_SUPERSEDED)) {
 		status = tools_signing_check_custody(call, "--force-new-log");
 		if (status != 0) {
 			catalog_value_free(request);

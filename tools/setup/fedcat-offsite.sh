@@ -1,9 +1,10 @@
 #!/bin/bash
-# usage: fedcat-offsite upload BACKUP   send a backup to the restic repository, and expire old snapshots
-#        fedcat-offsite sheet BACKUP    print the recovery sheet, which contains the password
-#        fedcat-offsite try BACKUP      restore the newest snapshot into a temporary directory
-#        fedcat-offsite init            create the repository unless it exists
-#        fedcat-offsite restic ARG...   run restic with the node's settings
+# usage: fedcat-offsite upload [BACKUP]     send a backup to the restic repository, and expire old snapshots
+#        fedcat-offsite sheet [BACKUP]      print the recovery sheet, which contains the password
+#        fedcat-offsite try [BACKUP]        restore the newest snapshot into a temporary directory
+#        fedcat-offsite take-over [BACKUP]  make this copy of the node the newest, which stops all others
+#        fedcat-offsite init                create the repository unless it exists
+#        fedcat-offsite restic ARG...       run restic with the node's settings
 #
 # BACKUP is a directory that `fedcat backup` has written.  The settings are restic's environment variables, and the
 # NAME=VALUE lines of the file OFFSITE_SETTINGS (/etc/fedcat-offsite.env).  OFFSITE_KEEP_DAYS is the number of daily
@@ -13,10 +14,11 @@ export LC_ALL=C
 umask 077
 
 SERVICE_DIR=/var/lib/fedcat
+SERVICE_BACKUP=/var/backups/fedcat-offsite/latest
 RESTIC_SECONDS_MAX=14400 # an interrupted upload continues in the next run
 node=${FEDCAT_DIR:-$SERVICE_DIR}
 names=(RESTIC_REPOSITORY RESTIC_PASSWORD) # of the variables for the sheet
-backup='' tag='' output='' success_s=0
+backup='' tag='' output='' success_s=0 generation='' scratch='' transcript=''
 
 fail() {
 	echo "fedcat-offsite: $*" >&2
@@ -68,17 +70,37 @@ read_settings() {
 
 # Whoever replaces the backup holds this lock exclusively.
 open_backup() {
-	backup=$(realpath -m -- "${1:?give the directory of a backup}")
+	local usual=$SERVICE_BACKUP
+	[[ -z ${OFFSITE_PLATFORM-} ]] || usual=/backup/offsite/latest
+	[[ $1 || $node == "$SERVICE_DIR" ]] || fail "give the directory of a backup"
+	backup=$(realpath -m -- "${1:-$usual}")
 	[[ ! -d ${backup%/*} ]] || { exec 9<"${backup%/*}" && flock -s 9; }
 	[[ -r $backup/backup && -r $backup/offsite/facts ]] || fail "cannot read a backup in $backup; run 'fedcat backup $backup'"
 	tag=$(sed -n 's/^tag //p' "$backup/offsite/facts")
 	[[ $tag == fedcat-?* ]] || fail "$backup/offsite/facts has no tag; make a new backup"
 }
 
+# Debian 12's restic removes its lock only after SIGINT, which `timeout` sends when it gets SIGALRM.  It misses a
+# lock that it has only just created.
+clean_up() {
+	local job
+	trap '' TERM INT HUP
+	for job in $(jobs -pr); do kill -ALRM "$job" 2>/dev/null || :; done
+	wait
+	[[ ! -e $transcript ]] || timeout 10 restic unlock </dev/null &>/dev/null || :
+	rm -rf -- "$scratch" "$transcript"
+}
+
 # Run restic, and keep what it prints.  `unlock` removes only the locks of processes that have ended.
 run_restic() {
 	local status=0
-	output=$(timeout -s INT -k 60 "$RESTIC_SECONDS_MAX" restic "$@" 2>&1 </dev/null) || status=$?
+	output='error: cannot create a temporary file'
+	transcript=$(mktemp) || return
+	# With --foreground, restic's ssh gets no signal, and can still remove the lock.
+	timeout --foreground -s INT -k 60 "$RESTIC_SECONDS_MAX" restic "$@" &>"$transcript" </dev/null &
+	wait $! || status=$?
+	output=$(<"$transcript")
+	rm -f "$transcript"
 	if [[ $status != 0 && $output == *'already locked'* && -z ${has_unlocked-} ]] && restic unlock </dev/null >&2; then
 		has_unlocked=yes run_restic "$@"
 		return
@@ -99,22 +121,72 @@ init() {
 # save NAME: replace a file in the node's directory offsite with standard input.
 save() {
 	local file
-	file=$(mktemp "$node/offsite/.new.XXXXXX")
-	cat >"$file"
-	chmod 644 "$file"
-	sync "$file"
-	mv -fT "$file" "$node/offsite/$1"
+	file=$(mktemp "$node/offsite/.new.XXXXXX") || return
+	if ! { cat >"$file" && chmod 644 "$file" && sync "$file" && mv -fT "$file" "$node/offsite/$1"; }; then
+		rm -f "$file"
+		return 1
+	fi
 	sync "$node/offsite"
 }
 
 # record FAILURE: write the result in the format of node/home/results.h.
 record() { printf '{"time_s":%s,"success_s":%s,"failure":"%s"}\n' "$EPOCHSECONDS" "$success_s" "$1" | save upload.result; }
 
+# One command at a time changes the directory offsite.  A killed trial may have left a copy of the node there.
+lock_state() {
+	[[ -d $node/offsite ]] ||
+		fail "$node/offsite is missing; set FEDCAT_DIR, or run 'fedcat setup --backup-to REPOSITORY'"
+	exec 8<"$node/offsite"
+	flock 8
+	rm -rf "$node"/offsite/trial.*
+}
+
+take_over_command() {
+	local settings=${OFFSITE_SETTINGS:+ OFFSITE_SETTINGS=${OFFSITE_SETTINGS@Q}}
+	case ${OFFSITE_PLATFORM-}:$node:$backup in
+	compose:*) echo "docker compose exec offsite fedcat-offsite take-over" ;;
+	chart:*) echo "kubectl exec ${POD-} -c offsite -- fedcat-offsite take-over" ;;
+	":$SERVICE_DIR:$SERVICE_BACKUP") echo "sudo fedcat-offsite take-over" ;;
+	*) echo "env FEDCAT_DIR=${node@Q}$settings fedcat-offsite take-over ${backup@Q}" ;;
+	esac
+}
+
+# Generations decide which copy of a node may upload and sign.  The first machine has none, and its snapshots have the
+# host name TAG.  On a new machine, `fedcat restore` writes "next" to offsite/generation, which is in no backup.  The
+# first upload there uses a host name such as TAG.1.5f3a9c01, and stores "1.5f3a9c01".  The random part orders two copies
+# that took the same number.  If the first machine returns, it finds that name, and writes offsite/superseded (see
+# node/peer/second_copy.h).  Only a snapshot creates that file, never an error, and no later upload removes it.
+#
+# Set the generation for this upload.  Fails if there must be none.
+choose_generation() {
+	local highest pattern='[1-9][0-9]{0,14}\.[0-9a-f]{8}'
+	[[ $generation == next || ! -e $node/offsite/superseded ]] || return 1
+	[[ $generation || ! -e $node/offsite/generation ]] || generation=$(<"$node/offsite/generation")
+	if [[ ! $generation =~ ^(next|$pattern)?$ ]]; then
+		output="error: offsite/generation is damaged; if this is the only copy, run fedcat-offsite take-over"
+		return 1
+	fi
+	[[ $success_s != 0 ]] || init || return
+	# restic 0.14 only warns if it cannot list the snapshots.
+	run_restic snapshots --tag "$tag" --json --no-lock && [[ $output != *'could not load snapshots'* ]] || return 1
+	highest=$({
+		grep -oE "\"hostname\": ?\"$tag\.$pattern\"" <<<"$output" | sed "s/.*\"$tag\.//; s/\"//"
+		echo "${generation#next}"
+	} | sort -t . -k 1,1n -k 2 | tail -n 1)
+	if [[ $generation == next ]]; then
+		generation=$((${highest%.*} + 1)).$(od -An -N4 -tx4 /dev/urandom | tr -d ' ')
+	elif [[ $generation != "$highest" ]]; then
+		output='error: the repository has a newer generation'
+		take_over_command | save superseded
+		return 1
+	fi
+}
+
 # An incomplete snapshot must not become the latest.
 send() {
 	local status=0 time report
 	time=$(<backup)
-	run_restic backup . --tag "$tag" --host "$tag" --ignore-inode --ignore-ctime || status=$?
+	run_restic backup . --tag "$tag" --host "$tag${generation:+.$generation}" --ignore-inode --ignore-ctime || status=$?
 	if [[ $status == 0 && ! $backup -ef . ]]; then
 		status=1 output+=$'\nerror: the backup was replaced during the upload'
 	fi
@@ -124,6 +196,11 @@ send() {
 		output=$report
 	fi
 	[[ $status == 0 ]] || return 1
+	[[ $generation == "$(cat "$node/offsite/generation" 2>/dev/null)" ]] || save generation <<<"$generation" || {
+		output='error: cannot write offsite/generation'
+		return 1
+	}
+	rm -f "$node/offsite/superseded"
 	success_s=$(date -d "$time" +%s) # so that repeating an old backup is no success
 	{ [[ ! -d custody ]] || ls custody; } | save keys
 }
@@ -138,21 +215,28 @@ expire() {
 		sed -n 's/^lost-key \(.*\)/No snapshot expires, because the kept key of \1 is damaged./p' offsite/facts
 		return
 	fi
-	run_restic forget --tag "$tag" --group-by '' --keep-within 1d --keep-daily "$days" --prune && save expired <<<"$today"
+	# The first pass makes room.  The second rewrites every file that has expired data, which may be erased text.
+	run_restic forget --tag "$tag" --group-by '' --keep-within 1d --keep-daily "$days" --prune --max-unused unlimited &&
+		run_restic prune --max-unused 0 && save expired <<<"$today"
 }
 
 upload() {
-	local failure=''
-	[[ -d $node/offsite ]] || fail "$node/offsite is missing; set FEDCAT_DIR, or run 'fedcat setup --backup-to REPOSITORY'"
+	local failure='' may_expire=''
+	lock_state
 	if [[ $(cat "$node/offsite/upload.result" 2>/dev/null) =~ \"success_s\":([0-9]+) ]]; then success_s=${BASH_REMATCH[1]}; fi
 	cd "$backup"
-	if ! { [[ $success_s != 0 ]] || init; } || ! send; then
+	if ! { choose_generation && may_expire=yes && send; }; then
 		failure=$(cause)
-		printf '%s\n' "$output" >&2
+		[[ -z $output ]] || printf '%s\n' "$output" >&2
+	fi
+	if [[ -e $node/offsite/superseded ]]; then
+		record "this node has been recovered on another machine"
+		fail "nothing was uploaded: this node has been recovered on another machine; switch this copy off, \
+or stop the other and run: $(take_over_command)"
 	fi
 	record "$failure"
 	# Also after a failure, because this can make room in a full repository.
-	if [[ $success_s != 0 ]] && ! expire && [[ -z $failure ]]; then
+	if [[ $may_expire && $success_s != 0 ]] && ! expire && [[ -z $failure ]]; then
 		failure="the backup was uploaded, but old snapshots did not expire: $(cause)"
 		record "$failure"
 	fi
@@ -160,10 +244,19 @@ upload() {
 	echo "Uploaded the backup of $(<backup) with the tag $tag."
 }
 
+take_over() {
+	generation=next
+	upload
+	echo "This copy is now the newest, and can sign. Any other copy stops at its next upload."
+}
+
 # The attached files are left out, because there may be no room for another copy.
 try() {
-	scratch=$(mktemp -d "${backup%/*}/trial.XXXXXX")
-	trap 'rm -rf "$scratch"' EXIT
+	# In a container, the backup is read-only, and /tmp may be in memory.
+	if ! scratch=$(mktemp -d "${backup%/*}/trial.XXXXXX" 2>/dev/null); then
+		lock_state
+		scratch=$(mktemp -d "$node/offsite/trial.XXXXXX")
+	fi
 	run_restic restore latest --tag "$tag" --target "$scratch/backup" --exclude /editor/files \
 		--exclude '/editor/hosted/*/files' || fail "the trial restore failed: $(cause)"
 	fedcat restore "$scratch/backup" --dir "$scratch/node" >/dev/null || fail "the uploaded backup cannot be restored"
@@ -320,21 +413,24 @@ END
 }
 
 PATH=$(dirname "$(realpath "$0")"):$PATH
-if [[ ${1-} != @(upload|sheet|try|init|restic) ]]; then
+if [[ ${1-} != @(upload|sheet|try|take-over|init|restic) ]]; then
 	sed -n '2,/^set /s/^# \?//p' "$0"
 	[[ ${1-} == --help ]] || exit 2
 	exit
 fi
 node=$(realpath -ms -- "$node")
+[[ -z ${OFFSITE_SETTINGS-} ]] || OFFSITE_SETTINGS=$(realpath -ms -- "$OFFSITE_SETTINGS")
 read_settings
 [[ ${RESTIC_REPOSITORY-} && ${RESTIC_PASSWORD-} ]] ||
 	fail "RESTIC_REPOSITORY and RESTIC_PASSWORD must be set; see 'fedcat setup --help'"
 [[ ${OFFSITE_KEEP_DAYS:-30} =~ ^(0|[1-9][0-9]{0,3})$ ]] || fail "OFFSITE_KEEP_DAYS must be a number from 0 to 9999"
+trap clean_up EXIT
+trap 'exit 1' TERM INT HUP
 case $1 in
 restic) exec "$@" ;;
 init) init || fail "cannot use the repository: $(cause)" ;;
 *)
 	open_backup "${2-}"
-	"$1"
+	"${1/-/_}"
 	;;
 esac

@@ -14,5 +14,6 @@ fedcat-setup: $(SETUP_FILES)
 	$(AM_V_GEN)(cd $(srcdir) && $(AWK) -v top=. -f tools/generate/setup.awk $(SETUP_TEMPLATES)) >$@.tmp && \
 	chmod +x $@.tmp && mv -f $@.tmp $@
 
+dist_man8_MANS += %D%/fedcat-offsite.8
 fedcat-offsite: %D%/fedcat-offsite.sh
 	$(AM_V_GEN)$(INSTALL_SCRIPT) $(srcdir)/%D%/fedcat-offsite.sh $@

@@ -58,7 +58,7 @@
 	"{entries:int,bytes:int,bytes_s:int|null,seconds:int|null,waiting:bool,still:"             \
 	"int}|null,"                                                                               \
 	"signing:{confirmed:bool,answered:int,needed:int,lost:int,recovering:bool,"                \
-	"key_replaced:bool,key_spent:bool,unanswered:int,"                                         \
+	"key_replaced:bool,key_spent:bool,superseded:bool,unanswered:int,"                         \
 	"waiting_for:[{member:text,address:text|null}]}|null}"
 #define MEMBERS_SHAPE                                                                              \
 	"{members:[{" MEMBER ",version:text|null,edition:int|null,key:text,"                       \

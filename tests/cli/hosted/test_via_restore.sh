@@ -43,7 +43,14 @@ on other publish 3.jsonl --json
 reports '.via.entries_discarded > 0'
 within 60 has b 3
 
-echo "with a kept key, it does"
+echo "a host that was recovered on another machine accepts no batch"
+lines 4 4 >4.jsonl
+touch "$(dir a)/offsite/superseded"
+exits 7 other publish 4.jsonl
+has a 3 || fail "the log has changed: $(of a .)"
+rm "$(dir a)/offsite/superseded"
+
+echo "with a kept key, 'fedcat confirm' needs --yes"
 keep_key a
 exits 4 a confirm c=0
 says "add --yes"

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import hashlib
 import json
 import pathlib
 import resource
@@ -47,8 +48,9 @@ def test_a_password_is_never_replaced() -> None:
 
 def test_expiry_is_by_tag_and_pauses_for_a_damaged_key() -> None:
     tag = f"fedcat-{host.json('status')['federation']['id'][:16]}-host"
-    for name, own in ("old-machine", tag), ("neighbour", tag + "2"):
-        host.script(f"restic backup node/charter --host {name} --tag {own} --time '2020-01-01 00:00:00'")
+    host.shell("mkdir old && echo erased >old/text && head -c 1M /dev/urandom >old/kept")  # they share a pack
+    for name, own, path in ("old-machine", tag, "old"), ("neighbour", tag + "2", "old/kept"):
+        host.script(f"restic backup {path} --host {name} --tag {own} --time '2020-01-01 00:00:00'")
     [key] = host.dir.glob("custody/ferries.*")
     intact = key.read_text()
     key.write_text(intact[:-20])
@@ -56,6 +58,7 @@ def test_expiry_is_by_tag_and_pauses_for_a_damaged_key() -> None:
     key.write_text(intact)
     host.upload()
     assert snapshots() == ["neighbour"]
+    assert hashlib.sha256(b"erased\n").hexdigest() not in host.script("restic list blobs")
 
 
 def test_locked_repository() -> None:
@@ -84,6 +87,7 @@ def test_full_repository() -> None:
 def test_an_unreachable_repository_alerts_after_an_hour() -> None:
     storage.close()
     assert "refused" in host.upload(1) and "degraded" not in host.health()
+    host.fedcat("member", "set", "--description=Still signing")
     result = host.dir / "offsite/upload.result"
     fields = json.loads(result.read_text())
     result.write_text(json.dumps({**fields, "success_s": fields["success_s"] - 3600}))

@@ -76,6 +76,7 @@
 #include "node/home/secretfile.h"
 #include "node/home/services.h"
 #include "node/peer/recovery.h"
+#include "node/peer/second_copy.h"
 #include "node/peer/seen.h"
 #include "tools/command/backup/backup.h"
 #include "tools/command/backup/custody.h"
@@ -509,6 +510,32 @@ static void create_mounts(const struct restore *restore)
 		(void)node_owner_create(restore->dir, strrchr(restore->aside, '/') + 1, true, NULL);
 }
 
+/* On a new machine, have the first upload start a generation (tools/setup/fedcat-offsite.sh). Empty
+ * settings files there count as the same node, so that must also have signed or uploaded. */
+static int ask_for_generation(const struct restore *restore, bool is_same, struct node_error *error)
+{
+	const char *dir = restore->dir;
+	struct node_seen *seen = NULL;
+	bool is_in_place =
+		is_same &&
+		(tools_tree_check_absent(dir, NULL, NODE_SECOND_COPY_GENERATION, NULL) != 0 ||
+		 tools_tree_check_absent(dir, NULL, "offsite/upload.result", NULL) != 0 ||
+		 (node_seen_open(restore->previous, time(NULL), &seen, NULL) == 0 &&
+		  node_seen_has_own(seen)));
+	int r;
+
+	node_seen_free(seen);
+	if (is_in_place)
+		return 0;
+	(void)tools_tree_unlink(dir, NODE_SECOND_COPY_SUPERSEDED); /* usually absent */
+	r = tools_tree_write(dir, NODE_SECOND_COPY_GENERATION,
+			     (struct catalog_span){(const uint8_t *)"next\n", 5});
+	return r == 0 ? 0
+		      : node_error_set(error, r,
+				       "cannot write %s/" NODE_SECOND_COPY_GENERATION ": %s", dir,
+				       node_error_words(r));
+}
+
 static int carry_out(struct restore *restore)
 {
 	char from[NODE_DATADIR_PATH_BYTES], to[NODE_DATADIR_PATH_BYTES];
@@ -559,6 +586,8 @@ static int carry_out(struct restore *restore)
 		r = renew_store(restore->dir, restore->keys.charter, &error);
 	if (r == 0)
 		create_mounts(restore);
+	if (r == 0)
+		r = ask_for_generation(restore, is_same, &error);
 	if (r == 0 && is_same && /* a copy would lose the messages' ages */
 	    node_datadir_path(restore->previous, NODE_SERVICES_MAIL, from, NULL) == 0 &&
 	    node_datadir_path(restore->dir, NODE_SERVICES_MAIL, to, NULL) == 0)

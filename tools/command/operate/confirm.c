@@ -1,6 +1,7 @@
 #include "tools/command/operate/confirm.h"
 
 #include <assert.h>
+#include <errno.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -9,6 +10,9 @@
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "node/answer/confirm.h"
+#include "node/home/datadir.h"
+#include "node/peer/second_copy.h"
+#include "tools/command/operate/tree.h"
 #include "tools/command/signing.h"
 
 #define REPORTS_MAX 64 /* as max-arguments in the help file */
@@ -84,6 +88,11 @@ static int show_result(const struct tools_call *call, const struct catalog_value
 	node_confirm_awaited(signing, awaited);
 	if (catalog_value_get_bool(signing, "confirmed"))
 		tools_terminal_print(&call->out, "The log is confirmed. This node can sign.\n");
+	else if (catalog_value_get_bool(signing, "superseded"))
+		tools_terminal_say(&call->out, "Recorded, but " NODE_SECOND_COPY_REASON
+					       ", so this copy cannot sign. See 'fedcat doctor'.");
+	else if (call->word_count == 0)
+		tools_terminal_print(&call->out, "Recorded.\n");
 	else
 		tools_terminal_print(
 			&call->out, "Recorded. This node cannot sign yet%s.\n",
@@ -91,14 +100,34 @@ static int show_result(const struct tools_call *call, const struct catalog_value
 	return 0;
 }
 
+static int clear_alert(const struct tools_call *call)
+{
+	char dir[NODE_DATADIR_PATH_BYTES];
+	int r, status = tools_call_dir(call, dir);
+
+	if (status != 0)
+		return status;
+	r = tools_tree_unlink(dir, NODE_SECOND_COPY_SEEN);
+	return r == 0 || r == -ENOENT
+		       ? 0
+		       : tools_call_fail(call, TOOLS_EXIT_FAILED,
+					 "cannot remove %s/" NODE_SECOND_COPY_SEEN ": %s", dir,
+					 node_error_words(r));
+}
+
 int tools_command_confirm_run(const struct tools_call *call)
 {
 	struct report reports[REPORTS_MAX] = {0};
 	struct catalog_value *answer = NULL;
 	struct node_client *client = NULL;
+	bool is_sole = tools_call_option(call, "sole-copy") != NULL;
 	int status;
 
 	assert(call->word_count <= REPORTS_MAX);
+	if (is_sole == (call->word_count > 0))
+		return tools_call_fail(
+			call, TOOLS_EXIT_USAGE,
+			"expected either MEMBER=SIZE or --sole-copy; see 'fedcat confirm --help'");
 	for (size_t i = 0; i < call->word_count; i++) {
 		if (!parse(call->words[i], &reports[i]))
 			return tools_call_fail(call, TOOLS_EXIT_USAGE,
@@ -114,7 +143,7 @@ int tools_command_confirm_run(const struct tools_call *call)
 	}
 	/* Otherwise a waiting command could sign before the node knows of the largest size. */
 	qsort(reports, call->word_count, sizeof reports[0], compare_descending);
-	status = tools_signing_check_custody(call, "this command");
+	status = is_sole ? clear_alert(call) : tools_signing_check_custody(call, "this command");
 	if (status == 0)
 		status = tools_call_open(call, &client);
 	for (size_t i = 0; i < call->word_count && status == 0; i++)

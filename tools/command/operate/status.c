@@ -1,5 +1,6 @@
 #include "node/health/federation.h"
 #include "node/health/turns.h"
+#include "node/peer/second_copy.h"
 #include "tools/command/operate/status.h"
 
 #include <errno.h>
@@ -85,7 +86,9 @@ static void show_signing(const struct tools_call *call, const struct catalog_val
 	node_confirm_awaited(signing, awaited);
 	label(t, "Signing");
 	tools_terminal_text(t, TOOLS_TERMINAL_WORSE, "not ready");
-	if (catalog_value_get_count(signing, "lost") > 0 &&
+	if (catalog_value_get_bool(signing, "superseded"))
+		tools_terminal_print(t, "; " NODE_SECOND_COPY_REASON "; see 'fedcat doctor'\n");
+	else if (catalog_value_get_count(signing, "lost") > 0 &&
 	    catalog_value_get_count(signing, "answered") >=
 		    catalog_value_get_count(signing, "needed"))
 		tools_terminal_print(
