@@ -14,6 +14,7 @@
 #include "catalog/search/query/index.h"
 #include "catalog/upkeep/index_audit.h"
 #include "catalog/search/index/later.h"
+#include "catalog/search/index/origin.h"
 #include "catalog/upkeep/index_rebuild.h"
 #include "catalog/ledger/proof/trie.h"
 
@@ -214,6 +215,16 @@ static int is_listing(struct catalog_txn *txn, uint32_t log, uint64_t index, boo
 	return r;
 }
 
+/* Whether another release made the index, so that the next writer rebuilds it. */
+static bool is_outdated(struct catalog_txn *txn)
+{
+	enum catalog_index_origin_change change;
+	char origin[CATALOG_INDEX_ORIGIN_BYTES];
+
+	return catalog_index_origin_get(txn, origin, &change) == 0 &&
+	       change != CATALOG_INDEX_ORIGIN_SAME;
+}
+
 /* Whether compare_index() skips all logs before the member's. */
 static bool is_first_compared(struct catalog_txn *txn, const struct catalog_charter *charter,
 			      const struct catalog_member *member)
@@ -258,8 +269,10 @@ static int compare_index(struct catalog_txn *txn, const struct catalog_charter *
 		}
 		if (r == 0)
 			r = is_listing(txn, member->index, rows[i].index, &is);
-		if (r == 0 && is)
+		if (r == 0)
 			r = catalog_index_has(txn, member->index, rows[i].index, &has);
+		if (r == 0 && has && !is && is_outdated(txn))
+			return 0; /* that release found the listing valid */
 		expected += is;
 		if (r == 0 && is && !has) {
 			find(finding, CATALOG_AUDIT_INDEX, rows[i].index,

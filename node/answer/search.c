@@ -6,6 +6,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/model/id.h"
 #include "catalog/model/columns.h"
 #include "catalog/model/stored.h"
 #include "catalog/model/translations.h"
@@ -310,6 +311,8 @@ static int read_hit(struct search *search, const struct catalog_hit *hit,
 	if (r == -EBADMSG) /* also for an invalid address, which only prevents finding copies */
 		r = node_answer_look(search->txn, hit->log, hit->index, unshown, &search->room,
 				     ret_entry, ret_listing);
+	if (r == -EBADMSG && catalog_id_check(ret_entry->id) != 0)
+		return CATALOG_STORED_INVALID_ERROR;
 	return r == -EBADMSG ? -EIO : r;
 }
 
@@ -371,6 +374,8 @@ static int add_hit(struct search *search, const struct catalog_hit *hit, struct 
 	node_memo_key(search->txn, (uint64_t[]){hit->log, hit->index}, 2 * sizeof(uint64_t), &key);
 	/* The index has listings of members alone. */
 	r = member != NULL ? read_hit(search, hit, &key, &entry, &listing, &copies) : -EIO;
+	if (r == CATALOG_STORED_INVALID_ERROR)
+		return 0; /* release 0.7.0 indexed it, and the rebuild has not reached it yet */
 	if (r != 0)
 		return r;
 	fields = catalog_value_new_map_with_room(HIT_FIELDS, HIT_BYTES);

@@ -12,6 +12,7 @@ THOROUGH_TESTS += %D%/review/test_erasure.py
 THOROUGH_TESTS += %D%/portals/test_portal_faults.py
 DEFAULT_TESTS += %D%/upload/test_input_counts.py
 THOROUGH_TESTS += %D%/operate/test_invalid_listings.py
+RELEASES_TESTS += %D%/operate/test_invalid_id_release.py
 include $(srcdir)/tests/editor/server.mk
 include $(srcdir)/tests/editor/account.mk
 include $(srcdir)/tests/editor/engine.mk

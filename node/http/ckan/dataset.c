@@ -193,7 +193,7 @@ int node_ckan_dataset_brief(const struct node_http_context *http, struct catalog
 	int r = node_answer_look(txn, at.log, at.index, unread, room, &entry, &listing);
 
 	if (r != 0 || member == NULL)
-		return r != 0 ? r : -ENOENT;
+		return r != 0 && r != -EBADMSG ? r : -ENOENT;
 	url = catalog_value_get_text(listing, "landingPage");
 	if (!catalog_storage_is_web(url)) {
 		if (site[0] != '\0')

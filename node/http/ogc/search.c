@@ -250,7 +250,7 @@ static bool check_candidate(void *arg, uint32_t log, uint64_t index)
 			r = catalog_buffer_append(&search->by_external_id,
 						  &(struct entry){log, index},
 						  sizeof(struct entry));
-	search->failure = r;
+	search->failure = r == -EBADMSG ? 0 : r; /* an earlier release has indexed it */
 	return false;
 }
 
