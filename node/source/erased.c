@@ -37,7 +37,6 @@
 #include "catalog/base/map.h"
 #include "catalog/base/number.h"
 #include "catalog/base/one_of.h"
-#include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "catalog/format/origin.h"
@@ -136,8 +135,7 @@ static bool is_text(enum catalog_property_type type, const char *text)
 	case CATALOG_PROPERTY_MAP: return true;
 	case CATALOG_PROPERTY_ACCESS: return catalog_access_has_wording(text);
 	case CATALOG_PROPERTY_LICENCE:
-		return catalog_url_check(text) != 0 &&
-		       catalog_licence_read(text, strlen(text), &licence) == -ENOENT;
+		return catalog_licence_read(text, strlen(text), &licence) == -ENOENT;
 	case CATALOG_PROPERTY_POLICY: /* not the terms of ODRL, such as "odrl:use" */
 		while (*text > ' ' && *text < 0x7f && *text != '@')
 			text++;
