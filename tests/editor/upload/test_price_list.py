@@ -101,6 +101,15 @@ def test_columns_still_decide(site: Site, amina: Browser) -> None:
     assert not access(upload(amina, "b.csv", b"Title,Access,Price\nWells,Public,5\n")).all("#default-access")
 
 
+def test_every_open_row_is_named(amina: Browser) -> None:
+    rows = "".join(f"{n},Lane {n},CC BY 4.0,https://example.org/{n}.csv\n" for n in range(53))
+    page = review(upload(amina, "a.csv", f"ID,Title,Licence,Download URL\n{rows}".encode()), {"access": RESTRICTED})
+    for name in "#licensed-closed", "#linked-closed":
+        first = amina.get(page.all(name)[0].all("a")[0].attrs["href"])
+        named = [item.text for part in (first, first.click("Next")) for item in part.all(name)[0].all("li")]
+        assert sorted(named) == sorted(f"Lane {n}" for n in range(53)), named
+
+
 def test_terminal(site: Site) -> None:
     command = ["publish", str(save(site, MIXED)), "--source=s"]
     keys = "", "", "", "o", "n", "", "", "y", "y"  # rows, columns, deciding columns, four values, default, publish

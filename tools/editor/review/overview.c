@@ -484,15 +484,21 @@ static int add_lists(struct editor_review *review, const struct catalog_buffer *
 	return r;
 }
 
+/* Add the first titles of a warning, or one page of them if it is the list that is shown. */
 static void add_titles(struct editor_review *review, const char *key,
-		       const struct editor_index_list *list)
+		       const struct editor_index_list *list, const char *show)
 {
 	struct node_view *view = node_view_map(review->request->view, key);
 	struct node_view *titles = node_view_list(view, "closed_titles");
+	struct editor_paging paging = {0, FIRST_ROWS};
 	struct editor_item item;
 
+	if (strcmp(list->name, show) == 0)
+		paging = editor_paging_add(review->request, list->count, ROWS_PER_PAGE);
+	else
+		node_view_flag(view, "more_titles", list->count > FIRST_ROWS);
 	node_view_number(view, "count", (int64_t)list->count);
-	for (size_t i = 0; i < list->count && i < FIRST_ROWS; i++)
+	for (size_t i = paging.first; i < list->count && i < paging.end; i++)
 		if (editor_plan_next(review->plan, &(size_t){list->rows[i].cursor}, &item) == 0)
 			node_view_text(titles, NULL, item.title);
 }
@@ -526,7 +532,8 @@ static int sections_add(struct editor_review *review, uint64_t signed_count)
 	if (show[0] == '\0')
 		show = editor_request_query(request, "tab"); /* a link of 0.4.0 */
 	if (r == 0 && strcmp(show, "contacts") != 0 && strcmp(show, "notes") != 0 &&
-	    (!editor_index_find(&index, show, &list) || list.kind >= EDITOR_LIST_REPAIRS))
+	    (!editor_index_find(&index, show, &list) ||
+	     (list.kind >= EDITOR_LIST_REPAIRS && !catalog_one_of_words(show, "licensed linked"))))
 		show = "";
 	node_view_text(view, "show", show);
 	node_view_text(view, "query", editor_request_query(request, "q"));
@@ -537,9 +544,9 @@ static int sections_add(struct editor_review *review, uint64_t signed_count)
 	if (r == 0 && editor_index_find(&index, "moved", &list)) /* a move signs nothing */
 		signed_count += list.count;
 	if (r == 0 && editor_index_find(&index, "licensed", &list))
-		add_titles(review, "closed_licensed", &list);
+		add_titles(review, "closed_licensed", &list, show);
 	if (r == 0 && editor_index_find(&index, "linked", &list))
-		add_titles(review, "closed_linked", &list);
+		add_titles(review, "closed_linked", &list, show);
 	if (r == 0 && editor_index_find(&index, "on-request", &list))
 		node_view_flag(view, "lacks_inbox", lacks_inbox(request));
 	node_view_count(view, "change_count", (int64_t)signed_count);
