@@ -123,6 +123,24 @@ def test_attach_replace_undo_copy_remove_and_erase(site: InboxSite, user: Browse
     assert not is_kept(site, "Lamu")
 
 
+def test_a_column_is_left_out(site: InboxSite, user: Browser) -> None:
+    for name in "at-once", "later", "described":
+        table = {"columns": [{"name": "id"}, {"name": "price"}]}
+        sell(site, name, **({"extra": {"tables": [table]}} if name == "described" else {}))
+        page = send(edit(user, name).submit(ATTACH), rates("Pemba"))
+        if name == "later":
+            publish(page.submit(REVIEW))
+            page = edit(user, name)
+        page = page.submit("Leave out port_name")
+        assert "file still contains this column" in page.text, page
+        publish(page.submit(REVIEW))
+        assert "port_name" not in str(stored(site, name))
+        publish(attach(user, name, rates("Mafia"), REPLACE))
+        assert "port_name" not in str(stored(site, name)) and served(site, name) == rates("Mafia")
+    publish(edit(user, name).submit("Leave out price").submit(REVIEW))
+    assert "price" not in str(stored(site, name))
+
+
 def test_limits(site: InboxSite, user: Browser) -> None:
     sell(site, "limits")
     page, full = edit(user, "limits").submit(ATTACH), rates("Kilifi", 1001)

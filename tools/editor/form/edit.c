@@ -460,7 +460,8 @@ static int apply_button(struct edit *edit, const char *action)
 	if (strncmp(action, "omit:", 5) == 0) {
 		snprintf(edit->at, sizeof edit->at, "/files");
 		edit->state.is_shifted = true;
-		return editor_form_grid_omit(edit->state.work, colon + 1);
+		return editor_form_grid_omit(edit->state.work,
+					     editor_form_files_sample(&edit->state), colon + 1);
 	}
 	if (strncmp(action, "terms:", 6) == 0) {
 		snprintf(edit->at, sizeof edit->at, "/terms");

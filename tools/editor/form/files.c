@@ -348,6 +348,8 @@ int editor_form_files_attach_sample(struct editor_form_state *state, const char 
 	snprintf(own, sizeof own, "%s",
 		 old_name != NULL && has_same_extension(old_name, name) ? old_name : name);
 	if (r == 0 && old != NULL)
+		r = editor_form_grid_omit_again(file, editor_form_grid_of(old));
+	if (r == 0 && old != NULL)
 		r = editor_form_grid_inherit(editor_form_tree_own(editor_form_grid_of(file)),
 					     editor_form_grid_of(old),
 					     editor_form_grid_columns(editor_form_grid_of(old)));
@@ -508,6 +510,15 @@ const char *editor_form_files_question(const struct editor_form_state *state)
 	return question == NULL && lacks_link(state->work, state->base) ? "link" : question;
 }
 
+/* Whether a table of the dataset shows all columns of a file. */
+static bool is_in_table(const struct catalog_value *work, const struct catalog_value *file)
+{
+	for (size_t i = 0; table_at(work, i) != NULL; i++)
+		if (editor_form_grid_covers(table_at(work, i), editor_form_grid_of(file)))
+			return true;
+	return false;
+}
+
 void editor_form_files_add(struct node_view *view, const struct editor_form_state *state,
 			   struct editor_drafts *drafts, const char *draft)
 {
@@ -546,7 +557,7 @@ void editor_form_files_add(struct node_view *view, const struct editor_form_stat
 		node_view_flag(item, "may_choose", findings != NULL);
 		editor_pending_add_sheets(item, findings);
 		node_view_flag(item, "is_sample", file == sample);
-		if (file != sample || fills_columns(state->work, file) ||
+		if (file != sample || !is_in_table(state->work, file) ||
 		    catalog_value_get(editor_form_grid_of(file), EDITOR_FORM_GRID_UNCONFIRMED) !=
 			    NULL)
 			editor_form_grid_add(item, editor_form_grid_of(file), digest.hex, findings);

@@ -264,7 +264,58 @@ struct catalog_value *editor_form_grid_named(const struct catalog_value *grid)
 	return copy_columns(grid, SIZE_MAX);
 }
 
-int editor_form_grid_omit(struct catalog_value *work, const char *path)
+/* The position of the column with a name; the number of columns if there is none. */
+static size_t position_of(const struct catalog_value *grid, const char *name)
+{
+	size_t i = 0;
+
+	while (i < count_columns(grid) &&
+	       strcmp(catalog_value_get_text(column_at(grid, i), "name"), name) != 0)
+		i++;
+	return i;
+}
+
+bool editor_form_grid_covers(const struct catalog_value *grid, const struct catalog_value *part)
+{
+	for (size_t i = 0; i < count_columns(part); i++)
+		if (position_of(grid, catalog_value_get_text(column_at(part, i), "name")) ==
+		    count_columns(grid))
+			return false;
+	return true;
+}
+
+/* A table usually has its columns from the sample, whose schema must then lose the name too. */
+static int omit_from_table(struct catalog_value *table, size_t at, struct catalog_value *sample)
+{
+	const struct catalog_value *grid = editor_form_grid_of(sample);
+	size_t twin = position_of(grid, catalog_value_get_text(column_at(table, at), "name"));
+	int r = 0;
+
+	if (twin < count_columns(grid) && is_editable(column_at(grid, twin), "type"))
+		r = make_blank(sample, twin);
+	catalog_map_put(&r, table, "columns", copy_columns(table, at));
+	return r;
+}
+
+static int omit_from_sample(struct catalog_value *sample, size_t at,
+			    const struct catalog_value *tables)
+{
+	const char *name =
+		catalog_value_get_text(column_at(editor_form_grid_of(sample), at), "name");
+
+	for (size_t i = 0; i < catalog_value_count(tables); i++) {
+		struct catalog_value *table =
+			editor_form_tree_own(catalog_value_at(tables, i, NULL));
+		size_t twin = position_of(table, name);
+
+		if (count_columns(table) > 1 && twin < count_columns(table))
+			return omit_from_table(table, twin, sample);
+	}
+	return make_blank(sample, at);
+}
+
+int editor_form_grid_omit(struct catalog_value *work, const struct catalog_value *sample,
+			  const char *path)
 {
 	const struct catalog_value *files = catalog_value_get(work, "distribution");
 	const struct catalog_value *tables =
@@ -283,14 +334,15 @@ int editor_form_grid_omit(struct catalog_value *work, const char *path)
 		if (catalog_scanned_digest(file, &digest) && strlen(digest.hex) == len &&
 		    strncmp(digest.hex, path, len) == 0 && at < count_columns(grid) &&
 		    is_editable(column_at(grid, at), "type"))
-			r = make_blank(file, at);
+			r = file == sample ? omit_from_sample(file, at, tables)
+					   : make_blank(file, at);
 	}
 	if (end == path + len && number < catalog_value_count(tables)) {
 		struct catalog_value *table =
 			editor_form_tree_own(catalog_value_at(tables, number, NULL));
 
-		if (count_columns(table) > 1)
-			catalog_map_put(&r, table, "columns", copy_columns(table, at));
+		if (r == 0 && count_columns(table) > 1 && at < count_columns(table))
+			r = omit_from_table(table, at, editor_form_tree_own(sample));
 	}
 	return r;
 }

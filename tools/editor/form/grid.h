@@ -45,8 +45,13 @@ int editor_form_grid_inherit(struct catalog_value *grid, const struct catalog_va
 void editor_form_grid_add(struct node_view *view, const struct catalog_value *grid, const char *key,
 			  const struct catalog_value *findings);
 
-/* Leave the column "KEY/N" out of a working copy, if it exists.  Returns 0, -ENOMEM. */
-int editor_form_grid_omit(struct catalog_value *work, const char *path);
+/* Whether a grid has a column for each name in another. */
+bool editor_form_grid_covers(const struct catalog_value *grid, const struct catalog_value *part);
+
+/* Leave the column "KEY/N" out of a working copy, if it exists.  If a table shares it with the
+ * copy's attached sample, which may be NULL, both lose it.  Returns 0, -ENOMEM. */
+int editor_form_grid_omit(struct catalog_value *work, const struct catalog_value *sample,
+			  const char *path);
 
 /* Leave the columns out of a file that its older grid left out.  If it also has new columns, the
  * two cannot be told apart, and its grid becomes unconfirmed.  Returns 0, -ENOMEM. */
