@@ -43,6 +43,23 @@ static bool parse(struct catalog_span body, size_t step, struct catalog_buffer *
 	return r == 0 && parser.state == EDITOR_MULTIPART_END;
 }
 
+/* As the start of a Cookie header, no input hides the cookie that follows it. */
+static void check_cookies(struct catalog_span input)
+{
+	struct catalog_buffer header = {0}, cookies = {0};
+	const char *value;
+
+	require(catalog_buffer_append(&header, input.bytes,
+				      strnlen((const char *)input.bytes, input.len)) == 0);
+	require(catalog_buffer_append(&header, "; id=1", sizeof "; id=1") == 0);
+	require(editor_fields_add_cookies(&cookies, (const char *)header.bytes) == 0);
+	value = editor_fields_cookie(&cookies, "id");
+	require(value != NULL && strchr(value, ';') == NULL);
+	require(strcmp(value, "1") == 0 || memmem(input.bytes, input.len, "id=", 3) != NULL);
+	catalog_buffer_close(&header);
+	catalog_buffer_close(&cookies);
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	struct catalog_buffer whole = {0}, pieces = {0};
@@ -52,6 +69,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 
 	if (size == 0)
 		return 0;
+	check_cookies((struct catalog_span){data, size});
 	body = (struct catalog_span){data + 1, size - 1};
 	(void)editor_fields_parse(&fields, body); /* the fields before an error remain */
 	check_fields(&fields);

@@ -179,14 +179,16 @@ static size_t take_name(const char **list)
 {
 	static const char *const separators[] = {",", ";", "|", "\n", "，", "；", "、", "،"};
 	const char *start = *list, *at;
-	bool is_bracketed = false;
+	size_t depth = 0;
 
 	for (at = start; *at != '\0'; at++) {
 		if (*at == '(' || starts(at, "（"))
-			is_bracketed = true;
-		else if (*at == ')' || starts(at, "）") || *at == '\n')
-			is_bracketed = false;
-		for (size_t i = 0; !is_bracketed && i < COUNT(separators); i++)
+			depth++;
+		else if (depth > 0 && (*at == ')' || starts(at, "）")))
+			depth--;
+		else if (*at == '\n')
+			depth = 0;
+		for (size_t i = 0; depth == 0 && i < COUNT(separators); i++)
 			if (starts(at, separators[i])) {
 				*list = at + strlen(separators[i]);
 				return (size_t)(at - start);

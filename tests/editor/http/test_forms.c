@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/count.h"
 #include "tests/test.h"
 #include "tools/editor/http/multipart.h"
 #include "tools/editor/http/routes.h"
@@ -153,6 +154,47 @@ static void parts_are_checked(void **state)
 	}
 }
 
+static void add_other_cookies(struct catalog_buffer *header, unsigned *seed)
+{
+	static const char *const pieces[] = {";",     " ",     "\t",   "\"",       "=",
+					     ",",     "\\",    "\xff", "%s",       "id;",
+					     "xid=1", "idx=2", "ID=3", "a=b, id=4"};
+
+	for (int n = rand_r(seed) % 20; n > 0; n--)
+		assert_int_equal(
+			collect(header, span_of(pieces[(size_t)rand_r(seed) % COUNT(pieces)])), 0);
+}
+
+static void other_cookies_neither_hide_nor_replace_ours(void **state)
+{
+	unsigned seed = SEED;
+
+	(void)state;
+	print_message("seed %u\n", seed);
+	for (int round = 0; round < 2000; round++) {
+		struct catalog_buffer cookies = {0};
+
+		for (int line = 0; line < 3; line++) {
+			struct catalog_buffer header = {0};
+
+			add_other_cookies(&header, &seed);
+			if (line > 0)
+				assert_int_equal(catalog_buffer_print(&header, "; id=v%d=;", line),
+						 0);
+			add_other_cookies(&header, &seed);
+			assert_int_equal(catalog_buffer_append(&header, "", 1), 0);
+			assert_int_equal(
+				editor_fields_add_cookies(&cookies, (const char *)header.bytes), 0);
+			if (line == 0)
+				assert_null(editor_fields_cookie(&cookies, "id"));
+			else
+				assert_string_equal(editor_fields_cookie(&cookies, "id"), "v1=");
+			catalog_buffer_close(&header);
+		}
+		catalog_buffer_close(&cookies);
+	}
+}
+
 static void routes_match_one_safe_segment(void **state)
 {
 	static const struct editor_route routes[] = {
@@ -186,4 +228,5 @@ static void routes_match_one_safe_segment(void **state)
 TEST_MAIN("editor forms", cmocka_unit_test(repeated_fields_keep_their_order),
 	  cmocka_unit_test(invalid_fields_are_refused),
 	  cmocka_unit_test(content_survives_any_split), cmocka_unit_test(parts_are_checked),
+	  cmocka_unit_test(other_cookies_neither_hide_nor_replace_ours),
 	  cmocka_unit_test(routes_match_one_safe_segment))

@@ -145,3 +145,27 @@ const char *editor_fields_text(const struct editor_fields *fields, const char *n
 
 	return value != NULL ? value : "";
 }
+
+int editor_fields_add_cookies(struct catalog_buffer *cookies, const char *header)
+{
+	int r = 0;
+
+	while (r == 0 && *(header += strspn(header, "; \t")) != '\0') {
+		size_t len = strcspn(header, ";");
+
+		r = catalog_buffer_print(cookies, "%.*s%c", (int)len, header, '\0');
+		header += len;
+	}
+	return r;
+}
+
+const char *editor_fields_cookie(const struct catalog_buffer *cookies, const char *name)
+{
+	const char *all = (const char *)cookies->bytes;
+	size_t len = strlen(name);
+
+	for (size_t at = 0; at < cookies->len; at += strlen(all + at) + 1)
+		if (strncmp(all + at, name, len) == 0 && all[at + len] == '=')
+			return all + at + len + 1;
+	return NULL;
+}

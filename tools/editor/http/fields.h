@@ -1,4 +1,4 @@
-/* tools/editor/http/fields.h - the fields of a query or a form.
+/* tools/editor/http/fields.h - the fields of a query or a form, and cookies.
  *
  * Names and values are UTF-8 without NUL, and otherwise exactly as they were sent: browsers send
  * every line break as CR LF.  A lookup takes logarithmic time.
@@ -36,5 +36,11 @@ int editor_fields_parse(struct editor_fields *fields, struct catalog_span text);
 /* Make the added fields available; call it once.  Returns 0, -ENOMEM. */
 int editor_fields_finish(struct editor_fields *fields);
 void editor_fields_close(struct editor_fields *fields);
+
+/* Add the cookies of a Cookie header, which may have any bytes.  Returns 0, -ENOMEM. */
+int editor_fields_add_cookies(struct catalog_buffer *cookies, const char *header);
+
+/* The value of the first cookie with this name, borrowed; NULL if there is none. */
+const char *editor_fields_cookie(const struct catalog_buffer *cookies, const char *name);
 
 #endif

@@ -56,28 +56,16 @@ static enum MHD_Result add_cookies(void *arg, enum MHD_ValueKind kind, const cha
 	(void)kind;
 	if (text == NULL || strcasecmp(name, MHD_HTTP_HEADER_COOKIE) != 0)
 		return MHD_YES;
-	while (*(text += strspn(text, "; \t")) != '\0') {
-		size_t len = strcspn(text, ";");
-
-		if (catalog_buffer_print(arg, "%.*s%c", (int)len, text, '\0') != 0)
-			return MHD_NO; /* the other cookies count as absent */
-		text += len;
-	}
-	return MHD_YES;
+	/* After a failure, the other cookies count as absent. */
+	return editor_fields_add_cookies(arg, text) == 0 ? MHD_YES : MHD_NO;
 }
 
 const char *editor_request_cookie(const struct editor_request *request, const char *name)
 {
-	const char *all = (const char *)request->cookies.bytes;
 	char stored[EDITOR_COOKIE_BYTES];
-	size_t len;
 
 	editor_request_cookie_name(request, name, stored);
-	len = strlen(stored);
-	for (size_t at = 0; at < request->cookies.len; at += strlen(all + at) + 1)
-		if (strncmp(all + at, stored, len) == 0 && all[at + len] == '=')
-			return all + at + len + 1;
-	return NULL;
+	return editor_fields_cookie(&request->cookies, stored);
 }
 
 const char *editor_request_words(const struct editor_request *request, const char *english)

@@ -2,6 +2,7 @@
 #include "tests/test.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "catalog/base/count.h"
@@ -327,14 +328,52 @@ static void test_contracts(void **state)
 	expect(COLUMNS, OPTIONS(.leave_out = 0), CONTRACT "tags: [secret]\n", "Hives;");
 }
 
+static void test_joined_column_names_are_split_again(void **state)
+{
+	static const char *const separators[] = {",",  " ; ", "|", "\r\n", "，",
+						 "；", "、",  "،", ",\t,"};
+	static const char *const endings[] = {"",        " b",         "港",         ")",
+					      " (a, b)", "（甲、乙）", " (a (b), c)"};
+	unsigned seed = 20270102;
+
+	(void)state;
+	print_message("seed %u\n", seed);
+	for (int round = 0; round < 200; round++) {
+		struct catalog_buffer input = {0}, names = {0};
+
+		PRINT(&input, "Title,F\nA,\"id");
+		PRINT(&names, "A id");
+		for (int n = rand_r(&seed) % 12; n > 0; n--) {
+			const char *ending = endings[(size_t)rand_r(&seed) % COUNT(endings)];
+
+			for (int copies = 1 + rand_r(&seed) % 2; copies > 0; copies--)
+				PRINT(&input, "%sn%d%s",
+				      separators[(size_t)rand_r(&seed) % COUNT(separators)], n,
+				      ending);
+			PRINT(&names, " n%d%s", n, ending);
+		}
+		PRINT(&input, "\"\n%c", '\0');
+		PRINT(&names, ";%c", '\0');
+		expect(COLUMNS, MAPPED("F=column.names"), (const char *)input.bytes,
+		       (const char *)names.bytes);
+		catalog_buffer_close(&input);
+		catalog_buffer_close(&names);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(test_row_check),    cmocka_unit_test(test_overruled_check),
-		cmocka_unit_test(test_answers),      cmocka_unit_test(test_proposals),
-		cmocka_unit_test(test_terms),        cmocka_unit_test(test_empty_cells_in_groups),
-		cmocka_unit_test(test_dictionaries), cmocka_unit_test(test_resource_name),
+		cmocka_unit_test(test_row_check),
+		cmocka_unit_test(test_overruled_check),
+		cmocka_unit_test(test_answers),
+		cmocka_unit_test(test_proposals),
+		cmocka_unit_test(test_terms),
+		cmocka_unit_test(test_empty_cells_in_groups),
+		cmocka_unit_test(test_dictionaries),
+		cmocka_unit_test(test_resource_name),
 		cmocka_unit_test(test_contracts),
+		cmocka_unit_test(test_joined_column_names_are_split_again),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
