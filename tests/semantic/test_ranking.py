@@ -184,6 +184,10 @@ def test_groups_outrank_vectors(node: Node) -> None:
     node.settle()
     assert ids(node.semantic(q="school France", translate="no"))[:5] == "exact typed country region partial".split()
     assert "Europe" in node.get("/", q="school France", translate="no")
+    node.publish([("around", one("School list", "three four", "Oceania"))])  # the member is in Fiji
+    node.settle()
+    order = ids(node.semantic(q="school Fiji", translate="no", like="all", limit=100))
+    assert order.index("around") < min(order.index("region"), order.index("partial")), order
 
 
 def test_counted_or_similar(node: Node) -> None:

@@ -12,7 +12,8 @@
 
 /* Of a full match (catalog/search/query/tiers.h); the highest comes first. */
 enum catalog_index_tier {
-	CATALOG_INDEX_TIER_REGION = -1,
+	CATALOG_INDEX_TIER_ELSEWHERE = -2,
+	CATALOG_INDEX_TIER_REGION,
 	CATALOG_INDEX_TIER_USUAL,
 	CATALOG_INDEX_TIER_TITLE,
 };

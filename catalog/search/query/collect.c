@@ -101,7 +101,7 @@ static float floor_of(const struct catalog_index_search *search,
 	const struct catalog_index_hit *least = catalog_index_best_least(&search->best);
 
 	if (search->doing != CATALOG_INDEX_SEARCH_RANK || least == NULL || !least->whole ||
-	    least->tier == CATALOG_INDEX_TIER_REGION || catalog_index_tiers_is_watching(search) ||
+	    least->tier < CATALOG_INDEX_TIER_USUAL || catalog_index_tiers_is_watching(search) ||
 	    search->query->sort == CATALOG_QUERY_BY_MODIFIED)
 		return 0;
 	return lone != NULL ? catalog_index_leaf_least_sum(lone, least->key) : (float)least->key;

@@ -37,7 +37,8 @@ enum catalog_index_way_kind {
 	CATALOG_INDEX_WAY_REGION,    /* it states a region around the named country */
 	CATALOG_INDEX_WAY_TIME,
 	CATALOG_INDEX_WAY_UNDATED,
-	CATALOG_INDEX_WAY_STATED, /* after COUNTRY: it is the data's own; this has no worth */
+	CATALOG_INDEX_WAY_STATED,    /* after COUNTRY: it is the data's own; this has no worth */
+	CATALOG_INDEX_WAY_ELSEWHERE, /* the last: it states another region; no worth either */
 };
 
 struct catalog_index_way {
@@ -50,7 +51,8 @@ struct catalog_index_way {
 /* Whether a listing that meets a place in this way names the place itself. */
 static inline bool catalog_index_way_names_place(const struct catalog_index_way *way)
 {
-	return way->kind == CATALOG_INDEX_WAY_TEXT || way->kind == CATALOG_INDEX_WAY_STATED;
+	return way->kind == CATALOG_INDEX_WAY_TEXT || way->kind == CATALOG_INDEX_WAY_STATED ||
+	       way->kind == CATALOG_INDEX_WAY_SUBREGION;
 }
 
 struct catalog_index_concept {

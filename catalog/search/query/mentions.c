@@ -66,10 +66,17 @@ static int add_countries(struct catalog_index_prepared *question, uint16_t owner
 }
 
 /* A country is met by the regions around it, and a region by itself and its parts. */
-static int add_regions(struct catalog_index_prepared *question, uint16_t owner,
-		       const struct catalog_place *place)
+static bool is_region_of(enum catalog_index_way_kind kind, const struct catalog_place *place,
+			 const struct catalog_place *region)
 {
-	bool is_country = catalog_place_kind(place) == CATALOG_PLACE_COUNTRY;
+	if (kind == CATALOG_INDEX_WAY_SUBREGION)
+		return catalog_place_is_in(region, place);
+	return catalog_place_is_in(place, region) == (kind == CATALOG_INDEX_WAY_REGION);
+}
+
+static int add_regions(struct catalog_index_prepared *question, uint16_t owner,
+		       const struct catalog_place *place, enum catalog_index_way_kind kind)
+{
 	struct catalog_index_plan_builder maker = {.plan = &question->plan};
 	const struct catalog_place *region = NULL;
 	struct catalog_index_leaf *leaf;
@@ -82,17 +89,12 @@ static int add_regions(struct catalog_index_prepared *question, uint16_t owner,
 	while (r == 0 && (region = catalog_place_next_region(region)) != NULL) {
 		char value[CATALOG_INDEX_DERIVE_REGION_BYTES];
 
-		if (is_country ? catalog_place_is_in(place, region)
-			       : catalog_place_is_in(region, place))
+		if (is_region_of(kind, place, region))
 			r = catalog_index_filter_read(
 				question->txn, question->state, question->text, leaf->facet, value,
 				catalog_index_derive_region_value(region, value), &leaf->values);
 	}
-	if (r != 0)
-		return r;
-	return catalog_index_concept_add_way(
-		&question->plan, owner,
-		is_country ? CATALOG_INDEX_WAY_REGION : CATALOG_INDEX_WAY_SUBREGION, node, 1);
+	return r != 0 ? r : catalog_index_concept_add_way(&question->plan, owner, kind, node, 1);
 }
 
 static void list_language(struct names *names, const struct catalog_place *place, const char *tag,
@@ -297,9 +299,12 @@ static int place_ways_add(struct catalog_index_prepared *question, uint16_t owne
 			r = add_phrase(&question->plan, owner, &names.items[i]);
 		phrases += is;
 	}
-	if (r == 0 && has_countries && !question->is_untiered)
-		r = add_regions(question, owner, place);
-	return r;
+	if (r != 0 || !has_countries || question->is_untiered)
+		return r;
+	r = add_regions(question, owner, place,
+			kind == CATALOG_PLACE_COUNTRY ? CATALOG_INDEX_WAY_REGION
+						      : CATALOG_INDEX_WAY_SUBREGION);
+	return r != 0 ? r : add_regions(question, owner, place, CATALOG_INDEX_WAY_ELSEWHERE);
 }
 
 /* --- mentions --------------------------------------------------------------------------------- */

@@ -28,10 +28,17 @@
 #define Z_MIN          3
 #define FEW_LISTINGS   200 /* a search of at most this many needs no least cosine */
 
-enum group { GROUP_CLOSEST, GROUP_REGION, GROUP_FULL, GROUP_TITLE, GROUP_EXACT };
+enum group { GROUP_CLOSEST, GROUP_ELSEWHERE, GROUP_REGION, GROUP_FULL, GROUP_TITLE, GROUP_EXACT };
 
 /* What the index says about a candidate, as bits. */
-enum fact { IN_TITLE = 1, IN_PERIOD = 2, NAMES_PLACE = 4, IN_PLACE = 8, IN_REGION = 16 };
+enum fact {
+	IN_TITLE = 1,
+	IN_PERIOD = 2,
+	NAMES_PLACE = 4,
+	IN_PLACE = 8,
+	IN_REGION = 16,
+	ELSEWHERE = 32
+};
 
 struct candidate {
 	struct catalog_index_hit hit;
@@ -135,6 +142,8 @@ static unsigned fact_of(const struct catalog_index_concepts *concepts,
 			return way->kind == CATALOG_INDEX_WAY_UNDATED ? 0 : IN_PERIOD;
 		if (way->kind == CATALOG_INDEX_WAY_REGION)
 			return IN_REGION;
+		if (way->kind == CATALOG_INDEX_WAY_ELSEWHERE)
+			return ELSEWHERE;
 		return catalog_index_way_names_place(way) ? NAMES_PLACE | IN_PLACE : IN_PLACE;
 	}
 	return 0;
@@ -209,6 +218,8 @@ static double bonus_of(unsigned facts)
 
 	if ((facts & (IN_REGION | NAMES_PLACE)) == IN_REGION)
 		return period + REGION_WEIGHT;
+	if ((facts & (ELSEWHERE | NAMES_PLACE)) == ELSEWHERE)
+		return period;
 	return period + ((facts & IN_PLACE) != 0 ? PLACE_WEIGHT : 0);
 }
 
@@ -304,6 +315,8 @@ static enum group group_of(const struct catalog_index_search *search, const stru
 		return GROUP_EXACT;
 	if ((one->facts & IN_TITLE) != 0)
 		return GROUP_TITLE;
+	if (one->hit.tier == CATALOG_INDEX_TIER_ELSEWHERE)
+		return GROUP_ELSEWHERE;
 	return one->hit.tier == CATALOG_INDEX_TIER_REGION ? GROUP_REGION : GROUP_FULL;
 }
 

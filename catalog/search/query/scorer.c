@@ -296,18 +296,23 @@ static int score_concept(struct catalog_index_scorer *scorer, size_t nth, const 
 		r = scorer->evaluate(scorer->arg, way->node, pass->window, need, bits);
 		if (r != 0)
 			return r;
+		if (way->kind == CATALOG_INDEX_WAY_ELSEWHERE) {
+			catalog_index_bits_remove(bits, named);
+			catalog_index_bits_or(scorer->grades.elsewhere, bits);
+			continue;
+		}
 		if (way->kind == CATALOG_INDEX_WAY_STATED)
 			catalog_index_bits_remove(pass->indirect, bits);
 		else if (!catalog_index_bits_are_none(bits))
 			take_way(scorer, pass, way, bits);
 		if (way->kind > CATALOG_INDEX_WAY_TEXT && !catalog_index_bits_are_none(bits))
 			scorer->grades.by_metadata[nth] = true;
-		if (catalog_index_way_names_place(way))
-			catalog_index_bits_or(named, bits);
-		if (way->kind == CATALOG_INDEX_WAY_REGION) { /* the last way of its concept */
+		if (way->kind == CATALOG_INDEX_WAY_REGION) { /* after those that name the place */
 			catalog_index_bits_remove(bits, named);
 			catalog_index_bits_or(scorer->grades.regional, bits);
 		}
+		if (catalog_index_way_names_place(way) || way->kind == CATALOG_INDEX_WAY_REGION)
+			catalog_index_bits_or(named, bits);
 	}
 	catalog_index_bits_and(scorer->grades.full, pass->met);
 	return add_concept(scorer, pass);
@@ -496,6 +501,7 @@ int catalog_index_scorer_window(struct catalog_index_scorer *scorer, uint32_t wi
 	memset(scorer->grades.full, 0xff, sizeof scorer->grades.full);
 	memset(scorer->grades.translated, 0, sizeof scorer->grades.translated);
 	memset(scorer->grades.regional, 0, sizeof scorer->grades.regional);
+	memset(scorer->grades.elsewhere, 0, sizeof scorer->grades.elsewhere);
 	if (r == 0)
 		r = take_literal(scorer, need);
 	if (r == 0)

@@ -138,6 +138,8 @@ void catalog_index_tiers_assign(struct catalog_index_search *search, struct cata
 		tiers->full[tiers->full_count++] = hit->key;
 	if (hit->key < (double)tiers->bar)
 		hit->whole = false;
+	else if (grades != NULL && (grades->elsewhere[word] >> bit & 1) != 0)
+		hit->tier = CATALOG_INDEX_TIER_ELSEWHERE;
 	else if (grades != NULL && (grades->regional[word] >> bit & 1) != 0)
 		hit->tier = CATALOG_INDEX_TIER_REGION;
 }

@@ -5,9 +5,10 @@
  *	1. full matches whose title has all typed words	"Truck rates in Germany"
  *	2. other full matches				"Lkw-Tarife", which covers Germany
  *	3. full matches by a stated region only		"Truck rates", which covers Europe
- *	4. the closest matches				"Truck drivers"
+ *	4. those that state only other regions		a German member's "Truck rates" for Asia
+ *	5. the closest matches				"Truck drivers"
  *
- * The first three are the tiers of a hit that is `whole`.  A search by words separates 1 from 2
+ * The first four are the tiers of a hit that is `whole`.  A search by words separates 1 from 2
  * only if it uses translations, because its scores already prefer titles otherwise.
  *
  * The closest matches are the partial ones and the accidents.  An accident is one of fewer than ten

@@ -178,8 +178,9 @@ static void test_a_region_follows_its_country(void **state)
 	check_order("truck rates France", "FDhge", 2, 0);
 	check_order("truck rates Ghana", "Hgfde", 1, 0);
 	check_order("truck rates Africa", "Hgfde", 1, 0);
-	/* Listings without a country have the member's, which does not raise the region. */
-	check_order("truck rates Germany", "HGEDf", 4, 0);
+	/* Listings without a country have the member's, but another region comes last. */
+	check_order("truck rates Germany", "GEDHf", 4, 0);
+	check_order("truck rates Europe", "GFDEH", 5, 0);
 	assert_int_equal(count_places("truck rates", true, NULL), 2);
 }
 
