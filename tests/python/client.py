@@ -172,6 +172,10 @@ class RealNode(Case):
         self.publish_all({f"town-{number}": {"title": {"en": "Population"}} for number in range(105)})
         hits = self.connect().search("population", limit=None)
         self.assertEqual((len(hits), len(set(hits)), hits.total), (105, 105, 105))
+        self.publish_all({"ages": {"title": {"en": "Population pyramid"}}})
+        for limit, count in (None, 1), (500, 106):
+            hits = self.connect().search("population pyramid", limit=limit)
+            self.assertEqual((hits[0].id, len(hits), hits.total, hits.more), ("ages", count, 1, 105))
 
     def test_examples_in_the_manual(self) -> None:
         self.publish(self.file("a.csv"))

@@ -64,8 +64,9 @@ def _shown_title(hit: Hit) -> str:
 
 
 class Results(list[Hit]):
-    """Search results. `total` counts all full matches in the catalogue."""
+    """Search results. `total` counts all full matches in the catalogue, and `more` the partial ones."""
     total = 0
+    more = 0
     _site = ""
 
     def to_pandas(self) -> Any:
@@ -102,11 +103,13 @@ class Catalogue:
                   file=sys.stderr)
 
     def search(self, query: str = "", *, limit: int | None = 20, **filters: Any) -> Results:
-        """Return up to `limit` hits, or all with None. Datasets with equal titles are separate hits.
+        """Return up to `limit` hits, including partial matches, or with None the `total` full matches.
 
+        Datasets with equal titles are separate hits.
         Filters are those of the HTTP API: country="KE", format=["csv", "xlsx"].
         With semantic=True, a node may add hits that are only similar in meaning; see Hit.semantic.
         """
+        only_full = limit is None and filters.get("translate") != "only"  # that list counts all its hits
         limit = sys.maxsize if limit is None else limit
         parameters: dict[str, Any] = {
             "q": query, "limit": min(limit, PAGE_HITS_MAX), "lang": self._lang or "", "like": "all",
@@ -118,10 +121,16 @@ class Catalogue:
             page = self._search_page(parameters)
             hits = lookup(page, list[Any](), "hits")
             results.total = max(results.total, lookup(page, 0, "total"))
-            results.extend(Hit(data=hit, **{key: plain(lookup(hit, "", key)) for key in HIT_FIELDS})
-                           for hit in hits[:limit - len(results)])
+            results.more = max(results.more, lookup(page, 0, "more"))
+            wanted = [Hit(data=hit, **{key: plain(lookup(hit, "", key)) for key in HIT_FIELDS})
+                      for hit in hits[:limit - len(results)]]
+            if only_full:
+                wanted = [hit for hit in wanted if not hit.partial_match and not hit.semantic]
+            results.extend(wanted)
             if page.get("partial"):
                 warn("the node's search index is incomplete; repeat the search later")
+            if len(wanted) < len(hits) and len(results) >= results.total:
+                break  # a weak full match can follow partial ones, so the count decides
             parameters["cursor"] = lookup(page, "", "cursor")
             offset = int(parameters.pop("offset", 0)) + len(hits)
             if hits and parameters.get("translate") == "only" and offset < results.total:
