@@ -138,7 +138,9 @@ def main() -> None:
         finding = node.finding()
         assert "fedcat model install" in finding and not finding.startswith("warning"), finding
         assert not node.children() and not uses_meaning(node)
+        assert "--semantic" not in node.fedcat("search", "perfume")
         check_bad_files(node)
+        assert "add --semantic" in node.fedcat("search", "perfume")
         check_child(node)
         check_settings(node)
         node.stop()

@@ -9,6 +9,7 @@
 #include "catalog/search/index/facets.h"
 #include "catalog/search/query/index.h"
 #include "catalog/search/index/query.h"
+#include "catalog/search/semantic/vectors.h"
 #include "catalog/vocabulary/theme.h"
 #include "catalog/vocabulary/use_wording.h"
 #include "catalog/base/value_get.h"
@@ -433,6 +434,21 @@ static void show_way_on(const struct tools_call *call, struct node_client *clien
 	catalog_value_free(status);
 }
 
+/* Only a local node reports whether it has vectors. */
+static void suggest_semantic(const struct tools_call *call, struct node_client *client)
+{
+	struct catalog_value *status = NULL;
+
+	if (client == NULL)
+		tools_terminal_say(&call->out,
+				   "If the node has a model, --semantic also searches by meaning.");
+	else if (tools_call_ask(call, client, tools_call_request("status"), &status) == 0 &&
+		 catalog_value_get_count(catalog_value_get(status, "semantic"), "embedded") >=
+			 CATALOG_VECTORS_COUNT_MIN)
+		tools_terminal_say(&call->out, "To search by meaning too, add --semantic.");
+	catalog_value_free(status);
+}
+
 static void show_hits(const struct tools_call *call, struct node_client *client,
 		      const struct catalog_value *answer, const char *query)
 {
@@ -452,7 +468,7 @@ static void show_hits(const struct tools_call *call, struct node_client *client,
 	show_semantic(t, answer);
 	if (total == 0 && query[0] != '\0' && strpbrk(query, "\":*") == NULL &&
 	    tools_call_option(call, "semantic") == NULL)
-		tools_terminal_say(t, "To search by meaning too, add --semantic.");
+		suggest_semantic(call, client);
 	if (all == 0 && catalog_value_count(hits) == 0) {
 		show_help(t, answer);
 		show_way_on(call, client);
