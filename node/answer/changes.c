@@ -310,6 +310,10 @@ static int add_item(struct changes *changes, const struct catalog_member *member
 	catalog_map_text(&fields, "id", entry->id);
 	catalog_map_text(&fields, "title", title.text);
 	catalog_map_text(&fields, "title_lang", title.tag);
+	if (title.machine.text != NULL)
+		catalog_map_value(&fields, "title_translation",
+				  catalog_readable_fields(&title.machine, title.machine.text,
+							  strlen(title.machine.text)));
 	if (r == 0)
 		catalog_map_value(&fields, "summary",
 				  catalog_value_new_string_n((const char *)changes->line.bytes,

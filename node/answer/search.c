@@ -129,17 +129,6 @@ static struct catalog_value *like_of(const struct catalog_hit *hit)
 	return catalog_map_close(&fields, &like) == 0 ? like : NULL;
 }
 
-static struct catalog_value *translation_of(const struct catalog_translation *one, const void *text,
-					    size_t len)
-{
-	struct catalog_value *fields = catalog_map_new();
-
-	catalog_map_text_n(&fields, "text", text, len);
-	catalog_map_text(&fields, "lang", one->to);
-	catalog_map_text(&fields, "from", one->from);
-	return fields;
-}
-
 /* Add the machine translations that the reader sees.  This overwrites the decoded listing. */
 static void add_translations(struct search *search, struct catalog_span body, bool quotes,
 			     struct catalog_value **fields)
@@ -166,7 +155,7 @@ static void add_translations(struct search *search, struct catalog_span body, bo
 	if (one.text != NULL) {
 		title = one.text;
 		catalog_map_value(fields, "title_translation",
-				  translation_of(&one, title, strlen(title)));
+				  catalog_readable_fields(&one, title, strlen(title)));
 	}
 	one = catalog_readable_choose(listing, "description", search->lang).machine;
 	if (!quotes || one.text == NULL)
@@ -177,7 +166,7 @@ static void add_translations(struct search *search, struct catalog_span body, bo
 	if (node_snippet_beyond(search->snippet, texts, search->query->for_page ? title : NULL,
 				NULL, &search->line, &one.to) == 0)
 		catalog_map_value(fields, "snippet_translation",
-				  translation_of(&one, search->line.bytes, search->line.len));
+				  catalog_readable_fields(&one, search->line.bytes, search->line.len));
 	catalog_value_free(texts);
 }
 

@@ -9,7 +9,6 @@
 #include "node/http/api/api.h"
 #include "node/http/api/bundles.h"
 #include "node/http/api/coverage.h"
-#include "node/http/api/feeds.h"
 #include "node/http/api/follow.h"
 #include "node/http/api/llms.h"
 #include "node/http/api/log.h"
@@ -367,7 +366,7 @@ static const struct node_http_route reads[] = {
 	 .parameters = NODE_HTTP_SEARCH_FEED_PARAMETERS,
 	 .repeated = CATALOG_INDEX_FACETS_WORDS,
 	 .has_state_tag = true,
-	 .answer = node_http_feeds_answer,
+	 .answer = node_page_follow_search,
 	 .name = "atom",
 	 .summary = "Get new and changed listings for a search as an Atom feed"},
 	{.path = "/feed.json",
@@ -376,7 +375,7 @@ static const struct node_http_route reads[] = {
 	 .parameters = NODE_HTTP_SEARCH_FEED_PARAMETERS,
 	 .repeated = CATALOG_INDEX_FACETS_WORDS,
 	 .has_state_tag = true,
-	 .answer = node_http_feeds_answer,
+	 .answer = node_page_follow_search,
 	 .name = "feed",
 	 .summary = "Get new and changed listings for a search as a JSON Feed",
 	 .shape = JSON_FEED_SHAPE},

@@ -256,6 +256,20 @@ static struct catalog_value *tell_listing(const struct catalog_value *listing, c
 	return map;
 }
 
+static void add_translation(const struct catalog_value *listing, const char *property,
+			    const char *lang, const char *key, struct catalog_value **fields)
+{
+	struct catalog_translation one = catalog_readable_choose(listing, property, lang).machine;
+	struct catalog_value *whole;
+
+	if (one.text == NULL)
+		return;
+	whole = catalog_readable_fields(&one, one.text, strlen(one.text));
+	catalog_map_value(fields, key,
+			  whole != NULL ? tell(whole, lang, DATASET_CHARACTERS) : NULL);
+	catalog_value_free(whole);
+}
+
 struct columns {
 	struct catalog_value *list;
 	size_t count;
@@ -428,6 +442,8 @@ static int get_dataset(const struct node_mcp *mcp, struct catalog_value *given,
 				catalog_value_get_text(show, "id"));
 	if (r == 0 && catalog_value_type(listing) == CATALOG_VALUE_MAP) {
 		catalog_map_value(&fields, "listing", tell_listing(listing, lang));
+		add_translation(listing, "title", lang, "title_translation", &fields);
+		add_translation(listing, "description", lang, "description_translation", &fields);
 		r = add_citation(mcp, show, &fields);
 		if (r == 0)
 			r = add_contacts(mcp, show, &fields);
@@ -748,7 +764,8 @@ static const struct node_mcp_tool tools[] = {
 	{"get_dataset",
 	 "Get a dataset",
 	 "Get the details of a dataset: description, files, columns, terms of use, contact, "
-	 "where to request access, citation and signature verification status.",
+	 "where to request access, citation and signature verification status. "
+	 "title_translation and description_translation are machine translations.",
 	 get_dataset,
 	 {{"member", TEXT, NEEDED, NULL, "Short name or title of the member."},
 	  {"id", TEXT, NEEDED, NULL, "Dataset id, from a search result."},

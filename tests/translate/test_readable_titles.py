@@ -100,6 +100,23 @@ def test_one_draft_translates_a_spanish_list() -> None:
     assert not [text for text in service.texts if "secreto" in text]
 
 
+def test_tabs_feeds_and_assistants_get_marked_titles() -> None:
+    reader = portal(peer)
+    for query, title in (({"lang": "en"}, "Winds (Machine translation)"), ({"lang": "es"}, "Vientos"), ({}, "Vientos"),
+                         ({"lang": "fr"}, "Winds (Traduction automatique)")):
+        page = reader.get("/listing/ferries/winds", query)
+        assert f"<title>{title} – Trade</title>" in page.html and '"og:title" content="Vientos"' in page.html, query
+        assert f">{title}</title>" in reader.get("/feed.atom", query).body.decode(), query
+        assert title in [item["title"] for item in json.loads(reader.get("/feed.json", query).body)["items"]], query
+    call = {"name": "get_dataset", "arguments": {"member": "ferries", "id": "ships"}}
+    (peer.work / "call").write_text(json.dumps({"jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": call}))
+    found = json.loads(peer.shell("(cat call; echo) | fedcat mcp --dir node"))["result"]["structuredContent"]
+    assert found["listing"]["title"] == "Barcos"
+    for name in "title", "description":
+        text = translations(company.listing("ships"), name)["en"]
+        assert found[f"{name}_translation"] == {"text": text, "lang": "en", "from": "es"}
+
+
 def test_a_changed_title_while_the_service_is_down() -> None:
     service.engine = lambda *_: (503, {})
     page = upload(SPANISH.replace("Vientos", "Ballenas"))

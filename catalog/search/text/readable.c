@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/model/listing.h"
 #include "catalog/search/text/detect.h"
 
@@ -75,4 +76,15 @@ struct catalog_readable catalog_readable_choose(const struct catalog_value *list
 	if (lang == NULL || lang[0] == '\0' || !choose_in(listing, property, lang, &shown))
 		(void)choose_in(listing, property, "en", &shown); /* or the original stays */
 	return shown;
+}
+
+struct catalog_value *catalog_readable_fields(const struct catalog_translation *one,
+					      const void *text, size_t len)
+{
+	struct catalog_value *fields = catalog_map_new();
+
+	catalog_map_text_n(&fields, "text", text, len);
+	catalog_map_text(&fields, "lang", one->to);
+	catalog_map_text(&fields, "from", one->from);
+	return fields;
 }

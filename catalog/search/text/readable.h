@@ -31,4 +31,9 @@ struct catalog_readable catalog_readable_choose(const struct catalog_value *list
  * two properties.  Returns a static tag, or NULL if the text is missing or ambiguous. */
 const char *catalog_readable_detect(const struct catalog_value *listing, const char *property);
 
+/* Describe a translation in a response, with its text or an excerpt.  The caller owns the map;
+ * NULL when out of memory. */
+struct catalog_value *catalog_readable_fields(const struct catalog_translation *one,
+					      const void *text, size_t len);
+
 #endif

@@ -12,6 +12,13 @@
 
 #define EPOCH "1970-01-01T00:00:00Z" /* of a feed of a catalogue that is empty */
 
+/* The machine translation that replaces an item's title, or NULL. */
+static const struct catalog_value *translation_of(const struct node_feed *feed,
+						  const struct catalog_value *item)
+{
+	return feed->mark != NULL ? catalog_value_get(item, "title_translation") : NULL;
+}
+
 static const char *updated_of(const struct catalog_value *changes)
 {
 	const char *updated = catalog_value_get_text(changes, "updated");
@@ -112,6 +119,26 @@ static void write_link(struct node_html *out, const struct node_feed *feed, cons
 	node_html_raw(out, "\"/>\n");
 }
 
+static void write_item_title(struct node_html *out, const struct node_feed *feed,
+			     const struct catalog_value *item)
+{
+	const struct catalog_value *machine = translation_of(feed, item);
+
+	node_html_raw(out, "<title");
+	write_lang(out, machine != NULL ? catalog_value_get_text(machine, "lang")
+					: catalog_value_get_text(item, "title_lang"));
+	node_html_raw(out, ">");
+	if (machine != NULL) {
+		write_text(out, catalog_value_get_text(machine, "text"));
+		node_html_raw(out, " (");
+		write_text(out, feed->mark);
+		node_html_raw(out, ")");
+	} else {
+		write_text(out, catalog_value_get_text(item, "title"));
+	}
+	node_html_raw(out, "</title>\n");
+}
+
 static void write_entry(struct node_html *out, const struct node_feed *feed,
 			const struct catalog_value *item)
 {
@@ -119,11 +146,9 @@ static void write_entry(struct node_html *out, const struct node_feed *feed,
 
 	node_html_raw(out, "<entry>\n<id>");
 	write_item_id(out, feed, item);
-	node_html_raw(out, "</id>\n<title");
-	write_lang(out, catalog_value_get_text(item, "title_lang"));
-	node_html_raw(out, ">");
-	write_text(out, catalog_value_get_text(item, "title"));
-	node_html_raw(out, "</title>\n<updated>");
+	node_html_raw(out, "</id>\n");
+	write_item_title(out, feed, item);
+	node_html_raw(out, "<updated>");
 	node_html_text(out, catalog_value_get_text(item, "updated"));
 	node_html_raw(out, "</updated>\n<author><name>");
 	write_text(out, author_of(feed, item));
@@ -268,6 +293,22 @@ static struct catalog_value *authors_value(const char *name)
 	return list;
 }
 
+static struct catalog_value *title_value(const struct node_feed *feed,
+					 const struct catalog_value *item)
+{
+	const struct catalog_value *machine = translation_of(feed, item);
+	struct catalog_value *title = NULL;
+	struct catalog_buffer line = {0};
+
+	if (machine == NULL)
+		return catalog_value_new_string(catalog_value_get_text(item, "title"));
+	if (catalog_buffer_print(&line, "%s (%s)", catalog_value_get_text(machine, "text"),
+				 feed->mark) == 0)
+		title = catalog_value_new_string_n((const char *)line.bytes, line.len);
+	catalog_buffer_close(&line);
+	return title;
+}
+
 static int append_item(const struct node_feed *feed, const struct catalog_value *item,
 		       struct catalog_value *items)
 {
@@ -279,7 +320,7 @@ static int append_item(const struct node_feed *feed, const struct catalog_value 
 	fields = catalog_map_new();
 	catalog_map_value(&fields, "id", id_value(feed, item));
 	catalog_map_value(&fields, "url", listing_value(feed, item));
-	catalog_map_text(&fields, "title", catalog_value_get_text(item, "title"));
+	catalog_map_value(&fields, "title", title_value(feed, item));
 	catalog_map_text(&fields, "content_text",
 			 summary[0] != '\0' ? summary : catalog_value_get_text(item, "title"));
 	catalog_map_text(&fields, "date_modified", catalog_value_get_text(item, "updated"));

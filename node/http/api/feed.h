@@ -22,6 +22,7 @@ struct node_feed {
 	const char *first;
 	const char *next; /* NULL: there is none */
 	const char *page; /* of the web page of the same search */
+	const char *mark; /* follows a machine-translated title; NULL: show the original */
 };
 
 /* Append the feed.  Returns 0, -ENOMEM. */

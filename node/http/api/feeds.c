@@ -49,7 +49,7 @@ static int make_targets(const struct node_http_search *search, const char *path,
 
 static int write_feed(const struct node_http_context *context,
 		      const struct node_http_search *search, const struct catalog_value *changes,
-		      struct node_http_reply *reply)
+		      const char *mark, struct node_http_reply *reply)
 {
 	bool atom = context->form == NODE_HTTP_REQUEST_ATOM_FEED;
 	const char *cursor = catalog_value_text(catalog_value_get(changes, "cursor"));
@@ -69,7 +69,8 @@ static int write_feed(const struct node_http_context *context,
 			.self = (const char *)targets[SELF].bytes,
 			.first = (const char *)targets[FIRST].bytes,
 			.next = cursor != NULL ? (const char *)targets[NEXT].bytes : NULL,
-			.page = (const char *)targets[PAGE].bytes};
+			.page = (const char *)targets[PAGE].bytes,
+			.mark = mark};
 
 		r = atom ? node_feed_atom(&feed, changes, &reply->body)
 			 : node_feed_json(&feed, changes, &reply->body);
@@ -114,8 +115,8 @@ static int date_feed(const struct node_http_context *context, struct node_http_r
 	return 0;
 }
 
-int node_http_feeds_answer(struct node_http_context *context, struct node_http_reply *reply,
-			   struct node_error *ret_error)
+int node_http_feeds_answer(struct node_http_context *context, const char *mark,
+			   struct node_http_reply *reply, struct node_error *ret_error)
 {
 	struct catalog_value *changes = NULL;
 	struct node_http_search search;
@@ -128,7 +129,7 @@ int node_http_feeds_answer(struct node_http_context *context, struct node_http_r
 					     NODE_HTTP_API_CHANGES, context->lang, &changes,
 					     ret_error);
 	if (r == 0)
-		r = write_feed(context, &search, changes, reply);
+		r = write_feed(context, &search, changes, mark, reply);
 	catalog_value_free(changes);
 	return r;
 }

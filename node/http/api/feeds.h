@@ -6,6 +6,8 @@
 
 #include "node/http/route.h"
 
-node_http_route_answer node_http_feeds_answer;
+/* A node_http_route_answer, with the mark of struct node_feed. */
+int node_http_feeds_answer(struct node_http_context *context, const char *mark,
+			   struct node_http_reply *reply, struct node_error *ret_error);
 
 #endif

@@ -401,8 +401,12 @@ void node_listing_write(struct node_page *page, const struct node_listing_answer
 {
 	struct node_files_access access;
 	const struct catalog_value *listing = catalog_value_get(answers->show, "listing");
-	const char *title = catalog_readable_choose(listing, "title", page->texts).text;
+	struct catalog_readable shown = catalog_readable_choose(listing, "title", page->texts);
+	const char *title = shown.text;
 
+	/* Search engines state no language, and should list the publisher's own title. */
+	if (shown.machine.text != NULL && page->texts[0] != '\0')
+		node_view_text(page->view, "machine_title", shown.machine.text);
 	node_files_access_init(&access, answers->show);
 	node_preview_add(page, answers->show, &access, answers->is_local, answers->policy);
 	if (add_dataset(page, answers, &access) ||

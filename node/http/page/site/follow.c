@@ -11,6 +11,7 @@
 #include "catalog/search/text/readable.h"
 #include "node/http/api/api.h"
 #include "node/http/api/feed.h"
+#include "node/http/api/feeds.h"
 #include "node/http/page/words.h"
 #include "node/http/scope.h"
 
@@ -105,11 +106,28 @@ static int write_feed(const struct node_http_context *context, const struct cata
 	return node_feed_atom(&feed, changes, body);
 }
 
+static const char *language_of(const struct node_http_context *context)
+{
+	const char *named = node_http_request_parameter(context->request, "lang");
+
+	return named != NULL ? named : context->lang;
+}
+
+int node_page_follow_search(struct node_http_context *context, struct node_http_reply *reply,
+			    struct node_error *ret_error)
+{
+	const char *lang = language_of(context);
+	char tag[NODE_WORDS_TAG_BYTES];
+	const char *mark = node_words_text(node_words_choose(lang, NULL, tag),
+					   NODE_WORDS("Machine translation"));
+
+	return node_http_feeds_answer(context, lang[0] != '\0' ? mark : NULL, reply, ret_error);
+}
+
 int node_page_follow_answer(struct node_http_context *context, struct node_http_reply *reply,
 			    struct node_error *ret_error)
 {
-	const char *named = node_http_request_parameter(context->request, "lang");
-	const char *lang = named != NULL ? named : context->lang;
+	const char *lang = language_of(context);
 	char tag[NODE_WORDS_TAG_BYTES];
 	const struct node_words *words = node_words_choose(lang, NULL, tag);
 	struct catalog_value *show = NULL, *items, *changes;

@@ -1,6 +1,6 @@
-/* node/http/page/site/follow.h - the Atom feed of one dataset.
+/* node/http/page/site/follow.h - feeds in the reader's language.
  *
- * The feed has one entry, for the latest version or the withdrawal.  Feed readers announce only new
+ * A dataset's feed has one entry: the latest version or the withdrawal.  Readers announce only new
  * ids and ignore deleted entries, so each change is an ordinary entry with its own id.  No earlier
  * version is read, so erased or withdrawn text cannot appear.
  */
@@ -10,5 +10,8 @@
 #include "node/http/route.h"
 
 node_http_route_answer node_page_follow_answer;
+
+/* The feed of a search.  A request that states a language gets machine-translated titles. */
+node_http_route_answer node_page_follow_search;
 
 #endif
