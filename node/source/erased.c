@@ -28,6 +28,7 @@
 #include "node/source/erased.h"
 
 #include <errno.h>
+#include <fnmatch.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -56,7 +57,9 @@
 #define KEYS_BYTES   (3 * HASH_BYTES)
 #define VERSIONS_MAX 1000                 /* the newest ones of an erasure */
 #define BYTES_MAX    (KEYS_BYTES * 20000) /* of one id's keys or texts; the newest stay */
-#define AUTHORITY    "http://publications.europa.eu/resource/authority/"
+#define VOCABULARIES                                                                               \
+	"http?(s)://@(www.w3.org|w3id.org|purl.org|creativecommons.org|publications.europa.eu)/*"
+#define AUTHORITY "http://publications.europa.eu/resource/authority/"
 /* Until release 0.7.0, only these properties were covered. */
 #define SHARED                                                                                     \
 	"title description keyword provenance versionNotes rights contact creator publisher "      \
@@ -121,6 +124,16 @@ static bool is_format(const char *text)
 	       (uintptr_t)name.bytes - (uintptr_t)text > strlen(text);
 }
 
+/* Whether a string is a short term, such as "odrl:use", or an address in a public vocabulary. */
+static bool is_policy_term(const char *text)
+{
+	if (strstr(text, "://") != NULL)
+		return fnmatch(VOCABULARIES, text, FNM_EXTMATCH) == 0;
+	while (*text > ' ' && *text < 0x7f && *text != '@')
+		text++;
+	return *text == '\0';
+}
+
 /* Whether a string in a value of this type may be somebody's own words. */
 static bool is_text(enum catalog_property_type type, const char *text)
 {
@@ -136,10 +149,7 @@ static bool is_text(enum catalog_property_type type, const char *text)
 	case CATALOG_PROPERTY_ACCESS: return catalog_access_has_wording(text);
 	case CATALOG_PROPERTY_LICENCE:
 		return catalog_licence_read(text, strlen(text), &licence) == -ENOENT;
-	case CATALOG_PROPERTY_POLICY: /* not the terms of ODRL, such as "odrl:use" */
-		while (*text > ' ' && *text < 0x7f && *text != '@')
-			text++;
-		return *text != '\0';
+	case CATALOG_PROPERTY_POLICY: return !is_policy_term(text);
 	default: return strncmp(text, AUTHORITY, strlen(AUTHORITY)) != 0;
 	}
 }
