@@ -30,8 +30,9 @@ struct parser {
 	const char *at;
 	unsigned line;
 	struct mustache_template *template;
-	char *spare;       /* unused part of template->strings */
-	bool is_text_open; /* the last operation is text that may grow */
+	char *spare;         /* unused part of template->strings */
+	bool is_text_open;   /* the last operation is text that may grow */
+	bool is_in_fragment; /* of a local link, whose language comes before the "#" */
 	struct markup markup;
 	struct section sections[MUSTACHE_DEPTH_MAX];
 	size_t depth;
@@ -87,9 +88,12 @@ static void end_op(struct parser *parser, struct node_template_op *op)
 
 static int emit_byte(struct parser *parser, char c)
 {
-	if (c == '"' && markup_is_local_link(&parser->markup))
-		emit(parser, NODE_TEMPLATE_LANGUAGE, parser->markup.prefix)->other =
-			parser->markup.has_query ? "&amp;" : "?";
+	if ((c == '"' || c == '#') && markup_is_local_link(&parser->markup)) {
+		if (!parser->is_in_fragment)
+			emit(parser, NODE_TEMPLATE_LANGUAGE, parser->markup.prefix)->other =
+				parser->markup.has_query ? "&amp;" : "?";
+		parser->is_in_fragment = c == '#';
+	}
 	if (c == '/' && markup_is_url_start(&parser->markup))
 		emit(parser, NODE_TEMPLATE_PREFIX, "");
 	if (!parser->is_text_open)

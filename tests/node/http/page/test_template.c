@@ -181,6 +181,8 @@ static void test_sentences_and_links_use_the_readers_language(void **state)
 		{"{{#n}}{{count}} member|{{count}} members{{/n}}", "1\342\200\257234 membres"},
 		{"{{#t}}a & <x href=\"/members/{{state}}\">b</x> <code>c</code>{{/t}}",
 		 "a &amp; <a href=\"/members/open?lang=fr\">b</a> <code>c</code>"},
+		{"<a href=\"/a#b\"><a href=\"/?q=a#{{state}}\">",
+		 "<a href=\"/a?lang=fr#b\"><a href=\"/?q=a&amp;lang=fr#open\">"},
 		{"<a href=\"/?q=a\"><a href=\"/api/v1\"><a href=\"#b\">",
 		 "<a href=\"/?q=a&amp;lang=fr\"><a href=\"/api/v1\"><a href=\"#b\">"},
 	};
