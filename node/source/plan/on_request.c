@@ -38,6 +38,22 @@ bool node_on_request_is_offered(const struct catalog_value *plan)
 	return !node_layout_gives(catalog_value_get(plan, "layout"), "accessRights");
 }
 
+/* Whether a deciding column, which may be NULL, does more than keep rows private. */
+static bool may_give_access(const struct catalog_value *column)
+{
+	const struct catalog_value *values = catalog_value_get(column, "values");
+
+	for (size_t i = 0; i < catalog_value_count(values); i++) {
+		const struct catalog_value *one = catalog_value_at(values, i, NULL);
+		const char *meaning = catalog_value_get_text(one, "meaning");
+
+		if (strcmp(meaning, "none") != 0 && strcmp(meaning, "private") != 0 &&
+		    (meaning[0] != '\0' || catalog_value_get_text(one, "value")[0] != '\0'))
+			return true;
+	}
+	return column != NULL && catalog_value_count(values) == 0;
+}
+
 bool node_on_request_is_proposed(const struct catalog_value *plan,
 				 const struct catalog_value *description)
 {
@@ -55,7 +71,8 @@ bool node_on_request_is_proposed(const struct catalog_value *plan,
 		    strcmp(target, "personal_data") == 0)
 			continue;
 		if (strstr(target, "license") != NULL ||
-		    catalog_values_find(catalog_value_get(plan, "deciding"), "key", key) != NULL)
+		    may_give_access(
+			    catalog_values_find(catalog_value_get(plan, "deciding"), "key", key)))
 			return false;
 		has_fee |= strcmp(target, "fee") == 0;
 	}

@@ -63,6 +63,14 @@ def test_proposals_suffice(site: Site, amina: Browser) -> None:
     assert levels(site)["FR-3"] == "restricted"
 
 
+def test_the_export_of_a_shop(site: Site, amina: Browser) -> None:
+    accept_proposals(upload(amina, "shop.csv", b"ID,Title,Description,Published,Variant Price\n"
+                            b"rates,Truck rates,Spot rates for each lane and week,true,50\n"
+                            b"calls,Port calls,Arrivals of ships at 14 ports,false,60\n"
+                            b"slots,Rail slots,Free paths on the main lines,,70\n"))
+    assert levels(site) == {"rates": "restricted"} and listings(site)["rates"]["extra"]["accessFee"] == "50"
+
+
 def test_chinese_headings(site: Site, amina: Browser) -> None:
     book = openpyxl.Workbook()
     for row in "产品目录", "产品编号,英文名称,产品名称,产品简介,价格", "P1,Orders,充电订单,按小时汇总,8万元", "P2,,电池健康度,曲线,面议":
