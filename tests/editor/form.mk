@@ -12,3 +12,7 @@ FUZZ_TARGETS += tests/fuzz/fuzz_editor_form
 tests_fuzz_fuzz_editor_form_SOURCES = tests/fuzz/fuzz_editor_form.c $(FUZZ_MAIN)
 tests_fuzz_fuzz_editor_form_LDADD = $(EDITOR) $(FUZZ_ENGINE)
 SLOW_TESTS += %D%/attached/test_sample.py
+
+FUZZ_TARGETS += tests/fuzz/fuzz_editor_nested
+tests_fuzz_fuzz_editor_nested_SOURCES = tests/fuzz/fuzz_editor_nested.c $(FUZZ_MAIN)
+tests_fuzz_fuzz_editor_nested_LDADD = $(EDITOR) $(FUZZ_ENGINE)

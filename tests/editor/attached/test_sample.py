@@ -6,6 +6,8 @@ import gzip
 import io
 import json
 import pathlib
+import re
+import subprocess
 import sys
 import urllib.request
 import zipfile
@@ -148,6 +150,8 @@ def test_limits(site: InboxSite, user: Browser) -> None:
             ("a.csv", full, "1,000 rows"), ("a.pdf", full, "1,000 rows"), ("a.xlsx", book(8, 993), "1,000 rows"),
             ("a.csv", full.replace(b"\n", b"\r").decode().encode("utf-16"), "1,000 rows"),
             ("a.jsonl", b'{"port": "Kilifi"}\n' * 1001, "1,000 rows"), ("a.csv", b"Kilifi\n" * 1002, "1,000 rows"),
+            ("a.json", json.dumps({"data": [{"port": "Kilifi"}] * 1001}).encode(), "1,000 rows"),
+            ("a.xml", b"<t>" + b"<port>Kilifi</port>" * 1001 + b"</t>", "1,000 rows"),
             ("a.csv", b'a,b\n1,"' + full, "rows"), ("a.csv.gz", gzip.compress(full), "cannot be counted"),
             ("a.xlsx", book(3, part="xl/pivotCache/pivotCacheRecords1.xml"), "pivot tables"),
             ("a.png", b"\0" * 5_000_001, "5 MB"), ("a.csv", b"<html>Kilifi", "cannot"),
@@ -158,8 +162,11 @@ def test_limits(site: InboxSite, user: Browser) -> None:
     review = send(page, book(8, 992), "a.xlsx").submit(REVIEW)
     assert shown(review)[-1] == ["S1R991", "991"] and "1,000 rows" in review.text and "Hidden sheet" in review.text
     for name, content in (("a.pdf", b"%PDF-1.4\n" + b"1 0 obj\n" * 2000),
-                          ("a.json", json.dumps([dict.fromkeys("abcdefghij", 1)] * 100, indent=1).encode())):
+                          ("a.json", json.dumps([dict.fromkeys("abcdefghij", 1)] * 1000, indent=1).encode())):
         assert "cannot show everything" in send(page, content, name).submit(REVIEW).text
+    for name, text in ("a.json", '[{"port": "<b>港"}]'), ("a.xml", "<t><port>Tanga</port></t>"):
+        review = send(page, text.encode(), name).submit(REVIEW)
+        assert review.all(".sample-rows")[0].text == text, review
     assert "no space" in problem(send(page, b"\0" * 5_000_000, "a.png"))
 
 
@@ -318,6 +325,25 @@ def test_exports(site: InboxSite, user: Browser) -> None:
     text = public(site, "/mcp", {"jsonrpc": "2.0", "id": 1, "method": "tools/call",
                                  "params": {"name": "get_dataset", "arguments": {"member": "nbs", "id": "sold"}}})
     assert url in text and "downloadURL" not in text, text
+
+
+def test_clients_call_it_a_sample(site: InboxSite, user: Browser) -> None:
+    sell(site, "clients")
+    publish(attach(user, "clients", rates("Few")))
+    assert "to download the sample" in site.fedcat("get", "nbs/clients", status=None).stderr
+    get = ["get", "nbs/clients", "--file=*.csv", "--private-addresses=yes", f"--output={site.work}/got"]
+    assert "a sample, not the full data" in site.fedcat(*get).stdout and site.json(*get)["files"][0]["sample"]
+    address = re.findall(r"http\W+(127\S+)", (site.dir / "addresses").read_text())[0]
+    script = f"""import fedcat
+dataset = fedcat.connect("http://{address}", private_addresses=True).dataset("nbs/clients")
+dataset.fetch("*.csv")
+dataset.download(file="*.csv")
+dataset.fetch()"""
+    package = pathlib.Path(__file__).resolve().parents[3] / "tools/python"
+    environment = {"HOME": str(site.work), "PYTHONPATH": str(package)}
+    errors = subprocess.run([sys.executable, "-Bc", script], env=environment, cwd=site.work, text=True, check=False,
+                            capture_output=True).stderr
+    assert errors.count("a sample, not the full data") == 2 and "sample with file='sample-rates.csv'" in errors, errors
 
 
 def test_replacing_after_the_review_needs_another(site: InboxSite, user: Browser) -> None:

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "catalog/base/json.h"
+#include "tools/editor/attachment/nested.h"
 #include "tools/editor/form/files.h"
 #include "tools/editor/form/profile.h"
 
@@ -106,5 +107,48 @@ static void test_closing_keeps_only_the_columns(void **state)
 	editor_form_state_close(&edit);
 }
 
+/* Every layout has exactly its rows, in UTF-8 and UTF-16, and at most one more when it is cut. */
+static void test_rows_of_json_and_xml(void **state)
+{
+	static const struct {
+		const char *start, *row, *separator, *end;
+	} layouts[] = {
+		{" [", "{\"a\":\"\\\",]\\\\\"}", ",", "]"},
+		{"{\"features\":[", "{\"line\":[[1,2],[],[],[],[],[]]}", ",", "]}"},
+		{"[{\"page\":1},[", "[1,2]", ",", "]]"},
+		{"[{\"towns\":[", "{}", ",", "]}]"},
+		{"{\"column\":{", "\"0\":1", ",", "}}"},
+		{"", "{\"vector\":[1,2,3,4,5,6]}", "\n", ""},
+		{"<?xml?><!DOCTYPE t [<!ELEMENT t ANY>]><t>", "<r a='>'/>", "<!-- <r> -->", "</t>"},
+		{"<t><rows>", "<r><a><![CDATA[<b>]]></a><b>'</b></r>", "\n", "</rows></t>"}};
+
+	(void)state;
+	assert_int_equal(editor_nested_rows(SPAN("a,[1,2]")), 0);
+	for (size_t i = 0; i < sizeof layouts / sizeof layouts[0]; i++)
+		for (size_t rows = 2; rows < 9; rows++) {
+			char text[500], *end = stpcpy(text, layouts[i].start);
+			uint8_t wide[2 * sizeof text] = {0};
+			size_t low = rows % 2, len;
+
+			for (size_t k = 1; k <= rows; k++)
+				end = stpcpy(stpcpy(end, layouts[i].row),
+					     k < rows ? layouts[i].separator : layouts[i].end);
+			len = (size_t)(end - text);
+			wide[low] = 0xff;
+			wide[1 - low] = 0xfe;
+			for (size_t k = 0; k < len; k++)
+				wide[2 + 2 * k + low] = (uint8_t)text[k];
+			assert_int_equal(
+				editor_nested_rows((struct catalog_span){(uint8_t *)text, len}),
+				rows);
+			assert_int_equal(
+				editor_nested_rows((struct catalog_span){wide, 2 + 2 * len}), rows);
+			for (size_t cut = 0; rows > 6 && cut < 2 * len; cut++)
+				assert_true(editor_nested_rows((struct catalog_span){wide, cut}) <=
+					    rows + 1);
+		}
+}
+
 TEST_MAIN("tools/editor/form/files", cmocka_unit_test(test_pages_and_programs_are_active),
-	  cmocka_unit_test(test_questions), cmocka_unit_test(test_closing_keeps_only_the_columns))
+	  cmocka_unit_test(test_questions), cmocka_unit_test(test_rows_of_json_and_xml),
+	  cmocka_unit_test(test_closing_keeps_only_the_columns))

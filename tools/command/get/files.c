@@ -9,6 +9,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/model/file.h"
 #include "catalog/model/listing.h"
+#include "catalog/vocabulary/attached.h"
 
 const char *const tools_files_own[TOOLS_FILES_OWN] = {
 	TOOLS_FILES_RECEIPT, TOOLS_FILES_CHARTER,  TOOLS_FILES_SUMS,  TOOLS_FILES_PACKAGE,
@@ -101,6 +102,7 @@ static int read_distributions(const struct catalog_value *listing, bool wants_al
 		struct tools_file *file = &files->each[i];
 
 		read_file(catalog_value_at(list, i, NULL), i + 1, file);
+		file->is_sample = catalog_attached_is_sample(listing, file->distribution);
 		if (is_original(file))
 			r = name_file(file, keys, named++);
 	}

@@ -46,7 +46,7 @@ struct tools_file {
 	char scanned[CATALOG_SCANNED_DATE_BYTES]; /* the date of the scan, or "" */
 	int64_t size;                             /* signed; -1 if the listing has none */
 	bool is_size_exact;                       /* measured by a scan; sources often round */
-	bool is_selected;
+	bool is_selected, is_sample;
 	bool is_optional;                      /* only some releases download it */
 	char recorded[CATALOG_HASH_HEX_BYTES]; /* in the folder's SHA256SUMS, or "" */
 

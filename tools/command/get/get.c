@@ -751,11 +751,15 @@ static int conclude(const struct run *run)
 static int list_only(const struct run *run)
 {
 	const struct tools_call *call = run->call;
+	const char *hint = run->files.count > 0 ? " (to try a listed file anyway, use --file)" : "";
 	int status;
 
-	for (size_t i = 0; i < run->files.count; i++)
+	for (size_t i = 0; i < run->files.count; i++) {
 		if (run->files.each[i].is_selected)
 			tools_report_file(call, &run->files.each[i]);
+		if (run->files.each[i].is_sample)
+			hint = " (to download the sample, name it with --file)";
+	}
 	status = report(run);
 	(void)fflush(call->out.file); /* the error comes last */
 	if (status != 0 || tools_call_option(call, "list") != NULL)
@@ -772,7 +776,7 @@ static int list_only(const struct run *run)
 		run->name,
 		strstr((const char *)run->access.bytes, "://") != NULL ? "open" : "contact",
 		run->access.len > 1 ? (const char *)run->access.bytes : run->remote.member->title,
-		run->files.count > 0 ? " (to try a listed file anyway, use --file)" : "");
+		hint);
 }
 
 static int get(struct run *run)

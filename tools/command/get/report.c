@@ -86,6 +86,8 @@ void tools_report_file(const struct tools_call *call, const struct tools_file *f
 		tools_terminal_print(out, ", %s", size);
 	}
 	print_comparison(out, file);
+	if (file->is_sample)
+		print_detail(out, "This is a sample, not the full data.");
 	if (file->note.text[0] != '\0')
 		print_detail(out, file->note.text);
 	(void)fflush(out->file); /* main() reports errors */
@@ -153,6 +155,8 @@ static struct catalog_value *file_value(const struct tools_file *file)
 	catalog_map_text(&map, "sha256", or_null(file->content.sha256));
 	set_size(&map, file->content.sha256[0] != '\0', file->content.size);
 	catalog_map_value(&map, "signed", signed_map);
+	if (file->is_sample)
+		catalog_map_bool(&map, "sample", true);
 	catalog_map_text(&map, "note", or_null(file->note.text));
 	return map;
 }

@@ -9,12 +9,15 @@
 
 #include "catalog/base/count.h"
 #include "catalog/base/one_of.h"
+#include "catalog/base/utf8.h"
 #include "catalog/model/file.h"
 #include "catalog/reader/core/excerpt.h"
 #include "node/http/page/words.h"
 #include "node/reader/profile.h"
+#include "tools/editor/attachment/nested.h"
 
 #define SHOWN_CELLS_MAX 20000
+#define SHOWN_BYTES_MAX 16000
 #define CELL_BYTES      200
 
 /* The extensions of archives, of tables that the reader cannot open, and of text with rows. */
@@ -157,7 +160,9 @@ static const char *judge(const struct reading *reading, const char *name, const 
 		for (size_t i = 0; i < len; i++)
 			rows += bytes[i] != '\n' && bytes[i] != '\r' &&
 				(i == 0 || bytes[i - 1] == '\n');
-	if (rows > EDITOR_SAMPLE_ROWS_MAX)
+	if (rows > EDITOR_SAMPLE_ROWS_MAX ||
+	    (!reading->is_table && editor_nested_rows((struct catalog_span){
+					   (const uint8_t *)bytes, len}) > EDITOR_SAMPLE_ROWS_MAX))
 		return NODE_WORDS("This file has more than 1,000 rows, counting all sheets. Check "
 				  "that it is not the full data.");
 	if (has_cached_data(bytes, len))
@@ -198,13 +203,33 @@ int editor_sample_check(int fd, const char *name, const char **ret_refusal,
 	return r;
 }
 
+/* Show the start of a JSON or XML file in UTF-8.  Returns whether that is all of it. */
+static bool show_text(struct node_view *view, int fd)
+{
+	char text[SHOWN_BYTES_MAX + 1];
+	ssize_t got = pread(fd, text, SHOWN_BYTES_MAX, 0);
+	size_t len = got > 0 ? (size_t)got : 0, end = 0;
+	uint32_t character;
+	int taken;
+
+	if (editor_nested_rows((struct catalog_span){(const uint8_t *)text, len}) == 0)
+		return false;
+	while (end < len && (taken = catalog_utf8_next(text + end, len - end, &character)) > 0 &&
+	       character != 0)
+		end += (size_t)taken;
+	text[end] = '\0';
+	node_view_text(view, "sample_text", text);
+	return end == len && len < SHOWN_BYTES_MAX;
+}
+
 void editor_sample_add_rows(struct node_view *view, int fd)
 {
 	struct reading reading = {.sheets = node_view_list(view, "sample_sheets")};
 
 	(void)read_rows(fd, &reading, &(struct node_error){0}); /* it sets is_unread */
 	node_view_flag(view, "shows_all",
-		       reading.shown_cells > 0 && !reading.is_cut && !reading.is_unread);
+		       reading.shown_cells > 0 ? !reading.is_cut && !reading.is_unread
+					       : show_text(view, fd));
 	if (reading.is_table && !reading.is_unread)
 		node_view_count(view, "sample_rows", (int64_t)reading.total);
 }

@@ -55,6 +55,8 @@ class Dataset:
         self.licence = plain(", ".join(filter(None, dict.fromkeys(lookup(part, "", "license") for part in parts))))
         self.url = f"{node.url}/listing/{path}"
         self.files = [file for file in read_files(self.listing) if file.is_file]
+        sample_url = lookup(self.listing, "", "extra", "sampleURL")
+        self._sample = next((file for file in self.files if file.url == sample_url), None)
         urls = [*map(url_of, lookup(self.listing, list[Any](), "distribution")),
                 lookup(self.listing, "", "landingPage")]
         self.links = sorted(set(urls) - {"", *(file.url for file in self.files)})
@@ -78,7 +80,8 @@ class Dataset:
             if why == "not-public" and not lookup(answer, True, "terms", "requestable"):
                 raise AccessError("the dataset is not available, and its publisher takes no requests")
             if why in ("not-public", "restricted", "embargo"):
-                raise AccessError(f"the dataset is restricted; request access at {self.url}, or try a file with file=")
+                hint = f"get its sample with file={self._sample.name!r}" if self._sample else "try a file with file="
+                raise AccessError(f"the dataset is restricted; request access at {self.url}, or {hint}")
         if not self.files:
             raise NotFoundError(f"the dataset has no files to download; see its links at {self.url}")
         files = [file for file in self.files if pattern is None or fnmatch.fnmatchcase(file.name, pattern)]
@@ -86,6 +89,10 @@ class Dataset:
         if not files:
             raise NotFoundError(f"no file matches {pattern!r}; choose from {[file.name for file in self.files]}")
         return files
+
+    def _note_sample(self, files: list[File]) -> None:
+        if files == [self._sample]:
+            warn(f"{files[0].name} is a sample, not the full data; see {self.url}", UserWarning)
 
     def _one(self, files: list[File]) -> File:
         if len(files) != 1:
@@ -96,6 +103,7 @@ class Dataset:
               max_bytes: int | None = DEFAULT_BYTES_MAX) -> Path:
         """Return the path of one file in the cache. A cached copy is verified again, or kept a day without a digest."""
         chosen = self._one(self._select(file))
+        self._note_sample([chosen])
         folder = self._cache / sha256((chosen.digest or repr(self.listing)).encode()).hex()[:32]
         self._cache.mkdir(mode=0o700, parents=True, exist_ok=True)
         folder.mkdir(exist_ok=True)
@@ -163,6 +171,7 @@ class Dataset:
         `file` is a name, pattern or URL. If a file fails, the others are downloaded before raising the exception.
         """
         selected = self._select(file)
+        self._note_sample(selected)
         path = Path(safe_stem(f"{self.member}-{self.id}") if folder is None else folder).expanduser()
         receipt, sums = self._prepare(path), read_sums(path)
         results, errors = {each.name: "skipped" for each in self.files}, []

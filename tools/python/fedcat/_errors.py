@@ -34,9 +34,9 @@ def require(condition: object, problem: str) -> None:
         raise VerificationError(problem)
 
 
-def warn(message: str) -> None:
+def warn(message: str, category: type[Warning] = VerificationWarning) -> None:
     """Issue a warning that points at the user's code."""
     level, frame = 1, inspect.currentframe()
     while frame is not None and frame.f_globals.get("__package__") == __package__:
         level, frame = level + 1, frame.f_back
-    warnings.warn(message, VerificationWarning, stacklevel=level)
+    warnings.warn(message, category, stacklevel=level)
