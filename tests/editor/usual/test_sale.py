@@ -84,9 +84,12 @@ def test_brand(host: Server, ferries: Company) -> None:
         assert digest in page.headers["Content-Security-Policy"] and "B.V.." not in page.text, page
         assert page.all("img")[0].attrs["src"] == "data:image/png;base64," + LOGO
         links = re.findall('href="(http[^"]*)', page.html)
-        assert links == [site, site + "/listing/ferries/rates"], links
+        lang = "?lang=en" if page.all("#status") else ""
+        assert links == [site + lang, site + "/listing/ferries/rates" + lang], links
     for text in (portal(host).get(link).text for link in links):
         assert "Freight rates" in text and "for less" not in text, text
+    for page in ferries.fetch(FORM + "gone"), ferries.fetch(re.sub("/status/.{8}", "/status/00000000", sale.url)):
+        assert page.status == 404 and all(text in page.html for text in (style, LOGO, site, CONTACT)), page
     chinese = ferries.fetch(sale.url.replace("lang=en", "lang=zh")).text
     assert "肯尼亚" in chinese and "Kenya" not in chinese, chinese
     for target, keeps_rest in ("ferries/@logo", True), ("ferries", False):

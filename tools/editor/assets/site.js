@@ -28,7 +28,7 @@ document.querySelectorAll("#data-site").forEach((section) => {
 
 	/**
 	 * Find the part of an image inside its margins, which are transparent or have the colour of all four corners.
-	 * A coloured background belongs to the logo, so some of it stays.
+	 * A coloured background belongs to the logo, so it is trimmed only if the rest would be too small to read.
 	 * @param {ImageData} image
 	 */
 	function findContent({ data, width, height }) {
@@ -48,6 +48,7 @@ document.querySelectorAll("#data-site").forEach((section) => {
 		/* Opaque corners around transparent pixels are strokes of the logo. */
 		if (right === 0 || (data[3] >= NOISE && data.some((byte, at) => at % 4 === 3 && byte < NOISE))) return new DOMRect(0, 0, width, height);
 		const isColoured = data[3] >= NOISE && Math.min(data[0], data[1], data[2]) < 255 - NOISE;
+		if (isColoured && bottom - top > height / 3) return new DOMRect(0, 0, width, height);
 		const kept = isColoured ? Math.round(Math.min(right - left, bottom - top) * PADDING) : 0;
 		const x = Math.max(0, left - kept), y = Math.max(0, top - kept);
 		return new DOMRect(x, y, Math.min(width, right + kept) - x, Math.min(height, bottom + kept) - y);

@@ -38,7 +38,7 @@ int editor_form_origin_add(struct editor_request *request, const char *id,
 		char site[NODE_CONFIG_URL_BYTES];
 
 		editor_portal_url(request, site);
-		editor_portal_url_add_listing(request->view, site, request->member, id);
+		editor_portal_url_add_listing(request->view, site, request->member, id, NULL);
 	}
 	node_view_flag(view, "held", catalog_value_get(answer, "hold") != NULL);
 	for (; property->name != NULL; property++) {

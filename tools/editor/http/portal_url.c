@@ -81,7 +81,7 @@ bool editor_portal_url_shows_logos(struct editor_request *request)
 }
 
 void editor_portal_url_add_listing(struct node_view *view, const char *site, const char *member,
-				   const char *id)
+				   const char *id, const char *lang)
 {
 	struct catalog_buffer text = {0};
 	struct node_html url = {.buffer = &text};
@@ -95,5 +95,9 @@ void editor_portal_url_add_listing(struct node_view *view, const char *site, con
 	node_html_segment(&url, id);
 	if (catalog_address_is_ambiguous(CATALOG_ADDRESS_PAGE, id))
 		node_html_raw(&url, CATALOG_ADDRESS_TERMINATOR);
+	if (lang != NULL) {
+		node_html_raw(&url, "?lang=");
+		node_html_segment(&url, lang);
+	}
 	node_page_take(view, "public_url", &text, url.failed);
 }

@@ -12,8 +12,9 @@ bool editor_portal_url(struct editor_request *request, char ret_url[NODE_CONFIG_
 /* Whether the node's setting member-logos is known to be on. */
 bool editor_portal_url_shows_logos(struct editor_request *request);
 
-/* Add "public_url", the page of a listing, unless site, the base URL, is "". */
+/* Add "public_url", the page of a listing, unless site, the base URL, is "".  lang may be
+ * NULL. */
 void editor_portal_url_add_listing(struct node_view *view, const char *site, const char *member,
-				   const char *id);
+				   const char *id, const char *lang);
 
 #endif

@@ -64,6 +64,7 @@ void editor_inbox_brand_add(struct editor_request *request, enum editor_inbox_ki
 	char site[NODE_CONFIG_URL_BYTES + sizeof "/members/" + EDITOR_MEMBER_BYTES],
 		other[EDITOR_MEMBER_BYTES];
 	const char *member = kind == EDITOR_INBOX_COMPLAINT ? other : request->member;
+	const char *lang = request->page.lang != NULL ? request->page.locale.tag : NULL;
 
 	if (kind == EDITOR_INBOX_COMPLAINT)
 		id = editor_inbox_split_target(id, other);
@@ -76,10 +77,23 @@ void editor_inbox_brand_add(struct editor_request *request, enum editor_inbox_ki
 
 		if (len > 0) /* it fits */
 			(void)snprintf(site + len, sizeof site - len, "/members/%s", member);
-		node_view_text(view, "site_url", site);
+		if (len > 0 && lang != NULL)
+			node_view_print(view, "site_url", "%s?lang=%s", site, lang);
+		else
+			node_view_text(view, "site_url", site);
 		add_details(request, view);
 	}
 	if (id[0] != '\0')
-		editor_portal_url_add_listing(request->view, site, member, id);
+		editor_portal_url_add_listing(request->view, site, member, id, lang);
 	request->error.text[0] = '\0'; /* the page is shown in any case */
+}
+
+int editor_inbox_brand_not_found(struct editor_request *request, enum editor_inbox_kind kind,
+				 const char *title, const char *text)
+{
+	request->status = 404;
+	editor_inbox_brand_add(request, kind, "");
+	node_page_label(&request->page, request->view, "title", title);
+	node_page_label(&request->page, request->view, "text", text);
+	return editor_response_page(request, "inbox-error", title);
 }

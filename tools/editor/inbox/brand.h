@@ -15,4 +15,8 @@
 void editor_inbox_brand_add(struct editor_request *request, enum editor_inbox_kind kind,
 			    const char *id);
 
+/* Show a 404 page with that brand and the member's contact.  The texts are NODE_WORDS(). */
+int editor_inbox_brand_not_found(struct editor_request *request, enum editor_inbox_kind kind,
+				 const char *title, const char *text);
+
 #endif

@@ -537,13 +537,13 @@ static int receive(struct editor_request *request, struct form *form, int r)
 }
 
 /* Unlike the default page for a failure, this one does not log every visit. */
-static int show_failure(struct editor_request *request, int code)
+static int show_failure(struct editor_request *request, enum editor_inbox_kind kind, int code)
 {
 	request->error.text[0] = '\0'; /* it could give the reason for hiding a listing */
 	if (code == -ENOENT || code == EDITOR_INBOX_NO_APPLICATIONS ||
 	    code == EDITOR_INBOX_NO_REQUESTS)
-		return editor_response_error(request, 404, NODE_WORDS("Page not found"),
-					     editor_inbox_visit_fail(request, code));
+		return editor_inbox_brand_not_found(request, kind, NODE_WORDS("Page not found"),
+						    editor_inbox_visit_fail(request, code));
 	if (code == -EREMOTE)
 		return editor_response_error(request, 410,
 					     NODE_WORDS("This member is no longer hosted here"),
@@ -566,7 +566,7 @@ static int handle(struct editor_request *request, enum editor_inbox_kind kind)
 	if (request->is_post)
 		r = receive(request, &form, r);
 	else
-		r = r == 0 ? show(request, &form) : show_failure(request, r);
+		r = r == 0 ? show(request, &form) : show_failure(request, kind, r);
 	for (size_t i = 0; i < FIELD_COUNT; i++)
 		free(form.values[i]);
 	catalog_value_free(form.terms);

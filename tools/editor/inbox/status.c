@@ -78,11 +78,15 @@ static void add_request(struct editor_request *request, const struct editor_inbo
 
 int editor_inbox_status_missing(struct editor_request *request)
 {
-	return editor_response_error(
-		request, 404, NODE_WORDS("Request not found"),
-		NODE_WORDS(
-			"Check that the link is complete. The request may have been withdrawn or "
-			"deleted. All requests are deleted after one year."));
+	const char *title = NODE_WORDS("Request not found");
+	const char *text = NODE_WORDS(
+		"Check that the link is complete. The request may have been withdrawn or "
+		"deleted. All requests are deleted after one year.");
+
+	/* At the node's own member, the link could be that of a complaint or an application. */
+	if (request->editor->is_public && request->editor->hosted[0] != '\0')
+		return editor_inbox_brand_not_found(request, EDITOR_INBOX_ACCESS, title, text);
+	return editor_response_error(request, 404, title, text);
 }
 
 static int show_failure(struct editor_request *request, int code)

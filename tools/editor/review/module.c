@@ -198,7 +198,7 @@ static void add_lead(struct editor_review *review, const char *site)
 	if (review->plan != NULL && editor_plan_changes(review->summary, false) == 1 &&
 	    (editor_plan_at(review->plan, EDITOR_OUTCOME_NEW, 0, &item) == 0 ||
 	     editor_plan_at(review->plan, EDITOR_OUTCOME_CHANGED, 0, &item) == 0))
-		editor_portal_url_add_listing(view, site, review->request->member, item.id);
+		editor_portal_url_add_listing(view, site, review->request->member, item.id, NULL);
 	else if (site[0] != '\0')
 		node_view_print(view, "public_url", "%s/members/%s", site, review->request->member);
 }
@@ -252,7 +252,8 @@ static int add_items(struct editor_review *review, const char *site,
 			node_view_flag(view, "offers_sample",
 				       listings != NULL && lacks_sample(listings, &item));
 			node_view_flag(view, "is_kept", (item.flags & EDITOR_ITEM_KEPT) != 0);
-			editor_portal_url_add_listing(view, site, review->request->member, item.id);
+			editor_portal_url_add_listing(view, site, review->request->member, item.id,
+						      NULL);
 		}
 		start += count;
 	}
