@@ -4,11 +4,8 @@
  */
 "use strict";
 const assert = require("assert/strict");
-const { once } = require("events");
-const net = require("net");
-const readline = require("readline");
-const { waitFor } = require("../editor/site");
 const { PUBLISH, RESULT } = require("./drafts");
+const { Mailbox } = require("./mailbox");
 const { Scene, run } = require("./scene");
 const { HOME, PASSPHRASE, PASSWORD, acceptInvitation, chooseFile } = require("./steps");
 
@@ -17,35 +14,6 @@ const { HOME, PASSPHRASE, PASSWORD, acceptInvitation, chooseFile } = require("./
 const CLICKS_MAX = 8;
 const PASSKEY = "#passkey-button";
 const [STEWARD, COLLEAGUE] = ["data@water.example", "second@water.example"];
-
-/** A mail server on loopback that accepts every message. */
-class Mailbox {
-	/** @type {string[]} */
-	messages = [];
-	server = net.createServer((socket) => {
-		let message = null;
-		socket.on("error", () => {}).write("220 ready\r\n");
-		readline.createInterface({ input: socket, crlfDelay: Infinity }).on("error", () => {}).on("line", (line) => {
-			if (message !== null && line !== ".") return void (message += `${line}\n`);
-			if (message !== null) this.messages.push(message);
-			message = line === "DATA" ? "" : null;
-			socket.write(line === "DATA" ? "354 continue\r\n" : "250 OK\r\n");
-		});
-	}).unref();
-
-	/** Wait for a message with a link to set up an account. @param {string} address @returns {Promise<{text: string, link: string}>} */
-	async take(address) {
-		const decode = (/** @type {string} */ message) => {
-			const body = message.slice(message.indexOf("\n\n"));
-			return /^Content-Transfer-Encoding: base64/im.test(message) ? Buffer.from(body, "base64").toString() : body.replace(/=\n/g, "");
-		};
-		const link = /http\S+\/invitation\/\S+/;
-		const find = () => this.messages.findIndex((one) => one.includes(`To: ${address}`) && link.test(decode(one)));
-		await waitFor(() => find() >= 0, `mail to ${address}`);
-		const text = decode(this.messages.splice(find(), 1)[0]);
-		return { text, link: text.match(link)[0] };
-	}
-}
 
 /** Publish a dataset from Home. @param {User} user @param {string} title */
 async function addDataset(user, title) {
@@ -62,10 +30,9 @@ const steps = {
 	async "an officer invites an institution"(scene) {
 		const { federation, federation: { gamma } } = scene;
 		const mailbox = scene.mailbox = new Mailbox();
-		await once(mailbox.server.listen(0, "127.0.0.1"), "listening");
 		await federation.run("federation", "create", "Open Data Africa", "--out", `${federation.work}/federation`,
 			"--member", "gamma=Secretariat,country=ET");
-		gamma.editorOptions = [`--mail-server=smtp://127.0.0.1:${mailbox.server.address().port}`, "--mail-from=office@example.org"];
+		gamma.editorOptions = await mailbox.start();
 		await gamma.startNode("--custody=on");
 		await gamma.startEditor();
 		const { invitation, link } = await gamma.json("charter", "officer", "add", "amina");

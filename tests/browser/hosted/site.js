@@ -1,6 +1,7 @@
 /*
  * The usual federation in a browser: a host, two other nodes, and a hosted company with a kept key and closed data.
- * The company gets from its invitation to its own site without a command.  Usage: site.js BUILD-DIR
+ * The company gets from its invitation to its own site without a command, and a buyer gets from there to a grant.
+ * Usage: site.js BUILD-DIR
  */
 "use strict";
 const assert = require("assert/strict");
@@ -10,20 +11,25 @@ const fs = require("fs");
 const http = require("http");
 const { waitFor } = require("../editor/site");
 const { PUBLISH, RESULT } = require("./drafts");
+const { Mailbox } = require("./mailbox");
 const { Scene, run } = require("./scene");
 const { HOME, PASSPHRASE, acceptInvitation, chooseFile } = require("./steps");
 
-const CLICKS_MAX = 20;
+const CLICKS_MAX = 30, SITE_CLICKS_MAX = 20; // with the sample, and without it
+const COMPANY = "Nine Isles Ferry Company", PRODUCT = "Ticket sales by route", RIVAL = "Ticket sales by route at half price";
+const STEWARD = "data@ferries.example", CONTACT = "sales@ferries.example", BUYER = "buyer@example.org";
+const ORANGE = "#ff6a00", YELLOW = "#ffcc00";
 const PASSKEY = "#passkey-button", SAVE = "form:has(#colour) .primary";
 const LOGO = `${__dirname}/../../../tools/demo-data/ferries.png`;
 // Noise does not compress, so this image must shrink below the size that its pixels allow.
 const NOISE = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 400 100"><filter id="f"><feTurbulence baseFrequency=".7"/></filter>
 <rect width="400" height="100" filter="url(#f)"/></svg>`;
-const LIST = `id,title,description,publisher,format,modified,access
-sales,Ticket sales by route,Daily passengers and vehicles on 14 routes.,Sales,CSV,2026-12-28,restricted
-engines,Engine sensor readings,Temperature and vibration of 22 engines.,Engineering,Parquet,2026-12-15,restricted
-fuel,Vessel fuel use,Litres for each voyage.,Engineering,XLSX,2026-11-30,restricted
+const LIST = `ID,Title,Description,Format,Price
+sales,${PRODUCT},Daily passengers and vehicles on 14 routes.,CSV,USD 900 per year
+engines,Engine sensor readings,Temperature and vibration of 22 engines.,Parquet,USD 4000
+fuel,Vessel fuel use,Litres for each voyage.,XLSX,USD 250
 `;
+const SAMPLE = [["date", "route_name", "passengers"], ...Array.from({ length: 8 }, (_, i) => [`2026-12-0${i + 1}`, "Suva to Levuka", `${310 + i}`])];
 
 /** @param {string} site @returns {Promise<string>} the logo in base64 */
 const logoOf = async (site) => Buffer.from(await (await fetch(`${site}/logo`)).arrayBuffer()).toString("base64");
@@ -37,6 +43,28 @@ async function chooseLogo(user, file) {
 	return field.inputValue();
 }
 
+/** @param {any} scene @param {string} colour */
+async function publishColour({ steward, editor, site }, colour) {
+	await steward.page.goto(`${editor}/member`);
+	await steward.type("#colour", colour);
+	await steward.follow(SAVE);
+	await waitFor(async () => (await (await fetch(site)).text()).includes(colour), "the colour");
+}
+
+/**
+ * Inspect the buyer's page, which must have the company's brand and no other member's dataset.
+ * @param {any} scene
+ * @param {string} screen
+ * @param {string} selector
+ * @param {string} colour
+ */
+async function seeBranded(scene, screen, selector, colour = ORANGE) {
+	await scene.see(scene.buyer, `buyer-${screen}`, selector);
+	const html = await scene.buyer.page.content();
+	assert(html.includes(`--accent:${colour}`) && !html.includes("half price"), screen);
+	assert(await scene.buyer.find(".logo").evaluate((logo) => logo.naturalWidth > 0), screen);
+}
+
 /** @type {Record<string, (scene: any) => Promise<void>>} each step continues from the previous one */
 const steps = {
 	async "an officer invites a company"(scene) {
@@ -45,6 +73,9 @@ const steps = {
 		await federation.run("federation", "create", "Open Shores", "--out", `${federation.work}/federation`, "--council", "gamma",
 			"--member", "gamma=Secretariat,country=FJ", "--member", "alpha=Airline,country=FJ", "--member", "beta=Port,country=TO");
 		for (const member of [gamma, beta, alpha]) await member.startNode("--custody=on");
+		await beta.fedcat("publish", federation.file("rival.jsonl", JSON.stringify({ id: "rival", listing: { title: { en: RIVAL } } })));
+		scene.mailbox = new Mailbox();
+		gamma.editorOptions = ["--inbox-listen=127.0.0.1:0", "--hosted-files-quota=200M", ...await scene.mailbox.start()];
 		await gamma.startEditor();
 		const { invitation, link } = await gamma.json("charter", "officer", "add", "officer");
 		const officer = scene.officer = await scene.open();
@@ -53,19 +84,17 @@ const steps = {
 		await officer.page.goto(link);
 		await officer.follow(PASSKEY);
 		await officer.page.goto(`${scene.host}/council/import`);
-		await officer.upload(federation.file("members.csv", "Name,Country,Email\nNine Isles Ferry Company,FJ,data@ferries.example\n"));
+		await officer.upload(federation.file("members.csv", `Name,Country,Email\n${COMPANY},FJ,${STEWARD}\n`));
 		await officer.follow("#continue");
 		await officer.follow(PASSKEY);
-		const links = await officer.download("button:has-text('Download the links')", federation.work);
-		[scene.link] = fs.readFileSync(links, "utf8").match(/http[^\s",]+/);
 	},
 
-	async "its steward has a branded site on another node in at most 20 clicks"(scene) {
+	async "its steward has a branded site with a sample on another node in at most 30 clicks"(scene) {
 		const { officer, federation } = scene;
 		const steward = scene.steward = await scene.open(), press = steward.press;
-		let clicks = 1; // the link of the invitation
+		let clicks = 1; // the link in the email; a menu or a file dialogue is one click, and typing is none
 		steward.press = (/** @type {string} */ selector) => (clicks++, press.call(steward, selector));
-		scene.editor = await acceptInvitation(steward, scene.link);
+		scene.editor = await acceptInvitation(steward, (await scene.mailbox.take(STEWARD)).link);
 		scene.site = `${federation.beta.url}/members/${scene.editor.split("/").pop()}`;
 		await steward.follow("#keep");
 		await officer.page.goto(`${scene.host}/council/members`);
@@ -82,32 +111,96 @@ const steps = {
 		await steward.passSteps();
 		await steward.press(PUBLISH);
 		await steward.find(RESULT).waitFor();
+
+		const beforeSample = clicks;
+		await steward.follow("a[href*='id=sales&'][href$='as=sample']");
+		const [chooser] = await Promise.all([steward.page.waitForEvent("filechooser"), steward.press("[type=file]")]);
+		await chooser.setFiles(federation.file("sales.csv", SAMPLE.join("\n")));
+		await steward.follow("button[value=review]");
+		assert.match(await steward.text("#attached"), /Anyone can download this sample/);
+		assert.deepEqual(await steward.page.locator(".sample-rows td").allTextContents(), SAMPLE.slice(1).flat());
+		await steward.press(PUBLISH);
+		await steward.find(RESULT).waitFor();
+		const sampleClicks = clicks - beforeSample;
+
 		await steward.follow("header .name");
 		await steward.follow("#first-site .title");
-		await steward.type("#contact", "data@ferries.example");
+		await steward.type("#contact", CONTACT);
 		await steward.type("[name=new-description]", "We carry two million passengers a year between nine islands.");
-		await steward.type("#colour", "#17468f");
+		await steward.type("#colour", ORANGE);
 		const logo = await chooseLogo(steward, LOGO);
 		await steward.find("#logo").setInputFiles(federation.file("broken.png", "no image"));
 		await scene.see(steward, "settings", "#logo-problem");
 		assert.match(await steward.text(".site-preview"), /two million/);
 		await steward.follow(SAVE);
 		console.log(`${clicks} clicks`);
-		assert(clicks <= CLICKS_MAX);
+		assert(clicks <= CLICKS_MAX && clicks - sampleClicks <= SITE_CLICKS_MAX);
 		await waitFor(async () => await logoOf(scene.site) === logo, "the logo on another node");
 		await waitFor(async () => (await (await fetch(scene.site)).text()).includes("3 datasets"), "the index");
 		scene.snippet = await steward.find("#snippet").inputValue();
 	},
 
+	async "a buyer previews the sample, asks, confirms the address and reads the grant"(scene) {
+		const { steward, mailbox, inspector, federation: { beta, gamma } } = scene;
+		const buyer = scene.buyer = await scene.open({ locale: "en" });
+		for (const node of [beta, gamma])
+			await waitFor(async () => (await node.fedcat("search", "ticket")).includes(RIVAL), "the competitor's dataset");
+		inspector.audits = ["structure", "light", "dark"];
+		await buyer.page.goto(`${scene.site}?q=ticket`);
+		await seeBranded(scene, "list", ".hit:has-text('On request'):has-text('USD 900 per year')");
+		await buyer.follow(".hit .title");
+		await buyer.press("[data-view-sample]");
+		await seeBranded(scene, "preview", "#first-rows table");
+		assert.deepEqual(await buyer.page.locator("#first-rows tr > *").allTextContents(), SAMPLE.flat());
+
+		await buyer.follow("main a:text-is('Request access')");
+		scene.form = buyer.page.url();
+		await seeBranded(scene, "form", "[name=purpose]");
+		for (const [name, text] of Object.entries({ name: "A buyer", email: BUYER, institution: "Hotel", period: "A year", purpose: "Forecasts" }))
+			await buyer.type(`[name=${name}]`, text);
+		await buyer.find("#country").selectOption({ label: "Tonga" });
+		await buyer.select("#category", "commercial");
+		await buyer.submit("[name=purpose]");
+		const receipt = await mailbox.take(BUYER, "status");
+		await buyer.page.goto(receipt.link);
+		await seeBranded(scene, "status", "#code");
+		await buyer.type("#code", receipt.text.match(/^[A-Z2-7]{10}$/m)[0]);
+		await buyer.submit("#code");
+		assert.match(await buyer.text(), /Email confirmed/);
+
+		const notice = await mailbox.take(STEWARD, "inbox");
+		await steward.page.goto(notice.link);
+		assert.match(await steward.text(), /Email confirmed/);
+		await steward.type("#message", "We will send you an SFTP account.");
+		await steward.follow("[name=reply][value=granted]");
+		const grant = await mailbox.take(BUYER, "status");
+		assert.deepEqual([grant.sender, grant.replyTo, grant.subject], [`${COMPANY} via Secretariat`, CONTACT, "Your access request has been granted"]);
+		for (const { text } of [receipt, notice, grant]) assert(text.includes(PRODUCT) && !/SFTP|Forecasts/.test(text), text);
+		await buyer.page.goto(grant.link);
+		for (const text of ["Access granted", "SFTP account", "USD 900 per year"]) assert((await buyer.text()).includes(text), text);
+		scene.status = grant.link;
+	},
+
+	async "the buyer's pages suit a yellow brand on a phone, and lead back to the site"(scene) {
+		const { buyer, inspector } = scene;
+		await publishColour(scene, YELLOW);
+		await buyer.page.setViewportSize({ width: 360, height: 800 });
+		for (const [lang, link, selector] of [["zh", scene.form, "[name=purpose]"], ["ar", scene.status, "#status"]]) {
+			const url = new URL(link);
+			url.searchParams.set("lang", inspector.language = lang);
+			await buyer.page.goto(url.href);
+			await seeBranded(scene, lang, selector, YELLOW);
+		}
+		await buyer.follow(`main a:has-text('${PRODUCT}')`);
+		await seeBranded(scene, "return", "[data-view-sample]", YELLOW);
+	},
+
 	async "the site suits each language, width and colour"(scene) {
-		const { steward, inspector, site } = scene;
+		const { inspector, site } = scene;
 		const reader = scene.reader = await scene.open();
 		inspector.watch(reader.page, scene.federation.beta.url);
-		inspector.audits = ["structure", "light", "dark"];
-		for (const [lang, colour] of [["en", "#ff6a00"], ["zh", "#ffcc00"], ["ar", "#050505"]]) {
-			await steward.type("#colour", colour);
-			await steward.follow(SAVE);
-			await waitFor(async () => (await (await fetch(site)).text()).includes(colour), "the colour");
+		for (const [lang, colour] of [["en", ORANGE], ["zh", YELLOW], ["ar", "#050505"]]) {
+			await publishColour(scene, colour);
 			await reader.page.goto(`${site}?lang=${lang}`);
 			inspector.language = lang;
 			assert.equal(await reader.find(".welcome").evaluate((band) => getComputedStyle(band).backgroundColor),
@@ -117,7 +210,7 @@ const steps = {
 				await scene.see(reader, `list-${lang}-${width}`, ".logo");
 			}
 		}
-		await reader.follow(".hit .title");
+		await reader.follow(".hit .title:has-text('Vessel fuel use')"); // a sample would come from another origin
 		await scene.see(reader, "dataset", ".listing");
 		await reader.follow("#menu [href*='/about']");
 		await scene.see(reader, "about", "#custody");
@@ -132,6 +225,7 @@ const steps = {
 			[`<path d="M0 0h1000v1000H0z" fill="#fdfdfd"/>${bar("#400")}`, [192, 96, 0x44]],
 			[`<path d="M0 0h1000v1000H0z" fill="#500"/>${bar("#fff")}`, [156, 96, 0x55]],
 			[`<path d="M390 440h240v120H390z" fill="#600"/>${bar("#fff")}`, [192, 96, 0x66]],
+			[`<path d="M0 0h1000v1000H0z" fill="#700"/><path d="M270 460h640v450H270z" fill="#fff"/>`, [96, 96, 0x77]],
 		]) {
 			await chooseLogo(steward, federation.file(`logo-${expected[2]}.svg`, `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 1000 1000">${shapes}</svg>`));
 			assert.deepEqual(await steward.find(".site-preview img").evaluate(async (image) => {
