@@ -13,6 +13,7 @@
 #include "catalog/base/scratch.h"
 #include "catalog/search/index/bits.h"
 #include "catalog/search/index/columns.h"
+#include "catalog/search/index/epoch.h"
 #include "catalog/search/query/admission.h"
 #include "catalog/search/query/collect.h"
 #include "catalog/search/query/cursor.h"
@@ -58,6 +59,10 @@ static int prepare(struct catalog_index_search *search, const char **ret_why)
 		search->state.rebuild != 0 || change == CATALOG_INDEX_ORIGIN_OTHER_WORDS;
 	if (search->from != NULL &&
 	    !catalog_index_cursor_follow(search->txn, search->state.doc_next, search->from))
+		search->found->partial = true;
+	/* A rebuild reorders equal hits, so a program that pages by offset would lose some. */
+	if ((search->query->offset > 0 || search->query->skip > 0) && !search->query->for_page &&
+	    catalog_index_epoch_renumbering(search->txn).end == UINT32_MAX)
 		search->found->partial = true;
 	search->bound = search->from != NULL ? search->from->bound : search->state.doc_next;
 	r = catalog_store_cursor_open(search->txn, CATALOG_TABLE_DOCS, &search->columns);

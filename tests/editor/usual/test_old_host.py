@@ -33,7 +33,7 @@ def test_entries_of_a_second_copy_raise_an_alert() -> None:
     publish_row(old, "rice")
     wait_for(lambda: peer.fedcat("show", "host/rice", status=None).returncode == 0, "replication")
     old.halt()
-    new.shell(f"mkdir node node-offsite && touch node/config && cp {old.offsite}/settings node-offsite")  # as in Compose
+    new.shell(f"mkdir node node-offsite && touch node/config && cp {old.offsite}/settings node-offsite")
     new.fedcat("restore", old.offsite / "latest", "--exact", "--yes")
     new.run(peer)
     publish_row(new, "maize")

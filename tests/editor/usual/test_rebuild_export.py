@@ -5,6 +5,7 @@ from __future__ import annotations
 import concurrent.futures
 import csv
 import io
+import json
 import pathlib
 import sys
 
@@ -16,8 +17,12 @@ from usual.federation import Server  # noqa: E402
 IDS = sorted(f"d{number}" for number in range(2500))
 
 
+def get(path: str) -> str:
+    return host.shell(f"curl -fsS 'http://{host.listener('http')}{path}'")
+
+
 def export(query: str) -> list[str]:
-    text = host.shell(f"curl -fsS 'http://{host.listener('http')}/search.csv?{query}'")
+    text = get(f"/search.csv?{query}")
     return sorted(row["id"] for row in csv.DictReader(io.StringIO(text)))
 
 
@@ -37,3 +42,6 @@ with Server("host") as host, concurrent.futures.ThreadPoolExecutor() as pool:
         while rebuild_some(False):
             pass
         assert result.result() == IDS, (query, len(result.result()))
+    assert rebuild_some(True)
+    first, later = (json.loads(get(f"/api/v1/search?q=wells&offset={offset}")) for offset in (0, 20))
+    assert "partial" not in first and (later.get("partial") or not rebuild_some(False))
