@@ -150,17 +150,17 @@ def test_values() -> None:
 
 def test_host() -> None:
     """The container "prepare" founds a federation, and a backup of it has the values that give the same objects."""
-    objects = render(create={"name": "Trade", "as": "sec=Secretariat,country=KE"}, passphraseSecret="words", custody=True,
+    objects = render(create={"name": "Trade", "as": "sec=Secretariat,country=KE"}, passphraseSecret="words",
                      memberSites=[{"member": "sec", "host": "own.example", "tlsSecret": "own"}], caSecret="ca",
-                     translator={"url": "https://translate.example", "keySecret": "key"}, mail=MAIL | {"caSecret": "ca"},
+                     translator={"url": "https://translate.example", "keySecret": "key"}, custody=True,
                      backupTo="rest:https://a:unsaved@b.example/", backupSecret="backup", podSecurityContext=None,
-                     hostedFilesQuota=0, contact="a@b.example")
+                     mail=MAIL | {"caSecret": "ca"}, hostedFilesQuota=0, contact="a@b.example")
     check_pod(objects)
     containers = containers_of(objects)
     for secret, names in ("passphrase", ["prepare", "fedcatd", "backup"]), ("translator", ["harvester"]):
         assert [name for name, one in containers.items() if f'"/run/secrets/{secret}"' in json.dumps(one)] == names
-    assert variables(containers["fedcatd"]).items() >= {"FEDCAT_CUSTODY": "on", "FEDCAT_MEMBER_SITES": "sec=own.example",
-                                                        "FEDCAT_OPERATOR_CONTACT": "a@b.example"}.items()
+    assert variables(containers["fedcatd"]).items() >= {
+        "FEDCAT_CUSTODY": "on", "FEDCAT_MEMBER_SITES": "sec=own.example", "FEDCAT_CONTACT": "a@b.example"}.items()
     assert variables(containers["editor"])["FEDCAT_EDITOR_HOSTED_FILES_QUOTA"] == "0"
     assert ["own.example"] in [item["spec"].get("hostnames") for item in objects]
     listener = next(item for item in objects if item["kind"] == "Gateway")["spec"]["listeners"][1]

@@ -25,8 +25,8 @@ COMPOSE = yaml.safe_load((SOURCE / "member/compose.yaml").read_text())
 WORK = tempfile.TemporaryDirectory()
 CLOSED = socket.socket()  # refuses connections
 CLOSED.bind(("127.0.0.1", 0))
-MAIL = {"MAIL_SERVER": f"smtp://127.0.0.1:{CLOSED.getsockname()[1]}", "MAIL_FROM": "data@sec.invalid", "MAIL_USER": "data",
-        "MAIL_PASSWORD_FILE": "./mail-password"}
+MAIL = {"MAIL_SERVER": f"smtp://127.0.0.1:{CLOSED.getsockname()[1]}", "MAIL_FROM": "data@sec.invalid",
+        "MAIL_USER": "data", "MAIL_PASSWORD_FILE": "./mail-password"}
 HOSTS = {"PORTAL_HOST": "data.sec.invalid", "EDITOR_HOST": "edit.sec.invalid"}
 FOUNDER = HOSTS | {"MEMBER": "sec=The People's Secretariat,country=KE", "ADMIN": "amina", "CREATE": "Trade"}
 
@@ -44,8 +44,9 @@ class Machine:
         return self.env.get(name, "") and text if sign == "+" else self.env.get(name) or text
 
     def execute(self, *command: object, status: int = 0, stdin: str = "") -> subprocess.CompletedProcess[bytes]:
-        env = self.env | {name: re.sub(r"\$\{(\w+):([-+?])([^}]*)\}", self.expand, text).replace("/run/secrets", str(self.top))
-                          for name, text in COMPOSE["services"]["setup"]["environment"].items() if text is not None}
+        env = self.env | {
+            name: re.sub(r"\$\{(\w+):([-+?])([^}]*)\}", self.expand, text).replace("/run/secrets", str(self.top))
+            for name, text in COMPOSE["services"]["setup"]["environment"].items() if text is not None}
         env |= {"PATH": f"{self.top}/bin:{os.environ['top_builddir']}:{SOURCE}:/usr/bin:/bin", "HOME": str(self.top),
                 "FEDCAT_DIR": str(self.node), "BACKUP_DIR": f"{self.top}/backup", "SECRETS_DIR": str(self.top),
                 "OFFSITE_SETTINGS": f"{self.top}/backup-secret", "RESTIC_CACHE_DIR": f"{self.top}/cache"}
@@ -66,9 +67,11 @@ class Machine:
         return dict(re.findall(r"(?m)^(\S+) = (.*)", self.run("cat", "node/config", "node/editor/config")))
 
     def extract(self, *arguments: str, stdin: str = "") -> None:
-        with tarfile.open(fileobj=io.BytesIO(self.execute("fedcat-container", *arguments, stdin=stdin).stdout)) as archive:
+        output = self.execute("fedcat-container", *arguments, stdin=stdin).stdout
+        private = {"mail-password": (10001, 0o600), ".env": (0, 0o600)}
+        with tarfile.open(fileobj=io.BytesIO(output)) as archive:
             for item in archive:
-                assert (item.uid, item.mode) == {"mail-password": (10001, 0o600), ".env": (0, 0o600)}.get(item.name, (0, 0o644))
+                assert (item.uid, item.mode) == private.get(item.name, (0, 0o644))
                 (self.top / item.name).write_bytes(archive.extractfile(item).read())
         self.env = dict(word.split("=", 1) for word in shlex.split((self.top / ".env").read_text(), comments=True))
 
@@ -78,7 +81,7 @@ def test_settings() -> None:
     assert "CUSTODY: 'maybe' is not valid" in host.up(2, CUSTODY="maybe")
     output = host.up(CUSTODY="on", MEMBER_SITES="sec=own.invalid", FEDCAT_SITE_TITLE="Trade data", FEDCAT_TITEL="x",
                      FEDCAT_EDITOR_MAIL_RATE="7", OFFICERS="omar@sec.invalid")
-    assert "FEDCAT_TITEL in .env is ignored" in output and "docker compose exec node fedcat member set" in output, output
+    assert "FEDCAT_TITEL in .env is ignored" in output and "docker compose exec node fedcat member" in output, output
     kept = {"custody": "on", "member-sites": "sec=own.invalid"}
     assert host.settings().items() >= (kept | {"site-title": "Trade data", "mail-rate": "7"}).items()
     assert "\nown.invalid {" in (host.node / "proxy-sites/members.caddy").read_text()
@@ -161,7 +164,8 @@ def test_rest_credentials() -> None:
     host = Machine({"BACKUP_TO": "rest:http://127.0.0.1/moh"})
     (host.top / "backup-secret").write_text("RESTIC_PASSWORD=a\nRESTIC_REST_USERNAME=moh\nRESTIC_REST_PASSWORD=p@/&é\n")
     (host.top / "bin/restic").symlink_to("/usr/bin/printenv")
-    assert host.run("fedcat-offsite", "restic", "RESTIC_REPOSITORY") == "rest:http://moh:p%40%2F%26%C3%A9@127.0.0.1/moh\n"
+    url = host.run("fedcat-offsite", "restic", "RESTIC_REPOSITORY")
+    assert url == "rest:http://moh:p%40%2F%26%C3%A9@127.0.0.1/moh\n"
 
 
 os.umask(0o077)

@@ -192,6 +192,8 @@ proxy=$!
 fedcatd 2>node.log &
 node=$!
 eventually answers 404 https://site.localhost/about
+fedcat doctor --json >out || :
+says out "a member's site is not reachable"
 eventually fedcat member set --site https://site.localhost
 eventually answers 200 https://site.localhost/about
 answers 404 https://site.localhost/members || fail "the member's domain serves the catalogue"

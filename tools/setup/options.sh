@@ -234,8 +234,8 @@ complete_values() {
 # fedcatd does not start with the site of an unknown member.
 check_member_sites() {
 	local item founder=${value[create]:+${value[as]-}}
-	[[ ${value[member-sites]} != "$(setting "$dir/config" member-sites)" ]] || return 0
 	for item in ${value[member-sites]//,/ }; do
+		[[ ,$(setting "$dir/config" member-sites) != *[,\ ]"${item%%=*}="* ]] || continue # it may have left since
 		[[ ${founder%%=*} == "${item%%=*}" || $(fedcat members --json 2>&1) == *"\"name\":\"${item%%=*}\""* ]] ||
 			fail bad-request "$(option_name member-sites): ${item%%=*} is not a member; add its domain after its admission"
 	done

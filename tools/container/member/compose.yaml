@@ -207,9 +207,9 @@ services:
     secrets: [certificate, certificate-key]
     # Ports 80 and 443, or only HTTP_ADDRESS:HTTP_PORT.  Compose drops the repeated entries.
     ports:
-      - ${HTTP_PORT:+${HTTP_ADDRESS:-127.0.0.1}:${HTTP_PORT}:}${HTTP_PORT:-80:80}
-      - ${HTTP_PORT:+${HTTP_ADDRESS:-127.0.0.1}:${HTTP_PORT}:}${HTTP_PORT:-443:443}
-      - ${HTTP_PORT:+${HTTP_ADDRESS:-127.0.0.1}:${HTTP_PORT}:}${HTTP_PORT:-443:443/udp}
+      - ${HTTP_PORT:+${HTTP_ADDRESS:-127.0.0.1}:${HTTP_PORT:-}:}${HTTP_PORT:-80:80}
+      - ${HTTP_PORT:+${HTTP_ADDRESS:-127.0.0.1}:${HTTP_PORT:-}:}${HTTP_PORT:-443:443}
+      - ${HTTP_PORT:+${HTTP_ADDRESS:-127.0.0.1}:${HTTP_PORT:-}:}${HTTP_PORT:-443:443/udp}
     tmpfs: [/tmp, /config]
     volumes:
       - ./Caddyfile:/etc/caddy/Caddyfile:ro,z
