@@ -29,6 +29,8 @@ static const struct phrase {
 	 "needs the chart's value passphraseSecret"},
 	{"set private-addresses = yes", "set FEDCAT_PRIVATE_ADDRESSES=yes in .env",
 	 "add private-addresses: yes to the chart's settings"},
+	{"run 'fedcat model install' and reload fedcatd", "use the image of a release",
+	 "use the image of a release"},
 	{"'journalctl -u fedcatd", "'docker compose logs node", "'kubectl logs @"},
 	{"'journalctl -u fedcat-offsite -u fedcat-offsite-copy",
 	 "'docker compose logs offsite backup", "'kubectl logs @ -c offsite"},

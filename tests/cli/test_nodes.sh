@@ -138,8 +138,8 @@ fi
 rm -f "$(dir three)/seen"
 start three --listen=0.0.0.0:0
 within 60 grep -q "cannot connect to .*: private address announced only in the member's log" three.log
-advice=$(fedcat doctor --json --dir "$(dir three)") || :
-[[ $advice == *"set private-addresses = yes"* && $advice != *spelling* ]] || fail "doctor's advice: $advice"
+fedcat doctor --json --dir "$(dir three)" >advice || :
+grep -q "set private-addresses = yes" advice && ! grep -q spelling advice || fail "doctor's advice: $(cat advice)"
 stop three
 linked() { [ "$(ask three '[.peers[] | select(.greeted)] | length')" -gt 0 ]; }
 start three --listen=0.0.0.0:0 --private-addresses=yes

@@ -23,7 +23,7 @@ grep -qxF "Build-Depends-Indep: $manual" "$srcdir/debian/control" || fail "debia
 # dpkg-shlibdeps finds the libraries.  Every other package that the programs need at run time must be named.
 for package in $(awk '$1 == "run" && $2 !~ /^z?lib/ {print $2}' "$srcdir/tools/packages"); do
 	field=Depends
-	[ "$package" != restic ] || field=Recommends # only off-site backups need it
+	case $package in restic | openssh-client) field=Recommends ;; esac # only off-site backups need them
 	grep -qE "^$field:.* $package(,|\$)" "$srcdir/debian/control" || fail "debian/control does not depend on $package"
 done
 

@@ -70,6 +70,12 @@ expect 0 fedcat join hd/charter --as port=Port,country=UG --dir port --wait no
 expect 0 fedcat charter propose --admit-request - --output amendment <port/joining
 says out port
 
+# The trial node stops here, after publishing its samples, because of the invalid address.
+mkdir trial
+expect 2 env FEDCAT_DIR="$work/trial" FEDCAT_HTTP=invalid fedcat-container trial
+expect 0 fedcat search malaria --dir trial
+says out "Confirmed malaria cases"
+
 expect 1 env -u FEDCAT_DEMO_BUILD PATH=/nonexistent "$srcdir/tools/demo"
 says err "no apt"
 grep '^    docker' err >commands
