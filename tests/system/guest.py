@@ -56,12 +56,13 @@ def wait_for(description: str, probe: Callable[[], T], timeout_s: float = TIMEOU
     return result
 
 
-def image(packages: Iterable[str], suite: str = "") -> Path:
+def image(packages: Iterable[str], suite: str = "", maker: str = "make_guest.sh") -> Path:
     """Return the directory of an image with these packages, of the host's release by default.  Make it if necessary."""
     check_host()
-    script = Path(__file__).resolve().with_name("make_guest.sh")
+    script = Path(__file__).resolve().with_name(maker)
     arguments = [suite or platform.freedesktop_os_release()["VERSION_CODENAME"], *sorted(set(packages))]
-    digest = hashlib.sha256(script.read_bytes() + " ".join(arguments).encode()).hexdigest()
+    scripts = script.read_bytes() + script.with_name("make_root.sh").read_bytes()
+    digest = hashlib.sha256(scripts + " ".join(arguments).encode()).hexdigest()
     directory = CACHE / f"{arguments[0]}-{digest[:12]}"
     CACHE.mkdir(parents=True, exist_ok=True)
     with directory.with_suffix(".lock").open("w") as lock:

@@ -1,5 +1,6 @@
 EXTRA_DIST += %D%/cluster.py %D%/guest.py %D%/make_guest.sh %D%/make_image.sh %D%/production.py
 EXTRA_DIST += %D%/arm64_init.sh %D%/packages.py %D%/server.py %D%/services.py %D%/windows-python
+EXTRA_DIST += %D%/boot_engine.sh %D%/engine.py %D%/images.py %D%/make_root.sh
 SYSTEM_TESTS += %D%/test_apt.py
 SYSTEM_TESTS += %D%/test_arm64.sh
 SYSTEM_TESTS += %D%/test_arm64_demo.py

@@ -44,13 +44,15 @@ class TlsBrowser(Browser):
         self.server, self.host = server, host
 
     def connect(self) -> http.client.HTTPConnection:
-        connection = http.client.HTTPConnection("127.0.0.1", self.server.ports[443])
+        connection = http.client.HTTPConnection(self.server.address, self.server.ports[443])
         plain = socket.create_connection((connection.host, connection.port), TIMEOUT_S)
         connection.sock = self.server.tls.wrap_socket(plain, server_hostname=self.host)
         return connection
 
 
 class Server(Guest):
+    address = "127.0.0.1"
+
     def __init__(self, source: Path) -> None:
         super().__init__(source, ports=[443])
         self.visitor, self.admin = TlsBrowser(self, DATA), TlsBrowser(self, EDITOR)

@@ -1,103 +1,293 @@
-#!/usr/bin/env python3
-"""Run tools/container/member/compose.yaml under Docker in a Debian 13 guest.
+#!/usr/bin/python3
+"""The usual federation in real Docker: a Compose host, hosted companies with kept keys, and two other nodes.
 
-The guest cannot reach a registry, so both images are substitutes: Debian's Caddy, and the output of make_image.sh with
-the settings of the Containerfile.  tests/integration/test_container.sh covers the real image and joining.
+The operator's commands are read from the manual and the recovery sheet.  The host is installed with encrypted keys,
+lost with all its files, and recovered on a new machine.  Then the old machine starts again.
 """
-import functools
+import asyncio
+import json
 import re
-import shlex
-import ssl
-import subprocess
+import sys
+import textwrap
+from pathlib import Path
 
-from guest import TOP, image, wait_for
-from server import NODE, Server
-from runner import run_tests
+import images
+from engine import GATEWAY, Machine, Network
+from guest import TOP, wait_for
+from server import DATA, EDITOR, NODE, TlsBrowser
 
-SOURCE = TOP / "tools/container"
+sys.path.append(str(TOP / "tests/semantic"))
+import smtp  # noqa: E402
+from built_in import fetch_model  # noqa: E402
+from client import Browser  # noqa: E402
+from hosted.enrolling import PASSWORD, accept  # noqa: E402
+from hosted.kept_member import REVIEW, publish  # noqa: E402
+from inboxing import FIELDS  # noqa: E402
+from runner import run_tests  # noqa: E402
+
+MANUAL = (TOP / "docs/reference/containers.md").read_text()
+IMAGE, ARCHIVE = (re.findall(pattern, MANUAL)[0] for pattern in (r"localhost/fedcat:\S+", r"fedcat-\S+\.tar"))
 SERVICES = {"node", "editor", "harvester", "scanner", "links", "backup", "offsite", "caddy"}
-AUTHORITY = "/var/lib/docker/volumes/fedcat-member_caddy/_data/caddy/pki/authorities/local/root.crt"
+PEERS = {"north": 7421, "south": 7422}
+OPERATOR, SITE, TITLE = "operator@moh.example", "data.ferries.example", "Health & $5 data"
+FEDCAT, OFFSITE = "docker compose exec -T node fedcat", "docker compose exec offsite fedcat-offsite"
+CREDENTIALS = "RESTIC_REST_USERNAME=moh\nRESTIC_REST_PASSWORD=storage p@ss/word\n"
+SETTINGS = f"""MAIL_SERVER=smtps://mail.services.example
+MAIL_USER={smtp.USER}
+BACKUP_TO=rest:http://storage.services.example:8000/moh
+TLS=internal
+OPERATOR_EMAIL={OPERATOR}
+FEDCAT_SITE_TITLE='{TITLE}'
+FEDCAT_EDITOR_OPERATOR_EMAIL_DELAY=1
+"""
 
 
-class DockerServer(Server):
-    @functools.cached_property
-    def tls(self) -> ssl.SSLContext:
-        return ssl.create_default_context(cadata=self.run(f"cat {AUTHORITY}"))
-
-    def up(self) -> None:
-        self.run("docker compose up -d", timeout_s=1800)
-        for host in self.visitor.host, self.admin.host:
-            probe = f"curl -f --cacert {AUTHORITY} --resolve {host}:443:127.0.0.1 https://{host}/healthz"
-            wait_for(host, functools.partial(self.succeeds, probe))
+def blocks(text: str) -> list[str]:
+    return [textwrap.dedent(block) for block in re.findall(r"(?m)(?<=\n\n)(?: {4,}\S.*\n)+", text)]
 
 
-def import_caddy(server: DockerServer) -> None:
-    server.run(r"""systemctl disable --now caddy
-        mkdir caddy
-        cp --parents -t caddy /usr/bin/caddy $(ldd /usr/bin/caddy | grep -oP '\s\K/\S+')
-        tar -C caddy -c . | docker import -c 'ENV XDG_CONFIG_HOME=/config XDG_DATA_HOME=/data' \
-            -c 'CMD ["caddy", "run", "--config", "/etc/caddy/Caddyfile", "--adapter", "caddyfile"]' - caddy:2""")
+def manual(words: str) -> str:
+    """The first code block with these words."""
+    return next(block for block in blocks(MANUAL) if words in block)
 
 
-def import_fedcat(server: DockerServer) -> None:
-    last_stage = (SOURCE / "Containerfile").read_text().rpartition("\nFROM ")[2]
-    settings = re.findall(r"^(?:ENV|USER|WORKDIR|VOLUME|HEALTHCHECK|ENTRYPOINT) .*", last_stage, re.M)
-    server.run(shlex.join(["docker", "import", *(f"--change={line}" for line in settings), "-", "fedcat"]),
-               subprocess.check_output(TOP / "tests/system/make_image.sh"))
+def task(name: str) -> str:
+    """A command from the table of tasks."""
+    return "docker compose " + re.findall(rf"\| {name}.*? \| `(.*?)`", MANUAL)[0]
 
 
-def start(server: DockerServer) -> None:
-    for name in "compose.yaml", "Caddyfile":
-        server.put(name, (SOURCE / "member" / name).read_bytes())
-    example = (SOURCE / "member/env.example").read_text()
-    server.put(".env", re.sub("#(?=CREATE|TLS)", "", example).replace("JOIN=", "#JOIN=").encode())
-    server.up()
+class Federation:
+    """The machine `outside` builds the image and runs the other nodes."""
+
+    host: Machine
+    old_host: Machine
+    sheet = passphrase = request_url = ""
+
+    def __init__(self, network: Network, outside: Machine) -> None:
+        self.network, self.outside = network, outside
+        self.titles: list[str] = []
+        mail = self.mail = smtp.MailServer(network.media, "smtps")
+        mail.tls.load_cert_chain(network.media / "services.crt", network.media / "services.key")
+        asyncio.run_coroutine_threadsafe(mail.loop.create_server(mail.connect, GATEWAY, 465, ssl=mail.tls),
+                                         mail.loop).result()
+        self.storage = network.media / "storage"
+        user, password = re.findall("=(.*)", CREDENTIALS)
+        network.spawn("rclone", "serve", "restic", "--config=", f"--addr={GATEWAY}:8000", f"--user={user}",
+                      f"--pass={password}", self.storage)
+
+    def new_host(self) -> Machine:
+        self.host = self.network.add_machine()
+        self.host.run(f"cd /media; docker load -i caddy.tar; {manual('docker load').splitlines()[0]}")
+        for domain in "moh.example", SITE:
+            self.network.point(domain, self.host)
+        return self.host
+
+    def await_host(self) -> None:
+        wait_for("the host", lambda: self.host.succeeds(f"curl -f --fail-early https://{{{DATA},{EDITOR}}}/healthz"))
+
+    def take_mail(self, address: str, words: str) -> str:
+        while words not in (body := self.mail.take(address)[1]):
+            pass
+        return body
+
+    def admit(self, request: str) -> None:
+        self.host.run(task("Admit a member").replace("<FILE", ""), request.encode())
+
+    def add_company(self, name: str) -> None:
+        user = f"{name}@example.org"
+        invitation = self.host.run(f"{FEDCAT} host invite {name}={name.title()},country=KE --user {user} --json")
+        page = accept(TlsBrowser(self.host, EDITOR), json.loads(invitation)["link"])
+        assert page.submit("Let your host keep the key").status == 200
+        self.admit(self.host.run(f"{FEDCAT} host request {name}"))
+        page.browser.wait(f"/hosted/{name}/key", lambda now: "/key/ready" in now.html).form("/key/ready").submit()
+
+    def steward(self, name: str) -> Browser:
+        page = TlsBrowser(self.host, EDITOR).get(f"/hosted/{name}/sign-in")
+        return page.submit("Sign in with a password", {"name": f"{name}@example.org", "password": PASSWORD}).browser
+
+    def publish(self, company: str, title: str) -> None:
+        """Describe a closed dataset, and wait until all nodes have it."""
+        wait_for("the confirmation of the log",
+                 lambda: json.loads(self.host.run(f"{FEDCAT} status --json"))["signing"]["confirmed"])
+        page = self.steward(company).get(f"/hosted/{company}/listing/new")
+        publish(page.submit(REVIEW, {"id": title.split()[0].lower(), "/title/en": title, "/terms/access": "request"}))
+        self.titles.append(title)
+        self.host.expect(*self.titles)
+        for peer in PEERS:
+            wait_for(peer, lambda: title in self.outside.run(f"docker exec {peer} fedcat export --format native"))
+
+    def snapshots(self) -> set[Path]:
+        return set(self.storage.glob("moh/snapshots/*"))
+
+    def upload(self) -> None:
+        """Make the next backup now instead of in 15 minutes, and wait until the service has uploaded it."""
+        time = self.host.run("""docker compose exec backup flock /backup/offsite sh -ec \
+            'fedcat backup /backup/offsite/latest >&2; cat /backup/offsite/latest/backup'""").strip()
+        wait_for("the upload", lambda: f"Uploaded the backup of {time}" in self.host.run("docker compose logs offsite"))
 
 
-def test_publishing(server: DockerServer) -> None:
-    print(log := server.run("docker compose logs setup"))
-    server.accept(re.findall(r"https://\S+/invitation/\S+", log)[0])
-    server.sign_in()
-    server.publish("clinics")
-    server.expect("clinics")
-    assert "clinics" in server.visitor.get("/requests/report?id=clinics").text
-    assert [server.visitor.get(path).status for path in ("/metrics", "/operator", "/link")] == [404, 404, 426]
+def health(machine: Machine) -> str:
+    return " ".join(machine.execute(f"{FEDCAT} health 2>&1").stdout.decode().split())
 
 
-def test_services(server: DockerServer) -> None:
-    rows = server.run("""docker inspect $(docker ps -q) \
+def test_single_container(federation: Federation) -> None:
+    machine = federation.outside
+    container = machine.run(manual("docker load").splitlines()[1].replace("docker run", "docker run -d"))
+    search = "curl -f 'http://localhost:7480/?q=vaccinazioni+dei+bambini'"
+    wait_for("a result by meaning", lambda: b"/immunisation-coverage" in machine.execute(search).stdout)
+    machine.run(f"docker stop {container}")
+
+
+def test_installation(federation: Federation) -> None:
+    assert len(re.findall(r"(?m)^\d+\. ", MANUAL)) <= 8
+    host = federation.new_host()
+    host.run(manual("compose | tar"))
+    lines = {line.partition("=")[0]: line for line in (manual("PORTAL_HOST=") + SETTINGS).splitlines(keepends=True)}
+    for name, text in (".env", "".join(lines.values())), ("mail-password", smtp.PASSWORD), ("backup-secret", CREDENTIALS):
+        host.put(name, text.encode())
+    host.run(manual(">passphrase"))
+    print(log := host.run(manual("up -d")))
+    federation.sheet, federation.passphrase = host.run(manual("fedcat-offsite sheet")), host.run("cat passphrase")
+    assert federation.snapshots()
+    host.run(manual("council-spare.key"))
+    federation.await_host()
+    host.accept(re.findall(r"https://\S+/invitation/\S+", log)[0])
+    host.sign_in()
+    assert [host.visitor.get(path).status for path in ("/metrics", "/operator", "/link")] == [404, 404, 426]
+
+
+def test_other_nodes_join(federation: Federation) -> None:
+    machine = federation.outside
+    for name, port in PEERS.items():
+        machine.run(f"""docker run -d --name {name} -v {name}:{NODE} -e FEDCAT_JOIN=https://{DATA} -p {port}:7420 \
+            -e FEDCAT_JOIN_AS={name}={name.title()},country=UG -e FEDCAT_ADDRESS={machine.address}:{port} {IMAGE}""")
+    for name in PEERS:
+        wait_for("the request", lambda: machine.succeeds(f"docker exec {name} test -s joining"))
+        federation.admit(machine.run(f"docker exec {name} cat joining"))
+
+
+def test_companies_publish(federation: Federation) -> None:
+    host = federation.host
+    host.publish("clinics")
+    federation.titles.append("clinics")
+    for name, title in ("ferries", "Passengers on each ferry route"), ("mills", "Flour prices"):
+        federation.add_company(name)
+        federation.publish(name, title)
+    steward = federation.steward("ferries")
+    form = host.visitor.get("/requests/hosted/ferries/request", {"id": "passengers"})
+    terms = {key: text for key, text in (("category", "research"), ("accept", "yes")) if f'name="{key}"' in form.html}
+    federation.request_url = form.submit("Send the request", FIELDS | terms).url
+    steward.get("/hosted/ferries/inbox").click("Passengers").submit("Grant access", {"message": "Room 7"})
+
+
+def test_own_domain(federation: Federation) -> None:
+    federation.steward("ferries").get("/hosted/ferries/member").submit("Publish the details", {"site": SITE})
+    federation.host.run(f"echo MEMBER_SITES=ferries={SITE} >>.env; docker compose down; docker compose up -d")
+    federation.await_host()
+    wait_for(SITE, lambda: b"Passengers" in federation.host.execute(f"curl https://{SITE}").stdout)
+
+
+def test_search_by_meaning(federation: Federation) -> None:
+    search = "/api/v1/search?q=people+travelling+by+boat"
+    assert not federation.host.get_json(search)["hits"]
+    hits = wait_for("a result by meaning", lambda: federation.host.get_json(f"{search}&semantic=yes")["hits"])
+    assert hits[0]["title"] == "Passengers on each ferry route", hits
+
+
+def test_services_and_secrets(federation: Federation) -> None:
+    host = federation.host
+    rows = host.run("""docker inspect $(docker ps -q) \
         -f '{{index .Config.Labels "com.docker.compose.service"}} {{.State.Pid}} {{.RestartCount}}'""").splitlines()
     roots = {name: f"/proc/{pid}/root" for name, pid, restarts in map(str.split, rows) if restarts == "0"}
     assert set(roots) == SERVICES, rows
     for name in SERVICES - {"caddy"}:
-        found = server.run(f"find {roots[name]}{NODE} -name '*.key' -o -name control.sock")
+        found = host.run(f"find {roots[name]}{NODE} -name '*.key' -o -name control.sock")
         assert bool(found) == (name in ("node", "backup")), (name, found)
     for path in "/backup/???/member.key", f"{NODE}/link-check/link-report", f"{NODE}/scan/status":
-        wait_for(path, functools.partial(server.succeeds, f"ls {roots['backup']}{path}"))
+        wait_for(path, lambda: host.succeeds(f"ls {roots['backup']}{path}"))
+    assert "encrypted" in host.run(f"cat {roots['node']}{NODE}/member.key").lower()
+    for secret in federation.passphrase.strip(), *re.findall("PASSWORD=(.*)", host.run("cat backup-secret")):
+        result = host.execute("grep -rlFf - /var/lib/docker/volumes /var/lib/docker/containers/*/*.json", secret.encode())
+        assert not result.stdout, result
 
 
-def test_lost_volume(server: DockerServer) -> None:
-    server.run("""docker compose exec -T backup fedcat backup /backup/Mon
-        docker compose down
-        docker volume rm fedcat-member_node""")
-    refused = server.execute("docker compose run --rm setup")
-    assert refused.returncode == 2 and b"restore /backup/Mon" in refused.stderr, refused
-    server.run(re.findall(r"docker compose run .*", refused.stderr.decode())[0])
-    server.up()
-    server.sign_in()
-    server.publish("wells")
-    server.expect("clinics", "wells")
+def test_drill(federation: Federation) -> None:
+    assert "can be restored" in federation.host.run(f"{OFFSITE} try")
+    federation.upload()
+    federation.publish("mills", "Wheat deliveries")  # only the peers can return this
+
+
+def test_recovery(federation: Federation) -> None:
+    """The new machine gets nothing of the old one but the sheet and the passphrase."""
+    federation.old_host = federation.host
+    federation.old_host.cut_power()
+    print(sheet := federation.sheet)
+    assert 0 < len(re.findall(r"(?m)^\d+\. ", sheet)) <= 5
+    host = federation.new_host()
+    secret, *commands = blocks(sheet)
+    host.put("backup-secret", secret.encode())
+    host.put("passphrase", federation.passphrase.encode())
+    print(host.run("exec 2>&1\n" + "".join(commands)))
+    federation.await_host()
+    host.expect(*federation.titles)
+    federation.publish("ferries", "Fuel use")
+
+
+def test_settings_survive_a_second_start(federation: Federation) -> None:
+    host = federation.host
+    host.run("docker compose down; docker compose up -d")
+    federation.await_host()
+    host.sign_in()
+    assert TITLE in host.visitor.get("/").root.text
+    assert "Room 7" in host.visitor.get(federation.request_url).text
+    site = TlsBrowser(host, SITE).get("/")
+    assert "Fuel use" in site.text and "Flour" not in site.text, site
+    host.run(task("Invite a user").replace("NAME", "grace@moh.example"))
+    federation.take_mail("grace@moh.example", f"https://{EDITOR}/invitation/")
+    federation.add_company("port")
+    federation.publish("port", "Cargo handled")
+    federation.upload()
+    assert "can be restored" in host.run(f"{OFFSITE} try")
+
+
+def test_old_host_returns(federation: Federation) -> None:
+    old, snapshots = federation.old_host, federation.snapshots()
+    old.boot()
+    wait_for("the old host's alert", lambda: "take-over" in health(old))
+    assert f"{OFFSITE} take-over" in " ".join(federation.take_mail(OPERATOR, "take-over").split())
+    refused = old.execute(f"{FEDCAT} publish -", b'{"id": "late", "listing": {"title": {"en": "Late"}}}')
+    assert refused.returncode == 4, refused
+    assert federation.snapshots() == snapshots
+    old.cut_power()
+    federation.publish("mills", "Bran sales")
+    federation.upload()
+    for report in health(federation.host), *(federation.outside.run(f"docker exec {name} fedcat health") for name in PEERS):
+        assert not re.search("fork|take-over|sole-copy", report), report
+
+
+def test_lost_volume(federation: Federation) -> None:
+    host = federation.host
+    host.run(f"{task('Back up before')}; docker compose down; docker volume rm fedcat-member_node")
+    refused = host.execute("docker compose run --rm setup")
+    assert refused.returncode == 2 and b"restore /backup/manual" in refused.stderr, refused
+    host.run(re.findall(r"docker compose run .*", refused.stderr.decode())[0] + "; docker compose up -d")
+    federation.await_host()
+    federation.publish("ferries", "Crew lists")
 
 
 def main() -> None:
-    with DockerServer(image(["caddy", "curl", "docker-cli", "docker-compose", "docker.io"], "trixie")) as server:
+    system, model = images.base_system(), fetch_model()
+    with Network() as network:
+        outside = network.add_machine()
+        images.import_bases(outside, system)
+        images.build(outside, IMAGE, model)
+        outside.run(f"docker save -o /media/{ARCHIVE} {IMAGE}")
         try:
-            import_caddy(server)
-            import_fedcat(server)
-            start(server)
-            run_tests(server=server, in_order=True)
+            run_tests(federation=Federation(network, outside), in_order=True)
         except Exception:
-            print(server.execute("docker compose logs --tail 20").stdout.decode())
+            for machine in network.machines:
+                if machine.process:
+                    print(machine.run("docker ps -a --format '{{.Names}}' | xargs -rtn 1 docker logs -n 20 2>&1"))
             raise
 
 
