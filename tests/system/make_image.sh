@@ -1,5 +1,5 @@
 #!/bin/bash
-# Write a root file system for `docker import` to standard output, as a substitute for the image of the Containerfile.
+# Write a root file system to standard output, as a small substitute for the image in an emulated guest.
 # It has the built programs, and this machine's shells, basic utilities and libraries.
 set -euo pipefail
 : "${srcdir:?}" "${top_builddir:?}"
@@ -17,7 +17,8 @@ echo 'fedcat:x:10001:' >etc/group
 install -s "$top_builddir"/{fedcat,fedcatd,fedcat-editor,fedcat-reader} usr/bin
 install "$top_builddir/fedcat-setup" "$top_builddir/fedcat-offsite" usr/bin
 find "$srcdir/tools/container" -maxdepth 1 -type f -executable -exec install -t usr/local/bin {} +
-dpkg -L bash coreutils dash diffutils findutils grep mawk sed tar | grep -E '^(/usr)?/bin/.' | xargs cp -t usr/bin /usr/bin/flock
+dpkg -L bash coreutils dash diffutils findutils grep mawk sed tar | grep -E '^(/usr)?/bin/.' |
+	xargs cp -t usr/bin /usr/bin/{flock,restic}
 ln -s mawk usr/bin/awk
 curl=/lib/x86_64-linux-gnu/$(sed -n 's/.*CURL "\(.*\)"/\1/p' "$top_builddir/tools/load/sonames.h")
 # ldd fails for scripts.

@@ -4,9 +4,11 @@ import email.policy
 import functools
 import http.client
 import json
+import re
 import socket
 import ssl
 import sys
+import textwrap
 import types
 from pathlib import Path
 from typing import Any
@@ -34,6 +36,11 @@ ExecStart=python3 services.py
 [Install]
 WantedBy=multi-user.target
 """
+
+
+def blocks(text: str) -> list[str]:
+    """The indented blocks of a manual page or a recovery sheet."""
+    return [textwrap.dedent(block) for block in re.findall(r"(?m)(?<=\n\n)(?: {4,}\S.*\n)+", text)]
 
 
 class TlsBrowser(Browser):

@@ -8,13 +8,12 @@ import asyncio
 import json
 import re
 import sys
-import textwrap
 from pathlib import Path
 
 import images
 from engine import GATEWAY, Machine, Network
 from guest import TOP, wait_for
-from server import DATA, EDITOR, NODE, TlsBrowser
+from server import DATA, EDITOR, NODE, TlsBrowser, blocks
 
 sys.path.append(str(TOP / "tests/semantic"))
 import smtp  # noqa: E402
@@ -40,10 +39,6 @@ OPERATOR_EMAIL={OPERATOR}
 FEDCAT_SITE_TITLE='{TITLE}'
 FEDCAT_EDITOR_OPERATOR_EMAIL_DELAY=1
 """
-
-
-def blocks(text: str) -> list[str]:
-    return [textwrap.dedent(block) for block in re.findall(r"(?m)(?<=\n\n)(?: {4,}\S.*\n)+", text)]
 
 
 def manual(words: str) -> str:
@@ -130,11 +125,17 @@ def health(machine: Machine) -> str:
     return " ".join(machine.execute(f"{FEDCAT} health 2>&1").stdout.decode().split())
 
 
+def search_by_meaning(machine: Machine, url: str) -> None:
+    """An English query finds a French listing."""
+    search, link = f"curl -fG {url}/ -d q=hotel+stays", "/tourisme-nuitees"
+    wait_for("a result by meaning", lambda: link.encode() in machine.execute(search).stdout)
+    assert link not in machine.run(f"{search} -d semantic=no")
+
+
 def test_single_container(federation: Federation) -> None:
     machine = federation.outside
     container = machine.run(manual("docker load").splitlines()[1].replace("docker run", "docker run -d"))
-    search = "curl -f 'http://localhost:7480/?q=vaccinazioni+dei+bambini'"
-    wait_for("a result by meaning", lambda: b"/immunisation-coverage" in machine.execute(search).stdout)
+    search_by_meaning(machine, "http://localhost:7480")
     machine.run(f"docker stop {container}")
 
 
@@ -149,6 +150,7 @@ def test_installation(federation: Federation) -> None:
     print(log := host.run(manual("up -d")))
     federation.sheet, federation.passphrase = host.run(manual("fedcat-offsite sheet")), host.run("cat passphrase")
     assert federation.snapshots()
+    assert not host.run("docker compose config --quiet 2>&1")
     host.run(manual("council-spare.key"))
     federation.await_host()
     host.accept(re.findall(r"https://\S+/invitation/\S+", log)[0])
@@ -185,13 +187,6 @@ def test_own_domain(federation: Federation) -> None:
     federation.host.run(f"echo MEMBER_SITES=ferries={SITE} >>.env; docker compose down; docker compose up -d")
     federation.await_host()
     wait_for(SITE, lambda: b"Passengers" in federation.host.execute(f"curl https://{SITE}").stdout)
-
-
-def test_search_by_meaning(federation: Federation) -> None:
-    search = "/api/v1/search?q=people+travelling+by+boat"
-    assert not federation.host.get_json(search)["hits"]
-    hits = wait_for("a result by meaning", lambda: federation.host.get_json(f"{search}&semantic=yes")["hits"])
-    assert hits[0]["title"] == "Passengers on each ferry route", hits
 
 
 def test_services_and_secrets(federation: Federation) -> None:
@@ -273,6 +268,12 @@ def test_lost_volume(federation: Federation) -> None:
     host.run(re.findall(r"docker compose run .*", refused.stderr.decode())[0] + "; docker compose up -d")
     federation.await_host()
     federation.publish("ferries", "Crew lists")
+
+
+def test_search_by_meaning(federation: Federation) -> None:
+    """This needs at least 20 listings."""
+    federation.host.run(f"{FEDCAT} publish -", (TOP / "tools/demo-data/statistics.json").read_bytes())
+    search_by_meaning(federation.host, f"https://{DATA}")
 
 
 def main() -> None:

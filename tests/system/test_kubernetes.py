@@ -23,11 +23,12 @@ import yaml
 from cluster import GUEST_ADDRESS, PACKAGES, Cluster, free_port, image_archive, install_programs
 from guest import TIMEOUT_S, TOP, check_host, image, wait_for
 from packages import RELEASES
-from server import ADMIN, DATA, EDITOR, NODE, Server, TlsBrowser
+from server import ADMIN, DATA, EDITOR, NODE, Server, TlsBrowser, blocks
 
 sys.path.append(str(TOP / "tests/editor"))
 import smtp  # noqa: E402
-from runner import run_tests, using  # noqa: E402
+from runner import needs, run_tests, using  # noqa: E402
+from usual.federation import Storage  # noqa: E402
 
 RELEASE = "0.4.0"  # the last release without a chart
 BUILD = Path(os.environ["top_builddir"]).resolve()
@@ -51,7 +52,7 @@ def assigned(user: int) -> dict[str, int]:
 
 
 class Member:
-    """A namespace with the volumes and the keys of a federation's only member."""
+    """A namespace with the volumes of a federation's only member."""
 
     def __init__(self, server: Server, cluster: Cluster, namespace: str) -> None:
         self.server, self.cluster, self.namespace = server, cluster, namespace
@@ -60,11 +61,31 @@ class Member:
                                        "podSecurityContext": assigned(1000680000)}
         self.pod_id = ""
         cluster.run("kubectl", "create", "namespace", namespace)
-        cluster.run(BUILD / "fedcat", "federation", "create", "One", "--out", namespace,
-                    "--member", "moh=Ministry of Health,country=UG")
-        self.kubectl("create", "secret", "generic", "fedcat",
-                     *(f"--from-file={namespace}/moh/{name}" for name in ("charter", "member.key", "node.key")))
         self.data, self.backups = (cluster.add_volume(namespace, f"{name}-{POD}") for name in ("data", "backup"))
+
+    def create_keys(self, passphrase: str = "") -> None:
+        cluster, node = self.cluster, f"{self.namespace}/moh"
+        cluster.run(BUILD / "fedcat", "federation", "create", "One", "--out", self.namespace,
+                    "--member", "moh=Ministry of Health,country=UG")
+        if passphrase:
+            (cluster.directory / "passphrase").touch(0o600)
+            (cluster.directory / "passphrase").write_text(passphrase)
+            cluster.run("env", "FEDCAT_PASSPHRASE_FILE=passphrase", BUILD / "fedcat", "key", "encrypt", "--dir", node)
+            self.kubectl("create", "secret", "generic", "passphrase", "--from-file=passphrase")
+            self.values["passphraseSecret"] = "passphrase"
+        self.kubectl("create", "secret", "generic", "fedcat",
+                     *(f"--from-file={node}/{name}" for name in ("charter", "member.key", "node.key")))
+
+    def add_mail(self, port: int) -> smtp.MailServer:
+        """Start a mail server with the cluster's certificate, for the next deployment."""
+        cluster = self.cluster
+        mail = smtp.MailServer(cluster.directory)
+        mail.tls.load_cert_chain(cluster.certificate, cluster.key)  # for the guest's address
+        cluster.forward("-R", f"{GUEST_ADDRESS}:{port}:{mail.url.removeprefix('smtp://')}")
+        self.kubectl("create", "secret", "generic", "mail", f"--from-literal=password={smtp.PASSWORD}")
+        self.values["mail"] = {"server": f"smtp://{GUEST_ADDRESS}:{port}", "from": smtp.USER, "user": smtp.USER,
+                               "passwordSecret": "mail", "operator": "operator@moh.example"}
+        return mail
 
     def kubectl(self, *arguments: str, data: str = "") -> str:
         return self.cluster.run("kubectl", "-n", self.namespace, *arguments, data=data)
@@ -124,10 +145,15 @@ class Member:
         wait_for("the first backup", functools.partial(self.server.succeeds, f"ls {self.backups}/???/backup"))
         self.exec("backup", "fedcat", "backup", f"/backup/{name}")
 
+    def wait_for_upload(self, time: str = "") -> None:
+        logs = f"/var/log/pods/{self.namespace}_*/offsite"
+        wait_for("an upload", lambda: self.server.succeeds(f"grep -r 'Uploaded the backup of {time}' {logs}"))
+
     def remove(self) -> None:
         self.kubectl("delete", "statefulset", "fedcat", "--cascade=foreground")
 
 
+@functools.cache
 def make_image(source: Path, build: Path) -> tuple[bytes, dict[str, Any]]:
     last_stage = (source / "tools/container/Containerfile").read_text().rpartition("\nFROM ")[2]
     lines = dict(re.findall(r"^([A-Z]+) (.*)", last_stage, re.M))
@@ -154,8 +180,15 @@ def build_release() -> Path:
     return Path(result.stdout.strip())
 
 
-def load_images(cluster: Cluster, release: Path) -> None:
-    source = cluster.directory / "release"
+def load_images(cluster: Cluster) -> None:
+    layer, config = make_image(TOP, BUILD)
+    cluster.load_images(image_archive({
+        "localhost/fedcat:new": ([layer], config),
+        "localhost/pause:1": ([layer], {"User": "65535", "Env": [PATH], "Entrypoint": ["sleep", "infinity"]})}))
+
+
+def load_release(cluster: Cluster) -> None:
+    release, source = build_release(), cluster.directory / "release"
     (source / "build").mkdir(parents=True)
     archive = subprocess.check_output(["git", "-C", TOP, "archive", RELEASES[RELEASE], "tools/container",
                                        "tests/system"])
@@ -163,10 +196,8 @@ def load_images(cluster: Cluster, release: Path) -> None:
     for path in *release.iterdir(), BUILD / "tools":
         (source / "build" / path.name).symlink_to(path)
     (source / "build/fedcat-setup").touch()  # not built, and not used in Kubernetes
-    (new, new_config), (old, old_config) = make_image(TOP, BUILD), make_image(source, source / "build")
-    cluster.load_images(image_archive({
-        "localhost/fedcat:new": ([new], new_config), "localhost/fedcat:old": ([new, own_files(old)], old_config),
-        "localhost/pause:1": ([new], {"User": "65535", "Env": [PATH], "Entrypoint": ["sleep", "infinity"]})}))
+    (new, _), (old, old_config) = make_image(TOP, BUILD), make_image(source, source / "build")
+    cluster.load_images(image_archive({"localhost/fedcat:old": ([new, own_files(old)], old_config)}))
 
 
 @contextlib.contextmanager
@@ -192,7 +223,60 @@ def earlier_member(server: Server, cluster: Cluster) -> Iterator[dict[str, objec
         yield arguments
 
 
+@contextlib.contextmanager
+def two_namespaces(server: Server, cluster: Cluster) -> Iterator[dict[str, object]]:
+    lost, member = Member(server, cluster, "lost"), Member(server, cluster, "recovered")
+    with reporting(lost), reporting(member), contextlib.closing(Storage(cluster.directory)) as storage:
+        cluster.forward("-R", f"{GUEST_ADDRESS}:8000:{storage.url.split('/')[2]}")
+        yield {"lost": lost, "member": member, "mail": lost.add_mail(2587)}
+
+
+@using(two_namespaces)
+def test_sheet(lost: Member) -> str:
+    lost.restrict()
+    lost.create_keys("a passphrase for the keys")
+    lost.kubectl("create", "secret", "generic", "backup", "--from-literal=settings=RESTIC_PASSWORD=it's #1")
+    lost.kubectl("create", "secret", "generic", "authority", f"--from-file=ca.crt={lost.cluster.certificate}")
+    lost.values["mail"]["caSecret"] = "authority"
+    lost.deploy(backupTo=f"rest:http://{GUEST_ADDRESS}:8000/", backupSecret="backup", custody="on")
+    lost.wait_until_ready()
+    lost.publish("clinics")
+    lost.wait_for_upload(lost.exec("backup", "flock", "/backup/offsite", "sh", "-ec",
+                                   "fedcat backup $0 >&2; cat $0/backup", "/backup/offsite/latest").strip())
+    sheet = lost.exec("offsite", "fedcat-offsite", "sheet")
+    lost.remove()
+    return sheet
+
+
+@using(two_namespaces)
+@needs(sheet=test_sheet)
+def test_recovery(member: Member, sheet: str, mail: smtp.MailServer) -> None:
+    """The namespace has no values, secrets or data.  The operator has only the sheet and the passphrase."""
+    print(sheet)
+    cluster = member.cluster
+    secret, install, *commands = blocks(sheet.replace(" CHART ", f" {CHART} "))
+    (cluster.directory / "backup-secret").write_text(secret)
+    member.restrict()
+    cluster.run("kubectl", "config", "set-context", "--current", "--namespace", member.namespace)
+    cluster.run("bash", "-ec", install)
+    member.wait_for_new_pod()
+    wait_for("maintenance", lambda: "running" in member.status("prepare")["state"])
+    for block in commands:
+        print(cluster.run("bash", "-eo", "pipefail", "-c", block))
+    member.wait_for_new_pod()
+    member.wait_until_ready()
+    member.publish("wells")
+    member.server.expect("clinics", "wells")
+    member.exec("editor", "fedcat", "editor", "invite", "grace@moh.example")
+    assert f"https://{EDITOR}/invitation/" in mail.take("grace@moh.example")[1]
+    member.wait_for_upload()
+    assert "can be restored" in member.exec("offsite", "fedcat-offsite", "try")
+    assert member.server.run(f"cat {member.data}/offsite/generation").startswith("1.")
+    member.remove()
+
+
 def test_install(member: Member) -> None:
+    member.create_keys()
     member.restrict()
     member.deploy()
     member.wait_until_ready()
@@ -250,15 +334,9 @@ def test_restore(member: Member) -> None:
 
 def test_upgrade(member: Member) -> None:
     """End the maintenance, and add mail and an earlier host name."""
-    cluster = member.cluster
-    mail = smtp.MailServer(cluster.directory)
-    mail.tls.load_cert_chain(cluster.certificate, cluster.key)  # for the guest's address
-    cluster.forward("-R", f"{GUEST_ADDRESS}:587:{mail.url.removeprefix('smtp://')}")
-    member.kubectl("create", "secret", "generic", "mail", f"--from-literal=password={smtp.PASSWORD}")
+    cluster, mail = member.cluster, member.add_mail(587)
     member.kubectl("create", "configmap", "authority", f"--from-file=ca.pem={cluster.certificate}")
     member.deploy(maintenance=False,
-                  mail={"server": f"smtp://{GUEST_ADDRESS}:587", "from": smtp.USER, "user": smtp.USER,
-                        "passwordSecret": "mail", "operator": "operator@moh.example"},
                   editorSettings={"mail-ca-file": "/authority/ca.pem"}, oldHosts=["old.moh.example"],
                   extraVolumes=[{"name": "authority", "configMap": {"name": "authority"}}],
                   extraVolumeMounts=[{"name": "authority", "mountPath": "/authority"}])
@@ -279,6 +357,8 @@ def test_upgrade(member: Member) -> None:
 @using(earlier_member)
 def test_earlier_volumes(member: Member) -> None:
     """The chart takes over from the release's kubernetes.yaml, with another user id."""
+    load_release(member.cluster)
+    member.create_keys()
     text = member.cluster.run("git", "-C", TOP, "show", f"{RELEASES[RELEASE]}:tools/container/kubernetes.yaml")
     text = text.replace("image: fedcat", "image: localhost/fedcat:old")
     objects = [item for item in yaml.safe_load_all(text) if not item["apiVersion"].startswith("gateway.")]
@@ -303,11 +383,11 @@ def test_earlier_volumes(member: Member) -> None:
 
 def main() -> None:
     check_host()
-    programs, release = install_programs(), build_release()
+    programs = install_programs()
     server = Server(image(PACKAGES))
     server.memory_mb = 3072
     with server, Cluster(server, programs) as cluster:
-        load_images(cluster, release)
+        load_images(cluster)
         cluster.start_kubelet()
         run_tests(new_member, server=server, cluster=cluster, in_order=True)
 
