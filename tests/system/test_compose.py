@@ -126,8 +126,8 @@ def health(machine: Machine) -> str:
 
 
 def search_by_meaning(machine: Machine, url: str) -> None:
-    """An English query finds a French listing."""
-    search, link = f"curl -fG {url}/ -d q=hotel+stays", "/tourisme-nuitees"
+    """An Italian query finds an English listing that has none of its words."""
+    search, link = f"curl -fG {url}/ -d q=vaccinazioni+dei+bambini", "/immunisation-coverage"
     wait_for("a result by meaning", lambda: link.encode() in machine.execute(search).stdout)
     assert link not in machine.run(f"{search} -d semantic=no")
 
@@ -144,8 +144,9 @@ def test_installation(federation: Federation) -> None:
     host = federation.new_host()
     host.run(manual("compose | tar"))
     lines = {line.partition("=")[0]: line for line in (manual("PORTAL_HOST=") + SETTINGS).splitlines(keepends=True)}
-    for name, text in (".env", "".join(lines.values())), ("mail-password", smtp.PASSWORD), ("backup-secret", CREDENTIALS):
-        host.put(name, text.encode())
+    host.put(".env", "".join(lines.values()).encode())
+    host.put("mail-password", smtp.PASSWORD.encode())
+    host.put("backup-secret", CREDENTIALS.encode())
     host.run(manual(">passphrase"))
     print(log := host.run(manual("up -d")))
     federation.sheet, federation.passphrase = host.run(manual("fedcat-offsite sheet")), host.run("cat passphrase")
@@ -202,7 +203,7 @@ def test_services_and_secrets(federation: Federation) -> None:
         wait_for(path, lambda: host.succeeds(f"ls {roots['backup']}{path}"))
     assert "encrypted" in host.run(f"cat {roots['node']}{NODE}/member.key").lower()
     for secret in federation.passphrase.strip(), *re.findall("PASSWORD=(.*)", host.run("cat backup-secret")):
-        result = host.execute("grep -rlFf - /var/lib/docker/volumes /var/lib/docker/containers/*/*.json", secret.encode())
+        result = host.execute("grep -rlFf - /var/lib/docker/{volumes,containers}", secret.encode())
         assert not result.stdout, result
 
 
@@ -256,8 +257,9 @@ def test_old_host_returns(federation: Federation) -> None:
     old.cut_power()
     federation.publish("mills", "Bran sales")
     federation.upload()
-    for report in health(federation.host), *(federation.outside.run(f"docker exec {name} fedcat health") for name in PEERS):
-        assert not re.search("fork|take-over|sole-copy", report), report
+    reports = [federation.outside.run(f"docker exec {name} fedcat health") for name in PEERS]
+    for report in health(federation.host), *reports:
+        assert report.startswith("ok") and not re.search("fork|take-over|sole-copy", report), report
 
 
 def test_lost_volume(federation: Federation) -> None:
@@ -272,7 +274,7 @@ def test_lost_volume(federation: Federation) -> None:
 
 def test_search_by_meaning(federation: Federation) -> None:
     """This needs at least 20 listings."""
-    federation.host.run(f"{FEDCAT} publish -", (TOP / "tools/demo-data/statistics.json").read_bytes())
+    federation.host.run(f"{FEDCAT} publish -", (TOP / "tools/demo-data/health.csv").read_bytes())
     search_by_meaning(federation.host, f"https://{DATA}")
 
 
