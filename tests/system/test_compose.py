@@ -5,9 +5,12 @@ The operator's commands are read from the manual and the recovery sheet.  The ho
 lost with all its files, and recovered on a new machine.  Then the old machine starts again.
 """
 import asyncio
+import http.client
+import http.server
 import json
 import re
 import sys
+import threading
 from pathlib import Path
 
 import images
@@ -119,6 +122,22 @@ class Federation:
         time = self.host.run("""docker compose exec backup flock /backup/offsite sh -ec \
             'fedcat backup /backup/offsite/latest >&2; cat /backup/offsite/latest/backup'""").strip()
         wait_for("the upload", lambda: f"Uploaded the backup of {time}" in self.host.run("docker compose logs offsite"))
+
+
+class StalledStorage(http.server.BaseHTTPRequestHandler):
+    """Forwards requests to the storage, but never answers an upload of data."""
+
+    def do_GET(self) -> None:
+        body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        if self.command == "POST" and "/data/" in self.path:
+            self.rfile.read()
+            return
+        storage = http.client.HTTPConnection(GATEWAY, 8000)
+        storage.request(self.command, self.path, body, {**self.headers, "Connection": "close"})
+        with storage.sock, storage.sock.makefile("rb") as response:
+            self.wfile.write(response.read())
+
+    do_DELETE = do_HEAD = do_POST = do_GET
 
 
 def health(machine: Machine) -> str:
@@ -276,6 +295,21 @@ def test_search_by_meaning(federation: Federation) -> None:
     """This needs at least 20 listings."""
     federation.host.run(f"{FEDCAT} publish -", (TOP / "tools/demo-data/health.csv").read_bytes())
     search_by_meaning(federation.host, f"https://{DATA}")
+
+
+def test_stalled_repository(federation: Federation) -> None:
+    """The node starts, and neither the interrupted check nor a stopped upload leaves a lock."""
+    server = http.server.ThreadingHTTPServer((GATEWAY, 0), StalledStorage)
+    threading.Thread(target=server.serve_forever, daemon=True).start()
+    host, locks = federation.host, federation.storage / "moh/locks"
+    host.run(f"docker compose down; sed -i s/:8000/:{server.server_port}/ .env; docker compose up -d editor caddy")
+    assert "did not finish" in host.run("docker compose logs setup")
+    assert not list(locks.iterdir())
+    federation.await_host()
+    host.run("docker compose up -d --no-deps offsite")
+    wait_for("the upload's lock", lambda: list(locks.iterdir()))
+    host.run("docker compose down")
+    assert not list(locks.iterdir())
 
 
 def main() -> None:

@@ -196,7 +196,7 @@ render_member_sites() {
 within() {
 	local status=0
 	[[ $scratch ]] || scratch=$(mktemp -d)
-	timeout -k 5 "$@" >"$scratch/check" 2>&1 3>&- 4>&- || status=$?
+	timeout -k 10 "$@" >"$scratch/check" 2>&1 3>&- 4>&- || status=$?
 	error=$(tail -n 1 "$scratch/check")
 	error=${error#fedcat-offsite: }
 	((status < 124)) || error="it did not finish in $1 seconds"
@@ -232,8 +232,10 @@ check_repository() {
 		rm -f "$dir"/offsite/{keys,upload.result}
 		update_file "$dir/offsite/checked" "$id"
 		echo "Try a backup and a restore with the repository"
+		# With the trap, the shell waits until an interrupted command has removed its lock from the repository.
 		# shellcheck disable=SC2016 # for the inner shell
-		within "$seconds" sh -ec 'flock "$0" fedcat backup "$1"; fedcat-offsite upload "$1"; fedcat-offsite try "$1"' \
+		within "$seconds" sh -ec 'trap "exit 1" TERM
+			flock "$0" fedcat backup "$1"; fedcat-offsite upload "$1"; fedcat-offsite try "$1"' \
 			"$folder" "$folder/latest" ||
 			add_step "The check of the repository FAILED: $error. The node starts, and keeps trying to upload. Check \
 BACKUP_TO and BACKUP_SECRET_FILE, and test them with:" "docker compose exec offsite fedcat-offsite try $folder/latest"
