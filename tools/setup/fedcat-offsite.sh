@@ -334,7 +334,8 @@ $(sheet_variables)
 END
 }
 
-# The first installation needs only the values that let the pod run, and those that cannot change later.
+# The first installation needs only the values that let the pod run, and those that cannot change later.  It has no
+# gateway or load balancer, which the cluster may not offer.
 chart_steps() {
 	local name text options='' secret=SECRET passphrase='' run="kubectl exec ${POD-} -c prepare --"
 	while read -r name text; do
@@ -357,7 +358,7 @@ $(sheet_variables)
 
     kubectl create secret generic $secret --from-file=settings=backup-secret${passphrase:+
     kubectl create secret generic $passphrase --from-file=passphrase}
-    helm install fedcat CHART --set maintenance=true$options
+    helm install fedcat CHART --set maintenance=true,gateway.enabled=false,peers.serviceType=ClusterIP$options
 
 2. Once the container "prepare" runs, download and restore the newest backup:
 
