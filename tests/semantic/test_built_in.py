@@ -19,6 +19,8 @@ from searcher import BUILD, eventually, ids
 GENERATED = subprocess.check_output([BUILD / "tests/semantic/encode"])
 WORDS = "water school health budget forest election library rainfall harbour market".split()
 NUMBERS = count()
+# A query waits for one second.  With sanitizers, the layers are too slow to serve a full queue in that time.
+SIMULTANEOUS = 2 if b"__asan_init" in (BUILD / "fedcat-reader").read_bytes() else 20
 
 
 def reload(node: ModelNode) -> None:
@@ -91,7 +93,7 @@ def check_child(node: ModelNode) -> None:
     status = Path(f"/proc/{child}/status").read_text()
     assert "fedcat-reader" in status and "NoNewPrivs:\t1" in status, status
     with ThreadPoolExecutor(20) as pool:
-        eventually(lambda: all(list(pool.map(uses_meaning, [node] * 20))))
+        eventually(lambda: all(list(pool.map(uses_meaning, [node] * SIMULTANEOUS))))
         os.kill(child, signal.SIGSTOP)
         node.publish([("late", {"title": {"en": "glaciers"}})])
         assert ids(node.search(q="glaciers")) == ["late"]
