@@ -156,6 +156,7 @@ finish <<'COMMANDS'
 editor/portals/test_repositories.py fedcat publish https://zenodo.org/communities/NAME
 cli/source/test_source_shape.sh fedcat source set health --sheet Clinics --sheet Laboratories --heading-row 3 --group-by Title
 integration/test_editor_unit.sh sudo systemctl enable --now fedcat-editor
+integration/test_compose_setup.py sudo fedcat setup --member-sites ferries=data.ferries.example
 editor/operate/test_invalid_listings.py fedcat show nbs/rice
 cli/source/test_source_forgotten.sh curl -H "Authorization: Bearer $TOKEN" --data-binary @inventory.xlsx 'localhost:7480/api/v1/listings?source=health'
 COMMANDS
