@@ -6,19 +6,28 @@
 
 #define WAYS 4 /* entries that may hold a given key */
 
-static uint8_t *entry_of(const struct node_memo *memo, const struct catalog_hash *key, size_t way)
+static uint8_t *entry_at(const struct node_memo *memo, size_t place)
+{
+	return memo->entries + place * (sizeof(struct catalog_hash) + memo->value_bytes);
+}
+
+/* Returns whether the key is stored.  If not, the place is that of the entry to replace. */
+static bool find(const struct node_memo *memo, const struct catalog_hash *key, size_t *ret_place)
 {
 	size_t first = (size_t)key->bytes[0] << 8 | key->bytes[1];
 
-	return memo->entries + (first + way) % memo->count * (sizeof *key + memo->value_bytes);
-}
+	*ret_place = first % memo->count;
+	for (size_t way = 0; way < WAYS; way++) {
+		size_t place = (first + way) % memo->count;
 
-static uint8_t *find(const struct node_memo *memo, const struct catalog_hash *key)
-{
-	for (size_t way = 0; way < WAYS; way++)
-		if (memcmp(entry_of(memo, key, way), key, sizeof *key) == 0)
-			return entry_of(memo, key, way);
-	return NULL;
+		if (memcmp(entry_at(memo, place), key, sizeof *key) == 0) {
+			*ret_place = place;
+			return true;
+		}
+		if (memo->serials[place] < memo->serials[*ret_place])
+			*ret_place = place;
+	}
+	return false;
 }
 
 void node_memo_key(struct catalog_txn *txn, const void *bytes, size_t len,
@@ -37,25 +46,25 @@ void node_memo_key(struct catalog_txn *txn, const void *bytes, size_t len,
 
 bool node_memo_get(struct node_memo *memo, const struct catalog_hash *key, void *ret_value)
 {
-	const uint8_t *slot;
+	size_t place;
+	bool found;
 
 	(void)pthread_mutex_lock(&memo->mutex); /* a default mutex cannot fail */
-	slot = find(memo, key);
-	if (slot != NULL)
-		memcpy(ret_value, slot + sizeof *key, memo->value_bytes);
+	found = find(memo, key, &place);
+	if (found)
+		memcpy(ret_value, entry_at(memo, place) + sizeof *key, memo->value_bytes);
 	(void)pthread_mutex_unlock(&memo->mutex);
-	return slot != NULL;
+	return found;
 }
 
 void node_memo_put(struct node_memo *memo, const struct catalog_hash *key, const void *value)
 {
-	uint8_t *slot;
+	size_t place;
 
 	(void)pthread_mutex_lock(&memo->mutex); /* a default mutex cannot fail */
-	slot = find(memo, key);
-	if (slot == NULL)
-		slot = entry_of(memo, key, memo->next++ % WAYS);
-	memcpy(slot, key, sizeof *key);
-	memcpy(slot + sizeof *key, value, memo->value_bytes);
+	(void)find(memo, key, &place);          /* the place is right in both cases */
+	memo->serials[place] = ++memo->puts;
+	memcpy(entry_at(memo, place), key, sizeof *key);
+	memcpy(entry_at(memo, place) + sizeof *key, value, memo->value_bytes);
 	(void)pthread_mutex_unlock(&memo->mutex);
 }

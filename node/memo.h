@@ -1,7 +1,7 @@
 /* node/memo.h - a small cache of fixed-size results, each under the hash of its inputs.
  *
  * Threads  any.
- * Limits   a new result may replace any other.
+ * Limits   a key has four places, and a new result replaces the oldest in them.
  */
 #ifndef NODE_MEMO_H
 #define NODE_MEMO_H
@@ -14,14 +14,17 @@
 
 struct node_memo {
 	pthread_mutex_t mutex;
-	uint8_t *entries; /* each a key and its value */
-	size_t count, value_bytes, next;
+	uint8_t *entries;  /* each a key and its value */
+	uint64_t *serials; /* for each entry, the number of the put that wrote it, or 0 */
+	uint64_t puts;
+	size_t count, value_bytes;
 };
 
 /* The initialiser of a cache of n values at file scope. */
 #define NODE_MEMO_OF(type, n)                                                                      \
 	{                                                                                          \
 		.mutex = PTHREAD_MUTEX_INITIALIZER, .count = (n), .value_bytes = sizeof(type),     \
+		.serials = (uint64_t[n]){0},                                                       \
 		.entries = (uint8_t[(n) * (sizeof(struct catalog_hash) + sizeof(type))])           \
 		{                                                                                  \
 			0                                                                          \

@@ -28,6 +28,8 @@ UNIT_TESTS += %D%/test_error
 %C%_test_error_LDADD = $(NODE) $(CMOCKA_LIBS)
 UNIT_TESTS += %D%/test_file
 %C%_test_file_LDADD = $(NODE) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/test_memo
+%C%_test_memo_LDADD = $(NODE) $(CMOCKA_LIBS)
 %C%_test_file_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=access,--wrap=fsync
 UNIT_TESTS += %D%/answer/test_hide
 %C%_answer_test_hide_LDADD = $(NODE) $(CMOCKA_LIBS)
