@@ -19,6 +19,9 @@ expect 4 fedcat federation create "Other" --out hd --member "a=A,country=KE"
 expect 0 fedcat federation create "By its name" --member "a=A,country=Kenya"
 expect 0 fedcat charter show by-its-name/charter
 says "$work/out" "KE"
+expect 0 fedcat federation create Spaced --member "a=A, Ltd, country=KE , sector=health"
+expect 0 fedcat members --dir spaced/a --json
+jq -e '.members[0] | [.title, .country, .sector] == ["A, Ltd", "KE", "health"]' out >/dev/null
 expect 0 fedcat federation create "One Alone!" --member "a=A,country=ke" --json
 jq -e '.threshold == 1 and .dir == "one-alone" and .members[0].dir == "one-alone/a"' out >/dev/null
 expect 0 fedcat members --dir one-alone/a --json

@@ -38,7 +38,7 @@ done
 
 # The index follows a new country even without a running node.  The edition can be in the same amendment.
 fedcat publish data.jsonl --force-new-log --dir "$(dir one)" >/dev/null
-propose 0 --rename "one=First, Ltd,country=Uganda" --edition 3
+propose 0 --rename "one=First, Ltd, country=Uganda" --edition 3
 says "rename one to First, Ltd (country: UG)"
 [ "$(fedcat search --country UG --json --dir "$(dir one)" | jq .total)" = 3 ] || fail "the index kept the old country"
 [ "$(fedcat search Ltd --json --dir "$(dir one)" | jq .total)" = 3 ] || fail "the index kept the old title"

@@ -77,19 +77,25 @@ static int add(struct reading *reading, const char *option, const char *value)
 
 /* --- admit ----------------------------------------------------------------------------------- */
 
-/* The next ",key=" of those we know at or after text, so that titles may have commas. */
+/* End text at the comma before its next field, and return that field, such as "country=KE", or
+ * NULL.  Only known keys start a field, so that titles may have commas. */
 static char *next_field(char *text)
 {
-	static const char *const keys[] = {",key=", ",country=", ",sector=", ",address=", ",node="};
-	char *first = NULL;
+	static const char *const keys[] = {"key=", "country=", "sector=", "address=", "node="};
 
-	for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
-		char *found = strstr(text, keys[i]);
+	for (char *comma = strchr(text, ','); comma != NULL; comma = strchr(comma + 1, ',')) {
+		char *field = comma + 1 + strspn(comma + 1, " ");
 
-		if (found != NULL && (first == NULL || found < first))
-			first = found;
+		for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
+			if (strncmp(field, keys[i], strlen(keys[i])) != 0)
+				continue;
+			while (comma > text && comma[-1] == ' ')
+				comma--;
+			*comma = '\0';
+			return field;
+		}
 	}
-	return first;
+	return NULL;
 }
 
 /* What does not fit becomes nothing, which catalog_change_wrong() refuses with the limit. */
@@ -142,8 +148,6 @@ int tools_charter_change_member(const struct tools_call *call, const char *optio
 	if (option != NULL)
 		(void)snprintf(prefix, sizeof prefix, "--%s ", option); /* it fits */
 	field = next_field(text);
-	if (field != NULL)
-		*field++ = '\0';
 	title = strchr(text, '=');
 	is_good = title != NULL;
 	if (is_good) {
@@ -154,8 +158,6 @@ int tools_charter_change_member(const struct tools_call *call, const char *optio
 	while (is_good && field != NULL) {
 		char *value = strchr(field, '='), *next = next_field(field);
 
-		if (next != NULL)
-			*next++ = '\0';
 		*value++ = '\0'; /* next_field() finds "key=" only */
 		has_key |= strcmp(field, "key") == 0;
 		is_good = read_field(field, value, member);
@@ -461,8 +463,6 @@ static int read_rename(struct reading *reading, const char *spec)
 	if (text == NULL)
 		return tools_call_fail(reading->call, TOOLS_EXIT_FAILED, "out of memory");
 	field = next_field(text);
-	if (field != NULL)
-		*field++ = '\0';
 	title = strchr(text, '=');
 	if (title != NULL)
 		*title++ = '\0';
