@@ -321,6 +321,9 @@ def test_exports(site: InboxSite, user: Browser) -> None:
         text = public(site, route)
         assert "sold" in text and "text/csv" not in text.partition("\n\n")[2], (route, text)
         assert not any(f'"{key}":"{url}"' in text for key in ("contentUrl", "href", "url")), (route, text)
+    uri = re.findall(r'"uri":"([^"]*sold)"', public(site, "/api/v1/changes.ndjson"))[0]
+    record = public(site, f"/oai?verb=GetRecord&metadataPrefix=oai_dc&identifier={uri}")
+    assert ">sold</dc:title>" in record and "csv" not in record.lower(), record
     assert url not in public(site, "/search.csv?q=sold")
     text = public(site, "/mcp", {"jsonrpc": "2.0", "id": 1, "method": "tools/call",
                                  "params": {"name": "get_dataset", "arguments": {"member": "nbs", "id": "sold"}}})
@@ -331,6 +334,7 @@ def test_clients_call_it_a_sample(site: InboxSite, user: Browser) -> None:
     sell(site, "clients")
     publish(attach(user, "clients", rates("Few")))
     assert "to download the sample" in site.fedcat("get", "nbs/clients", status=None).stderr
+    assert "a sample, not the full data" in site.fedcat("show", "nbs/clients").stdout
     get = ["get", "nbs/clients", "--file=*.csv", "--private-addresses=yes", f"--output={site.work}/got"]
     assert "a sample, not the full data" in site.fedcat(*get).stdout and site.json(*get)["files"][0]["sample"]
     address = re.findall(r"http\W+(127\S+)", (site.dir / "addresses").read_text())[0]

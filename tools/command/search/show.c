@@ -17,6 +17,7 @@
 #include "catalog/model/scanned.h"
 #include "catalog/model/translations.h"
 #include "catalog/search/text/readable.h"
+#include "catalog/vocabulary/attached.h"
 #include "tools/command/search/item.h"
 #include "tools/command/output.h"
 #include "tools/command/remote/listing.h"
@@ -246,7 +247,7 @@ static void show_heading(const struct page *page, const char *words)
 
 /* Distributions or services: one, its title, what it says. */
 static int show_parts(const struct page *page, const char *name, enum catalog_property_type class,
-		      const struct catalog_value *list)
+		      const struct catalog_value *list, const struct catalog_value *sample)
 {
 	size_t count = catalog_value_count(list);
 	struct page inner = *page;
@@ -267,6 +268,8 @@ static int show_parts(const struct page *page, const char *name, enum catalog_pr
 			(void)snprintf(heading, sizeof heading, "%s%s%s", name,
 				       title != NULL ? ": " : "", title != NULL ? title : "");
 		show_heading(page, heading);
+		if (part == sample)
+			show_words(&inner, "Content", "a sample, not the full data");
 		r = show_rows(&inner, class, part);
 	}
 	if (count > LISTED_AT_MOST)
@@ -388,10 +391,11 @@ static int show_listing(const struct page *page, const struct catalog_value *lis
 	show_languages(page, catalog_value_get(listing, "title"), title.tag);
 	if (r == 0)
 		r = show_parts(page, "Distribution", CATALOG_PROPERTY_DISTRIBUTION,
-			       catalog_value_get(listing, "distribution"));
+			       catalog_value_get(listing, "distribution"),
+			       catalog_attached_sample_in(listing, listing));
 	if (r == 0)
 		r = show_parts(page, "Service", CATALOG_PROPERTY_SERVICE,
-			       catalog_value_get(listing, "service"));
+			       catalog_value_get(listing, "service"), NULL);
 	return r == 0 ? show_original(page, catalog_value_get(listing, "original")) : r;
 }
 
