@@ -303,7 +303,7 @@ def test_stalled_repository(federation: Federation) -> None:
     threading.Thread(target=server.serve_forever, daemon=True).start()
     host, locks = federation.host, federation.storage / "moh/locks"
     host.run(f"docker compose down; sed -i s/:8000/:{server.server_port}/ .env; docker compose up -d editor caddy")
-    assert "did not finish" in host.run("docker compose logs setup")
+    assert "did not finish" in (log := host.run("docker compose logs setup")) and "FAILED" not in log, log
     assert not list(locks.iterdir())
     federation.await_host()
     host.run("docker compose up -d --no-deps offsite")

@@ -211,7 +211,7 @@ check_first_repository() {
 
 # Try a backup and a restore, once for each repository.  After a failure, the service `offsite` keeps trying, and alerts.
 check_repository() {
-	local repository id seconds=$CHECK_SECONDS_MAX folder=${BACKUP_DIR:-/backup}/offsite offsite_file=${OFFSITE_SETTINGS-}
+	local repository id status=0 seconds=$CHECK_SECONDS_MAX folder=${BACKUP_DIR:-/backup}/offsite offsite_file=${OFFSITE_SETTINGS-}
 	if [[ -z ${BACKUP_TO-} ]]; then
 		[[ ${value[custody]} != on ]] || add_step "No backup leaves this machine. Set BACKUP_TO in .env."
 		return
@@ -236,9 +236,14 @@ check_repository() {
 		# shellcheck disable=SC2016 # for the inner shell
 		within "$seconds" sh -ec 'trap "exit 1" TERM
 			flock "$0" fedcat backup "$1"; fedcat-offsite upload "$1"; fedcat-offsite try "$1"' \
-			"$folder" "$folder/latest" ||
+			"$folder" "$folder/latest" || status=$?
+		if ((status >= 124)); then
+			add_step "The check of the repository did not finish in $seconds seconds, so the node starts without it. After \
+the first upload, test the repository with:" "docker compose exec offsite fedcat-offsite try $folder/latest"
+		elif ((status)); then
 			add_step "The check of the repository FAILED: $error. The node starts, and keeps trying to upload. Check \
 BACKUP_TO and BACKUP_SECRET_FILE, and test them with:" "docker compose exec offsite fedcat-offsite try $folder/latest"
+		fi
 	fi
 	add_step "Print the recovery sheet, and keep it away from this machine:" \
 		"docker compose exec offsite fedcat-offsite sheet $folder/latest"
