@@ -318,8 +318,8 @@ void node_services_check(const char *dir, const char *inbox,
 		} else if (i == NODE_SERVICE_MAIL) {
 			check_mail(dir, state);
 		} else if (i == NODE_SERVICE_EMBEDDER) {
-			(void)snprintf(state->text, sizeof state->text, "the embedding service %s",
-				       result.success_s != 0 ? "answered its last check"
+			(void)snprintf(state->text, sizeof state->text, "search by meaning %s",
+				       result.success_s != 0 ? "passed its last check"
 							     : "is not in use");
 		} else {
 			state->is_failing = !is_running(dir, i);
