@@ -1,7 +1,12 @@
 /* What a request and a reply are; the status, and who is a member. */
 #include "tests/node/session.h"
 
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
 #include "node/peer/peers.h"
+#include "node/peer/second_copy.h"
 #include "node/ask/reply.h"
 
 static void test_what_is_no_request_is_refused_in_words(void **state)
@@ -117,6 +122,36 @@ static void test_the_status_counts_what_was_published(void **state)
 	assert_int_equal(scratch_int(answer, "members/0/target"), 8);
 	assert_int_equal(strlen(scratch_text(answer, "members/0/newest")), 20);
 	catalog_value_free(answer);
+}
+
+static void test_a_run_stops_when_its_host_is_superseded(void **state)
+{
+	static const char *const steps[] = {
+		"{'op':'publish-put','items':[{'id':'late','listing':{'title':{'en':'Late'}}}]}",
+		"{'op':'publish-end'}"};
+	char folder[NODE_DATADIR_PATH_BYTES], mark[NODE_DATADIR_PATH_BYTES];
+
+	(void)state;
+	node_control_session_free(f.session);
+	node_control_free(f.control);
+	f.options.dir = f.scratch.dir;
+	assert_int_equal(node_control_new(&f.options, &f.control), 0);
+	assert_int_equal(node_control_session_new(f.control, &f.session), 0);
+	assert_int_equal(node_datadir_path(f.scratch.dir, "offsite", folder, NULL), 0);
+	assert_int_equal(node_datadir_path(f.scratch.dir, NODE_SECOND_COPY_SUPERSEDED, mark, NULL),
+			 0);
+	assert_int_equal(mkdir(folder, 0700), 0);
+	for (size_t i = 0; i < sizeof steps / sizeof steps[0]; i++) {
+		struct catalog_value *status;
+
+		publish("", crops, 2);
+		assert_int_equal(close(creat(mark, 0600)), 0);
+		refuse(steps[i], -EINPROGRESS, "no longer signs");
+		assert_int_equal(unlink(mark), 0);
+		status = ask("{'op':'status'}");
+		assert_int_equal(scratch_int(status, "entries"), 0);
+		catalog_value_free(status);
+	}
 }
 
 static void test_members_are_listed_with_their_keys(void **state)
@@ -255,6 +290,7 @@ TEST_MAIN("node/control", TEST(test_what_is_no_request_is_refused_in_words),
 	  TEST(test_a_text_that_is_too_long_is_refused), TEST(test_a_nul_hides_nothing),
 	  TEST(test_a_request_says_where_it_runs), TEST(test_the_status_of_a_new_node_is_empty),
 	  TEST(test_the_status_counts_what_was_published),
+	  TEST(test_a_run_stops_when_its_host_is_superseded),
 	  TEST(test_members_are_listed_with_their_keys),
 	  TEST(test_the_peers_that_the_loop_knows_are_shown),
 	  TEST(test_a_frame_is_its_length_and_the_message),
