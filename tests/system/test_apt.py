@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Upgrade a node of 0.4.0 through a release's apt repository, then change its domain.
+"""Upgrade a node of 0.4.0 through a release's apt repository, then use its model and change its domain.
 
 The node runs in a guest, behind Caddy, whose certificates come from the ACME server Pebble.  The files that
 `fedcat setup` writes are used unchanged.  See packages.py and guest.py for the variables.
@@ -99,6 +99,7 @@ def set_up_old_release(server: Server) -> None:
 
 def copy_release(server: Server) -> None:
     files = ["fedcat.gpg", f"apt/dists/{SUITE}", f"apt/pool/{SUITE}/{package().name}"]
+    files += [f"apt/pool/{SUITE}/{model.name}" for model in package().parent.glob("fedcat-model_*.deb")]
     archive = subprocess.check_output(["tar", "-c", "-C", packages.release()[0], *files])
     server.run(f"mkdir {RELEASE}; tar -x -C {RELEASE}; cp -a {RELEASE} /root/genuine", archive)
     server.put("/etc/apt/apt.conf.d/yes", b'APT::Get::Assume-Yes "true";\n')
@@ -143,6 +144,24 @@ def upgrade(server: Server) -> None:
     server.run("systemctl start fedcat-audit fedcat-backup")
 
 
+def search_by_meaning(server: Server) -> None:
+    """apt has added the model.  Its process runs under the unit's restrictions, and follows the package."""
+    def is_used() -> bool:
+        answer = server.visitor.get("/api/v1/search", {"q": "paludisme", "semantic": "yes"})
+        state = json.loads(answer.body).get("semantic", {})
+        return bool(state.get("used")) and state["pending"] == 0
+
+    wait_for("the listings' vectors", is_used)
+    pid = server.unit("fedcatd")["MainPID"]
+    server.run("apt-get remove fedcat-model")
+    wait_for("the end of the model's process", lambda: not server.run(f"cat /proc/{pid}/task/*/children").strip())
+    assert not is_used()
+    doctor(server)
+    server.run("apt-get install fedcat-model")
+    wait_for("the model's return", is_used)
+    assert server.unit("fedcatd")["MainPID"] == pid
+
+
 def change_domain(server: Server) -> None:
     keys = server.run(f"echo 127.0.0.1 {NEW_DATA} >>/etc/hosts; {KEYS}")
     print(server.run(f"sudo fedcat setup --url https://{NEW_DATA} --yes 2>&1"))
@@ -159,7 +178,7 @@ def change_domain(server: Server) -> None:
 
 
 STEPS: list[Step] = [start_authority, set_up_old_release, publish, copy_release, refuse_forgeries, upgrade,
-                     request_access, doctor, change_domain, doctor]
+                     search_by_meaning, request_access, doctor, change_domain, doctor]
 
 if __name__ == "__main__":
     check_host()
