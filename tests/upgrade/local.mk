@@ -17,6 +17,7 @@ RELEASES_TESTS += %D%/test_placeholder_ids.sh
 RELEASES_TESTS += %D%/test_pruned_withdrawal_release.sh
 RELEASES_TESTS += %D%/test_relay_release.sh
 RELEASES_TESTS += %D%/test_remote_release.sh
+RELEASES_TESTS += %D%/test_rollback.py
 RELEASES_TESTS += %D%/test_rotation_release.sh
 RELEASES_TESTS += %D%/test_scanned_release.sh
 HISTORY_TESTS += %D%/test_translated_release.sh
