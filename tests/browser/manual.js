@@ -47,10 +47,13 @@ async function checkSearch(page) {
 	const missed = [];
 	for (const line of fs.readFileSync(process.argv[3], "utf8").match(/^[^#\n].*/gm)) {
 		const [question, expected] = line.split(/\s+=>\s+/);
-		const hits = (await ask(page, question)).slice(0, 3).map(url => url.slice(site.length));
+		const hits = (await ask(page, question)).slice(0, 3).map(url => decodeURI(url.slice(site.length)));
 		if (!hits.some(hit => new RegExp(expected).test(hit))) missed.push(`${question}: ${hits.join(" ")}`);
 	}
 	assert.deepEqual(missed, [], "the first three hits lack the expected page");
+	assert(!(await ask(page, "DOI")).some(url => url.includes("/zh/")), "an English question finds a Chinese page");
+	await ask(page, "密码");
+	assert.equal(await page.locator(".results mark").first().textContent(), "密码");
 	assert.deepEqual(await ask(page, "xylophone"), []);
 	await page.getByText("No results").waitFor();
 	const [first] = await ask(page, "kubern"); // an unfinished word

@@ -39,7 +39,7 @@ CONTRIBUTING = "\n## Design and contributing\n"
 LUNR = Path("/usr/share/javascript/lunr/lunr.js")
 
 # A page's weight in the search is that of the first pattern that matches.  Pages with weight 0 are not indexed.
-WEIGHTS = [(r"docs/(README|changelog|steward/zh/)", 0), (r"docs/(guides/|steward/|overview)", 1.1),
+WEIGHTS = [(r"docs/(README|changelog)", 0), (r"docs/(guides/|steward/|overview)", 1.1),
            (r"docs/(reference|recipes)/", 1), (r"docs/(upgrading|glossary)", 0.85), (r"docs/commands/", 0.8),
            (r"docs/|[A-Z]+\.md", 0.7), (r"", 0)]
 UNINDEXED_HEADINGS = {"Exit status", "See also", "Synopsis", "Next steps", "Further reading"}

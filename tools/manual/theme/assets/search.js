@@ -5,6 +5,9 @@
  * dropped, and each remaining word also matches its synonyms from tools/manual/words.txt, here "withdraw" and "listing".
  * Sections are ranked with BM25F over their text and headings.  A section gains if one passage covers the question, if
  * the question's words stand together in it, and if its whole page is about them.  The best passage is the excerpt.
+ *
+ * Chinese has no spaces, so its text is cut at the stop words, and each pair of adjacent characters counts as a word:
+ * 我们的数据集 gives 数据 and 据集.  The Chinese pages are listed only for a question with Chinese words.
  */
 
 /**
@@ -30,7 +33,7 @@
 	const PASSAGE = 0.4, PHRASE = 0.2, NAMED = 0.2, TOPIC = 0.4; // the weights of the bonuses in rate()
 	const TOPIC_SHARE = 0.006; // a page in which this share of the words is one stem is half about it
 	const RESULTS = 12, RESULTS_PER_PAGE = 2, EXCERPT = 220;
-	const WORD = /[\p{L}\p{N}]+/gu;
+	const WORD = /[\p{L}\p{N}]+/gu, CHINESE = /\p{sc=Han}/u;
 
 	const assets = /** @type {HTMLScriptElement} */ (document.currentScript).src;
 	const form = /** @type {HTMLFormElement} */ (document.getElementById("_search"));
@@ -54,6 +57,8 @@
 	const weak = new Set();
 	/** @type {Promise<void> | undefined} */
 	let ready;
+	/** @type {RegExp} */
+	let chineseStopWords;
 
 	/** @param {string} word In lower case. */
 	function stem(word) {
@@ -66,11 +71,18 @@
 		return result;
 	}
 
+	/** @param {string} run Chinese characters. */
+	function pairs(run) {
+		return run.split(chineseStopWords).map(part => [...part])
+			.flatMap(part => part.length > 1 ? part.slice(1).map((second, i) => part[i] + second) : part);
+	}
+
 	/** @param {string} text */
 	function stems(text) {
 		// "Back up" and "backup" are one word, and so are "sign in" and "log in", which are unrelated to signing a log.
 		const joined = text.toLowerCase().replace(/\b(back|set)(?:s|ed|ing|ting)?[ -]up\b/g, "$1up")
-			.replace(/\b(?:sign|log)(?:s|ing|ging)?[ -](?:in|on)\b/g, "login").replace(/\bdata set/g, "dataset");
+			.replace(/\b(?:sign|log)(?:s|ing|ging)?[ -](?:in|on)\b/g, "login").replace(/\bdata set/g, "dataset")
+			.replace(/\p{sc=Han}+/gu, run => ` ${pairs(run).join(" ")} `);
 		return (joined.match(WORD) ?? []).map(stem).filter(Boolean);
 	}
 
@@ -91,6 +103,7 @@
 	/** @param {Index} index */
 	function build(index) {
 		for (const word of index.stopWords) stemmed.set(word, "");
+		chineseStopWords = new RegExp(index.stopWords.filter(word => CHINESE.test(word)).sort((a, b) => b.length - a.length).join("|"));
 		for (const word of index.weakWords) weak.add(stem(word));
 		for (const [words, targets] of index.synonyms) {
 			for (const word of words.map(stem)) synonyms.set(word, [...synonyms.get(word) ?? [], ...targets.map(stem)]);
@@ -174,10 +187,16 @@
 	}
 
 	/** @param {Term[]} terms */
+	function chineseWords(terms) {
+		return terms.flatMap(term => [...term.stems.keys()]).filter(word => CHINESE.test(word));
+	}
+
+	/** @param {Term[]} terms */
 	function rank(terms) {
 		/** @type {Map<Page, number>} */
 		const shown = new Map();
-		const hits = sections.map(section => rate(section, terms)).filter(hit => hit.score).sort((a, b) => b.score - a.score);
+		const readable = chineseWords(terms).length ? sections : sections.filter(section => !CHINESE.test(section.page.title));
+		const hits = readable.map(section => rate(section, terms)).filter(hit => hit.score).sort((a, b) => b.score - a.score);
 		// Further sections of a page lose some weight, so that one page does not fill the list.
 		for (const hit of hits) {
 			const before = shown.get(hit.section.page) ?? 0;
@@ -198,10 +217,11 @@
 	function excerpt(text, terms) {
 		/** @param {string} words */
 		const matches = words => stems(words).some(word => terms.some(term => term.stems.has(word)));
-		const sentences = text.split(/(?<=[.?] )/);
+		const sentences = text.split(/(?<=[.?] |。)/);
 		const rest = text.length > EXCERPT ? sentences.slice(Math.max(sentences.findIndex(matches), 0)).join("") : text;
 		const short = rest.length > EXCERPT ? rest.slice(0, EXCERPT).replace(/\s+\S*$/, "") + " …" : rest;
-		return element("span", ...short.split(/([\p{L}\p{N}]+)/u).map(part => matches(part) ? element("mark", part) : part));
+		const words = new RegExp(`(${[...chineseWords(terms), "(?:(?!\\p{sc=Han})[\\p{L}\\p{N}])+"].join("|")})`, "u");
+		return element("span", ...short.split(words).map(part => matches(part) ? element("mark", part) : part));
 	}
 
 	async function search() {
