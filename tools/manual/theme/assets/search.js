@@ -186,16 +186,11 @@
 		return { section, score, passage: covered.indexOf(best) };
 	}
 
-	/** @param {Term[]} terms */
-	function chineseWords(terms) {
-		return terms.flatMap(term => [...term.stems.keys()]).filter(word => CHINESE.test(word));
-	}
-
-	/** @param {Term[]} terms */
-	function rank(terms) {
+	/** @type {(terms: Term[], isChinese: boolean) => Hit[]} */
+	function rank(terms, isChinese) {
 		/** @type {Map<Page, number>} */
 		const shown = new Map();
-		const readable = chineseWords(terms).length ? sections : sections.filter(section => !CHINESE.test(section.page.title));
+		const readable = sections.filter(section => isChinese ||  !CHINESE.test(section.page.title));
 		const hits = readable.map(section => rate(section, terms)).filter(hit => hit.score).sort((a, b) => b.score - a.score);
 		// Further sections of a page lose some weight, so that one page does not fill the list.
 		for (const hit of hits) {
@@ -220,7 +215,8 @@
 		const sentences = text.split(/(?<=[.?] |。)/);
 		const rest = text.length > EXCERPT ? sentences.slice(Math.max(sentences.findIndex(matches), 0)).join("") : text;
 		const short = rest.length > EXCERPT ? rest.slice(0, EXCERPT).replace(/\s+\S*$/, "") + " …" : rest;
-		const words = new RegExp(`(${[...chineseWords(terms), "(?:(?!\\p{sc=Han})[\\p{L}\\p{N}])+"].join("|")})`, "u");
+		const chinese = terms.flatMap(term => [...term.stems.keys()]).filter(word => CHINESE.test(word));
+		const words = new RegExp(`(${[...chinese, "(?:(?!\\p{sc=Han})[\\p{L}\\p{N}])+"].join("|")})`, "u");
 		return element("span", ...short.split(words).map(part => matches(part) ? element("mark", part) : part));
 	}
 
@@ -235,7 +231,7 @@
 		} finally {
 			panel.ariaBusy = "false";
 		}
-		const terms = parse(input.value), hits = rank(terms);
+		const terms = parse(input.value), hits = rank(terms, CHINESE.test(input.value));
 		status.textContent = hits.length ? "Best matches" : "No results. Try other words.";
 		list.replaceChildren(...hits.map(({ section: { page, entry: [anchor, heading, , passages] }, passage }) => {
 			const link = element("a", element("strong", heading), element("small", anchor ? page.title : ""), excerpt(passages[passage], terms));
