@@ -20,6 +20,7 @@
 /* The targets that do not follow from the name and type of a property. */
 static const struct catalog_reader_property exceptions[] = {
 	ROW("identifier", DATASET, "identifier", ONE, PLAIN),
+	ROW("identifier.doi", DATASET, "doi", ONE, PLAIN),
 	ROW("contact.name", CONTACT, "fn", ONE, PLAIN),
 	ROW("contact.email", CONTACT, "hasEmail", ONE, PLAIN),
 	ROW("temporal.start", TEMPORAL, "start", ONE, DATE),

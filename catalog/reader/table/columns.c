@@ -621,8 +621,9 @@ static bool is_placeholder(const struct catalog_reader_property *property, const
 	    (has_name(property, "column.name") && text[strspn(text, LETTERS)] == '\0'))
 		return false;
 	return catalog_reader_placeholder_is(text) ||
-	       (has_name(property, "identifier") && (catalog_reader_placeholder_is_awaited(text) ||
-						     catalog_reader_placeholder_is_cut(text)));
+	       ((has_name(property, "identifier") || has_name(property, "identifier.doi")) &&
+		(catalog_reader_placeholder_is_awaited(text) ||
+		 catalog_reader_placeholder_is_cut(text)));
 }
 
 const char *catalog_reader_columns_value(const struct catalog_reader_columns *columns,
@@ -692,6 +693,9 @@ const char *catalog_reader_columns_text(const struct catalog_reader_columns *col
 		    catalog_reader_columns_counts(columns, cells, i))
 			return text;
 	}
+	if (property != NULL && strcmp(property->name, "identifier") == 0)
+		return catalog_reader_columns_text(
+			columns, cells, catalog_reader_property_named("identifier.doi"), room);
 	return property != NULL && strcmp(property->name, "landingPage") == 0
 		       ? catalog_reader_columns_page(columns, cells)
 		       : NULL;

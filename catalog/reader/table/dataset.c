@@ -192,6 +192,8 @@ static bool is_misplaced(const struct catalog_reader_dataset *dataset,
 {
 	if (column->header.property->kind == CATALOG_READER_PROPERTY_BOX)
 		return !catalog_reader_box_is(text);
+	if (catalog_reader_columns_is(column, "identifier.doi"))
+		return strstr(text, "10.") == NULL || strchr(text, '/') == NULL;
 	if (strcmp(column->header.property->name, "spatial") == 0 &&
 	    catalog_reader_guess_content(text) == CATALOG_READER_COLUMNS_PATHS)
 		return true; /* "Location: S:\\wells.xlsx" */

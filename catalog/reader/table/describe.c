@@ -93,6 +93,27 @@ static const char *find_by_values(const struct catalog_reader_column *column,
 		       : NULL;
 }
 
+/* Whether column i has DOIs, and another column should supply the ids.  DOIs that come first remain
+ * the ids, unless several datasets share one. */
+static bool is_doi_beside_id(const struct catalog_reader_columns *columns,
+			     const struct catalog_reader_census *censuses, size_t i)
+{
+	const struct catalog_reader_column *column = &columns->columns[i];
+	const char *target = catalog_wordlist_concept(&catalog_list_proposed_columns, column->key);
+	bool is_shared = columns->group == 0 && !columns->has_fields &&
+			 censuses[i].distinct < censuses[i].filled;
+
+	if (target == NULL || strcmp(target, "identifier.doi") != 0 ||
+	    !catalog_reader_columns_is(column, "identifier"))
+		return false;
+	if (column->better != CATALOG_READER_COLUMNS_NONE)
+		return censuses[column->better].filled > 0;
+	for (size_t k = 0; is_shared && k < columns->count; k++)
+		if (columns->columns[k].better == i && censuses[k].distinct > censuses[i].distinct)
+			return true;
+	return false;
+}
+
 /* The target of column i, or NULL if its present one stays.  censuses has one for each column. */
 static const char *proposal_target(const struct catalog_reader_columns *columns,
 				   const struct catalog_reader_census *censuses, size_t i)
@@ -117,6 +138,8 @@ static const char *proposal_target(const struct catalog_reader_columns *columns,
 	if (catalog_reader_columns_is(column, "description") &&
 	    column->better != CATALOG_READER_COLUMNS_NONE)
 		return "omit"; /* "Notes" beside "Description" */
+	if (is_doi_beside_id(columns, censuses, i))
+		return "identifier.doi";
 	if (catalog_reader_columns_is(column, "identifier") && columns->group == 0 &&
 	    !columns->has_fields && censuses[i].distinct < censuses[i].filled &&
 	    2 * censuses[i].phrases > censuses[i].filled)
@@ -172,6 +195,8 @@ static const char *find_by_heading(const struct catalog_reader_columns *columns,
 	    (column->header.property != NULL && !column->header.is_likely && !column->is_guessed &&
 	     !is_target(target, column->header.property->name)))
 		return NULL;
+	if (strcmp(target, "identifier.doi") == 0)
+		return NULL; /* is_doi_beside_id() decides */
 	if (strcmp(target, "identifier") == 0)
 		return census->distinct == census->filled ? target : NULL;
 	if (strcmp(target, "title") == 0)

@@ -138,7 +138,7 @@ int catalog_reader_fields_inherit(const struct catalog_value *first, struct cata
 		const struct catalog_value *value = catalog_value_at(first, i, &key);
 		bool is_wanted =
 			has_title ? catalog_one_of_words(key,
-							 "identifier accessLevel rights "
+							 "identifier doi accessLevel rights "
 							 "license " CATALOG_READER_TERM_COLUMNS_KEY)
 				  : !catalog_one_of_words(key, "extra " CATALOG_READER_FIELDS_KEY);
 

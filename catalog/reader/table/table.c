@@ -73,6 +73,19 @@ static int join_files(const struct table *table, struct catalog_value *record)
 		record);
 }
 
+/* Append the cells of "identifier.doi" to the identifiers, of which the first supplies the id. */
+static int append_dois(struct catalog_value *record)
+{
+	struct catalog_value *dois = catalog_value_take(record, "doi");
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < catalog_reader_build_count(dois); i++)
+		r = catalog_reader_build_add(record, "identifier",
+					     catalog_value_clone(catalog_reader_build_at(dois, i)));
+	catalog_value_free(dois);
+	return r;
+}
+
 /* Put a record into the sink; a catalog_reader_group_put. */
 static int put_record(struct table *table, struct catalog_value *record, const char *titles)
 {
@@ -93,6 +106,8 @@ static int put_record(struct table *table, struct catalog_value *record, const c
 	const char *name = table->name.len > 0 ? (const char *)table->name.bytes : NULL;
 	int r = catalog_reader_fields_store(record);
 
+	if (r == 0)
+		r = append_dois(record);
 	if (r != 0) {
 		catalog_value_free(terms);
 		return r;

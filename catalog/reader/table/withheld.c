@@ -285,7 +285,8 @@ static bool is_category(const struct catalog_reader_column *column, const char *
 	if (column->release == CATALOG_READER_RELEASE_EMBARGO ||
 	    catalog_reader_property_is_day(property) ||
 	    (property != NULL &&
-	     catalog_one_of_words(property->name, "identifier title spatial version")))
+	     catalog_one_of_words(property->name,
+				  "identifier identifier.doi title spatial version")))
 		return false;
 	if (text == NULL || (column->release != CATALOG_READER_RELEASE_PUBLISH &&
 			     column->release != CATALOG_READER_RELEASE_PUBLIC))

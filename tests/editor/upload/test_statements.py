@@ -52,6 +52,17 @@ def test_a_column_of_conditions_is_proposed_as_rights(site: Site, amina: Browser
     assert list(listings(site)["1"]["rights"].values()) == ["No AI training"]
 
 
+def test_a_doi_beside_an_id_is_a_further_identifier(site: Site, amina: Browser) -> None:
+    text = "DOI,ID,Title\n10.5072/x,a,Tides\n10.5072/x,b,Berths\nAsk us,c,Cranes\n"
+    first(amina, text, {})
+    before = listings(site)
+    assert {name: listing["identifier"] for name, listing in before.items()} == {
+        "a": ["a", "10.5072/x"], "b": ["b", "10.5072/x"], "c": ["c"]}, before
+    assert site.json("search", "--doi", "yes")["total"] == 2 and before["c"]["extra"] == {"DOI": "Ask us"}
+    update(amina, text)
+    assert listings(site) == before
+
+
 def test_shared_citations_are_not_proposed_as_ids(site: Site, amina: Browser) -> None:
     rows = "".join(f"{title},Port Review {2020 + n // 2},About {title}\n" for n, title in enumerate(TITLES))
     first(amina, f"Title,Reference,Description\n{rows}", {})

@@ -43,6 +43,7 @@ static const enum group part_groups[CATALOG_READER_PROPERTY_PARTS] = {
 /* Where properties.txt has no label, or one that is unclear in a menu.  The reader turns a landing
  * page that is a data file into a download link. */
 static const char *const labels[][2] = {
+	{"identifier.doi", NODE_WORDS("DOI")},
 	{"landingPage", NODE_WORDS("Landing page or file link")},
 	{"distribution.downloadURL", NODE_WORDS("File: download link")},
 	{"distribution.accessURL", NODE_WORDS("File: link to a page or service")},
@@ -153,7 +154,8 @@ void editor_menus_add_label(const struct node_page *page, struct node_view *view
 
 static enum group group_of(const struct catalog_reader_property *property)
 {
-	if (strcmp(property->name, "column.names") == 0)
+	if (strcmp(property->name, "column.names") == 0 ||
+	    strcmp(property->name, "identifier.doi") == 0)
 		return BASIC;
 	if (property->part != CATALOG_READER_PROPERTY_DATASET)
 		return part_groups[property->part];

@@ -227,6 +227,12 @@ static void test_proposals(void **state)
 		{"Title,Sample URL\nA,www.example.org/a.csv\n", "Sample URL=sample;"},
 		{"标题,样例链接\n甲,https://a.example/a.csv\n", "样例链接=sample;"},
 		{"Title,Sample\nA,400 households\n", ""},
+		{"ID,Title,DOI\na,A,10.5072/x\n", "DOI=identifier.doi;"},
+		{"ID,Title,DOI (if any)\na,A,\n", "DOI (if any)=identifier.doi;"},
+		{"DOI,Title,ID\n10.5072/x,A,a\n10.5072/y,B,b\n", ""},
+		{"ID,Title,DOI\n,A,10.5072/x\n", ""},
+		{"Title,DOI\nA,10.5072/x\n", ""},
+		{"ID,Title,Paper DOI,DOI (paper)\na,A,10.5072/x,10.5072/x\n", ""},
 	};
 
 	(void)state;
@@ -234,6 +240,11 @@ static void test_proposals(void **state)
 		expect(MARKS, NEW, cases[i][0], cases[i][1]);
 	expect(MARKS, MAPPED("Officer=contact.name"), "Title,Officer\nA,Amina\n",
 	       "Officer= names;");
+	/* The DOI identifies rows without an ID. */
+	expect(COLUMNS, MAPPED("DOI=identifier.doi"),
+	       "ID,Title,DOI,Download URL\n,A,10.5072/x,https://a.example/1.csv\n"
+	       ",A,10.5072/x,https://a.example/2.csv\n",
+	       "A;");
 }
 
 static void test_terms(void **state)
