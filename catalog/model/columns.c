@@ -8,8 +8,10 @@
 
 #include "catalog/base/count.h"
 #include "catalog/base/map.h"
+#include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/model/listing.h"
+#include "catalog/model/scanned.h"
 
 #define SCHEMA    "http://schema.org/"
 #define CROISSANT "http://mlcommons.org/croissant/"
@@ -105,7 +107,7 @@ struct catalog_column catalog_columns_at(const struct catalog_columns_table *tab
 	const struct shape *shape = &shapes[table->shape];
 	const struct catalog_value *item = table->columns;
 	struct catalog_column column;
-	const char *key = NULL;
+	const char *key = "";
 
 	assert(i < table->count);
 	if (shape->form != NODES || is_list(item))
@@ -131,6 +133,12 @@ struct catalog_column catalog_columns_at(const struct catalog_columns_table *tab
 		column.title = "";
 		column.type = slash != NULL ? slash + 1 : column.type;
 	}
+	if (i < catalog_value_count(table->hints) && strcmp(column.type, "string") == 0) {
+		const char *hint = text_of(catalog_value_at(table->hints, i, NULL));
+
+		if (catalog_one_of_words(hint, "integer number"))
+			column.type = hint;
+	}
 	if (strcmp(column.name, column.title) == 0)
 		column.title = "";
 	return column;
@@ -143,6 +151,7 @@ static bool find(const struct catalog_value *map, size_t index, struct catalog_c
 	enum catalog_value_type type;
 
 	table->shape = index;
+	table->hints = NULL;
 	table->parent = shape->parent != NULL ? catalog_value_get(map, shape->parent) : map;
 	table->columns = catalog_value_get(table->parent, shape->key);
 	type = catalog_value_type(table->columns);
@@ -161,6 +170,7 @@ bool catalog_columns_of_file(const struct catalog_value *distribution,
 			     struct catalog_columns_table *ret_table)
 {
 	const struct catalog_value *extra = catalog_value_get(distribution, "extra");
+	struct catalog_scanned scan;
 	const char *title;
 
 	if (extra == NULL)
@@ -169,9 +179,13 @@ bool catalog_columns_of_file(const struct catalog_value *distribution,
 	ret_table->name = title != NULL ? title : "";
 	ret_table->description = "";
 	ret_table->file = distribution;
-	for (size_t i = 0; i < COUNT(shapes); i++)
-		if (shapes[i].is_in_file && find(extra, i, ret_table))
-			return true;
+	for (size_t i = 0; i < COUNT(shapes); i++) {
+		if (!shapes[i].is_in_file || !find(extra, i, ret_table))
+			continue;
+		if (catalog_scanned_read(distribution, &scan) && scan.columns == ret_table->columns)
+			ret_table->hints = catalog_value_get(scan.table, "hints");
+		return true;
+	}
 	return false;
 }
 

@@ -29,6 +29,7 @@ struct catalog_columns_table {
 	const struct catalog_value *file;    /* the distribution; NULL for a table of the dataset */
 	size_t count;                        /* at least 1 */
 	const struct catalog_value *columns; /* as stored; equal tables have equal values */
+	const struct catalog_value *hints;   /* of the scan that supplied the columns, or NULL */
 	/* The position of catalog_columns_next(). */
 	const struct catalog_value *parent;
 	size_t shape, next;
@@ -42,7 +43,8 @@ bool catalog_columns_next(const struct catalog_value *listing, struct catalog_co
 bool catalog_columns_of_file(const struct catalog_value *distribution,
 			     struct catalog_columns_table *ret_table);
 
-/* The column at position i < table->count.  A malformed column has an empty name. */
+/* The column at position i < table->count.  A malformed column has an empty name.  A scanned
+ * column of numbers and markers such as "NA" is numeric, although it is stored as "string". */
 struct catalog_column catalog_columns_at(const struct catalog_columns_table *table, size_t i);
 
 /* A result other than 0 ends the walk. */

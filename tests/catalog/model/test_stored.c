@@ -5,6 +5,7 @@
 #include "catalog/base/count.h"
 #include "catalog/base/json.h"
 #include "catalog/base/pack.h"
+#include "catalog/model/columns.h"
 #include "catalog/model/stored.h"
 #include "tests/test.h"
 
@@ -159,6 +160,36 @@ static void test_texts_are_found_in_a_body_that_no_decoder_accepts(void **state)
 	catalog_value_free(texts);
 }
 
+#define SCANNED(added, hints)                                                                      \
+	"{\"extra\":{\"schema\":{\"fields\":[{\"name\":\"mass\",\"type\":\"string\"}]},"           \
+	"\"fedcat:scan\":{\"date\":\"2026-12-27\",\"added\":[\"" added "\"],"                      \
+	"\"table\":{\"format\":\"csv\",\"hints\":" hints "}}}}"
+
+static void test_a_scanned_column_of_numbers_and_markers_is_numeric(void **state)
+{
+	static const char *const cases[][2] = {
+		{SCANNED("schema", "[\"integer\"]"), "integer"},
+		{SCANNED("schema", "[\"number\"]"), "number"},
+		{SCANNED("schema", "[\"fragile\"]"), "string"},
+		{SCANNED("schema", "[7]"), "string"},
+		{SCANNED("schema", "[]"), "string"},
+		{SCANNED("schema", "{\"a\":1}"), "string"},
+		{SCANNED("checksum", "[\"integer\"]"), "string"}, /* the publisher's own type */
+	};
+
+	(void)state;
+	for (size_t i = 0; i < COUNT(cases); i++) {
+		struct catalog_span json = {(const uint8_t *)cases[i][0], strlen(cases[i][0])};
+		struct catalog_columns_table table;
+		struct catalog_value *file = NULL;
+
+		assert_int_equal(catalog_json_read(json, &file, NULL), 0);
+		assert_true(catalog_columns_of_file(file, &table));
+		assert_string_equal(catalog_columns_at(&table, 0).type, cases[i][1]);
+		catalog_value_free(file);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -167,6 +198,7 @@ int main(void)
 		cmocka_unit_test(test_a_partial_read_checks_what_it_returns),
 		cmocka_unit_test(test_a_withdrawal_is_a_map_or_nothing),
 		cmocka_unit_test(test_texts_are_found_in_a_body_that_no_decoder_accepts),
+		cmocka_unit_test(test_a_scanned_column_of_numbers_and_markers_is_numeric),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
