@@ -143,6 +143,12 @@ def test_a_column_is_left_out(site: InboxSite, user: Browser) -> None:
     assert "price" not in str(stored(site, name))
 
 
+def test_a_file_called_sample_keeps_its_name(site: InboxSite, user: Browser) -> None:
+    sell(site, "named")
+    publish(attach(user, "named", rates("Pemba"), file="sample.csv"))
+    assert served(site, "named", "sample.csv") == rates("Pemba")
+
+
 def test_limits(site: InboxSite, user: Browser) -> None:
     sell(site, "limits")
     page, full = edit(user, "limits").submit(ATTACH), rates("Kilifi", 1001)

@@ -262,7 +262,7 @@ static int take(struct upload *upload)
 					upload->draft);
 }
 
-/* "rates.csv" and "Sample_rates.csv" become "sample-rates.csv". */
+/* "rates.csv" and "Sample_rates.csv" become "sample-rates.csv", and "sample.csv" stays. */
 static int take_sample(struct upload *upload)
 {
 	const size_t word = strlen(EDITOR_SAMPLE_PREFIX) - 1;
@@ -275,7 +275,7 @@ static int take_sample(struct upload *upload)
 	    (name[word] == '-' || name[word] == '_'))
 		name += word + 1;
 	snprintf(title, sizeof title, EDITOR_SAMPLE_PREFIX "%s", name);
-	named.given = title;
+	named.given = strncasecmp(name, "sample.", word + 1) == 0 ? upload->given : title;
 	named.replaces = "";
 	return take(&named);
 }
