@@ -735,10 +735,10 @@ static int write_answer(struct search *search, struct node_search_semantic *sema
 	catalog_map_count(&fields, "total", found->total);
 	if (found->more > 0)
 		catalog_map_count(&fields, "more", found->more);
-	if (query->for_page) {
-		catalog_map_count(&fields, "accidents", found->accidents);
+	if (found->accidents > 0)
+		catalog_map_count(&fields, "demoted", found->accidents);
+	if (query->for_page)
 		catalog_map_bool(&fields, "counts_closest", found->counts_closest);
-	}
 	catalog_map_count(&fields, "offset", query->offset);
 	catalog_map_value(&fields, "hits", list);
 	r = add_left_out(search, found, &fields);

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "catalog/base/map.h"
+#include "catalog/search/index/query.h"
 #include "catalog/search/translate/dictionary.h"
 #include "node/answer/answer.h"
 
@@ -108,6 +109,29 @@ void node_translations_free(struct node_translations *others)
 		return;
 	catalog_words_shared_table_release(others->shared_table, others->table);
 	free(others);
+}
+
+static bool has_alternative(const struct catalog_query_tree *tree, uint16_t at, bool is_below_or)
+{
+	const struct catalog_query_node *node = &tree->nodes[at];
+
+	if (node->kind != CATALOG_QUERY_AND && node->kind != CATALOG_QUERY_OR)
+		return is_below_or && node->kind == CATALOG_QUERY_TEXT &&
+		       node->field == CATALOG_INDEX_FIELD_COUNT;
+	for (at = node->child; at != CATALOG_QUERY_NONE; at = tree->nodes[at].next)
+		if (has_alternative(tree, at, is_below_or || node->kind == CATALOG_QUERY_OR))
+			return true;
+	return false;
+}
+
+bool node_translations_skip_alternatives(const char *text)
+{
+	struct catalog_query_tree tree;
+	const char *why;
+
+	return strstr(text, "OR") != NULL &&
+	       catalog_query_parse(text, strlen(text), &tree, &why) == 0 &&
+	       has_alternative(&tree, tree.root, false);
 }
 
 /* Count the words that a spelling correction replaces, and those of them that have a translation.

@@ -39,6 +39,9 @@ int node_translations_new(const struct node_control_options *options,
 			  struct node_translations **ret_others, struct node_error *ret_error);
 void node_translations_free(struct node_translations *others); /* NULL is allowed */
 
+/* Whether a query has plain words that are not translated because OR joins them. */
+bool node_translations_skip_alternatives(const char *text);
+
 /* Whether the first search translated every word that the spelling correction `meant` replaces. */
 bool node_translations_know(const struct node_translations *others, const char *meant);
 

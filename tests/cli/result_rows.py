@@ -53,6 +53,8 @@ def listings(member: str) -> None:
     for month in ("2020-01", "2020-02", "2021-01"):
         listing(f"tide-{month}", f"Tides {month}")
     listing("tenants", "Tenants", keyword={"en": ["desk", "Desk comfort"]}, description={"en": "Sensors from Japan."})
+    listing("minutes", "Minutes", license="CC0", description={"en": "Agreed. " * 900 + "Rye, bread and prices."})
+    listing("bread", "Rye bread", description={"en": "Rye bread."}, keyword={"en": ["rye", "bread"]})
     listing("fund", "Unemployment fund")
     listing("quake-en", "Earthquake")
     listing("quake-de", "Erdbeben", "de")
@@ -235,7 +237,15 @@ def test_a_filter_that_changes_nothing_is_hidden() -> None:
 
     assert "Access to data" not in filters("q=cranes") and "Permitted use" not in filters("q=cranes")
     assert "Germany 1" in filters("q=cranes") and "Open 3" in filters("q=cranes&availability=open")
-    assert "Commercial use" in filters("q=ferry") and "Education" not in filters("q=ferry")
+    assert all(purpose in filters("q=ferry") for purpose in ("Research", "Education", "Commercial use"))
+
+
+def test_untranslated_alternatives_are_reported() -> None:
+    for query in "earthquake+OR+tolls", "(mobile+OR+tower)+cranes":
+        assert "joined by OR" in get(f"/?q={query}").split('<li class="hit">')[0], query
+    for query in ("earthquake+or+tolls", "earthquake+OR+tolls&translate=no", "copra+(place:TO+OR+place:WS)",
+                  "cranes+-(mobile+OR+tower)", "PORT", "OR"):
+        assert "joined by OR" not in get(f"/?q={query}"), query
 
 
 def test_a_translated_title_outranks_a_typed_description() -> None:

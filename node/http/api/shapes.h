@@ -92,7 +92,7 @@
 #define SEARCH_SHAPE                                                                               \
 	"{total:int,more?:int,offset:int,hits:" HITS ",understood?:" UNDERSTOOD ",left_out?:map"   \
 	",cursor?:text,shortened?:text,did_you_mean?:text,partial?:bool,index_missing?:int,"       \
-	"semantic?:{used:bool,pending:int},"                                                       \
+	"demoted?:int,semantic?:{used:bool,pending:int},"                                          \
 	"facets?:map,facet_totals?:map,untranslated?:bool,searched?:" SEARCHED                     \
 	",others?:{total:int,hits:" HITS ",searched:" SEARCHED                                     \
 	",untranslated?:bool,did_you_mean?:text,left_out?:text}}"

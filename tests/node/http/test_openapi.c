@@ -163,6 +163,7 @@ static void check_seen(const struct catalog_value *schema, const char *where)
 		"/api/v1/members/members/*/details/colour", /* see test_member_site.py */
 		"/api/v1/members/members/*/details/site",
 		"/api/v1/search/hits/*/semantic",
+		"/api/v1/search/demoted", /* see test_result_rows.sh */
 		"/api/v1/listings/{member}/{id}/history/versions/*/invalid",
 		"/api/v1/search/partial", "/api/v1/search/index_missing",
 		"/feed.json/_fedcat/not_understood", "/api/v1/search/others",

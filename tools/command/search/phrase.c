@@ -148,8 +148,10 @@ static int say_licence(struct catalog_buffer *words, const struct catalog_value 
 
 	if (text != NULL && catalog_licence_text_name(text, strlen(text), &licence) == 0 &&
 	    strcmp(licence.name, text) != 0)
-		return catalog_buffer_print(words, "%s, %s", licence.name,
-					    text[0] == '[' ? licence.url : text);
+		return strncmp(licence.name, text, strlen(text)) == 0 /* "CC0" for "CC0 1.0" */
+			       ? say(words, licence.name)
+			       : catalog_buffer_print(words, "%s, %s", licence.name,
+						      text[0] == '[' ? licence.url : text);
 	return say_list(words, "\n", value);
 }
 

@@ -14,6 +14,7 @@
 #include "catalog/vocabulary/use_wording.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/repeats.h"
+#include "node/answer/translations.h"
 #include "tools/command/output.h"
 #include "tools/command/remote/node.h"
 #include "tools/command/remote/search.h"
@@ -260,6 +261,15 @@ static void show_hit(const struct tools_terminal *t, const struct catalog_value 
 	show_remark(t, catalog_value_get_text(hit, "usage_reason"));
 }
 
+/* The full matches, without those that are ordered among the partial ones, as on the page. */
+static uint64_t count_leading(const struct catalog_value *answer)
+{
+	uint64_t total = catalog_value_get_count(answer, "total"),
+		 demoted = catalog_value_get_count(answer, "demoted");
+
+	return demoted < total ? total - demoted : 0;
+}
+
 static bool is_semantic(const struct catalog_value *answer)
 {
 	return catalog_value_get_bool(catalog_value_get(answer, "semantic"), "used");
@@ -379,8 +389,9 @@ static void show_narrowing(const struct tools_terminal *t, const struct catalog_
 static void show_summary(const struct tools_terminal *t, const struct catalog_value *answer,
 			 const char *query)
 {
-	uint64_t total = catalog_value_get_count(answer, "total"),
-		 more = catalog_value_get_count(answer, "more"),
+	uint64_t total = count_leading(answer),
+		 more = catalog_value_get_count(answer, "total") - total +
+			catalog_value_get_count(answer, "more"),
 		 offset = catalog_value_get_count(answer, "offset"),
 		 hits = catalog_value_count(catalog_value_get(answer, "hits"));
 	struct catalog_buffer line = {0};
@@ -465,8 +476,12 @@ static void show_hits(const struct tools_call *call, struct node_client *client,
 	if (shortened[0] != '\0')
 		tools_terminal_say(t, "The query was shortened to its most informative words.");
 	tools_understood_print(t, answer);
+	if (tools_call_option(call, "no-translate") == NULL && shortened[0] == '\0' &&
+	    node_translations_skip_alternatives(query))
+		tools_terminal_say(t, "Words joined by OR are not translated. To include other "
+				      "languages, search for each alternative separately.");
 	show_semantic(t, answer);
-	if (total == 0 && query[0] != '\0' && strpbrk(query, "\":*") == NULL &&
+	if (count_leading(answer) == 0 && query[0] != '\0' && strpbrk(query, "\":*") == NULL &&
 	    tools_call_option(call, "semantic") == NULL)
 		suggest_semantic(call, client);
 	if (all == 0 && catalog_value_count(hits) == 0) {

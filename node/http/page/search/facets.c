@@ -208,24 +208,11 @@ static bool precedes(const char *name, const struct catalog_value *one,
 	return strstr(choices, a) < strstr(choices, b);
 }
 
-static int64_t count_of(const struct catalog_value *values, const char *value)
-{
-	for (size_t i = 0; i < catalog_value_count(values); i++) {
-		const struct catalog_value *one = catalog_value_at(values, i, NULL);
-
-		if (strcmp(catalog_value_get_text(one, "value"), value) == 0)
-			return catalog_value_get_int(one, "count", 0);
-	}
-	return 0;
-}
-
-/* Whether selecting a value would change nothing: all results have it, or it is a purpose that
- * selects as many as the more common purpose which stands for it.  A facet that the reader has
- * selected or asked for keeps all its values. */
+/* Whether selecting a value would change nothing, because all results have it.  A facet that the
+ * reader has selected or asked for keeps all its values. */
 static bool is_idle(const struct node_page *page, const struct catalog_value *found,
 		    const char *name, const struct catalog_value *one)
 {
-	const char *value = catalog_value_get_text(one, "value");
 	int64_t count = catalog_value_get_int(one, "count", 0);
 	int64_t all = catalog_value_get_int(found, "total", 0);
 
@@ -234,11 +221,7 @@ static bool is_idle(const struct node_page *page, const struct catalog_value *fo
 		return false;
 	if (all == 0 || catalog_value_get_bool(found, "counts_closest"))
 		all += catalog_value_get_int(found, "more", 0);
-	if (count == all)
-		return true;
-	return strcmp(name, "permits") == 0 && strcmp(value, "commercial") != 0 &&
-	       count == count_of(values_of(found, name),
-				 strcmp(value, "education") == 0 ? "research" : "commercial");
+	return count == all;
 }
 
 /* List the values that are worth offering, in their order.  Returns their number. */

@@ -9,6 +9,7 @@
 #include "catalog/search/mention/mention.h"
 #include "catalog/search/mention/place.h"
 #include "node/answer/control.h"
+#include "node/answer/translations.h"
 #include "node/http/page/member_search.h"
 #include "node/http/page/names.h"
 #include "node/http/page/page.h"
@@ -71,6 +72,9 @@ static void add_translated(struct node_page *page, const struct catalog_value *f
 		node_page_target(page, page->view, "main_url", "/", &on, 1);
 	node_view_flag(page->view, "not_translated",
 		       catalog_value_get(catalog_value_get(found, "others"), "left_out") != NULL);
+	node_view_flag(page->view, "has_alternatives",
+		       strcmp(mode, "no") != 0 && catalog_value_get(found, "shortened") == NULL &&
+			       node_translations_skip_alternatives(node_page_parameter(page, "q")));
 	page->translations = page->highlight;
 	if (catalog_value_count(searched) == 0)
 		return;
@@ -324,8 +328,8 @@ static void add_paging(const struct node_page *page, const struct catalog_value 
 static void add_downloads(const struct node_page *page, const struct catalog_value *found)
 {
 	bool is_semantic = catalog_value_get_bool(catalog_value_get(found, "semantic"), "used");
-	bool has_full = catalog_value_get_count(found, "total") >
-			catalog_value_get_count(found, "accidents");
+	bool has_full =
+		catalog_value_get_count(found, "total") > catalog_value_get_count(found, "demoted");
 	bool has_partial = catalog_value_get_count(found, "more") > 0;
 	struct node_http_search_change all[] = {
 		{"limit", NULL},
@@ -354,7 +358,7 @@ static void write_found(struct node_page *page, const struct catalog_value *foun
 	const char *query = node_page_parameter(page, "q");
 	int64_t total = catalog_value_get_int(found, "total", 0),
 		more = catalog_value_get_int(found, "more", 0);
-	int64_t accidents = catalog_value_get_int(found, "accidents", 0);
+	int64_t accidents = catalog_value_get_int(found, "demoted", 0);
 	struct node_view *view = page->view;
 
 	node_view_number(view, "count", total - accidents);
