@@ -165,6 +165,7 @@ def test_commands(node: Node) -> None:
         words = ["bosque " * (3 + len(more)), "--no-translate", "--semantic", *more]
         text = eventually(lambda: "Similar" in (out := node.fedcat("search", *words)) and out)
         assert "No dataset matches" in text and text.count("Similar in meaning") == 3, text
+        assert "by its words; showing results by meaning." in " ".join(text.split()), text
     text = node.fedcat("search", "bosque", "--no-translate")
     assert "Similar" not in text and "add --semantic" in text
     text = node.fedcat("search", "forest", "--lang=en", "--limit=1")

@@ -410,6 +410,8 @@ static void show_summary(const struct tools_terminal *t, const struct catalog_va
 		r = catalog_buffer_print(&line, "%s%s match%s some of the words",
 					 total > 0 ? ", and " : "; ", count,
 					 more == 1 ? "es" : "");
+	if (r == 0 && total + more == 0 && hits > 0 && is_semantic(answer))
+		r = catalog_buffer_print(&line, " by its words; showing results by meaning");
 	if (is_semantic(answer)) /* its hits are not all among those counted */
 		hits = 0;
 	if (r == 0 && hits == 1 && hits < total + more)
