@@ -16,8 +16,8 @@ EXTRA_DIST += %D%/package debian/changelog debian/control debian/copyright debia
 	debian/fedcat-doc.links debian/fedcat-model.postinst debian/fedcat-model.postrm
 EXTRA_DIST += %D%/README.md %D%/release %D%/packaging %D%/manual %D%/dev/diagrams
 EXTRA_DIST += %D%/check %D%/demo %D%/demo-data/health.csv %D%/demo-data/statistics.json \
-	%D%/demo-data/ferries.odcs.yaml %D%/demo-data/inventory.csv %D%/demo-data/files %D%/demo-serve \
-	%D%/demo-hosted %D%/demo-data/ferries.png \
+	%D%/demo-data/ferries.odcs.yaml %D%/demo-data/price-list.csv %D%/demo-data/files %D%/demo-serve \
+	%D%/demo-hosted %D%/demo-data/ferries.png %D%/demo-data/ferries.csv %D%/demo-data/crossings-sample.csv \
 	%D%/demo-data/university.ttl %D%/install-packages %D%/packages
 EXTRA_DIST += %D%/dev/check-debian %D%/dev/check-minimal
 EXTRA_DIST += %D%/demo-data/titles.tsv

@@ -39,9 +39,11 @@ sed -n '/Three things to try/,$p' "$work/out" >"$work/end"
 [ "$(grep -c '^[0-9]\. ' "$work/end")" -eq 3 ] && [ "$(wc -l <"$work/end")" -le 18 ] || # six lines may wrap
 	fail "it does not end with three things to try on one screen"
 "$demo" --more >>"$work/out" 2>&1 || fail "--more ended with $?"
-[ "$(grep -cE '^ +(statistics|university|health|ferries) +71 +[0-9a-f]{16}\.\. +yes$' "$work/out")" -eq 4 ] ||
-	fail "not four nodes with 71 listings each"
+[ "$(grep -cE '^ +(statistics|university|health|ferries) +77 +[0-9a-f]{16}\.\. +yes$' "$work/out")" -eq 4 ] ||
+	fail "not four nodes with 77 listings each"
 [ "$(awk '$4 == "yes" {print $3}' "$work/out" | sort -u | wc -l)" -eq 1 ] || fail "the vectors differ"
+says "statistics still serves the company's site, with all 6 products"
+says 'ferries has caught up from 76 to 77 listings'
 says 'health/bed-net-use'
 ! grep -i semantic "$work/out" || fail "semantic search is shown without a model"
 says '^Searches match words alone'
@@ -86,6 +88,11 @@ curl -fsS --max-time 30 -o "$work/page" "$(sed -n "s/^   a company's data on req
 grep -q freight_tonnes "$work/page" || fail "the company's page lacks its columns"
 ! grep -E 'captain|warehouse' "$work/page" || fail "the company's page shows a private field"
 [ "$(curl -fsS --max-time 30 "$(link /request)" | grep -c 'name="purpose"')" -eq 1 ] || fail "the company has no request form"
+curl -fsS --max-time 30 "$(link /files/)" | cmp - "$srcdir/tools/demo-data/crossings-sample.csv" || fail "no sample"
+grep -q 'Preview the sample' "$work/page" || fail "the sample has no preview"
+curl -fsS --max-time 30 -o "$work/page" "$(sed -n "s/^   the company's own site: //p" "$work/out")"
+[ "$(grep -o 'class="fee"' "$work/page" | wc -l)" -eq 6 ] || fail "the company's site does not show six prices"
+grep -q 'id="filters"' "$work/page" || fail "the company's site has no filters"
 
 # The page's command works as copied, the dates are recent, and a visit on another node reaches the company.
 command=$(curl -fsS --max-time 30 "$page" | grep -o 'fedcat get [^<]*')
@@ -113,6 +120,7 @@ node=$(sed -n 's/^Publish your own file: .* --dir //p' "$work/out")
 about=$(sed -n 's/^   its page, which tells readers so: //p' "$work/out")
 curl -fsS --max-time 30 "$about" "${about%/about}" >"$work/page"
 grep -q 'id="custody"' "$work/page" && grep -q fish-landings "$work/page" || fail "no member with a kept key"
+! grep -E '(id|popovertarget)="filters"' "$work/page" || fail "a site with one dataset has a column of filters"
 url=$(sed -n 's/^   its editor: //p' "$work/out")
 "$demo" --more | grep -F "$url" >/dev/null || fail "a second --more replaces the invitation"
 [ "$(curl -sS --max-time 30 "$url" | grep -c 'type="password"')" -ge 1 ] || fail "$url is not an invitation"
@@ -148,11 +156,12 @@ grep -q 'Similar in meaning' "$work/page" || fail "the link does not show semant
 # Interrupted when the nodes are there.
 started=
 mkfifo "$work/said"
-"$demo" >"$work/said" 2>&1 &
+"$demo" --embedder off >"$work/said" 2>&1 &
 pid=$!
 while read -r line; do
 	case $line in *"Publishing"*)
 		started=$(pids)
+		[ "$(cat "$FEDCAT_DEMO_DIR"/federation/*/config | grep -cx 'embedder = off')" -eq 4 ] || fail "a node uses the model"
 		kill -TERM "$pid"
 		;;
 	esac

@@ -24,7 +24,6 @@ SYNONYMS = {word: group.split()[0] for group in (
     "hospital hospitals clinic clinics hôpital krankenhaus", "population inhabitants población einwohner",
     "road roads highway carretera route straße", "bicycle bicycles bike cycling bicicleta vélo fahrrad",
     "forest forests woodland bosque forêt wald", "budget spending presupuesto haushalt",
-    "immunisation vaccinazioni", "childhood bambini",  # for the query of tools/demo
     "unemployment jobless desempleo chômage arbeitslosigkeit") for word in group.split()}
 
 # Ways to spoil the list "data" of a response.
@@ -48,6 +47,7 @@ def word_vector(word: str, model: str, dimensions: int) -> list[int]:
 
 
 def embed(text: str, model: str = "first", dimensions: int = 128) -> list[float]:
+    text = text.replace("轮船耗油多少", "vessel fuel use diesel")  # the query of tools/demo
     words = {SYNONYMS.get(word, word) for word in re.findall(r"\w+", text.lower())} or {""}
     return [sum(column) / 1024 for column in zip(*(word_vector(word, model, dimensions) for word in words))]
 

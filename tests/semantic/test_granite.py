@@ -69,10 +69,11 @@ def check_demo(directory: Path) -> None:
         print(output := subprocess.check_output([SOURCE / "tools/demo"], env=environment, text=True))
         links = dict(re.findall(r"(?m)^   (a (?:semantic )?search): (.*)", output))
         assert first_hit(links["a search"]) == "health/cholera-water-points"
-        assert first_hit(links["a semantic search"]) == "health/immunisation-coverage"
-        assert re.findall(r"(?s)--semantic.*?(\w+/[\w-]+)", output)[0] == "health/immunisation-coverage"
+        assert first_hit(links["a semantic search"]) == "ferries/fuel-use"
+        assert re.findall(r"(?s)--semantic.*?(\w+/[\w-]+)", output)[0] == "ferries/fuel-use"
+        assert "Similar in meaning" in output and "Found by translation" not in output
         by_words = urllib.parse.urlsplit(links["a semantic search"])._replace(path="/api/v1/search")
-        assert json.load(OPENER.open(by_words.geturl()))["total"] == 0
+        assert json.load(OPENER.open(by_words.geturl()))["hits"] == []
     finally:
         subprocess.run([SOURCE / "tools/demo", "--stop"], env=environment, check=True)
 

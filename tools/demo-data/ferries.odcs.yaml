@@ -7,7 +7,7 @@ version: 2.0.0
 status: active
 tags: [ferries, freight, transport]
 description:
-  purpose: Every crossing of our island ferries since 2019, with passengers, freight and delays.
+  purpose: Every crossing since 2019, with passengers, freight and delays.
 price: {priceAmount: 200, priceCurrency: USD, priceUnit: year}
 servers:
   - {server: warehouse, type: postgres, host: warehouse.ferries.example.org, port: 5432, database: fleet, schema: sales}

@@ -14,7 +14,7 @@ const BAR = 70; // the height of the buttons at the bottom of the window
 const PASSWORD = "maize lantern river 42";
 const [, , demo, file, output] = process.argv;
 const printed = fs.readFileSync(demo, "utf8");
-const [invitation, passkey, secondInvitation, secondPasskey] = printed.match(/http:\/\/localhost\S+/g);
+const [companyInvitation, invitation, passkey, secondInvitation, secondPasskey] = printed.match(/http:\/\/localhost\S+/g);
 
 /**
  * Save the top of the page.
@@ -49,6 +49,8 @@ async function publish(user) {
 
 /** Admit the demo's applicant, as both officers. @param {User} user */
 async function admit(user) {
+	await user.page.goto(invitation);
+	await user.setPassword(PASSWORD);
 	await user.addAuthenticator();
 	await user.page.goto(passkey);
 	await select(user, "Create a passkey", "Members", "Coral Strait Marine Institute");
@@ -62,7 +64,7 @@ async function admit(user) {
 	await select(user, "Create a passkey");
 	await waitFor(async () => await user.page.reload() && await user.count("#open-motions") > 0, "the motion");
 	await user.follow("#open-motions a");
-	await take(user, "motion", 1050);
+	await take(user, "motion", 690);
 	await select(user, "Vote for this motion");
 	await waitFor(async () => await user.page.reload() && await user.count("#motion[data-state=adopted]") > 0, "the adoption");
 }
@@ -70,7 +72,7 @@ async function admit(user) {
 (async () => {
 	const browser = await launch();
 	const user = await User.open(browser, { viewport: { width: WIDTH, height: 500 } });
-	await user.page.goto(invitation);
+	await user.page.goto(companyInvitation);
 	await user.setPassword(PASSWORD);
 	await user.press("#add-datasets summary");
 	await select(user, "Upload a list");
@@ -89,7 +91,7 @@ async function admit(user) {
 	await publish(user);
 	await take(user, "result", await endOf(user, "ol.items") + MARGIN);
 
-	await select(user, "Datasets", "Blood bank stocks");
+	await select(user, "Datasets", "Passenger survey");
 	await take(user, "form", 885);
 	await admit(user);
 	await browser.close();

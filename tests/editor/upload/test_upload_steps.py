@@ -12,7 +12,14 @@ from review.reviewing import two_people  # noqa: E402
 from upload.answering import decide, doubtful, field, new_site, titles, use  # noqa: E402
 from uploading import access, columns, listings, meanings, proceed, publish, review, step, upload  # noqa: E402
 
-DEMO = pathlib.Path(__file__).resolve().parents[3] / "tools/demo-data/inventory.csv"
+PRICE_LIST = pathlib.Path(__file__).resolve().parents[3] / "tools/demo-data/price-list.csv"
+INVENTORY = b"""ID,Title,Last updated,Officer,Description,Terms,Link,Status
+clinic-visits,Clinic visits by month,05/06/2025,Wanjiru,Outpatient visits.,CC BY 4.0,https://example.org/visits.csv,
+blood-stocks,Blood bank stocks,03/04/2025,Otieno,Write to blood@example.org.,CC BY 4.0,https://example.org/blood.csv,
+clinic-hours,Clinic opening hours,12/01/2024,Wanjiru,Opening hours of public clinics.,CC0,https://example.org/hours.csv,
+ambulances,,,Otieno,Ambulances by station.,CC0,https://example.org/ambulances.csv,
+staff-survey,Staff survey,,Wanjiru,Results are not final.,,,draft
+"""
 CC_BY = "https://creativecommons.org/licenses/by/4.0/"
 REGISTER = b"""ID,Dataset name,Description,Data owner,Classification,Price,AI training,Contains personal data,URL
 1,Substations,Places,Ann Lee,Public,,Yes,No,https://example.org/1.csv
@@ -47,7 +54,7 @@ def can_publish(page: Page) -> bool:
 
 
 def test_each_step_is_shown_once(site: Site, amina: Browser) -> None:
-    page, steps = upload(amina, "demo.csv", DEMO.read_bytes()), []
+    page, steps = upload(amina, "inventory.csv", INVENTORY), []
     assert page.form("/columns").fields["rows"] == "dataset" and "First title: Clinic visits" in page.text, page
     while step(page) != "review":
         steps.append(step(page))
@@ -62,6 +69,15 @@ def test_each_step_is_shown_once(site: Site, amina: Browser) -> None:
     assert {name: one["license"] for name, one in found.items()} == {
         "clinic-visits": "CC BY 4.0", "blood-stocks": "CC BY 4.0", "clinic-hours": "CC0"}, found
     assert "Wanjiru" not in str(found) and "Otieno" not in str(found), found
+
+
+def test_the_price_list_of_the_demo_needs_no_answer(site: Site, amina: Browser) -> None:
+    publish(proceed(proceed(proceed(upload(amina, PRICE_LIST.name, PRICE_LIST.read_bytes())))))
+    found = listings(site)
+    assert {name: one["extra"]["accessFee"] for name, one in found.items()} == {
+        "pier-queues": "600 USD / year", "onboard-sales": "450 USD / year", "passenger-survey": "300 USD"}, found
+    assert all(one["accessRights"].endswith("/RESTRICTED") for one in found.values()), found
+    assert "Tomasi" not in str(found), found
 
 
 def test_target_keeps_the_row_filter(site: Site, amina: Browser) -> None:
