@@ -81,7 +81,7 @@ static void check_log(struct chaos *chaos, struct catalog_txn *txn, size_t node,
 {
 	struct chaos_seen *seen = &chaos->members[node].seen[log];
 	struct catalog_hash amendment = *catalog_charter_head(net_charter(chaos->net, node));
-	uint64_t *max = node == log ? &chaos->members[log].own_max : &chaos->members[log].peers_max;
+	uint64_t *max = &chaos->members[log].stored_max[node];
 	struct catalog_log_status status;
 	char why[TRUTH_WHY_BYTES];
 
@@ -314,7 +314,8 @@ void chaos_tend(struct chaos *chaos)
 	for (size_t i = 0; i < chaos->plan->node_count; i++) {
 		struct chaos_member *member = &chaos->members[i];
 
-		if (catalog_charter_member(chaos->charter, (uint32_t)i) == NULL)
+		if (catalog_charter_member(chaos->charter, (uint32_t)i) == NULL ||
+		    plan_is_tenant(chaos->plan, i))
 			continue;
 		if (!net_has_started(chaos->net, i) || member->was_dropped)
 			join(chaos, i);
@@ -351,10 +352,16 @@ bool chaos_is_alive(struct chaos *chaos, size_t node)
 
 /* --- losses ----------------------------------------------------------------------------------- */
 
+/* Whether a log is the node's own, or one that it has hosted. */
+static bool writes(const struct chaos *chaos, size_t node, uint32_t log)
+{
+	return log == node || (chaos->members[log].hosts >> node & 1) != 0;
+}
+
 /* Only what the others have can be had back; and who asks three members must meet one that knows.
  * It does not matter whether the node can dial them: it must wait for those that call in.
  * One store at a time: nobody can do anything about more. */
-static bool may_lose(struct chaos *chaos, size_t node)
+static bool may_lose(struct chaos *chaos, size_t node, uint32_t log)
 {
 	size_t unknowing = 0, askable = 0;
 
@@ -366,12 +373,12 @@ static bool may_lose(struct chaos *chaos, size_t node)
 
 		if (chaos->members[i].is_recovering)
 			return false;
-		if (i == node || member == NULL)
+		if (i == node || member == NULL || plan_is_tenant(chaos->plan, i))
 			continue;
 		askable += !chaos->members[i].is_gone && !is_liar(chaos, i);
-		unknowing += !knows_all_of(chaos, i, (uint32_t)node);
+		unknowing += !knows_all_of(chaos, i, log);
 	}
-	return knows_all_of(chaos, node, (uint32_t)node) && unknowing < askable &&
+	return knows_all_of(chaos, node, log) && unknowing < askable &&
 	       unknowing < GOSSIP_CONFIRM_MEMBERS;
 }
 
@@ -390,16 +397,17 @@ void chaos_note_loss(struct chaos *chaos, size_t node)
 
 /* A cut-off can revoke a batch before any peer receives it.  If the only store with that batch is
  * then destroyed, a rival that discards the cut-off cannot bring it back. */
-static void forget_only_copies(struct chaos *chaos, const struct plan_fault *fault)
+static void forget_only_copies(struct chaos *chaos, size_t node, uint32_t log)
 {
-	const struct chaos_member *member = &chaos->members[fault->node];
-	uint32_t log = (uint32_t)fault->node;
+	const struct chaos_member *member = &chaos->members[log];
 	uint64_t size = truth_size(chaos->truth, log, chaos->charter);
 
-	if (member->peers_max > size)
-		size = member->peers_max;
-	if (member->backup_max > size)
-		size = member->backup_max;
+	for (size_t i = 0; i < chaos->plan->node_count; i++) {
+		uint64_t left = i == node ? member->backup_max[i] : member->stored_max[i];
+
+		if (left > size)
+			size = left;
+	}
 	if (truth_forget(chaos->truth, log, size) > 0)
 		chaos_trace(chaos, log, "had the only copy of its revoked entries after %llu",
 			    (unsigned long long)size);
@@ -407,8 +415,10 @@ static void forget_only_copies(struct chaos *chaos, const struct plan_fault *fau
 
 static void lose(struct chaos *chaos, const struct plan_fault *fault)
 {
-	bool may = !is_liar(chaos, fault->node) && may_lose(chaos, fault->node);
+	bool may = !is_liar(chaos, fault->node);
 
+	for (uint32_t log = 0; log < chaos->plan->node_count && may; log++)
+		may = !writes(chaos, fault->node, log) || may_lose(chaos, fault->node, log);
 	kill(chaos, fault->node, fault->for_ms);
 	if (!may || (fault->kind == PLAN_RESTORE && !net_has_kept(chaos->net, fault->node)))
 		return;
@@ -417,7 +427,11 @@ static void lose(struct chaos *chaos, const struct plan_fault *fault)
 	else
 		net_wipe(chaos->net, fault->node);
 	chaos_note_loss(chaos, fault->node);
-	forget_only_copies(chaos, fault);
+	if (fault->kind == PLAN_RESTORE)
+		chaos_restore_host(chaos, fault->node);
+	for (uint32_t log = 0; log < chaos->plan->node_count; log++)
+		if (writes(chaos, fault->node, log))
+			forget_only_copies(chaos, fault->node, log);
 	chaos->result->losses++;
 	chaos->result->counts[CHAOS_OLD_RESTORES] +=
 		fault->kind == PLAN_RESTORE && chaos->members[fault->node].backup_key !=
@@ -428,7 +442,8 @@ static void keep(struct chaos *chaos, size_t node)
 {
 	kill(chaos, node, STEP_MS);
 	net_keep(chaos->net, node);
-	chaos->members[node].backup_max = chaos->members[node].own_max;
+	for (size_t log = 0; log < chaos->plan->node_count; log++)
+		chaos->members[log].backup_max[node] = chaos->members[log].stored_max[node];
 	chaos->members[node].backup_key = chaos_key(chaos, chaos->charter, node);
 }
 
@@ -460,7 +475,7 @@ static void happen(struct chaos *chaos, const struct plan_fault *fault)
 	struct chaos_member *member = &chaos->members[fault->node];
 	unsigned number = (unsigned)fault->number;
 
-	if (!net_has_started(net, fault->node) || member->is_gone)
+	if (!net_has_started(net, member->host) || member->is_gone)
 		return;
 	switch (fault->kind) {
 	case PLAN_PUBLISH: chaos_publish(chaos, fault->node, number); break;
@@ -504,6 +519,8 @@ static void happen(struct chaos *chaos, const struct plan_fault *fault)
 		break;
 	case PLAN_AGE: net_age(net, fault->number * PLAN_DAY_S); break;
 	case PLAN_CANCEL: chaos_cancel_rotation(chaos, fault->node); break;
+	case PLAN_MOVE: chaos_move(chaos, (uint32_t)fault->node, fault->other); break;
+	case PLAN_DEVICE: chaos_change_device(chaos, (uint32_t)fault->node); break;
 	case PLAN_TWO: chaos_amend_twice(chaos, fault); break;
 	case PLAN_DELIST:
 	case PLAN_SEAT:
@@ -537,6 +554,8 @@ static void end(struct chaos *chaos, const struct plan_fault *fault)
 	case PLAN_LATE: chaos_vote_late(chaos, fault); break;
 	case PLAN_AGE:
 	case PLAN_CANCEL:
+	case PLAN_MOVE:
+	case PLAN_DEVICE:
 	case PLAN_STEAL:
 	case PLAN_DELIST:
 	case PLAN_SEAT:
@@ -625,6 +644,8 @@ static void begin(struct chaos *chaos)
 		.seed = plan->seed,
 		.node_count = plan->node_count,
 		.founded = plan->founded,
+		.tenant_count = plan->tenant_count,
+		.is_host = chaos_has_host_list,
 		.nat_percent = plan->nat_percent,
 		.is_rough = true,
 		.extra_seats = plan->seats - 1,
@@ -644,6 +665,12 @@ static void begin(struct chaos *chaos)
 		struct chaos_member *member = &chaos->members[i];
 
 		member->keys[member->secret_count++].secret = *net_secret(chaos->net, i);
+		member->host = i;
+		if (plan_is_tenant(plan, i)) {
+			net_tenant_secret((uint32_t)i, &member->keys[0].secret);
+			member->keys[0].is_kept = i > plan->founded;
+			member->host = plan->hosts[i - plan->founded];
+		}
 		member->seen = calloc(plan->node_count, sizeof *member->seen);
 		if (member->seen == NULL)
 			abort();

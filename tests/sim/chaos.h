@@ -11,6 +11,8 @@
  * may publish, what it publishes reaches everybody, and then nothing more is sent.  NAT and
  * firewalls stay; only a recovering node that they cut off from too many members needs its operator.
  *
+ * The same holds for hosted members, whose host has the place of their node.
+ *
  * docs/testing.md lists the invariants of the council's decisions.
  */
 #ifndef TESTS_SIM_CHAOS_H
@@ -22,7 +24,7 @@
 #include "tests/sim/plan.h"
 #include "tests/sim/truth.h"
 
-/* Events that are summed over all seeds.  The last two are the exceptions to the invariants. */
+/* Events that are summed over all seeds.  The last four are the exceptions to the invariants. */
 enum chaos_count {
 	CHAOS_MOTIONS,
 	CHAOS_LATE_VOTES,
@@ -36,9 +38,15 @@ enum chaos_count {
 	CHAOS_CANCELLATIONS,
 	CHAOS_OLD_RESTORES,
 	CHAOS_LATER_CUT_OFFS,
+	CHAOS_KEPT_BATCHES,
+	CHAOS_BROWSER_BATCHES,
+	CHAOS_MOVES,
+	CHAOS_RESTORED_HOSTS,
+	CHAOS_OUTDATED_HOSTS,
 	CHAOS_LOST_RECORDS,
 	CHAOS_ERASED_LOGS,
 	CHAOS_SPENT_KEYS,
+	CHAOS_LOST_BATCHES,
 	CHAOS_COUNTS
 };
 

@@ -333,14 +333,16 @@ bool chaos_decree(struct chaos *chaos, enum plan_kind kind, size_t member)
 
 /* --- faults ----------------------------------------------------------------------------------- */
 
-/* A member proposes its own rotation, and a seat everything else.  Returns whether that node runs.
- */
+/* A member with a node proposes its own rotation, and a seat everything else.  Returns whether that
+ * node runs. */
 static bool begin(struct chaos *chaos, const struct plan_fault *fault,
 		  struct drafting *ret_drafting)
 {
+	bool is_own = fault->kind == PLAN_ROTATE && !plan_is_tenant(chaos->plan, fault->node);
+
 	*ret_drafting = (struct drafting){
 		.chaos = chaos,
-		.node = fault->kind == PLAN_ROTATE ? fault->node : chaos_pick_seat(chaos),
+		.node = is_own ? fault->node : chaos_pick_seat(chaos),
 		.kind = fault->kind,
 		.member = (uint32_t)fault->node,
 		.number = fault->number,

@@ -144,6 +144,7 @@ void chaos_observe(struct chaos *chaos, size_t node)
 
 	member->must_adopt = true;
 	track_branch(chaos, node);
+	chaos_observe_tenants(chaos, node);
 	if (catalog_hash_equal(&member->head, catalog_charter_head(charter)))
 		return;
 	member->head = *catalog_charter_head(charter);

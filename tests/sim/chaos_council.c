@@ -285,7 +285,10 @@ void chaos_pass(struct chaos *chaos, uint64_t ms)
 	for (uint64_t at_ms = 0; at_ms < ms; at_ms += STEP_MS) {
 		net_run(chaos->net, ms - at_ms < STEP_MS ? ms - at_ms : STEP_MS);
 		for (size_t node = 0; node < chaos->plan->node_count; node++)
-			step(chaos, node);
+			if (plan_is_tenant(chaos->plan, node))
+				chaos_tenant_step(chaos, (uint32_t)node);
+			else
+				step(chaos, node);
 	}
 }
 

@@ -1,5 +1,6 @@
 /* tests/sim/chaos_end.c - the faults are over: everybody must become well, and then be quiet. */
 #include <stdlib.h>
+#include <sys/param.h>
 
 #include "catalog/ledger/log/signed.h"
 #include "gossip/confirm.h"
@@ -17,10 +18,16 @@
 #define ATTEST_MS_MAX (75u * 60 * 1000)
 #define ROUND_MS      (13u * 60 * 1000) /* in which each node has compared itself with somebody */
 
-static bool is_honest(const struct chaos *chaos, size_t node)
+static bool is_honest_member(const struct chaos *chaos, size_t node)
 {
 	return !plan_is_liar(chaos->plan, node) && !chaos->members[node].is_gone &&
 	       catalog_charter_member(chaos->charter, (uint32_t)node) != NULL;
+}
+
+/* Likewise, and it runs a node. */
+static bool is_honest(const struct chaos *chaos, size_t node)
+{
+	return is_honest_member(chaos, node) && !plan_is_tenant(chaos->plan, node);
 }
 
 /* The exception to invariant 4: a log with an erasure after its cut-off, if the node reports it. */
@@ -102,6 +109,17 @@ static void find_conflicts(struct chaos *chaos)
 			chaos->conflicts = count_conflicts(chaos, i);
 }
 
+/* Whether a hosted member cannot publish at this node, although it meets the manual's conditions.
+ * These include the host's own log. */
+static bool is_kept_waiting(struct chaos *chaos, size_t node, uint32_t log)
+{
+	return plan_is_tenant(chaos->plan, log) && chaos->members[log].host == node &&
+	       catalog_charter_member(chaos->charter, log)->standing == CATALOG_STANDING_MEMBER &&
+	       !is_excepted(chaos, node, log) && !is_excepted(chaos, node, (uint32_t)node) &&
+	       !chaos_is_distrusted(chaos, (uint32_t)node) &&
+	       (!chaos_tenant_may_sign(chaos, log) || chaos->members[log].wanted > 0);
+}
+
 /* What a node lacks yet; "" if nothing. */
 static void find_lack(struct chaos *chaos, size_t node, char lack[TRUTH_WHY_BYTES])
 {
@@ -137,6 +155,8 @@ static void find_lack(struct chaos *chaos, size_t node, char lack[TRUTH_WHY_BYTE
 			   !is_excepted(chaos, node, log)) {
 			snprintf(lack, TRUTH_WHY_BYTES, "holds %llu entries of log %u, of %llu",
 				 (unsigned long long)status.size, log, (unsigned long long)size);
+		} else if (is_kept_waiting(chaos, node, log)) {
+			snprintf(lack, TRUTH_WHY_BYTES, "does not let hosted member %u publish", log);
 		}
 	}
 	gossip_confirm_look(net_gossip(chaos->net, node), &confirm);
@@ -165,7 +185,7 @@ static void find_forks(struct chaos *chaos)
 static void mend(struct chaos *chaos)
 {
 	for (size_t i = 0; i < chaos->plan->node_count; i++)
-		if (is_honest(chaos, i) && chaos_is_current(chaos, i) &&
+		if (is_honest_member(chaos, i) && chaos_is_current(chaos, chaos->members[i].host) &&
 		    !chaos_is_distrusted(chaos, (uint32_t)i) &&
 		    truth_brings_back(chaos->truth, (uint32_t)i, chaos->charter) &&
 		    !chaos_repeat_erasures(chaos, i))
@@ -242,6 +262,23 @@ static void replace_spent_keys(struct chaos *chaos)
 	}
 }
 
+/* The manual has a hosted member replace its key if its last batch is lost on all nodes.  Only a
+ * revocation or the expulsion of its host may cause that. */
+static void replace_hosted_key(struct chaos *chaos, uint32_t log)
+{
+	const struct chaos_key *key = chaos_key(chaos, chaos->charter, log);
+	uint64_t size = truth_size(chaos->truth, log, chaos->charter);
+
+	if (!key->was_revoked && !chaos->members[key->host].is_gone)
+		return;
+	for (size_t i = 0; i < chaos->plan->node_count && !key->is_in_doubt; i++)
+		if (is_honest(chaos, i) &&
+		    (!chaos_is_current(chaos, i) ||
+		     chaos_status(chaos, i, log).size >= MAX(size, key->remembered)))
+			return;
+	chaos->result->counts[CHAOS_LOST_BATCHES] += chaos_decree(chaos, PLAN_ROTATE, log);
+}
+
 static void trace_incomplete_logs(struct chaos *chaos)
 {
 	for (size_t node = 0; node < chaos->plan->node_count; node++) {
@@ -272,6 +309,8 @@ static void wait_until_well(struct chaos *chaos, uint64_t ms_max, const char *wh
 			operators_ms += OPERATORS_MS;
 			reunite(chaos, net_now_ms(chaos->net) - start_ms);
 			replace_spent_keys(chaos);
+			for (size_t log = chaos->plan->founded; plan_is_tenant(chaos->plan, log); log++)
+				replace_hosted_key(chaos, (uint32_t)log);
 		}
 		for (size_t node = 0; node < chaos->plan->node_count; node++)
 			if (is_honest(chaos, node))
@@ -374,13 +413,14 @@ static void wait_until_alike(struct chaos *chaos)
 static bool has_future_date(struct chaos *chaos, size_t node, uint32_t log)
 {
 	const struct catalog_member *member = catalog_charter_member(chaos->charter, log);
+	size_t host = chaos->members[log].host;
 	int64_t limit_s = net_clock_s(chaos->net, node) + AHEAD_S;
 	struct catalog_log_status status;
 
 	if (!is_honest(chaos, node) || member == NULL ||
 	    member->standing != CATALOG_STANDING_MEMBER || chaos_is_distrusted(chaos, log) ||
 	    chaos->members[log].has_forged || is_excepted(chaos, node, log) ||
-	    is_excepted(chaos, log, log))
+	    is_excepted(chaos, host, log) || is_excepted(chaos, host, (uint32_t)host))
 		return false;
 	status = chaos_status(chaos, node, log);
 	return status.time_s > limit_s || status.attested_s > limit_s;
@@ -422,7 +462,7 @@ static void publish_in_a_row(struct chaos *chaos)
 static void revoke_thefts(struct chaos *chaos)
 {
 	for (size_t i = 0; i < chaos->plan->node_count; i++)
-		if (is_honest(chaos, i) && chaos_is_distrusted(chaos, (uint32_t)i) &&
+		if (is_honest_member(chaos, i) && chaos_is_distrusted(chaos, (uint32_t)i) &&
 		    chaos_decree(chaos, PLAN_ROTATE, i))
 			wait_until_well(chaos, WELL_MS_MAX, "a stolen key was replaced");
 }
@@ -454,8 +494,8 @@ void chaos_demand_health(struct chaos *chaos)
 	revoke_thefts(chaos);
 	chaos_pass(chaos, REST_MS);
 	chaos_pass(chaos, REST_MS);
-	for (size_t i = 0; i < chaos->plan->node_count; i += 3)
-		if (is_honest(chaos, i))
+	for (size_t i = 0; i < chaos->plan->node_count; i++)
+		if (is_honest_member(chaos, i) && (i % 3 == 0 || plan_is_tenant(chaos->plan, i)))
 			chaos_publish(chaos, i, 3);
 	wait_until_well(chaos, REACH_MS, "something was published");
 	publish_in_a_row(chaos);

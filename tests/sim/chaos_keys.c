@@ -39,6 +39,7 @@ struct chaos_key *chaos_new_key(struct chaos *chaos, size_t member)
 	struct catalog_key public;
 
 	CHAOS_MUST(chaos, i < CHAOS_SECRETS_MAX);
+	chaos->members[member].keys[i].is_kept = (member + i) % 2 == 0;
 	crypto_sign_seed_keypair(public.bytes, chaos->members[member].keys[i].secret.bytes, seed);
 	return &chaos->members[member].keys[i];
 }

@@ -95,7 +95,9 @@ bool chaos_prepare(struct chaos *chaos, size_t node)
 
 void chaos_publish(struct chaos *chaos, size_t node, unsigned count)
 {
-	if (chaos_prepare(chaos, node))
+	if (plan_is_tenant(chaos->plan, node))
+		chaos->members[node].wanted = count;
+	else if (chaos_prepare(chaos, node))
 		publish_as(chaos, node, (uint32_t)node, count);
 }
 
@@ -122,17 +124,18 @@ void chaos_correct_time(struct chaos *chaos, size_t node)
 }
 
 /* Add an erasure for each erased listing whose body the node has again.  Returns their number. */
-static unsigned add_erasures(struct chaos *chaos, uint32_t node, struct catalog_publisher *publisher)
+unsigned chaos_add_erasures(struct chaos *chaos, uint32_t log, struct catalog_publisher *publisher)
 {
 	const uint8_t salt[CATALOG_ENTRY_SALT_BYTES] = {0};
+	size_t node = chaos->members[log].host;
 	unsigned count = 0;
 
 	for (uint64_t i = 0;
-	     (i = truth_next_erased(chaos->truth, node, chaos->charter, i)) != UINT64_MAX; i++) {
+	     (i = truth_next_erased(chaos->truth, log, chaos->charter, i)) != UINT64_MAX; i++) {
 		struct catalog_txn *txn = chaos_read(chaos, node);
 		struct catalog_buffer bytes = {0};
 		struct catalog_entry put;
-		int r = catalog_log_read(txn, node, i, &bytes);
+		int r = catalog_log_read(txn, log, i, &bytes);
 
 		catalog_store_end(txn);
 		if (r == 0 && catalog_entry_decode(catalog_buffer_span(&bytes), &put) == 0) {
@@ -157,7 +160,7 @@ bool chaos_repeat_erasures(struct chaos *chaos, size_t node)
 	    catalog_publisher_new(net_store(chaos->net, node), net_charter(chaos->net, node),
 				  (uint32_t)node, net_secret(chaos->net, node), &publisher) != 0)
 		return false;
-	count = add_erasures(chaos, (uint32_t)node, publisher);
+	count = chaos_add_erasures(chaos, (uint32_t)node, publisher);
 	r = catalog_publisher_flush(publisher, net_clock_s(chaos->net, node), salt);
 	catalog_publisher_free(publisher);
 	return count > 0 && chaos_committed(chaos, node, r);

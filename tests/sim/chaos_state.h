@@ -7,6 +7,7 @@
 #include "catalog/ledger/charter/charter.h"
 #include "catalog/ledger/council/ballot.h"
 #include "catalog/ledger/council/seat.h"
+#include "catalog/ledger/publish/publisher.h"
 #include "gossip/random.h"
 #include "tests/sim/attacker.h"
 #include "tests/sim/chaos.h"
@@ -29,6 +30,12 @@ struct chaos_key {
 	const struct chaos_key *previous; /* the key that it replaces routinely, or NULL */
 	uint64_t acknowledged; /* the tree of the last batch that the member signed with this key */
 	struct catalog_hash acknowledged_root;
+	/* Only for a hosted member: */
+	bool is_kept;        /* otherwise it is a browser key */
+	size_t host;         /* that was given its last batch */
+	bool is_in_doubt;    /* that host lost power during the batch, and has not restarted */
+	bool was_revoked;    /* that host has had a charter that revokes the batch */
+	uint64_t remembered; /* the size that the key's file, the browser or the member insists on */
 };
 
 /* An amendment that a node has adopted, on any branch. */
@@ -58,6 +65,9 @@ struct chaos_seen {
 };
 
 struct chaos_member {
+	size_t host;     /* the node where it publishes: its own, unless it is hosted */
+	uint64_t hosts;  /* the nodes where it has published as a hosted member, a bit each */
+	unsigned wanted; /* the changes that a hosted member is waiting to publish */
 	size_t secret_count;
 	struct chaos_key keys[CHAOS_SECRETS_MAX];         /* the oldest first */
 	struct catalog_hash head;                         /* of its charter at the last check */
@@ -77,8 +87,8 @@ struct chaos_member {
 	bool is_down;                                     /* and it is back at up_ms */
 	uint64_t up_ms;
 	bool is_recovering; /* its own log is not whole yet, since its store was lost */
-	/* The largest checkpoint of its log ever stored by its node, its backup and other nodes. */
-	uint64_t own_max, backup_max, peers_max;
+	/* The largest checkpoint of its log ever stored by each node, and by that node's backup. */
+	uint64_t stored_max[PLAN_NODES_MAX], backup_max[PLAN_NODES_MAX];
 	const struct chaos_key *backup_key; /* its member key at the time of the backup */
 	const struct plan_fault *last_vote; /* PLAN_LAST, while it waits for a vote against it */
 	bool has_last_voter;                /* a seat has been disconnected for that fault */
@@ -164,6 +174,9 @@ void chaos_correct_time(struct chaos *chaos, size_t node);
 /* The member repeats the revoked erasures of listings that its node shows again.  Returns whether
  * it has committed any. */
 bool chaos_repeat_erasures(struct chaos *chaos, size_t node);
+
+/* Only add those erasures to a publisher.  Returns their number. */
+unsigned chaos_add_erasures(struct chaos *chaos, uint32_t log, struct catalog_publisher *publisher);
 
 /* Two malicious nodes fork the log of one; one tells a checkpoint that another did not sign. */
 void chaos_fork(struct chaos *chaos, const struct plan_fault *fault);
@@ -257,6 +270,24 @@ void chaos_replace(struct chaos *chaos, size_t node);
 
 /* With motions alone, the reference must contain every amendment that any node ever had. */
 void chaos_check_final_charter(struct chaos *chaos);
+
+/* --- chaos_hosting.c --- */
+
+bool chaos_has_host_list(struct catalog_store *store);
+
+/* As chaos_may_sign(), for a hosted member. */
+bool chaos_tenant_may_sign(struct chaos *chaos, uint32_t log);
+
+/* A hosted member leaves an expelled host, and publishes its wanted changes if it may. */
+void chaos_tenant_step(struct chaos *chaos, uint32_t log);
+
+/* Update the keys that last signed at a node, after its start or an amendment. */
+void chaos_observe_tenants(struct chaos *chaos, size_t node);
+
+/* PLAN_MOVE, PLAN_DEVICE, and the effect of PLAN_RESTORE on kept keys. */
+void chaos_move(struct chaos *chaos, uint32_t log, size_t host);
+void chaos_change_device(struct chaos *chaos, uint32_t log);
+void chaos_restore_host(struct chaos *chaos, size_t node);
 
 /* --- chaos_keys.c --- */
 

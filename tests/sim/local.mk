@@ -6,11 +6,11 @@ DEFAULT_TESTS += %D%/sim_chaos
 SLOW_TESTS += %D%/sim_load
 SLOW_TESTS += %D%/sim_spread
 %C%_sim_chaos_SOURCES = %D%/sim_chaos.c %D%/attacker.c %D%/attacker.h %D%/chaos.c %D%/chaos.h %D%/chaos_amend.c %D%/chaos_end.c \
-	%D%/chaos_branches.c %D%/chaos_council.c %D%/chaos_cut_offs.c \
+	%D%/chaos_branches.c %D%/chaos_council.c %D%/chaos_cut_offs.c %D%/chaos_hosting.c \
 	%D%/chaos_keys.c %D%/chaos_publish.c %D%/chaos_state.h %D%/crypto_cache.c \
 	%D%/liar.c %D%/liar.h %D%/plan.c %D%/plan.h %D%/truth.c %D%/truth.h %D%/twist.c %D%/twist.h \
 	%D%/writer.c %D%/writer.h $(SIM_NET)
-%C%_sim_chaos_LDADD = $(GOSSIP)
+%C%_sim_chaos_LDADD = $(NODE)
 %C%_sim_chaos_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=gossip_frame_writer_push \
 	-Wl,--wrap=crypto_sign_verify_detached
 %C%_sim_load_SOURCES = %D%/sim_load.c $(SIM_NET)

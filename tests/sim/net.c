@@ -428,6 +428,8 @@ void net_start(struct net *net, size_t number, struct catalog_span charter)
 		node->epoch_ms = gossip_random_below(&net->random, EPOCH_MS_MAX);
 	}
 	open_charter(net, node, charter);
+	if (net->options.is_host != NULL)
+		options.is_host = net->options.is_host(node->store);
 	node->is_waiting = catalog_charter_member(node->charter, options.self) == NULL;
 	if (node->is_waiting || is_mirror(net, number))
 		options = (struct gossip_node_options){

@@ -42,7 +42,8 @@ struct net_options {
 	bool is_rough;
 	size_t founded; /* members at first (0: all), whose nodes start at once */
 	size_t extra_seats; /* the last founding members join the council; a majority decides */
-	size_t tenant_count; /* members without a node, numbered from `founded`; no more can join */
+	size_t tenant_count; /* members without a node, numbered from `founded` */
+	bool (*is_host)(struct catalog_store *store); /* at a start; NULL: if there are tenants */
 	bool has_mirror;     /* the last node is a mirror of the first, and not a member */
 	unsigned edition;   /* 0: the first */
 	struct net_watch watch;

@@ -49,6 +49,8 @@ static const struct kind kinds[PLAN_KINDS] = {
 	[PLAN_LAST] = {"is cut off by a disconnected seat, absent for days:", 0, 90, 120, -60, 60},
 	[PLAN_AGE] = {"(everybody) is older, days:", 0, 0, 0, 1, 400},
 	[PLAN_CANCEL] = {"cancels its rotation", 0, 0, 0, 0, 0},
+	[PLAN_MOVE] = {"(hosted) changes its host", 0, 0, 0, 0, 0},
+	[PLAN_DEVICE] = {"(hosted) uses a new device", 0, 0, 0, 0, 0},
 	[PLAN_TWO] = {"(the council) signs two rival files", 6, 0, 40, 0, 0},
 	[PLAN_ADMIT] = {"(nobody yet) is admitted", 3, 0, 0, 0, 0},
 	[PLAN_DELIST] = {"is delisted or relisted, listing:", 4, 0, 0, 0, 3},
@@ -62,6 +64,11 @@ static const struct kind kinds[PLAN_KINDS] = {
 bool plan_is_liar(const struct plan *plan, size_t node)
 {
 	return node >= 1 && node <= plan->liar_count;
+}
+
+bool plan_is_tenant(const struct plan *plan, size_t member)
+{
+	return member >= plan->founded && member < plan->founded + plan->tenant_count;
 }
 
 static uint64_t between(struct gossip_random *random, uint64_t from, uint64_t to)
@@ -93,7 +100,8 @@ static size_t choose_node(const struct plan *plan, enum plan_kind kind,
 	if (is_malicious(kind))
 		return (size_t)between(random, 1, plan->liar_count > 0 ? plan->liar_count : 1);
 	if (kind >= PLAN_SEAT || kind == PLAN_PART)
-		return (size_t)between(random, plan->liar_count + 1, plan->founded - 1);
+		return (size_t)between(random, plan->liar_count + 1,
+				       plan->founded - 1 + (kind > PLAN_SEAT ? plan->tenant_count : 0));
 	return (size_t)gossip_random_below(random, plan->node_count);
 }
 
@@ -106,7 +114,8 @@ static void make_fault(const struct plan *plan, enum plan_kind kind, struct goss
 		.kind = kind,
 		.at_ms = between(random, 10000, plan->end_ms),
 		.node = choose_node(plan, kind, random),
-		.other = (size_t)gossip_random_below(random, plan->founded),
+		.other = (size_t)gossip_random_below(
+			random, plan->founded + (kind == PLAN_FORGE ? plan->tenant_count : 0)),
 		.for_ms = k->for_s_max == 0
 				  ? 0
 				  : between(random, 1 + 1000 * k->for_s_min, 1000 * k->for_s_max),
@@ -231,16 +240,16 @@ static void sort_faults(struct plan *plan)
 		plan->faults[i].number_in_plan = i;
 }
 
-void plan_make(struct plan *plan, uint64_t seed, enum plan_size size)
+void plan_make(struct plan *plan, uint64_t seed, enum plan_size size, size_t tenant_count)
 {
 	struct gossip_random random = {seed ^ 0x706c616e};
 	size_t newcomers;
 
-	*plan = (struct plan){.seed = seed};
+	*plan = (struct plan){.seed = seed, .tenant_count = tenant_count};
 	newcomers = (size_t)between(&random, 0, 3);
 	plan->founded =
 		(size_t)(size == PLAN_SHORT ? between(&random, 8, 14) : between(&random, 10, 57));
-	plan->node_count = plan->founded + newcomers;
+	plan->node_count = plan->founded + tenant_count + newcomers;
 	plan->liar_count = (size_t)between(&random, 0, 2);
 	plan->end_ms = size == PLAN_SHORT ? between(&random, 60000, 240000)
 					  : between(&random, 60000, 1200000);
@@ -262,7 +271,7 @@ void plan_make(struct plan *plan, uint64_t seed, enum plan_size size)
 	sort_faults(plan);
 }
 
-#define STORY_STEPS_MAX 4
+#define STORY_STEPS_MAX 5
 #define CALM_MS 150000
 
 /* Faults that matter only in this order, and for one node.  Each step follows the previous one
@@ -280,9 +289,19 @@ static const struct step {
 	{{PLAN_CLOCK, 1}, {PLAN_PUBLISH, 6000}, {PLAN_ROTATE, 6000}, {PLAN_PRUNE, 6000}},
 };
 
-static void add_story(struct plan *plan, const struct step *steps, uint64_t at_ms, struct gossip_random *random)
+/* Likewise for a tenant and its host. */
+static const struct step hosted_stories[][STORY_STEPS_MAX] = {
+	{{PLAN_PUBLISH, 1}, {PLAN_MOVE, 1000}, {PLAN_PUBLISH, 8000}},
+	{{PLAN_CRASH, 1}, {PLAN_PUBLISH, 200}, {PLAN_MOVE, 4000}},
+	{{PLAN_KEEP, 1}, {PLAN_PUBLISH, 8000}, {PLAN_RESTORE, 30000}, {PLAN_DEVICE, 100}, {PLAN_PUBLISH, 100}},
+	{{PLAN_MOVE, 1}, {PLAN_KEEP, 100}, {PLAN_RESTORE, 40000}, {PLAN_DEVICE, 100}, {PLAN_PUBLISH, 100}},
+};
+
+/* The story is about one of the members from `first` on. */
+static void add_story(struct plan *plan, const struct step *steps, size_t first, uint64_t at_ms,
+		      struct gossip_random *random)
 {
-	size_t node = choose_node(plan, PLAN_ROTATE, random);
+	size_t node = (size_t)between(random, first, plan->founded + plan->tenant_count - 1);
 
 	for (size_t i = 0; i < STORY_STEPS_MAX && steps[i].delay_ms > 0; i++) {
 		struct plan_fault *fault = &plan->faults[plan->count];
@@ -304,6 +323,7 @@ void plan_add_years(struct plan *plan)
 {
 	struct gossip_random random = {plan->seed ^ 0x79656172};
 	uint64_t calm_ms = plan->end_ms;
+	size_t first = plan->liar_count + 1;
 
 	for (size_t i = 0; i < plan->count; i++) {
 		struct plan_fault *fault = &plan->faults[i];
@@ -316,11 +336,49 @@ void plan_add_years(struct plan *plan)
 		uint64_t choice = between(&random, 0, 2);
 
 		if (choice == 1)
-			add_story(plan, stories[i], between(&random, 10000, calm_ms), &random);
+			add_story(plan, stories[i], first, between(&random, 10000, calm_ms), &random);
 		else if (choice == 2)
-			add_story(plan, stories[i], calm_ms + between(&random, 30000, 75000), &random);
+			add_story(plan, stories[i], first, calm_ms + between(&random, 30000, 75000), &random);
 	}
 	sort_faults(plan);
+}
+
+static size_t choose_host(const struct plan *plan, struct gossip_random *random)
+{
+	size_t host = (size_t)gossip_random_below(random, plan->founded);
+
+	return plan_is_liar(plan, host) ? 0 : host;
+}
+
+/* Any other fault of a tenant affects its host.  The manual gives a hosted member no seat. */
+static bool needs_no_node(enum plan_kind kind)
+{
+	return kind == PLAN_PUBLISH || kind == PLAN_STEAL || kind == PLAN_LAST ||
+	       kind == PLAN_DEVICE || (kind >= PLAN_ADMIT && kind != PLAN_SEAT);
+}
+
+void plan_add_hosting(struct plan *plan)
+{
+	struct gossip_random random = {plan->seed ^ 0x686f7374};
+
+	for (size_t i = 0; i < sizeof hosted_stories / sizeof hosted_stories[0]; i++)
+		if (between(&random, 0, 3) > 0)
+			add_story(plan, hosted_stories[i], plan->founded,
+				  between(&random, 10000, plan->end_ms - 40000), &random);
+	sort_faults(plan);
+	for (size_t i = 0; i < plan->tenant_count; i++) {
+		/* The first two share a host. */
+		size_t host = plan->hosts[i] = i == 1 ? plan->hosts[0] : choose_host(plan, &random);
+
+		for (struct plan_fault *fault = plan->faults; fault < plan->faults + plan->count; fault++) {
+			if (fault->node != plan->founded + i || needs_no_node(fault->kind))
+				continue;
+			if (fault->kind == PLAN_MOVE)
+				host = fault->other = choose_host(plan, &random);
+			else
+				fault->node = host;
+		}
+	}
 }
 
 void plan_print(const struct plan *plan, size_t i, FILE *file)
@@ -333,7 +391,7 @@ void plan_print(const struct plan *plan, size_t i, FILE *file)
 	if (kind->number_max > kind->number_min)
 		fprintf(file, " %lld", (long long)fault->number);
 	if (fault->kind == PLAN_BLOCK || fault->kind == PLAN_FORK || fault->kind == PLAN_FORGE ||
-	    fault->kind == PLAN_STEAL)
+	    fault->kind == PLAN_STEAL || fault->kind == PLAN_MOVE)
 		fprintf(file, ", other %zu", fault->other);
 	if (fault->for_ms > 0)
 		fprintf(file, "; for %.3f s", (double)fault->for_ms / 1000);

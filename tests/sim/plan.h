@@ -13,6 +13,7 @@
 
 #define PLAN_DAY_S      (24 * 60 * 60)
 #define PLAN_FAULTS_MAX 400
+#define PLAN_TENANTS    3
 #define PLAN_NODES_MAX  64 /* sets of nodes are bit masks */
 
 enum plan_kind {
@@ -46,6 +47,8 @@ enum plan_kind {
 			 publishes, then votes, and stays away for `number` days if that is positive */
 	PLAN_AGE,     /* `number` days pass */
 	PLAN_CANCEL,  /* `node` cancels its open key rotation */
+	PLAN_MOVE,    /* the hosted member `node` changes to the host `other` */
+	PLAN_DEVICE,  /* it opens its recovery file in a browser that remembers nothing */
 	PLAN_TWO,     /* the council signs two rival files; the second is submitted at the end */
 	/* Decisions.  If `number` is positive, a cut-off is that many checkpoints back. */
 	PLAN_ADMIT,   /* the next member is admitted */
@@ -72,6 +75,8 @@ enum plan_omission { PLAN_OMIT_NOTHING, PLAN_OMIT_BALLOTS, PLAN_OMIT_RECORD };
 struct plan {
 	uint64_t seed;
 	size_t node_count, founded;
+	size_t tenant_count; /* hosted members, numbered from `founded` and part of node_count */
+	size_t hosts[PLAN_TENANTS]; /* their first hosts */
 	size_t liar_count; /* malicious ones: nodes 1.. */
 	unsigned nat_percent;      /* of the nodes but node 0: they have no address */
 	unsigned firewall_percent; /* of the ordered pairs of those nodes: one cannot dial the other */
@@ -89,10 +94,13 @@ struct plan {
 /* How large a plan is. */
 enum plan_size { PLAN_SHORT, PLAN_LONG };
 
-void plan_make(struct plan *plan, uint64_t seed, enum plan_size size);
+void plan_make(struct plan *plan, uint64_t seed, enum plan_size size, size_t tenant_count);
 
 /* Add the faults that take years to occur.  The plan becomes longer. */
 void plan_add_years(struct plan *plan);
+
+/* Finally, if there are tenants: choose their hosts, and add changes of host and restores. */
+void plan_add_hosting(struct plan *plan);
 
 /* A random decision of the council. */
 void plan_make_decision(const struct plan *plan, struct gossip_random *random,
@@ -102,5 +110,6 @@ void plan_make_decision(const struct plan *plan, struct gossip_random *random,
 void plan_print(const struct plan *plan, size_t fault, FILE *file);
 
 bool plan_is_liar(const struct plan *plan, size_t node);
+bool plan_is_tenant(const struct plan *plan, size_t member);
 
 #endif

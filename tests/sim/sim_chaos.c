@@ -2,14 +2,14 @@
  * hold holds.
  *
  * Usage: sim_chaos [--seed S] [--seeds N] [--overnight] [--long] [--only I,I,...] [--quick]
- *        [--list] [--no-years] [--without ballots|record]
+ *        [--list] [--no-years] [--no-hosting] [--without ballots|record]
  *
  * Without arguments it is a test: a few seeds, one of them twice.  --seeds runs N from S on,
  * --overnight until it is interrupted, larger federations with --long.  Each run is a process of
  * its own, so that an assert that fails is a failure like another.  When one fails, the plan is cut
  * down as far as it still fails, and what is left is printed, with the command that repeats it
  * (not with --quick).
- * --no-years leaves out the faults of plan_add_years().
+ * --no-years leaves out the faults of plan_add_years(), and --no-hosting the hosted members.
  * --without leaves out a safeguard, so that some seeds must fail.
  * SIM_SEED=n is --seed n; SIM_VERBOSE=1 shows what the nodes have to say. */
 #include <errno.h>
@@ -50,8 +50,6 @@
 
 static const char *const omissions[] = {"", " --without ballots", " --without record"};
 
-static const char *const sizes[2][2] = {{"", " --no-years"}, {" --long", " --long --no-years"}};
-
 static volatile sig_atomic_t is_interrupted;
 
 static void on_interrupt(int number)
@@ -76,7 +74,7 @@ struct task {
 	const char *program;
 	uint64_t seed, count;             /* UINT64_MAX: until interrupted */
 	bool is_long, is_twice, is_quick; /* quick: a failure is not cut down */
-	bool lacks_years;
+	bool lacks_years, lacks_hosting;
 	const char *only;
 	enum plan_omission omission;
 	unsigned failed, done;
@@ -175,8 +173,11 @@ static void tell_failure(const struct plan *plan, const struct chaos_result *res
 {
 	struct plan small = *plan;
 	struct chaos_result *again;
-	const char *program = task->program, *size = sizes[task->is_long][task->lacks_years];
+	const char *program = task->program;
+	char size[40];
 
+	snprintf(size, sizeof size, "%s%s%s", task->is_long ? " --long" : "",
+		 task->lacks_years ? " --no-years" : "", task->lacks_hosting ? " --no-hosting" : "");
 	printf("seed %llu FAILED after %.3f simulated s: %s\n", (unsigned long long)plan->seed,
 	       (double)result->failed_ms / 1000, result->why);
 	printf("replay: %s%s%s --seed %llu\n", program, size, omissions[plan->omission],
@@ -228,14 +229,22 @@ static void tell_success(const struct plan *plan, const struct chaos_result *res
 	       (unsigned long long)result->trace);
 }
 
+static void make_plan(const struct task *task, uint64_t seed, struct plan *plan)
+{
+	plan_make(plan, seed, task->is_long ? PLAN_LONG : PLAN_SHORT,
+		  task->lacks_hosting ? 0 : PLAN_TENANTS);
+	if (!task->lacks_years)
+		plan_add_years(plan);
+	if (!task->lacks_hosting)
+		plan_add_hosting(plan);
+}
+
 static void run_seed(struct task *task, uint64_t seed, struct chaos_result *result)
 {
 	static struct plan plan; /* large */
 	uint64_t trace;
 
-	plan_make(&plan, seed, task->is_long ? PLAN_LONG : PLAN_SHORT);
-	if (!task->lacks_years)
-		plan_add_years(&plan);
+	make_plan(task, seed, &plan);
 	plan.omission = task->omission;
 	if (task->only != NULL)
 		choose_only(&plan, task->only);
@@ -265,7 +274,7 @@ static void run_control(struct task *task, enum plan_omission omission, const ch
 	static struct plan plan; /* large */
 	bool is_detected;
 
-	plan_make(&plan, CONTROL_SEED, PLAN_SHORT);
+	plan_make(&plan, CONTROL_SEED, PLAN_SHORT, 0);
 	plan.omission = omission;
 	is_detected = !run(&plan, false, result) && strstr(result->why, invariant) != NULL;
 	printf("seed %d%s %s %s\n", CONTROL_SEED, omissions[omission],
@@ -288,9 +297,15 @@ static void print_counts(const struct task *task)
 		[CHAOS_CANCELLATIONS] = "cancelled rotations",
 		[CHAOS_OLD_RESTORES] = "restores from before a rotation",
 		[CHAOS_LATER_CUT_OFFS] = "signed ballots with later cut-offs",
+		[CHAOS_KEPT_BATCHES] = "hosted publications with a kept key",
+		[CHAOS_BROWSER_BATCHES] = "hosted publications with a browser key",
+		[CHAOS_MOVES] = "changes of host",
+		[CHAOS_RESTORED_HOSTS] = "restored hosts",
+		[CHAOS_OUTDATED_HOSTS] = "restored hosts whose backup lacked hosted entries",
 		[CHAOS_LOST_RECORDS] = "exceptions to invariant 3: lost rotation record",
 		[CHAOS_ERASED_LOGS] = "exceptions to invariant 4: erasure after a cut-off",
 		[CHAOS_SPENT_KEYS] = "exceptions to invariant 4: erasure after a discarded cut-off",
+		[CHAOS_LOST_BATCHES] = "hosted keys replaced: batch revoked, or left on an expelled host",
 	};
 
 	for (size_t i = 0; i < CHAOS_COUNTS; i++)
@@ -305,6 +320,7 @@ static int run_all(struct task *task)
 	for (uint64_t i = 0; i < task->count && !is_interrupted; i++)
 		run_seed(task, task->seed + i, result);
 	if (task->is_twice && task->count == TEST_SEEDS) {
+		task->lacks_hosting = true; /* these seeds need their schedules without tenants */
 		run_seed(task, CUT_OFF_SEED, result);
 		run_seed(task, RIVAL_SEED, result);
 		run_seed(task, PRUNED_SEED, result);
@@ -336,16 +352,17 @@ static int list(const struct task *task)
 {
 	static struct plan plan; /* large */
 
-	plan_make(&plan, task->seed, task->is_long ? PLAN_LONG : PLAN_SHORT);
-	if (!task->lacks_years)
-		plan_add_years(&plan);
+	make_plan(task, task->seed, &plan);
 	printf("seed %llu: %zu members at first, %zu later, %zu malicious, faults for %.0f s\n",
-	       (unsigned long long)plan.seed, plan.founded, plan.node_count - plan.founded,
+	       (unsigned long long)plan.seed, plan.founded,
+	       plan.node_count - plan.founded - plan.tenant_count,
 	       plan.liar_count, (double)plan.end_ms / 1000);
 	printf("edition %u, %zu seats, %s\n", plan.edition, plan.seats,
 	       plan.uses_files ? "motions and files" : "motions alone");
 	printf("%u %% of the nodes behind NAT, %u %% of the routes firewalled\n", plan.nat_percent,
 	       plan.firewall_percent);
+	for (size_t i = 0; i < plan.tenant_count; i++)
+		printf("member %zu is hosted by node %zu\n", plan.founded + i, plan.hosts[i]);
 	for (size_t i = 0; i < plan.count; i++)
 		plan_print(&plan, i, stdout);
 	return 0;
@@ -358,7 +375,8 @@ int main(int argc, char **argv)
 		{"overnight", no_argument, NULL, 'o'},  {"long", no_argument, NULL, 'l'},
 		{"only", required_argument, NULL, 'i'}, {"list", no_argument, NULL, 'p'},
 		{"quick", no_argument, NULL, 'q'},      {"without", required_argument, NULL, 'w'},
-		{"no-years", no_argument, NULL, 'y'},   {NULL, 0, NULL, 0},
+		{"no-years", no_argument, NULL, 'y'},   {"no-hosting", no_argument, NULL, 'h'},
+		{NULL, 0, NULL, 0},
 	};
 	const char *given = getenv("SIM_SEED");
 	struct task task = {.program = argv[0], .seed = STANDARD_SEED, .count = TEST_SEEDS};
@@ -380,6 +398,7 @@ int main(int argc, char **argv)
 		case 'i': task.only = optarg; break;
 		case 'q': task.is_quick = true; break;
 		case 'y': task.lacks_years = true; break;
+		case 'h': task.lacks_hosting = true; break;
 		case 'p': is_list = true; break;
 		case 'w':
 			if (strcmp(optarg, "ballots") != 0 && strcmp(optarg, "record") != 0) {

@@ -58,6 +58,18 @@ static int change(struct catalog_publisher *publisher, unsigned number, bool may
 	return r;
 }
 
+int writer_add(struct catalog_publisher *publisher, const struct writer_batch *batch, unsigned first,
+	       int64_t now_s, struct gossip_random *random)
+{
+	int r = 0;
+
+	/* Each of another listing: a second change of one would begin a batch of its own. */
+	assert(batch->count <= WRITER_IDS);
+	for (unsigned i = 0; i < batch->count && r == 0; i++)
+		r = change(publisher, first + i, batch->may_erase, now_s, random);
+	return r;
+}
+
 int writer_publish(struct net *net, const struct writer_batch *batch, struct gossip_random *random)
 {
 	struct catalog_publisher *publisher;
@@ -69,10 +81,7 @@ int writer_publish(struct net *net, const struct writer_batch *batch, struct gos
 
 	if (r != 0)
 		return r;
-	/* Each of another listing: a second change of one would begin a batch of its own. */
-	assert(batch->count <= WRITER_IDS);
-	for (unsigned i = 0; i < batch->count && r == 0; i++)
-		r = change(publisher, first + i, batch->may_erase, now_s, random);
+	r = writer_add(publisher, batch, first, now_s, random);
 	salt_of(random, salt);
 	if (r == 0)
 		r = catalog_publisher_flush(publisher, now_s, salt);
