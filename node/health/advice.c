@@ -9,6 +9,8 @@
 #define LOGS(service) "'docker compose logs " service, "'kubectl logs @ -c " service
 #define EXEC(service, command)                                                                     \
 	"'docker compose exec " service " " command, "'kubectl exec @ -c " service " -- " command
+/* Only the service "setup" reads .env and copies the files that it names. */
+#define THEN_APPLY ", then run 'docker compose down' and 'docker compose up -d'"
 
 /* The first match applies.  "@" stands for the pod. */
 static const struct phrase {
@@ -20,6 +22,17 @@ static const struct phrase {
 	 "Set the chart's value backupTo"},
 	{"run 'fedcat setup --mail-server URL'", "set MAIL_SERVER in .env",
 	 "set the chart's value mail.server"},
+	{"check mail-user and mail-password-file",
+	 "check MAIL_USER in .env and the password in MAIL_PASSWORD_FILE" THEN_APPLY,
+	 "check the chart's values mail.user and mail.passwordSecret"},
+	{"check mail-server and mail-ca-file",
+	 "check MAIL_SERVER and MAIL_CA_FILE in .env" THEN_APPLY,
+	 "check the chart's values mail.server and mail.caSecret"},
+	{"check mail-server and mail-from", "check MAIL_SERVER and MAIL_FROM in .env" THEN_APPLY,
+	 "check the chart's values mail.server and mail.from"},
+	{"set mail-ca-file for a private authority",
+	 "for a private authority set MAIL_CA_FILE in .env" THEN_APPLY,
+	 "set the chart's value mail.caSecret for a private authority"},
 	{"run 'fedcat setup --member-sites MEMBER=HOST'", "set MEMBER_SITES in .env",
 	 "set the chart's value memberSites"},
 	{"Run 'fedcat key encrypt'",

@@ -19,6 +19,7 @@ import yaml
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "editor"))
 from runner import run_tests  # noqa: E402
+from smtp import PASSWORD, USER, MailServer  # noqa: E402
 
 SOURCE = Path(__file__).resolve().parents[2] / "tools/container"
 COMPOSE = yaml.safe_load((SOURCE / "member/compose.yaml").read_text())
@@ -98,6 +99,41 @@ def test_settings() -> None:
     assert host.settings()["site-imprint"] == "imprint.txt"
     assert not {"site-title", "contact", "member-sites"} & set(host.settings())
     assert "own.invalid" not in (host.node / "proxy-sites/members.caddy").read_text()
+
+
+def test_names() -> None:
+    host = Machine(FOUNDER)
+    for name, text in HOSTS.items():
+        output = host.up(2, **HOSTS | {name: "https://" + text})
+        assert f"{name}: 'https://{text}' is not valid; expected a host name" in output, output
+    host.up(**HOSTS)
+    for name, text in ("CREATE", "Commerce"), ("MEMBER", "other=Other,country=KE"), ("FEDERATION", 64 * "a"):
+        assert f"remove {name} from .env" in host.up(4, **FOUNDER | {name: text})
+    host.run("fedcat", "charter", "propose", "--name", "Commerce", "--rename", "sec=Office, East")
+    output = host.up(FEDERATION=None)
+    assert 'sec in "Commerce"' in output and "MEMBER" not in output, output
+    assert "propose --rename 'sec=New Office'" in host.up(MEMBER="sec=New Office,country=KE", CREATE=None)
+    assert "MEMBER" not in host.up(MEMBER="sec=Office, East,country=KE")
+
+
+def test_wrong_mail_password_and_lost_links() -> None:
+    host = Machine(FOUNDER | MAIL | {"OFFICERS": "omar@sec.invalid"})
+    mail, doctor = MailServer(host.top), ("fedcat", "doctor", "--mail", "a@sec.invalid")
+    shutil.copy(mail.certificate, host.top / "mail-ca")
+    (host.top / "mail-password").write_text("wrong")
+    output = host.up(MAIL_SERVER=mail.url, MAIL_USER=USER, MAIL_CA_FILE="./mail-ca")
+    assert "docker compose down docker compose up -d docker compose exec node fedcat doctor --mail" in output, output
+    assert "print another" not in output, output
+    (host.top / "mail-password").write_text(PASSWORD)
+    assert re.search("535.*MAIL_USER.*MAIL_PASSWORD_FILE.*compose down.*compose up -d", host.run(*doctor, status=1))
+    output, users = host.run("setup-member"), host.run("fedcat", "editor", "users", "--json")
+    host.run(*doctor)
+
+    commands = re.findall(r"exec node (fedcat .* (?:invite|add) .*)", output)
+    links = [re.findall(r"\.invalid/(\w+)/", host.run(*shlex.split(command))) for command in commands]
+    assert links == [["invitation"], ["invitation"], ["council"]], output
+    role = re.compile(r'"role":"\w+"')
+    assert role.findall(host.run("fedcat", "editor", "users", "--json")) == role.findall(users)
 
 
 def test_passphrase() -> None:

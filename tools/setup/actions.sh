@@ -30,6 +30,9 @@ json_field() {
 	printf '%s\n' "${text//\\\\/\\}"
 }
 
+# entry_of NAME JSON: print the object with this name from a list.
+entry_of() { grep -iF "\"name\":\"$1\"" <<<"${2//'},{"'/$'\n'}" || :; }
+
 # fail_with STATUS CODE MESSAGE...
 fail_with() {
 	if is_given json; then

@@ -27,6 +27,20 @@ env_line() {
 	if [[ $2 == *[\'\\]* ]]; then echo "$1=\"${text//\$/\\\$}\""; else echo "$1='$2'"; fi
 }
 
+# is_recorded OPTION: whether its variable had the same value in the last successful run.
+is_recorded() {
+	[[ -v variable_of[$1] && $'\n'$old_env_text$'\n' == *$'\n'"$(env_line "${variable_of[$1]}" "${given[$1]}")"$'\n'* ]]
+}
+
+# omit_advice OPTION: print how to continue without it.
+omit_advice() {
+	if [[ -v variable_of[$1] ]]; then
+		echo "remove ${variable_of[$1]} from .env, and run 'docker compose up -d'"
+	else
+		echo "omit --$1"
+	fi
+}
+
 # secret_path VARIABLE: print the path at which the variable's file is mounted.
 secret_path() {
 	local name=${1%_FILE} path
@@ -51,7 +65,11 @@ read_table() {
 		esac
 		[[ $rule != file ]] || text=$(secret_path "$name")
 		if [[ $option == - ]] || is_given "$option"; then continue; fi
-		[[ $rule != host ]] || text=https://$text
+		if [[ $rule == host ]]; then
+			[[ -z $(problem url "https://$text") ]] ||
+				fail bad-request "$name: ${text@Q} is not valid; expected a host name without https://, such as data.example.org"
+			text=https://$text
+		fi
 		[[ $option != @(trusted-proxies|member-sites|officers) ]] || text=$(sed -E 's/[ ,]+/,/g; s/^,|,$//g' <<<"$text")
 		[[ $option != custody ]] || text=$(complete_answer custody "$text")
 		given[$option]=$text value[$option]=$text variable_of[$option]=$name
@@ -249,7 +267,37 @@ BACKUP_TO and BACKUP_SECRET_FILE, and test them with:" "docker compose exec offs
 		"docker compose exec offsite fedcat-offsite sheet $folder/latest"
 }
 
+# Only an edit is reported, because the council may have renamed the member since MEMBER was written.
+check_member_title() {
+	local title
+	[[ $state == member && -v variable_of[as] && $old_env_text ]] && ! is_recorded as || return 0
+	title=$(sed -E 's/^[^=]*= *//; s/ *, *[a-z-]+=.*//' <<<"${value[as]}")
+	[[ $old_env_text != *"${value[as]%%=*}=$title,"* ]] || return 0
+	[[ $(fedcat members --json 2>&1) == *"\"title\":$(json_string "$title")"* ]] ||
+		add_step "The new title in MEMBER is ignored, because only the council can rename a member. Propose it with:" \
+			"$(quote fedcat charter propose --rename "${value[as]%%=*}=$title")"
+}
+
+# `docker compose down` deletes the log, which has the only copy of the links from an earlier run.
+check_unused_links() {
+	local name users officers admin=${ADMIN-} names=${given[officers]-}
+	[[ -z $is_first_start ]] || return 0
+	users=$(fedcat editor users --json 2>/dev/null) || :
+	officers=$(fedcat charter officer list --json 2>/dev/null) || :
+	while read -r name; do
+		[[ ${name,,} == "${admin,,}" || $(entry_of "$name" "$officers") ]] || continue # no longer an officer
+		[[ $(entry_of "$name" "$users") != *'"state":"'@(invited|expired)'"'* ]] ||
+			add_step "$name has not used the sign-in link. If it is lost or has expired, print another with:" \
+				"$(quote fedcat editor invite "$name")"
+		[[ $(entry_of "$name" "$officers") != *'"registered":false'* ]] ||
+			add_step "$name has not used the officer's link. If it is lost or has expired, print another with:" \
+				"$(quote fedcat charter officer add "$name")"
+	done < <(printf '%s\n' "$admin" "${names//,/$'\n'}" | sort -fu)
+}
+
 check_compose() {
+	check_member_title
+	check_unused_links
 	check_restored_settings
 	check_passphrase
 	check_first_repository

@@ -73,24 +73,29 @@ check_system() {
 
 # Find the state of an existing node, and refuse options that describe another one.
 read_state() {
-	local status member is_other='' federation='"id":"([0-9a-f]{64})","name":("([^"\]|\\.)*")'
+	local status member name federation='"id":"([0-9a-f]{64})","name":("([^"\]|\\.)*")'
 	[[ -e $dir/charter ]] || return 0
 	if [[ -e $dir/joining ]]; then state=waiting; fi
 	status=$(fedcat status --json 2>&1) || [[ $state == waiting || ! -e $dir/store ]] ||
 		fail failed "cannot read the node in $dir; see 'fedcat status'"
 	if ! [[ $status =~ \"member\":\"([a-z0-9-]+)\",\"members\" ]]; then
-		[[ -z ${value[create]-} ]] || fail refused "$dir already belongs to a federation; omit --create"
+		[[ -z ${value[create]-} ]] || fail refused "$dir already belongs to a federation; $(omit_advice create)"
 		[[ $state == waiting || ! -e $dir/store ]] ||
 			fail refused "$dir has no member key, and a mirror has no editor; if the key is elsewhere, start fedcatd"
 		return
 	fi
 	state=member member=${BASH_REMATCH[1]}
-	[[ ${value[as]:-$member=} == "$member="* ]] || fail refused "$dir already belongs to the member $member; omit --as"
+	[[ ${value[as]:-$member=} == "$member="* ]] ||
+		fail refused "$dir already belongs to the member $member; $(omit_advice as)"
 	[[ $status =~ $federation ]] || fail failed "cannot read the federation of $dir; see 'fedcat status'"
-	[[ -z ${value[federation]-} ]] || fedcat status --federation "${value[federation]}" >/dev/null 2>&1 || is_other=yes
-	[[ -z $is_other && (-z ${value[create]-} || ${BASH_REMATCH[2]} == "$(json_string "${value[create]}")") ]] ||
-		fail refused "$dir already belongs to the federation ${BASH_REMATCH[2]}; omit --create and --federation"
-	say "Keep the keys and the membership of $member in ${BASH_REMATCH[2]}"
+	name=${BASH_REMATCH[2]}
+	[[ -z ${value[federation]-} ]] || fedcat status --federation "${value[federation]}" >/dev/null 2>&1 ||
+		fail refused "$dir already belongs to the federation $name; $(omit_advice federation)"
+	# The council may have renamed the federation since CREATE was recorded.
+	[[ -z ${value[create]-} || $name == "$(json_string "${value[create]}")" ]] || is_recorded create ||
+		fail refused "$dir already belongs to the federation $name; $(omit_advice create). To rename the federation, \
+use 'fedcat charter propose --name TEXT'"
+	say "Keep the keys and the membership of $member in $name"
 	[[ $status != *'"edition":'[12]',"id"'* ]] ||
 		add_step "The inbox is announced once the council enables edition 3 with 'fedcat charter propose --edition 3'."
 }
@@ -258,6 +263,10 @@ test_mail() {
 	command=(fedcat doctor --mail "$(test_recipient)" "${dir_option[@]}")
 	if output=$(run "${command[@]}" 2>&1); then
 		add_step "Check that the test message has reached $(test_recipient)."
+	elif is_in_compose; then
+		add_step "The test message was not sent: ${output#fedcat: }
+After correcting .env or the password file, apply and test the change with:" \
+			"$(printf 'docker compose %s\n' down 'up -d' "exec node $(quote "${command[@]}")")"
 	else
 		add_step "The test message was not sent: ${output#fedcat: }$(certificate_hint "$output")
 Correct the mail settings, and test them with:" "$(quote "${command[@]}")"
@@ -270,7 +279,7 @@ invite_admin() {
 	command=(fedcat editor invite "${admin:-NAME}" --role admin "${dir_option[@]}")
 	users=$(fedcat editor users --json 2>/dev/null) || [[ $users || ! -d $dir/editor/accounts ]] ||
 		fail failed "cannot read the editor's accounts; see 'fedcat editor users'"
-	account=$(grep -iF "\"name\":\"$admin\"" <<<"${users//'},{"'/$'\n'}") || :
+	account=$(entry_of "$admin" "$users")
 	if [[ -z $admin ]]; then
 		[[ $users =~ \"role\":\"(approver|admin)\" ]] || add_step "Invite the editor's first user:" "$(quote "${command[@]}")"
 	elif [[ -z $account || $account == *'"state":"expired"'* ]]; then

@@ -39,7 +39,7 @@ static int send_test(const struct tools_call *call, const char *dir, const char 
 				       NODE_ADVICE("run 'fedcat setup --mail-server URL'"));
 	if (editor_smtp_send(&settings.mail, &message, &is_stopped, &failure) != 0)
 		return tools_call_fail(call, TOOLS_EXIT_FAILED, "cannot send mail through %s: %s",
-				       settings.mail.server, failure.error.text);
+				       settings.mail.server, NODE_ADVICE(failure.error.text));
 	/* The editor writes them again if a message is still refused. */
 	(void)tools_tree_unlink(settings.dir, NODE_MAIL_DIR "/" NODE_MAIL_FAILING);
 	(void)tools_tree_unlink(settings.dir, NODE_MAIL_DIR "/" NODE_MAIL_DELAYED);
