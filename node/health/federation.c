@@ -281,6 +281,8 @@ static void check_clock(const struct catalog_value *status, struct node_finding 
 	const struct catalog_value *members = catalog_value_get(status, "members");
 	const char *reset = catalog_value_get_text(status, "dates_reset");
 	struct list ahead = {0};
+	const struct catalog_value *own = NULL;
+	const char *remedy = "";
 
 	for (size_t i = 0; i < catalog_value_count(members); i++) {
 		const struct catalog_value *member = catalog_value_at(members, i, NULL);
@@ -292,16 +294,21 @@ static void check_clock(const struct catalog_value *status, struct node_finding 
 			continue; /* the last two cannot sign a corrected time */
 		add_name(&ahead, name);
 		if (strcmp(name, catalog_value_get_text(status, "member")) == 0)
-			DEGRADE(findings, CLOCK,
-				"the clock is behind this node's own log: timestamps from %s are "
-				"in the future (%s); check this machine's clock",
-				name, node_federation_clock(member));
+			own = member;
+		else if (catalog_value_count(catalog_value_get(member, "hosting")) > 0)
+			remedy = "; if the time is right, hosted members with future timestamps "
+				 "must publish again";
 	}
 	end_list(&ahead);
+	if (own != NULL)
+		DEGRADE(findings, CLOCK,
+			"the clock is behind this node's own log: timestamps from %s are "
+			"in the future (%s); check this machine's clock%s",
+			catalog_value_get_text(own, "name"), node_federation_clock(own), remedy);
 	if (ahead.count > 0)
 		DEGRADE(findings, CLOCK,
-			"timestamps from %s are in the future; check the clocks of both machines",
-			ahead.text);
+			"timestamps from %s are in the future; check the clocks of both machines%s",
+			ahead.text, remedy);
 	if (reset[0] != '\0')
 		NODE_FINDING_ADVISE(
 			findings, CLOCK, NULL,

@@ -10,8 +10,10 @@ import time
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import BUILD  # noqa: E402
+from hosted import kept_member  # noqa: E402
 from inboxing import InboxSite, send_request  # noqa: E402
 from uploading import publish, review, upload  # noqa: E402
+from usual.federation import Server, admit  # noqa: E402
 
 
 def stop(site: InboxSite) -> None:
@@ -26,7 +28,7 @@ def start(site: InboxSite, days: int) -> None:
     site.start_editor()
 
 
-def health(site: InboxSite) -> str:
+def health(site: InboxSite | Server) -> str:
     return next("{state}: {text}".format(**one) for one in site.json("health")["checks"] if one["check"] == "clock")
 
 
@@ -82,3 +84,16 @@ with InboxSite() as site:
     start(site, 730)
     assert all(deletions(site)), deletions(site)
     assert not site.requests() and not all(path.exists() for path in files) and site.json("status")["hidden"] == 0
+
+with Server("host") as host:  # a future date from a kept key lasts until its member publishes
+    host.set_up("--create=Trade", "--custody=on")
+    host.run()
+    ferries = admit(host, "ferries")
+    for days in 2, 0:
+        host.stop_node()
+        host.environment.update({name: site.environment[name] for name in ("LD_PRELOAD", "ASAN_OPTIONS")},
+                                CLOCK_AHEAD_DAYS=str(days))
+        host.start_node("--address=")
+        assert ("must publish again" in health(host)) == (days == 0), health(host)
+        kept_member.publish(ferries.describe(f"sales-{days}"))
+    assert health(host).startswith("ok"), health(host)
