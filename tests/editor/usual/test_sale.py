@@ -47,7 +47,7 @@ def test_emails_and_code(ferries: Company, mail: MailServer) -> None:
     assert [page.status for page in scanned] == 3 * [422] and sale.stored() == before
     sale.grant()
     subject, text = mail.take(sale.email)
-    assert subject == "Your access request has been granted" and codes(text) == [code], text
+    assert subject == "Your access request has been granted" and codes(text) == [code] and "our reply" in text, text
     assert "Freight rates" in text and CONTACT in text and "the files" not in text and FIELDS["name"] not in text, text
     for page in *scanned, sale.status(), sale.desk():
         assert code not in page.html + page.url and "Email confirmed" not in page.text, page
@@ -70,7 +70,8 @@ def test_an_answer_reaches_those_who_wrote(ferries: Company, mail: MailServer) -
     ferries.get("/colleagues", {"name": former}).submit("Change the role", {"requests": None})
     sale.status().submit("Send the answer", {"answer": "For planning."})
     sale.desk().submit("Refuse the request")
-    assert [mail.take(sale.email)[0] for _ in range(4)][-1] == "Your access request has been refused"
+    subject, body = [mail.take(sale.email) for _ in range(4)][-1]
+    assert subject == "Your access request has been refused" and "The decision" in body and "our reply" not in body
     assert sorted(to for [to], text in mail.received if b"has sent a message" in text) == [ferries.user, writer]
     assert "Access refused" in sale.status().text and not sale.row()["Ended on"]
 
@@ -101,6 +102,20 @@ def test_brand(host: Server, ferries: Company) -> None:
     assert "USD 900" in sale.status().text
     host.start_node("--address=", "--member-logos=off")
     assert not sale.status().all("img") and "#ff6a00" in sale.status().html
+
+
+def test_links_lead_to_an_own_domain_while_it_is_served(host: Server, ferries: Company) -> None:
+    sale, path = Sale(ferries, "rates"), "https://host.invalid/members/ferries"
+    host.stop_node()
+    host.start_node("--address=", "--member-sites=host=rival.invalid,ferries=own.invalid")
+    for domain, site in ("unserved.invalid", path), ("rival.invalid", path), ("own.invalid", "https://own.invalid"):
+        assert ferries.get("/member").submit("Publish the details", {"site": domain}).status == 200
+        for page, lang in (ferries.fetch(FORM + "rates"), ""), (sale.status(), "?lang=en"):
+            assert re.findall('href="(http[^"]*)', page.html) == [site + lang, f"{site}/listing/ferries/rates{lang}"]
+    assert "Freight rates" in portal(host).get("/listing/ferries/rates", headers={"Host": "own.invalid"}).text
+    host.fedcat("hide", "ferries", "--reason", "copyright")
+    assert "own.invalid" not in sale.status().html
+    host.fedcat("unhide", "ferries")
 
 
 def test_titles_are_read_when_sending(host: Server, ferries: Company, mail: MailServer) -> None:

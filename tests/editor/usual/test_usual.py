@@ -67,7 +67,9 @@ def test_companies_join_once_their_keys_are_uploaded() -> None:
     links.update({name: take_invitation(name) for name in [*NAMES, "latecomer"]})
     companies.update({name: Company(host, name, links[name]) for name in NAMES})
     assert host.desk.stages(q="ferries") == {"ferries": "unsaved"} and not host.desk.browser.get(REGISTER).all("#ready")
+    assert all("every 15 minutes" in host.desk.browser.get(REGISTER + path).text for path in ("", "/ferries"))
     host.upload()
+    assert "every 15 minutes" not in host.desk.browser.get(REGISTER).text
     host.admit_ready()
     for company in companies.values():
         company.begin()

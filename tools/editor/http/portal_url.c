@@ -8,6 +8,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "catalog/model/address.h"
+#include "node/branding/domains.h"
 #include "node/home/datadir.h"
 
 #define ADDRESSES_BYTES_MAX 4096
@@ -78,6 +79,22 @@ bool editor_portal_url_shows_logos(struct editor_request *request)
 
 	catalog_value_free(config);
 	return is_on;
+}
+
+bool editor_portal_url_serves_domain(struct editor_request *request, const char *url)
+{
+	const char *host = strstr(url, "://");
+	char member[CATALOG_MEMBER_NAME_BYTES_MAX + 1];
+	struct catalog_value *config;
+	bool is_listed;
+
+	if (host == NULL)
+		return false;
+	config = ask_config(request);
+	is_listed = node_branding_domains_find(setting_of(config, "member-sites"),
+					       host + strlen("://"), member);
+	catalog_value_free(config);
+	return is_listed && strcmp(member, request->member) == 0;
 }
 
 void editor_portal_url_add_listing(struct node_view *view, const char *site, const char *member,

@@ -12,6 +12,8 @@
 #include "tools/editor/http/portal_url.h"
 #include "tools/editor/http/response.h"
 
+#define SITE_BYTES (NODE_CONFIG_URL_BYTES + sizeof "/members/" + EDITOR_MEMBER_BYTES)
+
 /* Naming the member makes the node apply its hiding rules.  The caller owns the response. */
 static struct catalog_value *ask(struct editor_request *request, const char *op)
 {
@@ -39,18 +41,23 @@ static void set_colour(struct editor_request *request, const char *colour)
 	catalog_buffer_close(&policy);
 }
 
-static void add_details(struct editor_request *request, struct node_view *view)
+/* Also replaces site with the member's own domain, if this node serves it. */
+static void add_details(struct editor_request *request, struct node_view *view,
+			char site[SITE_BYTES])
 {
 	const struct catalog_member *member =
 		catalog_charter_member_named(request->charter, request->member);
 	struct catalog_value *answer = ask(request, "member"), *logo = NULL;
 	const struct catalog_value *details = catalog_value_get(answer, "details");
+	const char *domain = catalog_value_get_text(details, "site");
 
 	node_view_copy(view, details, "contact homepage other_title");
 	node_mailto_add(view, catalog_value_get_text(details, "contact"));
 	if (member != NULL && member->standing != CATALOG_STANDING_EXPELLED) {
 		set_colour(request, catalog_value_get_text(details, "colour"));
 		logo = ask(request, "member-logo");
+		if (editor_portal_url_serves_domain(request, domain))
+			(void)snprintf(site, SITE_BYTES, "%s", domain); /* it fits */
 	}
 	if (catalog_value_get(logo, "logo") != NULL && editor_portal_url_shows_logos(request))
 		node_view_copy(view, logo, "logo");
@@ -61,8 +68,7 @@ static void add_details(struct editor_request *request, struct node_view *view)
 void editor_inbox_brand_add(struct editor_request *request, enum editor_inbox_kind kind,
 			    const char *id)
 {
-	char site[NODE_CONFIG_URL_BYTES + sizeof "/members/" + EDITOR_MEMBER_BYTES],
-		other[EDITOR_MEMBER_BYTES];
+	char site[SITE_BYTES], other[EDITOR_MEMBER_BYTES];
 	const char *member = kind == EDITOR_INBOX_COMPLAINT ? other : request->member;
 	const char *lang = request->page.lang != NULL ? request->page.locale.tag : NULL;
 
@@ -77,11 +83,11 @@ void editor_inbox_brand_add(struct editor_request *request, enum editor_inbox_ki
 
 		if (len > 0) /* it fits */
 			(void)snprintf(site + len, sizeof site - len, "/members/%s", member);
+		add_details(request, view, site);
 		if (len > 0 && lang != NULL)
 			node_view_print(view, "site_url", "%s?lang=%s", site, lang);
 		else
 			node_view_text(view, "site_url", site);
-		add_details(request, view);
 	}
 	if (id[0] != '\0')
 		editor_portal_url_add_listing(request->view, site, member, id, lang);

@@ -303,9 +303,12 @@ void editor_notify_applicant(struct editor *editor, const char *kind,
 
 	/* The kind stays "reply", so that all decisions share its rate limit. */
 	if (request->kind < EDITOR_INBOX_APPLICATION && request->state >= EDITOR_INBOX_GRANTED) {
+		const struct editor_inbox_message *decision = editor_inbox_decision(request);
+
 		facts = catalog_map_new();
-		catalog_map_text(&facts, "decision",
-				 editor_inbox_shown_state(request, editor_inbox_decision(request)));
+		catalog_map_text(&facts, "decision", editor_inbox_shown_state(request, decision));
+		catalog_map_bool(&facts, "has_no_text",
+				 decision != NULL && decision->text[0] == '\0');
 	}
 	notice.message.facts = facts;
 	if (editor->settings.mail.server[0] != '\0' && editor->public_side != NULL &&
