@@ -42,6 +42,8 @@ static const struct catalog_reader_property exceptions[] = {
 	ROW("column.description", COLUMN, "description", ONE, PLAIN),
 	ROW("column.table", COLUMN, "table", ONE, PLAIN),
 	ROW("fee", TERMS, "fee", ONE, PLAIN),
+	ROW("fee.currency", TERMS, "currency", ONE, PLAIN),
+	ROW("fee.period", TERMS, "period", ONE, PLAIN),
 	ROW("personal_data", TERMS, "personal_data", ONE, PLAIN),
 	ROW("sample", TERMS, "sample", ONE, LINK),
 	ROW("purpose.research", TERMS, "research", ONE, PLAIN),

@@ -84,6 +84,7 @@ static const struct node_parameter layout_fields[NODE_PARAMETERS_MAX] = {
 	{"grouped", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 	{"states_language", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 	{"states_open", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+	{"states_fees", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 	{"open", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 };
 static const struct node_parameter visibility_fields[NODE_PARAMETERS_MAX] = {

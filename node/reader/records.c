@@ -42,6 +42,7 @@ static const struct option {
 	{OPTION(known_sheets)},    {OPTION(heading_row)},
 	{OPTION(group_column)},    {OPTION(rows)},
 	{OPTION(states_language)}, {OPTION(states_open)},
+	{OPTION(states_fees)},
 };
 
 void node_reader_records_put_options(struct node_reader_out *out,

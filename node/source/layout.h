@@ -3,7 +3,7 @@
  * A layout is stored and reported as a map, all of whose members are optional:
  *
  *   sheet, encoding, date_order, language, mapping, rows   as the reader's options
- *   states_language, states_open                           likewise; release 0.7.0 set neither
+ *   states_language, states_open, states_fees              likewise; release 0.7.0 set none
  *   sheets, known_sheets, heading_row, group               see shape.h
  *   several, grouped, open, lost, waiting                  see struct node_layout
  *   columns, headings, positions   {KEY: ...}; see struct node_layout_column

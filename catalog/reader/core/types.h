@@ -145,6 +145,7 @@ struct catalog_reader_options {
 	bool takes_synonyms;
 	bool states_language;    /* default_language applies despite a table's column "language" */
 	bool states_open;        /* a row that a column makes open always has accessRights */
+	bool states_fees;        /* a fee has all its columns, and the text of number formats */
 	bool has_several_tables; /* each may lack some columns of the layout */
 	/* "day-first" or "month-first", for dates whose column, or file without columns, does not
 	 * show the order; NULL: such dates follow the other columns, or are omitted. */

@@ -252,10 +252,18 @@ static void put_cell(struct catalog_reader_dataset *dataset, const struct catalo
 
 /* Keep a cell for term_columns.h.  A row that only adds a file or a field need not repeat it. */
 static void put_term(struct catalog_reader_dataset *dataset, const struct catalog_value *cells,
-		     const struct catalog_reader_column *column, const char *text)
+		     size_t i, const char *text)
 {
+	const struct catalog_reader_column *column = &dataset->columns->columns[i];
+	struct catalog_buffer fee = {0};
 	char room[32];
 
+	if (catalog_reader_columns_is(column, "fee.currency fee.period"))
+		return;
+	catalog_reader_put_check(dataset,
+				 catalog_reader_term_columns_fee(dataset->columns, cells, i, &fee));
+	if (dataset->error == 0 && fee.len > 0)
+		text = (const char *)fee.bytes;
 	if (text != NULL ||
 	    (!dataset->columns->has_fields &&
 	     catalog_reader_columns_text(dataset->columns, cells,
@@ -263,6 +271,7 @@ static void put_term(struct catalog_reader_dataset *dataset, const struct catalo
 		catalog_reader_put_add(dataset, catalog_reader_put_map(dataset, &column->header, 0),
 				       column->header.property->key,
 				       catalog_value_new_string(text != NULL ? text : ""));
+	catalog_buffer_close(&fee);
 }
 
 /* Keep a cell's wording as one line, beside the cells of terms. */
@@ -377,12 +386,7 @@ static void put_row(struct catalog_reader_dataset *dataset, const struct catalog
 			continue;
 		is_answer = is_first && take_answer(dataset, column, text);
 		if (catalog_reader_term_columns_is(column)) {
-			char fee[100];
-
-			put_term(dataset, cells, column,
-				 text != NULL ? catalog_reader_term_columns_text(column, text, fee,
-										 sizeof fee)
-					      : NULL);
+			put_term(dataset, cells, i, text);
 			continue;
 		}
 		if (text != NULL && i == file_link) {

@@ -55,7 +55,8 @@ struct catalog_reader_describe {
 extern const struct catalog_wordlist catalog_list_signs_contact, catalog_list_signs_person,
 	catalog_list_signs_organisation, catalog_list_signs_other_date,
 	catalog_list_signs_conditions, catalog_list_patterns_unrelated,
-	catalog_list_proposed_columns, catalog_list_patterns_title_unless;
+	catalog_list_proposed_columns, catalog_list_patterns_title_unless, catalog_list_signs_cost,
+	catalog_list_signs_price, catalog_list_signs_currency, catalog_list_signs_billing;
 
 #define KIND(name)          CATALOG_READER_ROWS_##name
 #define HOLDS(census, kind) catalog_reader_census_is(census, CATALOG_READER_CENSUS_##kind)
@@ -214,6 +215,54 @@ static bool has_target(const struct catalog_reader_column *column, const char *t
 	       strcmp(column->header.language, language != NULL ? language + 1 : "") == 0;
 }
 
+/* Propose a target for the column with one of these headings, unless there are several. */
+static void propose_only(const struct catalog_reader_columns *columns,
+			 const struct catalog_wordlist *headings, const char *target,
+			 const char **targets)
+{
+	size_t count = 0, found = 0;
+
+	for (size_t i = 0; i < columns->count; i++) {
+		const struct catalog_reader_column *column = &columns->columns[i];
+
+		if (catalog_reader_columns_is(column, target) ||
+		    catalog_reader_names_is_among(column->name, strlen(column->name), headings)) {
+			found = i;
+			count++;
+		}
+	}
+	if (count == 1 && !columns->columns[found].is_mapped &&
+	    !columns->columns[found].is_left_out)
+		targets[found] = target;
+}
+
+/* Omit a cost beside a price, and give a fee its currency and billing period. */
+static void propose_fees(const struct catalog_reader_columns *columns, const char **targets)
+{
+	bool has_price = false, has_fee = false;
+
+	for (size_t i = 0; i < columns->count; i++) {
+		const struct catalog_reader_column *column = &columns->columns[i];
+
+		has_price |=
+			!catalog_reader_words_has(column->name, &catalog_list_signs_cost) &&
+			(is_target(targets[i], "fee") || catalog_reader_columns_is(column, "fee") ||
+			 catalog_reader_words_has(column->name, &catalog_list_signs_price));
+	}
+	for (size_t i = 0; i < columns->count; i++) {
+		const struct catalog_reader_column *column = &columns->columns[i];
+
+		if (has_price && is_target(targets[i], "fee") &&
+		    catalog_reader_words_has(column->name, &catalog_list_signs_cost))
+			targets[i] = "omit";
+		has_fee |= is_target(targets[i], "fee") || catalog_reader_columns_is(column, "fee");
+	}
+	if (has_fee) {
+		propose_only(columns, &catalog_list_signs_currency, "fee.currency", targets);
+		propose_only(columns, &catalog_list_signs_billing, "fee.period", targets);
+	}
+}
+
 /* Write the proposed target of each column, or NULL if its present one stays. */
 static void propose(const struct catalog_reader_columns *columns,
 		    const struct catalog_reader_census *censuses, const char **targets)
@@ -228,6 +277,7 @@ static void propose(const struct catalog_reader_columns *columns,
 		if (targets[i] == NULL)
 			targets[i] = proposal_target(columns, censuses, i);
 	}
+	propose_fees(columns, targets);
 }
 
 /* Propose the first unknown column with distinct texts, other than codes or names, as the
@@ -286,6 +336,8 @@ static void add_signs(struct signs *signs, const struct catalog_reader_column *c
 	bool is_physical = catalog_reader_columns_is(
 		column, "spatial.latitude spatial.longitude contact.phone");
 
+	if (signs->fee != NULL && HOLDS(signs->fee, NUMBER) && is_target(proposed, "fee"))
+		return; /* several prices count as one */
 	signs->columns++;
 	signs->numeric +=
 		HOLDS(census, NUMBER) && (is_unknown || is_physical) && !column->is_left_out &&

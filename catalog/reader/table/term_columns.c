@@ -1,5 +1,6 @@
 #include "catalog/reader/table/term_columns.h"
 
+#include <ctype.h>
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
@@ -8,13 +9,18 @@
 #include "catalog/base/map.h"
 #include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
+#include "catalog/reader/core/excerpt.h"
 #include "catalog/reader/header/names.h"
+#include "catalog/reader/table/meanings.h"
+#include "catalog/reader/table/words.h"
 #include "catalog/vocabulary/placeholder.h"
 #include "catalog/vocabulary/terms.h"
 
 extern const struct catalog_wordlist catalog_list_term_columns, catalog_list_release_yes,
 	catalog_list_release_no, catalog_list_signs_permitted, catalog_list_signs_nothing,
-	catalog_list_signs_term_suffixes;
+	catalog_list_signs_term_suffixes, catalog_list_signs_periodic;
+
+#define UNIT_BYTES_MAX 98 /* of a number and its heading's unit; a longer one is a remark */
 
 /* The offset of the unit in "Price (GBP a year)" or "Price GBP", or else the heading's length. */
 static size_t find_unit(const char *name)
@@ -72,16 +78,111 @@ static bool says(const char *text, const struct catalog_wordlist *words)
 	       catalog_reader_names_is_among(text, strlen(text), words);
 }
 
-const char *catalog_reader_term_columns_text(const struct catalog_reader_column *column,
-					     const char *text, char *room, size_t size)
+static bool says_no(const char *text)
 {
-	const char *unit = column->name + find_unit(column->name);
+	return says(text, &catalog_list_release_no) || says(text, &catalog_list_signs_nothing);
+}
 
-	if (*unit++ == '\0' || strcmp(column->header.property->name, "fee") != 0 ||
-	    text[strspn(text, "0123456789., ")] != '\0' || text[strspn(text, "0., ")] == '\0' ||
-	    (size_t)snprintf(room, size, "%s %.*s", text, (int)strcspn(unit, ")]"), unit) >= size)
-		return text;
-	return room;
+static bool is_fee(const char *text)
+{
+	return text != NULL && !says_no(text) && !catalog_placeholder_is(text, strlen(text));
+}
+
+/* Append a row's currency or billing period to the amount at `start`, unless it is there. */
+static int add_detail(const struct catalog_reader_columns *columns,
+		      const struct catalog_value *cells, const char *target, size_t start,
+		      struct catalog_buffer *fee)
+{
+	char room[32];
+	const char *text = catalog_reader_columns_text(columns, cells,
+						       catalog_reader_property_named(target), room);
+
+	if (!is_fee(text) ||
+	    (!isdigit((unsigned char)text[0]) &&
+	     memmem(fee->bytes + start, fee->len - start, text, strlen(text)) != NULL))
+		return 0;
+	if (strcmp(target, "fee.currency") == 0 || text[0] == '/')
+		return catalog_buffer_print(fee, " %s", text);
+	return catalog_buffer_print(fee, strchr(text, ' ') != NULL ? " (%s)" : " / %s", text);
+}
+
+/* Append the text of cell i, with its heading or else the heading's unit. */
+static int add_amount(const struct catalog_reader_columns *columns,
+		      const struct catalog_value *cells, size_t i, const char *text,
+		      bool has_heading, struct catalog_buffer *fee)
+{
+	const char *name = columns->columns[i].name, *unit = name + find_unit(name);
+	const char *shown =
+		catalog_value_text(catalog_value_get(catalog_value_at(cells, i, NULL), "@shown"));
+	char heading[3 * sizeof columns->columns[i].name + 8];
+	size_t start = fee->len;
+	int r;
+
+	catalog_reader_excerpt(name, heading, sizeof heading);
+	r = catalog_buffer_print(fee, "%s%s%s%s", start > 0 ? "; " : "", has_heading ? heading : "",
+				 has_heading ? ": " : "", shown != NULL ? shown : text);
+	if (r != 0 || strpbrk(text, "123456789") == NULL ||
+	    !catalog_reader_columns_is(&columns->columns[i], "fee"))
+		return r;
+	if (!has_heading && *unit++ != '\0' && text[strspn(text, "0123456789., ")] == '\0' &&
+	    strlen(text) + strcspn(unit, ")]") <= UNIT_BYTES_MAX &&
+	    (shown == NULL || memmem(shown, strlen(shown), unit, strcspn(unit, ")]")) == NULL))
+		r = catalog_buffer_print(fee, " %.*s", (int)strcspn(unit, ")]"), unit);
+	if (r == 0)
+		r = add_detail(columns, cells, "fee.currency", start, fee);
+	/* The period need not apply to all of several fees, such as "Setup fee". */
+	return r == 0 && !has_heading ? add_detail(columns, cells, "fee.period", start, fee) : r;
+}
+
+/* Whether a heading names a period outside its unit: "Monthly price". */
+static bool is_periodic(const struct catalog_reader_column *column)
+{
+	char name[sizeof column->name];
+
+	(void)snprintf(name, sizeof name, "%.*s", (int)find_unit(column->name), column->name);
+	return catalog_reader_words_has(name, &catalog_list_signs_periodic);
+}
+
+/* The text of cell i, unless a meaning replaces it. */
+static const char *amount_of(const struct catalog_reader_columns *columns,
+			     const struct catalog_value *cells, size_t i, char room[32])
+{
+	const char *text = catalog_reader_columns_value(columns, cells, i, room);
+
+	return catalog_reader_meanings_replace(columns, &columns->columns[i], text) ==
+			       CATALOG_READER_MEANINGS_STAYS
+		       ? text
+		       : NULL;
+}
+
+int catalog_reader_term_columns_fee(const struct catalog_reader_columns *columns,
+				    const struct catalog_value *cells, size_t i,
+				    struct catalog_buffer *fee)
+{
+	char room[32];
+	const char *text = catalog_reader_columns_value(columns, cells, i, room);
+	bool has_headings = false;
+	int r = 0;
+
+	if (!catalog_reader_columns_is(&columns->columns[i], "fee") || !is_fee(text))
+		return 0;
+	for (size_t k = 0; columns->options->states_fees && k < columns->count; k++) {
+		char other[32];
+
+		if (!catalog_reader_columns_is(&columns->columns[k], "fee"))
+			continue;
+		if (k < i && is_fee(amount_of(columns, cells, k, other)))
+			return 0; /* that column has given the whole fee */
+		has_headings |= k != i || is_periodic(&columns->columns[k]);
+	}
+	if (!has_headings)
+		r = add_amount(columns, cells, i, text, false, fee);
+	for (size_t k = 0; has_headings && r == 0 && k < columns->count; k++)
+		if (catalog_reader_columns_is(&columns->columns[k], "fee fee.period") &&
+		    (text = amount_of(columns, cells, k, room)) != NULL &&
+		    !catalog_placeholder_is(text, strlen(text)))
+			r = add_amount(columns, cells, k, text, true, fee);
+	return r == 0 ? catalog_buffer_append(fee, "", 1) : r;
 }
 
 /* An "x" may be a mark or a cross, so it permits nothing. */
@@ -115,8 +216,7 @@ static void read_sample(int *error, const char *text, struct catalog_value *term
 static void read_cell(int *error, const char *key, const char *text, struct catalog_value *terms,
 		      struct catalog_value *purposes)
 {
-	bool is_no =
-		says(text, &catalog_list_release_no) || says(text, &catalog_list_signs_nothing);
+	bool is_no = says_no(text);
 	bool is_unknown = !is_no && (text[0] == '\0' || catalog_placeholder_is(text, strlen(text)));
 
 	if (strcmp(key, "fee") == 0) {

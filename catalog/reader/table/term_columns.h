@@ -19,9 +19,11 @@ bool catalog_reader_term_columns_names_sample(const struct catalog_reader_column
 /* Whether a column has one of these targets. */
 bool catalog_reader_term_columns_is(const struct catalog_reader_column *column);
 
-/* The text of a cell.  A fee that is only a number gets the unit from its heading: "50 GBP". */
-const char *catalog_reader_term_columns_text(const struct catalog_reader_column *column,
-					     const char *text, char *room, size_t size);
+/* If cell i gives a row's fee, write that fee and a NUL to an empty buffer: "50 GBP / month", or
+ * "Monthly price: $5; Annual price: $50" with options->states_fees.  Returns 0, -ENOMEM. */
+int catalog_reader_term_columns_fee(const struct catalog_reader_columns *columns,
+				    const struct catalog_value *cells, size_t i,
+				    struct catalog_buffer *fee);
 
 /* Whether the cell of a purpose is empty (NULL), or a clear yes or no. */
 bool catalog_reader_term_columns_is_clear(const char *text);

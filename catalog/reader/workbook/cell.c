@@ -7,6 +7,8 @@
 #include <strings.h>
 
 #include "catalog/base/date.h"
+#include "catalog/base/trim.h"
+#include "catalog/base/utf8.h"
 
 #define DAY_SECONDS 86400
 #define DAYS_MAX    2958466 /* 10000-01-01 */
@@ -63,12 +65,61 @@ static size_t read_letter(struct catalog_reader_cell_format *format, const char 
 	return len;
 }
 
+/* Copy the text up to the next digits, or to the end of the section, and return that position. Text
+ * that does not fit is dropped. */
+static const char *read_text(const char *code, char *text, size_t size)
+{
+	size_t used = 0;
+
+	while (strchr(";0#?", *code) == NULL && strncmp(code, ".0", 2) != 0 &&
+	       strncasecmp(code, "General", 7) != 0) {
+		size_t step = skip_literal(code), from = step > 0, len = 1;
+
+		if (*code == '"') {
+			len = strcspn(code + 1, "\"");
+		} else if (strncmp(code, "[$", 2) == 0) { /* "[$€-407]" has a symbol and a locale */
+			from = 2;
+			len = strcspn(code + 2, "-]");
+		} else if (step > 0) {
+			while (((unsigned char)code[step] & 0xc0) == 0x80)
+				step++;
+			len = *code == '\\' ? step - 1 : 0; /* else padding or a colour */
+		}
+		if (used + len < size)
+			memcpy(text + used, code + from, len);
+		used += len;
+		code += step > 0 ? step : 1;
+	}
+	text[used < size && catalog_utf8_check(text, used) == 0 ? used : 0] = '\0';
+	return code;
+}
+
+/* Read the text around a positive number. */
+static void read_texts(struct catalog_reader_cell_format *format, const char *code)
+{
+	const char *digits = read_text(code, format->before, sizeof format->before);
+	size_t len = strncasecmp(digits, "General", 7) == 0 ? 7 : strspn(digits, "0#?.,");
+	const char *end = read_text(digits + len, format->after, sizeof format->after);
+	size_t whole = strcspn(digits, ".");
+
+	if (len == 0)
+		format->before[0] = '\0';
+	/* The "K" of 0,"K" applies only to a scaled number, and other text only under a condition.
+	 */
+	if (len == 0 || digits[len - 1] == ',' || (*end != ';' && *end != '\0') ||
+	    strstr(code, "[<") != NULL || strstr(code, "[>") != NULL || strstr(code, "[=") != NULL)
+		format->after[0] = '\0';
+	if (whole < len && len - whole < 16)
+		format->places = (uint8_t)(len - whole - 1);
+}
+
 struct catalog_reader_cell_format catalog_reader_cell_format_read(const char *code)
 {
 	struct catalog_reader_cell_format format = {0};
 	bool is_behind_point = false, has_number = false;
 	char before = '\0';
 
+	read_texts(&format, code);
 	if (strncasecmp(code, "General", 7) == 0 || strncasecmp(code, "Standard", 8) == 0)
 		return format;
 	while (*code != '\0' && *code != ';') { /* then comes the format of negative numbers */
@@ -202,4 +253,27 @@ void catalog_reader_cell_write(const struct catalog_reader_cell_format *format, 
 			 number);
 	else if (!is_date || !write_date(format, value, is_from_1904, ret_text))
 		write_number(format, value, ret_text);
+}
+
+const char *catalog_reader_cell_show(const struct catalog_reader_cell_format *format,
+				     const char *number, char ret_text[CATALOG_READER_CELL_BYTES])
+{
+	const char *before = format->before + strspn(format->before, " "),
+		   *point = strchr(number, '.');
+	int after = (int)catalog_trim_end(format->after, strlen(format->after), " ");
+	int places = format->places > 2 ? format->places : 2;
+	char rounded[40];
+
+	ret_text[0] = '\0';
+	if ((before[0] == '\0' && after == 0) || number[strspn(number, "0123456789.")] != '\0')
+		return ret_text;
+	/* A formula gives 83.3333, but a price such as 0.004 must not become zero. */
+	if (point != NULL && strlen(point + 1) > (size_t)places && number[0] != '0' &&
+	    (size_t)snprintf(rounded, sizeof rounded, "%.*f", places,
+			     nextafter(strtod(number, NULL), INFINITY)) < sizeof rounded)
+		number = rounded;
+	if (snprintf(ret_text, CATALOG_READER_CELL_BYTES, "%s%s%.*s", before, number, after,
+		     format->after) >= CATALOG_READER_CELL_BYTES)
+		ret_text[0] = '\0';
+	return ret_text;
 }

@@ -14,6 +14,8 @@ struct catalog_reader_cell_format {
 	bool is_percent;
 	bool is_struck;                 /* struck through */
 	uint8_t whole_digits, decimals; /* minimum digits shown: "00000", "0.0" */
+	uint8_t places;                 /* maximum decimals shown */
+	char before[32], after[64];     /* the text around a number: "£", " / month" */
 };
 
 /* Parse a number format code: "yyyy\-mm\-dd", "00000", "#,##0.00 [$EUR]". */
@@ -27,5 +29,10 @@ struct catalog_reader_cell_format catalog_reader_cell_format_standard(uint64_t n
  * leap year, or from 1904.  Non-numeric input is copied, truncated to fit. */
 void catalog_reader_cell_write(const struct catalog_reader_cell_format *format, bool is_from_1904,
 			       const char *number, char ret_text[CATALOG_READER_CELL_BYTES]);
+
+/* Add the format's text to a result of catalog_reader_cell_write(): "£1200.50".  Returns ret_text,
+ * which is "" if there is nothing to add. */
+const char *catalog_reader_cell_show(const struct catalog_reader_cell_format *format,
+				     const char *number, char ret_text[CATALOG_READER_CELL_BYTES]);
 
 #endif

@@ -10,6 +10,7 @@
 #include "catalog/base/count.h"
 #include "catalog/base/date.h"
 #include "catalog/base/one_of.h"
+#include "catalog/base/trim.h"
 #include "catalog/reader/workbook/cell.h"
 
 #define CONTENT       "content.xml"
@@ -349,6 +350,18 @@ static const char *say(struct reading *reading)
 	return value;
 }
 
+/* The displayed text of a number that has a symbol or a unit, or else "". */
+static const char *amount_of(struct reading *reading)
+{
+	char *shown = (char *)reading->text.bytes;
+
+	return (strcmp(reading->type, "float") == 0 || strcmp(reading->type, "currency") == 0) &&
+			       strpbrk(shown, "123456789") != NULL &&
+			       shown[strspn(shown, "0123456789.,E+- ")] != '\0'
+		       ? catalog_trim(shown, " ")
+		       : "";
+}
+
 static int end_cell(struct reading *reading)
 {
 	const struct catalog_span link = {(const uint8_t *)reading->link, strlen(reading->link)};
@@ -370,6 +383,8 @@ static int end_cell(struct reading *reading)
 		r = catalog_reader_sheet_put(
 			reading->sheet, reading->column,
 			(struct catalog_span){(const uint8_t *)text, strlen(text)});
+		if (r == 0)
+			r = catalog_reader_sheet_show(reading->sheet, amount_of(reading));
 		if (reading->is_struck)
 			catalog_reader_sheet_strike(reading->sheet);
 		if (r == 0)

@@ -5,8 +5,10 @@
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "catalog/base/array.h"
+#include "catalog/base/map.h"
 #include "catalog/base/number.h"
 #include "catalog/reader/core/types.h"
 #include "catalog/reader/core/source.h"
@@ -33,6 +35,7 @@ struct head {
 struct cell {
 	uint32_t column, len;
 	bool is_struck;
+	uint8_t shown_len; /* of a second text, which follows the first */
 };
 
 struct catalog_reader_sheet {
@@ -40,7 +43,7 @@ struct catalog_reader_sheet {
 	FILE *file;
 	uint64_t bytes, bytes_max;
 	uint64_t last_row;
-	bool keeps_gaps;
+	bool keeps_gaps, keeps_shown;
 	struct merged *merged;
 	size_t merged_count, merged_room;
 	struct catalog_reader_spool *links; /* NULL: there are none */
@@ -127,8 +130,27 @@ int catalog_reader_sheet_put(struct catalog_reader_sheet *sheet, uint64_t column
 	r = catalog_buffer_append(&sheet->texts, text.bytes, text.len);
 	if (r == 0)
 		sheet->cells[sheet->head.cells++] =
-			(struct cell){(uint32_t)column, (uint32_t)text.len, false};
+			(struct cell){(uint32_t)column, (uint32_t)text.len, false, 0};
 	return r;
+}
+
+int catalog_reader_sheet_show(struct catalog_reader_sheet *sheet, const char *text)
+{
+	size_t len = strlen(text);
+	int r;
+
+	if (!sheet->keeps_shown || len == 0 || len > UINT8_MAX || sheet->head.cells == 0 ||
+	    sheet->cells[sheet->head.cells - 1].shown_len > 0)
+		return 0;
+	r = catalog_buffer_append(&sheet->texts, text, len);
+	if (r == 0)
+		sheet->cells[sheet->head.cells - 1].shown_len = (uint8_t)len;
+	return r;
+}
+
+void catalog_reader_sheet_keep_shown(struct catalog_reader_sheet *sheet)
+{
+	sheet->keeps_shown = true;
 }
 
 void catalog_reader_sheet_strike(struct catalog_reader_sheet *sheet)
@@ -259,6 +281,10 @@ static int make_value(struct catalog_reader_sheet *sheet, const struct cell *cel
 	*ret_value = catalog_value_new_string_n(text, cell->len);
 	if (r == 0)
 		*ret_value = catalog_reader_columns_link(*ret_value, url);
+	else if (cell->shown_len > 0)
+		*ret_value = catalog_map_of("@value", *ret_value);
+	if (cell->shown_len > 0)
+		catalog_map_text_n(ret_value, "@shown", text + cell->len, cell->shown_len);
 	if (cell->is_struck)
 		*ret_value = catalog_reader_columns_strike(*ret_value);
 	return *ret_value == NULL ? -ENOMEM : 0;
@@ -337,7 +363,7 @@ static int read_cells(struct catalog_reader_sheet *sheet, struct catalog_value *
 		cells[cell->column] = NULL;
 		r = make_value(sheet, cell, (const char *)sheet->texts.bytes + at,
 			       &cells[cell->column]);
-		at += cell->len;
+		at += cell->len + cell->shown_len;
 	}
 	return r;
 }

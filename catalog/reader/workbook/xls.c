@@ -88,7 +88,7 @@ static int take_format(struct catalog_reader_xls *xls)
 	struct named_format named = {(uint16_t)catalog_reader_biff_number(&xls->biff, 2), {0}};
 	int r = catalog_reader_biff_text(&xls->biff, xls->biff.is_old ? 1 : 2, &xls->text);
 
-	if (r != 0)
+	if (r != 0 || xls->named_formats.len / sizeof named > UINT16_MAX)
 		return r;
 	named.format = catalog_reader_cell_format_read((const char *)xls->text.bytes);
 	return catalog_buffer_append(&xls->named_formats, &named, sizeof named);
@@ -101,6 +101,8 @@ static int take_cell_format(struct catalog_reader_xls *xls)
 	struct catalog_reader_cell_format format;
 	uint16_t number;
 
+	if (xls->formats.len / sizeof format > UINT16_MAX)
+		return 0;                        /* no cell can refer to it */
 	catalog_reader_biff_skip(&xls->biff, 2); /* the font */
 	number = (uint16_t)catalog_reader_biff_number(&xls->biff, 2);
 	format = catalog_reader_cell_format_standard(number);
@@ -277,14 +279,18 @@ static int put_number(struct reading *reading, uint64_t column, uint64_t format,
 	const struct catalog_reader_cell_format *formats =
 		(const struct catalog_reader_cell_format *)reading->xls->formats.bytes;
 	size_t count = reading->xls->formats.len / sizeof *formats;
-	char text[40], shown[CATALOG_READER_CELL_BYTES];
+	char text[40], shown[CATALOG_READER_CELL_BYTES], amount[CATALOG_READER_CELL_BYTES];
+	int r;
 
 	snprintf(text, sizeof text, "%.17g", number);
 	catalog_reader_cell_write(format < count ? &formats[format] : &none,
 				  reading->xls->is_from_1904, text, shown);
-	return catalog_reader_sheet_put(
-		reading->sheet, column,
-		(struct catalog_span){(const uint8_t *)shown, strlen(shown)});
+	r = catalog_reader_sheet_put(reading->sheet, column,
+				     (struct catalog_span){(const uint8_t *)shown, strlen(shown)});
+	if (r != 0 || format >= count)
+		return r;
+	return catalog_reader_sheet_show(reading->sheet,
+					 catalog_reader_cell_show(&formats[format], shown, amount));
 }
 
 static double to_double(uint64_t bits)

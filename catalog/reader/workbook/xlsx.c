@@ -360,8 +360,8 @@ static void cut_clock(struct reading *reading)
 		reading->value.len = (size_t)(clock - text);
 }
 
-/* Make the value of the cell what it shows. */
-static int show(struct reading *reading)
+/* Make the value of the cell what it shows.  A number may also get a text with its unit. */
+static int show(struct reading *reading, char ret_amount[CATALOG_READER_CELL_BYTES])
 {
 	static const struct catalog_reader_cell_format none = {0};
 	struct catalog_reader_xlsx *xlsx = reading->xlsx;
@@ -390,6 +390,9 @@ static int show(struct reading *reading)
 						  ? &xlsx->formats[reading->format]
 						  : &none,
 					  xlsx->is_from_1904, text, shown);
+		if (reading->format < xlsx->format_count)
+			catalog_reader_cell_show(&xlsx->formats[reading->format], shown,
+						 ret_amount);
 		value->len = 0;
 		r = catalog_buffer_print(value, "%s", shown);
 	} else if (strcmp(reading->type, "d") == 0) {
@@ -402,6 +405,7 @@ static int show(struct reading *reading)
 
 static int end_cell(struct reading *reading)
 {
+	char amount[CATALOG_READER_CELL_BYTES] = "";
 	int r = 0;
 
 	reading->is_cell = false;
@@ -411,11 +415,13 @@ static int end_cell(struct reading *reading)
 		r = catalog_buffer_append(&reading->value, "", 1);
 		reading->value.len -= r == 0;
 		if (r == 0)
-			r = show(reading);
+			r = show(reading, amount);
 	}
 	if (r == 0)
 		r = catalog_reader_sheet_put(reading->sheet, reading->column,
 					     catalog_buffer_span(&reading->value));
+	if (r == 0)
+		r = catalog_reader_sheet_show(reading->sheet, amount);
 	if (reading->value.len > 0 && reading->format < reading->xlsx->format_count &&
 	    reading->xlsx->formats[reading->format].is_struck)
 		catalog_reader_sheet_strike(reading->sheet);

@@ -40,7 +40,7 @@ static struct catalog_reader_cell_format format_of(const char *code)
 		{"Yes/No", "General"},        {"True/False", "General"},
 		{"On/Off", "General"},        {"General Number", "General"},
 		{"Standard", "#,##0.00"},     {"Fixed", "0.00"},
-		{"Currency", "0.00"},         {"Euro Currency", "0.00"},
+		{"Currency", "0.00"},         {"Euro Currency", "€0.00"},
 		{"Scientific", "General"},
 	};
 
@@ -310,6 +310,13 @@ static int end_cell(struct reading *reading)
 		r = catalog_reader_sheet_put(
 			reading->sheet, reading->column,
 			(struct catalog_span){(const uint8_t *)text, strlen(text)});
+	if (r == 0 && text == room && text[0] != '\0') {
+		const struct catalog_reader_cell_format format = format_at(reading);
+		char amount[CATALOG_READER_CELL_BYTES];
+
+		r = catalog_reader_sheet_show(reading->sheet,
+					      catalog_reader_cell_show(&format, text, amount));
+	}
 	if (r == 0)
 		r = catalog_reader_sheet_link(reading->sheet, reading->column, reading->row, link);
 	reading->column += reading->columns;

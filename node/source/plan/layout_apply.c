@@ -146,6 +146,7 @@ int node_layout_apply(const struct catalog_value *layout, struct node_layout_opt
 	options->states_language = catalog_value_get_bool(layout, "states_language") &&
 				   catalog_value_get(layout, "language") != NULL;
 	options->states_open = catalog_value_get_bool(layout, "states_open");
+	options->states_fees = catalog_value_get_bool(layout, "states_fees");
 	return 0;
 }
 

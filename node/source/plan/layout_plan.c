@@ -462,6 +462,29 @@ static void follow_language(struct node_planner *p)
 				catalog_value_new_bool(true));
 }
 
+/* An earlier release's layout keeps its fees until it gets a further column of them.  If it already
+ * has several, only the first was ever published, so the others stay private. */
+static void follow_fees(struct node_planner *p)
+{
+	size_t count = 0, stored = 0;
+	bool is_answered = false;
+
+	NODE_PLAN_EACH (p, column) {
+		bool is_fee = strcmp(column->target, "fee") == 0;
+
+		count += is_fee &&
+			 (column->described != NULL ||
+			  (!p->is_first && p->in->read == NULL && p->in->description == NULL));
+		stored += strcmp(stored_of(p, column)->target, "fee") == 0;
+		is_answered |= is_fee && column->answer != NULL;
+	}
+	if (node_plan_checks_rows(p)
+		    ? count > 0
+		    : is_answered && !p->in->is_migrated && count > stored && stored < 2)
+		catalog_map_put(&p->layout.error, p->layout.settings, "states_fees",
+				catalog_value_new_bool(true));
+}
+
 static void plan_described(struct node_planner *p)
 {
 	struct catalog_value *marks = catalog_value_new_map();
@@ -509,6 +532,7 @@ int node_layout_plan(const struct node_plan_input *input, struct catalog_value *
 	NODE_PLAN_EACH (&p, column)
 		follow_name_lists(&p, column);
 	follow_language(&p);
+	follow_fees(&p);
 	r = p.layout.error;
 	catalog_map_value(&p.plan, "layout", node_layout_codec_encode(&p.layout));
 	*ret_plan = node_layout_changes_close(&p);

@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """A company's list of products: its headings, the default "On request", its language and a filter left on."""
+import http.client
 import io
 import pathlib
 import shlex
@@ -69,6 +70,38 @@ def test_the_export_of_a_shop(site: Site, amina: Browser) -> None:
                             b"calls,Port calls,Arrivals of ships at 14 ports,false,60\n"
                             b"slots,Rail slots,Free paths on the main lines,,70\n"))
     assert levels(site) == {"rates": "restricted"} and listings(site)["rates"]["extra"]["accessFee"] == "50"
+
+
+def fees(site: Site) -> list[str]:
+    return [one.get("extra", {}).get("accessFee", "") for _, one in sorted(listings(site).items())]
+
+
+def test_several_prices(site: Site, amina: Browser) -> None:
+    table = b"ID,Title,Description,Cost,Monthly price,Annual price,Currency\na,Ticks,All trades,$377,120,1200,GBP\n"
+    accept_proposals(upload(amina, "a.csv", table))
+    assert fees(site) == ["Monthly price: 120 GBP; Annual price: 1200 GBP"] and "377" not in str(listings(site))
+    assert site.json("publish", save(site, table), "--source=a")["unchanged"] == 1
+
+
+def test_currency_cells(site: Site, amina: Browser) -> None:
+    book = openpyxl.Workbook()
+    book.active.append(["ID", "Title", "Price", "Version", "Description", "Billing period"])
+    for n, price in enumerate((1200.5, 0), 2):
+        book.active.append([f"p{n}", f"Lane {n}", price, 7, "Spot rates", "month"])
+        book.active.cell(n, 3).number_format = book.active.cell(n, 4).number_format = '"£"#,##0.00'
+    book.save(content := io.BytesIO())
+    accept_proposals(upload(amina, "a.xlsx", content.getvalue()))
+    assert fees(site) == ["£1200.50 / month", ""] and listings(site)["p2"]["version"] == "7.00", listings(site)
+
+
+def test_list_without_descriptions(site: Site, amina: Browser) -> None:
+    accept_proposals(upload(amina, "a.csv", b"Title,Volume,Data Quality,Available Formats,Coverage,History,Pricing\n"
+                            b"Truck rates,2M,99%,.csv and .xml,240,4,$5 / month\n"))
+    assert fees(site) == ["$5 / month"]
+    addresses = dict(line.split()[:2] for line in (site.dir / "addresses").read_text().splitlines())
+    portal = http.client.HTTPConnection(addresses["http"])
+    portal.request("GET", f"/listing/nbs/{min(listings(site))}")
+    assert b"<bdi>CSV</bdi></span> <span><bdi>XML</bdi>" in portal.getresponse().read()
 
 
 def test_chinese_headings(site: Site, amina: Browser) -> None:

@@ -291,6 +291,24 @@ static void add_column(const struct table *table, struct node_view *view,
 	catalog_value_free(language);
 }
 
+/* Whether the last table has a preselected title column, which submitting the form confirms. */
+static bool proposes_title(const struct table *table, const struct catalog_value *columns)
+{
+	const char *sheet = "";
+	char room[KEY_BYTES];
+	bool has_title = false;
+
+	for (size_t i = 0; i < catalog_value_count(columns); i++) {
+		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
+
+		has_title &= strcmp(sheet, catalog_value_get_text(column, "sheet")) == 0;
+		has_title |= strcmp(target_of(table, column, room), "title") == 0 &&
+			     !catalog_value_get_bool(column, "mapped");
+		sheet = catalog_value_get_text(column, "sheet");
+	}
+	return has_title;
+}
+
 static void add_columns(struct node_page *page, const struct catalog_value *description,
 			const struct catalog_value *choices)
 {
@@ -322,6 +340,7 @@ static void add_columns(struct node_page *page, const struct catalog_value *desc
 			   i);
 		catalog_map_count(&places, place, catalog_value_get_count(places, place) + 1);
 	}
+	node_view_flag(page->view, "proposes_title", proposes_title(&table, columns));
 	list = node_view_map(page->view, "places");
 	node_view_count(list, "doubtful", catalog_value_get_int(places, "doubtful", 0));
 	node_view_count(list, "private", catalog_value_get_int(places, "private", 0));

@@ -52,6 +52,8 @@ static const char *const labels[][2] = {
 	{"distribution.format", NODE_WORDS("File: format")},
 	{"distribution.mediaType", NODE_WORDS("File: media type")},
 	{"distribution.byteSize", NODE_WORDS("File: size")},
+	{"fee.currency", NODE_WORDS("Fee: currency")},
+	{"fee.period", NODE_WORDS("Fee: billing period")},
 	{"frequency", NODE_WORDS("Update frequency")},
 	{"temporal.start", NODE_WORDS("Time period: start")},
 	{"temporal.end", NODE_WORDS("Time period: end")},

@@ -1,6 +1,7 @@
 #include "node/http/page/dataset/files.h"
 
 #include <ctype.h>
+#include <stdio.h>
 #include <string.h>
 #include <strings.h>
 
@@ -399,6 +400,22 @@ static bool is_bare(const struct catalog_value *one)
 	return named > 0 && named == catalog_value_count(one);
 }
 
+/* Add the formats after the first of a bare distribution such as "CSV and XLS". */
+static void add_further_formats(struct files *files, const struct catalog_value *one)
+{
+	const char *text = catalog_value_get_text(one, "format");
+	struct catalog_span formats[CATALOG_FORMAT_NAMES_MAX];
+	size_t count = catalog_format_find_all(text, strlen(text), formats);
+	char name[FORMAT_MAX + 1];
+
+	for (size_t i = 1; i < count; i++) {
+		(void)snprintf(name, sizeof name, "%.*s", (int)formats[i].len,
+			       (const char *)formats[i].bytes); /* known names fit */
+		node_names_add(files->page, node_view_map(files->bare_formats, NULL), "format",
+			       "format", name);
+	}
+}
+
 /* Add "files": the distributions from one index up to another. */
 static void add_files(struct files *files, struct node_view *parent, size_t from, size_t to)
 {
@@ -421,6 +438,8 @@ static void add_files(struct files *files, struct node_view *parent, size_t from
 			continue;
 		}
 		view = node_view_map(is_bare(one) ? files->bare_formats : list, NULL);
+		if (is_bare(one))
+			add_further_formats(files, one);
 		node_view_flag(view, "is_sample", is_sample);
 		files->has_sample |= is_sample;
 		files->bare_count += is_bare(one);

@@ -136,6 +136,7 @@ static void test_row_check(void **state)
 		{"Title,Description,Box\nHives,Text 1,5\nHoney,Text 2,9\n", "dataset dataset"},
 		{"Name,Description,Weight\nJar,Glass,5\nTin,Steel,9\n", "data data"},
 		{"Product,Price\nRates,5\nCalls,9\n", "dataset dataset"},
+		{"Product,Monthly fee,Annual fee\nRates,5,50\nCalls,9,90\n", "dataset dataset"},
 		{"Product,Sold,Price\nJar,3,5\nTin,8,9\n", "data data"},
 		{"Product,Buyer,Price\nJar,Ann,5\nJar,Bo,5\nTin,Cy,9\n", "data data"},
 		{files, "file file"},
@@ -226,6 +227,15 @@ static void test_proposals(void **state)
 		{"Title,Sample\nA,https://a.example/a.csv\nB,Ask us\n", "Sample=sample;"},
 		{"Title,Sample URL\nA,www.example.org/a.csv\n", "Sample URL=sample;"},
 		{"标题,样例链接\n甲,https://a.example/a.csv\n", "样例链接=sample;"},
+		{"Title,Cost\nA,$3\n", "Cost=fee;"},
+		{"Title,Cost (USD),List price\nA,3,$12\n", "Cost (USD)=omit;List price=fee;"},
+		{"Title,Cost,Partner price\nA,$3,$12\n", "Cost=omit;"},
+		{"Titel,Preis,Kosten\nA,12 €,3 €\n", "Preis=fee;Kosten=omit;"},
+		{"Title,Price,Currency,Billing period\nA,12,GBP,month\n",
+		 "Price=fee;Currency=fee.currency;Billing period=fee.period;"},
+		{"Title,Price,Fee currency\nA,12,GBP\n", "Price=fee;Fee currency=fee.currency;"},
+		{"Title,Currency\nA,GBP\n", ""},
+		{"编号,标题,标题（英文）\na,甲,Rates\n", "标题（英文）=title@en;"},
 		{"Title,Sample\nA,400 households\n", ""},
 		{"ID,Title,DOI\na,A,10.5072/x\n", "DOI=identifier.doi;"},
 		{"ID,Title,DOI (if any)\na,A,\n", "DOI (if any)=identifier.doi;"},
@@ -267,6 +277,27 @@ static void test_terms(void **state)
 	       "withdrawn Do not publish;");
 	expect(TERMS, NEW, "标题,开放属性\n甲,有条件开放\n乙,不予开放\n丙,内部\n",
 	       "request;none;none;");
+}
+
+static void test_fees(void **state)
+{
+	static const char several[] = "Title,P,Q,C\nA,$1,$9,\nB,,9,GBP\nC,Free,$9,\nD,Free,0,GBP\n";
+	const char *maps[] = {"Title=title", "P=fee",          "Q=fee",
+			      "Monthly=fee", "C=fee.currency", "B=fee.period"};
+	struct catalog_reader_options options = OPTIONS(.maps = maps, .map_count = COUNT(maps));
+
+	(void)state;
+	expect(TERMS, options, several, "$1;9 GBP;$9;;");
+	expect(TERMS, options, "Title,Monthly\nA,$5\n", "$5;");
+	options.states_fees = true;
+	expect(TERMS, options, several, "P: $1; Q: $9;Q: 9 GBP;P: Free; Q: $9;;");
+	expect(TERMS, options, "Title,Monthly\nA,$5\n", "Monthly: $5;");
+	expect(TERMS, options, "Title,P,Q,C,B\nA,1,9,GBP,3 years\n",
+	       "P: 1 GBP; Q: 9 GBP; B: 3 years;");
+	expect(TERMS, options,
+	       "Title,P,C,B\nA,12,GBP,month\nB,GBP 5,GBP,per year\nC,0,GBP,year\nD,Ask "
+	       "us,GBP,year\nE,,GBP,year\n",
+	       "12 GBP / month;GBP 5 (per year);;Ask us;;");
 }
 
 static void test_empty_cells_in_groups(void **state)
@@ -380,6 +411,7 @@ int main(void)
 		cmocka_unit_test(test_answers),
 		cmocka_unit_test(test_proposals),
 		cmocka_unit_test(test_terms),
+		cmocka_unit_test(test_fees),
 		cmocka_unit_test(test_empty_cells_in_groups),
 		cmocka_unit_test(test_dictionaries),
 		cmocka_unit_test(test_resource_name),

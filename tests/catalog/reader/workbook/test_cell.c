@@ -1,7 +1,10 @@
 #include "tests/test.h"
 
+#include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/count.h"
+#include "catalog/base/utf8.h"
 #include "catalog/reader/workbook/cell.h"
 
 static void shows(const char *format, const char *number, const char *text)
@@ -72,6 +75,60 @@ static void test_formats_have_numbers_alone(void **state)
 	assert_int_equal(catalog_reader_cell_format_standard(2).decimals, 2);
 }
 
+static const char *amount(const char *code, const char *number, char *room)
+{
+	struct catalog_reader_cell_format format = catalog_reader_cell_format_read(code);
+	char plain[CATALOG_READER_CELL_BYTES];
+
+	catalog_reader_cell_write(&format, false, number, plain);
+	return catalog_reader_cell_show(&format, plain, room);
+}
+
+static void test_amounts_keep_their_text(void **state)
+{
+	static const char *const cases[][3] = {
+		{"\"£\"#,##0.00", "1200.5", "£1200.50"},
+		{"[$€-2] #,##0\" / month\"", "900", "€ 900 / month"},
+		{"#,##0.00\\ [$€-407];[Red]\\-0", "9", "9.00 €"},
+		{"_(\"$\"* #,##0.00_);_(\"$\"* \\(0\\)", "9", "$9.00"},
+		{"_-* #,##0\\ \"€\"_-;\\-0", "9", "9 €"},
+		{"#,##0\\ _€", "9", ""},
+		{"\\¥0", "9", "¥9"},
+		{"General\" EUR\"", "9", "9 EUR"},
+		{"$0.00", "83.33333", "$83.33"},
+		{"$0.00", "2.125", "$2.13"},
+		{"$0.00", "0.004", "$0.004"},
+		{"$0,\"K\"", "9000", "$9000"},
+		{"0\".\"0,\"万\"", "90000", ""},
+		{"[$-409]0", "9", ""},
+		{"@", "9", ""},
+		{"yyyy", "43832", ""},
+	};
+	char room[CATALOG_READER_CELL_BYTES];
+
+	(void)state;
+	for (size_t i = 0; i < COUNT(cases); i++)
+		assert_string_equal(amount(cases[i][0], cases[i][1], room), cases[i][2]);
+}
+
+static void test_any_format_keeps_the_amount(void **state)
+{
+	static const char *const parts[] = {"\"", "[", "[$", "]", "\\", "_",           "*",
+					    "€",  "0", ".",  ",", ";",  "每个用户每月"};
+	unsigned seed = 20270102;
+
+	(void)state;
+	print_message("seed %u\n", seed);
+	for (int round = 0; round < 5000; round++) {
+		char code[400] = "", room[CATALOG_READER_CELL_BYTES], *end = code;
+
+		for (int n = rand_r(&seed) % 20; n > 0; n--)
+			end = stpcpy(end, parts[(size_t)rand_r(&seed) % COUNT(parts)]);
+		assert_true(amount(code, "75", room)[0] == '\0' || strstr(room, "75") != NULL);
+		assert_int_equal(catalog_utf8_check(room, strlen(room)), 0);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -79,6 +136,8 @@ int main(void)
 		cmocka_unit_test(test_1900_has_a_day_too_many),
 		cmocka_unit_test(test_other_numbers_stay_whole),
 		cmocka_unit_test(test_formats_have_numbers_alone),
+		cmocka_unit_test(test_amounts_keep_their_text),
+		cmocka_unit_test(test_any_format_keeps_the_amount),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

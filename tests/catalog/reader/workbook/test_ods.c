@@ -53,6 +53,27 @@ static void test_cells_of_all_types_are_read(void **state)
 	reading_close(&reading);
 }
 
+static void test_a_fee_keeps_its_currency(void **state)
+{
+	const struct catalog_reader_options options = {
+		.maps = (const char *[]){"P=fee"}, .map_count = 1, .states_fees = true};
+	struct reading reading;
+	struct book book;
+
+	(void)state;
+	book_begin(&book);
+	book_text(&book, "mimetype", "application/vnd.oasis.opendocument.spreadsheet");
+	book_text(&book, "content.xml",
+		  BEGIN "<t:table t:name='Data'>" ROW(TEXT("title") TEXT("P") TEXT("version"))
+			  ROW(TEXT("Rain") "<t:table-cell o:value-type='currency' o:value='1200' "
+					   "t:number-columns-repeated='2'><x:p>1.200 €</x:p>"
+					   "</t:table-cell>") "</t:table>" END);
+	book_read_with(&book, options, &reading);
+	reading_has(&reading, 0, "extra", "{\"accessFee\":\"1.200 €\"}");
+	reading_has(&reading, 0, "version", "\"1200\"");
+	reading_close(&reading);
+}
+
 static void test_merged_cells_and_links_are_read(void **state)
 {
 	struct reading reading;
@@ -180,6 +201,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_cells_of_all_types_are_read),
+		cmocka_unit_test(test_a_fee_keeps_its_currency),
 		cmocka_unit_test(test_merged_cells_and_links_are_read),
 		cmocka_unit_test(test_repeated_rows_do_not_grow_without_end),
 		cmocka_unit_test(test_an_encrypted_workbook_is_named),

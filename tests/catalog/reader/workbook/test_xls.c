@@ -127,13 +127,13 @@ static void make_book(struct stream *stream, size_t padding)
 
 	*stream = (struct stream){.len = 0};
 	record(stream, 0x809, 0x600, 8);
-	begin(stream, 0x41e); /* "00000" has the number 164 */
+	begin(stream, 0x41e); /* "$00000" has the number 164 */
 	put(stream, 164, 2);
-	put(stream, 5, 2);
+	put(stream, 6, 2);
 	put(stream, 0, 1);
-	put_chars(stream, "00000");
+	put_chars(stream, "$00000");
 	end(stream);
-	for (unsigned i = 0; i < 3; i++) { /* cells: plain, "00000", a date */
+	for (unsigned i = 0; i < 3; i++) { /* cells: plain, "$00000", a date */
 		begin(stream, 0xe0);
 		put(stream, 0, 2);
 		put(stream, i == 0 ? 0 : i == 1 ? 164 : 14, 2);
@@ -259,6 +259,21 @@ static void test_a_workbook_of_excel_97_is_read(void **state)
 	free(stream);
 }
 
+static void test_a_fee_keeps_its_currency(void **state)
+{
+	const struct catalog_reader_options options = {
+		.maps = (const char *[]){"id=fee"}, .map_count = 1, .states_fees = true};
+	static struct stream stream;
+	static uint8_t bytes[FILE_MAX];
+	struct reading reading;
+
+	(void)state;
+	make_book(&stream, 0);
+	reading_with(bytes, wrap(&stream, bytes), options, &reading);
+	reading_has(&reading, 0, "extra", "{\"accessFee\":\"$00042\"}");
+	reading_close(&reading);
+}
+
 static void test_a_password_is_told(void **state)
 {
 	struct stream *stream = calloc(1, sizeof *stream);
@@ -304,5 +319,6 @@ static void test_damaged_workbooks_do_no_harm(void **state)
 }
 
 TEST_MAIN("catalog/reader/workbook/xls", cmocka_unit_test(test_a_workbook_of_excel_97_is_read),
+	  cmocka_unit_test(test_a_fee_keeps_its_currency),
 	  cmocka_unit_test(test_a_password_is_told),
 	  cmocka_unit_test(test_damaged_workbooks_do_no_harm))
