@@ -12,7 +12,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import Browser, Page, Site, Values  # noqa: E402
 from runner import run_tests, using  # noqa: E402
 from review.reviewing import counts, finish, has_button, ids, post, press  # noqa: E402
-from uploading import listings, publish, review  # noqa: E402
+from uploading import listings, publish, review, settle  # noqa: E402
 from review.source_rows import control, prepare, table  # noqa: E402
 
 SURVEYS = """Identifier,Title,Description,Publish on portal?
@@ -127,6 +127,18 @@ def test_renaming(site: Site, ann: Browser, ben: Browser) -> None:
     assert listings(site)[kept]["identifier"] == ["3"] and "Forest" not in str(listings(site))
 
 
+def test_separate_dataset(site: Site, ann: Browser, ben: Browser, cai: Browser) -> None:
+    """This answer publishes a row, so a second person must approve it."""
+    content = MAPS.splitlines()[0] + "\nTide tables,tides;sea,2019-07-08,daily,Harbour office,9\n"
+    publish(ben.get(prepare(ann, content, "tides.csv").path))
+    before = len(listings(site))
+    page = ben.get(prepare(ann, content.replace("Tide tables", "High water"), "tides.csv").path)
+    page = press(page, "keep", "renamed", *ids(page, "renamed"))
+    assert counts(page)["new"] == 1 and not has_button(page, "Publish"), page
+    publish(cai.get(page.path))
+    assert len(listings(site)) == before + 1
+
+
 def test_posted_checkboxes(site: Site, ann: Browser, ben: Browser) -> None:
     page = prepare(ann, "ID,Name,Abstract\nx,Ports,Cargo by port\ny,Ships,Vessels\nz,Crews,Sailors\n", "sea.csv")
     before, keys = listings(site), ids(page, "new")
@@ -210,6 +222,46 @@ def test_removed_licences(site: Site, ann: Browser) -> None:
     assert not page.all("#lost-licences"), page
     publish(page)
     assert licences() == before
+
+
+@using(one_person)
+def test_open_questions(site: Site, ann: Browser) -> None:
+    def tasks() -> dict[str, str]:
+        home, own = ({kind: task.text for kind in ("missing", "decision") for task in page.all(f".task-{kind}")
+                      if "maps" in task.text} for page in (ann.get("/"), ann.get("/sources/maps")))
+        assert home == own, (home, own)
+        return home
+
+    def decide() -> Page:
+        return review(settle(ann.get("/sources/maps").submit("Decide")))
+
+    page = prepare(ann, MAPS + "Lakes,water,,,,\nPeaks,rock,,,,\n", "maps.csv")
+    road, _, lakes, peaks = ids(page, "new")
+    publish(page)
+    before = set(listings(site))
+    page = prepare(ann, MAPS.replace("the coast", "the coast (2027)").replace("trees", "woods"), "maps.csv")
+    assert counts(page)["new"] == 0 and "left-out" not in counts(page) and "4 questions are waiting" in page.text, page
+    publish(page)
+    assert set(listings(site)) == before and "(2027)" not in str(listings(site))
+    assert tasks()["missing"].startswith("3 datasets") and "Road map" in tasks()["decision"], tasks()
+    site.fedcat("withdraw", peaks)
+    assert tasks()["missing"].startswith("2 datasets"), tasks()
+    page = decide()
+    publish(press(page, "take", "renamed", *ids(page, "renamed")))
+    assert "(2027)" in str(listings(site)[road]) and list(tasks()) == ["missing"], tasks()
+    publish(press(decide(), "keep", "missing", lakes))
+    assert set(listings(site)) == before - {peaks} and not tasks(), tasks()
+
+
+@using(one_person)
+def test_fees(ann: Browser) -> None:
+    content = "ID,Title,Price,Personal data\ng,Gold,$250 / month,yes\no,Oil,EUR 9,no\n"
+    page = prepare(ann, content, "prices.csv")
+    assert [fee.text for fee in page.all(".fee")] == ["Fee: $250 / month", "Fee: EUR 9"], page
+    publish(page)
+    page = prepare(ann, content.replace("$250 / month,yes", "Free,no"), "prices.csv")
+    labels = {values.all("span")[0].text for values in page.all(".values")}
+    assert labels == {"Fee", "Personal data"}, page
 
 
 @using(one_person)

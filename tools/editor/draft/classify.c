@@ -134,6 +134,10 @@ static void decide_put(struct editor_item *item, const struct editor_compared *c
 		item->outcome = EDITOR_OUTCOME_UNCHANGED;
 	} else if (is_conflict(item, compared)) {
 		item->outcome = EDITOR_OUTCOME_CONFLICT;
+	} else if (!compared->is_listed && item->former_id[0] != '\0' &&
+		   (item->flags & (EDITOR_ITEM_RENAMED | EDITOR_ITEM_KEPT)) == 0) {
+		item->outcome = EDITOR_OUTCOME_LEFT_OUT;
+		item->kind = EDITOR_KIND_RENAMED;
 	} else {
 		item->outcome = compared->is_listed ? EDITOR_OUTCOME_CHANGED : EDITOR_OUTCOME_NEW;
 	}
@@ -187,6 +191,8 @@ static bool saves_row(const struct classifier *classifier, const struct editor_i
 	if (classifier->summary.source == NULL)
 		return item->paths.len > 0 && editor_item_is_optional(item) &&
 		       item->outcome != EDITOR_OUTCOME_LEFT_OUT;
+	if (editor_item_may_be_renamed(item)) /* with a row, it would not be asked about again */
+		return false;
 	if (is_hidden(item))
 		return compared->hold[0] == '\0' &&
 		       (compared->visibility == NULL ||
@@ -445,6 +451,7 @@ static int add_missing(void *arg, const char *id, int64_t entry,
 	struct classifier *classifier = arg;
 	bool is_all = classifier->summary.is_all_sources, is_same, withdraws;
 	struct editor_item earlier;
+	unsigned flags;
 
 	if (tools_idset_has(&classifier->named, id) ||
 	    (!is_all && !tools_idset_has(&classifier->missing, id)))
@@ -454,13 +461,16 @@ static int add_missing(void *arg, const char *id, int64_t entry,
 		  editor_item_is_missing(&earlier) && earlier.entry == entry;
 	withdraws = is_same && earlier.outcome == EDITOR_OUTCOME_WITHDRAW &&
 		    classifier->summary.doubt[0] == '\0';
+	flags = is_same ? earlier.flags & EDITOR_ITEM_KEPT : 0;
+	if (flags != 0 && classifier->summary.source != NULL) /* the answer ends a task */
+		flags |= EDITOR_ITEM_SAVES_ROW;
 	/* Without a source's reason, the withdrawal is manual, so that no source undoes it. */
 	return write_item(
 		classifier,
 		(struct editor_item){
 			.outcome = withdraws ? EDITOR_OUTCOME_WITHDRAW : EDITOR_OUTCOME_MISSING,
 			.kind = withdraws ? "missing" : "",
-			.flags = is_same ? earlier.flags & EDITOR_ITEM_KEPT : 0,
+			.flags = flags,
 			.action = EDITOR_ACTION_MISSING,
 			.id = id,
 			.given_id = id,

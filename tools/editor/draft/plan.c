@@ -309,10 +309,15 @@ bool editor_item_is_left_out(const struct editor_item *item)
 	       (item->kind != NULL && strcmp(item->kind, "held") == 0);
 }
 
+bool editor_item_may_be_renamed(const struct editor_item *item)
+{
+	return item->kind != NULL && strcmp(item->kind, EDITOR_KIND_RENAMED) == 0;
+}
+
 bool editor_item_has_question(const struct editor_item *item)
 {
 	return (item->action == EDITOR_ACTION_RECORD || editor_item_is_optional(item)) &&
-	       !editor_item_is_left_out(item) &&
+	       (!editor_item_is_left_out(item) || editor_item_may_be_renamed(item)) &&
 	       (item->conflicts.len > 0 || (item->former_id != NULL && item->former_id[0] != '\0'));
 }
 

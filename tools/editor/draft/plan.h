@@ -22,7 +22,8 @@
 #define EDITOR_ENTRY_NONE (-1) /* the id is not listed */
 #define EDITOR_ENTRY_ANY  (-2) /* the user saw no particular version */
 
-#define EDITOR_KIND_OLDER "older"
+#define EDITOR_KIND_OLDER   "older"
+#define EDITOR_KIND_RENAMED "renamed"
 
 /* The numbers are stored in plans. */
 enum editor_outcome {
@@ -45,7 +46,7 @@ enum {
 	EDITOR_ITEM_RELEASED = 2,   /* it is published despite its hold */
 	EDITOR_ITEM_RENAMED = 4,    /* it replaces the listing former_id */
 	EDITOR_ITEM_UNLISTED = 8,   /* entry is not a current listing */
-	EDITOR_ITEM_SAVES_ROW = 16, /* publishing changes its base or hold */
+	EDITOR_ITEM_SAVES_ROW = 16, /* publishing changes its base, hold or task */
 	EDITOR_ITEM_UNDECIDED = 32, /* nobody has said whether its visibility value is public */
 	EDITOR_ITEM_SCANNED = 64,   /* its scan results replace the published ones */
 	EDITOR_ITEM_STATED = 128,   /* a value that its record lacks is removed on purpose */
@@ -69,6 +70,7 @@ enum {
  *            "embargoed", "hidden"
  *            "held"                                    hold, or EDITOR_ITEM_UNTICKED
  *                                                      expected: the id that it matches
+ *            "renamed" (perhaps; it is not held)       former_id
  * withdraw   "missing" if a review chose so, or
  *            as for left out; "" if a user asked       reason
  * unchanged  "withdrawn" if there is nothing to withdraw or erase; else ""
@@ -183,6 +185,9 @@ bool editor_item_is_optional(const struct editor_item *item);
 /* Whether the item's record is not published.  If its listing takes the record's stricter terms, it
  * is a changed item of the kind "held". */
 bool editor_item_is_left_out(const struct editor_item *item);
+
+/* Whether a new row is left out only until somebody says if it continues the listing former_id. */
+bool editor_item_may_be_renamed(const struct editor_item *item);
 
 /* Whether the source lacks the item's listing, which may be kept or withdrawn. */
 bool editor_item_is_missing(const struct editor_item *item);

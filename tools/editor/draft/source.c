@@ -16,6 +16,7 @@
 #define ROW_OVERHEAD_BYTES 700 /* the id, the hold and the keys */
 #define NOTE_KEY_DIGITS    8
 #define NOTE_KEYS_MAX      200
+#define OPEN_IDS_MAX       20
 
 static const char *const parts[] = {"name",   "prefix",   "salt",  "title",
 				    "layout", "defaults", "portal"};
@@ -302,10 +303,35 @@ void editor_draft_source_note_key(const struct editor_plan_summary *summary,
 	ret_key[NOTE_KEY_DIGITS] = '\0';
 }
 
-int editor_draft_source_report(struct editor_listings *listings,
-			       const struct editor_plan_summary *summary, bool withdraws_missing,
-			       struct node_error *ret_error)
+/* Add the open questions of the missing or left-out items, which no stored row records. */
+static void add_open(struct catalog_value **result, const char *key, const struct editor_plan *plan,
+		     enum editor_outcome outcome)
 {
+	struct catalog_value *ids = catalog_value_new_list(), *open;
+	bool is_missing = outcome == EDITOR_OUTCOME_MISSING;
+	struct editor_item item;
+	uint64_t count = 0;
+
+	for (uint64_t i = 0; editor_plan_at(plan, outcome, i, &item) == 0; i++) {
+		const char *id = is_missing ? item.id : item.former_id;
+		bool is_open = is_missing ? (item.flags & EDITOR_ITEM_KEPT) == 0
+					  : editor_item_may_be_renamed(&item);
+
+		if (is_open && count++ < OPEN_IDS_MAX) /* after a failure, it is only counted */
+			catalog_map_push(&(int){0}, ids, catalog_value_new_string(id));
+	}
+	open = catalog_map_of("ids", ids);
+	catalog_map_count(&open, "count", count);
+	if (count > 0)
+		catalog_map_value(result, key, open);
+	else
+		catalog_value_free(open);
+}
+
+int editor_draft_source_report(struct editor_listings *listings, const struct editor_plan *plan,
+			       bool withdraws_missing, struct node_error *ret_error)
+{
+	const struct editor_plan_summary *summary = editor_plan_summary(plan);
 	struct catalog_value *request, *counts, *notes, *result;
 	char key[CATALOG_HASH_HEX_BYTES];
 
@@ -326,6 +352,9 @@ int editor_draft_source_report(struct editor_listings *listings,
 	}
 	result = catalog_map_of("counts", counts);
 	catalog_map_value(&result, "note_keys", notes);
+	if (!withdraws_missing)
+		add_open(&result, "pending", plan, EDITOR_OUTCOME_MISSING);
+	add_open(&result, "renamed", plan, EDITOR_OUTCOME_LEFT_OUT);
 	catalog_map_value(&request, "result", result);
 	return call(listings, "source-result", request, ret_error);
 }
@@ -347,7 +376,7 @@ static int collect_rows(const struct editor_plan *plan, const struct tools_idset
 
 		if (((item.flags & EDITOR_ITEM_SAVES_ROW) == 0 && !is_tracked) ||
 		    item.outcome == EDITOR_OUTCOME_NEW || item.outcome == EDITOR_OUTCOME_CHANGED ||
-		    tools_idset_has(skipped, item.id))
+		    editor_item_is_missing(&item) || tools_idset_has(skipped, item.id))
 			continue;
 		catalog_map_push(&r, rows,
 				 editor_draft_source_row(editor_plan_summary(plan), &item));

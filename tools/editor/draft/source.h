@@ -66,9 +66,9 @@ void editor_draft_source_note_key(const struct editor_plan_summary *summary,
 				  const struct catalog_value *note,
 				  char ret_key[CATALOG_HASH_HEX_BYTES]);
 
-/* Store the counts and the note keys of a published plan as its source's last result. */
-int editor_draft_source_report(struct editor_listings *listings,
-			       const struct editor_plan_summary *summary, bool withdraws_missing,
-			       struct node_error *ret_error);
+/* Store the counts and the note keys of a published plan as its source's last result.  Listings
+ * with an open question are in "pending" (missing) and "renamed", each as {count, ids}. */
+int editor_draft_source_report(struct editor_listings *listings, const struct editor_plan *plan,
+			       bool withdraws_missing, struct node_error *ret_error);
 
 #endif

@@ -174,6 +174,7 @@ static const char *own_label(const struct editor_diff_step *step, bool is_of_sca
 		{CATALOG_TERMS_SAMPLE, NODE_WORDS("Link to a sample")},
 		{CATALOG_TERMS_CONTRACT, NODE_WORDS("Contract")},
 		{CATALOG_TERMS_PERSONAL, NODE_WORDS("Personal data")},
+		{CATALOG_TERMS_CLOSED, NODE_WORDS("Not available")},
 	};
 
 	for (size_t i = 0; step->key != NULL && i < COUNT(keys); i++)
@@ -183,6 +184,11 @@ static const char *own_label(const struct editor_diff_step *step, bool is_of_sca
 		if (strcmp(step->key, scan_keys[i][0]) == 0)
 			return scan_keys[i][1];
 	return NULL;
+}
+
+const char *editor_changes_extra_label(const char *key)
+{
+	return own_label(&(struct editor_diff_step){.key = key}, false);
 }
 
 static bool is_extra(const struct editor_diff_step *step)

@@ -34,6 +34,9 @@ void editor_changes_add_terms(struct node_page *page, struct node_view *view,
 const char *editor_changes_label(const struct node_page *page,
 				 const struct catalog_property *property);
 
+/* The English label of a key that fedcat itself stores in "extra", such as the fee; or NULL. */
+const char *editor_changes_extra_label(const char *key);
+
 /* Whether the property's value has a text for each language.  property may be NULL. */
 bool editor_changes_is_in_languages(const struct catalog_property *property);
 

@@ -126,12 +126,14 @@ static void choose_former(struct chooser *chooser, const struct editor_item *ite
 			  const char *former)
 {
 	bool is_renamed = (item->flags & EDITOR_ITEM_RENAMED) != 0;
+	bool waits = editor_item_may_be_renamed(item);
 	struct editor_item missing;
 
 	if (former != NULL && is_renamed && strcmp(former, item->former_id) == 0)
 		return;
 	if (former != NULL &&
-	    (item->outcome != EDITOR_OUTCOME_NEW || chooser->review->summary->source == NULL ||
+	    ((item->outcome != EDITOR_OUTCOME_NEW && !waits) ||
+	     chooser->review->summary->source == NULL ||
 	     editor_plan_find(chooser->review->plan, former, &missing) != 0 ||
 	     !editor_item_is_missing(&missing) ||
 	     catalog_value_get(catalog_value_get(chooser->choices, former), "continued") != NULL)) {
@@ -143,7 +145,7 @@ static void choose_former(struct chooser *chooser, const struct editor_item *ite
 		set(chooser, former, "continued", catalog_value_new_bool(true));
 	}
 	set(chooser, item->id, "renamed", catalog_value_new_bool(former != NULL));
-	chooser->is_author |= former != NULL || is_renamed;
+	chooser->is_author |= former != NULL || is_renamed || waits;
 }
 
 static void choose(struct chooser *chooser, const struct editor_choice *choice,
@@ -207,15 +209,15 @@ static void read_checkboxes(struct chooser *chooser, const struct editor_item *i
 	const struct editor_request *request = chooser->review->request;
 	char name[CATALOG_ID_BYTES_MAX + 32];
 	struct catalog_value *conflicts = NULL;
-	bool is_ticked;
+	bool is_ticked, waits = editor_item_may_be_renamed(item);
 
 	(void)snprintf(name, sizeof name, "publish:%s", item->id); /* all three fit */
 	is_ticked = editor_request_field(request, name)[0] != '\0';
-	if (is_ticked == editor_item_is_left_out(item))
+	if (waits || is_ticked == editor_item_is_left_out(item))
 		choose_row(chooser, item, is_ticked);
 	(void)snprintf(name, sizeof name, "renamed:%s", item->id);
 	is_ticked = editor_request_field(request, name)[0] != '\0';
-	if (is_ticked != ((item->flags & EDITOR_ITEM_RENAMED) != 0))
+	if (waits || is_ticked != ((item->flags & EDITOR_ITEM_RENAMED) != 0))
 		choose_former(chooser, item, is_ticked ? item->former_id : NULL);
 	if (item->conflicts.len > 0 && chooser->error == 0)
 		chooser->error = catalog_value_decode(item->conflicts, &conflicts);

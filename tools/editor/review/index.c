@@ -293,7 +293,7 @@ static void add_item(struct indexer *indexer, const struct editor_item *item)
 	else if (is_unticked)
 		add(indexer, EDITOR_LIST_NEW, NULL, 0, false);
 	if (item->outcome != EDITOR_OUTCOME_MISSING &&
-	    (indexer->is_included || !(is_held || has_remark)))
+	    (indexer->is_included || !(is_held || has_remark || editor_item_may_be_renamed(item))))
 		add(indexer, target != NULL ? EDITOR_LIST_MOVED : lists[item->outcome], NULL, 0,
 		    true);
 	catalog_value_free(target);

@@ -447,6 +447,7 @@ static int add_lists(struct editor_review *review, const struct catalog_buffer *
 	struct node_view *totals = node_view_list(root, "totals");
 	struct editor_index_list list = {0};
 	int64_t undecided = 0, rows[3] = {0};
+	bool seeks_successor = editor_request_query(review->request, "former")[0] != '\0';
 	bool has_fields = false;
 	int r = 0;
 
@@ -471,7 +472,8 @@ static int add_lists(struct editor_review *review, const struct catalog_buffer *
 		/* Questions that are all shown need no total. */
 		if (group == 0 ? list.count > FIRST_ROWS : group == 1 && list.open_count > 0)
 			add_heading(review, node_view_map(totals, NULL), &list);
-		if (show[0] != '\0' && !is_alone)
+		if (show[0] != '\0' && !is_alone &&
+		    !(seeks_successor && list.kind == EDITOR_LIST_RENAMED))
 			continue;
 		view = node_view_map(groups[group], NULL);
 		add_heading(review, view, &list);

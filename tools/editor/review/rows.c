@@ -311,7 +311,7 @@ int editor_review_add_row(struct editor_review *review, struct node_view *view,
 {
 	const struct editor_index_row *row = &list->rows[position];
 	struct editor_item shown = *item, former;
-	bool takes = !editor_item_is_left_out(item);
+	bool takes = !editor_item_is_left_out(item) || editor_item_may_be_renamed(item);
 	struct catalog_value *target =
 		list->kind == EDITOR_LIST_MOVED ? editor_item_paths(item, "move") : NULL;
 

@@ -122,6 +122,7 @@ const struct catalog_property *editor_review_add_field(struct editor_review *rev
 
 	for (size_t len; *(path += strspn(path, "/.@")) != '\0'; path += len) {
 		const struct catalog_property *parent = property;
+		const char *label;
 		char name[64], room[NODE_LOCALE_NAME_BYTES];
 
 		len = strcspn(path, "/.@");
@@ -140,6 +141,11 @@ const struct catalog_property *editor_review_add_field(struct editor_review *rev
 						     room);
 			editor_review_add_excerpt(list, NULL, path);
 			break;
+		}
+		if (strcmp(name, "extra") == 0 && path[len] != '\0' &&
+		    (label = editor_changes_extra_label(path + len + 1)) != NULL) {
+			node_page_label(&review->request->page, list, NULL, label);
+			return NULL;
 		}
 		node_view_text(list, NULL, editor_changes_label(&review->request->page, property));
 		class = property->type;

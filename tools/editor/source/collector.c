@@ -134,9 +134,10 @@ static bool needs_decision(const struct editor_plan *plan)
 	size_t cursor = 0;
 
 	while (editor_plan_next(plan, &cursor, &item) == 0)
-		if ((editor_item_waiting(&item) != NULL ||
-		     (item.flags & EDITOR_ITEM_UNDECIDED) != 0) &&
-		    (item.flags & EDITOR_ITEM_SAVES_ROW) != 0)
+		if (editor_item_may_be_renamed(&item) ||
+		    ((editor_item_waiting(&item) != NULL ||
+		      (item.flags & EDITOR_ITEM_UNDECIDED) != 0) &&
+		     (item.flags & EDITOR_ITEM_SAVES_ROW) != 0))
 			return true;
 	return false;
 }

@@ -28,20 +28,28 @@ static void begin(struct task *task)
 	node_view_text(task->view, "task", task->name);
 }
 
+/* The caller owns the answer, which has no "listing" if the id is not listed. */
+static struct catalog_value *ask_version(const struct task *task, const char *id)
+{
+	struct catalog_value *message = tools_call_request("version"), *answer = NULL;
+	struct node_client *client;
+
+	catalog_map_text(&message, "id", id);
+	if (editor_request_node(task->request, &client) == 0)
+		(void)node_client_call(client, message, &answer, NULL);
+	else
+		catalog_value_free(message);
+	return answer;
+}
+
 /* Add the title of a published listing to a row, with its value at a path or else its terms.  The
  * source itself stores no text. */
 static void add_listing(struct task *task, struct node_view *view, const char *id, const char *path)
 {
-	struct catalog_value *message = tools_call_request("version"), *answer = NULL;
+	struct catalog_value *answer = ask_version(task, id);
 	struct node_page *page = &task->request->page;
 	const struct catalog_value *listing, *title;
-	struct node_client *client;
 
-	catalog_map_text(&message, "id", id);
-	if (editor_request_node(task->request, &client) == 0) /* a held row may not be listed */
-		(void)node_client_call(client, message, &answer, NULL);
-	else
-		catalog_value_free(message);
 	listing = catalog_value_get(answer, "listing");
 	title = catalog_value_get(listing, "title");
 	if (title != NULL && path[0] == '\0')
@@ -93,11 +101,24 @@ static void finish(const struct task *task, size_t total)
 	node_view_flag(task->view, "more_titles", total > (size_t)task->titles->number);
 }
 
+/* If all missing listings are named, those that have been withdrawn since are skipped. */
 static void add_pending(struct task task, const struct catalog_value *pending)
 {
+	const struct catalog_value *ids = catalog_value_get(pending, "ids");
+	size_t total = catalog_value_get_count(pending, "count");
+	bool has_more = total > catalog_value_count(ids);
+
 	task.name = "missing";
-	add_rows(&task, catalog_value_get(pending, "ids"));
-	finish(&task, catalog_value_get_count(pending, "count"));
+	for (size_t i = 0; i < catalog_value_count(ids); i++) {
+		const struct catalog_value *id = catalog_value_at(ids, i, NULL);
+		struct catalog_value *answer =
+			has_more ? NULL : ask_version(&task, catalog_value_text(id));
+
+		if (has_more || catalog_value_get(answer, "listing") != NULL)
+			add_row(&task, id);
+		catalog_value_free(answer);
+	}
+	finish(&task, has_more ? total : task.count);
 }
 
 static void add_failure(struct task task, const struct catalog_value *result,
@@ -136,7 +157,9 @@ static void add_conflicts(struct task *task, const struct catalog_value *conflic
 
 static int add_decisions(struct task task, const char *name, const struct catalog_value *result)
 {
+	const struct catalog_value *renamed = catalog_value_get(result, "renamed");
 	struct catalog_value *cursor = NULL;
+	size_t total;
 	int r;
 
 	task.name = "decision";
@@ -153,7 +176,9 @@ static int add_decisions(struct task task, const char *name, const struct catalo
 		cursor = r == 0 ? catalog_value_take(page, "cursor") : NULL;
 		catalog_value_free(page);
 	} while (cursor != NULL);
-	finish(&task, task.count);
+	total = task.count + catalog_value_get_count(renamed, "count");
+	add_rows(&task, catalog_value_get(renamed, "ids"));
+	finish(&task, total);
 	return r;
 }
 
