@@ -228,6 +228,8 @@ static int push(struct node_match *match, struct node_pairing_item *item)
 	for (size_t i = 0; item->kind == NODE_PAIRING_RECORD && i < NODE_BASE_KEY_COUNT; i++)
 		match->filter[item->keys.exact[i] % FILTER_BITS / 8] |=
 			(uint8_t)(1u << item->keys.exact[i] % 8);
+	if (item->kind == NODE_PAIRING_RECORD && item->file != 0)
+		match->filter[item->file % FILTER_BITS / 8] |= (uint8_t)(1u << item->file % 8);
 	if (match->item_file == NULL)
 		r = catalog_reader_temporary_open(match->options.temporary_dir, &match->item_file);
 	return r == 0 && fwrite(item, sizeof *item, 1, match->item_file) != 1 ? -errno : r;
@@ -614,15 +616,18 @@ static const char *id_of(const struct node_match *match, uint32_t row)
 	return id_at(match, match->items[row].id);
 }
 
-/* A paired row matters only if it makes a key of a waiting record ambiguous. */
-static bool may_share_key(const struct node_match *match, const struct node_base_keys *keys)
+static bool is_in_filter(const struct node_match *match, uint64_t key)
+{
+	return key != 0 && (match->filter[key % FILTER_BITS / 8] >> key % 8 & 1) != 0;
+}
+
+/* A paired row matters only if it makes a key or the file of a waiting record ambiguous. */
+static bool may_share_key(const struct node_match *match, const struct node_pairing_item *row)
 {
 	for (size_t i = 0; i < NODE_BASE_KEY_COUNT; i++)
-		if (keys->exact[i] != 0 &&
-		    (match->filter[keys->exact[i] % FILTER_BITS / 8] >> keys->exact[i] % 8 & 1) !=
-			    0)
+		if (is_in_filter(match, row->keys.exact[i]))
 			return true;
-	return false;
+	return is_in_filter(match, row->file);
 }
 
 static int load_items(struct node_match *match)
@@ -641,7 +646,7 @@ static int load_items(struct node_match *match)
 			return -EIO;
 		item.is_paired = match->entries[i].is_paired;
 		if (item.is_paired && item.kind != NODE_PAIRING_HELD && !match->has_bare_number &&
-		    !may_share_key(match, &item.keys))
+		    !may_share_key(match, &item))
 			continue;
 		if (CATALOG_ARRAY_RESERVE(&match->items, &match->room, match->count + 1) != 0)
 			return -ENOMEM;

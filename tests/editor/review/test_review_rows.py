@@ -254,6 +254,15 @@ def test_open_questions(site: Site, ann: Browser) -> None:
 
 
 @using(one_person)
+def test_shared_format(ann: Browser) -> None:
+    """A format that an unchanged row also has does not identify a dataset."""
+    content = "Title,Format\nBond yields,CSV\nShare indices,CSV\n"
+    publish(prepare(ann, content, "markets.csv"))
+    page = prepare(ann, content.replace("Bond yields", "Freight rates"), "markets.csv")
+    assert counts(page).items() >= {"new": 1, "changed": 0, "missing": 1}.items(), page
+
+
+@using(one_person)
 def test_fees(ann: Browser) -> None:
     content = "ID,Title,Price,Personal data\ng,Gold,$250 / month,yes\no,Oil,EUR 9,no\n"
     page = prepare(ann, content, "prices.csv")

@@ -84,7 +84,7 @@ int editor_job_end_published(struct editor_job *job, struct editor_attempt *atte
 	if (r == 0)
 		r = editor_drafts_get(drafts, job->id, &draft, &job->error);
 	if (r == 0) /* only informative */
-		(void)editor_draft_source_report(attempt->listings, job->plan,
+		(void)editor_draft_source_report(attempt->listings, job->id, job->plan,
 						 job->withdraws_missing, NULL);
 	/* Before the state changes, so that no failure loses the record. */
 	if (r == 0 && audit(job, "published", &draft, attempt->result) != 0)

@@ -328,8 +328,9 @@ static void add_open(struct catalog_value **result, const char *key, const struc
 		catalog_value_free(open);
 }
 
-int editor_draft_source_report(struct editor_listings *listings, const struct editor_plan *plan,
-			       bool withdraws_missing, struct node_error *ret_error)
+int editor_draft_source_report(struct editor_listings *listings, const char *draft_id,
+			       const struct editor_plan *plan, bool withdraws_missing,
+			       struct node_error *ret_error)
 {
 	const struct editor_plan_summary *summary = editor_plan_summary(plan);
 	struct catalog_value *request, *counts, *notes, *result;
@@ -352,6 +353,7 @@ int editor_draft_source_report(struct editor_listings *listings, const struct ed
 	}
 	result = catalog_map_of("counts", counts);
 	catalog_map_value(&result, "note_keys", notes);
+	catalog_map_text(&result, "draft", draft_id);
 	if (!withdraws_missing)
 		add_open(&result, "pending", plan, EDITOR_OUTCOME_MISSING);
 	add_open(&result, "renamed", plan, EDITOR_OUTCOME_LEFT_OUT);

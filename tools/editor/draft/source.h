@@ -68,7 +68,8 @@ void editor_draft_source_note_key(const struct editor_plan_summary *summary,
 
 /* Store the counts and the note keys of a published plan as its source's last result.  Listings
  * with an open question are in "pending" (missing) and "renamed", each as {count, ids}. */
-int editor_draft_source_report(struct editor_listings *listings, const struct editor_plan *plan,
-			       bool withdraws_missing, struct node_error *ret_error);
+int editor_draft_source_report(struct editor_listings *listings, const char *draft_id,
+			       const struct editor_plan *plan, bool withdraws_missing,
+			       struct node_error *ret_error);
 
 #endif

@@ -34,13 +34,16 @@ int editor_fetch_create(struct editor *editor, const struct catalog_value *sourc
 }
 
 /* Whether a published draft made the source's last result.  An older file would undo later runs.
- * Only the editor's results have "note_keys", or "notes" in 0.5.0. */
+ * Only the editor's results have "note_keys", or "notes" in 0.5.0.  Since 0.8.0, they name
+ * their draft, because two can be published in one second. */
 static bool is_last_upload(struct editor_drafts *drafts, const struct editor_draft *draft,
 			   const struct catalog_value *source)
 {
 	const struct catalog_value *result = catalog_value_get(source, "result");
+	const char *id = catalog_value_get_text(result, "draft");
 	struct editor_plan *plan = NULL;
 	bool is_last = draft->kind == EDITOR_DRAFT_UPLOAD &&
+		       (id[0] == '\0' || strcmp(id, draft->id) == 0) &&
 		       (catalog_value_get(result, "note_keys") != NULL ||
 			catalog_value_get(result, "notes") != NULL) &&
 		       draft->published_s >= catalog_value_get_int(result, "time", 0) &&
