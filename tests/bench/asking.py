@@ -6,7 +6,7 @@ import statistics
 import sys
 import time
 import urllib.parse
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 QUERIES = pathlib.Path(__file__).resolve().parent.parent / "relevance/queries.json"
@@ -37,23 +37,30 @@ class Node(NamedTuple):
         """Return the CPU time used so far; the clock's number is made as clock_getcpuclockid(3) makes it."""
         return time.clock_gettime((~self.pid << 3) | 2) * 1000
 
+    def memory_mb(self, key: str = "RssAnon") -> float:
+        """Return a figure of /proc/PID/status, by default the private memory."""
+        return int(pathlib.Path(f"/proc/{self.pid}/status").read_text().split(key + ":")[1].split()[0]) * 1024 / 1e6
+
     def fetch(self, targets: Sequence[Target]) -> list[bytes]:
         """Request the targets over one connection, and return the first megabyte of each answer."""
+        return list(self.responses(targets))
+
+    def responses(self, targets: Sequence[Target]) -> Iterator[bytes]:
+        """Like fetch(), but send each request only when its answer is needed."""
         connection = http.client.HTTPConnection(self.address)
-        bodies = []
         for target in targets:
             if isinstance(target, str):
                 connection.request("GET", target)
             else:
                 connection.request("POST", *target, {"Content-Type": "application/json"})
             answer = connection.getresponse()
-            bodies.append(answer.read(1 << 20))
+            body = answer.read(1 << 20)
             while answer.read(1 << 20):
                 pass
-            if answer.status != http.client.OK or b"<error code=" in bodies[-1][:1000]:  # OAI-PMH errors have 200
-                sys.exit(f"{self.address}{target}: {answer.status} {bodies[-1][:1000]!r}")
+            if answer.status != http.client.OK or b"<error code=" in body[:1000]:  # OAI-PMH errors have 200
+                sys.exit(f"{self.address}{target}: {answer.status} {body[:1000]!r}")
+            yield body
         connection.close()
-        return bodies
 
 
 def asking(path: str, texts: list[str], **fields: str) -> list[str]:

@@ -1,4 +1,4 @@
-"""Compare the CPU time of a search in fedcatd, Meilisearch, OpenSearch and Tantivy.  See docs/benchmarks.md.
+"""Compare the CPU time of a search in fedcatd, Meilisearch and OpenSearch.  See docs/benchmarks.md.
 
 Every round measures every variant of every engine, so each has one figure, and all figures are comparable.
 
@@ -20,7 +20,8 @@ from collections.abc import Iterator
 from typing import Any, NamedTuple
 
 from asking import SEARCH, Node, Target, asking
-from servers import Worker, call
+from meaning import ModelNode
+from servers import call
 
 FACETS = ["theme", "country", "format", "licence", "language", "year"]
 WEIGHTS = {"title": 3, "keyword": 2, "description": 1, "other": 1}
@@ -30,7 +31,7 @@ AGREEMENT_MIN = 0.9
 GOAL = 0.25
 RATIOS = (("fedcat", ("Meilisearch, snippets", "OpenSearch, snippets")), ("fedcat", ("Meilisearch", "OpenSearch")),
           ("fedcat, defaults", ("Meilisearch, defaults, snippets",)), ("fedcat, defaults", ("Meilisearch, defaults",)),
-          ("fedcat, bare", ("Tantivy, bare",)))
+          ("fedcat, meaning", ("Meilisearch, defaults, snippets",)), ("fedcat, meaning", ("Meilisearch, defaults",)))
 Document = dict[str, Any]
 
 
@@ -39,7 +40,7 @@ class Result(NamedTuple):
 
     total: int
     hits: int
-    counts: Counter[tuple[str, str]] | None  # by facet and value; None for a bare query
+    counts: Counter[tuple[str, str]]  # by facet and value
 
 
 class Fedcat:
@@ -66,32 +67,20 @@ class FedcatDefaults(Fedcat):
     options = {}
 
 
-class FedcatBare(Fedcat):
-    """The node, without facets."""
+class FedcatMeaning(Fedcat):
+    """The node with its defaults, and the built-in model.  No other engine has a model."""
 
-    name = "fedcat, bare"
+    name = "fedcat, meaning"
+    options = {"semantic": "yes"}
 
-    def request(self, text: str) -> Target:
-        return asking(SEARCH, [text], limit=str(HITS), **self.options)[0]
-
-    def read(self, body: Document) -> Result:
-        return Result(body["total"], len(body["hits"]), None)
-
-
-class Tantivy:
-    """The limit for a bare query: a library counts and ranks, without HTTP, facets, snippets or stored fields."""
-
-    name = "Tantivy, bare"
-
-    def __init__(self, server: Worker, documents: list[Document]) -> None:
-        self.server = server
-        server.send([WEIGHTS, HITS, [{field: one[field] for field in WEIGHTS} for one in documents]])
+    def __init__(self, server: ModelNode) -> None:
+        super().__init__(server)
+        self.uses = Counter[str]()
 
     def request(self, text: str) -> Target:
-        return text
-
-    def read(self, body: list[int]) -> Result:
-        return Result(body[0], body[1], None)
+        """Each repetition gets another space, so that the node has no cached vector for it."""
+        self.uses[text] += 1
+        return super().request(text + " " * self.uses[text])
 
 
 class Meilisearch:
@@ -186,7 +175,7 @@ class OpenSearch:
              for one in body["aggregations"][facet]["buckets"]}))
 
 
-Engine = Fedcat | Meilisearch | OpenSearch | Tantivy
+Engine = Fedcat | Meilisearch | OpenSearch
 
 
 def text_of(value: Any) -> str:
@@ -247,27 +236,26 @@ def choose_queries(documents: list[Document], seed: int) -> list[str]:
 
 def agreement(ours: Result, theirs: Result) -> float:
     """Return the lowest similarity, from 0 to 1, of the totals, the page lengths and the facet counts."""
-    pairs = [(ours.total, theirs.total), (ours.hits, theirs.hits)]
-    if ours.counts is not None and theirs.counts is not None:
-        pairs.append(((ours.counts & theirs.counts).total(), (ours.counts | theirs.counts).total()))
+    pairs = [(ours.total, theirs.total), (ours.hits, theirs.hits),
+             ((ours.counts & theirs.counts).total(), (ours.counts | theirs.counts).total())]
     return min(min(pair) / max(*pair, 1) for pair in pairs)
 
 
-def measure(targets: dict[Engine, list[Target]], rounds: int) -> dict[Engine, list[float]]:
+def measure(engines: list[Engine], queries: list[str], rounds: int) -> dict[Engine, list[float]]:
     """Return each engine's CPU milliseconds per request in each round.  The order changes from round to round."""
-    costs: dict[Engine, list[float]] = {engine: [] for engine in targets}
+    costs: dict[Engine, list[float]] = {engine: [] for engine in engines}
     for number in range(rounds):
-        for engine in random.Random(number).sample(list(targets), len(targets)):
+        for engine in random.Random(number).sample(engines, len(engines)):
             before = engine.server.used_ms()
-            engine.server.fetch(targets[engine])
-            costs[engine].append((engine.server.used_ms() - before) / len(targets[engine]))
+            engine.server.fetch([engine.request(text) for text in queries])
+            costs[engine].append((engine.server.used_ms() - before) / len(queries))
     return costs
 
 
 def print_ratios(ms: dict[str, float]) -> None:
     """Print the ratio of each variant of fedcat to the fastest of the comparable engines that were measured."""
     for ours, others in RATIOS:
-        if measured := [name for name in others if name in ms]:
+        if ours in ms and (measured := [name for name in others if name in ms]):
             fastest = min(measured, key=ms.__getitem__)
             ratio = ms[ours] / ms[fastest]
             verdict = f" (target {GOAL}, {'met' if ratio <= GOAL else 'missed'})" if ours == Fedcat.name else ""
@@ -276,7 +264,9 @@ def print_ratios(ms: dict[str, float]) -> None:
 
 def compare(node: Node, peers: list[Engine], queries: list[str], warm_up: int, rounds: int) -> None:
     """Print a line for each engine and the ratios, or fail if the responses are not comparable."""
-    engines: list[Engine] = [Fedcat(node), FedcatDefaults(node), FedcatBare(node), *peers]
+    engines: list[Engine] = [Fedcat(node), FedcatDefaults(node), *peers]
+    if isinstance(node, ModelNode):
+        engines.append(FedcatMeaning(node))
     targets = {engine: [engine.request(text) for text in queries] for engine in engines}
     bodies = {engine: engine.server.fetch(targets[engine]) for engine in engines}
     results = {engine: [engine.read(json.loads(body)) for body in bodies[engine]] for engine in engines}
@@ -286,7 +276,7 @@ def compare(node: Node, peers: list[Engine], queries: list[str], warm_up: int, r
             sys.exit(f"the responses of {peer.name} are not comparable: the agreement is {similarity[peer]:.1%}")
         for _ in range(warm_up // len(queries) if isinstance(peer, OpenSearch) else 0):  # for the JIT compiler
             peer.server.fetch(targets[peer])
-    costs = measure(targets, rounds)
+    costs = measure(engines, queries, rounds)
     print(f"{'':32}", *(f"{title:>9}" for title in ("CPU ms", "lowest", "highest", "matches", "kB", "agreement")))
     for engine, ms in costs.items():
         print(f"{engine.name:32} {statistics.median(ms):9.3f} {min(ms):9.3f} {max(ms):9.3f}",

@@ -2,7 +2,9 @@
 EXTRA_DIST += %D%/bench_crawler
 EXTRA_DIST += %D%/bench_asking %D%/bench_feed %D%/bench_languages %D%/bench_proxies %D%/bench_publish %D%/inventory.py
 EXTRA_DIST += %D%/asking.py %D%/bench_requests %D%/bench_soak %D%/bench_source %D%/faceted.py %D%/servers.py
-EXTRA_DIST += %D%/tantivy_worker.py
+EXTRA_DIST += %D%/bench_pages %D%/bench_sync %D%/leaks.py %D%/meaning.py
+DEFAULT_TESTS += %D%/test_leaks.py
+BENCH_TESTS += %D%/test_large.py
 EXTRA_DIST += %D%/idle.py
 SYSTEM_TESTS += %D%/test_opensearch_feed.py
 noinst_PROGRAMS += %D%/bench_faces %D%/bench_files %D%/bench_history %D%/bench_pull %D%/bench_relevance \

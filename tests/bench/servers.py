@@ -1,4 +1,4 @@
-"""Run fedcatd, OpenSearch, Meilisearch (on loopback) and Tantivy for the duration of a `with` block."""
+"""Run fedcatd, OpenSearch and Meilisearch on loopback for the duration of a `with` block."""
 import contextlib
 import http.client
 import json
@@ -10,11 +10,11 @@ import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
 
-from asking import Node, Target
+from asking import Node
 
 TOP = Path(__file__).resolve().parents[2]
 START_SECONDS_MAX = 600
@@ -88,11 +88,25 @@ def running(command: list[str], address: Callable[[], str], probe: str, **option
             process.terminate()
 
 
-def fedcatd(directory: Path) -> contextlib.AbstractContextManager[Node]:
-    """A node.  The probe fails while its search index is being rebuilt."""
+def fedcatd(directory: Path, *options: str, model: Path | None = None,
+            probe: str = "/api/3/action/package_search?q=water&rows=0") -> contextlib.AbstractContextManager[Node]:
+    """A node, which ignores an installed model.  The default probe fails while its search index is incomplete."""
     address = free_address()
-    return running(["fedcatd", f"--dir={directory}", "--listen=127.0.0.1:0", f"--http={address}"], lambda: address,
-                   "/api/3/action/package_search?q=water&rows=0")
+    return running(["fedcatd", f"--dir={directory}", "--listen=127.0.0.1:0", f"--http={address}", *options],
+                   lambda: address, probe,
+                   env=os.environ | {"_FEDCAT_MODEL": str(model.resolve(strict=True)) if model else "/dev/null/none"})
+
+
+def status(node: Node) -> Any:
+    return call(node, "GET", "/api/v1/status")
+
+
+def wait_until_idle(node: Node) -> None:
+    """Wait for the index to be rebuilt and merged."""
+    before = 0.0
+    while node.used_ms() - before > 50:
+        before = node.used_ms()
+        time.sleep(11)
 
 
 @contextlib.contextmanager
@@ -129,32 +143,3 @@ def opensearch(java_options: str) -> Iterator[Node]:
         with running([str(home / "bin/opensearch")], lambda: (work / "http.ports").read_text().split()[0],
                      "/_cluster/health?wait_for_status=yellow", cwd=work, env=env, **account) as server:
             yield server
-
-
-class Worker:
-    """A process that reads and writes lines of JSON, with the interface of a Node."""
-
-    def __init__(self, process: subprocess.Popen[str]) -> None:
-        assert process.stdin and process.stdout
-        self.input, self.output = process.stdin, process.stdout
-        self.used_ms = Node(process.pid, "").used_ms
-
-    def send(self, value: Any) -> None:
-        print(json.dumps(value), file=self.input, flush=True)
-
-    def fetch(self, targets: Sequence[Target]) -> list[bytes]:
-        self.send(targets)
-        if not (line := self.output.readline()):
-            sys.exit("the worker process has ended")
-        return [json.dumps(one).encode() for one in json.loads(line)]
-
-
-@contextlib.contextmanager
-def tantivy() -> Iterator[Worker]:
-    """An empty Tantivy index in memory."""
-    command = [install("tantivy") / "bin/python", Path(__file__).with_name("tantivy_worker.py")]
-    with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as process:
-        try:
-            yield Worker(process)
-        finally:
-            process.terminate()

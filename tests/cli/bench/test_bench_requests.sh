@@ -1,5 +1,5 @@
 #!/bin/sh
-# The benchmark measures the routes on generated listings, and the four engines agree.
+# The benchmark measures the routes on generated listings, and the three engines agree.
 set -eu
 . "${srcdir:?}/tests/cli/lib.sh"
 [ -x "${top_builddir:?}/tests/bench/bench_faces" ] || fail "the generator of listings is not built"
@@ -11,7 +11,6 @@ for kind in listing home-page licence-filter-page ckan-resource dcat-late-page o
 done
 [ "$status" -eq 0 ] || fail "bench_requests ended with $status"
 [ "$(grep -c '^fedcat, defaults  ' out)" = 1 ] || fail "the same requests do not have exactly one figure"
-grep -Eq '^ratio of fedcat, bare to Tantivy, bare: [0-9.]*[1-9]' out || fail "no ratio to Tantivy"
 ! grep -q ' is skipped: .* status 77$' out || end_test "the other comparisons, which need micromamba"
 ! grep -q ' is skipped: ' out || fail "an engine could not be installed"
 [ "$(grep -Ec '^ratio of fedcat(, defaults)? to (Meilisearch|OpenSearch).*: [0-9.]*[1-9]' out)" = 4 ] || fail "no ratios"
