@@ -299,8 +299,8 @@ class Site:
         self.dir = self.work / "federation" / self.member
         self.options, self.secret, self.starts = list(options), secrets.token_hex(32), start
         self.address = self.url = ""
-        self.reservation = socket.socket()  # of the editor's port
-        self.reservation.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        self.ready: Any = {}
+        self.reservations: dict[int, socket.socket] = {}  # of the editor's and the inbox's ports
         self.node: subprocess.Popen[bytes] | None = None
         self.editor: subprocess.Popen[bytes] | None = None
         if proxy:
@@ -327,7 +327,8 @@ class Site:
         if kind is not None or any(statuses):
             for log in sorted(self.work.glob("*.log")):
                 print(f"--- {log.name}\n{log.read_text(errors='replace')[-4000:]}", file=sys.stderr)
-        self.reservation.close()
+        for reservation in self.reservations.values():
+            reservation.close()
         shutil.rmtree(self.work)
         assert kind is not None or not any(statuses), f"the editor and fedcatd ended with {statuses}"
 
@@ -391,8 +392,12 @@ class Site:
         editor, self.editor = self.editor, None
         assert self.stop(editor, kill) == 0, "the editor failed"
         # The editor can listen on a port that is bound in this way, but a request for any free port never gets it.
-        with contextlib.suppress(OSError):  # it is bound already
-            self.reservation.bind(("127.0.0.1", urllib.parse.urlsplit(f"//{self.address}").port or 0))
+        for address in self.address, self.ready.get("inbox_listen"):
+            if (port := urllib.parse.urlsplit(f"//{address or ''}").port) and port not in self.reservations:
+                reservation = self.reservations[port] = socket.socket()
+                reservation.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+                with contextlib.suppress(OSError):  # another process has taken it already
+                    reservation.bind(("127.0.0.1", port))
 
     def queued_mail(self) -> list[Any]:
         """The queued messages, oldest first.  The editor may remove an obsolete one at any moment."""
