@@ -338,6 +338,21 @@ int node_match_add_rows(struct node_match *match, const struct catalog_value *ro
 	return r;
 }
 
+static bool names_file(const struct catalog_value *listing)
+{
+	const struct catalog_value *files = catalog_value_get(listing, "distribution");
+
+	for (size_t i = 0; i < catalog_value_count(files); i++) {
+		const struct catalog_value *file = catalog_value_at(files, i, NULL);
+
+		if (catalog_value_get(file, "id") != NULL ||
+		    catalog_value_get(file, "downloadURL") != NULL ||
+		    catalog_value_get(file, "accessURL") != NULL)
+			return true;
+	}
+	return false;
+}
+
 /* Add the item of a record whose content has not been seen. */
 static int add_record(struct node_match *match, const struct catalog_reader_record *record,
 		      uint64_t content)
@@ -359,6 +374,7 @@ static int add_record(struct node_match *match, const struct catalog_reader_reco
 				       &item.keys);
 	if (r == 0 && listing != NULL && match->row_entries > 0)
 		r = node_fields_first_file(&match->source, listing, &item.file);
+	item.names_file = item.file != 0 && names_file(listing);
 	item.keys.exact[NODE_BASE_CONTENT] = content;
 	item.keys.exact[NODE_BASE_IDENTIFIER] =
 		record->has_identifier && record->id != NULL

@@ -141,6 +141,8 @@ static bool may_pair(const struct pairing *pairing, const struct node_pairing_it
 
 	if (row->is_paired || record->is_paired || record->is_suspect)
 		return false;
+	if (mask == (LINK | FIRST_FILE) && !record->names_file)
+		return false; /* two products are not the same because both are the only "API" */
 	if (before == now || pairing->keeps_identifiers)
 		return before == now;
 	if (before == 0 || now == 0)

@@ -23,6 +23,7 @@ struct node_pairing_item {
 	uint8_t score;  /* of the most similar item; with no partner, several are equally similar */
 	uint8_t common; /* private: a bit for each key that NODE_BASE_COMMON rows have */
 	bool is_paired, has_edited_terms;
+	bool names_file; /* a record with a file that has an id or a link, not merely a format */
 	bool is_suspect; /* a record with an identifier that may be a renumbered held row */
 };
 

@@ -8,6 +8,7 @@
 #include "catalog/base/count.h"
 #include "catalog/base/map.h"
 #include "node/source/base.h"
+#include "node/source/fields.h"
 #include "node/source/match.h"
 #include "node/source/pairing.h"
 
@@ -17,7 +18,7 @@
 
 /* For a stored row, state is its state; for a record, "rejected", "held" or NULL. */
 struct row {
-	const char *title, *description, *link, *state;
+	const char *title, *description, *link, *state, *format, *file;
 };
 
 struct outcome {
@@ -38,6 +39,14 @@ static struct catalog_value *listing_of(const struct row *row)
 		catalog_map_value(&listing, "description",
 				  catalog_map_of("en", catalog_value_new_string(row->description)));
 	catalog_map_optional(&listing, "landingPage", row->link);
+	if (row->format != NULL) {
+		struct catalog_value *files = catalog_value_new_list(), *file = catalog_map_new();
+
+		catalog_map_text(&file, "format", row->format);
+		catalog_map_optional(&file, "downloadURL", row->file);
+		assert_int_equal(catalog_map_append(&file, files), 0);
+		catalog_map_value(&listing, "distribution", files);
+	}
 	catalog_map_text(&listing, "license", URL "terms");
 	catalog_map_text(&listing, "issued", "2026");
 	return listing;
@@ -70,7 +79,10 @@ static void add_rows(const struct row *rows)
 	assert_int_equal(node_base_source_init(salt, NULL, &source), 0);
 	for (int i = 0; i < ROWS && rows[i].title != NULL; i++) {
 		struct catalog_value *listing = listing_of(&rows[i]), *row = catalog_map_new();
+		uint32_t file;
 
+		assert_int_equal(node_fields_first_file(&source, listing, &file), 0);
+		catalog_map_count(&row, "file", file);
 		assert_int_equal(node_base_keys_of(&source, listing, &keys), 0);
 		catalog_map_text(&row, "id", (char[]){'p', '-', (char)('A' + i), '\0'});
 		catalog_map_text(&row, "state", rows[i].state != NULL ? rows[i].state : "listed");
@@ -145,6 +157,16 @@ static void examples(void **state)
 		{{R("Rice", "North"), R("Rice", "South")},
 		 {R("Rice", "South", URL), R("Rice", "East")},
 		 "B+"},
+		{{R("Rice", .format = "CSV")}, {R("Buses", .format = "CSV")}, "+"},
+		{{R("Rice", NULL, URL, .format = "CSV"), R("Maize", NULL, URL, .format = "API")},
+		 {R("Rice", NULL, URL, .format = "CSV"), R("Buses", NULL, URL, .format = "API")},
+		 "A+"},
+		{{R("Rice", NULL, URL), R("Maize", NULL, URL, NULL, "CSV", URL "m.csv")},
+		 {R("Rice", NULL, URL), R("Corn", NULL, URL, NULL, "CSV", URL "m.csv")},
+		 "AB"},
+		{{R("Rice", .format = "CSV"), R("Rice", .format = "API")},
+		 {R("Rice", "New", .format = "API"), R("Rice", "New", .format = "CSV")},
+		 "BA"},
 		{{R("Rice")}, {R("RICE.", "New"), R("RICE.", "New")}, "AA"},
 		{{R("Rice", "Old", NULL, "withdrawn"), R("Rice", "Current")},
 		 {R("Rice", "New")},
@@ -296,7 +318,7 @@ static struct row random_row(unsigned *seed)
 	static const char *const links[] = {URL "1", URL "2", URL "3", NULL, NULL};
 	size_t n = (size_t)rand_r(seed);
 
-	return (struct row){texts[n % 6], texts[n / 6 % 7], links[n / 42 % 5], NULL};
+	return (struct row)R(texts[n % 6], texts[n / 6 % 7], links[n / 42 % 5]);
 }
 
 static void order_never_matters_and_only_duplicates_share_an_id(void **state)
