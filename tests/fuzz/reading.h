@@ -48,7 +48,14 @@ static inline int reading_each(void *arg, const struct catalog_reader_record *re
 
 static inline void reading_of(const uint8_t *data, size_t size, enum catalog_reader_format format)
 {
-	const struct catalog_reader_options options = {.format = format};
+	/* Fees are read only from mapped columns, so an input with this word gets a mapping. */
+	const bool has_fees = size > 0 && memmem(data, size, "Price", 5) != NULL;
+	const struct catalog_reader_options options = {
+		.format = format,
+		.maps = (const char *[]){"Price=fee", "Annual=fee", "CCY=fee.currency",
+					 "Per=fee.period"},
+		.map_count = has_fees ? 4 : 0,
+		.states_fees = has_fees};
 	struct catalog_reader_error error = {0};
 	int r = catalog_reader_read_bytes((struct catalog_span){data, size}, &options, reading_each,
 					  &format, &error);

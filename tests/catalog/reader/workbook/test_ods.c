@@ -55,6 +55,17 @@ static void test_cells_of_all_types_are_read(void **state)
 
 static void test_a_fee_keeps_its_currency(void **state)
 {
+	static const char excel[] =
+		"<?xml version='1.0'?><?mso-application progid='Excel.Sheet'?>"
+		"<Workbook xmlns='urn:schemas-microsoft-com:office:spreadsheet' "
+		"xmlns:s='urn:schemas-microsoft-com:office:spreadsheet'><Styles>"
+		"<Style s:ID='e'><NumberFormat s:Format='Euro Currency'/></Style></Styles>"
+		"<Worksheet s:Name='Data'><Table><Row>"
+		"<Cell><Data s:Type='String'>Title</Data></Cell>"
+		"<Cell><Data s:Type='String'>P</Data></Cell></Row><Row>"
+		"<Cell><Data s:Type='String'>Rain</Data></Cell>"
+		"<Cell s:StyleID='e'><Data s:Type='Number'>12.25</Data></Cell>"
+		"</Row></Table></Worksheet></Workbook>";
 	const struct catalog_reader_options options = {
 		.maps = (const char *[]){"P=fee"}, .map_count = 1, .states_fees = true};
 	struct reading reading;
@@ -71,6 +82,10 @@ static void test_a_fee_keeps_its_currency(void **state)
 	book_read_with(&book, options, &reading);
 	reading_has(&reading, 0, "extra", "{\"accessFee\":\"1.200 €\"}");
 	reading_has(&reading, 0, "version", "\"1200\"");
+	reading_close(&reading);
+
+	reading_with(excel, strlen(excel), options, &reading);
+	reading_has(&reading, 0, "extra", "{\"accessFee\":\"€12.25\"}");
 	reading_close(&reading);
 }
 
