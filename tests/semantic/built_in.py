@@ -13,7 +13,7 @@ SOURCE = Path(__file__).resolve().parents[2]
 
 
 def fetch_model() -> Path:
-    """Return the folder with the publisher's files, or skip the test.  Only this function may download them."""
+    """Return the folder with the publisher's files, or skip the test."""
     environment = {**os.environ, "HF_ENDPOINT": os.environ.get("TEST_HF_ENDPOINT", "")}
     environment.pop("MODEL_CACHE", None)
     result = subprocess.run([SOURCE / "tools/fetch-model"], stdout=subprocess.PIPE, text=True, env=environment)

@@ -9,7 +9,7 @@ import os
 import shutil
 import subprocess
 import tempfile
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from pathlib import Path
 
 from guest import TOP, skip
@@ -80,6 +80,13 @@ def keyring(*names: str) -> Iterator[dict[str, str]]:
             subprocess.run(["gpgconf", "--kill", "gpg-agent"], env=environment)
 
 
+def with_model(environment: Mapping[str, str]) -> dict[str, str]:
+    """Let tools/release download the model, which tests/timed.sh prevents."""
+    if "TEST_HF_ENDPOINT" not in environment:
+        return dict(environment)
+    return {**environment, "MODEL_CACHE": "", "HF_ENDPOINT": environment["TEST_HF_ENDPOINT"]}
+
+
 @functools.cache
 def release() -> tuple[Path, Path]:
     """Return a release of the source tree, and the clone that it was built from.  Both are kept for other tests."""
@@ -96,7 +103,7 @@ def release() -> tuple[Path, Path]:
             new.rename(source)
             with keyring("Test") as environment:
                 subprocess.run([source / "tools/release", "--key", "Test", "--work", WORK, directory],
-                               env=environment, check=True)
+                               env=with_model(environment), check=True)
     return directory, source
 
 

@@ -20,7 +20,7 @@ from packages import git
 
 
 def run(*command: str | Path, directory: Path | None = None) -> str:
-    return subprocess.check_output(command, cwd=directory, text=True).strip()
+    return subprocess.check_output(command, cwd=directory, env=packages.with_model(os.environ), text=True).strip()
 
 
 class Case(unittest.TestCase):
