@@ -18,9 +18,20 @@
 
 extern const struct catalog_wordlist catalog_list_term_columns, catalog_list_release_yes,
 	catalog_list_release_no, catalog_list_signs_permitted, catalog_list_signs_nothing,
-	catalog_list_signs_term_suffixes, catalog_list_signs_periodic;
+	catalog_list_signs_term_suffixes, catalog_list_signs_periodic,
+	catalog_list_signs_currency_codes;
 
 #define UNIT_BYTES_MAX 98 /* of a number and its heading's unit; a longer one is a remark */
+
+/* Whether a heading ends with a currency that is not in capitals: "price_usd". */
+static bool ends_with_currency(const char *name)
+{
+	size_t len = strlen(name);
+
+	return len > 4 && strchr(" _", name[len - 4]) != NULL &&
+	       islower((unsigned char)name[len - 1]) &&
+	       catalog_reader_names_is_among(name + len - 3, 3, &catalog_list_signs_currency_codes);
+}
 
 /* The offset of the unit in "Price (GBP a year)" or "Price GBP", or else the heading's length. */
 static size_t find_unit(const char *name)
@@ -50,7 +61,8 @@ const char *catalog_reader_term_columns_target(const struct catalog_reader_colum
 	if (entry != NULL)
 	return strcmp(entry->concept, "sample") != 0 ? entry->concept : NULL;
 	/* "Price (GBP)".  The hint of a purpose could reverse it. */
-	catalog_heading_normalise(column->name, find_unit(column->name), key);
+	len = ends_with_currency(column->name) ? strlen(column->name) - 4 : find_unit(column->name);
+	catalog_heading_normalise(column->name, len, key);
 	entry = catalog_wordlist_find(&catalog_list_term_columns, key, strlen(key));
 	return entry != NULL && strcmp(entry->concept, "fee") == 0 ? entry->concept : NULL;
 }
@@ -114,7 +126,7 @@ static int add_amount(const struct catalog_reader_columns *columns,
 	const char *name = columns->columns[i].name, *unit = name + find_unit(name);
 	const char *shown =
 		catalog_value_text(catalog_value_get(catalog_value_at(cells, i, NULL), "@shown"));
-	char heading[3 * sizeof columns->columns[i].name + 8];
+	char heading[3 * sizeof columns->columns[i].name + 8], code[] = " XXX";
 	size_t start = fee->len;
 	int r;
 
@@ -124,6 +136,11 @@ static int add_amount(const struct catalog_reader_columns *columns,
 	if (r != 0 || strpbrk(text, "123456789") == NULL ||
 	    !catalog_reader_columns_is(&columns->columns[i], "fee"))
 		return r;
+	if (*unit == '\0' && columns->options->states_fees && ends_with_currency(name)) {
+		for (int k = 1; k <= 3; k++)
+			code[k] = (char)toupper((unsigned char)unit[k - 4]);
+		unit = code;
+	}
 	if (!has_heading && *unit++ != '\0' && text[strspn(text, "0123456789., ")] == '\0' &&
 	    strlen(text) + strcspn(unit, ")]") <= UNIT_BYTES_MAX &&
 	    (shown == NULL || memmem(shown, strlen(shown), unit, strcspn(unit, ")]")) == NULL))

@@ -227,6 +227,8 @@ static void test_proposals(void **state)
 		{"Title,Sample\nA,https://a.example/a.csv\nB,Ask us\n", "Sample=sample;"},
 		{"Title,Sample URL\nA,www.example.org/a.csv\n", "Sample URL=sample;"},
 		{"标题,样例链接\n甲,https://a.example/a.csv\n", "样例链接=sample;"},
+		{"name,price_usd,price_min\nA,99,80\n", "price_usd=fee;"},
+		{"Title,Base Cost,Client Price\nA,$3,$12\n", "Client Price=fee;"},
 		{"Title,Cost\nA,$3\n", "Cost=fee;"},
 		{"Title,Cost (USD),List price\nA,3,$12\n", "Cost (USD)=omit;List price=fee;"},
 		{"Title,Cost,Partner price\nA,$3,$12\n", "Cost=omit;"},
@@ -282,14 +284,17 @@ static void test_terms(void **state)
 static void test_fees(void **state)
 {
 	static const char several[] = "Title,P,Q,C\nA,$1,$9,\nB,,9,GBP\nC,Free,$9,\nD,Free,0,GBP\n";
-	const char *maps[] = {"Title=title", "P=fee",          "Q=fee",
-			      "Monthly=fee", "C=fee.currency", "B=fee.period"};
+	const char *maps[] = {"Title=title",    "P=fee",        "Q=fee",     "Monthly=fee",
+			      "C=fee.currency", "B=fee.period", "p_usd=fee", "p_min=fee"};
 	struct catalog_reader_options options = OPTIONS(.maps = maps, .map_count = COUNT(maps));
 
 	(void)state;
 	expect(TERMS, options, several, "$1;9 GBP;$9;;");
 	expect(TERMS, options, "Title,Monthly\nA,$5\n", "$5;");
+	expect(TERMS, options, "Title,p_usd\nA,5\n", "5;");
 	options.states_fees = true;
+	expect(TERMS, options, "Title,p_usd,B\nA,5,year\nB,$5,\n", "5 USD / year;$5;");
+	expect(TERMS, options, "Title,p_min\nA,5\n", "5;");
 	expect(TERMS, options, several, "P: $1; Q: $9;Q: 9 GBP;P: Free; Q: $9;;");
 	expect(TERMS, options, "Title,Monthly\nA,$5\n", "Monthly: $5;");
 	expect(TERMS, options, "Title,P,Q,C,B\nA,1,9,GBP,3 years\n",
