@@ -44,6 +44,8 @@ int node_reader_facts_put(struct node_reader_out *out, const struct catalog_read
 	node_reader_wire_put_number(out, fact->is_personal);
 	node_reader_wire_put_number(out, fact->has_names);
 	node_reader_wire_put_number(out, fact->is_about_access);
+	node_reader_wire_put_number(out, fact->gives_access);
+	node_reader_wire_put_number(out, fact->names_price);
 	put_text(out, fact->proposed);
 	node_reader_wire_put_number(out, fact->rows.headings);
 	node_reader_wire_put_number(out, fact->rows.cells);
@@ -102,6 +104,8 @@ int node_reader_facts_take(struct node_reader_in *in, struct catalog_reader_fact
 	fact.is_personal = node_reader_wire_flag(in);
 	fact.has_names = node_reader_wire_flag(in);
 	fact.is_about_access = node_reader_wire_flag(in);
+	fact.gives_access = node_reader_wire_flag(in);
+	fact.names_price = node_reader_wire_flag(in);
 	fact.proposed = take_text(in);
 	fact.rows.headings =
 		(enum catalog_reader_row_kind)node_reader_wire_number(in, CATALOG_READER_ROWS_DATA);

@@ -53,6 +53,8 @@ static struct catalog_value *make_column(const struct catalog_reader_fact *fact,
 		catalog_map_text(&column, "proposed", fact->proposed);
 	catalog_map_bool(&column, "names", fact->has_names);
 	catalog_map_bool(&column, "about_access", fact->is_about_access);
+	catalog_map_bool(&column, "gives_access", fact->gives_access);
+	catalog_map_bool(&column, "names_price", fact->names_price);
 	if (fact->use == CATALOG_READER_FACT_IGNORED)
 		catalog_map_optional(&column, "recognised", fact->property);
 	catalog_map_text(&column, "language", fact->language);

@@ -585,6 +585,13 @@ static void describe_visibility(const struct catalog_reader_columns *columns,
 			      (column->release == CATALOG_READER_RELEASE_PUBLISH ||
 			       column->release == CATALOG_READER_RELEASE_STATE));
 	fact->is_guessed |= fact->withholds && column->gate == CATALOG_READER_GATE_UNDECIDED;
+	for (size_t i = 0; column->release == CATALOG_READER_RELEASE_OPEN && i < samples->count;
+	     i++) {
+		enum catalog_reader_hidden hidden;
+
+		fact->gives_access |=
+			catalog_reader_withheld_answers(column, samples->texts[i], &hidden);
+	}
 	fact->has_more_values = samples->has_more_values;
 	fact->value_count = samples->has_more_values && !is_chosen && !fact->withholds &&
 					    column->gate != CATALOG_READER_GATE_HOLDS
@@ -634,6 +641,8 @@ static void describe_column(const struct catalog_reader_columns *columns,
 		.has_names = proposal_has_names(column),
 		.is_about_access =
 			catalog_reader_words_has(column->name, &catalog_list_signs_deciding),
+		.names_price = catalog_reader_words_has(column->name, &catalog_list_signs_price) &&
+			       !catalog_reader_words_has(column->name, &catalog_list_signs_cost),
 		.groups_files = column->groups_files,
 		.groups_datasets = column->groups_datasets,
 		.is_guessed = property != NULL && !column->is_mapped &&

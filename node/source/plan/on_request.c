@@ -38,6 +38,17 @@ bool node_on_request_is_offered(const struct catalog_value *plan)
 	return !node_layout_gives(catalog_value_get(plan, "layout"), "accessRights");
 }
 
+bool node_on_request_yields(const struct catalog_value *plan,
+			    const struct catalog_value *description)
+{
+	const struct catalog_value *columns = catalog_value_get(description, "columns");
+
+	for (size_t i = 0; i < catalog_value_count(columns); i++)
+		if (catalog_value_get_bool(catalog_value_at(columns, i, NULL), "gives_access"))
+			return true;
+	return catalog_value_count(catalog_value_get(plan, "deciding")) > 0;
+}
+
 /* Whether a deciding column, which may be NULL, does more than keep rows private. */
 static bool may_give_access(const struct catalog_value *column)
 {

@@ -14,6 +14,10 @@
 /* Whether the columns of a plan (plan.h) leave the access to some rows undecided. */
 bool node_on_request_is_offered(const struct catalog_value *plan);
 
+/* Whether a column of the described file takes precedence over the default. */
+bool node_on_request_yields(const struct catalog_value *plan,
+			    const struct catalog_value *description);
+
 /* Whether to preselect it: the described file has prices, but no licences or levels of access. */
 bool node_on_request_is_proposed(const struct catalog_value *plan,
 				 const struct catalog_value *description);

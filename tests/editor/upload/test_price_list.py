@@ -142,6 +142,30 @@ def test_columns_still_decide(site: Site, amina: Browser) -> None:
     assert not access(upload(amina, "b.csv", b"Title,Access,Price\nWells,Public,5\n")).all("#default-access")
 
 
+def test_open_data_column(site: Site, amina: Browser) -> None:
+    """The pages say that this column takes precedence over the default."""
+    page = access(upload(amina, "a.csv", b"ID,Title,Open Data,Price\n1,Tides,Yes,\n2,Berths,No,$5\n3,Cranes,,$9\n"))
+    assert "If no column decides" in page.text and "Its values decide who can get the data" in page.text, page
+    publish(proceed(page))
+    assert levels(site) == {"1": "public", "2": "restricted", "3": "restricted"}
+    page = access(upload(amina, "b.csv", PRODUCTS))
+    assert "All datasets in this list" in page.text and "Its values decide" not in page.text, page
+
+
+def test_other_column_in_place_of_the_price(site: Site, amina: Browser) -> None:
+    def with_column(heading: str, amount: int) -> Page:
+        return upload(amina, "a.csv", f"ID,Title,{heading},license_prefix\n1,Tides,{amount},TD-\n".encode())
+
+    publish(review(with_column("price_usd", 90)))
+    assert listings(site)["1"]["extra"]["accessFee"] == "90 USD" and "TD-" not in str(listings(site))
+    assert with_column("List price", 95).form("/columns").fields["use-2"] == "fee"
+    for heading in "margin", "Cost", "Cost price":
+        page = proceed(with_column(heading, 40))
+        assert f"Does “{heading}” replace" in page.text and "use-2" not in page.form("/columns").fields, page
+    publish(review(page, {"use-2": "fee"}))
+    assert listings(site)["1"]["extra"]["accessFee"] == "40"
+
+
 def test_every_open_row_is_named(amina: Browser) -> None:
     rows = "".join(f"{n},Lane {n},CC BY 4.0,https://example.org/{n}.csv\n" for n in range(53))
     page = review(upload(amina, "a.csv", f"ID,Title,Licence,Download URL\n{rows}".encode()), {"access": RESTRICTED})

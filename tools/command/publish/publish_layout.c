@@ -485,7 +485,7 @@ static bool ask_about_default(const struct planning *p)
 	if (has_default_access(p) || !node_on_request_is_offered(p->plan))
 		return true;
 	tools_terminal_print(&call->out, "Are all of these datasets available on request%s? ",
-			     catalog_value_count(catalog_value_get(p->plan, "deciding")) > 0
+			     node_on_request_yields(p->plan, p->survey.description)
 				     ? ", unless a column decides"
 				     : "");
 	letter = choose(call, is_proposed ? "[Y/n] " : "[y/N] ", "yn");

@@ -261,12 +261,18 @@ static void add_column(const struct table *table, struct node_view *view,
 		target = property;
 		node_view_text(view, "old", old);
 		node_view_text(view, "old_name", node_layout_heading(table->layout, old));
+		/* In the review, a margin or a cost would look like a changed price. */
+		node_view_flag(view, "needs_answer",
+			       strcmp(target, "fee") == 0 &&
+				       !catalog_value_get_bool(column, "names_price"));
 	}
 	node_view_flag(view, "gives_terms", catalog_reader_target_gives_terms(target));
 	node_view_text(view, "target", is_open && len == 0 ? "" : target);
 	node_view_text(view, "doubt", doubt);
 	node_view_text(view, "place", place_of(table, column));
 	node_view_flag(view, "decides", decides);
+	node_view_flag(view, "gives_access",
+		       decides || catalog_value_get_bool(column, "gives_access"));
 	add_few_values(view, table->description, key);
 	node_view_flag(view, "is_again", /* in another sheet */
 		       editor_description_column(table->description, key) != column);

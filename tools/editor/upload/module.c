@@ -190,6 +190,7 @@ static void access_add_default(struct node_view *view, const struct catalog_valu
 	node_view_text(view, "saved_source",
 		       strcmp(state, "saved") == 0 ? catalog_value_get_text(source, "name") : "");
 	node_view_text(view, "value", NODE_ON_REQUEST);
+	node_view_flag(view, "yields", node_on_request_yields(description, description));
 	node_view_flag(view, "is_proposed", proposes_request(description));
 	node_view_flag(view, "selected", is_chosen || proposes_request(description));
 }
