@@ -53,7 +53,7 @@ def request_access(server: Server) -> None:
     page.submit("Grant access", {"message": "Collect it in room 7"})
     assert "Collect it in room 7" in server.visitor.get(status.url).text
     server.mail(FIELDS["email"], f"https://{DATA}{status.path}")
-    [link] = re.findall(rf"https://{DATA}/\S+", server.mail(FIELDS["email"], "To continue, open this private link"))
+    [link] = re.findall(rf"https://{DATA}/\S+", server.mail(FIELDS["email"], "Read our reply on your private"))
     assert "Collect it in room 7" in server.visitor.get(link).text
     assert status.path.rpartition("/")[2] not in server.run("journalctl"), "a secret link was logged"
 
