@@ -151,6 +151,8 @@ def search_by_meaning(server: Server) -> None:
         state = json.loads(answer.body).get("semantic", {})
         return bool(state.get("used")) and state["pending"] == 0
 
+    rows = "".join(f"well-{n},Well {n}\n" for n in range(20))  # search by meaning needs this many listings
+    server.run("fedcat publish -", f"id,title\n{rows}".encode())
     wait_for("the listings' vectors", is_used)
     pid = server.unit("fedcatd")["MainPID"]
     server.run("apt-get remove fedcat-model")
