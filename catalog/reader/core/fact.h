@@ -92,7 +92,7 @@ struct catalog_reader_fact {
 	bool has_names;       /* its heading suggests the names of people */
 	bool is_about_access; /* a part of its heading suggests that */
 	bool gives_access;    /* its answers apply whatever its target, as below "Open data" */
-	bool names_price;     /* its heading names what a buyer pays, unlike "Cost" or "Margin" */
+	bool names_price;     /* its heading names a selling price, unlike "Cost" or "Margin" */
 	const char *proposed; /* the target for a new source, if it differs */
 	struct catalog_reader_row_check rows;
 	bool has_more_values;

@@ -126,7 +126,7 @@ static int add_amount(const struct catalog_reader_columns *columns,
 	const char *name = columns->columns[i].name, *unit = name + find_unit(name);
 	const char *shown =
 		catalog_value_text(catalog_value_get(catalog_value_at(cells, i, NULL), "@shown"));
-	char heading[3 * sizeof columns->columns[i].name + 8], code[] = " XXX";
+	char heading[3 * sizeof columns->columns[i].name + 8], code[5] = " ";
 	size_t start = fee->len;
 	int r;
 
