@@ -607,7 +607,8 @@ static int read_table(struct table *table)
 static int read_turned(struct table *table, struct catalog_reader_error *ret_error)
 {
 	struct catalog_reader_transposed *turned;
-	int r = catalog_reader_transposed_new(table->rows, table->header.turned_column, &turned);
+	int r = catalog_reader_transposed_new(table->rows, table->header.turned_column, &turned,
+					      ret_error);
 
 	if (r == -E2BIG) {
 		snprintf(ret_error->text, sizeof ret_error->text,

@@ -2,6 +2,8 @@
 #include "catalog/reader/table/transposed.h"
 
 #include <errno.h>
+#include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -151,8 +153,18 @@ static bool take_head(struct catalog_reader_transposed *turned, const struct cat
 
 /* --- transposing ------------------------------------------------------------------------- */
 
+/* A row holds a property of every dataset, such as its access, so no row may be skipped. */
+static int refuse_row(const struct catalog_reader_row *row, struct catalog_reader_error *ret_error)
+{
+	snprintf(ret_error->text, sizeof ret_error->text,
+		 "the table has its property names in a column, and row %" PRIu64
+		 " has %s; expected %s",
+		 row->line, row->found, row->expected);
+	return -EBADMSG;
+}
+
 static int read_all(struct catalog_reader_transposed *turned,
-		    const struct catalog_reader_rows *rows)
+		    const struct catalog_reader_rows *rows, struct catalog_reader_error *ret_error)
 {
 	struct catalog_reader_row row;
 	size_t bytes = 0, len;
@@ -160,11 +172,13 @@ static int read_all(struct catalog_reader_transposed *turned,
 
 	while (r == 0) {
 		r = rows->next(rows->arg, &row);
-		if (r == 0 && (row.is_too_wide ||
-			       catalog_value_count(row.cells) > CATALOG_READER_ROWS_CELLS_MAX))
+		if (r != 0)
+			break;
+		if (row.is_too_wide ||
+		    catalog_value_count(row.cells) > CATALOG_READER_ROWS_CELLS_MAX)
 			return -E2BIG;
-		if (r != 0 || row.cells == NULL)
-			continue;
+		if (row.cells == NULL)
+			return refuse_row(&row, ret_error);
 		if (turned->count == 0 &&
 		    (!has_cell_behind(row.cells, turned->column) || take_head(turned, row.cells)))
 			continue; /* a heading */
@@ -359,7 +373,8 @@ static int begin_again(void *arg)
 }
 
 int catalog_reader_transposed_new(const struct catalog_reader_rows *rows, size_t column,
-				  struct catalog_reader_transposed **ret_turned)
+				  struct catalog_reader_transposed **ret_turned,
+				  struct catalog_reader_error *ret_error)
 {
 	struct catalog_reader_transposed *turned = calloc(1, sizeof *turned);
 	int r;
@@ -370,7 +385,7 @@ int catalog_reader_transposed_new(const struct catalog_reader_rows *rows, size_t
 		.next = next, .rewind = begin_again, .hides = hides, .arg = turned};
 	turned->source = rows;
 	turned->column = column;
-	r = read_all(turned, rows);
+	r = read_all(turned, rows, ret_error);
 	if (r == 0 && turned->count > 0)
 		r = unstack(turned);
 	if (r != 0) {

@@ -9,6 +9,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "catalog/reader/core/types.h"
 #include "catalog/reader/header/property.h"
 #include "catalog/reader/table/rows.h"
 
@@ -37,10 +38,11 @@ size_t catalog_reader_transposed_names(const struct catalog_reader_transposed_si
 
 /* Transpose a table so that the headings are on top; row numbers are the original column numbers.
  * rows is only used during the call.  The caller owns *ret_turned.  Returns 0, -E2BIG over the
- * limits, an error from rows, -ENOMEM. */
+ * limits, -EBADMSG with *ret_error for an unreadable row, an error from rows, -ENOMEM. */
 struct catalog_reader_transposed;
 int catalog_reader_transposed_new(const struct catalog_reader_rows *rows, size_t column,
-				  struct catalog_reader_transposed **ret_turned);
+				  struct catalog_reader_transposed **ret_turned,
+				  struct catalog_reader_error *ret_error);
 /* Return the line of an unread data dictionary below the headings, or 0. */
 uint64_t catalog_reader_transposed_end(const struct catalog_reader_transposed *turned);
 const struct catalog_reader_rows *

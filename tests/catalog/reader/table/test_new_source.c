@@ -383,6 +383,34 @@ static void test_width_of_a_transposed_table(void **state)
 	}
 }
 
+/* A row holds one property of all datasets, so skipping it could lift a restriction. */
+static void test_unreadable_row_of_a_transposed_table(void **state)
+{
+	static const char *const rows[] = {"id,a,b\n", "title,Rice,Tea\n", "license,CC0,CC0\n",
+					   "keywords,grain,leaf\n", ""};
+
+	(void)state;
+	for (size_t bad = 0; bad < COUNT(rows); bad++) {
+		struct catalog_buffer input = {0};
+		struct catalog_reader_error error = {0};
+		char expected[64];
+		size_t count = 0;
+		int r;
+
+		for (size_t i = 0; i < COUNT(rows); i++)
+			PRINT(&input, "%s%s", i == bad ? "Access,\"Restricted,Public\n" : "",
+			      rows[i]);
+		r = catalog_reader_read_bytes((struct catalog_span){input.bytes, input.len}, &NEW,
+					      count_record, &count, &error);
+		assert_int_equal(count, 0);
+		assert_int_equal(r, -EBADMSG);
+		snprintf(expected, sizeof expected, "row %zu has an unclosed quotation mark",
+			 bad + 1);
+		assert_non_null(strstr(error.text, expected));
+		catalog_buffer_close(&input);
+	}
+}
+
 static void test_empty_cells_in_groups(void **state)
 {
 	const struct catalog_reader_options grouped = OPTIONS(.group_column = "Title");
@@ -496,6 +524,7 @@ int main(void)
 		cmocka_unit_test(test_terms),
 		cmocka_unit_test(test_fees),
 		cmocka_unit_test(test_width_of_a_transposed_table),
+		cmocka_unit_test(test_unreadable_row_of_a_transposed_table),
 		cmocka_unit_test(test_fees_keep_what_headings_say),
 		cmocka_unit_test(test_empty_cells_in_groups),
 		cmocka_unit_test(test_dictionaries),
