@@ -4,10 +4,12 @@
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
+#include <unicode/uchar.h>
 #include <strings.h>
 
 #include "catalog/base/map.h"
 #include "catalog/base/url.h"
+#include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
 #include "catalog/reader/core/excerpt.h"
 #include "catalog/reader/header/names.h"
@@ -133,6 +135,26 @@ static int add_detail(const struct catalog_reader_columns *columns,
 	return catalog_buffer_print(fee, " / %s", text);
 }
 
+/* Whether text has the symbol or the code of a currency: "£5", "EUR 5". */
+static bool has_currency(const char *text, size_t len)
+{
+	for (size_t i = 0; i < len;) {
+		size_t letters = 0;
+		uint32_t character;
+
+		while (i + letters < len && isalpha((unsigned char)text[i + letters]))
+			letters++;
+		if (letters == 3 &&
+		    catalog_reader_names_is_among(text + i, 3, &catalog_list_signs_currency_codes))
+			return true;
+		if (catalog_utf8_next(text + i, len - i, &character) > 0 &&
+		    u_charType((UChar32)character) == U_CURRENCY_SYMBOL)
+			return true;
+		i += letters > 0 ? letters : 1;
+	}
+	return false;
+}
+
 /* Append a heading's unit to an amount that lacks it.  `shown` is the cell's formatted text. */
 static int add_unit(const char *name, const char *text, const char *shown, bool states_fees,
 		    struct catalog_buffer *fee)
@@ -152,8 +174,10 @@ static int add_unit(const char *name, const char *text, const char *shown, bool 
 		return 0;
 	if (text[strspn(text, states_fees ? "0123456789., -~" : "0123456789., ")] == '\0')
 		return catalog_buffer_print(fee, " %.*s", (int)unit.len, unit.text);
-	/* A cell with text may have its own currency, but "£5" still needs "(per user)". */
-	if (!states_fees || (unit.len == 3 && strspn(unit.text, CAPITALS) == 3))
+	/* A cell's own currency overrules "(EUR)" or "(€)", but "£5" still needs "(per user)". */
+	if (!states_fees ||
+	    (unit.len <= 3 && has_currency(shown, strlen(shown)) &&
+	     (strspn(unit.text, CAPITALS) == 3 || has_currency(unit.text, unit.len))))
 		return 0;
 	return catalog_buffer_print(fee, " (%.*s)", (int)unit.len, unit.text);
 }
