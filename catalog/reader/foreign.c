@@ -209,19 +209,32 @@ static size_t count_gaps(const char *line, size_t len)
 	return gaps;
 }
 
+static size_t count_commas(const char *line, size_t len)
+{
+	size_t commas = 0;
+
+	for (size_t i = 0; i < len; i++)
+		commas += line[i] == ',';
+	return commas;
+}
+
 const char *catalog_reader_foreign_prose(const char *text)
 {
-	size_t lines = 0, parted = 0, spaced = 0;
+	size_t lines = 0, parted = 0, spaced = 0, alike = 0, commas_above = 0;
 
-	for (size_t len; *text != '\0'; text += len + (text[len] == '\n')) {
+	for (size_t len, commas; *text != '\0'; text += len + (text[len] == '\n')) {
 		len = strcspn(text, "\n");
 		if (text[strspn(text, " \t\r")] == '\n')
 			continue;
 		lines++;
 		parted += has_columns(text, len);
 		spaced += count_gaps(text, len) > 0;
+		commas = count_commas(text, len);
+		alike += commas > 0 && commas == commas_above;
+		commas_above = commas;
 	}
-	if (lines < LINES_MIN || parted > 0)
+	/* A table may have spaces after its commas too, but its rows have equally many commas. */
+	if (lines < LINES_MIN || parted > 0 || 2 * alike >= lines)
 		return NULL;
 	return 2 * spaced > lines
 		       ? "the columns are separated only by spaces; save the table as CSV or .xlsx"

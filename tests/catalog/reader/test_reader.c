@@ -123,6 +123,7 @@ static void test_what_other_programs_write_is_named(void **state)
 		{"[\n [\n  \"Title\"],\n [\n  \"Rain\"]]", "arrays of cells"},
 		{"[[\"Title\",\"Link\"],[\"Rain\",\"https://x.example/r\"]]", "arrays of cells"},
 		{"Home\nDatasets\n\nRain\nDaily, in all counties.\n", "plain text, not a table"},
+		{"Model, Rate\nSmall, $ 1\nMedium, $ 2\nLarge, $ 3\n", "select the title column"},
 		{"Title      Owner\nRain       City\nWells      Water board\n", "spaces"},
 	};
 
