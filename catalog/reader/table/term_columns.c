@@ -4,12 +4,10 @@
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
-#include <unicode/uchar.h>
 #include <strings.h>
 
 #include "catalog/base/map.h"
 #include "catalog/base/url.h"
-#include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
 #include "catalog/reader/core/excerpt.h"
 #include "catalog/reader/header/names.h"
@@ -135,54 +133,24 @@ static int add_detail(const struct catalog_reader_columns *columns,
 	return catalog_buffer_print(fee, " / %s", text);
 }
 
-/* Whether text has the symbol or the code of a currency: "£5", "EUR 5". */
-static bool has_currency(const char *text, size_t len)
-{
-	for (size_t i = 0; i < len;) {
-		size_t letters = 0;
-		uint32_t character;
-
-		while (i + letters < len && isalpha((unsigned char)text[i + letters]))
-			letters++;
-		if (letters == 3 &&
-		    catalog_reader_names_is_among(text + i, 3, &catalog_list_signs_currency_codes))
-			return true;
-		if (catalog_utf8_next(text + i, len - i, &character) > 0 &&
-		    u_charType((UChar32)character) == U_CURRENCY_SYMBOL)
-			return true;
-		i += letters > 0 ? letters : 1;
-	}
-	return false;
-}
-
-/* Append a heading's unit to an amount that lacks it.  `shown` is the cell's formatted text. */
-static int add_unit(const char *name, const char *text, const char *shown, bool states_fees,
-		    struct catalog_buffer *fee)
+/* The unit of a heading, if `shown`, a cell's formatted text, lacks it; otherwise an empty one. */
+static struct catalog_reader_hint missing_unit(const char *name, const char *shown,
+					       bool states_fees, char room[3])
 {
 	const char *start = name + find_unit(name);
-	char code[4] = "";
-	struct catalog_reader_hint unit = {.text = code, .len = 3};
+	struct catalog_reader_hint unit = {.text = room, .len = 0};
 
-	if (!catalog_reader_property_hint(start, &unit)) {
-		if (*start == '\0' && !(states_fees && ends_with_currency(name)))
-			return 0;
-		for (size_t k = 0; k < 3; k++)
-			code[k] = (char)toupper((unsigned char)name[strlen(name) - 3 + k]);
-	}
-	if (strlen(text) + unit.len > UNIT_BYTES_MAX ||
-	    memmem(shown, strlen(shown), unit.text, unit.len) != NULL)
-		return 0;
-	if (text[strspn(text, states_fees ? "0123456789., -~" : "0123456789., ")] == '\0')
-		return catalog_buffer_print(fee, " %.*s", (int)unit.len, unit.text);
-	/* A cell's own currency overrules "(EUR)" or "(€)", but "£5" still needs "(per user)". */
-	if (!states_fees ||
-	    (unit.len <= 3 && has_currency(shown, strlen(shown)) &&
-	     (strspn(unit.text, CAPITALS) == 3 || has_currency(unit.text, unit.len))))
-		return 0;
-	return catalog_buffer_print(fee, " (%.*s)", (int)unit.len, unit.text);
+	if (!catalog_reader_property_hint(start, &unit) &&
+	    (*start != '\0' || (states_fees && ends_with_currency(name))))
+		for (const char *code = name + strlen(name) - 3; *code != '\0'; code++)
+			room[unit.len++] = (char)toupper((unsigned char)*code);
+	if (memmem(shown, strlen(shown), unit.text, unit.len) != NULL)
+		unit.len = 0;
+	return unit;
 }
 
-/* Append the text of cell i, with its heading or else the heading's unit. */
+/* Append the text of cell i, with its heading or else the heading's unit.  Only a number takes the
+ * unit.  Other text may have its own, so it follows the heading: "Price (CAD): from $5". */
 static int add_amount(const struct catalog_reader_columns *columns,
 		      const struct catalog_value *cells, size_t i, const char *text,
 		      bool has_heading, struct catalog_buffer *fee)
@@ -190,19 +158,27 @@ static int add_amount(const struct catalog_reader_columns *columns,
 	const char *name = columns->columns[i].name;
 	const char *shown =
 		catalog_value_text(catalog_value_get(catalog_value_at(cells, i, NULL), "@shown"));
-	char heading[3 * sizeof columns->columns[i].name + 8];
+	bool states_fees = columns->options->states_fees, has_unit, is_headed;
+	bool is_amount = strpbrk(text, "123456789") != NULL &&
+			 catalog_reader_columns_is(&columns->columns[i], "fee");
+	bool is_number =
+		text[strspn(text, states_fees ? "0123456789., -~" : "0123456789., ")] == '\0';
+	char heading[3 * sizeof columns->columns[i].name + 8], room[3] = "";
+	struct catalog_reader_hint unit;
 	size_t start = fee->len;
 	int r;
 
 	shown = shown != NULL ? shown : text;
+	unit = missing_unit(name, shown, states_fees, room);
+	has_unit = is_amount && unit.len > 0 && strlen(text) + unit.len <= UNIT_BYTES_MAX;
+	is_headed = has_heading || (has_unit && !is_number && states_fees);
 	catalog_reader_excerpt(name, heading, sizeof heading);
-	r = catalog_buffer_print(fee, "%s%s%s%s", start > 0 ? "; " : "", has_heading ? heading : "",
-				 has_heading ? ": " : "", shown);
-	if (r != 0 || strpbrk(text, "123456789") == NULL ||
-	    !catalog_reader_columns_is(&columns->columns[i], "fee"))
+	r = catalog_buffer_print(fee, "%s%s%s%s", start > 0 ? "; " : "", is_headed ? heading : "",
+				 is_headed ? ": " : "", shown);
+	if (r != 0 || !is_amount)
 		return r;
-	if (!has_heading)
-		r = add_unit(name, text, shown, columns->options->states_fees, fee);
+	if (has_unit && is_number && !is_headed)
+		r = catalog_buffer_print(fee, " %.*s", (int)unit.len, unit.text);
 	if (r == 0)
 		r = add_detail(columns, cells, "fee.currency", start, fee);
 	/* The period need not apply to all of several fees, such as "Setup fee". */

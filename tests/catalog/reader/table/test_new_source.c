@@ -301,7 +301,7 @@ static void test_fees(void **state)
 	expect(TERMS, options, "Title,Monthly\nA,$5\n", "$5;");
 	expect(TERMS, options, "Title,p_usd\nA,5\n", "5;");
 	options.states_fees = true;
-	expect(TERMS, options, "Title,p_usd,B\nA,5,year\nB,$5,\n", "5 USD / year;$5;");
+	expect(TERMS, options, "Title,p_usd,B\nA,5,year\nB,$5,\n", "5 USD / year;p_usd: $5;");
 	expect(TERMS, options, "Title,P,B\nA,$5,Monthly\nB,$5,one-off\nC,$5,seat\n",
 	       "$5 (Monthly);$5 (one-off);$5 / seat;");
 	expect(TERMS, options, "Title,p_min\nA,5\n", "5;");
@@ -323,20 +323,19 @@ static void test_fees_keep_what_headings_say(void **state)
 		{"Price GBP", "5", "5 GBP;"},
 		{"Price (GBP", "5", "5 GBP;"},
 		{"Price ()", "5", "5;"},
-		{"Price (GBP)", "EUR 5", "EUR 5;"},
-		{"Price (GBP)", "5 eur", "5 eur;"},
-		{"Price (GBP)", "€5", "€5;"},
-		{"Price (GBP)", "from 100", "from 100 (GBP);"},
-		{"Price (GBP)", "100 in Europe", "100 in Europe (GBP);"},
-		{"Price (UGX)", "100 + VAT", "100 + VAT (UGX);"},
-		{"price_usd", "5/month", "5/month (USD);"},
-		{"Price (€)", "$5", "$5;"},
+		{"Price (GBP)", "GBP 5", "GBP 5;"},
+		{"Price (GBP)", "EUR 5", "Price (GBP): EUR 5;"},
+		{"Price (GBP)", "from 100", "Price (GBP): from 100;"},
+		{"Price (CAD)", "$5", "Price (CAD): $5;"},
+		{"price_usd", "5/month", "price_usd: 5/month;"},
+		{"price_pkr", "250", "250 PKR;"},
 		{"Price (£)", "£5", "£5;"},
-		{"Price (per user)", "£5", "£5 (per user);"},
+		{"Price (per user)", "£5", "Price (per user): £5;"},
 		{"Price (per user)", "Ask us", "Ask us;"},
 		{"价格（万元）", "5", "5 万元;"},
 		{"价格【万元】", "5-10", "5-10 万元;"},
-		{"价格（万元）", "5起", "5起 (万元);"},
+		{"价格（万元）", "5起", "价格（万元）: 5起;"},
+		{"价格（万元）", "500元", "价格（万元）: 500元;"},
 		{"价格（万元）", "5万元", "5万元;"},
 		{"每次价格", "5元", "每次价格: 5元;"},
 		{"Price per user", "£5", "Price per user: £5;"},
