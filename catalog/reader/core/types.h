@@ -182,6 +182,8 @@ struct catalog_reader_options {
 #define CATALOG_READER_ERROR_MISSING_COLUMN "missing-column"
 #define CATALOG_READER_ERROR_NO_TITLE       "no-title"
 #define CATALOG_READER_ERROR_NOT_A_TABLE    "not-a-table"
+#define CATALOG_READER_ERROR_DAMAGED        "damaged"
+#define CATALOG_READER_ERROR_TOO_LARGE      "too-large"
 
 /* Code that continues after an error clears all of it, because most errors only write the text. */
 struct catalog_reader_error {

@@ -108,7 +108,8 @@ static bool is_escaped(struct catalog_reader_cells *cells, char byte)
 /* Whether the quote before byte opened a cell, so that the open one was never meant to be. */
 static bool is_stray(const struct catalog_reader_cells *cells, char byte)
 {
-	return cells->has_line_end && cells->line_cells == cells->expected &&
+	return cells->has_line_end &&
+	       (cells->expected == 0 || cells->line_cells == cells->expected) &&
 	       byte != cells->delimiter && byte != '\n' && byte != '\r' &&
 	       (cells->before_quote == '\n' || cells->before_quote == '\r' ||
 		cells->before_quote == cells->delimiter);

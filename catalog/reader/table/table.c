@@ -616,6 +616,7 @@ static int read_turned(struct table *table, struct catalog_reader_error *ret_err
 			 "layout (limit %d rows or columns, or 8 MiB); put the names in the first "
 			 "row and each dataset in its own row",
 			 CATALOG_READER_ROWS_CELLS_MAX);
+		ret_error->kind = CATALOG_READER_ERROR_TOO_LARGE;
 		r = -EBADMSG;
 	}
 	if (r != 0)

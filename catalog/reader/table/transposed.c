@@ -160,6 +160,7 @@ static int refuse_row(const struct catalog_reader_row *row, struct catalog_reade
 		 "the table has its property names in a column, and row %" PRIu64
 		 " has %s; expected %s",
 		 row->line, row->found, row->expected);
+	ret_error->kind = CATALOG_READER_ERROR_DAMAGED;
 	return -EBADMSG;
 }
 

@@ -207,7 +207,10 @@ def test_own_workbook(site: Site, amina: Browser) -> None:
 
 
 def test_bad_files(amina: Browser) -> None:
+    form = b"Title,Pipes,Meters\nDescription,A map,Readings\nLicence,CC0,CC0\n"
     for content, sentence in ((b"%PDF-1.7\n\xff\xfe", "No list of datasets"), (b"PK\3\4\xff", "No list of datasets"),
+                              (form + b'Access,"Closed,Closed\nKeywords,"a, b",c\n', "damaged or incomplete"),
+                              (form + b"Keywords,a,b\n" * 500, "too large"),
                               (b'{"dataset": [{"identifier": "a", "title": "A"}, {"ti', "damaged or incomplete")):
         page = upload(amina, "bad", content)
         assert sentence in page.text, page

@@ -85,6 +85,10 @@ static const char *problem_of(const struct editor_pass *pass,
 		return r == -ENOTCONN || r == -EPIPE ? "node" : "other";
 	if (r != -EBADMSG && r != -EINVAL)
 		return "other";
+	if (node_error_is(&pass->error, CATALOG_READER_ERROR_TOO_LARGE))
+		return "limit";
+	if (node_error_is(&pass->error, CATALOG_READER_ERROR_DAMAGED))
+		return "damaged";
 	if (atomic_load(&pass->state->records) > 0) /* or a later sheet lacks a column */
 		return node_error_is(&pass->error, CATALOG_READER_ERROR_MISSING_COLUMN) ? "other"
 		       : node_error_is(&pass->error, CATALOG_READER_ERROR_NO_TITLE)     ? "title"

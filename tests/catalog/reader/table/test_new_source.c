@@ -393,7 +393,7 @@ static void test_width_of_a_transposed_table(void **state)
 static void test_unreadable_row_of_a_transposed_table(void **state)
 {
 	static const char *const rows[] = {"id,a,b\n", "title,Rice,Tea\n", "license,CC0,CC0\n",
-					   "keywords,grain,leaf\n", ""};
+					   "keywords,\"grain, food\",leaf\n", ""};
 
 	(void)state;
 	for (size_t bad = 0; bad < COUNT(rows); bad++) {
@@ -413,6 +413,7 @@ static void test_unreadable_row_of_a_transposed_table(void **state)
 		snprintf(expected, sizeof expected, "row %zu has an unclosed quotation mark",
 			 bad + 1);
 		assert_non_null(strstr(error.text, expected));
+		assert_string_equal(error.kind, CATALOG_READER_ERROR_DAMAGED);
 		catalog_buffer_close(&input);
 	}
 }
