@@ -11,6 +11,7 @@ import re
 import subprocess
 import sys
 import threading
+import time
 from collections.abc import Iterator
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
@@ -99,6 +100,17 @@ def submit(page: Page, action: str, values: dict[str, str]) -> Page:
         values, button="Review changes")
 
 
+def erase(site: Site, listing: str) -> None:
+    """Return once new files are dated after the erasure, because the editor deletes spool files of the same second."""
+    def date_new_file() -> int:
+        (site.work / "clock").touch()
+        return int((site.work / "clock").stat().st_mtime)
+
+    site.fedcat("withdraw", listing, "--erase")
+    erased = int(time.time())
+    wait_for(lambda: date_new_file() > erased, "the second after the erasure")
+
+
 def test_changes(site: Site, browser: Browser) -> None:
     page = browser.get("/sources/portal")
     assert submit(page, "defaults", {"country": "no code"}).status == 422
@@ -113,7 +125,7 @@ def test_changes(site: Site, browser: Browser) -> None:
     site.fedcat("harvest", "--once", *ALLOW)
     assert listings(site)[titles(site)["Rivers"]]["contact"] == [{"email": "data@example.org"}]
     assert any(b"Lakes" in path.read_bytes() for path in site.dir.glob("spool/result*"))
-    site.fedcat("withdraw", titles(site)["Lakes"], "--erase")
+    erase(site, titles(site)["Lakes"])
     wait_for(lambda: not list(site.dir.glob("spool/result*")), "an empty spool")
     assert "Erased" in browser.get(page.url).all("#held")[0].text
     publish(submit(browser.get(page.url), "remove", {}))
