@@ -1,11 +1,14 @@
 """Publish attached files without the upload form, and download them from the inbox."""
 from __future__ import annotations
 
+import contextlib
 import hashlib
+import pathlib
 import socket
 import urllib.parse
 from typing import Any
 
+from client import wait_for
 from inboxing import InboxSite
 
 OPEN = "http://publications.europa.eu/resource/authority/access-right/PUBLIC"
@@ -19,13 +22,24 @@ def path_of(listing: str, name: str = "rows.csv", member: str = "") -> str:
     return f"{member and '/hosted/' + member}/files/{key_of(listing)}/{urllib.parse.quote(name)}"
 
 
+def put_file(path: pathlib.Path, content: bytes) -> None:
+    """Write a file into the store of a running editor, which can remove an empty folder at any time."""
+    def write() -> bool:
+        with contextlib.suppress(FileNotFoundError, FileExistsError):
+            path.parent.mkdir(parents=True, exist_ok=True)
+            path.write_bytes(content)
+            return True
+        return False
+
+    wait_for(write, f"the creation of {path}")
+
+
 def stored(site: InboxSite, listing: str, content: bytes, name: str = "rows.csv", member: str = "",
            **fields: Any) -> dict[str, Any]:
     """Put a file into the member's store, and return the record of an open listing that names it."""
     digest = hashlib.sha256(content).hexdigest()
     folder = site.dir / "editor" / (member and f"hosted/{member}") / "files" / key_of(listing)
-    folder.mkdir(parents=True, exist_ok=True)
-    (folder / digest).write_bytes(content)
+    put_file(folder / digest, content)
     file = {"downloadURL": site.ready["inbox"] + path_of(listing, name, member), "byteSize": len(content),
             "checksum": {"algorithm": "SHA-256", "value": digest}}
     return {"id": listing,

@@ -30,7 +30,7 @@ from random import Random
 
 import mutations
 from client import BUILD, SECRET_HEADER, USER_HEADER, Pairs
-from downloading import path_of, stored
+from downloading import path_of, put_file, stored
 from inboxing import APPLICATION, FIELDS, InboxSite
 from mutations import encode
 from officer import URL, appoint
@@ -367,8 +367,7 @@ class Round:
         self.get(officer, "/council/accounts/ngo?name=fay")
         self.get(visitor, "/scripts/signer.js")
         key, sha256 = 64 * "1", hashlib.sha256(table[1]).hexdigest()
-        (site.dir / "editor/files" / key).mkdir(parents=True)
-        (site.dir / "editor/files" / key / sha256).write_bytes(table[1])
+        put_file(site.dir / "editor/files" / key / sha256, table[1])
         self.get(officer, f"/settings/files/download?key={key}&sha256={sha256}")
         self.workbook = self.get(officer, "/workbook/listings").body
         site.publish([stored(site, "wells", table[1])])

@@ -48,7 +48,7 @@ check_files() {
 	truncate -s 50000000 large.csv
 	key=$(printf 'fedcat-thing-v1\0\1large' | sha256sum | cut -c -64) sha256=$(sha256sum <large.csv | cut -c -64)
 	url=$1/requests/files/$key/large.csv
-	install -D large.csv "/var/lib/fedcat/editor/files/$key/$sha256"
+	eventually install -D large.csv "/var/lib/fedcat/editor/files/$key/$sha256" # the editor removes empty folders
 	jq -n --arg url "$url" --arg value "$sha256" '{id: "large", listing: {title: {en: "Large"},
 		accessRights: "http://publications.europa.eu/resource/authority/access-right/PUBLIC",
 		distribution: [{downloadURL: $url, checksum: {algorithm: "SHA-256", $value}}]}}' >large.json

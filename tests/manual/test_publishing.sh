@@ -127,7 +127,9 @@ shows harvesting.md hd/moh 'fedcat publish https://data.example.org --withdraw-m
 printf 'village,depth_m\nKisumu,40\n' >village-wells.csv
 key=$(printf 'fedcat-thing-v1\0\1village-wells' | sha256sum | cut -c -64)
 sum=$(sha256sum <village-wells.csv | cut -c -64)
-install -D village-wells.csv "one/nbs/editor/files/$key/$sum"
+install -D village-wells.csv "$key/$sum"
+mkdir -p one/nbs/editor/files
+mv "$key" one/nbs/editor/files # the editor would remove an empty folder
 jq -c --arg key "$key" --arg sum "$sum" '{id: "village-wells",
 	listing: {title: {en: "Village wells"}, license: "CC BY 4.0", distribution: [{
 		downloadURL: "\(.inbox)/files/\($key)/village-wells.csv",

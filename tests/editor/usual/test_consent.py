@@ -11,6 +11,7 @@ import sys
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import Browser  # noqa: E402
+from downloading import put_file  # noqa: E402
 from runner import run_tests  # noqa: E402
 from usual.federation import Company, Server, lone_host  # noqa: E402
 
@@ -28,8 +29,7 @@ class Trial:
         self.ana = company.add_colleague("ana")
         host.fedcat("editor", "invite", "temp", "--member", "ferries")
         company.post("/two-people")
-        self.file.parent.mkdir(parents=True)
-        self.file.touch()
+        put_file(self.file, b"")
         company.post("/colleagues", self.ana, verb="remove", name="temp")
         [self.change] = json.loads((self.folder / "account-changes.json").read_text())
         company.post("/key/download", self.ana, step="ask")
