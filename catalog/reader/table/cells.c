@@ -1,9 +1,12 @@
 /* A quote that nobody closes would swallow the rows that follow, up to the next quote.  It gives
  * itself away there: that quote opens a cell, behind a delimiter or a line end, and no text in
  * quotes has a single quote in it; and the line of the first quote is a whole row without it.
+ * The next quote can also stand within a cell, as in 12" pipes.  If it ends a cell, the file is
+ * valid CSV and is read as such.
  */
 #include "catalog/reader/table/cells.h"
 
+#include <ctype.h>
 #include <errno.h>
 #include <string.h>
 
@@ -105,12 +108,29 @@ static bool is_escaped(struct catalog_reader_cells *cells, char byte)
 	return cells->has_escapes;
 }
 
+static bool may_join_rows(const struct catalog_reader_cells *cells)
+{
+	return cells->has_line_end &&
+	       (cells->expected == 0 || cells->line_cells == cells->expected);
+}
+
+/* Consume a byte after the closing quote.  Spaces and punctuation may be padding. */
+static enum catalog_reader_cells_found take_closed(struct catalog_reader_cells *cells, char byte)
+{
+	enum catalog_reader_cells_found found;
+
+	if (may_join_rows(cells) && (isalnum((uint8_t)byte) != 0 || (uint8_t)byte >= 0xc3))
+		return CATALOG_READER_CELLS_TEXT; /* 0xc3 begins the first letter beyond ASCII */
+	found = take_plain(cells, byte);
+	if (cells->state == CELLS_PLAIN)
+		cells->state = CELLS_CLOSED;
+	return found;
+}
+
 /* Whether the quote before byte opened a cell, so that the open one was never meant to be. */
 static bool is_stray(const struct catalog_reader_cells *cells, char byte)
 {
-	return cells->has_line_end &&
-	       (cells->expected == 0 || cells->line_cells == cells->expected) &&
-	       byte != cells->delimiter && byte != '\n' && byte != '\r' &&
+	return may_join_rows(cells) && byte != cells->delimiter && byte != '\n' && byte != '\r' &&
 	       (cells->before_quote == '\n' || cells->before_quote == '\r' ||
 		cells->before_quote == cells->delimiter);
 }
@@ -143,9 +163,10 @@ enum catalog_reader_cells_found catalog_reader_cells_take(struct catalog_reader_
 		} else if (is_stray(cells, byte)) {
 			found = CATALOG_READER_CELLS_STRAY;
 		} else {
-			found = take_plain(cells, byte);
+			found = take_closed(cells, byte);
 		}
 		break;
+	case CELLS_CLOSED: found = take_closed(cells, byte); break;
 	}
 	cells->before = byte;
 	return found;

@@ -18,6 +18,7 @@ enum catalog_reader_cells_found {
 	CATALOG_READER_CELLS_ROW,   /* this byte completes the row */
 	CATALOG_READER_CELLS_STRAY, /* the quote that opened a cell on an earlier line was spurious:
 				       another cell opens here */
+	CATALOG_READER_CELLS_TEXT,  /* likewise, because text follows the next quote: 12" pipes */
 };
 
 struct catalog_reader_cells {
@@ -28,7 +29,7 @@ struct catalog_reader_cells {
 	struct catalog_buffer cell;
 	size_t count, len;
 	bool is_too_long; /* row is not kept */
-	enum { CELLS_BEGIN, CELLS_PLAIN, CELLS_QUOTED, CELLS_QUOTE } state;
+	enum { CELLS_BEGIN, CELLS_PLAIN, CELLS_QUOTED, CELLS_QUOTE, CELLS_CLOSED } state;
 	bool has_line_end; /* in the quoted cell */
 	size_t line_cells; /* cell count if the row ended on the quoted cell's first line */
 	char before, before_quote;

@@ -136,14 +136,12 @@ static void reject(struct catalog_reader_row *row, const char *found, const char
 	row->expected = expected;
 }
 
-/* The row whose quote is open is none.  What follows its first line, up to at, is doubtful. */
-static int give_up_row(struct reading *reading, bool is_stray, struct catalog_reader_row *row)
+/* The row whose quote is open is none.  What follows its first line, up to end, is doubtful. */
+static int give_up_row(struct reading *reading, uint64_t end, struct catalog_reader_row *row)
 {
 	reject(row, "an unclosed quotation mark",
 	       "a closing quotation mark; write \"\" for a quotation mark inside a cell");
-	reading->doubtful_end = reading->cells.expected == 0 ? 0
-				: is_stray                   ? reading->last_line
-							     : UINT64_MAX;
+	reading->doubtful_end = reading->cells.expected == 0 ? 0 : end;
 	reading->was_row = false;
 	if (reading->second_line == 0) {
 		reading->begin = reading->at;
@@ -191,10 +189,13 @@ static int next_row(struct reading *reading, struct catalog_reader_row *row)
 	}
 	if (r == -ENODATA && reading->cells.len > 0) {
 		has_end = false;
-		r = catalog_reader_cells_end(&reading->cells) ? 0
-							      : give_up_row(reading, false, row);
+		r = catalog_reader_cells_end(&reading->cells)
+			    ? 0
+			    : give_up_row(reading, UINT64_MAX, row);
 	} else if (r == 0 && found == CATALOG_READER_CELLS_STRAY)
-		r = give_up_row(reading, true, row);
+		r = give_up_row(reading, reading->last_line, row);
+	else if (r == 0 && found == CATALOG_READER_CELLS_TEXT)
+		r = give_up_row(reading, reading->offset + reading->at, row);
 	if (r == 0)
 		r = reading->cells.error;
 	if (r != 0 || row->found != NULL)

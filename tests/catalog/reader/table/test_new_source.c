@@ -392,7 +392,7 @@ static void test_width_of_a_transposed_table(void **state)
 /* A row holds one property of all datasets, so skipping it could lift a restriction. */
 static void test_unreadable_row_of_a_transposed_table(void **state)
 {
-	static const char *const rows[] = {"id,a,b\n", "title,Rice,Tea\n", "license,CC0,CC0\n",
+	static const char *const rows[] = {"id,a,b\n", "title,Rice,2\" tea\n", "license,CC0,CC0\n",
 					   "keywords,\"grain, food\",leaf\n", ""};
 
 	(void)state;
