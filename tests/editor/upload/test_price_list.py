@@ -84,6 +84,13 @@ def test_several_prices(site: Site, amina: Browser) -> None:
     assert site.json("publish", save(site, table), "--source=a")["unchanged"] == 1
 
 
+def test_review_names_columns_as_their_menus_do(amina: Browser) -> None:
+    page = review(upload(amina, "a.csv", b"ID,Title,Price,Currency,Billing period,Fields\n1,Tides,5,EUR,month,a; b\n"))
+    shown = {row.all("th")[0].text: row.all("td")[-1].text for row in page.all("tr") if row.all("th") and row.all("td")}
+    assert [shown[f"Column “{name}”"] for name in ("Currency", "Billing period", "Fields")] == [
+        "Fee: currency", "Fee: billing period", "List of column names"], shown
+
+
 def test_currency_cells(site: Site, amina: Browser) -> None:
     book = openpyxl.Workbook()
     book.active.append(["ID", "Title", "Price", "Version", "Description", "Billing period"])

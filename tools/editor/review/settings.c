@@ -96,9 +96,9 @@ static void add_target(struct editor_review *review, struct node_view *list, con
 						 : NODE_WORDS("Publish as other details"));
 	else if (strcmp(target, "landingPage") == 0) /* as in the column's menu */
 		node_page_label(&review->request->page, view, "text", NODE_WORDS("Link"));
-	else if (editor_wording_of_term(target) != NULL)
+	else if (editor_wording_of_target(target) != NULL)
 		node_page_label(&review->request->page, view, "text",
-				editor_wording_of_term(target));
+				editor_wording_of_target(target));
 	else
 		editor_review_add_field(review, view, target);
 }

@@ -16,7 +16,7 @@ struct editor_wording {
  * type, and is folded. */
 struct editor_wording editor_wording_of(const struct catalog_property *property);
 
-/* The label of a column's target such as "fee" or "purpose.research"; NULL for any other. */
-const char *editor_wording_of_term(const char *target);
+/* The label of a column's target such as "fee" or "spatial.west"; NULL to use its property's. */
+const char *editor_wording_of_target(const char *target);
 
 #endif

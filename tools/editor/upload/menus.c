@@ -40,47 +40,6 @@ static const enum group part_groups[CATALOG_READER_PROPERTY_PARTS] = {
 	[CATALOG_READER_PROPERTY_TERMS] = TERMS,
 };
 
-/* Where properties.txt has no label, or one that is unclear in a menu.  The reader turns a landing
- * page that is a data file into a download link. */
-static const char *const labels[][2] = {
-	{"identifier.doi", NODE_WORDS("DOI")},
-	{"landingPage", NODE_WORDS("Landing page or file link")},
-	{"distribution.downloadURL", NODE_WORDS("File: download link")},
-	{"distribution.accessURL", NODE_WORDS("File: link to a page or service")},
-	{"distribution.title", NODE_WORDS("File: title")},
-	{"distribution.description", NODE_WORDS("File: description")},
-	{"distribution.format", NODE_WORDS("File: format")},
-	{"distribution.mediaType", NODE_WORDS("File: media type")},
-	{"distribution.byteSize", NODE_WORDS("File: size")},
-	{"fee.currency", NODE_WORDS("Fee: currency")},
-	{"fee.period", NODE_WORDS("Fee: billing period")},
-	{"frequency", NODE_WORDS("Update frequency")},
-	{"temporal.start", NODE_WORDS("Time period: start")},
-	{"temporal.end", NODE_WORDS("Time period: end")},
-	{"contact.name", NODE_WORDS("Contact: name")},
-	{"contact.email", NODE_WORDS("Contact: email address")},
-	{"contact.phone", NODE_WORDS("Contact: telephone number")},
-	{"contact.url", NODE_WORDS("Contact: website")},
-	{"publisher.name", NODE_WORDS("Publisher")},
-	{"publisher.email", NODE_WORDS("Publisher: email address")},
-	{"publisher.url", NODE_WORDS("Publisher: website")},
-	{"publisher.id", NODE_WORDS("Publisher: identifier")},
-	{"publisher.type", NODE_WORDS("Publisher: type")},
-	{"spatial.bbox", NODE_WORDS("Bounding box")},
-	{"spatial.geometry", NODE_WORDS("Geometry")},
-	{"spatial.west", NODE_WORDS("West")},
-	{"spatial.south", NODE_WORDS("South")},
-	{"spatial.east", NODE_WORDS("East")},
-	{"spatial.north", NODE_WORDS("North")},
-	{"spatial.longitude", NODE_WORDS("Longitude")},
-	{"spatial.latitude", NODE_WORDS("Latitude")},
-	{"column.name", NODE_WORDS("Column: name")},
-	{"column.names", NODE_WORDS("List of column names")},
-	{"column.type", NODE_WORDS("Column: type")},
-	{"column.description", NODE_WORDS("Column: description")},
-	{"column.table", NODE_WORDS("Column: table")},
-};
-
 /* Those of catalog/data/tables/letters.txt, and Unicode. */
 static const struct {
 	const char *name, *label;
@@ -121,14 +80,6 @@ static struct node_view *add_option(struct node_view *list, const char *value, c
 	return option;
 }
 
-static const char *own_label(const char *name)
-{
-	for (size_t i = 0; i < COUNT(labels); i++)
-		if (strcmp(labels[i][0], name) == 0)
-			return labels[i][1];
-	return editor_wording_of_term(name);
-}
-
 static const struct catalog_reader_property *find(const char *name)
 {
 	const struct catalog_reader_property *property = catalog_target_named(name);
@@ -139,7 +90,7 @@ static const struct catalog_reader_property *find(const char *name)
 void editor_menus_add_label(const struct node_page *page, struct node_view *view, const char *name)
 {
 	const struct catalog_reader_property *property = find(name);
-	const char *label = own_label(name);
+	const char *label = editor_wording_of_target(name);
 
 	if (label != NULL || property == NULL || property->origin == NULL ||
 	    property->origin->label == NULL)
