@@ -1,8 +1,12 @@
-/* A quote that nobody closes would swallow the rows that follow, up to the next quote.  It gives
- * itself away there: that quote opens a cell, behind a delimiter or a line end, and no text in
- * quotes has a single quote in it; and the line of the first quote is a whole row without it.
- * The next quote can also stand within a cell, as in 12" pipes.  If it ends a cell, the file is
- * valid CSV and is read as such.
+/* An unclosed quotation mark would join all cells up to the next mark, which can move private text
+ * into a public cell.  That next mark reveals it, because text follows, which CSV does not allow:
+ *
+ *     1,"Wells,"note"                it opens a cell of the same row: is_unclosed
+ *     1,"Wells,note \n 2,"Pipes"     it opens a cell of a later row: CATALOG_READER_CELLS_STRAY
+ *     1,"Wells,note \n 2,12" pipes   it stands within such a cell: CATALOG_READER_CELLS_TEXT
+ *
+ * The last two need enough delimiters to complete the first row; otherwise the writer only failed
+ * to double a mark.  If the next mark ends a cell, the file is valid CSV and is read as such.
  */
 #include "catalog/reader/table/cells.h"
 
@@ -87,7 +91,7 @@ static void take_quoted(struct catalog_reader_cells *cells, char byte)
 		return;
 	}
 	cells->has_line_end = cells->has_line_end || byte == '\n' || byte == '\r';
-	cells->line_cells += !cells->has_line_end && byte == cells->delimiter;
+	cells->line_cells += byte == cells->delimiter;
 	keep(cells, byte);
 }
 
@@ -110,29 +114,32 @@ static bool is_escaped(struct catalog_reader_cells *cells, char byte)
 
 static bool may_join_rows(const struct catalog_reader_cells *cells)
 {
-	return cells->has_line_end &&
-	       (cells->expected == 0 || cells->line_cells == cells->expected);
+	return cells->has_line_end && cells->line_cells >= cells->expected;
 }
 
 /* Consume a byte after the closing quote.  Spaces and punctuation may be padding. */
 static enum catalog_reader_cells_found take_closed(struct catalog_reader_cells *cells, char byte)
 {
-	enum catalog_reader_cells_found found;
+	enum catalog_reader_cells_found found = take_plain(cells, byte);
 
-	if (may_join_rows(cells) && (isalnum((uint8_t)byte) != 0 || (uint8_t)byte >= 0xc3))
-		return CATALOG_READER_CELLS_TEXT; /* 0xc3 begins the first letter beyond ASCII */
-	found = take_plain(cells, byte);
-	if (cells->state == CELLS_PLAIN)
+	if (cells->state != CELLS_PLAIN || !may_join_rows(cells))
+		return found;
+	if (isalnum((uint8_t)byte) == 0 && (uint8_t)byte < 0xc3) { /* 0xc3 begins U+00C0 */
 		cells->state = CELLS_CLOSED;
-	return found;
+		return found;
+	}
+	cells->is_unclosed = true;
+	return CATALOG_READER_CELLS_TEXT;
 }
 
 /* Whether the quote before byte opened a cell, so that the open one was never meant to be. */
 static bool is_stray(const struct catalog_reader_cells *cells, char byte)
 {
-	return may_join_rows(cells) && byte != cells->delimiter && byte != '\n' && byte != '\r' &&
-	       (cells->before_quote == '\n' || cells->before_quote == '\r' ||
-		cells->before_quote == cells->delimiter);
+	if (byte == cells->delimiter || byte == '\n' || byte == '\r')
+		return false;
+	if (cells->before_quote == cells->delimiter)
+		return byte != ' ' || may_join_rows(cells);
+	return (cells->before_quote == '\n' || cells->before_quote == '\r') && may_join_rows(cells);
 }
 
 enum catalog_reader_cells_found catalog_reader_cells_take(struct catalog_reader_cells *cells,
@@ -161,7 +168,10 @@ enum catalog_reader_cells_found catalog_reader_cells_take(struct catalog_reader_
 			cells->state = CELLS_QUOTED;
 			keep(cells, byte);
 		} else if (is_stray(cells, byte)) {
-			found = CATALOG_READER_CELLS_STRAY;
+			cells->is_unclosed = true;
+			cells->state = CELLS_QUOTED;
+			if (may_join_rows(cells))
+				found = CATALOG_READER_CELLS_STRAY;
 		} else {
 			found = take_closed(cells, byte);
 		}

@@ -31,7 +31,8 @@ struct catalog_reader_cells {
 	bool is_too_long; /* row is not kept */
 	enum { CELLS_BEGIN, CELLS_PLAIN, CELLS_QUOTED, CELLS_QUOTE, CELLS_CLOSED } state;
 	bool has_line_end; /* in the quoted cell */
-	size_t line_cells; /* cell count if the row ended on the quoted cell's first line */
+	size_t line_cells; /* cell count if the delimiters in the quoted cell ended cells */
+	bool is_unclosed;  /* a quoted cell of this row was not closed */
 	char before, before_quote;
 	bool has_escapes; /* quotes within quotes are escaped as \" instead of "" */
 	int error;        /* 0 or -ENOMEM; nothing is stored after an error */

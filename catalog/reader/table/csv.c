@@ -40,6 +40,7 @@ struct reading {
 	bool was_row;          /* the doubtful line before was one */
 	size_t full_rows;      /* with a cell for each column */
 	bool has_short_rows;
+	bool has_returns;  /* rows end with a carriage return alone */
 	uint64_t cut_line; /* the last one, if the file ends within it */
 };
 
@@ -136,11 +137,21 @@ static void reject(struct catalog_reader_row *row, const char *found, const char
 	row->expected = expected;
 }
 
-/* The row whose quote is open is none.  What follows its first line, up to end, is doubtful. */
-static int give_up_row(struct reading *reading, uint64_t end, struct catalog_reader_row *row)
+static void reject_unclosed(struct catalog_reader_row *row)
 {
 	reject(row, "an unclosed quotation mark",
 	       "a closing quotation mark; write \"\" for a quotation mark inside a cell");
+}
+
+static bool ends_line(const struct reading *reading, char byte)
+{
+	return byte == (reading->has_returns ? '\r' : '\n');
+}
+
+/* The row whose quote is open is none.  What follows its first line, up to end, is doubtful. */
+static int give_up_row(struct reading *reading, uint64_t end, struct catalog_reader_row *row)
+{
+	reject_unclosed(row);
 	reading->doubtful_end = reading->cells.expected == 0 ? 0 : end;
 	reading->was_row = false;
 	if (reading->second_line == 0) {
@@ -177,13 +188,15 @@ static int next_row(struct reading *reading, struct catalog_reader_row *row)
 		r = next_byte(reading, &byte);
 		if (r != 0)
 			break;
-		if (byte == '\n') {
-			reading->line++;
+		reading->line += byte == '\n';
+		if (ends_line(reading, byte)) {
 			reading->last_line = reading->offset + reading->at;
 			if (reading->second_line == 0)
 				reading->second_line = reading->last_line;
 		}
 		found = catalog_reader_cells_take(&reading->cells, byte);
+		if (found != CATALOG_READER_CELLS_ROW && reading->second_line == 0)
+			found = CATALOG_READER_CELLS_MORE; /* there is no line to go back to */
 		if (found == CATALOG_READER_CELLS_MORE)
 			take_text(reading);
 	}
@@ -202,6 +215,8 @@ static int next_row(struct reading *reading, struct catalog_reader_row *row)
 		return r;
 	if (reading->cells.is_too_long)
 		reject(row, "a record that is too large", "a record of at most 8 MiB");
+	else if (reading->cells.is_unclosed)
+		reject_unclosed(row);
 	else if (is_cut_off(reading, has_end))
 		reading->cut_line = row->line;
 	else
@@ -218,15 +233,17 @@ static int cut_line(struct reading *reading, struct catalog_reader_cells *cells)
 	int r = next_byte(reading, &byte);
 
 	catalog_reader_cells_next(cells);
-	while (r == 0 && byte != '\n' && (cells == &reading->cells || !cells->is_too_long)) {
+	while (r == 0 && !ends_line(reading, byte) &&
+	       (cells == &reading->cells || !cells->is_too_long)) {
 		/* In quotes or not, the line ends where it ends. */
-		if (byte != '\r')
+		if (byte != '\r' && byte != '\n')
 			(void)catalog_reader_cells_take(cells, byte);
 		r = next_byte(reading, &byte);
 	}
 	if (r == -ENODATA && cells->len > 0)
 		r = 0;
-	if (r == 0 && (!catalog_reader_cells_end(cells) || cells->is_too_long))
+	if (r == 0 &&
+	    (!catalog_reader_cells_end(cells) || cells->is_too_long || cells->is_unclosed))
 		cells->count = 0;
 	return r == 0 ? cells->error : r;
 }
@@ -286,7 +303,7 @@ static int cut_cell(struct reading *reading, struct catalog_reader_row *row)
 	for (; *text != '\0'; text++)
 		if (catalog_reader_cells_take(inner, *text) != CATALOG_READER_CELLS_MORE)
 			return 0;
-	is_row = catalog_reader_cells_end(inner) && inner->error == 0;
+	is_row = catalog_reader_cells_end(inner) && inner->error == 0 && !inner->is_unclosed;
 	if (is_row && (reading->cells.expected == 0 || inner->count == reading->cells.expected))
 		row->cells = inner->row;
 	return inner->error;
@@ -305,11 +322,14 @@ static int next(void *arg, struct catalog_reader_row *ret_row)
 	if (r == -EAGAIN) {
 		bool was_return = reading->cells.before == '\r';
 
+		reading->has_returns &= reading->cells.before != '\n';
 		catalog_reader_cells_next(&reading->cells);
 		reading->second_line = 0;
 		r = next_byte(reading, &byte);
-		if (r == 0 && was_return)
+		if (r == 0 && was_return) {
 			reading->line++;
+			reading->has_returns = byte != '\n';
+		}
 		if (r == 0 && !(was_return && byte == '\n'))
 			reading->at--;
 		reading->begin = reading->at;
@@ -331,6 +351,7 @@ static int rewind_rows(void *arg)
 
 	catalog_reader_cells_next(&reading->cells);
 	reading->cells.expected = 0;
+	reading->has_returns = false;
 	reading->full_rows = 0;
 	reading->has_short_rows = false;
 	reading->doubtful_end = 0;

@@ -418,6 +418,54 @@ static void test_unreadable_row_of_a_transposed_table(void **state)
 	}
 }
 
+/* Append the record's description, or the line of a rejected row. */
+static int add_description(void *arg, const struct catalog_reader_record *record)
+{
+	if (record->listing == NULL)
+		PRINT(arg, "(%s)", record->place);
+	else
+		PRINT(arg, "[%s]",
+		      catalog_value_get_text(catalog_value_get(record->listing, "description"),
+					     "und"));
+	return 0;
+}
+
+/* Each "/" stands for a line end. */
+static void test_unclosed_quotation_mark_rejects_one_row(void **state)
+{
+	static const char *const ends[] = {"\n", "\r\n", "\r"};
+	static const char *const bad[] = {
+		"1,\"Wells,a,memo",        "1,Wells,\"a, b,memo", "1,Wells,\"a",
+		"1,Wells,\"a/b,memo",      "1,Wells,a,\"memo",    "\"1\",\"Wells,\"a\",\"memo\"",
+		"1,Wells,\"a,\"top/memo\""};
+	static const char *const later[] = {"Pipes", "\"Pipes, old\"", "12\" pipes",
+					    "A \"new\" map"};
+
+	(void)state;
+	for (size_t i = 0; i < COUNT(ends) * COUNT(bad) * COUNT(later); i++) {
+		struct catalog_buffer input = {0}, found = {0};
+		struct catalog_reader_error error = {0};
+		char table[200];
+
+		snprintf(table, sizeof table,
+			 "id,title,description,comment/%s/2,Rain,b,memo/3,%s,c,memo/"
+			 "4,Soil,d,memo/",
+			 bad[i % COUNT(bad)], later[i / COUNT(bad) % COUNT(later)]);
+		for (const char *at = table; *at != '\0'; at++)
+			if (*at == '/')
+				PRINT(&input, "%s", ends[i / COUNT(bad) / COUNT(later)]);
+			else
+				PRINT(&input, "%c", *at);
+		assert_int_equal(catalog_reader_read_bytes(catalog_buffer_span(&input), &NEW,
+							   add_description, &found, &error),
+				 0);
+		assert_int_equal(catalog_buffer_append(&found, "", 1), 0);
+		assert_string_equal((const char *)found.bytes, "(record 1 (line 2))[b][c][d]");
+		catalog_buffer_close(&found);
+		catalog_buffer_close(&input);
+	}
+}
+
 static void test_empty_cells_in_groups(void **state)
 {
 	const struct catalog_reader_options grouped = OPTIONS(.group_column = "Title");
@@ -532,6 +580,7 @@ int main(void)
 		cmocka_unit_test(test_fees),
 		cmocka_unit_test(test_width_of_a_transposed_table),
 		cmocka_unit_test(test_unreadable_row_of_a_transposed_table),
+		cmocka_unit_test(test_unclosed_quotation_mark_rejects_one_row),
 		cmocka_unit_test(test_fees_keep_what_headings_say),
 		cmocka_unit_test(test_empty_cells_in_groups),
 		cmocka_unit_test(test_dictionaries),
