@@ -9,7 +9,7 @@ import sys
 import time
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
-from client import BUILD  # noqa: E402
+from client import BUILD, wait_for  # noqa: E402
 from hosted import kept_member  # noqa: E402
 from inboxing import InboxSite, send_request  # noqa: E402
 from uploading import publish, review, upload  # noqa: E402
@@ -63,8 +63,10 @@ with InboxSite() as site:
     start(site, 0)
     assert health(site).startswith("ok"), health(site)
     stop(site)
+    logged = len((site.work / "fedcatd.log").read_text())
     start(site, -30)
-    assert "behind this node's own log" in health(site)
+    wait_for(lambda: "had a future date" in (site.work / "fedcatd.log").read_text()[logged:], "the corrected date")
+    assert "behind this node's own log" not in health(site), health(site)
     stop(site)
 
     shutil.rmtree(site.dir)
