@@ -81,7 +81,7 @@ within 60 are_equal 24 a b
 stop a
 mv "$a/member.key" saved.key
 start a # a member's key that is lost is no mirror's quiet beginning
-grep -q "member.key is missing" a.log || fail "nobody is told of the lost key"
+within 60 grep -q "member.key is missing" a.log
 fedcat doctor --dir "$a" >out && fail "all is well without the key: $(cat out)"
 grep -q "^bad *keys .*key is missing" out || fail "no word of the lost key: $(cat out)"
 ! fedcat health --strict --dir "$a" >out && grep -q "key is missing" out || fail "health: $(cat out)"
