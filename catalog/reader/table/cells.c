@@ -137,8 +137,8 @@ static bool is_stray(const struct catalog_reader_cells *cells, char byte)
 {
 	if (byte == cells->delimiter || byte == '\n' || byte == '\r')
 		return false;
-	if (cells->before_quote == cells->delimiter)
-		return byte != ' ' || may_join_rows(cells);
+	if (cells->before_quote == cells->delimiter) /* padding may follow: "1,Wells,";; */
+		return strchr(" \t,;", byte) == NULL || may_join_rows(cells);
 	return (cells->before_quote == '\n' || cells->before_quote == '\r') && may_join_rows(cells);
 }
 
