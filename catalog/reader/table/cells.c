@@ -2,6 +2,7 @@
  * into a public cell.  That next mark reveals it, because text follows, which CSV does not allow:
  *
  *     1,"Wells,"note"                it opens a cell of the same row: is_unclosed
+ *     1,"Wells,12" pipes             it stands within such a cell: may_join_cells
  *     1,"Wells,note \n 2,"Pipes"     it opens a cell of a later row: CATALOG_READER_CELLS_STRAY
  *     1,"Wells,note \n 2,12" pipes   it stands within such a cell: CATALOG_READER_CELLS_TEXT
  *
@@ -46,8 +47,19 @@ static struct catalog_value *value_of(const struct catalog_reader_cells *cells)
 		(struct catalog_span){(const uint8_t *)middle + 2, (size_t)(end - middle) - 3});
 }
 
+/* Whether the open cell ends with a mark that nothing opened.  After a digit, it means inches. */
+static bool is_unopened(const struct catalog_reader_cells *cells)
+{
+	const uint8_t *text = cells->cell.bytes;
+	size_t len = cells->cell.len;
+
+	return cells->has_odd_marks && cells->line_cells == 0 && len > 1 && text[len - 1] == '"' &&
+	       isdigit(text[len - 2]) == 0;
+}
+
 static void end_cell(struct catalog_reader_cells *cells)
 {
+	cells->is_unopened |= is_unopened(cells);
 	cells->count++;
 	cells->state = CELLS_BEGIN;
 	if (cells->error == 0 && cells->row == NULL) {
@@ -78,6 +90,7 @@ static enum catalog_reader_cells_found take_plain(struct catalog_reader_cells *c
 		return CATALOG_READER_CELLS_ROW;
 	} else {
 		cells->state = CELLS_PLAIN;
+		cells->has_odd_marks ^= byte == '"';
 		keep(cells, byte);
 	}
 	return CATALOG_READER_CELLS_MORE;
@@ -122,12 +135,15 @@ static enum catalog_reader_cells_found take_closed(struct catalog_reader_cells *
 {
 	enum catalog_reader_cells_found found = take_plain(cells, byte);
 
-	if (cells->state != CELLS_PLAIN || !may_join_rows(cells))
+	if (cells->state != CELLS_PLAIN)
 		return found;
 	if (isalnum((uint8_t)byte) == 0 && (uint8_t)byte < 0xc3) { /* 0xc3 begins U+00C0 */
 		cells->state = CELLS_CLOSED;
 		return found;
 	}
+	cells->may_join_cells |= cells->line_cells > cells->count + 1;
+	if (!may_join_rows(cells))
+		return found;
 	cells->is_unclosed = true;
 	return CATALOG_READER_CELLS_TEXT;
 }

@@ -30,9 +30,12 @@ struct catalog_reader_cells {
 	size_t count, len;
 	bool is_too_long; /* row is not kept */
 	enum { CELLS_BEGIN, CELLS_PLAIN, CELLS_QUOTED, CELLS_QUOTE, CELLS_CLOSED } state;
-	bool has_line_end; /* in the quoted cell */
-	size_t line_cells; /* cell count if the delimiters in the quoted cell ended cells */
-	bool is_unclosed;  /* a quoted cell of this row was not closed */
+	bool has_line_end;   /* in the quoted cell */
+	size_t line_cells;   /* cell count if the delimiters in the quoted cell ended cells */
+	bool is_unclosed;    /* a quoted cell of this row was not closed */
+	bool may_join_cells; /* likewise, if the row has too few cells */
+	bool has_odd_marks;  /* in the unquoted cells of this row */
+	bool is_unopened;    /* one of them ends with a closing mark */
 	char before, before_quote;
 	bool has_escapes; /* quotes within quotes are escaped as \" instead of "" */
 	int error;        /* 0 or -ENOMEM; nothing is stored after an error */

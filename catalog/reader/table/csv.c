@@ -24,6 +24,8 @@
 
 #define FULL_ROWS_MIN 3 /* that show that a shorter one was cut off */
 
+#define UNOPENED_LINES_MAX 50 /* of a cell that lacks its opening quote */
+
 struct reading {
 	struct catalog_reader_source *source;
 	struct catalog_reader_cells cells;
@@ -97,7 +99,7 @@ static int next_byte(struct reading *reading, char *ret_byte)
 }
 
 /* Take at once the held bytes that only extend the open cell. */
-static void take_text(struct reading *reading)
+static void take_text(struct reading *reading, struct catalog_reader_cells *cells)
 {
 	size_t end = reading->held.len;
 
@@ -105,8 +107,7 @@ static void take_text(struct reading *reading)
 	if (reading->offset_max > 0 && reading->offset + end > reading->offset_max)
 		end = (size_t)(reading->offset_max - reading->offset);
 	reading->at += catalog_reader_cells_take_text(
-		&reading->cells,
-		(struct catalog_span){reading->held.bytes + reading->at, end - reading->at});
+		cells, (struct catalog_span){reading->held.bytes + reading->at, end - reading->at});
 }
 
 /* Go to the row's second line; that of a row over the limit has to be read again. */
@@ -135,6 +136,13 @@ static void reject(struct catalog_reader_row *row, const char *found, const char
 	row->cells = NULL;
 	row->found = found;
 	row->expected = expected;
+}
+
+/* A row that is one cell is left to cut_cell(). */
+static bool is_unclosed(const struct catalog_reader_cells *cells)
+{
+	return cells->is_unclosed ||
+	       (cells->may_join_cells && cells->count > 1 && cells->count < cells->expected);
 }
 
 static void reject_unclosed(struct catalog_reader_row *row)
@@ -177,6 +185,67 @@ static bool is_cut_off(struct reading *reading, bool has_end)
 	return false;
 }
 
+/* Read the next line into cells, as if no other came.  One that is only looked at is held, so that
+ * it is not followed beyond the limit.  Returns as next_byte(). */
+static int cut_line(struct reading *reading, struct catalog_reader_cells *cells)
+{
+	char byte = '\0';
+	int r = next_byte(reading, &byte);
+
+	catalog_reader_cells_next(cells);
+	while (r == 0 && !ends_line(reading, byte) &&
+	       (cells == &reading->cells || !cells->is_too_long)) {
+		/* In quotes or not, the line ends where it ends. */
+		if (byte != '\r' && byte != '\n')
+			(void)catalog_reader_cells_take(cells, byte);
+		take_text(reading, cells);
+		r = next_byte(reading, &byte);
+	}
+	if (r == -ENODATA && cells->len > 0)
+		r = 0;
+	if (r == 0 &&
+	    (!catalog_reader_cells_end(cells) || cells->is_too_long || cells->is_unclosed))
+		cells->count = 0;
+	return r == 0 ? cells->error : r;
+}
+
+/* A cell of several lines that lacks its opening quote ends its row early, and the rest of its text
+ * would become datasets.  The closing quote reveals it, in a line that has too few cells:
+ *
+ *     1,Wells,Call Jo
+ *     in May",EUR 5
+ *
+ * If that line follows the row, skip it and reject the row.  Short lines may lie between them only
+ * if the table has had no other short row.  Returns 0, -EIO, -ENOMEM. */
+static int reject_unopened(struct reading *reading, struct catalog_reader_row *row)
+{
+	struct catalog_reader_cells *cells = &reading->cells;
+	struct catalog_reader_cells after = {.delimiter = cells->delimiter};
+	size_t end = reading->at - reading->begin, lines = 0;
+	bool is_first_short = cells->count < cells->expected && reading->full_rows > 0 &&
+			      !reading->has_short_rows;
+	bool is_short;
+	int r;
+
+	do {
+		r = cut_line(reading, &after);
+		lines++;
+		is_short = r == 0 && after.count > 0 && after.count < cells->expected;
+	} while (is_short && !after.is_unopened && lines < UNOPENED_LINES_MAX &&
+		 (after.len == 0 || is_first_short));
+	if (is_short && after.is_unopened) {
+		reject(row, "a cell of several lines without an opening quotation mark",
+		       "one cell per column; put quotation marks around the cell, and write \"\" "
+		       "for a quotation mark inside it");
+		reading->line += lines;
+		cells->before = reading->has_returns ? '\r' : '\n';
+	} else {
+		reading->at = reading->begin + end;
+	}
+	catalog_reader_cells_close(&after);
+	return r == -ENODATA ? 0 : r;
+}
+
 static int next_row(struct reading *reading, struct catalog_reader_row *row)
 {
 	enum catalog_reader_cells_found found = CATALOG_READER_CELLS_MORE;
@@ -198,7 +267,7 @@ static int next_row(struct reading *reading, struct catalog_reader_row *row)
 		if (found != CATALOG_READER_CELLS_ROW && reading->second_line == 0)
 			found = CATALOG_READER_CELLS_MORE; /* there is no line to go back to */
 		if (found == CATALOG_READER_CELLS_MORE)
-			take_text(reading);
+			take_text(reading, &reading->cells);
 	}
 	if (r == -ENODATA && reading->cells.len > 0) {
 		has_end = false;
@@ -215,37 +284,16 @@ static int next_row(struct reading *reading, struct catalog_reader_row *row)
 		return r;
 	if (reading->cells.is_too_long)
 		reject(row, "a record that is too large", "a record of at most 8 MiB");
-	else if (reading->cells.is_unclosed)
+	else if (is_unclosed(&reading->cells))
 		reject_unclosed(row);
-	else if (is_cut_off(reading, has_end))
+	else if (reading->cells.expected > 0 && reading->cells.count > 1)
+		r = reject_unopened(reading, row);
+	if (row->found == NULL && is_cut_off(reading, has_end))
 		reading->cut_line = row->line;
-	else
+	else if (row->found == NULL)
 		row->cells = reading->cells.row;
 	reading->begin = reading->at;
-	return reading->cut_line > 0 ? -ENODATA : 0;
-}
-
-/* Read the next line into cells, as if no other came.  One that is only looked at is held, so that
- * it is not followed beyond the limit.  Returns as next_byte(). */
-static int cut_line(struct reading *reading, struct catalog_reader_cells *cells)
-{
-	char byte = '\0';
-	int r = next_byte(reading, &byte);
-
-	catalog_reader_cells_next(cells);
-	while (r == 0 && !ends_line(reading, byte) &&
-	       (cells == &reading->cells || !cells->is_too_long)) {
-		/* In quotes or not, the line ends where it ends. */
-		if (byte != '\r' && byte != '\n')
-			(void)catalog_reader_cells_take(cells, byte);
-		r = next_byte(reading, &byte);
-	}
-	if (r == -ENODATA && cells->len > 0)
-		r = 0;
-	if (r == 0 &&
-	    (!catalog_reader_cells_end(cells) || cells->is_too_long || cells->is_unclosed))
-		cells->count = 0;
-	return r == 0 ? cells->error : r;
+	return r == 0 && reading->cut_line > 0 ? -ENODATA : r;
 }
 
 /* The next of the doubtful lines that is a row.  Returns -EAGAIN if none is left. */

@@ -430,39 +430,83 @@ static int add_description(void *arg, const struct catalog_reader_record *record
 	return 0;
 }
 
-/* Each "/" stands for a line end. */
-static void test_unclosed_quotation_mark_rejects_one_row(void **state)
+/* Read the rows below a header, with each kind of line end in the place of "/". */
+static void assert_descriptions(const char *rows, const char *expected)
 {
 	static const char *const ends[] = {"\n", "\r\n", "\r"};
-	static const char *const bad[] = {
-		"1,\"Wells,a,memo",        "1,Wells,\"a, b,memo", "1,Wells,\"a",
-		"1,Wells,\"a/b,memo",      "1,Wells,a,\"memo",    "\"1\",\"Wells,\"a\",\"memo\"",
-		"1,Wells,\"a,\"top/memo\""};
-	static const char *const later[] = {"Pipes", "\"Pipes, old\"", "12\" pipes",
-					    "A \"new\" map"};
 
-	(void)state;
-	for (size_t i = 0; i < COUNT(ends) * COUNT(bad) * COUNT(later); i++) {
+	for (size_t i = 0; i < COUNT(ends); i++) {
 		struct catalog_buffer input = {0}, found = {0};
 		struct catalog_reader_error error = {0};
-		char table[200];
 
-		snprintf(table, sizeof table,
-			 "id,title,description,comment/%s/2,Rain,b,memo/3,%s,c,memo/"
-			 "4,Soil,d,memo/",
-			 bad[i % COUNT(bad)], later[i / COUNT(bad) % COUNT(later)]);
-		for (const char *at = table; *at != '\0'; at++)
+		PRINT(&input, "id,title,description,comment%s", ends[i]);
+		for (const char *at = rows; *at != '\0'; at++)
 			if (*at == '/')
-				PRINT(&input, "%s", ends[i / COUNT(bad) / COUNT(later)]);
+				PRINT(&input, "%s", ends[i]);
 			else
 				PRINT(&input, "%c", *at);
 		assert_int_equal(catalog_reader_read_bytes(catalog_buffer_span(&input), &NEW,
 							   add_description, &found, &error),
 				 0);
 		assert_int_equal(catalog_buffer_append(&found, "", 1), 0);
-		assert_string_equal((const char *)found.bytes, "(record 1 (line 2))[b][c][d]");
+		assert_string_equal((const char *)found.bytes, expected);
 		catalog_buffer_close(&found);
 		catalog_buffer_close(&input);
+	}
+}
+
+static void test_missing_quotation_mark_rejects_one_row(void **state)
+{
+	static const char *const bad[] = {"1,\"Wells,a,memo",
+					  "1,Wells,\"a, b,memo",
+					  "1,Wells,\"a",
+					  "1,Wells,\"a/b,memo",
+					  "1,Wells,a,\"memo",
+					  "\"1\",\"Wells,\"a\",\"memo\"",
+					  "1,Wells,\"a,\"top/memo\"",
+					  "1,Wells,\"a,memo 24\" wide",
+					  "1,Wells,a/b, c\",memo",
+					  "1,Wells,a,top//memo, Jo\"",
+					  "1,Wells,\"a \"b\" c/d, e\",memo"};
+	static const char *const later[] = {"Pipes", "\"Pipes, old\"", "12\" pipes",
+					    "A \"new\" map"};
+
+	(void)state;
+	for (size_t i = 0; i < COUNT(bad) * COUNT(later); i++) {
+		char rows[200];
+
+		snprintf(rows, sizeof rows, "%s/2,Rain,b,memo/3,%s,c,memo/4,Soil,d,memo/",
+			 bad[i % COUNT(bad)], later[i / COUNT(bad)]);
+		assert_descriptions(rows, "(record 1 (line 2))[b][c][d]");
+	}
+}
+
+static void test_unopened_cell_of_many_lines(void **state)
+{
+	(void)state;
+	assert_descriptions(
+		"1,Rain,a,memo/2,Wells,x/y, z//w, v\",memo/3,Soil,b,memo/4,Map,x/y\",memo",
+		"[a](record 2 (line 3))[b](record 4 (line 8))");
+}
+
+static void test_harmless_quotation_marks_reject_nothing(void **state)
+{
+	static const char *const cases[][2] = {
+		{"2,Pipes,b 12\"", "[a][b 12\"][c]"},
+		{"2,Pipes,the \"b\"", "[a][the \"b\"][c]"},
+		{"2,Pipes,the \"b, c\"", "[a][the \"b][c]"},
+		{"2,Pipes,\"b\"\"\"", "[a][b\"][c]"},
+		{"2,Pipes,\"b, c\" ", "[a][b, c][c]"},
+		{"2,Pipes,b\",memo", "[a][b\"][c]"},
+		{"2,Pipes,\"b, 12\" wide\",memo", "[a][b, 12 wide\"][c]"},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < COUNT(cases); i++) {
+		char rows[200];
+
+		snprintf(rows, sizeof rows, "1,Rain,a/%s/3,Soil,c,memo/", cases[i][0]);
+		assert_descriptions(rows, cases[i][1]);
 	}
 }
 
@@ -580,7 +624,9 @@ int main(void)
 		cmocka_unit_test(test_fees),
 		cmocka_unit_test(test_width_of_a_transposed_table),
 		cmocka_unit_test(test_unreadable_row_of_a_transposed_table),
-		cmocka_unit_test(test_unclosed_quotation_mark_rejects_one_row),
+		cmocka_unit_test(test_missing_quotation_mark_rejects_one_row),
+		cmocka_unit_test(test_unopened_cell_of_many_lines),
+		cmocka_unit_test(test_harmless_quotation_marks_reject_nothing),
 		cmocka_unit_test(test_fees_keep_what_headings_say),
 		cmocka_unit_test(test_empty_cells_in_groups),
 		cmocka_unit_test(test_dictionaries),
