@@ -75,9 +75,9 @@ libnode_a_SOURCES = \
 	%D%/source/layout_codec.c \
 	%D%/source/plan/layout_plan.c %D%/source/plan/plan.h %D%/source/plan/plan_state.h \
 	%D%/source/plan/plan_answers.c %D%/source/plan/layout_changes.c %D%/source/plan/plan_columns.c \
-	%D%/source/duties.c %D%/source/duties.h %D%/source/grouped.c %D%/source/grouped.h \
-	%D%/source/match.c %D%/source/match.h \
-	%D%/source/pairing.c %D%/source/pairing.h \
+	%D%/source/duties.c %D%/source/duties.h %D%/source/ids/grouped.c %D%/source/ids/grouped.h \
+	%D%/source/ids/match.c %D%/source/ids/match.h \
+	%D%/source/ids/pairing.c %D%/source/ids/pairing.h \
 	%D%/source/fields.c %D%/source/fields.h \
 	%D%/source/erased.c %D%/source/erased.h \
 	%D%/source/gate.c %D%/source/gate.h \

@@ -16,7 +16,7 @@
 #include "catalog/reader/json/recognise.h"
 #include "catalog/reader/objects.h"
 #include "catalog/reader/readme.h"
-#include "catalog/reader/table/csv.h"
+#include "catalog/reader/table/csv/csv.h"
 #include "catalog/reader/xml/envelope.h"
 
 #define FOUND 1 /* what stops the scan once the format is clear */

@@ -17,7 +17,7 @@
 #include "node/source/source.h"
 #include "node/reader/input_counts.h"
 #include "node/source/layout.h"
-#include "node/source/match.h"
+#include "node/source/ids/match.h"
 
 #define ITEMS_AT_ONCE 500
 

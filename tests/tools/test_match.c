@@ -9,8 +9,8 @@
 #include "catalog/base/map.h"
 #include "node/source/base.h"
 #include "node/source/fields.h"
-#include "node/source/match.h"
-#include "node/source/pairing.h"
+#include "node/source/ids/match.h"
+#include "node/source/ids/pairing.h"
 
 #define SEED 20261227
 #define ROWS 8

@@ -5,7 +5,7 @@
 
 #include "catalog/reader/magic.h"
 #include "catalog/reader/table/columns.h"
-#include "catalog/reader/table/csv.h"
+#include "catalog/reader/table/csv/csv.h"
 #include "catalog/reader/workbook/workbook.h"
 #include "node/reader/cells.h"
 #include "tools/reader/channel.h"

@@ -7,7 +7,7 @@
 #include "catalog/format/text/text.h"
 #include "catalog/reader/core/source.h"
 #include "catalog/reader/table/columns.h"
-#include "catalog/reader/table/csv.h"
+#include "catalog/reader/table/csv/csv.h"
 #include "catalog/reader/header/names.h"
 #include "tools/reader/channel.h"
 

@@ -167,7 +167,7 @@ struct catalog_reader_options {
 	unsigned leave_out; /* bit mask of reasons to leave records out, such as 1 <<
 			       CATALOG_READER_PRIVATE; 0: read all */
 	/* The publishing member, and its federation as in catalog_origin_find_copy(); or NULL.  The
-	 * caller must then match the records (node/source/match.h). */
+	 * caller must then match the records (node/source/ids/match.h). */
 	const char *member, *addresses;
 	const char *today; /* ISO 8601 date for embargo expiry; NULL: embargoes never expire */
 	struct catalog_reader_files *files; /* the run that this file belongs to

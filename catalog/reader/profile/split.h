@@ -1,7 +1,7 @@
 /* catalog/reader/profile/split.h - splits a stream of CSV into cells for a tally.
  *
  * It follows RFC 4180.  As in Python's csv module, CR or LF ends a row, and a quotation mark is
- * special only at the start of a cell.  Unlike catalog/reader/table/csv.h, it repairs nothing,
+ * special only at the start of a cell.  Unlike catalog/reader/table/csv/csv.h, it repairs nothing,
  * never goes back, and keeps only the start of one cell.
  */
 #ifndef CATALOG_READER_PROFILE_SPLIT_H

@@ -2,10 +2,10 @@ libreader_a_SOURCES += \
 	%D%/input_counts.c %D%/input_counts.h \
 	%D%/annotation.c %D%/annotation.h \
 	%D%/adjacent.c %D%/adjacent.h \
-	%D%/cells.c %D%/cells.h \
+	%D%/csv/cells.c %D%/csv/cells.h \
 	%D%/census.c %D%/census.h \
 	%D%/columns.c %D%/columns.h \
-	%D%/csv.c %D%/csv.h \
+	%D%/csv/csv.c %D%/csv/csv.h \
 	%D%/dataset.c %D%/dataset.h \
 	%D%/describe.c %D%/describe.h \
 	%D%/evidence.c %D%/evidence.h \

@@ -6,7 +6,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/model/property.h"
-#include "node/source/pairing.h"
+#include "node/source/ids/pairing.h"
 #include "node/source/store.h"
 
 #define STEPS_MAX  8

@@ -4,7 +4,7 @@
 #define TOOLS_COMMAND_PUBLISH_PUBLISH_NAMED_H
 
 #include "tools/command/publish/publish_read.h"
-#include "node/source/match.h"
+#include "node/source/ids/match.h"
 #include "node/source/plan/plan.h"
 
 /* {0} is empty. */

@@ -20,7 +20,7 @@
 #include "tools/editor/draft/proposal.h"
 #include "tools/editor/draft/revision.h"
 #include "tools/editor/draft/source.h"
-#include "node/source/match.h"
+#include "node/source/ids/match.h"
 
 #define FILE_BYTES 256
 #define USER_BYTES 1024

@@ -1,7 +1,7 @@
 /* What stands in a cell.  Each test is one habit. */
 #include "tests/catalog/reading.h"
 
-#include "catalog/reader/table/cells.h"
+#include "catalog/reader/table/csv/cells.h"
 
 #define NAMED(name) "{\"name\":{\"und\":\"" name "\"}}"
 

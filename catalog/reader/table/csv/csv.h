@@ -1,6 +1,6 @@
-/* catalog/reader/table/csv.h - reads the rows of a CSV file and detects its delimiter. */
-#ifndef CATALOG_READER_TABLE_CSV_H
-#define CATALOG_READER_TABLE_CSV_H
+/* catalog/reader/table/csv/csv.h - reads the rows of a CSV file and detects its delimiter. */
+#ifndef CATALOG_READER_TABLE_CSV_CSV_H
+#define CATALOG_READER_TABLE_CSV_CSV_H
 
 #include "catalog/reader/core/source.h"
 #include "catalog/reader/table/heading.h"

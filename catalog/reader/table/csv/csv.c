@@ -6,7 +6,7 @@
  * the rest of a text, and nobody can tell for certain: those count as rows that have as many cells
  * as the header, and a neighbour that has, too.
  */
-#include "catalog/reader/table/csv.h"
+#include "catalog/reader/table/csv/csv.h"
 
 #include <assert.h>
 #include <errno.h>
@@ -16,7 +16,7 @@
 #include <string.h>
 
 #include "catalog/reader/core/format.h"
-#include "catalog/reader/table/cells.h"
+#include "catalog/reader/table/csv/cells.h"
 #include "catalog/reader/table/describe.h"
 #include "catalog/reader/table/heading.h"
 

@@ -1,4 +1,4 @@
-/* node/source/pairing.c - pairs changed records with the rows of the last run.
+/* node/source/ids/pairing.c - pairs changed records with the rows of the last run.
  *
  * Only hashes are known of a row, and any cell may have changed.  A record and a row are paired if
  * they share a key that no other record and no other row has.  The keys are tried in this order:
@@ -24,7 +24,7 @@
  * - An item is paired at most once, and paired items still count when uniqueness is judged, except
  *   for LEFT_OVER.
  */
-#include "node/source/pairing.h"
+#include "node/source/ids/pairing.h"
 
 #include <errno.h>
 #include <stdlib.h>

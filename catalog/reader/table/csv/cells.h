@@ -1,10 +1,10 @@
-/* catalog/reader/table/cells.h - splits CSV text (RFC 4180, with any delimiter and line end) into
- * rows and cells.
+/* catalog/reader/table/csv/cells.h - splits CSV text (RFC 4180, with any delimiter and line end)
+ * into rows and cells.
  *
  * Memory   one row of at most CATALOG_READER_RECORD_BYTES_MAX; a longer row is skipped.
  */
-#ifndef CATALOG_READER_TABLE_CELLS_H
-#define CATALOG_READER_TABLE_CELLS_H
+#ifndef CATALOG_READER_TABLE_CSV_CELLS_H
+#define CATALOG_READER_TABLE_CSV_CELLS_H
 
 #include <stdbool.h>
 #include <stddef.h>

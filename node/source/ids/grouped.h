@@ -1,10 +1,10 @@
-/* node/source/grouped.h - detects a record that combines several rows, one of which may be a held,
- * erased or edited listing.  Such a record would bypass the restrictions of that listing. */
-#ifndef NODE_SOURCE_GROUPED_H
-#define NODE_SOURCE_GROUPED_H
+/* node/source/ids/grouped.h - detects a record that combines several rows, one of which may be a
+ * held, erased or edited listing.  Such a record would bypass the restrictions of that listing. */
+#ifndef NODE_SOURCE_IDS_GROUPED_H
+#define NODE_SOURCE_IDS_GROUPED_H
 
 #include "catalog/model/listing.h"
-#include "node/source/pairing.h"
+#include "node/source/ids/pairing.h"
 
 /* The held or listed rows that no record matches, by title; {0} is empty. */
 struct node_grouped {

@@ -9,7 +9,7 @@
  * The last two need enough delimiters to complete the first row; otherwise the writer only failed
  * to double a mark.  If the next mark ends a cell, the file is valid CSV and is read as such.
  */
-#include "catalog/reader/table/cells.h"
+#include "catalog/reader/table/csv/cells.h"
 
 #include <ctype.h>
 #include <errno.h>

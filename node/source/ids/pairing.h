@@ -1,6 +1,6 @@
-/* node/source/pairing.h - pairs records with the rows of a source by their identity keys. */
-#ifndef NODE_SOURCE_PAIRING_H
-#define NODE_SOURCE_PAIRING_H
+/* node/source/ids/pairing.h - pairs records with the rows of a source by their identity keys. */
+#ifndef NODE_SOURCE_IDS_PAIRING_H
+#define NODE_SOURCE_IDS_PAIRING_H
 
 #include "node/source/base.h"
 

@@ -1,4 +1,4 @@
-#include "node/source/grouped.h"
+#include "node/source/ids/grouped.h"
 
 #include <errno.h>
 #include <stdio.h>

@@ -1,4 +1,4 @@
-/* node/source/match.h - gives ids to the records of a source.
+/* node/source/ids/match.h - gives ids to the records of a source.
  *
  * A record takes the id of the source's row with the same content, or else the same link, title or
  * description where that is unique on both sides, alone or with a file. A record that closely
@@ -20,8 +20,8 @@
  * Unchanged records, and those of the native format, are passed on at once. The others wait in a
  * temporary file until node_match_finish(). Like the reader's, their ids lack the prefix.
  */
-#ifndef NODE_SOURCE_MATCH_H
-#define NODE_SOURCE_MATCH_H
+#ifndef NODE_SOURCE_IDS_MATCH_H
+#define NODE_SOURCE_IDS_MATCH_H
 
 #include "node/reader/read.h"
 

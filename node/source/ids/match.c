@@ -1,4 +1,4 @@
-/* node/source/match.c - gives each record the id that its dataset had in the last run.
+/* node/source/ids/match.c - gives each record the id that its dataset had in the last run.
  *
  * Ids are permanent, and edits, holds and citations depend on them.  But many tables have no id
  * column, and in others it is a row number, which changes when a row is inserted.  So a record is
@@ -37,7 +37,7 @@
  * - An opaque id is a salted hash of the content.  It must disclose no text, because ids cannot be
  *   erased.
  */
-#include "node/source/match.h"
+#include "node/source/ids/match.h"
 
 #include <assert.h>
 #include <errno.h>
@@ -57,10 +57,10 @@
 #include "node/reader/read.h"
 #include "node/reader/records.h"
 #include "node/source/fields.h"
-#include "node/source/grouped.h"
+#include "node/source/ids/grouped.h"
 #include "node/source/hold.h"
 #include "node/source/layout.h"
-#include "node/source/pairing.h"
+#include "node/source/ids/pairing.h"
 
 #define NONE     NODE_PAIRING_NONE
 #define ID_BYTES (CATALOG_ID_BYTES_MAX + 1)
