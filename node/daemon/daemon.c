@@ -370,6 +370,20 @@ static int write_addresses(struct node_daemon *daemon, struct node_error *ret_er
 	node_config_print(node_links_address(daemon->links), gossip);
 	if (daemon->http != NULL)
 		node_config_print(node_http_address(daemon->http), http);
+	node_log_line(daemon->log, NODE_LOG_INFO, "fedcatd %s", node_build_version());
+	node_log_line(daemon->log, NODE_LOG_INFO, "%s of %s: listening for peers on %s, %s%s",
+		      daemon->home.member != NULL ? daemon->home.member->name
+		      : daemon->home.is_waiting   ? "not yet a member"
+						  : "a mirror",
+		      catalog_charter_name(daemon->home.charter), gossip,
+		      daemon->http != NULL ? "web pages at http://" : "HTTP disabled", http);
+	if (daemon->home.member == NULL && !daemon->home.is_waiting &&
+	    node_seen_has_own(daemon->seen))
+		node_log_line(daemon->log, NODE_LOG_WARNING,
+			      "member.key is missing, although this node has published before; "
+			      "running as a mirror; restore the key from a backup, or ask the "
+			      "council to replace it");
+	/* The file comes last, because scripts take it as the end of the start. */
 	r = catalog_buffer_print(&text, "gossip %s\n", gossip);
 	if (r == 0 && daemon->http != NULL)
 		r = catalog_buffer_print(&text, "http %s\n", http);
@@ -384,22 +398,7 @@ static int write_addresses(struct node_daemon *daemon, struct node_error *ret_er
 		r = 0;
 	}
 	catalog_buffer_close(&text);
-	if (r != 0)
-		return r;
-	node_log_line(daemon->log, NODE_LOG_INFO, "fedcatd %s", node_build_version());
-	node_log_line(daemon->log, NODE_LOG_INFO, "%s of %s: listening for peers on %s, %s%s",
-		      daemon->home.member != NULL ? daemon->home.member->name
-		      : daemon->home.is_waiting   ? "not yet a member"
-						  : "a mirror",
-		      catalog_charter_name(daemon->home.charter), gossip,
-		      daemon->http != NULL ? "web pages at http://" : "HTTP disabled", http);
-	if (daemon->home.member == NULL && !daemon->home.is_waiting &&
-	    node_seen_has_own(daemon->seen))
-		node_log_line(daemon->log, NODE_LOG_WARNING,
-			      "member.key is missing, although this node has published before; "
-			      "running as a mirror; restore the key from a backup, or ask the "
-			      "council to replace it");
-	return 0;
+	return r;
 }
 
 /* Stop and free all parts, in whatever state startup or the run left them. */

@@ -69,6 +69,17 @@ start() {
 	within 60 test -s "$(dir "$name")/addresses"
 }
 
+# reserve NAME [HOST]: write an address to NAME.at, which no other test can take while its server is stopped.
+reserve() {
+	rm -f "$work/$1.at"
+	python3 -S "$srcdir/tests/reserve_port.py" "${2:-127.0.0.1}" >"$work/$1.at" &
+	nodes="$nodes $!"
+	within 60 test -s "$work/$1.at"
+}
+
+# await_log NAME PATTERN: a node logs a change after committing it, so the line can follow the visible result.
+await_log() { within 60 grep -q -e "$2" "$work/$1.log"; }
+
 pid() { eval "echo \$pid_$1"; }
 
 # address gossip|http NAME: where it listens.

@@ -120,7 +120,7 @@ grep -q '^Searches may miss listings' out || fail "says: $(cat out)"
 fedcat search rice --dir "$dir" --json | jq -e .partial >/dev/null || fail "a search does not say that it is partial"
 start nbs
 within 60 grep -q 'rebuilt the search index' nbs.log
-grep -q 'the search index was built with ICU 1.0' nbs.log || fail "the log does not say why"
+await_log nbs 'the search index was built with ICU 1.0'
 audit 0 --json
 jq -e '.search_partial == false' out >/dev/null || fail "says: $(cat out)"
 stop nbs

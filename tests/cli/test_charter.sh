@@ -33,6 +33,7 @@ jq -e '.taken and .number == 1 and .signed == 1' out >/dev/null || fail "not tak
 within 60 is_at 1 two
 within 60 grep -q "admitted as two" two.log
 within 60 grep -q "two of Test" two.log
+within 60 test -s "$(dir two)/addresses"
 within 60 holds 20 two
 fedcat publish listings.jsonl --dir "$(dir two)" >/dev/null || fail "two cannot publish"
 within 60 are_equal 40 one two

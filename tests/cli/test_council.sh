@@ -16,11 +16,14 @@ has_proof() { [ "$(ask "$1" '.federation.conflicts | tostring')" = '[3]' ]; }
 
 FOUND_EDITION=3
 found one
-start one
+reserve one
+reserve two
+at_one=$(cat one.at) at_two=$(cat two.at)
+start one --listen="$at_one"
 expect 0 fedcat join federation/charter --as "two=Institute two,country=UG" --dir "$(dir two)"
 mv out request.txt
 expect 0 fedcat charter propose --dir "$(dir one)" --admit-request request.txt
-start two --peers="one@$(address gossip one)"
+start two --listen="$at_two" --peers="one@$at_one"
 within 60 is_at 1 two
 within 60 grep -q "admitted as two" two.log
 within 60 grep -q "two of Test" two.log
@@ -36,8 +39,6 @@ for name in three four; do
 	expect 0 fedcat charter propose --dir "$(dir one)" --admit-request request.txt --output "$name.txt"
 	expect 0 fedcat charter sign "$name.txt" --dir "$(dir two)"
 done
-# Who begins anew must be found again: each keeps its port.
-at_one=$(address gossip one) at_two=$(address gossip two)
 stop two
 expect 0 fedcat charter submit three.txt --dir "$(dir one)"
 stop one

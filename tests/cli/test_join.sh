@@ -7,11 +7,8 @@ set -eu
 fedcat federation create "Test" --out federation --threshold 1 \
 	--member "one=Institute one,country=KE,address=127.0.0.1:1" \
 	--member "two=Institute two,country=TZ,address=127.0.0.1:1" >/dev/null || fail "no federation"
-for name in one two; do # a port for each
-	start $name
-	address gossip $name >$name.at
-	stop $name
-done
+reserve one
+reserve two
 start one --listen="$(cat one.at)" --address="$(cat one.at)"
 start two --listen="$(cat two.at)" --address="$(cat two.at)" --peers="one@$(cat one.at)"
 lines 1 7 >data.jsonl

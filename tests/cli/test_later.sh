@@ -37,7 +37,7 @@ done
 start b --peers="a@$(address gossip a)"
 within 60 has_all b
 [ "$(search b partial)" = 0 ] || fail "it still lacks something"
-grep -q "added .* entries to the search index; the index is up to date" "$work/b.log" || fail "the log does not say so"
+await_log b "added .* entries to the search index; the index is up to date"
 fedcat audit --dir "$(dir b)" >/dev/null || fail "the index is not what it should be"
 
 # What is little is searchable at once.

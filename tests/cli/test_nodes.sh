@@ -12,18 +12,11 @@ at() {
 	start "$name" --listen="$(cat "$work/$name.at")" --address="$(cat "$work/$name.at")" "$@"
 }
 
-# settle NAME: find a port for it.
-settle() {
-	start "$1"
-	address gossip "$1" >"$work/$1.at"
-	stop "$1"
-}
-
 node() { fedcat nodes --dir "$(dir "$1")" --json | jq -r "$2"; }
 knows() { [ "$(node "$1" "[.nodes[] | select(.addresses[0] == \"$(cat "$work/$2.at")\")] | length")" = 1 ]; }
 
-settle one
-settle two
+reserve one
+reserve two
 at one
 [ "$(node one '.nodes | length')" = 3 ] || fail "the charter's nodes: $(node one .)"
 
@@ -104,8 +97,8 @@ done
 
 # By IPv6, and by a name that the hosts file knows: three has neither settings nor seen anybody.
 if start one --listen="[::1]:0" 2>/dev/null && address gossip one | grep -q "^\[::1\]:"; then
-	address gossip one >one.at
 	stop one
+	reserve one '[::1]'
 	rm -f "$(dir two)/seen" "$(dir three)/seen"
 	at two --address="localhost:$(sed 's/.*://' two.at)"
 	at one --peers="two@$(cat two.at)"

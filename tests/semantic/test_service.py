@@ -63,7 +63,8 @@ class Node(Site):
         (self.dir / "config").write_text(config)
         assert self.node
         self.node.send_signal(signal.SIGHUP)
-        wait_for(lambda: self.log.count("listening for peers") > starts, "the restart")
+        wait_for(lambda: self.log.count("listening for peers") > starts and (self.dir / "addresses").exists(),
+                 "the restart")
 
     @property
     def log(self) -> str:

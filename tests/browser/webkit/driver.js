@@ -4,26 +4,15 @@ const assert = require("assert/strict");
 const { spawn } = require("child_process");
 const { once } = require("events");
 const fs = require("fs");
-const net = require("net");
 const { TIMEOUT_MS, waitFor } = require("../editor/site");
 
 const ELEMENT = "element-6066-11e4-a52e-4f735466cecf"; // the key of an element reference in WebDriver
 const ENTER = "\uE007";
-const START_ATTEMPTS = 5;
 
 /** @typedef {import("child_process").ChildProcess} ChildProcess */
 
 /** @param {ChildProcess} child @returns {boolean} */
 const isRunning = (child) => child.exitCode === null && child.signalCode === null;
-
-/** @returns {Promise<number>} a port that was free a moment ago */
-async function freePort() {
-	const server = net.createServer().listen(0, "127.0.0.1");
-	await once(server, "listening");
-	const { port } = /** @type {net.AddressInfo} */ (server.address());
-	await once(server.close(), "close");
-	return port;
-}
 
 class WebKit {
 	constructor() {
@@ -38,32 +27,35 @@ class WebKit {
 		fs.mkdirSync(`${this.home}/.config/gtk-3.0`, { recursive: true });
 		fs.writeFileSync(`${this.home}/.config/gtk-3.0/gtk.css`, "* { min-width: 0; margin: 0; padding: 0; }");
 
-		const screen = this.spawn("Xvfb", ["-displayfd", "1", "-nolisten", "tcp", "-screen", "0", "1400x1000x24"], {});
-		let display = "";
-		screen.stdout.on("data", (data) => { display += data; });
-		await waitFor(() => {
-			assert(isRunning(screen), "Xvfb did not start");
-			return display.endsWith("\n");
-		}, "Xvfb");
-
-		// The driver cannot choose a port itself, and exits if another process has taken ours.
-		for (let attempt = 0; !await this.startDriver(`:${display.trim()}`); attempt++)
-			assert(attempt < START_ATTEMPTS, "WebKitWebDriver did not start");
+		const display = await this.firstLine("Xvfb", ["-displayfd", "1", "-nolisten", "tcp", "-screen", "0", "1400x1000x24"]);
+		await this.startDriver(`:${display}`);
 		const { sessionId } = await this.send("POST", "/session", { capabilities: { alwaysMatch: {
 			timeouts: { implicit: TIMEOUT_MS / 2, script: TIMEOUT_MS / 2 },
 		} } });
 		this.url += `/session/${sessionId}`;
 	}
 
-	/** @param {string} display @returns {Promise<boolean>} whether the driver listens */
+	/** Start a program, and wait for its first line. @param {string} program @param {string[]} args @returns {Promise<string>} */
+	async firstLine(program, args) {
+		const child = this.spawn(program, args, {});
+		let output = "";
+		child.stdout.on("data", (data) => { output += data; });
+		await waitFor(() => {
+			assert(isRunning(child), `${program} did not start`);
+			return output.endsWith("\n");
+		}, program);
+		return output.trim();
+	}
+
+	/** @param {string} display */
 	async startDriver(display) {
-		const port = await freePort();
-		const driver = this.spawn("WebKitWebDriver", ["--host=127.0.0.1", `--port=${port}`],
+		// The driver cannot choose a port itself.
+		this.url = `http://${await this.firstLine("python3", [`${__dirname}/../../reserve_port.py`, "127.0.0.1"])}`;
+		const driver = this.spawn("WebKitWebDriver", ["--host=127.0.0.1", `--port=${new URL(this.url).port}`],
 			{ DISPLAY: display, LIBGL_ALWAYS_SOFTWARE: "1", WEBKIT_DISABLE_COMPOSITING_MODE: "1", NO_AT_BRIDGE: "1" });
 		driver.stdout.resume();
-		this.url = `http://127.0.0.1:${port}`;
 		await waitFor(async () => !isRunning(driver) || await this.send("GET", "/status").catch(() => false), "WebKitWebDriver");
-		return isRunning(driver);
+		assert(isRunning(driver), "WebKitWebDriver did not start");
 	}
 
 	/** @param {string} program @param {string[]} args @param {Record<string, string>} env @returns {ChildProcess} */

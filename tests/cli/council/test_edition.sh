@@ -4,8 +4,9 @@
 later=$top_builddir/tests/cli/later
 
 FOUND_EDITION=1 found one two three
-start one
-place=$(address gossip one)
+reserve one
+place=$(cat one.at)
+start one --listen="$place"
 start two --peers="one@$place"
 lines 1 5 >data.jsonl
 fedcat publish data.jsonl --dir "$(dir one)" >/dev/null || fail "publish"

@@ -90,7 +90,7 @@ end=$(soon)
 run 0 until hide nbs/rice-3 --reason legal --until "$end"
 within 60 has_passed "$end"
 start nbs
-grep -q 'rule for nbs/rice-3 has expired' nbs.log || fail "an expired rule survives the start"
+await_log nbs 'rule for nbs/rice-3 has expired'
 stop nbs
 end=$(soon)
 run 0 until hide nbs/rice-4 --reason legal --until "$end"

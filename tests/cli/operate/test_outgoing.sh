@@ -11,8 +11,10 @@ openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=t
 	-addext subjectAltName=IP:127.0.0.1 -keyout key.pem -out ca.pem 2>/dev/null
 echo 'me:p%41ss' >credentials
 found hub near far
-start hub
-http=$(address http hub) gossip=$(address gossip hub)
+reserve http
+reserve gossip
+http=$(cat http.at) gossip=$(cat gossip.at)
+start hub --http="$http" --listen="$gossip"
 python3 "$srcdir/tests/cli/gateway.py" "${http#*:}" ca.pem key.pem >gateway.log &
 nodes="$nodes $!"
 within 60 test -s gateway.log

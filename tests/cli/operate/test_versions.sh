@@ -20,10 +20,10 @@ esac
 
 # at OLD|NEW NAME: its node, run by that version where it has been before.
 at() {
+	[ -e "$2.at" ] || reserve "$2"
 	PATH=$1
-	start "$2" --listen="127.0.0.1:$(cat "$2.port" 2>/dev/null || echo 0)" $peers
+	start "$2" --listen="$(cat "$2.at")" $peers
 	PATH=$new
-	address gossip "$2" | sed 's/.*://' >"$2.port"
 }
 runs() { fedcat members --dir "$(dir one)" --json | jq -r ".members[] | select(.name == \"$1\") | .edition"; }
 is_at() { [ "$(ask "$2" .federation.amendment)" = "$1" ]; }
@@ -33,7 +33,7 @@ found one two three
 PATH=$new
 peers=
 at "$new" one
-peers="--peers=one@127.0.0.1:$(cat one.port)"
+peers="--peers=one@$(cat one.at)"
 at "$old" two
 at "$old" three
 
@@ -107,7 +107,7 @@ at "$new" two
 within 60 are_equal 60 one two three
 knows_edition() { [ "$(runs two)" = 4 ]; }
 within 60 knows_edition
-grep -q "appended a node announcement" two.log || fail "two does not say that it told of itself"
+await_log two "appended a node announcement"
 id=$(fedcat charter propose --edition 2 --yes --online --dir "$(dir one)" --json 2>err | jq -r .id)
 within 60 listed "$id" two
 fedcat charter vote "$id" --dir "$(dir two)" >/dev/null || fail "vote for an edition"

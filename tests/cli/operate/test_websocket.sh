@@ -69,7 +69,7 @@ stop e
 
 is_true a '.http.connections < 3 and ([.peers[] | select(.greeted)] | length) >= 2' || fail "peers occupy HTTP slots"
 /usr/bin/python3 -I "$script" guards "$(address http a)" || fail "guards"
-grep -q 'connection from 192.0.2.1 refused: rate limit exceeded' a.log || fail "the log lacks the forwarded address"
+await_log a 'connection from 192.0.2.1 refused: rate limit exceeded'
 
 # b's first connection outlives the HTTP server's timeouts, and both ends keep it alive.
 within 60 is_true b 'any(.peers[]; .seconds > 24)'
