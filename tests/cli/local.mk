@@ -90,6 +90,7 @@ DEFAULT_TESTS += %D%/test_nodes.sh
 THOROUGH_TESTS += %D%/api/test_opensearch.sh
 THOROUGH_TESTS += %D%/api/test_opensearch_faults.sh
 THOROUGH_TESTS += %D%/operate/test_outgoing.sh
+THOROUGH_TESTS += %D%/operate/test_superseded.sh
 DEFAULT_TESTS += %D%/publish/test_overdue.sh
 THOROUGH_TESTS += %D%/test_profile.sh
 DEFAULT_TESTS += %D%/test_prove.sh
