@@ -20,8 +20,10 @@ SLOW_TESTS =
 BROWSER_TESTS =
 # Need other projects' servers, clients or validators, or Node.js:
 SERVICES_TESTS =
-# Build the first, the second or the latest release:
+# Build the first or the latest release:
 RELEASES_TESTS =
+# Like the four lists above, but only before a release, because they cost much and rarely find a fault:
+EXTENDED_TESTS =
 # Build any other release:
 HISTORY_TESTS =
 # Check a model with Spin:
@@ -33,9 +35,9 @@ SYSTEM_TESTS =
 # Run the benchmarks:
 BENCH_TESTS =
 TESTS = $(SYSTEM_TESTS) $(BROWSER_TESTS) $(SLOW_TESTS) $(SERVICES_TESTS) $(RELEASES_TESTS) $(BENCH_TESTS) \
-	$(HISTORY_TESTS) $(MODELS_TESTS) $(REAL_TESTS) $(LINT_TESTS) $(THOROUGH_TESTS) $(DEFAULT_TESTS)
+	$(EXTENDED_TESTS) $(HISTORY_TESTS) $(MODELS_TESTS) $(REAL_TESTS) $(LINT_TESTS) $(THOROUGH_TESTS) $(DEFAULT_TESTS)
 
-# Tests from the lists above that run a second time, with sanitizers, because they send input to a parser or server.
+# Tests from the lists above that also run with sanitizers, because they send strangers' bytes to a parser or server.
 SANITIZE_TESTS =
 
 EXTRA_DIST += %D%/shared_data.h %D%/shared_data.py %D%/shared_data.sh

@@ -2,8 +2,8 @@
 # Sourced by the scripts that control Chromium.  Installs the modules of package.json in the build directory, once, and
 # exports NODE_PATH and CHROMIUM.  Exits with status 77 if the registry cannot be reached.
 : "${srcdir:?}" "${top_builddir:?}"
-command -v chromium >/dev/null || {
-	echo "FAILED: chromium is not installed; run tools/install-packages browser" >&2
+command -v chromium-headless-shell >/dev/null || {
+	echo "FAILED: chromium-headless-shell is not installed; run tools/install-packages browser" >&2
 	exit 1
 }
 npm --version # a missing program is a failure; only an unreachable registry is a reason to skip

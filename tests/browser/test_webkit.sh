@@ -4,7 +4,7 @@ set -euo pipefail
 : "${srcdir:?}" "${top_builddir:?}"
 for program in WebKitWebDriver Xvfb; do
 	command -v "$program" || {
-		echo "FAILED: $program is not installed; run tools/install-packages browser" >&2
+		echo "FAILED: $program is not installed; run tools/install-packages extended" >&2
 		exit 1
 	}
 done

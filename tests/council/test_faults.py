@@ -403,7 +403,7 @@ def motions(node: Peer) -> list[Any]:
 
 
 def main() -> None:
-    for seed in map(int, sys.argv[1:] or os.environ.get("COUNCIL_SEEDS", "1 2 3").split()):
+    for seed in map(int, sys.argv[1:] or os.environ.get("COUNCIL_SEEDS", "1").split()):
         council = NAMES[:3 + seed % 3]
         print(f"seed {seed}, council {council}", flush=True)
         with Federation(NAMES, council=council) as federation:

@@ -16,6 +16,14 @@ def test_relay_0_3() -> None:
     check_relay("0.3.0")
 
 
+def test_relay_0_2() -> None:
+    check_relay("0.2.0")
+
+
+def test_seat_0_7() -> None:
+    check_seat("0.7.0")
+
+
 def test_seat_0_6() -> None:
     check_seat("0.6.0")
 

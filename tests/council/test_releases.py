@@ -4,12 +4,8 @@ import sys
 
 sys.dont_write_bytecode = True
 from federation import PATIENT, Federation, await_charter, wait_for  # noqa: E402
-from released import check_relay, check_seat, start_relayed  # noqa: E402
+from released import check_seat, start_relayed  # noqa: E402
 from runner import run_tests  # noqa: E402
-
-
-def test_relay_0_2() -> None:
-    check_relay("0.2.0")
 
 
 def test_relay_0_1() -> None:
@@ -36,8 +32,8 @@ def test_relay_0_1() -> None:
         await_charter(b.charter(), a, relay, mirror)
 
 
-def test_seat_0_7() -> None:
-    check_seat("0.7.0")
+def test_seat_0_8() -> None:
+    check_seat("0.8.0")
 
 
 run_tests()

@@ -6,7 +6,7 @@ UNIT_TESTS += %D%/account/test_audit %D%/account/test_password %D%/account/test_
 THOROUGH_TESTS += %D%/account/test_accounts.py %D%/hosted/test_reset.py %D%/hosted/test_succession.py
 EXTRA_DIST += %D%/account/passkey.mjs %D%/resetting.py
 SERVICES_TESTS += %D%/account/test_passkey.sh
-SLOW_TESTS += %D%/hosted/test_many_tenants.py
+EXTENDED_TESTS += %D%/hosted/test_many_tenants.py
 SLOW_TESTS += %D%/officers/test_officers.py
 HISTORY_TESTS += %D%/officers/test_officers_release.py
 

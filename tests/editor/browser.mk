@@ -2,10 +2,11 @@
 EXTRA_DIST += tests/browser/editor/inspector.js tests/browser/editor/path.js tests/browser/editor/screens.js \
 	tests/browser/editor/site.js tests/browser/editor/steps.js tests/browser/editor/user.js
 BROWSER_TESTS += tests/browser/test_editor.sh
+EXTENDED_TESTS += tests/browser/test_editor_basic.sh
 
 # The public site and the editor in WebKit.
 EXTRA_DIST += tests/browser/webkit/driver.js tests/browser/webkit/path.js
-BROWSER_TESTS += tests/browser/test_webkit.sh
+EXTENDED_TESTS += tests/browser/test_webkit.sh
 
 # Hosted members in Chromium, and their signer in Firefox.
 EXTRA_DIST += tests/browser/hosted
@@ -13,9 +14,9 @@ BROWSER_TESTS += tests/browser/test_admission.sh
 BROWSER_TESTS += tests/browser/test_custody.sh tests/browser/test_site.sh
 BROWSER_TESTS += tests/browser/test_files.sh
 BROWSER_TESTS += tests/browser/test_firefox.sh
-BROWSER_TESTS += tests/browser/test_founding.sh
-BROWSER_TESTS += tests/browser/test_journey.sh
-BROWSER_TESTS += tests/browser/test_moving.sh
+EXTENDED_TESTS += tests/browser/test_founding.sh
+EXTENDED_TESTS += tests/browser/test_journey.sh
+EXTENDED_TESTS += tests/browser/test_moving.sh
 BROWSER_TESTS += tests/browser/test_onboarding.sh
 BROWSER_TESTS += tests/browser/test_signing.sh
 BROWSER_TESTS += tests/browser/test_usage.sh

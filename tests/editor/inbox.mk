@@ -4,7 +4,7 @@ DEFAULT_TESTS += %D%/inbox/test_usage.py
 THOROUGH_TESTS += %D%/inbox/test_inbox.py %D%/officers/test_apply.py %D%/inbox/test_accepted_terms.py
 EXTRA_DIST += %D%/usual/selling.py
 THOROUGH_TESTS += %D%/usual/test_sale.py
-RELEASES_TESTS += %D%/usual/test_sale_release.py
+HISTORY_TESTS += %D%/usual/test_sale_release.py
 
 UNIT_TESTS += %D%/test_inbox_store
 %C%_test_inbox_store_LDADD = $(EDITOR) $(CMOCKA_LIBS)
@@ -19,7 +19,7 @@ tests_fuzz_fuzz_editor_inbox_LDADD = $(EDITOR) $(FUZZ_ENGINE)
 
 # Successors and legal complaints.
 THOROUGH_TESTS += %D%/hosted/test_leaving.py
-BROWSER_TESTS += tests/browser/test_succession.sh
+EXTENDED_TESTS += tests/browser/test_succession.sh
 
 # Downloads of attached files.
 EXTRA_DIST += %D%/downloading.py

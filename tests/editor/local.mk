@@ -12,7 +12,7 @@ THOROUGH_TESTS += %D%/review/test_erasure.py
 THOROUGH_TESTS += %D%/portals/test_portal_faults.py
 DEFAULT_TESTS += %D%/upload/test_input_counts.py
 THOROUGH_TESTS += %D%/operate/test_invalid_listings.py
-RELEASES_TESTS += %D%/operate/test_invalid_id_release.py
+HISTORY_TESTS += %D%/operate/test_invalid_id_release.py
 include $(srcdir)/tests/editor/server.mk
 include $(srcdir)/tests/editor/account.mk
 include $(srcdir)/tests/editor/engine.mk
@@ -29,15 +29,11 @@ include $(srcdir)/tests/editor/council.mk
 
 SANITIZE_TESTS += %D%/account/test_accounts.py
 SANITIZE_TESTS += %D%/hosted/test_enrolment.py
-SANITIZE_TESTS += %D%/form/test_form.py
 SANITIZE_TESTS += %D%/inbox/test_inbox.py
 SANITIZE_TESTS += %D%/operate/test_invalid_listings.py
-SANITIZE_TESTS += %D%/review/test_review.py
 SANITIZE_TESTS += %D%/operate/test_server.py
-SANITIZE_TESTS += %D%/upload/test_upload.py
-SANITIZE_TESTS += %D%/upload/test_workbook.py
 EXTRA_DIST += %D%/mutations.py
-SLOW_TESTS += %D%/fuzz_requests.py
+EXTENDED_TESTS += %D%/fuzz_requests.py
 SANITIZE_TESTS += %D%/fuzz_requests.py
 EXTRA_DIST += %D%/repositories.py tests/cli/oai_arguments.py
 THOROUGH_TESTS += %D%/portals/test_repositories.py

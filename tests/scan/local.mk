@@ -8,4 +8,4 @@ HISTORY_TESTS += %D%/test_exports_release.py
 SYSTEM_TESTS += %D%/test_snippets.py
 THOROUGH_TESTS += %D%/test_scan.py
 
-SANITIZE_TESTS += %D%/test_exports.py %D%/test_scan.py
+SANITIZE_TESTS += %D%/test_scan.py

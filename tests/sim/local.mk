@@ -3,8 +3,8 @@ SIM_NET = %D%/disk.c %D%/disk.h %D%/net.c %D%/net.h %D%/net_faults.c %D%/net_sta
 	%D%/queue.h
 check_PROGRAMS += %D%/sim_chaos %D%/sim_load %D%/sim_spread
 DEFAULT_TESTS += %D%/sim_chaos
-SLOW_TESTS += %D%/sim_load
-SLOW_TESTS += %D%/sim_spread
+EXTENDED_TESTS += %D%/sim_load
+EXTENDED_TESTS += %D%/sim_spread
 %C%_sim_chaos_SOURCES = %D%/sim_chaos.c %D%/attacker.c %D%/attacker.h %D%/chaos.c %D%/chaos.h %D%/chaos_amend.c %D%/chaos_end.c \
 	%D%/chaos_branches.c %D%/chaos_council.c %D%/chaos_cut_offs.c %D%/chaos_hosting.c \
 	%D%/chaos_keys.c %D%/chaos_publish.c %D%/chaos_state.h %D%/crypto_cache.c \
@@ -27,7 +27,7 @@ DEFAULT_TESTS += %D%/sim_hosting
 %C%_sim_hosting_SOURCES = %D%/sim_hosting.c %D%/crypto_cache.c %D%/writer.c %D%/writer.h $(SIM_NET)
 %C%_sim_hosting_LDADD = $(GOSSIP)
 %C%_sim_hosting_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=crypto_sign_verify_detached
-SLOW_TESTS += %D%/test_many_tenants.sh
+EXTENDED_TESTS += %D%/test_many_tenants.sh
 check_PROGRAMS += %D%/sim_burst
 DEFAULT_TESTS += %D%/sim_burst
 %C%_sim_burst_SOURCES = %D%/sim_burst.c %D%/crypto_cache.c %D%/writer.c %D%/writer.h $(SIM_NET)

@@ -11,7 +11,7 @@ cp "$srcdir/tests/skips.txt" tests
 stand_in() { printf '#!/bin/sh\n%s\n' "$2" >"bin/$1" && chmod +x "bin/$1"; } # PROGRAM SCRIPT
 
 ln -s "$(command -v dirname)" bin
-printf '%s absent\n' default releases >tools/packages
+printf '%s absent\n' default releases history services >tools/packages
 refuses() { # REASON
 	for command in check demo; do
 		expect 1 env PATH="$work/bin" "tools/$command"
@@ -37,6 +37,7 @@ DEFAULT_TESTS = passes skips
 THOROUGH_TESTS = long
 RELEASES_TESTS = old
 HISTORY_TESTS = old
+SERVICES_TESTS = $(SERVICE)
 list-tests: ; @printf '%s\n' $(TESTS)
 list-needs: ; @echo Makefile
 passes.log long.log old.log: ; @echo :test-result: PASS >$(@:.log=.trs); echo "$$TEST_CASES/$$RELEASES_ALLOWED/" >$@
@@ -52,22 +53,30 @@ says build-check/options --disable-werror
 says err 'warnings are not errors'
 
 tail -n 3 out >last
-says last 'Not run: thorough slow '
+says last 'Not run: thorough browser '
 says last '"tools/check thorough"'
 [ ! -e build-check/long.log ] || fail "the default stage ran a thorough test"
 expect 0 tools/check thorough
-says out 'Not run: default slow '
+says out 'Not run: default browser '
 says build-check/long.log short/
 
 mkdir tests/upgrade
 cp "$srcdir/tests/upgrade/build_release.sh" tests/upgrade
 printf '0.%d.0 commit\n' 1 2 3 4 5 >tests/upgrade/releases
 expect 0 tools/check releases
-says build-check/old.log '/0.1.0 0.2.0 0.5.0/'
-expect 1 env RELEASES_ALLOWED='0.1.0 0.2.0 0.5.0' tests/upgrade/build_release.sh 0.3.0
+says build-check/old.log '/0.1.0 0.5.0/'
+expect 1 env RELEASES_ALLOWED='0.1.0 0.5.0' tests/upgrade/build_release.sh 0.3.0
 says err HISTORY_TESTS
 expect 0 tools/check history
 says build-check/old.log //
+
+# Each stage of the pool has its own verdict, also for a test that make cannot run.
+expect 0 env SERVICE=passes tools/check releases services
+says out '2 passed, 0 failed'
+for service in skips absent; do
+	expect 1 env SERVICE=$service tools/check releases services
+	grep -q '^releases .* ok' out && grep -q '^services .* FAILED' out || fail "wrong verdicts with $service: $(cat out)"
+done
 
 for reason in 'skipped: install python3-pandas' 'SKIPPED: PostgreSQL is not installed' ''; do
 	expect 0 env REASON="$reason" tools/check

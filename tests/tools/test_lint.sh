@@ -13,7 +13,7 @@ for installed in "${LINT_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/fedcat/lint}"/np
 	[ ! -e "$installed" ] || ln -s "${installed%/*}" "$work/cache/"
 done
 export LINT_CACHE=$work/cache
-unset LINT_ANALYSE_SINCE
+unset LINT_SINCE
 
 fail() {
 	echo "FAILED: $*"
@@ -74,20 +74,25 @@ rm typed.js tools/typed # the slowest checks
 lint 1
 says core.DivideZero SC2034 F401 no-undef
 
-# Only the analyser is limited to changed files, and a result without it never counts as a full one.
+! tools/dev/lint --format >"$work/out" 2>&1 || fail "--format accepts a formatting error"
+says clang-format-violations F401
+
+# LINT_SINCE selects the changed C files and omits the analyser, and such a result never counts as a full one.
 printf '#include <stdlib.h>\n\nint parse(const char *text)\n{\n\treturn atoi(text);\n}\n' >tools/parse.c
-LINT_ANALYSE_SINCE=HEAD lint 1 tools/share.c
-says "analysing all files" core.DivideZero
-git init -q . && git add tools/share.c tools/parse.c
+LINT_SINCE=HEAD lint 1 tools/parse.c
+says "checking all files" cert-err34-c
+git init -q . && git add .clang-tidy tools/parse.c
 release=$(git write-tree)
-LINT_ANALYSE_SINCE=$release lint 0 tools/share.c
-LINT_ANALYSE_SINCE=$release lint 1 tools/parse.c
-says cert-err34-c
+LINT_SINCE=$release lint 0 tools/parse.c tools/share.c
+says "1 passed"
 lint 1 tools/share.c
-cp tools/share.c tools/new.c
-echo '/* Edited. */' >>tools/share.c
-LINT_ANALYSE_SINCE=$release lint 1 tools/share.c tools/new.c
-says 'share.c.*core.DivideZero' 'new.c.*core.DivideZero'
+echo '# edited again' >>.clang-tidy
+LINT_SINCE=$release lint 1 tools/parse.c
+git checkout -q .clang-tidy
+cp tools/parse.c tools/new.c
+echo '/* Edited. */' >>tools/parse.c
+LINT_SINCE=$release lint 1 tools/parse.c tools/new.c
+says 'parse.c.*cert-err34-c' 'new.c.*cert-err34-c'
 
 mkdir "$work/bin"
 ln -s "$(python3 -c 'import sys; print(sys.executable)')" "$work/bin/python3"

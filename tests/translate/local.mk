@@ -1,11 +1,10 @@
 # Tests of `fedcat translate`.
 EXTRA_DIST += tests/editor/translator.py
 THOROUGH_TESTS += %D%/test_translate.py
-SERVICES_TESTS += %D%/test_apertium.py
-RELEASES_TESTS += %D%/test_readable_titles.py
+EXTENDED_TESTS += %D%/test_apertium.py
+HISTORY_TESTS += %D%/test_readable_titles.py
 SERVICES_TESTS += tests/editor/usual/test_following.py
 
 UNIT_TESTS += %D%/test_language
 %C%_test_language_LDADD = libtools.a $(NODE) $(CMOCKA_LIBS)
 
-SANITIZE_TESTS += %D%/test_translate.py

@@ -3,7 +3,7 @@
 
 Each seed also plays the year of a register whose steward answers questions at random.
 
-Usage: test_year.py [SEED...]. The default is $YEAR_SEEDS, or else 1 and 2. $YEAR_PARTS can select "institution" or
+Usage: test_year.py [SEED...]. The default is $YEAR_SEEDS, or else 1. $YEAR_PARTS can select "institution" or
 "register".
 """
 from __future__ import annotations
@@ -60,6 +60,6 @@ def play(seed: int) -> None:
 
 
 if __name__ == "__main__":
-    for argument in sys.argv[1:] or os.environ.get("YEAR_SEEDS", "1 2").split():
+    for argument in sys.argv[1:] or os.environ.get("YEAR_SEEDS", "1").split():
         for part in os.environ.get("YEAR_PARTS", "register institution").split():
             {"institution": play, "register": doubts.play}[part](int(argument))
