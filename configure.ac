@@ -58,13 +58,17 @@ PKG_PROG_PKG_CONFIG([0.29])
 AS_IF([test -z "$PKG_CONFIG"],
       [AC_MSG_ERROR([pkg-config not found: apt-get install pkg-config])])
 
-# FC_PACKAGE(VARIABLE, MODULE AND VERSION, DEBIAN PACKAGE): a missing library is named as
-# Debian names it, with the command that brings it.
+# FC_MISSING(PROBLEM, DEBIAN PACKAGE): all missing libraries are reported together, after the last test.
+missing_libraries=
+missing_packages=
+AC_DEFUN([FC_MISSING], [missing_libraries="$missing_libraries$as_nl  $1" missing_packages="$missing_packages $2"])
+
+# FC_PACKAGE(VARIABLE, MODULE AND VERSION, DEBIAN PACKAGE)
 AC_DEFUN([FC_PACKAGE], [
   PKG_CHECK_MODULES([$1], [$2], [], [
     found=`$PKG_CONFIG --modversion m4_bpatsubst([$2], [ .*]) 2>/dev/null`
-    AS_IF([test -z "$found"], [AC_MSG_ERROR([$2 not found: apt-get install $3])])
-    AC_MSG_ERROR([$2 is required, and this system has version $found: $$1_PKG_ERRORS])])])
+    AS_IF([test -z "$found"], [FC_MISSING([$2 not found], [$3])],
+          [FC_MISSING([$2 is required, and this system has version $found: $$1_PKG_ERRORS], [$3])])])])
 
 FC_PACKAGE([SODIUM],   [libsodium >= 1.0.18], [libsodium-dev])
 FC_PACKAGE([NETTLE],   [nettle >= 3.7], [nettle-dev])
@@ -76,7 +80,7 @@ FC_PACKAGE([PROJ],     [proj >= 9], [libproj-dev])
 FC_PACKAGE([RAPTOR],   [raptor2 >= 2.0.15], [libraptor2-dev])
 FC_PACKAGE([CMARK],    [libcmark-gfm >= 0.29.0.gfm.6], [libcmark-gfm-dev])
 AC_CHECK_HEADER([cmark-gfm-core-extensions.h], [], [
-  AC_MSG_ERROR([cmark-gfm-core-extensions.h not found: apt-get install libcmark-gfm-extensions-dev])])
+  FC_MISSING([cmark-gfm-core-extensions.h not found], [libcmark-gfm-extensions-dev])])
 FC_PACKAGE([YAML],     [yaml-0.1 >= 0.2.5], [libyaml-dev])
 FC_PACKAGE([ICU],      [icu-uc >= 70 icu-i18n >= 70], [libicu-dev])
 FC_PACKAGE([CURL],     [libcurl >= 7.85], [libcurl4-gnutls-dev])
@@ -88,29 +92,31 @@ FC_PACKAGE([GNUTLS],   [gnutls >= 3.7], [libgnutls28-dev])
 # In Debian 13, xlsxwriter.pc requires minizip.pc, which libxlsxwriter-dev does not depend on.
 PKG_CHECK_MODULES([XLSXWRITER], [xlsxwriter], [], [
   AC_CHECK_HEADER([xlsxwriter.h], [XLSXWRITER_LIBS=-lxlsxwriter],
-                  [AC_MSG_ERROR([xlsxwriter.h not found: apt-get install libxlsxwriter-dev])])])
+                  [FC_MISSING([xlsxwriter.h not found], [libxlsxwriter-dev])])])
 # The names of places are compiled from the XML files of Unicode CLDR.
 AC_ARG_VAR([CLDR_DIR], [the folder "common" of Unicode CLDR @<:@/usr/share/unicode/cldr/common@:>@])
 : "${CLDR_DIR:=/usr/share/unicode/cldr/common}"
 AS_IF([test ! -f "$CLDR_DIR/subdivisions/en.xml"],
-      [AC_MSG_ERROR([Unicode CLDR not found in $CLDR_DIR: apt-get install unicode-cldr-core])])
+      [FC_MISSING([Unicode CLDR not found in $CLDR_DIR], [unicode-cldr-core])])
 # Debian ships an lmdb.pc; upstream LMDB does not.
 PKG_CHECK_MODULES([LMDB], [lmdb >= 0.9.24], [], [
-  AC_CHECK_HEADER([lmdb.h], [], [AC_MSG_ERROR([lmdb.h not found: apt-get install liblmdb-dev])])
-  AC_CHECK_LIB([lmdb], [mdb_env_create], [LMDB_LIBS=-llmdb],
-               [AC_MSG_ERROR([liblmdb not found: apt-get install liblmdb-dev])])])
+  AC_CHECK_HEADER([lmdb.h],
+    [AC_CHECK_LIB([lmdb], [mdb_env_create], [LMDB_LIBS=-llmdb], [FC_MISSING([liblmdb not found], [liblmdb-dev])])],
+    [FC_MISSING([lmdb.h not found], [liblmdb-dev])])])
 # The C library is msgpack.pc / -lmsgpackc up to 5.x, msgpack-c.pc after.
 PKG_CHECK_MODULES([MSGPACK], [msgpack-c >= 4], [],
                   [FC_PACKAGE([MSGPACK], [msgpack >= 4], [libmsgpack-dev])])
 # Snowball, jq, wslay and CRoaring come without a .pc file in Debian 12.
-AC_CHECK_HEADER([libstemmer.h], [], [AC_MSG_ERROR([libstemmer.h not found: apt-get install libstemmer-dev])])
+AC_CHECK_HEADER([libstemmer.h], [], [FC_MISSING([libstemmer.h not found], [libstemmer-dev])])
 AC_SUBST([STEMMER_LIBS], [-lstemmer])
-AC_CHECK_HEADER([jq.h], [], [AC_MSG_ERROR([jq.h not found: apt-get install libjq-dev])])
+AC_CHECK_HEADER([jq.h], [], [FC_MISSING([jq.h not found], [libjq-dev])])
 AC_SUBST([JQ_LIBS], [-ljq])
-AC_CHECK_HEADER([wslay/wslay.h], [], [AC_MSG_ERROR([wslay/wslay.h not found: apt-get install libwslay-dev])])
+AC_CHECK_HEADER([wslay/wslay.h], [], [FC_MISSING([wslay/wslay.h not found], [libwslay-dev])])
 AC_SUBST([WSLAY_LIBS], [-lwslay])
-AC_CHECK_HEADER([bzlib.h], [], [AC_MSG_ERROR([bzlib.h not found: apt-get install libbz2-dev])])
-AC_CHECK_HEADER([lzma.h], [], [AC_MSG_ERROR([lzma.h not found: apt-get install liblzma-dev])])
+AC_CHECK_HEADER([bzlib.h], [], [FC_MISSING([bzlib.h not found], [libbz2-dev])])
+AC_CHECK_HEADER([lzma.h], [], [FC_MISSING([lzma.h not found], [liblzma-dev])])
+AS_IF([test -n "$missing_packages"], [AC_MSG_ERROR([libraries are missing:$missing_libraries
+On Debian, run: apt-get install$missing_packages])])
 PKG_CHECK_MODULES([CMOCKA], [cmocka >= 1.1.5], [have_cmocka=yes], [have_cmocka=no])
 AM_CONDITIONAL([HAVE_CMOCKA], [test "$have_cmocka" = yes])
 AS_IF([test "$have_cmocka" = no],

@@ -11,7 +11,7 @@ cp "$srcdir/tests/skips.txt" tests
 stand_in() { printf '#!/bin/sh\n%s\n' "$2" >"bin/$1" && chmod +x "bin/$1"; } # PROGRAM SCRIPT
 
 ln -s "$(command -v dirname)" bin
-printf '%s absent\n' default releases history services >tools/packages
+printf '%s absent\n' build default releases history services >tools/packages
 refuses() { # REASON
 	for command in check demo; do
 		expect 1 env PATH="$work/bin" "tools/$command"
@@ -19,7 +19,7 @@ refuses() { # REASON
 		says err 'docker run'
 	done
 }
-refuses 'no apt'
+OSTYPE=darwin24 refuses 'not Linux'
 stand_in apt-get ": >'$work/installed'"
 for version in 2.28 2.31 2.35; do
 	stand_in getconf "echo glibc $version"
@@ -89,3 +89,37 @@ for reason in 'skipped: only group permissions, which need root' 'skipped: needs
 	expect 0 env REASON="$reason" CI=true tools/check
 	says out '1 passed, 0 failed, 1 skipped'
 done
+
+# Without apt or sudo, configure decides.  This folder has all programs of the system except those two.
+mkdir other
+ln -s /usr/bin/* other
+rm -f other/{apt-get,sudo,automake} bin/apt-get
+PATH=$work/bin:$work/other
+stops() { # REASON
+	rm -rf build-*
+	for command in check 'demo --embedder off'; do
+		expect 1 tools/$command
+		cat out err >both
+		says both "$1"
+		says err 'docker run'
+	done
+}
+continues() { # NOTE
+	echo 'echo "libsodium not found"; exit 1' >configure
+	stops 'libsodium not found'
+	echo 'cp ../rules Makefile' >configure
+	expect 0 tools/check
+	[ "$(grep -c "$1" err)" -eq 1 ] || fail "the note does not appear once: $(cat err)"
+	expect 127 tools/demo --embedder off # this project has no programs
+	[ -e build-demo/Makefile ] && ! grep 'docker run' err || fail "the demo does not continue"
+}
+stops 'these programs are missing: automake.'
+stand_in automake :
+continues 'no apt'
+stand_in apt-get ": >'$work/installed'"
+stand_in dpkg-query 'exit 1'
+stand_in id 'echo 1000'
+continues 'apt-get install absent'
+stand_in sudo 'exit 1'
+continues 'sudo is not available'
+[ ! -e installed ] || fail "apt-get ran without sudo"
