@@ -4,9 +4,9 @@
 
 #include "catalog/base/date.h"
 #include "catalog/base/value_get.h"
-#include "tools/editor/home/cache.h"
 #include "tools/editor/http/paging.h"
 #include "tools/editor/http/response.h"
+#include "tools/editor/review/cache.h"
 #include "tools/quality/overdue.h"
 
 #define LISTINGS_PER_PAGE 25

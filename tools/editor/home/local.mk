@@ -1,6 +1,5 @@
 libeditor_a_SOURCES += \
 	%D%/advice.c %D%/advice.h \
-	%D%/cache.c %D%/cache.h \
 	%D%/checklist.c %D%/checklist.h \
 	%D%/headers.c %D%/headers.h \
 	%D%/module.c %D%/module.h \

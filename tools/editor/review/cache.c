@@ -1,4 +1,4 @@
-#include "tools/editor/home/cache.h"
+#include "tools/editor/review/cache.h"
 
 #include <errno.h>
 #include <stdlib.h>

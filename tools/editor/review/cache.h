@@ -1,4 +1,4 @@
-/* tools/editor/home/cache.h - keeps the quality report of the member's listings between requests.
+/* tools/editor/review/cache.h - keeps the quality report of the member's listings between requests.
  *
  * New entries of the member's log update the report. It is rebuilt after a link check or an
  * amendment, and each day. A thread does both, so that a large catalogue does not delay a page by
@@ -9,8 +9,8 @@
  *
  * Threads  any.
  */
-#ifndef TOOLS_EDITOR_HOME_CACHE_H
-#define TOOLS_EDITOR_HOME_CACHE_H
+#ifndef TOOLS_EDITOR_REVIEW_CACHE_H
+#define TOOLS_EDITOR_REVIEW_CACHE_H
 
 #include "tools/editor/http/request.h"
 #include "tools/quality/report.h"
