@@ -719,36 +719,18 @@ static void warn(const struct source *source, const struct tools_remote_listing 
 			listing->member->name, age, source->name);
 }
 
-static bool suggest_for_urn(const struct tools_call *call, const struct catalog_charter *charter,
-			    const char *urn)
+bool tools_remote_listing_suggest(const struct tools_call *call,
+				  const struct catalog_charter *charter, const char *urn)
 {
 	char member[CATALOG_MEMBER_NAME_BYTES_MAX + 1], id[CATALOG_ID_BYTES_MAX + 1];
 	char target[sizeof member + sizeof id];
 
-	if (catalog_name_read_urn(catalog_charter_federation(charter), urn, member, id) != 0)
+	if (call->json || charter == NULL ||
+	    catalog_name_read_urn(catalog_charter_federation(charter), urn, member, id) != 0)
 		return false;
 	(void)snprintf(target, sizeof target, "%s/%s", member, id); /* it fits */
 	tools_terminal_print(&call->err, "Replace the URN with: ");
 	tools_terminal_argument(&call->err, target);
-	tools_terminal_print(&call->err, "\n");
-	return true;
-}
-
-bool tools_remote_listing_suggest(const struct tools_call *call,
-				  const struct catalog_charter *charter, const char *name)
-{
-	struct tools_remote_page page;
-	char target[sizeof page.member + sizeof page.id];
-
-	if (!call->json && charter != NULL && suggest_for_urn(call, charter, name))
-		return true;
-	if (call->json || !tools_remote_page_read(name, &page))
-		return false;
-	(void)snprintf(target, sizeof target, "%s/%s", page.member, page.id); /* it fits */
-	tools_terminal_print(&call->err, "Replace the page's URL with: ");
-	tools_terminal_argument(&call->err, target);
-	tools_terminal_print(&call->err, " --url ");
-	tools_terminal_argument(&call->err, page.site);
 	tools_terminal_print(&call->err, "\n");
 	return true;
 }

@@ -33,11 +33,11 @@ int tools_remote_listing_fetch(const struct tools_call *call, const char *name,
 			       struct tools_remote_listing *ret_listing);
 void tools_remote_listing_close(struct tools_remote_listing *listing);
 
-/* If name is a dataset's URN or the URL of its page, print the arguments that select that dataset.
- * An id can also have these forms, so call this only after a failure.  charter may be NULL.
- * Returns whether it printed them. */
+/* If urn is a dataset's URN, print the argument that selects that dataset.
+ * An id can also have this form, so call this only after a failure.  charter may be NULL.
+ * Returns whether it printed it. */
 bool tools_remote_listing_suggest(const struct tools_call *call,
-				  const struct catalog_charter *charter, const char *name);
+				  const struct catalog_charter *charter, const char *urn);
 
 /* Describe the attestation, such as "2026-12-26 21:40 UTC, 2 hours ago". */
 #define TOOLS_REMOTE_LISTING_AGE_BYTES 128

@@ -18,6 +18,7 @@
 #include "catalog/model/translations.h"
 #include "catalog/search/text/readable.h"
 #include "catalog/vocabulary/attached.h"
+#include "tools/command/remote/page.h"
 #include "tools/command/search/item.h"
 #include "tools/command/output.h"
 #include "tools/command/remote/listing.h"
@@ -618,34 +619,16 @@ static int print(const struct tools_call *call, const struct catalog_value *abou
 			  : show_answer(call, about, answer, attested);
 }
 
-static int show_remote(const struct tools_call *call)
-{
-	char attested[TOOLS_REMOTE_LISTING_AGE_BYTES];
-	struct tools_remote_listing listing;
-	int status = tools_remote_listing_fetch(call, call->words[0], &listing);
-
-	if (status == 0) {
-		tools_remote_listing_age(listing.attested_s, attested);
-		status = print(call, listing.about, listing.answer, attested);
-	}
-	tools_remote_listing_close(&listing);
-	return status;
-}
-
-int tools_command_show_run(const struct tools_call *call)
+static int show_local(const struct tools_call *call, const char *name)
 {
 	struct catalog_value *answer = NULL, *about = NULL;
 	struct node_client *client;
 	int status;
 
-	if (tools_remote_node_is_wanted(call))
-		return show_remote(call);
 	status = tools_call_open(call, &client);
-	if (status != 0) {
-		(void)tools_remote_listing_suggest(call, NULL, call->words[0]); /* only a hint */
+	if (status != 0)
 		return status;
-	}
-	status = find(call, client, call->words[0], &answer);
+	status = find(call, client, name, &answer);
 	if (status == 0 && (!call->json || tools_call_option(call, "cite") != NULL))
 		status = tools_call_ask(call, client, tools_call_request("status"), &about);
 	if (status == 0)
@@ -656,5 +639,28 @@ int tools_command_show_run(const struct tools_call *call)
 	catalog_value_free(about);
 	catalog_value_free(answer);
 	node_client_close(client);
+	return status;
+}
+
+int tools_command_show_run(const struct tools_call *call)
+{
+	char attested[TOOLS_REMOTE_LISTING_AGE_BYTES];
+	struct tools_remote_listing listing;
+	struct tools_remote_page page;
+	char name[sizeof page.member + sizeof page.id];
+	int status;
+
+	if (!tools_remote_node_is_wanted(call) && !tools_remote_page_read(call->words[0], &page))
+		return show_local(call, call->words[0]);
+	status = tools_remote_listing_fetch(call, call->words[0], &listing);
+	if (status == 0 && listing.is_remote) {
+		tools_remote_listing_age(listing.attested_s, attested);
+		status = print(call, listing.about, listing.answer, attested);
+	} else if (status == 0) { /* the local node knows more than a receipt proves */
+		(void)snprintf(name, sizeof name, "%s/%s", listing.member->name,
+			       catalog_value_get_text(listing.answer, "id")); /* it fits */
+		status = show_local(call, name);
+	}
+	tools_remote_listing_close(&listing);
 	return status;
 }
