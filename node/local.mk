@@ -92,6 +92,7 @@ libnode_a_SOURCES = \
 	%D%/source/migrate.c %D%/source/migrate.h \
 	%D%/source/merge.c %D%/source/merge.h %D%/source/merge_defaults.c \
 	%D%/source/merge_grants.c %D%/source/merge_grants.h \
+	%D%/source/merge_title.c %D%/source/merge_title.h \
 	%D%/source/merge_links.c %D%/source/merge_links.h \
 	%D%/source/merge_columns.c %D%/source/merge_columns.h %D%/source/merge_edits.c \
 	%D%/source/gate_holds.c %D%/source/gate_holds.h \
@@ -341,6 +342,7 @@ libnode_a_SOURCES = \
 	%D%/http/page/form.c %D%/http/page/form.h \
 	%D%/http/page/search/front.c %D%/http/page/search/front.h \
 	%D%/http/page/search/hits.c %D%/http/page/search/hits.h \
+	%D%/http/page/dataset/alternates.c %D%/http/page/dataset/alternates.h \
 	%D%/http/page/dataset/listing.c %D%/http/page/dataset/listing.h \
 	%D%/http/page/locale.c %D%/http/page/locale.h \
 	%D%/http/page/map.c %D%/http/page/map.h \

@@ -9,10 +9,10 @@
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/log/hidden.h"
-#include "catalog/model/listing.h"
 #include "catalog/search/index/facet.h"
 #include "catalog/search/index/holders.h"
 #include "catalog/search/index/verbatim.h"
+#include "catalog/search/text/readable.h"
 #include "node/answer/answer.h"
 #include "node/memo.h"
 
@@ -186,7 +186,7 @@ static int add_candidate(struct node_copies *finder, const struct catalog_index_
 			     &entry, &listing);
 	if (r != 0 || !has_address(listing, address))
 		return r == CATALOG_HIDDEN_ERROR || r == -EBADMSG ? 0 : r;
-	title = catalog_listing_text(catalog_value_get(listing, "title"), finder->lang, &tag);
+	title = catalog_readable_text(catalog_value_get(listing, "title"), finder->lang, &tag);
 	title = title != NULL ? title : entry.id;
 	if (tag != NULL && snprintf(checked.texts, sizeof checked.texts, "%s%c%s%c%s", entry.id, 0,
 				    title, 0, tag) < TEXTS_BYTES)

@@ -9,6 +9,7 @@
 #include "catalog/ledger/log/log.h"
 #include "catalog/base/value_get.h"
 #include "catalog/model/stored.h"
+#include "catalog/search/text/readable.h"
 #include "node/answer/answer.h"
 #include "node/answer/display.h"
 
@@ -167,10 +168,10 @@ static int add_version(struct history *history, uint64_t index, int64_t time_s,
 	catalog_map_text(&fields, "state", is_put ? "listed" : "withdrawn");
 	catalog_map_text(&fields, "reason",
 			 is_put ? NULL : catalog_value_text(catalog_value_get(body, "reason")));
-	catalog_map_text(
-		&fields, "title",
-		is_put ? catalog_listing_text(catalog_value_get(body, "title"), history->lang, NULL)
-		       : NULL);
+	catalog_map_text(&fields, "title",
+			 is_put ? catalog_readable_text(catalog_value_get(body, "title"),
+							history->lang, NULL)
+				: NULL);
 	if (history->is_step)
 		catalog_map_bool(&fields, "erases_older", true);
 	else if (is_put && body == NULL)

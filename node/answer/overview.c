@@ -13,6 +13,7 @@
 #include "catalog/model/listing.h"
 #include "catalog/model/mention.h"
 #include "catalog/model/stored.h"
+#include "catalog/search/text/readable.h"
 #include "node/answer/answer.h"
 #include "node/answer/brief.h"
 #include "node/answer/titles.h"
@@ -411,10 +412,10 @@ static int add_item(struct overview *overview, const struct line *line, struct c
 		catalog_map_time(&item, "time", line->title->time_s);
 	if (r == 0 && line->title != NULL && line->title->title.len > 0)
 		r = catalog_value_decode(line->title->title, &texts);
-	catalog_map_optional(&item, "title",
-			     catalog_listing_text(texts,
-						  catalog_value_get_text(overview->request, "lang"),
-						  NULL));
+	catalog_map_optional(
+		&item, "title",
+		catalog_readable_text(texts, catalog_value_get_text(overview->request, "lang"),
+				      NULL));
 	catalog_value_free(texts);
 	if (availability_of(line)[0] != '\0')
 		catalog_map_value(

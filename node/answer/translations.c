@@ -258,16 +258,14 @@ static bool are_of_one(const struct catalog_words_meant *a, const struct catalog
 	       strcmp(a->language, b->language) == 0;
 }
 
-static struct catalog_value *translations_of(const struct node_translations *others, size_t first,
-					     bool with_loose)
+static struct catalog_value *translations_of(const struct node_translations *others, size_t first)
 {
 	const struct catalog_words_meant *meant = others->widen.meant;
 	struct catalog_value *list = catalog_value_new_list();
 	int r = list == NULL ? -ENOMEM : 0;
 
 	for (size_t i = first; r == 0 && i < others->widen.count; i++)
-		if (meant[i].text[0] != '\0' && are_of_one(&meant[first], &meant[i]) &&
-		    (with_loose || !meant[i].is_loose))
+		if (meant[i].text[0] != '\0' && are_of_one(&meant[first], &meant[i]))
 			r = catalog_value_append(list, catalog_value_new_string(meant[i].text));
 	if (r == 0)
 		return list;
@@ -293,9 +291,7 @@ void node_translations_searched(const struct node_translations *others,
 		own = catalog_map_new();
 		catalog_map_value(&own, "word", typed_of(others, &meant[i]));
 		catalog_map_text(&own, "language", meant[i].language);
-		catalog_map_value(&own, "translations", translations_of(others, i, true));
-		if (others->query.for_page)
-			catalog_map_value(&own, "exact", translations_of(others, i, false));
+		catalog_map_value(&own, "translations", translations_of(others, i));
 		r = catalog_map_append(&own, searched);
 	}
 	if (r != 0) {

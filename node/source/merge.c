@@ -65,6 +65,7 @@
 #include "node/source/merge_columns.h"
 #include "node/source/merge_grants.h"
 #include "node/source/merge_links.h"
+#include "node/source/merge_title.h"
 
 #define RECORD  NODE_FIELDS_RECORD
 #define LISTING NODE_FIELDS_LISTING
@@ -126,7 +127,10 @@ static struct catalog_value *new_conflict(const struct node_field *field, const 
 static void ask(struct merge *merge, struct node_field *field, const char *path, const char *url,
 		const char *reason)
 {
-	append(merge, &merge->result->conflicts, new_conflict(field, path, url, false, reason));
+	struct node_field shown = *field;
+
+	shown.value[RECORD] = node_merge_title_offered(field, merge->record);
+	append(merge, &merge->result->conflicts, new_conflict(&shown, path, url, false, reason));
 	if (merge->result->reason == NULL)
 		merge->result->reason = reason;
 	field->next = field->hash[BASE];
@@ -949,6 +953,8 @@ static int run(struct merge *merge, size_t bytes_max)
 	}
 	follow_removed_file(&merge->fields);
 	node_fields_follow_languages(&merge->fields);
+	if (!input->is_held)
+		node_merge_title_mark(&merge->fields);
 	doubt_new_values(merge);
 	merge->may_lose_terms = node_gate_terms_differ(merge->listing, merge->record);
 	if (merge->listing != NULL &&

@@ -139,11 +139,11 @@ def test_a_named_place_and_no_translation() -> None:
 
 
 def test_a_filter_finds_as_many_as_it_says() -> None:
-    for options in "", "&sort=modified", "&place=UG":
+    for options in "", "&sort=modified", "&country=UG":
         for page in pages(f"{QUERY}&limit=30{options}"):
             for name, code in ("Kenya", "KE"), ("Uganda", "UG"):
                 said = re.findall(rf"{name}</bdi>\s*<small>(\d+)", page)
-                chosen = get(f"{QUERY}&place={code}&sort=entry")
+                chosen = get(f"{QUERY}&country={code}&sort=entry")
                 wanted = count(chosen) + (closest(chosen) if "The filters include" in page else 0)
                 assert (said or ["0"]) == [str(wanted)], (options, name, said)
 
@@ -166,7 +166,7 @@ def test_the_export_has_the_full_matches() -> None:
 def test_the_languages_can_be_turned_off() -> None:
     page = get(QUERY)
     assert "Searched in 3 languages." in page
-    english = get(link(page, "Search English only"))
+    english = get(link(page, "Search without translations"))
     assert {LISTINGS[name].lang for name in rows(english) if name != DIVIDER} == {"en"}
     assert rows(get(link(english, "Include results in other languages"))) == rows(page)
 

@@ -60,6 +60,7 @@ def listings(member: str) -> None:
     listing("quake-de", "Erdbeben", "de")
     listing("crash-ending", "Fahrradunfall", "de")
     listing("crash", "Unfall", "de")
+    listing("budget", "Kommunaler Haushaltsplan", "de")
     listing("map-de", "Verkehrskarte", "de")
     listing("quake-text", "Hazards",
             description={"en": "Floods, storms, landslides and one earthquake, as the districts have reported them."})
@@ -106,7 +107,7 @@ def test_a_row_names_what_really_matched() -> None:
     assert "Keyword: Desk comfort" in text(rows(get("/?q=desk+comfort"))["a/tenants"])
     assert "Keyword" not in rows(get("/?q=sensors"))["a/tenants"]
     said = reason(rows(get("/?q=失业率&lang=zh"))["a/fund"])
-    assert "unemployment" in said and "失业率" not in said, said
+    assert said == "以英语匹配“失业率”", said
 
 
 def test_a_mentioned_country_is_not_a_covered_one() -> None:
@@ -182,6 +183,11 @@ def test_a_word_is_quoted_only_if_its_translation_is_visible() -> None:
         found = rows(get(f"/?q={query}&lang=en"))
         assert reason(found["a/crash"]).endswith(said), query
         assert "“accident”" not in reason(found["a/crash-ending"]), query
+
+
+def test_a_loose_translation_is_noted_in_the_readers_words() -> None:
+    said = reason(rows(get("/?q=municipal+budget&lang=en"))["a/budget"])
+    assert said == "Matches “municipal budget” in German", said
 
 
 def test_the_country_of_a_member_is_not_that_of_the_data() -> None:

@@ -152,11 +152,11 @@ def filters(page: str) -> dict[str, list[str]]:
 def test_six_filters_have_a_fixed_order() -> None:
     page = get("/?sort=entry")
     found = filters(page)
-    assert list(found) == ["Access to data", "Permitted use", "Place covered", "Sector (estimated)", "Year issued",
-                           "Format"], found
+    assert list(found) == ["Access to data", "Permitted use", "Country of data or member", "Sector (estimated)",
+                           "Year issued", "Format"], found
     assert found["Access to data"] == ["Open 1", "Terms missing or unclear 6"]
     assert found["Permitted use"] == ["Research 1", "Education 1"], found  # the licence is non-commercial
-    assert found["Place covered"] == ["Kenya 1"]  # not the member's country
+    assert filters(get("/?facets=all"))["Place covered"] == ["Kenya 1"]  # not the member's country
     assert found["Year issued"] == ["2024 1", "2020 1"]
     assert titles(get(links(page)["Research 1"])) == [MAIZE]
 

@@ -118,6 +118,8 @@ static struct node_merge_input edited(const char *record, const char *listing)
 	return input;
 }
 
+#define T(texts) "{'title':{" texts "}}"
+
 static void examples(void **state)
 {
 	static const struct {
@@ -153,6 +155,22 @@ static void examples(void **state)
 		{D("'en':'a'"), D("'en':'b'"), D("'es':'c'"), D("'en':'b','es':'c'"), 1, 1},
 		{FILES(A(D("'und':'a'"))), FILES(A(D("'und':'b'"))), FILES(A(D("'es':'a'"))),
 		 FILES(A(D("'es':'b'"))), 0, 0},
+		{T("'und':'a'"), T("'und':'a','en':'x'"), T("'und':'a'"), T("'und':'a','en':'x'"),
+		 0, 0},
+		{T("'und':'a'"), T("'und':'a','en':'x'"), T("'und':'b'"), T("'und':'b','en':'x'"),
+		 1, 1},
+		{T("'und':'a'"), T("'und':'a','en':'x'"), T("'zh':'a'"), T("'zh':'a','en':'x'"), 0,
+		 0},
+		{T("'und':'a'"), T("'und':'a','en':'x'"), T("'zh':'b'"), T("'zh':'b','en':'x'"), 1,
+		 1},
+		{T("'und':'a'"), T("'und':'b','en':'x'"), T("'und':'b'"), T("'und':'b','en':'x'"),
+		 0, 0},
+		{T("'zh':'a'"), T("'zh':'a','en':'x'"), T("'zh':'a','fr':'b'"),
+		 T("'zh':'a','fr':'b','en':'x'"), 0, 0},
+		{T("'zh':'a','en':'x'"), T("'zh':'a','en':'y'"), T("'zh':'b','en':'x'"),
+		 T("'zh':'b','en':'y'"), 1, 1},
+		{T("'zh':'a','en':'x'"), T("'zh':'a','en':'x'"), T("'zh':'b','en':'x'"),
+		 T("'zh':'b','en':'x'"), 0, 0},
 		{",'keyword':{'en':['a','b']}", "", ",'keyword':{'en':['b','a']}", "", 0, 0},
 		{V("1") ",'original':{'/version':'x'}", V("2"),
 		 V("1") CC("by") ",'original':{'/version':'x','/license':'y'}",
@@ -170,6 +188,28 @@ static void examples(void **state)
 				    (again ? cases[i].repeated : cases[i].conflicts) ||
 			    !are_equivalent(input.listing, parse(cases[i].merged)))
 				fail_msg("case %zu, run %d", i, again);
+	}
+}
+
+static void an_answer_or_an_edit_settles_an_english_title(void **state)
+{
+	const char *const results[] = {T("'und':'b'"), T("'und':'b','en':'x'"),
+				       T("'und':'b','en':'y'")};
+
+	(void)state;
+	for (size_t i = 0; i < COUNT(results); i++) {
+		struct node_merge_input input = edited(T("'und':'a'"), T("'und':'a','en':'x'"));
+
+		assert_int_equal(run(&input, parse(T("'und':'b'"))), 1);
+		input.take = i == 0 ? parse("['']") : NULL;
+		input.keep = i == 1 ? parse("['']") : NULL;
+		input.listing = i == 2 ? parse(results[i]) : input.listing;
+		for (int again = 0; again < 2; again++) {
+			assert_int_equal(run(&input, parse(T("'und':'b'"))), 0);
+			assert_true(are_equivalent(input.listing, parse(results[i])));
+			input.take = input.keep = NULL;
+		}
+		assert_int_equal(run(&input, parse(T("'und':'c'"))), i > 0);
 	}
 }
 
@@ -529,6 +569,7 @@ static void an_attached_file_returns_with_its_profile(void **state)
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
 TEST_MAIN("merge", TEST(examples), TEST(a_reordered_choice_is_no_edit),
+	  TEST(an_answer_or_an_edit_settles_an_english_title),
 	  TEST(defaults_fill_only_empty_properties),
 	  TEST(an_attached_file_stays_even_without_a_base),
 	  TEST(every_difference_conflicts_if_the_base_was_lost),

@@ -105,7 +105,8 @@ def test_tabs_feeds_and_assistants_get_marked_titles() -> None:
     for query, title in (({"lang": "en"}, "Winds (Machine translation)"), ({"lang": "es"}, "Vientos"), ({}, "Vientos"),
                          ({"lang": "fr"}, "Winds (Traduction automatique)")):
         page = reader.get("/listing/ferries/winds", query)
-        assert f"<title>{title} – Trade</title>" in page.html and '"og:title" content="Vientos"' in page.html, query
+        assert f"<title>{title} – Trade</title>" in page.html, query
+        assert f'"og:title" content="{title if query else "Winds (Machine translation)"}"' in page.html, query
         assert f">{title}</title>" in reader.get("/feed.atom", query).body.decode(), query
         assert title in [item["title"] for item in json.loads(reader.get("/feed.json", query).body)["items"]], query
     call = {"name": "get_dataset", "arguments": {"member": "ferries", "id": "ships"}}

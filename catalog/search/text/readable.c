@@ -23,6 +23,18 @@ static bool is_in(const char *tag, const char *lang)
 	return tag != NULL && catalog_translations_is_same_language(tag, lang);
 }
 
+const char *catalog_readable_text(const struct catalog_value *texts, const char *lang,
+				  const char **ret_tag)
+{
+	const char *tag = NULL;
+
+	if (lang != NULL && catalog_value_count(texts) > 1 &&
+	    catalog_listing_text(texts, lang, &tag) != NULL && !is_in(tag, lang) &&
+	    is_in(detect(catalog_value_text(catalog_value_get(texts, "und"))), lang))
+		lang = "und";
+	return catalog_listing_text(texts, lang, ret_tag);
+}
+
 const char *catalog_readable_detect(const struct catalog_value *listing, const char *property)
 {
 	const char *text = untagged(listing, property), *own = detect(text), *other;

@@ -27,6 +27,11 @@ struct catalog_readable {
 struct catalog_readable catalog_readable_choose(const struct catalog_value *listing,
 						const char *property, const char *lang);
 
+/* As catalog_listing_text(), but an untagged text that is detected as the reader's language comes
+ * before English.  It is for places that cannot mark a machine translation. */
+const char *catalog_readable_text(const struct catalog_value *texts, const char *lang,
+				  const char **ret_tag);
+
 /* Detect the language of a property's untagged text from that text, or else from the other of the
  * two properties.  Returns a static tag, or NULL if the text is missing or ambiguous. */
 const char *catalog_readable_detect(const struct catalog_value *listing, const char *property);

@@ -14,8 +14,8 @@ node_http_route_answer node_http_api_status, node_http_api_members, node_http_ap
 /* --- for pages and feeds ------------------------------------------------------------------- */
 
 /* The filters of a results page, in their order.  The others are counted only on request. */
-#define NODE_HTTP_API_MAIN_FACETS "availability,permits,place,industry,year,format"
-#define NODE_HTTP_API_SITE_FACETS "availability,publisher,format,permits,place,year"
+#define NODE_HTTP_API_MAIN_FACETS "availability,permits,country,industry,year,format"
+#define NODE_HTTP_API_SITE_FACETS "availability,publisher,format,permits,country,year"
 
 enum node_http_api_question {
 	NODE_HTTP_API_SEARCH,

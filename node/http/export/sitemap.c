@@ -23,20 +23,31 @@ static const char *address_of(const struct node_http_context *context)
 int node_http_sitemap_robots(struct node_http_context *context, struct node_http_reply *reply,
 			     struct node_error *ret_error)
 {
-	/* There is a search for each combination of words and filters: no end of pages. */
-	int r = context->scope != NULL
-			? catalog_buffer_print(&reply->body,
-					       "User-agent: *\nDisallow: /?\nDisallow: /search.\n"
-					       "\nSitemap: %s/sitemap.xml\n",
-					       address_of(context))
-			: catalog_buffer_print(
-				  &reply->body,
-				  "User-agent: *\nDisallow: %s/?\nDisallow: %s/api/v1/search\n"
-				  "Allow: %s/members/*/logo?\nDisallow: %s/members/*?\n"
-				  "\nSitemap: %s/sitemap.xml\n",
-				  context->prefix, context->prefix, context->prefix,
-				  context->prefix, address_of(context));
+	/* Searches can be combined without end, so queries are closed, except for a language alone
+	 * and on datasets' pages.  The longest rule wins, or for older crawlers the first. */
+	static const char *const site[][2] = {{"Disallow", "/?lang=*&"},
+					      {"Allow", "/?lang="},
+					      {"Disallow", "/?"},
+					      {"Disallow", "/search."},
+					      {NULL, NULL}};
+	static const char *const node[][2] = {{"Disallow", "/?"},
+					      {"Disallow", "/api/v1/search"},
+					      {"Allow", "/members/*/logo?"},
+					      {"Allow", "/members/*/listing/"},
+					      {"Disallow", "/members/*?lang=*&"},
+					      {"Allow", "/members/*?lang="},
+					      {"Disallow", "/members/*?"},
+					      {NULL, NULL}};
+	const char *const(*rules)[2] = context->scope != NULL ? site : node;
+	int r = catalog_buffer_print(&reply->body, "User-agent: *\n");
 
+	for (size_t i = 0; r == 0 && rules[i][0] != NULL; i++)
+		r = catalog_buffer_print(&reply->body, "%s: %s%s\n", rules[i][0],
+					 context->scope != NULL ? "" : context->prefix,
+					 rules[i][1]);
+	if (r == 0)
+		r = catalog_buffer_print(&reply->body, "\nSitemap: %s/sitemap.xml\n",
+					 address_of(context));
 	return r == 0 ? 0 : node_error_set(ret_error, r, "out of memory");
 }
 

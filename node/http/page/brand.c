@@ -84,19 +84,49 @@ int node_brand_logo(struct node_http_context *context, struct node_http_reply *r
 	return 0;
 }
 
-/* After a failure, the page has the monogram. */
-static void add_logo(const struct node_page *page, struct catalog_txn *txn, struct node_view *view)
+/* Returns whether the member has a logo to show.  After a failure, it has none. */
+static bool find_version(const struct node_page *page, struct catalog_txn *txn,
+			 const struct catalog_member *member, char ret_version[VERSION_BYTES])
 {
-	const struct catalog_member *member = page->reader.scope->member;
-	char version[VERSION_BYTES] = "";
 	struct catalog_hash key;
 
+	ret_version[0] = '\0';
 	node_memo_key(txn, &member->index, sizeof member->index, &key);
 	if (check_logo(txn, member, page->reader.branding, NULL) == 0 &&
-	    !node_memo_get(&versions, &key, version) &&
-	    read_logo(txn, member->index, NULL, version) == 0)
-		node_memo_put(&versions, &key, version);
+	    !node_memo_get(&versions, &key, ret_version) &&
+	    read_logo(txn, member->index, NULL, ret_version) == 0)
+		node_memo_put(&versions, &key, ret_version);
+	return ret_version[0] != '\0';
+}
+
+static void add_logo(const struct node_page *page, struct catalog_txn *txn, struct node_view *view)
+{
+	const struct node_http_scope *scope = page->reader.scope;
+	char version[VERSION_BYTES];
+
+	if (find_version(page, txn, scope->member, version))
+		node_view_print(page->view, "link_image", "%s/logo?v=%s", scope->url, version);
 	node_view_text(view, "logo", version);
+}
+
+void node_brand_add_image(const struct node_page *page, const char *name, const char *base)
+{
+	const struct catalog_member *member =
+		catalog_charter_member_named(page->reader.charter, name);
+	const struct node_branding *branding = page->reader.branding;
+	char version[VERSION_BYTES];
+	struct catalog_txn *txn;
+
+	if (page->reader.scope != NULL || member == NULL || base[0] == '\0' ||
+	    catalog_store_begin(page->reader.store, &txn) != 0)
+		return;
+	if (find_version(page, txn, member, version))
+		node_view_print(page->view, "link_image", "%s/members/%s/logo?v=%s", base, name,
+				version);
+	else if (branding != NULL && branding->logo_type != NULL)
+		node_view_print(page->view, "link_image", "%s/logo?v=%s", base,
+				branding->logo_version);
+	catalog_store_end(txn);
 }
 
 static void add_details(struct node_page *page, const struct catalog_value *details,

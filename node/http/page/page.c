@@ -5,7 +5,7 @@
 #include <string.h>
 #include <time.h>
 
-#include "catalog/model/listing.h"
+#include "catalog/search/text/readable.h"
 #include "node/branding/branding.h"
 #include "node/http/page/form.h"
 #include "node/http/page/join.h"
@@ -119,7 +119,7 @@ void node_page_lang(struct node_view *parent, const char *tag)
 void node_page_text(const struct node_page *page, struct node_view *parent, const char *key,
 		    const struct catalog_value *lang_map, size_t long_bytes)
 {
-	const char *tag = NULL, *text = catalog_listing_text(lang_map, page->texts, &tag);
+	const char *tag = NULL, *text = catalog_readable_text(lang_map, page->texts, &tag);
 	struct node_view *view;
 
 	if (text == NULL) {

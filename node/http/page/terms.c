@@ -127,6 +127,13 @@ static void add_purposes(const struct node_page *page, struct node_view *view,
 	for (size_t i = 0; (purpose = catalog_terms_purpose(i)) != NULL; i++)
 		is_any &= is(answers, purpose, "permitted");
 	node_view_flag(view, "any_purpose", is_any);
+	/* A fee, a licence's name and quoted conditions are not a summary. */
+	node_view_flag(view, "summarised",
+		       catalog_value_count(answers) > 0 ||
+			       catalog_value_get(terms, "countries") != NULL ||
+			       catalog_value_get(terms, "duties") != NULL ||
+			       catalog_value_get_bool(terms, "contract") ||
+			       catalog_value_get_text(terms, "policy")[0] != '\0');
 	permitted = node_view_list(view, "permitted");
 	prohibited = node_view_list(view, "prohibited");
 	undecided = node_view_list(view, "undecided");

@@ -39,10 +39,10 @@ has_example || fail "the newest title is not an example"
 fedcat hide a/wells --reason legal --dir "$(dir a)" >/dev/null || fail "cannot hide the listing"
 ! has_example || fail "a hidden listing is still an example"
 
-# One upload does not fill "Recently added".
+# One upload does not fill "Recently updated".
 printf 'id,title\nx1,Older table\nx2,Newer table\nx3,Newest table\n' >b.csv
 fedcat publish b.csv --dir "$(dir b)" --force-new-log >/dev/null 2>&1 || fail "cannot publish b.csv"
 fedcat bundle export b.bundle --dir "$(dir b)" >/dev/null || fail "cannot export the bundle"
 fedcat bundle import b.bundle --dir "$(dir a)" >/dev/null || fail "cannot import the bundle"
 recent=$(curl -fsS "http://$(address http a)/" | grep -o 'href="/listing/[^"]*' | sed 's,.*/listing/,,' | xargs)
-[ "$recent" = "b/x3 b/x2 a/regen a/klinik" ] || fail "recently added: $recent"
+[ "$recent" = "b/x3 b/x2 a/regen a/klinik" ] || fail "recently updated: $recent"

@@ -105,6 +105,7 @@ def test_the_fee_is_reviewed_and_listed(host: Server, ferries: Company) -> None:
         assert "Prices changed" in prices.text and fee in prices.text and "other metadata" not in review.text, prices
         publish(review)
     wait_for(lambda: f"Fee: {FEE}" in portal(host).get(SITE).text, "the index")
+    assert f"Fee: {FEE}" in portal(host).get("/").all(".newest")[0].text
     assert {hit["id"]: hit.get("fee") for hit in host.json("search")["hits"]} == {
         "sales": FEE, "open": None, "shop": None}
     rows = csv.reader(io.StringIO(portal(host).get(SITE + "/search.csv").body.decode()))
@@ -145,7 +146,30 @@ def test_the_icon_is_square(host: Server) -> None:
     icon = portal(host).get(tags["icon"])
     assert tags["og:title"] == "Ferries B.V." and icon.headers["Content-Type"] == "image/svg+xml"
     assert b"viewBox='0 0 96 96'" in icon.body and base64.b64encode(png(200, 50)) in icon.body
-    assert b"\nAllow: /members/*/logo?\n" in portal(host).get("/robots.txt").body
+
+
+def test_a_shared_link_has_the_logo(other: Server) -> None:
+    for path in SITE, PAGE, SITE + PAGE:
+        tags = head(portal(other).get(path))
+        assert tags["og:type"] == "website" and tags["og:image"].startswith(f"https://other.invalid{SITE}/logo?v=")
+    image = head(at_domain(other, PAGE))["og:image"]
+    assert at_domain(other, image.removeprefix(f"https://{DOMAIN}")).body == png(200, 50)
+    assert "og:image" not in head(portal(other).get("/listing/host/open"))
+
+
+def may_crawl(robots: Page, path: str) -> bool:
+    """By RFC 9309, the longest rule decides."""
+    rules = re.findall(r"(?m)^(Allow|Disallow): (.*)", robots.body.decode())
+    return max([(len(rule), kind == "Allow") for kind, rule in rules
+                if re.match(re.escape(rule).replace(r"\*", ".*"), path)], default=(0, True))[1]
+
+
+def test_crawlers_get_languages_but_no_searches(other: Server) -> None:
+    for robots, site in (portal(other).get("/robots.txt"), SITE), (at_domain(other, "/robots.txt"), ""):
+        for path in PAGE + "?lang=zh", PAGE + "?lang=zh&utm_source=x", "/?lang=zh", "/about?lang=zh", "/logo?v=1":
+            assert may_crawl(robots, site + path), path
+        for path in "/?q=a", "/?lang=zh&q=a", "/?q=a&lang=zh", "/search.csv?q=a":
+            assert not may_crawl(robots, site + path), path
 
 
 def test_a_harvested_copy_says_where_to_ask(other: Server, ferries: Company) -> None:

@@ -386,15 +386,20 @@ bool node_listing_add(struct node_page *page, const struct node_listing_answers 
 	return needs_contact;
 }
 
-/* Add the text for the preview of a link.  A machine translation could not be marked there. */
-static void add_link_preview(const struct node_page *page, const struct catalog_value *listing)
+/* Add the text for the preview of a link.  Only its title can mark a machine translation. */
+static void add_link_preview(const struct node_page *page, const struct catalog_value *listing,
+			     const struct catalog_readable *title)
 {
-	const char *text =
-		catalog_listing_text(catalog_value_get(listing, "description"), page->texts, NULL);
-	struct catalog_buffer line = {0};
+	struct catalog_readable shown =
+		catalog_readable_choose(listing, "description", page->texts);
+	struct node_view *view = node_view_map(page->view, "link_preview");
+	struct catalog_buffer line = {0}, machine = {0};
 
-	node_page_take(node_view_map(page->view, "link_preview"), "abstract", &line,
-		       text != NULL ? node_prose_summarise(text, &line) : 0);
+	node_page_take(view, "abstract", &line,
+		       shown.text != NULL ? node_prose_summarise(shown.text, &line) : 0);
+	if (title->machine.text != NULL && shown.machine.text != NULL)
+		node_page_take(view, "machine_abstract", &machine,
+			       node_prose_summarise(shown.machine.text, &machine));
 }
 
 void node_listing_write(struct node_page *page, const struct node_listing_answers *answers)
@@ -415,7 +420,7 @@ void node_listing_write(struct node_page *page, const struct node_listing_answer
 	add_snippets(page, answers, &access);
 	node_files_access_close(&access);
 	node_report_add(page, answers, title);
-	add_link_preview(page, listing);
+	add_link_preview(page, listing, &shown);
 	node_page_render(page, "listing", title != NULL ? title : "");
 }
 

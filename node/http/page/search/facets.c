@@ -28,8 +28,8 @@ static const struct facet {
 
 /* The facets under "More filters", in their order.  Those that nearly repeat another are left out,
  * such as themes beside sectors and access rights beside availability. */
-#define MORE_FACETS      "member,publisher,language,licence,frequency,keyword,country"
-#define MORE_SITE_FACETS "industry,language,licence,frequency,keyword"
+#define MORE_FACETS      "member,publisher,language,licence,frequency,keyword,place"
+#define MORE_SITE_FACETS "industry,language,licence,frequency,keyword,place"
 
 /* --- active filters ----------------------------------------------------------------------- */
 

@@ -213,68 +213,29 @@ static bool has_translation(const struct catalog_value *hit, const char *text, c
 	return has && all.count > 0;
 }
 
-/* Whether a row may quote the words that it has only by translation.  The index also accepts "tax"
- * for "Hundesteuer", and "räumlichen" for "Lichen", so each word needs an exact translation into
- * the row's language that the listing visibly has. */
+/* Whether a row may quote the words that it has only by translation.  The index also accepts
+ * "räumlichen" for "Lichen", so the listing must visibly have a translation into its language. */
 static bool is_confirmed(const struct catalog_value *hit, const struct catalog_value *searched,
 			 const char *tag)
 {
-	char rest[2 * CATALOG_QUERY_BYTES_MAX]; /* the words that are not yet confirmed */
-	CATALOG_SCRATCH struct node_highlight left;
+	CATALOG_SCRATCH struct node_highlight translated;
 
-	(void)snprintf(rest, sizeof rest, "%s", catalog_value_get_text(hit, "by_translation"));
-	for (size_t i = 0; rest[0] != '\0' && i < catalog_value_count(searched); i++) {
+	node_highlight_read(&translated, catalog_value_get_text(hit, "by_translation"));
+	for (size_t i = 0; translated.count > 0 && i < catalog_value_count(searched); i++) {
 		const struct catalog_value *one = catalog_value_at(searched, i, NULL);
-		const struct catalog_value *exact = catalog_value_get(one, "exact");
-		const char *word = catalog_value_get_text(one, "word");
-		bool has = false;
+		const struct catalog_value *meant = catalog_value_get(one, "translations");
 
 		if (strncmp(tag, catalog_value_get_text(one, "language"), 2) != 0)
 			continue;
-		for (size_t k = 0; !has && k < catalog_value_count(exact); k++)
-			has = has_translation(
-				hit, catalog_value_text(catalog_value_at(exact, k, NULL)), tag);
-		for (size_t len; has && (len = strcspn(word, " ")) > 0;
-		     word += len + (word[len] == ' ')) {
-			char *at = memmem(rest, strlen(rest), word, len);
-
-			if (at != NULL)
-				memset(at, ' ', len);
-		}
+		for (size_t k = 0; k < catalog_value_count(meant); k++)
+			if (has_translation(
+				    hit, catalog_value_text(catalog_value_at(meant, k, NULL)), tag))
+				return true;
 	}
-	node_highlight_read(&left, rest);
-	return left.count == 0;
+	return translated.count == 0;
 }
 
-/* List the translations and synonyms that the listing visibly has, one for each word. */
-static void list_visible(const struct catalog_value *hit, const struct catalog_value *searched,
-			 const char *tag, char ret_words[SNIPPET_MAX])
-{
-	size_t len = 0;
-
-	ret_words[0] = '\0';
-	for (size_t i = 0; i < catalog_value_count(searched); i++) {
-		const struct catalog_value *one = catalog_value_at(searched, i, NULL);
-		const struct catalog_value *words = catalog_value_get(one, "translations");
-
-		if (strncmp(tag, catalog_value_get_text(one, "language"), 2) != 0)
-			continue;
-		for (size_t k = 0; k < catalog_value_count(words); k++) {
-			const char *word = catalog_value_text(catalog_value_at(words, k, NULL));
-
-			if (len + strlen(word) + 3 > SNIPPET_MAX ||
-			    !has_translation(hit, word, tag))
-				continue;
-			if (strstr(ret_words, word) == NULL)
-				len += (size_t)snprintf(ret_words + len, SNIPPET_MAX - len, "%s%s",
-							len > 0 ? ", " : "", word);
-			break;
-		}
-	}
-}
-
-/* Add the note beside the title.  If the listing does not confirm a translation, the note has the
- * listing's own words instead of the reader's. */
+/* Add the note beside the title. */
 static void add_reason(struct node_page *page, struct node_view *view,
 		       const struct catalog_value *hit, const struct catalog_value *searched)
 {
@@ -282,18 +243,14 @@ static void add_reason(struct node_page *page, struct node_view *view,
 	const char *own =
 		language[0] != '\0' ? language : catalog_value_get_text(hit, "query_lang");
 	const char *reason = "";
-	char tag[NODE_WORDS_TAG_BYTES], visible[SNIPPET_MAX];
+	char tag[NODE_WORDS_TAG_BYTES];
 
 	if (catalog_value_get(hit, "missing") != NULL)
 		reason = "partial";
 	else if (catalog_value_get_bool(hit, "translated") && !has_telling_title(page, hit))
 		reason = "translation";
-	if (reason[0] != '\0' && !is_confirmed(hit, searched, own)) {
-		list_visible(hit, searched, own, visible);
-		words = visible;
-		reason = "translation";
-		language = "";
-	}
+	if (reason[0] != '\0' && !is_confirmed(hit, searched, own))
+		reason = "";
 	if (catalog_value_get(hit, "keyword") != NULL && catalog_value_get(hit, "column") == NULL) {
 		words = catalog_value_get_text(hit, "keyword");
 		reason = "keyword";

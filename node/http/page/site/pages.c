@@ -1,4 +1,7 @@
 #include "node/http/api/node.h"
+#include "catalog/search/text/readable.h"
+#include "node/http/page/brand.h"
+#include "node/http/page/dataset/alternates.h"
 #include "node/http/page/site/pages.h"
 
 #include <errno.h>
@@ -537,12 +540,14 @@ int node_pages_listing(struct node_http_context *context, struct node_http_reply
 		answers.like = like = node_similar_find(
 			&page, context->session, show,
 			is_gone ? last_title(history)
-				: catalog_listing_text(catalog_value_get(listing, "title"),
-						       page.texts, NULL),
+				: catalog_readable_text(catalog_value_get(listing, "title"),
+							page.texts, NULL),
 			copies);
 		reply->status = is_gone ? 410 : 200;
 		r = node_http_links_add(context, show, &reply->links, &canonical, &schema);
-		node_page_take(page.view, "canonical", &canonical, r);
+		node_alternates_add(&page, listing, catalog_buffer_span(&canonical));
+		catalog_buffer_close(&canonical);
+		node_brand_add_image(&page, context->request->member, context->base);
 		node_page_take(page.view, "schema", &schema, r);
 		if (is_gone)
 			node_listing_write_gone(&page, &answers);

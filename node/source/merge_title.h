@@ -1,0 +1,22 @@
+/* node/source/merge_title.h - questions an edited English title whose original changes.
+ *
+ * A steward adds "Company register" to the row 企业名录, which later becomes 法院判决文书.  The two
+ * languages are separate fields, so the merge would silently keep the English title.  Its base
+ * therefore gets a mark that agrees with neither side, which makes it an ordinary conflict.  The
+ * new original does not wait.  The conflict ends with an answer, or with another edit of the
+ * English title.
+ */
+#ifndef NODE_SOURCE_MERGE_TITLE_H
+#define NODE_SOURCE_MERGE_TITLE_H
+
+#include "node/source/fields.h"
+
+/* Set or clear that mark in aligned fields. */
+void node_merge_title_mark(struct node_fields *fields);
+
+/* The value that a conflict offers: the record's, or for a marked title without one, the original
+ * that readers would see instead.  Borrowed; may be NULL. */
+const struct catalog_value *node_merge_title_offered(const struct node_field *field,
+						     const struct catalog_value *record);
+
+#endif
