@@ -16,6 +16,7 @@
 #include "catalog/model/id.h"
 #include "catalog/model/listing.h"
 #include "catalog/model/stored.h"
+#include "catalog/search/text/readable.h"
 #include "catalog/vocabulary/reader_country.h"
 #include "catalog/vocabulary/sector.h"
 #include "catalog/vocabulary/terms.h"
@@ -265,6 +266,24 @@ static void add_terms(struct editor_request *request, const struct form *form)
 		editor_inbox_terms_add(request, request->view, form->listing);
 }
 
+/* Add the title that the reader saw on the dataset's page. */
+static void add_title(struct editor_request *request, const struct catalog_value *listing)
+{
+	struct catalog_readable shown =
+		catalog_readable_choose(listing, "title", request->page.texts);
+	bool is_machine = shown.machine.text != NULL;
+	struct node_view *view;
+
+	if (shown.text == NULL)
+		return;
+	view = node_view_map(request->view, "dataset");
+	node_view_text(view, "text", is_machine ? shown.machine.text : shown.text);
+	node_page_lang(view, is_machine ? shown.machine.to : shown.tag);
+	if (is_machine)
+		node_page_original(view, "original_title", shown.text, shown.tag,
+				   shown.machine.from);
+}
+
 /* The key is always new, so that nobody can hand a form with a known key to another person. */
 static int show(struct editor_request *request, const struct form *form)
 {
@@ -281,8 +300,7 @@ static int show(struct editor_request *request, const struct form *form)
 	node_view_flag(view, "access", is_access);
 	node_view_text(view, "dataset_id", form->listing != NULL ? form->id : "");
 	editor_inbox_brand_add(request, form->kind, form->listing != NULL ? form->id : "");
-	node_page_text(&request->page, view, "dataset", catalog_value_get(form->listing, "title"),
-		       TITLE_MAX);
+	add_title(request, form->listing);
 	for (size_t i = 0; i < FIELD_COUNT; i++) {
 		struct node_view *field = node_view_map(view, fields[i].name), *error;
 
@@ -426,15 +444,24 @@ static void make_token(const struct editor_request *request, const struct form *
 	ret_token[EDITOR_INBOX_TOKEN_LEN] = '\0';
 }
 
+/* The caller frees the copy; NULL when out of memory. */
+static char *copy_title(const char *title)
+{
+	char *cut = strndup(title, TITLE_MAX);
+	char *clean = cut != NULL ? editor_inbox_text_clean(cut, false) : NULL;
+
+	free(cut);
+	return clean;
+}
+
 static int create(struct editor_request *request, const struct form *form, const char *token)
 {
-	const char *title = catalog_listing_text(catalog_value_get(form->listing, "title"),
-						 request->page.texts, NULL);
 	/* The editor does not follow other members' erasures, so a complaint keeps no title. */
-	char *cut =
-		strndup(title != NULL && form->kind != EDITOR_INBOX_COMPLAINT ? title : form->id,
-			TITLE_MAX);
-	char *clean = cut != NULL ? editor_inbox_text_clean(cut, false) : NULL;
+	struct catalog_readable shown =
+		catalog_readable_choose(form->kind != EDITOR_INBOX_COMPLAINT ? form->listing : NULL,
+					"title", request->page.texts);
+	char *title = copy_title(shown.text != NULL ? shown.text : form->id);
+	char *translation = copy_title(shown.machine.text != NULL ? shown.machine.text : "");
 	const struct editor_inbox_application application = {
 		.sector = form->values[SECTOR],
 		.needs_host = strcmp(form->values[HOST], "yes") == 0,
@@ -450,7 +477,8 @@ static int create(struct editor_request *request, const struct form *form, const
 	struct editor_inbox_request stored,
 		typed = {.kind = form->kind,
 			 .listing = form->id,
-			 .title = clean,
+			 .title = title,
+			 .translation = translation,
 			 .language = request->page.words->tag,
 			 .name = form->values[NAME],
 			 .email = form->values[EMAIL],
@@ -464,7 +492,7 @@ static int create(struct editor_request *request, const struct form *form, const
 			 .terms = terms,
 			 .application = application};
 	struct catalog_buffer copy = {0};
-	int r = clean != NULL ? 0 : -ENOMEM;
+	int r = title != NULL && translation != NULL ? 0 : -ENOMEM;
 
 	if (r == 0 && terms.entry > 0)
 		r = editor_inbox_terms_copy(form->listing, &copy);
@@ -472,8 +500,8 @@ static int create(struct editor_request *request, const struct form *form, const
 	if (r == 0)
 		r = editor_inbox_create(request->editor->dir, token, &typed, &stored);
 	catalog_buffer_close(&copy);
-	free(cut);
-	free(clean);
+	free(title);
+	free(translation);
 	if (r != 0)
 		return r == -EEXIST ? 0 : r;
 	editor_inbox_visit_notify(request, "new", &stored, token);

@@ -87,6 +87,7 @@ int editor_inbox_record_write(const struct editor_inbox_request *request, const 
 	catalog_map_count(&map, "created", (uint64_t)request->created_s);
 	catalog_map_optional(&map, "listing", request->listing);
 	catalog_map_optional(&map, "title", request->title);
+	catalog_map_optional(&map, "translation", request->translation);
 	catalog_map_bool(&map, "erased", request->is_erased);
 	catalog_map_optional(&map, "language", request->language);
 	catalog_map_optional(&map, "name", request->name);
@@ -179,6 +180,7 @@ static bool read_request(const struct catalog_value *map, struct editor_inbox_re
 	request->expires_s = request->created_s + EDITOR_INBOX_AGE_S;
 	request->listing = catalog_value_get_text(map, "listing");
 	request->title = catalog_value_get_text(map, "title");
+	request->translation = catalog_value_get_text(map, "translation");
 	request->is_erased = catalog_value_get_bool(map, "erased");
 	request->language = catalog_value_get_text(map, "language");
 	request->name = catalog_value_get_text(map, "name");

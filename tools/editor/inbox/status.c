@@ -47,6 +47,15 @@ static void add_conversation(struct node_view *view, const struct editor_inbox_r
 	}
 }
 
+static void add_title(struct node_view *view, const struct editor_inbox_request *stored)
+{
+	bool is_machine = stored->translation[0] != '\0';
+
+	node_view_text(view, "text", is_machine ? stored->translation : stored->title);
+	if (is_machine)
+		node_page_original(view, "original_title", stored->title, "und", "und");
+}
+
 static void add_request(struct editor_request *request, const struct editor_inbox_request *stored)
 {
 	struct node_view *view = request->view, *sent = node_view_map(view, "sent");
@@ -58,7 +67,7 @@ static void add_request(struct editor_request *request, const struct editor_inbo
 	node_view_flag(view, "access", stored->kind == EDITOR_INBOX_ACCESS);
 	node_view_flag(view, "complaint", stored->kind == EDITOR_INBOX_COMPLAINT);
 	node_view_print(view, "revision", "%zu", stored->message_count);
-	node_view_text(node_view_map(view, "dataset"), "text", stored->title);
+	add_title(node_view_map(view, "dataset"), stored);
 	node_view_text(view, "dataset_id", stored->listing);
 	editor_inbox_brand_add(request, stored->kind, stored->is_erased ? "" : stored->listing);
 	editor_response_add_time(view, "expires", NODE_VIEW_DATE, stored->expires_s);

@@ -483,7 +483,7 @@ static int erase_title(void *set, int fd, const char *name)
 	erasure = node_erasures_find(set, request.listing);
 	if (erasure != NULL && precedes(&request, erasure) && !request.is_erased) {
 		request.title = request.listing;
-		request.terms.copy = "";
+		request.translation = request.terms.copy = "";
 		request.is_erased = true;
 		r = is_counted ? (unlinkat(fd, name, 0) == 0 ? 0 : -errno)
 			       : write_file(fd, &request, editor_inbox_record_hash(&request), NULL);

@@ -87,6 +87,7 @@ struct editor_inbox_request {
 	enum editor_inbox_state state;
 	int64_t created_s, changed_s, expires_s;
 	const char *listing, *title; /* the id without the member; the title at that time */
+	const char *translation;     /* of the title, by a machine, if the requester saw one */
 	bool is_erased;              /* the listing was erased after the request */
 	const char *language;        /* of the form */
 	const char *name, *email;    /* as typed; a problem report may have neither */

@@ -92,6 +92,7 @@ static void add_request(struct node_view *view, const struct editor_compose_requ
 	if (request->title != NULL)
 		add_title(view, request->title);
 	node_view_flag(view, "is_for_requester", request->is_for_requester);
+	node_view_flag(view, "is_translated", request->is_translated);
 	node_view_text(view, "code", request->code);
 	node_view_text(view, "reply_to", request->reply_to);
 }

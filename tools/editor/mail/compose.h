@@ -7,7 +7,8 @@
 /* The values of a message about an access request or a problem report.  They are read at the time
  * of sending, so that the queue contains neither the code nor an erased title. */
 struct editor_compose_request {
-	const char *title; /* of the dataset; NULL: none */
+	const char *title;  /* of the dataset; NULL: none */
+	bool is_translated; /* the title, by a machine */
 	bool is_for_requester;
 	const char *code, *reply_to; /* only for the requester; NULL: none */
 };

@@ -109,10 +109,14 @@ static struct editor_compose_request describe(const struct catalog_value *messag
 {
 	const char *kind = catalog_value_get_text(message, "kind");
 	bool is_for_requester = strcmp(kind, "receipt") == 0 || strcmp(kind, "reply") == 0;
+	bool is_translated =
+		is_for_requester && request->record != NULL && request->translation[0] != '\0';
 
 	if (request->record == NULL || request->kind >= EDITOR_INBOX_APPLICATION)
 		return (struct editor_compose_request){0};
-	return (struct editor_compose_request){.title = request->title,
+	return (struct editor_compose_request){.title = is_translated ? request->translation
+								      : request->title,
+					       .is_translated = is_translated,
 					       .is_for_requester = is_for_requester,
 					       .code = is_for_requester ? request->code : NULL};
 }
