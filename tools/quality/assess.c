@@ -239,7 +239,7 @@ struct tools_quality_assessment tools_quality_assess(struct tools_quality_contex
 		catalog_value_get_text(catalog_value_get(listing, "extra"), CATALOG_TERMS_SAMPLE);
 	bool is_restricted = catalog_access_read(access) != '\0';
 	bool has_description = has(listing, "description");
-	struct tools_quality_assessment a = {0};
+	struct tools_quality_assessment a = {.english = tools_quality_english_assess(listing)};
 	struct files files = {0};
 
 	for (size_t i = 0; i < catalog_value_count(list); i++)
@@ -250,6 +250,7 @@ struct tools_quality_assessment tools_quality_assess(struct tools_quality_contex
 	a.overdue_days = tools_quality_overdue_days(listing, context->now_s);
 	report(&a, TOOLS_QUALITY_DEAD_LINK, a.dead_url != NULL);
 	report(&a, TOOLS_QUALITY_OVERDUE, a.overdue_days > 0);
+	report(&a, TOOLS_QUALITY_ENGLISH_TITLE, a.english.is_missing);
 	report(&a, TOOLS_QUALITY_DESCRIPTION, !has_description);
 	report(&a, TOOLS_QUALITY_SHORT_DESCRIPTION,
 	       has_description && !has_full_description(listing));
@@ -270,6 +271,19 @@ struct tools_quality_assessment tools_quality_assess(struct tools_quality_contex
 	if (!is_restricted)
 		assess_files(&a, &files, listing);
 	return a;
+}
+
+void tools_quality_assess_title(struct tools_quality_assessment *assessment, const char *title,
+				const char *majority)
+{
+	const enum tools_quality_indicator indicator = TOOLS_QUALITY_ENGLISH_TITLE;
+
+	if (assessment->english.is_missing) {
+		assessment->problems &= ~(UINT32_C(1) << indicator);
+		assessment->points -= tools_quality_indicators_table[indicator].weight;
+	}
+	assessment->english.is_missing = tools_quality_english_is_foreign(title, majority);
+	report(assessment, indicator, assessment->english.is_missing);
 }
 
 bool tools_quality_assess_has(const struct tools_quality_assessment *assessment, size_t indicator)

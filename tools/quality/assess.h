@@ -12,6 +12,7 @@
 
 #include "catalog/base/value.h"
 #include "catalog/vocabulary/licence.h"
+#include "tools/quality/english.h"
 #include "tools/quality/tables.h"
 
 /* In Latin letters. A Chinese character counts as three, a kana or Hangul syllable as two. */
@@ -31,10 +32,15 @@ struct tools_quality_assessment {
 	unsigned points;      /* the sum of their weights */
 	int32_t overdue_days; /* see tools/quality/overdue.h */
 	const char *dead_url; /* the first one, borrowed from the listing; or NULL */
+	struct tools_quality_english english;
 };
 
 struct tools_quality_assessment tools_quality_assess(struct tools_quality_context *context,
 						     const struct catalog_value *listing);
+
+/* Decide, also again, about a title with english.needs_majority.  majority may be NULL. */
+void tools_quality_assess_title(struct tools_quality_assessment *assessment, const char *title,
+				const char *majority);
 
 /* The entry of a URL in the map of dead links, or NULL. */
 const struct catalog_value *tools_quality_assess_dead(const struct catalog_value *dead,

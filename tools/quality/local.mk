@@ -1,5 +1,6 @@
 libtools_a_SOURCES += \
 	%D%/assess.c %D%/assess.h \
+	%D%/english.c %D%/english.h \
 	%D%/overdue.c %D%/overdue.h \
 	%D%/report.c %D%/report.h \
 	%D%/tables.h \

@@ -9,6 +9,7 @@
 #include "catalog/base/array.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "tools/translate/language.h"
 
 struct scan {
 	struct node_client *client;
@@ -189,7 +190,7 @@ static int by_points(const void *a, const void *b)
 }
 
 /* A listing that has changed occurs several times; only its newest version counts. */
-static void sort_listings(struct tools_quality_report *report)
+static void keep_newest(struct tools_quality_report *report)
 {
 	struct tools_quality_listing *listings = report->listings;
 	size_t kept = 0;
@@ -205,7 +206,55 @@ static void sort_listings(struct tools_quality_report *report)
 			listings[kept++] = listings[i];
 	}
 	report->count = kept;
-	qsort(listings, report->count, sizeof *listings, by_points);
+}
+
+/* The longest prefix of an id stands for its source, which would cost a request for each listing.
+ */
+static const char *prefix_of(const struct catalog_value *sources, const char *id)
+{
+	const char *best = "";
+
+	for (size_t i = 0; i < catalog_value_count(sources); i++) {
+		const char *prefix =
+			catalog_value_get_text(catalog_value_at(sources, i, NULL), "prefix");
+
+		if (strlen(prefix) > strlen(best) && strncmp(id, prefix, strlen(prefix)) == 0)
+			best = prefix;
+	}
+	return best;
+}
+
+/* Give the titles that are too short for detection the language of their source. */
+static int assess_short_titles(struct scan *scan)
+{
+	struct catalog_value *request = new_request("source-list"), *answer = NULL;
+	struct tools_quality_report *report = scan->report;
+	struct tools_translate_tally *tally = NULL;
+	const struct catalog_value *sources;
+	int r = 0;
+
+	catalog_map_bool(&request, "counts", false);
+	(void)node_client_call(scan->client, request, &answer, NULL); /* else all are one source */
+	sources = catalog_value_get(answer, "sources");
+	for (size_t i = 0; r == 0 && i < report->count; i++) {
+		const struct tools_quality_listing *one = &report->listings[i];
+
+		r = tools_translate_language_count_text(&tally, prefix_of(sources, one->id),
+							catalog_value_get_text(one->title, "und"),
+							one->assessment.english.detected);
+	}
+	for (size_t i = 0; r == 0 && i < report->count; i++) {
+		struct tools_quality_listing *one = &report->listings[i];
+
+		if (one->assessment.english.needs_majority)
+			tools_quality_assess_title(&one->assessment,
+						   catalog_value_get_text(one->title, "und"),
+						   tools_translate_language_majority(
+							   tally, prefix_of(sources, one->id)));
+	}
+	tools_translate_language_free(tally);
+	catalog_value_free(answer);
+	return r == 0 ? 0 : out_of_memory(scan->error);
 }
 
 static size_t benefit(const struct tools_quality_report *report, size_t indicator)
@@ -268,11 +317,16 @@ static int build(struct scan *scan, const char *id, struct tools_quality_report 
 	r = report->dead != NULL ? read_dead_links(scan) : out_of_memory(scan->error);
 	if (r == 0)
 		r = id != NULL ? read_one(scan, id) : read_all(scan);
+	if (r == 0) {
+		keep_newest(report);
+		r = assess_short_titles(scan);
+	}
 	if (r != 0) {
 		tools_quality_report_free(report);
 		return r;
 	}
-	sort_listings(report);
+	if (report->count > 0)
+		qsort(report->listings, report->count, sizeof *report->listings, by_points);
 	rank_indicators(report);
 	*ret_report = report;
 	return 0;

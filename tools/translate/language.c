@@ -88,7 +88,14 @@ int tools_translate_language_count(struct tools_translate_tally **tally, const c
 				   const struct catalog_value *listing)
 {
 	const char *property = untagged(listing, "title")[0] != '\0' ? "title" : "description";
-	const char *tag = catalog_readable_detect(listing, property);
+
+	return tools_translate_language_count_text(tally, source, untagged(listing, property),
+						   catalog_readable_detect(listing, property));
+}
+
+int tools_translate_language_count_text(struct tools_translate_tally **tally, const char *source,
+					const char *text, const char *tag)
+{
 	struct tools_translate_tally *own;
 
 	while (*tally != NULL && strcmp((*tally)->source, source) != 0)
@@ -101,7 +108,7 @@ int tools_translate_language_count(struct tools_translate_tally **tally, const c
 		size_t len = strlen(own->sample);
 
 		(void)snprintf(own->sample + len, sizeof own->sample - len, "%s ",
-			       untagged(listing, property)); /* the start is enough */
+			       text); /* the start is enough */
 		return 0;
 	}
 	own->detected++;
@@ -122,8 +129,8 @@ void tools_translate_language_free(struct tools_translate_tally *tally)
 	}
 }
 
-/* NULL if there is none. */
-static const char *majority_of(const struct tools_translate_tally *tally, const char *source)
+const char *tools_translate_language_majority(const struct tools_translate_tally *tally,
+					      const char *source)
 {
 	while (tally != NULL && strcmp(tally->source, source) != 0)
 		tally = tally->next;
@@ -164,7 +171,7 @@ const char *tools_translate_language_infer(const struct tools_translate_tally *t
 {
 	const char *tag = catalog_readable_detect(listing, property);
 	const char *most = tools_translate_language_needs_tally(listing, property)
-				   ? majority_of(tally, source)
+				   ? tools_translate_language_majority(tally, source)
 				   : NULL;
 
 	if (most != NULL && (tag == NULL || is_han(most)))

@@ -15,7 +15,14 @@ struct tools_translate_tally;
 /* Count a listing.  Those without a source share the name "".  Returns 0, -ENOMEM. */
 int tools_translate_language_count(struct tools_translate_tally **tally, const char *source,
 				   const struct catalog_value *listing);
+/* The same for an untagged text and its detected language, which is a static tag or NULL. */
+int tools_translate_language_count_text(struct tools_translate_tally **tally, const char *source,
+					const char *text, const char *tag);
 void tools_translate_language_free(struct tools_translate_tally *tally);
+
+/* The language of most of a source's texts as a static tag, or NULL. */
+const char *tools_translate_language_majority(const struct tools_translate_tally *tally,
+					      const char *source);
 
 /* Whether the language of a property's untagged text depends on the tally. */
 bool tools_translate_language_needs_tally(const struct catalog_value *listing,

@@ -40,6 +40,16 @@ static const char *const cases[][2] = {
 	{"{'license':'https://example.org/terms'}", "known-licence"},
 	{"{'license':null,'distribution':[" FILE_ "'format':'csv','license':'CC0'}]}", ""},
 
+	{"{'title':{'und':'港口船期'}}", "english-title"},
+	{"{'title':{'de':'Regen'}}", "english-title"},
+	{"{'title':{'und':'Barcos'},'description':{'und':'La edad de los barcos. " LONG "'}}",
+	 "english-title"},
+	{"{'title':{'und':'港口船期','en-GB':'Sailings'}}", ""},
+	{"{'title':{'und':'Barcos'}}", ""},
+	{"{'title':{'de':'The state of the forests'}}", ""},
+	{"{'title':{'zh':'AIS tracks'}}", ""},
+	{"{'title':{'fr':'2024'}}", ""},
+
 	{"{'description':null}", "description"},
 	{"{'description':{'en':'Rain by station.'}}", "short-description"},
 	{"{'description':{'en':'Rain.','fr':'" LONG "'}}", ""},

@@ -6,7 +6,7 @@
 #include "catalog/base/count.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
-#include "catalog/model/listing.h"
+#include "catalog/search/text/readable.h"
 #include "tools/command/output.h"
 #include "tools/command/table.h"
 #include "tools/quality/report.h"
@@ -22,7 +22,7 @@ static int out_of_memory(const struct tools_call *call)
 static const char *title_of(const struct tools_call *call,
 			    const struct tools_quality_listing *listing)
 {
-	const char *title = catalog_listing_text(listing->title, call->lang, NULL);
+	const char *title = catalog_readable_text(listing->title, call->lang, NULL);
 
 	return title != NULL ? title : "";
 }

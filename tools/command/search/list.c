@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "catalog/base/map.h"
-#include "catalog/model/listing.h"
 #include "catalog/base/value_get.h"
+#include "catalog/search/text/readable.h"
 #include "tools/command/output.h"
 #include "tools/command/table.h"
 
@@ -58,7 +58,7 @@ static int add_items(const struct tools_call *call, const struct catalog_value *
 		const struct catalog_value *item = catalog_value_at(items, i, NULL);
 		const char *id = catalog_value_get_text(item, "id"),
 			   *time = catalog_value_get_text(item, "time"),
-			   *title = catalog_listing_text(
+			   *title = catalog_readable_text(
 				   catalog_value_get(catalog_value_get(item, "listing"), "title"),
 				   call->lang[0] != '\0' ? call->lang : NULL, NULL);
 		char day[TOOLS_OUTPUT_TEXT_BYTES];

@@ -64,8 +64,9 @@ struct classifier {
 void editor_classify_title(const struct catalog_value *listing,
 			   char ret_title[EDITOR_CLASSIFY_TITLE_BYTES])
 {
+	/* An untagged title is the one in the steward's own list. */
 	editor_storage_shorten(
-		catalog_listing_text(catalog_value_get(listing, "title"), NULL, NULL), ret_title,
+		catalog_listing_text(catalog_value_get(listing, "title"), "und", NULL), ret_title,
 		EDITOR_CLASSIFY_TITLE_BYTES);
 }
 

@@ -14,6 +14,7 @@
 #include "catalog/model/id.h"
 #include "catalog/model/listing.h"
 #include "catalog/model/translations.h"
+#include "catalog/search/text/readable.h"
 #include "catalog/vocabulary/reader_language.h"
 #include "node/source/derived.h"
 #include "tools/editor/attachment/store.h"
@@ -339,8 +340,8 @@ static int render(struct edit *edit)
 		       strcmp(editor_request_query(request, "at"), "/columns") == 0);
 	node_view_text(view, "at", editor_request_query(request, "at"));
 	node_view_text(view, "heading",
-		       catalog_listing_text(catalog_value_get(state->work, "title"),
-					    request->page.texts, NULL));
+		       catalog_readable_text(catalog_value_get(state->work, "title"),
+					     request->page.texts, NULL));
 	if (verdict.id_error != NULL)
 		node_page_label(&request->page, view, "id_error", verdict.id_error);
 	if (verdict.has_problem)

@@ -8,6 +8,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/search/text/readable.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/form/revert.h"
 #include "tools/editor/http/response.h"
@@ -59,7 +60,7 @@ static const char *title_of(const struct editor_request *request,
 			    const struct catalog_value *change)
 {
 	const struct catalog_value *listing = catalog_value_get(change, "after");
-	const char *title = catalog_listing_text(
+	const char *title = catalog_readable_text(
 		catalog_value_get(listing != NULL ? listing : catalog_value_get(change, "before"),
 				  "title"),
 		request->page.locale.tag, NULL);

@@ -8,7 +8,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
-#include "catalog/model/listing.h"
+#include "catalog/search/text/readable.h"
 #include "tools/editor/attachment/pending.h"
 #include "tools/editor/form/grid.h"
 #include "tools/editor/form/merge.h"
@@ -104,8 +104,8 @@ int editor_form_state_save(struct editor_drafts *drafts, char draft[EDITOR_DRAFT
 			   struct node_error *ret_error)
 {
 	const char *title =
-		catalog_listing_text(catalog_value_get(state->work, "title"),
-				     catalog_value_get_text(state->work, "@language"), NULL);
+		catalog_readable_text(catalog_value_get(state->work, "title"),
+				      catalog_value_get_text(state->work, "@language"), NULL);
 	struct catalog_value *options = catalog_map_new();
 	struct catalog_buffer bytes = {0};
 	bool is_first = draft[0] == '\0';

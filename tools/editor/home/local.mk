@@ -6,3 +6,4 @@ libeditor_a_SOURCES += \
 	%D%/revoked.c %D%/revoked.h \
 	%D%/scan.c %D%/scan.h
 libeditor_a_SOURCES += %D%/stored.c %D%/stored.h
+libeditor_a_SOURCES += %D%/titles.c %D%/titles.h

@@ -20,6 +20,7 @@
 #include "tools/editor/home/revoked.h"
 #include "tools/editor/home/scan.h"
 #include "tools/editor/home/stored.h"
+#include "tools/editor/home/titles.h"
 #include "tools/editor/hosted/module.h"
 #include "tools/editor/http/embedded.h"
 #include "tools/editor/http/paging.h"
@@ -315,6 +316,8 @@ static int show_help(struct editor_request *request)
 static const struct editor_route routes[] = {
 	{"GET", "/", EDITOR_ROLE_EDITOR, 0, show_home},
 	{"GET", "/advice", EDITOR_ROLE_EDITOR, 0, editor_advice_show},
+	{"GET", "/advice/titles", EDITOR_ROLE_EDITOR, 0, editor_titles_show},
+	{"POST", "/advice/titles", EDITOR_ROLE_EDITOR, EDITOR_BODY_LONG_FORM, editor_titles_submit},
 	{"GET", "/drafts", EDITOR_ROLE_EDITOR, 0, draft_lists_show},
 	{"GET", "/help", EDITOR_ROLE_EDITOR, 0, show_help},
 	{"GET", "/settings", EDITOR_ROLE_EDITOR, 0, show_settings},

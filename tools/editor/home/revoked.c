@@ -5,6 +5,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/search/text/readable.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/draft/builder.h"
 #include "tools/editor/http/response.h"
@@ -52,8 +53,9 @@ int editor_revoked_show(struct editor_request *request)
 		node_view_time(view, "date", NODE_VIEW_MOMENT,
 			       catalog_value_get_text(change, "time"));
 		if (title != NULL)
-			node_view_text(view, "heading",
-				       catalog_listing_text(title, request->page.locale.tag, NULL));
+			node_view_text(
+				view, "heading",
+				catalog_readable_text(title, request->page.locale.tag, NULL));
 	}
 	node_view_copy(request->view, answer, "digest count");
 	node_view_flag(request->view, "more",

@@ -19,19 +19,21 @@
 #include "tools/editor/review/diff.h"
 #include "tools/editor/review/files.h"
 #include "tools/editor/review/rows.h"
+#include "tools/quality/english.h"
+#include "tools/translate/language.h"
 
 #define FILE_NAME    "review-index"
-#define HEADER       "A %-12.12s %.64s " /* layout, program version, digest */
+#define HEADER       "B %-12.12s %.64s " /* layout, program version, digest */
 #define HEADER_BYTES 80
 #define EXAMPLES_MAX 5 /* new and known repairs of each property */
 #define PROPERTIES   (catalog_property_table[CATALOG_PROPERTY_DATASET].properties)
 
 static const char *const names[] = {
-	"loosened", "absent",     "erased",    "wording",  "unchecked", "edited",  "held",
-	"no-terms", "superseded", "waiting",   "renamed",  "missing",   "erase",   "withdraw",
-	"moved",    "removed",    "terms",     "prices",   "new",       "field",   "added",
-	"changed",  "rejected",   "conflict",  "left-out", "unchanged", "repairs", "files",
-	"licensed", "linked",     "on-request"};
+	"loosened", "absent",     "erased",     "wording",   "unchecked", "edited",  "held",
+	"no-terms", "superseded", "waiting",    "renamed",   "missing",   "erase",   "withdraw",
+	"moved",    "removed",    "terms",      "prices",    "new",       "field",   "added",
+	"changed",  "rejected",   "conflict",   "left-out",  "unchanged", "repairs", "files",
+	"licensed", "linked",     "no-english", "on-request"};
 
 struct indexer {
 	struct catalog_buffer *out;
@@ -41,6 +43,8 @@ struct indexer {
 	bool is_on_request;              /* by the default of the source */
 	struct catalog_value *old, *new; /* of a changed item */
 	struct catalog_value *examples;  /* the repaired values of each property */
+	struct tools_translate_tally *languages;
+	struct catalog_buffer short_titles; /* cursors of the items that need that tally */
 	int error;
 };
 
@@ -220,9 +224,39 @@ static void add_repairs(struct indexer *indexer, const struct editor_item *item)
 	catalog_value_free(repairs);
 }
 
-static void add_closed(struct indexer *indexer, const struct editor_item *item)
+static void add_title(struct indexer *indexer, const struct catalog_value *listing)
 {
-	struct catalog_value *listing = decode_listing(indexer, item->listing);
+	struct tools_quality_english english = tools_quality_english_assess(listing);
+	const char *title = catalog_value_get_text(catalog_value_get(listing, "title"), "und");
+
+	if (english.is_missing)
+		add(indexer, EDITOR_LIST_NO_ENGLISH, NULL, 0, true);
+	if (indexer->error == 0)
+		indexer->error = tools_translate_language_count_text(&indexer->languages, "", title,
+								     english.detected);
+	if (indexer->error == 0 && english.needs_majority)
+		indexer->error = catalog_buffer_append(&indexer->short_titles, &indexer->cursor,
+						       sizeof indexer->cursor);
+}
+
+/* Titles that are too short for detection have the language of most others in their source. */
+static void add_short_titles(struct indexer *indexer, const struct editor_plan *plan)
+{
+	const char *majority = tools_translate_language_majority(indexer->languages, "");
+	struct editor_item item;
+
+	for (size_t at = 0; at < indexer->short_titles.len; at += sizeof indexer->cursor) {
+		memcpy(&indexer->cursor, indexer->short_titles.bytes + at, sizeof indexer->cursor);
+		indexer->item_at = indexer->out->len;
+		if (editor_plan_next(plan, &(size_t){indexer->cursor}, &item) == 0 &&
+		    tools_quality_english_is_foreign(item.title, majority))
+			add(indexer, EDITOR_LIST_NO_ENGLISH, NULL, 0, true);
+	}
+}
+
+static void add_closed(struct indexer *indexer, const struct editor_item *item,
+		       const struct catalog_value *listing)
+{
 	struct catalog_value *terms =
 		listing != NULL && !indexer->has_request ? catalog_terms_read(listing) : NULL;
 	const char *access = catalog_value_get_text(terms, "access");
@@ -245,7 +279,6 @@ static void add_closed(struct indexer *indexer, const struct editor_item *item)
 	if (indexer->has_request && terms != NULL)
 		add(indexer, EDITOR_LIST_ON_REQUEST, NULL, 0, true);
 	catalog_value_free(terms);
-	catalog_value_free(listing);
 }
 
 /* A row that a person has left out also stays in the lists that it would be in. */
@@ -266,8 +299,13 @@ static void add_item(struct indexer *indexer, const struct editor_item *item)
 		item->outcome == EDITOR_OUTCOME_UNCHANGED ? editor_item_paths(item, "move") : NULL;
 
 	indexer->is_included = item->outcome != EDITOR_OUTCOME_LEFT_OUT;
-	if (item->outcome <= EDITOR_OUTCOME_CHANGED)
-		add_closed(indexer, item);
+	if (item->outcome <= EDITOR_OUTCOME_CHANGED) {
+		struct catalog_value *listing = decode_listing(indexer, item->listing);
+
+		add_closed(indexer, item, listing);
+		add_title(indexer, listing);
+		catalog_value_free(listing);
+	}
 	if (editor_files_may_be_in(item))
 		add(indexer, EDITOR_LIST_FILES, NULL, 0, true);
 	if (is_held)
@@ -340,6 +378,10 @@ int editor_index_open(const struct editor_review *review, struct catalog_buffer 
 		indexer.item_at = index->len;
 		add_item(&indexer, &item);
 	}
+	if (review->summary->source != NULL)
+		add_short_titles(&indexer, review->plan);
+	tools_translate_language_free(indexer.languages);
+	catalog_buffer_close(&indexer.short_titles);
 	catalog_value_free(indexer.examples);
 	if (indexer.error != 0 || r != -ENOENT)
 		return indexer.error != 0 ? indexer.error : r;

@@ -28,6 +28,7 @@
 #include "tools/editor/http/portal_url.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/mail/notify.h"
+#include "tools/editor/review/cache.h"
 #include "tools/editor/review/choices.h"
 #include "tools/editor/review/files.h"
 #include "tools/editor/review/item.h"
@@ -273,6 +274,17 @@ static void add_delisted(struct editor_request *request)
 	catalog_value_free(answer);
 }
 
+/* Offer the page for English titles.  Home also does, if the report is not ready yet. */
+static void add_missing_titles(struct editor_request *request)
+{
+	struct editor_cached cached = {0};
+
+	if (editor_cache_take(request, &cached) == 0 && !cached.is_updating)
+		node_view_count(request->view, "no_english",
+				(int64_t)cached.report->affected[TOOLS_QUALITY_ENGLISH_TITLE]);
+	editor_cache_return(&cached);
+}
+
 static int result_write(struct editor_review *review)
 {
 	struct editor_listings *listings = NULL;
@@ -284,6 +296,9 @@ static int result_write(struct editor_review *review)
 	if (site[0] != '\0')
 		node_view_print(view, "charter_url", "%s/charter", site);
 	add_lead(review, site);
+	if (review->summary != NULL && (review->summary->counts[EDITOR_OUTCOME_NEW] > 0 ||
+					review->summary->counts[EDITOR_OUTCOME_CHANGED] > 0))
+		add_missing_titles(review->request);
 	if (catalog_charter_delistings(review->request->charter)->count > 0)
 		add_delisted(review->request);
 	editor_review_add_settings(review);

@@ -549,6 +549,8 @@ static int sections_add(struct editor_review *review, uint64_t signed_count)
 		add_titles(review, "closed_licensed", &list, show);
 	if (r == 0 && editor_index_find(&index, "linked", &list))
 		add_titles(review, "closed_linked", &list, show);
+	if (r == 0 && editor_index_find(&index, "no-english", &list))
+		node_view_count(view, "no_english", (int64_t)list.count);
 	if (r == 0 && editor_index_find(&index, "on-request", &list))
 		node_view_flag(view, "lacks_inbox", lacks_inbox(request));
 	node_view_count(view, "change_count", (int64_t)signed_count);

@@ -13,7 +13,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
-#include "catalog/model/listing.h"
+#include "catalog/search/text/readable.h"
 #include "node/answer/usage.h"
 #include "tools/command/call.h"
 #include "tools/editor/inbox/store.h"
@@ -115,7 +115,7 @@ static void add_requested(struct join *join, struct node_client *client)
 	(void)node_client_call(client, request, &answer, &ignored); /* or it has no title */
 	title = catalog_value_get(catalog_value_get(answer, "listing"), "title");
 	catalog_map_text(&used, "id", id);
-	catalog_map_text(&used, "title", catalog_listing_text(title, join->query->lang, NULL));
+	catalog_map_text(&used, "title", catalog_readable_text(title, join->query->lang, NULL));
 	catalog_map_bool(&used, "withdrawn", title == NULL);
 	catalog_map_count(&used, "views", 0);
 	catalog_map_count(&used, "clicks", 0);
