@@ -226,6 +226,8 @@ static int merge(struct node_source_step *step, const struct catalog_value *list
 		.lacks_terms = kept != NULL && node_gate_compare(kept, node_gate_record_of(step)) ==
 						       NODE_GATE_LOOSER,
 		.erases = source->erases_older,
+		.is_complete = !has_source && (catalog_value_get_bool(step->item, "restores") ||
+					       catalog_value_get_bool(step->item, "stated")),
 		.is_held = step->is_held};
 
 	gate.missed = missed;

@@ -13,6 +13,7 @@
  *
  * Absence counts as a value, so a deleted keyword or an added file is an edit too.  Without a base,
  * as when a source adopts a listing, the record's values apply, and only attached files are kept.
+ * Even these go if the record is a complete version that lacks them, as in an undo.
  *
  * The merged listing starts as a copy of the record, and the values that stay are put into it.
  * keeps() decides about each field, in two steps.  keeps_edit() applies the table, with three
@@ -825,17 +826,21 @@ static int add_inherited(struct merge *merge)
 	return r;
 }
 
-/* Without a base, only an attached file that the record lacks counts as an edit.  If the base was
- * lost, any other difference may be one too, so it gets a base that agrees with neither side. */
-static void assume_base(struct node_fields *fields, bool was_lost)
+/* Without a base, only an attached file that an incomplete record lacks counts as an edit.  If the
+ * base was lost, any other difference may be one too, so it gets a base that agrees with neither
+ * side. */
+static void assume_base(struct merge *merge)
 {
+	const struct node_gate *gate = merge->input->gate;
+	struct node_fields *fields = &merge->fields;
+	bool was_lost = merge->listing != NULL && gate != NULL && gate->may_have_forgotten;
 	bool is_added = false;
 
 	for (size_t i = 0; i < fields->count; i++) {
 		struct node_field *field = &fields->items[i];
 
 		if (field->key == NULL) /* a whole file, which precedes its fields */
-			is_added = field->value[RECORD] == NULL &&
+			is_added = !merge->input->is_complete && field->value[RECORD] == NULL &&
 				   node_derived_is_attached(field->value[LISTING]);
 		field->hash[BASE] = is_added ? 0 : field->hash[LISTING];
 		if (was_lost && !is_added && field->hash[RECORD] != field->hash[LISTING])
@@ -941,9 +946,9 @@ static int run(struct merge *merge, size_t bytes_max)
 	if (r != 0)
 		return r;
 	if (base.count == 0)
-		assume_base(&merge->fields, merge->listing != NULL && input->gate != NULL &&
-						    input->gate->may_have_forgotten);
-	mark_attached_sample(merge);
+		assume_base(merge);
+	if (!input->is_complete)
+		mark_attached_sample(merge);
 	for (size_t i = 0; i < merge->fields.count; i++) {
 		struct node_field *field = &merge->fields.items[i];
 

@@ -35,6 +35,8 @@ struct node_merge_input {
 	bool lacks_terms; /* the record has a restriction only because it was copied from the
 			     listing */
 	bool erases;      /* the older versions will be erased, so no replaced link may stay */
+	bool is_complete; /* the record is a whole version, so an attached file that it lacks goes
+			   */
 };
 
 struct node_merge_result {

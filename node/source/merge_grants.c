@@ -7,6 +7,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
+#include "catalog/vocabulary/terms.h"
 #include "node/source/merge_links.h"
 
 #define RECORD  NODE_FIELDS_RECORD
@@ -88,10 +89,14 @@ static bool is_grant(struct node_merge_grants *grants, const struct node_field *
 				  node_gate_grants(grants->error, field));
 }
 
-/* A link that is being erased, or whose column is omitted, cannot wait for its replacement. */
+/* A link that is being erased, or whose column is omitted, cannot wait for its replacement.  Nor
+ * can the sample that a complete version removes. */
 static bool must_go(const struct node_merge_grants *grants, const struct node_field *field)
 {
-	return grants->input->erases || node_gate_resets(grants->input->gate, field);
+	bool is_sample = field->subkey != NULL && strcmp(field->subkey, CATALOG_TERMS_SAMPLE) == 0;
+
+	return grants->input->erases || (is_sample && grants->input->is_complete) ||
+	       node_gate_resets(grants->input->gate, field);
 }
 
 struct node_merge_grants_verdict node_merge_grants_judge(struct node_merge_grants *grants,

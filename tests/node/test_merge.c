@@ -237,6 +237,35 @@ static void defaults_fill_only_empty_properties(void **state)
 	assert_null(catalog_value_get(input.listing, "license"));
 }
 
+#define SAMPLE_URL(name) "'https://example.org/files/" HEX HEX "/" name "'"
+#define SAMPLE(name)                                                                               \
+	",'extra':{'sampleURL':" SAMPLE_URL(name) "}" FILES("{'downloadURL':" SAMPLE_URL(name) "}")
+
+static void an_undo_removes_a_sample_while_a_term_waits(void **state)
+{
+	static const struct {
+		const char *record, *merged;
+		bool is_complete;
+	} cases[] = {
+		{"", ACCESS("RESTRICTED"), true},
+		{SAMPLE("old.csv"), ACCESS("RESTRICTED"), true},
+		{"", ACCESS("RESTRICTED") SAMPLE("wrong.csv"), false},
+	};
+	const struct node_gate gate = {.is_review = true,
+				       .is_stated = true,
+				       .listing = parse(ACCESS("RESTRICTED") SAMPLE("wrong.csv"))};
+
+	(void)state;
+	for (size_t i = 0; i < COUNT(cases); i++) {
+		struct node_merge_input input = {.listing = gate.listing,
+						 .gate = &gate,
+						 .is_complete = cases[i].is_complete};
+
+		assert_true(run(&input, parse(cases[i].record)) > 0);
+		assert_true(catalog_value_equal(input.listing, parse(cases[i].merged)));
+	}
+}
+
 static void edits_that_do_not_fit_yield_only_to_stricter_terms(void **state)
 {
 	struct node_merge_input input = edited("", V(HEX HEX HEX));
@@ -581,5 +610,6 @@ TEST_MAIN("merge", TEST(examples), TEST(a_reordered_choice_is_no_edit),
 	  TEST(tables_of_another_shape_wait_as_a_whole),
 	  TEST(added_tables_conflict_if_the_base_was_lost),
 	  TEST(an_attached_file_returns_with_its_profile),
+	  TEST(an_undo_removes_a_sample_while_a_term_waits),
 	  TEST(edits_that_do_not_fit_yield_only_to_stricter_terms),
 	  TEST(random_histories_follow_the_rule))
