@@ -174,7 +174,8 @@ const steps = {
 		await steward.type("#message", "We will send you an SFTP account.");
 		await steward.follow("[name=reply][value=granted]");
 		const grant = await mailbox.take(BUYER, "status");
-		assert.deepEqual([grant.sender, grant.replyTo, grant.subject], [`${COMPANY} via Secretariat`, CONTACT, "Your access request has been granted"]);
+		assert.deepEqual([grant.sender, grant.replyTo], [`${COMPANY} via Secretariat`, CONTACT]);
+		assert.match(grant.subject, /^Your access request has been granted \[[0-9a-f]{16}\]$/);
 		for (const { text } of [receipt, notice, grant]) assert(text.includes(PRODUCT) && !/SFTP|Forecasts/.test(text), text);
 		await buyer.page.goto(grant.link);
 		for (const text of ["Access granted", "SFTP account", "USD 900 per year"]) assert((await buyer.text()).includes(text), text);

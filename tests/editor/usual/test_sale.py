@@ -47,7 +47,8 @@ def test_emails_and_code(ferries: Company, mail: MailServer) -> None:
     assert [page.status for page in scanned] == 3 * [422] and sale.stored() == before
     sale.grant()
     subject, text = mail.take(sale.email)
-    assert subject == "Your access request has been granted" and codes(text) == [code] and "our reply" in text, text
+    assert subject == f"Your access request has been granted [{sale.file.stem}]"
+    assert codes(text) == [code] and "our reply" in text, text
     assert "Freight rates" in text and CONTACT in text and "the files" not in text and FIELDS["name"] not in text, text
     for page in *scanned, sale.status(), sale.desk():
         assert code not in page.html + page.url and "Email confirmed" not in page.text, page
@@ -58,7 +59,7 @@ def test_emails_and_code(ferries: Company, mail: MailServer) -> None:
     assert sale.row()["Email confirmed"] == "Yes"
     sale.desk().submit("End access")
     subject, text = mail.take(sale.email)
-    assert subject == "Your access to a dataset has ended" and not codes(text), text
+    assert subject == f"Your access to a dataset has ended [{sale.file.stem}]" and not codes(text), text
 
 
 def test_an_answer_reaches_those_who_wrote(ferries: Company, mail: MailServer) -> None:
@@ -71,7 +72,8 @@ def test_an_answer_reaches_those_who_wrote(ferries: Company, mail: MailServer) -
     sale.status().submit("Send the answer", {"answer": "For planning."})
     sale.desk().submit("Refuse the request")
     subject, body = [mail.take(sale.email) for _ in range(4)][-1]
-    assert subject == "Your access request has been refused" and "The decision" in body and "our reply" not in body
+    assert subject == f"Your access request has been refused [{sale.file.stem}]"
+    assert "The decision" in body and "our reply" not in body
     assert sorted(to for [to], text in mail.received if b"has sent a message" in text) == [ferries.user, writer]
     assert "Access refused" in sale.status().text and not sale.row()["Ended on"]
 
@@ -132,7 +134,7 @@ def test_titles_are_read_when_sending(host: Server, ferries: Company, mail: Mail
     assert "Mwangi" not in mail.take(erased.email)[1] and "USD" not in erased.file.read_text()
     subject, text = mail.take(long.email)
     assert '"A" & <b> Bcc: x@example.org '.ljust(119, "港") + "…" in text.splitlines() and not mail.last["Bcc"], text
-    assert subject == "We have received your message about a dataset"
+    assert subject == f"We have received your message about a dataset [{long.file.stem}]"
 
 
 def test_a_full_conversation_can_end(ferries: Company) -> None:

@@ -199,6 +199,13 @@ static bool lacks_requests(const struct catalog_value *account)
 	       !catalog_value_get_bool(account, "requests");
 }
 
+/* As editor_store_decides_requests(), for an account's file. */
+static bool decides_requests(const struct catalog_value *account)
+{
+	return !lacks_requests(account) &&
+	       (rank(account) > 0 || catalog_value_get_bool(account, "decides_requests"));
+}
+
 /* The replaced node may itself come from an older backup. */
 static bool is_older(const struct catalog_value *a, const struct catalog_value *b)
 {
@@ -231,10 +238,17 @@ static int merge_account(struct tools_later *later, const char *folder, const ch
 			catalog_value_get_text(rank(other) < rank(own) ? other : own, "role"));
 		if (lacks_requests(own) || lacks_requests(other))
 			catalog_map_bool(&merged, "requests", false);
+		if (rank(merged) == 0 && decides_requests(own) && decides_requests(other))
+			catalog_map_bool(&merged, "decides_requests", true);
+		else if (merged != NULL)
+			catalog_value_free(catalog_value_take(merged, "decides_requests"));
 		if (!agree(own, merged, "role"))
 			outcome = "keeps its lower role and later credentials";
 		else if (lacks_requests(own) != lacks_requests(other))
 			outcome = "cannot read requests, and keeps its later credentials";
+		else if (agree(own, other, "role") &&
+			 decides_requests(own) != decides_requests(other))
+			outcome = "cannot decide requests, and keeps its later credentials";
 		else if (!agree(own, merged, "password") || !agree(own, merged, "passkeys") ||
 			 !agree(own, merged, "invitation"))
 			outcome = "keeps its later credentials";

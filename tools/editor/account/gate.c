@@ -231,5 +231,6 @@ int editor_gate_identify(struct editor_request *request)
 	snprintf(request->user.name, sizeof request->user.name, "%s", account.name);
 	request->user.role = account.is_approver ? EDITOR_ROLE_APPROVER : EDITOR_ROLE_EDITOR;
 	request->user.reads_requests = editor_store_reads_requests(&account);
+	request->user.decides_requests = editor_store_decides_requests(&account);
 	return 0;
 }

@@ -77,6 +77,8 @@ int editor_record_write(const struct editor_account *account, struct catalog_buf
 	catalog_map_text(&map, "language", account->language);
 	catalog_map_bool(&map, "declines_monthly", account->declines_monthly);
 	catalog_map_bool(&map, "requests", editor_store_reads_requests(account));
+	if (account->decides_requests)
+		catalog_map_bool(&map, "decides_requests", true);
 	catalog_map_text(&map, "handle", account->handle);
 	catalog_map_text(&map, "password", account->password);
 	catalog_map_bool(&map, "proxy", account->is_proxy);
@@ -170,6 +172,8 @@ static bool read_account(const struct catalog_value *map, struct editor_account 
 	account->declines_monthly = catalog_value_get_bool(map, "declines_monthly");
 	account->lacks_requests = catalog_value_get(map, "requests") != NULL &&
 				  !catalog_value_get_bool(map, "requests");
+	account->decides_requests = catalog_value_get_bool(map, "decides_requests") &&
+				    !account->is_approver && !account->lacks_requests;
 	account->created_s = read_count(map, "created");
 	account->signed_in_s = read_count(map, "signed_in");
 	account->recovered.wall_s = read_count(map, "recovered");
@@ -227,6 +231,7 @@ struct catalog_value *editor_record_describe(const struct editor_account *accoun
 	catalog_map_count(&map, "passkeys", account->passkey_count);
 	catalog_map_bool(&map, "proxy", account->is_proxy);
 	catalog_map_bool(&map, "requests", editor_store_reads_requests(account));
+	catalog_map_bool(&map, "decides_requests", editor_store_decides_requests(account));
 	add_time(&map, "created", account->created_s);
 	add_time(&map, "signed_in", account->signed_in_s);
 	add_time(&map, "expires", account->invitation.expires_s);

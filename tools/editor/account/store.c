@@ -57,12 +57,20 @@ void editor_store_set_role(struct editor_account *account, const char *role)
 {
 	account->is_admin = strcmp(role, "admin") == 0;
 	account->is_approver = account->is_admin || strcmp(role, "approver") == 0;
+	if (account->is_approver) /* a later demotion must not bring the right back */
+		account->decides_requests = false;
 	account->revision++;
 }
 
 bool editor_store_reads_requests(const struct editor_account *account)
 {
 	return account->is_admin || !account->lacks_requests;
+}
+
+bool editor_store_decides_requests(const struct editor_account *account)
+{
+	return editor_store_reads_requests(account) &&
+	       (account->is_approver || account->decides_requests);
 }
 
 const char *editor_store_state(const struct editor_account *account)

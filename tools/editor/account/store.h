@@ -75,6 +75,7 @@ struct editor_account {
 	bool is_approver, is_admin; /* an admin is also an approver */
 	bool is_proxy;              /* signs in through the sign-on proxy only */
 	bool lacks_requests;        /* see editor_store_reads_requests() */
+	bool decides_requests;      /* only for an editor; see editor_store_decides_requests() */
 	bool declines_monthly;      /* has turned off the monthly email */
 	int64_t created_s, signed_in_s;
 	struct node_age_mark recovered; /* the last reset or succession; all zero: none */
@@ -95,6 +96,10 @@ void editor_store_set_role(struct editor_account *account, const char *role);
 
 /* Whether the account may use the inbox.  An admin always may. */
 bool editor_store_reads_requests(const struct editor_account *account);
+
+/* Whether the account is told of new requests, and may grant, refuse and end access.  It must be
+ * able to read requests, and be an approver or an editor who was given this right. */
+bool editor_store_decides_requests(const struct editor_account *account);
 
 /* "active", or "invited" or "expired" until the invitation is accepted. */
 const char *editor_store_state(const struct editor_account *account);

@@ -175,7 +175,8 @@ static int rank_of(const char *role)
 	return rank;
 }
 
-/* Complete change->requests.  Returns 1 if the subject gains a right, else -1 if it loses one. */
+/* Complete change->requests and change->decides.  Returns 1 if the subject gains a right, else -1
+ * if it loses one. */
 static int weigh(struct editor_colleague_change *change)
 {
 	int rise = rank_of(change->role) - rank_of(editor_store_role(&change->subject));
@@ -183,11 +184,16 @@ static int weigh(struct editor_colleague_change *change)
 
 	if ((is_verb(change, "invite") || is_verb(change, "role")) && change->requests[0] != '\0')
 		can = strcmp(change->requests, "yes") == 0;
+	else
+		change->decides = change->subject.decides_requests;
 	can = can || strcmp(change->role, "admin") == 0;
 	change->requests = can ? "yes" : "no";
-	if (rise > 0 || (can && !could))
+	change->decides &= can && strcmp(change->role, "editor") == 0;
+	if (rise > 0 || (can && !could) ||
+	    (change->decides && !editor_store_decides_requests(&change->subject)))
 		return 1;
-	return rise < 0 || can != could ? -1 : 0;
+	return rise < 0 || can != could || change->decides != change->subject.decides_requests ? -1
+											       : 0;
 }
 
 int editor_colleague_check(struct editor_request *request, struct editor_colleague_change *change)
@@ -226,10 +232,11 @@ int editor_colleague_audit(struct editor_request *request,
 {
 	char detail[EDITOR_AUDIT_TEXT_BYTES_MAX];
 
-	snprintf(detail, sizeof detail, "%s %s (%s%s%s%s%s), requested by %s", change->verb,
+	snprintf(detail, sizeof detail, "%s %s (%s%s%s%s%s%s), requested by %s", change->verb,
 		 change->name, change->role, change->is_proxy ? ", proxy" : "",
 		 strcmp(change->requests, "no") == 0 ? ", no requests" : "",
-		 change->email[0] != '\0' ? ", " : "", change->email, change->requester);
+		 change->decides ? ", decides requests" : "", change->email[0] != '\0' ? ", " : "",
+		 change->email, change->requester);
 	return editor_gate_record_first(request, action, detail);
 }
 
@@ -253,6 +260,7 @@ static int update_account(struct editor_account *account, void *context)
 	if (account->revision != change->subject.revision)
 		return -ESTALE; /* a command changed it after the check */
 	account->lacks_requests = strcmp(change->requests, "no") == 0;
+	account->decides_requests = change->decides;
 	if (is_verb(change, "role")) {
 		editor_store_set_role(account, change->role);
 		return editor_colleague_audit(request, change, "change-role");

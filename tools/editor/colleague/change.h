@@ -16,6 +16,7 @@ struct editor_colleague_change {
 	const char *verb; /* "invite", "reset", "role" or "remove" */
 	const char *name, *role, *email, *language, *requester;
 	const char *requests; /* whether it can read them: "yes", "no", or "" for no change */
+	bool decides;         /* an editor can also decide them; read only with "yes" */
 	bool is_proxy, needs_approval;
 	/* Set by the check: */
 	const char *excluded; /* cannot approve, besides the requester; "": nobody */

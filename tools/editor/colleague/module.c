@@ -73,7 +73,8 @@ static int render_list(struct editor_request *request)
 
 		(void)editor_outbox_add_failure(request->editor->host->dir, &mail,
 						view); /* or none */
-		node_view_copy(view, account, "name role email state proxy requests");
+		node_view_copy(view, account,
+			       "name role email state proxy requests decides_requests");
 		node_view_flag(view, "is_own", strcmp(name, request->user.name) == 0);
 	}
 	catalog_value_free(all);
@@ -99,6 +100,7 @@ static int render_account(struct editor_request *request, const char *name)
 	node_page_take(view, "quoted_name", &quoted, catalog_quote_shell(account.name, &quoted));
 	node_view_text(view, "role", editor_store_role(&account));
 	node_view_text(view, "requests", editor_store_reads_requests(&account) ? "yes" : "no");
+	node_view_flag(view, "decides", account.decides_requests);
 	/* Whoever has taken over the account could have changed its other address. */
 	node_view_text(view, "email", typed != NULL ? typed : account.invited_email);
 	node_view_flag(view, "proxy", account.is_proxy);
@@ -114,12 +116,15 @@ static int show(struct editor_request *request)
 	return r != 0 ? r : name[0] != '\0' ? render_account(request, name) : render_list(request);
 }
 
-/* Each role has its own box, because only that of an editor starts unticked. */
+/* Each role has its own box, because only that of an editor starts unticked.  Deciding requests
+ * includes reading them. */
 static const char *posted_requests(const struct editor_request *request)
 {
 	bool is_editor = strcmp(editor_request_field(request, "role"), "editor") == 0;
 
-	if (editor_request_field(request, is_editor ? "requests" : "approver-requests")[0] != '\0')
+	if (editor_request_field(request, is_editor ? "requests" : "approver-requests")[0] !=
+		    '\0' ||
+	    (is_editor && editor_request_field(request, "decides")[0] != '\0'))
 		return "yes";
 	return editor_request_field(request, "asks-requests")[0] != '\0' ? "no" : "";
 }
@@ -132,6 +137,7 @@ static int post_change(struct editor_request *request)
 		.name = editor_request_field(request, "name"),
 		.role = editor_request_field(request, "role"),
 		.requests = posted_requests(request),
+		.decides = editor_request_field(request, "decides")[0] != '\0',
 		.email = editor_request_field(request, "email"),
 		.language = request->page.words->tag,
 		.requester = request->user.name,
@@ -151,6 +157,7 @@ static int post_change(struct editor_request *request)
 	node_view_text(request->view, "name", change.name);
 	node_view_text(request->view, "role", change.role);
 	node_view_text(request->view, "requests", change.requests);
+	node_view_flag(request->view, "decides", change.decides);
 	node_view_text(request->view, "email", change.email);
 	node_view_flag(request->view, "proxy", change.is_proxy);
 	if (r == -EINVAL)

@@ -80,6 +80,7 @@ int editor_pending_ask(struct editor_request *request, const struct editor_colle
 	catalog_map_text(&map, "name", change->name);
 	catalog_map_text(&map, "role", change->role);
 	catalog_map_text(&map, "requests", change->requests);
+	catalog_map_bool(&map, "decides", change->decides);
 	catalog_map_text(&map, "email", change->email);
 	catalog_map_text(&map, "language", change->language);
 	catalog_map_text(&map, "requester", change->requester);
@@ -128,6 +129,7 @@ static int decide(struct editor_request *request, const struct catalog_value *ma
 		.name = catalog_value_get_text(map, "name"),
 		.role = catalog_value_get_text(map, "role"),
 		.requests = catalog_value_get_text(map, "requests"),
+		.decides = catalog_value_get_bool(map, "decides"),
 		.email = catalog_value_get_text(map, "email"),
 		.language = catalog_value_get_text(map, "language"),
 		.requester = catalog_value_get_text(map, "requester"),
@@ -182,6 +184,7 @@ int editor_pending_list(struct editor_request *request, const char *dir, const c
 		node_view_flag(view, "is_chosen", strcmp(id, chosen) == 0);
 		node_view_copy(view, change,
 			       "verb name role requests email old_email requester proxy has_link");
+		node_view_flag(view, "decides", catalog_value_get_bool(change, "decides"));
 		node_view_flag(view, "may_approve", may_decide(change, request->user.name, true));
 		node_view_flag(view, "may_cancel", may_decide(change, request->user.name, false));
 		editor_response_add_time(view, "expires", NODE_VIEW_DATE,

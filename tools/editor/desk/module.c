@@ -37,28 +37,24 @@ struct desk {
 
 static const struct reply {
 	enum editor_inbox_state state;
-	enum editor_role role;
 	const char *action; /* in the audit log */
 	const char *notice;
 	const char *if_empty; /* NULL: the message is optional */
 } replies[] = {
-	{EDITOR_INBOX_GRANTED, EDITOR_ROLE_APPROVER, "inbox-grant",
-	 NODE_WORDS("Access is granted."), NODE_WORDS("Explain how to get the data.")},
-	{EDITOR_INBOX_REFUSED, EDITOR_ROLE_APPROVER, "inbox-refuse",
-	 NODE_WORDS("Your refusal is saved."), NULL},
-	{EDITOR_INBOX_ASKED, EDITOR_ROLE_EDITOR, "inbox-ask", NODE_WORDS("Your reply is saved."),
+	{EDITOR_INBOX_GRANTED, "inbox-grant", NODE_WORDS("Access is granted."),
+	 NODE_WORDS("Explain how to get the data.")},
+	{EDITOR_INBOX_REFUSED, "inbox-refuse", NODE_WORDS("Your refusal is saved."), NULL},
+	{EDITOR_INBOX_ASKED, "inbox-ask", NODE_WORDS("Your reply is saved."),
 	 NODE_WORDS("Enter your reply.")},
-	{EDITOR_INBOX_CLOSED, EDITOR_ROLE_EDITOR, "inbox-close",
-	 NODE_WORDS("The report is closed."), NULL},
+	{EDITOR_INBOX_CLOSED, "inbox-close", NODE_WORDS("The report is closed."), NULL},
 };
 
 /* "No reply needed" */
-static const struct reply noted = {EDITOR_INBOX_ASKED, EDITOR_ROLE_EDITOR, "inbox-note", NULL,
-				   NULL};
+static const struct reply noted = {EDITOR_INBOX_ASKED, "inbox-note", NULL, NULL};
 
 /* A refusal after a grant. */
-static const struct reply ending = {EDITOR_INBOX_REFUSED, EDITOR_ROLE_APPROVER, "inbox-end",
-				    NODE_WORDS("Access ended"), NULL};
+static const struct reply ending = {EDITOR_INBOX_REFUSED, "inbox-end", NODE_WORDS("Access ended"),
+				    NULL};
 
 static bool is_complaints(const struct editor_request *request)
 {
@@ -157,6 +153,7 @@ static int show_request(struct editor_request *request)
 		editor_desk_describe(request, &item);
 		editor_inbox_terms_add_accepted(request, &item);
 		node_view_flag(request->view, "opened", true);
+		node_view_flag(request->view, "may_decide", request->user.decides_requests);
 		node_view_text(request->view, "action", request->target);
 		r = editor_desk_list_show(request, item.kind == EDITOR_INBOX_ACCESS
 							   ? NODE_WORDS("Access request")
@@ -271,8 +268,10 @@ static int check_reply(struct editor_request *request, const struct editor_inbox
 		       const char *text)
 {
 	const struct reply *reply = chosen_reply(request, item);
+	bool is_decision = reply != NULL && (reply->state == EDITOR_INBOX_GRANTED ||
+					     reply->state == EDITOR_INBOX_REFUSED);
 
-	if (reply != NULL && request->user.role < reply->role && !is_queue(request))
+	if (is_decision && !request->user.decides_requests && !is_queue(request))
 		return -EPERM;
 	if (!is_current(item, editor_request_field(request, "revision")))
 		return reject_stale(request);

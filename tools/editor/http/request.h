@@ -21,7 +21,7 @@ struct MHD_Connection;
 struct editor_user {
 	char name[EDITOR_USER_BYTES]; /* "": not signed in */
 	enum editor_role role;
-	bool reads_requests;
+	bool reads_requests, decides_requests;
 	char token[EDITOR_TOKEN_BYTES]; /* the form token; "": every POST is refused */
 };
 

@@ -160,16 +160,32 @@ static int render(struct editor *host, const struct catalog_value *message,
 	return node_page_close(&page);
 }
 
+/* Append a request's reference to the subject, which is the first line of the text. */
+static int add_reference(struct catalog_buffer *text, const char *id)
+{
+	const char *old = (const char *)text->bytes;
+	int len = (int)strcspn(old, "\r");
+	struct catalog_buffer new = {0};
+	int r = catalog_buffer_print(&new, "%.*s [%s]%s%c", len, old, id, old + len, '\0');
+
+	catalog_buffer_close(text);
+	*text = new;
+	return r;
+}
+
 int editor_compose_message(struct editor *host, const struct catalog_value *message,
 			   const struct editor_compose_request *request,
 			   struct catalog_buffer *ret_text, const char **ret_body)
 {
 	int r = render(host, message, request, ret_text);
+	const char *id = catalog_value_get_text(message, "request");
 	char *body;
 
 	if (r != 0)
 		return r;
 	remove_markup((char *)ret_text->bytes);
+	if (id[0] != '\0' && (r = add_reference(ret_text, id)) != 0)
+		return r;
 	body = strchrnul((char *)ret_text->bytes, '\r');
 	while (*body == '\r' || *body == '\n')
 		*body++ = '\0';

@@ -96,7 +96,7 @@ struct notice {
 	struct editor_message message;
 	const char *except, *subject;                    /* users who are left out; NULL: none */
 	const struct editor_draft *draft;                /* its authors are left out; NULL: none */
-	const struct editor_inbox_request *conversation; /* its writers are added; NULL: none */
+	const struct editor_inbox_request *conversation; /* the request concerned; NULL: none */
 	enum audience audience;
 	bool is_queued;
 };
@@ -126,7 +126,7 @@ static void queue(struct notice *notice, const char *to, const char *language)
 
 static bool has_written(const struct editor_inbox_request *request, const char *user)
 {
-	for (size_t i = 0; request != NULL && i < request->message_count; i++)
+	for (size_t i = 0; i < request->message_count; i++)
 		if (strcmp(request->messages[i].user, user) == 0 &&
 		    !editor_inbox_is_silent(&request->messages[i]))
 			return true;
@@ -137,8 +137,10 @@ static int queue_for_approver(const struct editor_account *account, void *arg)
 {
 	bool is_subscriber = !account->declines_monthly && account->invitation.hash[0] == '\0';
 	struct notice *notice = arg;
-	bool is_concerned =
-		account->is_approver || has_written(notice->conversation, account->name);
+	bool is_concerned = notice->conversation == NULL
+				    ? account->is_approver
+				    : editor_store_decides_requests(account) ||
+					      has_written(notice->conversation, account->name);
 
 	if ((notice->message.figures != NULL ? is_subscriber : is_concerned) &&
 	    notice->audience != (editor_store_reads_requests(account) ? OTHERS : READERS) &&
@@ -320,6 +322,27 @@ void editor_notify_applicant(struct editor *editor, const char *kind,
 	catalog_value_free(facts);
 }
 
+static int drop_code(void *unused, struct editor_inbox_request *request)
+{
+	(void)unused;
+	if (request->code[0] == '\0' || request->message_count > 0)
+		return -EALREADY;
+	request->code = "";
+	return 0;
+}
+
+/* If no receipt is sent, the status page must not ask for its code.  The first reply creates a new
+ * one. */
+static void send_receipt(struct notice *notice, const struct editor_inbox_request *request)
+{
+	const struct editor *editor = notice->editor;
+
+	queue(notice, request->email, request->language);
+	/* After a failure, the page only has a needless optional field. */
+	if (!notice->is_queued && editor->host->settings.mail.server[0] != '\0')
+		(void)editor_inbox_update(editor->dir, request->id, drop_code, NULL, NULL);
+}
+
 void editor_notify_request(struct editor *editor, const struct editor_inbox_request *request,
 			   const char *link)
 {
@@ -348,7 +371,7 @@ void editor_notify_request(struct editor *editor, const struct editor_inbox_requ
 	if (!is_new && !is_answer)
 		editor_notify_applicant(editor, notice.message.kind, request);
 	else if (!is_answer)
-		queue(&notice, request->email, request->language);
+		send_receipt(&notice, request);
 }
 
 /* Append the record of a source's state to now.  Returns whether old lacks it. */
