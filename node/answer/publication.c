@@ -6,6 +6,7 @@
 #include "catalog/base/values.h"
 #include "catalog/model/property.h"
 #include "catalog/model/stored.h"
+#include "catalog/vocabulary/terms.h"
 #include "node/answer/answer.h"
 #include "node/answer/compare.h"
 #include "node/source/derived.h"
@@ -130,11 +131,33 @@ static void increment(struct catalog_value **counts, const char *key)
 	catalog_map_count(counts, key, catalog_value_get_count(*counts, key) + 1);
 }
 
+/* Remove the fee from a listing.  The caller owns it; NULL if there is none. */
+static struct catalog_value *take_fee(struct reading *in, struct catalog_value *listing)
+{
+	struct catalog_value *extra = catalog_value_take(listing, "extra");
+	struct catalog_value *fee =
+		extra != NULL ? catalog_value_take(extra, CATALOG_TERMS_FEE) : NULL;
+
+	if (catalog_value_count(extra) > 0)
+		catalog_map_put(&in->error, listing, "extra", extra);
+	else
+		catalog_value_free(extra);
+	return fee;
+}
+
 /* Count each property that the entry changes, if both versions are stored and valid. */
 static void count_properties(struct reading *in, struct catalog_value **counts)
 {
 	struct catalog_value *old = listing_of(in, &in->older), *new = listing_of(in, &in->entry);
 
+	if (old != NULL && new != NULL) {
+		struct catalog_value *before = take_fee(in, old), *after = take_fee(in, new);
+
+		if (!catalog_values_match(before, after))
+			increment(counts, "fee");
+		catalog_value_free(before);
+		catalog_value_free(after);
+	}
 	for (const struct catalog_property *at =
 		     catalog_property_table[CATALOG_PROPERTY_DATASET].properties;
 	     old != NULL && new != NULL && at->name != NULL; at++)

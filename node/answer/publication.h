@@ -2,7 +2,7 @@
  *
  * publication  {[before], [source], [from], [limit], [counts]} -> {} if there is none, or the map
  *              of node_publication_find() with {[source_title], [counts: {STATE: number}], [more],
- *              [properties: {NAME: number of listings in which it changed}],
+ *              [properties: {NAME or "fee": number of listings in which it changed}],
  *              changes: [{entry, state, [id], [before], [after], [seen], [repeats]}], [next]}.
  *     state is "new", "changed", "withdraw", "erase" or "lost" (the entry is no longer stored).
  *     changes start at the entry from, and continue at next.  before is absent if that version is

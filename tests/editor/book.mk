@@ -1,6 +1,6 @@
 # Tests of workbooks.
 UNIT_TESTS += %D%/test_workbook_row
-%C%_test_workbook_row_LDADD = libeditor.a libnode.a libgossip.a $(CATALOG) $(UV_LIBS) $(MHD_LIBS) $(CMOCKA_LIBS)
+%C%_test_workbook_row_LDADD = libeditor.a libtools.a $(NODE) $(CMOCKA_LIBS)
 
 SERVICES_TESTS += %D%/upload/test_workbook.py
 SERVICES_TESTS += %D%/upload/test_workbook_shared.py

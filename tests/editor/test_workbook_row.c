@@ -234,7 +234,23 @@ static void test_escapes_survive(void **state)
 	}
 }
 
+#define FEE(text) "{" TITLE ",'extra':{'accessFee':'" text "'}}"
+
+static void test_fees(void **state)
+{
+	(void)state;
+	check(FEE("5\\n48"), "[fee]", "5\r\n48", NULL);
+	check(FEE("5"), "[fee]", " EUR 6; USD 7\r\nnet", FEE("EUR 6; USD 7\\nnet"));
+	check(FEE("5"), "[fee]", "83.3333333333333", FEE("83.33"));
+	check(FEE("5"), "[fee]", "0.00416666666666667", FEE("0.00417"));
+	check(FEE("5"), "[fee]", "1.250", FEE("1.250"));
+	check(FEE("5"), "[fee]", "", "{" TITLE "}");
+	check(FEE("5"), "[fee]", "\1", "/extra/accessFee");
+	check_merge(FEE("5"), FEE("6"), "[fee]", "5", EDITOR_WORKBOOK_UNCHANGED, NULL);
+	check_merge(FEE("5"), FEE("6"), "[fee]", "7", EDITOR_WORKBOOK_CONFLICT, FEE("7"));
+}
+
 TEST_MAIN("workbook row", cmocka_unit_test(test_headings), cmocka_unit_test(test_values),
-	  cmocka_unit_test(test_lists), cmocka_unit_test(test_parts), cmocka_unit_test(test_files),
-	  cmocka_unit_test(test_concurrent_changes), cmocka_unit_test(test_long_text),
-	  cmocka_unit_test(test_escapes_survive))
+	  cmocka_unit_test(test_fees), cmocka_unit_test(test_lists), cmocka_unit_test(test_parts),
+	  cmocka_unit_test(test_files), cmocka_unit_test(test_concurrent_changes),
+	  cmocka_unit_test(test_long_text), cmocka_unit_test(test_escapes_survive))

@@ -5,6 +5,7 @@
 #include "catalog/base/utf8.h"
 #include "tests/fuzz/target.h"
 #include "tools/editor/review/addresses.h"
+#include "tools/editor/review/identities.h"
 #include "tools/editor/review/marks.h"
 
 static int check_address(void *context, const struct editor_address *address)
@@ -19,11 +20,14 @@ static int check_address(void *context, const struct editor_address *address)
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	char *text = strndup(size > 0 ? (const char *)data : "", size);
+	struct editor_identities column = {0};
 	struct editor_marks marks[2];
 	struct catalog_span texts[2];
 	size_t kept[2];
 
 	require(text != NULL && editor_addresses_find_text(text, check_address, NULL) == 0);
+	editor_identities_search(&column, text);
+	require(editor_identities_count(&column, EDITOR_IDENTITIES_CHINESE) <= size / 18);
 	texts[0] = (struct catalog_span){(uint8_t *)text, strcspn(text, "\n")};
 	texts[1] =
 		(struct catalog_span){texts[0].bytes + texts[0].len, strlen(text) - texts[0].len};

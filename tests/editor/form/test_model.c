@@ -10,6 +10,8 @@
 #include "catalog/model/listing.h"
 #include "tools/editor/form/merge.h"
 #include "tools/editor/form/model.h"
+#include "tools/editor/form/saved.h"
+#include "tools/editor/form/terms.h"
 #include "tools/editor/form/text.h"
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
@@ -264,6 +266,27 @@ static void test_random_text_survives(void **state)
 	}
 }
 
+static void test_a_saved_fee_only_fills(void **state)
+{
+	struct catalog_value *work = open_form(""), *empty = parse("", false);
+	struct catalog_value *saved = parse("'extra':{'accessFee':'EUR 9'}", false);
+
+	(void)state;
+	assert_int_equal(editor_form_saved_apply(work, saved), 0);
+	assert_string_equal(editor_form_terms_fee(work), "EUR 9");
+	submit(work, "'/terms/fee':'EUR 5\\r\\nEUR 48\\r\\n'");
+	assert_int_equal(editor_form_saved_apply(work, saved), 0);
+	assert_int_equal(editor_form_saved_apply(work, empty), 0);
+	assert_string_equal(editor_form_terms_fee(work), "EUR 5\nEUR 48");
+	assert_non_null(catalog_value_get(work, "policy"));
+	assert_int_equal(editor_form_terms_set_fee(work, ""), 0);
+	assert_null(catalog_value_get(work, "policy"));
+	catalog_value_free(work);
+	catalog_value_free(empty);
+	catalog_value_free(saved);
+}
+
 TEST_MAIN("tools/editor/form", cmocka_unit_test(test_edits), cmocka_unit_test(test_errors),
 	  cmocka_unit_test(test_every_property_has_a_converter), cmocka_unit_test(test_buttons),
-	  cmocka_unit_test(test_merge), cmocka_unit_test(test_random_text_survives))
+	  cmocka_unit_test(test_merge), cmocka_unit_test(test_a_saved_fee_only_fills),
+	  cmocka_unit_test(test_random_text_survives))

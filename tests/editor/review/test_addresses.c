@@ -1,4 +1,4 @@
-/* Email addresses and telephone numbers, and the numbers that only resemble them. */
+/* Contact details, identity numbers and IBANs, and the numbers that only resemble them. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -7,6 +7,7 @@
 #include "catalog/base/utf8.h"
 #include "tests/test.h"
 #include "tools/editor/review/addresses.h"
+#include "tools/editor/review/identities.h"
 
 #define SEED 39u
 
@@ -105,5 +106,60 @@ static void test_found_in_any_surroundings(void **state)
 	}
 }
 
+static uint32_t count_identities(const char *text, enum editor_identities_kind kind)
+{
+	struct editor_identities column = {0};
+
+	editor_identities_search(&column, text);
+	return editor_identities_count(&column, kind);
+}
+
+static void test_identities(void **state)
+{
+	static const struct {
+		const char *text;
+		uint32_t chinese, ibans;
+	} cases[] = {
+		{"11010519491231002X", 1, 0},
+		{"身份证：11010519491231002x。", 1, 0},
+		{"110105194912310021", 0, 0},
+		{"A11010519491231002X 110105********002X", 0, 0},
+		{"DE89370400440532013000", 0, 1},
+		{"IBAN: GB82 WEST 1234 5698 7654 32, no9386011117947", 0, 2},
+		{"BE68 5390 0754 7034 paid in May", 0, 1},
+		{"BE68\u00a05390\u00a00754\u00a07034", 0, 1},
+		{"DE89370400440532013001 DE89 DE89 3704 ", 0, 0},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
+		if (count_identities(cases[i].text, EDITOR_IDENTITIES_CHINESE) !=
+			    cases[i].chinese ||
+		    count_identities(cases[i].text, EDITOR_IDENTITIES_IBAN) != cases[i].ibans)
+			fail_msg("%s", cases[i].text);
+}
+
+static void test_codes_that_pass_by_chance_are_not_reported(void **state)
+{
+	struct editor_identities column = {0};
+	unsigned seed = SEED;
+
+	(void)state;
+	print_message("seed %u\n", seed);
+	for (int i = 0; i < 1000; i++) {
+		int serial = rand_r(&seed) % 10000;
+		char text[64];
+
+		snprintf(text, sizeof text, "11010520240305%04d SO20240305000%04d", serial, serial);
+		editor_identities_search(&column, text);
+	}
+	for (enum editor_identities_kind kind = 0; kind < EDITOR_IDENTITIES_KINDS; kind++) {
+		assert_true(column.valid[kind] > 0);
+		assert_int_equal(editor_identities_count(&column, kind), 0);
+	}
+}
+
 TEST_MAIN("editor addresses", cmocka_unit_test(test_texts), cmocka_unit_test(test_fields),
+	  cmocka_unit_test(test_identities),
+	  cmocka_unit_test(test_codes_that_pass_by_chance_are_not_reported),
 	  cmocka_unit_test(test_found_in_any_surroundings))

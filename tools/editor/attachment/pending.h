@@ -4,9 +4,9 @@
  * findings are "data-D.c" (draft/drafts.h).  Both therefore count towards the drafts' limit, and go
  * with the draft.  A distribution of the draft's plan names the file by its checksum.
  *
- * The findings list the columns that have email addresses or telephone numbers, and no cell:
+ * The findings list the columns that have contact details, identity numbers or IBANs, and no cell:
  *
- *   [{"name": "caretaker_phone", "emails": 0, "phones": 287}]
+ *   [{"name": "caretaker_phone", "emails": 0, "phones": 287, "identities": 0, "ibans": 0}]
  *
  * Each sheet has an item without a name too: {sheet, described, hidden, unread, rows, hidden_rows,
  * hidden_columns, comments}, with the emails and phones in its comments.

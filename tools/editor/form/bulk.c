@@ -18,6 +18,7 @@
 #include "tools/editor/form/rows.h"
 #include "tools/editor/form/saved.h"
 #include "tools/editor/form/selection.h"
+#include "tools/editor/form/terms.h"
 #include "tools/editor/form/tree.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/review/changes.h"
@@ -31,12 +32,19 @@ static const char *const names[] = {"license",   "accessRights", "rights",  "pol
 static const struct catalog_property all_terms = {.name = "terms",
 						  .label = NODE_WORDS("Terms of use")};
 
+/* Products share their terms but not their prices, so the fee is changed separately. */
+struct fee_change {
+	const char *text; /* "" removes the fees; NULL leaves them alone */
+	bool only_fills;
+};
+
 struct bulk {
 	struct editor_request *request;
 	const struct catalog_property *property;
 	char path[EDITOR_FORM_PATH_BYTES];
 	const char *mode; /* "replace", "add", "fill" or "remove" */
 	const struct catalog_value *value;
+	struct fee_change fee;
 	const char *task, *lacking;
 	bool is_all;
 	struct catalog_value *ids;
@@ -101,11 +109,20 @@ static bool has_value(const struct catalog_property *property, const struct cata
 static int change_terms(const struct bulk *bulk, struct catalog_value *listing)
 {
 	struct catalog_value *own = editor_form_saved_extract(listing);
-	bool keeps = strcmp(bulk->mode, "fill") == 0 && catalog_value_count(own) > 0;
-	int r = own == NULL ? -ENOMEM : keeps ? 0 : editor_form_saved_apply(listing, bulk->value);
+	bool keeps = bulk->value != NULL && strcmp(bulk->mode, "fill") == 0 &&
+		     catalog_value_count(own) > 0;
+	bool keeps_fee =
+		bulk->fee.only_fills && (keeps || editor_form_terms_fee(listing)[0] != '\0');
+	int r = own == NULL ? -ENOMEM : 0;
 
+	if (r == 0 && bulk->value != NULL && !keeps)
+		r = editor_form_saved_apply(listing, bulk->value);
+	if (r == 0 && bulk->fee.text != NULL && !keeps_fee)
+		r = editor_form_terms_set_fee(listing, bulk->fee.text);
 	catalog_value_free(own);
-	return r;
+	return r > 0 ? node_error_set(&bulk->request->error, -EINVAL,
+				      "the saved fee is too long or invalid; go back and untick it")
+		     : r;
 }
 
 static int change(const struct bulk *bulk, struct catalog_value *listing)
@@ -190,6 +207,42 @@ static int read_ids(struct bulk *bulk)
 	return r;
 }
 
+/* A saved fee is offered below the field, because a fee in the field would replace all others. */
+static int use_saved_terms(struct editor_request *request, const char *name,
+			   struct catalog_value *work)
+{
+	bool has_typed_fee = editor_form_terms_fee(work)[0] != '\0';
+	int r = editor_form_saved_use(request, name, work);
+
+	if (r != 0 || has_typed_fee)
+		return r;
+	node_view_text(request->view, "saved_fee", editor_form_terms_fee(work));
+	return editor_form_terms_set_fee(work, "");
+}
+
+/* Divide the submitted terms into the change of the fee and the rest, which stays in listing. */
+static int read_terms(struct bulk *bulk, const struct catalog_value *work,
+		      struct catalog_value *listing)
+{
+	const struct editor_request *request = bulk->request;
+	const char *typed = editor_form_terms_fee(work),
+		   *saved = editor_request_field(request, "saved-fee");
+	bool removes = editor_request_field(request, "remove-fees")[0] != '\0';
+	int r = editor_form_terms_set_fee(listing, "");
+
+	bulk->value = catalog_value_count(listing) > 0 ? listing : NULL;
+	node_view_flag(request->view, "removes_fees", removes);
+	if (strcmp(editor_request_field(request, "/terms/access"), "none") == 0)
+		return r; /* the form hides the fee after this answer */
+	if (typed[0] != '\0')
+		bulk->fee = (struct fee_change){typed, strcmp(bulk->mode, "fill") == 0};
+	else if (removes)
+		bulk->fee = (struct fee_change){.text = ""};
+	else if (saved[0] != '\0')
+		bulk->fee = (struct fee_change){.text = saved, .only_fills = true};
+	return r;
+}
+
 /* The page stores nothing: each request makes the working copy from the submitted fields. */
 static int read_form(const struct bulk *bulk, const char *action, struct catalog_value *work)
 {
@@ -199,7 +252,9 @@ static int read_form(const struct bulk *bulk, const char *action, struct catalog
 
 	catalog_value_free(fields);
 	if (r == 0 && strncmp(action, "terms:", 6) == 0)
-		return editor_form_saved_use(bulk->request, action + 6, work);
+		return use_saved_terms(bulk->request, action + 6, work);
+	node_view_text(bulk->request->view, "saved_fee",
+		       editor_request_field(bulk->request, "saved-fee"));
 	if (r == 0 && strncmp(action, "remove:", 7) == 0)
 		r = editor_form_model_remove(work, action + 7);
 	else if (r == 0 && (count == 0 || (strncmp(action, "add:", 4) == 0 &&
@@ -280,10 +335,10 @@ static int set_property(struct bulk *bulk, const char *name, bool is_final)
 	if (r == 0 && (listing = editor_form_model_finish(work)) == NULL)
 		r = -ENOMEM;
 	bulk->value = removes ? NULL : catalog_value_get(listing, name);
-	if (bulk->property == &all_terms && catalog_value_count(listing) > 0)
-		bulk->value = listing;
+	if (r == 0 && bulk->property == &all_terms)
+		r = read_terms(bulk, work, listing);
 	if (r == 0 && is_final &&
-	    (removes || (bulk->value != NULL &&
+	    (removes || ((bulk->value != NULL || bulk->fee.text != NULL) &&
 			 !editor_form_model_has_errors(CATALOG_PROPERTY_DATASET, work)))) {
 		r = make_draft(bulk, editor_changes_label(&request->page, bulk->property));
 	} else if (r == 0) {

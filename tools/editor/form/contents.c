@@ -10,6 +10,7 @@
 #include "catalog/reader/core/excerpt.h"
 #include "tools/editor/form/tree.h"
 #include "tools/editor/review/addresses.h"
+#include "tools/editor/review/identities.h"
 
 #define COLUMNS_MAX NODE_READER_CELLS_COLUMNS_MAX
 #define MISSES_MAX  2000 /* numbers in a column, after which it has no telephone numbers */
@@ -19,6 +20,7 @@
 
 struct tally {
 	uint32_t emails, phones, misses;
+	struct editor_identities identities;
 	char heading[CELL_BYTES]; /* "" unless it suggests contact details */
 	bool is_alone;            /* in its row, so it may be a title */
 };
@@ -64,6 +66,18 @@ static int search(struct tally *tally, const char *text)
 	return r;
 }
 
+/* Part of an IBAN can look like a telephone number, so its cell counts as having none. */
+static int search_cell(struct tally *tally, const char *text)
+{
+	uint32_t phones = tally->phones, ibans = tally->identities.valid[EDITOR_IDENTITIES_IBAN];
+	int r = search(tally, text);
+
+	editor_identities_search(&tally->identities, text);
+	if (tally->identities.valid[EDITOR_IDENTITIES_IBAN] > ibans)
+		tally->phones = phones;
+	return r;
+}
+
 /* Keep the start of one of the first rows, and any headings in it. */
 static int add_top(struct editor_form_contents *contents, const struct node_reader_cells_row *row,
 		   size_t filled)
@@ -104,7 +118,7 @@ int editor_form_contents_row(void *arg, const struct node_reader_cells_row *row)
 		struct tally *tally = row->number > 0 ? &contents->tallies[i] : &contents->comments;
 
 		filled += row->cells[i].text[0] != '\0';
-		r = search(tally, row->cells[i].text);
+		r = search_cell(tally, row->cells[i].text);
 		if (r == 0 && strchr(row->cells[i].text, '@') == NULL)
 			r = search(tally, row->cells[i].link); /* a name may link to an address */
 	}
@@ -153,8 +167,12 @@ int editor_form_contents_sheet(void *arg, const struct catalog_reader_result_she
 		const struct tally *tally = &contents->tallies[i];
 		const char letters[] = {(char)('A' + i / 26 - 1), (char)('A' + i % 26), '\0'};
 		char name[sizeof sheet->name + 2 + CELL_BYTES];
+		uint32_t identities =
+			editor_identities_count(&tally->identities, EDITOR_IDENTITIES_CHINESE);
+		uint32_t ibans =
+			editor_identities_count(&tally->identities, EDITOR_IDENTITIES_IBAN);
 
-		if (tally->emails + tally->phones == 0)
+		if (tally->emails + tally->phones + identities + ibans == 0)
 			continue;
 		(void)snprintf(name, sizeof name, "%s%s%s", sheet->name,
 			       sheet->name[0] != '\0' ? ": " : "",
@@ -163,6 +181,8 @@ int editor_form_contents_sheet(void *arg, const struct catalog_reader_result_she
 		finding = new_finding(sheet, tally);
 		catalog_map_text(&finding, "name", name);
 		catalog_map_count(&finding, "position", i);
+		catalog_map_count(&finding, "identities", identities);
+		catalog_map_count(&finding, "ibans", ibans);
 		catalog_map_push(&r, contents->findings, finding);
 	}
 	catalog_value_free(sheet->is_described ? contents->described_top : contents->top);

@@ -10,6 +10,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "catalog/format/text/text.h"
 #include "catalog/model/id.h"
 #include "catalog/model/listing.h"
@@ -289,6 +290,8 @@ static void add_conflict(struct editor_request *request, const struct catalog_va
 	node_view_text(view, "kind", catalog_value_get_text(conflict, "kind"));
 	editor_changes_add(&request->page, view, catalog_value_get(conflict, "before"),
 			   catalog_value_get(conflict, "after"), EDITOR_CHANGES_FULL);
+	if (catalog_values_contain_text(clashes, "fee"))
+		node_page_label(&request->page, labels, NULL, NODE_WORDS("Fee"));
 	for (size_t i = 0; i < catalog_value_count(clashes); i++) {
 		const struct catalog_property *property = catalog_property_find(
 			CATALOG_PROPERTY_DATASET,

@@ -410,5 +410,7 @@ void editor_form_grid_add(struct node_view *view, const struct catalog_value *gr
 		node_view_flag(row, "has_contacts", found != NULL);
 		node_view_count(row, "emails", catalog_value_get_int(found, "emails", 0));
 		node_view_count(row, "phones", catalog_value_get_int(found, "phones", 0));
+		node_view_count(row, "identities", catalog_value_get_int(found, "identities", 0));
+		node_view_count(row, "ibans", catalog_value_get_int(found, "ibans", 0));
 	}
 }

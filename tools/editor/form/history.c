@@ -13,6 +13,7 @@
 #include "tools/editor/form/publications.h"
 #include "tools/editor/form/revert.h"
 #include "tools/editor/http/response.h"
+#include "tools/editor/review/customers.h"
 
 #define REASON_BYTES_MAX 1000 /* see editor_builder_withdraw() */
 
@@ -262,6 +263,7 @@ int editor_form_history_remove(struct editor_request *request)
 		node_view_flag(request->view, "erases", erases);
 		node_view_flag(request->view, "unconfirmed", is_unconfirmed);
 		node_view_text(request->view, "reason", reason);
+		editor_customers_add_listing(request, subject.id);
 		if (error != NULL)
 			node_page_label(&request->page, request->view, "error", error);
 		r = editor_response_page(request, "form-remove",

@@ -2,9 +2,11 @@
 
 #include <errno.h>
 #include <stdio.h>
+#include <string.h>
 
 #include "catalog/base/values.h"
 #include "tools/editor/form/model.h"
+#include "tools/editor/form/terms.h"
 
 /* Any of the three may be NULL. */
 struct sides {
@@ -17,6 +19,18 @@ static int copy(const struct catalog_value *value, struct catalog_value **ret_va
 {
 	*ret_value = value != NULL ? catalog_value_clone(value) : NULL;
 	return value != NULL && *ret_value == NULL ? -ENOMEM : 0;
+}
+
+/* The name of a clash in a property of three listings. */
+static const char *name_clash(struct sides listings, const char *key)
+{
+	const char *base = editor_form_terms_fee(listings.base),
+		   *ours = editor_form_terms_fee(listings.ours),
+		   *theirs = editor_form_terms_fee(listings.theirs);
+	bool has_three_fees =
+		strcmp(base, ours) != 0 && strcmp(base, theirs) != 0 && strcmp(ours, theirs) != 0;
+
+	return has_three_fees && strcmp(key, "extra") == 0 ? "fee" : key;
 }
 
 /* clashes, unless NULL, receives the keys with a clash. */
@@ -42,7 +56,8 @@ static int merge_maps(struct sides sides, bool *has_clash, struct catalog_value 
 		if (r == 0 && value != NULL)
 			r = catalog_value_set(map, key, value);
 		if (r == 0 && is_clash && clashes != NULL && key[0] != '@')
-			r = catalog_value_append(clashes, catalog_value_new_string(key));
+			r = catalog_value_append(clashes,
+						 catalog_value_new_string(name_clash(sides, key)));
 		*has_clash = *has_clash || is_clash;
 	}
 	return r;

@@ -11,8 +11,8 @@
 int editor_form_origin_add(struct editor_request *request, const char *id,
 			   const struct catalog_value *work);
 
-/* Give the property at path ("/title") the source's value if the log has it.  Otherwise add the
- * path to "@reset" (model.h).  If it is there already, only remove it. */
+/* Give the fee or property at path ("/title") the source's value if the log has it.  Otherwise add
+ * the path to "@reset" (model.h).  If it is there already, only remove it. */
 int editor_form_origin_use(struct editor_request *request, const char *id,
 			   struct catalog_value *work, const char *path);
 

@@ -22,6 +22,7 @@
 #include "tools/editor/form/contents.h"
 #include "tools/editor/form/grid.h"
 #include "tools/editor/review/addresses.h"
+#include "tools/editor/review/identities.h"
 
 #define HEAD_BYTES ((size_t)16 * 1024)
 
@@ -170,6 +171,16 @@ static int stop_at_address(void *context, const struct editor_address *address)
 	return 1;
 }
 
+static bool is_personal(const char *text)
+{
+	struct editor_identities found = {0};
+
+	editor_identities_search(&found, text);
+	return editor_identities_count(&found, EDITOR_IDENTITIES_CHINESE) > 0 ||
+	       editor_identities_count(&found, EDITOR_IDENTITIES_IBAN) > 0 ||
+	       editor_addresses_find_text(text, stop_at_address, NULL) != 0;
+}
+
 /* Whether the header needs no confirmation. */
 static bool is_clear(const struct node_reader_profile_result *result,
 		     const struct editor_form_profile *profile)
@@ -180,7 +191,7 @@ static bool is_clear(const struct node_reader_profile_result *result,
 	     strcmp(profile->sheet, catalog_value_get_text(result->table, "sheet")) != 0))
 		return false;
 	for (size_t i = 0; i < result->column_count; i++)
-		if (editor_addresses_find_text(result->columns[i].name, stop_at_address, NULL) != 0)
+		if (is_personal(result->columns[i].name))
 			return false;
 	return true;
 }

@@ -4,7 +4,7 @@
  * steward's own values, so they can be edited and outlast the scan's record.
  *
  * If no row is clearly the header, the likeliest one is used, and the schema is marked as
- * unconfirmed (grid.h).  A row with an email address or telephone number is never clear.
+ * unconfirmed (grid.h).  A row with contact details, an identity number or an IBAN is never clear.
  */
 #ifndef TOOLS_EDITOR_FORM_PROFILE_H
 #define TOOLS_EDITOR_FORM_PROFILE_H

@@ -111,6 +111,17 @@ static void add_values(struct editor_request *request, struct node_view *view,
 		editor_changes_add(&request->page, view, before, after, EDITOR_CHANGES_BRIEF);
 }
 
+static void add_field(struct node_view *list, const struct catalog_value *counts, const char *key,
+		      const char *label)
+{
+	uint64_t count = catalog_value_get_count(counts, key);
+	struct node_view *field = count > 0 ? node_view_map(list, NULL) : NULL;
+
+	node_view_text(field, "key", key);
+	node_view_text(field, "property", label);
+	node_view_count(field, "listings", (int64_t)count);
+}
+
 /* Add the changed fields, and the uploaded file.  Only the draft has the file's name.  It might
  * name a dataset, so it is not shown once a version may have been erased. */
 static void add_summary(struct editor_request *request, struct node_view *view,
@@ -122,14 +133,9 @@ static void add_summary(struct editor_request *request, struct node_view *view,
 
 	for (const struct catalog_property *at =
 		     catalog_property_table[CATALOG_PROPERTY_DATASET].properties;
-	     at->name != NULL; at++) {
-		uint64_t count = catalog_value_get_count(counts, at->name);
-		struct node_view *field = count > 0 ? node_view_map(list, NULL) : NULL;
-
-		node_view_text(field, "key", at->name);
-		node_view_text(field, "property", editor_changes_label(&request->page, at));
-		node_view_count(field, "listings", (int64_t)count);
-	}
+	     at->name != NULL; at++)
+		add_field(list, counts, at->name, editor_changes_label(&request->page, at));
+	add_field(list, counts, "fee", editor_request_words(request, NODE_WORDS("Fee")));
 	if (count_of(publication, "erase") + count_of(publication, "lost") == 0 &&
 	    editor_drafts_get(request->editor->drafts, catalog_value_get_text(publication, "run"),
 			      &draft, NULL) == 0 &&

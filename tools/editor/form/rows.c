@@ -388,9 +388,11 @@ static void add_members(struct rows *rows, const struct field *field)
 	const struct catalog_value *map = catalog_value_get(field->part, field->property->name);
 	bool is_extra = strcmp(field->property->name, "extra") == 0;
 	size_t count = catalog_value_count(map), first = index_at(rows, field->path, count), end;
+	bool has_fee_field = is_extra && field->part == rows->work &&
+			     editor_form_terms_fee(rows->work)[0] != '\0';
 	size_t hidden = is_extra ? (size_t)is_derived(field->part, CATALOG_SCANNED_KEY) +
 					   is_derived(field->part, "schema") +
-					   catalog_translations_any(field->part)
+					   catalog_translations_any(field->part) + has_fee_field
 				 : 0;
 	struct fold fold;
 
@@ -412,7 +414,8 @@ static void add_members(struct rows *rows, const struct field *field)
 		char name[EDITOR_FORM_KEY_BYTES];
 		struct node_view *row;
 
-		if (hidden > 0 && is_derived(field->part, key))
+		if ((hidden > 0 && is_derived(field->part, key)) ||
+		    (has_fee_field && strcmp(key, CATALOG_TERMS_FEE) == 0))
 			continue;
 		row = add_row(rows, "member", NULL, "");
 		editor_form_model_key(key, name);
@@ -478,20 +481,25 @@ static void add_parts(struct rows *rows, const struct field *field)
 		       field->path);
 }
 
-static void add_field(struct rows *rows, const struct field *field)
+/* Say if a value differs from its source's. */
+static void add_mark(struct rows *rows, const char *name, const char *label, const char *path)
 {
-	const struct catalog_property *property = field->property;
 	const struct node_view *mark =
-		rows->marks != NULL && field->part == rows->work
-			? node_view_get(rows->marks, property->name, strlen(property->name))
-			: NULL;
+		rows->marks != NULL ? node_view_get(rows->marks, name, strlen(name)) : NULL;
 
 	if (mark != NULL) {
 		rows->attention++;
-		node_view_text(
-			add_row(rows, mark->text, NULL, translate(rows, field->wording.label)),
-			"path", field->path);
+		node_view_text(add_row(rows, mark->text, NULL, translate(rows, label)), "path",
+			       path);
 	}
+}
+
+static void add_field(struct rows *rows, const struct field *field)
+{
+	const struct catalog_property *property = field->property;
+
+	if (field->part == rows->work)
+		add_mark(rows, property->name, field->wording.label, field->path);
 	if (editor_form_model_is_part(property)) {
 		add_group(rows, field);
 		if (property->is_list)
@@ -573,6 +581,8 @@ static void add_terms(struct rows *rows)
 	struct fold conditions;
 
 	editor_form_terms_add(rows->page, terms, rows->errors, rows->work);
+	rows->list = node_view_list(terms, "fee_rows");
+	add_mark(rows, "fee", NODE_WORDS("Fee"), EDITOR_FORM_TERMS_FEE_PATH);
 	rows->list = node_view_list(terms, "licence_rows");
 	add_property(rows, "license");
 	rows->list = node_view_list(terms, "condition_rows");

@@ -61,6 +61,8 @@ int editor_form_saved_apply(struct catalog_value *work, const struct catalog_val
 		catalog_value_free(old);
 		return r;
 	}
+	if (catalog_value_get(old, "fee") != NULL)
+		catalog_map_value(&terms, "fee", catalog_value_take(old, "fee"));
 	if (catalog_value_get(old, "sample") != NULL)
 		catalog_map_value(&terms, "sample", catalog_value_take(old, "sample"));
 	if (catalog_value_get(old, "personal_data") != NULL &&

@@ -11,9 +11,9 @@
 /* A copy of a listing's terms, without its sample.  NULL when out of memory. */
 struct catalog_value *editor_form_saved_extract(const struct catalog_value *listing);
 
-/* Give such terms to a working copy.  It keeps its sample, its custom policies and, unless the
- * terms say otherwise, its statement on personal data.  "Not available" changes only the access.
- * Returns 0, -ENOMEM. */
+/* Give such terms to a working copy.  It keeps any fee, its sample, its custom policies and, unless
+ * the terms say otherwise, its statement on personal data.  "Not available" changes only the
+ * access.  Returns 0, -ENOMEM. */
 int editor_form_saved_apply(struct catalog_value *work, const struct catalog_value *part);
 
 /* Apply the terms that have a name; -ESTALE if they were deleted. */

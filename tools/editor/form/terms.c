@@ -2,6 +2,7 @@
 
 #include <errno.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "catalog/base/count.h"
@@ -23,12 +24,13 @@
 #include "tools/editor/review/files.h"
 
 #define FEE_BYTES_MAX 1000
+#define BLANK         " \t\r\n"
 
 static const char *const flags[] = {"contract", "personal_data"};
 static const struct {
 	const char *key, *path, *label, *message;
 } texts[] = {
-	{"fee", "/terms/fee", NODE_WORDS("Fee"), NODE_WORDS("Enter one short line.")},
+	{"fee", "/terms/fee", NODE_WORDS("Fee"), NODE_WORDS("Enter a short, plain text.")},
 	{"sample", "/terms/sample", NODE_WORDS("Link to a sample"),
 	 NODE_WORDS("Enter a web address, such as https://example.org/data.")},
 };
@@ -156,6 +158,50 @@ static void read_countries(int *error, struct catalog_value *terms,
 	catalog_value_free(sets[1]);
 }
 
+/* Store a typed fee or link in the terms.  Returns an enum editor_form_error, or -ENOMEM. */
+static int read_text(struct catalog_value *terms, const char *key, const char *typed)
+{
+	char *text = strdup(typed + strspn(typed, BLANK));
+	size_t len = 0;
+	int r = 0;
+
+	if (text == NULL)
+		return -ENOMEM;
+	for (const char *at = text; *at != '\0'; at++)
+		if (at[0] != '\r' || at[1] != '\n')
+			text[len++] = *at;
+	len = catalog_trim_end(text, len, BLANK);
+	text[len] = '\0';
+	if (strcmp(key, "fee") != 0)
+		r = len == 0 || catalog_url_check(text) == 0 ? 0 : EDITOR_FORM_INVALID;
+	else if (len > FEE_BYTES_MAX)
+		r = EDITOR_FORM_TOO_LONG;
+	else if (len > 0 && !catalog_utf8_is_text(text, len, true))
+		r = EDITOR_FORM_INVALID;
+	if (r == 0)
+		set(&r, terms, key, len > 0, catalog_value_new_string(text));
+	free(text);
+	return r;
+}
+
+const char *editor_form_terms_fee(const struct catalog_value *work)
+{
+	return catalog_value_get_text(catalog_value_get(work, "extra"), CATALOG_TERMS_FEE);
+}
+
+int editor_form_terms_set_fee(struct catalog_value *work, const char *text)
+{
+	struct catalog_value *terms = catalog_terms_read(work);
+	int r = terms != NULL ? read_text(terms, "fee", text) : -ENOMEM;
+
+	if (r == 0) {
+		editor_form_tree_unset(terms, "access"); /* it stays as it is */
+		r = editor_form_terms_write(work, terms);
+	}
+	catalog_value_free(terms);
+	return r;
+}
+
 static void read_values(int *error, struct catalog_value *terms, struct catalog_value *work,
 			const struct catalog_value *fields)
 {
@@ -169,27 +215,16 @@ static void read_values(int *error, struct catalog_value *terms, struct catalog_
 			    catalog_value_new_bool(strcmp(text, "no") != 0));
 	for (size_t i = 0; *error == 0 && i < COUNT(texts); i++) {
 		const char *key = texts[i].key;
-		struct catalog_value *value;
-		size_t len;
 
 		if ((text = submitted(fields, "/terms/", key)) == NULL)
 			continue;
 		editor_form_tree_remove(work, "@typed", texts[i].path + 1);
 		if (editor_form_text_is_same(catalog_value_get_text(terms, key), text))
 			continue;
-		text += strspn(text, " ");
-		len = catalog_trim_end(text, strlen(text), " ");
-		value = catalog_map_check(error, catalog_value_new_string_n(text, len));
-		if (value == NULL || len == 0 ||
-		    (strcmp(key, "fee") == 0
-			     ? len <= FEE_BYTES_MAX && catalog_utf8_is_text(text, len, false)
-			     : catalog_url_check(catalog_value_text(value)) == 0)) {
-			set(error, terms, key, len > 0, value);
-			continue;
-		}
-		catalog_value_free(value);
-		*error = editor_form_tree_keep_invalid(work, texts[i].path + 1, text,
-						       EDITOR_FORM_INVALID);
+		*error = read_text(terms, key, text);
+		if (*error > 0)
+			*error = editor_form_tree_keep_invalid(work, texts[i].path + 1, text,
+							       EDITOR_FORM_INVALID);
 	}
 }
 
@@ -272,14 +307,16 @@ static void add_texts(struct node_page *page, struct node_view *view, struct nod
 	for (size_t i = 0; i < COUNT(texts); i++) {
 		const struct catalog_value *typed =
 			catalog_value_get(catalog_value_get(work, "@typed"), texts[i].path + 1);
+		const char *text = typed != NULL ? catalog_value_get_text(typed, "text")
+						 : catalog_value_get_text(terms, texts[i].key);
 		struct node_view *item = node_view_map(list, NULL);
 
 		is_used |= !is(terms, texts[i].key, "");
 		node_view_text(item, "key", texts[i].key);
 		node_page_label(page, item, "label", texts[i].label);
-		node_view_text(item, "value",
-			       typed != NULL ? catalog_value_get_text(typed, "text")
-					     : catalog_value_get_text(terms, texts[i].key));
+		node_view_text(item, "value", text);
+		/* Browsers remove the line breaks from a field of one line. */
+		node_view_flag(item, "has_lines", strchr(text, '\n') != NULL);
 		if (typed != NULL)
 			editor_form_rows_add_error(page, item, errors, texts[i].path,
 						   texts[i].label, texts[i].message);

@@ -22,6 +22,7 @@
 /* An attached file of an item.  Everything is borrowed for one call of a visitor. */
 struct found {
 	const struct editor_item *item;
+	const struct catalog_value *listing; /* NULL if the file is being removed */
 	const struct catalog_value *distribution;
 	struct catalog_attached file;
 	enum editor_files_effect effect;
@@ -163,6 +164,7 @@ static int visit_item(struct editor_review *review, const struct editor_item *it
 	files = catalog_value_get(listing, "distribution");
 	for (size_t i = 0; r == 0 && i < catalog_value_count(files); i++) {
 		struct found found = {.item = item,
+				      .listing = listing,
 				      .distribution = catalog_value_at(files, i, NULL),
 				      .pending = -1};
 
@@ -215,6 +217,8 @@ static void add_contents(struct editor_review *review, struct node_view *view,
 		node_view_text(column, "column", catalog_value_get_text(one, "name"));
 		node_view_count(column, "emails", catalog_value_get_int(one, "emails", 0));
 		node_view_count(column, "phones", catalog_value_get_int(one, "phones", 0));
+		node_view_count(column, "identities", catalog_value_get_int(one, "identities", 0));
+		node_view_count(column, "ibans", catalog_value_get_int(one, "ibans", 0));
 	}
 	editor_pending_add_sheets(view, findings);
 	node_view_flag(view, "is_unsearched", findings == NULL && found->pending >= 0);
@@ -234,6 +238,16 @@ static void add_sample(const struct editor *editor, struct node_view *view,
 		editor_sample_add_rows(view, stored);
 		(void)close(stored); /* only read */
 	}
+}
+
+static void add_personal_mark(struct node_view *view, const struct catalog_value *listing)
+{
+	struct catalog_value *terms = catalog_terms_read(listing);
+
+	if (terms == NULL)
+		node_view_fail(view);
+	node_view_flag(view, "is_marked_personal", catalog_value_get_bool(terms, "personal_data"));
+	catalog_value_free(terms);
 }
 
 static int add_file(struct editor_review *review, void *arg, const struct found *found)
@@ -267,6 +281,8 @@ static int add_file(struct editor_review *review, void *arg, const struct found 
 	node_view_flag(view, "is_upload", found->pending >= 0);
 	add_contents(review, view, found);
 	node_view_flag(view, "shows_sample", shows_sample);
+	if (shows_sample)
+		add_personal_mark(view, found->listing);
 	if (shows_sample && page->read++ < READ_MAX)
 		add_sample(review->request->editor, view, found);
 	return 0;

@@ -4,9 +4,11 @@ libeditor_a_SOURCES += \
 	%D%/changes.c %D%/changes.h \
 	%D%/choices.c %D%/choices.h \
 	%D%/contacts.c %D%/contacts.h \
+	%D%/customers.c %D%/customers.h \
 	%D%/diff.c %D%/diff.h \
 	%D%/explanation.c %D%/explanation.h \
 	%D%/files.c %D%/files.h \
+	%D%/identities.c %D%/identities.h \
 	%D%/index.c %D%/index.h \
 	%D%/item.c %D%/item.h \
 	%D%/marks.c %D%/marks.h \

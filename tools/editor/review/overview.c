@@ -24,6 +24,7 @@
 #include "tools/editor/http/response.h"
 #include "tools/editor/review/changes.h"
 #include "tools/editor/review/contacts.h"
+#include "tools/editor/review/customers.h"
 #include "tools/editor/review/explanation.h"
 #include "tools/editor/review/files.h"
 #include "tools/editor/review/index.h"
@@ -553,6 +554,7 @@ static int sections_add(struct editor_review *review, uint64_t signed_count)
 		node_view_count(view, "no_english", (int64_t)list.count);
 	if (r == 0 && editor_index_find(&index, "on-request", &list))
 		node_view_flag(view, "lacks_inbox", lacks_inbox(request));
+	editor_customers_add_plan(review);
 	node_view_count(view, "change_count", (int64_t)signed_count);
 	if (r == 0) {
 		(void)editor_index_find(&index, "files", &list); /* else it is empty */

@@ -14,6 +14,7 @@
 #include "catalog/format/text/separator.h"
 #include "catalog/model/listing.h"
 #include "tools/editor/form/model.h"
+#include "tools/editor/form/terms.h"
 #include "tools/editor/form/text.h"
 
 #define BLANK         " \t\r\n"
@@ -21,6 +22,8 @@
 #define EXCERPT_END   " […]"
 #define ESCAPE_UNITS  (sizeof "_x0000_" - 1)
 #define ITEMS_MAX     5000
+#define DIGITS        "0123456789"
+#define ENDLESS_LEN   14 /* characters of a number that was calculated, not typed */
 
 /* --- .xlsx text ------------------------------------------------------------------------------ */
 
@@ -144,7 +147,8 @@ static const struct catalog_value *slot_of(const struct editor_workbook_column *
 static const struct catalog_value *items_of(const struct editor_workbook_column *column,
 					    const struct catalog_value *listing)
 {
-	return column->field->shape == EDITOR_WORKBOOK_VALUE
+	return column->field->shape == EDITOR_WORKBOOK_VALUE ||
+			       column->field->shape == EDITOR_WORKBOOK_FEE
 		       ? slot_of(column, listing)
 		       : catalog_value_get(listing, column->field->part);
 }
@@ -592,14 +596,36 @@ static int apply_parts(const struct editor_workbook_column *column,
 	return r;
 }
 
+/* A formula gives 83.3333333333333, which is published as 83.33.  A price below 1 keeps three
+ * significant digits. */
+static int apply_fee(const char *text, struct catalog_value *work)
+{
+	const char *point = text + strspn(text, DIGITS);
+	char rounded[2 * ENDLESS_LEN];
+
+	if (*point == '.' && point[1 + strspn(point + 1, DIGITS)] == '\0' &&
+	    strlen(text) >= ENDLESS_LEN) {
+		double amount = strtod(text, NULL);
+		int places = amount < 1 ? (int)strspn(point + 1, "0") + 3 : 2;
+
+		if ((size_t)snprintf(rounded, sizeof rounded, "%.*f", places, amount) <
+		    sizeof rounded)
+			text = rounded;
+	}
+	return editor_form_terms_set_fee(work, text);
+}
+
 int editor_workbook_cell_apply(const struct editor_workbook_column *column,
 			       const struct catalog_value *choices, const char *text,
 			       struct catalog_value *work)
 {
-	struct catalog_value *values = catalog_value_new_list();
-	int r = values == NULL ? -ENOMEM
-			       : split(column, choices, items_of(column, work), text, values);
+	struct catalog_value *values;
+	int r;
 
+	if (column->field->shape == EDITOR_WORKBOOK_FEE)
+		return apply_fee(text, work);
+	values = catalog_value_new_list();
+	r = values == NULL ? -ENOMEM : split(column, choices, items_of(column, work), text, values);
 	if (r == 0 && column->field->shape == EDITOR_WORKBOOK_VALUE)
 		r = apply_value(column, values, work);
 	else if (r == 0)

@@ -7,6 +7,7 @@
 #include "catalog/base/count.h"
 #include "catalog/base/language_tag.h"
 #include "catalog/base/value_get.h"
+#include "catalog/vocabulary/terms.h"
 #include "node/http/page/words.h"
 #include "tools/editor/form/text.h"
 
@@ -25,6 +26,7 @@ static const struct editor_workbook_field fields[] = {
 	{"theme", NODE_WORDS("Themes"), LIST_HINT, NULL, "theme", VALUE, 30},
 	{"license", NODE_WORDS("Licence"), NULL, NULL, "license", VALUE, 30},
 	{"accessRights", NODE_WORDS("Access level"), NULL, NULL, "accessRights", VALUE, 20},
+	{"fee", NODE_WORDS("Fee"), NULL, "extra", CATALOG_TERMS_FEE, EDITOR_WORKBOOK_FEE, 26},
 	{"frequency", NODE_WORDS("Frequency"), NULL, NULL, "frequency", VALUE, 20},
 	{"issued", NODE_WORDS("First published"), DATE_HINT, NULL, "issued", VALUE, 22},
 	{"modified", NODE_WORDS("Last updated"), DATE_HINT, NULL, "modified", VALUE, 22},
@@ -47,9 +49,13 @@ static const struct editor_workbook_field fields[] = {
 
 static struct editor_workbook_column column_of(const struct editor_workbook_field *field)
 {
+	static const struct catalog_property fee = {.name = CATALOG_TERMS_FEE,
+						    .type = CATALOG_PROPERTY_PHRASE};
 	struct editor_workbook_column column = {.field = field};
 	enum catalog_property_type class = CATALOG_PROPERTY_DATASET;
 
+	if (field->shape == EDITOR_WORKBOOK_FEE)
+		return (struct editor_workbook_column){.field = field, .property = &fee};
 	if (field->part != NULL)
 		class = catalog_property_find(class, field->part)->type;
 	if (field->name != NULL)
@@ -135,7 +141,9 @@ void editor_workbook_columns_make(const struct catalog_value *usage, const char 
 		const struct catalog_value *counts = catalog_value_get(usage, group_of(field));
 		size_t at = SIZE_MAX;
 
-		if (usage == NULL && column.property == NULL && field->shape != EDITOR_WORKBOOK_ID)
+		if (usage == NULL && (field->shape == EDITOR_WORKBOOK_FEE ||
+				      field->shape == EDITOR_WORKBOOK_VERSION ||
+				      field->shape == EDITOR_WORKBOOK_NOTE))
 			continue;
 		if (!is_multilingual(&column) || catalog_value_count(counts) == 0) {
 			add(ret_columns, column, is_multilingual(&column) ? language : "");

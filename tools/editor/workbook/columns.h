@@ -20,6 +20,7 @@ enum editor_workbook_shape {
 	EDITOR_WORKBOOK_VALUE,     /* a property of the listing, or of the first of its parts */
 	EDITOR_WORKBOOK_COUNTRIES, /* one item for each country among the places */
 	EDITOR_WORKBOOK_FILES,     /* one line for each distribution that has a URL */
+	EDITOR_WORKBOOK_FEE,       /* a text in "extra", which also implies a policy */
 };
 
 struct editor_workbook_field {
@@ -46,7 +47,7 @@ struct editor_workbook_columns {
 int editor_workbook_columns_count(struct catalog_value *usage, const struct catalog_value *listing);
 
 /* The columns for listings with that usage.  Fields that no listing has get `language`.  A
- * template, whose usage is NULL, has no version and note, and always has an English title. */
+ * template, whose usage is NULL, has no fee, version and note, and always has an English title. */
 void editor_workbook_columns_make(const struct catalog_value *usage, const char *language,
 				  struct editor_workbook_columns *ret_columns);
 

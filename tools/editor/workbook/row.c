@@ -35,11 +35,13 @@ void editor_workbook_row_problem(const struct editor_workbook_column *column, co
 	*ret_problem = (struct catalog_problem){0};
 	if (column != NULL) {
 		const struct editor_workbook_field *field = column->field;
+		const char *key = field->shape == EDITOR_WORKBOOK_FEE ? field->name
+				  : field->part == NULL               ? column->language
+								      : "";
 
 		(void)snprintf(ret_problem->path, sizeof ret_problem->path, "/%s%s%s", /* it fits */
 			       field->part != NULL ? field->part : field->key,
-			       column->language[0] != '\0' && field->part == NULL ? "/" : "",
-			       field->part == NULL ? column->language : "");
+			       key[0] != '\0' ? "/" : "", key);
 	}
 	while (len > 0 && ((unsigned char)text[len] & 0xc0) == 0x80)
 		len--;
