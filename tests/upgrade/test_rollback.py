@@ -1,137 +1,108 @@
 #!/usr/bin/python3
-"""A host and its company go back to release 0.7.0, work there, and upgrade again, as docs/upgrading.md describes."""
+"""A host and its company go back to release 0.8.0, work there, and upgrade again, as docs/upgrading.md describes."""
 from __future__ import annotations
 
 import json
-import os
 import pathlib
-import shlex
-import shutil
-import subprocess
 import sys
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "editor"))
-from client import BUILD, Page, wait_for  # noqa: E402
+from client import BUILD  # noqa: E402
 from hosted.kept_member import REVIEW, publish  # noqa: E402
+from rolling_back import PRICES, SAMPLE, build_release, switch, upload, with_scripts  # noqa: E402
 from runner import run_tests  # noqa: E402
-from uploading import listings, proceed, review, settle  # noqa: E402
+from upload.book import Book  # noqa: E402
+from uploading import listings, review  # noqa: E402
 from usual.federation import Server, admit  # noqa: E402
 from usual.selling import Sale, sell  # noqa: E402
 
-TOP = pathlib.Path(__file__).resolve().parents[2]
-PRICES = 'SKU,Product,Fields,Price (EUR),Internal notes\ncalls,Port calls,"port, ship",800,Ask Okello\n'
-SAMPLE = b"port_name,buyer_name,price\nLamu,a,4\nTanga,b,7\n"
 sales: list[Sale] = []
-samples: dict[str, str] = {}
+workbooks: list[Book] = []
 
 
-def with_scripts(programs: pathlib.Path) -> pathlib.Path:
-    """Add the release's two scripts to a copy of its programs, whose directory is named after the commit."""
-    shutil.copytree(programs, host.work / "release")
-    host.shell(f"""cd release
-        git -C {shlex.quote(str(TOP))} archive {programs.name} tools/setup tools/generate catalog/data/tables | tar -x
-        sed 's,%D%,tools/setup,g' tools/setup/local.mk >Makefile
-        MAKEFLAGS= make srcdir=. AWK=awk INSTALL_SCRIPT=install fedcat-setup fedcat-offsite""")
-    return host.work / "release"
+def rights() -> dict[str, tuple[str, bool, bool]]:
+    """The stored role of each editor, and whether it reads and decides requests."""
+    accounts = (json.loads(path.read_text()) for path in host.dir.glob("editor/hosted/ferries/accounts/[!.]*"))
+    return {one["name"]: (one["role"], one["requests"], one.get("decides_requests", False))
+            for one in accounts if one["role"] != "admin"}
 
 
-def switch(build: pathlib.Path) -> None:
-    """Change the release, which must sign no listing and leave a correct index."""
-    before = listings(host)
-    host.halt()
-    host.build = host.editor_build = build
-    host.environment["PATH"] = f"{build}:{os.environ['PATH']}"
-    host.run()
-    ferries.sign_in()
-    wait_for(lambda: host.json("search", "freight")["total"] == 2, "the index")
-    host.fedcat("audit")
-    assert listings(host) == before
+def grant_as(name: str, sale: Sale) -> int:
+    return ferries.post(f"/inbox/{sale.file.stem}", host.enter(name, ferries.base), reply="granted", revision="0",
+                        message="Welcome").status
 
 
-def upload(text: str) -> Page:
-    return settle(ferries.get("/upload").submit("Upload and continue", files={"file": ("list.csv", text.encode())}))
-
-
-def await_vectors(count: int) -> None:
-    wait_for(lambda: f"\nfedcat_semantic_embedded {count}\n" in host.shell(f"curl -s {host.listener('http')}/metrics"),
-             "the vectors")
+def change_price(price: str) -> None:
+    expected = listings(host)
+    expected["calls"]["extra"]["accessFee"] = f"{price} EUR"
+    publish(upload(ferries, PRICES.replace("800", price)))
+    assert listings(host) == expected and "Okello" not in str(expected)
 
 
 def test_work_before_the_rollback() -> None:
-    publish(review(upload(PRICES)))
-    for name in "rates", "ended", "mistake":
-        sell(ferries, name, "Mistake" if name == "mistake" else f"Freight {name}", "USD 77")
-        page = ferries.get("/listing", {"id": name}).submit("Attach a public sample")
-        publish(page.submit("Upload", files={"file": ("a.csv", SAMPLE)}).submit("Leave out buyer_name").submit(REVIEW))
-        samples[name] = ferries.listing(name)["extra"]["sampleURL"]
-    sales.extend(Sale(ferries, name) for name in ("rates", "rates", "mistake"))
-    for sale in sales:
-        sale.grant()
-    sales[1].desk().submit("End access")
-    publish(ferries.edit("ended", {"/terms/access": "none"}))
-    host.script("take-over node-offsite/latest")
-    await_vectors(4)
+    publish(review(upload(ferries, PRICES)))
+    for name in "rates", "loads":
+        sell(ferries, name, f"Freight {name}", "USD 77")
+    page = ferries.get("/listing", {"id": "rates"}).submit("Attach a public sample")
+    publish(page.submit("Upload", files={"file": ("a.csv", SAMPLE)}).submit(REVIEW))
+    for name in "sam", "barred":
+        ferries.add_colleague(name, "editor")
+        ferries.get("/colleagues", {"name": name}).submit("Change the role", {"decides": "yes"})
+    sales.extend(Sale(ferries, "rates") for _ in range(2))
+    assert grant_as("sam", sales[0]) == 200 and set(rights().values()) == {("editor", True, True)}
+    book = Book(ferries.browser, ferries.base + "/workbook/listings")
+    book.cell("loads", "title@en").value = "Freight weights"
+    workbooks.append(book)
+    host.upload()
 
 
-def test_the_steps_of_the_manual() -> None:
-    publish(ferries.get("/listing", {"id": "ended"}).submit("Remove sample-a.csv").submit(REVIEW))
-    switch(release)
-    assert ferries.fetch(samples["ended"]).status == 404 and ferries.fetch(samples["rates"]).body == SAMPLE
-
-
-def test_the_old_setup_keeps_new_settings() -> None:
+def test_the_old_setup_keeps_the_settings() -> None:
     """Compose runs it at every start."""
     before = (host.dir / "config").read_text()
+    switch(ferries, release)
     host.set_up()
-    assert "member-sites" in before and (host.dir / "config").read_text() == before
+    assert (host.dir / "config").read_text() == before
+
+
+def test_the_right_to_decide_is_lost_and_never_widened() -> None:
+    assert grant_as("sam", sales[1]) == 403
+    sam = host.enter("sam", ferries.base)
+    assert sam.get(sales[1].desk().path).status == 200
+    draft = sam.get(ferries.base + "/listing", {"id": "rates"}).submit(REVIEW, {"/terms/fee": "USD 1"})
+    for path in "/inbox", draft.path.removeprefix(ferries.base) + "/publish":
+        assert ferries.post(path, sam).status == 403
+    ferries.get("/colleagues", {"name": "barred"}).submit("Change the role", {"requests": None})
+    assert rights() == {"sam": ("editor", True, False), "barred": ("editor", False, False)}
 
 
 def test_work_with_the_old_release() -> None:
-    assert "Access granted" in sales[0].status().text and "Access refused" in sales[1].status().text
-    sales[1].desk().submit("Send the reply", {"message": "Thank you."})
-    assert "terms_copy" not in sales[1].stored()
-    publish(ferries.edit("rates", {"/terms/fee": "USD 99"}))
-    sales.append(Sale(ferries, "rates"))
-    publish(ferries.erase("mistake"))
-    wait_for(lambda: "USD 77" not in sales[2].file.read_text(), "the erasure of the stored terms")
-    wait_for(lambda: not (host.dir / "vectors/data").exists(), "the erasure of the vectors")
-    assert "unknown parameter" in proceed(upload(PRICES.replace("800", "810"))).text
+    assert "Access granted" in sales[0].status().text and sales[0].row()["Decided by"] == "sam"
+    assert ferries.fetch(ferries.listing("rates")["extra"]["sampleURL"]).body == SAMPLE
+    change_price("810")
+    [book], form = workbooks, ferries.get("/upload")
+    assert form.submit("Upload and continue", files={"file": ("book.xlsx", book.content())}).status == 422
+    book.sheet.delete_cols(book.column("fee"))
+    publish(form.submit("Upload and continue", files={"file": ("book.xlsx", book.content())}))
+    loads = ferries.listing("loads")
+    assert (loads["title"], loads["extra"]["accessFee"]) == ({"en": "Freight weights"}, "USD 77")
     host.upload()
 
 
 def test_the_second_upgrade() -> None:
-    switch(BUILD)
-    for number, fee in (0, "USD 77"), (1, "USD 77"), (3, "USD 99"):
-        wait_for(lambda: fee in sales[number].stored().get("terms_copy", ""), "the stored terms")
-    assert "Access ended" in sales[1].status().text and "USD 77" not in sales[2].desk().text
-    assert ferries.fetch(samples["rates"]).body == SAMPLE and ferries.fetch(samples["mistake"]).status == 410
-    assert [one["name"] for one in ferries.listing("rates")["extra"]["tables"][0]["columns"]] == ["port_name", "price"]
-    expected = listings(host)
-    expected["calls"]["extra"]["accessFee"] = "820 EUR"
-    publish(upload(PRICES.replace("800", "820")))
-    assert listings(host) == expected and "buyer_name" not in str(expected) and "Okello" not in str(expected)
-    await_vectors(3)
-
-
-def test_the_generation_and_the_setup_continue() -> None:
+    switch(ferries, BUILD)
+    assert grant_as("sam", sales[1]) == grant_as("barred", sales[1]) == 403
+    ferries.get("/colleagues", {"name": "sam"}).submit("Change the role", {"decides": "yes"})
+    assert grant_as("sam", sales[1]) == 200
+    change_price("820")
     host.upload()
-    names = [snapshot["hostname"] for snapshot in json.loads(host.script("restic snapshots --json"))]
-    generation = (host.dir / "offsite/generation").read_text().strip()
-    assert generation.startswith("1.") and names[-3:] == [f"{names[0]}.{generation}", names[0], names[-3]], names
-    host.set_up("--member-sites=")
-    assert "member-sites" not in (host.dir / "config").read_text()
 
 
-built = subprocess.run([TOP / "tests/upgrade/build_release.sh", "0.7.0"], stdout=subprocess.PIPE, text=True)
-if built.returncode != 0:
-    sys.exit(built.returncode)
+programs = build_release("0.8.0")
 with Server("host") as host:
-    release = with_scripts(pathlib.Path(built.stdout.strip()))
-    (host.work / "model").write_bytes(subprocess.check_output([BUILD / "tests/semantic/encode"]))
-    host.environment["_FEDCAT_MODEL"] = str(host.work / "model")
+    release = with_scripts(host, programs)
     host.set_up("--create=Trade", "--custody=on")
     host.run()
     ferries = admit(host, "ferries")
-    host.set_up("--member-sites=ferries=data.ferries.invalid", f"--backup-to={host.work}/repository")
+    host.set_up(f"--backup-to={host.work}/repository")
     run_tests(in_order=True)
