@@ -29,7 +29,7 @@ import urllib.parse
 from random import Random
 
 import mutations
-from client import BUILD, SECRET_HEADER, USER_HEADER, Pairs
+from client import BUILD, SECRET_HEADER, USER_HEADER, Pairs, wait_for
 from downloading import path_of, put_file, stored
 from inboxing import APPLICATION, FIELDS, InboxSite
 from mutations import encode
@@ -370,7 +370,9 @@ class Round:
         put_file(site.dir / "editor/files" / key / sha256, table[1])
         self.get(officer, f"/settings/files/download?key={key}&sha256={sha256}")
         self.workbook = self.get(officer, "/workbook/listings").body
-        site.publish([stored(site, "wells", table[1])])
+        site.publish([stored(site, "wells", table[1]), {"id": "tea", "listing": {"title": {"und": "茶叶产量"}}}])
+        wait_for(lambda: b'name="english"' in self.get(editor, "/advice/titles").body, "the advice")
+        self.submit(editor, self.get(editor, "/advice/titles").form("/advice/titles").fill({"english": "Tea"}))
         self.get(requester, path_of("wells"))
         page = self.submit(editor, self.get(editor, "/listing/file").form("/file"), table)
         page = self.submit(editor, page.form("/form").fill({"action": "file:data.csv"}))

@@ -212,8 +212,9 @@ class RealNode(Case):
         for start in NODE, f"{NODE}/members/nbs", page:
             self.assertEqual(self.connect(start).dataset(page).url, dataset.url)
         self.assertRaisesRegex(ValueError, "MEMBER/ID", catalogue.dataset, f"{self.web.url}/listing/nbs/rice")
-        for name in (dataset.url, f"urn:fedcat:{catalogue.federation}:nbs:rice"):
-            self.assertIn("with: nbs/rice", self.command("show", name, *local, status=3))
+        self.assertEqual(json.loads(self.command("show", dataset.url, "--json", *local))["id"], "rice")
+        urn = f"urn:fedcat:{catalogue.federation}:nbs:rice"
+        self.assertIn("with: nbs/rice", self.command("show", urn, *local, status=3))
         self.assertIn("repeat", self.command("search", "--country", "KE,TZ", *local, status=2))
 
     def test_data_package_equals_the_commands(self) -> None:

@@ -330,6 +330,7 @@ const steps = {
 			checksum: { algorithm, value: createHash(algorithm).update(bytes).digest("hex").toUpperCase() } }));
 		await beta.fedcat("publish", federation.file("tides.jsonl", JSON.stringify({ id: "tides", listing: { title: { en: "Tides" }, distribution } })));
 		await reader.page.goto(`${beta.url}/listing/beta/tides?lang=ar`);
+		scene.inspector.language = "ar";
 		await reader.press("#check-file summary");
 		for (const { name, bytes } of files) {
 			await reader.find("#check-file input").setInputFiles(federation.file(name, bytes));

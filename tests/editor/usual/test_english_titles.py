@@ -110,8 +110,8 @@ def test_a_buyer_keeps_a_machine_translation() -> None:
     service = Translator(lambda text, *_: "Court rulings" if text == "法院判决文书" else "Daily data")
     host.set_up(f"--translator={service.url}")
     host.fedcat("translate", "--watch=0", "--rate=60000", "--to=en")
-    publish(company.browser.wait(company.base + "/", lambda now: "Machine translation" in now.text)
-            .click("Machine translation"))
+    wait_for(lambda: not list(host.dir.glob("spool/run.*")), "the editor")
+    publish(company.get("/").click("Machine translation"))
     assert not values(titles(), "id") and '<link rel="alternate" hreflang="en"' not in portal(host).get(PAGE).html
     for page in company.fetch(f"/requests{company.base}/request?id=A1"), company.receive_request("A1", "Buyer"):
         assert "Court rulings" in page.text and "Machine translation · Original title: 法院判决文书" in page.text, page
