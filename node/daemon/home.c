@@ -247,14 +247,48 @@ static int open_member_key(const struct node_config *config, const struct catalo
 	return read_secret(path, before, home->secret, ret_error);
 }
 
+/* Write custody.key with the member key's passphrase, if that has one.  Any other passphrase could
+ * lock the kept keys for good.  Returns whether the file was written. */
+static bool encrypt_custody_key(const struct node_config *config, const char *path,
+				struct node_log *log, const struct node_home *home)
+{
+	struct node_passphrase *passphrase = NULL;
+	char own[NODE_DATADIR_PATH_BYTES];
+	const char *member = config->member_key_file[0] != '\0' ? config->member_key_file : own;
+	struct node_error why;
+	int r;
+
+	if (home->secret == NULL)
+		return false;
+	r = node_datadir_path(config->dir, NODE_DATADIR_KEY, own, &why);
+	if (r == 0)
+		r = node_keyfile_passphrase(member, &passphrase, &why);
+	if (r == 0 && passphrase == NULL)
+		return false;
+	if (r == 0)
+		r = node_keyfile_replace(path, home->custody_secret, passphrase, &why);
+	node_passphrase_free(passphrase);
+	if (r == 0)
+		node_log_line(log, NODE_LOG_INFO, "encrypted %s with the member key's passphrase",
+			      path);
+	else
+		node_log_line(log, NODE_LOG_WARNING,
+			      "cannot encrypt %s: %s; run 'fedcat key encrypt'", path, why.text);
+	return r == 0;
+}
+
 /* A new custody.key would hide the loss of the one that existing keys need.  Without it the node
  * still serves, but signs for no hosted member. */
-static void open_custody_key(const struct node_config *config, const struct catalog_secret *before,
-			     struct node_log *log, struct node_home *home)
+static void open_custody_key(const struct node_config *config,
+			     const struct node_home_secrets *before, struct node_log *log,
+			     struct node_home *home)
 {
+	/* A reload must not wait at the terminal. */
+	bool is_encrypted, may_encrypt = before->member == NULL || node_passphrase_is_in_file();
 	bool has_keys = node_hosting_custody_count(config->dir) > 0;
 	struct node_error why = {.text = "out of memory"};
 	char path[NODE_DATADIR_PATH_BYTES];
+	struct catalog_key key;
 	int r;
 
 	if (!has_keys && !config->offers_custody)
@@ -263,10 +297,15 @@ static void open_custody_key(const struct node_config *config, const struct cata
 	if (r == 0)
 		r = node_datadir_path(config->dir, NODE_HOSTING_CUSTODY_SECRET, path, &why);
 	if (r == 0)
-		r = read_secret(path, before, home->custody_secret, &why);
+		r = read_secret(path, before->custody, home->custody_secret, &why);
 	if (r == -ENOENT && !has_keys) {
 		node_keyfile_generate(home->custody_secret);
-		r = node_keyfile_write(path, home->custody_secret, &why);
+		r = may_encrypt && encrypt_custody_key(config, path, log, home)
+			    ? 0
+			    : node_keyfile_write(path, home->custody_secret, &why);
+	} else if (r == 0 && may_encrypt &&
+		   node_keyfile_look(path, &is_encrypted, &key, NULL) == 0 && !is_encrypted) {
+		(void)encrypt_custody_key(config, path, log, home); /* a failure only warns */
 	}
 	if (r == 0)
 		return;
@@ -322,7 +361,7 @@ static int open_all(const struct node_config *config, const struct node_home_sec
 		r = node_via_leave(dir, home->store, home->charter, ret_error);
 	if (r != 0)
 		return r;
-	open_custody_key(config, before->custody, log, home);
+	open_custody_key(config, before, log, home);
 	return open_node_key(config, before->node, log, home, ret_error);
 }
 

@@ -143,6 +143,29 @@ int node_keyfile_read_to_keep(const char *path, struct catalog_secret *ret_secre
 	return read_secret(path, NODE_SECRETFILE_TO_KEEP, ret_secret, ret_error);
 }
 
+int node_keyfile_passphrase(const char *path, struct node_passphrase **ret_passphrase,
+			    struct node_error *ret_error)
+{
+	struct node_passphrase *passphrase = NULL;
+	char text[NODE_KEYSEAL_BYTES_MAX] = "";
+	uint8_t seed[crypto_sign_SEEDBYTES];
+	size_t len;
+	int r = read_text(path, NODE_SECRETFILE_TO_USE, text, &len, ret_error);
+
+	if (r == 0 && node_keyseal_is(text, NODE_KEYSEAL_MEMBER) &&
+	    (r = node_passphrase_get(path, &passphrase, ret_error)) == 0 &&
+	    (r = node_keyseal_open(text, passphrase, seed)) != 0)
+		(void)node_error_set(ret_error, r, "%s: %s", path,
+				     r == -EKEYREJECTED ? "wrong passphrase" : node_error_words(r));
+	sodium_memzero(text, sizeof text);
+	sodium_memzero(seed, sizeof seed);
+	if (r == 0)
+		*ret_passphrase = passphrase;
+	else
+		node_passphrase_free(passphrase);
+	return r;
+}
+
 int node_keyfile_look(const char *path, bool *ret_is_encrypted, struct catalog_key *ret_key,
 		      struct node_error *ret_error)
 {

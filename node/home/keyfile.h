@@ -43,6 +43,11 @@ int node_keyfile_read(const char *path, struct catalog_secret *ret_secret,
 int node_keyfile_read_to_keep(const char *path, struct catalog_secret *ret_secret,
 			      struct node_error *ret_error);
 
+/* Get the passphrase of a key file, and verify that it opens the file.  The caller frees
+ * *ret_passphrase, which is NULL for an unencrypted file.  Returns as node_keyfile_read(). */
+int node_keyfile_passphrase(const char *path, struct node_passphrase **ret_passphrase,
+			    struct node_error *ret_error);
+
 /* What can be told of a key file without opening it.  Returns as node_keyfile_read(), but for the
  * passphrase. */
 int node_keyfile_look(const char *path, bool *ret_is_encrypted, struct catalog_key *ret_key,

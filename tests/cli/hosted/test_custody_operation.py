@@ -186,6 +186,20 @@ def test_advice_and_passphrase() -> None:
     assert set(kept()) == {"b", "c"}
 
 
+def test_only_the_passphrase_of_a_mounted_key_encrypts() -> None:
+    fedcat("key encrypt", FEDCAT_PASSPHRASE_FILE="../passphrase")
+    fedcat("key make node/custody.key --member")
+    Path("mounted.key").symlink_to((NODE / "member.key").rename("secret.key"))
+    Path("wrong").touch(0o600)
+    Path("wrong").write_text("another passphrase")
+    mounted = str(Path("mounted.key").absolute())
+    assert "wrong passphrase" in fedcat("key encrypt", 6, FEDCAT_MEMBER_KEY_FILE=mounted,
+                                        FEDCAT_PASSPHRASE_FILE="wrong")
+    assert "encrypted" not in (NODE / "custody.key").read_text()
+    fedcat("key encrypt", FEDCAT_MEMBER_KEY_FILE=mounted, FEDCAT_PASSPHRASE_FILE="../passphrase")
+    assert "encrypted" in (NODE / "custody.key").read_text()
+
+
 def test_no_seat_for_a_kept_key() -> None:
     fedcat("host add b")
     assert "no voting pages" in fedcat("charter propose --council a,b --threshold 1 --output seat")

@@ -277,13 +277,17 @@ static bool find_custody(const char *dir, char ret_path[NODE_DATADIR_PATH_BYTES]
 	       access(ret_path, F_OK) == 0;
 }
 
-/* The member's key, one that waits to take its place, and custody.key. */
-static int change_member(const char *dir, const char *path, bool encrypts, struct node_error *error)
+/* The member's key, one that waits to take its place, and custody.key.  If the file `model` is
+ * named, they get its passphrase. */
+static int change_member(const char *dir, const char *path, const char *model, bool encrypts,
+			 struct node_error *error)
 {
 	struct node_passphrase *passphrase = NULL;
 	char next[NODE_DATADIR_PATH_BYTES];
-	int r = rewrite_member(path, encrypts, &passphrase, error);
+	int r = model[0] != '\0' ? node_keyfile_passphrase(model, &passphrase, error) : 0;
 
+	if (r == 0)
+		r = rewrite_member(path, encrypts, &passphrase, error);
 	if (r == 0 && node_rotation_is_on(dir, NODE_DATADIR_KEY)) {
 		r = node_rotation_next(dir, NODE_DATADIR_KEY, next, error);
 		if (r == 0)
@@ -331,7 +335,7 @@ static int change(const struct tools_call *call, bool encrypts)
 	bool is_mounted, is_node = tools_call_option(call, "node") != NULL;
 	const char *name = is_node ? NODE_DATADIR_NODE_KEY : NODE_DATADIR_KEY;
 	char dir[NODE_DATADIR_PATH_BYTES], path[NODE_DATADIR_PATH_BYTES];
-	char custody[NODE_DATADIR_PATH_BYTES];
+	char custody[NODE_DATADIR_PATH_BYTES], model[NODE_DATADIR_PATH_BYTES] = "";
 	struct catalog_key key;
 	struct node_error error;
 	bool is_encrypted;
@@ -342,14 +346,16 @@ static int change(const struct tools_call *call, bool encrypts)
 	is_mounted = !is_backup(dir) && node_mounted_path(dir, name, path);
 	/* Once a mounted key has been changed elsewhere, only custody.key is left to change. */
 	if (is_mounted && !is_node && !is_replaceable(path) && find_custody(dir, custody) &&
-	    node_keyfile_look(path, &is_encrypted, &key, NULL) == 0 && is_encrypted == encrypts)
+	    node_keyfile_look(path, &is_encrypted, &key, NULL) == 0 && is_encrypted == encrypts) {
+		memcpy(model, path, sizeof model);
 		memcpy(path, custody, sizeof path);
-	else if (is_mounted && !is_replaceable(path))
+	} else if (is_mounted && !is_replaceable(path)) {
 		return refuse_mounted(call, path, is_node, encrypts);
+	}
 	r = is_mounted ? 0 : node_datadir_path(dir, name, path, &error);
 	if (r == 0)
 		r = is_node ? rewrite_node(path, encrypts, &error)
-			    : change_member(dir, path, encrypts, &error);
+			    : change_member(dir, path, model, encrypts, &error);
 	if (is_mounted && (r == -EROFS || r == -EACCES || r == -EBUSY))
 		return refuse_mounted(call, path, is_node, encrypts);
 	if (r != 0)
