@@ -36,6 +36,7 @@ libtools_a_SOURCES = \
 	%D%/command/get/files.c %D%/command/get/files.h \
 	%D%/command/get/folder.c %D%/command/get/folder.h \
 	%D%/command/get/get.c %D%/command/get/get.h \
+	%D%/command/get/model.c %D%/command/get/model.h \
 	%D%/command/get/name.c %D%/command/get/name.h \
 	%D%/command/get/report.c %D%/command/get/report.h \
 	%D%/command/get/transfer.c %D%/command/get/transfer.h \
@@ -123,7 +124,6 @@ libtools_a_SOURCES = \
 	%D%/command/search/dictionary.c %D%/command/search/dictionary.h \
 	%D%/command/search/install.c %D%/command/search/install.h \
 	%D%/command/search/packages.c %D%/command/search/packages.h \
-	%D%/command/search/model.c %D%/command/search/model.h \
 	%D%/command/search/mcp.c %D%/command/search/mcp.h \
 	%D%/command/charter/members.c %D%/command/charter/members.h \
 	%D%/command/operate/status.c %D%/command/operate/status.h \

@@ -62,6 +62,26 @@ def check_failed_installations(node: ModelNode) -> None:
     assert not list(node.model.parent.iterdir())
 
 
+class Proxy(http.server.BaseHTTPRequestHandler):
+    """Redirects to another host, and refuses that."""
+
+    def do_GET(self) -> None:
+        self.send_response(302)
+        self.send_header("Location", "https://storage.invalid/file?signature")
+        self.end_headers()
+
+    def do_CONNECT(self) -> None:
+        self.send_error(403)
+
+
+def check_refused_host(node: ModelNode) -> None:
+    server = http.server.HTTPServer(("127.0.0.1", 0), Proxy)
+    threading.Thread(target=server.serve_forever, daemon=True).start()
+    url = f"http://127.0.0.1:{server.server_port}"
+    result = node.run("model", "install", HF_ENDPOINT=url, https_proxy=url, no_proxy="127.0.0.1")
+    assert "to allow storage.invalid;" in result.stderr, result
+
+
 def check_locations(top: Path) -> None:
     environment = {name: value for name, value in os.environ.items() if name != "_FEDCAT_MODEL"}
     for programs, data in (("usr/bin", "usr/share/fedcat"), ("build", "build")):
@@ -133,6 +153,7 @@ def check_erasure_without_daemon(node: ModelNode) -> None:
 def main() -> None:
     with ModelNode() as node:
         check_failed_installations(node)
+        check_refused_host(node)
         check_locations(Path(node.work.name).resolve())
         node.publish((f"{word}-{kind}", {"title": {"en": f"{word} {kind}"}})
                      for word in WORDS for kind in ("prices", "survey", "maps"))

@@ -27,28 +27,52 @@ VECTOR = [1.096, 3.286, -0.685, 0.027, 0.261, 0.163, 0.553, 1.135, 0.45, 0.322, 
 
 
 class Mirror(http.server.BaseHTTPRequestHandler):
-    """Like Hugging Face, it redirects to the file."""
+    """Like Hugging Face, it redirects to the file.  It then has each of the faults in turn."""
+
+    faults: list[str] = []
+    offsets: list[int] = []
 
     def do_GET(self) -> None:
         file = FILES / Path(self.path).name
-        is_redirect = "/resolve/" in self.path
-        self.send_response(302 if is_redirect else 200)
-        self.send_header("Location", f"/storage/{file.name}")
-        self.send_header("Content-Length", str(5 if is_redirect else file.stat().st_size))
-        self.end_headers()
-        if is_redirect:
+        size, start = file.stat().st_size, int(self.headers.get("Range", "bytes=0-")[6:-1])
+        if "/resolve/" in self.path:
+            self.send_response(302)
+            self.send_header("Location", f"/storage/{file.name}")
+            self.send_header("Content-Length", "5")
+            self.end_headers()
             self.wfile.write(b"Found")
-        else:
-            with file.open("rb") as content:
-                shutil.copyfileobj(content, self.wfile)
+            return
+        self.offsets.append(start)
+        fault = self.faults.pop(0) if self.faults else ""
+        if fault.isdigit():
+            self.send_error(int(fault))
+            return
+        self.send_response(206 if start else 200)
+        self.send_header("Content-Length", str(size - start))
+        if start:
+            self.send_header("Content-Range", f"bytes {start}-{size - 1}/{size}")
+        self.end_headers()
+        with file.open("rb") as content:
+            self.connection.sendfile(content, start, 5000 if fault == "drop" else None)
+
+
+def download(*command: str | Path, **variables: str) -> bytes:
+    """The first run retries until the file is gone, and the second resumes it."""
+    server = http.server.HTTPServer(("127.0.0.1", 0), Mirror)
+    threading.Thread(target=server.serve_forever, daemon=True).start()
+    Mirror.faults, Mirror.offsets = ["drop", "429", "", "drop", "404"], []
+    env = os.environ | variables | {"HF_ENDPOINT": f"http://127.0.0.1:{server.server_port}/", "no_proxy": "127.0.0.1"}
+    assert subprocess.run(command, env=env).returncode == 1
+    output = subprocess.check_output(command, umask=0o077, env=env)
+    assert Mirror.offsets == [0, 5000, 5000, 0, 5000, 5000], Mirror.offsets
+    return output
 
 
 def check_installation(model: Path) -> None:
-    server = http.server.HTTPServer(("127.0.0.1", 0), Mirror)
-    threading.Thread(target=server.serve_forever, daemon=True).start()
+    download(Path(__file__).resolve().parents[2] / "tools/fetch-model", MODEL_CACHE=str(model.parent / "cache"))
+    shutil.rmtree(model.parent / "cache")
     model.write_text("damaged")
-    output = subprocess.check_output([BUILD / "fedcat", "model", "install", "--json"], umask=0o077, env={
-        **os.environ, "HF_ENDPOINT": f"http://127.0.0.1:{server.server_port}/", "no_proxy": "127.0.0.1"})
+    output = download(BUILD / "fedcat", "model", "install", "--json")
     assert json.loads(output) == {"path": str(model), "changed": True}
     assert model.stat().st_mode & 0o777 == 0o644 and list(model.parent.iterdir()) == [model]
     assert hashlib.sha256(model.read_bytes()).hexdigest() == CONVERTED

@@ -292,6 +292,23 @@ static int say_over(const struct tools_web *web, struct node_error *error)
 			      web->request->url, web->limits.seconds_max);
 }
 
+/* After a redirect, the proxy has refused another host than that of the request. */
+static int say_refused(const struct tools_web *web, long status, struct node_error *error)
+{
+	const char *url = web->request->url, *host = NULL, *login;
+
+	(void)curl_easy_getinfo(web->curl, CURLINFO_EFFECTIVE_URL, &host); /* or stays NULL */
+	host = strstr(host != NULL && strstr(host, "://") != NULL ? host : url, "://") + 3;
+	login = memrchr(host, '@', strcspn(host, "/?#"));
+	host = login != NULL ? login + 1 : host;
+	(void)node_error_set(error, -EIO, "cannot fetch %s: the proxy returned HTTP %ld; %s%.*s",
+			     url, status,
+			     status == 407 ? "check the setting proxy-credentials-file"
+					   : "ask its administrator to allow ",
+			     status == 407 ? 0 : (int)strcspn(host, "/?#"), host);
+	return node_error_classify(error, -EIO, NODE_ERROR_PROXY_REFUSED, "");
+}
+
 static int say(const struct tools_web *web, int r, CURLcode code, struct node_error *error)
 {
 	const char *url = web->request->url;
@@ -299,13 +316,8 @@ static int say(const struct tools_web *web, int r, CURLcode code, struct node_er
 	long tunnel = 0;
 
 	(void)curl_easy_getinfo(web->curl, CURLINFO_HTTP_CONNECTCODE, &tunnel); /* or stays 0 */
-	if (r == -EIO && tunnel >= 400) {
-		(void)node_error_set(error, r, "cannot fetch %s: the proxy returned HTTP %ld; %s",
-				     url, tunnel,
-				     tunnel == 407 ? "check the setting proxy-credentials-file"
-						   : "ask its administrator to allow this server");
-		return node_error_classify(error, r, NODE_ERROR_PROXY_REFUSED, "");
-	}
+	if (r == -EIO && tunnel >= 400)
+		return say_refused(web, tunnel, error);
 	if (r == -ETIMEDOUT && tools_web_is_over(web))
 		return say_over(web, error);
 	if (web->coding_error != 0)
@@ -557,9 +569,12 @@ static void end_turn(struct tools_web *web, const char *url, const struct tools_
  * than the server down. */
 static bool is_passing(const struct tools_web *web, int r, const struct tools_web_answer *answer)
 {
+	long tunnel = 0;
+
 	if (r == 0)
 		return answer->is_temporary;
-	if (web->outcome != 0 || !web->has_answered)
+	(void)curl_easy_getinfo(web->curl, CURLINFO_HTTP_CONNECTCODE, &tunnel); /* or stays 0 */
+	if (web->outcome != 0 || tunnel == 403 || !web->has_answered)
 		return false;
 	return r == -EIO || r == -ETIMEDOUT || r == -ECONNREFUSED;
 }

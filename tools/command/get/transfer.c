@@ -426,7 +426,8 @@ static void explain(const struct download *download, int r)
 		(void)node_error_set(
 			&file->note, r, "%s: the server returned HTTP %d%s", file->url, status,
 			status == 401 || status == 403 ? "; open the URL in a browser" : "");
-	else if (r == -EIO && download->have > 0)
+	else if (r == -EIO && download->have > 0 &&
+		 !node_error_is(&file->note, NODE_ERROR_PROXY_REFUSED))
 		(void)node_error_set(&file->note, r,
 				     "%s: the transfer stopped after %" PRIu64
 				     " bytes; run the command again to continue",

@@ -1,24 +1,26 @@
-#include "tools/command/search/model.h"
+#include "tools/command/get/model.h"
 
 #include <errno.h>
-#include <libgen.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/file.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "catalog/base/map.h"
-#include "catalog/format/spool/temporary.h"
 #include "catalog/search/encoder/convert.h"
 #include "catalog/search/encoder/model.h"
 #include "node/file.h"
 #include "node/home/system_data.h"
-#include "tools/command/progress.h"
+#include "tools/command/get/folder.h"
+#include "tools/command/get/transfer.h"
 #include "tools/web/outgoing.h"
 #include "tools/web/web.h"
 
 #define CONNECT_SECONDS 10
+#define TRIES           5
+#define STARTS_MAX      3
 #define SECONDS_MAX     (6 * 3600)
 
 enum { TOKENIZER, WEIGHTS, SOURCES };
@@ -29,13 +31,6 @@ static const struct source {
 } sources[SOURCES] = {
 	[TOKENIZER] = {"tokenizer.json", TOOLS_MODEL_TOKENIZER, 9081382},
 	[WEIGHTS] = {"model.safetensors", TOOLS_MODEL_WEIGHTS, 214000232},
-};
-
-struct download {
-	const struct source *source;
-	FILE *file;
-	uint64_t len;
-	struct tools_progress progress;
 };
 
 /* Map a file and close it.  If fd is negative, this returns errno's error. */
@@ -102,64 +97,104 @@ static int read_source(const struct source *source, const char *folder,
 	return check(source, path, *ret_bytes, ret_error);
 }
 
-static int take_bytes(void *arg, const void *bytes, size_t len)
+/* A transfer retries only after the server has answered, so a connection that drops before the
+ * first byte is retried here. */
+static int transfer_file(const struct tools_transfer *transfer, struct tools_file *file)
 {
-	struct download *download = arg;
+	char name[TOOLS_FOLDER_NAME_BYTES];
+	int r;
 
-	download->len += len;
-	tools_progress_update(&download->progress, download->len, download->source->len,
-			      download->source->name, tools_progress_now_ms());
-	return node_file_append(fileno(download->file), (struct catalog_span){bytes, len});
+	(void)snprintf(name, sizeof name, "%s~part", file->name); /* it fits */
+	for (unsigned starts = 1; (r = tools_transfer_run(transfer, file)) == -EIO; starts++)
+		if (starts == STARTS_MAX || tools_folder_has(transfer->folder, name) ||
+		    node_error_is(&file->note, NODE_ERROR_PROXY_REFUSED))
+			break;
+	if (r != 0 || file->outcome == TOOLS_FILE_VERIFIED)
+		return r;
+	(void)snprintf(name, sizeof name, "%s~different-%.8s", file->name, file->content.sha256);
+	(void)unlinkat(transfer->folder, name, 0); /* absent if it was far too large */
+	return node_error_set(&file->note, -EIO, "%.300s has the wrong %s", file->url,
+			      file->content.size == (uint64_t)file->size ? "checksum" : "size");
 }
 
-/* The download is an unnamed file in dir, because /tmp may be in memory. */
-static int fetch_source(const struct tools_call *call, const struct source *source, const char *dir,
-			struct catalog_span *ret_bytes, struct node_error *ret_error)
+static int fetch_source(const struct tools_transfer *transfer, const struct source *source,
+			struct node_error *ret_error)
 {
-	const struct tools_web_limits limits = {.may_private = true,
-						.tries = 1,
-						.a_minute = 60,
-						.bytes_max = 2 * source->len,
-						.seconds_max = SECONDS_MAX,
-						.connect_s = CONNECT_SECONDS};
 	const char *given = getenv("HF_ENDPOINT");
 	const char *endpoint = given != NULL && given[0] != '\0' ? given : TOOLS_MODEL_ENDPOINT;
-	struct download download = {.source = source};
+	struct catalog_value *distribution = catalog_map_new();
 	char url[TOOLS_WEB_URL_BYTES];
-	const struct tools_web_request request = {
-		.url = url, .is_file = true, .take = take_bytes, .arg = &download};
-	struct tools_web_answer answer;
-	struct tools_web *web = NULL;
-	int r = catalog_reader_temporary_open(dir, &download.file);
+	struct tools_file file = {.url = url,
+				  .has_digest = true,
+				  .digest.algorithm = CATALOG_SCANNED_SHA256,
+				  .size = (int64_t)source->len,
+				  .is_size_exact = true};
+	int r;
 
-	if (r != 0)
-		return node_error_set(ret_error, r, "cannot write to %.300s: %s", dir,
-				      node_error_words(r));
 	(void)snprintf(url, sizeof url,
 		       "%.1000s%s" TOOLS_MODEL_NAME "/resolve/" TOOLS_MODEL_REVISION "/%s",
 		       endpoint, endpoint[strlen(endpoint) - 1] == '/' ? "" : "/",
-		       source->name); /* it fits */
-	tools_progress_init(&download.progress, &call->err, tools_progress_now_ms());
-	if ((r = tools_web_new(&limits, &web)) != 0)
-		(void)node_error_set(ret_error, r, "out of memory");
-	else if ((r = tools_web_ask(web, &request, &answer, ret_error)) == 0 &&
-		 answer.status != 200)
-		r = node_error_set(ret_error, -EIO, "cannot fetch %.300s: HTTP status %d", url,
-				   answer.status);
-	if (r == 0 && (r = map_file(dup(fileno(download.file)), ret_bytes)) != 0)
-		(void)node_error_set(ret_error, r, "cannot read the download: %s",
-				     node_error_words(r));
-	if (r == 0)
-		r = check(source, url, *ret_bytes, ret_error);
-	tools_progress_clear(&download.progress);
-	tools_web_free(web);
-	(void)fclose(download.file); /* nothing is buffered */
-	if (r == 0 || r == -ENOSPC)
+		       source->name); /* all three fit */
+	(void)snprintf(file.name, sizeof file.name, "%s", source->name);
+	(void)snprintf(file.digest.hex, sizeof file.digest.hex, "%s", source->hash);
+	catalog_map_text(&distribution, "downloadURL", url);
+	if (distribution == NULL)
+		return node_error_set(ret_error, -ENOMEM, "out of memory");
+	file.distribution = distribution;
+	r = transfer_file(transfer, &file);
+	catalog_value_free(distribution);
+	if (r != 0)
+		*ret_error = file.note;
+	if (r == 0 || r == -ENOSPC || r == -EINTR)
 		return r;
 	return node_error_advise(
 		ret_error, r,
-		"set HF_ENDPOINT to a mirror, or save tokenizer.json and model.safetensors in a "
-		"folder and run 'fedcat model install FOLDER'");
+		"for a mirror, run 'sudo HF_ENDPOINT=URL fedcat model install', or save "
+		"tokenizer.json and model.safetensors in a folder and run 'fedcat model install "
+		"FOLDER'");
+}
+
+/* Download and map the files.  After a failure, they stay in PATH.download for the next run. */
+static int fetch_sources(const struct tools_call *call, const char *path,
+			 struct catalog_span ret_files[SOURCES], struct node_error *ret_error)
+{
+	const struct tools_web_limits limits = {.may_private = true,
+						.tries = TRIES,
+						.a_minute = 60,
+						.bytes_max = UINT64_MAX,
+						.seconds_max = SECONDS_MAX,
+						.connect_s = CONNECT_SECONDS};
+	struct tools_transfer transfer = {.terminal = &call->err};
+	char dir[PATH_MAX + sizeof ".download"];
+	int r = 0;
+
+	(void)snprintf(dir, sizeof dir, "%s.download", path); /* it fits */
+	if ((node_file_mkdir(dir, 0755) != 0 && errno != EEXIST) ||
+	    (transfer.folder = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC)) < 0)
+		return node_error_set(ret_error, -EIO, "cannot write to %.300s: %s", dir,
+				      node_error_words(-errno));
+	if (flock(transfer.folder, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK) {
+		r = node_error_set(ret_error, -EBUSY, "another command is downloading the model");
+		goto out;
+	}
+	tools_outgoing_load(call);
+	if (!call->json)
+		tools_terminal_say(&call->err,
+				   "Downloading the model for search by meaning (223 MB)...");
+	if (tools_web_new(&limits, &transfer.web) != 0)
+		r = node_error_set(ret_error, -ENOMEM, "out of memory");
+	for (size_t i = 0; r == 0 && i < SOURCES; i++)
+		if (!tools_folder_has(transfer.folder, sources[i].name))
+			r = fetch_source(&transfer, &sources[i], ret_error);
+	for (size_t i = 0; r == 0 && i < SOURCES; i++) {
+		r = read_source(&sources[i], dir, &ret_files[i], ret_error);
+		(void)unlinkat(transfer.folder, sources[i].name, 0); /* it is mapped, or damaged */
+	}
+	(void)rmdir(dir); /* unless it has something to resume */
+out:
+	tools_web_free(transfer.web);
+	(void)close(transfer.folder); /* it was only read */
+	return r;
 }
 
 /* Create the directories above a file.  A failure shows when the file is created. */
@@ -176,7 +211,6 @@ static void make_parents(char *path)
 static int install(const struct tools_call *call, char *path, struct node_error *ret_error)
 {
 	const char *folder = call->word_count > 0 ? call->words[0] : NULL;
-	const char *dir = dirname(strdupa(path));
 	struct catalog_span files[SOURCES] = {0};
 	struct catalog_buffer model = {0};
 	struct node_file file;
@@ -189,13 +223,9 @@ static int install(const struct tools_call *call, char *path, struct node_error 
 		return geteuid() != 0 ? node_error_advise(ret_error, r, "run this command as root")
 				      : r;
 	if (folder == NULL)
-		tools_outgoing_load(call);
-	if (folder == NULL && !call->json)
-		tools_terminal_say(&call->err,
-				   "Downloading the model for search by meaning (223 MB)...");
-	for (size_t i = 0; r == 0 && i < SOURCES; i++)
-		r = folder != NULL ? read_source(&sources[i], folder, &files[i], ret_error)
-				   : fetch_source(call, &sources[i], dir, &files[i], ret_error);
+		r = fetch_sources(call, path, files, ret_error);
+	for (size_t i = 0; folder != NULL && r == 0 && i < SOURCES; i++)
+		r = read_source(&sources[i], folder, &files[i], ret_error);
 	if (r == 0 &&
 	    ((r = catalog_encoder_convert(files[WEIGHTS], files[TOKENIZER], &model)) != 0 ||
 	     (r = node_file_append(fileno(file.stream), catalog_buffer_span(&model))) != 0))

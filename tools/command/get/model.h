@@ -1,7 +1,7 @@
-/* tools/command/search/model.h - `fedcat model install`: converts the publisher's files into the
+/* tools/command/get/model.h - `fedcat model install`: converts the publisher's files into the
  * built-in model of this installation. */
-#ifndef TOOLS_COMMAND_SEARCH_MODEL_H
-#define TOOLS_COMMAND_SEARCH_MODEL_H
+#ifndef TOOLS_COMMAND_GET_MODEL_H
+#define TOOLS_COMMAND_GET_MODEL_H
 
 #include "tools/command/call.h"
 
