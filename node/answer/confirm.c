@@ -210,8 +210,11 @@ int node_confirm_check_hosted(const struct node_control_options *host,
 {
 	struct catalog_log_status status = {0};
 	struct catalog_txn *txn;
-	int r = catalog_store_begin(host->store, &txn);
+	int r = node_confirm_check_newest(host, verb, ret_error);
 
+	if (r != 0)
+		return r;
+	r = catalog_store_begin(host->store, &txn);
 	if (r == 0) {
 		r = catalog_log_status(txn, member->index, &status);
 		catalog_store_end(txn);
@@ -222,7 +225,7 @@ int node_confirm_check_hosted(const struct node_control_options *host,
 	if ((host->peers != NULL ? node_peers_has_confirmed(host->peers, member->index, true)
 				 : host->others == 0) &&
 	    (status.size == status.target_size || status.health != CATALOG_LOG_GOOD))
-		return node_confirm_check_newest(host, verb, ret_error);
+		return 0;
 	return node_error_set(ret_error, -EINPROGRESS, "cannot %s yet: " NODE_HOSTING_BATCH_UNCONFIRMED,
 			      verb, member->name);
 }

@@ -299,6 +299,8 @@ static int check_log(struct snapshot *snapshot, struct node_error *error)
 				      "this node has not received the whole log of %s; try again "
 				      "later",
 				      member->name);
+	if (node_confirm_check_newest(snapshot->options, "publish", error) != 0)
+		return -EAGAIN;
 	if (!node_confirm_has_log(snapshot->options, member->index))
 		return node_error_set(error, -EAGAIN, NODE_HOSTING_BATCH_UNCONFIRMED, member->name);
 	return 0;

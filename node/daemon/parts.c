@@ -457,7 +457,7 @@ static int open_http(struct node_daemon *daemon, unsigned connections, struct no
 	if (daemon->home.member != NULL &&
 	    (node_config_is_loopback(&config->http) || config->behind_tls))
 		options.tokens_dir = config->dir;
-	if (!node_config_is_loopback(&daemon->config->http))
+	if (!node_config_is_loopback(&daemon->config->http) && !config->behind_tls)
 		node_log_line(daemon->log, NODE_LOG_WARNING,
 			      "unencrypted HTTP may be reachable from other machines (http-open); "
 			      "allow access only from a reverse proxy with TLS");

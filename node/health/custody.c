@@ -75,7 +75,8 @@ static void check_lost(struct node_health *health)
 			"Restore a backup that has the key over this node. If there is none, the "
 			"member requests a new key in its editor; without an account, it needs "
 			"'fedcat host invite NAME'. For an unlisted member, run 'fedcat host add "
-			"NAME'.",
+			"NAME'. If you have just restored a backup that is newer than the node, "
+			"restore it again with --exact, and repeat any later removals.",
 			"%zu kept key%s cannot be used: %.*s", count, count == 1 ? "" : "s",
 			(int)names.len, names.len > 0 ? (const char *)names.bytes : "");
 	catalog_buffer_close(&names);

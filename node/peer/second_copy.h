@@ -1,11 +1,14 @@
 /* node/peer/second_copy.h - notices that a node also runs on another machine.
  *
  * For example, a host is recovered from its backup on Monday, and the old machine gets power again
- * on Friday.  Both have the same keys, so they can fork every log that they sign.  There are two
+ * on Friday.  Both have the same keys, so they can fork every log that they sign.  There are three
  * signs of this, and each leaves a file in the node directory until the operator acts:
  *
  *   offsite/superseded   fedcat-offsite has found a newer generation in the repository.  This is
  *                        the old copy, and it signs nothing.  The file has the command to undo it.
+ *   offsite/aside        fedcat-offsite has found a snapshot of a clone, or from before a revert.
+ *                        This may be the real host, so it signs.  The file has the alert, and a
+ *                        line "restore ID" for each backup whose restore ends it.
  *   second-copy          Peers have brought entries of the node's own log that it did not sign.
  *                        Either copy can see this, so it only raises an alert.
  *
@@ -21,6 +24,7 @@
 
 #define NODE_SECOND_COPY_SEEN       "second-copy"
 #define NODE_SECOND_COPY_SUPERSEDED "offsite/superseded"
+#define NODE_SECOND_COPY_ASIDE      "offsite/aside"
 #define NODE_SECOND_COPY_GENERATION "offsite/generation" /* see tools/setup/fedcat-offsite.sh */
 
 #define NODE_SECOND_COPY_REASON "this node has been recovered on another machine"

@@ -168,6 +168,12 @@ def compose_service(compose: dict[str, Any], name: str, prefix: str = "") -> Con
     for item in service["volumes"]:
         if isinstance(item, str):
             item = dict(zip(("source", "target", "read_only"), item.split(":")))
+        if item.get("type") == "tmpfs":
+            source = volume(f"own/{name}{item['target']}")
+            os.chown(source, 0, 0)  # with the mode of the image's directory, as an engine mounts it
+            source.chmod(0o775)
+            mounts.append((source, item["target"], False))
+            continue
         assert item["source"] in compose["volumes"] or item["source"].startswith("./")
         source = volume(prefix + item["source"]) / item.get("volume", {}).get("subpath", "")
         mounts.append((source, item["target"], item.get("read_only", False)))

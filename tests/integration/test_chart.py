@@ -91,6 +91,16 @@ def test_compose_embedder() -> None:
     assert overlay["services"]["node"]["environment"] == {"FEDCAT_EMBEDDER": "http://embedder:8080/v1"}
 
 
+def test_compose_services() -> None:
+    """`up --wait` needs health checks, and the image's volume must be covered, or `down` leaves an unnamed one."""
+    services = yaml.safe_load((SOURCE / "member/compose.yaml").read_text())["services"]
+    assert "ca" in services["offsite"]["secrets"] and "http_proxy" not in services.pop("caddy")["environment"]
+    for name, service in services.items():
+        assert {"HTTPS_PROXY", "http_proxy", "NO_PROXY", "TZ"} <= set(service["environment"]), name
+        assert name == "setup" or "disable" not in service.get("healthcheck", {}), name
+        assert '/var/lib/fedcat"' in json.dumps(service["volumes"]), name
+
+
 def test_compose_image() -> None:
     """The instructions give a release's image the name that Compose uses."""
     released = containers_of(SHIPPED)["fedcatd"]["image"].partition(":")[0]
@@ -161,6 +171,7 @@ def test_host() -> None:
         assert [name for name, one in containers.items() if f'"/run/secrets/{secret}"' in json.dumps(one)] == names
     assert variables(containers["fedcatd"]).items() >= {
         "FEDCAT_CUSTODY": "on", "FEDCAT_MEMBER_SITES": "sec=own.example", "FEDCAT_CONTACT": "a@b.example"}.items()
+    assert all('"/run/secrets/ca"' in json.dumps(containers[name]) for name in ("prepare", "offsite"))
     assert variables(containers["editor"])["FEDCAT_EDITOR_HOSTED_FILES_QUOTA"] == "0"
     assert ["own.example"] in [item["spec"].get("hostnames") for item in objects]
     listener = next(item for item in objects if item["kind"] == "Gateway")["spec"]["listeners"][1]

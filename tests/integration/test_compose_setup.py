@@ -3,6 +3,7 @@
 
 Each command gets its service's variables, and directories instead of mounts.  The stage "system" uses real Docker.
 """
+import http.server
 import io
 import os
 import re
@@ -13,6 +14,7 @@ import subprocess
 import sys
 import tarfile
 import tempfile
+import threading
 from pathlib import Path
 
 import yaml
@@ -20,6 +22,7 @@ import yaml
 sys.path.append(str(Path(__file__).resolve().parents[1] / "editor"))
 from runner import run_tests  # noqa: E402
 from smtp import PASSWORD, USER, MailServer  # noqa: E402
+from usual import repository  # noqa: E402
 
 SOURCE = Path(__file__).resolve().parents[2] / "tools/container"
 COMPOSE = yaml.safe_load((SOURCE / "member/compose.yaml").read_text())
@@ -141,6 +144,8 @@ def test_passphrase() -> None:
     host.up()
     (host.top / "passphrase").write_text("the first passphrase\n")
     assert "Encrypted the keys" in host.up(PASSPHRASE_FILE="./passphrase")
+    host.run("fedcat", "key", "make", "node/custody.key", "--member")  # as release 0.8.0 left it
+    assert "Encrypted custody.key" in host.up() and "encrypted" in (host.node / "custody.key").read_text()
     key = (host.node / "member.key").read_text()
     assert "encrypted" in key
     (host.top / "passphrase").write_text("another passphrase\n")
@@ -193,6 +198,49 @@ def test_recovery() -> None:
     third.extract("env")
     third.up(FEDCAT_SITE_TITLE="$5 data")
     assert third.settings() == old.settings()
+
+
+def test_founder_with_empty_volumes() -> None:
+    first, second = Machine(FOUNDER), Machine(FOUNDER)
+    for host in first, second:
+        (host.top / "backup-secret").write_text(f"RESTIC_PASSWORD={repository.PASSWORD}")
+    storage = str(repository.create(first.top / "repository"))
+    first.up(BACKUP_TO=storage)
+    assert re.search("restore the node.*another BACKUP_TO", second.up(4, BACKUP_TO=storage))
+    assert "another backupTo" in second.run("env", "FOUND=Trade", "FOUND_AS=sec=S,country=KE", "prepare-keys", status=2)
+    assert not list(second.node.iterdir())
+    second.run("fedcat-offsite", "init", "ec")
+    assert "was not checked" in second.up(BACKUP_TO=f"rest:http://127.0.0.1:{CLOSED.getsockname()[1]}/")
+
+    (first.top / "ca").write_text("a certificate")
+    sheet = first.run("env", "HTTPS_PROXY=http://127.0.0.1:9", "fedcat-offsite", "sheet", first.latest)
+    assert "ca.pem:/run/secrets/ca" in sheet and "down -v" in sheet and "emails every" in sheet, sheet
+    first.extract("recover", sheet.split()[3], stdin="".join(re.findall(r" +export .*\n", sheet)))
+    assert first.env.items() >= {"HTTPS_PROXY": "http://127.0.0.1:9", "CA_FILE": "./ca.pem"}.items()
+
+
+def test_private_authority() -> None:
+    host = Machine({})
+    server = http.server.HTTPServer(("127.0.0.1", 0), type("Storage", (http.server.BaseHTTPRequestHandler,), {
+        "do_HEAD": lambda self: self.send_error(403)}))
+    authority = MailServer(host.top)
+    server.socket = authority.tls.wrap_socket(server.socket, server_side=True)
+    threading.Thread(target=server.serve_forever, daemon=True).start()
+    host.env["BACKUP_TO"] = f"rest:https://127.0.0.1:{server.server_port}/"
+    (host.top / "backup-secret").write_text("RESTIC_PASSWORD=a")
+    assert "unknown authority" in host.run("fedcat-offsite", "init", status=1)
+    shutil.copy(authority.certificate, host.top / "ca")
+    assert "Forbidden" in host.run("fedcat-offsite", "restic", "snapshots", status=1)
+
+
+def test_bucket_in_the_host_name() -> None:
+    host = Machine({})
+    (host.top / "backup-secret").write_text("RESTIC_PASSWORD=a")
+    (host.top / "bin/restic").symlink_to("/bin/echo")
+    for address, is_needed in (("https://cos.ap-beijing.myqcloud.com/b", True), ("a.invalid/a.myqcloud.com", False),
+                               ("obs.cn-north-4.myhuaweicloud.com:443/b", True), ("b.cos.ap.myqcloud.com/a", False)):
+        host.env["BACKUP_TO"] = "s3:" + address
+        assert ("-o s3.bucket-lookup=dns" in host.run("fedcat-offsite", "restic", "init")) == is_needed, address
 
 
 def test_rest_credentials() -> None:

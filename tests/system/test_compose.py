@@ -153,7 +153,7 @@ def search_by_meaning(machine: Machine, url: str) -> None:
 
 def test_single_container(federation: Federation) -> None:
     machine = federation.outside
-    container = machine.run(manual("docker load").splitlines()[1].replace("docker run", "docker run -d"))
+    container = machine.run(manual(" trial").splitlines()[1].replace("docker run", "docker run -d"))
     search_by_meaning(machine, "http://localhost:7480")
     machine.run(f"docker stop {container}")
 

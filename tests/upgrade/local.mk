@@ -11,6 +11,7 @@ RELEASES_TESTS += %D%/test_custody_release.sh
 HISTORY_TESTS += %D%/test_drafts_release.py
 HISTORY_TESTS += %D%/test_erase_older_release.sh
 RELEASES_TESTS += %D%/test_first_release.sh
+RELEASES_TESTS += %D%/test_offsite_release.py
 HISTORY_TESTS += %D%/test_hidden_store.sh
 HISTORY_TESTS += %D%/test_introduction_release.sh
 HISTORY_TESTS += %D%/test_placeholder_ids.sh

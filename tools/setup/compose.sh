@@ -223,7 +223,7 @@ within() {
 
 check_first_repository() {
 	[[ $is_first_start && ${BACKUP_TO-} ]] && ! is_given dry-run || return 0
-	within "$FIRST_CHECK_SECONDS_MAX" fedcat-offsite init ||
+	if is_founding; then check_earlier_federation; else within "$FIRST_CHECK_SECONDS_MAX" fedcat-offsite init; fi ||
 		fail failed "the check of the repository failed: $error; check BACKUP_TO and the credentials in BACKUP_SECRET_FILE"
 }
 
@@ -247,7 +247,7 @@ check_repository() {
 		fi
 	elif [[ $(cat "$dir/offsite/checked" 2>/dev/null) != "$id" ]]; then
 		[[ -z $is_first_start ]] || seconds=$FIRST_CHECK_SECONDS_MAX
-		rm -f "$dir"/offsite/{keys,upload.result}
+		rm -f "$dir"/offsite/{keys,upload.result,aside}
 		update_file "$dir/offsite/checked" "$id"
 		echo "Try a backup and a restore with the repository"
 		# With the trap, the shell waits until an interrupted command has removed its lock from the repository.

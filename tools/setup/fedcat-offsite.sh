@@ -3,7 +3,7 @@
 #        fedcat-offsite sheet [BACKUP]      print the recovery sheet, which contains the password
 #        fedcat-offsite try [BACKUP]        restore the newest snapshot into a temporary directory
 #        fedcat-offsite take-over [BACKUP]  make this copy of the node the newest, which stops all others
-#        fedcat-offsite init                create the repository unless it exists
+#        fedcat-offsite init [MEMBER]       create the repository unless it exists; refuse if it has backups of MEMBER
 #        fedcat-offsite restic ARG...       run restic with the node's settings
 #
 # BACKUP is a directory that `fedcat backup` has written.  The settings are restic's environment variables, and the
@@ -16,8 +16,13 @@ umask 077
 SERVICE_DIR=/var/lib/fedcat
 SERVICE_BACKUP=/var/backups/fedcat-offsite/latest
 RESTIC_SECONDS_MAX=14400 # an interrupted upload continues in the next run
+CHECK_SECONDS_MAX=30     # since version 0.17, restic retries a wrong address for 15 minutes
+GENERATION='[1-9][0-9]{0,14}\.[0-9a-f]{8}'
+MARK='[1-9][0-9]{0,14}\.[0-9a-f]{16}'
 node=${FEDCAT_DIR:-$SERVICE_DIR}
 names=(RESTIC_REPOSITORY RESTIC_PASSWORD) # of the variables for the sheet
+restic=(restic)                           # with the options that the storage needs
+snapshots='' counter=0 rival='' authority=''
 backup='' tag='' output='' success_s=0 generation='' scratch='' transcript=''
 
 fail() {
@@ -68,6 +73,26 @@ read_settings() {
 	pass_credentials
 }
 
+# Tencent COS and Huawei OBS accept a bucket only in the host name, where the address may already have it.  Unlike
+# --cacert, SSL_CERT_FILE keeps the authorities in /etc/ssl/certs.
+adapt_to_storage() {
+	local host mounted=${FEDCAT_CA_FILE:-${SECRETS_DIR:-/run/secrets}/ca}
+	if [[ ${RESTIC_REPOSITORY,,} =~ ^s3:(https?://|//)?([^/:]+) ]]; then
+		host=${BASH_REMATCH[2]}
+		[[ $host != *.@(myqcloud|myhuaweicloud).com || $host == *.@(cos|obs).* ]] || restic+=(-o s3.bucket-lookup=dns)
+	fi
+	if [[ ${OFFSITE_PLATFORM-} && -f $mounted && -s $mounted ]]; then
+		authority=ca.pem # its name in a recovery
+		export SSL_CERT_FILE=$mounted
+	elif [[ " ${names[*]} " == *' SSL_CERT_FILE '* ]]; then
+		authority=$SSL_CERT_FILE
+	fi
+}
+
+fact() { sed -n "s/^$1 //p" "$backup/offsite/facts"; }
+stored() { cat "$node/offsite/$1" 2>/dev/null || :; }
+random_hex() { od -An -N4 -tx4 /dev/urandom | tr -d ' '; }
+
 # Whoever replaces the backup holds this lock exclusively.
 open_backup() {
 	local usual=$SERVICE_BACKUP
@@ -76,7 +101,7 @@ open_backup() {
 	backup=$(realpath -m -- "${1:-$usual}")
 	[[ ! -d ${backup%/*} ]] || { exec 9<"${backup%/*}" && flock -s 9; }
 	[[ -r $backup/backup && -r $backup/offsite/facts ]] || fail "cannot read a backup in $backup; run 'fedcat backup $backup'"
-	tag=$(sed -n 's/^tag //p' "$backup/offsite/facts")
+	tag=$(fact tag)
 	[[ $tag == fedcat-?* ]] || fail "$backup/offsite/facts has no tag; make a new backup"
 }
 
@@ -87,7 +112,7 @@ clean_up() {
 	trap '' TERM INT HUP
 	for job in $(jobs -pr); do kill -ALRM "$job" 2>/dev/null || :; done
 	wait
-	[[ ! -e $transcript ]] || timeout 10 restic unlock </dev/null &>/dev/null || :
+	[[ ! -e $transcript ]] || timeout 10 "${restic[@]}" unlock </dev/null &>/dev/null || :
 	rm -rf -- "$scratch" "$transcript"
 }
 
@@ -97,11 +122,13 @@ run_restic() {
 	output='error: cannot create a temporary file'
 	transcript=$(mktemp) || return
 	# With --foreground, restic's ssh gets no signal, and can still remove the lock.
-	timeout --foreground -s INT -k 60 "$RESTIC_SECONDS_MAX" restic "$@" &>"$transcript" </dev/null &
+	timeout --foreground -s INT -k 60 "$RESTIC_SECONDS_MAX" "${restic[@]}" "$@" &>"$transcript" </dev/null &
 	wait $! || status=$?
 	output=$(<"$transcript")
 	rm -f "$transcript"
-	if [[ $status != 0 && $output == *'already locked'* && -z ${has_unlocked-} ]] && restic unlock </dev/null >&2; then
+	[[ $status != 124 ]] || output="error: restic timed out after $RESTIC_SECONDS_MAX seconds$(
+		sed -nE '/signal interrupt/Q; /context canceled/d; s/^.*[a-z]/: &/p' <<<"$output" | tail -n 1)"$'\n'$output
+	if [[ $status != 0 && $output == *'already locked'* && -z ${has_unlocked-} ]] && "${restic[@]}" unlock </dev/null >&2; then
 		has_unlocked=yes run_restic "$@"
 		return
 	fi
@@ -110,12 +137,45 @@ run_restic() {
 
 # The cause of restic's failure, in one line of ASCII.  Monitoring shows it, so it has no URL.
 cause() {
-	{ grep -m 1 -E 'Fatal|locked|^error' <<<"$output" || tail -n 1 <<<"${output:-restic did not finish in time}"; } |
+	local text
+	text=$(sed -E '/^\{"message_type":"exit_error"/{s/.*"message":"//; s/"\}$//; s/\\n.*//; s/\\"/"/g; s/\\u003[ce]//g}' <<<"$output")
+	{ grep -m 1 -E 'Fatal|locked|^error|could not load' <<<"$text" || tail -n 1 <<<"${text:-restic did not finish in time}"; } |
 		sed -E 's#[a-z0-9:]+://[^ "]*#the repository#g; s/^Fatal: //' | tr -cd ' -~' | tr '\042\134' "'/" | cut -c -300
 }
 
+is_unreachable() { grep -qiE 'dial tcp|timed out|timeout|connection (refused|reset)|ssh: (connect|could not resolve)|\(50[234]\)' <<<"$output"; }
+
 init() {
-	run_restic cat config --no-lock || { [[ $output != *'wrong password'* ]] && run_restic init; }
+	RESTIC_SECONDS_MAX=$CHECK_SECONDS_MAX run_restic cat config --no-lock ||
+		{ [[ $output != *'wrong password'* ]] && ! is_unreachable && RESTIC_SECONDS_MAX=120 run_restic init; }
+}
+
+# restic 0.14 only warns if it cannot list the snapshots.
+list_snapshots() { run_restic snapshots "$@" --json --no-lock && [[ $output != *'could not load snapshots'* ]]; }
+
+# init_for_founder MEMBER: after the loss of its disk, a founder's settings would create a second federation.
+init_for_founder() {
+	if ! { init && RESTIC_SECONDS_MAX=90 list_snapshots; }; then
+		is_unreachable || fail "cannot use the repository: $(cause)"
+		echo "fedcat-offsite: cannot reach the repository: $(cause)" >&2
+		exit 3
+	fi
+	[[ $output =~ \"(fedcat-[0-9a-f]{16}-"$1")(-aside)?\" ]] || return 0
+	echo "fedcat-offsite: the repository has backups of $1 (${BASH_REMATCH[1]}), so this would found a second federation; \
+restore the node with its recovery sheet" >&2
+	exit 4
+}
+
+# Set `snapshots` to a line "main|aside HOST MARK ID TIME" for each snapshot of this node, the oldest first.
+read_snapshots() {
+	list_snapshots --tag "$tag" --tag "$tag-aside" || return
+	snapshots=$(grep -oE "\"(time|hostname|short_id)\": ?\"[^\"]*\"|\"$tag-aside\"|\"upload\.$MARK\"" <<<"$output" |
+		awk -F '"' -v tag="$tag" '
+			$2 == "time" { time = $4; sub(/\.[0-9]+/, "", time); kind = "main"; host = "-"; mark = "0.none" }
+			$2 == "hostname" { host = $4 }
+			$2 == tag "-aside" { kind = "aside" }
+			$2 ~ /^upload/ { mark = substr($2, 8) }
+			$2 == "short_id" && index(host, tag "-aside") != 1 { print kind, host, mark, $4, time }') || :
 }
 
 # save NAME: replace a file in the node's directory offsite with standard input.
@@ -159,22 +219,24 @@ take_over_command() {
 #
 # Set the generation for this upload.  Fails if there must be none.
 choose_generation() {
-	local highest pattern='[1-9][0-9]{0,14}\.[0-9a-f]{8}'
+	local highest
 	[[ $generation == next || ! -e $node/offsite/superseded ]] || return 1
 	[[ $generation || ! -e $node/offsite/generation ]] || generation=$(<"$node/offsite/generation")
-	if [[ ! $generation =~ ^(next|$pattern)?$ ]]; then
+	if [[ ! $generation =~ ^(next|$GENERATION)?$ ]]; then
 		output="error: offsite/generation is damaged; if this is the only copy, run fedcat-offsite take-over"
 		return 1
 	fi
 	[[ $success_s != 0 ]] || init || return
-	# restic 0.14 only warns if it cannot list the snapshots.
-	run_restic snapshots --tag "$tag" --json --no-lock && [[ $output != *'could not load snapshots'* ]] || return 1
+	read_snapshots || return
 	highest=$({
-		grep -oE "\"hostname\": ?\"$tag\.$pattern\"" <<<"$output" | sed "s/.*\"$tag\.//; s/\"//"
+		sed -nE "s/^main $tag\.($GENERATION) .*/\1/p" <<<"$snapshots"
 		echo "${generation#next}"
 	} | sort -t . -k 1,1n -k 2 | tail -n 1)
 	if [[ $generation == next ]]; then
-		generation=$((${highest%.*} + 1)).$(od -An -N4 -tx4 /dev/urandom | tr -d ' ')
+		generation=$((${highest%.*} + 1)).$(random_hex)
+	elif [[ $snapshots == *"main $tag.$highest $(stored counter) "* && $generation != "$highest" ]]; then
+		generation=$highest # a take-over of this copy was killed before it stored the generation
+		save generation <<<"$generation" || return
 	elif [[ $generation != "$highest" ]]; then
 		output='error: the repository has a newer generation'
 		take_over_command | save superseded
@@ -182,11 +244,63 @@ choose_generation() {
 	fi
 }
 
+# A reverted or cloned machine has the right generation, so uploads are also counted.  Each first stores a mark such as
+# 7.1c9e04b25f3a9c01 in offsite/counter, and its snapshot gets the tag upload.MARK.  The mark consists of the counter,
+# the backup's id and a random part.  A snapshot of this generation with a higher counter, or with the same counter in
+# another mark, is a rival: this directory did not upload it.  A killed upload or a deleted snapshot never makes one.
+#
+# While there is a rival, the counter stands still, nothing expires, and snapshots get the tag TAG-aside, so that they
+# disturb neither a recovery nor the other copy.  Their marks are listed in offsite/aside-marks.  Aside snapshots with
+# other marks come from a third copy, or from before a second revert, and the alert names the last one too.
+#
+# Set `rival` to the text of the alert, or else `counter` to the highest that was used.  Fails if the backup is outdated.
+find_rival() {
+	local own marks restored kind host mark id time top=0 other='' ids='' other_id=''
+	own=$(stored counter) marks=$(stored aside-marks) restored=$(stored restored)
+	[[ ! $own =~ ^$MARK$ ]] || counter=${own%.*}
+	while read -r kind host mark id time; do
+		[[ $host == "$tag${generation:+.$generation}" && $mark != 0.none && $mark != "$own" ]] || continue
+		if [[ $kind == aside ]]; then
+			((${mark%.*} > counter)) && [[ $marks != *"$mark"* ]] || continue
+			other=", and so is $id ($time)" other_id=${mark: -16:8}
+		elif ((${mark%.*} >= counter && ${mark%.*} >= top)); then
+			top=${mark%.*} rival="$id ($time)" ids=${mark: -16:8}
+		fi
+	done <<<"$snapshots"
+	[[ $rival ]] || return 0
+	if [[ $restored && " $ids $other_id " == *" $restored "* ]]; then
+		rival='' counter=$top
+		[[ $(fact restored) == "$restored" || $(fact id) == "$restored" ]]
+		return
+	fi
+	rival="the off-site snapshot $rival is from a clone, or from before this machine was reverted$other; uploads now get \
+the tag $tag-aside. Switch off any clone, and restore the snapshot; or, to keep this copy's data, run: $(take_over_command)"
+	printf '%s\n' "$rival" "restore $ids" "restore $other_id" | save aside || :
+}
+
+# Store the next mark, and print the snapshot's tags.  With a full disk, the snapshot has no mark.
+next_tags() {
+	local mark id
+	id=$(fact id)
+	[[ $id =~ ^[0-9a-f]{8}$ ]] || id=$(random_hex)
+	mark=$((counter + 1)).$id$(random_hex)
+	printf %s "$tag${rival:+-aside}"
+	if [[ $rival ]]; then
+		{ stored aside-marks && echo "$mark"; } | save aside-marks || return 0
+	else
+		save counter <<<"$mark" || return 0
+	fi
+	printf ,upload.%s "$mark"
+}
+
 # An incomplete snapshot must not become the latest.
 send() {
-	local status=0 time report
+	local status=0 time report parent host=$tag${generation:+.$generation}
 	time=$(<backup)
-	run_restic backup . --tag "$tag" --host "$tag${generation:+.$generation}" --ignore-inode --ignore-ctime || status=$?
+	# Some versions of restic look for a parent with the same tags, and would read all files again.
+	parent=$(awk -v host="$host" -v kind="${rival:+aside}" '$2 == host && $1 == (kind ? kind : "main") { id = $4 }
+		END { print id }' <<<"$snapshots")
+	run_restic backup . --tag "$(next_tags)" --host "$host" ${parent:+"--parent=$parent"} --ignore-inode --ignore-ctime || status=$?
 	if [[ $status == 0 && ! $backup -ef . ]]; then
 		status=1 output+=$'\nerror: the backup was replaced during the upload'
 	fi
@@ -196,37 +310,57 @@ send() {
 		output=$report
 	fi
 	[[ $status == 0 ]] || return 1
-	[[ $generation == "$(cat "$node/offsite/generation" 2>/dev/null)" ]] || save generation <<<"$generation" || {
+	[[ $generation == "$(stored generation)" ]] || save generation <<<"$generation" || {
 		output='error: cannot write offsite/generation'
 		return 1
 	}
 	rm -f "$node/offsite/superseded"
+	[[ $rival ]] || rm -f "$node"/offsite/{aside,aside-marks,restored}
 	success_s=$(date -d "$time" +%s) # so that repeating an old backup is no success
 	{ [[ ! -d custody ]] || ls custody; } | save keys
+}
+
+# expire_aside OPTION...: aside snapshots are thinned separately, so that they displace no others, and go once they are
+# older than all others.
+expire_aside() {
+	local ids
+	grep -q ^aside <<<"$snapshots" || return 0
+	run_restic forget --tag "$tag-aside" "$@" && read_snapshots || return
+	mapfile -t ids < <(awk '$1 == "main" { printf "%s", ids; exit } { ids = ids $4 "\n" }' <<<"$snapshots")
+	((${#ids[@]} == 0)) || run_restic forget "${ids[@]}"
 }
 
 # Once a day, keep the last day's snapshots and one for each earlier day.  Counting days with snapshots, rather than
 # their age, means that a jump of the clock or a long outage cannot expire them all.
 expire() {
 	local today days=${OFFSITE_KEEP_DAYS:-30}
+	local policy=(--group-by '' --keep-within 1d --keep-daily "$days")
 	today=$(date -u +%F)
-	[[ $days != 0 && $(cat "$node/offsite/expired" 2>/dev/null) != "$today" ]] || return 0
+	[[ $days != 0 && $(stored expired) != "$today" ]] || return 0
 	if grep -qE '^(lost-key|unchecked-keys)' offsite/facts; then
 		sed -n 's/^lost-key \(.*\)/No snapshot expires, because the kept key of \1 is damaged./p' offsite/facts
 		return
 	fi
 	# The first pass makes room.  The second rewrites every file that has expired data, which may be erased text.
-	run_restic forget --tag "$tag" --group-by '' --keep-within 1d --keep-daily "$days" --prune --max-unused unlimited &&
+	run_restic forget --tag "$tag" "${policy[@]}" --prune --max-unused unlimited && expire_aside "${policy[@]}" &&
 		run_restic prune --max-unused 0 && save expired <<<"$today"
 }
 
 upload() {
-	local failure='' may_expire=''
+	local failure='' is_listed=''
 	lock_state
-	if [[ $(cat "$node/offsite/upload.result" 2>/dev/null) =~ \"success_s\":([0-9]+) ]]; then success_s=${BASH_REMATCH[1]}; fi
+	if [[ $(stored upload.result) =~ \"success_s\":([0-9]+) ]]; then success_s=${BASH_REMATCH[1]}; fi
 	cd "$backup"
-	if ! { choose_generation && may_expire=yes && send; }; then
+	if choose_generation; then is_listed=yes; fi
+	if [[ $is_listed ]] && ! find_rival; then
+		echo "Nothing was uploaded, because the node was restored after this backup was made."
+		return
+	fi
+	[[ -z $rival ]] || echo "fedcat-offsite: warning: $rival" >&2
+	if [[ -z $is_listed ]] || ! send; then
 		failure=$(cause)
+		[[ $output != *'Is there a repository at'* ]] || is_unreachable ||
+			failure+="; if the repository was emptied, run 'sudo fedcat-offsite init'"
 		[[ -z $output ]] || printf '%s\n' "$output" >&2
 	fi
 	if [[ -e $node/offsite/superseded ]]; then
@@ -236,12 +370,12 @@ or stop the other and run: $(take_over_command)"
 	fi
 	record "$failure"
 	# Also after a failure, because this can make room in a full repository.
-	if [[ $may_expire && $success_s != 0 ]] && ! expire && [[ -z $failure ]]; then
+	if [[ $is_listed && -z $rival && $success_s != 0 ]] && ! expire && [[ -z $failure ]]; then
 		failure="the backup was uploaded, but old snapshots did not expire: $(cause)"
 		record "$failure"
 	fi
 	[[ -z $failure ]] || fail "$failure"
-	echo "Uploaded the backup of $(<backup) with the tag $tag."
+	echo "Uploaded the backup of $(<backup) with the tag $tag${rival:+-aside}."
 }
 
 take_over() {
@@ -274,8 +408,15 @@ sheet_variables() {
 	[[ $given_repository == "${BACKUP_TO-}" ]] || echo "    export RESTIC_REPOSITORY='$given_repository'"
 	for name in $({
 		printf '%s\n' "${names[@]:1}"
-		compgen -e | grep -E '^(RESTIC_REST_|AWS_|B2_|AZURE_|GOOGLE_|OS_|ST_|RCLONE_|SSH_K)' || :
+		compgen -e | grep -E '^(RESTIC_REST_|AWS_|B2_|AZURE_|GOOGLE_|OS_|ST_|RCLONE_|SSH_K|(HTTPS?|NO)_PROXY$|(https?|no)_proxy$)' || :
 	} | sort -u); do echo "    export $name='${!name}'"; done
+}
+
+storage_notes() {
+	[[ $(sheet_variables) != *_@(PROXY|proxy)=* ]] ||
+		printf '\n\n%s' "In step 1, change or omit the web proxy if the new machine is in another network."
+	[[ -z $authority ]] || printf '\n\n%s\n%s' "Keep the certificate of your private authority with this sheet. Before step 1," \
+		"save it as \"$authority\", readable by all users."
 }
 
 package_steps() {
@@ -289,7 +430,7 @@ $(sheet_variables)
 
 2. Download the newest backup:
 
-    mkdir -m 700 recovered && $latest recovered
+    mkdir -m 700 recovered && ${restic[*]} ${latest#restic } recovered
 
 3. Restore it. If the keys have a passphrase, also save it in a file of the
    node's user, and name that as FEDCAT_PASSPHRASE_FILE in /etc/default/fedcatd.
@@ -305,9 +446,13 @@ END
 }
 
 compose_steps() {
-	local version repository=${BACKUP_TO:-$given_repository}
+	local version mount='' repository=${BACKUP_TO:-$given_repository}
+	[[ $authority != ca.pem ]] || mount=" -v \"\$PWD/ca.pem:/run/secrets/ca:ro,z\""
 	read -r _ version _ < <(fedcat --version)
 	cat <<END
+Use another machine. On the host's machine, every directory with these Compose
+files controls the real host: "up -d" stops it, and "down -v" deletes its keys.
+
 1. Install Docker, and load the image of fedcat $version. If the host was upgraded
    later, use that version throughout. Work as root in an empty directory. Save
    any passphrase of the keys as the file "passphrase", and these lines as
@@ -319,7 +464,7 @@ $(sheet_variables)
 
     touch passphrase && chmod 600 passphrase backup-secret && chown 10001 passphrase backup-secret
     BACKUP_TO=${repository@Q}
-    docker run --rm -i -e BACKUP_TO="\$BACKUP_TO" --entrypoint fedcat-container localhost/fedcat:$version recover $tag latest <backup-secret | tar -x
+    docker run --rm -i$mount -e BACKUP_TO="\$BACKUP_TO" --entrypoint fedcat-container localhost/fedcat:$version recover $tag latest <backup-secret | tar -x
 
 3. Download and restore the newest backup:
 
@@ -337,10 +482,11 @@ END
 # The first installation needs only the values that let the pod run, and those that cannot change later.  It has no
 # gateway or load balancer, which the cluster may not offer.
 chart_steps() {
-	local name text options='' secret=SECRET passphrase='' run="kubectl exec ${POD-} -c prepare --"
+	local name text options='' secret=SECRET passphrase='' ca='' run="kubectl exec ${POD-} -c prepare --"
 	while read -r name text; do
 		case $name in
 		backupSecret:) secret=${text//\"/} ;;&
+		caSecret:) ca=${text//\"/} ;;
 		passphraseSecret:) passphrase=${text//\"/} ;;
 		name: | image: | storage: | podSecurityContext: | nodeSelector: | tolerations: | backupTo: | backupSecret:)
 			text=${name%:}=$text
@@ -357,8 +503,9 @@ $(sheet_variables)
    Install the chart of the host's version, or a later one, in maintenance:
 
     kubectl create secret generic $secret --from-file=settings=backup-secret${passphrase:+
-    kubectl create secret generic $passphrase --from-file=passphrase}
-    helm install fedcat CHART --set maintenance=true,gateway.enabled=false,peers.serviceType=ClusterIP$options
+    kubectl create secret generic $passphrase --from-file=passphrase}${ca:+
+    kubectl create secret generic $ca --from-file=ca.crt=ca.pem}
+    helm install fedcat CHART --set maintenance=true,gateway.enabled=false,peers.serviceType=ClusterIP${ca:+,caSecret=$ca}$options
 
 2. Once the container "prepare" runs, download and restore the newest backup:
 
@@ -383,7 +530,7 @@ END
 
 sheet() {
 	local hosts latest="restic restore latest --tag $tag --target"
-	RESTIC_SECONDS_MAX=120 run_restic snapshots --tag "$tag" --json --no-lock ||
+	RESTIC_SECONDS_MAX=120 list_snapshots --tag "$tag" ||
 		fail "cannot find a snapshot, so there is no sheet: $(cause)"
 	[[ $output == *'"short_id"'* ]] || fail "the repository has no snapshot of this node yet, so there is no sheet; see 'fedcat doctor'"
 	hosts=$(sed -snE 's/#.*//; s/^\s*(public-url|url|inbox-url|address|old-urls|member-sites)\s*=//p' "$backup"/{,editor/}config \
@@ -393,15 +540,19 @@ sheet() {
 RECOVERY SHEET for $tag
 
 Following this sheet stops a running host: at its next upload, it stops signing
-and uploading. For a drill, run "fedcat-offsite try" on that host instead.
+and uploading. The new host also emails every hosted member that its changes
+since the backup are lost.
+For a drill, run "fedcat-offsite try" on the running host instead.
 
 Make sure that the old host stays off, because two copies can fork the logs.
-A host with version 0.7.0 ignores the backups' generations, so it does not stop.
+A host with version 0.7.0 ignores the backups' generations, so it does not stop.$(storage_notes)
 
 $("${OFFSITE_PLATFORM:-package}_steps")
 
-If a kept key is damaged, list the snapshots with "restic snapshots --tag $tag".
+If a kept key is damaged, list the snapshots with "${restic[*]} snapshots --tag $tag".
 Stop the node, and repeat steps 2 and 3 with an earlier ID instead of "latest".
+If the host had reported a clone or a reverted machine, its own last backups
+have the tag $tag-aside.
 
 The backups do not contain the spare council key. It is kept at: ______________
 
@@ -425,11 +576,12 @@ read_settings
 [[ ${RESTIC_REPOSITORY-} && ${RESTIC_PASSWORD-} ]] ||
 	fail "RESTIC_REPOSITORY and RESTIC_PASSWORD must be set; see 'fedcat setup --help'"
 [[ ${OFFSITE_KEEP_DAYS:-30} =~ ^(0|[1-9][0-9]{0,3})$ ]] || fail "OFFSITE_KEEP_DAYS must be a number from 0 to 9999"
+adapt_to_storage
 trap clean_up EXIT
 trap 'exit 1' TERM INT HUP
 case $1 in
-restic) exec "$@" ;;
-init) init || fail "cannot use the repository: $(cause)" ;;
+restic) exec "${restic[@]}" "${@:2}" ;;
+init) if [[ ${2-} ]]; then init_for_founder "$2"; else init || fail "cannot use the repository: $(cause)"; fi ;;
 *)
 	open_backup "${2-}"
 	"${1/-/_}"

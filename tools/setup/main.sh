@@ -220,8 +220,8 @@ install_model() {
 		return
 	fi
 	run fedcat model install >/dev/null ||
-		add_step "The node searches by words alone. To search by meaning, run:" \
-			"sudo fedcat model install && sudo systemctl reload fedcatd"
+		add_step "The node searches by words alone. To search by meaning, run this with the URL of Hugging Face or a mirror:" \
+			"sudo HF_ENDPOINT=URL fedcat model install && sudo systemctl reload fedcatd"
 }
 
 start_services() {
@@ -397,7 +397,12 @@ main() {
 	check_member_sites
 	check_mail_settings
 	mail_before=$(mail_settings)
-	if is_in_compose; then check_compose; else prepare_repository; fi
+	if is_in_compose; then
+		check_compose
+	else
+		prepare_repository
+		offsite check_earlier_federation || : # it has warned
+	fi
 	begin_move
 	set_up_node
 	if ! is_in_compose; then # the compose file has its own proxy and services

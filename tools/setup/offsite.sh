@@ -17,12 +17,17 @@ read_offsite_settings() {
 	default backup-to "$old_repository"
 }
 
-# Print the settings file with the repository, its credentials from the environment, and a password.
+# Print the settings file with the repository, its credentials, proxy and authority from the environment, and a password.
 offsite_settings() {
 	local name names secret=${RESTIC_PASSWORD-} RESTIC_REPOSITORY=${value[backup-to]}
+	local SSL_CERT_FILE=${RESTIC_CACERT:-${given[ca]:-${SSL_CERT_FILE-}}}
 	local -A prefixes=([s3]=AWS [b2]=B2 [azure]=AZURE [gs]=GOOGLE [swift]='OS|ST' [rclone]=RCLONE [rest]=RESTIC_REST)
 	name=${RESTIC_REPOSITORY%%:*}
 	names=$(echo RESTIC_REPOSITORY && compgen -e | grep -E "^((${prefixes[${name:-none}]:-none})_|OFFSITE_KEEP_DAYS$)") || :
+	if [[ ${prefixes[${name:-none}]-} ]]; then
+		for name in {http,https,no}_proxy {HTTP,HTTPS,NO}_PROXY; do [[ ! -v $name ]] || names+=$'\n'$name; done
+		[[ ! -f $SSL_CERT_FILE ]] || SSL_CERT_FILE=$(realpath -s -- "$SSL_CERT_FILE") names+=$'\n'SSL_CERT_FILE
+	fi
 	[[ ! -r $offsite_file ]] || grep -vE "^(export +)?(${names//$'\n'/|})=" "$offsite_file" || :
 	for name in $names; do echo "$name='${!name}'"; done
 	[[ -z $(offsite_setting RESTIC_PASSWORD) ]] || return 0
@@ -51,7 +56,20 @@ prepare_repository() {
 RESTIC_PASSWORD as environment variables"
 	fi
 	move_file "$offsite_file.new" "$offsite_file" || fail failed "cannot write $offsite_file"
-	[[ ${value[backup-to]} == "$old_repository" || ! -d $dir ]] || as_owner rm -f "$dir"/{watch/offsite,offsite/{keys,upload.result}}
+	[[ ${value[backup-to]} == "$old_repository" || ! -d $dir ]] || as_owner rm -f "$dir"/{watch/offsite,offsite/{keys,upload.result,aside}}
+}
+
+is_founding() { [[ ${value[create]-} && ! -e $dir/charter ]]; }
+
+# Refuse to found a federation beside the member's backups.  Fails with `error` if the repository rejects the settings.
+check_earlier_federation() {
+	local status=0
+	is_founding && [[ ${value[backup-to]} ]] && ! is_given dry-run || return 0
+	within "$FIRST_CHECK_SECONDS_MAX" fedcat-offsite init "${value[as]%%=*}" || status=$?
+	((status != 4)) || fail refused "$error, or choose another $(option_name backup-to) to start again"
+	((status == 0)) || add_step "Warning: the repository was not checked for the backups of an earlier federation: $error. \
+If this member had a node before, stop this one, and follow the earlier recovery sheet."
+	((status != 1))
 }
 
 upload_backup() {
@@ -68,7 +86,7 @@ $(quote env FEDCAT_DIR="$dir" OFFSITE_SETTINGS="$offsite_file" fedcat-offsite up
 set_up_offsite() {
 	if [[ -z ${value[backup-to]} ]]; then
 		[[ -z $old_repository ]] || is_given no-services || must systemctl disable --quiet --now fedcat-offsite.timer
-		! is_given backup-to || must as_owner rm -f "$dir/watch/offsite"
+		! is_given backup-to || must as_owner rm -f "$dir"/{watch/offsite,offsite/aside}
 		[[ ${value[custody]-} != on && ! -e $dir/watch/offsite ]] ||
 			add_step "No backup leaves this machine. To send one elsewhere every 15 minutes, repeat the command with \
 --backup-to REPOSITORY."

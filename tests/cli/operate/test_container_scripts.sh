@@ -1,6 +1,6 @@
 #!/bin/bash
 # The scripts of tools/container protect the backups of a node that has lost its volume, and the demo names the image on
-# a system without apt.
+# another system.
 set -euo pipefail
 . "${srcdir:?}/tests/cli/lib.sh"
 PATH=$srcdir/tools/container:$PATH
@@ -37,6 +37,11 @@ before=$(find backups -type f -exec cksum {} + | sort)
 expect 0 env -u BACKUP_DIR PATH="$work/clock:$PATH" backup-nightly "$work/backups"
 says err "refusing to start a new node"
 [ "$(find backups -type f -exec cksum {} + | sort)" = "$before" ] || fail "an empty node changed the backups"
+
+# In a time zone where it is between 23:00 and 23:02 now, the next backup is about three hours away.
+printf '#!/bin/sh\necho "$1"; kill "$PPID"\n' >clock/sleep
+expect 0 env TZ="ABC+$(date -u -d '1 hour' +%H:%M)" PATH="$work/clock:$PATH" backup-nightly "$work/backups"
+(($(head -n 1 out) > 10500 && $(head -n 1 out) <= 10800)) || fail "the nightly backup ignores TZ"
 
 # The printed command restores the accounts, even if the editor has run in the empty volume.
 mkdir -p empty/editor/accounts
@@ -76,8 +81,8 @@ expect 2 env FEDCAT_DIR="$work/trial" FEDCAT_HTTP=invalid fedcat-container trial
 expect 0 fedcat search malaria --dir trial
 says out "Confirmed malaria cases"
 
-expect 1 env -u FEDCAT_DEMO_BUILD PATH=/nonexistent "$srcdir/tools/demo"
-says err "no apt"
+expect 1 env -u FEDCAT_DEMO_BUILD OSTYPE=darwin PATH=/nonexistent "$srcdir/tools/demo"
+says err "not Linux"
 grep '^    docker' err >commands
 [ "$(grep -cxFf commands "$srcdir/docs/reference/containers.md")" = 2 ] || fail "the manual has other commands for the demo"
 
@@ -85,3 +90,4 @@ version=$(sed -n 's/^AC_INIT(\[fedcat\], \[\([^]]*\)\].*/\1/p' "$srcdir/configur
 says "$srcdir/tools/container/Containerfile" "org.opencontainers.image.version=\"$version\""
 says "$srcdir/tools/container/chart/Chart.yaml" "appVersion: $version"
 says "$srcdir/docs/reference/containers.md" "localhost/fedcat:$version compose"
+says "$srcdir/docs/reference/containers.md" "docker build -t localhost/fedcat:$version "

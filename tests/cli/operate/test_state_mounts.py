@@ -40,6 +40,8 @@ def check_containers(file: str, heading: str, count: int) -> None:
     for service, body in found:
         mounts = {}
         for line in re.findall(r".*(?:target: |mountPath: |\w:)/var/lib/fedcat.*", body):
+            if "type: tmpfs" in line:
+                continue
             name = re.search(r"sub[pP]ath: ([\w.-]+)", line) or re.search(r"/var/lib/fedcat/([\w.-]+)", line)
             assert name, f"{file}: {service} sees the whole node directory"
             mounts[name[1]] = not re.search(r"read_?[oO]nly: true|\{source: charter", line)  # a secret

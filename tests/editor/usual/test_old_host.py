@@ -15,6 +15,7 @@ from hosted.kept_member import publish  # noqa: E402
 from officer import ask  # noqa: E402
 from runner import run_tests  # noqa: E402
 from usual.federation import Server, admit  # noqa: E402
+from usual.repository import PASSWORD, create  # noqa: E402
 
 STOPPED = "recovered on another machine"
 LOCKS = "locks/" + "?" * 64
@@ -58,7 +59,11 @@ def test_the_old_host_stops() -> None:
     tenant = {"op": "act-as", "member": "ferries", "token": (old.dir / "editor/custody-token").read_text()}
     assert STOPPED in ask(old.dir, tenant, {"op": "publish-begin", "items": ITEMS})
     assert STOPPED in ask(old.dir, tenant, {"op": "custody-create"})
-    assert "prevent a fork" in ask(old.dir, {"op": "hosted-state", "member": "ferries"})
+    assert STOPPED in ask(old.dir, {"op": "hosted-state", "member": "ferries"})
+    ferries.sign_in()
+    draft = ferries.describe("refused").submit("Publish")
+    page = ferries.browser.wait(draft.url, lambda page: "did not finish" in page.text)
+    assert "Contact its operator" in page.text and "few minutes" not in page.text
 
 
 def test_a_restore_in_place_changes_nothing() -> None:
@@ -77,7 +82,7 @@ def test_the_command_in_the_alert_takes_over() -> None:
     ferries.sign_in()
     publish(ferries.describe("sales"))
     for snapshot in json.loads(old.script("restic snapshots --json")):
-        assert snapshot["tags"] == [re.sub(r"\..*", "", snapshot["hostname"])]
+        assert snapshot["tags"][0] == re.sub(r"\..*", "", snapshot["hostname"])
 
 
 def test_a_stopped_container_leaves_no_lock() -> None:
@@ -93,7 +98,8 @@ def test_a_stopped_container_leaves_no_lock() -> None:
 
 
 with Server("host") as old, Server("host") as new, Server("peer") as peer:
-    repository = old.work / "repository"
+    repository = create(old.work / "repository")
+    old.environment["RESTIC_PASSWORD"] = PASSWORD
     old.set_up("--create=Trade", "--custody=on")
     old.run()
     ferries = admit(old, "ferries")

@@ -13,7 +13,7 @@
  *      (erased.h).
  *   5. Take any current key that the node has lost from the previous backup (inventory.h).
  *   6. Add the files that settings name, write the file "backup", and rename DIR.part to DIR.
- *   7. Delete the generations beyond --keep, unless they have something that later ones lack.
+ *   7. Delete the backups beyond --keep, unless they have something that later ones lack.
  *
  * For example, with --keep 1, somebody deletes member.key and the kept key of a hosted member.  The
  * next backup takes member.key from the previous one, and warns.  Kept keys are not inherited, so

@@ -11,10 +11,13 @@
 #include "catalog/ledger/charter/join.h"
 #include "node/home/services.h"
 #include "node/hosting/custody.h"
+#include "node/peer/second_copy.h"
 #include "tools/command/operate/running.h"
 #include "tools/command/operate/tree.h"
 
 #define FACTS     "offsite/facts"
+#define RESTORED  "offsite/restored"
+#define ID_DIGITS 8
 #define SPARE_KEY "council-spare.key"
 
 /* The tag is on the recovery sheet, so neither the admission nor a new key may change it. */
@@ -72,7 +75,12 @@ int tools_facts_write(const struct tools_call *call, const char *dir, const char
 {
 	struct catalog_buffer text = {0};
 	int r = catalog_buffer_print(&text, "verified %" PRId64 "\n", verified_s);
+	char restored[ID_DIGITS + 1];
 
+	if (r == 0)
+		r = catalog_buffer_print(&text, "id %08" PRIx32 "\n", randombytes_random());
+	if (r == 0 && node_services_read(dir, RESTORED, restored, sizeof restored) != 0)
+		r = catalog_buffer_print(&text, "restored %s\n", restored);
 	if (r == 0)
 		r = append_tag(backup, keys, &text);
 	if (r == 0)
@@ -85,6 +93,36 @@ int tools_facts_write(const struct tools_call *call, const char *dir, const char
 	return r == 0 ? 0
 		      : node_error_set(ret_error, r, "cannot write %s/" FACTS ": %s", backup,
 				       node_error_words(r));
+}
+
+/* Read a file into text, and return what follows `words` in it, or NULL. */
+static const char *find_after(const char *dir, const char *name, const char *words,
+			      struct catalog_buffer *text)
+{
+	const char *found = NULL;
+
+	if (tools_tree_read(dir, name, text) == 0 && catalog_buffer_append(text, "", 1) == 0)
+		found = strstr((const char *)text->bytes, words);
+	return found != NULL ? found + strlen(words) : NULL;
+}
+
+void tools_facts_note_restored(const char *backup, const char *dir)
+{
+	struct catalog_buffer facts = {0}, alert = {0};
+	const char *id = find_after(backup, FACTS, "\nid ", &facts);
+	char line[sizeof "\nrestore " + ID_DIGITS];
+
+	(void)tools_tree_unlink(dir, RESTORED); /* usually absent */
+	if (id != NULL && strcspn(id, "\n") == ID_DIGITS &&
+	    tools_tree_write(dir, RESTORED,
+			     (struct catalog_span){(const uint8_t *)id, ID_DIGITS}) == 0) {
+		(void)snprintf(line, sizeof line, "\nrestore %.*s", ID_DIGITS, id); /* it fits */
+		if (find_after(dir, NODE_SECOND_COPY_ASIDE, line, &alert) != NULL)
+			(void)tools_tree_unlink(dir,
+						NODE_SECOND_COPY_ASIDE); /* or the upload does */
+	}
+	catalog_buffer_close(&facts);
+	catalog_buffer_close(&alert);
 }
 
 void tools_facts_warn(const struct tools_call *call, const char *backup, bool is_new_machine)

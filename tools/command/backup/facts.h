@@ -3,6 +3,8 @@
  *
  *   verified 1798761600               when all attached files were last read
  *   tag fedcat-3f9c1a7be02d4c55-nbs   the federation and member, which mark the node's snapshots
+ *   id 1c9e04b2                       random; it is part of the snapshot's second tag
+ *   restored 77a10d4e                 the id of a backup that was restored since the last upload
  *   lost-key museum                   this member's kept key is missing or damaged
  *   unchecked-keys                    fedcatd was not running, so no key was decrypted
  */
@@ -21,6 +23,10 @@ int tools_facts_write(const struct tools_call *call, const char *dir, const char
 int64_t tools_facts_verified(const char *backup);
 
 bool tools_facts_has_lost_key(const char *backup, const char *member);
+
+/* Tell fedcat-offsite which backup was restored in dir, and end an alert that asked for it.  After
+ * a failure, the alert stays or returns. */
+void tools_facts_note_restored(const char *backup, const char *dir);
 
 /* After a restore, warn of the keys that the backup is known to lack. */
 void tools_facts_warn(const struct tools_call *call, const char *backup, bool is_new_machine);

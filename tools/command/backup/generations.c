@@ -150,7 +150,7 @@ int tools_generations_commit(const struct tools_generations *set, struct node_er
 	return r == 0 ? move(set->part, set->newest, ret_error) : r;
 }
 
-/* The reason why no later generation can replace old->gl_pathv[at], or NULL. */
+/* The reason why no later backup can replace old->gl_pathv[at], or NULL. */
 static const char *reason_to_keep(const struct tools_generations *set, const glob_t *old, size_t at)
 {
 	const char *path = old->gl_pathv[at], *reason;

@@ -1,4 +1,4 @@
-/* tools/command/backup/generations.h - replaces a backup and removes its earlier generations.
+/* tools/command/backup/generations.h - replaces a backup and removes earlier ones.
  *
  *   DIR        the newest backup
  *   DIR.old-N  earlier ones; N rises, so the order does not depend on the clock
@@ -33,10 +33,10 @@ void tools_generations_close(struct tools_generations *set);
 int tools_generations_begin(struct tools_generations *set, const char *dir,
 			    struct node_error *ret_error);
 
-/* Make the complete backup in set->part the newest generation. */
+/* Make the complete backup in set->part the newest. */
 int tools_generations_commit(const struct tools_generations *set, struct node_error *ret_error);
 
-/* Remove the generations after the newest `keep`, if a remaining one can replace them.  Append
+/* Remove the backups after the newest `keep`, if a remaining one can replace them.  Append
  * {dir, reason} to the list `kept` for the other earlier ones; reason is absent if one can. */
 int tools_generations_prune(struct tools_generations *set, size_t keep, struct catalog_value *kept,
 			    struct node_error *ret_error);

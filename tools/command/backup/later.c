@@ -969,3 +969,37 @@ int tools_later_keep(struct tools_later *later, struct catalog_charter *charter,
 				       "restore, or add --exact to discard them",
 				       name, node_error_words(r));
 }
+
+static bool lacks_last_line(const char *backup, const char *dir, const char *name)
+{
+	struct catalog_buffer saved = {0}, own = {0};
+	int r = tools_tree_read(dir, name, &own);
+	bool lacks = false;
+
+	if ((r == 0 || r == -ENOENT) && tools_tree_read(backup, name, &saved) == 0 &&
+	    saved.len > 0) {
+		const uint8_t *end = memrchr(saved.bytes, '\n', saved.len - 1);
+		size_t start = end != NULL ? (size_t)(end - saved.bytes) + 1 : 0;
+
+		lacks = own.len == 0 ||
+			memmem(own.bytes, own.len, saved.bytes + start, saved.len - start) == NULL;
+	}
+	catalog_buffer_close(&saved);
+	catalog_buffer_close(&own);
+	return lacks;
+}
+
+bool tools_later_is_backup_newer(const char *backup, const char *dir)
+{
+	glob_t logs = {0};
+	bool is_newer = false;
+
+	if (tools_tree_check_absent(dir, NULL, "editor", NULL) == 0)
+		return false;                                        /* it is lost, not older */
+	(void)tools_tree_find(backup, "/editor/audit.jsonl", &logs); /* or there is none */
+	(void)tools_tree_find(backup, "/editor/hosted/*/audit.jsonl", &logs);
+	for (size_t i = 0; !is_newer && i < logs.gl_pathc; i++)
+		is_newer = lacks_last_line(backup, dir, logs.gl_pathv[i] + strlen(backup) + 1);
+	globfree(&logs);
+	return is_newer;
+}

@@ -102,6 +102,7 @@ struct restore {
 	tools_restore_resetter reset;
 	int reset_count; /* of accounts */
 	bool is_exact, was_empty;
+	bool is_newer;      /* the backup is newer than the node that it replaces */
 	bool is_merged;     /* later decisions are kept: it is the same node, without --exact */
 	bool has_kept_mail; /* the mail queue is the replaced node's */
 	bool has_kept_key;  /* so is the member key; unrelated to the kept keys of hosted members */
@@ -168,6 +169,30 @@ static void tell(const struct restore *restore)
 			     " already contains a node. Restoring moves the existing files to\n  ");
 	tools_terminal_text(t, TOOLS_TERMINAL_PLAIN, restore->aside);
 	tools_terminal_print(t, "\nand replaces them with the backup.\n");
+}
+
+/* A new machine may have empty settings files, but it has no charter, so it is never "older". */
+static void warn_if_newer(struct restore *restore)
+{
+	restore->is_newer =
+		tools_tree_check_absent(restore->dir, NULL, NODE_DATADIR_CHARTER, NULL) != 0 &&
+		tools_later_is_same(restore->dir, &restore->keys) &&
+		tools_later_is_backup_newer(restore->from, restore->dir);
+	if (!restore->is_newer || restore->call->json)
+		return;
+	tools_terminal_say(
+		&restore->call->out,
+		"Warning: the backup is newer than this node, which lacks entries of its "
+		"audit log.%s",
+		restore->is_exact ? ""
+				  : " Accounts and members that only the backup has count "
+				    "as removed. To keep them, restore it with --exact, "
+				    "and then repeat any later removals.");
+	tools_terminal_say(
+		&restore->call->out,
+		"The node's inboxes stay, even with --exact. To get the backup's "
+		"requests instead, move editor/inbox and editor/hosted/*/inbox away, and "
+		"repeat the restore.");
 }
 
 /* Choose a free name for the existing files.  The file "restoring" has "moving NAME" or "copying
@@ -588,6 +613,8 @@ static int carry_out(struct restore *restore)
 		create_mounts(restore);
 	if (r == 0)
 		r = ask_for_generation(restore, is_same, &error);
+	if (r == 0)
+		tools_facts_note_restored(restore->from, restore->dir);
 	if (r == 0 && is_same && /* a copy would lose the messages' ages */
 	    node_datadir_path(restore->previous, NODE_SERVICES_MAIL, from, NULL) == 0 &&
 	    node_datadir_path(restore->dir, NODE_SERVICES_MAIL, to, NULL) == 0)
@@ -795,6 +822,7 @@ static int report_restored(const struct restore *restore)
 				     restore->aside[0] != '\0' ? restore->previous : NULL);
 		catalog_map_value(&answer, "kept", split_lines(&restore->later.kept));
 		catalog_map_value(&answer, "unknown", split_lines(&restore->later.unknown));
+		catalog_map_bool(&answer, "backup_newer", restore->is_newer);
 		catalog_map_bool(&answer, "entries_missing", !restore->later.has_entries);
 		catalog_map_bool(&answer, "decisions_missing",
 				 !restore->is_merged || restore->later.unknown.len > 0);
@@ -853,6 +881,8 @@ static int replace(struct restore *restore)
 	status = choose_aside(restore);
 	if (status == 0)
 		tell(restore);
+	if (status == 0)
+		warn_if_newer(restore);
 	if (status == 0 && restore->aside[0] != '\0' &&
 	    tools_call_option(restore->call, "yes") == NULL)
 		status = tools_call_fail(restore->call, TOOLS_EXIT_REFUSED,

@@ -36,7 +36,7 @@ create:
 passphraseSecret: ""
 # "on" offers to keep the keys of hosted members.
 custody: ""
-# A secret with the key "ca.crt": a private certificate authority that the node and its jobs trust.
+# A secret with the key "ca.crt": a private certificate authority that the node, its jobs and the off-site backups trust.
 caSecret: ""
 
 mail:
@@ -87,7 +87,7 @@ maintenance: false
 # Other settings of fedcatd and of the editor, such as {contact: data@example.org} and {two-people: yes}.
 settings: {}
 editorSettings: {}
-# Added to every container of the node's pod, for example for a web proxy or a private certificate authority.
+# Added to every container of the node's pod, for example HTTPS_PROXY for a web proxy, or TZ for the nightly backup.
 extraEnv: []
 extraVolumes: []
 extraVolumeMounts: []

@@ -1,5 +1,8 @@
 # One member's node and services behind Caddy.  Needs Docker 26 and Compose 2.26.  See docs/reference/containers.md.
 #
+# WARNING: the project's name is fixed, so a copy of this file in another directory controls the SAME host.  There,
+# `up -d` replaces the running services, and `down -v` deletes their keys.  Use another machine for tests and drills.
+#
 #   cp env.example .env               then edit it
 #   docker compose up -d
 #   docker compose logs setup         the first sign-in link, and the request to join
@@ -27,13 +30,26 @@ x-image: &image
   image: fedcat
   pull_policy: never
 
+# These are passed on only if they are set.
+x-https-proxy: &https-proxy
+  HTTPS_PROXY:
+  https_proxy:
+  NO_PROXY:
+  no_proxy:
+
 x-platform: &platform
+  <<: *https-proxy
+  HTTP_PROXY:
+  http_proxy:
+  TZ:
   OFFSITE_PLATFORM: compose # for the commands in advice and on the recovery sheet
 
 x-service: &service
   <<: [*confined, *image]
   depends_on: [node]
-  healthcheck: {disable: true} # the image's check is for fedcatd, which watches the other services
+  environment: *platform
+  # The image's check is for fedcatd, which watches the other services.  `up --wait` fails if a check is disabled.
+  healthcheck: {test: [CMD, "true"]}
 
 x-hosts: &hosts
   PORTAL_HOST: ${PORTAL_HOST:?set it in .env}
@@ -147,6 +163,7 @@ services:
     <<: *service
     entrypoint: [harvest-when-ready]
     volumes:
+      - &empty {type: tmpfs, target: /var/lib/fedcat} # instead of an unnamed volume
       - {type: volume, source: node, target: /var/lib/fedcat/harvest, volume: {subpath: harvest}}
       - {type: volume, source: node, target: /var/lib/fedcat/columns, volume: {subpath: columns}}
       - {type: volume, source: node, target: /var/lib/fedcat/translator-key, read_only: true, volume: {subpath: translator-key}}
@@ -157,12 +174,13 @@ services:
   scanner:
     <<: *service
     entrypoint: [sh, -c, "trap exit TERM; until [ -S publish/sock ]; do sleep 2; done; exec fedcat scan --watch 7"]
-    volumes: [*scan, *socket, *config]
+    volumes: [*empty, *scan, *socket, *config]
 
   links:
     <<: *service
     entrypoint: [links-weekly]
     volumes:
+      - *empty
       - {type: volume, source: node, target: /var/lib/fedcat/link-check, volume: {subpath: link-check}}
       - *socket
       - *config
@@ -184,8 +202,9 @@ services:
     <<: *service
     entrypoint: [backup-offsite, upload, /backup/offsite]
     environment: *offsite
-    secrets: [backup]
+    secrets: [backup, ca]
     volumes:
+      - *empty
       - {type: volume, source: backup, target: /backup/offsite, read_only: true, volume: {subpath: offsite}}
       - {type: volume, source: node, target: /var/lib/fedcat/offsite, volume: {subpath: offsite}}
 
@@ -195,7 +214,7 @@ services:
     depends_on: {setup: {condition: service_completed_successfully}}
     cap_add: [NET_BIND_SERVICE]
     environment:
-      <<: *hosts
+      <<: [*hosts, *https-proxy]
       OLD_PORTAL_HOSTS: ${OLD_PORTAL_HOSTS:-}
       PROXIES_DIRECTIVE: ${TRUSTED_PROXIES:+trusted_proxies} ${TRUSTED_PROXIES:-}
       TLS: ${TLS:-}

@@ -81,8 +81,8 @@ struct editor_draft {
 	/* Why the last attempt to publish did not complete: "changed" (listings changed meanwhile;
 	 * the plan was compared again and needs a new approval), "source-changed" (likewise),
 	 * "interrupted" (the editor stopped), "unreachable", "busy", "unconfirmed", "disk-full",
-	 * "node", "too-many-batches", "entries-lost", "forked" or those of browser.h; and the
-	 * English detail. */
+	 * "node", "too-many-batches", "entries-lost", "forked", "superseded" or those of
+	 * browser.h; and the English detail. */
 	const char *problem, *problem_text;
 	bool is_partial;   /* an attempt that did not complete may have signed a part */
 	bool erases_older; /* as last approved; it cannot be changed while is_partial */

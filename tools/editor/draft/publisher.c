@@ -7,6 +7,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "node/answer/confirm.h"
 #include "node/answer/custody.h"
 #include "tools/editor/draft/job.h"
 #include "tools/editor/draft/partial.h"
@@ -123,6 +124,7 @@ static int attempt_with_retries(struct job *job, struct editor_attempt *attempt)
 		if (r == 0)
 			r = editor_attempt_run(attempt, &job->draft.error);
 		if ((r != -EBUSY && r != -EINPROGRESS) || retries == RETRIES_MAX ||
+		    node_error_is(&job->draft.error, NODE_CONFIRM_SUPERSEDED) ||
 		    (r == -EINPROGRESS && job->draft.uses_kept_key &&
 		     retries >= UNCONFIRMED_RETRIES_MAX))
 			return r;
@@ -136,6 +138,8 @@ static const char *problem_of(int r, bool uses_kept_key, const struct node_error
 		return NODE_CUSTODY_TOO_MANY_BATCHES;
 	if (node_error_is(error, NODE_CUSTODY_ENTRIES_LOST))
 		return NODE_CUSTODY_ENTRIES_LOST;
+	if (node_error_is(error, NODE_CONFIRM_SUPERSEDED))
+		return NODE_CONFIRM_SUPERSEDED;
 	if (node_error_is(error, "forked"))
 		return "forked";
 	switch (r) {

@@ -8,6 +8,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
+#include "node/answer/confirm.h"
 #include "node/answer/custody.h"
 #include "tools/command/call.h"
 #include "tools/editor/account/store.h"
@@ -101,6 +102,9 @@ const char *editor_custody_explain(int r, const struct node_error *error)
 {
 	if (r == -EBUSY)
 		return NODE_WORDS("Other changes are being published. Try again in a minute.");
+	if (node_error_is(error, NODE_CONFIRM_SUPERSEDED))
+		return NODE_WORDS("This server has been replaced, and can no longer publish. "
+				  "Contact its operator.");
 	if (r == -EINPROGRESS)
 		return NODE_WORDS("The server is still checking your earlier changes with other "
 				  "members. Try again in a few minutes.");

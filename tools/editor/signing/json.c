@@ -8,6 +8,7 @@
 
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
+#include "node/answer/confirm.h"
 #include "tools/editor/http/response.h"
 
 int editor_signing_send(struct editor_request *request, struct catalog_value *value)
@@ -42,8 +43,10 @@ static const struct refusal *find_refusal(int error)
 	return refusal;
 }
 
-const char *editor_signing_code(int error)
+const char *editor_signing_code(const struct editor_request *request, int error)
 {
+	if (node_error_is(&request->error, NODE_CONFIRM_SUPERSEDED))
+		return NODE_CONFIRM_SUPERSEDED;
 	return find_refusal(error)->code;
 }
 
@@ -63,7 +66,7 @@ int editor_signing_send_error(struct editor_request *request, int error)
 {
 	const struct refusal *refusal = find_refusal(error);
 
-	return send_problem(request, refusal->status, refusal->code,
+	return send_problem(request, refusal->status, editor_signing_code(request, error),
 			    request->error.text[0] != '\0' ? request->error.text
 							   : node_error_words(error));
 }

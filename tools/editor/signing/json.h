@@ -14,7 +14,7 @@ int editor_signing_send_error(struct editor_request *request, int error);
 int editor_signing_send_limit(struct editor_request *request);
 
 /* The code that is sent for an error of the node; a constant. */
-const char *editor_signing_code(int error);
+const char *editor_signing_code(const struct editor_request *request, int error);
 
 /* Set a field to the base64 of bytes, as the functions of catalog/base/map.h do. */
 void editor_signing_map_bytes(struct catalog_value **map, const char *key,

@@ -53,7 +53,7 @@ int editor_signing_allow(struct editor_request *request)
 	int r = editor_signing_state(request, -1, &state);
 
 	if (r != 0) {
-		node_view_text(request->view, "signing_obstacle", editor_signing_code(r));
+		node_view_text(request->view, "signing_obstacle", editor_signing_code(request, r));
 		node_view_text(request->view, "signing_detail", request->error.text);
 	}
 	request->error = earlier;

@@ -45,6 +45,7 @@
   "OFFSITE_SETTINGS" "/run/secrets/backup/settings" "OFFSITE_PLATFORM" "chart"
   "CHART_VALUES" (include "fedcat.values" $v | b64enc) "CHART_SECRETS" (join "," $files)
   "OFFSITE_HOSTS" (concat (list $v.host $v.editorHost $v.peers.address) ($v.oldHosts | default list) $domains | compact | join " ") }}
+{{- $offsite = merge $offsite $job }}
 {{- end }}
 {{- $prepare := merge (dict "MAINTENANCE" ($v.maintenance | ternary "yes" "no") "FOUND" ($v.create).name "FOUND_AS" ($v.create).as
   "RESTORE_NEXT_STEP" "To start the node, end the maintenance.") $trusted $offsite }}
