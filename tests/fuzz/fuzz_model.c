@@ -21,7 +21,7 @@ static bool opens(struct catalog_span file)
 		return false;
 	require(catalog_encoder_tokens_of(&model, weights_text("rainfall 水稻 abcxyz?!"),
 					  &tokens) == 0);
-	require(catalog_encoder_layers_run(&model, &tokens, CATALOG_ENCODER_BASELINE, vector) == 0);
+	weights_encode(&model, &tokens, catalog_encoder_products_best(), vector);
 	return true;
 }
 

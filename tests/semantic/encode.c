@@ -3,7 +3,7 @@
  *   encode                write a model with generated weights to standard output
  *   encode MODEL [SET]    print a line of JSON for each NUL-terminated text on standard input
  *
- * SET is the number of an instruction set (catalog/search/encoder/layers.h); the default is the
+ * SET is the number of an instruction set (catalog/search/encoder/products.h); the default is the
  * best.
  */
 #include <fcntl.h>
@@ -13,7 +13,8 @@
 
 #include "tests/semantic/weights.h"
 
-static void print_text(const struct catalog_encoder_model *model, const char *text,
+static void print_text(const struct catalog_encoder_model *model,
+		       struct catalog_encoder_layers *layers, const char *text,
 		       enum catalog_encoder_instructions set)
 {
 	struct catalog_encoder_tokens tokens;
@@ -21,7 +22,7 @@ static void print_text(const struct catalog_encoder_model *model, const char *te
 	clock_t start = clock();
 
 	require(catalog_encoder_tokens_of(model, weights_text(text), &tokens) == 0);
-	require(catalog_encoder_layers_run(model, &tokens, set, vector) == 0);
+	catalog_encoder_layers_run(layers, &tokens, vector);
 	printf("{\"set\":%d,\"cpu_ms\":%g,\"tokens\":", (int)set,
 	       (double)(clock() - start) * 1000 / CLOCKS_PER_SEC);
 	for (size_t i = 0; i < tokens.count; i++)
@@ -35,6 +36,10 @@ static void print_text(const struct catalog_encoder_model *model, const char *te
 int main(int argc, char **argv)
 {
 	struct catalog_encoder_model model;
+	struct catalog_encoder_layers *layers;
+	enum catalog_encoder_instructions set =
+		argc > 2 ? (enum catalog_encoder_instructions)(argv[2][0] - '0')
+			 : catalog_encoder_products_best();
 	struct catalog_span bytes;
 	struct stat status;
 	char *text = NULL;
@@ -52,10 +57,10 @@ int main(int argc, char **argv)
 	bytes.len = (size_t)status.st_size;
 	bytes.bytes = mmap(NULL, bytes.len, PROT_READ, MAP_PRIVATE, fd, 0);
 	require(bytes.bytes != MAP_FAILED && catalog_encoder_model_open(bytes, &model) == 0);
+	require(catalog_encoder_layers_new(&model, set, &layers) == 0);
 	while (getdelim(&text, &room, '\0', stdin) > 0)
-		print_text(&model, text,
-			   argc > 2 ? (enum catalog_encoder_instructions)(argv[2][0] - '0')
-				    : catalog_encoder_layers_best());
+		print_text(&model, layers, text, set);
+	catalog_encoder_layers_free(layers);
 	free(text);
 	return 0;
 }

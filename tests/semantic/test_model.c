@@ -66,9 +66,7 @@ static void test_long_texts(void **state)
 	span.len = CATALOG_ENCODER_TOKENS_MAX - 3;
 	assert_int_equal(catalog_encoder_tokens_of(&model, span, &start), 0);
 	assert_memory_equal(tokens.ids, start.ids, sizeof tokens.ids);
-	assert_int_equal(
-		catalog_encoder_layers_run(&model, &tokens, catalog_encoder_layers_best(), vector),
-		0);
+	weights_encode(&model, &tokens, catalog_encoder_products_best(), vector);
 	assert_true(isfinite(vector[0]));
 	for (span.len = 0; span.len < 4095; span.len++) /* NFKC expands this character most */
 		text[span.len] = (uint8_t)("\ufdfa"[span.len % 3]);
@@ -209,14 +207,142 @@ static void test_layers(void **state)
 	for (uint32_t i = 0; i < ROWS; i++)
 		tokens.ids[i] = i * 7 % model.header->piece_count;
 	expected = expected_vector(tokens.ids);
-	for (unsigned set = 0; set <= catalog_encoder_layers_best(); set++) {
+	for (unsigned set = 0; set <= catalog_encoder_products_best(); set++) {
+		double squares = 0;
+
 		print_message("instruction set %u\n", set);
-		assert_int_equal(catalog_encoder_layers_run(&model, &tokens, set, vector), 0);
-		for (size_t i = 0; i < WIDTH; i++)
-			assert_true(fabs(vector[i] - expected[i]) < 0.005);
+		weights_encode(&model, &tokens, set, vector);
+		for (size_t i = 0; i < WIDTH; i++) {
+			double error = fabs(vector[i] - expected[i]);
+
+			assert_true(error < 0.005 || set != CATALOG_ENCODER_BASELINE);
+			squares += error * error;
+		}
+		assert_true(sqrt(squares / WIDTH) < 0.05); /* rounding to bytes causes 0.035 */
 	}
 	catalog_buffer_close(&file);
 }
 
+static void test_a_text_leaves_nothing_for_the_next(void **state)
+{
+	struct catalog_encoder_tokens first = {.count = ROWS},
+				      second = {.count = 3, .ids = {0, 5, 2}};
+	struct catalog_encoder_model model;
+	struct catalog_buffer file = weights_model(1, &model);
+	struct catalog_encoder_layers *layers;
+	double before[WIDTH], after[WIDTH];
+
+	(void)state;
+	assert_int_equal(
+		catalog_encoder_layers_new(&model, catalog_encoder_products_best(), &layers), 0);
+	catalog_encoder_layers_run(layers, &second, before);
+	catalog_encoder_layers_run(layers, &first, after);
+	catalog_encoder_layers_run(layers, &second, after);
+	assert_memory_equal(before, after, sizeof before);
+	catalog_encoder_layers_free(layers);
+	catalog_buffer_close(&file);
+}
+
+/* --- each kernel against the portable one ----------------------------------------------------- */
+
+#define BLOCK    CATALOG_ENCODER_BLOCK
+#define MAP_ROWS ((size_t)16)
+#define OUTPUTS  (2 * CATALOG_ENCODER_PANEL)
+#define ALIGNED  _Alignas(CATALOG_ENCODER_LINE_BYTES)
+
+/* The first outputs of a panel have the largest and smallest weights; the others have any. */
+static void apply(unsigned set, size_t inputs, size_t rows, const float *in, float *out)
+{
+	static ALIGNED int8_t bytes[INNER * OUTPUTS];
+	static ALIGNED float scale[OUTPUTS], bias[OUTPUTS];
+	static union catalog_encoder_scratch scratch;
+	const struct catalog_encoder_kernel *kernel = catalog_encoder_products_kernel(set);
+	const struct catalog_encoder_map map = {bytes, scale, bias, inputs, OUTPUTS};
+
+	for (uint32_t i = 0, random = 1; i < inputs * OUTPUTS; i++) {
+		size_t c = i % CATALOG_ENCODER_PANEL;
+
+		random = random * 1664525 + 1013904223;
+		bytes[i] = (int8_t)(c == 0 ? INT8_MAX : c == 1 ? INT8_MIN : (int)(random >> 24));
+	}
+	for (size_t c = 0; c < OUTPUTS; c++) {
+		scale[c] = 1 / (float)(1 + c % 5);
+		bias[c] = (float)c;
+	}
+	if (kernel->arrange != NULL)
+		kernel->arrange(&map);
+	kernel->apply(&map, in, rows, &scratch, out);
+}
+
+/* In each block of the pattern, the largest sum of one sign in a chain (products.c) must be 124 or
+ * 0.  Kernels then round to whole numbers, so the portable one gives their exact result. */
+static void check_kernels(float (*pattern)(size_t block, size_t at))
+{
+	static ALIGNED float in[MAP_ROWS * INNER], rounded[MAP_ROWS * INNER];
+	static ALIGNED float expected[MAP_ROWS * OUTPUTS], out[MAP_ROWS * OUTPUTS];
+	static const float scales[] = {1, -1, 0.5f, -0.25f, 0};
+
+	for (size_t i = 0; i < MAP_ROWS * INNER; i++) {
+		in[i] = pattern(i / BLOCK, i % BLOCK) * scales[i / BLOCK % 5];
+		rounded[i] = roundf(pattern(i / BLOCK, i % BLOCK)) * scales[i / BLOCK % 5];
+	}
+	for (size_t shape = 0; shape < 4; shape++) { /* these need tiles of every size */
+		size_t inputs = shape < 2 ? WIDTH : INNER, rows = MAP_ROWS - shape % 2 * 2;
+
+		apply(CATALOG_ENCODER_BASELINE, inputs, rows, rounded, expected);
+		for (unsigned set = 1; set <= catalog_encoder_products_best(); set++) {
+			apply(set, inputs, rows, in, out);
+			for (size_t i = 0; i < rows * OUTPUTS; i++)
+				assert_true(fabsf(out[i] - expected[i]) < 0.1f);
+		}
+	}
+}
+
+/* One input has the whole sum, the rest of its chain is 0, and the other chains vary. */
+static float one_outlier(size_t block, size_t at)
+{
+	if (at % 32 / 2 == block % 32 / 2)
+		return at == block % BLOCK ? 124 : 0;
+	return (float)((at * at + block * 7 + at / 3) % 30) - 14.75f;
+}
+
+/* Seven of each chain's eight inputs are rounded up, so its bytes add up to 127. */
+static float full_chains(size_t block, size_t at)
+{
+	return at / 32 * 2 + at % 2 == block % 8 ? 15.0625f : 15.5625f;
+}
+
+static float both_signs(size_t block, size_t at)
+{
+	return (at >> (block % 2 == 0 ? 0 : 6)) % 2 == 0 ? 31 : -31;
+}
+
+static void test_kernels_at_their_limits(void **state)
+{
+	(void)state;
+	check_kernels(one_outlier);
+	check_kernels(full_chains);
+	check_kernels(both_signs);
+}
+
+static void test_kernels_multiply_floats_alike(void **state)
+{
+	static ALIGNED float in[ROWS * HEAD], out[CATALOG_ENCODER_AVX512 + 1][MAP_ROWS * HEAD];
+
+	(void)state;
+	for (size_t i = 0; i < sizeof in / sizeof *in; i++)
+		in[i] = (float)(i * i % 101) - 50;
+	for (size_t rows = 2; rows <= MAP_ROWS; rows += 2)
+		for (unsigned set = 0; set <= catalog_encoder_products_best(); set++) {
+			catalog_encoder_products_kernel(set)->multiply(
+				&(struct catalog_encoder_product){in, in, out[set], ROWS, HEAD,
+								  HEAD, rows, ROWS, true});
+			assert_memory_equal(out[set], out[0], sizeof out[0]);
+		}
+}
+
 TEST_MAIN("model", cmocka_unit_test(test_pieces), cmocka_unit_test(test_long_texts),
-	  cmocka_unit_test(test_damage), cmocka_unit_test(test_layers))
+	  cmocka_unit_test(test_damage), cmocka_unit_test(test_layers),
+	  cmocka_unit_test(test_a_text_leaves_nothing_for_the_next),
+	  cmocka_unit_test(test_kernels_at_their_limits),
+	  cmocka_unit_test(test_kernels_multiply_floats_alike))

@@ -126,4 +126,15 @@ static inline struct catalog_buffer weights_model(int layers,
 	return file;
 }
 
+static inline void weights_encode(const struct catalog_encoder_model *model,
+				  const struct catalog_encoder_tokens *tokens,
+				  enum catalog_encoder_instructions set, double *ret_vector)
+{
+	struct catalog_encoder_layers *layers;
+
+	require(catalog_encoder_layers_new(model, set, &layers) == 0);
+	catalog_encoder_layers_run(layers, tokens, ret_vector);
+	catalog_encoder_layers_free(layers);
+}
+
 #endif

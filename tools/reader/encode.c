@@ -9,7 +9,7 @@
 #include "tools/reader/channel.h"
 
 static struct catalog_encoder_model model;
-static bool is_loaded;
+static struct catalog_encoder_layers *layers; /* NULL unless the model is loaded */
 
 int tools_encode_load(struct tools_request *request)
 {
@@ -27,9 +27,12 @@ int tools_encode_load(struct tools_request *request)
 	bytes = len > 0 ? mmap(NULL, len, PROT_READ, MAP_PRIVATE, STDIN_FILENO, 0) : NULL;
 	if (bytes == MAP_FAILED)
 		return -errno;
+	catalog_encoder_layers_free(layers);
+	layers = NULL;
 	r = catalog_encoder_model_open((struct catalog_span){bytes, len}, &model);
-	is_loaded = r == 0;
-	return r;
+	if (r != 0)
+		return r;
+	return catalog_encoder_layers_new(&model, catalog_encoder_products_best(), &layers);
 }
 
 int tools_encode_text(struct tools_request *request)
@@ -40,14 +43,12 @@ int tools_encode_text(struct tools_request *request)
 	double vector[CATALOG_ENCODER_WIDTH];
 	int r;
 
-	if (!is_loaded || !node_reader_wire_is_done(&request->in))
+	if (layers == NULL || !node_reader_wire_is_done(&request->in))
 		return -EINVAL;
 	r = catalog_encoder_tokens_of(&model, text, &tokens);
-	if (r == 0)
-		r = catalog_encoder_layers_run(&model, &tokens, catalog_encoder_layers_best(),
-					       vector);
 	if (r != 0)
 		return r;
+	catalog_encoder_layers_run(layers, &tokens, vector);
 	node_reader_wire_put_bytes(tools_channel_begin(NODE_READER_RESULT),
 				   (struct catalog_span){(const uint8_t *)vector, sizeof vector});
 	return tools_channel_end();

@@ -7,7 +7,8 @@
 
 #include "tools/reader/request.h"
 
-/* MODEL: map and check the file.  Returns as catalog_encoder_model_open(), or mmap()'s error. */
+/* MODEL: map and check the file, and prepare its layers.  Returns as catalog_encoder_model_open(),
+ * -ENOMEM, or mmap()'s error. */
 int tools_encode_load(struct tools_request *request);
 
 /* ENCODE: text -> RESULT the vector, as doubles.  Returns 0, -EINVAL, -ENOMEM, -EPIPE. */

@@ -2,22 +2,22 @@
 #ifndef CATALOG_SEARCH_ENCODER_LAYERS_H
 #define CATALOG_SEARCH_ENCODER_LAYERS_H
 
+#include "catalog/search/encoder/products.h"
 #include "catalog/search/encoder/tokens.h"
 
-/* Instruction sets.  A processor that has one also has the earlier ones. */
-enum catalog_encoder_instructions {
-	CATALOG_ENCODER_BASELINE, /* such as SSE2 or NEON */
-	CATALOG_ENCODER_AVX2,     /* with FMA */
-	CATALOG_ENCODER_AVX512,
-};
+/* The weights in the form that a kernel needs, and the memory for one text at a time. */
+struct catalog_encoder_layers;
 
-/* Return the best set that this processor has. */
-enum catalog_encoder_instructions catalog_encoder_layers_best(void);
-
-/* Compute the final state of the first token, which is not normalised.  Returns 0, -ENOMEM. */
-int catalog_encoder_layers_run(const struct catalog_encoder_model *model,
-			       const struct catalog_encoder_tokens *tokens,
+/* The model's file is borrowed, and the processor must have the instructions.  This allocates up to
+ * 14 MB.  Returns 0, -ENOMEM. */
+int catalog_encoder_layers_new(const struct catalog_encoder_model *model,
 			       enum catalog_encoder_instructions instructions,
-			       double ret_vector[CATALOG_ENCODER_WIDTH]);
+			       struct catalog_encoder_layers **ret_layers);
+void catalog_encoder_layers_free(struct catalog_encoder_layers *layers);
+
+/* Compute the final state of the first token, which is not normalised. */
+void catalog_encoder_layers_run(struct catalog_encoder_layers *layers,
+				const struct catalog_encoder_tokens *tokens,
+				double ret_vector[CATALOG_ENCODER_WIDTH]);
 
 #endif
