@@ -1,7 +1,12 @@
-/* The queue of the built-in model, with the real fedcat-reader and generated weights. */
+/* The queue of the built-in model, with the real fedcat-reader and generated weights, and
+ * with a child that breaks the protocol. */
+#include <errno.h>
 #include <sys/mman.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
+#include "node/reader/child.h"
+#include "node/reader/wire.h"
 #include "node/semantic/encoder.h"
 #include "tests/semantic/weights.h"
 #include "tests/test.h"
@@ -92,4 +97,90 @@ static void test_order(void **state)
 	catalog_buffer_close(&file);
 }
 
-TEST_MAIN("encoder", cmocka_unit_test(test_order))
+/* --- a faulty child --------------------------------------------------------------------------- */
+
+static struct node_error loss;
+
+static void note_loss(void *arg, const struct node_error *error)
+{
+	(void)arg;
+	loss = *error;
+}
+
+/* Make the script send messages, and then wait for a request.  "H" is HELLO, "D" is DONE, "V" is a
+ * vector, and "<" and ">" are vectors with one value too few and too many. */
+static void print_turn(FILE *script, const char *letters)
+{
+	const double values[CATALOG_ENCODER_WIDTH + 1] = {1};
+	struct node_reader_out out = {0};
+
+	for (const char *c = letters; *c != '\0'; c++) {
+		size_t len = (CATALOG_ENCODER_WIDTH + (*c == '>') - (*c == '<')) * sizeof *values;
+
+		if (*c == 'H' || *c == 'D') {
+			node_reader_wire_begin(&out,
+					       *c == 'H' ? NODE_READER_HELLO : NODE_READER_DONE);
+			node_reader_wire_put_number(&out, *c == 'H' ? NODE_READER_WIRE_VERSION : 0);
+		} else {
+			node_reader_wire_begin(&out, NODE_READER_RESULT);
+			node_reader_wire_put_bytes(
+				&out, (struct catalog_span){(const void *)values, len});
+		}
+		assert_int_equal(node_reader_wire_end(&out), 0);
+	}
+	fprintf(script, "printf '");
+	for (size_t i = 0; i < out.bytes.len; i++)
+		fprintf(script, "\\%03o", out.bytes.bytes[i]);
+	fprintf(script, "' >&%d\n/bin/dd count=1 <&%d >/dev/null 2>&1\n", NODE_READER_WIRE_FD,
+		NODE_READER_WIRE_FD);
+	catalog_buffer_close(&out.bytes);
+}
+
+/* Run one job with a child that gives this response to its text. */
+static void check_response(const char *letters, const char *outcome, bool is_lost)
+{
+	char dir[] = "encoder.XXXXXX", path[64];
+	FILE *script;
+
+	assert_non_null(mkdtemp(dir));
+	(void)snprintf(path, sizeof path, "%s/" NODE_READER_CHILD_NAME, dir);
+	assert_non_null(script = fopen(path, "w"));
+	fprintf(script, "#!/bin/sh\n");
+	print_turn(script, "H");
+	print_turn(script, "D");
+	print_turn(script, letters);
+	assert_true(fclose(script) == 0 && chmod(path, 0700) == 0 && setenv("PATH", dir, 1) == 0);
+
+	memset(ended, 0, sizeof ended);
+	job_count = 0;
+	loss = (struct node_error){0};
+	assert_int_equal(uv_loop_init(&loop), 0);
+	assert_int_equal(node_encoder_new(&loop, "/dev/null", note_loss, NULL, &encoder), 0);
+	add("a");
+	while (ended[0] == '\0')
+		(void)uv_run(&loop, UV_RUN_ONCE);
+	node_encoder_stop(encoder);
+	(void)uv_run(&loop, UV_RUN_DEFAULT);
+	assert_true(uv_loop_close(&loop) == 0 && unlink(path) == 0 && rmdir(dir) == 0);
+	assert_string_equal(ended, outcome);
+	assert_int_equal(strstr(loss.text, node_error_words(-EPROTO)) != NULL, is_lost);
+}
+
+static void test_a_vector_of_the_wrong_length_ends_the_child(void **state)
+{
+	(void)state;
+	check_response("VD", "a", false);
+	check_response("<D", "-", true);
+	check_response(">D", "-", true);
+}
+
+static void test_an_unexpected_done_ends_the_child(void **state)
+{
+	(void)state;
+	check_response("D", "-", true);
+	check_response("VDD", "a", true); /* these arrive together */
+}
+
+TEST_MAIN("encoder", cmocka_unit_test(test_order),
+	  cmocka_unit_test(test_a_vector_of_the_wrong_length_ends_the_child),
+	  cmocka_unit_test(test_an_unexpected_done_ends_the_child))
