@@ -151,6 +151,8 @@ static void add_terms(struct place *place, enum catalog_gazetteer_role role, con
 		      uint64_t set)
 {
 	place_table_add_term(name, role, place, 0, set);
+	if ((set & (CATALOG_GAZETTEER_ENGLISH | place->local_languages)) != 0)
+		place_table_fold(name)->marks |= PLACE_KNOWN;
 	if (place->local_languages == language_set("de") && (set & place->local_languages) != 0)
 		place_table_add_term(
 			replace(replace(replace(name, "ä", "ae"), "ö", "oe"), "ü", "ue"), role,
@@ -178,13 +180,15 @@ static void add_name(struct place *place, const char *name, unsigned language)
 	add_terms(place, CATALOG_GAZETTEER_NAME, name, UINT64_C(1) << language);
 }
 
-/* A subdivision's name without "Province of", unless the rest would be mistaken. */
-static const char *short_name(const char *name)
+/* A subdivision's name without "Province of", unless the rest would be mistaken.  The titles of
+ * a set of languages are removed in addition to the common ones. */
+static const char *short_name(const char *name, uint64_t set)
 {
 	const char *best = name;
 
 	for (size_t i = 0; i < title_count; i++) {
-		const char *rest = match(titles[i].pattern, name);
+		bool applies = titles[i].languages == 0 || (titles[i].languages & set) != 0;
+		const char *rest = applies ? match(titles[i].pattern, name) : NULL;
 
 		if (rest != NULL && strlen(rest) < strlen(best))
 			best = rest;
@@ -297,11 +301,18 @@ static void add_subdivision(const char *id, const char *name)
 	if (is_generic(name) || ((place_table_fold(name)->marks & PLACE_COUNTRY) != 0 &&
 				 (place_table_fold(name)->marks & PLACE_ORDINARY) == 0))
 		return;
-	(void)snprintf(alias, sizeof alias, "%.2s/%s", code, short_name(name)); /* fits */
+	(void)snprintf(alias, sizeof alias, "%.2s/%s", code, short_name(name, 0)); /* fits */
 	same = place_table_string(alias);
 	if (same->place == NULL)
 		same->place = add_place(CATALOG_PLACE_SUBDIVISION, code);
 	place_table_string(id)->place = same->place;
+}
+
+/* A marked name is omitted: it is an ordinary word, or already has a meaning. */
+static void add_exonym(struct place *place, const char *name, uint64_t set)
+{
+	if (place_table_fold(name)->marks == 0 && !is_generic(name))
+		place_table_add_term(name, CATALOG_GAZETTEER_EXONYM, place, 0, set);
 }
 
 static void read_subdivision_names(unsigned language)
@@ -321,10 +332,16 @@ static void read_subdivision_names(unsigned language)
 		if (language == 0)
 			add_subdivision(id, name);
 		place = place_table_string(id)->place;
-		if (place == NULL || is_generic(name) ||
-		    ((subdivision_languages | place->local_languages) & set) == 0)
+		if (place == NULL || is_generic(name))
 			continue;
-		add_name(place, short_name(name), language);
+		if (((subdivision_languages | place->local_languages) & set) == 0) {
+			add_exonym(place, short_name(name, set), set);
+			if (strcmp(languages[language], "ko") ==
+			    0) /* the title is usually attached */
+				add_exonym(place, replace(name, " ", ""), set);
+			continue;
+		}
+		add_name(place, short_name(name, 0), language);
 		/* In other Latin-script languages, the title before the name adds little. */
 		if (language == 0 || (place->local_languages & set) != 0 || (name[0] & 0x80) != 0)
 			add_terms(place, CATALOG_GAZETTEER_NAME, name, set);
@@ -378,7 +395,7 @@ static void apply_setting(const char *kind, const char *argument, const char *wo
 	else if (strcmp(kind, "generic") == 0)
 		place_table_fold(word)->marks |= PLACE_GENERIC;
 	else if (strcmp(kind, "title") == 0)
-		add_affix(titles, &title_count, word, ALL_LANGUAGES);
+		add_affix(titles, &title_count, word, language_set(argument));
 	else if (strcmp(kind, "ending") == 0)
 		add_affix(endings, &ending_count, word, language_set(argument));
 	else

@@ -23,6 +23,7 @@ enum place_mark {
 	PLACE_ORDINARY = 1, /* of a folded word */
 	PLACE_GENERIC = 2,  /* of a folded word */
 	PLACE_COUNTRY = 4,  /* of a folded English name */
+	PLACE_KNOWN = 8,    /* of a folded name that is recognised in every language */
 };
 
 struct place_name {
@@ -52,7 +53,7 @@ struct place *place_table_add_place(enum catalog_place_kind kind, const char *co
 /* Add a name to show and to look for in listings.  Languages are indexes, and English is 0. */
 void place_table_add_name(struct place *place, const char *text, unsigned language);
 
-/* Add a term to recognise.  place is NULL unless the role is a name or demonym. */
+/* Add a term to recognise.  place is NULL unless the role is a kind of name. */
 void place_table_add_term(const char *text, enum catalog_gazetteer_role role, struct place *place,
 			  int value, uint64_t languages);
 

@@ -15,6 +15,7 @@
 #define CATALOG_GAZETTEER_ROLES(X)                                                                 \
 	X(NAME, "name")                                                                            \
 	X(DEMONYM, "demonym")                                                                      \
+	X(EXONYM, "exonym")                                                                        \
 	X(NOT_A_PLACE, "not-a-place")                                                              \
 	X(PREPOSITION, "preposition")                                                              \
 	X(AREA, "area")                                                                            \

@@ -8,6 +8,8 @@
 /* Shorter names in unexpected languages are often words of the text's own language. */
 #define FOREIGN_LETTERS_MIN       5
 #define FOREIGN_LOWER_LETTERS_MIN 8
+#define EXONYM_LETTERS_MIN        6 /* unless a capital within the text marks it as a name */
+#define EXONYM_SYLLABLES_MIN      3 /* in Korean */
 
 #define OWN_COUNTRY_PRIORITY 64
 
@@ -131,6 +133,26 @@ static uint64_t widespread_languages(void)
 	       catalog_gazetteer_language("fr") | catalog_gazetteer_language("pt");
 }
 
+/* An exonym (catalog/data/places/settings.txt) may be a word in a related language.  It therefore
+ * counts only in questions, and only in its own language, unless its script shows that the stated
+ * language is just a default. */
+static bool is_exonym_a_place(const struct candidate *c)
+{
+	uint8_t first = (uint8_t)c->text->bytes[c->start];
+	bool is_default = first >= 0x80 && (c->languages & ~CATALOG_GAZETTEER_ENGLISH) == 0;
+	struct candidate stem = *c;
+	size_t letter_count, upper_count;
+
+	stem.end = c->start + c->term->len;
+	letter_count = count_letters(&stem, &upper_count);
+	if (c->options->is_title || (!is_in_language(c, c->languages) && !is_default))
+		return false;
+	if (is_in_language(c, catalog_gazetteer_language("ko")))
+		return letter_count >= EXONYM_SYLLABLES_MIN;
+	return letter_count >=
+	       (upper_count > 0 && c->start > 0 ? FOREIGN_LETTERS_MIN : EXONYM_LETTERS_MIN);
+}
+
 static bool is_place(const struct candidate *c)
 {
 	const struct catalog_folded *text = c->text;
@@ -143,6 +165,8 @@ static bool is_place(const struct candidate *c)
 
 	if (is_lower && (is_small || c->options->is_title))
 		return false;
+	if (c->term->role == CATALOG_GAZETTEER_EXONYM)
+		return is_exonym_a_place(c);
 	if (c->term->role == CATALOG_GAZETTEER_DEMONYM && !is_demonym_a_place(c))
 		return false;
 	if (is_latin && letter_count <= ABBREVIATION_LETTERS_MAX) {
@@ -211,6 +235,8 @@ static int priority(const struct candidate *c)
 		[CATALOG_PLACE_SUBDIVISION] = 8,
 	};
 
+	if (c->term->role == CATALOG_GAZETTEER_EXONYM)
+		return 1;
 	return of_kind[c->place->kind] + (is_in_own_country(c) ? OWN_COUNTRY_PRIORITY : 0) +
 	       (is_in_language(c, c->languages) ? 4 : 0) +
 	       ((c->term->flags & CATALOG_GAZETTEER_LOCAL) != 0 ? 2 : 0) -

@@ -90,6 +90,27 @@ static void test_places_in_questions(void **state)
 	check(examples, COUNT(examples), false);
 }
 
+static void test_exonyms(void **state)
+{
+	static const struct example questions[] = {
+		{"ko", NULL, "가오슝의 주차장", "가오슝의=TW-KHH"},
+		{"en", NULL, "캘리포니아주 산불", "캘리포니아주=US-CA"},
+		{"th", NULL, "โรงเรียนในเถาหยวน", "เถาหยวน=TW-TAO"},
+		{"vi", NULL, "dân số Cao Hùng", "Cao Hùng=TW-KHH"},
+		{"hi", NULL, "काऊशुंग में पार्किंग", "काऊशुंग=TW-KHH"},
+		{"nl", NULL, "scholen in Beieren", "Beieren=DE-BY"},
+		{"de", NULL, "Schulen in Beieren", ""},
+		{"ko", NULL, "이란 인구", "이란=IR"},   /* not Yilan */
+		{"ko", NULL, "저장을 위한 파이프", ""}, /* neither Zhejiang nor Fife */
+		{"hu", NULL, "Fehér bor", ""},
+	};
+	static const struct example title = {"nl", "DE", "Scholen in Beieren", ""};
+
+	(void)state;
+	check(questions, COUNT(questions), false);
+	check(&title, 1, true);
+}
+
 static void test_ordinary_words(void **state)
 {
 	static const struct example examples[] = {
@@ -364,7 +385,7 @@ static void test_random_texts(void **state)
 	assert_true(total > 500);
 }
 
-TEST_MAIN("mention", cmocka_unit_test(test_places_in_questions),
+TEST_MAIN("mention", cmocka_unit_test(test_places_in_questions), cmocka_unit_test(test_exonyms),
 	  cmocka_unit_test(test_ordinary_words), cmocka_unit_test(test_periods_in_questions),
 	  cmocka_unit_test(test_titles), cmocka_unit_test(test_coverage),
 	  cmocka_unit_test(test_a_partner_does_not_replace_the_own_country),
