@@ -15,7 +15,7 @@ int node_embedding_check(const struct node_control_options *options,
 	(void)request;
 	if (options->embedder != NULL &&
 	    node_embedder_check(options->embedder, &problem) == -EAGAIN)
-		return node_error_set(ret_error, -EAGAIN, "waiting for the embedding service");
+		return node_error_set(ret_error, -EAGAIN, "waiting for the embedding model");
 	fields = catalog_map_new();
 	catalog_map_optional(&fields, "problem", options->embedder != NULL ? problem.text : NULL);
 	catalog_map_bool(&fields, "built_in", node_embedder_is_built_in(options->embedder));

@@ -98,7 +98,7 @@ int node_search_semantic_init(const struct node_control_options *options,
 		node_embedder_is_built_in(options->embedder) ? BUILT_IN_COSINE_MIN : 0;
 	r = embed(options->embedder, query, &ret_semantic->vector);
 	if (r == -EAGAIN)
-		return node_error_set(ret_error, r, "search: waiting for the embedding service");
+		return node_error_set(ret_error, r, "search: waiting for the embedding model");
 	if (r == 0)
 		ret_semantic->cache = options->vectors;
 	ret_semantic->is_unavailable = r != 0;

@@ -58,7 +58,7 @@ static const struct service {
 	 "Check the DNS name, the certificate and the reverse proxy, and run 'fedcat harvest "
 	 "--probe'.",
 	 NULL},
-	{"embedder", "embedding service", NULL, "embedder.result", 0,
+	{"embedder", "embedding model", NULL, "embedder.result", 0,
 	 "For an external service, check its log and the settings that start with embedder. "
 	 "Until it works, searches match words alone.",
 	 NULL},

@@ -420,7 +420,7 @@ static int update(struct node_cache *cache, struct catalog_txn *txn,
 	if (r != 0 || !is_open(cache))
 		return r;
 	if (!has_model(cache, fingerprint)) {
-		r = delete_files(cache, "the embedding service has another model");
+		r = delete_files(cache, "the embedding model has changed");
 		return r == 0 ? -EAGAIN : r;
 	}
 	if (cache->texts.unread > 0)

@@ -222,8 +222,8 @@ static void on_deadline(uv_timer_t *timer)
 	struct node_encoder *encoder = call->embedder->encoder;
 
 	if (call == call->embedder->probe)
-		set_problem(call->embedder, "no response within 3 seconds; the service may be "
-					    "overloaded, or loading its model");
+		set_problem(call->embedder, "no response within 3 seconds; the model may be "
+					    "overloaded, or still loading");
 	else if (encoder != NULL && node_encoder_withdraw(encoder, &call->request.job))
 		call->request.is_sent = false;
 	release(call, !call->request.is_sent);
@@ -256,7 +256,10 @@ static void report(struct node_embedder *embedder, const char *problem)
 	embedder->has_reported = true;
 	(void)node_error_set(&embedder->reported, -EIO, "%s", problem);
 	(void)node_error_set(&text, -EIO, "%s: %s", name, problem);
-	if (problem[0] != '\0')
+	if (problem[0] != '\0' && embedder->settings.is_built_in)
+		node_log_line(embedder->log, NODE_LOG_WARNING, "the built-in model failed: %s",
+			      problem);
+	else if (problem[0] != '\0')
 		node_log_line(embedder->log, NODE_LOG_WARNING, "the embedding service failed: %s",
 			      text.text);
 	else if (embedder->settings.is_built_in)
@@ -284,7 +287,7 @@ static void find_problem(const struct node_embedder *embedder, struct node_error
 		(void)node_error_set(ret_error, -EIO, "cannot embed listings: %s",
 				     embedder->batch.error.text[0] != '\0'
 					     ? embedder->batch.error.text
-					     : "the service refused most texts");
+					     : "the model refused most texts");
 }
 
 static void review(struct node_embedder *embedder)

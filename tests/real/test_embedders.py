@@ -59,7 +59,7 @@ def semantic_result(site: Site, query: str) -> Any:
 
 def is_degraded(site: Site) -> bool:
     result = site.fedcat("health", "--strict", status=None)
-    return result.returncode != 0 and "embedding service" in result.stdout
+    return result.returncode != 0 and "embedding model" in result.stdout
 
 
 def check_node(site: Site, settings: str) -> None:

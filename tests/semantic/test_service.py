@@ -117,7 +117,7 @@ def test_outage(site: Node, service: Service) -> None:
     site.add("Rainfall during the outage")
     wait_for(site.is_failing, "the failure")
     health = site.fedcat("health", "--strict", status=1).stdout
-    assert "degraded: the embedding service failed" in health and "500: out of memory" in health, health
+    assert "degraded: the embedding model failed" in health and "500: out of memory" in health, health
     assert b"500: out of memory" in site.get("/operator", client=0)[2]
     assert site.get("/healthz")[0] == site.get("/readyz")[0] == 200
 
