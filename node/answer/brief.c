@@ -358,6 +358,8 @@ int node_brief_add_match(struct catalog_txn *txn, const struct catalog_hit *hit,
 	catalog_map_optional(fields, "missing", hit->missing);
 	catalog_map_optional(fields, "by_translation", hit->by_translation);
 	catalog_map_optional(fields, "matched", hit->matched);
+	if (hit->is_undated)
+		catalog_map_bool(fields, "undated", true);
 	if (hit->has_other_members)
 		catalog_map_bool(fields, "other_members", true);
 	if (!hit->is_series)

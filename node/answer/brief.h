@@ -49,7 +49,7 @@ void node_brief_add_row(struct catalog_value **fields, const struct catalog_valu
 			const struct node_brief_origin *origin);
 
 /* Add the fields that only web pages show, from struct catalog_hit: [missing], [by_translation],
- * [matched], [other_members], [series: a key, as in like], [years: [{id, from, to}]].
+ * [matched], [undated], [other_members], [series: a key, as in like], [years: [{id, from, to}]].
  * Returns 0, -ENOMEM, -EIO. */
 int node_brief_add_match(struct catalog_txn *txn, const struct catalog_hit *hit,
 			 struct catalog_value **fields);

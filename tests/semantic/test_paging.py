@@ -83,6 +83,8 @@ class Walk:
         scores = {hit["id"]: hit["score"] for hit in words[:50]}
         for hit in chosen:
             assert (hit["score"], "semantic" in hit) == (scores.get(hit["id"], 0), hit["id"] not in scores), hit
+        unfiltered = self.node.semantic(**{k: v for k, v in self.query.items() if k in ("q", "translate", "like")})
+        assert {hit["id"] for hit in chosen if "semantic" in hit} <= set(ids(unfiltered)), self.query
         groups = {self.group(hit["id"]) for hit in chosen}
         assert len(groups) == len(chosen) and sum("semantic" in hit for hit in chosen) <= 3, self.query
         expected = chosen + [hit for hit in words if self.group(hit["id"]) not in groups]
@@ -97,7 +99,8 @@ class Walk:
         else:
             answer = self.node.search(**self.query, semantic="yes", limit=limit, cursor=self.next or "")
             names, self.next, is_used = ids(answer), answer.get("cursor"), answer["semantic"]["used"]
-        assert is_used == self.is_semantic, self.query
+        has_no_link = self.is_page and not self.words and not self.first  # the page is empty
+        assert is_used == (self.is_semantic and not has_no_link), self.query
         assert len(names) == limit or (len(names) < limit and not self.next), self.query
         for name in names:
             assert name in self.visible and name not in GONE and self.passes(LISTINGS[name]), (self.query, name)

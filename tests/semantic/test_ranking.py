@@ -191,6 +191,29 @@ def test_groups_outrank_vectors(node: Node) -> None:
     assert order.index("around") < min(order.index("region"), order.index("partial")), order
 
 
+def test_a_filter_adds_no_neighbour(node: Node) -> None:
+    """Ten listings are near, in two countries, and three are shown."""
+    query = {"q": "bosque", "translate": "no"}
+    parts = [name for country in ("DE", "FJ") for name in ids(node.semantic(**query, country=country))]
+    assert len(parts) == 3 and sorted(parts) == sorted(ids(node.semantic(**query))), parts
+
+
+def test_a_year_does_not_outrank_the_subject(node: Node) -> None:
+    """The undated listing has the farthest vector."""
+    def dated(title: str, year: str) -> Json:
+        return {"title": {"en": title}, "temporal": [{"start": year, "end": year}]}
+
+    node.publish([("undated", {"title": {"en": "Okapi herds"}, "description": {"en": NOISE}}),
+                  ("earlier", dated("Herds okapi", "1990")), ("part", dated("Herds 2016", "2016")),
+                  ("whole", dated("Large okapi herds", "2016")), ("neither", {"title": {"en": "Okapi"}})])
+    node.settle()
+    query = {"q": "okapi herds 2016", "translate": "no"}
+    assert ids(node.semantic(**query))[:2] == ["whole", "undated"]
+    rows = node.get("/", **query).split('<li class="hit">')[1:]
+    assert len(rows) >= 5 and [i for i, row in enumerate(rows) if "Period not stated" in row] == [1]
+    assert "Period not stated" in node.get(str(page_link(node.get("/", **query, limit=1), "Next page")))
+
+
 def test_counted_or_similar(node: Node) -> None:
     node.publish([(f"both{i}", {"title": {"en": f"Population unemployment b{i}"}, "keyword": {"en": NOISE.split()}})
                   for i in range(60)] +

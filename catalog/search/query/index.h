@@ -134,6 +134,7 @@ struct catalog_hit {
 	bool is_similar;   /* chosen for its vector alone; its score is 0 */
 	/* The rest is set only with for_page.  For a hit of a series, title is the series. */
 	bool is_series;
+	bool is_undated;        /* in a semantic search, it lacks only a period, and states none */
 	bool has_other_members; /* among the others with this title */
 	char *missing;          /* words, places and periods of the query that it lacks; or NULL */
 	char *by_translation;   /* words that it has only in another language; or NULL */

@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "catalog/search/index/columns.h"
+
 #define NONE     CATALOG_INDEX_PLAN_NONE
 #define UNSPACED 0xe0 /* first byte of the scripts that have no spaces */
 
@@ -34,6 +36,30 @@ void catalog_index_missing_note(const struct catalog_index_search *search,
 		if (grades != NULL)
 			hit->indirect |= (grades->indirect[i][word] >> bit & 1) << i;
 	}
+}
+
+bool catalog_index_missing_is_undated(const struct catalog_index_search *search,
+				      const struct catalog_index_hit *hit)
+{
+	const struct catalog_index_concepts *concepts = &search->plan->concepts;
+	const struct catalog_index_segment *segment = &search->state.segments[hit->segment];
+	uint32_t window = hit->slot / CATALOG_INDEX_LIST_WINDOW;
+	struct catalog_index_column column;
+	uint64_t periods = 0;
+	int32_t start, end;
+
+	for (size_t i = 0; i < concepts->mention_count; i++)
+		if (concepts->items[i].kind == CATALOG_INDEX_CONCEPT_PERIOD)
+			periods |= UINT64_C(1) << i;
+	if (hit->missing == 0 || (hit->missing & ~periods) != 0)
+		return false;
+	/* Matching the period has read this column, and reported any error. */
+	if (catalog_index_columns_get(search->txn, segment->id, window, CATALOG_INDEX_COLUMNS_TIME,
+				      catalog_index_segment_window_slots(segment->slots, window),
+				      &column) != 0)
+		return false;
+	catalog_index_columns_time(&column, hit->slot % CATALOG_INDEX_LIST_WINDOW, &start, &end);
+	return start == CATALOG_INDEX_FACET_NO_DAY;
 }
 
 /* A word as it was typed.  In scripts without spaces, several words share one text. */
@@ -99,6 +125,8 @@ int catalog_index_missing_describe(const struct catalog_index_search *search,
 	uint64_t mentions = (UINT64_C(1) << plan->concepts.mention_count) - 1;
 	int r = join(plan, hit->missing, ", ", &ret_hit->missing);
 
+	ret_hit->is_undated =
+		search->places != NULL && catalog_index_missing_is_undated(search, hit);
 	/* A place that is only the member's country is not worth naming. */
 	if (r == 0 && (hit->missing != 0 || hit->translated))
 		r = join(plan,

@@ -9,7 +9,11 @@
 void catalog_index_missing_note(const struct catalog_index_search *search,
 				struct catalog_index_hit *hit);
 
-/* Set missing, by_translation and matched of ret_hit from those bits.  Returns 0, -ENOMEM. */
+/* Return whether a hit lacks nothing but a period, and states none. */
+bool catalog_index_missing_is_undated(const struct catalog_index_search *search,
+				      const struct catalog_index_hit *hit);
+
+/* Set missing, by_translation, matched and is_undated of ret_hit.  Returns 0, -ENOMEM. */
 int catalog_index_missing_describe(const struct catalog_index_search *search,
 				   const struct catalog_index_hit *hit,
 				   struct catalog_hit *ret_hit);

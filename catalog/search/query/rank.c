@@ -11,6 +11,8 @@
 #include "catalog/ledger/log/log.h"
 #include "catalog/model/entry.h"
 #include "catalog/model/stored.h"
+#include "catalog/search/query/index_query.h"
+#include "catalog/search/query/missing.h"
 #include "catalog/search/query/results.h"
 #include "catalog/search/semantic/nonsense.h"
 #include "catalog/search/semantic/vectors.h"
@@ -26,9 +28,17 @@
 #define SAME_WEIGHT    4
 #define NEIGHBOURS_MAX 3
 #define Z_MIN          3
-#define FEW_LISTINGS   200 /* a search of at most this many needs no least cosine */
+#define FEW_LISTINGS   200 /* a node or site with at most this many needs no least cosine */
 
-enum group { GROUP_CLOSEST, GROUP_ELSEWHERE, GROUP_REGION, GROUP_FULL, GROUP_TITLE, GROUP_EXACT };
+enum group {
+	GROUP_CLOSEST,
+	GROUP_UNDATED,
+	GROUP_ELSEWHERE,
+	GROUP_REGION,
+	GROUP_FULL,
+	GROUP_TITLE,
+	GROUP_EXACT
+};
 
 /* What the index says about a candidate, as bits. */
 enum fact {
@@ -93,17 +103,68 @@ static void add_hits(struct ranking *all)
 	}
 }
 
+/* Remove all filters but the scope.  Returns false if there were none. */
+static bool remove_filters(struct catalog_query *query)
+{
+	bool had_any = query->member != NULL || query->country != NULL || query->theme != NULL ||
+		       query->usage != NULL || query->since != 0 || query->time_from != 0 ||
+		       query->time_to != 0 || query->box != CATALOG_QUERY_BOX_NONE;
+
+	for (size_t i = 0; i < CATALOG_INDEX_FACET_COUNTED; i++) {
+		had_any |= query->values[i] != NULL;
+		query->values[i] = NULL;
+	}
+	query->member = query->country = query->theme = query->usage = NULL;
+	query->since = query->time_from = query->time_to = 0;
+	query->box = CATALOG_QUERY_BOX_NONE;
+	return had_any;
+}
+
+/* List the documents that another search chooses. */
+static int list_chosen(const struct catalog_index_search *search, struct catalog_query query,
+		       uint32_t ret_docs[CHOSEN_MAX], size_t *ret_count)
+{
+	struct catalog_found found = {0};
+	const char *why;
+	uint32_t none;
+	int r;
+
+	query.limit = CHOSEN_MAX;
+	query.facets = 0;
+	query.explain = false;
+	r = catalog_index_query_run(search->txn, &query, &found, &none, &why);
+	for (size_t i = 0; r == 0 && i < found.count; i++) {
+		const struct catalog_index_hit hit = {.segment = found.hits[i].segment,
+						      .slot = found.hits[i].slot};
+		struct catalog_index_column docs;
+
+		r = catalog_index_results_seek(search, &hit, CATALOG_INDEX_COLUMNS_DOC, &docs);
+		if (r == 0)
+			ret_docs[i] = catalog_index_columns_u32(&docs, hit.slot % WINDOW);
+	}
+	*ret_count = found.count;
+	catalog_index_found_close(&found);
+	return r;
+}
+
 static int add_neighbours(struct ranking *all, const struct catalog_index_admission *admission)
 {
 	const struct catalog_index_search *search = all->search;
+	struct catalog_query query = *search->query;
 	uint32_t docs[CATALOG_VECTORS_NEAREST_MAX];
-	size_t count = catalog_vectors_nearest(search->query->vectors, search->query->vector,
-					       admission->allowed, search->bound, docs);
+	size_t count;
+	int r = 0;
 
+	if (remove_filters(&query)) /* a filter must not add a result */
+		r = list_chosen(search, query, docs, &count);
+	else
+		count = catalog_vectors_nearest(query.vectors, query.vector, admission->allowed,
+						search->bound, docs);
+	if (r != 0)
+		return r;
 	for (size_t i = 0; i < count; i++) {
 		struct catalog_index_hit hit;
 		size_t at = 0;
-		int r;
 
 		while (at < all->hit_count && search->places[at].cursor.doc != docs[i])
 			at++;
@@ -308,6 +369,8 @@ static double share_of_same(struct ranking *all)
 
 static enum group group_of(const struct catalog_index_search *search, const struct candidate *one)
 {
+	if (catalog_index_missing_is_undated(search, &one->hit))
+		return GROUP_UNDATED;
 	if (!one->hit.whole)
 		return GROUP_CLOSEST;
 	if (catalog_index_tiers_is_exact(search, one->hit.key) ||

@@ -2,7 +2,8 @@
  *
  * The candidates are the first hits of the word search, and the neighbours: other listings whose
  * sign bits are nearest to the query's.  They stay in the groups of tiers.h, with exact titles and
- * identifiers before all groups, and the neighbours among the closest matches.  Within a group:
+ * identifiers before all groups, and the neighbours among the closest matches.  Hits that lack only
+ * a period, and state none, lead the closest matches.  Within a group:
  *
  *	rank = z + 1.5 * place + 0.5 * period + (1 + 4 * same) * word score / best word score
  *
@@ -14,7 +15,8 @@
  * nearest listings are Chinese.
  *
  * A hit without a vector keeps its position.  At most three neighbours are chosen, and each has
- * passed admission.h.
+ * passed admission.h.  A search with filters takes its neighbours from the first hits of the same
+ * search without them.
  */
 #ifndef CATALOG_SEARCH_QUERY_RANK_H
 #define CATALOG_SEARCH_QUERY_RANK_H

@@ -257,6 +257,8 @@ static void add_reason(struct node_page *page, struct node_view *view,
 	}
 	if (words[0] == '\0')
 		reason = "";
+	if (catalog_value_get_bool(hit, "undated"))
+		reason = "undated";
 	if (catalog_value_get_bool(hit, "semantic"))
 		reason = "similar";
 	node_view_text(view, "reason", reason);
