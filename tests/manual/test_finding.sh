@@ -120,6 +120,5 @@ cli/download/test_get.sh fedcat get nbs/rice-yield-2024 --output rice
 cli/download/test_get.sh fedcat verify rice
 cli/search/test_dictionary_install.sh sudo fedcat dictionary install en fr es --dir /var/lib/fedcat
 semantic/test_granite.py sudo fedcat model install && sudo systemctl reload fedcatd
-integration/test_embedder_unit.sh systemctl enable --now fedcat-embedder
 integration/test_scan_unit.sh systemctl enable --now fedcat-scan.timer
 COMMANDS

@@ -361,7 +361,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: ticket, instance: a, service: embedder}
             exp_annotations:
-              summary: The embedding service of a does not work
+              summary: The embedding model of a does not work
               description: "Searches match words alone. `fedcat doctor` shows the reason."
       - {eval_time: 110m, alertname: FedcatEmbedderFailing}
 

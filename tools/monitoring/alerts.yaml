@@ -157,7 +157,7 @@ groups:
         for: 15m
         labels: {severity: ticket}
         annotations:
-          summary: "The embedding service of {{ $labels.instance }} does not work"
+          summary: "The embedding model of {{ $labels.instance }} does not work"
           description: "Searches match words alone. `fedcat doctor` shows the reason."
       - alert: FedcatMailDelayed
         expr: fedcat_service_failing{service="mail"} == 1

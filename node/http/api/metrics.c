@@ -270,7 +270,7 @@ static const struct figure {
 	 "semantic", "embedded"},
 	{"semantic_pending", "gauge", "", "Number of listings that await a vector.",
 	 "semantic", "pending"},
-	{"semantic_skipped", "gauge", "", "Number of listings that the embedding service refused.",
+	{"semantic_skipped", "gauge", "", "Number of listings that the embedding model refused.",
 	 "semantic", "skipped"},
 	{"semantic_cache_bytes", "gauge", "bytes", "Size of the vector cache on disk.",
 	 "semantic", "bytes"},

@@ -60,6 +60,7 @@ embedder:
   url: "" # an existing service, such as https://embed.example.org/v1
   model: "" # the model's name at that service
   keySecret: "" # a secret with the key "key"
+  # Copy the model to a new persistent volume claim, and name the claim here.  The pod is isolated, and limited to 1 GB.
   llama:
     modelClaim: "" # starts llama.cpp in its own pod, with this persistent volume claim mounted read-only
     modelFile: model.gguf # it must be readable by all users

@@ -1,5 +1,8 @@
-# Replaces the built-in model with llama.cpp.  Save its model as models/model.gguf, readable by all users, and
-# set COMPOSE_FILE in .env.  See docs/reference/semantic-search.md.
+# Replaces the built-in model with llama.cpp, in an isolated container that is limited to 1 GB of memory.
+#
+# 1. Make models/model.gguf as described in docs/reference/semantic-search.md.  All users must be able to read it.
+# 2. Add this file to COMPOSE_FILE in .env, as env.example shows.
+# 3. Run `docker compose up -d`.
 services:
   node:
     environment:
