@@ -378,6 +378,7 @@ libnode_a_SOURCES = \
 	%D%/branding/colour.c %D%/branding/colour.h \
 	%D%/branding/filter.c %D%/branding/filter.h \
 	%D%/branding/places.c %D%/branding/places.h \
+	%D%/http/page/language.c %D%/http/page/language.h \
 	%D%/http/page/terms.c %D%/http/page/terms.h \
 	%D%/http/page/assets/embedded.h
 
@@ -385,7 +386,10 @@ libnode_a_SOURCES = \
 PAGE_STYLES = %D%/http/page/assets/style.css %D%/http/page/assets/search.css %D%/http/page/assets/dataset.css \
 	%D%/http/page/assets/hits.css %D%/http/page/assets/federation.css %D%/http/page/assets/coverage.css \
 	%D%/http/page/assets/preview.css %D%/http/page/assets/member.css
-PAGE_JS = %D%/http/page/assets/script.js %D%/http/page/assets/preview.js %D%/http/page/assets/check.js
+PAGE_JS = %D%/http/page/assets/script.js %D%/http/page/assets/preview.js %D%/http/page/assets/check.js \
+	%D%/http/page/assets/rows.mjs %D%/http/page/assets/summary.mjs \
+	%D%/http/page/assets/translation.mjs %D%/http/page/assets/translate.js
+PAGE_COMMON_JS = script.js check.js translation.mjs translate.js
 EXTRA_DIST += %D%/http/page/assets/embed.awk $(PAGE_STYLES) $(PAGE_JS) \
 	%D%/http/page/assets/world.svg %D%/http/page/places.inc %D%/http/page/words.awk %D%/http/page/words
 nodist_libnode_a_SOURCES = %D%/http/page/assets/embedded.c %D%/http/page/words_made.c
@@ -395,7 +399,8 @@ CLEANFILES += %D%/http/page/assets/embedded.c %D%/http/page/words_made.c
 		$(PAGE_JS) %D%/http/page/assets/world.svg
 	$(AM_V_GEN)$(MKDIR_P) $(@D) && cd $(srcdir)/%D%/http/page/assets && \
 		LC_ALL=C $(AWK) -f embed.awk NAME=node_embedded_style style.css search.css hits.css dataset.css federation.css coverage.css \
-		preview.css member.css NAME=node_embedded_script script.js preview.js check.js \
+		preview.css member.css NAME=node_embedded_script $(PAGE_COMMON_JS) \
+		NAME=node_embedded_preview $(PAGE_COMMON_JS) rows.mjs summary.mjs preview.js \
 		NAME=node_embedded_world world.svg >$(abs_top_builddir)/$@
 
 # The source distribution of the Python client, which the node serves.  The archive is reproducible.

@@ -239,6 +239,9 @@ static int add_texts(struct search *search, const struct catalog_value *listing,
 			&search->line, &tag);
 	catalog_map_text(fields, "title", title.text);
 	catalog_map_text(fields, "title_lang", title.tag);
+	if (for_page || search->skip_details)
+		catalog_map_optional(fields, "detected_lang",
+				     catalog_readable_detect(listing, "title"));
 	if (r == 0)
 		catalog_map_text_n(fields, "snippet", (const char *)search->line.bytes,
 				   search->line.len);

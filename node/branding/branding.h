@@ -36,6 +36,7 @@ struct node_branding_document {
 struct node_branding {
 	char title[NODE_CONFIG_URL_BYTES];            /* "": none */
 	char editor[NODE_CONFIG_URL_BYTES];           /* its URL; "": none */
+	char inbox[NODE_CONFIG_URL_BYTES];            /* likewise */
 	char contact[NODE_CONFIG_EMAIL_BYTES];        /* of the operator; "": none */
 	char style[NODE_BRANDING_COLOUR_STYLE_BYTES]; /* follows the style sheet; "": none */
 	struct catalog_buffer logo;

@@ -3,4 +3,5 @@
 # each navigation.
 # Chromium reads only the last --disable-features, so these are added to Playwright's own list.
 unused=SpareRendererForSitePerProcess,RenderDocument
-exec chromium-headless-shell "${@/#--disable-features=/--disable-features=$unused,}"
+# The real Translator is removed, because it downloads language packs from the browser's maker.
+exec chromium-headless-shell --disable-blink-features=TranslationAPI "${@/#--disable-features=/--disable-features=$unused,}"

@@ -20,7 +20,8 @@ const times = (count, make) => Array.from({ length: count }, (_, index) => make(
 const csv = (rows) => rows.map((row) => row.map((cell) => `"${cell.replaceAll('"', '""')}"`).join() + "\r\n").join("");
 
 const wells = [["well_id", "village", "depth_m", "working", "last_visit"], ...times(312, (i) =>
-	[`W-${i + 101}`, i % 3 ? "Mtendere" : "Dambo Lalikulu", `${20 + i}.5`, i % 4 ? "true" : "false", "2026-11-03"])];
+	[`W-${i + 101}`, i % 3 ? "Mtendere" : "Dambo Lalikulu", `${20 + i % 17 + i % 23}.5`, i % 4 ? "true" : "false", `2026-11-${10 + i * i % 19}`])];
+const large = [["code", "price", "stock"], ...times(8000, (i) => [`00${i % 4 ? 7 : 8}`, i % 10 ? `${1000 + i},5` : "", i % 100 ? "12" : "NA"])];
 const towns = [["town", "count"], ["Zürich", "1"], ["水😀", "2"]];
 const hostile = [["name", "count"], ...HOSTILE.map((value, i) => [value, `${i}`])];
 const wide = times(3, (row) => times(60, (column) => row ? `${row * column}` : `name_${column}`));
@@ -30,6 +31,7 @@ const japanese = Buffer.from("938c8b9e937382cc906c8cfb82c682bb82cc95cf89bb82c982
 /** @type {Record<string, [string | Buffer, string[][]]>} the content of each file, and the table that it gives */
 const FILES = {
 	wells: [csv(wells), wells.slice(0, 11)],
+	large: [large.map((row) => row.join(";")).join("\n"), large.slice(0, 11)],
 	quotes: ['name,count\n"a,b",1\n"say ""hi""",2\n"two\r\nlines",3\n5" pipe,4\n\n,\nshort\n"a"b,6',
 		[["name", "count"], ["a,b", "1"], ['say "hi"', "2"], ["two lines", "3"], ['5" pipe', "4"], ["short", ""], ["ab", "6"]]],
 	titled: ['"Wells\r\nin 2026"\r\n\r\nname;depth\r\na;1,5\r\nb;2,5\r\n', [["name", "depth"], ["a", "1,5"], ["b", "2,5"]]],
@@ -73,7 +75,7 @@ async function unfold(page, id) {
 	if (id) await page.goto(`${base}/listing/wells/${id}`);
 	await page.click("#first-rows summary");
 	await page.waitForSelector(":is([data-state=shown], [data-state=failed], [data-state=changed]):not([hidden])");
-	return { message: await page.innerText("#first-rows p"), rows: await page.$$eval("#first-rows tr",
+	return { message: await page.innerText("#first-rows p"), rows: await page.$$eval("#first-rows tr:not(.summary)",
 		(rows) => rows.map((row) => [...row.children].map((cell) => cell.textContent))) };
 }
 
@@ -83,7 +85,7 @@ const tests = {
 		await page.context().addCookies([{ name: "session", value: "1", url: base }]);
 		requests.length = 0;
 		await page.goto(`${base}/listing/wells/wells`);
-		assert.match(await page.innerText("#first-rows summary"), /10 of 312\s+from 127\.0\.0\.1:\d+/);
+		assert.match(await page.innerText("#first-rows summary"), /312 rows\s+from 127\.0\.0\.1:\d+/);
 		assert.match(await page.innerText(".facts"), /^Rows\s+312/);
 		assert.equal(requests.length, 0);
 		assert.match((await unfold(page)).message, /not verified\.\s*$/);
@@ -103,8 +105,38 @@ const tests = {
 			const { rows, message } = await unfold(page, id);
 			assert.deepEqual(rows, expected, `${id}: ${JSON.stringify(rows).slice(0, 500)}`);
 			assert.equal(message.includes("more columns or longer values"), id === "wide" || id === "long", id);
-			assert.equal(await page.locator("#first-rows :is(td, th) > * > *").count(), 0, id);
+			assert.equal(await page.locator("#first-rows :is(bdi, code) > *").count(), 0, id);
 		}
+	},
+
+	async "the summaries use the signed types, and follow further rows"(page) {
+		await unfold(page, "large");
+		assert.match(await page.innerText("[data-extent]"), /^the first 4,\d{3} of 8,000 rows$/);
+		fault = (response) => response.writeHead(503).end();
+		await page.click("text=Show more rows");
+		await page.waitForSelector("[data-state=failed]");
+		assert.equal(await page.locator("#first-rows tbody tr").count(), 10);
+		fault = null;
+		requests.length = 0;
+		await page.click("text=Show more rows");
+		await page.waitForSelector("text=the first 5,000 of 8,000 rows");
+		assert.deepEqual((await page.locator(".summary td").allInnerTexts()).map((text) => text.trim().replace(/\s+/g, " ")),
+			["007 75% 008 25% 0% empty", "1001,5 to 5999,5 10% empty", "12 50 of another type 0% empty"]);
+		await page.click("text=Show more rows");
+		assert.match(await page.innerText("#first-rows p"), /^Rows 101 to 200\. The figures describe only the first 5,000 rows\./);
+		assert.deepEqual(await page.locator("#first-rows tbody td").allTextContents(), large.slice(101, 201).flat());
+		await page.click("text=Previous rows");
+		assert.deepEqual(await page.locator("#first-rows tbody td").allTextContents(), large.slice(1, 101).flat());
+		assert.deepEqual(requests.map(({ headers }) => headers.range), ["bytes=0-999999"]);
+	},
+
+	async "a small file is read once, and a damaged one is not called complete"(page) {
+		await unfold(page, "wells");
+		requests.length = 0;
+		for (let turn = 0; turn < 4; turn++) await page.click("[data-more]");
+		assert.deepEqual([await page.innerText("[data-extent]"), await page.isVisible("[data-more]"), requests.length], ["all 312 rows", false, 0]);
+		fault = (response) => response.end(csv(wells.slice(0, 4)) + '"W-1,a\nW-2,b\n');
+		assert.match((await unfold(page, "wells")).message, /only the first 3 rows\. The rest of the file cannot be read\./);
 	},
 
 	async "a changed header stays text, and an endless response is cut"(page) {
@@ -114,7 +146,7 @@ const tests = {
 			response.write(csv(times(LIMIT / 100, () => HOSTILE)));
 		};
 		assert.deepEqual((await unfold(page, "wells")).rows, times(11, () => HOSTILE));
-		assert.equal(await page.locator("#first-rows :is(td, th) > * > *").count(), 0);
+		assert.equal(await page.locator("#first-rows :is(bdi, code) > *").count(), 0);
 		await closed;
 	},
 
@@ -151,7 +183,9 @@ const tests = {
 	},
 
 	async "the page fits both widths, and axe finds nothing"(page) {
-		for (const [id, width] of [["wells", 1280], ["wells", 390], ["wide?lang=ar", 1280], ["wide?lang=ar", 390]]) {
+		for (const [id, width, colorScheme] of [["wells", 1280, "light"], ["wells?lang=zh", 390, "dark"],
+			["wide?lang=ar", 1280, "dark"], ["wide?lang=ar", 390, "light"]]) {
+			await page.emulateMedia({ colorScheme });
 			await page.setViewportSize({ width, height: 900 });
 			await unfold(page, id);
 			if (process.env.SCREENSHOTS)

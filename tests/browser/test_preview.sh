@@ -1,5 +1,5 @@
 #!/bin/bash
-# "Show the first rows" in Chromium, with files that `fedcat scan` has profiled.
+# "Look at the data" in Chromium, with files that `fedcat scan` has profiled.
 set -euo pipefail
 : "${srcdir:?}" "${top_builddir:?}"
 # shellcheck source=tests/browser/modules.sh

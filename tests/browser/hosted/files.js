@@ -117,7 +117,7 @@ const steps = {
 		assert.equal(await reader.find("#first-rows details").getAttribute("data-sha256"), createHash("sha256").update(CSV).digest("hex"));
 		await reader.press("#first-rows summary");
 		await see(scene, reader, "preview", "#first-rows table");
-		const shown = await reader.page.locator("#first-rows tr").evaluateAll((rows) =>
+		const shown = await reader.page.locator("#first-rows tr:not(.summary)").evaluateAll((rows) =>
 			rows.map((row) => [...row.children].map((cell) => cell.textContent)));
 		assert.deepEqual(shown, [HEADINGS, ...ROWS.slice(0, 10)]);
 		assert.equal(await reader.count("#first-rows table :is(a, img, script)"), 0);
@@ -164,7 +164,8 @@ const steps = {
 		await reader.page.reload();
 		await reader.press("[data-view-sample]");
 		await see(scene, reader, "sample-preview", "#first-rows table");
-		assert.match(await reader.text("#first-rows summary"), /Preview the sample\s+10 of 20/);
+		assert.match(await reader.text("#first-rows summary"), /Preview the sample\s+all 20 rows/);
+		assert.match(await reader.text("#first-rows"), /only the rows of this sample/);
 	},
 };
 

@@ -11,6 +11,7 @@ const fs = require("fs");
 const http = require("http");
 const { waitFor } = require("../editor/site");
 const { PUBLISH, RESULT } = require("./drafts");
+const { installTranslator } = require("../translator");
 const { Mailbox } = require("./mailbox");
 const { Scene, run } = require("./scene");
 const { HOME, PASSPHRASE, acceptInvitation, chooseFile } = require("./steps");
@@ -140,6 +141,32 @@ const steps = {
 		scene.snippet = await steward.find("#snippet").inputValue();
 	},
 
+	async "the host shows the sample once it is on the screen, and the site can be translated"(scene) {
+		const { gamma } = scene.federation;
+		const { page } = await scene.open({ locale: "de", viewport: { width: 390, height: 300 } });
+		await page.goto(`${scene.site}?q=ticket`);
+		await page.click(".hit .title");
+		const { origin } = new URL(await page.getAttribute("#first-rows details:not([open])", "data-url"));
+		fs.appendFileSync(`${gamma.dir}/config`, `public-inbox = ${origin}\n`);
+		gamma.servers[0].kill("SIGHUP");
+		const url = gamma.url + new URL(page.url()).pathname;
+		// The node closes its connections while it reloads.
+		await waitFor(async () => (await fetch(url).then((answer) => answer.text()).catch(() => "")).includes("open data-sample"), "the setting");
+		/** @type {string[]} */
+		const requests = [];
+		page.on("request", (request) => requests.push(`${request.url()} ${request.postData()}`));
+		await page.addInitScript(installTranslator);
+		await page.goto(url);
+		await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
+		assert.equal(requests.filter((one) => one.includes("/files/")).length, 0);
+		await page.locator("#first-rows").scrollIntoViewIfNeeded();
+		await page.waitForSelector(".member #first-rows .summary");
+		assert.deepEqual(["/files/", '"click"'].map((part) => requests.filter((one) => one.includes(part)).length), [1, 0]);
+		await page.click("text=Translate this page");
+		assert.match(await page.innerText("h1"), /^en>de /);
+		await page.close();
+	},
+
 	async "a buyer previews the sample, asks, confirms the address and reads the grant"(scene) {
 		const { steward, mailbox, inspector, federation: { beta, gamma } } = scene;
 		const buyer = scene.buyer = await scene.open({ locale: "en" });
@@ -151,7 +178,7 @@ const steps = {
 		await buyer.follow(".hit .title");
 		await buyer.press("[data-view-sample]");
 		await seeBranded(scene, "preview", "#first-rows table");
-		assert.deepEqual(await buyer.page.locator("#first-rows tr > *").allTextContents(), SAMPLE.flat());
+		assert.deepEqual(await buyer.page.locator("#first-rows tr:not(.summary) > *").allTextContents(), SAMPLE.flat());
 
 		await buyer.follow("main a:text-is('Request access')");
 		scene.form = buyer.page.url();

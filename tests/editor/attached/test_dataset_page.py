@@ -292,11 +292,15 @@ def check_policy(site: Site, base: str) -> None:
     assert not origins("local", Via="1.1 proxy")
     page = listing_page(site, "same")
     assert [summary.text for summary in page.all("#first-rows")[0].all("summary")] == [
-        f"Show the first rows {name}.csv 10 of 12 from example.org" for name in "ab"], page
+        f"Look at the data {name}.csv 12 rows from example.org" for name in "ab"], page
     assert "Rows" not in page.all("dl.facts")[0].text, page
     site.stop_node()
-    site.start_node("--public-url=https://data.example.org")
+    site.start_node("--public-url=https://data.example.org", f"--public-inbox={host}/requests")
     assert (origins("local"), origins("same")) == ([], [host])
+    for name, opened in ("same", [True, False]), ("many", [False] * 3), ("unlicensed", []):
+        page = listing_page(site, name)
+        assert ["open" in fold.attrs for fold in page.all("details") if "data-url" in fold.attrs] == opened, page
+        assert any("preview.js" in script.attrs.get("src", "") for script in page.all("script")) == bool(opened), page
 
 
 def check_terms(site: Site, _: str) -> None:

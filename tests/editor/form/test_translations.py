@@ -85,7 +85,7 @@ def test_pages(site: Site) -> None:
             shown = {(element.attrs.get("lang"), element.text) for element in Parser(text).open[0].walk()}
             assert {(lang, title), ("de", TITLE)} <= shown and KEY not in text, text
             assert path.startswith("/?") or (lang, TEXTS["description"][lang]) in shown, text
-            assert ("Machine translation" in text) == (lang == "en")
+            assert (">Machine translation" in text) == (lang == "en")
         assert "Lapwings" not in fetch(site, f"{path}lang=de")
     assert '<bdi lang="en">Nesting <mark>pairs</mark> on the meadows.' in fetch(site, "/?q=pairs&lang=en")
 

@@ -6,9 +6,10 @@
 
 #include <stddef.h>
 
-extern const char node_embedded_style[];  /* all style sheets */
-extern const char node_embedded_script[]; /* all scripts */
-extern const char node_embedded_world[];  /* world.svg */
+extern const char node_embedded_style[];   /* all style sheets */
+extern const char node_embedded_script[];  /* the scripts of every page */
+extern const char node_embedded_preview[]; /* the same, and those of the preview */
+extern const char node_embedded_world[];   /* world.svg */
 
 /* tools/python as a gzipped tar archive (node/local.mk). */
 extern const unsigned char node_embedded_client[];

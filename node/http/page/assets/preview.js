@@ -1,100 +1,50 @@
-/* Shows the first rows of a delimited text file when the reader opens a fold of first-rows.html.
+/* Fills the folds of first-rows.html with rows of their files, and with a summary of each column.
  *
- * The file comes from a server that this site does not control, so its size, its delay and the size of the table are
- * limited, and its values only ever become text nodes.  Rows are split and numbered as by the scan that signed the
- * dialect (catalog/reader/profile/split.h): with header row 3, "Title\n\nid,name\n1,Ann" has the header id, name. */
+ * A fold reads the start of its file once it is open and on the screen, and more only on request.  The summaries
+ * describe all rows that were read, of which the table shows one page.  A file's values never become markup. */
+import { download, parse } from "./rows.mjs";
+import { percentage, summarise } from "./summary.mjs";
+
+/** @typedef {import("./rows.mjs").Table} Table */
+/** @typedef {import("./summary.mjs").Summary} Summary */
+
 (function () {
 	"use strict";
-	const BYTES_MAX = 65536, ROWS_MAX = 10, COLUMNS_MAX = 50, CELL_MAX = 200, WAIT_MS = 30000;
-	const PHONE_COLUMNS = 6, SHORT_CELL = 12;
-	// The scan writes Python's names for these encodings.
-	const ENCODINGS = new Map([["cp874", "windows-874"], ["cp932", "shift_jis"], ["cp949", "euc-kr"]]);
+	const FIRST_BYTES = 65536, MORE_BYTES = 1000000, FIRST_ROWS = 10, PAGE_ROWS = 100;
+	const CELL_MAX = 200, SHORT_CELL = 12, PHONE_COLUMNS = 6, CHART_HEIGHT = 30;
+	const card = /** @type {HTMLElement} */ (document.getElementById("first-rows"));
+	const locale = page_locale();
 
-	/**
-	 * Read the start of a file, even if the server ignores the range.
-	 * @param {string} url
-	 * @param {string} [sha256] of an attached file, whose server sends its current digest as the ETag
-	 * @returns {Promise<Uint8Array | null>} at most BYTES_MAX; null if the server has another file than the signed one
-	 */
-	async function download(url, sha256) {
-		const stop = new AbortController(), timer = setTimeout(() => stop.abort(), WAIT_MS);
-		const bytes = new Uint8Array(BYTES_MAX);
-		let length = 0;
+	/** @returns {string} the page's language, whose subtags come from the request and may be invalid */
+	function page_locale() {
+		const { lang } = document.documentElement;
 		try {
-			const response = await fetch(url, { headers: { Range: `bytes=0-${BYTES_MAX - 1}` }, credentials: "omit",
-				referrerPolicy: "no-referrer", cache: "no-store", signal: stop.signal });
-			if (!response.ok || !response.body) throw new Error("no file");
-			// A proxy may weaken or extend the tag, as in W/"DIGEST-gzip".  A tag without a digest says nothing.
-			const tag = /^(?:W\/)?"?([0-9a-f]{64})(?![0-9a-f])/.exec(response.headers.get("ETag") || "");
-			if (sha256 && tag && tag[1] !== sha256) return null;
-			for (const reader = response.body.getReader(); length < BYTES_MAX;) {
-				const { value } = await reader.read();
-				if (!value) break;
-				const part = value.subarray(0, BYTES_MAX - length);
-				bytes.set(part, length);
-				length += part.length;
-			}
-			return bytes.subarray(0, length);
-		} finally {
-			clearTimeout(timer);
-			stop.abort();
+			return Intl.getCanonicalLocales(lang)[0];
+		} catch {
+			return lang.split("-")[0];
 		}
 	}
 
 	/**
-	 * A byte order mark overrides the signed encoding, whose name "utf-16" does not give the order.
-	 * @param {Uint8Array} bytes
-	 * @param {string} encoding
-	 * @returns {string}
+	 * @param {string} tag
+	 * @param {...(Node | string)} children
+	 * @returns {HTMLElement}
 	 */
-	function decode(bytes, encoding) {
-		const mark = bytes[0] << 8 | bytes[1];
-		const marked = mark === 0xfffe ? "utf-16le" : mark === 0xfeff ? "utf-16be" :
-			mark === 0xefbb && bytes[2] === 0xbf ? "utf-8" : "";
-		return new TextDecoder(marked || ENCODINGS.get(encoding) || encoding || "utf-8").decode(bytes);
+	function element(tag, ...children) {
+		const made = document.createElement(tag);
+		made.append(...children);
+		return made;
 	}
 
 	/**
-	 * @param {string} text
-	 * @param {string} delimiter
-	 * @returns {string[][]} the rows that a line end completes, including empty ones
+	 * Fill in one of the card's messages, such as "{number} others".
+	 * @param {string} name
+	 * @param {Record<string, string | number>} [values]
+	 * @returns {HTMLElement}
 	 */
-	function split(text, delimiter) {
-		const rows = [];
-		let row = [], cell = "", state = "start", previous = "";
-		for (const character of text) {
-			if (state === "quoted") {
-				if (character === '"') state = "closed";
-				else cell += character;
-			} else if (character === '"' && state !== "plain") {
-				if (state === "closed") cell += character;
-				state = "quoted";
-			} else if (character !== delimiter && character !== "\r" && character !== "\n") {
-				cell += character;
-				state = "plain";
-			} else if (character !== "\n" || previous !== "\r") {
-				row.push(cell);
-				cell = "";
-				state = "start";
-				if (character !== delimiter) rows.push(row.splice(0));
-			}
-			previous = character;
-		}
-		return rows;
-	}
-
-	/**
-	 * @param {Uint8Array} bytes
-	 * @param {DOMStringMap} dialect
-	 * @returns {string[][]} the header and the first rows.  A row that the download cut is left out.
-	 */
-	function parse(bytes, { delimiter, encoding = "", headerRow }) {
-		const text = decode(bytes, encoding) + (bytes.length < BYTES_MAX ? "\n" : "");
-		const [header, ...rest] = split(text, String.fromCharCode(Number(delimiter))).slice(Number(headerRow) - 1);
-		const rows = rest.filter((row) => row.some(Boolean)).slice(0, ROWS_MAX);
-		// Servers send login pages and errors with status 200, too.
-		if (rows.length === 0 || /^\s*<(!doctype|html|\?xml)/i.test(text)) throw new Error("no table");
-		return [header, ...rows];
+	function phrase(name, values = {}) {
+		return element("span", ...String(card.dataset[name]).split(/\u2068\{(\w+)\}\u2069/).map((part, index) =>
+			index % 2 ? element("bdi", values[part].toLocaleString(locale)) : part));
 	}
 
 	/**
@@ -103,75 +53,187 @@
 	 * @returns {string}
 	 */
 	function printable(value = "") {
-		const characters = [...value.replace(/\s+/g, " ").replace(/[\p{Cc}\u202d\u202e]/gu, "\ufffd")];
+		const start = value.replace(/\s+/g, " ").slice(0, 2 * CELL_MAX + 1);
+		const characters = [...start.replace(/[\p{Cc}\u202d\u202e]/gu, "\ufffd")];
 		return characters.slice(0, CELL_MAX).join("") + (characters.length > CELL_MAX ? "\u2026" : "");
 	}
 
 	/**
-	 * @param {string[][]} rows with the header
-	 * @param {number} width
-	 * @returns {HTMLTableElement}
+	 * @param {number[]} bars
+	 * @returns {Element} a histogram, in which even one row is visible
 	 */
-	function tabulate([header, ...rows], width) {
-		const table = document.createElement("table");
-		const head = table.createTHead().insertRow(), body = table.createTBody();
-		const lines = rows.map(() => body.insertRow());
-		for (let column = 0; column < width; column++) {
-			const name = printable(header[column]).trim() || `field${column + 1}`;
-			const values = rows.map((row) => printable(row[column]));
-			const is_number = values.every((value) => /^[-+]?[\d.,]*$/.test(value));
-			const is_long = [name, ...values].some((value) => value.length > SHORT_CELL);
-			[name, ...values].forEach((value, index) => {
-				const cell = document.createElement(index === 0 ? "th" : "td");
-				cell.appendChild(document.createElement(index === 0 ? "code" : "bdi")).textContent = value;
-				cell.className = is_number ? "end" : is_long ? "two" : "";
-				cell.setAttribute(index === 0 ? "scope" : "data-label", index === 0 ? "col" : name);
-				if (value.length > 2 * SHORT_CELL) cell.title = value;
-				(lines[index - 1] || head).appendChild(cell);
-			});
-		}
-		return table;
+	function chart(bars) {
+		const [svg, title, path] = ["svg", "title", "path"].map((tag) => document.createElementNS("http://www.w3.org/2000/svg", tag));
+		const tallest = Math.max(...bars);
+		svg.setAttribute("viewBox", `0 0 ${10 * bars.length - 1} ${CHART_HEIGHT}`);
+		svg.setAttribute("preserveAspectRatio", "none");
+		svg.setAttribute("role", "img");
+		title.textContent = `${card.dataset.bars} ${bars.map((count) => count.toLocaleString(locale)).join("; ")}`;
+		path.setAttribute("d", bars.map((count, index) =>
+			`M${10 * index} ${CHART_HEIGHT}v-${Math.ceil(CHART_HEIGHT * count / tallest)}h9V${CHART_HEIGHT}z`).join(""));
+		svg.append(title, path);
+		return svg;
 	}
 
 	/**
-	 * Fill a fold once.  After a failure, opening it again repeats the request.
-	 * @param {HTMLDetailsElement} fold
+	 * @param {Summary} summary
+	 * @param {number} total the number of rows
+	 * @returns {Element[]} the lines of a column's summary
 	 */
-	function prepare(fold) {
-		const place = /** @type {HTMLElement} */ (fold.querySelector(".scroll"));
-		let is_requested = false;
-		/** @param {Record<string, boolean>} states the messages to show */
-		const tell = (states) => fold.querySelectorAll("[data-state]").forEach((message) =>
-			message.toggleAttribute("hidden", !states[String(message.getAttribute("data-state"))]));
-		fold.addEventListener("toggle", async () => {
-			if (!fold.open || is_requested) return;
-			is_requested = true;
-			tell({ loading: true });
-			try {
-				const bytes = await download(String(fold.dataset.url), fold.dataset.sha256);
-				if (!bytes) {
-					is_requested = false;
-					tell({ changed: true });
-					return;
-				}
-				const rows = parse(bytes, fold.dataset);
-				const width = Math.max(...rows.map((row) => row.map(Boolean).lastIndexOf(true) + 1));
-				place.replaceChildren(tabulate(rows, Math.min(width, COLUMNS_MAX)));
-				place.hidden = false;
-				tell({ shown: true, narrow: width > PHONE_COLUMNS,
-					partial: width > COLUMNS_MAX || rows.flat().some((value) => [...value].length > CELL_MAX) });
-			} catch {
-				is_requested = false;
-				tell({ failed: true });
+	function describe(summary, total) {
+		const lines = [];
+		if ("bars" in summary) {
+			const { bars, least: start, most: end, misfits } = summary;
+			lines.push(chart(bars), start === end ? element("span", element("bdi", start)) : phrase("range", { start, end }));
+			if (misfits > 0) lines.push(phrase("misfits", { number: misfits }));
+		} else {
+			const number = summary.different - summary.commonest.length;
+			for (const [value, count] of summary.commonest) {
+				const line = element("div", element("bdi", printable(value)), " ", element("b", percentage(count / total, locale)));
+				line.title = printable(value);
+				lines.push(line);
 			}
-		});
+			if (number > 0) lines.push(phrase(lines.length === 0 ? "different" : number === 1 ? "other" : "others", { number }));
+		}
+		return [...lines, phrase("empty", { share: percentage(summary.empty / total, locale) })];
 	}
 
-	const card = document.getElementById("first-rows");
-	if (card) {
-		card.querySelectorAll("details").forEach(prepare);
-		card.hidden = false;
+	/**
+	 * @param {Table} table
+	 * @param {Summary[]} summaries
+	 * @param {string[]} types
+	 * @param {string[][]} rows those to show
+	 * @returns {HTMLElement}
+	 */
+	function tabulate(table, summaries, types, rows) {
+		const names = element("tr"), figures = element("tr"), lines = rows.map(() => element("tr"));
+		figures.className = "summary";
+		table.header.forEach((heading, column) => {
+			const name = printable(heading).trim() || `field${column + 1}`;
+			const values = rows.map((row) => printable(row[column]));
+			const is_number = types[column] === "integer" || types[column] === "number";
+			const is_long = [name, ...values].some((value) => value.length > SHORT_CELL);
+			/** @type {(line: HTMLElement, text: string, ...content: Element[]) => void} */
+			const add = (line, text, ...content) => {
+				const cell = line.appendChild(element(line === names ? "th" : "td", ...content));
+				cell.className = is_number ? "end" : is_long ? "two" : "";
+				if (line === names) cell.setAttribute("scope", "col");
+				else cell.dataset.label = name;
+				if (text.length > 2 * SHORT_CELL) cell.title = text;
+			};
+			add(names, name, element("code", name));
+			add(figures, "", ...describe(summaries[column], table.rows.length));
+			values.forEach((value, index) => add(lines[index], value, element("bdi", value)));
+		});
+		return element("table", element("thead", names, figures), element("tbody", ...lines));
 	}
+
+	class Preview {
+		/** @param {HTMLDetailsElement} fold */
+		constructor(fold) {
+			this.fold = fold;
+			this.types = String(fold.dataset.types).split(" ");
+			/** @type {Table | null} */
+			this.table = null;
+			/** @type {Summary[]} */
+			this.summaries = [];
+			this.page = -1; // the first ten rows
+			this.is_reading = false;
+			// After a failure, opening the fold again repeats the request.
+			const observer = new IntersectionObserver(async (entries) => {
+				if (!fold.open || !entries.some((entry) => entry.isIntersecting)) return;
+				observer.disconnect();
+				if (!this.table && await this.read(FIRST_BYTES)) this.show();
+			});
+			const watch = () => fold.open ? observer.observe(fold) : observer.disconnect();
+			fold.addEventListener("toggle", watch);
+			watch();
+			this.part("[data-more]").addEventListener("click", () => this.turn(1));
+			this.part("[data-back]").addEventListener("click", () => this.turn(-1));
+		}
+
+		/** @param {string} selector */
+		part(selector) {
+			return /** @type {HTMLElement} */ (this.fold.querySelector(selector));
+		}
+
+		/** @param {Record<string, boolean>} states the messages to show */
+		tell(states) {
+			for (const message of this.fold.querySelectorAll("[data-state]"))
+				message.toggleAttribute("hidden", !states[String(message.getAttribute("data-state"))]);
+		}
+
+		/**
+		 * @param {number} bytes_max
+		 * @returns {Promise<boolean>} whether there is a new table; a failure keeps the old one
+		 */
+		async read(bytes_max) {
+			const file = this.fold.dataset;
+			if (this.is_reading) return false;
+			this.is_reading = true;
+			this.tell({ loading: true });
+			try {
+				const bytes = await download(String(file.url), bytes_max, file.sha256);
+				if (!bytes) {
+					this.tell({ changed: true });
+					return false;
+				}
+				const table = parse(bytes, bytes_max, file), summaries = [];
+				for (const column of table.header.keys()) {
+					// Let the browser handle input between the columns of a large table.
+					if (bytes.length > FIRST_BYTES && !document.hidden) await new Promise((resume) => setTimeout(resume));
+					summaries.push(summarise(table.rows.map((row) => row[column] ?? ""), this.types[column], file.decimal));
+				}
+				this.table = table;
+				this.summaries = summaries;
+				return true;
+			} catch {
+				this.tell({ failed: true });
+				return false;
+			} finally {
+				this.is_reading = false;
+			}
+		}
+
+		can_read_more() {
+			return this.page < 0 && this.table?.end === "bytes";
+		}
+
+		/** @param {1 | -1} step */
+		async turn(step) {
+			if (this.can_read_more() && !await this.read(MORE_BYTES)) return;
+			const place = this.part(".scroll");
+			this.page += step;
+			place.classList.add("paged");
+			this.show();
+			place.scrollTop = 0;
+			place.focus(); // The button may have disappeared.
+		}
+
+		show() {
+			const table = /** @type {Table} */ (this.table), is_paged = this.page >= 0;
+			const number = table.rows.length, total = Number(this.fold.dataset.rows);
+			const start = is_paged ? this.page * PAGE_ROWS : 0;
+			const rows = table.rows.slice(start, start + (is_paged ? PAGE_ROWS : FIRST_ROWS)), end = start + rows.length;
+			// A file may have grown since its rows were counted.
+			const extent = table.end === "file" ? (number === 1 ? "one" : "all") : number < total ? "firstOf" : "first";
+			this.part("[data-extent]").replaceChildren(phrase(extent, { number, total }));
+			this.part(".scroll").replaceChildren(tabulate(table, this.summaries, this.types, rows));
+			this.part(".scroll").hidden = false;
+			this.part("[data-back]").hidden = start === 0;
+			this.part("[data-more]").hidden = end === number && !this.can_read_more();
+			this.part("[data-state=page]").replaceChildren(phrase("page", { start: start + 1, end }));
+			this.part("[data-state=part]").replaceChildren(phrase("part", { number }));
+			this.tell({
+				shown: true, page: is_paged && number > PAGE_ROWS, damaged: table.end === "quote",
+				part: table.end !== "file", sample: table.end === "file", narrow: table.header.length > PHONE_COLUMNS,
+				partial: table.is_wider || rows.flat().some((value) => [...printable(value)].length > CELL_MAX),
+			});
+		}
+	}
+
+	card.querySelectorAll("details").forEach((fold) => new Preview(fold));
+	card.hidden = false;
 })();
 
 /* "View a sample" opens the sample's preview, if it has one. */

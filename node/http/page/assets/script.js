@@ -52,6 +52,7 @@
 				said.textContent = document.querySelector("h1").textContent;
 				history.replaceState(null, "", target);
 				begin();
+				document.dispatchEvent(new Event("results"));
 			})
 			.catch(function () {});
 	}

@@ -17,6 +17,7 @@
 #include "catalog/vocabulary/format.h"
 #include "catalog/base/value_get.h"
 #include "node/budget.h"
+#include "node/http/page/language.h"
 #include "node/http/page/names.h"
 #include "catalog/vocabulary/sign_in.h"
 #include "catalog/vocabulary/storage.h"
@@ -31,6 +32,8 @@
 #define COLUMNS_FOLDED 30 /* a longer table is folded */
 #define COLUMNS_SHOWN  20 /* above the fold */
 
+#define DETECTED_BYTES 512 /* of the descriptions of columns */
+
 #define PLAIN "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-"
 #define SPDX  "checksumAlgorithm_" /* precedes the name in an algorithm's IRI */
 
@@ -40,6 +43,7 @@ enum reach { REACH_NONE, REACH_ADDRESS, REACH_LINK, REACH_FILE, REACH_DATA };
 struct files {
 	struct node_page *page;
 	const struct catalog_value *listing;
+	const char *lang; /* of the listing */
 	const struct node_files_access *access;
 	size_t table_count;                   /* files that have rows, or may have */
 	int64_t rows;                         /* of the last of them; 0 if unknown */
@@ -105,11 +109,36 @@ static const char *name_type(const struct node_page *page, const char *type)
 	return type;
 }
 
+/* Add the description of a table or file, or false. */
+static void add_description(const struct files *files, struct node_view *view, const char *key,
+			    const char *text, const char *tag)
+{
+	if (text == NULL || text[0] == '\0') {
+		node_view_flag(view, key, false);
+		return;
+	}
+	view = node_view_map(view, key);
+	node_view_text(view, "text", text);
+	node_language_mark(files->page, view, node_language_of_text(text, tag, files->lang));
+}
+
+/* One column's description is often too short for detection, so the first ones are joined. */
+static const char *language_of(const struct files *files, const struct catalog_columns_table *table)
+{
+	char text[DETECTED_BYTES] = " ";
+
+	for (size_t i = 0, len = 0; i < table->count && i < COLUMNS_SHOWN && len < sizeof text; i++)
+		len += (size_t)snprintf(text + len, sizeof text - len, "%s ",
+					catalog_columns_at(table, i).description);
+	return node_language_of_text(text, NULL, files->lang);
+}
+
 /* Add "columns": those of a table from one position up to another. */
-static void add_columns(const struct node_page *page, struct node_view *view,
+static void add_columns(const struct files *files, struct node_view *view,
 			const struct catalog_columns_table *table, size_t from, size_t to)
 {
 	struct node_view *list = node_view_list(view, "columns");
+	const char *lang = language_of(files, table);
 	bool is_typed = false, is_described = false;
 
 	for (size_t i = from; i < to && !node_budget_is_spent(); i++) {
@@ -119,8 +148,9 @@ static void add_columns(const struct node_page *page, struct node_view *view,
 		struct node_view *row = node_view_map(list, NULL);
 
 		node_view_text(row, "name", column.name);
-		node_view_text(row, "type", name_type(page, column.type));
+		node_view_text(row, "type", name_type(files->page, column.type));
 		node_view_text(row, "about", about);
+		node_language_mark(files->page, row, node_language_of_text(about, NULL, lang));
 		is_typed |= column.type[0] != '\0';
 		is_described |= about[0] != '\0';
 	}
@@ -143,11 +173,11 @@ static void add_table(const struct files *files, struct node_view *list,
 	    (catalog_value_count(all) == 1 || title == NULL || strlen(title) > LONG_TITLE))
 		title = "";
 	node_view_text(view, "label", title != NULL ? title : table->name);
-	node_view_text(view, "remark", table->description);
+	add_description(files, view, "remark", table->description, NULL);
 	node_view_flag(view, "closed", !is_first);
-	add_columns(files->page, view, table, 0, shown);
+	add_columns(files, view, table, 0, shown);
 	if (shown < table->count)
-		add_columns(files->page, node_view_map(view, "rest"), table, shown, table->count);
+		add_columns(files, node_view_map(view, "rest"), table, shown, table->count);
 }
 
 /* Add "column_section", with the tables of the dataset or else that of the first file that has one.
@@ -431,6 +461,7 @@ static void add_files(struct files *files, struct node_view *parent, size_t from
 		bool is_sample = catalog_attached_is_sample(listing, one);
 		struct node_view *view;
 		struct catalog_columns_table table;
+		const char *about, *tag = NULL;
 		enum reach reach;
 
 		if (is_sample && node_files_is_withheld(files->access, one)) {
@@ -444,8 +475,9 @@ static void add_files(struct files *files, struct node_view *parent, size_t from
 		files->has_sample |= is_sample;
 		files->bare_count += is_bare(one);
 		node_files_add_title(page, view, listing, one);
-		node_page_text(page, view, "description", catalog_value_get(one, "description"),
-			       SIZE_MAX);
+		about = catalog_listing_text(catalog_value_get(one, "description"), page->texts,
+					     &tag);
+		add_description(files, view, "description", about, tag);
 		reach = add_access(files, view, one);
 		if (!is_sample && (reach == REACH_DATA || count_rows(one) > 0)) {
 			files->table_count++;
@@ -462,7 +494,7 @@ static void add_files(struct files *files, struct node_view *parent, size_t from
 			node_names_add(page, view, "licence", "licence", licence);
 		add_properties(page, node_view_list(view, "properties"), one);
 		if (one != files->featured && catalog_columns_of_file(one, &table))
-			add_columns(page, node_view_map(view, "table"), &table, 0, table.count);
+			add_columns(files, node_view_map(view, "table"), &table, 0, table.count);
 	}
 }
 
@@ -531,6 +563,7 @@ bool node_files_add(struct node_page *page, const struct catalog_value *show,
 	struct files files = {
 		.page = page,
 		.listing = listing,
+		.lang = node_language_of_listing(listing),
 		.access = access,
 		.bare_formats = node_view_list(page->view, "bare_formats"),
 	};

@@ -23,6 +23,7 @@
 #include "node/http/page/dataset/preview.h"
 #include "node/http/page/dataset/report.h"
 #include "node/http/page/dataset/versions.h"
+#include "node/http/page/language.h"
 #include "node/http/page/names.h"
 #include "node/http/page/prose.h"
 #include "node/http/page/search/hits.h"
@@ -244,7 +245,9 @@ static void add_text(const struct node_page *page, const struct catalog_value *l
 	}
 	view = node_view_map(page->view, key);
 	node_view_text(view, "text", text);
-	node_page_lang(view, is_machine ? shown.machine.to : shown.tag);
+	node_language_mark(page, view,
+			   node_language_of_text(text, is_machine ? shown.machine.to : shown.tag,
+						 node_language_of_listing(listing)));
 	node_view_flag(view, "long", strlen(text) > long_bytes);
 	if (is_machine)
 		node_page_original(view, original_key, shown.text, shown.tag, shown.machine.from);

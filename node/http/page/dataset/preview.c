@@ -4,15 +4,23 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/count.h"
+#include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
+#include "catalog/model/columns.h"
 #include "catalog/model/file.h"
 #include "catalog/model/scanned.h"
 #include "catalog/vocabulary/attached.h"
 #include "catalog/vocabulary/sign_in.h"
+#include "node/branding/branding.h"
 #include "node/budget.h"
+#include "node/http/page/assets/embedded.h"
 #include "node/http/page/dataset/files.h"
 
-#define ROWS 10 /* as in preview.js */
+#define COLUMNS_MAX  50  /* as in rows.mjs */
+#define SEARCHED_MAX 200 /* columns of a stated schema */
+
+struct node_asset node_preview_script = {.name = "preview.js", .text = node_embedded_preview};
 
 static bool read_origin(const char *url, struct node_url *ret_origin)
 {
@@ -66,6 +74,59 @@ static bool is_readable(const struct node_files_access *access, const struct cat
 	       !catalog_sign_in_is_for_file(file) && !access->all_need_sign_in;
 }
 
+/* Whether an origin is that of this node's inbox, whose operator already knows the reader. */
+static bool is_own(const struct node_page *page, const struct node_url *origin)
+{
+	struct node_url inbox;
+
+	return page->reader.branding != NULL && read_origin(page->reader.branding->inbox, &inbox) &&
+	       strcmp(inbox.text, origin->text) == 0;
+}
+
+static bool is_known_type(const char *type)
+{
+	return type[0] != '\0' && strchr(type, ' ') == NULL &&
+	       catalog_one_of_words(type, "string text boolean integer number date datetime");
+}
+
+/* Add the type of each column, in the file's order.  A schema that the publisher stated overrides
+ * the scan, but may have another order. */
+static void add_types(struct node_view *view, const struct catalog_value *file,
+		      const struct catalog_scanned *scan)
+{
+	const struct catalog_value *columns = catalog_scanned_columns(scan);
+	struct node_view *list = node_view_list(view, "types");
+	struct catalog_columns_table table = {0};
+	size_t stated = catalog_columns_of_file(file, &table) ? table.count : 0;
+
+	for (size_t i = 0; i < catalog_value_count(columns) && i < COLUMNS_MAX; i++) {
+		const struct catalog_value *scanned = catalog_value_at(columns, i, NULL);
+		const char *name = catalog_value_get_text(scanned, "name");
+		const char *type = catalog_value_get_text(scanned, "type");
+
+		for (size_t k = 0; k < stated && k < SEARCHED_MAX; k++) {
+			struct catalog_column column = catalog_columns_at(&table, (i + k) % stated);
+
+			if (strcmp(column.name, name) == 0 && is_known_type(column.type)) {
+				type = column.type;
+				break;
+			}
+		}
+		node_view_text(list, NULL, is_known_type(type) ? type : "string");
+	}
+}
+
+/* Keep "{number}" and the like in the messages that preview.js completes. */
+static void add_placeholders(struct node_view *parent)
+{
+	static const char *const names[] = {"number", "total", "start", "end", "share"};
+	struct node_view *view = node_view_map(parent, "placeholders");
+
+	for (size_t i = 0; i < COUNT(names); i++)
+		node_view_print(view, names[i], "{%s}", names[i]);
+	node_view_number(view, "count", 1);
+}
+
 void node_preview_add(struct node_page *page, const struct catalog_value *show,
 		      const struct node_files_access *access, bool is_local,
 		      struct catalog_buffer *policy)
@@ -101,13 +162,19 @@ void node_preview_add(struct node_page *page, const struct catalog_value *show,
 		node_view_print(view, "delimiter", "%d", scan.dialect.delimiter[0]);
 		node_view_text(view, "encoding", scan.dialect.encoding);
 		node_view_print(view, "header_row", "%u", (unsigned)scan.dialect.header_row);
-		node_view_number(view, "shown", scan.rows < ROWS ? scan.rows : ROWS);
-		node_view_number(view, "total", scan.rows);
+		node_view_text(view, "decimal", scan.dialect.decimal);
+		node_view_print(view, "rows", "%lld", (long long)scan.rows);
+		node_view_number(view, "count", scan.rows);
+		node_view_flag(view, "starts_open", count == 0 && is_own(page, &found[0]));
+		add_types(view, file, &scan);
 		while (strcmp(found[same].text, found[count].text) != 0)
 			same++;
 		if (same == count++)
 			end = stpcpy(stpcpy(end, " "), found[same].text);
 	}
-	if (count > 0)
-		node_page_allow(page, origins, policy);
+	if (count == 0)
+		return;
+	add_placeholders(page->view);
+	page->script = &node_preview_script;
+	node_page_allow(page, origins, policy);
 }

@@ -13,6 +13,9 @@
 
 #define NODE_PREVIEW_FILES_MAX 3
 
+/* Replaces the usual script on a page with a preview. */
+extern struct node_asset node_preview_script;
+
 /* Whether the host of a URL is the reader's own machine. */
 bool node_preview_is_loopback(const char *url);
 

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "catalog/base/value_get.h"
+#include "node/http/page/language.h"
 #include "node/http/page/order.h"
 
 static bool is_equal(const struct catalog_value *a, const struct catalog_value *b, const char *key)
@@ -114,7 +115,7 @@ void node_page_copies_add(struct node_page *page, struct node_view *view,
 		node_view_copy(view, copy, "member member_title id title");
 		node_page_terminator(view, CATALOG_ADDRESS_PAGE,
 				     catalog_value_get_text(copy, "id"));
-		node_page_lang(view, catalog_value_get_text(copy, "title_lang"));
+		node_language_mark(page, view, node_language_of_hit(copy, hits));
 		node_page_copies_add_group(page, view, node_page_copies_get(hits, copy));
 	}
 	node_order_by_name(page, list, "member_title");

@@ -9,6 +9,7 @@
 #include "catalog/search/mention/place.h"
 #include "catalog/search/text/detect.h"
 #include "node/http/page/search/copies.h"
+#include "node/http/page/language.h"
 #include "node/http/page/names.h"
 #include "node/http/page/terms.h"
 
@@ -17,7 +18,7 @@
 #define SNIPPET_MAX 1000 /* bytes: 200 characters are fewer */
 
 static struct node_view *add_title(struct node_page *page, struct node_view *list,
-				   const struct catalog_value *hit)
+				   const struct catalog_value *hit, const char *lang)
 {
 	const char *title = catalog_value_get_text(hit, "title");
 	const char *tag = catalog_value_get_text(hit, "title_lang");
@@ -28,12 +29,12 @@ static struct node_view *add_title(struct node_page *page, struct node_view *lis
 		node_page_original(view, "original_title", title, tag,
 				   catalog_value_get_text(translation, "from"));
 		title = catalog_value_get_text(translation, "text");
-		tag = catalog_value_get_text(translation, "lang");
+		lang = catalog_value_get_text(translation, "lang");
 	}
 	node_view_copy(view, hit, "member id fee");
 	node_page_terminator(view, CATALOG_ADDRESS_PAGE, catalog_value_get_text(hit, "id"));
 	node_view_text(view, "title", title[0] != '\0' ? title : catalog_value_get_text(hit, "id"));
-	node_page_lang(view, tag);
+	node_language_mark(page, view, lang);
 	node_names_add_member(page, view, "signer", catalog_value_get_text(hit, "member"));
 	node_terms_add_use(page, view, catalog_value_get(hit, "use"));
 	return view;
@@ -62,10 +63,13 @@ static void strip(const char *text, char ret_words[SNIPPET_MAX])
 	ret_words[len] = '\0';
 }
 
-static void add_snippet(struct node_view *view, const struct catalog_value *hit)
+static void add_snippet(const struct node_page *page, struct node_view *view,
+			const struct catalog_value *hit, const char *context)
 {
 	const char *snippet = catalog_value_get_text(hit, "snippet");
 	const struct catalog_value *translation = catalog_value_get(hit, "snippet_translation");
+	const char *tag = translation != NULL ? catalog_value_get_text(translation, "lang")
+					      : catalog_value_get_text(hit, "snippet_lang");
 	char words[SNIPPET_MAX];
 
 	if (translation == NULL &&
@@ -75,8 +79,17 @@ static void add_snippet(struct node_view *view, const struct catalog_value *hit)
 	node_view_flag(view, "machine_snippet", translation != NULL);
 	view = node_view_map(view, "snippet");
 	node_view_text(view, "text", words);
-	node_page_lang(view, translation != NULL ? catalog_value_get_text(translation, "lang")
-						 : catalog_value_get_text(hit, "snippet_lang"));
+	node_language_mark(page, view, node_language_of_text(words, tag, context));
+}
+
+static void add_column(const struct node_page *page, struct node_view *view,
+		       const struct catalog_value *column, const char *context)
+{
+	const char *text = catalog_value_get_text(column, "description");
+
+	view = node_view_map(view, "column");
+	node_view_copy(view, column, "name table description");
+	node_language_mark(page, view, node_language_of_text(text, NULL, context));
 }
 
 /* The answer to a question about use, and its reason. */
@@ -270,7 +283,10 @@ static void add_reason(struct node_page *page, struct node_view *view,
 static void add_hit(struct node_page *page, struct node_view *list, const struct catalog_value *hit,
 		    const struct catalog_value *found, bool is_nested)
 {
-	struct node_view *view = add_title(page, list, hit);
+	const char *lang = node_language_of_hit(hit, catalog_value_get(found, "hits"));
+	const char *detected = catalog_value_get_text(hit, "detected_lang");
+	const char *context = detected[0] != '\0' ? detected : lang;
+	struct node_view *view = add_title(page, list, hit, lang);
 	const struct catalog_value *column = catalog_value_get(hit, "column");
 
 	node_page_reference(view, catalog_value_get_text(hit, "member"),
@@ -282,9 +298,9 @@ static void add_hit(struct node_page *page, struct node_view *list, const struct
 	add_usage(view, hit);
 	add_formats(page, view, hit);
 	if (column != NULL)
-		node_view_copy(node_view_map(view, "column"), column, "name table description");
+		add_column(page, view, column, context);
 	else
-		add_snippet(view, hit);
+		add_snippet(page, view, hit, context);
 	node_view_time(view, "date", NODE_VIEW_SHORT_DATE, catalog_value_get_text(hit, "modified"));
 	node_view_copy(view, hit, "explanation translated");
 	node_view_flag(view, "nested", is_nested);
@@ -315,6 +331,7 @@ void node_hits_add(struct node_page *page, struct node_view *view,
 		has_similar |= !folded[i] && catalog_value_get_bool(hit, "semantic");
 	}
 	node_view_flag(view, "has_similar", has_similar);
+	node_view_flag(view, "is_results", true);
 }
 
 void node_hits_add_titles(struct node_page *page, struct node_view *view,
@@ -322,7 +339,9 @@ void node_hits_add_titles(struct node_page *page, struct node_view *view,
 {
 	struct node_view *list = node_view_list(view, "hits");
 
-	for (size_t i = 0; i < catalog_value_count(hits) && i < max_count; i++)
-		add_maker(add_title(page, list, catalog_value_at(hits, i, NULL)),
-			  catalog_value_at(hits, i, NULL));
+	for (size_t i = 0; i < catalog_value_count(hits) && i < max_count; i++) {
+		const struct catalog_value *hit = catalog_value_at(hits, i, NULL);
+
+		add_maker(add_title(page, list, hit, node_language_of_hit(hit, hits)), hit);
+	}
 }

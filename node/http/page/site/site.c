@@ -9,13 +9,15 @@
 #include "node/branding/branding.h"
 #include "node/http/page/assets/embedded.h"
 #include "node/http/page/brand.h"
+#include "node/http/page/dataset/preview.h"
 #include "node/http/page/mailto.h"
 #include "node/http/page/site/pages.h"
 
 int node_site_asset(struct node_http_context *context, struct node_http_reply *reply,
 		    struct node_error *ret_error)
 {
-	static struct node_asset *const all[] = {&node_asset_style, &node_asset_script, NULL};
+	static struct node_asset *const all[] = {&node_asset_style, &node_asset_script,
+						 &node_preview_script, NULL};
 	const char *version = node_http_request_parameter(context->request, "v");
 	const struct node_asset *asset = node_asset_find(all, context->request->member);
 

@@ -1,0 +1,81 @@
+#include "node/http/page/language.h"
+
+#include <string.h>
+
+#include "catalog/base/value_get.h"
+#include "catalog/search/text/detect.h"
+#include "catalog/search/text/readable.h"
+
+static bool is_stated(const char *tag)
+{
+	return tag != NULL && tag[0] != '\0' && strcmp(tag, "und") != 0;
+}
+
+const char *node_language_of_text(const char *text, const char *tag, const char *context)
+{
+	if (is_stated(tag))
+		return tag;
+	if (text[0] == '\0')
+		return "";
+	if (!is_stated(context))
+		context = "";
+	tag = catalog_index_detect_tag((struct catalog_span){(const uint8_t *)text, strlen(text)});
+	/* Chinese characters alone may also be Japanese, or either form of Chinese. */
+	if (tag == NULL || catalog_translations_is_same_language(tag, context) ||
+	    (strcmp(tag, "zh") == 0 && catalog_translations_is_same_language(context, "ja")))
+		return context;
+	return tag;
+}
+
+const char *node_language_of_listing(const struct catalog_value *listing)
+{
+	static const char *const properties[] = {"description", "title"};
+
+	for (size_t i = 0; i < 2; i++) {
+		const struct catalog_value *texts = catalog_value_get(listing, properties[i]);
+		const char *tag = catalog_readable_detect(listing, properties[i]);
+
+		if (tag == NULL && catalog_value_count(texts) == 1)
+			(void)catalog_value_at(texts, 0, &tag); /* only the key is needed */
+		if (is_stated(tag))
+			return tag;
+	}
+	return "";
+}
+
+const char *node_language_of_hit(const struct catalog_value *hit, const struct catalog_value *hits)
+{
+	const char *member = catalog_value_get_text(hit, "member");
+	const char *tag = node_language_of_text(catalog_value_get_text(hit, "title"),
+						catalog_value_get_text(hit, "title_lang"),
+						catalog_value_get_text(hit, "detected_lang"));
+
+	if (tag[0] != '\0' || catalog_value_get_text(hit, "title")[0] == '\0')
+		return tag;
+	for (size_t i = 0; i < catalog_value_count(hits); i++) {
+		const struct catalog_value *other = catalog_value_at(hits, i, NULL);
+		const char *found = catalog_value_get_text(other, "detected_lang");
+
+		if (found[0] == '\0' ||
+		    strcmp(catalog_value_get_text(other, "member"), member) != 0)
+			continue;
+		if (tag[0] != '\0' && strcmp(tag, found) != 0)
+			return "";
+		tag = found;
+	}
+	return tag;
+}
+
+void node_language_mark(const struct node_page *page, struct node_view *view, const char *tag)
+{
+	static const char key[] = "translate_into";
+	const char *wanted = page->texts[0] != '\0' ? page->texts : "en";
+
+	/* A plain "zh" would select simplified glyphs on a page in traditional Chinese. */
+	if (strcmp(tag, "zh") == 0 && strcmp(page->words->tag, "zh-Hant") == 0)
+		tag = page->words->tag;
+	node_page_lang(view, tag);
+	if (is_stated(tag) && !catalog_translations_is_same_language(tag, wanted) &&
+	    page->view != NULL && node_view_get(page->view, key, sizeof key - 1) == NULL)
+		node_view_text(page->view, key, wanted);
+}
