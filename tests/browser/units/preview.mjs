@@ -17,7 +17,8 @@ test("numbers follow the decimal mark, and misfits are counted", () => {
 	assert.deepEqual(summarise(["1,5", "2.5"], "number", ""), { empty: 0, least: "2.5", most: "2.5", bars: [1], misfits: 1 });
 });
 
-test("a few whole numbers get one bar each, and long ones are compared exactly", () => {
+test("a few whole numbers or days get one bar each, and long numbers are compared exactly", () => {
+	assert.deepEqual(summarise(["2026-11-30", "2026-12-01", "2026-12-02"], "date").bars, [1, 1, 1]);
 	assert.deepEqual(summarise(["1", "2", "2", "4", "1.5"], "integer").bars, [1, 2, 0, 1]);
 	assert.equal(summarise(["900000000000000002", "900000000000000001"], "integer").least, "900000000000000001");
 });

@@ -11,7 +11,7 @@
  * @typedef {{empty: number} & (Spread | Tally)} Summary
  */
 
-const BARS = 10, SINGLE_BARS_MAX = 24, TYPED_LENGTH_MAX = 64, COMMON_SHARE = 0.1;
+const BARS = 10, SINGLE_BARS_MAX = 31, DAY_MS = 86400000, TYPED_LENGTH_MAX = 64, COMMON_SHARE = 0.1;
 const NUMBER = /^[-+]?(\d+\.?\d*|\.\d+)(e[-+]?\d+)?$/i;
 const MOMENT = /^(\d{4}-\d\d-(\d\d))(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?)(Z|[-+]\d\d:\d\d)?)?$/;
 
@@ -48,8 +48,9 @@ function spread(values, type, decimal) {
 	if (points.length === 0) return null;
 	const least = points.reduce((a, b) => b.at < a.at ? b : a), most = points.reduce((a, b) => b.at > a.at ? b : a);
 	const start = Number(least.at), span = Number(most.at) - start;
-	// Ten bars would show false peaks in twelve months, so a few whole numbers get one bar each.
-	const count = span === 0 || (type === "integer" && span < SINGLE_BARS_MAX) ? span + 1 : BARS;
+	// Ten bars would show false peaks in twelve months, so a few whole numbers or days get one bar each.
+	const steps = type === "date" ? Math.ceil(span / DAY_MS) : type === "integer" || span === 0 ? span : Infinity;
+	const count = steps < SINGLE_BARS_MAX ? steps + 1 : BARS;
 	const bars = new Array(count).fill(0);
 	for (const { at } of points) {
 		let bar = count - 1;
