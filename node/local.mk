@@ -314,6 +314,7 @@ libnode_a_SOURCES = \
 	%D%/source/plan/recognise.c %D%/source/plan/recognise.h \
 	%D%/source/plan/survey.c %D%/source/plan/survey.h \
 	%D%/source/plan/on_request.c %D%/source/plan/on_request.h \
+	%D%/source/plan/sale.c %D%/source/plan/sale.h \
 	%D%/source/plan/shape.c %D%/source/plan/shape.h \
 	%D%/source/source.c %D%/source/source.h %D%/source/decide.c \
 	%D%/source/store.c %D%/source/store.h \

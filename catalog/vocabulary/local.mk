@@ -28,6 +28,7 @@ libvocab_a_SOURCES += \
 	%D%/terms_policy.c %D%/terms_policy.h \
 	%D%/terms_wording.c %D%/terms_wording.h \
 	%D%/theme.c %D%/theme.h \
+	%D%/price.c %D%/price.h \
 	%D%/placeholder.c %D%/placeholder.h \
 	%D%/use.c %D%/use.h \
 	%D%/use_wording.c %D%/use_wording.h
@@ -62,6 +63,7 @@ VOCABULARY_LISTS = \
 	catalog/list/purpose_nouns.c \
 	catalog/list/purpose_verbs.c \
 	catalog/list/refused_files.c \
+	catalog/list/prices.c \
 	catalog/list/release.c \
 	catalog/list/restrictions.c \
 	catalog/list/sectors.c \

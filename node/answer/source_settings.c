@@ -24,6 +24,7 @@
 #include "node/home/config_file.h"
 #include "node/hosting/list.h"
 #include "node/source/forgotten.h"
+#include "node/source/layout.h"
 #include "node/source/plan/on_request.h"
 #include "node/source/plan/shape.h"
 
@@ -85,6 +86,8 @@ static const struct node_parameter layout_fields[NODE_PARAMETERS_MAX] = {
 	{"states_language", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 	{"states_open", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 	{"states_fees", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+	{"version", CATALOG_VALUE_INT, OPTIONAL, 0},
+	{"currency", CATALOG_VALUE_STRING, OPTIONAL, NODE_LAYOUT_CURRENCY_BYTES_MAX},
 	{"open", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 };
 static const struct node_parameter visibility_fields[NODE_PARAMETERS_MAX] = {
@@ -129,6 +132,9 @@ static int check_layout(const struct catalog_value *layout, struct node_error *e
 	int r = check_fields("layout", layout_fields, layout, error);
 	unsigned row;
 
+	if (r == 0 && catalog_value_get_count(layout, "version") > NODE_LAYOUT_VERSION_MAX)
+		return node_error_set(error, -EINVAL,
+				      "layout: a newer release saved it; upgrade fedcat");
 	if (r == 0 && heading_row[0] != '\0' && node_shape_heading_row(heading_row, &row) != 0)
 		return node_error_set(error, -EINVAL,
 				      "layout: the heading row must be a number from 1, or none");

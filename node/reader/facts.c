@@ -46,6 +46,9 @@ int node_reader_facts_put(struct node_reader_out *out, const struct catalog_read
 	node_reader_wire_put_number(out, fact->is_about_access);
 	node_reader_wire_put_number(out, fact->gives_access);
 	node_reader_wire_put_number(out, fact->names_price);
+	node_reader_wire_put_number(out, fact->may_be_price);
+	node_reader_wire_put_number(out, fact->needs_version);
+	node_reader_wire_put_number(out, fact->lacks_currency);
 	put_text(out, fact->proposed);
 	node_reader_wire_put_number(out, fact->rows.headings);
 	node_reader_wire_put_number(out, fact->rows.cells);
@@ -106,6 +109,9 @@ int node_reader_facts_take(struct node_reader_in *in, struct catalog_reader_fact
 	fact.is_about_access = node_reader_wire_flag(in);
 	fact.gives_access = node_reader_wire_flag(in);
 	fact.names_price = node_reader_wire_flag(in);
+	fact.may_be_price = node_reader_wire_flag(in);
+	fact.needs_version = node_reader_wire_flag(in);
+	fact.lacks_currency = node_reader_wire_flag(in);
 	fact.proposed = take_text(in);
 	fact.rows.headings =
 		(enum catalog_reader_row_kind)node_reader_wire_number(in, CATALOG_READER_ROWS_DATA);

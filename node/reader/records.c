@@ -42,7 +42,8 @@ static const struct option {
 	{OPTION(known_sheets)},    {OPTION(heading_row)},
 	{OPTION(group_column)},    {OPTION(rows)},
 	{OPTION(states_language)}, {OPTION(states_open)},
-	{OPTION(states_fees)},
+	{OPTION(states_fees)},     {OPTION(version)},
+	{OPTION(currency)},
 };
 
 void node_reader_records_put_options(struct node_reader_out *out,

@@ -4,6 +4,7 @@
  *
  *   sheet, encoding, date_order, language, mapping, rows   as the reader's options
  *   states_language, states_open, states_fees              likewise; release 0.7.0 set none
+ *   version, currency                                      likewise; release 0.8.0 set neither
  *   sheets, known_sheets, heading_row, group               see shape.h
  *   several, grouped, open, lost, waiting                  see struct node_layout
  *   columns, headings, positions   {KEY: ...}; see struct node_layout_column
@@ -19,6 +20,14 @@
  * {"private": ["class=Secret"]}, "meanings": {"values": {"class": {"Paid": {"access":
  * "request"}}}}} publishes titles, leaves out secret rows, and offers paid ones on request.
  *
+ * A source keeps the rules by which it was first read, so that an unchanged file signs nothing. Any
+ * further change of these rules raises `version`, and gets no switch of its own:
+ *
+ *   absent   the rules of release 0.8.0
+ *   2        a fee has its heading's unit or tax note, is rounded as shown, and can be "Free"
+ *
+ * A release refuses a version that it does not know, so it is stored only where it matters.
+ *
  * Only the planner (plan.h) changes a layout, in its decoded form.  Invariants:
  *   - Decoding and encoding changes nothing, so an upgrade rewrites no source.
  *   - At most one column is the visibility column.
@@ -33,8 +42,10 @@
 #include "catalog/reader/core/types.h"
 #include "node/source/description.h"
 
-#define NODE_LAYOUT_KEY_BYTES (CATALOG_HEADING_BYTES_MAX + 12)
-#define NODE_LAYOUT_MATCH_MIN 60 /* the score from which a source is worth suggesting */
+#define NODE_LAYOUT_KEY_BYTES          (CATALOG_HEADING_BYTES_MAX + 12)
+#define NODE_LAYOUT_VERSION_MAX        CATALOG_READER_VERSION_PRICES
+#define NODE_LAYOUT_CURRENCY_BYTES_MAX 48
+#define NODE_LAYOUT_MATCH_MIN          60 /* the score from which a source is worth suggesting */
 
 enum node_layout_meaning {
 	NODE_LAYOUT_UNANSWERED,

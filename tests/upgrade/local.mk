@@ -19,6 +19,7 @@ RELEASES_TESTS += %D%/test_pruned_withdrawal_release.sh
 HISTORY_TESTS += %D%/test_relay_release.sh
 HISTORY_TESTS += %D%/test_remote_release.sh
 RELEASES_TESTS += %D%/test_rollback.py
+RELEASES_TESTS += %D%/test_layout_version.sh
 HISTORY_TESTS += %D%/test_rotation_release.sh
 HISTORY_TESTS += %D%/test_scanned_release.sh
 HISTORY_TESTS += %D%/test_rollback_older.py

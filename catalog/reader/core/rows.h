@@ -42,7 +42,7 @@ static inline enum catalog_reader_row_kind catalog_reader_row_kind_named(const c
 static inline const char *catalog_reader_row_doubt_text(const char *doubt)
 {
 	return strcmp(doubt, "column") == 0    ? "the rows seem to describe the columns of a table"
-	       : strcmp(doubt, "title") == 0   ? "no column seems to contain the titles"
+	       : strcmp(doubt, "title") == 0   ? "no column seems to contain the titles (see --map)"
 	       : strcmp(doubt, "heading") == 0 ? "some titles are headings or hints of a form"
 	       : strcmp(doubt, "repeated") == 0
 		       ? "most rows repeat the title of another row"

@@ -7,6 +7,7 @@
 #include "catalog/reader/core/excerpt.h"
 #include "catalog/reader/header/names.h"
 #include "catalog/reader/table/fields.h"
+#include "catalog/reader/table/term_columns.h"
 #include "catalog/reader/table/words.h"
 #include "catalog/vocabulary/licence.h"
 
@@ -57,6 +58,12 @@ void catalog_reader_census_add(struct catalog_reader_census *census,
 		same++;
 	census->distinct += same == census->distinct;
 	catalog_heading_normalise(text, strlen(text), key);
+	census->amounts += strpbrk(key, "0123456789") != NULL;
+	census->sentences +=
+		strchr(text, ' ') != strrchr(text, ' ') ||
+		(strlen(key) >= 18 && strpbrk(key, "\xe4\xe5\xe6\xe7\xe8\xe9") != NULL);
+	census->needs_version |=
+		catalog_reader_term_columns_needs_version(&columns->columns[i], text);
 	/* The headings of a transposed form become its first column. */
 	if (is_title || (i == 0 && columns->line == 0))
 		census->has_heading |= catalog_wordlist_has(&catalog_list_signs_form, key);

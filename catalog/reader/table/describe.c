@@ -22,6 +22,7 @@
 #include "catalog/reader/table/term_columns.h"
 #include "catalog/reader/table/withheld.h"
 #include "catalog/reader/table/words.h"
+#include "catalog/vocabulary/price.h"
 
 extern const struct catalog_wordlist catalog_list_signs_deciding, catalog_list_patterns_row_count,
 	catalog_list_patterns_column_count, catalog_list_patterns_file_count;
@@ -39,7 +40,7 @@ struct catalog_reader_describe {
 		size_t count;
 		char texts[SAMPLES][SAMPLE_BYTES];
 		size_t value_count;
-		bool has_more_values;
+		bool has_more_values, lacks_currency;
 		struct {
 			char text[SAMPLE_BYTES];
 			uint64_t rows;
@@ -56,7 +57,8 @@ extern const struct catalog_wordlist catalog_list_signs_contact, catalog_list_si
 	catalog_list_signs_organisation, catalog_list_signs_other_date,
 	catalog_list_signs_conditions, catalog_list_patterns_unrelated,
 	catalog_list_proposed_columns, catalog_list_patterns_title_unless, catalog_list_signs_cost,
-	catalog_list_signs_price, catalog_list_signs_currency, catalog_list_signs_billing;
+	catalog_list_signs_price, catalog_list_signs_currency, catalog_list_signs_billing,
+	catalog_list_prices_records, catalog_list_prices_about, catalog_list_titles_any_names;
 
 #define KIND(name)          CATALOG_READER_ROWS_##name
 #define HOLDS(census, kind) catalog_reader_census_is(census, CATALOG_READER_CENSUS_##kind)
@@ -115,6 +117,27 @@ static bool is_doi_beside_id(const struct catalog_reader_columns *columns,
 	return false;
 }
 
+/* Whether a column is free to be a price, unlike one of links, dates, currencies or periods. */
+static bool suits_price(const struct catalog_reader_column *column,
+			const struct catalog_reader_census *census)
+{
+	return !column->is_mapped && !column->is_left_out && !HOLDS(census, LINK) &&
+	       !HOLDS(census, DATE) &&
+	       !catalog_wordlist_has(&catalog_list_signs_billing, column->key) &&
+	       !catalog_wordlist_has(&catalog_list_signs_currency, column->key);
+}
+
+/* Whether it has amounts below a word for price, although it may have been taken for dates. */
+static bool may_be_price(const struct catalog_reader_column *column,
+			 const struct catalog_reader_census *census)
+{
+	return suits_price(column, census) && census->amounts > 0 &&
+	       (column->header.property == NULL || HOLDS(census, NUMBER) ||
+		catalog_reader_columns_is(column,
+					  "temporal temporal.start temporal.end frequency")) &&
+	       catalog_price_is_mentioned(column->name);
+}
+
 /* The target of column i, or NULL if its present one stays.  censuses has one for each column. */
 static const char *proposal_target(const struct catalog_reader_columns *columns,
 				   const struct catalog_reader_census *censuses, size_t i)
@@ -124,8 +147,14 @@ static const char *proposal_target(const struct catalog_reader_columns *columns,
 
 	if (column->is_mapped || column->is_left_out)
 		return NULL;
-	if (target != NULL)
+	if (suits_price(column, &censuses[i]) && catalog_price_is_clear(column->name))
+		return "fee";
+	if (target != NULL && (strcmp(target, "fee") != 0 || strchr(column->name, '%') == NULL))
 		return target;
+	if ((column->header.property != NULL && may_be_price(column, &censuses[i])) ||
+	    (catalog_reader_columns_is(column, "temporal") && /* "Revenue EUR/year" */
+	     catalog_price_read(column->name, strlen(column->name)).has_currency))
+		return "omit";
 	if (!columns->has_fields && catalog_reader_term_columns_names_sample(column) &&
 	    (censuses[i].kinds[CATALOG_READER_CENSUS_LINK] > 0 ||
 	     catalog_url_has_bare_host(censuses[i].first) ||
@@ -327,12 +356,14 @@ struct signs {
 	bool is_catalogue, is_described, is_physical;
 	const struct catalog_reader_census *fee; /* or NULL */
 	bool has_frequency;
+	bool has_records; /* a heading of orders, people, surveys or statistics */
 };
 
 static void add_signs(struct signs *signs, const struct catalog_reader_column *column,
 		      const struct catalog_reader_census *census, const char *proposed)
 {
-	bool is_unknown = column->header.property == NULL && !is_target(proposed, "identifier") &&
+	bool is_unknown = (column->header.property == NULL || is_target(proposed, "fee")) &&
+			  !is_target(proposed, "identifier") &&
 			  !is_target(proposed, "temporal.start") &&
 			  !is_target(proposed, "temporal.end");
 	bool is_physical = catalog_reader_columns_is(
@@ -365,6 +396,7 @@ static void add_signs(struct signs *signs, const struct catalog_reader_column *c
 					       "distribution.accessURL distribution.downloadURL");
 	signs->is_described |=
 		is_target(proposed, "description") || is_target(proposed, "column.names");
+	signs->has_records |= catalog_wordlist_has(&catalog_list_prices_records, column->key);
 	signs->is_physical |= is_physical;
 	signs->has_frequency |= catalog_reader_columns_is(column, "frequency");
 	if (is_unknown && is_target(proposed, "fee"))
@@ -412,6 +444,59 @@ static const char *find_doubt(const struct catalog_reader_row_check *check,
 	return !may_repeat && 2 * title->distinct < title->filled ? "repeated" : NULL;
 }
 
+/* Whether a table has distinct names, a price and sentences.
+ * Unless a heading says that they name a product, the sentences must be a description, and the
+ * price no "fee", which people pay too. */
+static bool lists_products(const struct catalog_reader_columns *columns,
+			   const struct catalog_reader_census *censuses, const char **targets,
+			   const struct catalog_reader_census *title)
+{
+	bool is_product = is_target(targets[title - censuses], "title");
+	bool has_price = false, has_sentences = false;
+
+	for (size_t i = 0; i < columns->count; i++) {
+		const struct catalog_reader_column *column = &columns->columns[i];
+
+		if (!is_product &&
+		    is_target(catalog_wordlist_concept(&catalog_list_proposed_columns, column->key),
+			      "title") &&
+		    targets[i] == NULL)
+			return false; /* a "Name" beside "Product" is a person's */
+		if (is_target(targets[i], "fee") || catalog_reader_columns_is(column, "fee") ||
+		    may_be_price(column, &censuses[i]))
+			has_price |= is_product || strstr(column->key, "fee") == NULL;
+		else if (catalog_wordlist_has(&catalog_list_prices_about, column->key))
+			has_sentences |= HOLDS(&censuses[i], TEXT);
+		else if (is_product && &censuses[i] != title)
+			has_sentences |= 2 * censuses[i].sentences >= title->filled;
+	}
+	return has_price && has_sentences && has_titles(title);
+}
+
+/* Omit a column "Name" if a tenth of its cells repeat or are empty, because it may have the names
+ * of staff.  Returns the title that remains, or NULL. */
+static const struct catalog_reader_census *doubt_names(const struct catalog_reader_columns *columns,
+						       const struct catalog_reader_census *censuses,
+						       size_t rows, const char **targets,
+						       const struct catalog_reader_census *title)
+{
+	const struct catalog_reader_census *other = NULL;
+
+	for (size_t i = columns->count; i-- > 0;) {
+		const struct catalog_reader_column *column = &columns->columns[i];
+
+		if (!catalog_reader_columns_is(column, "title") || targets[i] != NULL ||
+		    censuses[i].filled == 0)
+			continue;
+		if (!column->is_mapped && 10 * censuses[i].distinct <= 9 * rows &&
+		    catalog_wordlist_has(&catalog_list_titles_any_names, column->key))
+			targets[i] = "omit";
+		else
+			other = &censuses[i];
+	}
+	return is_target(targets[title - censuses], "omit") ? other : title;
+}
+
 /* censuses has one item for each column, over `count` rows.  The result borrows from it.  If a list
  * has no title, the likeliest one is added to the proposed targets. */
 static struct catalog_reader_row_check row_kind_check(const struct catalog_reader_columns *columns,
@@ -442,9 +527,12 @@ static struct catalog_reader_row_check row_kind_check(const struct catalog_reade
 	is_supported = title != NULL && catalog_reader_evidence_lacks(columns) == NULL;
 	title = title != NULL ? title : product;
 	/* A price list has no measurements besides its prices. */
-	if (signs.fee != NULL && (product != NULL || signs.has_frequency))
+	if (signs.fee != NULL && (signs.has_frequency ||
+				  (product != NULL && (signs.is_described || !signs.has_records))))
 		signs.is_catalogue |=
 			!signs.is_physical && signs.numeric <= (HOLDS(signs.fee, NUMBER) ? 1U : 0U);
+	if (title != NULL && !signs.is_physical && !signs.has_records)
+		signs.is_catalogue |= lists_products(columns, censuses, targets, title);
 	check.cells = count > 0 ? read_cells(&signs, title, is_supported) : KIND(DATASET);
 	if (title == NULL || (!is_supported && check.cells == KIND(DATA)))
 		check.headings = KIND(DATA);
@@ -454,7 +542,9 @@ static struct catalog_reader_row_check row_kind_check(const struct catalog_reade
 		check.headings = KIND(FILE);
 	if (options->rows != KIND(UNSTATED))
 		check.headings = options->rows;
-	else
+	if (title != NULL && check.headings == KIND(DATASET) && columns->group == 0)
+		title = doubt_names(columns, censuses, count, targets, title);
+	if (options->rows == KIND(UNSTATED))
 		check.doubt = find_doubt(&check, title, &signs,
 					 signs.has_files || options->group_column != NULL);
 	if (title == NULL && check.cells == KIND(DATASET))
@@ -557,6 +647,11 @@ void catalog_reader_describe_count(struct catalog_reader_describe *samples,
 				   const struct catalog_reader_columns *columns,
 				   const struct catalog_value *cells)
 {
+	for (size_t i = 0; samples != NULL && columns->options->states_fees && i < columns->count;
+	     i++)
+		if (!samples->columns[i].lacks_currency)
+			samples->columns[i].lacks_currency =
+				catalog_reader_term_columns_lacks_currency(columns, cells, i);
 	if (samples == NULL || samples->censuses == NULL ||
 	    samples->counted == CATALOG_READER_CENSUS_ROWS)
 		return;
@@ -621,7 +716,8 @@ static void describe_visibility(const struct catalog_reader_columns *columns,
 
 static void describe_column(const struct catalog_reader_columns *columns,
 			    const struct catalog_reader_column *column,
-			    const struct samples *samples, const char *proposed,
+			    const struct samples *samples,
+			    const struct catalog_reader_census *census, const char *proposed,
 			    const struct catalog_reader_options *options)
 {
 	const struct catalog_reader_property *property = column->header.property;
@@ -643,7 +739,13 @@ static void describe_column(const struct catalog_reader_columns *columns,
 		.has_names = proposal_has_names(column),
 		.is_about_access =
 			catalog_reader_words_has(column->name, &catalog_list_signs_deciding),
-		.names_price = catalog_reader_words_has(column->name, &catalog_list_signs_price) &&
+		.may_be_price = census != NULL && !is_target(proposed, "fee") &&
+				may_be_price(column, census),
+		.needs_version =
+			census != NULL && (census->needs_version ||
+					   catalog_reader_term_columns_needs_version(column, NULL)),
+		.lacks_currency = samples->lacks_currency && options->currency == NULL,
+		.names_price = catalog_price_is_clear(column->name) &&
 			       !catalog_reader_words_has(column->name, &catalog_list_signs_cost),
 		.groups_files = column->groups_files,
 		.groups_datasets = column->groups_datasets,
@@ -723,6 +825,7 @@ void catalog_reader_describe_table(const struct catalog_reader_describe *samples
 	for (size_t i = 0; i < columns->count; i++)
 		if (columns->columns[i].has_name || samples->columns[i].count > 0)
 			describe_column(columns, &columns->columns[i], &samples->columns[i],
+					samples->censuses != NULL ? &samples->censuses[i] : NULL,
 					targets[i], options);
 }
 

@@ -127,6 +127,9 @@ static int put_record(struct table *table, struct catalog_value *record, const c
 	if (r == 0 && build.error == 0 && table->options->states_open)
 		r = catalog_reader_meanings_state_open(&table->open_withheld.meanings,
 						       place.is_open, build.listing);
+	if (r == 0 && build.error == 0 && table->options->version >= CATALOG_READER_VERSION_PRICES)
+		r = catalog_reader_term_columns_add_free(terms, table->options->states_open,
+							 build.listing);
 	if (r == 0 && build.error == 0)
 		r = catalog_reader_term_columns_add_wording(terms, build.listing);
 	catalog_value_free(terms);

@@ -6,6 +6,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/base/casefold.h"
 #include "catalog/base/map.h"
 #include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
@@ -15,14 +16,16 @@
 #include "catalog/reader/table/meanings.h"
 #include "catalog/reader/table/words.h"
 #include "catalog/vocabulary/placeholder.h"
+#include "catalog/vocabulary/price.h"
 #include "catalog/vocabulary/terms.h"
 
 extern const struct catalog_wordlist catalog_list_term_columns, catalog_list_release_yes,
 	catalog_list_release_no, catalog_list_signs_permitted, catalog_list_signs_nothing,
 	catalog_list_signs_term_suffixes, catalog_list_signs_qualifying, catalog_list_signs_price,
-	catalog_list_signs_currency_codes, catalog_list_signs_billed;
+	catalog_list_signs_currency_codes, catalog_list_signs_billed, catalog_list_prices_free;
 
 #define CAPITALS       "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
+#define NUMBER         "0123456789., -~"
 #define UNIT_BYTES_MAX 98 /* of a number and its heading's unit; a longer one is a remark */
 
 /* Whether a heading ends with a currency that is not in capitals: "price_usd". */
@@ -74,10 +77,7 @@ const char *catalog_reader_term_columns_target(const struct catalog_reader_colum
 						len)) != NULL)
 		len -= entry->len;
 	entry = catalog_wordlist_find(&catalog_list_term_columns, column->key, len);
-	if (entry != NULL)
-	return strcmp(entry->concept, "sample") != 0 ? entry->concept : NULL;
-	/* "Price (GBP)".  The hint of a purpose could reverse it. */
-	return names_fee(column->name) ? "fee" : NULL;
+	return entry != NULL && strcmp(entry->concept, "sample") != 0 ? entry->concept : NULL;
 }
 
 bool catalog_reader_term_columns_names_sample(const struct catalog_reader_column *column)
@@ -149,32 +149,74 @@ static struct catalog_reader_hint missing_unit(const char *name, const char *sho
 	return unit;
 }
 
+/* A short text with its digits in ASCII. */
+static const char *fold(const char *text, char room[UNIT_BYTES_MAX])
+{
+	return catalog_casefold_write(text, room, UNIT_BYTES_MAX) > 0 ? room : text;
+}
+
+static bool is_bare(const char *text)
+{
+	return strpbrk(text, "123456789") != NULL && text[strspn(text, NUMBER)] == '\0';
+}
+
+static bool has_currency(const char *text)
+{
+	return text != NULL && catalog_price_read(text, strlen(text)).has_currency;
+}
+
+static const char *shown_of(const struct catalog_value *cells, size_t i, const char *text)
+{
+	const struct catalog_value *shown =
+		catalog_value_get(catalog_value_at(cells, i, NULL), "@shown");
+
+	return shown != NULL ? catalog_value_text(shown) : text;
+}
+
+bool catalog_reader_term_columns_lacks_currency(const struct catalog_reader_columns *columns,
+						const struct catalog_value *cells, size_t i)
+{
+	const char *name = columns->columns[i].name, *text;
+	char room[32], folded[UNIT_BYTES_MAX];
+
+	return catalog_reader_columns_is(&columns->columns[i], "fee") &&
+	       (text = catalog_reader_columns_value(columns, cells, i, room)) != NULL &&
+	       is_bare(fold(shown_of(cells, i, text), folded)) && !has_currency(name) &&
+	       !is_fee(catalog_reader_columns_text(
+		       columns, cells, catalog_reader_property_named("fee.currency"), room)) &&
+	       !has_currency(catalog_reader_columns_text(
+		       columns, cells, catalog_reader_property_named("fee.period"), room));
+}
+
 /* Append the text of cell i, with its heading or else the heading's unit.  Only a number takes the
  * unit.  Other text may have its own, so it follows the heading: "Price (CAD): from $5". */
 static int add_amount(const struct catalog_reader_columns *columns,
 		      const struct catalog_value *cells, size_t i, const char *text,
 		      bool has_heading, struct catalog_buffer *fee)
 {
-	const char *name = columns->columns[i].name;
-	const char *shown =
-		catalog_value_text(catalog_value_get(catalog_value_at(cells, i, NULL), "@shown"));
+	const char *name = columns->columns[i].name, *shown = shown_of(cells, i, text);
+	char folded[UNIT_BYTES_MAX];
+	const char *plain = columns->options->version >= CATALOG_READER_VERSION_PRICES
+				    ? fold(text, folded)
+				    : text;
 	bool states_fees = columns->options->states_fees, has_unit, is_headed;
-	bool is_amount = strpbrk(text, "123456789") != NULL &&
+	bool is_amount = strpbrk(plain, "123456789") != NULL &&
 			 catalog_reader_columns_is(&columns->columns[i], "fee");
-	bool is_number =
-		text[strspn(text, states_fees ? "0123456789., -~" : "0123456789., ")] == '\0';
+	bool is_number = plain[strspn(plain, states_fees ? NUMBER : "0123456789., ")] == '\0';
 	char heading[3 * sizeof columns->columns[i].name + 8], room[3] = "";
 	struct catalog_reader_hint unit;
 	size_t start = fee->len;
 	int r;
 
-	shown = shown != NULL ? shown : text;
 	unit = missing_unit(name, shown, states_fees, room);
 	has_unit = is_amount && unit.len > 0 && strlen(text) + unit.len <= UNIT_BYTES_MAX;
 	is_headed = has_heading || (has_unit && !is_number && states_fees);
 	catalog_reader_excerpt(name, heading, sizeof heading);
 	r = catalog_buffer_print(fee, "%s%s%s%s", start > 0 ? "; " : "", is_headed ? heading : "",
 				 is_headed ? ": " : "", shown);
+	if (r == 0 && columns->options->currency != NULL &&
+	    catalog_reader_term_columns_lacks_currency(columns, cells, i))
+		r = catalog_buffer_print(fee, " %s", columns->options->currency);
 	if (r != 0 || !is_amount)
 		return r;
 	if (has_unit && is_number && !is_headed)
@@ -200,6 +242,31 @@ static bool is_qualified(const struct catalog_reader_column *column)
 	return catalog_reader_words_has(name, &catalog_list_signs_qualifying) ||
 	       (catalog_reader_words_has(name, &catalog_list_signs_price) &&
 		!names_fee(column->name));
+}
+
+/* Whether a heading says anything but a currency and its period, which can follow the amount. */
+static bool needs_heading(const char *name)
+{
+	size_t len = ends_with_currency(name) ? strlen(name) - 4 : find_unit(name);
+	struct catalog_price stem = catalog_price_read(name, len),
+			     unit = catalog_price_read(name + len, strlen(name + len));
+
+	return stem.has_currency || stem.has_period || stem.has_unit || stem.has_note ||
+	       (name[len] != '\0' &&
+		(!unit.has_currency || unit.has_unit || unit.has_note || unit.has_other));
+}
+
+bool catalog_reader_term_columns_needs_version(const struct catalog_reader_column *column,
+					       const char *text)
+{
+	char room[UNIT_BYTES_MAX];
+
+	if (text == NULL)
+		return needs_heading(column->name) && !is_qualified(column);
+	return says(text, &catalog_list_prices_free) ||
+	       is_bare(fold(text, room)) != is_bare(text) ||
+	       (strpbrk(text, "123456789") == NULL &&
+		strpbrk(fold(text, room), "123456789") != NULL);
 }
 
 /* The text of cell i, unless a meaning replaces it. */
@@ -232,7 +299,9 @@ int catalog_reader_term_columns_fee(const struct catalog_reader_columns *columns
 			continue;
 		if (k < i && is_fee(amount_of(columns, cells, k, other)))
 			return 0; /* that column has given the whole fee */
-		has_headings |= k != i || is_qualified(&columns->columns[k]);
+		has_headings |= k != i || is_qualified(&columns->columns[k]) ||
+				(columns->options->version >= CATALOG_READER_VERSION_PRICES &&
+				 needs_heading(columns->columns[k].name));
 	}
 	if (!has_headings)
 		r = add_amount(columns, cells, i, text, false, fee);
@@ -329,6 +398,34 @@ int catalog_reader_term_columns_write(const struct catalog_value *rows,
 	if (r == 0) {
 		catalog_value_free(catalog_value_take(terms, "access")); /* it stays as it is */
 		r = catalog_terms_write(listing, terms);
+	}
+	catalog_value_free(terms);
+	return r;
+}
+
+int catalog_reader_term_columns_add_free(const struct catalog_value *rows, bool is_restricted,
+					 struct catalog_value *listing)
+{
+	const char *text = NULL, *access;
+	struct catalog_value *terms;
+	int r = 0;
+
+	for (size_t i = 0; i < catalog_reader_build_count(rows); i++) {
+		const struct catalog_value *cells =
+			catalog_value_get(catalog_reader_build_at(rows, i), "fee");
+
+		for (size_t n = 0; n < catalog_reader_build_count(cells); n++)
+			if (!says(text = catalog_value_text(catalog_reader_build_at(cells, n)),
+				  &catalog_list_prices_free))
+				return 0;
+	}
+	terms = catalog_map_check(&r, catalog_terms_read(listing));
+	access = catalog_value_get_text(terms, "access");
+	is_restricted &= access[0] == '\0' && catalog_value_get(listing, "accessRights") == NULL;
+	if (r == 0 && text != NULL && (is_restricted || strcmp(access, "request") == 0)) {
+		catalog_value_free(catalog_value_take(terms, "access")); /* it stays as it is */
+		catalog_map_put(&r, terms, "fee", catalog_value_new_string(text));
+		r = r == 0 ? catalog_terms_write(listing, terms) : r;
 	}
 	catalog_value_free(terms);
 	return r;

@@ -25,6 +25,14 @@ int catalog_reader_term_columns_fee(const struct catalog_reader_columns *columns
 				    const struct catalog_value *cells, size_t i,
 				    struct catalog_buffer *fee);
 
+/* Whether cell i is a fee that is a bare number, for which the table has no currency. */
+bool catalog_reader_term_columns_lacks_currency(const struct catalog_reader_columns *columns,
+						const struct catalog_value *cells, size_t i);
+
+/* Whether CATALOG_READER_VERSION_PRICES changes the fee of a cell, or with NULL, of any cell. */
+bool catalog_reader_term_columns_needs_version(const struct catalog_reader_column *column,
+					       const char *text);
+
 /* Whether the cell of a purpose is empty (NULL), or a clear yes or no. */
 bool catalog_reader_term_columns_is_clear(const char *text);
 
@@ -32,6 +40,11 @@ bool catalog_reader_term_columns_is_clear(const char *text);
  * and an empty one ("") is stricter than a permission.  Returns 0, -ENOMEM. */
 int catalog_reader_term_columns_write(const struct catalog_value *rows,
 				      struct catalog_value *listing);
+
+/* Write a fee such as "Free" if the listing is on request, or will be because the source
+ * is_restricted by default.  Nodes take any fee on open data for "paid".  Returns 0, -ENOMEM. */
+int catalog_reader_term_columns_add_free(const struct catalog_value *rows, bool is_restricted,
+					 struct catalog_value *listing);
 
 /* Add their wording to the rights, after all other terms.  Returns 0, -ENOMEM. */
 int catalog_reader_term_columns_add_wording(const struct catalog_value *rows,

@@ -10,10 +10,11 @@
 #include "catalog/base/trim.h"
 #include "catalog/base/utf8.h"
 
-#define DAY_SECONDS 86400
-#define DAYS_MAX    2958466 /* 10000-01-01 */
-#define TO_1970     25569   /* days from 1899-12-30 */
-#define FROM_1904   1462    /* days from 1899-12-30 to 1904-01-01 */
+#define DAY_SECONDS     86400
+#define DAYS_MAX        2958466 /* 10000-01-01 */
+#define TO_1970         25569   /* days from 1899-12-30 */
+#define FROM_1904       1462    /* days from 1899-12-30 to 1904-01-01 */
+#define GENERAL_LEN_MAX 11      /* characters that a number without a format shows */
 
 /* --- formats ----------------------------------------------------------------------------- */
 
@@ -159,7 +160,9 @@ struct catalog_reader_cell_format catalog_reader_cell_format_standard(uint64_t n
 		unsigned char from, to;
 		const char *code;
 	} standard[] = {
+		{1, 1, "0"},
 		{2, 2, "0.00"},
+		{3, 3, "#,##0"},
 		{4, 4, "#,##0.00"},
 		{9, 9, "0%"},
 		{10, 10, "0.00%"},
@@ -171,6 +174,7 @@ struct catalog_reader_cell_format catalog_reader_cell_format_standard(uint64_t n
 		{27, 31, "yyyy/m/d"},
 		{32, 35, "h:mm:ss"},
 		{36, 36, "yyyy/m/d"},
+		{37, 38, "#,##0"},
 		{39, 40, "#,##0.00"},
 		{45, 45, "mm:ss"},
 		{47, 47, "mm:ss"},
@@ -255,8 +259,20 @@ void catalog_reader_cell_write(const struct catalog_reader_cell_format *format, 
 		write_number(format, value, ret_text);
 }
 
+/* The decimals to show of those at `point`.  Without a format, only an endless fraction is cut. */
+static int places_of(const struct catalog_reader_cell_format *format, const char *number,
+		     const char *point)
+{
+	int zeros = strtod(number, NULL) < 1 ? (int)strspn(point + 1, "0") : -1;
+
+	if ((format->whole_digits > 0 || format->places > 0) && zeros < format->places)
+		return format->places;
+	return strlen(number) > GENERAL_LEN_MAX ? zeros + 3 : GENERAL_LEN_MAX;
+}
+
 const char *catalog_reader_cell_show(const struct catalog_reader_cell_format *format,
-				     const char *number, char ret_text[CATALOG_READER_CELL_BYTES])
+				     bool rounds_all, const char *number,
+				     char ret_text[CATALOG_READER_CELL_BYTES])
 {
 	const char *before = format->before + strspn(format->before, " "),
 		   *point = strchr(number, '.');
@@ -265,10 +281,14 @@ const char *catalog_reader_cell_show(const struct catalog_reader_cell_format *fo
 	char rounded[40];
 
 	ret_text[0] = '\0';
-	if ((before[0] == '\0' && after == 0) || number[strspn(number, "0123456789.")] != '\0')
+	rounds_all &= point != NULL;
+	places = rounds_all ? places_of(format, number, point) : places;
+	if ((before[0] == '\0' && after == 0 && !rounds_all) ||
+	    number[strspn(number, "0123456789.")] != '\0')
 		return ret_text;
 	/* A formula gives 83.3333, but a price such as 0.004 must not become zero. */
-	if (point != NULL && strlen(point + 1) > (size_t)places && number[0] != '0' &&
+	if (point != NULL && strlen(point + 1) > (size_t)places &&
+	    (number[0] != '0' || rounds_all) &&
 	    (size_t)snprintf(rounded, sizeof rounded, "%.*f", places,
 			     nextafter(strtod(number, NULL), INFINITY)) < sizeof rounded)
 		number = rounded;

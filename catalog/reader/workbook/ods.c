@@ -303,8 +303,12 @@ static bool is_padded(char *shown, const char *value)
 		return false;
 	if (comma != NULL && strchr(shown, '.') == NULL)
 		*comma = '.';
-	return strtod(shown, &end) == strtod(value, NULL) && *end == '\0' &&
-	       strlen(shown) > strlen(value);
+	if (strtod(shown, &end) == strtod(value, NULL) && *end == '\0' &&
+	    strlen(shown) > strlen(value))
+		return true;
+	if (comma != NULL)
+		*comma = ','; /* it may separate thousands */
+	return false;
 }
 
 /* Truncate a date to its displayed precision: 2019-03-01 may be shown as "2019" or "March 2019". */
@@ -350,14 +354,16 @@ static const char *say(struct reading *reading)
 	return value;
 }
 
-/* The displayed text of a number that has a symbol or a unit, or else "". */
+/* The displayed text of a number that has a symbol or a unit, or may be rounded; or else "". */
 static const char *amount_of(struct reading *reading)
 {
 	char *shown = (char *)reading->text.bytes;
+	bool is_rounded = catalog_reader_sheet_rounds_all(reading->sheet) &&
+			  strchr(reading->value, '.') != NULL && strchr(shown, 'E') == NULL;
 
 	return (strcmp(reading->type, "float") == 0 || strcmp(reading->type, "currency") == 0) &&
 			       strpbrk(shown, "123456789") != NULL &&
-			       shown[strspn(shown, "0123456789.,E+- ")] != '\0'
+			       (shown[strspn(shown, "0123456789.,E+- ")] != '\0' || is_rounded)
 		       ? catalog_trim(shown, " ")
 		       : "";
 }

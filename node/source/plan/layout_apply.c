@@ -147,6 +147,8 @@ int node_layout_apply(const struct catalog_value *layout, struct node_layout_opt
 				   catalog_value_get(layout, "language") != NULL;
 	options->states_open = catalog_value_get_bool(layout, "states_open");
 	options->states_fees = catalog_value_get_bool(layout, "states_fees");
+	options->version = (unsigned)catalog_value_get_count(layout, "version");
+	set_option(layout, "currency", &options->currency);
 	return 0;
 }
 

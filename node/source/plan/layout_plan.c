@@ -35,6 +35,7 @@
 #include "catalog/reader/core/meaning.h"
 #include "catalog/reader/core/target.h"
 #include "catalog/vocabulary/access.h"
+#include "node/source/plan/sale.h"
 #include "node/source/plan/shape.h"
 
 #define CLAUSE_ENDS     ",;("
@@ -80,7 +81,10 @@ static void propose_target(struct node_planner *p, struct node_layout_column *co
 		return;
 	if (!has(column, "mapped") && proposed[0] != '\0' && node_plan_checks_rows(p))
 		target = proposed;
-	else if (!has(column, "mapped") && strcmp(target, "extra") == 0 && !p->in->is_migrated)
+	else if (!has(column, "mapped") && !p->in->is_migrated &&
+		 (strcmp(target, "extra") == 0 || /* a life cycle is no cycle of updates */
+		  (strcmp(target, "frequency") == 0 && has(column, "guessed") &&
+		   node_sale_decides(p, column))))
 		target = "omit";
 	if (target == proposed || catalog_one_of_words(target, "extra omit"))
 		language = "";
@@ -270,7 +274,7 @@ static void propose_roles(struct node_planner *p, bool has_visibility)
 		if (column->role == NODE_LAYOUT_PLAIN && is_fresh(p, column) &&
 		    (column->answer == NULL || strcmp(column->answer, "none") != 0) &&
 		    (withholds(column) || (column->hides = hides_restriction(p, column)) ||
-		     may_decide(p, column))) {
+		     may_decide(p, column) || node_sale_decides(p, column))) {
 			node_layout_set_role(&p->layout, column, NODE_LAYOUT_HOLDS);
 			column->is_proposed = true;
 		}
@@ -327,6 +331,7 @@ static void propose_meanings(struct node_planner *p, struct node_layout_column *
 	bool has_boxes =
 		p->in->stored == NULL && column->role == NODE_LAYOUT_VISIBILITY &&
 		catalog_value_get(catalog_value_get(p->in->answers, "values"), column->key) != NULL;
+	bool is_of_sale = node_sale_decides(p, column);
 
 	if (column->role == NODE_LAYOUT_PLAIN ||
 	    (!p->is_first && stored_of(p, column)->role != NODE_LAYOUT_PLAIN &&
@@ -342,6 +347,8 @@ static void propose_meanings(struct node_planner *p, struct node_layout_column *
 			.text = catalog_value_get_text(described, "value"),
 			.meaning = propose_meaning(p, column, described)};
 
+		if (is_of_sale && !node_plan_is(described, "verdict", "synonym"))
+			value.meaning = node_sale_meaning(column, described, value.meaning);
 		if (value.meaning == NODE_LAYOUT_UNANSWERED && has_boxes)
 			value.meaning = NODE_LAYOUT_PRIVATE;
 		if (value.meaning != NODE_LAYOUT_UNANSWERED &&
@@ -405,6 +412,8 @@ static const char *mark_of(struct node_planner *p, const struct node_layout_colu
 		return node_plan_is_unlisted(old) ? "new" : "";
 	if (has(column, "mapped"))
 		return "saved";
+	if (has(column, "may_be_price") && node_plan_checks_rows(p))
+		return "price";
 	if (!column->has_values || has(column, "release"))
 		return "";
 	if (has(column, "guessed") || catalog_value_get(column->described, "proposed") != NULL)
@@ -462,12 +471,28 @@ static void follow_language(struct node_planner *p)
 				catalog_value_new_bool(true));
 }
 
+/* Whether the fees of a column depend on the layout's version.  Any number of a workbook does,
+ * because its format decides how it is rounded. */
+static bool needs_version(const struct node_planner *p, const struct node_layout_column *column)
+{
+	const struct catalog_value *samples = catalog_value_get(column->described, "samples");
+	bool has_numbers = false;
+
+	for (size_t i = 0; i < catalog_value_count(samples); i++) {
+		const char *text = catalog_value_text(catalog_value_at(samples, i, NULL));
+
+		has_numbers |= text[strspn(text, "0123456789.")] == '\0';
+	}
+	return has(column, "needs_version") ||
+	       (has_numbers && node_plan_is(p->in->description, "format", "workbook"));
+}
+
 /* An earlier release's layout keeps its fees until it gets a further column of them.  If it already
  * has several, only the first was ever published, so the others stay private. */
 static void follow_fees(struct node_planner *p)
 {
 	size_t count = 0, stored = 0;
-	bool is_answered = false;
+	bool is_answered = false, differs = false;
 
 	NODE_PLAN_EACH (p, column) {
 		bool is_fee = strcmp(column->target, "fee") == 0;
@@ -477,12 +502,18 @@ static void follow_fees(struct node_planner *p)
 			  (!p->is_first && p->in->read == NULL && p->in->description == NULL));
 		stored += strcmp(stored_of(p, column)->target, "fee") == 0;
 		is_answered |= is_fee && column->answer != NULL;
+		differs |= is_fee && needs_version(p, column);
 	}
 	if (node_plan_checks_rows(p)
-		    ? count > 0
-		    : is_answered && !p->in->is_migrated && count > stored && stored < 2)
-		catalog_map_put(&p->layout.error, p->layout.settings, "states_fees",
-				catalog_value_new_bool(true));
+		    ? count == 0
+		    : !is_answered || p->in->is_migrated || count <= stored || stored >= 2)
+		return;
+	catalog_map_put(&p->layout.error, p->layout.settings, "states_fees",
+			catalog_value_new_bool(true));
+	/* The cells of a first column of fees that is mapped later have not been examined. */
+	if (p->is_first ? node_plan_checks_rows(p) && differs : stored == 0)
+		catalog_map_put(&p->layout.error, p->layout.settings, "version",
+				catalog_value_new_int(CATALOG_READER_VERSION_PRICES));
 }
 
 static void plan_described(struct node_planner *p)

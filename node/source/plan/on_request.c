@@ -111,6 +111,13 @@ void node_on_request_spare_open(const struct catalog_value *old, struct catalog_
 {
 	struct catalog_value *layout;
 
+	/* The reader also takes this switch to mean that a free product is on request. */
+	if (!restricts_table(*settings) &&
+	    catalog_value_get(catalog_value_get(*settings, "layout"), "version") != NULL) {
+		layout = catalog_value_take(*settings, "layout");
+		catalog_value_free(catalog_value_take(layout, "states_open"));
+		catalog_map_value(settings, "layout", layout);
+	}
 	if (!restricts_table(*settings) ||
 	    (restricts_table(old) &&
 	     !catalog_value_get_bool(catalog_value_get(old, "layout"), "states_open")))

@@ -26,7 +26,8 @@ bool node_on_request_is_proposed(const struct catalog_value *plan,
 bool node_on_request_is_default(const struct catalog_value *settings);
 
 /* If *settings, a map of catalog/base/map.h, newly restricts a table by default, set states_open in
- * its layout.  An earlier default keeps its effect, so that an unchanged file signs nothing. */
+ * its layout.  An earlier default keeps its effect, so that an unchanged file signs nothing.
+ * A layout with a version loses the switch with the default. */
 void node_on_request_spare_open(const struct catalog_value *old, struct catalog_value **settings);
 
 /* Whether a listing's licence permits what its access level, fee or conditions restrict. */

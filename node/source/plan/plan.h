@@ -12,7 +12,7 @@
  * The answers are a map, which a draft stores as its choices.  All members are optional:
  *
  *   rows         "dataset", "file" or "column"
- *   sheets, group, sheet, heading_row, encoding, date_order, language, mapping
+ *   sheets, group, sheet, heading_row, encoding, date_order, language, mapping, currency
  *                as in a layout; "" is automatic
  *   columns      {KEY: target, as for node_layout_set_target()}; "" is no answer, "unlisted"
  *                removes the column, and "gone" drops a missing one without lifting its terms
@@ -69,7 +69,7 @@ struct node_plan_input {
  *                 further wording has `wording`: "condition", "label" or "unconfirmed".  In a
  *                 published column of access, a restricting text has `effect`: "request" or "none"
  *   candidates    [{key, name, values}]: the other columns with a few short values
- *   marks         {KEY: "new" | "filled" | "unknown" | "guessed" | "saved" | ""}
+ *   marks         {KEY: "new" | "filled" | "unknown" | "guessed" | "price" | "saved" | ""}
  *   replacements  {KEY: the target that a new column seems to have, or "visibility"}
  *   replaced      {KEY: the key of the missing column that it seems to replace}
  *   gone          [KEY]: published columns that a reviewed file lacks for the first time

@@ -31,7 +31,7 @@ static void answer_settings(const struct catalog_value *answers, struct node_lay
 			    bool takes_rows)
 {
 	static const char *const names[] = {"sheet",    "heading_row", "encoding", "date_order",
-					    "language", "mapping",     "rows"};
+					    "language", "mapping",     "rows",     "currency"};
 	int *error = &layout->error;
 
 	for (size_t i = 0; *error == 0 && i < sizeof names / sizeof *names; i++) {

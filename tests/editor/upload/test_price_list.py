@@ -15,7 +15,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import BUILD, Browser, Page, Site  # noqa: E402
 from runner import run_tests  # noqa: E402
 from upload.answering import new_site, titles  # noqa: E402
-from uploading import access, listings, meanings, proceed, publish, review, step, upload  # noqa: E402
+from uploading import access, listings, meanings, proceed, publish, review, settle, step, upload  # noqa: E402
 
 RESTRICTED = "http://publications.europa.eu/resource/authority/access-right/RESTRICTED"
 PRODUCTS = b"""SKU,Product,Summary,History from,Fields,Price (EUR)
@@ -84,6 +84,31 @@ def test_several_prices(site: Site, amina: Browser) -> None:
     assert site.json("publish", save(site, table), "--source=a")["unchanged"] == 1
 
 
+def test_questions_about_prices(site: Site, amina: Browser) -> None:
+    table = (b"ID,Title,Description,Purchase price,Our price,Lifecycle\n"
+             b"a,Ticks,All trades,377,500,Active\nb,Bars,By minute,377,Free,Active\nc,Books,Depth,377,90,Planned\n")
+    page = review(upload(amina, "a.csv", table))
+    assert len(page.all(".price-question")) == 2 and not page.all("#no-currency"), page
+    page = proceed(settle(settle(page.submit("Do not publish")).submit("Use it as the fee")))
+    assert not page.all(".price-question"), page
+    assert page.submit("Add the currency", {"currency": "5"}).status == 400
+    page = settle(page.submit("Add the currency", {"currency": "EUR"}))
+    assert not page.all("#no-currency"), page
+    publish(page)
+    assert fees(site) == ["Our price: 500 EUR", "Free"] and "377" not in str(listings(site)), listings(site)
+    publish(upload(amina, "a.csv", table.replace(b"Planned", b"Active")))
+    assert fees(site)[2] == "Our price: 90 EUR"
+    site.fedcat("publish", save(site, table + b"d,News,All,377,Free,Active\n"), "--source=a", "--default=accessRights=")
+    assert "accessFee" not in str(listings(site)["d"])
+
+
+def test_names_of_staff(amina: Browser) -> None:
+    table = b"Name,Description,Licence\nAmina,Wells,CC0\nAmina,Rain,CC0\nJuma,Soil,CC0\n"
+    page = proceed(proceed(upload(amina, "a.csv", table), {"rows": "dataset"}))
+    assert "Select the title column" in page.text, page
+    assert "Publish 3" in review(page, {"use-0": "title"}).text
+
+
 def test_review_names_columns_as_their_menus_do(amina: Browser) -> None:
     page = review(upload(amina, "a.csv", b"ID,Title,Price,Currency,Billing period,Fields\n1,Tides,5,EUR,month,a; b\n"))
     shown = {row.all("th")[0].text: row.all("td")[-1].text for row in page.all("tr") if row.all("th") and row.all("td")}
@@ -99,7 +124,7 @@ def test_currency_cells(site: Site, amina: Browser) -> None:
         book.active.cell(n, 3).number_format = book.active.cell(n, 4).number_format = '"£"#,##0.00'
     book.save(content := io.BytesIO())
     accept_proposals(upload(amina, "a.xlsx", content.getvalue()))
-    assert fees(site) == ["£1200.50 / month", ""] and listings(site)["p2"]["version"] == "7.00", listings(site)
+    assert fees(site) == ["£1200.50 / month", "0.00"] and listings(site)["p2"]["version"] == "7.00", listings(site)
 
 
 def test_list_without_descriptions(site: Site, amina: Browser) -> None:

@@ -37,6 +37,14 @@
 #define VISIBLE            LAYOUT("omit", ",'visibility':{'column':'c','public':['Public']}")
 #define RELEASE            "'target':'extra','withholds':true,'may_withdraw':true,"
 #define PLACED(c)          LAYOUT(c, ",'positions':{'t':0,'c':1}")
+#define STATES(name, a, b)                                                                         \
+	FILE_WITH("'key':'c','name':'" name "','target':'extra','samples':['x'],'values':[" VALUE( \
+		a, "undecided") "," VALUE(b, "undecided") "]")
+#define UNSOLD(name, a, b)                                                                         \
+	{                                                                                          \
+		name, .file = STATES(name, a, b),                                                  \
+		      .has = "'private':['c=" b "'],'public':['c=" a "']"                          \
+	}
 
 static const struct rule {
 	const char *name, *stored, *answers, *file, *similar;
@@ -115,6 +123,26 @@ static const struct rule {
 	{"until its language changes", .stored = LAYOUT("language", ""), "{'language':'en'}",
 	 .has = "states_language"},
 	{"a new source has whole fees", .file = C_WITH("'proposed':'fee'"), .has = "states_fees"},
+	{"ordinary fees need no version", .file = C_WITH("'proposed':'fee'"), .lacks = "'version'"},
+	{"others do", .file = C_WITH("'proposed':'fee','needs_version':true"),
+	 .has = "'version':2"},
+	{"but not in an older source", .stored = LAYOUT("fee", ""), TARGET("fee"),
+	 C_WITH("'target':'fee','needs_version':true"), .lacks = "'version'"},
+	UNSOLD("Lifecycle", "Active", "Planned (Q3)"),
+	UNSOLD("Sales status", "Live", "No longer offered"),
+	UNSOLD("On sale?", "Yes", "No"),
+	UNSOLD("is_discontinued", "FALSE", "TRUE"),
+	UNSOLD("上架状态", "已上架", "未上架"),
+	UNSOLD("业务状态", "销售中", "已暂停销售"),
+	UNSOLD("是否对外", "是", "否"),
+	{"an unknown state waits", .file = STATES("Lifecycle", "Active", "Wave 2"),
+	 .has = "value:c=Wave 2"},
+	{"an inventory lists archives", .file = STATES("Update status", "Active", "Archived"),
+	 .lacks = "'holds'"},
+	{"a department is no state", .file = STATES("Team", "Growth", "Planning"),
+	 .lacks = "'holds'"},
+	{"adopted products stay", .file = STATES("On sale", "Yes", "No"), .adopts = true,
+	 .lacks = "'holds'"},
 	{"older fees stay", .stored = LAYOUT("fee", ""), TARGET("fee"), C_WITH("'target':'fee'"),
 	 .lacks = "states_fees"},
 	{"also under a new heading", .stored = LAYOUT("fee", ""),

@@ -508,7 +508,8 @@ static int name_open_row(void *arg, const struct catalog_reader_record *record,
 	int r = tools_interrupt_came() ? -EINTR : 0;
 
 	(void)repairs;
-	if (r != 0 || record->hidden != CATALOG_READER_SHOWN || record->encoded.len == 0)
+	if (r != 0 || record->hidden != CATALOG_READER_SHOWN || record->encoded.len == 0 ||
+	    !node_on_request_is_default(run->named->settings))
 		return r;
 	r = catalog_stored_decode(record->encoded, CATALOG_LISTING_KNOWN_KEYS, &listing);
 	if (r == 0)
@@ -529,7 +530,22 @@ static int name_open_row(void *arg, const struct catalog_reader_record *record,
 	return r;
 }
 
-/* Name the rows that contradict the default "on request", or tell a script how to set it. */
+/* Print a sentence around the heading of each described column that has a flag. */
+static void name_columns(const struct tools_call *call, const struct catalog_value *description,
+			 const char *flag, const char *before, const char *after)
+{
+	const struct catalog_value *columns = catalog_value_get(description, "columns");
+
+	for (size_t i = 0; i < catalog_value_count(columns); i++) {
+		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
+
+		if (catalog_value_get_bool(column, flag))
+			print_quoted(call, before, catalog_value_get_text(column, "name"), after);
+	}
+}
+
+/* Name doubtful prices, and the rows that contradict the default "on request", or tell a script how
+ * to set it. */
 static int review_default(struct planning *p)
 {
 	struct tools_survey *survey = &p->survey;
@@ -539,13 +555,21 @@ static int review_default(struct planning *p)
 
 	if (run->call->json)
 		return 0;
-	if (node_on_request_is_default(run->named->settings)) {
+	if (node_on_request_is_default(run->named->settings) ||
+	    node_layout_gives(survey->layout, "fee")) {
 		survey->pass.keeps_maps = false;
 		r = node_survey_run(&survey->pass, survey->options,
 				    catalog_value_get(run->named->settings, "layout"),
 				    name_open_row, run, &description);
-	} else if (!converses(run->call) && !has_default_access(p) &&
-		   node_on_request_is_proposed(p->plan, survey->description)) {
+	}
+	if (!p->input.adopts)
+		name_columns(run->call, survey->description, "may_be_price", "Is \"",
+			     "\" the price that buyers pay? It is not published unless you add "
+			     "--map COLUMN=fee.\n");
+	name_columns(run->call, description, "lacks_currency", "The prices in \"",
+		     "\" have no currency. Add it to the heading, as in \"Price (EUR)\".\n");
+	if (!converses(run->call) && !has_default_access(p) &&
+	    node_on_request_is_proposed(p->plan, survey->description)) {
 		tools_terminal_print(&run->call->out, "To offer all of these datasets on request, "
 						      "add --default accessRights=restricted.\n");
 	}

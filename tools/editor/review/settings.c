@@ -29,6 +29,7 @@ static const struct {
 	{NODE_WORDS("Character encoding"), {"layout", "encoding"}, false},
 	{NODE_WORDS("Date order"), {"layout", "date_order"}, false},
 	{NODE_WORDS("Language of the text"), {"layout", "language"}, false},
+	{NODE_WORDS("Fee: currency"), {"layout", "currency"}, false},
 	{NODE_WORDS("Visibility column"), {"layout", "visibility", "column"}, true},
 	{NODE_WORDS("Other columns that mark rows as not public"), {"layout", "holds"}, true},
 	{NODE_WORDS("Publish new columns automatically"), {"layout", "open"}, false},
@@ -174,6 +175,31 @@ static void add_meanings(struct editor_review *review, struct node_view *view)
 				    new);
 }
 
+/* Ask about columns that may be prices, and about a currency when a source gets its first fees. */
+static void add_prices(struct editor_review *review, const struct catalog_value *description)
+{
+	const struct catalog_value *columns = catalog_value_get(description, "columns");
+	const struct catalog_value *marks = catalog_value_get(description, "marks");
+	struct node_view *list = node_view_list(review->request->view, "price_columns");
+	bool lacks_currency = false;
+
+	for (size_t i = 0; i < catalog_value_count(columns); i++) {
+		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
+		const char *key = catalog_value_get_text(column, "key");
+
+		lacks_currency |= catalog_value_get_bool(column, "lacks_currency");
+		if (strcmp(catalog_value_get_text(marks, key), "price") == 0 &&
+		    strcmp(catalog_value_get_text(column, "target"), "omit") == 0 &&
+		    editor_description_column(description, key) == column)
+			node_view_copy(node_view_map(list, NULL), column, "key name");
+	}
+	node_view_flag(
+		review->request->view, "lacks_currency",
+		lacks_currency &&
+			!node_layout_gives(catalog_value_get(review->summary->old_source, "layout"),
+					   "fee"));
+}
+
 /* The review is the last step of an upload, and warns of what the earlier ones left open. */
 static void add_upload(struct editor_review *review)
 {
@@ -184,6 +210,7 @@ static void add_upload(struct editor_review *review)
 	node_view_flag(view, "has_rows_step", catalog_value_get(description, "rows") != NULL);
 	node_view_flag(view, "has_access_step", catalog_value_get(description, "top") != NULL);
 	node_view_count(view, "unclear_dates", catalog_value_get_int(description, "unclear", 0));
+	add_prices(review, description);
 	catalog_value_free(description);
 }
 

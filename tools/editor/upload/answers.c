@@ -6,6 +6,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
+#include "catalog/base/utf8.h"
 #include "catalog/base/values.h"
 #include "catalog/ledger/publish/prefix.h"
 #include "catalog/model/id.h"
@@ -48,6 +49,13 @@ static bool is_language(const char *text)
 	return strlen(text) < sizeof tag && catalog_reader_language_find(text, tag) == 0;
 }
 
+static bool is_currency(const char *text)
+{
+	return strlen(text) <= NODE_LAYOUT_CURRENCY_BYTES_MAX &&
+	       text[strspn(text, "0123456789., ")] != '\0' &&
+	       catalog_utf8_is_text(text, strlen(text), false);
+}
+
 static bool is_prefix(const char *text)
 {
 	return strlen(text) <= CATALOG_PREFIX_BYTES_MAX && catalog_id_check(text) == 0;
@@ -84,6 +92,7 @@ static int read_settings(const struct editor_fields *form, struct catalog_value 
 			{"encoding", "was-encoding", editor_menus_is_encoding},
 			{"date_order", "was-date_order", is_date_order},
 			{"language", "was-language", is_language},
+			{"currency", "was-currency", is_currency},
 			{"rows", "was-rows", is_row_kind},
 			{"source", "was-source", is_name},
 			{"title", "was-title", is_name},

@@ -286,6 +286,8 @@ static void add_column(const struct table *table, struct node_view *view,
 		node_view_text(list, NULL, catalog_value_text(catalog_value_at(samples, k, NULL)));
 	if (strcmp(target, "omit") != 0)
 		likely = target;
+	else if (strcmp(doubt, "price") == 0)
+		likely = "fee";
 	if (editor_menus_is_property(likely)) {
 		node_view_text(list = node_view_map(view, "likely"), "value", likely);
 		node_view_flag(list, "selected", likely == target);
@@ -490,7 +492,8 @@ void editor_columns_add(struct node_page *page, const struct catalog_value *desc
 	node_view_copy(file, description, "format encoding detected sheet problem detail");
 	node_view_count(file, "more", (int64_t)catalog_value_get_count(description, "more"));
 	node_view_count(file, "unclear", (int64_t)catalog_value_get_count(description, "unclear"));
-	node_view_copy(settings, layout, "sheet heading_row group encoding date_order");
+	node_view_copy(settings, layout, "sheet heading_row group encoding date_order currency");
+	node_view_flag(settings, "has_fees", node_layout_gives(layout, "fee"));
 	if (catalog_value_get(description, "heading_row") != NULL)
 		node_view_print(file, "heading", "%" PRIu64,
 				catalog_value_get_count(description, "heading_row"));

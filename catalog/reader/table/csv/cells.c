@@ -47,19 +47,8 @@ static struct catalog_value *value_of(const struct catalog_reader_cells *cells)
 		(struct catalog_span){(const uint8_t *)middle + 2, (size_t)(end - middle) - 3});
 }
 
-/* Whether the open cell ends with a mark that nothing opened.  After a digit, it means inches. */
-static bool is_unopened(const struct catalog_reader_cells *cells)
-{
-	const uint8_t *text = cells->cell.bytes;
-	size_t len = cells->cell.len;
-
-	return cells->has_odd_marks && cells->line_cells == 0 && len > 1 && text[len - 1] == '"' &&
-	       isdigit(text[len - 2]) == 0;
-}
-
 static void end_cell(struct catalog_reader_cells *cells)
 {
-	cells->is_unopened |= is_unopened(cells);
 	cells->count++;
 	cells->state = CELLS_BEGIN;
 	if (cells->error == 0 && cells->row == NULL) {
@@ -90,7 +79,6 @@ static enum catalog_reader_cells_found take_plain(struct catalog_reader_cells *c
 		return CATALOG_READER_CELLS_ROW;
 	} else {
 		cells->state = CELLS_PLAIN;
-		cells->has_odd_marks ^= byte == '"';
 		keep(cells, byte);
 	}
 	return CATALOG_READER_CELLS_MORE;

@@ -34,8 +34,6 @@ struct catalog_reader_cells {
 	size_t line_cells;   /* cell count if the delimiters in the quoted cell ended cells */
 	bool is_unclosed;    /* a quoted cell of this row was not closed */
 	bool may_join_cells; /* likewise, if the row has too few cells */
-	bool has_odd_marks;  /* in the unquoted cells of this row */
-	bool is_unopened;    /* one of them ends with a closing mark */
 	char before, before_quote;
 	bool has_escapes; /* quotes within quotes are escaped as \" instead of "" */
 	int error;        /* 0 or -ENOMEM; nothing is stored after an error */

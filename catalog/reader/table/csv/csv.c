@@ -4,7 +4,8 @@
  *
  * Only the end of the file shows that a quote is never closed.  The lines after it are then rows or
  * the rest of a text, and nobody can tell for certain: those count as rows that have as many cells
- * as the header, and a neighbour that has, too.
+ * as the header, and a neighbour that has, too.  A line of one cell is more text of the rejected
+ * row, and any other is rejected too, so that it is counted.
  */
 #include "catalog/reader/table/csv/csv.h"
 
@@ -23,8 +24,6 @@
 #define HEADER_OFFSET_MAX ((uint64_t)256 * 1024) /* the delimiter is looked for before it */
 
 #define FULL_ROWS_MIN 3 /* that show that a shorter one was cut off */
-
-#define UNOPENED_LINES_MAX 50 /* of a cell that lacks its opening quote */
 
 struct reading {
 	struct catalog_reader_source *source;
@@ -209,43 +208,6 @@ static int cut_line(struct reading *reading, struct catalog_reader_cells *cells)
 	return r == 0 ? cells->error : r;
 }
 
-/* A cell of several lines that lacks its opening quote ends its row early, and the rest of its text
- * would become datasets.  The closing quote reveals it, in a line that has too few cells:
- *
- *     1,Wells,Call Jo
- *     in May",EUR 5
- *
- * If that line follows the row, skip it and reject the row.  Short lines may lie between them only
- * if the table has had no other short row.  Returns 0, -EIO, -ENOMEM. */
-static int reject_unopened(struct reading *reading, struct catalog_reader_row *row)
-{
-	struct catalog_reader_cells *cells = &reading->cells;
-	struct catalog_reader_cells after = {.delimiter = cells->delimiter};
-	size_t end = reading->at - reading->begin, lines = 0;
-	bool is_first_short = cells->count < cells->expected && reading->full_rows > 0 &&
-			      !reading->has_short_rows;
-	bool is_short;
-	int r;
-
-	do {
-		r = cut_line(reading, &after);
-		lines++;
-		is_short = r == 0 && after.count > 0 && after.count < cells->expected;
-	} while (is_short && !after.is_unopened && lines < UNOPENED_LINES_MAX &&
-		 (after.len == 0 || is_first_short));
-	if (is_short && after.is_unopened) {
-		reject(row, "a cell of several lines without an opening quotation mark",
-		       "one cell per column; put quotation marks around the cell, and write \"\" "
-		       "for a quotation mark inside it");
-		reading->line += lines;
-		cells->before = reading->has_returns ? '\r' : '\n';
-	} else {
-		reading->at = reading->begin + end;
-	}
-	catalog_reader_cells_close(&after);
-	return r == -ENODATA ? 0 : r;
-}
-
 static int next_row(struct reading *reading, struct catalog_reader_row *row)
 {
 	enum catalog_reader_cells_found found = CATALOG_READER_CELLS_MORE;
@@ -286,17 +248,15 @@ static int next_row(struct reading *reading, struct catalog_reader_row *row)
 		reject(row, "a record that is too large", "a record of at most 8 MiB");
 	else if (is_unclosed(&reading->cells))
 		reject_unclosed(row);
-	else if (reading->cells.expected > 0 && reading->cells.count > 1)
-		r = reject_unopened(reading, row);
-	if (row->found == NULL && is_cut_off(reading, has_end))
+	else if (is_cut_off(reading, has_end))
 		reading->cut_line = row->line;
-	else if (row->found == NULL)
+	else
 		row->cells = reading->cells.row;
 	reading->begin = reading->at;
-	return r == 0 && reading->cut_line > 0 ? -ENODATA : r;
+	return reading->cut_line > 0 ? -ENODATA : 0;
 }
 
-/* The next of the doubtful lines that is a row.  Returns -EAGAIN if none is left. */
+/* The next doubtful line, as a row or as a rejection.  Returns -EAGAIN if none is left. */
 static int next_doubtful(struct reading *reading, struct catalog_reader_row *row)
 {
 	struct catalog_reader_cells after = {.delimiter = reading->cells.delimiter};
@@ -323,13 +283,15 @@ static int next_doubtful(struct reading *reading, struct catalog_reader_row *row
 		reading->begin += end;
 		reading->at = reading->begin;
 		reading->was_row = is_row;
-		if (r == 0 && is_row) {
+		if (is_row)
 			row->cells = reading->cells.row;
+		else if (reading->cells.count != 1)
+			reject_unclosed(row);
+		if (is_row || row->found != NULL)
 			break;
-		}
 	}
 	catalog_reader_cells_close(&after);
-	return r == 0 && row->cells == NULL ? -EAGAIN : r;
+	return r == 0 && row->cells == NULL && row->found == NULL ? -EAGAIN : r;
 }
 
 /* A program that took another sign for the delimiter sees one cell in a row, and saves it in
@@ -338,13 +300,15 @@ static int cut_cell(struct reading *reading, struct catalog_reader_row *row)
 {
 	struct catalog_reader_cells *inner = &reading->inner;
 	const char *text = catalog_value_text(catalog_value_first(row->cells));
+	size_t count = catalog_value_count(row->cells), expected = reading->cells.expected;
 	bool is_row;
 
-	for (size_t i = 1; i < catalog_value_count(row->cells); i++)
+	if (count == expected || (count > 1 && expected == 0)) /* valid CSV: "Rain, Kenya", */
+		return 0;
+	for (size_t i = 1; i < count; i++)
 		if (catalog_value_text_len(catalog_value_at(row->cells, i, NULL)) > 0)
 			return 0;
-	if (text == NULL || reading->cells.expected == 1 ||
-	    strchr(text, reading->cells.delimiter) == NULL)
+	if (text == NULL || expected == 1 || strchr(text, reading->cells.delimiter) == NULL)
 		return 0;
 	catalog_reader_cells_next(inner);
 	inner->delimiter = reading->cells.delimiter;
@@ -352,7 +316,7 @@ static int cut_cell(struct reading *reading, struct catalog_reader_row *row)
 		if (catalog_reader_cells_take(inner, *text) != CATALOG_READER_CELLS_MORE)
 			return 0;
 	is_row = catalog_reader_cells_end(inner) && inner->error == 0 && !inner->is_unclosed;
-	if (is_row && (reading->cells.expected == 0 || inner->count == reading->cells.expected))
+	if (is_row && (expected == 0 || inner->count == expected))
 		row->cells = inner->row;
 	return inner->error;
 }

@@ -13,6 +13,7 @@
 #include "catalog/reader/core/fact.h"
 #include "catalog/reader/reader.h"
 #include "catalog/reader/table/rows.h"
+#include "catalog/vocabulary/price.h"
 #include "catalog/vocabulary/terms.h"
 
 #define OPTIONS(...) ((struct catalog_reader_options){.is_source = true, __VA_ARGS__})
@@ -22,7 +23,7 @@
 #define PRINT(...)   assert_int_equal(catalog_buffer_print(__VA_ARGS__), 0)
 
 /* Each aspect of a reading is written as one text. */
-enum aspect { ROWS, COUNTS, MARKS, COLUMNS, TERMS, ASPECTS };
+enum aspect { ROWS, COUNTS, MARKS, COLUMNS, TERMS, PRICES, ASPECTS };
 
 static void on_fact(void *arg, const struct catalog_reader_fact *fact)
 {
@@ -36,6 +37,13 @@ static void on_fact(void *arg, const struct catalog_reader_fact *fact)
 		PRINT(&texts[COUNTS], "%s %" PRIu64 " %" PRIu64, rows->example, rows->count,
 		      rows->titles);
 	}
+	if (fact->kind == CATALOG_READER_FACT_COLUMN && fact->line == 2)
+		PRINT(&texts[PRICES], "%s%s%s%s", fact->name,
+		      fact->may_be_price                                             ? " asked"
+		      : fact->proposed != NULL && strcmp(fact->proposed, "fee") == 0 ? " fee"
+										     : "",
+		      fact->is_mapped && fact->needs_version ? " new" : "",
+		      fact->lacks_currency ? " bare" : "");
 	if (fact->proposed != NULL || fact->has_names || fact->is_personal)
 		PRINT(&texts[MARKS], "%s=%s%s%s;", fact->name,
 		      fact->proposed != NULL ? fact->proposed : "", fact->has_names ? " names" : "",
@@ -142,6 +150,18 @@ static void test_row_check(void **state)
 		{"Product,Monthly fee,Annual fee\nRates,5,50\nCalls,9,90\n", "dataset dataset"},
 		{"Product,Sold,Price\nJar,3,5\nTin,8,9\n", "data data"},
 		{"Product,Buyer,Price\nJar,Ann,5\nJar,Bo,5\nTin,Cy,9\n", "data data"},
+		{"Product,Pitch,Lanes,Price/year,Floor price\nRates,Spot rates by "
+		 "lane,40,2000,900\n",
+		 "dataset dataset"},
+		{"产品名称,亮点,线路,单价,底价\n运价,覆盖全国主要线路,40,12,9\n",
+		 "dataset dataset"},
+		{"Name,Description,Lanes,Price\nRates,Spot rates by lane,40,5\n",
+		 "dataset dataset"},
+		{"Product,Opinion,Rating,Price\nJar,It broke at once,2,5\n", "data data"},
+		{"Name,Notes,Term,Fee\nAmina,Pays in two parts,2,50\n", "data data"},
+		{"Name,Description,Licence\nAmina,Wells,CC0\nAmina,Rain,CC0\nJuma,Soil,CC0\n",
+		 "dataset dataset ?title"},
+		{"Product,Year,Net price\nRice,2020,5\nOats,2020,9\n", "data data"},
 		{files, "file file"},
 		{"table_name,column_name,data_type\nhives,site,text\nhives,frames,int\n",
 		 "column column"},
@@ -239,9 +259,12 @@ static void test_proposals(void **state)
 		{"Title,Price,Currency,Billing period\nA,12,GBP,month\n",
 		 "Price=fee;Currency=fee.currency;Billing period=fee.period;"},
 		{"Title,Price,Fee currency\nA,12,GBP\n", "Price=fee;Fee currency=fee.currency;"},
+		{"Title,Purchase price/year\nA,2000\n", "Purchase price/year=omit;"},
+		{"Name,Dataset,Licence\nAmina,Wells,CC0\nAmina,Rain,CC0\n", "Name=omit;"},
+		{"Name,Dataset,Licence\nAmina,Wells,CC0\n,Rain,CC0\n", "Name=omit;"},
 		{"Title,Currency\nA,GBP\n", ""},
 		{"Title,Net price,Currency,Billing period\nA,12,GBP,monthly\n",
-		 "Currency=fee.currency;Billing period=fee.period;"},
+		 "Net price=fee;Currency=fee.currency;Billing period=fee.period;"},
 		{"Title,Rate,Billing period\nA,12,monthly\n", "Billing period=omit;"},
 		{"Title,Price,Setup fee\nA,0,500\n", "Price=fee;Setup fee=fee;"},
 		{"标题,价格（万元）,计费周期\n甲,5,年\n", "价格（万元）=fee;计费周期=fee.period;"},
@@ -355,6 +378,98 @@ static void test_fees_keep_what_headings_say(void **state)
 	}
 }
 
+/* Each heading ends with "|". */
+static void expect_prices(const char *headings, const char *expected)
+{
+	for (int len; (len = (int)strcspn(headings, "|")) > 0; headings += len + 1) {
+		char table[100], text[100];
+
+		(void)snprintf(table, sizeof table, "Title,\"%.*s\",Licence\nA,2000,CC0\n", len,
+			       headings);
+		(void)snprintf(text, sizeof text, "%.*s%s", len, headings, expected);
+		expect(PRICES, NEW, table, text);
+	}
+}
+
+static void test_headings_of_prices(void **state)
+{
+	(void)state;
+	expect_prices(
+		"Price/year|EUR/year|$/month|Price (excl. VAT)|Price per day|Net price|"
+		"Price NET|Price per 1,000 calls|Price per vessel|Price incl. 19% VAT|"
+		"Annual subscription (USD)|unitPrice|Price (US$ p.a.)|Licence fee (GBP a year)|"
+		"Price/dataset|Cost (USD)|Prix HT|"
+		"单价|报价|年费|目录价|含税单价（元/千次）|标准价格（万元/年）|元/次|"
+		"單價（新台幣）|服务费|对外报价|",
+		" fee");
+	expect_prices("Purchase price|Floor price (EUR)|Cost price|Unit cost|Price (partner)|"
+		      "Price MIN|Price per reseller|Wholesale price/year|Price 2019|Fee (%)|"
+		      "Transfer price|Price per kg|EUR|"
+		      "渠道价格|成本价|底价|采购单价|价格（代理）|结算价|",
+		      " asked");
+	expect_prices("Year|Feed|Coffee|Price index|Cost centre|Revenue (EUR)|Records per day|"
+		      "Price unit|Price period|Fee currency|"
+		      "评价|数据价值|单元|计费周期|价格单位|",
+		      "");
+}
+
+static void test_any_heading_can_be_read(void **state)
+{
+	static const char *const parts[] = {"price", " per ", "€", "%", "（",
+					    "元",    "1",     "/", "ﷺ", "\xe4"};
+	unsigned seed = 20270103;
+
+	(void)state;
+	print_message("seed %u\n", seed);
+	for (int round = 0; round < 500; round++) {
+		char heading[1000] = "purchase ", *end = heading + strlen(heading);
+
+		for (int n = rand_r(&seed) % 150; n > 0; n--)
+			end = stpcpy(end, parts[(size_t)rand_r(&seed) % COUNT(parts)]);
+		assert_false(catalog_price_is_clear(heading));
+	}
+}
+
+/* A column asks for the version exactly if that changes its fee. */
+static void test_version_of_prices(void **state)
+{
+	static const char *const cases[][4] = {
+		{"Price", "EUR 5", "EUR 5;", "EUR 5;"},
+		{"Price (EUR/year)", "5", "5 EUR/year;", "5 EUR/year;"},
+		{"EUR/year", "5", "EUR/year: 5;", "EUR/year: 5;"},
+		{"Price (EUR excl. VAT)", "5", "5 EUR excl. VAT;", "Price (EUR excl. VAT): 5;"},
+		{"Price €", "5", "5;", "Price €: 5;"},
+		{"年费", "5元", "5元;", "年费: 5元;"},
+		{"价格（元/年）", "５００", "５００;", "５００ 元/年;"},
+		{"Price", "Free", ";", "Free;"},
+		{"Price", "0", ";", "0;"},
+		{"Price", "None", ";", ";"},
+	};
+	char map[64], table[64], facts[64];
+	const char *maps[] = {map};
+	struct catalog_reader_options options =
+		OPTIONS(.maps = maps, .map_count = 1, .states_fees = true, .states_open = true);
+
+	(void)state;
+	for (size_t i = 0; i < COUNT(cases); i++) {
+		(void)snprintf(map, sizeof map, "%s=fee", cases[i][0]);
+		(void)snprintf(table, sizeof table, "Title,%s\nA,%s\n", cases[i][0], cases[i][1]);
+		(void)snprintf(facts, sizeof facts, "%s%s", cases[i][0],
+			       strcmp(cases[i][2], cases[i][3]) != 0 ? " new" : "");
+		options.version = 0;
+		expect(PRICES, options, table, facts);
+		expect(TERMS, options, table, cases[i][2]);
+		options.version = CATALOG_READER_VERSION_PRICES;
+		expect(TERMS, options, table, cases[i][3]);
+	}
+	expect(TERMS, options, "Title,Price,Licence\nA,Free,CC0\n", ";");
+	options.states_open = false;
+	expect(TERMS, options, "Title,Price,Access\nA,Free,Restricted\nB,Free,\n", "requestFree;;");
+	expect(PRICES, options, "Title,Price\nA,$9\nB,5\n", "Price bare");
+	options.currency = "KES";
+	expect(TERMS, options, "Title,Price\nA,$9\nB,5\nC,Ask us\n", "$9;5 KES;Ask us;");
+}
+
 static int count_record(void *arg, const struct catalog_reader_record *record)
 {
 	*(size_t *)arg += record->listing != NULL;
@@ -460,14 +575,10 @@ static void test_missing_quotation_mark_rejects_one_row(void **state)
 	static const char *const bad[] = {"1,\"Wells,a,memo",
 					  "1,Wells,\"a, b,memo",
 					  "1,Wells,\"a",
-					  "1,Wells,\"a/b,memo",
 					  "1,Wells,a,\"memo",
 					  "\"1\",\"Wells,\"a\",\"memo\"",
 					  "1,Wells,\"a,\"top/memo\"",
-					  "1,Wells,\"a,memo 24\" wide",
-					  "1,Wells,a/b, c\",memo",
-					  "1,Wells,a,top//memo, Jo\"",
-					  "1,Wells,\"a \"b\" c/d, e\",memo"};
+					  "1,Wells,\"a,memo 24\" wide"};
 	static const char *const later[] = {"Pipes", "\"Pipes, old\"", "12\" pipes",
 					    "A \"new\" map"};
 
@@ -481,17 +592,17 @@ static void test_missing_quotation_mark_rejects_one_row(void **state)
 	}
 }
 
-static void test_unopened_cell_of_many_lines(void **state)
+static void test_lines_after_an_unclosed_mark_are_counted(void **state)
 {
 	(void)state;
-	assert_descriptions(
-		"1,Rain,a,memo/2,Wells,x/y, z//w, v\",memo/3,Soil,b,memo/4,Map,x/y\",memo",
-		"[a](record 2 (line 3))[b](record 4 (line 8))");
+	assert_descriptions("1,Wells,\"a/2,Rain,b//3,Map,c,memo/4,Soil,d,memo/",
+			    "(record 1 (line 2))(record 2 (line 3))[c][d]");
 }
 
 static void test_harmless_quotation_marks_reject_nothing(void **state)
 {
 	static const char *const cases[][2] = {
+		{"2,Pipes,b ¾\"", "[a][b ¾\"][c]"},
 		{"2,Pipes,b 12\"", "[a][b 12\"][c]"},
 		{"2,Pipes,the \"b\"", "[a][the \"b\"][c]"},
 		{"2,Pipes,the \"b, c\"", "[a][the \"b][c]"},
@@ -625,8 +736,11 @@ int main(void)
 		cmocka_unit_test(test_width_of_a_transposed_table),
 		cmocka_unit_test(test_unreadable_row_of_a_transposed_table),
 		cmocka_unit_test(test_missing_quotation_mark_rejects_one_row),
-		cmocka_unit_test(test_unopened_cell_of_many_lines),
+		cmocka_unit_test(test_lines_after_an_unclosed_mark_are_counted),
 		cmocka_unit_test(test_harmless_quotation_marks_reject_nothing),
+		cmocka_unit_test(test_headings_of_prices),
+		cmocka_unit_test(test_any_heading_can_be_read),
+		cmocka_unit_test(test_version_of_prices),
 		cmocka_unit_test(test_fees_keep_what_headings_say),
 		cmocka_unit_test(test_empty_cells_in_groups),
 		cmocka_unit_test(test_dictionaries),

@@ -81,7 +81,7 @@ static const char *amount(const char *code, const char *number, char *room)
 	char plain[CATALOG_READER_CELL_BYTES];
 
 	catalog_reader_cell_write(&format, false, number, plain);
-	return catalog_reader_cell_show(&format, plain, room);
+	return catalog_reader_cell_show(&format, false, plain, room);
 }
 
 static void test_amounts_keep_their_text(void **state)
@@ -111,6 +111,31 @@ static void test_amounts_keep_their_text(void **state)
 		assert_string_equal(amount(cases[i][0], cases[i][1], room), cases[i][2]);
 }
 
+static void test_amounts_are_rounded_as_shown(void **state)
+{
+	static const char *const cases[][3] = {
+		{"0.00", "83.3333333333333", "83.33"},
+		{"#,##0", "83.6666666666667", "84"},
+		{"$0.0", "83.3333333333333", "$83.3"},
+		{"0.00", "0.0833333333333333", "0.08"},
+		{"0.00", "0.004", "0.004"},
+		{"0", "0.333333333333333", "0.333"},
+		{"General", "83.3333333333333", "83.33"},
+		{"General", "1.125", "1.125"},
+		{"0", "500", ""},
+	};
+	char room[CATALOG_READER_CELL_BYTES];
+
+	(void)state;
+	for (size_t i = 0; i < COUNT(cases); i++) {
+		struct catalog_reader_cell_format format =
+			catalog_reader_cell_format_read(cases[i][0]);
+
+		assert_string_equal(catalog_reader_cell_show(&format, true, cases[i][1], room),
+				    cases[i][2]);
+	}
+}
+
 static void test_any_format_keeps_the_amount(void **state)
 {
 	static const char *const parts[] = {"\"", "[", "[$", "]", "\\", "_",           "*",
@@ -137,6 +162,7 @@ int main(void)
 		cmocka_unit_test(test_other_numbers_stay_whole),
 		cmocka_unit_test(test_formats_have_numbers_alone),
 		cmocka_unit_test(test_amounts_keep_their_text),
+		cmocka_unit_test(test_amounts_are_rounded_as_shown),
 		cmocka_unit_test(test_any_format_keeps_the_amount),
 	};
 

@@ -89,6 +89,29 @@ static void test_a_fee_keeps_its_currency(void **state)
 	reading_close(&reading);
 }
 
+static void test_a_fee_is_rounded_only_with_a_version(void **state)
+{
+	struct catalog_reader_options options = {
+		.maps = (const char *[]){"P=fee"}, .map_count = 1, .states_fees = true};
+	struct reading reading;
+	struct book book;
+
+	(void)state;
+	for (int is_new = 0; is_new < 2; is_new++) {
+		options.version = is_new ? CATALOG_READER_VERSION_PRICES : 0;
+		book_begin(&book);
+		book_text(&book, "mimetype", "application/vnd.oasis.opendocument.spreadsheet");
+		book_text(&book, "content.xml",
+			  BEGIN "<t:table t:name='Data'>" ROW(TEXT("title") TEXT("P")) ROW(TEXT(
+				  "Rain") "<t:table-cell o:value-type='float' o:value='8.3333'>"
+					  "<x:p>8,33</x:p></t:table-cell>") "</t:table>" END);
+		book_read_with(&book, options, &reading);
+		reading_has(&reading, 0, "extra",
+			    is_new ? "{\"accessFee\":\"8,33\"}" : "{\"accessFee\":\"8.3333\"}");
+		reading_close(&reading);
+	}
+}
+
 static void test_merged_cells_and_links_are_read(void **state)
 {
 	struct reading reading;
@@ -217,6 +240,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_cells_of_all_types_are_read),
 		cmocka_unit_test(test_a_fee_keeps_its_currency),
+		cmocka_unit_test(test_a_fee_is_rounded_only_with_a_version),
 		cmocka_unit_test(test_merged_cells_and_links_are_read),
 		cmocka_unit_test(test_repeated_rows_do_not_grow_without_end),
 		cmocka_unit_test(test_an_encrypted_workbook_is_named),

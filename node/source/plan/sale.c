@@ -1,0 +1,179 @@
+#include "node/source/plan/sale.h"
+
+#include "catalog/base/one_of.h"
+#include "catalog/base/wordlist.h"
+
+extern const struct catalog_wordlist catalog_list_release_selling, catalog_list_release_unsold,
+	catalog_list_release_dormant, catalog_list_release_ask_sale, catalog_list_release_current,
+	catalog_list_release_sale_prefixes, catalog_list_release_sale_suffixes,
+	catalog_list_release_sale_negations, catalog_list_release_stage_suffixes,
+	catalog_list_release_ask_stage, catalog_list_release_yes, catalog_list_release_no;
+
+/* The sets of release.txt.  ACTIVE is "ask_sale". */
+enum state { UNKNOWN, SELLING, ACTIVE, CURRENT, DORMANT, UNSOLD, STATES };
+
+/* What a heading says about its cells. */
+struct heading {
+	enum state yes;     /* the meaning of "Yes" */
+	bool has_states;    /* "Update status" */
+	bool is_bare;       /* "Status" */
+	bool is_of_product; /* "Sales status", "Lifecycle" */
+};
+
+static bool is_in(const struct catalog_wordlist *list, const char *text, size_t len)
+{
+	return len > 0 && catalog_wordlist_find(list, text, len) != NULL;
+}
+
+static size_t length_of(const struct catalog_wordlist_entry *affix)
+{
+	return affix != NULL ? affix->len : 0;
+}
+
+/* Normalise a text without its remark: "Planned (Q3)".  Returns the length. */
+static size_t normalise(const char *text, char normal[CATALOG_HEADING_BYTES_MAX + 1])
+{
+	static const char *const signs[] = {"（", "，", "：", " - ", " – "};
+	size_t len = strcspn(text, "([,;:");
+
+	for (size_t i = 0; i < sizeof signs / sizeof *signs; i++) {
+		const char *sign = memmem(text, len, signs[i], strlen(signs[i]));
+
+		len = sign != NULL ? (size_t)(sign - text) : len;
+	}
+	catalog_heading_normalise(text, len, normal);
+	return strlen(normal);
+}
+
+static enum state find_word(const char *text, size_t len)
+{
+	static const struct catalog_wordlist *const sets[STATES] = {
+		[SELLING] = &catalog_list_release_selling,
+		[ACTIVE] = &catalog_list_release_ask_sale,
+		[CURRENT] = &catalog_list_release_current,
+		[DORMANT] = &catalog_list_release_dormant,
+		[UNSOLD] = &catalog_list_release_unsold};
+
+	for (enum state state = UNSOLD; state > UNKNOWN; state--)
+		if (is_in(sets[state], text, len))
+			return state;
+	for (size_t at = 1; at < len; at++) {
+		if (!is_in(&catalog_list_release_sale_negations, text, at))
+			continue;
+		if (is_in(sets[SELLING], text + at, len - at))
+			return UNSOLD;
+		if (is_in(sets[ACTIVE], text + at, len - at))
+			return DORMANT; /* an inventory also lists data that is "Not available" */
+	}
+	return UNKNOWN;
+}
+
+/* Look up a normalised text, with and without its affixes. */
+static enum state find_state(const char *text, size_t len)
+{
+	size_t start =
+		length_of(catalog_wordlist_prefix(&catalog_list_release_sale_prefixes, text, len));
+	size_t rest = len - start;
+	size_t end = length_of(
+		catalog_wordlist_suffix(&catalog_list_release_sale_suffixes, text + start, rest));
+	enum state state = find_word(text, len);
+
+	if (state == UNKNOWN)
+		state = find_word(text + start, rest);
+	return state != UNKNOWN ? state : find_word(text + start, rest - end);
+}
+
+static struct heading read_heading(const struct node_layout_column *column)
+{
+	char text[CATALOG_HEADING_BYTES_MAX + 1];
+	size_t len = normalise(catalog_value_get_text(column->described, "name"), text);
+	size_t stem = len - length_of(catalog_wordlist_suffix(&catalog_list_release_stage_suffixes,
+							      text, len));
+	enum state state = find_state(text, stem);
+
+	return (struct heading){.yes = state != CURRENT ? state : UNKNOWN,
+				.has_states = stem < len,
+				.is_bare = stem == 0 && len > 0,
+				.is_of_product =
+					state == SELLING ||
+					is_in(&catalog_list_release_ask_stage, text, stem)};
+}
+
+static enum state read_value(const struct heading *heading, const struct catalog_value *value)
+{
+	const char *cell = catalog_value_get_text(value, "value");
+	char text[CATALOG_HEADING_BYTES_MAX + 1];
+	size_t len = normalise(cell, text);
+	bool asks_sale = heading->yes == SELLING || heading->yes == ACTIVE;
+
+	if (heading->yes == UNKNOWN || cell[0] == '\0')
+		return find_state(text, len);
+	if (asks_sale && strcmp(text, "x") == 0)
+		return DORMANT; /* it may be a mark or a cross */
+	if (is_in(&catalog_list_release_yes, text, len) || catalog_one_of_words(cell, "✓ ✔ √ ☑ ✅"))
+		return heading->yes;
+	if (is_in(&catalog_list_release_no, text, len) || catalog_one_of_words(cell, "✗ ✘ × ☐ ❌"))
+		return asks_sale ? UNSOLD : CURRENT;
+	return find_state(text, len);
+}
+
+static bool has_prices(const struct node_planner *p)
+{
+	for (size_t i = 0; i < p->file_count; i++)
+		if (strcmp(p->file[i]->target, "fee") == 0 ||
+		    catalog_value_get_bool(p->file[i]->described, "may_be_price"))
+			return true;
+	return false;
+}
+
+bool node_sale_decides(const struct node_planner *p, const struct node_layout_column *column)
+{
+	const struct catalog_value *values = catalog_value_get(column->described, "values");
+	const struct heading heading = read_heading(column);
+	size_t counts[STATES] = {0}, good, bad;
+
+	if (!node_plan_checks_rows(p) || node_plan_is(p->layout.settings, "rows", "column") ||
+	    catalog_one_of_words(column->target, "title identifier description fee"))
+		return false;
+	for (size_t i = 0; i < catalog_value_count(values); i++) {
+		const struct catalog_value *value = catalog_value_at(values, i, NULL);
+		enum state state = read_value(&heading, value);
+
+		if (state == UNKNOWN && node_plan_is(value, "verdict", "private"))
+			state = DORMANT;
+		counts[state] += !node_plan_is(value, "value", "");
+	}
+	good = counts[SELLING] + counts[ACTIVE] + counts[CURRENT];
+	bad = counts[UNSOLD] + (heading.is_of_product || has_prices(p) ? counts[DORMANT] : 0);
+	if (catalog_reader_target_gives_terms(column->target))
+		return counts[UNSOLD] > 0 && (heading.has_states || heading.yes != UNKNOWN);
+	/* Under any other heading, such as "Sales" with amounts, most values must be known. */
+	if (!heading.has_states && counts[UNKNOWN] > good + bad + (heading.is_of_product ? 1 : 0))
+		return false;
+	/* Such a column decides even if all is on sale today, so that a later state waits. */
+	if (heading.is_of_product || heading.yes == UNSOLD ||
+	    ((heading.is_bare || heading.yes == ACTIVE) && has_prices(p)))
+		return good + bad > 0;
+	if (heading.has_states || heading.yes != UNKNOWN)
+		return counts[SELLING] + bad > 0;
+	return good > 0 && counts[UNSOLD] > 0 && node_plan_is_omitted(column) &&
+	       (counts[SELLING] > 0 || has_prices(p));
+}
+
+enum node_layout_meaning node_sale_meaning(const struct node_layout_column *column,
+					   const struct catalog_value *value,
+					   enum node_layout_meaning usual)
+{
+	const struct heading heading = read_heading(column);
+	enum state state = read_value(&heading, value);
+
+	if (usual == NODE_LAYOUT_PRIVATE || state == UNSOLD)
+		return NODE_LAYOUT_PRIVATE;
+	if (catalog_reader_target_gives_terms(column->target) ||
+	    node_plan_is(value, "verdict", "public"))
+		return usual;
+	if (node_plan_is(value, "value", "")) /* beside "Yes", an empty cell may mean no */
+		return heading.yes == SELLING || heading.yes == ACTIVE ? NODE_LAYOUT_UNANSWERED
+								       : usual;
+	return state == UNKNOWN || state == DORMANT ? NODE_LAYOUT_UNANSWERED : NODE_LAYOUT_ACCEPTED;
+}

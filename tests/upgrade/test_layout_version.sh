@@ -1,0 +1,33 @@
+#!/bin/sh
+# A source of 0.8.0 keeps its reading, and 0.8.0 updates a new source unless it would read it differently.
+. "${srcdir:?}/tests/cli/source.sh"
+old=$("$srcdir/tests/upgrade/build_release.sh" 0.8.0) || exit
+found nbs
+export FEDCAT_DIR="$work/federation/nbs"
+
+# table NAME HEADING PRICE
+table() {
+	printf '%s\n' "ID,Title,Description,$2,Lifecycle" "${1}1,Rates $1,By lane,500,Active" \
+		"${1}2,Calls $1,By port,$3,Active" "${1}3,Slots $1,By line,70,Planned" >"$1.csv"
+}
+set -- --accept-layout --default accessRights=restricted
+
+table before 'Price NET' Free
+table plain 'Price/year' 2000
+"$old/fedcat" publish before.csv --source before "$@"
+"$old/fedcat" publish plain.csv --prefix p-
+gives '.unchanged == 3' publish before.csv --source before "$@"
+gives '.unchanged == 3' publish plain.csv --prefix p-
+
+table usual 'Price (EUR)' 900
+table after 'Price NET' Free
+gives '.new == 2' publish usual.csv --source usual "$@"
+gives '.new == 2' publish after.csv --source after "$@"
+is_public 'Price NET: 500'
+is_public '"Free"'
+
+"$old/fedcat" publish before.csv --source before --json | jq -e '.unchanged == 3'
+"$old/fedcat" publish usual.csv --source usual --json | jq -e '.unchanged == 2 and .new == 0'
+! "$old/fedcat" publish after.csv --source after >out 2>err || fail "0.8.0 read a layout of version 2"
+says 'unknown parameter'
+gives '.unchanged == 2' publish after.csv --source after
