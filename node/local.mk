@@ -325,6 +325,7 @@ libnode_a_SOURCES = \
 	%D%/snippet.c %D%/snippet.h \
 	%D%/socket.c %D%/socket.h \
 	%D%/spelling.c %D%/spelling.h \
+	%D%/answer/network.c %D%/answer/network.h \
 	%D%/answer/summary.c %D%/answer/summary.h \
 	%D%/answer/status.c %D%/answer/status.h \
 	%D%/disk_health.c %D%/disk_health.h \
@@ -372,6 +373,7 @@ libnode_a_SOURCES = \
 	%D%/http/page/search/similar.c %D%/http/page/search/similar.h \
 	%D%/http/page/search/coverage.c %D%/http/page/search/coverage.h \
 	%D%/http/page/lists.c %D%/http/page/lists.h \
+	%D%/http/page/federation/sites.c %D%/http/page/federation/sites.h \
 	%D%/http/page/federation/operator.c %D%/http/page/federation/operator.h \
 	%D%/http/page/site/site.c %D%/http/page/site/site.h \
 	%D%/branding/branding.c %D%/branding/branding.h \
@@ -391,6 +393,7 @@ PAGE_JS = %D%/http/page/assets/script.js %D%/http/page/assets/preview.js %D%/htt
 	%D%/http/page/assets/rows.mjs %D%/http/page/assets/summary.mjs \
 	%D%/http/page/assets/translation.mjs %D%/http/page/assets/translate.js
 PAGE_COMMON_JS = script.js check.js translation.mjs translate.js
+PAGE_JS += %D%/http/page/assets/network.js
 EXTRA_DIST += %D%/http/page/assets/embed.awk $(PAGE_STYLES) $(PAGE_JS) \
 	%D%/http/page/assets/world.svg %D%/http/page/places.inc %D%/http/page/words.awk %D%/http/page/words
 nodist_libnode_a_SOURCES = %D%/http/page/assets/embedded.c %D%/http/page/words_made.c
@@ -400,7 +403,7 @@ CLEANFILES += %D%/http/page/assets/embedded.c %D%/http/page/words_made.c
 		$(PAGE_JS) %D%/http/page/assets/world.svg
 	$(AM_V_GEN)$(MKDIR_P) $(@D) && cd $(srcdir)/%D%/http/page/assets && \
 		LC_ALL=C $(AWK) -f embed.awk NAME=node_embedded_style style.css search.css hits.css dataset.css federation.css coverage.css \
-		preview.css member.css NAME=node_embedded_script $(PAGE_COMMON_JS) \
+		preview.css member.css NAME=node_embedded_script $(PAGE_COMMON_JS) network.js \
 		NAME=node_embedded_preview $(PAGE_COMMON_JS) rows.mjs summary.mjs preview.js \
 		NAME=node_embedded_world world.svg >$(abs_top_builddir)/$@
 

@@ -36,6 +36,7 @@
 #include "node/answer/hosting.h"
 #include "node/answer/kept.h"
 #include "node/answer/motions.h"
+#include "node/answer/network.h"
 #include "node/answer/officers.h"
 #include "node/answer/origin.h"
 #include "node/answer/overview.h"
@@ -122,6 +123,8 @@ static const struct node_requests_row rows[] = {
 	{"problems", READ, SESSION(PROBLEMS), .allow = READER},
 	{"summary", READ, NODE(node_summary_answer), .allow = TENANT,
 	 .parameters = {{"skip_hidden", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
+	{"network", READ, NODE(node_network_answer), .allow = READER | TENANT,
+	 .parameters = {{"exact", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
 	{"volatile", READ, NODE(node_summary_volatile), .allow = TENANT,
 	 .parameters = {{"member", CATALOG_VALUE_STRING, OPTIONAL, NAME_BYTES}}},
 	{"act-as", READ, SESSION(ACT_AS), .allow = READER,

@@ -68,8 +68,8 @@ static struct catalog_value *hosting_value(const struct catalog_charter *charter
 	return fields;
 }
 
-/* Whether the charter or the member's log names a node.  Returns 0, -ENOMEM, -EIO. */
-static int names_node(struct catalog_txn *txn, const struct catalog_member *member, bool *ret_names)
+int node_trust_names_node(struct catalog_txn *txn, const struct catalog_member *member,
+			  bool *ret_names)
 {
 	CATALOG_SCRATCH struct catalog_node nodes[CATALOG_NODE_PLACES];
 	size_t count = member->node_count + member->address_count;
@@ -90,7 +90,7 @@ int node_trust_freshness_fields(struct catalog_value **fields,
 	int r = status->size > 0 ? catalog_details_hosting(txn, member->index, &hosting) : 0;
 
 	if (r == 0 && hosting.host[0] == '\0')
-		r = names_node(txn, member, &has_node);
+		r = node_trust_names_node(txn, member, &has_node);
 	else if (r == 0)
 		r = node_disclosure_is_current(txn, member);
 	if (r < 0)

@@ -32,6 +32,10 @@ struct node_trust_freshness node_trust_judge(const struct catalog_member *member
 					     const struct catalog_details_hosting *hosting,
 					     int64_t now_s);
 
+/* Whether the charter or the member's log names a node.  Returns 0, -ENOMEM, -EIO. */
+int node_trust_names_node(struct catalog_txn *txn, const struct catalog_member *member,
+			  bool *ret_names);
+
 /* Add "current", "old", "has_node" and "hosting": {host|null, interval, due: time|null, [custody]}|null.  host
  * is null unless it names another member.  has_node is false if the member is hosted, or has
  * never named a node.  Returns 0, -ENOMEM, -EIO. */

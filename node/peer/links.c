@@ -446,9 +446,10 @@ void node_links_show(struct node_links *links)
 			&work.reads_running);
 	node_jobs_count(links->options.jobs, NODE_JOBS_WRITE, &work.writes_waiting,
 			&work.writes_running);
-	node_peers_set_work(links->options.peers, &work);
+	gossip_node_vector(links->node, &work.vector, &(size_t){0});
 	node_peers_set(links->options.peers, table, count < NODE_PEERS_MAX ? count : NODE_PEERS_MAX,
 		       now_ms(links));
+	node_peers_set_work(links->options.peers, &work);
 	gossip_confirm_look(links->node, &confirm);
 	node_peers_set_confirm(links->options.peers, &confirm);
 }

@@ -38,6 +38,7 @@ size_t node_peers_get(struct node_peers *peers, struct gossip_peer_status ret_ta
 /* The same for what was done since the start, and what waits to be done. */
 struct node_peers_work {
 	struct gossip_totals totals;
+	struct catalog_hash vector; /* ours; a table that is read afterwards is at least as new */
 	struct gossip_thin_estimate fetching;
 	uint32_t unserved[NODE_PEERS_UNSERVED_MAX]; /* gossip_unserved_list() */
 	size_t unserved_count;

@@ -9,3 +9,5 @@ EXTRA_DIST += %D%/units/preview.mjs %D%/units/translation.mjs
 BROWSER_TESTS += %D%/test_units.sh
 EXTRA_DIST += %D%/manual.js %D%/manual-questions.txt
 BROWSER_TESTS += %D%/test_manual.sh
+EXTRA_DIST += %D%/network.js
+BROWSER_TESTS += %D%/test_network.sh

@@ -28,3 +28,4 @@ HISTORY_TESTS += %D%/test_translated_release.sh
 HISTORY_TESTS += %D%/test_sources_release.sh
 HISTORY_TESTS += %D%/test_terms_release.py
 HISTORY_TESTS += %D%/test_via_release.sh
+RELEASES_TESTS += %D%/test_network_release.sh

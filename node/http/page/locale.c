@@ -280,6 +280,37 @@ static int calendar_position(time_t time_s, URelativeDateTimeUnit unit)
 	return unit == UDAT_REL_UNIT_YEAR ? parts.tm_year : 12 * parts.tm_year + parts.tm_mon;
 }
 
+static void open_relative(struct node_locale *locale, UErrorCode *status)
+{
+	if (locale->ago == NULL)
+		locale->ago = ureldatefmt_open(locale->id, NULL, UDAT_STYLE_LONG,
+					       UDISPCTX_CAPITALIZATION_NONE, status);
+}
+
+int node_locale_age(struct node_locale *locale, int64_t age_s, struct catalog_buffer *text)
+{
+	static const struct {
+		int64_t from_s, unit_s;
+		URelativeDateTimeUnit unit;
+	} units[] = {{(int64_t)2 * DAY_S, DAY_S, UDAT_REL_UNIT_DAY},
+		     {3600, 3600, UDAT_REL_UNIT_HOUR},
+		     {60, 60, UDAT_REL_UNIT_MINUTE},
+		     {INT64_MIN, 1, UDAT_REL_UNIT_SECOND}};
+	UErrorCode status = U_ZERO_ERROR;
+	UChar written[TEXT_MAX];
+	int64_t count;
+	size_t i = 0;
+	int32_t len;
+
+	while (age_s < units[i].from_s)
+		i++;
+	count = age_s > 0 ? age_s / units[i].unit_s : 1;
+	open_relative(locale, &status);
+	len = ureldatefmt_formatNumeric(locale->ago, -(double)count, units[i].unit, written,
+					TEXT_MAX, &status);
+	return U_FAILURE(status) ? -ENOMEM : append(written, len, text);
+}
+
 int node_locale_ago(struct node_locale *locale, const char *date, int64_t now_s,
 		    struct catalog_buffer *text)
 {
@@ -303,9 +334,7 @@ int node_locale_ago(struct node_locale *locale, const char *date, int64_t now_s,
 		return catalog_buffer_append(text, date, strlen(date));
 	whole_days = time_s / DAY_S - now_s / DAY_S;
 	days = (double)whole_days;
-	if (locale->ago == NULL)
-		locale->ago = ureldatefmt_open(locale->id, NULL, UDAT_STYLE_LONG,
-					       UDISPCTX_CAPITALIZATION_NONE, &status);
+	open_relative(locale, &status);
 	while ((days < 0 ? -days : days) > units[i].days_max)
 		i++;
 	days /= units[i].days;

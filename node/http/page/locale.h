@@ -55,6 +55,9 @@ int node_locale_date(struct node_locale *locale, const char *date, bool with_tim
 int node_locale_short_date(struct node_locale *locale, const char *date,
 			   struct catalog_buffer *text);
 
+/* Format the age of a recent event: "2 minutes ago" or "30 hours ago".  The minimum is a second. */
+int node_locale_age(struct node_locale *locale, int64_t age_s, struct catalog_buffer *text);
+
 /* Format a date relative to now_s: "14 months ago". */
 int node_locale_ago(struct node_locale *locale, const char *date, int64_t now_s,
 		    struct catalog_buffer *text);

@@ -39,11 +39,38 @@ static struct node_view *add_map(struct node_view *parent, double left, double t
 	return map;
 }
 
+struct node_view *node_map_add_world(struct node_view *parent)
+{
+	return add_map(parent, LEFT, TOP, WIDTH, HEIGHT);
+}
+
 /* --- countries ---------------------------------------------------------------------------- */
 
 static int compare(const void *code, const void *place)
 {
 	return strcmp(code, ((const struct place *)place)->country);
+}
+
+struct node_view *node_map_add_pin(struct node_view *list, const char *country, const char *origin)
+{
+	const struct place *to = bsearch(country, places_of, PLACES, sizeof *to, compare);
+	const struct place *from = bsearch(origin, places_of, PLACES, sizeof *from, compare);
+	struct node_view *pin;
+
+	if (to == NULL)
+		return NULL;
+	pin = node_view_map(list, NULL);
+	node_view_print(pin, "x", "%.4g", to->longitude * NODE_MAP_STRETCH);
+	node_view_print(pin, "y", "%d", -to->latitude);
+	if (from != NULL) {
+		double dx = (to->longitude - from->longitude) * NODE_MAP_STRETCH;
+		double dy = from->latitude - to->latitude;
+
+		node_view_print(pin, "line", "M%.4g %dq%.4g %.4g %.4g %.4g",
+				from->longitude * NODE_MAP_STRETCH, -from->latitude, dx / 2,
+				fmin(dy, 0) - fabs(dx) / 6, dx, dy);
+	}
+	return pin;
 }
 
 static void add_dot(struct node_page *page, struct node_view *dots, const struct catalog_value *one,
@@ -52,18 +79,14 @@ static void add_dot(struct node_page *page, struct node_view *dots, const struct
 	const char *code = catalog_value_get_text(one, "value");
 	int64_t count = catalog_value_get_int(one, "count", 0);
 	char upper[3] = "", name[NODE_LOCALE_NAME_BYTES];
-	const struct place *place;
 	struct node_view *dot;
 
 	if (strlen(code) == 2)
 		(void)snprintf(upper, sizeof upper, "%c%c", code[0] & ~0x20, code[1] & ~0x20);
-	place = bsearch(upper, places_of, PLACES, sizeof places_of[0], compare);
-	if (place == NULL || count <= 0)
+	dot = count > 0 ? node_map_add_pin(dots, upper, "") : NULL;
+	if (dot == NULL)
 		return;
-	dot = node_view_map(dots, NULL);
 	node_view_text(dot, "code", upper);
-	node_view_print(dot, "x", "%.4g", place->longitude * NODE_MAP_STRETCH);
-	node_view_print(dot, "y", "%d", -place->latitude);
 	node_view_print(dot, "radius", "%.2g", 1.3 + 6 * sqrt((double)count / largest));
 	node_view_text(dot, "name", node_names_of(page, "country", upper, name));
 	if (page->search != NULL) /* keep the filters of the home page */
@@ -75,7 +98,7 @@ static void add_dot(struct node_page *page, struct node_view *dots, const struct
 struct node_view *node_map_add_countries(struct node_page *page, struct node_view *parent,
 					 const struct catalog_value *values)
 {
-	struct node_view *map = add_map(parent, LEFT, TOP, WIDTH, HEIGHT);
+	struct node_view *map = node_map_add_world(parent);
 	struct node_view *dots = node_view_list(map, "dots");
 	size_t count = catalog_value_count(values);
 	double largest = COUNT_MIN;
@@ -175,7 +198,7 @@ static bool read_sides(const char *bbox, struct box *ret_box)
 
 void node_map_add_field(struct node_view *parent, const char *bbox)
 {
-	struct node_view *map = add_map(parent, LEFT, TOP, WIDTH, HEIGHT);
+	struct node_view *map = node_map_add_world(parent);
 	struct box box;
 
 	node_view_flag(map, "drawable", true);

@@ -19,6 +19,9 @@
 struct node_view *node_map_add_countries(struct node_page *page, struct node_view *parent,
 					 const struct catalog_value *values);
 
+/* Draw only the world, and return the map. */
+struct node_view *node_map_add_world(struct node_view *parent);
+
 /* Draw the part of the world around the boxes of places (catalog/model/listing.h); nothing if there
  * is no box. */
 void node_map_add_places(struct node_view *parent, const struct catalog_value *places);
@@ -26,5 +29,9 @@ void node_map_add_places(struct node_view *parent, const struct catalog_value *p
 /* Draw the world, on which script.js draws the box of the fields west, south, east and north of its
  * form; bbox is the search parameter, "" for none. */
 void node_map_add_field(struct node_view *parent, const char *bbox);
+
+/* Add a country's {x, y, line} to a list.  line is an SVG path from the country origin, which may
+ * be "".  Returns the item, or NULL if the map lacks the country. */
+struct node_view *node_map_add_pin(struct node_view *list, const char *country, const char *origin);
 
 #endif

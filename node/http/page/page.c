@@ -6,6 +6,7 @@
 #include <time.h>
 
 #include "catalog/search/text/readable.h"
+#include "node/answer/network.h"
 #include "node/branding/branding.h"
 #include "node/http/page/form.h"
 #include "node/http/page/join.h"
@@ -386,6 +387,10 @@ void node_page_add_frame(struct node_page *page, const char *title)
 			 page->reader.member != NULL ? page->reader.member : "");
 	if (page->reader.scope == NULL)
 		node_join_add_link(page, frame);
+	node_view_flag(frame, "has_network",
+		       page->reader.scope == NULL &&
+			       node_network_count(page->reader.store, page->reader.charter,
+						  page->reader.member, 2) > 1);
 	add_branding(page, frame);
 	add_languages(page, frame);
 	node_form_add_search(page, frame);

@@ -63,8 +63,10 @@ class Server(InboxSite, Node):
                                      f"--url=https://{self.member}.invalid", f"--editor-url={URL}", *options)["next"]
         return steps
 
-    def join(self, founder: Server, *options: str) -> None:
-        self.set_up(f"--join=http://{founder.listener('http')}", *options)
+    def join(self, founder: Server, *options: str, offline: bool = False) -> None:
+        """A node that joins offline does not learn the founder's address."""
+        source = founder.dir / "charter" if offline else f"http://{founder.listener('http')}"
+        self.set_up(f"--join={source}", *options)
         founder.admit_node(self.dir / "joining")
         self.fedcat("charter", "submit", founder.dir / "charter")
 

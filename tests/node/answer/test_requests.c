@@ -39,7 +39,7 @@ static const struct {
 	 "usage-plan act-as officer-list officer-invitation officer-draft officer-hiding "},
 	{"yyyy----", "problems activity "},
 	{"yyyymmkk", "status members member show harvests dead-links prove council export "
-		     "follow erasures file files rotation revoked usage member-logo "},
+		     "follow erasures file files rotation revoked usage member-logo network "},
 	{"yyyymmmm", "compare origin overview version source-list source-rows source-addresses "},
 	{"yyyymmmm", "publication "},
 	{"yyyymmnn", "history "},

@@ -7,6 +7,7 @@
 #include "catalog/ledger/log/details.h"
 #include "catalog/ledger/log/fork.h"
 #include "catalog/ledger/log/log.h"
+#include "catalog/ledger/log/node.h"
 #include "catalog/ledger/publish/publisher.h"
 #include "catalog/ledger/publish/receipt.h"
 
@@ -19,7 +20,7 @@ static void publish(void)
 	f.public_url = "https://data.example.org";
 }
 
-/* Publish a batch for uni, with these details and a listing. */
+/* Publish a batch for uni, with these details, a node and a listing. */
 static void publish_hosted(const char *details_json, int64_t days_ago)
 {
 	struct catalog_value *details = scratch_value(details_json);
@@ -28,6 +29,8 @@ static void publish_hosted(const char *details_json, int64_t days_ago)
 	uint8_t salt[CATALOG_ENTRY_SALT_BYTES] = {1};
 	enum catalog_publisher_outcome outcome;
 	struct catalog_publisher *publisher;
+	const struct catalog_node node = {
+		.key = {{1}}, .role = CATALOG_NODE_PUBLISHER, .expires_s = INT32_MAX};
 	struct catalog_buffer body = {0};
 
 	assert_int_equal(catalog_value_encode(details, &body), 0);
@@ -39,6 +42,12 @@ static void publish_hosted(const char *details_json, int64_t days_ago)
 	assert_int_equal(catalog_publisher_append(publisher, CATALOG_ENTRY_MEMBER,
 						  CATALOG_DETAILS_ID, catalog_buffer_span(&body),
 						  time_s, salt, &outcome),
+			 0);
+	body.len = 0;
+	assert_int_equal(catalog_node_encode(&node, &body), 0);
+	assert_int_equal(catalog_publisher_append(publisher, CATALOG_ENTRY_NODE, "0",
+						  catalog_buffer_span(&body), time_s, salt,
+						  &outcome),
 			 0);
 	assert_int_equal(catalog_publisher_flush(publisher, time_s, salt), 0);
 	catalog_publisher_free(publisher);
@@ -139,6 +148,7 @@ static void test_without_a_host_the_interval_has_no_effect(void **state)
 	expect_page("/members/uni/about", "No contact since", "id=\"host\"");
 	expect_page("/operator", "No contact with 1 member", "in the future");
 	expect_page("/status", "have not been in contact", "No problems detected");
+	expect_text("data-live=\"uni\"><span class=\"warn\">No contact since");
 }
 
 static void test_a_clock_that_is_ahead_is_not_called_a_lack_of_contact(void **state)
@@ -146,8 +156,10 @@ static void test_a_clock_that_is_ahead_is_not_called_a_lack_of_contact(void **st
 	(void)state;
 	publish_hosted("{'interval':91}", -400);
 	expect_page("/operator", "Node status", "No contact");
+	expect_page("/status", "\"uni\">Not directly connected</td>", "in contact");
 	publish_hosted("{'host':'nbs'}", -400);
 	expect_page("/operator", "Node status", "hosted member is overdue");
+	publish_hosted("{'interval':92}", -400);
 }
 
 static void sign(struct catalog_checkpoint *checkpoint, struct catalog_buffer *note)
@@ -217,6 +229,7 @@ static void test_a_signer_gets_the_largest_known_checkpoint(void **state)
 	assert_int_equal(catalog_store_write(f.store, learn_of_fork, NULL), 0);
 	assert_int_equal(size_at(NEWEST), 200);
 	assert_int_equal(size_at("/log/uni/checkpoint"), held); /* auditors need its tiles */
+	expect_page("/status", "Conflicting logs (fork)", "\"uni\">Not directly");
 }
 
 int main(void)

@@ -279,13 +279,13 @@ static int remember_node(struct tools_remote_node *node)
 	if (r != 0)
 		tools_remote_node_warn(node, &error);
 	else if (!is_pinned(node->call))
-		tools_remote_node_notice(node->call,
-					 "First use of %s. Its federation id is %s. Compare this "
-					 "id with the one that the federation publishes. "
-					 "Another id will be refused from now on. The federation "
-					 "calls itself \"%s\".",
-					 node->given.text, hex,
-					 catalog_charter_name(node->charter));
+		tools_remote_node_notice(
+			node->call,
+			"First use of %s. Its federation id is %s. Compare this "
+			"id with the one on the Network page (/status) of a site that you trust. "
+			"Another id will be refused from now on. The federation "
+			"calls itself \"%s\".",
+			node->given.text, hex, catalog_charter_name(node->charter));
 	return 0;
 }
 

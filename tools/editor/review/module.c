@@ -285,6 +285,29 @@ static void add_missing_titles(struct editor_request *request)
 	editor_cache_return(&cached);
 }
 
+/* Add the data of review-spread.html, unless the node is down or is the only one. */
+static void add_spread(struct editor_request *request, const char *site)
+{
+	struct catalog_value *message = catalog_map_of("op", catalog_value_new_string("network")),
+			     *answer = NULL;
+
+	catalog_map_bool(&message, "exact", true);
+	if (editor_request_ask(request, message, &answer) == 0 &&
+	    catalog_value_get_bool(answer, "has_others")) {
+		struct node_view *view = node_view_map(request->view, "spread");
+		int64_t count = (int64_t)catalog_value_count(catalog_value_get(answer, "peers"));
+		int64_t equal = catalog_value_get_int(answer, "equal", 0);
+
+		node_view_number(view, "count", count);
+		node_view_number(view, "equal", equal);
+		node_view_print(view, "reached", "%" PRId64, equal);
+		node_view_flag(view, "is_pending", equal < count);
+		if (site[0] != '\0')
+			node_view_print(view, "network_url", "%s/status", site);
+	}
+	catalog_value_free(answer);
+}
+
 static int result_write(struct editor_review *review)
 {
 	struct editor_listings *listings = NULL;
@@ -302,8 +325,10 @@ static int result_write(struct editor_review *review)
 	if (catalog_charter_delistings(review->request->charter)->count > 0)
 		add_delisted(review->request);
 	editor_review_add_settings(review);
-	if (review->summary == NULL || editor_plan_changes(review->summary, false) > 0)
+	if (review->summary == NULL || editor_plan_changes(review->summary, false) > 0) {
 		editor_signing_add_nodes(review->request);
+		add_spread(review->request, site);
+	}
 	node_view_flag(view, "expired", review->plan == NULL);
 	if (editor_attachment_obstacle(review->request) == EDITOR_ATTACHMENT_READY)
 		(void)editor_listings_open(review->request->editor->drafts, &listings,

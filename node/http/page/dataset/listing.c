@@ -339,6 +339,12 @@ static void add_common(struct node_page *page, const struct node_listing_answers
 	(void)snprintf(file_id, sizeof file_id, "%s", catalog_value_get_text(show, "id"));
 	node_http_reply_file_id(file_id);
 	node_view_text(view, "file_id", file_id);
+	if (answers->base != NULL && answers->base[0] != '\0') {
+		struct catalog_buffer url = {0};
+
+		take_word(view, "client_word", &url,
+			  catalog_buffer_print(&url, "%s/python/fedcat.tar.gz", answers->base));
+	}
 	node_view_text(view, "feed_lang", page->texts[0] != '\0' ? page->texts : "en");
 	node_page_terminator(view, CATALOG_ADDRESS_API, catalog_value_get_text(show, "id"));
 	node_view_text(view, "member", catalog_value_get_text(member, "title"));

@@ -10,7 +10,6 @@
 #include "node/health/advice.h"
 #include "node/health/federation.h"
 #include "node/http/page/order.h"
-#include "node/http/page/search/front.h"
 
 #define LINES 20 /* of the log */
 
@@ -287,29 +286,4 @@ void node_operator_write(struct node_page *page, const struct node_health *healt
 	node_view_flag(view, "disk_low", is_disk_low(status));
 	add_log(node_view_list(view, "log"), log);
 	node_page_render(page, "operator", node_words_text(page->words, NODE_WORDS("Node status")));
-}
-
-void node_operator_write_public(struct node_page *page, const struct catalog_value *status)
-{
-	const struct catalog_value *members = catalog_value_get(status, "members");
-	const char *newest = "";
-	int64_t late = 0;
-
-	for (size_t i = 0; i < catalog_value_count(members); i++) {
-		const struct catalog_value *member = catalog_value_at(members, i, NULL);
-
-		late += is_absent(status, member);
-		if (!node_federation_is_ahead(member) &&
-		    strcmp(catalog_value_get_text(member, "newest"), newest) > 0)
-			newest = catalog_value_get_text(member, "newest");
-	}
-	node_front_add_figures(page, status);
-	node_view_copy(page->view, status, "trouble joining");
-	node_view_time(page->view, "date", NODE_VIEW_MOMENT, newest);
-	node_view_count(page->view, "late", late);
-	node_view_count(page->view, "fetching",
-			catalog_value_get_int(catalog_value_get(status, "fetching"), "entries", 0));
-	node_view_count(page->view, "links",
-			(int64_t)catalog_value_count(catalog_value_get(status, "peers")));
-	node_page_render(page, "status", node_words_text(page->words, NODE_WORDS("Site status")));
 }

@@ -1,4 +1,4 @@
-/* node/http/page/federation/operator.h - the status pages for the operator and for visitors. */
+/* node/http/page/federation/operator.h - the status page for the operator. */
 #ifndef NODE_HTTP_PAGE_FEDERATION_OPERATOR_H
 #define NODE_HTTP_PAGE_FEDERATION_OPERATOR_H
 
@@ -11,9 +11,5 @@
 void node_operator_write(struct node_page *page, const struct node_health *health,
 			 const struct catalog_value *status, const struct catalog_value *harvests,
 			 struct node_log *log);
-
-/* Render the visitors' page from the "status" response, which is public.  The page must already
- * have its warnings (node/http/page/trust.h). */
-void node_operator_write_public(struct node_page *page, const struct catalog_value *status);
 
 #endif

@@ -6,6 +6,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/vocabulary/theme.h"
 #include "node/answer/display.h"
+#include "node/answer/network.h"
 #include "node/branding/branding.h"
 #include "node/http/page/search/facets.h"
 #include "node/http/page/search/hits.h"
@@ -209,5 +210,8 @@ void node_front_write(struct node_page *page, struct node_session *session,
 	node_page_target(page, page->view, "all_url", "/", &all, 1);
 	add_sectors(page, found);
 	add_newest(page, session, found);
+	node_view_count(page->view, "node_operators",
+			(int64_t)node_network_count(page->reader.store, page->reader.charter,
+						    page->reader.member, SIZE_MAX));
 	node_page_render(page, "front", "");
 }

@@ -32,6 +32,7 @@
 #include "node/http/page/assets/embedded.h"
 #include "node/http/page/federation/members.h"
 #include "node/http/page/federation/operator.h"
+#include "node/http/page/federation/sites.h"
 #include "node/http/page/search/results.h"
 #include "node/http/page/search/similar.h"
 #include "node/http/page/trust.h"
@@ -382,18 +383,19 @@ int node_pages_hidden(struct node_http_context *context, struct node_http_reply 
 int node_pages_status(struct node_http_context *context, struct node_http_reply *reply,
 		      struct node_error *ret_error)
 {
-	struct catalog_value *status = NULL;
+	struct catalog_value *network = NULL, *summary = NULL;
 	struct node_page page;
-	int r = node_http_api_ask_op(context->session, "status", &status, ret_error);
+	int r = node_http_api_ask_op(context->session, "network", &network, ret_error);
 
 	node_pages_open(context, reply, &page);
 	reply->fresh = true;
 	if (r == 0)
-		r = add_summary(&page, context->session, NULL, ret_error);
+		r = add_summary(&page, context->session, &summary, ret_error);
 	if (r == 0)
-		node_operator_write_public(&page, status);
+		r = node_sites_write(&page, summary, network, ret_error);
 	r = close_page(&page, r, ret_error, reply);
-	catalog_value_free(status);
+	catalog_value_free(network);
+	catalog_value_free(summary);
 	return r;
 }
 

@@ -70,6 +70,26 @@ static void test_how_long_ago(void **state)
 	catalog_buffer_close(&written);
 }
 
+static void test_a_recent_age_has_hours_and_minutes(void **state)
+{
+	static const struct {
+		int64_t age_s;
+		const char *text;
+	} cases[] = {{-30, "1 second ago"}, {59, "59 seconds ago"},   {60, "1 minute ago"},
+		     {3600, "1 hour ago"},  {172799, "47 hours ago"}, {172800, "2 days ago"}};
+	struct node_locale locale;
+
+	(void)state;
+	node_locale_init(&locale, "en");
+	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+		written.len = 0;
+		assert_string_equal(finish(node_locale_age(&locale, cases[i].age_s, &written)),
+				    cases[i].text);
+	}
+	node_locale_close(&locale);
+	catalog_buffer_close(&written);
+}
+
 static void test_numbers_sizes_and_names(void **state)
 {
 	char name[NODE_LOCALE_NAME_BYTES];
@@ -192,6 +212,7 @@ static void test_a_pool_reuses_only_the_same_locale(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(test_a_recent_age_has_hours_and_minutes),
 		cmocka_unit_test(test_a_date_says_what_there_is_of_it),
 		cmocka_unit_test(test_how_long_ago),
 		cmocka_unit_test(test_numbers_sizes_and_names),
