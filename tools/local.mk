@@ -20,7 +20,7 @@ EXTRA_DIST += %D%/check %D%/demo %D%/demo-data/health.csv %D%/demo-data/statisti
 	%D%/demo-hosted %D%/demo-data/ferries.png %D%/demo-data/ferries.csv %D%/demo-data/crossings-sample.csv \
 	%D%/demo-data/university.ttl %D%/install-packages %D%/packages
 EXTRA_DIST += %D%/dev/check-debian %D%/dev/check-minimal
-EXTRA_DIST += %D%/demo-data/titles.tsv
+EXTRA_DIST += %D%/demo-data/titles.tsv %D%/demo-data/columns.txt %D%/demo-data/make-files
 EXTRA_DIST += %D%/dev/docs-tables %D%/dev/draw-world %D%/dev/install-engine %D%/dev/lint \
 	%D%/dev/lint-paths %D%/dev/linting %D%/dev/reference %D%/dev/screenshots %D%/dev/state_table.py %D%/dev/words
 
@@ -320,7 +320,7 @@ PYTHON_CLIENT = %D%/python/pyproject.toml %D%/python/fedcat/__init__.py %D%/pyth
 	%D%/python/fedcat/_display.py %D%/python/fedcat/_encoding.py %D%/python/fedcat/_errors.py \
 	%D%/python/fedcat/_files.py %D%/python/fedcat/_folder.py %D%/python/fedcat/_frame.py \
 	%D%/python/fedcat/_http.py %D%/python/fedcat/_merkle.py %D%/python/fedcat/_names.py \
-	%D%/python/fedcat/_pages.py \
+	%D%/python/fedcat/_pages.py %D%/python/fedcat/_sites.py \
 	%D%/python/fedcat/_receipt.py %D%/python/fedcat/_transfer.py %D%/python/fedcat/_trust.py \
 	%D%/python/fedcat/_citation.py %D%/python/fedcat/_table.py %D%/python/fedcat/_values.py \
 	%D%/python/fedcat/py.typed

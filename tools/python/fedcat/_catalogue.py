@@ -3,12 +3,12 @@ import os
 import re
 import sys
 import time
+from collections.abc import Iterable
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 from urllib.parse import quote, urlencode
 
-from ._charter import CHARTER_BYTES_MAX, Charter
 from ._checkpoint import DAY_S
 from ._dataset import Dataset
 from ._display import plain, table
@@ -19,6 +19,7 @@ from ._frame import import_pandas
 from ._http import Node, require_public
 from ._pages import Page, find_node, read_page
 from ._receipt import RECEIPT_BYTES_MAX, read_receipt
+from ._sites import Sites
 from ._trust import Trust
 
 PAGE_HITS_MAX = 100
@@ -89,18 +90,24 @@ def _parameter(name: str, value: Any) -> Any:
 
 
 class Catalogue:
-    """A federation's catalogue, as served by one node. Use connect() to create it."""
+    """A federation's catalogue, as served by one site at a time. Use connect() to create it."""
 
-    def __init__(self, node: Node, federation: str | None, trust: Trust, cache: Path, lang: str | None) -> None:
-        self._trust, self._cache, self._lang = trust, cache, lang
-        self._given = node.url  # the federation is remembered for this URL, which may be a member's site
-        self._node, self._charter = find_node(node)
-        self._charter.expect(federation)
-        self.url, self.name, self.federation = self._node.url, self._charter.name, self._charter.federation
-        self._pin = federation or self.federation
-        if trust.accept_charter(self._given, self._charter, federation) and federation is None:
-            print(f"First use of {self._given}. Compare its federation id with the published one: {self.federation}",
-                  file=sys.stderr)
+    def __init__(self, sites: Sites, trust: Trust, cache: Path, lang: str | None) -> None:
+        self._sites, self._trust, self._cache, self._lang = sites, trust, cache, lang
+        self.name, self.federation = sites.charter.name, sites.charter.federation
+
+    @property
+    def url(self) -> str:
+        """The URL of the node that is in use."""
+        return self._sites.url
+
+    @property
+    def sites(self) -> list[str]:
+        """The federation's public sites, as the node reports them. Only those given to connect() are contacted."""
+        members = lookup(self._sites.json("/api/v1/members"), list[Any](), "members")
+        urls = (plain(lookup(member, "", "details", "url")).rstrip("/") for member in members
+                if lookup(member, "", "standing") == "member" and lookup(member, True, "has_node"))
+        return list(dict.fromkeys(filter(None, urls)))
 
     def search(self, query: str = "", *, limit: int | None = 20, **filters: Any) -> Results:
         """Return up to `limit` hits, including partial matches, or with None the `total` full matches.
@@ -109,16 +116,20 @@ class Catalogue:
         Filters are those of the HTTP API: country="KE", format=["csv", "xlsx"].
         With semantic=True, a node may add hits that are only similar in meaning; see Hit.semantic.
         """
+        return self._sites.attempt(lambda node: self._search(node, query, limit, filters))
+
+    def _search(self, node: Node, query: str, limit: int | None, filters: dict[str, Any]) -> Results:
+        """All pages come from one node, because no other accepts its cursors."""
         only_full = limit is None and filters.get("translate") != "only"  # that list counts all its hits
         limit = sys.maxsize if limit is None else limit
         parameters: dict[str, Any] = {
             "q": query, "limit": min(limit, PAGE_HITS_MAX), "lang": self._lang or "", "like": "all",
             **{name: _parameter(name, value) for name, value in filters.items()}}
         results = Results()
-        results._site = self.url
+        results._site = node.url
         cursors = {""}
         while len(results) < limit:
-            page = self._search_page(parameters)
+            page = self._search_page(node, parameters)
             hits = lookup(page, list[Any](), "hits")
             results.total = max(results.total, lookup(page, 0, "total"))
             results.more = max(results.more, lookup(page, 0, "more"))
@@ -140,35 +151,26 @@ class Catalogue:
             cursors.add(parameters["cursor"])
         return results
 
-    def _search_page(self, parameters: dict[str, Any]) -> dict[str, Any]:
+    def _search_page(self, node: Node, parameters: dict[str, Any]) -> dict[str, Any]:
         try:
-            return self._node.json("/api/v1/search?" + urlencode(parameters, doseq=True))
+            return node.json("/api/v1/search?" + urlencode(parameters, doseq=True))
         except Error as error:
             if error._status != 400 or parameters.get("like") != "all" or parameters.get("cursor"):
                 raise
         del parameters["like"]  # release 0.1.0 lacks this parameter, and groups nothing
-        return self._search_page(parameters)
-
-    def _refresh(self) -> Charter:
-        """Fetch the charter again, because a notebook may outlive a key rotation."""
-        data = self._node.read("/charter", CHARTER_BYTES_MAX)
-        charter = self._charter if data == self._charter.data else Charter(data)
-        charter.expect(self._pin)
-        self._trust.accept_charter(self._given, charter, None)
-        self._charter = charter
-        return charter
+        return self._search_page(node, parameters)
 
     def _check_site(self, page: Page) -> None:
         """Another federation may use the same names for other data."""
-        if page.site in (self.url, self._given):
+        if page.site in (self.url, *self._sites.given):
             return
-        for member in lookup(self._node.json("/api/v1/members"), list[Any](), "members"):
+        for member in lookup(self._sites.json("/api/v1/members"), list[Any](), "members"):
             if (lookup(member, "", "name"), lookup(member, "", "details", "site")) == (page.member, page.site):
                 return
         try:
-            if not self._node.private:
+            if not self._sites.private:
                 require_public(page.site)
-            is_ours = find_node(Node(page.site, self._node.private))[1].federation == self.federation
+            is_ours = find_node(Node(page.site, self._sites.private))[1].federation == self.federation
         except (AccessError, DownloadError) as error:
             warn(f"cannot confirm that {page.site!r} belongs to this federation: {error}")
             return
@@ -186,7 +188,10 @@ class Catalogue:
         owner, _, local = name.partition("/")
         if not local or ":" in owner:
             raise ValueError(f"invalid dataset name {name!r}: expected MEMBER/ID, or the URL of a dataset's page")
-        charter = self._refresh()
+        return self._sites.attempt(lambda node: self._dataset(node, owner, local))
+
+    def _dataset(self, node: Node, owner: str, local: str) -> Dataset:
+        name, charter = f"{owner}/{local}", self._sites.refresh(node)
         if owner not in charter.members:
             raise NotFoundError(f"the federation has no member {owner!r}")
         if charter.delisted & {(owner, None), (owner, local)}:
@@ -194,13 +199,17 @@ class Catalogue:
         member = charter.members[owner]
         base = self._trust.base(charter, member)
         path = f"{owner}/{quote(local, safe='')}" + ("%20" if local in (".", "..") else "")
-        if self._is_invalid(path):
+        if self._is_invalid(node, path):
             raise NotFoundError(f"the node reports that {name!r} of {plain(member.title)} is not a valid listing")
-        receipt = read_receipt(self._node.read(f"/api/v1/listings/{path}/receipt", RECEIPT_BYTES_MAX), charter)
+        try:
+            receipt = read_receipt(node.read(f"/api/v1/listings/{path}/receipt", RECEIPT_BYTES_MAX), charter)
+        except NotFoundError as error:
+            error._is_lag = base[0] > 0  # a node with any checkpoint of this member would prove the absence
+            raise
         require((receipt.member, receipt.id) == (owner, local) and receipt.claim in ("current", "withdrawn", "absent"),
                 f"the node's receipt is not for the current version of {name!r}; use another node")
         is_checked = self._trust.accept_checkpoint(charter, member, base, receipt.checkpoint,
-                                                   lambda tile: self._node.read(f"/log/{owner}/{tile}", 1 << 16))
+                                                   lambda tile: node.read(f"/log/{owner}/{tile}", 1 << 16))
         if receipt.attested is None or receipt.attested < time.time() - 2 * DAY_S:
             warn(f"{owner} has not confirmed its log in the last two days, so {name!r} may be out of date")
         if member.state != "active":
@@ -209,13 +218,15 @@ class Catalogue:
             raise NotFoundError(f"{owner} has no dataset {local!r}")
         if receipt.claim == "withdrawn":
             raise NotFoundError(f"{name!r} was withdrawn: {plain(lookup(receipt.body, 'no reason given', 'reason'))}")
-        return Dataset(self._node, path, charter, receipt, is_checked, self._cache, self._lang or "en")
+        return Dataset(self._sites, path, charter, receipt, is_checked, self._cache, self._lang or "en")
 
-    def _is_invalid(self, path: str) -> bool:
+    def _is_invalid(self, node: Node, path: str) -> bool:
         """Ask the node, which has the rules for listings. A false answer is no worse than a refusal to answer."""
         try:
-            self._node.read(f"/api/v1/listings/{path}")
+            node.read(f"/api/v1/listings/{path}")
         except Error as error:
+            if error._is_outage and len(self._sites.given) > 1:
+                raise
             return error._status == 422
         return False
 
@@ -224,7 +235,7 @@ class Catalogue:
 
     def _repr_html_(self) -> str:
         return table(self.name, [self.url, f"Federation id: {self.federation}"], ["Member", "Name"],
-                     ([each.name, each.title] for each in self._charter.members.values()))
+                     ([each.name, each.title] for each in self._sites.charter.members.values()))
 
 
 def _user_directory(kind: str, unix: str, macos: str) -> Path:
@@ -235,17 +246,20 @@ def _user_directory(kind: str, unix: str, macos: str) -> Path:
     return Path(Path.home(), macos if sys.platform == "darwin" else unix, "fedcat", "python")
 
 
-def connect(url: str, *, federation: str | None = None, private_addresses: bool = False, lang: str | None = None,
-            state_dir: PathLike | None = None, cache_dir: PathLike | None = None) -> Catalogue:
+def connect(url: str | Iterable[str], *, federation: str | None = None, private_addresses: bool = False,
+            lang: str | None = None, state_dir: PathLike | None = None, cache_dir: PathLike | None = None) -> Catalogue:
     """Connect to any node of a federation, and verify its charter.
 
     `url` may also be that of a member's site, or of a dataset's page.
+    With a list of URLs, the next site takes over whenever one is down or out of date.
     `federation` is a trusted federation id, or the hash of any amendment that the charter must contain.
     Without it, the first id seen at this URL is required from then on.
     `private_addresses` allows downloads from private networks. `lang` is the language of queries and titles.
     """
     state = Path(state_dir or _user_directory("state", ".local/state", "Library/Application Support"))
     cache = Path(cache_dir or _user_directory("cache", ".cache", "Library/Caches"))
-    url = page.site if (page := read_page(url)) else url
-    return Catalogue(Node(url, private_addresses), federation, Trust(state.expanduser().absolute()),
-                     cache.expanduser().absolute(), lang)
+    urls = [page.site if (page := read_page(each)) else each for each in ([url] if isinstance(url, str) else url)]
+    if not urls:
+        raise ValueError("the list of URLs is empty; name at least one site")
+    trust = Trust(state.expanduser().absolute())
+    return Catalogue(Sites(urls, private_addresses, federation, trust), trust, cache.expanduser().absolute(), lang)

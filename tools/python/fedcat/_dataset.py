@@ -19,9 +19,9 @@ from ._errors import AccessError, Error, NotFoundError, VerificationError, warn
 from ._files import CHARTER, OWN, PACKAGE, RECEIPT, SUMS, File, best_text, hash_file, read_files, url_of
 from ._folder import Folder, PathLike, folder_receipt, is_regular, outcome, read_sums, replace, terms_of
 from ._frame import import_pandas, read_frame, reader_of
-from ._http import Node
 from ._names import safe_stem
 from ._receipt import Receipt
+from ._sites import Sites
 from ._table import describe
 from ._transfer import Transfer
 
@@ -43,9 +43,9 @@ def _resource(file: File, digest: str, size: int) -> dict[str, Any]:
 class Dataset:
     """A dataset with a verified `listing`. Use Catalogue.dataset() to create it."""
 
-    def __init__(self, node: Node, path: str, charter: Charter, receipt: Receipt, is_checked: bool, cache: Path,
+    def __init__(self, sites: Sites, path: str, charter: Charter, receipt: Receipt, is_checked: bool, cache: Path,
                  lang: str) -> None:
-        self._node, self._path, self._charter, self._cache = node, path, charter, cache
+        self._sites, self._path, self._charter, self._cache = sites, path, charter, cache
         self._signer = charter.members[receipt.member].title
         self.receipt, self.member, self.id, self.listing = receipt, receipt.member, receipt.id, receipt.body
         self.consistency = "checked" if is_checked else "unchecked"
@@ -53,7 +53,7 @@ class Dataset:
         self.description = best_text(self.listing.get("description"), lang)
         parts = [self.listing, *lookup(self.listing, list[Any](), "distribution")]
         self.licence = plain(", ".join(filter(None, dict.fromkeys(lookup(part, "", "license") for part in parts))))
-        self.url = f"{node.url}/listing/{path}"
+        self.url = f"{sites.url}/listing/{path}"
         self.files = [file for file in read_files(self.listing) if file.is_file]
         sample_url = lookup(self.listing, "", "extra", "sampleURL")
         self._sample = next((file for file in self.files if file.url == sample_url), None)
@@ -68,14 +68,14 @@ class Dataset:
     @property
     def terms(self) -> dict[str, Any]:
         """The node's summary of the current terms. It is not signed, and is empty if the node is too old."""
-        return lookup(self._node.json(f"/api/v1/listings/{self._path}"), dict[str, Any](), "terms")
+        return lookup(self._sites.json(f"/api/v1/listings/{self._path}"), dict[str, Any](), "terms")
 
     def _select(self, pattern: str | File | None) -> list[File]:
         if isinstance(pattern, File):
             pattern = glob.escape(pattern.name)
         if pattern is None and lookup(self.listing, "public", "accessRights") != "public":
             # Access rights are free text in any language, so the node classifies them.
-            answer = self._node.json(f"/api/v1/listings/{self._path}")
+            answer = self._sites.json(f"/api/v1/listings/{self._path}")
             why = lookup(answer, "", "use", "because", "why")
             if why == "not-public" and not lookup(answer, True, "terms", "requestable"):
                 raise AccessError("the dataset is not available, and its publisher takes no requests")
@@ -110,7 +110,7 @@ class Dataset:
         path, result = folder / chosen.name, "missing" if refresh else outcome(folder, chosen, {})
         is_usable = result == "no-digest" or (result == "unverified" and accept_changed)
         if result != "verified" and not (is_usable and path.stat().st_mtime > time.time() - DAY_S):
-            result = Transfer(chosen, folder, self._node.private, accept_changed, max_bytes).run()
+            result = Transfer(chosen, folder, self._sites.private, accept_changed, max_bytes).run()
         if result in WARNINGS:
             warn(f"{chosen.name} is not verified: {WARNINGS[result]}")
         return path
@@ -147,7 +147,7 @@ class Dataset:
         documents = {CHARTER: self._charter.data, RECEIPT: receipt.data, "CITATION.txt": f"{self.citation}\n".encode(),
                      "LICENSE.txt": "".join(f"{line}\n" for line in terms_of(self.listing, self.url)).encode()}
         with suppress(Error):  # the data matters more than its citation
-            documents["CITATION.bib"] = self._node.read(f"/listing/{self._path}.bib", 1 << 20)
+            documents["CITATION.bib"] = self._sites.read(f"/listing/{self._path}.bib", 1 << 20)
         for name, data in documents.items():
             if not os.path.lexists(folder / name):
                 replace(folder / name, data)
@@ -193,7 +193,7 @@ class Dataset:
     def _save(self, folder: Path, file: File, sums: dict[str, str], accept_changed: bool, max_bytes: int | None) -> str:
         result = outcome(folder, file, sums)
         if result in ("missing", "skipped"):
-            return Transfer(file, folder, self._node.private, accept_changed, max_bytes).run()
+            return Transfer(file, folder, self._sites.private, accept_changed, max_bytes).run()
         if result == "no-digest" and file.name not in sums:
             raise Error(f"{folder / file.name} already exists; move it or choose a new folder")
         if result in ("verified", "no-digest") or (result == "unverified" and accept_changed):

@@ -7,6 +7,8 @@ class Error(Exception):
     """The base class of this package's exceptions."""
 
     _status = 0  # of the HTTP response that caused it
+    _is_outage = False  # the server could not be reached, or did not answer in time
+    _is_lag = False  # the node has older data than the client remembers
 
 
 class VerificationError(Error):
@@ -32,6 +34,14 @@ class VerificationWarning(UserWarning):
 def require(condition: object, problem: str) -> None:
     if not condition:
         raise VerificationError(problem)
+
+
+def require_current(condition: object, problem: str) -> None:
+    """Like require(), for the only failure of verification after which another site may be tried."""
+    if not condition:
+        error = VerificationError(f"{problem}; try again later or use another node")
+        error._is_lag = True
+        raise error
 
 
 def warn(message: str, category: type[Warning] = VerificationWarning) -> None:

@@ -9,7 +9,7 @@ import socket
 import ssl
 import time
 import urllib.request
-from collections.abc import Iterator
+from collections.abc import Container, Iterator
 from contextlib import closing, contextmanager, suppress
 from typing import Any
 from urllib.parse import SplitResult, quote, unquote, urljoin, urlsplit
@@ -25,6 +25,7 @@ TRIES = 5
 BLOCK_BYTES = 1 << 18
 URL_CHARACTERS = "%/:?#=&@!$'()*+,;[]"
 RETRIED = (202, 408, 425, 429, 500, 502, 503, 504)
+UNAVAILABLE = (502, 503, 504)
 ERRORS = {401: AccessError, 403: AccessError, 404: NotFoundError, 451: AccessError}
 NAT64 = ipaddress.ip_network("64:ff9b::/96")
 UNICAST = ipaddress.ip_network("2000::/3")
@@ -35,6 +36,8 @@ LOCAL_DOMAINS = (".localhost", ".local", ".localdomain", ".internal", ".home.arp
 
 class Interrupted(DownloadError):
     """The response ended early."""
+
+    _is_outage = True
 
 
 def is_public(text: str) -> bool:
@@ -82,13 +85,13 @@ def require_public(url: str) -> None:
         raise DownloadError(f"cannot fetch {url!r}: {error}") from error
 
 
-def _dial(addresses: list[str], port: int) -> socket.socket:
+def _dial(addresses: list[str], port: int, timeout_s: float) -> socket.socket:
     for address in addresses[:-1]:
         try:
-            return socket.create_connection((address, port), TIMEOUT_S / 6)
+            return socket.create_connection((address, port), timeout_s / 6)
         except OSError:
             continue
-    return socket.create_connection((addresses[-1], port), TIMEOUT_S)
+    return socket.create_connection((addresses[-1], port), timeout_s)
 
 
 @functools.cache
@@ -97,7 +100,7 @@ def _tls() -> ssl.SSLContext:
 
 
 @contextmanager
-def _send(url: str, private: bool, headers: dict[str, str]) -> Iterator[http.client.HTTPResponse]:
+def _send(url: str, private: bool, headers: dict[str, str], timeout_s: float) -> Iterator[http.client.HTTPResponse]:
     connection = None
     try:
         parts = urlsplit(url)
@@ -109,8 +112,8 @@ def _send(url: str, private: bool, headers: dict[str, str]) -> Iterator[http.cli
         proxy = _proxy(parts.scheme, host)
         addresses = [] if proxy.hostname and private else _resolve(host, port, private, bool(proxy.hostname))
         peer = (proxy.hostname, proxy.port or 80) if proxy.hostname else (host, port)
-        connection = (http.client.HTTPSConnection(*peer, timeout=TIMEOUT_S, context=_tls()) if is_secure
-                      else http.client.HTTPConnection(*peer, timeout=TIMEOUT_S))
+        connection = (http.client.HTTPSConnection(*peer, timeout=timeout_s, context=_tls()) if is_secure
+                      else http.client.HTTPConnection(*peer, timeout=timeout_s))
         if proxy.hostname:
             if proxy.scheme != "http":
                 raise ValueError("only http:// proxies are supported")
@@ -122,8 +125,8 @@ def _send(url: str, private: bool, headers: dict[str, str]) -> Iterator[http.cli
                 target, headers = f"http://{f'[{host}]' if ':' in host else host}:{port}{target}", headers | login
         else:
             # Connect to the checked addresses: a second DNS query could return others.
-            connection.sock = _dial(addresses, port)
-            connection.sock.settimeout(TIMEOUT_S)
+            connection.sock = _dial(addresses, port, timeout_s)
+            connection.sock.settimeout(timeout_s)
             if is_secure:
                 connection.sock = _tls().wrap_socket(connection.sock, server_hostname=host)
         connection.request("GET", target, headers={"User-Agent": "fedcat-python", "Accept": "*/*"} | headers)
@@ -132,7 +135,9 @@ def _send(url: str, private: bool, headers: dict[str, str]) -> Iterator[http.cli
         if connection:
             connection.close()
         kind = Interrupted if isinstance(error, (ConnectionResetError, TimeoutError)) else DownloadError
-        raise kind(f"cannot fetch {url!r}: {error}") from error
+        failure = kind(f"cannot fetch {url!r}: {error}")
+        failure._is_outage = isinstance(error, (OSError, http.client.HTTPException))
+        raise failure from error
     with closing(connection), response:
         yield response
 
@@ -161,11 +166,13 @@ def parse_json(data: bytes) -> Any:
 
 
 @contextmanager
-def request(url: str, private: bool, headers: dict[str, str], node: str = "") -> Iterator[http.client.HTTPResponse]:
+def request(url: str, private: bool, headers: dict[str, str], node: str = "", retried: Container[int] = RETRIED,
+            timeout_s: float | None = None) -> Iterator[http.client.HTTPResponse]:
     """Yield a successful response. URLs below `node` may have a private address even without `private`."""
     redirects, tries = 0, 1
     while True:
-        with _send(url, private or (node != "" and url.startswith(f"{node}/")), headers) as response:
+        is_at_node = node != "" and url.startswith(f"{node}/")
+        with _send(url, private or is_at_node, headers, timeout_s or TIMEOUT_S) as response:
             status, location = response.status, response.headers.get("Location")
             if status in (200, 203) or (status in (206, 416) and "Range" in headers):
                 yield response
@@ -182,11 +189,11 @@ def request(url: str, private: bool, headers: dict[str, str], node: str = "") ->
                     raise DownloadError(f"{url!r} redirects to the unencrypted URL {target!r}")
                 url = target
                 continue
-            if status not in RETRIED or tries == TRIES:
+            if status not in retried or tries == TRIES:
                 detail = lookup(parse_json(next(blocks(response), b"")), "", "detail")[:300]
                 message = f"HTTP {status} from {url!r}" + (detail and f": {detail!r}")
                 failure = ERRORS.get(status, DownloadError)(message)
-                failure._status = status
+                failure._status, failure._is_outage = status, status in UNAVAILABLE
                 raise failure
             wait_s = number(response, "Retry-After")
         time.sleep(min(2**tries if wait_s is None else wait_s, WAIT_S_MAX))
@@ -196,16 +203,19 @@ def request(url: str, private: bool, headers: dict[str, str], node: str = "") ->
 class Node:
     """The catalogue's own HTTP API."""
 
-    def __init__(self, url: str, private: bool) -> None:
+    def __init__(self, url: str, private: bool, retried: Container[int] = RETRIED,
+                 timeout_s: float | None = None) -> None:
         self.url, self.private = re.split("[?#]", url)[0].rstrip("/"), private
+        self.retried, self.timeout_s = retried, timeout_s
 
     def read(self, path: str, limit: int = 16 << 20) -> bytes:
         data, deadline = bytearray(), time.monotonic() + NODE_RESPONSE_S_MAX
-        with request(self.url + path, self.private, {}, self.url) as response:
+        with request(self.url + path, self.private, {}, self.url, self.retried, self.timeout_s) as response:
             for block in blocks(response):
                 data += block
                 if len(data) > limit or time.monotonic() > deadline:
-                    raise DownloadError(f"the response from {self.url}{path} is too large or too slow")
+                    kind = DownloadError if len(data) > limit else Interrupted
+                    raise kind(f"the response from {self.url}{path} is too large or too slow")
         return bytes(data)
 
     def json(self, path: str) -> dict[str, Any]:

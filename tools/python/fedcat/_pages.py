@@ -37,7 +37,7 @@ def _leave_site(site: Node) -> Node | None:
         return None
     if not site.private and urlsplit(url).netloc != given.netloc and is_public_name(given.hostname or ""):
         require_public(url)  # a public site must not direct requests into the user's own network
-    return Node(url, site.private)
+    return Node(url, site.private, site.retried, site.timeout_s)
 
 
 def find_node(site: Node) -> tuple[Node, Charter]:

@@ -9,7 +9,7 @@ from pathlib import Path
 
 from ._charter import Charter, Member
 from ._checkpoint import Checkpoint
-from ._errors import Error, NotFoundError, require, warn
+from ._errors import Error, NotFoundError, require, require_current, warn
 from ._merkle import earlier_root
 
 Tree = tuple[int, bytes]  # size and root
@@ -36,8 +36,7 @@ def _tree(value: bytes, member: Member) -> Tree:
 def _check(name: str, base: Tree, checkpoint: Checkpoint, fetch: Callable[[str], bytes]) -> bool:
     """Require that a checkpoint extends the base. Return False if the node lacks the tiles."""
     size, root = base
-    require(checkpoint.size >= size, f"the node's checkpoint of {name} is older than one seen before; "
-            "try again later or use another node")
+    require_current(checkpoint.size >= size, f"the node's checkpoint of {name} is older than one seen before")
     if size == 0:
         return True
     found = checkpoint.root
@@ -65,6 +64,17 @@ class Trust:
         except sqlite3.Error as error:
             raise Error(f"cannot use {self._path}: {error}; repair it or choose another state_dir") from error
 
+    def federation_at(self, url: str) -> str:
+        """Return the remembered federation id, or ""."""
+        with self._transaction() as db:
+            return _get(db, f"node {url}").hex()
+
+    def precedes(self, charter: Charter, amendment: str) -> bool:
+        """Whether the remembered charter continues this one, and has an amendment with this hash."""
+        with self._transaction() as db:
+            chain = _get(db, f"charter {charter.federation}")
+        return chain.startswith(b"".join(charter.hashes)) and amendment.lower() in chain.hex(" ", 32).split()
+
     def accept_charter(self, url: str, charter: Charter, pin: str | None) -> bool:
         """Remember a node's charter. Return whether this is the first use of the URL.
 
@@ -79,8 +89,7 @@ class Trust:
             seen = [chain[i:i + 32] for i in range(0, len(chain), 32)]
             conflict = next((i for i, (old, new) in enumerate(zip(seen, charter.hashes)) if old != new), None)
             if conflict is None:
-                require(len(seen) <= len(charter.hashes),
-                        f"the charter at {url} is older than one seen before; try again later or use another node")
+                require_current(len(seen) <= len(charter.hashes), f"the charter at {url} is older than one seen before")
             else:
                 require(pin is not None and bytes.fromhex(pin) not in seen,
                         f"the charter at {url} conflicts with one seen before: the council signed two amendments "
