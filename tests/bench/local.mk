@@ -2,7 +2,7 @@
 EXTRA_DIST += %D%/bench_crawler
 EXTRA_DIST += %D%/bench_asking %D%/bench_feed %D%/bench_languages %D%/bench_proxies %D%/bench_publish %D%/inventory.py
 EXTRA_DIST += %D%/asking.py %D%/bench_requests %D%/bench_soak %D%/bench_source %D%/faceted.py %D%/servers.py
-EXTRA_DIST += %D%/bench_pages %D%/bench_sync %D%/leaks.py %D%/meaning.py
+EXTRA_DIST += %D%/bench_pages %D%/bench_searchable %D%/bench_sync %D%/leaks.py %D%/meaning.py
 DEFAULT_TESTS += %D%/test_leaks.py
 BENCH_TESTS += %D%/test_large.py
 EXTRA_DIST += %D%/idle.py

@@ -88,11 +88,11 @@ def running(command: list[str], address: Callable[[], str], probe: str, **option
             process.terminate()
 
 
-def fedcatd(directory: Path, *options: str, model: Path | None = None,
+def fedcatd(directory: Path, *options: str, model: Path | None = None, listen: str = "127.0.0.1:0",
             probe: str = "/api/3/action/package_search?q=water&rows=0") -> contextlib.AbstractContextManager[Node]:
     """A node, which ignores an installed model.  The default probe fails while its search index is incomplete."""
     address = free_address()
-    return running(["fedcatd", f"--dir={directory}", "--listen=127.0.0.1:0", f"--http={address}", *options],
+    return running(["fedcatd", f"--dir={directory}", f"--listen={listen}", f"--http={address}", *options],
                    lambda: address, probe,
                    env=os.environ | {"_FEDCAT_MODEL": str(model.resolve(strict=True)) if model else "/dev/null/none"})
 

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Small runs of make_node, bench_pages and bench_sync, with a model of generated weights."""
+"""Small runs of make_node, bench_pages, bench_sync and bench_searchable, with a model of generated weights."""
 import itertools
 import json
 import os
@@ -34,6 +34,7 @@ with tempfile.TemporaryDirectory() as work:
     pages = run("bench_pages", directory, "--model", model, "-n4", "-r1")
     assert len(re.findall(r"(?m)^\S+ +(words|model) +[0-9.]*[1-9]", pages)) == 12
     assert re.match(r"stored 500 listings: .*\nsearchable: .*\nrebuilt: ", run("bench_sync", directory))
+    assert "searchable on half of 3 nodes" in run("bench_searchable", "--nodes=3", "--rounds=1")
 
     with meaning.fedcatd(directory, model) as node:
         targets = asking(SEARCH, WORDS, semantic="yes")

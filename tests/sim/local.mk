@@ -33,3 +33,8 @@ DEFAULT_TESTS += %D%/sim_burst
 %C%_sim_burst_SOURCES = %D%/sim_burst.c %D%/crypto_cache.c %D%/writer.c %D%/writer.h $(SIM_NET)
 %C%_sim_burst_LDADD = $(GOSSIP)
 %C%_sim_burst_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=crypto_sign_verify_detached
+noinst_PROGRAMS += tests/bench/bench_spread
+tests_bench_bench_spread_SOURCES = tests/bench/spread.c %D%/crypto_cache.c $(SIM_NET)
+tests_bench_bench_spread_LDADD = $(GOSSIP)
+tests_bench_bench_spread_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=crypto_sign_verify_detached \
+	-Wl,--wrap=gossip_message_encode

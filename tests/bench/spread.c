@@ -1,0 +1,189 @@
+/* tests/bench/spread.c - the delay and the traffic of single changes in the simulator.
+ *
+ * Usage: bench_spread NODES [SEED]
+ *
+ * Random nodes publish one listing each, one after another.  One-way delays are 5 to 150 ms, and
+ * nothing is indexed.  "flooding" is the shortest path over the same connections, without any work.
+ * Then the publishers renew their daily attestations, and finally the federation stays idle.  All
+ * times are simulated, so they do not depend on the machine. */
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "gossip/state.h"
+#include "tests/sim/net_state.h"
+
+#define NODES_MAX    2000
+#define ROUNDS       20
+#define NAT_PERCENT  60
+#define JOB_MS       5
+#define ROUND_MS     5000
+#define MINUTE_MS    UINT64_C(60000)
+#define IDLE_MINUTES 11
+#define DAY_MINUTES  1440
+#define OVER_A_DAY_S 90000
+
+static uint64_t messages, announcements;
+
+/* NOLINTBEGIN(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp): the linker's names */
+int __real_gossip_message_encode(const struct gossip_message *message, struct catalog_buffer *out);
+int __wrap_gossip_message_encode(const struct gossip_message *message, struct catalog_buffer *out);
+
+int __wrap_gossip_message_encode(const struct gossip_message *message, struct catalog_buffer *out)
+{
+	messages++;
+	announcements += message->kind == GOSSIP_MESSAGE_HEADS;
+	return __real_gossip_message_encode(message, out);
+}
+/* NOLINTEND(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp) */
+
+static void reset_traffic(struct net *net)
+{
+	messages = 0;
+	net->bytes = 0;
+}
+
+/* Print and return the kilobytes that a node has sent for each of so many events. */
+static double print_traffic(const struct net *net, const char *event, double count)
+{
+	double share = count * (double)net->options.node_count;
+	double kilobytes = (double)net->bytes / share / 1000;
+
+	printf("a node sends %.0f messages and %.1f kB for %s\n", (double)messages / share,
+	       kilobytes, event);
+	return kilobytes;
+}
+
+static int by_number(const void *a, const void *b)
+{
+	const uint64_t *x = a, *y = b;
+
+	return (*x > *y) - (*x < *y);
+}
+
+/* Print the medians of the rounds, and the slowest round. */
+static void print_times(const char *name, uint64_t times_ms[ROUNDS][NODES_MAX], size_t nodes)
+{
+	uint64_t half_ms[ROUNDS], all_ms[ROUNDS];
+
+	for (size_t i = 0; i < ROUNDS; i++) {
+		qsort(times_ms[i], nodes, sizeof(uint64_t), by_number);
+		half_ms[i] = times_ms[i][nodes / 2];
+		all_ms[i] = times_ms[i][nodes - 1];
+	}
+	qsort(half_ms, ROUNDS, sizeof(uint64_t), by_number);
+	qsort(all_ms, ROUNDS, sizeof(uint64_t), by_number);
+	printf("%s: half of the nodes in %" PRIu64 " ms, all in %" PRIu64 " ms, at worst %" PRIu64
+	       " ms\n",
+	       name, half_ms[ROUNDS / 2], all_ms[ROUNDS / 2], all_ms[ROUNDS - 1]);
+}
+
+/* Find the shortest paths with the Bellman-Ford algorithm. */
+static void flood(const struct net *net, size_t from, uint64_t *ret_ms)
+{
+	for (size_t i = 0; i < net->options.node_count; i++)
+		ret_ms[i] = i == from ? 0 : UINT32_MAX;
+	for (bool has_changed = true; has_changed;) {
+		has_changed = false;
+		for (const struct net_wire *wire = net->wires; wire != NULL; wire = wire->next) {
+			if (!wire->sides[0].is_open || !wire->sides[1].is_open)
+				continue;
+			for (int side = 0; side < 2; side++) {
+				uint64_t via_ms =
+					ret_ms[wire->sides[side].node] + wire->delay_us / 1000;
+				uint64_t *best_ms = &ret_ms[wire->sides[1 - side].node];
+
+				if (via_ms < *best_ms) {
+					*best_ms = via_ms;
+					has_changed = true;
+				}
+			}
+		}
+	}
+}
+
+/* Returns whether every change reached every node. */
+static bool measure_changes(struct net *net, const size_t publishers[ROUNDS])
+{
+	static uint64_t gossip_ms[ROUNDS][NODES_MAX], flood_ms[ROUNDS][NODES_MAX];
+	size_t nodes = net->options.node_count;
+
+	reset_traffic(net);
+	for (size_t round = 0; round < ROUNDS; round++) {
+		size_t from = publishers[round];
+		uint64_t start_ms = net_now_ms(net), entries = net_publish(net, from);
+
+		flood(net, from, flood_ms[round]);
+		net_run(net, ROUND_MS);
+		for (size_t i = 0; i < nodes; i++) {
+			uint64_t held_ms = net_held_ms(net, i, (uint32_t)from, entries);
+
+			if (held_ms == UINT64_MAX) {
+				fprintf(stderr, "node %zu lacks change %zu after %d ms\n", i, round,
+					ROUND_MS);
+				return false;
+			}
+			gossip_ms[round][i] = held_ms - start_ms;
+		}
+	}
+	print_times("gossip", gossip_ms, nodes);
+	print_times("flooding", flood_ms, nodes);
+	print_traffic(net, "a change", ROUNDS);
+	return true;
+}
+
+static void measure_idle_day(struct net *net, const size_t publishers[ROUNDS])
+{
+	double attestation_kb, idle_kb;
+	unsigned renewed = 0;
+
+	net_run(net, MINUTE_MS / 2);
+	net_age(net, OVER_A_DAY_S);
+	reset_traffic(net);
+	for (size_t round = 0; round < ROUNDS; round++) {
+		uint64_t before = announcements;
+
+		net_gossip(net, publishers[round])->attest_ms = 0;
+		net_drain(net, publishers[round]);
+		net_run(net, ROUND_MS);
+		renewed += announcements > before; /* a node may have published twice */
+	}
+	attestation_kb = print_traffic(net, "an attestation", renewed);
+	net_run(net, MINUTE_MS);
+	reset_traffic(net);
+	net_run(net, IDLE_MINUTES * MINUTE_MS);
+	idle_kb =
+		print_traffic(net, "a day of idle connections", (double)IDLE_MINUTES / DAY_MINUTES);
+	printf("an idle day with every member's attestation: %.1f MB\n",
+	       (idle_kb + attestation_kb * (double)net->options.node_count) / 1000);
+}
+
+int main(int argc, char **argv)
+{
+	const struct net_options options = {.node_count = argc > 1 ? strtoul(argv[1], NULL, 10) : 0,
+					    .seed = argc > 2 ? strtoull(argv[2], NULL, 10) : 1,
+					    .nat_percent = NAT_PERCENT};
+	struct gossip_random random = {options.seed + 1};
+	size_t publishers[ROUNDS];
+	struct net *net;
+	bool has_spread;
+
+	if (argc > 3 || options.node_count < ROUNDS || options.node_count > NODES_MAX) {
+		fprintf(stderr, "usage: bench_spread NODES [SEED], with %d to %d nodes\n", ROUNDS,
+			NODES_MAX);
+		return 2;
+	}
+	setvbuf(stdout, NULL, _IOLBF, 0);
+	printf("%zu nodes, %d%% behind NAT, seed %" PRIu64 "\n", options.node_count, NAT_PERCENT,
+	       options.seed);
+	for (size_t round = 0; round < ROUNDS; round++)
+		publishers[round] = gossip_random_below(&random, options.node_count);
+	net = net_new(&options);
+	net_run(net, 3 * MINUTE_MS);
+	net_busy(net, JOB_MS);
+	has_spread = measure_changes(net, publishers);
+	if (has_spread)
+		measure_idle_day(net, publishers);
+	net_free(net);
+	return has_spread ? 0 : 1;
+}
