@@ -35,9 +35,9 @@ says 'contains a space.*a clone$'
 says 'not running'
 
 "$demo" >"$work/out" 2>&1 || fail "it ended with $?"
-sed -n '/Three things to try/,$p' "$work/out" >"$work/end"
-[ "$(grep -c '^[0-9]\. ' "$work/end")" -eq 3 ] && [ "$(wc -l <"$work/end")" -le 18 ] || # six lines may wrap
-	fail "it does not end with three things to try on one screen"
+sed -n '/Four things to try/,$p' "$work/out" >"$work/end"
+[ "$(grep -c '^[0-9]\. ' "$work/end")" -eq 4 ] && [ "$(wc -l <"$work/end")" -le 20 ] || # four lines may wrap
+	fail "it does not end with four things to try on one screen"
 "$demo" --more >>"$work/out" 2>&1 || fail "--more ended with $?"
 [ "$(grep -cE '^ +(statistics|university|health|ferries) +77 +[0-9a-f]{16}\.\. +yes$' "$work/out")" -eq 4 ] ||
 	fail "not four nodes with 77 listings each"
@@ -63,6 +63,10 @@ grep -o 'href="/listing/[a-z]*/[a-z0-9-]*' "$work/page" | cut -d/ -f3,4 >"$work/
 grep -q university/shuidao-shiyan "$work/page" || fail "water finds no Chinese listing"
 grep -q "Trials of efficient rice" "$work/page" || fail "the Chinese title is not translated"
 grep -qi niebla "$work/page" || fail "water finds no Spanish listing"
+curl -fsS --max-time 30 "${url%%/\?*}/api/v1/export" | grep -o '"downloadURL":"[^"]*' | cut -d '"' -f 4 >"$work/downloads"
+! grep -v '^http://127\.0\.0\.1:' "$work/downloads" || fail "a download leads to a fictional site"
+xargs curl -fsS --fail-early --max-time 30 <"$work/downloads" >"$work/page" || fail "a download does not work"
+grep -q '^fecha,muelle,' "$work/page" || fail "a generated file lacks its own columns"
 curl -fsS --max-time 30 -o "$work/page" "${url%%/\?*}/?lang=en"
 grep -q 'Agriculture, forestry and fishing' "$work/page" || fail "the home page lacks a sector"
 ! grep -E 'Agriculture and food|Agriculture, (pêche|fisheries)' "$work/page" || fail "the home page lists themes"
@@ -124,6 +128,17 @@ grep -q 'id="custody"' "$work/page" && grep -q fish-landings "$work/page" || fai
 url=$(sed -n 's/^   its editor: //p' "$work/out")
 "$demo" --more | grep -F "$url" >/dev/null || fail "a second --more replaces the invitation"
 [ "$(curl -sS --max-time 30 "$url" | grep -c 'type="password"')" -ge 1 ] || fail "$url is not an invitation"
+
+# The README's steps: a node misses a publication, and catches up.  Repeating a command does no harm.
+network=$(grep -om 1 'http://.*' "$work/end")
+has_in_sync() { [ "$(curl -fsS --max-time 30 "$network" | grep -c '>In sync<')" -eq "$1" ]; }
+! "$demo" --stop-node fishers || fail "it stops a node that does not exist"
+for _ in 1 2; do "$demo" --stop-node ferries; done
+within 60 has_in_sync 2
+printf 'id,title\nmissed,Missed\n' | "$top_builddir/fedcat" publish - --dir "$node"
+for _ in 1 2; do "$demo" --start-node ferries; done
+within 120 has_in_sync 3
+"$top_builddir/fedcat" show health/missed --dir "$FEDCAT_DEMO_DIR/federation/ferries"
 
 started=$(pids)
 [ "$(wc -w <<<"$started")" -eq 10 ] || fail "not four nodes, three editors, a harvester, a collector and a website: $started"
