@@ -308,6 +308,27 @@ static void add_subdivision(const char *id, const char *name)
 	place_table_string(id)->place = same->place;
 }
 
+/* Learn a language's generic names from the subdivisions whose English name is generic.  Korean has
+ * one word for Botswana's "North East" and Haiti's "Nord-Est", so it identifies neither. */
+static void mark_vague_names(unsigned language)
+{
+	FILE *file = open_cldr("subdivisions", languages[language], language == 0);
+	uint64_t set = UINT64_C(1) << language;
+	char line[LINE_BYTES];
+
+	while (read_line(file, line)) {
+		const char *id = extract(line, "\t<subdivision type=\"", "\"");
+		const char *name = id != NULL ? element_name(line, true) : NULL;
+
+		if (name == NULL)
+			continue;
+		if (language == 0 && is_generic(name))
+			place_table_string(id)->marks |= PLACE_VAGUE_ID;
+		if ((place_table_string(id)->marks & PLACE_VAGUE_ID) != 0)
+			place_table_fold(short_name(name, set))->marks |= PLACE_VAGUE;
+	}
+}
+
 /* A marked name is omitted: it is an ordinary word, or already has a meaning. */
 static void add_exonym(struct place *place, const char *name, uint64_t set)
 {
@@ -527,6 +548,8 @@ int main(int argc, char **argv)
 	read_territories();
 	for (unsigned i = 0; i < language_count; i++)
 		read_territory_names(i);
+	for (unsigned i = 0; i < language_count; i++)
+		mark_vague_names(i);
 	for (unsigned i = 0; i < language_count; i++)
 		read_subdivision_names(i);
 	read_data(argv[2], "places/cities", apply_city);

@@ -20,10 +20,12 @@ struct place_string {
 };
 
 enum place_mark {
-	PLACE_ORDINARY = 1, /* of a folded word */
-	PLACE_GENERIC = 2,  /* of a folded word */
-	PLACE_COUNTRY = 4,  /* of a folded English name */
-	PLACE_KNOWN = 8,    /* of a folded name that is recognised in every language */
+	PLACE_ORDINARY = 1,  /* of a folded word */
+	PLACE_GENERIC = 2,   /* of a folded word */
+	PLACE_COUNTRY = 4,   /* of a folded English name */
+	PLACE_KNOWN = 8,     /* of a folded name that is recognised in every language */
+	PLACE_VAGUE = 16,    /* of a folded name of a generic subdivision */
+	PLACE_VAGUE_ID = 32, /* of its id, which may also be a word */
 };
 
 struct place_name {

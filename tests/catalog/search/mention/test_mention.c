@@ -103,6 +103,11 @@ static void test_exonyms(void **state)
 		{"ko", NULL, "이란 인구", "이란=IR"},   /* not Yilan */
 		{"ko", NULL, "저장을 위한 파이프", ""}, /* neither Zhejiang nor Fife */
 		{"hu", NULL, "Fehér bor", ""},
+		{"ko", NULL, "미국 북동부 강수량", "미국=US"},  /* not Haiti's Nord-Est */
+		{"ko", NULL, "타라고나 인구", "타라고나=ES-T"}, /* its id is "est" */
+		{"it", NULL, "imprese del Nordovest", ""},
+		{"tr", NULL, "Başkent nüfusu", ""},
+		{"th", NULL, "การใช้โซเชียลมีเดีย", ""}, /* social media, not Médéa */
 	};
 	static const struct example title = {"nl", "DE", "Scholen in Beieren", ""};
 
