@@ -191,6 +191,7 @@ const tests = {
 			if (process.env.SCREENSHOTS)
 				await page.screenshot({ path: `${process.env.SCREENSHOTS}/${id.slice(0, 4)}-${width}.png`, fullPage: true });
 			assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), width, id);
+			assert((await page.locator("#first-rows .scroll").first().boundingBox()).height < 900, id);
 			await page.evaluate(axe);
 			const { violations } = await page.evaluate(() => window.axe.run({ preload: false }));
 			assert.deepEqual(violations.map((one) => `${one.id}: ${one.nodes[0].html}`), [], id);

@@ -4,7 +4,7 @@ import { once } from "node:events";
 import http from "node:http";
 import { test } from "node:test";
 import { download, parse } from "../../../node/http/page/assets/rows.mjs";
-import { percentage, summarise } from "../../../node/http/page/assets/summary.mjs";
+import { percentage, rounded, summarise } from "../../../node/http/page/assets/summary.mjs";
 
 const LIMIT = 1000000;
 /** @param {string | Buffer} text */
@@ -33,6 +33,12 @@ test("text has its commonest values, or their number", () => {
 	assert.deepEqual(summarise(["7", "007", "007", "__proto__", ""]), { empty: 1, different: 3, commonest: [["007", 2], ["7", 1]] });
 	assert.deepEqual(summarise(["1.5.2020", "2.5.2020", "3.5.2020"], "date"), { empty: 0, different: 3, commonest: [] });
 	assert.deepEqual(summarise(["", ""], "number"), { empty: 2, different: 0, commonest: [] });
+});
+
+test("only long fractions are rounded", () => {
+	assert.deepEqual(["0,32299999999999995", "-1234567.123456789", "0.000000001234567"].map(rounded),
+		["0,323", "-1234567.1235", "0.0000000012346"]);
+	for (const text of ["48.401082", "900000000000000001", "2026-01-01T00:00:00.123456789"]) assert.equal(rounded(text), text);
 });
 
 test("only none is 0%, and only all is 100%", () => {

@@ -3,7 +3,7 @@
  * A fold reads the start of its file once it is open and on the screen, and more only on request.  The summaries
  * describe all rows that were read, of which the table shows one page.  A file's values never become markup. */
 import { download, parse } from "./rows.mjs";
-import { percentage, summarise } from "./summary.mjs";
+import { percentage, rounded, summarise } from "./summary.mjs";
 
 /** @typedef {import("./rows.mjs").Table} Table */
 /** @typedef {import("./summary.mjs").Summary} Summary */
@@ -83,7 +83,8 @@ import { percentage, summarise } from "./summary.mjs";
 	function describe(summary, total) {
 		const lines = [];
 		if ("bars" in summary) {
-			const { bars, least: start, most: end, misfits } = summary;
+			const { bars, least, most, misfits } = summary;
+			const [start, end] = rounded(least) === rounded(most) ? [least, most] : [rounded(least), rounded(most)];
 			lines.push(chart(bars), start === end ? element("span", element("bdi", start)) : phrase("range", { start, end }));
 			if (misfits > 0) lines.push(phrase("misfits", { number: misfits }));
 		} else {

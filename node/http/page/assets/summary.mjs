@@ -86,6 +86,18 @@ export function summarise(cells, type = "string", decimal = ".") {
 }
 
 /**
+ * Round the end of a range if it has nine or more decimals: "0,32299999999999995" becomes "0,323".
+ * @param {string} text
+ * @returns {string}
+ */
+export function rounded(text) {
+	const [, whole, mark] = /^[-+]?(\d{1,12})([.,])\d{9,}$/.exec(text) ?? [];
+	if (!mark) return text;
+	const format = { useGrouping: false, maximumSignificantDigits: whole.length + 4 };
+	return Number(text.replace(mark, ".")).toLocaleString("en", format).replace(".", mark);
+}
+
+/**
  * Write a share as a percentage, with decimals if it would otherwise look like none or all.
  * @param {number} share from 0 to 1
  * @param {string} locale

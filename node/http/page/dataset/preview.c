@@ -90,11 +90,13 @@ static bool is_known_type(const char *type)
 }
 
 /* Add the type of each column, in the file's order.  A schema that the publisher stated overrides
- * the scan, but may have another order. */
+ * the scan, but may have another order.  Numbers with gaps such as "NA" are signed as strings, with
+ * a hint. */
 static void add_types(struct node_view *view, const struct catalog_value *file,
 		      const struct catalog_scanned *scan)
 {
 	const struct catalog_value *columns = catalog_scanned_columns(scan);
+	const struct catalog_value *hints = catalog_value_get(scan->table, "hints");
 	struct node_view *list = node_view_list(view, "types");
 	struct catalog_columns_table table = {0};
 	size_t stated = catalog_columns_of_file(file, &table) ? table.count : 0;
@@ -103,6 +105,9 @@ static void add_types(struct node_view *view, const struct catalog_value *file,
 		const struct catalog_value *scanned = catalog_value_at(columns, i, NULL);
 		const char *name = catalog_value_get_text(scanned, "name");
 		const char *type = catalog_value_get_text(scanned, "type");
+		const char *hint = i < catalog_value_count(hints)
+					   ? catalog_value_text(catalog_value_at(hints, i, NULL))
+					   : NULL;
 
 		for (size_t k = 0; k < stated && k < SEARCHED_MAX; k++) {
 			struct catalog_column column = catalog_columns_at(&table, (i + k) % stated);
@@ -112,6 +117,8 @@ static void add_types(struct node_view *view, const struct catalog_value *file,
 				break;
 			}
 		}
+		if (hint != NULL && is_known_type(hint) && strcmp(type, "string") == 0)
+			type = hint;
 		node_view_text(list, NULL, is_known_type(type) ? type : "string");
 	}
 }
