@@ -414,8 +414,7 @@ static int add_item(struct overview *overview, const struct line *line, struct c
 		r = catalog_value_decode(line->title->title, &texts);
 	catalog_map_optional(
 		&item, "title",
-		catalog_readable_text(texts, catalog_value_get_text(overview->request, "lang"),
-				      NULL));
+		catalog_readable_own(texts, catalog_value_get_text(overview->request, "lang")));
 	catalog_value_free(texts);
 	if (availability_of(line)[0] != '\0')
 		catalog_map_value(

@@ -252,7 +252,7 @@ static char *new_sort_key(const UCollator *collator, const struct node_title *it
 
 	if (item->title.len > 0 && catalog_value_decode(item->title, &texts) != 0)
 		return NULL;
-	text = catalog_readable_text(texts, language, NULL);
+	text = catalog_readable_own(texts, language);
 	uiter_setUTF8(&letters, text != NULL ? text : item->id, -1);
 	ucol_nextSortKeyPart(collator, &letters, state, key, SORTED_BYTES, &status);
 	catalog_value_free(texts);

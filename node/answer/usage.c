@@ -128,8 +128,8 @@ static int describe(struct catalog_txn *txn, uint32_t log, const struct catalog_
 	if (r == 0 && node_answer_entry(txn, log, is_withdrawn ? entry.prev : row.index, &bytes,
 					&entry, &body) != 0)
 		body = NULL; /* the version before a withdrawal is pruned after some time */
-	title = catalog_readable_text(catalog_value_get(body, "title"),
-				      catalog_value_get_text(request, "lang"), NULL);
+	title = catalog_readable_own(catalog_value_get(body, "title"),
+				     catalog_value_get_text(request, "lang"));
 	catalog_map_text(&fields, "title",
 			 title != NULL && strlen(title) <= TITLE_BYTES_MAX ? title : NULL);
 	catalog_map_bool(&fields, "withdrawn", is_withdrawn);

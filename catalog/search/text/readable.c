@@ -35,6 +35,17 @@ const char *catalog_readable_text(const struct catalog_value *texts, const char 
 	return catalog_listing_text(texts, lang, ret_tag);
 }
 
+const char *catalog_readable_own(const struct catalog_value *texts, const char *lang)
+{
+	const char *tag = NULL, *text = catalog_readable_text(texts, lang, &tag);
+	const char *original = catalog_value_text(catalog_value_get(texts, "und"));
+
+	if (original == NULL || original == text || lang == NULL || lang[0] == '\0' ||
+	    is_in(tag, lang))
+		return text;
+	return detect(original) == NULL ? original : text;
+}
+
 const char *catalog_readable_detect(const struct catalog_value *listing, const char *property)
 {
 	const char *text = untagged(listing, property), *own = detect(text), *other;

@@ -32,6 +32,10 @@ struct catalog_readable catalog_readable_choose(const struct catalog_value *list
 const char *catalog_readable_text(const struct catalog_value *texts, const char *lang,
 				  const char **ret_tag);
 
+/* Likewise for the publisher's own staff, who are assumed to read an untagged text that is too
+ * short for detection. */
+const char *catalog_readable_own(const struct catalog_value *texts, const char *lang);
+
 /* Detect the language of a property's untagged text from that text, or else from the other of the
  * two properties.  Returns a static tag, or NULL if the text is missing or ambiguous. */
 const char *catalog_readable_detect(const struct catalog_value *listing, const char *property);

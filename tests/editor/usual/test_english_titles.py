@@ -101,8 +101,9 @@ def test_a_changed_original_is_a_question() -> None:
     publish(upload(CHANGED))
     page = upload(CHANGED)
     [question] = page.all(".question")
-    assert "Company register" in question.text and "法院判决文书" in question.all(".values")[0].text, page
-    publish(page.submit("Use the source's value"))
+    assert "法院判决文书”. Is its English title still right?" in question.text, page
+    assert question.all(".values")[0].text.endswith("Company register"), page
+    publish(page.submit("Remove"))
     assert values(titles(), "original") == ["法院判决文书"] and "nothing to publish" in upload(CHANGED).text
 
 
@@ -126,6 +127,12 @@ def test_erasure_removes_the_english_titles() -> None:
                                     check=False).returncode == 1, "the erasure")
 
 
+def test_numbers_with_gaps_are_previewed_as_numbers() -> None:
+    company.attach("gaps", b"port,depth,berths,code\nA,1.5,NA,007\nB,NA,3,NA\nC,2.5,4,012\n")
+    [fold] = portal(host).get("/listing/ports/gaps").all("#first-rows")[0].all("details")
+    assert fold.attrs["data-types"].split() == ["string", "number", "integer", "string"], fold.attrs
+
+
 def test_a_long_spanish_list_under_the_two_people_rule() -> None:
     global company
     company = admit(host, "mills")
@@ -139,6 +146,9 @@ def test_a_long_spanish_list_under_the_two_people_rule() -> None:
     assert "another approver must publish" in page.text, page
     publish(second.get(page.submit("Submit for approval").path))
     assert company.listing("z")["title"] == {"und": "Vientos", "en": "Winds"}
+    for lang, title in ("es", "Vientos"), ("en", "Winds"):
+        assert company.get("/listing", {"id": "z", "lang": lang}).all("h1")[0].text == title
+        assert title in company.get("/listings", {"q": "winds", "lang": lang}).text
 
 
 def test_the_command_judges_each_source_and_asks_unattended() -> None:

@@ -342,9 +342,9 @@ static int render(struct edit *edit)
 	node_view_flag(view, "pastes_columns",
 		       strcmp(editor_request_query(request, "at"), "/columns") == 0);
 	node_view_text(view, "at", editor_request_query(request, "at"));
-	node_view_text(view, "heading",
-		       catalog_readable_text(catalog_value_get(state->work, "title"),
-					     request->page.texts, NULL));
+	node_view_text(
+		view, "heading",
+		catalog_readable_own(catalog_value_get(state->work, "title"), request->page.texts));
 	if (verdict.id_error != NULL)
 		node_page_label(&request->page, view, "id_error", verdict.id_error);
 	if (verdict.has_problem)

@@ -60,10 +60,10 @@ static const char *title_of(const struct editor_request *request,
 			    const struct catalog_value *change)
 {
 	const struct catalog_value *listing = catalog_value_get(change, "after");
-	const char *title = catalog_readable_text(
+	const char *title = catalog_readable_own(
 		catalog_value_get(listing != NULL ? listing : catalog_value_get(change, "before"),
 				  "title"),
-		request->page.locale.tag, NULL);
+		request->page.locale.tag);
 
 	return title != NULL ? title : catalog_value_get_text(change, "id");
 }

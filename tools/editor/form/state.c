@@ -103,9 +103,8 @@ int editor_form_state_save(struct editor_drafts *drafts, char draft[EDITOR_DRAFT
 			   const char *user, struct editor_form_state *state,
 			   struct node_error *ret_error)
 {
-	const char *title =
-		catalog_readable_text(catalog_value_get(state->work, "title"),
-				      catalog_value_get_text(state->work, "@language"), NULL);
+	const char *title = catalog_readable_own(catalog_value_get(state->work, "title"),
+						 catalog_value_get_text(state->work, "@language"));
 	struct catalog_value *options = catalog_map_new();
 	struct catalog_buffer bytes = {0};
 	bool is_first = draft[0] == '\0';

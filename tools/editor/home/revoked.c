@@ -53,9 +53,8 @@ int editor_revoked_show(struct editor_request *request)
 		node_view_time(view, "date", NODE_VIEW_MOMENT,
 			       catalog_value_get_text(change, "time"));
 		if (title != NULL)
-			node_view_text(
-				view, "heading",
-				catalog_readable_text(title, request->page.locale.tag, NULL));
+			node_view_text(view, "heading",
+				       catalog_readable_own(title, request->page.locale.tag));
 	}
 	node_view_copy(request->view, answer, "digest count");
 	node_view_flag(request->view, "more",

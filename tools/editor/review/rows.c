@@ -21,6 +21,7 @@
 
 #define FIELD_BYTES (CATALOG_ID_BYTES_MAX + 32)
 #define FILES       "/distribution/"
+#define TITLES      "/title/"
 
 struct names {
 	const struct catalog_value *sample; /* a distribution, or NULL */
@@ -166,6 +167,25 @@ static void add_conflict(struct editor_review *review, struct node_view *view,
 				 catalog_value_get(conflict, "source"));
 }
 
+/* Flag a question about an English title that the source lacks (node/source/merge_title.h). */
+static int add_stale_title(struct node_view *view, const struct editor_item *item,
+			   const struct catalog_value *conflict)
+{
+	const char *path = catalog_value_get_text(conflict, "path");
+	struct catalog_value *record = NULL;
+	int r;
+
+	if (strncmp(path, TITLES, strlen(TITLES)) != 0 ||
+	    catalog_value_get(conflict, "source") == NULL)
+		return 0;
+	r = editor_item_decode(item->record, &record);
+	node_view_flag(view, "stale_title",
+		       record != NULL && catalog_value_get(catalog_value_get(record, "title"),
+							   path + strlen(TITLES)) == NULL);
+	catalog_value_free(record);
+	return r;
+}
+
 static int add_conflicts(struct editor_review *review, struct node_view *view,
 			 const struct editor_item *item, size_t part, bool *ret_takes)
 {
@@ -185,6 +205,8 @@ static int add_conflicts(struct editor_review *review, struct node_view *view,
 				       catalog_value_get(conflict, "with") != NULL);
 		add_conflict(review, node_view_map(values, NULL), conflict);
 	}
+	if (r == 0 && part < catalog_value_count(conflicts))
+		r = add_stale_title(view, item, catalog_value_at(conflicts, part, NULL));
 	catalog_value_free(conflicts);
 	catalog_value_free(take);
 	return r;

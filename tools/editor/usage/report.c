@@ -115,7 +115,7 @@ static void add_requested(struct join *join, struct node_client *client)
 	(void)node_client_call(client, request, &answer, &ignored); /* or it has no title */
 	title = catalog_value_get(catalog_value_get(answer, "listing"), "title");
 	catalog_map_text(&used, "id", id);
-	catalog_map_text(&used, "title", catalog_readable_text(title, join->query->lang, NULL));
+	catalog_map_text(&used, "title", catalog_readable_own(title, join->query->lang));
 	catalog_map_bool(&used, "withdrawn", title == NULL);
 	catalog_map_count(&used, "views", 0);
 	catalog_map_count(&used, "clicks", 0);
