@@ -462,6 +462,7 @@ static struct catalog_value *complete(const struct node_control_options *options
 			catalog_map_named(&settings, key, catalog_value_clone(value));
 	}
 	keep_mapping(old, &settings);
+	node_on_request_cover_fees(old, &settings);
 	node_on_request_spare_open(old, &settings);
 	/* An applicant's drafts can be published in any order, so no source is the first. */
 	if (options->member->index == NODE_ACTING_APPLICANT_LOG)

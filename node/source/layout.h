@@ -24,7 +24,8 @@
  * further change of these rules raises `version`, and gets no switch of its own:
  *
  *   absent   the rules of release 0.8.0
- *   2        a fee has its heading's unit or tax note, is rounded as shown, and can be "Free"
+ *   2        a fee has its heading's unit or tax note, is rounded as shown, and can be "Free";
+ *            it does not keep the default terms from its row
  *
  * A release refuses a version that it does not know, so it is stored only where it matters.
  *

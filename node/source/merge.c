@@ -998,7 +998,7 @@ static int add_defaults_to_wording(const struct node_merge_input *input,
 	int r;
 
 	catalog_value_free(catalog_value_take(record, "rights"));
-	r = node_merge_defaults(record, input->source->defaults);
+	r = node_merge_defaults(record, input->source->defaults, input->source->version);
 	return r != 0 ? r
 		      : catalog_terms_add_conditions(record,
 						     catalog_terms_conditions(input->record));
@@ -1013,7 +1013,7 @@ int node_merge_record(const struct node_merge_input *input, struct node_merge_re
 			      .fields.source = input->source};
 	bool has_limit = input->bytes_max > 0 && input->bytes_max < CATALOG_LISTING_BYTES_MAX;
 	struct catalog_value *record = NULL, *listing = NULL;
-	int r = node_merge_defaults_prepare(&merge.record, input->source->defaults, &record);
+	int r = node_merge_defaults_prepare(&merge.record, input->source, &record);
 
 	assert(!input->is_held || (input->gate != NULL && input->listing != NULL));
 	*ret_result = (struct node_merge_result){0};

@@ -2,9 +2,13 @@
 #include "node/source/merge.h"
 
 #include <errno.h>
+#include <stdlib.h>
+#include <string.h>
 
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
+#include "catalog/base/value_get.h"
+#include "catalog/reader/core/types.h"
 #include "catalog/vocabulary/access.h"
 #include "catalog/vocabulary/terms.h"
 #include "node/source/derived.h"
@@ -40,7 +44,13 @@ static void fill(int *error, struct catalog_value *map, const struct catalog_val
 	}
 }
 
-int node_merge_defaults(struct catalog_value *record, const struct catalog_value *defaults)
+static bool is_set(const struct catalog_value *defaults)
+{
+	return catalog_value_get(defaults, "policy") != NULL ||
+	       catalog_terms_is_marked(catalog_value_get(defaults, "extra"));
+}
+
+static int fill_record(struct catalog_value *record, const struct catalog_value *defaults)
 {
 	const struct catalog_value *files = catalog_value_get(record, "distribution");
 	bool states_terms = has_terms(record), skips_set;
@@ -53,8 +63,7 @@ int node_merge_defaults(struct catalog_value *record, const struct catalog_value
 	for (size_t i = 0; i < catalog_value_count(files); i++)
 		states_terms |= has_terms(catalog_value_at(files, i, NULL));
 	/* Terms with a policy or marks are valid only as a whole. */
-	skips_set = (catalog_value_get(defaults, "policy") != NULL ||
-		     catalog_terms_is_marked(catalog_value_get(defaults, "extra"))) &&
+	skips_set = is_set(defaults) &&
 		    (states_terms || (catalog_value_get(record, "accessRights") != NULL &&
 				      strictness(record) != strictness(defaults)));
 	fill(&r, record, defaults,
@@ -75,15 +84,69 @@ int node_merge_defaults(struct catalog_value *record, const struct catalog_value
 	return r;
 }
 
+unsigned node_merge_defaults_version(const struct catalog_value *settings)
+{
+	return (unsigned)catalog_value_get_count(catalog_value_get(settings, "layout"), "version");
+}
+
+bool node_merge_defaults_suit_fees(const struct catalog_value *defaults)
+{
+	bool is_limited = catalog_access_is_limited(
+		catalog_value_text(catalog_value_get(defaults, "accessRights")));
+
+	/* A licence that is no part of closed terms is meant for the open rows. */
+	if (catalog_value_get(defaults, "license") != NULL)
+		return is_limited && is_set(defaults);
+	return (is_set(defaults) || has_terms(defaults)) &&
+	       (is_limited || catalog_value_get(defaults, "accessRights") == NULL);
+}
+
+/* Replace the fee and the duty to pay it.  An empty text removes both. */
+static int set_fee(struct catalog_value *record, const char *fee)
+{
+	struct catalog_value *terms = catalog_terms_read(record);
+	int r;
+
+	catalog_map_text(&terms, "access", ""); /* it stays as it is */
+	catalog_map_text(&terms, "fee", fee);
+	r = terms != NULL ? catalog_terms_write(record, terms) : -ENOMEM;
+	catalog_value_free(terms);
+	return r;
+}
+
+int node_merge_defaults(struct catalog_value *record, const struct catalog_value *defaults,
+			unsigned version)
+{
+	const char *own =
+		catalog_value_get_text(catalog_value_get(record, "extra"), CATALOG_TERMS_FEE);
+	char *fee;
+	int r;
+
+	if (version < CATALOG_READER_VERSION_PRICES || own[0] == '\0' ||
+	    !node_merge_defaults_suit_fees(defaults))
+		return fill_record(record, defaults);
+	fee = strdup(own);
+	r = fee != NULL ? set_fee(record, "") : -ENOMEM;
+	if (r == 0)
+		r = fill_record(record, defaults);
+	if (r == 0)
+		r = set_fee(record, fee);
+	free(fee);
+	return r;
+}
+
 int node_merge_defaults_prepare(const struct catalog_value **listing,
-				const struct catalog_value *defaults,
+				const struct node_base_source *source,
 				struct catalog_value **ret_copy)
 {
+	const struct catalog_value *defaults = source != NULL ? source->defaults : NULL;
 	int r;
 
 	if (*listing == NULL || (defaults == NULL && !node_derived_any(*listing)))
 		return 0;
 	*listing = *ret_copy = catalog_value_clone(*listing);
 	r = *ret_copy == NULL ? -ENOMEM : node_derived_strip(*ret_copy);
-	return r != 0 ? r : node_merge_defaults(*ret_copy, defaults);
+	return r != 0 || defaults == NULL
+		       ? r
+		       : node_merge_defaults(*ret_copy, defaults, source->version);
 }

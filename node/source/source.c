@@ -122,6 +122,7 @@
 #include "node/source/gate.h"
 #include "node/source/hold.h"
 #include "node/source/restore.h"
+#include "node/source/merge.h"
 
 bool node_source_is_kind(const struct catalog_value *settings, const char *kind)
 {
@@ -185,8 +186,11 @@ void node_source_close(struct node_source *source)
 
 int node_source_hashing(const struct catalog_value *settings, struct node_base_source *ret_hashing)
 {
-	return node_base_source_init(catalog_value_get_text(settings, "salt"),
-				     catalog_value_get(settings, "defaults"), ret_hashing);
+	int r = node_base_source_init(catalog_value_get_text(settings, "salt"),
+				      catalog_value_get(settings, "defaults"), ret_hashing);
+
+	ret_hashing->version = node_merge_defaults_version(settings);
+	return r;
 }
 
 int node_source_select(struct node_source *source, struct catalog_value *settings)

@@ -31,3 +31,11 @@ is_public '"Free"'
 ! "$old/fedcat" publish after.csv --source after >out 2>err || fail "0.8.0 read a layout of version 2"
 says 'unknown parameter'
 gives '.unchanged == 2' publish after.csv --source after
+
+# Default terms reach the priced rows of an earlier source only when the defaults change.
+printf '%s\n' ID,Title,Description,Price t1,Tides,Hourly,5 t2,Winds,Daily,6 t3,Fogs,Yearly,7 >terms.csv
+"$old/fedcat" publish terms.csv --source terms "$@" --default rights='No resale'
+gives '.unchanged == 3' publish terms.csv --source terms "$@" --default rights='No resale'
+gives '.changed == 3' publish terms.csv --source terms --default rights='No resale or lending'
+is_public 'No resale or lending'
+gives '.unchanged == 3' publish terms.csv --source terms

@@ -357,11 +357,13 @@ struct signs {
 	const struct catalog_reader_census *fee; /* or NULL */
 	bool has_frequency;
 	bool has_records; /* a heading of orders, people, surveys or statistics */
+	bool has_product; /* a heading such as "Product", so "Name" may be a person's */
 };
 
 static void add_signs(struct signs *signs, const struct catalog_reader_column *column,
 		      const struct catalog_reader_census *census, const char *proposed)
 {
+	const char *listed = catalog_wordlist_concept(&catalog_list_proposed_columns, column->key);
 	bool is_unknown = (column->header.property == NULL || is_target(proposed, "fee")) &&
 			  !is_target(proposed, "identifier") &&
 			  !is_target(proposed, "temporal.start") &&
@@ -397,6 +399,7 @@ static void add_signs(struct signs *signs, const struct catalog_reader_column *c
 	signs->is_described |=
 		is_target(proposed, "description") || is_target(proposed, "column.names");
 	signs->has_records |= catalog_wordlist_has(&catalog_list_prices_records, column->key);
+	signs->has_product |= proposed == NULL && is_target(listed, "title");
 	signs->is_physical |= is_physical;
 	signs->has_frequency |= catalog_reader_columns_is(column, "frequency");
 	if (is_unknown && is_target(proposed, "fee"))
@@ -457,11 +460,6 @@ static bool lists_products(const struct catalog_reader_columns *columns,
 	for (size_t i = 0; i < columns->count; i++) {
 		const struct catalog_reader_column *column = &columns->columns[i];
 
-		if (!is_product &&
-		    is_target(catalog_wordlist_concept(&catalog_list_proposed_columns, column->key),
-			      "title") &&
-		    targets[i] == NULL)
-			return false; /* a "Name" beside "Product" is a person's */
 		if (is_target(targets[i], "fee") || catalog_reader_columns_is(column, "fee") ||
 		    may_be_price(column, &censuses[i]))
 			has_price |= is_product || strstr(column->key, "fee") == NULL;
@@ -473,11 +471,11 @@ static bool lists_products(const struct catalog_reader_columns *columns,
 	return has_price && has_sentences && has_titles(title);
 }
 
-/* Omit a column "Name" if a tenth of its cells repeat or are empty, because it may have the names
+/* Omit a column "Name" if it has at most `few` distinct cells, because it may have the names
  * of staff.  Returns the title that remains, or NULL. */
 static const struct catalog_reader_census *doubt_names(const struct catalog_reader_columns *columns,
 						       const struct catalog_reader_census *censuses,
-						       size_t rows, const char **targets,
+						       size_t few, const char **targets,
 						       const struct catalog_reader_census *title)
 {
 	const struct catalog_reader_census *other = NULL;
@@ -488,7 +486,7 @@ static const struct catalog_reader_census *doubt_names(const struct catalog_read
 		if (!catalog_reader_columns_is(column, "title") || targets[i] != NULL ||
 		    censuses[i].filled == 0)
 			continue;
-		if (!column->is_mapped && 10 * censuses[i].distinct <= 9 * rows &&
+		if (!column->is_mapped && censuses[i].distinct <= few &&
 		    catalog_wordlist_has(&catalog_list_titles_any_names, column->key))
 			targets[i] = "omit";
 		else
@@ -531,7 +529,8 @@ static struct catalog_reader_row_check row_kind_check(const struct catalog_reade
 				  (product != NULL && (signs.is_described || !signs.has_records))))
 		signs.is_catalogue |=
 			!signs.is_physical && signs.numeric <= (HOLDS(signs.fee, NUMBER) ? 1U : 0U);
-	if (title != NULL && !signs.is_physical && !signs.has_records)
+	if (title != NULL && !signs.is_physical && !signs.has_records &&
+	    (title == product || !signs.has_product))
 		signs.is_catalogue |= lists_products(columns, censuses, targets, title);
 	check.cells = count > 0 ? read_cells(&signs, title, is_supported) : KIND(DATASET);
 	if (title == NULL || (!is_supported && check.cells == KIND(DATA)))
@@ -543,7 +542,9 @@ static struct catalog_reader_row_check row_kind_check(const struct catalog_reade
 	if (options->rows != KIND(UNSTATED))
 		check.headings = options->rows;
 	if (title != NULL && check.headings == KIND(DATASET) && columns->group == 0)
-		title = doubt_names(columns, censuses, count, targets, title);
+		title = doubt_names(columns, censuses,
+				    signs.has_product && signs.fee != NULL ? count : 9 * count / 10,
+				    targets, title);
 	if (options->rows == KIND(UNSTATED))
 		check.doubt = find_doubt(&check, title, &signs,
 					 signs.has_files || options->group_column != NULL);
@@ -647,9 +648,8 @@ void catalog_reader_describe_count(struct catalog_reader_describe *samples,
 				   const struct catalog_reader_columns *columns,
 				   const struct catalog_value *cells)
 {
-	for (size_t i = 0; samples != NULL && columns->options->states_fees && i < columns->count;
-	     i++)
-		if (!samples->columns[i].lacks_currency)
+	for (size_t i = 0; samples != NULL && i < columns->count; i++)
+		if (columns->options->states_fees && !samples->columns[i].lacks_currency)
 			samples->columns[i].lacks_currency =
 				catalog_reader_term_columns_lacks_currency(columns, cells, i);
 	if (samples == NULL || samples->censuses == NULL ||

@@ -487,12 +487,23 @@ static bool needs_version(const struct node_planner *p, const struct node_layout
 	       (has_numbers && node_plan_is(p->in->description, "format", "workbook"));
 }
 
+/* Whether a value means terms with a fee.  Without a version, a free row would get that fee. */
+static bool has_saved_fee(const struct node_layout_column *column)
+{
+	for (const struct node_layout_value *one = column->values; one != NULL; one = one->next)
+		if (catalog_value_get(one->terms, "fee") != NULL)
+			return true;
+	return false;
+}
+
 /* An earlier release's layout keeps its fees until it gets a further column of them.  If it already
  * has several, only the first was ever published, so the others stay private. */
 static void follow_fees(struct node_planner *p)
 {
 	size_t count = 0, stored = 0;
-	bool is_answered = false, differs = false;
+	bool is_answered = false;
+	/* Release 0.8.0 refuses a currency anyway. */
+	bool differs = catalog_value_get(p->layout.settings, "currency") != NULL;
 
 	NODE_PLAN_EACH (p, column) {
 		bool is_fee = strcmp(column->target, "fee") == 0;
@@ -502,7 +513,7 @@ static void follow_fees(struct node_planner *p)
 			  (!p->is_first && p->in->read == NULL && p->in->description == NULL));
 		stored += strcmp(stored_of(p, column)->target, "fee") == 0;
 		is_answered |= is_fee && column->answer != NULL;
-		differs |= is_fee && needs_version(p, column);
+		differs |= (is_fee && needs_version(p, column)) || has_saved_fee(column);
 	}
 	if (node_plan_checks_rows(p)
 		    ? count == 0

@@ -10,6 +10,7 @@
 #include "catalog/vocabulary/restriction.h"
 #include "catalog/vocabulary/terms.h"
 #include "node/source/layout.h"
+#include "node/source/merge.h"
 
 /* Whether a deciding column publishes some rows without giving their access. */
 static bool has_gap(const struct catalog_value *column)
@@ -124,6 +125,23 @@ void node_on_request_spare_open(const struct catalog_value *old, struct catalog_
 		return;
 	layout = catalog_value_take(*settings, "layout");
 	catalog_map_bool(&layout, "states_open", true);
+	catalog_map_value(settings, "layout", layout);
+}
+
+void node_on_request_cover_fees(const struct catalog_value *old, struct catalog_value **settings)
+{
+	const struct catalog_value *defaults = catalog_value_get(*settings, "defaults");
+	bool is_earlier = node_merge_defaults_version(old) == 0 &&
+			  node_layout_gives(catalog_value_get(old, "layout"), "fee") &&
+			  catalog_values_match(defaults, catalog_value_get(old, "defaults"));
+	struct catalog_value *layout;
+
+	if (is_earlier || node_merge_defaults_version(*settings) > 0 ||
+	    !node_merge_defaults_suit_fees(defaults) ||
+	    !node_layout_gives(catalog_value_get(*settings, "layout"), "fee"))
+		return;
+	layout = catalog_value_take(*settings, "layout");
+	catalog_map_value(&layout, "version", catalog_value_new_int(CATALOG_READER_VERSION_PRICES));
 	catalog_map_value(settings, "layout", layout);
 }
 

@@ -30,6 +30,10 @@ bool node_on_request_is_default(const struct catalog_value *settings);
  * A layout with a version loses the switch with the default. */
 void node_on_request_spare_open(const struct catalog_value *old, struct catalog_value **settings);
 
+/* Likewise, if a price list gets new default terms, give its layout the version in which they reach
+ * the rows that have a fee. */
+void node_on_request_cover_fees(const struct catalog_value *old, struct catalog_value **settings);
+
 /* Whether a listing's licence permits what its access level, fee or conditions restrict. */
 bool node_on_request_has_licence(const struct catalog_value *listing);
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pathlib
 import sys
+from typing import Any
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
@@ -11,7 +12,7 @@ from client import Page  # noqa: E402
 from hosted.kept_member import REVIEW, publish  # noqa: E402
 from runner import run_tests  # noqa: E402
 from upload.book import Book  # noqa: E402
-from uploading import review, settle  # noqa: E402
+from uploading import access, listings, meanings, review, settle  # noqa: E402
 from usual.federation import Company, lone_host  # noqa: E402
 
 IDS, LINES = ["calls", "loads", "rents"], "1 month: EUR 500\n12 months: EUR 4,800"
@@ -97,6 +98,51 @@ def test_a_restore_removes_a_replacement_while_a_term_waits(ferries: Company) ->
     assert ferries.fetch(url).body == PEOPLE
     publish(next(form for form in ferries.get("/listing/history?id=calls").forms if "/restore" in form.action).submit())
     assert ferries.fetch(url).body != PEOPLE and marks(ferries, "personalData")[0]
+
+
+def titled(ferries: Company, title: str) -> Any:
+    return next((one for one in listings(ferries.host).values() if title in one["title"].values()), None)
+
+
+def test_default_terms_reach_priced_rows(ferries: Company) -> None:
+    ferries.get("/listing/new").submit("Save the terms", {
+        "terms-name": "Strict", "/terms/access": "request", "/terms/contract": "yes", "/terms/fee": "EUR 9",
+        "/policy/purposes/ai-training": "prohibited"})
+    table = b"Product,Overview,List price\nTides,By hour.,EUR 5\nWinds,By day.,\n"
+    publish(review(upload(ferries, "sea.csv", table)))
+    page = ferries.get("/sources/sea")
+    publish(next(form for form in page.forms if "terms" in form.fields).submit({"terms": "terms:Strict"}))
+    table += b"Waves,By week.,EUR 7\nFogs,By year.,Free\n"
+    publish(review(upload(ferries, "sea.csv", table)))
+    for title, fee in ("Tides", "EUR 5"), ("Winds", "EUR 9"), ("Waves", "EUR 7"), ("Fogs", "Free"):
+        found = titled(ferries, title)
+        assert found["extra"] == {"accessFee": fee, "contractRequired": True}, found
+        assert found["accessRights"].endswith("RESTRICTED") and "prohibition" in str(found["policy"]), found
+    assert "nothing to publish" in review(upload(ferries, "sea.csv", table)).text
+
+
+def test_a_product_becomes_free(ferries: Company) -> None:
+    table = "商品ID,商品名称,商品描述,销售定价\nM1,潮汐,每小时的潮位,300\nM2,风速,每天的风速,500\n"
+    page = review(upload(ferries, "zh.csv", table.encode()))
+    publish(settle(page.submit("Add the currency", {"currency": "元"})))
+    publish(review(upload(ferries, "zh.csv", table.replace("300", "免费").encode())))
+    assert [titled(ferries, title)["extra"]["accessFee"] for title in ("潮汐", "风速")] == ["免费", "500 元"]
+
+
+def test_a_free_row_takes_no_saved_fee(ferries: Company) -> None:
+    table = b"Feed name,Summary,Fee,Tier\nBuoys,By hour.,EUR 5,Gold\nLights,By day.,EUR 6,Gold\n"
+    page = settle(access(upload(ferries, "tiers.csv", table)).submit("Update result", {"hold-3": "yes"}))
+    publish(review(page, {**meanings(page, {"Gold": "terms"}), "terms-0": "Strict"}))
+    publish(review(upload(ferries, "tiers.csv", table.replace(b"EUR 5", b"Free"))))
+    assert titled(ferries, "Buoys")["extra"] == {"accessFee": "Free", "contractRequired": True}
+
+
+def test_names_and_internal_products_stay_private(ferries: Company) -> None:
+    table = (b"Name,Product,Description,Price,External\nAnna Smith,Crane moves,Moves of each crane.,EUR 5,Yes\n"
+             b"Bob Jones,Gate times,Waits at each gate.,EUR 6,No\n")
+    publish(review(upload(ferries, "owners.csv", table)))
+    assert titled(ferries, "Crane moves") and not titled(ferries, "Gate times")
+    assert "Anna" not in str(listings(ferries.host))
 
 
 run_tests(lone_host, in_order=True)

@@ -285,8 +285,8 @@ static int add_versions(struct editor_review *review, struct node_view *view,
 	if (r == 0)
 		r = editor_item_decode(is_offer ? item->record : item->listing, &new);
 	if (r == 0 && new != NULL && (is_offer || list->kind == EDITOR_LIST_WAITING))
-		r = node_merge_defaults(new,
-					catalog_value_get(review->summary->source, "defaults"));
+		r = node_merge_defaults(new, catalog_value_get(review->summary->source, "defaults"),
+					node_merge_defaults_version(review->summary->source));
 	if (r == 0 && new != NULL &&
 	    (is_policy || list->kind <= EDITOR_LIST_EDITED || shows_terms(list, old, new))) {
 		editor_changes_add_terms(&review->request->page, node_view_map(view, "old_terms"),
