@@ -1,5 +1,7 @@
 #include "node/source/duties.h"
 
+#include <errno.h>
+
 #include "catalog/base/map.h"
 #include "catalog/base/values.h"
 #include "catalog/vocabulary/terms.h"
@@ -12,6 +14,18 @@ struct catalog_value *node_duties_of(int *error, const struct catalog_value *lis
 
 	catalog_value_free(terms);
 	return duties;
+}
+
+int node_duties_set_fee(struct catalog_value *listing, const char *fee)
+{
+	struct catalog_value *terms = catalog_terms_read(listing);
+	int r;
+
+	catalog_map_text(&terms, "access", ""); /* it stays as it is */
+	catalog_map_text(&terms, "fee", fee);
+	r = terms != NULL ? catalog_terms_write(listing, terms) : -ENOMEM;
+	catalog_value_free(terms);
+	return r;
 }
 
 bool node_duties_is(int *error, const struct catalog_value *policy)

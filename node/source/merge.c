@@ -251,11 +251,38 @@ static bool is_default(const struct merge *merge, const struct node_field *field
 	       catalog_value_get(merge->input->record, field->key) == NULL;
 }
 
+/* Whether the record's policy has changed only because it gained or lost a fee.  That does not
+ * contradict the bans that an edit has added. */
+static bool only_follows_fee(struct merge *merge, const struct node_field *field)
+{
+	const struct catalog_value *extra = catalog_value_get(merge->record, "extra");
+	const char *fee = catalog_value_get(extra, CATALOG_TERMS_FEE) != NULL ? "" : "any";
+	struct node_fields fields = {.source = merge->input->source};
+	struct catalog_value *before;
+	uint32_t hash = 0;
+
+	if (field->key == NULL || strcmp(field->key, "policy") != 0 ||
+	    (field->path & NODE_FIELDS_IN_FILE) != 0)
+		return false;
+	before = catalog_map_check(&merge->error, catalog_value_clone(merge->record));
+	if (merge->error == 0)
+		merge->error = node_duties_set_fee(before, fee);
+	if (merge->error == 0)
+		merge->error = node_fields_align(&fields, before, NULL, &(struct node_base){0});
+	for (size_t i = 0; i < fields.count; i++)
+		if (fields.items[i].path == field->path)
+			hash = fields.items[i].hash[RECORD];
+	node_fields_close(&fields);
+	catalog_value_free(before);
+	return hash == field->hash[BASE];
+}
+
 /* Decide about an edited field. Returns true if the edit stays. */
 static bool keeps_edit(struct merge *merge, struct node_field *field, const char *url)
 {
 	const char *path = node_fields_path(&merge->fields, field);
-	bool is_conflict = field->hash[RECORD] != field->hash[BASE] && !is_default(merge, field);
+	bool is_conflict = field->hash[RECORD] != field->hash[BASE] && !is_default(merge, field) &&
+			   !only_follows_fee(merge, field);
 	const char *risk = is_conflict ? find_risk(merge, field, path) : NULL;
 
 	if (path == NULL)

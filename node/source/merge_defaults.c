@@ -12,6 +12,7 @@
 #include "catalog/vocabulary/access.h"
 #include "catalog/vocabulary/terms.h"
 #include "node/source/derived.h"
+#include "node/source/duties.h"
 #include "node/source/gate.h"
 
 #define MARKS                                                                                      \
@@ -101,19 +102,6 @@ bool node_merge_defaults_suit_fees(const struct catalog_value *defaults)
 	       (is_limited || catalog_value_get(defaults, "accessRights") == NULL);
 }
 
-/* Replace the fee and the duty to pay it.  An empty text removes both. */
-static int set_fee(struct catalog_value *record, const char *fee)
-{
-	struct catalog_value *terms = catalog_terms_read(record);
-	int r;
-
-	catalog_map_text(&terms, "access", ""); /* it stays as it is */
-	catalog_map_text(&terms, "fee", fee);
-	r = terms != NULL ? catalog_terms_write(record, terms) : -ENOMEM;
-	catalog_value_free(terms);
-	return r;
-}
-
 int node_merge_defaults(struct catalog_value *record, const struct catalog_value *defaults,
 			unsigned version)
 {
@@ -126,11 +114,11 @@ int node_merge_defaults(struct catalog_value *record, const struct catalog_value
 	    !node_merge_defaults_suit_fees(defaults))
 		return fill_record(record, defaults);
 	fee = strdup(own);
-	r = fee != NULL ? set_fee(record, "") : -ENOMEM;
+	r = fee != NULL ? node_duties_set_fee(record, "") : -ENOMEM;
 	if (r == 0)
 		r = fill_record(record, defaults);
 	if (r == 0)
-		r = set_fee(record, fee);
+		r = node_duties_set_fee(record, fee);
 	free(fee);
 	return r;
 }

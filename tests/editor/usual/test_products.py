@@ -137,6 +137,20 @@ def test_a_free_row_takes_no_saved_fee(ferries: Company) -> None:
     assert titled(ferries, "Buoys")["extra"] == {"accessFee": "Free", "contractRequired": True}
 
 
+def test_bans_outlast_a_removed_or_added_price(ferries: Company) -> None:
+    table = "SKU,Offering,Abstract,Pricing\ntugs,Tugs,By hour.,{}\npilots,Pilots,By day.,{}\n"
+    publish(review(upload(ferries, "boats.csv", table.format("EUR 5", "").encode())))
+    for name in listings(ferries.host):
+        if name.endswith(("tugs", "pilots")):
+            publish(ferries.edit(name, {"/policy/purposes/ai-training": "prohibited"}))
+    page = review(upload(ferries, "boats.csv", table.format("", "EUR 6").encode()))
+    assert "Changed here and in the source" not in page.text, page
+    publish(page.submit("Use new terms"))
+    for title, is_paid in ("Tugs", False), ("Pilots", True):
+        text = str(titled(ferries, title))
+        assert "prohibition" in text and ("compensate" in text) == ("accessFee" in text) == is_paid, text
+
+
 def test_names_and_internal_products_stay_private(ferries: Company) -> None:
     table = (b"Name,Product,Description,Price,External\nAnna Smith,Crane moves,Moves of each crane.,EUR 5,Yes\n"
              b"Bob Jones,Gate times,Waits at each gate.,EUR 6,No\n")
