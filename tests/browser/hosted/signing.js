@@ -155,7 +155,8 @@ const steps = {
 		assert.deepEqual([await reaches(`${beta.url}/log/ngo/checkpoint`), await reaches(`${beta.url}/log/beta/checkpoint`)], [true, false]);
 		await route.continue();
 		await scene.see(user, "result", RESULT);
-		assert.match(await user.text("#nodes"), /the host and 2 other members\. .*other member/);
+		assert.match(await user.text("#nodes"), /the host and 2 other members\.$/);
+		await user.find("#spread:has-text('Already on')").waitFor();
 		assert.deepEqual(scene.audit(draft), ["approve", "publish zomba dedza"]);
 		await scene.expectGrowth(before, 3);
 	},
@@ -233,7 +234,7 @@ const steps = {
 		await scene.prepare(tab, ["alone"]);
 		await publish(tab);
 		await scene.see(tab, "result-alone", RESULT);
-		assert.match(await tab.text("#nodes"), /^Only the host could be asked.* No other member/);
+		assert.match(await tab.text("#nodes"), /^Only the host could be asked.* answered\.$/);
 		await scene.expectGrowth(before, 2);
 	},
 
@@ -272,7 +273,7 @@ const steps = {
 		const draft = await scene.prepare(tab, ["lost"]);
 		await tab.page.route(BATCH, async (route) => { await route.fetch(); await route.abort(); });
 		await publish(tab);
-		assert.match(await tab.text("#nodes"), /the update/i);
+		assert.match(await tab.text("#spread"), /connected/);
 		assert.deepEqual(scene.audit(draft), ["approve", "publish lost"]);
 		await scene.expectGrowth(before, 2);
 	},
@@ -404,7 +405,7 @@ const steps = {
 		await user.select("#place", "TZ");
 		await user.type("#city", "Arusha");
 		await user.press("form:has(#contact) .primary");
-		await scene.see(user, "details", "#nodes");
+		await scene.see(user, "details", "#nodes:has-text('the update')");
 		assert(Buffer.from((await scene.state()).details.entry, "base64").includes(unknown));
 		await scene.expectGrowth(before, 2);
 		const { contact, interval, host, place, city } = (await gamma.member("ngo")).details;
