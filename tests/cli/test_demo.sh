@@ -66,7 +66,7 @@ grep -qi niebla "$work/page" || fail "water finds no Spanish listing"
 curl -fsS --max-time 30 "${url%%/\?*}/api/v1/export" | grep -o '"downloadURL":"[^"]*' | cut -d '"' -f 4 >"$work/downloads"
 ! grep -v '^http://127\.0\.0\.1:' "$work/downloads" || fail "a download leads to a fictional site"
 xargs curl -fsS --fail-early --max-time 30 <"$work/downloads" >"$work/page" || fail "a download does not work"
-grep -q '^fecha,muelle,' "$work/page" || fail "a generated file lacks its own columns"
+grep -A 2 '^hora,muelle,' "$work/page" | grep '^2025-01-01T01:00,' || fail "hourly data lacks its columns or its hours"
 curl -fsS --max-time 30 -o "$work/page" "${url%%/\?*}/?lang=en"
 grep -q 'Agriculture, forestry and fishing' "$work/page" || fail "the home page lacks a sector"
 ! grep -E 'Agriculture and food|Agriculture, (pêche|fisheries)' "$work/page" || fail "the home page lists themes"
@@ -94,6 +94,7 @@ grep -q freight_tonnes "$work/page" || fail "the company's page lacks its column
 [ "$(curl -fsS --max-time 30 "$(link /request)" | grep -c 'name="purpose"')" -eq 1 ] || fail "the company has no request form"
 curl -fsS --max-time 30 "$(link /files/)" | cmp - "$srcdir/tools/demo-data/crossings-sample.csv" || fail "no sample"
 grep -q 'Preview the sample' "$work/page" || fail "the sample has no preview"
+grep -q ' open data-sample .*data-types="[^"]' "$work/page" || fail "the preview waits for a click, or has no types"
 curl -fsS --max-time 30 -o "$work/page" "$(sed -n "s/^   the company's own site: //p" "$work/out")"
 [ "$(grep -o 'class="fee"' "$work/page" | wc -l)" -eq 6 ] || fail "the company's site does not show six prices"
 grep -q 'id="filters"' "$work/page" || fail "the company's site has no filters"
@@ -132,13 +133,16 @@ url=$(sed -n 's/^   its editor: //p' "$work/out")
 # The README's steps: a node misses a publication, and catches up.  Repeating a command does no harm.
 network=$(grep -om 1 'http://.*' "$work/end")
 has_in_sync() { [ "$(curl -fsS --max-time 30 "$network" | grep -c '>In sync<')" -eq "$1" ]; }
+stopped=$(sed -n 's/.*--stop-node \([a-z]*\).*/\1/p' "$srcdir/README.md")
+says "--stop-node $stopped,"
 ! "$demo" --stop-node fishers || fail "it stops a node that does not exist"
-for _ in 1 2; do "$demo" --stop-node ferries; done
+for _ in 1 2; do "$demo" --stop-node "$stopped"; done
 within 60 has_in_sync 2
+[ -S "$FEDCAT_DEMO_DIR/federation/ferries/control.sock" ] || fail "the README stops the node of its own editor"
 printf 'id,title\nmissed,Missed\n' | "$top_builddir/fedcat" publish - --dir "$node"
-for _ in 1 2; do "$demo" --start-node ferries; done
+for _ in 1 2; do "$demo" --start-node "$stopped"; done
 within 120 has_in_sync 3
-"$top_builddir/fedcat" show health/missed --dir "$FEDCAT_DEMO_DIR/federation/ferries"
+"$top_builddir/fedcat" show health/missed --dir "$FEDCAT_DEMO_DIR/federation/$stopped"
 
 started=$(pids)
 [ "$(wc -w <<<"$started")" -eq 10 ] || fail "not four nodes, three editors, a harvester, a collector and a website: $started"

@@ -156,7 +156,7 @@ const steps = {
 		await route.continue();
 		await scene.see(user, "result", RESULT);
 		assert.match(await user.text("#nodes"), /the host and 2 other members\.$/);
-		await user.find("#spread:has-text('Already on')").waitFor();
+		assert.match(await user.text("#spread"), /connected node/);
 		assert.deepEqual(scene.audit(draft), ["approve", "publish zomba dedza"]);
 		await scene.expectGrowth(before, 3);
 	},
