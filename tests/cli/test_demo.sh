@@ -65,6 +65,8 @@ grep -q "Trials of efficient rice" "$work/page" || fail "the Chinese title is no
 grep -qi niebla "$work/page" || fail "water finds no Spanish listing"
 curl -fsS --max-time 30 "${url%%/\?*}/api/v1/export" | grep -o '"downloadURL":"[^"]*' | cut -d '"' -f 4 >"$work/downloads"
 ! grep -v '^http://127\.0\.0\.1:' "$work/downloads" || fail "a download leads to a fictional site"
+! curl -fsS --max-time 30 "${url%%/\?*}/api/v1/export" | grep '"accessRights":"restricted"' | grep -v sampleURL |
+	grep downloadURL || fail "anybody can download a restricted dataset"
 xargs curl -fsS --fail-early --max-time 30 <"$work/downloads" >"$work/page" || fail "a download does not work"
 grep -A 2 '^hora,muelle,' "$work/page" | grep '^2025-01-01T01:00,' || fail "hourly data lacks its columns or its hours"
 curl -fsS --max-time 30 -o "$work/page" "${url%%/\?*}/?lang=en"
