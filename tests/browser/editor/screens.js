@@ -89,6 +89,7 @@ async function admit(user) {
 	await user.find("#decision").waitFor();
 	await take(user, "review", await endOf(user, "section:has(#list-new)") + MARGIN + BAR);
 	await publish(user);
+	await user.find("#spread:has-text('Already on 3')").waitFor();
 	await take(user, "result", await endOf(user, "ol.items") + MARGIN);
 
 	await select(user, "Datasets", "Passenger survey");
