@@ -223,11 +223,9 @@ static void check_second_copy(const char *dir, struct node_finding *findings)
 	else if (node_services_read(dir, NODE_SECOND_COPY_ASIDE, line, sizeof line) != 0)
 		node_finding_advise(
 			findings, NODE_CHECK_SECOND_COPY, NODE_FINDING_DEGRADED,
-			"To restore it, stop all services, and run 'sudo fedcat-offsite restic "
-			"restore ID --target /var/backups/snapshot-ID'. To get its requests too, "
-			"move editor/inbox and editor/hosted/*/inbox away. Run 'fedcat restore "
-			"/var/backups/snapshot-ID --exact --yes', delete the download, and repeat "
-			"any later removals.",
+			"To restore it, stop all services, and run 'sudo fedcat-offsite restore'. "
+			"Then start the services, and repeat any removals and other changes made "
+			"since the revert. New requests are kept.",
 			"%s", line);
 	else if (node_services_read(dir, NODE_SECOND_COPY_SEEN, line, sizeof line) != 0)
 		node_finding_advise(

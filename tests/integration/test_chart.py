@@ -94,9 +94,9 @@ def test_compose_embedder() -> None:
 def test_compose_services() -> None:
     """`up --wait` needs health checks, and the image's volume must be covered, or `down` leaves an unnamed one."""
     services = yaml.safe_load((SOURCE / "member/compose.yaml").read_text())["services"]
-    assert "ca" in services["offsite"]["secrets"] and "http_proxy" not in services.pop("caddy")["environment"]
+    assert "ca" in services["offsite"]["secrets"] and services.pop("caddy")["environment"]["http_proxy"] == ""
     for name, service in services.items():
-        assert {"HTTPS_PROXY", "http_proxy", "NO_PROXY", "TZ"} <= set(service["environment"]), name
+        assert "proxy.env" in service["env_file"] and "TZ" in service["environment"], name
         assert name == "setup" or "disable" not in service.get("healthcheck", {}), name
         assert '/var/lib/fedcat"' in json.dumps(service["volumes"]), name
 
@@ -120,11 +120,12 @@ def test_table_of_options() -> None:
     assert set(re.findall(r"\$\{(\w+)", text)) <= {row[1] for row in rows}
     compose = yaml.safe_load((SOURCE / "member/compose.yaml").read_text())
     setup, example = compose["services"]["setup"], (SOURCE / "member/env.example").read_text()
+    passed = {*setup["environment"], *(SOURCE / "member/proxy.env").read_text().splitlines()}
     templates = "".join(path.read_text() for path in SOURCE.glob("chart/templates/*.yaml"))
     defaults = yaml.safe_load((SOURCE / "chart/values.yaml").read_text())
     for option, variable, rule, path, *reason in rows:
         assert option == "-" or bool(reason) == ("-" in (variable, path)), option
-        assert variable == "-" or variable in setup["environment"], variable
+        assert variable == "-" or variable in passed, variable
         assert "-" in (option, variable) or re.search(rf"(?m)^#?{variable}=", example), variable
         if rule == "file":
             secret = variable.removesuffix("_FILE").lower().replace("_", "-")

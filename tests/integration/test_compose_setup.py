@@ -217,6 +217,35 @@ def test_founder_with_empty_volumes() -> None:
     assert "ca.pem:/run/secrets/ca" in sheet and "down -v" in sheet and "emails every" in sheet, sheet
     first.extract("recover", sheet.split()[3], stdin="".join(re.findall(r" +export .*\n", sheet)))
     assert first.env.items() >= {"HTTPS_PROXY": "http://127.0.0.1:9", "CA_FILE": "./ca.pem"}.items()
+    (first.top / "backup-secret").write_text("".join(re.findall(r"export .*\n", sheet)))
+    assert "HTTPS_PROXY in BACKUP_SECRET_FILE" in first.up(HTTPS_PROXY=None, CA_FILE=None)
+
+
+def test_unreachable_behind_a_proxy() -> None:
+    proxy = http.server.HTTPServer(("127.0.0.1", 0), type("Proxy", (http.server.BaseHTTPRequestHandler,), {
+        "do_CONNECT": lambda self: self.send_error(503)}))
+    threading.Thread(target=proxy.serve_forever, daemon=True).start()
+    host = Machine({"BACKUP_TO": "rest:https://a.invalid/", "HTTPS_PROXY": f"http://127.0.0.1:{proxy.server_port}"})
+    (host.top / "backup-secret").write_text("RESTIC_PASSWORD=a")
+    assert "cannot reach" in host.run("fedcat-offsite", "init", "sec", status=3)
+
+
+def test_health_checks() -> None:
+    host = Machine({"BACKUP_TO": "storage", "FEDCAT_EDITOR_LISTEN": f"0.0.0.0:{CLOSED.getsockname()[1]}"})
+    host.env["TMPDIR"] = str(host.top)
+
+    def check(status: int, *services: str) -> None:
+        for name in services:
+            host.run(*COMPOSE["services"][name]["healthcheck"]["test"][1:], status=status)
+
+    check(0, "backup", "offsite")
+    (host.top / "first-health-check").write_text("1")
+    check(1, "backup", "offsite", "editor", "harvester", "scanner", "links")
+    host.run("sh", "-ec", """mkdir backup/Mon node/offsite; touch backup/Mon/backup
+        date '+{"success_s":%s}' >node/offsite/upload.result""")
+    check(0, "backup", "offsite")
+    (host.node / "offsite/superseded").touch()
+    check(1, "offsite")
 
 
 def test_private_authority() -> None:

@@ -220,10 +220,22 @@ def test_services_and_secrets(federation: Federation) -> None:
         assert bool(found) == (name in ("node", "backup")), (name, found)
     for path in "/backup/???/member.key", f"{NODE}/link-check/link-report", f"{NODE}/scan/status":
         wait_for(path, lambda: host.succeeds(f"ls {roots['backup']}{path}"))
-    assert "encrypted" in host.run(f"cat {roots['node']}{NODE}/member.key").lower()
+    for key in "member.key", "custody.key":
+        assert "encrypted" in host.run(f"cat {roots['node']}{NODE}/{key}").lower()
+    host.run("docker compose up -d --wait")
+    assert all(name.startswith("fedcat-member_") for name in host.run("docker volume ls -q").split())
     for secret in federation.passphrase.strip(), *re.findall("PASSWORD=(.*)", host.run("cat backup-secret")):
         result = host.execute("grep -rlFf - /var/lib/docker/{volumes,containers}", secret.encode())
         assert not result.stdout, result
+
+
+def test_proxy_variables(federation: Federation) -> None:
+    """They come from both .env and Docker's own settings."""
+    host, url = federation.host, "http://proxy.services.example"
+    host.put("/root/proxied/config.json", json.dumps({"proxies": {"default": {"httpsProxy": url}}}).encode())
+    output = host.run(f"""echo http_proxy={url} | cat .env - >proxied/env
+        DOCKER_CONFIG=proxied docker compose --env-file proxied/env run --rm --no-deps --entrypoint env offsite""")
+    assert {f"https_proxy={url}", f"http_proxy={url}"} <= set(output.split()), output
 
 
 def test_drill(federation: Federation) -> None:

@@ -81,7 +81,7 @@ services:
       # FEDCAT_EDITOR_FILES_QUOTA: 2G # for attached data files, which the inbox serves
     ports: ["127.0.0.1:7490:7490", "127.0.0.1:7491:7491"]
     depends_on: &after-bureau {bureau: {condition: service_started}, prepare: {condition: service_completed_successfully}}
-    healthcheck: {test: [CMD, "true"]} # the image's check is for fedcatd
+    healthcheck: {test: [CMD, fedcat-container, health, editor]} # the image's check is for fedcatd
     volumes:
       - {type: volume, source: bureau, target: /var/lib/fedcat/editor, volume: {subpath: editor}}
       - {type: volume, source: bureau, target: /var/lib/fedcat/spool, volume: {subpath: spool}}
@@ -100,7 +100,7 @@ services:
     entrypoint: [harvest-when-ready]
     environment: {}
     depends_on: *after-bureau
-    healthcheck: {test: [CMD, "true"]}
+    healthcheck: {test: [CMD, fedcat-container, health, client]}
     volumes:
       - {type: volume, source: bureau, target: /var/lib/fedcat/harvest, volume: {subpath: harvest}}
       - {type: volume, source: bureau, target: /var/lib/fedcat/spool, volume: {subpath: spool}}
@@ -114,7 +114,7 @@ services:
     entrypoint: [/usr/bin/fedcat, scan, --watch, "0"]
     environment: {}
     depends_on: *after-bureau
-    healthcheck: {test: [CMD, "true"]}
+    healthcheck: {test: [CMD, fedcat-container, health, client]}
     volumes:
       - {type: volume, source: bureau, target: /var/lib/fedcat/scan, volume: {subpath: scan}}
       - {type: volume, source: bureau, target: /var/lib/fedcat/publish, read_only: true, volume: {subpath: publish}}
@@ -129,7 +129,7 @@ services:
       RESTORE_NEXT_STEP: "Start the node with: docker compose up -d"
     network_mode: none
     depends_on: *after-bureau
-    healthcheck: {test: [CMD, "true"]}
+    healthcheck: {test: [CMD, fedcat-container, health, backup]}
     volumes: ["bureau:/var/lib/fedcat", "backup:/backup"]
     secrets:
       - {source: bureau_member, target: member.key}

@@ -229,7 +229,7 @@ check_first_repository() {
 
 # Try a backup and a restore, once for each repository.  After a failure, the service `offsite` keeps trying, and alerts.
 check_repository() {
-	local repository id status=0 seconds=$CHECK_SECONDS_MAX folder=${BACKUP_DIR:-/backup}/offsite offsite_file=${OFFSITE_SETTINGS-}
+	local name proxy repository id status=0 seconds=$CHECK_SECONDS_MAX folder=${BACKUP_DIR:-/backup}/offsite offsite_file=${OFFSITE_SETTINGS-}
 	if [[ -z ${BACKUP_TO-} ]]; then
 		[[ ${value[custody]} != on ]] || add_step "No backup leaves this machine. Set BACKUP_TO in .env."
 		return
@@ -237,6 +237,11 @@ check_repository() {
 	repository=$(offsite_setting RESTIC_REPOSITORY)
 	[[ ${repository:=$BACKUP_TO} == "$BACKUP_TO" ]] ||
 		add_step "The line RESTIC_REPOSITORY in BACKUP_SECRET_FILE overrides BACKUP_TO. Remove it to use BACKUP_TO."
+	for name in HTTP{,S}_PROXY http{,s}_proxy; do # a recovery leaves these in both files
+		proxy=$(offsite_setting "$name")
+		[[ -z $proxy || $proxy == "${!name-}" ]] ||
+			add_step "For off-site backups, the line $name in BACKUP_SECRET_FILE overrides .env. Remove it if it is outdated."
+	done
 	id=$(sha256sum <<<"${repository/\/\/*@/\/\/}" | cut -c -16) # without a password
 	if [[ ! -e $dir/offsite/checked && -z $is_first_start && (-e $dir/offsite/keys || -e $dir/recovering) ]]; then
 		# After an upgrade or a recovery, the repository is probably the same, and the node should start at once.

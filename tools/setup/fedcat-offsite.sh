@@ -3,6 +3,7 @@
 #        fedcat-offsite sheet [BACKUP]      print the recovery sheet, which contains the password
 #        fedcat-offsite try [BACKUP]        restore the newest snapshot into a temporary directory
 #        fedcat-offsite take-over [BACKUP]  make this copy of the node the newest, which stops all others
+#        fedcat-offsite restore [ID]        restore the snapshot that the alert of a reverted machine names
 #        fedcat-offsite init [MEMBER]       create the repository unless it exists; refuse if it has backups of MEMBER
 #        fedcat-offsite restic ARG...       run restic with the node's settings
 #
@@ -143,7 +144,11 @@ cause() {
 		sed -E 's#[a-z0-9:]+://[^ "]*#the repository#g; s/^Fatal: //' | tr -cd ' -~' | tr '\042\134' "'/" | cut -c -300
 }
 
-is_unreachable() { grep -qiE 'dial tcp|timed out|timeout|connection (refused|reset)|ssh: (connect|could not resolve)|\(50[234]\)' <<<"$output"; }
+# restic prints a web proxy's response without its number.
+is_unreachable() {
+	grep -qiE -e 'dial tcp|timed out|timeout|connection (refused|reset)|ssh: (connect|could not resolve)' \
+		-e '\(50[234]\)|bad gateway|service unavailable|gateway time-out' <<<"$output"
+}
 
 init() {
 	RESTIC_SECONDS_MAX=$CHECK_SECONDS_MAX run_restic cat config --no-lock ||
@@ -315,7 +320,7 @@ send() {
 		return 1
 	}
 	rm -f "$node/offsite/superseded"
-	[[ $rival ]] || rm -f "$node"/offsite/{aside,aside-marks,restored}
+	[[ $rival ]] || rm -f "$node"/offsite/{aside,aside-marks,restored,restoring}
 	success_s=$(date -d "$time" +%s) # so that repeating an old backup is no success
 	{ [[ ! -d custody ]] || ls custody; } | save keys
 }
@@ -382,6 +387,76 @@ take_over() {
 	generation=next
 	upload
 	echo "This copy is now the newest, and can sign. Any other copy stops at its next upload."
+}
+
+# The editor can write the inboxes, so root must not follow links there.
+as_owner() {
+	if [[ $EUID == 0 && ! -O $node ]]; then
+		setpriv --reuid "$(stat -Lc %u "$node")" --regid "$(stat -Lc %g "$node")" --clear-groups "$@"
+	else
+		"$@"
+	fi
+}
+
+# The time of a request's last message, or of its creation; 0 if it is absent.  A restore changes the file's own time.
+last_activity() { { echo 0 && sed -nE 's/^ *"(created|time)": ([0-9]+),?$/\2/p' "$1" 2>/dev/null || :; } | sort -n | tail -n 1; }
+
+# `fedcat restore` keeps the node's inboxes, but here each copy has requests that the other lacks.  Suppose that the
+# machine is reverted to Monday, and the snapshot is Friday's.  offsite/counter then dates from Monday, because it stands
+# still during the alert.
+#
+#   - A request that only the node has was withdrawn if it is from before Monday, and is new otherwise.
+#   - Any other comes from the snapshot, unless the node's version has a later message.
+#
+# The displaced files go to the restore's directory replaced-TIME.  This function can be repeated.
+restore_requests() {
+	local file replaced own_s other_s common_s=0 taken=() displaced=()
+	shopt -s nullglob
+	cd "$node"
+	[[ ! -e offsite/counter ]] || common_s=$(stat -c %Y offsite/counter)
+	for file in editor/{,hosted/*/}inbox/*.json; do
+		[[ -e $backup/$file ]] || (($(last_activity "$file") >= common_s)) || displaced+=("$file")
+	done
+	for file in "$backup"/editor/{,hosted/*/}inbox/*.json; do
+		file=${file#"$backup"/}
+		! cmp -s "$file" "$backup/$file" || continue
+		own_s=$(last_activity "$file") other_s=$(last_activity "$backup/$file")
+		((own_s < common_s || other_s < common_s || own_s == 0)) ||
+			echo "Warning: both copies may have changed $file. The version with the last message is used."
+		((own_s <= other_s)) || continue
+		taken+=("$file")
+		[[ ! -e $file ]] || displaced+=("$file")
+	done
+	replaced=(replaced-*)
+	printf '%s\n' "${displaced[@]}" | as_owner xargs -r cp -P --parents -t "${replaced[-1]}"
+	printf '%s\n' "${displaced[@]}" | as_owner xargs -r rm
+	for file in "${taken[@]}"; do
+		# shellcheck disable=SC2016 # for the inner shell
+		as_owner sh -ec 'mkdir -p "${0%/*}"; cat >editor/.request; sync editor/.request; mv -T editor/.request "$0"' \
+			"$file" <"$backup/$file"
+	done
+	echo "Requests taken from the snapshot: ${#taken[@]}. Those received since the revert were kept."
+}
+
+# restore [ID]: `fedcat restore` ends the alert, so offsite/restoring keeps its text until the requests are complete.
+restore() {
+	local alert id folder=${node}-offsite
+	[[ $node != "$SERVICE_DIR" ]] || folder=${SERVICE_BACKUP%/*}
+	[[ -z ${OFFSITE_PLATFORM-} ]] || folder=${BACKUP_DIR:-/backup}
+	[[ -e $node/charter || -e $node/restoring ]] || fail "$node has no node; use the command from 'fedcat doctor' or the recovery sheet"
+	lock_state
+	alert=$(stored aside && stored restoring) alert=${alert%%$'\n'*}
+	[[ $alert =~ snapshot\ ([0-9a-f]+) ]] || fail "no alert names a snapshot; for any other restore, see 'fedcat restore --help'"
+	id=${1:-${BASH_REMATCH[1]}}
+	[[ $alert == *" $id ("* ]] || fail "the current alert does not name $id: $alert"
+	scratch=$folder/download backup=$folder/download/$id
+	rm -rf "$scratch"
+	mkdir "$scratch"
+	run_restic restore "$id" --target "$backup" || fail "cannot download the snapshot $id: $(cause)"
+	save restoring <<<"$alert"
+	fedcat restore "$backup" --dir "$node" --exact --yes
+	restore_requests
+	rm "$node/offsite/restoring"
 }
 
 # The attached files are left out, because there may be no room for another copy.
@@ -565,7 +640,7 @@ END
 }
 
 PATH=$(dirname "$(realpath "$0")"):$PATH
-if [[ ${1-} != @(upload|sheet|try|take-over|init|restic) ]]; then
+if [[ ${1-} != @(upload|sheet|try|take-over|restore|init|restic) ]]; then
 	sed -n '2,/^set /s/^# \?//p' "$0"
 	[[ ${1-} == --help ]] || exit 2
 	exit
@@ -581,6 +656,7 @@ trap clean_up EXIT
 trap 'exit 1' TERM INT HUP
 case $1 in
 restic) exec "${restic[@]}" "${@:2}" ;;
+restore) restore "${2-}" ;;
 init) if [[ ${2-} ]]; then init_for_founder "$2"; else init || fail "cannot use the repository: $(cause)"; fi ;;
 *)
 	open_backup "${2-}"

@@ -14,6 +14,7 @@ import time
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
+from client import wait_for  # noqa: E402
 from hosted.kept_member import publish  # noqa: E402
 from runner import run_tests  # noqa: E402
 from usual import repository  # noqa: E402
@@ -38,6 +39,11 @@ def is_aside(server: Server) -> bool:
     return (server.dir / "offsite/aside").exists()
 
 
+def request_file(words: str) -> pathlib.Path:
+    [file] = (file for file in host.dir.glob("editor/hosted/ferries/inbox/*.json") if words in file.read_text())
+    return file
+
+
 def test_a_first_start_leaves_no_plain_key() -> None:
     host.script("restic restore latest --target first")
     keys = [path for name in ("member.key", "custody.key") for path in host.work.rglob(name)]
@@ -47,11 +53,18 @@ def test_a_first_start_leaves_no_plain_key() -> None:
 
 def test_a_reverted_host_alerts_and_keeps_signing() -> None:
     publish(ferries.describe("sales"))
+    for name in "Answered buyer", "Withdrawn buyer":
+        ferries.receive_request("sales", name)
+    wait_for(lambda: time.time() > request_file(name).stat().st_mtime + 1, "the next second")
+    host.upload()
     host.halt()
     copy(host, image)
     host.run()
     admit(host, "mills")
     ferries.receive_request("sales", "Later buyer")
+    request_file("Withdrawn buyer").unlink()
+    file = request_file("Answered buyer")
+    file.write_text(file.read_text().replace("Answered buyer", "Changed buyer"))
     host.upload()
     newest = snapshots()
     host.halt()
@@ -65,7 +78,9 @@ def test_a_reverted_host_alerts_and_keeps_signing() -> None:
     assert "degraded" in health and newest[-1] in health and "and so is" not in health, health
     assert health.index("restore") < health.index("take-over")
     doctor = host.shell("OFFSITE_PLATFORM=compose fedcat doctor --json --dir node || :")
-    assert "backup restore /backup/snapshot-ID --exact --yes" in doctor and "later removals." in doctor, doctor
+    assert "--entrypoint fedcat-offsite setup restore'" in doctor and "are kept." in doctor, doctor
+    host.script("restore", 7)  # the node is running
+    assert is_aside(host) and request_file("Withdrawn buyer")
     host.fedcat("member", "set", "--description=Still signing")
     host.halt()
 
@@ -85,15 +100,22 @@ def test_restoring_its_own_backup_changes_nothing() -> None:
 def test_restoring_the_named_snapshot_ends_the_alert() -> None:
     before = snapshots()
     host.script(f"restic restore {before[-1]} --target named")
-    output = " ".join(host.shell("fedcat restore named --dir node --yes").split())
-    assert "the backup is newer" in output and "restore it with --exact" in output, output
-    host.shell("rm -rf node/editor/inbox node/editor/hosted/*/inbox; fedcat restore named --dir node --yes --exact")
+    copy(host, clone)
+    output = " ".join(clone.shell(f"fedcat restore {host.work}/named --dir node --yes").split())
+    assert "the backup is newer" in output and "restore it with --exact" in output and "inboxes stay" in output, output
+    host.run()
+    ferries.receive_request("sales", "Newest buyer")
+    host.halt()
+    assert "does not name" in host.script(f"restore {before[0]}", 1)
+    assert "inboxes stay" not in host.script("restore") and not (host.offsite / "download").exists()
+    assert {request_file(f"{name} buyer") for name in ("Changed", "Later", "Newest")} == set(
+        host.dir.glob("editor/hosted/ferries/inbox/*"))
+    assert "no alert" in host.script("restore", 1)
     assert not is_aside(host)
     assert "Nothing was uploaded" in send(host) and snapshots() == before  # that backup has the reverted state
     host.run()
     assert ALERT not in host.upload() and snapshots()[:-1] == before and "degraded" not in host.health()
     assert host.json("editor", "users", "--member", "mills")["users"] and "mills" in host.fedcat("host").stdout
-    host.shell("grep -r 'Later buyer' node/editor/hosted/ferries/inbox")
     host.halt()
 
 

@@ -188,11 +188,11 @@ static void warn_if_newer(struct restore *restore)
 				  : " Accounts and members that only the backup has count "
 				    "as removed. To keep them, restore it with --exact, "
 				    "and then repeat any later removals.");
-	tools_terminal_say(
-		&restore->call->out,
-		"The node's inboxes stay, even with --exact. To get the backup's "
-		"requests instead, move editor/inbox and editor/hosted/*/inbox away, and "
-		"repeat the restore.");
+	if (tools_tree_check_absent(restore->dir, NULL, "offsite/restoring", NULL) == 0)
+		tools_terminal_say(
+			&restore->call->out,
+			"Existing inboxes stay, even with --exact, so they lack the backup's "
+			"later requests. See --yes in 'fedcat restore --help'.");
 }
 
 /* Choose a free name for the existing files.  The file "restoring" has "moving NAME" or "copying

@@ -25,22 +25,13 @@ x-confined: &confined
   stop_grace_period: 15s
   restart: unless-stopped
   logging: {driver: local} # rotates the logs
+  env_file: [proxy.env]
 
 x-image: &image
   image: fedcat
   pull_policy: never
 
-# These are passed on only if they are set.
-x-https-proxy: &https-proxy
-  HTTPS_PROXY:
-  https_proxy:
-  NO_PROXY:
-  no_proxy:
-
 x-platform: &platform
-  <<: *https-proxy
-  HTTP_PROXY:
-  http_proxy:
   TZ:
   OFFSITE_PLATFORM: compose # for the commands in advice and on the recovery sheet
 
@@ -48,8 +39,7 @@ x-service: &service
   <<: [*confined, *image]
   depends_on: [node]
   environment: *platform
-  # The image's check is for fedcatd, which watches the other services.  `up --wait` fails if a check is disabled.
-  healthcheck: {test: [CMD, "true"]}
+  healthcheck: {test: [CMD, fedcat-container, health, client]} # the image's check is for fedcatd
 
 x-hosts: &hosts
   PORTAL_HOST: ${PORTAL_HOST:?set it in .env}
@@ -76,7 +66,7 @@ services:
     entrypoint: [setup-member]
     restart: "no"
     healthcheck: {disable: true}
-    env_file: [{path: .env, required: false}] # for the settings FEDCAT_...
+    env_file: [{path: .env, required: false}, proxy.env] # for the settings FEDCAT_...
     environment:
       <<: [*hosts, *restore, *offsite, *keys]
       FEDCAT_DIR: /var/lib/fedcat
@@ -145,6 +135,7 @@ services:
   editor:
     <<: *service
     entrypoint: [fedcat, editor, serve]
+    healthcheck: {test: [CMD, fedcat-container, health, editor]}
     environment:
       <<: *platform
       FEDCAT_EDITOR_LISTEN: 0.0.0.0:7490
@@ -189,6 +180,7 @@ services:
   backup:
     <<: *service
     entrypoint: [sh, -c, "relay-files & audit-weekly & backup-offsite copy /backup/offsite & exec backup-nightly /backup"]
+    healthcheck: {test: [CMD, fedcat-container, health, backup]}
     mem_limit: ${NODE_MEMORY:-6g}
     environment:
       <<: [*restore, *platform, *keys]
@@ -201,6 +193,7 @@ services:
   offsite:
     <<: *service
     entrypoint: [backup-offsite, upload, /backup/offsite]
+    healthcheck: {test: [CMD, fedcat-container, health, offsite]}
     environment: *offsite
     secrets: [backup, ca]
     volumes:
@@ -214,7 +207,9 @@ services:
     depends_on: {setup: {condition: service_completed_successfully}}
     cap_add: [NET_BIND_SERVICE]
     environment:
-      <<: [*hosts, *https-proxy]
+      <<: *hosts
+      HTTP_PROXY: "" # it reaches the other services directly
+      http_proxy: ""
       OLD_PORTAL_HOSTS: ${OLD_PORTAL_HOSTS:-}
       PROXIES_DIRECTIVE: ${TRUSTED_PROXIES:+trusted_proxies} ${TRUSTED_PROXIES:-}
       TLS: ${TLS:-}
