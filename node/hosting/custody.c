@@ -19,6 +19,7 @@
 #include <assert.h>
 #include <dirent.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -29,6 +30,7 @@
 #include <sodium.h>
 
 #include "node/file.h"
+#include "node/home/owner.h"
 #include "node/home/datadir.h"
 #include "node/home/keyfile.h"
 
@@ -192,6 +194,19 @@ int node_hosting_custody_read(const char *dir, const char *member, const struct 
 	return r;
 }
 
+/* Root writes kept keys during a restore, and fedcatd must be able to read them. */
+static void give_to_owner(const char *dir, const char *path)
+{
+	char folder[NODE_DATADIR_PATH_BYTES];
+	int fd = open(path, O_PATH | O_NOFOLLOW | O_CLOEXEC);
+
+	if (fd < 0)
+		return;
+	if (node_datadir_path(dir, NODE_HOSTING_CUSTODY_DIR, folder, NULL) == 0)
+		node_owner_give(fd, folder);
+	(void)close(fd); /* nothing was written */
+}
+
 int node_hosting_custody_write(const char *dir, const struct node_hosting_custody_key *kept,
 			       struct node_error *ret_error)
 {
@@ -209,7 +224,9 @@ int node_hosting_custody_write(const char *dir, const struct node_hosting_custod
 		(void)node_file_mkdir(path, 0700); /* it exists, or writing fails */
 	}
 	r = path_of(dir, kept, path, ret_error);
-	return r != 0 ? r : node_datadir_write(path, format(&new, text), 0600, ret_error);
+	if (r == 0 && (r = node_datadir_write(path, format(&new, text), 0600, ret_error)) == 0)
+		give_to_owner(dir, path);
+	return r;
 }
 
 int node_hosting_custody_delete(const char *dir, const struct node_hosting_custody_key *kept,

@@ -101,8 +101,11 @@ def test_restoring_the_named_snapshot_ends_the_alert() -> None:
     before = snapshots()
     host.script(f"restic restore {before[-1]} --target named")
     copy(host, clone)
+    if os.geteuid() == 0:  # as with sudo
+        clone.shell("chown -R 10001 node")
     output = " ".join(clone.shell(f"fedcat restore {host.work}/named --dir node --yes").split())
     assert "the backup is newer" in output and "restore it with --exact" in output and "inboxes stay" in output, output
+    assert {key.stat().st_uid for key in clone.dir.glob("custody/*")} == {clone.dir.stat().st_uid}
     host.run()
     ferries.receive_request("sales", "Newest buyer")
     host.halt()
