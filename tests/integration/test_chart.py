@@ -222,7 +222,7 @@ def check_llama(arguments: list[str], image: str, memory: str) -> None:
     manual = " ".join((TOP / "docs/reference/semantic-search.md").read_text().replace("\\", "").split())
     command = " ".join(arguments).replace("/models", "models").replace("0.0.0.0", "127.0.0.1")
     assert "--cache-ram 0" in command and f"llama-server {command} " in manual, command
-    limit = re.findall(r"limit it to (\d+) GB", manual)[0]
+    limit = re.findall(r"limited to (\d+) GB", (TOP / "tools/container/member/semantic.yaml").read_text())[0]
     assert memory in (f"{limit}g", f"{limit}Gi")
 
 

@@ -48,11 +48,12 @@ def typed(page: Page) -> dict[str, str]:
 
 
 def test_separate(site: InboxSite) -> None:
-    browser, steward = site.requester(), site.sign_in("amina")
-    browser.headers.update(steward.headers)
+    steward = site.sign_in("amina")
     for line in subprocess.check_output([BUILD / "fedcat-editor", "--routes"], text=True).splitlines():
         method, template = line.split()[:2]
         path = re.sub(r"\{\w+\}", "x", template)
+        browser = site.requester()  # one address would reach the rate limit
+        browser.headers.update(steward.headers)
         assert browser.request(method, path).status == 404, line
         assert browser.request(method, "/hosted/nbs" + path).status == 404, line
     assert steward.get("/request?id=rice").status == 404
