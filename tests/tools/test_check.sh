@@ -30,6 +30,9 @@ done
 PATH=$work/bin:$PATH
 stand_in getconf 'echo glibc 2.36'
 stand_in dpkg-query 'echo installed'
+# Every stage has its packages.
+# shellcheck disable=SC2046
+expect 0 "$srcdir/tools/install-packages" $(tools/check none 2>&1 | sed -n 's/.*the stages are: //p')
 stand_in autoreconf :
 stand_in configure 'cp ../rules Makefile' && mv bin/configure .
 cat >rules <<'END'
