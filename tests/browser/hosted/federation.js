@@ -42,9 +42,11 @@ class Member {
 		this.url = "";
 		/** @type {import("child_process").ChildProcess[]} the node, then the editor */
 		this.servers = [];
+		/** The running node's file "addresses", which is absent during a reload although the ports stay open. */
+		this.addresses = "";
 		// A node must know its public URL before it has a port, so a relay stands in for the reverse proxy.
 		this.relay = net.createServer((client) => {
-			if (this.servers.length === 0 || !fs.existsSync(path.join(this.dir, "addresses"))) return client.destroy();
+			if (!this.addresses) return client.destroy();
 			const node = net.connect(this.port("http"), "127.0.0.1");
 			for (const [from, to] of [[client, node], [node, client]]) from.on("error", () => to.destroy()).pipe(to);
 		}).unref();
@@ -52,8 +54,7 @@ class Member {
 
 	/** @param {"http" | "gossip"} service @returns {number} the port of the running node */
 	port(service) {
-		const lines = fs.readFileSync(path.join(this.dir, "addresses"), "utf8").split("\n");
-		return Number(lines.find((line) => line.startsWith(service)).match(/:(\d+)/)[1]);
+		return Number(this.addresses.split("\n").find((line) => line.startsWith(service)).match(/:(\d+)/)[1]);
 	}
 
 	/** @param {...string} options for fedcatd */
@@ -64,7 +65,8 @@ class Member {
 		}
 		const peers = this.federation.running().map((member) => `${member.name}@127.0.0.1:${member.port("gossip")}`);
 		if (peers.length > 0) options.push(`--peers=${peers.join(",")}`);
-		await this.serve("addresses", "fedcatd", "--listen=127.0.0.1:0", "--http=127.0.0.1:0", `--public-url=${this.url}`, ...options);
+		options.unshift("--listen=127.0.0.1:0", "--http=127.0.0.1:0", `--public-url=${this.url}`);
+		this.addresses = await this.serve("addresses", "fedcatd", ...options);
 	}
 
 	async startEditor() {
@@ -75,6 +77,7 @@ class Member {
 	 * @param {string} ready the file that the server writes when it listens
 	 * @param {string} program
 	 * @param {...string} args
+	 * @returns {Promise<string>} the text of that file
 	 */
 	async serve(ready, program, ...args) {
 		fs.rmSync(path.join(this.dir, ready), { force: true });
@@ -82,10 +85,13 @@ class Member {
 		const server = spawn(path.join(this.build, program), [...args, `--dir=${this.dir}`], { env, stdio: ["ignore", log, log] });
 		fs.closeSync(log);
 		this.servers.push(server);
-		await waitFor(() => {
+		let text = "";
+		await waitFor(async () => {
 			assert(server.exitCode === null && server.signalCode === null, `${program} did not start: ${this.lastMessages()}`);
-			return fs.existsSync(path.join(this.dir, ready));
+			text = await fs.promises.readFile(path.join(this.dir, ready), "utf8").catch(() => "");
+			return text !== "";
 		}, program);
+		return text;
 	}
 
 	/** @returns {string} */
@@ -103,6 +109,7 @@ class Member {
 
 	/** Switch the member's servers off. Their failures are added to those of the federation. */
 	async stop() {
+		this.addresses = "";
 		for (const server of this.servers.splice(0).reverse()) {
 			if (server.exitCode === null && server.signalCode === null) {
 				server.kill();
