@@ -9,7 +9,7 @@
 struct catalog_encoder_layers;
 
 /* The model's file is borrowed, and the processor must have the instructions.  This allocates up to
- * 14 MB.  Returns 0, -ENOMEM. */
+ * 15 MB.  Returns 0, -ENOMEM. */
 int catalog_encoder_layers_new(const struct catalog_encoder_model *model,
 			       enum catalog_encoder_instructions instructions,
 			       struct catalog_encoder_layers **ret_layers);

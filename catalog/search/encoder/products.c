@@ -19,6 +19,7 @@
 #include <assert.h>
 #include <math.h>
 #include <string.h>
+#include <sys/param.h>
 #ifdef __x86_64__
 #include <immintrin.h>
 #endif
@@ -205,12 +206,25 @@ INLINE void round_block(const float *restrict in, struct catalog_encoder_rounded
 		}                                                                                  \
 	}
 
-/* Define map_tile_NAME(), which computes up to ROWS rows of VECTORS vectors, from column c.  It
- * prefetches the next panel, because a short text would otherwise wait for memory. */
+/* The next weights to prefetch.  The tiles of the same columns share this work equally, because the
+ * first would otherwise wait for memory. */
+struct prefetch {
+	const int8_t *next;
+	size_t pace; /* the bytes to advance for each line that a tile reads */
+};
+
+INLINE void prefetch_lines(struct prefetch *ahead, size_t bytes)
+{
+	for (size_t i = 0; i < bytes; i += CATALOG_ENCODER_LINE_BYTES, ahead->next += ahead->pace)
+		__builtin_prefetch(ahead->next, 0, 2);
+}
+
+/* Define map_tile_NAME(), which computes up to ROWS rows of VECTORS vectors, from column c. */
 #define DEFINE_TILE(NAME, TARGET, BITS, ROWS, VECTORS)                                             \
 	INLINE __attribute__((TARGET)) void map_tile_##NAME(                                       \
 		const struct catalog_encoder_map *map, size_t blocks, size_t c,                    \
-		const struct catalog_encoder_rounded *in, size_t rows, float *out)                 \
+		const struct catalog_encoder_rounded *in, size_t rows, struct prefetch *ahead,     \
+		float *out)                                                                        \
 	{                                                                                          \
 		typedef float floats __attribute__((vector_size((BITS) / 8), may_alias));          \
 		const size_t step = PARTS * (VECTORS) * sizeof(floats);                            \
@@ -228,8 +242,7 @@ INLINE void round_block(const float *restrict in, struct catalog_encoder_rounded
 					sums[r][v] = (ints_##NAME){0} + in[r * blocks].start;      \
 			KEEP_LOOP                                                                  \
 			for (size_t k = 0; k < PART; k += GROUP, w += step) {                      \
-				for (size_t i = 0; i < step; i += CATALOG_ENCODER_LINE_BYTES)      \
-					__builtin_prefetch(w + PANEL * blocks * BLOCK + i, 0, 2);  \
+				prefetch_lines(ahead, step);                                       \
 				UNROLL                                                             \
 				for (size_t r = 0; r < rows; r++)                                  \
 					add_chains_##NAME((const void *)w,                         \
@@ -261,16 +274,20 @@ INLINE void round_block(const float *restrict in, struct catalog_encoder_rounded
 		const struct catalog_encoder_map *map, size_t blocks,                              \
 		const struct catalog_encoder_rounded *in, size_t rows, float *out)                 \
 	{                                                                                          \
+		const size_t tiles = rows / (ROWS) + rows % (ROWS) / 4 + rows % (ROWS) % 4 / 2;    \
+		struct prefetch ahead = {.pace = howmany(CATALOG_ENCODER_LINE_BYTES, tiles)};      \
+                                                                                                   \
 		assert(map->inputs == blocks * BLOCK);                                             \
 		for (size_t c = 0, r; c < map->outputs; c += (VECTORS) * (BITS) / 32) {            \
+			ahead.next = map->weights + (c + PANEL) * blocks * BLOCK;                  \
 			for (r = 0; r + (ROWS) <= rows; r += (ROWS))                               \
-				map_tile_##NAME(map, blocks, c, in + r * blocks, ROWS,             \
+				map_tile_##NAME(map, blocks, c, in + r * blocks, ROWS, &ahead,     \
 						out + r * map->outputs);                           \
 			for (; r + 4 <= rows; r += 4)                                              \
-				map_tile_##NAME(map, blocks, c, in + r * blocks, 4,                \
+				map_tile_##NAME(map, blocks, c, in + r * blocks, 4, &ahead,        \
 						out + r * map->outputs);                           \
 			if (r < rows)                                                              \
-				map_tile_##NAME(map, blocks, c, in + r * blocks, 2,                \
+				map_tile_##NAME(map, blocks, c, in + r * blocks, 2, &ahead,        \
 						out + r * map->outputs);                           \
 		}                                                                                  \
 	}                                                                                          \
