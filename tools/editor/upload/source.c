@@ -246,7 +246,8 @@ static int load_sources(struct search *search)
 /* --- a new source ---------------------------------------------------------------------------- */
 
 /* Reserve the names and prefixes in other people's drafts and in submitted ones.  Any other draft
- * with this name is probably an earlier attempt at the same upload. */
+ * with this title is probably an earlier attempt at the same upload.  One with another title keeps
+ * its name, because different titles can give the same name, as all those in Chinese do. */
 static int reserve_names(struct search *search)
 {
 	struct editor_pass *pass = search->pass;
@@ -256,22 +257,21 @@ static int reserve_names(struct search *search)
 				   &pass->error);
 
 	for (size_t i = 0; r == 0 && i < count; i++) {
-		struct catalog_value *description;
-		const char *name;
+		struct catalog_value *description =
+			editor_description_load(pass->drafts, list[i].id);
+		const struct catalog_value *source = catalog_value_get(description, "source");
+		const char *name = catalog_value_get_text(source, "name");
+		const char *prefix = catalog_value_get_text(source, "prefix");
+		bool is_rival = list[i].state == EDITOR_DRAFT_SUBMITTED ||
+				strcmp(list[i].creator, pass->draft->creator) != 0;
 
-		if (list[i].state != EDITOR_DRAFT_SUBMITTED &&
-		    strcmp(list[i].creator, pass->draft->creator) == 0)
-			continue;
-		description = editor_description_load(pass->drafts, list[i].id);
-		name = catalog_value_get_text(catalog_value_get(description, "source"), "name");
 		if (name[0] != '\0' && catalog_value_get(search->all, name) == NULL &&
-		    strcmp(list[i].id, pass->draft->id) != 0) {
-			const char *prefix = catalog_value_get_text(
-				catalog_value_get(description, "source"), "prefix");
-
+		    strcmp(list[i].id, pass->draft->id) != 0 &&
+		    (is_rival ||
+		     strcmp(catalog_value_get_text(source, "title"), search->title) != 0)) {
 			catalog_map_put(&r, search->all, name,
 					catalog_map_of("prefix", catalog_value_new_string(prefix)));
-			search->has_rival = true;
+			search->has_rival |= is_rival;
 		}
 		catalog_value_free(description);
 	}
@@ -641,9 +641,9 @@ int editor_upload_source_find(struct editor_pass *pass, struct catalog_value **f
 					catalog_value_get(pass->draft->options, "source_name"))};
 	int r = load_sources(&search);
 
+	make_title(&search);
 	if (r == 0 && search.fixed == NULL)
 		r = reserve_names(&search);
-	make_title(&search);
 	make_name(&search);
 	if (r == 0 && search.salt[0] == '\0')
 		r = ask_salt(&search);
