@@ -10,8 +10,10 @@
 #include "catalog/reader/table/term_columns.h"
 #include "catalog/reader/table/words.h"
 #include "catalog/vocabulary/licence.h"
+#include "catalog/vocabulary/price.h"
 
-extern const struct catalog_wordlist catalog_list_signs_types, catalog_list_signs_form;
+extern const struct catalog_wordlist catalog_list_signs_types, catalog_list_signs_form,
+	catalog_list_signs_pricing_unit;
 
 #define NAME_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_"
 
@@ -34,6 +36,15 @@ static enum catalog_reader_census_kind kind_of(const char *text)
 	return text[strspn(text, NAME_CHARACTERS)] == '\0' && strchr(text, '_') != NULL
 		       ? CATALOG_READER_CENSUS_FIELD
 		       : CATALOG_READER_CENSUS_TEXT;
+}
+
+static void add_unit(struct catalog_reader_census *census, const char *text)
+{
+	struct catalog_price words = catalog_price_read(text, strlen(text));
+
+	census->units +=
+		!words.has_other && (words.has_currency || words.has_period || words.has_unit);
+	census->currencies += !words.has_other && words.has_currency;
 }
 
 void catalog_reader_census_add(struct catalog_reader_census *census,
@@ -64,6 +75,8 @@ void catalog_reader_census_add(struct catalog_reader_census *census,
 		(strlen(key) >= 18 && strpbrk(key, "\xe4\xe5\xe6\xe7\xe8\xe9") != NULL);
 	census->needs_version |=
 		catalog_reader_term_columns_needs_version(&columns->columns[i], text);
+	if (catalog_wordlist_has(&catalog_list_signs_pricing_unit, columns->columns[i].key))
+		add_unit(census, text);
 	/* The headings of a transposed form become its first column. */
 	if (is_title || (i == 0 && columns->line == 0))
 		census->has_heading |= catalog_wordlist_has(&catalog_list_signs_form, key);

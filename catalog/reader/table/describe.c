@@ -265,8 +265,24 @@ static void propose_only(const struct catalog_reader_columns *columns,
 		targets[found] = target;
 }
 
+/* Propose a column of "EUR/year" or "per call" for the part of the fee that no other gives. */
+static void propose_unit(const struct catalog_reader_columns *columns,
+			 const struct catalog_reader_census *census, size_t i, const char **targets)
+{
+	const char *target = 2 * census->currencies > census->units ? "fee.currency" : "fee.period";
+
+	for (size_t k = 0; k < columns->count; k++)
+		if (is_target(targets[k], target) ||
+		    catalog_reader_columns_is(&columns->columns[k], target))
+			return;
+	if (2 * census->units > census->filled && !columns->has_fields &&
+	    !columns->columns[i].is_mapped && !columns->columns[i].is_left_out)
+		targets[i] = target;
+}
+
 /* Omit a cost beside a price, and give a fee its currency and billing period. */
-static void propose_fees(const struct catalog_reader_columns *columns, const char **targets)
+static void propose_fees(const struct catalog_reader_columns *columns,
+			 const struct catalog_reader_census *censuses, const char **targets)
 {
 	bool has_price = false, has_fee = false;
 
@@ -292,6 +308,9 @@ static void propose_fees(const struct catalog_reader_columns *columns, const cha
 	/* A billing period is neither the period that the data covers nor its frequency. */
 	propose_only(columns, &catalog_list_signs_billing, has_fee ? "fee.period" : "omit",
 		     targets);
+	for (size_t i = 0; has_fee && i < columns->count; i++)
+		if (censuses[i].units > 0)
+			propose_unit(columns, &censuses[i], i, targets);
 }
 
 /* Write the proposed target of each column, or NULL if its present one stays. */
@@ -308,7 +327,7 @@ static void propose(const struct catalog_reader_columns *columns,
 		if (targets[i] == NULL)
 			targets[i] = proposal_target(columns, censuses, i);
 	}
-	propose_fees(columns, targets);
+	propose_fees(columns, censuses, targets);
 }
 
 /* Propose the first unknown column with distinct texts, other than codes or names, as the

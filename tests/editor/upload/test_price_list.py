@@ -102,6 +102,25 @@ def test_questions_about_prices(site: Site, amina: Browser) -> None:
     assert "accessFee" not in str(listings(site)["d"])
 
 
+def test_a_column_of_units(site: Site, amina: Browser) -> None:
+    page = review(upload(amina, "a.csv", "产品名称,描述,价格,单位\n潮汐,每小时的潮位,3,万元/年\n风速,每天的风速,0.5,元/次\n".encode()))
+    assert not page.all("#no-currency"), page
+    publish(page)
+    assert sorted(fees(site)) == ["0.5 元/次", "3 万元/年"] and "publisher" not in str(listings(site)), listings(site)
+
+
+def test_two_drafts_whose_titles_give_one_name(site: Site, amina: Browser) -> None:
+    tides, winds = "产品名称,描述,价格\n潮汐,每小时的潮位,3元\n".encode(), "数据名称,简介,售价\n风速,每天的风速,4元\n".encode()
+    review(upload(amina, "甲单.csv", tides))  # an earlier attempt reserves nothing
+    first, second = review(upload(amina, "甲单.csv", tides)), review(upload(amina, "乙单.csv", winds))
+    publish(first)
+    page = settle(second.submit("Publish"))  # the second source needs a prefix by now
+    assert "潮汐" not in page.text, page
+    publish(page)
+    sources = site.json("source")["sources"]
+    assert {one["name"]: one["title"] for one in sources} == {"list": "甲单", "list-2": "乙单"}, sources
+
+
 def test_names_of_staff(amina: Browser) -> None:
     table = b"Name,Description,Licence\nAmina,Wells,CC0\nAmina,Rain,CC0\nJuma,Soil,CC0\n"
     page = proceed(proceed(upload(amina, "a.csv", table), {"rows": "dataset"}))
