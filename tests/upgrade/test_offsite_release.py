@@ -39,9 +39,10 @@ with Server("host") as host:
         host.shell(f"FEDCAT_DIR=node OFFSITE_SETTINGS=/dev/null bash {scripts[build]} upload copy/latest")
         assert "degraded" not in host.health()
         host.halt()
-    tags = [one["tags"] for one in json.loads(host.shell("restic snapshots --json"))]
-    assert [len(one) for one in tags] == [1, 2, 1, 2] and len({one[0] for one in tags}) == 1, tags
+    snapshots = json.loads(host.shell("restic snapshots --json"))
+    [tag] = snapshots[0]["tags"]
+    assert [(one["tags"], len(one.get("excludes", []))) for one in snapshots] == 2 * [([tag], 0), ([tag], 1)], snapshots
 
     # The commands of an old sheet, with the old program, restore the newest snapshot.
-    host.shell(f"restic restore latest --tag {tags[0][0]} --target recovered\n"
+    host.shell(f"restic restore latest --tag {tag} --target recovered\n"
                f"{release}/fedcat restore recovered --dir new && {release}/fedcat show ferries/sales-3 --dir new")

@@ -250,9 +250,12 @@ choose_generation() {
 }
 
 # A reverted or cloned machine has the right generation, so uploads are also counted.  Each first stores a mark such as
-# 7.1c9e04b25f3a9c01 in offsite/counter, and its snapshot gets the tag upload.MARK.  The mark consists of the counter,
-# the backup's id and a random part.  A snapshot of this generation with a higher counter, or with the same counter in
-# another mark, is a rival: this directory did not upload it.  A killed upload or a deleted snapshot never makes one.
+# 7.1c9e04b25f3a9c01 in offsite/counter.  The mark consists of the counter, the backup's id and a random part.  A
+# snapshot of this generation with a higher counter, or with the same counter in another mark, is a rival: this
+# directory did not upload it.  A killed upload or a deleted snapshot never makes one.
+#
+# The snapshot records the mark as the excluded name upload.MARK, which matches no file.  A tag would put each snapshot
+# in a group of its own, so that an operator's `restic forget --group-by tags` would expire nothing.
 #
 # While there is a rival, the counter stands still, nothing expires, and snapshots get the tag TAG-aside, so that they
 # disturb neither a recovery nor the other copy.  Their marks are listed in offsite/aside-marks.  Aside snapshots with
@@ -283,29 +286,26 @@ the tag $tag-aside. Switch off any clone, and restore the snapshot; or, to keep 
 	printf '%s\n' "$rival" "restore $ids" "restore $other_id" | save aside || :
 }
 
-# Store the next mark, and print the snapshot's tags.  With a full disk, the snapshot has no mark.
-next_tags() {
+# Store and print the next mark.  With a full disk, the snapshot has no mark.
+next_mark() {
 	local mark id
 	id=$(fact id)
 	[[ $id =~ ^[0-9a-f]{8}$ ]] || id=$(random_hex)
 	mark=$((counter + 1)).$id$(random_hex)
-	printf %s "$tag${rival:+-aside}"
 	if [[ $rival ]]; then
 		{ stored aside-marks && echo "$mark"; } | save aside-marks || return 0
 	else
 		save counter <<<"$mark" || return 0
 	fi
-	printf ,upload.%s "$mark"
+	echo "$mark"
 }
 
 # An incomplete snapshot must not become the latest.
 send() {
-	local status=0 time report parent host=$tag${generation:+.$generation}
-	time=$(<backup)
-	# Some versions of restic look for a parent with the same tags, and would read all files again.
-	parent=$(awk -v host="$host" -v kind="${rival:+aside}" '$2 == host && $1 == (kind ? kind : "main") { id = $4 }
-		END { print id }' <<<"$snapshots")
-	run_restic backup . --tag "$(next_tags)" --host "$host" ${parent:+"--parent=$parent"} --ignore-inode --ignore-ctime || status=$?
+	local status=0 time report mark host=$tag${generation:+.$generation}
+	time=$(<backup) mark=$(next_mark)
+	run_restic backup . --tag "$tag${rival:+-aside}" --host "$host" ${mark:+"--exclude=upload.$mark"} \
+		--ignore-inode --ignore-ctime || status=$?
 	if [[ $status == 0 && ! $backup -ef . ]]; then
 		status=1 output+=$'\nerror: the backup was replaced during the upload'
 	fi

@@ -82,7 +82,7 @@ def test_the_command_in_the_alert_takes_over() -> None:
     ferries.sign_in()
     publish(ferries.describe("sales"))
     for snapshot in json.loads(old.script("restic snapshots --json")):
-        assert snapshot["tags"][0] == re.sub(r"\..*", "", snapshot["hostname"])
+        assert snapshot["tags"] == [re.sub(r"\..*", "", snapshot["hostname"])]
 
 
 def test_a_stopped_container_leaves_no_lock() -> None:

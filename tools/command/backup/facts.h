@@ -3,7 +3,7 @@
  *
  *   verified 1798761600               when all attached files were last read
  *   tag fedcat-3f9c1a7be02d4c55-nbs   the federation and member, which mark the node's snapshots
- *   id 1c9e04b2                       random; it is part of the snapshot's second tag
+ *   id 1c9e04b2                       random; it is part of the upload's mark
  *   restored 77a10d4e                 the id of a backup that was restored since the last upload
  *   lost-key museum                   this member's kept key is missing or damaged
  *   unchecked-keys                    fedcatd was not running, so no key was decrypted
