@@ -206,7 +206,8 @@ AM_CFLAGS="$WARN_CFLAGS $HARDEN_CFLAGS $SAN_FLAGS"
 # Makefile.am names all libraries for each program, which loads those that it uses.
 AM_LDFLAGS="-Wl,--as-needed $HARDEN_LDFLAGS $SAN_FLAGS"
 AC_SUBST([AM_CFLAGS])
-AM_CXXFLAGS="-std=c++17 -Wall -Wextra $HARDEN_CFLAGS $SAN_FLAGS"
+# Only a benchmark uses C++.  Its compiler may differ from $CC, and may not know the hardening options found above.
+AM_CXXFLAGS="-std=c++17 -Wall -Wextra -fPIE $SAN_FLAGS"
 AS_IF([test "$enable_ubsan" = yes], [AM_CXXFLAGS="$AM_CXXFLAGS -fno-sanitize=vptr"])
 AS_IF([test "$enable_werror" = yes], [AM_CXXFLAGS="$AM_CXXFLAGS -Werror"])
 AC_SUBST([AM_CXXFLAGS])
