@@ -2,7 +2,8 @@
 # The benchmark finds facet links, completes its exports, and reports both figures.
 set -eu
 . "${srcdir:?}/tests/cli/lib.sh"
-catalogue 1 30 >rice.json
+# The page offers a filter only if it narrows the results, so ten datasets get another year.
+catalogue 1 30 | sed '2,11s/2024-/2023-/' >rice.json
 expect 0 fedcat federation create Test --out fed --member "a=A,country=KE"
 expect 0 fedcat publish rice.json --yes --dir fed/a
 expect 0 timeout 300 "$srcdir/tests/bench/bench_crawler" --seconds 2 --finish fed/a
