@@ -184,6 +184,9 @@ def test_automatic_saving(site: Site, user: Browser) -> None:
         next(e for e in page.all("input") if e.attrs.get("name") == "autosaved").attrs["value"] = str(saved["revision"])
         return page
 
+    def clashes(page: Page) -> str:
+        return page.all("#conflict")[0].text.partition("would replace the other:")[2].strip()
+
     before = drafts(site)
     page = save(save(edit(user, "old"), {"/version": "1"}), {"/version": "12", "/issued": "4 Ma"})
     assert edit(user, "old").form(SAVE).fields["/issued"] == "4 Ma" and "version" not in stored(site, "old")
@@ -194,9 +197,21 @@ def test_automatic_saving(site: Site, user: Browser) -> None:
     page = save(edit(user, "old"), {"/version": "4"})
     site.publish([dataset("old", description="By a colleague", version="123")])
     page = save(save(page, {"/version": "45"}), {"/version": "456"}).submit(REVIEW, {"/version": "456"})
-    assert page.all("#conflict"), page
+    assert "changed while you were editing" in page.text and "Both of you" not in page.text, page
     publish(page.submit(REVIEW))
     assert (stored(site, "old")["version"], stored(site, "old")["description"]) == ("456", {"und": "By a colleague"})
+
+    page = edit(user, "old")
+    site.publish([dataset("old", version="theirs", issued="2020")])
+    page = save(page, {"/version": "mine"}).submit(REVIEW, {"/version": "mine"})
+    assert "theirs" in page.all("#conflict")[0].text and clashes(page) == "Version", page
+
+    other_tab = user.get(page.path)
+    other_tab.submit(SAVE, {"/version": "there", "/type": "Census"})
+    page = save(page, {"/version": "here"}).submit(REVIEW, {"/version": "here"})
+    assert "another window" in page.text and clashes(page) == "Version", page
+    publish(page.submit(REVIEW))
+    assert [stored(site, "old")[key] for key in ("version", "issued", "type")] == ["here", "2020", "Census"]
 
     page = save(user.get("/listing/new"), {"/title/en": "Ri"})
     assert not user.get(page.form(SAVE).element.attrs["action"]).all(".error-summary")

@@ -504,11 +504,10 @@ static int join_newest(struct edit *edit, const struct catalog_value *shown)
 
 	if (r == 0 && newest.revision == strtoull(field(edit, "autosaved"), NULL, 10))
 		state->revision = newest.revision;
-	if (r == 0 && newest.revision != state->revision)
-		r = editor_form_state_merge(state, "draft", shown, newest.work);
-	if (r == 0 && state->conflict == NULL && newest.revision != state->revision) {
+	if (r == 0 && newest.revision != state->revision) {
 		state->conflict = newest.conflict; /* this tab has not shown it */
 		newest.conflict = NULL;
+		r = editor_form_state_merge(state, "draft", shown, newest.work);
 	}
 	if (r == 0) {
 		edit->is_planned = edit->is_planned && !is_closed &&
@@ -621,7 +620,7 @@ static int take_form(struct edit *edit)
 	is_changed = r == 0 && !catalog_value_equal(shown, edit->state.work);
 	if (r == 0 && edit->draft[0] != '\0')
 		r = join_newest(edit, shown);
-	if (r == 0 && !(edit->state.is_new && edit->state.is_automatic))
+	if (r == 0 && !edit->state.is_automatic) /* an automatic save cannot show a conflict */
 		r = edit->state.is_new ? propose_id(edit) : join_published(edit);
 	if (r == 0 && inbox != NULL)
 		r = editor_form_files_link(&edit->state, inbox->url);
