@@ -203,9 +203,11 @@ def test_stall(site: Node, service: Service) -> None:
         assert site.falls_back(new_query("stall"), client=3) and service.held == 2
         late = [text for text in service.texts if "stall" in text]
         service.set(stall=None)
-        for query in late:
-            wait_for(lambda: site.search(query)["semantic"]["used"], "the late vector")
-        assert sum("stall" in text for text in service.texts) == 2
+        # A search would send its query again while the response is on its way. A batch starts after both responses.
+        site.add("Harbours")
+        service.wait_for(lambda: "Harbours" in service.texts)
+        assert len(late) == 2 and all(site.search(query)["semantic"]["used"] for query in late), late
+        assert [text for text in service.texts if "stall" in text] == late, "a late vector was requested again"
 
         for end in (lambda: site.reload(f"embedder = {service.url}\nembedder-model = other\n"), site.stop_node):
             site.wait_for_vectors()
