@@ -213,6 +213,20 @@ def test_automatic_saving(site: Site, user: Browser) -> None:
     publish(page.submit(REVIEW))
     assert [stored(site, "old")[key] for key in ("version", "issued", "type")] == ["here", "2020", "Census"]
 
+    site.publish([dataset("tides", accessRights="public")])
+    page = edit(user, "tides")
+    site.publish([dataset("tides", accessRights="restricted")])
+    page = save(page, {"/version": "1"})
+    draft = user.get(page.form(SAVE).element.attrs["action"].removesuffix("/form"))
+    assert draft.status == 200 and not any(f.element.attrs["action"].endswith("/publish") for f in draft.forms), draft
+    publish(page.submit(REVIEW, {"/version": "1"}).submit(REVIEW))
+    assert [stored(site, "tides")[key] for key in ("version", "accessRights")] == ["1", "restricted"]
+
+    page = edit(user, "tides")
+    site.fedcat("withdraw", "tides", "--reason", "Old")
+    page = save(page, {"/version": "2"}).submit(REVIEW, {"/version": "2"})
+    assert "withdrawn" in page.all("#conflict")[0].text, page
+
     page = save(user.get("/listing/new"), {"/title/en": "Ri"})
     assert not user.get(page.form(SAVE).element.attrs["action"]).all(".error-summary")
     publish(page.submit(REVIEW, {"/title/en": "Rivers"}))
