@@ -20,6 +20,10 @@ def test_relay_0_2() -> None:
     check_relay("0.2.0")
 
 
+def test_seat_0_8() -> None:
+    check_seat("0.8.0")
+
+
 def test_seat_0_7() -> None:
     check_seat("0.7.0")
 

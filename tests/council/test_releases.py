@@ -32,8 +32,8 @@ def test_relay_0_1() -> None:
         await_charter(b.charter(), a, relay, mirror)
 
 
-def test_seat_0_8() -> None:
-    check_seat("0.8.0")
+def test_seat_0_9() -> None:
+    check_seat("0.9.0")
 
 
 run_tests()
