@@ -37,16 +37,19 @@
 
 #define BACKLOG 128
 
-/* For the test that checks the guards of every route. */
-static int print_routes(void)
+/* For the tests that check the guards and the audit actions of every route. */
+static int print_routes(bool prints_audit)
 {
 	static const char *const roles[] = {"none", "editor", "approver"};
 
 	for (size_t i = 0; editor_modules[i] != NULL; i++)
 		for (const struct editor_route *route = editor_modules[i]->routes;
 		     route != NULL && route->path != NULL; route++)
-			printf("%s %s %s %zu\n", route->method, route->path, roles[route->role],
-			       route->body_max);
+			if (!prints_audit)
+				printf("%s %s %s %zu\n", route->method, route->path,
+				       roles[route->role], route->body_max);
+			else if (route->audit != NULL)
+				printf("%s %s %s\n", route->method, route->path, route->audit);
 	return fflush(stdout) == 0 ? TOOLS_EXIT_OK : TOOLS_EXIT_FAILED;
 }
 
@@ -273,8 +276,8 @@ int main(int argc, char **argv)
 	int r, status = TOOLS_EXIT_OK;
 
 	node_crash_disable_dumps();
-	if (argc == 2 && strcmp(argv[1], "--routes") == 0)
-		return print_routes();
+	if (argc > 1 && strcmp(argv[1], "--routes") == 0)
+		return print_routes(argc > 2 && strcmp(argv[2], "audit") == 0);
 	words = argc > 0 ? calloc((size_t)argc + 2, sizeof *words) : NULL;
 	if (words == NULL)
 		return TOOLS_EXIT_FAILED;

@@ -4,6 +4,7 @@
 A round starts a node and its editor, fills them with drafts, requests and motions, and collects the links and forms of
 all responses.  Each step then changes one of these for a route, and follows the resulting pages.  The round fails if a
 process ends, a sanitizer reports an error, a request hangs or has the status 500, or no request has reached a route.
+It also fails if the audit log differs from the actions that the POST routes state.
 
 FUZZ_SEED selects the seed, and FUZZ_STEPS the number of steps in a round.  With FUZZ_SECONDS, rounds with consecutive
 seeds are run for that time.  A seed fixes the choices, but not the servers' timing and identifiers.
@@ -54,11 +55,15 @@ class Route:
     template: str
     is_public: bool  # on the inbox's listener
     source: str = ""  # the code in the folder that declares it
+    audit: str = ""  # the row's actions, or "none: REASON"
     is_reached: bool = False
+    is_completed: bool = False  # whether a POST has redirected to its result
+    is_recorded: bool = False  # whether the audit log has one of these actions for it
 
     def __post_init__(self) -> None:
         pattern = re.sub(r"\\\{\w+\\\}", r"([\\w-]+)", re.escape(self.template))
         self.pattern = re.compile(pattern.replace(r"\*", "[^/]*"), re.ASCII)
+        self.actions = [] if self.audit.startswith("none: ") else self.audit.split()
         # Scripts send some fields that are in no form.
         names = re.findall(r'_(?:field|query|fields_\w+)\([^,()]+,\s*"([^"]+)"', self.source)
         self.names = sorted({"id", "lang", *names})
@@ -72,10 +77,16 @@ def read_routes() -> list[Route]:
     code = {folder.name: "".join(file.read_text() for file in sorted(folder.glob("*.c")))
             for folder in sorted(SOURCES.iterdir()) if folder.is_dir() and folder.name != "http"}
     routes = []
+    rows = subprocess.check_output([BUILD / "fedcat-editor", "--routes", "audit"], text=True).splitlines()
+    audits = {(method, template): audit for method, template, audit in (row.split(" ", 2) for row in rows)}
+    labelled = re.findall(r'\{"([a-z-]+)", NODE_WORDS', (SOURCES / "account/audit_page.c").read_text())
     for line in subprocess.check_output([BUILD / "fedcat-editor", "--routes"], text=True).splitlines():
         method, template = line.split()[:2]
         own = [text for text in code.values() if f'{{"{method}", "{template}"' in text]
-        routes.append(Route(method, template, False, "".join(own) or code["secretariat"] + code["desk"]))
+        audit = audits.get((method, template), "")
+        assert bool(audit) == (method == "POST"), f"{method} {template}: only POST rows have an audit field"
+        assert re.fullmatch("none: .+", audit) or set(audit.split()) <= set(labelled), f"no label for one of: {audit}"
+        routes.append(Route(method, template, False, "".join(own) or code["secretariat"] + code["desk"], audit))
     public = re.findall(r'\{"(GET|POST)", ([^,]+),', (SOURCES / "inbox/listener.c").read_text())
     assert public, "the route table of the inbox has moved"
     return routes + [Route(method, json.loads(template), True, code["inbox"]) for method, template in public]
@@ -186,6 +197,7 @@ class Round:
         self.history: collections.deque[tuple[str, bytes]] = collections.deque(maxlen=20)
         self.matches: dict[tuple[bool, str, str], Route | None] = {}
         self.sent = self.log_offset = 0
+        self.audit_offsets: dict[pathlib.Path, int] = collections.defaultdict(int)
         self.users = [User("officer", account="amina"), User("editor", account="eli"),
                       User("hosted admin", "/hosted/ngo", "bo"), User("hosted approver", "/hosted/ngo", "cy"),
                       User("candidate", "/hosted/lab", "dee"), User("visitor"), User("hosted visitor", "/hosted/ngo"),
@@ -254,6 +266,9 @@ class Round:
         assert response.status != 500, f"status 500: {response.text}"
         assert not REPORT.search(content), f"the reader failed: {response.text}"
         route = self.find_route(user, form)
+        if route and route.method == "POST":
+            self.check_audit(route, headers["X-Forwarded-For"])
+            route.is_completed |= bool(response.location) and "/sign-in?next" not in response.location
         if response.status in (0, 403, 404, 405, 413, 414):
             return response  # its language menu links to the refused URL, which this user would then keep trying
         if route and "/sign-in?next" not in response.location:
@@ -295,6 +310,19 @@ class Round:
         if response.status == 200:
             self.remember(user, link)
         return response
+
+    def check_audit(self, route: Route, client: str) -> None:
+        """Compare the new events with the route's row.  Each request has its own client address; jobs have none."""
+        for pattern in "audit.jsonl", "hosted/*/audit.jsonl":
+            for path in (self.site.dir / "editor").glob(pattern):
+                with open(path, "rb") as log:
+                    log.seek(self.audit_offsets[path])
+                    lines = [line for line in log if line.endswith(b"\n")]
+                self.audit_offsets[path] += sum(map(len, lines))
+                for event in map(json.loads, lines):
+                    if event.get("client") == client:
+                        assert event["action"] in route.actions, f"the row of {route} lacks the action of {event}"
+                    route.is_recorded |= event.get("client", client) == client and event["action"] in route.actions
 
     def check_processes(self) -> None:
         for name, process in (("the editor", self.site.editor), ("fedcatd", self.site.node)):
@@ -379,6 +407,24 @@ class Round:
         page = self.submit(editor, page.form("/file"), table)
         self.submit(editor, page.form("/form").fill({"action": "table:data.csv"}))
 
+    def use_and_discard(self) -> None:
+        """Complete further actions, on objects that no later step needs."""
+        officer, editor = self.users[:2]
+        self.site.publish([{"id": "spare", "listing": {"title": {"en": "Spare"}}}])
+        values = {"/title/en": "Other", "/terms/access": "request", "terms-name": "Partners", "action": "review"}
+        page = self.submit(editor, self.get(editor, "/listing?id=spare").form("/listing").fill(values))
+        draft = page.target
+        self.submit(editor, page.form("/submit"))
+        self.submit(officer, self.get(officer, draft).form("/return").fill({"comment": "Why?"}))
+        self.submit(editor, self.get(editor, draft).form("/discard"))
+        self.submit(editor, self.get(editor, "/terms").form("/terms"))
+        form = self.get(editor, "/listing/withdraw?id=spare").form("/withdraw").fill({"reason": "Outdated"})
+        self.submit(editor, self.submit(editor, form).form("/discard"))
+        self.submit(officer, self.get(officer, "/colleagues").form("/colleagues").fill({"name": "hal"}))
+        table = "spare.csv", b"id,title,shelf\nrye,Rye,North\n"
+        form = self.submit(editor, self.get(editor, "/upload").form("/upload"), table).form("/columns")
+        self.submit(editor, form.fill(dict([next(pair for pair in form.choices if pair not in form.pairs)])))
+
     # --- changed requests ---
 
     def guess(self, user: User, route: Route) -> Form:
@@ -445,6 +491,10 @@ class Round:
     def run(self, steps: int) -> None:
         self.start()
         self.prepare()
+        self.use_and_discard()
+        # So far, every route with a valid request has also changed something.
+        silent = [route for route in self.routes if route.is_completed and route.actions and not route.is_recorded]
+        assert not silent, f"the audit log has none of the actions of {silent}"
         for route in self.routes:  # to collect the links and forms
             if route.method == "GET" and "{" not in route.template and not route.is_reached:
                 self.get(self.users[-1 if route.is_public else 0], route.template)

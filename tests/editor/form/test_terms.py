@@ -111,6 +111,8 @@ def test_saved_terms(site: Site, user: Browser) -> None:
     page = user.get("/sources/erp")
     publish(next(f for f in page.forms if "terms" in f.fields).submit({"terms": "terms:Partners: <b>"}))
     assert "Partners: <b>" not in user.get("/terms").submit("Delete").text
+    events = map(json.loads, (site.dir / "editor/audit.jsonl").read_text().splitlines())
+    assert [one["action"] for one in events if one.get("detail") == "Partners: <b>"] == ["terms-save", "terms-delete"]
     site.fedcat("publish", "--source", "erp", "--accept-layout", str(file))
     assert stored(site, "e-plain")["extra"] == {**marks, "colour": "blue"}
     assert stored(site, "e-plain")["policy"] == stored(site, "two")["policy"]

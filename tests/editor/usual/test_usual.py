@@ -96,7 +96,7 @@ def test_a_day_of_changes() -> None:
     ferries.receive_request("fuel", "Vale College").click("Withdraw").submit("Withdraw")
     browsers.update({name: ferries.add_colleague(name) for name in ("leaver", "junior", "late-leaver", "forgetful")})
     ferries.post("/colleagues", verb="remove", name="leaver")
-    ferries.post("/colleagues", verb="role", name="junior", role="editor")
+    ferries.post("/colleagues", verb="role", name="junior", role="editor", requests="yes")
     ferries.post("/colleagues", verb="reset", name="forgetful")
     links["draft"] = ferries.describe("unfinished").path
     page = ferries.get("/listing", {"id": "fares"}).submit("Replace the file")
@@ -159,7 +159,8 @@ def test_a_revived_admin_can_do_no_lasting_harm() -> None:
     assert not ferries.download_key()
     for page in (ferries.erase("sales"), ferries.post("/settings/files/delete"),
                  ferries.post("/colleagues", verb="invite", name="friend", role="admin"),
-                 ferries.post("/colleagues", verb="role", name="junior", role="admin")):
+                 ferries.post("/colleagues", verb="role", name="junior", role="admin"),
+                 ferries.post("/colleagues", verb="role", name="junior", role="editor", decides="yes")):
         assert "for seven days" in page.text, page
     ferries.sign_in()
     ferries.post("/colleagues", verb="remove", name="late-leaver")

@@ -33,6 +33,8 @@ static const struct {
 	{"restore", NODE_WORDS("Prepared to restore a version")},
 	{"dismiss-revoked", NODE_WORDS("Dismissed revoked changes")},
 	{"download", NODE_WORDS("Downloaded a workbook")},
+	{"terms-save", NODE_WORDS("Saved terms for reuse")},
+	{"terms-delete", NODE_WORDS("Deleted saved terms")},
 	{"batch", NODE_WORDS("Sent signed log entries")},
 	{"member-details", NODE_WORDS("Changed the member details")},
 	{"register-change", NODE_WORDS("Changed the register of members")},

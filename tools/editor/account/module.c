@@ -11,15 +11,18 @@
 #define FORM     EDITOR_BODY_FORM
 
 static const struct editor_route routes[] = {
-	{"GET", "/sign-in", ANYONE, 0, editor_sign_in_show},
-	{"POST", "/sign-in", ANYONE, FORM, editor_sign_in_post},
-	{"GET", "/sign-in/challenge", ANYONE, 0, editor_passkey_challenge},
-	{"GET", "/reset", ANYONE, 0, editor_recovery_handle},
-	{"POST", "/reset", ANYONE, FORM, editor_recovery_handle},
-	{"POST", "/sign-out", ANYONE, FORM, editor_sign_in_leave},
-	{"GET", "/account", EDITOR, 0, editor_credentials_show},
-	{"POST", "/account", EDITOR, FORM, editor_credentials_post},
-	{"GET", "/audit", APPROVER, 0, editor_audit_page_show},
+	{"GET", "/sign-in", ANYONE, 0, editor_sign_in_show, NULL},
+	{"POST", "/sign-in", ANYONE, FORM, editor_sign_in_post,
+	 "sign-in sign-in-failed failures-omitted"},
+	{"GET", "/sign-in/challenge", ANYONE, 0, editor_passkey_challenge, NULL},
+	{"GET", "/reset", ANYONE, 0, editor_recovery_handle, NULL},
+	{"POST", "/reset", ANYONE, FORM, editor_recovery_handle, "request-reset"},
+	{"POST", "/sign-out", ANYONE, FORM, editor_sign_in_leave, "sign-out"},
+	{"GET", "/account", EDITOR, 0, editor_credentials_show, NULL},
+	{"POST", "/account", EDITOR, FORM, editor_credentials_post,
+	 "set-password set-email add-passkey remove-passkey end-sessions sign-in-failed "
+	 "failures-omitted"},
+	{"GET", "/audit", APPROVER, 0, editor_audit_page_show, NULL},
 	{0},
 };
 

@@ -277,14 +277,20 @@ static int post_rule(struct editor_request *request)
 					"/colleagues");
 }
 
+#define CHANGES                                                                                    \
+	"invite-editor invite-approver invite-admin change-role reset-account remove-account"
+
 static const struct editor_route routes[] = {
-	{"GET", "/colleagues", EDITOR_ROLE_APPROVER, 0, show},
-	{"POST", "/colleagues", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, post_change},
-	{"GET", "/colleagues/{change}", EDITOR_ROLE_APPROVER, 0, show},
-	{"POST", "/colleagues/{change}", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, post_decision},
-	{"POST", "/colleagues/reset/cancel", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, cancel_reset},
-	{"POST", "/two-people", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, post_rule},
-	{"GET", "/two-people", EDITOR_ROLE_APPROVER, 0, show},
+	{"GET", "/colleagues", EDITOR_ROLE_APPROVER, 0, show, NULL},
+	{"POST", "/colleagues", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, post_change,
+	 CHANGES " account-propose"},
+	{"GET", "/colleagues/{change}", EDITOR_ROLE_APPROVER, 0, show, NULL},
+	{"POST", "/colleagues/{change}", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, post_decision,
+	 CHANGES " account-cancel"},
+	{"POST", "/colleagues/reset/cancel", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, cancel_reset,
+	 "cancel-reset"},
+	{"POST", "/two-people", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, post_rule, "two-people"},
+	{"GET", "/two-people", EDITOR_ROLE_APPROVER, 0, show, NULL},
 	{0},
 };
 

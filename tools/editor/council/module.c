@@ -597,18 +597,21 @@ static int show_motion(struct editor_request *request)
 }
 
 static const struct editor_route routes[] = {
-	{"GET", "/council", EDITOR_ROLE_EDITOR, 0, show_motions},
-	{"GET", "/decisions", EDITOR_ROLE_EDITOR, 0, show_concerns},
-	{"GET", "/council/motions/{id}", EDITOR_ROLE_EDITOR, 0, show_motion},
-	{"POST", "/council/motions/{id}", EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM, show_motion},
-	{"GET", "/council/propose", EDITOR_ROLE_EDITOR, 0, propose_show},
-	{"POST", "/council/propose", EDITOR_ROLE_EDITOR, EDITOR_BODY_LONG_FORM, propose_show},
-	{"POST", "/council/motions", EDITOR_ROLE_EDITOR, EDITOR_BODY_LONG_FORM, propose_sign},
+	{"GET", "/council", EDITOR_ROLE_EDITOR, 0, show_motions, NULL},
+	{"GET", "/decisions", EDITOR_ROLE_EDITOR, 0, show_concerns, NULL},
+	{"GET", "/council/motions/{id}", EDITOR_ROLE_EDITOR, 0, show_motion, NULL},
+	{"POST", "/council/motions/{id}", EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM, show_motion,
+	 "council-vote council-object council-clear council-failed"},
+	{"GET", "/council/propose", EDITOR_ROLE_EDITOR, 0, propose_show, NULL},
+	{"POST", "/council/propose", EDITOR_ROLE_EDITOR, EDITOR_BODY_LONG_FORM, propose_show,
+	 EDITOR_NO_AUDIT("it only shows the motion")},
+	{"POST", "/council/motions", EDITOR_ROLE_EDITOR, EDITOR_BODY_LONG_FORM, propose_sign,
+	 "council-propose council-failed"},
 	{"POST", "/council/challenge", EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM,
-	 editor_officer_challenge},
-	{"GET", "/council/register/{token}", EDITOR_ROLE_EDITOR, 0, editor_officer_register},
+	 editor_officer_challenge, EDITOR_NO_AUDIT("the signed action is recorded")},
+	{"GET", "/council/register/{token}", EDITOR_ROLE_EDITOR, 0, editor_officer_register, NULL},
 	{"POST", "/council/register/{token}", EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM,
-	 editor_officer_register},
+	 editor_officer_register, "council-register council-failed"},
 	{0},
 };
 

@@ -468,11 +468,14 @@ static int handle(struct editor_request *request)
 }
 
 static const struct editor_route routes[] = {
-	{"GET", "/inbox", EDITOR_ROLE_EDITOR, 0, handle},
-	{"POST", "/inbox", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, handle},
-	{"GET", "/inbox.xlsx", EDITOR_ROLE_EDITOR, 0, handle},
-	{"GET", "/inbox/{name}", EDITOR_ROLE_EDITOR, 0, handle},
-	{"POST", "/inbox/{name}", EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM, handle},
+	{"GET", "/inbox", EDITOR_ROLE_EDITOR, 0, handle, NULL},
+	{"POST", "/inbox", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, handle,
+	 "inbox-delete inbox-failed"},
+	{"GET", "/inbox.xlsx", EDITOR_ROLE_EDITOR, 0, handle, NULL},
+	{"GET", "/inbox/{name}", EDITOR_ROLE_EDITOR, 0, handle, NULL},
+	{"POST", "/inbox/{name}", EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM, handle,
+	 "inbox-grant inbox-refuse inbox-end inbox-ask inbox-note inbox-close inbox-delete "
+	 "inbox-failed"},
 	{0},
 };
 

@@ -14,6 +14,7 @@
 #include "catalog/model/mention.h"
 #include "catalog/vocabulary/access.h"
 #include "catalog/vocabulary/terms.h"
+#include "tools/editor/account/gate.h"
 #include "tools/editor/account/state.h"
 #include "tools/editor/form/model.h"
 #include "tools/editor/form/terms.h"
@@ -139,12 +140,20 @@ static int store(struct editor_request *request, const char *name, const struct 
 
 	if (r == 0)
 		r = rename_overridden(&saved.map);
+	if (r == 0 && (part != NULL ? catalog_value_equal(catalog_value_get(saved.map, name), part)
+				    : catalog_value_get(saved.map, name) == NULL)) {
+		editor_state_close(&saved);
+		return 0;
+	}
 	if (r == 0 && part == NULL)
 		editor_form_tree_unset(saved.map, name);
 	else if (r == 0)
 		r = catalog_value_set(saved.map, name, catalog_value_clone(part));
 	if (r == 0 && part != NULL)
 		r = catalog_value_count(saved.map) > SAVED_MAX;
+	if (r == 0)
+		r = editor_gate_record_first(request, part != NULL ? "terms-save" : "terms-delete",
+					     name);
 	if (r == 0)
 		r = editor_state_save(&saved, &request->error);
 	editor_state_close(&saved);

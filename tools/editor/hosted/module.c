@@ -455,11 +455,13 @@ static int finish(struct editor_request *request)
 }
 
 static const struct editor_route routes[] = {
-	{"GET", "/key", EDITOR_ROLE_EDITOR, 0, show_key},
-	{"GET", "/key/new", EDITOR_ROLE_APPROVER, 0, show_new},
-	{"GET", "/key/open", EDITOR_ROLE_APPROVER, 0, show_open},
-	{"POST", "/key/join", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, take_request},
-	{"POST", "/key/ready", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, finish},
+	{"GET", "/key", EDITOR_ROLE_EDITOR, 0, show_key, NULL},
+	{"GET", "/key/new", EDITOR_ROLE_APPROVER, 0, show_new, NULL},
+	{"GET", "/key/open", EDITOR_ROLE_APPROVER, 0, show_open, NULL},
+	{"POST", "/key/join", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, take_request,
+	 "request-admission"},
+	{"POST", "/key/ready", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, finish,
+	 "member-details open-recovery-file"},
 	{0},
 };
 

@@ -1,8 +1,8 @@
 /* tools/editor/http/routes.h - the routes that a folder of the editor exports.
  *
  *   static const struct editor_route routes[] = {
- *           {"GET", "/drafts/{draft}", EDITOR_ROLE_EDITOR, 0, show_draft},
- *           {"POST", "/upload", EDITOR_ROLE_EDITOR, EDITOR_BODY_UPLOAD, take_file},
+ *           {"GET", "/drafts/{draft}", EDITOR_ROLE_EDITOR, 0, show_draft, NULL},
+ *           {"POST", "/upload", EDITOR_ROLE_EDITOR, EDITOR_BODY_UPLOAD, take_file, "upload"},
  *           {0},
  *   };
  *
@@ -20,6 +20,9 @@
 #define EDITOR_BODY_FORM      ((size_t)64 * 1000)
 #define EDITOR_BODY_LONG_FORM ((size_t)4 * 1000 * 1000)
 #define EDITOR_BODY_UPLOAD    ((size_t)50 * 1000 * 1000)
+
+/* The audit field of a POST route that records nothing. */
+#define EDITOR_NO_AUDIT(reason) "none: " reason
 
 #define EDITOR_SEGMENT_BYTES 129 /* with the NUL */
 
@@ -43,6 +46,10 @@ struct editor_route {
 	/* Returns the result of a function of response.h, or a negative errno with details in
 	 * request->error; see editor_response_failure(). */
 	int (*handle)(struct editor_request *request);
+	/* For POST, the actions that the handler can write to the audit log, separated by spaces,
+	 * or EDITOR_NO_AUDIT().  tests/editor/fuzz_requests.py compares them with the log.  NULL
+	 * for GET. */
+	const char *audit;
 };
 
 struct editor_module {

@@ -508,13 +508,17 @@ static int save_details(struct editor_request *request)
 }
 
 static const struct editor_route routes[] = {
-	{"GET", "/member", EDITOR_ROLE_EDITOR, 0, show_details},
-	{"POST", "/member", EDITOR_ROLE_APPROVER, EDITOR_BODY_LONG_FORM, save_details},
+	{"GET", "/member", EDITOR_ROLE_EDITOR, 0, show_details, NULL},
+	{"POST", "/member", EDITOR_ROLE_APPROVER, EDITOR_BODY_LONG_FORM, save_details,
+	 "member-details publish-failed"},
 	{"POST", "/member/sign", EDITOR_ROLE_APPROVER, EDITOR_BODY_LONG_FORM,
-	 editor_member_send_changes},
-	{"POST", "/member/confirm", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, editor_member_confirm},
-	{"GET", "/key/download", EDITOR_ROLE_APPROVER, 0, editor_download_show},
-	{"POST", "/key/download", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, editor_download_post},
+	 editor_member_send_changes, EDITOR_NO_AUDIT("the signed batch is recorded")},
+	{"POST", "/member/confirm", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, editor_member_confirm,
+	 "confirm-current member-details publish-failed"},
+	{"GET", "/key/download", EDITOR_ROLE_APPROVER, 0, editor_download_show, NULL},
+	{"POST", "/key/download", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, editor_download_post,
+	 "request-download approve-download cancel-download download-key sign-in-failed "
+	 "failures-omitted"},
 	{0},
 };
 

@@ -56,8 +56,8 @@ static int get_state(struct editor_request *request)
 }
 
 static const struct editor_route routes[] = {
-	{"GET", "/scripts/{name}.js", EDITOR_ROLE_NONE, 0, get_script},
-	{"GET", "/signing/state", EDITOR_ROLE_APPROVER, 0, get_state},
+	{"GET", "/scripts/{name}.js", EDITOR_ROLE_NONE, 0, get_script, NULL},
+	{"GET", "/signing/state", EDITOR_ROLE_APPROVER, 0, get_state, NULL},
 	{0},
 };
 

@@ -342,14 +342,16 @@ static int handle_source(struct editor_request *request)
 }
 
 static const struct editor_route routes[] = {
-	{"GET", "/sources", EDITOR_ROLE_EDITOR, 0, show_list},
-	{"GET", "/sources/new/portal", EDITOR_ROLE_EDITOR, 0, show_connect},
-	{"POST", "/sources/new/portal", EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM, take_connect},
-	{"GET", "/sources/{source}", EDITOR_ROLE_EDITOR, 0, handle_source},
-	{"POST", "/sources/{source}", EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM, handle_source},
-	{"GET", "/drafts/{draft}/fetching", EDITOR_ROLE_EDITOR, 0, editor_fetch_handle},
+	{"GET", "/sources", EDITOR_ROLE_EDITOR, 0, show_list, NULL},
+	{"GET", "/sources/new/portal", EDITOR_ROLE_EDITOR, 0, show_connect, NULL},
+	{"POST", "/sources/new/portal", EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM, take_connect,
+	 "source-fetch"},
+	{"GET", "/sources/{source}", EDITOR_ROLE_EDITOR, 0, handle_source, NULL},
+	{"POST", "/sources/{source}", EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM, handle_source,
+	 "edit upload source-fetch source-run"},
+	{"GET", "/drafts/{draft}/fetching", EDITOR_ROLE_EDITOR, 0, editor_fetch_handle, NULL},
 	{"POST", "/drafts/{draft}/fetching", EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM,
-	 editor_fetch_handle},
+	 editor_fetch_handle, EDITOR_NO_AUDIT("it only waits for the harvester")},
 	{0},
 };
 

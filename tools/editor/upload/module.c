@@ -814,12 +814,12 @@ static void close_module(struct editor *editor)
 }
 
 static const struct editor_route routes[] = {
-	{"GET", "/upload", EDITOR_ROLE_EDITOR, 0, show_upload},
-	{"POST", "/upload", EDITOR_ROLE_EDITOR, EDITOR_BODY_UPLOAD, take_upload},
-	{"GET", "/drafts/{draft}/reading", EDITOR_ROLE_EDITOR, 0, show_reading},
-	{"GET", "/drafts/{draft}/columns", EDITOR_ROLE_EDITOR, 0, show_columns},
-	{"POST", "/drafts/{draft}/columns", EDITOR_ROLE_EDITOR, EDITOR_BODY_LONG_FORM,
-	 take_columns},
+	{"GET", "/upload", EDITOR_ROLE_EDITOR, 0, show_upload, NULL},
+	{"POST", "/upload", EDITOR_ROLE_EDITOR, EDITOR_BODY_UPLOAD, take_upload, "upload edit"},
+	{"GET", "/drafts/{draft}/reading", EDITOR_ROLE_EDITOR, 0, show_reading, NULL},
+	{"GET", "/drafts/{draft}/columns", EDITOR_ROLE_EDITOR, 0, show_columns, NULL},
+	{"POST", "/drafts/{draft}/columns", EDITOR_ROLE_EDITOR, EDITOR_BODY_LONG_FORM, take_columns,
+	 "edit discard"},
 	{0},
 };
 

@@ -91,9 +91,9 @@ static int send_template(struct editor_request *request)
 }
 
 static const struct editor_route routes[] = {
-	{"GET", "/workbook", EDITOR_ROLE_EDITOR, 0, show_page},
-	{"GET", "/workbook/listings", EDITOR_ROLE_EDITOR, 0, send_listings},
-	{"GET", "/workbook/template", EDITOR_ROLE_EDITOR, 0, send_template},
+	{"GET", "/workbook", EDITOR_ROLE_EDITOR, 0, show_page, NULL},
+	{"GET", "/workbook/listings", EDITOR_ROLE_EDITOR, 0, send_listings, NULL},
+	{"GET", "/workbook/template", EDITOR_ROLE_EDITOR, 0, send_template, NULL},
 	{0},
 };
 
