@@ -184,6 +184,18 @@ def test_traffic(site: InboxSite) -> None:
     restart(site)
 
 
+def test_previews_leave_traffic_for_downloads(site: InboxSite) -> None:
+    site.publish([stored(site, "wells", ROWS)])
+    restart(site, "--files-traffic", f"{len(ROWS) * 12 // 10000}k")
+    preview = path_of("wells") + "?preview=1"
+    assert site.requester().get(preview).body == ROWS
+    refused = site.requester().get(preview)
+    assert refused.status == 503 and refused.headers["Access-Control-Allow-Origin"] == "*", refused
+    assert site.requester().get(preview, headers={"If-None-Match": ETAG}).status == 304
+    assert get(site, "wells").body == ROWS
+    restart(site)
+
+
 def test_addresses(site: InboxSite) -> None:
     site.publish([stored(site, "wells", ROWS)])
     restart(site, "--url", "https://edit.example/edit", "--inbox-url", "https://new.example", "--old-inbox-urls",

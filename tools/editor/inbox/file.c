@@ -16,6 +16,9 @@
 #include "tools/editor/attachment/store.h"
 #include "tools/editor/http/response.h"
 
+/* Previews on datasets' pages leave a fifth of the day's traffic to downloads. */
+#define PREVIEW_SHARE(bytes) ((bytes) - (bytes) / 5)
+
 /* An old URL of the inbox may have the editor's origin, even if the current one does not. */
 static bool has_editor_origin(const struct editor_request *request)
 {
@@ -114,7 +117,8 @@ static int send_file(struct editor_request *request, const struct catalog_attach
 					  {"Content-Range", part}};
 	struct editor *owner = request->editor->owner;
 	int r = editor_response_file(request, "application/octet-stream", NULL, fd);
-	uint64_t size = range->len;
+	bool is_preview = strcmp(editor_request_query(request, "preview"), "1") == 0;
+	uint64_t size = range->len, traffic = owner->settings.files_traffic;
 	unsigned wait_s = EDITOR_DOWNLOAD_RETRY_S;
 
 	(void)snprintf(etag, sizeof etag, "\"%s\"", file->sha256); /* all three fit */
@@ -134,10 +138,10 @@ static int send_file(struct editor_request *request, const struct catalog_attach
 			       range->start, range->start + range->len - 1, size);
 	}
 	if (r == 0 && request->status < 300)
-		r = editor_download_begin(&owner->traffic, owner->settings.files_traffic,
-					  request->peer, range->len, node_clock_ms(),
-					  &request->download, &wait_s);
-	if (r == -EDQUOT && editor_download_is_news(&owner->traffic))
+		r = editor_download_begin(
+			&owner->traffic, is_preview ? PREVIEW_SHARE(traffic) : traffic,
+			request->peer, range->len, node_clock_ms(), &request->download, &wait_s);
+	if (r == -EDQUOT && !is_preview && editor_download_is_news(&owner->traffic))
 		node_log_line(owner->log, NODE_LOG_WARNING,
 			      "%s has used up its daily traffic, so its downloads are refused for "
 			      "%u minutes; to allow more, raise files-traffic",
