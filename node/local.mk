@@ -338,6 +338,7 @@ libnode_a_SOURCES = \
 	%D%/http/page/dataset/facts.c %D%/http/page/dataset/facts.h \
 	%D%/http/page/error_page.c %D%/http/page/error_page.h \
 	%D%/http/page/federation/federation.c %D%/http/page/federation/federation.h \
+	%D%/http/page/dataset/columns.c %D%/http/page/dataset/columns.h \
 	%D%/http/page/dataset/files.c %D%/http/page/dataset/files.h \
 	%D%/http/page/site/follow.c %D%/http/page/site/follow.h \
 	%D%/http/page/dataset/preview.c %D%/http/page/dataset/preview.h \
@@ -389,8 +390,17 @@ libnode_a_SOURCES = \
 PAGE_STYLES = %D%/http/page/assets/style.css %D%/http/page/assets/search.css %D%/http/page/assets/dataset.css \
 	%D%/http/page/assets/hits.css %D%/http/page/assets/federation.css %D%/http/page/assets/coverage.css \
 	%D%/http/page/assets/preview.css %D%/http/page/assets/member.css
+PAGE_DATA_JS = %D%/http/page/assets/data/cell.mjs %D%/http/page/assets/data/columns.mjs \
+	%D%/http/page/assets/data/delimited.mjs %D%/http/page/assets/data/download.mjs \
+	%D%/http/page/assets/data/figures.mjs %D%/http/page/assets/data/job.mjs \
+	%D%/http/page/assets/data/load.mjs %D%/http/page/assets/data/markup.mjs \
+	%D%/http/page/assets/data/order.mjs %D%/http/page/assets/data/rows.mjs \
+	%D%/http/page/assets/data/sheet.mjs %D%/http/page/assets/data/summary.mjs \
+	%D%/http/page/assets/data/table.mjs %D%/http/page/assets/data/text.mjs \
+	%D%/http/page/assets/data/values.mjs %D%/http/page/assets/data/workbook.mjs \
+	%D%/http/page/assets/data/xml.mjs %D%/http/page/assets/data/zip.mjs
 PAGE_JS = %D%/http/page/assets/script.js %D%/http/page/assets/preview.js %D%/http/page/assets/check.js \
-	%D%/http/page/assets/rows.mjs %D%/http/page/assets/summary.mjs \
+	$(PAGE_DATA_JS) \
 	%D%/http/page/assets/translation.mjs %D%/http/page/assets/translate.js
 PAGE_COMMON_JS = script.js check.js translation.mjs translate.js
 PAGE_JS += %D%/http/page/assets/network.js
@@ -404,7 +414,7 @@ CLEANFILES += %D%/http/page/assets/embedded.c %D%/http/page/words_made.c
 	$(AM_V_GEN)$(MKDIR_P) $(@D) && cd $(srcdir)/%D%/http/page/assets && \
 		LC_ALL=C $(AWK) -f embed.awk NAME=node_embedded_style style.css search.css hits.css dataset.css federation.css coverage.css \
 		preview.css member.css NAME=node_embedded_script $(PAGE_COMMON_JS) network.js \
-		NAME=node_embedded_preview $(PAGE_COMMON_JS) rows.mjs summary.mjs preview.js \
+		NAME=node_embedded_preview $(PAGE_COMMON_JS) $(PAGE_DATA_JS:%D%/http/page/assets/%=%) preview.js \
 		NAME=node_embedded_world world.svg >$(abs_top_builddir)/$@
 
 # The source distribution of the Python client, which the node serves.  The archive is reproducible.

@@ -1,5 +1,5 @@
 #!/bin/bash
-# "Look at the data" in Chromium, with files that `fedcat scan` has profiled.
+# The Data section in Chromium, with files that `fedcat scan` has profiled.
 set -euo pipefail
 : "${srcdir:?}" "${top_builddir:?}"
 # shellcheck source=tests/browser/modules.sh

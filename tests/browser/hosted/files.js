@@ -112,16 +112,16 @@ const steps = {
 		await waitFor(async () => (await fetch(page)).ok, "replication");
 		reader.page.on("request", (request) => requests.push(request.url()));
 		await reader.page.goto(page);
-		await reader.find("#first-rows summary").waitFor();
+		await reader.find("[data-read]").waitFor();
 		assert.deepEqual(requests.filter((url) => !url.startsWith(`${gamma.url}/`)), []);
-		assert.equal(await reader.find("#first-rows details").getAttribute("data-sha256"), createHash("sha256").update(CSV).digest("hex"));
-		await reader.press("#first-rows summary");
-		await see(scene, reader, "preview", "#first-rows table");
-		const shown = await reader.page.locator("#first-rows tr:not(.summary)").evaluateAll((rows) =>
+		assert.equal(await reader.find(".data-file").getAttribute("data-sha256"), createHash("sha256").update(CSV).digest("hex"));
+		await reader.press("[data-read]");
+		await see(scene, reader, "preview", "[data-state=figures]");
+		const shown = await reader.page.locator(".sheet tr:not(.figures)").evaluateAll((rows) =>
 			rows.map((row) => [...row.children].map((cell) => cell.textContent)));
 		assert.deepEqual(shown, [HEADINGS, ...ROWS.slice(0, 10)]);
-		assert.equal(await reader.count("#first-rows table :is(a, img, script)"), 0);
-		assert.match(await reader.text("#first-rows"), /not verified/);
+		assert.equal(await reader.count(".data table :is(a, img, script)"), 0);
+		assert.match(await reader.text(".data .state"), /matches its signed checksum/);
 		assert.doesNotMatch(await gamma.fedcat("export", "--format", "native"), /hacked|Repaired|991 234/);
 	},
 
@@ -160,12 +160,12 @@ const steps = {
 		await steward.press(PUBLISH);
 		await steward.find(RESULT).waitFor();
 
-		await waitFor(async () => (await (await fetch(reader.page.url())).text()).includes("View a sample"), "replication");
+		await waitFor(async () => (await (await fetch(reader.page.url())).text()).includes("Download the sample"), "replication");
 		await reader.page.reload();
-		await reader.press("[data-view-sample]");
-		await see(scene, reader, "sample-preview", "#first-rows table");
-		assert.match(await reader.text("#first-rows summary"), /Preview the sample\s+all 20 rows/);
-		assert.match(await reader.text("#first-rows"), /only the rows of this sample/);
+		await reader.press("[data-read]");
+		await see(scene, reader, "sample-preview", "[data-state=figures]");
+		assert.match(await reader.text(".views"), /Rows\s+20/);
+		assert.match(await reader.text(".data .state"), /only this sample\. It matches its signed checksum/);
 	},
 };
 

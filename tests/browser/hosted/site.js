@@ -146,12 +146,12 @@ const steps = {
 		const { page } = await scene.open({ locale: "de", viewport: { width: 390, height: 300 } });
 		await page.goto(`${scene.site}?q=ticket`);
 		await page.click(".hit .title");
-		const { origin } = new URL(await page.getAttribute("#first-rows details:not([open])", "data-url"));
+		const { origin } = new URL(await page.getAttribute(".data-file:not([data-own])", "data-url"));
 		fs.appendFileSync(`${gamma.dir}/config`, `public-inbox = ${origin}\n`);
 		gamma.servers[0].kill("SIGHUP");
 		const url = gamma.url + new URL(page.url()).pathname;
 		// The node closes its connections while it reloads.
-		await waitFor(async () => (await fetch(url).then((answer) => answer.text()).catch(() => "")).includes("open data-sample"), "the setting");
+		await waitFor(async () => (await fetch(url).then((answer) => answer.text()).catch(() => "")).includes(" data-own"), "the setting");
 		/** @type {string[]} */
 		const requests = [];
 		page.on("request", (request) => requests.push(`${request.url()} ${request.postData()}`));
@@ -159,8 +159,8 @@ const steps = {
 		await page.goto(url);
 		await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
 		assert.equal(requests.filter((one) => one.includes("/files/")).length, 0);
-		await page.locator("#first-rows").scrollIntoViewIfNeeded();
-		await page.waitForSelector(".member #first-rows .summary");
+		await page.locator(".data-file").scrollIntoViewIfNeeded();
+		await page.waitForSelector(".member [data-state=figures]");
 		assert.deepEqual(["/files/", '"click"'].map((part) => requests.filter((one) => one.includes(part)).length), [1, 0]);
 		await page.click("text=Translate this page");
 		assert.match(await page.innerText("h1"), /^en>de /);
@@ -176,9 +176,9 @@ const steps = {
 		await buyer.page.goto(`${scene.site}?q=ticket`);
 		await seeBranded(scene, "list", ".hit:has-text('On request'):has-text('USD 900 per year')");
 		await buyer.follow(".hit .title");
-		await buyer.press("[data-view-sample]");
-		await seeBranded(scene, "preview", "#first-rows table");
-		assert.deepEqual(await buyer.page.locator("#first-rows tr:not(.summary) > *").allTextContents(), SAMPLE.flat());
+		await buyer.press("[data-read]");
+		await seeBranded(scene, "preview", "[data-state=figures]");
+		assert.deepEqual(await buyer.page.locator(".sheet tr:not(.figures) > *").allTextContents(), SAMPLE.flat());
 
 		await buyer.follow("main a:text-is('Request access')");
 		scene.form = buyer.page.url();
@@ -220,7 +220,7 @@ const steps = {
 			await seeBranded(scene, lang, selector, YELLOW);
 		}
 		await buyer.follow(`main a:has-text('${PRODUCT}')`);
-		await seeBranded(scene, "return", "[data-view-sample]", YELLOW);
+		await seeBranded(scene, "return", "[data-sample]", YELLOW);
 	},
 
 	async "the site suits each language, width and colour"(scene) {

@@ -139,7 +139,7 @@ def check_request(site: Site, base: str) -> None:
     assert "https://example.org/inbox/" in site.fedcat("member", "set", "--inbox", "https://example.org/inbox/").stdout
     page = portal(site).get(page.url + "?lang=fr")
     for form in ("request", "report"):
-        assert [a.attrs["href"] for a in page.all(f"#{form}")[0].all("a")] == [
+        assert [a.attrs["href"] for a in page.all(f"#{form}")[0].all("a")][:1] == [
             f"https://example.org/inbox/{form}?id={urllib.parse.quote(name, safe='')}&lang=fr"], page
     site.fedcat("withdraw", "own")
     assert mails(listing_page(site, "own"))[0][0] == "data@example.org"
@@ -291,15 +291,15 @@ def check_policy(site: Site, base: str) -> None:
     assert found == [[], long[:3], [host], [], [base]], found
     assert not origins("local", Via="1.1 proxy")
     page = listing_page(site, "same")
-    assert [summary.text for summary in page.all("#first-rows")[0].all("summary")] == [
-        f"Look at the data {name}.csv 12 rows from example.org" for name in "ab"], page
+    assert [option.text for option in page.all("#first-rows")[0].all("option")] == ["a.csv", "b.csv"], page
+    assert page.text.count("from example.org.") == 4, page
     assert "Rows" not in page.all("dl.facts")[0].text, page
     site.stop_node()
     site.start_node("--public-url=https://data.example.org", f"--public-inbox={host}/requests")
     assert (origins("local"), origins("same")) == ([], [host])
-    for name, opened in ("same", [True, False]), ("many", [False] * 3), ("unlicensed", []):
+    for name, opened in ("same", [True, True]), ("many", [False] * 3), ("unlicensed", []):
         page = listing_page(site, name)
-        assert ["open" in fold.attrs for fold in page.all("details") if "data-url" in fold.attrs] == opened, page
+        assert ["data-own" in file.attrs for file in page.all(".data-file")] == opened, page
         assert any("preview.js" in script.attrs.get("src", "") for script in page.all("script")) == bool(opened), page
 
 

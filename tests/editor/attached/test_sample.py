@@ -102,7 +102,7 @@ def test_attach_replace_undo_copy_remove_and_erase(site: InboxSite, user: Browse
     assert [column["name"] for column in table["columns"]] == ["id", "port_name", "price"]
     assert served(site, "rates") == first and "modified" not in file
     page = public(site, "/listing/nbs/rates")
-    assert "Preview the sample" in page and "<h2>Sample" in page, page
+    assert " data-sample" in page and "Download the sample" in page and "<h2>Files" not in page, page
     assert ATTACH not in edit(user, "rates").text and "no changes to save" in edit(user, "rates").submit(REVIEW).text
 
     review = attach(user, "rates", second, REPLACE, "Sample_2027.csv")
@@ -274,7 +274,7 @@ def test_a_list_with_formats(site: InboxSite, user: Browser) -> None:
     assert listing["extra"]["sampleURL"] == link and listing["distribution"] == [{"format": "CSV"}], listing
     assert stored(site, "p2")["extra"] == {"sampleURL": "https://a.example/my%20rows.csv"}
     page = public(site, "/listing/nbs/p2")
-    assert "View a sample" in page and "Preview the sample" not in page
+    assert "Open the sample" in page and "data-url" not in page
 
 
 def test_uploading_the_list_again(site: InboxSite, user: Browser) -> None:

@@ -127,12 +127,6 @@ def test_erasure_removes_the_english_titles() -> None:
                                     check=False).returncode == 1, "the erasure")
 
 
-def test_numbers_with_gaps_are_previewed_as_numbers() -> None:
-    company.attach("gaps", b"port,depth,berths,code\nA,1.5,NA,007\nB,NA,3,NA\nC,2.5,4,012\n")
-    [fold] = portal(host).get("/listing/ports/gaps").all("#first-rows")[0].all("details")
-    assert fold.attrs["data-types"].split() == ["string", "number", "integer", "string"], fold.attrs
-
-
 def test_a_long_spanish_list_under_the_two_people_rule() -> None:
     global company
     company = admit(host, "mills")

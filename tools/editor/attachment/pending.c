@@ -98,6 +98,7 @@ void editor_pending_add_sheets(struct node_view *view, const struct catalog_valu
 			is_hiding |= k > 0 && catalog_value_get_count(one, counts[k]) > 0;
 		}
 	}
+	node_view_copy(view, catalog_value_first(findings), "lacks_heading lacks_preview");
 	node_view_flag(view, "has_hidden_parts", is_hiding);
 	node_view_flag(view, "has_unread_parts", is_unread);
 }

@@ -19,7 +19,7 @@
 #define CELL_BYTES  80
 
 struct tally {
-	uint32_t emails, phones, misses;
+	uint32_t emails, phones, misses, cells;
 	struct editor_identities identities;
 	char heading[CELL_BYTES]; /* "" unless it suggests contact details */
 	bool is_alone;            /* in its row, so it may be a title */
@@ -118,6 +118,7 @@ int editor_form_contents_row(void *arg, const struct node_reader_cells_row *row)
 		struct tally *tally = row->number > 0 ? &contents->tallies[i] : &contents->comments;
 
 		filled += row->cells[i].text[0] != '\0';
+		tally->cells++;
 		r = search_cell(tally, row->cells[i].text);
 		if (r == 0 && strchr(row->cells[i].text, '@') == NULL)
 			r = search(tally, row->cells[i].link); /* a name may link to an address */
@@ -136,6 +137,11 @@ int editor_form_contents_line(void *arg, const struct node_reader_cells_row *row
 		for (const char *at = row->cells[i].text; (at = strchr(at, '\n')) != NULL; at++)
 			contents->inner_lines++;
 	return r;
+}
+
+bool editor_form_contents_is_wider(const struct editor_form_contents *contents, size_t cells)
+{
+	return cells < COLUMNS_MAX && contents->tallies[cells].cells >= (contents->rows + 1) / 2;
 }
 
 static struct catalog_value *new_finding(const struct catalog_reader_result_sheet *sheet,

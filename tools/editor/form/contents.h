@@ -20,6 +20,9 @@ int editor_form_contents_sheet(void *arg, const struct catalog_reader_result_she
 /* The same for a row of text, whose number counts lines and not rows. */
 int editor_form_contents_line(void *arg, const struct node_reader_cells_row *row);
 
+/* Whether most rows of the current sheet have more than so many cells. */
+bool editor_form_contents_is_wider(const struct editor_form_contents *contents, size_t cells);
+
 /* Free the contents, which may be NULL, and return the findings and the first rows of the described
  * sheet, as [{line, cells: [text]}].  result, which may be NULL, names that sheet's columns.  The
  * caller owns both; they are NULL if nothing was read. */

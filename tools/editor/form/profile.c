@@ -21,6 +21,7 @@
 #include "node/reader/profile.h"
 #include "tools/editor/form/contents.h"
 #include "tools/editor/form/grid.h"
+#include "tools/editor/form/tree.h"
 #include "tools/editor/review/addresses.h"
 #include "tools/editor/review/identities.h"
 
@@ -203,15 +204,22 @@ static int ignore_end(void *arg, uint64_t formula_errors)
 	return 0;
 }
 
-/* The profile of text keeps only the start of each cell, so the search needs its own pass. */
-static int search_text(struct node_reader *reader, int fd, struct editor_form_contents *contents)
+/* The profile of text keeps only the start of each cell, so the search needs its own pass.
+ * R's write.table() saves row labels without a heading, so each name stands above the wrong column;
+ * *ret_lacks_heading says so.  A few rows with extra cells do not count. */
+static int search_text(struct node_reader *reader, int fd,
+		       const struct node_reader_profile_result *result,
+		       struct editor_form_contents *contents, bool *ret_lacks_heading)
 {
 	const struct node_reader_cells_handler handler = {editor_form_contents_line, ignore_end,
 							  contents};
+	size_t headings = catalog_value_count(catalog_value_get(result->table, "headings"));
 	struct catalog_reader_result_sheet sheet = {.is_described = true};
 	struct node_error ignored;
 
 	sheet.is_unread = node_reader_cells_read(reader, fd, "", &handler, &ignored) != 0;
+	*ret_lacks_heading = headings > 0 && headings < result->column_count &&
+			     editor_form_contents_is_wider(contents, headings);
 	return editor_form_contents_sheet(contents, &sheet);
 }
 
@@ -241,6 +249,7 @@ int editor_form_profile_read(int fd, const char *name, struct editor_form_profil
 	struct node_reader_profile *pass = NULL;
 	struct catalog_scanned scan = {.rows = -1};
 	struct node_reader *reader = NULL;
+	bool lacks_heading = false;
 	int r = contents != NULL ? 0 : -ENOMEM;
 
 	if (profile->is_chosen)
@@ -258,13 +267,22 @@ int editor_form_profile_read(int fd, const char *name, struct editor_form_profil
 		r = editor_form_contents_sheet(
 			contents, &(struct catalog_reader_result_sheet){.is_unread = true});
 	if (r == 0 && result != NULL && result->dialect.delimiter[0] != '\0')
-		r = search_text(reader, fd, contents);
+		r = search_text(reader, fd, result, contents, &lacks_heading);
+	if (lacks_heading)
+		result = NULL;
 	if (r == 0) {
 		*ret_error = (struct node_error){0};
 		profile->file = catalog_map_check(
 			&r, describe(name, scan, result, is_clear(result, profile)));
 	}
 	profile->findings = editor_form_contents_close(contents, result, &profile->top);
+	if (profile->findings != NULL && lacks_heading)
+		catalog_map_put(&r, editor_form_tree_own(catalog_value_first(profile->findings)),
+				"lacks_heading", catalog_value_new_bool(true));
+	if (profile->findings != NULL && result != NULL &&
+	    catalog_one_of_words(catalog_value_get_text(result->table, "format"), "xls ods"))
+		catalog_map_put(&r, editor_form_tree_own(catalog_value_first(profile->findings)),
+				"lacks_preview", catalog_value_new_bool(true));
 	node_reader_profile_free(pass);
 	node_reader_free(reader);
 	return r;

@@ -111,6 +111,7 @@ int editor_item_add_preview(struct editor_review *review, struct node_view *view
 			&request->page,
 			&(struct node_listing_answers){
 				.show = show,
+				.is_local = true, /* no file is read */
 				.cite = citation.len > 0 ? (const char *)citation.bytes : ""});
 		request->page.view = request->view;
 	}

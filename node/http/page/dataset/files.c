@@ -5,7 +5,6 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/base/one_of.h"
 #include "catalog/base/utf8.h"
 #include "catalog/format/contact.h"
 #include "catalog/model/columns.h"
@@ -17,6 +16,7 @@
 #include "catalog/vocabulary/format.h"
 #include "catalog/base/value_get.h"
 #include "node/budget.h"
+#include "node/http/page/dataset/columns.h"
 #include "node/http/page/language.h"
 #include "node/http/page/names.h"
 #include "catalog/vocabulary/sign_in.h"
@@ -28,11 +28,6 @@
 #define FORMAT_MAX 24   /* bytes of what fits on a button */
 #define LONG_TITLE 120  /* bytes: a longer one is a sentence, and stands as text */
 #define NAME_BYTES 512  /* limit for the name of an untitled file */
-
-#define COLUMNS_FOLDED 30 /* a longer table is folded */
-#define COLUMNS_SHOWN  20 /* above the fold */
-
-#define DETECTED_BYTES 512 /* of the descriptions of columns */
 
 #define PLAIN "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-"
 #define SPDX  "checksumAlgorithm_" /* precedes the name in an algorithm's IRI */
@@ -47,7 +42,7 @@ struct files {
 	const struct node_files_access *access;
 	size_t table_count;                   /* files that have rows, or may have */
 	int64_t rows;                         /* of the last of them; 0 if unknown */
-	const struct catalog_value *featured; /* the distribution in the section "Columns" */
+	const struct catalog_value *featured; /* the distribution in the section "Data" */
 	const struct catalog_value *main;     /* the first distribution with the best reach */
 	enum reach reach;
 	struct node_view *bare_formats; /* see is_bare() */
@@ -91,25 +86,7 @@ static struct node_view *add_button(struct node_view *parent, const char *url)
 
 /* --- files -------------------------------------------------------------------------------- */
 
-/* The plain name of a common type.  Any other type, such as "varchar(20)", says more as it is. */
-static const char *name_type(const struct node_page *page, const char *type)
-{
-	static const char *const names[][2] = {
-		{"string text", NODE_WORDS("text")},
-		{"integer int", NODE_WORDS("whole number")},
-		{"number numeric", NODE_WORDS("number")},
-		{"boolean bool", NODE_WORDS("yes or no")},
-		{"date", NODE_WORDS("date")},
-		{"datetime timestamp", NODE_WORDS("date and time")},
-	};
-
-	for (size_t i = 0; i < sizeof names / sizeof *names && type[0] != '\0'; i++)
-		if (strchr(type, ' ') == NULL && catalog_one_of_words(type, names[i][0]))
-			return node_words_text(page->words, names[i][1]);
-	return type;
-}
-
-/* Add the description of a table or file, or false. */
+/* Add the description of a file, or false. */
 static void add_description(const struct files *files, struct node_view *view, const char *key,
 			    const char *text, const char *tag)
 {
@@ -120,85 +97,6 @@ static void add_description(const struct files *files, struct node_view *view, c
 	view = node_view_map(view, key);
 	node_view_text(view, "text", text);
 	node_language_mark(files->page, view, node_language_of_text(text, tag, files->lang));
-}
-
-/* One column's description is often too short for detection, so the first ones are joined. */
-static const char *language_of(const struct files *files, const struct catalog_columns_table *table)
-{
-	char text[DETECTED_BYTES] = " ";
-
-	for (size_t i = 0, len = 0; i < table->count && i < COLUMNS_SHOWN && len < sizeof text; i++)
-		len += (size_t)snprintf(text + len, sizeof text - len, "%s ",
-					catalog_columns_at(table, i).description);
-	return node_language_of_text(text, NULL, files->lang);
-}
-
-/* Add "columns": those of a table from one position up to another. */
-static void add_columns(const struct files *files, struct node_view *view,
-			const struct catalog_columns_table *table, size_t from, size_t to)
-{
-	struct node_view *list = node_view_list(view, "columns");
-	const char *lang = language_of(files, table);
-	bool is_typed = false, is_described = false;
-
-	for (size_t i = from; i < to && !node_budget_is_spent(); i++) {
-		struct catalog_column column = catalog_columns_at(table, i);
-		const char *about =
-			column.description[0] != '\0' ? column.description : column.title;
-		struct node_view *row = node_view_map(list, NULL);
-
-		node_view_text(row, "name", column.name);
-		node_view_text(row, "type", name_type(files->page, column.type));
-		node_view_text(row, "about", about);
-		node_language_mark(files->page, row, node_language_of_text(about, NULL, lang));
-		is_typed |= column.type[0] != '\0';
-		is_described |= about[0] != '\0';
-	}
-	node_view_number(view, "count", (int64_t)(to - from));
-	node_view_flag(view, "typed", is_typed);
-	node_view_flag(view, "described", is_described);
-}
-
-/* Add a table to the section "Columns".  Only the first is open. */
-static void add_table(const struct files *files, struct node_view *list,
-		      const struct catalog_columns_table *table, bool is_first)
-{
-	const struct catalog_value *all = catalog_value_get(files->listing, "distribution");
-	const char *title = catalog_listing_text(catalog_value_get(table->file, "title"),
-						 files->page->texts, NULL);
-	size_t shown = is_first && table->count > COLUMNS_FOLDED ? COLUMNS_SHOWN : table->count;
-	struct node_view *view = node_view_map(list, NULL);
-
-	if (table->file != NULL &&
-	    (catalog_value_count(all) == 1 || title == NULL || strlen(title) > LONG_TITLE))
-		title = "";
-	node_view_text(view, "label", title != NULL ? title : table->name);
-	add_description(files, view, "remark", table->description, NULL);
-	node_view_flag(view, "closed", !is_first);
-	add_columns(files, view, table, 0, shown);
-	if (shown < table->count)
-		add_columns(files, node_view_map(view, "rest"), table, shown, table->count);
-}
-
-/* Add "column_section", with the tables of the dataset or else that of the first file that has one.
- */
-static void add_tables(struct files *files)
-{
-	struct catalog_columns_table table = {0};
-	struct node_view *view = NULL, *list = NULL;
-	size_t count = 0;
-
-	while (catalog_columns_next(files->listing, &table) && (count == 0 || table.file == NULL)) {
-		if (count == 0) {
-			view = node_view_map(files->page->view, "column_section");
-			list = node_view_list(view, "tables");
-		}
-		add_table(files, list, &table, count == 0);
-		files->featured = table.file;
-		count += table.count;
-	}
-	if (count > 0)
-		node_view_number(view, "count", (int64_t)count);
 }
 
 /* The digest, and the usual name of its algorithm: "SHA-256". */
@@ -494,7 +392,8 @@ static void add_files(struct files *files, struct node_view *parent, size_t from
 			node_names_add(page, view, "licence", "licence", licence);
 		add_properties(page, node_view_list(view, "properties"), one);
 		if (one != files->featured && catalog_columns_of_file(one, &table))
-			add_columns(files, node_view_map(view, "table"), &table, 0, table.count);
+			node_columns_add(page, node_view_map(view, "table"), listing, &table, one,
+					 NULL, SIZE_MAX);
 	}
 }
 
@@ -556,7 +455,7 @@ static const char *add_action(const struct files *files, const char *service)
 }
 
 bool node_files_add(struct node_page *page, const struct catalog_value *show,
-		    const struct node_files_access *access)
+		    const struct node_files_access *access, const struct catalog_value *featured)
 {
 	const struct catalog_value *listing = catalog_value_get(show, "listing");
 	size_t count = catalog_value_count(catalog_value_get(listing, "distribution"));
@@ -565,12 +464,12 @@ bool node_files_add(struct node_page *page, const struct catalog_value *show,
 		.listing = listing,
 		.lang = node_language_of_listing(listing),
 		.access = access,
+		.featured = featured,
 		.bare_formats = node_view_list(page->view, "bare_formats"),
 	};
 	const char *service = add_services(page, listing), *kind;
 	bool is_lone;
 
-	add_tables(&files);
 	add_files(&files, page->view, 0, SHOWN);
 	if (count > SHOWN) {
 		struct node_view *view = node_view_map(page->view, "folded");
@@ -585,10 +484,9 @@ bool node_files_add(struct node_page *page, const struct catalog_value *show,
 	kind = add_action(&files, service);
 	node_view_text(page->view, "action_kind", kind);
 	node_view_count(page->view, "several_files", count > 1 ? (int64_t)count : 0);
-	/* The main action stands for a single download, which then needs no section. */
-	is_lone = count == 1 && service == NULL && strcmp(kind, "download") == 0;
-	node_view_flag(page->view, "lone_sample",
-		       count == 1 && service == NULL && files.has_sample);
+	/* The main action or the section "Data" has the link of a single file. */
+	is_lone = count == 1 && service == NULL &&
+		  (files.has_sample || strcmp(kind, "download") == 0);
 	node_view_flag(page->view, "lone_file", is_lone);
 	node_view_flag(page->view, "has_files", !is_lone && (count > 0 || service != NULL));
 	node_view_count(page->view, "dataset_rows", files.table_count == 1 ? files.rows : 0);

@@ -20,9 +20,10 @@ void node_files_access_close(struct node_files_access *access);
 
 /* Add the data of files.html and action.html: the distributions and services in the response
  * to `show`, and the main action of its page.  Returns whether that action is to contact the
- * publisher, because nothing leads to the data. */
+ * publisher, because nothing leads to the data.  The columns of featured, which may be NULL, are
+ * left to the section "Data". */
 bool node_files_add(struct node_page *page, const struct catalog_value *show,
-		    const struct node_files_access *access);
+		    const struct node_files_access *access, const struct catalog_value *featured);
 
 /* Add "title", the name of a distribution, for text.html. */
 void node_files_add_title(const struct node_page *page, struct node_view *view,

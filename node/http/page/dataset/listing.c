@@ -368,7 +368,9 @@ static bool add_dataset(struct node_page *page, const struct node_listing_answer
 	const struct catalog_value *show = answers->show;
 	const struct catalog_value *listing = catalog_value_get(show, "listing");
 	struct node_view *view = page->view;
-	bool needs_contact = node_files_add(page, show, access);
+	bool needs_contact = node_files_add(
+		page, show, access,
+		node_preview_add(page, show, access, answers->is_local, answers->policy));
 
 	add_common(page, answers);
 	add_heading(page, show);
@@ -422,7 +424,6 @@ void node_listing_write(struct node_page *page, const struct node_listing_answer
 	if (shown.machine.text != NULL && page->texts[0] != '\0')
 		node_view_text(page->view, "machine_title", shown.machine.text);
 	node_files_access_init(&access, answers->show);
-	node_preview_add(page, answers->show, &access, answers->is_local, answers->policy);
 	if (add_dataset(page, answers, &access) ||
 	    catalog_value_get_bool(catalog_value_get(answers->show, "terms"), "requestable"))
 		node_report_add_request(page, answers, title);

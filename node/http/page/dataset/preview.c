@@ -5,20 +5,19 @@
 #include <string.h>
 
 #include "catalog/base/count.h"
-#include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
-#include "catalog/model/columns.h"
 #include "catalog/model/file.h"
-#include "catalog/model/scanned.h"
+#include "catalog/model/listing.h"
 #include "catalog/vocabulary/attached.h"
 #include "catalog/vocabulary/sign_in.h"
 #include "node/branding/branding.h"
 #include "node/budget.h"
 #include "node/http/page/assets/embedded.h"
-#include "node/http/page/dataset/files.h"
+#include "node/http/page/dataset/columns.h"
 
-#define COLUMNS_MAX  50  /* as in rows.mjs */
-#define SEARCHED_MAX 200 /* columns of a stated schema */
+#define TABLE_UNFOLDED_MAX 30  /* columns */
+#define FILE_UNFOLDED_MAX  100 /* of a file that the browser can read */
+#define LABEL_BYTES_MAX    120 /* a longer title of a file is a sentence */
 
 struct node_asset node_preview_script = {.name = "preview.js", .text = node_embedded_preview};
 
@@ -56,16 +55,24 @@ bool node_preview_origin(const char *url, bool is_local, struct node_url *ret_or
 	return ret_origin->is_tls && dot != NULL && isalpha((unsigned char)dot[1]);
 }
 
-/* Whether a distribution is an open text file with rows under a known header. */
+/* The signed sheet of an .xlsx file; "" for any other format. */
+static const char *sheet_of(const struct catalog_scanned *scan)
+{
+	return strcmp(catalog_value_get_text(scan->table, "format"), "xlsx") == 0
+		       ? catalog_value_get_text(scan->table, "sheet")
+		       : "";
+}
+
+/* Whether a distribution is open text or .xlsx, with rows under a known header. */
 static bool is_readable(const struct node_files_access *access, const struct catalog_value *file,
 			struct catalog_scanned *ret_scan)
 {
 	const struct catalog_dialect *dialect = &ret_scan->dialect;
 
 	if (!catalog_scanned_read(file, ret_scan) || ret_scan->rows <= 0 ||
-	    dialect->delimiter[0] == '\0' || dialect->header_row == 0 ||
+	    dialect->header_row == 0 ||
+	    (dialect->delimiter[0] == '\0' && sheet_of(ret_scan)[0] == '\0') ||
 	    strncmp(dialect->encoding, "utf-32", 6) == 0 || /* browsers cannot decode it */
-	    catalog_scanned_url(file) == NULL ||
 	    (catalog_file_classes(file) & CATALOG_FILE_GZIP) != 0)
 		return false;
 	if (catalog_attached_read(access->id, file, NULL))
@@ -83,50 +90,74 @@ static bool is_own(const struct node_page *page, const struct node_url *origin)
 	       strcmp(inbox.text, origin->text) == 0;
 }
 
-static bool is_known_type(const char *type)
+/* Add the data of data-file.html.  Returns the columns of the table that it includes. */
+static const struct catalog_value *add_file(const struct node_page *page, struct node_view *view,
+					    const struct catalog_value *show,
+					    const struct catalog_value *file,
+					    const struct catalog_scanned *scan)
 {
-	return type[0] != '\0' && strchr(type, ' ') == NULL &&
-	       catalog_one_of_words(type, "string text boolean integer number date datetime");
+	const struct catalog_value *listing = catalog_value_get(show, "listing");
+	struct catalog_columns_table table = node_columns_find(listing, file, scan);
+
+	node_files_add_title(page, view, listing, file);
+	node_view_text(view, "url", catalog_scanned_url(file));
+	node_view_flag(view, "is_sample", catalog_attached_is_sample(listing, file));
+	node_view_flag(view, "is_attached",
+		       catalog_attached_read(catalog_value_get_text(show, "id"), file, NULL));
+	node_view_text(view, "sha256", scan->sha256);
+	node_view_time(view, "date", NODE_VIEW_DATE, scan->date);
+	node_view_bytes(view, "size", scan->size > 0 ? scan->size : 0);
+	node_view_print(view, "bytes", "%lld", (long long)scan->size);
+	node_view_print(view, "rows", "%lld", (long long)scan->rows);
+	node_view_count(view, "row_count", scan->rows);
+	node_view_text(view, "sheet", sheet_of(scan));
+	node_view_print(view, "delimiter", "%d", scan->dialect.delimiter[0]);
+	node_view_text(view, "encoding", scan->dialect.encoding);
+	node_view_print(view, "header_row", "%u", (unsigned)scan->dialect.header_row);
+	node_view_text(view, "decimal", scan->dialect.decimal);
+	node_view_text(view, "label", table.file == NULL ? table.name : "");
+	node_columns_add(page, view, listing, &table, file, scan, FILE_UNFOLDED_MAX);
+	return table.columns;
 }
 
-/* Add the type of each column, in the file's order.  A schema that the publisher stated overrides
- * the scan, but may have another order.  Numbers with gaps such as "NA" are signed as strings, with
- * a hint. */
-static void add_types(struct node_view *view, const struct catalog_value *file,
-		      const struct catalog_scanned *scan)
+/* Add "tables": those of the dataset but the one whose columns are `shown`.  Without any table or
+ * *featured, add that of the first file that has one, which becomes *featured. */
+static bool add_tables(const struct node_page *page, const struct catalog_value *listing,
+		       const struct catalog_value *shown, const struct catalog_value **featured)
 {
-	const struct catalog_value *columns = catalog_scanned_columns(scan);
-	const struct catalog_value *hints = catalog_value_get(scan->table, "hints");
-	struct node_view *list = node_view_list(view, "types");
+	bool has_several = catalog_value_count(catalog_value_get(listing, "distribution")) > 1;
+	struct node_view *list = node_view_list(page->view, "tables");
 	struct catalog_columns_table table = {0};
-	size_t stated = catalog_columns_of_file(file, &table) ? table.count : 0;
+	bool has_any = *featured != NULL;
 
-	for (size_t i = 0; i < catalog_value_count(columns) && i < COLUMNS_MAX; i++) {
-		const struct catalog_value *scanned = catalog_value_at(columns, i, NULL);
-		const char *name = catalog_value_get_text(scanned, "name");
-		const char *type = catalog_value_get_text(scanned, "type");
-		const char *hint = i < catalog_value_count(hints)
-					   ? catalog_value_text(catalog_value_at(hints, i, NULL))
-					   : NULL;
+	while (catalog_columns_next(listing, &table) && (!has_any || table.file == NULL)) {
+		const char *title = catalog_listing_text(catalog_value_get(table.file, "title"),
+							 page->texts, NULL);
+		bool is_closed = has_any && table.name[0] != '\0';
+		struct node_view *view;
 
-		for (size_t k = 0; k < stated && k < SEARCHED_MAX; k++) {
-			struct catalog_column column = catalog_columns_at(&table, (i + k) % stated);
-
-			if (strcmp(column.name, name) == 0 && is_known_type(column.type)) {
-				type = column.type;
-				break;
-			}
+		if (table.columns == shown)
+			continue;
+		view = node_view_map(list, NULL);
+		if (table.file != NULL) {
+			*featured = table.file;
+			if (!has_several || title == NULL || strlen(title) > LABEL_BYTES_MAX)
+				title = "";
 		}
-		if (hint != NULL && is_known_type(hint) && strcmp(type, "string") == 0)
-			type = hint;
-		node_view_text(list, NULL, is_known_type(type) ? type : "string");
+		node_view_text(view, "label", title != NULL ? title : table.name);
+		node_view_flag(view, "closed", is_closed);
+		node_columns_add(page, view, listing, &table, table.file, NULL,
+				 is_closed ? SIZE_MAX : TABLE_UNFOLDED_MAX);
+		has_any = true;
 	}
+	return has_any;
 }
 
 /* Keep "{number}" and the like in the messages that preview.js completes. */
 static void add_placeholders(struct node_view *parent)
 {
-	static const char *const names[] = {"number", "total", "start", "end", "share"};
+	static const char *const names[] = {"number", "total", "start", "end",
+					    "value",  "rows",  "name",  "date"};
 	struct node_view *view = node_view_map(parent, "placeholders");
 
 	for (size_t i = 0; i < COUNT(names); i++)
@@ -134,13 +165,15 @@ static void add_placeholders(struct node_view *parent)
 	node_view_number(view, "count", 1);
 }
 
-void node_preview_add(struct node_page *page, const struct catalog_value *show,
-		      const struct node_files_access *access, bool is_local,
-		      struct catalog_buffer *policy)
+const struct catalog_value *node_preview_add(struct node_page *page,
+					     const struct catalog_value *show,
+					     const struct node_files_access *access, bool is_local,
+					     struct catalog_buffer *policy)
 {
 	const struct catalog_value *listing = catalog_value_get(show, "listing");
 	const struct catalog_value *files = catalog_value_get(listing, "distribution");
-	struct node_view *list = node_view_list(page->view, "first_rows");
+	const struct catalog_value *featured = NULL, *shown = NULL;
+	struct node_view *list = node_view_list(page->view, "data_files");
 	struct node_url found[NODE_PREVIEW_FILES_MAX];
 	char origins[NODE_PREVIEW_FILES_MAX * NODE_URL_BYTES + 1] = "", *end = origins;
 	size_t count = 0;
@@ -148,7 +181,7 @@ void node_preview_add(struct node_page *page, const struct catalog_value *show,
 	for (size_t i = 0; i < catalog_value_count(files) && count < NODE_PREVIEW_FILES_MAX &&
 			   !node_budget_is_spent();
 	     i++) {
-		const struct catalog_value *file = catalog_value_at(files, i, NULL);
+		const struct catalog_value *file = catalog_value_at(files, i, NULL), *columns;
 		const char *url = catalog_scanned_url(file);
 		struct catalog_scanned scan;
 		struct node_view *view;
@@ -158,30 +191,27 @@ void node_preview_add(struct node_page *page, const struct catalog_value *show,
 		    !is_readable(access, file, &scan))
 			continue;
 		view = node_view_map(list, NULL);
-		node_files_add_title(page, view, listing, file);
-		node_view_text(view, "url", url);
-		node_view_flag(view, "is_sample", catalog_attached_is_sample(listing, file));
-		node_view_text(view, "sha256",
-			       catalog_attached_read(catalog_value_get_text(show, "id"), file, NULL)
-				       ? scan.sha256
-				       : "");
+		columns = add_file(page, view, show, file, &scan);
 		node_view_text(view, "host", found[count].authority);
-		node_view_print(view, "delimiter", "%d", scan.dialect.delimiter[0]);
-		node_view_text(view, "encoding", scan.dialect.encoding);
-		node_view_print(view, "header_row", "%u", (unsigned)scan.dialect.header_row);
-		node_view_text(view, "decimal", scan.dialect.decimal);
-		node_view_print(view, "rows", "%lld", (long long)scan.rows);
-		node_view_number(view, "count", scan.rows);
-		node_view_flag(view, "starts_open", count == 0 && is_own(page, &found[0]));
-		add_types(view, file, &scan);
+		node_view_flag(view, "is_own", is_own(page, &found[count]));
+		if (count == 0) {
+			featured = file;
+			shown = columns;
+		}
 		while (strcmp(found[same].text, found[count].text) != 0)
 			same++;
 		if (same == count++)
 			end = stpcpy(stpcpy(end, " "), found[same].text);
 	}
-	if (count == 0)
-		return;
-	add_placeholders(page->view);
-	page->script = &node_preview_script;
-	node_page_allow(page, origins, policy);
+	node_view_flag(page->view, "has_file_menu", count > 1);
+	node_view_flag(page->view, "data_section",
+		       add_tables(page, listing, shown, &featured) ||
+			       catalog_value_get_text(catalog_value_get(show, "terms"),
+						      "sample")[0] != '\0');
+	if (count > 0 && policy != NULL) {
+		add_placeholders(page->view);
+		page->script = &node_preview_script;
+		node_page_allow(page, origins, policy);
+	}
+	return featured;
 }

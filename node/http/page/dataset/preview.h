@@ -1,4 +1,4 @@
-/* node/http/page/dataset/preview.h - offers the first rows of a dataset's files.
+/* node/http/page/dataset/preview.h - the section "Data" of a dataset's page.
  *
  * The node never reads a file.  It gives assets/preview.js the file's URL and signed dialect, and
  * adds the file's origin to the page's connect-src.  Any member can write that URL, so an origin is
@@ -23,10 +23,12 @@ bool node_preview_is_loopback(const char *url);
  * public host name, or both it and the page (is_local) are on the loopback interface. */
 bool node_preview_origin(const char *url, bool is_local, struct node_url *ret_origin);
 
-/* Add the data of first-rows.html for the response to `show`.  If there is a preview, policy is
- * written as by node_page_allow(). */
-void node_preview_add(struct node_page *page, const struct catalog_value *show,
-		      const struct node_files_access *access, bool is_local,
-		      struct catalog_buffer *policy);
+/* Add the data of data.html for the response to `show`.  If the browser can read a file, policy is
+ * written as by node_page_allow(); it is NULL for a page without the script.  Returns the
+ * distribution whose columns the section shows first, or NULL. */
+const struct catalog_value *node_preview_add(struct node_page *page,
+					     const struct catalog_value *show,
+					     const struct node_files_access *access, bool is_local,
+					     struct catalog_buffer *policy);
 
 #endif

@@ -9,6 +9,7 @@
 #include "catalog/ledger/log/details.h"
 #include "catalog/model/address.h"
 #include "node/answer/powers.h"
+#include "node/answer/trust.h"
 #include "node/http/page/mailto.h"
 
 /* Mail programs cut long URLs, and each byte can take three characters. */
@@ -132,6 +133,33 @@ static void add_complaint(const struct node_page *page, struct node_view *view,
 	catalog_value_free(details);
 }
 
+/* Add "host_silent" if the node that serves the member's forms and files is stale. */
+static void add_silence(const struct node_page *page, const struct catalog_value *member)
+{
+	const struct node_page_reader *reader = &page->reader;
+	const char *name =
+		node_trust_is_hosted(member)
+			? catalog_value_get_text(catalog_value_get(member, "hosting"), "host")
+			: catalog_value_get_text(member, "name");
+	const struct catalog_member *host =
+		reader->store != NULL ? catalog_charter_member_named(reader->charter, name) : NULL;
+	struct catalog_log_status status;
+	struct catalog_value *fields;
+	struct catalog_txn *txn;
+
+	if (host == NULL || catalog_store_begin(reader->store, &txn) != 0)
+		return;
+	fields = catalog_map_new();
+	if (catalog_log_status(txn, host->index, &status) == 0 &&
+	    node_trust_freshness_fields(&fields, reader->charter, txn, host, &status,
+					page->now_s) == 0 &&
+	    catalog_value_get_bool(fields, "old"))
+		node_view_time(node_view_map(page->view, "host_silent"), "date", NODE_VIEW_DATE,
+			       catalog_value_get_text(fields, "current"));
+	catalog_store_end(txn);
+	catalog_value_free(fields);
+}
+
 /* Continue the NUL-terminated body with a line for each thing that a publisher needs to know. */
 static int add_questions(const struct node_page *page, struct catalog_buffer *body)
 {
@@ -159,6 +187,9 @@ static void add_contacts(struct node_page *page, const struct node_listing_answe
 	const char *subject =
 		is_request ? NODE_WORDS("Access request") : NODE_WORDS("Problem with a dataset");
 	struct node_view *view = node_view_map(page->view, is_request ? "request" : "report");
+	const char *email = catalog_contact_email(listing, details, room);
+	const char *website = catalog_contact_website(listing, details);
+	const char *site = website[0] != '\0' ? strstr(website, "://") + 3 : "";
 	struct catalog_buffer body = {0};
 
 	shorten(title != NULL && title[0] != '\0' ? title
@@ -166,8 +197,8 @@ static void add_contacts(struct node_page *page, const struct node_listing_answe
 		line);
 	if (write_body(answers, line, &body) == 0 &&
 	    (!is_request || add_questions(page, &body) == 0)) {
-		add_mail(view, "to_publisher", catalog_contact_email(listing, details, room),
-			 node_words_text(page->words, subject), line, &body);
+		add_mail(view, "to_publisher", email, node_words_text(page->words, subject), line,
+			 &body);
 		add_mail(view, "to_operator", is_request ? NULL : page->reader.operator_contact,
 			 node_words_text(page->words, NODE_WORDS("Legal complaint")), line, &body);
 	} else {
@@ -180,7 +211,10 @@ static void add_contacts(struct node_page *page, const struct node_listing_answe
 		has_phone |=
 			catalog_value_get(catalog_value_at(contacts, i, NULL), "phone") != NULL;
 	node_view_flag(view, "has_phone", has_phone);
-	node_view_text(view, "website", catalog_contact_website(listing, details));
+	node_view_text(view, "website", website);
+	node_view_text_n(view, "site", site, strcspn(site, "/?#"));
+	node_view_flag(view, "has_address",
+		       website[0] != '\0' || (email != NULL && email[0] != '\0'));
 	catalog_buffer_close(&body);
 }
 
@@ -188,6 +222,7 @@ void node_report_add(struct node_page *page, const struct node_listing_answers *
 		     const char *title)
 {
 	add_contacts(page, answers, title, CATALOG_CONTACT_REPORT);
+	add_silence(page, catalog_value_get(answers->show, "member"));
 }
 
 void node_report_add_request(struct node_page *page, const struct node_listing_answers *answers,

@@ -1,0 +1,92 @@
+/* Stores a table by column: each different value once, and one number for each cell.
+ *
+ * The cells "NW", "", "NW" and "SE" become the values ["", "NW", "SE"], the counts [1, 2, 1] and the ids [1, 0, 1, 2].
+ *
+ * Invariants: value 0 is the empty cell.  The counts of each column add up to the table's length. */
+
+/**
+ * @typedef {{values: string[], counts: number[], ids: Uint32Array}} Column
+ *
+ * @callback RowHandler receives each row that has content
+ * @param {string[]} cells at most COLUMNS_MAX; empty cells may be absent
+ * @param {number} line counted from 1, including empty rows
+ * @returns {boolean} whether to continue
+ */
+
+export const COLUMNS_MAX = 500; // as for a scan
+export const CELLS_MAX = 20e6, VALUES_MAX = 2e6;
+
+export class Table {
+	/**
+	 * @param {number[]} positions of the cells to keep from each row; at least one
+	 * @param {number} expected_rows only affects the speed
+	 */
+	constructor(positions, expected_rows) {
+		this.positions = positions;
+		this.rows_max = Math.floor(CELLS_MAX / positions.length);
+		this.room = Math.min(Math.max(expected_rows, 1), this.rows_max);
+		this.length = 0;
+		this.value_count = 0;
+		/** @type {Column[]} */
+		this.columns = positions.map(() => ({ values: [""], counts: [0], ids: new Uint32Array(this.room) }));
+		this.indexes = positions.map(() => new Map([["", 0]]));
+	}
+
+	/** @param {number} room the number of rows */
+	resize(room) {
+		this.room = room;
+		for (const column of this.columns) {
+			const ids = new Uint32Array(room);
+			ids.set(column.ids.subarray(0, room));
+			column.ids = ids;
+		}
+	}
+
+	/**
+	 * Add a row, without the spaces around its cells.
+	 * @param {string[]} cells
+	 * @returns {boolean} false if the table exceeds a limit; it then takes no more rows
+	 */
+	add(cells) {
+		if (this.length === this.rows_max || this.value_count > VALUES_MAX) return false;
+		if (this.length === this.room) this.resize(Math.min(2 * this.room, this.rows_max));
+		for (let i = 0; i < this.columns.length; i++) {
+			const column = this.columns[i], text = (cells[this.positions[i]] ?? "").trim();
+			let id = this.indexes[i].get(text);
+			if (id === undefined) {
+				id = column.values.push(text) - 1;
+				column.counts.push(0);
+				this.indexes[i].set(text, id);
+				this.value_count++;
+			}
+			column.counts[id]++;
+			column.ids[this.length] = id;
+		}
+		this.length++;
+		return this.value_count <= VALUES_MAX;
+	}
+
+	/** Release the memory that only add() needs. */
+	close() {
+		this.indexes = [];
+		if (this.room > this.length) this.resize(this.length);
+	}
+
+	/**
+	 * @param {number} index
+	 * @returns {string[]}
+	 */
+	row(index) {
+		return this.columns.map(({ values, ids }) => values[ids[index]]);
+	}
+
+	/**
+	 * @param {number} count
+	 * @returns {Table} a copy of at most so many rows
+	 */
+	head(count) {
+		const copy = new Table([...this.positions.keys()], count);
+		while (copy.length < Math.min(count, this.length)) copy.add(this.row(copy.length));
+		return copy;
+	}
+}
