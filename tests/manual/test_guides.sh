@@ -42,7 +42,7 @@ STEPS
 cat >images <<'IMAGES'
 translated  | 1100,830 | http://127.0.0.1:38461/?q=naissances&lang=fr | Prénoms des nouveau-nés | Heat and premature births
 search      | 1200,838 | http://127.0.0.1:38461/?q=water | Search without translations | Country of data or member | Kenya | Sector | More filters | Export | CSVBibTeX | Feed Atom
-dataset     | 1100,1180 | http://127.0.0.1:38461/listing/health/cholera-water-points | 360 rows | Columns 6 | Download CSV | Any purpose | Share derived works | Licence | All details | Contact | Cite this dataset | BibTeX RIS CSL-JSON | Download with code | Report a problem with this dataset | The signature is valid
+dataset     | 1100,1180 | http://127.0.0.1:38461/listing/health/cholera-water-points | 360 rows | 6 columns | Show rows and figures | Download CSV | Any purpose | Share derived works | Licence | All details | Contact | Cite this dataset | BibTeX RIS CSL-JSON | Download with code | Report a problem with this dataset | The signature is valid
 network     | 1200,990 | http://127.0.0.1:38461/status | kept by 4 institutions | This site | In sync | Federation ID
 operator    | 1100,810 | http://127.0.0.1:7480/operator | No problems detected | In sync
 member-site | 1200,1064 | http://127.0.0.1:38461/members/ferries | Nine Isles Ferry Company | We carry two million passengers | 6 datasets | 200 USD / year | Ferry crossings and freight | On request
