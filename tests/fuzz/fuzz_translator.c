@@ -1,12 +1,15 @@
 /* The response of a translation service gives a translation without the key, or an error on one
- * line that has neither the key nor the original text. */
+ * line that has neither the key nor the original text.  Any text passes as its own translation. */
+#include <stdlib.h>
 #include <string.h>
 
 #include "catalog/base/count.h"
 #include "catalog/base/json.h"
 #include "catalog/base/utf8.h"
 #include "tests/fuzz/target.h"
+#include "tools/translate/minguo.h"
 #include "tools/translate/response.h"
+#include "tools/translate/title.h"
 
 #define TEXT        "Rice yield by county and season"
 #define KEY         "sk-0123456789abcdef"
@@ -32,6 +35,19 @@ static void check(const char *instruction, int status, const struct catalog_valu
 	catalog_value_free(translation);
 }
 
+static void check_title(const uint8_t *data, size_t size)
+{
+	char *text = strndup(size > 0 ? (const char *)data : "", size);
+	struct catalog_translation sent = {.from = "zh", .to = "en"};
+	struct catalog_buffer converted = {0};
+
+	require(text != NULL && tools_translate_minguo_convert(text, true, &converted) == 0);
+	sent.text = (const char *)converted.bytes;
+	require(tools_translate_title_check(&sent, "TW", sent.text) == NULL);
+	catalog_buffer_close(&converted);
+	free(text);
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	static const int statuses[] = {200, 302, 400, 403, 429, 500};
@@ -43,5 +59,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		check(INSTRUCTION, statuses[i], json);
 	}
 	catalog_value_free(json);
+	check_title(data, size);
 	return 0;
 }

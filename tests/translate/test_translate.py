@@ -114,6 +114,33 @@ def test_unchanged_names(site: Node) -> None:
         assert service.texts == ["Mercosur"] * count and not site.english(), service.texts
 
 
+def test_rejected_titles(site: Node) -> None:
+    wrong = {"Pozos de Chile": "Wells of Peru", "Pozos en 2019": "Wells", "Lagos y ríos": "Translates to:"}
+    service = Translator(lambda text, *_: wrong.get(text, "Wells of Bolivia, 2020"))
+    site.titles(*wrong, "Pozos de Bolivia en 2020")
+    output = site.translate(service, status=5)
+    assert all(f"title of {title.replace(' ', '-')} from" in output for title in wrong), output
+    assert list(site.english()) == ["Pozos-de-Bolivia-en-2020"]
+    for _ in range(2):
+        assert "rejected earlier were skipped (3)" in site.translate(service) and len(service.texts) == 4
+    assert site.translate(service, "--translator-model", "other", status=5).count("cannot translate") == 3
+    wrong["Pozos de Chile"], wrong["Pozos de Bolivia en 2020"] = "Chilean wells", "Wells"
+    site.translate(service, "--again", status=5)
+    assert site.english() == {"Pozos-de-Chile": "Chilean wells", "Pozos-de-Bolivia-en-2020": "Wells of Bolivia, 2020"}
+
+
+def test_titles_and_descriptions_differ(site: Node) -> None:
+    """A description is not checked, and its translation does not excuse an equal title."""
+    service = Translator(lambda *_: "Taxes")
+    text = {"zh-TW": "105年稅收"}
+    site.publish([{"member": "nbs", "id": "a", "listing": {"title": {"en": "A"}, "description": {"zh": "民國105年稅收"}}},
+                  {"member": "nbs", "id": "b", "listing": {"title": text, "description": text}},
+                  {"member": "nbs", "id": "c", "listing": {"title": text}}], "--withdraw-missing", "--yes")
+    assert site.translate(service, status=5).count("lacks a year") == 2 and not site.english()
+    assert service.texts == ["2016年稅收", "2016年稅收", "105年稅收"], service.texts
+    assert translations(listings(site)["b"], "description") == {"en": "Taxes"}
+
+
 def test_proxy(site: Node) -> None:
     """The key of a local service does not go to a proxy."""
     proxy, service = Translator(), Translator()

@@ -2,8 +2,10 @@
 # The optional translation service.  New settings are first tried on five titles in a temporary federation.
 
 TRANSLATION_SETTINGS=(translator translate-to translator-model translator-key-file)
-SAMPLE_TITLES=("en:Monthly electricity use by district" "zh:各区道路交通事故统计" "es:Precios de los alimentos por provincia"
-	"fr:Qualité de l'eau des rivières" "de:Standorte der öffentlichen Schulen")
+SAMPLE_TITLES=("en:Monthly electricity use in Kenya, 2022" "zh:2023年高雄市道路交通事故统计"
+	"es:Precios de los alimentos en México en 2021" "fr:Qualité de l'eau des rivières en Belgique en 2020"
+	"de:Standorte der öffentlichen Schulen in Köln 2019")
+sample_problem='' # why the samples have failed
 tried_translation='' # the settings that need no further trial
 
 translation_settings() {
@@ -29,9 +31,10 @@ read_translation_settings() {
 # A key file from an option or an answer, which must be copied for the harvester.
 new_translator_key() { printf '%s' "${given[translator-key-file]-${answers[translator-key-file]-}}"; }
 
-# Print each sample with its translations.  Fail if there are none.
+# Print each sample with its translations.  Fail if there are none, or if one is wrong.
 show_samples() {
 	local sample lines key status=1 options=(--translator "${value[translator]}" --to "${value[translate-to]}")
+	sample_problem="translated none of the sample titles. Check the service and its languages."
 	[[ $scratch ]] || scratch=$(mktemp -d)
 	local -x FEDCAT_DIR=$scratch/trial/a FEDCAT_URL=
 	key=$(new_translator_key)
@@ -46,13 +49,18 @@ show_samples() {
 		say "${error^}."
 		return 1
 	fi
-	fedcat translate "${options[@]}" --tries 1 --max-seconds 120 >/dev/null 2>"$scratch/errors" </dev/null || :
+	fedcat translate "${options[@]}" --tries 1 --max-seconds 120 --json >"$scratch/result" 2>"$scratch/errors" </dev/null || :
 	for sample in "${SAMPLE_TITLES[@]}"; do
 		lines=$(fedcat show "a/${sample%%:*}" | sed -n 's/^ *Translation:\? */    /p')
 		printf '  %s\n%s\n' "${sample#*:}" "${lines:-    (no translation)}"
 		[[ -z $lines ]] || status=0
 	done
 	say "$(sed 's/^cannot translate the title of [a-z]* from/From/' "$scratch/errors")"
+	if grep -Eq '"rejected_titles": ?[1-9]' "$scratch/result"; then
+		sample_problem="mistranslated a sample title. Choose a better model, because fedcat cannot detect every mistake."
+		say "Warning: the service $sample_problem"
+		status=1
+	fi
 	return "$status"
 }
 
@@ -67,7 +75,7 @@ try_translation() {
 		read_line reply -e
 		[[ ${reply:-${proposal//[a-z\/]/}} == [Yy]* ]] || return 1
 	elif [[ $proposal == y/N ]]; then
-		add_step "${value[translator]} translated none of the sample titles. Check the service and its languages."
+		add_step "${value[translator]} $sample_problem"
 	fi
 	tried_translation=$(translation_settings)
 }

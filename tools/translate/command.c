@@ -25,8 +25,10 @@
 #include "tools/harvest/idset.h"
 #include "tools/harvest/spool.h"
 #include "tools/translate/language.h"
+#include "tools/translate/minguo.h"
 #include "tools/translate/pending.h"
 #include "tools/translate/service.h"
+#include "tools/translate/title.h"
 #include "tools/translate/unchanged.h"
 #include "tools/web/outgoing.h"
 #include "tools/web/web_options.h"
@@ -55,6 +57,8 @@ struct translate {
 #define SAVE_EVERY_BYTES ((size_t)512 * 1024) /* of listings to sign */
 #define RECENT_MAX       1000                 /* responses that are kept for repeated texts */
 #define RECORD_BYTES     200                  /* that a translation needs besides its text */
+#define PAIR_BYTES       (2 * CATALOG_LANGUAGE_TAG_BYTES + 4) /* FROM to TO */
+#define KEY_BYTES        (CATALOG_HASH_HEX_BYTES + PAIR_BYTES)
 #define POSITION_BYTES   (CATALOG_MEMBER_NAME_BYTES_MAX + 24) /* MEMBER/ENTRY */
 
 struct run {
@@ -63,10 +67,12 @@ struct run {
 	struct tools_translate_unchanged unchanged;
 	struct tools_translate_tally *tally; /* NULL until a text needs it */
 	struct catalog_value *sources, *recent;
-	const char *member;
+	const char *member, *country;
 	const char *from; /* for texts of unknown language, or "" */
 	struct tools_progress progress;
 	uint64_t listings, total, translated, removed, failed, unknown, unsaved, saved_ms;
+	uint64_t rejected;     /* the failed titles whose translations were wrong */
+	uint64_t skipped;      /* the titles that an earlier run has rejected */
 	uint64_t dry_listings; /* that a real run would change */
 	bool is_full;          /* listings remain for the next draft */
 	int stop;              /* a negative errno that ends the run, with error */
@@ -204,16 +210,26 @@ static const char *machine_text(const struct catalog_value *listing, const char 
 		       : "";
 }
 
-/* Returns as tools_translate_service_ask(). */
+/* Returns as tools_translate_service_ask(), -EDOM if the translation of a title is wrong, or
+ * -ECANCELED if it was wrong in an earlier run. */
 static int add_translation(struct run *run, struct catalog_value *listing, const char *property,
 			   struct catalog_translation text, const char *key)
 {
+	bool is_title = strcmp(property, "title") == 0;
+	char rejection[KEY_BYTES + sizeof " rejected"];
 	struct catalog_value *response = NULL;
+	const char *problem;
 	size_t len = 0;
 	int r = 0;
 
 	if (tools_translate_unchanged_has(&run->unchanged, key))
 		return -EALREADY;
+	(void)snprintf(rejection, sizeof rejection, "%s rejected", key);
+	if (is_title && catalog_value_get(run->recent, key) == NULL &&
+	    tools_translate_unchanged_has(&run->unchanged, rejection)) {
+		tools_translate_unchanged_keep(&run->unchanged, rejection);
+		return -ECANCELED;
+	}
 	/* Every run would send a text again if its translation could not be stored. */
 	(void)catalog_value_measure(listing, CATALOG_VALUE_DEPTH_MAX, &len); /* decoded */
 	if (len + strlen(text.text) + RECORD_BYTES >
@@ -233,6 +249,13 @@ static int add_translation(struct run *run, struct catalog_value *listing, const
 		}
 		catalog_map_named(&run->recent, key, response);
 	}
+	problem = is_title ? tools_translate_title_check(&text, run->country,
+							 catalog_value_get_text(run->recent, key))
+			   : NULL;
+	if (problem != NULL) {
+		tools_translate_unchanged_keep(&run->unchanged, rejection);
+		return node_error_set(&run->error, -EDOM, "%s", problem);
+	}
 	text.text = catalog_value_get_text(run->recent, key);
 	r = catalog_translations_set(listing, property, &text, run->shared->listing_bytes_max);
 	return r == 0 ? 0
@@ -243,11 +266,20 @@ static int add_translation(struct run *run, struct catalog_value *listing, const
 static void translate_text(struct run *run, const char *id, struct catalog_value *listing,
 			   const char *property, struct catalog_translation text)
 {
-	char pair[2 * CATALOG_LANGUAGE_TAG_BYTES + 4], key[CATALOG_HASH_HEX_BYTES + sizeof pair];
+	bool is_taiwanese = strcmp(run->country, "TW") == 0 || strstr(text.from, "-TW") != NULL;
+	char pair[PAIR_BYTES], key[KEY_BYTES];
 	struct tools_idset *failed = &run->shared->failed;
+	struct catalog_buffer sent = {0};
 	struct catalog_hash hash;
-	int r;
+	int r = tools_translate_minguo_convert(
+		text.text, is_taiwanese && strcmp(property, "title") == 0, &sent);
 
+	if (r != 0) {
+		run->stop = node_error_set(&run->error, r, "out of memory");
+		catalog_buffer_close(&sent);
+		return;
+	}
+	text.text = (const char *)sent.bytes;
 	(void)snprintf(pair, sizeof pair, "%s to %s", text.from, text.to);
 	catalog_hash_of(text.text, strlen(text.text), &hash);
 	catalog_hash_to_hex(&hash, key);
@@ -258,9 +290,14 @@ static void translate_text(struct run *run, const char *id, struct catalog_value
 		run->translated++;
 	} else if (r == -EALREADY) {
 		tools_translate_unchanged_keep(&run->unchanged, key);
-	} else if (r == -EBADMSG || r == -ENOTSUP) {
+	} else if (r == -ECANCELED) {
+		run->skipped++;
+	} else if (r == -EBADMSG || r == -ENOTSUP || r == -EDOM) {
 		run->failed++;
-		run->stop = tools_idset_add(failed, r == -ENOTSUP ? pair : key);
+		if (r == -EDOM)
+			run->rejected++;
+		else
+			run->stop = tools_idset_add(failed, r == -ENOTSUP ? pair : key);
 		tools_progress_clear(&run->progress);
 		tools_terminal_say(&run->shared->call->err,
 				   "cannot translate the %s of %s from %s: %s", property, id, pair,
@@ -268,6 +305,7 @@ static void translate_text(struct run *run, const char *id, struct catalog_value
 	} else {
 		run->stop = r;
 	}
+	catalog_buffer_close(&sent);
 }
 
 static void remove_text(struct run *run, struct catalog_value *listing, const char *property,
@@ -423,6 +461,8 @@ static int report(const struct run *run, const char *member)
 	catalog_map_bool(&result, "dry_run", run->shared->is_dry);
 	catalog_map_bool(&result, "draft_full", run->is_full);
 	catalog_map_count(&result, "failed", run->failed);
+	catalog_map_count(&result, "rejected_titles", run->rejected);
+	catalog_map_count(&result, "skipped_titles", run->skipped);
 	catalog_map_count(&result, "unknown_language", run->unknown);
 	catalog_map_count(&result, "published", batch->published);
 	catalog_map_count(&result, "drafted", drafted);
@@ -448,6 +488,12 @@ static int report(const struct run *run, const char *member)
 				   "%s: texts of unknown language were skipped (%" PRIu64
 				   "); use --from, or set the language of their source",
 				   member, run->unknown);
+	if (run->skipped > 0 && !run->shared->is_scheduled && !batch->call->json)
+		tools_terminal_say(
+			&batch->call->err,
+			"%s: titles whose translations were rejected earlier were skipped (%" PRIu64
+			"); use --again or another model",
+			member, run->skipped);
 	if (run->is_full && !run->shared->is_scheduled && !batch->call->json)
 		tools_terminal_say(
 			&batch->call->err,
@@ -467,6 +513,7 @@ static int translate_member(struct translate *shared, const struct catalog_value
 	struct catalog_value *request = tools_call_request("source-list");
 	struct run run = {.shared = shared,
 			  .member = name,
+			  .country = catalog_value_get_text(member, "country"),
 			  .total = catalog_value_get_count(member, "live"),
 			  .saved_ms = tools_progress_now_ms()};
 	struct tools_translate_pending *pending = &run.pending;

@@ -1,9 +1,9 @@
-/* tools/translate/unchanged.h - remembers the texts that a service has returned unchanged.
+/* tools/translate/unchanged.h - remembers the texts that a service has left without a translation.
  *
- * A name such as "COVID-19" gets no translation, so every run would send it again.  The spool file
- * unchanged.MEMBER. has hashes of such requests.  It is a cache: if it is lost or cannot be
- * written, the texts are sent once more.  A run over all listings drops the hashes that it did not
- * need.
+ * A name such as "COVID-19" comes back unchanged, and the translation of a title may be rejected,
+ * so every run would send these texts again.  The spool file unchanged.MEMBER. has hashes of such
+ * requests.  It is a cache: if it is lost or cannot be written, the texts are sent once more.  A
+ * run over all listings drops the hashes that it did not need.
  */
 #ifndef TOOLS_TRANSLATE_UNCHANGED_H
 #define TOOLS_TRANSLATE_UNCHANGED_H

@@ -16,7 +16,7 @@ from client import BUILD  # noqa: E402
 from inboxing import InboxSite  # noqa: E402
 from runner import run_tests  # noqa: E402
 from smtp import MailServer, PASSWORD, USER  # noqa: E402
-from translator import Translator  # noqa: E402
+from translator import Translator, label  # noqa: E402
 
 CANCEL = "\x04"
 
@@ -144,6 +144,8 @@ def test_founder() -> None:
     assert (site.work / "new/translator-key").read_text() == "secret-key\n"
     converse([("Use this service", "")], "--translator", useless.url, status=4, has_ca=False)
     assert set(useless.keys) == {None}
+    careless = Translator(lambda text, *languages: label(text.replace("Köln", "Bonn"), *languages))
+    converse([("mistranslated a sample title", "")], "--translator", careless.url, status=4, has_ca=False)
     converse([], "--translator=", has_ca=False)
     assert "translat" not in (site.work / "new/config").read_text()
 
