@@ -1,7 +1,7 @@
 /* Language packs, clicks and failures of translation in the browser. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { PageTranslation, pack_language } from "../../../node/http/page/assets/translation.mjs";
+import { PACK_STALL_MS, PageTranslation, pack_language } from "../../../node/http/page/assets/translation.mjs";
 import { installTranslator } from "../translator.js";
 
 /** @param {string[]} texts each with its language and parts, as in "de|Haus|Hof" */
@@ -59,6 +59,31 @@ test("a failing pack does not block the others", async () => {
 	assert.deepEqual([page.status().has_failed, page.status().is_on], [true, false]);
 	await click();
 	assert.deepEqual(shown, ["de|Haus", "de|Weg", "fr>en Eau"]);
+});
+
+test("a download fails after a time without progress, and can be tried again", async (context) => {
+	/** @type {Map<number, () => void>} */
+	const timers = new Map();
+	let count = 0, arrive = () => {};
+	context.mock.method(globalThis, "setTimeout", (/** @type {() => void} */ action, /** @type {number} */ ms) => {
+		assert.equal(ms, PACK_STALL_MS);
+		timers.set(++count, action);
+		return count;
+	});
+	context.mock.method(globalThis, "clearTimeout", (/** @type {number} */ id) => timers.delete(id));
+	const { page, shown, click, control } = await open(["de|Haus"]);
+	control.download = () => new Promise((resolve) => {
+		arrive = resolve;
+		assert.deepEqual([...timers.keys()], [2]); // The progress to one half has restarted the time.
+		timers.get(2)?.();
+	});
+	await click();
+	assert.deepEqual([count, page.status().has_failed, page.status().is_busy, page.status().loaded], [2, true, false, undefined]);
+	arrive();
+	await new Promise(setImmediate);
+	assert.deepEqual([shown, timers.size], [["de|Haus"], 0]);
+	await click();
+	assert.deepEqual([shown, page.status().has_failed], [["de>en Haus"], false]);
 });
 
 test("a refused, blank or unchanged translation leaves the whole original", async () => {

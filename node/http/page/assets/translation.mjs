@@ -27,6 +27,9 @@
  * @property {"waiting" | "busy" | "failed" | "done"} state
  */
 
+/** If the browser cannot reach its maker, create() never settles.  A download has failed after this time without progress. */
+export const PACK_STALL_MS = 30000;
+
 /**
  * @param {string} tag such as "pt-BR" or "zh-TW"
  * @returns {string} the language of its pack, such as "pt" or "zh-Hant"; "" if the tag is invalid
@@ -109,14 +112,36 @@ export class PageTranslation {
 	/**
 	 * @param {Group} group
 	 * @param {AbortSignal} signal
+	 * @returns {Promise<Model>} rejects as create() does, or if the download stalls
+	 */
+	create_model(group, signal) {
+		return new Promise((resolve, reject) => {
+			let is_over = false;
+			const give_up = () => {
+				is_over = true;
+				reject(new DOMException("The language pack did not arrive.", "TimeoutError"));
+			};
+			let timer = setTimeout(give_up, PACK_STALL_MS);
+			group.loaded = 0;
+			this.translators.create({ ...group.pair, signal, monitor: (target) =>
+				target.addEventListener("downloadprogress", (event) => {
+					const { loaded } = /** @type {ProgressEvent} */ (event);
+					if (is_over || loaded <= group.loaded) return;
+					clearTimeout(timer);
+					timer = setTimeout(give_up, PACK_STALL_MS);
+					group.loaded = loaded;
+					this.on_change();
+				}) }).then((model) => is_over ? model.destroy() : resolve(model), reject).finally(() => clearTimeout(timer));
+		});
+	}
+
+	/**
+	 * @param {Group} group
+	 * @param {AbortSignal} signal
 	 * @returns {Promise<"done" | "failed">} rejects if there is no model
 	 */
 	async translate_group(group, signal) {
-		const model = await this.translators.create({ ...group.pair, signal, monitor: (target) =>
-			target.addEventListener("downloadprogress", (event) => {
-				group.loaded = /** @type {ProgressEvent} */ (event).loaded;
-				this.on_change();
-			}) });
+		const model = await this.create_model(group, signal);
 		group.has_pack = true;
 		this.on_change();
 		for (const passage of group.passages.filter((one) => !this.translated.has(one))) {
