@@ -383,6 +383,7 @@ libnode_a_SOURCES = \
 	%D%/branding/filter.c %D%/branding/filter.h \
 	%D%/branding/places.c %D%/branding/places.h \
 	%D%/http/page/language.c %D%/http/page/language.h \
+	%D%/http/page/fee.c %D%/http/page/fee.h \
 	%D%/http/page/terms.c %D%/http/page/terms.h \
 	%D%/http/page/assets/embedded.h
 
@@ -408,6 +409,8 @@ EXTRA_DIST += %D%/http/page/assets/embed.awk $(PAGE_STYLES) $(PAGE_JS) \
 	%D%/http/page/assets/world.svg %D%/http/page/places.inc %D%/http/page/words.awk %D%/http/page/words
 nodist_libnode_a_SOURCES = %D%/http/page/assets/embedded.c %D%/http/page/words_made.c
 CLEANFILES += %D%/http/page/assets/embedded.c %D%/http/page/words_made.c
+WORD_LISTS += catalog/list/fee_words.c
+nodist_libnode_a_SOURCES += catalog/list/fee_words.c
 
 %D%/http/page/assets/embedded.c: %D%/http/page/assets/embed.awk $(PAGE_STYLES) \
 		$(PAGE_JS) %D%/http/page/assets/world.svg

@@ -288,6 +288,10 @@ FUZZ_TARGETS += %D%/fuzz_use
 %C%_fuzz_use_SOURCES = %D%/fuzz_use.c $(FUZZ_MAIN)
 %C%_fuzz_use_LDADD = $(CATALOG) $(FUZZ_ENGINE)
 
+FUZZ_TARGETS += %D%/fuzz_fee
+%C%_fuzz_fee_SOURCES = %D%/fuzz_fee.c $(FUZZ_MAIN)
+%C%_fuzz_fee_LDADD = $(NODE) $(FUZZ_ENGINE)
+
 FUZZ_TARGETS += %D%/fuzz_translator
 %C%_fuzz_translator_SOURCES = %D%/fuzz_translator.c $(FUZZ_MAIN)
 %C%_fuzz_translator_LDADD = libtools.a $(NODE) $(FUZZ_ENGINE)

@@ -129,6 +129,27 @@ void node_brand_add_image(const struct node_page *page, const char *name, const 
 	catalog_store_end(txn);
 }
 
+void node_brand_add_other_title(const struct node_page *page, struct node_view *view,
+				const char *name)
+{
+	const struct catalog_member *member =
+		catalog_charter_member_named(page->reader.charter, name);
+	struct catalog_value *details = NULL;
+	struct catalog_txn *txn;
+
+	if (member != NULL && page->reader.store != NULL &&
+	    strpbrk(member->title, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ") ==
+		    NULL &&
+	    catalog_store_begin(page->reader.store, &txn) == 0) {
+		if (catalog_hidden_check(txn, member->index, NULL, NULL) == 0)
+			(void)catalog_details_read(txn, member->index,
+						   &details); /* else it has none */
+		catalog_store_end(txn);
+	}
+	node_view_copy(view, details, "other_title");
+	catalog_value_free(details);
+}
+
 static void add_details(struct node_page *page, const struct catalog_value *details,
 			struct node_view *view)
 {

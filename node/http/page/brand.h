@@ -13,6 +13,10 @@
  */
 void node_brand_add(struct node_page *page);
 
+/* Add "other_title" to a view: the second name of a member whose name has no Latin letters. */
+void node_brand_add_other_title(const struct node_page *page, struct node_view *view,
+				const char *name);
+
 /* Add "link_image" to a page of the whole catalogue, whose URL is base: the logo of the named
  * member, or else the operator's.  A page with a scope already has its member's. */
 void node_brand_add_image(const struct node_page *page, const char *name, const char *base);

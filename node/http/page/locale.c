@@ -128,6 +128,72 @@ int node_locale_number(struct node_locale *locale, int64_t number, struct catalo
 	return r == -EINVAL ? catalog_buffer_print(text, "%lld", (long long)number) : r;
 }
 
+/* Format a decimal number with a skeleton that is too rare to keep its formatter. */
+static int format_once(const struct node_locale *locale, const char *skeleton, const char *number,
+		       struct catalog_buffer *text)
+{
+	UErrorCode status = U_ZERO_ERROR;
+	UChar units[TEXT_MAX];
+	UNumberFormatter *formatter = unumf_openForSkeletonAndLocale(u_uastrcpy(units, skeleton),
+								     -1, locale->id, &status);
+	UFormattedNumber *result = unumf_openResult(&status);
+	int32_t len;
+
+	unumf_formatDecimal(formatter, number, -1, result, &status);
+	len = unumf_resultToString(result, units, TEXT_MAX, &status);
+	unumf_closeResult(result);
+	unumf_close(formatter);
+	return U_FAILURE(status) ? catalog_buffer_print(text, "%s", number)
+				 : append(units, len, text);
+}
+
+int node_locale_decimal(struct node_locale *locale, int64_t digits, int decimals,
+			struct catalog_buffer *text)
+{
+	char skeleton[TEXT_MAX], number[48];
+
+	if (decimals == 0)
+		return node_locale_number(locale, digits, text);
+	(void)snprintf(skeleton, sizeof skeleton, ".%0*d", decimals, 0);
+	(void)snprintf(number, sizeof number, "%lldE-%d", (long long)digits, decimals);
+	return format_once(locale, skeleton, number, text);
+}
+
+/* A node_locale_finder for the name of a unit of time. */
+static bool find_unit(const struct node_locale *locale, const char *unit,
+		      char ret_name[NODE_LOCALE_NAME_BYTES])
+{
+	UDateTimePatternField field = strcmp(unit, "year") == 0      ? UDATPG_YEAR_FIELD
+				      : strcmp(unit, "quarter") == 0 ? UDATPG_QUARTER_FIELD
+				      : strcmp(unit, "month") == 0   ? UDATPG_MONTH_FIELD
+				      : strcmp(unit, "week") == 0    ? UDATPG_WEEK_OF_YEAR_FIELD
+				      : strcmp(unit, "day") == 0     ? UDATPG_DAY_FIELD
+								     : UDATPG_HOUR_FIELD;
+	UErrorCode status = U_ZERO_ERROR;
+	UDateTimePatternGenerator *generator = udatpg_open(locale->id, &status);
+	UChar name[TEXT_MAX];
+	int32_t len =
+		udatpg_getFieldDisplayName(generator, field, UDATPG_WIDE, name, TEXT_MAX, &status);
+
+	(void)u_strToUTF8(ret_name, NODE_LOCALE_NAME_BYTES, NULL, name, len, &status);
+	udatpg_close(generator);
+	return U_SUCCESS(status) && status != U_STRING_NOT_TERMINATED_WARNING;
+}
+
+int node_locale_period(struct node_locale *locale, const char *unit, int64_t count,
+		       struct catalog_buffer *text)
+{
+	char name[NODE_LOCALE_NAME_BYTES], skeleton[TEXT_MAX], number[24];
+
+	if (count == 1)
+		return catalog_buffer_print(
+			text, "%s", node_locale_name(locale, find_unit, unit, name) ? name : unit);
+	(void)snprintf(skeleton, sizeof skeleton, "measure-unit/duration-%s unit-width-full-name",
+		       unit);
+	(void)snprintf(number, sizeof number, "%lld", (long long)count);
+	return format_once(locale, skeleton, number, text);
+}
+
 int node_locale_bytes(struct node_locale *locale, int64_t bytes, struct catalog_buffer *text)
 {
 	static const struct {

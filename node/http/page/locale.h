@@ -40,9 +40,18 @@ bool node_locale_is_rtl(const struct node_locale *locale);
  * numbers. */
 int node_locale_compare(struct node_locale *locale, const char *a, const char *b);
 
-/* Format a number.  This and the next three functions append to text and return 0, -ENOMEM. */
+/* Format a number.  This and the next five functions append to text and return 0, -ENOMEM. */
 
 int node_locale_number(struct node_locale *locale, int64_t number, struct catalog_buffer *text);
+
+/* Format digits, of which the last ones are decimals, without rounding: "1,200.50". */
+int node_locale_decimal(struct node_locale *locale, int64_t digits, int decimals,
+			struct catalog_buffer *text);
+
+/* Format a number of years, quarters, months, weeks, days or hours.  unit is the English singular.
+ * The number 1 is omitted, as in "year" and "7 days". */
+int node_locale_period(struct node_locale *locale, const char *unit, int64_t count,
+		       struct catalog_buffer *text);
 
 /* Format a size: "91 MB". */
 int node_locale_bytes(struct node_locale *locale, int64_t bytes, struct catalog_buffer *text);

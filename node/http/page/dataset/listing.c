@@ -23,6 +23,7 @@
 #include "node/http/page/dataset/preview.h"
 #include "node/http/page/dataset/report.h"
 #include "node/http/page/dataset/versions.h"
+#include "node/http/page/fee.h"
 #include "node/http/page/language.h"
 #include "node/http/page/names.h"
 #include "node/http/page/prose.h"
@@ -375,6 +376,9 @@ static bool add_dataset(struct node_page *page, const struct node_listing_answer
 	add_common(page, answers);
 	add_heading(page, show);
 	node_terms_add_statement(page, view, catalog_value_get(show, "use"), listing);
+	node_fee_add(page, view,
+		     catalog_value_get_text(catalog_value_get(listing, "extra"), CATALOG_TERMS_FEE),
+		     catalog_value_get_text(catalog_value_get(show, "member"), "name"));
 	add_text(page, listing, "description", "description", "original_text", LONG_TEXT);
 	add_other_languages(page, listing);
 	node_page_readable(view, "citation", answers->cite);

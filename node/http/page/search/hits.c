@@ -9,6 +9,8 @@
 #include "catalog/search/mention/place.h"
 #include "catalog/search/text/detect.h"
 #include "node/http/page/search/copies.h"
+#include "node/http/page/brand.h"
+#include "node/http/page/fee.h"
 #include "node/http/page/language.h"
 #include "node/http/page/names.h"
 #include "node/http/page/terms.h"
@@ -32,10 +34,15 @@ static struct node_view *add_title(struct node_page *page, struct node_view *lis
 		lang = catalog_value_get_text(translation, "lang");
 	}
 	node_view_copy(view, hit, "member id fee");
+	node_fee_add(page, view, catalog_value_get_text(hit, "fee"),
+		     catalog_value_get_text(hit, "member"));
 	node_page_terminator(view, CATALOG_ADDRESS_PAGE, catalog_value_get_text(hit, "id"));
 	node_view_text(view, "title", title[0] != '\0' ? title : catalog_value_get_text(hit, "id"));
 	node_language_mark(page, view, lang);
-	node_names_add_member(page, view, "signer", catalog_value_get_text(hit, "member"));
+	node_brand_add_other_title(
+		page,
+		node_names_add_member(page, view, "signer", catalog_value_get_text(hit, "member")),
+		catalog_value_get_text(hit, "member"));
 	node_terms_add_use(page, view, catalog_value_get(hit, "use"));
 	return view;
 }
