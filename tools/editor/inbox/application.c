@@ -169,6 +169,7 @@ void editor_application_describe(struct editor_request *request, struct node_vie
 			       catalog_change_standing_word(application->admitted->standing));
 	node_view_text(view, "short_name", member->name);
 	node_view_text(view, "institution", member->title);
+	node_view_text(view, "second_name", stored->application.other_title);
 	node_names_add(&request->page, view, "country", "country", member->country);
 	node_names_add(&request->page, view, "sector", "sector", member->sector);
 	node_view_text(view, "fingerprint", application->key.fingerprint);

@@ -21,6 +21,7 @@
 #include "catalog/vocabulary/sector.h"
 #include "catalog/vocabulary/terms.h"
 #include "catalog/vocabulary/theme.h"
+#include "node/http/page/fee.h"
 #include "node/http/page/names.h"
 #include "tools/command/call.h"
 #include "tools/editor/http/form_choices.h"
@@ -38,6 +39,7 @@ enum {
 	NAME,
 	EMAIL,
 	INSTITUTION,
+	OTHER_TITLE,
 	SHORT_NAME,
 	COUNTRY,
 	SECTOR,
@@ -65,6 +67,7 @@ static const struct field {
 	[EMAIL] = {"email", ACCESS | APPLICATION, PROBLEM, NODE_WORDS("Enter your email address.")},
 	[INSTITUTION] = {"institution", ACCESS | APPLICATION, 0,
 			 NODE_WORDS("Enter your institution.")},
+	[OTHER_TITLE] = {"other_title", 0, APPLICATION, NULL},
 	[SHORT_NAME] =
 		{"short_name", APPLICATION, 0,
 		 NODE_WORDS("Enter a short name of up to 40 characters: a-z, 0-9 and hyphens.")},
@@ -264,6 +267,8 @@ static void add_terms(struct editor_request *request, const struct form *form)
 			       strcmp(shown, form->digest) == 0);
 	if (form->terms != NULL)
 		editor_inbox_terms_add(request, request->view, form->listing);
+	node_fee_add(&request->page, request->view, catalog_value_get_text(form->terms, "fee"),
+		     request->member);
 }
 
 /* Add the title that the reader saw on the dataset's page. */
@@ -340,10 +345,11 @@ static const char *check_field(const struct editor_request *request, enum editor
 			       size_t i, const char *text)
 {
 	bool is_application = kind == EDITOR_INBOX_APPLICATION;
-	size_t len_max = i == PURPOSE                         ? EDITOR_INBOX_TEXT_MAX
-			 : i == SECTOR                        ? CATALOG_CHARTER_SECTOR_BYTES_MAX
-			 : i == INSTITUTION && is_application ? CATALOG_CHARTER_TITLE_BYTES_MAX
-							      : EDITOR_INBOX_LINE_MAX;
+	bool is_title = is_application && (i == INSTITUTION || i == OTHER_TITLE);
+	size_t len_max = i == PURPOSE  ? EDITOR_INBOX_TEXT_MAX
+			 : i == SECTOR ? CATALOG_CHARTER_SECTOR_BYTES_MAX
+			 : is_title    ? CATALOG_CHARTER_TITLE_BYTES_MAX
+				       : EDITOR_INBOX_LINE_MAX;
 	char code[3];
 
 	if (text[0] == '\0' && i == PURPOSE && editor_inbox_is_report(kind))
@@ -463,6 +469,9 @@ static int create(struct editor_request *request, const struct form *form, const
 	char *title = copy_title(shown.text != NULL ? shown.text : form->id);
 	char *translation = copy_title(shown.machine.text != NULL ? shown.machine.text : "");
 	const struct editor_inbox_application application = {
+		.other_title = strcmp(form->values[OTHER_TITLE], form->values[INSTITUTION]) != 0
+				       ? form->values[OTHER_TITLE]
+				       : "",
 		.sector = form->values[SECTOR],
 		.needs_host = strcmp(form->values[HOST], "yes") == 0,
 		.short_name = form->values[SHORT_NAME]};

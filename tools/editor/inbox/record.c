@@ -63,6 +63,7 @@ static struct catalog_value *write_message(const struct editor_inbox_message *me
 static void write_application(struct catalog_value **map,
 			      const struct editor_inbox_application *application)
 {
+	catalog_map_optional(map, "other_title", application->other_title);
 	catalog_map_optional(map, "sector", application->sector);
 	catalog_map_bool(map, "needs_host", application->needs_host);
 	catalog_map_optional(map, "short_name", application->short_name);
@@ -152,6 +153,7 @@ static bool read_message(const struct catalog_value *map, struct editor_inbox_re
 static void read_application(const struct catalog_value *map,
 			     struct editor_inbox_application *application)
 {
+	application->other_title = catalog_value_get_text(map, "other_title");
 	application->sector = catalog_value_get_text(map, "sector");
 	application->needs_host = catalog_value_get_bool(map, "needs_host");
 	application->short_name = catalog_value_get_text(map, "short_name");

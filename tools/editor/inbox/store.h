@@ -58,6 +58,7 @@ struct editor_inbox_message {
 
 /* The additional fields of an application; application.h interprets them. */
 struct editor_inbox_application {
+	const char *other_title; /* the name in a second language; "": none */
 	const char *sector;
 	bool needs_host;
 	const char *short_name;    /* a valid member name, which the applicant would like */

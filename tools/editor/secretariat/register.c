@@ -116,6 +116,7 @@ static int keep_contact(void *arg, const struct editor_inbox_request *item)
 		return 0;
 	fields = catalog_map_of("member", catalog_value_new_bool(true));
 	catalog_map_text(&fields, "title", application.admitted->title);
+	catalog_map_text(&fields, "other_title", item->application.other_title);
 	catalog_map_text(&fields, "email", item->email);
 	catalog_map_text(&fields, "language", item->language);
 	return editor_register_put(&follower->stored, application.admitted->name, fields);

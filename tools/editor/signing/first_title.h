@@ -1,6 +1,6 @@
 /* tools/editor/signing/first_title.h - the name in a second language that a hosted member's first
- * batch puts into its details.  It comes from the host's register (secretariat/register.h); from
- * then on, only the member changes it.
+ * batch puts into its details.  It comes from the host's register (secretariat/register.h) or from
+ * the member's application; from then on, only the member changes it.
  */
 #ifndef TOOLS_EDITOR_SIGNING_FIRST_TITLE_H
 #define TOOLS_EDITOR_SIGNING_FIRST_TITLE_H
@@ -9,7 +9,7 @@
 
 #define EDITOR_FIRST_TITLE_BYTES (CATALOG_CHARTER_TITLE_BYTES_MAX + 1)
 
-/* Write that name, and return ret_title.  It is "" if the register has none or cannot be read, and
+/* Write that name, and return ret_title.  It is "" if there is none or it cannot be read, and
  * once the member has signed anything. */
 const char *editor_first_title_read(struct editor_request *request,
 				    char ret_title[EDITOR_FIRST_TITLE_BYTES]);
