@@ -1,7 +1,6 @@
 #include "node/source/merge_title.h"
 
-#include <string.h>
-
+#include "catalog/base/one_of.h"
 #include "catalog/model/translations.h"
 
 #define RECORD  NODE_FIELDS_RECORD
@@ -16,10 +15,10 @@ static uint32_t mark_of(const struct node_field *field)
 	return MARK << 16 | (field->hash[LISTING] & 0xffff);
 }
 
-static bool is_english_title(const struct node_field *field)
+static bool is_english_text(const struct node_field *field)
 {
 	return (field->path & NODE_FIELDS_IN_FILE) == 0 && field->value[LISTING] != NULL &&
-	       field->subkey != NULL && strcmp(field->key, "title") == 0 &&
+	       field->subkey != NULL && catalog_one_of_words(field->key, "title description") &&
 	       catalog_translations_is_same_language(field->subkey, "en");
 }
 
@@ -35,7 +34,7 @@ static bool is_in_record(const struct node_field *titles, size_t count, uint32_t
 static bool changes_original(const struct node_field *titles, size_t count)
 {
 	for (const struct node_field *old = titles; old < titles + count; old++)
-		if (old->hash[BASE] != 0 && old->hash[LISTING] != 0 && !is_english_title(old) &&
+		if (old->hash[BASE] != 0 && old->hash[LISTING] != 0 && !is_english_text(old) &&
 		    !is_in_record(titles, count, old->hash[BASE]) &&
 		    !is_in_record(titles, count, old->hash[LISTING]))
 			return true;
@@ -45,7 +44,7 @@ static bool changes_original(const struct node_field *titles, size_t count)
 static void mark_property(struct node_field *fields, size_t count)
 {
 	for (struct node_field *field = fields; field < fields + count; field++) {
-		if (!is_english_title(field) || field->hash[LISTING] == field->hash[BASE])
+		if (!is_english_text(field) || field->hash[LISTING] == field->hash[BASE])
 			continue;
 		if (field->hash[BASE] >> 16 == MARK && field->hash[BASE] != mark_of(field))
 			field->hash[BASE] = field->hash[RECORD];
@@ -65,8 +64,8 @@ void node_merge_title_mark(struct node_fields *fields)
 const struct catalog_value *node_merge_title_offered(const struct node_field *field,
 						     const struct catalog_value *record)
 {
-	if (field->value[RECORD] != NULL || !is_english_title(field) ||
+	if (field->value[RECORD] != NULL || !is_english_text(field) ||
 	    field->hash[BASE] != mark_of(field))
 		return field->value[RECORD];
-	return catalog_value_at(catalog_value_get(record, "title"), 0, NULL);
+	return catalog_value_at(catalog_value_get(record, field->key), 0, NULL);
 }

@@ -4,7 +4,7 @@
  * languages are separate fields, so the merge would silently keep the English title.  Its base
  * therefore gets a mark that agrees with neither side, which makes it an ordinary conflict.  The
  * new original does not wait.  The conflict ends with an answer, or with another edit of the
- * English title.
+ * English title.  An English description is treated in the same way.
  */
 #ifndef NODE_SOURCE_MERGE_TITLE_H
 #define NODE_SOURCE_MERGE_TITLE_H

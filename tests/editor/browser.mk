@@ -13,6 +13,7 @@ EXTRA_DIST += tests/browser/hosted
 BROWSER_TESTS += tests/browser/test_admission.sh
 BROWSER_TESTS += tests/browser/test_custody.sh tests/browser/test_site.sh
 BROWSER_TESTS += tests/browser/test_files.sh
+BROWSER_TESTS += tests/browser/test_seller.sh
 BROWSER_TESTS += tests/browser/test_firefox.sh
 EXTENDED_TESTS += tests/browser/test_founding.sh
 EXTENDED_TESTS += tests/browser/test_journey.sh

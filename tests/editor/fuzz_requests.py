@@ -398,9 +398,11 @@ class Round:
         put_file(site.dir / "editor/files" / key / sha256, table[1])
         self.get(officer, f"/settings/files/download?key={key}&sha256={sha256}")
         self.workbook = self.get(officer, "/workbook/listings").body
-        site.publish([stored(site, "wells", table[1]), {"id": "tea", "listing": {"title": {"und": "茶叶产量"}}}])
+        tea = {"title": {"und": "茶叶产量"}, "description": {"und": "每年更新"}}
+        site.publish([stored(site, "wells", table[1]), {"id": "tea", "listing": tea}])
         wait_for(lambda: b'name="english"' in self.get(editor, "/advice/titles").body, "the advice")
         self.submit(editor, self.get(editor, "/advice/titles").form("/advice/titles").fill({"english": "Tea"}))
+        self.submit(editor, self.get(editor, "/advice/descriptions").form("/descriptions").fill({"english": "Yearly"}))
         self.get(requester, path_of("wells"))
         page = self.submit(editor, self.get(editor, "/listing/file").form("/file"), table)
         page = self.submit(editor, page.form("/form").fill({"action": "file:data.csv"}))

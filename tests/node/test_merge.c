@@ -213,6 +213,22 @@ static void an_answer_or_an_edit_settles_an_english_title(void **state)
 	}
 }
 
+#define TD(titles, descriptions) "{'title':{" titles "},'description':{" descriptions "}}"
+
+static void a_changed_description_questions_only_its_own_english(void **state)
+{
+	const char *first = TD("'und':'a'", "'und':'c'"), *changed = TD("'und':'a'", "'und':'d'");
+	struct node_merge_input input =
+		edited(first, TD("'und':'a','en':'x'", "'und':'c','en':'y'"));
+
+	(void)state;
+	assert_int_equal(run(&input, parse(first)), 0);
+	assert_int_equal(run(&input, parse(changed)), 1);
+	input.take = parse("['']");
+	assert_int_equal(run(&input, parse(changed)), 0);
+	assert_true(are_equivalent(input.listing, parse(TD("'und':'a','en':'x'", "'und':'d'"))));
+}
+
 static void a_reordered_choice_is_no_edit(void **state)
 {
 	const char *first = V("1") ",'original':{'/version':['1','2']}";
@@ -599,6 +615,7 @@ static void an_attached_file_returns_with_its_profile(void **state)
 #define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
 TEST_MAIN("merge", TEST(examples), TEST(a_reordered_choice_is_no_edit),
 	  TEST(an_answer_or_an_edit_settles_an_english_title),
+	  TEST(a_changed_description_questions_only_its_own_english),
 	  TEST(defaults_fill_only_empty_properties),
 	  TEST(an_attached_file_stays_even_without_a_base),
 	  TEST(every_difference_conflicts_if_the_base_was_lost),

@@ -21,9 +21,24 @@ bool tools_quality_english_is_foreign(const char *title, const char *lang)
 		       (struct catalog_span){(const uint8_t *)title, strlen(title)}));
 }
 
+static bool lacks_description(const struct catalog_value *listing)
+{
+	const char *tag = NULL;
+	const char *text =
+		catalog_listing_text(catalog_value_get(listing, "description"), "en", &tag);
+	struct catalog_translation machine;
+
+	if (text == NULL || catalog_translations_find(listing, "description", "en", &machine))
+		return false;
+	return tools_quality_english_is_foreign(
+		text,
+		strcmp(tag, "und") == 0 ? catalog_readable_detect(listing, "description") : tag);
+}
+
 struct tools_quality_english tools_quality_english_assess(const struct catalog_value *listing)
 {
-	struct tools_quality_english found = {.detected =
+	struct tools_quality_english found = {.lacks_description = lacks_description(listing),
+					      .detected =
 						      catalog_readable_detect(listing, "title")};
 	const char *tag = NULL;
 	const char *title = catalog_listing_text(catalog_value_get(listing, "title"), "en", &tag);

@@ -1,4 +1,4 @@
-/* tools/quality/english.h - decides whether a listing lacks an English title.
+/* tools/quality/english.h - decides whether a listing lacks an English title or description.
  *
  * 港口船期 lacks one, unless it has a signed translation.  "Ventas" is too short for detection, so
  * it lacks one only if its description or most of its source is Spanish.  "AIS tracks" in a Chinese
@@ -10,6 +10,7 @@
 #include "catalog/base/value.h"
 
 struct tools_quality_english {
+	bool lacks_description; /* the other fields are about the title */
 	bool is_missing;
 	bool needs_majority;  /* only the source's language can decide; see translate/language.h */
 	const char *detected; /* the language of the untagged title, as a static tag; or NULL */

@@ -268,6 +268,8 @@ static void rank_indicators(struct tools_quality_report *report)
 		const struct tools_quality_assessment *assessment = &report->listings[i].assessment;
 
 		report->advised_count += assessment->problems != 0;
+		report->foreign_descriptions += report->count <= TOOLS_QUALITY_BY_HAND_MAX &&
+						assessment->english.lacks_description;
 		for (size_t k = 0; k < TOOLS_QUALITY_INDICATORS; k++)
 			report->affected[k] += tools_quality_assess_has(assessment, k);
 	}

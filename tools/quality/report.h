@@ -9,6 +9,9 @@
 #include "node/ask/client.h"
 #include "tools/quality/assess.h"
 
+/* A member with more listings needs a translation service for its descriptions. */
+#define TOOLS_QUALITY_BY_HAND_MAX 200
+
 struct tools_quality_listing {
 	char *id;
 	struct catalog_value *title;                /* a language map */
@@ -32,6 +35,10 @@ struct tools_quality_report {
 	/* The indicators that affect a listing, by descending weight times listings affected. */
 	size_t ranking[TOOLS_QUALITY_INDICATORS];
 	size_t ranking_count;
+
+	/* The listings without an English description; 0 above TOOLS_QUALITY_BY_HAND_MAX listings.
+	 */
+	size_t foreign_descriptions;
 };
 
 /* Assess all listings of member, or only the one with this id if it is not NULL. The caller owns

@@ -282,50 +282,6 @@ const steps = {
 		await scene.see(visitor, "framed", ".hits");
 	},
 
-	async "30 Chinese products get English titles in at most six clicks and one paste"(scene) {
-		const { steward, steward: { page, press }, federation } = scene;
-		const chinese = Array.from({ length: 30 }, (_, i) => `第${i + 1}号港口船期`);
-		const english = chinese.map((_, i) => `Sailings of <port> ${i + 1}`);
-		const typed = () => page.locator("[name=english]").evaluateAll((all) => all.map((one) => one.value));
-		const paste = async (/** @type {string[]} */ lines) => {
-			await page.evaluate((text) => navigator.clipboard.writeText(text), `${lines.join("\r\n")}\r\n`);
-			await page.keyboard.press("Control+V");
-		};
-		let clicks = 0;
-		scene.inspector.language = "en";
-		await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
-		await page.goto(`${scene.editor}/upload?lang=en`);
-		await steward.upload(federation.file("list.csv", LIST + chinese.map((title, i) => `P${i + 1},${title},每日更新,CSV,500元\n`).join("")));
-		await steward.passSteps();
-		assert.match(await steward.text("#no-english"), /30 datasets have no English title/);
-		steward.press = (/** @type {string} */ selector) => (clicks++, press.call(steward, selector));
-		await steward.press(PUBLISH);
-		await steward.find(RESULT).waitFor();
-		await waitFor(async () => await steward.count("#no-english") > 0 || !await page.reload(), "the advice");
-		await steward.follow("#no-english a");
-		await steward.press("#titles-copy button");
-		await steward.find("#english-0:focus").waitFor();
-		assert.equal(await page.evaluate(() => navigator.clipboard.readText()), chinese.join("\n"));
-		await paste(english.slice(1)); // a mistake, which the right paste replaces
-		await scene.see(steward, "titles", "#titles-mismatch:has-text('Pasted lines: 29')");
-		await paste(english);
-		await steward.find("#titles-mismatch").waitFor({ state: "hidden" });
-		assert.deepEqual(await typed(), english);
-		await steward.follow(".titles .primary");
-		await steward.press(PUBLISH);
-		await steward.find(RESULT).waitFor();
-		assert(clicks <= 6, `${clicks} clicks`);
-		await waitFor(async () => (await (await fetch(`${scene.site}?q=sailings&translate=no&like=all`)).text()).includes("30 datasets"), "the titles");
-	},
-
-	async "a paste is split into titles"() {
-		const source = fs.readFileSync(`${__dirname}/../../../tools/editor/assets/modules/titles.js`, "base64");
-		const { splitTitles } = await import(`data:text/javascript;base64,${source}`);
-		for (const [text, titles] of [["a\r\nb\r\nc\r\n", "a|b|c"], ["\na\n\nb\n\nc\n\n", "a|b|c"], ["a\n\nc\n\n\n", "a||c"], ["a\nb\n\n", "a|b|"],
-			["一\ta\n二\t b \n四\tc", "a|b|四 c"], ["a\nb\nc\nd", "a|b|c|d"], ["a\n", "a"], ["", ""]])
-			assert.equal(splitTitles(text, ["一", "二", "三"]).join("|"), titles);
-	},
-
 	async "logos from a browser's key and a node's key outlast the host"(scene) {
 		const { steward, editor, federation, federation: { beta, gamma } } = scene;
 		await steward.page.goto(`${editor}/key/download`);

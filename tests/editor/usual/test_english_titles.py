@@ -1,22 +1,29 @@
 #!/usr/bin/env python3
-"""A hosted company adds English titles to a Chinese list, and each reader keeps her language."""
+"""A hosted company adds English titles and descriptions to a Chinese list, and each reader keeps her language."""
 from __future__ import annotations
 
+import contextlib
 import pathlib
+import select
+import socket
+import socketserver
 import subprocess
 import sys
+import threading
+from collections.abc import Iterator
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import Page, wait_for  # noqa: E402
 from hosted.kept_member import REVIEW, publish  # noqa: E402
 from inboxing import FIELDS  # noqa: E402
+from node_requests import ask  # noqa: E402
 from public_pages import portal  # noqa: E402
 from runner import run_tests  # noqa: E402
 from smtp import MailServer  # noqa: E402
 from translator import Translator  # noqa: E402
 from uploading import review, settle  # noqa: E402
-from usual.federation import Server, admit  # noqa: E402
+from usual.federation import Server, admit, invite  # noqa: E402
 
 CHINESE = ["企业名录"] + [f"第{n}号港口船期" for n in range(2, 31)]
 ENGLISH = ["Company register", '=<b>"Port" & 2</b>'] + [f"Sailings of port {n}" for n in range(3, 31)]
@@ -33,6 +40,38 @@ def upload(text: str) -> Page:
 
 def titles(query: str = "") -> Page:
     return company.browser.wait(f"{company.base}/advice/titles{query}", lambda page: not page.all("#updating"))
+
+
+def descriptions() -> Page:
+    return company.browser.wait(f"{company.base}/advice/descriptions", lambda page: not page.all("#updating"))
+
+
+@contextlib.contextmanager
+def without_new_reports() -> Iterator[None]:
+    """Relay the host's restricted socket, but hold back the exports from which a report is built."""
+    path, moved, released = host.dir / "publish/sock", host.dir / "publish/moved", threading.Event()
+
+    class Relay(socketserver.BaseRequestHandler):
+        def handle(self) -> None:
+            with socket.socket(socket.AF_UNIX) as node, contextlib.suppress(ConnectionError):
+                node.connect(str(moved))
+                while data := (ready := select.select([self.request, node], [], [])[0][0]).recv(65536):
+                    if ready is not node and b"\xa6export" in data:
+                        released.wait()
+                    (self.request if ready is node else node).sendall(data)
+
+    path.rename(moved)
+    relay = socketserver.ThreadingUnixStreamServer(str(path), Relay)
+    relay.daemon_threads = True
+    threading.Thread(target=relay.serve_forever, daemon=True).start()
+    try:
+        yield
+    finally:
+        released.set()
+        (spare := path.with_name("spare")).hardlink_to(moved)  # The relay may still need the other name.
+        spare.replace(path)
+        relay.shutdown()
+        relay.server_close()
 
 
 def values(page: Page, name: str) -> list[str]:
@@ -72,6 +111,26 @@ def test_each_reader_gets_her_language() -> None:
     assert "nothing to publish" in upload(LIST).text
 
 
+def test_descriptions_are_the_second_step() -> None:
+    for page in titles(), company.get("/"), company.get("/advice"):
+        assert "31 datasets have no English description" in page.text, page
+        assert page.link("Add English descriptions").endswith("/advice/descriptions")
+    publish(company.edit("A4", {"/description/und": "每日更新\u3000API\n\n第二段"}))
+    page, english = descriptions(), ["", "Arrivals.\n\nUpdated daily.", "Departures", "每日更新 API 第二段"] + [""] * 27
+    wrong = page.submit(REVIEW, {"english": english})
+    assert wrong.status == 422 and len(wrong.all(".error")) == 1, wrong
+    assert all(text in wrong.text for text in ("description in English", "Updated daily.", "每日更新的第2类数据")), wrong
+    assert "too long" in page.submit(REVIEW, {"english": ["x" * 10001] * 31}).text
+    publish(company.edit("A3", {"/description/und": "每月更新的数据"}))
+    english[3] = ""
+    late = page.submit(REVIEW, {"english": english})
+    assert "The description has changed" in late.text and "Departures" in late.text, late
+    publish(late)
+    assert company.listing("A2")["description"] == {"und": "每日更新的第2类数据", "en": english[1]}
+    assert company.listing("A3")["description"] == {"und": "每月更新的数据"}
+    assert len(values(descriptions(), "id")) == 30 and "nothing to publish" in upload(LIST).text
+
+
 def test_the_form_keeps_both_titles() -> None:
     publish(company.edit("A3", {"/title/en": "Timetable"}))
     assert company.listing("A3")["title"] == {"und": CHINESE[2], "en": "Timetable"}
@@ -80,6 +139,15 @@ def test_the_form_keeps_both_titles() -> None:
 def test_a_fee_alone_is_no_summary_of_terms() -> None:
     page = portal(peer).get(PAGE)
     assert "500元" in page.text and "legal advice" not in page.text
+
+
+def test_only_pages_for_readers_word_the_fee() -> None:
+    publish(company.edit("A5", {"/terms/fee": "1.5万美元/年"}))
+    form = company.fetch(f"/requests{company.base}/request?id=A5")
+    assert "USD 15,000 / year, stated as 1.5万美元/年" in form.text, form
+    for text in company.receive_request("A5", "Buyer").text, host.fedcat("export", "--format", "native").stdout:
+        assert "1.5万美元/年" in text and "USD" not in text, text
+    assert "USD" not in mail.take(FIELDS["email"])[1]
 
 
 def test_search_engines_get_both_languages() -> None:
@@ -122,9 +190,14 @@ def test_a_buyer_keeps_a_machine_translation() -> None:
 
 
 def test_erasure_removes_the_english_titles() -> None:
+    version = {"op": "version", "id": "A2", "entry": host.json("show", "ports/A2")["entry"]["index"]}
+    assert "Updated daily" in str(ask(host, {"op": "act-as", "member": "ports"}, version))
     publish(company.erase("A1"))
-    wait_for(lambda: subprocess.run(["grep", "-rlsE", "Court rulings|Company register|Firms", host.dir / "editor"],
-                                    check=False).returncode == 1, "the erasure")
+    publish(company.erase("A2"))
+    words = "Court rulings|Company register|Firms|Updated daily"
+    wait_for(lambda: subprocess.run(["grep", "-rlsE", words, host.dir / "editor"], check=False).returncode == 1,
+             "the erasure")
+    assert "Updated daily" not in str(ask(host, {"op": "act-as", "member": "ports"}, version))
 
 
 def test_a_long_spanish_list_under_the_two_people_rule() -> None:
@@ -143,6 +216,48 @@ def test_a_long_spanish_list_under_the_two_people_rule() -> None:
     for lang, title in ("es", "Vientos"), ("en", "Winds"):
         assert company.get("/listing", {"id": "z", "lang": lang}).all("h1")[0].text == title
         assert title in company.get("/listings", {"q": "winds", "lang": lang}).text
+
+
+def test_a_company_without_a_latin_name_is_asked_for_one() -> None:
+    global company
+    assert not titles().all("#second-name")
+    company = admit(host, "tea", invite(host, "tea", "云岭茶业"))
+    publish(upload("编号,数据集名称,描述\nA,茶叶产量,每年更新\nB,茶园面积,每年更新\nC,茶农名单,每年更新\n"))
+    page = company.add_colleague("helper", "editor").get(f"{company.base}/advice/titles")
+    assert "Ask an approver" in page.all("#second-name")[0].text and not page.all("#other_title")
+    page = titles().submit("Publish the name", {"other_title": "Cloud Ridge Tea"})
+    assert page.path.endswith("/advice/titles") and not page.all("#second-name"), page
+    portal(host).wait("/?member=tea&like=all", lambda now: "云岭茶业 Cloud Ridge Tea" in now.text)
+
+
+def test_a_withdrawn_listing_is_skipped() -> None:
+    pages = titles(), descriptions()
+    publish(company.withdraw("A"))
+    for page in pages:
+        page = page.submit(REVIEW, {"english": ["Tea harvest", "Tea gardens", ""]})
+        assert "Tea harvest" not in page.text, page
+        publish(page)
+    assert company.listing("B")["title"]["en"] == company.listing("B")["description"]["en"] == "Tea gardens"
+    assert "Tea harvest" not in host.fedcat("export", "--format", "native").stdout
+
+
+def test_an_old_report_shows_no_erased_title() -> None:
+    assert values(titles(), "original") == ["茶农名单"]
+    publish(company.erase("C"))
+    with without_new_reports():
+        page = company.get("/advice/titles")
+    assert page.all("#updating") and "茶农名单" not in page.html, page
+    assert not values(titles(), "id")
+
+
+def test_a_large_list_needs_a_service_for_its_descriptions() -> None:
+    global company
+    company = admit(host, "large")
+    for count, is_counted in (200, True), (201, False):
+        publish(upload("编号,数据集名称,描述\n" + "".join(f"N{n},第{n}号茶园,每年更新\n" for n in range(count))))
+        page = descriptions()
+        assert len(values(page, "id")) == (100 if is_counted else 0) and bool(page.all("#needs-service")) != is_counted
+        assert ("no English description" in company.get("/advice").text) == is_counted
 
 
 def test_the_command_judges_each_source_and_asks_unattended() -> None:

@@ -35,6 +35,8 @@ void editor_advice_add_summary(struct editor_request *request,
 	}
 	node_view_count(request->view, "no_english",
 			(int64_t)report->affected[TOOLS_QUALITY_ENGLISH_TITLE]);
+	node_view_count(request->view, "no_english_description",
+			(int64_t)report->foreign_descriptions);
 	node_view_time(check, "date", NODE_VIEW_DATE,
 		       catalog_value_get_text(report->link_check, "checked"));
 	node_view_flag(check, "complete", catalog_value_get_bool(report->link_check, "complete"));

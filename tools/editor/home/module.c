@@ -239,6 +239,9 @@ static int add_catalogue(struct editor_request *request)
 	if (cached.report != NULL && cached.listing_count > 0) {
 		editor_advice_add_summary(request, cached.report, ITEMS_SHOWN);
 		node_view_count(request->view, "advised", (int64_t)cached.report->advised_count);
+		node_view_flag(request->view, "has_advice",
+			       cached.report->advised_count + cached.report->foreign_descriptions >
+				       0);
 		node_view_count(request->view, "no_licence",
 				(int64_t)cached.report->affected[TOOLS_QUALITY_LICENCE]);
 		node_view_count(request->view, "no_contact",
@@ -319,6 +322,10 @@ static const struct editor_route routes[] = {
 	{"GET", "/advice/titles", EDITOR_ROLE_EDITOR, 0, editor_titles_show, NULL},
 	{"POST", "/advice/titles", EDITOR_ROLE_EDITOR, EDITOR_BODY_LONG_FORM, editor_titles_submit,
 	 "edit"},
+	{"GET", "/advice/descriptions", EDITOR_ROLE_EDITOR, 0, editor_titles_show_descriptions,
+	 NULL},
+	{"POST", "/advice/descriptions", EDITOR_ROLE_EDITOR, EDITOR_BODY_LONG_FORM,
+	 editor_titles_submit_descriptions, "edit"},
 	{"GET", "/drafts", EDITOR_ROLE_EDITOR, 0, draft_lists_show, NULL},
 	{"GET", "/help", EDITOR_ROLE_EDITOR, 0, show_help, NULL},
 	{"GET", "/settings", EDITOR_ROLE_EDITOR, 0, show_settings, NULL},

@@ -19,7 +19,7 @@ struct editor_embedded_file {
 /* The Markdown of docs/steward, such as "sell" and "zh/sell", with links to "?topic=NAME". */
 extern const struct editor_embedded_file editor_help_pages[];
 
-/* assets/signer.js and the files in assets/modules/. */
+/* assets/signer.js, the files in assets/modules/, and the portal's translation.mjs. */
 extern const struct editor_embedded_file editor_module_scripts[];
 
 /* The portal's templates, and those in templates/. */

@@ -42,9 +42,9 @@ scan-editor: # never a file
 	$(AM_V_at)$(MKDIR_P) $(@D) && assets=$(srcdir)/tools/editor/assets && ( \
 	echo '#include "tools/editor/http/embedded.h"' && \
 	echo 'const struct editor_embedded_file editor_module_scripts[] = {' && \
-	for file in $$assets/signer.js $$assets/modules/*.js; do \
+	for file in $$assets/signer.js $$assets/modules/*.js $(srcdir)/node/http/page/assets/translation.mjs; do \
 		test -f $$file || continue; \
-		echo "{\"`basename $$file .js`\", (const char *)(const unsigned char[]){" && \
+		echo "{\"`basename $${file%.*}`\", (const char *)(const unsigned char[]){" && \
 		od -An -v -tu1 $$file | sed 's/[0-9][0-9]*/&,/g' && echo '0}},' || exit 1; \
 	done && echo '{0}};' && \
 	echo 'const struct editor_embedded_file editor_help_pages[] = {' && cd $(srcdir)/docs/steward && \

@@ -499,7 +499,9 @@ static int save_details(struct editor_request *request)
 			request,
 			has_changes ? NODE_WORDS("The details are published.")
 				    : NODE_WORDS("There were no changes to publish."),
-			strcmp(posted(request, "from", 0), "home") == 0 ? "/" : "/member");
+			strcmp(posted(request, "from", 0), "home") == 0     ? "/"
+			: strcmp(posted(request, "from", 0), "titles") == 0 ? "/advice/titles"
+									    : "/member");
 	if (r == -ENOMEM)
 		return r;
 	request->status = r == -EINVAL || r == -E2BIG ? 422 : r == -EPERM ? 409 : 503;

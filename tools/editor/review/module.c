@@ -279,9 +279,15 @@ static void add_missing_titles(struct editor_request *request)
 {
 	struct editor_cached cached = {0};
 
-	if (editor_cache_take(request, &cached) == 0 && !cached.is_updating)
-		node_view_count(request->view, "no_english",
-				(int64_t)cached.report->affected[TOOLS_QUALITY_ENGLISH_TITLE]);
+	if (editor_cache_take(request, &cached) == 0 && !cached.is_updating) {
+		size_t titles = cached.report->affected[TOOLS_QUALITY_ENGLISH_TITLE];
+		size_t descriptions = cached.report->foreign_descriptions;
+
+		node_view_count(request->view, "no_english", (int64_t)titles);
+		/* The second step follows once some of these datasets have their titles. */
+		node_view_count(request->view, "no_english_description",
+				descriptions > titles ? (int64_t)descriptions : 0);
+	}
 	editor_cache_return(&cached);
 }
 

@@ -19,9 +19,10 @@
 #include "tools/editor/review/changes.h"
 #include "tools/editor/review/files.h"
 
-#define FIELD_BYTES (CATALOG_ID_BYTES_MAX + 32)
-#define FILES       "/distribution/"
-#define TITLES      "/title/"
+#define FIELD_BYTES  (CATALOG_ID_BYTES_MAX + 32)
+#define FILES        "/distribution/"
+#define TITLES       "/title/"
+#define DESCRIPTIONS "/description/"
 
 struct names {
 	const struct catalog_value *sample; /* a distribution, or NULL */
@@ -167,21 +168,23 @@ static void add_conflict(struct editor_review *review, struct node_view *view,
 				 catalog_value_get(conflict, "source"));
 }
 
-/* Flag a question about an English title that the source lacks (node/source/merge_title.h). */
+/* Flag a question about an English text that the source lacks (node/source/merge_title.h). */
 static int add_stale_title(struct node_view *view, const struct editor_item *item,
 			   const struct catalog_value *conflict)
 {
 	const char *path = catalog_value_get_text(conflict, "path");
+	bool is_description = strncmp(path, DESCRIPTIONS, strlen(DESCRIPTIONS)) == 0;
 	struct catalog_value *record = NULL;
+	const struct catalog_value *texts;
 	int r;
 
-	if (strncmp(path, TITLES, strlen(TITLES)) != 0 ||
+	if ((!is_description && strncmp(path, TITLES, strlen(TITLES)) != 0) ||
 	    catalog_value_get(conflict, "source") == NULL)
 		return 0;
 	r = editor_item_decode(item->record, &record);
-	node_view_flag(view, "stale_title",
-		       record != NULL && catalog_value_get(catalog_value_get(record, "title"),
-							   path + strlen(TITLES)) == NULL);
+	texts = catalog_value_get(record, is_description ? "description" : "title");
+	if (record != NULL && catalog_value_get(texts, strrchr(path, '/') + 1) == NULL)
+		node_view_text(view, "stale", is_description ? "description" : "title");
 	catalog_value_free(record);
 	return r;
 }
