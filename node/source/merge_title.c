@@ -67,5 +67,5 @@ const struct catalog_value *node_merge_title_offered(const struct node_field *fi
 	if (field->value[RECORD] != NULL || !is_english_text(field) ||
 	    field->hash[BASE] != mark_of(field))
 		return field->value[RECORD];
-	return catalog_value_at(catalog_value_get(record, field->key), 0, NULL);
+	return catalog_value_first(catalog_value_get(record, field->key));
 }

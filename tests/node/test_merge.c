@@ -229,6 +229,21 @@ static void a_changed_description_questions_only_its_own_english(void **state)
 	assert_true(are_equivalent(input.listing, parse(TD("'und':'a','en':'x'", "'und':'d'"))));
 }
 
+static void a_removed_description_questions_its_english(void **state)
+{
+	struct node_merge_input input =
+		edited(TD("'und':'a'", "'und':'c'"), TD("'und':'a'", "'und':'c','en':'y'"));
+
+	(void)state;
+	for (int again = 0; again < 2; again++) {
+		assert_int_equal(run(&input, parse(T("'und':'a'"))), 1);
+		assert_true(are_equivalent(input.listing, parse(TD("'und':'a'", "'en':'y'"))));
+	}
+	input.take = parse("['']");
+	assert_int_equal(run(&input, parse(T("'und':'a'"))), 0);
+	assert_true(are_equivalent(input.listing, parse(T("'und':'a'"))));
+}
+
 static void a_reordered_choice_is_no_edit(void **state)
 {
 	const char *first = V("1") ",'original':{'/version':['1','2']}";
@@ -615,6 +630,7 @@ static void an_attached_file_returns_with_its_profile(void **state)
 #define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
 TEST_MAIN("merge", TEST(examples), TEST(a_reordered_choice_is_no_edit),
 	  TEST(an_answer_or_an_edit_settles_an_english_title),
+	  TEST(a_removed_description_questions_its_english),
 	  TEST(a_changed_description_questions_only_its_own_english),
 	  TEST(defaults_fill_only_empty_properties),
 	  TEST(an_attached_file_stays_even_without_a_base),
