@@ -25,6 +25,7 @@
 #include "node/answer/translations.h"
 #include "node/answer/search.h"
 #include "node/answer/search_query.h"
+#include "node/answer/search_semantic.h"
 #include "node/snippet.h"
 
 #define DAY_S        (24 * 60 * 60)
@@ -55,6 +56,7 @@ struct changes {
 	struct catalog_txn *txn;
 	struct node_search_query asked;
 	struct node_translations *translating; /* of the question */
+	struct node_search_semantic semantic;
 	struct node_snippet *snippet;
 	const char *lang;
 	bool has_since;
@@ -98,7 +100,9 @@ static int read_since(struct changes *changes, const struct catalog_value *reque
 {
 	const char *text = catalog_value_text(catalog_value_get(request, "since"));
 
-	changes->asked.query.since = 0; /* there it is about when a listing says it was modified */
+	/* In a search, since is about when a listing says it was modified. */
+	if (node_search_query_date(request, "modified", &changes->asked.query, error) != 0)
+		return -EINVAL;
 	if (text == NULL || text[0] == '\0') {
 		/* To the day, so that the same question has the same answer for a while. */
 		changes->withdrawn_since_s =
@@ -148,14 +152,14 @@ static int read_partial(struct changes *changes, const struct catalog_value *req
 			struct node_error *error)
 {
 	const char *text = catalog_value_text(catalog_value_get(request, "partial"));
+	struct catalog_query *query = &changes->asked.query;
 
-	if (text == NULL || strcmp(text, "no") == 0)
-		changes->asked.query.partial = CATALOG_QUERY_PARTIAL_NONE;
-	else if (strcmp(text, "yes") == 0)
-		changes->asked.query.partial = CATALOG_QUERY_PARTIAL_AS_RELEVANCE;
-	else
-		return node_error_set(error, -EINVAL, "partial: \"%.40s\" is not one of yes, no",
-				      text);
+	query->partial = text == NULL ? CATALOG_QUERY_PARTIAL_NONE
+				      : node_search_query_partial(request,
+								  CATALOG_QUERY_PARTIAL_AS_RELEVANCE);
+	if (query->partial == CATALOG_QUERY_PARTIAL_AS_RELEVANCE && strcmp(text, "yes") != 0)
+		return node_error_set(error, -EINVAL,
+				      "partial: \"%.40s\" is not one of yes, no, close, all", text);
 	return 0;
 }
 
@@ -360,15 +364,17 @@ static int find_items(struct changes *changes, const char **ret_why)
 	query->explain = false;
 	query->cursor = changes->place.search[0] != '\0' ? changes->place.search : NULL;
 	if (r == 0)
-		r = catalog_index_find(changes->txn, query, &found, ret_why);
+		r = node_search_semantic_find(&changes->semantic, changes->txn, &found, ret_why);
 	if (r == 0)
 		r = catalog_index_later_count(changes->txn, &changes->missing);
 	if (r == 0)
 		r = changes->failed;
-	for (size_t i = 0; i < found.count && r == 0; i++)
-		r = take_hit(changes, &found.hits[i]);
-	changes->cursor = found.cursor;
-	found.cursor = NULL; /* ours now */
+	if (!found.is_doubtful) {
+		for (size_t i = 0; i < found.count && r == 0; i++)
+			r = take_hit(changes, &found.hits[i]);
+		changes->cursor = found.cursor;
+		found.cursor = NULL; /* ours now */
+	}
 	catalog_index_found_close(&found);
 	return r;
 }
@@ -659,6 +665,9 @@ int node_changes_answer(const struct node_control_options *options,
 		r = read_partial(changes, request, ret_error);
 	if (r == 0)
 		r = read_translate(changes, request, ret_error);
+	if (r == 0)
+		r = node_search_semantic_init(options, request, &changes->asked.query,
+					      &changes->semantic, ret_error);
 	if (r == 0)
 		r = node_answer_begin(options, &changes->txn, "changes", ret_error);
 	if (r != 0)

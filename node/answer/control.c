@@ -31,6 +31,7 @@
 #include "node/home/system_data.h"
 #include "node/log.h"
 #include "node/source/store.h"
+#include "node/semantic/cache.h"
 #include "node/semantic/embedder.h"
 
 #define OP_MAX 40 /* bytes of a name that is quoted in an error */
@@ -181,6 +182,15 @@ uint64_t node_control_words_stamp(const struct node_session *session)
 		session->control->options.shared_table;
 
 	return shared_table != NULL ? catalog_words_shared_table_stamp(shared_table) : 0;
+}
+
+uint64_t node_control_vectors_stamp(const struct node_session *session, struct catalog_txn *txn)
+{
+	struct node_cache_status status = {0};
+
+	if (session->control->options.vectors != NULL)
+		node_cache_status(session->control->options.vectors, txn, &status);
+	return status.revision;
 }
 
 /* The options with which the session signs.  Unlike as_member, they last for a whole run. */

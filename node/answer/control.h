@@ -340,6 +340,9 @@ bool node_control_has_embedding_service(const struct node_session *session);
 /* A number that changes when the dictionaries do, by which a session's searches are translated. */
 uint64_t node_control_words_stamp(const struct node_session *session);
 
+/* A number that changes when the vectors of the listings do. */
+uint64_t node_control_vectors_stamp(const struct node_session *session, struct catalog_txn *txn);
+
 const struct node_control_options *node_control_options(const struct node_session *session);
 
 /* The node's directory; NULL if it is not known. */

@@ -596,10 +596,8 @@ static struct catalog_value *understood_list(const struct catalog_query *query,
 			catalog_map_value(&fields, "countries", country_list(item->countries));
 			catalog_map_text(&fields, "name", item->name);
 		}
-		if (query->for_page) {
+		if (query->for_page)
 			catalog_map_bool(&fields, "met", item->is_met);
-			catalog_map_bool(&fields, "by_metadata", item->by_metadata);
-		}
 		if (item->from > 0)
 			catalog_map_count(&fields, "from", (uint64_t)item->from);
 		if (item->to > 0)
@@ -727,6 +725,37 @@ static int add_others(struct search *search, struct node_translations *others,
 	return r == -ENODATA ? 0 : r;
 }
 
+/* On the last page of close matches, count the matches that partial=all would add.  This may change
+ * the translations. */
+static int add_weaker(const struct search *search, struct node_translations *others,
+		      const struct catalog_found *found, struct catalog_value **fields)
+{
+	uint64_t matches = found->matches, shown = found->total + found->more - found->similar;
+	struct catalog_query query = *search->query;
+	struct catalog_found counted = {0};
+	const char *why;
+	int r = 0;
+
+	if (!query.for_page || query.partial != CATALOG_QUERY_PARTIAL_CLOSE ||
+	    !catalog_index_wants_set(&query) || found->cursor != NULL)
+		return 0;
+	if (!found->has_matches) {
+		if (!node_translations_narrow(others, &query))
+			query.widen = NULL;
+		query.partial = CATALOG_QUERY_PARTIAL_BY_ORDER;
+		query.sort = CATALOG_QUERY_BY_ENTRY; /* the cheapest */
+		query.cursor = NULL;
+		query.gather = query.explain = false;
+		query.offset = query.facets = 0;
+		query.limit = 1;
+		r = catalog_index_find(search->txn, &query, &counted, &why);
+		matches = counted.total + counted.more;
+		catalog_index_found_close(&counted);
+	}
+	catalog_map_count(fields, "weaker", matches > shown ? matches - shown : 0);
+	return r;
+}
+
 static int write_answer(struct search *search, struct node_search_semantic *semantic,
 			struct node_translations *others, struct catalog_found *found,
 			struct catalog_value **ret_answer)
@@ -748,8 +777,8 @@ static int write_answer(struct search *search, struct node_search_semantic *sema
 		catalog_map_count(&fields, "more", found->more);
 	if (found->accidents > 0)
 		catalog_map_count(&fields, "demoted", found->accidents);
-	if (query->for_page)
-		catalog_map_bool(&fields, "counts_closest", found->counts_closest);
+	if (query->for_page && found->is_doubtful)
+		catalog_map_bool(&fields, "doubtful", true);
 	catalog_map_count(&fields, "offset", query->offset);
 	catalog_map_value(&fields, "hits", list);
 	r = add_left_out(search, found, &fields);
@@ -765,6 +794,8 @@ static int write_answer(struct search *search, struct node_search_semantic *sema
 		catalog_map_text(&fields, "query_lang", search->query_lang);
 	if (r == 0)
 		r = add_others(search, others, found, &fields);
+	if (r == 0)
+		r = add_weaker(search, others, found, &fields);
 	if (r == 0)
 		return catalog_map_close(&fields, ret_answer);
 	catalog_map_drop(&fields);
@@ -791,7 +822,11 @@ static int answer(const struct node_control_options *options, const struct catal
 	asked.query.for_reader = !asked.query.rarest;
 	if (r == 0)
 		r = node_translations_new(options, request, &asked.query, &others, ret_error);
-	asked.query.continues = !catalog_value_get_bool(request, "skip_tail");
+	/* Pages by offset must all have the order of the words. */
+	asked.query.continues = !catalog_value_get_bool(request, "skip_tail") &&
+				asked.query.partial != CATALOG_QUERY_PARTIAL_NONE &&
+				!(catalog_index_wants_set(&asked.query) &&
+				  catalog_value_get(request, "offset") != NULL);
 	if (r == 0)
 		r = node_search_semantic_init(options, request, &asked.query, &semantic, ret_error);
 	if (r == 0)

@@ -1,5 +1,5 @@
-/* node/answer/search.h - the answer to search (node/answer/control.h): hits with a title in the reader's language
- * and a few words around what was found.
+/* node/answer/search.h - the answer to search (node/answer/control.h): hits with a title in the
+ * reader's language and a few words around what was found.
  *
  * Threads  any, several at once.
  */
@@ -12,7 +12,9 @@
 #define NODE_SEARCH_HITS_DEFAULT 20
 #define NODE_SEARCH_VALUES_MAX   32 /* of a facet, to search by */
 
-/* The caller owns *ret_answer.  Returns 0, -ENOENT (no such member), -EINVAL, -E2BIG (the query,
+/* The field partial may be "no", "close" or "all" (catalog/search/query/close_set.h).  The answer for
+ * a page has "doubtful" if it should warn, and on the last page "weaker", a count.
+ * The caller owns *ret_answer.  Returns 0, -ENOENT (no such member), -EINVAL, -E2BIG (the query,
  * or too far down the hits), -EPROTONOSUPPORT (the index is of another version), -ENOMEM, -EIO;
  * -EAGAIN if the request waits for the embedding service (node/semantic/embedder.h). */
 int node_search_answer(const struct node_control_options *options,

@@ -283,6 +283,20 @@ static int read_literal(const char *text, struct catalog_query *query, struct no
 	return node_error_set(error, -EINVAL, "literal: \"%.40s\" is not one of yes, no", text);
 }
 
+int node_search_query_date(const struct catalog_value *request, const char *key,
+			   struct catalog_query *query, struct node_error *ret_error)
+{
+	const char *text = text_of(request, key);
+	int32_t day = text != NULL ? catalog_index_facet_day(text, CATALOG_INDEX_FIRST) : 0;
+
+	if (day == CATALOG_INDEX_FACET_NO_DAY)
+		return node_error_set(ret_error, -EINVAL,
+				      "%s: \"%.40s\" is not valid; expected a date, such as 2026-11-24",
+				      key, text);
+	query->since = (int64_t)day * 86400;
+	return 0;
+}
+
 static int read_filters(const struct node_control_options *options,
 			const struct catalog_value *request, struct node_search_query *to,
 			struct node_error *error)
@@ -299,17 +313,19 @@ static int read_filters(const struct node_control_options *options,
 		r = read_time(text, &to->query, error);
 	if (r == 0 && (text = text_of(request, "bbox")) != NULL)
 		r = read_box(text, text_of(request, "box"), &to->query, error);
-	if (r == 0 && (text = text_of(request, "since")) != NULL) {
-		int32_t day = catalog_index_facet_day(text, CATALOG_INDEX_FIRST);
+	return r == 0 ? node_search_query_date(request, "since", &to->query, error) : r;
+}
 
-		if (day == CATALOG_INDEX_FACET_NO_DAY)
-			return node_error_set(error, -EINVAL,
-					      "since: \"%.40s\" is not valid; expected a date, "
-					      "such as 2026-11-24",
-					      text);
-		to->query.since = (int64_t)day * 86400;
-	}
-	return r;
+enum catalog_query_partial node_search_query_partial(const struct catalog_value *request,
+						     enum catalog_query_partial otherwise)
+{
+	const char *text = catalog_value_get_text(request, "partial");
+
+	if (strcmp(text, "close") == 0)
+		return CATALOG_QUERY_PARTIAL_CLOSE;
+	if (strcmp(text, "all") == 0)
+		return CATALOG_QUERY_PARTIAL_ALL;
+	return strcmp(text, "no") == 0 ? CATALOG_QUERY_PARTIAL_NONE : otherwise;
 }
 
 int node_search_query_read(const struct node_control_options *options,
@@ -326,9 +342,7 @@ int node_search_query_read(const struct node_control_options *options,
 	query->lenient = true;
 	query->rarest = catalog_value_get_bool(request, "rarest");
 	query->for_page = catalog_value_get_bool(request, "for_page");
-	if (catalog_value_get_bool(request, "skip_tail") &&
-	    strcmp(catalog_value_get_text(request, "partial"), "no") == 0)
-		query->partial = CATALOG_QUERY_PARTIAL_NONE;
+	query->partial = node_search_query_partial(request, CATALOG_QUERY_PARTIAL_BY_ORDER);
 	query->postings_max = query->rarest ? RAREST_POSTINGS_MAX : 0;
 	query->lang = text_of(request, "lang");
 	if (query->lang != NULL)

@@ -23,4 +23,12 @@ int node_search_query_read(const struct node_control_options *options,
 			   const struct catalog_value *request, struct node_search_query *ret_query,
 			   struct node_error *ret_error);
 
+/* Return the meaning of the field "partial" if it is no, close or all. */
+enum catalog_query_partial node_search_query_partial(const struct catalog_value *request,
+						     enum catalog_query_partial otherwise);
+
+/* Set query->since from the date in a field, or to 0 without one.  Returns 0, -EINVAL. */
+int node_search_query_date(const struct catalog_value *request, const char *key,
+			   struct catalog_query *query, struct node_error *ret_error);
+
 #endif

@@ -15,12 +15,14 @@
 
 #define BUILT_IN_COSINE_MIN 0.70 /* other models have other scales */
 
-/* Even offset=0 excludes vectors, because the client's next page would use words alone. */
+/* Even offset=0 excludes vectors, because the client's next page would use words alone.  A set
+ * is the same at every offset. */
 static bool needs_vector(const struct catalog_value *request, const struct catalog_query *query)
 {
-	return query->cursor == NULL && catalog_value_get(request, "offset") == NULL &&
+	return (catalog_value_get(request, "offset") == NULL || catalog_index_wants_set(query)) &&
 	       strcmp(catalog_value_get_text(request, "translate"), "only") != 0 &&
-	       catalog_index_semantic_applies(query) && !catalog_nonsense_is(query->text, false);
+	       catalog_index_semantic_needs_vector(query) &&
+	       !catalog_nonsense_is(query->text, false);
 }
 
 /* Copy a query without its places.  Returns false if it has none, or nothing else. */

@@ -51,6 +51,14 @@ static void ask_for_others(struct node_translations *others, struct catalog_quer
 	query->cursor = NULL;
 }
 
+bool node_translations_narrow(struct node_translations *others, const struct catalog_query *query)
+{
+	const char *language = query->values[CATALOG_INDEX_FACET_LANGUAGE];
+
+	return language == NULL || strchr(language, '\n') != NULL || /* of several, any */
+	       catalog_words_dictionary_language(language, others->widen.question.only) == 0;
+}
+
 int node_translations_new(const struct node_control_options *options,
 			  const struct catalog_value *request, struct catalog_query *query,
 			  struct node_translations **ret_others, struct node_error *ret_error)
@@ -91,9 +99,10 @@ int node_translations_new(const struct node_control_options *options,
 		ask_for_others(others, query);
 		return 0;
 	}
-	if (language != NULL && strchr(language, '\n') == NULL && /* of several, any */
-	    catalog_words_dictionary_language(language, others->widen.question.only) != 0)
-		return 0; /* one that no dictionary has */
+	/* Close matches are decided before filters, so theirs do not change the translations. */
+	if (query->partial != CATALOG_QUERY_PARTIAL_CLOSE &&
+	    !node_translations_narrow(others, query))
+		return 0;
 	limit = others->query.limit;
 	others->query = *query;
 	others->query.limit = limit;

@@ -39,6 +39,10 @@ int node_translations_new(const struct node_control_options *options,
 			  struct node_translations **ret_others, struct node_error *ret_error);
 void node_translations_free(struct node_translations *others); /* NULL is allowed */
 
+/* From now on, translate only into the language of the query's filter, if it has one.  Returns
+ * false if no dictionary can have that language. */
+bool node_translations_narrow(struct node_translations *others, const struct catalog_query *query);
+
 /* Whether a query has plain words that are not translated because OR joins them. */
 bool node_translations_skip_alternatives(const char *text);
 

@@ -27,7 +27,7 @@
 #include "node/mcp/names.h"
 #include "node/mcp/response.h"
 
-#define PARAMETERS_MAX (CATALOG_INDEX_FACETS_COUNT + 15)
+#define PARAMETERS_MAX (CATALOG_INDEX_FACETS_COUNT + 16)
 #define DIGITS_MAX     9
 
 /* --- search_datasets -------------------------------------------------------------------------- */
@@ -150,6 +150,8 @@ static int search_datasets(const struct node_mcp *mcp, struct catalog_value *giv
 		catalog_map_value(&fields, "in_other_languages", tell_hits(mcp, others));
 	if (catalog_value_get_bool(catalog_value_get(found, "semantic"), "used"))
 		node_mcp_response_copy(&fields, found, "semantic");
+	node_mcp_response_copy(&fields, found, "facets");
+	node_mcp_response_copy(&fields, found, "facet_totals");
 	node_mcp_response_copy(&fields, found, "understood");
 	node_mcp_response_copy(&fields, found, "left_out");
 	node_mcp_response_copy(&fields, found, "shortened");
@@ -746,6 +748,10 @@ static const struct node_mcp_tool tools[] = {
 	  {"sort", TEXT, OPTIONAL, "relevance modified entry",
 	   "Sort order: relevance (default), modified (recently modified first) or entry (newest "
 	   "log entry first)."},
+	  {"facets", TEXT, OPTIONAL, NULL,
+	   "Comma-separated names of filters to count by, such as country,year. Each gives its 50 "
+	   "most frequent values. The counts are of the full matches, or of the partial matches if "
+	   "total is 0."},
 	  {"limit", NUMBER, OPTIONAL, NULL, "Maximum number of results, 1 to 20 (default 5)."},
 	  {"cursor", TEXT, OPTIONAL, NULL,
 	   "Cursor from the previous response, to get the next page."},

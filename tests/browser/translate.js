@@ -13,7 +13,7 @@ const { installTranslator } = require("./translator");
 
 const [, , base, executablePath] = process.argv;
 const axe = fs.readFileSync(require.resolve("axe-core/axe.min.js"), "utf8");
-const BUTTON = "#translate button:first-child", REST = "#translate .quiet", MESSAGE = "#translating";
+const BUTTON = "#translate button:first-child", REST = "#translate button:last-child", MESSAGE = "#translating";
 const LISTINGS = {
 	budget: {
 		title: { und: "Haushaltsplan" }, license: "CC-BY-4.0", rights: { de: "Nur mit Quelle" }, publisher: { name: { de: "Kämmerei" } },
@@ -52,13 +52,13 @@ const steps = {
 
 	async "a download waits for a click, shows its progress, and may fail"(page) {
 		await page.goto(`${base}/?q=stadt`);
-		assert.equal(await page.innerText(BUTTON), "Translate results");
+		assert.equal(await page.innerText(BUTTON), "Translate");
 		assert.deepEqual(await page.evaluate(() => Translator.control.created), []);
 		await page.evaluate(() => { Translator.control.download = () => new Promise((_, reject) => { window.fail = reject; }); });
 		assert.match(await press(page), /downloading a language pack/);
 		assert.equal(await page.getAttribute("progress:visible", "value"), "0.5");
 		await page.evaluate(() => window.fail(new DOMException("", "NetworkError")));
-		assert.match(await page.innerText("#translate"), /^Translate results\s+Your browser could not translate[^.]*\.$/);
+		assert.match(await page.innerText("#translate"), /^Translate\s+Your browser could not translate[^.]*\.$/);
 	},
 
 	async "two languages take two clicks, and signed texts stay"(page) {
@@ -139,7 +139,7 @@ async function publish(ids, ...options) {
 	await publish(["water"], "--force-new-log");
 	await execFile("fedcat", ["translate", "--to", "en", "--translator", `http://127.0.0.1:${service.address().port}`]);
 	await publish(Object.keys(LISTINGS));
-	await waitFor(async () => (await (await fetch(`${base}/?q=stadt`)).text()).includes("5 datasets"), "the index");
+	await waitFor(async () => (await (await fetch(`${base}/?q=stadt`)).text()).includes("5 results"), "the index");
 	const browser = await chromium.launch({ executablePath, args: ["--no-sandbox", "--disable-gpu"] });
 	const page = await browser.newPage({ locale: "en-GB" }), troubles = [];
 	await page.addInitScript(installTranslator);

@@ -138,9 +138,9 @@ def by_atom(target: str) -> list[str]:
 def compare(**query: str) -> tuple[list[str], Json]:
     """Compare everything with the page.  Only the browser tells the page its language.
 
-    The page ranks translations higher than the API does, and exports its full matches.
+    The page ranks translations higher than the API does, and lists the weaker matches only on request.
     """
-    page = get(url("/", query), "en")
+    page = get(url("/", {**query, "partial": "yes"}), "en")
     ids = by_page(page)
     assert ids and len(set(ids)) == len(ids), (query, ids)
     found = {name: by_cursor(name, query, link(page, "/api/v1/search")) for name in ("api", "mcp", "command")}
@@ -152,18 +152,13 @@ def compare(**query: str) -> tuple[list[str], Json]:
         assert answer["total"] + answer.get("more", 0) == len(ids), (query, name, answer)
         for key in "total", "more", "understood", "left_out":
             assert (answer.get(key) or None) == (first.get(key) or None), (query, name, key)
-    exported = [one for one in ranked if one in full] or ranked
     assert by_csv(url("/search.csv", {**query, "lang": "en"})) == ranked, query
-    assert ("/search.csv" in page) == bool(ids), query
-    assert ("Export partial matches" in page) == bool(ids and not full), query
-    if ids:
-        assert by_csv(link(page, "/search.csv")) == exported, query
-        assert get(link(page, "/search.bib")).count("@misc{") == len(exported), query
-        assert by_dcat(link(page, "/catalog.jsonld")) == exported, query
+    assert by_csv(link(page, "/search.csv")) == by_dcat(link(page, "/catalog.jsonld")) == ranked, query
+    assert get(link(page, "/search.bib")).count("@misc{") == len(ranked), query
     for got in by_json_feed(link(page, "/feed.json")), by_atom(link(page, "/feed.atom")):
-        assert sorted(got) == sorted(full), (query, got, full)
+        assert sorted(got) == sorted(ids), (query, got, ids)
+    assert sorted(by_json_feed(url("/feed.json", {**query, "lang": "en"}))) == sorted(full), query
     assert sorted(by_json_feed(url("/feed.json", {**query, "lang": "en", "partial": "yes"}))) == sorted(ids), query
-    assert len(by_json_feed(url("/feed.json", {**query, "lang": "en"}))) == first["total"], query
     return ids, first
 
 
@@ -213,7 +208,8 @@ def test_partial_matches_continue() -> None:
             assert [hit for page in pages for hit in page["hits"]] == whole["hits"], (query, limit)
             assert all(page["total"] == total and page["hits"] for page in pages), (query, limit)
             assert [i for at in range(0, 70, limit) for i in ids_of(search(**query, limit=limit, offset=at))] == ids
-        assert by_page(get(url("/", query), "en")) == ids, query
+        assert by_page(get(url("/", {**query, "partial": "yes"}), "en")) == ids, query
+        assert by_page(get(url("/", query), "en")) == ids[:total], query
         assert by_csv(url("/search.csv", query)) == by_dcat(url("/catalog.nt", query)) == ids[:20], query
 
 

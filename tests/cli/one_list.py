@@ -17,8 +17,8 @@ from runner import run_tests  # noqa: E402
 
 SEED = int(os.environ.get("SEED", "1"))
 WORDS = {"en": ("water", "quality"), "de": ("Wasser", "Qualität"), "fr": ("eau", "qualité")}
-QUERY = "/?q=water+quality&lang=en"
-DIVIDER = "divider"
+SEARCH = "?q=water+quality&lang=en"
+QUERY = f"/{SEARCH}&partial=yes"  # tests/semantic/test_close_set.py has the list without the weaker matches
 
 
 class Listing(NamedTuple):
@@ -59,17 +59,11 @@ def link(page: str, label: str) -> str:
 
 
 def rows(page: str) -> list[str]:
-    pattern = r'<a class="title clamp"[^>]*href="/listing/a/(\w+)|<li class="(divider)"'
-    return [name or divider for name, divider in re.findall(pattern, page)]
+    return re.findall(r'<a class="title clamp"[^>]*href="/listing/a/(\w+)', page)
 
 
 def count(page: str) -> int:
-    """The number of full matches."""
-    return sum(map(int, re.findall(r"<h1>\s*(\d+) dataset", page)))
-
-
-def closest(page: str) -> int:
-    return sum(map(int, re.findall(r"(?:The filters include |<b>)(\d+) (?:closest|more)", page)))
+    return sum(map(int, re.findall(r"<h1>\s*(\d+) result", page)))
 
 
 def pages(target: str) -> list[str]:
@@ -80,10 +74,11 @@ def pages(target: str) -> list[str]:
 
 
 def check_list(target: str, matches: list[Listing], full: set[str], by_title: bool) -> None:
-    """Each match, or each title, has one row, and every page puts its divider before the partial matches."""
-    whole = [name for name in rows(get(target + "&limit=100")) if name != DIVIDER]
-    if len(full) < 10 and "sort=" not in target:  # accidents are among the closest matches
-        hits = json.loads(get(f"/api/v1/search{target[1:].replace('&like=all', '')}&like=all&limit=100"))["hits"]
+    """Each match, or each title, has one row, and the full matches come first."""
+    whole = rows(get(target + "&limit=100"))
+    if len(full) < 10 and "sort=" not in target:  # accidents are among the partial matches
+        asked = re.sub("&like=all|&partial=yes", "", target[1:])
+        hits = json.loads(get(f"/api/v1/search{asked}&like=all&limit=100"))["hits"]
         bar = max((hit["score"] for hit in hits if hit["id"] not in full), default=0) / 2
         full = full - {hit["id"] for hit in hits if hit["score"] < bar}
     if by_title:
@@ -95,12 +90,10 @@ def check_list(target: str, matches: list[Listing], full: set[str], by_title: bo
     for limit in 7, max(5, len(full.intersection(whole))):
         for at, page in enumerate(pages(f"{target}&limit={limit}")):
             wanted = whole[at * limit:][:limit]
-            partial = [name for name in wanted if name not in full]
-            assert wanted and rows(page) == wanted[:len(wanted) - len(partial)] + [DIVIDER][:len(partial)] + partial
-            assert count(page) == len(full), (target, at)
-            assert closest(page) == len(matches) - len(full), (target, at)
+            assert wanted and rows(page) == wanted
+            assert count(page) == len(matches), (target, at)
         assert (at + 1) * limit >= len(whole), (target, limit)
-    assert [name for name in rows(get(target + "&offset=3&limit=100")) if name != DIVIDER] == whole[3:], target
+    assert rows(get(target + "&offset=3&limit=100")) == whole[3:], target
 
 
 def test_paging_shows_each_row_once_and_full_matches_first() -> None:
@@ -113,9 +106,8 @@ def test_paging_shows_each_row_once_and_full_matches_first() -> None:
 
 def test_the_api_has_the_order_of_the_page() -> None:
     for options in "", "&like=all", "&place=UG", "&translate=no":
-        hits = json.loads(get(f"/api/v1/search{QUERY[1:]}&limit=100{options}"))["hits"]
-        assert [hit["id"] for hit in hits] == [name for name in rows(get(f"{QUERY}&limit=100{options}"))
-                                               if name != DIVIDER]
+        hits = json.loads(get(f"/api/v1/search{SEARCH}&limit=100{options}"))["hits"]
+        assert [hit["id"] for hit in hits] == rows(get(f"{QUERY}&limit=100{options}"))
         assert all(hit["partial_match"] == (LISTINGS[hit["id"]].words < 2) for hit in hits), options
         assert all(hit["place"] == [LISTINGS[hit["id"]].country] for hit in hits), options
 
@@ -132,7 +124,7 @@ def test_a_named_place_and_no_translation() -> None:
     matches = [one for one in LISTINGS.values() if one.words > 0]
     english = [one for one in matches if one.lang == "en"]
     for options in "&like=all", "&sort=entry":
-        check_list("/?q=water+quality+Kenya&lang=en" + options, matches,
+        check_list("/?q=water+quality+Kenya&lang=en&partial=yes" + options, matches,
                    {one.name for one in matches if one.words == 2 and one.country == "KE"}, by_title=False)
         check_list(f"{QUERY}&translate=no{options}", english, {one.name for one in english if one.words == 2},
                    by_title=False)
@@ -144,30 +136,34 @@ def test_a_filter_finds_as_many_as_it_says() -> None:
             for name, code in ("Kenya", "KE"), ("Uganda", "UG"):
                 said = re.findall(rf"{name}</bdi>\s*<small>(\d+)", page)
                 chosen = get(f"{QUERY}&country={code}&sort=entry")
-                wanted = count(chosen) + (closest(chosen) if "The filters include" in page else 0)
-                assert (said or ["0"]) == [str(wanted)], (options, name, said)
+                assert (said or ["0"]) == [str(count(chosen))], (options, name, said)
 
 
-def test_the_export_has_the_full_matches() -> None:
-    for place in "", "UG":
-        page = get(f"{QUERY}&place={place}")
-        full = sorted(one.name for one in LISTINGS.values() if one.words == 2 and place in ("", one.country))
-        assert ("Export full matches" in page) == bool(full) and "Export results" not in page
-        assert ("Export partial matches" in page) == (not full)
-        if not full:
-            assert "partial=" not in link(page, "CSV") and list(csv.DictReader(io.StringIO(get(link(page, "CSV")))))
-        else:
-            assert sorted(row["id"] for row in csv.DictReader(io.StringIO(get(link(page, "CSV"))))) == full
-            assert get(link(page, "BibTeX")).count("@misc{") == len(full)
-            assert sorted(set(re.findall(r"urn:fedcat:\w+:a:(n\d+)", get(link(page, "JSON-LD"))))) == full
-    assert "Export results" in get("/?q=water&lang=en")
+def test_the_export_has_the_rows_of_the_page() -> None:
+    for target in QUERY, QUERY + "&place=UG", "/" + SEARCH, f"/{SEARCH}&place=KE", f"/{SEARCH}&language=de":
+        page = get(target + "&like=all&limit=100")
+        names = sorted(rows(page))
+        assert sorted(row["id"] for row in csv.DictReader(io.StringIO(get(link(page, "CSV"))))) == names != []
+        assert get(link(page, "BibTeX")).count("@misc{") == len(names) == count(page)
+        assert sorted(set(re.findall(r"urn:fedcat:\w+:a:(n\d+)", get(link(page, "JSON-LD"))))) == names
+
+
+def test_an_export_can_have_only_the_full_matches() -> None:
+    table = csv.DictReader(io.StringIO(get(f"/search.csv{SEARCH}&partial=no")))
+    assert sorted(row["id"] for row in table) == sorted(one.name for one in LISTINGS.values() if one.words == 2)
+
+
+def test_a_filter_by_language_adds_no_translation() -> None:
+    close = rows(get(f"/{SEARCH}&like=all&limit=100"))
+    for lang in WORDS:
+        found = rows(get(f"/{SEARCH}&like=all&limit=100&language={lang}"))
+        assert sorted(found) == sorted(name for name in close if LISTINGS[name].lang == lang), lang
 
 
 def test_the_languages_can_be_turned_off() -> None:
     page = get(QUERY)
-    assert "Searched in 3 languages." in page
     english = get(link(page, "Search without translations"))
-    assert {LISTINGS[name].lang for name in rows(english) if name != DIVIDER} == {"en"}
+    assert {LISTINGS[name].lang for name in rows(english)} == {"en"}
     assert rows(get(link(english, "Include results in other languages"))) == rows(page)
 
 
@@ -177,7 +173,7 @@ def test_a_cursor_of_the_api_continues_its_own_list() -> None:
     whole = [hit["id"] for hit in json.loads(get(api + "&limit=100"))["hits"]]
     for shown in 5, len(whole) - 5:
         cursor = json.loads(get(f"{api}&limit={shown}"))["cursor"]
-        rest = [name for page in pages(f"{QUERY}&like=all&cursor={cursor}") for name in rows(page) if name != DIVIDER]
+        rest = [name for page in pages(f"/{SEARCH}&like=all&cursor={cursor}") for name in rows(page)]
         assert sorted(rest) == sorted(whole[shown:]), shown
     only = [name for page in pages(QUERY + "&translate=only&limit=7") for name in rows(page)]
     assert len(only) == len(set(only)) == json.loads(get(api + "&translate=only"))["total"] > 0

@@ -107,12 +107,12 @@ def test_a_row_names_what_really_matched() -> None:
     assert "Keyword: Desk comfort" in text(rows(get("/?q=desk+comfort"))["a/tenants"])
     assert "Keyword" not in rows(get("/?q=sensors"))["a/tenants"]
     said = reason(rows(get("/?q=失业率&lang=zh"))["a/fund"])
-    assert said == "以英语匹配“失业率”", said
+    assert said == "英语的“失业率”", said
 
 
-def test_a_mentioned_country_is_not_a_covered_one() -> None:
-    assert "None lists Japan as its place" in text(get("/?q=sensors+Japan"))
-    assert "None " not in text(get("/?q=tolls+Peru")) + text(get("/?q=cranes+Bonn"))
+def test_only_a_place_that_no_match_has_is_reported() -> None:
+    assert "None covers Chile" in text(get("/?q=sensors+Chile"))
+    assert all("None " not in text(get(f"/?q={query}")) for query in ("sensors+Japan", "tolls+Peru", "cranes+Bonn"))
 
 
 def test_the_export_starts_with_the_full_matches() -> None:
@@ -121,7 +121,7 @@ def test_the_export_starts_with_the_full_matches() -> None:
 
 
 def test_a_series_is_one_row_on_all_pages() -> None:
-    for query in ("q=ferry", "q=ferry&sort=entry", "q=ferry&sort=modified", "licence=CC+BY", "q=ferry+unicorns"):
+    for query in ("q=ferry", "q=ferry&sort=entry", "q=ferry&sort=modified", "licence=CC+BY", "q=ferry+unicorns&partial=yes"):
         found = all_rows(f"/?{query}&limit=2")
         assert len(found) == len(set(found)), (query, found)
         assert sum(bool(re.fullmatch(r"a/ferry-\d+", name)) for name in found) == 1, (query, found)
@@ -163,38 +163,35 @@ def test_an_equal_title_of_another_member_is_declared() -> None:
     assert "1 more dataset with this title (also from other members)" in text(row), row
 
 
-def test_a_partial_match_says_what_it_lacks() -> None:
+def test_a_partial_match_has_no_note() -> None:
     for options in ("", "&translate=no"):
-        full, partial = get("/?q=tunnel+tolls" + options).split('<li class="divider">')
-        assert list(rows(full)) == ["a/tolls"] and "Matches" not in full
-        assert reason(rows(partial)["b/tolls"]) == "Matches only “tolls”"
-    assert reason(rows(get("/?q=tunnel+Chile+1950"))["a/tolls"]) == "Matches only “tunnel”"
+        found = rows(get("/?q=tunnel+tolls&partial=yes" + options))
+        assert next(iter(found)) == "a/tolls" and "b/tolls" in found and not any(map(reason, found.values()))
 
 
 def test_only_adjacent_words_are_quoted_as_a_phrase() -> None:
-    for query, words in (("tunnel+tolls+unicorns", "tunnel tolls"), ("tunnel+unicorns+tolls", "tunnel, tolls"),
-                         ("tunnel-tolls+unicorns", "tunnel tolls")):
-        assert reason(rows(get(f"/?q={query}"))["a/tolls"]) == f"Matches only “{words}”", query
-    assert reason(rows(get("/?q=cranes+unicorns+Germany"))["a/cranes"]) == "Matches only “cranes, Germany”"
+    for query, words in (("municipal+budget+unicorns", "municipal budget"),
+                         ("municipal+unicorns+budget", "municipal, budget")):
+        assert reason(rows(get(f"/?q={query}&lang=en"))["a/budget"]) == f"“{words}” in German", query
 
 
 def test_a_word_is_quoted_only_if_its_translation_is_visible() -> None:
-    for query, said in ("accident", "Matches “accident” in German"), ("accident+tunnel", "only “accident” in German"):
-        found = rows(get(f"/?q={query}&lang=en"))
-        assert reason(found["a/crash"]).endswith(said), query
+    for query in "accident", "accident+tunnel":
+        found = rows(get(f"/?q={query}&lang=en&partial=yes"))
+        assert reason(found["a/crash"]) == "“accident” in German", query
         assert "“accident”" not in reason(found["a/crash-ending"]), query
 
 
 def test_a_loose_translation_is_noted_in_the_readers_words() -> None:
     said = reason(rows(get("/?q=municipal+budget&lang=en"))["a/budget"])
-    assert said == "Matches “municipal budget” in German", said
+    assert said == "“municipal budget” in German", said
 
 
 def test_the_country_of_a_member_is_not_that_of_the_data() -> None:
-    found = {name: text(row) for name, row in rows(get("/?q=tolls+Peru")).items()}
+    found = {name: text(row) for name, row in rows(get("/?q=tolls+Peru&partial=yes")).items()}
     assert found["b/tolls"].endswith("Lake Institute")
     assert found["b/tolls-stated"].endswith("Lake Institute Place: Peru")
-    assert "Matches only “tolls”" in found["a/tolls"]
+    assert list(found)[-1] == "a/tolls"
 
 
 def test_a_place_offers_the_unplaced_datasets_of_its_members() -> None:
@@ -217,10 +214,7 @@ def test_a_row_names_its_origin() -> None:
 
 
 def test_a_row_has_one_reason_at_most() -> None:
-    assert re.search(r"only “\w{4}”$", reason(rows(get("/?q=空氣品質+tunnel&translate=no"))["a/air-zh"]))
     assert "their <mark>lifting</mark> loads" in rows(get("/?q=cranes+lifting"))["a/cranes"]
-    partial = rows(get("/?q=lifting+tunnel"))["a/cranes"]
-    assert reason(partial) == "Matches only “lifting”"
     assert 'class="reason' not in rows(get("/?q=air+quality&lang=fr"))["a/air-fr"]
 
 
@@ -260,13 +254,14 @@ def test_a_translated_title_outranks_a_typed_description() -> None:
 
 def test_a_compound_of_two_translations_is_a_full_match() -> None:
     for query in "traffic+map", "map+of+traffic":
-        assert list(rows(get(f"/?q={query}&lang=en").split('<li class="divider">')[0])) == ["a/map-de"], query
+        assert json.loads(get(f"/api/v1/search?q={query}&lang=en"))["total"] == 1, query
+        assert next(iter(rows(get(f"/?q={query}&lang=en")))) == "a/map-de", query
 
 
 def test_translations() -> None:
     assert reason(rows(get("/?q=ماء&lang=ar"))["a/gauges"]).endswith("الإنجليزية")
-    assert "Matches “air quality” in French" not in text(rows(get("/?q=air+quality"))["a/air-en"])
-    assert "Matches “air quality” in French" in text(rows(get("/?q=air+quality"))["a/air-fr"])
+    assert "in French" not in text(rows(get("/?q=air+quality"))["a/air-en"])
+    assert "“air quality” in French" in text(rows(get("/?q=air+quality"))["a/air-fr"])
     for lang, first in (("ar", ["a/air-en"]), ("fr", ["a/air-fr", "a/air-en"]), ("zh", ["a/air-zh", "a/air-en"])):
         found = list(rows(get(f"/?q=جودة+الهواء&lang={lang}")))
         assert len(found) == 3 and found[:len(first)] == first, (lang, found)

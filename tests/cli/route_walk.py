@@ -37,8 +37,8 @@ PARAMETERS = {
     "explain": ["yes"], "like": ["all"], "since": ["2000-01-01"], "modified_since": ["2000-01-01"],
     "limit": ["20"], "absent": ["1"], "page": ["1"], "usage": ["research"], "translate": ["yes"],
     "id": [f"nbs/{CURRENT}"], "format": ["ris", "bibtex"], "newest": ["1"], "copies": ["yes"],
-    "amendment": ["0"], "literal": ["yes"], "partial": ["yes"], "ids": ["nbs_case-17"], "type": ["dataset"],
-    "semantic": ["yes", "no"], "embed": ["1"],
+    "amendment": ["0"], "literal": ["yes"], "partial": ["yes", "close", "all"], "ids": ["nbs_case-17"],
+    "type": ["dataset"], "semantic": ["yes", "no"], "embed": ["1"], "modified": ["2000-01-01"],
 }
 # These only narrow, page or format a response that the walk also requests without them.
 NARROWING = set("""access after bbox bom box cursor doi east frequency from keyword language licence may north offset

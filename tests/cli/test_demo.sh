@@ -171,7 +171,7 @@ read -r url <"$work/service"
 "$demo" --embedder "$url" --embedder-model=first >"$work/out" 2>&1 || fail "with --embedder, it ended with $?"
 says '[Ss]imilar in meaning'
 curl -fsS --max-time 30 -o "$work/page" "$(sed -n 's/^   a semantic search: //p' "$work/out")&lang=en"
-grep -q 'Similar in meaning' "$work/page" || fail "the link does not show semantic search"
+grep -q '/listing/ferries/fuel-use' "$work/page" || fail "the link does not show semantic search"
 "$demo" --stop >"$work/out" 2>&1 || fail "--stop ended with $?"
 
 # Interrupted when the nodes are there.

@@ -73,7 +73,7 @@ def check_node(site: Site, settings: str) -> None:
         first = wait_for(functools.partial(semantic_result, site, query), "a semantic search")["hits"][0]
         assert title in json.dumps(first) and first["semantic"] is True, (query, first)
         page = fetch(site, "/", q=query, lang="en")
-        assert title in page and "Similar in meaning" in page, page
+        assert title in page and "Search by words only" in page, page
     wait_for(lambda: not is_degraded(site), "a healthy node")
 
 

@@ -5,6 +5,7 @@ UNIT_TESTS += %D%/test_embeddings
 EXTRA_DIST += %D%/searcher.py
 THOROUGH_TESTS += %D%/test_paging.py
 DEFAULT_TESTS += %D%/test_ranking.py
+THOROUGH_TESTS += %D%/test_close_set.py
 THOROUGH_TESTS += %D%/test_service.py
 EXTRA_DIST += %D%/generated.h
 UNIT_TESTS += %D%/test_vectors

@@ -34,11 +34,9 @@ def ids(answer: Json) -> list[str]:
     return [hit["id"] for hit in answer["hits"]]
 
 
-def page_hits(page: str) -> list[Json]:
-    """The main list of a results page."""
-    items = page.split('<section class="stack others"')[0].split('<li class="hit">')[1:]
-    return [{"id": re.findall(r'href="/listing/nbs/([^"?]*)', item)[0], "semantic": "Similar in meaning" in item}
-            for item in items]
+def page_hits(page: str) -> list[str]:
+    """The ids in the rows of a results page."""
+    return [re.findall(r'href="/listing/nbs/([^"?]*)', item)[0] for item in page.split('<li class="hit">')[1:]]
 
 
 def page_link(page: str, text: str) -> str | None:

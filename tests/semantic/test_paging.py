@@ -67,7 +67,7 @@ class Walk:
         if is_semantic:
             self.first = ids(node.semantic(**self.query))[:10]
         if is_semantic and self.is_page:
-            self.first = [hit["id"] for hit in page_hits(node.get("/", **self.query))][:10]
+            self.first = page_hits(node.get("/", **self.query, partial="yes"))[:10]
         self.step(self.limit)
 
     def group(self, name: str) -> str:
@@ -93,8 +93,8 @@ class Walk:
     def step(self, limit: int) -> None:
         if self.is_page:
             page = self.node.get(re.sub(r"limit=\d+", f"limit={limit}", self.next)) if self.next else self.node.get(
-                "/", **self.query, limit=limit)
-            names, self.next = [hit["id"] for hit in page_hits(page)], page_link(page, "Next page")
+                "/", **self.query, partial="yes", limit=limit)
+            names, self.next = page_hits(page), page_link(page, "Next page")
             is_used = page_link(page, "Search by words only") is not None
         else:
             answer = self.node.search(**self.query, semantic="yes", limit=limit, cursor=self.next or "")

@@ -106,41 +106,38 @@ def test_words_alone(node: Node) -> None:
 def test_nonsense(node: Node) -> None:
     assert not node.search(q="asdfgh qwerty", semantic="yes")["hits"]
     page = node.get("/", q="asdfgh qwerty")
-    assert not page_hits(page) and "temporarily" not in page and "asdfgh qwerty" not in node.service.texts
+    assert not page_hits(page) and "Some results" not in page and "asdfgh qwerty" not in node.service.texts
     eventually(lambda: not node.search(q="zxqv blorft", semantic="yes")["hits"] and "zxqv blorft" in node.service.texts)
     assert not page_hits(node.get("/", q="zxqv blorft"))
     assert len(node.semantic(q="zxqv forest")["hits"]) > 6
     assert not node.semantic(q="การว่างงาน")["hits"]  # it is no nonsense, but nothing is near
-    assert "No datasets match" in node.get("/", q="การว่างงาน")
+    assert "No results" in node.get("/", q="การว่างงาน")
 
 
 def test_pages(node: Node) -> None:
     api = node.semantic(q="bosque", translate="no")
     page = node.get("/", q="bosque", translate="no")
-    assert api["total"] == 0 and page_hits(page) == [{"id": name, "semantic": True} for name in ids(api)]
-    assert "No dataset has all your words" in page and "No datasets match" not in page
-    assert page.index("Closest matches") < page.index("may be unrelated") < page.index('<li class="hit">')
-    assert "temporarily" not in page and "being prepared" not in page
-    assert page_link(page, "Last updated") is None and page_link(page, "CSV") is None
+    assert api["total"] == 0 and page_hits(page) == ids(api)
+    assert "3 results" in page and "Some results" not in page
+    assert sorted(page_hits(node.get(str(page_link(page, "Last updated"))))) == sorted(ids(api))
     words = node.get(str(page_link(page, "Search by words only")))
-    assert "No datasets match" in words and page_link(words, "Search by words only") is None
+    assert "No results" in words and page_link(words, "Search by words only") is None
     assert page_hits(node.get(str(page_link(words, "Include results that are similar in meaning")))) == page_hits(page)
 
     api = node.semantic(q="forest tree10", translate="no")  # full and partial matches keep their order
-    page = node.get("/", q="forest tree10", translate="no")
-    assert [hit["id"] for hit in page_hits(page)] == ids(api)
-    assert len(page_hits(page.split("Closest matches")[0])) == api["total"] == 3
+    page = node.get("/", q="forest tree10", translate="no", partial="yes")
+    assert page_hits(page) == ids(api) and api["total"] == 3
     assert page_link(page, "Last updated")
-    assert json.loads(node.get(str(page_link(page, "JSON"))))["hits"] == api["hits"]
-    assert "semantic" not in str(page_link(page, "CSV"))
+    assert json.loads(node.get(str(page_link(page, "API"))))["hits"] == api["hits"]
+    assert "partial=all&semantic=yes" in str(page_link(page, "CSV"))
 
     words = node.get("/", q="forest", semantic="no", limit=3, country="FJ", facets="all")
     assert words.count('name="semantic" value="no"') == words.count("<form") == 2
     for text in "Next page", "Last updated":
         assert "semantic=no" in str(page_link(words, text)), text
-    for text in "CSV", "BibTeX", "JSON-LD", "JSON", "Atom", "JSON Feed":
+    for text in "CSV", "BibTeX", "JSON-LD", "API", "Atom", "JSON Feed":
         assert node.status(str(page_link(words, text))) == 200, text
-    assert "unrelated" not in words and "semantic" not in str(page_link(words, "JSON"))
+    assert "unrelated" not in words and "semantic=no" in str(page_link(words, "API"))
     assert "IP address" in node.get("/help")
 
 
@@ -152,7 +149,7 @@ def call_mcp(node: Node, **arguments: str) -> Json:
 
 def test_a_site_has_no_neighbours_from_other_members(node: Node) -> None:
     assert node.semantic(q="bosque", translate="no")["hits"]
-    assert "Similar in meaning" in node.get("/members/nbs", q="bosque", translate="no")
+    assert page_hits(node.get("/members/nbs", q="bosque", translate="no").replace("/members/nbs", ""))
     assert "/listing/" not in node.get("/members/other", q="bosque", translate="no")
 
 
@@ -184,7 +181,7 @@ def test_groups_outrank_vectors(node: Node) -> None:
                   ("region", one("School", "School", "Europe")), ("partial", one("Schools", "School", "Asia"))])
     node.settle()
     assert ids(node.semantic(q="school France", translate="no"))[:5] == "exact typed country region partial".split()
-    assert "Europe" in node.get("/", q="school France", translate="no")
+    assert "Europe" in node.get("/", q="school France", translate="no", partial="yes")
     node.publish([("around", one("School list", "three four", "Oceania"))])  # the member is in Fiji
     node.settle()
     order = ids(node.semantic(q="school Fiji", translate="no", like="all", limit=100))
@@ -209,7 +206,7 @@ def test_a_year_does_not_outrank_the_subject(node: Node) -> None:
     node.settle()
     query = {"q": "okapi herds 2016", "translate": "no"}
     assert ids(node.semantic(**query))[:2] == ["whole", "undated"]
-    rows = node.get("/", **query).split('<li class="hit">')[1:]
+    rows = node.get("/", **query, partial="yes").split('<li class="hit">')[1:]
     assert len(rows) >= 5 and [i for i, row in enumerate(rows) if "Period not stated" in row] == [1]
     assert "Period not stated" in node.get(str(page_link(node.get("/", **query, limit=1), "Next page")))
 
@@ -224,16 +221,14 @@ def test_counted_or_similar(node: Node) -> None:
     query = {"q": "population unemployment chômage", "translate": "no", "lang": "de"}
     hits = {hit["id"]: hit for hit in node.semantic(**query)["hits"]}
     assert [name for name, hit in hits.items() if "semantic" in hit] == ["near"] and hits["counted"]["partial_match"]
-    page = node.get("/", **query)
-    assert {"id": "counted", "semantic": False} in page_hits(page)[:10] and "may be unrelated" in page
-    assert [hit["id"] for hit in page_hits(page) if hit["semantic"]] == ["near"]
-    rows: list[Json] = []
-    target: str | None = "/?q=population+unemployment+ch%C3%B4mage&lang=de&translate=no&limit=7"
+    assert {"counted", "near"} <= set(page_hits(node.get("/", **query))[:10])
+    rows: list[str] = []
+    target: str | None = "/?q=population+unemployment+ch%C3%B4mage&lang=de&translate=no&limit=7&partial=yes"
     while target:
         page = node.get(target)
         rows += page_hits(page)
         target = page_link(page, "Next page")
-    assert len(rows) == len({row["id"] for row in rows}) == 62 and sum(row["semantic"] for row in rows) == 1
+    assert len(rows) == len(set(rows)) == 62 and "62 results" in page
 
 
 def test_an_erased_listing_is_no_neighbour(node: Node) -> None:
@@ -258,12 +253,12 @@ def test_missing_vectors(node: Node) -> None:
 
 def test_outage(node: Node) -> None:
     node.service.set(status=503)
-    assert "temporarily unavailable" in node.get("/", q="forest during an outage")
-    assert "temporarily unavailable" not in node.get("/", q='"forest f1"')
+    assert "Some results may be missing." in node.get("/", q="forest during an outage")
+    assert "Some results" not in node.get("/", q='"forest f1"')
     assert node.search(q="forest during an outage", semantic="yes")["semantic"] == {"used": False, "pending": 0}
     node.publish([(f"waiting{i}", {"title": {"en": f"Waiting w{i}"}}) for i in range(40)])
     page = node.get("/", q="forest during an outage")
-    assert "being prepared" in page and "temporarily" not in page
+    assert page.count("Some results may be missing.") == 1
 
 
 def test_without_service(node: Node) -> None:

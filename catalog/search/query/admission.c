@@ -66,6 +66,7 @@ int catalog_index_admission_open(struct catalog_index_search *search,
 	if (ret_admission->allowed == NULL)
 		return -ENOMEM;
 	filters.text = "";
+	filters.set = NULL;
 	filters.cursor = NULL;
 	filters.widen = NULL;
 	filters.sort = CATALOG_QUERY_BY_ENTRY;

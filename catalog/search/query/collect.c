@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "catalog/base/scratch.h"
 #include "catalog/search/index/bits.h"
 #include "catalog/search/index/columns.h"
 #include "catalog/search/query/leaf.h"
@@ -107,6 +108,12 @@ static float floor_of(const struct catalog_index_search *search,
 	return lone != NULL ? catalog_index_leaf_least_sum(lone, least->key) : (float)least->key;
 }
 
+/* Whether the matches are still noted for a set (close_set.h). */
+static bool is_noting(const struct catalog_index_search *search)
+{
+	return search->is_deciding && catalog_close_set_is_open(search->set);
+}
+
 /* The scores that later matches need. */
 static struct catalog_index_floors floors_of(const struct catalog_index_search *search)
 {
@@ -116,6 +123,10 @@ static struct catalog_index_floors floors_of(const struct catalog_index_search *
 	struct catalog_index_floors floors = {0};
 	float key = least != NULL ? (float)least->key : 0;
 
+	if (search->relaxed && search->is_one_list &&
+	    (search->flat || (search->set != NULL && search->set->kind == CATALOG_CLOSE_SET_FULL) ||
+	     (search->is_deciding && !is_noting(search) && search->places == NULL)))
+		return (struct catalog_index_floors){.partial = FLT_MAX};
 	if (search->doing != CATALOG_INDEX_SEARCH_RANK || search->flat ||
 	    query->sort != CATALOG_QUERY_RELEVANCE ||
 	    catalog_index_match_lone(search->match) != NULL)
@@ -129,6 +140,10 @@ static struct catalog_index_floors floors_of(const struct catalog_index_search *
 	else if (query->least > 0 && plan->guessed && plan->concepts.count == 0 &&
 		 query->facets == 0 && search->best.titles == NULL)
 		floors.all = fmaxf(key, (float)(query->least * search->top));
+	if (is_noting(search))
+		floors.partial = fminf(
+			floors.partial,
+			(float)catalog_close_set_floor(search->set, search->tiers.best_partial));
 	return floors;
 }
 
@@ -183,6 +198,7 @@ static int open_groups(struct catalog_index_search *search,
 		       struct catalog_index_same_title_window *groups)
 {
 	bool for_page = search->query->for_page;
+	CATALOG_SCRATCH uint16_t full[WINDOW];
 	int r = open_column(search, segment, window,
 			    for_page ? CATALOG_INDEX_COLUMNS_GROUP : CATALOG_INDEX_COLUMNS_TITLE,
 			    &groups->titles);
@@ -195,8 +211,19 @@ static int open_groups(struct catalog_index_search *search,
 	if (r == 0 && for_page)
 		r = open_column(search, segment, window, CATALOG_INDEX_COLUMNS_ENTRY,
 				&groups->entries);
-	if (r != 0 || groups->titles.none || search->query->rarest)
+	if (r != 0 || groups->titles.none || search->query->rarest || search->only_decides)
 		return r;
+	if (search->is_deciding) { /* this pass gives the results only if the set is FULL */
+		const uint64_t *whole = catalog_index_match_whole(search->match);
+		size_t kept = 0;
+
+		for (size_t i = 0; i < count; i++) {
+			full[kept] = slots[i];
+			kept += has(whole, slots[i]);
+		}
+		slots = full;
+		count = kept;
+	}
 	return catalog_index_same_title_note(
 		groups, slots, count,
 		search->prefers_latest ? catalog_index_match_whole(search->match) : NULL,
@@ -328,6 +355,11 @@ int catalog_index_collect_best(struct catalog_index_search *search,
 			hit.whole = has(whole, at);
 		if (has_divider && search->tiers.is_on && !search->flat)
 			catalog_index_tiers_assign(search, &hit);
+		if (is_noting(search)) {
+			hit.title = has(whole, at) ? group_of(search, &groups, at) : 0;
+			r = catalog_close_set_note(search->set, &hit, has(whole, at),
+						   search->tiers.best_partial);
+		}
 		if (is_outranked(search, &hit))
 			continue;
 		hit.title = group_of(search, &groups, at);

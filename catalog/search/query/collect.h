@@ -17,9 +17,12 @@ static inline bool catalog_index_collect_has_divider(const struct catalog_index_
 	const struct catalog_query *query = search->query;
 	bool is_export = query->for_reader && !query->continues && !search->flat &&
 			 query->least <= 0 && query->sort == CATALOG_QUERY_RELEVANCE;
+	bool is_feed =
+		search->set != NULL && !query->for_page && query->sort == CATALOG_QUERY_BY_ENTRY;
 
-	return (search->is_one_list || is_export) &&
-	       (search->relaxed || search->plan->concepts.count > 0);
+	return (search->is_one_list || is_export) && !is_feed &&
+	       (search->relaxed || search->plan->concepts.count > 0 ||
+		catalog_index_search_has_members(search));
 }
 
 /* Collect the newest matches of an unscored window that begins at slot start. */

@@ -7,7 +7,7 @@
 
 #include "catalog/search/index/epoch.h"
 
-#define FORMAT_VERSION 2
+#define FORMAT_VERSION 2  /* plus the basis */
 #define FIXED          34 /* bytes besides the weights */
 #define CHOSEN_BYTES   (2 + 4 * CATALOG_INDEX_CURSOR_CHOSEN_MAX) /* after them, if semantic */
 
@@ -28,10 +28,12 @@ static uint64_t hash_text(uint64_t hash, const char *text)
 uint64_t catalog_index_cursor_hash(const struct catalog_query *query, uint64_t incarnation)
 {
 	uint64_t hash = UINT64_C(14695981039346656037);
+	/* The list with the weaker matches continues the pages of release 0.9.0. */
+	int64_t partial = query->partial == CATALOG_QUERY_PARTIAL_ALL ? 0 : query->partial;
 	const int64_t numbers[] = {query->since,  query->time_from,    query->time_to,
 				   query->box,    query->usage_answer, query->sort,
 				   query->lenient, query->gather,
-				   query->title, query->recognise, query->partial, query->widen != NULL};
+				   query->title, query->recognise, partial, query->widen != NULL};
 
 	hash = hash_bytes(hash, &incarnation, sizeof incarnation);
 	hash = hash_text(hash, query->text);
@@ -67,7 +69,7 @@ int catalog_index_cursor_write(const struct catalog_index_cursor *cursor, char *
 	if (text == NULL)
 		return -ENOMEM;
 	memcpy(&key, &cursor->key, sizeof key);
-	put(&to, FORMAT_VERSION, 1);
+	put(&to, FORMAT_VERSION + cursor->basis, 1);
 	put(&to,
 	    (uint64_t)cursor->skips_rebuilt << 7 |
 		    (uint64_t)!cursor->is_untiered << 6 | (uint64_t)cursor->is_one_list << 5 |
@@ -137,9 +139,11 @@ int catalog_index_cursor_read(const char *text, struct catalog_index_cursor *ret
 {
 	struct catalog_index_cursor cursor = {0};
 	bool good = true;
-	uint64_t key, tiers;
+	uint64_t key, tiers, basis = take(&text, 1, &good) - FORMAT_VERSION;
 
-	good = take(&text, 1, &good) == FORMAT_VERSION && good;
+	if (basis > CATALOG_INDEX_CURSOR_BY_MEANING)
+		return -ESTALE;
+	cursor.basis = (enum catalog_index_cursor_basis)basis;
 	tiers = take(&text, 1, &good);
 	cursor.skips_rebuilt = (tiers & 128) != 0;
 	cursor.is_untiered = (tiers & 64) == 0;

@@ -20,6 +20,14 @@ struct catalog_index_chosen {
 	uint32_t docs[CATALOG_INDEX_CURSOR_CHOSEN_MAX];
 };
 
+/* How the first page has decided its set (catalog/search/query/close_set.h). */
+enum catalog_index_cursor_basis {
+	CATALOG_INDEX_CURSOR_NO_SET,
+	CATALOG_INDEX_CURSOR_UNLISTED, /* the full matches were enough, with or without meaning */
+	CATALOG_INDEX_CURSOR_BY_WORDS,
+	CATALOG_INDEX_CURSOR_BY_MEANING,
+};
+
 struct catalog_index_cursor {
 	uint64_t query; /* a hash of it, and of the store */
 	double key;     /* of the last hit */
@@ -35,6 +43,7 @@ struct catalog_index_cursor {
 	bool is_untiered; /* it continues a list of 0.7.0 or earlier, without tiers or regions */
 	int8_t tier;      /* of the last hit */
 	float bar;        /* see struct catalog_index_tiers */
+	enum catalog_index_cursor_basis basis;
 	struct catalog_index_chosen chosen;
 	uint16_t idf_count;
 	float idfs[CATALOG_INDEX_PLAN_LEAVES_MAX];

@@ -34,8 +34,10 @@ int catalog_index_facet_filter_count(struct catalog_index_search *search,
 	size_t found = 0;
 
 	memcpy(full, bits, sizeof full);
-	if (!search->found->counts_closest)
+	if (!catalog_index_search_counts_all(search))
 		catalog_index_bits_and(full, catalog_index_match_whole(search->match));
+	if (search->is_deciding && catalog_index_bits_are_none(full))
+		return 0;
 	if (!catalog_index_bits_are_none(full)) {
 		catalog_index_tally_reset(&search->tally, facets & ~search->aside.full);
 		search->aside.full |= facets;

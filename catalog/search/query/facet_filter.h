@@ -24,7 +24,7 @@ struct catalog_index_facet_filter {
 uint32_t catalog_index_facet_filter_of(const struct catalog_query *query);
 
 /* Count a set of facets over the matches in bits. Partial matches count only as long as there is no
- * full match, or with found->counts_closest. Returns 0, -EIO. */
+ * full match, or always for a page, or never while a set is decided. Returns 0, -EIO. */
 int catalog_index_facet_filter_count(struct catalog_index_search *search,
 				     const struct catalog_index_part *part, uint32_t window,
 				     uint32_t facets, const uint64_t *bits);

@@ -9,9 +9,11 @@
 #include "catalog/search/index/lender.h"
 #include "catalog/search/index/query.h"
 #include "catalog/search/index/segment.h"
+#include "catalog/search/query/close_set.h"
 #include "catalog/search/query/facet_filter.h"
 #include "catalog/search/query/index_query.h"
 #include "catalog/search/query/optional.h"
+#include "catalog/search/query/results.h"
 #include "catalog/search/query/shorten.h"
 #include "catalog/search/query/spell.h"
 #include "catalog/search/text/detect.h"
@@ -45,7 +47,6 @@ static int count_freely(struct catalog_txn *txn, const struct catalog_query *que
 	free_query.facets = UINT32_C(1) << facet;
 	free_query.cursor = NULL;
 	free_query.vectors = NULL;
-	free_query.counts_closest = found->counts_closest;
 	free_query.explain = free_query.gather = free_query.continues = false;
 	free_query.offset = 0;
 	free_query.limit = 1;
@@ -60,6 +61,13 @@ static int count_freely(struct catalog_txn *txn, const struct catalog_query *que
 	return 0;
 }
 
+bool catalog_index_wants_set(const struct catalog_query *query)
+{
+	return (query->partial == CATALOG_QUERY_PARTIAL_CLOSE ||
+		query->partial == CATALOG_QUERY_PARTIAL_ALL) &&
+	       query->text[0] != '\0' && query->lenient && query->least <= 0 && !query->rarest;
+}
+
 int catalog_index_find(struct catalog_txn *txn, const struct catalog_query *query,
 		       struct catalog_found *ret_found, const char **ret_why)
 {
@@ -67,17 +75,23 @@ int catalog_index_find(struct catalog_txn *txn, const struct catalog_query *quer
 	struct catalog_query searched = *query;
 	uint32_t free_facets = 0, left;
 	char *shortened = NULL;
-	int r = catalog_index_query_run(txn, query, &found, &free_facets, ret_why);
+	struct catalog_close_set set = {0};
+	int r;
 
+	searched.set = catalog_index_wants_set(query) ? &set : NULL;
+	searched.for_reader |= searched.set != NULL;
+	r = catalog_index_query_run(txn, &searched, &found, &free_facets, ret_why);
 	if (r == -E2BIG || r == -ESTALE) { /* a long question's cursor is for the shortened text */
 		int status = catalog_index_shorten(txn, query, &shortened);
 
+		catalog_close_set_close(&set);
 		if (status != 0)
 			return status == -ENOENT ? r : status;
 		searched.text = shortened;
 		r = catalog_index_query_run(txn, &searched, &found, &free_facets, ret_why);
 	}
 	if (r != 0) {
+		catalog_close_set_close(&set);
 		free(shortened);
 		return catalog_integrity_report(r);
 	}
@@ -86,6 +100,7 @@ int catalog_index_find(struct catalog_txn *txn, const struct catalog_query *quer
 	for (int f = 0; r == 0 && f < CATALOG_INDEX_FACET_COUNTED; f++)
 		if ((left >> f & 1) != 0)
 			r = count_freely(txn, &searched, (enum catalog_index_facet)f, &found);
+	catalog_close_set_close(&set);
 	if (r == 0)
 		*ret_found = found;
 	else
@@ -95,19 +110,10 @@ int catalog_index_find(struct catalog_txn *txn, const struct catalog_query *quer
 
 void catalog_index_found_close(struct catalog_found *found)
 {
-	for (size_t i = 0; i < found->count; i++) {
-		free(found->hits[i].explanation);
-		free(found->hits[i].missing);
-		free(found->hits[i].by_translation);
-		free(found->hits[i].matched);
-	}
-	free(found->hits);
+	catalog_index_results_clear(found);
 	free(found->shortened);
 	free(found->did_you_mean);
-	free(found->cursor);
 	free(found->understood);
-	for (size_t f = 0; f < CATALOG_INDEX_FACET_COUNTED; f++)
-		catalog_index_suggest_close(&found->facets[f]);
 	*found = (struct catalog_found){0};
 }
 

@@ -23,6 +23,7 @@
 
 #define CATALOG_INDEX_QUESTION_BYTES_MAX 4096 /* before it is shortened */
 
+struct catalog_close_set;
 struct catalog_index_prepared;
 struct catalog_vector;
 struct catalog_vectors;
@@ -37,6 +38,9 @@ enum catalog_query_partial {
 	CATALOG_QUERY_PARTIAL_BY_ORDER,     /* see lenient */
 	CATALOG_QUERY_PARTIAL_NONE,         /* full matches only */
 	CATALOG_QUERY_PARTIAL_AS_RELEVANCE, /* in any order, those that relevance would find */
+	/* The list of a results page, in any order (catalog/search/query/close_set.h): */
+	CATALOG_QUERY_PARTIAL_CLOSE, /* the close matches, which may include neighbours */
+	CATALOG_QUERY_PARTIAL_ALL,   /* the weaker matches as well */
 };
 enum catalog_query_box {
 	CATALOG_QUERY_BOX_NONE,
@@ -84,7 +88,6 @@ struct catalog_query {
 	uint32_t title;      /* only those with this title or series (catalog_hit); 0: any */
 	uint8_t unstated;    /* 1 + a filter to replace (catalog/search/query/left_out.h); 0: none */
 	bool rarest;         /* match any of the rarest words only (catalog/search/query/relax.h) */
-	bool counts_closest; /* facets count partial matches too, however many match fully */
 	bool explain;
 	size_t offset, limit;  /* limit 1..CATALOG_INDEX_HITS_MAX */
 	/* Results to skip before offset, also after a cursor: at most CATALOG_INDEX_SKIP_MAX, or any
@@ -114,10 +117,12 @@ struct catalog_query {
 	 * CATALOG_INDEX_HITS_MAX at most.  0: nothing is. */
 	double least;
 	/* If not NULL, the query's vector and the listings' vectors, with which the first hits are
-	 * chosen (catalog/search/query/semantic.h).  Later pages need neither. */
+	 * chosen (catalog/search/query/semantic.h).  Later pages need neither, except for
+	 * CATALOG_QUERY_PARTIAL_CLOSE and _ALL. */
 	const struct catalog_vector *vector;
 	const struct catalog_vectors *vectors;
 	double cosine_min; /* that the model needs of a neighbour among many listings; 0: none */
+	struct catalog_close_set *set; /* private to catalog_index_find() */
 };
 
 struct catalog_hit {
@@ -151,7 +156,6 @@ struct catalog_hit {
 struct catalog_understood {
 	bool is_place;
 	bool is_met;       /* by a full or partial match */
-	bool by_metadata;  /* and not only by words in its text */
 	size_t start, len; /* bytes of the query's text */
 	char code[48];     /* of a place (catalog/search/mention/place.h) */
 	char name[128];    /* in English */
@@ -175,7 +179,11 @@ struct catalog_found {
 	uint64_t total;     /* that meet all words, places and periods; exact unless partial */
 	uint64_t more;      /* that have some of them, and come after those; 0 if not asked for */
 	uint64_t accidents; /* of total, those that are ordered among the partial matches */
-	bool counts_closest; /* the facets count total and more together */
+	/* With CATALOG_QUERY_PARTIAL_CLOSE or _ALL, total and more count the set, and so do facets. */
+	uint64_t similar;   /* of more, the neighbours that match no word */
+	uint64_t matches;   /* that have a word, including weaker ones */
+	bool has_matches;   /* that number is known, which would otherwise take another search */
+	bool is_doubtful;   /* the search probably has no answer */
 	bool partial;       /* the budget was spent, or the index is made anew: some of what matches
 			       was not looked at */
 	bool is_semantic;   /* vectors have chosen the hits that start the first page */
@@ -190,7 +198,7 @@ struct catalog_found {
 };
 
 /* Search.  Facets count the full matches, or the partial ones if there is no full match.
- * For a page with fewer than CATALOG_INDEX_ENOUGH full matches, they count both.
+ * For a page, they count both.
  * A facet that is filtered by and counted is counted as if it were not filtered by: so one
  * sees what another value would add.  The caller owns what *ret_found holds and ends it with
  * catalog_index_found_close(). Returns 0, -E2BIG if the query has too many bytes, words or parts,
@@ -200,7 +208,10 @@ int catalog_index_find(struct catalog_txn *txn, const struct catalog_query *quer
 		       struct catalog_found *ret_found, const char **ret_why);
 void catalog_index_found_close(struct catalog_found *found);
 
-/* The same, in short: hits[] has room for query->limit, and offset + limit is at most
+/* Whether a query has words, and asks for the list of a results page. */
+bool catalog_index_wants_set(const struct catalog_query *query);
+
+/* The same as catalog_index_find(), in short: hits[] has room for query->limit, and offset + limit is at most
  * CATALOG_INDEX_WINDOW_MAX, else -EINVAL. */
 int catalog_index_search(struct catalog_txn *txn, const struct catalog_query *query,
 			 struct catalog_hit *ret_hits, size_t *ret_count, uint64_t *ret_total);

@@ -64,7 +64,8 @@ static int prepare(struct catalog_index_search *search, const char **ret_why)
 	if ((search->query->offset > 0 || search->query->skip > 0) && !search->query->for_page &&
 	    catalog_index_epoch_renumbering(search->txn).end == UINT32_MAX)
 		search->found->partial = true;
-	search->bound = search->from != NULL ? search->from->bound : search->state.doc_next;
+	if (!search->only_decides)
+		search->bound = search->from != NULL ? search->from->bound : search->state.doc_next;
 	r = catalog_store_cursor_open(search->txn, CATALOG_TABLE_DOCS, &search->columns);
 	if (r != 0)
 		return r;
@@ -130,7 +131,11 @@ static void add_found(struct catalog_index_search *search, const uint64_t *bits,
 	uint64_t both[WINDOW_WORDS];
 
 	search->all += count;
-	if (!search->relaxed && grades == NULL) {
+	if (catalog_index_search_has_members(search)) {
+		for (size_t i = 0; i < WINDOW_WORDS; i++)
+			both[i] = bits[i] & search->similar[i];
+		search->found->similar += catalog_index_bits_count(both);
+	} else if (!search->relaxed && grades == NULL) {
 		search->found->total += count;
 		return;
 	}
@@ -145,11 +150,8 @@ static void add_found(struct catalog_index_search *search, const uint64_t *bits,
 	for (size_t k = 0; k < search->found->understood_count; k++) {
 		struct catalog_understood *item = &search->found->understood[k];
 
-		for (size_t i = 0; i < WINDOW_WORDS && !item->by_metadata; i++)
-			if ((bits[i] & grades->met[k][i]) != 0) {
-				item->is_met = true;
-				item->by_metadata = grades->by_metadata[k];
-			}
+		for (size_t i = 0; i < WINDOW_WORDS && !item->is_met; i++)
+			item->is_met = (bits[i] & ~search->similar[i] & grades->met[k][i]) != 0;
 	}
 }
 
@@ -222,6 +224,45 @@ static void keep_tail(const struct catalog_index_match *match, uint64_t *bits)
 		bits[i] &= ~head[i];
 }
 
+/* Whether a search that only decides a set has found that it is the full matches. */
+static bool has_seen_enough(const struct catalog_index_search *search)
+{
+	return search->only_decides && !catalog_close_set_is_open(search->set);
+}
+
+/* The next window that may have a result.  A member need not be where the words are. */
+static uint32_t next_window(struct catalog_index_search *search, uint32_t at, uint32_t from)
+{
+	if (has_seen_enough(search))
+		return UINT32_MAX;
+	if (!catalog_index_search_has_members(search))
+		return catalog_index_match_next(search->match, from);
+	if (search->set->kind == CATALOG_CLOSE_SET_LISTED)
+		return catalog_close_set_next(search->set, at, from);
+	return from * WINDOW < search->state.segments[at].slots ? from : UINT32_MAX;
+}
+
+/* Match a window, within the set if there is one. */
+static int match_window(struct catalog_index_search *search, uint32_t at, uint32_t window,
+			uint64_t bits[WINDOW_WORDS])
+{
+	const struct catalog_close_set *set = search->set;
+	int r;
+
+	if (catalog_index_search_has_members(search)) {
+		catalog_close_set_window(set, at, window, search->similar);
+		if (set->kind == CATALOG_CLOSE_SET_LISTED)
+			memcpy(bits, search->similar, sizeof search->similar);
+		else
+			memset(bits, 0xff, sizeof search->similar);
+		return catalog_index_match_members(search->match, window, search->similar, bits);
+	}
+	r = catalog_index_match_window(search->match, window, bits);
+	if (r == 0 && set != NULL && set->kind == CATALOG_CLOSE_SET_FULL)
+		catalog_index_bits_and(bits, catalog_index_match_whole(search->match));
+	return r;
+}
+
 static int search_segment(struct catalog_index_search *search, uint32_t at)
 {
 	const struct catalog_index_segment *segment = &search->state.segments[at];
@@ -230,7 +271,7 @@ static int search_segment(struct catalog_index_search *search, uint32_t at)
 	bool few;
 	int r = 0;
 
-	if (segment->doc_first >= search->bound)
+	if (segment->doc_first >= search->bound || has_seen_enough(search))
 		return 0;
 	r = catalog_index_admission_slots(search, segment, search->bound, &own.slots);
 	if (r == 0 && search->from != NULL)
@@ -239,8 +280,8 @@ static int search_segment(struct catalog_index_search *search, uint32_t at)
 		return r;
 	few = catalog_index_match_has_few(search->match) && !search->flat && !search->relaxed &&
 	      search->query->wants == NULL && search->query->sieve == NULL;
-	for (uint32_t w = catalog_index_match_next(search->match, 0); w != UINT32_MAX;
-	     w = catalog_index_match_next(search->match, w + 1)) {
+	for (uint32_t w = next_window(search, at, 0); w != UINT32_MAX;
+	     w = next_window(search, at, w + 1)) {
 		uint64_t bits[WINDOW_WORDS];
 
 		if (search->query->is_over != NULL &&
@@ -251,7 +292,7 @@ static int search_segment(struct catalog_index_search *search, uint32_t at)
 				return r;
 			continue;
 		}
-		if ((r = catalog_index_match_window(search->match, w, bits)) != 0)
+		if ((r = match_window(search, at, w, bits)) != 0)
 			return r;
 		catalog_index_bits_keep_first(bits,
 					      catalog_index_segment_window_slots(own.slots, w));
@@ -334,7 +375,7 @@ static int run(struct catalog_index_search *search)
 	search->deferred.len = 0;
 	catalog_index_mix_reset(search->mix);
 	search->skip = search->in_tail ? 0 : query->offset + query->skip - search->first;
-	search->found->total = search->all = 0;
+	search->found->total = search->found->similar = search->all = 0;
 	search->aside.now = search->doing == CATALOG_INDEX_SEARCH_RANK
 				    ? search->aside.facets & ~search->aside.settled
 				    : 0;
@@ -344,6 +385,10 @@ static int run(struct catalog_index_search *search)
 	r = catalog_index_match_new(search->txn, search->plan, most, &search->match);
 	if (r == 0)
 		catalog_index_match_set_aside(search->match, search->aside.now);
+	if (r == 0 && catalog_index_search_has_members(search))
+		catalog_index_match_expect_members(search->match);
+	if (r == 0 && search->is_deciding)
+		r = catalog_close_set_begin(search->set);
 	for (uint32_t s = search->state.count; r == 0 && s > 0; s--)
 		r = search_segment(search, s - 1);
 	if (r == -ENOSPC) {
@@ -460,34 +505,163 @@ static int add_tail(struct catalog_index_search *search)
 	return r == 0 ? catalog_index_results_add_hits(search) : r;
 }
 
-/* With few full matches, a second pass moves the accidents down, and counts a page's facets over
- * all matches.  Facets that have seen no full match have done so already. */
+/* With few full matches, a second pass moves the accidents down. */
 static int settle_few(struct catalog_index_search *search)
 {
 	const struct catalog_query *query = search->query;
 	struct catalog_found *found = search->found;
-	bool is_due;
 	int r;
 
 	if (found->total >= CATALOG_INDEX_ENOUGH ||
 	    (found->partial && query->is_over != NULL && query->is_over(query->over_arg)))
 		return 0;
 	found->accidents = catalog_index_tiers_settle(search);
-	is_due = found->accidents > 0 && search->from == NULL;
-	if (query->for_page && search->is_one_list && !found->counts_closest) {
-		found->counts_closest = true;
-		is_due = is_due || search->aside.full != 0;
-	}
-	r = is_due ? run_aside(search) : 0;
+	r = found->accidents > 0 && search->from == NULL ? run_aside(search) : 0;
 	if (found->accidents > found->total) /* the second pass ran out of time */
 		found->accidents = found->total;
 	return r;
 }
 
+static int fill(struct catalog_index_search *search)
+{
+	search->found->more = search->all - search->found->total;
+	if (search->places != NULL)
+		catalog_index_results_start(search, &search->start);
+	return catalog_index_results_fill(search);
+}
+
+/* --- the set of a results page ------------------------------------------------------------ */
+
+bool catalog_index_query_unfilter(struct catalog_query *query)
+{
+	bool had_any = query->member != NULL || query->country != NULL || query->theme != NULL ||
+		       query->usage != NULL || query->since != 0 || query->time_from != 0 ||
+		       query->time_to != 0 || query->box != CATALOG_QUERY_BOX_NONE ||
+		       query->title != 0 || query->wants != NULL || query->sieve != NULL;
+
+	for (size_t i = 0; i < CATALOG_INDEX_FACET_COUNTED; i++) {
+		had_any |= query->values[i] != NULL;
+		query->values[i] = NULL;
+	}
+	query->member = query->country = query->theme = query->usage = NULL;
+	query->since = query->time_from = query->time_to = 0;
+	query->box = CATALOG_QUERY_BOX_NONE;
+	query->title = 0;
+	query->wants = NULL;
+	query->sieve = NULL;
+	return had_any;
+}
+
+struct catalog_query catalog_index_query_deciding(const struct catalog_query *query)
+{
+	struct catalog_query deciding = *query;
+
+	(void)catalog_index_query_unfilter(&deciding); /* whether it had any is of no interest */
+	deciding.sort = CATALOG_QUERY_RELEVANCE;
+	deciding.for_page = deciding.for_reader = deciding.gather = deciding.continues = true;
+	deciding.explain = false;
+	deciding.cursor = NULL;
+	deciding.facets = 0;
+	deciding.offset = deciding.skip = 0;
+	deciding.limit = CATALOG_CLOSENESS_ROWS;
+	return deciding;
+}
+
+/* Whether a search is the one that decides its set, and can so save a pass. */
+static bool decides_itself(const struct catalog_index_search *search)
+{
+	struct catalog_query query = *search->query;
+
+	return query.partial == CATALOG_QUERY_PARTIAL_CLOSE && query.for_page && query.gather &&
+	       query.continues && query.sort == CATALOG_QUERY_RELEVANCE && search->from == NULL &&
+	       search->first == 0 && query.limit >= CATALOG_CLOSENESS_ROWS &&
+	       (search->places != NULL || query.vectors == NULL) &&
+	       !catalog_index_query_unfilter(&query);
+}
+
+static int run_search(struct catalog_index_search *search, const struct catalog_query *query,
+		      const char **ret_why);
+
+/* Decide the set by a search of its own, unless the cursor or the query makes that needless. */
+static int decide_apart(struct catalog_index_search *search, const char **ret_why)
+{
+	struct catalog_query query = catalog_index_query_deciding(search->query);
+	enum catalog_index_cursor_basis basis =
+		search->from != NULL ? search->from->basis : CATALOG_INDEX_CURSOR_NO_SET;
+	bool is_wide = query.partial == CATALOG_QUERY_PARTIAL_ALL;
+	struct catalog_close_set *set = search->set;
+	struct catalog_found found = {0};
+	struct catalog_index_search other = {
+		.txn = search->txn, .bound = search->bound, .found = &found, .only_decides = true};
+	int r = 0;
+
+	if (basis == CATALOG_INDEX_CURSOR_BY_WORDS)
+		query.vectors = NULL;
+	if (basis == CATALOG_INDEX_CURSOR_UNLISTED) {
+		catalog_close_set_take_matches(set, is_wide);
+	} else if (is_wide && query.vectors == NULL) {
+		catalog_close_set_take_matches(set, is_wide);
+		set->basis = CATALOG_INDEX_CURSOR_BY_WORDS;
+	} else {
+		r = run_search(&other, &query, ret_why);
+	}
+	/* By relevance, the choice of the first hits tells whether vectors were used. */
+	search->found->is_semantic =
+		found.is_semantic || (set->basis == CATALOG_INDEX_CURSOR_UNLISTED &&
+				      query.vectors != NULL &&
+				      !catalog_index_semantic_applies(search->query));
+	if (basis != CATALOG_INDEX_CURSOR_NO_SET)
+		set->basis = basis;
+	for (size_t i = 0; i < found.understood_count && i < search->found->understood_count; i++)
+		search->found->understood[i].is_met = found.understood[i].is_met; /* by any match */
+	/* A page says that the model is unavailable, but a file would silently change its set. */
+	search->found->partial |= found.partial || (basis == CATALOG_INDEX_CURSOR_BY_MEANING &&
+						    query.vectors == NULL && !search->query->for_page);
+	catalog_index_found_close(&found);
+	return r;
+}
+
+/* Decide the set after the deciding pass, and limit the results to it. */
+static int decide(struct catalog_index_search *search)
+{
+	struct catalog_close_set *set = search->set;
+	struct catalog_found *found = search->found;
+	size_t full = 0;
+	int r = 0;
+
+	if (search->flat || has_seen_enough(search))
+		catalog_close_set_take_matches(set,
+					       search->query->partial == CATALOG_QUERY_PARTIAL_ALL);
+	else
+		r = catalog_close_set_decide(search);
+	search->is_deciding = false;
+	set->has_matches = !has_seen_enough(search);
+	set->matches = search->all;
+	if (r != 0 || search->only_decides)
+		return r;
+	if (set->kind == CATALOG_CLOSE_SET_FULL && found->accidents == 0) {
+		while (full < search->best.count && search->best.hits[full].whole)
+			full++;
+		if (full < search->best.count && full <= found->count)
+			catalog_index_results_keep(found, full);
+		found->more = 0;
+		return 0;
+	}
+	catalog_index_results_clear(found);
+	r = rank(search);
+	return r == 0 ? fill(search) : r;
+}
+
+/* --- a whole search ----------------------------------------------------------------------- */
+
 static int find(struct catalog_index_search *search, const char **ret_why)
 {
 	int r = prepare(search, ret_why);
 
+	if (r == 0 && search->set != NULL && search->set->kind == CATALOG_CLOSE_SET_UNDECIDED) {
+		search->is_deciding = search->only_decides || decides_itself(search);
+		r = search->is_deciding ? 0 : decide_apart(search, ret_why);
+	}
 	if (r == 0)
 		set_demand(search);
 	if (r == 0 && search->query->rarest)
@@ -514,11 +688,10 @@ static int find(struct catalog_index_search *search, const char **ret_why)
 	}
 	if (r == 0)
 		r = settle_few(search);
-	search->found->more = search->all - search->found->total;
-	if (r == 0 && search->places != NULL)
-		catalog_index_results_start(search, &search->start);
-	if (r == 0)
-		r = catalog_index_results_fill(search);
+	if (r == 0 && !has_seen_enough(search))
+		r = fill(search);
+	if (r == 0 && search->is_deciding)
+		r = decide(search);
 	return r == 0 && search->query->continues ? add_tail(search) : r;
 }
 
@@ -575,10 +748,12 @@ static int open_search(struct catalog_index_search *search, bool is_semantic)
 		return -ENOMEM;
 	search->plan = &search->question->plan;
 	/* A cursor continues the kind of list that it came from. */
-	search->is_one_list = (query->for_page || (query->for_reader && query->continues &&
-						   query->sort == CATALOG_QUERY_RELEVANCE)) &&
+	search->is_one_list = (query->for_page || search->set != NULL ||
+			       (query->for_reader && query->continues &&
+				query->sort == CATALOG_QUERY_RELEVANCE)) &&
 			      query->lenient && query->least <= 0 &&
-			      query->partial == CATALOG_QUERY_PARTIAL_BY_ORDER &&
+			      query->partial != CATALOG_QUERY_PARTIAL_NONE &&
+			      query->partial != CATALOG_QUERY_PARTIAL_AS_RELEVANCE &&
 			      (search->from == NULL || search->from->is_one_list);
 	search->question->raises_translations =
 		search->is_one_list || (query->for_reader && !query->continues);
@@ -604,24 +779,49 @@ static void close_search(struct catalog_index_search *search)
 	catalog_index_same_title_close(&search->given);
 }
 
+/* Run a search whose txn, found and from are set, and close it.  found is left to the caller. */
+static int run_search(struct catalog_index_search *search, const struct catalog_query *query,
+		      const char **ret_why)
+{
+	const struct catalog_index_cursor *from = search->from;
+	struct catalog_query words = *query;
+	bool is_semantic =
+		from != NULL ? from->chosen.count > 0
+			     : query->vectors != NULL && catalog_index_semantic_applies(query);
+	int r;
+
+	words.for_reader |= query->for_page;
+	if (is_semantic)
+		words.limit = catalog_index_semantic_depth(from, query->limit);
+	search->query = &words;
+	search->set = query->set;
+	search->lender = catalog_index_lender_of(catalog_store_of(search->txn));
+	r = open_search(search, is_semantic);
+	if (r == 0)
+		r = find(search, ret_why);
+	if (r == 0 && is_semantic && !search->only_decides)
+		r = catalog_index_semantic_finish(search, from, query->limit);
+	if (search->set != NULL) {
+		search->found->is_doubtful = search->set->is_doubtful;
+		search->found->matches = search->set->matches;
+		search->found->has_matches =
+			search->set->has_matches && !catalog_index_query_unfilter(&words);
+	}
+	close_search(search);
+	search->query = NULL;
+	return r;
+}
+
 int catalog_index_query_run(struct catalog_txn *txn, const struct catalog_query *query,
 			    struct catalog_found *ret_found, uint32_t *ret_free,
 			    const char **ret_why)
 {
-	struct catalog_found found = {.counts_closest = query->counts_closest};
+	struct catalog_found found = {0};
 	struct catalog_index_cursor cursor, *from = query->cursor != NULL ? &cursor : NULL;
-	struct catalog_query words = *query;
-	struct catalog_index_search search = {
-		.txn = txn,
-		.query = &words,
-		.lender = catalog_index_lender_of(catalog_store_of(txn)),
-		.from = from,
-		.found = &found};
-	bool is_semantic;
+	struct catalog_index_search search = {.txn = txn, .from = from, .found = &found};
 	int r;
 
 	*ret_why = "";
-	words.for_reader |= query->for_page;
 	if (query->limit < 1 || query->limit > CATALOG_INDEX_HITS_MAX ||
 	    query->offset > CATALOG_INDEX_WINDOW_MAX - query->limit) {
 		*ret_why = "only the first 10,000 results are available by offset; use a cursor "
@@ -630,16 +830,7 @@ int catalog_index_query_run(struct catalog_txn *txn, const struct catalog_query 
 	}
 	if (from != NULL && (r = read_cursor(txn, query, from, ret_why)) != 0)
 		return r;
-	is_semantic = from != NULL ? from->chosen.count > 0
-				   : query->vectors != NULL && catalog_index_semantic_applies(query);
-	if (is_semantic)
-		words.limit = catalog_index_semantic_depth(from, query->limit);
-	r = open_search(&search, is_semantic);
-	if (r == 0)
-		r = find(&search, ret_why);
-	if (r == 0 && is_semantic)
-		r = catalog_index_semantic_finish(&search, from, query->limit);
-	close_search(&search);
+	r = run_search(&search, query, ret_why);
 	if (r != 0) {
 		catalog_index_found_close(&found);
 		return r;

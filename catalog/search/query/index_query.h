@@ -10,4 +10,10 @@ int catalog_index_query_run(struct catalog_txn *txn, const struct catalog_query 
 			    struct catalog_found *ret_found, uint32_t *ret_free,
 			    const char **ret_why);
 
+/* Remove all filters but the scope.  Returns false if there were none. */
+bool catalog_index_query_unfilter(struct catalog_query *query);
+
+/* Return the search that decides the set of a query (close_set.h). */
+struct catalog_query catalog_index_query_deciding(const struct catalog_query *query);
+
 #endif

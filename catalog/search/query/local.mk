@@ -4,6 +4,8 @@ libsearch_a_SOURCES += \
 	%D%/facet_filter.c %D%/facet_filter.h \
 	%D%/best.c %D%/best.h \
 	%D%/choice.c %D%/choice.h \
+	%D%/close_set.c %D%/close_set.h \
+	%D%/closeness.c %D%/closeness.h \
 	%D%/collect.c %D%/collect.h \
 	%D%/mix.c %D%/mix.h \
 	%D%/concept.c %D%/concept.h \

@@ -43,6 +43,7 @@ struct catalog_index_match {
 	const struct catalog_index_leaf *lone; /* see catalog_index_match_lone() */
 	const float *lone_sums;                /* in this window */
 	uint32_t aside;                        /* facets whose filters are, as bits */
+	bool has_members;                      /* all filters are evaluated before the text */
 	bool has_words;                        /* otherwise all scores stay 0 */
 	struct catalog_index_thresholds thresholds;
 	struct catalog_index_scorer scorer;
@@ -93,6 +94,7 @@ int catalog_index_match_new(struct catalog_txn *txn, const struct catalog_index_
 	match->few = (struct catalog_index_few){0};
 	match->lender = lender;
 	match->aside = 0;
+	match->has_members = false;
 	match->lone = find_lone(plan);
 	match->has_words = plan->term_count > 0 || plan->concepts.count > 0;
 	if (!match->has_words)
@@ -159,7 +161,13 @@ int catalog_index_match_begin(struct catalog_index_match *match,
 	int r = catalog_index_leaf_begin(&match->hands, segment, lists);
 
 	memset(match->whole, 0xff, sizeof match->whole);
-	return r == 0 ? catalog_index_few_find(&match->few, &match->hands) : r;
+	return r == 0 && !match->has_members ? catalog_index_few_find(&match->few, &match->hands)
+					     : r;
+}
+
+void catalog_index_match_expect_members(struct catalog_index_match *match)
+{
+	match->has_members = true;
 }
 
 bool catalog_index_match_has_few(const struct catalog_index_match *match)
@@ -373,7 +381,8 @@ static size_t sort_children(const struct catalog_index_match *match, uint16_t fi
 		uint64_t own = guess(match, &nodes[child]);
 		size_t at;
 
-		if (nodes[child].optional || is_aside(match, &nodes[child]))
+		if (nodes[child].optional || is_aside(match, &nodes[child]) ||
+		    (match->has_members && nodes[child].is_filter))
 			continue;
 		for (at = count++; at > 0 && guess(match, &nodes[ret_order[at - 1]]) > own; at--)
 			ret_order[at] = ret_order[at - 1];
@@ -478,18 +487,23 @@ static int node_window(struct catalog_index_match *match, uint16_t nth, uint32_t
 	return r;
 }
 
-int catalog_index_match_window(struct catalog_index_match *match, uint32_t window,
-			       uint64_t ret_bits[CATALOG_INDEX_LIST_WINDOW_WORDS])
+/* Keep the live slots of a window. */
+static int keep_live(const struct catalog_index_match *match, uint32_t window, uint64_t *need)
 {
-	uint64_t dead[WINDOW_WORDS] = {0}, need[WINDOW_WORDS];
+	uint64_t dead[WINDOW_WORDS] = {0};
 	uint32_t slots = catalog_index_segment_window_slots(match->hands.segment->slots, window);
 	int r = catalog_index_segment_dead(match->hands.txn, match->hands.segment, window, dead);
 
-	if (r != 0)
-		return r;
-	memset(need, 0xff, sizeof need);
 	catalog_index_bits_remove(need, dead);
 	catalog_index_bits_keep_first(need, slots);
+	return r;
+}
+
+static int match_needed(struct catalog_index_match *match, uint32_t window, const uint64_t *need,
+			uint64_t *ret_bits)
+{
+	int r;
+
 	memset(match->whole, 0xff, sizeof match->whole);
 	if (match->few.is_there) {
 		catalog_index_few_window(&match->few, window, ret_bits,
@@ -507,6 +521,45 @@ int catalog_index_match_window(struct catalog_index_match *match, uint32_t windo
 		for (uint64_t left = ret_bits[i] & ~match->scored[i]; left != 0; left &= left - 1)
 			match->scores[i * 64 + (uint32_t)__builtin_ctzll(left)] = 0;
 	return r == 0 && match->hands.read > match->hands.postings_max ? -ENOSPC : r;
+}
+
+int catalog_index_match_window(struct catalog_index_match *match, uint32_t window,
+			       uint64_t ret_bits[CATALOG_INDEX_LIST_WINDOW_WORDS])
+{
+	uint64_t need[WINDOW_WORDS];
+	int r = keep_live(match, window, memset(need, 0xff, sizeof need));
+
+	return r == 0 ? match_needed(match, window, need, ret_bits) : r;
+}
+
+int catalog_index_match_members(struct catalog_index_match *match, uint32_t window,
+				uint64_t members[CATALOG_INDEX_LIST_WINDOW_WORDS],
+				uint64_t bits[CATALOG_INDEX_LIST_WINDOW_WORDS])
+{
+	const struct catalog_index_plan *plan = match->hands.plan;
+	uint64_t need[WINDOW_WORDS];
+	int r = keep_live(match, window, bits);
+
+	assert(match->has_members);
+	for (uint16_t at = plan->nodes[plan->root].child; r == 0 && at != CATALOG_INDEX_PLAN_NONE;
+	     at = plan->nodes[at].next)
+		if (plan->nodes[at].is_filter && !is_aside(match, &plan->nodes[at]))
+			r = node_window(match, at, window, memcpy(need, bits, sizeof need), bits);
+	catalog_index_bits_and(members, bits);
+	if (r == 0)
+		r = match_needed(match, window, memcpy(need, bits, sizeof need), bits);
+	catalog_index_bits_remove(members, bits);
+	catalog_index_bits_or(bits, members);
+	catalog_index_bits_remove(match->whole, members);
+	if (plan->concepts.count > 0)
+		catalog_index_bits_remove(match->scorer.grades.full, members);
+	for (uint32_t i = 0; i < WINDOW_WORDS; i++)
+		for (uint64_t left = members[i]; left != 0; left &= left - 1) {
+			uint32_t at = i * 64 + (uint32_t)__builtin_ctzll(left);
+
+			match->scores[at] = match->sums[0][at] = match->sums[1][at] = 0;
+		}
+	return r;
 }
 
 int catalog_index_match_filter(struct catalog_index_match *match, int facet, uint32_t window,

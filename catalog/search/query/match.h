@@ -55,6 +55,13 @@ uint32_t catalog_index_match_next(struct catalog_index_match *match, uint32_t fr
 int catalog_index_match_window(struct catalog_index_match *match, uint32_t window,
 			       uint64_t ret_bits[CATALOG_INDEX_LIST_WINDOW_WORDS]);
 const float *catalog_index_match_scores(const struct catalog_index_match *match);
+/* Call this before the first segment to use _members() instead of _window() and _next(). */
+void catalog_index_match_expect_members(struct catalog_index_match *match);
+/* As _window(), among the slots that are set in bits on entry.  Members need only pass the filters.
+ * On return, members has those that do without matching the text; they score 0, and are in bits. */
+int catalog_index_match_members(struct catalog_index_match *match, uint32_t window,
+				uint64_t members[CATALOG_INDEX_LIST_WINDOW_WORDS],
+				uint64_t bits[CATALOG_INDEX_LIST_WINDOW_WORDS]);
 /* Whether the segment has so few matches that they are told one by one: then _few() tells those of
  * a window instead of _window(), as its live slots, ascending.  Returns 0, -EIO. */
 bool catalog_index_match_has_few(const struct catalog_index_match *match);

@@ -31,11 +31,42 @@ void catalog_index_missing_note(const struct catalog_index_search *search,
 	size_t count =
 		grades != NULL ? search->plan->concepts.count : list_words(search->plan, leaves);
 
+	if ((search->similar[word] >> bit & 1) != 0) {
+		hit->missing = CATALOG_INDEX_MISSING_ALL;
+		hit->translated = false;
+		return;
+	}
 	for (size_t i = 0; i < count; i++) {
 		hit->missing |= (~catalog_index_match_met(search->match, i)[word] >> bit & 1) << i;
 		if (grades != NULL)
 			hit->indirect |= (grades->indirect[i][word] >> bit & 1) << i;
 	}
+}
+
+double catalog_index_missing_share(const struct catalog_index_plan *plan,
+				   const struct catalog_index_hit *hit)
+{
+	const struct catalog_index_concepts *concepts = &plan->concepts;
+	uint16_t leaves[CATALOG_INDEX_CONCEPTS_MAX];
+	size_t count = concepts->count > 0 ? concepts->count : list_words(plan, leaves);
+	double all = 0, lacking = 0;
+
+	for (uint16_t at = plan->nodes[plan->root].child; at != NONE; at = plan->nodes[at].next) {
+		const struct catalog_index_node *node = &plan->nodes[at];
+
+		if (node->kind == CATALOG_INDEX_NODE_LEAF && !node->optional &&
+		    plan->leaves[node->leaf].scored) /* a phrase, which every match has */
+			all += (double)plan->leaves[node->leaf].idf;
+	}
+	for (size_t i = 0; i < count; i++) {
+		float weight = concepts->count > 0
+				       ? catalog_index_scorer_weight(plan, &concepts->items[i])
+				       : plan->leaves[leaves[i]].idf;
+
+		all += (double)weight;
+		lacking += (hit->missing >> i & 1) != 0 ? (double)weight : 0;
+	}
+	return all > 0 && hit->key > 0 ? 1 - lacking / all : 0;
 }
 
 bool catalog_index_missing_is_undated(const struct catalog_index_search *search,

@@ -359,7 +359,10 @@ int catalog_index_plan_make(struct catalog_txn *txn, const struct catalog_index_
 		} else {
 			first = last = node;
 		}
+		node = last;
 		r = take_filters(&maker, query, &first, &last);
+		while (r == 0 && (node = plan->nodes[node].next) != NONE)
+			plan->nodes[node].is_filter = true;
 	}
 	if (r == 0) {
 		r = catalog_index_plan_builder_node(&maker, CATALOG_INDEX_NODE_AND, &plan->root);

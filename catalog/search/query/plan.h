@@ -105,6 +105,7 @@ struct catalog_index_node {
 	bool is_word;  /* an OR of the ways in which one typed word may be written */
 	bool by_best;  /* an OR whose best child alone counts; none is below another */
 	bool is_mention; /* a word of a place or period */
+	bool is_filter;  /* a condition that the query has besides its text */
 	uint8_t filter; /* 1 + the facet that the query has it for besides its text; 0: it is none */
 	uint16_t leaf, child, next;
 };

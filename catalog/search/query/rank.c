@@ -57,12 +57,12 @@ struct candidate {
 	uint32_t at; /* among the word search's hits; HITS_MAX: a neighbour */
 	enum group group;
 	unsigned facts;
-	bool is_near; /* enough to be chosen as a neighbour */
+	struct catalog_likeness likeness;
 };
 
 struct ranking {
 	struct catalog_index_search *search;
-	double mean, deviation, cosine_min;
+	struct catalog_index_scale scale;
 	size_t hit_count, full_count, count;
 	bool is_fixed[HITS_MAX]; /* the hit has no vector, and is no candidate */
 	bool has_typed_match;
@@ -73,23 +73,33 @@ struct ranking {
 
 /* --- candidates ------------------------------------------------------------------------------- */
 
+struct catalog_likeness catalog_index_rank_measure(const struct catalog_query *query,
+						   const struct catalog_index_scale *scale,
+						   uint32_t doc)
+{
+	struct catalog_likeness one = {.has_vector = true};
+
+	if (!catalog_vectors_cosine(query->vectors, doc, query->vector, &one.cosine))
+		return (struct catalog_likeness){0};
+	one.z = (one.cosine - scale->mean) / scale->deviation;
+	one.is_near = one.z >= Z_MIN && one.cosine >= scale->cosine_min;
+	return one;
+}
+
 /* Returns false if the document has no vector. */
 static bool add_candidate(struct ranking *all, uint32_t doc, uint32_t at,
 			  const struct catalog_index_hit *hit)
 {
-	const struct catalog_query *query = all->search->query;
-	double cosine, z;
+	struct catalog_likeness likeness =
+		catalog_index_rank_measure(all->search->query, &all->scale, doc);
 
-	if (!catalog_vectors_cosine(query->vectors, doc, query->vector, &cosine))
-		return false;
-	z = (cosine - all->mean) / all->deviation;
-	all->candidates[all->count++] =
-		(struct candidate){.hit = *hit,
-				   .rank = z,
-				   .doc = doc,
-				   .at = at,
-				   .is_near = z >= Z_MIN && cosine >= all->cosine_min};
-	return true;
+	if (likeness.has_vector)
+		all->candidates[all->count++] = (struct candidate){.hit = *hit,
+								   .rank = likeness.z,
+								   .doc = doc,
+								   .at = at,
+								   .likeness = likeness};
+	return likeness.has_vector;
 }
 
 static void add_hits(struct ranking *all)
@@ -101,23 +111,6 @@ static void add_hits(struct ranking *all)
 		all->full_count += place->hit.whole;
 		all->titles[all->title_count++] = place->hit.title;
 	}
-}
-
-/* Remove all filters but the scope.  Returns false if there were none. */
-static bool remove_filters(struct catalog_query *query)
-{
-	bool had_any = query->member != NULL || query->country != NULL || query->theme != NULL ||
-		       query->usage != NULL || query->since != 0 || query->time_from != 0 ||
-		       query->time_to != 0 || query->box != CATALOG_QUERY_BOX_NONE;
-
-	for (size_t i = 0; i < CATALOG_INDEX_FACET_COUNTED; i++) {
-		had_any |= query->values[i] != NULL;
-		query->values[i] = NULL;
-	}
-	query->member = query->country = query->theme = query->usage = NULL;
-	query->since = query->time_from = query->time_to = 0;
-	query->box = CATALOG_QUERY_BOX_NONE;
-	return had_any;
 }
 
 /* List the documents that another search chooses. */
@@ -151,15 +144,23 @@ static int add_neighbours(struct ranking *all, const struct catalog_index_admiss
 {
 	const struct catalog_index_search *search = all->search;
 	struct catalog_query query = *search->query;
+	bool is_filtered = catalog_index_query_unfilter(&query);
 	uint32_t docs[CATALOG_VECTORS_NEAREST_MAX];
 	size_t count;
 	int r = 0;
 
-	if (remove_filters(&query)) /* a filter must not add a result */
+	/* A set has fixed its neighbours.  Behind ten full matches, others only affect the order.
+	 */
+	if (search->set != NULL && !search->is_deciding &&
+	    (is_filtered || all->full_count < CHOSEN_MAX)) {
+		count = search->set->chosen.count;
+		memcpy(docs, search->set->chosen.docs, count * sizeof *docs);
+	} else if (is_filtered) { /* a filter must not add a result */
 		r = list_chosen(search, query, docs, &count);
-	else
+	} else {
 		count = catalog_vectors_nearest(query.vectors, query.vector, admission->allowed,
 						search->bound, docs);
+	}
 	if (r != 0)
 		return r;
 	for (size_t i = 0; i < count; i++) {
@@ -404,7 +405,7 @@ static void sort_candidates(struct ranking *all)
 /* Take a neighbour if it is near enough, there is room, and its title has no representative. */
 static bool take_neighbour(struct ranking *all, const struct candidate *one)
 {
-	if (!one->is_near || all->title_count == all->hit_count + NEIGHBOURS_MAX)
+	if (!one->likeness.is_near || all->title_count == all->hit_count + NEIGHBOURS_MAX)
 		return false;
 	for (size_t i = 0; one->hit.title != 0 && i < all->title_count; i++)
 		if (all->titles[i] == one->hit.title)
@@ -413,12 +414,15 @@ static bool take_neighbour(struct ranking *all, const struct candidate *one)
 	return true;
 }
 
-static void choose(struct ranking *all, struct catalog_index_chosen *chosen)
+static void choose(struct ranking *all, struct catalog_index_ranked *ranked)
 {
+	struct catalog_index_chosen *chosen = &ranked->chosen;
+
 	for (const struct candidate *next = all->candidates; chosen->count < CHOSEN_MAX;) {
 		size_t at = chosen->count;
 
 		if (all->is_fixed[at]) {
+			ranked->hits[at] = all->search->places[at].hit;
 			chosen->docs[chosen->count++] = all->search->places[at].cursor.doc;
 			continue;
 		}
@@ -426,6 +430,8 @@ static void choose(struct ranking *all, struct catalog_index_chosen *chosen)
 			break;
 		if (next->at < HITS_MAX || take_neighbour(all, next)) {
 			assert(next->hit.whole || at >= all->full_count);
+			ranked->hits[at] = next->hit;
+			ranked->likeness[at] = next->likeness;
 			chosen->docs[chosen->count++] = next->doc;
 		}
 		next++;
@@ -433,21 +439,22 @@ static void choose(struct ranking *all, struct catalog_index_chosen *chosen)
 }
 
 int catalog_index_rank_choose(const struct catalog_index_admission *admission,
-			      struct catalog_index_chosen *ret_chosen)
+			      struct catalog_index_ranked *ret_ranked)
 {
 	struct catalog_index_search *search = admission->search;
 	const struct catalog_query *query = search->query;
-	struct ranking all = {.search = search, .cosine_min = -1};
+	struct ranking all = {.search = search, .scale.cosine_min = -1};
 	int r = 0;
 
-	*ret_chosen = (struct catalog_index_chosen){0};
+	*ret_ranked = (struct catalog_index_ranked){.is_small = admission->count <= FEW_LISTINGS};
 	all.hit_count = search->found->count < HITS_MAX ? search->found->count : HITS_MAX;
 	if (search->flat || !search->is_one_list ||
 	    catalog_nonsense_is(query->text, all.hit_count == 0) ||
-	    !catalog_vectors_spread(query->vectors, query->vector, &all.mean, &all.deviation))
+	    !catalog_vectors_spread(query->vectors, query->vector, &all.scale.mean,
+				    &all.scale.deviation))
 		return 0;
-	if (query->cosine_min > 0 && admission->count > FEW_LISTINGS)
-		all.cosine_min = query->cosine_min;
+	if (query->cosine_min > 0 && !ret_ranked->is_small)
+		all.scale.cosine_min = query->cosine_min;
 	all.has_typed_match =
 		(search->plan->concepts.count > 0 ? search->as_typed : search->found->total) > 0;
 	add_hits(&all);
@@ -458,7 +465,32 @@ int catalog_index_rank_choose(const struct catalog_index_admission *admission,
 	if (r != 0 || (r = find_facts(&all)) != 0)
 		return r;
 	sort_candidates(&all);
-	choose(&all, ret_chosen);
+	choose(&all, ret_ranked);
+	if (ret_ranked->chosen.count == 0 && search->is_deciding &&
+	    query->partial == CATALOG_QUERY_PARTIAL_CLOSE) {
+		for (size_t i = 0; i < all.count; i++)
+			all.candidates[i].likeness.is_near = all.candidates[i].likeness.z >= Z_MIN;
+		choose(&all, ret_ranked);
+	}
+	ret_ranked->scale = all.scale;
 	search->found->is_semantic = true;
 	return 0;
+}
+
+int catalog_index_rank_first(struct catalog_index_search *search,
+			     struct catalog_index_ranked *ret_ranked)
+{
+	struct catalog_index_plan *plan = search->plan;
+	uint16_t nodes = plan->node_count, leaves = plan->leaf_count, in_title = plan->in_title;
+	struct catalog_index_admission admission;
+	int r = catalog_index_admission_open(search, &admission);
+
+	if (r == 0)
+		r = catalog_index_rank_choose(&admission, ret_ranked);
+	catalog_index_admission_close(&admission);
+	/* find_facts() may have added a condition on titles, which would change the order. */
+	plan->node_count = nodes;
+	plan->leaf_count = leaves;
+	plan->in_title = in_title;
+	return r;
 }

@@ -16,7 +16,7 @@
  *
  * A hit without a vector keeps its position.  At most three neighbours are chosen, and each has
  * passed admission.h.  A search with filters takes its neighbours from the first hits of the same
- * search without them.
+ * search without them.  A page that would be empty takes neighbours without the least cosine.
  */
 #ifndef CATALOG_SEARCH_QUERY_RANK_H
 #define CATALOG_SEARCH_QUERY_RANK_H
@@ -25,9 +25,33 @@
 
 #define CATALOG_INDEX_RANK_HITS 50 /* of the word search that are candidates */
 
+/* How a query's cosines are judged. */
+struct catalog_index_scale {
+	double mean, deviation;
+	double cosine_min; /* of a neighbour */
+};
+
+/* The chosen hits, with what close_set.h needs to know about them. */
+struct catalog_index_ranked {
+	struct catalog_index_chosen chosen;
+	struct catalog_index_hit hits[CATALOG_INDEX_CURSOR_CHOSEN_MAX];
+	struct catalog_likeness likeness[CATALOG_INDEX_CURSOR_CHOSEN_MAX];
+	struct catalog_index_scale scale;
+	bool is_small; /* the node or site has few listings */
+};
+
+/* Compare a document's vector with that of a query. */
+struct catalog_likeness catalog_index_rank_measure(const struct catalog_query *query,
+						   const struct catalog_index_scale *scale,
+						   uint32_t doc);
+
 /* Choose for a finished word search whose query has vectors, and set its found->is_semantic unless
  * it must use words alone.  Returns 0, -ENOMEM, -EIO. */
 int catalog_index_rank_choose(const struct catalog_index_admission *admission,
-			      struct catalog_index_chosen *ret_chosen);
+			      struct catalog_index_ranked *ret_ranked);
+
+/* The same for a search without filters, whose plan stays fit for another pass. */
+int catalog_index_rank_first(struct catalog_index_search *search,
+			     struct catalog_index_ranked *ret_ranked);
 
 #endif

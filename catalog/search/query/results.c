@@ -84,7 +84,8 @@ static int give_hit(struct catalog_index_search *search, const struct catalog_in
 	ret_hit->score = hit->key;
 	ret_hit->title = hit->title;
 	ret_hit->translated = hit->translated;
-	ret_hit->is_partial = hit->missing != 0;
+	ret_hit->is_similar |= hit->missing == CATALOG_INDEX_MISSING_ALL;
+	ret_hit->is_partial = hit->missing != 0 && !ret_hit->is_similar;
 	ret_hit->is_closest = ret_hit->is_partial || ret_hit->is_similar ||
 			      (search->tiers.bar > 0 && !hit->whole);
 	if (search->query->for_page)
@@ -122,6 +123,10 @@ void catalog_index_results_start(const struct catalog_index_search *search,
 		.is_untiered = search->question->is_untiered,
 		.tier = CATALOG_INDEX_TIER_TITLE,
 		.bar = search->tiers.bar,
+		.basis = search->set == NULL ? CATALOG_INDEX_CURSOR_NO_SET
+			 : search->is_deciding
+				 ? CATALOG_INDEX_CURSOR_UNLISTED /* or it is discarded */
+				 : search->set->basis,
 		.promotes = search->plan->concepts.promotes,
 		.titled = search->question->titled,
 		.idf_count = search->plan->leaf_count};
@@ -239,17 +244,19 @@ int catalog_index_results_add_chosen(struct catalog_index_search *search,
 	added.hits += found->count;
 	for (size_t i = 0; r == 0 && i < count; i++) {
 		struct catalog_hit *hit = &found->hits[found->count++];
+		bool is_match = false;
 
 		*hit = (struct catalog_hit){.is_similar = true};
-		for (size_t k = 0; hit->is_similar && k < matches->count; k++)
+		for (size_t k = 0; !is_match && k < matches->count; k++)
 			if (matches->hits[k].segment == hits[i].segment &&
 			    matches->hits[k].slot == hits[i].slot) {
+				is_match = true;
 				*hit = matches->hits[k];
 				hit->is_closest |= hit->score < (double)search->tiers.bar;
 				hit->title = hit->is_series ? hit->title : hits[i].title;
 				matches->hits[k] = matches->hits[--matches->count];
 			}
-		r = hit->is_similar ? give_hit(search, &hits[i], hit) : 0;
+		r = is_match ? 0 : give_hit(search, &hits[i], hit);
 	}
 	return r == 0 && search->best.titles != NULL ? count_groups(search, 0, &added) : r;
 }
@@ -279,6 +286,29 @@ int catalog_index_results_add_hits(struct catalog_index_search *search)
 	return give_cursor(search, &last);
 }
 
+void catalog_index_results_keep(struct catalog_found *found, size_t count)
+{
+	for (; found->count > count; found->count--) {
+		struct catalog_hit *hit = &found->hits[found->count - 1];
+
+		free(hit->explanation);
+		free(hit->missing);
+		free(hit->by_translation);
+		free(hit->matched);
+	}
+	free(found->cursor);
+	found->cursor = NULL;
+}
+
+void catalog_index_results_clear(struct catalog_found *found)
+{
+	catalog_index_results_keep(found, 0);
+	free(found->hits);
+	found->hits = NULL;
+	for (size_t f = 0; f < CATALOG_INDEX_FACET_COUNTED; f++)
+		catalog_index_suggest_close(&found->facets[f]);
+}
+
 int catalog_index_results_fill(struct catalog_index_search *search)
 {
 	size_t most = search->query->facet_values > 0 ? search->query->facet_values
@@ -302,7 +332,8 @@ int catalog_index_results_fill(struct catalog_index_search *search)
 	return catalog_index_answer_usage(
 		search->txn, search->query->usage, search->tally.counts[CATALOG_INDEX_FACET_POLICY],
 		search->state.values[CATALOG_INDEX_FACET_POLICY],
-		search->found->total > 0 && !search->found->counts_closest ? search->found->total
-									   : search->all,
+		search->found->total > 0 && !catalog_index_search_counts_all(search)
+			? search->found->total
+			: search->all,
 		search->found->usage);
 }

@@ -9,6 +9,12 @@
 /* Fill search->found, which must be closed even after a failure. Returns 0, -ENOMEM, -EIO. */
 int catalog_index_results_fill(struct catalog_index_search *search);
 
+/* End the list after at most count hits, without a cursor. */
+void catalog_index_results_keep(struct catalog_found *found, size_t count);
+
+/* Release what catalog_index_results_fill() has added. */
+void catalog_index_results_clear(struct catalog_found *found);
+
 /* The hash that ties a cursor to its query and store. */
 uint64_t catalog_index_results_hash(struct catalog_txn *txn, const struct catalog_query *query);
 

@@ -127,6 +127,12 @@ static float weight_of(const struct catalog_index_plan *plan,
 	return concept->kind == CATALOG_INDEX_CONCEPT_PLACE ? PLACE_WEIGHT : PERIOD_WEIGHT;
 }
 
+float catalog_index_scorer_weight(const struct catalog_index_plan *plan,
+				  const struct catalog_index_concept *concept)
+{
+	return weight_of(plan, concept);
+}
+
 /* The factor of typed words in a listing; hands->spoken is open if the plan has own languages. */
 static float language_factor(const struct catalog_index_hands *hands, uint32_t at)
 {
@@ -282,7 +288,6 @@ static int score_concept(struct catalog_index_scorer *scorer, size_t nth, const 
 	pass->met = memset(scorer->grades.met[nth], 0, sizeof bits);
 	pass->indirect = memset(scorer->grades.indirect[nth], 0, sizeof bits);
 	memset(pass->own, 0, sizeof pass->own);
-	scorer->grades.by_metadata[nth] = false;
 	for (size_t i = 0; i < concepts->way_count; i++) {
 		const struct catalog_index_way *way = &concepts->ways[i];
 		int r;
@@ -305,8 +310,6 @@ static int score_concept(struct catalog_index_scorer *scorer, size_t nth, const 
 			catalog_index_bits_remove(pass->indirect, bits);
 		else if (!catalog_index_bits_are_none(bits))
 			take_way(scorer, pass, way, bits);
-		if (way->kind > CATALOG_INDEX_WAY_TEXT && !catalog_index_bits_are_none(bits))
-			scorer->grades.by_metadata[nth] = true;
 		if (way->kind == CATALOG_INDEX_WAY_REGION) { /* after those that name the place */
 			catalog_index_bits_remove(bits, named);
 			catalog_index_bits_or(scorer->grades.regional, bits);

@@ -26,7 +26,6 @@ struct catalog_index_grades {
 	uint64_t met[CATALOG_INDEX_CONCEPTS_MAX][CATALOG_INDEX_LIST_WINDOW_WORDS];
 	/* Met only by a translation or synonym, or by a country that is only the member's. */
 	uint64_t indirect[CATALOG_INDEX_CONCEPTS_MAX][CATALOG_INDEX_LIST_WINDOW_WORDS];
-	bool by_metadata[CATALOG_INDEX_CONCEPTS_MAX]; /* some slot meets a place outside its text */
 };
 
 struct catalog_index_scorer {
@@ -62,6 +61,10 @@ struct catalog_index_scorer {
  * Returns 0, -EIO, -ENOMEM. */
 int catalog_index_scorer_window(struct catalog_index_scorer *scorer, uint32_t window,
 				const uint64_t *need, uint64_t *bits);
+
+/* Return the weight of a concept in the formula above. */
+float catalog_index_scorer_weight(const struct catalog_index_plan *plan,
+				  const struct catalog_index_concept *concept);
 
 /* Return the slots of bits that need a score: bits itself, or room, which is then filled. */
 const uint64_t *catalog_index_scorer_candidates(const struct catalog_index_scorer *scorer,

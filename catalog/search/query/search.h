@@ -11,6 +11,7 @@
 #include "catalog/search/query/index.h"
 #include "catalog/search/query/facet_filter.h"
 #include "catalog/search/query/best.h"
+#include "catalog/search/query/close_set.h"
 #include "catalog/search/query/cursor.h"
 #include "catalog/search/query/same_title.h"
 #include "catalog/search/query/match.h"
@@ -72,8 +73,25 @@ struct catalog_index_search {
 	struct catalog_buffer met;             /* when grouping, the matches (same_title.h) */
 	size_t met_head_len;                   /* the bytes of met that precede the tail's */
 	struct catalog_found *found;
+	struct catalog_close_set *set; /* that limits the results; NULL: none */
+	bool is_deciding;              /* the set is undecided, and this search decides it */
+	bool only_decides;             /* and nobody needs its results */
+	/* The members in the current window that match no word. */
+	uint64_t similar[CATALOG_INDEX_LIST_WINDOW_WORDS];
 	struct catalog_index_place *places; /* of each hit; NULL unless the search is semantic */
 	struct catalog_index_cursor start;  /* with places: continues at the first hit */
 };
+
+/* Whether facets count the partial matches together with the full ones. */
+static inline bool catalog_index_search_counts_all(const struct catalog_index_search *search)
+{
+	return (search->query->for_page || search->set != NULL) && !search->is_deciding;
+}
+
+/* Whether the search is limited to a set with members, which need not match a word. */
+static inline bool catalog_index_search_has_members(const struct catalog_index_search *search)
+{
+	return search->set != NULL && !search->is_deciding && search->set->members.len > 0;
+}
 
 #endif

@@ -44,6 +44,16 @@ static bool is_plain(const char *text)
 	return (r == 0 || r == -E2BIG) && strchr(text, '"') == NULL && !has_operator(text);
 }
 
+bool catalog_index_semantic_needs_vector(const struct catalog_query *query)
+{
+	struct catalog_query deciding;
+
+	if (!catalog_index_wants_set(query))
+		return query->cursor == NULL && catalog_index_semantic_applies(query);
+	deciding = catalog_index_query_deciding(query);
+	return catalog_index_semantic_applies(&deciding);
+}
+
 bool catalog_index_semantic_applies(const struct catalog_query *query)
 {
 	return query->sort == CATALOG_QUERY_RELEVANCE && query->lenient && query->continues &&
@@ -201,13 +211,20 @@ static int keep_page(const struct page *page)
 /* Choose the first hits, or take them from the cursor, and check each against the index. */
 static int admit_chosen(struct page *page, const struct catalog_index_cursor *from)
 {
+	const struct catalog_close_set *set = page->search->set;
+	struct catalog_query query = *page->search->query;
 	struct catalog_index_admission admission;
+	struct catalog_index_ranked ranked;
 	int r = catalog_index_admission_open(page->search, &admission);
 
-	if (from != NULL)
+	if (from != NULL) {
 		page->chosen = from->chosen;
-	else if (r == 0)
-		r = catalog_index_rank_choose(&admission, &page->chosen);
+	} else if (set != NULL && set->has_chosen && !catalog_index_query_unfilter(&query)) {
+		page->chosen = set->chosen;
+	} else if (r == 0) {
+		r = catalog_index_rank_choose(&admission, &ranked);
+		page->chosen = ranked.chosen;
+	}
 	for (size_t i = 0; r == 0 && i < page->chosen.count; i++) {
 		r = catalog_index_admission_check(&admission, page->chosen.docs[i],
 						  &page->located[i]);

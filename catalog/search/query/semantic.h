@@ -20,6 +20,9 @@ struct catalog_index_search;
  * relevance.  A text that is too long to parse is judged again after it has been shortened. */
 bool catalog_index_semantic_applies(const struct catalog_query *query);
 
+/* Return whether a query would use its vector: for its first page, or to decide its set. */
+bool catalog_index_semantic_needs_vector(const struct catalog_query *query);
+
 /* Return how many hits the word search must find for a page.  from is NULL for the first one. */
 size_t catalog_index_semantic_depth(const struct catalog_index_cursor *from, size_t limit);
 

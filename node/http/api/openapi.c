@@ -78,12 +78,15 @@ static const struct parameter {
 	{"literal", "Search for the words only, without recognising places and periods.", "yes no"},
 	{"semantic",
 	 "Whether to also find listings that are similar in meaning, if the node supports it "
-	 "(default no). The total does not count them.",
+	 "(default no). The total does not count them. Feeds and exports use it only with "
+	 "partial=close or partial=all.",
 	 "yes no"},
 	{"partial",
 	 "Whether listings with only some of the words are included. By default, feeds omit them, "
-	 "and exports include some.",
-	 "yes no"},
+	 "and exports include some. \"close\" gives the results of the web page, and \"all\" adds "
+	 "its weaker matches.",
+	 "yes no close all"},
+	{"modified", "Only listings modified on or after this date.", NULL},
 	{"others", "Maximum number of results in other languages (default 5).", "0..100"},
 	{"offset", "Number of results to skip. Its sum with limit is at most 10,000.", "0..9900"},
 	{"after", "Position to resume from: the last \"after\" value of the previous response.",

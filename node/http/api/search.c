@@ -22,7 +22,8 @@ static const char *const names[NODE_HTTP_SEARCH_FIELDS] = {
 	"like",    "translate",
 	"literal", "partial",
 	"others",  "semantic",
-	"offset",  "cursor"};
+	"offset",  "cursor",
+	"modified"};
 
 /* Those that narrow down nothing. */
 static const char *const shaping[] = {"box",  "sort",    "facets",    "values", "limit",
@@ -288,16 +289,19 @@ int node_http_search_fill(const struct node_http_search *search, const char *op,
 			  struct catalog_value *request, struct node_error *ret_error)
 {
 	static const char *const not_of_changes[] = {
-		"sort", "facets", "values", "explain", "like", "offset", "others"};
+		"sort", "facets", "values", "explain", "offset", "others"};
+	const char *partial = node_http_search_get(search, "partial");
 	bool changes = strcmp(op, "changes") == 0;
+	bool has_set = partial != NULL && catalog_one_of_words(partial, "close all");
 	int r = 0;
 
 	for (size_t i = 0; i < NODE_HTTP_SEARCH_FIELDS && r == 0; i++) {
 		const char *name = names[i], *value = search->values[i];
 
-		if (value == NULL || (changes && catalog_one_of_texts(name, not_of_changes, 7)) ||
-		    (!changes && strcmp(name, "partial") == 0 && strcmp(value, "no") != 0) ||
-		    strcmp(name, "semantic") == 0)
+		if (value == NULL || (changes && catalog_one_of_texts(name, not_of_changes, 6)) ||
+		    (!changes && strcmp(name, "partial") == 0 && strcmp(value, "no") != 0 &&
+		     !has_set) ||
+		    (strcmp(name, "semantic") == 0 && !has_set))
 			continue;
 		if (strcmp(name, "offset") == 0 || strcmp(name, "limit") == 0 ||
 		    strcmp(name, "values") == 0 || strcmp(name, "others") == 0)
@@ -390,54 +394,39 @@ bool node_http_search_is_translated(const struct node_http_search *search)
 	       node_http_search_get(search, "language") != NULL;
 }
 
-static bool has_alternatives(const char *text)
+const char *node_http_search_set(const struct node_http_search *search)
 {
-	static const char separators[] = " \t\r\n()\"";
+	const char *partial = node_http_search_get(search, "partial");
+	const char *translate = node_http_search_get(search, "translate");
 
-	for (const char *at = text; (at = strstr(at, "OR")) != NULL; at++)
-		if (at > text && strchr(separators, at[-1]) != NULL &&
-		    strchr(separators, at[2]) != NULL)
-			return true;
-	return false;
+	if (node_http_search_get(search, "q") == NULL ||
+	    (translate != NULL && strcmp(translate, "only") == 0))
+		return NULL;
+	return partial != NULL && catalog_one_of_words(partial, "yes all") ? "all" : "close";
 }
 
 int node_http_search_feed(const struct node_http_search *search, const char *path, const char *lang,
-			  struct catalog_buffer *target)
+			  bool is_semantic, struct catalog_buffer *target)
 {
-	const char *since = node_http_search_get(search, "since");
-	const char *text = node_http_search_get(search, "q");
 	const char *translate = node_http_search_get(search, "translate");
+	const char *like = node_http_search_get(search, "like");
+	const char *set = node_http_search_set(search), *semantic = is_semantic ? "yes" : "no";
 	bool is_literal = translate != NULL && strcmp(translate, "no") == 0;
-	bool needs_lang = lang[0] != '\0' && text != NULL;
-	struct catalog_buffer words = {0};
-	struct node_http_search_change changes[] = {
-		{"q", text},
+	bool needs_lang = lang[0] != '\0' && node_http_search_get(search, "q") != NULL;
+	const struct node_http_search_change changes[] = {
 		{"translate", is_literal ? translate : NULL},
-		{"partial", NULL},
+		{"partial", set},
+		{"semantic", set != NULL ? semantic : NULL},
 		{"lang", needs_lang ? lang : node_http_search_get(search, "lang")},
+		{"modified", node_http_search_get(search, "since")},
 		{"sort", NULL},
 		{"facets", NULL},
 		{"values", NULL},
 		{"since", NULL},
 		{"limit", NULL},
-		{"like", NULL},
-		{"semantic", NULL},
+		{"like", like != NULL && strcmp(like, "all") != 0 ? like : NULL},
 		{"others", NULL}};
-	int r = 0;
 
-	if (since != NULL) {
-		if (text != NULL) /* the date applies to every alternative */
-			r = catalog_buffer_print(&words, has_alternatives(text) ? "(%s) " : "%s ", text);
-		if (r == 0)
-			r = catalog_buffer_print(&words, "modified:%s..", since);
-		if (r == 0)
-			r = catalog_buffer_append(&words, "", 1);
-		if (r == 0)
-			changes[0].value = (const char *)words.bytes;
-	}
-	if (r == 0)
-		r = node_http_search_target(search, path, changes,
-					    sizeof changes / sizeof changes[0], target);
-	catalog_buffer_close(&words);
-	return r;
+	return node_http_search_target(search, path, changes, sizeof changes / sizeof changes[0],
+				       target);
 }

@@ -22,11 +22,11 @@
 #define NODE_HTTP_SEARCH_SHARED                                                                    \
 	"q " CATALOG_INDEX_FACETS_WORDS "usage may purpose where since time from to bbox west "    \
 	"south east north box cursor limit lang translate literal"
-#define NODE_HTTP_SEARCH_FEED_PARAMETERS NODE_HTTP_SEARCH_SHARED " partial"
+#define NODE_HTTP_SEARCH_FEED_PARAMETERS NODE_HTTP_SEARCH_SHARED " partial semantic modified like"
 #define NODE_HTTP_SEARCH_PARAMETERS                                                                \
 	NODE_HTTP_SEARCH_SHARED " sort facets values explain like offset others"
 
-#define NODE_HTTP_SEARCH_FIELDS     (20 + CATALOG_INDEX_FACETS_COUNT)
+#define NODE_HTTP_SEARCH_FIELDS     (21 + CATALOG_INDEX_FACETS_COUNT)
 #define NODE_HTTP_SEARCH_PART_BYTES 128 /* of what is put together, with the NUL */
 
 struct node_http_search {
@@ -52,7 +52,7 @@ void node_http_search_reword(struct node_http_search *search, const char *text);
 bool node_http_search_asks(const struct node_http_search *search);
 
 /* Set in request, a map, what node/answer/control.h has for each parameter that is given and that
- * `op`, "search" or "changes", takes, except semantic.
+ * `op`, "search" or "changes", takes; semantic only together with partial=close or partial=all.
  * Returns 0, -EINVAL if one is no number, -ENOMEM. */
 int node_http_search_fill(const struct node_http_search *search, const char *op,
 			  struct catalog_value *request, struct node_error *ret_error);
@@ -78,11 +78,15 @@ int node_http_search_target(const struct node_http_search *search, const char *p
 			    const struct node_http_search_change *changes, size_t count,
 			    struct catalog_buffer *target);
 
-/* The same for a feed: without an order; a day of modification becomes a word of the query, since
- * there "since" is when a listing came.  lang is the language that the search was asked in, "" if
- * none: a feed with a query names it, since a feed reader may prefer another. */
+/* The value of partial with which feeds and exports have the listings of a search's page: "close"
+ * or "all".  NULL if the page has no such choice. */
+const char *node_http_search_set(const struct node_http_search *search);
+
+/* The same as _target() for the feed of a page: without an order, and with "since" as "modified",
+ * because there "since" is when a listing came.  lang is the language that the search was asked in,
+ * "" if none: a feed with a query names it, since a feed reader may prefer another. */
 int node_http_search_feed(const struct node_http_search *search, const char *path, const char *lang,
-			  struct catalog_buffer *target);
+			  bool is_semantic, struct catalog_buffer *target);
 
 /* Whether a search is translated into the languages of its filter. */
 bool node_http_search_is_translated(const struct node_http_search *search);

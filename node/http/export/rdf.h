@@ -7,7 +7,8 @@
 #include "node/http/route.h"
 #include "node/http/api/search.h"
 
-#define NODE_HTTP_RDF_PARAMETERS   NODE_HTTP_SEARCH_PARAMETERS " partial modified_since after page"
+#define NODE_HTTP_RDF_PARAMETERS                                                                   \
+	NODE_HTTP_SEARCH_PARAMETERS " partial semantic modified_since after page"
 #define NODE_HTTP_RDF_LISTINGS     100 /* default page size */
 #define NODE_HTTP_RDF_LISTINGS_MAX 1000
 #define NODE_HTTP_RDF_BYTES        (8u << 20) /* a page ends once it reaches this size */

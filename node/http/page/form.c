@@ -151,6 +151,7 @@ void node_form_add_refine(struct node_page *page, struct node_view *view, bool h
 	add_hidden(hidden, "embed", page->is_framed ? "1" : NULL);
 	add_hidden(hidden, "literal", node_page_parameter(page, "literal"));
 	add_hidden(hidden, "translate", node_page_parameter(page, "translate"));
+	add_hidden(hidden, "partial", node_page_parameter(page, "partial"));
 	for (size_t i = 0; i < UNSEEN; i++)
 		if (!has_field(unseen[i]))
 			add_hidden(hidden, unseen[i], node_page_parameter(page, unseen[i]));

@@ -306,10 +306,12 @@ static void add_languages(struct node_page *page, struct node_view *frame)
 static void add_feed(const struct node_page *page, struct node_view *feeds, const char *key,
 		     const char *path)
 {
+	bool is_semantic = node_view_get(page->view, "is_semantic", strlen("is_semantic")) != NULL;
 	struct catalog_buffer target = {0};
 
-	node_page_take(feeds, key, &target,
-		       node_http_search_feed(page->search, path, page->texts, &target));
+	node_page_take(
+		feeds, key, &target,
+		node_http_search_feed(page->search, path, page->texts, is_semantic, &target));
 }
 
 /* Whether a program that follows all links from here finds ever more: filters can be combined

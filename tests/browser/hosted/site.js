@@ -274,7 +274,7 @@ const steps = {
 		assert.deepEqual(await visitor.find("iframe[title]").evaluate((one) => [one.clientTop, getComputedStyle(one).colorScheme]), [0, "light"]);
 		await frame.locator("#q").fill("fuel");
 		await frame.locator("#q").press("Enter");
-		await frame.locator("h1:has-text('1 dataset')").waitFor();
+		await frame.locator("h1:has-text('1 result')").waitFor();
 		const [tab] = await Promise.all([visitor.page.context().waitForEvent("page"), frame.locator(".hit .title").click()]);
 		await tab.locator(".member h1:has-text('Vessel fuel use')").waitFor();
 		assert.equal(await visitor.page.frameLocator("#other").locator(".member").count(), 0);

@@ -72,7 +72,7 @@ jq -e '.others.hits | length == 5' out >/dev/null || fail "no second list: $(cat
 { echo id,title,language; seq 30 | sed 's/.*/e&,Earthquake &,en\nd&,Erdbeben &,de/'; } >earthquakes.csv
 expect 0 fedcat publish earthquakes.csv --rejects 0
 page earthquake
-says out '60 datasets</h1>'
+says out '60 results</h1>'
 
 for line in 'a' 'a|b|c' 'a;;b|c' 'a b c d e f g h i|j' "$(printf 'a|b\377')" "a|$(printf '%0100d' 0)" '@languages en|fr'; do
 	printf '@languages en|de\nwater|Wasser\n%s\n' "$line" >terms.txt

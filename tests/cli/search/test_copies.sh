@@ -58,8 +58,8 @@ copies a/one ''
 copies b/one ''
 copies a/digits ''
 
-results q=certified+area 3 'a/road a/seed a/seed-price b/seed c/seed'
-results 'q=certified+area&like=all' 5 'a/road a/seed a/seed-price b/seed c/seed'
+results 'q=certified+area&partial=yes' 3 'a/road a/seed a/seed-price b/seed c/seed'
+results 'q=certified+area&partial=yes&like=all' 5 'a/road a/seed a/seed-price b/seed c/seed'
 results q=lluvia 1 'a/rain b/rain'
 get a /listing/a/seed | grep -qF 'area &lt;b&gt;' || fail "the title of a copy is not escaped"
 

@@ -56,7 +56,7 @@ html=$(page /listing/a/mixed)
 for start in 'member=a&amp;publisher=' 'q=creator'; do
 	link=$(page /listing/a/snow | grep -o "href=\"/?${start}[^\"]*" | sed -n '1s/href="//p') || fail "no link $start"
 	html=$(page "${link//amp;/}")
-	[[ $html == *"<h1>1 dataset</h1>"*'href="/listing/a/snow"'* ]] || fail "$link does not find the dataset"
+	[[ $html == *"<h1>1 "*'href="/listing/a/snow"'* ]] || fail "$link does not find the dataset"
 done
 
 [[ $(page /listing/a/snow) != *'?place='* ]] || fail "the member's country is shown as the place"

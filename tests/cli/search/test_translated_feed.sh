@@ -51,8 +51,8 @@ linked() {
 	[ "$got" = "/feed.json?$1" ] || fail "the page $2 links to $got"
 	get nbs "$got" >out || fail "there is no feed at $got"
 }
-linked "q=hospital&language=de&lang=en" "q=hospital&language=de"
-linked "q=hospital&language=de&lang=en&translate=no" "q=hospital&language=de&translate=no"
+linked "q=hospital&language=de&lang=en&partial=close&semantic=no" "q=hospital&language=de"
+linked "q=hospital&language=de&lang=en&translate=no&partial=close&semantic=no" "q=hospital&language=de&translate=no"
 linked "q=hospital&lang=en" "q=hospital&translate=only&others=3&like=all"
 
 # The language that it is translated from makes it another feed, and is named in it.

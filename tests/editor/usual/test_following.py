@@ -42,15 +42,17 @@ def forward(host: Server, headers: dict[str, str]) -> str:
     return f"http://127.0.0.1:{server.server_port}"
 
 
-def test_a_search_feed_has_only_full_matches(host: Server) -> None:
+def test_a_search_feed_has_the_close_matches(host: Server) -> None:
     host.publish([{"id": "maps", "title": "Road maps"}])
     page = portal(host).wait("/?q=road+accidents&lang=en", lambda now: "Road maps" in now.text)
-    assert page.all("#empty-feed") and not entries(page.click("Atom"))
+    assert "No close matches" in page.text and not entries(page.click("Atom"))
     host.publish([{"id": "en", "title": "Road accidents"}, {"id": "work", "title": "Accidents at work"},
                   {"id": "zh", "title": "道路交通事故"}])
-    assert set(wait_for(lambda: entries(page.click("Atom")), "the index")) == {"Road accidents", "道路交通事故"}
-    assert not portal(host).get(page.url).all("#empty-feed")
-    assert "Road maps" in entries(portal(host).get(page.link("Atom") + "&partial=yes"))
+    plain = "/feed.atom?q=road+accidents&lang=en"
+    assert set(wait_for(lambda: entries(portal(host).get(plain)), "the index")) == {"Road accidents", "道路交通事故"}
+    close = entries(page.click("Atom"))
+    assert {"Road accidents", "道路交通事故"} <= set(close) and f"{len(close)} results" in portal(host).get(page.url).text
+    assert "Road maps" in entries(portal(host).get(plain + "&partial=yes"))
 
 
 def test_clients_accept_every_page(host: Server, ferries: Company) -> None:

@@ -224,7 +224,7 @@ static void test_a_table_has_the_rows_that_are_asked_for(void **state)
 	get("/search.bib?q=number&limit=7");
 	assert_int_equal(count("@misc{"), 7);
 	get("/?q=number&limit=7");
-	expect_text("href=\"/search.csv?bom=true&amp;q=number\"");
+	expect_text("href=\"/search.csv?bom=true&amp;q=number&amp;partial=close&amp;semantic=no\"");
 }
 
 /* The day on which it came to this node would be another at the next. */

@@ -478,7 +478,7 @@ static void test_links_of_the_page_keep_the_search(void **state)
 	(void)state;
 	get("/?q=census&country=KE&doi=no&limit=10&lang=en&west=&purpose=");
 	expect(200, NULL);
-	expect_text("<h1>137 datasets</h1>");
+	expect_text("<h1>137 results</h1>");
 	/* The next page: all of the search, and the cursor. */
 	expect_text("href=\"/?q=census&amp;country=KE&amp;doi=no&amp;limit=10&amp;lang=en&amp;"
 		    "cursor=");
@@ -486,7 +486,7 @@ static void test_links_of_the_page_keep_the_search(void **state)
 	expect_text("href=\"/?q=census&amp;doi=no&amp;limit=10&amp;lang=en\"><span "
 		    "class=\"unseen\">Remove filter: </span><span>Country of data or member "
 		    "</span><bdi>Kenya</bdi>");
-	expect_no_text("No datasets match your search");
+	expect_no_text("No results");
 	get("/?q=census&country=KE&cursor=&theme=&facets=");
 	expect_text("rel=\"next\"");
 	expect_no_text("rel=\"first\"");
@@ -503,7 +503,8 @@ static void test_links_of_the_page_keep_the_search(void **state)
 	expect_text("href=\"/?time=1990..&amp;facets=all\"><span class=\"unseen\">Remove filter: "
 		    "</span><span>Location </span><bdi dir=\"ltr\">1,-2,3,4</bdi>");
 	get("/?since=2020-01-01&q=census&sort=modified");
-	expect_text("href=\"/feed.atom?q=census%20modified:2020-01-01..\"");
+	expect_text("href=\"/feed.atom?q=census&amp;partial=close&amp;semantic=no&amp;"
+		    "modified=2020-01-01\"");
 }
 
 /* --- without a socket ---------------------------------------------------------------------- */

@@ -112,14 +112,15 @@ import { PageTranslation, pack_language } from "./translation.mjs";
 		current?.restore();
 		const bar = document.getElementById("translate"), target = pack_language(bar?.dataset.target ?? "");
 		if (!bar || !target || !translators) return;
-		const words = bar.dataset, [button, rest] = bar.querySelectorAll("button"), invitation = button.textContent;
+		const words = bar.dataset, [button, rest] = bar.querySelectorAll("button");
+		const caption = /** @type {Text} */ (button.lastChild), invitation = caption.data;
 		const [message] = bar.querySelectorAll("span"), [progress] = bar.querySelectorAll("progress");
 		const translation = current = new PageTranslation(translators, () => {
 			const { is_on, is_busy, has_failed, remaining, loaded } = translation.status();
 			const has_rest = is_on && !is_busy && remaining > 0;
 			const text = loaded !== undefined ? words.downloading : is_busy ? words.busy : has_failed ? words.failed :
 				has_rest ? `${words.remaining} ${remaining}` : "";
-			button.textContent = is_on ? String(words.originals) : invitation;
+			caption.data = is_on ? String(words.originals) : invitation;
 			rest.hidden = !has_rest;
 			progress.hidden = loaded === undefined;
 			progress.value = loaded ?? 0;

@@ -214,13 +214,12 @@ static bool is_idle(const struct node_page *page, const struct catalog_value *fo
 		    const char *name, const struct catalog_value *one)
 {
 	int64_t count = catalog_value_get_int(one, "count", 0);
-	int64_t all = catalog_value_get_int(found, "total", 0);
+	int64_t all =
+		catalog_value_get_int(found, "total", 0) + catalog_value_get_int(found, "more", 0);
 
 	if (node_page_is_given(page, name) ||
 	    strcmp(node_page_parameter(page, "facets"), name) == 0)
 		return false;
-	if (all == 0 || catalog_value_get_bool(found, "counts_closest"))
-		all += catalog_value_get_int(found, "more", 0);
 	return count == all;
 }
 

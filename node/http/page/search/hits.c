@@ -259,18 +259,17 @@ static bool is_confirmed(const struct catalog_value *hit, const struct catalog_v
 static void add_reason(struct node_page *page, struct node_view *view,
 		       const struct catalog_value *hit, const struct catalog_value *searched)
 {
-	const char *words = catalog_value_get_text(hit, "matched"), *language = language_of(hit);
+	const char *language = language_of(hit);
+	bool is_partial = catalog_value_get(hit, "missing") != NULL;
+	const char *words = catalog_value_get_text(hit, is_partial ? "by_translation" : "matched");
 	const char *own =
 		language[0] != '\0' ? language : catalog_value_get_text(hit, "query_lang");
 	const char *reason = "";
 	char tag[NODE_WORDS_TAG_BYTES];
 
-	if (catalog_value_get(hit, "missing") != NULL)
-		reason = "partial";
-	else if (catalog_value_get_bool(hit, "translated") && !has_telling_title(page, hit))
+	if ((is_partial ? language[0] != '\0' : catalog_value_get_bool(hit, "translated")) &&
+	    !has_telling_title(page, hit) && is_confirmed(hit, searched, own))
 		reason = "translation";
-	if (reason[0] != '\0' && !is_confirmed(hit, searched, own))
-		reason = "";
 	if (catalog_value_get(hit, "keyword") != NULL && catalog_value_get(hit, "column") == NULL) {
 		words = catalog_value_get_text(hit, "keyword");
 		reason = "keyword";
@@ -279,8 +278,6 @@ static void add_reason(struct node_page *page, struct node_view *view,
 		reason = "";
 	if (catalog_value_get_bool(hit, "undated"))
 		reason = "undated";
-	if (catalog_value_get_bool(hit, "semantic"))
-		reason = "similar";
 	node_view_text(view, "reason", reason);
 	node_view_text(view, "words", words);
 	(void)snprintf(tag, sizeof tag, "%.*s", (int)strcspn(language, "-"), language); /* fits */
@@ -320,21 +317,16 @@ void node_hits_add(struct node_page *page, struct node_view *view,
 		   const struct catalog_value *found)
 {
 	const struct catalog_value *hits = catalog_value_get(found, "hits");
-	struct node_view *all = node_view_list(view, "hits");
-	struct node_view *full = node_view_list(view, "full_hits");
-	struct node_view *partial = node_view_list(view, "partial_hits");
+	struct node_view *list = node_view_list(view, "hits");
 	bool folded[NODE_SEARCH_HITS_MAX], is_nested = view != page->view || page->search == NULL;
 	bool has_similar = false;
 
 	node_page_copies_fold(page, hits, folded);
 	for (size_t i = 0; i < catalog_value_count(hits); i++) {
 		const struct catalog_value *hit = catalog_value_at(hits, i, NULL);
-		bool is_partial = !is_nested && catalog_value_get_bool(hit, "closest");
 
-		node_view_flag(all, NULL, true);
 		if (!folded[i])
-			add_hit(page, is_partial ? partial : full, hit, found,
-				is_nested || is_partial);
+			add_hit(page, list, hit, found, is_nested);
 		has_similar |= !folded[i] && catalog_value_get_bool(hit, "semantic");
 	}
 	node_view_flag(view, "has_similar", has_similar);

@@ -20,69 +20,54 @@
 
 /* --- translations ----------------------------------------------------------------------------- */
 
-/* The languages in which a query was searched. */
-
 #define SUGGESTED_MAX 5 /* languages */
 
-/* Whether one of the first count items of searched is in a language. */
-static bool has_language(const struct catalog_value *searched, size_t count, const char *language)
+/* Highlight the translations in hits. */
+static void add_words(struct node_page *page, const struct catalog_value *searched)
 {
-	for (size_t i = 0; i < count; i++)
-		if (strcmp(catalog_value_get_text(catalog_value_at(searched, i, NULL), "language"),
-			   language) == 0)
-			return true;
-	return false;
-}
-
-/* Highlight the translations in hits.  Returns the number of their languages, other than own. */
-static int64_t add_words(struct node_page *page, const struct catalog_value *searched,
-			 const char *own)
-{
-	int64_t count = 0;
-
 	for (size_t i = 0; i < catalog_value_count(searched); i++) {
 		const struct catalog_value *one = catalog_value_at(searched, i, NULL);
 		const struct catalog_value *words = catalog_value_get(one, "translations");
-		const char *language = catalog_value_get_text(one, "language");
 
-		count += language[0] != '\0' && strcmp(language, own) != 0 &&
-			 !has_language(searched, i, language);
 		for (size_t k = 0; k < catalog_value_count(words); k++)
 			node_highlight_add(&page->translations,
 					   catalog_value_text(catalog_value_at(words, k, NULL)),
-					   language);
+					   catalog_value_get_text(one, "language"));
 	}
-	return count;
 }
 
-/* Add the data of translations.html, and set page->translations from page->highlight. */
-static void add_translated(struct node_page *page, const struct catalog_value *found)
+/* Add a link to the menu "Options" that changes one parameter. */
+static void add_option(const struct node_page *page, struct node_view *options, const char *english,
+		       const char *name, const char *value)
+{
+	const struct node_http_search_change change = {name, value};
+	struct node_view *view = node_view_map(options, NULL);
+
+	node_page_target(page, view, "url", "/", &change, 1);
+	node_page_label(page, view, "label", english);
+}
+
+/* Add the links that switch translation, and set page->translations from page->highlight. */
+static void add_translated(struct node_page *page, struct node_view *options,
+			   const struct catalog_value *found)
 {
 	static const struct node_http_search_change on = {"translate", NULL};
-	static const struct node_http_search_change off = {"translate", "no"};
 	const struct catalog_value *searched = catalog_value_get(found, "searched");
-	const char *own = catalog_value_get_text(found, "query_lang");
 	const char *mode = node_page_parameter(page, "translate");
-	struct node_view *view;
-	int64_t others;
 
 	if (strcmp(mode, "no") == 0)
-		node_page_target(page, page->view, "translate_url", "/", &on, 1);
+		add_option(page, options, NODE_WORDS("Include results in other languages"),
+			   "translate", NULL);
 	if (strcmp(mode, "only") == 0)
 		node_page_target(page, page->view, "main_url", "/", &on, 1);
-	node_view_flag(page->view, "not_translated",
-		       catalog_value_get(catalog_value_get(found, "others"), "left_out") != NULL);
 	node_view_flag(page->view, "has_alternatives",
 		       strcmp(mode, "no") != 0 && catalog_value_get(found, "shortened") == NULL &&
 			       node_translations_skip_alternatives(node_page_parameter(page, "q")));
 	page->translations = page->highlight;
 	if (catalog_value_count(searched) == 0)
 		return;
-	others = add_words(page, searched, own);
-	view = node_view_map(page->view, "translations");
-	node_page_target(page, view, "url", "/", &off, 1);
-	node_view_number(view, "count", others + 1);
-	node_names_add(page, view, "language", "language", others > 0 ? own : "");
+	add_words(page, searched);
+	add_option(page, options, NODE_WORDS("Search without translations"), "translate", "no");
 }
 
 /* Add the catalogue's main languages, as advice for a query that could not be translated. */
@@ -158,16 +143,17 @@ static void add_period(struct node_page *page, struct node_view *view,
 
 /* Add to search.html's data how the query was read, with a link to search the words only, or the
  * link back from such a search.  found is the response to "search". */
-static void add_understood(struct node_page *page, const struct catalog_value *found)
+static void add_understood(struct node_page *page, struct node_view *options,
+			   const struct catalog_value *found)
 {
 	const struct catalog_value *items = catalog_value_get(found, "understood");
 	bool is_literal = strcmp(node_page_parameter(page, "literal"), "yes") == 0;
-	const struct node_http_search_change other = {"literal", is_literal ? NULL : "yes"};
+	const struct node_http_search_change other = {"literal", "yes"};
 	struct node_view *view, *list, *uncovered = node_view_list(page->view, "uncovered");
-	struct node_view *mentioned = node_view_list(page->view, "mentioned");
 
 	if (is_literal && node_page_is_given(page, "q"))
-		node_page_target(page, page->view, "recognise_url", "/", &other, 1);
+		add_option(page, options, NODE_WORDS("Recognise places and years"), "literal",
+			   NULL);
 	if (catalog_value_count(items) == 0)
 		return;
 	view = node_view_map(page->view, "understood");
@@ -181,13 +167,9 @@ static void add_understood(struct node_page *page, const struct catalog_value *f
 			continue;
 		}
 		add_place(page, node_view_map(list, NULL), item);
-		if (catalog_value_get_bool(item, "by_metadata") ||
-		    catalog_value_get_bool(found, "partial"))
-			continue;
-		if (!catalog_value_get_bool(item, "met"))
+		if (!catalog_value_get_bool(item, "met") &&
+		    !catalog_value_get_bool(found, "partial"))
 			add_place(page, node_view_map(uncovered, NULL), item);
-		else if (is_country(item)) /* a smaller place is always found by its name */
-			add_place(page, node_view_map(mentioned, NULL), item);
 	}
 }
 
@@ -223,13 +205,13 @@ static void add_orders(const struct node_page *page)
 
 static void add_meant(const struct node_page *page, const char *meant)
 {
-	const struct node_http_search_change other = {"q", meant};
+	const struct node_http_search_change other[] = {{"q", meant}, {"partial", NULL}};
 	struct node_view *view;
 
 	if (meant[0] == '\0')
 		return;
 	view = node_view_map(page->view, "meant");
-	node_page_target(page, view, "url", "/", &other, 1);
+	node_page_target(page, view, "url", "/", other, 2);
 	node_view_text(view, "words", meant);
 }
 
@@ -255,14 +237,15 @@ static void add_unfiltered(const struct node_page *page, const char *query)
 		{"q", query},
 		{"lang", page->lang},
 		{"semantic", node_http_search_get(page->search, "semantic")}};
-	const struct node_http_search_change shape[] = {
-		{"sort", NULL}, {"limit", NULL}, {"facets", NULL}, {"values", NULL}, only[1]};
+	const struct node_http_search_change shape[] = {{"sort", NULL},   {"limit", NULL},
+							{"facets", NULL}, {"values", NULL},
+							only[1],          {"partial", NULL}};
 	struct catalog_buffer alone = {0}, now = {0};
 	struct node_http_search words = {0};
 	int r = node_http_search_target(&words, "/", only, 3, &alone);
 
 	if (r == 0)
-		r = node_http_search_target(page->search, "/", shape, 5, &now);
+		r = node_http_search_target(page->search, "/", shape, 6, &now);
 	if (r == 0)
 		r = catalog_buffer_append(&alone, "", 1);
 	if (r == 0)
@@ -280,22 +263,69 @@ static void add_unfiltered(const struct node_page *page, const char *query)
 /* --- below the list ----------------------------------------------------------------------- */
 
 /* Link from a semantic search to one by words alone, and back. */
-static void add_semantic(const struct node_page *page, const struct node_session *session,
-			 const struct catalog_value *found)
+static void add_semantic(const struct node_page *page, struct node_view *options,
+			 const struct node_session *session, const struct catalog_value *found)
 {
 	const struct catalog_value *semantic = catalog_value_get(found, "semantic");
-	struct node_http_search_change other = {"semantic", "no"};
+	bool is_used = catalog_value_get_bool(semantic, "used");
 
-	node_view_flag(page->view, "only_words", catalog_value_get_bool(semantic, "unavailable"));
-	node_view_copy(page->view, semantic, "preparing");
-	if (catalog_value_get_bool(semantic, "used") &&
-	    catalog_value_count(catalog_value_get(found, "hits")) > 0) {
-		node_page_target(page, page->view, "words_url", "/", &other, 1);
-	} else if (strcmp(node_page_parameter(page, "semantic"), "no") == 0 &&
-		   node_page_is_given(page, "q") && node_control_has_embedder(session)) {
-		other.value = NULL;
-		node_page_target(page, page->view, "semantic_url", "/", &other, 1);
+	if (is_used) /* page.c reads this for the links to feeds */
+		node_view_flag(page->view, "is_semantic", true);
+	node_view_flag(page->view, "incomplete",
+		       catalog_value_get_bool(semantic, "unavailable") ||
+			       catalog_value_get_bool(semantic, "preparing") ||
+			       catalog_value_get(catalog_value_get(found, "others"), "left_out") !=
+				       NULL);
+	if (is_used && catalog_value_count(catalog_value_get(found, "hits")) > 0)
+		add_option(page, options, NODE_WORDS("Search by words only"), "semantic", "no");
+	else if (strcmp(node_page_parameter(page, "semantic"), "no") == 0 &&
+		 node_page_is_given(page, "q") && node_control_has_embedder(session))
+		add_option(page, options, NODE_WORDS("Include results that are similar in meaning"),
+			   "semantic", NULL);
+}
+
+/* Link to the weaker matches, or back from them. */
+static void add_weaker(const struct node_page *page, const struct catalog_value *found)
+{
+	static const struct node_http_search_change on = {"partial", "yes"},
+						    off = {"partial", NULL};
+	const char *set = node_http_search_set(page->search);
+	int64_t count = catalog_value_get_int(found, "weaker", 0);
+	struct node_view *view;
+
+	if (set != NULL && strcmp(set, "all") == 0)
+		node_page_target(page, page->view, "close_url", "/", &off, 1);
+	if (count == 0)
+		return;
+	view = node_view_map(page->view, "weaker");
+	node_page_target(page, view, "url", "/", &on, 1);
+	node_view_number(view, "count", count);
+}
+
+static bool has_member_in(const struct catalog_charter *charter, const char *country)
+{
+	for (size_t i = 0; i < catalog_charter_member_count(charter); i++)
+		if (strcmp(catalog_charter_member_at(charter, i)->country, country) == 0)
+			return true;
+	return false;
+}
+
+/* Advise asking a member, preferably one in the first country of the query that has any. */
+static void add_advice(struct node_page *page, const struct catalog_value *found)
+{
+	const struct catalog_value *items = catalog_value_get(found, "understood");
+	struct node_view *view = node_view_map(page->view, "ask");
+	const char *code = "";
+
+	for (size_t i = catalog_value_count(items); i-- > 0;) {
+		const struct catalog_value *item = catalog_value_at(items, i, NULL);
+
+		if (is_country(item) &&
+		    has_member_in(page->reader.charter, catalog_value_get_text(item, "code")))
+			code = catalog_value_get_text(item, "code");
 	}
+	node_view_text(view, "code", code);
+	node_names_add(page, view, "country", "country", code);
 }
 
 static void add_paging(const struct node_page *page, const struct catalog_value *found)
@@ -328,23 +358,17 @@ static void add_paging(const struct node_page *page, const struct catalog_value 
 static void add_downloads(const struct node_page *page, const struct catalog_value *found)
 {
 	bool is_semantic = catalog_value_get_bool(catalog_value_get(found, "semantic"), "used");
-	bool has_full =
-		catalog_value_get_count(found, "total") > catalog_value_get_count(found, "demoted");
-	bool has_partial = catalog_value_get_count(found, "more") > 0;
-	struct node_http_search_change all[] = {
+	const char *set = node_http_search_set(page->search);
+	const struct node_http_search_change all[] = {
 		{"limit", NULL},
-		{"semantic", is_semantic ? "yes" : NULL},
+		{"semantic", set == NULL   ? NULL
+			     : is_semantic ? "yes"
+					   : "no"},
 		{"lang", page->texts[0] != '\0' ? page->texts : NULL},
-		{"partial", has_full && has_partial ? "no" : NULL}};
-	struct node_view *view;
+		{"partial", set}};
+	struct node_view *view = node_view_map(page->view, "downloads");
 
-	node_page_target(page, page->view, "json_url", "/api/v1/search", all, 3);
-	all[1].value = NULL;
-	view = node_view_map(page->view, "downloads");
-	node_view_text(view, "scope",
-		       !has_full                    ? "partial"
-		       : has_partial || is_semantic ? "full"
-						    : "all");
+	node_page_target(page, view, "json", "/api/v1/search", all, 4);
 	node_page_target(page, view, "csv", "/search.csv?bom=true", all, 4);
 	node_page_target(page, view, "bibtex", "/search.bib", all, 4);
 	node_page_target(page, view, "dcat", "/catalog.jsonld", all, 4);
@@ -352,36 +376,40 @@ static void add_downloads(const struct node_page *page, const struct catalog_val
 
 /* --- the page ----------------------------------------------------------------------------- */
 
-static void write_found(struct node_page *page, const struct catalog_value *found)
+static void write_found(struct node_page *page, const struct node_session *session,
+			const struct catalog_value *found)
 {
-	const struct catalog_value *hits = catalog_value_get(found, "hits");
+	bool has_hits = catalog_value_count(catalog_value_get(found, "hits")) > 0;
+	bool is_doubtful = catalog_value_get_bool(found, "doubtful");
 	const char *query = node_page_parameter(page, "q");
-	int64_t total = catalog_value_get_int(found, "total", 0),
-		more = catalog_value_get_int(found, "more", 0);
-	int64_t accidents = catalog_value_get_int(found, "demoted", 0);
-	struct node_view *view = page->view;
+	int64_t total = catalog_value_get_int(found, "total", 0);
+	int64_t count = total + catalog_value_get_int(found, "more", 0);
+	struct node_view *view = page->view, *options = node_view_list(view, "options");
 
-	node_view_number(view, "count", total - accidents);
-	node_view_count(view, "further", more + accidents);
-	node_view_flag(view, "closest", total == 0 && (more > 0 || catalog_value_count(hits) > 0));
-	node_view_flag(view, "inexact", total > 0 && total == accidents);
+	node_view_number(view, "count", count);
+	node_view_flag(view, "doubtful", is_doubtful && count > 0);
+	node_view_flag(view, "no_results", count == 0 && node_http_search_asks(page->search));
 	add_unplaced(page, catalog_value_get_int(found, "unplaced", 0));
-	node_view_copy(view, found, "total shortened partial counts_closest");
-	if (total + more > 0) /* other orders have only matches of the words */
-		add_orders(page);
+	node_view_copy(view, found, "total shortened partial");
 	add_meant(page, catalog_value_get_text(found, "did_you_mean"));
-	add_understood(page, found);
 	node_facets_add_filters(page, found);
-	node_facets_add(page, found);
 	node_highlight_read(&page->highlight, query);
 	node_highlight_skip(&page->highlight, query, page->texts);
-	add_translated(page, found);
+	add_semantic(page, options, session, found);
+	add_translated(page, options, found);
+	add_understood(page, options, found);
 	node_hits_add(page, view, found);
-	if (catalog_value_count(hits) > 0 && total + more > 0)
+	add_weaker(page, found);
+	if (!is_doubtful)
+		node_facets_add(page, found);
+	if (has_hits && !is_doubtful) {
+		add_orders(page);
 		add_downloads(page, found);
-	else if (query[0] != '\0')
+	}
+	if (!has_hits && query[0] != '\0')
 		add_unfiltered(page, query);
-	node_view_flag(view, "nothing", catalog_value_count(hits) == 0);
+	if (total == 0)
+		add_advice(page, found);
 	if (page->reader.scope == NULL) {
 		node_member_search_add(page, total > 0);
 	} else {
@@ -406,8 +434,7 @@ void node_results_write(struct node_page *page, struct node_session *session,
 		    (catalog_value_get_count(found, "total") == 0 ||
 		     catalog_value_get(found, "did_you_mean") == NULL))
 			suggest_languages(page, session);
-		add_semantic(page, session, found);
-		write_found(page, found);
+		write_found(page, session, found);
 	} else {
 		node_examples_add(page, session, found);
 		node_front_write(page, session, status, found);

@@ -1,4 +1,4 @@
-/* The order that people get: accidents, regions, and the facets of a page with few full matches. */
+/* The order that people get: accidents, regions, and the facets of a page. */
 #include "tests/scratch.h"
 
 #include <stdio.h>
@@ -162,13 +162,13 @@ static uint64_t count_places(const char *text, bool for_page, const char *filter
 	return sums[0];
 }
 
-static void test_only_a_page_with_few_full_matches_counts_the_closest(void **state)
+static void test_only_a_page_counts_the_partial_matches(void **state)
 {
 	(void)state;
 	assert_int_equal(count_places("drinking water samples", true, NULL), 3);
 	assert_int_equal(count_places("drinking water samples", true, "KE"), 3);
 	assert_int_equal(count_places("drinking water samples", false, NULL), 2);
-	assert_int_equal(count_places("ferry tickets refunds", true, NULL), 10);
+	assert_int_equal(count_places("ferry tickets refunds", true, NULL), 11);
 	assert_int_equal(count_places("ferry tickets refunds", true, "PE"), 11);
 }
 
@@ -287,7 +287,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_an_accident_is_among_the_closest_matches),
-		cmocka_unit_test(test_only_a_page_with_few_full_matches_counts_the_closest),
+		cmocka_unit_test(test_only_a_page_counts_the_partial_matches),
 		cmocka_unit_test(test_a_region_follows_its_country),
 		cmocka_unit_test(test_a_stated_region_is_the_whole_name),
 		cmocka_unit_test(test_a_chinese_place_may_follow_a_year),

@@ -29,7 +29,7 @@ static void test_pages_are_of_a_piece(void **state)
 	expect(200, NULL);
 	expect_text("value=\"rice\"");
 	expect_text("Remove filter: </span><span>Member </span><bdi>Bureau of Statistics</bdi>");
-	expect_text("<h1>1 dataset</h1>");
+	expect_text("<h1>1 result</h1>");
 	get("/members");
 	expect(200, NULL);
 	expect_text("href=\"/members/uni\"");
