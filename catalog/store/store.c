@@ -27,6 +27,7 @@ struct catalog_store {
 	void (*free_guest)(void *guest);
 	uint64_t incarnation;
 	const struct catalog_subscriber *subscriber;
+	bool keeps_history;
 	uint64_t later;         /* entries that a log lacks */
 	int64_t (*now_s)(void); /* NULL: no clock */
 	pthread_mutex_t writer; /* held through catalog_store_write() */
@@ -142,6 +143,16 @@ const struct catalog_subscriber *catalog_store_subscriber(const struct catalog_s
 void catalog_store_search_later(struct catalog_store *store, uint64_t entries)
 {
 	store->later = entries;
+}
+
+void catalog_store_keep_history(struct catalog_store *store, bool keeps_history)
+{
+	store->keeps_history = keeps_history;
+}
+
+bool catalog_store_keeps_history(const struct catalog_store *store)
+{
+	return store->keeps_history;
 }
 
 uint64_t catalog_store_later(const struct catalog_store *store)

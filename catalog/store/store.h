@@ -106,6 +106,11 @@ const struct catalog_subscriber *catalog_store_subscriber(const struct catalog_s
 void catalog_store_search_later(struct catalog_store *store, uint64_t entries);
 uint64_t catalog_store_later(const struct catalog_store *store);
 
+/* Set whether the store is an archive, which keeps superseded versions even if it has missed the entries
+ * that follow them.  Told as above. */
+void catalog_store_keep_history(struct catalog_store *store, bool keeps_history);
+bool catalog_store_keeps_history(const struct catalog_store *store);
+
 /* What tells the time: seconds since 1970, which never matters but for when entries came
  * (catalog/ledger/log/arrival).  Told as above; without it, catalog_store_now() is 0. */
 void catalog_store_use_clock(struct catalog_store *store, int64_t (*now_s)(void));

@@ -341,6 +341,8 @@ static int open_all(const struct node_config *config, const struct node_home_sec
 	r = node_datadir_store(dir, &home->store, ret_error);
 	if (r == 0)
 		catalog_store_search_later(home->store, later_of(config));
+	if (r == 0) /* an option overrides the file */
+		catalog_store_keep_history(home->store, config->retention_days == 0);
 	if (r == 0)
 		r = node_decision_file_open(dir, home->store, home->charter, ret_error);
 	if (r == 0)

@@ -18,6 +18,7 @@
 #include "catalog/upkeep/hiding_upkeep.h"
 #include "catalog/search/index/subscriber.h"
 #include "node/file.h"
+#include "node/home/config.h"
 #include "node/home/denied.h"
 #include "node/home/keyfile.h"
 #include "node/home/federation_dir.h"
@@ -531,6 +532,23 @@ static int catch_up(struct catalog_txn *txn, void *arg)
 	return r != 0 ? r : node_source_migrate_index(txn);
 }
 
+/* Whether retention-days is 0.  Invalid settings are no reason to drop history. */
+static bool is_archive(const char *dir)
+{
+	char flag[NODE_DATADIR_PATH_BYTES + 8], days[NODE_CONFIG_VALUE_MAX + 32];
+	const char *flags[] = {flag}, *environment[] = {NULL, NULL};
+	const char *given = getenv("FEDCAT_RETENTION_DAYS");
+	struct node_config config;
+
+	(void)snprintf(flag, sizeof flag, "--dir=%s", dir); /* it fits */
+	if (given != NULL) {
+		(void)snprintf(days, sizeof days, "FEDCAT_RETENTION_DAYS=%s", given); /* or is invalid */
+		environment[0] = days;
+	}
+	return node_config_load(1, flags, environment, &config, NULL) != 0 ||
+	       config.retention_days == 0;
+}
+
 int node_datadir_store(const char *dir, struct catalog_store **ret_store,
 		       struct node_error *ret_error)
 {
@@ -561,6 +579,7 @@ int node_datadir_store(const char *dir, struct catalog_store **ret_store,
 	}
 	if (r == 0) {
 		catalog_store_use_clock(*ret_store, now_s);
+		catalog_store_keep_history(*ret_store, is_archive(dir));
 		(void)catalog_store_write(*ret_store, catch_up, NULL); /* else the next write does */
 	}
 	return explain_store(r, path, ret_error);

@@ -19,4 +19,10 @@
 int catalog_log_back_to(struct catalog_txn *txn, const struct catalog_member *member,
 			uint64_t size);
 
+/* The same for entries that the charter revokes.  Also returns -ENODATA if a listing would be
+ * current again whose body was dropped only because a gap followed it: nobody has erased it, so the
+ * log must be fetched again. */
+int catalog_log_back_revoke(struct catalog_txn *txn, const struct catalog_member *member,
+			    uint64_t size);
+
 #endif
