@@ -12,6 +12,8 @@
 
 #define WAITING_MAX  (256u * 1024) /* bytes queued for a peer */
 #define CONTROL_PART GOSSIP_MESSAGE_PART_MAX
+#define OWED_MS      60000 /* for the next part of an amendment that a peer claims to have */
+#define BYTE_MS      16    /* that each byte before that part adds, for a slow connection */
 
 static bool is_greeted(const struct gossip_link *link)
 {
@@ -33,6 +35,53 @@ bool gossip_amend_is_same_branch(const struct gossip_link *link)
 bool gossip_amend_is_to_blame(const struct gossip_link *link, uint64_t said, uint64_t judged)
 {
 	return said == judged && gossip_amend_is_same_branch(link);
+}
+
+/* --- amendments that do not arrive ------------------------------------------------------------ */
+
+static bool is_owed(const struct gossip_node *node, const struct gossip_link *link)
+{
+	return is_greeted(link) && !link->is_astray && link->amendment > link->delivered &&
+	       link->amendment > catalog_charter_number(node->charter);
+}
+
+static void set_deadline(struct gossip_link *link, uint64_t now_ms)
+{
+	link->owed_ms = now_ms + OWED_MS;
+	link->owed_bytes = link->bytes_in;
+}
+
+/* An honest peer sends its amendments directly after the first checkpoints that depend on them. */
+void gossip_amend_excuse(struct gossip_node *node, struct gossip_link *link, uint64_t now_ms)
+{
+	if (!link->is_excused)
+		set_deadline(link, now_ms);
+	link->is_excused = true;
+	if (is_owed(node, link) && link->owed_ms != 0 && now_ms >= link->owed_ms)
+		gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED,
+				  "checkpoint not signed by its member, and no amendment was sent");
+}
+
+/* A silent peer may only be cut off, so it is not banned.  Its next hello repeats the claim. */
+void gossip_amend_watch(struct gossip_node *node, uint64_t now_ms, uint64_t *due_ms)
+{
+	for (size_t i = 0; i < node->link_count; i++) {
+		struct gossip_link *link = node->links[i];
+		uint64_t at_ms;
+
+		if (!is_owed(node, link)) {
+			link->owed_ms = 0;
+			continue;
+		}
+		if (link->owed_ms == 0)
+			set_deadline(link, now_ms);
+		at_ms = link->owed_ms + (link->bytes_in - link->owed_bytes) * BYTE_MS;
+		if (now_ms >= at_ms)
+			gossip_link_close(link, GOSSIP_BOOK_FAILED,
+					  "an announced amendment was not sent in time");
+		else if (at_ms < *due_ms)
+			*due_ms = at_ms;
+	}
 }
 
 /* --- saying ---------------------------------------------------------------------------------- */
@@ -146,7 +195,9 @@ static int take_part(struct gossip_link *link, const struct gossip_amendment *am
 static void forget_said(struct gossip_node *node, struct gossip_link *link)
 {
 	for (size_t log = 0; log < node->log_count; log++) {
-		*gossip_pull_known(node->pull, link->id, log) = (struct gossip_pull_known){0};
+		struct gossip_pull_known *known = gossip_pull_known(node->pull, link->id, log);
+
+		*known = (struct gossip_pull_known){.bar = known->bar};
 		link->told_of[log] =
 			(struct gossip_link_told){.delivery = link->told_of[log].delivery};
 		link->compared[log] = 0;
@@ -157,7 +208,7 @@ static void forget_said(struct gossip_node *node, struct gossip_link *link)
 }
 
 void gossip_amend_arrived(struct gossip_node *node, struct gossip_link *link,
-			  const struct gossip_amendment *amendment)
+			  const struct gossip_amendment *amendment, uint64_t now_ms)
 {
 	if (amendment->len_all == 0) {
 		struct gossip_course course;
@@ -184,8 +235,12 @@ void gossip_amend_arrived(struct gossip_node *node, struct gossip_link *link,
 		return;
 	}
 	gossip_pull_elsewhere(node->pull, link->id, gossip_link_amending(link));
-	if (link->amending.len == 0)
-		heard_of(link, amendment->number);
+	set_deadline(link, now_ms);
+	if (link->amending.len > 0)
+		return;
+	heard_of(link, amendment->number);
+	if (link->delivered < amendment->number)
+		link->delivered = amendment->number;
 }
 
 void gossip_amend_begin(struct gossip_node *node)
@@ -265,6 +320,7 @@ static void begin_anew(struct gossip_node *node, uint64_t now_ms)
 			gossip_amend_say(node, link);
 		forget_said(node, link);
 		link->exchange_ms = now_ms;
+		link->is_excused = false;
 		while (link->want_count > 0) { /* it may be of what is no more */
 			struct gossip_message none = {.kind = GOSSIP_MESSAGE_NONE,
 						      .as.none = link->wants[0].request};

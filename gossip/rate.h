@@ -30,4 +30,8 @@ void gossip_rate_give(struct gossip_rate *rate, uint64_t bytes, uint64_t now_ms)
 /* When bytes may be taken: now or before, if they may now. */
 uint64_t gossip_rate_due_ms(struct gossip_rate *rate, uint64_t now_ms);
 
+/* Take one of the turns that come every turn_ms, of which `burst` can be saved up.  *spent_ms is
+ * the state, at first 0.  Returns 0, or the time of the next turn if there is none now. */
+uint64_t gossip_rate_turn(uint64_t *spent_ms, uint64_t turn_ms, unsigned burst, uint64_t now_ms);
+
 #endif

@@ -132,7 +132,7 @@ int node_network_answer(const struct node_control_options *options,
 			 options->peers != NULL &&
 				 node_disk_health_trouble(options->store) != NULL);
 	catalog_map_bool(&fields, "joining", node_own_log_is_joining(options));
-	catalog_map_count(&fields, "fetching", work.fetching.entries);
+	catalog_map_count(&fields, "fetching", work.fetching.entries - work.unserved.entries);
 	r = catalog_map_close(&fields, ret_answer);
 	return r == 0 ? 0 : node_answer_failed(ret_error, r, "network");
 }

@@ -437,9 +437,10 @@ void node_links_show(struct node_links *links)
 
 	gossip_node_totals(links->node, &work.totals);
 	gossip_thin_look(links->node, &work.fetching);
-	work.unserved_count =
-		gossip_unserved_list(links->node, NODE_PEERS_UNSERVED_MAX, work.unserved);
 	work.now_ms = now_ms(links);
+	gossip_unserved_look(links->node, work.now_ms, &work.unserved);
+	if (work.fetching.still_ms != 0 && work.fetching.still_ms < work.unserved.expected_ms)
+		work.fetching.still_ms = work.unserved.expected_ms;
 	node_peers_set_waits(links->options.peers, links->node, work.now_ms);
 	work.out_count = gossip_score_look(links->node, work.now_ms, work.out, NODE_PEERS_OUT_MAX);
 	node_jobs_count(links->options.jobs, NODE_JOBS_READ, &work.reads_waiting,

@@ -14,11 +14,10 @@
 #include "gossip/node.h"
 #include "gossip/score.h"
 #include "gossip/thin.h"
+#include "gossip/unserved.h"
 
 #define NODE_PEERS_MAX     GOSSIP_NODE_LINKS_MAX
 #define NODE_PEERS_OUT_MAX 16
-
-#define NODE_PEERS_UNSERVED_MAX 16
 
 struct node_peers;
 
@@ -40,8 +39,7 @@ struct node_peers_work {
 	struct gossip_totals totals;
 	struct catalog_hash vector; /* ours; a table that is read afterwards is at least as new */
 	struct gossip_thin_estimate fetching;
-	uint32_t unserved[NODE_PEERS_UNSERVED_MAX]; /* gossip_unserved_list() */
-	size_t unserved_count;
+	struct gossip_unserved unserved;
 	uint64_t now_ms;  /* when this was so */
 	size_t out_count; /* nodes that are kept out, or were lately */
 	struct gossip_score_entry out[NODE_PEERS_OUT_MAX];

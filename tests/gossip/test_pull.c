@@ -474,6 +474,90 @@ static void test_a_long_lost_log_leaves_requests_and_memory(void **state)
 			check_update_after_long_lost_log(peer_count, breaks);
 }
 
+/* --- entries that nobody serves --------------------------------------------------------------- */
+
+enum { LOST_LOGS = 1000, LOST_PEERS = 8 };
+
+/* The peers have announced all logs but the last, and hold none of their entries. */
+static struct gossip_pull *pull_of_lost_logs(void)
+{
+	struct gossip_pull *pull;
+
+	assert_int_equal(gossip_pull_new(LOST_LOGS + 1, GOSSIP_PULL_BYTES_MAX, &pull), 0);
+	for (uint64_t link = 1; link <= LOST_PEERS; link++) {
+		assert_int_equal(gossip_pull_join(pull, link, 50), 0);
+		for (size_t log = 0; log < LOST_LOGS; log++)
+			gossip_pull_known(pull, link, log)->target = 2;
+	}
+	for (size_t log = 0; log < LOST_LOGS; log++)
+		gossip_pull_set(pull, log, 0, 2, false);
+	return pull;
+}
+
+/* Peers up to 0.9.0 keep such requests for a minute. */
+static void test_unanswered_requests_leave_room_for_a_larger_change(void **state)
+{
+	for (uint64_t end_ms = 1000; end_ms < 60000; end_ms *= 3) {
+		struct gossip_pull *pull = pull_of_lost_logs();
+		unsigned sent[LOST_PEERS + 1] = {0};
+		struct gossip_pull_request request;
+		uint64_t due_ms;
+
+		(void)state;
+		for (uint64_t now_ms = 100; now_ms <= end_ms; now_ms += 100)
+			while (gossip_pull_next(pull, now_ms, &request, &due_ms) == 0)
+				assert_in_range(++sent[request.link], 1, GOSSIP_PULL_PENDING_MAX - 1);
+		*gossip_pull_known(pull, 3, LOST_LOGS) =
+			(struct gossip_pull_known){.target = 50, .held = 50};
+		gossip_pull_set(pull, LOST_LOGS, 0, 50, false);
+		assert_int_equal(gossip_pull_next(pull, end_ms, &request, &due_ms), 0);
+		assert_int_equal(request.log, LOST_LOGS);
+		gossip_pull_free(pull);
+	}
+}
+
+static void test_lost_logs_rest_after_three_refusals_until_there_is_news(void **state)
+{
+	struct gossip_pull *pull = pull_of_lost_logs();
+	struct gossip_pull_request request;
+	uint64_t now_ms = 100, due_ms = 100;
+	unsigned sent = 0;
+
+	(void)state;
+	for (; due_ms < now_ms + 60000; assert_true(now_ms < 60000))
+		for (now_ms = due_ms; gossip_pull_next(pull, now_ms, &request, &due_ms) == 0; sent++)
+			assert_true(gossip_pull_refused(pull, request.link, request.request) > 0);
+	assert_int_equal(sent, 3 * LOST_LOGS * LOST_PEERS);
+	assert_false(pull->has_gaps); /* so no event scans them */
+	assert_true(gossip_pull_is_done(pull));
+	assert_int_equal(gossip_pull_overdue_supply(pull, 7, 60000), GOSSIP_PULL_UNAVAILABLE);
+	*gossip_pull_known(pull, 2, 7) = (struct gossip_pull_known){.target = 2, .held = 2};
+	assert_int_equal(gossip_pull_overdue_supply(pull, 7, 60000), GOSSIP_PULL_EXPECTED);
+	assert_int_equal(gossip_pull_next(pull, now_ms, &request, &due_ms), 0);
+	assert_true(request.log == 7 && request.link == 2);
+	gossip_pull_free(pull);
+}
+
+/* It may have lost power, until its connection would have timed out. */
+static void test_a_silent_holder_counts_as_not_delivering_after_a_while(void **state)
+{
+	struct gossip_pull *pull = pull_of_two();
+	uint32_t request;
+
+	(void)state;
+	for (uint64_t now_ms = 1000; now_ms <= 120000; now_ms += 1000) {
+		while (ask(pull, now_ms, &request) != GOSSIP_PULL_NOBODY) {
+		}
+		if (now_ms == 5000 || now_ms == 60000 || now_ms == 120000)
+			assert_int_equal(gossip_pull_overdue_supply(pull, 0, now_ms),
+					 now_ms == 5000    ? GOSSIP_PULL_EXPECTED
+					 : now_ms == 60000 ? GOSSIP_PULL_UNAVAILABLE
+							   : GOSSIP_PULL_UNDELIVERED);
+	}
+	assert_int_equal(gossip_pull_stalls(pull, 1), 1);
+	gossip_pull_free(pull);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -492,6 +576,9 @@ int main(void)
 		cmocka_unit_test(test_lost_entries_do_not_block_a_slow_peer),
 	  cmocka_unit_test(test_lost_entries_do_not_block_the_only_peer),
 		cmocka_unit_test(test_a_long_lost_log_leaves_requests_and_memory),
+		cmocka_unit_test(test_unanswered_requests_leave_room_for_a_larger_change),
+		cmocka_unit_test(test_lost_logs_rest_after_three_refusals_until_there_is_news),
+		cmocka_unit_test(test_a_silent_holder_counts_as_not_delivering_after_a_while),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -13,6 +13,9 @@
  *
  * The same holds for hosted members, whose host has the place of their node.
  *
+ * Also during the faults: a change crosses each working connection between honest nodes within a
+ * bound (chaos_reach.c), and no honest node bans another.
+ *
  * docs/testing.md lists the invariants of the council's decisions.
  */
 #ifndef TESTS_SIM_CHAOS_H
@@ -43,6 +46,8 @@ enum chaos_count {
 	CHAOS_MOVES,
 	CHAOS_RESTORED_HOSTS,
 	CHAOS_OUTDATED_HOSTS,
+	CHAOS_CROWD_BATCHES,
+	CHAOS_FINALES,
 	CHAOS_LOST_RECORDS,
 	CHAOS_ERASED_LOGS,
 	CHAOS_SPENT_KEYS,

@@ -155,7 +155,9 @@ static void rotate(struct drafting *drafting)
 static void admit(struct drafting *drafting)
 {
 	struct catalog_change change = {.verb = CATALOG_CHANGE_ADMIT};
-	size_t next = catalog_charter_member_count(drafting->charter);
+	size_t next =
+		catalog_charter_member_count(drafting->charter) -
+		plan_crowd_members(drafting->chaos->plan);
 
 	if (next == drafting->chaos->plan->node_count)
 		return;

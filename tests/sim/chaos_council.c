@@ -289,6 +289,7 @@ void chaos_pass(struct chaos *chaos, uint64_t ms)
 				chaos_tenant_step(chaos, (uint32_t)node);
 			else
 				step(chaos, node);
+		chaos_check_reach(chaos);
 	}
 }
 

@@ -16,6 +16,7 @@
 #include "catalog/search/index/subscriber.h"
 #include "gossip/confirm.h"
 #include "gossip/job.h"
+#include "gossip/state.h"
 #include "tests/sim/net_state.h"
 
 #define REGIONS      6
@@ -332,10 +333,11 @@ static bool is_mirror(const struct net *net, size_t number)
 static void found(struct net *net)
 {
 	size_t count = net->options.founded, seats = 1 + net->options.extra_seats;
-	struct catalog_member *members = calloc(count + net->options.tenant_count, sizeof *members);
+	size_t hosted = net->options.tenant_count + net->options.crowd_count;
+	struct catalog_member *members = calloc(count + hosted, sizeof *members);
 	struct catalog_founding founding = {.name = "Simulation",
 					    .members = members,
-					    .member_count = count + net->options.tenant_count,
+					    .member_count = count + hosted,
 					    .council_count = seats,
 					    .threshold = (unsigned)seats / 2 + 1,
 					    .edition = net->options.edition};
@@ -357,7 +359,10 @@ static void found(struct net *net)
 			gossip_noise_public(&node->key, &members[0].nodes[members[0].node_count++]);
 	}
 	for (size_t i = count; i < founding.member_count; i++)
-		make_tenant((uint32_t)i, &members[i]);
+		make_tenant((uint32_t)(i < count + net->options.tenant_count
+					       ? i
+					       : i - count + net->options.node_count),
+			    &members[i]);
 	for (size_t i = 0; i < seats; i++) {
 		keys[i] = members[(count - i) % count].key;
 		secrets[i] = net->nodes[(count - i) % count].secret;
@@ -387,7 +392,8 @@ static void open_charter(struct net *net, struct net_node *node, struct catalog_
 
 static void make_dir(struct net *net, struct net_node *node)
 {
-	size_t log_count = net->options.node_count + net->options.tenant_count;
+	size_t log_count =
+		net->options.node_count + net->options.tenant_count + net->options.crowd_count;
 	const char *temporary = getenv("TMPDIR");
 
 	if (temporary == NULL)
@@ -408,6 +414,7 @@ void net_start(struct net *net, size_t number, struct catalog_span charter)
 					      .self = (uint32_t)number,
 					      .can_sign = true,
 					      .incoming_links = net->options.incoming_links,
+					      .is_leaf = number > 0 && number == net->options.leaf,
 					      .is_recovering = node->is_recovering,
 					      .is_host = net->options.tenant_count > 0,
 					      .now_s = net_clock_s(net, number)};
@@ -624,6 +631,22 @@ uint64_t net_publish(struct net *net, size_t number)
 	return net_publish_many(net, number, 1);
 }
 
+int net_sign_for(struct net *net, size_t host, uint32_t member)
+{
+	static const uint8_t salt[CATALOG_ENTRY_SALT_BYTES] = {1};
+	struct catalog_publisher *publisher = NULL;
+	struct catalog_secret secret;
+	int r;
+
+	net_tenant_secret(member, &secret);
+	r = catalog_publisher_new(net->nodes[host].store, net->nodes[host].charter, member, &secret,
+				  &publisher);
+	if (r == 0)
+		r = catalog_publisher_sign_state(publisher, net_clock_s(net, host), salt);
+	catalog_publisher_free(publisher);
+	return r;
+}
+
 void net_moved(struct net *net, size_t number)
 {
 	gossip_node_moved(net->nodes[number].gossip);
@@ -665,6 +688,16 @@ struct catalog_secret *net_secret(struct net *net, size_t node)
 uint64_t net_held_ms(const struct net *net, size_t node, uint32_t log, uint64_t size)
 {
 	return net->nodes[node].held[log] >= size ? net->nodes[node].held_ms[log] : UINT64_MAX;
+}
+
+enum gossip_pull_supply net_supply(const struct net *net, size_t node, uint32_t log)
+{
+	const struct gossip_node *gossip = net->nodes[node].gossip;
+	size_t position = gossip_node_position(gossip, log);
+
+	return position == gossip->log_count
+		       ? GOSSIP_PULL_EXPECTED
+		       : gossip_pull_overdue_supply(gossip->pull, position, net_time_of(net, node));
 }
 
 bool net_is_linked(struct net *net, size_t number, size_t other)

@@ -18,6 +18,7 @@
 #include "catalog/ledger/charter/charter.h"
 #include "catalog/ledger/log/log.h"
 #include "gossip/node.h"
+#include "gossip/pull.h"
 
 struct net;
 
@@ -43,6 +44,8 @@ struct net_options {
 	size_t founded; /* members at first (0: all), whose nodes start at once */
 	size_t extra_seats; /* the last founding members join the council; a majority decides */
 	size_t tenant_count; /* members without a node, numbered from `founded` */
+	size_t crowd_count;  /* further ones, numbered from node_count + tenant_count */
+	size_t leaf;         /* that node is one (0: none is) */
 	bool (*is_host)(struct catalog_store *store); /* at a start; NULL: if there are tenants */
 	bool has_mirror;     /* the last node is a mirror of the first, and not a member */
 	unsigned edition;   /* 0: the first */
@@ -62,6 +65,10 @@ uint64_t net_now_ms(const struct net *net);
  */
 uint64_t net_publish(struct net *net, size_t node);
 uint64_t net_publish_many(struct net *net, size_t node, unsigned count);
+
+/* Sign a batch of one entry for a member without a node, at a host that has its whole log.  Call
+ * net_moved() afterwards.  Returns what the publisher did. */
+int net_sign_for(struct net *net, size_t host, uint32_t member);
 
 /* A node's store has moved, by its publisher say: tell its gossip. */
 void net_published(struct net *net, size_t node);
@@ -165,6 +172,9 @@ void net_tenant_secret(uint32_t member, struct catalog_secret *ret_secret);
 
 /* When a node came to hold so many entries of a log; UINT64_MAX: not yet. */
 uint64_t net_held_ms(const struct net *net, size_t node, uint32_t log, uint64_t size);
+
+/* What a node that is up reports of a log's missing entries. */
+enum gossip_pull_supply net_supply(const struct net *net, size_t node, uint32_t log);
 
 /* Whether a node that is up has a link with another. */
 bool net_is_linked(struct net *net, size_t node, size_t other);

@@ -51,6 +51,8 @@ static const struct kind kinds[PLAN_KINDS] = {
 	[PLAN_CANCEL] = {"cancels its rotation", 0, 0, 0, 0, 0},
 	[PLAN_MOVE] = {"(hosted) changes its host", 0, 0, 0, 0, 0},
 	[PLAN_DEVICE] = {"(hosted) uses a new device", 0, 0, 0, 0, 0},
+	[PLAN_CROWD] = {"publishes for a crowd, and then (enum plan_crowd):", 0, 10, 200,
+			PLAN_CROWD_WELL, PLAN_CROWD_DIES},
 	[PLAN_TWO] = {"(the council) signs two rival files", 6, 0, 40, 0, 0},
 	[PLAN_ADMIT] = {"(nobody yet) is admitted", 3, 0, 0, 0, 0},
 	[PLAN_DELIST] = {"is delisted or relisted, listing:", 4, 0, 0, 0, 3},
@@ -381,6 +383,43 @@ void plan_add_hosting(struct plan *plan)
 	}
 }
 
+size_t plan_crowd_members(const struct plan *plan)
+{
+	size_t count = 0;
+
+	for (size_t i = 0; i < PLAN_CROWDS; i++)
+		count += plan->crowds[i];
+	return count;
+}
+
+/* Large crowds are expensive, so only every eighth seed has one.  Another member publishes soon
+ * after each accident. */
+void plan_add_crowds(struct plan *plan)
+{
+	struct gossip_random random = {plan->seed ^ 0x63726f77};
+
+	plan->crowds[0] = plan->seed % 8 == 4 ? PLAN_CROWD_MAX : (size_t)between(&random, 10, 50);
+	plan->crowds[1] = (size_t)between(&random, 1, 15);
+	plan->crowds[2] = 40;
+	for (size_t crowd = 0; crowd < PLAN_CROWDS - 1; crowd++) {
+		size_t host = choose_host(plan, &random);
+
+		for (size_t n = (size_t)between(&random, 1, 3); n > 0; n--) {
+			struct plan_fault *fault = &plan->faults[plan->count];
+
+			if (plan->count + 2 > PLAN_FAULTS_MAX)
+				break;
+			make_fault(plan, PLAN_CROWD, &random, &fault[0]);
+			fault[0].node = host;
+			fault[0].other = crowd;
+			make_fault(plan, PLAN_PUBLISH, &random, &fault[1]);
+			fault[1].at_ms = fault[0].at_ms + between(&random, 1, FOLLOW_MS_MAX);
+			plan->count += 2;
+		}
+	}
+	sort_faults(plan);
+}
+
 void plan_print(const struct plan *plan, size_t i, FILE *file)
 {
 	const struct plan_fault *fault = &plan->faults[i];
@@ -391,7 +430,7 @@ void plan_print(const struct plan *plan, size_t i, FILE *file)
 	if (kind->number_max > kind->number_min)
 		fprintf(file, " %lld", (long long)fault->number);
 	if (fault->kind == PLAN_BLOCK || fault->kind == PLAN_FORK || fault->kind == PLAN_FORGE ||
-	    fault->kind == PLAN_STEAL || fault->kind == PLAN_MOVE)
+	    fault->kind == PLAN_STEAL || fault->kind == PLAN_MOVE || fault->kind == PLAN_CROWD)
 		fprintf(file, ", other %zu", fault->other);
 	if (fault->for_ms > 0)
 		fprintf(file, "; for %.3f s", (double)fault->for_ms / 1000);

@@ -14,6 +14,8 @@
 #define PLAN_DAY_S      (24 * 60 * 60)
 #define PLAN_FAULTS_MAX 400
 #define PLAN_TENANTS    3
+#define PLAN_CROWDS     3
+#define PLAN_CROWD_MAX  200
 #define PLAN_NODES_MAX  64 /* sets of nodes are bit masks */
 
 enum plan_kind {
@@ -49,6 +51,7 @@ enum plan_kind {
 	PLAN_CANCEL,  /* `node` cancels its open key rotation */
 	PLAN_MOVE,    /* the hosted member `node` changes to the host `other` */
 	PLAN_DEVICE,  /* it opens its recovery file in a browser that remembers nothing */
+	PLAN_CROWD,   /* the host `node` publishes for the crowd `other`; `number` says what follows */
 	PLAN_TWO,     /* the council signs two rival files; the second is submitted at the end */
 	/* Decisions.  If `number` is positive, a cut-off is that many checkpoints back. */
 	PLAN_ADMIT,   /* the next member is admitted */
@@ -59,6 +62,15 @@ enum plan_kind {
 	PLAN_EXPEL,
 	PLAN_READMIT,
 	PLAN_KINDS
+};
+
+/* What happens to the host of a crowd while it announces. */
+enum plan_crowd {
+	PLAN_CROWD_WELL,
+	PLAN_CROWD_DEAF,    /* it receives nothing */
+	PLAN_CROWD_MUTE,    /* nothing more arrives from it */
+	PLAN_CROWD_RETURNS, /* it loses power for a while */
+	PLAN_CROWD_DIES,    /* it is down until the faults end, and the crowd's entries are lost */
 };
 
 struct plan_fault {
@@ -77,6 +89,7 @@ struct plan {
 	size_t node_count, founded;
 	size_t tenant_count; /* hosted members, numbered from `founded` and part of node_count */
 	size_t hosts[PLAN_TENANTS]; /* their first hosts */
+	size_t crowds[PLAN_CROWDS]; /* their numbers of members; see chaos_crowd.c */
 	size_t liar_count; /* malicious ones: nodes 1.. */
 	unsigned nat_percent;      /* of the nodes but node 0: they have no address */
 	unsigned firewall_percent; /* of the ordered pairs of those nodes: one cannot dial the other */
@@ -101,6 +114,10 @@ void plan_add_years(struct plan *plan);
 
 /* Finally, if there are tenants: choose their hosts, and add changes of host and restores. */
 void plan_add_hosting(struct plan *plan);
+
+/* Then add two hosts of many members, and their accidents.  The other faults do not change. */
+void plan_add_crowds(struct plan *plan);
+size_t plan_crowd_members(const struct plan *plan);
 
 /* A random decision of the council. */
 void plan_make_decision(const struct plan *plan, struct gossip_random *random,

@@ -40,7 +40,7 @@
 	"motions:{open:int,expires:text|null,waiting:int,waiting_expires:text|null,"               \
 	"approved:int,approved_since:text|null,waiting_for:[text]}|null,"                          \
 	"vector:text,listings:int,hiding:bool,hidden:int,withdrawn:int,"                           \
-	"joining:bool,unserved:[text],"                                                            \
+	"joining:bool,unserved:[text],unavailable:[text],"                                         \
 	"entries:int,disk_free_bytes:int,store_bytes:int,index_bytes:int,index_missing:int,"       \
 	"semantic:{embedded:int,pending:int,skipped:int,bytes:int}|null,"                          \
 	"trouble:text|null,dates_reset:text|null,uptime_s:int|null,"                               \
@@ -55,7 +55,8 @@
 	"int,connections_max:int,slow:int,refused:int,queued:int,shed:int,over_budget:int,"        \
 	"abandoned:int,full:bool}|null,"                                                           \
 	"kept_out:[{member:text|null,offences:int,seconds:int,reason:text}],fetching:"             \
-	"{entries:int,bytes:int,bytes_s:int|null,seconds:int|null,waiting:bool,still:"             \
+	"{entries:int,unserved:int,bytes:int,bytes_s:int|null,seconds:int|null,waiting:bool,"      \
+	"still:"                                                                                   \
 	"int}|null,"                                                                               \
 	"signing:{confirmed:bool,answered:int,needed:int,lost:int,recovering:bool,"                \
 	"key_replaced:bool,key_spent:bool,superseded:bool,unanswered:int,"                         \

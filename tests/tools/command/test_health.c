@@ -222,6 +222,9 @@ static void test_what_wants_daylight_is_degraded(void **state)
 		{"{\"uptime_s\":5,\"member\":\"nbs\",\"standing\":\"suspended\",\"members\":[" NBS
 		 "],\"signing\":{\"key_spent\":true}}",
 		 "nbs is suspended"},
+		{"{\"uptime_s\":5,\"member\":\"nbs\",\"unserved\":[\"uni\"],\"members\":[" NBS
+		 ",{\"name\":\"uni\",\"state\":\"partial\"}]}",
+		 "log of uni: peers claim to have its entries, but do not send them"},
 		{FETCHING("12", "300"),
 		 "12 entries are pending, and none has arrived for 5 minutes"},
 	};

@@ -150,7 +150,10 @@ static void show_fetching(const struct tools_call *call, const struct catalog_va
 			     catalog_value_get_bool(fetching, "waiting")
 				     ? "; run 'fedcat pull' to fetch them"
 				     : "");
-	if (still_s >= NODE_FEDERATION_STILL_S)
+	if (catalog_value_get_count(fetching, "unserved") > 0)
+		tools_terminal_print(&call->out, "; no connected peer serves %" PRIu64 " of them",
+				     catalog_value_get_count(fetching, "unserved"));
+	else if (still_s >= NODE_FEDERATION_STILL_S)
 		tools_terminal_print(&call->out, "; no progress for %" PRIu64 " minutes",
 				     still_s / 60);
 	tools_terminal_print(&call->out, "\n");

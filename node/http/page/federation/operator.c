@@ -99,7 +99,9 @@ static void add_needs(struct node_view *needs, const struct catalog_value *statu
 			 catalog_value_count(catalog_value_get(status, "peers")) == 0 &&
 			 node_trust_count_with_node(status) > 1);
 	add_need(needs, "fetching",
-		 catalog_value_get_int(catalog_value_get(status, "fetching"), "entries", 0));
+		 catalog_value_get_int(catalog_value_get(status, "fetching"), "entries", 0) -
+			 catalog_value_get_int(catalog_value_get(status, "fetching"), "unserved",
+					       0));
 	add_need(needs, "silent", silent);
 	add_need(needs, "overdue", overdue);
 	add_need(needs, "harvests", failed);
