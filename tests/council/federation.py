@@ -89,12 +89,12 @@ class Peer(Node):
         assert status in (None, result.returncode), result
         return result
 
-    def boot(self, peers: Iterable[str] = ()) -> None:
+    def boot(self, peers: Iterable[str] = (), *options: str) -> None:
         """Start the node, which dials these members, or else all. It ignores the addresses in their logs."""
         network = self.federation.network
         addresses = [f"{name}@{network.address(self.name, name)}"
                      for name in peers or self.federation.members if name != self.name]
-        self.start_node("--private-addresses=no", "--peers=" + ",".join(addresses))
+        self.start_node("--private-addresses=no", "--peers=" + ",".join(addresses), *options)
         network.listeners[self.name] = lambda: self.listener("gossip")
 
     def halt(self, kill: bool = False) -> None:

@@ -4,7 +4,8 @@ import sys
 
 sys.dont_write_bytecode = True
 from federation import PATIENT, Federation, await_charter, wait_for  # noqa: E402
-from released import check_seat, start_relayed  # noqa: E402
+from lost_host import check_lost_host  # noqa: E402
+from released import check_seat, release, start_relayed  # noqa: E402
 from runner import run_tests  # noqa: E402
 
 
@@ -34,6 +35,10 @@ def test_relay_0_1() -> None:
 
 def test_seat_0_9() -> None:
     check_seat("0.9.0")
+
+
+def test_lost_host_beside_0_9() -> None:
+    check_lost_host(200, release("0.9.0"))
 
 
 run_tests()

@@ -8,6 +8,7 @@
 
 #include "catalog/ledger/chunk/data.h"
 #include "catalog/base/pack.h"
+#include "catalog/ledger/log/tree.h"
 
 #define FORMAT 2 /* of catalog/ledger/chunk/chunk.c */
 
@@ -190,4 +191,54 @@ void liar_change(enum liar_lie lie, struct gossip_random *random, struct catalog
 	} else {
 		change_chunk(lie, random, wire);
 	}
+}
+
+/* --- particular lies -------------------------------------------------------------------------- */
+
+void liar_hide_kind(const struct catalog_codec *codec, enum catalog_entry_kind kind,
+		    struct catalog_buffer *wire)
+{
+	const struct catalog_chunk_reader reader = {.codec = codec, .memory_max = SIZE_MAX};
+	struct catalog_chunk *chunk;
+	struct items items;
+	int r = catalog_chunk_read(catalog_buffer_span(wire), &reader, &chunk);
+
+	assert(r == 0);
+	items = (struct items){chunk->item_count, calloc(chunk->item_count, sizeof *items.items)};
+	assert(items.items != NULL);
+	for (size_t i = 0; i < items.count; i++) {
+		const struct catalog_chunk_item *item = &chunk->items[i];
+
+		items.items[i] = (struct item){.level = item->level, .hash = item->hash};
+		if (item->entry != NULL && item->entry->kind != kind)
+			items.items[i].entry = item->entry->bytes;
+	}
+	pack(chunk, &items, wire);
+	free(items.items);
+	catalog_chunk_free(chunk);
+}
+
+void liar_prune_all(struct catalog_store *store, uint32_t log, uint64_t size,
+		    struct catalog_buffer *wire)
+{
+	struct catalog_chunk chunk = {.log = log, .size = size};
+	struct catalog_log_tree tree = {.log = log};
+	struct item hashes[64];
+	struct items items = {0, hashes};
+	int r = catalog_store_begin(store, &tree.txn);
+
+	assert(r == 0);
+	while ((UINT64_C(1) << chunk.level) < size)
+		chunk.level++;
+	for (uint64_t at = 0, level = 64; level-- > 0;) {
+		if ((size >> level & 1) == 0)
+			continue;
+		hashes[items.count] = (struct item){.level = (unsigned)level};
+		r = catalog_log_tree_read(&tree, (unsigned)level, at >> level,
+					  &hashes[items.count++].hash);
+		assert(r == 0);
+		at += UINT64_C(1) << level;
+	}
+	catalog_store_end(tree.txn);
+	pack(&chunk, &items, wire);
 }

@@ -4,6 +4,8 @@
 #define TESTS_SIM_LIAR_H
 
 #include "catalog/base/buffer.h"
+#include "catalog/model/entry.h"
+#include "catalog/store/store.h"
 #include "gossip/random.h"
 
 enum liar_lie {
@@ -21,5 +23,13 @@ enum liar_lie {
  * becomes this one.  What cannot be done with it leaves it as it is. */
 void liar_change(enum liar_lie lie, struct gossip_random *random, struct catalog_buffer *wire,
 		 struct catalog_buffer *kept);
+
+/* Replace all entries of one kind in a chunk with their hashes. */
+void liar_hide_kind(const struct catalog_codec *codec, enum catalog_entry_kind kind,
+		    struct catalog_buffer *wire);
+
+/* Replace a chunk with a valid one in which the whole log, up to this checkpoint, is pruned. */
+void liar_prune_all(struct catalog_store *store, uint32_t log, uint64_t size,
+		    struct catalog_buffer *wire);
 
 #endif

@@ -33,6 +33,16 @@ DEFAULT_TESTS += %D%/sim_burst
 %C%_sim_burst_SOURCES = %D%/sim_burst.c %D%/crypto_cache.c %D%/writer.c %D%/writer.h $(SIM_NET)
 %C%_sim_burst_LDADD = $(GOSSIP)
 %C%_sim_burst_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=crypto_sign_verify_detached
+SIM_FAULTY = %D%/faulty.c %D%/faulty.h %D%/crypto_cache.c %D%/liar.c %D%/liar.h $(SIM_NET)
+THOROUGH_UNIT_TESTS += %D%/test_dishonest
+%C%_test_dishonest_SOURCES = %D%/test_dishonest.c $(SIM_FAULTY)
+%C%_test_dishonest_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
+%C%_test_dishonest_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=crypto_sign_verify_detached \
+	-Wl,--wrap=gossip_frame_writer_next -Wl,--wrap=gossip_frame_writer_waiting
+THOROUGH_UNIT_TESTS += %D%/test_unserved
+%C%_test_unserved_SOURCES = %D%/test_unserved.c $(SIM_FAULTY)
+%C%_test_unserved_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
+%C%_test_unserved_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=crypto_sign_verify_detached
 noinst_PROGRAMS += tests/bench/bench_spread
 tests_bench_bench_spread_SOURCES = tests/bench/spread.c %D%/crypto_cache.c $(SIM_NET)
 tests_bench_bench_spread_LDADD = $(GOSSIP)
