@@ -74,6 +74,7 @@ import { RowsView } from "./data/rows.mjs";
 		/** @param {Extent} extent */
 		async read(extent) {
 			const job = new Job((share) => this.part("progress").setAttribute("value", share.toFixed(2)));
+			job.report(0);
 			this.job = job;
 			this.failure = "";
 			this.update();

@@ -44,9 +44,9 @@ class Splitter {
 
 	/** @param {string} rest of the open cell */
 	end_cell(rest) {
-		const text = this.kept + rest;
+		const text = this.kept.length > 0 ? this.kept + rest : rest;
 		this.kept = "";
-		if (text !== "") this.has_content = true;
+		if (text.length > 0) this.has_content = true;
 		if (this.cells.length < COLUMNS_MAX) this.cells.push(text);
 	}
 

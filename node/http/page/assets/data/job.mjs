@@ -7,7 +7,7 @@
  *
  * Every loop whose length depends on a file must pause in this way. */
 
-const SLICE_MS = 25;
+const SLICE_MS = 25, REPORT_MS = 250; // Each report makes the browser draw the page.
 
 /** The number of cheap steps between two looks at the clock. */
 export const BATCH = 1024;
@@ -39,6 +39,7 @@ export class Job {
 		this.report = report;
 		this.controller = new AbortController();
 		this.due_ms = performance.now() + SLICE_MS;
+		this.report_ms = this.due_ms + REPORT_MS;
 		this.from = 0;
 		this.to = 0;
 	}
@@ -59,7 +60,6 @@ export class Job {
 	begin(to) {
 		this.from = this.to;
 		this.to = to;
-		this.report(this.from);
 	}
 
 	is_due() {
@@ -71,7 +71,10 @@ export class Job {
 	 * @param {number} [done] the share of the phase that is complete
 	 */
 	async pause(done) {
-		if (done !== undefined) this.report(this.from + Math.min(done, 1) * (this.to - this.from));
+		if (done !== undefined && this.due_ms >= this.report_ms) {
+			this.report(this.from + Math.min(done, 1) * (this.to - this.from));
+			this.report_ms = this.due_ms + REPORT_MS;
+		}
 		await next_task();
 		this.controller.signal.throwIfAborted();
 		this.due_ms = performance.now() + SLICE_MS;

@@ -50,17 +50,19 @@ export class Table {
 	add(cells) {
 		if (this.length === this.rows_max || this.value_count > VALUES_MAX) return false;
 		if (this.length === this.room) this.resize(Math.min(2 * this.room, this.rows_max));
-		for (let i = 0; i < this.columns.length; i++) {
-			const column = this.columns[i], text = (cells[this.positions[i]] ?? "").trim();
-			let id = this.indexes[i].get(text);
+		const { columns, positions, indexes, length } = this;
+		for (let i = 0; i < columns.length; i++) {
+			const { values, counts, ids } = columns[i], text = (cells[positions[i]] ?? "").trim();
+			// A cell often equals the one above, and comparing is faster than looking it up.
+			let id = length > 0 && values[ids[length - 1]] === text ? ids[length - 1] : indexes[i].get(text);
 			if (id === undefined) {
-				id = column.values.push(text) - 1;
-				column.counts.push(0);
-				this.indexes[i].set(text, id);
+				id = values.push(text) - 1;
+				counts.push(0);
+				indexes[i].set(text, id);
 				this.value_count++;
 			}
-			column.counts[id]++;
-			column.ids[this.length] = id;
+			counts[id]++;
+			ids[length] = id;
 		}
 		this.length++;
 		return this.value_count <= VALUES_MAX;
