@@ -28,6 +28,7 @@ const wide = times(3, (row) => times(60, (column) => row ? `${row * column}` : `
 const FILES = {
 	"wells.csv": csv(wells),
 	"large.csv": large.map((row) => row.join(";")).join("\n"),
+	"long.csv": csv([["reading_id", "remark"], ...times(12000, (i) => [`${i}`, "calm ".repeat(18)])]),
 	"wide.csv": csv(wide),
 	"hostile.csv": csv([...hostile, ["exe\u202egpj", "9"]]),
 };
@@ -117,6 +118,27 @@ const tests = {
 		}
 	},
 
+	async "a large file on the node's own inbox shows its first rows unasked, and a button reads the rest"(page) {
+		const own = await page.context().newPage(), content = FILES["long.csv"];
+		await own.addInitScript(() => new MutationObserver(() => document.querySelector(".data-file:not([data-own])")?.toggleAttribute("data-own"))
+			.observe(document, { childList: true, subtree: true }));
+		fault = (response) => {
+			const [, from, to] = /(\d+)-(\d*)/.exec(response.req.headers.range) ?? [], end = Number(to || content.length - 1);
+			response.setHeader("ETag", '"1"');
+			if (response.req.headers["if-none-match"]) response.writeHead(304).end();
+			else if (!from) response.end(content);
+			else response.writeHead(206, { "Content-Range": `bytes ${from}-${end}/${content.length}`, "Content-Length": end + 1 - from }).end(content.slice(from, end + 1));
+		};
+		requests.length = 0;
+		await own.goto(`${base}/listing/wells/long`);
+		await own.waitForSelector("[data-state=rows]");
+		assert.equal(await own.innerText(".data .state"), "Only the first rows are shown. The file is not verified.");
+		assert.deepEqual([await own.locator(".data :is(.shape, .sheet button)").count(), requests.map(({ headers }) => headers.range)], [0, ["bytes=0-65535"]]);
+		if (process.env.SCREENSHOTS) await own.screenshot({ path: `${process.env.SCREENSHOTS}/first-rows.png` });
+		assert.equal((await read(own)).message, VERIFIED);
+		await own.close();
+	},
+
 	async "a wide file opens on all its columns, and a menu chooses among three files"(page) {
 		assert.deepEqual(await read(page, "several"), { message: VERIFIED, rows: wide, view: "columns" });
 		assert.equal(await page.locator(`${PANEL} .drawn:visible`).count(), 60);
@@ -193,7 +215,8 @@ const tests = {
 	FILES["book.xlsx"] = zip(parts_of(rows_of(wells)));
 	FILES["hidden.xlsx"] = zip(parts_of(`<cols><col min="2" max="2" hidden="1"/></cols>${rows_of(wells)}`));
 	await once(server.listen(0, "127.0.0.1"), "listening");
-	const datasets = { wells: ["wells.csv"], large: ["large.csv"], hostile: ["hostile.csv"], several: ["wide.csv", "book.xlsx", "hidden.xlsx", "wells.csv"] };
+	const datasets = { wells: ["wells.csv"], large: ["large.csv"], long: ["long.csv"], hostile: ["hostile.csv"],
+		several: ["wide.csv", "book.xlsx", "hidden.xlsx", "wells.csv"] };
 	const columns = [{ name: "depth_m", description: "Depth of the water, in metres" }, { name: "village", description: "Nearest village" }];
 	fs.writeFileSync("data.jsonl", Object.entries(datasets).map(([id, names]) => JSON.stringify({ id, listing: {
 		title: { en: "Village wells in the lake districts" }, description: { en: "Depth and condition of the wells." }, license: "CC-BY-4.0",

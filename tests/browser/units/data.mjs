@@ -103,6 +103,7 @@ test("a few whole numbers get one bar each, and different or equal ones get none
 	const spread = async (/** @type {string} */ text) => (await summary_of(text.split(" "))).spread;
 	assert.deepEqual((await spread("1 2 2 4")).bars, [1, 2, 0, 1]);
 	assert.deepEqual((await spread("2026-11-30 2026-12-02")).bars, [1, 0, 1]);
+	assert.deepEqual((await spread("2025-12 2026-01 2026-03")).bars, [1, 1, 0, 1]);
 	for (const [text, median] of [["3 1 2", ""], ["110101 659012 410777", "410777"], ["1 1.0", ""]])
 		assert.deepEqual([(await spread(text)).bars, (await spread(text)).median], [[], median]);
 });
@@ -128,6 +129,8 @@ test("random columns have the figures and the order of a plain computation", asy
 
 test("text is sorted in the reader's language, with empty cells last", async () => {
 	assert.deepEqual([...await sort_rows(column_of(["", "b10", "Z", "b9", "é"]), null, 1, "en", new Job())], [3, 1, 4, 2, 0]);
+	const amounts = ["-3", "-1", "0.00", "+2", "11.63平米", "11.8平米", "¥12,5", "1,200 kg", "X0.00"];
+	assert.deepEqual([...await sort_rows(column_of(amounts), null, 1, "en", new Job())], [...amounts.keys()]);
 	assert.deepEqual([...await sort_rows(column_of(["上海", "", "北京", "重庆"]), null, -1, "zh", new Job())].slice(2), [2, 1]);
 });
 
