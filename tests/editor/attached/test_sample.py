@@ -135,7 +135,8 @@ def test_a_column_is_left_out(site: InboxSite, user: Browser) -> None:
             page = edit(user, name)
         page = page.submit("Leave out port_name")
         assert "file still contains this column" in page.text, page
-        publish(page.submit(REVIEW))
+        publish(page.submit(REVIEW, {one.attrs["name"]: "yes" for one in page.all("input")
+                                     if one.attrs.get("name", "").endswith("/headings")}))
         assert "port_name" not in str(stored(site, name))
         publish(attach(user, name, rates("Mafia"), REPLACE))
         assert "port_name" not in str(stored(site, name)) and served(site, name) == rates("Mafia")

@@ -75,6 +75,28 @@ def test_a_sample_has_one_table_with_the_stewards_corrections() -> None:
     assert "captain" not in page.html and "field2" not in page.text and len(page.all("table")) == 1, page
 
 
+def test_a_column_that_was_left_out_returns_only_after_a_question() -> None:
+    def asked(form: Page) -> list[str]:
+        assert "There is a problem" in form.submit(REVIEW).text, form
+        return [name.text for name in form.all("fieldset.headings")[0].all("code")]
+
+    def send(form: Page, button: str, text: str) -> Page:
+        return form.submit(button).submit("Upload", files={"file": ("crew.csv", text.encode())})
+
+    text = "port_name,captain_name,price\n" + "".join(f"Port {n},Ann {n},{n}.5\n" for n in range(12))
+    form = start("crew.csv", text.encode()).submit("Leave out captain_name")
+    finish(form, {"id": "crew", "/terms/access": "request"})
+    form = send(company.get("/listing", {"id": "crew"}), "Attach a public sample", text)
+    assert asked(form) == ["captain_name"], form
+    form = company.browser.get(form.url).submit("Leave out captain_name")
+    finish(form, {field(form, "/description/2"): "In yuan"})
+    finish(send(company.get("/listing", {"id": "crew"}), "Replace the sample", text.replace("Port", "Pier")), {})
+    assert "captain" not in str(company.listing("crew")) and "In yuan" in str(company.listing("crew"))
+    wider = "".join(f"{'berth_count' if n == 0 else n},{line}\n" for n, line in enumerate(text.splitlines()))
+    assert asked(send(company.get("/listing", {"id": "crew"}), "Replace the sample", wider)) == [
+        "berth_count", "captain_name"]
+
+
 def test_row_labels_without_a_heading_sign_no_columns() -> None:
     rows = "".join(f'"{n}"\t"Port {n}"\t{n}.5\n' for n in range(1, 30))
     form = start("r.tsv", f'"port_name"\t"depth"\n{rows}'.encode())

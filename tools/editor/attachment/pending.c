@@ -81,7 +81,7 @@ void editor_pending_add_sheets(struct node_view *view, const struct catalog_valu
 	static const char *const counts[] = {"rows",     "hidden_rows", "hidden_columns",
 					     "comments", "emails",      "phones"};
 	struct node_view *list = node_view_list(view, "sheets"), *item;
-	bool is_hiding = false, is_unread = false;
+	bool is_hiding = false, is_unread = false, hides_rows = false;
 
 	for (size_t i = 0; i < catalog_value_count(findings); i++) {
 		const struct catalog_value *one = catalog_value_at(findings, i, NULL);
@@ -93,12 +93,17 @@ void editor_pending_add_sheets(struct node_view *view, const struct catalog_valu
 		item = node_view_map(list, NULL);
 		node_view_copy(item, one, "sheet described hidden");
 		is_hiding |= catalog_value_get_bool(one, "hidden");
+		hides_rows |= catalog_value_get_bool(one, "described") &&
+			      (catalog_value_get_bool(one, "hidden") ||
+			       catalog_value_get_count(one, "hidden_rows") > 0 ||
+			       catalog_value_get_count(one, "hidden_columns") > 0);
 		for (size_t k = 0; k < sizeof counts / sizeof *counts; k++) {
 			node_view_count(item, counts[k], catalog_value_get_int(one, counts[k], 0));
 			is_hiding |= k > 0 && catalog_value_get_count(one, counts[k]) > 0;
 		}
 	}
 	node_view_copy(view, catalog_value_first(findings), "lacks_heading lacks_preview");
+	node_view_flag(view, "hides_rows", hides_rows);
 	node_view_flag(view, "has_hidden_parts", is_hiding);
 	node_view_flag(view, "has_unread_parts", is_unread);
 }

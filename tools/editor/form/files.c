@@ -296,12 +296,21 @@ static int append(struct catalog_value *work, struct catalog_value *file)
 	return r;
 }
 
+static int ask_if_wider(const struct catalog_value *work, struct catalog_value *file)
+{
+	return editor_form_grid_ask_if_wider(
+		editor_form_tree_own(editor_form_grid_of(file)),
+		catalog_value_get(catalog_value_get(work, "extra"), CATALOG_COLUMNS_KEY));
+}
+
 int editor_form_files_attach(struct editor_form_state *state, const char *name,
 			     struct catalog_value *file)
 {
 	struct catalog_value *old = editor_form_tree_own(editor_form_files_find(state, name));
 	int r = catalog_value_set(file, UPLOAD, catalog_value_new_string(name));
 
+	if (r == 0 && old == NULL)
+		r = ask_if_wider(state->work, file);
 	if (r == 0)
 		r = old != NULL
 			    ? replace(state->work, old, file)
@@ -339,6 +348,7 @@ int editor_form_files_attach_sample(struct editor_form_state *state, const char 
 	struct catalog_attached room;
 	const char *old_name = old != NULL ? name_of(state, old, &room) : NULL;
 	char own[CATALOG_ATTACHED_NAME_BYTES];
+	struct catalog_scanned scan = {0};
 	int r = 0;
 	struct catalog_value *terms;
 
@@ -347,12 +357,14 @@ int editor_form_files_attach_sample(struct editor_form_state *state, const char 
 	terms = catalog_map_check(&r, catalog_terms_read(state->work));
 	snprintf(own, sizeof own, "%s",
 		 old_name != NULL && has_same_extension(old_name, name) ? old_name : name);
-	if (r == 0 && old != NULL)
-		r = editor_form_grid_omit_again(file, editor_form_grid_of(old));
+	(void)catalog_scanned_read(old, &scan); /* else nothing was measured */
+	if (r == 0)
+		r = old != NULL ? editor_form_grid_omit_again(file, editor_form_grid_of(old))
+				: ask_if_wider(state->work, file);
 	if (r == 0 && old != NULL)
 		r = editor_form_grid_inherit(editor_form_tree_own(editor_form_grid_of(file)),
 					     editor_form_grid_of(old),
-					     editor_form_grid_columns(editor_form_grid_of(old)));
+					     catalog_scanned_columns(&scan));
 	if (r == 0 && old != NULL)
 		r = remove_file(state, old);
 	editor_form_files_place(state, NULL, own);

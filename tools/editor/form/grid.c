@@ -353,6 +353,36 @@ static bool is_new(const struct catalog_value *grid, size_t i, const struct cata
 				   catalog_value_get_text(column_at(grid, i), "name")) == NULL;
 }
 
+/* Make the steward confirm a grid, and name its columns that are not among the known ones. */
+static int ask_about_new(struct catalog_value *grid, const struct catalog_value *known)
+{
+	struct catalog_value *names = catalog_value_new_list();
+	int r = 0;
+
+	for (size_t i = 0; i < count_columns(grid); i++)
+		if (is_new(grid, i, known))
+			catalog_map_push(
+				&r, names,
+				catalog_value_clone(catalog_value_get(column_at(grid, i), "name")));
+	catalog_map_put(&r, grid, EDITOR_FORM_GRID_UNCONFIRMED, names);
+	return r;
+}
+
+int editor_form_grid_ask_if_wider(struct catalog_value *grid, const struct catalog_value *tables)
+{
+	const struct catalog_value *narrower = NULL;
+
+	for (size_t i = 0; i < catalog_value_count(tables); i++) {
+		const struct catalog_value *table = catalog_value_at(tables, i, NULL);
+
+		if (editor_form_grid_covers(table, grid))
+			return 0;
+		if (count_columns(table) > 0 && editor_form_grid_covers(grid, table))
+			narrower = table;
+	}
+	return narrower != NULL ? ask_about_new(grid, editor_form_grid_columns(narrower)) : 0;
+}
+
 int editor_form_grid_omit_again(struct catalog_value *file, const struct catalog_value *old)
 {
 	struct catalog_value *grid = editor_form_tree_own(editor_form_grid_of(file));
@@ -362,9 +392,8 @@ int editor_form_grid_omit_again(struct catalog_value *file, const struct catalog
 
 	for (size_t i = 0; blanks > 0 && i < count_columns(grid); i++)
 		count += is_new(grid, i, named);
-	if (count > blanks)
-		catalog_map_put(&r, grid, EDITOR_FORM_GRID_UNCONFIRMED,
-				catalog_value_new_bool(true));
+	if (r == 0 && count > blanks)
+		r = ask_about_new(grid, named);
 	for (size_t i = 0; r == 0 && count > 0 && count <= blanks && i < count_columns(grid); i++)
 		if (is_new(grid, i, named))
 			r = make_blank(file, i);
@@ -375,6 +404,7 @@ int editor_form_grid_omit_again(struct catalog_value *file, const struct catalog
 void editor_form_grid_add(struct node_view *view, const struct catalog_value *grid, const char *key,
 			  const struct catalog_value *findings)
 {
+	const struct catalog_value *asked = catalog_value_get(grid, EDITOR_FORM_GRID_UNCONFIRMED);
 	size_t count = count_columns(grid);
 	struct node_view *list;
 
@@ -385,8 +415,14 @@ void editor_form_grid_add(struct node_view *view, const struct catalog_value *gr
 	node_view_number(view, "count", (int64_t)count);
 	node_view_flag(view, "has_several", count > 1);
 	node_view_flag(view, "is_long", count > ROWS_SHOWN);
-	node_view_flag(view, "unconfirmed",
-		       catalog_value_get(grid, EDITOR_FORM_GRID_UNCONFIRMED) != NULL);
+	node_view_flag(view, "unconfirmed", asked != NULL);
+	list = node_view_list(view, "new_names");
+	for (size_t i = 0; i < catalog_value_count(asked); i++) {
+		const char *name = catalog_value_text(catalog_value_at(asked, i, NULL));
+
+		if (name != NULL && position_of(grid, name) < count)
+			node_view_text(list, NULL, name);
+	}
 	list = node_view_list(view, "columns");
 	for (size_t i = 0; i < count; i++) {
 		const struct catalog_value *column = column_at(grid, i);

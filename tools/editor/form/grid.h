@@ -17,7 +17,7 @@
 
 #include "node/http/page/view.h"
 
-#define EDITOR_FORM_GRID_UNCONFIRMED "@unconfirmed" /* a key of a grid */
+#define EDITOR_FORM_GRID_UNCONFIRMED "@unconfirmed" /* a key of a grid: true, or new names */
 
 /* The grid of a distribution, and the columns of a grid.  Borrowed; NULL if there is none. */
 const struct catalog_value *editor_form_grid_of(const struct catalog_value *file);
@@ -56,6 +56,11 @@ int editor_form_grid_omit(struct catalog_value *work, const struct catalog_value
 /* Leave the columns out of a file that its older grid left out.  If it also has new columns, the
  * two cannot be told apart, and its grid becomes unconfirmed.  Returns 0, -ENOMEM. */
 int editor_form_grid_omit_again(struct catalog_value *file, const struct catalog_value *old);
+
+/* A table keeps no trace of a column that was left out.  If a new file's grid has all columns of
+ * one of a list of tables and more, make it unconfirmed, with the further names.  Returns 0,
+ * -ENOMEM. */
+int editor_form_grid_ask_if_wider(struct catalog_value *grid, const struct catalog_value *tables);
 
 /* The columns of a file's grid that are not blank.  The caller owns them; NULL when out of memory.
  */
