@@ -47,8 +47,9 @@ def portal(site: InboxSite) -> Browser:
 def check_statement(page: Page) -> None:
     text = page.all(".terms")[0].text
     for words in ("On request", "KES 900 <i>monthly</i>", "East African Community", "Fiji", "A signed contract",
-                  "Delete it after use.", "No personal data", "View a sample", "not legal advice"):
+                  "Delete it after use.", "No personal data", "not legal advice"):
         assert words in text, (words, text)
+    assert "Open the sample" in page.text if page.all("#data") else "View a sample" in text, page
     assert re.search(r"Permitted\s*Research\s*Prohibited\s*AI training\s*Ask", text) and "Uganda" not in text, text
 
 

@@ -28,7 +28,8 @@ scan-editor: # never a file
 # The public site's style sheets and base.css come first, so that the others can override them.
 %D%/assets_made.c: scan-editor
 	$(AM_V_at)$(MKDIR_P) $(@D) && assets=$(srcdir)/tools/editor/assets && \
-	cat $(srcdir)/node/http/page/assets/style.css $(srcdir)/node/http/page/assets/dataset.css $$assets/base.css \
+	cat $(srcdir)/node/http/page/assets/style.css $(srcdir)/node/http/page/assets/dataset.css \
+		$(srcdir)/node/http/page/assets/preview.css $$assets/base.css \
 		`LC_ALL=C ls $$assets/*.css | grep -vE '/(base|listing)\.css$$'` >$@.css && \
 	{ echo && cat /dev/null `LC_ALL=C ls $$assets/*.js | grep -vE '/(signer|form)\.js$$'`; } >$@.js && \
 	LC_ALL=C $(AWK) -f $(srcdir)/node/http/page/assets/embed.awk NAME=editor_style $@.css \
