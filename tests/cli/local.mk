@@ -28,6 +28,7 @@ DEFAULT_TESTS += %D%/test_auditor.sh
 DEFAULT_TESTS += %D%/operate/test_backup.sh
 THOROUGH_TESTS += %D%/operate/test_backup_safety.sh
 DEFAULT_TESTS += %D%/operate/test_state_mounts.py
+THOROUGH_TESTS += %D%/operate/test_certificate.py
 THOROUGH_TESTS += %D%/operate/test_restore_decisions.py %D%/hosted/test_custody_operation.py
 THOROUGH_TESTS += %D%/operate/test_bad_disk.sh
 THOROUGH_TESTS += %D%/api/test_bad_input.sh

@@ -96,3 +96,14 @@ int tools_fetch_clock(const char *url, const char *ca_file, int64_t *ret_ahead_s
 	*ret_ahead_s = (int64_t)time(NULL) - answer.time_s;
 	return 0;
 }
+
+int tools_fetch_certificate(const char *url, struct tools_web_certificate *ret_certificate)
+{
+	const struct tools_web_request request = {
+		.url = url, .want = TOOLS_WEB_HEAD, .is_api = true, .wants_certificate = true};
+	struct tools_web_answer answer;
+	int r = ask(&request, NULL, 0, &answer, NULL);
+
+	*ret_certificate = answer.certificate;
+	return r;
+}

@@ -39,4 +39,8 @@ int tools_fetch_post(const char *url, const char *ca_file, struct catalog_span f
  * Returns 0, -ENODATA if the server sends no time, or as tools_web_ask(). */
 int tools_fetch_clock(const char *url, const char *ca_file, int64_t *ret_ahead_s);
 
+/* Describe the certificate of the server at url.  Returns as tools_web_ask(). */
+struct tools_web_certificate;
+int tools_fetch_certificate(const char *url, struct tools_web_certificate *ret_certificate);
+
 #endif

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
+#include <sys/param.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -58,7 +59,8 @@ struct tools_web {
 bool tools_web_is_passing(int status)
 {
 	return status == 408 || status == 425 || status == 429 || status == 500 || status == 502 ||
-	       status == 503 || status == 504;
+	       status == 503 || status == 504 ||
+	       (status >= 520 && status <= 524); /* a CDN cannot reach its origin */
 }
 
 uint64_t tools_web_wait_ms(unsigned tries, uint64_t retry_after_s, uint32_t random)
@@ -106,6 +108,55 @@ static int begin_body(struct tools_web *web)
 		if (!web->request->is_file || tools_coding_is_compression(header->value))
 			r = tools_coding_add(&web->coding, header->value);
 	return r;
+}
+
+uint64_t tools_web_rate_limit_s(const char *header)
+{
+	uint64_t wait_s = 0;
+
+	for (const char *item = header; *item != '\0'; item += strspn(item, ",")) {
+		uint64_t remaining = 0, reset_s = 0;
+
+		for (; *item != '\0' && *item != ','; item += strcspn(item, ";,")) {
+			item += strspn(item, "; ");
+			if (strncmp(item, "r=", 2) == 0)
+				remaining = strtoull(item + 2, NULL, 10);
+			else if (strncmp(item, "t=", 2) == 0 && item[2] >= '0' && item[2] <= '9')
+				reset_s = MIN(strtoull(item + 2, NULL, 10), UINT32_MAX) + 1;
+		}
+		if (remaining == 0)
+			wait_s = MAX(wait_s, reset_s);
+	}
+	return wait_s;
+}
+
+/* libcurl writes these dates in the format of its TLS library.  Returns 0 for an unknown one. */
+static int64_t read_certificate_date(const char *text)
+{
+	struct tm fields = {0};
+
+	return strptime(text, "%Y-%m-%d %H:%M:%S", &fields) != NULL
+		       ? (int64_t)timegm(&fields)
+		       : MAX((int64_t)curl_getdate(text, NULL), 0);
+}
+
+static void read_certificate(CURL *curl, struct tools_web_certificate *certificate)
+{
+	struct curl_certinfo *chain = NULL;
+
+	if (curl_easy_getinfo(curl, CURLINFO_CERTINFO, &chain) != CURLE_OK || chain == NULL ||
+	    chain->num_of_certs < 1)
+		return;
+	for (const struct curl_slist *line = chain->certinfo[0]; line != NULL; line = line->next) {
+		const char *text = line->data + strcspn(line->data, ":");
+
+		if (strncasecmp(line->data, "Start date:", strlen("Start date:")) == 0)
+			certificate->start_s = read_certificate_date(text + 1);
+		else if (strncasecmp(line->data, "Expire date:", strlen("Expire date:")) == 0)
+			certificate->end_s = read_certificate_date(text + 1);
+		else if (strncmp(line->data, "Issuer:", strlen("Issuer:")) == 0)
+			certificate->is_lets_encrypt = strstr(text, "Let's Encrypt") != NULL;
+	}
 }
 
 static void read_answer(const struct tools_web *web, struct tools_web_answer *ret_answer);
@@ -238,6 +289,7 @@ static void set_up(struct tools_web *web, const struct curl_slist *headers)
 	(void)curl_easy_setopt(curl, CURLOPT_LOW_SPEED_LIMIT, (long)SLOW_BYTES);
 	(void)curl_easy_setopt(curl, CURLOPT_LOW_SPEED_TIME, (long)SLOW_SECONDS);
 	(void)curl_easy_setopt(curl, CURLOPT_NOSIGNAL, 1L);
+	(void)curl_easy_setopt(curl, CURLOPT_CERTINFO, (long)request->wants_certificate);
 	(void)curl_easy_setopt(curl, CURLOPT_USERAGENT, "fedcat/" PACKAGE_VERSION);
 	(void)curl_easy_setopt(curl, CURLOPT_WRITEFUNCTION, on_bytes);
 	(void)curl_easy_setopt(curl, CURLOPT_WRITEDATA, web);
@@ -440,7 +492,7 @@ static void read_answer(const struct tools_web *web, struct tools_web_answer *re
 	CURL *curl = web->curl;
 	curl_off_t retry_after_s = 0, sent = 0;
 	const char *url = NULL;
-	char date[64] = "";
+	char date[64] = "", rate_limit[256] = "";
 	long status = 0;
 
 	*ret_answer = (struct tools_web_answer){0};
@@ -453,6 +505,11 @@ static void read_answer(const struct tools_web *web, struct tools_web_answer *re
 	ret_answer->is_temporary =
 		tools_web_is_passing((int)status) || (status == 202 && web->request->is_file);
 	ret_answer->retry_after_s = retry_after_s > 0 ? (uint64_t)retry_after_s : 0;
+	copy_header(curl, "RateLimit", rate_limit, sizeof rate_limit);
+	if (status == 429 && retry_after_s <= 0)
+		ret_answer->retry_after_s = tools_web_rate_limit_s(rate_limit);
+	if (web->request->wants_certificate)
+		read_certificate(curl, &ret_answer->certificate);
 	if (url != NULL && strlen(url) < sizeof ret_answer->url)
 		(void)snprintf(ret_answer->url, sizeof ret_answer->url, "%s", url);
 	copy_header(curl, "ETag", ret_answer->etag, sizeof ret_answer->etag);

@@ -45,6 +45,7 @@ struct tools_web_request {
 	enum tools_web_want want;
 	bool is_once;                    /* do not retry */
 	bool is_api;                     /* follow no redirect: the body may contain a key */
+	bool wants_certificate;          /* describe the server's certificate in the answer */
 	const char *method;              /* NULL: GET */
 	const struct catalog_span *body; /* to send; NULL: none */
 	const char *type;                /* media type of the body */
@@ -73,6 +74,11 @@ struct tools_web_request {
 	int (*review)(void *arg, int result);
 };
 
+struct tools_web_certificate {
+	int64_t start_s, end_s; /* its validity; 0 if unknown */
+	bool is_lets_encrypt;
+};
+
 struct tools_web_answer {
 	int status;                    /* 200, 304, 404, ... */
 	char url[TOOLS_WEB_URL_BYTES]; /* the URL after redirects */
@@ -91,6 +97,7 @@ struct tools_web_answer {
 	bool is_encoded; /* its Content-Encoding is a supported compression */
 	int64_t range_from, range_total; /* from Content-Range; -1 if absent or invalid */
 	int64_t records;                 /* in the whole list, from a paging header; -1 if absent */
+	struct tools_web_certificate certificate;
 };
 
 struct tools_web;
@@ -119,6 +126,10 @@ uint64_t tools_web_wait_ms(unsigned tries, uint64_t retry_after_s, uint32_t rand
 /* Sleep for that delay, using this random number.  Returns 0, -EINTR (Ctrl-C). */
 int tools_web_pause(unsigned tries, uint32_t random);
 int tools_web_sleep_ms(uint64_t ms); /* likewise, for a given time */
+
+/* Return the seconds until the exhausted quotas of a RateLimit header are renewed, or 0.  For
+ * example, Hugging Face sends `"api";r=0;t=55`, which is rounded up to 56. */
+uint64_t tools_web_rate_limit_s(const char *header);
 
 /* Return whether a response with this status is worth retrying. */
 bool tools_web_is_passing(int status);

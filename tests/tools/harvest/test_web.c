@@ -48,6 +48,13 @@ static void test_only_what_passes_is_tried_again(void **state)
 	(void)state;
 	assert_true(tools_web_is_passing(429));
 	assert_true(tools_web_is_passing(503));
+	assert_true(tools_web_is_passing(520));
+	assert_true(tools_web_is_passing(524));
+	assert_false(tools_web_is_passing(525));
+	assert_int_equal(tools_web_rate_limit_s("\"api\";r=0;t=55"), 56);
+	assert_int_equal(tools_web_rate_limit_s("\"day\";r=9;t=8000, \"minute\"; t=20; r=0"), 21);
+	assert_int_equal(tools_web_rate_limit_s(";;,,t=-1;t=;r="), 0);
+	assert_int_equal(tools_web_rate_limit_s(""), 0);
 	assert_false(tools_web_is_passing(200));
 	assert_false(tools_web_is_passing(404));
 	assert_false(tools_web_is_passing(501));
