@@ -269,6 +269,7 @@ static int load(struct node_branding *branding, const struct node_config *config
 
 	memcpy(branding->title, site->title, sizeof branding->title);
 	memcpy(branding->editor, site->editor, sizeof branding->editor);
+	memcpy(branding->footer, site->footer, sizeof branding->footer);
 	memcpy(branding->inbox, config->public_inbox, sizeof branding->inbox);
 	if (site->colour[0] != '\0')
 		node_branding_colour_style((uint32_t)strtoul(site->colour, NULL, 16),

@@ -37,6 +37,7 @@ struct node_branding {
 	char title[NODE_CONFIG_URL_BYTES];            /* "": none */
 	char editor[NODE_CONFIG_URL_BYTES];           /* its URL; "": none */
 	char inbox[NODE_CONFIG_URL_BYTES];            /* likewise */
+	char footer[NODE_CONFIG_LIST_BYTES];          /* text with [links](URL); "": none */
 	char contact[NODE_CONFIG_EMAIL_BYTES];        /* of the operator; "": none */
 	char style[NODE_BRANDING_COLOUR_STYLE_BYTES]; /* follows the style sheet; "": none */
 	struct catalog_buffer logo;

@@ -26,7 +26,7 @@
 #define NODE_CONFIG_PEERS_MAX  64
 #define NODE_CONFIG_FILE_MAX   (64u * 1024)
 #define NODE_CONFIG_VALUE_MAX  4096 /* bytes of one value */
-#define NODE_CONFIG_TABLE_MAX  64
+#define NODE_CONFIG_TABLE_MAX  72
 #define NODE_CONFIG_PATH_BYTES 1024 /* with the NUL */
 #define NODE_CONFIG_URL_BYTES  256  /* likewise */
 #define NODE_CONFIG_LIST_BYTES 1024 /* likewise */
@@ -63,6 +63,7 @@ struct node_config_site {
 	char logo[NODE_CONFIG_PATH_BYTES], place_names[NODE_CONFIG_PATH_BYTES];
 	char imprint[NODE_CONFIG_PATH_BYTES], privacy[NODE_CONFIG_PATH_BYTES]; /* or a URL */
 	char editor[NODE_CONFIG_URL_BYTES], member_sites[NODE_CONFIG_LIST_BYTES];
+	char footer[NODE_CONFIG_LIST_BYTES];
 	bool hides_member_logos;
 };
 

@@ -49,15 +49,14 @@ static int set_links(const char *text, unsigned most, unsigned *ret_links,
 	return 0;
 }
 
-static int set_line(const char *text, char ret_line[NODE_CONFIG_URL_BYTES],
-		    struct node_error *ret_error)
+static int set_line(const char *text, char *ret_line, size_t room, struct node_error *ret_error)
 {
 	size_t len = strlen(text);
 
-	if (len >= NODE_CONFIG_URL_BYTES || !catalog_utf8_is_text(text, len, false))
+	if (len >= room || !catalog_utf8_is_text(text, len, false))
 		return node_error_set(ret_error, -EINVAL,
-				      "expected one line of text in UTF-8 (limit %d bytes)",
-				      NODE_CONFIG_URL_BYTES - 1);
+				      "expected one line of text in UTF-8 (limit %zu bytes)",
+				      room - 1);
 	memcpy(ret_line, text, len + 1);
 	return 0;
 }
@@ -151,7 +150,7 @@ static int check_embedder(enum setting setting, const char *text, struct node_er
 	if (setting == SETTING_EMBEDDER_KEY_FILE)
 		return node_config_value_path(text, line, ret_error);
 	if (setting != SETTING_EMBEDDER)
-		return set_line(text, line, ret_error);
+		return set_line(text, line, sizeof line, ret_error);
 	if (text[0] == '\0' || strcmp(text, NODE_CONFIG_EMBEDDER_OFF) == 0 ||
 	    node_url_parse(text, &url, NULL) == 0)
 		return 0;
@@ -175,7 +174,8 @@ static int set_site_or_service(struct node_config *config, enum setting setting,
 	case SETTING_CONTACT: return node_config_value_email(text, config->contact, ret_error);
 	case SETTING_OPERATOR_CONTACT:
 		return node_config_value_email(text, config->operator_contact, ret_error);
-	case SETTING_SITE_TITLE: return set_line(text, config->site.title, ret_error);
+	case SETTING_SITE_TITLE:
+		return set_line(text, config->site.title, sizeof config->site.title, ret_error);
 	case SETTING_SITE_EDITOR:
 		return node_config_value_url(text, config->site.editor, ret_error);
 	case SETTING_SITE_LOGO: return node_config_value_path(text, config->site.logo, ret_error);
@@ -184,7 +184,10 @@ static int set_site_or_service(struct node_config *config, enum setting setting,
 		return node_config_value_path(text, config->site.imprint, ret_error);
 	case SETTING_SITE_PRIVACY:
 		return node_config_value_path(text, config->site.privacy, ret_error);
-	case SETTING_SITE_FILTER: return set_line(text, config->site.filter, ret_error);
+	case SETTING_SITE_FOOTER:
+		return set_line(text, config->site.footer, sizeof config->site.footer, ret_error);
+	case SETTING_SITE_FILTER:
+		return set_line(text, config->site.filter, sizeof config->site.filter, ret_error);
 	case SETTING_SITE_PLACE_NAMES:
 		return node_config_value_path(text, config->site.place_names, ret_error);
 	case SETTING_MEMBER_SITES: return set_member_sites(text, &config->site, ret_error);
@@ -269,7 +272,9 @@ int node_config_table_set(struct node_config *config, size_t row, const char *te
 		return node_config_value_path(text, config->charter_file, ret_error);
 	case SETTING_JOIN: return node_config_value_path(text, config->join, ret_error);
 	case SETTING_JOIN_AS: return node_config_value_path(text, config->join_as, ret_error);
-	case SETTING_JOIN_FEDERATION: return set_line(text, config->join_federation, ret_error);
+	case SETTING_JOIN_FEDERATION:
+		return set_line(text, config->join_federation, sizeof config->join_federation,
+				ret_error);
 	case SETTING_MEMBER_KEY_FILE:
 		return node_config_value_path(text, config->member_key_file, ret_error);
 	case SETTING_NODE_KEY_FILE:

@@ -49,6 +49,7 @@ static const struct {
 	FIELD("site-colour", site.colour, NODE_RELOAD_ANEW),
 	FIELD("site-imprint", site.imprint, NODE_RELOAD_ANEW),
 	FIELD("site-privacy", site.privacy, NODE_RELOAD_ANEW),
+	FIELD("site-footer", site.footer, NODE_RELOAD_ANEW),
 	FIELD("site-filter", site.filter, NODE_RELOAD_ANEW),
 	FIELD("site-place-names", site.place_names, NODE_RELOAD_ANEW),
 	FIELD("member-sites", site.member_sites, NODE_RELOAD_ANEW),

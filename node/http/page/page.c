@@ -342,6 +342,45 @@ static void add_document(struct node_view *site, const char *key,
 		node_view_text(node_view_map(site, key), "external", document->url);
 }
 
+/* The length of the link "[TEXT](URL)" at the start of text; 0 if there is none.  *ret_url points
+ * to its URL. */
+static size_t measure_link(const char *text, const char **ret_url)
+{
+	const char *close = text + 1 + strcspn(text + 1, "[]"), *end;
+
+	if (text[0] != '[' || close == text + 1 || strncmp(close, "](", 2) != 0)
+		return 0;
+	*ret_url = close + 2;
+	end = *ret_url + strcspn(*ret_url, ") ");
+	return *end == ')' && (strncmp(*ret_url, "https://", 8) == 0 ||
+			       strncmp(*ret_url, "http://", 7) == 0 ||
+			       strncmp(*ret_url, "mailto:", 7) == 0)
+		       ? (size_t)(end + 1 - text)
+		       : 0;
+}
+
+/* Split the operator's line into text and links. */
+static void add_footer(struct node_view *site, const char *line)
+{
+	struct node_view *parts = node_view_list(node_view_map(site, "footer"), "parts");
+
+	while (*line != '\0') {
+		struct node_view *part = node_view_map(parts, NULL);
+		const char *url = NULL;
+		size_t len = measure_link(line, &url);
+
+		if (len > 0) {
+			node_view_text_n(part, "text", line + 1, (size_t)(url - line) - 3);
+			node_view_text_n(part, "href", url, (size_t)(line + len - url) - 1);
+		} else {
+			len = 1 + strcspn(line + 1, "[");
+			node_view_text_n(part, "text", line, len);
+			node_view_text(part, "href", "");
+		}
+		line += len;
+	}
+}
+
 static void add_branding(const struct node_page *page, struct node_view *frame)
 {
 	const struct node_branding *branding = page->reader.branding;
@@ -358,6 +397,8 @@ static void add_branding(const struct node_page *page, struct node_view *frame)
 	if (branding->editor[0] != '\0')
 		node_view_print(frame, "sign_in", "%s/sign-in?lang=%s", branding->editor,
 				page->words->tag);
+	if (branding->footer[0] != '\0')
+		add_footer(site, branding->footer);
 	add_document(site, "imprint", &branding->imprint);
 	add_document(site, "privacy", &branding->privacy);
 }

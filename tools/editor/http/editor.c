@@ -158,7 +158,7 @@ int editor_member(struct editor *editor, char ret_member[EDITOR_MEMBER_BYTES],
 	return 0;
 }
 
-/* Use the node's names for countries and areas.  The editor also works without them. */
+/* Use the node's names for countries and areas, and its footer.  The editor works without them. */
 static void load_place_names(struct editor *editor)
 {
 	char flag[NODE_DATADIR_PATH_BYTES + 8];
@@ -171,6 +171,7 @@ static void load_place_names(struct editor *editor)
 	if (node_config_load(1, flags, (const char *const *)environ, &config, &error) != 0)
 		return; /* fedcatd reports this */
 	memcpy(site.place_names, config.site.place_names, sizeof site.place_names);
+	memcpy(site.footer, config.site.footer, sizeof site.footer);
 	config.site = site;
 	if (node_branding_load(&config, NULL, &editor->branding, &error) != 0)
 		node_log_line(editor->log, NODE_LOG_WARNING, "%s", error.text);

@@ -76,6 +76,7 @@
 {{- end }}
 {{- include "fedcat.set" (list $node "FEDCAT_" $v.settings) }}
 {{- include "fedcat.set" (list $editor "FEDCAT_EDITOR_" $v.editorSettings) }}
+{{- $editor = merge $editor (pick $node "FEDCAT_SITE_FOOTER") }}
 {{- /* To encrypt new keys before their first backup, prepare sends the request to join. */}}
 {{- if $v.passphraseSecret }}
 {{- $prepare = merge $prepare (dict "ENCRYPT_KEYS" "passphraseSecret") (pick $node "FEDCAT_JOIN" "FEDCAT_JOIN_AS"
