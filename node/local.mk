@@ -57,6 +57,7 @@ libnode_a_SOURCES = \
 	%D%/answer/requests.c %D%/answer/requests.h \
 	%D%/answer/control.c %D%/answer/control.h \
 	%D%/daemon/check.c %D%/daemon/check.h \
+	%D%/daemon/clones.c %D%/daemon/clones.h \
 	%D%/budget.c %D%/budget.h \
 	%D%/clock.c %D%/clock.h \
 	%D%/daemon/daemon.c %D%/daemon/daemon.h \
@@ -222,6 +223,7 @@ libnode_a_SOURCES = \
 	%D%/answer/history.c %D%/answer/history.h \
 	%D%/home/jsonfile.c %D%/home/jsonfile.h \
 	%D%/home/keyfile.c %D%/home/keyfile.h \
+	%D%/home/keycheck.c %D%/home/keycheck.h \
 	%D%/home/keyseal.c %D%/home/keyseal.h \
 	%D%/home/recovery_file.c %D%/home/recovery_file.h \
 	%D%/home/group.c %D%/home/group.h \

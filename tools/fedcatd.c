@@ -115,6 +115,18 @@ static int join(const struct node_reload_source *source, struct node_config *con
 	return r == -EINVAL ? EXIT_USAGE : EXIT_FAILURE;
 }
 
+/* In the container image, replace this process with the script that says how to begin. */
+static void explain_image(const struct node_config *config)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+
+	if (config->charter_file[0] == '\0' &&
+	    node_datadir_path(config->dir, NODE_DATADIR_CHARTER, path, NULL) == 0 &&
+	    access(path, F_OK) != 0 && errno == ENOENT)
+		(void)execlp("fedcat-container", "fedcat-container", "empty",
+			     (char *)NULL); /* only the image has it */
+}
+
 int main(int argc, char **argv)
 {
 	struct node_reload_source source;
@@ -160,6 +172,7 @@ int main(int argc, char **argv)
 		return check(&config);
 	if (node_daemon_run(&config, &source, &error) != 0) {
 		fprintf(stderr, "fedcatd: %s\n", error.text);
+		explain_image(&config);
 		return EXIT_FAILURE;
 	}
 	return EXIT_SUCCESS;

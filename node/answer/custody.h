@@ -61,8 +61,10 @@
 #define NODE_CUSTODY_TOO_MANY_DOWNLOADS "too-many-downloads"
 #define NODE_CUSTODY_TOO_MANY_KEYS      "too-many-keys"
 
-/* What a running fedcatd knows.  The caller sets the first two fields. */
+/* What a running fedcatd knows.  The caller sets the first three fields. */
+struct node_config;
 struct node_custody {
+	const struct node_config *config;    /* for the paths of its keys; may be NULL */
 	const struct catalog_secret *secret; /* of custody.key; NULL: it is not open */
 	bool is_on;                          /* new keys are allowed */
 	char token[NODE_CUSTODY_TOKEN_BYTES];

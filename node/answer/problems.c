@@ -11,7 +11,32 @@
 #include "node/answer/trust.h"
 #include "node/health/advice.h"
 #include "node/health/federation.h"
+#include "node/home/keycheck.h"
 #include "node/log.h"
+
+/* Returns NULL if the keys open, and outside fedcatd. */
+static const char *find_passphrase_problem(const struct node_control_options *options,
+					   struct node_error *problem)
+{
+	return options->custody != NULL && options->custody->config != NULL &&
+			       node_keycheck_node(options->custody->config, problem) != 0
+		       ? problem->text
+		       : NULL;
+}
+
+int node_problems_passphrase(const struct node_control_options *options,
+			     const struct catalog_value *request, struct catalog_value **ret_answer,
+			     struct node_error *ret_error)
+{
+	struct catalog_value *fields = catalog_map_new();
+	struct node_error problem;
+
+	(void)request; /* it has no parameters */
+	catalog_map_optional(&fields, "problem", find_passphrase_problem(options, &problem));
+	return catalog_map_close(&fields, ret_answer) == 0
+		       ? 0
+		       : node_error_set(ret_error, -ENOMEM, "passphrase: out of memory");
+}
 
 void node_problems_check(const struct node_control_options *options,
 			 const struct catalog_value *status, const struct catalog_value *harvests,
@@ -19,7 +44,7 @@ void node_problems_check(const struct node_control_options *options,
 {
 	struct catalog_value *request = catalog_map_of("limit", catalog_value_new_int(1));
 	struct catalog_value *member = NULL, *revoked = NULL, *lost = NULL;
-	struct node_error ignored;
+	struct node_error ignored, problem;
 	struct catalog_txn *txn;
 
 	/* A mirror refuses both. */
@@ -31,6 +56,7 @@ void node_problems_check(const struct node_control_options *options,
 	health->member = member;
 	health->revoked = revoked;
 	health->harvests = harvests;
+	health->passphrase = find_passphrase_problem(options, &problem);
 	health->with_node = node_trust_count_with_node(status);
 	health->omits_events = options->log != NULL && node_log_level(options->log) < NODE_LOG_INFO;
 	if (catalog_store_begin(options->store, &txn) == 0) {

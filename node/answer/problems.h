@@ -25,4 +25,10 @@ void node_problems_check(const struct node_control_options *options,
 int node_problems_answer(const struct node_control_options *options, uint64_t uptime_s,
 			 struct catalog_value **ret_answer, struct node_error *ret_error);
 
+/* Answer the request "passphrase": {} -> {[problem]}.  Only fedcatd is sure to have the passphrase
+ * file, so commands ask it whether that still opens the keys.  Returns 0, -ENOMEM. */
+int node_problems_passphrase(const struct node_control_options *options,
+			     const struct catalog_value *request, struct catalog_value **ret_answer,
+			     struct node_error *ret_error);
+
 #endif

@@ -40,6 +40,7 @@
 #include "node/answer/officers.h"
 #include "node/answer/origin.h"
 #include "node/answer/overview.h"
+#include "node/answer/problems.h"
 #include "node/answer/prove.h"
 #include "node/answer/publication.h"
 #include "node/answer/publish.h"
@@ -121,6 +122,7 @@
 static const struct node_requests_row rows[] = {
 	{"status", READ, SESSION(STATUS), .allow = READER | TENANT},
 	{"problems", READ, SESSION(PROBLEMS), .allow = READER},
+	{"passphrase", READ, NODE(node_problems_passphrase)},
 	{"summary", READ, NODE(node_summary_answer), .allow = TENANT,
 	 .parameters = {{"skip_hidden", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
 	{"network", READ, NODE(node_network_answer), .allow = READER | TENANT,

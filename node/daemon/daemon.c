@@ -439,6 +439,7 @@ static void finish(struct node_daemon *daemon)
 	node_embedder_free(daemon->embedder);
 	node_peers_free(daemon->peers);
 	node_seen_free(daemon->seen);
+	node_clones_close(&daemon->clones);
 	node_home_close(&daemon->home);
 }
 

@@ -199,6 +199,14 @@ int node_daemon_join_run(const struct node_config *config, struct node_error *re
 			    .output = config->logs_to_stdout ? STDOUT_FILENO : STDERR_FILENO};
 	int status;
 
+	/* An engine creates a missing bind mount for root.  Retrying would not help. */
+	if (access(config->dir, W_OK | X_OK) != 0 && errno == EACCES)
+		return node_error_set(ret_error, -EACCES,
+				      "cannot join the federation: user %u cannot write to %s; "
+				      "give the directory "
+				      "to that user, for a bind mount with 'sudo chown -R %u "
+				      "DIRECTORY' on the host",
+				      geteuid(), config->dir, geteuid());
 	if (node_log_new(join.output, config->log_level, &join.log) != 0)
 		return node_error_set(ret_error, -ENOMEM, "out of memory");
 	node_log_set_format(join.log, config->log_format);

@@ -79,7 +79,7 @@ static bool read_own_log(const struct node_home *home, struct node_second_copy_l
 	       node_second_copy_read(home->store, home->charter, home->member->index, ret_log) == 0;
 }
 
-static void on_advanced(void *arg)
+static void on_advanced(void *arg, uint32_t log)
 {
 	struct node_daemon *daemon = arg;
 	struct node_second_copy_log own;
@@ -88,6 +88,11 @@ static void on_advanced(void *arg)
 	    node_second_copy_notice(&daemon->second_copy, daemon->config->dir, &own, time(NULL)))
 		node_log_line(daemon->log, NODE_LOG_WARNING,
 			      "another copy of this node has signed entries; see 'fedcat doctor'");
+	if (daemon->clones.dir != NULL &&
+	    node_clones_notice(&daemon->clones, log, time(NULL)))
+		node_log_line(daemon->log, NODE_LOG_WARNING,
+			      "another copy of this node has signed for %s; see 'fedcat doctor'",
+			      catalog_charter_member(daemon->home.charter, log)->name);
 	node_indexer_look(daemon->indexer);
 	look_for_votes(daemon);
 	if (node_rotation_is_on(daemon->config->dir, NODE_DATADIR_NODE_KEY))
@@ -359,6 +364,15 @@ static int open_links(struct node_daemon *daemon, struct node_error *ret_error)
 	if (read_own_log(&daemon->home, &own))
 		node_second_copy_init(&daemon->second_copy, config->dir, &own, gossip.is_recovering,
 				      gossip.now_s);
+	if (is_member && daemon->home.custody_secret != NULL) {
+		daemon->clones =
+			(struct node_clones){.dir = config->dir,
+						     .store = daemon->home.store,
+						     .charter = daemon->home.charter,
+						     .since_s = daemon->second_copy.since_s};
+		if (node_clones_init(&daemon->clones) != 0)
+			return node_error_set(ret_error, -ENOMEM, "out of memory");
+	}
 	if (is_member)
 		gossip.held_before = node_seen_own(daemon->seen, &daemon->home.member->key);
 	return node_links_open(&options, &daemon->links, ret_error);
@@ -528,6 +542,7 @@ static int open_custody(struct node_daemon *daemon, struct node_error *ret_error
 	struct node_error why;
 	int r;
 
+	daemon->custody.config = daemon->config;
 	daemon->custody.secret = daemon->home.custody_secret;
 	daemon->custody.is_on = daemon->config->offers_custody && !daemon->config->is_leaf &&
 				daemon->home.member != NULL;

@@ -21,6 +21,7 @@
 #include "node/daemon/security_watch.h"
 #include "node/daemon/sweeper.h"
 #include "node/handover.h"
+#include "node/daemon/clones.h"
 #include "node/http/http.h"
 #include "node/jobs.h"
 #include "node/log.h"
@@ -79,7 +80,8 @@ struct node_daemon {
 	struct node_seen *seen;
 	uv_timer_t seen_due;
 	struct node_second_copy second_copy;
-	bool has_recovery_mark; /* node/peer/recovery.h */
+	struct node_clones clones; /* zeroed unless the node can keep keys */
+	bool has_recovery_mark;    /* node/peer/recovery.h */
 	bool stopping;
 	bool is_restarting; /* start again after stopping */
 	struct node_daemon_kept *kept;

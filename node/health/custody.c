@@ -82,6 +82,31 @@ static void check_lost(struct node_health *health)
 	catalog_buffer_close(&names);
 }
 
+/* A hosted member has no operator of its own, so its host must act. */
+static void check_forks(struct node_health *health)
+{
+	const struct catalog_value *members = catalog_value_get(health->status, "members");
+
+	for (size_t i = 0; i < catalog_value_count(members); i++) {
+		const struct catalog_value *member = catalog_value_at(members, i, NULL);
+		const char *name = catalog_value_get_text(member, "name");
+
+		if (node_health_hosts(health->status, member) &&
+		    strcmp(catalog_value_get_text(member, "state"), "forked") == 0)
+			node_finding_advise(
+				health->findings, NODE_CHECK_HOSTED_FORK, NODE_FINDING_DEGRADED,
+				"The member requests the key in its editor. Propose it with "
+				"--after "
+				"and the last checkpoint that both branches share; see \"Forked "
+				"log\" in docs/reference/troubleshooting.md.",
+				"the log of the hosted member %s is forked, so it cannot publish; "
+				"switch off any other copy of this node, run 'fedcat fork show "
+				"%s', "
+				"and have the council replace the member's key",
+				name, name);
+	}
+}
+
 void node_custody_check_health(struct node_health *health)
 {
 	struct keys keys = {.health = health};
@@ -89,6 +114,7 @@ void node_custody_check_health(struct node_health *health)
 	struct catalog_key key;
 	bool is_encrypted;
 
+	check_forks(health);
 	check_lost(health);
 	if (health->charter != NULL)
 		check_seats(health);

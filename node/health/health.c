@@ -231,8 +231,10 @@ static void check_second_copy(const char *dir, struct node_finding *findings)
 		node_finding_advise(
 			findings, NODE_CHECK_SECOND_COPY, NODE_FINDING_DEGRADED,
 			"If you know of no other copy, the member key may have been stolen.",
-			"another copy of this node has signed entries of its log, which can fork "
-			"it; switch one copy off, then run 'fedcat confirm --sole-copy'");
+			"another copy of this node has signed entries of %s%s, which can fork "
+			"it; switch one copy off, then run 'fedcat confirm --sole-copy'",
+			strchr(line, ' ') != NULL ? "the log of the hosted member" : "its log",
+			line + strcspn(line, " "));
 }
 
 bool node_health_hosts(const struct catalog_value *status, const struct catalog_value *member)

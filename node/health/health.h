@@ -17,8 +17,9 @@ struct node_health {
 	const struct catalog_value *lost_keys; /* node/hosting/lost.h; NULL: unknown */
 	size_t with_node;                      /* node_trust_count_with_node() */
 	const char *awaited;                   /* node_confirm_awaited(); may be NULL */
-	bool omits_events;                     /* the log level is below info */
-	bool lacks_contact;                    /* public-url is set, but operator-contact is not */
+	const char *passphrase; /* why its file does not open the keys; NULL or "": it does */
+	bool omits_events;      /* the log level is below info */
+	bool lacks_contact;     /* public-url is set, but operator-contact is not */
 
 	struct node_service_state services[NODE_SERVICES];
 	struct node_finding findings[NODE_FINDINGS];

@@ -237,6 +237,23 @@ static void check_key_backup(struct node_health *health)
 				    "the last backup predates the current %s key", lacking);
 }
 
+static void check_passphrase(struct node_health *health)
+{
+	if (health->passphrase == NULL || health->passphrase[0] == '\0')
+		return;
+	node_finding_advise(
+		health->findings, NODE_CHECK_PASSPHRASE, NODE_FINDING_DEGRADED,
+		"Signing and backups continue, but the node cannot start again, and its backups "
+		"need "
+		"the old passphrase. A container does not see a file that was replaced; once the "
+		"right one is in place, restart it to end this alert.",
+		"the passphrase file no longer opens the keys (%.300s); put the old one back "
+		"before "
+		"any restart",
+		health->passphrase);
+	health->findings[NODE_CHECK_PASSPHRASE].is_blocking = true;
+}
+
 void node_setup_check(struct node_health *health)
 {
 	check_time_sync(health->findings);
@@ -245,6 +262,7 @@ void node_setup_check(struct node_health *health)
 	check_address(health);
 	check_spare_key(health->dir, "council-spare.key", health->findings);
 	check_spare_key(health->dir, "../council-spare.key", health->findings);
+	check_passphrase(health);
 	check_key_backup(health);
 	check_host_backup(health);
 }

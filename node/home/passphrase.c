@@ -3,6 +3,7 @@
 #include <assert.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <stdatomic.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -16,6 +17,9 @@
 #include "node/home/secretfile.h"
 
 #define VARIABLE "FEDCAT_PASSPHRASE_FILE"
+
+/* Whether this process has read a passphrase that had no lasting file, such as a named pipe. */
+static atomic_bool was_streamed;
 
 static int new_passphrase(struct node_passphrase **ret_passphrase, struct node_error *ret_error)
 {
@@ -67,7 +71,7 @@ static int from_file(const char *file, struct node_passphrase *passphrase,
 		     struct node_error *ret_error)
 {
 	int fd = open(file, O_RDONLY | O_CLOEXEC), r;
-	struct stat status;
+	struct stat status = {0};
 
 	if (fd < 0) {
 		r = -errno;
@@ -83,6 +87,8 @@ static int from_file(const char *file, struct node_passphrase *passphrase,
 	}
 	r = read_line(fd, passphrase);
 	(void)close(fd);
+	if (r == 0 && !S_ISREG(status.st_mode))
+		was_streamed = true;
 	if (r == -ECANCELED || (r == 0 && passphrase->len == 0))
 		return node_error_set(ret_error, -EINVAL, VARIABLE ": %s: the first line is empty",
 				      file);
@@ -220,6 +226,25 @@ int node_passphrase_get(const char *path, struct node_passphrase **ret_passphras
 			struct node_error *ret_error)
 {
 	return get(path, false, ret_passphrase, ret_error);
+}
+
+int node_passphrase_reread(struct node_passphrase **ret_passphrase, struct node_error *ret_error)
+{
+	const char *file = getenv(VARIABLE);
+	struct stat status;
+
+	if (file == NULL || file[0] == '\0' || was_streamed || strcmp(file, "/dev/stdin") == 0 ||
+	    strncmp(file, "/dev/fd/", strlen("/dev/fd/")) == 0 ||
+	    strncmp(file, "/proc/", strlen("/proc/")) == 0)
+		return 0;
+	if (stat(file, &status) != 0)
+		return get(file, false, ret_passphrase, ret_error); /* it reports the cause */
+	if (!S_ISREG(status.st_mode) && !S_ISDIR(status.st_mode))
+		return 0;
+	if (status.st_nlink == 0)
+		return node_error_set(ret_error, -ENOENT,
+				      "%s was removed or replaced after it was mounted", file);
+	return get(file, false, ret_passphrase, ret_error);
 }
 
 int node_passphrase_choose(const char *path, struct node_passphrase **ret_passphrase,

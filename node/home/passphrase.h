@@ -31,6 +31,11 @@ bool node_passphrase_is_in_file(void);
 int node_passphrase_get(const char *path, struct node_passphrase **ret_passphrase,
 			struct node_error *ret_error);
 
+/* Read the file again, as the next start would.  *ret_passphrase stays unchanged if there is no such
+ * file: the passphrase comes from a terminal, a pipe or an inherited descriptor.  Returns as
+ * node_passphrase_get(), and -ENOENT also for a deleted file that is still mounted. */
+int node_passphrase_reread(struct node_passphrase **ret_passphrase, struct node_error *ret_error);
+
 /* Get new words for it, which are asked for twice at a terminal.  Likewise; -EINVAL also if they
  * are too short, or not the same twice. */
 int node_passphrase_choose(const char *path, struct node_passphrase **ret_passphrase,

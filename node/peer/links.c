@@ -104,7 +104,7 @@ static void carry_out(struct node_links *links, const struct gossip_action *acti
 		node_log_line(log, NODE_LOG_DEBUG, "the log of %s has new entries",
 			      member != NULL ? member->name : "(unknown)");
 		if (links->options.advanced != NULL)
-			links->options.advanced(links->options.arg);
+			links->options.advanced(links->options.arg, action->log);
 		return;
 	case GOSSIP_ACTION_AMENDED:
 		node_log_line(log, NODE_LOG_INFO, "the charter is now at amendment %llu",

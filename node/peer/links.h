@@ -49,7 +49,7 @@ struct node_links_options {
 	void (*witnessed)(void *arg, size_t count);
 	void (*amended)(void *arg);  /* the charter has changed */
 	void (*turned)(void *arg);   /* it has changed course: these links are of no more use */
-	void (*advanced)(void *arg); /* another's log has grown; NULL is allowed */
+	void (*advanced)(void *arg, uint32_t log); /* another's log has grown; NULL is allowed */
 	void (*changed)(void *arg);  /* what gossip_node_vector() says may be another now */
 	void (*refused)(void *arg);  /* see node_links_is_key_withdrawn(); NULL is allowed */
 	void *arg;

@@ -3,15 +3,17 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/log/signed.h"
 #include "node/home/services.h"
 
-#define RECOVERY_TIME "recovery-time"
-#define TIME_BYTES    24
-#define CLOCK_SKEW_S  600
+#define RECOVERY_TIME   "recovery-time"
+#define TIME_BYTES      24
+#define CLOCK_SKEW_S    600
+#define ALERT_BYTES_MAX ((size_t)1024 * 1024)
 
 bool node_second_copy_is_superseded(const char *dir)
 {
@@ -65,8 +67,8 @@ void node_second_copy_init(struct node_second_copy *watch, const char *dir,
 		watch->since_s = strtoll(line, NULL, 10);
 }
 
-bool node_second_copy_notice(struct node_second_copy *watch, const char *dir,
-			     const struct node_second_copy_log *log, int64_t now_s)
+bool node_second_copy_is_foreign(struct node_second_copy *watch,
+				 const struct node_second_copy_log *log, int64_t now_s)
 {
 	/* An entry that follows our own new one is recent, whatever the other clock says. */
 	bool is_recent = log->signed_size > watch->signed_size ||
@@ -75,7 +77,37 @@ bool node_second_copy_notice(struct node_second_copy *watch, const char *dir,
 	if (log->size <= watch->size)
 		return false;
 	watch->size = log->size;
-	if (!is_recent || log->size <= log->signed_size || log->size <= log->cut_off)
+	return is_recent && log->size > log->signed_size && log->size > log->cut_off;
+}
+
+void node_second_copy_set_hosted(const char *dir, const char *member, bool is_raised, int64_t now_s)
+{
+	struct catalog_buffer old = {0}, new = {0};
+	char path[NODE_DATADIR_PATH_BYTES], *rest = NULL;
+	bool was_raised = false;
+	int r = node_datadir_path(dir, NODE_SECOND_COPY_SEEN, path, NULL);
+
+	if (r == 0 && node_datadir_read(path, ALERT_BYTES_MAX, &old, NULL) == 0 &&
+	    (r = catalog_buffer_append(&old, "", 1)) == 0)
+		rest = (char *)old.bytes;
+	for (const char *line; r == 0 && (line = strsep(&rest, "\n")) != NULL;)
+		if (strchr(line, ' ') != NULL && strcmp(strchr(line, ' ') + 1, member) == 0)
+			was_raised = true;
+		else if (line[0] != '\0')
+			r = catalog_buffer_print(&new, "%s\n", line);
+	if (r == 0 && is_raised)
+		r = catalog_buffer_print(&new, "%" PRId64 " %s\n", now_s, member);
+	if (r == 0 && is_raised != was_raised) /* a full disk has its own alert */
+		(void)(new.len > 0 ? node_datadir_write(path, catalog_buffer_span(&new), 0644, NULL)
+				   : unlink(path));
+	catalog_buffer_close(&old);
+	catalog_buffer_close(&new);
+}
+
+bool node_second_copy_notice(struct node_second_copy *watch, const char *dir,
+			     const struct node_second_copy_log *log, int64_t now_s)
+{
+	if (!node_second_copy_is_foreign(watch, log, now_s))
 		return false;
 	write_time(dir, NODE_SECOND_COPY_SEEN, now_s);
 	return true;

@@ -10,7 +10,8 @@
  *                        This may be the real host, so it signs.  The file has the alert, and a
  *                        line "restore ID" for each backup whose restore ends it.
  *   second-copy          Peers have brought entries of the node's own log that it did not sign.
- *                        Either copy can see this, so it only raises an alert.
+ *                        Either copy can see this, so it only raises an alert.  The file has the
+ *                        time, or a line "TIME MEMBER" for each log with a kept key.
  *
  * Entries from before the recovery are no such sign, even if a peer brings them days later.
  *
@@ -55,7 +56,15 @@ void node_second_copy_init(struct node_second_copy *watch, const char *dir,
 			   const struct node_second_copy_log *log, bool is_recovering,
 			   int64_t now_s);
 
-/* Whether another copy has extended the log since the last call.  If so, raises the alert. */
+/* Whether another copy has extended the log since the last call. */
+bool node_second_copy_is_foreign(struct node_second_copy *watch,
+				 const struct node_second_copy_log *log, int64_t now_s);
+
+/* Raise or withdraw the alert for a hosted member's log. */
+void node_second_copy_set_hosted(const char *dir, const char *member, bool is_raised,
+				 int64_t now_s);
+
+/* node_second_copy_is_foreign() for the node's own log.  If so, raises the alert. */
 bool node_second_copy_notice(struct node_second_copy *watch, const char *dir,
 			     const struct node_second_copy_log *log, int64_t now_s);
 

@@ -75,11 +75,12 @@ static void on_look(uv_timer_t *timer)
 
 /* Once all is held the clock stops; and another when all is searched.  Then the node says
  * goodbye. */
-static void on_advanced(void *arg)
+static void on_advanced(void *arg, uint32_t log)
 {
 	struct peer *peer = arg;
 	struct catalog_log_status status;
 
+	(void)log;
 	if (peer->catchup != NULL)
 		node_catchup_look(peer->catchup);
 	if (peer->size == 0)

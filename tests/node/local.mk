@@ -118,6 +118,8 @@ UNIT_TESTS += %D%/peer/test_second_copy
 UNIT_TESTS += %D%/home/test_recovery_file
 %C%_home_test_recovery_file_LDADD = $(NODE) $(CMOCKA_LIBS)
 
+UNIT_TESTS += %D%/home/test_keycheck
+%C%_home_test_keycheck_LDADD = $(NODE) $(CMOCKA_LIBS)
 UNIT_TESTS += %D%/home/test_keyseal
 %C%_home_test_keyseal_LDADD = $(NODE) $(CMOCKA_LIBS)
 UNIT_TESTS += %D%/mcp/test_mcp

@@ -18,7 +18,7 @@
 static const struct {
 	const char *results, *names;
 } matrix[] = {
-	{"--------", "charter-object charter-clear embedder custody-sweep "},
+	{"--------", "charter-object charter-clear embedder custody-sweep passphrase "},
 	{"-yyy----", "custody-create custody-download custody-sign "},
 	{"--------", "charter-propose charter-vote charter-carry charter-submit officer-add "
 		     "officer-remove node-name node-withdraw reindex hide unhide host-add "

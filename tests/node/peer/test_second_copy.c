@@ -1,5 +1,6 @@
 #include "tests/test.h"
 
+#include "node/home/services.h"
 #include "node/peer/second_copy.h"
 #include "tests/scratch.h"
 
@@ -47,5 +48,22 @@ static void test_no_false_alarm(void **state)
 	assert_false(is_noticed(false, LOG(12, 10, 0, RECOVERED + 1))); /* a disk snapshot */
 }
 
-TEST_MAIN("second_copy", cmocka_unit_test(test_later_entries_are_noticed),
-	  cmocka_unit_test(test_no_false_alarm))
+static void test_each_hosted_member_has_its_own_alert(void **state)
+{
+	char dir[SCRATCH_BYTES], line[40];
+
+	(void)state;
+	scratch_make(dir);
+	node_second_copy_set_hosted(dir, "mills", true, 1);
+	node_second_copy_set_hosted(dir, "mill", true, 2);
+	node_second_copy_set_hosted(dir, "mill", true, 3);
+	node_second_copy_set_hosted(dir, "mills", false, 4);
+	assert_true(node_services_read(dir, NODE_SECOND_COPY_SEEN, line, sizeof line) != 0);
+	assert_string_equal(line, "2 mill");
+	node_second_copy_set_hosted(dir, "mill", false, 5);
+	assert_int_equal(node_services_read(dir, NODE_SECOND_COPY_SEEN, line, sizeof line), 0);
+	scratch_remove(dir);
+}
+
+TEST_MAIN("second_copy", cmocka_unit_test(test_each_hosted_member_has_its_own_alert),
+	  cmocka_unit_test(test_later_entries_are_noticed), cmocka_unit_test(test_no_false_alarm))

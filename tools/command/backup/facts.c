@@ -7,6 +7,7 @@
 
 #include <sodium.h>
 
+#include "catalog/base/value_get.h"
 #include "catalog/ledger/charter/armour.h"
 #include "catalog/ledger/charter/join.h"
 #include "node/home/services.h"
@@ -69,6 +70,22 @@ static int append_lost(const struct tools_call *call, const char *dir, struct ca
 	return r;
 }
 
+/* The backup is still useful, because the old passphrase opens it. */
+static int append_passphrase(const struct tools_call *call, const char *dir,
+			     struct catalog_buffer *text)
+{
+	struct catalog_value *answer = NULL;
+	bool is_wrong;
+
+	(void)tools_running_ask(dir, "passphrase", &answer, &(struct node_error){0}); /* or NULL */
+	is_wrong = catalog_value_get_text(answer, "problem")[0] != '\0';
+	catalog_value_free(answer);
+	if (is_wrong && !call->json)
+		tools_terminal_say(&call->err, "Warning: the passphrase file no longer opens the "
+					       "keys; see 'fedcat doctor'.");
+	return is_wrong ? catalog_buffer_print(text, "wrong-passphrase\n") : 0;
+}
+
 int tools_facts_write(const struct tools_call *call, const char *dir, const char *backup,
 		      const struct tools_keys *keys, int64_t verified_s,
 		      struct node_error *ret_error)
@@ -85,6 +102,8 @@ int tools_facts_write(const struct tools_call *call, const char *dir, const char
 		r = append_tag(backup, keys, &text);
 	if (r == 0)
 		r = append_lost(call, dir, &text);
+	if (r == 0)
+		r = append_passphrase(call, dir, &text);
 	if (r == 0 && tools_tree_check_absent(dir, NULL, SPARE_KEY, NULL) != 0)
 		r = catalog_buffer_print(&text, "omitted " SPARE_KEY "\n");
 	if (r == 0)

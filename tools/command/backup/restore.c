@@ -28,6 +28,7 @@
  *   decisions, amendments and entries (later.c)  yes        no            no
  *   later hosted members (newcomers.h)           yes        no            no
  *   a rotated member key or node key             see below  no            no
+ *   the file of an unchanged key (own_keys.h)    yes        yes           only for the same key
  *   kept keys of hosted members (custody.c)      yes        yes           no
  *   attached files (files.h), and queued mail    yes        yes           no
  *
@@ -85,6 +86,7 @@
 #include "tools/command/backup/generations.h"
 #include "tools/command/backup/later.h"
 #include "tools/command/backup/newcomers.h"
+#include "tools/command/backup/own_keys.h"
 #include "tools/command/operate/copy.h"
 #include "tools/command/operate/named_files.h"
 #include "tools/command/operate/running.h"
@@ -594,6 +596,9 @@ static int carry_out(struct restore *restore)
 		r = keep_key(restore, &error);
 	if (r == 0)
 		r = keep_node_key(restore, &error);
+	if (r == 0 && restore->previous[0] != '\0') /* before the merge opens custody.key */
+		r = tools_own_keys_keep(restore->call, restore->previous, restore->dir,
+					restore->from, &error);
 	if (r == 0)
 		r = keep_custody(restore, &error);
 	if (r == 0)

@@ -31,6 +31,7 @@ void tools_health_check(const char *dir, const struct catalog_value *status,
 {
 	struct catalog_value *request = tools_call_request("revoked");
 	struct catalog_value *revoked = NULL, *member = NULL, *harvests = NULL, *hosted = NULL;
+	struct catalog_value *passphrase = NULL;
 	const char *level = tools_health_setting(settings, "log-level");
 	struct catalog_charter *charter = NULL;
 	char awaited[NODE_CONFIRM_AWAITED_BYTES];
@@ -41,12 +42,14 @@ void tools_health_check(const char *dir, const struct catalog_value *status,
 	(void)tools_running_ask(dir, "member", &member, &ignored);
 	(void)tools_running_ask(dir, "harvests", &harvests, &ignored);
 	(void)tools_running_ask(dir, "hosted", &hosted, &ignored);
+	(void)tools_running_ask(dir, "passphrase", &passphrase, &ignored);
 	(void)node_datadir_charter(dir, &charter, &ignored); /* or NULL */
 	node_confirm_awaited(catalog_value_get(status, "signing"), awaited);
 	*health = (struct node_health){
 		.dir = dir, .charter = charter, .status = status, .member = member,
 		.revoked = revoked, .harvests = harvests, .awaited = awaited,
 		.lost_keys = catalog_value_get(hosted, "lost"),
+		.passphrase = catalog_value_get_text(passphrase, "problem"),
 		.with_node = node_trust_count_with_node(status),
 		.omits_events = strcmp(level, "error") == 0 || strcmp(level, "warning") == 0,
 		.lacks_contact = tools_health_setting(settings, "public-url")[0] != '\0' &&
@@ -57,6 +60,7 @@ void tools_health_check(const char *dir, const struct catalog_value *status,
 	catalog_value_free(revoked);
 	catalog_value_free(member);
 	catalog_value_free(hosted);
+	catalog_value_free(passphrase);
 	catalog_value_free(harvests);
 }
 
