@@ -2,6 +2,7 @@
 EXTRA_DIST += %D%/examples.py %D%/https_server.py %D%/proxied.sh %D%/unit_mounts.sh
 DEFAULT_TESTS += %D%/test_package.sh
 SERVICES_TESTS += %D%/test_chart.py %D%/test_compose_setup.py
+EXTRA_DIST += %D%/bucket.py
 EXTENDED_TESTS += %D%/test_editor_unit.sh
 EXTENDED_TESTS += %D%/test_harvest_unit.sh
 SERVICES_TESTS += %D%/test_keyless.sh

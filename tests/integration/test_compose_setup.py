@@ -18,6 +18,7 @@ import threading
 from pathlib import Path
 
 import yaml
+from bucket import Bucket
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "editor"))
 from runner import run_tests  # noqa: E402
@@ -263,13 +264,78 @@ def test_private_authority() -> None:
 
 
 def test_bucket_in_the_host_name() -> None:
+    """The real restic gets a reserved domain instead of the cloud's, and reaches only the proxy on loopback."""
+    host = Machine(FOUNDER)
+    bucket = Bucket(repository.create(host.top / "bucket"))
+    (host.top / "bin/restic").write_text('#!/bin/bash\n'
+                                         'RESTIC_REPOSITORY=${RESTIC_REPOSITORY/%\\/backups/.invalid/backups} '
+                                         f'exec {shutil.which("restic")} "$@"\n')
+    (host.top / "bin/restic").chmod(0o755)
+    secret = f"RESTIC_PASSWORD={repository.PASSWORD}\nAWS_ACCESS_KEY_ID=a\nAWS_SECRET_ACCESS_KEY=b\n"
+    (host.top / "backup-secret").write_text(secret)
+    output = host.up(BACKUP_TO="s3:http://cos.ap-beijing.myqcloud.com/backups", HTTP_PROXY=bucket.url)
+    assert "FAILED" not in output and list(bucket.folder.glob("snapshots/*")), output
+    assert not bucket.refused and bucket.regions == {"ap-beijing"}
+
+    for address, options, region in (("cos-internal.ap-shanghai.tencentcos.cn", "", "ap-shanghai"),
+                                     ("obs.cn-north-4.myhuaweicloud.com", "", "cn-north-4"),
+                                     ("tos-s3-cn-beijing.volces.com", "", "cn-beijing"),
+                                     ("cos.accelerate.myqcloud.com", "s3.region=own", "own"),
+                                     ("storage", "-o s3.bucket-lookup=dns -o s3.region=east", "east")):
+        bucket.regions.clear()
+        host.env["BACKUP_TO"] = f"s3:http://{address}/backups"
+        (host.top / "backup-secret").write_text(f"{secret}OFFSITE_OPTIONS={options}\n")
+        sheet = host.run("fedcat-offsite", "sheet", host.latest)
+        assert not bucket.refused and bucket.regions == {region} and f"OFFSITE_OPTIONS='{options}'" in sheet, sheet
+    host.extract("recover", sheet.split()[3], stdin="".join(re.findall(r" +export .*\n", sheet)))
+    (host.top / "backup-secret").write_text(secret)
+    assert "Refused" in host.run("fedcat-offsite", "restic", "snapshots", status=1) and bucket.refused
+    (host.top / "backup-secret").write_text(f"{secret}OFFSITE_OPTIONS=-o a.b=$(id)\n")
+    assert "is not valid" in host.run("fedcat-offsite", "init", status=1)
+
+
+def test_old_names_stay_served() -> None:
+    host = Machine(FOUNDER | {"MEMBER_SITES": "sec=own.invalid"})
+
+    def sites(**changes: str | None) -> list[str]:
+        assert "does not publish" not in host.up(**changes)
+        return re.findall(r"(?m)^(\S+) \{", (host.node / "proxy-sites/members.caddy").read_text())
+
+    assert sites() == ["own.invalid"]
+    assert sites(PORTAL_HOST="second.invalid") == ["data.sec.invalid", "own.invalid"]
+    assert sites(PORTAL_HOST="third.invalid", OLD_PORTAL_HOSTS="a.invalid DATA.sec.invalid") == \
+        ["second.invalid", "own.invalid"]
+    assert sites(**HOSTS, OLD_PORTAL_HOSTS=None) == ["second.invalid", "third.invalid", "own.invalid"]
+    host.run("setup-member", "--old-urls", "")
+    assert sites() == ["own.invalid"]
+    assert "PORTAL_HOST has the port 8443, which Compose does not" in host.up(PORTAL_HOST="data.sec.invalid:8443")
+    assert sites(HTTP_PORT="8080") == ["data.sec.invalid", "own.invalid"]
+
+
+def test_footer_with_a_fragment() -> None:
+    host, line = Machine(FOUNDER), "[京ICP备1号](https://beian.invalid/#/Integrated/index)"
+    for text in line, line, line + " © Trade":
+        assert "ignored" not in host.up(FEDCAT_SITE_FOOTER=text) and host.settings()["site-footer"] == text
+    assert "FEDCAT_SITE_FOOTER in .env is ignored" in host.up(FEDCAT_SITE_FOOTER="Room #1")
+
+
+def test_windows_line_ends() -> None:
+    host = Machine(FOUNDER)
+    (host.top / "backup-secret").write_text(f"\ufeffRESTIC_PASSWORD={repository.PASSWORD}\r\nA=b\r\n")
+    output = host.up(BACKUP_TO=str(repository.create(host.top / "repository")))
+    assert "overrides" not in output and "FAILED" not in output, output
+
+
+def test_first_steps_with_the_image() -> None:
     host = Machine({})
-    (host.top / "backup-secret").write_text("RESTIC_PASSWORD=a")
-    (host.top / "bin/restic").symlink_to("/bin/echo")
-    for address, is_needed in (("https://cos.ap-beijing.myqcloud.com/b", True), ("a.invalid/a.myqcloud.com", False),
-                               ("obs.cn-north-4.myhuaweicloud.com:443/b", True), ("b.cos.ap.myqcloud.com/a", False)):
-        host.env["BACKUP_TO"] = "s3:" + address
-        assert ("-o s3.bucket-lookup=dns" in host.run("fedcat-offsite", "restic", "init")) == is_needed, address
+    output = host.run("fedcatd", status=1)
+    assert all(words in output for words in (" trial\n", " compose | tar -x", "FEDCAT_JOIN_AS=")), output
+    with tempfile.TemporaryDirectory() as folder:
+        os.chmod(folder, 0o555)
+        user = ["setpriv", "--bounding-set=-dac_override"] if os.geteuid() == 0 else []
+        output = host.run(*user, "fedcatd", "--dir", folder, f"--join=http://127.0.0.1:{CLOSED.getsockname()[1]}",
+                          "--join-as=a=A,country=KE", status=1)
+    assert f"chown -R {os.geteuid()}" in output and "retrying" not in output, output
 
 
 def test_rest_credentials() -> None:

@@ -142,7 +142,7 @@ setting() {
 
 # with_setting NAME TEXT: copy a configuration file from standard input, with one setting changed, added or removed.
 with_setting() {
-	local lines i end=0 is_found='' pattern=$'^(\xef\xbb\xbf)?[[:space:]]*(\\[|([a-z0-9-]+)[[:space:]]*=[^#]*(#.*)?)'
+	local lines i comment end=0 is_found='' pattern=$'^(\xef\xbb\xbf)?[[:space:]]*(\\[|([a-z0-9-]+)[[:space:]]*=[^#]*(#.*)?)'
 	mapfile -t lines
 	for i in "${!lines[@]}"; do
 		[[ ${lines[i]} =~ $pattern ]] || continue
@@ -150,7 +150,11 @@ with_setting() {
 		end=$((i + 1))
 		[[ ${BASH_REMATCH[3]} == "$1" ]] || continue
 		is_found=yes
-		if [[ $2 ]]; then lines[i]="$1 = $2${BASH_REMATCH[4]:+ ${BASH_REMATCH[4]}}"; else unset "lines[i]"; fi
+		comment=${BASH_REMATCH[4]}
+		if [[ $1 == site-* && ${lines[i]} == *://* ]]; then # a link can have a fragment
+			[[ ${lines[i]} =~ [[:space:]](#.*) ]] && comment=${BASH_REMATCH[1]} || comment=
+		fi
+		if [[ $2 ]]; then lines[i]="$1 = $2${comment:+ $comment}"; else unset "lines[i]"; fi
 	done
 	if [[ -z $is_found && $2 ]]; then lines=("${lines[@]:0:end}" "$1 = $2" "${lines[@]:end}"); fi
 	printf '%s\n' "${lines[@]#$'\xef\xbb\xbf'}"

@@ -90,8 +90,9 @@ direct_key() {
 
 # direct_problem VARIABLE KEY: print why the variable cannot be stored.
 direct_problem() {
-	local trial
-	if [[ ${!1} == *[[:cntrl:]]* || (${!1} == *\#* && $1 != FEDCAT_SITE_COLOUR) ]]; then
+	local trial text=${!1}
+	[[ $1 != FEDCAT_SITE_* ]] || text=$(sed -E 's#://\S*##g' <<<"$text") # a link can have a fragment
+	if [[ ${!1} == *[[:cntrl:]]* || ($text == *\#* && $1 != FEDCAT_SITE_COLOUR) ]]; then
 		echo "expected one line without #"
 	elif [[ $2 == editor\ * ]]; then
 		[[ $(fedcat editor serve --help) == *"  --${2#* } "* && ${2#* } != @(dir|json|help) ]] || echo "unknown setting"
@@ -157,6 +158,10 @@ read_variables() {
 	[[ -z ${BACKUP_TO-} ]] || grep -qs 'RESTIC_PASSWORD=.' "${OFFSITE_SETTINGS-}" ||
 		fail bad-request "BACKUP_TO requires a BACKUP_SECRET_FILE with a line RESTIC_PASSWORD=TEXT, which user $EUID can read"
 	[[ -z ${MAIL_PASSWORD-} || -z ${MAIL_PASSWORD_FILE-} ]] || fail bad-request "set either MAIL_PASSWORD_FILE or MAIL_PASSWORD in .env"
+	for name in OFFSITE_{OPTIONS,KEEP_DAYS}; do # the service offsite does not get .env
+		[[ -z ${!name-} ]] || add_step "$name in .env is ignored. Move the line to BACKUP_SECRET_FILE."
+		unset "$name"
+	done
 	password=${MAIL_PASSWORD-}
 	unset MAIL_PASSWORD
 	is_given mail-password-file || given[mail-password-file]='' value[mail-password-file]=''
@@ -196,16 +201,32 @@ update_file() {
 	(mkdir -p "${1%/*}" && write_file "$1" 644 <<<"$2") || :
 }
 
-# Print a site for each member's domain, for the Caddyfile.  Caddy refuses a host name that it already has.
-render_member_sites() {
-	local item list others=${OLD_PORTAL_HOSTS-}
-	others=${others,,}
-	list=$(setting "$dir/config" member-sites)
-	echo "# Written by fedcat setup from the setting member-sites."
-	for item in ${list//,/ }; do
-		if [[ ${item,,} =~ =($HOST)$ && " ${others//,/ } " != *" ${BASH_REMATCH[1]} "* ]]; then
-			printf '%s {\n\timport certificate\n\timport portal\n}\n' "${BASH_REMATCH[1]}"
-		fi
+# Print a site for each old name of the portal and each member's domain, for the Caddyfile.  Caddy refuses an address that
+# it already has.
+render_sites() {
+	local url urls scheme host port prefix
+	local -A served=()
+	split_urls "${PORTAL_HOST-},${EDITOR_HOST-},${OLD_PORTAL_HOSTS-}"
+	for url in "${urls[@]}"; do ! split_url "$url" || served[$host:$port]=yes; done
+	split_urls "$(setting "$dir/config" old-urls),$(setting "$dir/editor/config" old-inbox-urls),$(
+		setting "$dir/config" member-sites | sed -E 's/[a-z0-9-]+\s*=\s*//g')"
+	echo "# Written by fedcat setup from the settings old-urls, old-inbox-urls and member-sites."
+	for url in "${urls[@]}"; do
+		split_url "$url" && [[ $scheme == https && ! -v served[$host:$port] ]] || continue
+		served[$host:$port]=yes
+		[[ $port == 443 ]] || host+=:$port
+		printf '%s {\n\timport certificate\n\timport portal\n}\n' "$host"
+	done
+}
+
+# compose.yaml publishes 80 and 443, but compose.override.yaml may publish more.
+check_ports() {
+	local name
+	[[ -z ${HTTP_PORT-} ]] || return 0
+	for name in PORTAL_HOST EDITOR_HOST; do
+		[[ ! ${!name-} =~ :([0-9]+)(/|$) || ${BASH_REMATCH[1]} == 443 ]] ||
+			add_step "Warning: $name has the port ${BASH_REMATCH[1]}, which Compose does not publish. Remove the port, \
+publish it for the service caddy in compose.override.yaml, or set HTTP_PORT behind your own proxy."
 	done
 }
 
@@ -301,6 +322,7 @@ check_unused_links() {
 }
 
 check_compose() {
+	check_ports
 	check_member_title
 	check_unused_links
 	check_restored_settings
@@ -312,7 +334,7 @@ finish_compose() {
 	if is_given dry-run; then return; fi
 	update_file "$dir/container/env" "${env_text%$'\n'}"
 	[[ ! -v variable_of[officers] || $state == waiting ]] || update_file "$dir/container/officers" "${given[officers]//,/$'\n'}"
-	update_file "$dir/proxy-sites/members.caddy" "$(render_member_sites)"
+	update_file "$dir/proxy-sites/members.caddy" "$(render_sites)"
 	prepare-volume
 	check_repository
 }

@@ -1,7 +1,7 @@
 #!/bin/bash
 # usage: fedcat-offsite upload [BACKUP]     send a backup to the restic repository, and expire old snapshots
 #        fedcat-offsite sheet [BACKUP]      print the recovery sheet, which contains the password
-#        fedcat-offsite try [BACKUP]        restore the newest snapshot into a temporary directory
+#        fedcat-offsite try [BACKUP]        restore the sheet's snapshot into a temporary directory
 #        fedcat-offsite take-over [BACKUP]  make this copy of the node the newest, which stops all others
 #        fedcat-offsite restore [ID]        restore the snapshot that the alert of a reverted machine names
 #        fedcat-offsite init [MEMBER]       create the repository unless it exists; refuse if it has backups of MEMBER
@@ -9,7 +9,8 @@
 #
 # BACKUP is a directory that `fedcat backup` has written.  The settings are restic's environment variables, and the
 # NAME=VALUE lines of the file OFFSITE_SETTINGS (/etc/fedcat-offsite.env).  OFFSITE_KEEP_DAYS is the number of daily
-# snapshots to keep (30; 0 expires none).  The result is recorded in FEDCAT_DIR/offsite for `fedcat health`.
+# snapshots to keep (30; 0 expires none), and OFFSITE_OPTIONS has options for restic, such as -o s3.region=REGION.  The
+# result is recorded in FEDCAT_DIR/offsite for `fedcat health`.
 set -euo pipefail
 export LC_ALL=C
 umask 077
@@ -23,7 +24,7 @@ MARK='[1-9][0-9]{0,14}\.[0-9a-f]{16}'
 node=${FEDCAT_DIR:-$SERVICE_DIR}
 names=(RESTIC_REPOSITORY RESTIC_PASSWORD) # of the variables for the sheet
 restic=(restic)                           # with the options that the storage needs
-snapshots='' counter=0 rival='' authority=''
+snapshots='' is_dated_ahead='' counter=0 rival='' authority=''
 backup='' tag='' output='' success_s=0 generation='' scratch='' transcript=''
 
 fail() {
@@ -74,13 +75,33 @@ read_settings() {
 	pass_credentials
 }
 
-# Tencent COS and Huawei OBS accept a bucket only in the host name, where the address may already have it.  Unlike
-# --cacert, SSL_CERT_FILE keeps the authorities in /etc/ssl/certs.
+# The sheet prints these words in a command, so none may need quotation marks.  NAME=VALUE alone stands for -o NAME=VALUE.
+read_options() {
+	local word words
+	read -ra words <<<"${OFFSITE_OPTIONS-}"
+	for word in "${words[@]}"; do
+		[[ $word =~ ^[A-Za-z0-9._=:/,@+-]+$ ]] ||
+			fail "OFFSITE_OPTIONS: ${word@Q} is not valid; expected options such as -o s3.bucket-lookup=dns, without quotation marks"
+		[[ $word != [a-z]*.*=* || ${restic[-1]} == -@(o|-option) ]] || restic+=(-o)
+		restic+=("$word")
+	done
+	[[ -z ${OFFSITE_OPTIONS-} || " ${names[*]} " == *' OFFSITE_OPTIONS '* ]] || names+=(OFFSITE_OPTIONS)
+}
+
+# default_option NAME VALUE: restic refuses two values for one option.
+default_option() { [[ ${restic[*]} == *"$1="* ]] || restic+=(-o "$1=$2"); }
+
+# Tencent COS, Huawei OBS and Volcengine TOS accept a bucket only in the host name, where the address may already have
+# it.  Unless restic 0.14 is given the region, it first asks for that with the bucket in the path.  Unlike --cacert,
+# SSL_CERT_FILE keeps the authorities in /etc/ssl/certs.
 adapt_to_storage() {
 	local host mounted=${FEDCAT_CA_FILE:-${SECRETS_DIR:-/run/secrets}/ca}
-	if [[ ${RESTIC_REPOSITORY,,} =~ ^s3:(https?://|//)?([^/:]+) ]]; then
-		host=${BASH_REMATCH[2]}
-		[[ $host != *.@(myqcloud|myhuaweicloud).com || $host == *.@(cos|obs).* ]] || restic+=(-o s3.bucket-lookup=dns)
+	read_options
+	if [[ ${RESTIC_REPOSITORY,,} =~ ^s3:(https?://|//)?([^/:]+) ]] && host=${BASH_REMATCH[2]} &&
+		[[ $host == *.@(myqcloud.com|tencentcos.cn|myhuaweicloud.com|volces.com|ivolces.com) ]]; then
+		[[ $host == *.@(cos.|cos-internal.|obs.|tos-s3-)* ]] || default_option s3.bucket-lookup dns
+		[[ ${AWS_DEFAULT_REGION-} || ! $host =~ ([a-z0-9-]+)\.[a-z]+\.[a-z]+$ ]] ||
+			default_option s3.region "${BASH_REMATCH[1]#tos-s3-}"
 	fi
 	if [[ ${OFFSITE_PLATFORM-} && -f $mounted && -s $mounted ]]; then
 		authority=ca.pem # its name in a recovery
@@ -171,17 +192,26 @@ restore the node with its recovery sheet" >&2
 	exit 4
 }
 
-# Set `snapshots` to a line "main|aside HOST MARK ID TIME" for each snapshot of this node, the oldest first.
+# Set `snapshots` to a line "main|aside HOST MARK ID TIME" for each snapshot of this node, the oldest first.  awk gets
+# one string or brace of the JSON in each line.  A list that it cannot read must not pass for an empty one.
 read_snapshots() {
 	list_snapshots --tag "$tag" --tag "$tag-aside" || return
-	snapshots=$(grep -oE "\"(time|hostname|short_id)\": ?\"[^\"]*\"|\"$tag-aside\"|\"upload\.$MARK\"" <<<"$output" |
-		awk -F '"' -v tag="$tag" '
-			$2 == "time" { time = $4; sub(/\.[0-9]+/, "", time); kind = "main"; host = "-"; mark = "0.none" }
-			$2 == "hostname" { host = $4 }
-			$2 == tag "-aside" { kind = "aside" }
-			$2 ~ /^upload/ { mark = substr($2, 8) }
-			$2 == "short_id" && index(host, tag "-aside") != 1 { print kind, host, mark, $4, time }') || :
+	snapshots=$({ grep -oE '"([^"\]|\\.)*"|[{}]' <<<"$output" || :; } | awk -F '"' -v tag="$tag" '
+		$0 == "{" && !depth++ { time = id = ""; kind = "main"; host = "-"; mark = "0.none"; objects++ }
+		depth == 1 && key == "time" { time = $2; sub(/\.[0-9]+/, "", time) }
+		depth == 1 && key == "id" { id = substr($2, 1, 8) }
+		depth == 1 && key == "hostname" && $2 != "" { host = $2 }
+		key != "hostname" && $2 == tag "-aside" { kind = "aside" }
+		$2 ~ /^upload\.[1-9][0-9]*\.[0-9a-f]+$/ { mark = substr($2, 8) }
+		$0 == "}" && !--depth && id != "" && time != "" && ++rows && index(host, tag "-aside") != 1 { print kind, host, mark, id, time }
+		{ key = key ~ /^(time|id|hostname|username)$/ ? "" : $2 }
+		END { exit objects && !rows }') && return
+	output='error: cannot read the list of snapshots that this version of restic prints'
+	return 1
 }
+
+# Print "HOST MARK ID TIME" of the snapshot that `restic restore latest` chooses, which is the one with the highest date.
+latest_snapshot() { sed -n 's/^main //p' <<<"$snapshots" | tail -n 1; }
 
 # save NAME: replace a file in the node's directory offsite with standard input.
 save() {
@@ -206,13 +236,14 @@ lock_state() {
 	rm -rf "$node"/offsite/trial.*
 }
 
-take_over_command() {
+# own_command VERB: print the command with which the operator runs this script.
+own_command() {
 	local settings=${OFFSITE_SETTINGS:+ OFFSITE_SETTINGS=${OFFSITE_SETTINGS@Q}}
 	case ${OFFSITE_PLATFORM-}:$node:$backup in
-	compose:*) echo "docker compose exec offsite fedcat-offsite take-over" ;;
-	chart:*) echo "kubectl exec ${POD-} -c offsite -- fedcat-offsite take-over" ;;
-	":$SERVICE_DIR:$SERVICE_BACKUP") echo "sudo fedcat-offsite take-over" ;;
-	*) echo "env FEDCAT_DIR=${node@Q}$settings fedcat-offsite take-over ${backup@Q}" ;;
+	compose:*) echo "docker compose exec offsite fedcat-offsite $1" ;;
+	chart:*) echo "kubectl exec ${POD-} -c offsite -- fedcat-offsite $1" ;;
+	":$SERVICE_DIR:$SERVICE_BACKUP") echo "sudo fedcat-offsite $1" ;;
+	*) echo "env FEDCAT_DIR=${node@Q}$settings fedcat-offsite $1 ${backup@Q}" ;;
 	esac
 }
 
@@ -244,7 +275,7 @@ choose_generation() {
 		save generation <<<"$generation" || return
 	elif [[ $generation != "$highest" ]]; then
 		output='error: the repository has a newer generation'
-		take_over_command | save superseded
+		own_command take-over | save superseded
 		return 1
 	fi
 }
@@ -282,7 +313,7 @@ find_rival() {
 		return
 	fi
 	rival="the off-site snapshot $rival is from a clone, or from before this machine was reverted$other; uploads now get \
-the tag $tag-aside. Switch off any clone, and restore the snapshot; or, to keep this copy's data, run: $(take_over_command)"
+the tag $tag-aside. Switch off any clone, and restore the snapshot; or, to keep this copy's data, run: $(own_command take-over)"
 	printf '%s\n' "$rival" "restore $ids" "restore $other_id" | save aside || :
 }
 
@@ -300,12 +331,29 @@ next_mark() {
 	echo "$mark"
 }
 
+# The trial and all recovery sheets restore `latest`, so an upload must get the highest date.  If a clock was a day ahead,
+# the uploads of that day are dated one second apart, after the wrong one.  Nothing is deleted or changed for this, because
+# the storage may be append-only, and because it may be the present clock that is wrong.
+#
+# Print the date for this upload in UTC, unless the present time will do.
+later_date() {
+	local time
+	read -r _ _ _ time < <(latest_snapshot) && time=$(date -d "$time" +%s) && ((time >= EPOCHSECONDS)) || return 0
+	date -u -d "@$((time + 1))" '+%F %T'
+}
+
 # An incomplete snapshot must not become the latest.
 send() {
-	local status=0 time report mark host=$tag${generation:+.$generation}
+	local status=0 time date='' report mark host=$tag${generation:+.$generation}
 	time=$(<backup) mark=$(next_mark)
-	run_restic backup . --tag "$tag${rival:+-aside}" --host "$host" ${mark:+"--exclude=upload.$mark"} \
-		--ignore-inode --ignore-ctime || status=$?
+	[[ $rival ]] || date=$(later_date)
+	if [[ $date ]] && (($(date -u -d "$date" +%s) > EPOCHSECONDS + 600)); then
+		is_dated_ahead=yes
+		echo "This snapshot is dated $date UTC, so that it follows an earlier one. Either that one's clock was ahead, or \
+this machine's is behind."
+	fi
+	TZ=UTC run_restic backup . --tag "$tag${rival:+-aside}" --host "$host" ${mark:+"--exclude=upload.$mark"} \
+		${date:+"--time=$date"} --ignore-inode --ignore-ctime || status=$?
 	if [[ $status == 0 && ! $backup -ef . ]]; then
 		status=1 output+=$'\nerror: the backup was replaced during the upload'
 	fi
@@ -335,6 +383,14 @@ expire_aside() {
 	((${#ids[@]} == 0)) || run_restic forget "${ids[@]}"
 }
 
+# While the dates are ahead of the clock, they give no age, so count the uploads instead, 96 for each day.
+expire_by_count() {
+	local ids
+	[[ $is_dated_ahead ]] || return 0
+	mapfile -t ids < <(awk '$1 == "main" { print $4 }' <<<"$snapshots" | head -n -$(($1 * 96)))
+	((${#ids[@]} == 0)) || run_restic forget "${ids[@]}"
+}
+
 # Once a day, keep the last day's snapshots and one for each earlier day.  Counting days with snapshots, rather than
 # their age, means that a jump of the clock or a long outage cannot expire them all.
 expire() {
@@ -347,7 +403,8 @@ expire() {
 		return
 	fi
 	# The first pass makes room.  The second rewrites every file that has expired data, which may be erased text.
-	run_restic forget --tag "$tag" "${policy[@]}" --prune --max-unused unlimited && expire_aside "${policy[@]}" &&
+	expire_by_count "$days" && run_restic forget --tag "$tag" "${policy[@]}" --prune --max-unused unlimited &&
+		expire_aside "${policy[@]}" &&
 		run_restic prune --max-unused 0 && save expired <<<"$today"
 }
 
@@ -371,7 +428,7 @@ upload() {
 	if [[ -e $node/offsite/superseded ]]; then
 		record "this node has been recovered on another machine"
 		fail "nothing was uploaded: this node has been recovered on another machine; switch this copy off, \
-or stop the other and run: $(take_over_command)"
+or stop the other and run: $(own_command take-over)"
 	fi
 	record "$failure"
 	# Also after a failure, because this can make room in a full repository.
@@ -459,8 +516,22 @@ restore() {
 	rm "$node/offsite/restoring"
 }
 
+# Until the next upload, a repository from version 0.9.0 may have a snapshot with a wrong date on top.
+check_latest() {
+	local host mark id time newest
+	read_snapshots || fail "the trial restore failed: $(cause)"
+	read -r host mark id time < <(latest_snapshot) && [[ $mark != 0.none ]] || return 0
+	# Sort the lines "GENERATION HOST COUNTER ID".
+	newest=$(sed -nE "s/^main ($tag)(\.([0-9]+)\.\S+)? ([0-9]+)\.\S+ (\S+).*/0\3 \1\2 \4 \5/p" <<<"$snapshots" |
+		sort -s -k 1,1n -k 2,2 -k 3,3n | tail -n 1)
+	[[ $newest == *" $host ${mark%.*} "* ]] ||
+		fail "the recovery sheet would restore the snapshot $id ($time), but the last upload is ${newest##* }; to correct \
+this, run: $(own_command upload)"
+}
+
 # The attached files are left out, because there may be no room for another copy.
 try() {
+	check_latest
 	# In a container, the backup is read-only, and /tmp may be in memory.
 	if ! scratch=$(mktemp -d "${backup%/*}/trial.XXXXXX" 2>/dev/null); then
 		lock_state
@@ -470,6 +541,8 @@ try() {
 		--exclude '/editor/hosted/*/files' || fail "the trial restore failed: $(cause)"
 	fedcat restore "$scratch/backup" --dir "$scratch/node" >/dev/null || fail "the uploaded backup cannot be restored"
 	echo "The uploaded backup can be restored."
+	! grep -qsx wrong-passphrase "$scratch/backup/offsite/facts" ||
+		echo "Warning: its keys need the old passphrase, because the passphrase file did not open them; see 'fedcat doctor'."
 }
 
 # Print the settings for the sheet.  A shell reads them for the package, and read_settings() for containers, whose
@@ -605,9 +678,8 @@ END
 
 sheet() {
 	local hosts latest="restic restore latest --tag $tag --target"
-	RESTIC_SECONDS_MAX=120 list_snapshots --tag "$tag" ||
-		fail "cannot find a snapshot, so there is no sheet: $(cause)"
-	[[ $output == *'"short_id"'* ]] || fail "the repository has no snapshot of this node yet, so there is no sheet; see 'fedcat doctor'"
+	RESTIC_SECONDS_MAX=120 read_snapshots || fail "cannot find a snapshot, so there is no sheet: $(cause)"
+	[[ $(latest_snapshot) ]] || fail "the repository has no snapshot of this node yet, so there is no sheet; see 'fedcat doctor'"
 	hosts=$(sed -snE 's/#.*//; s/^\s*(public-url|url|inbox-url|address|old-urls|member-sites)\s*=//p' "$backup"/{,editor/}config \
 		2>/dev/null | tr -s ', \t\r' '\n' | sed -E 's#^(.*=|https?://)##; s#[/:].*##' | sort -u | xargs) || :
 	hosts=${OFFSITE_HOSTS:-$hosts}

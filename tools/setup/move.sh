@@ -164,6 +164,7 @@ check_move() {
 }
 
 plan_move() {
+	local command=--old-urls
 	plan_inbox
 	[[ ${old_url:-${value[url]}} == "${value[url]}" && ${old_editor_url:-${value[editor-url]}} == "${value[editor-url]}" &&
 		${old_inbox_url:-${value[inbox-url]}} == "${value[inbox-url]}" ]] || is_moving=yes
@@ -180,9 +181,12 @@ plan_move() {
 	if [[ $old_editor_url && $(origin_of "$old_editor_url") != "$(origin_of "${value[editor-url]}")" ]]; then
 		confirm_editor_host
 	fi
+	if is_in_compose; then command="'docker compose run --rm setup --old-urls LIST'"; fi
 	[[ -z ${value[old-urls]} ]] ||
 		add_step "Keep the old host names pointing to this server. Pages redirect, and the API and the inbox still work, \
-at these URLs. To drop one, give the others with --old-urls:" "${value[old-urls]//,/$'\n'}"
+at these URLs. To drop one, give the others with $command:" "${value[old-urls]//,/$'\n'}"
+	[[ -z ${value[old-urls]} || -z ${CERTIFICATE_FILE-} ]] || ! is_in_compose ||
+		add_step "The certificate in CERTIFICATE_FILE must have the old host names as well as the new ones."
 }
 
 # Each copy is beside its file, so that restoring it needs no disk space.

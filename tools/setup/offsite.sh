@@ -6,7 +6,7 @@ offsite_file=/etc/fedcat-offsite.env offsite_backup=/var/backups/fedcat-offsite/
 
 offsite_setting() {
 	[[ ! -r $offsite_file ]] ||
-		sed -nE "s/\r\$//; s/^(export +)?$1=//; T; s/^([\"'])(.*)\\1\$/\\2/; p" "$offsite_file" | tail -n 1
+		LC_ALL=C sed -nE "s/^\xef\xbb\xbf//; s/\s+\$//; /^\s*(export +)?$1=/!d; s///; s/^([\"'])(.*)\\1\$/\\2/; p" "$offsite_file" | tail -n 1
 }
 
 offsite() { OFFSITE_SETTINGS=$offsite_file "$@"; }
@@ -23,7 +23,7 @@ offsite_settings() {
 	local SSL_CERT_FILE=${RESTIC_CACERT:-${given[ca]:-${SSL_CERT_FILE-}}}
 	local -A prefixes=([s3]=AWS [b2]=B2 [azure]=AZURE [gs]=GOOGLE [swift]='OS|ST' [rclone]=RCLONE [rest]=RESTIC_REST)
 	name=${RESTIC_REPOSITORY%%:*}
-	names=$(echo RESTIC_REPOSITORY && compgen -e | grep -E "^((${prefixes[${name:-none}]:-none})_|OFFSITE_KEEP_DAYS$)") || :
+	names=$(echo RESTIC_REPOSITORY && compgen -e | grep -E "^((${prefixes[${name:-none}]:-none})_|OFFSITE_(KEEP_DAYS|OPTIONS)$)") || :
 	if [[ ${prefixes[${name:-none}]-} ]]; then
 		for name in {http,https,no}_proxy {HTTP,HTTPS,NO}_PROXY; do [[ ! -v $name ]] || names+=$'\n'$name; done
 		[[ ! -f $SSL_CERT_FILE ]] || SSL_CERT_FILE=$(realpath -s -- "$SSL_CERT_FILE") names+=$'\n'SSL_CERT_FILE

@@ -10,7 +10,8 @@ image:
   pullSecrets: []
 
 host: data.example.org
-# Earlier values of host.  Their pages are redirected, and their API and inbox keep working.
+# Earlier values of host.  List each one, because members have signed inbox addresses under it.  Their pages are
+# redirected, and their API and inbox keep working.
 oldHosts: []
 # Passkeys stop working if this name changes, and hosted members must first send their stored batches.
 editorHost: edit.example.org
