@@ -40,6 +40,17 @@ static bool has_two_digits(const char *text, int least, int most)
 }
 
 /* The number has six digits for a place, a date of birth, three digits and a check character. */
+/* Whether 18 characters are the credit code of an organisation (GB 32100), which may have only
+ * digits.  Those of companies start with 9, which no identity number does. */
+static bool is_credit_code(const char *word)
+{
+	int sum = word[CHINESE_LEN - 1] > '9' ? 29 : value_of(word[CHINESE_LEN - 1]);
+
+	for (int i = 0, weight = 1; i < CHINESE_LEN - 1; i++, weight = 3 * weight % 31)
+		sum += weight * value_of(word[i]);
+	return word[0] == '9' || sum % 31 == 0;
+}
+
 static enum verdict judge_chinese(const char *word, size_t len)
 {
 	int sum = 0;
@@ -49,10 +60,10 @@ static enum verdict judge_chinese(const char *word, size_t len)
 		return OTHER;
 	if (!has_two_digits(word, 11, 83) || !has_two_digits(word + 6, 19, 20) ||
 	    !has_two_digits(word + 10, 1, 12) || !has_two_digits(word + 12, 1, 31))
-		return INVALID;
+		return is_credit_code(word) ? OTHER : INVALID;
 	for (size_t i = 0; i < len; i++)
 		sum = (2 * sum + (word[i] > '9' ? 10 : value_of(word[i]))) % 11;
-	return sum == 1 ? VALID : INVALID;
+	return sum == 1 ? VALID : is_credit_code(word) ? OTHER : INVALID;
 }
 
 static int extend_remainder(int remainder, const char *text, size_t len)
