@@ -13,6 +13,7 @@
 #include "catalog/export/make.h"
 #include "catalog/export/person.h"
 #include "catalog/base/json.h"
+#include "catalog/format/written.h"
 
 #define AUTHOR_BYTES 512
 
@@ -448,6 +449,7 @@ static void attribute(struct reference *reference, char author[AUTHOR_BYTES])
 	bool is_own = !reference->has_doi &&
 		      catalog_value_get(item->listing, "landingPage") == NULL &&
 		      catalog_value_get(item->listing, "page") == NULL;
+	char written[CATALOG_WRITTEN_BYTES];
 
 	reference->publisher = catalog_export_facts_label(agent, "en", NULL, reference->site);
 	if (reference->publisher == NULL)
@@ -461,6 +463,9 @@ static void attribute(struct reference *reference, char author[AUTHOR_BYTES])
 		reference->author = author;
 		reference->member = NULL;
 	}
+	/* The day of signing does not stand in for a date that could not be read. */
+	is_own &= catalog_written_text(item->listing, "/issued", written)[0] == '\0' &&
+		  catalog_written_text(item->listing, "/modified", written)[0] == '\0';
 	if (is_own || catalog_export_facts_date(item)[0] != '\0')
 		(void)snprintf(reference->year, sizeof reference->year, "%.4s", reference->date);
 	else

@@ -3,6 +3,7 @@ libformat_a_SOURCES += \
 	%D%/ckan.c %D%/ckan.h \
 	%D%/contact.c %D%/contact.h \
 	%D%/datajson.c %D%/datajson.h \
+	%D%/written.c %D%/written.h \
 	%D%/dcat.c %D%/dcat.h \
 	%D%/dcat_forms.c %D%/dcat_forms.h \
 	%D%/graph.c %D%/graph.h \

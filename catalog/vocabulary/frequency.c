@@ -1,17 +1,20 @@
 #include "catalog/vocabulary/frequency.h"
 
 #include <stdbool.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "catalog/base/casefold.h"
+#include "catalog/base/one_of.h"
 #include "catalog/base/url.h"
 #include "catalog/base/wordlist.h"
 #include "catalog/vocabulary/fold.h"
 
 #define PHRASE_BYTES 80
 
-extern const struct catalog_wordlist catalog_list_frequency_terms, catalog_list_frequencies;
+extern const struct catalog_wordlist catalog_list_frequency_terms, catalog_list_frequencies,
+	catalog_list_frequency_rounded;
 
 /* Each takes what is at most so many days apart. */
 static const struct {
@@ -86,4 +89,22 @@ const char *catalog_frequency_find(const char *text, size_t len)
 	if (word == NULL)
 		word = of_phrase(at, tail.len);
 	return word != NULL ? word : of_interval(at, tail.len);
+}
+
+bool catalog_frequency_is_rounded(const char *text, size_t len)
+{
+	struct catalog_span tail = catalog_url_tail(text, len);
+	const char *at = (const char *)tail.bytes, *word = of_interval(text, len);
+	char interval[16];
+
+	if (word == NULL) {
+		while (tail.len > 0 && (at[tail.len - 1] == ' ' || at[tail.len - 1] == '.'))
+			tail.len--;
+		return catalog_fold_concept(&catalog_list_frequency_rounded, at, tail.len) != NULL;
+	}
+	(void)snprintf(interval, sizeof interval, "%.*s", (int)len, text); /* it fits */
+	return strcmp(word, "less than yearly") != 0 &&
+	       !catalog_one_of_words(
+		       strchr(interval, 'P'),
+		       "PT1S PT1H PT24H P1D P7D P1W P14D P2W P1M P2M P3M P6M P12M P1Y");
 }

@@ -29,6 +29,7 @@ libvocab_a_SOURCES += \
 	%D%/terms_wording.c %D%/terms_wording.h \
 	%D%/theme.c %D%/theme.h \
 	%D%/price.c %D%/price.h \
+	%D%/sale.c %D%/sale.h \
 	%D%/placeholder.c %D%/placeholder.h \
 	%D%/use.c %D%/use.h \
 	%D%/use_wording.c %D%/use_wording.h
@@ -48,6 +49,7 @@ VOCABULARY_LISTS = \
 	catalog/list/formats.c \
 	catalog/list/frequencies.c \
 	catalog/list/frequency_labels.c \
+	catalog/list/frequency_rounded.c \
 	catalog/list/frequency_terms.c \
 	catalog/list/inspire_labels.c \
 	catalog/list/interval_labels.c \

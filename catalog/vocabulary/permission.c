@@ -23,7 +23,8 @@
 extern const struct catalog_wordlist catalog_list_permissions_may, catalog_list_permissions_source,
 	catalog_list_permissions_about, catalog_list_permissions_nc, catalog_list_permissions_link,
 	catalog_list_permissions_first, catalog_list_permissions_nd, catalog_list_permissions_noun,
-	catalog_list_permission_stop_words;
+	catalog_list_permission_stop_words, catalog_list_permissions_everything,
+	catalog_list_permissions_commerce, catalog_list_permissions_sharing;
 
 enum role {
 	MAY = 1,    /* permits use */
@@ -244,4 +245,27 @@ bool catalog_permission_is_open(const char *text, size_t len)
 
 	return read_terms(text, len, MAY | SOURCE, &terms) == 0 &&
 	       (terms & ~(unsigned)CATALOG_LICENCES_SOURCE) == 0;
+}
+
+static bool mentions(const char *lower, const struct catalog_wordlist *phrases)
+{
+	for (size_t i = 0; i < phrases->count; i++)
+		if (memmem(lower, strlen(lower), phrases->entries[i].word, phrases->entries[i].len))
+			return true;
+	return false;
+}
+
+bool catalog_permission_names(const char *text, const char *purpose)
+{
+	char lower[3 * TEXT_MAX];
+
+	if (catalog_one_of_words(purpose, "research education"))
+		return true;
+	if (catalog_casefold_write(text, lower, sizeof lower) == 0)
+		return false;
+	return mentions(lower, &catalog_list_permissions_everything) ||
+	       (strcmp(purpose, "commercial") == 0 &&
+		mentions(lower, &catalog_list_permissions_commerce)) ||
+	       (strcmp(purpose, "redistribution") == 0 &&
+		mentions(lower, &catalog_list_permissions_sharing));
 }

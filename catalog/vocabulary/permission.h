@@ -22,4 +22,8 @@ int catalog_permission_read_limits(const char *text, size_t len, unsigned *ret_t
 /* Test whether text only permits use or requests attribution: "Please cite the source". */
 bool catalog_permission_is_open(const char *text, size_t len);
 
+/* Test whether a text that permits a purpose (catalog/vocabulary/terms.h) also names it.  Any
+ * permission to use covers research and education. */
+bool catalog_permission_names(const char *text, const char *purpose);
+
 #endif

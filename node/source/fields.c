@@ -11,6 +11,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
+#include "catalog/format/written.h"
 #include "catalog/ledger/publish/equivalent.h"
 #include "catalog/model/columns.h"
 #include "catalog/model/property.h"
@@ -234,6 +235,39 @@ static int add_columns(struct node_fields *fields, enum node_fields_side side,
 	return r;
 }
 
+/* The field of a text does not depend on the position of its file or period. */
+static int written_path(struct node_fields *fields, const char *path,
+			const struct catalog_value *text, uint64_t *ret_path)
+{
+	uint32_t hash = hash_text(fields, strrchr(path, '/'));
+	int r = mix_member(fields, "/extra", "text", text, &hash);
+
+	*ret_path = property_path(fields, "original") | hash | 1;
+	return r;
+}
+
+static int add_written(struct node_fields *fields, enum node_fields_side side,
+		       const struct catalog_value *listing)
+{
+	const struct catalog_value *originals = catalog_value_get(listing, "original");
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && catalog_value_type(originals) == CATALOG_VALUE_MAP &&
+			   i < catalog_value_count(originals);
+	     i++) {
+		struct node_field field = {.path = 0};
+		char room[CATALOG_WRITTEN_BYTES];
+		const char *path;
+		const struct catalog_value *text = catalog_value_at(originals, i, &path);
+
+		field.hash[side] = 1;
+		if (catalog_written_text(listing, path, room)[0] != '\0' &&
+		    (r = written_path(fields, path, text, &field.path)) == 0)
+			r = push(fields, &field);
+	}
+	return r;
+}
+
 static int add_listing(struct node_fields *fields, enum node_fields_side side,
 		       const struct catalog_value *listing)
 {
@@ -243,6 +277,7 @@ static int add_listing(struct node_fields *fields, enum node_fields_side side,
 
 	if (catalog_value_type(listing) != CATALOG_VALUE_MAP)
 		return 0;
+	r = add_written(fields, side, listing);
 	for (size_t i = 0; r == 0 && i < catalog_value_count(tables); i++)
 		r = add_columns(fields, side, catalog_value_at(tables, i, NULL));
 	for (size_t i = 0; r == 0 && i < catalog_value_count(listing); i++) {
@@ -317,6 +352,44 @@ struct node_field *node_fields_column(struct node_fields *fields, const struct c
 bool node_fields_is_column(const struct node_fields *fields, const struct node_field *field)
 {
 	return field->key == NULL && field->path >> 32 == property_path(fields, COLUMNS) >> 32;
+}
+
+bool node_fields_is_written(const struct node_fields *fields, const struct node_field *field)
+{
+	return (uint32_t)field->path != 0 &&
+	       field->path >> 32 == property_path(fields, "original") >> 32;
+}
+
+static const struct node_field *find(const struct node_fields *fields, uint64_t path)
+{
+	return bsearch(&(struct node_field){.path = path}, fields->items, fields->count,
+		       sizeof *fields->items, compare_fields);
+}
+
+bool node_fields_is_removed(int *error, struct node_fields *fields, const char *path,
+			    const struct catalog_value *text)
+{
+	const struct node_field *all = find(fields, property_path(fields, "original")), *field;
+	struct catalog_value *before;
+	uint64_t key = 0;
+	uint32_t hash = 0;
+
+	if (*error != 0 || all == NULL || !catalog_written_applies(path) ||
+	    (*error = written_path(fields, path, text, &key)) != 0 ||
+	    (field = find(fields, key)) == NULL || field->hash[NODE_FIELDS_LISTING] != 0)
+		return false;
+	if (field->hash[NODE_FIELDS_BASE] != 0)
+		return true;
+	/* The base of an earlier release has only one hash for all of "original". */
+	before = catalog_map_check(error,
+				   all->value[NODE_FIELDS_LISTING] != NULL
+					   ? catalog_value_clone(all->value[NODE_FIELDS_LISTING])
+					   : catalog_value_new_map());
+	catalog_map_put(error, before, path, catalog_value_clone(text));
+	if (*error == 0)
+		*error = mix_member(fields, "", "original", before, &hash);
+	catalog_value_free(before);
+	return hash != 0 && hash == all->hash[NODE_FIELDS_BASE];
 }
 
 /* Whether a value is a list of maps, each of which has such a list under a key, if one is given. */

@@ -59,6 +59,12 @@ int node_fields_column_hash(struct node_fields *fields, const struct catalog_val
 			    uint32_t *ret_hash);
 bool node_fields_is_column(const struct node_fields *fields, const struct node_field *field);
 
+/* So does each text that is shown as written (catalog/format/written.h).  The second function tells
+ * whether an edit has removed this member of the record's "original". */
+bool node_fields_is_written(const struct node_fields *fields, const struct node_field *field);
+bool node_fields_is_removed(int *error, struct node_fields *fields, const char *path,
+			    const struct catalog_value *text);
+
 /* Whether a field is the list of the dataset's tables, and has only such lists as values. */
 bool node_fields_is_tables(const struct node_field *field);
 

@@ -7,6 +7,7 @@
 #include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
 #include "catalog/vocabulary/attached.h"
+#include "catalog/vocabulary/permission.h"
 #include "catalog/vocabulary/terms.h"
 #include "catalog/vocabulary/use.h"
 #include "node/http/page/names.h"
@@ -109,6 +110,22 @@ void node_terms_add_reason(struct node_view *view, const struct catalog_value *b
 	node_view_copy(view, because, "why by");
 }
 
+/* Whether a permitted purpose is only inferred from terms in free text, which do not name it. */
+static bool is_inferred(const struct catalog_value *listing,
+			const struct catalog_use_licences *licences, const char *purpose)
+{
+	struct catalog_value *own = catalog_terms_read(listing);
+	bool is_stated = is(catalog_value_get(own, "purposes"), purpose, "permitted") ||
+			 catalog_value_get_bool(own, "custom");
+
+	catalog_value_free(own);
+	for (size_t i = 0; !is_stated && i < licences->count && i < CATALOG_USE_NAMES_MAX; i++)
+		if (licences->each[i].text != NULL && licences->each[i].licence.name[0] == '\0' &&
+		    !catalog_permission_names(licences->each[i].text, purpose))
+			return true;
+	return false;
+}
+
 /* Sort the purposes by their answers, unless none has one. */
 static void add_purposes(const struct node_page *page, struct node_view *view,
 			 const struct catalog_value *terms, const struct catalog_value *listing)
@@ -118,14 +135,19 @@ static void add_purposes(const struct node_page *page, struct node_view *view,
 	struct catalog_use_licences licences;
 	struct catalog_use other;
 	const char *purpose;
+	unsigned named = 0; /* a bit for each permitted purpose */
 	bool is_any;
 
 	/* A purpose that is not recognised is permitted only if the terms ban nothing. */
 	catalog_use_judge(listing, NULL, &(struct catalog_odrl_question){.purpose = "unrecognised"},
 			  &other, &licences);
 	is_any = other.answer == CATALOG_USE_YES;
-	for (size_t i = 0; (purpose = catalog_terms_purpose(i)) != NULL; i++)
-		is_any &= is(answers, purpose, "permitted");
+	for (size_t i = 0; (purpose = catalog_terms_purpose(i)) != NULL; i++) {
+		if (is(answers, purpose, "permitted") && !is_inferred(listing, &licences, purpose))
+			named |= 1U << i;
+		else
+			is_any = false;
+	}
 	node_view_flag(view, "any_purpose", is_any);
 	/* A fee, a licence's name and quoted conditions are not a summary. */
 	node_view_flag(view, "summarised",
@@ -141,7 +163,7 @@ static void add_purposes(const struct node_page *page, struct node_view *view,
 		return;
 	for (size_t i = 0; (purpose = catalog_terms_purpose(i)) != NULL; i++)
 		node_page_label(page,
-				is(answers, purpose, "permitted")    ? permitted
+				(named & 1U << i) != 0               ? permitted
 				: is(answers, purpose, "prohibited") ? prohibited
 								     : undecided,
 				NULL, node_terms_english(purpose));

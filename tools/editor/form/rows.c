@@ -10,6 +10,7 @@
 #include "catalog/base/json.h"
 #include "catalog/base/value_get.h"
 #include "catalog/format/text/text.h"
+#include "catalog/format/written.h"
 #include "catalog/model/scanned.h"
 #include "catalog/model/translations.h"
 #include "catalog/vocabulary/terms.h"
@@ -439,6 +440,35 @@ static void add_members(struct rows *rows, const struct field *field)
 static void add_part(struct rows *rows, enum catalog_property_type class,
 		     const struct catalog_value *part, const char *path, const char *context);
 
+/* Offer to delete the source's text, which the dataset's page shows while there is no value. */
+static void add_written(struct rows *rows, const char *path, const char *label)
+{
+	char text[CATALOG_WRITTEN_BYTES], key[EDITOR_FORM_KEY_BYTES];
+	struct node_view *row;
+
+	if (catalog_written_text(rows->work, path, text)[0] == '\0')
+		return;
+	rows->attention++;
+	row = add_row(rows, "written", NULL, translate(rows, label));
+	editor_form_model_key(path, key);
+	node_view_print(row, "path", "/original/%s", key);
+	node_view_text(row, "place", path);
+	node_view_text(row, "value", text);
+}
+
+/* Likewise for a part of which nothing was converted, so that it is not stored. */
+static void add_written_part(struct rows *rows, const struct field *field, size_t index)
+{
+	for (const struct catalog_property *property =
+		     catalog_property_table[field->property->type].properties;
+	     property->name != NULL; property++) {
+		char path[EDITOR_FORM_PATH_BYTES];
+
+		snprintf(path, sizeof path, "%.140s/%zu/%.60s", field->path, index, property->name);
+		add_written(rows, path, editor_wording_of(property).label);
+	}
+}
+
 static void add_parts(struct rows *rows, const struct field *field)
 {
 	const struct catalog_value *list = catalog_value_get(field->part, field->property->name);
@@ -475,6 +505,7 @@ static void add_parts(struct rows *rows, const struct field *field)
 		node_view_text(add_row(rows, "remove", NULL, heading), "path", path);
 		end_group(rows);
 	}
+	add_written_part(rows, field, count);
 	if (is_files)
 		add_row(rows, "attach", NULL, "");
 	node_view_text(add_row(rows, "add", NULL, translate(rows, field->wording.add)), "path",
@@ -519,6 +550,7 @@ static void add_field(struct rows *rows, const struct field *field)
 	} else {
 		add_value(rows, field);
 	}
+	add_written(rows, field->path, field->wording.label);
 }
 
 /* The form starts with these properties of the listing, and folds the others. */

@@ -11,6 +11,7 @@
 #include "catalog/base/values.h"
 #include "catalog/format/build/hidden.h"
 #include "catalog/format/input_counts.h"
+#include "catalog/format/written.h"
 #include "catalog/model/exact.h"
 #include "node/hosting/limits.h"
 #include "node/source/hold.h"
@@ -256,8 +257,10 @@ static int add_example(struct editor_review *review, struct node_view *list,
 	    (r = editor_item_decode(item.record.len > 0 ? item.record : item.listing, &record)) ==
 		    0) {
 		struct node_view *view = node_view_map(list, NULL);
+		char text[CATALOG_WRITTEN_BYTES];
 
 		editor_review_add_place(view, item.place);
+		node_view_text(view, "written", catalog_written_text(record, path, text));
 		node_view_flag(view, "is_new", row->is_open && review->summary->old_source != NULL);
 		editor_changes_add_value(&review->request->page, node_view_map(view, "before"),
 					 NULL, catalog_value_at(pair, 1, NULL));
@@ -276,6 +279,10 @@ static int add_repair(struct editor_review *review, struct node_view *view,
 	int r = 0;
 
 	node_view_copy(view, finding, "what count");
+	node_view_flag(view, "as_written",
+		       catalog_one_of_words(catalog_value_get_text(finding, "kind"),
+					    "language issued modified temporal.start temporal.end "
+					    "distribution.byteSize"));
 	editor_review_add_field(review, view, catalog_value_get_text(finding, "kind"));
 	for (size_t i = 0; r == 0 && i < examples->count; i++)
 		r = add_example(review, list, finding, &examples->rows[i]);

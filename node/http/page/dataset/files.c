@@ -7,6 +7,7 @@
 
 #include "catalog/base/utf8.h"
 #include "catalog/format/contact.h"
+#include "catalog/format/written.h"
 #include "catalog/model/columns.h"
 #include "catalog/model/file.h"
 #include "catalog/model/listing.h"
@@ -43,9 +44,11 @@ struct files {
 	size_t table_count;                   /* files that have rows, or may have */
 	int64_t rows;                         /* of the last of them; 0 if unknown */
 	const struct catalog_value *featured; /* the distribution in the section "Data" */
-	const struct catalog_value *main;     /* the first distribution with the best reach */
+	size_t main;                          /* the first distribution with the best reach */
 	enum reach reach;
 	struct node_view *bare_formats; /* see is_bare() */
+	struct node_view *bare_sizes;
+	size_t sized_count;
 	size_t bare_count;              /* with a withheld sample, which has no row either */
 	bool has_sample;
 	bool is_checkable; /* a file has a digest that check.js can compute */
@@ -250,19 +253,41 @@ static int64_t count_rows(const struct catalog_value *one)
 	return catalog_scanned_read(one, &scan) && scan.rows > 0 ? scan.rows : 0;
 }
 
+/* NULL after the last distribution. */
+static const struct catalog_value *file_at(const struct files *files, size_t index)
+{
+	const struct catalog_value *all = catalog_value_get(files->listing, "distribution");
+
+	return index < catalog_value_count(all) ? catalog_value_at(all, index, NULL) : NULL;
+}
+
+/* Add the size of a distribution, or the source's text for it, to a view that may be NULL.  Returns
+ * whether it has either. */
+static bool add_size(const struct files *files, struct node_view *view, size_t index)
+{
+	int64_t bytes = catalog_value_get_int(file_at(files, index), "byteSize", 0);
+	char text[CATALOG_WRITTEN_BYTES];
+
+	if (catalog_written_member(files->listing, "distribution", index, "byteSize", text)[0] !=
+	    '\0')
+		node_view_text(view, "size", text);
+	else
+		node_view_bytes(view, "size", bytes > 0 ? bytes : 0);
+	return bytes > 0 || text[0] != '\0';
+}
+
 /* The link to the data, in the form that its address allows.  A bucket that refuses anonymous
  * requests gets neither a link nor a command. */
-static enum reach add_access(const struct files *files, struct node_view *view,
-			     const struct catalog_value *one)
+static enum reach add_access(const struct files *files, struct node_view *view, size_t index)
 {
+	const struct catalog_value *one = file_at(files, index);
 	const char *download = catalog_value_get_text(one, "downloadURL");
 	const char *url = download[0] != '\0' ? download : catalog_value_get_text(one, "accessURL");
-	int64_t bytes = catalog_value_get_int(one, "byteSize", 0);
 	struct catalog_attached attached;
 	struct catalog_storage storage;
 
 	add_format(files->page, view, one);
-	node_view_bytes(view, "size", bytes > 0 ? bytes : 0);
+	add_size(files, view, index);
 	node_view_count(view, "row_count", count_rows(one));
 	if (catalog_attached_read(files->access->id, one, &attached))
 		node_view_text(view, "attached_name", attached.label);
@@ -319,23 +344,34 @@ static void add_properties(const struct node_page *page, struct node_view *list,
 	}
 }
 
-/* Whether a distribution only names a format, as the rows of a closed register do. */
-static bool is_bare(const struct catalog_value *one)
+/* Whether a distribution only names a format, as the rows of a closed register do, or a size.  With
+ * both, it is a file of its own if others have sizes too. */
+static bool is_bare(const struct files *files, size_t index)
 {
+	const struct catalog_value *one = file_at(files, index);
 	size_t named = (catalog_value_get(one, "format") != NULL) +
 		       (catalog_value_get(one, "mediaType") != NULL);
 
-	return named > 0 && named == catalog_value_count(one);
+	return named + (catalog_value_get(one, "byteSize") != NULL) == catalog_value_count(one) &&
+	       (named == 0 || files->sized_count < 2 || !add_size(files, NULL, index));
 }
 
-/* Add the formats after the first of a bare distribution such as "CSV and XLS". */
-static void add_further_formats(struct files *files, const struct catalog_value *one)
+/* Add the size and the formats of a bare distribution, which may name several: "CSV and XLS". */
+static void add_bare(struct files *files, size_t index)
 {
+	const struct catalog_value *one = file_at(files, index);
 	const char *text = catalog_value_get_text(one, "format");
 	struct catalog_span formats[CATALOG_FORMAT_NAMES_MAX];
 	size_t count = catalog_format_find_all(text, strlen(text), formats);
 	char name[FORMAT_MAX + 1];
 
+	if (add_size(files, NULL, index))
+		(void)add_size(files, node_view_map(files->bare_sizes, NULL),
+			       index); /* it has one */
+	if (count == 1 && formats[0].len > FORMAT_MAX)
+		node_view_text(node_view_map(files->bare_formats, NULL), "format", text);
+	else if (count > 0 || catalog_value_get(one, "mediaType") != NULL)
+		add_format(files->page, node_view_map(files->bare_formats, NULL), one);
 	for (size_t i = 1; i < count; i++) {
 		(void)snprintf(name, sizeof name, "%.*s", (int)formats[i].len,
 			       (const char *)formats[i].bytes); /* known names fit */
@@ -366,24 +402,26 @@ static void add_files(struct files *files, struct node_view *parent, size_t from
 			files->bare_count++;
 			continue;
 		}
-		view = node_view_map(is_bare(one) ? files->bare_formats : list, NULL);
-		if (is_bare(one))
-			add_further_formats(files, one);
+		if (is_bare(files, i)) {
+			add_bare(files, i);
+			files->bare_count++;
+			continue;
+		}
+		view = node_view_map(list, NULL);
 		node_view_flag(view, "is_sample", is_sample);
 		files->has_sample |= is_sample;
-		files->bare_count += is_bare(one);
 		node_files_add_title(page, view, listing, one);
 		about = catalog_listing_text(catalog_value_get(one, "description"), page->texts,
 					     &tag);
 		add_description(files, view, "description", about, tag);
-		reach = add_access(files, view, one);
+		reach = add_access(files, view, i);
 		if (!is_sample && (reach == REACH_DATA || count_rows(one) > 0)) {
 			files->table_count++;
 			files->rows = count_rows(one);
 		}
 		if (!is_sample && reach > files->reach) {
 			files->reach = reach;
-			files->main = one;
+			files->main = i;
 		}
 		node_view_flag(view, "data", reach == REACH_DATA);
 		add_checksum(files, view, one);
@@ -442,7 +480,8 @@ static const char *add_action(const struct files *files, const char *service)
 		add_access(files, view, files->main);
 		if (files->reach > REACH_LINK)
 			return "download";
-		return strcmp(catalog_value_get_text(files->main, "accessURL"), landing) == 0 &&
+		return strcmp(catalog_value_get_text(file_at(files, files->main), "accessURL"),
+			      landing) == 0 &&
 				       is_web(landing)
 			       ? "source"
 			       : "link";
@@ -466,10 +505,14 @@ bool node_files_add(struct node_page *page, const struct catalog_value *show,
 		.access = access,
 		.featured = featured,
 		.bare_formats = node_view_list(page->view, "bare_formats"),
+		.bare_sizes = node_view_list(page->view, "bare_sizes"),
 	};
 	const char *service = add_services(page, listing), *kind;
 	bool is_lone;
 
+	for (size_t i = 0; i < count && files.sized_count < 2; i++)
+		files.sized_count += add_size(&files, NULL, i);
+	add_bare(&files, count); /* a size that was not converted, and has no distribution */
 	add_files(&files, page->view, 0, SHOWN);
 	if (count > SHOWN) {
 		struct node_view *view = node_view_map(page->view, "folded");

@@ -1,0 +1,27 @@
+/* catalog/vocabulary/sale.h - the words of catalog/data/release.txt for the state of a product.
+ *
+ * Texts are normalised as headings (catalog/base/heading.h), and must match as a whole.
+ */
+#ifndef CATALOG_VOCABULARY_SALE_H
+#define CATALOG_VOCABULARY_SALE_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+enum catalog_sale_state {
+	CATALOG_SALE_UNKNOWN,
+	CATALOG_SALE_SELLING,
+	CATALOG_SALE_ACTIVE, /* the set "ask_sale" */
+	CATALOG_SALE_CURRENT,
+	CATALOG_SALE_DORMANT,
+	CATALOG_SALE_UNSOLD,
+	CATALOG_SALE_STATES
+};
+
+/* Look up a text, with and without affixes such as "Currently". */
+enum catalog_sale_state catalog_sale_find(const char *text, size_t len);
+
+/* Whether a text denies a sale, as "Not for sale" does.  "Planned" is also said of other things. */
+bool catalog_sale_is_denied(const char *text, size_t len);
+
+#endif
