@@ -60,7 +60,7 @@ static int read_back(const struct catalog_value *record, struct catalog_value **
 	if (copy == NULL)
 		return -ENOMEM;
 	catalog_reader_own_take(copy, &own);
-	catalog_reader_datajson_build("und", copy, &own, &build);
+	catalog_reader_datajson_build("und", false, copy, &own, &build);
 	r = build.error;
 	if (r == 0)
 		r = catalog_reader_own_settle(&build);

@@ -44,15 +44,19 @@ static const struct catalog_reader_build_schema dataset_schema = {
 	COUNT(dataset_rows),
 };
 
-void catalog_reader_datajson_build(const char *language, struct catalog_value *record,
+void catalog_reader_datajson_build(const char *language, bool is_whole,
+				   struct catalog_value *record,
 				   const struct catalog_reader_own *own,
 				   struct catalog_reader_build *build)
 {
 	char tag[CATALOG_READER_LANGUAGE_BYTES];
 
-	if (catalog_reader_build_language(catalog_value_get(record, "language"), tag) == 0)
+	is_whole &= !own->is_ours;
+	if (!is_whole &&
+	    catalog_reader_build_language(catalog_value_get(record, "language"), tag) == 0)
 		language = tag;
 	catalog_reader_build_init(build, own->language[0] != '\0' ? own->language : language);
+	build->is_whole = is_whole;
 	build->is_foreign = !own->is_ours;
 	if (!own->is_ours) /* what was published was meant to be */
 		build->hidden = catalog_reader_hidden_of(record);

@@ -7,8 +7,10 @@
 
 /* Turn record, whose members are taken out, into build, which is begun here and the caller's to
  * close; own was taken out of it before.  language is that of text that does not say,
- * unless the record names exactly one language. */
-void catalog_reader_datajson_build(const char *language, struct catalog_value *record,
+ * unless the record names exactly one language.  With is_whole (see build.h), the language of the
+ * data never becomes that of the text. */
+void catalog_reader_datajson_build(const char *language, bool is_whole,
+				   struct catalog_value *record,
 				   const struct catalog_reader_own *own,
 				   struct catalog_reader_build *build);
 

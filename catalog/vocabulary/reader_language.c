@@ -6,6 +6,7 @@
 #include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #include <unicode/uloc.h>
 
@@ -139,4 +140,15 @@ int catalog_reader_language_find(const char *text, char ret_tag[CATALOG_READER_L
 	if (len > 0 && lower[len - 1] == '.')
 		lower[len - 1] = '\0'; /* "en." */
 	return find_tag(lower, ret_tag);
+}
+
+bool catalog_reader_language_is_unknown_code(const char *text, const char *tag)
+{
+	size_t letters = 0;
+
+	text += strspn(text, " \t\r\n");
+	while (isascii(text[letters]) && isalpha((unsigned char)text[letters]))
+		letters++;
+	return (letters == 2 || letters == 3) && strncasecmp(text, tag, letters) == 0 &&
+	       uloc_getISO3Language(tag)[0] == '\0';
 }

@@ -47,7 +47,6 @@ int node_reader_facts_put(struct node_reader_out *out, const struct catalog_read
 	node_reader_wire_put_number(out, fact->gives_access);
 	node_reader_wire_put_number(out, fact->names_price);
 	node_reader_wire_put_number(out, fact->may_be_price);
-	node_reader_wire_put_number(out, fact->needs_version);
 	node_reader_wire_put_number(out, fact->lacks_currency);
 	put_text(out, fact->proposed);
 	node_reader_wire_put_number(out, fact->rows.headings);
@@ -110,7 +109,6 @@ int node_reader_facts_take(struct node_reader_in *in, struct catalog_reader_fact
 	fact.gives_access = node_reader_wire_flag(in);
 	fact.names_price = node_reader_wire_flag(in);
 	fact.may_be_price = node_reader_wire_flag(in);
-	fact.needs_version = node_reader_wire_flag(in);
 	fact.lacks_currency = node_reader_wire_flag(in);
 	fact.proposed = take_text(in);
 	fact.rows.headings =

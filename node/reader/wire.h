@@ -15,7 +15,7 @@
 
 #include "catalog/base/buffer.h"
 
-#define NODE_READER_WIRE_VERSION      11 /* increase it when a message changes */
+#define NODE_READER_WIRE_VERSION      12 /* increase it when a message changes */
 #define NODE_READER_WIRE_FD           3  /* the reader's end of the socket pair */
 #define NODE_READER_WIRE_HEADER_BYTES 5
 #define NODE_READER_WIRE_BYTES_MAX    ((size_t)16 * 1024 * 1024) /* of a payload */

@@ -56,7 +56,6 @@ static struct catalog_value *make_column(const struct catalog_reader_fact *fact,
 	catalog_map_bool(&column, "gives_access", fact->gives_access);
 	catalog_map_bool(&column, "names_price", fact->names_price);
 	catalog_map_bool(&column, "may_be_price", fact->may_be_price);
-	catalog_map_bool(&column, "needs_version", fact->needs_version);
 	catalog_map_bool(&column, "lacks_currency", fact->lacks_currency);
 	if (fact->use == CATALOG_READER_FACT_IGNORED)
 		catalog_map_optional(&column, "recognised", fact->property);
@@ -122,9 +121,9 @@ static struct catalog_value *find_same(struct catalog_value *list, const struct 
 /* Each page of a table repeats its columns, and may have further values. */
 static void merge_column(struct catalog_value *column, const struct catalog_value *more, int *error)
 {
-	static const char *const flags[] = {"withholds",     "may_withdraw",  "release",
-					    "more_values",   "groups_files",  "groups_datasets",
-					    "needs_version", "lacks_currency"};
+	static const char *const flags[] = {"withholds",     "may_withdraw", "release",
+					    "more_values",   "groups_files", "groups_datasets",
+					    "lacks_currency"};
 	const struct catalog_value *added = catalog_value_get(more, "values");
 	const char *name = catalog_value_get_text(column, "name");
 	struct catalog_value *values = catalog_value_take(column, "values");

@@ -10,8 +10,7 @@
  *   columns            [{name, key, sheet, target, language, samples, values, more_values, mapped,
  *                      guessed, hidden, internal, release, withholds, may_withdraw, groups_files,
  *                      groups_datasets, order, unclear, position, proposed, names,
- *                      about_access, gives_access, names_price, may_be_price, needs_version,
- *                      lacks_currency}]
+ *                      about_access, gives_access, names_price, may_be_price, lacks_currency}]
  *   rows               {headings, cells, doubt, example, count, titles}, as in
  *                      catalog/reader/core/rows.h; absent with a closed layout or without a table
  *   unproven           true if a table is accepted only because it is read for a source

@@ -26,8 +26,11 @@
  *   absent   the rules of release 0.8.0
  *   2        a fee has its heading's unit or tax note, is rounded as shown, and can be "Free";
  *            it does not keep the default terms from its row
+ *   3        a cell is converted whole or kept as written, and never changes another's meaning;
+ *            proposed headings help to find the heading row; "Not for sale" holds its row
  *
- * A release refuses a version that it does not know, so it is stored only where it matters.
+ * Every new source of tables stores the latest version, and the answer `rules` (plan.h) moves an
+ * older one to it.  A release refuses a version that it does not know.
  *
  * Only the planner (plan.h) changes a layout, in its decoded form.  Invariants:
  *   - Decoding and encoding changes nothing, so an upgrade rewrites no source.
@@ -44,7 +47,7 @@
 #include "node/source/description.h"
 
 #define NODE_LAYOUT_KEY_BYTES          (CATALOG_HEADING_BYTES_MAX + 12)
-#define NODE_LAYOUT_VERSION_MAX        CATALOG_READER_VERSION_PRICES
+#define NODE_LAYOUT_VERSION_MAX        CATALOG_READER_VERSION_WHOLE
 #define NODE_LAYOUT_CURRENCY_BYTES_MAX 48
 #define NODE_LAYOUT_MATCH_MIN          60 /* the score from which a source is worth suggesting */
 
@@ -180,6 +183,9 @@ int node_layout_keep_meanings(struct catalog_value *map, const struct catalog_va
 
 /* Whether a column gives a property, in any language. */
 bool node_layout_gives(const struct catalog_value *layout, const char *property);
+
+/* Whether a layout reads tables with the rules of an earlier release. */
+bool node_layout_has_old_rules(const struct catalog_value *layout);
 
 /* Whether a layout omits a column or has a column that decides. */
 bool node_layout_withholds(const struct catalog_value *layout);

@@ -140,6 +140,7 @@ DEFAULT_TESTS += %D%/source/test_source_gate.sh
 SLOW_TESTS += %D%/source/test_source_identity.sh
 THOROUGH_TESTS += %D%/source/test_source_questions.sh
 THOROUGH_TESTS += %D%/source/test_source_shape.sh
+THOROUGH_TESTS += %D%/source/test_source_rules.sh
 THOROUGH_TESTS += %D%/source/test_source_via.sh
 THOROUGH_TESTS += %D%/source/test_source_withheld.sh
 EXTRA_DIST += %D%/source.sh

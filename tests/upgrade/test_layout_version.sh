@@ -1,5 +1,5 @@
 #!/bin/sh
-# A source of 0.8.0 keeps its reading, and 0.8.0 updates a new source unless it would read it differently.
+# A source of 0.8.0 keeps its reading, and 0.8.0 refuses a new source.
 . "${srcdir:?}/tests/cli/source.sh"
 old=$("$srcdir/tests/upgrade/build_release.sh" 0.8.0) || exit
 found nbs
@@ -19,16 +19,13 @@ table plain 'Price/year' 2000
 gives '.unchanged == 3' publish before.csv --source before "$@"
 gives '.unchanged == 3' publish plain.csv --prefix p-
 
-table usual 'Price (EUR)' 900
 table after 'Price NET' Free
-gives '.new == 2' publish usual.csv --source usual "$@"
 gives '.new == 2' publish after.csv --source after "$@"
 is_public 'Price NET: 500'
 is_public '"Free"'
 
 "$old/fedcat" publish before.csv --source before --json | jq -e '.unchanged == 3'
-"$old/fedcat" publish usual.csv --source usual --json | jq -e '.unchanged == 2 and .new == 0'
-! "$old/fedcat" publish after.csv --source after >out 2>err || fail "0.8.0 read a layout of version 2"
+! "$old/fedcat" publish after.csv --source after >out 2>err || fail "0.8.0 read a layout of version 3"
 says 'unknown parameter'
 gives '.unchanged == 2' publish after.csv --source after
 

@@ -41,7 +41,6 @@ def change_price(price: str) -> None:
 
 
 def test_work_before_the_rollback() -> None:
-    publish(review(upload(ferries, PRICES)))
     for name in "rates", "loads":
         sell(ferries, name, f"Freight {name}", "USD 77")
     page = ferries.get("/listing", {"id": "rates"}).submit("Attach a public sample")
@@ -79,6 +78,7 @@ def test_the_right_to_decide_is_lost_and_never_widened() -> None:
 def test_work_with_the_old_release() -> None:
     assert "Access granted" in sales[0].status().text and sales[0].row()["Decided by"] == "sam"
     assert ferries.fetch(ferries.listing("rates")["extra"]["sampleURL"]).body == SAMPLE
+    publish(review(upload(ferries, PRICES)))  # a source of a later release would be refused
     change_price("810")
     [book], form = workbooks, ferries.get("/upload")
     assert form.submit("Upload and continue", files={"file": ("book.xlsx", book.content())}).status == 422

@@ -30,6 +30,7 @@ struct catalog_reader_build {
 	unsigned repairs;
 	bool is_exact; /* the listing is one of ours, to which nothing is added */
 	bool is_foreign; /* not read from one of our exports, so its access flags apply */
+	bool is_whole;   /* a cell is converted whole, or only kept as written */
 	unsigned hidden_files; /* left out because of their flags */
 	struct catalog_reader_hidden_flags hidden; /* nothing, unless the reader finds something */
 	bool was_cut; /* a text was too long, and the property is not yet noted as repaired */

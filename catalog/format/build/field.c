@@ -384,6 +384,10 @@ CATALOG_READER_FIELD(date)
 		strcmp(target->key, "issued") == 0 || strcmp(target->key, "modified") == 0;
 	const char *first = catalog_value_text(catalog_value_get(value, "@first"));
 
+	if (build->is_whole && catalog_value_get(value, "@written") != NULL) {
+		catalog_reader_build_repaired(build, target, catalog_value_get(value, "@written"));
+		return;
+	}
 	/* What the column of a table has shown: {"@value": "03/04/2019", "@first": "day"}. */
 	if (first != NULL) {
 		value = catalog_value_get(value, "@value");
@@ -443,16 +447,24 @@ CATALOG_READER_FIELD(bytes)
 
 /* --- languages -------------------------------------------------------------------------- */
 
+static bool find_language(const struct catalog_reader_build *build, const char *text,
+			  char ret_tag[CATALOG_READER_LANGUAGE_BYTES])
+{
+	return catalog_reader_language_find(text, ret_tag) == 0 &&
+	       !(build->is_whole && catalog_reader_language_is_unknown_code(text, ret_tag));
+}
+
 CATALOG_READER_FIELD(languages)
 {
-	bool changed = false;
+	bool changed = false, is_partial = false;
+	bool had_some = catalog_value_get(target->into, target->key) != NULL;
 
 	for (size_t i = 0; i < catalog_reader_build_count(value); i++) {
 		const struct catalog_value *one = catalog_reader_build_at(value, i);
 		char number[32], tag[CATALOG_READER_LANGUAGE_BYTES], part[128];
 		const char *text = catalog_reader_build_iri(one, number);
 
-		if (text != NULL && catalog_reader_language_find(text, tag) == 0) {
+		if (text != NULL && find_language(build, text, tag)) {
 			catalog_reader_build_append_text(build, target, tag);
 			/* A concept's URL is as good a form as a tag. */
 			changed = changed || (strcmp(text, tag) != 0 && strchr(text, ':') == NULL);
@@ -462,16 +474,18 @@ CATALOG_READER_FIELD(languages)
 		while (text != NULL && *text != '\0') {
 			size_t len = catalog_reader_separator_find(text, ",;|+/");
 
-			if (len < sizeof part) {
-				memcpy(part, text, len);
-				part[len] = '\0';
-				if (catalog_reader_language_find(part, tag) == 0)
-					catalog_reader_build_append_text(build, target, tag);
-			}
+			(void)snprintf(part, sizeof part, "%.*s", len < sizeof part ? (int)len : 0,
+				       text); /* it fits */
+			if (find_language(build, part, tag))
+				catalog_reader_build_append_text(build, target, tag);
+			else
+				is_partial |= strspn(text, " ") < len;
 			text += len;
 			text += catalog_reader_separator_at(text, ",;|+/");
 		}
 	}
+	if (is_partial && build->is_whole && !had_some)
+		catalog_value_free(catalog_value_take(target->into, target->key));
 	if (changed)
 		catalog_reader_build_repaired(build, target, value);
 }

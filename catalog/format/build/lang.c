@@ -242,13 +242,16 @@ static void put_lang_map(struct lang *lang, const struct catalog_value *map)
 static bool put_split(struct lang *lang, const struct catalog_value *value)
 {
 	const char *text = catalog_value_text(value);
+	size_t (*find)(const char *, const char *) = lang->build->is_whole
+							     ? catalog_reader_separator_find_outside
+							     : catalog_reader_separator_find;
 	char tag[CATALOG_READER_LANGUAGE_BYTES];
 
-	if (text == NULL || text[catalog_reader_separator_find(text, ",;|")] == '\0')
+	if (text == NULL || text[find(text, ",;|")] == '\0')
 		return false;
 	tag_of(lang->build, value, tag);
 	while (*text != '\0') {
-		size_t len = catalog_reader_separator_find(text, ",;|");
+		size_t len = find(text, ",;|");
 
 		if (strspn(text, " ") < len)
 			put_text(lang, tag, text, len);

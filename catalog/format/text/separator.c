@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#define BRACKETED_BYTES_MAX 500
+
 size_t catalog_reader_separator_at(const char *text, const char *signs)
 {
 	static const struct {
@@ -25,5 +27,39 @@ size_t catalog_reader_separator_find(const char *text, const char *signs)
 
 	while (text[len] != '\0' && catalog_reader_separator_at(text + len, signs) == 0)
 		len++;
+	return len;
+}
+
+size_t catalog_reader_separator_bracketed(const char *text)
+{
+	static const char *const opening[] = {"(", "[", "（", "【"};
+	static const char *const closing[] = {")", "]", "）", "】"};
+	size_t depth = 0;
+
+	for (size_t len = 0; len < BRACKETED_BYTES_MAX && strchr("\n", text[len]) == NULL; len++) {
+		for (size_t i = 0; i < sizeof opening / sizeof *opening; i++) {
+			if (text[len] == *opening[i] &&
+			    strncmp(text + len, opening[i], strlen(opening[i])) == 0)
+				depth++;
+			else if (depth > 0 && text[len] == *closing[i] &&
+				 strncmp(text + len, closing[i], strlen(closing[i])) == 0 &&
+				 --depth == 0)
+				return len + strlen(closing[i]);
+		}
+		if (depth == 0)
+			break;
+	}
+	return 0;
+}
+
+size_t catalog_reader_separator_find_outside(const char *text, const char *signs)
+{
+	size_t len = 0;
+
+	while (text[len] != '\0' && catalog_reader_separator_at(text + len, signs) == 0) {
+		size_t inside = catalog_reader_separator_bracketed(text + len);
+
+		len += inside > 0 ? inside : 1;
+	}
 	return len;
 }

@@ -13,4 +13,11 @@ size_t catalog_reader_separator_at(const char *text, const char *signs);
 /* Return the offset of the next separator, or the length of text. */
 size_t catalog_reader_separator_find(const char *text, const char *signs);
 
+/* Return the length of the brackets at the start of text, with their content.  It is 0 unless they
+ * close on the same line, within 500 bytes. */
+size_t catalog_reader_separator_bracketed(const char *text);
+
+/* As catalog_reader_separator_find(), but skip such brackets: "2010 (see paper; partial)". */
+size_t catalog_reader_separator_find_outside(const char *text, const char *signs);
+
 #endif

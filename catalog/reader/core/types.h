@@ -107,6 +107,7 @@ struct catalog_reader_mapping;
 #define CATALOG_READER_MAPPING_BYTES_MAX ((size_t)64 * 1024)
 #define CATALOG_READER_NO_HEADING_ROW    UINT_MAX /* the columns are "Column 1" and so on */
 #define CATALOG_READER_VERSION_PRICES    2
+#define CATALOG_READER_VERSION_WHOLE     3
 
 struct catalog_reader_options {
 	enum catalog_reader_format format;

@@ -19,7 +19,7 @@ int catalog_reader_datajson_put(struct catalog_reader_sink *sink,
 	catalog_reader_own_take(record, &own);
 	if (catalog_reader_build_language(catalog_value_get(marks, "@language"), tag) == 0)
 		memcpy(own.language, tag, sizeof tag);
-	catalog_reader_datajson_build(language, record, &own, &build);
+	catalog_reader_datajson_build(language, false, record, &own, &build);
 	if (catalog_value_get_bool(marks, "@copy"))
 		catalog_reader_hidden_add(&build.hidden, CATALOG_READER_COPY, false);
 	/* The draft of a new version does not withdraw the published one. */

@@ -7,13 +7,13 @@
 #include "catalog/reader/core/excerpt.h"
 #include "catalog/reader/header/names.h"
 #include "catalog/reader/table/fields.h"
-#include "catalog/reader/table/term_columns.h"
 #include "catalog/reader/table/words.h"
 #include "catalog/vocabulary/licence.h"
+#include "catalog/vocabulary/placeholder.h"
 #include "catalog/vocabulary/price.h"
 
 extern const struct catalog_wordlist catalog_list_signs_types, catalog_list_signs_form,
-	catalog_list_signs_pricing_unit;
+	catalog_list_signs_pricing_unit, catalog_list_release_yes, catalog_list_release_no;
 
 #define NAME_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_"
 
@@ -73,8 +73,9 @@ void catalog_reader_census_add(struct catalog_reader_census *census,
 	census->sentences +=
 		strchr(text, ' ') != strrchr(text, ' ') ||
 		(strlen(key) >= 18 && strpbrk(key, "\xe4\xe5\xe6\xe7\xe8\xe9") != NULL);
-	census->needs_version |=
-		catalog_reader_term_columns_needs_version(&columns->columns[i], text);
+	census->answers += catalog_wordlist_has(&catalog_list_release_yes, key) ||
+			   (catalog_wordlist_has(&catalog_list_release_no, key) &&
+			    !catalog_placeholder_is(text, strlen(text)));
 	if (catalog_wordlist_has(&catalog_list_signs_pricing_unit, columns->columns[i].key))
 		add_unit(census, text);
 	/* The headings of a transposed form become its first column. */

@@ -26,7 +26,7 @@ struct catalog_reader_census {
 	size_t amounts;     /* cells with a digit */
 	size_t units;       /* below "pricing_unit" of signs.txt: cells such as "per call" */
 	size_t currencies;  /* those of them with a currency */
-	bool needs_version; /* see term_columns.h */
+	size_t answers;     /* cells that say yes or no */
 	size_t lists;       /* cells with several names: "date, origin" */
 	bool has_heading;   /* a title is also a heading of the table, or a part of a form */
 	char first[CATALOG_READER_FACT_SAMPLE_BYTES];

@@ -15,6 +15,7 @@ struct catalog_reader_heading {
 	size_t known;      /* columns that hold a property; 0 if none holds the title */
 	size_t columns;    /* total number */
 	uint64_t names;    /* a hash of the set of headings */
+	bool lacks_title;  /* the row has other known and proposed headings */
 	bool is_too_wide;  /* no header, but a row exceeds the cell limit */
 	bool is_chosen;    /* by options->heading_row */
 	bool has_two_rows; /* line is the lower one */

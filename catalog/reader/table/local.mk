@@ -24,6 +24,7 @@ libreader_a_SOURCES += \
 	%D%/withhold_marker.c %D%/withhold_marker.h \
 	%D%/merged.c %D%/merged.h \
 	%D%/order.c %D%/order.h \
+	%D%/pairing.c %D%/pairing.h \
 	%D%/put.c %D%/put.h \
 	%D%/reading.h \
 	%D%/release.c %D%/release.h \

@@ -3,8 +3,13 @@
  */
 #include "catalog/reader/table/order.h"
 
+#include <ctype.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+
+#include "catalog/base/calendar.h"
+#include "catalog/format/text/interval.h"
 
 #define UNCLEAR    CATALOG_DATE_ORDER_UNCLEAR
 #define DAY        CATALOG_DATE_ORDER_DAY
@@ -222,6 +227,50 @@ bool catalog_reader_order_ends_later(const struct catalog_reader_columns *column
 			       catalog_date_check(ret_date) == 0;
 		}
 	return false;
+}
+
+static enum catalog_reader_order_year compare_year(const char *text, const char *date)
+{
+	enum catalog_reader_order_year found = CATALOG_READER_ORDER_PLAIN;
+	char other[CATALOG_DATE_BYTES_MAX + 1];
+	long year = strtol(date, NULL, 10);
+	/* An era is named in Chinese characters, or by one letter. */
+	bool has_era = ((unsigned char)text[0] >= 0xe4 && (unsigned char)text[0] <= 0xe9) ||
+		       (isupper((unsigned char)text[0]) && isdigit((unsigned char)text[1]));
+
+	if (catalog_calendar_published(date, other) == 0)
+		return CATALOG_READER_ORDER_OTHER_CALENDAR;
+	if (memmem(text, strlen(text), date, 4) != NULL)
+		return CATALOG_READER_ORDER_PLAIN;
+	while (*(text += strcspn(text, "0123456789")) != '\0') {
+		size_t digits = strspn(text, "0123456789");
+		long number = digits <= 4 ? strtol(text, NULL, 10) : -1;
+
+		if (has_era || (digits > 2 && (number == year - 1911 || number == year + 543)))
+			return CATALOG_READER_ORDER_OTHER_CALENDAR;
+		if (digits == 2 && number == year % 100)
+			found = CATALOG_READER_ORDER_TWO_DIGITS;
+		text += digits;
+	}
+	return found;
+}
+
+enum catalog_reader_order_year catalog_reader_order_year(const struct catalog_reader_column *column,
+							 const char *cell, size_t len)
+{
+	char text[80], start[CATALOG_DATE_BYTES_MAX + 1] = "", end[CATALOG_DATE_BYTES_MAX + 1];
+	bool is_date = column->header.property->kind == CATALOG_READER_PROPERTY_DATE,
+	     changed = false;
+
+	if (len >= sizeof text || !(is_date || catalog_reader_columns_is(column, "temporal")))
+		return CATALOG_READER_ORDER_PLAIN;
+	(void)snprintf(text, sizeof text, "%.*s", (int)len, cell); /* it fits */
+	if ((is_date ? catalog_date_repair_ordered(text, catalog_reader_order_of(column, text),
+						   start)
+		     : catalog_reader_interval_read(text, start, end, &changed)) != 0 ||
+	    strlen(start) < 4)
+		return CATALOG_READER_ORDER_PLAIN;
+	return compare_year(text, start);
 }
 
 static size_t count_unclear(const struct catalog_reader_column_dates *dates)

@@ -32,4 +32,15 @@ catalog_reader_order_dates(const struct catalog_reader_column *column);
 /* Return the number of dates in a column that are omitted because they remain ambiguous. */
 size_t catalog_reader_order_unclear(const struct catalog_reader_column *column);
 
+enum catalog_reader_order_year {
+	CATALOG_READER_ORDER_PLAIN,          /* a full year, or no date */
+	CATALOG_READER_ORDER_TWO_DIGITS,     /* "99/05/03" */
+	CATALOG_READER_ORDER_OTHER_CALENDAR, /* "112/05/03", "令和2年3月9日" */
+};
+
+/* How a cell of dates or periods writes its year.  In a table that uses another calendar, two
+ * digits may be a year of either, so they stay text. */
+enum catalog_reader_order_year catalog_reader_order_year(const struct catalog_reader_column *column,
+							 const char *cell, size_t len);
+
 #endif

@@ -8,6 +8,13 @@
 
 #include "catalog/reader/table/columns.h"
 
+/* How the values of a cell are assigned to files; see pairing.h. */
+enum catalog_reader_pairing {
+	CATALOG_READER_PAIRING_PLACE, /* by their position */
+	CATALOG_READER_PAIRING_BARS,  /* likewise, but only "|" divides them */
+	CATALOG_READER_PAIRING_LOOSE, /* they wait in parts[CATALOG_READER_PROPERTY_DISTRIBUTION] */
+};
+
 struct catalog_reader_dataset {
 	const struct catalog_reader_columns *columns;
 	struct catalog_value *first; /* the cells of its first row */
@@ -22,6 +29,7 @@ struct catalog_reader_dataset {
 	uint16_t more_links[CATALOG_LISTING_DISTRIBUTIONS_MAX];
 	struct catalog_value *unknown; /* values of unmapped columns */
 	const char *access;            /* "Open data: yes"; NULL if not given */
+	enum catalog_reader_pairing pairing; /* of the current cell */
 	int error;
 };
 

@@ -19,6 +19,9 @@ bool catalog_reader_term_columns_names_sample(const struct catalog_reader_column
 /* Whether a column has one of these targets. */
 bool catalog_reader_term_columns_is(const struct catalog_reader_column *column);
 
+/* Whether a table has prices, or a heading such as "Product name". */
+bool catalog_reader_term_columns_lists_products(const struct catalog_reader_columns *columns);
+
 /* If cell i gives a row's fee, write that fee and a NUL to an empty buffer: "50 GBP / month", or
  * "Monthly price: $5; Annual price: $50" with options->states_fees.  Returns 0, -ENOMEM. */
 int catalog_reader_term_columns_fee(const struct catalog_reader_columns *columns,
@@ -29,16 +32,18 @@ int catalog_reader_term_columns_fee(const struct catalog_reader_columns *columns
 bool catalog_reader_term_columns_lacks_currency(const struct catalog_reader_columns *columns,
 						const struct catalog_value *cells, size_t i);
 
-/* Whether CATALOG_READER_VERSION_PRICES changes the fee of a cell, or with NULL, of any cell. */
-bool catalog_reader_term_columns_needs_version(const struct catalog_reader_column *column,
-					       const char *text);
+/* Whether cell i is a fee that another column of its row gives, so that it is no price of its own.
+ */
+bool catalog_reader_term_columns_is_further_fee(const struct catalog_reader_columns *columns,
+						const struct catalog_value *cells, size_t i);
 
 /* Whether the cell of a purpose is empty (NULL), or a clear yes or no. */
 bool catalog_reader_term_columns_is_clear(const char *text);
 
 /* Write the cells of a dataset's rows to its listing.  The strictest cell of each column applies,
- * and an empty one ("") is stricter than a permission.  Returns 0, -ENOMEM. */
-int catalog_reader_term_columns_write(const struct catalog_value *rows,
+ * and an empty one ("") is stricter than a permission.  The fee is that of the first row or, with
+ * joins_fees, every different one.  Returns 0, -ENOMEM. */
+int catalog_reader_term_columns_write(const struct catalog_value *rows, bool joins_fees,
 				      struct catalog_value *listing);
 
 /* Write a fee such as "Free" if the listing is on request, or will be because the source

@@ -7,6 +7,7 @@
 
 #include "catalog/base/one_of.h"
 #include "catalog/base/iri.h"
+#include "catalog/base/map.h"
 #include "catalog/base/trim.h"
 #include "catalog/reader/table/cell/box.h"
 #include "catalog/reader/table/cell/links.h"
@@ -319,6 +320,15 @@ struct catalog_value *catalog_reader_values_make(const struct catalog_reader_col
 	enum catalog_date_order order;
 	char sized[64];
 
+	if (columns->has_other_calendar &&
+	    catalog_reader_order_year(column, text, len) == CATALOG_READER_ORDER_TWO_DIGITS) {
+		struct catalog_value *map = catalog_map_new();
+
+		catalog_map_value(
+			&map, catalog_reader_columns_is(column, "temporal") ? "text" : "@written",
+			catalog_value_new_string_n(text, len));
+		return map;
+	}
 	switch (column->header.property->kind) {
 	case CATALOG_READER_PROPERTY_TEXT:
 		if (column->header.language[0] != '\0')

@@ -12,6 +12,7 @@
  * The answers are a map, which a draft stores as its choices.  All members are optional:
  *
  *   rows         "dataset", "file" or "column"
+ *   rules        true: read an older source with the current rules (layout.h)
  *   sheets, group, sheet, heading_row, encoding, date_order, language, mapping, currency
  *                as in a layout; "" is automatic
  *   columns      {KEY: target, as for node_layout_set_target()}; "" is no answer, "unlisted"

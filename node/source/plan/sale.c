@@ -1,20 +1,26 @@
 #include "node/source/plan/sale.h"
 
+#include <errno.h>
+
+#include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
 #include "catalog/base/wordlist.h"
+#include "catalog/vocabulary/sale.h"
 
-extern const struct catalog_wordlist catalog_list_release_selling, catalog_list_release_unsold,
-	catalog_list_release_dormant, catalog_list_release_ask_sale, catalog_list_release_current,
-	catalog_list_release_sale_prefixes, catalog_list_release_sale_suffixes,
-	catalog_list_release_sale_negations, catalog_list_release_stage_suffixes,
+extern const struct catalog_wordlist catalog_list_release_stage_suffixes,
 	catalog_list_release_ask_stage, catalog_list_release_yes, catalog_list_release_no;
 
-/* The sets of release.txt.  ACTIVE is "ask_sale". */
-enum state { UNKNOWN, SELLING, ACTIVE, CURRENT, DORMANT, UNSOLD, STATES };
+#define UNKNOWN CATALOG_SALE_UNKNOWN
+#define SELLING CATALOG_SALE_SELLING
+#define ACTIVE  CATALOG_SALE_ACTIVE
+#define CURRENT CATALOG_SALE_CURRENT
+#define DORMANT CATALOG_SALE_DORMANT
+#define UNSOLD  CATALOG_SALE_UNSOLD
+#define STATES  CATALOG_SALE_STATES
 
 /* What a heading says about its cells. */
 struct heading {
-	enum state yes;     /* the meaning of "Yes" */
+	enum catalog_sale_state yes; /* the meaning of "Yes" */
 	bool has_states;    /* "Update status" */
 	bool is_bare;       /* "Status" */
 	bool is_of_product; /* "Sales status", "Lifecycle" */
@@ -45,51 +51,13 @@ static size_t normalise(const char *text, char normal[CATALOG_HEADING_BYTES_MAX 
 	return strlen(normal);
 }
 
-static enum state find_word(const char *text, size_t len)
-{
-	static const struct catalog_wordlist *const sets[STATES] = {
-		[SELLING] = &catalog_list_release_selling,
-		[ACTIVE] = &catalog_list_release_ask_sale,
-		[CURRENT] = &catalog_list_release_current,
-		[DORMANT] = &catalog_list_release_dormant,
-		[UNSOLD] = &catalog_list_release_unsold};
-
-	for (enum state state = UNSOLD; state > UNKNOWN; state--)
-		if (is_in(sets[state], text, len))
-			return state;
-	for (size_t at = 1; at < len; at++) {
-		if (!is_in(&catalog_list_release_sale_negations, text, at))
-			continue;
-		if (is_in(sets[SELLING], text + at, len - at))
-			return UNSOLD;
-		if (is_in(sets[ACTIVE], text + at, len - at))
-			return DORMANT; /* an inventory also lists data that is "Not available" */
-	}
-	return UNKNOWN;
-}
-
-/* Look up a normalised text, with and without its affixes. */
-static enum state find_state(const char *text, size_t len)
-{
-	size_t start =
-		length_of(catalog_wordlist_prefix(&catalog_list_release_sale_prefixes, text, len));
-	size_t rest = len - start;
-	size_t end = length_of(
-		catalog_wordlist_suffix(&catalog_list_release_sale_suffixes, text + start, rest));
-	enum state state = find_word(text, len);
-
-	if (state == UNKNOWN)
-		state = find_word(text + start, rest);
-	return state != UNKNOWN ? state : find_word(text + start, rest - end);
-}
-
 static struct heading read_heading(const struct node_layout_column *column)
 {
 	char text[CATALOG_HEADING_BYTES_MAX + 1];
 	size_t len = normalise(catalog_value_get_text(column->described, "name"), text);
 	size_t stem = len - length_of(catalog_wordlist_suffix(&catalog_list_release_stage_suffixes,
 							      text, len));
-	enum state state = find_state(text, stem);
+	enum catalog_sale_state state = catalog_sale_find(text, stem);
 
 	return (struct heading){.yes = state != CURRENT ? state : UNKNOWN,
 				.has_states = stem < len,
@@ -99,22 +67,32 @@ static struct heading read_heading(const struct node_layout_column *column)
 					is_in(&catalog_list_release_ask_stage, text, stem)};
 }
 
-static enum state read_value(const struct heading *heading, const struct catalog_value *value)
+static enum catalog_sale_state read_value(const struct heading *heading, const char *cell)
 {
-	const char *cell = catalog_value_get_text(value, "value");
 	char text[CATALOG_HEADING_BYTES_MAX + 1];
 	size_t len = normalise(cell, text);
 	bool asks_sale = heading->yes == SELLING || heading->yes == ACTIVE;
 
 	if (heading->yes == UNKNOWN || cell[0] == '\0')
-		return find_state(text, len);
+		return catalog_sale_find(text, len);
 	if (asks_sale && strcmp(text, "x") == 0)
 		return DORMANT; /* it may be a mark or a cross */
 	if (is_in(&catalog_list_release_yes, text, len) || catalog_one_of_words(cell, "✓ ✔ √ ☑ ✅"))
 		return heading->yes;
 	if (is_in(&catalog_list_release_no, text, len) || catalog_one_of_words(cell, "✗ ✘ × ☐ ❌"))
 		return asks_sale ? UNSOLD : CURRENT;
-	return find_state(text, len);
+	return catalog_sale_find(text, len);
+}
+
+/* Whether a value says more than the words that were read: "Active - do not sell". */
+static bool has_reservation(const char *cell)
+{
+	char text[CATALOG_HEADING_BYTES_MAX + 1];
+	size_t whole;
+
+	catalog_heading_normalise(cell, strlen(cell), text);
+	whole = strlen(text);
+	return whole > normalise(cell, text);
 }
 
 static bool has_prices(const struct node_planner *p)
@@ -123,21 +101,22 @@ static bool has_prices(const struct node_planner *p)
 		if (strcmp(p->file[i]->target, "fee") == 0 ||
 		    catalog_value_get_bool(p->file[i]->described, "may_be_price"))
 			return true;
-	return false;
+	return !p->is_first && node_layout_gives(p->in->stored, "fee");
 }
 
-bool node_sale_decides(const struct node_planner *p, const struct node_layout_column *column)
+static bool decides(const struct node_planner *p, const struct node_layout_column *column)
 {
 	const struct catalog_value *values = catalog_value_get(column->described, "values");
 	const struct heading heading = read_heading(column);
 	size_t counts[STATES] = {0}, good, bad;
 
-	if (!node_plan_checks_rows(p) || node_plan_is(p->layout.settings, "rows", "column") ||
+	if (node_plan_is(p->layout.settings, "rows", "column") ||
 	    catalog_one_of_words(column->target, "title identifier description fee"))
 		return false;
 	for (size_t i = 0; i < catalog_value_count(values); i++) {
 		const struct catalog_value *value = catalog_value_at(values, i, NULL);
-		enum state state = read_value(&heading, value);
+		enum catalog_sale_state state =
+			read_value(&heading, catalog_value_get_text(value, "value"));
 
 		if (state == UNKNOWN && node_plan_is(value, "verdict", "private"))
 			state = DORMANT;
@@ -160,12 +139,54 @@ bool node_sale_decides(const struct node_planner *p, const struct node_layout_co
 	       (counts[SELLING] > 0 || has_prices(p));
 }
 
+bool node_sale_decides(const struct node_planner *p, const struct node_layout_column *column)
+{
+	return node_plan_checks_rows(p) && decides(p, column);
+}
+
+void node_sale_ask_again(struct node_planner *p, struct node_layout_column *column)
+{
+	struct catalog_value *values = catalog_value_new_list(), *described = catalog_map_new();
+	struct node_layout_column seen = *column;
+	struct node_layout_value **link = &column->values;
+	struct heading heading;
+	bool is_of_sale;
+
+	/* There may be no file, so the stored values stand for its description. */
+	for (const struct node_layout_value *one = column->values; one != NULL; one = one->next)
+		if (!one->is_hash)
+			catalog_map_push(
+				&p->layout.error, values,
+				catalog_map_of("value", catalog_value_new_string(one->text)));
+	catalog_map_text(&described, "name", node_layout_heading(p->in->stored, column->key));
+	catalog_map_value(&described, "values", values);
+	if (described == NULL)
+		p->layout.error = -ENOMEM;
+	seen.described = described;
+	heading = read_heading(&seen);
+	is_of_sale = column->role != NODE_LAYOUT_PLAIN && decides(p, &seen);
+	while (is_of_sale && *link != NULL) {
+		enum catalog_sale_state state = (*link)->meaning == NODE_LAYOUT_ACCEPTED
+							? read_value(&heading, (*link)->text)
+							: UNKNOWN;
+
+		if (state == UNSOLD ||
+		    (!catalog_reader_target_gives_terms(column->target) && state != UNKNOWN &&
+		     (state == DORMANT || has_reservation((*link)->text))))
+			*link = (*link)->next;
+		else
+			link = &(*link)->next;
+	}
+	catalog_value_free(described);
+}
+
 enum node_layout_meaning node_sale_meaning(const struct node_layout_column *column,
 					   const struct catalog_value *value,
 					   enum node_layout_meaning usual)
 {
 	const struct heading heading = read_heading(column);
-	enum state state = read_value(&heading, value);
+	enum catalog_sale_state state =
+		read_value(&heading, catalog_value_get_text(value, "value"));
 
 	if (usual == NODE_LAYOUT_PRIVATE || state == UNSOLD)
 		return NODE_LAYOUT_PRIVATE;
@@ -175,5 +196,8 @@ enum node_layout_meaning node_sale_meaning(const struct node_layout_column *colu
 	if (node_plan_is(value, "value", "")) /* beside "Yes", an empty cell may mean no */
 		return heading.yes == SELLING || heading.yes == ACTIVE ? NODE_LAYOUT_UNANSWERED
 								       : usual;
-	return state == UNKNOWN || state == DORMANT ? NODE_LAYOUT_UNANSWERED : NODE_LAYOUT_ACCEPTED;
+	return state == UNKNOWN || state == DORMANT ||
+			       has_reservation(catalog_value_get_text(value, "value"))
+		       ? NODE_LAYOUT_UNANSWERED
+		       : NODE_LAYOUT_ACCEPTED;
 }

@@ -46,6 +46,11 @@
 		      .has = "'private':['c=" b "'],'public':['c=" a "']"                          \
 	}
 
+#define SALES                                                                                      \
+	LAYOUT("omit", ",'holds':['c'],'headings':{'c':'Lifecycle'},'accepted':{'complete':true,"  \
+		       "'private':['c=Retired'],'public':['c=Active','c=Active - do not sell',"    \
+		       "'c=Planned','c=Wave 2']}")
+
 static const struct rule {
 	const char *name, *stored, *answers, *file, *similar;
 	const char *read;
@@ -123,11 +128,22 @@ static const struct rule {
 	{"until its language changes", .stored = LAYOUT("language", ""), "{'language':'en'}",
 	 .has = "states_language"},
 	{"a new source has whole fees", .file = C_WITH("'proposed':'fee'"), .has = "states_fees"},
-	{"ordinary fees need no version", .file = C_WITH("'proposed':'fee'"), .lacks = "'version'"},
-	{"others do", .file = C_WITH("'proposed':'fee','needs_version':true"),
-	 .has = "'version':2"},
-	{"but not in an older source", .stored = LAYOUT("fee", ""), TARGET("fee"),
-	 C_WITH("'target':'fee','needs_version':true"), .lacks = "'version'"},
+	{"a new source has the current rules", .file = TITLE_ONLY, .has = "'version':3"},
+	{"but not a migrated one", .file = TITLE_ONLY, .read = "{'version':3}", .is_migrated = true,
+	 .lacks = "'version'"},
+	{"nor one without tables", .file = "{}", .read = "{'version':3}", .lacks = "'version'"},
+	{"nor an older source", .stored = LAYOUT("fee", ""), TARGET("fee"),
+	 C_WITH("'target':'fee'"), .lacks = "'version'"},
+	{"until that is asked for", .stored = LAYOUT("fee", ""), "{'rules':true}",
+	 .has = "'states_fees':true,'version':3"},
+	{"a further fee keeps the version", .stored = LAYOUT("omit", ",'version':3"), TARGET("fee"),
+	 .has = "'version':3"},
+	{"new rules ask again", .stored = SALES, "{'rules':true}",
+	 .has = "'private':['c=Retired'],'public':['c=Active','c=Wave 2']"},
+	{"but keep a new answer", .stored = SALES, "{'rules':true,'cells':{'c=Planned':true}}",
+	 .has = "'c=Planned'"},
+	{"a reservation waits", .file = STATES("Lifecycle", "Active", "Active - do not sell"),
+	 .has = "value:c=Active - do not sell"},
 	UNSOLD("Lifecycle", "Active", "Planned (Q3)"),
 	UNSOLD("Sales status", "Live", "No longer offered"),
 	UNSOLD("On sale?", "Yes", "No"),

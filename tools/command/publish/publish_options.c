@@ -46,7 +46,7 @@ static int check_without_source(const struct tools_call *call)
 {
 	const char *mapping = tools_call_option(call, "mapping");
 	const char *option = tools_source_options_find(
-		call, "accept-layout reviewed public private default keep-edit");
+		call, "accept-layout reviewed public private default keep-edit current-rules");
 	struct node_question_answer answer;
 
 	if (option != NULL)

@@ -20,7 +20,7 @@
 
 #define LAYOUT_OPTIONS                                                                             \
 	"map mapping sheet heading-row group-by encoding date-order lang public private answer "   \
-	"release"
+	"release current-rules"
 #define SETTINGS_OPTIONS LAYOUT_OPTIONS " title default url every absent-terms"
 
 /* A command about one source. */
@@ -458,14 +458,39 @@ static int read_answers(const struct command *command, struct catalog_value *con
 	return status != 0 ? status : check_memory(command->call, r);
 }
 
+/* Whether the command moves the source to the current rules. */
+static bool renews_rules(const struct command *command)
+{
+	return tools_call_option(command->call, "current-rules") != NULL &&
+	       node_layout_has_old_rules(catalog_value_get(command->settings, "layout"));
+}
+
+/* Nobody reviews a scheduled run, so its differences must be seen beforehand. */
+static int check_rules(const struct command *command)
+{
+	const char *url =
+		catalog_value_get_text(catalog_value_get(command->settings, "portal"), "url");
+
+	if (!renews_rules(command) || url[0] == '\0' ||
+	    tools_call_option(command->call, "yes") != NULL)
+		return 0;
+	return tools_call_fail(
+		command->call, TOOLS_EXIT_REFUSED,
+		"scheduled runs have no review; see the differences with 'fedcat "
+		"publish %.300s --source %s --current-rules --dry-run', then add --yes",
+		url, command->name);
+}
+
 static int set(struct command *command)
 {
 	const struct tools_call *call = command->call;
 	struct catalog_value *const ids[] = {catalog_value_new_list(), catalog_value_new_list()};
 	struct catalog_value *rows = catalog_value_new_list(), *request;
 	int status = tools_source_options_check(call);
-	bool holds;
+	bool holds, renews = renews_rules(command);
 
+	if (status == 0)
+		status = check_rules(command);
 	if (status == 0)
 		status = read_answers(command, ids, rows);
 	if (status == 0)
@@ -496,6 +521,13 @@ static int set(struct command *command)
 				   holds ? " The listing of a refused row stays published until "
 					   "you use 'fedcat withdraw'."
 					 : "");
+	if (status == 0 && renews)
+		tools_terminal_say(&call->out,
+				   "Listings may change. See the differences first with 'fedcat "
+				   "publish FILE --source %s --dry-run'.",
+				   command->name);
+	else if (status == 0 && tools_call_option(call, "current-rules") != NULL)
+		tools_terminal_say(&call->out, "The source has no tables with earlier rules.");
 	return status;
 }
 

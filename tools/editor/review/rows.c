@@ -14,6 +14,7 @@
 #include "catalog/vocabulary/attached.h"
 #include "catalog/vocabulary/terms.h"
 #include "node/source/hold.h"
+#include "node/source/layout.h"
 #include "node/source/merge.h"
 #include "tools/editor/draft/proposal.h"
 #include "tools/editor/review/changes.h"
@@ -353,6 +354,11 @@ int editor_review_add_row(struct editor_review *review, struct node_view *view,
 		       (item->flags & EDITOR_ITEM_UNTICKED) != 0 ? "unticked" : item->hold);
 	node_view_text(view, "cause", node_hold_named(item->hold)->waits_whole ? item->hold : "");
 	node_view_text(view, "remark", editor_item_has_remark(item) ? item->found : "");
+	node_view_flag(view, "refusal_withdraws",
+		       item->entry >= 0 && (item->flags & EDITOR_ITEM_UNLISTED) == 0 &&
+			       catalog_value_get_count(
+				       catalog_value_get(review->summary->source, "layout"),
+				       "version") >= CATALOG_READER_VERSION_WHOLE);
 	node_view_flag(view, "is_text", item->expected[0] == '\0');
 	node_view_text(view, "match", list->kind == EDITOR_LIST_HELD ? item->expected : "");
 	node_view_flag(view, "undecided",

@@ -197,12 +197,12 @@ static bool skip_front(const char **text, const char *const *fronts, size_t coun
 	return false;
 }
 
-int catalog_reader_links_find_page(struct catalog_value *record)
+int catalog_reader_links_find_page(struct catalog_value *record, const char *key)
 {
 	static const char *const schemes[] = {"https://", "http://"};
 	static const char *const handles[] = {"hdl:", "hdl.handle.net/", "handle:"};
 	static const char *const dois[] = {"dx.doi.org/", "doi.org/", "doi"};
-	const char *name = catalog_value_text(catalog_value_get(record, "identifier"));
+	const char *name = catalog_value_text(catalog_value_get(record, key));
 	struct catalog_buffer url = {0};
 	bool is_handle;
 	int r;

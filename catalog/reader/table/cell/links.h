@@ -28,8 +28,8 @@ bool catalog_reader_links_is_file(const char *text);
 int catalog_reader_links_find_file(struct catalog_value *record, struct catalog_value **files,
 				   size_t *count);
 
-/* Derive the landing page from a DOI or handle identifier if the record has no other link.  Returns
+/* Derive the landing page from a DOI or handle under key, if the record has no other link.  Returns
  * 0, -ENOMEM. */
-int catalog_reader_links_find_page(struct catalog_value *record);
+int catalog_reader_links_find_page(struct catalog_value *record, const char *key);
 
 #endif

@@ -38,11 +38,10 @@ static void on_fact(void *arg, const struct catalog_reader_fact *fact)
 		      rows->titles);
 	}
 	if (fact->kind == CATALOG_READER_FACT_COLUMN && fact->line == 2)
-		PRINT(&texts[PRICES], "%s%s%s%s", fact->name,
+		PRINT(&texts[PRICES], "%s%s%s", fact->name,
 		      fact->may_be_price                                             ? " asked"
 		      : fact->proposed != NULL && strcmp(fact->proposed, "fee") == 0 ? " fee"
 										     : "",
-		      fact->is_mapped && fact->needs_version ? " new" : "",
 		      fact->lacks_currency ? " bare" : "");
 	if (fact->proposed != NULL || fact->has_names || fact->is_personal)
 		PRINT(&texts[MARKS], "%s=%s%s%s;", fact->name,
@@ -440,7 +439,6 @@ static void test_any_heading_can_be_read(void **state)
 	}
 }
 
-/* A column asks for the version exactly if that changes its fee. */
 static void test_version_of_prices(void **state)
 {
 	static const char *const cases[][4] = {
@@ -455,7 +453,7 @@ static void test_version_of_prices(void **state)
 		{"Price", "0", ";", "0;"},
 		{"Price", "None", ";", ";"},
 	};
-	char map[64], table[64], facts[64];
+	char map[64], table[64];
 	const char *maps[] = {map};
 	struct catalog_reader_options options =
 		OPTIONS(.maps = maps, .map_count = 1, .states_fees = true, .states_open = true);
@@ -464,10 +462,7 @@ static void test_version_of_prices(void **state)
 	for (size_t i = 0; i < COUNT(cases); i++) {
 		(void)snprintf(map, sizeof map, "%s=fee", cases[i][0]);
 		(void)snprintf(table, sizeof table, "Title,%s\nA,%s\n", cases[i][0], cases[i][1]);
-		(void)snprintf(facts, sizeof facts, "%s%s", cases[i][0],
-			       strcmp(cases[i][2], cases[i][3]) != 0 ? " new" : "");
 		options.version = 0;
-		expect(PRICES, options, table, facts);
 		expect(TERMS, options, table, cases[i][2]);
 		options.version = CATALOG_READER_VERSION_PRICES;
 		expect(TERMS, options, table, cases[i][3]);

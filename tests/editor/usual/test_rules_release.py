@@ -1,0 +1,128 @@
+#!/usr/bin/python3
+"""A hosted company moves a source that release 0.9.0 made to the current rules."""
+from __future__ import annotations
+
+import contextlib
+import pathlib
+import subprocess
+import sys
+from collections.abc import Iterator
+
+sys.dont_write_bytecode = True
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
+from client import BUILD, Page, Parser  # noqa: E402
+from hosted.kept_member import REVIEW, finish, publish  # noqa: E402
+from runner import run_tests  # noqa: E402
+from uploading import access, listings, meanings, review, settle  # noqa: E402
+from usual.federation import Company, Server, admit  # noqa: E402
+
+ACTION = "Read with the current rules"
+TABLE = """ID,Title,Description,Language,Updated,Format,Size,Access URL,Price,Billing period,Status,Notes,Margin
+speech,一千小时英语语音数据,Read aloud.,英语,2019 (first release),"JSON, Parquet",20 GB,https://a.example/speech/,0,7天,On sale,,41%
+code,Code samples,From tests.,"Java, Go",2020 (draft two),,~10 GB raw,,EUR 5,month,On sale,,42%
+loads,Quay loads,By week.,,,,,,EUR 6,month,On sale (paused),,43%
+rents,Shop rents,By street.,,,,,,EUR 7,month,On sale,Not for sale,44%
+tides,Tides,By hour.,,,,,,EUR 8,month,Discontinued,,45%
+"""
+REVISED = TABLE.replace("draft two", "draft three").replace("~10 GB", "~11 GB")
+
+
+def upload(ferries: Company, table: str = TABLE, name: str = "list.csv") -> Page:
+    return settle(ferries.get("/upload").submit("Upload and continue", files={"file": (name, table.encode())}))
+
+
+def public(ferries: Company, name: str) -> str:
+    html = ferries.host.shell(f"curl -fsS http://{ferries.host.listener('http')}/listing/ferries/{name}")
+    root = Parser(html).open[0]
+    return " ".join(one.text for one in root.all("dl") + root.all("#use") + root.all("cite"))
+
+
+def switch(ferries: Company, build: pathlib.Path) -> None:
+    ferries.host.halt()
+    ferries.host.build = ferries.host.editor_build = build
+    ferries.host.run()
+    ferries.sign_in()
+
+
+def test_an_unchanged_file_signs_nothing(host: Server, ferries: Company) -> None:
+    publish(review(upload(ferries)))
+    publish(ferries.edit("speech", {"/description/en": "Edited.", "/policy/purposes/ai-training": "prohibited"}))
+    assert sorted(listings(host)) == ["code", "loads", "rents", "speech"]
+    switch(ferries, BUILD)
+    assert "nothing to publish" in review(upload(ferries)).text
+
+
+def test_the_review_shows_the_differences(host: Server, ferries: Company) -> None:
+    page = ferries.get("/sources/list").submit(ACTION)
+    assert "Rules of an earlier release" in page.text and "Current rules" in page.text, page
+    publish(page)
+    assert ACTION not in ferries.get("/sources/list").text
+    assert ferries.listing("code")["language"] == ["go"]
+    page = access(upload(ferries))
+    page = review(page, meanings(page, {"On sale (paused)": "private"}))
+    for text in "0 / 7天", "Format: JSON", "Not for sale", "shown as written":
+        assert text in page.text, (text, page)
+    finish(settle(page.submit("Withdraw")).form("/publish").submit({"number": "2"}))
+    assert sorted(listings(host)) == ["code", "speech"]
+    speech = ferries.listing("speech")
+    assert speech["distribution"][0] == {"accessURL": "https://a.example/speech/"} and "en" not in speech["title"]
+    assert list(speech["description"].values()) == ["Edited."] and "prohibition" in str(speech["policy"]), speech
+    assert speech["accessRights"].endswith("RESTRICTED") and "41%" not in str(speech)
+    assert "nothing to publish" in review(upload(ferries)).text
+
+
+def test_pages_show_the_text(ferries: Company) -> None:
+    for text in "Format JSON PARQUET", "Size 20 GB", "0 / 7天", "Updated 2019 (first release)", "(n.d.)":
+        assert text in public(ferries, "speech"), (text, public(ferries, "speech"))
+    for text in "Languages Java, Go", "Size ~10 GB raw":
+        assert text in public(ferries, "code"), (text, public(ferries, "code"))
+
+
+def test_removed_text_stays_removed_until_its_cell_changes(ferries: Company) -> None:
+    form = ferries.get("/listing?id=code")
+    for text in "Java, Go", "~10 GB raw":
+        row = next(one for one in form.all(".written") if text in one.text)
+        form = form.submit(row.all("button")[0].attrs["value"])
+    publish(form.submit(REVIEW))
+    publish(review(upload(ferries, REVISED)))
+    shown = public(ferries, "code")
+    assert "draft three" in shown and "~11 GB" in shown and "Java" not in shown, shown
+
+
+def test_a_product_of_the_type_dataset(ferries: Company) -> None:
+    table = ("Product name,Type,Description,Price\nPorts,Report,By port.,$2\nDelays,Dataset,By day.,$5\n"
+             "Rates,API,Live.,$1\n")
+    publish(review(upload(ferries, table, "products.csv")))
+    assert ACTION not in ferries.get("/sources/products").text
+    assert len(listings(ferries.host)) == 5
+    assert "nothing to publish" in review(upload(ferries, table, "products-2.csv")).text
+
+
+def test_a_rollback_refuses_the_source_and_loses_nothing(host: Server, ferries: Company) -> None:
+    before = listings(host)
+    switch(ferries, release)
+    page = ferries.get("/upload").submit("Upload and continue", files={"file": ("list.csv", TABLE.encode())})
+    page = page.browser.wait(page.url, lambda now: not now.path.endswith("/reading") or "newer release" in now.text)
+    assert "a newer release saved it" in page.text and listings(host) == before, page
+    assert "a newer release saved it" in ferries.get("/sources").text
+    publish(ferries.edit("code", {"/terms/fee": "EUR 9"}))
+    switch(ferries, BUILD)
+    assert "nothing to publish" in review(upload(ferries, REVISED)).text
+    assert ferries.listing("code")["extra"]["accessFee"] == "EUR 9"
+
+
+@contextlib.contextmanager
+def old_host() -> Iterator[dict[str, object]]:
+    with Server("host") as host:
+        host.build = host.editor_build = release
+        host.set_up("--create=Trade", "--custody=on")
+        host.run()
+        yield {"host": host, "ferries": admit(host, "ferries")}
+
+
+built = subprocess.run([pathlib.Path(__file__).resolve().parents[2] / "upgrade/build_release.sh", "0.9.0"],
+                       stdout=subprocess.PIPE, text=True, check=False)
+if built.returncode != 0:
+    sys.exit(built.returncode)
+release = pathlib.Path(built.stdout.strip())
+run_tests(old_host)
