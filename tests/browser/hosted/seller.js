@@ -204,6 +204,18 @@ const steps = {
 		await publish(steward);
 		await waitFor(async () => !await isShown(), "the erasure");
 	},
+
+	async "without a second name, the page for titles asks for one"(scene) {
+		const { steward, editor } = scene;
+		await steward.page.goto(`${editor}/member`);
+		await steward.find("#other_title").fill("");
+		await steward.follow("form:has(#other_title) .primary");
+		await steward.page.goto(`${editor}/advice/titles`);
+		await scene.see(steward, "second-name", "#second-name");
+		await steward.type("#other_title", FORM.other_title);
+		await steward.submit("#other_title");
+		assert.deepEqual([await steward.text("h1"), await steward.count("#second-name")], ["English titles", 0]);
+	},
 };
 
 run(Scene, "seller", async (scene) => {
