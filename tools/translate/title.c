@@ -111,10 +111,25 @@ static size_t stem_len(const char *name, bool is_english)
 }
 
 enum strictness {
-	WHOLE,  /* a name in another language, or an abbreviation */
-	PREFIX, /* "Tibetan" */
-	STEM,   /* "Saxon" for "Saxony", and "Südchina" unless the title is English */
+	FOREIGN, /* a whole word that means no other place in the title's language */
+	WHOLE,   /* an abbreviation */
+	PREFIX,  /* "Tibetan" */
+	STEM,    /* "Saxon" for "Saxony", and "Südchina" unless the title is English */
 };
+
+/* Whether a position is within the name of a place, as "Korea" is in "North Korea".  With
+ * from_start, its first word counts too.  "East Africa" may stand for the east of Africa. */
+static bool is_in_place(const struct title *title, size_t at, bool from_start)
+{
+	size_t offset = title->folded.info[at].offset;
+
+	for (const struct catalog_mention *m = title->mentions; m < title->mentions + title->count;
+	     m++)
+		if (m->place != NULL && catalog_place_kind(m->place) != CATALOG_PLACE_REGION &&
+		    offset >= m->at && offset < m->at + m->len)
+			return offset == m->at ? from_start : title->folded.info[at - 1].sign != 0;
+	return false;
+}
 
 /* Whether a title has a folded name.  A longer word does not count if it is another name, such as
  * "Nigeria" for "Niger". */
@@ -122,7 +137,7 @@ static bool has_name(const struct title *title, const char *name, enum strictnes
 {
 	const struct catalog_folded *text = &title->folded;
 	bool is_short = count_letters(name) <= ABBREVIATION_LETTERS_MAX;
-	bool is_whole = strictness == WHOLE || (is_short && (name[0] & 0x80) == 0);
+	bool is_whole = strictness <= WHOLE || (is_short && (name[0] & 0x80) == 0);
 	bool is_inner = !is_whole && title->languages != CATALOG_GAZETTEER_ENGLISH;
 	size_t len;
 
@@ -132,7 +147,7 @@ static bool has_name(const struct title *title, const char *name, enum strictnes
 	for (size_t at = 0; at < text->len; at++) {
 		size_t end = match(text, at, name, len);
 
-		if (end == 0 ||
+		if (end == 0 || is_in_place(title, at, strictness == FOREIGN) ||
 		    (!is_inner && !catalog_folded_has(text, at, CATALOG_FOLDED_BOUNDARY)))
 			continue;
 		if (catalog_folded_has(text, end, CATALOG_FOLDED_BOUNDARY) ||
@@ -198,9 +213,13 @@ static bool lacks_place(const struct title *original, const struct catalog_menti
 	for (; term != NULL && count < MEANINGS_MAX; term = catalog_gazetteer_next(term))
 		if (is_name(term))
 			meanings[count++] = &catalog_gazetteer_places[term->value];
-	for (size_t i = 0; i < count; i++)
+	for (size_t i = 0; i < count; i++) {
+		for (size_t k = 0; k < translation->count; k++)
+			if (translation->mentions[k].place == meanings[i])
+				return false;
 		if (has_variant(translation, meanings[i]))
 			return false;
+	}
 	for (term = catalog_gazetteer_terms + 1;
 	     term < catalog_gazetteer_terms + catalog_gazetteer_term_count; term++) {
 		bool is_in_language = (catalog_gazetteer_language_sets[term->languages] &
@@ -212,7 +231,7 @@ static bool lacks_place(const struct title *original, const struct catalog_menti
 		while (i < count && meanings[i] != &catalog_gazetteer_places[term->value])
 			i++;
 		if (i < count && has_name(translation, catalog_gazetteer_strings + term->text,
-					  is_in_language ? own : WHOLE))
+					  is_in_language ? own : FOREIGN))
 			return false;
 		is_checked |= i == 0 && is_in_language && term->role == CATALOG_GAZETTEER_NAME;
 	}
