@@ -54,8 +54,9 @@ const steps = {
 			["一\ta\n二\t b \n四\tc", "a|b|四 c"], ["a\nb\nc\nd", "a|b|c|d"], ["a\n", "a"], ["", ""],
 			["1. a\n2. 3 b\n3. c", "a|3 b|c"], ["1、a\n\n2) b\n\n(3) c", "a|b|c"], ["1\t一\ta\n\n3\t三\tc", "a||c"], ["1. a\n2.\n3. c", "a||c"],
 			["1. a\nb\n3. c", "1. a|b|3. c"], ["1. FC Köln\n1. FC Union", "1. FC Köln|1. FC Union"], ["1.5 m\n2.5 m", "1.5 m|2.5 m"],
-			["1 day\n2 days", "1 day|2 days"]])
+			["1 day\n2 days", "1 day|2 days"], ["Here they are:\r\n\r\n1. a\r\n2. b\r\n", "a|b"], ["Note: a\nb:\nc", "Note: a|b:|c"]])
 			assert.equal(splitTitles(text, ["一", "二", "三"]).join("|"), titles);
+		assert.deepEqual(splitTitles("a:\nb", ["一：", "二"]), ["a:", "b"]);
 		assert.deepEqual(splitTitles("7. a\n8. b", ["一", "二"], 7), ["a", "b"]);
 		assert.deepEqual(splitTitles("1. a\n2. b", ["1、一", "2、二"]), ["1. a", "2. b"]);
 	},
@@ -149,7 +150,7 @@ const steps = {
 		const { url } = scene.federation.beta;
 		const reader = await scene.open({ viewport: { width: 390, height: 700 } }), chinese = await scene.open({ locale: "zh-CN" });
 		await reader.page.goto(`${url}/?q=departures`);
-		await awaitChange(reader, "main:has-text('30 datasets')");
+		await awaitChange(reader, "main:has-text('30 results')");
 		await scene.see(reader, "results", `.hit:has-text("${FORM.other_title}"):has-text("CNY 8,000 / year")`);
 		await reader.page.goto(`${url}/listing/ports/P1`);
 		await scene.see(reader, "product", "h1");
@@ -213,8 +214,10 @@ const steps = {
 		await steward.page.goto(`${editor}/advice/titles`);
 		await scene.see(steward, "second-name", "#second-name");
 		await steward.type("#other_title", FORM.other_title);
-		await steward.submit("#other_title");
-		assert.deepEqual([await steward.text("h1"), await steward.count("#second-name")], ["English titles", 0]);
+		await steward.type("#english-0", "Weekly flights");
+		const [tab] = await Promise.all([steward.page.context().waitForEvent("page"), steward.press("#second-name button")]);
+		await tab.getByText("The details are published.").waitFor();
+		assert.deepEqual([await tab.inputValue("#other_title"), (await typed(steward.page))[0]], [FORM.other_title, "Weekly flights"]);
 	},
 };
 

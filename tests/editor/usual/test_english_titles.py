@@ -244,7 +244,7 @@ def test_a_withdrawn_listing_is_skipped() -> None:
 def test_an_emptied_description_is_a_question() -> None:
     page = upload("编号,数据集名称,描述\nB,茶园面积,\nC,茶农名单,每年更新\n")
     assert "Tea gardens" in page.all(".question")[0].text, page
-    publish(page.submit("Use the source's value"))
+    publish(page.submit("Remove"))
     assert "description" not in company.listing("B")
 
 

@@ -177,14 +177,17 @@ static int add_stale_title(struct node_view *view, const struct editor_item *ite
 	bool is_description = strncmp(path, DESCRIPTIONS, strlen(DESCRIPTIONS)) == 0;
 	struct catalog_value *record = NULL;
 	const struct catalog_value *texts;
+	const char *tag;
 	int r;
 
-	if ((!is_description && strncmp(path, TITLES, strlen(TITLES)) != 0) ||
-	    catalog_value_get(conflict, "source") == NULL)
+	if (!is_description && strncmp(path, TITLES, strlen(TITLES)) != 0)
 		return 0;
 	r = editor_item_decode(item->record, &record);
+	tag = strrchr(path, '/') + 1;
 	texts = catalog_value_get(record, is_description ? "description" : "title");
-	if (record != NULL && catalog_value_get(texts, strrchr(path, '/') + 1) == NULL)
+	if (record != NULL && catalog_value_get(texts, tag) == NULL &&
+	    (catalog_value_get(conflict, "source") != NULL ||
+	     (is_description && texts == NULL && catalog_translations_is_same_language(tag, "en"))))
 		node_view_text(view, "stale", is_description ? "description" : "title");
 	catalog_value_free(record);
 	return r;

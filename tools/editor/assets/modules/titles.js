@@ -30,7 +30,9 @@ function withoutNumbers(lines, first) {
  * @returns {string[]}
  */
 export function splitTitles(text, originals, first = 1) {
-	const lines = text.replace(/(\r\n|[\r\n])$/, "").split(/\r\n|[\r\n\u2028\u2029]/);
+	/* A chat assistant may start with "Here are the translations:". */
+	const introduction = /[:：]$/.test(originals[0]) ? null : /^\s*[^\d\s].*[:：]\**[ \t]*[\r\n]+(?=\s*\S)/.exec(text);
+	const lines = text.slice(introduction?.[0].length).replace(/(\r\n|[\r\n])$/, "").split(/\r\n|[\r\n\u2028\u2029]/);
 	const filled = lines.filter((line) => line.trim() !== "");
 	const chosen = filled.length === originals.length ? filled : lines;
 	while (chosen.length > originals.length && chosen[chosen.length - 1].trim() === "") chosen.pop();
@@ -139,6 +141,13 @@ export default function start(form) {
 			event.preventDefault();
 			fields[first + 1].focus();
 		});
+	});
+	/* The name has a form of its own, which must not take the typed texts off the screen. */
+	const nameForm = document.querySelector("form#second-name");
+	nameForm?.addEventListener("submit", () => {
+		if (fields.every((one) => one.value === "")) return;
+		nameForm.setAttribute("target", "_blank");
+		nameForm.querySelector("[name=from]")?.remove();
 	});
 	form.addEventListener("submit", () => { isSubmitted = true; });
 	window.addEventListener("beforeunload", (event) => {
