@@ -121,7 +121,8 @@ def test_the_export_starts_with_the_full_matches() -> None:
 
 
 def test_a_series_is_one_row_on_all_pages() -> None:
-    for query in ("q=ferry", "q=ferry&sort=entry", "q=ferry&sort=modified", "licence=CC+BY", "q=ferry+unicorns&partial=yes"):
+    for query in ("q=ferry", "q=ferry&sort=entry", "q=ferry&sort=modified", "licence=CC+BY",
+                  "q=ferry+unicorns&partial=yes"):
         found = all_rows(f"/?{query}&limit=2")
         assert len(found) == len(set(found)), (query, found)
         assert sum(bool(re.fullmatch(r"a/ferry-\d+", name)) for name in found) == 1, (query, found)

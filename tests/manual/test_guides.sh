@@ -41,7 +41,7 @@ STEPS
 # Name, size in pixels, URL with the port that the guide prints, and texts of the page on which the guide relies.
 cat >images <<'IMAGES'
 translated  | 1100,830 | http://127.0.0.1:38461/?q=naissances&lang=fr | Prénoms des nouveau-nés | Heat and premature births
-search      | 1200,838 | http://127.0.0.1:38461/?q=water | Search without translations | Country of data or member | Kenya | Sector | More filters | Export | CSVBibTeX | Feed Atom
+search      | 1200,838 | http://127.0.0.1:38461/?q=water | Search without translations | Country of data or member | Kenya | Sector | More filters | Export | CSVBibTeX | Follow Atom
 dataset     | 1100,1180 | http://127.0.0.1:38461/listing/health/cholera-water-points | 360 rows | 6 columns | Show rows and figures | Download CSV | Any purpose | Share derived works | Licence | All details | Contact | Cite this dataset | BibTeX RIS CSL-JSON | Download with code | Report a problem with this dataset | The signature is valid
 network     | 1200,990 | http://127.0.0.1:38461/status | kept by 4 institutions | This site | In sync | Federation ID
 operator    | 1100,810 | http://127.0.0.1:7480/operator | No problems detected | In sync

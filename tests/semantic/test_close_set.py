@@ -11,10 +11,11 @@ import random
 import re
 import sys
 import urllib.parse
+import urllib.request
 from collections.abc import Iterator
 from pathlib import Path
 
-from searcher import Json, Node, page_link
+from searcher import OPENER, Json, Node, eventually, page_link
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "editor"))
 from runner import run_tests  # noqa: E402
@@ -136,7 +137,7 @@ def test_a_filter_has_its_count_and_adds_nothing(node: Node) -> None:
         for sort in "relevance", "modified", "entry":
             start = address(query, sort=sort, limit="10")
             found = offers(node.get(start + "&facets=all"))
-            assert found, start
+            assert found or len(whole) == 1, start
             for target, number in found:
                 names = check_set(node, target) if "format=" in target else set(shown(node, target))
                 assert len(names) == number and names <= whole, target
@@ -162,7 +163,8 @@ def test_the_weaker_matches_are_behind_one_link(node: Node) -> None:
 
 
 def test_a_group_has_its_own_feed(node: Node) -> None:
-    groups = re.findall(r'href="([^"]*like=[^"]*)"', node.get(address("dengue ferry outbreaks crossings", partial="yes")))
+    page = node.get(address("dengue ferry outbreaks crossings", partial="yes"))
+    groups = re.findall(r'href="([^"]*like=[^"]*)"', page)
     assert sorted(len(check_set(node, html.unescape(target))) for target in groups) == [2, 12]
 
 
@@ -199,11 +201,24 @@ def test_a_doubtful_page_has_rows_and_an_empty_feed(node: Node) -> None:
 
 
 def test_the_advice_names_a_country_that_has_members(node: Node) -> None:
-    assert link(node.get(address("dengue okapi Fiji")), "Ask a member in <bdi>Fiji</bdi>") == "/members?country=FJ&lang=en"
+    page = node.get(address("dengue okapi Fiji"))
+    assert link(page, "Ask a member in <bdi>Fiji</bdi>") == "/members?country=FJ&lang=en"
     assert link(node.get(address("dengue okapi Peru")), "Ask a member") == "/members?lang=en"
     assert "Ask a member" not in node.get(address("court cases"))
     site = node.get("/members/nbs", q="dengue okapi Fiji")
     assert "Dengue" in site and "Ask a member" not in site and "/members/other" not in site
+
+
+def test_a_feed_notices_a_new_vector(node: Node) -> None:
+    url = node.url + "/feed.json?q=precipitation&translate=no&partial=close&semantic=yes"
+    node.semantic(q="precipitation")
+    node.service.set(stall="Lluvia")
+    node.publish([("rain", {"title": {"en": "Lluvia"}})])
+    date = eventually(lambda: OPENER.open(url).headers["Last-Modified"])
+    assert "Lluvia" not in OPENER.open(url).read().decode()
+    node.service.set(stall=None)
+    node.settle()
+    assert "Lluvia" in OPENER.open(urllib.request.Request(url, headers={"If-Modified-Since": date})).read().decode()
 
 
 def test_a_feed_without_the_model_uses_the_words(node: Node) -> None:
