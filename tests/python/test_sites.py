@@ -77,17 +77,43 @@ def test_a_site_with_an_older_charter_is_skipped() -> None:
 
 
 def test_unavailable_sites_are_skipped_without_retries() -> None:
-    assert connect(dead, *(f"{website}/{status}" for status in (502, 503, 504)), first).url == url(first)
-    assert requested == ["/502/charter", "/503/charter", "/504/charter"]
+    statuses = 200, 403, 429, 500, 502, 503, 504, 521, 522, 530  # the body of the first is not a charter
+    assert connect(dead, *(f"{website}/{status}" for status in statuses), first).url == url(first)
+    assert requested == [f"/{status}/charter" for status in statuses]
+    assert connect(f"{website}/404", first).url == url(first)
+    assert connect(first, f"{website}/200", f"{website}/521").url == url(first)
+    check.assertRaisesRegex(fedcat.VerificationError, "not a charter", connect, f"{website}/200")
     with socket.create_server(("127.0.0.1", 0)) as frozen, patch("fedcat._http.TIMEOUT_S", 0.1):
         with check.assertRaisesRegex(fedcat.DownloadError, f"no site is available.*timed out.*{dead}"):
             connect(f"http://127.0.0.1:{frozen.getsockname()[1]}", dead)
     check.assertRaises(ValueError, connect)
 
 
+def test_a_site_that_fails_later_is_left() -> None:
+    for status in 200, 429, 500, 521:
+        catalogue = connect(first, second)
+        catalogue._sites._current = 0, f"{website}/{status}"
+        assert len(catalogue.search("rice")) == 20 and catalogue.url == url(second), status
+        catalogue._sites._current = 0, f"{website}/{status}"
+        assert catalogue.dataset("first/rice-1").title == "Rice 1" and catalogue.url == url(second), status
+
+
+def test_an_assigned_url_changes_the_links_only() -> None:
+    catalogue = connect(first)
+    catalogue.url = "https://public.invalid"
+    assert catalogue.url == "https://public.invalid"
+    assert catalogue.search("rice")._site == "https://public.invalid"  # the base of a data frame's links
+
+
 def test_other_failures_are_errors_at_once() -> None:
-    check.assertRaises(fedcat.VerificationError, connect, f"{website}/200", first)
+    def forge(node: Node, path: str, *rest: int) -> bytes:
+        data = read(node, path, *rest)
+        return data[:-1] + bytes([data[-1] ^ 1]) if node.url == url(second) else data
+
     catalogue, read = connect(first, second), Node.read
+    with patch.object(Node, "read", forge):
+        for sites in (first, second), (second, first):
+            check.assertRaisesRegex(fedcat.VerificationError, "invalid signature", connect, *sites)
     check.assertRaises(fedcat.NotFoundError, catalogue.dataset, "first/coffee")
     with patch.object(Node, "read", lambda node, path, *rest: read(node, path.replace("/tea/", "/rice-1/"), *rest)):
         check.assertRaises(fedcat.VerificationError, catalogue.dataset, "first/tea")

@@ -95,11 +95,16 @@ class Catalogue:
     def __init__(self, sites: Sites, trust: Trust, cache: Path, lang: str | None) -> None:
         self._sites, self._trust, self._cache, self._lang = sites, trust, cache, lang
         self.name, self.federation = sites.charter.name, sites.charter.federation
+        self._shown_url = ""
 
     @property
     def url(self) -> str:
-        """The URL of the node that is in use."""
-        return self._sites.url
+        """The URL of the node that is in use. Assign another to change the links of results, but not the requests."""
+        return self._shown_url or self._sites.url
+
+    @url.setter
+    def url(self, url: str) -> None:
+        self._shown_url = url
 
     @property
     def sites(self) -> list[str]:
@@ -126,7 +131,7 @@ class Catalogue:
             "q": query, "limit": min(limit, PAGE_HITS_MAX), "lang": self._lang or "", "like": "all",
             **{name: _parameter(name, value) for name, value in filters.items()}}
         results = Results()
-        results._site = node.url
+        results._site = self._shown_url or node.url
         cursors = {""}
         while len(results) < limit:
             page = self._search_page(node, parameters)

@@ -7,7 +7,7 @@ class Error(Exception):
     """The base class of this package's exceptions."""
 
     _status = 0  # of the HTTP response that caused it
-    _is_outage = False  # the server could not be reached, or did not answer in time
+    _is_outage = False  # the server could not be reached, did not answer in time, or is not serving the catalogue
     _is_lag = False  # the node has older data than the client remembers
 
 
@@ -29,6 +29,12 @@ class DownloadError(Error):
 
 class VerificationWarning(UserWarning):
     """The result is usable, but a check was not possible."""
+
+
+def outage(error: Error) -> Error:
+    """Mark an error as one after which another site may be tried."""
+    error._is_outage = True
+    return error
 
 
 def require(condition: object, problem: str) -> None:

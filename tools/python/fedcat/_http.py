@@ -15,7 +15,7 @@ from typing import Any
 from urllib.parse import SplitResult, quote, unquote, urljoin, urlsplit
 
 from ._encoding import lookup
-from ._errors import AccessError, DownloadError, NotFoundError
+from ._errors import AccessError, DownloadError, NotFoundError, outage
 
 TIMEOUT_S = 60
 NODE_RESPONSE_S_MAX = 900
@@ -25,7 +25,7 @@ TRIES = 5
 BLOCK_BYTES = 1 << 18
 URL_CHARACTERS = "%/:?#=&@!$'()*+,;[]"
 RETRIED = (202, 408, 425, 429, 500, 502, 503, 504)
-UNAVAILABLE = (502, 503, 504)
+UNAVAILABLE = (429, *range(500, 600))  # a CDN reports a dead origin as 521, 522, 523 or 530
 ERRORS = {401: AccessError, 403: AccessError, 404: NotFoundError, 451: AccessError}
 NAT64 = ipaddress.ip_network("64:ff9b::/96")
 UNICAST = ipaddress.ip_network("2000::/3")
@@ -221,5 +221,5 @@ class Node:
     def json(self, path: str) -> dict[str, Any]:
         value = parse_json(self.read(path))
         if not isinstance(value, dict):
-            raise DownloadError(f"the response from {self.url}{path} is not a JSON object")
+            raise outage(DownloadError(f"the response from {self.url}{path} is not a JSON object"))
         return value

@@ -5,10 +5,11 @@ from typing import NamedTuple
 from urllib.parse import unquote, urljoin, urlsplit
 
 from ._charter import CHARTER_BYTES_MAX, Charter
-from ._errors import NotFoundError
+from ._errors import DownloadError, Error, NotFoundError, VerificationError, outage
 from ._http import Node, is_public_name, require_public
 
 PAGE_BYTES_MAX = 1 << 20
+CHARTER_STARTS = (b"\x92\xc4", b"\x92\xc5", b"\x92\xc6")  # MessagePack: a pair whose first item is binary
 
 
 class Page(NamedTuple):
@@ -28,7 +29,7 @@ def read_page(url: str) -> Page | None:
 def _leave_site(site: Node) -> Node | None:
     """A member's site has no API, but the unAPI link of its pages leads to the node."""
     html = b""
-    with suppress(NotFoundError):
+    with suppress(Error):  # the caller reports the failure of /charter
         html = site.read("/help", PAGE_BYTES_MAX)
     if not (link := re.search(rb'<link rel="unapi-server"[^>]{0,200} href="([!#-~]{0,255}/)unapi"', html)):
         return None
@@ -40,11 +41,24 @@ def _leave_site(site: Node) -> Node | None:
     return Node(url, site.private, site.retried, site.timeout_s)
 
 
+def read_charter(node: Node) -> bytes:
+    """Every node serves /charter, so any other response, such as a maintenance page, means that it is unavailable."""
+    try:
+        data = node.read("/charter", CHARTER_BYTES_MAX)
+    except Error as error:
+        if error._status or isinstance(error, DownloadError):
+            outage(error)
+        raise
+    if not data.startswith(CHARTER_STARTS):
+        raise outage(VerificationError(f"the response from {node.url}/charter is not a charter"))
+    return data
+
+
 def find_node(site: Node) -> tuple[Node, Charter]:
     """Fetch the charter of a node, or of the node that serves a member's site."""
     try:
-        return site, Charter(site.read("/charter", CHARTER_BYTES_MAX))
+        return site, Charter(read_charter(site))
     except NotFoundError:
         if (node := _leave_site(site)) is None:
             raise
-    return node, Charter(node.read("/charter", CHARTER_BYTES_MAX))
+    return node, Charter(read_charter(node))

@@ -6,13 +6,12 @@ Any other failure is raised at once: asking elsewhere would hide a forgery.
 """
 import sys
 from collections.abc import Callable
-from contextlib import suppress
 from typing import Any, TypeVar
 
-from ._charter import CHARTER_BYTES_MAX, Charter
-from ._errors import AccessError, DownloadError, Error, NotFoundError, VerificationError, require, warn
+from ._charter import Charter
+from ._errors import DownloadError, Error, VerificationError, require, warn
 from ._http import RETRIED, UNAVAILABLE, Node
-from ._pages import find_node
+from ._pages import find_node, read_charter
 from ._trust import Trust
 
 SPARE_TIMEOUT_S = 3
@@ -31,8 +30,11 @@ class Sites:
         self.attempt(lambda node: None)
         # Report a wrong spare site now, and not when it is needed.
         for url in self.given[self._current[0] + 1:]:
-            with suppress(AccessError, DownloadError, NotFoundError):
+            try:
                 self._require_same_federation(url, find_node(Node(url, private, (), SPARE_TIMEOUT_S))[1])
+            except Error as error:
+                if isinstance(error, VerificationError) and not error._is_outage:
+                    raise
 
     @property
     def url(self) -> str:
@@ -65,7 +67,7 @@ class Sites:
 
     def refresh(self, node: Node) -> Charter:
         """Fetch the charter again, because a notebook may outlive a key rotation."""
-        data = node.read("/charter", CHARTER_BYTES_MAX)
+        data = read_charter(node)
         charter = self.charter if data == self.charter.data else Charter(data)
         self._require_pin(charter)
         self._trust.accept_charter(self.given[self._current[0]], charter, None)
