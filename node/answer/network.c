@@ -77,6 +77,69 @@ size_t node_network_count(struct catalog_store *store, const struct catalog_char
 	return count;
 }
 
+static bool is_among(const struct catalog_value *peers, const char *name)
+{
+	for (size_t i = 0; i < catalog_value_count(peers); i++)
+		if (strcmp(catalog_value_get_text(catalog_value_at(peers, i, NULL), "member"),
+			   name) == 0)
+			return true;
+	return false;
+}
+
+static size_t count_copies(struct catalog_txn *txn, const struct catalog_charter *charter,
+			   const char *own, const struct catalog_value *peers, int64_t now_s)
+{
+	size_t count = 0;
+
+	for (size_t i = 0; i < catalog_charter_member_count(charter); i++) {
+		const struct catalog_member *member = catalog_charter_member_at(charter, i);
+		struct catalog_details_hosting hosting;
+		struct catalog_log_status status;
+		enum node_network_role role;
+
+		if (catalog_details_hosting(txn, member->index, &hosting) != 0 ||
+		    node_network_role(txn, member, &hosting, own, &role) != 0 ||
+		    catalog_log_status(txn, member->index, &status) != 0)
+			return 0;
+		if (role != NODE_NETWORK_RUNS_NODE)
+			continue;
+		count += (own != NULL && strcmp(member->name, own) == 0) ||
+			 (status.target_size > 0 &&
+			  !node_trust_judge(member, &status, &hosting, now_s).is_old) ||
+			 is_among(peers, member->name);
+	}
+	return count;
+}
+
+size_t node_network_count_copies(struct catalog_store *store, const struct catalog_charter *charter,
+				 const char *own, const struct catalog_value *peers, int64_t now_s)
+{
+	struct {
+		struct catalog_hash head;
+		int64_t minute;
+		uint64_t has_own, peers; /* a hash of their names */
+	} inputs = {*catalog_charter_head(charter), now_s / 60, own != NULL, 0};
+	struct catalog_hash key;
+	struct catalog_txn *txn;
+	size_t count;
+
+	for (size_t i = 0; i < catalog_value_count(peers); i++)
+		for (const char *at =
+			     catalog_value_get_text(catalog_value_at(peers, i, NULL), "member");
+		     *at != '\0'; at++)
+			inputs.peers = inputs.peers * 1000003 + (uint8_t)*at;
+	if (store == NULL || catalog_store_begin(store, &txn) != 0)
+		return 0;
+	node_memo_key(txn, &inputs, sizeof inputs, &key);
+	if (!node_memo_get(&last_counts, &key, &count)) {
+		count = count_copies(txn, charter, own, peers, now_s);
+		if (count > 0)
+			node_memo_put(&last_counts, &key, &count);
+	}
+	catalog_store_end(txn);
+	return count;
+}
+
 static void add_peers(struct catalog_value **fields, const struct node_control_options *options,
 		      bool is_current)
 {

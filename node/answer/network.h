@@ -32,6 +32,12 @@ int node_network_role(struct catalog_txn *txn, const struct catalog_member *memb
 size_t node_network_count(struct catalog_store *store, const struct catalog_charter *charter,
 			  const char *own, size_t limit);
 
+/* Count the members that are known to keep a copy: those that run a node which is this one, is in
+ * `peers` (a field of "network", or NULL), or has signed something and is not silent.  Returns 0 if
+ * store is NULL or unreadable. */
+size_t node_network_count_copies(struct catalog_store *store, const struct catalog_charter *charter,
+				 const char *own, const struct catalog_value *peers, int64_t now_s);
+
 /* Answer "network".  Returns 0, -ENOMEM, -EIO. */
 int node_network_answer(const struct node_control_options *options,
 			const struct catalog_value *request, struct catalog_value **ret_answer,

@@ -46,6 +46,8 @@ def test_only_the_direct_peer_is_in_sync() -> None:
     for server, peer in (second, host), (third, second):
         server.join(host, offline=True)
         wait_for(lambda: peer.json("status")["federation"] == host.json("status")["federation"], "the admission")
+        if server is second:  # its node has not run yet
+            assert "full copy" not in find("main", "/")[0].text and "by 2" not in find("h1")[0].text
         server.start_node("--address=", f"--peers={peer.member}@{peer.listener('gossip')}")
     wait_for(lambda: 'href="https://third.invalid"' in source() and states()["second"] == "In sync", "the chain")
     assert list(states()) == ["host", "second", "third"] and states()["host"] == "This site"

@@ -208,12 +208,16 @@ static void add_map(struct node_view *parent, const struct survey *survey)
 	}
 }
 
-static void add_nodes(struct node_page *page, const struct survey *survey)
+static void add_nodes(struct node_page *page, const struct survey *survey,
+		      const struct catalog_value *peers)
 {
 	struct node_view *view = node_view_map(page->view, "network");
 	struct node_view *rows = node_view_list(view, "rows");
 
-	node_view_number(view, "count", (int64_t)survey->node_count);
+	node_view_number(
+		view, "count",
+		(int64_t)node_network_count_copies(page->reader.store, page->reader.charter,
+						   page->reader.member, peers, page->now_s));
 	add_age(page, view, survey->newest_s);
 	add_map(view, survey);
 	for (size_t i = 0; i < survey->node_count; i++) {
@@ -253,7 +257,7 @@ int node_sites_write(struct node_page *page, const struct catalog_value *summary
 	node_view_count(page->view, "links", (int64_t)catalog_value_count(peers));
 	add_federation_id(page);
 	if (survey.node_count > 1) {
-		add_nodes(page, &survey);
+		add_nodes(page, &survey, peers);
 		node_page_render(page, "network",
 				 node_words_text(page->words, NODE_WORDS("Network")));
 	} else {

@@ -8,6 +8,7 @@
 #include "node/answer/display.h"
 #include "node/answer/network.h"
 #include "node/branding/branding.h"
+#include "node/http/api/api.h"
 #include "node/http/page/search/facets.h"
 #include "node/http/page/search/hits.h"
 
@@ -192,6 +193,21 @@ static void add_sectors(struct node_page *page, const struct catalog_value *foun
 	}
 }
 
+/* Without a response to "network", only signatures show that another node keeps a copy. */
+static void add_copies(struct node_page *page, struct node_session *session)
+{
+	struct catalog_value *network = NULL;
+	struct node_error error;
+	size_t count;
+
+	(void)node_http_api_ask_op(session, "network", &network, &error);
+	count = node_network_count_copies(page->reader.store, page->reader.charter,
+					  page->reader.member, catalog_value_get(network, "peers"),
+					  page->now_s);
+	node_view_count(page->view, "node_operators", count > 1 ? (int64_t)count : 0);
+	catalog_value_free(network);
+}
+
 void node_front_write(struct node_page *page, struct node_session *session,
 		      const struct catalog_value *status, const struct catalog_value *found)
 {
@@ -210,8 +226,6 @@ void node_front_write(struct node_page *page, struct node_session *session,
 	node_page_target(page, page->view, "all_url", "/", &all, 1);
 	add_sectors(page, found);
 	add_newest(page, session, found);
-	node_view_count(page->view, "node_operators",
-			(int64_t)node_network_count(page->reader.store, page->reader.charter,
-						    page->reader.member, SIZE_MAX));
+	add_copies(page, session);
 	node_page_render(page, "front", "");
 }
