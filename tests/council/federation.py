@@ -162,7 +162,7 @@ class Peer(Node):
         return list(json.loads(self.fedcat("health", "--json", status=None).stdout)["checks"])
 
     def reports_unavailable(self, member: Peer) -> bool:
-        return any(one["check"] == "replication" and re.search(rf"log of (\w, )*{member}\b", one["text"])
+        return any(one["check"] == "replication" and re.search(rf"(log|entries) of (\w, )*{member}\b", one["text"])
                    for one in self.checks())
 
     def charter(self) -> list[Amendment]:

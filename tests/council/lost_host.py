@@ -67,7 +67,7 @@ def check_lost_host(count: int, release: pathlib.Path | None = None) -> None:
         for node in current:
             wait_for(lambda: len(node.status()["unavailable"]) == count, f"the report on {node}")
             [check] = [one for one in node.checks() if one["check"] == "replication"]
-            assert check["state"] == "advice" and f"c0, c1, c2 and {count - 3} more (hosted by h)" in check["text"], check
+            assert check["state"] == "ok" and f"c0, c1, c2 and {count - 3} more (hosted by h)" in check["text"], check
             assert b"being downloaded" not in node.get("/status")
 
         host.boot("ad")
