@@ -197,7 +197,7 @@ static void forget_said(struct gossip_node *node, struct gossip_link *link)
 	for (size_t log = 0; log < node->log_count; log++) {
 		struct gossip_pull_known *known = gossip_pull_known(node->pull, link->id, log);
 
-		*known = (struct gossip_pull_known){.bar = known->bar};
+		*known = (struct gossip_pull_known){.pushed = known->pushed, .bar = known->bar};
 		link->told_of[log] =
 			(struct gossip_link_told){.delivery = link->told_of[log].delivery};
 		link->compared[log] = 0;

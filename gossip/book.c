@@ -8,10 +8,13 @@
 #include <string.h>
 
 #include "catalog/base/array.h"
+#include "gossip/rate.h"
 
 #define NEVER            UINT64_MAX
 #define MISBEHAVED_COUNT 8 /* failures that it counts as */
 #define FAILURES_MAX     16
+#define EARLY_TURN_MS    1000 /* between the early dials of a node without a peer, */
+#define EARLY_BURST      8    /* after so many */
 
 enum entry_state { ENTRY_IDLE, ENTRY_DIALLING, ENTRY_OPEN };
 
@@ -35,6 +38,7 @@ struct entry {
 	bool is_last_url;  /* a URL, and where the member answered last */
 	unsigned failures; /* in a row */
 	uint64_t due_ms;
+	uint64_t early_ms; /* the same while the node has no peer; 0: it is not sooner */
 	uint64_t opened_ms;
 };
 
@@ -53,6 +57,8 @@ struct page {
 struct gossip_book {
 	uint32_t self;
 	size_t dialling; /* addresses */
+	bool is_alone;
+	uint64_t early_spent_ms, early_due_ms; /* the turns of early dials, and the next one */
 	bool avoids_full;
 	uint64_t full_due_ms; /* full peers are dialled one at a time, since one slot is enough */
 	size_t count;
@@ -213,6 +219,19 @@ void gossip_book_avoid_full(struct gossip_book *book, bool avoids_full)
 	book->avoids_full = avoids_full;
 }
 
+void gossip_book_set_alone(struct gossip_book *book, bool is_alone)
+{
+	book->is_alone = is_alone;
+}
+
+void gossip_book_hurry(struct gossip_book *book)
+{
+	for (size_t i = 0; i < book->count && book->is_alone; i++)
+		for (size_t k = 0; k < book->pages[i].count; k++)
+			if (book->pages[i].entries[k].early_ms != 0)
+				book->pages[i].entries[k].early_ms = 1;
+}
+
 const char *gossip_book_address(const struct gossip_book *book, uint32_t member)
 {
 	const struct page *page = page_of(book, member);
@@ -307,6 +326,19 @@ static uint64_t due_of(const struct page *page, const struct entry *entry)
 	return entry->due_ms;
 }
 
+/* Likewise, with the shorter pause of a node that has no peer. */
+static uint64_t soonest_of(const struct gossip_book *book, const struct page *page,
+			   const struct entry *entry)
+{
+	uint64_t due_ms = due_of(page, entry);
+	uint64_t early_ms = entry->early_ms > book->early_due_ms ? entry->early_ms : book->early_due_ms;
+	bool is_trusted = entry->has_answered ||
+			  (entry->sources & (SOURCE_SEEN | SOURCE_GIVEN | SOURCE_CHARTER)) != 0;
+
+	return book->is_alone && is_trusted && entry->early_ms != 0 && early_ms < due_ms ? early_ms
+											 : due_ms;
+}
+
 /* The lowest bit: who is believed most. */
 static unsigned rank_of(const struct entry *entry)
 {
@@ -314,15 +346,15 @@ static unsigned rank_of(const struct entry *entry)
 }
 
 /* The address of a member to dial now; NULL if none, and *due_ms is lowered to when one may be. */
-static struct entry *best_of(struct page *page, struct gossip_random *random, uint64_t now_ms,
-			     uint64_t *due_ms)
+static struct entry *best_of(const struct gossip_book *book, struct page *page,
+			     struct gossip_random *random, uint64_t now_ms, uint64_t *due_ms)
 {
 	struct entry *best = NULL;
 	size_t alike = 0;
 
 	for (size_t i = 0; i < page->count; i++) {
 		struct entry *entry = &page->entries[i];
-		uint64_t entry_due_ms = due_of(page, entry);
+		uint64_t entry_due_ms = soonest_of(book, page, entry);
 
 		if (entry_due_ms > now_ms) {
 			if (entry_due_ms < *due_ms)
@@ -377,7 +409,7 @@ static struct entry *choose(const struct gossip_book *book, struct gossip_random
 				*due_ms = allowed_ms;
 			continue;
 		}
-		entry = best_of(page, random, now_ms, due_ms);
+		entry = best_of(book, page, random, now_ms, due_ms);
 		if (entry == NULL || gossip_random_below(random, ++ready) != 0)
 			continue;
 		*ret_page = page;
@@ -395,14 +427,22 @@ int gossip_book_next(struct gossip_book *book, struct gossip_random *random, uin
 
 	/* Only the one that was chosen is looked for on all pages. */
 	while ((entry = choose(book, random, now_ms, &page, &due_ms)) != NULL &&
-	       is_in_use(book, entry->address))
+	       is_in_use(book, entry->address)) {
 		entry->due_ms = now_ms + GOSSIP_BOOK_PAUSE_MS_MAX;
+		entry->early_ms = now_ms + GOSSIP_BOOK_ALONE_MS;
+	}
 	if (entry == NULL) {
 		*ret_due_ms = due_ms;
 		return -ENOENT;
 	}
 	if (now_ms < page->avoid_ms)
 		book->full_due_ms = now_ms + GOSSIP_BOOK_FULL_PAUSE_MS;
+	if (now_ms < due_of(page, entry)) {
+		(void)gossip_rate_turn(&book->early_spent_ms, EARLY_TURN_MS, EARLY_BURST,
+				       now_ms); /* early_due_ms has come */
+		book->early_due_ms =
+			gossip_rate_next_turn(book->early_spent_ms, EARLY_TURN_MS, EARLY_BURST);
+	}
 	entry->state = ENTRY_DIALLING;
 	book->dialling++;
 	page->busy++;
@@ -522,7 +562,11 @@ void gossip_book_ended(struct gossip_book *book, const char *address, enum gossi
 	}
 	entry->state = ENTRY_IDLE;
 	page->busy--;
+	entry->early_ms = 0;
+	if (end == GOSSIP_BOOK_FAILED || end == GOSSIP_BOOK_CLOSED)
+		entry->early_ms = now_ms + gossip_random_jitter(random, GOSSIP_BOOK_ALONE_MS);
 	switch (end) {
+	case GOSSIP_BOOK_BANNED:
 	case GOSSIP_BOOK_FAILED: count_failures(page, entry, 1, random, now_ms); break;
 	case GOSSIP_BOOK_CUT: entry->failures = 0; break;
 	case GOSSIP_BOOK_CLOSED: break;

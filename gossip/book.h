@@ -11,6 +11,10 @@
  * anything: somebody else's server, say.  All such addresses of a member share one pause,
  * GOSSIP_BOOK_TOLD_PAUSE_MS doubled up to GOSSIP_BOOK_TOLD_PAUSE_MS_MAX.
  *
+ * While a node has no peer, the pause is about GOSSIP_BOOK_ALONE_MS at most for an address that is
+ * given, is in the charter or has answered.  All such early dials together come once a second, after
+ * a burst.  Bans and full peers keep their pauses.
+ *
  * A peer that is full has not failed.  Its pause doubles only up to GOSSIP_BOOK_FULL_PAUSE_MS_MAX, or
  * is GOSSIP_BOOK_FULL_AVOID_MS while the node avoids full peers.
  *
@@ -32,6 +36,7 @@
 
 #define GOSSIP_BOOK_PAUSE_MS          500
 #define GOSSIP_BOOK_PAUSE_MS_MAX      (5u * 60 * 1000)
+#define GOSSIP_BOOK_ALONE_MS          15000
 #define GOSSIP_BOOK_TOLD_PAUSE_MS     5000
 #define GOSSIP_BOOK_TOLD_PAUSE_MS_MAX (60u * 60 * 1000)
 #define GOSSIP_BOOK_FULL_PAUSE_MS     2000
@@ -73,6 +78,12 @@ bool gossip_book_is_reachable(const struct gossip_book *book, uint32_t member);
 /* Set whether gossip_book_next() skips peers that were full recently. */
 void gossip_book_avoid_full(struct gossip_book *book, bool avoids_full);
 
+/* Set whether the node has no peer and needs one soon. */
+void gossip_book_set_alone(struct gossip_book *book, bool is_alone);
+
+/* End the shortened pauses of such a node now, because it has something to announce. */
+void gossip_book_hurry(struct gossip_book *book);
+
 /* The member's address that has failed least, or NULL if none is known.  Borrowed from the book
  * until its next call. */
 const char *gossip_book_address(const struct gossip_book *book, uint32_t member);
@@ -110,6 +121,7 @@ enum gossip_book_end {
 	GOSSIP_BOOK_CUT,        /* broke after it had been useful: clears the failures */
 	GOSSIP_BOOK_CLOSED,     /* ended in good order (we have another link to it, say) */
 	GOSSIP_BOOK_FULL,       /* the peer has no slot for us, or needs it for another member */
+	GOSSIP_BOOK_BANNED,     /* failed because one of the two nodes keeps the other out */
 	GOSSIP_BOOK_MISBEHAVED, /* sent what it must not */
 	GOSSIP_BOOK_SELF,       /* it is ourselves: never again */
 };

@@ -199,7 +199,7 @@ static void meet(struct gossip_node *node, struct gossip_link *link, uint64_t no
 	node->is_judge_due = true; /* it may expire */
 	if (until_ms != 0) {
 		gossip_link_close(link, GOSSIP_BOOK_CLOSED,
-				  "temporarily banned after a protocol violation; retry in %llu s",
+				  GOSSIP_SCORE_BANNED " after a protocol violation; retry in %llu s",
 				  (unsigned long long)(until_ms - now_ms) / 1000 + 1);
 		return;
 	}

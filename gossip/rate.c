@@ -68,12 +68,19 @@ uint64_t gossip_rate_due_ms(struct gossip_rate *rate, uint64_t now_ms)
 	return rate->tokens > 0 ? now_ms : now_ms + (uint64_t)-rate->tokens / rate->bytes_s + 1;
 }
 
-uint64_t gossip_rate_turn(uint64_t *spent_ms, uint64_t turn_ms, unsigned burst, uint64_t now_ms)
+uint64_t gossip_rate_next_turn(uint64_t spent_ms, uint64_t turn_ms, unsigned burst)
 {
 	uint64_t credit_ms = (burst - 1) * turn_ms;
 
-	if (*spent_ms > now_ms + credit_ms)
-		return *spent_ms - credit_ms;
+	return spent_ms > credit_ms ? spent_ms - credit_ms : 0;
+}
+
+uint64_t gossip_rate_turn(uint64_t *spent_ms, uint64_t turn_ms, unsigned burst, uint64_t now_ms)
+{
+	uint64_t next_ms = gossip_rate_next_turn(*spent_ms, turn_ms, burst);
+
+	if (next_ms > now_ms)
+		return next_ms;
 	*spent_ms = (*spent_ms > now_ms ? *spent_ms : now_ms) + turn_ms;
 	return 0;
 }

@@ -34,4 +34,7 @@ uint64_t gossip_rate_due_ms(struct gossip_rate *rate, uint64_t now_ms);
  * the state, at first 0.  Returns 0, or the time of the next turn if there is none now. */
 uint64_t gossip_rate_turn(uint64_t *spent_ms, uint64_t turn_ms, unsigned burst, uint64_t now_ms);
 
+/* When there is such a turn. */
+uint64_t gossip_rate_next_turn(uint64_t spent_ms, uint64_t turn_ms, unsigned burst);
+
 #endif

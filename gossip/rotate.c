@@ -336,7 +336,10 @@ void gossip_rotate_bye(struct gossip_node *node, struct gossip_link *link, const
 	/* Without the second test, one peer could keep us from all other full peers. */
 	if (is_full && had_turn && now_ms >= node->rotate.rest_ms + GOSSIP_ROTATE_TURN_MS)
 		node->rotate.rest_ms = now_ms + GOSSIP_ROTATE_REST_MS;
-	gossip_link_close(link, is_full ? GOSSIP_BOOK_FULL : GOSSIP_BOOK_FAILED,
+	gossip_link_close(link,
+			  is_full                                    ? GOSSIP_BOOK_FULL
+			  : starts_with(reason, GOSSIP_SCORE_BANNED) ? GOSSIP_BOOK_BANNED
+								     : GOSSIP_BOOK_FAILED,
 			  "peer reported: %.150s", reason);
 }
 

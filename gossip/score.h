@@ -15,6 +15,7 @@
 #include "catalog/ledger/charter/charter.h"
 #include "gossip/node.h"
 
+#define GOSSIP_SCORE_BANNED       "temporarily banned" /* begins the `bye` to such a node */
 #define GOSSIP_SCORE_MAX          64
 #define GOSSIP_SCORE_LEFT_MAX     32
 #define GOSSIP_SCORE_PAUSE_MS     60000

@@ -7,7 +7,7 @@
 
 /* secret is that of the first member's key.  The caller owns the charter; NULL if there can be none
  * with these members, or memory is short. */
-static inline struct catalog_charter *founder_charter(const char *name,
+static inline struct catalog_charter *founder_edition(unsigned edition, const char *name,
 						      const struct catalog_member *members,
 						      size_t member_count,
 						      const struct catalog_secret *secret)
@@ -17,7 +17,8 @@ static inline struct catalog_charter *founder_charter(const char *name,
 					    .member_count = member_count,
 					    .council = &members[0].key,
 					    .council_count = 1,
-					    .threshold = 1};
+					    .threshold = 1,
+					    .edition = edition};
 	struct catalog_charter *charter = NULL;
 	struct catalog_buffer amendment = {0};
 
@@ -26,6 +27,15 @@ static inline struct catalog_charter *founder_charter(const char *name,
 					  &charter); /* NULL says it */
 	catalog_buffer_close(&amendment);
 	return charter;
+}
+
+/* The same in the first edition. */
+static inline struct catalog_charter *founder_charter(const char *name,
+						      const struct catalog_member *members,
+						      size_t member_count,
+						      const struct catalog_secret *secret)
+{
+	return founder_edition(0, name, members, member_count, secret);
 }
 
 #endif

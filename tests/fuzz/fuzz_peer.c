@@ -217,7 +217,12 @@ static void act(struct middle *middle, struct catalog_span *input)
 		*input = (struct catalog_span){input->bytes + own.len, input->len - own.len};
 		break;
 	case 6: sign(middle, how); break;
-	case 7: world_pass(middle->world, (uint64_t)how * how); break;
+	case 7: /* time passes, or the peer publishes a change that it may push */
+		if ((what & 8) != 0)
+			world_publish(middle->world, PEER, how, 1);
+		else
+			world_pass(middle->world, (uint64_t)how * how);
+		break;
 	}
 	run(middle);
 }

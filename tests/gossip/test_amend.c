@@ -534,7 +534,7 @@ static void publish_details(struct world *world, size_t node, const char *body)
 /* The charter keeps the address and the key of the node that the member has given up. */
 static void test_a_hosted_member_is_not_waited_for(void **state)
 {
-	struct world_options options = {.seed = seed_of(131), .node_count = 2};
+	struct world_options options = {.seed = seed_of(131), .node_count = 2, .edition = 1};
 	struct world *world = world_new(&options);
 
 	(void)state;
@@ -560,7 +560,8 @@ static void test_a_hosted_member_is_not_waited_for(void **state)
 
 static struct world *new_world_of_edition_3(uint64_t seed, size_t node_count)
 {
-	struct world_options options = {.seed = seed_of(seed), .node_count = node_count};
+	struct world_options options = {
+		.seed = seed_of(seed), .node_count = node_count, .edition = 1};
 	struct world *world = world_new(&options);
 
 	memset(&change, 0, sizeof change);

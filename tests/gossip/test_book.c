@@ -3,6 +3,7 @@
 
 #include <errno.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include <sodium.h>
@@ -10,6 +11,7 @@
 #include "gossip/book.h"
 
 #define MEMBERS 4
+#define HOUR_MS UINT64_C(3600000)
 
 struct fixture {
 	struct catalog_charter *charter;
@@ -19,13 +21,11 @@ struct fixture {
 
 static struct fixture fixture;
 
-static void make_charter(void)
+static void make_charter(struct catalog_member *members, struct catalog_secret *secrets,
+			 uint32_t count)
 {
-	struct catalog_member members[MEMBERS] = {0};
-	struct catalog_secret secrets[MEMBERS];
-
-	for (uint32_t i = 0; i < MEMBERS; i++) {
-		uint8_t seed[32] = {(uint8_t)(i + 1)};
+	for (uint32_t i = 0; i < count; i++) {
+		uint8_t seed[32] = {(uint8_t)(i + 1), (uint8_t)((i + 1) >> 8)};
 
 		members[i] = (struct catalog_member){.index = i,
 						     .title = "M",
@@ -37,7 +37,7 @@ static void make_charter(void)
 			 100 + i);
 		crypto_sign_seed_keypair(members[i].key.bytes, secrets[i].bytes, seed);
 	}
-	fixture.charter = founder_charter("Book", members, MEMBERS, secrets);
+	fixture.charter = founder_charter("Book", members, count, secrets);
 	assert_non_null(fixture.charter);
 }
 
@@ -46,10 +46,12 @@ static int set_up(void **state)
 	static const struct gossip_node_address addresses[] = {{2, "[::1]:9", false}};
 	struct gossip_node_options options = {
 		.self = 0, .addresses = addresses, .address_count = 1};
+	struct catalog_member members[MEMBERS];
+	struct catalog_secret secrets[MEMBERS];
 
 	(void)state;
 	fixture.random.state = 1;
-	make_charter();
+	make_charter(members, secrets, MEMBERS);
 	return gossip_book_new(fixture.charter, &options, &fixture.book);
 }
 
@@ -409,6 +411,103 @@ static void test_a_url_follows_one_failure_at_once_and_is_remembered(void **stat
 	}
 }
 
+/* Dial until a time, with the same end each time.  Returns the number of dials, and sets the longest
+ * time between two of them. */
+static size_t dial_until(uint64_t *now_ms, uint64_t until_ms, enum gossip_book_end end,
+			 uint64_t *ret_longest_ms)
+{
+	uint64_t last_ms = *now_ms, due_ms;
+	size_t count = 0;
+
+	*ret_longest_ms = 0;
+	while (*now_ms < until_ms) {
+		const char *address = next(*now_ms, &due_ms);
+
+		if (address == NULL) {
+			assert_true(due_ms > *now_ms);
+			*now_ms = due_ms < until_ms ? due_ms : until_ms;
+			continue;
+		}
+		gossip_book_ended(fixture.book, address, end, &fixture.random, *now_ms);
+		if (*now_ms - last_ms > *ret_longest_ms)
+			*ret_longest_ms = *now_ms - last_ms;
+		last_ms = *now_ms;
+		count++;
+	}
+	return count;
+}
+
+static void leave_only_member_1(void)
+{
+	gossip_book_linked(fixture.book, 2, 1);
+	gossip_book_linked(fixture.book, 3, 1);
+}
+
+static void test_a_node_without_a_peer_pauses_briefly(void **state)
+{
+	uint64_t now_ms = 1, longest_ms, due_ms;
+
+	(void)state;
+	leave_only_member_1();
+	(void)dial_until(&now_ms, HOUR_MS, GOSSIP_BOOK_FAILED, &longest_ms);
+	assert_true(longest_ms > GOSSIP_BOOK_PAUSE_MS_MAX / 2);
+	gossip_book_hurry(fixture.book); /* It has a peer, so this has no effect. */
+	assert_null(next(now_ms, &due_ms));
+	gossip_book_set_alone(fixture.book, true);
+	(void)dial_until(&now_ms, 2 * HOUR_MS, GOSSIP_BOOK_FAILED, &longest_ms);
+	assert_in_range(longest_ms, GOSSIP_BOOK_ALONE_MS / 2, GOSSIP_BOOK_ALONE_MS * 3 / 2);
+	assert_null(next(now_ms, &due_ms));
+	gossip_book_hurry(fixture.book);
+	assert_non_null(next(now_ms, &due_ms));
+}
+
+static void test_bans_and_full_peers_keep_their_pauses(void **state)
+{
+	static const enum gossip_book_end ends[] = {GOSSIP_BOOK_BANNED, GOSSIP_BOOK_MISBEHAVED,
+						    GOSSIP_BOOK_FULL};
+
+	for (size_t i = 0; i < sizeof ends / sizeof *ends; i++) {
+		size_t counts[2];
+
+		for (size_t is_alone = 0; is_alone < 2; is_alone++) {
+			uint64_t now_ms = 1, longest_ms, due_ms;
+
+			(void)tear_down(state);
+			assert_int_equal(set_up(state), 0);
+			leave_only_member_1();
+			gossip_book_set_alone(fixture.book, is_alone);
+			counts[is_alone] = dial_until(&now_ms, HOUR_MS, ends[i], &longest_ms);
+			gossip_book_hurry(fixture.book);
+			assert_null(next(now_ms, &due_ms));
+		}
+		assert_int_equal(counts[1], counts[0]);
+	}
+}
+
+static void test_a_thousand_dead_addresses_are_dialled_little_more(void **state)
+{
+	enum { COUNT = 1000 };
+	struct catalog_member *members = calloc(COUNT, sizeof *members);
+	struct catalog_secret *secrets = calloc(COUNT, sizeof *secrets);
+	uint64_t now_ms = 1, longest_ms;
+	size_t usual, alone;
+
+	(void)tear_down(state);
+	assert_true(members != NULL && secrets != NULL);
+	make_charter(members, secrets, COUNT);
+	free(members);
+	free(secrets);
+	assert_int_equal(gossip_book_new(fixture.charter, &(struct gossip_node_options){.self = 0},
+					 &fixture.book),
+			 0);
+	(void)dial_until(&now_ms, HOUR_MS / 6, GOSSIP_BOOK_FAILED, &longest_ms);
+	usual = dial_until(&now_ms, 2 * HOUR_MS / 6, GOSSIP_BOOK_FAILED, &longest_ms);
+	gossip_book_set_alone(fixture.book, true);
+	alone = dial_until(&now_ms, 3 * HOUR_MS / 6, GOSSIP_BOOK_FAILED, &longest_ms);
+	print_message("dials in ten minutes: %zu with a peer, %zu without\n", usual, alone);
+	assert_in_range(alone, 1, usual * 4 / 3);
+}
+
 #define BOOK_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 TEST_MAIN("gossip/book", BOOK_TEST(test_everybody_else_is_dialled_once),
@@ -417,6 +516,9 @@ TEST_MAIN("gossip/book", BOOK_TEST(test_everybody_else_is_dialled_once),
 	  BOOK_TEST(test_a_url_follows_one_failure_at_once_and_is_remembered),
 	  BOOK_TEST(test_ourselves_are_never_dialled_again),
 	  BOOK_TEST(test_who_misbehaved_waits_long),
+	  BOOK_TEST(test_a_node_without_a_peer_pauses_briefly),
+	  BOOK_TEST(test_bans_and_full_peers_keep_their_pauses),
+	  BOOK_TEST(test_a_thousand_dead_addresses_are_dialled_little_more),
 	  BOOK_TEST(test_what_the_log_tells_goes_before_the_charter),
 	  BOOK_TEST(test_two_nodes_at_one_address_get_their_turns),
 	  BOOK_TEST(test_expired_and_withdrawn_nodes_are_not_dialled),

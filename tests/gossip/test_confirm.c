@@ -82,8 +82,8 @@ static void test_what_is_left_of_a_log_reaches_who_lost_it(void **state)
 
 		world_publish(world, 0, 0, 20);
 		assert_true(world_settle(world, STEPS));
-		world_publish(world, 0, 20, 5);
-		while (!is_heard_of(world, 27))
+		world_publish(world, 0, 20, 9); /* A smaller change would be pushed. */
+		while (!is_heard_of(world, 31))
 			(void)world_step(world);
 		world_kill(world, 0);
 		world_wipe(world, 0);
@@ -93,7 +93,7 @@ static void test_what_is_left_of_a_log_reaches_who_lost_it(void **state)
 			struct catalog_log_status status = world_status(world, node, 0);
 
 			assert_int_equal(status.size, 21);
-			assert_int_equal(status.target_size, 27);
+			assert_int_equal(status.target_size, 31);
 			assert_int_equal(status.live, 20);
 		}
 		assert_false(world_confirm(world, 0).is_confirmed); /* it would fork its log */

@@ -83,7 +83,7 @@ static void assert_all_alike(struct world *world, size_t count, size_t conflicts
 static void test_the_proof_goes_to_all_and_all_keep_to_one(void **state)
 {
 	for (uint64_t seed = 1; seed <= 8; seed++) {
-		struct world_options options = {.seed = seed, .node_count = 5};
+		struct world_options options = {.seed = seed, .node_count = 5, .edition = 1};
 		struct world *world = world_new(&options);
 		struct catalog_buffer amendments[2] = {0};
 		struct catalog_hash hashes[2];
@@ -116,7 +116,7 @@ static void test_the_proof_goes_to_all_and_all_keep_to_one(void **state)
 /* A node that hears of both in one transaction, so that nobody else has heard of either. */
 static void test_one_node_that_knows_tells_all(void **state)
 {
-	struct world_options options = {.seed = 3, .node_count = 4};
+	struct world_options options = {.seed = 3, .node_count = 4, .edition = 1};
 	struct world *world = world_new(&options);
 	struct catalog_buffer amendments[2] = {0};
 	struct catalog_hash hashes[2];
@@ -153,6 +153,7 @@ static void test_two_halves_come_together_again(void **state)
 	for (uint64_t seed = 1; seed <= 8; seed++) {
 		struct world_options options = {.seed = seed,
 						.node_count = 6,
+						.edition = 1,
 						.founded = 4,
 						.cut_percent = 1,
 						.fail_percent = 5};
@@ -218,8 +219,10 @@ static void edition(unsigned number)
 
 static struct world *begin(struct world_options options, unsigned number)
 {
-	struct world *world = world_new(&options);
+	struct world *world;
 
+	options.edition = 1;
+	world = world_new(&options);
 	print_message("seed %llu\n", (unsigned long long)options.seed);
 	edition(number);
 	for (size_t i = 0; i < options.node_count; i++)

@@ -60,6 +60,7 @@ static void assert_linked_once(struct world *world)
 
 static void test_equal_catalogues_cost_a_hello_each(void **state)
 {
+	const unsigned offer = 25; /* bytes of the message "eager" in its own frame */
 	struct world *world = *state;
 	uint64_t bytes;
 
@@ -71,7 +72,7 @@ static void test_equal_catalogues_cost_a_hello_each(void **state)
 	assert_linked_once(world);
 	print_message("equal, 1,000 members: %llu bytes, of which the handshake %d\n",
 		      (unsigned long long)bytes, HANDSHAKE);
-	assert_in_range(bytes, HANDSHAKE + ENDS, HANDSHAKE + 2 * 100);
+	assert_in_range(bytes, HANDSHAKE + ENDS, HANDSHAKE + 2 * (100 + offer));
 }
 
 static void test_three_that_changed_of_a_thousand_cost_two_kilobytes(void **state)

@@ -290,6 +290,7 @@ static bool run(struct history *h, uint64_t seed, unsigned steps, bool is_shown)
 	struct world_options options = {.seed = seed,
 					.node_count = HISTORY_NODES,
 					.founded = FOUNDED,
+					.edition = 1, /* A history raises the edition itself. */
 					.cut_percent = (unsigned)(seed % 3),
 					.fail_percent = (unsigned)(seed % 11),
 					.assembles = true};

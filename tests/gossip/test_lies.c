@@ -170,7 +170,7 @@ static void speak(void *arg, struct catalog_buffer *wire)
 {
 	struct tongue *tongue = arg;
 
-	liar_change(tongue->lie, &tongue->random, wire, &tongue->kept);
+	liar_change(tongue->lie, &tongue->random, NULL, wire, &tongue->kept);
 }
 
 static void test_who_changes_what_it_sends_is_found_out(void **state)

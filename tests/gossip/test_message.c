@@ -53,16 +53,19 @@ static size_t examples(struct gossip_message *ret_messages)
 	*at++ = (struct gossip_message){
 		.kind = GOSSIP_MESSAGE_TRAIL,
 		.as.trail = {true, 2, {1, 1000}, 2, {{1001, {{1}}}, {0, {{2}}}}}};
+	*at++ = (struct gossip_message){.kind = GOSSIP_MESSAGE_EAGER, .as.eager = UINT32_MAX};
+	*at++ = (struct gossip_message){.kind = GOSSIP_MESSAGE_PUSH,
+					.as.push = {6, 7, 9, {(const uint8_t *)"chunk", 5}}};
 	return (size_t)(at - ret_messages);
 }
 
 static void test_every_kind_comes_out_as_it_went_in(void **state)
 {
-	struct gossip_message messages[17];
+	struct gossip_message messages[GOSSIP_MESSAGE_PUSH];
 	size_t count = examples(messages);
 
 	(void)state;
-	assert_int_equal(count, GOSSIP_MESSAGE_TRAIL);
+	assert_int_equal(count, GOSSIP_MESSAGE_PUSH - 1); /* 17 belongs to the handshake */
 	for (size_t i = 0; i < count; i++) {
 		struct catalog_buffer bytes = {0}, again = {0};
 		struct gossip_message message;
@@ -103,11 +106,14 @@ static const char *const released[] = {
 	"9410019201cd03e894cd03e9c4200100000000000000000000000000000000000000000000000000"
 	"00000000000000c42002000000000000000000000000000000000000000000000000000000000000"
 	"00",
+	/* The messages of the push were added after 0.9.0. */
+	"9212ceffffffff",
+	"9513060709c4056368756e6b",
 };
 
 static void test_the_released_version_writes_the_same(void **state)
 {
-	struct gossip_message messages[17];
+	struct gossip_message messages[GOSSIP_MESSAGE_PUSH];
 	size_t count = examples(messages);
 
 	(void)state;
@@ -127,7 +133,7 @@ static void test_the_released_version_writes_the_same(void **state)
 
 static void test_fields_arrive_in_their_places(void **state)
 {
-	struct gossip_message messages[17], message;
+	struct gossip_message messages[GOSSIP_MESSAGE_PUSH], message;
 	struct catalog_buffer bytes = {0};
 
 	(void)state;
@@ -167,7 +173,7 @@ static void test_fields_arrive_in_their_places(void **state)
 
 static void test_a_message_cut_short_or_longer_is_refused(void **state)
 {
-	struct gossip_message messages[17], message;
+	struct gossip_message messages[GOSSIP_MESSAGE_PUSH], message;
 	size_t count = examples(messages);
 
 	(void)state;

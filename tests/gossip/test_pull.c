@@ -114,6 +114,32 @@ static void test_who_refused_is_asked_again_later_and_later(void **state)
 	gossip_pull_free(pull);
 }
 
+/* A relay announces a checkpoint before it has the entries, and may not report them afterwards. */
+static void test_a_newer_checkpoint_ends_the_pause_after_refusals(void **state)
+{
+	struct gossip_pull *pull = pull_of_two();
+	struct gossip_pull_request request;
+	uint64_t now_ms = 0, due_ms = 0, size;
+
+	(void)state;
+	gossip_pull_leave(pull, 2);
+	for (unsigned i = 0; i < 5; i++) {
+		now_ms = due_ms;
+		assert_int_equal(gossip_pull_next(pull, now_ms, &request, &due_ms), 0);
+		gossip_pull_refused(pull, 1, request.request);
+		assert_int_equal(gossip_pull_next(pull, now_ms, &request, &due_ms), -ENOENT);
+	}
+	size = request.size + 6;
+	gossip_pull_known(pull, 1, 0)->target = size; /* A claim alone is not enough. */
+	assert_int_equal(gossip_pull_next(pull, now_ms + 200, &request, &due_ms), -ENOENT);
+	gossip_pull_set(pull, 0, 0, size, false);
+	assert_int_equal(gossip_pull_next(pull, now_ms + 400, &request, &due_ms), 0);
+	assert_int_equal(request.size, size);
+	gossip_pull_refused(pull, 1, request.request);
+	assert_int_equal(gossip_pull_next(pull, now_ms + 5000, &request, &due_ms), -ENOENT);
+	gossip_pull_free(pull);
+}
+
 static void test_who_never_answers_is_given_up(void **state)
 {
 	struct gossip_pull *pull = pull_of_two();
@@ -563,7 +589,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_what_nobody_can_bring_is_not_under_way),
 		cmocka_unit_test(test_who_refused_is_asked_again_later_and_later),
-		cmocka_unit_test(test_who_never_answers_is_given_up),
+		cmocka_unit_test(test_a_newer_checkpoint_ends_the_pause_after_refusals),
+	  cmocka_unit_test(test_who_never_answers_is_given_up),
 		cmocka_unit_test(test_a_gap_is_filled_however_much_waits_behind_it),
 		cmocka_unit_test(test_what_waits_behind_a_gap_does_not_move),
 		cmocka_unit_test(test_of_an_answer_cut_short_the_rest_is_asked_for),

@@ -42,6 +42,7 @@ static void found(struct world *world)
 {
 	size_t count = world->options.member_count, founded = world->options.founded;
 	struct catalog_member *members = calloc(count, sizeof *members);
+	unsigned edition = world->options.edition != 0 ? world->options.edition : WORLD_EDITION;
 
 	must(members != NULL, "memory");
 	for (size_t i = 0; i < count; i++) {
@@ -52,8 +53,8 @@ static void found(struct world *world)
 			world->nodes[i].key.bytes[1] = (uint8_t)(i + 1);
 		world_member(world, i, &members[i]);
 	}
-	world->charter =
-		founder_charter("World", members, founded != 0 ? founded : count, world->secrets);
+	world->charter = founder_edition(edition, "World", members, founded != 0 ? founded : count,
+					 world->secrets);
 	must(world->charter != NULL, "found");
 	free(members);
 }

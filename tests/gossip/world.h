@@ -14,6 +14,7 @@
 #include "catalog/ledger/charter/charter.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/log/node.h"
+#include "catalog/model/edition.h"
 #include "gossip/confirm.h"
 #include "gossip/message.h"
 #include "gossip/node.h"
@@ -21,6 +22,9 @@
 
 #define WORLD_NODES_MAX   16
 #define WORLD_MEMBERS_MAX 1000
+#ifndef WORLD_EDITION
+#define WORLD_EDITION CATALOG_EDITION
+#endif
 
 /* The seed of a test; GOSSIP_SEED=n repeats one. */
 static inline uint64_t seed_of(uint64_t standard)
@@ -37,6 +41,7 @@ struct world;
 struct world_options {
 	uint64_t seed;
 	size_t node_count;
+	unsigned edition;      /* 0: WORLD_EDITION */
 	unsigned cut_percent;  /* of deliveries after which the link breaks */
 	unsigned fail_percent; /* of dials that fail */
 	bool assembles;        /* nodes put amendments together of the votes in the logs */

@@ -23,11 +23,14 @@ static void on_ran(void *arg, size_t node, struct gossip_job *job)
 {
 	(void)arg; /* there is none */
 	faulty.speaker = node;
-	if (node < faulty.honest_count)
+	if (node < faulty.honest_count) {
+		faulty.jobs++;
+		faulty.commits += job->kind == GOSSIP_JOB_COMMIT;
 		faulty.discards += job->kind == GOSSIP_JOB_BACK && job->place_count > 0 &&
 				   job->places[0].status.size == 0;
-	else if (faulty.tamper != NULL)
+	} else if (faulty.tamper != NULL) {
 		faulty.tamper(node, job);
+	}
 }
 
 static void on_closed(void *arg, size_t node, size_t peer, const char *reason)
@@ -62,6 +65,7 @@ void faulty_start(struct net_options options, size_t faulty_count)
 		net_publish_many(faulty.net, i, 10);
 	net_run(faulty.net, 2 * MINUTE);
 	net_must(net_is_equal(faulty.net), "the nodes agree at first");
+	faulty.jobs = faulty.commits = 0;
 }
 
 void faulty_end(void)

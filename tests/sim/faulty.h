@@ -16,9 +16,10 @@ struct faulty {
 	size_t speaker; /* the node whose code is running */
 	/* Changes a job that a faulty node has run; NULL while these nodes behave well. */
 	void (*tamper)(size_t node, struct gossip_job *job);
-	unsigned discards;    /* whole logs that honest nodes have dropped */
-	unsigned bans;        /* of faulty nodes, by honest ones */
-	unsigned honest_bans; /* of honest nodes, by honest ones */
+	unsigned jobs, commits; /* of honest nodes, since the start */
+	unsigned discards;      /* whole logs that honest nodes have dropped */
+	unsigned bans;          /* of faulty nodes, by honest ones */
+	unsigned honest_bans;   /* of honest nodes, by honest ones */
 };
 
 extern struct faulty faulty;

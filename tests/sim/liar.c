@@ -142,12 +142,13 @@ static void change_items(enum liar_lie lie, const struct catalog_chunk *chunk, s
 }
 
 static void change_chunk(enum liar_lie lie, struct gossip_random *random,
-			 struct catalog_buffer *wire)
+			 const struct catalog_codec *codec, struct catalog_buffer *wire)
 {
+	const struct catalog_chunk_reader reader = {.codec = codec, .memory_max = SIZE_MAX};
 	struct catalog_chunk *chunk;
 	struct items items;
 
-	if (catalog_chunk_new(catalog_buffer_span(wire), &chunk) != 0)
+	if (catalog_chunk_read(catalog_buffer_span(wire), &reader, &chunk) != 0)
 		return;
 	items.count = chunk->item_count;
 	items.items = calloc(items.count, sizeof *items.items);
@@ -175,8 +176,8 @@ static void swap(struct catalog_buffer *a, struct catalog_buffer *b)
 	*b = c;
 }
 
-void liar_change(enum liar_lie lie, struct gossip_random *random, struct catalog_buffer *wire,
-		 struct catalog_buffer *kept)
+void liar_change(enum liar_lie lie, struct gossip_random *random, const struct catalog_codec *codec,
+		 struct catalog_buffer *wire, struct catalog_buffer *kept)
 {
 	if (wire->len == 0)
 		return;
@@ -189,7 +190,7 @@ void liar_change(enum liar_lie lie, struct gossip_random *random, struct catalog
 	} else if (lie == LIAR_TRUNCATE && below(random, 2) == 0) {
 		wire->len -= 1 + below(random, wire->len);
 	} else {
-		change_chunk(lie, random, wire);
+		change_chunk(lie, random, codec, wire);
 	}
 }
 

@@ -20,9 +20,10 @@ enum liar_lie {
 };
 
 /* Change a chunk that was made for a peer.  kept is what an earlier chunk was, for a replay, and
- * becomes this one.  What cannot be done with it leaves it as it is. */
-void liar_change(enum liar_lie lie, struct gossip_random *random, struct catalog_buffer *wire,
-		 struct catalog_buffer *kept);
+ * becomes this one.  What cannot be done with it leaves it as it is.  codec reads a chunk that is
+ * compressed with a dictionary, and may otherwise be NULL. */
+void liar_change(enum liar_lie lie, struct gossip_random *random, const struct catalog_codec *codec,
+		 struct catalog_buffer *wire, struct catalog_buffer *kept);
 
 /* Replace all entries of one kind in a chunk with their hashes. */
 void liar_hide_kind(const struct catalog_codec *codec, enum catalog_entry_kind kind,

@@ -39,12 +39,16 @@ THOROUGH_UNIT_TESTS += %D%/test_dishonest
 %C%_test_dishonest_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
 %C%_test_dishonest_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=crypto_sign_verify_detached \
 	-Wl,--wrap=gossip_frame_writer_next -Wl,--wrap=gossip_frame_writer_waiting
+THOROUGH_UNIT_TESTS += %D%/test_push
+%C%_test_push_SOURCES = %D%/test_push.c $(SIM_FAULTY)
+%C%_test_push_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
+%C%_test_push_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=crypto_sign_verify_detached
 THOROUGH_UNIT_TESTS += %D%/test_unserved
 %C%_test_unserved_SOURCES = %D%/test_unserved.c $(SIM_FAULTY)
 %C%_test_unserved_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
 %C%_test_unserved_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=crypto_sign_verify_detached
 noinst_PROGRAMS += tests/bench/bench_spread
-tests_bench_bench_spread_SOURCES = tests/bench/spread.c %D%/crypto_cache.c $(SIM_NET)
+tests_bench_bench_spread_SOURCES = tests/bench/spread.c %D%/crypto_cache.c %D%/liar.c $(SIM_NET)
 tests_bench_bench_spread_LDADD = $(GOSSIP)
 tests_bench_bench_spread_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=crypto_sign_verify_detached \
 	-Wl,--wrap=gossip_message_encode

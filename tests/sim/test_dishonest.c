@@ -92,6 +92,8 @@ static void refuse_and_claim(size_t node, struct gossip_job *job)
 
 static void hide(size_t node, struct gossip_job *job, enum catalog_entry_kind kind)
 {
+	for (size_t i = 0; i < job->place_count; i++) /* a push would not have the lie */
+		catalog_buffer_close(&job->places[i].fresh);
 	if (is_response(job))
 		liar_hide_kind(catalog_store_codec(net_store(faulty.net, node)), kind, &job->wire);
 }
@@ -105,7 +107,22 @@ static void corrupt(size_t node, struct gossip_job *job)
 {
 	(void)node; /* any liar */
 	if (is_response(job))
-		liar_change(LIAR_FLIP, &faulty.net->random, &job->wire, NULL);
+		liar_change(LIAR_FLIP, &faulty.net->random, NULL, &job->wire, NULL);
+}
+
+/* The logs have equal sizes, so the chunk of another fits the request. */
+static void send_another_log(size_t node, struct gossip_job *job)
+{
+	struct catalog_txn *txn;
+	uint64_t to;
+
+	if (!is_response(job))
+		return;
+	job->wire.len = 0;
+	assert_int_equal(catalog_store_begin(net_store(faulty.net, node), &txn), 0);
+	job->outcome =
+		catalog_chunk_make(txn, LIAR, job->from, job->to_max, job->size, &job->wire, &to);
+	catalog_store_end(txn);
 }
 
 static void claim_again(void)
@@ -142,6 +159,18 @@ static void test_a_peer_that_corrupts_chunks_is_banned(void **state)
 {
 	(void)state;
 	check_lie(4, 1, corrupt);
+	assert_true(faulty.bans > 0);
+	faulty_end();
+}
+
+static void test_a_peer_that_sends_another_log_is_banned(void **state)
+{
+	(void)state;
+	start(9, 1);
+	net_publish_many(faulty.net, LIAR, 12);
+	assert_in_range(faulty_spread_ms(LIAR, NULL), 0, BOUND_MS);
+	faulty.tamper = send_another_log;
+	assert_in_range(publish_changes(12, NULL), 0, BOUND_MS);
 	assert_true(faulty.bans > 0);
 	faulty_end();
 }
@@ -410,6 +439,7 @@ TEST_MAIN("dishonest", cmocka_unit_test(test_a_silent_peer_is_bypassed),
 	  cmocka_unit_test(test_a_peer_that_refuses_and_claims_again_is_bypassed),
 	  cmocka_unit_test(test_a_peer_that_withholds_entries_is_bypassed),
 	  cmocka_unit_test(test_a_peer_that_corrupts_chunks_is_banned),
+	  cmocka_unit_test(test_a_peer_that_sends_another_log_is_banned),
 	  cmocka_unit_test(test_a_trickling_peer_is_bypassed),
 	  cmocka_unit_test(test_pruned_spans_of_two_liars_discard_no_log),
 	  cmocka_unit_test(test_a_relay_cannot_cancel_an_erasure),
