@@ -72,13 +72,15 @@ def test_the_review_shows_the_differences(host: Server, ferries: Company) -> Non
 
 
 def test_pages_show_the_text(ferries: Company) -> None:
-    for text in "Format JSON PARQUET", "Size 20 GB", "0 / 7天", "Updated 2019 (first release)", "(n.d.)":
+    for text in "Format JSON Parquet", "Size 20 GB", "0 / 7天", "Updated 2019 (first release)", "(n.d.)":
         assert text in public(ferries, "speech"), (text, public(ferries, "speech"))
     for text in "Languages Java, Go", "Size ~10 GB raw":
         assert text in public(ferries, "code"), (text, public(ferries, "code"))
 
 
 def test_removed_text_stays_removed_until_its_cell_changes(ferries: Company) -> None:
+    publish(ferries.edit("code", {"/version": "2"}))
+    assert "Size ~10 GB raw" in public(ferries, "code")
     form = ferries.get("/listing?id=code")
     for text in "Java, Go", "~10 GB raw":
         row = next(one for one in form.all(".written") if text in one.text)
@@ -89,12 +91,15 @@ def test_removed_text_stays_removed_until_its_cell_changes(ferries: Company) -> 
     assert "draft three" in shown and "~11 GB" in shown and "Java" not in shown, shown
 
 
-def test_a_product_of_the_type_dataset(ferries: Company) -> None:
-    table = ("Product name,Type,Description,Price\nPorts,Report,By port.,$2\nDelays,Dataset,By day.,$5\n"
-             "Rates,API,Live.,$1\n")
+def test_a_new_list_of_products(ferries: Company) -> None:
+    table = ("SKU,Product name,Type,Description,Price,Location,Format\np1,Ports,Report,By port.,$2,Nairobi,Excel\n"
+             "p2,Delays,Dataset,By day.,$5,Global except China,\np3,Rates in Peru,API,Live.,$1,,\n")
     publish(review(upload(ferries, table, "products.csv")))
     assert ACTION not in ferries.get("/sources/products").text
-    assert len(listings(ferries.host)) == 5
+    ports, delays, rates = (public(ferries, name) for name in sorted(listings(ferries.host)) if name[-1].isdigit())
+    assert "Place Nairobi Kenya" in ports and "Format Excel" in ports, ports
+    assert "Place Global except China" in delays and delays.count("China") == 1, delays
+    assert "Place (estimated) Peru" in rates, rates
     assert "nothing to publish" in review(upload(ferries, table, "products-2.csv")).text
 
 

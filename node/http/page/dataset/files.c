@@ -368,7 +368,9 @@ static void add_bare(struct files *files, size_t index)
 	if (add_size(files, NULL, index))
 		(void)add_size(files, node_view_map(files->bare_sizes, NULL),
 			       index); /* it has one */
-	if (count == 1 && formats[0].len > FORMAT_MAX)
+	/* A name such as "Excel" or "Text" stays as it is, unlike an extension or a media type. */
+	if (count == 1 && (formats[0].len > FORMAT_MAX ||
+			   (strchr(text, '/') == NULL && isupper((unsigned char)text[0]))))
 		node_view_text(node_view_map(files->bare_formats, NULL), "format", text);
 	else if (count > 0 || catalog_value_get(one, "mediaType") != NULL)
 		add_format(files->page, node_view_map(files->bare_formats, NULL), one);
@@ -392,6 +394,7 @@ static void add_files(struct files *files, struct node_view *parent, size_t from
 	     i++) {
 		const struct catalog_value *one = catalog_value_at(all, i, NULL);
 		const char *licence = catalog_value_get_text(one, "license");
+		const char *format = catalog_value_get_text(one, "format");
 		bool is_sample = catalog_attached_is_sample(listing, one);
 		struct node_view *view;
 		struct catalog_columns_table table;
@@ -407,6 +410,11 @@ static void add_files(struct files *files, struct node_view *parent, size_t from
 			files->bare_count++;
 			continue;
 		}
+		/* A sentence about the format fits on no button. */
+		if (catalog_format_find(format, strlen(format)).len > FORMAT_MAX &&
+		    strchr(format, '/') == NULL && files->bare_formats != NULL &&
+		    files->bare_formats->first == NULL)
+			node_view_text(node_view_map(files->bare_formats, NULL), "format", format);
 		view = node_view_map(list, NULL);
 		node_view_flag(view, "is_sample", is_sample);
 		files->has_sample |= is_sample;
