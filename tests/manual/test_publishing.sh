@@ -71,6 +71,8 @@ shows sources.md sources/bw 'fedcat source set assets --answer row:BW-1=accept'
 typed sources/bw "$update"
 grep -qE '^ +new +1$' out || fail "$(cat out)"
 typed sources/bw 'fedcat source set assets --default license=CC-BY-4.0 --default country=KE'
+typed sources/bw 'fedcat publish register.csv --source assets --current-rules --dry-run'
+typed sources/bw 'fedcat source set assets --current-rules'
 typed sources/bw 'fedcat source set assets --url https://portal.example.org/register.csv --every 6h'
 shows sources.md sources/bw 'fedcat source remove assets'
 
