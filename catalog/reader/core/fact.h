@@ -94,7 +94,7 @@ struct catalog_reader_fact {
 	bool gives_access;    /* its answers apply whatever its target, as below "Open data" */
 	bool names_price;     /* its heading names a selling price, unlike "Cost" or "Margin" */
 	bool may_be_price;    /* it has amounts that may be internal: "Purchase price" */
-	bool lacks_currency; /* it gives fees that are bare numbers */
+	bool lacks_currency;  /* it gives fees that are bare numbers */
 	const char *proposed; /* the target for a new source, if it differs */
 	struct catalog_reader_row_check rows;
 	bool has_more_values;

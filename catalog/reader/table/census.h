@@ -21,14 +21,14 @@ enum catalog_reader_census_kind {
 /* {0} is empty. */
 struct catalog_reader_census {
 	size_t filled, distinct, kinds[CATALOG_READER_CENSUS_KINDS];
-	size_t phrases;     /* cells of three or more words */
-	size_t sentences;   /* likewise, or of about six Chinese characters */
-	size_t amounts;     /* cells with a digit */
-	size_t units;       /* below "pricing_unit" of signs.txt: cells such as "per call" */
-	size_t currencies;  /* those of them with a currency */
-	size_t answers;     /* cells that say yes or no */
-	size_t lists;       /* cells with several names: "date, origin" */
-	bool has_heading;   /* a title is also a heading of the table, or a part of a form */
+	size_t phrases;    /* cells of three or more words */
+	size_t sentences;  /* likewise, or of about six Chinese characters */
+	size_t amounts;    /* cells with a digit */
+	size_t units;      /* below "pricing_unit" of signs.txt: cells such as "per call" */
+	size_t currencies; /* those of them with a currency */
+	size_t answers;    /* cells that say yes or no */
+	size_t lists;      /* cells with several names: "date, origin" */
+	bool has_heading;  /* a title is also a heading of the table, or a part of a form */
 	char first[CATALOG_READER_FACT_SAMPLE_BYTES];
 	uint32_t hashes[CATALOG_READER_CENSUS_ROWS];
 };

@@ -129,9 +129,9 @@ struct catalog_reader_columns {
 	size_t group;          /* 1 + the index of options->group_column, or 0 */
 	uint64_t line;         /* of the heading row; 0 if there is none */
 	bool has_title, has_geometry_files;
-	bool has_fields; /* a column is "column.name"; see fields.h */
+	bool has_fields;         /* a column is "column.name"; see fields.h */
 	bool has_other_calendar; /* see catalog_reader_order_year() */
-	uint64_t rules;  /* a bit for each rule that fired (catalog/reader/table/rules.h) */
+	uint64_t rules;          /* a bit for each rule that fired (catalog/reader/table/rules.h) */
 	struct catalog_reader_column columns[CATALOG_READER_ROWS_CELLS_MAX];
 };
 

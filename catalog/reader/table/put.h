@@ -27,8 +27,8 @@ struct catalog_reader_dataset {
 	size_t excess, repeats;       /* such files of earlier rows; files that were given twice */
 	/* Extra links, beyond the first, in the current row's "Link 1", "Link 2", ... */
 	uint16_t more_links[CATALOG_LISTING_DISTRIBUTIONS_MAX];
-	struct catalog_value *unknown; /* values of unmapped columns */
-	const char *access;            /* "Open data: yes"; NULL if not given */
+	struct catalog_value *unknown;       /* values of unmapped columns */
+	const char *access;                  /* "Open data: yes"; NULL if not given */
 	enum catalog_reader_pairing pairing; /* of the current cell */
 	int error;
 };

@@ -21,9 +21,9 @@ extern const struct catalog_wordlist catalog_list_release_stage_suffixes,
 /* What a heading says about its cells. */
 struct heading {
 	enum catalog_sale_state yes; /* the meaning of "Yes" */
-	bool has_states;    /* "Update status" */
-	bool is_bare;       /* "Status" */
-	bool is_of_product; /* "Sales status", "Lifecycle" */
+	bool has_states;             /* "Update status" */
+	bool is_bare;                /* "Status" */
+	bool is_of_product;          /* "Sales status", "Lifecycle" */
 };
 
 static bool is_in(const struct catalog_wordlist *list, const char *text, size_t len)

@@ -143,7 +143,8 @@ def test_currency_cells(site: Site, amina: Browser) -> None:
         book.active.cell(n, 3).number_format = book.active.cell(n, 4).number_format = '"£"#,##0.00'
     book.save(content := io.BytesIO())
     accept_proposals(upload(amina, "a.xlsx", content.getvalue()))
-    assert fees(site) == ["£1200.50 / month", "£0.00 / month"] and listings(site)["p2"]["version"] == "7.00", listings(site)
+    assert fees(site) == ["£1200.50 / month", "£0.00 / month"]
+    assert listings(site)["p2"]["version"] == "7.00", listings(site)
 
 
 def test_list_without_descriptions(site: Site, amina: Browser) -> None:

@@ -49,7 +49,7 @@ struct files {
 	struct node_view *bare_formats; /* see is_bare() */
 	struct node_view *bare_sizes;
 	size_t sized_count;
-	size_t bare_count;              /* with a withheld sample, which has no row either */
+	size_t bare_count; /* with a withheld sample, which has no row either */
 	bool has_sample;
 	bool is_checkable; /* a file has a digest that check.js can compute */
 };
