@@ -39,7 +39,6 @@ static bool has_two_digits(const char *text, int least, int most)
 	return number >= least && number <= most;
 }
 
-/* The number has six digits for a place, a date of birth, three digits and a check character. */
 /* Whether 18 characters are the credit code of an organisation (GB 32100), which may have only
  * digits.  Those of companies start with 9, which no identity number does. */
 static bool is_credit_code(const char *word)
@@ -51,6 +50,7 @@ static bool is_credit_code(const char *word)
 	return word[0] == '9' || sum % 31 == 0;
 }
 
+/* The number has six digits for a place, a date of birth, three digits and a check character. */
 static enum verdict judge_chinese(const char *word, size_t len)
 {
 	int sum = 0;
