@@ -140,6 +140,25 @@ static void test_a_newer_checkpoint_ends_the_pause_after_refusals(void **state)
 	gossip_pull_free(pull);
 }
 
+static void test_silent_peers_do_not_keep_a_range_from_a_new_source(void **state)
+{
+	struct gossip_pull *pull = pull_of_two();
+	uint64_t now_ms = 0;
+	uint32_t request;
+	size_t count = 0;
+
+	(void)state;
+	gossip_pull_set(pull, 0, 99, 100, false); /* one range */
+	for (; now_ms < 30000; now_ms += 500)
+		count += ask(pull, now_ms, &request) != GOSSIP_PULL_NOBODY;
+	assert_int_equal(count, GOSSIP_PULL_ASKS_MAX);
+	assert_int_equal(gossip_pull_join(pull, 3, 10), 0);
+	*gossip_pull_known(pull, 3, 0) = *gossip_pull_known(pull, 1, 0);
+	assert_int_equal(ask(pull, now_ms, &request), 3);
+	assert_int_equal(ask(pull, now_ms + 10000, &request), GOSSIP_PULL_NOBODY);
+	gossip_pull_free(pull);
+}
+
 static void test_who_never_answers_is_given_up(void **state)
 {
 	struct gossip_pull *pull = pull_of_two();
@@ -590,6 +609,7 @@ int main(void)
 		cmocka_unit_test(test_what_nobody_can_bring_is_not_under_way),
 		cmocka_unit_test(test_who_refused_is_asked_again_later_and_later),
 		cmocka_unit_test(test_a_newer_checkpoint_ends_the_pause_after_refusals),
+	  cmocka_unit_test(test_silent_peers_do_not_keep_a_range_from_a_new_source),
 	  cmocka_unit_test(test_who_never_answers_is_given_up),
 		cmocka_unit_test(test_a_gap_is_filled_however_much_waits_behind_it),
 		cmocka_unit_test(test_what_waits_behind_a_gap_does_not_move),
