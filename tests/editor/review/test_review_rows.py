@@ -268,7 +268,7 @@ def test_fees(ann: Browser) -> None:
     page = prepare(ann, content, "prices.csv")
     assert [fee.text for fee in page.all(".fee")] == ["Fee: $250 / month", "Fee: EUR 9"], page
     publish(page)
-    page = prepare(ann, content.replace("$250 / month,yes", "Free,no"), "prices.csv")
+    page = prepare(ann, content.replace("$250 / month,yes", "None,no"), "prices.csv")
     labels = {values.all("span")[0].text for values in page.all(".values")}
     assert labels == {"Fee", "Personal data"}, page
 
