@@ -90,7 +90,7 @@ def test_unavailable_sites_are_skipped_without_retries() -> None:
 
 
 def test_a_site_that_fails_later_is_left() -> None:
-    for status in 200, 429, 500, 521:
+    for status in 200, 403, 404, 429, 500, 521:
         catalogue = connect(first, second)
         catalogue._sites._current = 0, f"{website}/{status}"
         assert len(catalogue.search("rice")) == 20 and catalogue.url == url(second), status

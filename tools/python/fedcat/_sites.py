@@ -74,6 +74,14 @@ class Sites:
         self.charter = charter
         return charter
 
+    def _run(self, operation: Callable[[Node], Result], node: Node) -> Result:
+        try:
+            return operation(node)
+        except Error as error:
+            if error._status and not error._is_outage and len(self.given) > 1:
+                read_charter(node)  # raises an outage if the 403 or 404 is from a page that replaces the whole site
+            raise
+
     def attempt(self, operation: Callable[[Node], Result]) -> Result:
         """Return the result from the first site that neither is down nor lags."""
         first, url = self._current
@@ -84,7 +92,7 @@ class Sites:
             # Only the last site is worth waiting for.
             retried = RETRIED if step == len(self.given) - 1 else set(RETRIED) - set(UNAVAILABLE)
             try:
-                result = operation(Node(url, self.private, retried) if url and step == 0
+                result = self._run(operation, Node(url, self.private, retried) if url and step == 0
                                    else self._enter(index, Node(self.given[index], self.private, retried)))
             except Error as error:
                 if error._is_lag:
