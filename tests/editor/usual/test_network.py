@@ -47,13 +47,14 @@ def test_only_the_direct_peer_is_in_sync() -> None:
         server.join(host, offline=True)
         wait_for(lambda: peer.json("status")["federation"] == host.json("status")["federation"], "the admission")
         if server is second:  # its node has not run yet
-            assert "full copy" not in find("main", "/")[0].text and "by 2" not in find("h1")[0].text
+            assert "full copy" not in find("main", "/")[0].text and find("h1")[0].text == "Network"
         server.start_node("--address=", f"--peers={peer.member}@{peer.listener('gossip')}")
     wait_for(lambda: 'href="https://third.invalid"' in source() and states()["second"] == "In sync", "the chain")
     assert list(states()) == ["host", "second", "third"] and states()["host"] == "This site"
     assert states()["third"].startswith("Not directly connected Last signed "), states()
     assert not find(".warn") and "127.0.0.1" not in source()
     assert "hosts 1 member" in find("tr")[1].text
+    assert find("h1")[0].text == "One catalogue, kept by 3 institutions"
     assert "3 institutions each keep a full copy" in find("main", "/")[0].text
 
 

@@ -213,11 +213,10 @@ static void add_nodes(struct node_page *page, const struct survey *survey,
 {
 	struct node_view *view = node_view_map(page->view, "network");
 	struct node_view *rows = node_view_list(view, "rows");
+	size_t copies = node_network_count_copies(page->reader.store, page->reader.charter,
+						  page->reader.member, peers, page->now_s);
 
-	node_view_number(
-		view, "count",
-		(int64_t)node_network_count_copies(page->reader.store, page->reader.charter,
-						   page->reader.member, peers, page->now_s));
+	node_view_count(view, "copies", copies > 1 ? (int64_t)copies : 0);
 	add_age(page, view, survey->newest_s);
 	add_map(view, survey);
 	for (size_t i = 0; i < survey->node_count; i++) {
