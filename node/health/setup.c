@@ -241,16 +241,11 @@ static void check_passphrase(struct node_health *health)
 {
 	if (health->passphrase == NULL || health->passphrase[0] == '\0')
 		return;
-	node_finding_advise(
-		health->findings, NODE_CHECK_PASSPHRASE, NODE_FINDING_DEGRADED,
-		"Signing and backups continue, but the node cannot start again, and its backups "
-		"need "
-		"the old passphrase. A container does not see a file that was replaced; once the "
-		"right one is in place, restart it to end this alert.",
-		"the passphrase file no longer opens the keys (%.300s); put the old one back "
-		"before "
-		"any restart",
-		health->passphrase);
+	node_finding_advise(health->findings, NODE_CHECK_PASSPHRASE, NODE_FINDING_DEGRADED,
+			    "Signing and backups continue, but a restart or a recovery with this "
+			    "file would fail. A running container does not see a replaced file; "
+			    "once the right one is in place, restart it to end this alert.",
+			    "%s", health->passphrase);
 	health->findings[NODE_CHECK_PASSPHRASE].is_blocking = true;
 }
 

@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <pthread.h>
 #include <string.h>
+#include <unistd.h>
 
 #include <sodium.h>
 
@@ -81,18 +82,37 @@ int node_keycheck_file(const char *path, struct node_error *ret_error)
 int node_keycheck_node(const struct node_config *config, struct node_error *ret_error)
 {
 	char path[NODE_DATADIR_PATH_BYTES];
+	struct node_error cause;
+	bool opens_one = false;
 	int r = 0;
 
-	for (const char *const *name = node_keycheck_names; r >= 0 && *name != NULL; name++) {
+	for (const char *const *name = node_keycheck_names; *name != NULL; name++) {
 		const char *mounted = strcmp(*name, NODE_DATADIR_KEY) == 0 ? config->member_key_file
 				      : strcmp(*name, NODE_DATADIR_NODE_KEY) == 0
 					      ? config->node_key_file
 					      : "";
+		int opens = 0;
 
-		if (mounted[0] != '\0')
-			r = node_keycheck_file(mounted, ret_error);
-		else if (node_datadir_path(config->dir, *name, path, NULL) == 0)
-			r = node_keycheck_file(path, ret_error);
+		if (mounted[0] != '\0' || node_datadir_path(config->dir, *name, path, NULL) == 0)
+			opens = node_keycheck_file(mounted[0] != '\0' ? mounted : path,
+						   r == 0 ? &cause : NULL);
+		opens_one |= opens == 1;
+		r = r == 0 && opens < 0 ? opens : r;
 	}
-	return r < 0 ? r : 0;
+	if (r == -EPERM || r == -EACCES)
+		return node_error_set(ret_error, r,
+				      "the passphrase file has the wrong owner or mode; give it to "
+				      "user %u with mode 0600 before any restart",
+				      geteuid());
+	if (r != 0 && opens_one)
+		return node_error_set(
+			ret_error, r,
+			"the passphrase file opens only some keys (%.100s); before any restart, "
+			"give all keys one passphrase, as in 'fedcat key encrypt --help'",
+			cause.text);
+	return r == 0 ? 0
+		      : node_error_set(ret_error, r,
+				       "the passphrase file no longer opens the keys (%.300s); put "
+				       "the old one back before any restart",
+				       cause.text);
 }

@@ -21,7 +21,7 @@ extern const char *const node_keycheck_names[];
 int node_keycheck_file(const char *path, struct node_error *ret_error);
 
 /* Likewise for all keys of a node, with the settings member-key-file and node-key-file of config.
- * Returns 0 unless one does not open. */
+ * Returns 0 unless one does not open; the message then has the remedy. */
 struct node_config;
 int node_keycheck_node(const struct node_config *config, struct node_error *ret_error);
 

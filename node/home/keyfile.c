@@ -143,6 +143,34 @@ int node_keyfile_read_to_keep(const char *path, struct catalog_secret *ret_secre
 	return read_secret(path, NODE_SECRETFILE_TO_KEEP, ret_secret, ret_error);
 }
 
+int node_keyfile_read_next(const char *path, struct node_passphrase **known,
+			   struct catalog_secret *ret_secret, struct node_error *ret_error)
+{
+	char text[NODE_KEYSEAL_BYTES_MAX] = "";
+	uint8_t seed[crypto_sign_SEEDBYTES];
+	struct catalog_key key;
+	bool is_encrypted;
+	size_t len;
+	int r = node_keyfile_look(path, &is_encrypted, &key, ret_error);
+
+	if (r != 0 || !is_encrypted)
+		return r != 0 ? r : node_keyfile_read(path, ret_secret, ret_error);
+	r = read_text(path, NODE_SECRETFILE_TO_USE, text, &len, ret_error);
+	if (r == 0 && (*known == NULL || node_keyseal_open(text, *known, seed) != 0)) {
+		node_passphrase_free(*known);
+		*known = NULL;
+		r = node_passphrase_get(path, known, ret_error);
+		if (r == 0 && (r = node_keyseal_open(text, *known, seed)) != 0)
+			(void)node_error_set(ret_error, r, "%s: %s", path,
+					     r == -EKEYREJECTED ? "wrong passphrase"
+								: node_error_words(r));
+	}
+	if (r == 0)
+		(void)crypto_sign_seed_keypair(key.bytes, ret_secret->bytes, seed); /* always 0 */
+	sodium_memzero(seed, sizeof seed);
+	return r == -ENOENT ? -ENOKEY : r; /* the key's file is there */
+}
+
 int node_keyfile_passphrase(const char *path, struct node_passphrase **ret_passphrase,
 			    struct node_error *ret_error)
 {

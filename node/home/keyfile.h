@@ -43,6 +43,11 @@ int node_keyfile_read(const char *path, struct catalog_secret *ret_secret,
 int node_keyfile_read_to_keep(const char *path, struct catalog_secret *ret_secret,
 			      struct node_error *ret_error);
 
+/* node_keyfile_read() for one of several keys.  It first tries *known, which starts as NULL, and
+ * leaves any passphrase that it gets there.  The caller frees that. */
+int node_keyfile_read_next(const char *path, struct node_passphrase **known,
+			   struct catalog_secret *ret_secret, struct node_error *ret_error);
+
 /* Get the passphrase of a key file, and verify that it opens the file.  The caller frees
  * *ret_passphrase, which is NULL for an unencrypted file.  Returns as node_keyfile_read(). */
 int node_keyfile_passphrase(const char *path, struct node_passphrase **ret_passphrase,

@@ -540,9 +540,14 @@ try() {
 	run_restic restore latest --tag "$tag" --target "$scratch/backup" --exclude /editor/files \
 		--exclude '/editor/hosted/*/files' || fail "the trial restore failed: $(cause)"
 	fedcat restore "$scratch/backup" --dir "$scratch/node" >/dev/null || fail "the uploaded backup cannot be restored"
-	echo "The uploaded backup can be restored."
-	! grep -qsx wrong-passphrase "$scratch/backup/offsite/facts" ||
-		echo "Warning: its keys need the old passphrase, because the passphrase file did not open them; see 'fedcat doctor'."
+	if grep -qsx wrong-passphrase "$scratch/backup/offsite/facts"; then
+		echo "Warning: the uploaded backup is intact, but the passphrase file did not open its keys; see 'fedcat doctor'."
+	elif grep -qs 'encrypted: ' "$scratch"/backup/{member,node,custody}.key; then
+		echo "The uploaded backup can be restored, with the passphrase of its keys. This trial does not test the passphrase \
+file; 'fedcat health' does."
+	else
+		echo "The uploaded backup can be restored."
+	fi
 }
 
 # Print the settings for the sheet.  A shell reads them for the package, and read_settings() for containers, whose

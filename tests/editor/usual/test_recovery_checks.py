@@ -49,13 +49,13 @@ def await_next_second() -> None:
     wait_for(lambda: time.time() > now + 1.05, "the next second")
 
 
-def change_passphrase(old: str, new: str) -> None:
+def change_passphrase(old: list[str], new: str) -> None:
     """Answer the prompts of the manual's command. No key may be plain at any of them."""
     pid, terminal = pty.fork()
     if pid == 0:
         os.execve(BUILD / "fedcat", ["fedcat", "key", "encrypt", "--dir", str(host.dir)],
                   host.environment | {"FEDCAT_PASSPHRASE_FILE": ""})
-    for answer in old, new, new, old:
+    for answer in *old, new, new:
         prompt = b""
         while not prompt.endswith(b": "):
             prompt += os.read(terminal, 1000)
@@ -79,19 +79,25 @@ def test_an_overwritten_or_removed_passphrase() -> None:
     assert "no longer opens" in host.shell("env -u FEDCAT_PASSPHRASE_FILE fedcat health --strict --dir node", 1)
     publish_for(host, ferries, "still-signing")
     host.upload()
-    assert "need the old passphrase" in host.script("try node-offsite/latest")
+    assert "did not open its keys" in host.script("try node-offsite/latest")
     passphrase.unlink()
     assert "passphrase" in alerts(host)
     passphrase.touch(0o600)
     passphrase.write_text(FIRST + "\n")
     host.upload()
-    assert not alerts(host) and "passphrase" not in host.script("try node-offsite/latest")
+    assert not alerts(host) and "can be restored" in host.script("try node-offsite/latest")
 
 
 def test_a_restore_keeps_a_changed_passphrase() -> None:
     host.halt()
-    change_passphrase(FIRST, SECOND)
+    before = (host.dir / "custody.key").read_text()
+    change_passphrase([FIRST], SECOND)
+    (host.dir / "custody.key").write_text(before)  # as after a power cut between the two files
     passphrase.write_text(SECOND)
+    host.start_node()
+    assert "only some keys (custody.key" in alerts(host)["passphrase"]
+    host.stop_node()
+    change_passphrase([SECOND, FIRST], SECOND)
     files = {name: (host.dir / name).read_text() for name in ("member.key", "custody.key")}
     for backup, *options in (host.work / "plain",), (host.offsite / "latest", "--exact"):
         assert "keeps this node's passphrase" in host.fedcat("restore", backup, "--yes", *options).stdout

@@ -81,7 +81,7 @@ static int append_passphrase(const struct tools_call *call, const char *dir,
 	is_wrong = catalog_value_get_text(answer, "problem")[0] != '\0';
 	catalog_value_free(answer);
 	if (is_wrong && !call->json)
-		tools_terminal_say(&call->err, "Warning: the passphrase file no longer opens the "
+		tools_terminal_say(&call->err, "Warning: the passphrase file does not open all "
 					       "keys; see 'fedcat doctor'.");
 	return is_wrong ? catalog_buffer_print(text, "wrong-passphrase\n") : 0;
 }

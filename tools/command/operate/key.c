@@ -225,31 +225,7 @@ static int tell(const struct tools_call *call, const char *path, bool is_encrypt
 	return status;
 }
 
-/* Read a member's key and write it anew, under a passphrase that is chosen if there is none yet;
- * one that is to be in clear and is stays as it is.  Returns 0 or a code. */
-static int rewrite_member(const char *path, bool encrypts, struct node_passphrase **passphrase,
-			  struct node_error *error)
-{
-	struct catalog_secret *secret = NULL;
-	struct catalog_key key;
-	bool is_encrypted;
-	int r = node_keyfile_look(path, &is_encrypted, &key, error);
-
-	if (r != 0 || (!encrypts && !is_encrypted))
-		return r;
-	r = node_keyfile_new(&secret);
-	if (r != 0)
-		return node_error_set(error, r, "out of memory");
-	r = node_keyfile_read(path, secret, error);
-	if (r == 0 && encrypts && *passphrase == NULL)
-		r = node_passphrase_choose(path, passphrase, error);
-	if (r == 0)
-		r = node_keyfile_replace(path, secret, *passphrase, error);
-	node_keyfile_free(secret);
-	return r;
-}
-
-/* Likewise the node's. */
+/* Read the node's key and write it again, with a new passphrase or without one. */
 static int rewrite_node(const char *path, bool encrypts, struct node_error *error)
 {
 	struct node_passphrase *passphrase = NULL;
@@ -278,23 +254,42 @@ static bool find_custody(const char *dir, char ret_path[NODE_DATADIR_PATH_BYTES]
 }
 
 /* The member's key, one that waits to take its place, and custody.key.  If the file `model` is
- * named, they get its passphrase. */
+ * named, they get its passphrase.  All are opened before any is written, so that a wrong answer
+ * cannot leave them with different passphrases. */
 static int change_member(const char *dir, const char *path, const char *model, bool encrypts,
 			 struct node_error *error)
 {
-	struct node_passphrase *passphrase = NULL;
-	char next[NODE_DATADIR_PATH_BYTES];
+	struct node_passphrase *old = NULL, *passphrase = NULL;
+	char next[NODE_DATADIR_PATH_BYTES], custody[NODE_DATADIR_PATH_BYTES];
+	const char *paths[3] = {path};
+	struct catalog_secret *secrets[3] = {NULL};
+	size_t count = 1;
 	int r = model[0] != '\0' ? node_keyfile_passphrase(model, &passphrase, error) : 0;
 
-	if (r == 0)
-		r = rewrite_member(path, encrypts, &passphrase, error);
 	if (r == 0 && node_rotation_is_on(dir, NODE_DATADIR_KEY)) {
 		r = node_rotation_next(dir, NODE_DATADIR_KEY, next, error);
-		if (r == 0)
-			r = rewrite_member(next, encrypts, &passphrase, error);
+		paths[count++] = next;
 	}
-	if (r == 0 && find_custody(dir, next) && strcmp(next, path) != 0)
-		r = rewrite_member(next, encrypts, &passphrase, error);
+	if (find_custody(dir, custody) && strcmp(custody, path) != 0)
+		paths[count++] = custody;
+	for (size_t i = 0; r == 0 && i < count; i++) {
+		struct catalog_key key;
+		bool is_encrypted;
+
+		r = node_keyfile_look(paths[i], &is_encrypted, &key, error);
+		if (r == 0 && (encrypts || is_encrypted))
+			r = node_keyfile_new(&secrets[i]) == 0
+				    ? node_keyfile_read_next(paths[i], &old, secrets[i], error)
+				    : node_error_set(error, -ENOMEM, "out of memory");
+	}
+	if (r == 0 && encrypts && passphrase == NULL)
+		r = node_passphrase_choose(path, &passphrase, error);
+	for (size_t i = 0; i < count; i++) {
+		if (r == 0 && secrets[i] != NULL)
+			r = node_keyfile_replace(paths[i], secrets[i], passphrase, error);
+		node_keyfile_free(secrets[i]);
+	}
+	node_passphrase_free(old);
 	node_passphrase_free(passphrase);
 	return r;
 }
