@@ -322,7 +322,10 @@ class Round:
                 for event in map(json.loads, lines):
                     if event.get("client") == client:
                         assert event["action"] in route.actions, f"the row of {route} lacks the action of {event}"
-                    route.is_recorded |= event.get("client", client) == client and event["action"] in route.actions
+                        route.is_recorded = True
+                    elif "client" not in event:  # a job may write it after the response
+                        for one in self.routes:
+                            one.is_recorded |= event["action"] in one.actions
 
     def check_processes(self) -> None:
         for name, process in (("the editor", self.site.editor), ("fedcatd", self.site.node)):
