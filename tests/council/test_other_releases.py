@@ -41,6 +41,24 @@ def test_seat_0_4() -> None:
     check_seat("0.4.0")
 
 
+def test_every_release_converges() -> None:
+    """Two nodes of this version push to each other, except in edition 1, which is the only one that 0.1.0 reads."""
+    for options, minors in (["--edition=1"], range(1, 10)), ([], range(2, 10)):
+        builds = {chr(ord("b") + minor): release(f"0.{minor}.0") for minor in minors}
+        with Federation("ab" + "".join(builds), *options, council="a") as federation:
+            for name, build in builds.items():
+                federation.members[name].build = build
+            nodes, expected = federation.start(federation.members), {}
+            for number in range(2):
+                for node in nodes:
+                    node.put(f"rain-{number}", "Rainfall")
+                    expected[f"{node}/rain-{number}"] = "Rainfall"
+                for node in nodes:
+                    node.await_catalogue(expected)
+            for node in nodes:
+                assert not node.status().get("kept_out"), node
+
+
 def test_relayed_remarks() -> None:
     """0.4.0 stores and forwards a reason, an objection and their clearing."""
     with Federation("abr", council="ab") as federation:
