@@ -61,7 +61,7 @@ def check_lost_host(count: int, release: pathlib.Path | None = None) -> None:
         for number in range(3):
             publisher.put(f"rain-{number}", "Rainfall")
             start, size = time.monotonic(), publisher.log(publisher)["entries"]
-            wait_for(lambda: all(node.log(publisher)["entries"] >= size for node in current), "another member's listing")
+            wait_for(lambda: all(node.log(publisher)["entries"] >= size for node in current), "the next listing")
             print(f"another member's listing reached all nodes in {time.monotonic() - start:.1f} s")
 
         for node in current:
