@@ -35,7 +35,8 @@ def grant_as(name: str, sale: Sale) -> int:
 
 def change_price(price: str) -> None:
     expected = listings(host)
-    expected["calls"]["extra"]["accessFee"] = f"{price} EUR"
+    [calls] = [name for name in expected if name.endswith("-calls")]  # a later source's ids have a prefix
+    expected[calls]["extra"]["accessFee"] = f"{price} EUR"
     publish(upload(ferries, PRICES.replace("800", price)))
     assert listings(host) == expected and "Okello" not in str(expected)
 
