@@ -291,14 +291,23 @@ static int grow(struct gossip_node *node)
 	return r;
 }
 
-/* What was said of logs by another charter is said anew. */
-static void begin_anew(struct gossip_node *node, uint64_t now_ms)
+void gossip_amend_report(struct gossip_node *node, struct gossip_link *link)
 {
 	struct gossip_message known = {.kind = GOSSIP_MESSAGE_AMENDMENT};
 	struct gossip_course course;
 
 	known.as.amendment.number = node->amendment;
 	known.as.amendment.part = (struct catalog_span){course.bytes, sizeof course.bytes};
+	gossip_course_of(node, link, node->amendment, &course);
+	if (link->amendment >= known.as.amendment.number)
+		gossip_link_say(link, &known);
+	else
+		gossip_amend_say(node, link);
+}
+
+/* What was said of logs by another charter is said anew. */
+static void begin_anew(struct gossip_node *node, uint64_t now_ms)
+{
 	for (size_t i = 0; i < node->log_count; i++)
 		gossip_pull_reset(node->pull, i);
 	for (size_t i = 0; i < node->link_count; i++) {
@@ -313,11 +322,7 @@ static void begin_anew(struct gossip_node *node, uint64_t now_ms)
 						 gossip_node_position(node, link->member));
 		}
 		gossip_course_amended(node, link);
-		gossip_course_of(node, link, node->amendment, &course);
-		if (link->amendment >= known.as.amendment.number)
-			gossip_link_say(link, &known);
-		else
-			gossip_amend_say(node, link);
+		gossip_amend_report(node, link);
 		forget_said(node, link);
 		link->exchange_ms = now_ms;
 		link->is_excused = false;

@@ -657,7 +657,38 @@ static void test_an_introduction_does_not_evade_a_ban(void **state)
 	world_free(world);
 }
 
-TEST_MAIN("gossip/amend", cmocka_unit_test(test_a_federation_of_one_admits_two_more),
+static bool awaits_hello(const struct gossip_node *node)
+{
+	return node->link_count > 0 && node->links[0]->state == GOSSIP_LINK_OPEN &&
+	       gossip_channel_is_open(node->links[0]->channel);
+}
+
+/* A peer that believes the number in the hello ignores all comparisons. */
+static void test_an_amendment_between_the_hellos_is_reported(void **state)
+{
+	struct world *world = world_new(
+		&(struct world_options){.seed = 1, .node_count = 2, .edition = 1, .has_one_address = true});
+
+	(void)state;
+	world_kill(world, 1);
+	memset(&change, 0, sizeof change);
+	change.verb = CATALOG_CHANGE_EDITION;
+	change.as.edition = 2;
+	amend(world, 0);
+	world_start(world, 1);
+	for (unsigned i = 0; i < STEPS && !awaits_hello(world_node(world, 1)); i++)
+		if (!world_step(world))
+			world_pass(world, 1);
+	assert_true(awaits_hello(world_node(world, 1)));
+	amend(world, 1); /* the same amendment, as if from another peer */
+	world_pass(world, 10000);
+	assert_int_equal(world_node(world, 0)->link_count, 1);
+	assert_true(gossip_amend_is_same(world_node(world, 0), world_node(world, 0)->links[0]));
+	world_free(world);
+}
+
+TEST_MAIN("gossip/amend", cmocka_unit_test(test_an_amendment_between_the_hellos_is_reported),
+	  cmocka_unit_test(test_a_federation_of_one_admits_two_more),
 	  cmocka_unit_test(test_all_nodes_draw_the_same_line),
 	  cmocka_unit_test(test_a_newcomer_may_greet_before_the_node_has_taken_the_amendment),
 	  cmocka_unit_test(test_a_large_amendment_comes_in_parts),
