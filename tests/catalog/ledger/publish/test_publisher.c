@@ -134,6 +134,45 @@ static void test_a_future_date_needs_a_state_unless_the_clock_is_behind(void **s
 	catalog_charter_free(both);
 }
 
+static int date_hosted_logs(struct catalog_txn *txn, void *time_s)
+{
+	struct catalog_log_status status = {
+		.size = 1, .kept = 1, .target_size = 1, .time_s = *(int64_t *)time_s};
+	int r = catalog_log_row_put(txn, SELF + 2, &status);
+
+	return r == 0 ? catalog_log_row_put(txn, SELF + 3, &status) : r;
+}
+
+static void test_the_members_of_a_host_do_not_outvote_other_clocks(void **state)
+{
+	struct fixture *f = *state;
+	struct catalog_member members[4] = {*catalog_charter_member(f->charter, SELF)};
+	int64_t ahead_s = 1795511520, now_s = ahead_s - CATALOG_ARRIVAL_SKEW_S - 1;
+	struct catalog_charter *all;
+
+	for (uint8_t i = 1; i < 4; i++) {
+		struct catalog_secret secret;
+
+		members[i] = (struct catalog_member){
+			.index = SELF + i, .title = "M", .country = "KE", .sector = "statistics"};
+		snprintf(members[i].name, sizeof members[i].name, "m%u", i);
+		crypto_sign_seed_keypair(members[i].key.bytes, secret.bytes,
+					 (const uint8_t[32]){9, i});
+	}
+	members[1].node_count = 1;
+	members[1].nodes[0].bytes[0] = 9;
+	all = founder_charter("Test", members, 4, &f->secret);
+	assert_non_null(all);
+	put(f, "rice", "Rice");
+	flush(f);
+	assert_int_equal(catalog_store_write(f->store, date_hosted_logs, &ahead_s), 0);
+	assert_int_equal(catalog_store_write(f->store, date_other_log, &now_s), 0);
+	assert_int_equal(needs_state(f, all, now_s), 1);
+	assert_int_equal(catalog_store_write(f->store, date_other_log, &ahead_s), 0);
+	assert_int_equal(needs_state(f, all, now_s), 0);
+	catalog_charter_free(all);
+}
+
 /* Store the states of logs 0 and 1. */
 static int put_states(struct catalog_txn *txn, void *arg)
 {
@@ -528,6 +567,7 @@ TEST_MAIN("catalog/publisher", PUBLISHER_TEST(test_what_is_flushed_is_signed),
 	  PUBLISHER_TEST(test_a_publisher_may_end_while_a_batch_is_being_committed),
 	  PUBLISHER_TEST(test_nothing_is_signed_over_a_checkpoint_that_another_showed),
 	  PUBLISHER_TEST(test_a_future_date_needs_a_state_unless_the_clock_is_behind),
+	  PUBLISHER_TEST(test_the_members_of_a_host_do_not_outvote_other_clocks),
 	  PUBLISHER_TEST(test_a_future_attestation_counts_as_a_future_date),
 	  PUBLISHER_TEST(test_a_faulty_log_confirms_no_date_and_needs_no_state),
 	  PUBLISHER_TEST(test_a_suspended_log_confirms_no_date),
