@@ -33,12 +33,12 @@ def test_relay_0_1() -> None:
         await_charter(b.charter(), a, relay, mirror)
 
 
-def test_seat_0_9() -> None:
-    check_seat("0.9.0")
+def test_seat_0_10() -> None:
+    check_seat("0.10.0")
 
 
-def test_lost_host_beside_0_9() -> None:
-    check_lost_host(200, release("0.9.0"))
+def test_lost_host_beside_0_10() -> None:
+    check_lost_host(200, release("0.10.0"))
 
 
 run_tests()

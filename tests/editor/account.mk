@@ -9,7 +9,7 @@ SERVICES_TESTS += %D%/account/test_passkey.sh
 EXTENDED_TESTS += %D%/hosted/test_many_tenants.py
 SLOW_TESTS += %D%/officers/test_officers.py
 HISTORY_TESTS += %D%/officers/test_officers_release.py
-RELEASES_TESTS += %D%/officers/test_register_release.py
+HISTORY_TESTS += %D%/officers/test_register_release.py
 
 FUZZ_TARGETS += tests/fuzz/fuzz_webauthn
 tests_fuzz_fuzz_webauthn_SOURCES = tests/fuzz/fuzz_webauthn.c $(FUZZ_MAIN)

@@ -2,7 +2,7 @@
 # Released nodes replicate the logs that kept keys have signed.
 # Usage: test_custody_release.sh [VERSION]...
 set -eu
-[ $# -gt 0 ] || set -- 0.9.0
+[ $# -gt 0 ] || set -- 0.10.0
 for release in "$@"; do
 	RELEASE_BUILD=$("${srcdir:?}/tests/upgrade/build_release.sh" "$release") || exit
 	export RELEASE_BUILD
