@@ -9,8 +9,6 @@
 
 #define STEP_MS 100
 
-static const uint8_t salt[CATALOG_ENTRY_SALT_BYTES] = {1};
-
 struct faulty faulty;
 
 static void on_speaks(void *arg, size_t node)
@@ -28,6 +26,8 @@ static void on_ran(void *arg, size_t node, struct gossip_job *job)
 		faulty.commits += job->kind == GOSSIP_JOB_COMMIT;
 		faulty.discards += job->kind == GOSSIP_JOB_BACK && job->place_count > 0 &&
 				   job->places[0].status.size == 0;
+		if (faulty.accident != NULL)
+			faulty.accident(node, job);
 	} else if (faulty.tamper != NULL) {
 		faulty.tamper(node, job);
 	}
@@ -56,7 +56,8 @@ void faulty_start(struct net_options options, size_t faulty_count)
 	options.edition = options.edition != 0 ? options.edition : CATALOG_EDITION;
 	options.watch = (struct net_watch){.speaks = on_speaks, .ran = on_ran, .closed = on_closed};
 	printf("SIM_SEED=%" PRIu64 "\n", options.seed);
-	faulty = (struct faulty){.node_count = options.node_count,
+	faulty = (struct faulty){.random = {options.seed},
+				 .node_count = options.node_count,
 				 .honest_count = options.node_count - faulty_count};
 	faulty.net = net_new(&options);
 	net_busy(faulty.net, 5);
@@ -70,9 +71,45 @@ void faulty_start(struct net_options options, size_t faulty_count)
 
 void faulty_end(void)
 {
-	faulty.tamper = NULL;
+	faulty.tamper = faulty.accident = NULL;
 	net_free(faulty.net);
 	faulty.net = NULL;
+}
+
+uint64_t faulty_below(uint64_t limit)
+{
+	return gossip_random_below(&faulty.random, limit);
+}
+
+void faulty_restart(size_t node)
+{
+	if (net_is_up(faulty.net, node))
+		net_kill(faulty.net, node);
+	net_start(faulty.net, node, (struct catalog_span){NULL, 0});
+}
+
+void faulty_separate(size_t a, size_t b, bool is_separated)
+{
+	faulty.net->is_firewalled[a * faulty.node_count + b] = is_separated;
+	faulty.net->is_firewalled[b * faulty.node_count + a] = is_separated;
+}
+
+void faulty_await_link(size_t a, size_t b)
+{
+	for (uint64_t ms = 0; !net_is_linked(faulty.net, a, b); ms += 10) {
+		net_must(ms < 60 * MINUTE, "two nodes connect");
+		net_run(faulty.net, 10);
+	}
+}
+
+void faulty_isolate(size_t node)
+{
+	for (size_t i = 0; i < faulty.honest_count; i++)
+		faulty_separate(node, i, true);
+	net_cut(faulty.net, node, NET_CUT_ALL);
+	net_run(faulty.net, SECOND);
+	faulty_await_link(node, faulty.honest_count);
+	net_run(faulty.net, 10 * SECOND);
 }
 
 struct catalog_log_status faulty_status(size_t node, size_t log)
@@ -101,7 +138,8 @@ struct catalog_publisher *faulty_publisher(size_t node)
 
 void faulty_commit(size_t node, struct catalog_publisher *publisher)
 {
-	net_must(catalog_publisher_flush(publisher, net_clock_s(faulty.net, node), salt) == 0,
+	net_must(catalog_publisher_flush(publisher, net_clock_s(faulty.net, node),
+					 net_salt(faulty.net)) == 0,
 		 "publish");
 	catalog_publisher_free(publisher);
 	net_published(faulty.net, node);
@@ -113,7 +151,8 @@ void faulty_erase(size_t node, struct catalog_publisher *publisher, unsigned num
 
 	snprintf(id, sizeof id, "dataset-%u", number);
 	net_must(catalog_publisher_withdraw(publisher, id, CATALOG_PUBLISHER_ERASE, NULL,
-					    net_clock_s(faulty.net, node), salt) == 0,
+					    net_clock_s(faulty.net, node),
+					    net_salt(faulty.net)) == 0,
 		 "erase");
 }
 

@@ -4,6 +4,7 @@
 #define TESTS_SIM_FAULTY_H
 
 #include "catalog/ledger/publish/publisher.h"
+#include "gossip/random.h"
 #include "gossip/state.h"
 #include "tests/sim/net.h"
 
@@ -16,10 +17,13 @@ struct faulty {
 	size_t speaker; /* the node whose code is running */
 	/* Changes a job that a faulty node has run; NULL while these nodes behave well. */
 	void (*tamper)(size_t node, struct gossip_job *job);
-	unsigned jobs, commits; /* of honest nodes, since the start */
-	unsigned discards;      /* whole logs that honest nodes have dropped */
-	unsigned bans;          /* of faulty nodes, by honest ones */
-	unsigned honest_bans;   /* of honest nodes, by honest ones */
+	/* Likewise for the honest nodes, to interrupt a transfer or to watch it. */
+	void (*accident)(size_t node, struct gossip_job *job);
+	struct gossip_random random; /* for the scenario's own choices */
+	unsigned jobs, commits;      /* of honest nodes, since the start */
+	unsigned discards;           /* whole logs that honest nodes have dropped */
+	unsigned bans;               /* of faulty nodes, by honest ones */
+	unsigned honest_bans;        /* of honest nodes, by honest ones */
 };
 
 extern struct faulty faulty;
@@ -28,6 +32,21 @@ extern struct faulty faulty;
  * seed is printed, and SIM_SEED replaces it. */
 void faulty_start(struct net_options options, size_t faulty_count);
 void faulty_end(void);
+
+/* A random number below the limit, from the federation's seed. */
+uint64_t faulty_below(uint64_t limit);
+
+/* Start a node, after killing it if it is up. */
+void faulty_restart(size_t node);
+
+/* Forbid or allow new connections between two nodes. */
+void faulty_separate(size_t a, size_t b, bool is_separated);
+
+/* Run until two nodes are connected. */
+void faulty_await_link(size_t a, size_t b);
+
+/* From now on, a node connects only with faulty nodes.  Runs until it has met the first. */
+void faulty_isolate(size_t node);
 
 struct catalog_log_status faulty_status(size_t node, size_t log);
 

@@ -196,8 +196,8 @@ void liar_change(enum liar_lie lie, struct gossip_random *random, const struct c
 
 /* --- particular lies -------------------------------------------------------------------------- */
 
-void liar_hide_kind(const struct catalog_codec *codec, enum catalog_entry_kind kind,
-		    struct catalog_buffer *wire)
+void liar_rewrite(const struct catalog_codec *codec, liar_choice choose, const void *arg,
+		  struct catalog_buffer *wire)
 {
 	const struct catalog_chunk_reader reader = {.codec = codec, .memory_max = SIZE_MAX};
 	struct catalog_chunk *chunk;
@@ -211,12 +211,42 @@ void liar_hide_kind(const struct catalog_codec *codec, enum catalog_entry_kind k
 		const struct catalog_chunk_item *item = &chunk->items[i];
 
 		items.items[i] = (struct item){.level = item->level, .hash = item->hash};
-		if (item->entry != NULL && item->entry->kind != kind)
-			items.items[i].entry = item->entry->bytes;
+		if (item->level == 0)
+			items.items[i].entry = choose(arg, item->at, item->entry);
 	}
 	pack(chunk, &items, wire);
 	free(items.items);
 	catalog_chunk_free(chunk);
+}
+
+static struct catalog_span unless_of_kind(const void *arg, uint64_t index,
+					  const struct catalog_log_entry *entry)
+{
+	const enum catalog_entry_kind *kind = arg;
+
+	(void)index; /* any */
+	return entry != NULL && entry->kind != *kind ? entry->bytes : (struct catalog_span){NULL, 0};
+}
+
+void liar_hide_kind(const struct catalog_codec *codec, enum catalog_entry_kind kind,
+		    struct catalog_buffer *wire)
+{
+	liar_rewrite(codec, unless_of_kind, &kind, wire);
+}
+
+static struct catalog_span unless_in_range(const void *arg, uint64_t index,
+					   const struct catalog_log_entry *entry)
+{
+	const uint64_t *range = arg;
+
+	return entry != NULL && (index < range[0] || index >= range[1]) ? entry->bytes
+									: (struct catalog_span){NULL, 0};
+}
+
+void liar_hide_range(const struct catalog_codec *codec, uint64_t from, uint64_t to,
+		     struct catalog_buffer *wire)
+{
+	liar_rewrite(codec, unless_in_range, (const uint64_t[]){from, to}, wire);
 }
 
 void liar_prune_all(struct catalog_store *store, uint32_t log, uint64_t size,

@@ -25,6 +25,18 @@ enum liar_lie {
 void liar_change(enum liar_lie lie, struct gossip_random *random, const struct catalog_codec *codec,
 		 struct catalog_buffer *wire, struct catalog_buffer *kept);
 
+/* Rewrite a chunk.  choose() returns the bytes to send for an entry, or none to send its hash.  Its
+ * `entry` is NULL if the chunk has only the hash. */
+struct catalog_log_entry;
+typedef struct catalog_span (*liar_choice)(const void *arg, uint64_t index,
+					   const struct catalog_log_entry *entry);
+void liar_rewrite(const struct catalog_codec *codec, liar_choice choose, const void *arg,
+		  struct catalog_buffer *wire);
+
+/* Replace the entries of a chunk from index `from` and before `to` with their hashes. */
+void liar_hide_range(const struct catalog_codec *codec, uint64_t from, uint64_t to,
+		     struct catalog_buffer *wire);
+
 /* Replace all entries of one kind in a chunk with their hashes. */
 void liar_hide_kind(const struct catalog_codec *codec, enum catalog_entry_kind kind,
 		    struct catalog_buffer *wire);

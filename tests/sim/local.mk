@@ -47,6 +47,27 @@ THOROUGH_UNIT_TESTS += %D%/test_unserved
 %C%_test_unserved_SOURCES = %D%/test_unserved.c $(SIM_FAULTY)
 %C%_test_unserved_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
 %C%_test_unserved_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=crypto_sign_verify_detached
+SIM_RELAY = %D%/listings.c %D%/listings.h %D%/relay.c %D%/relay.h $(SIM_FAULTY)
+THOROUGH_UNIT_TESTS += %D%/test_lineage
+%C%_test_lineage_SOURCES = %D%/test_lineage.c $(SIM_RELAY)
+%C%_test_lineage_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
+%C%_test_lineage_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=crypto_sign_verify_detached
+THOROUGH_UNIT_TESTS += %D%/test_prefix
+%C%_test_prefix_SOURCES = %D%/test_prefix.c $(SIM_RELAY)
+%C%_test_prefix_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
+%C%_test_prefix_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=crypto_sign_verify_detached
+THOROUGH_UNIT_TESTS += %D%/test_receipts
+%C%_test_receipts_SOURCES = %D%/test_receipts.c $(SIM_RELAY)
+%C%_test_receipts_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
+%C%_test_receipts_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=crypto_sign_verify_detached
+THOROUGH_UNIT_TESTS += %D%/test_replace
+%C%_test_replace_SOURCES = %D%/test_replace.c $(SIM_RELAY)
+%C%_test_replace_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
+%C%_test_replace_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=crypto_sign_verify_detached
+THOROUGH_UNIT_TESTS += %D%/test_slots
+%C%_test_slots_SOURCES = %D%/test_slots.c $(SIM_RELAY)
+%C%_test_slots_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
+%C%_test_slots_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=crypto_sign_verify_detached
 noinst_PROGRAMS += tests/bench/bench_spread
 tests_bench_bench_spread_SOURCES = tests/bench/spread.c %D%/crypto_cache.c %D%/liar.c $(SIM_NET)
 tests_bench_bench_spread_LDADD = $(GOSSIP)

@@ -460,6 +460,7 @@ struct net *net_new(const struct net_options *options)
 	if (net->options.founded == 0)
 		net->options.founded = count - options->has_mirror;
 	net->random.state = options->seed;
+	net->salts.state = options->seed ^ 0x73616c74;
 	net->now_us = 1000000;
 	net->link_count = 1; /* 0 is none */
 	net->nodes = calloc(count, sizeof *net->nodes);
@@ -575,6 +576,13 @@ void net_published(struct net *net, size_t number)
 	gossip_node_published(node->gossip, net_time_of(net, number));
 	note_advance(net, number, (uint32_t)number);
 	net_drain(net, number);
+}
+
+const uint8_t *net_salt(struct net *net)
+{
+	for (size_t i = 0; i < sizeof net->salt; i++)
+		net->salt[i] = (uint8_t)gossip_random_next(&net->salts);
+	return net->salt;
 }
 
 static void put(struct net *net, size_t number, struct catalog_publisher *publisher,

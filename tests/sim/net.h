@@ -61,6 +61,10 @@ void net_free(struct net *net);
 void net_run(struct net *net, uint64_t ms);
 uint64_t net_now_ms(const struct net *net);
 
+/* A new random salt for an entry, valid until the next call.  A constant would give all entries
+ * the same lineage, and so hide a signer that does not copy it. */
+const uint8_t *net_salt(struct net *net);
+
 /* Publish a listing of the node's own, or many in one batch.  Returns how many entries its log has then.
  */
 uint64_t net_publish(struct net *net, size_t node);

@@ -93,6 +93,8 @@ struct net {
 	int64_t aged_s; /* the time of day that net_age() has skipped */
 	struct net_options options;
 	struct gossip_random random;
+	struct gossip_random salts; /* a separate stream, so that a salt changes no schedule */
+	uint8_t salt[CATALOG_ENTRY_SALT_BYTES];
 	struct catalog_charter *charter; /* of the founding */
 	uint64_t now_us, trace, bytes;
 	struct queue queue;

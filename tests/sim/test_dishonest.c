@@ -294,7 +294,6 @@ static void hide_withdrawals(size_t node, struct gossip_job *job)
 /* Replace a member's first listing, as `fedcat publish --erase-older` does. */
 static void correct_and_erase(size_t member)
 {
-	static const uint8_t salt[CATALOG_ENTRY_SALT_BYTES] = {1};
 	struct catalog_value *listing = catalog_value_new_map(), *title = catalog_value_new_map();
 	struct catalog_publisher *publisher = faulty_publisher(member);
 	enum catalog_publisher_outcome outcome;
@@ -303,8 +302,8 @@ static void correct_and_erase(size_t member)
 	assert_int_equal(catalog_value_set(title, "en", catalog_value_new_string("Corrected")), 0);
 	assert_int_equal(catalog_value_set(listing, "title", title), 0);
 	assert_int_equal(catalog_publisher_put_erasing(publisher, "dataset-0", listing,
-						       net_clock_s(faulty.net, member), salt,
-						       &outcome, &is_erased),
+						       net_clock_s(faulty.net, member),
+						       net_salt(faulty.net), &outcome, &is_erased),
 			 0);
 	assert_true(is_erased);
 	catalog_value_free(listing);
