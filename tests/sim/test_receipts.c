@@ -3,7 +3,7 @@
 #include <errno.h>
 #include <stdio.h>
 
-#include "catalog/ledger/log/view.h"
+#include "catalog/ledger/log/view_kept.h"
 #include "catalog/ledger/publish/prover.h"
 #include "tests/sim/listings.h"
 #include "tests/sim/relay.h"
