@@ -13,8 +13,19 @@
  *
  * The same holds for hosted members, whose host has the place of their node.
  *
- * Also during the faults: a change crosses each working connection between honest nodes within a
- * bound (chaos_reach.c), and no honest node bans another.
+ * These invariants of logs have numbers, and hold during the faults too:
+ *
+ * L1  A listing's current text is deleted only by a signed erasure or a cut-off (chaos_copies.c).
+ * L2  A copy loses no entry before its first unchecked gap, unless the charter changes.  So it is
+ *     replaced only in the transaction that verifies the replacement (chaos_copies.c).
+ * L3  Connected honest nodes end with the same entries, even if the signer is lost during a transfer
+ *     and nodes restart (chaos_reach.c, chaos_transfer.c).
+ * L4  A node that keeps receiving entries keeps advancing (chaos_reach.c), and shows no listing
+ *     whose erasure it has received (chaos_copies.c).
+ * L5  A change crosses each working connection between honest nodes within a bound, whatever other
+ *     peers do (chaos_reach.c).
+ * L6  A signer whose host has all its batches can publish without a vote (chaos_end.c).
+ * L7  No honest node is banned (chaos.c).
  *
  * docs/testing.md lists the invariants of the council's decisions.
  */
@@ -49,6 +60,11 @@ enum chaos_count {
 	CHAOS_CROWD_BATCHES,
 	CHAOS_FINALES,
 	CHAOS_FALSE_PUSHES,
+	CHAOS_HASHED_CHUNKS,
+	CHAOS_BROKEN_TRANSFERS,
+	CHAOS_SHARED_PARTS,
+	CHAOS_ROLLBACKS,
+	CHAOS_ERASURES,
 	CHAOS_LOST_RECORDS,
 	CHAOS_ERASED_LOGS,
 	CHAOS_SPENT_KEYS,

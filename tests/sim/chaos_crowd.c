@@ -128,8 +128,7 @@ void chaos_crowd_check(struct chaos *chaos)
 	}
 }
 
-/* The honest nodes that working connections among honest nodes join to the first, a bit each. */
-static uint64_t find_connected(struct chaos *chaos, size_t first)
+uint64_t chaos_find_connected(struct chaos *chaos, size_t first)
 {
 	uint64_t nodes = UINT64_C(1) << first, before = 0;
 
@@ -160,7 +159,7 @@ void chaos_crowd_finale(struct chaos *chaos)
 	net_run(chaos->net, ANNOUNCING_MS_MAX);
 	chaos_kill(chaos, host, UINT32_MAX);
 	net_run(chaos->net, gossip_random_below(&chaos->random, REACH_MS));
-	connected = find_connected(chaos, member);
+	connected = chaos_find_connected(chaos, member);
 	before = chaos_status(chaos, member, (uint32_t)member).size;
 	chaos_publish(chaos, member, 1 + (unsigned)gossip_random_below(&chaos->random, 20));
 	size = chaos_status(chaos, member, (uint32_t)member).size;

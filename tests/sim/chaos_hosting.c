@@ -122,7 +122,6 @@ bool chaos_tenant_may_sign(struct chaos *chaos, uint32_t log)
 /* Commit the wanted changes to a store, with details that name the host. */
 static int sign(const struct tenant *tenant, struct catalog_store *store)
 {
-	const uint8_t salt[CATALOG_ENTRY_SALT_BYTES] = {0};
 	struct chaos *chaos = tenant->chaos;
 	struct writer_batch batch = {.count = chaos->members[tenant->log].wanted,
 				     .may_erase = chaos->plan->erases};
@@ -139,13 +138,14 @@ static int sign(const struct tenant *tenant, struct catalog_store *store)
 	CHAOS_MUST(chaos, catalog_publisher_new(store, tenant->charter, tenant->log,
 						&tenant->key->secret, &publisher) == 0);
 	r = catalog_publisher_append(publisher, CATALOG_ENTRY_MEMBER, CATALOG_DETAILS_ID,
-				     catalog_buffer_span(&body), now_s, salt, &outcome);
+				     catalog_buffer_span(&body), now_s, net_salt(chaos->net),
+				     &outcome);
 	if (r == 0 && (!chaos->has_ended || chaos_add_erasures(chaos, tenant->log, publisher) == 0))
 		r = writer_add(publisher, &batch,
 			       (unsigned)gossip_random_below(&chaos->random, WRITER_IDS), now_s,
 			       &chaos->random);
 	if (r == 0)
-		r = catalog_publisher_sign_state(publisher, now_s, salt);
+		r = catalog_publisher_sign_state(publisher, now_s, net_salt(chaos->net));
 	catalog_publisher_free(publisher);
 	catalog_buffer_close(&body);
 	catalog_value_free(details);

@@ -94,14 +94,13 @@ static void check_rotation(struct chaos *chaos, uint32_t log, const struct chaos
 
 static bool sign_kept_entries(struct chaos *chaos, size_t node)
 {
-	const uint8_t salt[CATALOG_ENTRY_SALT_BYTES] = {0};
 	struct catalog_publisher *publisher = NULL;
 	int r = catalog_publisher_new(net_store(chaos->net, node), net_charter(chaos->net, node),
 				      (uint32_t)node, net_secret(chaos->net, node), &publisher);
 
 	if (r == 0)
 		r = catalog_publisher_finish_rotation(publisher, net_clock_s(chaos->net, node),
-						      salt);
+						      net_salt(chaos->net));
 	catalog_publisher_free(publisher);
 	return chaos_committed(chaos, node, r);
 }

@@ -103,7 +103,6 @@ void chaos_publish(struct chaos *chaos, size_t node, unsigned count)
 
 void chaos_correct_time(struct chaos *chaos, size_t node)
 {
-	const uint8_t salt[CATALOG_ENTRY_SALT_BYTES] = {0};
 	struct catalog_publisher *publisher = NULL;
 	int64_t now_s = net_clock_s(chaos->net, node);
 	struct catalog_txn *txn = chaos_read(chaos, node);
@@ -118,7 +117,7 @@ void chaos_correct_time(struct chaos *chaos, size_t node)
 	r = catalog_publisher_new(net_store(chaos->net, node), net_charter(chaos->net, node),
 				  (uint32_t)node, net_secret(chaos->net, node), &publisher);
 	if (r == 0)
-		r = catalog_publisher_sign_state(publisher, now_s, salt);
+		r = catalog_publisher_sign_state(publisher, now_s, net_salt(chaos->net));
 	catalog_publisher_free(publisher);
 	(void)chaos_committed(chaos, node, r); /* the next look retries */
 }
@@ -126,7 +125,6 @@ void chaos_correct_time(struct chaos *chaos, size_t node)
 /* Add an erasure for each erased listing whose body the node has again.  Returns their number. */
 unsigned chaos_add_erasures(struct chaos *chaos, uint32_t log, struct catalog_publisher *publisher)
 {
-	const uint8_t salt[CATALOG_ENTRY_SALT_BYTES] = {0};
 	size_t node = chaos->members[log].host;
 	unsigned count = 0;
 
@@ -141,7 +139,8 @@ unsigned chaos_add_erasures(struct chaos *chaos, uint32_t log, struct catalog_pu
 		if (r == 0 && catalog_entry_decode(catalog_buffer_span(&bytes), &put) == 0) {
 			chaos_trace(chaos, node, "erases %s again", put.id);
 			r = catalog_publisher_withdraw(publisher, put.id, CATALOG_PUBLISHER_ERASE,
-						       NULL, net_clock_s(chaos->net, node), salt);
+						       NULL, net_clock_s(chaos->net, node),
+						       net_salt(chaos->net));
 			count += r == 0;
 		}
 		catalog_buffer_close(&bytes);
@@ -151,7 +150,6 @@ unsigned chaos_add_erasures(struct chaos *chaos, uint32_t log, struct catalog_pu
 
 bool chaos_repeat_erasures(struct chaos *chaos, size_t node)
 {
-	const uint8_t salt[CATALOG_ENTRY_SALT_BYTES] = {0};
 	struct catalog_publisher *publisher;
 	unsigned count;
 	int r;
@@ -161,7 +159,7 @@ bool chaos_repeat_erasures(struct chaos *chaos, size_t node)
 				  (uint32_t)node, net_secret(chaos->net, node), &publisher) != 0)
 		return false;
 	count = chaos_add_erasures(chaos, (uint32_t)node, publisher);
-	r = catalog_publisher_flush(publisher, net_clock_s(chaos->net, node), salt);
+	r = catalog_publisher_flush(publisher, net_clock_s(chaos->net, node), net_salt(chaos->net));
 	catalog_publisher_free(publisher);
 	return count > 0 && chaos_committed(chaos, node, r);
 }

@@ -202,9 +202,9 @@ void liar_rewrite(const struct catalog_codec *codec, liar_choice choose, const v
 	const struct catalog_chunk_reader reader = {.codec = codec, .memory_max = SIZE_MAX};
 	struct catalog_chunk *chunk;
 	struct items items;
-	int r = catalog_chunk_read(catalog_buffer_span(wire), &reader, &chunk);
 
-	assert(r == 0);
+	if (catalog_chunk_read(catalog_buffer_span(wire), &reader, &chunk) != 0)
+		return; /* only the rest of an interrupted response */
 	items = (struct items){chunk->item_count, calloc(chunk->item_count, sizeof *items.items)};
 	assert(items.items != NULL);
 	for (size_t i = 0; i < items.count; i++) {

@@ -6,8 +6,8 @@ DEFAULT_TESTS += %D%/sim_chaos
 EXTENDED_TESTS += %D%/sim_load
 EXTENDED_TESTS += %D%/sim_spread
 %C%_sim_chaos_SOURCES = %D%/sim_chaos.c %D%/attacker.c %D%/attacker.h %D%/chaos.c %D%/chaos.h %D%/chaos_amend.c %D%/chaos_end.c \
-	%D%/chaos_branches.c %D%/chaos_council.c %D%/chaos_crowd.c %D%/chaos_cut_offs.c %D%/chaos_hosting.c \
-	%D%/chaos_keys.c %D%/chaos_publish.c %D%/chaos_reach.c %D%/chaos_state.h %D%/crypto_cache.c \
+	%D%/chaos_branches.c %D%/chaos_copies.c %D%/chaos_council.c %D%/chaos_crowd.c %D%/chaos_cut_offs.c %D%/chaos_hosting.c \
+	%D%/chaos_keys.c %D%/chaos_publish.c %D%/chaos_reach.c %D%/chaos_state.h %D%/chaos_transfer.c %D%/crypto_cache.c \
 	%D%/liar.c %D%/liar.h %D%/plan.c %D%/plan.h %D%/truth.c %D%/truth.h %D%/twist.c %D%/twist.h \
 	%D%/writer.c %D%/writer.h $(SIM_NET)
 %C%_sim_chaos_LDADD = $(NODE)

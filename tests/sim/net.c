@@ -96,9 +96,10 @@ static void run(struct net *net, size_t number, struct gossip_job *job)
 		watch->ran(watch->arg, number, job);
 }
 
-static uint64_t job_us(struct net *net)
+static uint64_t job_us(struct net *net, const struct net_node *node)
 {
-	return net_between(net, 0, net->job_us_max > 0 ? net->job_us_max : JOB_US_MAX);
+	return net_between(net, 0,
+			   node->lag_us + (net->job_us_max > 0 ? net->job_us_max : JOB_US_MAX));
 }
 
 static void take_job(struct net *net, size_t number, struct gossip_job *job)
@@ -113,7 +114,7 @@ static void take_job(struct net *net, size_t number, struct gossip_job *job)
 	}
 	net_must(node->job_count < NET_JOBS_MAX, "not so many jobs");
 	event = net_add_event(net, NET_EVENT_RUN, number,
-			      net->now_us + job_us(net));
+			      net->now_us + job_us(net, node));
 	event->job = job;
 	node->jobs[node->job_count++] = event;
 }
@@ -142,7 +143,7 @@ static void on_job(struct net *net, struct net_event *event)
 		return;
 	}
 	run(net, event->node, event->job);
-	done = net_add_event(net, NET_EVENT_DONE, event->node, net->now_us + job_us(net));
+	done = net_add_event(net, NET_EVENT_DONE, event->node, net->now_us + job_us(net, node));
 	done->job = event->job;
 	node->jobs[node->job_count++] = done;
 	if (net_has_failed(net, event->node))

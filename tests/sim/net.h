@@ -104,6 +104,9 @@ void net_refuse(struct net *net, unsigned percent);
 /* From now on jobs wait for so long at most, and then run for so long, as on a busy machine. */
 void net_busy(struct net *net, uint64_t job_ms_max);
 
+/* Likewise for one node of a rough or busy federation, in addition. */
+void net_lag(struct net *net, size_t node, uint64_t job_ms_max);
+
 /* What a node sends passes a line of so many bytes a second (0: of any). */
 void net_thin(struct net *net, size_t node, uint64_t bytes_s);
 

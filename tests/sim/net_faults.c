@@ -112,3 +112,8 @@ void net_busy(struct net *net, uint64_t job_ms_max)
 {
 	net->job_us_max = job_ms_max * 1000;
 }
+
+void net_lag(struct net *net, size_t number, uint64_t job_ms_max)
+{
+	net->nodes[number].lag_us = job_ms_max * 1000;
+}

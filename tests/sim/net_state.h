@@ -72,6 +72,7 @@ struct net_node {
 	bool is_recovering; /* the mark that node/peer/recovery keeps in a file */
 	bool is_waiting; /* it was started before its member's admission */
 	uint64_t bytes_s, busy_us; /* its line: 0, or how thin it is, and until when it is taken */
+	uint64_t lag_us;     /* its jobs take up to so much longer */
 	uint64_t stalled_us; /* until then nothing arrives from it */
 	uint64_t epoch_ms; /* its monotonic clock began then */
 	int64_t clock_s;   /* its clock is so far off */

@@ -53,6 +53,10 @@ static const struct kind kinds[PLAN_KINDS] = {
 	[PLAN_DEVICE] = {"(hosted) uses a new device", 0, 0, 0, 0, 0},
 	[PLAN_CROWD] = {"publishes for a crowd, and then (enum plan_crowd):", 0, 10, 200,
 			PLAN_CROWD_WELL, PLAN_CROWD_DIES},
+	[PLAN_HASH] = {"sends hashes (enum plan_hash):", 0, 40, 150, PLAN_HASH_ONE, PLAN_HASH_LOG},
+	[PLAN_LAG] = {"is slow, kB a second:", 0, 20, 200, 4, 32},
+	[PLAN_TRANSFER] = {"publishes, and its host dies during the transfer, changes:", 0, 5, 400,
+			   5, 40},
 	[PLAN_TWO] = {"(the council) signs two rival files", 6, 0, 40, 0, 0},
 	[PLAN_ADMIT] = {"(nobody yet) is admitted", 3, 0, 0, 0, 0},
 	[PLAN_DELIST] = {"is delisted or relisted, listing:", 4, 0, 0, 0, 3},
@@ -93,7 +97,7 @@ static enum plan_kind choose(struct gossip_random *random)
 static bool is_malicious(enum plan_kind kind)
 {
 	return kind == PLAN_LIE || kind == PLAN_FORK || kind == PLAN_FALSIFY ||
-	       kind == PLAN_FORGE || kind == PLAN_RAVE;
+	       kind == PLAN_FORGE || kind == PLAN_RAVE || kind == PLAN_HASH;
 }
 
 static size_t choose_node(const struct plan *plan, enum plan_kind kind,
@@ -416,6 +420,60 @@ void plan_add_crowds(struct plan *plan)
 			fault[1].at_ms = fault[0].at_ms + between(&random, 1, FOLLOW_MS_MAX);
 			plan->count += 2;
 		}
+	}
+	sort_faults(plan);
+}
+
+/* Returns NULL if the plan has no place for it. */
+static struct plan_fault *add_at(struct plan *plan, enum plan_kind kind, uint64_t at_ms,
+				 struct gossip_random *random)
+{
+	struct plan_fault *fault = &plan->faults[plan->count];
+
+	if (plan->count == PLAN_FAULTS_MAX || is_out_of_place(plan, kind))
+		return NULL;
+	make_fault(plan, kind, random, fault);
+	fault->at_ms = at_ms;
+	plan->count++;
+	return fault;
+}
+
+/* The member has published before, so that there is something to lose.  The relays start to
+ * send hashes just before the transfer, and some receivers restart soon after it. */
+static void add_transfer(struct plan *plan, struct gossip_random *random)
+{
+	uint64_t at_ms = between(random, 30000, plan->end_ms - 20000);
+	size_t member =
+		(size_t)between(random, plan->liar_count + 1, plan->founded + plan->tenant_count - 1);
+	struct plan_fault *fault;
+
+	if ((fault = add_at(plan, PLAN_PUBLISH, at_ms - 15000, random)) != NULL)
+		fault->node = member;
+	for (size_t liar = 1; plan_is_liar(plan, liar); liar++)
+		if ((fault = add_at(plan, PLAN_HASH, at_ms - 1000, random)) != NULL)
+			fault->node = liar;
+	if ((fault = add_at(plan, PLAN_TRANSFER, at_ms, random)) != NULL)
+		fault->node = member;
+	for (uint64_t n = between(random, 0, 3); n > 0; n--)
+		if ((fault = add_at(plan, PLAN_KILL, at_ms + between(random, 1, 15000), random)) != NULL) {
+			fault->node = (size_t)between(random, 0, plan->founded - 1);
+			fault->for_ms = between(random, 1, 5000);
+		}
+}
+
+void plan_add_transfers(struct plan *plan)
+{
+	struct gossip_random random = {plan->seed ^ 0x7472616e};
+
+	plan->has_transfers = true;
+	for (uint64_t n = between(&random, 2, 4); n > 0; n--)
+		add_transfer(plan, &random);
+	for (uint64_t n = between(&random, 0, 2); n > 0; n--) {
+		struct plan_fault *fault =
+			add_at(plan, PLAN_LAG, between(&random, 10000, plan->end_ms), &random);
+
+		if (fault != NULL)
+			fault->node = (size_t)between(&random, 0, plan->founded - 1);
 	}
 	sort_faults(plan);
 }

@@ -52,6 +52,9 @@ enum plan_kind {
 	PLAN_MOVE,    /* the hosted member `node` changes to the host `other` */
 	PLAN_DEVICE,  /* it opens its recovery file in a browser that remembers nothing */
 	PLAN_CROWD,   /* the host `node` publishes for the crowd `other`; `number` says what follows */
+	PLAN_HASH,    /* `node`, which is malicious, sends entries as hashes (enum plan_hash) */
+	PLAN_LAG,     /* `node` sends `number` kB a second, and its jobs are slow */
+	PLAN_TRANSFER, /* `node` publishes `number` changes, and its host dies during the transfer */
 	PLAN_TWO,     /* the council signs two rival files; the second is submitted at the end */
 	/* Decisions.  If `number` is positive, a cut-off is that many checkpoints back. */
 	PLAN_ADMIT,   /* the next member is admitted */
@@ -71,6 +74,15 @@ enum plan_crowd {
 	PLAN_CROWD_MUTE,    /* nothing more arrives from it */
 	PLAN_CROWD_RETURNS, /* it loses power for a while */
 	PLAN_CROWD_DIES,    /* it is down until the faults end, and the crowd's entries are lost */
+};
+
+/* Which entries a relay sends as hashes. */
+enum plan_hash {
+	PLAN_HASH_ONE,   /* one entry of each chunk */
+	PLAN_HASH_RANGE, /* a range of each chunk */
+	PLAN_HASH_OLD,   /* all but those of the last batch; and later the last listing */
+	PLAN_HASH_ALL,   /* all, one by one, and it withholds the last, so that no check fails */
+	PLAN_HASH_LOG,   /* the whole log, as if it were pruned */
 };
 
 struct plan_fault {
@@ -96,6 +108,7 @@ struct plan {
 	size_t seats;      /* of the first council */
 	unsigned edition;
 	bool uses_files;   /* otherwise the council uses only motions while the faults last */
+	bool has_transfers; /* see plan_add_transfers() */
 	enum plan_omission omission;
 	bool prunes;       /* nodes prune, without a grace */
 	bool erases;       /* publishers erase */
@@ -118,6 +131,10 @@ void plan_add_hosting(struct plan *plan);
 /* Then add two hosts of many members, and their accidents.  The other faults do not change. */
 void plan_add_crowds(struct plan *plan);
 size_t plan_crowd_members(const struct plan *plan);
+
+/* Last, add hosts that die during a transfer, relays that send hashes, and slow nodes.  The other
+ * faults do not change. */
+void plan_add_transfers(struct plan *plan);
 
 /* A random decision of the council. */
 void plan_make_decision(const struct plan *plan, struct gossip_random *random,

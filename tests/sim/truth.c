@@ -178,7 +178,7 @@ static void append(struct history *history, const struct step *step)
 	history->steps[history->size++] = *step;
 }
 
-static bool erases(const struct catalog_entry *entry)
+bool truth_erases(const struct catalog_entry *entry)
 {
 	struct catalog_value *body = NULL;
 	bool is = entry->kind == CATALOG_ENTRY_WITHDRAW &&
@@ -222,7 +222,7 @@ static bool learn_entry(struct truth *truth, struct history *history, struct cat
 	if (entry.kind == CATALOG_ENTRY_STATE &&
 	    catalog_entry_decode_state(entry.body, &state) == 0)
 		step.view_root = state.view_root;
-	if (erases(&entry))
+	if (truth_erases(&entry))
 		note_erasure(truth, log, history, &step.thing);
 	catalog_buffer_close(&bytes);
 	append(history, &step);
@@ -567,6 +567,14 @@ uint64_t truth_next_erased(const struct truth *truth, uint32_t log,
 		    !is_superseded(history, size, i))
 			return i;
 	return UINT64_MAX;
+}
+
+bool truth_is_erased(const struct truth *truth, uint32_t log, const struct catalog_charter *charter,
+		     uint64_t index)
+{
+	const struct history *history = largest(truth, log, charter).history;
+
+	return index < history->size && history->steps[index].is_erased;
 }
 
 bool truth_brings_back(const struct truth *truth, uint32_t log,

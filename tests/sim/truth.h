@@ -57,6 +57,13 @@ uint64_t truth_theft(const struct truth *truth, uint32_t log,
 uint64_t truth_next_erased(const struct truth *truth, uint32_t log,
 			   const struct catalog_charter *charter, uint64_t from);
 
+/* Whether a signed erasure, in any history, applies to an entry of the log under a charter. */
+bool truth_is_erased(const struct truth *truth, uint32_t log, const struct catalog_charter *charter,
+		     uint64_t index);
+
+/* Whether an entry is a withdrawal that erases. */
+bool truth_erases(const struct catalog_entry *entry);
+
 /* Whether a listing that was erased after a cut-off is current again.  An empty node cannot verify
  * such a log. */
 bool truth_brings_back(const struct truth *truth, uint32_t log,

@@ -1,0 +1,209 @@
+/* tests/sim/chaos_transfer.c - hosts that die during a transfer, and relays that send hashes.
+ *
+ * A member signs two batches about mostly the same listings.  Its host serves them whole to the
+ * malicious nodes, and up to a random entry to each honest one, as if the connections broke there.
+ * Then it loses power.  The honest nodes now have different parts, and only a relay has the rest.
+ */
+#include <errno.h>
+#include <inttypes.h>
+#include <sys/param.h>
+
+#include "gossip/job.h"
+#include "gossip/state.h"
+#include "tests/sim/chaos_state.h"
+
+#define SERVING_MS_MAX 3000
+#define STEP_MS        1000
+#define SHARING_MS_MAX (UINT64_C(10) * 60 * 1000) /* restarted nodes must also find each other */
+
+static uint64_t below(struct chaos *chaos, uint64_t limit)
+{
+	return gossip_random_below(&chaos->random, limit);
+}
+
+/* --- responses -------------------------------------------------------------------------------- */
+
+/* Make a response end at an entry, or refuse the request. */
+static void shorten(struct chaos *chaos, size_t node, struct gossip_job *job, uint64_t size)
+{
+	struct catalog_txn *txn;
+
+	if (job->to <= size)
+		return;
+	job->outcome = -ENOENT;
+	if (job->from >= size || job->edge != NULL)
+		return;
+	txn = chaos_read(chaos, node);
+	job->wire.len = 0;
+	job->outcome =
+		catalog_chunk_make(txn, job->log, job->from, size, job->size, &job->wire, NULL);
+	catalog_store_end(txn);
+}
+
+/* The size of the checkpoint before the requested one, or 0. */
+static uint64_t previous_size(struct chaos *chaos, size_t node, const struct gossip_job *job)
+{
+	struct catalog_txn *txn = chaos_read(chaos, node);
+	struct catalog_buffer note = {0};
+	uint64_t size = 0;
+	int r = catalog_log_checkpoint_before(txn, job->log, job->size, &size, &note);
+
+	catalog_buffer_close(&note);
+	catalog_store_end(txn);
+	return r == 0 ? size : 0;
+}
+
+static void send_hashes(struct chaos *chaos, size_t node, struct gossip_job *job,
+			enum plan_hash how)
+{
+	struct catalog_store *store = net_store(chaos->net, node);
+	uint64_t from = job->from + below(chaos, job->to - job->from), to = from + 1;
+	uint64_t last = job->size - MIN(job->size, 2); /* the entry before the state */
+
+	switch (how) {
+	case PLAN_HASH_ONE: break;
+	case PLAN_HASH_RANGE: to += below(chaos, job->to - from); break;
+	case PLAN_HASH_OLD:
+		if (job->from < last)
+			shorten(chaos, node, job, last);
+		from = job->from < last ? job->from : last;
+		to = job->from < last ? previous_size(chaos, node, job) : last + 1;
+		break;
+	case PLAN_HASH_ALL:
+		shorten(chaos, node, job, job->size - 1);
+		from = 0;
+		to = UINT64_MAX;
+		break;
+	case PLAN_HASH_LOG:
+		if (job->from == 0 || job->size != job->status.size)
+			job->outcome = -ENOENT;
+		else
+			liar_prune_all(store, job->log, job->size, &job->wire);
+		break;
+	}
+	if (job->outcome == 0 && how != PLAN_HASH_LOG)
+		liar_hide_range(catalog_store_codec(store), from, to, &job->wire);
+	chaos->result->counts[CHAOS_HASHED_CHUNKS] += job->outcome == 0;
+}
+
+void chaos_transfer_tamper(struct chaos *chaos, size_t node, struct gossip_job *job)
+{
+	const struct plan_fault *hashing = chaos->members[node].hashing;
+	const struct chaos_transfer *transfer = &chaos->transfer;
+	bool is_dying = transfer->is_active && transfer->host == node;
+	const struct gossip_link *link;
+
+	if (hashing == NULL && !is_dying)
+		return;
+	for (size_t i = 0; i < job->place_count; i++)
+		catalog_buffer_close(&job->places[i].fresh); /* its peers must request them */
+	if (job->kind != GOSSIP_JOB_READ || job->outcome != 0)
+		return;
+	link = gossip_node_link(net_gossip(chaos->net, node), job->link);
+	if (hashing != NULL)
+		send_hashes(chaos, node, job, (enum plan_hash)hashing->number);
+	else if (job->log == transfer->log && link != NULL &&
+		 link->member < chaos->plan->node_count)
+		shorten(chaos, node, job, transfer->limits[link->member]);
+}
+
+/* --- dying ------------------------------------------------------------------------------------ */
+
+/* Returns whether the member has published, and its host has then died for so long. */
+static bool die_during_transfer(struct chaos *chaos, uint32_t log, unsigned count, uint64_t for_ms)
+{
+	struct chaos_transfer *transfer = &chaos->transfer;
+	size_t host = chaos->members[log].host;
+	bool serves_honest = chaos->has_ended || below(chaos, 2) == 0;
+	uint64_t before, size;
+
+	if (!net_is_up(chaos->net, host))
+		return false;
+	before = chaos_status(chaos, host, log).size;
+	for (int batch = 0; batch < 2 && net_is_up(chaos->net, host); batch++) {
+		chaos_publish(chaos, log, count);
+		if (plan_is_tenant(chaos->plan, log))
+			chaos_tenant_step(chaos, log);
+	}
+	if (!net_is_up(chaos->net, host) || (size = chaos_status(chaos, host, log).size) <= before)
+		return false;
+	*transfer = (struct chaos_transfer){.is_active = true, .host = host, .log = log};
+	for (size_t peer = 0; peer < chaos->plan->node_count; peer++)
+		if (plan_is_liar(chaos->plan, peer) && !chaos->has_ended)
+			transfer->limits[peer] = size;
+		else
+			transfer->limits[peer] =
+				before + (serves_honest ? below(chaos, size - before) : 0);
+	net_run(chaos->net, SERVING_MS_MAX / 4 + below(chaos, SERVING_MS_MAX * 3 / 4));
+	transfer->is_active = false;
+	chaos_trace(chaos, host, "dies while it sends entries %" PRIu64 " to %" PRIu64 " of log %u",
+		    before, size, log);
+	chaos_kill(chaos, host, for_ms);
+	chaos->result->counts[CHAOS_BROKEN_TRANSFERS]++;
+	return true;
+}
+
+void chaos_transfer_fault(struct chaos *chaos, const struct plan_fault *fault)
+{
+	(void)die_during_transfer(chaos, (uint32_t)fault->node, (unsigned)fault->number,
+				  fault->for_ms); /* the member may be unable to publish */
+}
+
+/* --- dying for good --------------------------------------------------------------------------- */
+
+/* Node 0 must stay, because it joins the nodes behind NAT. */
+static bool may_die(struct chaos *chaos, uint32_t log)
+{
+	size_t host = chaos->members[log].host;
+
+	return host != 0 && chaos_is_honest(chaos, host) && !chaos->members[log].is_gone &&
+	       !chaos_is_distrusted(chaos, log) &&
+	       !truth_brings_back(chaos->truth, log, chaos->charter);
+}
+
+static bool is_receiver(struct chaos *chaos, size_t node)
+{
+	return chaos_is_honest(chaos, node) && net_is_up(chaos->net, node);
+}
+
+/* Returns a receiver that is not connected or lacks a part that another has; or SIZE_MAX. */
+static size_t find_behind(struct chaos *chaos, uint32_t log, uint64_t *longest)
+{
+	uint64_t connected = chaos_find_connected(chaos, 0);
+
+	for (size_t node = 0; node < chaos->plan->node_count; node++)
+		if (is_receiver(chaos, node))
+			*longest = MAX(*longest, chaos_status(chaos, node, log).size);
+	for (size_t node = 0; node < chaos->plan->node_count; node++)
+		if (is_receiver(chaos, node) && ((connected >> node & 1) == 0 ||
+						 chaos_status(chaos, node, log).size < *longest))
+			return node;
+	return SIZE_MAX;
+}
+
+void chaos_transfer_finale(struct chaos *chaos)
+{
+	uint32_t log = (uint32_t)(chaos->plan->founded + chaos->plan->tenant_count - 1);
+	uint64_t longest = 0, end_ms;
+	size_t behind;
+
+	while (log > 0 &&
+	       !(may_die(chaos, log) && die_during_transfer(chaos, log, WRITER_IDS, UINT32_MAX)))
+		log--;
+	if (log == 0)
+		return;
+	for (size_t node = 0; node < chaos->plan->node_count; node++)
+		if (is_receiver(chaos, node) && below(chaos, 4) > 0)
+			chaos_kill(chaos, node, 0);
+	chaos_tend(chaos);
+	end_ms = net_now_ms(chaos->net) + SHARING_MS_MAX;
+	while ((behind = find_behind(chaos, log, &longest)) != SIZE_MAX) {
+		if (net_now_ms(chaos->net) >= end_ms)
+			chaos_fail(chaos,
+				   "invariant L3: the host of log %u is lost, and node %zu holds "
+				   "%" PRIu64 " of the %" PRIu64 " entries that another has",
+				   log, behind, chaos_status(chaos, behind, log).size, longest);
+		chaos_pass(chaos, STEP_MS);
+	}
+	chaos->result->counts[CHAOS_SHARED_PARTS] += longest > chaos_status(chaos, 0, log).settled;
+}
