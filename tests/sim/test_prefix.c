@@ -292,6 +292,27 @@ static void test_a_failed_check_keeps_the_entries_before_the_gap(void **state)
 	faulty_end();
 }
 
+static void test_a_copy_that_was_rolled_back_is_passed_on(void **state)
+{
+	uint64_t size = 0;
+
+	(void)state;
+	(void)share_half(1); /* the node gets more than the half */
+	faulty.tamper = hide_one_listing;
+	for (uint64_t ms = 0; listings_status(1, 0).size >= size; ms++) {
+		assert_in_range(ms, 0, 5 * MINUTE);
+		size = listings_status(1, 0).size;
+		net_run(faulty.net, 1);
+	}
+	net_kill(faulty.net, RELAY);
+	faulty_restart(1);
+	faulty_restart(2);
+	net_run(faulty.net, 2 * MINUTE);
+	assert_int_equal(listings_status(2, 0).size, 1300);
+	assert_true(listings_are_sound(2, 0));
+	faulty_end();
+}
+
 /* The relay offers `held` entries under the checkpoint of this size. */
 static void offer(uint64_t size, uint64_t held)
 {
@@ -426,21 +447,88 @@ static bool is_complete(size_t node)
 	return listings_status(node, 0).settled == listings_status(0, 0).size;
 }
 
-/* The relay gives node 1 a part that hides a current listing, and leaves.  Node 1 passes the part
- * on to node 3, and cannot store anything for two minutes.  The member returns on a slow
- * connection, and reaches only node 3, whose check then fails.  Returns whether node 3 took the
- * gap. */
-static bool pass_on_a_gap(uint64_t seed)
+/* The relay gives node 1 a part that hides a current listing, and leaves.  Node 1 is then off. */
+static void taint(uint64_t seed)
 {
-	struct gossip_node *holder;
-	bool has_taken_gap = false;
-
 	import_through_relay(seed);
 	faulty.tamper = serve_part_with_a_gap;
 	faulty_restart(1);
 	net_run(faulty.net, 30 * SECOND);
 	net_kill(faulty.net, RELAY);
+	assert_true(listings_status(1, 0).has_gap);
 	net_kill(faulty.net, 1);
+}
+
+/* A peer is banned only for its second failed check, so look for the first. */
+static bool has_blamed(size_t node, size_t peer)
+{
+	return net_gossip(faulty.net, node)->logs[peer].withheld_ms != 0;
+}
+
+/* Node 1 cannot store anything for so long, and reports its progress, as after every chunk. */
+static void stall_holder(uint64_t ms)
+{
+	struct gossip_node *holder = net_gossip(faulty.net, 1);
+
+	gossip_pull_pause(holder->pull, net_time_of(faulty.net, 1) + ms);
+	holder->logs[0].reported_target = 0;
+	holder->has_reports = true;
+	net_drain(faulty.net, 1);
+}
+
+/* The member's response has a gap too, and the restarted node no longer knows who sent the first.
+ */
+static void test_the_member_is_not_blamed_for_a_gap_from_before_a_restart(void **state)
+{
+	(void)state;
+	taint(1);
+	faulty_restart(0);
+	listings_erase(0, IMPORT - 1);
+	faulty_restart(1);
+	net_run(faulty.net, 2 * MINUTE);
+	assert_true(is_complete(1));
+	assert_false(has_blamed(1, 0));
+	assert_shown(1, IMPORT - 1);
+	faulty_end();
+}
+
+/* Node 3 gets the part from node 1, which then cannot store anything.  The member is much slower
+ * than node 1, but after one failed check node 3 must fetch from the member. */
+static void test_a_complete_holder_is_preferred_after_a_failed_check(void **state)
+{
+	uint64_t size = 0;
+	unsigned rollbacks = 0;
+
+	(void)state;
+	taint(1);
+	faulty_restart(1);
+	faulty_restart(3);
+	net_run(faulty.net, 2 * MINUTE);
+	assert_true(listings_status(3, 0).has_gap);
+	stall_holder(10 * MINUTE);
+	faulty_separate(0, 1, true);
+	net_thin(faulty.net, 0, 2000);
+	faulty_restart(0);
+	for (uint64_t ms = 0; ms < 5 * MINUTE && !is_complete(3); ms += 5) {
+		net_run(faulty.net, 5);
+		rollbacks += faulty_status(3, 0).size < size;
+		size = faulty_status(3, 0).size;
+	}
+	assert_int_equal(rollbacks, 1);
+	assert_false(has_blamed(3, 1));
+	assert_shown(3, IMPORT);
+	faulty_end();
+}
+
+/* Node 1 passes the part
+ * on to node 3, and cannot store anything for two minutes.  The member returns on a slow
+ * connection, and reaches only node 3, whose check then fails.  Returns whether node 3 took the
+ * gap. */
+static bool pass_on_a_gap(uint64_t seed)
+{
+	bool has_taken_gap = false;
+
+	taint(seed);
 	faulty_separate(0, 1, true);
 	net_thin(faulty.net, 0, 2000);
 	faulty_restart(0);
@@ -448,11 +536,7 @@ static bool pass_on_a_gap(uint64_t seed)
 	net_run(faulty.net, 4 * SECOND);
 	faulty_restart(1);
 	faulty_await_link(1, 3);
-	holder = net_gossip(faulty.net, 1);
-	gossip_pull_pause(holder->pull, net_time_of(faulty.net, 1) + 2 * MINUTE);
-	holder->logs[0].reported_target = 0; /* it reports its progress, as after every chunk */
-	holder->has_reports = true;
-	net_drain(faulty.net, 1);
+	stall_holder(2 * MINUTE);
 	for (unsigned s = 0; s < 300 && !(is_complete(1) && is_complete(3)); s++) {
 		net_run(faulty.net, SECOND);
 		has_taken_gap |= listings_status(3, 0).has_gap;
@@ -482,8 +566,11 @@ TEST_MAIN("prefix", cmocka_unit_test(test_a_restarted_node_passes_on_its_part),
 	  cmocka_unit_test(test_a_revoked_part_is_not_passed_on),
 	  cmocka_unit_test(test_a_part_of_a_forked_log_is_kept_but_not_passed_on),
 	  cmocka_unit_test(test_a_failed_check_keeps_the_entries_before_the_gap),
+	  cmocka_unit_test(test_a_copy_that_was_rolled_back_is_passed_on),
 	  cmocka_unit_test(test_hashes_instead_of_an_import_remove_no_listing),
 	  cmocka_unit_test(test_a_refused_offer_does_not_keep_out_an_honest_part),
 	  cmocka_unit_test(test_an_unanswered_offer_does_not_keep_out_an_honest_part),
 	  cmocka_unit_test(test_an_offer_with_bad_proofs_does_not_keep_out_an_honest_part),
+	  cmocka_unit_test(test_the_member_is_not_blamed_for_a_gap_from_before_a_restart),
+	  cmocka_unit_test(test_a_complete_holder_is_preferred_after_a_failed_check),
 	  cmocka_unit_test(test_the_holder_of_a_part_is_not_banned_for_its_gaps))

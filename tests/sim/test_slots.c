@@ -18,6 +18,13 @@ static struct change {
 } changes[CHANGES_MAX];
 static size_t change_count;
 
+static void start(struct net_options options, size_t faulty_count)
+{
+	change_count = 0;
+	relay_forget(); /* an earlier test may have failed */
+	faulty_start(options, faulty_count);
+}
+
 static void publish(size_t member, unsigned listings)
 {
 	assert_in_range(change_count, 0, CHANGES_MAX - 1);
@@ -40,7 +47,6 @@ static void end(void)
 {
 	assert_int_equal(faulty.honest_bans, 0);
 	assert_int_equal(faulty.discards, 0);
-	change_count = 0;
 	relay_forget();
 	faulty_end();
 }
@@ -65,10 +71,10 @@ static void import_on_hosts(size_t hosts, void (*tamper)(size_t node, struct gos
 {
 	const size_t honest = 4, tenants = 40;
 
-	faulty_start((struct net_options){.seed = 1,
-					  .node_count = honest + hosts,
-					  .tenant_count = tenants},
-		     hosts);
+	start((struct net_options){.seed = 1,
+				   .node_count = honest + hosts,
+				   .tenant_count = tenants},
+	      hosts);
 	faulty.tamper = tamper;
 	for (size_t i = 0; i < tenants; i++)
 		listings_put(honest + i % hosts, (uint32_t)(faulty.node_count + i), 0, 200, 1);
@@ -110,13 +116,14 @@ static void test_a_peer_that_repeats_a_request_does_not_keep_the_turn(void **sta
 	uint64_t ms = 0;
 
 	(void)state;
-	faulty_start((struct net_options){.seed = 3, .node_count = 3}, 1);
+	start((struct net_options){.seed = 3, .node_count = 3}, 1);
 	gossip = net_gossip(faulty.net, peer);
 	gossip_pull_pause(gossip->pull, UINT64_MAX);
 	net_kill(faulty.net, 1);
 	net_thin(faulty.net, 0, 50000);
 	request.as.pull.size = net_publish_many(faulty.net, 0, 600);
 	request.as.pull.to = 256;
+	request.as.pull.bytes = 400000;
 	request.as.pull.request = gossip->pull->next_request - 1; /* so it ignores the responses */
 	for (; ms < 3 * MINUTE &&
 	       (ms <= 10 * SECOND || faulty_status(1, 0).size < request.as.pull.size);
@@ -243,7 +250,7 @@ static void test_three_nodes_that_mix_wrong_messages_delay_nothing(void **state)
 	const size_t host = 7;
 
 	(void)state;
-	faulty_start((struct net_options){.seed = 2, .node_count = 8, .tenant_count = TENANTS}, 3);
+	start((struct net_options){.seed = 2, .node_count = 8, .tenant_count = TENANTS}, 3);
 	faulty.tamper = answer_badly;
 	for (uint64_t ms = 0; ms <= 2 * MINUTE + BOUND_MS; ms += STEP_MS) {
 		if (ms % (3 * SECOND) == 0 && ms < 2 * MINUTE) {
