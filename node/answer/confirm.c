@@ -204,6 +204,19 @@ bool node_confirm_has_log(const struct node_control_options *options, uint32_t m
 	return has_log(options, member) && !node_second_copy_is_superseded(options->dir);
 }
 
+bool node_confirm_is_lost(const struct node_control_options *options, uint32_t member)
+{
+	struct node_peers_work work;
+
+	if (options->peers == NULL || !node_peers_has_confirmed(options->peers, member, true))
+		return false;
+	node_peers_get_work(options->peers, &work);
+	for (size_t i = 0; i < catalog_charter_member_count(options->charter); i++)
+		if (catalog_charter_member_at(options->charter, i)->index == member)
+			return gossip_unserved_at(&work.unserved, i) == GOSSIP_PULL_UNAVAILABLE;
+	return false;
+}
+
 int node_confirm_check_hosted(const struct node_control_options *host,
 			      const struct catalog_member *member, const char *verb,
 			      struct node_error *ret_error)

@@ -45,6 +45,10 @@ int node_confirm_check_recovered(const struct node_control_options *options, con
 /* The rule for a batch that the member signs itself.  The caller checks that the log is complete. */
 bool node_confirm_has_log(const struct node_control_options *options, uint32_t member);
 
+/* Whether a hosted member's log is incomplete, and the peers have answered that they lack the rest
+ * too. */
+bool node_confirm_is_lost(const struct node_control_options *options, uint32_t member);
+
 /* Whether the store may lack entries of the log of options->member, which is the node's own or a
  * hosted member.  An ordinary restart does not count.  The caller has no open transaction. */
 bool node_confirm_is_recovering(const struct node_control_options *options);

@@ -226,7 +226,7 @@ static bool has_change(struct catalog_span changes, enum catalog_change_verb ver
 }
 
 /* The number of the newest amendment with such a change, or 0. */
-static uint64_t find_last(const struct catalog_charter *charter, enum catalog_change_verb verb,
+uint64_t node_cut_off_find_last(const struct catalog_charter *charter, enum catalog_change_verb verb,
 			  uint32_t log)
 {
 	struct catalog_amendment amendment;
@@ -278,8 +278,8 @@ static const char *find_warning(struct catalog_txn *txn, const struct catalog_ch
 				const struct catalog_member *member)
 {
 	uint32_t log = member->index;
-	uint64_t rotated = find_last(charter, CATALOG_CHANGE_ROTATE, log);
-	uint64_t suspended = find_last(charter, CATALOG_CHANGE_SUSPEND, log);
+	uint64_t rotated = node_cut_off_find_last(charter, CATALOG_CHANGE_ROTATE, log);
+	uint64_t suspended = node_cut_off_find_last(charter, CATALOG_CHANGE_SUSPEND, log);
 	struct catalog_charter_line line;
 
 	if (change->verb != CATALOG_CHANGE_READMIT) {

@@ -38,4 +38,8 @@ int node_cut_off_check(const struct node_control_options *options,
  * loaded or waits unencrypted in the node directory.  Otherwise the next batch finishes it. */
 void node_cut_off_finish_standalone(const struct node_control_options *options);
 
+/* The number of the last amendment that has such a change for a member; 0 if there is none. */
+uint64_t node_cut_off_find_last(const struct catalog_charter *charter,
+				enum catalog_change_verb verb, uint32_t log);
+
 #endif

@@ -144,6 +144,50 @@ static int append_row(const struct node_control_options *options, struct catalog
 	return catalog_map_append(&fields, list);
 }
 
+/* The key's file is read first, so that a batch which is signed meanwhile does not appear lost. */
+static const char *find_loss(const struct node_control_options *options,
+			     const struct catalog_member *member)
+{
+	struct node_hosting_custody_key kept = {0};
+	struct catalog_value *custody = NULL;
+	struct catalog_log_status log = {0};
+	struct node_hosting_row row;
+	struct catalog_txn *txn;
+	bool is_lost, is_kept;
+
+	if (options->dir != NULL &&
+	    node_hosting_custody_read(options->dir, member->name, &member->key, &kept, NULL) != 0)
+		kept.signed_size = 0;
+	if (catalog_store_begin(options->store, &txn) != 0)
+		return NULL;
+	is_lost = node_hosting_list_get(txn, member->name, &row) == 0 &&
+		  catalog_log_status(txn, member->index, &log) == 0 &&
+		  log.health == CATALOG_LOG_GOOD &&
+		  (log.size < log.target_size ? node_confirm_is_lost(options, member->index)
+					      : log.size < kept.signed_size &&
+							node_confirm_has_log(options, member->index));
+	is_kept = is_lost && node_custody_describe(options, txn, member->name, &custody) == 0 &&
+		  catalog_value_get_bool(catalog_value_get(custody, member->name), "kept");
+	catalog_store_end(txn);
+	catalog_value_free(custody);
+	return is_kept ? "kept" : is_lost ? "own" : NULL;
+}
+
+struct catalog_value *node_hosting_find_lost_batches(const struct node_control_options *options)
+{
+	struct catalog_value *lost = catalog_map_new();
+
+	for (size_t i = 0; i < catalog_charter_member_count(options->charter); i++) {
+		const struct catalog_member *member = catalog_charter_member_at(options->charter, i);
+		const char *key =
+			member->standing == CATALOG_STANDING_MEMBER ? find_loss(options, member) : NULL;
+
+		if (key != NULL)
+			catalog_map_named(&lost, member->name, catalog_value_new_string(key));
+	}
+	return lost;
+}
+
 int node_hosting_answer(const struct node_control_options *options,
 			const struct catalog_value *request, struct catalog_value **ret_answer,
 			struct node_error *ret_error)
@@ -164,6 +208,7 @@ int node_hosting_answer(const struct node_control_options *options,
 	catalog_map_value(&answer, "lost", node_custody_find_lost(options, txn, NULL));
 	catalog_store_end(txn);
 	catalog_value_free(custody);
+	catalog_map_value(&answer, "lost_batches", node_hosting_find_lost_batches(options));
 	catalog_map_count(&answer, "edition", catalog_charter_edition(options->charter));
 	if (r == -ENOENT)
 		r = catalog_map_close(&answer, ret_answer);
@@ -394,7 +439,9 @@ int node_hosting_receive(const struct node_control_options *options,
 					   .charter = options->charter,
 					   .is_leaf = options->is_leaf,
 					   .is_confirmed = node_confirm_has_log,
+					   .is_lost = node_confirm_is_lost,
 					   .confirm_arg = options,
+					   .is_resend = catalog_value_get_bool(request, "resend"),
 					   .request = request,
 					   .member = catalog_value_get_text(request, "member"),
 					   .now_s = (int64_t)time(NULL)};

@@ -6,9 +6,9 @@
  *               [moved_to], [custody]}]}, in order of name
  * host-add      {member} -> {member, changed, state, edition}
  * host-remove   {member, [yes]} -> {member, changed}
- * hosted-submit {member, bundle: base64, [more], [account], [account_client]} -> the answer of
- *               node/hosting/batch.h, also for a refusal.  With more, bundle is a piece that the
- *               session's next request continues, and the answer is {}
+ * hosted-submit {member, bundle: base64, [more], [resend], [account], [account_client]} -> the
+ *               answer of node/hosting/batch.h, also for a refusal.  With more, bundle is a piece
+ *               that the session's next request continues, and the answer is {}
  * hosted-state  is described in node/answer/hosted_state.h
  */
 #ifndef NODE_ANSWER_HOSTING_H
@@ -55,6 +55,11 @@ struct node_hosting_pieces {
 };
 
 void node_hosting_pieces_close(struct node_hosting_pieces *pieces);
+
+/* Create the field "lost_batches" of "hosted": a map from each hosted member whose last entries
+ * neither this node nor its peers have, to "kept" if this node keeps its key, or else "own".  The
+ * caller has no open transaction, and owns the result; NULL when out of memory. */
+struct catalog_value *node_hosting_find_lost_batches(const struct node_control_options *options);
 
 /* Answer "hosted-submit".  pieces is the session's, and is emptied by the last piece or an error.
  * Returns 0, -EINVAL, -ENOSPC, -ENOMEM, -EIO. */

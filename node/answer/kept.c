@@ -15,8 +15,8 @@
  *
  * For example, the host has signed 12 entries, and is restored from a backup with 7.  It first
  * answers "unconfirmed", while it asks its peers and fetches the other five.  If no peer has them,
- * the key's file still says 12, and the answer becomes "entries-lost".  The way on is to import the
- * entries or to replace the key.
+ * the key's file or the peers' checkpoint still says 12, and the answer becomes "entries-lost".
+ * The way on is to import the entries or to replace the key.
  *
  * Invariants
  * - No option overrides these checks; force_new_log is refused.  A dry run signs nothing, so it
@@ -101,7 +101,9 @@ static int open_key(struct node_kept *kept, const struct catalog_value *request,
 	if (state.is_frozen)
 		return node_own_log_failed(&kept->options, error, -EROFS);
 	r = node_confirm_check_hosted(kept->host, member, "publish", error);
-	if (r == 0 && state.size < state.needed_size)
+	if (state.size < state.needed_size &&
+	    (r == 0 || (r == -EINPROGRESS && !node_error_is(error, NODE_CONFIRM_SUPERSEDED) &&
+			node_confirm_is_lost(kept->host, member->index))))
 		r = node_error_refuse(
 			error, NODE_CUSTODY_ENTRIES_LOST,
 			"the log of %s had %" PRIu64 " entries, but this host has "

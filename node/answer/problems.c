@@ -6,6 +6,7 @@
 #include "node/answer/custody.h"
 #include "node/answer/details.h"
 #include "node/answer/harvests.h"
+#include "node/answer/hosting.h"
 #include "node/answer/revoked.h"
 #include "node/answer/status.h"
 #include "node/answer/trust.h"
@@ -44,6 +45,7 @@ void node_problems_check(const struct node_control_options *options,
 {
 	struct catalog_value *request = catalog_map_of("limit", catalog_value_new_int(1));
 	struct catalog_value *member = NULL, *revoked = NULL, *lost = NULL;
+	struct catalog_value *lost_batches = node_hosting_find_lost_batches(options);
 	struct node_error ignored, problem;
 	struct catalog_txn *txn;
 
@@ -63,7 +65,9 @@ void node_problems_check(const struct node_control_options *options,
 		health->lost_keys = lost = node_custody_find_lost(options, txn, NULL);
 		catalog_store_end(txn);
 	}
+	health->lost_batches = lost_batches;
 	node_health_check(health);
+	catalog_value_free(lost_batches);
 	catalog_value_free(lost);
 	catalog_value_free(request);
 	catalog_value_free(member);

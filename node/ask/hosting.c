@@ -1,6 +1,7 @@
 #include "node/ask/hosting.h"
 
 #include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
 #include "node/answer/control.h"
 #include "node/base64.h"
 
@@ -46,6 +47,8 @@ int node_hosting_submit(struct node_client *client, const char *member, struct c
 		catalog_map_text(&request, "member", member);
 		catalog_map_value(&request, "bundle", node_base64_value(piece));
 		catalog_map_bool(&request, "more", has_more);
+		if (catalog_value_get_bool(local, "resend"))
+			catalog_map_bool(&request, "resend", true);
 		catalog_map_optional(&request, "account", account);
 		catalog_map_optional(&request, "account_client", account_client);
 		if (has_rows)

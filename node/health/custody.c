@@ -6,6 +6,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "catalog/ledger/council/votes.h"
+#include "node/health/federation.h"
 #include "node/home/keyfile.h"
 #include "node/hosting/custody.h"
 
@@ -115,6 +116,7 @@ void node_custody_check_health(struct node_health *health)
 	bool is_encrypted;
 
 	check_forks(health);
+	node_federation_check_hosted(health->lost_batches, health->findings);
 	check_lost(health);
 	if (health->charter != NULL)
 		check_seats(health);

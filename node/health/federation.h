@@ -21,4 +21,8 @@ void node_federation_check(const char *dir, const struct catalog_value *status,
 const char *node_federation_clock(const struct catalog_value *member);
 bool node_federation_is_ahead(const struct catalog_value *member);
 
+/* Report the hosted members in node_hosting_find_lost_batches(), which may be NULL. */
+void node_federation_check_hosted(const struct catalog_value *lost_batches,
+				  struct node_finding *findings);
+
 #endif

@@ -15,6 +15,7 @@ struct node_health {
 	/* fedcatd's responses to the requests of these names; NULL if one failed. */
 	const struct catalog_value *status, *member, *revoked, *harvests;
 	const struct catalog_value *lost_keys; /* node/hosting/lost.h; NULL: unknown */
+	const struct catalog_value *lost_batches; /* node/answer/hosting.h; likewise */
 	size_t with_node;                      /* node_trust_count_with_node() */
 	const char *awaited;                   /* node_confirm_awaited(); may be NULL */
 	const char *passphrase; /* why its file does not open the keys; NULL or "": it does */

@@ -5,15 +5,18 @@
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "catalog/base/map.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/charter/profile.h"
 #include "catalog/ledger/chunk/commit.h"
+#include "catalog/ledger/log/back.h"
 #include "catalog/ledger/proof/merkle.h"
 #include "catalog/ledger/proof/note.h"
 #include "catalog/model/stored.h"
+#include "node/hosting/authorization.h"
 #include "node/hosting/daily.h"
 #include "node/hosting/limits.h"
 #include "node/hosting/list.h"
@@ -22,6 +25,8 @@
 
 /* Returned by a step that has set the verdict.  It also abandons a write transaction. */
 #define DECIDED (-ECANCELED)
+
+#define CHUNKS_AT_ONCE (CATALOG_LOG_TXN_ENTRIES_MAX / CATALOG_CHUNK_LEAVES_MAX)
 
 enum verdict {
 	ACCEPTED,
@@ -63,7 +68,10 @@ struct review {
 	struct catalog_buffer note;
 	struct catalog_checkpoint checkpoint;
 	struct catalog_log_status before, after;
+	uint64_t start; /* the first entry that is added */
 	struct catalog_submission *submission;
+	bool is_known;  /* the checkpoint was announced before, so it cannot fork the log */
+	bool is_resend; /* by the member */
 	enum verdict verdict;
 	struct node_error detail;
 };
@@ -169,20 +177,39 @@ static int compare_with_history(struct review *review, struct catalog_txn *txn)
 		return refuse_conflict(review);
 	review->verdict = REPEATED;
 	review->after = review->before;
+	review->start = review->before.size;
 	return DECIDED;
 }
 
-/* Whether peers have already announced this checkpoint, so that some of its entries may be here. */
-static bool is_announced(const struct review *review)
+static bool is_resend(const struct review *review)
 {
-	return review->checkpoint.size == review->before.target_size &&
-	       catalog_hash_equal(&review->checkpoint.root, &review->before.target_root);
+	const struct node_hosting_batch *batch = review->batch;
+
+	return batch->is_resend ||
+	       node_hosting_authorization_verify(
+		       batch->authorization, catalog_charter_federation(batch->charter),
+		       review->member->name, &review->member->key, batch->now_s) == 0;
+}
+
+/* Whether a new checkpoint may be added to an incomplete log.  A larger one is compared with the
+ * target afterwards.  A smaller one cannot be, so it waits while a peer may still send the entries;
+ * it comes from a device that does not have another device's later batch. */
+static bool may_complete(const struct review *review)
+{
+	const struct node_hosting_batch *batch = review->batch;
+	uint64_t size = review->checkpoint.size, target_size = review->before.target_size;
+
+	if (!review->is_resend || size >= target_size)
+		return review->is_resend && size > target_size;
+	return batch->confirm_arg == NULL ||
+	       batch->is_lost(batch->confirm_arg, review->member->index);
 }
 
 static int check_log(struct review *review, struct catalog_txn *txn)
 {
 	const struct catalog_log_status *log = &review->before;
 	const struct node_hosting_batch *batch = review->batch;
+	struct catalog_hash root;
 	int r = catalog_log_status(txn, review->member->index, &review->before);
 
 	if (r != 0)
@@ -194,10 +221,16 @@ static int check_log(struct review *review, struct catalog_txn *txn)
 			      log->health == CATALOG_LOG_FORKED ? "forked" : "invalid");
 	if (review->checkpoint.size <= log->size)
 		return compare_with_history(review, txn);
-	if (log->size < log->target_size && !is_announced(review))
+	r = catalog_log_checkpoint_root(txn, review->member->index, review->checkpoint.size, &root);
+	if (r != 0 && r != -ENOENT)
+		return r;
+	review->is_known = r == 0 && catalog_hash_equal(&root, &review->checkpoint.root);
+	review->is_resend = is_resend(review);
+	if (review->is_known)
+		return 0;
+	if (log->size < log->target_size && (r == 0 || !may_complete(review)))
 		return refuse_behind(review);
-	/* A checkpoint that peers already know cannot fork the log. */
-	if (!is_announced(review) && batch->confirm_arg != NULL &&
+	if (batch->confirm_arg != NULL &&
 	    !batch->is_confirmed(batch->confirm_arg, review->member->index))
 		return refuse(review, UNCONFIRMED, NODE_HOSTING_BATCH_UNCONFIRMED,
 			      review->member->name);
@@ -239,19 +272,28 @@ static int screen(struct review *review)
 static int read_entries(struct review *review)
 {
 	const struct catalog_submission *submission;
+	bool is_range = review->is_known || review->is_resend;
 	const char *why;
-	int r = catalog_submission_new(review->batch->bundle, &review->submission, &why);
+	int r = (is_range ? catalog_submission_new_range : catalog_submission_new)(
+		review->batch->bundle, &review->submission, &why);
 
 	if (r == -E2BIG)
 		return refuse(review, TOO_LARGE, "%s; publish smaller batches", why);
 	if (r != 0)
 		return r == -EBADMSG ? refuse(review, INVALID, "%s", why) : r;
 	submission = review->submission;
-	if (submission->to != review->checkpoint.size)
+	if (submission->size != review->checkpoint.size)
 		return refuse(review, INVALID, "the chunks belong to another checkpoint");
+	if (submission->to < submission->size && !(review->is_known && review->is_resend))
+		return refuse(review, INVALID,
+			      "the bundle does not end with the state entry of its checkpoint");
+	if (!review->is_known && submission->to - submission->from > CATALOG_SUBMISSION_RANGE_MAX)
+		return refuse(review, TOO_LARGE,
+			      "the bundle covers more than %d entries; send fewer batches at once",
+			      CATALOG_SUBMISSION_RANGE_MAX);
 	if (submission->from > review->before.size)
 		return refuse_behind(review);
-	if (submission->from < review->before.size && !is_announced(review))
+	if (submission->from < review->before.size && !is_range)
 		return refuse_conflict(review);
 	return 0;
 }
@@ -285,12 +327,12 @@ static int check_listing(struct review *review, struct catalog_txn *txn,
 		      problem.expected);
 }
 
-static int check_entry(struct review *review, struct catalog_txn *txn, uint64_t index)
+static int check_entry(struct review *review, struct catalog_txn *txn, size_t at)
 {
-	const struct catalog_submission *submission = review->submission;
+	uint64_t index = review->submission->indices[at];
 	struct catalog_entry entry;
 
-	if (catalog_entry_decode(submission->entries[index - submission->from], &entry) != 0)
+	if (catalog_entry_decode(review->submission->entries[at], &entry) != 0)
 		return refuse(review, INVALID, "entry %" PRIu64 " is malformed", index);
 	if (!catalog_entry_is_understood(entry.kind) ||
 	    catalog_entry_edition(entry.kind) > catalog_charter_edition(review->batch->charter))
@@ -326,16 +368,58 @@ static int check_counts(struct review *review)
 	return 0;
 }
 
+/* The member's own copy replaces the entries that were never checked at a checkpoint, if a relay
+ * may have hidden one of them, or if one of the member's hashes spans their end. */
+static int drop_unchecked(struct review *review, struct catalog_txn *txn)
+{
+	const struct catalog_submission *submission = review->submission;
+	const struct catalog_log_status *log = &review->before;
+	int r;
+
+	review->start = log->size;
+	if (!review->is_resend || submission->from > log->settled ||
+	    submission->to <= log->settled ||
+	    !(log->has_gap || catalog_submission_spans(submission, log->size)))
+		return 0;
+	review->start = log->settled;
+	r = catalog_log_back_to(txn, review->member, log->settled);
+	return r == -ENODATA ? refuse_behind(review) : r;
+}
+
+/* A checkpoint that passes the former target must include it. */
+static int check_target(struct review *review, struct catalog_txn *txn)
+{
+	const struct catalog_log_status *log = &review->before;
+	struct catalog_log_tree tree = {txn, review->member->index};
+	struct catalog_hash root;
+	int r;
+
+	if (log->size == log->target_size || review->checkpoint.size <= log->target_size)
+		return 0;
+	r = catalog_merkle_root_at(log->target_size, catalog_log_tree_read, &tree, &root);
+	if (r == -ENOENT || (r == 0 && !catalog_hash_equal(&root, &log->target_root)))
+		return refuse_behind(review);
+	return r;
+}
+
 static int append(struct review *review, struct catalog_txn *txn)
 {
 	const struct catalog_submission *submission = review->submission;
-	int r = catalog_log_target(txn, review->member->index, &review->checkpoint,
-				   catalog_buffer_span(&review->note));
+	struct catalog_span note = catalog_buffer_span(&review->note);
+	uint32_t log = review->member->index;
+	int r = 0;
 
-	if (r == 0 || r == -EEXIST)
-		r = catalog_chunk_commit_in(txn, review->batch->charter, submission->chunks,
-					    submission->chunk_count);
+	if (!review->is_known)
+		r = review->checkpoint.size < review->before.target_size
+			    ? catalog_log_keep(txn, log, &review->checkpoint, note)
+			    : catalog_log_target(txn, log, &review->checkpoint, note);
+	for (size_t at = 0; r == 0 && at < submission->chunk_count; at += CHUNKS_AT_ONCE)
+		r = catalog_chunk_commit_in(txn, review->batch->charter, submission->chunks + at,
+					    MIN(submission->chunk_count - at, CHUNKS_AT_ONCE));
+	if (r == -ENODATA && (!review->before.has_gap || review->start == review->before.settled))
+		return refuse(review, INVALID, "the bundle has a hash in place of a current entry");
 	switch (r) {
+	case 0: return check_target(review, txn);
 	case -EKEYREJECTED:
 		return refuse(review, INVALID,
 			      "the log and the batch together do not have the signed root hash");
@@ -352,10 +436,10 @@ static int append(struct review *review, struct catalog_txn *txn)
 static int record_erasures(const struct review *review, struct catalog_txn *txn)
 {
 	const struct catalog_submission *submission = review->submission;
-	uint64_t count = submission->to - submission->from;
+	size_t count = submission->count;
 	int r = 0;
 
-	for (uint64_t i = 0; r == 0 && i < count; i++)
+	for (size_t i = 0; r == 0 && i < count; i++)
 		r = node_erased_record(txn, review->member->index, submission->entries[i],
 				       i + 1 < count ? submission->entries[i + 1]
 						     : (struct catalog_span){0});
@@ -368,10 +452,36 @@ static int record_publication(const struct review *review, struct catalog_txn *t
 		node_publication_describe(review->batch->request, "via", "", "");
 	int r = record == NULL
 			? -ENOMEM
-			: node_publication_add(txn, review->member->index, review->before.size,
+			: node_publication_add(txn, review->member->index, review->start,
 					       review->after.size, record);
 
 	catalog_value_free(record);
+	return r;
+}
+
+static int check_daily(struct review *review, struct catalog_txn *txn)
+{
+	const struct catalog_submission *submission = review->submission;
+	int r = node_hosting_daily_check(txn, review->member, submission->entries,
+					 submission->count, review->batch->now_s);
+
+	if (r == NODE_HOSTING_DAILY_ERROR)
+		return refuse(review, TOO_MANY_BATCHES,
+			      "%s has reached the limit of %d batches a day; send the batch again "
+			      "after 00:00 UTC",
+			      review->member->name, NODE_HOSTING_BATCHES_MAX);
+	return r;
+}
+
+/* A range counts as the fewest batches that could hold it. */
+static int count_batches(struct review *review, struct catalog_txn *txn)
+{
+	uint64_t count = review->is_known ? 0 : review->after.size - review->start;
+	/* Read again, because the transaction can run twice. */
+	int r = node_hosting_list_get(txn, review->member->name, &review->row);
+
+	for (uint64_t done = 0; r == 0 && done < count; done += NODE_HOSTING_ENTRIES_MAX + 1)
+		r = node_hosting_list_count_batch(txn, &review->row, review->batch->now_s);
 	return r;
 }
 
@@ -380,24 +490,20 @@ static int record_publication(const struct review *review, struct catalog_txn *t
 static int store_batch(struct catalog_txn *txn, void *arg)
 {
 	struct review *review = arg;
-	const struct catalog_submission *submission = review->submission;
-	int r = node_hosting_daily_check(txn, review->member, submission->entries,
-					 submission->to - submission->from, review->batch->now_s);
+	bool is_new = !review->is_known;
+	int r = drop_unchecked(review, txn);
 
-	if (r == NODE_HOSTING_DAILY_ERROR)
-		return refuse(review, TOO_MANY_BATCHES,
-			      "%s has reached the limit of %d batches a day; send the batch again "
-			      "after 00:00 UTC",
-			      review->member->name, NODE_HOSTING_BATCHES_MAX);
+	if (r == 0 && is_new)
+		r = check_daily(review, txn);
 	if (r == 0)
 		r = record_erasures(review, txn);
 	if (r == 0)
 		r = append(review, txn);
-	for (uint64_t index = submission->from; r == 0 && index < submission->to; index++)
-		r = check_entry(review, txn, index);
+	for (size_t at = 0; r == 0 && is_new && at < review->submission->count; at++)
+		r = check_entry(review, txn, at);
 	if (r == 0)
 		r = catalog_log_status(txn, review->member->index, &review->after);
-	if (r == 0)
+	if (r == 0 && is_new)
 		r = check_counts(review);
 	if (r == 0 && review->batch->store_rows != NULL) {
 		r = review->batch->store_rows(txn, review->batch->rows_arg);
@@ -406,11 +512,11 @@ static int store_batch(struct catalog_txn *txn, void *arg)
 				review, INVALID,
 				"a row of the batch is invalid, or belongs to another source");
 	}
-	if (r == 0)
+	/* Whoever sends entries again need not be their author. */
+	if (r == 0 && ((is_new && !review->is_resend) ||
+		       catalog_value_get(review->batch->request, "publication") != NULL))
 		r = record_publication(review, txn);
-	if (r == 0) /* again, because this function can run twice */
-		r = node_hosting_list_get(txn, review->member->name, &review->row);
-	return r != 0 ? r : node_hosting_list_count_batch(txn, &review->row, review->batch->now_s);
+	return r != 0 ? r : count_batches(review, txn);
 }
 
 /* --- the answer ------------------------------------------------------------------------------- */
@@ -419,7 +525,9 @@ static void describe_success(const struct review *review, struct catalog_value *
 {
 	catalog_map_count(answer, "size", review->checkpoint.size);
 	catalog_map_hash(answer, "root", &review->checkpoint.root);
-	catalog_map_count(answer, "entries", review->after.size - review->before.size);
+	catalog_map_count(answer, "entries", review->after.size - review->start);
+	if (review->after.size < review->checkpoint.size)
+		catalog_map_count(answer, "resend_from", review->after.size);
 	catalog_map_count(answer, "listings", review->after.live);
 	catalog_map_bool(answer, "repeated", review->verdict == REPEATED);
 	catalog_map_count(answer, "batches_today",
@@ -442,6 +550,7 @@ static void describe_refusal(const struct review *review, struct catalog_value *
 	if (verdict == CONFLICT || verdict == BEHIND || verdict == UNCONFIRMED) {
 		catalog_map_count(answer, "size", review->before.size);
 		catalog_map_hash(answer, "root", &review->before.root);
+		catalog_map_count(answer, "resend_from", review->before.settled);
 	}
 	if (verdict == UNCONFIRMED)
 		catalog_map_count(answer, "retry_after_s", 1);
@@ -497,12 +606,18 @@ int node_hosting_batch_submit(const struct node_hosting_batch *batch,
 	return finish(&review, r == 0 ? DECIDED : r, ret_answer, ret_error);
 }
 
+uint64_t node_hosting_batch_end(const struct catalog_value *answer)
+{
+	return catalog_value_get_count(
+		answer, catalog_value_get(answer, "resend_from") != NULL ? "resend_from" : "size");
+}
+
 bool node_hosting_batch_event(const struct catalog_value *answer,
 			      const struct node_security_fields *actor,
 			      struct node_security_fields *ret_event)
 {
 	uint64_t count = catalog_value_get_count(answer, "entries");
-	uint64_t size = catalog_value_get_count(answer, "size");
+	uint64_t size = node_hosting_batch_end(answer);
 	char entries[48];
 
 	if (count == 0)

@@ -3,12 +3,30 @@
  * A batch is stored in one transaction or not at all.  Unlike the entries of a peer, it never marks
  * a log as forked or broken.
  *
+ * A restored host may lack batches that it had accepted.  Their signer cannot always send them as
+ * they were.  For example, it has put a listing in one batch and erased it in the next, so the first
+ * batch has a hash for a current listing, and verifies only together with the second.  A bundle may
+ * therefore be a range of the log (catalog/ledger/chunk/submission.h) in these cases:
+ *
+ *   Checkpoint   Sender       Rule
+ *   known here   anybody      It must reach the checkpoint, where the view shows that no hash hides
+ *                             a current entry.  The host's limits do not apply, as with a peer.
+ *   known here   the member   It may also stop earlier, and replace entries whose gaps are unchecked.
+ *   new          the member   It must reach the checkpoint, and pass the checks of a new batch.
+ *
+ * So a stranger can add only what the member has announced, leaves no unchecked gap, and removes
+ * nothing.  The member gains no way around the limits, because only a peer makes a checkpoint known
+ * without its entries, and that peer could send them too.
+ *
  * The answer is a map, which the caller owns:
  *
- *   accepted   {member, size, root, entries, listings, repeated, batches_today}
- *   refused    {code, status, detail, [member], [reason], [size, root], [retry_after_s]}
+ *   accepted   {member, size, root, entries, listings, repeated, batches_today, [resend_from]}
+ *   refused    {code, status, detail, [member], [reason], [size, root, resend_from],
+ *               [retry_after_s]}
  *
  * size and root are those of the batch's checkpoint or, in a refusal, of the log on this node.
+ * resend_from is where the next range starts: after a part, at its end, and in a refusal, where the
+ * log was last verified at a checkpoint.
  * entries counts those that were added.  status is the HTTP status.  reason is "signature" if the
  * checkpoint's signature is not valid.  docs/reference/hosting.md lists the codes.
  */
@@ -37,7 +55,13 @@ struct node_hosting_batch {
 	bool is_leaf;       /* a leaf node would not pass the batch on, so it accepts none */
 	/* Whether a log is confirmed.  It is not asked if confirm_arg is NULL, as in a screen. */
 	bool (*is_confirmed)(const struct node_control_options *arg, uint32_t member);
+	/* Whether no peer has the entries that a log lacks.  Likewise; only asked of a resend. */
+	bool (*is_lost)(const struct node_control_options *arg, uint32_t member);
 	const struct node_control_options *confirm_arg;
+	/* The member sends entries again.  It says so with is_resend if the caller has authenticated
+	 * it, and otherwise with the header of node/hosting/authorization.h, which may be NULL. */
+	bool is_resend;
+	const char *authorization;
 	int64_t now_s;
 	struct catalog_span bundle;
 	/* If not NULL, this stores local state with the batch.  -EINVAL and -EPERM refuse it. */
@@ -56,6 +80,9 @@ int node_hosting_batch_screen(const struct node_hosting_batch *batch,
  * Returns 0 also for a refusal; -ENOSPC, -ENOMEM, -EIO. */
 int node_hosting_batch_submit(const struct node_hosting_batch *batch,
 			      struct catalog_value **ret_answer, struct node_error *ret_error);
+
+/* The index after the last entry that an accepted bundle has added. */
+uint64_t node_hosting_batch_end(const struct catalog_value *answer);
 
 /* Whether an answer says that entries were added.  If so, *ret_event is their security event. */
 bool node_hosting_batch_event(const struct catalog_value *answer,

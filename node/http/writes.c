@@ -255,6 +255,7 @@ unsigned node_http_writes_begin(struct node_http_writes *writes, struct MHD_Conn
 		.client = &write->client,
 		.is_leaf = writes->options.is_leaf,
 		.token = token,
+		.authorization = node_http_send_header(connection, MHD_HTTP_HEADER_AUTHORIZATION),
 		.match = node_http_send_header(connection, MHD_HTTP_HEADER_IF_MATCH),
 		.none_match = node_http_send_header(connection, MHD_HTTP_HEADER_IF_NONE_MATCH)};
 	if (!is_signed && !announce(write)) {

@@ -32,6 +32,7 @@ struct node_http_writer {
 	bool is_leaf; /* whether this is a leaf node */
 	struct node_token token;
 	const char *match, *none_match; /* the headers If-Match and If-None-Match; NULL: none */
+	const char *authorization;      /* that header; NULL: none */
 };
 
 struct node_http_writes;

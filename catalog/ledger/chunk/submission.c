@@ -1,5 +1,6 @@
 #include "catalog/ledger/chunk/submission.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <stdlib.h>
 
@@ -8,13 +9,16 @@
 
 _Static_assert(CATALOG_SUBMISSION_HEAD_BYTES >= 128 + 5 + 4 + CATALOG_BUNDLE_NOTE_MAX,
 	       "the first line and the checkpoint record fit");
+_Static_assert(CATALOG_SUBMISSION_RANGE_MAX >=
+		       CATALOG_SUBMISSION_CHUNKS_MAX * CATALOG_CHUNK_LEAVES_MAX,
+	       "the entries of all chunks fit");
 
 struct reading {
 	struct catalog_bundle_reader *reader;
 	struct catalog_span rest;
 	struct catalog_submission_head head;
 	size_t entry_bytes;
-	bool has_state;
+	bool is_range, has_state;
 	const char *why;
 };
 
@@ -64,25 +68,36 @@ int catalog_submission_read_head(struct catalog_span bytes,
 	return r;
 }
 
-static int add_entry(struct reading *reading, struct catalog_submission *submission,
-		     const struct catalog_log_entry *entry)
+static int check_batch_entry(struct reading *reading, size_t count,
+			     const struct catalog_log_entry *entry)
 {
-	uint64_t count = submission->to - submission->from;
-
 	if (entry == NULL)
 		return fail(reading, -EBADMSG, "the batch has a hash in place of an entry");
 	if (reading->has_state)
 		return fail(reading, -EBADMSG, "the bundle contains more than one batch");
 	reading->has_state = entry->kind == CATALOG_ENTRY_STATE;
-	if (!reading->has_state) {
-		reading->entry_bytes += entry->bytes.len;
-		if (count == CATALOG_SUBMISSION_ENTRIES_MAX)
-			return fail(reading, -E2BIG, "the batch has more than 1,000 entries");
-		if (reading->entry_bytes > CATALOG_SUBMISSION_BYTES_MAX)
-			return fail(reading, -E2BIG, "the batch has more than 4 MiB of entries");
-	}
-	submission->entries[count] = entry->bytes;
-	submission->to++;
+	if (reading->has_state)
+		return 0;
+	if (count == CATALOG_SUBMISSION_ENTRIES_MAX)
+		return fail(reading, -E2BIG, "the batch has more than 1,000 entries");
+	if (reading->entry_bytes + entry->bytes.len > CATALOG_SUBMISSION_BYTES_MAX)
+		return fail(reading, -E2BIG, "the batch has more than 4 MiB of entries");
+	return 0;
+}
+
+static int add_item(struct reading *reading, struct catalog_submission *submission,
+		    const struct catalog_chunk_item *item)
+{
+	int r = reading->is_range ? 0 : check_batch_entry(reading, submission->count, item->entry);
+
+	if (r != 0 || item->entry == NULL)
+		return r;
+	reading->entry_bytes += item->entry->bytes.len;
+	if (reading->entry_bytes > CATALOG_SUBMISSION_RANGE_BYTES_MAX)
+		return fail(reading, -E2BIG, "the bundle has more than 8 MiB of entries");
+	assert(submission->count < CATALOG_SUBMISSION_RANGE_MAX);
+	submission->indices[submission->count] = item->at;
+	submission->entries[submission->count++] = item->entry->bytes;
 	return 0;
 }
 
@@ -98,13 +113,16 @@ static int add_chunk(struct reading *reading, struct catalog_submission *submiss
 	if (r != 0)
 		return r == -ENOMEM ? r : fail(reading, -EBADMSG, "a chunk is malformed");
 	submission->chunks[submission->chunk_count++] = chunk;
-	if (submission->chunk_count == 1)
+	if (submission->chunk_count == 1) {
 		submission->from = submission->to = chunk->from;
+		submission->size = chunk->size;
+	}
 	if (chunk->log != reading->head.log || chunk->from != submission->to ||
-	    chunk->size != submission->chunks[0]->size)
+	    chunk->size != submission->size)
 		return fail(reading, -EBADMSG, "the chunks are not consecutive parts of one log");
 	for (size_t i = 0; i < chunk->item_count && r == 0; i++)
-		r = add_entry(reading, submission, chunk->items[i].entry);
+		r = add_item(reading, submission, &chunk->items[i]);
+	submission->to = chunk->to;
 	return r;
 }
 
@@ -124,18 +142,17 @@ static int read_chunks(struct reading *reading, struct catalog_submission *submi
 		return fail(reading, -EBADMSG, "the bundle contains more than one log");
 	if (reading->rest.len > 0)
 		return fail(reading, -EBADMSG, "there is data after the end of the bundle");
-	if (submission->chunk_count == 0 || !reading->has_state ||
-	    submission->to != submission->chunks[0]->size)
+	if (submission->chunk_count == 0 ||
+	    (!reading->is_range && (!reading->has_state || submission->to != submission->size)))
 		return fail(reading, -EBADMSG,
 			    "the batch does not end with the state entry of its checkpoint");
 	return 0;
 }
 
-int catalog_submission_new(struct catalog_span bytes, struct catalog_submission **ret_submission,
-			   const char **ret_why)
+static int read_all(struct reading reading, struct catalog_submission **ret_submission,
+		    const char **ret_why)
 {
 	struct catalog_submission *submission = calloc(1, sizeof *submission);
-	struct reading reading = {.rest = bytes};
 	int r = submission != NULL ? begin(&reading) : -ENOMEM;
 
 	if (r == 0)
@@ -147,6 +164,30 @@ int catalog_submission_new(struct catalog_span bytes, struct catalog_submission 
 	else
 		catalog_submission_free(submission);
 	return r;
+}
+
+int catalog_submission_new(struct catalog_span bytes, struct catalog_submission **ret_submission,
+			   const char **ret_why)
+{
+	return read_all((struct reading){.rest = bytes}, ret_submission, ret_why);
+}
+
+int catalog_submission_new_range(struct catalog_span bytes,
+				 struct catalog_submission **ret_submission, const char **ret_why)
+{
+	return read_all((struct reading){.rest = bytes, .is_range = true}, ret_submission, ret_why);
+}
+
+bool catalog_submission_spans(const struct catalog_submission *submission, uint64_t index)
+{
+	for (size_t i = 0; i < submission->chunk_count; i++) {
+		const struct catalog_chunk *chunk = submission->chunks[i];
+
+		for (size_t j = 0; j < chunk->item_count && chunk->items[j].at < index; j++)
+			if (index - chunk->items[j].at < (uint64_t)1 << chunk->items[j].level)
+				return true;
+	}
+	return false;
 }
 
 void catalog_submission_free(struct catalog_submission *submission)

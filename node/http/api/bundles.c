@@ -45,7 +45,9 @@ static struct node_hosting_batch batch_of(const struct node_http_context *contex
 					   .host = context->member,
 					   .is_leaf = context->writer->is_leaf,
 					   .is_confirmed = node_confirm_has_log,
+					   .is_lost = node_confirm_is_lost,
 					   .confirm_arg = options,
+					   .authorization = context->writer->authorization,
 					   .now_s = (int64_t)time(NULL),
 					   .bundle = context->request->json};
 }

@@ -118,7 +118,7 @@
 
 #define BATCH_SHAPE                                                                                \
 	"{member:text,size:int,root:text,entries:int,listings:int,repeated:bool,batches_today:"    \
-	"int,wait_s:int}"
+	"int,wait_s:int,resend_from?:int}"
 
 #define SIGNED "{size:int,root:text}|null"
 #define FINDINGS                                                                                   \
