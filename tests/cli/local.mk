@@ -156,6 +156,7 @@ THOROUGH_TESTS += %D%/hosted/test_via_faults.sh
 THOROUGH_TESTS += %D%/hosted/test_via_move.sh
 THOROUGH_TESTS += %D%/hosted/test_via_nodes.sh
 THOROUGH_TESTS += %D%/hosted/test_via_restore.sh
+SLOW_TESTS += %D%/hosted/test_resend.py
 DEFAULT_TESTS += %D%/hosted/test_host_mirror.sh
 EXTRA_DIST += %D%/kept_key.sh
 THOROUGH_TESTS += %D%/hosted/test_via_unsent.sh

@@ -6,11 +6,14 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/chunk/bundle.h"
+#include "catalog/ledger/chunk/chunk.h"
 #include "catalog/ledger/proof/merkle.h"
 #include "node/base64.h"
 #include "node/hosting/limits.h"
 #include "tools/command/call.h"
 #include "tools/command/prove/bundle_file.h"
+
+#define FRAMING_BYTES 64 /* the header of a chunk's record, and the last record */
 
 /* The store is opened for each read, because the signer changes it in between. */
 struct snapshot {
@@ -100,32 +103,47 @@ static int next_checkpoint(struct catalog_txn *txn, uint32_t log, uint64_t from,
 	return next > 0 ? catalog_log_checkpoint_at(txn, log, next, ret_note) : -ENOENT;
 }
 
-static int write_batch(const struct tools_via_log *log, struct catalog_txn *txn, uint64_t from,
-		       struct catalog_buffer *bundle, uint64_t *ret_to)
+static int plain_bytes(struct catalog_span wire, size_t *ret_len)
+{
+	struct catalog_chunk *chunk = NULL;
+	int r = catalog_chunk_new(wire, &chunk);
+
+	*ret_len = r == 0 ? catalog_chunk_plain(chunk) : 0;
+	catalog_chunk_free(chunk);
+	return r;
+}
+
+/* Write as many chunks from *at on as a host accepts in one bundle, and advance *at. */
+static int write_bundle(const struct tools_via_log *log, struct catalog_txn *txn,
+			struct catalog_span note, uint64_t size, uint64_t *at,
+			struct catalog_buffer *bundle)
 {
 	struct catalog_bundle_writer *writer = NULL;
-	struct catalog_buffer record = {0};
+	struct catalog_buffer wire = {0};
 	uint32_t index = log->member->index;
-	int r = next_checkpoint(txn, index, from, ret_to, &record);
+	size_t plain = 0;
+	int r = catalog_bundle_writer_new(catalog_charter_federation(log->charter), bundle, &writer);
 
 	if (r == 0)
-		r = catalog_bundle_writer_new(catalog_charter_federation(log->charter), bundle,
-					      &writer);
-	if (r == 0)
-		r = catalog_bundle_write_head(writer, index, catalog_buffer_span(&record), bundle);
-	while (r == 0 && from < *ret_to) {
-		uint64_t start;
+		r = catalog_bundle_write_head(writer, index, note, bundle);
+	for (size_t i = 0; r == 0 && *at < size && i < CATALOG_SUBMISSION_CHUNKS_MAX; i++) {
+		uint64_t start, end;
+		size_t len;
 
-		record.len = 0;
-		r = catalog_bundle_chunk_of(txn, index, from, *ret_to, &record, &start, &from);
+		wire.len = 0;
+		r = catalog_bundle_chunk_of(txn, index, *at, size, &wire, &start, &end);
 		if (r == 0)
-			r = catalog_bundle_write_chunk(writer, catalog_buffer_span(&record),
-						       bundle);
+			r = plain_bytes(catalog_buffer_span(&wire), &len);
+		if (r != 0 || (plain += len) > CATALOG_SUBMISSION_RANGE_BYTES_MAX ||
+		    bundle->len + wire.len + FRAMING_BYTES > NODE_HOSTING_BODY_BYTES_MAX)
+			break;
+		r = catalog_bundle_write_chunk(writer, catalog_buffer_span(&wire), bundle);
+		*at = end;
 	}
 	if (r == 0)
 		r = catalog_bundle_write_end(writer, bundle);
 	catalog_bundle_writer_free(writer);
-	catalog_buffer_close(&record);
+	catalog_buffer_close(&wire);
 	return r;
 }
 
@@ -133,15 +151,34 @@ int tools_via_log_batch(const struct tools_via_log *log, uint64_t from,
 			struct catalog_buffer *ret_bundle, uint64_t *ret_to,
 			struct node_error *ret_error)
 {
+	struct catalog_buffer note = {0};
 	struct snapshot snapshot;
 	int r = begin(log, &snapshot);
 
 	if (r == 0)
-		r = write_batch(log, snapshot.txn, from, ret_bundle, ret_to);
+		r = next_checkpoint(snapshot.txn, log->member->index, from, ret_to, &note);
+	if (r == 0)
+		r = write_bundle(log, snapshot.txn, catalog_buffer_span(&note), *ret_to, &from,
+				 ret_bundle);
+	catalog_buffer_close(&note);
 	return end(log, &snapshot, r, ret_error);
 }
 
-int tools_via_log_note(const struct tools_via_log *log, uint64_t size,
+int tools_via_log_range(const struct tools_via_log *log, const char *note, uint64_t size,
+			uint64_t *at, struct catalog_buffer *ret_bundle,
+			struct node_error *ret_error)
+{
+	struct snapshot snapshot;
+	int r = begin(log, &snapshot);
+
+	if (r == 0)
+		r = write_bundle(log, snapshot.txn,
+				 (struct catalog_span){(const uint8_t *)note, strlen(note)}, size, at,
+				 ret_bundle);
+	return end(log, &snapshot, r, ret_error);
+}
+
+int tools_via_log_note(const struct tools_via_log *log, uint64_t *size,
 		       char ret_note[CATALOG_CHECKPOINT_BYTES_MAX + 1],
 		       struct node_error *ret_error)
 {
@@ -150,7 +187,8 @@ int tools_via_log_note(const struct tools_via_log *log, uint64_t size,
 	int r = begin(log, &snapshot);
 
 	if (r == 0)
-		r = catalog_log_checkpoint_at(snapshot.txn, log->member->index, size, &note);
+		r = catalog_log_checkpoint_before(snapshot.txn, log->member->index, *size + 1, size,
+						  &note);
 	if (r == 0)
 		(void)snprintf(ret_note, CATALOG_CHECKPOINT_BYTES_MAX + 1, "%.*s", (int)note.len,
 			       (const char *)note.bytes); /* it fits */

@@ -43,8 +43,16 @@ int tools_via_log_batch(const struct tools_via_log *log, uint64_t from,
 			struct catalog_buffer *ret_bundle, uint64_t *ret_to,
 			struct node_error *ret_error);
 
-/* Copy the note of the local checkpoint of this size. */
-int tools_via_log_note(const struct tools_via_log *log, uint64_t size,
+/* Append a bundle with the entries from *at on, under the checkpoint with this note and size.  It
+ * has as many as a host accepts at once, and *at advances past them.  Erased entries are hashes.
+ * Returns -ENOENT if the store cannot prove them. */
+int tools_via_log_range(const struct tools_via_log *log, const char *note, uint64_t size,
+			uint64_t *at, struct catalog_buffer *ret_bundle,
+			struct node_error *ret_error);
+
+/* Copy the note of the largest local checkpoint of at most *size entries, and set *size to its
+ * size.  Returns -ENOENT if there is none. */
+int tools_via_log_note(const struct tools_via_log *log, uint64_t *size,
 		       char ret_note[CATALOG_CHECKPOINT_BYTES_MAX + 1],
 		       struct node_error *ret_error);
 
