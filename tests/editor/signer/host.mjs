@@ -20,10 +20,14 @@ export function generator(seed) {
 	return (limit) => sha256(`${seed} ${count++}`).readUInt32BE() % limit;
 }
 
-/** Encodes text, small integers, arrays of up to 15 items and maps. @param {any} value @returns {Buffer} */
+/** Encodes text, booleans, small integers, arrays and small maps. @param {any} value @returns {Buffer} */
 export function encode(value) {
 	if (typeof value === "number") return Buffer.from(value < 128 ? [value] : [0xcd, value >> 8, value & 255]);
-	if (Array.isArray(value)) return Buffer.concat([Buffer.from([0x90 + value.length]), ...value.map(encode)]);
+	if (typeof value === "boolean") return Buffer.from([value ? 0xc3 : 0xc2]);
+	if (Array.isArray(value)) {
+		const head = value.length < 16 ? [0x90 + value.length] : [0xdc, value.length >> 8, value.length & 255];
+		return Buffer.concat([Buffer.from(head), ...value.map(encode)]);
+	}
 	if (typeof value === "object") {
 		const keys = Object.keys(value).sort();
 		return Buffer.concat([Buffer.from([0x80 + keys.length]), ...keys.flatMap((key) => [encode(key), encode(value[key])])]);
@@ -87,11 +91,14 @@ function root(leaves) {
 	return sha256([1], root(leaves.slice(0, split(leaves))), root(leaves.slice(split(leaves))));
 }
 
-/** @param {number} m @param {Buffer[]} leaves @returns {Buffer[]} */
-function path(m, leaves) {
+/** @param {number} m @param {Buffer[]} leaves @param {Map<string, Buffer>} known roots of this tree @returns {Buffer[]} */
+function path(m, leaves, known = new Map()) {
 	if (leaves.length === 1) return [];
 	const [k, left, right] = [split(leaves), leaves.slice(0, split(leaves)), leaves.slice(split(leaves))];
-	return m < k ? [...path(m, left), root(right)] : [...path(m - k, right), root(left)];
+	const [near, far] = m < k ? [left, right] : [right, left];
+	const name = `${hex(far[0])} ${far.length}`;
+	if (!known.has(name)) known.set(name, root(far));
+	return [...path(m < k ? m : m - k, near, known), known.get(name)];
 }
 
 /** @param {number} m @param {Buffer[]} leaves @returns {Buffer[]} */
@@ -118,7 +125,7 @@ export class Host {
 	note = null;
 	cutoff = { size: 0, root: hex(sha256()) };
 	/** Fields of the state that do not depend on the log. */
-	facts = { log: 1, edition: 3, host: "alpha", version: "0.0.0", peers: [] };
+	facts = { log: 1, edition: 3, amendment: 1, host: "alpha", version: "0.0.0", peers: [] };
 
 	/** @param {string} key the member's public key */
 	constructor(key) {
@@ -169,7 +176,18 @@ export class Host {
 
 	/** @param {string} url @param {RequestInit} options */
 	async fetch(url, { body }) {
-		return body ? this.submit(body) : Response.json(this.state(Number(url.split("since=")[1] ?? 0)));
+		if (body) return this.submit(body);
+		const query = new URLSearchParams(url.split("?")[1]);
+		const since = Number(query.get("since"));
+		if (query.has("entries")) return Response.json({ entries: this.prove(query.get("entries").split(",").map(Number), since) });
+		const state = this.state(since);
+		return Response.json(query.has("held") ? { suspension: 0, ...state, settled: state.size, announced: state } : state);
+	}
+
+	/** @param {number[]} indices @param {number} size */
+	prove(indices, size) {
+		const [leaves, known] = [this.entries.slice(0, size).map((entry) => sha256([0], entry)), new Map()];
+		return indices.map((index) => ({ index, entry: this.entries[index].toString("base64"), proof: path(index, leaves, known).map(hex) }));
 	}
 
 	/** @param {string} id @returns {number | null} */

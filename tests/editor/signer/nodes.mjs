@@ -43,6 +43,7 @@ async function run() {
 	// The host of the other tests must answer as the real one does.
 	const [real, model] = [await (await answer(alpha, "state?since=6")).json(), copy.state(6)];
 	for (const field of ["size", "root", "cutoff", "state", "frontier", "view", "details", "consistency"]) assert.deepEqual(model[field], real[field], field);
+	assert.deepEqual((await (await answer(alpha, "state?entries=1,3,99&since=6")).json()).entries, [null, ...copy.prove([3], 6), null]);
 
 	await spreads(3);
 	host = beta;

@@ -278,11 +278,76 @@ for (const batches of [0, 1])
 	scenario(`the host shows an old state, of ${batches} batches`, async (world) => {
 		const note = world.host.note;
 		world.host = world.host.earlier(batches);
-		await refuses(world.publish("x"), "host-behind");
 		world.nodes.d = () => new Response(note);
 		await refuses((await world.open()).publish([world.host.put("x")]), "host-behind");
 		assert.equal(world.posts, 0);
+		world.post = () => failure("behind");
+		await refuses(world.publish("x"), "host-behind");
+		world.post = (bundle) => world.host.submit(bundle);
+		assert.equal((await world.publish("x")).size, 10);
+		assert.equal(world.host.earlier(batches + 1).note, note);
 	});
+
+/** The lineage of a listing's newest entry. @param {World} world @param {string} id */
+const lineage = ({ host }, id) => readEntry(host.entries[host.prev(id)]).salt.readUInt32BE();
+
+scenario("a lineage stays on any device, and each erasure adds one", async (world) => {
+	const first = readEntry(world.host.entries[1]).salt.readUInt32BE();
+	const withdraw = (/** @type {boolean} */ erase) => ({ type: "withdraw", id: "a", prev: world.host.prev("a"), erase });
+	const changes = [() => world.host.put("a"), () => withdraw(false), () => withdraw(true), () => world.host.put("a"),
+		() => ({ ...world.host.put("a"), eraseOlder: true })];
+	const added = [];
+	for (const change of changes) {
+		await (await world.open()).publish([change()]);
+		added.push((lineage(world, "a") - first) >>> 0);
+	}
+	assert.deepEqual(added, [0, 0, 1, 1, 2]);
+	assert.equal(readEntry(world.host.entries[world.host.prev("a") - 1]).salt.readUInt32BE(), lineage(world, "a"));
+});
+
+/** @type {Record<string, (host: Host) => unknown>} The entry 1 is the listing before its erasure. */
+const FALSE_ENTRIES = {
+	"an earlier entry": (host) => host.prove([1], host.entries.length),
+	"a changed entry": (host) => [{ ...host.prove([host.prev("a")], host.entries.length)[0], entry: host.entries[1].toString("base64") }],
+	"no entry": () => [null],
+	"no list": () => undefined,
+};
+for (const [name, lie] of Object.entries(FALSE_ENTRIES))
+	scenario(`the lineage is random if the host sends ${name}`, async (world) => {
+		const before = lineage(world, "a");
+		await world.signer.publish([{ ...world.host.put("a"), eraseOlder: true }]);
+		world.lie((state) => (state.entries = lie(world.host)));
+		await world.publish("a");
+		assert((lineage(world, "a") - before) >>> 0 > 1);
+	});
+
+/** Whether a device has stored this text. @param {Device} device @param {string} text */
+const hasStored = ({ stored }, text) =>
+	JSON.stringify([...stored], (_, value) => (value instanceof Uint8Array ? Buffer.from(value).toString() : value)).includes(text);
+
+for (const isElsewhere of [false, true])
+	for (const erasure of [{ type: "withdraw", erase: true }, { eraseOlder: true }])
+		scenario(`${Object.keys(erasure)} on ${isElsewhere ? "another" : "this"} device removes the stored text`, async (world) => {
+			const signer = isElsewhere ? await world.open() : world.signer;
+			const publish = async (/** @type {object} */ change) => {
+				await signer.publish([change]);
+				if (isElsewhere) await world.signer.publish([]);
+			};
+			await publish(world.host.put("a", "Beans"));
+			assert(hasStored(world.device, "Maize"));
+			await publish({ ...world.host.put("a", "Millet"), ...erasure });
+			assert.deepEqual(["Maize", "Beans", "Rice"].map((text) => hasStored(world.device, text)), [false, false, true]);
+		});
+
+test("batches are kept for a week", async (context) => {
+	const world = await World.make();
+	const now = Date.now();
+	for (const days of [6, 8]) {
+		context.mock.method(Date, "now", () => now + days * 86400_000);
+		await world.signer.publish([]);
+		assert.equal(hasStored(world.device, "Maize"), days < 7);
+	}
+});
 
 scenario("the host hides a second device's batch", async (world) => {
 	await world.interrupt(offline);

@@ -12,6 +12,11 @@ const ENTRY_BYTES_MAX = 256 * 1024;
 const BATCH_ENTRIES_MAX = 1000;
 const BATCH_BYTES_MAX = 4 * 1024 * 1024;
 const CHUNK_BYTES_MAX = 700 * 1024;
+const BUNDLE_BYTES_MAX = BATCH_BYTES_MAX + 127 * 1024; // without its last record
+const BUNDLE_CHUNKS_MAX = 64;
+const RECENT_BYTES_MAX = 32 * 1024 * 1024;
+const RECENT_SECONDS = 7 * 86400;
+const ENTRIES_ASKED = 200;
 const LISTINGS_MAX = 10_000;
 const NOTE_BYTES_MAX = 4096;
 const REPLY_BYTES_MAX = 8 * 1024 * 1024;
@@ -382,9 +387,14 @@ class Tree {
 		}
 	}
 
-	/** @param {Bytes} entry */
+	/** @param {Bytes | string} entry or its hash */
 	async append(entry) {
-		this.#hashes.set([this.size, ++this.size].join(), await leafHash(entry));
+		this.#hashes.set([this.size, ++this.size].join(), typeof entry === "string" ? entry : await leafHash(entry));
+	}
+
+	/** What the constructor needs to make this tree again. */
+	frontier() {
+		return Promise.all(siblings(this.size, this.size + 1, this.size + 1).reverse().map(([low, high]) => this.hash(low, high)));
 	}
 
 	/** @param {number} start @param {number} end @returns {Promise<string>} */
@@ -429,12 +439,23 @@ async function viewRoot(view, keys = [...view.keys()].sort(), bit = 0) {
  * @property {{url: string}[]} peers
  * @property {number} log
  * @property {number} edition
+ * @property {number} amendment the number of the charter's newest
  * @property {string} [other_title] the member's second name, for its first details
  * @property {string | null} host
  * @property {string} member
  * @property {string} [inbox] the URL of the member's inbox at the host
  * @property {string} [version]
  */
+
+/**
+ * Reads the fields of an entry, if the proof puts it at this index of the log.
+ * @param {{entry: string, proof: string[]}} proven @param {number} index @param {Checkpoint} checkpoint
+ */
+async function readProven({ entry, proof }, index, { size, root }) {
+	const bytes = fromBase64(entry);
+	check((await follow(await leafHash(bytes), index, index + 1, size, proof)).root === root, "bad-state");
+	return unpack(bytes).array ?? [];
+}
 
 /**
  * Recomputes the tree root and the view root from the host's data, and compares them with the checkpoint.
@@ -465,10 +486,7 @@ async function rebuild(key, state) {
 	const index = view.get(await recordKey(MEMBER, "details"))?.index;
 	if (index !== undefined) {
 		check(state.details, "bad-state");
-		const entry = fromBase64(state.details.entry);
-		const { root } = await follow(await leafHash(entry), index, index + 1, state.size, state.details.proof);
-		check(root === state.root, "bad-state");
-		details = unpack(entry).array?.[5].raw ?? details;
+		details = (await readProven(state.details, index, state))[5]?.raw ?? details;
 	}
 	const position = { size: note.size, root: note.root, kinds: await kindsHash(view) };
 	return { state, position, isOurs: note.isOurs, tree, view, details };
@@ -536,11 +554,21 @@ function entriesFor({ type, body = "", eraseOlder, erase, reason }, state) {
 }
 
 /**
- * Makes the entries for as many changes as fit in a batch, and updates the view.
- * @param {Log} log @param {Change[]} changes @param {number} time
+ * @typedef {object} Item An entry that this browser has signed.
+ * @property {Bytes | string} entry or only its hash, once it is erased
+ * @property {{key: string, lineage: number, newest?: number}} [listing] of a put or withdrawal. Only a put has `newest`:
+ *   the index of the listing's last entry that is known not to have erased it.
  */
-async function makeEntries({ state, view, details }, changes, time) {
-	/** @type {Bytes[]} */
+
+/**
+ * Makes the entries for as many changes as fit in a batch, and updates the view.
+ *
+ * The first four bytes of a listing's salt are its lineage. It is that of the previous entry, plus one for an erasure, so
+ * a node that misses entries can tell whether one of them erased the listing. A random lineage tells it to assume so.
+ * @param {Log} log @param {Change[]} changes @param {Map<number, number>} lineages verified, by index @param {number} time
+ */
+async function makeEntries({ state, view, details }, changes, lineages, time) {
+	/** @type {Item[]} */
 	const entries = [];
 	let bytes = 0;
 	/** @param {Change} change */
@@ -553,15 +581,21 @@ async function makeEntries({ state, view, details }, changes, time) {
 		check(change.prev === (old?.index ?? null), "changed", { id });
 		const mayWithdraw = old && (old.kind === PUT || change.erase || change.eraseOlder);
 		check(bodies[0][0] !== WITHDRAW || mayWithdraw, "bad-change", { id });
-		const salts = [random(16)];
-		if (bodies.length > 1) salts.unshift(fromHex(await sha256(salts[0])).subarray(0, 16));
+		const erases = bodies.length > 1 || (change.type === "withdraw" && change.erase);
+		const [salts, before] = [[random(16)], lineages.get(old?.index ?? -1)];
+		if (before !== undefined) salts[0].set(toUint(before + (erases ? 1 : 0), 4));
+		const lineage = salts[0].subarray(0, 4);
+		if (bodies.length > 1) salts.unshift(concat(lineage, fromHex(await sha256(salts[0])).subarray(4, 16)));
 		const prevs = [change.prev, first];
 		const made = bodies.map(([kind, body], i) => packEntry(kind, id, time, prevs[i], salts[i], body));
 		check(made.every((entry) => entry.length <= ENTRY_BYTES_MAX), "too-large", { id });
 		const length = made.reduce((sum, entry) => sum + entry.length, 0);
 		if (entries.length + made.length > BATCH_ENTRIES_MAX || bytes + length > BATCH_BYTES_MAX) return false;
 		view.set(key, { index: first + made.length - 1, kind: bodies[made.length - 1][0] });
-		entries.push(...made);
+		for (const [i, [kind]] of bodies.entries()) {
+			const listing = { key, lineage: fromUint(lineage), ...(kind === PUT && { newest: first + i }) };
+			entries.push({ entry: made[i], ...(kind !== MEMBER && { listing }) });
+		}
 		bytes += length;
 		return true;
 	};
@@ -581,37 +615,80 @@ async function makeEntries({ state, view, details }, changes, time) {
 }
 
 /**
- * Closes a batch with its state entry, signs it, and makes the bundle.
- * @param {Key} key @param {Log} log @param {Bytes[]} batch @param {number} time
+ * @typedef {Checkpoint & {note: string, from: number, frontier: string[], items: Item[], time: number, amendment: number}} Batch
+ *   `frontier` is that of the `from` entries before it.
  */
-async function signBatch(key, { state, tree, view }, batch, time) {
-	const version = [0, 1, 2].map((i) => parseInt(state.version?.split(".")[i] ?? "") || 0);
-	const body = pack([countKind(view, PUT), countKind(view, WITHDRAW), fromHex(await viewRoot(view))]);
-	const entries = [...batch, packEntry(STATE, "", time, null, concat("fedcat", [EDITION], version, random(6)), body)];
+
+/**
+ * Makes a bundle under the checkpoint of the last of some consecutive batches. It has the entries from `from` to `to`,
+ * which are as many as a host accepts at once.
+ * @param {Key} key @param {number} log @param {Batch[]} batches @param {number} from
+ */
+async function makeBundle(key, log, batches, from) {
+	const [first, { size, note }] = [batches[0], batches[batches.length - 1]];
+	const [tree, entries] = [new Tree(first.from, first.frontier), batches.flatMap(({ items }) => items.map(({ entry }) => entry))];
 	for (const entry of entries) await tree.append(entry);
-	const [size, root] = [tree.size, await tree.hash()];
 
 	/** @param {string} kind @param {Bytes} payload */
 	const record = (kind, payload) => concat(kind, toUint(payload.length, 4), payload);
-	const records = [record("H", concat(toUint(state.log, 4), await signNote(key, { size, root }, time)))];
-	for (let from = state.size, level = 8; from < size; ) {
+	const records = [record("H", concat(toUint(log, 4), note))];
+	for (let level = 8, length = 0; from < size && records.length <= BUNDLE_CHUNKS_MAX; ) {
 		const start = from - (from % 2 ** level);
 		const end = Math.min(start + 2 ** level, size);
-		const content = pack(entries.slice(from - state.size, end - state.size));
+		const part = entries.slice(from - first.from, end - first.from);
+		const content = pack(part.map((entry) => (typeof entry === "string" ? [0, fromHex(entry)] : entry)));
 		if (content.length > CHUNK_BYTES_MAX) {
 			level--;
 			continue;
 		}
 		const proof = await Promise.all(siblings(start, end, size).map(([low, high]) => tree.hash(low, high)));
-		records.push(record("C", pack([2, state.log, size, level, from, proof.map(fromHex), zstdFrame(content)])));
+		const chunk = record("C", pack([2, log, size, level, from, proof.map(fromHex), zstdFrame(content)]));
+		if ((length += chunk.length) > BUNDLE_BYTES_MAX) break;
+		records.push(chunk);
 		[from, level] = [end, 8];
 	}
 	const start = concat(`fedcat-bundle v1 ${key.federation}\n`, ...records);
-	const bundle = concat(start, record("E", concat(toUint(records.length, 8), fromHex(await sha256(start)))));
-	return { size, root, kinds: await kindsHash(view), bundle };
+	return { bundle: concat(start, record("E", concat(toUint(records.length, 8), fromHex(await sha256(start))))), to: from };
+}
+
+/**
+ * Closes a batch with its state entry, signs it, and makes the bundle.
+ * @param {Key} key @param {Log} log @param {Item[]} changed @param {number} time
+ */
+async function signBatch(key, { state, tree, view }, changed, time) {
+	const version = [0, 1, 2].map((i) => parseInt(state.version?.split(".")[i] ?? "") || 0);
+	const body = pack([countKind(view, PUT), countKind(view, WITHDRAW), fromHex(await viewRoot(view))]);
+	const items = [...changed, { entry: packEntry(STATE, "", time, null, concat("fedcat", [EDITION], version, random(6)), body) }];
+	const frontier = await tree.frontier();
+	for (const { entry } of items) await tree.append(entry);
+	const [size, root] = [tree.size, await tree.hash()];
+	const note = await signNote(key, { size, root }, time);
+	const batch = { size, root, note, from: state.size, frontier, items, time, amendment: state.amendment };
+	const { bundle, to } = await makeBundle(key, state.log, [batch], state.size);
+	check(to === size, "too-large");
+	return { size, root, kinds: await kindsHash(view), bundle, batch };
+}
+
+/**
+ * Replaces by its hash each put whose listing may have been erased since.
+ * @param {Batch[]} batches @param {(key: string) => {index: number, lineage?: number} | undefined} newestOf
+ */
+async function dropErased(batches, newestOf) {
+	for (const item of batches.flatMap(({ items }) => items)) {
+		const { entry, listing } = item;
+		const newest = listing && newestOf(listing.key);
+		if (listing?.newest === undefined || !newest || newest.index <= listing.newest) continue;
+		if (newest.lineage === listing.lineage) listing.newest = newest.index;
+		else Object.assign(item, { entry: await leafHash(/** @type {Bytes} */ (entry)), listing: undefined });
+	}
 }
 
 /* --- 4. No forks ------------------------------------------------------------------------------------------------ */
+
+/* A host that is restored from a backup may lack batches that it had accepted, and nothing can be signed until it has
+ * them again. So the signer keeps its recent batches, and resends them. It keeps no erased text: after a put in one batch
+ * and its erasure in the next, the put is only a hash. The host then verifies both batches together, at the second one's
+ * checkpoint (node/hosting/batch.h). An erasure on another device takes effect here when this one next publishes. */
 
 /**
  * @typedef {Checkpoint & {kinds: string}} Position
@@ -619,7 +696,8 @@ async function signBatch(key, { state, tree, view }, batch, time) {
  * @property {Key} key
  * @property {Position} [last] the log as it was last seen or left; every later state must extend it
  * @property {number} [published] the size of the log after this browser's last batch
- * @property {Position & {bundle: Bytes, tag: string}} [pending] a signed batch that begins at `last`
+ * @property {Position & {bundle: Bytes, tag: string, batch?: Batch}} [pending] a signed batch that begins at `last`
+ * @property {Batch[]} [recent] the batches that a host has accepted, in order
  * @typedef {{slots: Record<string, Slot>, urls: string[], current?: string}} Memory Slots are named by public key.
  * @typedef {{get(name: string): Promise<any>, set(name: string, value: Memory): Promise<unknown>}} Storage
  * @typedef {<T>(name: string, action: () => Promise<T>) => Promise<T>} Lock
@@ -696,7 +774,7 @@ export class Signer {
 		});
 	}
 
-	/** Removes all keys, with their checkpoints and any unsent batch. */
+	/** Removes all keys, with their checkpoints and batches. */
 	forget() {
 		return this.#locked(async () => {
 			this.#memory.slots = {};
@@ -713,6 +791,11 @@ export class Signer {
 		});
 	}
 
+	/** Sends the recent batches that the host lacks, and tells whether it gained any entries. */
+	resend() {
+		return this.#locked(() => this.#resend());
+	}
+
 	/**
 	 * Publishes one batch with the first `taken` changes, after `answered` other nodes were consulted. Without changes,
 	 * it signs only if the details need an update or `always` is set. `tag` names the work, such as a draft. The user
@@ -725,7 +808,10 @@ export class Signer {
 			if ((await this.#settle(slot, log, tag)) === "published") ({ slot, log } = await this.#load());
 			const { view, position: last } = log;
 			const [time, limit] = [Math.floor(Date.now() / 1000), Math.max(countKind(view, PUT), LISTINGS_MAX)];
-			const { entries, taken } = await makeEntries(log, changes, time);
+			await this.#prune(slot, log, time);
+			const listings = changes.slice(0, BATCH_ENTRIES_MAX).filter(({ type }) => !MEMBER_IDS.has(type));
+			const lineages = await this.#lineages(log, listings.flatMap(({ prev }) => prev ?? []));
+			const { entries, taken } = await makeEntries(log, changes, lineages, time);
 			check(countKind(view, PUT) <= limit, "too-many-listings");
 			const answered = await this.#consult(slot, log);
 			if (entries.length > 0 || always) {
@@ -782,8 +868,16 @@ export class Signer {
 		});
 	}
 
+	/** Fetches the log's state, after sending the host any recent batches that it has lost. */
+	#load() {
+		return this.#fetchLog().catch(async (error) => {
+			if (!["behind", "host-behind"].includes(error.code) || !(await this.#resend())) throw error;
+			return this.#fetchLog();
+		});
+	}
+
 	/** Fetches the log's state, and verifies it against this key's signature and what this browser saw last. */
-	async #load() {
+	async #fetchLog() {
 		const { slots, urls } = this.#memory;
 		check(Object.keys(slots).length > 0, "no-key");
 		/** @type {HostState} */
@@ -805,6 +899,87 @@ export class Signer {
 		if (log.isOurs && !pending) slot.last = log.position;
 		await this.#save();
 		return { slot, log };
+	}
+
+	/**
+	 * The lineages of those entries that the host proves. Its word alone could cancel an erasure.
+	 * @param {Log} log @param {number[]} indices
+	 */
+	async #lineages({ state }, indices) {
+		/** @type {Map<number, number>} */
+		const lineages = new Map();
+		for (const queue = [...new Set(indices)].filter((index) => Number.isSafeInteger(index) && index >= 0); queue.length > 0; ) {
+			const { entries } = await this.#request(`state?entries=${queue.slice(0, ENTRIES_ASKED)}&since=${state.size}`);
+			if (!(entries?.length > 0)) break;
+			for (const [i, index] of queue.splice(0, entries.length).entries()) {
+				const salt = (await readProven(entries[i], index, state).catch(() => null))?.[4]?.bin;
+				if (salt) lineages.set(index, fromUint(salt.subarray(0, 4)));
+			}
+		}
+		return lineages;
+	}
+
+	/**
+	 * Removes old batches, those of replaced keys, and the text that another device has erased. The host has them all.
+	 * @param {Slot} slot @param {Log} log @param {number} time
+	 */
+	async #prune(slot, log, time) {
+		const recent = (slot.recent ?? []).filter((batch) => batch.time > time - RECENT_SECONDS);
+		const indices = recent.flatMap(({ items }) => items).flatMap(({ listing }) => {
+			const index = log.view.get(listing?.key ?? "")?.index ?? 0;
+			return index > (listing?.newest ?? Infinity) ? index : [];
+		});
+		const lineages = await this.#lineages(log, indices);
+		await dropErased(recent, (key) => {
+			const index = log.view.get(key)?.index ?? Infinity;
+			return { index, lineage: lineages.get(index) };
+		});
+		for (const one of Object.values(this.#memory.slots)) one.recent = one === slot ? recent : undefined;
+		await this.#save();
+	}
+
+	/** As resend(). A stored batch is included only if it is announced, because the user may have cancelled it. */
+	async #resend() {
+		if (!Object.values(this.#memory.slots).some(({ recent, pending }) => recent?.length || pending)) return false;
+		const host = await this.#request("state?held=yes");
+		if (!Object.hasOwn(this.#memory.slots, host.key)) return false;
+		const { key, recent = [], pending } = this.#memory.slots[host.key];
+		const announced = pending?.batch && isSame(pending, host.announced) ? [pending.batch] : [];
+		/** @type {Batch[]} The consecutive batches around the end of the host's log. */
+		let run = [];
+		for (const batch of [...recent, ...announced]) {
+			const isRevoked = batch.amendment < host.suspension && batch.size > host.cutoff.size;
+			if (isRevoked || !(batch.size > host.settled)) continue;
+			if (batch.from === run.at(-1)?.size) run.push(batch);
+			else if (batch.from <= host.size) run = [batch];
+		}
+		const end = run.at(-1)?.size ?? 0;
+		if (!(end > host.size)) return false;
+
+		// The host verifies the announced checkpoint without its limits, but not if one of its listings is erased here.
+		const known = run.filter((batch) => isSame(batch, host.announced)).map(({ size }) => size);
+		let at = Math.max(run[0].from, host.settled);
+		for (const goal of new Set([...known, end]))
+			for (let to; at < goal && (to = await this.#resendUnder(key, host, run.filter(({ size }) => size <= goal), at)); ) at = to;
+		return (await this.#request("state?held=yes")).size > host.size;
+	}
+
+	/**
+	 * Sends one bundle, and returns where it ends, or 0 if the host cannot verify it. Only the announced checkpoint can be
+	 * reached in parts; in place of another, an earlier one is used.
+	 * @param {Key} key @param {{log: number, announced: Checkpoint}} host @param {Batch[]} run @param {number} from
+	 * @returns {Promise<number>}
+	 */
+	async #resendUnder(key, host, run, from) {
+		const last = run.at(-1);
+		if (!last || last.size <= from) return 0;
+		const { bundle, to } = await makeBundle(key, host.log, run, from);
+		if (to < last.size && !isSame(last, host.announced))
+			return this.#resendUnder(key, host, run.filter(({ size }) => size <= to), from);
+		return this.#request("batch?resend=yes", bundle).then(() => to, (error) => {
+			if (!["invalid", "behind", "conflict"].includes(error.code)) throw error;
+			return 0;
+		});
 	}
 
 	/** Whether the host's log contains an earlier one. @param {HostState} state @param {Checkpoint} older */
@@ -871,9 +1046,23 @@ export class Signer {
 			return "published";
 		}
 		const isPublished = await this.#extends(log.state, pending);
-		if (isPublished) slot.published = pending.size;
+		if (isPublished) await this.#remember(slot, pending);
 		await this.#drop(slot, log.position);
 		return isPublished ? "published" : "discarded";
+	}
+
+	/**
+	 * Adds the stored batch to the recent ones, and applies its erasures to them.
+	 * @param {Slot} slot @param {NonNullable<Slot["pending"]>} pending
+	 */
+	async #remember(slot, { size, batch }) {
+		slot.published = size;
+		if (!batch) return; // it was stored by release 0.10.0 or earlier
+		const recent = [...(slot.recent ?? []), batch];
+		const newest = new Map(batch.items.map(({ listing }, i) => [listing?.key, { index: batch.from + i, lineage: listing?.lineage }]));
+		await dropErased(recent, (key) => newest.get(key));
+		let bytes = 0;
+		slot.recent = recent.reverse().filter(({ items }) => (bytes += items.reduce((sum, { entry }) => sum + entry.length, 0)) <= RECENT_BYTES_MAX).reverse();
 	}
 
 	/** Removes the stored batch. @param {Slot} slot @param {Position} [last] where the log now ends */
@@ -895,7 +1084,7 @@ export class Signer {
 			if (isSame(log.state, slot.last) || (await this.#settle(slot, log, pending.tag)) === "discarded") throw error;
 			return;
 		}
-		slot.published = pending.size;
+		await this.#remember(slot, pending);
 		await this.#drop(slot, { size: pending.size, root: pending.root, kinds: pending.kinds });
 	}
 }

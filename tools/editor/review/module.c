@@ -11,6 +11,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/vocabulary/terms.h"
 #include "node/ask/hosting.h"
+#include "node/hosting/batch.h"
 #include "node/hosting/daily.h"
 #include "node/http/page/assets/embedded.h"
 #include "tools/editor/account/audit.h"
@@ -453,7 +454,7 @@ static int stop_signing(struct editor_request *request)
 /* A browser can send a stored batch after its draft was discarded, so every batch is recorded. */
 static void record_batch(struct editor_request *request, const struct catalog_value *answer)
 {
-	uint64_t size = catalog_value_get_count(answer, "size");
+	uint64_t size = node_hosting_batch_end(answer);
 	char detail[64];
 
 	(void)snprintf(detail, sizeof detail, "%" PRIu64 "–%" PRIu64,
@@ -477,6 +478,11 @@ static int receive_batch(struct editor_request *request)
 	if (r == 0)
 		r = editor_batch_find_rows(request->editor->drafts, catalog_buffer_span(&bundle),
 					   &local, &request->error);
+	if (r == 0 && editor_request_query(request, "resend")[0] != '\0') {
+		local = local != NULL ? local : catalog_map_new();
+		catalog_map_bool(&local, "resend", true);
+		r = local != NULL ? 0 : -ENOMEM;
+	}
 	if (r == 0)
 		r = editor_request_node(request, &client);
 	if (r == 0)
@@ -489,7 +495,7 @@ static int receive_batch(struct editor_request *request)
 		return editor_signing_send_error(request, r);
 	if (catalog_value_get(answer, "code") != NULL)
 		request->status = (unsigned)catalog_value_get_int(answer, "status", 400);
-	else if (!catalog_value_get_bool(answer, "repeated"))
+	else if (catalog_value_get_count(answer, "entries") > 0)
 		record_batch(request, answer);
 	return editor_signing_send(request, answer);
 }

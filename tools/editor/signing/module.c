@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "tools/editor/http/embedded.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/signing/json.h"
@@ -37,21 +38,58 @@ static int get_script(struct editor_request *request)
 				     (struct catalog_span){(const uint8_t *)text, strlen(text)});
 }
 
+/* Read the decimal number at *text, and advance it.  Returns -1 if there is none. */
+static int64_t take_number(const char **text)
+{
+	const char *start = *text;
+	size_t digits = strspn(start, "0123456789");
+
+	if (digits == 0 || digits > 18)
+		return -1;
+	*text += digits;
+	return strtoll(start, NULL, 10);
+}
+
+/* indices are separated by commas. */
+static int ask_entries(struct editor_request *request, const char *indices, int64_t size,
+		       struct catalog_value **ret_answer)
+{
+	struct catalog_value *list = catalog_value_new_list(), *message;
+	int r = 0;
+
+	for (int64_t index; (index = take_number(&indices)) >= 0; indices += *indices == ',')
+		catalog_map_push(&r, list, catalog_value_new_int(index));
+	message = catalog_map_of("entries", list);
+	catalog_map_count(&message, "since", (uint64_t)size);
+	if (r == 0 && *indices == '\0' && size >= 0)
+		return editor_signing_ask(request, message, ret_answer);
+	catalog_value_free(message);
+	return r != 0 ? r
+		      : node_error_set(&request->error, -EINVAL,
+				       "invalid parameter entries: expected indices, and a size in "
+				       "since");
+}
+
 static int get_state(struct editor_request *request)
 {
-	const char *since = editor_request_query(request, "since");
-	size_t digits = strspn(since, "0123456789");
+	const char *rest = editor_request_query(request, "since");
+	const char *indices = editor_request_query(request, "entries");
 	struct catalog_value *state = NULL;
+	int64_t since = take_number(&rest);
 	int r;
 
 	if (request->editor->hosted[0] == '\0')
 		return -ENOENT;
-	if (since[digits] != '\0' || digits > 18)
+	if (*rest != '\0')
 		r = node_error_set(&request->error, -EINVAL,
 				   "invalid parameter since: expected the size of a log");
+	else if (*indices != '\0')
+		r = ask_entries(request, indices, since, &state);
+	else if (editor_request_query(request, "held")[0] != '\0')
+		r = editor_signing_ask(request, catalog_map_of("held", catalog_value_new_bool(true)),
+				       &state);
 	else
-		r = editor_signing_state(request, digits > 0 ? strtoll(since, NULL, 10) : -1,
-					 &state);
+		r = editor_signing_state(request, since, &state);
 	return r == 0 ? editor_signing_send(request, state) : editor_signing_send_error(request, r);
 }
 

@@ -59,6 +59,22 @@ const char *editor_signing_inbox(const struct editor *editor)
 	return inbox != NULL && (inbox->is_secure || !editor->is_secure) ? inbox->url : NULL;
 }
 
+int editor_signing_ask(struct editor_request *request, struct catalog_value *message,
+		       struct catalog_value **ret_answer)
+{
+	int r;
+
+	catalog_map_text(&message, "op", "hosted-state");
+	catalog_map_text(&message, "member", request->editor->hosted);
+	r = editor_request_ask(request, message, ret_answer);
+	if (r != 0 || catalog_value_get(*ret_answer, "moved_to") == NULL ||
+	    editor_request_query(request, "move")[0] != '\0')
+		return r;
+	catalog_map_drop(ret_answer);
+	return node_error_set(&request->error, -EREMOTE, "%s has left this host",
+			      request->editor->hosted);
+}
+
 int editor_signing_state(struct editor_request *request, int64_t since,
 			 struct catalog_value **ret_state)
 {
@@ -68,15 +84,9 @@ int editor_signing_state(struct editor_request *request, int64_t since,
 	char title[EDITOR_FIRST_TITLE_BYTES];
 	int r;
 
-	catalog_map_text(&message, "op", "hosted-state");
-	catalog_map_text(&message, "member", request->editor->hosted);
 	if (since >= 0)
 		catalog_map_count(&message, "since", (uint64_t)since);
-	r = editor_request_ask(request, message, &state);
-	if (catalog_value_get(state, "moved_to") != NULL &&
-	    editor_request_query(request, "move")[0] == '\0')
-		r = node_error_set(&request->error, -EREMOTE, "%s has left this host",
-				   editor->hosted);
+	r = editor_signing_ask(request, message, &state);
 	if (r == 0)
 		r = select_peers(editor, state);
 	if (r == 0 && inbox != NULL)

@@ -15,6 +15,10 @@
 int editor_signing_state(struct editor_request *request, int64_t since,
 			 struct catalog_value **ret_state);
 
+/* The same with the parameters in message, which is taken.  The answer is not changed. */
+int editor_signing_ask(struct editor_request *request, struct catalog_value *message,
+		       struct catalog_value **ret_answer);
+
 /* The URL at which a tenant's inbox should be announced, borrowed; NULL: none. */
 const char *editor_signing_inbox(const struct editor *editor);
 

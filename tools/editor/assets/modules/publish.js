@@ -127,6 +127,7 @@ class Run {
 				await this.attempt();
 				break;
 			} catch (error) {
+				if (error.code === "behind" && (await this.signer.resend())) continue;
 				if (!TRANSIENT.includes(error.code) || this.failures === RETRY_DELAYS_MS.length) throw error;
 				await pause(RETRY_DELAYS_MS[this.failures++]);
 			}
@@ -151,6 +152,7 @@ export default function start(root) {
 		showState(root, null);
 		showStep("waiting");
 		try {
+			if (obstacle === "behind" && navigator.locks && (await run.signer.resend())) return location.reload();
 			if (obstacle) throw refusal(obstacle, detail);
 			if (!navigator.locks) throw refusal("unsupported");
 			location.replace(await navigator.locks.request(`fedcat-publish/${federation}/${member}`, () => run.complete()));
