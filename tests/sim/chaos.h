@@ -24,7 +24,8 @@
  *     whose erasure it has received (chaos_copies.c).
  * L5  A change crosses each working connection between honest nodes within a bound, whatever other
  *     peers do (chaos_reach.c).
- * L6  A signer whose host has all its batches can publish without a vote (chaos_end.c).
+ * L6  A signer that has all its batches can publish without a vote, also if its host has lost them
+ *     (chaos_end.c, chaos_transfer.c).
  * L7  No honest node is banned (chaos.c).
  *
  * docs/testing.md lists the invariants of the council's decisions.
@@ -63,6 +64,7 @@ enum chaos_count {
 	CHAOS_HASHED_CHUNKS,
 	CHAOS_BROKEN_TRANSFERS,
 	CHAOS_SHARED_PARTS,
+	CHAOS_RESENDS,
 	CHAOS_ROLLBACKS,
 	CHAOS_ERASURES,
 	CHAOS_LOST_RECORDS,

@@ -198,25 +198,59 @@ static void sign_in_browser(const struct tenant *tenant, struct catalog_buffer *
 }
 
 /* The host has just offered its state, so only its disk may prevent the batch. */
-static int submit(const struct tenant *tenant)
+static int send_bundle(const struct tenant *tenant, struct catalog_span bundle, bool is_resend)
 {
 	struct node_hosting_batch batch = {.store = tenant->store,
 					   .charter = tenant->charter,
 					   .now_s = net_clock_s(tenant->chaos->net, tenant->host)};
-	struct catalog_buffer bundle = {0};
 	struct catalog_value *answer;
 	struct node_error error;
 	int r;
 
-	sign_in_browser(tenant, &bundle);
-	batch.bundle = catalog_buffer_span(&bundle);
+	batch.bundle = bundle;
+	batch.is_resend = is_resend;
 	r = node_hosting_batch_submit(&batch, &answer, &error);
 	if (r == 0 && catalog_value_get(answer, "code") != NULL)
-		chaos_fail(tenant->chaos, "host %zu refuses a batch: %.300s", tenant->host,
-			   catalog_value_get_text(answer, "detail"));
+		chaos_fail(tenant->chaos, "invariant L6: host %zu refuses a batch: %.300s",
+			   tenant->host, catalog_value_get_text(answer, "detail"));
 	catalog_value_free(answer);
+	return r;
+}
+
+static int submit(const struct tenant *tenant)
+{
+	struct catalog_buffer bundle = {0};
+	int r;
+
+	sign_in_browser(tenant, &bundle);
+	r = send_bundle(tenant, catalog_buffer_span(&bundle), false);
 	catalog_buffer_close(&bundle);
 	return r;
+}
+
+void chaos_keep_batches(struct chaos *chaos, uint32_t log, uint64_t from,
+			struct catalog_buffer *ret_bundle)
+{
+	struct catalog_txn *txn;
+	struct tenant tenant;
+
+	CHAOS_MUST(chaos, look(chaos, log, &tenant));
+	tenant.status.size = from;
+	txn = chaos_read(chaos, tenant.host);
+	write_bundle(&tenant, txn, ret_bundle);
+	catalog_store_end(txn);
+}
+
+void chaos_resend(struct chaos *chaos, uint32_t log, struct catalog_span bundle)
+{
+	struct tenant tenant;
+	int r;
+
+	CHAOS_MUST(chaos, look(chaos, log, &tenant));
+	r = catalog_store_write(tenant.store, add_to_list, &tenant);
+	CHAOS_MUST(chaos, (r == 0 || r == -EEXIST) && send_bundle(&tenant, bundle, true) == 0);
+	chaos_check_node(chaos, tenant.host);
+	net_moved(chaos->net, tenant.host);
 }
 
 /* The member sees whether the host has stored its batch. */

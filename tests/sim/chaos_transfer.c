@@ -13,6 +13,7 @@
 #include "tests/sim/chaos_state.h"
 
 #define SERVING_MS_MAX 3000
+#define RETURN_MS      60000 /* in which a restarted host usually meets its peers */
 #define STEP_MS        1000
 #define SHARING_MS_MAX (UINT64_C(10) * 60 * 1000) /* restarted nodes must also find each other */
 
@@ -136,6 +137,8 @@ static bool die_during_transfer(struct chaos *chaos, uint32_t log, unsigned coun
 				before + (serves_honest ? below(chaos, size - before) : 0);
 	net_run(chaos->net, SERVING_MS_MAX / 4 + below(chaos, SERVING_MS_MAX * 3 / 4));
 	transfer->is_active = false;
+	if (chaos->has_ended && plan_is_tenant(chaos->plan, log))
+		chaos_keep_batches(chaos, log, before, &transfer->batches);
 	chaos_trace(chaos, host, "dies while it sends entries %" PRIu64 " to %" PRIu64 " of log %u",
 		    before, size, log);
 	chaos_kill(chaos, host, for_ms);
@@ -181,14 +184,67 @@ static size_t find_behind(struct chaos *chaos, uint32_t log, uint64_t *longest)
 	return SIZE_MAX;
 }
 
+/* Run until all receivers are connected and hold at least `longest` entries, and equally many. */
+static void await_agreement(struct chaos *chaos, uint32_t log, uint64_t longest,
+			    const char *invariant)
+{
+	uint64_t end_ms = net_now_ms(chaos->net) + SHARING_MS_MAX;
+	size_t behind, host = chaos->members[log].host;
+
+	while ((behind = find_behind(chaos, log, &longest)) != SIZE_MAX) {
+		if (net_now_ms(chaos->net) >= end_ms)
+			chaos_fail(chaos,
+				   "invariant %s: after the loss of the host of log %u, node %zu "
+				   "holds "
+				   "%" PRIu64 " of %" PRIu64 " entries",
+				   invariant, log, behind, chaos_status(chaos, behind, log).size,
+				   longest);
+		if (net_is_up(chaos->net, host))
+			chaos_override_if_cut_off(chaos, host);
+		chaos_pass(chaos, STEP_MS);
+	}
+}
+
+/* The host of a hosted member makes a backup first, and the member has a browser key. */
+static bool lose_host(struct chaos *chaos, uint32_t log)
+{
+	size_t host = chaos->members[log].host;
+
+	if (!may_die(chaos, log) || !net_is_up(chaos->net, host))
+		return false;
+	if (plan_is_tenant(chaos->plan, log)) {
+		chaos_key(chaos, chaos->charter, log)->is_kept = false;
+		chaos_kill(chaos, host, 0);
+		net_keep(chaos->net, host);
+		chaos_tend(chaos);
+		chaos_pass(chaos, RETURN_MS);
+	}
+	return die_during_transfer(chaos, log, WRITER_IDS, UINT32_MAX);
+}
+
+/* No node has the end of the last batches, but their signer has. */
+static void restore_and_resend(struct chaos *chaos, uint32_t log)
+{
+	size_t host = chaos->members[log].host;
+
+	net_restore(chaos->net, host);
+	chaos_note_loss(chaos, host);
+	chaos_kill(chaos, host, 0);
+	chaos_tend(chaos);
+	chaos_pass(chaos, below(chaos, RETURN_MS));
+	chaos_resend(chaos, log, catalog_buffer_span(&chaos->transfer.batches));
+	catalog_buffer_close(&chaos->transfer.batches);
+	chaos_publish(chaos, log, 1);
+	await_agreement(chaos, log, truth_size(chaos->truth, log, chaos->charter) + 1, "L6");
+	chaos->result->counts[CHAOS_RESENDS]++;
+}
+
 void chaos_transfer_finale(struct chaos *chaos)
 {
 	uint32_t log = (uint32_t)(chaos->plan->founded + chaos->plan->tenant_count - 1);
-	uint64_t longest = 0, end_ms;
-	size_t behind;
+	struct catalog_log_status status;
 
-	while (log > 0 &&
-	       !(may_die(chaos, log) && die_during_transfer(chaos, log, WRITER_IDS, UINT32_MAX)))
+	while (log > 0 && !lose_host(chaos, log))
 		log--;
 	if (log == 0)
 		return;
@@ -196,14 +252,9 @@ void chaos_transfer_finale(struct chaos *chaos)
 		if (is_receiver(chaos, node) && below(chaos, 4) > 0)
 			chaos_kill(chaos, node, 0);
 	chaos_tend(chaos);
-	end_ms = net_now_ms(chaos->net) + SHARING_MS_MAX;
-	while ((behind = find_behind(chaos, log, &longest)) != SIZE_MAX) {
-		if (net_now_ms(chaos->net) >= end_ms)
-			chaos_fail(chaos,
-				   "invariant L3: the host of log %u is lost, and node %zu holds "
-				   "%" PRIu64 " of the %" PRIu64 " entries that another has",
-				   log, behind, chaos_status(chaos, behind, log).size, longest);
-		chaos_pass(chaos, STEP_MS);
-	}
-	chaos->result->counts[CHAOS_SHARED_PARTS] += longest > chaos_status(chaos, 0, log).settled;
+	await_agreement(chaos, log, 0, "L3");
+	status = chaos_status(chaos, 0, log);
+	chaos->result->counts[CHAOS_SHARED_PARTS] += status.size > status.settled;
+	if (plan_is_tenant(chaos->plan, log))
+		restore_and_resend(chaos, log);
 }
