@@ -101,6 +101,7 @@ static int open_meta(struct catalog_txn *txn, uint64_t incarnation)
 static int open_tables(struct catalog_txn *txn, void *arg)
 {
 	const uint64_t *incarnation = arg;
+	uint64_t spooled;
 	int r = open_meta(txn, *incarnation);
 
 	for (unsigned i = 0; r == 0 && i < CATALOG_TABLE_COUNT; i++)
@@ -109,6 +110,9 @@ static int open_tables(struct catalog_txn *txn, void *arg)
 							 (enum catalog_table)i);
 	if (r == 0)
 		r = catalog_store_label_keep_dictionary(txn);
+	if (r == 0 && (r = catalog_store_table_bytes(txn, CATALOG_TABLE_SPOOL, &spooled)) == 0 &&
+	    spooled > 0)
+		r = catalog_store_clear(txn, CATALOG_TABLE_SPOOL);
 	return r == 0 ? catalog_store_label_dictionaries(txn, txn->store->codec) : r;
 }
 

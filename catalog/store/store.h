@@ -42,6 +42,7 @@ enum catalog_table {
 	CATALOG_TABLE_DICTIONARIES, /* id u32 -> zstd dictionary */
 	CATALOG_TABLE_ARRIVALS,     /* place u64 -> when entries came (catalog/ledger/log/arrival) */
 	CATALOG_TABLE_HIDDEN,       /* hidden listings (catalog/ledger/log/hidden_row.h) */
+	CATALOG_TABLE_SPOOL,        /* replacements of logs (catalog/ledger/chunk/spool.h) */
 	CATALOG_TABLE_SOURCES,      /* where listings came from (docs/formats.md) */
 	CATALOG_TABLE_DOCS,         /* search index: document number -> ... (catalog/search/index) */
 	CATALOG_TABLE_POSTINGS,     /* search index: segment u32, term -> postings */

@@ -40,7 +40,7 @@ static const char *const table_names[CATALOG_TABLE_COUNT] = {
 	[CATALOG_TABLE_DICTIONARIES] = "dict", [CATALOG_TABLE_ARRIVALS] = "arrivals",
 	[CATALOG_TABLE_DOCS] = "docs",         [CATALOG_TABLE_POSTINGS] = "postings",
 	[CATALOG_TABLE_INDEX] = "index",       [CATALOG_TABLE_HIDDEN] = "hidden",
-	[CATALOG_TABLE_SOURCES] = "sources",
+	[CATALOG_TABLE_SOURCES] = "sources",   [CATALOG_TABLE_SPOOL] = "spool",
 };
 
 struct catalog_store_env {
@@ -274,7 +274,8 @@ int catalog_store_env_find_tables(struct catalog_store_env *env, struct MDB_txn 
 	for (unsigned i = 0; r == 0 && i < CATALOG_TABLE_COUNT; i++) {
 		r = catalog_store_env_find_table(env, txn, (enum catalog_table)i);
 		if (r == -ENOENT && (i == CATALOG_TABLE_BEYOND || i == CATALOG_TABLE_ARRIVALS ||
-				     i == CATALOG_TABLE_HIDDEN || i == CATALOG_TABLE_SOURCES)) {
+				     i == CATALOG_TABLE_HIDDEN || i == CATALOG_TABLE_SOURCES ||
+				     i == CATALOG_TABLE_SPOOL)) {
 			/* The writer creates it on its next start. */
 			env->tables[i] = CATALOG_STORE_ENV_NO_TABLE;
 			r = 0;

@@ -18,10 +18,4 @@ int node_bundle_take(const struct node_control_options *options,
 		     const struct catalog_value *request, struct catalog_value **ret_answer,
 		     struct node_error *ret_error);
 
-/* Answer "bundle-back".  Returns 0, -ENOENT (no such member), -EPERM (it is our own), -ENOSPC,
- * -ENOMEM, -EIO. */
-int node_bundle_back(const struct node_control_options *options,
-		     const struct catalog_value *request, struct catalog_value **ret_answer,
-		     struct node_error *ret_error);
-
 #endif

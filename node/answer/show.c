@@ -48,23 +48,26 @@ static int not_here(struct catalog_txn *txn, const struct catalog_member *member
 }
 
 /* A put that was erased is current again where the charter has drawn a line before its withdrawal.
- */
+ * It is also still current if its erasure has arrived ahead of earlier entries. */
 static int not_erased(struct catalog_txn *txn, const struct catalog_member *member, const char *id,
 		      uint64_t index, struct node_error *error)
 {
+	struct catalog_log_status status = {0};
 	bool is_erased = false;
 	int r = catalog_erased_is_current(txn, member->index, index, &is_erased);
 
+	if (r == 0 && is_erased)
+		r = catalog_log_status(txn, member->index, &status);
 	if (r != 0)
 		return node_answer_failed(error, r, "show");
 	if (!is_erased)
 		return 0;
-	return node_error_set(error, -ENOENT,
-			      "%s (%s) has erased listing \"%s\" and only its hash remains%s",
-			      member->title, member->name, id,
-			      member->standing == CATALOG_STANDING_EXPELLED
-				      ? ""
-				      : "; it will be withdrawn again when the member next publishes");
+	return node_error_set(
+		error, -ENOENT, "%s (%s) has erased listing \"%s\" and only its hash remains%s",
+		member->title, member->name, id,
+		member->standing == CATALOG_STANDING_EXPELLED || status.size < status.target_size
+			? ""
+			: "; it will be withdrawn again when the member next publishes");
 }
 
 static struct catalog_value *checkpoint_of(const struct node_verify *verify,

@@ -282,6 +282,10 @@ UNIT_TESTS += %D%/ledger/chunk/test_kept
 UNIT_TESTS += %D%/ledger/chunk/test_resume
 %C%_ledger_chunk_test_resume_SOURCES = %D%/ledger/chunk/test_resume.c %D%/pair.c %D%/pair.h
 %C%_ledger_chunk_test_resume_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/chunk/test_spool
+%C%_ledger_chunk_test_spool_SOURCES = %D%/ledger/chunk/test_spool.c %D%/pair.c %D%/pair.h
+%C%_ledger_chunk_test_spool_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
+
 UNIT_TESTS += %D%/ledger/chunk/test_chunk
 %C%_ledger_chunk_test_chunk_SOURCES = %D%/ledger/chunk/test_chunk.c %D%/pair.c %D%/pair.h
 %C%_ledger_chunk_test_chunk_LDADD = $(CATALOG) $(CMOCKA_LIBS)

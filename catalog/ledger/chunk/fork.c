@@ -51,6 +51,7 @@ static int prove_inside(struct search *search, unsigned level, uint64_t index)
 {
 	const struct catalog_chunk *chunk = search->chunk;
 	struct catalog_fork_side *theirs = &search->fork->sides[1];
+	struct catalog_log_tree tree = {search->txn, chunk->log};
 	size_t count = 0;
 
 	for (; level < chunk->level; level++, index >>= 1) {
@@ -58,7 +59,7 @@ static int prove_inside(struct search *search, unsigned level, uint64_t index)
 
 		if ((index ^ 1) << level >= chunk->size)
 			continue;
-		r = catalog_chunk_hash_node(search->txn, chunk, level, index ^ 1,
+		r = catalog_chunk_hash_node(chunk, catalog_log_tree_read, &tree, level, index ^ 1,
 					    &theirs->proof[count]);
 		if (r != 0)
 			return r;
@@ -96,7 +97,8 @@ static int search_above(struct search *search, bool *ret_found)
 	uint64_t index = chunk->from >> chunk->level, last = (chunk->size - 1) >> chunk->level;
 	struct catalog_hash hash;
 	size_t used = 0;
-	int r = catalog_chunk_hash_subtree(search->txn, chunk, &hash);
+	struct catalog_log_tree tree = {search->txn, chunk->log};
+	int r = catalog_chunk_hash_subtree(chunk, catalog_log_tree_read, &tree, &hash);
 
 	*ret_found = false;
 	for (unsigned level = chunk->level; r == 0 && last > 0; level++, index >>= 1, last >>= 1) {

@@ -25,4 +25,18 @@ int catalog_log_back_to(struct catalog_txn *txn, const struct catalog_member *me
 int catalog_log_back_revoke(struct catalog_txn *txn, const struct catalog_member *member,
 			    uint64_t size);
 
+/* Empty a log for its replacement, but keep the records of its erased entries.  Returns 0, -ENOMEM,
+ * -ENOSPC, -EIO. */
+int catalog_log_back_clear(struct catalog_txn *txn, const struct catalog_member *member);
+
+/* Find the first entry that arrived as a hash since the log's view was last verified, or the log's
+ * size if there is none.  Returns 0, -ENOMEM, -EIO. */
+int catalog_log_back_find_gap(struct catalog_txn *txn, uint32_t log, uint64_t *ret_gap);
+
+/* Roll a log back to that gap, after its view has failed a check.  Returns like
+ * catalog_log_back_revoke(), and -ENODATA unless the view is known to be that of the entries before
+ * the gap: the log must then be replaced. */
+int catalog_log_back_to_gap(struct catalog_txn *txn, const struct catalog_member *member,
+			    uint64_t gap);
+
 #endif

@@ -44,6 +44,12 @@ int catalog_log_batch_append_pruned(struct catalog_log_batch *batch,
 				    const struct catalog_member *member, unsigned level,
 				    const struct catalog_hash *hash);
 
+/* Erase a listing's versions, from the one at index back, although the log has no entry that says
+ * so. A current version leaves the search index, and stays in the view
+ * (catalog/ledger/log/erased.h). The batch must be settled.  Returns 0, -ENOMEM, -ENOSPC, -EIO. */
+int catalog_log_batch_erase(struct catalog_log_batch *batch, const struct catalog_member *member,
+			    const struct catalog_hash *thing, uint64_t index, int64_t time_s);
+
 /* catalog_log_batch_settle() and catalog_log_settle() of the log that was appended to. */
 int catalog_log_batch_check(struct catalog_log_batch *batch);
 

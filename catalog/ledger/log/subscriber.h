@@ -32,7 +32,7 @@ struct catalog_subscriber_load {
 struct catalog_subscriber_change {
 	uint64_t old_index;                    /* no longer current */
 	uint64_t new_index;                    /* current now */
-	const struct catalog_log_entry *entry; /* the record's newest entry; NULL in roll_back() */
+	const struct catalog_log_entry *entry; /* that of new_index; NULL in roll_back() */
 };
 
 /* A current listing that was hidden or unhidden (catalog/ledger/log/hidden.h). */

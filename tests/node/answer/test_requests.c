@@ -22,7 +22,7 @@ static const struct {
 	{"-yyy----", "custody-create custody-download custody-sign "},
 	{"--------", "charter-propose charter-vote charter-carry charter-submit officer-add "
 		     "officer-remove node-name node-withdraw reindex hide unhide host-add "
-		     "host-remove wait keys pull confirm stop bundle-back rotation-begin "
+		     "host-remove wait keys pull confirm stop rotation-begin "
 		     "rotation-cancel rotation-finish "},
 	{"----mmkk", "summary volatile coverage hidden-counts growth fork charter-line "
 		     "charter-conflict charter-motions nodes search changes suggest hidden "

@@ -405,11 +405,7 @@ static void test_what_bundles_bring_is_told(void **state)
 	expect_error(fd, "bad-request", "item 0 is neither");
 	say(fd, "{'op':'bundle-take','items':[7]}");
 	expect_error(fd, "bad-request", "item 0 is neither");
-	say(fd, "{'op':'bundle-back','member':'nobody'}");
-	expect_error(fd, "not-found", "nobody");
-	say(fd, "{'op':'bundle-back','member':'nbs'}");
-	expect_error(fd, "refused", "own log");
-	assert_int_equal(f.moved, 6);
+	assert_int_equal(f.moved, 4);
 	assert_int_equal(f.published, 0);
 	close(fd);
 }
@@ -580,7 +576,6 @@ static void test_the_restricted_socket_refuses_what_is_not_on_its_list(void **st
 		"{'op':'host-add','member':'ngo'}",
 		"{'op':'host-remove','member':'ngo'}",
 		"{'op':'bundle-take','items':[]}",
-		"{'op':'bundle-back','member':'nbs'}",
 		"{'op':'of-a-later-version'}",
 		"{'op':'publish-begin','force_new_log':true}",
 		"{'op':'withdraw','id':'a','force_new_log':true}",

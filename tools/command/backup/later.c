@@ -619,34 +619,28 @@ static int read_status(struct catalog_store *store, uint32_t log, struct catalog
 	return r;
 }
 
-/* Import the bytes as an item of a bundle, and clear them.  Takes item. */
+/* Import the bytes as an item of a bundle, and clear them.  Takes item.  If spooled is not NULL,
+ * the item belongs to the replacement of that member's log. */
 static int take(const struct node_control_options *node, struct catalog_value *item,
-		const char *kind, struct catalog_buffer *bytes)
+		const char *kind, struct catalog_buffer *bytes,
+		const struct catalog_member *spooled)
 {
-	struct catalog_value *items = catalog_value_new_list(), *request, *answer = NULL;
+	struct catalog_value *items = catalog_value_new_list(), *logs = catalog_value_new_list();
+	struct catalog_value *request, *answer = NULL;
 	int r = 0;
 
 	alarm(IMPORT_SECONDS_MAX);
 	catalog_map_value(&item, kind, node_base64_value(catalog_buffer_span(bytes)));
 	catalog_map_push(&r, items, item);
+	if (spooled != NULL)
+		catalog_map_push(&r, logs, catalog_value_new_int(spooled->index));
 	request = catalog_map_of("items", items);
+	catalog_map_value(&request, "replace", logs);
 	if (r == 0)
-		r = node_bundle_take(node, request, &answer, NULL);
+		r = request != NULL ? node_bundle_take(node, request, &answer, NULL) : -ENOMEM;
 	catalog_value_free(request);
 	catalog_value_free(answer); /* the log's size shows what was accepted */
 	bytes->len = 0;
-	return r;
-}
-
-/* Empty another member's log, which cannot continue inside a pruned range. */
-static int restart(const struct node_control_options *node, const char *name)
-{
-	struct catalog_value *request = catalog_map_of("member", catalog_value_new_string(name));
-	struct catalog_value *answer = NULL;
-	int r = request != NULL ? node_bundle_back(node, request, &answer, NULL) : -ENOMEM;
-
-	catalog_value_free(request);
-	catalog_value_free(answer);
 	return r;
 }
 
@@ -654,19 +648,20 @@ static int copy_entries(const struct node_control_options *node, struct catalog_
 			const struct catalog_member *member, uint64_t first)
 {
 	struct catalog_buffer bytes = {0};
+	const struct catalog_member *spooled = NULL;
 	uint64_t size = 0, from, to = 0;
 	int r = catalog_bundle_head_of(replaced, member->index, &size, &bytes);
 
 	if (r == 0)
 		r = take(node, catalog_map_of("log", catalog_value_new_int(member->index)), "head",
-			 &bytes);
+			 &bytes, NULL);
 	for (uint64_t at = first; r == 0 && at < size; at = to) {
 		r = catalog_bundle_chunk_of(replaced, member->index, at, size, &bytes, &from, &to);
-		if (r == 0 && from < at && at == first) {
-			r = restart(node, member->name);
+		if (r == 0 && from < at && at == first) { /* it cannot continue in a pruned range */
+			spooled = member;
 			first = to = bytes.len = 0;
 		} else if (r == 0) {
-			r = take(node, catalog_map_new(), "chunk", &bytes);
+			r = take(node, catalog_map_new(), "chunk", &bytes, spooled);
 		}
 	}
 	catalog_buffer_close(&bytes);

@@ -221,14 +221,22 @@ static int synchronise(const char *path, struct node_error *error)
 				       node_error_words(r));
 }
 
-static bool may_have_erasures(struct catalog_store *store)
+/* Whether the copy in dir may have remains of erased listings, or has an unfinished replacement of
+ * a log, which opening it for writing deletes. */
+static bool needs_scrub(const char *dir)
 {
+	struct catalog_store *store = NULL;
 	struct catalog_txn *txn = NULL;
-	bool may = catalog_store_begin(store, &txn) != 0 ||
-		   catalog_erased_status(txn) != CATALOG_ERASED_NONE;
+	uint64_t spooled = 0;
+	bool needs = catalog_store_open_to_read(dir, CATALOG_STORE_WRITERS_KEPT_OUT, &store) != 0 ||
+		     catalog_store_begin(store, &txn) != 0 ||
+		     catalog_erased_status(txn) != CATALOG_ERASED_NONE ||
+		     catalog_store_table_bytes(txn, CATALOG_TABLE_SPOOL, &spooled) != 0 ||
+		     spooled > 0;
 
 	catalog_store_end(txn);
-	return may;
+	catalog_store_close(store);
+	return needs;
 }
 
 static int copy_store(const char *from, const char *to, bool *ret_has_store,
@@ -236,7 +244,6 @@ static int copy_store(const char *from, const char *to, bool *ret_has_store,
 {
 	char path[NODE_DATADIR_PATH_BYTES], file[NODE_DATADIR_PATH_BYTES];
 	struct catalog_store *store = NULL;
-	bool needs_scrub;
 	int lock = -1, r = node_datadir_store_beside(from, &lock, &store, error);
 
 	*ret_has_store = r == 0;
@@ -254,11 +261,10 @@ static int copy_store(const char *from, const char *to, bool *ret_has_store,
 			(void)node_error_set(error, r, "cannot copy the store to %s: %s", path,
 					     node_error_words(r));
 	}
-	needs_scrub = r == 0 && may_have_erasures(store);
 	catalog_store_close(store);
 	if (lock >= 0)
 		node_datadir_unlock(lock);
-	if (needs_scrub)
+	if (r == 0 && needs_scrub(path))
 		r = scrub_store(path, error);
 	if (r == 0 && chmod(file, 0600) != 0) /* as a store has it */
 		r = node_error_set(error, -errno, "%s: %s", file, strerror(errno));

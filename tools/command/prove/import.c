@@ -46,11 +46,15 @@ struct brought {
 	const char *word; /* the worst that was said else: NULL, or a result */
 };
 
+/* A file with a whole log gets one pass in which that log replaces the node's copy. */
+enum replacement { NOT_REPLACED, REPLACING, REPLACED };
+
 struct file {
 	const char *path;
 	bool is_damaged;
 	const char *damage;      /* a sentence */
 	struct brought *brought; /* of each member */
+	enum replacement *replacements;
 };
 
 struct import {
@@ -60,7 +64,6 @@ struct import {
 	struct file *files;
 	size_t file_count;
 	uint64_t *before; /* entries of each member */
-	bool *is_back;    /* whose log has been begun anew */
 	bool has_moved;   /* in this pass */
 	uint64_t bytes_done, bytes_total;
 	struct tools_progress bar;
@@ -145,6 +148,22 @@ static void note_result(struct import *import, const struct catalog_value *one)
 		brought->word = trouble;
 }
 
+static struct catalog_value *list_replaced(const struct import *import)
+{
+	struct catalog_value *list = catalog_value_new_list();
+	int r = 0;
+
+	for (size_t i = 0; i < catalog_charter_member_count(import->charter); i++)
+		if (import->file->replacements[i] == REPLACING)
+			catalog_map_push(
+				&r, list,
+				catalog_value_new_int(
+					catalog_charter_member_at(import->charter, i)->index));
+	if (r != 0)
+		catalog_map_drop(&list);
+	return list;
+}
+
 static int send_items(struct import *import)
 {
 	struct catalog_value *request, *answer = NULL;
@@ -155,6 +174,7 @@ static int send_items(struct import *import)
 		return 0;
 	request = tools_call_request("bundle-take");
 	catalog_map_value(&request, "items", import->items);
+	catalog_map_value(&request, "replace", list_replaced(import));
 	import->items = catalog_value_new_list();
 	import->item_count = import->item_bytes = 0;
 	if (request == NULL || import->items == NULL) {
@@ -272,34 +292,27 @@ static int take_file(struct import *import, struct file *file)
 
 /* --- several times ---------------------------------------------------------------------------- */
 
-/* History was pruned around where a log ends here: begin it anew, if the file has all of it. */
-static int begin_anew(struct import *import, const struct file *file, size_t member)
+/* Replace the copies that the file could not extend, if it has the whole log. */
+static void plan_replacements(struct import *import, struct file *file)
 {
-	struct catalog_value *request, *answer = NULL;
-	struct node_error error;
-	int r;
+	for (size_t i = 0; i < catalog_charter_member_count(import->charter); i++) {
+		const struct brought *brought = &file->brought[i];
 
-	if (!file->brought[member].is_spanned || file->brought[member].first > 0 ||
-	    import->is_back[member])
-		return 0;
-	import->is_back[member] = true;
-	request = tools_call_request("bundle-back");
-	catalog_map_optional(&request, "member",
-			     catalog_charter_member_at(import->charter, member)->name);
-	if (request == NULL)
-		return out_of_memory(import);
-	r = node_client_call(import->client, request, &answer, &error);
-	catalog_value_free(answer);
-	if (r == -EPERM)
-		return 0; /* our own: it is said to be spanned */
-	import->has_moved = true;
-	return r == 0 ? 0 : tools_call_fail_code(import->call, r, &error);
+		if (file->replacements[i] != NOT_REPLACED) {
+			file->replacements[i] = REPLACED;
+		} else if (brought->first == 0 &&
+			   (brought->is_spanned || brought->word == trouble_of("withheld"))) {
+			file->replacements[i] = REPLACING;
+			import->has_moved = true;
+		}
+	}
 }
 
 static bool wants_more(const struct import *import, const struct file *file)
 {
 	for (size_t i = 0; i < catalog_charter_member_count(import->charter); i++)
-		if (file->brought[i].lacks || file->brought[i].is_spanned)
+		if (file->brought[i].lacks || file->brought[i].is_spanned ||
+		    file->replacements[i] == REPLACING)
 			return true;
 	return false;
 }
@@ -307,7 +320,7 @@ static bool wants_more(const struct import *import, const struct file *file)
 static int take_all(struct import *import)
 {
 	/* Each pass takes the next of the files that need one another at least, and a log may be
-	 * begun anew before. */
+	 * replaced before. */
 	size_t passes_max = import->file_count + PASSES_MORE;
 	bool is_first = true, wants = true;
 	int status = 0;
@@ -322,10 +335,8 @@ static int take_all(struct import *import)
 				status = take_file(import, &import->files[i]);
 		wants = false;
 		for (size_t i = 0; i < import->file_count && status == 0; i++) {
+			plan_replacements(import, &import->files[i]);
 			wants = wants || wants_more(import, &import->files[i]);
-			for (size_t k = 0;
-			     k < catalog_charter_member_count(import->charter) && status == 0; k++)
-				status = begin_anew(import, &import->files[i], k);
 		}
 		is_first = false;
 	}
@@ -552,17 +563,16 @@ static int prepare(struct import *import)
 	import->file_count = import->call->word_count;
 	import->files = calloc(import->file_count, sizeof *import->files);
 	import->before = calloc(members, sizeof *import->before);
-	import->is_back = calloc(members, sizeof *import->is_back);
 	import->items = catalog_value_new_list();
-	if (import->files == NULL || import->before == NULL || import->is_back == NULL ||
-	    import->items == NULL)
+	if (import->files == NULL || import->before == NULL || import->items == NULL)
 		return out_of_memory(import);
 	for (size_t i = 0; i < import->file_count; i++) {
 		struct stat stat_of;
 
 		import->files[i].path = import->call->words[i];
 		import->files[i].brought = calloc(members, sizeof *import->files[i].brought);
-		if (import->files[i].brought == NULL)
+		import->files[i].replacements = calloc(members, sizeof(enum replacement));
+		if (import->files[i].brought == NULL || import->files[i].replacements == NULL)
 			return out_of_memory(import);
 		if (stat(import->files[i].path, &stat_of) == 0)
 			import->bytes_total += (uint64_t)stat_of.st_size;
@@ -572,11 +582,12 @@ static int prepare(struct import *import)
 
 static void close_import(struct import *import)
 {
-	for (size_t i = 0; import->files != NULL && i < import->file_count; i++)
+	for (size_t i = 0; import->files != NULL && i < import->file_count; i++) {
 		free(import->files[i].brought);
+		free(import->files[i].replacements);
+	}
 	free(import->files);
 	free(import->before);
-	free(import->is_back);
 	catalog_value_free(import->items);
 	node_client_close(import->client);
 	catalog_charter_free(import->charter);
