@@ -1,7 +1,8 @@
 /* tests/cli/flip.c - damages a store, for tests: flip STORE TABLE ROW changes a bit in the middle
  * of that row's value, through LMDB (in docs it drops the row); flip FILE SEED writes random bytes
  * somewhere in a file; flip STORE prune drops all that was superseded, as time does; flip STORE
- * origin has other libraries have made the search index. */
+ * origin has other libraries have made the search index; flip STORE spooled prints the bytes of its
+ * spools. */
 #include <fcntl.h>
 #include <stdint.h>
 #include <stdio.h>
@@ -140,11 +141,28 @@ static int change_origin(const char *dir)
 	return r;
 }
 
+static int print_spooled(const char *dir)
+{
+	struct catalog_store *store = NULL;
+	struct catalog_txn *txn = NULL;
+	uint64_t bytes;
+	int r;
+
+	if ((r = catalog_store_open_to_read(dir, CATALOG_STORE_WRITERS_KEPT_OUT, &store)) == 0 &&
+	    (r = catalog_store_begin(store, &txn)) == 0 &&
+	    (r = catalog_store_table_bytes(txn, CATALOG_TABLE_SPOOL, &bytes)) == 0)
+		printf("%llu\n", (unsigned long long)bytes);
+	catalog_store_end(txn);
+	catalog_store_close(store);
+	return r;
+}
+
 int main(int argc, char **argv)
 {
 	int r = argc == 4                                    ? flip_value(argv[1], argv[2], argv[3])
 		: argc == 3 && strcmp(argv[2], "prune") == 0 ? prune(argv[1])
 		: argc == 3 && strcmp(argv[2], "origin") == 0 ? change_origin(argv[1])
+		: argc == 3 && strcmp(argv[2], "spooled") == 0 ? print_spooled(argv[1])
 		: argc == 3 ? flip_raw(argv[1], strtoull(argv[2], NULL, 10))
 			    : -1;
 

@@ -118,6 +118,14 @@ bundle 0 import monday --dir mirror
 bundle 0 vector --dir mirror
 bundle 0 export since --since "$(cat out)" --dir "$(dir nbs)" --json
 jq -e '.logs[0].from == 0' out >/dev/null || fail "the bundle begins within what was pruned: $(cat out)"
+# The copy stays until the whole log is verified, and a backup omits the unfinished replacement.
+listings mirror >before.jsonl
+head -c -2000 since >most
+bundle 8 import most --dir mirror
+listings mirror | cmp - before.jsonl || fail "an unfinished replacement has changed the listings"
+fedcat backup saved --dir mirror >out || fail "backup: $(cat out)"
+spooled() { "$top_builddir/tests/cli/flip" "$(dirname "$(find "$1" -name data.mdb)")" spooled; }
+[ "$(spooled mirror)" -gt 0 ] && [ "$(spooled saved)" = 0 ] || fail "spooled: $(spooled mirror), $(spooled saved)"
 bundle 0 import since --dir mirror
 listings "$(dir nbs)" >whole.jsonl
 listings mirror | cmp - whole.jsonl || fail "after pruning it lists other things"
