@@ -3,6 +3,7 @@
 #include <errno.h>
 
 #include "catalog/ledger/chunk/data.h"
+#include "catalog/ledger/chunk/spool.h"
 #include "tests/sim/liar.h"
 #include "tests/sim/listings.h"
 #include "tests/sim/relay.h"
@@ -62,6 +63,39 @@ static void test_a_host_cannot_remove_the_logs_of_its_members(void **state)
 	assert_logs_survive(host, host + 1, tenants);
 }
 
+/* The relay makes node 1 start a replacement, and leaves.  Node 2 has only a part of the new
+ * import, which can extend the copy but never complete a replacement. */
+static void test_a_stalled_replacement_gives_way_to_an_extension(void **state)
+{
+	const size_t relay = 3;
+	const uint64_t part = 300;
+
+	(void)state;
+	faulty_start((struct net_options){.seed = 4, .node_count = 4}, 1);
+	net_kill(faulty.net, 1);
+	net_kill(faulty.net, 2);
+	listings_put(0, 0, 0, 400, 2);
+	net_run(faulty.net, 20 * SECOND);
+	net_kill(faulty.net, relay);
+	relay_interrupt(0, part);
+	faulty_restart(2);
+	net_run(faulty.net, MINUTE);
+	net_kill(faulty.net, 0);
+	net_kill(faulty.net, 2);
+	faulty.tamper = prune_everything;
+	faulty_restart(relay);
+	faulty_restart(1);
+	faulty_await_link(1, relay);
+	net_run(faulty.net, 45 * SECOND);
+	net_kill(faulty.net, relay);
+	faulty_restart(2);
+	faulty_await_link(1, 2);
+	net_run(faulty.net, 2 * MINUTE);
+	assert_int_equal(listings_status(1, 0).size, part);
+	assert_int_equal(faulty.honest_bans, 0);
+	faulty_end();
+}
+
 /* --- a node returns after its peers have pruned around the end of its copy -------------------- */
 
 /* Node 0 has the council's seat, and is off unless a test needs it. */
@@ -93,7 +127,6 @@ static void outdate(enum outdate how, void (*tamper)(size_t node, struct gossip_
 					  .node_count = 4,
 					  .is_rough = how == OUTDATE_ROUGHLY},
 		     1);
-	net_kill(faulty.net, 0);
 	read_first_entry();
 	listings_erase(MEMBER, 0);
 	listings_put(MEMBER, MEMBER, 0, 1, 2);
@@ -101,7 +134,12 @@ static void outdate(enum outdate how, void (*tamper)(size_t node, struct gossip_
 	net_run(faulty.net, MINUTE);
 	old_size = listings_status(NODE, MEMBER).size;
 	assert_int_equal(listings_shown(NODE, MEMBER, 0, LISTINGS), LISTINGS);
+	net_kill(faulty.net, 0);
 	net_kill(faulty.net, NODE);
+	net_kill(faulty.net, MEMBER);
+	net_keep(faulty.net, MEMBER);
+	faulty_restart(MEMBER);
+	faulty_await_link(MEMBER, RELAY);
 	listings_put(MEMBER, MEMBER, 10, LISTINGS - 10, 3);
 	if (how == OUTDATE_ERASING)
 		listings_erase(MEMBER, ERASED);
@@ -196,12 +234,81 @@ static void test_an_unfinished_replacement_changes_nothing(void **state)
 	end_with_member(LISTINGS);
 }
 
-static void test_an_unfinished_replacement_with_an_erasure_keeps_the_other_listings(void **state)
+static void test_an_erasure_applies_although_the_replacement_is_unfinished(void **state)
 {
 	(void)state;
 	outdate(OUTDATE_ERASING, stop_halfway);
 	watch(5 * MINUTE, LISTINGS - 1);
+	assert_int_equal(listings_status(NODE, MEMBER).size, old_size);
+	assert_int_equal(listings_shown(NODE, MEMBER, ERASED, 1), 0);
+	assert_false(listings_has_entry(NODE, MEMBER, ERASED));
+	assert_true(listings_are_sound(NODE, MEMBER));
 	end_with_member(LISTINGS - 1);
+}
+
+static uint64_t spool_size(void)
+{
+	struct catalog_txn *txn;
+	uint64_t size = 0;
+
+	assert_int_equal(catalog_store_begin(net_store(faulty.net, NODE), &txn), 0);
+	assert_int_equal(catalog_spool_size(txn, MEMBER, &size), 0);
+	catalog_store_end(txn);
+	return size;
+}
+
+/* The relay fills half of the node's spool, and leaves. */
+static void abandon_replacement(void)
+{
+	outdate(OUTDATE_ROUGHLY, stop_halfway);
+	for (uint64_t ms = 0; spool_size() < middle; ms += 100) {
+		assert_in_range(ms, 0, 5 * MINUTE);
+		net_run(faulty.net, 100);
+	}
+	net_kill(faulty.net, RELAY);
+}
+
+static void end_with_old_copy(void)
+{
+	assert_int_equal(spool_size(), 0);
+	assert_int_equal(listings_status(NODE, MEMBER).size, old_size);
+	assert_int_equal(listings_shown(NODE, MEMBER, 0, LISTINGS), LISTINGS);
+	end();
+}
+
+static void test_a_restart_drops_the_spool(void **state)
+{
+	(void)state;
+	abandon_replacement();
+	faulty_restart(NODE);
+	end_with_old_copy();
+}
+
+static void test_a_cut_off_drops_the_spool(void **state)
+{
+	(void)state;
+	abandon_replacement();
+	faulty_restart(0);
+	listings_cut_off(MEMBER, old_size);
+	faulty_await_link(0, NODE);
+	net_run(faulty.net, MINUTE);
+	assert_int_equal(listings_status(NODE, MEMBER).target_size, old_size);
+	end_with_old_copy();
+}
+
+static void test_a_fork_drops_the_spool(void **state)
+{
+	(void)state;
+	abandon_replacement();
+	net_restore(faulty.net, MEMBER);
+	faulty_restart(MEMBER);
+	listings_put(MEMBER, MEMBER, 10, LISTINGS - 10, 5);
+	listings_put(MEMBER, MEMBER, 10, LISTINGS - 10, 6);
+	relay_interrupt(MEMBER, 0);
+	faulty_await_link(MEMBER, NODE);
+	net_run(faulty.net, MINUTE);
+	assert_int_equal(listings_status(NODE, MEMBER).health, CATALOG_LOG_FORKED);
+	end_with_old_copy();
 }
 
 static void drip_second_half(size_t node, struct gossip_job *job)
@@ -294,10 +401,14 @@ static void test_a_replacement_gives_an_archive_no_erased_text_back(void **state
 
 TEST_MAIN("replace", cmocka_unit_test(test_a_relay_cannot_remove_a_log),
 	  cmocka_unit_test(test_a_host_cannot_remove_the_logs_of_its_members),
+	  cmocka_unit_test(test_a_stalled_replacement_gives_way_to_an_extension),
 	  cmocka_unit_test(test_an_honest_relay_replaces_the_copy),
 	  cmocka_unit_test(test_a_replacement_that_hides_a_listing_is_rejected),
 	  cmocka_unit_test(test_an_unfinished_replacement_changes_nothing),
-	  cmocka_unit_test(test_an_unfinished_replacement_with_an_erasure_keeps_the_other_listings),
+	  cmocka_unit_test(test_an_erasure_applies_although_the_replacement_is_unfinished),
+	  cmocka_unit_test(test_a_restart_drops_the_spool),
+	  cmocka_unit_test(test_a_cut_off_drops_the_spool),
+	  cmocka_unit_test(test_a_fork_drops_the_spool),
 	  cmocka_unit_test(test_a_dripping_relay_does_not_keep_out_the_member),
 	  cmocka_unit_test(test_restarts_during_a_replacement_lose_nothing),
 	  cmocka_unit_test(test_power_cuts_during_a_replacement_leave_one_whole_copy),
