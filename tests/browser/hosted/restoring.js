@@ -1,6 +1,7 @@
 /* A member with a browser key publishes again after its host is restored.  Usage: restoring.js BUILD-DIR */
 "use strict";
 const assert = require("assert/strict");
+const { waitFor } = require("../editor/site");
 const { PUBLISH, prepare, publish } = require("./drafts");
 const { announcement, backUp, restore, spread } = require("./losing");
 const { Scene, refusal, run } = require("./scene");
@@ -38,9 +39,8 @@ class Restores extends Scene {
 		await signIn(this.user, this.editor);
 	}
 
-	/** @param {string} id */
-	async erase(id) {
-		const { page } = this.user;
+	/** @param {string} id @param {User} user */
+	async erase(id, { page } = this.user) {
 		const html = await (await page.request.get(`${this.editor}/upload`)).text();
 		const { versions } = await (await fetch(`${this.federation.alpha.url}/api/v1/listings/${this.paths.get(id)}/history`)).json();
 		const change = { type: "withdraw", id: decodeURIComponent(this.paths.get(id).slice("ngo/".length)), prev: versions[0].entry, erase: true };
@@ -84,7 +84,7 @@ const steps = {
 	},
 
 	async "a batch was only announced, and another browser lacks it"(scene) {
-		const phone = await scene.open();
+		const phone = (scene.phone = await scene.open());
 		await signIn(phone, scene.editor);
 		await phone.page.goto(`${scene.editor}/key/open`);
 		await chooseFile(phone, scene.file);
@@ -118,6 +118,15 @@ const steps = {
 		await scene.publish("neno");
 		await scene.expect(["public", "balaka", "neno"]);
 		await scene.expect(["private"], false);
+	},
+
+	async "another browser erases a dataset"(scene) {
+		await scene.phone.page.context().clearCookies();
+		await signIn(scene.phone, scene.editor);
+		await scene.erase("neno", scene.phone);
+		assert.match(await scene.stored(), /Wells of neno/);
+		await scene.user.page.goto(`${scene.editor}/`);
+		await waitFor(async () => !(await scene.stored()).includes("Wells of neno"), "the removal of the text");
 	},
 
 	async "no other node has heard of a batch"(scene) {

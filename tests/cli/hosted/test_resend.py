@@ -15,7 +15,7 @@ from typing import Any
 sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
 from hosting import Node, fedcat, wait_for  # noqa: E402
 from hosted.custody_host import host, peer  # noqa: E402
-from signing import MEMBER, PUT, SEED, WITHDRAW, Log, pack, tree_path, zstd_frame  # noqa: E402
+from signing import MEMBER, PUT, SEED, WITHDRAW, Log, pack, tree_path, tree_root, zstd_frame  # noqa: E402
 
 MEMBERS = ["host", "peer", "firm", "ngo"]
 Records = list[tuple[bytes, bytes]]
@@ -26,7 +26,8 @@ def log_of(node: Node, member: str = "firm") -> Any:
 
 
 def via(*words: str, device: str = "firm", status: int = 0) -> str:
-    done = subprocess.run(["fedcat", *words, "--via", f"http://{host.addresses['http']}", "--dir", f"federation/{device}"],
+    url = f"http://{host.addresses['http']}"
+    done = subprocess.run(["fedcat", *words, "--via", url, "--dir", f"federation/{device}"],
                           text=True, capture_output=True, check=False)
     assert done.returncode == status, done
     return " ".join((done.stdout + done.stderr).split())
@@ -35,7 +36,8 @@ def via(*words: str, device: str = "firm", status: int = 0) -> str:
 def publish(word: str, count: int = 1, *options: str, padding: int = 1, device: str = "firm", status: int = 0) -> str:
     chance = random.Random(SEED)
     Path("new.jsonl").write_text("".join(json.dumps({"id": f"{word}-{i}", "listing": {
-        "title": {"en": f"{word} {i}"}, "description": {"en": chance.randbytes(padding).hex()}}}) + "\n" for i in range(count)))
+        "title": {"en": f"{word} {i}"}, "description": {"en": chance.randbytes(padding).hex()}}}) + "\n"
+        for i in range(count)))
     return via("publish", "new.jsonl", *options, device=device, status=status)
 
 
@@ -47,7 +49,8 @@ def open_log(member: str) -> Log:
 def give(node: Node, log: Log, records: Records) -> None:
     """Deliver a checkpoint or chunks, as a peer would."""
     Path("part.bundle").write_bytes(log.bundle(records))
-    subprocess.run(["fedcat", "bundle", "import", "part.bundle", "--dir", node.directory], check=False, capture_output=True)
+    subprocess.run(["fedcat", "bundle", "import", "part.bundle", "--dir", node.directory], check=False,
+                   capture_output=True)
 
 
 def newest() -> bytes:
@@ -191,7 +194,8 @@ def records(log: Log, start: int, *hashed: int, end: int = 0) -> Records:
 
 
 def resend(log: Log, parts: Records) -> Any:
-    return json.loads(host.send("/api/v1/bundles", log.bundle(parts), Authorization=log.authorization(int(time.time())))[1])
+    header = log.authorization(int(time.time()))
+    return json.loads(host.send("/api/v1/bundles", log.bundle(parts), Authorization=header)[1])
 
 
 def test_lying_submitters(ngo: Log) -> None:
@@ -217,6 +221,18 @@ def test_lying_submitters(ngo: Log) -> None:
     assert host.send("/api/v1/listings/ngo/open")[0].status == 200
 
 
+def test_a_hash_spans_the_end_of_a_part(ngo: Log) -> None:
+    ngo.put("pad", "left", "right").close()
+    ngo.add(WITHDRAW, "left", {"erase": True}).add(WITHDRAW, "right", {"erase": True}).close()
+    give(host, ngo, records(ngo, 7, end=9))
+    assert host.entries(ngo) == 9
+    pair = (b"C", pack([2, ngo.index, len(ngo.leaves), 1, 8, tree_path(ngo.leaves, 8, 2),
+                        zstd_frame(pack([[1, tree_root(ngo.leaves[8:10])]]))]))
+    parts = [*records(ngo, 7, end=8), pair, *records(ngo, 10)[1:]]
+    host.refuse(ngo.bundle(parts), 409, "behind")
+    assert resend(ngo, parts)["listings"] == 2
+
+
 def test_a_new_checkpoint_has_the_usual_checks(ngo: Log) -> None:
     size, before = len(ngo.leaves), host.snapshot()
     batches = host.state(ngo)["batches_today"]
@@ -231,8 +247,9 @@ def test_a_new_checkpoint_has_the_usual_checks(ngo: Log) -> None:
 
 def main() -> None:
     print(f"seed {SEED}")
-    subprocess.run(["fedcat", "federation", "create", "Test", "--out", "federation", "--council", "host", "--threshold", "1",
-                    *(f"--member={name}=Institute {name},country=KE" for name in MEMBERS)], check=True, stdout=subprocess.DEVNULL)
+    subprocess.run(["fedcat", "federation", "create", "Test", "--out", "federation", "--council", "host",
+                    "--threshold", "1", *(f"--member={name}=Institute {name},country=KE" for name in MEMBERS)],
+                   check=True, stdout=subprocess.DEVNULL)
     fedcat("host", "charter", "propose", "--checkpoint-seconds", "1")
     for name in MEMBERS[2:]:
         fedcat("host", "host", "add", name)
@@ -240,13 +257,15 @@ def main() -> None:
         host.start()
         connect()
         ngo = open_log("ngo")
-        host.accept(ngo.add(MEMBER, "details", {"host": "host", "interval": 90}).batch())  # so no restore waits for its node
+        # A restored host would otherwise wait for a node of this member.
+        host.accept(ngo.add(MEMBER, "details", {"host": "host", "interval": 90}).batch())
         for test in (test_peers_have_the_batch, test_two_restores_and_force_new_log, test_erasures,
                      test_batches_whose_response_was_lost, test_a_second_device, test_more_than_one_bundle):
             print(test.__name__, flush=True)
             test()
         peer.stop()
         test_lying_submitters(ngo)
+        test_a_hash_spans_the_end_of_a_part(ngo)
         test_a_new_checkpoint_has_the_usual_checks(ngo)
         fedcat("host", "audit")
     except Exception:

@@ -331,7 +331,7 @@ for (const isElsewhere of [false, true])
 			const signer = isElsewhere ? await world.open() : world.signer;
 			const publish = async (/** @type {object} */ change) => {
 				await signer.publish([change]);
-				if (isElsewhere) await world.signer.publish([]);
+				if (isElsewhere) await (erasure.erase ? world.signer.tidy() : world.signer.publish([]));
 			};
 			await publish(world.host.put("a", "Beans"));
 			assert(hasStored(world.device, "Maize"));

@@ -688,7 +688,7 @@ async function dropErased(batches, newestOf) {
 /* A host that is restored from a backup may lack batches that it had accepted, and nothing can be signed until it has
  * them again. So the signer keeps its recent batches, and resends them. It keeps no erased text: after a put in one batch
  * and its erasure in the next, the put is only a hash. The host then verifies both batches together, at the second one's
- * checkpoint (node/hosting/batch.h). An erasure on another device takes effect here when this one next publishes. */
+ * checkpoint (node/hosting/batch.h). An erasure on another device takes effect here at the next tidy() or publish(). */
 
 /**
  * @typedef {Checkpoint & {kinds: string}} Position
@@ -794,6 +794,19 @@ export class Signer {
 	/** Sends the recent batches that the host lacks, and tells whether it gained any entries. */
 	resend() {
 		return this.#locked(() => this.#resend());
+	}
+
+	/** Removes old batches, and the text that another device has erased. It signs and sends nothing. */
+	async tidy() {
+		const [{ slots, current = "" }, time] = [await this.#read(), Math.floor(Date.now() / 1000)];
+		const recent = slots[current]?.recent ?? [];
+		if (recent.length === 0) return;
+		const isOld = recent[0].time <= time - RECENT_SECONDS;
+		if (!isOld && (await this.#request("state?held=yes")).size <= recent[recent.length - 1].size) return;
+		await this.#locked(async () => {
+			const { slot, log } = await this.#fetchLog();
+			await this.#prune(slot, log, time);
+		});
 	}
 
 	/**
