@@ -226,8 +226,8 @@ static bool has_change(struct catalog_span changes, enum catalog_change_verb ver
 }
 
 /* The number of the newest amendment with such a change, or 0. */
-uint64_t node_cut_off_find_last(const struct catalog_charter *charter, enum catalog_change_verb verb,
-			  uint32_t log)
+uint64_t node_cut_off_find_last(const struct catalog_charter *charter,
+				enum catalog_change_verb verb, uint32_t log)
 {
 	struct catalog_amendment amendment;
 

@@ -18,15 +18,16 @@
  *   cutoff_consistency: [hash]|null
  * }
  *
- * With held: true, the log may be incomplete.  The answer tells a signer what to send again, and has
- * the fields up to "withdrawn" without "peers", and:
+ * With held: true, the log may be incomplete.  The answer tells a signer what to send again, and
+ * has the fields up to "withdrawn" without "peers", and:
+ *
  *   settled: size                  where the log was last verified at a checkpoint
  *   announced: {size, root}        the largest checkpoint that the node knows
  *   suspension: number             of the last amendment that suspended the member; 0: none
  *
- * With entries: [index], the answer has only "entries": [{index, entry, proof}|null], for as many of
- * the first indices as fit.  The proofs are under the size `since`.  null is an entry that is not
- * stored.
+ * With entries: [index], the answer has only "entries": [{index, entry, proof}|null], for as many
+ * of the first indices as fit.  The proofs are under the size `since`.  null is an entry that is
+ * not stored.
  */
 #ifndef NODE_ANSWER_HOSTED_STATE_H
 #define NODE_ANSWER_HOSTED_STATE_H

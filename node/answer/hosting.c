@@ -160,12 +160,13 @@ static const char *find_loss(const struct node_control_options *options,
 		kept.signed_size = 0;
 	if (catalog_store_begin(options->store, &txn) != 0)
 		return NULL;
-	is_lost = node_hosting_list_get(txn, member->name, &row) == 0 &&
-		  catalog_log_status(txn, member->index, &log) == 0 &&
-		  log.health == CATALOG_LOG_GOOD &&
-		  (log.size < log.target_size ? node_confirm_is_lost(options, member->index)
-					      : log.size < kept.signed_size &&
-							node_confirm_has_log(options, member->index));
+	is_lost =
+		node_hosting_list_get(txn, member->name, &row) == 0 &&
+		catalog_log_status(txn, member->index, &log) == 0 &&
+		log.health == CATALOG_LOG_GOOD &&
+		(log.size < log.target_size ? node_confirm_is_lost(options, member->index)
+					    : log.size < kept.signed_size &&
+						      node_confirm_has_log(options, member->index));
 	is_kept = is_lost && node_custody_describe(options, txn, member->name, &custody) == 0 &&
 		  catalog_value_get_bool(catalog_value_get(custody, member->name), "kept");
 	catalog_store_end(txn);
@@ -178,9 +179,11 @@ struct catalog_value *node_hosting_find_lost_batches(const struct node_control_o
 	struct catalog_value *lost = catalog_map_new();
 
 	for (size_t i = 0; i < catalog_charter_member_count(options->charter); i++) {
-		const struct catalog_member *member = catalog_charter_member_at(options->charter, i);
-		const char *key =
-			member->standing == CATALOG_STANDING_MEMBER ? find_loss(options, member) : NULL;
+		const struct catalog_member *member =
+			catalog_charter_member_at(options->charter, i);
+		const char *key = member->standing == CATALOG_STANDING_MEMBER
+					  ? find_loss(options, member)
+					  : NULL;
 
 		if (key != NULL)
 			catalog_map_named(&lost, member->name, catalog_value_new_string(key));

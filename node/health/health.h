@@ -14,10 +14,10 @@ struct node_health {
 	const struct catalog_charter *charter; /* NULL: unknown */
 	/* fedcatd's responses to the requests of these names; NULL if one failed. */
 	const struct catalog_value *status, *member, *revoked, *harvests;
-	const struct catalog_value *lost_keys; /* node/hosting/lost.h; NULL: unknown */
+	const struct catalog_value *lost_keys;    /* node/hosting/lost.h; NULL: unknown */
 	const struct catalog_value *lost_batches; /* node/answer/hosting.h; likewise */
-	size_t with_node;                      /* node_trust_count_with_node() */
-	const char *awaited;                   /* node_confirm_awaited(); may be NULL */
+	size_t with_node;                         /* node_trust_count_with_node() */
+	const char *awaited;                      /* node_confirm_awaited(); may be NULL */
 	const char *passphrase; /* why its file does not open the keys; NULL or "": it does */
 	bool omits_events;      /* the log level is below info */
 	bool lacks_contact;     /* public-url is set, but operator-contact is not */

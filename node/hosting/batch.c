@@ -450,10 +450,9 @@ static int record_publication(const struct review *review, struct catalog_txn *t
 {
 	struct catalog_value *record =
 		node_publication_describe(review->batch->request, "via", "", "");
-	int r = record == NULL
-			? -ENOMEM
-			: node_publication_add(txn, review->member->index, review->start,
-					       review->after.size, record);
+	int r = record == NULL ? -ENOMEM
+			       : node_publication_add(txn, review->member->index, review->start,
+						      review->after.size, record);
 
 	catalog_value_free(record);
 	return r;

@@ -4,14 +4,14 @@
  * a log as forked or broken.
  *
  * A restored host may lack batches that it had accepted.  Their signer cannot always send them as
- * they were.  For example, it has put a listing in one batch and erased it in the next, so the first
- * batch has a hash for a current listing, and verifies only together with the second.  A bundle may
- * therefore be a range of the log (catalog/ledger/chunk/submission.h) in these cases:
+ * they were.  For example, it has put a listing in one batch and erased it in the next, so the
+ * first batch has a hash for a current listing, and verifies only together with the second.  A
+ * bundle may therefore be a range of the log (catalog/ledger/chunk/submission.h) in these cases:
  *
  *   Checkpoint   Sender       Rule
- *   known here   anybody      It must reach the checkpoint, where the view shows that no hash hides
- *                             a current entry.  The host's limits do not apply, as with a peer.
- *   known here   the member   It may also stop earlier, and replace entries whose gaps are unchecked.
+ *   known here   anybody      It must reach the checkpoint, whose view shows that no hash hides a
+ *                             current entry.  The host's limits do not apply, as with a peer.
+ *   known here   the member   It may also stop earlier, and replace entries with unchecked gaps.
  *   new          the member   It must reach the checkpoint, and pass the checks of a new batch.
  *
  * So a stranger can add only what the member has announced, leaves no unchecked gap, and removes
@@ -58,8 +58,9 @@ struct node_hosting_batch {
 	/* Whether no peer has the entries that a log lacks.  Likewise; only asked of a resend. */
 	bool (*is_lost)(const struct node_control_options *arg, uint32_t member);
 	const struct node_control_options *confirm_arg;
-	/* The member sends entries again.  It says so with is_resend if the caller has authenticated
-	 * it, and otherwise with the header of node/hosting/authorization.h, which may be NULL. */
+	/* The member sends entries again.  It says so with is_resend if the caller has
+	 * authenticated it, and otherwise with the header of node/hosting/authorization.h, which
+	 * may be NULL. */
 	bool is_resend;
 	const char *authorization;
 	int64_t now_s;

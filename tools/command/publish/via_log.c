@@ -122,7 +122,8 @@ static int write_bundle(const struct tools_via_log *log, struct catalog_txn *txn
 	struct catalog_buffer wire = {0};
 	uint32_t index = log->member->index;
 	size_t plain = 0;
-	int r = catalog_bundle_writer_new(catalog_charter_federation(log->charter), bundle, &writer);
+	int r = catalog_bundle_writer_new(catalog_charter_federation(log->charter), bundle,
+					  &writer);
 
 	if (r == 0)
 		r = catalog_bundle_write_head(writer, index, note, bundle);
@@ -173,8 +174,8 @@ int tools_via_log_range(const struct tools_via_log *log, const char *note, uint6
 
 	if (r == 0)
 		r = write_bundle(log, snapshot.txn,
-				 (struct catalog_span){(const uint8_t *)note, strlen(note)}, size, at,
-				 ret_bundle);
+				 (struct catalog_span){(const uint8_t *)note, strlen(note)}, size,
+				 at, ret_bundle);
 	return end(log, &snapshot, r, ret_error);
 }
 

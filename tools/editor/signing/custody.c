@@ -114,8 +114,9 @@ const char *editor_custody_explain(int r, const struct node_error *error)
 	if (r != -EPERM)
 		return NULL;
 	if (node_error_is(error, NODE_CUSTODY_ENTRIES_LOST))
-		return NODE_WORDS("The host has lost some of your earlier changes. Ask its operator "
-				  "to restore them, or replace the key.");
+		return NODE_WORDS(
+			"The host has lost some of your earlier changes. Ask its operator "
+			"to restore them, or replace the key.");
 	if (node_error_is(error, NODE_CUSTODY_TOO_MANY_BATCHES))
 		return NODE_WORDS("Your institution has reached the host's daily limit for "
 				  "publishing. Try again after midnight UTC.");

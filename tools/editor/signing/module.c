@@ -86,8 +86,8 @@ static int get_state(struct editor_request *request)
 	else if (*indices != '\0')
 		r = ask_entries(request, indices, since, &state);
 	else if (editor_request_query(request, "held")[0] != '\0')
-		r = editor_signing_ask(request, catalog_map_of("held", catalog_value_new_bool(true)),
-				       &state);
+		r = editor_signing_ask(
+			request, catalog_map_of("held", catalog_value_new_bool(true)), &state);
 	else
 		r = editor_signing_state(request, since, &state);
 	return r == 0 ? editor_signing_send(request, state) : editor_signing_send_error(request, r);
