@@ -1,5 +1,5 @@
 # Benchmarks: built with everything, run by hand.
-EXTRA_DIST += %D%/bench_crawler
+EXTRA_DIST += %D%/bench_crawler %D%/bench_import
 EXTRA_DIST += %D%/bench_asking %D%/bench_feed %D%/bench_languages %D%/bench_proxies %D%/bench_publish %D%/inventory.py
 EXTRA_DIST += %D%/asking.py %D%/bench_requests %D%/bench_soak %D%/bench_source %D%/faceted.py %D%/servers.py
 EXTRA_DIST += %D%/bench_pages %D%/bench_searchable %D%/bench_sync %D%/leaks.py %D%/meaning.py
