@@ -1,4 +1,4 @@
-/* Bytes as what a host receives: the records of a batch, and an Authorization header. */
+/* Bytes as what a host receives: the records of a batch or a range, and an Authorization header. */
 #include <assert.h>
 #include <errno.h>
 #include <stdlib.h>
@@ -28,6 +28,25 @@ static void read_batch(struct catalog_span bytes)
 	catalog_submission_free(submission);
 }
 
+static void read_range(struct catalog_span bytes)
+{
+	struct catalog_submission *range = NULL;
+	const char *why = NULL;
+	int r = catalog_submission_new_range(bytes, &range, &why);
+
+	assert(r == 0 || ((r == -EBADMSG || r == -E2BIG) && why != NULL));
+	if (r != 0)
+		return;
+	assert(range->from < range->to && range->to <= range->size);
+	assert(range->count <= CATALOG_SUBMISSION_RANGE_MAX);
+	for (size_t i = 0; i < range->count; i++) {
+		assert(range->indices[i] >= (i == 0 ? range->from : range->indices[i - 1] + 1));
+		assert(range->indices[i] < range->to);
+		assert(!catalog_submission_spans(range, range->indices[i]));
+	}
+	catalog_submission_free(range);
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	static const struct catalog_hash federation;
@@ -48,6 +67,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		memcpy(copy + size - sizeof sum.bytes, sum.bytes, sizeof sum.bytes);
 	}
 	read_batch((struct catalog_span){copy, size});
+	read_range((struct catalog_span){copy, size});
 	free(copy);
 	return 0;
 }
