@@ -3,7 +3,6 @@
 #include <errno.h>
 #include <stdio.h>
 
-#include "catalog/ledger/log/view_kept.h"
 #include "catalog/ledger/publish/prover.h"
 #include "tests/sim/listings.h"
 #include "tests/sim/relay.h"
@@ -76,8 +75,7 @@ static void test_receipts_while_listings_are_added(void **state)
 	assert_int_equal(count_postponed_receipts(), 0);
 }
 
-/* The erased versions arrive as hashes, so the node cannot follow that row back.  This affects only
- * the few listings whose proofs hash the row. */
+/* The erased versions arrive as hashes, so the node cannot follow these rows back. */
 static void test_receipts_after_a_changed_listing_is_erased(void **state)
 {
 	(void)state;
@@ -85,7 +83,10 @@ static void test_receipts_after_a_changed_listing_is_erased(void **state)
 	listings_put(0, 0, 0, LISTINGS / 2, 4);
 	listings_put(0, 0, 0, 20, 5);
 	listings_erase(0, 3);
-	assert_in_range(count_postponed_receipts(), 0, CATALOG_VIEW_KEPT_ABOVE - 1);
+	listings_put(0, 0, LISTINGS, 20, 5);
+	for (unsigned i = LISTINGS; i < LISTINGS + 20; i++)
+		listings_erase(0, i);
+	assert_int_equal(count_postponed_receipts(), 0);
 }
 
 static void test_receipts_after_a_chunk_ends_at_a_missed_checkpoint(void **state)
