@@ -20,6 +20,7 @@
 #include "tools/command/search/item.h"
 #include "tools/command/output.h"
 #include "tools/command/progress.h"
+#include "tools/harvest/idset.h"
 
 struct export
 {
@@ -31,6 +32,8 @@ struct export
 	char title[CATALOG_CHARTER_TITLE_BYTES_MAX + 1];
 	char uri[sizeof "urn:fedcat:" + CATALOG_HASH_HEX_BYTES]; /* of the catalogue */
 	uint64_t written, total; /* total: 0 if unknown */
+	char member[CATALOG_MEMBER_NAME_BYTES_MAX + 1]; /* of the last listing */
+	struct tools_idset ids;                         /* of that member's listings so far */
 	struct catalog_buffer text;
 	struct tools_progress progress;
 };
@@ -60,15 +63,31 @@ static int out_of_memory(const struct export *export)
 	return tools_call_fail(export->call, TOOLS_EXIT_FAILED, "out of memory");
 }
 
+/* Each page is a new snapshot, so a listing that changes during the export comes again at the end
+ * of its member's log.  Returns 0, -EEXIST for such a repetition, or -ENOMEM. */
+static int remember_id(struct export *export, const char *member, const char *id)
+{
+	if (strcmp(member, export->member) != 0) {
+		tools_idset_close(&export->ids);
+		(void)snprintf(export->member, sizeof export->member, "%s", member); /* it fits */
+	}
+	return tools_idset_has(&export->ids, id) ? -EEXIST : tools_idset_add(&export->ids, id);
+}
+
 /* Write one page of the node's.  Returns 0 or an exit status. */
 static int write_items(struct export *export, const struct catalog_value *items)
 {
 	for (size_t i = 0; i < catalog_value_count(items); i++) {
 		const struct catalog_value *said = catalog_value_at(items, i, NULL);
+		const char *member = catalog_value_get_text(said, "member");
 		struct tools_item item;
-		int r = tools_item_read(export->status, said, catalog_value_get_text(said, "member"),
-					&item);
+		int r = remember_id(export, member, catalog_value_get_text(said, "id"));
 
+		if (r == -EEXIST)
+			continue;
+		if (r != 0)
+			return out_of_memory(export);
+		r = tools_item_read(export->status, said, member, &item);
 		if (r == -EBADMSG)
 			return tools_call_fail(export->call, TOOLS_EXIT_FAILED,
 					       "unexpected response from the node; check that "
@@ -85,8 +104,7 @@ static int write_items(struct export *export, const struct catalog_value *items)
 			tools_terminal_print(&export->call->err,
 					     "fedcat: skipped %s/%s, which cannot be converted; "
 					     "--format native includes it\n",
-					     catalog_value_get_text(said, "member"),
-					     catalog_value_get_text(said, "id"));
+					     member, catalog_value_get_text(said, "id"));
 	}
 	return flush(export);
 }
@@ -251,6 +269,7 @@ int tools_command_export_run(const struct tools_call *call)
 	status = path == NULL || strcmp(path, "-") == 0 ? write_all(&export)
 							: write_file(&export, path);
 	catalog_buffer_close(&export.text);
+	tools_idset_close(&export.ids);
 	catalog_value_free(export.status);
 	node_client_close(export.client);
 	return status;
