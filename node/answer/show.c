@@ -155,6 +155,8 @@ static int make_show(const struct catalog_member *member, struct catalog_value *
 	catalog_map_value(&fields, "checkpoint", checkpoint_of(verify, note));
 	catalog_map_bool(&fields, "verified", verify->verified);
 	catalog_map_text(&fields, "verification", verify->sentence);
+	if (verify->is_pending)
+		catalog_map_bool(&fields, "verification_pending", true);
 	if (shares_page)
 		catalog_map_bool(&fields, "shares_landing_page", true);
 	node_evidence_fields(&fields, public_url, member->name, id);

@@ -69,13 +69,16 @@ static int check_note(struct catalog_txn *txn, const struct catalog_charter *cha
 	char held[NODE_VERIFY_NUMBER_BYTES], target[NODE_VERIFY_NUMBER_BYTES];
 	struct catalog_log_status status;
 	size_t before = note->len;
+	bool is_arriving;
 	int r = catalog_log_status(txn, member->index, &status);
 
 	if (r != 0)
 		return r;
 	node_verify_number(status.size, held);
 	node_verify_number(status.target_size, target);
+	is_arriving = status.health == CATALOG_LOG_GOOD && status.size < status.target_size;
 	r = catalog_log_checkpoint_held(txn, member->index, note);
+	verify->is_pending = is_arriving && r == -ENOENT;
 	if (r == -ENOENT)
 		return say(verify, false,
 			   "not verified yet: received %s of %s entries of %s (%s), and no "
@@ -99,6 +102,7 @@ static int check_note(struct catalog_txn *txn, const struct catalog_charter *cha
 	if (verify->checkpoint.size > status.size)
 		return -EIO;
 	if (index >= verify->checkpoint.size) {
+		verify->is_pending = is_arriving;
 		node_verify_number(verify->checkpoint.size, target);
 		return say(verify, false,
 			   "not verified yet: the latest complete checkpoint of %s (%s) covers %s "

@@ -16,6 +16,7 @@
 /* What came of it. */
 struct node_verify {
 	bool verified;
+	bool is_pending;                      /* not verified only because entries are missing */
 	bool has_checkpoint;                  /* a checkpoint that covers the entry is held */
 	struct catalog_checkpoint checkpoint; /* what it says, when has_checkpoint and signed */
 	char sentence[NODE_VERIFY_BYTES];     /* for people; it numbers entries from 1 */

@@ -104,7 +104,7 @@
 	"|null,terms:" TERMS "|null,listing:map|null,"                                             \
 	"reason:text|null,entry:{index:int,time:text,prev:int|null},checkpoint:{size:int,"         \
 	"root:text,note:text}|null,verified:bool,verification:text,"                               \
-	"shares_landing_page?:bool," PROOF "}"
+	"verification_pending?:bool,shares_landing_page?:bool," PROOF "}"
 
 #define HISTORY_SHAPE                                                                              \
 	"{member:text,id:text,versions:[{entry:int,time:text,state:text,reason:text|null,"         \

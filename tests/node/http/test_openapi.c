@@ -168,6 +168,7 @@ static void check_seen(const struct catalog_value *schema, const char *where)
 		"/api/v1/search/partial", "/api/v1/search/index_missing",
 		"/feed.json/_fedcat/not_understood", "/api/v1/search/others",
 		"/api/v1/search/searched", "/api/v1/search/untranslated", "/api/v1/search/hits/*/copies",
+		"/api/v1/listings/{member}/{id}/verification_pending", /* see test_bundle.sh */
 		"/api/v1/listings/{member}/{id}/shares_landing_page", "/api/v1/coverage/unplaced"};
 	const struct catalog_value *properties = catalog_value_get(schema, "properties");
 	const struct catalog_value *items = catalog_value_get(schema, "items");

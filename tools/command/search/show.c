@@ -435,6 +435,11 @@ static void show_proof(const struct page *page, const struct catalog_value *answ
 		show_words(page, "Checkpoint", words);
 	}
 	tools_terminal_cell(page->terminal, TOOLS_TERMINAL_DIM, "Verified", LABEL_COLUMNS);
+	if (catalog_value_get_bool(answer, "verification_pending")) {
+		tools_terminal_wrap(page->terminal, TOOLS_TERMINAL_PLAIN,
+				    catalog_value_get_text(answer, "verification"), LABEL_COLUMNS);
+		return;
+	}
 	tools_terminal_text(page->terminal, good ? TOOLS_TERMINAL_GOOD : TOOLS_TERMINAL_BAD,
 			    good ? "yes" : "NO");
 	tools_terminal_print(page->terminal, good ? ", checked on this machine\n" : ": ");
@@ -633,6 +638,11 @@ static int show_local(const struct tools_call *call, const char *name)
 		status = tools_call_ask(call, client, tools_call_request("status"), &about);
 	if (status == 0)
 		status = print(call, about, answer, NULL);
+	if (status == 0 && catalog_value_get_bool(answer, "verification_pending"))
+		status = tools_call_fail_code(
+			call, -EAGAIN,
+			&(struct node_error){.text = "cannot verify this listing yet: its member's "
+						     "log is still arriving; try again later"});
 	if (status == 0 && !catalog_value_get_bool(answer, "verified"))
 		status = tools_call_fail(call, TOOLS_EXIT_UNVERIFIED,
 					 "verification of this listing failed; do not rely on it");

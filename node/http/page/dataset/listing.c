@@ -336,7 +336,7 @@ static void add_common(struct node_page *page, const struct node_listing_answers
 	node_view_copy(
 		node_names_add_member(page, view, "owner", catalog_value_get_text(member, "name")),
 		catalog_value_get(answers->member, "details"), "other_title");
-	node_view_copy(view, show, "id verified");
+	node_view_copy(view, show, "id verified verification_pending");
 	(void)snprintf(file_id, sizeof file_id, "%s", catalog_value_get_text(show, "id"));
 	node_http_reply_file_id(file_id);
 	node_view_text(view, "file_id", file_id);
