@@ -122,6 +122,7 @@ jq -e '.logs[0].from == 0' out >/dev/null || fail "the bundle begins within what
 listings mirror >before.jsonl
 head -c -2000 since >most
 bundle 8 import most --dir mirror
+says out "the replacement of the log of nbs is unfinished; erasures may already have been applied"
 listings mirror | cmp - before.jsonl || fail "an unfinished replacement has changed the listings"
 fedcat backup saved --dir mirror >out || fail "backup: $(cat out)"
 spooled() { "$top_builddir/tests/cli/flip" "$(dirname "$(find "$1" -name data.mdb)")" spooled; }
@@ -158,6 +159,34 @@ bundle 0 import rotated --dir mirror
 says out "6 new entries"
 fedcat charter submit federation/charter --dir mirror >out 2>err && fail "takes another federation's charter"
 says err "another federation"
+
+# A listing of a change that has arrived in part cannot be verified yet, which is no failure.
+lines 6 1500 >some.jsonl
+fedcat publish some.jsonl --dir alone/one >out 2>&1 || fail "publishing alone: $(cat out)"
+bundle 0 export more --since rotated --dir alone/one
+head -c -200 more >part
+bundle 8 import part --dir mirror
+code=0
+fedcat show one/rice-6 --dir mirror >out 2>err || code=$?
+[ "$code" -eq 1 ] || fail "show ended with $code: $(cat out err)"
+says err "still arriving; try again later"
+fedcat show one/rice-6 --json --dir mirror 2>err | jq -e '.verification_pending and .verified == false' >/dev/null || fail "not pending"
+fedcat show one/rice-1 --json --dir mirror | jq -e '.verified and .verification_pending == null' >/dev/null || fail "pending"
+
+# An export has each listing once, even if it changes meanwhile. The first page overfills the pipe.
+mv mirror "$(dir late)"
+start late
+get late /listing/one/rice-6 >out
+says out "cannot be verified yet"
+! grep -q "could not be verified" out || fail "the page reports a failure"
+bundle 0 import more --dir "$(dir late)"
+lines 1 1500 rye >some.jsonl
+fedcat publish some.jsonl --dir alone/one >out 2>&1 || fail "publishing alone: $(cat out)"
+bundle 0 export changed --since more --dir alone/one
+listings "$(dir late)" | { read -r line && bundle 0 import changed --dir "$(dir late)" && printf '%s\n' "$line" && cat; } >during
+jq -se 'length == 1500 and (map(.id) | unique | length) == 1500' during >/dev/null || fail "exported $(wc -l <during) lines"
+says during "Rice rye in county 1500"
+stop late
 
 # A fedcatd that runs takes it and tells its peers.
 start uni

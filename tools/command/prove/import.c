@@ -164,6 +164,8 @@ static struct catalog_value *list_replaced(const struct import *import)
 	return list;
 }
 
+#define UNFINISHED "erasures may already have been applied, which hides their listings"
+
 static int send_items(struct import *import)
 {
 	struct catalog_value *request, *answer = NULL;
@@ -191,6 +193,11 @@ static int send_items(struct import *import)
 	if (!tools_interrupt_came())
 		return 0;
 	tools_progress_clear(&import->bar);
+	for (size_t i = 0; i < catalog_charter_member_count(import->charter); i++)
+		if (import->file->replacements[i] == REPLACING)
+			return tools_call_fail(import->call, TOOLS_EXIT_INTERRUPTED,
+					       "interrupted while replacing a log; " UNFINISHED
+					       "; repeat the command");
 	return tools_call_fail(
 		import->call, TOOLS_EXIT_INTERRUPTED,
 		"interrupted; the imported entries are kept; repeat the command to resume");
@@ -389,9 +396,16 @@ static enum tools_exit report_member(const struct import *import, const struct f
 	uint64_t held = catalog_value_get_count(log, "entries");
 	enum tools_exit status = TOOLS_EXIT_OK;
 
-	/* A bundle has the checkpoint of a log even if it has none of its entries. */
-	if (!brought->lacks && !brought->is_spanned && brought->word == NULL && !file->is_damaged &&
-	    brought->size > held && strcmp(catalog_value_get_text(log, "state"), "partial") == 0) {
+	if (file->replacements[member] != NOT_REPLACED && brought->size > held) {
+		warn(import, file, problems,
+		     "the replacement of the log of %s is unfinished; " UNFINISHED
+		     "; import the whole bundle",
+		     name);
+		status = TOOLS_EXIT_NOT_FOUND;
+	} else if (!brought->lacks && !brought->is_spanned && brought->word == NULL &&
+		   !file->is_damaged && brought->size > held &&
+		   strcmp(catalog_value_get_text(log, "state"), "partial") == 0) {
+		/* A bundle has the checkpoint of a log even if it has none of its entries. */
 		warn(import, file, problems,
 		     "the log of %s has %" PRIu64 " entries, but this node has only %" PRIu64
 		     "; import the earlier bundles",
