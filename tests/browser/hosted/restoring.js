@@ -136,6 +136,21 @@ const steps = {
 		await scene.publish("mwanza");
 		await scene.expect(["likoma", "mwanza"]);
 	},
+
+	async "another browser publishes before a lost batch is resent"(scene) {
+		const { phone, user } = scene;
+		await backUp(scene.federation);
+		await scene.publish("chitipa");
+		await scene.restore();
+		await phone.page.context().clearCookies();
+		await signIn(phone, scene.editor);
+		await scene.publish("rumphi", phone);
+		await scene.prepare("ntcheu");
+		await user.press(PUBLISH);
+		await scene.see(user, "diverged", refusal("diverged"));
+		assert.match(await user.text(), /remove the key from this browser.*including erasures/s);
+		await scene.expect(["rumphi"]);
+	},
 };
 
 run(Restores, "restoring", async (scene) => {

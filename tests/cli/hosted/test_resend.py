@@ -185,6 +185,24 @@ def test_more_than_one_bundle() -> None:
     expect("large-1", "large-599", "small-0", absent="large-0")
 
 
+def test_another_device_publishes_first() -> None:
+    """The host's new history is shorter than the lost one, as long, or longer."""
+    for count in 1, 3, 9:
+        old, new = f"old{count}", f"new{count}"
+        fedcat(old, "init", "--charter", "federation/host/charter", "--key", "federation/firm/member.key")
+        back_up()
+        publish(f"lost{count}", 3, device=old)
+        lose()
+        publish(f"won{count}", count)
+        for options in (), ("--force-new-log",):
+            refusal = publish("blocked", 1, *options, device=old, status=4)
+            assert "'fedcat init --key', and repeat the lost changes, including erasures" in refusal, refusal
+        assert f"lost{count}-2" in "".join(fedcat(old, "changes").splitlines()[-3:])
+        fedcat(new, "init", "--charter", "federation/host/charter", "--key", f"federation/{old}/member.key")
+        publish(f"lost{count}", 3, device=new)
+        expect(f"won{count}-0", f"lost{count}-2", absent="blocked-0")
+
+
 def records(log: Log, start: int, *hashed: int, end: int = 0) -> Records:
     """The checkpoint, and a chunk for each entry from start on. Some entries are only hashes."""
     return [(b"H", struct.pack(">I", log.index) + log.note())] + [
@@ -260,7 +278,8 @@ def main() -> None:
         # A restored host would otherwise wait for a node of this member.
         host.accept(ngo.add(MEMBER, "details", {"host": "host", "interval": 90}).batch())
         for test in (test_peers_have_the_batch, test_two_restores_and_force_new_log, test_erasures,
-                     test_batches_whose_response_was_lost, test_a_second_device, test_more_than_one_bundle):
+                     test_batches_whose_response_was_lost, test_a_second_device, test_more_than_one_bundle,
+                     test_another_device_publishes_first):
             print(test.__name__, flush=True)
             test()
         peer.stop()

@@ -256,7 +256,7 @@ scenario("a second device is faster", async (world) => {
 
 scenario("a second device's checkpoint needs a consistency proof", async (world) => {
 	await (await world.open()).publish([world.host.put("y")]);
-	for (const [code, proof] of [["no-proof", null], ["fork", []], ["fork", ["00".repeat(32)]]]) {
+	for (const [code, proof] of [["no-proof", null], ["diverged", []], ["diverged", ["00".repeat(32)]]]) {
 		world.lie((state) => (state.consistency = proof));
 		await refuses(world.publish("x"), code);
 	}
@@ -264,12 +264,12 @@ scenario("a second device's checkpoint needs a consistency proof", async (world)
 	assert.equal((await world.publish("x")).size, 12);
 });
 
-for (const ids of [["y", "z"], ["x", "y", "z"]])
+for (const ids of [["y"], ["y", "z"], ["x", "y", "z"]])
 	scenario(`the host shows another history, with ${ids}`, async (world) => {
 		const note = world.host.note;
 		world.host = world.host.earlier(1);
 		await (await world.open()).publish(ids.map((id) => world.host.put(id)));
-		await refuses(world.publish("x"), "fork");
+		await refuses(world.publish("x"), "diverged");
 		world.nodes.b = () => new Response(note);
 		if (ids.length === 2) await refuses((await world.open()).publish([world.host.put("x")]), "fork");
 	});

@@ -898,10 +898,14 @@ export class Signer {
 		check(Object.hasOwn(slots, state.key), "wrong-key");
 		const slot = slots[state.key];
 		const [{ last, pending }, log] = [slot, await rebuild(slot.key, state)];
-		check(!last || state.size >= last.size, "host-behind");
+		if (last && state.size < last.size) {
+			// A log that is merely behind ends where one of our batches ends, or outside them.
+			const batch = slot.recent?.find(({ from, size }) => from < state.size && state.size <= size);
+			throw new SignerError(log.isOurs && batch && !isSame(batch, state) ? "diverged" : "host-behind");
+		}
 		// Until a key has signed, the log is empty or ends at the cut-off where that key replaced another.
 		check(log.isOurs || isSame(state, last ?? state.cutoff), "bad-state");
-		check(!last || (await this.#extends(state, last)), "fork");
+		check(!last || (await this.#extends(state, last)), "diverged");
 		for (const known of [last, pending])
 			check(!isSame(state, known) || known?.kinds === log.position.kinds, "bad-state");
 
