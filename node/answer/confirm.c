@@ -324,6 +324,8 @@ void node_confirm_field(struct catalog_value **fields, const struct node_control
 	look(options, &confirm);
 	if (look_for_lost(options, &held, &had) == -ENODATA || is_superseded)
 		confirm.is_confirmed = false;
+	if (!confirm.is_confirmed && options->dir != NULL) /* gossip may not have reported yet */
+		confirm.is_recovering |= node_recovery_is_marked(options->dir);
 	inner = catalog_map_new();
 	catalog_map_bool(&inner, "confirmed", confirm.is_confirmed);
 	catalog_map_count(&inner, "answered", confirm.answered);
