@@ -19,21 +19,23 @@ from signing import MEMBER, PUT, SEED, WITHDRAW, Log, pack, tree_path, tree_root
 
 MEMBERS = ["host", "peer", "firm", "ngo"]
 Records = list[tuple[bytes, bytes]]
+Status = int | tuple[int, ...]
 
 
 def log_of(node: Node, member: str = "firm") -> Any:
     return node.status()["members"][MEMBERS.index(member)]
 
 
-def via(*words: str, device: str = "firm", status: int = 0) -> str:
+def via(*words: str, device: str = "firm", status: Status = 0) -> str:
     url = f"http://{host.addresses['http']}"
     done = subprocess.run(["fedcat", *words, "--via", url, "--dir", f"federation/{device}"],
                           text=True, capture_output=True, check=False)
-    assert done.returncode == status, done
+    assert done.returncode in (status if isinstance(status, tuple) else (status,)), done
     return " ".join((done.stdout + done.stderr).split())
 
 
-def publish(word: str, count: int = 1, *options: str, padding: int = 1, device: str = "firm", status: int = 0) -> str:
+def publish(word: str, count: int = 1, *options: str, padding: int = 1, device: str = "firm",
+            status: Status = 0) -> str:
     chance = random.Random(SEED)
     Path("new.jsonl").write_text("".join(json.dumps({"id": f"{word}-{i}", "listing": {
         "title": {"en": f"{word} {i}"}, "description": {"en": chance.randbytes(padding).hex()}}}) + "\n"
@@ -158,7 +160,7 @@ def test_batches_whose_response_was_lost() -> None:
     announced = newest()
     file.write_text(acknowledged)
     restore()
-    assert "nothing was discarded" in publish("forced", 1, "--force-new-log", status=7)
+    assert "nothing was discarded" in (refusal := publish("forced", 1, "--force-new-log", status=7)), refusal
     connect(announced)
     assert "Discarded" not in publish("forced", 1, "--force-new-log")
     expect("unanswered-0", "forced-0")
@@ -195,7 +197,8 @@ def test_another_device_publishes_first() -> None:
         lose()
         publish(f"won{count}", count)
         for options in (), ("--force-new-log",):
-            refusal = publish("blocked", 1, *options, device=old, status=4)
+            # Only some proofs of a longer history reveal the difference.  The others just fail to verify.
+            refusal = publish("blocked", 1, *options, device=old, status=(4, 6) if count > 3 else 4)
             assert "'fedcat init --key', and repeat the lost changes, including erasures" in refusal, refusal
         assert f"lost{count}-2" in "".join(fedcat(old, "changes").splitlines()[-3:])
         fedcat(new, "init", "--charter", "federation/host/charter", "--key", f"federation/{old}/member.key")
