@@ -72,7 +72,7 @@ libnode_a_SOURCES = \
 	%D%/source/evidence.c %D%/source/evidence.h \
 	%D%/source/description.c %D%/source/description.h \
 	%D%/source/layout.c %D%/source/layout.h \
-	%D%/source/plan/layout_apply.c \
+	%D%/source/plan/layout_apply.c %D%/source/plan/layout_convert.c \
 	%D%/source/layout_codec.c \
 	%D%/source/plan/layout_plan.c %D%/source/plan/plan.h %D%/source/plan/plan_state.h \
 	%D%/source/plan/plan_answers.c %D%/source/plan/layout_changes.c %D%/source/plan/plan_columns.c \

@@ -26,6 +26,7 @@
 #include "node/source/forgotten.h"
 #include "node/source/layout.h"
 #include "node/source/plan/on_request.h"
+#include "node/source/plan/plan.h"
 #include "node/source/plan/shape.h"
 
 #define SOURCES_MAX        200
@@ -83,9 +84,12 @@ static const struct node_parameter layout_fields[NODE_PARAMETERS_MAX] = {
 	{"positions", CATALOG_VALUE_MAP, OPTIONAL, 0},
 	{"several", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 	{"grouped", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+	/* Only layouts that are yet to be converted have these three. */
 	{"states_language", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 	{"states_open", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 	{"states_fees", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+	{"on_request", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+	{"old_rules", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 	{"version", CATALOG_VALUE_INT, OPTIONAL, 0},
 	{"currency", CATALOG_VALUE_STRING, OPTIONAL, NODE_LAYOUT_CURRENCY_BYTES_MAX},
 	{"open", CATALOG_VALUE_BOOL, OPTIONAL, 0},
@@ -132,7 +136,7 @@ static int check_layout(const struct catalog_value *layout, struct node_error *e
 	int r = check_fields("layout", layout_fields, layout, error);
 	unsigned row;
 
-	if (r == 0 && catalog_value_get_count(layout, "version") > NODE_LAYOUT_VERSION_MAX)
+	if (r == 0 && catalog_value_get_count(layout, "version") > NODE_LAYOUT_VERSION)
 		return node_error_set(error, -EINVAL,
 				      "layout: a newer release saved it; upgrade fedcat");
 	if (r == 0 && heading_row[0] != '\0' && node_shape_heading_row(heading_row, &row) != 0)
@@ -462,8 +466,6 @@ static struct catalog_value *complete(const struct node_control_options *options
 			catalog_map_named(&settings, key, catalog_value_clone(value));
 	}
 	keep_mapping(old, &settings);
-	node_on_request_cover_fees(old, &settings);
-	node_on_request_spare_open(old, &settings);
 	/* An applicant's drafts can be published in any order, so no source is the first. */
 	if (options->member->index == NODE_ACTING_APPLICANT_LOG)
 		is_bare = false;
@@ -492,6 +494,8 @@ static int select_source(const struct node_control_options *options, struct cata
 				       complete(options, source->all, request, status.live));
 	if (r == 0)
 		r = check(source->settings, error);
+	if (r == 0 && (r = node_layout_convert(source->settings)) == 0) /* as in an older draft */
+		r = node_on_request_mark_layout(source->settings);
 	return r != 0 ? r : check_change(options, txn, source, error);
 }
 

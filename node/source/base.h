@@ -23,7 +23,6 @@ struct node_base_source {
 	uint8_t key[16];
 	const struct catalog_value *defaults; /* borrowed; may be NULL */
 	uint64_t defaults_hash;
-	unsigned version; /* of the layout */
 };
 
 enum node_base_key {

@@ -264,8 +264,7 @@ bool node_layout_gives(const struct catalog_value *layout, const char *property)
 
 bool node_layout_has_old_rules(const struct catalog_value *layout)
 {
-	return node_layout_is_closed(layout) && node_layout_gives(layout, "title") &&
-	       catalog_value_get_count(layout, "version") < NODE_LAYOUT_VERSION_MAX;
+	return catalog_value_get_bool(layout, "old_rules") && node_layout_gives(layout, "title");
 }
 
 bool node_layout_withholds(const struct catalog_value *layout)

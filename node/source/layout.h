@@ -3,8 +3,10 @@
  * A layout is stored and reported as a map, all of whose members are optional:
  *
  *   sheet, encoding, date_order, language, mapping, rows   as the reader's options
- *   states_language, states_open, states_fees              likewise; release 0.7.0 set none
- *   version, currency                                      likewise; release 0.8.0 set neither
+ *   currency                                               likewise
+ *   on_request   the source's default restricts access (plan/on_request.h)
+ *   version      NODE_LAYOUT_VERSION; an earlier one is converted when it is loaded
+ *   old_rules    see below
  *   sheets, known_sheets, heading_row, group               see shape.h
  *   several, grouped, open, lost, waiting                  see struct node_layout
  *   columns, headings, positions   {KEY: ...}; see struct node_layout_column
@@ -20,20 +22,13 @@
  * {"private": ["class=Secret"]}, "meanings": {"values": {"class": {"Paid": {"access":
  * "request"}}}}} publishes titles, leaves out secret rows, and offers paid ones on request.
  *
- * A source keeps the rules by which it was first read, so that an unchanged file signs nothing. Any
- * further change of these rules raises `version`, and gets no switch of its own:
- *
- *   absent   the rules of release 0.8.0
- *   2        a fee has its heading's unit or tax note, is rounded as shown, and can be "Free";
- *            it does not keep the default terms from its row
- *   3        a cell is converted whole or kept as written, and never changes another's meaning;
- *            proposed headings help to find the heading row; "Not for sale" holds its row
- *
- * Every new source of tables stores the latest version, and the answer `rules` (plan.h) moves an
- * older one to it.  A release refuses a version that it does not know.
+ * Every table is read with the current rules, and each base records their number (base.h).  A
+ * layout has `old_rules` if it was saved before version 3, or has adopted listings.  A listing
+ * whose base is missing or older then changes only after a `rules` question, so an unchanged file
+ * signs nothing.
  *
  * Only the planner (plan.h) changes a layout, in its decoded form.  Invariants:
- *   - Decoding and encoding changes nothing, so an upgrade rewrites no source.
+ *   - Decoding and encoding changes nothing.
  *   - At most one column is the visibility column.
  *   - `meanings` has no text of a published column, because an erasure would not reach it.
  *
@@ -47,7 +42,7 @@
 #include "node/source/description.h"
 
 #define NODE_LAYOUT_KEY_BYTES          (CATALOG_HEADING_BYTES_MAX + 12)
-#define NODE_LAYOUT_VERSION_MAX        CATALOG_READER_VERSION_WHOLE
+#define NODE_LAYOUT_VERSION            4
 #define NODE_LAYOUT_CURRENCY_BYTES_MAX 48
 #define NODE_LAYOUT_MATCH_MIN          60 /* the score from which a source is worth suggesting */
 
@@ -184,7 +179,7 @@ int node_layout_keep_meanings(struct catalog_value *map, const struct catalog_va
 /* Whether a column gives a property, in any language. */
 bool node_layout_gives(const struct catalog_value *layout, const char *property);
 
-/* Whether a layout reads tables with the rules of an earlier release. */
+/* Whether a layout is for tables, and has `old_rules`. */
 bool node_layout_has_old_rules(const struct catalog_value *layout);
 
 /* Whether a layout omits a column or has a column that decides. */

@@ -73,16 +73,9 @@ int node_merge_edits_reset(const struct node_base_source *source, struct catalog
 
 /* Fill the empty properties of record. Default licences and terms apply only if neither the record
  * nor its files state any.  Terms with a policy or with parts in "extra" apply as a whole, and not
- * to a record with another access level.  From version 2 of the layout, a record whose only term is
+ * to a record with another access level.  A record whose only term is
  * a fee keeps it and takes the other terms, if they suit fees.  Returns 0, -ENOMEM. */
-int node_merge_defaults(struct catalog_value *record, const struct catalog_value *defaults,
-			unsigned version);
-
-/* That version in the settings of a source, or 0. */
-unsigned node_merge_defaults_version(const struct catalog_value *settings);
-
-/* Whether defaults have a contract, bans or conditions, and are not those of open data. */
-bool node_merge_defaults_suit_fees(const struct catalog_value *defaults);
+int node_merge_defaults(struct catalog_value *record, const struct catalog_value *defaults);
 
 /* Remove derived values from *listing and fill in defaults.  If that changes anything, it is done
  * in *ret_copy, which the caller frees.  Returns 0, -ENOMEM. */

@@ -8,7 +8,6 @@
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
-#include "catalog/reader/core/types.h"
 #include "catalog/vocabulary/access.h"
 #include "catalog/vocabulary/terms.h"
 #include "node/source/derived.h"
@@ -85,12 +84,8 @@ static int fill_record(struct catalog_value *record, const struct catalog_value 
 	return r;
 }
 
-unsigned node_merge_defaults_version(const struct catalog_value *settings)
-{
-	return (unsigned)catalog_value_get_count(catalog_value_get(settings, "layout"), "version");
-}
-
-bool node_merge_defaults_suit_fees(const struct catalog_value *defaults)
+/* Whether defaults have a contract, bans or conditions, and are not those of open data. */
+static bool suit_fees(const struct catalog_value *defaults)
 {
 	bool is_limited = catalog_access_is_limited(
 		catalog_value_text(catalog_value_get(defaults, "accessRights")));
@@ -102,16 +97,14 @@ bool node_merge_defaults_suit_fees(const struct catalog_value *defaults)
 	       (is_limited || catalog_value_get(defaults, "accessRights") == NULL);
 }
 
-int node_merge_defaults(struct catalog_value *record, const struct catalog_value *defaults,
-			unsigned version)
+int node_merge_defaults(struct catalog_value *record, const struct catalog_value *defaults)
 {
 	const char *own =
 		catalog_value_get_text(catalog_value_get(record, "extra"), CATALOG_TERMS_FEE);
 	char *fee;
 	int r;
 
-	if (version < CATALOG_READER_VERSION_PRICES || own[0] == '\0' ||
-	    !node_merge_defaults_suit_fees(defaults))
+	if (own[0] == '\0' || !suit_fees(defaults))
 		return fill_record(record, defaults);
 	fee = strdup(own);
 	r = fee != NULL ? node_duties_set_fee(record, "") : -ENOMEM;
@@ -134,7 +127,5 @@ int node_merge_defaults_prepare(const struct catalog_value **listing,
 		return 0;
 	*listing = *ret_copy = catalog_value_clone(*listing);
 	r = *ret_copy == NULL ? -ENOMEM : node_derived_strip(*ret_copy);
-	return r != 0 || defaults == NULL
-		       ? r
-		       : node_merge_defaults(*ret_copy, defaults, source->version);
+	return r != 0 || defaults == NULL ? r : node_merge_defaults(*ret_copy, defaults);
 }

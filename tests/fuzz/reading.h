@@ -54,11 +54,7 @@ static inline void reading_of(const uint8_t *data, size_t size, enum catalog_rea
 		.format = format,
 		.maps = (const char *[]){"Price=fee", "Annual=fee", "CCY=fee.currency",
 					 "Per=fee.period"},
-		.map_count = has_fees ? 4 : 0,
-		.states_fees = has_fees,
-		.version = size % 2 == 1 ? CATALOG_READER_VERSION_WHOLE
-			   : has_fees    ? CATALOG_READER_VERSION_PRICES
-					 : 0};
+		.map_count = has_fees ? 4 : 0};
 	struct catalog_reader_error error = {0};
 	int r = catalog_reader_read_bytes((struct catalog_span){data, size}, &options, reading_each,
 					  &format, &error);

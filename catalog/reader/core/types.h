@@ -106,8 +106,6 @@ struct catalog_reader_mapping;
 
 #define CATALOG_READER_MAPPING_BYTES_MAX ((size_t)64 * 1024)
 #define CATALOG_READER_NO_HEADING_ROW    UINT_MAX /* the columns are "Column 1" and so on */
-#define CATALOG_READER_VERSION_PRICES    2
-#define CATALOG_READER_VERSION_WHOLE     3
 
 struct catalog_reader_options {
 	enum catalog_reader_format format;
@@ -145,10 +143,7 @@ struct catalog_reader_options {
 	const char *hold_columns;
 	const char *meanings, *meanings_salt; /* see meaning.h */
 	bool takes_synonyms;
-	bool states_language;    /* default_language applies despite a table's column "language" */
-	bool states_open;        /* a row that a column makes open always has accessRights */
-	bool states_fees;        /* a fee has all its columns, and the text of number formats */
-	unsigned version;        /* of the rules for reading; see node/source/layout.h */
+	bool is_on_request;      /* the source restricts every row that states no access level */
 	const char *currency;    /* of fees that are bare numbers; NULL: none */
 	bool has_several_tables; /* each may lack some columns of the layout */
 	/* "day-first" or "month-first", for dates whose column, or file without columns, does not

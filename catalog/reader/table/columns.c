@@ -765,9 +765,8 @@ void catalog_reader_columns_look(struct catalog_reader_columns *columns,
 			continue;
 		if (column->header.property->kind == CATALOG_READER_PROPERTY_LINK)
 			column->relative_links += catalog_reader_relative_is(text);
-		if (columns->options->version >= CATALOG_READER_VERSION_WHOLE &&
-		    catalog_reader_order_year(column, text, strlen(text)) ==
-			    CATALOG_READER_ORDER_OTHER_CALENDAR)
+		if (catalog_reader_order_year(column, text, strlen(text)) ==
+		    CATALOG_READER_ORDER_OTHER_CALENDAR)
 			columns->has_other_calendar = true;
 		if (column->header.property->kind != CATALOG_READER_PROPERTY_DATE)
 			continue;

@@ -51,8 +51,7 @@ catalog_reader_pairing_find(const struct catalog_reader_columns *columns,
 	const struct catalog_reader_property *property = columns->columns[i].header.property;
 	bool is_size = property->kind == CATALOG_READER_PROPERTY_SIZE, is_numbered = false;
 
-	if (columns->options->version < CATALOG_READER_VERSION_WHOLE ||
-	    strncmp(text, "[{", 2) == 0 || /* a program's list of whole files */
+	if (strncmp(text, "[{", 2) == 0 || /* a program's list of whole files */
 	    !catalog_reader_columns_is(
 		    &columns->columns[i],
 		    "distribution.format distribution.mediaType distribution.byteSize"))

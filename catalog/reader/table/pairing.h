@@ -1,5 +1,5 @@
 /* catalog/reader/table/pairing.h - private to dataset.c: decides to which file a format or a size
- * belongs, from CATALOG_READER_VERSION_WHOLE on.
+ * belongs.
  *
  * "JSON, Parquet" and "20 GB" beside a link to a web page do not make that page a JSON file of
  * 20 GB.  They give four distributions: the link, each format, and the size.

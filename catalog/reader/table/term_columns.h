@@ -23,7 +23,7 @@ bool catalog_reader_term_columns_is(const struct catalog_reader_column *column);
 bool catalog_reader_term_columns_lists_products(const struct catalog_reader_columns *columns);
 
 /* If cell i gives a row's fee, write that fee and a NUL to an empty buffer: "50 GBP / month", or
- * "Monthly price: $5; Annual price: $50" with options->states_fees.  Returns 0, -ENOMEM. */
+ * "Monthly price: $5; Annual price: $50".  Returns 0, -ENOMEM. */
 int catalog_reader_term_columns_fee(const struct catalog_reader_columns *columns,
 				    const struct catalog_value *cells, size_t i,
 				    struct catalog_buffer *fee);
@@ -41,9 +41,9 @@ bool catalog_reader_term_columns_is_further_fee(const struct catalog_reader_colu
 bool catalog_reader_term_columns_is_clear(const char *text);
 
 /* Write the cells of a dataset's rows to its listing.  The strictest cell of each column applies,
- * and an empty one ("") is stricter than a permission.  The fee is that of the first row or, with
- * joins_fees, every different one.  Returns 0, -ENOMEM. */
-int catalog_reader_term_columns_write(const struct catalog_value *rows, bool joins_fees,
+ * and an empty one ("") is stricter than a permission.  The fee lists every different one.
+ *  Returns 0, -ENOMEM. */
+int catalog_reader_term_columns_write(const struct catalog_value *rows,
 				      struct catalog_value *listing);
 
 /* Write a fee such as "Free" if the listing is on request, or will be because the source

@@ -271,24 +271,20 @@ static int places_of(const struct catalog_reader_cell_format *format, const char
 }
 
 const char *catalog_reader_cell_show(const struct catalog_reader_cell_format *format,
-				     bool rounds_all, const char *number,
-				     char ret_text[CATALOG_READER_CELL_BYTES])
+				     const char *number, char ret_text[CATALOG_READER_CELL_BYTES])
 {
 	const char *before = format->before + strspn(format->before, " "),
 		   *point = strchr(number, '.');
 	int after = (int)catalog_trim_end(format->after, strlen(format->after), " ");
-	int places = format->places > 2 ? format->places : 2;
+	int places = point != NULL ? places_of(format, number, point) : 0;
 	char rounded[40];
 
 	ret_text[0] = '\0';
-	rounds_all &= point != NULL;
-	places = rounds_all ? places_of(format, number, point) : places;
-	if ((before[0] == '\0' && after == 0 && !rounds_all) ||
+	if ((before[0] == '\0' && after == 0 && point == NULL) ||
 	    number[strspn(number, "0123456789.")] != '\0')
 		return ret_text;
 	/* A formula gives 83.3333, but a price such as 0.004 must not become zero. */
 	if (point != NULL && strlen(point + 1) > (size_t)places &&
-	    (number[0] != '0' || rounds_all) &&
 	    (size_t)snprintf(rounded, sizeof rounded, "%.*f", places,
 			     nextafter(strtod(number, NULL), INFINITY)) < sizeof rounded)
 		number = rounded;

@@ -31,9 +31,8 @@ void catalog_reader_cell_write(const struct catalog_reader_cell_format *format, 
 			       const char *number, char ret_text[CATALOG_READER_CELL_BYTES]);
 
 /* Add the format's text to a result of catalog_reader_cell_write(): "£1200.50".  Returns ret_text,
- * which is "" if there is nothing to add.  With rounds_all, any fraction is rounded as shown. */
+ * which is "" if there is nothing to add.  Any fraction is rounded as shown. */
 const char *catalog_reader_cell_show(const struct catalog_reader_cell_format *format,
-				     bool rounds_all, const char *number,
-				     char ret_text[CATALOG_READER_CELL_BYTES]);
+				     const char *number, char ret_text[CATALOG_READER_CELL_BYTES]);
 
 #endif

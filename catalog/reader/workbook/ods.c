@@ -358,8 +358,7 @@ static const char *say(struct reading *reading)
 static const char *amount_of(struct reading *reading)
 {
 	char *shown = (char *)reading->text.bytes;
-	bool is_rounded = catalog_reader_sheet_rounds_all(reading->sheet) &&
-			  strchr(reading->value, '.') != NULL && strchr(shown, 'E') == NULL;
+	bool is_rounded = strchr(reading->value, '.') != NULL && strchr(shown, 'E') == NULL;
 
 	return (strcmp(reading->type, "float") == 0 || strcmp(reading->type, "currency") == 0) &&
 			       strpbrk(shown, "123456789") != NULL &&

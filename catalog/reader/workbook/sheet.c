@@ -43,7 +43,7 @@ struct catalog_reader_sheet {
 	FILE *file;
 	uint64_t bytes, bytes_max;
 	uint64_t last_row;
-	bool keeps_gaps, keeps_shown, rounds_all;
+	bool keeps_gaps, keeps_shown;
 	struct merged *merged;
 	size_t merged_count, merged_room;
 	struct catalog_reader_spool *links; /* NULL: there are none */
@@ -148,15 +148,9 @@ int catalog_reader_sheet_show(struct catalog_reader_sheet *sheet, const char *te
 	return r;
 }
 
-void catalog_reader_sheet_keep_shown(struct catalog_reader_sheet *sheet, unsigned version)
+void catalog_reader_sheet_keep_shown(struct catalog_reader_sheet *sheet)
 {
 	sheet->keeps_shown = true;
-	sheet->rounds_all = version >= CATALOG_READER_VERSION_PRICES;
-}
-
-bool catalog_reader_sheet_rounds_all(const struct catalog_reader_sheet *sheet)
-{
-	return sheet->rounds_all;
 }
 
 void catalog_reader_sheet_strike(struct catalog_reader_sheet *sheet)

@@ -35,10 +35,7 @@ int catalog_reader_sheet_put(struct catalog_reader_sheet *sheet, uint64_t column
 /* Give the last written cell, a number, the text that its format shows: "£5".  Empty or very long
  * text is ignored.  Rows have it as "@shown", but only after catalog_reader_sheet_keep_shown(). */
 int catalog_reader_sheet_show(struct catalog_reader_sheet *sheet, const char *text);
-void catalog_reader_sheet_keep_shown(struct catalog_reader_sheet *sheet, unsigned version);
-
-/* Whether that version of the reading also wants the shown text of a plain fraction. */
-bool catalog_reader_sheet_rounds_all(const struct catalog_reader_sheet *sheet);
+void catalog_reader_sheet_keep_shown(struct catalog_reader_sheet *sheet);
 
 /* Mark the last written cell as struck through. */
 void catalog_reader_sheet_strike(struct catalog_reader_sheet *sheet);

@@ -163,8 +163,8 @@ static int open_sheet(struct opened *opened, size_t i, uint64_t bytes_max,
 	if (r != 0)
 		return r;
 	catalog_reader_sheet_keep_gaps(*ret_sheet);
-	if (opened->options != NULL && opened->options->states_fees)
-		catalog_reader_sheet_keep_shown(*ret_sheet, opened->options->version);
+	if (opened->options != NULL)
+		catalog_reader_sheet_keep_shown(*ret_sheet);
 	r = catalog_reader_parser_read(&opened->parser, i, *ret_sheet, &opened->gaps, ret_error);
 	return r == -ENOENT ? 0 : r; /* a chart has no part with cells */
 }

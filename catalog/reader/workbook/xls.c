@@ -289,11 +289,8 @@ static int put_number(struct reading *reading, uint64_t column, uint64_t format,
 				     (struct catalog_span){(const uint8_t *)shown, strlen(shown)});
 	if (r != 0 || format >= count)
 		return r;
-	return catalog_reader_sheet_show(
-		reading->sheet,
-		catalog_reader_cell_show(&formats[format],
-					 catalog_reader_sheet_rounds_all(reading->sheet), shown,
-					 amount));
+	return catalog_reader_sheet_show(reading->sheet,
+					 catalog_reader_cell_show(&formats[format], shown, amount));
 }
 
 static double to_double(uint64_t bits)

@@ -391,9 +391,8 @@ static int show(struct reading *reading, char ret_amount[CATALOG_READER_CELL_BYT
 						  : &none,
 					  xlsx->is_from_1904, text, shown);
 		if (reading->format < xlsx->format_count)
-			catalog_reader_cell_show(&xlsx->formats[reading->format],
-						 catalog_reader_sheet_rounds_all(reading->sheet),
-						 shown, ret_amount);
+			catalog_reader_cell_show(&xlsx->formats[reading->format], shown,
+						 ret_amount);
 		value->len = 0;
 		r = catalog_buffer_print(value, "%s", shown);
 	} else if (strcmp(reading->type, "d") == 0) {

@@ -314,11 +314,8 @@ static int end_cell(struct reading *reading)
 		const struct catalog_reader_cell_format format = format_at(reading);
 		char amount[CATALOG_READER_CELL_BYTES];
 
-		r = catalog_reader_sheet_show(
-			reading->sheet,
-			catalog_reader_cell_show(&format,
-						 catalog_reader_sheet_rounds_all(reading->sheet),
-						 text, amount));
+		r = catalog_reader_sheet_show(reading->sheet,
+					      catalog_reader_cell_show(&format, text, amount));
 	}
 	if (r == 0)
 		r = catalog_reader_sheet_link(reading->sheet, reading->column, reading->row, link);

@@ -143,11 +143,7 @@ int node_layout_apply(const struct catalog_value *layout, struct node_layout_opt
 	set_option(layout, "encoding", &options->encoding);
 	set_option(layout, "date_order", &options->date_order);
 	set_option(layout, "language", &options->default_language);
-	options->states_language = catalog_value_get_bool(layout, "states_language") &&
-				   catalog_value_get(layout, "language") != NULL;
-	options->states_open = catalog_value_get_bool(layout, "states_open");
-	options->states_fees = catalog_value_get_bool(layout, "states_fees");
-	options->version = (unsigned)catalog_value_get_count(layout, "version");
+	options->is_on_request = catalog_value_get_bool(layout, "on_request");
 	set_option(layout, "currency", &options->currency);
 	return 0;
 }

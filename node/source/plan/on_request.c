@@ -10,7 +10,6 @@
 #include "catalog/vocabulary/restriction.h"
 #include "catalog/vocabulary/terms.h"
 #include "node/source/layout.h"
-#include "node/source/merge.h"
 
 /* Whether a deciding column publishes some rows without giving their access. */
 static bool has_gap(const struct catalog_value *column)
@@ -102,47 +101,20 @@ bool node_on_request_is_default(const struct catalog_value *settings)
 	return is_limited(catalog_value_get(settings, "defaults"));
 }
 
-static bool restricts_table(const struct catalog_value *settings)
+int node_on_request_mark_layout(struct catalog_value *settings)
 {
-	return node_on_request_is_default(settings) &&
-	       node_layout_is_closed(catalog_value_get(settings, "layout"));
-}
+	struct catalog_value *layout =
+		settings != NULL ? catalog_value_take(settings, "layout") : NULL;
+	int r = 0;
 
-void node_on_request_spare_open(const struct catalog_value *old, struct catalog_value **settings)
-{
-	struct catalog_value *layout;
-
-	/* The reader also takes this switch to mean that a free product is on request. */
-	if (!restricts_table(*settings) &&
-	    catalog_value_get(catalog_value_get(*settings, "layout"), "version") != NULL) {
-		layout = catalog_value_take(*settings, "layout");
-		catalog_value_free(catalog_value_take(layout, "states_open"));
-		catalog_map_value(settings, "layout", layout);
-	}
-	if (!restricts_table(*settings) ||
-	    (restricts_table(old) &&
-	     !catalog_value_get_bool(catalog_value_get(old, "layout"), "states_open")))
-		return;
-	layout = catalog_value_take(*settings, "layout");
-	catalog_map_bool(&layout, "states_open", true);
-	catalog_map_value(settings, "layout", layout);
-}
-
-void node_on_request_cover_fees(const struct catalog_value *old, struct catalog_value **settings)
-{
-	const struct catalog_value *defaults = catalog_value_get(*settings, "defaults");
-	bool is_earlier = node_merge_defaults_version(old) == 0 &&
-			  node_layout_gives(catalog_value_get(old, "layout"), "fee") &&
-			  catalog_values_match(defaults, catalog_value_get(old, "defaults"));
-	struct catalog_value *layout;
-
-	if (is_earlier || node_merge_defaults_version(*settings) > 0 ||
-	    !node_merge_defaults_suit_fees(defaults) ||
-	    !node_layout_gives(catalog_value_get(*settings, "layout"), "fee"))
-		return;
-	layout = catalog_value_take(*settings, "layout");
-	catalog_map_value(&layout, "version", catalog_value_new_int(CATALOG_READER_VERSION_PRICES));
-	catalog_map_value(settings, "layout", layout);
+	if (layout == NULL)
+		return 0;
+	if (node_on_request_is_default(settings) && node_layout_is_closed(layout))
+		catalog_map_put(&r, layout, "on_request", catalog_value_new_bool(true));
+	else if (catalog_value_type(layout) == CATALOG_VALUE_MAP)
+		catalog_value_free(catalog_value_take(layout, "on_request"));
+	catalog_map_put(&r, settings, "layout", layout);
+	return r;
 }
 
 bool node_on_request_has_licence(const struct catalog_value *listing)

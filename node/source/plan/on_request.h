@@ -25,14 +25,9 @@ bool node_on_request_is_proposed(const struct catalog_value *plan,
 /* Whether the `defaults` in a source's settings, or in a draft's choices, restrict access. */
 bool node_on_request_is_default(const struct catalog_value *settings);
 
-/* If *settings, a map of catalog/base/map.h, newly restricts a table by default, set states_open in
- * its layout.  An earlier default keeps its effect, so that an unchanged file signs nothing.
- * A layout with a version loses the switch with the default. */
-void node_on_request_spare_open(const struct catalog_value *old, struct catalog_value **settings);
-
-/* Likewise, if a price list gets new default terms, give its layout the version in which they reach
- * the rows that have a fee. */
-void node_on_request_cover_fees(const struct catalog_value *old, struct catalog_value **settings);
+/* Tell the reader of a table, through the layout in the settings (may be NULL), whether the default
+ * restricts access.  Returns 0, -ENOMEM. */
+int node_on_request_mark_layout(struct catalog_value *settings);
 
 /* Whether a listing's licence permits what its access level, fee or conditions restrict. */
 bool node_on_request_has_licence(const struct catalog_value *listing);

@@ -12,7 +12,7 @@
  * The answers are a map, which a draft stores as its choices.  All members are optional:
  *
  *   rows         "dataset", "file" or "column"
- *   rules        true: read an older source with the current rules (layout.h)
+ *   rules        true: accept every `rules` question (layout.h)
  *   sheets, group, sheet, heading_row, encoding, date_order, language, mapping, currency
  *                as in a layout; "" is automatic
  *   columns      {KEY: target, as for node_layout_set_target()}; "" is no answer, "unlisted"
@@ -79,6 +79,9 @@ struct node_plan_input {
  * Returns 0; -EINVAL for an invalid answer, with *ret_error (may be NULL); -ENOMEM. */
 int node_layout_plan(const struct node_plan_input *input, struct catalog_value **ret_plan,
 		     struct node_error *ret_error);
+
+/* Convert the layout in a source's settings if an earlier release saved it.  Returns 0, -ENOMEM. */
+int node_layout_convert(struct catalog_value *settings);
 
 /* Set answers[name][key] in a map of catalog/base/map.h.  Takes value. */
 void node_plan_answers_put(struct catalog_value **map, const char *name, const char *key,

@@ -260,7 +260,13 @@ static void test_one_dataset_in_three_formats_is_one(void **state)
 	for (int i = 0; i < 2; i++) {
 		struct catalog_value *a, *b;
 
-		reading_of(i == 0 ? ckan : csv, &other);
+		/* A table's column "language" describes the data, and not its own text. */
+		if (i == 0)
+			reading_of(ckan, &other);
+		else
+			reading_with(csv, strlen(csv),
+				     (struct catalog_reader_options){.default_language = "en"},
+				     &other);
 		assert_int_equal(other.repairs, 0);
 		assert_string_equal(other.ids, first.ids);
 		a = catalog_value_clone(catalog_value_at(first.listings, 0, NULL));

@@ -143,7 +143,7 @@ static void test_second_month(void **state)
 		"{'accepted':{'complete':true,'private':[],'public':['confidential=No']},"
 		"'columns':{'confidential':'omit','descriptioninternal':'omit',"
 		"'publishonportal':'omit','shelf':'omit','title':'title'},'holds':['confidential'],"
-		"'rows':'dataset','version':3,"
+		"'rows':'dataset','version':4,"
 		"'visibility':{'column':'publishonportal','private':['No'],'public':['Yes']}}");
 	assert_text(&result.records,
 		    "{'title':{'und':'Wells'}}\nwithdraw Rice: Publish on portal?=No\n"

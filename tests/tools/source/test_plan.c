@@ -8,7 +8,6 @@
 
 #include "catalog/base/json.h"
 #include "catalog/base/value_get.h"
-#include "node/source/plan/on_request.h"
 #include "node/source/plan/plan.h"
 
 #define TITLE                "{'key':'t','name':'T','target':'title','samples':['x']}"
@@ -119,29 +118,13 @@ static const struct rule {
 	 .file = FILE_WITH(
 		 "'key':'c','name':'C','grant':'extra@x','internal':true,'target':'omit'"),
 	 .has = "'c':'omit'"},
-	{"a new source states its language", .answers = "{'language':'en'}", .file = TITLE_ONLY,
-	 .has = "states_language"},
-	{"adopted listings keep theirs", .answers = "{'language':'en'}", .file = TITLE_ONLY,
-	 .adopts = true, .lacks = "states_language"},
-	{"so does an older source", .stored = LAYOUT("language", ",'language':'en'"),
-	 "{'language':'en'}", .lacks = "states_language"},
-	{"until its language changes", .stored = LAYOUT("language", ""), "{'language':'en'}",
-	 .has = "states_language"},
-	{"a new source has whole fees", .file = C_WITH("'proposed':'fee'"), .has = "states_fees"},
-	{"a new source has the current rules", .file = TITLE_ONLY, .has = "'version':3"},
-	{"but not a migrated one", .file = TITLE_ONLY, .read = "{'version':3}", .is_migrated = true,
-	 .lacks = "'version'"},
-	{"nor one without tables", .file = "{}", .read = "{'version':3}", .lacks = "'version'"},
-	{"nor an older source", .stored = LAYOUT("fee", ""), TARGET("fee"),
-	 C_WITH("'target':'fee'"), .lacks = "'version'"},
-	{"until that is asked for", .stored = LAYOUT("fee", ""), "{'rules':true}",
-	 .has = "'states_fees':true,'version':3"},
-	{"a further fee keeps the version", .stored = LAYOUT("omit", ",'version':3"), TARGET("fee"),
-	 .has = "'version':3"},
-	{"new rules ask again", .stored = SALES, "{'rules':true}",
-	 .has = "'private':['c=Retired'],'public':['c=Active','c=Wave 2']"},
-	{"but keep a new answer", .stored = SALES, "{'rules':true,'cells':{'c=Planned':true}}",
-	 .has = "'c=Planned'"},
+	{"a new source has the current version", .file = TITLE_ONLY, .has = "'version':4",
+	 .lacks = "old_rules"},
+	{"a source that adopts asks about differences", .file = TITLE_ONLY, .adopts = true,
+	 .has = "'old_rules':true"},
+	{"so does an older one", .stored = LAYOUT("fee", ",'old_rules':true"), .has = "old_rules"},
+	{"until the rules are accepted", .stored = LAYOUT("fee", ",'old_rules':true"),
+	 "{'rules':true}", .lacks = "old_rules"},
 	{"a reservation waits", .file = STATES("Lifecycle", "Active", "Active - do not sell"),
 	 .has = "value:c=Active - do not sell"},
 	UNSOLD("Lifecycle", "Active", "Planned (Q3)"),
@@ -159,12 +142,6 @@ static const struct rule {
 	 .lacks = "'holds'"},
 	{"adopted products stay", .file = STATES("On sale", "Yes", "No"), .adopts = true,
 	 .lacks = "'holds'"},
-	{"older fees stay", .stored = LAYOUT("fee", ""), TARGET("fee"), C_WITH("'target':'fee'"),
-	 .lacks = "states_fees"},
-	{"also under a new heading", .stored = LAYOUT("fee", ""),
-	 "{'columns':{'c':'gone','d':'fee'}}", D_WITH("'target':'omit'"), .lacks = "states_fees"},
-	{"a fee that is mapped later is whole", .stored = LAYOUT("omit", ""), TARGET("fee"),
-	 .has = "states_fees"},
 	{"an older source splits no names", .stored = LAYOUT("column.name", ""),
 	 TARGET("column.name"), C_WITH("'proposed':'column.names'"), .lacks = "column.names"},
 	{"doubtful rows are asked",
@@ -655,25 +632,42 @@ static void test_restore(void **state)
 	catalog_value_free(later);
 }
 
-#define ON_REQUEST(more)                                                                           \
-	"{'defaults':{'accessRights':'restricted'},'layout':" LAYOUT("omit", more) "}"
+#define SOURCE(layout)     "{'layout':" layout "}"
+#define ON_REQUEST(layout) "{'defaults':{'accessRights':'restricted'},'layout':" layout "}"
+#define FEES(more)         "{'columns':{'a':'fee','b':'fee'},'positions':{'a':1,'b':0}" more "}"
+#define OPENS(more)                                                                                \
+	LAYOUT("omit", ",'holds':['c'],'meanings':{'values':{'c':{'Free':{'access':'open'}}}"      \
+		       "}" more)
 
-static void test_only_a_new_default_spares_open_rows(void **state)
+static void test_conversion(void **state)
 {
 	static const struct rule cases[] = {
-		{"a new source", "{}", .has = "states_open"},
-		{"a new default", "{'layout':" TITLES "}", .has = "states_open"},
-		{"a default of 0.7.0", ON_REQUEST(""), .lacks = "states_open"},
-		{"a later run", ON_REQUEST(",'states_open':true"), .has = "states_open"}};
+		{"old rules are noted", SOURCE(TITLES), .has = "'old_rules':true,'version':4"},
+		{"version 3 has none", SOURCE(LAYOUT("fee", ",'version':3,'states_fees':true")),
+		 .has = "'c':'fee'", .lacks = "old_rules"},
+		{"switches go", SOURCE(LAYOUT("fee", ",'states_language':true")),
+		 .lacks = "states_"},
+		{"a further fee stays private", SOURCE(FEES("")), .has = "'a':'omit','b':'fee'"},
+		{"unless it was published", SOURCE(FEES(",'states_fees':true")),
+		 .has = "'a':'fee','b':'fee'"},
+		{"or is chosen today", SOURCE(FEES(",'version':4")), .has = "'a':'fee','b':'fee'"},
+		{"unsold products are asked again", SOURCE(SALES),
+		 .has = "'private':['c=Retired'],'public':['c=Active','c=Wave 2']"},
+		{"an answer that would now open a row is asked again", ON_REQUEST(OPENS("")),
+		 .has = "'on_request':true", .lacks = "Free"},
+		{"one that did so stays", ON_REQUEST(OPENS(",'states_open':true")), .has = "Free"},
+		{"also without a default", SOURCE(OPENS("")), .has = "Free",
+		 .lacks = "on_request"}};
 
 	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-		struct catalog_value *old = parse(cases[i].stored), *now = parse(ON_REQUEST(""));
+		struct catalog_value *settings = parse(cases[i].stored);
 
-		node_on_request_spare_open(old, &now);
-		check(&cases[i], now);
-		catalog_value_free(old);
-		catalog_value_free(now);
+		for (int round = 0; round < 2; round++) {
+			assert_int_equal(node_layout_convert(settings), 0);
+			check(&cases[i], settings);
+		}
+		catalog_value_free(settings);
 	}
 }
 
@@ -682,7 +676,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_rules), cmocka_unit_test(test_unanswered),
 		cmocka_unit_test(test_stored_layouts), cmocka_unit_test(test_restore),
-		cmocka_unit_test(test_only_a_new_default_spares_open_rows)};
+		cmocka_unit_test(test_conversion)};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

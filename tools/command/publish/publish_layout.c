@@ -514,8 +514,7 @@ static int name_open_row(void *arg, const struct catalog_reader_record *record,
 	r = catalog_stored_decode(record->encoded, CATALOG_LISTING_KNOWN_KEYS, &listing);
 	if (r == 0)
 		r = node_merge_defaults(listing,
-					catalog_value_get(run->named->settings, "defaults"),
-					node_merge_defaults_version(run->named->settings));
+					catalog_value_get(run->named->settings, "defaults"));
 	if (r == 0) {
 		const char *title =
 			catalog_listing_text(catalog_value_get(listing, "title"), NULL, NULL);

@@ -309,8 +309,8 @@ static int add_versions(struct editor_review *review, struct node_view *view,
 	if (r == 0)
 		r = editor_item_decode(is_offer ? item->record : item->listing, &new);
 	if (r == 0 && new != NULL && (is_offer || list->kind == EDITOR_LIST_WAITING))
-		r = node_merge_defaults(new, catalog_value_get(review->summary->source, "defaults"),
-					node_merge_defaults_version(review->summary->source));
+		r = node_merge_defaults(new,
+					catalog_value_get(review->summary->source, "defaults"));
 	if (r == 0 && new != NULL &&
 	    (is_policy || list->kind <= EDITOR_LIST_EDITED || shows_terms(list, old, new))) {
 		editor_changes_add_terms(&review->request->page, node_view_map(view, "old_terms"),
@@ -375,10 +375,7 @@ int editor_review_add_row(struct editor_review *review, struct node_view *view,
 	node_view_text(view, "cause", node_hold_named(item->hold)->waits_whole ? item->hold : "");
 	node_view_text(view, "remark", editor_item_has_remark(item) ? item->found : "");
 	node_view_flag(view, "refusal_withdraws",
-		       item->entry >= 0 && (item->flags & EDITOR_ITEM_UNLISTED) == 0 &&
-			       catalog_value_get_count(
-				       catalog_value_get(review->summary->source, "layout"),
-				       "version") >= CATALOG_READER_VERSION_WHOLE);
+		       item->entry >= 0 && (item->flags & EDITOR_ITEM_UNLISTED) == 0);
 	node_view_flag(view, "is_text", item->expected[0] == '\0');
 	node_view_text(view, "match", list->kind == EDITOR_LIST_HELD ? item->expected : "");
 	node_view_flag(view, "undecided",

@@ -329,14 +329,10 @@ static void test_fees(void **state)
 	struct catalog_reader_options options = OPTIONS(.maps = maps, .map_count = COUNT(maps));
 
 	(void)state;
-	expect(TERMS, options, several, "$1;9 GBP;$9;;");
-	expect(TERMS, options, "Title,Monthly\nA,$5\n", "$5;");
-	expect(TERMS, options, "Title,p_usd\nA,5\n", "5;");
-	options.states_fees = true;
 	expect(TERMS, options, "Title,p_usd,B\nA,5,year\nB,$5,\n", "5 USD / year;p_usd: $5;");
 	expect(TERMS, options, "Title,P,B\nA,$5,Monthly\nB,$5,one-off\nC,$5,seat\n",
 	       "$5 (Monthly);$5 (one-off);$5 / seat;");
-	expect(TERMS, options, "Title,p_min\nA,5\n", "5;");
+	expect(TERMS, options, "Title,p_min\nA,5\n", "p_min: 5;");
 	expect(TERMS, options, several, "P: $1; Q: $9;Q: 9 GBP;P: Free; Q: $9;;");
 	expect(TERMS, options, "Title,Monthly\nA,$5\n", "Monthly: $5;");
 	expect(TERMS, options, "Title,P,Q,C,B\nA,1,9,GBP,3 years\n",
@@ -344,7 +340,7 @@ static void test_fees(void **state)
 	expect(TERMS, options,
 	       "Title,P,C,B\nA,12,GBP,month\nB,GBP 5,GBP,per year\nC,0,GBP,year\nD,Ask "
 	       "us,GBP,year\nE,,GBP,year\n",
-	       "12 GBP / month;GBP 5 (per year);;Ask us;;");
+	       "12 GBP / month;GBP 5 (per year);0 GBP / year;Ask us;;");
 }
 
 static void test_fees_keep_what_headings_say(void **state)
@@ -354,7 +350,7 @@ static void test_fees_keep_what_headings_say(void **state)
 		{"List price (GBP) *", "5", "5 GBP;"},
 		{"Price GBP", "5", "5 GBP;"},
 		{"Price (GBP", "5", "5 GBP;"},
-		{"Price ()", "5", "5;"},
+		{"Price ()", "5", "Price (): 5;"},
 		{"Price (GBP)", "GBP 5", "GBP 5;"},
 		{"Price (GBP)", "EUR 5", "Price (GBP): EUR 5;"},
 		{"Price (GBP)", "from 100", "Price (GBP): from 100;"},
@@ -363,7 +359,7 @@ static void test_fees_keep_what_headings_say(void **state)
 		{"price_pkr", "250", "250 PKR;"},
 		{"Price (£)", "£5", "£5;"},
 		{"Price (per user)", "£5", "Price (per user): £5;"},
-		{"Price (per user)", "Ask us", "Ask us;"},
+		{"Price (per user)", "Ask us", "Price (per user): Ask us;"},
 		{"价格（万元）", "5", "5 万元;"},
 		{"价格【万元】", "5-10", "5-10 万元;"},
 		{"价格（万元）", "5起", "价格（万元）: 5起;"},
@@ -382,8 +378,7 @@ static void test_fees_keep_what_headings_say(void **state)
 	for (size_t i = 0; i < COUNT(cases); i++) {
 		(void)snprintf(map, sizeof map, "%s=fee", cases[i][0]);
 		(void)snprintf(table, sizeof table, "Title,%s\nA,%s\n", cases[i][0], cases[i][1]);
-		expect(TERMS, OPTIONS(.maps = maps, .map_count = 1, .states_fees = true), table,
-		       cases[i][2]);
+		expect(TERMS, OPTIONS(.maps = maps, .map_count = 1), table, cases[i][2]);
 	}
 }
 
@@ -439,36 +434,33 @@ static void test_any_heading_can_be_read(void **state)
 	}
 }
 
-static void test_version_of_prices(void **state)
+static void test_units_and_free_products(void **state)
 {
-	static const char *const cases[][4] = {
-		{"Price", "EUR 5", "EUR 5;", "EUR 5;"},
-		{"Price (EUR/year)", "5", "5 EUR/year;", "5 EUR/year;"},
-		{"EUR/year", "5", "EUR/year: 5;", "EUR/year: 5;"},
-		{"Price (EUR excl. VAT)", "5", "5 EUR excl. VAT;", "Price (EUR excl. VAT): 5;"},
-		{"Price €", "5", "5;", "Price €: 5;"},
-		{"年费", "5元", "5元;", "年费: 5元;"},
-		{"价格（元/年）", "５００", "５００;", "５００ 元/年;"},
-		{"Price", "Free", ";", "Free;"},
-		{"Price", "0", ";", "0;"},
-		{"Price", "None", ";", ";"},
+	static const char *const cases[][3] = {
+		{"Price", "EUR 5", "EUR 5;"},
+		{"Price (EUR/year)", "5", "5 EUR/year;"},
+		{"EUR/year", "5", "EUR/year: 5;"},
+		{"Price (EUR excl. VAT)", "5", "Price (EUR excl. VAT): 5;"},
+		{"Price €", "5", "Price €: 5;"},
+		{"年费", "5元", "年费: 5元;"},
+		{"价格（元/年）", "５００", "５００ 元/年;"},
+		{"Price", "Free", "Free;"},
+		{"Price", "0", "0;"},
+		{"Price", "None", ";"},
 	};
 	char map[64], table[64];
 	const char *maps[] = {map};
 	struct catalog_reader_options options =
-		OPTIONS(.maps = maps, .map_count = 1, .states_fees = true, .states_open = true);
+		OPTIONS(.maps = maps, .map_count = 1, .is_on_request = true);
 
 	(void)state;
 	for (size_t i = 0; i < COUNT(cases); i++) {
 		(void)snprintf(map, sizeof map, "%s=fee", cases[i][0]);
 		(void)snprintf(table, sizeof table, "Title,%s\nA,%s\n", cases[i][0], cases[i][1]);
-		options.version = 0;
 		expect(TERMS, options, table, cases[i][2]);
-		options.version = CATALOG_READER_VERSION_PRICES;
-		expect(TERMS, options, table, cases[i][3]);
 	}
 	expect(TERMS, options, "Title,Price,Licence\nA,Free,CC0\n", ";");
-	options.states_open = false;
+	options.is_on_request = false;
 	expect(TERMS, options, "Title,Price,Access\nA,Free,Restricted\nB,Free,\n", "requestFree;;");
 	expect(PRICES, options, "Title,Price\nA,$9\nB,5\n", "Price bare");
 	options.currency = "KES";
@@ -745,7 +737,7 @@ int main(void)
 		cmocka_unit_test(test_harmless_quotation_marks_reject_nothing),
 		cmocka_unit_test(test_headings_of_prices),
 		cmocka_unit_test(test_any_heading_can_be_read),
-		cmocka_unit_test(test_version_of_prices),
+		cmocka_unit_test(test_units_and_free_products),
 		cmocka_unit_test(test_fees_keep_what_headings_say),
 		cmocka_unit_test(test_empty_cells_in_groups),
 		cmocka_unit_test(test_dictionaries),

@@ -1,4 +1,4 @@
-/* Version 3 of the rules: a cell is converted whole or kept as written, and changes no other. */
+/* A cell is converted whole or kept as written, and changes no other. */
 #include "tests/test.h"
 
 #include <string.h>
@@ -16,48 +16,42 @@
 #define PAGE "https://a.example/speech/"
 #define FEE  "/extra/accessFee"
 
-/* What a table gives at a path of each listing, with version 2 and with version 3.  The results are
+/* What a table gives at a path of each listing.  The results are
  * JSON with single quotation marks, "-" for no value, or "held". */
 static const struct rule {
-	const char *table, *path, *before, *now, *group;
+	const char *table, *path, *now, *group;
 	const char *maps[2];
 } rules[] = {
 	{"Title,Language\nA,\"English, Portuguese (Brazilian)\"\nB,\"English, French\"\n",
-	 "/language", "['en'] ['en','fr']", .now = "- ['en','fr']"},
-	{"Title,Language\nA,\"Java, Go, PHP\"\nB,SQL\n", "/language", "['go','php'] ['sql']",
-	 .now = "- -"},
-	{"Title,Language\n语音数据,英语\n", "/title", "{'en':'语音数据'}",
-	 .now = "{'und':'语音数据'}"},
-	{"Title,Period\nA,2010 (see paper; partial)\n", "/temporal/1", "{'text':'partial)'}",
-	 .now = "-"},
+	 "/language", .now = "- ['en','fr']"},
+	{"Title,Language\nA,\"Java, Go, PHP\"\nB,SQL\n", "/language", .now = "- -"},
+	{"Title,Language\n语音数据,英语\n", "/title", .now = "{'und':'语音数据'}"},
+	{"Title,Period\nA,2010 (see paper; partial)\n", "/temporal/1", .now = "-"},
 	{"Title,Keywords\nA,\"age (years, months), sex\"\n", "/keyword/und",
-	 "['age (years','months)','sex']", .now = "['age (years, months)','sex']"},
-	{"Title,Modified\nA,99/12/31\nB,112/05/03\n", "/modified", "'1999-12-31' '2023-05-03'",
-	 .now = "- '2023-05-03'"},
-	{"Title,Modified\nA,99/12/31\nB,2023/05/03\n", "/modified", "'1999-12-31' '2023-05-03'",
+	 .now = "['age (years, months)','sex']"},
+	{"Title,Modified\nA,99/12/31\nB,112/05/03\n", "/modified", .now = "- '2023-05-03'"},
+	{"Title,Modified\nA,99/12/31\nB,2023/05/03\n", "/modified",
 	 .now = "'1999-12-31' '2023-05-03'"},
-	{"Title,Price,Per\nA,0,7天\nB,0.0,7天\nC,Free,trial\nD,0,\n", FEE, "- - - -",
+	{"Title,Price,Per\nA,0,7天\nB,0.0,7天\nC,Free,trial\nD,0,\n", FEE,
 	 "'0 / 7天' '0.0 / 7天' 'Free / trial' -", .maps = {"Price=fee", "Per=fee.period"}},
-	{"Title,Price,Per,Access rights\nA,0,month,Public\n", FEE, "-", "-",
+	{"Title,Price,Per,Access rights\nA,0,month,Public\n", FEE, "-",
 	 .maps = {"Price=fee", "Per=fee.period"}},
-	{"Title,Price\nA,$9\nA,Free\nA,$5\nA,$9\n", FEE, "'$9'", "'$9; Free; $5'", "Title",
+	{"Title,Price\nA,$9\nA,Free\nA,$5\nA,$9\n", FEE, "'$9; Free; $5'", "Title",
 	 .maps = {"Price=fee"}},
-	{"Title,Price,Net\nA,$9,$7\n", FEE, "'$9'", "'$9'", .maps = {"Price=fee", "Net=fee"}},
+	{"Title,Price,Net\nA,$9,$7\n", FEE, "'Price: $9; Net: $7'",
+	 .maps = {"Price=fee", "Net=fee"}},
 	{"Title,Format,Size,Access URL\nA,\"JSON, Parquet\",2000," PAGE "\n", "/distribution",
-	 "[{'accessURL':'" PAGE "','byteSize':2000,'format':'JSON'},{'format':'Parquet'}]",
 	 .now = "[{'accessURL':'" PAGE "'},{'format':'JSON'},{'format':'Parquet'},"
 		"{'byteSize':2000}]"},
 	{"Title,Format,Access URL\nA,\"CSV, JSON\"," PAGE "a.json\nB,CSV," PAGE "\n",
-	 "/distribution/0/format", "'CSV' 'CSV'", .now = "'JSON' -"},
+	 "/distribution/0/format", .now = "'JSON' -"},
 	{"Title,Format,Size,Download URL\nA,CSV,2000," PAGE "\n", "/distribution",
 	 .now = "[{'byteSize':2000,'downloadURL':'" PAGE "','format':'CSV'}]"},
 	{"Title,Format,Download URL\nA,CSV," PAGE "a.json\n", "/distribution",
-	 "[{'downloadURL':'" PAGE "a.json','format':'CSV'}]",
 	 .now = "[{'downloadURL':'" PAGE "a.json'},{'format':'CSV'}]"},
 	{"Title,Format,Download URL\nA,CSV," PAGE "a.zip\nB,GeoJSON," PAGE "b.json\nC,Excel," PAGE
 	 "c.xls\nD,In Progress," PAGE "d.json\n",
-	 "/distribution/0/format", "'CSV' 'GeoJSON' 'Excel' 'In Progress'",
-	 .now = "'CSV' 'GeoJSON' 'Excel' -"},
+	 "/distribution/0/format", .now = "'CSV' 'GeoJSON' 'Excel' -"},
 	{"Title,Format,Access URL\nA,\"CSV|XLS (a, b)\"," PAGE "1|" PAGE "2\n", "/distribution/1",
 	 .now = "{'accessURL':'" PAGE "2','format':'XLS (a, b)'}"},
 	{"Title,Format 1,Access URL 1,Format 2,Access URL 2\nA,CSV," PAGE "1,XLS," PAGE "2\n",
@@ -65,16 +59,16 @@ static const struct rule {
 	{"ID,Title,Format,Access URL\n1,A,CSV," PAGE "1\n1,A,XLS," PAGE "2\n", "/distribution",
 	 .now = "[{'accessURL':'" PAGE "1','format':'CSV'},{'accessURL':'" PAGE
 		"2','format':'XLS'}]"},
-	{"DOI,Title,Format\n10.5555/a,A,PDF\n", "/landingPage", "-",
+	{"DOI,Title,Format\n10.5555/a,A,PDF\n", "/landingPage",
 	 .now = "'https://doi.org/10.5555/a'"},
 	{"Product name,Type,Description,Price\nA,Report,One,$1\nB,Dataset,Two,$2\n", "/title/und",
-	 "'B'", "'A' 'B'", .maps = {"Product name=title"}},
+	 "'A' 'B'", .maps = {"Product name=title"}},
 	{"Product name,Type,Description,Price\nA,API,One,$1\nB,Dataset,Two,$2\nC,API,Six,$3\n",
-	 "/title/und", "'API'", .now = ""},
+	 "/title/und", .now = ""},
 	{"标题,价格,备注\n甲,1,未上线\n乙（未上线）,2,\n未上线游戏,3,部分未上线\n", "/title/und",
-	 "'甲' '乙（未上线）' '未上线游戏'", .now = "held held '未上线游戏'"},
+	 .now = "held held '未上线游戏'"},
 	{"Title,Notes,Owner\nA (planned),Planned,X\n", "/title/und", .now = "'A (planned)'"},
-	{"Title,Price,Notes,Owner\nA,$1,Planned,X\nB,$2,,Planning\n", "/title/und", "'A' 'B'",
+	{"Title,Price,Notes,Owner\nA,$1,Planned,X\nB,$2,,Planning\n", "/title/und",
 	 .now = "held 'B'"},
 };
 
@@ -96,12 +90,11 @@ static int on_record(void *arg, const struct catalog_reader_record *record)
 			     : catalog_buffer_print(&reading->text, "-");
 }
 
-static void expect(const struct rule *rule, unsigned version, const char *expected)
+static void expect(const struct rule *rule, const char *expected)
 {
 	const struct catalog_reader_options options = {
 		.is_source = true,
 		.leave_out = ~0U,
-		.version = version,
 		.group_column = rule->group,
 		.maps = rule->maps,
 		.map_count = (size_t)(rule->maps[0] != NULL) + (rule->maps[1] != NULL)};
@@ -116,18 +109,15 @@ static void expect(const struct rule *rule, unsigned version, const char *expect
 	for (char *at = (char *)reading.text.bytes; (at = strchr(at, '"')) != NULL;)
 		*at = '\'';
 	if (strcmp((const char *)reading.text.bytes, expected) != 0)
-		fail_msg("version %u reads\n%sas %s", version, rule->table, reading.text.bytes);
+		fail_msg("%sis read as %s", rule->table, reading.text.bytes);
 	catalog_buffer_close(&reading.text);
 }
 
 static void test_rules(void **state)
 {
 	(void)state;
-	for (const struct rule *rule = rules; rule < rules + COUNT(rules); rule++) {
-		if (rule->before != NULL)
-			expect(rule, CATALOG_READER_VERSION_PRICES, rule->before);
-		expect(rule, CATALOG_READER_VERSION_WHOLE, rule->now);
-	}
+	for (const struct rule *rule = rules; rule < rules + COUNT(rules); rule++)
+		expect(rule, rule->now);
 }
 
 static void test_brackets(void **state)

@@ -81,7 +81,7 @@ static const char *amount(const char *code, const char *number, char *room)
 	char plain[CATALOG_READER_CELL_BYTES];
 
 	catalog_reader_cell_write(&format, false, number, plain);
-	return catalog_reader_cell_show(&format, false, plain, room);
+	return catalog_reader_cell_show(&format, plain, room);
 }
 
 static void test_amounts_keep_their_text(void **state)
@@ -131,7 +131,7 @@ static void test_amounts_are_rounded_as_shown(void **state)
 		struct catalog_reader_cell_format format =
 			catalog_reader_cell_format_read(cases[i][0]);
 
-		assert_string_equal(catalog_reader_cell_show(&format, true, cases[i][1], room),
+		assert_string_equal(catalog_reader_cell_show(&format, cases[i][1], room),
 				    cases[i][2]);
 	}
 }

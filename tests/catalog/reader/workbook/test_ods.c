@@ -66,8 +66,8 @@ static void test_a_fee_keeps_its_currency(void **state)
 		"<Cell><Data s:Type='String'>Rain</Data></Cell>"
 		"<Cell s:StyleID='e'><Data s:Type='Number'>12.25</Data></Cell>"
 		"</Row></Table></Worksheet></Workbook>";
-	const struct catalog_reader_options options = {
-		.maps = (const char *[]){"P=fee"}, .map_count = 1, .states_fees = true};
+	const struct catalog_reader_options options = {.maps = (const char *[]){"P=fee"},
+						       .map_count = 1};
 	struct reading reading;
 	struct book book;
 
@@ -89,27 +89,22 @@ static void test_a_fee_keeps_its_currency(void **state)
 	reading_close(&reading);
 }
 
-static void test_a_fee_is_rounded_only_with_a_version(void **state)
+static void test_a_fee_is_rounded_as_shown(void **state)
 {
-	struct catalog_reader_options options = {
-		.maps = (const char *[]){"P=fee"}, .map_count = 1, .states_fees = true};
+	struct catalog_reader_options options = {.maps = (const char *[]){"P=fee"}, .map_count = 1};
 	struct reading reading;
 	struct book book;
 
 	(void)state;
-	for (int is_new = 0; is_new < 2; is_new++) {
-		options.version = is_new ? CATALOG_READER_VERSION_PRICES : 0;
-		book_begin(&book);
-		book_text(&book, "mimetype", "application/vnd.oasis.opendocument.spreadsheet");
-		book_text(&book, "content.xml",
-			  BEGIN "<t:table t:name='Data'>" ROW(TEXT("title") TEXT("P")) ROW(TEXT(
-				  "Rain") "<t:table-cell o:value-type='float' o:value='8.3333'>"
-					  "<x:p>8,33</x:p></t:table-cell>") "</t:table>" END);
-		book_read_with(&book, options, &reading);
-		reading_has(&reading, 0, "extra",
-			    is_new ? "{\"accessFee\":\"8,33\"}" : "{\"accessFee\":\"8.3333\"}");
-		reading_close(&reading);
-	}
+	book_begin(&book);
+	book_text(&book, "mimetype", "application/vnd.oasis.opendocument.spreadsheet");
+	book_text(&book, "content.xml",
+		  BEGIN "<t:table t:name='Data'>" ROW(TEXT("title") TEXT("P"))
+			  ROW(TEXT("Rain") "<t:table-cell o:value-type='float' o:value='8.3333'>"
+					   "<x:p>8,33</x:p></t:table-cell>") "</t:table>" END);
+	book_read_with(&book, options, &reading);
+	reading_has(&reading, 0, "extra", "{\"accessFee\":\"8,33\"}");
+	reading_close(&reading);
 }
 
 static void test_merged_cells_and_links_are_read(void **state)
@@ -240,7 +235,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_cells_of_all_types_are_read),
 		cmocka_unit_test(test_a_fee_keeps_its_currency),
-		cmocka_unit_test(test_a_fee_is_rounded_only_with_a_version),
+		cmocka_unit_test(test_a_fee_is_rounded_as_shown),
 		cmocka_unit_test(test_merged_cells_and_links_are_read),
 		cmocka_unit_test(test_repeated_rows_do_not_grow_without_end),
 		cmocka_unit_test(test_an_encrypted_workbook_is_named),

@@ -261,8 +261,8 @@ static void test_a_workbook_of_excel_97_is_read(void **state)
 
 static void test_a_fee_keeps_its_currency(void **state)
 {
-	const struct catalog_reader_options options = {
-		.maps = (const char *[]){"id=fee"}, .map_count = 1, .states_fees = true};
+	const struct catalog_reader_options options = {.maps = (const char *[]){"id=fee"},
+						       .map_count = 1};
 	static struct stream stream;
 	static uint8_t bytes[FILE_MAX];
 	struct reading reading;
