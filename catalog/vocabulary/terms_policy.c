@@ -196,17 +196,6 @@ static void add_use(int *error, struct catalog_value *rules, const char *left,
 	catalog_map_push(error, rules, rule);
 }
 
-/* Version 0.4.0 lets a licence permit a prohibited purpose under another name, such as "machine
- * learning".  It cannot evaluate this redundant rule, and so answers "ask" instead. */
-static void add_guard(int *error, struct catalog_value *rules, const struct catalog_value *name)
-{
-	struct catalog_value *names = catalog_value_new_list();
-
-	catalog_map_push(error, names, catalog_value_clone(name));
-	add_use(error, rules, ODRL "purpose", ODRL "hasPart", names);
-	catalog_value_free(names);
-}
-
 /* Add rules to a policy, which is created for the first.  A single rule is stored without its
  * list, as it is when read from RDF. */
 static void add_rules(int *error, struct catalog_value **policy, const char *kind,
@@ -222,6 +211,56 @@ static void add_rules(int *error, struct catalog_value **policy, const char *kin
 		catalog_map_put(error, *policy, kind,
 				catalog_value_clone(count > 1 ? rules : nth(rules, 0)));
 	catalog_value_free(rules);
+}
+
+static bool is_guard(const struct catalog_value *rule)
+{
+	return refers(catalog_value_get(rule, ODRL "constraint"), ODRL "operator", ODRL "hasPart");
+}
+
+/* Whether a policy has a guard that only repeats an earlier ban. */
+static bool has_guard(const struct catalog_value *policy, size_t *ret_position)
+{
+	const struct catalog_value *rules = catalog_value_get(policy, kinds[1]), *rule;
+	struct reading before = {0};
+
+	for (size_t i = 0; (rule = nth(rules, i)) != NULL; i++) {
+		struct reading after = before;
+
+		if (!read_rule(&after, rule, 1))
+			return false;
+		*ret_position = i;
+		if (is_guard(rule))
+			return memcmp(before.answers, after.answers, sizeof after.answers) == 0;
+		before = after;
+	}
+	return false;
+}
+
+struct catalog_value *catalog_terms_policy_without_guard(int *error,
+							 const struct catalog_value *policies)
+{
+	struct catalog_value *result, *policy, *rules;
+	size_t n = 0, position = 0;
+
+	while (nth(policies, n) != NULL && !has_guard(nth(policies, n), &position))
+		n++;
+	if (nth(policies, n) == NULL)
+		return NULL;
+	policy = catalog_map_check(error, catalog_value_clone(nth(policies, n)));
+	rules = catalog_value_new_list();
+	for (size_t i = 0; nth(catalog_value_get(policy, kinds[1]), i) != NULL; i++)
+		if (i != position)
+			catalog_map_push(
+				error, rules,
+				catalog_value_clone(nth(catalog_value_get(policy, kinds[1]), i)));
+	add_rules(error, &policy, kinds[1], rules);
+	result = catalog_value_new_list();
+	for (size_t i = 0; nth(policies, i) != NULL; i++)
+		catalog_map_push(error, result,
+				 catalog_value_clone(i == n ? policy : nth(policies, i)));
+	catalog_value_free(policy);
+	return result;
 }
 
 struct catalog_value *catalog_terms_policy_rules(int *error, const struct catalog_value *terms)
@@ -247,8 +286,6 @@ struct catalog_value *catalog_terms_policy_rules(int *error, const struct catalo
 						 catalog_value_new_string(purposes[i].name));
 		}
 		add_use(error, rules, ODRL "purpose", ODRL "isAnyOf", names);
-		if (kind == 1 && catalog_value_count(names) > 0)
-			add_guard(error, rules, catalog_value_first(names));
 		if (kind == 1)
 			add_use(error, rules, ODRL "spatial",
 				is_only ? ODRL "isNoneOf" : ODRL "isAnyOf",

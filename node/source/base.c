@@ -17,7 +17,6 @@
 #include "catalog/model/listing.h"
 #include "catalog/model/scanned.h"
 
-#define FORMAT 1
 #define KEYS_BYTES                                                                                 \
 	(8 * NODE_BASE_KEY_COUNT + 2 * NODE_BASE_TRAITS + 2 + NODE_BASE_SKETCH +                   \
 	 2 * NODE_BASE_WORDS)
@@ -110,9 +109,11 @@ static void get_keys(const uint8_t *at, struct node_base_keys *keys)
 	memcpy(keys->sketch, at, NODE_BASE_SKETCH);
 }
 
-int node_base_begin(uint64_t stamp, const struct node_base_keys *keys, struct catalog_buffer *out)
+int node_base_begin(enum node_base_rules rules, uint64_t stamp, const struct node_base_keys *keys,
+		    struct catalog_buffer *out)
 {
-	uint8_t header[HEADER_BYTES], bytes[1 + MASK_BYTES + HEADER_BYTES] = {FORMAT}, *at = header;
+	uint8_t header[HEADER_BYTES], bytes[1 + MASK_BYTES + HEADER_BYTES] = {(uint8_t)rules},
+							     *at = header;
 	size_t len = 1 + MASK_BYTES;
 
 	put_number(&at, stamp - keys->exact[NODE_BASE_CONTENT], 8); /* usually 0 */
@@ -182,8 +183,9 @@ static bool read_header(struct catalog_span bytes, struct node_base *base)
 		len += FORMER_BYTES;
 	}
 	if (bytes.len < len || base->former_count > NODE_BASE_FORMER_MAX ||
-	    get_number(&at, 1) != FORMAT)
+	    (*at != NODE_BASE_EARLIER_RULES && *at != NODE_BASE_CURRENT_RULES))
 		return false;
+	base->rules = (enum node_base_rules)get_number(&at, 1);
 	mask = get_number(&at, MASK_BYTES);
 	for (size_t i = 0; i < HEADER_BYTES; i += 2, mask >>= 1) {
 		if ((mask & 1) == 0)
@@ -241,7 +243,7 @@ bool node_base_is_current(const struct node_base_source *source, struct catalog_
 {
 	struct node_base decoded;
 
-	return read_header(base, &decoded) &&
+	return read_header(base, &decoded) && decoded.rules == NODE_BASE_CURRENT_RULES &&
 	       decoded.stamp ==
 		       node_base_hash(source, record.bytes, record.len) + source->defaults_hash;
 }

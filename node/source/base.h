@@ -1,10 +1,10 @@
 /* node/source/base.h - the base of a listing: salted, truncated hashes of the record that its
  * source last gave. It contains no text. Pure functions.
  *
- * Encoding  a version byte, the stamp, the identity keys, and a hash for each field in path order.
- *           Of the stamp and keys, only non-zero pairs of bytes are stored, after a bit mask.
- *           The keys of a held row's former versions come first, each after a tag byte.
- *           In requests, bases and keys are base64 text.
+ * Encoding  the number of the rules, the stamp, the identity keys, and a hash for each field in
+ * path order. Of the stamp and keys, only non-zero pairs of bytes are stored, after a bit mask. The
+ * keys of a held row's former versions come first, each after a tag byte. In requests, bases and
+ * keys are base64 text.
  */
 #ifndef NODE_SOURCE_BASE_H
 #define NODE_SOURCE_BASE_H
@@ -17,6 +17,9 @@
 #define NODE_BASE_WORDS      6
 #define NODE_BASE_FORMER_MAX 100
 #define NODE_BASE_COMMON     3 /* a link or description of so many listings identifies none */
+
+/* The rules by which a record was read.  Releases up to 0.10.0 wrote the earlier number. */
+enum node_base_rules { NODE_BASE_EARLIER_RULES = 1, NODE_BASE_CURRENT_RULES = 4 };
 
 /* What the bases of one source depend on. */
 struct node_base_source {
@@ -49,6 +52,7 @@ struct node_base_field {
 };
 
 struct node_base {
+	enum node_base_rules rules;
 	uint64_t stamp; /* of the record and the defaults; 0 if the next run must merge again */
 	struct node_base_keys keys;
 	const uint8_t *fields, *former; /* borrowed */
@@ -62,8 +66,9 @@ int node_base_source_init(const char *salt, const struct catalog_value *defaults
 /* A keyed hash that is never 0, even if truncated. */
 uint64_t node_base_hash(const struct node_base_source *source, const void *bytes, size_t len);
 
-/* The fast path: whether base (may be empty) was made from this encoded raw record and the same
- * defaults, with no conflict or reset pending. If so, a published listing stays as it is. */
+/* The fast path: whether base (may be empty) was made from this encoded raw record with the same
+ * defaults and rules, with no conflict or reset pending. If so, a published listing stays as it is.
+ */
 bool node_base_is_current(const struct node_base_source *source, struct catalog_span base,
 			  struct catalog_span record);
 
@@ -73,7 +78,8 @@ struct node_base_field node_base_at(const struct node_base *base, size_t i);
 
 /* Append the start of a base, and then each field in ascending order. Without fields, a base only
  * identifies a held row. Return 0, -ENOMEM. */
-int node_base_begin(uint64_t stamp, const struct node_base_keys *keys, struct catalog_buffer *out);
+int node_base_begin(enum node_base_rules rules, uint64_t stamp, const struct node_base_keys *keys,
+		    struct catalog_buffer *out);
 int node_base_add(struct node_base_field field, struct catalog_buffer *out);
 
 /* Append the versions that a base with these keys must keep of the old one, before its start. Over

@@ -76,7 +76,7 @@ static int renumber(struct node_source_step *step, uint64_t identifier)
 	    identifier == base.keys.exact[NODE_BASE_IDENTIFIER])
 		return 0;
 	base.keys.exact[NODE_BASE_IDENTIFIER] = identifier;
-	r = node_base_begin(0, &base.keys, out);
+	r = node_base_begin(base.rules, 0, &base.keys, out);
 	for (size_t i = 0; r == 0 && i < base.count; i++)
 		r = node_base_add(node_base_at(&base, i), out);
 	return r;
@@ -102,7 +102,7 @@ static int identify(struct node_source_step *step, const struct catalog_value *r
 	    (node_base_decode(step->base, &old) == 0 || step->state.is_erased))
 		r = node_base_remember(&old, &now.keys, base);
 	if (r == 0)
-		r = node_base_begin(0, &now.keys, base);
+		r = node_base_begin(NODE_BASE_CURRENT_RULES, 0, &now.keys, base);
 	return r == -E2BIG ? 0 : r;
 }
 
@@ -302,7 +302,7 @@ static int keep_waiting(struct node_source_step *step, const char *reason)
 
 	step->waits.reason = reason;
 	if (!node_hold_named(step->waits.reason)->waits_whole &&
-	    !catalog_one_of_words(reason, "absent erased loosened wording unchecked"))
+	    !catalog_one_of_words(reason, "absent erased loosened wording unchecked rules"))
 		return -EINVAL;
 	/* A held record does not replace the base of a listing, so its hash is not known here. */
 	if (!node_hold_named(step->waits.reason)->waits_whole || step->state.index == NONE)

@@ -15,6 +15,7 @@
 #include "catalog/ledger/publish/equivalent.h"
 #include "catalog/model/columns.h"
 #include "catalog/model/property.h"
+#include "catalog/vocabulary/terms_policy.h"
 
 #define COLUMNS "/columns" /* no property has this name */
 
@@ -268,6 +269,22 @@ static int add_written(struct node_fields *fields, enum node_fields_side side,
 	return r;
 }
 
+/* The hash ignores the redundant rule of earlier releases. */
+static int add_policies(struct node_fields *fields, enum node_fields_side side,
+			const struct catalog_value *policies)
+{
+	struct node_field field = {.path = property_path(fields, "policy"), .key = "policy"};
+	int r = 0;
+	struct catalog_value *plain = catalog_terms_policy_without_guard(&r, policies);
+
+	field.value[side] = policies;
+	if (r == 0)
+		r = mix_member(fields, "", field.key, plain != NULL ? plain : policies,
+			       &field.hash[side]);
+	catalog_value_free(plain);
+	return r != 0 || field.hash[side] == 0 ? r : push(fields, &field);
+}
+
 static int add_listing(struct node_fields *fields, enum node_fields_side side,
 		       const struct catalog_value *listing)
 {
@@ -285,6 +302,7 @@ static int add_listing(struct node_fields *fields, enum node_fields_side side,
 		const struct catalog_value *value = catalog_value_at(listing, i, &key);
 
 		r = strcmp(key, "distribution") == 0 ? add_files(fields, side, value)
+		    : strcmp(key, "policy") == 0     ? add_policies(fields, side, value)
 						     : add_property(fields, side, 0, key, value);
 	}
 	return r;
@@ -312,12 +330,34 @@ static void combine(struct node_field *field, const struct node_field *other)
 		field->position = other->position;
 }
 
+static const struct node_field *find(const struct node_fields *fields, uint64_t path)
+{
+	return bsearch(&(struct node_field){.path = path}, fields->items, fields->count,
+		       sizeof *fields->items, compare_fields);
+}
+
+/* An earlier base has the hash of a policy with its redundant rule, which must not look edited. */
+static int follow_earlier_policy(struct node_fields *fields)
+{
+	const struct node_field *policy = find(fields, property_path(fields, "policy"));
+	uint32_t hash = 0;
+	int r = policy != NULL ? mix_member(fields, "", "policy",
+					    policy->value[NODE_FIELDS_LISTING], &hash)
+			       : 0;
+
+	if (hash != 0 && hash == policy->hash[NODE_FIELDS_BASE])
+		fields->items[policy - fields->items].hash[NODE_FIELDS_BASE] =
+			policy->hash[NODE_FIELDS_LISTING];
+	return r;
+}
+
 int node_fields_align(struct node_fields *fields, const struct catalog_value *record,
 		      const struct catalog_value *listing, const struct node_base *base)
 {
 	int r = add_listing(fields, NODE_FIELDS_RECORD, record);
 	size_t last = 0;
 
+	fields->rules = base->rules;
 	if (r == 0)
 		r = add_listing(fields, NODE_FIELDS_LISTING, listing);
 	for (size_t i = 0; r == 0 && i < base->count; i++) {
@@ -335,7 +375,7 @@ int node_fields_align(struct node_fields *fields, const struct catalog_value *re
 		else
 			fields->items[++last] = fields->items[i];
 	fields->count = last + 1;
-	return 0;
+	return base->rules == NODE_BASE_EARLIER_RULES ? follow_earlier_policy(fields) : 0;
 }
 
 struct node_field *node_fields_column(struct node_fields *fields, const struct catalog_value *table,
@@ -358,12 +398,6 @@ bool node_fields_is_written(const struct node_fields *fields, const struct node_
 {
 	return (uint32_t)field->path != 0 &&
 	       field->path >> 32 == property_path(fields, "original") >> 32;
-}
-
-static const struct node_field *find(const struct node_fields *fields, uint64_t path)
-{
-	return bsearch(&(struct node_field){.path = path}, fields->items, fields->count,
-		       sizeof *fields->items, compare_fields);
 }
 
 bool node_fields_is_removed(int *error, struct node_fields *fields, const char *path,
@@ -554,7 +588,7 @@ bool node_fields_selects(const struct catalog_value *paths, const char *path)
 int node_fields_write_base(const struct node_fields *fields, uint64_t stamp,
 			   const struct node_base_keys *keys, struct catalog_buffer *out)
 {
-	int r = node_base_begin(stamp, keys, out);
+	int r = node_base_begin(fields->rules, stamp, keys, out);
 
 	for (size_t i = 0; r == 0 && i < fields->count; i++)
 		r = node_base_add(

@@ -28,6 +28,7 @@ struct node_field {
 
 struct node_fields {
 	const struct node_base_source *source;
+	enum node_base_rules rules; /* of the base that was aligned, and of the next one */
 	struct node_field *items;
 	size_t count, room;
 	struct catalog_buffer scratch;

@@ -31,6 +31,7 @@
 #include "node/source/gate.h"
 #include "node/source/gate_holds.h"
 #include "node/source/hold.h"
+#include "node/source/layout.h"
 
 #define CONFIRMED_BYTES_MAX 4096 /* of the paths that are stored for one record */
 
@@ -196,6 +197,17 @@ static struct node_gate gate_of(const struct node_source_step *step,
 		.memory = source->memory};
 }
 
+/* Only a named source of files has promised that an unchanged file signs nothing.  Nobody would
+ * answer for a harvest or a plain run, and a correction that erases cannot wait. */
+static bool asks_rules(const struct node_source_step *step)
+{
+	const struct catalog_value *settings = step->source->settings;
+
+	return step->state.is_listed && node_source_is_kind(settings, "file") &&
+	       !step->source->erases_older &&
+	       node_layout_has_old_rules(catalog_value_get(settings, "layout"));
+}
+
 static int merge(struct node_source_step *step, const struct catalog_value *listing,
 		 const struct catalog_value *take, const struct catalog_value *keep)
 {
@@ -218,6 +230,7 @@ static int merge(struct node_source_step *step, const struct catalog_value *list
 		.listing = listing,
 		.base = has_source ? step->base : (struct catalog_span){0},
 		.take = take,
+		.asks_rules = asks_rules(step),
 		.keep = has_source ? keep : NULL, /* an edit needs a base */
 		.is_unseen = catalog_value_get(step->item, "keep") == NULL &&
 			     (step->waited.hash == 0 || step->waits.hash != step->waited.hash),

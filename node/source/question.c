@@ -23,6 +23,9 @@ static const struct kind {
 #define FORGOTTEN                                                                                  \
 	"Earlier decisions about this list may be lost. Check that this row and its columns "      \
 	"contain nothing private or erased."
+#define RULES                                                                                      \
+	" The cause may be a newer way of reading the file; --current-rules accepts all such "     \
+	"changes."
 #define ACCENTS " The match can ignore accents; if it is a different word, answer \"accept\"."
 
 /* The first sentence applies whose kind and reason match, and whose {fields} the question has. */
@@ -67,6 +70,11 @@ static const struct sentence {
 	{NODE_QUESTION_CHANGE, "wording", "The input has conditions that used to be left out."},
 	{NODE_QUESTION_CHANGE, "unchecked", "The input's {label} is now \"{now}\". " FORGOTTEN},
 	{NODE_QUESTION_CHANGE, "unchecked", FORGOTTEN},
+	{NODE_QUESTION_CHANGE, "rules",
+	 "The {label} was \"{was}\", and would become \"{now}\"." RULES},
+	{NODE_QUESTION_CHANGE, "rules", "The {label} would be added: \"{now}\"." RULES},
+	{NODE_QUESTION_CHANGE, "rules", "The {label} would change or be removed." RULES},
+	{NODE_QUESTION_CHANGE, "rules", "The listing would change." RULES},
 	{NODE_QUESTION_CHANGE, NULL, "The {label} was \"{was}\", and the input now has \"{now}\"."},
 	{NODE_QUESTION_CHANGE, NULL,
 	 "The input adds \"{now}\", which waits because the listing has stricter terms."},

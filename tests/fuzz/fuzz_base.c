@@ -43,7 +43,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	check_row(input.base);
 	if (node_base_decode(input.base, &base) == 0) {
 		require(node_base_remember(&base, &base.keys, &bytes) == 0);
-		require(node_base_begin(base.stamp, &base.keys, &bytes) == 0);
+		require(node_base_begin(base.rules, base.stamp, &base.keys, &bytes) == 0);
 		for (size_t i = 0; i < base.count; i++)
 			require(node_base_add(node_base_at(&base, i), &bytes) == 0);
 		require(bytes.len == size && memcmp(bytes.bytes, data, size) == 0);

@@ -297,7 +297,7 @@ static void the_first_and_newest_versions_are_remembered(void **state)
 
 		out->len = 0;
 		assert_int_equal(node_base_remember(&base, &keys, out), 0);
-		assert_int_equal(node_base_begin(0, &keys, out), 0);
+		assert_int_equal(node_base_begin(NODE_BASE_CURRENT_RULES, 0, &keys, out), 0);
 		assert_int_equal(node_base_decode(catalog_buffer_span(out), &base), 0);
 	}
 	assert_int_equal(base.former_count, NODE_BASE_FORMER_MAX);

@@ -23,6 +23,7 @@
 #include <string.h>
 
 #include "catalog/base/calendar.h"
+#include "catalog/base/map.h"
 #include "catalog/base/size.h"
 #include "catalog/base/value_get.h"
 #include "catalog/model/exact.h"
@@ -30,6 +31,7 @@
 #include "catalog/base/value.h"
 #include "catalog/model/stored.h"
 #include "catalog/model/translations.h"
+#include "catalog/vocabulary/terms_policy.h"
 
 #define PATH_BYTES 256 /* longer than any path in "original" */
 
@@ -373,12 +375,15 @@ int catalog_equivalent_member(const char *path, const char *key, const struct ca
  * *ret_len.  Returns 0, -EBADMSG if it is not a listing, -ENOMEM. */
 static int write_sorted(struct catalog_span bytes, struct catalog_buffer *ret_out, size_t *ret_len)
 {
-	struct catalog_value *listing = NULL, *original = NULL;
+	struct catalog_value *listing = NULL, *original = NULL, *policies;
 	struct writing w = {0};
 	int r = catalog_value_decode(bytes, &listing);
 
 	if (r == 0 && catalog_value_type(listing) != CATALOG_VALUE_MAP)
 		r = -EBADMSG;
+	if (r == 0 && (policies = catalog_terms_policy_without_guard(
+			       &r, catalog_value_get(listing, "policy"))) != NULL)
+		catalog_map_put(&r, listing, "policy", policies);
 	if (r == 0) {
 		original = catalog_value_take(listing, "original");
 		w.original = original;

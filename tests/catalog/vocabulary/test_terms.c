@@ -1,5 +1,4 @@
-/* Terms are written and read back in every combination.  With --print, the combinations are
- * printed for tests/upgrade/test_terms_release.py instead. */
+/* Terms are written and read back in every combination. */
 #include "tests/test.h"
 
 #include <errno.h>
@@ -248,26 +247,7 @@ static void test_contradictions(void **state)
 	}
 }
 
-static int print_combinations(void)
-{
-	int r = 0;
-
-	for (size_t n = 0; r == 0 && n < COMBINATIONS; n++) {
-		struct catalog_value *terms = combination(n), *listing = catalog_value_new_map();
-		struct catalog_buffer json = {0};
-
-		r = catalog_terms_write(listing, terms);
-		catalog_map_value(&terms, "listing", listing);
-		if (r == 0)
-			r = catalog_json_write(terms, CATALOG_JSON_COMPACT, &json);
-		printf("%.*s\n", (int)json.len, (const char *)json.bytes);
-		catalog_buffer_close(&json);
-		catalog_value_free(terms);
-	}
-	return r != 0;
-}
-
-int main(int argc, char **argv)
+int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_round_trips),
@@ -278,7 +258,5 @@ int main(int argc, char **argv)
 		cmocka_unit_test(test_contradictions),
 	};
 
-	if (argc == 2 && strcmp(argv[1], "--print") == 0)
-		return print_combinations();
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

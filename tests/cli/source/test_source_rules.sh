@@ -1,24 +1,26 @@
 #!/bin/sh
-# A source keeps its rules of reading until it is moved to the current ones.
+# A source that adopts listings asks before it changes them.
 . "${srcdir:?}/tests/cli/source.sh"
 found nbs
 export FEDCAT_DIR="$work/federation/nbs"
 
-# A source that adopts the listings of plain `publish` has the earliest rules.
-printf '%s\n' ID,Title,Description,Language 'a,Code,Samples,"Java, Go"' b,Wells,Depths,English >list.csv
-fedcat publish list.csv
-gives '.unchanged == 2' publish list.csv --source list --accept-layout
-gives '.changed == 2' publish list.csv --source list --current-rules --dry-run
-gives '.unchanged == 2' publish list.csv --source list
-
-# A scheduled run has no review, so the change must be confirmed.
-fedcat source set list --url https://example.org/list.csv --every never
-exits 4 source set list --current-rules
-says 'dry-run'
-fedcat source set list --current-rules --yes
-gives '.changed == 2' publish list.csv --source list
-gives '.unchanged == 2' publish list.csv --source list
+printf '%s\n' ID,Title,Description,Language 'a,Code,Samples,"Java, Go"' b,Wells,Depths, >list.csv
+cat >list.jsonl <<EOF
+{"id": "a", "listing": {"identifier": ["a"], "title": {"und": "Code"}, "description": {"und": "Samples"}, "language": ["go"]}}
+{"id": "b", "listing": {"identifier": ["b"], "title": {"und": "Wells"}, "description": {"und": "Depths"}}}
+EOF
+fedcat publish list.jsonl --format native
+gives '.unchanged == 2 and [.questions[] | .name, .reason] == ["change:a", "rules"]' \
+	publish list.csv --source list --accept-layout
+gives '.changed == 1 and .questions == []' publish list.csv --source list --current-rules
 fedcat show nbs/a --json | jq -e '.listing.language == null and .listing.original["/language"] == "Java, Go"'
+
+# The cells as written are part of a listing too.
+printf '%s\n' ID,Title,Description,Language 'c,Scripts,Tests,"Java, Go"' >more.csv
+echo '{"id": "c", "listing": {"identifier": ["c"], "title": {"und": "Scripts"}, "description": {"und": "Tests"}}}' >more.jsonl
+fedcat publish more.jsonl --format native
+gives '.changed == 0 and [.questions[].property] == ["/original"]' publish more.csv --source more --accept-layout
+gives '.changed == 1 and .questions == []' publish more.csv --source more --answer change:c=accept
 
 # A rejected row with an unknown id may be any listing, so none counts as missing.
 printf '%s\n' ID,Title,Description 10,Locks,Levels 11,Sluices,Openings 12,Weirs,Flows >water.csv

@@ -315,21 +315,6 @@ def test_interrupted_holds(site: Site, browser: Browser, portal: Portal) -> None
         assert addresses() == [url]
 
 
-@using(one_person, fresh=True)
-def test_current_rules_apply_only_after_their_review(site: Site, browser: Browser, portal: Portal) -> None:
-    portal.table = 'id,title,description,language\ncode,Code,Samples,"Java, Go"\n'
-    (path := site.work / "list.csv").write_text(portal.table)
-    site.fedcat("publish", path)
-    site.fedcat("publish", path, "--source", "list", "--accept-layout")  # it adopts the earliest rules
-    site.fedcat("source", "set", "list", "--url", portal.url + "/list.csv", "--every", "never")
-    with harvester(site):
-        page = review(fetched(browser.get("/sources/list").submit("Read with the current rules")))
-    assert "Languages removed" in page.text and "Current rules" in page.text, page
-    assert "version" not in site.json("source", "show", "list")["layout"]
-    publish(page)
-    assert site.json("source", "show", "list")["layout"]["version"] == 3 and "language" not in listings(site)["code"]
-
-
 @using(two_people, fresh=True)
 def test_two_people(site: Site, portal: Portal) -> None:
     def approve(page: Page) -> None:

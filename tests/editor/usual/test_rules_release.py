@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""A hosted company moves a source that release 0.9.0 made to the current rules."""
+"""A hosted company accepts the current rules for a source that release 0.9.0 made."""
 from __future__ import annotations
 
 import contextlib
@@ -16,7 +16,6 @@ from runner import run_tests  # noqa: E402
 from uploading import access, listings, meanings, review, settle  # noqa: E402
 from usual.federation import Company, Server, admit  # noqa: E402
 
-ACTION = "Read with the current rules"
 TABLE = """ID,Title,Description,Language,Updated,Format,Size,Access URL,Price,Billing period,Status,Notes,Margin
 speech,一千小时英语语音数据,Read aloud.,英语,2019 (first release),"JSON, Parquet",20 GB,https://a.example/speech/,0,7天,On sale,,41%
 code,Code samples,From tests.,"Java, Go",2020 (draft two),,~10 GB raw,,EUR 5,month,On sale,,42%
@@ -49,17 +48,15 @@ def test_an_unchanged_file_signs_nothing(host: Server, ferries: Company) -> None
     publish(ferries.edit("speech", {"/description/en": "Edited.", "/policy/purposes/ai-training": "prohibited"}))
     assert sorted(listings(host)) == ["code", "loads", "rents", "speech"]
     switch(ferries, BUILD)
-    assert "nothing to publish" in review(upload(ferries)).text
+    page = review(upload(ferries))
+    assert "Update “Code samples”?" in page.text and "Will change" not in page.text, page
 
 
 def test_the_review_shows_the_differences(host: Server, ferries: Company) -> None:
-    page = ferries.get("/sources/list").submit(ACTION)
-    assert "Rules of an earlier release" in page.text and "Current rules" in page.text, page
-    publish(page)
-    assert ACTION not in ferries.get("/sources/list").text
     assert ferries.listing("code")["language"] == ["go"]
     page = access(upload(ferries))
     page = review(page, meanings(page, {"On sale (paused)": "private"}))
+    page = settle(page.submit("take rules"))
     for text in "0 / 7天", "Format: JSON", "Not for sale", "shown as written":
         assert text in page.text, (text, page)
     finish(settle(page.submit("Withdraw")).form("/publish").submit({"number": "2"}))
@@ -95,25 +92,11 @@ def test_a_new_list_of_products(ferries: Company) -> None:
     table = ("SKU,Product name,Type,Description,Price,Location,Format\np1,Ports,Report,By port.,$2,Nairobi,Excel\n"
              "p2,Delays,Dataset,By day.,$5,Global except China,\np3,Rates in Peru,API,Live.,$1,,\n")
     publish(review(upload(ferries, table, "products.csv")))
-    assert ACTION not in ferries.get("/sources/products").text
     ports, delays, rates = (public(ferries, name) for name in sorted(listings(ferries.host)) if name[-1].isdigit())
     assert "Place Nairobi Kenya" in ports and "Format Excel" in ports, ports
     assert "Place Global except China" in delays and delays.count("China") == 1, delays
     assert "Place (estimated) Peru" in rates, rates
     assert "nothing to publish" in review(upload(ferries, table, "products-2.csv")).text
-
-
-def test_a_rollback_refuses_the_source_and_loses_nothing(host: Server, ferries: Company) -> None:
-    before = listings(host)
-    switch(ferries, release)
-    page = ferries.get("/upload").submit("Upload and continue", files={"file": ("list.csv", TABLE.encode())})
-    page = page.browser.wait(page.url, lambda now: not now.path.endswith("/reading") or "newer release" in now.text)
-    assert "a newer release saved it" in page.text and listings(host) == before, page
-    assert "a newer release saved it" in ferries.get("/sources").text
-    publish(ferries.edit("code", {"/terms/fee": "EUR 9"}))
-    switch(ferries, BUILD)
-    assert "nothing to publish" in review(upload(ferries, REVISED)).text
-    assert ferries.listing("code")["extra"]["accessFee"] == "EUR 9"
 
 
 @contextlib.contextmanager

@@ -121,7 +121,7 @@ static void store_keys(struct catalog_txn *txn, const char *id, const struct nod
 	struct catalog_buffer base = {0}, queue = {0};
 	uint8_t bytes[24], *at = bytes;
 
-	assert_int_equal(node_base_begin(0, keys, &base), 0);
+	assert_int_equal(node_base_begin(NODE_BASE_CURRENT_RULES, 0, keys, &base), 0);
 	row.versions[0].base = catalog_buffer_span(&base);
 	assert_int_equal(node_source_row_queue(id, &row, &queue), 0);
 	assert_int_equal(node_source_row_store(txn, 0, catalog_buffer_span(&queue)), 0);

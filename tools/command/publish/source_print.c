@@ -168,8 +168,6 @@ int tools_source_print_layout(const struct tools_terminal *t, const struct catal
 	tools_source_print_field(t, "Encoding", catalog_value_get_text(layout, "encoding"));
 	tools_source_print_field(t, "Date order", catalog_value_get_text(layout, "date_order"));
 	tools_source_print_field(t, "Language", catalog_value_get_text(layout, "language"));
-	if (description == NULL && node_layout_has_old_rules(layout))
-		tools_source_print_field(t, "Rules", "of an earlier release; see --current-rules");
 	if (catalog_value_get_text(layout, "mapping")[0] != '\0')
 		tools_source_print_field(t, "Mapping", "stored; --json shows its text");
 	return print_columns(t, layout, description);

@@ -15,6 +15,7 @@
 #include "catalog/model/stored.h"
 #include "node/answer/control.h"
 #include "node/source/hold.h"
+#include "node/source/plan/plan.h"
 #include "tools/editor/draft/plan_file.h"
 
 #define MAGIC_BYTES (sizeof EDITOR_PLAN_FILE_MAGIC - 1)
@@ -26,6 +27,8 @@ struct editor_plan {
 	bool is_version_1;
 	size_t outcomes_at, ids_at, summary_at; /* where these parts begin */
 	struct catalog_value *map;
+	struct catalog_value *source,
+		*old_source; /* copies of those in map, with current layouts */
 	struct editor_plan_summary summary;
 };
 
@@ -36,6 +39,16 @@ static const char *const outcome_names[EDITOR_OUTCOME_COUNT] = {"new",      "cha
 const char *editor_outcome_name(enum editor_outcome outcome)
 {
 	return outcome_names[outcome];
+}
+
+/* The node converts the layouts of earlier releases, so those of a saved draft must match. */
+static int copy_settings(const struct editor_plan *plan, const char *key,
+			 struct catalog_value **ret_copy)
+{
+	if (catalog_value_get(plan->map, key) == NULL)
+		return 0;
+	*ret_copy = catalog_value_clone(catalog_value_get(plan->map, key));
+	return *ret_copy != NULL ? node_layout_convert(*ret_copy) : -ENOMEM;
 }
 
 static int read_summary(struct editor_plan *plan)
@@ -53,8 +66,8 @@ static int read_summary(struct editor_plan *plan)
 		.own = catalog_value_get_count(map, "own"),
 		.is_inventory = catalog_value_get_bool(map, "inventory"),
 		.is_all_sources = catalog_value_get_bool(map, "all_sources"),
-		.source = catalog_value_get(map, "source"),
-		.old_source = catalog_value_get(map, "old_source"),
+		.source = plan->source,
+		.old_source = plan->old_source,
 		.removes_source = catalog_value_get_bool(map, "removes_source"),
 		.rows = catalog_value_get_count(map, "rows"),
 		.questions = catalog_value_get_count(map, "questions"),
@@ -111,6 +124,8 @@ int editor_plan_parse(struct catalog_span bytes, struct editor_plan **ret_plan)
 	r = catalog_value_decode(
 		(struct catalog_span){bytes.bytes + at, bytes.len - 8 - plan->summary_at},
 		&plan->map);
+	if (r == 0 && (r = copy_settings(plan, "source", &plan->source)) == 0)
+		r = copy_settings(plan, "old_source", &plan->old_source);
 	if (r == 0)
 		r = read_summary(plan);
 	if (r != 0) {
@@ -149,6 +164,8 @@ void editor_plan_close(struct editor_plan *plan)
 		return;
 	if (plan->mapping != NULL)
 		(void)munmap(plan->mapping, plan->bytes.len); /* it is a valid mapping */
+	catalog_value_free(plan->source);
+	catalog_value_free(plan->old_source);
 	catalog_value_free(plan->map);
 	free(plan);
 }
@@ -161,9 +178,13 @@ const struct editor_plan_summary *editor_plan_summary(const struct editor_plan *
 int editor_plan_verify(const struct editor_plan *plan)
 {
 	char digest[EDITOR_PLAN_DIGEST_BYTES];
-	int r = editor_plan_file_digest((struct catalog_span){plan->bytes.bytes, plan->summary_at},
-					&plan->summary, digest);
+	struct editor_plan_summary saved = plan->summary;
+	int r;
 
+	saved.source = catalog_value_get(plan->map, "source");
+	saved.old_source = catalog_value_get(plan->map, "old_source");
+	r = editor_plan_file_digest((struct catalog_span){plan->bytes.bytes, plan->summary_at},
+				    &saved, digest);
 	if (r != 0)
 		return r;
 	return strcmp(digest, plan->summary.digest) == 0 ? 0 : -EBADMSG;
@@ -369,8 +390,8 @@ bool editor_item_is_kept_back(const struct editor_item *item, const char *reason
 
 const char *editor_item_waiting(const struct editor_item *item)
 {
-	static const char *const reasons[] = {"erased", "absent", "loosened", "wording",
-					      "unchecked"};
+	static const char *const reasons[] = {"erased",  "absent",    "loosened",
+					      "wording", "unchecked", "rules"};
 
 	if (editor_item_is_left_out(item))
 		return editor_item_is_optional(item) && (item->flags & EDITOR_ITEM_REFUSED) == 0 &&

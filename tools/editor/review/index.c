@@ -23,17 +23,17 @@
 #include "tools/translate/language.h"
 
 #define FILE_NAME    "review-index"
-#define HEADER       "B %-12.12s %.64s " /* layout, program version, digest */
+#define HEADER       "C %-12.12s %.64s " /* layout, program version, digest */
 #define HEADER_BYTES 80
 #define EXAMPLES_MAX 5 /* new and known repairs of each property */
 #define PROPERTIES   (catalog_property_table[CATALOG_PROPERTY_DATASET].properties)
 
 static const char *const names[] = {
-	"loosened", "absent",     "erased",     "wording",   "unchecked", "edited",  "held",
-	"no-terms", "superseded", "waiting",    "renamed",   "missing",   "erase",   "withdraw",
-	"moved",    "removed",    "terms",      "prices",    "new",       "field",   "added",
-	"changed",  "rejected",   "conflict",   "left-out",  "unchanged", "repairs", "files",
-	"licensed", "linked",     "no-english", "on-request"};
+	"loosened", "absent",   "erased",     "wording",    "unchecked", "rules",     "edited",
+	"held",     "no-terms", "superseded", "waiting",    "renamed",   "missing",   "erase",
+	"withdraw", "moved",    "removed",    "terms",      "prices",    "new",       "field",
+	"added",    "changed",  "rejected",   "conflict",   "left-out",  "unchanged", "repairs",
+	"files",    "licensed", "linked",     "no-english", "on-request"};
 
 struct indexer {
 	struct catalog_buffer *out;

@@ -107,7 +107,7 @@ static const struct catalog_value *question_of(const struct catalog_value *confl
 	if (leader != NULL)
 		conflict = leader;
 	reason = catalog_value_get_text(conflict, "reason");
-	return catalog_one_of_words(reason, "loosened absent")
+	return catalog_one_of_words(reason, "loosened absent rules")
 		       ? catalog_values_find(conflicts, "reason", reason)
 		       : conflict;
 }

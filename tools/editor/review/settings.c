@@ -157,22 +157,6 @@ static void add_columns(struct editor_review *review, struct node_view *list)
 	}
 }
 
-static void add_rules(struct editor_review *review, struct node_view *list)
-{
-	struct node_page *page = &review->request->page;
-	struct node_view *row;
-
-	if (!node_layout_has_old_rules(catalog_value_get(review->summary->old_source, "layout")) ||
-	    node_layout_has_old_rules(catalog_value_get(review->summary->source, "layout")))
-		return;
-	row = node_view_map(list, NULL);
-	node_page_label(page, row, "label", NODE_WORDS("Reading rules"));
-	node_page_label(page, node_view_map(node_view_list(row, "before"), NULL), "text",
-			NODE_WORDS("Rules of an earlier release"));
-	node_page_label(page, node_view_map(node_view_list(row, "after"), NULL), "text",
-			NODE_WORDS("Current rules"));
-}
-
 static void add_meanings(struct editor_review *review, struct node_view *view)
 {
 	static const char *const keys[] = {"visibility", "accepted", "meanings"};
@@ -278,7 +262,6 @@ void editor_review_add_settings(struct editor_review *review)
 		add_value(node_view_list(row, "before"), old, layout);
 		add_value(node_view_list(row, "after"), new, layout);
 	}
-	add_rules(review, list);
 	add_columns(review, list);
 	add_meanings(review, view);
 	editor_changes_add(page, view, find(summary->old_source, defaults),

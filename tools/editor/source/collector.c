@@ -168,7 +168,7 @@ static int make_draft(struct run *run, const struct catalog_value *source, int f
 {
 	struct editor_drafts *drafts = run->editor->drafts;
 	struct editor_plan *plan = NULL;
-	int r = editor_fetch_create(run->editor, source, CREATOR, false, run->id, &run->error);
+	int r = editor_fetch_create(run->editor, source, CREATOR, run->id, &run->error);
 
 	if (r == 0)
 		r = editor_drafts_attach_file(drafts, run->id, NULL, EDITOR_READING_ATTACHMENT, fd,

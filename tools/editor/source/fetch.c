@@ -15,8 +15,7 @@
 #define REQUESTS_MAX 5 /* of one member */
 
 int editor_fetch_create(struct editor *editor, const struct catalog_value *source, const char *user,
-			bool renews_rules, char ret_id[EDITOR_DRAFT_ID_BYTES],
-			struct node_error *ret_error)
+			char ret_id[EDITOR_DRAFT_ID_BYTES], struct node_error *ret_error)
 {
 	const char *name = catalog_value_get_text(source, "name");
 	struct catalog_value *options =
@@ -26,9 +25,7 @@ int editor_fetch_create(struct editor *editor, const struct catalog_value *sourc
 	catalog_map_text(&options, "source_name", name);
 	catalog_map_optional(&options, "source_title",
 			     catalog_value_text(catalog_value_get(source, "title")));
-	catalog_map_value(&options, "choices",
-			  renews_rules ? catalog_map_of("rules", catalog_value_new_bool(true))
-				       : catalog_value_new_map());
+	catalog_map_value(&options, "choices", catalog_value_new_map());
 	r = options == NULL ? node_error_set(ret_error, -ENOMEM, "out of memory")
 			    : editor_drafts_create(editor->drafts, EDITOR_DRAFT_HARVEST, name, user,
 						   options, ret_id, ret_error);

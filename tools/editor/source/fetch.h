@@ -6,11 +6,10 @@
 #include "tools/editor/draft/drafts.h"
 #include "tools/editor/http/request.h"
 
-/* Create a draft for a source, of which only name, title and portal are used.  With
- * renews_rules, it is read with the current rules.  Returns as editor_drafts_create(). */
+/* Create a draft for a source, of which only name, title and portal are used.  Returns as
+ * editor_drafts_create(). */
 int editor_fetch_create(struct editor *editor, const struct catalog_value *source, const char *user,
-			bool renews_rules, char ret_id[EDITOR_DRAFT_ID_BYTES],
-			struct node_error *ret_error);
+			char ret_id[EDITOR_DRAFT_ID_BYTES], struct node_error *ret_error);
 
 /* Make a new draft of the file that a source's last run read, and redirect to it.  If the editor no
  * longer has that file, or never had it, ask for it. */

@@ -97,9 +97,8 @@ static int check(struct editor_request *request, const struct catalog_value *sou
 
 static int start_review(struct editor_request *request, const struct catalog_value *source)
 {
-	bool renews_rules = strcmp(editor_request_field(request, "action"), "rules") == 0;
 	char id[EDITOR_DRAFT_ID_BYTES];
-	int r = editor_fetch_create(request->editor, source, request->user.name, renews_rules, id,
+	int r = editor_fetch_create(request->editor, source, request->user.name, id,
 				    &request->error);
 
 	if (r != 0)
@@ -290,25 +289,6 @@ static int change(struct editor_request *request, const struct catalog_value *so
 	return r;
 }
 
-/* Propose the current rules for a source of files.  Its next upload shows the differences. */
-static int renew_rules(struct editor_request *request, const struct catalog_value *stored)
-{
-	struct catalog_value *answers = catalog_map_of("rules", catalog_value_new_bool(true));
-	struct catalog_value *source = catalog_value_clone(stored), *plan = NULL;
-	const struct node_plan_input input = {.stored = catalog_value_get(stored, "layout"),
-					      .answers = answers};
-	int r = answers != NULL ? node_layout_plan(&input, &plan, &request->error) : -ENOMEM;
-
-	if (r == 0) {
-		catalog_map_value(&source, "layout", catalog_value_take(plan, "layout"));
-		r = source != NULL ? propose(request, source, false) : -ENOMEM;
-	}
-	catalog_value_free(answers);
-	catalog_value_free(plan);
-	catalog_value_free(source);
-	return r;
-}
-
 static int run_now(struct editor_request *request)
 {
 	const struct tools_spool_file wake = {request->editor->node_dir, "wake", "", ""};
@@ -339,12 +319,6 @@ static int act(struct editor_request *request, const struct catalog_value *sourc
 	if (strcmp(action, "review") == 0)
 		return is_portal ? start_review(request, source)
 				 : editor_fetch_reopen(request, source);
-	if (strcmp(action, "rules") == 0) {
-		if (!node_layout_has_old_rules(catalog_value_get(source, "layout")))
-			return node_error_set(&request->error, -ESTALE,
-					      "the source has changed; reload its page");
-		return is_portal ? start_review(request, source) : renew_rules(request, source);
-	}
 	if (strcmp(action, "remove") == 0)
 		return propose(request, source, true);
 	if (strcmp(action, "settings") != 0 && strcmp(action, "defaults") != 0)

@@ -237,7 +237,5 @@ int editor_source_view_details(struct editor_request *request, const struct cata
 {
 	add_texts(request->view, "new_columns", catalog_value_get(source, "result"));
 	add_columns(request, catalog_value_get(source, "layout"));
-	node_view_flag(request->view, "has_old_rules",
-		       node_layout_has_old_rules(catalog_value_get(source, "layout")));
 	return add_held(request, source);
 }
