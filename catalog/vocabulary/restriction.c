@@ -5,6 +5,8 @@
 
 #include <ctype.h>
 #include <stddef.h>
+#include <stdint.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "catalog/base/casefold.h"
@@ -19,6 +21,8 @@
 #define NEAR_BYTES     56  /* the same for disclaimers */
 #define PAIR_BYTES     20  /* enough for "commercial, and non-" */
 #define DENIAL_WORDS   3   /* maximum distance from a negation to its word */
+#define BAN_BYTES      900 /* a longer sentence is read in parts */
+#define TOPIC_BYTES    100 /* maximum distance from a purpose to its restriction */
 #define SIGNS          " \n-.,;:!?()[]\"/"
 #define LIST(name)     (&catalog_list_restrictions_##name)
 
@@ -32,7 +36,10 @@ extern const struct catalog_wordlist catalog_list_restrictions_forbids,
 	catalog_list_restrictions_disclaimer, catalog_list_restrictions_commerce,
 	catalog_list_restrictions_non_commercial, catalog_list_restrictions_harmless,
 	catalog_list_restrictions_reported, catalog_list_restrictions_negation_end,
-	catalog_list_restrictions_before_commerce, catalog_list_restrictions_neutral;
+	catalog_list_restrictions_before_commerce, catalog_list_restrictions_neutral,
+	catalog_list_restrictions_purposes, catalog_list_restrictions_uses,
+	catalog_list_restrictions_other_uses, catalog_list_restrictions_excludes,
+	catalog_list_restrictions_before_purpose, catalog_list_restrictions_limits;
 
 /* A part of a text. */
 struct part {
@@ -432,4 +439,151 @@ bool catalog_restriction_holds(const char *text, const char *at)
 
 	return begins_word(text, at) &&
 	       (denial == CATALOG_DENIAL_NONE || denies_twice(text, at, denial));
+}
+
+/* --- bans in other text ------------------------------------------------------------------- */
+
+/* The pairs of adjacent bytes in a text, hashed.  They rule out most words without a search. */
+struct pairs {
+	uint64_t bits[64];
+};
+
+static unsigned pair_at(const char *at)
+{
+	return ((unsigned char)at[0] * 67U + (unsigned char)at[1]) % 4096;
+}
+
+static bool may_have(const struct pairs *pairs, const struct catalog_wordlist *list)
+{
+	for (size_t i = 0; i < list->count; i++) {
+		const char *at = list->entries[i].word;
+		const char *last = at + len_without_star(&list->entries[i]) - 1;
+
+		while (at < last && (pairs->bits[pair_at(at) / 64] >> pair_at(at) % 64 & 1) != 0)
+			at++;
+		if (at == last)
+			return true;
+	}
+	return false;
+}
+
+static bool always(const char *text, struct part word)
+{
+	(void)text;
+	(void)word;
+	return true;
+}
+
+/* Normalise a sentence, and find what it is about. */
+static enum catalog_restriction_topic read_topic(const char *sentence,
+						 char ret_plain[CATALOG_RESTRICTION_TEXT_BYTES])
+{
+	struct pairs pairs = {{0}};
+
+	if (!write_plain(sentence, ret_plain))
+		return CATALOG_RESTRICTION_OTHER;
+	for (const char *at = ret_plain; at[0] != '\0'; at++)
+		pairs.bits[pair_at(at) / 64] |= UINT64_C(1) << pair_at(at) % 64;
+	if (!may_have(&pairs, LIST(purposes)) && !may_have(&pairs, LIST(uses)))
+		return CATALOG_RESTRICTION_OTHER;
+	blank(ret_plain, LIST(other_uses), always);
+	return has(ret_plain, LIST(purposes), always) ? CATALOG_RESTRICTION_PURPOSE
+	       : has(ret_plain, LIST(uses), always)   ? CATALOG_RESTRICTION_USE
+						      : CATALOG_RESTRICTION_OTHER;
+}
+
+static bool restricts(const char *plain)
+{
+	return catalog_restriction_is_said(plain) || catalog_restriction_is_of_commerce(plain) ||
+	       has(plain, LIST(excludes), forbids);
+}
+
+/* "No AI training", "Resale: no". */
+static bool denies_purpose(const char *text, struct part word)
+{
+	while (isalpha((unsigned char)*word.end) != 0)
+		word.end++;
+	return is_answered_no(word.end) || strncmp(word.start, "no ", 3) == 0 ||
+	       strncmp(word.start, "not ", 4) == 0 ||
+	       denial_before(text, word.start, DENIAL_WORDS + 1, LIST(before_purpose)) !=
+		       CATALOG_DENIAL_NONE;
+}
+
+static bool restricts_in(struct part clause)
+{
+	char copy[2 * TOPIC_BYTES + 1];
+
+	while ((*clause.start & 0xc0) == 0x80)
+		clause.start++;
+	while ((*clause.end & 0xc0) == 0x80)
+		clause.end--;
+	(void)snprintf(copy, sizeof copy, "%.*s", (int)(clause.end - clause.start), /* it fits */
+		       clause.start);
+	return restricts(copy);
+}
+
+static bool restricts_use(const char *text, struct part word)
+{
+	return restricts_in(around(text, word.start, ends_clause, NEAR_BYTES));
+}
+
+static bool restricts_purpose(const char *text, struct part word)
+{
+	return denies_purpose(text, word) ||
+	       restricts_in(around(text, word.start, ends_sentence, TOPIC_BYTES));
+}
+
+static bool bans(const char *sentence, enum catalog_restriction_topic context)
+{
+	char plain[CATALOG_RESTRICTION_TEXT_BYTES];
+	enum catalog_restriction_topic topic = read_topic(sentence, plain);
+	unsigned terms;
+
+	if (topic == CATALOG_RESTRICTION_PURPOSE && has(plain, LIST(purposes), restricts_purpose))
+		return true;
+	if (context != CATALOG_RESTRICTION_OTHER)
+		return restricts(plain);
+	if (topic != CATALOG_RESTRICTION_OTHER)
+		return has(plain, LIST(uses), restricts_use);
+	/* "Non-commercial" alone, unlike "non-commercial vehicles". */
+	return (strstr(plain, "commerc") != NULL || strstr(plain, "comerci") != NULL) &&
+	       catalog_permission_read_limits(plain, strlen(plain), &terms) == 0;
+}
+
+enum catalog_restriction_topic catalog_restriction_topic_of(const char *heading)
+{
+	char plain[CATALOG_RESTRICTION_TEXT_BYTES];
+	enum catalog_restriction_topic topic;
+
+	if (strlen(heading) > NEAR_BYTES) /* it mentions many things */
+		return CATALOG_RESTRICTION_OTHER;
+	topic = read_topic(heading, plain);
+	if (topic == CATALOG_RESTRICTION_PURPOSE && bans(heading, CATALOG_RESTRICTION_OTHER))
+		return CATALOG_RESTRICTION_BAN;
+	if (topic != CATALOG_RESTRICTION_OTHER || !write_plain(heading, plain))
+		return topic;
+	return has(plain, LIST(limits), always) ? CATALOG_RESTRICTION_USE : topic;
+}
+
+struct catalog_span catalog_restriction_find_ban(const char *text,
+						 enum catalog_restriction_topic context)
+{
+	for (const char *end; *(text += strspn(text, " \t\r\n")) != '\0'; text = end) {
+		char sentence[BAN_BYTES + 1];
+		size_t len;
+
+		for (end = text + 1;
+		     *end != '\0' && end - text < BAN_BYTES - 4 && !ends_sentence(end);)
+			end++;
+		while ((*end & 0xc0) == 0x80 && end - text < BAN_BYTES)
+			end++;
+		len = (size_t)(end - text);
+		memcpy(sentence, text, len);
+		sentence[len] = '\0';
+		if (bans(sentence, context))
+			return (struct catalog_span){(const uint8_t *)text, len};
+		if (*end != '\0' && ends_sentence(end))
+			end += *end == "。"[0] ? strlen("。") : 1;
+	}
+	return (struct catalog_span){0};
 }

@@ -8,6 +8,8 @@
 
 #include <stdbool.h>
 
+#include "catalog/base/buffer.h"
+
 #define CATALOG_RESTRICTION_TEXT_BYTES 16384
 
 /* Test whether text states a restriction.  Here and below, text whose lower-case form has
@@ -25,5 +27,19 @@ bool catalog_restriction_is_of_commerce(const char *text);
 /* Test whether a word starts at `at` in text and is not negated by the preceding words: "no
  * personal or confidential data" is not a restriction, but "no access unless registered" is. */
 bool catalog_restriction_holds(const char *text, const char *at);
+
+/* What a heading is about. */
+enum catalog_restriction_topic {
+	CATALOG_RESTRICTION_OTHER,   /* "Notes" */
+	CATALOG_RESTRICTION_USE,     /* "Usage limits" */
+	CATALOG_RESTRICTION_PURPOSE, /* "Resale allowed?" */
+	CATALOG_RESTRICTION_BAN,     /* "Research use only?" */
+};
+enum catalog_restriction_topic catalog_restriction_topic_of(const char *heading);
+
+/* Find the first sentence that bans some use, in a text that may be about anything.  "No resale"
+ * is a ban, but "Weekdays only" is one only below a heading about use.  Empty if there is none. */
+struct catalog_span catalog_restriction_find_ban(const char *text,
+						 enum catalog_restriction_topic context);
 
 #endif

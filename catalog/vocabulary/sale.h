@@ -24,4 +24,20 @@ enum catalog_sale_state catalog_sale_find(const char *text, size_t len);
 /* Whether a text denies a sale, as "Not for sale" does.  "Planned" is also said of other things. */
 bool catalog_sale_is_denied(const char *text, size_t len);
 
+/* What a heading says about its cells.  The functions below take texts as they are written. */
+struct catalog_sale_heading {
+	enum catalog_sale_state yes; /* the meaning of "Yes" */
+	bool has_states;             /* "Update status" */
+	bool is_bare;                /* "Status" */
+	bool is_of_product;          /* "Sales status", "Lifecycle" */
+};
+struct catalog_sale_heading catalog_sale_read_heading(const char *name);
+
+/* The state in a cell, without its remark: "Planned (Q3)". */
+enum catalog_sale_state catalog_sale_read_cell(const struct catalog_sale_heading *heading,
+					       const char *cell);
+
+/* Whether a cell has such a remark: "Active - do not sell". */
+bool catalog_sale_has_reservation(const char *cell);
+
 #endif

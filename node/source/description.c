@@ -14,6 +14,7 @@ static struct catalog_value *make_values(const struct catalog_reader_fact *fact,
 					       [CATALOG_READER_VERDICT_PRIVATE] = "private",
 					       [CATALOG_READER_VERDICT_ACCEPTABLE] = "acceptable",
 					       [CATALOG_READER_VERDICT_EXEMPT] = "exempt",
+					       [CATALOG_READER_VERDICT_MARKER] = "private",
 					       [CATALOG_READER_VERDICT_SYNONYM] = "synonym"};
 	struct catalog_value *values = catalog_value_new_list();
 
@@ -23,6 +24,8 @@ static struct catalog_value *make_values(const struct catalog_reader_fact *fact,
 		catalog_map_text(&value, "value", fact->values[i].text);
 		catalog_map_count(&value, "rows", fact->values[i].rows);
 		catalog_map_text(&value, "verdict", verdicts[fact->values[i].verdict]);
+		if (fact->values[i].verdict == CATALOG_READER_VERDICT_MARKER)
+			catalog_map_bool(&value, "withdraws", true);
 		catalog_map_push(error, values, value);
 	}
 	return values;

@@ -9,6 +9,7 @@
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
 #include "catalog/model/listing.h"
+#include "catalog/vocabulary/restriction.h"
 #include "catalog/vocabulary/terms.h"
 #include "node/source/duties.h"
 #include "node/source/hold.h"
@@ -191,17 +192,30 @@ int node_question_record_row(struct catalog_value *list, const char *id,
 							   : NULL});
 }
 
+bool node_question_record_is_ban(const char *column, const char *remark)
+{
+	enum catalog_restriction_topic topic = catalog_restriction_topic_of(column);
+
+	return column[0] != '\0' && (topic >= CATALOG_RESTRICTION_PURPOSE ||
+				     catalog_restriction_find_ban(remark, topic).len > 0);
+}
+
 int node_question_record_remark(struct catalog_value *list, const char *id,
 				const struct catalog_value *record,
 				const struct catalog_value *hold)
 {
+	const char *column = catalog_value_get_text(hold, "column"),
+		   *remark = catalog_value_get_text(hold, "value");
 	char title[WORDS_BYTES] = "";
 
 	return node_question_add(
-		list, &(struct node_question){.kind = NODE_QUESTION_ROW,
-					      .subject = id,
-					      .title = title_of(record, title),
-					      .reason = NODE_SOURCE_REMARK,
-					      .now = catalog_value_get_text(hold, "value"),
-					      .answers = "accept refuse"});
+		list,
+		&(struct node_question){
+			.kind = NODE_QUESTION_ROW,
+			.subject = id,
+			.title = title_of(record, title),
+			.reason = NODE_SOURCE_REMARK,
+			.property = node_question_record_is_ban(column, remark) ? column : NULL,
+			.now = remark,
+			.answers = "accept refuse"});
 }

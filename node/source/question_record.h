@@ -17,6 +17,10 @@ int node_question_record_row(struct catalog_value *list, const char *id,
 			     const struct catalog_value *record, const struct catalog_value *hold,
 			     const struct catalog_value *settings);
 
+/* Whether a remark in a column is about use (catalog/reader/table/bans.h).  This only selects the
+ * wording of its question. */
+bool node_question_record_is_ban(const char *column, const char *remark);
+
 /* Append the `row` question for a hold that has a remark as its value. */
 int node_question_record_remark(struct catalog_value *list, const char *id,
 				const struct catalog_value *record,

@@ -80,7 +80,7 @@ void catalog_reader_hidden_add(struct catalog_reader_hidden_flags *flags,
 {
 	if (reason == CATALOG_READER_SHOWN)
 		return;
-	flags->is_doubtful = !is_plain && (flags->reasons == 0 || flags->is_doubtful);
+	flags->plain |= is_plain ? BIT(reason) : 0;
 	flags->reasons |= BIT(reason);
 }
 
@@ -109,7 +109,9 @@ void catalog_reader_hidden_embargo(struct catalog_reader_hidden_flags *flags, co
 		flags->until[0] = '2';
 		flags->until[1] = '0';
 	}
-	catalog_reader_hidden_add(flags, CATALOG_READER_EMBARGOED, false);
+	catalog_reader_hidden_add(flags, CATALOG_READER_EMBARGOED,
+				  flags->until[0] != '\0' || strcasecmp(text, "yes") == 0 ||
+					  strcasecmp(text, "true") == 0);
 }
 
 /* Find the row for a field.  Returns NULL if the field does not affect visibility. */
@@ -221,7 +223,8 @@ struct catalog_reader_hidden_flags catalog_reader_hidden_of(const struct catalog
 			gather(catalog_value_get(extra, within[i]), &flags, &is_dkan);
 	if (catalog_value_type(extras) == CATALOG_VALUE_LIST)
 		gather_extras(extras, &flags);
-	flags.is_doubtful |= is_dkan && flags.reasons == BIT(CATALOG_READER_PRIVATE);
+	if (is_dkan)
+		flags.plain &= ~BIT(CATALOG_READER_PRIVATE);
 	return flags;
 }
 
@@ -244,4 +247,11 @@ catalog_reader_hidden_why(const struct catalog_reader_hidden_flags *flags, unsig
 		if ((flags->reasons & leave_out & BIT(i)) != 0)
 			return (enum catalog_reader_hidden)i;
 	return CATALOG_READER_SHOWN;
+}
+
+bool catalog_reader_hidden_is_doubtful(const struct catalog_reader_hidden_flags *flags,
+				       unsigned leave_out, const char *today)
+{
+	return catalog_reader_hidden_why(flags, leave_out & flags->plain, today) ==
+	       CATALOG_READER_SHOWN;
 }

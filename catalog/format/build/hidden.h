@@ -26,7 +26,7 @@ enum catalog_reader_hidden {
 /* The visibility flags of a record. */
 struct catalog_reader_hidden_flags {
 	unsigned reasons;                       /* bit mask: 1 << CATALOG_READER_DRAFT, ... */
-	bool is_doubtful;                       /* the record may still be public */
+	unsigned plain;                         /* those that clearly cover the metadata */
 	char until[CATALOG_DATE_BYTES_MAX + 1]; /* end of the embargo; "" if not stated */
 };
 
@@ -37,7 +37,7 @@ struct catalog_reader_hidden_flags catalog_reader_hidden_of(const struct catalog
 void catalog_reader_hidden_add(struct catalog_reader_hidden_flags *flags,
 			       enum catalog_reader_hidden reason, bool is_plain);
 
-/* Add the value of an "Embargo until" field: a date, yes or no. */
+/* Add the value of an "Embargo until" field: a date, yes or no.  Other text is doubtful. */
 void catalog_reader_hidden_embargo(struct catalog_reader_hidden_flags *flags, const char *text);
 
 /* Return the reason in leave_out that excludes a record, or CATALOG_READER_SHOWN.  Embargoes expire
@@ -45,6 +45,10 @@ void catalog_reader_hidden_embargo(struct catalog_reader_hidden_flags *flags, co
 enum catalog_reader_hidden
 catalog_reader_hidden_why(const struct catalog_reader_hidden_flags *flags, unsigned leave_out,
 			  const char *today);
+
+/* Whether a record that is left out may still be public, so that its listing is not withdrawn. */
+bool catalog_reader_hidden_is_doubtful(const struct catalog_reader_hidden_flags *flags,
+				       unsigned leave_out, const char *today);
 
 /* Convert between a reason and its name: "private", "draft", "deleted", "embargoed", "hidden",
  * "copy", or "" for a visible record.  Returns 0, -EINVAL. */

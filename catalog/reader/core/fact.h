@@ -48,7 +48,8 @@ enum catalog_reader_verdict {
 	/* These are undecided in the visibility column.  In a column that only holds rows: */
 	CATALOG_READER_VERDICT_ACCEPTABLE, /* it can be proposed as an accepted value */
 	CATALOG_READER_VERDICT_EXEMPT,     /* it is not a category, and needs no decision */
-	CATALOG_READER_VERDICT_SYNONYM,    /* in any column, it has the meaning of another value */
+	CATALOG_READER_VERDICT_MARKER,  /* private without a meaning, so listings are withdrawn */
+	CATALOG_READER_VERDICT_SYNONYM, /* in any column, it has the meaning of another value */
 };
 
 /* A distinct value of a column.  Its verdict is the layout's for the visibility column, and

@@ -286,8 +286,11 @@ static int tell_withheld(struct catalog_reader_sink *sink, const struct catalog_
 
 	catalog_reader_excerpt(place->hold.column, column, sizeof column);
 	record.repairs = 0;
-	record.is_doubtful = build->hidden.is_doubtful || record.hidden == CATALOG_READER_COPY;
+	record.is_doubtful = record.hidden == CATALOG_READER_COPY ||
+			     catalog_reader_hidden_is_doubtful(&build->hidden, sink->leave_out,
+							       sink->today);
 	record.hold = place->hold;
+	record.is_open = place->is_open; /* for an answer that overrules a remark */
 	if (original != NULL) {
 		catalog_reader_excerpt(original, value, sizeof value);
 		record.hold.value = value;

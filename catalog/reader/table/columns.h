@@ -12,6 +12,8 @@
 #include "catalog/reader/header/property.h"
 #include "catalog/reader/table/release.h"
 #include "catalog/reader/table/rows.h"
+#include "catalog/vocabulary/restriction.h"
+#include "catalog/vocabulary/sale.h"
 
 #define CATALOG_READER_COLUMNS_NAME_BYTES 200
 #define CATALOG_READER_COLUMNS_NONE       SIZE_MAX
@@ -86,16 +88,18 @@ struct catalog_reader_column {
 	bool is_guessed;   /* property inferred from the cells, not the heading */
 	unsigned contents; /* a bit for each kind of content */
 	bool is_hidden;    /* omitted because the workbook hides it */
-	enum catalog_reader_release release; /* its role in withholding rows */
-	bool is_release_likely;              /* by its words; see release.h */
-	bool is_release_unclear;             /* it concerns release, but "yes" may mean either */
-	bool has_tick, has_x;                /* beside a tick or a circle, "x" means no */
-	size_t answers, non_answers;         /* cells that do and do not say yes or no */
-	bool has_datasets;                   /* some cells label their row as a dataset */
-	bool has_levels;                     /* some cells resemble access levels */
-	bool has_secrets;                    /* some cells withhold their row */
-	bool has_other_than_answers;         /* some cells are not release values */
-	bool has_mark, has_other_than_mark;  /* non-empty cells that are, or are not, "x" */
+	struct catalog_sale_heading sale;
+	enum catalog_restriction_topic topic; /* of its heading; see bans.h */
+	enum catalog_reader_release release;  /* its role in withholding rows */
+	bool is_release_likely;               /* by its words; see release.h */
+	bool is_release_unclear;              /* it concerns release, but "yes" may mean either */
+	bool has_tick, has_x;                 /* beside a tick or a circle, "x" means no */
+	size_t answers, non_answers;          /* cells that do and do not say yes or no */
+	bool has_datasets;                    /* some cells label their row as a dataset */
+	bool has_levels;                      /* some cells resemble access levels */
+	bool has_secrets;                     /* some cells withhold their row */
+	bool has_other_than_answers;          /* some cells are not release values */
+	bool has_mark, has_other_than_mark;   /* non-empty cells that are, or are not, "x" */
 	/* The length of the sequence 1, 2, 3, ... so far, and whether any cell broke it. */
 	size_t counted;
 	bool is_other_than_count, is_from_zero;

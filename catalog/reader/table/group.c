@@ -658,7 +658,9 @@ static const struct row *find_decisive(const struct table *table, const struct g
 		public = row;
 		else if (is_withheld && row->withheld.is_undecided && table->options->is_closed)
 			undecided = row;
-		else if (is_withheld && !row->withheld.flags.is_doubtful) private = row;
+		else if (!catalog_reader_hidden_is_doubtful(&row->withheld.flags,
+							    table->options->leave_out,
+							    table->options->today)) private = row;
 	}
 	return undecided != NULL ? undecided
 	       : public != NULL  ? public
@@ -727,6 +729,7 @@ static int select_rows(struct table *table, struct group *group, struct catalog_
 			table->open_withheld.is_open &= row->withheld.is_open;
 		catalog_reader_meanings_join(&table->open_withheld.meanings,
 					     &row->withheld.meanings);
+		catalog_reader_bans_join(&table->open_withheld.bans, &row->withheld.bans);
 		r = add_title(&group->titles, row->record);
 		catalog_map_push(&r, records, row->record);
 		row->record = NULL;

@@ -2,6 +2,7 @@ libreader_a_SOURCES += \
 	%D%/input_counts.c %D%/input_counts.h \
 	%D%/annotation.c %D%/annotation.h \
 	%D%/adjacent.c %D%/adjacent.h \
+	%D%/bans.c %D%/bans.h \
 	%D%/csv/cells.c %D%/csv/cells.h \
 	%D%/census.c %D%/census.h \
 	%D%/columns.c %D%/columns.h \

@@ -6,6 +6,7 @@
 
 #include "catalog/format/build/hidden.h"
 #include "catalog/reader/core/fact.h"
+#include "catalog/reader/table/bans.h"
 #include "catalog/reader/table/meanings.h"
 
 struct catalog_reader_withheld {
@@ -23,6 +24,7 @@ struct catalog_reader_withheld {
 	bool is_undecided;
 	unsigned causes, remarks; /* the cells that withhold the row, and the remarks among them */
 	struct catalog_reader_meanings meanings;
+	struct catalog_reader_bans bans; /* the caller fills them */
 };
 
 /* Decide from its heading whether a column can withhold rows, once its property is known. */
@@ -34,6 +36,12 @@ void catalog_reader_withheld_omit_internal(struct catalog_reader_columns *column
 /* Suggest the verdict on a cell, which is NULL if it is empty. */
 enum catalog_reader_verdict
 catalog_reader_withheld_propose(const struct catalog_reader_column *column, const char *text);
+
+/* Test whether a cell that has no meaning withdraws its listing, because a new source would propose
+ * it as private: "Confidential" below "Classification", but not below "Access". */
+bool catalog_reader_withheld_is_marker(const struct catalog_reader_columns *columns,
+				       const struct catalog_reader_column *column,
+				       const char *text);
 
 /* After the first pass, test whether a column's heading and cells suggest that it holds rows. */
 bool catalog_reader_withheld_may_hold(const struct catalog_reader_column *column);

@@ -654,9 +654,9 @@ void catalog_reader_ddi_build(const char *language, struct catalog_value *record
 	catalog_value_free(said);
 	/* Dataverse marks unpublished versions as DRAFT. */
 	if (state != NULL && strcmp(state, "DRAFT") == 0)
-		build->hidden.reasons = 1u << CATALOG_READER_DRAFT;
+		catalog_reader_hidden_add(&build->hidden, CATALOG_READER_DRAFT, true);
 	if (state != NULL && strcmp(state, "DEACCESSIONED") == 0)
-		build->hidden.reasons = 1u << CATALOG_READER_DELETED;
+		catalog_reader_hidden_add(&build->hidden, CATALOG_READER_DELETED, true);
 	catalog_reader_tree_build(build, rows, COUNT(rows), record);
 	default_publisher(build);
 	/* Fall back to the codebook's own identifier. */

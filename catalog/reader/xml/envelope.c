@@ -287,7 +287,7 @@ static int put_deleted(struct reading *reading)
 	struct catalog_reader_build build;
 
 	catalog_reader_build_init(&build, reading->options->default_language);
-	build.hidden.reasons = 1u << CATALOG_READER_DELETED;
+	catalog_reader_hidden_add(&build.hidden, CATALOG_READER_DELETED, true);
 	return catalog_reader_sink_put(reading->sink, &place, header_id(reading), &build);
 }
 

@@ -131,20 +131,24 @@ static void ask_value(struct node_planner *p, const struct node_layout_column *c
 
 	(void)snprintf(subject, sizeof subject, "%s=%s", /* it fits */
 		       strchr(name, '=') == NULL ? name : column->key, text);
-	ask(p,
-	    (struct node_question){.kind = NODE_QUESTION_VALUE,
-				   .subject = subject,
-				   .property = name,
-				   .now = text,
-				   .answers = node_plan_purpose(column) != NULL
-						      ? "permitted prohibited unspecified private"
-						      : NULL,
-				   .rows = rows});
-	if (column->role == NODE_LAYOUT_HOLDS && node_plan_is(described, "verdict", "private"))
-		return; /* `new_values` has only the values that no word list knows */
+	ask(p, (struct node_question){
+		       .kind = NODE_QUESTION_VALUE,
+		       .subject = subject,
+		       .reason = catalog_value_get_bool(described, "withdraws") ? "private" : NULL,
+		       .property = name,
+		       .now = text,
+		       .answers = node_plan_purpose(column) != NULL
+					  ? "permitted prohibited unspecified private"
+					  : NULL,
+		       .rows = rows});
+	if (column->role == NODE_LAYOUT_HOLDS && node_plan_is(described, "verdict", "private") &&
+	    !catalog_value_get_bool(described, "withdraws"))
+		return; /* it has a meaning, or its heading is unclear */
 	item = catalog_map_of("column", catalog_value_new_string(name));
 	catalog_map_text(&item, "value", text);
 	catalog_map_count(&item, "rows", rows);
+	if (catalog_value_get_bool(described, "withdraws"))
+		catalog_map_bool(&item, "withdraws", true);
 	add(p, "new_values", item);
 }
 

@@ -4,11 +4,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
-#include "catalog/base/wordlist.h"
 #include "catalog/vocabulary/sale.h"
-
-extern const struct catalog_wordlist catalog_list_release_stage_suffixes,
-	catalog_list_release_ask_stage, catalog_list_release_yes, catalog_list_release_no;
 
 #define UNKNOWN CATALOG_SALE_UNKNOWN
 #define SELLING CATALOG_SALE_SELLING
@@ -18,81 +14,9 @@ extern const struct catalog_wordlist catalog_list_release_stage_suffixes,
 #define UNSOLD  CATALOG_SALE_UNSOLD
 #define STATES  CATALOG_SALE_STATES
 
-/* What a heading says about its cells. */
-struct heading {
-	enum catalog_sale_state yes; /* the meaning of "Yes" */
-	bool has_states;             /* "Update status" */
-	bool is_bare;                /* "Status" */
-	bool is_of_product;          /* "Sales status", "Lifecycle" */
-};
-
-static bool is_in(const struct catalog_wordlist *list, const char *text, size_t len)
+static struct catalog_sale_heading read_heading(const struct node_layout_column *column)
 {
-	return len > 0 && catalog_wordlist_find(list, text, len) != NULL;
-}
-
-static size_t length_of(const struct catalog_wordlist_entry *affix)
-{
-	return affix != NULL ? affix->len : 0;
-}
-
-/* Normalise a text without its remark: "Planned (Q3)".  Returns the length. */
-static size_t normalise(const char *text, char normal[CATALOG_HEADING_BYTES_MAX + 1])
-{
-	static const char *const signs[] = {"（", "，", "：", " - ", " – "};
-	size_t len = strcspn(text, "([,;:");
-
-	for (size_t i = 0; i < sizeof signs / sizeof *signs; i++) {
-		const char *sign = memmem(text, len, signs[i], strlen(signs[i]));
-
-		len = sign != NULL ? (size_t)(sign - text) : len;
-	}
-	catalog_heading_normalise(text, len, normal);
-	return strlen(normal);
-}
-
-static struct heading read_heading(const struct node_layout_column *column)
-{
-	char text[CATALOG_HEADING_BYTES_MAX + 1];
-	size_t len = normalise(catalog_value_get_text(column->described, "name"), text);
-	size_t stem = len - length_of(catalog_wordlist_suffix(&catalog_list_release_stage_suffixes,
-							      text, len));
-	enum catalog_sale_state state = catalog_sale_find(text, stem);
-
-	return (struct heading){.yes = state != CURRENT ? state : UNKNOWN,
-				.has_states = stem < len,
-				.is_bare = stem == 0 && len > 0,
-				.is_of_product =
-					state == SELLING ||
-					is_in(&catalog_list_release_ask_stage, text, stem)};
-}
-
-static enum catalog_sale_state read_value(const struct heading *heading, const char *cell)
-{
-	char text[CATALOG_HEADING_BYTES_MAX + 1];
-	size_t len = normalise(cell, text);
-	bool asks_sale = heading->yes == SELLING || heading->yes == ACTIVE;
-
-	if (heading->yes == UNKNOWN || cell[0] == '\0')
-		return catalog_sale_find(text, len);
-	if (asks_sale && strcmp(text, "x") == 0)
-		return DORMANT; /* it may be a mark or a cross */
-	if (is_in(&catalog_list_release_yes, text, len) || catalog_one_of_words(cell, "✓ ✔ √ ☑ ✅"))
-		return heading->yes;
-	if (is_in(&catalog_list_release_no, text, len) || catalog_one_of_words(cell, "✗ ✘ × ☐ ❌"))
-		return asks_sale ? UNSOLD : CURRENT;
-	return catalog_sale_find(text, len);
-}
-
-/* Whether a value says more than the words that were read: "Active - do not sell". */
-static bool has_reservation(const char *cell)
-{
-	char text[CATALOG_HEADING_BYTES_MAX + 1];
-	size_t whole;
-
-	catalog_heading_normalise(cell, strlen(cell), text);
-	whole = strlen(text);
-	return whole > normalise(cell, text);
+	return catalog_sale_read_heading(catalog_value_get_text(column->described, "name"));
 }
 
 static bool has_prices(const struct node_planner *p)
@@ -107,7 +31,7 @@ static bool has_prices(const struct node_planner *p)
 static bool decides(const struct node_planner *p, const struct node_layout_column *column)
 {
 	const struct catalog_value *values = catalog_value_get(column->described, "values");
-	const struct heading heading = read_heading(column);
+	const struct catalog_sale_heading heading = read_heading(column);
 	size_t counts[STATES] = {0}, good, bad;
 
 	if (node_plan_is(p->layout.settings, "rows", "column") ||
@@ -116,7 +40,7 @@ static bool decides(const struct node_planner *p, const struct node_layout_colum
 	for (size_t i = 0; i < catalog_value_count(values); i++) {
 		const struct catalog_value *value = catalog_value_at(values, i, NULL);
 		enum catalog_sale_state state =
-			read_value(&heading, catalog_value_get_text(value, "value"));
+			catalog_sale_read_cell(&heading, catalog_value_get_text(value, "value"));
 
 		if (state == UNKNOWN && node_plan_is(value, "verdict", "private"))
 			state = DORMANT;
@@ -149,7 +73,7 @@ void node_sale_ask_again(struct node_planner *p, struct node_layout_column *colu
 	struct catalog_value *values = catalog_value_new_list(), *described = catalog_map_new();
 	struct node_layout_column seen = *column;
 	struct node_layout_value **link = &column->values;
-	struct heading heading;
+	struct catalog_sale_heading heading;
 	bool is_of_sale;
 
 	/* There may be no file, so the stored values stand for its description. */
@@ -166,13 +90,14 @@ void node_sale_ask_again(struct node_planner *p, struct node_layout_column *colu
 	heading = read_heading(&seen);
 	is_of_sale = column->role != NODE_LAYOUT_PLAIN && decides(p, &seen);
 	while (is_of_sale && *link != NULL) {
-		enum catalog_sale_state state = (*link)->meaning == NODE_LAYOUT_ACCEPTED
-							? read_value(&heading, (*link)->text)
-							: UNKNOWN;
+		enum catalog_sale_state state =
+			(*link)->meaning == NODE_LAYOUT_ACCEPTED
+				? catalog_sale_read_cell(&heading, (*link)->text)
+				: UNKNOWN;
 
 		if (state == UNSOLD ||
 		    (!catalog_reader_target_gives_terms(column->target) && state != UNKNOWN &&
-		     (state == DORMANT || has_reservation((*link)->text))))
+		     (state == DORMANT || catalog_sale_has_reservation((*link)->text))))
 			*link = (*link)->next;
 		else
 			link = &(*link)->next;
@@ -184,9 +109,9 @@ enum node_layout_meaning node_sale_meaning(const struct node_layout_column *colu
 					   const struct catalog_value *value,
 					   enum node_layout_meaning usual)
 {
-	const struct heading heading = read_heading(column);
+	const struct catalog_sale_heading heading = read_heading(column);
 	enum catalog_sale_state state =
-		read_value(&heading, catalog_value_get_text(value, "value"));
+		catalog_sale_read_cell(&heading, catalog_value_get_text(value, "value"));
 
 	if (usual == NODE_LAYOUT_PRIVATE || state == UNSOLD)
 		return NODE_LAYOUT_PRIVATE;
@@ -197,7 +122,7 @@ enum node_layout_meaning node_sale_meaning(const struct node_layout_column *colu
 		return heading.yes == SELLING || heading.yes == ACTIVE ? NODE_LAYOUT_UNANSWERED
 								       : usual;
 	return state == UNKNOWN || state == DORMANT ||
-			       has_reservation(catalog_value_get_text(value, "value"))
+			       catalog_sale_has_reservation(catalog_value_get_text(value, "value"))
 		       ? NODE_LAYOUT_UNANSWERED
 		       : NODE_LAYOUT_ACCEPTED;
 }

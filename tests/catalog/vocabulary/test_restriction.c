@@ -191,7 +191,60 @@ static void test_the_lack_of_a_limit_is_no_limit(void **state)
 	       "Keine Datenschutzbeschränkungen", "Keine Zugangs- und Nutzungsbeschränkungen");
 }
 
-TEST_MAIN("restriction", cmocka_unit_test(test_a_mark_restricts_where_it_stands_alone),
+static bool is_ban(const char *text)
+{
+	return catalog_restriction_find_ban(text, CATALOG_RESTRICTION_OTHER).len > 0;
+}
+
+static void test_a_note_bans_only_if_it_is_about_use(void **state)
+{
+	enum catalog_restriction_topic use = catalog_restriction_topic_of("Usage limits");
+
+	(void)state;
+	EXPECT(is_ban, true, "No commercial use", "Non-commercial use only", "Non-commercial",
+	       "Not for commercial use", "Noncommercial", "Research use only",
+	       "For research purposes only", "Academic use only", "No AI training",
+	       "Must not be used to train AI models", "Not to be used for machine learning",
+	       "Do not redistribute", "No resale", "Not for resale", "Resale prohibited",
+	       "Redistribution is not permitted.",
+	       "Updated weekly. Commercial use requires written permission.", "May not be sold",
+	       "Cannot be used commercially", "No derivatives", "CC BY-NC 4.0",
+	       "All rights reserved", "Commercial use: no", "No military use",
+	       "Use restricted to EU customers", "Not for use outside Germany",
+	       "Educational purposes only", "Nur für nichtkommerzielle Zwecke",
+	       "Keine kommerzielle Nutzung", "Weitergabe verboten", "Kein KI-Training",
+	       "Kommerzielle Nutzung untersagt", "Nicht kommerziell", "Uso no comercial",
+	       "Prohibido el uso comercial", "Solo para fines de investigación",
+	       "No se permite la reventa", "Sin fines comerciales", "Usage commercial interdit",
+	       "Pas d'utilisation commerciale", "Usage non commercial uniquement",
+	       "Revente interdite", "Vietato l'uso commerciale", "Solo uso non commerciale",
+	       "Proibido uso comercial", "Apenas para fins não comerciais",
+	       "Geen commercieel gebruik", "Коммерческое использование запрещено",
+	       "Только для некоммерческого использования", "Не для коммерческого использования",
+	       "禁止商用", "不可商用", "仅限科研使用", "僅供學術研究", "不得用于商业用途",
+	       "禁止转售", "非商业用途", "商用利用不可", "商用利用禁止", "再配布禁止",
+	       "研究目的のみ", "상업적 이용 금지", "يحظر الاستخدام التجاري",
+	       "व्यावसायिक उपयोग निषिद्ध", "Dilarang untuk penggunaan komersial",
+	       "Matumizi ya kibiashara ni marufuku", "Ticari kullanım yasaktır",
+	       "Zakaz wykorzystania komercyjnego", "Komerční využití zakázáno",
+	       "Kommersiell användning förbjuden", "Комерційне використання заборонено");
+	EXPECT(is_ban, false, "Weekdays only", "Only covers 2020", "Land use data only for Kenya",
+	       "Commercial vehicles only", "Non-commercial vehicles are excluded",
+	       "Commercial use allowed", "Free for commercial and non-commercial use",
+	       "No restrictions on commercial use", "No use restrictions",
+	       "For informational purposes only", "Ask Bob, he has the only copy",
+	       "Do not forget to update", "Use the second sheet", "Good for research",
+	       "Used for AI training by Acme", "Kommerzielle Nutzung erlaubt",
+	       "Utilisation commerciale autorisée", "Uso comercial permitido", "可商用",
+	       "商用利用可", "Reuse encouraged", "Permission is not required",
+	       "No permission required");
+	assert_int_equal(catalog_restriction_find_ban("Daily. EU only. CSV", use).len,
+			 strlen("EU only"));
+	assert_int_equal(catalog_restriction_find_ban("No restrictions", use).len, 0);
+}
+
+TEST_MAIN("restriction", cmocka_unit_test(test_a_note_bans_only_if_it_is_about_use),
+	  cmocka_unit_test(test_a_mark_restricts_where_it_stands_alone),
 	  cmocka_unit_test(test_a_denied_permission_may_be_a_refusal),
 	  cmocka_unit_test(test_a_denial_reaches_over_known_words_alone),
 	  cmocka_unit_test(test_a_disclaimer_lifts_only_its_own_clause),

@@ -71,10 +71,10 @@ gives '.new == 1 and .left_out == 1 and [.questions[].name] == ["row:r-2"]' publ
 gives '.new == 0 and .unchanged == 2 and .questions == []' publish remarks.csv --source r --answer row:r-2=refuse
 gives '.new == 0 and .unchanged == 2 and .questions == []' publish remarks.csv --source r
 remarks 'Internal use only' ''
-gives '.new == 0 and [.questions[] | .name, .now] == ["row:r-1", "Internal use only"]' publish remarks.csv --source r
+gives '.new == 0 and .live == 8 and [.questions[] | .name, .now] == ["row:r-1", "Internal use only"]' publish remarks.csv --source r
 exits 0 source set r --answer row:r-1=accept
 gives '.questions == []' source show r
-gives '.changed == 1 and .questions == []' publish remarks.csv --source r
+gives '.new == 1 and .questions == []' publish remarks.csv --source r
 
 # Questions about columns and values are asked once, and listed until they are answered.
 printf 'ID,Dataset,DATASETCLASSIFICATIONNAME,Price (GBP a year)\n1,Pipes,Level 0,0\n2,Meters,Level 1,500\n' >levels.csv

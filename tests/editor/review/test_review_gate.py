@@ -264,7 +264,7 @@ def test_held_but_public(site: Site, ann: Browser, ben: Browser) -> None:
     rows = "ID,Title,Description,Licence,Remarks\n1,Farms,Census,{},{}\n2,Herds,Cattle,CC0,\n"
     run(site, "farms", rows.format("CC0", "Annual"), "list.csv", "--map", "Remarks=extra")
     site.fedcat("source", "set", "farms", "--map", "Remarks=omit")
-    held = rows.format("CC BY-NC 4.0", "Internal use only").replace("Census", "Secret")
+    held = rows.format("CC BY-NC 4.0", "Do not publish until Internal Audit agrees").replace("Census", "Secret")
     page = update(ann, "farms", held)
     assert ids(page, "waiting") == ["1"], page
     assert [text in page.all(".row-waiting")[0].text for text in ("Secret", "Annual")] == [True, False], page
@@ -277,7 +277,7 @@ def test_held_but_public(site: Site, ann: Browser, ben: Browser) -> None:
     for licence in "CC BY-NC 4.0", "CC BY-ND 4.0", "CC0":  # the second forbids changes, but allows commerce
         page = update(ann, "farms", held.replace("CC BY-NC 4.0", licence))
         assert (ids(page, "waiting"), page.all(".row-changed")) == (["1"], []), page
-    publish(ben.get(update(ann, "farms", held.replace("Internal use only", "")).path))
+    publish(ben.get(update(ann, "farms", held.replace("Do not publish until Internal Audit agrees", "")).path))
     assert [text in str(listings(site)["1"]) for text in ("BY-NC", "Secret")] == [True, True]
 
 

@@ -150,7 +150,7 @@ def test_remarks(site: Site, amina: Browser) -> None:
     assert titles(site) == {"1": "Wells", "3": "Lakes"}
     assert "This row has the remark" not in review(upload(amina, "a.csv", table)).text
     page = review(upload(amina, "a.csv", table.replace(b"Wells,Do not publish", b"Wells,Internal use only")))
-    assert "This row has the remark “Internal use only”." in page.text and "stays public" in page.text, page
+    assert "“Internal use only”" in page.text and "1 To withdraw" in page.text, page
 
 
 def test_renamed_columns(site: Site, amina: Browser) -> None:

@@ -147,14 +147,15 @@ static void test_second_month(void **state)
 		"'visibility':{'column':'publishonportal','private':['No'],'public':['Yes']}}");
 	assert_text(&result.records,
 		    "{'title':{'und':'Wells'}}\nwithdraw Rice: Publish on portal?=No\n"
-		    "hold Roads: Publish on portal?=Ask Ann\nhold Pay: Confidential=Yes\n");
+		    "hold Roads: Publish on portal?=Ask Ann\nwithdraw Pay: Confidential=Yes\n");
 	changes = node_layout_changes(layout, result.description);
 	assert_int_equal(catalog_value_count(catalog_value_get(changes, "questions")), 3);
 	catalog_value_free(catalog_value_take(changes, "questions"));
 	catalog_value_free(catalog_value_take(changes, "deciding"));
 	assert_json(changes,
 		    "{'candidates':[],'missing':[],'new_columns':['Keywords'],'new_sheets':[],"
-		    "'new_values':[{'column':'Publish on portal?','rows':1,'value':'Ask Ann'}],"
+		    "'new_values':[{'column':'Publish on portal?','rows':1,'value':'Ask Ann'},"
+		    "{'column':'Confidential','rows':1,'value':'Yes','withdraws':true}],"
 		    "'unmatched_columns':['descriptioninternal']}");
 	assert_int_equal(node_layout_match(layout, result.description), 66);
 	catalog_value_free(changes);
@@ -197,7 +198,7 @@ static void test_repeats(void **state)
 	(void)state;
 	assert_reads(layout,
 		     "Title,Keywords,Keywords,is_draft\nWells,dear,north,false\nRice,a,b,true\n",
-		     "{'title':{'und':'Wells'}}\nhold Rice: is_draft=true\n");
+		     "{'title':{'und':'Wells'}}\nwithdraw Rice: is_draft=true\n");
 	catalog_value_free(layout);
 	layout = propose("Title,Version\nWells,a\n");
 	assert_reads(layout, "Title,Version\nWells,a\nWells,b\nWells,a\n",

@@ -1,0 +1,95 @@
+#!/bin/sh
+# A published row that gets a private marker is withdrawn, and a ban in an omitted cell is a question.
+. "${srcdir:?}/tests/cli/source.sh"
+found nbs uni
+FEDCAT_DIR=$(dir nbs)
+export FEDCAT_DIR
+
+# table NAME HEADING USUAL THIRD: ten open rows, of which the third has its own value in the last column.
+table() {
+	echo "ID,Title,Licence,$2" >"$1.csv"
+	for n in 0 1 2 3 4 5 6 7 8 9; do
+		echo "$n,Survey $1 of zone $n,CC BY 4.0,$([ "$n" = 3 ] && echo "$4" || echo "$3")"
+	done >>"$1.csv"
+}
+# first NAME HEADING USUAL [OPTION...]: publish such a table as a new source.
+first() {
+	name=$1
+	table "$name" "$2" "$3" "$3"
+	shift 3
+	gives '.new == 10' publish "$name.csv" --source "$name" --prefix "$name-" --accept-layout "$@"
+}
+# update NAME HEADING USUAL THIRD FILTER [OPTION...]
+update() {
+	name=$1 filter=$5
+	table "$name" "$2" "$3" "$4"
+	shift 5
+	gives "$filter" publish "$name.csv" --source "$name" "$@"
+}
+listed() { is_public "\"$1\""; }
+gone() { is_absent "\"$1\""; }
+
+first class Classification Public
+update class Classification Public Partners '[.questions[] | .name, .reason] == ["value:Classification=Partners", null]'
+listed class-3
+update class Classification Public Confidential \
+	'[.questions[] | .name, .reason] == ["value:Classification=Confidential", "private"]'
+gone class-3
+gives '[.questions[].name] == ["value:Classification=Confidential"]' source show class
+update class Classification Public Public '.new == 1 and .questions == []'
+update class Classification Public Secret '.new == 0'
+gone class-3
+update class Classification Public Secret '.new == 1 and .questions == []' --answer value:Classification=Secret=request
+update class Classification Public Secret '.unchanged == 10'
+
+first stage 'Sales status' Active
+update stage 'Sales status' Active Discontinued '.questions[0].reason == "private"'
+gone stage-3
+
+first flag 'Vertraulich' nein
+update flag 'Vertraulich' nein ja '.new == 0'
+gone flag-3
+
+first date 'Embargo until' ''
+update date 'Embargo until' '' 'ask legal' '.new == 0'
+listed date-3
+update date 'Embargo until' '' 2999-01-01 '.new == 0'
+gone date-3
+update date 'Embargo until' '' 2001-01-01 '.new == 1'
+
+# Below "Access", the word is about the data.
+first access Access Public
+update access Access Public Confidential '.changed == 1'
+listed access-3
+update access Access Public Confidential '.new == 0' --answer value:Access=Paid=request
+listed access-3
+
+# A new column withdraws by a clear word, but not by the answer to another question.
+first added Description Wells
+update added Description,'Used in a publication?' Wells,Yes Wells,No '.new == 0'
+listed added-3
+update added Description,Classification Wells,Public Wells,Confidential '.new == 0'
+gone added-3
+
+# A ban in an omitted column makes a published row ask, and is never published by "accept".
+first ban 'Usage limits' ''
+update ban 'Usage limits' '' 'Acme asked. No commercial use' \
+	'[.questions[] | .name, .property, .now] == ["row:ban-3", "Usage limits", "No commercial use"]'
+listed ban-3
+update ban 'Usage limits' '' 'Acme asked. No commercial use' '.questions == []' --answer row:ban-3=accept
+update ban 'Usage limits' '' 'No commercial use. No resale' '[.questions[].name] == ["row:ban-3"]'
+is_absent 'No commercial'
+update ban 'Usage limits' '' 'No commercial use. No resale' '.changed == 1 and .questions == []' --map 'Usage limits=rights'
+is_public 'No resale'
+
+cat >new.csv <<'TABLE'
+ID,Title,Description,Licence,Access,Notes,Resale allowed?,Download URL
+1,Tides,Hourly,CC BY 4.0,Public,Weekdays only,Yes,https://example.org/1.csv
+2,Berths,Daily,CC BY 4.0,Public,,No,https://example.org/2.csv
+3,Tugs,Weekly,CC BY 4.0,Public,,,https://example.org/3a.csv
+3,Tugs,Weekly,CC BY 4.0,Public,禁止商用,,https://example.org/3b.csv
+4,Pilots,Monthly,CC BY-NC 4.0,Public,Not for commercial use,,https://example.org/4.csv
+5,Cranes,Yearly,,Restricted,No AI training,,
+TABLE
+gives '.new == 3 and [.questions[] | .name, .now] == ["row:new-2", "Resale allowed?: No", "row:new-3", "禁止商用"]' \
+	publish new.csv --source new --prefix new- --accept-layout --map Notes=omit
