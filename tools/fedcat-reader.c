@@ -70,6 +70,7 @@ static const struct handler {
 	[NODE_READER_CELLS] = {tools_cells_read, OPEN_FILE},
 	[NODE_READER_PROFILE_STREAM] = {tools_profile_stream, NO_FILE},
 	[NODE_READER_PROFILE_WORKBOOK] = {tools_profile_workbook, OPEN_FILE},
+	[NODE_READER_CUT] = {tools_profile_cut, MAPPED_FILE},
 	[NODE_READER_MODEL] = {tools_encode_load, OPEN_FILE},
 	[NODE_READER_ENCODE] = {tools_encode_text, NO_FILE},
 };

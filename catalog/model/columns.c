@@ -1,6 +1,7 @@
 #include "catalog/model/columns.h"
 
 #include <assert.h>
+#include <stdio.h>
 #include <string.h>
 
 #include <unicode/uchar.h>
@@ -274,6 +275,32 @@ bool catalog_columns_divide(const char *name, char ret_words[CATALOG_COLUMNS_WOR
 	}
 	ret_words[at] = '\0';
 	return at > len;
+}
+
+bool catalog_columns_is_left_out(const struct catalog_columns_table *table, size_t i)
+{
+	struct catalog_column column;
+	char names[96];
+
+	if (table->file == NULL || i >= table->count)
+		return false;
+	column = catalog_columns_at(table, i);
+	if (column.name[0] == '\0' || column.type[0] != '\0' || column.description[0] != '\0')
+		return false;
+	(void)snprintf(names, sizeof names, "field%zu field%zu_%zu", i + 1, i + 1,
+		       i + 1); /* they fit */
+	return catalog_one_of_words(column.name, names);
+}
+
+size_t catalog_columns_count_left_out(const struct catalog_value *distribution)
+{
+	struct catalog_columns_table table = {0};
+	size_t count = 0;
+
+	if (distribution != NULL && catalog_columns_of_file(distribution, &table))
+		for (size_t i = 0; i < table.count; i++)
+			count += catalog_columns_is_left_out(&table, i);
+	return count;
 }
 
 struct catalog_value *catalog_columns_new(const char *name, const char *type,

@@ -12,8 +12,10 @@
 
 #include "catalog/base/value.h"
 
-#define CATALOG_COLUMNS_KEY          "tables" /* in a listing's "extra" */
-#define CATALOG_COLUMNS_SEARCHED_MAX 2000     /* columns of one listing */
+#define CATALOG_COLUMNS_KEY "tables" /* in a listing's "extra" */
+/* In a distribution's "extra": the positions of the columns that were removed from its upload. */
+#define CATALOG_COLUMNS_REMOVED_KEY  "fedcat:removed_columns"
+#define CATALOG_COLUMNS_SEARCHED_MAX 2000 /* columns of one listing */
 #define CATALOG_COLUMNS_WORDS_BYTES  258
 
 struct catalog_column {
@@ -46,6 +48,13 @@ bool catalog_columns_of_file(const struct catalog_value *distribution,
 /* The column at position i < table->count.  A malformed column has an empty name.  A scanned
  * column of numbers and markers such as "NA" is numeric, although it is stored as "string". */
 struct catalog_column catalog_columns_at(const struct catalog_columns_table *table, size_t i);
+
+/* Whether column i is in a file, but the steward has left it out of the description.  It is then
+ * called "field3" or "field3_3", and has no type. */
+bool catalog_columns_is_left_out(const struct catalog_columns_table *table, size_t i);
+
+/* The number of such columns of a distribution, which may be NULL. */
+size_t catalog_columns_count_left_out(const struct catalog_value *distribution);
 
 /* A result other than 0 ends the walk. */
 typedef int catalog_columns_fn(void *arg, const struct catalog_columns_table *table,

@@ -7,6 +7,7 @@
 #include "catalog/ledger/log/erased.h"
 #include "catalog/ledger/log/hidden.h"
 #include "catalog/ledger/log/view.h"
+#include "catalog/model/columns.h"
 #include "catalog/model/stored.h"
 #include "catalog/vocabulary/attached.h"
 #include "catalog/vocabulary/terms.h"
@@ -137,6 +138,8 @@ static struct catalog_value *list_files(const struct reader *reader)
 		catalog_map_text(&fields, "url", catalog_value_get_text(one, "downloadURL"));
 		catalog_map_text(&fields, "sha256", file.sha256);
 		catalog_map_bool(&fields, "open", catalog_attached_is_open(terms, one));
+		if (catalog_columns_count_left_out(one) > 0)
+			catalog_map_bool(&fields, "omits", true);
 		if (catalog_map_append(&fields, files) != 0)
 			catalog_map_drop(&files);
 	}

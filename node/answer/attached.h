@@ -11,7 +11,7 @@
  *          confirmed               no other node is known or suspected to have a longer log
  *          recovering, size        whether "file" would fail for that reason; the log's size
  *          retention_days          with the charter's minimum; 0: unlimited
- *          listings: [{key, id, entry, state, files: [{name, url, sha256, size, open}]}]
+ *          listings: [{key, id, entry, state, files: [{name, url, sha256, size, open, [omits]}]}]
  *          next: KEY|null          repeat the request with this as after, even if listings is empty
  *        }
  *        Without keys, it lists the current listings that have attached files.  With at most
@@ -19,6 +19,7 @@
  *        Hidden listings are included.  entry is the index of the newest entry.  state is
  *        "current", "withdrawn", or "unreadable", which says nothing about the listing's files.
  *        size is -1 if it is not stated, and open tells whether the terms allow serving the file.
+ *        omits is true if the file has columns that its description leaves out.
  *
  * Threads  any.
  */

@@ -10,13 +10,14 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "catalog/base/map.h"
 #include "catalog/base/utf8.h"
 #include "catalog/format/spool/temporary.h"
 #include "node/temporary.h"
 
-#define MAGIC_BYTES   4
+#define MAGIC_BYTES   NODE_READER_PROFILE_MAGIC_BYTES
 #define MESSAGE_BYTES ((size_t)64 * 1024) /* several fit in the socket's buffer */
 
 struct node_reader_profile {
@@ -139,10 +140,15 @@ static void request(struct node_reader_profile *profile, enum node_reader_type t
 }
 
 /* Workbooks are ZIP or OLE2 files. */
+bool node_reader_profile_is_workbook(const uint8_t magic[MAGIC_BYTES])
+{
+	return memcmp(magic, "PK\x03\x04", MAGIC_BYTES) == 0 ||
+	       memcmp(magic, "\xd0\xcf\x11\xe0", MAGIC_BYTES) == 0;
+}
+
 static void begin(struct node_reader_profile *profile)
 {
-	if (memcmp(profile->magic, "PK\x03\x04", MAGIC_BYTES) == 0 ||
-	    memcmp(profile->magic, "\xd0\xcf\x11\xe0", MAGIC_BYTES) == 0) {
+	if (node_reader_profile_is_workbook(profile->magic)) {
 		int r = catalog_reader_temporary_open(NULL, &profile->workbook);
 
 		profile->failure = r != 0 ? node_temporary_failed(&profile->error, r) : 0;
@@ -371,4 +377,16 @@ int node_reader_profile_end(struct node_reader_profile *profile,
 		return node_error_set(ret_error, profile->failure, "%s", profile->error.text);
 	*ret_result = &profile->result;
 	return 0;
+}
+
+int node_reader_profile_file(struct node_reader_profile *profile, int file,
+			     const struct node_reader_profile_result **ret_result,
+			     struct node_error *ret_error)
+{
+	uint8_t bytes[16 * 1024];
+	ssize_t len;
+
+	for (off_t at = 0; (len = pread(file, bytes, sizeof bytes, at)) > 0; at += len)
+		node_reader_profile_feed(profile, (struct catalog_span){bytes, (size_t)len});
+	return len < 0 ? -EIO : node_reader_profile_end(profile, ret_result, ret_error);
 }

@@ -18,6 +18,7 @@
 #define NODE_READER_PROFILE_COLUMNS_MAX    CATALOG_READER_RESULT_COLUMNS_MAX
 #define NODE_READER_PROFILE_NAME_BYTES_MAX CATALOG_READER_RESULT_NAME_BYTES_MAX
 #define NODE_READER_PROFILE_NAMES_BYTES    CATALOG_READER_RESULT_NAMES_BYTES
+#define NODE_READER_PROFILE_MAGIC_BYTES    4
 #define NODE_READER_PROFILE_WORKBOOK_BYTES ((uint64_t)256 * 1024 * 1024)
 
 struct node_reader_profile_column {
@@ -74,5 +75,13 @@ void node_reader_profile_feed(struct node_reader_profile *profile, struct catalo
 int node_reader_profile_end(struct node_reader_profile *profile,
 			    const struct node_reader_profile_result **ret_result,
 			    struct node_error *ret_error);
+
+/* Feed a whole file, whose descriptor is borrowed, and end it.  Also returns -EIO. */
+int node_reader_profile_file(struct node_reader_profile *profile, int file,
+			     const struct node_reader_profile_result **ret_result,
+			     struct node_error *ret_error);
+
+/* Whether a file that starts with these bytes is read as a workbook. */
+bool node_reader_profile_is_workbook(const uint8_t magic[NODE_READER_PROFILE_MAGIC_BYTES]);
 
 #endif

@@ -15,7 +15,7 @@
 
 #include "catalog/base/buffer.h"
 
-#define NODE_READER_WIRE_VERSION      12 /* increase it when a message changes */
+#define NODE_READER_WIRE_VERSION      13 /* increase it when a message changes */
 #define NODE_READER_WIRE_FD           3  /* the reader's end of the socket pair */
 #define NODE_READER_WIRE_HEADER_BYTES 5
 #define NODE_READER_WIRE_BYTES_MAX    ((size_t)16 * 1024 * 1024) /* of a payload */
@@ -63,6 +63,8 @@ enum node_reader_type {
 	/* Requests of node/semantic/encoder.c; see tools/reader/encode.h. */
 	NODE_READER_MODEL,
 	NODE_READER_ENCODE,
+
+	NODE_READER_CUT, /* see node/reader/cut.h */
 	NODE_READER_TYPE_COUNT
 };
 

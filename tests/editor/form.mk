@@ -11,7 +11,7 @@ SLOW_TESTS += %D%/form/test_form_shared.py
 FUZZ_TARGETS += tests/fuzz/fuzz_editor_form
 tests_fuzz_fuzz_editor_form_SOURCES = tests/fuzz/fuzz_editor_form.c $(FUZZ_MAIN)
 tests_fuzz_fuzz_editor_form_LDADD = $(EDITOR) $(FUZZ_ENGINE)
-SLOW_TESTS += %D%/attached/test_sample.py %D%/usual/test_data_section.py
+SLOW_TESTS += %D%/attached/test_sample.py %D%/usual/test_data_section.py %D%/usual/test_left_out.py
 
 FUZZ_TARGETS += tests/fuzz/fuzz_editor_nested
 tests_fuzz_fuzz_editor_nested_SOURCES = tests/fuzz/fuzz_editor_nested.c $(FUZZ_MAIN)

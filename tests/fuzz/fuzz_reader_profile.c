@@ -5,6 +5,7 @@
 
 #include "catalog/base/utf8.h"
 #include "catalog/reader/profile/book.h"
+#include "catalog/reader/profile/cut.h"
 #include "catalog/reader/profile/split.h"
 #include "catalog/reader/profile/stream.h"
 #include "tests/fuzz/target.h"
@@ -60,6 +61,28 @@ static void check_stream(struct catalog_span bytes)
 	check_result();
 }
 
+/* A file that loses a column is a table with fewer columns. */
+static void check_cut(struct catalog_span bytes)
+{
+	struct catalog_reader_result_cut cut = {
+		result.dialect.header_row, result.column_count, {0}};
+	struct catalog_reader_result_header header = {cut.header_row, CATALOG_READER_RESULT_CHOSEN};
+	struct catalog_reader_stream *stream = NULL;
+	struct catalog_buffer out = {0};
+	uint64_t row;
+
+	cut.is_removed[cut.columns > 0 ? bytes.len % cut.columns : 0] = true;
+	if (catalog_reader_cut_columns(bytes, &cut, &out, &row) == 0) {
+		require(catalog_reader_stream_new(&stream) == 0);
+		require(catalog_reader_stream_feed(stream, catalog_buffer_span(&out)) == 0);
+		require(catalog_reader_stream_end(stream, &header, &result) == 0);
+		require(result.column_count > 0 &&
+			(cut.columns == 0 || result.column_count < cut.columns));
+	}
+	catalog_reader_stream_free(stream);
+	catalog_buffer_close(&out);
+}
+
 static void check_pieces(struct catalog_span bytes)
 {
 	struct catalog_reader_split *splits = calloc(2, sizeof *splits);
@@ -96,6 +119,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	const struct catalog_span bytes = {data, size};
 
 	check_stream(bytes);
+	check_cut(bytes);
 	check_pieces(bytes);
 	check_workbook(bytes);
 	return 0;

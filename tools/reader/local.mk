@@ -26,6 +26,7 @@ libnode_a_SOURCES += \
 	node/reader/cells.c node/reader/cells.h \
 	node/reader/child.c node/reader/child.h \
 	node/reader/facts.c node/reader/facts.h \
+	node/reader/cut.c node/reader/cut.h \
 	node/reader/profile.c node/reader/profile.h \
 	node/reader/read.c node/reader/read.h \
 	node/reader/input_counts.c node/reader/input_counts.h \

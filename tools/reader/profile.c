@@ -4,9 +4,12 @@
 #include <stdlib.h>
 
 #include "catalog/reader/profile/book.h"
+#include "catalog/reader/profile/cut.h"
 #include "catalog/reader/profile/stream.h"
 #include "tools/reader/cells.h"
 #include "tools/reader/channel.h"
+
+#define PIECE_BYTES ((size_t)64 * 1024) /* of a file that is sent back */
 
 static struct catalog_reader_result_header take_header(struct node_reader_in *in)
 {
@@ -122,5 +125,37 @@ int tools_profile_workbook(struct tools_request *request)
 		r = send_result(result);
 	catalog_reader_source_close(&source);
 	free(result);
+	return r;
+}
+
+int tools_profile_cut(struct tools_request *request)
+{
+	struct node_reader_in *in = &request->in;
+	struct catalog_reader_result_cut cut = {0};
+	struct catalog_buffer out = {0};
+	uint64_t row;
+	int r;
+
+	cut.header_row = (uint32_t)node_reader_wire_number(in, INT32_MAX);
+	cut.columns = (size_t)node_reader_wire_number(in, CATALOG_READER_RESULT_COLUMNS_MAX);
+	while (in->rest.len > 0 && !in->is_bad)
+		cut.is_removed[node_reader_wire_number(in, CATALOG_READER_RESULT_COLUMNS_MAX - 1)] =
+			true;
+	if (in->is_bad)
+		return -EBADMSG;
+	r = catalog_reader_cut_columns(request->text, &cut, &out, &row);
+	if (r == -EDOM) {
+		(void)tools_channel_numbers(&row, 1); /* the refusal stands without its row */
+		r = -EBADMSG;
+	}
+	for (size_t at = 0; r == 0 && at < out.len; at += PIECE_BYTES) {
+		node_reader_wire_put_bytes(
+			tools_channel_begin(NODE_READER_ITEM),
+			(struct catalog_span){out.bytes + at, out.len - at < PIECE_BYTES
+								      ? out.len - at
+								      : PIECE_BYTES});
+		r = tools_channel_end();
+	}
+	catalog_buffer_close(&out);
 	return r;
 }

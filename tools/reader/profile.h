@@ -9,4 +9,7 @@
 int tools_profile_stream(struct tools_request *request);
 int tools_profile_workbook(struct tools_request *request);
 
+/* Answer the request of node/reader/cut.h.  Returns 0, -EBADMSG, -ENOMEM, -EIO. */
+int tools_profile_cut(struct tools_request *request);
+
 #endif

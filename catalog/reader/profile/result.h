@@ -29,6 +29,13 @@ struct catalog_reader_result_header {
 #define CATALOG_READER_RESULT_LIKELIEST "likeliest"
 #define CATALOG_READER_RESULT_CHOSEN    "chosen"
 
+/* The columns to remove from a CSV file (cut.h). */
+struct catalog_reader_result_cut {
+	uint32_t header_row; /* 0: the file has no header */
+	size_t columns;      /* that the file must have; 0: any number */
+	bool is_removed[CATALOG_READER_RESULT_COLUMNS_MAX];
+};
+
 /* The parts of a sheet that its author may overlook.  Only rows and columns with content count. */
 struct catalog_reader_result_sheet {
 	char name[CATALOG_READER_RESULT_NAME_BYTES_MAX + 1];

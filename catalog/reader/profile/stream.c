@@ -323,3 +323,9 @@ int catalog_reader_stream_end(struct catalog_reader_stream *stream,
 		name_encoding(&stream->encoding, ret_result->dialect.encoding);
 	return r;
 }
+
+const struct catalog_reader_encoding *
+catalog_reader_stream_encoding(const struct catalog_reader_stream *stream)
+{
+	return &stream->encoding;
+}

@@ -9,6 +9,7 @@
 #define CATALOG_READER_PROFILE_STREAM_H
 
 #include "catalog/base/buffer.h"
+#include "catalog/reader/core/encoding.h"
 #include "catalog/reader/profile/result.h"
 
 #define CATALOG_READER_STREAM_HEAD_BYTES ((size_t)256 * 1024)
@@ -25,5 +26,9 @@ int catalog_reader_stream_feed(struct catalog_reader_stream *stream, struct cata
 int catalog_reader_stream_end(struct catalog_reader_stream *stream,
 			      const struct catalog_reader_result_header *confirmed,
 			      struct catalog_reader_result *ret_result);
+
+/* The encoding of a file that has ended; borrowed from the stream. */
+const struct catalog_reader_encoding *
+catalog_reader_stream_encoding(const struct catalog_reader_stream *stream);
 
 #endif

@@ -107,17 +107,18 @@ def test_closed_data_keeps_only_its_columns(site: Site, user: Browser) -> None:
 
 def test_a_column_is_left_out(site: InboxSite, user: Browser) -> None:
     page = start(user, "part.csv", wells("Nsanje")).submit("Leave out village")
-    assert "file still contains this column" in page.text, page
+    assert "removed from the file" in page.text, page
     publish(page.submit(REVIEW, LICENSED))
     publish(edit(user, "part").submit("Leave out caretaker_phone").submit(REVIEW))
     assert "caretaker" not in str(stored(site, "part")), stored(site, "part")
-    page = send(edit(user, "part").submit("Replace the file"), "part.csv", wells("Mwanza")).submit(REVIEW)
-    assert "caretaker_phone" in page.text and "telephone numbers" in page.text.lower(), page  # the warning stays
+    page = send(edit(user, "part").submit("Replace the file"), "part.csv", wells("Mwanza").replace(b"W", b"X"))
+    page = page.submit(REVIEW)
+    assert "caretaker_phone" not in page.text and "telephone numbers" not in page.text.lower(), page
     publish(page)
     [file] = stored(site, "part")["distribution"]
-    assert [one["name"] for one in fields(file)] == ["well_id", "field2", "depth_m", "last_visit", "field5"], file
-    assert file["extra"]["fedcat:scan"]["table"]["headings"] == ["well_id", "", "depth_m", "last_visit", ""], file
-    assert "village" not in str(file) and site.requester().get(path_of("part", "part.csv")).body == wells("Mwanza")
+    assert [one["name"] for one in fields(file)] == ["well_id", "depth_m", "last_visit"], file
+    content = site.requester().get(path_of("part", "part.csv")).body
+    assert "village" not in str(file) and content.startswith(b"well_id,depth_m,last_visit\nX0,0.5,2026-01-01\n")
     page = send(edit(user, "part").submit("Replace the file"), "part.csv", wells("Neno").replace(b"depth_m", b"depth"))
     assert "names of the columns?" in problem(page.submit(REVIEW))
 
@@ -233,9 +234,10 @@ def test_all_sheets_are_read_and_one_is_chosen(site: InboxSite, user: Browser) -
     totals, calls, crew = (item.text for item in page.all(".sheets")[0].all("li"))
     assert "Hidden columns: 1" in totals and "Hidden sheet" in crew, page
     assert "Hidden rows: 1" in calls and "Email addresses in comments: 1" in calls, page
-    publish(page)
-    [file] = stored(site, "port")["distribution"]
-    assert [one["name"] for one in fields(file)] == ["ship", "hours"] and "tonnes" not in str(file), file
+    assert "Hidden sheets, rows and columns cannot be published" in problem(page)
+    publish(page.submit(REVIEW, {"/terms/access": "request"}))
+    [table] = stored(site, "port")["extra"]["tables"]
+    assert [one["name"] for one in table["columns"]] == ["ship", "hours"], table
 
 
 def test_files_keep_their_names_in_any_script(site: InboxSite, user: Browser) -> None:

@@ -134,12 +134,14 @@ def test_a_column_is_left_out(site: InboxSite, user: Browser) -> None:
             publish(page.submit(REVIEW))
             page = edit(user, name)
         page = page.submit("Leave out port_name")
-        assert "file still contains this column" in page.text, page
+        assert "removed from the file" in page.text, page
         publish(page.submit(REVIEW, {one.attrs["name"]: "yes" for one in page.all("input")
                                      if one.attrs.get("name", "").endswith("/headings")}))
         assert "port_name" not in str(stored(site, name))
-        publish(attach(user, name, rates("Mafia"), REPLACE))
-        assert "port_name" not in str(stored(site, name)) and served(site, name) == rates("Mafia")
+        publish(attach(user, name, rates("Mafia", 5), REPLACE))
+        rows = [line.split(b",") for line in rates("Mafia", 5).splitlines()]
+        assert "port_name" not in str(stored(site, name))
+        assert served(site, name) == b"".join(b",".join(row[:1] + row[2:]) + b"\n" for row in rows)
     publish(edit(user, name).submit("Leave out price").submit(REVIEW))
     assert "price" not in str(stored(site, name))
 

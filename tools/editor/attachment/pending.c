@@ -33,23 +33,46 @@ int editor_pending_add(struct editor_drafts *drafts, const char *draft, const ch
 						  file, ret_error);
 }
 
+static int mark(struct editor_drafts *drafts, const char *draft, const char *name,
+		struct node_error *ret_error)
+{
+	return editor_drafts_attach(drafts, draft, NULL, name,
+				    (struct catalog_span){(const uint8_t *)"1", 1}, ret_error);
+}
+
+static bool is_marked(struct editor_drafts *drafts, const char *draft, const char *name)
+{
+	struct catalog_buffer bytes = {0};
+	int r = editor_drafts_read_file(drafts, draft, name, &bytes, NULL);
+
+	catalog_buffer_close(&bytes);
+	return r == 0;
+}
+
 int editor_pending_mark_sample(struct editor_drafts *drafts, const char *draft, const char *sha256,
 			       struct node_error *ret_error)
 {
 	char name[NAME_BYTES];
 
-	return editor_drafts_attach(drafts, draft, NULL, name_of(sha256, SAMPLE, name),
-				    (struct catalog_span){(const uint8_t *)"1", 1}, ret_error);
+	return mark(drafts, draft, name_of(sha256, SAMPLE, name), ret_error);
 }
 
 bool editor_pending_is_sample(struct editor_drafts *drafts, const char *draft, const char *sha256)
 {
-	struct catalog_buffer bytes = {0};
 	char name[NAME_BYTES];
-	int r = editor_drafts_read_file(drafts, draft, name_of(sha256, SAMPLE, name), &bytes, NULL);
 
-	catalog_buffer_close(&bytes);
-	return r == 0;
+	return is_marked(drafts, draft, name_of(sha256, SAMPLE, name));
+}
+
+int editor_pending_mark_cut(struct editor_drafts *drafts, const char *draft,
+			    struct node_error *ret_error)
+{
+	return mark(drafts, draft, PREFIX "cut", ret_error);
+}
+
+bool editor_pending_is_cut(struct editor_drafts *drafts, const char *draft)
+{
+	return is_marked(drafts, draft, PREFIX "cut");
 }
 
 int editor_pending_open(struct editor_drafts *drafts, const char *draft, const char *sha256,
@@ -76,12 +99,25 @@ struct catalog_value *editor_pending_findings(struct editor_drafts *drafts, cons
 	return findings;
 }
 
+bool editor_pending_hides(const struct catalog_value *findings)
+{
+	for (size_t i = 0; i < catalog_value_count(findings); i++) {
+		const struct catalog_value *one = catalog_value_at(findings, i, NULL);
+
+		if (catalog_value_get_bool(one, "hidden") ||
+		    catalog_value_get_count(one, "hidden_rows") > 0 ||
+		    catalog_value_get_count(one, "hidden_columns") > 0)
+			return true;
+	}
+	return false;
+}
+
 void editor_pending_add_sheets(struct node_view *view, const struct catalog_value *findings)
 {
 	static const char *const counts[] = {"rows",     "hidden_rows", "hidden_columns",
 					     "comments", "emails",      "phones"};
 	struct node_view *list = node_view_list(view, "sheets"), *item;
-	bool is_hiding = false, is_unread = false, hides_rows = false;
+	bool is_unread = false;
 
 	for (size_t i = 0; i < catalog_value_count(findings); i++) {
 		const struct catalog_value *one = catalog_value_at(findings, i, NULL);
@@ -92,19 +128,11 @@ void editor_pending_add_sheets(struct node_view *view, const struct catalog_valu
 			continue;
 		item = node_view_map(list, NULL);
 		node_view_copy(item, one, "sheet described hidden");
-		is_hiding |= catalog_value_get_bool(one, "hidden");
-		hides_rows |= catalog_value_get_bool(one, "described") &&
-			      (catalog_value_get_bool(one, "hidden") ||
-			       catalog_value_get_count(one, "hidden_rows") > 0 ||
-			       catalog_value_get_count(one, "hidden_columns") > 0);
-		for (size_t k = 0; k < sizeof counts / sizeof *counts; k++) {
+		for (size_t k = 0; k < sizeof counts / sizeof *counts; k++)
 			node_view_count(item, counts[k], catalog_value_get_int(one, counts[k], 0));
-			is_hiding |= k > 0 && catalog_value_get_count(one, counts[k]) > 0;
-		}
 	}
 	node_view_copy(view, catalog_value_first(findings), "lacks_heading lacks_preview");
-	node_view_flag(view, "hides_rows", hides_rows);
-	node_view_flag(view, "has_hidden_parts", is_hiding);
+	node_view_flag(view, "has_hidden_parts", editor_pending_hides(findings));
 	node_view_flag(view, "has_unread_parts", is_unread);
 }
 

@@ -32,6 +32,12 @@ int editor_pending_mark_sample(struct editor_drafts *drafts, const char *draft, 
 			       struct node_error *ret_error);
 bool editor_pending_is_sample(struct editor_drafts *drafts, const char *draft, const char *sha256);
 
+/* Record that the files of the draft's plan have lost their left-out columns, and ask for that
+ * record.  A plan from an earlier release lacks it.  It lasts until the draft is pruned. */
+int editor_pending_mark_cut(struct editor_drafts *drafts, const char *draft,
+			    struct node_error *ret_error);
+bool editor_pending_is_cut(struct editor_drafts *drafts, const char *draft);
+
 /* Open a file to read; the caller closes *ret_file.  -ENOENT if the draft does not have it, as for
  * a file that was published earlier.  The bytes are not verified. */
 int editor_pending_open(struct editor_drafts *drafts, const char *draft, const char *sha256,
@@ -41,6 +47,9 @@ int editor_pending_open(struct editor_drafts *drafts, const char *draft, const c
  * the draft does not have it. */
 struct catalog_value *editor_pending_findings(struct editor_drafts *drafts, const char *draft,
 					      const char *sha256);
+
+/* Whether findings, which may be NULL, have a hidden sheet, row or column. */
+bool editor_pending_hides(const struct catalog_value *findings);
 
 /* Add the data of sheets.html. */
 void editor_pending_add_sheets(struct node_view *view, const struct catalog_value *findings);

@@ -110,14 +110,9 @@ static int read_rows(int fd, struct reading *reading, struct node_error *ret_err
 	int r = node_reader_new(&limits, &reader);
 
 	if (r == 0 && (r = node_reader_profile_new(reader, &pass)) == 0) {
-		uint8_t bytes[16 * 1024];
-		ssize_t len;
-
 		node_reader_profile_confirm(pass, &header);
 		node_reader_profile_visit(pass, &visitor);
-		for (off_t at = 0; (len = pread(fd, bytes, sizeof bytes, at)) > 0; at += len)
-			node_reader_profile_feed(pass, (struct catalog_span){bytes, (size_t)len});
-		r = len < 0 ? -EIO : node_reader_profile_end(pass, &result, ret_error);
+		r = node_reader_profile_file(pass, fd, &result, ret_error);
 	}
 	if (r == 0 && result->dialect.delimiter[0] != '\0' &&
 	    node_reader_cells_read(reader, fd, "", &handler, &(struct node_error){0}) != 0)

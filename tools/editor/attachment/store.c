@@ -45,7 +45,7 @@
 #include "node/http/prefix.h"
 #include "tools/command/call.h"
 
-#define NOTES_FILE      "files.json" /* {"KEY/SHA256": {id, since, wall, steady, proposer}} */
+#define NOTES_FILE      "files.json" /* {"KEY/SHA256": {id, since, wall, steady, proposer, hides}} */
 #define NOTES_BYTES_MAX ((size_t)16 * 1024 * 1024)
 #define NAME_BYTES      (2 * CATALOG_HASH_HEX_BYTES)
 #define DIRECTORY       (O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC)
@@ -111,6 +111,8 @@ static void visit_file(struct visit *visit, int folder, struct editor_attachment
 	file->since = catalog_value_get_count(old, "since");
 	file->released = (struct node_age_mark){(int64_t)catalog_value_get_count(old, "wall"),
 						(int64_t)catalog_value_get_count(old, "steady")};
+	file->is_read = catalog_value_get(old, "hides") != NULL;
+	file->hides = catalog_value_get_bool(old, "hides");
 	visit->each(visit->arg, file);
 	if (file->is_deleted && unlinkat(folder, file->sha256, 0) == 0 && fsync(folder) == 0)
 		return;
@@ -122,6 +124,8 @@ static void visit_file(struct visit *visit, int folder, struct editor_attachment
 	catalog_map_count(&note, "wall", (uint64_t)file->released.wall_s);
 	catalog_map_count(&note, "steady", (uint64_t)file->released.steady_s);
 	editor_consent_write(&file->proposal, "proposer", &note);
+	if (file->is_read)
+		catalog_map_bool(&note, "hides", file->hides);
 	catalog_map_named(&visit->notes, name, note);
 }
 

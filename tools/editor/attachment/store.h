@@ -73,6 +73,7 @@ struct editor_attachment {
 	uint64_t since;                    /* entries before this index cannot release the file */
 	struct node_age_mark released;     /* all zero: it is not waiting for deletion */
 	struct editor_consent proposal;    /* to delete it */
+	bool is_read, hides;               /* see hidden.h */
 	bool is_deleted;
 };
 

@@ -15,6 +15,7 @@
 #include "tools/editor/form/files.h"
 #include "tools/editor/form/grid.h"
 #include "tools/editor/form/history.h"
+#include "tools/editor/form/omitted.h"
 #include "tools/editor/form/profile.h"
 #include "tools/editor/form/tree.h"
 #include "tools/editor/http/response.h"
@@ -87,6 +88,16 @@ static int propose_title(struct catalog_value *work, const char *name)
 					      catalog_value_new_string(title));
 }
 
+/* Refuse a new version in which the columns that were left out cannot be found. */
+static void judge_successor(struct upload *upload, const struct catalog_value *old)
+{
+	if (upload->refusal == NULL && editor_form_omitted_any(old) &&
+	    editor_form_grid_of(upload->profile.file) == NULL)
+		upload->refusal = NODE_WORDS(
+			"Columns were left out of the previous file, but the columns of this file "
+			"cannot be read. Save it as CSV, or remove the previous file first.");
+}
+
 /* Set the obstacle and the refusal that follow from the dataset. */
 static void judge(struct upload *upload, const struct editor_form_state *state)
 {
@@ -109,6 +120,7 @@ static void judge(struct upload *upload, const struct editor_form_state *state)
 	if (old != NULL)
 		upload->notice =
 			NODE_WORDS("The file is replaced in this draft. Its link stays the same.");
+	judge_successor(upload, old);
 }
 
 static void judge_sample(struct upload *upload, const struct editor_form_state *state)
@@ -120,6 +132,7 @@ static void judge_sample(struct upload *upload, const struct editor_form_state *
 	else if (editor_form_files_sample(state) == NULL &&
 		 editor_form_files_count(state) >= CATALOG_ATTACHED_COUNT_MAX)
 		upload->refusal = NODE_WORDS("A dataset can have at most 20 attached files.");
+	judge_successor(upload, editor_form_files_sample(state));
 }
 
 static void place(struct upload *upload, const struct editor_form_state *state)

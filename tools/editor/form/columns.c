@@ -303,7 +303,7 @@ void editor_form_columns_add(struct node_page *page, struct node_view *view,
 		error = catalog_value_get_count(typed, "error") % COUNT(messages);
 		node_view_print(item, "index", "%zu", i);
 		node_view_text(item, "table", catalog_value_get_text(table, "name"));
-		editor_form_grid_add(item, table, strrchr(key, '/') + 1, NULL);
+		editor_form_grid_add(item, table, strrchr(key, '/') + 1, NULL, NULL);
 		is_open |= typed != NULL;
 		if (show(table, &text) != 0)
 			node_view_fail(view);

@@ -18,8 +18,10 @@
 #include "catalog/search/text/readable.h"
 #include "catalog/vocabulary/reader_language.h"
 #include "node/source/derived.h"
+#include "tools/editor/attachment/pending.h"
 #include "tools/editor/attachment/store.h"
 #include "tools/editor/draft/listings.h"
+#include "tools/editor/form/cut.h"
 #include "tools/editor/form/files.h"
 #include "tools/editor/form/grid.h"
 #include "tools/editor/form/history.h"
@@ -46,6 +48,7 @@ struct edit {
 	const char *refusal; /* "language", "full", "terms" or a question of files.h */
 	bool is_recovered;   /* the form's draft was discarded, so a new one is made */
 	bool is_planned;     /* the draft has a plan for its newest revision */
+	struct editor_form_cut cut;
 };
 
 /* The result of check(). */
@@ -153,6 +156,7 @@ static int open_edit(struct editor_request *request, struct edit *ret_edit)
 static void close_edit(struct edit *edit)
 {
 	editor_form_state_close(&edit->state);
+	editor_form_cut_close(&edit->cut);
 	editor_listings_close(edit->listings);
 }
 
@@ -351,13 +355,14 @@ static int render(struct edit *edit)
 		node_view_print(view, "problem", "%s: found %s, expected %s", verdict.problem.path,
 				verdict.problem.found, verdict.problem.expected);
 	node_view_text(view, "refused", refusal);
+	editor_form_cut_add(request, state);
 	node_view_flag(
 		view, "invalid",
 		(state->revision > 0 && !verdict.is_valid) ||
 			(refusal[0] != '\0' &&
 			 catalog_one_of_words(
 				 refusal,
-				 "language full terms headings sample access licence link")));
+				 "language full terms headings sample access licence link cut")));
 	add_obstacle(request, strcmp(refusal, "file") == 0 || strcmp(refusal, "link") == 0);
 	editor_form_saved_add(request);
 	if (state->conflict != NULL)
@@ -452,7 +457,8 @@ static int add_language(struct edit *edit)
 }
 
 /* The button: "save", "review", "on-request", "sample", "add:PATH", "remove:PATH",
- * "delete:PATH PLACE", "source:PATH", "show:PATH", "terms:NAME", "table:NAME" or "file:NAME". */
+ * "delete:PATH PLACE", "source:PATH", "show:PATH", "terms:NAME", "table:NAME", "file:NAME",
+ * "omit:COLUMN" or "keep:COLUMN". */
 static int apply_button(struct edit *edit, const char *action)
 {
 	const char *colon = strchr(action, ':');
@@ -461,11 +467,12 @@ static int apply_button(struct edit *edit, const char *action)
 
 	if (colon == NULL || strncmp(action, "file:", 5) == 0 || strncmp(action, "table:", 6) == 0)
 		return 0;
-	if (strncmp(action, "omit:", 5) == 0) {
+	if (strncmp(action, "omit:", 5) == 0 || strncmp(action, "keep:", 5) == 0) {
 		snprintf(edit->at, sizeof edit->at, "/files");
 		edit->state.is_shifted = true;
 		return editor_form_grid_omit(edit->state.work,
-					     editor_form_files_sample(&edit->state), colon + 1);
+					     editor_form_files_sample(&edit->state), colon + 1,
+					     action[0] == 'k');
 	}
 	if (strncmp(action, "terms:", 6) == 0) {
 		snprintf(edit->at, sizeof edit->at, "/terms");
@@ -642,6 +649,8 @@ static int redirect(struct edit *edit, bool is_ready)
 			NODE_WORDS("The draft was discarded. Your entries on this page are saved "
 				   "in a new draft."),
 			"/drafts/%s/form", edit->draft);
+	if (edit->cut.refusal != NULL)
+		return editor_form_cut_redirect(request, edit->draft, &edit->cut);
 	if (edit->refusal == NULL && edit->draft[0] != '\0' && strncmp(action, "table:", 6) == 0)
 		return editor_response_redirect(request, NULL, "/drafts/%s/table?file=%s",
 						edit->draft, action + 6);
@@ -708,18 +717,62 @@ static int autosave(struct edit *edit, bool is_changed)
 					      (struct catalog_span){(uint8_t *)json, strlen(json)});
 }
 
+/* Take the left-out columns out of the saved revision's files, and check the listing again.  That
+ * is slow, so other forms may be saved meanwhile.  Returns 1 if it may get a plan, 0, or an error.
+ */
+static int cut_files(struct edit *edit, struct verdict *verdict)
+{
+	struct editor_form_state newest = {0};
+	bool is_closed = false, is_newest;
+	int r;
+
+	pthread_mutex_unlock(&saving);
+	r = editor_form_cut_make(edit->request, edit->draft, &edit->state, &edit->cut);
+	pthread_mutex_lock(&saving);
+	if (r == 0)
+		r = load_newest(edit, &newest, &is_closed);
+	is_newest = !is_closed && newest.revision == edit->state.revision;
+	editor_form_state_close(&newest);
+	if (r != 0 || !is_newest || edit->cut.refusal != NULL)
+		return r;
+	catalog_value_free(verdict->listing);
+	*verdict = (struct verdict){0};
+	r = editor_form_cut_keep(edit->request, edit->draft, &edit->cut);
+	if (r == 0)
+		r = check(edit, verdict);
+	return r != 0 ? r : verdict->is_valid;
+}
+
+/* Give the saved revision a plan.  Only a review waits for files that must lose columns. */
+static int plan(struct edit *edit, struct verdict *verdict, bool has_work)
+{
+	int r = !has_work                                      ? 1
+		: strcmp(field(edit, "action"), "review") == 0 ? cut_files(edit, verdict)
+							       : 0;
+
+	return r != 1 ? r
+		      : editor_form_history_plan(edit->request, edit->draft, id_of(edit),
+						 verdict->listing, edit->state.entry,
+						 catalog_value_get(edit->state.work, "@reset"),
+						 verdict->has_corrections);
+}
+
 static int submit(struct edit *edit)
 {
 	struct editor_request *request = edit->request;
 	struct verdict verdict = {0};
 	int r = take_form(edit);
-	bool is_ready;
+	bool is_ready, has_work;
 
 	if (r < 0)
 		return r;
 	if (edit->state.is_automatic)
 		return autosave(edit, r == 1);
-	if (r == 0 && edit->draft[0] == '\0' && !edit->state.is_new)
+	has_work = editor_form_cut_is_needed(request, edit->draft, &edit->state);
+	if (has_work && !editor_pending_is_cut(edit->drafts, edit->draft))
+		edit->is_planned = false;
+	if (r == 0 && edit->draft[0] == '\0' && !edit->state.is_new &&
+	    !(has_work && strcmp(field(edit, "action"), "review") == 0))
 		return redirect(edit, false);
 	r = check(edit, &verdict);
 	is_ready = verdict.is_valid && edit->state.conflict == NULL;
@@ -734,10 +787,7 @@ static int submit(struct edit *edit)
 			editor_form_history_record(request, EDITOR_DRAFT_FORM, edit->draft,
 						   id_of(edit));
 		if (r == 0 && is_ready && verdict.question == NULL)
-			r = editor_form_history_plan(request, edit->draft, id_of(edit),
-						     verdict.listing, edit->state.entry,
-						     catalog_value_get(edit->state.work, "@reset"),
-						     verdict.has_corrections);
+			r = plan(edit, &verdict, has_work);
 	}
 	catalog_value_free(verdict.listing);
 	return r != 0 ? r : redirect(edit, is_ready);

@@ -20,6 +20,7 @@
 #include "tools/editor/attachment/pending.h"
 #include "tools/editor/form/grid.h"
 #include "tools/editor/form/model.h"
+#include "tools/editor/form/omitted.h"
 #include "tools/editor/form/terms.h"
 #include "tools/editor/form/tree.h"
 
@@ -212,7 +213,8 @@ int editor_form_files_describe(struct catalog_value *work, const struct catalog_
 	struct catalog_value *table;
 	int r;
 
-	if (editor_form_grid_columns(grid) == NULL)
+	if (catalog_columns_count_left_out(file) ==
+	    catalog_value_count(editor_form_grid_columns(grid)))
 		return 0;
 	table = catalog_map_of("columns", editor_form_grid_named(grid));
 	if (catalog_value_get(grid, EDITOR_FORM_GRID_UNCONFIRMED) != NULL)
@@ -230,7 +232,8 @@ static bool has_same_bytes(const struct catalog_value *a, const struct catalog_v
 
 static int take_columns(struct catalog_value *old, struct catalog_value *file)
 {
-	static const char *const extras[] = {"schema", CATALOG_SCANNED_KEY};
+	static const char *const extras[] = {"schema", CATALOG_SCANNED_KEY,
+					     CATALOG_COLUMNS_REMOVED_KEY};
 	struct catalog_value *extra = editor_form_tree_own(catalog_value_get(file, "extra"));
 	struct catalog_scanned scan = {0};
 	int r;
@@ -244,6 +247,9 @@ static int take_columns(struct catalog_value *old, struct catalog_value *file)
 			r = editor_form_tree_set(old, "extra", extras[i],
 						 catalog_value_take(extra, extras[i]));
 	}
+	if (catalog_value_get(file, EDITOR_FORM_GRID_OMITTED) != NULL)
+		catalog_map_put(&r, old, EDITOR_FORM_GRID_OMITTED,
+				catalog_value_take(file, EDITOR_FORM_GRID_OMITTED));
 	return r;
 }
 
@@ -251,8 +257,9 @@ int editor_form_files_describe_again(struct editor_form_state *state, const char
 				     struct catalog_value *file)
 {
 	struct catalog_value *old = editor_form_tree_own(editor_form_files_find(state, name));
+	int r = has_same_bytes(old, file) ? editor_form_omitted_reread(file, old) : -ESTALE;
 
-	return has_same_bytes(old, file) ? take_columns(old, file) : -ESTALE;
+	return r != 0 ? r : take_columns(old, file);
 }
 
 /* The URL and all that the steward has added stay. */
@@ -274,7 +281,8 @@ static int replace(struct catalog_value *work, struct catalog_value *old,
 	catalog_map_put(&r, old, "title", catalog_value_take(file, "title"));
 	if (r != 0 || is_same)
 		return r;
-	r = editor_form_grid_omit_again(file, editor_form_grid_of(old));
+	r = editor_form_omitted_again(file, old);
+	editor_form_tree_unset(old, EDITOR_FORM_GRID_OMITTED);
 	if (r == 0)
 		r = take_columns(old, file);
 	if (catalog_value_get(work, "modified") != NULL ||
@@ -359,7 +367,7 @@ int editor_form_files_attach_sample(struct editor_form_state *state, const char 
 		 old_name != NULL && has_same_extension(old_name, name) ? old_name : name);
 	(void)catalog_scanned_read(old, &scan); /* else nothing was measured */
 	if (r == 0)
-		r = old != NULL ? editor_form_grid_omit_again(file, editor_form_grid_of(old))
+		r = old != NULL ? editor_form_omitted_again(file, old)
 				: ask_if_wider(state->work, file);
 	if (r == 0 && old != NULL)
 		r = editor_form_grid_inherit(editor_form_tree_own(editor_form_grid_of(file)),
@@ -569,10 +577,14 @@ void editor_form_files_add(struct node_view *view, const struct editor_form_stat
 		node_view_flag(item, "may_choose", findings != NULL);
 		editor_pending_add_sheets(item, findings);
 		node_view_flag(item, "is_sample", file == sample);
+		node_view_flag(item, "keeps_omitted",
+			       editor_form_grid_omits(file) && scan.table != NULL &&
+				       scan.dialect.delimiter[0] == '\0');
 		if (file != sample || !is_in_table(state->work, file) ||
 		    catalog_value_get(editor_form_grid_of(file), EDITOR_FORM_GRID_UNCONFIRMED) !=
 			    NULL)
-			editor_form_grid_add(item, editor_form_grid_of(file), digest.hex, findings);
+			editor_form_grid_add(item, editor_form_grid_of(file), digest.hex, file,
+					     findings);
 		catalog_value_free(findings);
 	}
 }

@@ -55,10 +55,23 @@ static bool is_editable(const struct catalog_value *column, const char *part)
 	       strpbrk(catalog_value_get_text(column, part), "\r\n") == NULL;
 }
 
+static const char *blank_name(const struct catalog_value *grid, size_t i, char room[BLANK_BYTES]);
+
+/* Whether the steward has answered that a grid's new names are not to be published. */
+static bool declines_new_names(const struct catalog_value *grid, const char *key,
+			       const struct catalog_value *fields)
+{
+	char name[EDITOR_FORM_PATH_BYTES];
+
+	snprintf(name, sizeof name, "/columns/%s/headings", key);
+	return catalog_value_count(catalog_value_get(grid, EDITOR_FORM_GRID_UNCONFIRMED)) > 0 &&
+	       strcmp(catalog_value_get_text(fields, name), "no") == 0;
+}
+
 int editor_form_grid_apply(struct catalog_value *grid, const char *key,
 			   const struct catalog_value *fields)
 {
-	char name[EDITOR_FORM_PATH_BYTES];
+	char name[EDITOR_FORM_PATH_BYTES], blank[BLANK_BYTES];
 	const char *text;
 	int r = 0;
 
@@ -74,6 +87,11 @@ int editor_form_grid_apply(struct catalog_value *grid, const char *key,
 			continue;
 		text += strspn(text, " \t");
 		len = catalog_trim_end(text, strlen(text), " \t");
+		/* Without a type, a column that has no heading would count as left out. */
+		if (len == 0 && i % 2 == 0 && catalog_value_get(grid, "fields") != NULL &&
+		    strcmp(catalog_value_get_text(column, "name"),
+			   blank_name(grid, i / 2, blank)) == 0)
+			continue;
 		if (len == 0)
 			editor_form_tree_unset(column, part);
 		else if (catalog_utf8_is_text(text, len, true))
@@ -81,7 +99,8 @@ int editor_form_grid_apply(struct catalog_value *grid, const char *key,
 	}
 	snprintf(name, sizeof name, "/columns/%s/headings", key);
 	text = catalog_value_get_text(fields, name);
-	if (text[0] == '\0' || catalog_value_get(grid, EDITOR_FORM_GRID_UNCONFIRMED) == NULL)
+	if (text[0] == '\0' || catalog_value_get(grid, EDITOR_FORM_GRID_UNCONFIRMED) == NULL ||
+	    declines_new_names(grid, key, fields))
 		return r;
 	editor_form_tree_unset(grid, EDITOR_FORM_GRID_UNCONFIRMED);
 	if (strcmp(text, "yes") != 0) {
@@ -135,6 +154,18 @@ bool editor_form_grid_any_unconfirmed(const struct catalog_value *work)
 	return false;
 }
 
+static int omit_new_names(struct catalog_value *file, struct catalog_value *grid)
+{
+	const struct catalog_value *names = catalog_value_get(grid, EDITOR_FORM_GRID_UNCONFIRMED);
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < count_columns(grid); i++)
+		if (catalog_values_contain(names, catalog_value_get(column_at(grid, i), "name")))
+			r = editor_form_grid_make_blank(file, i);
+	editor_form_tree_unset(grid, EDITOR_FORM_GRID_UNCONFIRMED);
+	return r;
+}
+
 int editor_form_grid_apply_files(struct catalog_value *work, const struct catalog_value *fields)
 {
 	const struct catalog_value *files = catalog_value_get(work, "distribution");
@@ -148,6 +179,8 @@ int editor_form_grid_apply_files(struct catalog_value *work, const struct catalo
 		if (count_columns(grid) == 0 || !catalog_scanned_digest(file, &digest))
 			continue;
 		r = editor_form_grid_apply(grid, digest.hex, fields);
+		if (r == 0 && declines_new_names(grid, digest.hex, fields))
+			r = omit_new_names(file, grid);
 		if (r == 0 && count_columns(grid) == 0)
 			r = editor_form_grid_reject(file);
 	}
@@ -210,28 +243,52 @@ static bool is_blank(const struct catalog_value *grid, size_t i)
 		      blank_name(grid, i, room)) == 0;
 }
 
-/* Remove all that a file's schema and scan say about one column. */
-static int make_blank(struct catalog_value *file, size_t at)
+static const char *key_of(size_t position, char room[BLANK_BYTES])
 {
-	const struct catalog_value *grid = editor_form_grid_of(file), *old;
+	snprintf(room, BLANK_BYTES, "%zu", position);
+	return room;
+}
+
+/* The record of a column that this edit has left out: {column, [measured], [heading]}, or NULL. */
+static const struct catalog_value *record_of(const struct catalog_value *file, size_t at)
+{
+	char key[BLANK_BYTES];
+
+	return catalog_value_get(catalog_value_get(file, EDITOR_FORM_GRID_OMITTED),
+				 key_of(at, key));
+}
+
+bool editor_form_grid_is_omitted(const struct catalog_value *file, size_t at)
+{
+	const struct catalog_value *grid = editor_form_grid_of(file);
+
+	return record_of(file, at) != NULL || (at < count_columns(grid) && is_blank(grid, at));
+}
+
+bool editor_form_grid_omits(const struct catalog_value *file)
+{
+	return catalog_value_get(file, EDITOR_FORM_GRID_OMITTED) != NULL ||
+	       catalog_columns_count_left_out(file) > 0;
+}
+
+/* The part of a file's scan that has its measured columns and its headings; NULL if it has none. */
+static struct catalog_value *scanned_table(const struct catalog_value *file)
+{
 	struct catalog_scanned scan = {0};
+
+	return catalog_scanned_read(file, &scan) ? editor_form_tree_own(scan.table) : NULL;
+}
+
+/* Set a heading in a scan's table, which may be NULL.  The others default to the grid's names. */
+static int set_heading(struct catalog_value *table, const struct catalog_value *grid, size_t at,
+		       const char *heading)
+{
+	const struct catalog_value *old = catalog_value_get(table, "headings");
 	struct catalog_value *headings;
-	char name[BLANK_BYTES];
 	int r = 0;
 
-	editor_form_tree_unset(column_at(grid, at), "type");
-	editor_form_tree_unset(column_at(grid, at), "description");
-	catalog_map_put(&r, column_at(grid, at), "name",
-			catalog_value_new_string(blank_name(grid, at, name)));
-	if (!catalog_scanned_read(file, &scan) || scan.table == NULL)
-		return r;
-	if (at < count_columns(scan.table)) {
-		catalog_map_put(&r, column_at(scan.table, at), "name",
-				catalog_value_new_string(name));
-		catalog_map_put(&r, column_at(scan.table, at), "type",
-				catalog_value_new_string("string"));
-	}
-	old = catalog_value_get(scan.table, "headings");
+	if (table == NULL)
+		return 0;
 	headings = catalog_value_new_list();
 	for (size_t i = 0; i < (old != NULL ? catalog_value_count(old) : count_columns(grid));
 	     i++) {
@@ -239,9 +296,75 @@ static int make_blank(struct catalog_value *file, size_t at)
 					       : catalog_value_get_text(column_at(grid, i), "name");
 
 		catalog_map_push(&r, headings,
-				 catalog_value_new_string(i != at && text != NULL ? text : ""));
+				 catalog_value_new_string(i == at        ? heading
+							  : text != NULL ? text
+									 : ""));
 	}
-	catalog_map_put(&r, editor_form_tree_own(scan.table), "headings", headings);
+	catalog_map_put(&r, table, "headings", headings);
+	return r;
+}
+
+int editor_form_grid_make_blank(struct catalog_value *file, size_t at)
+{
+	const struct catalog_value *grid = editor_form_grid_of(file);
+	struct catalog_value *table = scanned_table(file), *record;
+	const struct catalog_value *headings = catalog_value_get(table, "headings");
+	char name[BLANK_BYTES];
+	int r;
+
+	if (is_blank(grid, at))
+		return 0;
+	record = catalog_map_of("column", catalog_value_clone(column_at(grid, at)));
+	if (at < count_columns(table))
+		catalog_map_value(&record, "measured", catalog_value_clone(column_at(table, at)));
+	if (at < catalog_value_count(headings))
+		catalog_map_value(&record, "heading",
+				  catalog_value_clone(catalog_value_at(headings, at, NULL)));
+	r = editor_form_tree_set(file, EDITOR_FORM_GRID_OMITTED, key_of(at, name), record);
+	editor_form_tree_unset(column_at(grid, at), "type");
+	editor_form_tree_unset(column_at(grid, at), "description");
+	catalog_map_put(&r, column_at(grid, at), "name",
+			catalog_value_new_string(blank_name(grid, at, name)));
+	if (at < count_columns(table)) {
+		catalog_map_put(&r, column_at(table, at), "name", catalog_value_new_string(name));
+		catalog_map_put(&r, column_at(table, at), "type",
+				catalog_value_new_string("string"));
+	}
+	return r != 0 ? r : set_heading(table, grid, at, "");
+}
+
+static int copy_members(struct catalog_value *map, const struct catalog_value *from)
+{
+	int r = 0;
+
+	for (size_t i = 0; i < catalog_value_count(from); i++) {
+		const char *key;
+		const struct catalog_value *value = catalog_value_at(from, i, &key);
+
+		catalog_map_put(&r, map, key, catalog_value_clone(value));
+	}
+	return r;
+}
+
+/* Reverse editor_form_grid_make_blank(), if this edit has called it. */
+static int restore(struct catalog_value *file, size_t at)
+{
+	const struct catalog_value *grid = editor_form_grid_of(file), *record = record_of(file, at);
+	const struct catalog_value *column = catalog_value_get(record, "column");
+	const char *heading = catalog_value_text(catalog_value_get(record, "heading"));
+	struct catalog_value *table = scanned_table(file);
+	char key[BLANK_BYTES];
+	int r;
+
+	if (record == NULL || !is_blank(grid, at))
+		return 0;
+	r = copy_members(column_at(grid, at), column);
+	if (r == 0 && at < count_columns(table))
+		r = copy_members(column_at(table, at), catalog_value_get(record, "measured"));
+	if (r == 0)
+		r = set_heading(table, grid, at,
+				heading != NULL ? heading : catalog_value_get_text(column, "name"));
+	editor_form_tree_remove(file, EDITOR_FORM_GRID_OMITTED, key_of(at, key));
 	return r;
 }
 
@@ -292,7 +415,7 @@ static int omit_from_table(struct catalog_value *table, size_t at, struct catalo
 	int r = 0;
 
 	if (twin < count_columns(grid) && is_editable(column_at(grid, twin), "type"))
-		r = make_blank(sample, twin);
+		r = editor_form_grid_make_blank(sample, twin);
 	catalog_map_put(&r, table, "columns", copy_columns(table, at));
 	return r;
 }
@@ -311,11 +434,11 @@ static int omit_from_sample(struct catalog_value *sample, size_t at,
 		if (count_columns(table) > 1 && twin < count_columns(table))
 			return omit_from_table(table, twin, sample);
 	}
-	return make_blank(sample, at);
+	return editor_form_grid_make_blank(sample, at);
 }
 
 int editor_form_grid_omit(struct catalog_value *work, const struct catalog_value *sample,
-			  const char *path)
+			  const char *path, bool keeps)
 {
 	const struct catalog_value *files = catalog_value_get(work, "distribution");
 	const struct catalog_value *tables =
@@ -334,10 +457,11 @@ int editor_form_grid_omit(struct catalog_value *work, const struct catalog_value
 		if (catalog_scanned_digest(file, &digest) && strlen(digest.hex) == len &&
 		    strncmp(digest.hex, path, len) == 0 && at < count_columns(grid) &&
 		    is_editable(column_at(grid, at), "type"))
-			r = file == sample ? omit_from_sample(file, at, tables)
-					   : make_blank(file, at);
+			r = keeps            ? restore(file, at)
+			    : file == sample ? omit_from_sample(file, at, tables)
+					     : editor_form_grid_make_blank(file, at);
 	}
-	if (end == path + len && number < catalog_value_count(tables)) {
+	if (!keeps && end == path + len && number < catalog_value_count(tables)) {
 		struct catalog_value *table =
 			editor_form_tree_own(catalog_value_at(tables, number, NULL));
 
@@ -383,26 +507,8 @@ int editor_form_grid_ask_if_wider(struct catalog_value *grid, const struct catal
 	return narrower != NULL ? ask_about_new(grid, editor_form_grid_columns(narrower)) : 0;
 }
 
-int editor_form_grid_omit_again(struct catalog_value *file, const struct catalog_value *old)
-{
-	struct catalog_value *grid = editor_form_tree_own(editor_form_grid_of(file));
-	struct catalog_value *named = editor_form_grid_named(old);
-	size_t blanks = count_columns(old) - catalog_value_count(named), count = 0;
-	int r = named != NULL ? 0 : -ENOMEM;
-
-	for (size_t i = 0; blanks > 0 && i < count_columns(grid); i++)
-		count += is_new(grid, i, named);
-	if (r == 0 && count > blanks)
-		r = ask_about_new(grid, named);
-	for (size_t i = 0; r == 0 && count > 0 && count <= blanks && i < count_columns(grid); i++)
-		if (is_new(grid, i, named))
-			r = make_blank(file, i);
-	catalog_value_free(named);
-	return r;
-}
-
 void editor_form_grid_add(struct node_view *view, const struct catalog_value *grid, const char *key,
-			  const struct catalog_value *findings)
+			  const struct catalog_value *file, const struct catalog_value *findings)
 {
 	const struct catalog_value *asked = catalog_value_get(grid, EDITOR_FORM_GRID_UNCONFIRMED);
 	size_t count = count_columns(grid);
@@ -413,7 +519,7 @@ void editor_form_grid_add(struct node_view *view, const struct catalog_value *gr
 	view = node_view_map(view, "grid");
 	node_view_text(view, "key", key);
 	node_view_number(view, "count", (int64_t)count);
-	node_view_flag(view, "has_several", count > 1);
+	node_view_flag(view, "has_several", count - catalog_columns_count_left_out(file) > 1);
 	node_view_flag(view, "is_long", count > ROWS_SHOWN);
 	node_view_flag(view, "unconfirmed", asked != NULL);
 	list = node_view_list(view, "new_names");
@@ -443,6 +549,9 @@ void editor_form_grid_add(struct node_view *view, const struct catalog_value *gr
 		node_view_flag(row, "is_folded",
 			       i >= ROWS_SHOWN && found == NULL && !is_blank(grid, i));
 		node_view_flag(row, "is_blank", is_blank(grid, i));
+		node_view_text(row, "former_name",
+			       catalog_value_get_text(
+				       catalog_value_get(record_of(file, i), "column"), "name"));
 		node_view_flag(row, "has_contacts", found != NULL);
 		node_view_count(row, "emails", catalog_value_get_int(found, "emails", 0));
 		node_view_count(row, "phones", catalog_value_get_int(found, "phones", 0));

@@ -5,9 +5,10 @@
  *
  *   /columns/KEY/type/N, /columns/KEY/description/N    of column N
  *   /columns/KEY/headings    "yes" confirms the names of an unconfirmed grid, "no" removes them
+ *                            or, if the question is about new names, leaves those columns out
  *
- * A column can be left out.  A table simply loses it.  Programs read an attached file by position,
- * so there it becomes a blank column: one without a heading or type, called "field3" or the like.
+ * A column can be left out.  A table simply loses it.  In an attached file it becomes a blank
+ * column, without a heading or type and called "field3" or the like, until cut.h removes it.
  *
  * The names of an unconfirmed grid may be data, so a working copy with one must not get a plan.
  * Pure functions.
@@ -18,6 +19,9 @@
 #include "node/http/page/view.h"
 
 #define EDITOR_FORM_GRID_UNCONFIRMED "@unconfirmed" /* a key of a grid: true, or new names */
+/* A key of a distribution: a map from the positions that this edit has left out to their former
+ * descriptions.  It outlasts the grid, so that rejecting the header does not publish the cells. */
+#define EDITOR_FORM_GRID_OMITTED "@omitted"
 
 /* The grid of a distribution, and the columns of a grid.  Borrowed; NULL if there is none. */
 const struct catalog_value *editor_form_grid_of(const struct catalog_value *file);
@@ -41,21 +45,26 @@ bool editor_form_grid_matches(const struct catalog_value *a, const struct catalo
 int editor_form_grid_inherit(struct catalog_value *grid, const struct catalog_value *old,
 			     const struct catalog_value *measured);
 
-/* Add "grid" for form-grid.html.  findings are those of attachment/pending.h, or NULL. */
+/* Add "grid" for form-grid.html.  file is the grid's distribution, and findings are those of
+ * attachment/pending.h; both may be NULL. */
 void editor_form_grid_add(struct node_view *view, const struct catalog_value *grid, const char *key,
-			  const struct catalog_value *findings);
+			  const struct catalog_value *file, const struct catalog_value *findings);
 
 /* Whether a grid has a column for each name in another. */
 bool editor_form_grid_covers(const struct catalog_value *grid, const struct catalog_value *part);
 
 /* Leave the column "KEY/N" out of a working copy, if it exists.  If a table shares it with the
- * copy's attached sample, which may be NULL, both lose it.  Returns 0, -ENOMEM. */
+ * copy's attached sample, which may be NULL, both lose it.  With keeps, a file gets back a column
+ * that this edit has left out.  Returns 0, -ENOMEM. */
 int editor_form_grid_omit(struct catalog_value *work, const struct catalog_value *sample,
-			  const char *path);
+			  const char *path, bool keeps);
 
-/* Leave the columns out of a file that its older grid left out.  If it also has new columns, the
- * two cannot be told apart, and its grid becomes unconfirmed.  Returns 0, -ENOMEM. */
-int editor_form_grid_omit_again(struct catalog_value *file, const struct catalog_value *old);
+/* Leave out an existing column of a distribution.  Returns 0, -ENOMEM. */
+int editor_form_grid_make_blank(struct catalog_value *file, size_t at);
+
+/* Whether a distribution's file contains a column that is left out: at a position, or anywhere. */
+bool editor_form_grid_is_omitted(const struct catalog_value *file, size_t at);
+bool editor_form_grid_omits(const struct catalog_value *file);
 
 /* A table keeps no trace of a column that was left out.  If a new file's grid has all columns of
  * one of a list of tables and more, make it unconfirmed, with the further names.  Returns 0,

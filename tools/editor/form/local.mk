@@ -5,6 +5,7 @@ libeditor_a_SOURCES += \
 	%D%/contents.c %D%/contents.h \
 	%D%/copy.c %D%/copy.h \
 	%D%/corrections.c %D%/corrections.h \
+	%D%/cut.c %D%/cut.h \
 	%D%/edit.c %D%/edit.h \
 	%D%/files.c %D%/files.h \
 	%D%/grid.c %D%/grid.h \
@@ -14,6 +15,7 @@ libeditor_a_SOURCES += \
 	%D%/model.c %D%/model.h \
 	%D%/model_apply.c \
 	%D%/module.c %D%/module.h \
+	%D%/omitted.c %D%/omitted.h \
 	%D%/origin.c %D%/origin.h \
 	%D%/personal.c %D%/personal.h \
 	%D%/profile.c %D%/profile.h \

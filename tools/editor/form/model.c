@@ -309,6 +309,7 @@ static int finish_part(struct catalog_value *listing, enum catalog_property_type
 	editor_form_tree_unset(part, "@typed");
 	editor_form_tree_unset(part, "@upload");
 	editor_form_tree_unset(part, "@sample");
+	editor_form_tree_unset(part, "@omitted");
 	for (; r >= 0 && property->name != NULL; property++) {
 		struct catalog_value *value =
 			editor_form_tree_own(catalog_value_get(part, property->name));

@@ -8,6 +8,7 @@
  *   @reset      on the listing: {name: path} of the properties that its source is to replace
  *   @typed      on any part: {"issued" or "title/en": {text, error}}, input that was not valid
  *   @upload     on a distribution: see files.h
+ *   @omitted    on a distribution: see grid.h
  *   @edited     on any part: it is left out if it is empty
  *
  * A field is named by its path: "/issued", "/title/en", "/distribution/3/accessURL".  A field that

@@ -13,6 +13,7 @@
 #include "tools/editor/account/gate.h"
 #include "tools/editor/account/session.h"
 #include "tools/editor/attachment/deletion.h"
+#include "tools/editor/attachment/hidden.h"
 #include "tools/editor/form/selection.h"
 #include "tools/editor/form/tree.h"
 #include "tools/editor/http/response.h"
@@ -22,7 +23,8 @@
 struct page {
 	struct editor_request *request;
 	struct editor_file_uses uses;
-	struct node_view *missing, *used, *unused;
+	struct node_view *missing, *used, *unused, *exposed;
+	struct catalog_value *hiding; /* see attachment/hidden.h */
 	int64_t bytes, outdated_count, proposed_count;
 	const char *sha256;        /* of the upload, or of the file to delete */
 	const char *notice;        /* the outcome of a POST; NULL: no file was concerned */
@@ -78,6 +80,14 @@ static int add_named(struct page *page, const struct catalog_value *listing,
 	node_view_copy(view, file, "name sha256 open");
 	if (catalog_value_get_int(file, "size", -1) >= 0)
 		node_view_bytes(view, "bytes", catalog_value_get_int(file, "size", 0));
+	if (is_stored && catalog_value_get_bool(file, "open") &&
+	    (catalog_value_get_bool(file, "omits") ||
+	     catalog_value_get(page->hiding, sha256) != NULL)) {
+		view = node_view_map(page->exposed, NULL);
+		node_view_copy(view, listing, "id");
+		node_view_copy(view, file, "name");
+		node_view_flag(view, "hides", catalog_value_get(page->hiding, sha256) != NULL);
+	}
 	page->outdated_count += is_outdated(editor, catalog_value_get_text(listing, "id"),
 					    catalog_value_get_text(file, "url"), sha256, url);
 	return 0;
@@ -106,7 +116,9 @@ static int add_files(struct editor_request *request)
 	struct page page = {.request = request,
 			    .missing = node_view_list(view, "missing"),
 			    .used = node_view_list(view, "used"),
-			    .unused = node_view_list(view, "unused")};
+			    .unused = node_view_list(view, "unused"),
+			    .exposed = node_view_list(view, "exposed"),
+			    .hiding = editor_hidden_list(request->editor->dir)};
 	int r = each_named(&page, add_named);
 
 	node_view_flag(view, "is_spent",
@@ -122,6 +134,7 @@ static int add_files(struct editor_request *request)
 	node_view_bytes(view, "quota", (int64_t)request->editor->settings.files_quota);
 	node_view_flag(view, "proposed", page.proposed_count > 0);
 	node_view_flag(view, "recovering", page.uses.is_recovering);
+	catalog_value_free(page.hiding);
 	catalog_value_free(page.uses.listings);
 	return r;
 }

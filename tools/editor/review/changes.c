@@ -149,10 +149,14 @@ static bool is_in_scan(const struct writer *writer, const struct editor_diff_ste
 	return writer->is_in_scan;
 }
 
-/* A scan's list "added" only names values that are shown themselves. */
+/* A scan's list "added" only names values that are shown themselves.  Removed columns are
+ * counted with their file. */
 static bool is_internal(const struct writer *writer, const struct editor_diff_step *steps,
 			size_t depth)
 {
+	for (size_t i = 0; i < depth; i++)
+		if (steps[i].key != NULL && strcmp(steps[i].key, CATALOG_COLUMNS_REMOVED_KEY) == 0)
+			return true;
 	return depth > 0 && steps[depth - 1].key != NULL &&
 	       strcmp(steps[depth - 1].key, "added") == 0 && is_in_scan(writer, steps, depth);
 }

@@ -10,6 +10,7 @@
 #include "catalog/model/columns.h"
 #include "catalog/model/scanned.h"
 #include "catalog/vocabulary/terms.h"
+#include "tools/editor/attachment/hidden.h"
 #include "tools/editor/attachment/pending.h"
 #include "tools/editor/attachment/sample.h"
 #include "tools/editor/attachment/store.h"
@@ -29,11 +30,12 @@ struct found {
 	int pending; /* a descriptor of the draft's copy, or -1 */
 	bool is_needed, is_missing;
 	bool is_sample, is_false_sample;
+	const char *exposure; /* "omitted" or "hidden" if the plan would publish such cells */
 };
 
 struct page {
 	struct node_view *list;
-	int64_t shown, omitted, missing, read;
+	int64_t shown, omitted, missing, read, exposing;
 };
 
 typedef int visitor(struct editor_review *review, void *arg, const struct found *found);
@@ -150,6 +152,34 @@ static bool is_false_sample(const struct editor_review *review, const struct cat
 					 found->file.sha256);
 }
 
+/* A file that is served already may keep its private parts, so that its listing can be edited. */
+static int find_exposure(const struct editor_review *review, const struct catalog_value *old,
+			 struct found *found)
+{
+	const struct editor *editor = review->request->editor;
+	const struct catalog_value *earlier =
+		catalog_values_find(catalog_value_get(old, "distribution"), "downloadURL",
+				    catalog_value_get_text(found->distribution, "downloadURL"));
+	size_t left_out = catalog_columns_count_left_out(found->distribution);
+	bool is_new = found->effect == EDITOR_FILES_SERVED;
+	struct catalog_value *findings;
+	int r;
+
+	if (is_new ? left_out > 0
+		   : earlier != NULL && left_out > catalog_columns_count_left_out(earlier) &&
+			     serves(found->item->id, found->listing, &found->file))
+		found->exposure = "omitted";
+	if (!is_new || found->is_missing || found->exposure != NULL)
+		return 0;
+	findings = editor_pending_findings(editor->drafts, review->draft.id, found->file.sha256);
+	r = found->pending >= 0
+		    ? editor_pending_hides(findings)
+		    : editor_hidden_check(editor->dir, found->file.key, found->file.sha256);
+	catalog_value_free(findings);
+	found->exposure = r == 1 ? "hidden" : NULL;
+	return r < 0 ? r : 0;
+}
+
 /* A result other than 0 ends the walk, and is returned. */
 static int visit_item(struct editor_review *review, const struct editor_item *item, visitor *each,
 		      void *arg)
@@ -179,6 +209,8 @@ static int visit_item(struct editor_review *review, const struct editor_item *it
 		found.is_sample = catalog_attached_is_sample(listing, found.distribution);
 		found.is_false_sample = found.is_sample && is_false_sample(review, old, &found);
 		if (r == 0 || r == -ENOENT)
+			r = find_exposure(review, old, &found);
+		if (r == 0 || r == -ENOENT)
 			r = each(review, arg, &found);
 		if (found.pending >= 0)
 			(void)close(found.pending); /* only read */
@@ -200,6 +232,10 @@ static void add_contents(struct editor_review *review, struct node_view *view,
 	struct catalog_columns_table table = {0};
 	struct catalog_scanned scan;
 
+	node_view_count(view, "removed_columns",
+			(int64_t)catalog_value_count(
+				catalog_value_get(catalog_value_get(found->distribution, "extra"),
+						  CATALOG_COLUMNS_REMOVED_KEY)));
 	node_view_bytes(view, "size", found->file.size > 0 ? found->file.size : 0);
 	node_view_count(
 		view, "rows",
@@ -256,15 +292,17 @@ static int add_file(struct editor_review *review, void *arg, const struct found 
 					      "closed", "stopped", "erased", "stays"};
 	struct page *page = arg;
 	bool is_lacking = found->is_missing && found->is_needed;
-	bool is_urgent = is_lacking || found->pending >= 0 || found->is_false_sample;
+	bool is_refused = found->is_false_sample || found->exposure != NULL;
+	bool is_urgent = is_lacking || found->pending >= 0 || is_refused;
 	bool shows_sample =
-		found->is_sample && !is_lacking && !found->is_false_sample &&
+		found->is_sample && !is_lacking && !is_refused &&
 		(found->effect == EDITOR_FILES_SERVED || found->effect == EDITOR_FILES_STAYS);
 	struct node_view *view;
 
-	if (found->effect == EDITOR_FILES_UNCHANGED && !found->is_false_sample)
+	if (found->effect == EDITOR_FILES_UNCHANGED && !is_refused)
 		return 0;
 	page->missing += is_lacking;
+	page->exposing += found->exposure != NULL;
 	if (page->shown >= (is_urgent ? 2 * SHOWN_MAX : SHOWN_MAX)) {
 		page->omitted++;
 		return 0;
@@ -275,9 +313,10 @@ static int add_file(struct editor_review *review, void *arg, const struct found 
 	node_view_text(view, "file_name", found->file.label);
 	node_view_text(view, "sha256", found->is_missing ? "" : found->file.sha256);
 	node_view_text(view, "effect",
-		       is_lacking               ? "missing"
-		       : found->is_false_sample ? "ordinary"
-						: effects[found->effect]);
+		       is_lacking                ? "missing"
+		       : found->is_false_sample  ? "ordinary"
+		       : found->exposure != NULL ? found->exposure
+						 : effects[found->effect]);
 	node_view_flag(view, "is_upload", found->pending >= 0);
 	add_contents(review, view, found);
 	node_view_flag(view, "shows_sample", shows_sample);
@@ -338,6 +377,7 @@ int editor_files_add(struct editor_review *review, const struct editor_index_lis
 	for (size_t i = 0; i < catalog_value_count(names); i++)
 		node_view_text(deleted, NULL, catalog_value_text(catalog_value_at(names, i, NULL)));
 	node_view_count(view, "more_attached", page.omitted);
+	node_view_flag(view, "exposes_cells", page.exposing > 0);
 	node_view_flag(view, "lacks_files", page.missing > 0);
 	return r;
 }
@@ -390,6 +430,8 @@ static int require_file(struct editor_review *review, void *count, const struct 
 	*(size_t *)count += 1;
 	if (found->is_false_sample)
 		return -EMEDIUMTYPE;
+	if (found->exposure != NULL)
+		return -EBADE;
 	return found->is_needed && found->is_missing ? -ENODATA : 0;
 }
 

@@ -8,6 +8,7 @@
  * No plan is signed if it adds or starts to serve a file that the store lacks.  A file that was
  * already missing does not prevent other changes, so its listing can always be restricted.
  * No plan is signed that turns an ordinary file into the sample, unless it restores a version.
+ * No plan starts to serve a file with left-out columns or hidden parts, not even by Undo.
  */
 #ifndef TOOLS_EDITOR_REVIEW_FILES_H
 #define TOOLS_EDITOR_REVIEW_FILES_H
@@ -49,8 +50,8 @@ int editor_files_add(struct editor_review *review, const struct editor_index_lis
 int editor_files_send(struct editor_review *review);
 
 /* If the approval is valid, store the plan's files.  Returns 0, -ENODATA if a needed file is
- * missing, -EMEDIUMTYPE if an ordinary file would become the sample, or as
- * editor_publisher_check() and editor_attachment_keep(). */
+ * missing, -EMEDIUMTYPE if an ordinary file would become the sample, -EBADE if left-out or
+ * hidden cells would be served, or as editor_publisher_check() and editor_attachment_keep(). */
 int editor_files_keep(struct editor_review *review, const struct editor_approval *approval);
 
 /* Whether a listing has a download link other than that of an attached file. */

@@ -674,8 +674,8 @@ static int publish(struct editor_review *review)
 		needs_key = false;
 	}
 	r = start(review, &approval, needs_key);
-	if (r == -EMEDIUMTYPE)
-		return show_mistake(review, "sample");
+	if (r == -EMEDIUMTYPE || r == -EBADE)
+		return show_mistake(review, r == -EBADE ? "cells" : "sample");
 	if (r == -ERANGE || r == -ENODATA || r == -EDQUOT)
 		return show_mistake(review, r == -ERANGE    ? "number"
 					    : r == -ENODATA ? "file"

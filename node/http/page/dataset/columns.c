@@ -62,21 +62,6 @@ static const char *scanned_text(const struct catalog_scanned *scan, size_t i, co
 				      key);
 }
 
-/* Whether the steward left out column i: a file's schema then calls it "field3", without a type. */
-static bool is_left_out(const struct catalog_columns_table *table, size_t i)
-{
-	struct catalog_column column;
-	char name[32];
-	size_t len = (size_t)snprintf(name, sizeof name, "field%zu", i + 1);
-
-	if (table->file == NULL || i >= table->count)
-		return false;
-	column = catalog_columns_at(table, i);
-	return strncmp(column.name, name, len) == 0 &&
-	       (column.name[len] == '\0' || column.name[len] == '_') && column.type[0] == '\0' &&
-	       column.description[0] == '\0';
-}
-
 /* Describe column i of a scan.  A stated type that differs from the scan's overrides it.  Numbers
  * with gaps such as "NA" are signed as strings, with a hint. */
 static struct line add_types(const struct catalog_scanned *scan, size_t i,
@@ -168,18 +153,18 @@ void node_columns_add(const struct node_page *page, struct node_view *view,
 	if (!catalog_columns_of_file(file, &own))
 		own.count = 0;
 	for (size_t i = 0; i < own.count; i++)
-		omits |= is_left_out(&own, i);
+		omits |= catalog_columns_is_left_out(&own, i);
 	for (size_t i = 0; i < scanned && i < SCANNED_MAX && !node_budget_is_spent(); i++) {
 		size_t at = find_column(table, scanned_text(scan, i, "name"), i);
 
 		if (at != SIZE_MAX)
 			is_merged[at] = true;
-		if (!is_left_out(&own, i))
+		if (!catalog_columns_is_left_out(&own, i))
 			lines[count++] = add_types(
 				scan, i, (const struct catalog_columns_table *[]){&own, table});
 	}
 	for (size_t i = 0; i < table->count; i++)
-		if ((i >= SCANNED_MAX || !is_merged[i]) && !is_left_out(table, i))
+		if ((i >= SCANNED_MAX || !is_merged[i]) && !catalog_columns_is_left_out(table, i))
 			lines[count++].column = catalog_columns_at(table, i);
 	node_view_flag(view, "omits", omits);
 	node_view_count(view, "column_count", (int64_t)count);
