@@ -1,5 +1,6 @@
 #include "catalog/vocabulary/access.h"
 
+#include <ctype.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <string.h>
@@ -20,7 +21,7 @@
 
 extern const struct catalog_wordlist catalog_list_access_embargoed, catalog_list_access_restricted,
 	catalog_list_access_closed, catalog_list_access_values, catalog_list_release_yes,
-	catalog_list_release_no;
+	catalog_list_release_no, catalog_list_claims_beside_level;
 
 static bool is_value(const char *text, size_t len, const char *kind)
 {
@@ -132,6 +133,49 @@ bool catalog_access_has_wording(const char *text)
 	       !is_entry(text, &catalog_list_access_restricted) &&
 	       !is_entry(text, &catalog_list_access_closed) &&
 	       (level == 'u' || catalog_url_check(text) != 0);
+}
+
+/* The length of the longest entry with which a text begins. */
+static size_t match(const char *text, const struct catalog_wordlist *list, bool is_whole_word)
+{
+	size_t longest = 0;
+
+	for (size_t i = 0; i < list->count; i++) {
+		size_t len = strlen(list->entries[i].word);
+
+		if (len > longest && strncasecmp(text, list->entries[i].word, len) == 0 &&
+		    !(is_whole_word && isalpha((unsigned char)text[len - 1]) &&
+		      isalpha((unsigned char)text[len])))
+			longest = len;
+	}
+	return longest;
+}
+
+bool catalog_access_is_buried(const char *text)
+{
+	char level = catalog_access_read(text);
+	const struct catalog_wordlist *list =
+		level == 'e' ? &catalog_list_access_embargoed : &catalog_list_access_closed;
+	size_t len;
+
+	if ((level != 'c' && level != 'e') || !catalog_access_has_wording(text) ||
+	    catalog_url_check(text) == 0)
+		return false;
+	while (match(text, list, false) == 0) {
+		if ((len = match(text, &catalog_list_claims_beside_level, true)) == 0)
+			return true;
+		text += len + strspn(text + len, " ");
+	}
+	/* The rest of an embargo's clause is its end.  An entry may be the beginning of a word. */
+	for (text += match(text, list, false); isalpha((unsigned char)*text);)
+		text++;
+	do
+		text += strspn(text, " ") + (len = match(text + strspn(text, " "),
+							 &catalog_list_claims_beside_level, true));
+	while (len > 0);
+	return level != 'e' && *text != '\0' && strchr(",;:.(-/", *text) == NULL &&
+	       strncmp(text, "，", strlen("，")) != 0 && strncmp(text, "（", strlen("（")) != 0 &&
+	       strncmp(text, "–", strlen("–")) != 0;
 }
 
 static bool is_restriction(const struct catalog_value *rights)

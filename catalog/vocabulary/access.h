@@ -25,4 +25,8 @@ bool catalog_access_has_wording(const char *text);
 /* Whether a distribution has access rights of its own that are not clearly public. */
 bool catalog_access_restricts_file(const struct catalog_value *distribution);
 
+/* Whether a text is closed or embargoed only by a word inside a sentence, as "Licensed for internal
+ * business use" is.  "For internal use only" and "Confidential, ask us" begin with their level. */
+bool catalog_access_is_buried(const char *text);
+
 #endif

@@ -1,6 +1,7 @@
 libvocab_a_SOURCES += \
 	%D%/access.c %D%/access.h \
 	%D%/attached.c %D%/attached.h \
+	%D%/claim.c %D%/claim.h \
 	%D%/concept.c %D%/concept.h \
 	%D%/country_forms.c %D%/country_forms.h \
 	%D%/denial.c %D%/denial.h \
@@ -38,6 +39,7 @@ VOCABULARY_LISTS = \
 	catalog/list/access.c \
 	catalog/list/access_labels.c \
 	catalog/list/access_values.c \
+	catalog/list/claims.c \
 	catalog/list/commerce.c \
 	catalog/list/countries.c \
 	catalog/list/country_aliases.c \

@@ -16,6 +16,8 @@ UNIT_TESTS += %D%/vocabulary/test_odrl
 UNIT_TESTS += %D%/vocabulary/test_attached
 %C%_vocabulary_test_attached_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
+UNIT_TESTS += %D%/vocabulary/test_claim
+%C%_vocabulary_test_claim_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 UNIT_TESTS += %D%/vocabulary/test_terms
 %C%_vocabulary_test_terms_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 

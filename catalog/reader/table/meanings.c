@@ -13,6 +13,7 @@
 #include "catalog/reader/core/target.h"
 #include "catalog/reader/header/names.h"
 #include "catalog/vocabulary/access.h"
+#include "catalog/vocabulary/claim.h"
 #include "catalog/vocabulary/terms.h"
 
 extern const struct catalog_wordlist catalog_list_release_yes, catalog_list_release_no;
@@ -129,6 +130,21 @@ static int sign_of(const char *meaning)
 	return meaning[0] == '\t' ? meaning[1] : 0;
 }
 
+bool catalog_reader_meanings_lack(const struct catalog_reader_columns *columns,
+				  const struct catalog_reader_column *column, const char *text)
+{
+	const struct catalog_reader_property *property = column->header.property;
+	const char *meaning;
+
+	/* Without a source, an access cell is an edit in the steward's own words. */
+	if (property == NULL || column->is_left_out ||
+	    (!columns->options->is_source && property->part != CATALOG_READER_PROPERTY_TERMS) ||
+	    !catalog_claim_is_unclear(property->name, text))
+		return false;
+	meaning = catalog_reader_meanings_find(columns, column, text);
+	return meaning == NULL || meaning[0] == CATALOG_READER_MEANING_ACCEPTED[0];
+}
+
 enum catalog_reader_meanings_fate
 catalog_reader_meanings_replace(const struct catalog_reader_columns *columns,
 				const struct catalog_reader_column *column, const char *text)
@@ -139,6 +155,9 @@ catalog_reader_meanings_replace(const struct catalog_reader_columns *columns,
 	struct catalog_value *terms;
 	int level;
 
+	if (catalog_reader_meanings_lack(columns, column, text))
+		return CATALOG_READER_MEANINGS_REPLACED; /* a held row must not restrict by a guess
+							  */
 	if (!has_terms(meaning) || property == NULL ||
 	    !catalog_reader_target_gives_terms(property->name) ||
 	    strcasestr(property->name, "license") != NULL)

@@ -62,4 +62,9 @@ int catalog_reader_meanings_write(const struct catalog_reader_meanings *meanings
 int catalog_reader_meanings_state_open(const struct catalog_reader_meanings *meanings, bool is_open,
 				       struct catalog_value *listing);
 
+/* Whether a cell is unclear (catalog/vocabulary/claim.h) and has no answer, so that its row waits.
+ */
+bool catalog_reader_meanings_lack(const struct catalog_reader_columns *columns,
+				  const struct catalog_reader_column *column, const char *text);
+
 #endif

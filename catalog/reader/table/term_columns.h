@@ -37,8 +37,9 @@ bool catalog_reader_term_columns_lacks_currency(const struct catalog_reader_colu
 bool catalog_reader_term_columns_is_further_fee(const struct catalog_reader_columns *columns,
 						const struct catalog_value *cells, size_t i);
 
-/* Whether the cell of a purpose is empty (NULL), or a clear yes or no. */
-bool catalog_reader_term_columns_is_clear(const char *text);
+/* Whether a cell (may be NULL) of such a column says nothing, or is a clear yes or no. */
+bool catalog_reader_term_columns_is_clear(const struct catalog_reader_column *column,
+					  const char *text);
 
 /* Write the cells of a dataset's rows to its listing.  The strictest cell of each column applies,
  * and an empty one ("") is stricter than a permission.  The fee lists every different one.

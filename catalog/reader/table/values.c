@@ -18,6 +18,11 @@
 #include "catalog/format/text/relative.h"
 #include "catalog/format/text/separator.h"
 #include "catalog/vocabulary/licence.h"
+#include "catalog/reader/header/names.h"
+#include "catalog/vocabulary/placeholder.h"
+#include "catalog/vocabulary/reader_country.h"
+
+extern const struct catalog_wordlist catalog_list_signs_countries;
 
 #define SPACE  " \t\r\n"
 #define DIGITS "0123456789"
@@ -309,6 +314,22 @@ static struct catalog_value *make_version(const char *text, size_t len)
 	return catalog_value_new_string_n(number, len);
 }
 
+/* In a column of countries, "in" is India.  Elsewhere, only capitals make a code. */
+static struct catalog_value *make_place(const struct catalog_reader_column *column,
+					const char *text, size_t len)
+{
+	char code[4] = "", country[3];
+
+	for (size_t i = 0; len < sizeof code && i < len; i++)
+		code[i] = (char)toupper((unsigned char)text[i]);
+	if (code[0] != '\0' && catalog_reader_country_find(code, country) == 0 &&
+	    !catalog_placeholder_is(text, len) &&
+	    catalog_reader_names_is_among(column->name, strlen(column->name),
+					  &catalog_list_signs_countries))
+		return catalog_value_new_string(code);
+	return catalog_reader_box_place(column->name, text, len);
+}
+
 struct catalog_value *catalog_reader_values_make(const struct catalog_reader_columns *columns,
 						 const struct catalog_reader_column *column,
 						 const char *text, size_t len)
@@ -353,7 +374,7 @@ struct catalog_value *catalog_reader_values_make(const struct catalog_reader_col
 	case CATALOG_READER_PROPERTY_BOX: return catalog_reader_box_make(text, len);
 	case CATALOG_READER_PROPERTY_PLAIN:
 		if (strcmp(column->header.property->name, "spatial") == 0)
-			return catalog_reader_box_place(column->name, text, len);
+			return make_place(column, text, len);
 		if (strcmp(column->header.property->name, "spatial.longitude") == 0)
 			return catalog_reader_box_longitude(column->name, text, len);
 		if (strcmp(column->header.property->name, "version") == 0)

@@ -12,6 +12,7 @@
 #include "catalog/reader/core/meaning.h"
 #include "catalog/reader/core/target.h"
 #include "catalog/vocabulary/access.h"
+#include "catalog/vocabulary/claim.h"
 #include "node/source/question.h"
 #include "node/source/plan/shape.h"
 
@@ -105,6 +106,13 @@ static void ask(struct node_planner *p, struct node_question question)
 	catalog_map_value(&p->plan, "questions", questions);
 }
 
+/* Whether a value would become a claim that its text does not clearly make. */
+static bool is_unclear(const struct node_layout_column *column,
+		       const struct catalog_value *described)
+{
+	return catalog_claim_is_unclear(column->target, catalog_value_get_text(described, "value"));
+}
+
 /* A described value's meaning as a word; "" if its rows wait, and NULL if it needs no meaning. */
 static const char *word_of(const struct node_layout_column *column,
 			   const struct node_layout_value *value,
@@ -112,6 +120,8 @@ static const char *word_of(const struct node_layout_column *column,
 {
 	if (value->meaning == NODE_LAYOUT_ACCEPTED && column->role == NODE_LAYOUT_HOLDS &&
 	    node_plan_is(described, "verdict", "private"))
+		return "";
+	if (value->meaning <= NODE_LAYOUT_ACCEPTED && is_unclear(column, described))
 		return "";
 	if (value->meaning != NODE_LAYOUT_UNANSWERED)
 		return node_layout_meaning_word(value);
@@ -139,6 +149,8 @@ static void ask_value(struct node_planner *p, const struct node_layout_column *c
 		       .now = text,
 		       .answers = node_plan_purpose(column) != NULL
 					  ? "permitted prohibited unspecified private"
+				  : strcmp(column->target, "personal_data") == 0
+					  ? "yes no unspecified private"
 					  : NULL,
 		       .rows = rows});
 	if (column->role == NODE_LAYOUT_HOLDS && node_plan_is(described, "verdict", "private") &&
@@ -211,8 +223,11 @@ static void compare_values(struct node_planner *p, const struct node_layout_colu
 {
 	const struct catalog_value *values = catalog_value_get(column->described, "values");
 	struct catalog_value *list, *item;
+	bool has_unclear = false;
 
-	if (!node_plan_decides(column) &&
+	for (size_t i = 0; i < catalog_value_count(values); i++)
+		has_unclear |= is_unclear(column, catalog_value_at(values, i, NULL));
+	if (!node_plan_decides(column) && !has_unclear &&
 	    (column->is_ignored || !column->has_values || catalog_value_count(values) == 0 ||
 	     catalog_value_count(values) > NODE_PLAN_FEW_VALUES ||
 	     !catalog_reader_target_gives_terms(column->target) ||
@@ -374,10 +389,13 @@ struct catalog_value *node_layout_changes_unanswered(const struct catalog_value 
 		const struct catalog_value *value = catalog_value_at(values, i, NULL);
 		const char *name = catalog_value_get_text(value, "column");
 		const struct node_layout_column *column = node_layout_column(&p.layout, name);
+		enum node_layout_meaning meaning =
+			node_layout_value(&p.layout, column, catalog_value_get_text(value, "value"))
+				->meaning;
 
-		if (column->role != NODE_LAYOUT_PLAIN &&
-		    node_layout_value(&p.layout, column, catalog_value_get_text(value, "value"))
-				    ->meaning == NODE_LAYOUT_UNANSWERED)
+		if (is_unclear(column, value) ? meaning <= NODE_LAYOUT_ACCEPTED
+					      : column->role != NODE_LAYOUT_PLAIN &&
+							meaning == NODE_LAYOUT_UNANSWERED)
 			ask_value(&p, column, name, value);
 	}
 	return node_layout_changes_close(&p);

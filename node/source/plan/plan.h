@@ -23,7 +23,8 @@
  *   holds        {KEY: whether the column decides}
  *   meanings     {KEY: {value: meaning}}; the column then decides.  A meaning is "open",
  *                "request", "listed", "private", "none" or a map of terms; for a purpose, also
- *                "permitted", "prohibited" or "unspecified"
+ *                "permitted", "prohibited" or "unspecified"; for personal data, also "yes",
+ *                "no" or "unspecified"
  *   wording      {KEY: {value: whether its further wording is published as a condition}}
  *   remarks      {id: the remark despite which that row is published}
  *   refusals     {id: the remark because of which it is not}
@@ -70,7 +71,8 @@ struct node_plan_input {
  *                 further wording has `wording`: "condition", "label" or "unconfirmed".  In a
  *                 published column of access, a restricting text has `effect`: "request" or "none"
  *   candidates    [{key, name, values}]: the other columns with a few short values
- *   marks         {KEY: "new" | "filled" | "unknown" | "guessed" | "price" | "saved" | ""}
+ *   marks         {KEY: "new" | "filled" | "unknown" | "guessed" | "price" | "saved" | ""}, or the
+ *                 target that a vague heading may mean, such as "temporal" for "Year"
  *   replacements  {KEY: the target that a new column seems to have, or "visibility"}
  *   replaced      {KEY: the key of the missing column that it seems to replace}
  *   gone          [KEY]: published columns that a reviewed file lacks for the first time

@@ -176,9 +176,11 @@ static void answer_cell(struct node_planner *p, const char *cell, bool is_public
 }
 
 /* The terms of an answer other than "private"; NULL if it is invalid. */
-static const struct catalog_value *terms_of(struct node_planner *p, const char *purpose,
+static const struct catalog_value *terms_of(struct node_planner *p,
+					    const struct node_layout_column *column,
 					    const struct catalog_value *answer)
 {
+	const char *purpose = node_plan_purpose(column);
 	const char *word = catalog_value_text(answer);
 	struct catalog_value *terms = catalog_value_new_map();
 	int r = -EINVAL;
@@ -201,6 +203,12 @@ static const struct catalog_value *terms_of(struct node_planner *p, const char *
 			catalog_value_new_string(strcmp(word, "unspecified") == 0 ? "" : word));
 		r = rules != NULL ? catalog_value_set(terms, "purposes", rules) : -ENOMEM;
 	}
+	if (word != NULL && strcmp(column->target, "personal_data") == 0 &&
+	    catalog_one_of_words(word, "yes no unspecified"))
+		r = strcmp(word, "unspecified") == 0
+			    ? 0
+			    : catalog_value_set(terms, "personal_data",
+						catalog_value_new_bool(strcmp(word, "yes") == 0));
 	return r == 0 || (word != NULL && strcmp(word, "none") == 0) ? terms : NULL;
 }
 
@@ -216,11 +224,17 @@ static void answer_meaning(struct node_planner *p, struct node_layout_column *co
 		set_public(p, column, text, false);
 		return;
 	}
-	if ((terms = terms_of(p, node_plan_purpose(column), answer)) == NULL) {
+	if ((terms = terms_of(p, column, answer)) == NULL) {
 		if (!p->in->is_reviewed ||
 		    word == NULL) /* else its column has another target now */
 			refuse(p, text,
-			       "the meaning must be open, request, listed, private, none or terms");
+			       strcmp(column->target, "personal_data") == 0
+				       ? "the meaning must be yes, no, unspecified or private"
+			       : node_plan_purpose(column) != NULL
+				       ? "the meaning must be permitted, prohibited, unspecified "
+					 "or private"
+				       : "the meaning must be open, request, listed, private, none "
+					 "or terms");
 		return;
 	}
 	/* A published column of terms takes new text, unless its values are levels of access. */

@@ -207,7 +207,7 @@ def test_workbook(site: InboxSite, user: Browser) -> None:
 def test_source(site: InboxSite, user: Browser) -> None:
     """The source first adopts the listing, and then changes its date and link."""
     first, path = attached(site), site.work / "list.csv"
-    for month, options in ("04", []), ("05", []), ("06", ["--take-source", "wells"]):
+    for month, options in ("04", ["--current-rules"]), ("05", []), ("06", ["--take-source", "wells"]):
         path.write_text("ID,Title,Modified,Licence,Access,Download URL\n"
                         f"wells,Wells,2026-{month}-01,CC BY 4.0,public,https://example.org/{month}.csv\n")
         site.fedcat("publish", path, "--source", "survey", "--prefix", "", "--accept-layout", "--yes", *options)

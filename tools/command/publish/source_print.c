@@ -70,6 +70,27 @@ static void print_schema(const struct tools_terminal *t, const struct catalog_va
 				     "NAME=extra@CLASSIFICATION\nto publish a classified one.\n");
 }
 
+/* Offer the target that a vague heading may mean. */
+static void print_vague(const struct tools_terminal *t, const struct catalog_value *layout,
+			const struct catalog_value *columns)
+{
+	for (size_t i = 0; i < catalog_value_count(columns); i++) {
+		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
+		const char *name = catalog_value_get_text(column, "name"),
+			   *chosen = node_layout_target(layout, name);
+		const char *target = catalog_value_get_text(column, "target");
+
+		if (strcmp(catalog_value_get_text(column, "proposed"), "extra") != 0 ||
+		    chosen == NULL || strcmp(chosen, "extra") != 0)
+			continue;
+		print_text(t, "\nIf \"", name, "\" is the ");
+		tools_terminal_print(t, "%s that the data covers, add --map ",
+				     strcmp(target, "temporal") == 0 ? "period" : "place");
+		print_text(t, "", name, "=");
+		tools_terminal_print(t, "%s.\n", target);
+	}
+}
+
 static int print_columns(const struct tools_terminal *t, const struct catalog_value *layout,
 			 const struct catalog_value *description)
 {
@@ -115,6 +136,7 @@ static int print_columns(const struct tools_terminal *t, const struct catalog_va
 	}
 	tools_table_free(table);
 	print_schema(t, columns);
+	print_vague(t, layout, columns);
 	if (catalog_value_get_count(description, "more") > 0)
 		tools_terminal_print(
 			t,

@@ -11,6 +11,8 @@
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "catalog/format/build/hidden.h"
+#include "catalog/model/scanned.h"
+#include "catalog/vocabulary/access.h"
 #include "catalog/vocabulary/terms.h"
 #include "node/source/gate.h"
 #include "node/source/hold.h"
@@ -33,7 +35,7 @@ static const char *const names[] = {
 	"held",     "no-terms", "superseded", "waiting",    "renamed",   "missing",   "erase",
 	"withdraw", "moved",    "removed",    "terms",      "prices",    "new",       "field",
 	"added",    "changed",  "rejected",   "conflict",   "left-out",  "unchanged", "repairs",
-	"files",    "licensed", "linked",     "no-english", "on-request"};
+	"files",    "licensed", "linked",     "no-english", "no-link",   "on-request"};
 
 struct indexer {
 	struct catalog_buffer *out;
@@ -281,6 +283,34 @@ static void add_closed(struct indexer *indexer, const struct editor_item *item,
 	catalog_value_free(terms);
 }
 
+static bool has_link(const struct catalog_value *listing)
+{
+	const struct catalog_value *files = catalog_value_get(listing, "distribution");
+	bool has = catalog_value_get(listing, "landingPage") != NULL ||
+		   catalog_value_get(listing, "page") != NULL;
+
+	for (size_t i = 0; !has && i < catalog_value_count(files); i++)
+		has = catalog_scanned_url(catalog_value_at(files, i, NULL)) != NULL ||
+		      catalog_value_get(catalog_value_at(files, i, NULL), "service") != NULL;
+	return has;
+}
+
+/* Closed or sold data takes requests instead, and a link of the record may wait for an answer. */
+static void add_unlinked(struct indexer *indexer, const struct editor_item *item,
+			 const struct catalog_value *listing)
+{
+	struct catalog_value *record;
+
+	if (listing == NULL || has_link(listing) ||
+	    catalog_access_is_limited(catalog_value_get_text(listing, "accessRights")) ||
+	    catalog_value_get(catalog_value_get(listing, "extra"), CATALOG_TERMS_FEE) != NULL)
+		return;
+	record = decode_listing(indexer, item->record);
+	if (!has_link(record))
+		add(indexer, EDITOR_LIST_NO_LINK, NULL, 0, true);
+	catalog_value_free(record);
+}
+
 /* A row that a person has left out also stays in the lists that it would be in. */
 static void add_item(struct indexer *indexer, const struct editor_item *item)
 {
@@ -304,6 +334,7 @@ static void add_item(struct indexer *indexer, const struct editor_item *item)
 
 		add_closed(indexer, item, listing);
 		add_title(indexer, listing);
+		add_unlinked(indexer, item, listing);
 		catalog_value_free(listing);
 	}
 	if (editor_files_may_be_in(item))

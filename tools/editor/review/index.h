@@ -48,6 +48,7 @@ enum editor_list {
 	EDITOR_LIST_LICENSED,   /* listings that newly combine closed data with a public licence */
 	EDITOR_LIST_LINKED,     /* likewise with a download link, in a source that is on request */
 	EDITOR_LIST_NO_ENGLISH, /* new and changed listings without an English title */
+	EDITOR_LIST_NO_LINK,    /* likewise without a link, unless they are closed or sold */
 	EDITOR_LIST_ON_REQUEST, /* the first new or changed listing that is on request */
 };
 

@@ -559,6 +559,9 @@ static int sections_add(struct editor_review *review, uint64_t signed_count)
 		add_titles(review, "closed_linked", &list, show);
 	if (r == 0 && editor_index_find(&index, "no-english", &list))
 		node_view_count(view, "no_english", (int64_t)list.count);
+	if (r == 0 && review->summary->source != NULL &&
+	    editor_index_find(&index, "no-link", &list))
+		node_view_count(view, "no_link", (int64_t)list.count);
 	if (r == 0 && editor_index_find(&index, "on-request", &list))
 		node_view_flag(view, "lacks_inbox", lacks_inbox(request));
 	editor_customers_add_plan(review);

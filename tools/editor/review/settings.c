@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "catalog/reader/core/target.h"
@@ -199,6 +200,29 @@ static void add_prices(struct editor_review *review, const struct catalog_value 
 			       counts[EDITOR_OUTCOME_NEW] + counts[EDITOR_OUTCOME_CHANGED] > 0);
 }
 
+/* Name the columns that have links, but are not published as links. */
+static void add_link_columns(struct editor_review *review, const struct catalog_value *description)
+{
+	const struct catalog_value *columns = catalog_value_get(description, "columns");
+	struct node_view *list = node_view_list(review->request->view, "link_columns");
+
+	for (size_t i = 0; i < catalog_value_count(columns); i++) {
+		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
+		const struct catalog_value *samples = catalog_value_get(column, "samples");
+		bool has_links = false;
+
+		for (size_t k = 0; k < catalog_value_count(samples); k++) {
+			const char *text = catalog_value_text(catalog_value_at(samples, k, NULL));
+
+			has_links |= text != NULL &&
+				     (strstr(text, "://") != NULL || strstr(text, "www.") != NULL);
+		}
+		if (has_links &&
+		    catalog_one_of_words(catalog_value_get_text(column, "target"), "omit extra"))
+			node_view_copy(node_view_map(list, NULL), column, "name");
+	}
+}
+
 /* The review is the last step of an upload, and warns of what the earlier ones left open. */
 static void add_upload(struct editor_review *review)
 {
@@ -210,6 +234,7 @@ static void add_upload(struct editor_review *review)
 	node_view_flag(view, "has_access_step", catalog_value_get(description, "top") != NULL);
 	node_view_count(view, "unclear_dates", catalog_value_get_int(description, "unclear", 0));
 	add_prices(review, description);
+	add_link_columns(review, description);
 	catalog_value_free(description);
 }
 

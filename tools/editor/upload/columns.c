@@ -296,10 +296,14 @@ static void add_column(const struct table *table, struct node_view *view,
 	list = node_view_list(view, "samples");
 	for (size_t k = 0; k < catalog_value_count(samples); k++)
 		node_view_text(list, NULL, catalog_value_text(catalog_value_at(samples, k, NULL)));
-	if (strcmp(target, "omit") != 0)
+	if (strcmp(target, "extra") == 0 && editor_menus_is_property(doubt)) {
+		likely = doubt;
+		node_view_flag(view, "is_vague", true);
+	} else if (strcmp(target, "omit") != 0) {
 		likely = target;
-	else if (strcmp(doubt, "price") == 0)
+	} else if (strcmp(doubt, "price") == 0) {
 		likely = "fee";
+	}
 	if (editor_menus_is_property(likely)) {
 		node_view_text(list = node_view_map(view, "likely"), "value", likely);
 		node_view_flag(list, "selected", likely == target);
