@@ -318,6 +318,7 @@ libnode_a_SOURCES = \
 	%D%/source/plan/on_request.c %D%/source/plan/on_request.h \
 	%D%/source/plan/sale.c %D%/source/plan/sale.h \
 	%D%/source/plan/shape.c %D%/source/plan/shape.h \
+	%D%/source/closed_links.c %D%/source/closed_links.h \
 	%D%/source/source.c %D%/source/source.h %D%/source/decide.c \
 	%D%/source/store.c %D%/source/store.h \
 	%D%/decision/file.c %D%/decision/file.h \

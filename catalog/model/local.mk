@@ -7,6 +7,7 @@ libbase_a_SOURCES += \
 	%D%/file.c %D%/file.h \
 	%D%/listing.c %D%/listing.h \
 	%D%/address.c %D%/address.h \
+	%D%/password.c %D%/password.h \
 	%D%/mention.c %D%/mention.h \
 	%D%/name.c %D%/name.h \
 	%D%/property.c %D%/property.h \

@@ -181,6 +181,7 @@ int node_source_run_record(struct node_source_run *run, const char *id,
 	if (r == 0 && decision->republishes && decision->verdict == NODE_SOURCE_PUT &&
 	    run->loosened++ < NODE_SOURCE_NAMED_MAX)
 		r = report(run->loosened_ids, id, NULL, "erased");
+	run->closed_links += decision->asks_links;
 	run->waiting += decision->waits;
 	run->rows_waiting += decision->waits &&
 			     (decision->held != NULL || catalog_value_get(item, "listing") == NULL);
@@ -294,6 +295,11 @@ int node_source_run_end(struct node_source_run *run, bool is_complete,
 	struct catalog_value *counts;
 	int r;
 
+	if (run->closed_links > 0 &&
+	    node_question_add(run->questions, &(struct node_question){.kind = NODE_QUESTION_LINKS,
+								      .rows = run->closed_links}) !=
+		    0)
+		return -ENOMEM;
 	catalog_map_value(answer, "questions", catalog_value_clone(run->questions));
 	if (run->source.settings != NULL || run->conflicts > 0) {
 		catalog_map_count(answer, "conflicts", run->conflicts);
@@ -316,6 +322,8 @@ int node_source_run_end(struct node_source_run *run, bool is_complete,
 	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
 		catalog_map_count(&counts, keys[i], catalog_value_get_count(*answer, keys[i]));
 	ending.result = catalog_map_of("counts", counts);
+	if (run->closed_links > 0)
+		catalog_map_count(&ending.result, "closed_links", run->closed_links);
 	if (run->newly_waiting > 0)
 		catalog_map_count(&ending.result, "waiting_runs", 1);
 	if (run->loosened > 0)

@@ -16,7 +16,7 @@ struct node_source_run {
 	struct catalog_buffer rows;        /* for which nothing was signed */
 	struct catalog_buffer unpublished; /* hashes of the input's ids that are not in the log */
 	struct catalog_buffer seen;        /* a bit for each entry whose listing had an item */
-	uint64_t held, conflicts, loosened, waiting, newly_waiting, rows_waiting;
+	uint64_t held, conflicts, loosened, waiting, newly_waiting, rows_waiting, closed_links;
 	struct catalog_value *held_ids, *conflict_ids, *loosened_ids, *questions;
 };
 

@@ -50,7 +50,9 @@
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "catalog/ledger/publish/prefix.h"
+#include "catalog/model/password.h"
 #include "catalog/model/stored.h"
+#include "node/source/closed_links.h"
 #include "node/source/evidence.h"
 #include "node/source/gate_holds.h"
 #include "node/source/hold.h"
@@ -221,6 +223,32 @@ static int check_owner(struct node_source_step *step, const struct catalog_value
 	return 0;
 }
 
+/* Reject a listing that nobody has read from a file, if it has a URL with a password.  One that is
+ * public already must not block the listing's other changes. */
+static bool adds_password(struct node_source_step *step, const struct catalog_value *listing)
+{
+	struct catalog_problem *problem = &step->decision->merged.problem;
+	struct catalog_value *old = NULL;
+	const char *key = NULL;
+	bool adds = false;
+
+	if (!catalog_password_is_in(listing))
+		return false;
+	if (step->state.is_listed)
+		(void)last_listing(step, &old); /* without it, every password is new */
+	for (size_t i = 0; !adds && i < catalog_value_count(listing); i++)
+		adds = catalog_password_is_in(catalog_value_at(listing, i, &key)) &&
+		       !catalog_password_is_in(catalog_value_get(old, key));
+	catalog_value_free(old);
+	if (adds) {
+		step->decision->verdict = NODE_SOURCE_INVALID;
+		*problem = (struct catalog_problem){.found = "a URL with a password",
+						    .expected = "a URL without a password"};
+		(void)snprintf(problem->path, sizeof problem->path, "/%s", key); /* may be cut */
+	}
+	return adds;
+}
+
 /* A listing that is published without a source. */
 static int decide_plain(struct node_source_step *step, const struct catalog_value *listing)
 {
@@ -233,6 +261,8 @@ static int decide_plain(struct node_source_step *step, const struct catalog_valu
 	bytes->len = 0;
 	if (current.len > 0 && catalog_value_encode(listing, bytes) == 0 &&
 	    bytes->len == current.len && memcmp(bytes->bytes, current.bytes, current.len) == 0)
+		return 0;
+	if (adds_password(step, listing))
 		return 0;
 	r = check_owner(step, listing);
 	return r != 0 || step->decision->verdict == NODE_SOURCE_INVALID ? r : merge(step, listing);
@@ -285,7 +315,9 @@ static int decide_record(struct node_source_step *step, const struct catalog_val
 	    catalog_value_encode(record, &source->bytes) != 0 ||
 	    !node_base_is_current(&source->hashing, step->base,
 				  catalog_buffer_span(&source->bytes)) ||
-	    was_invalidated(step))
+	    was_invalidated(step) ||
+	    (strcmp(node_closed_links_answer(source->settings), "yes") != 0 &&
+	     node_closed_links_first(source->settings, record) != NULL))
 		return merge(step, record);
 	if (needs_listing)
 		return last_listing(step, &decision->merged.listing);

@@ -26,6 +26,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/vocabulary/licence.h"
+#include "node/source/closed_links.h"
 #include "node/source/erased.h"
 #include "node/source/forgotten.h"
 #include "node/source/gate.h"
@@ -208,6 +209,26 @@ static bool asks_rules(const struct node_source_step *step)
 	       node_layout_has_old_rules(catalog_value_get(settings, "layout"));
 }
 
+/* Give the new base the keys of the record with its withheld links, by which the next run finds
+ * its row. */
+static int identify_with_links(struct node_source_step *step)
+{
+	struct catalog_buffer *old = &step->decision->merged.base, new = {0};
+	struct node_base base;
+	int r = node_base_decode(catalog_buffer_span(old), &base);
+
+	if (r == 0)
+		r = node_base_keys_of(&step->source->hashing, node_gate_record_of(step),
+				      &base.keys);
+	if (r == 0)
+		r = node_base_begin(base.rules, 0, &base.keys, &new);
+	for (size_t i = 0; r == 0 && i < base.count; i++)
+		r = node_base_add(node_base_at(&base, i), &new);
+	catalog_buffer_close(old);
+	*old = new;
+	return r;
+}
+
 static int merge(struct node_source_step *step, const struct catalog_value *listing,
 		 const struct catalog_value *take, const struct catalog_value *keep)
 {
@@ -223,10 +244,13 @@ static int merge(struct node_source_step *step, const struct catalog_value *list
 			? catalog_map_check(&r, node_gate_changes(choices, source->settings))
 			: NULL;
 	struct catalog_value *kept = node_gate_holds_keep_lost(&r, step, listing);
+	const struct catalog_value *whole = kept != NULL ? kept : node_gate_record_of(step);
+	struct catalog_value *unlinked = node_closed_links_withhold(
+		&r, source->settings, whole, step->state.is_listed ? listing : NULL);
 	struct node_gate gate = gate_of(step, listing);
 	const struct node_merge_input input = {
 		.source = &source->hashing,
-		.record = kept != NULL ? kept : node_gate_record_of(step),
+		.record = unlinked != NULL ? unlinked : whole,
 		.listing = listing,
 		.base = has_source ? step->base : (struct catalog_span){0},
 		.take = take,
@@ -256,12 +280,18 @@ static int merge(struct node_source_step *step, const struct catalog_value *list
 	if (r == 0 && (has_source || erased.hashes.len > 0 || erased.phrases.fingerprints.len > 0 ||
 		       node_gate_terms_differ(listing, input.record)))
 		r = node_merge_record(&input, merged);
+	if (r == 0 && unlinked != NULL && merged->base.len > 0)
+		r = identify_with_links(step);
+	step->decision->asks_links = !step->is_held &&
+				     node_closed_links_answer(source->settings)[0] == '\0' &&
+				     node_closed_links_first(source->settings, whole) != NULL;
 	step->has_old_wording = listing == NULL && gate.wording.is_unconfirmed;
 	step->has_phrase =
 		listing == NULL &&
 		node_phrase_is_in(&r, &erased.phrases, NULL, NULL,
 				  merged->listing != NULL ? merged->listing : input.record);
 	catalog_buffer_close(&erased.hashes);
+	catalog_value_free(unlinked);
 	catalog_value_free(kept);
 	catalog_value_free(missed);
 	catalog_value_free(choices);

@@ -15,6 +15,7 @@ static const struct kind {
 	[NODE_QUESTION_ROWS] = {"rows", "dataset file column data", false, false},
 	[NODE_QUESTION_COLUMN] = {"column", "extra omit decides", true, true},
 	[NODE_QUESTION_VALUE] = {"value", "open request listed private none", true, true},
+	[NODE_QUESTION_LINKS] = {"links", "yes no", false, false},
 	[NODE_QUESTION_CHANGE] = {"change", "accept refuse", true, false},
 	[NODE_QUESTION_ROW] = {"row", "accept refuse move", true, false},
 	[NODE_QUESTION_MISSING] = {"missing", "accept refuse", false, false},
@@ -45,6 +46,9 @@ static const struct sentence {
 	{NODE_QUESTION_COLUMN, NULL,
 	 "The column \"{subject}\" is new, and is not published. The answer can also be a "
 	 "property, such as {property}."},
+	{NODE_QUESTION_VALUE, "private",
+	 "What does \"{now}\" in the column \"{property}\" mean? Until you answer, its rows count "
+	 "as private, and their listings are withdrawn."},
 	{NODE_QUESTION_VALUE, NULL, "What does \"{now}\" in the column \"{property}\" mean?"},
 	{NODE_QUESTION_VALUE, NULL, "What does an empty cell in the column \"{property}\" mean?"},
 	{NODE_QUESTION_CHANGE, "absent",
@@ -96,8 +100,17 @@ static const struct sentence {
 	 "This row's access or rights cell has wording that used to be left out. Accepting "
 	 "publishes it as a condition. If the column has only labels, map it to \"omit\" instead."},
 	{NODE_QUESTION_ROW, "forgotten", FORGOTTEN},
+	{NODE_QUESTION_ROW, "remark",
+	 "This row has \"{now}\" in the column \"{property}\", which is not published. Publish the "
+	 "row without this restriction? To publish the whole column as conditions, map it to "
+	 "\"rights\" instead."},
 	{NODE_QUESTION_ROW, "remark", "This row has the remark \"{now}\". Publish it anyway?"},
 	{NODE_QUESTION_ROW, NULL, "This row may not be meant for publication."},
+	{NODE_QUESTION_LINKS, NULL,
+	 "Datasets with a fee or restricted access that have a download link: {rows}. Do all these "
+	 "links need a sign-in? \"yes\" publishes them, and \"no\" also removes any that are "
+	 "public "
+	 "already."},
 	{NODE_QUESTION_MISSING, NULL,
 	 "Listings that are missing or no longer public in the input: {rows}. Withdraw them?"},
 };

@@ -22,6 +22,7 @@ enum node_question_kind {
 	NODE_QUESTION_ROWS,    /* what one row is; no subject */
 	NODE_QUESTION_COLUMN,  /* the subject is a heading or a sheet */
 	NODE_QUESTION_VALUE,   /* HEADING=VALUE */
+	NODE_QUESTION_LINKS,   /* of closed data; no subject */
 	NODE_QUESTION_CHANGE,  /* an id; each waiting property has its own question */
 	NODE_QUESTION_ROW,     /* an id */
 	NODE_QUESTION_MISSING, /* no subject */

@@ -56,6 +56,7 @@ struct node_source_decision {
 	struct catalog_span
 		current;     /* the encoded listing, if any; valid until the next decision */
 	bool waits, is_news; /* at the gate; and no earlier run has reported that */
+	bool asks_links;     /* the record has links about which closed_links.h asks */
 	bool republishes;    /* erased content, which is permitted if no source is involved */
 };
 

@@ -5,7 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/base/pack.h"
+#include "catalog/base/count.h"
+#include "catalog/base/map.h"
 #include "catalog/reader/core/files.h"
 #include "catalog/reader/json/json.h"
 #include "catalog/reader/reader.h"
@@ -57,34 +58,38 @@ static bool is_correction(const struct catalog_value *listing, const char *path,
 }
 
 /* Append the repairs of struct node_reader_record, except those that nobody needs to check. */
-static int pack_repairs(const struct catalog_value *listing, struct catalog_buffer *repairs)
+static int pack_repairs(const struct catalog_reader_record *record, struct catalog_buffer *repairs)
 {
-	const struct catalog_value *original = catalog_value_get(listing, "original");
-	uint32_t count = 0;
-	const char *path;
-	int r;
+	const struct catalog_value *maps[] = {catalog_value_get(record->listing, "original"),
+					      record->reported};
+	struct catalog_value *pairs;
+	int r = 0;
 
-	if (catalog_value_type(original) != CATALOG_VALUE_MAP)
+	if (catalog_value_type(maps[0]) != CATALOG_VALUE_MAP && maps[1] == NULL)
 		return 0;
-	for (size_t i = 0; i < catalog_value_count(original); i++) {
-		const struct catalog_value *was = catalog_value_at(original, i, &path);
+	pairs = catalog_map_check(&r, catalog_value_new_map());
+	for (size_t k = 0; k < COUNT(maps); k++)
+		for (size_t i = 0; r == 0 && catalog_value_type(maps[k]) == CATALOG_VALUE_MAP &&
+				   i < catalog_value_count(maps[k]);
+		     i++) {
+			const char *path;
+			const struct catalog_value *was = catalog_value_at(maps[k], i, &path);
+			struct catalog_value *pair;
 
-		count += is_correction(listing, path, was);
-	}
-	r = catalog_pack_map(repairs, count);
-	for (size_t i = 0; r == 0 && i < catalog_value_count(original); i++) {
-		const struct catalog_value *was = catalog_value_at(original, i, &path);
-
-		if (!is_correction(listing, path, was))
-			continue;
-		r = catalog_pack_text(repairs, path);
-		if (r == 0)
-			r = catalog_pack_array(repairs, 2);
-		if (r == 0)
-			r = catalog_pack_bool(repairs, find(listing, path) != NULL);
-		if (r == 0)
-			r = catalog_value_encode(was, repairs);
-	}
+			if (!is_correction(record->listing, path, was))
+				continue;
+			pair = catalog_value_new_list();
+			catalog_map_push(
+				&r, pair,
+				catalog_value_new_bool(find(record->listing, path) != NULL));
+			catalog_map_push(&r, pair, catalog_value_clone(was));
+			catalog_map_put(&r, pairs, path, pair);
+		}
+	if (r == 0)
+		r = catalog_value_encode(pairs, repairs);
+	catalog_value_free(pairs);
+	if (repairs->len > (size_t)2 * CATALOG_LISTING_BYTES_MAX) /* no listing limits `reported` */
+		repairs->len = 0;
 	return r;
 }
 
@@ -102,7 +107,7 @@ static int send_record(void *arg, const struct catalog_reader_record *record)
 	int r;
 
 	repairs->len = 0;
-	r = record->repairs > 0 ? pack_repairs(record->listing, repairs) : 0;
+	r = record->repairs > 0 ? pack_repairs(record, repairs) : 0;
 	if (r == 0)
 		r = node_reader_records_put(
 			tools_channel_out(),

@@ -239,6 +239,15 @@ static bool is_labelled_text(const char *text)
 	       strpbrk(colon, "@/") == NULL;
 }
 
+/* "user:password@example.org/file", which would pass as a URL with the scheme "user". */
+static bool is_bare_login(const char *text)
+{
+	size_t len = strcspn(text, ":/@ ");
+
+	return text[len] == ':' && text[len + 1 + strcspn(text + len + 1, "/@ ")] == '@' &&
+	       strncasecmp(text, "mailto:", strlen("mailto:")) != 0;
+}
+
 static const char *url_of(struct catalog_reader_build *build, const struct catalog_value *value,
 			  struct catalog_buffer *room, bool *ret_changed)
 {
@@ -252,11 +261,12 @@ static const char *url_of(struct catalog_reader_build *build, const struct catal
 	if (text == NULL)
 		text = catalog_reader_build_iri(value, number);
 	room->len = 0;
-	if (text == NULL || catalog_reader_relative_is_local(text) || is_labelled_text(text)) {
+	if (text == NULL || catalog_reader_relative_is_local(text) || is_labelled_text(text) ||
+	    is_bare_login(text)) {
 		*ret_changed = true;
 		return NULL;
 	}
-	/* A remark or a second link remains in the original value only. */
+	/* A remark or a second link is only reported. */
 	len = catalog_reader_link_end(text);
 	if (text[len] != '\0') {
 		r = catalog_buffer_print(&link, "%.*s%c", (int)len, text, '\0');

@@ -6,6 +6,9 @@
 #include <strings.h>
 
 #include "catalog/base/trim.h"
+#include "catalog/base/wordlist.h"
+
+extern const struct catalog_wordlist catalog_list_access_codes;
 
 #define SPACE               " \t\r\n"
 #define EXTENSION_BYTES_MAX 8
@@ -85,14 +88,47 @@ static bool continues(const char *text, size_t word, size_t len)
 	       !(islower((unsigned char)slash[1]) || isdigit((unsigned char)slash[1]));
 }
 
-size_t catalog_reader_link_end(const char *text)
+/* Whether a text starts like "password: 1234", and not like "password list.xlsx". */
+static bool is_access_code(const char *text)
 {
-	size_t whole = strlen(text), word = strcspn(text, SPACE), len;
+	for (size_t i = 0; i < catalog_list_access_codes.count; i++) {
+		const struct catalog_wordlist_entry *label = &catalog_list_access_codes.entries[i];
+		const char *rest;
 
-	if (!has_scheme(text) && strncasecmp(text, "www.", 4) != 0 &&
-	    strncasecmp(text, "doi:10.", 7) != 0)
-		return whole;
-	len = find_second(text);
+		if (strncasecmp(text, label->word, label->len) != 0)
+			continue;
+		rest = text + label->len;
+		if (*rest == ':' || strncmp(rest, "：", strlen("：")) == 0)
+			return true;
+		if ((*rest == ' ' || (*text & 0x80) != 0) &&
+		    isalnum((unsigned char)rest[strspn(rest, " ")]) && strchr(rest, '/') == NULL &&
+		    !has_extension(rest, strlen(rest)))
+			return true;
+	}
+	return false;
+}
+
+/* Shorten the first len bytes of a link to the start of an access code.  Chinese and Japanese put
+ * no space before it. */
+static size_t cut_access_code(const char *text, size_t len)
+{
+	for (size_t i = 1; i < len; i++) {
+		if ((text[i - 1] != ' ' && (unsigned char)text[i] < 0xe0) ||
+		    !is_access_code(text + i))
+			continue;
+		if (i > 3 &&
+		    (memcmp(text + i - 3, "，", 3) == 0 || memcmp(text + i - 3, "（", 3) == 0 ||
+		     memcmp(text + i - 3, "；", 3) == 0 || memcmp(text + i - 3, "　", 3) == 0))
+			i -= 3;
+		return catalog_trim_end(text, i, SPACE ",;(");
+	}
+	return len;
+}
+
+static size_t find_end(const char *text, size_t whole)
+{
+	size_t word = strcspn(text, SPACE), len = find_second(text);
+
 	if (len == whole && word >= catalog_trim_end(text, whole, SPACE))
 		return whole;
 	len = catalog_trim_end(text, len, len == whole ? SPACE : SPACE ",;|(");
@@ -103,4 +139,12 @@ size_t catalog_reader_link_end(const char *text)
 	    (text[len + strspn(text + len, SPACE)] == '\0' || has_extension(text, len)))
 		return len;
 	return catalog_trim_end(text, word, ",;:.");
+}
+
+size_t catalog_reader_link_end(const char *text)
+{
+	if (!has_scheme(text) && strncasecmp(text, "www.", 4) != 0 &&
+	    strncasecmp(text, "doi:10.", 7) != 0)
+		return strlen(text);
+	return cut_access_code(text, find_end(text, strlen(text)));
 }

@@ -19,6 +19,7 @@ libformat_a_SOURCES += \
 	%D%/unwrap.c %D%/unwrap.h
 
 TEXT_WORD_LISTS = \
+	catalog/list/access_codes.c \
 	catalog/list/literature.c \
 	catalog/list/periods.c \
 	catalog/list/phones.c \

@@ -9,8 +9,16 @@ static const char space[] = " \t\r\n";
 
 bool catalog_reader_relative_is_local(const char *text)
 {
+	static const char *const schemes[] = {"file:", "smb://", "cifs://", "afp://", "nfs://"};
+
 	text += strspn(text, space);
-	return strncasecmp(text, "file:", 5) == 0 || strncmp(text, "\\\\", 2) == 0 ||
+	for (size_t i = 0; i < sizeof schemes / sizeof *schemes; i++)
+		if (strncasecmp(text, schemes[i], strlen(schemes[i])) == 0)
+			return true;
+	/* A relative link may have backslashes too, but then no colon. */
+	return strncmp(text, "\\\\", 2) == 0 ||
+	       (strchr(text, '\\') != NULL && strcspn(text, ":") < strcspn(text, "\\/") &&
+		strstr(text, "://") == NULL && strncasecmp(text, "http", 4) != 0) ||
 	       ((unsigned char)((text[0] | 0x20) - 'a') < 26 && text[1] == ':' &&
 		(text[2] == '\\' || text[2] == '/'));
 }

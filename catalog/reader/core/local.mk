@@ -15,6 +15,7 @@ libreader_a_SOURCES += \
 	%D%/letters.c %D%/letters.h \
 	%D%/place.c %D%/place.h \
 	%D%/projection.c %D%/projection.h \
+	%D%/secrets.c %D%/secrets.h \
 	%D%/sink.c %D%/sink.h \
 	%D%/source.c %D%/source.h \
 	%D%/target.h %D%/types.h \

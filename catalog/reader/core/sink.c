@@ -12,9 +12,11 @@
 #include <string.h>
 
 #include "catalog/model/id.h"
+#include "catalog/model/password.h"
 #include "catalog/reader/core/excerpt.h"
 #include "catalog/reader/core/identifier.h"
 #include "catalog/reader/core/oversize.h"
+#include "catalog/reader/core/secrets.h"
 #include "catalog/format/naming.h"
 #include "catalog/format/origin.h"
 
@@ -385,10 +387,10 @@ static const struct catalog_problem without_id = {
 		"an identifier, landing page, distribution or title from which to derive an id"};
 
 static int put(struct catalog_reader_sink *sink, const struct catalog_reader_place *place,
-	       const char *identifier, const struct catalog_reader_build *build)
+	       const char *identifier, struct catalog_reader_build *build,
+	       struct catalog_value **reported)
 {
-	struct catalog_reader_record record = {.repairs = build->repairs,
-					       .files = catalog_input_counts_files(build->listing)};
+	struct catalog_reader_record record = {.files = catalog_input_counts_files(build->listing)};
 	struct catalog_problem problem = {0};
 	char id[CATALOG_ID_BYTES_MAX + 1], left_out[CATALOG_READER_OVERSIZE_NAME_BYTES];
 	char title[CATALOG_ID_BYTES_MAX + 1], excerpt[CATALOG_READER_HOLD_BYTES];
@@ -397,6 +399,10 @@ static int put(struct catalog_reader_sink *sink, const struct catalog_reader_pla
 	size_t omitted = 0;
 	int r;
 
+	if (catalog_reader_secrets_remove_passwords(build, reported) != 0)
+		return -ENOMEM;
+	if (catalog_password_is_in_text(identifier)) /* the listing has it without the password */
+		identifier = NULL;
 	if (catalog_reader_identifier_find(build, identifier, id, &record.has_identifier))
 		record.id = id;
 	if (sink->is_source && place->is_name_derived && !build->is_exact)
@@ -409,6 +415,10 @@ static int put(struct catalog_reader_sink *sink, const struct catalog_reader_pla
 		record.former_id = former.ids[0];
 		record.title = title;
 	}
+	if (!build->is_exact && catalog_reader_secrets_move_originals(build, reported) != 0)
+		return -ENOMEM;
+	record.repairs = build->repairs;
+	record.reported = *reported;
 	record.hidden = catalog_reader_hidden_why(&build->hidden, sink->leave_out, sink->today);
 	find_origin(sink, build, &record, &copy);
 	if (record.hidden != CATALOG_READER_SHOWN)
@@ -508,6 +518,7 @@ int catalog_reader_sink_put(struct catalog_reader_sink *sink,
 			    const struct catalog_reader_place *place, const char *identifier,
 			    struct catalog_reader_build *build)
 {
+	struct catalog_value *reported = NULL;
 	int r = build->error;
 
 	if (sink->needs_table && !sink->is_in_table) {
@@ -540,7 +551,8 @@ int catalog_reader_sink_put(struct catalog_reader_sink *sink,
 		build->original = NULL;
 	}
 	if (r == 0)
-		r = put(sink, place, identifier, build);
+		r = put(sink, place, identifier, build, &reported);
+	catalog_value_free(reported);
 	catalog_reader_build_close(build);
 	return r;
 }

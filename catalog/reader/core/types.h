@@ -57,6 +57,7 @@ struct catalog_reader_record {
 	const char *origin;
 	const struct catalog_value *listing;   /* borrowed; NULL if rejected or left out */
 	struct catalog_span encoded;           /* the listing as msgpack; borrowed */
+	const struct catalog_value *reported;  /* repairs that "original" lacks; see secrets.h */
 	const struct catalog_problem *problem; /* why rejected; NULL if not */
 	struct catalog_span duplicate; /* a source's listing, if only its repeated id is wrong */
 	unsigned repairs;              /* how many properties were repaired */

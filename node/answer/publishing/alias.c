@@ -272,11 +272,10 @@ static const char *link_of(const char *const *names)
 
 /* Whether a listing's landing page equals the listed one, or did before trailing text was
  * removed. */
-static bool has_page(const struct catalog_value *listing, const char *page, const char *listed_page)
+static bool has_page(const char *page, const char *listed_page)
 {
-	return strcmp(listed_page, page) == 0 ||
-	       (strncmp(listed_page, page, strlen(page)) == 0 &&
-		catalog_value_get(catalog_value_get(listing, "original"), "/landingPage") != NULL);
+	return strncmp(listed_page, page, strlen(page)) == 0 &&
+	       strchr("%,;", listed_page[strlen(page)]) != NULL;
 }
 
 /* Whether a dataset that is listed under a former id is this one.  One with the same title but
@@ -292,7 +291,7 @@ static bool is_same_record(const struct catalog_value *listed, const struct cata
 	catalog_reader_naming_list(listing, others);
 	return are_same(title_of(listed), title_of(listing)) &&
 	       (has_same_description || names[1] == NULL || others[1] == NULL ||
-		has_page(listing, others[1], names[1]));
+		has_page(others[1], names[1]));
 }
 
 /* Look for a dataset under the ids that earlier releases may have given it. */

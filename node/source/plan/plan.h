@@ -13,7 +13,7 @@
  *
  *   rows         "dataset", "file" or "column"
  *   rules        true: accept every `rules` question (layout.h)
- *   sheets, group, sheet, heading_row, encoding, date_order, language, mapping, currency
+ *   sheets, group, sheet, heading_row, encoding, date_order, language, mapping, currency, links
  *                as in a layout; "" is automatic
  *   columns      {KEY: target, as for node_layout_set_target()}; "" is no answer, "unlisted"
  *                removes the column, and "gone" drops a missing one without lifting its terms

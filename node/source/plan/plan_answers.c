@@ -30,8 +30,9 @@ static void refuse(struct node_planner *p, const char *subject, const char *prob
 static void answer_settings(const struct catalog_value *answers, struct node_layout *layout,
 			    bool takes_rows)
 {
-	static const char *const names[] = {"sheet",    "heading_row", "encoding", "date_order",
-					    "language", "mapping",     "rows",     "currency"};
+	static const char *const names[] = {"sheet",      "heading_row", "encoding",
+					    "date_order", "language",    "mapping",
+					    "rows",       "currency",    "links"};
 	int *error = &layout->error;
 
 	for (size_t i = 0; *error == 0 && i < sizeof names / sizeof *names; i++) {

@@ -201,11 +201,41 @@ def test_columns_still_decide(site: Site, amina: Browser) -> None:
     page = access(upload(amina, "mixed.csv", MIXED))
     assert page.form("/columns").fields["access"] == "", page
     page = review(page, {**meanings(page, {"Public": "open", "Standard": "none"}), "access": RESTRICTED})
-    assert [[item.text for item in page.all(name)[0].all("li")] for name in ("#licensed-closed", "#linked-closed")] == [
-        ["Berths"], ["Cranes"]], page
+    assert [[item.text for item in page.all(name)[0].all("li")] for name in ("#licensed-closed", "#closed-links")] == [
+        ["Berths"], ["Cranes · https://example.org/3.csv"]], page
     publish(page)
     assert levels(site) == {"1": "public", "2": "restricted", "3": "restricted"}
     assert not access(upload(amina, "b.csv", b"Title,Access,Price\nWells,Public,5\n")).all("#default-access")
+
+
+def test_links_of_sold_data(site: Site, amina: Browser) -> None:
+    table = b"ID,Title,Description,Access,Price,Download link\n1,Tugs,Moves,On request,EUR 900,https://example.org/t.csv\n"
+    page = review(upload(amina, "a.csv", table))
+    assert "New links stay private" in page.all("#closed-links")[0].text, page
+    publish(page)
+    assert "t.csv" not in str(listings(site))
+    page = settle(review(upload(amina, "a.csv", table)).submit("Yes, show them"))
+    assert "Everyone will see" in page.all("#closed-links")[0].text, page
+    publish(page)
+    assert "t.csv" in str(listings(site))
+    publish(settle(review(upload(amina, "a.csv", table)).submit("No, keep them private")))
+    assert "t.csv" not in str(listings(site))
+
+
+def test_bans_and_markers(site: Site, amina: Browser) -> None:
+    rows = "ID,Title,Description,Licence,Classification,Usage limits\n1,Tugs,Moves,CC0,{},{}\n2,Tides,Levels,CC0,Public,{}\n"
+    page = review(upload(amina, "a.csv", rows.format("Public", "", "No resale").encode()))
+    assert "readers would not see this restriction" in page.all(".row-held")[0].text, page
+    publish(page)
+    assert list(listings(site)) == ["1"]
+    page = review(upload(amina, "a.csv", rows.format("Public", "No AI training", "").encode()))
+    assert "readers would not see this restriction" in page.all(".row-waiting")[0].text, page
+    page = review(upload(amina, "a.csv", rows.format("Public", "Do not publish", "").encode()))
+    assert "To withdraw" in page.text and "To withdraw" not in settle(page.submit("Publish this row")).text, page
+    page = access(upload(amina, "a.csv", rows.format("Confidential", "", "").encode()))
+    assert "Withdrawn until you answer" in page.text, page
+    publish(review(page), {"number": "1"})
+    assert list(listings(site)) == ["2"]
 
 
 def test_open_data_column(site: Site, amina: Browser) -> None:
@@ -235,10 +265,11 @@ def test_other_column_in_place_of_the_price(site: Site, amina: Browser) -> None:
 def test_every_open_row_is_named(amina: Browser) -> None:
     rows = "".join(f"{n},Lane {n},CC BY 4.0,https://example.org/{n}.csv\n" for n in range(53))
     page = review(upload(amina, "a.csv", f"ID,Title,Licence,Download URL\n{rows}".encode()), {"access": RESTRICTED})
-    for name in "#licensed-closed", "#linked-closed":
-        first = amina.get(page.all(name)[0].all("a")[0].attrs["href"])
-        named = [item.text for part in (first, first.click("Next")) for item in part.all(name)[0].all("li")]
-        assert sorted(named) == sorted(f"Lane {n}" for n in range(53)), named
+    name = "#licensed-closed"
+    first = amina.get(page.all(name)[0].all("a")[0].attrs["href"])
+    named = [item.text for part in (first, first.click("Next")) for item in part.all(name)[0].all("li")]
+    assert "download link: 53" in page.all("#closed-links")[0].text, page
+    assert sorted(named) == sorted(f"Lane {n}" for n in range(53)), named
 
 
 def in_terminal(site: Site, command: list[str], keys: tuple[str, ...]) -> str:
@@ -253,7 +284,7 @@ def test_terminal(site: Site) -> None:
     screen = in_terminal(site, command, keys)
     assert levels(site) == {"1": "public", "2": "restricted", "3": "restricted"}, screen
     before = screen.partition("Publish now?")[0]
-    assert "licence: Berths" in before and "link: Cranes" in before and ": Tides" not in before, screen
+    assert "licence: Berths" in before and ": Tides" not in before and "3.csv" not in str(listings(site)), screen
     assert site.json(*command)["unchanged"] == 3
 
 

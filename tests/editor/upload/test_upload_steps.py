@@ -24,7 +24,7 @@ CC_BY = "https://creativecommons.org/licenses/by/4.0/"
 REGISTER = b"""ID,Dataset name,Description,Data owner,Classification,Price,AI training,Contains personal data,URL
 1,Substations,Places,Ann Lee,Public,,Yes,No,https://example.org/1.csv
 2,Meters,Readings,Bo Chan,Restricted,GBP 5000,No,Yes,
-3,Charging,Sessions,Bo Chan,Commercial,GBP 900,No,No,https://intranet.example.org/3.csv
+3,Charging,Sessions,Bo Chan,Commercial,GBP 900,No,No,https://intranet.example.org/charging
 4,Debts,Arrears,Ann Lee,Confidential,,No,Yes,
 5,Shifts,Rota,Ann Lee,Internal,,No,Yes,
 6,Pylons,Towers,Ann Lee,,,No,No,

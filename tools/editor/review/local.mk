@@ -11,6 +11,7 @@ libeditor_a_SOURCES += \
 	%D%/identities.c %D%/identities.h \
 	%D%/index.c %D%/index.h \
 	%D%/item.c %D%/item.h \
+	%D%/links.c %D%/links.h \
 	%D%/marks.c %D%/marks.h \
 	%D%/meanings.c %D%/meanings.h \
 	%D%/module.c %D%/module.h \

@@ -33,6 +33,7 @@
 #include "tools/editor/review/choices.h"
 #include "tools/editor/review/files.h"
 #include "tools/editor/review/item.h"
+#include "tools/editor/review/links.h"
 #include "tools/editor/review/overview.h"
 #include "tools/editor/review/session.h"
 #include "tools/editor/review/settings.h"
@@ -548,6 +549,13 @@ static int show_unfinished(struct editor_review *review)
 	return editor_response_page(request, "review-unfinished", NODE_WORDS("Draft"));
 }
 
+static int write_overview(struct editor_review *review, const char *mistake)
+{
+	int r = editor_review_links_add(review);
+
+	return r != 0 ? r : editor_overview_write(review, mistake);
+}
+
 static int show_draft(struct editor_review *review)
 {
 	if (review->draft.state == EDITOR_DRAFT_PREPARING)
@@ -557,7 +565,7 @@ static int show_draft(struct editor_review *review)
 						review->draft.id);
 	if (review->draft.state == EDITOR_DRAFT_PUBLISHED)
 		return result_write(review);
-	return editor_overview_write(review, "");
+	return write_overview(review, "");
 }
 
 /* The outline of the map in a preview. */
@@ -576,7 +584,7 @@ static int show_mistake(struct editor_review *review, const char *mistake)
 	if (review->plan == NULL || review->draft.state == EDITOR_DRAFT_PUBLISHED)
 		return go_to_draft(review);
 	review->request->status = 422;
-	return editor_overview_write(review, mistake);
+	return write_overview(review, mistake);
 }
 
 /* After a double click, or if somebody else was faster, the draft's page explains its state. */

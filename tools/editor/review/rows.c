@@ -16,6 +16,7 @@
 #include "node/source/hold.h"
 #include "node/source/layout.h"
 #include "node/source/merge.h"
+#include "node/source/question_record.h"
 #include "tools/editor/draft/proposal.h"
 #include "tools/editor/review/changes.h"
 #include "tools/editor/review/files.h"
@@ -374,13 +375,19 @@ int editor_review_add_row(struct editor_review *review, struct node_view *view,
 		       (item->flags & EDITOR_ITEM_UNTICKED) != 0 ? "unticked" : item->hold);
 	node_view_text(view, "cause", node_hold_named(item->hold)->waits_whole ? item->hold : "");
 	node_view_text(view, "remark", editor_item_has_remark(item) ? item->found : "");
+	node_view_flag(view, "is_ban",
+		       editor_item_has_remark(item) && item->outcome != EDITOR_OUTCOME_WITHDRAW &&
+			       node_question_record_is_ban(item->path, item->found));
 	node_view_flag(view, "refusal_withdraws",
 		       item->entry >= 0 && (item->flags & EDITOR_ITEM_UNLISTED) == 0);
 	node_view_flag(view, "is_text", item->expected[0] == '\0');
 	node_view_text(view, "match", list->kind == EDITOR_LIST_HELD ? item->expected : "");
 	node_view_flag(view, "undecided",
-		       (item->flags & EDITOR_ITEM_UNDECIDED) != 0 ||
-			       review->summary->old_source == NULL);
+		       !editor_item_has_remark(item) &&
+			       ((item->flags & EDITOR_ITEM_UNDECIDED) != 0 ||
+				(item->outcome == EDITOR_OUTCOME_WITHDRAW &&
+				 item->hidden == CATALOG_READER_PRIVATE) ||
+				review->summary->old_source == NULL));
 	editor_review_add_excerpt(view, "column", item->hidden != 0 ? item->path : "");
 	node_view_flag(view, "optional",
 		       !review->draft.is_partial && editor_review_may_leave_out(review, item));

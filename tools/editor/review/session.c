@@ -150,6 +150,7 @@ const struct catalog_property *editor_review_add_field(struct editor_review *rev
 		node_view_text(list, NULL, editor_changes_label(&review->request->page, property));
 		class = property->type;
 	}
+	node_view_flag(view, "is_link", class == CATALOG_PROPERTY_URL);
 	return property;
 }
 

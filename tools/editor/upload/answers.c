@@ -81,6 +81,11 @@ static const char *heading_row_of(const struct editor_fields *form)
 	return selected[0] != '\0' && strcmp(selected, was) != 0 ? selected : typed;
 }
 
+static bool is_yes_or_no(const char *text)
+{
+	return strcmp(text, "yes") == 0 || strcmp(text, "no") == 0;
+}
+
 static int read_settings(const struct editor_fields *form, struct catalog_value **changes,
 			 struct node_error *error)
 {
@@ -93,6 +98,7 @@ static int read_settings(const struct editor_fields *form, struct catalog_value 
 			{"date_order", "was-date_order", is_date_order},
 			{"language", "was-language", is_language},
 			{"currency", "was-currency", is_currency},
+			{"links", "was-links", is_yes_or_no},
 			{"rows", "was-rows", is_row_kind},
 			{"source", "was-source", is_name},
 			{"title", "was-title", is_name},

@@ -84,7 +84,7 @@ static void add_value(struct meanings *all, struct node_view *view,
 		node_view_text(option, "label", name);
 		node_view_flag(option, "selected", selected == name);
 	}
-	node_view_copy(view, value, "value wording");
+	node_view_copy(view, value, "value wording withdraws");
 	node_view_print(view, "index", "%zu", all->count++);
 	node_view_count(view, "rows", catalog_value_get_int(value, "rows", 0));
 	node_view_text(view, "saved", selected);
@@ -195,17 +195,6 @@ static void access_add_default(struct node_view *view, const struct catalog_valu
 	node_view_flag(view, "selected", is_chosen || proposes_request(description));
 }
 
-static bool has_link(const struct catalog_value *listing)
-{
-	const struct catalog_value *files = catalog_value_get(listing, "distribution");
-	bool has = catalog_value_get(listing, "landingPage") != NULL;
-
-	for (size_t i = 0; i < catalog_value_count(files); i++)
-		has |= catalog_value_get(catalog_value_at(files, i, NULL), "downloadURL") != NULL ||
-		       catalog_value_get(catalog_value_at(files, i, NULL), "accessURL") != NULL;
-	return has;
-}
-
 /* The names of the groups are those of the levels of access, and these. */
 static const char *group_of(const struct editor_item *item, const struct catalog_value *use)
 {
@@ -222,7 +211,7 @@ static const char *group_of(const struct editor_item *item, const struct catalog
 }
 
 /* Add the data of upload-access.html from a draft's plan to view, which may be NULL.  Returns
- * whether a link to data that is not open would become public. */
+ * whether the page of data that is not open would become public. */
 static bool access_add_result(struct editor_request *request, const char *id, bool assumes_request,
 			      struct node_view *view)
 {
@@ -250,7 +239,8 @@ static bool access_add_result(struct editor_request *request, const char *id, bo
 			catalog_map_text(&listing, "accessRights", NODE_ON_REQUEST);
 		use = listing != NULL ? node_brief_use(listing) : NULL;
 		group = group_of(&item, use);
-		warns = item.outcome != EDITOR_OUTCOME_UNCHANGED && has_link(listing) &&
+		warns = item.outcome != EDITOR_OUTCOME_UNCHANGED &&
+			catalog_value_get(listing, "landingPage") != NULL &&
 			catalog_one_of_words(group, "request none");
 		for (size_t i = 0; i < GROUPS; i++) {
 			if ((i == 0 ? !warns : strcmp(group, names[i]) != 0) ||

@@ -60,6 +60,10 @@ bool catalog_reader_links_next(const char **text, struct catalog_reader_link *re
 
 	if (link.url == NULL)
 		return false;
+	/* Text before a separator is a remark on the previous link, such as its access code. */
+	for (const char *at = link.name; at < link.url; at++)
+		if (strchr(";|\n", *at) != NULL && at + strspn(at, SPACE ";|") < link.url)
+			link.name = at;
 	link.name += strspn(link.name, SPACE "),;|>[");
 	if (link.name < link.url)
 		link.name_len = (size_t)(link.url - link.name);

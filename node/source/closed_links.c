@@ -1,0 +1,166 @@
+#include "node/source/closed_links.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "catalog/base/count.h"
+#include "catalog/base/map.h"
+#include "catalog/base/url.h"
+#include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
+#include "catalog/vocabulary/access.h"
+#include "catalog/vocabulary/terms.h"
+#include "node/source/layout.h"
+
+#define FILES "/distribution/"
+
+static const char *const keys[] = {"downloadURL", "accessURL"};
+
+const char *node_closed_links_answer(const struct catalog_value *settings)
+{
+	return catalog_value_get_text(catalog_value_get(settings, "layout"), "links");
+}
+
+/* Whether a file of a dataset is closed.  settings may be NULL. */
+static bool is_closed(const struct catalog_value *settings, const struct catalog_value *dataset,
+		      const struct catalog_value *file)
+{
+	const struct catalog_value *access = catalog_value_get(dataset, "accessRights");
+
+	if (access == NULL)
+		access = catalog_value_get(catalog_value_get(settings, "defaults"), "accessRights");
+	return catalog_value_get(catalog_value_get(dataset, "extra"), CATALOG_TERMS_FEE) != NULL ||
+	       catalog_access_read(catalog_value_text(access)) != 0 ||
+	       catalog_access_restricts_file(file);
+}
+
+/* A link of a closed file, unless it is the landing page; otherwise NULL. */
+static const char *link_of(const struct catalog_value *settings,
+			   const struct catalog_value *dataset, const struct catalog_value *file,
+			   const char *key)
+{
+	const char *link = catalog_value_text(catalog_value_get(file, key));
+
+	return link != NULL && strcmp(link, catalog_value_get_text(dataset, "landingPage")) != 0 &&
+			       is_closed(settings, dataset, file)
+		       ? link
+		       : NULL;
+}
+
+const char *node_closed_links_first(const struct catalog_value *settings,
+				    const struct catalog_value *record)
+{
+	const struct catalog_value *files = catalog_value_get(record, "distribution");
+	const struct catalog_value *layout = catalog_value_get(settings, "layout");
+	const char *link = NULL;
+
+	if (!node_layout_is_closed(layout))
+		return NULL;
+	for (size_t i = 0; link == NULL && i < catalog_value_count(files) * COUNT(keys); i++)
+		link = link_of(settings, record, catalog_value_at(files, i / COUNT(keys), NULL),
+			       keys[i % COUNT(keys)]);
+	return link != NULL && node_layout_gives(layout, "title") ? link : NULL;
+}
+
+/* The closed links of a listing, as the keys of a map. */
+static struct catalog_value *find_public(int *error, const struct catalog_value *listing)
+{
+	const struct catalog_value *files = catalog_value_get(listing, "distribution");
+	struct catalog_value *links = catalog_map_check(error, catalog_value_new_map());
+
+	for (size_t i = 0; i < catalog_value_count(files) * COUNT(keys); i++) {
+		const char *link =
+			link_of(NULL, listing, catalog_value_at(files, i / COUNT(keys), NULL),
+				keys[i % COUNT(keys)]);
+
+		if (link != NULL)
+			catalog_map_put(error, links, link, catalog_value_new_bool(true));
+	}
+	return links;
+}
+
+/* Whether a value is a text that spells a withheld link, as that of a hyperlink may. */
+static bool repeats(const struct catalog_value *value, const struct catalog_value *withheld)
+{
+	const char *text = catalog_value_text(value);
+	struct catalog_buffer url = {0};
+	bool is_link = text != NULL && catalog_url_repair(text, &url) == 0 &&
+		       catalog_value_get(withheld, (const char *)url.bytes) != NULL;
+
+	catalog_buffer_close(&url);
+	for (size_t i = 0; !is_link && i < catalog_value_count(value); i++)
+		is_link = repeats(catalog_value_at(value, i, NULL), withheld);
+	return is_link;
+}
+
+/* Remove the members of the map record[name] that repeat a withheld link, or that are the original
+ * values of files from number `moved`. */
+static void remove_copies(int *error, struct catalog_value *record, const char *name,
+			  const struct catalog_value *withheld, size_t moved)
+{
+	struct catalog_value *map = catalog_value_take(record, name);
+
+	for (size_t i = catalog_value_count(map); i-- > 0;) {
+		const char *key = NULL;
+		const struct catalog_value *value = catalog_value_at(map, i, &key);
+		bool is_of_file = key != NULL && strncmp(key, FILES, strlen(FILES)) == 0;
+
+		if (key != NULL && strcmp(key, CATALOG_TERMS_SAMPLE) != 0 &&
+		    (repeats(value, withheld) ||
+		     (is_of_file && (strstr(key, "URL") != NULL ||
+				     strtoul(key + strlen(FILES), NULL, 10) >= moved))))
+			catalog_value_free(catalog_value_take(map, key));
+	}
+	if (catalog_value_count(map) > 0)
+		catalog_map_put(error, record, name, map);
+	else
+		catalog_value_free(map);
+}
+
+struct catalog_value *node_closed_links_withhold(int *error, const struct catalog_value *settings,
+						 const struct catalog_value *record,
+						 const struct catalog_value *listing)
+{
+	const struct catalog_value *files = catalog_value_get(record, "distribution");
+	const char *answer = node_closed_links_answer(settings);
+	struct catalog_value *public, *withheld, *kept, *copy = NULL;
+	size_t moved = SIZE_MAX;
+
+	if (strcmp(answer, "yes") == 0 || node_closed_links_first(settings, record) == NULL)
+		return NULL;
+	public = find_public(error, answer[0] == '\0' ? listing : NULL);
+	withheld = catalog_map_check(error, catalog_value_new_map());
+	kept = catalog_map_check(error, catalog_value_new_list());
+	for (size_t i = 0; *error == 0 && i < catalog_value_count(files); i++) {
+		const struct catalog_value *given = catalog_value_at(files, i, NULL);
+		struct catalog_value *file = catalog_map_check(error, catalog_value_clone(given));
+
+		for (size_t k = 0; *error == 0 && k < COUNT(keys); k++) {
+			const char *link = link_of(settings, record, given, keys[k]);
+
+			if (link != NULL && catalog_value_get(public, link) == NULL)
+				catalog_map_put(error, withheld, link,
+						catalog_value_take(file, keys[k]));
+		}
+		if (catalog_value_count(file) > 0) {
+			catalog_map_push(error, kept, file);
+		} else {
+			catalog_value_free(file);
+			moved = i < moved ? i : moved;
+		}
+	}
+	if (catalog_value_count(withheld) > 0)
+		copy = catalog_map_check(error, catalog_value_clone(record));
+	if (copy != NULL) {
+		catalog_value_free(catalog_value_take(copy, "distribution"));
+		if (catalog_value_count(kept) > 0)
+			catalog_map_put(error, copy, "distribution", catalog_value_clone(kept));
+		remove_copies(error, copy, "original", withheld, moved);
+		remove_copies(error, copy, "extra", withheld, SIZE_MAX);
+	}
+	catalog_value_free(kept);
+	catalog_value_free(withheld);
+	catalog_value_free(public);
+	return copy;
+}

@@ -1,0 +1,45 @@
+#include "tools/editor/review/links.h"
+
+#include <string.h>
+
+#include "node/source/closed_links.h"
+
+#define EXAMPLES_MAX 3
+
+int editor_review_links_add(const struct editor_review *review)
+{
+	const struct catalog_value *source = review->plan != NULL ? review->summary->source : NULL;
+	struct node_view *view = NULL, *examples = NULL;
+	struct editor_item item;
+	int64_t count = 0;
+	int r = 0;
+
+	for (size_t cursor = 0;
+	     r == 0 && source != NULL && editor_plan_next(review->plan, &cursor, &item) == 0;) {
+		struct catalog_span bytes = item.record.len > 0 ? item.record : item.listing;
+		struct catalog_value *record = NULL;
+		const char *link;
+
+		if (item.outcome > EDITOR_OUTCOME_UNCHANGED || item.hidden != 0 || bytes.len == 0 ||
+		    (memmem(bytes.bytes, bytes.len, "downloadURL", strlen("downloadURL")) == NULL &&
+		     memmem(bytes.bytes, bytes.len, "accessURL", strlen("accessURL")) == NULL))
+			continue;
+		r = editor_item_decode(bytes, &record);
+		link = node_closed_links_first(source, record);
+		if (link != NULL && count == 0) {
+			view = node_view_map(review->request->view, "closed_links");
+			examples = node_view_list(view, "examples");
+		}
+		if (link != NULL && count++ < EXAMPLES_MAX) {
+			struct node_view *example = node_view_map(examples, NULL);
+
+			node_view_text(example, "title", item.title);
+			editor_review_add_excerpt(example, "link", link);
+		}
+		catalog_value_free(record);
+	}
+	node_view_count(view, "total", count);
+	node_view_flag(view, "has_more", count > EXAMPLES_MAX);
+	node_view_text(view, "answer", node_closed_links_answer(source));
+	return r;
+}

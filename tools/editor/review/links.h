@@ -1,0 +1,12 @@
+/* tools/editor/review/links.h - the review's question about the download links of closed data
+ * (node/source/closed_links.h).
+ */
+#ifndef TOOLS_EDITOR_REVIEW_LINKS_H
+#define TOOLS_EDITOR_REVIEW_LINKS_H
+
+#include "tools/editor/review/session.h"
+
+/* Add the data of review-links.html, if the draft has such links.  Returns 0, -EBADMSG, -ENOMEM. */
+int editor_review_links_add(const struct editor_review *review);
+
+#endif
