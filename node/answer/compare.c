@@ -236,6 +236,8 @@ static int add_decision(struct comparison *comparison, const struct catalog_valu
 		add_large(comparison, fields, "listing", &merged->listing);
 	if (merged->conflicts != NULL)
 		add_large(comparison, fields, "conflicts", &merged->conflicts);
+	if (merged->differences != NULL)
+		add_large(comparison, fields, "differences", &merged->differences);
 	if (merged->reset != NULL)
 		add_large(comparison, fields, "reset", &merged->reset);
 	return r;

@@ -483,7 +483,8 @@ static bool is_item(const struct catalog_value *item, bool has_source)
 					   "like",   "base", "hold", "record",  "keep"};
 	size_t allowed = has_source ? sizeof keys / sizeof *keys : 6; /* the rest need one */
 	size_t count = 1U + (catalog_value_get(item, "listing") != NULL) +
-		       (catalog_value_get(item, "reset") != NULL);
+		       (catalog_value_get(item, "reset") != NULL) +
+		       (catalog_value_get(item, "reopen") != NULL);
 
 	if (count == 1 && !has_source)
 		return false;

@@ -41,7 +41,7 @@
  *                      if it reported one
  *       keep           with a source, makes the listing's values edits.  It also stops looser terms
  *                      outside a review
- *       reset          as in a row
+ *       reset, reopen  as in a row
  *       stated         absence is a statement (form, PUT, native format)
  *       open           the portal's flags say "open", so a missing access level is a statement
  *
@@ -52,6 +52,8 @@
  *       waiting, like  the row still waits after a review
  *     These rows need no source in the request:
  *       {id, reset: [path]}   the next run takes the source's values, also those that wait
+ *       {id, reopen: true}    the newest version is a restored one, so the next run asks about the
+ *                             source's values that it has replaced
  *       {id, accept: [path]}, {id, keep: [path]}   answers for the next run
  *       {id, move: name}      gives a listing to that source.  It keeps its id, and is not missing
  *                             until the source's input has had it
@@ -102,6 +104,7 @@
  *       [restricted]       the same for a record that is held or unticked
  *       [base]             unless it is stored already
  *       [conflicts: [conflict]], [hold]
+ *       [differences]      in a review, as in node/source/merge.h
  *       [reset: [path]]    the edits that go because their column is now omitted
  *       [edited: [path]]   if the request has `edited`
  *       [source: name]     or, if that was removed, [had_source]

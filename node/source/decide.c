@@ -31,7 +31,7 @@
  * Other items take other paths.  decide_row() stores a hold that the reader found, or the outcome
  * of a review in the editor, which has merged already.  decide_plain() handles a listing without a
  * source, such as an edit: it leaves the base alone, which is why the change counts as an edit
- * later.  answer(), reset() and move() store a person's decision for the next run.
+ * later.  answer(), rebase() and move() store a person's decision for the next run.
  *
  * Invariants
  * - A held record never replaces the base of a listing, so edits are still known after a release.
@@ -312,6 +312,7 @@ static int decide_record(struct node_source_step *step, const struct catalog_val
 	source->bytes.len = 0;
 	/* With a current base, the listing may still have the notations of an earlier record. */
 	if (!step->state.is_listed || step->base.len == 0 || source->erases_older ||
+	    catalog_value_count(catalog_value_get(step->item, "take")) > 0 ||
 	    catalog_value_encode(record, &source->bytes) != 0 ||
 	    !node_base_is_current(&source->hashing, step->base,
 				  catalog_buffer_span(&source->bytes)) ||
@@ -319,10 +320,14 @@ static int decide_record(struct node_source_step *step, const struct catalog_val
 	    (strcmp(node_closed_links_answer(source->settings), "yes") != 0 &&
 	     node_closed_links_first(source->settings, record) != NULL))
 		return merge(step, record);
-	if (needs_listing)
-		return last_listing(step, &decision->merged.listing);
-	decision->verdict = NODE_SOURCE_SAME;
-	return 0;
+	if (!needs_listing) {
+		decision->verdict = NODE_SOURCE_SAME;
+		return 0;
+	}
+	r = last_listing(step, &decision->merged.listing);
+	return r == 0 && source->is_review && decision->merged.listing != NULL
+		       ? node_gate_record_find_differences(step, decision->merged.listing)
+		       : r;
 }
 
 /* Store what still waits after a review. */
@@ -397,6 +402,33 @@ static int decide_row(struct node_source_step *step)
 	return identify(step, catalog_value_get(step->item, "record"));
 }
 
+/* Put the source's values that a restored version replaces in conflict.  That version is in the
+ * item, or is already the newest if a browser has signed it. */
+static int reopen(struct node_source_step *step, struct catalog_buffer *base)
+{
+	const struct catalog_value *restored = catalog_value_get(step->item, "listing");
+	struct catalog_value *newest = NULL, *previous = NULL;
+	struct node_source_state before = step->state;
+	struct node_base_source hashing;
+	int r = node_source_hashing(catalog_value_get(step->source->all, step->row.source),
+				    &hashing);
+
+	if (r == 0)
+		r = last_listing(step, &newest);
+	before.is_listed = false;
+	if (r == 0 && restored == NULL)
+		r = node_source_row_listing(step->txn, step->source->log, &before, &previous);
+	if (r == 0 && (restored != NULL ? newest : previous) != NULL &&
+	    catalog_listing_check(restored != NULL ? newest : previous, NULL) == 0 &&
+	    catalog_listing_check(restored != NULL ? restored : newest, NULL) == 0)
+		r = node_merge_edits_reopen(&hashing, step->base,
+					    restored != NULL ? newest : previous,
+					    restored != NULL ? restored : newest, base);
+	catalog_value_free(newest);
+	catalog_value_free(previous);
+	return r == -EBADMSG ? 0 : r;
+}
+
 /* Change the base for whichever source owns the id. */
 static int reset(struct node_source_step *step, const struct catalog_value *paths)
 {
@@ -416,6 +448,24 @@ static int reset(struct node_source_step *step, const struct catalog_value *path
 					   &step->decision->merged.base);
 	catalog_value_free(published);
 	return r == 0 || r == -EBADMSG ? node_gate_record_answer(step, paths, false) : r;
+}
+
+/* The item has "reopen", the paths of "reset", or both. */
+static int rebase(struct node_source_step *step, const struct catalog_value *paths)
+{
+	const struct catalog_span stored = step->base;
+	struct catalog_buffer reopened = {0};
+	int r = catalog_value_get_bool(step->item, "reopen") ? reopen(step, &reopened) : 0;
+
+	if (reopened.len > 0)
+		step->base = catalog_buffer_span(&reopened);
+	if (r == 0)
+		r = paths != NULL ? reset(step, paths)
+				  : catalog_buffer_append(&step->decision->merged.base,
+							  reopened.bytes, reopened.len);
+	step->base = stored;
+	catalog_buffer_close(&reopened);
+	return r;
 }
 
 /* Store an answer for the next run.  If no run has reported a record, accepting is a reset. */
@@ -552,6 +602,7 @@ int node_source_decide(struct node_source *source, struct catalog_txn *txn, cons
 {
 	const struct catalog_value *listing = catalog_value_get(item, "listing"),
 				   *paths = catalog_value_get(item, "reset");
+	bool reopens = catalog_value_get_bool(item, "reopen"), rebases;
 	struct node_source_step step = {.source = source,
 					.txn = txn,
 					.id = id,
@@ -580,20 +631,23 @@ int node_source_decide(struct node_source *source, struct catalog_txn *txn, cons
 		step.row.source = source->name;
 		step.base = node_source_base(source, &step.state);
 	}
+	rebases = paths != NULL || (reopens && source->settings == NULL && step.base.len > 0);
 	if (source->settings == NULL && listing != NULL) {
 		r = decide_plain(&step, listing);
-		if (r != 0 || paths == NULL)
-			return r != 0 ? r : queue_waiting(&step);
+		if (r == 0 && paths == NULL)
+			r = queue_waiting(&step);
+		if (r != 0 || !rebases)
+			return r;
 	}
-	if (paths != NULL)
-		r = reset(&step, paths);
+	if (rebases)
+		r = rebase(&step, paths);
 	else if (source->settings == NULL && catalog_value_get(item, "move") != NULL)
 		r = move(&step, catalog_value_get_text(item, "move"));
 	else if (source->settings == NULL && (catalog_value_get(item, "accept") != NULL ||
 					      catalog_value_get(item, "keep") != NULL))
 		r = answer(&step);
 	else if (source->settings == NULL) /* a confirmation has done its work in the review */
-		r = catalog_value_get(item, "release") != NULL ||
+		r = reopens || catalog_value_get(item, "release") != NULL ||
 				    catalog_value_get(item, "take") != NULL
 			    ? 0
 			    : -EINVAL;
@@ -604,7 +658,7 @@ int node_source_decide(struct node_source *source, struct catalog_txn *txn, cons
 	node_gate_holds_keep_question(&step);
 	if (r == 0)
 		r = check_limit(&step);
-	if (r == 0 && paths == NULL)
+	if (r == 0 && !rebases)
 		r = queue_waiting(&step);
 	return r != 0 || ret_decision->verdict == NODE_SOURCE_INVALID ? r : queue_if_changed(&step);
 }

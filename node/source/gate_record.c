@@ -25,6 +25,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "catalog/vocabulary/licence.h"
 #include "node/source/closed_links.h"
 #include "node/source/erased.h"
@@ -329,6 +330,28 @@ int node_gate_record_restrict(struct node_source *source, struct catalog_txn *tx
 	}
 	node_merge_close(&decision.merged);
 	catalog_value_free(listing);
+	return r == -EBADMSG ? 0 : r;
+}
+
+int node_gate_record_find_differences(const struct node_source_step *step,
+				      const struct catalog_value *listing)
+{
+	struct node_source_decision decision = {0};
+	struct node_source_step trial = *step;
+	struct catalog_value *edits = NULL;
+	int r = catalog_values_match(listing, node_gate_record_of(step))
+			? 0
+			: node_merge_edits_find(&step->source->hashing, step->base, listing,
+						&edits);
+
+	trial.decision = &decision;
+	if (catalog_value_count(edits) > 0 &&
+	    (r = node_gate_record_prepare(step->source, step->txn)) == 0)
+		r = merge(&trial, listing, NULL, NULL);
+	step->decision->merged.differences = decision.merged.differences;
+	decision.merged.differences = NULL;
+	node_merge_close(&decision.merged);
+	catalog_value_free(edits);
 	return r == -EBADMSG ? 0 : r;
 }
 

@@ -51,4 +51,9 @@ int node_gate_record_mark_edits(struct node_source *source, struct catalog_txn *
 int node_gate_record_answer(struct node_source_step *step, const struct catalog_value *paths,
 			    bool is_refusal);
 
+/* For a review of a record that needs no merging: list the values that edits of its listing
+ * replace, in step->decision->merged.differences.  Nothing else is decided. */
+int node_gate_record_find_differences(const struct node_source_step *step,
+				      const struct catalog_value *listing);
+
 #endif

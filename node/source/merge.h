@@ -18,6 +18,11 @@
 #include "catalog/model/listing.h"
 #include "node/source/base.h"
 
+/* Bases that mark tables of columns, from a question until a change is accepted.  They cannot
+ * depend on the listing, because removals go on changing it. */
+#define NODE_MERGE_TABLES_DOUBTED          UINT32_C(0x33333333)
+#define NODE_MERGE_TABLES_DOUBTED_UNEDITED UINT32_C(0x33333334)
+
 struct node_gate;
 
 struct node_merge_input {
@@ -50,6 +55,10 @@ struct node_merge_result {
 	 * "" if it has none. */
 	struct catalog_value *conflicts;
 	const char *reason; /* of the first conflict that the gate added, with "reason"; or NULL */
+	/* In a review: NULL, or a list like conflicts, with the reason "differs", of the values
+	 * that the record states but that earlier edits replace.  Possibly erased text is never in
+	 * it. */
+	struct catalog_value *differences;
 	struct catalog_value *loosened, *reset; /* NULL, or lists of paths */
 	bool has_edits, is_open;                /* an edit stays; a conflict is undecided */
 	struct catalog_problem problem;
@@ -71,6 +80,12 @@ int node_merge_edits_find(const struct node_base_source *source, struct catalog_
 int node_merge_edits_reset(const struct node_base_source *source, struct catalog_span base,
 			   const struct catalog_value *listing, const struct catalog_value *paths,
 			   struct catalog_buffer *out);
+
+/* Append to out a base in which each of the source's values that `restored` takes from `replaced`
+ * is in conflict, so that the next run asks about it.  Returns as node_merge_edits_reset(). */
+int node_merge_edits_reopen(const struct node_base_source *source, struct catalog_span base,
+			    const struct catalog_value *replaced,
+			    const struct catalog_value *restored, struct catalog_buffer *out);
 
 /* Fill the empty properties of record. Default licences and terms apply only if neither the record
  * nor its files state any.  Terms with a policy or with parts in "extra" apply as a whole, and not

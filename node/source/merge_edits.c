@@ -1,4 +1,4 @@
-/* Finds the edits of a listing by comparing it with its base, and resets them. */
+/* Finds the edits of a listing by comparing it with its base, and resets or reopens them. */
 #include "node/source/merge.h"
 
 #include <errno.h>
@@ -7,8 +7,13 @@
 #include "catalog/base/map.h"
 #include "node/source/fields.h"
 
-#define LISTING NODE_FIELDS_LISTING
-#define BASE    NODE_FIELDS_BASE
+#define LISTING  NODE_FIELDS_LISTING
+#define BASE     NODE_FIELDS_BASE
+#define REPLACED NODE_FIELDS_RECORD /* the side of the version that an Undo replaces */
+
+/* Turns the source's hash into a base that matches neither side, which is a conflict (merge.c).
+ * Restoring the old base instead would let the next harvest reverse the Undo. */
+#define UNDONE_MASK UINT32_C(0x77777777)
 
 /* Add the paths of the edited fields of one property or file to the keys of a map. */
 static int add_edited(struct node_fields *fields, size_t first, struct catalog_value *paths)
@@ -98,5 +103,45 @@ int node_merge_edits_reset(const struct node_base_source *source, struct catalog
 		r = node_fields_write_base(&fields, 0, &decoded.keys, out);
 	node_fields_close(&fields);
 	catalog_value_free(copy);
+	return r;
+}
+
+/* The hash that a field has in the base after its listing has been restored. */
+static uint32_t reopen_field(const struct node_fields *fields, const struct node_field *field)
+{
+	const uint32_t base = field->hash[BASE], opposite = base ^ UNDONE_MASK;
+
+	if (field->hash[LISTING] == opposite) /* an Undo is undone */
+		return opposite;
+	if (field->hash[REPLACED] != base || field->hash[LISTING] == base ||
+	    node_fields_is_column(fields, field))
+		return base;
+	return node_fields_is_tables(field) ? NODE_MERGE_TABLES_DOUBTED_UNEDITED : opposite;
+}
+
+int node_merge_edits_reopen(const struct node_base_source *source, struct catalog_span base,
+			    const struct catalog_value *replaced,
+			    const struct catalog_value *restored, struct catalog_buffer *out)
+{
+	struct node_fields fields = {.source = source};
+	struct catalog_value *copies[2] = {NULL, NULL};
+	struct node_base decoded;
+	int r = node_base_decode(base, &decoded);
+
+	if (r == 0)
+		r = node_merge_defaults_prepare(&replaced, NULL, &copies[0]);
+	if (r == 0)
+		r = node_merge_defaults_prepare(&restored, NULL, &copies[1]);
+	if (r == 0 && decoded.count > 0)
+		r = node_fields_align(&fields, replaced, restored, &decoded);
+	for (size_t i = 0; r == 0 && i < fields.count; i++)
+		fields.items[i].next = reopen_field(&fields, &fields.items[i]);
+	if (r == 0) {
+		fields.rules = decoded.rules;
+		r = node_fields_write_base(&fields, 0, &decoded.keys, out);
+	}
+	node_fields_close(&fields);
+	catalog_value_free(copies[0]);
+	catalog_value_free(copies[1]);
 	return r;
 }

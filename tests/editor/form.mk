@@ -5,7 +5,7 @@ UNIT_TESTS += %D%/form/test_model %D%/form/test_untouched %D%/form/test_files
 %C%_form_test_untouched_LDADD = libeditor.a libtools.a $(NODE) $(CMOCKA_LIBS)
 THOROUGH_TESTS += %D%/form/test_form.py %D%/form/test_datasets.py %D%/form/test_tasks.py %D%/review/test_history.py
 DEFAULT_TESTS += %D%/attached/test_attach.py
-THOROUGH_TESTS += %D%/form/test_terms.py
+THOROUGH_TESTS += %D%/form/test_terms.py %D%/usual/test_differences.py
 SLOW_TESTS += %D%/form/test_form_shared.py
 
 FUZZ_TARGETS += tests/fuzz/fuzz_editor_form

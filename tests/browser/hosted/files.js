@@ -10,7 +10,7 @@ const fs = require("fs");
 const path = require("path");
 const { promisify } = require("util");
 const { waitFor } = require("../editor/site");
-const { PUBLISH, RESULT } = require("./drafts");
+const { PUBLISH, RESULT, prepare, publish } = require("./drafts");
 const { Scene, run } = require("./scene");
 const { join } = require("./steps");
 
@@ -166,6 +166,41 @@ const steps = {
 		await see(scene, reader, "sample-preview", "[data-state=figures]");
 		assert.match(await reader.text(".views"), /Rows\s+20/);
 		assert.match(await reader.text(".data .state"), /only this sample\. It matches its signed checksum/);
+	},
+
+	async "a column is left out of the published sample"(scene) {
+		const { steward, reader } = scene;
+		scene.editor = new URL("..", steward.page.url()).href.replace(/\/$/, "");
+		await steward.page.goto(`${scene.editor}/listing?id=${ID}`);
+		await steward.follow("button[value^='omit:'][value$='/3']");
+		await see(scene, steward, "left-out-form", "button[value^='keep:']");
+		await steward.follow("button[value=review]");
+		await see(scene, steward, "left-out-review", ".sample-rows");
+		await publish(steward);
+		const link = await reader.page.locator("a[href*='/files/']").first().getAttribute("href");
+		assert.equal(await (await fetch(link)).text(),
+			[HEADINGS, ...ROWS.slice(0, 20)].map((row) => `${row.slice(0, 3).map(quote).join(",")}\n`).join(""));
+	},
+
+	async "an undone price is asked about, and an edited one is counted"(scene) {
+		const { federation, steward, editor } = scene;
+		const upload = (/** @type {number} */ price) => prepare(steward, editor, federation.file("list.csv",
+			`ID,Title,Description,Access,Price\nP-1,Port calls,Daily calls.,On request,EUR ${price}\n`));
+		for (const price of [100, 150]) {
+			await upload(price);
+			await publish(steward);
+		}
+		await steward.follow("button:has-text('Undo')");
+		await publish(steward);
+		await upload(150);
+		await see(scene, steward, "undone", "li.question");
+		await steward.follow("button[value^='keep edited 0']");
+		await publish(steward);
+		await upload(150);
+		await see(scene, steward, "differences", "#differences");
+		await steward.follow("#differences a");
+		await see(scene, steward, "differences-list", "li.question");
+		assert.match(await steward.text("li.question"), /EUR 100.*EUR 150/s);
 	},
 };
 

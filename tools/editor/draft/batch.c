@@ -43,7 +43,7 @@ static int collect_rows(const struct editor_plan *plan, const struct catalog_sub
 		if (entry.body.len != item.listing.len ||
 		    memcmp(entry.body.bytes, item.listing.bytes, entry.body.len) != 0)
 			return -ENOENT;
-		if (summary->source != NULL || item.paths.len > 0 ||
+		if (summary->source != NULL || item.paths.len > 0 || editor_item_restores(&item) ||
 		    (item.flags & EDITOR_ITEM_RELEASED) != 0)
 			catalog_map_push(&r, rows, editor_draft_source_row(summary, &item));
 	}

@@ -207,7 +207,8 @@ static bool saves_row(const struct classifier *classifier, const struct editor_i
 		 node_hold_named(item->hold)->waits_whole));
 }
 
-/* The edits that an omitted column resets are listed as conflicts with the reason "omitted". */
+/* The edits that an omitted column resets are listed as conflicts with the reason "omitted".
+ * The edits that stay follow them. */
 static int encode_conflicts(const struct editor_compared *compared, struct catalog_buffer *out)
 {
 	struct catalog_value *list = compared->conflicts != NULL
@@ -222,6 +223,10 @@ static int encode_conflicts(const struct editor_compared *compared, struct catal
 		catalog_map_text(&one, "reason", "omitted");
 		catalog_map_push(&r, list, one);
 	}
+	for (size_t i = 0; i < catalog_value_count(compared->differences); i++)
+		catalog_map_push(
+			&r, list,
+			catalog_value_clone(catalog_value_at(compared->differences, i, NULL)));
 	if (r == 0)
 		r = catalog_value_encode(list, out);
 	catalog_value_free(list);
@@ -271,7 +276,8 @@ static int set_merged(struct classifier *classifier, struct editor_item *item,
 		item->listing = catalog_buffer_span(&classifier->merged);
 	}
 	if (r == 0 &&
-	    catalog_value_count(compared->conflicts) + catalog_value_count(compared->reset) > 0)
+	    (compared->differences != NULL ||
+	     catalog_value_count(compared->conflicts) + catalog_value_count(compared->reset) > 0))
 		r = encode_conflicts(compared, &classifier->conflicts);
 	if (item->paths.len == 0 ||
 	    item->conflicts.len == 0) /* else the node omits the decided ones */

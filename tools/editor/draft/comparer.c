@@ -142,6 +142,7 @@ static int pass_on(struct editor_comparer *comparer, const struct editor_item *g
 						     "undecided remark"),
 		.visibility = is_visibility ? hold : NULL,
 		.conflicts = catalog_value_get(result, "conflicts"),
+		.differences = catalog_value_get(result, "differences"),
 		.reset = catalog_value_get(result, "reset"),
 		.like = catalog_value_get_text(hold, "like"),
 		.problem = catalog_value_get(result, "problem"),

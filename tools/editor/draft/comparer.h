@@ -24,7 +24,7 @@ struct editor_compared {
 	const char *hold; /* the reason of a hold that needs a release, or "" */
 	const struct catalog_value *visibility; /* or the hold that needs none */
 	const char *like;                       /* the id that a held item matches, or "" */
-	const struct catalog_value *conflicts, *reset;
+	const struct catalog_value *conflicts, *differences, *reset;
 	bool is_held, is_taken, changes_row;
 	bool is_undecided; /* the node lists it as waiting for a decision about its value */
 };

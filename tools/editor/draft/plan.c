@@ -342,6 +342,21 @@ bool editor_item_has_question(const struct editor_item *item)
 	       (item->conflicts.len > 0 || (item->former_id != NULL && item->former_id[0] != '\0'));
 }
 
+bool editor_item_only_differs(const struct editor_item *item)
+{
+	struct catalog_value *conflicts = NULL;
+	bool only_differs;
+
+	if (item->conflicts.len == 0 || (item->former_id != NULL && item->former_id[0] != '\0') ||
+	    catalog_value_decode(item->conflicts, &conflicts) != 0)
+		return false;
+	/* Differences come last. */
+	only_differs = strcmp(catalog_value_get_text(catalog_value_first(conflicts), "reason"),
+			      "differs") == 0;
+	catalog_value_free(conflicts);
+	return only_differs;
+}
+
 int editor_item_decode(struct catalog_span listing, struct catalog_value **ret_listing)
 {
 	int r = catalog_stored_decode(listing, CATALOG_LISTING_KNOWN_KEYS, ret_listing);

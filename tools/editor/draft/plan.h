@@ -182,6 +182,9 @@ bool editor_item_has_older(const struct editor_item *item);
 bool editor_item_has_question(const struct editor_item *item);
 bool editor_item_is_optional(const struct editor_item *item);
 
+/* Whether all its conflicts are only edits that stay, so that nothing waits for an answer. */
+bool editor_item_only_differs(const struct editor_item *item);
+
 /* Whether the item's record is not published.  If its listing takes the record's stricter terms, it
  * is a changed item of the kind "held". */
 bool editor_item_is_left_out(const struct editor_item *item);

@@ -138,7 +138,7 @@ static int add_slot(struct editor_plan_writer *writer, const struct editor_item 
 	writer->rows += (item->flags & EDITOR_ITEM_SAVES_ROW) != 0;
 	writer->erased_unlisted +=
 		item->outcome == EDITOR_OUTCOME_ERASE && (item->flags & EDITOR_ITEM_UNLISTED) != 0;
-	writer->questions += editor_item_has_question(item);
+	writer->questions += editor_item_has_question(item) && !editor_item_only_differs(item);
 	if (editor_item_has_older(item)) {
 		writer->older++;
 		writer->older_unchanged += item->outcome == EDITOR_OUTCOME_UNCHANGED;

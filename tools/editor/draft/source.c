@@ -241,6 +241,8 @@ struct catalog_value *editor_draft_source_row(const struct editor_plan_summary *
 	catalog_map_text(&row, "id", item->id);
 	add_paths(&row, item, "reset");
 	add_paths(&row, item, "move");
+	if (editor_item_restores(item) && item->outcome <= EDITOR_OUTCOME_CHANGED)
+		catalog_map_bool(&row, "reopen", true);
 	if (!editor_item_is_left_out(item))
 		add_paths(&row, item, "take");
 	if ((item->flags & EDITOR_ITEM_RELEASED) != 0)

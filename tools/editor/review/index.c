@@ -25,17 +25,17 @@
 #include "tools/translate/language.h"
 
 #define FILE_NAME    "review-index"
-#define HEADER       "C %-12.12s %.64s " /* layout, program version, digest */
+#define HEADER       "D %-12.12s %.64s " /* layout, program version, digest */
 #define HEADER_BYTES 80
 #define EXAMPLES_MAX 5 /* new and known repairs of each property */
 #define PROPERTIES   (catalog_property_table[CATALOG_PROPERTY_DATASET].properties)
 
 static const char *const names[] = {
-	"loosened", "absent",   "erased",     "wording",    "unchecked", "rules",     "edited",
-	"held",     "no-terms", "superseded", "waiting",    "renamed",   "missing",   "erase",
-	"withdraw", "moved",    "removed",    "terms",      "prices",    "new",       "field",
-	"added",    "changed",  "rejected",   "conflict",   "left-out",  "unchanged", "repairs",
-	"files",    "licensed", "linked",     "no-english", "no-link",   "on-request"};
+	"loosened", "absent",   "erased",   "wording",    "unchecked",  "rules",    "differs",
+	"edited",   "held",     "no-terms", "superseded", "waiting",    "renamed",  "missing",
+	"erase",    "withdraw", "moved",    "removed",    "terms",      "prices",   "new",
+	"field",    "added",    "changed",  "rejected",   "conflict",   "left-out", "unchanged",
+	"repairs",  "files",    "licensed", "linked",     "no-english", "no-link",  "on-request"};
 
 struct indexer {
 	struct catalog_buffer *out;
@@ -178,7 +178,9 @@ static void add_questions(struct indexer *indexer, const struct editor_item *ite
 			continue;
 		if (strcmp(reason, "omitted") != 0) /* there is nothing to choose */
 			add(indexer, list, NULL, i,
-			    !catalog_values_contain_text(catalog_value_get(paths, "take"), path) &&
+			    list != EDITOR_LIST_DIFFERS &&
+				    !catalog_values_contain_text(catalog_value_get(paths, "take"),
+								 path) &&
 				    !catalog_values_contain_text(catalog_value_get(paths, "keep"),
 								 path));
 	}

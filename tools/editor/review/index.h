@@ -19,7 +19,8 @@ enum editor_list {
 	EDITOR_LIST_ERASED,
 	EDITOR_LIST_WORDING,
 	EDITOR_LIST_UNCHECKED,
-	EDITOR_LIST_RULES, /* a row for each dataset */
+	EDITOR_LIST_RULES,   /* a row for each dataset */
+	EDITOR_LIST_DIFFERS, /* edits that stay; they ask nothing, and have only a link */
 	EDITOR_LIST_EDITED,
 	EDITOR_LIST_HELD,
 	EDITOR_LIST_NO_TERMS,   /* held, because a column of terms has gone */

@@ -418,7 +418,8 @@ static void add_heading(struct editor_review *review, struct node_view *view,
 	node_view_text(view, "topic",
 		       list->kind == EDITOR_LIST_SUPERSEDED || list->kind == EDITOR_LIST_NO_TERMS
 			       ? "held"
-			       : list->kind_name);
+		       : list->kind == EDITOR_LIST_DIFFERS ? "edited"
+							   : list->kind_name);
 	node_view_text(view, "property",
 		       list->property == NULL ? ""
 		       : list->property->type == CATALOG_PROPERTY_MAP
@@ -447,6 +448,31 @@ static bool is_unfolded(const struct editor_review *review, const struct editor_
 	return list->kind <= EDITOR_LIST_NEW || changes <= FIRST_CHANGES;
 }
 
+/* The number of differences that remain, because nobody has chosen the source's value. */
+static int64_t count_differences(const struct editor_review *review,
+				 const struct editor_index_list *list)
+{
+	int64_t count = (int64_t)list->count;
+	struct editor_item item;
+
+	for (const struct editor_index_row *row = list->rows; row < list->rows + list->count;
+	     row++) {
+		struct catalog_value *conflicts = NULL, *taken = NULL;
+
+		if (editor_index_item(review, row, &item) == 0)
+			taken = editor_item_paths(&item, "take");
+		if (taken != NULL && catalog_value_decode(item.conflicts, &conflicts) == 0 &&
+		    row->part < catalog_value_count(conflicts))
+			count -= catalog_values_contain(
+				taken,
+				catalog_value_get(catalog_value_at(conflicts, row->part, NULL),
+						  "path"));
+		catalog_value_free(conflicts);
+		catalog_value_free(taken);
+	}
+	return count;
+}
+
 static int add_lists(struct editor_review *review, const struct catalog_buffer *index,
 		     const char *show)
 {
@@ -466,6 +492,10 @@ static int add_lists(struct editor_review *review, const struct catalog_buffer *
 			       (list.kind > EDITOR_LIST_CHANGED);
 		bool is_alone = strcmp(list.name, show) == 0;
 
+		if (list.kind == EDITOR_LIST_DIFFERS && !is_alone) {
+			node_view_count(root, "differences", count_differences(review, &list));
+			continue;
+		}
 		has_fields |= list.property != NULL;
 		rows[group] += (int64_t)list.count;
 		if (list.kind == EDITOR_LIST_MISSING &&
