@@ -1,5 +1,6 @@
 #include "catalog/model/password.h"
 
+#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
@@ -13,7 +14,7 @@
  * signs in a password, so it may contain "@", "/", "?" and "#". */
 static size_t user_len(const char *text)
 {
-	size_t len = 0, host = 0, end = 0, colon;
+	size_t len = 0, host = 0, end = 0, colon, port;
 
 	while (len < USER_BYTES_MAX && strchr(ENDS, text[len]) == NULL)
 		len++;
@@ -23,12 +24,10 @@ static size_t user_len(const char *text)
 		colon++;
 	if (colon == end || text[0] == '[')
 		return 0;
+	port = colon + 1 + strspn(text + colon + 1, "0123456789");
+	if (port == end || (port > colon + 1 && strchr(",;)", text[port]) != NULL))
+		return 0;
 	for (size_t i = colon; i < len && (host == 0 || strchr("/?#", text[i]) == NULL); i++) {
-		size_t digits = strspn(text + colon + 1, "0123456789");
-
-		if (i == end &&
-		    (colon + 1 + digits == end || strchr(",;)", text[colon + 1 + digits])))
-			return 0; /* a port */
 		if (i > end && strncmp(text + i, "://", 3) == 0)
 			break; /* another URL */
 		if (text[i] == '@')
@@ -80,30 +79,35 @@ bool catalog_password_is_in(const struct catalog_value *value)
 	return catalog_password_is_in_text(catalog_value_text(value));
 }
 
+/* Delete all parts that one search finds. */
+static void delete_parts(char *text)
+{
+	char *to = text;
+	size_t len;
+
+	for (const char *at; (at = find(text, &len)) != NULL;) {
+		size_t kept = (size_t)(at - text);
+		/* The next parameter may be a password too, so its separator is read again. */
+		size_t again = kept > 0 && strchr("?&;", at[-1]) != NULL;
+
+		if (again > 0)
+			text[kept + len - 1] = at[-1];
+		memmove(to, text, kept - again);
+		to += kept - again;
+		text += kept + len - again;
+	}
+	memmove(to, text, strlen(text) + 1);
+}
+
 static struct catalog_value *clean_text(const char *text)
 {
-	struct catalog_buffer clean = {0};
-	struct catalog_value *value = NULL;
-	size_t len;
-	int r = catalog_buffer_append(&clean, text, strlen(text) + 1);
-	char *to = (char *)clean.bytes, *from = to;
+	char *copy = strdup(text);
+	struct catalog_value *value;
 
-	/* After a deletion, the search resumes at the separator that has stayed. */
-	for (const char *at; r == 0 && (at = find(from, &len)) != NULL;) {
-		size_t kept = (size_t)(at - from);
-		bool resumes = kept > 0 && strchr("?&;", at[-1]) != NULL;
-
-		memmove(to, from, kept - resumes);
-		to += kept - resumes;
-		if (resumes)
-			from[kept + len - 1] = at[-1];
-		from += kept + len - resumes;
-	}
-	if (r == 0) {
-		memmove(to, from, strlen(from) + 1);
-		value = catalog_value_new_string((const char *)clean.bytes);
-	}
-	catalog_buffer_close(&clean);
+	while (catalog_password_is_in_text(copy)) /* a deletion can join the parts of another */
+		delete_parts(copy);
+	value = copy != NULL ? catalog_value_new_string(copy) : NULL;
+	free(copy);
 	return value;
 }
 

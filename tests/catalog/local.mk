@@ -81,6 +81,9 @@ UNIT_TESTS += %D%/base/test_unpack
 UNIT_TESTS += %D%/base/test_value
 %C%_base_test_value_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
+UNIT_TESTS += %D%/model/test_password
+%C%_model_test_password_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+
 UNIT_TESTS += %D%/model/test_name
 %C%_model_test_name_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 

@@ -3,6 +3,7 @@
 #include <stdint.h>
 #include <string.h>
 
+#include "catalog/model/password.h"
 #include "catalog/vocabulary/access.h"
 #include "catalog/vocabulary/format.h"
 #include "catalog/base/json.h"
@@ -102,6 +103,20 @@ static void read_access(const char *text, size_t len)
 	catalog_buffer_close(&both);
 }
 
+static void find_secrets(const char *text)
+{
+	struct catalog_value *given = catalog_value_new_string(text);
+	struct catalog_value *clean = catalog_password_remove(given);
+	struct catalog_span ban =
+		catalog_restriction_find_ban(text, catalog_restriction_topic_of(text));
+
+	require(clean != NULL && !catalog_password_is_in(clean));
+	require_text(catalog_value_text(clean));
+	require(ban.len == 0 || catalog_utf8_check((const char *)ban.bytes, ban.len) == 0);
+	catalog_value_free(clean);
+	catalog_value_free(given);
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	static const struct catalog_odrl_question questions[] = {
@@ -115,6 +130,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	name_themes(text, size);
 	name_licence(text, size);
 	read_access(text, size);
+	find_secrets(text);
 	if (catalog_json_read((struct catalog_span){data, size}, &listing, NULL) != 0)
 		return 0;
 	for (size_t i = 0; i < sizeof questions / sizeof *questions; i++)
