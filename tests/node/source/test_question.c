@@ -90,7 +90,7 @@ static void test_names_and_answers_survive_a_round_trip(void **state)
 	print_message("SEED=%u\n", seed);
 	for (int i = 0; i < 3000; i++) {
 		char subject[NODE_QUESTION_SUBJECT_MAX + 1] = "", text[sizeof subject + 32];
-		struct node_question question = {.kind = (enum node_question_kind)(i % 6),
+		struct node_question question = {.kind = (enum node_question_kind)(i % 7),
 						 .subject = subject};
 		size_t len = i < 60 ? NODE_QUESTION_SUBJECT_MAX - (size_t)(i / 30)
 				    : 1 + (size_t)rand_r(&seed) % 8;
@@ -99,7 +99,8 @@ static void test_names_and_answers_survive_a_round_trip(void **state)
 		struct node_question_answer answer;
 		const char *word;
 
-		if (question.kind == NODE_QUESTION_ROWS || question.kind == NODE_QUESTION_MISSING)
+		if (question.kind == NODE_QUESTION_ROWS || question.kind == NODE_QUESTION_LINKS ||
+		    question.kind == NODE_QUESTION_MISSING)
 			len = 0;
 		for (size_t k = 0; k < len; k++)
 			subject[k] = "a=: {}%"[rand_r(&seed) % 7];

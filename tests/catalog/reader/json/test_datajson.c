@@ -118,7 +118,7 @@ static void test_urls_and_addresses_are_repaired(void **state)
 	reading_makes("\"landingPage\": \"www.example.org/a b\"", "landingPage",
 		      "\"http://www.example.org/a%20b\"", 1);
 	reading_makes("\"landingPage\": \"n/a\"", "landingPage", NULL, 1);
-	reading_makes("\"landingPage\": \"n/a\"", "original", "{\"/landingPage\":\"n/a\"}", 1);
+	reading_makes("\"landingPage\": \"n/a\"", "original", NULL, 1);
 	reading_makes("\"contactPoint\": \"desk@example.org\"", "contact",
 		      "[{\"email\":\"desk@example.org\"}]", 1);
 	reading_makes("\"contactPoint\": \"Jo Doe <jo@example.org>\"", "contact",
@@ -136,7 +136,7 @@ static void test_urls_and_addresses_are_repaired(void **state)
 		      "contact", "[{\"email\":\"jo@example.org\",\"name\":\"Jo\"}]", 1);
 	reading_makes(
 		"\"distribution\": [{\"accessURL\": \"?\"}, {\"accessURL\": \"!\"}]", "original",
-		"{\"/distribution/0/accessURL\":\"?\",\"/distribution/1/accessURL\":\"!\"}", 2);
+		NULL, 2);
 }
 
 static void test_places_are_understood(void **state)
