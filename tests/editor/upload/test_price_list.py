@@ -209,7 +209,8 @@ def test_columns_still_decide(site: Site, amina: Browser) -> None:
 
 
 def test_links_of_sold_data(site: Site, amina: Browser) -> None:
-    table = b"ID,Title,Description,Access,Price,Download link\n1,Tugs,Moves,On request,EUR 900,https://example.org/t.csv\n"
+    table = (b"ID,Title,Description,Access,Price,Download link\n"
+             b"1,Tugs,Moves,On request,EUR 900,https://example.org/t.csv\n")
     page = review(upload(amina, "a.csv", table))
     assert "New links stay private" in page.all("#closed-links")[0].text, page
     publish(page)
@@ -223,7 +224,8 @@ def test_links_of_sold_data(site: Site, amina: Browser) -> None:
 
 
 def test_bans_and_markers(site: Site, amina: Browser) -> None:
-    rows = "ID,Title,Description,Licence,Classification,Usage limits\n1,Tugs,Moves,CC0,{},{}\n2,Tides,Levels,CC0,Public,{}\n"
+    rows = ("ID,Title,Description,Licence,Classification,Usage limits\n"
+            "1,Tugs,Moves,CC0,{},{}\n2,Tides,Levels,CC0,Public,{}\n")
     page = review(upload(amina, "a.csv", rows.format("Public", "", "No resale").encode()))
     assert "readers would not see this restriction" in page.all(".row-held")[0].text, page
     publish(page)
