@@ -9,6 +9,7 @@
 #include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
+#include "catalog/export/facts.h"
 #include "catalog/vocabulary/access.h"
 #include "catalog/vocabulary/terms.h"
 #include "node/source/layout.h"
@@ -118,6 +119,20 @@ static void remove_copies(int *error, struct catalog_value *record, const char *
 		catalog_value_free(map);
 }
 
+/* Give a record the page of its DOI, as the reader does for a row without links. */
+static void add_page(int *error, struct catalog_value *record)
+{
+	const struct catalog_value *identifiers = catalog_value_get(record, "identifier");
+	char url[CATALOG_EXPORT_FACTS_LINK_BYTES];
+
+	for (size_t i = 0; i < catalog_value_count(identifiers); i++)
+		if (catalog_value_get(record, "landingPage") == NULL &&
+		    catalog_export_facts_doi_url(
+			    catalog_value_text(catalog_value_at(identifiers, i, NULL)), url))
+			catalog_map_put(error, record, "landingPage",
+					catalog_value_new_string(url));
+}
+
 struct catalog_value *node_closed_links_withhold(int *error, const struct catalog_value *settings,
 						 const struct catalog_value *record,
 						 const struct catalog_value *listing)
@@ -143,7 +158,9 @@ struct catalog_value *node_closed_links_withhold(int *error, const struct catalo
 				catalog_map_put(error, withheld, link,
 						catalog_value_take(file, keys[k]));
 		}
-		if (catalog_value_count(file) > 0) {
+		/* A title alone only names the link. */
+		if (catalog_value_count(file) == catalog_value_count(given) ||
+		    catalog_value_count(file) > (catalog_value_get(file, "title") != NULL)) {
 			catalog_map_push(error, kept, file);
 		} else {
 			catalog_value_free(file);
@@ -158,6 +175,7 @@ struct catalog_value *node_closed_links_withhold(int *error, const struct catalo
 			catalog_map_put(error, copy, "distribution", catalog_value_clone(kept));
 		remove_copies(error, copy, "original", withheld, moved);
 		remove_copies(error, copy, "extra", withheld, SIZE_MAX);
+		add_page(error, copy);
 	}
 	catalog_value_free(kept);
 	catalog_value_free(withheld);
