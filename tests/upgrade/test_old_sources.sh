@@ -53,6 +53,11 @@ gives '.changed == 1' publish fees.csv --source fees --current-rules
 has fees-a '.extra.accessFee == "EUR 9"'
 has fees-b '.extra.accessFee == "Free"'
 
+# A layout of version 3 signs a correction at once.  A claim that was a guess stays until its answer.
+gives '.changed == 1 and [.questions[].name] == ["value:Personal data=Partly masked"]' publish terms.csv --source terms
+has terms-c '.extra.personalData == true'
+has terms-d '.extra.personalData == false'
+
 # A policy equals its earlier form, which had a redundant rule, and does not look edited.
 has terms-a '.policy | tostring | test("hasPart")'
 sed -i '/^[cd],/d; /^b,/s/No,No/Yes,No/' terms.csv

@@ -44,7 +44,8 @@ def test_a_new_list(ferries: Company) -> None:
     assert "2 datasets have no link to their data" in page.text and "“Explore” has links" in page.text, page
     columns = page.browser.get(page.path + "/columns")
     year = next(one for one in columns.all("li") if one.text.startswith("Year"))
-    choices = [(one.attrs["value"], "checked" in one.attrs) for one in year.all("input") if one.attrs["type"] == "radio"]
+    choices = [(one.attrs["value"], "checked" in one.attrs) for one in year.all("input")
+               if one.attrs["type"] == "radio"]
     assert choices[:2] == [("extra", True), ("temporal", False)], choices
     publish(page)
     extras = {str(*one["title"].values()): one.get("extra") for one in listings(ferries.host).values()}

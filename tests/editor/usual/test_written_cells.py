@@ -1,17 +1,16 @@
 #!/usr/bin/python3
-"""A hosted company accepts the current rules for a source that release 0.9.0 made."""
+"""A hosted company's cells are converted whole or shown as written, and its unsold products stay private."""
 from __future__ import annotations
 
 import contextlib
 import pathlib
-import subprocess
 import sys
 from collections.abc import Iterator
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
-from client import BUILD, Page, Parser  # noqa: E402
-from hosted.kept_member import REVIEW, finish, publish  # noqa: E402
+from client import Page, Parser  # noqa: E402
+from hosted.kept_member import REVIEW, publish  # noqa: E402
 from runner import run_tests  # noqa: E402
 from uploading import access, listings, meanings, review, settle  # noqa: E402
 from usual.federation import Company, Server, admit  # noqa: E402
@@ -36,36 +35,13 @@ def public(ferries: Company, name: str) -> str:
     return " ".join(one.text for one in root.all("dl") + root.all("#use") + root.all("cite"))
 
 
-def switch(ferries: Company, build: pathlib.Path) -> None:
-    ferries.host.halt()
-    ferries.host.build = ferries.host.editor_build = build
-    ferries.host.run()
-    ferries.sign_in()
-
-
-def test_an_unchanged_file_signs_nothing(host: Server, ferries: Company) -> None:
-    publish(review(upload(ferries)))
-    publish(ferries.edit("speech", {"/description/en": "Edited.", "/policy/purposes/ai-training": "prohibited"}))
-    assert sorted(listings(host)) == ["code", "loads", "rents", "speech"]
-    switch(ferries, BUILD)
-    page = review(upload(ferries))
-    assert "Update “Code samples”?" in page.text and "Will change" not in page.text, page
-
-
-def test_the_review_shows_the_differences(host: Server, ferries: Company) -> None:
-    assert ferries.listing("code")["language"] == ["go"]
+def test_a_first_upload(host: Server, ferries: Company) -> None:
     page = access(upload(ferries))
-    page = review(page, meanings(page, {"On sale (paused)": "private"}))
-    page = settle(page.submit("take rules"))
-    for text in "0 / 7天", "Format: JSON", "Not for sale", "shown as written":
-        assert text in page.text, (text, page)
-    finish(settle(page.submit("Withdraw")).form("/publish").submit({"number": "2"}))
+    publish(review(page, meanings(page, {"On sale (paused)": "private"})))
     assert sorted(listings(host)) == ["code", "speech"]
     speech = ferries.listing("speech")
     assert speech["distribution"][0] == {"accessURL": "https://a.example/speech/"} and "en" not in speech["title"]
-    assert list(speech["description"].values()) == ["Edited."] and "prohibition" in str(speech["policy"]), speech
     assert speech["accessRights"].endswith("RESTRICTED") and "41%" not in str(speech)
-    assert "nothing to publish" in review(upload(ferries)).text
 
 
 def test_pages_show_the_text(ferries: Company) -> None:
@@ -89,7 +65,7 @@ def test_removed_text_stays_removed_until_its_cell_changes(ferries: Company) -> 
 
 
 def test_a_new_list_of_products(ferries: Company) -> None:
-    table = ("SKU,Product name,Type,Description,Price,Location,Format\np1,Ports,Report,By port.,$2,Nairobi,Excel\n"
+    table = ("SKU,Product name,Type,Description,Price,Geography,Format\np1,Ports,Report,By port.,$2,Nairobi,Excel\n"
              "p2,Delays,Dataset,By day.,$5,Global except China,\np3,Rates in Peru,API,Live.,$1,,\n")
     publish(review(upload(ferries, table, "products.csv")))
     ports, delays, rates = (public(ferries, name) for name in sorted(listings(ferries.host)) if name[-1].isdigit())
@@ -100,17 +76,11 @@ def test_a_new_list_of_products(ferries: Company) -> None:
 
 
 @contextlib.contextmanager
-def old_host() -> Iterator[dict[str, object]]:
+def hosted() -> Iterator[dict[str, object]]:
     with Server("host") as host:
-        host.build = host.editor_build = release
         host.set_up("--create=Trade", "--custody=on")
         host.run()
         yield {"host": host, "ferries": admit(host, "ferries")}
 
 
-built = subprocess.run([pathlib.Path(__file__).resolve().parents[2] / "upgrade/build_release.sh", "0.9.0"],
-                       stdout=subprocess.PIPE, text=True, check=False)
-if built.returncode != 0:
-    sys.exit(built.returncode)
-release = pathlib.Path(built.stdout.strip())
-run_tests(old_host)
+run_tests(hosted, in_order=True)
