@@ -213,56 +213,6 @@ static void add_rules(int *error, struct catalog_value **policy, const char *kin
 	catalog_value_free(rules);
 }
 
-static bool is_guard(const struct catalog_value *rule)
-{
-	return refers(catalog_value_get(rule, ODRL "constraint"), ODRL "operator", ODRL "hasPart");
-}
-
-/* Whether a policy has a guard that only repeats an earlier ban. */
-static bool has_guard(const struct catalog_value *policy, size_t *ret_position)
-{
-	const struct catalog_value *rules = catalog_value_get(policy, kinds[1]), *rule;
-	struct reading before = {0};
-
-	for (size_t i = 0; (rule = nth(rules, i)) != NULL; i++) {
-		struct reading after = before;
-
-		if (!read_rule(&after, rule, 1))
-			return false;
-		*ret_position = i;
-		if (is_guard(rule))
-			return memcmp(before.answers, after.answers, sizeof after.answers) == 0;
-		before = after;
-	}
-	return false;
-}
-
-struct catalog_value *catalog_terms_policy_without_guard(int *error,
-							 const struct catalog_value *policies)
-{
-	struct catalog_value *result, *policy, *rules;
-	size_t n = 0, position = 0;
-
-	while (nth(policies, n) != NULL && !has_guard(nth(policies, n), &position))
-		n++;
-	if (nth(policies, n) == NULL)
-		return NULL;
-	policy = catalog_map_check(error, catalog_value_clone(nth(policies, n)));
-	rules = catalog_value_new_list();
-	for (size_t i = 0; nth(catalog_value_get(policy, kinds[1]), i) != NULL; i++)
-		if (i != position)
-			catalog_map_push(
-				error, rules,
-				catalog_value_clone(nth(catalog_value_get(policy, kinds[1]), i)));
-	add_rules(error, &policy, kinds[1], rules);
-	result = catalog_value_new_list();
-	for (size_t i = 0; nth(policies, i) != NULL; i++)
-		catalog_map_push(error, result,
-				 catalog_value_clone(i == n ? policy : nth(policies, i)));
-	catalog_value_free(policy);
-	return result;
-}
-
 struct catalog_value *catalog_terms_policy_rules(int *error, const struct catalog_value *terms)
 {
 	const struct catalog_value *chosen = catalog_value_get(terms, "purposes"),

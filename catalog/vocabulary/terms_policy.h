@@ -23,11 +23,6 @@ bool catalog_terms_policy_read(int *error, const struct catalog_value *policy,
 struct catalog_value *catalog_terms_policy_rules(int *error, const struct catalog_value *terms);
 struct catalog_value *catalog_terms_policy_duties(int *error, const struct catalog_value *terms);
 
-/* Releases up to 0.10.0 repeated the first prohibited purpose in a rule with "hasPart", the guard.
- * Return a copy of a listing's policies without it, for comparisons; NULL if they have none. */
-struct catalog_value *catalog_terms_policy_without_guard(int *error,
-							 const struct catalog_value *policies);
-
 /* Set the countries of terms to the codes and groups in a list, less those in another, unless
  * none is left. */
 void catalog_terms_policy_countries(int *error, struct catalog_value *terms, const char *rule,

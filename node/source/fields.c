@@ -15,7 +15,6 @@
 #include "catalog/ledger/publish/equivalent.h"
 #include "catalog/model/columns.h"
 #include "catalog/model/property.h"
-#include "catalog/vocabulary/terms_policy.h"
 
 #define COLUMNS "/columns" /* no property has this name */
 
@@ -275,7 +274,7 @@ static int add_policies(struct node_fields *fields, enum node_fields_side side,
 {
 	struct node_field field = {.path = property_path(fields, "policy"), .key = "policy"};
 	int r = 0;
-	struct catalog_value *plain = catalog_terms_policy_without_guard(&r, policies);
+	struct catalog_value *plain = catalog_equivalent_without_guard(&r, policies);
 
 	field.value[side] = policies;
 	if (r == 0)

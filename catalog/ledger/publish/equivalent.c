@@ -26,13 +26,14 @@
 #include "catalog/base/map.h"
 #include "catalog/base/size.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "catalog/model/exact.h"
 #include "catalog/ledger/publish/canonical.h"
 #include "catalog/base/value.h"
 #include "catalog/model/stored.h"
 #include "catalog/model/translations.h"
-#include "catalog/vocabulary/terms_policy.h"
 
+#define ODRL       "http://www.w3.org/ns/odrl/2/"
 #define PATH_BYTES 256 /* longer than any path in "original" */
 
 struct writing {
@@ -371,6 +372,84 @@ int catalog_equivalent_member(const char *path, const char *key, const struct ca
 	return r;
 }
 
+/* The purposes that a rule bans with an operator; NULL if it is any other rule. */
+static const struct catalog_value *purposes_of(const struct catalog_value *rule,
+					       const char *comparison)
+{
+	const struct catalog_value *limit = catalog_value_get(rule, ODRL "constraint");
+	const char *const expected[][2] = {
+		{catalog_value_get_text(catalog_value_get(rule, ODRL "action"), "@id"), ODRL "use"},
+		{catalog_value_get_text(catalog_value_get(limit, ODRL "leftOperand"), "@id"),
+		 ODRL "purpose"},
+		{catalog_value_get_text(catalog_value_get(limit, ODRL "operator"), "@id"),
+		 comparison}};
+
+	for (size_t i = 0; i < sizeof expected / sizeof *expected; i++)
+		if (strcmp(expected[i][0], expected[i][1]) != 0)
+			return NULL;
+	return catalog_value_count(rule) == 2 && catalog_value_count(limit) == 3
+		       ? catalog_value_get(limit, ODRL "rightOperand")
+		       : NULL;
+}
+
+/* The position of the guard among a policy's prohibitions, or 0. */
+static size_t find_guard(const struct catalog_value *policy)
+{
+	const struct catalog_value *rules = catalog_value_get(policy, ODRL "prohibition");
+
+	for (size_t i = 1;
+	     catalog_value_type(rules) == CATALOG_VALUE_LIST && i < catalog_value_count(rules);
+	     i++) {
+		const struct catalog_value *repeated =
+			purposes_of(catalog_value_at(rules, i, NULL), ODRL "hasPart");
+
+		if (catalog_value_count(repeated) == 1 &&
+		    catalog_values_contain(
+			    purposes_of(catalog_value_at(rules, i - 1, NULL), ODRL "isAnyOf"),
+			    catalog_value_first(repeated)))
+			return i;
+	}
+	return 0;
+}
+
+/* A single rule is stored without its list. */
+static void remove_rule(int *error, struct catalog_value *policy, size_t position)
+{
+	const struct catalog_value *rules = catalog_value_get(policy, ODRL "prohibition");
+	struct catalog_value *rest = catalog_value_new_list();
+
+	for (size_t i = 0; i < catalog_value_count(rules); i++)
+		if (i != position)
+			catalog_map_push(error, rest,
+					 catalog_value_clone(catalog_value_at(rules, i, NULL)));
+	catalog_map_put(error, policy, ODRL "prohibition",
+			catalog_value_clone(
+				catalog_value_count(rest) == 1 ? catalog_value_first(rest) : rest));
+	catalog_value_free(rest);
+}
+
+struct catalog_value *catalog_equivalent_without_guard(int *error,
+						       const struct catalog_value *policies)
+{
+	struct catalog_value *result;
+	bool has_guard = false;
+
+	for (size_t i = 0; i < catalog_value_count(policies); i++)
+		has_guard |= find_guard(catalog_value_at(policies, i, NULL)) != 0;
+	if (!has_guard)
+		return NULL;
+	result = catalog_value_new_list();
+	for (size_t i = 0; i < catalog_value_count(policies); i++) {
+		struct catalog_value *policy =
+			catalog_value_clone(catalog_value_at(policies, i, NULL));
+
+		if (find_guard(policy) != 0)
+			remove_rule(error, policy, find_guard(policy));
+		catalog_map_push(error, result, policy);
+	}
+	return result;
+}
+
 /* Serialise a listing with its sets sorted; the caller closes ret_out.  The notations begin at
  * *ret_len.  Returns 0, -EBADMSG if it is not a listing, -ENOMEM. */
 static int write_sorted(struct catalog_span bytes, struct catalog_buffer *ret_out, size_t *ret_len)
@@ -381,7 +460,7 @@ static int write_sorted(struct catalog_span bytes, struct catalog_buffer *ret_ou
 
 	if (r == 0 && catalog_value_type(listing) != CATALOG_VALUE_MAP)
 		r = -EBADMSG;
-	if (r == 0 && (policies = catalog_terms_policy_without_guard(
+	if (r == 0 && (policies = catalog_equivalent_without_guard(
 			       &r, catalog_value_get(listing, "policy"))) != NULL)
 		catalog_map_put(&r, listing, "policy", policies);
 	if (r == 0) {

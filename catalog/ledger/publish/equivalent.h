@@ -39,4 +39,9 @@ bool catalog_equivalent_is_notation(const struct catalog_value *listing, const c
 int catalog_equivalent_member(const char *path, const char *key, const struct catalog_value *value,
 			      struct catalog_buffer *out);
 
+/* Releases up to 0.10.0 repeated a policy's first prohibited purpose in a further rule, the guard.
+ * Return a copy of a listing's policies without it, for comparisons; NULL if they have none. */
+struct catalog_value *catalog_equivalent_without_guard(int *error,
+						       const struct catalog_value *policies);
+
 #endif
