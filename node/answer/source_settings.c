@@ -500,6 +500,20 @@ static int select_source(const struct node_control_options *options, struct cata
 	return r != 0 ? r : check_change(options, txn, source, error);
 }
 
+/* The store and its backups may have the layouts of earlier releases. */
+static int convert_all(struct catalog_value *all)
+{
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(all); i++) {
+		const struct catalog_value *stored = catalog_value_at(all, i, NULL);
+
+		/* The caller owns the map, and so its members. */
+		r = node_layout_convert((struct catalog_value *)(uintptr_t)stored);
+	}
+	return r;
+}
+
 int node_source_settings_open(const struct node_control_options *options,
 			      const struct catalog_value *request, struct node_source *ret_source,
 			      struct node_error *ret_error)
@@ -515,6 +529,8 @@ int node_source_settings_open(const struct node_control_options *options,
 	if (r != 0)
 		return r;
 	r = node_source_open(txn, options->charter, options->member->index, ret_source);
+	if (r == 0)
+		r = convert_all(ret_source->all);
 	ret_source->is_hosted = node_hosting_list_get(txn, options->member->name,
 						      &(struct node_hosting_row){0}) == 0;
 	if (r == 0 && options->dir != NULL)
