@@ -40,8 +40,10 @@ def test_a_first_upload(host: Server, ferries: Company) -> None:
     publish(review(page, meanings(page, {"On sale (paused)": "private"})))
     assert sorted(listings(host)) == ["code", "speech"]
     speech = ferries.listing("speech")
-    assert speech["distribution"][0] == {"accessURL": "https://a.example/speech/"} and "en" not in speech["title"]
-    assert speech["accessRights"].endswith("RESTRICTED") and "41%" not in str(speech)
+    # The link of sold data waits for its own answer.
+    assert speech["distribution"] == [{"format": "JSON"}, {"format": "Parquet"}, {"byteSize": 20000000000}], speech
+    assert "en" not in speech["title"], speech
+    assert speech["extra"]["accessFee"] == "0 / 7天" and "41%" not in str(speech)
 
 
 def test_pages_show_the_text(ferries: Company) -> None:
