@@ -320,6 +320,21 @@ libnode_a_SOURCES = \
 	%D%/source/plan/shape.c %D%/source/plan/shape.h \
 	%D%/source/closed_links.c %D%/source/closed_links.h \
 	%D%/source/source.c %D%/source/source.h %D%/source/decide.c \
+	%D%/source/run/automatic.c %D%/source/run/automatic.h \
+	%D%/source/run/doubt.c %D%/source/run/doubt.h \
+	%D%/source/run/findings.c %D%/source/run/findings.h \
+	%D%/source/run/given.c %D%/source/run/given.h \
+	%D%/source/run/planning.c %D%/source/run/planning.h \
+	%D%/source/run/read.c %D%/source/run/read.h \
+	%D%/source/run/record.c %D%/source/run/record.h \
+	%D%/source/run/report.c %D%/source/run/report.h \
+	%D%/source/run/run.c %D%/source/run/run.h \
+	%D%/source/run/state.c %D%/source/run/state.h \
+	%D%/source/run/survey.c %D%/source/run/survey.h \
+	%D%/source/run/tally.c %D%/source/run/tally.h \
+	%D%/source/run/waiting.c %D%/source/run/waiting.h \
+	%D%/source/change_list.c %D%/source/change_list.h \
+	%D%/http/api/upload.c %D%/http/api/upload.h \
 	%D%/source/store.c %D%/source/store.h \
 	%D%/decision/file.c %D%/decision/file.h \
 	%D%/decision/merge.c %D%/decision/merge.h \

@@ -145,12 +145,10 @@ libtools_a_SOURCES = \
 	%D%/command/publish/via_log.c %D%/command/publish/via_log.h \
 	%D%/command/publish/revoked.c %D%/command/publish/revoked.h \
 	%D%/command/publish/publish_layout.c %D%/command/publish/publish_layout.h \
-	%D%/command/publish/publish_named.c %D%/command/publish/publish_named.h \
 	%D%/command/publish/source.c %D%/command/publish/source.h \
 	%D%/command/publish/source_answers.c %D%/command/publish/source_answers.h \
 	%D%/command/publish/source_options.c %D%/command/publish/source_options.h \
 	%D%/command/publish/source_print.c %D%/command/publish/source_print.h \
-	%D%/command/publish/survey.c %D%/command/publish/survey.h \
 	%D%/command/publish/withdraw.c %D%/command/publish/withdraw.h \
 	%D%/command/draft.c %D%/command/draft.h \
 	%D%/command/interrupt.c %D%/command/interrupt.h \
@@ -162,15 +160,13 @@ libtools_a_SOURCES = \
 	%D%/command/program.c %D%/command/program.h \
 	%D%/command/progress.c %D%/command/progress.h \
 	%D%/command/question.c %D%/command/question.h \
+	%D%/command/publish/publish_changes.c %D%/command/publish/publish_changes.h \
 	%D%/command/publish/publish_confirm.c %D%/command/publish/publish_confirm.h \
-	%D%/command/publish/publish_read.c %D%/command/publish/publish_read.h \
-	%D%/command/publish/publish_doubt.c %D%/command/publish/publish_doubt.h \
 	%D%/command/publish/publish_findings.c %D%/command/publish/publish_findings.h \
 	%D%/command/publish/publish_options.c %D%/command/publish/publish_options.h \
 	%D%/command/publish/publish_own.c %D%/command/publish/publish_own.h \
 	%D%/command/publish/publish_report.c %D%/command/publish/publish_report.h \
 	%D%/command/publish/publish_sources.c %D%/command/publish/publish_sources.h \
-	%D%/command/publish/publish_tally.c %D%/command/publish/publish_tally.h \
 	%D%/command/publish/publish_witness.c %D%/command/publish/publish_witness.h \
 	%D%/command/operate/running.c %D%/command/operate/running.h \
 	%D%/command/operate/screen.c %D%/command/operate/screen.h \

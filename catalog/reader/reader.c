@@ -338,6 +338,12 @@ static int read_source(struct catalog_reader_source *source,
 		return r;
 	settled.default_language = language;
 	r = settle(source, options, language, &settled.format, &syntax, ret_error);
+	if (r == 0 && each == NULL) {
+		describe(options,
+			 (struct catalog_reader_fact){.kind = CATALOG_READER_FACT_FORMAT,
+						      .name = name_format(&settled, syntax)});
+		settled.described = NULL;
+	}
 	if (r == 0 && each == NULL && strcmp(name_format(&settled, syntax), "odcs") == 0)
 		return read_mapped(source, &settled, &sink, ret_error);
 	if (r != 0 || each == NULL)

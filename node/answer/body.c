@@ -4,12 +4,12 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
 #include "catalog/format/spool/duplicates.h"
 #include "catalog/model/id.h"
+#include "catalog/reader/core/fact.h"
 #include "node/reader/records.h"
 
 #define LINE_BYTES_MAX ((size_t)1024 * 1024) /* as for PUT; longer lines go to the reader */
@@ -76,10 +76,7 @@ static int add_line(struct lines *lines, struct catalog_span text)
 	return node_reader_records_put(&lines->records, &(struct node_reader_record){.it = record});
 }
 
-/* Convert a body of which every line is plain or empty, and no id is repeated.  Returns false for
- * any other. */
-static bool convert(struct catalog_span body, struct catalog_buffer *ret_records,
-		    struct catalog_input_counts *ret_input_counts)
+bool node_body_convert(struct catalog_span body, struct node_body_lines *ret_lines)
 {
 	struct lines lines = {0};
 	int r = 0;
@@ -95,9 +92,8 @@ static bool convert(struct catalog_span body, struct catalog_buffer *ret_records
 	}
 	catalog_reader_duplicates_close(&lines.ids);
 	catalog_buffer_close(&lines.encoded);
-	*ret_input_counts = lines.input_counts;
 	if (r == 0)
-		*ret_records = lines.records.bytes;
+		*ret_lines = (struct node_body_lines){lines.records.bytes, lines.input_counts};
 	else
 		catalog_buffer_close(&lines.records.bytes);
 	return r == 0;
@@ -124,49 +120,22 @@ static int replay(struct catalog_span records, node_reader_read_each each, void 
 	return r;
 }
 
-/* --- other bodies ---------------------------------------------------------------------------- */
-
-static int read_foreign(struct catalog_span body, const struct catalog_reader_options *options,
-			const atomic_bool *is_stopped, node_reader_read_each each, void *arg,
-			struct node_error *error)
+int node_body_replay(const struct node_body_lines *lines,
+		     const struct catalog_reader_options *options, node_reader_read_each each,
+		     void *arg)
 {
-	const struct node_reader_options limits = {.memory_bytes = NODE_BODY_MEMORY_BYTES,
-						   .temporary_bytes = NODE_BODY_TEMPORARY_BYTES,
-						   .total_ms = NODE_BODY_TOTAL_MS,
-						   .is_stopped = is_stopped};
-	enum node_reader_read_role role =
-		options->mapping != NULL ? NODE_READER_READ_FILE : NODE_READER_READ_BODY;
-	struct node_reader *reader = NULL;
-	int file = -1, r = node_reader_new(&limits, &reader);
+	int r = each != NULL ? replay(catalog_buffer_span(&lines->records), each, arg) : 0;
 
-	if (r == 0 && role == NODE_READER_READ_FILE)
-		r = node_reader_read_begin(reader, error);
-	if (r == 0)
-		r = node_reader_file_of(body, &file, error);
-	if (r == 0)
-		r = node_reader_read_file(reader, file, role, options, each, arg, error);
-	if (file >= 0)
-		(void)close(file); /* it is discarded */
-	node_reader_free(reader);
+	if (options->described != NULL)
+		options->described(options->described_arg,
+				   &(struct catalog_reader_fact){.kind = CATALOG_READER_FACT_FORMAT,
+								 .name = "native"});
+	if (each != NULL && options->counted != NULL)
+		options->counted(options->counted_arg, "native", &lines->input_counts);
 	return r;
 }
 
-int node_body_read(struct catalog_span body, const struct catalog_reader_options *options,
-		   const atomic_bool *is_stopped, node_reader_read_each each, void *arg,
-		   struct node_error *ret_error)
-{
-	struct catalog_buffer records = {0};
-	struct catalog_input_counts input_counts;
-	int r;
-
-	if (options->mapping != NULL || !convert(body, &records, &input_counts))
-		return read_foreign(body, options, is_stopped, each, arg, ret_error);
-	r = replay(catalog_buffer_span(&records), each, arg);
-	if (options->counted != NULL)
-		options->counted(options->counted_arg, "native", &input_counts);
-	catalog_buffer_close(&records);
-	return r;
-}
+/* --- the reader ------------------------------------------------------------------------------ */
 
 int node_body_check_reader(const struct node_control_options *options,
 			   const struct catalog_value *request, struct catalog_value **ret_answer,

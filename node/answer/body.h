@@ -14,11 +14,19 @@
 #define NODE_BODY_TEMPORARY_BYTES ((uint64_t)512 * 1024 * 1024) /* /tmp may be memory */
 #define NODE_BODY_TOTAL_MS        300000                        /* other writes wait meanwhile */
 
-/* Pass each record to each, as node_reader_read_file() does.  is_stopped (may be NULL) interrupts
- * the reader.  Returns as node_reader_call(). */
-int node_body_read(struct catalog_span body, const struct catalog_reader_options *options,
-		   const atomic_bool *is_stopped, node_reader_read_each each, void *arg,
-		   struct node_error *ret_error);
+struct node_body_lines {
+	struct catalog_buffer records; /* as the reader would send them */
+	struct catalog_input_counts input_counts;
+};
+
+/* Convert a body of which every line is a valid listing or empty, and no id is repeated.  The
+ * caller closes ret_lines->records.  Returns false for any other body. */
+bool node_body_convert(struct catalog_span body, struct node_body_lines *ret_lines);
+
+/* Pass the records to each (may be NULL), as node_reader_read_file() does.  Returns as each. */
+int node_body_replay(const struct node_body_lines *lines,
+		     const struct catalog_reader_options *options, node_reader_read_each each,
+		     void *arg);
 
 /* The answer to the request "reader": {state: "confined"|"unconfined"|"failed", problem: text}, of
  * a reader started by this process.  Returns 0, -ENOMEM. */

@@ -1,6 +1,7 @@
 #include "node/answer/publication.h"
 
 #include <errno.h>
+#include <string.h>
 
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
@@ -11,6 +12,7 @@
 #include "node/answer/compare.h"
 #include "node/source/derived.h"
 #include "node/source/publication.h"
+#include "node/source/source.h"
 
 struct reading {
 	struct catalog_txn *txn;
@@ -212,6 +214,11 @@ int node_publication_answer(const struct node_control_options *options,
 	if (in.answer == NULL) {
 		in.answer = catalog_map_new();
 	} else if (r == 0) {
+		if (settings == NULL
+			    ? strncmp(catalog_value_get_text(in.answer, "source"),
+				      NODE_SOURCE_AUTOMATIC, strlen(NODE_SOURCE_AUTOMATIC)) == 0
+			    : node_source_is_automatic(settings))
+			catalog_value_free(catalog_value_take(in.answer, "source"));
 		catalog_map_text(&in.answer, "source_title",
 				 catalog_value_get_text(settings, "title"));
 		if (catalog_value_get_bool(request, "counts"))

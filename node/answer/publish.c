@@ -109,6 +109,12 @@ static int check_rebuilt(const struct node_source *source, const struct catalog_
 	}
 	if (held == NULL)
 		return 0;
+	if (code != NULL && catalog_value_get(source->all, held) == NULL)
+		return node_error_set(error, -EPERM,
+				      "this directory does not know the source %s, but the member has "
+				      "listings, so nothing was published; keep the directory between "
+				      "runs, because it stores edits, answers and held rows; to start "
+				      "again here, repeat the command with --dry-run", held);
 	return node_error_set(error, -EPERM,
 			      "source %s was rebuilt without its record of edits, so nothing was "
 			      "published; restore a backup, or review a run in the editor or with "
@@ -366,6 +372,11 @@ static int put_decided(struct node_publish *run, const char *id, const struct ca
 	counts->unchanged += outcome == CATALOG_PUBLISHER_UNCHANGED;
 	counts->erased_older += erased;
 	run->skipped += !is_signed;
+	if (outcome != CATALOG_PUBLISHER_UNCHANGED)
+		r = node_change_list_add_put(&run->sourced.changes, id, decision->current, listing,
+					     outcome == CATALOG_PUBLISHER_NEW);
+	if (r != 0)
+		return r;
 	return node_source_run_record(&run->sourced, id, item, decision,
 				      is_signed ? run->publisher : NULL);
 }

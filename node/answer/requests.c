@@ -470,6 +470,7 @@ static const struct node_requests_row rows[] = {
 			{"entry", CATALOG_VALUE_INT, OPTIONAL, 0}}},
 	{"source-list", READ, NODE(node_source_answer_list), .allow = READER | TENANT | APPLICANT,
 	 .parameters = {{"name", CATALOG_VALUE_STRING, OPTIONAL, ID_MAX},
+			{"automatic", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 			{"counts", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
 	{"source-addresses", READ, NODE(node_source_answer_addresses),
 	 .allow = READER | TENANT | APPLICANT},

@@ -125,7 +125,7 @@ static int add_source(struct node_source_call *call, const struct catalog_value 
 	if (node_source_is_kind(settings, "config") &&
 	    catalog_value_get(call->source.sections, count->name) == NULL)
 		catalog_map_bool(&fields, "unconfigured", true);
-	if (node_source_is_named(settings)) {
+	if (node_source_exists(settings)) {
 		catalog_map_count(&fields, "listings", count->listings);
 		catalog_map_count(&fields, "held", count->held);
 	}
@@ -157,6 +157,9 @@ static int fill_sources(struct node_source_call *call)
 
 		if (node_source_is_kind(settings, "prefix") && node_source_count(all, name + 1) > 0)
 			continue; /* a named source has taken over */
+		if (node_source_is_automatic(settings) && call->name[0] == '\0' &&
+		    !catalog_value_get_bool(call->request, "automatic"))
+			continue;
 		if (!catalog_value_get_bool(settings, "removed") &&
 		    (call->name[0] == '\0' || strcmp(call->name, name) == 0))
 			r = add_source(call, settings, &counts[i]);

@@ -12,7 +12,8 @@
  *     field.  The node chooses a new source's prefix and salt (32 hexadecimal digits) if they are
  *     absent.  With "remove", absence is always a statement.  Answers have further fields, which
  *     requests may repeat without effect:
- *       kind           "file", "portal", "config" for a [harvest] section, or "prefix" for a plain
+ *       kind           "file", "portal", "automatic" (node/source/run/automatic.c), "config" for
+ *                      a [harvest] section, or "prefix" for a plain
  *                      --prefix, whose name is ":" and the prefix
  *       revision       0 if it is not saved
  *       [has_run], [result], [run_requested: seconds]
@@ -28,8 +29,7 @@
  *       like           the matching id.  "like_erased" without it is a row that contains a phrase
  *       undecided      nobody has decided about the value, so the row waits as "undecided"
  *       remark         the value is a remark, so the row waits as "remark"
- *       restricts      in publish-put, the row's record restricts the listing as in compare.  A
- *                      hold with no other key is not stored
+ *       restricts      in publish-put, the row's record restricts the listing as in compare
  *
  * conflict  {path, [listing], [source], [file], [applied], [reason], [with]}
  *     See node/source/merge.h.  Without a reason, it is a conflict with an edit.
@@ -60,9 +60,10 @@
  *
  * REQUESTS ABOUT SOURCES
  *
- * source-list       {[name], [counts: false]}
+ * source-list       {[name], [counts: false], [automatic]}
  *                   -> {sources: [settings], limit, [two_people], [removed: [{name, prefix, salt}]]}
- *     In order of name.  Without a name, long fields of results are left out.  removed has the
+ *     In order of name.  Without a name, long fields of results are left out, and so are automatic
+ *     sources unless they are requested.  removed has the
  *     removed sources that withheld anything.
  * source-set        {source: settings, [expected_revision], [dry], [adopt]} -> {source: settings}
  *     Use dry to complete a new source, which may then have [forgotten] (node/source/forgotten.h).
@@ -115,11 +116,11 @@
  *     is not missing.  See node_client_put() and node_client_put_item() in node/ask/client.h.
  * publish-end       -> {held, held_ids: [{id, hold}], conflicts, conflict_ids: [{id, paths, [reason]}],
  *                       loosened, loosened_ids: [{id, paths, [reason]}], waiting, newly_waiting,
- *                       rows_waiting, questions: see node/source/question.h}
+ *                       rows_waiting, questions: see node/source/question.h,
+ *                       changes: see node/source/change_list.h}
  *     Stores the result.  Each list has at most NODE_SOURCE_NAMED_MAX items, and rows are not
  *     counted.  Without a source, conflicts and loosened appear unless they are 0.
- *       reason             that of the first conflict.  In loosened_ids, "erased" without paths
- *                          means that erased content was published again
+ *       reason             that of the first conflict
  *       waiting            the records that the gate has held or kept back
  *       newly_waiting      those of them that no earlier run reported
  *       rows_waiting       those of them that wait as a whole

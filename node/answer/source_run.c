@@ -28,8 +28,8 @@ int node_source_run_begin(struct node_source_run *run)
 	run->held_ids = catalog_value_new_list();
 	run->conflict_ids = catalog_value_new_list();
 	run->questions = catalog_value_new_list();
-	if (run->questions == NULL || run->held_ids == NULL || run->conflict_ids == NULL ||
-	    run->loosened_ids == NULL)
+	if (node_change_list_init(&run->changes, run->dry) != 0 || run->questions == NULL ||
+	    run->held_ids == NULL || run->conflict_ids == NULL || run->loosened_ids == NULL)
 		return -ENOMEM;
 	return run->dry || run->source.settings == NULL
 		       ? 0
@@ -46,6 +46,7 @@ void node_source_run_close(struct node_source_run *run)
 	catalog_value_free(run->conflict_ids);
 	catalog_value_free(run->loosened_ids);
 	catalog_value_free(run->questions);
+	node_change_list_close(&run->changes);
 }
 
 static bool restricts(const struct catalog_value *item)
@@ -166,6 +167,7 @@ int node_source_run_record(struct node_source_run *run, const char *id,
 			   const struct node_source_decision *decision,
 			   struct catalog_publisher *publisher)
 {
+	size_t asked = catalog_value_count(run->questions);
 	int r = 0;
 
 	if (decision->held != NULL && run->held++ < NODE_SOURCE_NAMED_MAX)
@@ -176,11 +178,14 @@ int node_source_run_record(struct node_source_run *run, const char *id,
 			   decision->merged.reason);
 	if (r == 0)
 		r = add_questions(run, id, item, decision);
+	if (r == 0 && (decision->waits || catalog_value_count(run->questions) > asked))
+		r = node_change_list_add_waiting(
+			&run->changes, id, item,
+			catalog_value_count(run->questions) > asked
+				? catalog_value_at(run->questions, asked, NULL)
+				: NULL);
 	if (r == 0 && decision->merged.loosened != NULL && run->loosened++ < NODE_SOURCE_NAMED_MAX)
 		r = report(run->loosened_ids, id, decision->merged.loosened, NULL);
-	if (r == 0 && decision->republishes && decision->verdict == NODE_SOURCE_PUT &&
-	    run->loosened++ < NODE_SOURCE_NAMED_MAX)
-		r = report(run->loosened_ids, id, NULL, "erased");
 	run->closed_links += decision->asks_links;
 	run->waiting += decision->waits;
 	run->rows_waiting += decision->waits &&
@@ -280,8 +285,9 @@ static int store_result(struct catalog_txn *txn, void *arg)
 	catalog_value_free(settings);
 	if (r == 0 && ending->unpublished != NULL)
 		r = forget_gone(txn, ending);
-	return r != 0 ? r
-		      : node_source_store_result(txn, source->log, source->name, ending->result);
+	if (r == 0)
+		r = node_source_store_result(txn, source->log, source->name, ending->result);
+	return r != 0 ? r : node_source_delete_empty(txn, source->log);
 }
 
 int node_source_run_end(struct node_source_run *run, bool is_complete,
@@ -301,6 +307,7 @@ int node_source_run_end(struct node_source_run *run, bool is_complete,
 		    0)
 		return -ENOMEM;
 	catalog_map_value(answer, "questions", catalog_value_clone(run->questions));
+	catalog_map_value(answer, "changes", catalog_value_clone(run->changes.items));
 	if (run->source.settings != NULL || run->conflicts > 0) {
 		catalog_map_count(answer, "conflicts", run->conflicts);
 		catalog_map_value(answer, "conflict_ids", catalog_value_clone(run->conflict_ids));

@@ -7,6 +7,7 @@
 #define NODE_ANSWER_SOURCE_RUN_H
 
 #include "catalog/ledger/publish/publisher.h"
+#include "node/source/change_list.h"
 #include "node/source/source.h"
 
 struct node_source_run {
@@ -18,6 +19,7 @@ struct node_source_run {
 	struct catalog_buffer seen;        /* a bit for each entry whose listing had an item */
 	uint64_t held, conflicts, loosened, waiting, newly_waiting, rows_waiting, closed_links;
 	struct catalog_value *held_ids, *conflict_ids, *loosened_ids, *questions;
+	struct node_change_list changes;
 };
 
 /* Save the settings.  The caller has set the first three fields. */

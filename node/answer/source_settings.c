@@ -325,6 +325,9 @@ static int check_change(const struct node_control_options *options, struct catal
 			error, -EBADE,
 			"another source named %s was created meanwhile; read the input again",
 			source->name);
+	if (source->is_automatic &&
+	    (old != NULL || catalog_value_count(source->all) < NODE_SOURCE_STORED_MAX))
+		return 0;
 	if (source->is_config && ((exists && !node_source_is_kind(old, "config")) ||
 				  catalog_value_get(source->settings, "portal") != NULL))
 		return node_error_set(error, -EPERM,
@@ -436,6 +439,15 @@ static void keep_mapping(const struct catalog_value *old, struct catalog_value *
 	catalog_map_value(settings, "layout", layout);
 }
 
+static bool is_automatic(const char *name)
+{
+	size_t len = strlen(NODE_SOURCE_AUTOMATIC);
+
+	return strlen(name) == len + NODE_SOURCE_AUTOMATIC_DIGITS &&
+	       strncmp(name, NODE_SOURCE_AUTOMATIC, len) == 0 &&
+	       strspn(name + len, "0123456789abcdef") == NODE_SOURCE_AUTOMATIC_DIGITS;
+}
+
 /* Return the stored settings with the request's changes; NULL when out of memory. */
 static struct catalog_value *complete(const struct node_control_options *options,
 				      const struct catalog_value *all,
@@ -476,9 +488,10 @@ static struct catalog_value *complete(const struct node_control_options *options
 	if (catalog_value_get(settings, "salt") == NULL)
 		add_salt(options, all, &settings);
 	catalog_map_text(&settings, "kind",
-			 is_config                                       ? "config"
-			 : catalog_value_get(settings, "portal") != NULL ? "portal"
-									 : "file");
+			 is_config                                          ? "config"
+			 : is_automatic(name) && !node_source_is_named(old) ? "automatic"
+			 : catalog_value_get(settings, "portal") != NULL    ? "portal"
+									    : "file");
 	catalog_map_count(&settings, "revision", catalog_value_get_count(old, "revision"));
 	return settings;
 }
@@ -487,12 +500,21 @@ static int select_source(const struct node_control_options *options, struct cata
 			 const struct catalog_value *request, struct node_source *source,
 			 struct node_error *error)
 {
+	char code[NODE_VIA_CODE_BYTES];
 	struct catalog_log_status status;
-	int r = catalog_log_status(txn, source->log, &status);
+	struct catalog_value *settings;
+	int r = catalog_log_status(txn, source->log, &status), selected;
 
-	if (r == 0)
-		r = node_source_select(source,
-				       complete(options, source->all, request, status.live));
+	if (r != 0)
+		return r;
+	settings = complete(options, source->all, request, status.live);
+	/* Its edits, held rows and answers may be in another directory. */
+	if (status.live > 0 && node_source_is_named(settings) &&
+	    catalog_value_get_count(settings, "revision") == 0 &&
+	    (r = node_via_review_code(options, txn, code)) > 0)
+		catalog_map_text(&settings, "rebuilt", code);
+	selected = node_source_select(source, settings);
+	r = r < 0 ? r : selected;
 	if (r == 0)
 		r = check(source->settings, error);
 	if (r == 0 && (r = node_layout_convert(source->settings)) == 0) /* as in an older draft */

@@ -61,11 +61,9 @@ static int set(struct node_source_call *call, struct node_error *error)
 				      "source %s was changed meanwhile; review it again",
 				      source->name);
 	if (!catalog_value_get_bool(call->request, "dry"))
-		r = source->is_config ? node_error_set(error, -EPERM,
-						       "source %s is a [harvest] section; change "
-						       "it in the configuration file",
-						       source->name)
-				      : commit(call, error);
+		r = source->is_config
+			    ? node_error_set(error, -EPERM, NODE_SOURCE_IS_SECTION, source->name)
+			    : commit(call, error);
 	settings = catalog_value_clone(source->settings);
 	if (source->may_have_forgotten)
 		catalog_map_bool(&settings, "forgotten", true);
@@ -116,7 +114,8 @@ static int store_removal(struct catalog_txn *txn, void *arg)
 		return node_source_store_use_prefix(txn, call->source.log, call->name + 1, false);
 	rest = catalog_map_of("removed", catalog_value_new_bool(true));
 	catalog_map_text(&rest, "prefix", prefix);
-	if (node_layout_withholds(layout) || catalog_value_get_text(layout, "mapping")[0] != '\0') {
+	if (node_source_is_named(old) && (node_layout_withholds(layout) ||
+					  catalog_value_get_text(layout, "mapping")[0] != '\0')) {
 		catalog_map_text(&rest, "name", call->name);
 		catalog_map_bool(&rest, "withheld", true);
 	}
@@ -165,7 +164,7 @@ static int change(struct node_source_call *call, struct node_error *error)
 		return set(call, error);
 	if (is_op(call, "source-commit"))
 		return commit(call, error);
-	if (!node_source_is_named(old) &&
+	if (!node_source_exists(old) &&
 	    !(is_op(call, "source-remove") && node_source_is_kind(old, "prefix")))
 		return node_error_set(error, -ENOENT,
 				      "there is no source \"%s\"; see 'fedcat source'", call->name);

@@ -23,6 +23,7 @@
 #include "node/hosting/authorization.h"
 #include "node/hosting/limits.h"
 #include "node/peer/recovery.h"
+#include "node/source/publication.h"
 
 struct rollback {
 	const struct node_control_options *options;
@@ -103,6 +104,37 @@ bool node_via_is_hosted(const char *dir)
 	       access(path, F_OK) == 0;
 }
 
+static int make_code(struct catalog_txn *txn, void *arg)
+{
+	uint8_t bytes[NODE_VIA_CODE_BYTES / 2];
+	struct catalog_span stored;
+	int r = node_source_store_read(txn, 0, NODE_SOURCE_DIRECTORY, "code", &stored);
+
+	(void)arg;
+	if (r != 0 || stored.len == sizeof bytes)
+		return r;
+	randombytes_buf(bytes, sizeof bytes);
+	return node_source_store_write(txn, 0, NODE_SOURCE_DIRECTORY, "code",
+				       (struct catalog_span){bytes, sizeof bytes});
+}
+
+int node_via_review_code(const struct node_control_options *options, struct catalog_txn *txn,
+			 char ret_code[NODE_VIA_CODE_BYTES])
+{
+	struct catalog_span stored;
+	int r = node_via_is_ready(options)
+			? node_publication_has_record(txn, options->member->index, UINT64_MAX)
+			: 1;
+
+	if (r != 0)
+		return r < 0 ? r : 0;
+	r = node_source_store_read(txn, 0, NODE_SOURCE_DIRECTORY, "code", &stored);
+	if (r != 0 || stored.len != NODE_VIA_CODE_BYTES / 2)
+		return r != 0 ? r : -EIO;
+	(void)sodium_bin2hex(ret_code, NODE_VIA_CODE_BYTES, stored.bytes, stored.len);
+	return 1;
+}
+
 int node_via_answer(const struct node_control_options *options, struct node_via *via,
 		    const struct catalog_value *request, struct catalog_value **ret_answer,
 		    struct node_error *ret_error)
@@ -130,7 +162,8 @@ int node_via_answer(const struct node_control_options *options, struct node_via 
 		const struct catalog_member *host = catalog_charter_member_named(
 			options->charter, catalog_value_get_text(request, "host"));
 
-		via->is_ready = true;
+		r = catalog_store_write(options->store, make_code, NULL);
+		via->is_ready = r == 0;
 		(void)snprintf(via->host, sizeof via->host, "%s", host != NULL ? host->name : "");
 		remove_file(options->dir, NODE_DATADIR_JOINING);
 	} else {

@@ -39,6 +39,14 @@ int node_via_answer(const struct node_control_options *options, struct node_via 
 		    const struct catalog_value *request, struct catalog_value **ret_answer,
 		    struct node_error *ret_error);
 
+#define NODE_VIA_CODE_BYTES 9
+
+/* Returns 1 if the session publishes through a host from a directory that has never published; 0,
+ * -ENOMEM, -EIO.  ret_code then confirms a review.  It is random for each directory, so that no job
+ * can have it in advance. */
+int node_via_review_code(const struct node_control_options *options, struct catalog_txn *txn,
+			 char ret_code[NODE_VIA_CODE_BYTES]);
+
 /* Whether via-ready was received. */
 bool node_via_is_ready(const struct node_control_options *options);
 

@@ -74,7 +74,7 @@ int node_withdrawing_new(const struct node_withdrawing_options *options,
 	r = withdrawing->missing_ids == NULL ? -ENOMEM
 					     : catalog_reader_queue_new(NULL, &withdrawing->hidden);
 	if (r == 0 && withdrawing->prefix[0] != '\0' && !options->dry &&
-	    options->source->settings == NULL)
+	    (options->source->settings == NULL || options->source->is_automatic))
 		r = catalog_store_write(options->control->store, note, withdrawing);
 	if (r == 0 && options->missing)
 		r = node_missing_new(options->control->store, options->source->log, options->size,
@@ -374,11 +374,11 @@ static int guard(const struct node_withdrawing *withdrawing, enum node_source_pa
 	const struct node_withdrawing_options *options = &withdrawing->options;
 	const struct node_source *source = options->source;
 	struct total total = {.log = source->log, .part = part};
-	bool was_refused, is_refused;
+	bool is_named = node_source_is_named(source->settings), was_refused, is_refused;
 	int r;
 
-	(void)snprintf(total.name, sizeof total.name, "%s%s", source->settings != NULL ? "" : ":",
-		       source->settings != NULL ? source->name : source->prefix); /* it fits */
+	(void)snprintf(total.name, sizeof total.name, "%s%s", is_named ? "" : ":",
+		       is_named ? source->name : source->prefix); /* it fits */
 	r = read_total(options->control->store, &total);
 	was_refused = total.value != NULL;
 	if (was_refused && (uint64_t)catalog_value_int(total.value) < of)

@@ -49,6 +49,7 @@ struct node_client {
 	char dir[NODE_DATADIR_PATH_BYTES];
 	struct node_channel *channel; /* to fedcatd or to a signer, or */
 	struct node_standalone *alone;     /* we answer ourselves */
+	struct node_session *session; /* or this one does; borrowed */
 	pid_t signer;                 /* 0: none */
 	bool is_signer_alone;         /* no fedcatd is behind it */
 	/* Publishing. */
@@ -229,6 +230,16 @@ int node_client_open_socket(const char *dir, struct node_client **ret_client,
 	return hand_over(r, client, ret_client);
 }
 
+int node_client_open_session(struct node_session *session, struct node_client **ret_client,
+			     struct node_error *ret_error)
+{
+	int r = new_client("", ret_client, ret_error);
+
+	if (r == 0)
+		(*ret_client)->session = session;
+	return r;
+}
+
 void node_client_close(struct node_client *client)
 {
 	if (client == NULL)
@@ -377,6 +388,14 @@ static int settle(struct node_client *client, unsigned under_way_max, struct nod
 	return r;
 }
 
+static int ask_here(struct node_client *client, const struct catalog_value *request,
+		    struct catalog_value **ret_answer, struct node_error *error)
+{
+	return client->session != NULL
+		       ? node_control_handle(client->session, request, ret_answer, error)
+		       : node_standalone_ask(client->alone, request, ret_answer, error);
+}
+
 static int answer_ourselves(struct node_client *client, struct catalog_span request,
 			    struct node_error *error)
 {
@@ -386,7 +405,7 @@ static int answer_ourselves(struct node_client *client, struct catalog_span requ
 	if (r != 0)
 		return node_error_set(error, r, "cannot build the request for the listings: %s",
 				      node_error_words(r));
-	r = node_standalone_ask(client->alone, value, &answer, error);
+	r = ask_here(client, value, &answer, error);
 	if (r == 0)
 		take_counts(client, answer);
 	catalog_value_free(value);
@@ -608,9 +627,9 @@ static int ask_alone(struct node_client *client, const struct catalog_value *req
 		     struct catalog_value **ret_answer, struct node_error *error)
 {
 	struct node_error why = {0};
-	int r = node_standalone_ask(client->alone, request, ret_answer, error);
+	int r = ask_here(client, request, ret_answer, error);
 
-	if (r != -EPROTONOSUPPORT || !node_standalone_reads(client->alone))
+	if (r != -EPROTONOSUPPORT || client->alone == NULL || !node_standalone_reads(client->alone))
 		return r;
 	node_standalone_free(client->alone);
 	client->alone = NULL;

@@ -45,6 +45,10 @@ int node_client_open_restricted(const char *dir, enum node_restricted_access acc
  * -ENOTCONN, -ENAMETOOLONG, -ENOMEM. */
 int node_client_open_socket(const char *dir, struct node_client **ret_client,
 			    struct node_error *ret_error);
+/* Send the requests to a session of this process, which is borrowed.  Returns 0, -ENOMEM. */
+struct node_session;
+int node_client_open_session(struct node_session *session, struct node_client **ret_client,
+			     struct node_error *ret_error);
 void node_client_close(struct node_client *client); /* NULL is allowed */
 
 /* Whether a fedcatd runs in directory dir.  Unlike opening it, this holds up none that starts. */

@@ -15,6 +15,7 @@
 #include "node/http/api/mcp.h"
 #include "node/http/api/node.h"
 #include "node/http/api/push.h"
+#include "node/http/api/upload.h"
 #include "node/http/api/search.h"
 #include "node/http/api/shapes.h"
 #include "node/http/api/usage.h"
@@ -738,12 +739,12 @@ static const struct node_http_route writes[] = {
 	{.method = "POST",
 	 .path = "/api/v1/listings",
 	 .forms = {NODE_HTTP_REQUEST_JSON},
-	 .parameters = "source release absent_terms",
-	 .repeated = "release",
+	 .parameters = "source dry_run withdraw_missing map answer default release absent_terms",
+	 .repeated = "map answer default release",
 	 .body_max = NODE_HTTP_PUSH_LINES_MAX,
-	 .answer = node_http_push_lines,
+	 .answer = node_http_upload_answer,
 	 .name = "publish",
-	 .summary = "Publish many listings as newline-delimited JSON in the export format",
+	 .summary = "Publish a file: a table, a catalogue, or listings as newline-delimited JSON",
 	 .shape = PUBLISHED_SHAPE},
 	{.method = "POST",
 	 .path = "/api/v1/bundles",

@@ -12,7 +12,8 @@ int node_columns_open(const char *dir, size_t spare, struct node_columns *ret_co
 	char path[NODE_DATADIR_PATH_BYTES], *rest = NULL;
 	struct node_columns columns = {0};
 	size_t lines = 1;
-	int r = node_datadir_path(dir, NODE_DATADIR_COLUMNS, path, ret_error);
+	int r = dir == NULL ? -ENOENT
+			    : node_datadir_path(dir, NODE_DATADIR_COLUMNS, path, ret_error);
 
 	if (r == 0)
 		r = node_datadir_read(path, NODE_COLUMNS_BYTES_MAX, &columns.text, ret_error);

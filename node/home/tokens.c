@@ -16,10 +16,11 @@
 #include "catalog/base/value_get.h"
 #include "node/home/datadir.h"
 
-#define MARK       "fedcat_" /* by which programs that look for lost secrets know one */
-#define FILE_MAX   ((size_t)256 * 1024)
-#define MAY_PUT    "put"
-#define MAY_REMOVE "withdraw"
+#define MARK        "fedcat_" /* by which programs that look for lost secrets know one */
+#define FILE_MAX    ((size_t)256 * 1024)
+#define MAY_PUT     "put"
+#define MAY_PREVIEW "preview"
+#define MAY_REMOVE  "withdraw"
 
 _Static_assert(
 	sizeof MARK - 1 + sodium_base64_ENCODED_LEN(32, sodium_base64_VARIANT_URLSAFE_NO_PADDING) ==
@@ -72,6 +73,8 @@ static bool read_one(const struct catalog_value *from, struct node_token *ret_to
 			token.may |= NODE_TOKENS_PUT;
 		else if (word != NULL && strcmp(word, MAY_REMOVE) == 0)
 			token.may |= NODE_TOKENS_WITHDRAW;
+		else if (word != NULL && strcmp(word, MAY_PREVIEW) == 0)
+			token.may |= NODE_TOKENS_PREVIEW;
 	}
 	*ret_token = token;
 	return true;
@@ -87,6 +90,8 @@ static int write_one(const struct node_token *token, struct catalog_value *list)
 		r = catalog_value_append(may, catalog_value_new_string(MAY_PUT));
 	if (r == 0 && (token->may & NODE_TOKENS_WITHDRAW) != 0)
 		r = catalog_value_append(may, catalog_value_new_string(MAY_REMOVE));
+	if (r == 0 && (token->may & NODE_TOKENS_PREVIEW) != 0)
+		r = catalog_value_append(may, catalog_value_new_string(MAY_PREVIEW));
 	if (r != 0) {
 		catalog_value_free(may);
 		return r;

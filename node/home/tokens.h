@@ -25,6 +25,7 @@
 enum node_tokens_may {
 	NODE_TOKENS_PUT = 1,
 	NODE_TOKENS_WITHDRAW = 2,
+	NODE_TOKENS_PREVIEW = 4, /* only dry runs */
 };
 
 struct node_token {

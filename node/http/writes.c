@@ -153,6 +153,8 @@ static unsigned judge(const struct node_token *token, const struct node_http_rou
 		      const char **ret_why)
 {
 	bool removes = strcmp(route->method, MHD_HTTP_METHOD_DELETE) == 0;
+	/* The handler checks that a preview is a dry run. */
+	unsigned previews = strstr(route->parameters, "dry_run") != NULL ? NODE_TOKENS_PREVIEW : 0;
 
 	if (token == NULL) {
 		*ret_why = "unknown token: it was revoked or belongs to another node";
@@ -163,7 +165,7 @@ static unsigned judge(const struct node_token *token, const struct node_http_rou
 			   "the node";
 		return 401;
 	}
-	if ((token->may & (removes ? NODE_TOKENS_WITHDRAW : NODE_TOKENS_PUT)) == 0) {
+	if ((token->may & (removes ? NODE_TOKENS_WITHDRAW : NODE_TOKENS_PUT | previews)) == 0) {
 		*ret_why = removes ? "the token does not permit withdrawing listings"
 				   : "the token does not permit publishing listings";
 		return 403;

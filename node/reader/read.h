@@ -15,8 +15,9 @@
 enum node_reader_read_role {
 	NODE_READER_READ_FILE, /* of the run that node_reader_read_begin() began */
 	NODE_READER_READ_PAGE, /* the same, but the harvester judges whether its list is complete */
-	NODE_READER_READ_AHEAD, /* a later file of the run; only its data contracts are compared */
-	NODE_READER_READ_BODY,  /* of an HTTP request; it stands alone, and may be JSON lines */
+	NODE_READER_READ_AHEAD, /* only its format is described, and its data contracts compared */
+	NODE_READER_READ_BODY,  /* of an HTTP request; JSON lines are always the native format */
+	NODE_READER_READ_BODY_AHEAD, /* as AHEAD, for such a body */
 	/* As a FILE, but a table's rows may be only described after the first different listings.
 	 */
 	NODE_READER_READ_SAMPLE,

@@ -143,25 +143,6 @@ static void set_hold(struct node_source_row *row, enum node_source_hold hold,
 	row->value = strlen(value) <= HOLD_TEXT_MAX ? value : "";
 }
 
-/* Without a base, the record replaces values that may have been edits.  Nobody reviews the run of
- * a [harvest] section, so they are reported as conflicts. */
-static int report_replaced(struct node_source_step *step, const struct catalog_value *listing)
-{
-	struct node_merge_result *merged = &step->decision->merged;
-	struct catalog_value *paths = NULL;
-	int r = node_merge_edits_find(&step->source->hashing, catalog_buffer_span(&merged->base),
-				      listing, &paths);
-
-	if (merged->conflicts == NULL && catalog_value_count(paths) > 0)
-		merged->conflicts = catalog_value_new_list();
-	for (size_t i = 0; i < catalog_value_count(paths); i++)
-		catalog_map_push(&r, merged->conflicts,
-				 catalog_map_of("path", catalog_value_clone(
-								catalog_value_at(paths, i, NULL))));
-	catalog_value_free(paths);
-	return r;
-}
-
 static int merge(struct node_source_step *step, const struct catalog_value *record)
 {
 	struct catalog_value *listing;
@@ -173,9 +154,6 @@ static int merge(struct node_source_step *step, const struct catalog_value *reco
 			    : node_gate_record(step, listing);
 	if (r == 0 && step->decision->verdict == NODE_SOURCE_HELD && step->source->settings != NULL)
 		r = identify(step, record);
-	else if (r == 0 && step->source->is_config && step->base.len == 0 && listing != NULL &&
-		 step->state.prev != NONE)
-		r = report_replaced(step, listing);
 	catalog_value_free(listing);
 	return r;
 }
@@ -287,6 +265,20 @@ static bool was_marked_by(const struct node_source_step *step, const char *state
 					   node_layout_key(step->row.column, key));
 }
 
+/* Whether a cell withheld the row in a table that nobody confirmed, and this input lacks its
+ * column. */
+static bool lacks_marking_column(const struct node_source_step *step)
+{
+	const struct catalog_value *owner =
+		catalog_value_get(step->source->all, step->state.row.source);
+
+	return step->state.hold == NODE_SOURCE_VISIBILITY && step->row.column[0] != '\0' &&
+	       (node_source_is_automatic(owner) || node_source_is_kind(owner, "config")) &&
+	       node_layout_target(catalog_value_get(owner, "layout"), step->row.column) != NULL &&
+	       node_layout_target(catalog_value_get(step->source->settings, "layout"),
+				  step->row.column) == NULL;
+}
+
 /* A source's record that no client has merged: hold it, skip it as unchanged, or merge it. */
 static int decide_record(struct node_source_step *step, const struct catalog_value *record,
 			 bool needs_listing)
@@ -298,7 +290,7 @@ static int decide_record(struct node_source_step *step, const struct catalog_val
 	if (r != 0)
 		return r;
 	/* The loss of a column does not state that its private rows are public. */
-	if (was_marked_by(step, "gone"))
+	if (was_marked_by(step, "gone") || lacks_marking_column(step))
 		step->state.hold = step->row.hold = NODE_SOURCE_UNTICKED;
 	if (step->state.hold != NODE_SOURCE_NOT_HELD &&
 	    step->state.hold != NODE_SOURCE_VISIBILITY &&
@@ -513,6 +505,9 @@ static bool is_foreign(const struct node_source_step *step)
 	*problem = (struct catalog_problem){.path = "id",
 					    .found = "an id that is taken by another source",
 					    .expected = "an id of this source"};
+	if (step->source->is_automatic)
+		(void)snprintf(problem->expected, sizeof problem->expected,
+			       "a new id or --prefix, or --source to update that listing");
 	if (claim == NODE_SOURCE_TAKEN)
 		(void)snprintf(problem->found, sizeof problem->found,
 			       "an id that is taken by source %s", step->state.row.source);
@@ -587,15 +582,6 @@ static int queue_waiting(struct node_source_step *step)
 						       &step->waits, &step->decision->row);
 }
 
-/* Such an item changes no row; its caller applies node_gate_record_restrict(). */
-static bool only_restricts(const struct catalog_value *item)
-{
-	const struct catalog_value *hold = catalog_value_get(item, "hold");
-
-	return catalog_value_get_bool(hold, "restricts") && catalog_value_count(hold) == 1 &&
-	       catalog_value_get(item, "listing") == NULL;
-}
-
 int node_source_decide(struct node_source *source, struct catalog_txn *txn, const char *id,
 		       const struct catalog_value *item, bool needs_listing,
 		       struct node_source_decision *ret_decision)
@@ -626,8 +612,6 @@ int node_source_decide(struct node_source *source, struct catalog_txn *txn, cons
 			ret_decision->verdict = NODE_SOURCE_FOREIGN;
 			return 0;
 		}
-		if (only_restricts(item))
-			return 0;
 		step.row.source = source->name;
 		step.base = node_source_base(source, &step.state);
 	}

@@ -22,8 +22,8 @@
  *
  * For example, "Patients" is erased from the source "clinics", and then appears with the same
  * description in the source "health".  It waits as like_erased.  Accepting its `row` question
- * publishes it; refusing holds the id as `unticked`.  A run without a source cannot ask, so it
- * rejects such a record.  If the erased listing had no source either, it is published and reported.
+ * publishes it; refusing holds the id as `unticked`.  A whole listing cannot ask, so it
+ * rejects such a record.
  *
  * A missing column must not look like a column of empty cells.  node_gate_holds_keep_lost() copies
  * the listing's values of such a column into the record before the merge.  If that keeps a
@@ -237,6 +237,8 @@ static enum match classify(const struct node_source_step *step, const char *id,
 {
 	const struct node_source *source = step->source;
 	enum node_source_claim claim = node_source_claim(source, id, &state->row);
+	bool is_automatic =
+		node_source_is_automatic(catalog_value_get(source->all, state->row.source));
 
 	if (state->hold == NODE_SOURCE_ERASED)
 		return ERASED;
@@ -245,8 +247,13 @@ static enum match classify(const struct node_source_step *step, const char *id,
 	    (source->is_review && state->hold == NODE_SOURCE_WITHDRAWN &&
 	     strcmp(id, step->id) == 0))
 		return NO_MATCH;
-	if (state->hold == NODE_SOURCE_VISIBILITY ? claim == NODE_SOURCE_TAKEN
-						  : state->hold != NODE_SOURCE_NOT_HELD)
+	/* A whole listing is an edit, which only a named source's rows can stop. */
+	if (is_automatic && source->settings == NULL)
+		return NO_MATCH;
+	if (state->hold == NODE_SOURCE_VISIBILITY
+		    ? claim == NODE_SOURCE_TAKEN || (is_automatic && claim != NODE_SOURCE_OWN &&
+						     strcmp(id, step->id) != 0)
+		    : state->hold != NODE_SOURCE_NOT_HELD)
 		return WITHHELD;
 	return state->is_listed && (claim == NODE_SOURCE_TAKEN || state->row.is_moved) &&
 			       !source->permits_duplicates
@@ -280,11 +287,10 @@ static int consider(void *arg, const char *id)
 	struct node_source_step *step = search->step;
 	struct node_source *source = step->source;
 	struct node_source_state state;
-	bool was_erased = false, is_copy = true, only_reports;
+	bool was_erased = false, is_copy = true;
 	enum match match;
 	int r = node_source_row_get(step->txn, source->log, id, &state.row);
 
-	only_reports = r == -ENOENT && source->settings == NULL;
 	if (r == 0 || r == -ENOENT)
 		r = node_erased_match(step->txn, source->log, id, &search->keys, &was_erased);
 	if (r != 0 || !(was_erased || matches_row(&search->keys, &state.row)))
@@ -301,9 +307,7 @@ static int consider(void *arg, const char *id)
 		r = has_evidence(search, id, &state.row, &is_copy);
 	if (!is_copy)
 		return r;
-	if (only_reports) {
-		step->decision->republishes |= match == ERASED;
-	} else if (match > search->match) {
+	if (match > search->match) {
 		search->match = match;
 		search->like = id;
 	}
@@ -397,7 +401,6 @@ int node_gate_holds_check(struct node_source_step *step)
 
 	if (step->state.is_listed && !decision->merged.has_edits && !lacks_terms)
 		return 0;
-	decision->republishes |= !has_source && step->state.hold == NODE_SOURCE_ERASED;
 	if (has_source)
 		r = node_base_decode(catalog_buffer_span(&decision->merged.base), &base);
 	else if ((catalog_value_count(step->source->all) == 0 && step->source->hashings.len == 0) ||

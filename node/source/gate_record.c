@@ -156,7 +156,7 @@ int node_gate_record_prepare(struct node_source *source, struct catalog_txn *txn
 	r = node_erased_hashings(txn, source->log, source->all, &source->hashings);
 	if (r == 0)
 		r = node_phrase_load(txn, source->log, &source->phrases);
-	if (r == 0 && node_source_is_named(old) && source->changes == NULL) {
+	if (r == 0 && node_source_exists(old) && source->changes == NULL) {
 		r = node_source_store_get(txn, source->log, NODE_SOURCE_CHOICES, source->name,
 					  &choices);
 		if (choices == NULL)
@@ -273,11 +273,6 @@ static int merge(struct node_source_step *step, const struct catalog_value *list
 	gate.erased = &erased;
 	if (r == 0 && listing != NULL)
 		r = node_erased_load(step->txn, source->log, step->id, listing, &erased);
-	if (gate.only_reports) {
-		step->decision->republishes = catalog_value_count(take) == 0 &&
-					      node_erased_is_in(&r, &erased, NULL, input.record);
-		erased.hashes.len = erased.phrases.fingerprints.len = 0;
-	}
 	if (r == 0 && (has_source || erased.hashes.len > 0 || erased.phrases.fingerprints.len > 0 ||
 		       node_gate_terms_differ(listing, input.record)))
 		r = node_merge_record(&input, merged);

@@ -351,7 +351,8 @@ int node_source_row_describe(struct catalog_txn *txn, uint32_t log, const char *
 					  &settings);
 	if (r == 0)
 		r = node_source_row_state(txn, log, id, &scratch, &state);
-	if (r == 0 && !catalog_value_get_bool(settings, "removed")) {
+	if (r == 0 && !catalog_value_get_bool(settings, "removed") &&
+	    strcmp(catalog_value_get_text(settings, "kind"), "automatic") != 0) {
 		catalog_map_text(fields, "source", state.row.source);
 		node_source_row_add_hold(&state, fields);
 	}

@@ -12,17 +12,22 @@
 #include "node/source/row.h"
 
 #define NODE_SOURCE_SALT_BYTES 16
-#define NODE_SOURCE_HELD_MAX   100000    /* rows of one source that were never published */
-#define NODE_SOURCE_FULL       (-EMLINK) /* the error for more */
+/* An automatic source's name is this text and so many hexadecimal digits. */
+#define NODE_SOURCE_AUTOMATIC        "auto-"
+#define NODE_SOURCE_AUTOMATIC_DIGITS 16
+#define NODE_SOURCE_IS_SECTION                                                                     \
+	"source %s is a [harvest] section; change it in the configuration file"
+#define NODE_SOURCE_HELD_MAX 100000    /* rows of one source that were never published */
+#define NODE_SOURCE_FULL     (-EMLINK) /* the error for more */
 
 struct node_source {
 	uint32_t log;
 	size_t bytes_max;                     /* of a listing */
 	struct catalog_value *all, *prefixes; /* as in node/source/store.h */
 	struct catalog_value *sections;       /* a map of the names in the configuration file */
-	struct catalog_value *settings;       /* of the selected source; NULL: plain publishing */
+	struct catalog_value *settings;       /* of the selected source; NULL: whole listings */
 	const char *name, *prefix;
-	bool is_config;
+	bool is_config, is_automatic;
 	size_t unpublished; /* rows; 0 until they are counted */
 	struct node_base_source hashing;
 	struct catalog_buffer entry, bytes; /* scratch */
@@ -36,8 +41,8 @@ struct node_source {
 
 enum node_source_claim {
 	NODE_SOURCE_OWN,
-	NODE_SOURCE_ADOPTABLE, /* it has no source, and is under this one's prefix */
-	NODE_SOURCE_OUTSIDE,   /* it has no source, and is not */
+	NODE_SOURCE_ADOPTABLE, /* it has no named source, and is under this one's prefix */
+	NODE_SOURCE_OUTSIDE,   /* it has no named source, and is not */
 	NODE_SOURCE_TAKEN,
 };
 
@@ -57,12 +62,21 @@ struct node_source_decision {
 		current;     /* the encoded listing, if any; valid until the next decision */
 	bool waits, is_news; /* at the gate; and no earlier run has reported that */
 	bool asks_links;     /* the record has links about which closed_links.h asks */
-	bool republishes;    /* erased content, which is permitted if no source is involved */
 };
 
 /* Whether settings, which may be NULL, are of a kind, or of a source that exists and has a name. */
 bool node_source_is_kind(const struct catalog_value *settings, const char *kind);
 bool node_source_is_named(const struct catalog_value *settings);
+
+/* Whether they are of an automatic source (run/automatic.c), which has no name that a person chose.
+ * Its listings pass to any source that has them in its input. */
+bool node_source_is_automatic(const struct catalog_value *settings);
+
+/* Whether they are of a named or an automatic source. */
+bool node_source_exists(const struct catalog_value *settings);
+
+/* Delete the automatic sources that have no rows.  Also returns -ENOSPC. */
+int node_source_delete_empty(struct catalog_txn *txn, uint32_t log);
 
 /* Whether a listing can be moved to a source.  A [harvest] section finds its own by their ids. */
 bool node_source_takes_moves(const struct catalog_value *settings);

@@ -238,7 +238,10 @@ int node_source_store_prefixes(struct catalog_txn *txn, uint32_t log,
 		const char *prefix =
 			catalog_value_get_text(catalog_value_at(all, i, NULL), "prefix");
 
-		if (prefix[0] != '\0')
+		/* An automatic source has a plain prefix, which can be removed. */
+		if (prefix[0] != '\0' &&
+		    strcmp(catalog_value_get_text(catalog_value_at(all, i, NULL), "kind"),
+			   "automatic") != 0)
 			r = catalog_value_append(list, catalog_value_new_string(prefix));
 	}
 	catalog_value_free(all);

@@ -31,6 +31,7 @@ enum node_source_part {
 	NODE_SOURCE_ERASED_TEXTS = 't',
 	NODE_SOURCE_ERASED_PHRASE = 'n', /* node/source/phrase.h */
 	NODE_SOURCE_SALT = 'k',
+	NODE_SOURCE_DIRECTORY = 'g',   /* node_via_review_code() */
 	NODE_SOURCE_OMITTED = 'x',     /* node/source/restore.h */
 	NODE_SOURCE_PUBLICATION = 'u', /* node/source/publication.h */
 };

@@ -221,7 +221,8 @@ def check_table(chance: random.Random, name: str) -> dict[str, Any]:
     rows = [HEADER]
     for r in records:
         del r.files[1 if r.outcome == "rejected" else 3:]
-        rows += [[r.id, r.title, f"About {r.id}", url, "no" if r.outcome == "held" else "yes"]
+        rows += [[r.id, r.title and f"{r.title} in {name}", f"About {r.id} in {name}", url,
+                  "no" if r.outcome == "held" else "yes"]
                  for url in r.files or [""]]
         expected["held" if r.outcome == "held" else "merged"] += max(len(r.files) - 1, 0)
         if name != "objects" and chance.random() < 0.2:

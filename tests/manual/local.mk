@@ -5,3 +5,4 @@ DEFAULT_TESTS += %D%/test_labels.py
 THOROUGH_TESTS += %D%/test_operating.sh
 THOROUGH_TESTS += %D%/test_publishing.sh
 SLOW_TESTS += %D%/test_guides.sh
+THOROUGH_TESTS += %D%/test_ci_recipe.sh

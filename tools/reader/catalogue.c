@@ -284,12 +284,13 @@ int tools_catalogue_read(struct tools_request *request)
 
 	if (r != 0)
 		return r;
-	if (role == NODE_READER_READ_BODY)
+	if (role == NODE_READER_READ_BODY || role == NODE_READER_READ_BODY_AHEAD)
 		options.format = format_of_body(&options);
-	else
-		options.files = request->files;
+	options.files = request->files;
 	options.compiled = &request->compiled;
-	if (role == NODE_READER_READ_AHEAD) { /* reading the file reports its errors */
+	options.described = (wants & NODE_READER_READ_WANTS_FACTS) != 0 ? send_fact : NULL;
+	if (role == NODE_READER_READ_AHEAD || role == NODE_READER_READ_BODY_AHEAD) {
+		/* Reading the file reports its errors. */
 		(void)catalog_reader_read("-", &options, NULL, NULL,
 					  &(struct catalog_reader_error){0});
 		free(maps);
@@ -297,7 +298,6 @@ int tools_catalogue_read(struct tools_request *request)
 	}
 	options.noted = send_note;
 	options.progress = (wants & NODE_READER_READ_WANTS_PROGRESS) != 0 ? send_progress : NULL;
-	options.described = (wants & NODE_READER_READ_WANTS_FACTS) != 0 ? send_fact : NULL;
 	options.counted = (wants & NODE_READER_READ_WANTS_COUNTS) != 0 ? send_counts : NULL;
 	if ((wants & NODE_READER_READ_WANTS_QUESTIONS) != 0)
 		options.is_published = ask_published;

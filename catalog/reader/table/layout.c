@@ -405,3 +405,8 @@ int catalog_reader_layout_check(struct table *table, struct catalog_reader_error
 	find_lacked_hold(table);
 	return check_choices(table, ret_error);
 }
+
+bool catalog_reader_layout_is_added(const struct catalog_reader_options *options, const char *key)
+{
+	return has_state(options, '?', key);
+}

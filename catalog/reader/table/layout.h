@@ -23,4 +23,7 @@ int catalog_reader_layout_check(struct table *table, struct catalog_reader_error
 /* Test whether a table is the one that the user selected, and not one of several candidates. */
 bool catalog_reader_layout_is_selected(const struct table *table);
 
+/* Whether nobody has confirmed the role of the column with this key. */
+bool catalog_reader_layout_is_added(const struct catalog_reader_options *options, const char *key);
+
 #endif

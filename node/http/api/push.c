@@ -8,7 +8,6 @@
 
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
-#include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/model/stored.h"
 #include "node/answer/follow.h"
@@ -29,7 +28,6 @@ static struct node_push push_of(const struct node_http_context *context)
 		.member = context->member,
 		.is_owner = context->writer != NULL,
 		.prefix = context->writer != NULL ? context->writer->token.prefix : "",
-		.source = node_http_request_parameter(request, "source"),
 		.absent_terms = node_http_request_parameter(request, "absent_terms")};
 
 	for (size_t i = 0; i < request->parameter_count; i++)
@@ -328,32 +326,4 @@ int node_http_push_withdraw(struct node_http_context *context, struct node_http_
 		r = answer(context, id, outcome, NULL, show, reply, ret_error);
 	catalog_value_free(show);
 	return r;
-}
-
-int node_http_push_lines(struct node_http_context *context, struct node_http_reply *reply,
-			 struct node_error *ret_error)
-{
-	struct node_push push = push_of(context);
-	struct catalog_value *done = NULL;
-	uint64_t good, rejected;
-	int r;
-
-	if (push.absent_terms != NULL && !catalog_one_of_words(push.absent_terms, "keep remove"))
-		return node_error_set(ret_error, -EINVAL, "absent_terms must be keep or remove");
-	push.is_stopped = context->writer->is_stopped;
-	r = node_push_lines(&push, context->request->json, &done, ret_error);
-	if (r != 0)
-		return r == -EBADMSG ? -EINVAL : r;
-	rejected = catalog_value_get_count(done, "rejected");
-	good = catalog_value_get_count(done, "new") + catalog_value_get_count(done, "changed") +
-	       catalog_value_get_count(done, "unchanged");
-	node_log_line(context->log, NODE_LOG_INFO,
-		      "http: token %s: %" PRIu64 " listing%s accepted, %" PRIu64 " rejected",
-		      context->writer->token.name, good, good == 1 ? "" : "s", rejected);
-	r = good + catalog_value_get_count(done, "held") == 0
-		    ? node_http_reply_problem(
-			      reply, 422,
-			      "all records were rejected; see \"rejections\" for details", done)
-		    : node_http_reply_json(reply, done);
-	return r == 0 ? 0 : node_error_set(ret_error, r, "out of memory");
 }

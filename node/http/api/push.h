@@ -17,8 +17,6 @@ int node_http_push_get(struct node_http_context *context, struct node_http_reply
 		       struct node_error *ret_error);
 int node_http_push_put(struct node_http_context *context, struct node_http_reply *reply,
 		       struct node_error *ret_error);
-int node_http_push_lines(struct node_http_context *context, struct node_http_reply *reply,
-			 struct node_error *ret_error);
 int node_http_push_withdraw(struct node_http_context *context, struct node_http_reply *reply,
 			    struct node_error *ret_error);
 

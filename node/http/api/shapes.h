@@ -136,9 +136,19 @@
 #define INPUT                                                                                      \
 	"{formats:[text]" PARTS("sheets") PARTS("rows") PARTS("records")                           \
 		PARTS("files") ",extra:[{field:text,count:int,example:text}],more_extra:bool}"
+#define CHANGES                                                                                    \
+	"[{id:text,outcome:text,title?:text,question?:text,reason?:text,abridged?:bool,"           \
+	"properties?:[map]}]"
 #define PUBLISHED_SHAPE                                                                            \
-	"{new:int,changed:int,unchanged:int,rejected:int,rejections:[{record:text|null,"           \
-	"id:text|null,path:text,found:text,expected:text}],warning:text|null,checkpoint:" SIGNED   \
-	",input:" INPUT "," FINDINGS "}"
+	"{member:text,dry_run:bool,complete:bool,read:int,new:int,changed:int,unchanged:int,"      \
+	"repaired:int,dropped:int,without_link:int,rejected:int,left_out:int,listed_copies:int,"   \
+	"withdrawn:int,left_out_as:map,rejected_as:map,withdrawn_as:map,missing:int,live:int,"     \
+	"wait_s:int,delisted?:int,withdrawals:[{id:text,reason:text}],notes:[map],findings:[map]," \
+	"rejections:[{record:text|null,id:text|null,file?:text,place?:text,path:text,found:text,"  \
+	"expected:text}],rejections_left_out:int,waiting:int,newly_waiting:int,rows_waiting:int,"  \
+	"source?:text,prefix?:text,layout?:map,accepted?:int,omitted_columns?:[text],"             \
+	"new_columns?:[text],new_sheets?:[text],unmatched_columns?:[text],new_values?:[map],"      \
+	"changes:" CHANGES ",warning:text|null,checkpoint:" SIGNED ",input:" INPUT "," FINDINGS    \
+	"}"
 
 #endif

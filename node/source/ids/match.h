@@ -30,9 +30,9 @@ struct node_match;
 /* All pointers are borrowed until node_match_free(). */
 struct node_match_options {
 	const char *salt, *prefix;
-	/* Without a layout, only records with an origin are matched, and only to rows with the same
-	 * link. They keep the reader's id if no other record has it. */
-	bool is_plain;
+	/* The rows may come from several inputs.  A record then keeps its identifier, and one
+	 * without it needs more than a title to take the id of a listing with another link. */
+	bool trusts_identifiers;
 	const struct catalog_value *layout;  /* whose `remarks` no longer withhold their rows */
 	const char *temporary_dir;           /* NULL: $TMPDIR or /tmp */
 	const struct catalog_value *renames; /* accepted: {new id: old id} with prefixes, or NULL */

@@ -53,7 +53,7 @@ says "publishes through a host"
 
 rm -r "$(dir ngo)/store"
 lines 1 4 >data.jsonl
-on ngo publish data.jsonl --json
+on ngo publish data.jsonl --release rice-3 --json
 reports '.new == 2 and .unchanged == 2 and .via.entries_recovered == 9'
 on ngo audit
 within 60 has b 4

@@ -50,7 +50,7 @@ ckan '"private": true, "state": "Active"' >dkan.json
 expect 0 fedcat publish dkan.json --withdraw-missing --json
 jq -e '.left_out == 1 and .withdrawn == 0 and .live == 6' out >/dev/null
 
-# What people write beside a dataset counts as much; a column may speak of the data alone.
+# What people write beside a dataset counts as much.
 printf 'id,title,Confidential,Remarks\nm1,Wells,no,\nm2,Pay,no,\n' >marked.csv
 expect 0 fedcat publish marked.csv
 sed -i 's/Pay,no,/Pay,no,DO NOT PUBLISH/' marked.csv
@@ -58,9 +58,8 @@ expect 0 fedcat publish marked.csv --json
 jq -e '.withdrawn == 1 and .withdrawals[0].id == "m2" and .live == 7' out >/dev/null
 sed -i 's/Wells,no/Wells,yes/' marked.csv
 expect 0 fedcat publish marked.csv
-says out "1 dataset that was left out is still listed (m1)"
-[ "$(live)" = 7 ] || fail "withdrew what may be public"
-expect 0 fedcat withdraw m1
+says out "m1: private at the source"
+[ "$(live)" = 6 ] || fail "a confidential row is still listed"
 
 # A draft that began as a copy of a public dataset, with its identifier, withdraws nothing.
 echo '{"result": {"results": [{"id": "1", "title": "Copy", "state": "draft", "extras": [{"key": "identifier", "value": "a"}]},

@@ -25,7 +25,8 @@ is() { jq -e "$1" answer >/dev/null || fail "not $1: $(cat answer)"; }
 # is_told PATH METHOD: the answer has the fields that the description of the API tells, and no others.
 is_told() {
 	get nbs /api/openapi.json | jq -e --slurpfile answer answer --arg path "/api/v1/listings$1" --arg method "$2" \
-		'.paths[$path][$method].responses["200"].content["application/json"].schema.properties | keys == ($answer[0] | keys)' \
+		'.paths[$path][$method].responses["200"].content["application/json"].schema |
+		($answer[0] | keys) as $given | $given - (.properties | keys) == [] and .required - $given == []' \
 		>/dev/null || fail "$2 $1 answers otherwise than is told: $(cat answer)"
 }
 tag() { sed -n 's/^ETag: \(.*\)\r$/\1/Ip' headers; }

@@ -76,7 +76,7 @@ gzip -k first.jsonl
 post 200 first.jsonl.gz '.unchanged == 3'
 echo '{"result": {"results": [{"id": "1", "name": "open", "title": "Open", "notes": "For all.", "resources": []},
 	{"id": "2", "name": "closed", "title": "Closed", "notes": "For staff.", "resources": [], "private": true}]}}' >ckan.json
-post 200 ckan.json '.new == 1 and .rejected == 1 and .rejections[0].found == "private"'
+post 200 ckan.json '.new == 1 and .rejected == 0 and .left_out_as.private == 1'
 echo '{"identifier": "bare", "title": "A line without id and listing", "description": "Text."}' >bare.jsonl
 post 422 bare.jsonl '.rejected == 1'
 head -c 300 inventory.xlsx >cut.xlsx
@@ -139,16 +139,16 @@ ours, theirs = socket.socketpair()
 if os.fork() == 0:
     os.dup2(theirs.fileno(), 3)
     os.execv("$top_builddir/fedcat-reader", sys.argv)
-responses = ours.makefile("rb")
+responses, has_records = ours.makefile("rb"), False
 while header := responses.read(5):
     length, kind = struct.unpack("=IB", header)
     payload = responses.read(length)
-    if kind == 1:  # DONE
-        payload = struct.pack("=Q", errno.ENOSPC) + payload[8:]
-    parent.sendall(header + payload)
-    if kind == 1:
+    has_records |= b"rice-5" in payload
+    if kind == 1 and has_records:  # DONE
+        parent.sendall(header + struct.pack("=Q", errno.ENOSPC) + payload[8:])
         break
-    if kind in (0, 2):  # HELLO and TEMPORARY are answered
+    parent.sendall(header + payload)
+    if kind in (0, 1, 2):  # HELLO and TEMPORARY are answered, and a request follows DONE
         request, files, _, _ = socket.recv_fds(parent, 1 << 16, 1)
         socket.send_fds(ours, [request], files)
 END

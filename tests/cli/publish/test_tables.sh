@@ -8,9 +8,9 @@ export FEDCAT_DIR="$work/hd/nbs"
 printf 'Titel;Bezug;Notizen;Datei\nBr\374cken;Kenia;Ann fragen;files/b.csv\n' >t.csv
 expect 0 fedcat publish t.csv --dry-run --json
 jq -e '.new == 1 and (.notes | map([.file, .kind, .name]) == [["t.csv", "encoding", "windows-1252"],
-	["t.csv", "column", "Bezug"], ["t.csv", "column", "Notizen"], ["t.csv", "links", "Datei"]])' out >/dev/null
+	["t.csv", "links", "Datei"]]) and .omitted_columns == ["Bezug", "Notizen"]' out >/dev/null
 expect 0 fedcat publish t.csv --dry-run
-says out 't.csv, "Bezug", "Notizen": column not recognised'
+says out '"Bezug", "Notizen"'
 
 # Nothing is kept of a rehearsal; what a real run was told is there the next time.
 expect 0 fedcat publish t.csv --map Bezug=spatial --dry-run
@@ -19,9 +19,11 @@ expect 0 fedcat publish t.csv --map Bezug=spatial --map 'NOTIZEN=none' --base ht
 expect 0 fedcat publish t.csv --base https://nbs.example/ --json
 jq -e '.unchanged == 1 and (.notes | map(.kind) == ["encoding"])' out >/dev/null
 expect 0 fedcat search --json
-jq -e '.total == 1 and .hits[0].id == "https://nbs.example/files/b.csv"' out >/dev/null
+jq -e '.total == 1 and (.hits[0].id | test("^[0-9a-f]{16}$"))' out >/dev/null
+expect 0 fedcat export --format native
+says out https://nbs.example/files/b.csv
 expect 0 fedcat publish t.csv --map Bezug= --base https://nbs.example/ --json
-jq -e '.changed == 1 and (.notes | map(.name) == ["windows-1252", "Bezug"])' out >/dev/null
+jq -e '.changed == 1 and .omitted_columns == ["Bezug", "Notizen"]' out >/dev/null
 
 expect 2 fedcat publish t.csv --map Bezug
 expect 2 fedcat publish t.csv --map Bezug=colour

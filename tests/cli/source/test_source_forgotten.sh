@@ -28,7 +28,7 @@ done
 says 'add --source health'
 is_absent Roads
 # Another department uses the same template and row numbers.
-fedcat publish - <roads.csv >out || fail "another list was refused"
+fedcat publish - --answer value:Stage=Done=none <roads.csv >out || fail "another list was refused"
 is_public Roads
 fedcat export --format native >own.jsonl
 gives '.unchanged == 5' publish own.jsonl
@@ -37,7 +37,8 @@ gives '.unchanged == 5' publish own.jsonl
 printf 'ID,Title,Description,Access\n1,Ferries,Routes,Public\n2,Tides,Heights,Public\n' >sea.csv
 printf 'ID,Title,Description\n1,Lakes,Areas\n2,Rivers,Flows\n' >land.csv
 exits 0 publish sea.csv --source sea --prefix w- --accept-layout
-gives '.unchanged == 2' publish sea.csv --prefix w-
+exits 5 publish sea.csv --prefix w-
+says 'or --source to update that listing'
 exits 0 source set sea --default 'license=CC BY-NC 4.0'
 exits 4 publish sea.csv --prefix w-
 says 'add --source sea'
@@ -46,16 +47,16 @@ fedcat export --format native | jq -c 'select(.id == "w-1") | .listing.accessRig
 gives '.changed == 1' publish edit.jsonl
 exits 4 publish sea.csv --prefix w-
 says 'add --source sea'
-# Another list with the same ids replaces nothing, unless that is confirmed.
+# Another list with the same ids replaces nothing.
 exits 5 publish land.csv --prefix w-
-says 'the id of another dataset in source sea'
+says 'taken by source sea'
 is_public Ferries
 is_absent Lakes
 exits 5 publish land.csv --prefix h-
 printf 'ID,Title\n4,Forests\n' >private-id.csv
 exits 5 publish private-id.csv --prefix h-
 head -2 land.csv >lakes.csv
-gives '.changed == 1' publish lakes.csv --prefix w- --release w-1 --dry-run
+exits 5 publish lakes.csv --prefix w- --release w-1
 
 cat >shop.json <<END
 {"dataset": [{"identifier": "calls", "title": "Zebra name", "label": "Port calls", "tier": "partners"},
@@ -69,7 +70,8 @@ gives '.new == 0 and .unchanged == 1' publish shop.json --source shop
 exits 4 publish shop.json
 says 'add --source shop'
 exits 4 publish shop.json --mapping all.jq
-exits 0 publish shop.json --mapping only.jq --prefix shop- --dry-run
+exits 5 publish shop.json --mapping only.jq --prefix shop- --dry-run
+says 'taken by source shop'
 gives '.new == 1' publish shop.json --source shop --mapping '' --dry-run
 exits 0 source set shop --mapping all.jq
 gives '.new == 1' publish shop.json --source shop --dry-run
@@ -85,7 +87,8 @@ exits 0 harvest --once port
 says '0 new, 0 changed'
 for format in datajson ckan jsonld; do
 	fedcat export --format "$format" >own.json
-	gives '.new == 0' publish own.json --dry-run
+	fedcat publish own.json --dry-run --json >out 2>err || [ $? -eq 5 ] || fail "$format: $(cat err)"
+	jq -e '.new + .changed == 0' out >/dev/null || fail "$format: $(cat out)"
 done
 
 start nbs
@@ -106,11 +109,18 @@ sends 404 POST '?source=helth' health.csv
 sends 400 POST '?absent_terms=yes' roads.csv
 sends 200 POST '' roads.csv '.unchanged == 2'
 echo '5,Beds,Beds by ward,Zebra,Cleared' >>health.csv
-sends 200 POST '?source=health' health.csv '.new == 1 and .unchanged == 3 and .rejections[0].id == "h-4"'
+sends 200 POST '?source=health' health.csv '.new == 1 and .unchanged == 3 and .left_out == 1'
 sed -i '$s/Cleared/Legal/' health.csv
-sends 200 POST '?source=health' health.csv '.rejections[] | select(.id == "h-5") | .expected | contains("stays public")'
+wide=$token token=$(fedcat token make careful --may put 2>err)
+sends 403 POST '?source=health&withdraw_missing=true' health.csv
+sends 200 POST '?source=health' health.csv '.withdrawn == 0 and any(.findings[]; .what == "still listed")'
+token=$wide
+sends 200 POST '?source=health&dry_run=true' health.csv '.changes == [{id: "h-5", outcome: "withdrawn", reason: "private"}]'
 is_public Beds
-gives '.withdrawn == 1' publish health.csv --source health --yes
+sends 200 POST '?source=health' health.csv '.withdrawn == 1'
+is_absent Beds
+head -2 health.csv >short.csv
+sends 409 POST '?source=health&withdraw_missing=true' short.csv '.withdrawn == 0 and .questions[0].name == "missing:"'
 sends 400 POST '?source=health' shop.json '.detail | contains("not a table")'
 sends 400 POST '?source=health' renamed.csv
 sends 200 POST '?source=shop' shop.json '.new == 0 and .unchanged == 1'
@@ -125,9 +135,7 @@ restrict
 gives '.conflict_ids[0].reason == "absent" and .changed == 0' publish silent.json --source s --yes --accept-layout
 exits 0 source show s
 says 'change:s-a Incomes The access level was "non-public", and the input no longer states it.'
-exits 0 publish silent.json --prefix s-
-says 'publish again with --answer NAME=ANSWER'
-gives '.changed == 1' publish silent.json --prefix s- --take-source s-a --dry-run
+exits 5 publish silent.json --prefix s- --take-source s-a
 gives '.loosened_ids[0].id == "s-a"' publish silent.json --source s --absent-terms remove
 restrict
 sends 200 POST '?source=s' silent.json '.conflicts == 1 and .changed == 0'
@@ -151,11 +159,10 @@ gives '.loosened == 1' publish native.jsonl --dry-run
 sends 200 PUT /s-a listing.json '.loosened == 1 and .conflicts == 0'
 
 exits 0 withdraw s-a --erase
-exits 5 publish silent.json --yes
-says '--release'
+gives '.new == 0 and .questions[0].reason == "like_erased"' publish silent.json --yes
 gives '.new == 1' publish silent.json --release a --dry-run
 exits 0 publish silent.json --source t --yes
-says 'row:t-a Incomes This row looks like the erased listing s-a.'
+says 'Incomes This row looks like the erased listing s-a.'
 sends 422 PUT /b listing.json
 sends 422 PUT '/b?release=c' listing.json
 is_absent Incomes

@@ -22,7 +22,8 @@ restrict() {
 restrict
 portal "$absent" --yes
 portal "$absent and .unchanged == 1"
-gives "$absent" publish data.json
+exits 5 publish data.json
+says 'taken by source portal'
 record ', "accessLevel": "n/a", "description": "By month"'
 portal "$absent and .changed == 1"
 is_public non-public
@@ -101,25 +102,21 @@ exits 0 source set all --release all-x38 --release all-x39
 sed -i 's/Street 38/Lane 38/' list.csv
 list all ".new == 1 and $(holds '"like_erased"')"
 
-# Without a source, an erased listing can be published again, but no source brings it back.
+# An erased listing of a plain run returns through no source, and under no id.
 table 'p,Ports,Cargo by port,https://example.org/p'
-for _ in first second; do
-	gives '.new == 1' publish list.csv
-	exits 0 withdraw p --erase
-done
-list ports "$(holds '"like_erased"')"
-
-# That is reported, under any id and for erased texts too, unless it was confirmed.
-again='[.loosened_ids[] | select(.reason == "erased").id]'
-gives "$again == [\"p\"]" publish list.csv --dry-run
-gives '.new == 1 and .loosened == null' publish list.csv --dry-run --release p
+gives '.new == 1' publish list.csv
+exits 0 withdraw p --erase
+gives '.new == 0 and .held_ids[0].hold.reason == "erased"' publish list.csv
+list ports "$(holds '"like_erased"')" --prefix ports-
+gives '.new == 1 and .loosened == 0' publish list.csv --dry-run --release p --yes
 table 'q,Ports,Cargo by port,https://example.org/p' 'r,Rails,Laid by Wafula,https://example.org/r'
-gives ".new == 2 and $again == [\"q\"]" publish list.csv
+gives ".new == 1 and $(holds '"like_erased"')" publish list.csv
+
+# Erased texts wait too.
 table 'r,Rails,Laid by hand,https://example.org/r'
-gives '.changed == 1 and .loosened == null' publish list.csv --erase-older
+gives '.changed == 1 and .loosened == 0' publish list.csv --erase-older
 table 'r,Rails,Laid by Wafula,https://example.org/r'
-exits 0 publish list.csv
-says 'erased listings or texts public again r If'
+gives '.changed == 0 and .questions[0].reason == "erased"' publish list.csv
 
 # An omitted column leaves the edits of rows that return after being withdrawn, held or missing.
 staff() { printf '%s\n' 'ID,Title,Contact name,Contact email,Confidential?' 1,Inns,Desk,,no "$@" >list.csv; }

@@ -21,28 +21,36 @@ has a 1 || fail "the host lacks the withdrawal"
 on ngo source --json
 reports '.limit == 20 and .sources[0].listings == 1'
 
+# reviewed ARGUMENT...: publish a source that the directory has lost.
+reviewed() {
+	exits 4 ngo publish "$@"
+	says 'keep the directory'
+	on ngo publish "$@" --dry-run
+	on ngo publish "$@" "$(grep -o -e '--reviewed=[0-9a-f]*' err)"
+}
+
 # Erased rows do not return after the store and decisions are lost, even if they are renumbered.
 printf 'ID,Title\n1,Tenants\n2,Farms\n' >land.csv
 on ngo publish land.csv --source land --prefix land- --accept-layout
 on ngo withdraw land-1 --erase
 on ngo withdraw "$(fedcat --dir "$(dir ngo)" export --format native | jq -r 'select(.listing.title.und == "Wells") | .id')" --erase
 rm -r "$(dir ngo)/store" "$(dir ngo)/decisions"
-on ngo publish water.csv --source water --accept-layout --json
+reviewed water.csv --source water --accept-layout --json
 reports '.new == 0 and .held == 1'
 printf 'ID,Title\n1,Farms\n2,Tenants\n' >land.csv
-on ngo publish land.csv --source land --prefix land- --accept-layout --json
+reviewed land.csv --source land --prefix land- --accept-layout --json
 reports '.new == 0 and .changed == 1 and .rejected == 1'
 
 # Listings with opaque ids are adopted again.
 printf 'Title,Description\nDams,Heights of dams\n' >dams.csv
 on ngo publish dams.csv --source dams --prefix '' --accept-layout
 rm -r "$(dir ngo)/store" "$(dir ngo)/decisions"
-on ngo publish dams.csv --source dams --accept-layout --json
+reviewed dams.csv --source dams --accept-layout --json
 reports '.new == 0 and .unchanged == 1'
 
 # The file of a source with an omitted column is refused without --source.
 printf 'ID,Title,Keeper\n1,Beehives,Ann\n' >bees.csv
-on ngo publish bees.csv --source bees --map Keeper=omit --accept-layout
+reviewed bees.csv --source bees --map Keeper=omit --accept-layout
 exits 4 ngo publish bees.csv --via "$a" --yes
 says 'add --source bees'
 

@@ -120,7 +120,7 @@ def test_downloads_end_at_once(site: InboxSite) -> None:
             assert status == 200 or ("well,depth" not in repr(page) and page.headers["Cache-Control"] == "no-store")
 
     def publish(status: int, **fields: Any) -> None:
-        site.publish([stored(site, "ending", ROWS, **fields)], "--yes")
+        site.publish([stored(site, "ending", ROWS, **fields)], "--yes", "--release", "ending")
         expect(status)
 
     publish(200)

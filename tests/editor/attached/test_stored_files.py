@@ -58,7 +58,7 @@ def upload(data: bytes, member: str = "") -> Page:
 
 def attach(name: str, *versions: bytes) -> None:
     for data in versions:
-        site.publish([listing(name, data)])
+        site.publish([listing(name, data)], "--release", name)
         assert upload(data).status == 200
 
 

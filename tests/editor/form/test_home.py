@@ -28,9 +28,9 @@ class Files(http.server.BaseHTTPRequestHandler):
         pass
 
 
-def publish(site: Site, datasets: list[dict[str, Any]]) -> None:
+def publish(site: Site, datasets: list[dict[str, Any]], *options: str) -> None:
     (site.work / "data.json").write_text(json.dumps({"@type": "dcat:Catalog", "dataset": datasets}))
-    site.fedcat("publish", site.work / "data.json")
+    site.fedcat("publish", site.work / "data.json", *options)
 
 
 def current(browser: Browser, url: str) -> Page:
@@ -146,7 +146,8 @@ def check_advice(site: Site, amina: Browser) -> None:
     overdue = show(amina, "#overdue")
     assert "28 datasets" in overdue.text, overdue
     assert "Rain 01" not in overdue.text and "Drizzle" in current(amina, "/advice?indicator=keywords").text, overdue
-    publish(site, [{"identifier": "rain-00", "title": "Back", "accrualPeriodicity": "R/P1M", "modified": "2020-01-01"}])
+    publish(site, [{"identifier": "rain-00", "title": "Back", "accrualPeriodicity": "R/P1M", "modified": "2020-01-01"}],
+            "--release", "rain-00")
     assert (overdue := show(amina, "#overdue")).link("Back") and "29 datasets" in overdue.text
 
 

@@ -151,7 +151,8 @@ def access_request(site: Node, _: Browser) -> None:
 
 def harvest(site: Node, _: Browser) -> None:
     (site.work / "portal" / "list.csv").write_bytes(site.table("Harvested"))
-    site.fedcat("publish", site.portal + "/list.csv", "--private-addresses=yes", "--rate", "6000")
+    # The download is cached, although the id belongs to the uploaded source.
+    site.fedcat("publish", site.portal + "/list.csv", "--private-addresses=yes", "--rate", "6000", status=5)
 
 
 def link_check(site: Node, _: Browser) -> None:

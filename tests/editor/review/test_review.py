@@ -69,7 +69,8 @@ def test_changes(site: Site, eve: Browser, ann: Browser) -> None:
     assert refused.status == 422, refused
     assert refused.form("Publish").fields["number"] == "3"
 
-    site.publish([{"identifier": "rain", "title": "Changed meanwhile"}])
+    site.publish([{"id": "rain", "listing": {"identifier": ["rain"], "title": {"und": "Changed meanwhile"}}}],
+                 "--release", "rain")
     again = finish(refused.submit("Publish", {"number": "2"}))
     assert "Review it again" in again.text and "Changed here and in the source" in again.text, again
     assert "Changed meanwhile" in ann.get(draft + "/preview", {"id": "rain"}).text

@@ -116,7 +116,7 @@ def test_editor(site: Site) -> None:
 def test_choices(site: Site) -> None:
     propose(site)
     publish(site, "a,Stolen k,Kale l,Leeks")
-    publish(site, "b,Stolen l,Lentils")
+    publish(site, "b,Stolen l,Lentils", "--release", "b")
     adopt(site)
     publish(site, "a,Almonds")
     site.fedcat("revoked", "k", "--sign", site.json("revoked")["digest"])

@@ -10,6 +10,7 @@
 
 #include "catalog/base/date.h"
 #include "catalog/base/map.h"
+#include "node/answer/via.h"
 #include "node/home/security_queue.h"
 #include "node/home/tokens.h"
 #include "tools/command/output.h"
@@ -40,6 +41,7 @@ static const char *may_words(unsigned may)
 {
 	return may == NODE_TOKENS_PUT        ? "put"
 	       : may == NODE_TOKENS_WITHDRAW ? "withdraw"
+	       : may == NODE_TOKENS_PREVIEW  ? "preview"
 					     : "put,withdraw";
 }
 
@@ -187,6 +189,8 @@ static int read_options(const struct tools_call *call, struct node_token *ret_to
 		token.may = NODE_TOKENS_PUT;
 	else if (may != NULL && strcmp(may, "withdraw") == 0)
 		token.may = NODE_TOKENS_WITHDRAW;
+	else if (may != NULL && strcmp(may, "preview") == 0)
+		token.may = NODE_TOKENS_PREVIEW;
 	if (prefix != NULL && strlen(prefix) >= sizeof token.prefix)
 		return tools_call_fail(call, TOOLS_EXIT_USAGE,
 				       "--prefix is too long (limit %d bytes)",
@@ -229,6 +233,11 @@ int tools_command_token_make(const struct tools_call *call)
 	struct node_error error;
 	int r, status = find_node(call, dir);
 
+	if (status == 0 && node_via_is_hosted(dir))
+		return tools_call_fail(call, TOOLS_EXIT_REFUSED,
+				       "this member publishes through a host, which accepts no "
+				       "tokens for it; use 'fedcat publish --via' and keep the "
+				       "directory between runs, or start fedcatd");
 	if (status == 0)
 		status = read_options(call, &token);
 	if (status != 0)

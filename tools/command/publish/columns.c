@@ -7,78 +7,14 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "catalog/base/one_of.h"
-#include "catalog/reader/core/target.h"
-#include "node/reader/read.h"
-
-/* Whether text is COLUMN=property; "" for the property forgets what was kept. */
-static int check(const struct tools_call *call, struct node_reader *reader, const char *text)
-{
-	const char *property = strrchr(text, '=');
-	struct node_error error;
-	bool is_known = false;
-	int r;
-
-	if (property == NULL || property == text)
-		return tools_call_fail(call, TOOLS_EXIT_USAGE,
-				       "--map \"%.100s\": expected COLUMN=property, such as "
-				       "\"Bezugsraum=spatial\"",
-				       text);
-	property++;
-	if (*property == '\0' || catalog_one_of_words(property, "none omit extra visibility") ||
-	    catalog_reader_target_is_classified(property))
-		return 0;
-	r = node_reader_read_knows(reader, property, &is_known, &error);
-	if (r != 0)
-		return tools_call_fail_code(call, r, &error);
-	if (is_known)
-		return 0;
-	return tools_call_fail(call, TOOLS_EXIT_USAGE,
-			       "--map: unknown property \"%.40s\"; see 'man fedcat-publish'",
-			       property);
-}
-
-int tools_columns_open(const struct tools_call *call, struct node_reader *reader,
-		       struct tools_columns *ret_columns)
-{
-	char dir[NODE_DATADIR_PATH_BYTES];
-	struct tools_columns columns = {0};
-	struct node_error error;
-	int status = tools_call_dir(call, dir), r;
-
-	if (status != 0)
-		return status;
-	r = node_columns_open(dir, call->given_count, &columns.all, &error);
-	if (r != 0)
-		return tools_call_fail_code(call, r, &error);
-	columns.kept_count = columns.all.count;
-	for (size_t i = 0; status == 0 && i < call->given_count; i++) {
-		const char *text = call->given[i].value;
-
-		if (strcmp(call->given[i].option->name, "answer") == 0 &&
-		    strncmp(text, "column:", strlen("column:")) == 0 && strchr(text, '=') != NULL &&
-		    !catalog_one_of_words(strrchr(text, '=') + 1, "decides include exclude"))
-			status = check(call, reader, text);
-		if (strcmp(call->given[i].option->name, "map") != 0)
-			continue;
-		status = check(call, reader, call->given[i].value);
-		columns.all.maps[columns.all.count++] = call->given[i].value;
-	}
-	if (status != 0)
-		tools_columns_close(&columns);
-	else
-		*ret_columns = columns;
-	return status;
-}
-
 /* Whether a later map is for the same column as map i. */
-static bool is_replaced(const struct tools_columns *columns, size_t i)
+static bool is_replaced(const struct node_columns *columns, size_t i)
 {
-	size_t len = (size_t)(strrchr(columns->all.maps[i], '=') - columns->all.maps[i]) + 1;
+	size_t len = (size_t)(strrchr(columns->maps[i], '=') - columns->maps[i]) + 1;
 
-	for (size_t k = i + 1; k < columns->all.count; k++)
-		if (strncmp(columns->all.maps[i], columns->all.maps[k], len) == 0 &&
-		    strchr(columns->all.maps[k] + len, '=') == NULL)
+	for (size_t k = i + 1; k < columns->count; k++)
+		if (strncmp(columns->maps[i], columns->maps[k], len) == 0 &&
+		    strchr(columns->maps[k] + len, '=') == NULL)
 			return true;
 	return false;
 }
@@ -108,17 +44,18 @@ static int write_in_place(const char *path, struct catalog_buffer *lines, struct
 		      : node_error_set(error, r, "cannot write %s: %s", path, node_error_words(r));
 }
 
-void tools_columns_keep(const struct tools_call *call, const struct tools_columns *columns)
+void tools_columns_keep(const struct tools_call *call, const struct node_columns *columns,
+			size_t kept_count)
 {
 	char dir[NODE_DATADIR_PATH_BYTES], path[NODE_DATADIR_PATH_BYTES];
 	struct catalog_buffer lines = {0};
 	struct node_error error = {.text = "out of memory"};
 	int r = 0;
 
-	if (columns->all.count == columns->kept_count || tools_call_dir(call, dir) != 0)
+	if (columns->count == kept_count || tools_call_dir(call, dir) != 0)
 		return;
-	for (size_t i = 0; r == 0 && i < columns->all.count; i++) {
-		const char *map = columns->all.maps[i];
+	for (size_t i = 0; r == 0 && i < columns->count; i++) {
+		const char *map = columns->maps[i];
 
 		if (is_replaced(columns, i) || map[strlen(map) - 1] == '=')
 			continue;
@@ -140,10 +77,4 @@ void tools_columns_keep(const struct tools_call *call, const struct tools_column
 				     "fedcat: cannot save the column mappings (%s); give --map "
 				     "again next time\n",
 				     error.text);
-}
-
-void tools_columns_close(struct tools_columns *columns)
-{
-	node_columns_close(&columns->all);
-	*columns = (struct tools_columns){0};
 }

@@ -28,9 +28,7 @@
 #include "tools/command/publish/harvest_check.h"
 #include "tools/command/publish/harvest_portals.h"
 #include "tools/command/publish/harvest_usage.h"
-#include "tools/command/publish/publish_doubt.h"
-#include "tools/command/publish/publish_layout.h"
-#include "tools/command/publish/publish_sources.h"
+#include "tools/command/publish/publish_options.h"
 #include "tools/command/table.h"
 #include "tools/harvest/fetch.h"
 #include "tools/harvest/plan.h"
@@ -104,6 +102,8 @@ static void forget_texts(struct catalog_value **answer)
 					       catalog_value_at(questions, i, NULL), "name"))));
 	catalog_map_value(answer, "questions", names);
 	catalog_value_free(questions);
+	if (*answer != NULL)
+		catalog_value_free(catalog_value_take(*answer, "changes"));
 }
 
 static int keep(const char *dir, const struct tools_plan_source *source, int64_t began_s,

@@ -3,8 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/base/map.h"
-#include "tools/command/call.h"
+#include "catalog/base/buffer.h"
 
 static const char *text_of(const struct catalog_value *notes, size_t i, const char *key)
 {
@@ -12,28 +11,6 @@ static const char *text_of(const struct catalog_value *notes, size_t i, const ch
 		catalog_value_text(catalog_value_get(catalog_value_at(notes, i, NULL), key));
 
 	return text != NULL ? text : "";
-}
-
-bool tools_notes_add(struct catalog_value *notes, const char *file,
-		     const struct catalog_reader_note *note)
-{
-	struct catalog_value *one;
-
-	for (size_t i = 0; i < catalog_value_count(notes); i++)
-		if (strcmp(text_of(notes, i, "file"), file) == 0 &&
-		    strcmp(text_of(notes, i, "kind"), note->kind) == 0 &&
-		    strcmp(text_of(notes, i, "name"), note->name) == 0 &&
-		    strcmp(text_of(notes, i, "text"), note->text) == 0)
-			return false;
-	one = catalog_value_new_map();
-	catalog_map_optional(&one, "file", file);
-	catalog_map_optional(&one, "kind", note->kind);
-	catalog_map_optional(&one, "name", note->name);
-	catalog_map_optional(&one, "code", note->code);
-	catalog_map_optional(&one, "text", note->text);
-	if (one != NULL)
-		(void)catalog_value_append(notes, one); /* it is only told */
-	return true;
 }
 
 static bool says_the_same(const struct catalog_value *notes, size_t a, size_t b)

@@ -1,188 +1,116 @@
-/* tools/command/publish/publish.c - a run of publishing: files are read record by record, listings go to
- * the node as they come, and a report says what became of each.
+/* tools/command/publish/publish.c - `fedcat publish`: fetches the input, makes a run
+ * (node/source/run/run.c), prints its report, and chooses the exit status.
  *
  * --strict rehearses first: the same run, dry, so that the node's own judgement is in it, and the
- * real run begins only when no record was bad.  Not one run that is undone: what is in the log and
- * signed stays there.
+ * real run begins only when no record was bad and no question is open, because signed entries
+ * cannot be undone.
  *
  * --withdraw-missing rehearses, too, if a source is paged: the missing listings are then confirmed
  * at the source while no run is open, which would keep other publishers waiting.
  */
 #include "tools/command/publish/publish.h"
 
-#include <assert.h>
 #include <errno.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "catalog/base/map.h"
-#include "catalog/model/id.h"
-#include "catalog/format/spool/queue.h"
 #include "catalog/base/value_get.h"
-#include "node/home/keyfile.h"
-#include "node/answer/control.h"
-#include "tools/command/publish/columns.h"
+#include "node/source/run/report.h"
+#include "node/source/run/run.h"
 #include "tools/command/interrupt.h"
+#include "tools/command/missing_file.h"
 #include "tools/command/output.h"
+#include "tools/command/publish/columns.h"
 #include "tools/command/publish/publish_confirm.h"
-#include "tools/command/publish/publish_doubt.h"
+#include "tools/command/publish/publish_findings.h"
 #include "tools/command/publish/publish_layout.h"
 #include "tools/command/publish/publish_options.h"
 #include "tools/command/publish/publish_page.h"
-#include "tools/command/publish/publish_read.h"
 #include "tools/command/publish/publish_report.h"
-#include "tools/command/publish/publish_sources.h"
-#include "tools/command/publish/publish_tally.h"
 #include "tools/command/publish/publish_witness.h"
 #include "tools/command/publish/source_answers.h"
-#include "tools/command/publish/survey.h"
+#include "tools/command/publish/source_options.h"
 #include "tools/command/publish/via.h"
 #include "tools/command/signing.h"
 
-#define HIDE_AT_ONCE 1000 /* ids */
+_Static_assert(TOOLS_MISSING_FILE_BYTES <= NODE_ERROR_BYTES, "the hook's buffer must fit");
 
-/* --- what is not public any more ------------------------------------------------------------ */
-
-/* Tell the node of ids that the source hides for this reason, a number as in run->hidden; takes
- * ids. */
-static int hide(struct tools_publish_run *run, uint64_t reason, struct catalog_value *ids)
+static const struct tools_call *call_of(const struct node_run *run)
 {
-	const char *name = catalog_reader_hidden_name((enum catalog_reader_hidden)(reason % STAYS));
-	struct catalog_value *request = tools_call_request("publish-hide"), *answer = NULL;
-	const struct catalog_value *listed;
-	int r;
-
-	catalog_map_value(&request, "ids", ids);
-	catalog_map_optional(&request, "reason", name);
-	if (reason >= STAYS)
-		catalog_map_bool(&request, "keep", true);
-	r = node_client_call(run->client, request, &answer, &run->error);
-	listed = catalog_value_get(answer, "listed");
-	for (size_t i = 0; i < catalog_value_count(listed); i++) {
-		const char *id = catalog_value_text(catalog_value_at(listed, i, NULL));
-
-		if (reason >= STAYS)
-			tools_publish_tally_stays(&run->tally, id, name);
-		else
-			tools_publish_tally_withdrawn(&run->tally, id, name);
-	}
-	catalog_value_free(answer);
-	return r;
+	return ((const struct tools_publish_run *)run->arg)->call;
 }
 
-/* Have what was published before and is not public any more withdrawn.  An id that a public record
- * has, too (a draft that began as its copy), stays that one's.  Returns 0, or the node's error. */
-static int hide_all(struct tools_publish_run *run)
+/* --- hooks ------------------------------------------------------------------------------------ */
+
+static int ask(struct node_run *run, struct catalog_value *request,
+	       struct catalog_value **ret_answer)
 {
-	struct catalog_value *ids[2 * STAYS] = {NULL};
-	char room[CATALOG_ID_BYTES_MAX + 1];
-	uint64_t reason;
-	const char *id;
-	int r = catalog_reader_queue_finish(run->hidden);
-
-	while (r == 0 && (r = catalog_reader_queue_next(run->hidden, &reason, &id)) == 0) {
-		bool is_public = false;
-
-		if (reason >= MATCHED)
-			reason -= MATCHED;
-		else
-			run->error_code = node_reader_read_has(run->sources->reader, id, &is_public,
-							       &run->error);
-		assert(reason < sizeof ids / sizeof *ids);
-		if (run->error_code != 0) { /* the node is well, so the run can be ended */
-			run->ending =
-				run->error_code == -EINTR ? ENDING_INTERRUPTED : ENDING_BAD_FILE;
-			break;
-		}
-		if (is_public)
-			continue;
-		if (ids[reason] == NULL)
-			ids[reason] = catalog_value_new_list();
-		r = ids[reason] == NULL ? -ENOMEM
-					: catalog_value_append(ids[reason],
-							       catalog_value_new_string(
-								       tools_publish_read_id(run, id, room)));
-		if (r == 0 && catalog_value_count(ids[reason]) == HIDE_AT_ONCE) {
-			r = hide(run, reason, ids[reason]);
-			ids[reason] = NULL;
-		}
-	}
-	if (r == -ENOENT)
-		r = 0;
-	else if (r != 0 && run->error.text[0] == '\0')
-		(void)node_error_set(&run->error, r, "%s", node_error_words(r));
-	for (size_t i = 0; i < sizeof ids / sizeof *ids; i++) {
-		if (r == 0 && ids[i] != NULL)
-			r = hide(run, i, ids[i]);
-		else
-			catalog_value_free(ids[i]);
-	}
-	return r;
+	if (strcmp(catalog_value_get_text(request, "op"), "publish-begin") == 0)
+		return tools_signing_ask(call_of(run), run->client, request, ret_answer);
+	return tools_call_ask(call_of(run), run->client, request, ret_answer);
 }
+
+static const char *explain_absent(const char *path, char ret_words[NODE_ERROR_BYTES])
+{
+	return tools_missing_file_words(path, ret_words);
+}
+
+/* A catalog_reader_progress. */
+static void on_progress(void *arg, uint64_t done_bytes, uint64_t total_bytes)
+{
+	struct node_run *run = arg;
+	struct tools_publish_run *command = run->arg;
+	char count[TOOLS_OUTPUT_TEXT_BYTES], words[TOOLS_OUTPUT_TEXT_BYTES + 40];
+
+	(void)total_bytes; /* of this file: known already */
+	tools_output_count(run->tally.read, count);
+	(void)snprintf(words, sizeof words, "%s listing%s %s", count,
+		       run->tally.read == 1 ? "" : "s", run->is_dry ? "checked" : "published");
+	tools_progress_update(&command->progress, run->bytes_before + done_bytes, run->bytes_total,
+			      words, tools_progress_now_ms());
+}
+
+static void before_files(struct node_run *run)
+{
+	struct tools_publish_run *command = run->arg;
+
+	tools_publish_sources_note(&command->sources, &run->tally);
+	tools_progress_init(&command->progress, &command->call->err, tools_progress_now_ms());
+}
+
+static void after_files(struct node_run *run)
+{
+	struct tools_publish_run *command = run->arg;
+
+	tools_publish_sources_add_unread(&command->sources, run);
+	tools_progress_clear(&command->progress);
+}
+
+/* --- exit statuses ---------------------------------------------------------------------------- */
 
 /* Say that nothing was withdrawn of what is missing, and why.  Returns the exit status. */
-static int explain_missing(const struct tools_publish_run *run, uint64_t missing, const char *why)
+static int explain_missing(const struct node_run *run, uint64_t missing, const char *why)
 {
 	char count[TOOLS_OUTPUT_TEXT_BYTES];
 
 	tools_output_count(missing, count);
 	return tools_call_fail(
-		run->call, TOOLS_EXIT_REFUSED,
+		call_of(run), TOOLS_EXIT_REFUSED,
 		"%s listing%s missing from the source, but nothing was withdrawn%s: %s", count,
 		missing == 1 ? " is" : "s are",
 		run->is_dry ? "" : " (new and changed listings were published)", why);
 }
 
-/* Whether the node ended the run before it was through; what it refuses at the end is kept. */
-static bool is_cut_short(const struct tools_publish_run *run)
-{
-	return run->ending == ENDING_NODE && run->error_code != -EPERM;
-}
-
-/* --- a run --------------------------------------------------------------------------------- */
-
-static int begin(struct tools_publish_run *run, char ret_member[CATALOG_MEMBER_NAME_BYTES_MAX + 1])
-{
-	struct catalog_value *request = tools_call_request("publish-begin"), *answer = NULL;
-	int status;
-
-	catalog_map_bool(&request, "withdraw_missing", run->options.withdraws);
-	if (run->options.withdraw_most != NODE_CONTROL_MISSING_PERCENT) /* older nodes have that */
-		catalog_map_count(&request, "withdraw_percent", run->options.withdraw_most);
-	if (run->options.erases_older) /* older nodes refuse the parameter */
-		catalog_map_bool(&request, "erase_older", true);
-	if (getenv(TOOLS_PUBLISH_SAVED_VARIABLE) != NULL) /* the harvester sets it */
-		catalog_map_value(&request, "publication",
-				  catalog_map_of("by", catalog_value_new_string("harvest")));
-	catalog_map_optional(&request, "absent_terms", tools_call_option(run->call, "absent-terms"));
-	catalog_map_bool(&request, "yes", run->options.yes);
-	catalog_map_bool(&request, "dry", run->is_dry);
-	if (run->named != NULL)
-		catalog_map_value(&request, "source", catalog_value_clone(run->named->changes));
-	else if (run->options.prefix[0] != '\0')
-		catalog_map_optional(&request, "prefix", run->options.prefix);
-	status = tools_signing_ask(run->call, run->client, request, &answer);
-	if (status == 0)
-		(void)snprintf(ret_member, CATALOG_MEMBER_NAME_BYTES_MAX + 1, "%s",
-			       catalog_value_text(catalog_value_get(answer, "member")));
-	run->node_asks = catalog_value_get_bool(answer, "asks");
-	catalog_value_free(answer);
-	return status;
-}
-
 /* The node failed or went away: say how much of what was read it has acknowledged as kept.  Returns
  * the exit status. */
-static int explain_node(struct tools_publish_run *run)
+static int explain_node(struct node_run *run)
 {
 	char kept[TOOLS_OUTPUT_TEXT_BYTES], read[TOOLS_OUTPUT_TEXT_BYTES];
 	struct node_error error;
 
-	if (node_error_is(&run->error, NODE_ERROR_NEEDS_YES))
-		(void)node_error_advise(&run->error, run->error_code, "%s %s",
-					tools_publish_doubt_confirmation(), run->error.subject);
-	if (!is_cut_short(run) || run->is_dry)
-		return tools_call_fail_code(run->call, run->error_code, &run->error);
+	if (!node_run_report_is_cut_short(run) || run->is_dry)
+		return tools_call_fail_code(call_of(run), run->error_code, &run->error);
 	tools_output_count(node_client_counts(run->client)->kept, kept);
 	tools_output_count(run->tally.read, read);
 	(void)node_error_set(&error, run->error_code,
@@ -190,11 +118,11 @@ static int explain_node(struct tools_publish_run *run)
 			     "signed%s; repeat the command to publish the rest",
 			     run->error.text, read, kept,
 			     run->options.withdraws ? ", and nothing was withdrawn" : "");
-	return tools_call_fail_code(run->call, run->error_code, &error);
+	return tools_call_fail_code(call_of(run), run->error_code, &error);
 }
 
 /* Say how a run that did not come to its end went.  Returns the exit status. */
-static int explain(struct tools_publish_run *run, bool was_ended)
+static int explain(struct node_run *run, bool was_ended)
 {
 	const char *kept = run->is_dry || run->tally.read == 0 ? "nothing was changed"
 			   : !was_ended ? "the completed batches were published; repeat the "
@@ -206,182 +134,34 @@ static int explain(struct tools_publish_run *run, bool was_ended)
 				     "the command to publish the rest";
 
 	switch (run->ending) {
-	case ENDING_WHOLE: return TOOLS_EXIT_OK;
-	case ENDING_BAD_RECORD:
-		return tools_call_fail(run->call, TOOLS_EXIT_REJECTED,
+	case NODE_RUN_WHOLE: return TOOLS_EXIT_OK;
+	case NODE_RUN_BAD_RECORD:
+		return tools_call_fail(call_of(run), TOOLS_EXIT_REJECTED,
 				       "a record was rejected and --strict is set, so nothing was "
 				       "published; correct the record, or omit --strict");
-	case ENDING_INTERRUPTED:
-		return tools_call_fail(run->call, TOOLS_EXIT_INTERRUPTED, "interrupted: %s", kept);
-	case ENDING_BAD_FILE: {
+	case NODE_RUN_INTERRUPTED:
+		return tools_call_fail(call_of(run), TOOLS_EXIT_INTERRUPTED, "interrupted: %s",
+				       kept);
+	case NODE_RUN_BAD_FILE: {
 		struct node_error error;
 
 		(void)node_error_set(&error, run->error_code, "%.400s; %s", run->error.text, kept);
-		return tools_call_fail_code(run->call, run->error_code, &error);
+		return tools_call_fail_code(call_of(run), run->error_code, &error);
 	}
-	case ENDING_NODE: return explain_node(run);
+	case NODE_RUN_NODE: return explain_node(run);
 	}
 	return TOOLS_EXIT_FAILED;
 }
 
-/* End the run as its reading ended, or give it up; why is as tools_publish_doubt_find() has it.
- * Returns 0, or the node's error. */
-static int end(struct tools_publish_run *run, const char *why, struct catalog_value **ret_answer)
-{
-	bool keeps = run->options.withdraws &&
-		     (run->ending != ENDING_WHOLE || why[0] != '\0' || run->is_rehearsal);
-	struct catalog_value *request = tools_call_request(
-		run->ending == ENDING_BAD_RECORD ? "publish-abort" : "publish-end");
-	bool refuses = strcmp(run->options.missing, "refuse") == 0;
-	const char *purpose;
-	int r;
-
-	if (keeps && run->ending != ENDING_BAD_RECORD)
-		catalog_map_bool(&request, "keep_missing", true);
-	else if (run->ending != ENDING_BAD_RECORD && (run->node_asks || refuses))
-		catalog_map_text(&request, "missing", refuses ? "refuse" : "ask");
-	r = node_client_call(run->client, request, ret_answer, &run->error);
-	if (r != 0 || catalog_value_get(*ret_answer, "refusal") == NULL)
-		return r;
-	catalog_value_free(catalog_value_take(*ret_answer, "missing_ids")); /* none was withdrawn */
-	purpose = catalog_value_get_text(*ret_answer, "purpose");
-	r = node_error_set(&run->error, -EPERM, "%s",
-			   catalog_value_get_text(*ret_answer, "refusal"));
-	r = node_error_advise(&run->error, r, "add --yes %s", purpose);
-	return node_error_classify(&run->error, r, NODE_ERROR_NEEDS_YES, purpose);
-}
-
-/* Take down which listings no file has: the first of them, as the node tells them. */
-static void note_missing(struct tools_publish_run *run, const struct catalog_value *answer)
-{
-	const struct catalog_value *ids = catalog_value_get(answer, "missing_ids");
-	bool is_withdrawn = catalog_value_get_count(answer, "missing") == 0;
-
-	for (size_t i = 0; i < catalog_value_count(ids); i++)
-		tools_publish_tally_missing(&run->tally,
-					    catalog_value_text(catalog_value_at(ids, i, NULL)),
-					    is_withdrawn);
-}
-
-/* Read the files in a run of the node's, and end it as its reading ended: *ret_ended is whether it
- * was ended and not given up, and ret_why the doubt that kept what is missing.  *ret_report is the
- * caller's.  Returns 0, or an exit status if the run could not begin. */
-static int publish(struct tools_publish_run *run, struct catalog_reader_options *options,
-		   struct catalog_value **ret_report, bool *ret_ended,
-		   char ret_why[NODE_ERROR_BYTES])
-{
-	char member[CATALOG_MEMBER_NAME_BYTES_MAX + 1] = "";
-	struct catalog_value *answer = NULL;
-	struct tools_publish_tally judged;
-	bool is_answered = run->options.yes || run->options.missing[0] != '\0';
-	uint64_t missing;
-	int r = 0, status;
-
-	status = begin(run, member);
-	if (status != 0)
-		return status;
-	tools_publish_read_all(run, options);
-	tools_publish_doubt_note(&run->tally, &run->extent);
-	judged = run->tally;
-	if (tools_publish_confirm_lifts_doubt(run))
-		judged.doubt = NULL;
-	tools_publish_doubt_find(&judged, &run->extent, is_answered, ret_why);
-	if (ret_why[0] == '\0' && run->is_unconfirmed)
-		(void)snprintf(
-			ret_why, NODE_ERROR_BYTES,
-			"their removal from the source was not confirmed; repeat the command");
-	if (run->ending == ENDING_WHOLE && run->tally.broken == NULL)
-		r = hide_all(run);
-	tools_publish_tally_note_staying(&run->tally);
-	if (run->named == NULL && run->tally.has_own_table && !run->is_rehearsal && !run->call->json)
-		tools_terminal_say(&run->call->err,
-				   "Warning: without --source NAME, all columns of a table become public, "
-				   "including names of people, and nothing is asked about access.");
-	if (r == 0 && run->ending != ENDING_NODE)
-		r = end(run, ret_why, &answer);
-	note_missing(run, answer);
-	if (run->is_rehearsal && answer != NULL)
-		run->missing_ids = catalog_value_take(answer, "missing_ids");
-	if (r != 0) {
-		run->ending = ENDING_NODE;
-		run->error_code = r;
-	}
-	*ret_ended = r == 0 && run->ending != ENDING_NODE && run->ending != ENDING_BAD_RECORD;
-	*ret_report = tools_publish_report_make(&(struct tools_publish_report){
-		.member = member,
-		.is_dry = run->is_dry,
-		.erases_older = run->options.erases_older,
-		.is_complete = *ret_ended && run->ending == ENDING_WHOLE && run->extent.is_whole &&
-			       run->tally.broken == NULL && run->tally.doubt == NULL,
-		.is_cut_short = is_cut_short(run),
-		.tally = &run->tally,
-		.counts = node_client_counts(run->client),
-		.answer = *ret_ended ? answer : NULL});
-	catalog_map_optional(ret_report, "warning",
-			     catalog_value_text(catalog_value_get(answer, "warning")));
-	tools_publish_named_report(run, answer, ret_report);
-	/* No answer withdraws a listing after an input that is incomplete. */
-	missing = run->is_unconfirmed || tools_publish_doubt_kind(&judged, &run->extent, true)[0] != '\0' || !*ret_ended
-			  ? 0 : catalog_value_get_count(answer, "missing");
-	tools_publish_report_add_questions(ret_report, catalog_value_get(answer, "questions"),
-					   missing + catalog_value_get_count(answer, "refused"));
-	catalog_value_free(answer);
-	return 0;
-}
-
-static int show(const struct tools_publish_run *run, const struct catalog_value *report)
-{
-	if (run->call->json)
-		return tools_call_print_json(run->call, report);
-	if (report == NULL)
-		return tools_call_fail(run->call, TOOLS_EXIT_FAILED, "out of memory");
-	tools_publish_report_show(&run->call->out, report);
-	tools_via_show(&run->call->out, report);
-	return 0;
-}
-
-/* Make what a run gathers in, and end it.  Returns 0, or why not, with run->error. */
-static int open_run(struct tools_publish_run *run)
-{
-	int r = 0;
-
-	if (run->options.report != NULL)
-		r = tools_publish_findings_sheet(run->options.report, &run->sheet, &run->error);
-	if (r != 0)
-		return r;
-	run->error = (struct node_error){.text = "out of memory"};
-	r = tools_publish_tally_init(&run->tally, run->options.rejections_max, run->sheet);
-	if (r == 0)
-		r = catalog_reader_queue_new(NULL, &run->hidden);
-	if (r == 0)
-		r = node_reader_read_begin(run->sources->reader, &run->error);
-	run->bytes_before = run->bytes_total = 0;
-	run->ending = ENDING_WHOLE;
-	return r;
-}
-
-/* Returns 0 or an exit status. */
-static int close_run(struct tools_publish_run *run)
-{
-	struct node_error error;
-	int r = tools_sheet_close(run->sheet, run->ending != ENDING_NODE, &error);
-
-	run->sheet = NULL;
-	tools_publish_tally_close(&run->tally);
-	catalog_reader_queue_free(run->hidden);
-	run->hidden = NULL;
-	return r == 0 ? 0 : tools_call_fail_code(run->call, r, &error);
-}
-
 /* Say what is not right after a run whose report was shown.  Returns the exit status. */
-static int conclude(struct tools_publish_run *run, bool was_ended, uint64_t missing, const char *why)
+static int conclude(struct node_run *run, bool was_ended, uint64_t missing, const char *why)
 {
 	int status = explain(run, was_ended);
 
 	if (status != 0)
 		return status;
 	if (run->tally.broken != NULL)
-		return tools_call_fail(run->call, TOOLS_EXIT_FAILED,
+		return tools_call_fail(call_of(run), TOOLS_EXIT_FAILED,
 				       "%.400s; the harvest is partial%s%.100s, and nothing was "
 				       "withdrawn; repeat the command to resume it",
 				       run->tally.broken, run->tally.doubt != NULL ? ": " : "",
@@ -390,177 +170,234 @@ static int conclude(struct tools_publish_run *run, bool was_ended, uint64_t miss
 		return explain_missing(run, missing, why);
 	if (run->tally.doubt != NULL)
 		return tools_call_fail(
-			run->call, run->options.withdraws ? TOOLS_EXIT_REFUSED : TOOLS_EXIT_FAILED,
+			call_of(run),
+			run->options.withdraws ? TOOLS_EXIT_REFUSED : TOOLS_EXIT_FAILED,
 			"the harvest is partial: %.400s; repeat the command, and if the result is "
 			"the same, use another API or an export of the portal",
 			run->tally.doubt);
-	if (tools_publish_tally_all_rejected(&run->tally))
-		return tools_call_fail(run->call, TOOLS_EXIT_REJECTED,
+	if (node_run_tally_all_rejected(&run->tally))
+		return tools_call_fail(call_of(run), TOOLS_EXIT_REJECTED,
 				       "all records were rejected, so nothing was published; see "
 				       "the report for the reasons");
-	return run->named != NULL ? tools_publish_named_conclude(run) : 0;
-}
-
-/* One run from begin to report.  Returns an exit status. */
-static int run_once(struct tools_publish_run *run, struct catalog_reader_options *options, bool shows)
-{
-	struct catalog_value *report = NULL;
-	char why[NODE_ERROR_BYTES];
-	uint64_t missing;
-	bool ended = false;
-	int status, closed, witnessed = 0, unsent = 0;
-
-	status = open_run(run);
-	if (status != 0) {
-		(void)close_run(run);
-		return tools_call_fail_code(run->call, status, &run->error);
-	}
-	run->error.text[0] = '\0';
-	status = publish(run, options, &report, &ended, why);
-	if (status == 0 && ended && run->options.witnesses > 0 && !run->is_dry)
-		witnessed = tools_publish_witness_find(run->call, run->client,
-						       run->options.witnesses, &report);
-	if (status == 0 && ended && !run->is_dry)
-		report = tools_publish_page_add(run->client, report);
-	if (status == 0 && (unsent = tools_via_send(run->via, &report)) != 0) {
-		catalog_map_bool(&report, "complete", false);
-		catalog_value_free(catalog_value_take(report, "live")); /* they are not public */
-	}
-	if (status == 0 && run->named != NULL && !run->is_dry && !is_cut_short(run))
-		tools_publish_named_save(run, report);
-	missing = catalog_value_get_count(report, "missing");
-	/* A file that could not even be begun needs no table of noughts. */
-	if (status == 0 && (shows || run->ending == ENDING_BAD_RECORD) &&
-	    (run->call->json || run->tally.read > 0 || run->ending == ENDING_WHOLE))
-		status = show(run, report);
-	if (status == 0 && unsent != 0) {
-		status = tools_via_fail(run->via, unsent);
-		run->ending = ENDING_INTERRUPTED; /* keep the pages for the next attempt */
-	}
-	if (status == 0)
-		status = conclude(run, ended, missing, why);
-	if (status == 0)
-		status = witnessed;
-	catalog_value_free(run->questions);
-	run->questions = report != NULL ? catalog_value_take(report, "questions") : NULL;
-	catalog_value_free(report);
-	closed = close_run(run);
-	return status == 0 ? closed : status;
-}
-
-/* Find the missing listings in a dry run, and confirm at the paged sources that they are gone.
- * Problems of the sources are left for the real run to report.  Returns 0 or an exit status. */
-static int confirm_missing(struct tools_publish_run *run, struct tools_publish_sources *sources,
-			   struct catalog_reader_options *options)
-{
-	struct tools_publish_run dry = *run;
-	struct catalog_value *report = NULL;
-	char why[NODE_ERROR_BYTES] = "";
-	bool ended = false;
-	int status;
-
-	dry.is_dry = dry.is_rehearsal = true;
-	dry.options.report = NULL;
-	status = open_run(&dry);
-	status = status == 0 ? publish(&dry, options, &report, &ended, why)
-			     : tools_call_fail_code(run->call, status, &dry.error);
-	(void)close_run(&dry); /* it has no report file that could fail */
-	run->is_unconfirmed = !ended || dry.ending != ENDING_WHOLE || why[0] != '\0';
-	if (status == 0 && !run->is_unconfirmed && catalog_value_count(dry.missing_ids) > 0)
-		status = tools_publish_confirm_missing(run, sources,
-						       catalog_value_get_text(report, "member"),
-						       dry.missing_ids);
-	catalog_value_free(dry.missing_ids);
-	catalog_value_free(report);
-	return status;
-}
-
-/* Run once, or, with --strict, twice.  Returns an exit status. */
-static int run_all(struct tools_publish_run *run, struct catalog_reader_options *options, bool is_dry)
-{
-	int status = 0;
-
-	if (run->options.is_strict) {
-		run->is_dry = true;
-		status = run_once(run, options, is_dry);
-	}
-	if (status == 0 && !(run->options.is_strict && is_dry)) {
-		run->is_dry = is_dry;
-		status = run_once(run, options, true);
-	}
-	return status;
+	return node_run_check_columns(run) == 0
+		       ? 0
+		       : tools_call_fail(call_of(run), TOOLS_EXIT_FAILED, "%s", run->error.text);
 }
 
 /* Whether what was fetched has served: after a run that broke off the next goes on with it.  One
  * that the node refused, because too much was missing, say, asks the portal anew. */
-static bool has_served(const struct tools_publish_run *run)
+static bool has_served(const struct node_run *run)
 {
-	return run->client != NULL && run->ending != ENDING_INTERRUPTED &&
-	       (run->ending != ENDING_NODE || run->error_code == -EPERM);
+	return run->client != NULL && run->ending != NODE_RUN_INTERRUPTED &&
+	       (run->ending != NODE_RUN_NODE || run->error_code == -EPERM);
+}
+
+/* --- passes ----------------------------------------------------------------------------------- */
+
+static int show(const struct tools_call *call, const struct catalog_value *report)
+{
+	if (call->json)
+		return tools_call_print_json(call, report);
+	if (report == NULL)
+		return tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
+	tools_publish_report_show(&call->out, report);
+	tools_via_show(&call->out, report);
+	return 0;
+}
+
+/* Send and show the result of a pass.  Returns an exit status. */
+static int finish(struct tools_publish_run *command, struct node_run_result *result, bool shows)
+{
+	const struct tools_call *call = command->call;
+	struct node_run *run = &command->run;
+	bool is_open = run->options.is_strict &&
+		       catalog_value_count(catalog_value_get(result->report, "questions")) > 0;
+	int status = 0, witnessed = 0, unsent;
+
+	if (result->is_ended && command->witnesses > 0 && !run->is_dry)
+		witnessed = tools_publish_witness_find(call, run->client, command->witnesses,
+						       &result->report);
+	if (result->is_ended && !run->is_dry)
+		result->report = tools_publish_page_add(run->client, result->report);
+	if ((unsent = tools_via_send(command->via, &result->report)) != 0) {
+		catalog_map_bool(&result->report, "complete", false);
+		catalog_value_free(
+			catalog_value_take(result->report, "live")); /* they are not public */
+	}
+	if (run->settings != NULL && !run->is_dry && !node_run_report_is_cut_short(run))
+		node_run_report_save(run, result->report);
+	/* A file that could not even be begun needs no table of noughts. */
+	if ((shows || is_open || run->ending == NODE_RUN_BAD_RECORD) &&
+	    (call->json || run->tally.read > 0 || run->ending == NODE_RUN_WHOLE))
+		status = show(call, result->report);
+	if (status == 0 && unsent != 0) {
+		status = tools_via_fail(command->via, unsent);
+		run->ending = NODE_RUN_INTERRUPTED; /* keep the pages for the next attempt */
+	}
+	if (status == 0)
+		status = conclude(run, result->is_ended,
+				  catalog_value_get_count(result->report, "missing"), result->why);
+	if (status == 0 && is_open)
+		status = tools_call_fail(call, TOOLS_EXIT_REJECTED,
+					 "a question is open and --strict is set%s; answer it with "
+					 "--answer, or omit --strict",
+					 run->is_dry ? ", so nothing was published" : "");
+	return status != 0 ? status : witnessed;
+}
+
+/* One pass from begin to report.  Returns an exit status. */
+static int run_once(struct tools_publish_run *command, bool shows)
+{
+	const char *path = tools_call_option(command->call, "report");
+	struct node_run *run = &command->run;
+	struct node_run_result result = {0};
+	struct tools_sheet *sheet = NULL;
+	struct node_error error;
+	int r = path != NULL ? tools_publish_findings_sheet(path, &sheet, &error) : 0, status;
+
+	if (r != 0)
+		return tools_call_fail_code(command->call, r, &error);
+	run->sink = sheet != NULL ? tools_publish_findings_write : NULL;
+	run->sink_arg = sheet;
+	status = tools_source_options_fail(command->call, node_run_publish(run, &result),
+					   &run->error);
+	if (status == 0)
+		status = finish(command, &result, shows);
+	catalog_value_free(command->questions);
+	command->questions =
+		result.report != NULL ? catalog_value_take(result.report, "questions") : NULL;
+	catalog_value_free(result.report);
+	r = tools_sheet_close(sheet, run->ending != NODE_RUN_NODE, &error);
+	return status != 0 || r == 0 ? status : tools_call_fail_code(command->call, r, &error);
+}
+
+/* Find the missing listings in a dry run, and confirm at the paged sources that they are gone.
+ * Problems of the sources are left for the real run to report.  Returns 0 or an exit status. */
+static int confirm_missing(struct tools_publish_run *command)
+{
+	struct node_run *run = &command->run;
+	struct node_run_result result;
+	int status;
+
+	run->is_dry = run->is_rehearsal = true;
+	status = tools_source_options_fail(command->call, node_run_publish(run, &result),
+					   &run->error);
+	run->is_rehearsal = false;
+	run->is_unconfirmed =
+		!result.is_ended || run->ending != NODE_RUN_WHOLE || result.why[0] != '\0';
+	if (status == 0 && !run->is_unconfirmed && catalog_value_count(result.missing_ids) > 0)
+		status = tools_publish_confirm_missing(
+			command, catalog_value_get_text(result.report, "member"),
+			result.missing_ids);
+	catalog_value_free(result.missing_ids);
+	catalog_value_free(result.report);
+	if (status != 0) /* keep the pages for the next attempt */
+		run->ending = NODE_RUN_INTERRUPTED;
+	return status;
+}
+
+/* Run once, or, with --strict, twice.  Returns an exit status. */
+static int run_all(struct tools_publish_run *command)
+{
+	struct node_run *run = &command->run;
+	bool is_dry = run->is_dry;
+	int status = run->options.withdraws && tools_publish_confirm_is_needed(&command->sources)
+			     ? confirm_missing(command)
+			     : 0;
+
+	run->is_dry = true;
+	if (status == 0 && run->options.is_strict && !is_dry)
+		status = run_once(command, false);
+	run->is_dry = is_dry;
+	if (status == 0)
+		status = run_once(command, true);
+	if (status == 0 && !is_dry && run->is_unattended)
+		tools_columns_keep(command->call, &run->columns, run->saved_count);
+	return status;
+}
+
+/* Decide the source and its layout.  Returns 0 or an exit status. */
+static int prepare(struct tools_publish_run *command)
+{
+	const struct tools_call *call = command->call;
+	const char *fetched = command->sources.stored_mapping, *mapping;
+	struct node_run *run = &command->run;
+	int status;
+
+	run->options.nodes = tools_via_nodes(command->via);
+	status = tools_source_options_fail(call, node_run_prepare(run), &run->error);
+	if (status != 0 || run->options.source == NULL)
+		return status;
+	if (run->is_dry && catalog_value_get(run->settings, "rebuilt") != NULL)
+		tools_terminal_say(
+			&call->err,
+			"Source %s %s, so this run may replace edits. If its changes are correct, "
+			"repeat it with --reviewed=%s instead of --dry-run.",
+			run->options.source,
+			catalog_value_get_count(run->settings, "revision") > 0
+				? "was rebuilt"
+				: "is unknown in this directory",
+			catalog_value_get_text(run->settings, "rebuilt"));
+	mapping = catalog_value_get_text(catalog_value_get(run->settings, "layout"), "mapping");
+	if (tools_call_option(call, "mapping") == NULL && command->sources.harvest_count > 0 &&
+	    strcmp(mapping, fetched != NULL ? fetched : "") != 0)
+		return tools_call_fail(
+			call, TOOLS_EXIT_BUSY,
+			"the mapping of source %s was changed or unavailable during the download, "
+			"so nothing was published; repeat the command",
+			run->options.source);
+	return 0;
 }
 
 int tools_command_publish_run(const struct tools_call *call)
 {
-	bool is_dry = tools_call_option(call, "dry-run") != NULL;
-	struct catalog_reader_options options = {.format = CATALOG_READER_AUTO};
-	struct tools_publish_sources sources = {0};
-	struct tools_columns columns = {0};
-	struct tools_publish_input input = {0};
-	struct tools_publish_named named = {0};
-	struct tools_publish_run run = {.call = call, .sources = &sources, .input = &input};
+	const struct node_run_hooks hooks = {.is_interrupted = tools_interrupt_came,
+					     .ask = ask,
+					     .ask_rows = tools_publish_layout_ask_rows,
+					     .confirm = tools_publish_layout_confirm,
+					     .before_files = before_files,
+					     .after_files = after_files,
+					     .lifts_doubt = tools_publish_confirm_lifts_doubt,
+					     .explain_absent = explain_absent,
+					     .progress = call->json ? NULL : on_progress};
 	const struct node_reader_options limits = {.is_interrupted = tools_interrupt_came};
+	struct tools_publish_run command = {.call = call};
+	struct node_run *run = &command.run;
 	struct node_reader *reader = NULL;
 	int status;
 
-	status = tools_publish_options_read(call, &run.options, &options);
+	*run = (struct node_run){.input = &command.sources.input,
+				 .given = &command.given,
+				 .hooks = &hooks,
+				 .arg = &command};
+	status = tools_publish_options_read(&command);
 	if (status == 0 && node_reader_new(&limits, &reader) != 0)
 		status = tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
-	if (status != 0)
-		return status;
-	node_reader_prepare(reader);
-	status = tools_columns_open(call, reader, &columns);
-	options.maps = columns.all.maps;
-	options.map_count = columns.all.count;
+	if (status == 0) {
+		node_reader_prepare(reader);
+		run->input->reader = reader;
+		status = tools_source_options_fail(call, node_run_check(run), &run->error);
+	}
 	tools_interrupt_catch();
 	if (status == 0)
-		status = tools_publish_sources_open(call, reader, options.mapping, &sources);
-	if (status == 0 && (status = tools_via_open(call, &run.via, &run.client)) != 0)
-		run.ending = ENDING_INTERRUPTED;
-	if (status == 0 && run.via == NULL)
-		status = tools_call_open_to_publish(call, &run.client);
-	if (status == 0 && run.options.source != NULL && !is_dry)
-		status = tools_source_answers_move(call, run.client, run.options.source);
-	if (status == 0 && run.options.source != NULL) {
-		run.named = &named;
-		status = tools_publish_layout_decide(&run, &options);
-		if (status == 0)
-			status = tools_publish_named_use_mapping(&run, &options);
-	} else if (status == 0) {
-		status = tools_survey_check_plain(&run, &options, columns.kept_count);
-	}
-	if (status == 0)
-		status = tools_publish_read_check(&run, &options);
-	if (status != 0)
-		goto out;
-	if (run.options.withdraws && tools_publish_confirm_is_needed(&sources))
-		status = confirm_missing(&run, &sources, &options);
-	if (status == 0)
-		status = run_all(&run, &options, is_dry);
-	else /* keep the pages for the next attempt */
-		run.ending = ENDING_INTERRUPTED;
-	if (status == 0 && !is_dry && !named.has_layout)
-		tools_columns_keep(call, &columns);
-out:
-	if (input.file != NULL)
-		(void)fclose(input.file); /* it is discarded */
-	tools_publish_sources_close(&sources, has_served(&run));
-	tools_columns_close(&columns);
-	tools_publish_named_close(&named);
-	tools_via_free(run.via);
-	node_client_close(run.client);
+		status = tools_publish_sources_open(call, reader, run->reading.mapping,
+						    &command.sources);
+	if (status == 0 && (status = tools_via_open(call, &command.via, &run->client)) != 0)
+		run->ending = NODE_RUN_INTERRUPTED;
+	if (status == 0 && command.via == NULL)
+		status = tools_call_open_to_publish(call, &run->client);
+	if (status == 0 && (status = prepare(&command)) == 0)
+		status = run_all(&command);
+	tools_publish_sources_close(&command.sources, has_served(run));
+	node_run_close(run);
+	tools_via_free(command.via);
+	node_client_close(run->client);
 	node_reader_free(reader);
-	if (tools_call_option(call, "ask") != NULL && (status == 0 || status == TOOLS_EXIT_REFUSED))
-		status = tools_source_answers_ask(call, run.questions, tools_command_publish_run, status);
-	catalog_value_free(run.questions);
+	free(command.given.list);
+	if (tools_call_option(call, "ask") != NULL &&
+	    (status == 0 || status == TOOLS_EXIT_REFUSED || status == TOOLS_EXIT_REJECTED))
+		status = tools_source_answers_ask(call, command.questions,
+						  tools_command_publish_run, status);
+	catalog_value_free(command.questions);
 	return status;
 }

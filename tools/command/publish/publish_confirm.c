@@ -5,6 +5,7 @@
 
 #include "catalog/base/map.h"
 #include "node/answer/withdrawing.h"
+#include "node/source/run/record.h"
 
 _Static_assert(TOOLS_HARVEST_LOOKUPS_MAX < NODE_WITHDRAWING_NAMED_MAX,
 	       "a list of ids that is short enough for lookups must be complete");
@@ -23,19 +24,21 @@ bool tools_publish_confirm_is_needed(const struct tools_publish_sources *sources
 	return is_needed;
 }
 
-bool tools_publish_confirm_lifts_doubt(const struct tools_publish_run *run)
+bool tools_publish_confirm_lifts_doubt(const struct node_run *run)
 {
-	for (size_t i = 0; i < run->sources->harvest_count; i++)
-		if (run->is_rehearsal
-			    ? !tools_harvest_can_confirm(run->sources->harvests[i])
-			    : !tools_harvest_allows_withdrawals(run->sources->harvests[i]))
+	const struct tools_publish_sources *sources =
+		&((const struct tools_publish_run *)run->arg)->sources;
+
+	for (size_t i = 0; i < sources->harvest_count; i++)
+		if (run->is_rehearsal ? !tools_harvest_can_confirm(sources->harvests[i])
+				      : !tools_harvest_allows_withdrawals(sources->harvests[i]))
 			return false;
 	return true;
 }
 
 /* The identifier of a listing from which its local id was made, borrowed; NULL if there is none. */
-static const char *find_name(const struct tools_publish_run *run,
-			     const struct catalog_value *listing, const char *id)
+static const char *find_name(const struct node_run *run, const struct catalog_value *listing,
+			     const char *id)
 {
 	const struct catalog_value *names = catalog_value_get(listing, "identifier");
 	char made[CATALOG_ID_BYTES_MAX + 1], room[CATALOG_ID_BYTES_MAX + 1];
@@ -44,16 +47,17 @@ static const char *find_name(const struct tools_publish_run *run,
 		const char *name = catalog_value_text(catalog_value_at(names, i, NULL));
 
 		if (name != NULL && catalog_id_make(name, made) == 0 &&
-		    strcmp(tools_publish_read_id(run, made, room), id) == 0)
+		    strcmp(node_run_record_id(run, made, room), id) == 0)
 			return name;
 	}
 	return NULL;
 }
 
-int tools_publish_confirm_missing(const struct tools_publish_run *run,
-				  struct tools_publish_sources *sources, const char *member,
+int tools_publish_confirm_missing(struct tools_publish_run *command, const char *member,
 				  const struct catalog_value *ids)
 {
+	const struct node_run *run = &command->run;
+	struct tools_publish_sources *sources = &command->sources;
 	struct tools_harvest_missing missing[TOOLS_HARVEST_LOOKUPS_MAX];
 	struct catalog_value *shown[TOOLS_HARVEST_LOOKUPS_MAX] = {NULL};
 	size_t count = catalog_value_count(ids) <= TOOLS_HARVEST_LOOKUPS_MAX
@@ -79,9 +83,9 @@ int tools_publish_confirm_missing(const struct tools_publish_run *run,
 	for (size_t i = 0; i < count; i++)
 		catalog_value_free(shown[i]);
 	if (r == 0)
-		r = tools_publish_sources_list(run->call, sources);
+		r = tools_publish_sources_list(command->call, sources);
 	if (r == -EINTR)
-		return tools_call_fail(run->call, TOOLS_EXIT_INTERRUPTED,
+		return tools_call_fail(command->call, TOOLS_EXIT_INTERRUPTED,
 				       "interrupted: nothing was changed");
-	return r == 0 ? 0 : tools_call_fail(run->call, TOOLS_EXIT_FAILED, "out of memory");
+	return r == 0 ? 0 : tools_call_fail(command->call, TOOLS_EXIT_FAILED, "out of memory");
 }

@@ -1,8 +1,8 @@
 #include "tools/command/publish/publish_options.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
 #include "catalog/base/one_of.h"
 #include "catalog/model/id.h"
@@ -41,45 +41,30 @@ static int read_include(const struct tools_call *call, unsigned *ret_leave_out)
 	return 0;
 }
 
-/* Refuse the options whose effect only a source can remember. */
-static int check_without_source(const struct tools_call *call)
+int tools_publish_options_read(struct tools_publish_run *command)
 {
-	const char *mapping = tools_call_option(call, "mapping");
-	const char *option = tools_source_options_find(
-		call, "accept-layout reviewed public private default keep-edit current-rules");
-	struct node_question_answer answer;
-
-	if (option != NULL)
-		return tools_call_fail(call, TOOLS_EXIT_USAGE, "--%s needs --source NAME", option);
-	for (size_t i = 0; tools_source_options_answer(call, &i, &answer);)
-		if (strcmp(answer.answer, "accept") != 0)
-			return tools_call_fail(call, TOOLS_EXIT_USAGE,
-					       "the answer \"%.40s\" needs --source NAME",
-					       answer.answer);
-	if (mapping != NULL && mapping[0] == '\0')
-		return tools_call_fail(call, TOOLS_EXIT_USAGE, "--mapping '' needs --source NAME");
-	return 0;
-}
-
-int tools_publish_options_read(const struct tools_call *call,
-			       struct tools_publish_options *ret_options,
-			       struct catalog_reader_options *ret_reader)
-{
+	const struct tools_call *call = command->call;
+	const char *saved = getenv(TOOLS_PUBLISH_SAVED_VARIABLE),
+		   *advice = getenv(TOOLS_PUBLISH_CONFIRMATION_VARIABLE), *mapping, *option;
 	struct catalog_reader_options reader = {.format = CATALOG_READER_AUTO};
-	struct tools_publish_options options = {.report = tools_call_option(call, "report")};
-	const char *mapping = tools_call_option(call, "mapping");
+	struct node_run_options options = {.source = tools_call_option(call, "source"),
+					   .is_harvest = saved != NULL,
+					   .expects_source =
+						   saved != NULL && strcmp(saved, "1") == 0,
+					   .confirmation = advice != NULL ? advice : "add --yes"};
+	int status = tools_source_options_open(call, &command->run.error, &command->given);
 
-	options.source = tools_call_option(call, "source");
-	if (options.source == NULL && check_without_source(call) != 0)
-		return TOOLS_EXIT_USAGE;
+	if (status != 0)
+		return status;
+	if (options.source == NULL &&
+	    (option = node_run_given_find(&command->given,
+					  "accept-layout reviewed current-rules")) != NULL)
+		return tools_call_fail(call, TOOLS_EXIT_USAGE, "--%s needs --source NAME", option);
+	mapping = node_run_given_value(&command->given, "mapping");
 	options.is_strict = tools_call_option(call, "strict") != NULL;
 	options.withdraws = tools_call_option(call, "withdraw-missing") != NULL;
 	options.erases_older = tools_call_option(call, "erase-older") != NULL;
 	options.yes = tools_call_option(call, "yes") != NULL;
-	options.missing = tools_source_options_answer_to(call, NODE_QUESTION_MISSING, "");
-	if (strcmp(options.missing, "refuse") == 0 && !options.withdraws)
-		return tools_call_fail(call, TOOLS_EXIT_USAGE,
-				       "--answer missing:=refuse needs --withdraw-missing");
 	options.prefix =
 		tools_call_option(call, "prefix") != NULL ? tools_call_option(call, "prefix") : "";
 	if (options.prefix[0] != '\0' && (strlen(options.prefix) > CATALOG_PREFIX_BYTES_MAX ||
@@ -88,10 +73,11 @@ int tools_publish_options_read(const struct tools_call *call,
 				       "--prefix: expected at most %d bytes without white space, "
 				       "such as hospital-",
 				       CATALOG_PREFIX_BYTES_MAX);
-	if (read_include(call, &reader.leave_out) != 0 || tools_source_options_check(call) != 0)
+	if (read_include(call, &reader.leave_out) != 0)
 		return TOOLS_EXIT_USAGE;
 	reader.format_name = tools_call_option(call, "format");
-	reader.mapping_name = mapping != NULL && mapping[0] != '\0' ? mapping : NULL;
+	reader.mapping = mapping != NULL && mapping[0] != '\0' ? mapping : NULL;
+	reader.mapping_name = reader.mapping != NULL ? tools_call_option(call, "mapping") : NULL;
 	if (reader.mapping_name != NULL && reader.format_name != NULL &&
 	    !catalog_one_of_words(reader.format_name, "auto yaml"))
 		return tools_call_fail(
@@ -103,22 +89,17 @@ int tools_publish_options_read(const struct tools_call *call,
 	reader.date_order = tools_call_option(call, "date-order");
 	reader.base_url = tools_call_option(call, "base");
 	reader.explains = tools_call_option(call, "explain") != NULL;
-	if (tools_source_options_shape(call, &reader) != 0)
+	if (tools_source_options_shape(call, &command->given, &reader) != 0)
 		return TOOLS_EXIT_FAILED;
 	if (tools_call_number(call, "withdraw-most", 1, 100, NODE_CONTROL_MISSING_PERCENT,
 			      &options.withdraw_most) != 0 ||
 	    tools_call_number(call, "witnesses", 1, CATALOG_ATTEST_WITNESSES_MAX, 0,
-			      &options.witnesses) != 0 ||
+			      &command->witnesses) != 0 ||
 	    tools_call_number(call, "rejects", 0, REJECTS_MAX, REJECTS_STANDARD,
 			      &options.rejections_max) != 0)
 		return TOOLS_EXIT_USAGE;
-	if (strcmp(options.missing, "accept") == 0)
-		options.withdraw_most = 100;
-	if (reader.mapping_name != NULL && tools_source_options_mapping(call, &reader.mapping) != 0)
-		return TOOLS_EXIT_USAGE;
-	catalog_date_from_seconds((int64_t)time(NULL), options.today);
-	*ret_options = options;
-	reader.today = ret_options->today;
-	*ret_reader = reader;
+	command->run.options = options;
+	command->run.reading = reader;
+	command->run.is_dry = tools_call_option(call, "dry-run") != NULL;
 	return 0;
 }

@@ -1,30 +1,31 @@
-/* tools/command/publish/publish_options.h - parses the options of `fedcat publish`. */
+/* tools/command/publish/publish_options.h - the state of `fedcat publish`, and its options. */
 #ifndef TOOLS_COMMAND_PUBLISH_PUBLISH_OPTIONS_H
 #define TOOLS_COMMAND_PUBLISH_PUBLISH_OPTIONS_H
 
-#include <stdbool.h>
+#include "tools/command/progress.h"
+#include "tools/command/publish/publish_sources.h"
 
-#include "catalog/base/date.h"
-#include "catalog/reader/core/types.h"
-#include "tools/command/call.h"
+/* The harvester sets this environment variable: to 1 if an earlier run saved the source, otherwise
+ * to 0.  With 1, the run fails if the store lacks the source, instead of creating it with default
+ * settings. */
+#define TOOLS_PUBLISH_SAVED_VARIABLE "_FEDCAT_SOURCE_SAVED"
 
-/* Strings are borrowed from the call. */
-struct tools_publish_options {
-	bool is_strict, withdraws, erases_older, yes;
-	const char *source;  /* its name; NULL: none */
-	const char *missing; /* the answer to that question; "": none */
-	const char *prefix;  /* "": none */
-	const char *report;  /* the path of a spreadsheet; NULL: none */
-	unsigned long rejections_max;
-	unsigned long witnesses;     /* cosignatures to collect after publishing */
-	unsigned long withdraw_most; /* percent of the listings */
-	char today[CATALOG_DATE_BYTES_MAX + 1];
+/* It also sets this one, because a scheduled run has no options to add. */
+#define TOOLS_PUBLISH_CONFIRMATION_VARIABLE "_FEDCAT_CONFIRMATION"
+
+struct tools_publish_run {
+	struct node_run run; /* its arg is this structure */
+	const struct tools_call *call;
+	struct node_run_given given;
+	struct tools_publish_sources sources;
+	struct tools_via *via;           /* NULL: without a host */
+	unsigned long witnesses;         /* cosignatures to collect after publishing */
+	struct catalog_value *questions; /* of the last report, for --ask; or NULL */
+	struct tools_progress progress;
 };
 
-/* Parse the options.  ret_reader also borrows from ret_options.
- * Returns 0, or an exit status after reporting the error. */
-int tools_publish_options_read(const struct tools_call *call,
-			       struct tools_publish_options *ret_options,
-			       struct catalog_reader_options *ret_reader);
+/* Parse the options of command->call.  The caller frees command->given.list in any case.  Returns
+ * 0, or an exit status after reporting the error. */
+int tools_publish_options_read(struct tools_publish_run *command);
 
 #endif

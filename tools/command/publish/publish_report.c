@@ -9,11 +9,11 @@
 #include "catalog/base/value.h"
 #include "catalog/base/value_get.h"
 #include "catalog/format/input_counts.h"
-#include "node/source/layout.h"
-#include "node/source/question.h"
 #include "tools/command/call.h"
 #include "tools/command/output.h"
 #include "tools/command/publish/notes.h"
+#include "tools/command/publish/publish_changes.h"
+#include "tools/command/publish/publish_findings.h"
 #include "tools/command/publish/source_print.h"
 #include "tools/command/signing.h"
 #include "tools/command/terminal.h"
@@ -117,106 +117,6 @@ static void show_input_counts(const struct tools_terminal *t, const struct catal
 /* --- the report ------------------------------------------------------------------------------- */
 
 #define DECISIONS_SHOWN_MAX 20
-
-/* --- as JSON -------------------------------------------------------------------------------- */
-
-static struct catalog_value *left_out_kinds(const struct tools_publish_tally *tally)
-{
-	struct catalog_value *map = catalog_value_new_map();
-
-	for (size_t i = 1; i < CATALOG_READER_HIDDEN_COUNT; i++)
-		catalog_map_count(&map, catalog_reader_hidden_name((enum catalog_reader_hidden)i),
-				  tally->left_out[i] -
-					  (i == CATALOG_READER_PRIVATE ? tally->undecided : 0));
-	if (tally->undecided > 0)
-		catalog_map_count(&map, "undecided", tally->undecided);
-	return map;
-}
-
-/* What was left out, rejected and withdrawn, by kind. */
-static struct catalog_value *with_kinds(struct catalog_value *report,
-					const struct tools_publish_report *run)
-{
-	const struct catalog_value *withdrawn = catalog_value_get(run->answer, "withdrawn_as");
-
-	catalog_map_value(&report, "left_out_as", left_out_kinds(run->tally));
-	catalog_map_value(&report, "rejected_as",
-			  catalog_map_of("id_of_another_file",
-					 catalog_value_new_int((int64_t)run->tally->taken)));
-	if (withdrawn != NULL)
-		catalog_map_value(&report, "withdrawn_as", catalog_value_clone(withdrawn));
-	return report;
-}
-
-struct catalog_value *tools_publish_report_make(const struct tools_publish_report *run)
-{
-	const struct tools_publish_tally *tally = run->tally;
-	struct catalog_value *report = catalog_value_new_map();
-	uint64_t named = catalog_value_count(tally->rejections);
-
-	catalog_map_optional(&report, "member", run->member);
-	catalog_map_bool(&report, "dry_run", run->is_dry);
-	catalog_map_bool(&report, "complete", run->is_complete);
-	catalog_map_count(&report, "read", tally->read);
-	if (run->is_cut_short) { /* what else it answered may be lost with it */
-		catalog_map_count(&report, "kept", run->counts->kept);
-	} else {
-		catalog_map_count(&report, "new", run->counts->created);
-		catalog_map_count(&report, "changed", run->counts->changed);
-		catalog_map_count(&report, "unchanged", run->counts->unchanged + tally->repeats);
-		if (run->erases_older)
-			catalog_map_count(&report, "erased_older", run->counts->erased_older);
-	}
-	catalog_map_count(&report, "repaired", tally->repaired);
-	catalog_map_count(&report, "dropped", tally->dropped);
-	catalog_map_count(&report, "without_link", tally->without_link);
-	catalog_map_count(&report, "rejected", tally->rejected);
-	catalog_map_count(&report, "left_out", tools_publish_tally_left_out(tally));
-	catalog_map_count(&report, "listed_copies", tally->copies.count);
-	catalog_map_count(&report, "withdrawn", catalog_value_get_count(run->answer, "withdrawn"));
-	report = with_kinds(report, run);
-	if (run->answer != NULL) {
-		catalog_map_count(&report, "missing",
-				  catalog_value_get_count(run->answer, "missing"));
-		catalog_map_count(&report, "live", catalog_value_get_count(run->answer, "live"));
-		catalog_map_value(
-			&report, "checkpoint",
-			catalog_value_clone(catalog_value_get(run->answer, "checkpoint")));
-		catalog_map_count(&report, "wait_s",
-				  catalog_value_get_count(run->answer, "wait_s"));
-	}
-	if (catalog_value_get_count(run->answer, "delisted") > 0)
-		catalog_map_count(&report, "delisted",
-				  catalog_value_get_count(run->answer, "delisted"));
-	catalog_map_value(&report, "input", node_input_counts_value(&tally->input_counts));
-	catalog_map_value(&report, "withdrawals", catalog_value_clone(tally->withdrawals));
-	catalog_map_value(&report, "notes", catalog_value_clone(tally->notes));
-	catalog_map_value(&report, "findings", tools_publish_findings_list(tally->finds));
-	catalog_map_value(&report, "rejections", catalog_value_clone(tally->rejections));
-	catalog_map_count(&report, "rejections_left_out",
-			  tally->rejected > named ? tally->rejected - named : 0);
-	return report;
-}
-
-void tools_publish_report_add_questions(struct catalog_value **report,
-					const struct catalog_value *questions, uint64_t missing)
-{
-	struct catalog_value *list =
-		*report != NULL ? catalog_value_take(*report, "questions") : NULL;
-	int r = 0;
-
-	if (list == NULL)
-		list = catalog_map_check(&r, catalog_value_new_list());
-	for (size_t i = 0; i < catalog_value_count(questions); i++)
-		catalog_map_push(&r, list,
-				 catalog_value_clone(catalog_value_at(questions, i, NULL)));
-	if (r == 0 && missing > 0)
-		r = node_question_add(list, &(struct node_question){.kind = NODE_QUESTION_MISSING,
-								    .rows = missing});
-	if (r != 0)
-		catalog_map_drop(&list);
-	catalog_map_value(report, "questions", list);
-}
 
 /* --- for people ----------------------------------------------------------------------------- */
 
@@ -335,22 +235,19 @@ static void show_counts(const struct tools_terminal *t, const struct catalog_val
 /* The columns that a source's layout omits, which could have links or terms. */
 static void show_omitted(const struct tools_terminal *t, const struct catalog_value *report)
 {
-	const struct catalog_value *layout = catalog_value_get(report, "layout");
-	const struct catalog_value *columns = catalog_value_get(layout, "columns");
+	const struct catalog_value *columns = catalog_value_get(report, "omitted_columns");
 	struct catalog_buffer line = {0};
 	int r = 0;
 
-	for (size_t i = 0; r == 0 && i < catalog_value_count(columns); i++) {
-		const char *key, *target = catalog_value_text(catalog_value_at(columns, i, &key));
-
-		if (target != NULL && strcmp(target, "omit") == 0)
-			r = catalog_buffer_print(&line, "%s\"%s\"", line.len > 0 ? ", " : "",
-						 node_layout_heading(layout, key));
-	}
+	for (size_t i = 0; r == 0 && i < catalog_value_count(columns); i++)
+		r = catalog_buffer_print(&line, "%s\"%s\"", i > 0 ? ", " : "",
+					 catalog_value_text(catalog_value_at(columns, i, NULL)));
 	if (r == 0 && line.len > 0 && catalog_buffer_append(&line, "", 1) == 0) {
 		show_heading(t, "Columns not published");
 		tools_terminal_print(t, "  ");
 		tools_terminal_wrap(t, TOOLS_TERMINAL_PLAIN, (const char *)line.bytes, 2);
+		tools_terminal_print(
+			t, "  To publish one, add --map COLUMN=extra or name its property.\n");
 	}
 	catalog_buffer_close(&line);
 }
@@ -444,8 +341,9 @@ void tools_publish_report_show(const struct tools_terminal *t, const struct cata
 	if (catalog_value_get_bool(report, "dry_run"))
 		tools_terminal_print(t, "Dry run; nothing was changed. Expected result:\n");
 	show_counts(t, report);
-	show_input_counts(t, catalog_value_get(report, "input"));
+	tools_publish_changes_show(t, report);
 	show_omitted(t, report);
+	show_input_counts(t, catalog_value_get(report, "input"));
 	show_without_link(t, report);
 	show_erased(t, report);
 	tools_publish_findings_show(t, catalog_value_get(report, "findings"));

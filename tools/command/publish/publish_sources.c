@@ -7,9 +7,13 @@
 #include <unistd.h>
 
 #include "catalog/base/array.h"
+#include "catalog/base/value_get.h"
 #include "node/file.h"
+#include "node/source/run/record.h"
+#include "node/temporary.h"
+#include "tools/harvest/skipped.h"
 #include "node/home/datadir.h"
-#include "tools/command/publish/publish_layout.h"
+#include "tools/command/publish/publish_options.h"
 #include "tools/harvest/fetch.h"
 #include "tools/command/output.h"
 #include "tools/command/progress.h"
@@ -27,11 +31,12 @@ static void on_progress(void *arg, size_t pages, uint64_t records, uint64_t tota
 }
 
 /* Returns 0, -ENOMEM. */
-static int add(struct tools_publish_sources *sources, const struct tools_publish_source *source)
+static int add(struct tools_publish_sources *sources, const struct node_run_part *source)
 {
-	if (CATALOG_ARRAY_RESERVE(&sources->list, &sources->room, sources->count + 1) != 0)
+	if (CATALOG_ARRAY_RESERVE(&sources->input.list, &sources->input.room,
+				  sources->input.count + 1) != 0)
 		return -ENOMEM;
-	sources->list[sources->count++] = *source;
+	sources->input.list[sources->input.count++] = *source;
 	return 0;
 }
 
@@ -41,7 +46,7 @@ static int add_harvest(struct tools_publish_sources *sources, const struct tools
 	int r = 0;
 
 	for (size_t i = 0; r == 0 && i < pages->count; i++) {
-		const struct tools_publish_source source = {
+		const struct node_run_part source = {
 			.path = pages->items[i].path,
 			.name = pages->items[i].url,
 			.given = tools_harvest_url(harvest),
@@ -50,7 +55,7 @@ static int add_harvest(struct tools_publish_sources *sources, const struct tools
 			.is_page = tools_harvest_is_paged(harvest),
 			.is_supplement = pages->items[i].is_supplement};
 
-		sources->has_supplements |= source.is_supplement;
+		sources->input.has_supplements |= source.is_supplement;
 		r = add(sources, &source);
 	}
 	return r;
@@ -61,17 +66,17 @@ int tools_publish_sources_list(const struct tools_call *call, struct tools_publi
 	size_t harvest = 0;
 	int r = 0;
 
-	sources->count = 0;
+	sources->input.count = 0;
 	for (size_t i = 0; r == 0 && i < call->word_count; i++) {
 		const char *word = call->words[i];
-		size_t first = sources->count;
+		size_t first = sources->input.count;
 
 		r = tools_fetch_is_url(word)
 			    ? add_harvest(sources, sources->harvests[harvest++])
-			    : add(sources, &(struct tools_publish_source){
+			    : add(sources, &(struct node_run_part){
 						   .path = word, .name = word, .given = word});
-		while (first < sources->count)
-			sources->list[first++].word = i;
+		while (first < sources->input.count)
+			sources->input.list[first++].word = i;
 	}
 	return r;
 }
@@ -114,7 +119,7 @@ static int fetch(const struct tools_call *call, struct tools_publish_sources *so
 {
 	char dir[NODE_DATADIR_PATH_BYTES], below[NODE_DATADIR_PATH_BYTES];
 	struct tools_harvest_options options = {.dir = below,
-						.reader = sources->reader,
+						.reader = sources->input.reader,
 						.mapping = sources->mapping,
 						.mapping_name = tools_call_option(call, "mapping")};
 	const char *name = tools_call_option(call, "source");
@@ -160,14 +165,16 @@ static int fetch(const struct tools_call *call, struct tools_publish_sources *so
 	pages = tools_harvest_pages(harvest);
 	return pages->count == 0
 		       ? 0
-		       : tools_publish_own_refuse(call, sources->reader, &pages->items[0]);
+		       : tools_publish_own_refuse(call, sources->input.reader, &pages->items[0]);
 }
 
 int tools_publish_sources_open(const struct tools_call *call, struct node_reader *reader,
 			       const char *mapping, struct tools_publish_sources *ret_sources)
 {
 	struct tools_publish_sources sources = {
-		.reader = reader,
+		.input = {.reader = reader,
+			  .words = (const char *const *)call->words,
+			  .word_count = call->word_count},
 		.mapping = mapping,
 		.harvests = calloc(call->word_count + 1, sizeof(void *))};
 	int status = 0;
@@ -190,13 +197,15 @@ void tools_publish_sources_close(struct tools_publish_sources *sources, bool is_
 {
 	for (size_t i = 0; i < sources->harvest_count; i++)
 		tools_harvest_free(sources->harvests[i], is_done);
+	if (sources->input.stream != NULL)
+		(void)fclose(sources->input.stream); /* it is discarded */
 	free(sources->harvests);
-	free(sources->list);
+	free(sources->input.list);
 	free(sources->stored_mapping);
 	*sources = (struct tools_publish_sources){0};
 }
 
-static void note_retained(const struct tools_harvest *harvest, struct tools_publish_tally *tally)
+static void note_retained(const struct tools_harvest *harvest, struct node_run_tally *tally)
 {
 	const struct catalog_value *names = tools_harvest_retained(harvest);
 	bool is_sure = tools_harvest_doubt(harvest)[0] == '\0' &&
@@ -209,14 +218,14 @@ static void note_retained(const struct tools_harvest *harvest, struct tools_publ
 			       "returned; the listing is unchanged",
 			       catalog_value_text(catalog_value_at(names, i, NULL)),
 			       is_sure ? "still exists" : "may still exist");
-		tools_publish_tally_noted(
+		node_run_tally_noted(
 			tally, tools_harvest_url(harvest),
 			&(struct catalog_reader_note){.kind = "listed", .name = "", .text = text});
 	}
 }
 
 void tools_publish_sources_note(const struct tools_publish_sources *sources,
-				struct tools_publish_tally *tally)
+				struct node_run_tally *tally)
 {
 	for (size_t i = 0; i < sources->harvest_count; i++) {
 		struct tools_harvest *harvest = sources->harvests[i];
@@ -227,7 +236,7 @@ void tools_publish_sources_note(const struct tools_publish_sources *sources,
 		tools_output_count(pages, count);
 		(void)snprintf(text, sizeof text, "fetched in %s response%s%s%s", count,
 			       pages == 1 ? "" : "s", doubt[0] != '\0' ? "; " : "", doubt);
-		tools_publish_tally_noted(
+		node_run_tally_noted(
 			tally, tools_harvest_url(harvest),
 			&(struct catalog_reader_note){.kind = "source",
 						      .name = tools_harvest_format(harvest),
@@ -238,4 +247,56 @@ void tools_publish_sources_note(const struct tools_publish_sources *sources,
 		if (doubt[0] != '\0')
 			tally->doubt = doubt;
 	}
+}
+
+/* Count the records that a portal did not deliver as rejected, unless another list had them. */
+static void reject_skipped(struct node_run *run, const struct tools_harvest *harvest)
+{
+	const struct catalog_value *list = tools_harvest_skipped(harvest);
+	const struct node_run_part *last = run->part;
+	const struct node_run_part source = {.is_supplement = true};
+
+	run->part = &source;
+	for (size_t i = 0; i < catalog_value_count(list) && run->ending == NODE_RUN_WHOLE; i++) {
+		const struct catalog_value *item = catalog_value_at(list, i, NULL);
+		struct node_run_tally_unnamed unnamed = run->tally.unnamed;
+		bool is_named = catalog_value_get(item, "name") != NULL;
+		int r;
+
+		run->tally.file = tools_harvest_url(harvest);
+		run->tally.input_counts.parts.totals[CATALOG_INPUT_RECORDS]++;
+		r = tools_skipped_report(
+			item, is_named ? node_run_record_receive : node_run_record_take, run);
+		/* Its listing is safe without an id, since every removal is confirmed. */
+		run->tally.unnamed = unnamed;
+		if (r != 0 && run->ending == NODE_RUN_WHOLE) {
+			run->ending = r == -EINTR ? NODE_RUN_INTERRUPTED : NODE_RUN_BAD_FILE;
+			run->error_code = node_temporary_failed(&run->error, r);
+		}
+	}
+	run->part = last;
+}
+
+/* Tell the node of the records that still exist at a portal although none of its pages has them. */
+static void retain(struct node_run *run, const struct catalog_value *names)
+{
+	char id[CATALOG_ID_BYTES_MAX + 1], room[CATALOG_ID_BYTES_MAX + 1];
+
+	for (size_t i = 0; i < catalog_value_count(names) && run->ending == NODE_RUN_WHOLE; i++) {
+		if (catalog_id_make(catalog_value_text(catalog_value_at(names, i, NULL)), id) != 0)
+			continue; /* it was never listed */
+		run->error_code = node_client_reject(run->client, node_run_record_id(run, id, room),
+						     &run->error);
+		if (run->error_code != 0)
+			run->ending = NODE_RUN_NODE;
+	}
+}
+
+void tools_publish_sources_add_unread(const struct tools_publish_sources *sources,
+				      struct node_run *run)
+{
+	for (size_t i = 0; i < sources->harvest_count; i++)
+		reject_skipped(run, sources->harvests[i]);
+	for (size_t i = 0; i < sources->harvest_count; i++)
+		retain(run, tools_harvest_retained(sources->harvests[i]));
 }

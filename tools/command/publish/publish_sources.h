@@ -7,34 +7,19 @@
 #include <stdbool.h>
 
 #include "tools/command/call.h"
-#include "tools/command/publish/publish_tally.h"
+#include "node/source/run/state.h"
 #include "tools/harvest/harvest.h"
 
 /* The harvester sets this environment variable for a portal that is not in the configuration file.
  * It selects a separate cache, because the operator's may hold responses from private addresses. */
 #define TOOLS_PUBLISH_PORTAL_VARIABLE "_FEDCAT_PORTAL_RUN" /* FEDCAT_* would be a setting */
 
-/* One file.  Strings are borrowed from the sources, or from the call. */
-struct tools_publish_source {
-	const char *path;
-	const char *name;        /* name in the report: the path or the page's URL */
-	const char *given;       /* the argument that it belongs to */
-	size_t word;             /* the position of that argument */
-	const char *format;      /* the portal's protocol; NULL for a local file */
-	const char *page_format; /* the format of all its pages; NULL: detect it */
-	bool is_page;            /* part of a list that the harvester checked for completeness */
-	bool is_supplement;      /* as in struct tools_pages_item */
-};
-
 struct tools_publish_sources {
-	struct node_reader *reader; /* parses them; borrowed */
-	const char *mapping;        /* the text of --mapping, borrowed; NULL: none */
-	char *stored_mapping;       /* of --source, if it was used for fetching instead */
-	struct tools_publish_source *list;
-	size_t count, room;
+	struct node_run_input input;
+	const char *mapping;             /* the text of --mapping, borrowed; NULL: none */
+	char *stored_mapping;            /* of --source, if it was used for fetching instead */
 	struct tools_harvest **harvests; /* one per URL */
 	size_t harvest_count;
-	bool has_supplements;
 };
 
 /* Fetch the URLs among the call's arguments.  The caller releases *ret_sources with _close().
@@ -53,6 +38,10 @@ void tools_publish_sources_close(struct tools_publish_sources *sources, bool is_
 /* Describe the portals in the tally's notes, and set tally->broken and tally->doubt to the reasons
  * why records may be missing. */
 void tools_publish_sources_note(const struct tools_publish_sources *sources,
-				struct tools_publish_tally *tally);
+				struct node_run_tally *tally);
+
+/* Tell the run of the records that a portal has, but did not deliver. */
+void tools_publish_sources_add_unread(const struct tools_publish_sources *sources,
+				      struct node_run *run);
 
 #endif

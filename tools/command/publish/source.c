@@ -5,14 +5,16 @@
 
 #include <errno.h>
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "catalog/base/date.h"
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
+#include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "tools/command/output.h"
-#include "tools/command/publish/columns.h"
+#include "node/source/run/waiting.h"
 #include "tools/command/publish/source_answers.h"
 #include "tools/command/publish/source_options.h"
 #include "tools/command/publish/source_print.h"
@@ -29,7 +31,14 @@ struct command {
 	struct node_client *client;
 	const char *name;
 	struct catalog_value *settings;
+	struct node_run_given given;
+	struct node_error error;
 };
+
+static int report(const struct command *command, int r)
+{
+	return tools_source_options_fail(command->call, r, &command->error);
+}
 
 static int check_memory(const struct tools_call *call, int r)
 {
@@ -72,14 +81,17 @@ static int load(struct command *command)
 static int run(const struct tools_call *call, bool writes, int (*act)(struct command *command))
 {
 	struct command command = {.call = call, .name = call->words[0]};
-	int status = writes ? tools_call_open_to_publish(call, &command.client)
-			    : tools_call_open_restricted(call, &command.client);
+	int status = tools_source_options_open(call, &command.error, &command.given);
 
+	if (status == 0)
+		status = writes ? tools_call_open_to_publish(call, &command.client)
+				: tools_call_open_restricted(call, &command.client);
 	if (status == 0)
 		status = load(&command);
 	if (status == 0)
 		status = act(&command);
 	catalog_value_free(command.settings);
+	free(command.given.list);
 	node_client_close(command.client);
 	return status;
 }
@@ -151,6 +163,14 @@ static int print_list(const struct tools_terminal *t, const struct catalog_value
 	return r;
 }
 
+static struct catalog_value *list_request(void)
+{
+	struct catalog_value *request = tools_call_request("source-list");
+
+	catalog_map_bool(&request, "automatic", true);
+	return request;
+}
+
 int tools_command_source_list(const struct tools_call *call)
 {
 	struct catalog_value *answer = NULL;
@@ -158,7 +178,7 @@ int tools_command_source_list(const struct tools_call *call)
 	int status = tools_call_open_restricted(call, &client);
 
 	if (status == 0)
-		status = tools_call_ask(call, client, tools_call_request("source-list"), &answer);
+		status = tools_call_ask(call, client, list_request(), &answer);
 	if (status == 0)
 		status = call->json
 				 ? tools_call_print_json(call, answer)
@@ -183,10 +203,10 @@ static int load_open(struct command *command)
 	    status = check_memory(command->call, r);
 
 	if (status == 0)
-		status = tools_source_answers_rows(command->call, command->client, command->name,
-						   "held", held);
+		status = report(command, node_run_waiting_rows(&command->given, command->client,
+							       command->name, "held", held));
 	if (status == 0)
-		status = tools_source_answers_open(command->call, command->client,
+		status = tools_source_answers_open(command->call, &command->given, command->client,
 						   command->settings, questions);
 	catalog_value_free(open);
 	catalog_map_put(&r, command->settings, "held_ids", held);
@@ -261,12 +281,10 @@ static int show(struct command *command)
 
 	if (status != 0 || call->json)
 		return status != 0 ? status : tools_call_print_json(call, command->settings);
-	open = tools_source_options_copy(command->settings, "result");
-	catalog_map_value(&open, "conflict_ids", tools_source_options_copy(open, "conflicts"));
-	catalog_map_value(&open, "questions",
-			  tools_source_options_copy(command->settings, "questions"));
-	catalog_map_value(&open, "held_ids",
-			  tools_source_options_copy(command->settings, "held_ids"));
+	open = node_run_given_copy(command->settings, "result");
+	catalog_map_value(&open, "conflict_ids", node_run_given_copy(open, "conflicts"));
+	catalog_map_value(&open, "questions", node_run_given_copy(command->settings, "questions"));
+	catalog_map_value(&open, "held_ids", node_run_given_copy(command->settings, "held_ids"));
 	status = check_memory(call, open != NULL ? print_settings(&call->out, command->settings)
 						 : -ENOMEM);
 	tools_source_print_decisions(&call->out, command->name, open, SIZE_MAX);
@@ -284,14 +302,14 @@ static int warn_of_unmatched(const struct command *command)
 {
 	const struct catalog_value *headings =
 		catalog_value_get(catalog_value_get(command->settings, "result"), "new_columns");
-	struct catalog_value *known = tools_source_options_copy(command->settings, "layout");
+	struct catalog_value *known = node_run_given_copy(command->settings, "layout");
 	const char *text;
 	int r = known != NULL ? 0 : -ENOMEM;
 
 	for (size_t i = 0; r == 0 && i < catalog_value_count(headings); i++)
 		if ((text = catalog_value_text(catalog_value_at(headings, i, NULL))) != NULL)
 			r = node_layout_set_column(known, text, "omit");
-	if (r == 0 && (text = tools_source_options_unmatched(command->call, known, NULL)) != NULL)
+	if (r == 0 && (text = node_run_given_unmatched(&command->given, known, NULL)) != NULL)
 		tools_terminal_say(
 			&command->call->err,
 			"fedcat: warning: --map \"%.100s\" matches no known column; check "
@@ -306,28 +324,27 @@ static int change_layout(const struct command *command, struct catalog_value **c
 	struct node_plan_input input = {.stored = catalog_value_get(command->settings, "layout"),
 					.salt = catalog_value_get_text(command->settings, "salt")};
 	struct catalog_value *answers = catalog_map_new(), *plan = NULL;
-	struct tools_columns columns = {0};
 	struct node_reader *reader = NULL;
 	int status = check_memory(command->call,
 				  node_reader_new(&(struct node_reader_options){0}, &reader));
 
 	if (status == 0) /* only the reader can validate --map */
-		status = tools_columns_open(command->call, reader, &columns);
+		status = report(command, node_run_given_check_maps(&command->given, reader));
 	if (status == 0)
-		status = tools_source_options_answers(command->call, input.stored, &answers);
+		status = report(command,
+				node_run_given_answers(&command->given, input.stored, &answers));
 	if (status == 0)
-		status = tools_source_answers_remarks(command->call, command->client,
-						      command->settings, &answers);
+		status = report(command, node_run_waiting_remarks(&command->given, command->client,
+								  command->settings, &answers));
 	input.answers = answers;
 	if (status == 0 && catalog_value_count(answers) > 0)
-		status = tools_source_options_plan(command->call, &input, &plan);
+		status = report(command, node_layout_plan(&input, &plan, command->given.error));
 	if (status == 0)
 		status = warn_of_unmatched(command);
 	if (plan != NULL)
 		catalog_map_value(changes, "layout", catalog_value_take(plan, "layout"));
 	catalog_value_free(answers);
 	catalog_value_free(plan);
-	tools_columns_close(&columns);
 	node_reader_free(reader);
 	return status;
 }
@@ -341,10 +358,11 @@ static int change_settings(const struct command *command)
 
 	catalog_map_optional(&changes, "absent_terms",
 			     tools_call_option(command->call, "absent-terms"));
-	if (tools_source_options_find(command->call, LAYOUT_OPTIONS) != NULL)
+	if (node_run_given_find(&command->given, LAYOUT_OPTIONS) != NULL)
 		status = change_layout(command, &changes);
 	if (status == 0)
-		status = tools_source_options_settings(command->call, command->settings, &changes);
+		status = tools_source_options_settings(command->call, &command->given,
+						       command->settings, &changes);
 	catalog_map_value(&request, "source", changes);
 	catalog_map_count(&request, "expected_revision",
 			  catalog_value_get_count(command->settings, "revision"));
@@ -360,7 +378,7 @@ static int add_change(const struct command *command, const char *id, const char 
 {
 	const struct catalog_value *conflicts =
 		catalog_value_get(catalog_value_get(command->settings, "result"), "conflicts");
-	struct catalog_value *paths = tools_source_options_list(command->call, "property");
+	struct catalog_value *paths = node_run_given_list(&command->given, "property");
 	struct catalog_value *row = catalog_map_of("id", catalog_value_new_string(id));
 	size_t count = catalog_value_count(paths);
 	int r = 0;
@@ -369,7 +387,7 @@ static int add_change(const struct command *command, const char *id, const char 
 		const struct catalog_value *conflict = catalog_value_at(conflicts, i, NULL);
 
 		if (strcmp(catalog_value_get_text(conflict, "id"), id) == 0)
-			catalog_map_push(&r, paths, tools_source_options_copy(conflict, "path"));
+			catalog_map_push(&r, paths, node_run_given_copy(conflict, "path"));
 	}
 	count = catalog_value_count(paths);
 	catalog_map_value(&row, key, paths);
@@ -434,8 +452,7 @@ static int read_answers(const struct command *command, struct catalog_value *con
 	struct node_question_answer answer;
 	int status = 0, r = 0;
 
-	for (size_t i = 0;
-	     status == 0 && tools_source_options_answer(command->call, &i, &answer);) {
+	for (size_t i = 0; status == 0 && node_run_given_answer(&command->given, &i, &answer);) {
 		bool refuses = strcmp(answer.answer, "refuse") == 0;
 
 		if (answer.kind == NODE_QUESTION_MISSING)
@@ -486,7 +503,7 @@ static int set(struct command *command)
 	const struct tools_call *call = command->call;
 	struct catalog_value *const ids[] = {catalog_value_new_list(), catalog_value_new_list()};
 	struct catalog_value *rows = catalog_value_new_list(), *request;
-	int status = tools_source_options_check(call);
+	int status = 0;
 	bool holds, renews = renews_rules(command);
 
 	if (status == 0)
@@ -494,8 +511,9 @@ static int set(struct command *command)
 	if (status == 0)
 		status = read_answers(command, ids, rows);
 	if (status == 0)
-		status = tools_source_answers_move(call, command->client, command->name);
-	if (status == 0 && tools_source_options_find(call, SETTINGS_OPTIONS) != NULL)
+		status = report(command, node_run_waiting_move(&command->given, command->client,
+							       command->name));
+	if (status == 0 && node_run_given_find(&command->given, SETTINGS_OPTIONS) != NULL)
 		status = change_settings(command);
 	holds = catalog_value_count(ids[1]) > 0;
 	if (status == 0 && (holds || catalog_value_count(ids[0]) > 0)) {
@@ -533,10 +551,12 @@ static int set(struct command *command)
 
 int tools_command_source_set(const struct tools_call *call)
 {
-	if (tools_source_options_find(call, SETTINGS_OPTIONS " hold take-source") == NULL)
-		return tools_call_fail(call, TOOLS_EXIT_USAGE,
-				       "no change was given; see 'fedcat source set --help'");
-	return run(call, true, set);
+	for (size_t i = 0; i < call->given_count; i++)
+		if (catalog_one_of_words(call->given[i].option->name,
+					 SETTINGS_OPTIONS " hold take-source"))
+			return run(call, true, set);
+	return tools_call_fail(call, TOOLS_EXIT_USAGE,
+			       "no change was given; see 'fedcat source set --help'");
 }
 
 static int remove_source(struct command *command)

@@ -7,13 +7,9 @@
  *
  * Each kind of answer is applied where its question arose:
  *
- *   rows, column, value  by the planner, before the run (source_options.c, publish_layout.c)
- *   change, row          by the node, which receives the answer with the record (publish_named.c)
+ *   rows, column, value  by the planner, before the run (node/source/run/planning.c)
+ *   change, row          by the node, which receives the answer with the record
  *   missing              by the node, at the end of the run
- *
- * Two answers about a row refer to the previous run, so this file looks up the waiting row first:
- * "move" needs the listing that the row duplicates, and "accept" needs the text of a remark.  The
- * acceptance covers only that text, so a changed remark is a new question.
  *
  * --ask adds no second way of answering.  It turns the replies into --answer options, and runs the
  * command once more without --ask.  A skipped question stays open.
@@ -35,6 +31,7 @@
 #include "node/source/layout.h"
 #include "node/source/question_record.h"
 #include "node/source/row.h"
+#include "node/source/run/waiting.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/publish/source_options.h"
 #include "tools/command/publish/source_print.h"
@@ -44,36 +41,6 @@ static int check_memory(const struct tools_call *call, int status, int r)
 {
 	return status != 0 || r == 0 ? status
 				     : tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
-}
-
-int tools_source_answers_rows(const struct tools_call *call, struct node_client *client,
-			      const char *name, const char *flag, struct catalog_value *rows)
-{
-	struct catalog_value *cursor = NULL;
-	int status, r = 0;
-
-	do {
-		struct catalog_value *request = tools_call_request("source-rows"), *answer = NULL;
-		const struct catalog_value *page;
-
-		catalog_map_text(&request, "name", name);
-		catalog_map_bool(&request, flag, true);
-		if (cursor != NULL)
-			catalog_map_value(&request, "cursor", cursor);
-		status = tools_call_ask(call, client, request, &answer);
-		page = catalog_value_get(answer, "rows");
-		for (size_t i = 0; i < catalog_value_count(page); i++) {
-			struct catalog_value *row =
-				catalog_value_clone(catalog_value_at(page, i, NULL));
-
-			if (row != NULL)
-				catalog_value_free(catalog_value_take(row, "keys"));
-			catalog_map_push(&r, rows, row);
-		}
-		cursor = status == 0 ? catalog_value_take(answer, "cursor") : NULL;
-		catalog_value_free(answer);
-	} while (cursor != NULL);
-	return check_memory(call, status, r);
 }
 
 /* row is a conflict of the last result, or a row that waits.  Returns 0, -ENOMEM. */
@@ -109,17 +76,24 @@ static int add_open(struct node_client *client, const struct catalog_value *sett
 	return r;
 }
 
-int tools_source_answers_open(const struct tools_call *call, struct node_client *client,
-			      const struct catalog_value *settings, struct catalog_value *questions)
+int tools_source_answers_open(const struct tools_call *call, const struct node_run_given *given,
+			      struct node_client *client, const struct catalog_value *settings,
+			      struct catalog_value *questions)
 {
 	const struct catalog_value *result = catalog_value_get(settings, "result");
 	const struct catalog_value *conflicts = catalog_value_get(result, "conflicts");
 	const struct node_question missing = {
 		.kind = NODE_QUESTION_MISSING,
 		.rows = catalog_value_get_count(catalog_value_get(result, "pending"), "count")};
+	const struct node_question links = {
+		.kind = NODE_QUESTION_LINKS,
+		.rows = catalog_value_get_count(result, "closed_links")};
 	struct catalog_value *rows = catalog_value_new_list();
-	int status = tools_source_answers_rows(
-		call, client, catalog_value_get_text(settings, "name"), "waiting", rows);
+	int status = tools_source_options_fail(
+		call,
+		node_run_waiting_rows(given, client, catalog_value_get_text(settings, "name"),
+				      "waiting", rows),
+		given->error);
 	int r = 0;
 
 	for (size_t i = 0; r == 0 && i < catalog_value_count(conflicts); i++) {
@@ -138,76 +112,13 @@ int tools_source_answers_open(const struct tools_call *call, struct node_client 
 		if (catalog_values_find(conflicts, "id", catalog_value_get_text(row, "id")) == NULL)
 			r = add_open(client, settings, row, questions);
 	}
+	if (r == 0 && links.rows > 0 &&
+	    catalog_value_get(catalog_value_get(settings, "layout"), "links") == NULL)
+		r = node_question_add(questions, &links);
 	if (r == 0 && missing.rows > 0)
 		r = node_question_add(questions, &missing);
 	catalog_value_free(rows);
 	return check_memory(call, status, r);
-}
-
-int tools_source_answers_move(const struct tools_call *call, struct node_client *client,
-			      const char *name)
-{
-	struct catalog_value *waiting = catalog_value_new_list(), *rows = catalog_value_new_list();
-	struct catalog_value *request = tools_call_request("source-commit");
-	struct node_question_answer answer;
-	int status = 0, r = 0;
-
-	for (size_t i = 0; status == 0 && tools_source_options_answer(call, &i, &answer);) {
-		const struct catalog_value *row;
-		struct catalog_value *move;
-
-		if (answer.kind != NODE_QUESTION_ROW || strcmp(answer.answer, "move") != 0)
-			continue;
-		if (catalog_value_count(waiting) == 0)
-			status = tools_source_answers_rows(call, client, name, "waiting", waiting);
-		row = catalog_values_find(waiting, "id", answer.subject);
-		if (status == 0 && node_hold_parse(catalog_value_get_text(row, "waiting")) !=
-					   NODE_SOURCE_DUPLICATE)
-			status = tools_call_fail(
-				call, TOOLS_EXIT_NOT_FOUND,
-				"row:%.200s: the last run of %s reported no listing "
-				"that could be moved; see 'fedcat source show %s'",
-				answer.subject, name, name);
-		move = catalog_map_of("move", catalog_value_new_string(name));
-		catalog_map_text(&move, "id", catalog_value_get_text(row, "like"));
-		catalog_map_push(&r, rows, move);
-	}
-	status = check_memory(call, status, r);
-	catalog_value_free(waiting);
-	catalog_map_value(&request, "rows", rows);
-	if (status == 0 && catalog_value_count(catalog_value_get(request, "rows")) > 0)
-		return tools_call_ask(call, client, request, NULL);
-	catalog_value_free(request);
-	return status;
-}
-
-int tools_source_answers_remarks(const struct tools_call *call, struct node_client *client,
-				 const struct catalog_value *settings,
-				 struct catalog_value **answers)
-{
-	struct catalog_value *waiting = catalog_value_new_list();
-	struct node_question_answer answer;
-	bool is_loaded = !catalog_value_get_bool(settings, "has_run");
-	int status = 0;
-
-	for (size_t i = 0; status == 0 && tools_source_options_answer(call, &i, &answer);) {
-		const struct catalog_value *row;
-
-		if (answer.kind != NODE_QUESTION_ROW || strcmp(answer.answer, "accept") != 0)
-			continue;
-		if (!is_loaded)
-			status = tools_source_answers_rows(call, client,
-							   catalog_value_get_text(settings, "name"),
-							   "waiting", waiting);
-		is_loaded = true;
-		row = catalog_values_find(waiting, "id", answer.subject);
-		if (strcmp(catalog_value_get_text(row, "waiting"), NODE_SOURCE_REMARK) == 0)
-			node_plan_answers_put(answers, "remarks", answer.subject,
-					      catalog_value_new_string(catalog_value_get_text(
-						      catalog_value_get(row, "hold"), "value")));
-	}
-	catalog_value_free(waiting);
-	return status;
 }
 
 int tools_source_answers_ask(const struct tools_call *call, const struct catalog_value *questions,

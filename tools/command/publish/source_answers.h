@@ -3,27 +3,14 @@
 #ifndef TOOLS_COMMAND_PUBLISH_SOURCE_ANSWERS_H
 #define TOOLS_COMMAND_PUBLISH_SOURCE_ANSWERS_H
 
+#include "node/source/run/given.h"
 #include "tools/command/call.h"
-
-/* Append the rows of source-rows that have a flag, "held" or "waiting", to a list. */
-int tools_source_answers_rows(const struct tools_call *call, struct node_client *client,
-			      const char *name, const char *flag, struct catalog_value *rows);
 
 /* Append the questions that the last run left open.  The node stores no text of the input, so they
  * have only the published title and value. */
-int tools_source_answers_open(const struct tools_call *call, struct node_client *client,
-			      const struct catalog_value *settings,
+int tools_source_answers_open(const struct tools_call *call, const struct node_run_given *given,
+			      struct node_client *client, const struct catalog_value *settings,
 			      struct catalog_value *questions);
-
-/* Carry out each row:ID=move: give the source the listing that its row duplicates. */
-int tools_source_answers_move(const struct tools_call *call, struct node_client *client,
-			      const char *name);
-
-/* Add the reported remark of each row:ID=accept to the planner's answers (node/source/plan/plan.h).
- */
-int tools_source_answers_remarks(const struct tools_call *call, struct node_client *client,
-				 const struct catalog_value *settings,
-				 struct catalog_value **answers);
 
 /* Prompt for each question of a report and, if any is answered, repeat the command with the
  * answers.  Returns the status of that run, or else the given one. */

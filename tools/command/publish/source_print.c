@@ -257,11 +257,6 @@ static void print_conflict(const struct tools_terminal *t, const struct catalog_
 	print_text(t, "", catalog_value_get_text(row, "path"), "\n");
 }
 
-static void print_id(const struct tools_terminal *t, const struct catalog_value *row)
-{
-	print_text(t, "  ", catalog_value_get_text(row, "id"), "\n");
-}
-
 /* The items of a report's list that have one reason.  The next step is `before`, followed by the
  * source's name and `after` unless that is NULL. */
 static const struct section {
@@ -277,10 +272,6 @@ static const struct section {
 	 "Edit the listing again if you still need them.", NULL, print_conflict},
 	{"loosened_ids", "", "Restrictions lifted by the input or by changed settings",
 	 "If this is a mistake, correct it and publish again.", NULL, print_conflict},
-	{"loosened_ids", "erased", "Warning: the input makes erased listings or texts public again",
-	 "If this is a mistake, correct the input and erase them again. With --source, they would "
-	 "wait.",
-	 NULL, print_id},
 };
 
 size_t tools_source_print_question(const struct tools_terminal *t,

@@ -15,7 +15,7 @@
 #include "catalog/model/exact.h"
 #include "node/hosting/limits.h"
 #include "node/source/hold.h"
-#include "tools/command/publish/publish_findings.h"
+#include "node/source/run/findings.h"
 #include "tools/editor/account/session.h"
 #include "tools/editor/draft/plan_file.h"
 #include "tools/editor/draft/proposal.h"
@@ -241,7 +241,7 @@ static int add_example(struct editor_review *review, struct node_view *list,
 		       const struct catalog_value *finding, const struct editor_index_row *row)
 {
 	struct catalog_value *repairs = NULL, *record = NULL;
-	char kind[TOOLS_PUBLISH_FINDINGS_KIND_BYTES];
+	char kind[NODE_RUN_FINDINGS_KIND_BYTES];
 	const struct catalog_value *pair;
 	struct editor_item item;
 	const char *path;
@@ -250,7 +250,7 @@ static int add_example(struct editor_review *review, struct node_view *list,
 	if (r != 0 || (r = catalog_value_decode(item.repairs, &repairs)) != 0)
 		return r;
 	pair = catalog_value_at(repairs, row->part, &path);
-	tools_publish_findings_property(path, kind);
+	node_run_findings_property(path, kind);
 	if (strcmp(kind, catalog_value_get_text(finding, "kind")) == 0 &&
 	    catalog_value_bool(catalog_value_first(pair)) ==
 		    (strcmp(catalog_value_get_text(finding, "what"), "repaired") == 0) &&

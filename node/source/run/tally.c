@@ -1,4 +1,4 @@
-#include "tools/command/publish/publish_tally.h"
+#include "node/source/run/tally.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -8,48 +8,49 @@
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
 #include "catalog/base/unpack.h"
-#include "tools/command/call.h"
-#include "tools/command/publish/notes.h"
+#include "catalog/base/value_get.h"
+#include "node/source/change_list.h"
 
 #define FIRST_MAX 3 /* places that are named */
 
-int tools_publish_tally_init(struct tools_publish_tally *tally, unsigned long named_max,
-			     struct tools_sheet *sheet)
+int node_run_tally_init(struct node_run_tally *tally, unsigned long named_max,
+			node_run_findings_sink sink, void *arg)
 {
-	*tally = (struct tools_publish_tally){.named_max = named_max,
-					      .rejections = catalog_value_new_list(),
-					      .withdrawals = catalog_value_new_list(),
-					      .notes = catalog_value_new_list()};
+	*tally = (struct node_run_tally){.named_max = named_max,
+					 .rejections = catalog_value_new_list(),
+					 .withdrawals = catalog_value_new_list(),
+					 .withdrawn = catalog_value_new_list(),
+					 .notes = catalog_value_new_list()};
 	if (tally->rejections != NULL && tally->withdrawals != NULL && tally->notes != NULL &&
-	    tools_publish_findings_new(sheet, &tally->finds) == 0)
+	    tally->withdrawn != NULL && node_run_findings_new(sink, arg, &tally->finds) == 0)
 		return 0;
-	tools_publish_tally_close(tally);
+	node_run_tally_close(tally);
 	return -ENOMEM;
 }
 
-void tools_publish_tally_close(struct tools_publish_tally *tally)
+void node_run_tally_close(struct node_run_tally *tally)
 {
 	catalog_value_free(tally->rejections);
 	catalog_value_free(tally->withdrawals);
+	catalog_value_free(tally->withdrawn);
 	catalog_value_free(tally->notes);
-	tools_publish_findings_free(tally->finds);
+	node_run_findings_free(tally->finds);
 	node_input_counts_close(&tally->input_counts);
-	*tally = (struct tools_publish_tally){0};
+	*tally = (struct node_run_tally){0};
 }
 
-static void note_rejection(struct tools_publish_tally *tally, const char *place, const char *id,
+static void note_rejection(struct node_run_tally *tally, const char *place, const char *id,
 			   const char *path, const char *found, const char *expected)
 {
 	struct catalog_value *one;
 
 	tally->rejected++;
-	tools_publish_findings_rejected(tally->finds,
-					&(struct tools_publish_find){.file = tally->file,
-								     .place = place,
-								     .id = id,
-								     .path = path,
-								     .found = found,
-								     .expected = expected});
+	node_run_findings_rejected(tally->finds, &(struct node_run_find){.file = tally->file,
+									 .place = place,
+									 .id = id,
+									 .path = path,
+									 .found = found,
+									 .expected = expected});
 	if (catalog_value_count(tally->rejections) >= tally->named_max)
 		return;
 	one = catalog_value_new_map();
@@ -63,7 +64,7 @@ static void note_rejection(struct tools_publish_tally *tally, const char *place,
 		(void)catalog_value_append(tally->rejections, one); /* else it is only counted */
 }
 
-static void note_unnamed(struct tools_publish_tally_unnamed *unnamed, const char *file,
+static void note_unnamed(struct node_run_tally_unnamed *unnamed, const char *file,
 			 const char *place)
 {
 	size_t len = strlen(unnamed->first);
@@ -95,21 +96,19 @@ static bool has_link(struct catalog_span encoded, bool is_part)
 	return false;
 }
 
-void tools_publish_tally_add(struct tools_publish_tally *tally,
-			     const struct catalog_reader_record *record,
-			     const struct catalog_value *repairs)
+void node_run_tally_add(struct node_run_tally *tally, const struct catalog_reader_record *record,
+			const struct catalog_value *repairs)
 {
 	tally->read++;
-	tally->has_own_table |= record->is_row && record->encoded.len > 0 && !record->is_export;
 	node_input_counts_record(&tally->input_counts, record);
 	if (record->hidden != CATALOG_READER_SHOWN) {
 		bool waits = record->hold.is_undecided && record->hidden == CATALOG_READER_PRIVATE;
 
 		tally->left_out[record->hidden]++;
 		tally->undecided += waits;
-		tools_publish_findings_add(
+		node_run_findings_add(
 			tally->finds,
-			&(struct tools_publish_find){
+			&(struct node_run_find){
 				.what = "left out",
 				.kind = waits ? "undecided"
 					      : catalog_reader_hidden_name(record->hidden),
@@ -125,21 +124,20 @@ void tools_publish_tally_add(struct tools_publish_tally *tally,
 		tally->good++;
 		tally->repeats += record->is_repeat;
 		if (record->is_repeat)
-			tools_publish_findings_add(
+			node_run_findings_add(
 				tally->finds,
-				&(struct tools_publish_find){.what = "merged",
-							     .kind = "equal to an earlier record "
-								     "in all published fields",
-							     .file = tally->file,
-							     .place = record->place,
-							     .id = record->id});
+				&(struct node_run_find){.what = "merged",
+							.kind = "equal to an earlier record "
+								"in all published fields",
+							.file = tally->file,
+							.place = record->place,
+							.id = record->id});
 		tally->without_link += !record->is_repeat && !has_link(record->encoded, false);
 		if (record->repairs > 0) {
 			bool repaired, dropped;
 
-			tools_publish_findings_repairs(tally->finds, repairs, tally->file,
-						       record->place, record->id, &repaired,
-						       &dropped);
+			node_run_findings_repairs(tally->finds, repairs, tally->file, record->place,
+						  record->id, &repaired, &dropped);
 			tally->repaired += repaired;
 			tally->dropped += dropped;
 		}
@@ -154,20 +152,31 @@ void tools_publish_tally_add(struct tools_publish_tally *tally,
 		       record->problem->found, record->problem->expected);
 }
 
-void tools_publish_tally_refused(struct tools_publish_tally *tally, const char *id,
-				 const char *path, const char *found, const char *expected)
+void node_run_tally_refused(struct node_run_tally *tally, const char *id, const char *path,
+			    const char *found, const char *expected)
 {
 	note_rejection(tally, NULL, id, path, found, expected);
 }
 
-void tools_publish_tally_withdrawn(struct tools_publish_tally *tally, const char *id,
-				   const char *reason)
+static void name_withdrawn(struct node_run_tally *tally, const char *id, const char *reason)
+{
+	struct catalog_value *change;
+
+	if (catalog_value_count(tally->withdrawn) >= NODE_CHANGE_LIST_NAMED_MAX)
+		return;
+	change = catalog_map_of("id", catalog_value_new_string(id));
+	catalog_map_text(&change, "outcome", "withdrawn");
+	catalog_map_text(&change, "reason", reason);
+	(void)catalog_map_append(&change, tally->withdrawn); /* else it is only counted */
+}
+
+void node_run_tally_withdrawn(struct node_run_tally *tally, const char *id, const char *reason)
 {
 	struct catalog_value *one;
 
-	tools_publish_findings_add(
-		tally->finds,
-		&(struct tools_publish_find){.what = "withdrawn", .kind = reason, .id = id});
+	node_run_findings_add(tally->finds, &(struct node_run_find){
+						    .what = "withdrawn", .kind = reason, .id = id});
+	name_withdrawn(tally, id, reason);
 	if (catalog_value_count(tally->withdrawals) >= tally->named_max)
 		return;
 	one = catalog_value_new_map();
@@ -177,10 +186,9 @@ void tools_publish_tally_withdrawn(struct tools_publish_tally *tally, const char
 		(void)catalog_value_append(tally->withdrawals, one); /* else it is only counted */
 }
 
-void tools_publish_tally_stays(struct tools_publish_tally *tally, const char *id,
-			       const char *reason)
+void node_run_tally_stays(struct node_run_tally *tally, const char *id, const char *reason)
 {
-	struct tools_publish_tally_unnamed *staying =
+	struct node_run_tally_unnamed *staying =
 		strcmp(reason, catalog_reader_hidden_name(CATALOG_READER_COPY)) == 0
 			? &tally->copies
 			: &tally->staying;
@@ -189,15 +197,15 @@ void tools_publish_tally_stays(struct tools_publish_tally *tally, const char *id
 	if (staying->count++ < FIRST_MAX)
 		(void)snprintf(staying->first + len, sizeof staying->first - len, "%s%.100s",
 			       len > 0 ? ", " : "", id); /* three fit */
-	tools_publish_findings_add(
+	node_run_findings_add(
 		tally->finds,
-		&(struct tools_publish_find){.what = "still listed", .kind = reason, .id = id});
+		&(struct node_run_find){.what = "still listed", .kind = reason, .id = id});
 }
 
-static void note_copies(struct tools_publish_tally *tally)
+static void note_copies(struct node_run_tally *tally)
 {
-	const struct tools_publish_tally_unnamed *copies = &tally->copies;
-	char text[TOOLS_PUBLISH_TALLY_TEXT_BYTES + 300];
+	const struct node_run_tally_unnamed *copies = &tally->copies;
+	char text[NODE_RUN_TALLY_TEXT_BYTES + 300];
 	bool is_one = copies->count == 1;
 
 	if (copies->count == 0)
@@ -207,17 +215,17 @@ static void note_copies(struct tools_publish_tally *tally)
 		       "withdraw ID' to withdraw %s, with --erase if the original was erased",
 		       copies->count, is_one ? "copy is" : "copies are", copies->first,
 		       copies->count > FIRST_MAX ? ", ..." : "", is_one ? "it" : "each");
-	tools_publish_tally_noted(
+	node_run_tally_noted(
 		tally, tally->file,
 		&(struct catalog_reader_note){.kind = "listed", .name = "copies", .text = text});
 }
 
-void tools_publish_tally_note_staying(struct tools_publish_tally *tally)
+void node_run_tally_note_staying(struct node_run_tally *tally)
 {
-	const struct tools_publish_tally_unnamed *staying = &tally->staying;
+	const struct node_run_tally_unnamed *staying = &tally->staying;
 	struct catalog_reader_note note = {.kind = "listed", .name = ""};
 	bool is_one = staying->count == 1;
-	char text[TOOLS_PUBLISH_TALLY_TEXT_BYTES + 300];
+	char text[NODE_RUN_TALLY_TEXT_BYTES + 300];
 
 	note_copies(tally);
 	if (staying->count == 0)
@@ -230,39 +238,67 @@ void tools_publish_tally_note_staying(struct tools_publish_tally *tally)
 		       is_one ? "is" : "are", staying->first,
 		       staying->count > FIRST_MAX ? ", ..." : "", is_one ? "it" : "each");
 	note.text = text;
-	tools_publish_tally_noted(tally, tally->file, &note);
+	node_run_tally_noted(tally, tally->file, &note);
 }
 
-void tools_publish_tally_missing(struct tools_publish_tally *tally, const char *id,
-				 bool is_withdrawn)
+void node_run_tally_missing(struct node_run_tally *tally, const char *id, bool is_withdrawn)
 {
-	tools_publish_findings_add(
+	if (is_withdrawn)
+		name_withdrawn(tally, id, "missing");
+	node_run_findings_add(
 		tally->finds,
-		&(struct tools_publish_find){.what = is_withdrawn ? "withdrawn" : "missing",
-					     .kind = is_withdrawn ? "missing" : "not withdrawn",
-					     .id = id});
+		&(struct node_run_find){.what = is_withdrawn ? "withdrawn" : "missing",
+					.kind = is_withdrawn ? "missing" : "not withdrawn",
+					.id = id});
 }
 
-void tools_publish_tally_noted(struct tools_publish_tally *tally, const char *name,
-			       const struct catalog_reader_note *note)
+static const char *text_of(const struct catalog_value *notes, size_t i, const char *key)
 {
-	if (!tools_notes_add(tally->notes, name, note))
-		return;
-	tools_publish_findings_add(tally->finds,
-				   &(struct tools_publish_find){.what = "note",
-								.kind = note->kind,
-								.file = name,
-								.found = note->name,
-								.expected = note->text});
+	return catalog_value_get_text(catalog_value_at(notes, i, NULL), key);
 }
 
-bool tools_publish_tally_all_rejected(const struct tools_publish_tally *tally)
+/* Returns false for a duplicate, since the pages of a portal all produce the same notes. */
+static bool add_note(struct catalog_value *notes, const char *file,
+		     const struct catalog_reader_note *note)
+{
+	struct catalog_value *one;
+
+	for (size_t i = 0; i < catalog_value_count(notes); i++)
+		if (strcmp(text_of(notes, i, "file"), file) == 0 &&
+		    strcmp(text_of(notes, i, "kind"), note->kind) == 0 &&
+		    strcmp(text_of(notes, i, "name"), note->name) == 0 &&
+		    strcmp(text_of(notes, i, "text"), note->text) == 0)
+			return false;
+	one = catalog_value_new_map();
+	catalog_map_optional(&one, "file", file);
+	catalog_map_optional(&one, "kind", note->kind);
+	catalog_map_optional(&one, "name", note->name);
+	catalog_map_optional(&one, "code", note->code);
+	catalog_map_optional(&one, "text", note->text);
+	if (one != NULL)
+		(void)catalog_value_append(notes, one); /* it is only told */
+	return true;
+}
+
+void node_run_tally_noted(struct node_run_tally *tally, const char *name,
+			  const struct catalog_reader_note *note)
+{
+	if (!add_note(tally->notes, name, note))
+		return;
+	node_run_findings_add(tally->finds, &(struct node_run_find){.what = "note",
+								    .kind = note->kind,
+								    .file = name,
+								    .found = note->name,
+								    .expected = note->text});
+}
+
+bool node_run_tally_all_rejected(const struct node_run_tally *tally)
 {
 	return tally->rejected > 0 &&
-	       tally->rejected + tools_publish_tally_left_out(tally) >= tally->read;
+	       tally->rejected + node_run_tally_left_out(tally) >= tally->read;
 }
 
-uint64_t tools_publish_tally_left_out(const struct tools_publish_tally *tally)
+uint64_t node_run_tally_left_out(const struct node_run_tally *tally)
 {
 	uint64_t sum = 0;
 
@@ -271,10 +307,9 @@ uint64_t tools_publish_tally_left_out(const struct tools_publish_tally *tally)
 	return sum;
 }
 
-struct tools_publish_tally_unnamed
-tools_publish_tally_nameless(const struct tools_publish_tally *tally)
+struct node_run_tally_unnamed node_run_tally_nameless(const struct node_run_tally *tally)
 {
-	struct tools_publish_tally_unnamed all = tally->unnamed;
+	struct node_run_tally_unnamed all = tally->unnamed;
 
 	if (!tally->has_identifiers)
 		return all;

@@ -1,0 +1,23 @@
+/* node/source/run/automatic.h - the source and layout of a run that nobody confirms.
+ *
+ * Functions that return int return 0, or an error with run->error.
+ */
+#ifndef NODE_SOURCE_RUN_AUTOMATIC_H
+#define NODE_SOURCE_RUN_AUTOMATIC_H
+
+#include "node/source/run/planning.h"
+
+/* Refuse the file of a named source, and describe the input.  If the run has no source, name its
+ * automatic one in run->changes.  That stays NULL for whole listings, and if the first file cannot
+ * be read. */
+int node_run_automatic_select(struct node_run_planning *p);
+
+/* Whether the described input lacks a column that gives ids or terms in a layout, or that decides.
+ */
+bool node_run_automatic_lacks_column(const struct node_run_planning *p,
+				     const struct catalog_value *layout);
+
+/* Plan the described input, and keep the decisions of an earlier layout, which may be NULL. */
+int node_run_automatic_plan(struct node_run_planning *p, const struct catalog_value *earlier);
+
+#endif

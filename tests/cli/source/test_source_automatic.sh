@@ -1,0 +1,108 @@
+#!/bin/sh
+# Runs without --source, and the report of every run.
+. "${srcdir:?}/tests/cli/source.sh"
+
+# fresh: use a new member.
+fresh() {
+	rm -rf federation
+	fedcat federation create Test --out federation --member "a=Harbour,country=NL" >/dev/null || fail "no federation"
+	export FEDCAT_DIR="$PWD/federation/a"
+}
+# table FILE LINE...
+table() {
+	file=$1
+	shift
+	printf '%s\n' "$@" >"$file"
+}
+sources() { gives "[.sources[] | select(.kind == \"automatic\")] | length == $1" source; }
+
+# Unknown columns are omitted, and private and unknown values hold their rows.
+fresh
+head=ID,Title,Licence,Classification,Margin
+table a.csv $head '1,Tides,CC BY-NC 4.0,Public,76%' '2,Berths,CC BY 4.0,Public,12%' '3,Debts,,Confidential,9%'
+gives '.new == 2 and .questions == [] and .changes == [{id: "1", outcome: "new"}, {id: "2", outcome: "new"}]' publish a.csv
+is_absent 76%
+gives '.unchanged == 2 and .changes == []' publish a.csv
+table b.csv $head '1,Tides,ODbL,Public,76%' '2,Berths,CC BY 4.0,Confidential,12%' '4,Winds,CC0,Public,1%' '5,Deals,,Partners,2%'
+exits 0 publish b.csv --dry-run
+says 'new 4 Winds'
+says 'changed 1 /license: '
+says 'withdrawn 2 private'
+says 'waiting 5 value:Classification=Partners'
+says '"Margin"'
+gives '.changes[0].properties[0] | .path == "/license" and (.was | tostring | test("NC"; "i")) and (.now | tostring | test("odbl"; "i"))' \
+	publish b.csv --dry-run
+exits 5 publish b.csv --strict
+is_absent Winds
+gives '.new == 2 and .withdrawn == 1' publish b.csv --strict --answer value:Classification=Partners=request
+gives '.questions == [] and .new + .changed == 0' publish b.csv
+
+# Another table has its own source.  It takes over rows, but not one that its missing column withheld.
+table c.csv ID,Title,Licence '1,Tides,ODbL' '3,Debts,' '7,Winds,CC0'
+gives '.new == 1 and .changed == 0 and .held == 1' publish c.csv
+is_absent Debts
+sources 2
+exits 0 show a/4
+gives '.new == 1' publish c.csv --answer row:3=accept
+table d.csv ID,Title,Licence '8,Berths,CC BY 4.0'
+gives '.new == 0 and .questions[0].reason == "like_withheld"' publish d.csv
+
+# A column begins to decide when it first marks a row, and goes on deciding.
+fresh
+table a.csv ID,Title,Licence,Tier 1,Tides,CC0,Public 2,Berths,CC0,Public
+gives '.new == 2' publish a.csv
+table a.csv ID,Title,Licence,Tier 1,Tides,CC0,Public 3,Debts,CC0,Confidential
+gives '.new == 0' publish a.csv
+table a.csv ID,Title,Licence,Tier 1,Tides,CC0,Public 4,Deals,CC0,Board
+gives '.new == 0 and .questions[0].name == "value:Tier=Board"' publish a.csv
+
+# Edits stay, withdrawn rows are held, and --withdraw-missing covers whole listings too.
+fresh
+table a.csv ID,Title,Licence 1,Tides,CC0 2,Berths,CC0
+gives '.new == 2' publish a.csv
+table edit.jsonl '{"id": "1", "listing": {"title": {"und": "Tide tables"}}}' '{"id": "9", "listing": {"title": {"und": "Ferries"}}}'
+gives '.changed == 1 and .source == null' publish edit.jsonl
+exits 0 withdraw 2
+gives '.changed == 0 and .held == 1 and (.changes == [{id: "9", outcome: "withdrawn", reason: "missing"}])' \
+	publish a.csv --withdraw-missing --yes
+is_public 'Tide tables'
+
+# Erased text waits in a whole listing.
+table edit.jsonl '{"id": "6", "listing": {"title": {"und": "Patients"}, "description": {"und": "Home addresses of the patients"}}}'
+gives '.new == 1' publish edit.jsonl
+exits 0 withdraw 6 --erase
+exits 5 publish edit.jsonl
+is_absent Patients
+gives '.new == 1' publish edit.jsonl --answer row:6=accept
+
+# Records without identifiers are recognised, but a namesake from another file replaces nothing.
+fresh
+table a.csv 'Title,Description,Landing page' 'Budget,Of the port,https://example.org/port'
+gives '.changes[0].id | test("^[0-9a-f]{16}$")' publish a.csv
+table a.csv 'Title,Description,Landing page' 'Budget,Of the whole port,https://example.org/port'
+gives '.changed == 1 and .new == 0' publish a.csv
+table b.csv 'Title,Description,Landing page' 'Budget,Of the airport,https://example.org/air'
+gives '.changed == 0 and .new == 1' publish b.csv
+
+# A named source adopts the listings with their choices, and the empty automatic source is deleted.
+fresh
+table a.csv Title,Description,Hours,Margin 'Speech,Calls in Dutch,1200,76%' 'Signs,Videos of signs,30,12%'
+gives '.new == 2' publish a.csv --map Hours=extra
+gives '.unchanged == 2 and .new == 0' publish a.csv --source corpora --accept-layout
+sources 0
+exits 4 publish a.csv
+
+# The options that describe one file do not apply to the next.
+fresh
+table a.json '{"dataset": [{"identifier": "1", "title": "Marées"}]}'
+table b.json '{"dataset": [{"identifier": "2", "title": "Berths"}]}'
+gives '.new == 1' publish a.json --lang fr --default license=CC0-1.0 --default accessRights=restricted
+gives '.new == 1' publish b.json
+gives '.listing | .license == null and .title.fr == null' show a/2
+exits 0 publish a.json --lang fr
+gives '.listing.accessRights | test("restricted"; "i")' show a/1
+
+# A table of data is refused.
+table data.csv Name,Age,Town Ann,31,Delft Bob,45,Gouda
+exits 1 publish data.csv
+is_absent Ann
