@@ -9,7 +9,6 @@
 #include "catalog/base/number.h"
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/publish/prefix.h"
-#include "node/source/plan/plan.h"
 
 #define LOOSENED_MAX 20 /* ids in a result */
 #define LOOSENED_S   ((int64_t)30 * 86400)
@@ -203,8 +202,6 @@ static int add_settings(void *arg, const char *name, struct catalog_span bytes)
 	struct catalog_value *settings;
 	int r = decode(bytes, &settings);
 
-	if (r == 0 && (r = node_layout_convert(settings)) != 0)
-		catalog_value_free(settings);
 	return r != 0 ? r : catalog_value_set(arg, name, settings);
 }
 
