@@ -138,6 +138,7 @@ SLOW_TESTS += %D%/source/test_source.sh
 THOROUGH_TESTS += %D%/source/test_source_forgotten.sh
 DEFAULT_TESTS += %D%/source/test_source_gate.sh
 SLOW_TESTS += %D%/source/test_source_identity.sh
+THOROUGH_TESTS += %D%/source/test_source_links.sh
 THOROUGH_TESTS += %D%/source/test_source_markers.sh
 THOROUGH_TESTS += %D%/source/test_source_questions.sh
 THOROUGH_TESTS += %D%/source/test_source_shape.sh

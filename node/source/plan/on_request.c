@@ -134,19 +134,3 @@ bool node_on_request_has_licence(const struct catalog_value *listing)
 	return is_closed || catalog_restriction_is_said(conditions) ||
 	       catalog_restriction_is_of_commerce(conditions);
 }
-
-bool node_on_request_has_download(const struct catalog_value *listing)
-{
-	const struct catalog_value *files = catalog_value_get(listing, "distribution");
-
-	for (size_t i = 0; i < catalog_value_count(files); i++) {
-		const struct catalog_value *file = catalog_value_at(files, i, NULL);
-		const struct catalog_value *url = catalog_value_get(file, "accessURL");
-
-		if (catalog_value_get(file, "downloadURL") != NULL ||
-		    (url != NULL &&
-		     !catalog_values_match(url, catalog_value_get(listing, "landingPage"))))
-			return is_limited(listing);
-	}
-	return false;
-}

@@ -32,7 +32,4 @@ int node_on_request_mark_layout(struct catalog_value *settings);
 /* Whether a listing's licence permits what its access level, fee or conditions restrict. */
 bool node_on_request_has_licence(const struct catalog_value *listing);
 
-/* Whether a listing restricts access, but links to its data. */
-bool node_on_request_has_download(const struct catalog_value *listing);
-
 #endif

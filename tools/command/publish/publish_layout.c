@@ -351,9 +351,6 @@ static int name_open_row(void *arg, const struct catalog_reader_record *record,
 		if (node_on_request_has_licence(listing))
 			print_quoted(call_of(run), "Not open, but has a public licence: ", title,
 				     "\n");
-		if (node_on_request_has_download(listing))
-			print_quoted(call_of(run),
-				     "Not open, but has a public download link: ", title, "\n");
 	}
 	catalog_value_free(listing);
 	return r;

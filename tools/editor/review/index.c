@@ -31,18 +31,17 @@
 #define PROPERTIES   (catalog_property_table[CATALOG_PROPERTY_DATASET].properties)
 
 static const char *const names[] = {
-	"loosened", "absent",   "erased",   "wording",    "unchecked",  "rules",    "differs",
-	"edited",   "held",     "no-terms", "superseded", "waiting",    "renamed",  "missing",
-	"erase",    "withdraw", "moved",    "removed",    "terms",      "prices",   "new",
-	"field",    "added",    "changed",  "rejected",   "conflict",   "left-out", "unchanged",
-	"repairs",  "files",    "licensed", "linked",     "no-english", "no-link",  "on-request"};
+	"loosened", "absent",   "erased",   "wording",    "unchecked", "rules",     "differs",
+	"edited",   "held",     "no-terms", "superseded", "waiting",   "renamed",   "missing",
+	"erase",    "withdraw", "moved",    "removed",    "terms",     "prices",    "new",
+	"field",    "added",    "changed",  "rejected",   "conflict",  "left-out",  "unchanged",
+	"repairs",  "files",    "licensed", "no-english", "no-link",   "on-request"};
 
 struct indexer {
 	struct catalog_buffer *out;
 	uint32_t cursor;
 	size_t item_at; /* in out: the first row of the current item */
 	bool is_included, has_request;
-	bool is_on_request;              /* by the default of the source */
 	struct catalog_value *old, *new; /* of a changed item */
 	struct catalog_value *examples;  /* the repaired values of each property */
 	struct tools_translate_tally *languages;
@@ -264,15 +263,11 @@ static void add_closed(struct indexer *indexer, const struct editor_item *item,
 	struct catalog_value *terms =
 		listing != NULL && !indexer->has_request ? catalog_terms_read(listing) : NULL;
 	const char *access = catalog_value_get_text(terms, "access");
-	bool has_licence = node_on_request_has_licence(listing);
-	bool has_download = indexer->is_on_request && node_on_request_has_download(listing);
 
-	if (has_licence || has_download) {
+	if (node_on_request_has_licence(listing)) {
 		struct catalog_value *old = decode_listing(indexer, item->old);
 
-		if (has_download && !node_on_request_has_download(old))
-			add(indexer, EDITOR_LIST_LINKED, NULL, 0, true);
-		if (has_licence && !node_on_request_has_licence(old))
+		if (!node_on_request_has_licence(old))
 			add(indexer, EDITOR_LIST_LICENSED, NULL, 0, true);
 		catalog_value_free(old);
 	}
@@ -389,8 +384,7 @@ static int compare_rows(const void *a, const void *b)
 int editor_index_open(const struct editor_review *review, struct catalog_buffer *index)
 {
 	struct editor_drafts *drafts = review->request->editor->drafts;
-	struct indexer indexer = {
-		.out = index, .is_on_request = node_on_request_is_default(review->summary->source)};
+	struct indexer indexer = {.out = index};
 	char header[HEADER_BYTES + 1];
 	struct editor_item item;
 	int r = 0;

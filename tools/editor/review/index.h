@@ -47,7 +47,6 @@ enum editor_list {
 	EDITOR_LIST_REPAIRS,    /* examples for the notes */
 	EDITOR_LIST_FILES,      /* items that may add, change or remove attached files */
 	EDITOR_LIST_LICENSED,   /* listings that newly combine closed data with a public licence */
-	EDITOR_LIST_LINKED,     /* likewise with a download link, in a source that is on request */
 	EDITOR_LIST_NO_ENGLISH, /* new and changed listings without an English title */
 	EDITOR_LIST_NO_LINK,    /* likewise without a link, unless they are closed or sold */
 	EDITOR_LIST_ON_REQUEST, /* the first new or changed listing that is on request */

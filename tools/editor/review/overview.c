@@ -573,7 +573,7 @@ static int sections_add(struct editor_review *review, uint64_t signed_count)
 		show = editor_request_query(request, "tab"); /* a link of 0.4.0 */
 	if (r == 0 && strcmp(show, "contacts") != 0 && strcmp(show, "notes") != 0 &&
 	    (!editor_index_find(&index, show, &list) ||
-	     (list.kind >= EDITOR_LIST_REPAIRS && !catalog_one_of_words(show, "licensed linked"))))
+	     (list.kind >= EDITOR_LIST_REPAIRS && strcmp(show, "licensed") != 0)))
 		show = "";
 	node_view_text(view, "show", show);
 	node_view_text(view, "query", editor_request_query(request, "q"));
@@ -585,8 +585,6 @@ static int sections_add(struct editor_review *review, uint64_t signed_count)
 		signed_count += list.count;
 	if (r == 0 && editor_index_find(&index, "licensed", &list))
 		add_titles(review, "closed_licensed", &list, show);
-	if (r == 0 && editor_index_find(&index, "linked", &list))
-		add_titles(review, "closed_linked", &list, show);
 	if (r == 0 && editor_index_find(&index, "no-english", &list))
 		node_view_count(view, "no_english", (int64_t)list.count);
 	if (r == 0 && review->summary->source != NULL &&

@@ -1,0 +1,74 @@
+#!/bin/sh
+# Paths, access codes, passwords and the download links of closed data are not published.
+. "${srcdir:?}/tests/cli/source.sh"
+found nbs uni
+FEDCAT_DIR=$(dir nbs)
+export FEDCAT_DIR
+
+cat >cells.csv <<'TABLE'
+ID,Title,Description,Licence,Link,Download URL,Documentation,Sample
+1,Berths,"At ftp://bob:SECRET@ftp.example.org/a, or https://example.org:8080/a@b",CC0,\\files01\SECRET\b.xlsx,S:\SECRET\a.csv,file:///home/SECRET/a.pdf,https://u:SECRET@example.org/s.csv
+2,Tides,Hourly,CC0,https://example.org/s/1abc 提取码: SECRET,/mnt/SECRET/a.csv,smb://files01/SECRET/a,
+3,Tugs,Daily,CC0,Portal: https://example.org/p password SECRET,Data: https://example.org/a.csv pw SECRET; Docs: https://example.org/b.csv,ask SECRET,
+4,Pilots,Weekly,CC0,www.example.org/e,bob:SECRET@ftp.example.org/a.csv,https://example.org/a?pwd=SECRET&id=1&password=SECRET&pwd=SECRET&z=1,
+5,Cranes,Yearly,CC0,https://bob:SE/CRET#SECRET@example.org/f,sftp://a@b.org:SEC@SECRET@example.org/f.csv,C:SECRET\a.csv,
+6,Locks,Monthly,CC0,https://example.org/j，密码SECRET,https://example.org/j?a=1 access code SECRET,clients/SECRET/x.xlsx,
+TABLE
+exits 0 publish cells.csv --source cells --prefix c- --accept-layout --report report.csv
+grep -qF 'files01\SECRET' report.csv || fail "the report lacks the dropped path: $(cat report.csv)"
+is_absent SECRET
+for text in '"https://example.org/a?id=1&z=1"' 'ftp://ftp.example.org/a, or https://example.org:8080/a@b' \
+	'"sftp://example.org/f.csv"' '"/landingPage":"www.example.org/e"' '"https://example.org/j?a=1"'; do
+	is_public "$text"
+done
+
+# Other formats lose their passwords too.
+printf '%s\n' '{"dataset": [{"title": "Quays", "landingPage": "https://u:SECRET@example.org/q",
+	"distribution": [{"downloadURL": "D:\\SECRET\\q.csv", "format": "CSV"}], "mirror": "ftp://u:SECRET@example.org/m"}]}' >data.json
+gives '.new == 1 and .questions == []' publish data.json
+echo '{"id": "n", "listing": {"title": {"en": "Piers"}, "landingPage": "https://u:SECRET@example.org/n"}}' >native.jsonl
+gives '.new == 1' publish native.jsonl
+is_absent secret
+is_absent SECRET
+
+# prices FEE: a price list without ids, in which "Port names" has this fee.
+prices() {
+	cat >prices.csv <<TABLE
+Title,Description,Access,Price,Download link,Landing page,Sample
+Port calls,Calls of 2023,On request,EUR 500,www.example.org/paid/2023.csv,https://example.org/shop,https://example.org/sample.csv
+Port calls,Calls of 2024,On request,EUR 500,https://example.org/paid/2024.csv,https://example.org/shop/2,https://example.org/sample.csv
+Port names,Names and codes,,$1,https://example.org/names.csv,,
+TABLE
+}
+prices ''
+gives '.new == 3 and [.questions[] | .name, .rows] == ["links:", 2]' \
+	publish prices.csv --source shop --prefix s- --accept-layout --answer rows=dataset
+is_absent /paid/
+for text in names.csv sample.csv example.org/shop; do is_public "$text"; done
+gives '.unchanged == 3 and [.questions[].name] == ["links:"]' publish prices.csv --source shop
+prices 'EUR 20'
+gives '.changed == 1 and .questions[0].rows == 3' publish prices.csv --source shop
+is_absent names.csv
+gives '[.questions[].name] == ["links:"]' source show shop
+gives '.changed == 3 and .questions == []' publish prices.csv --source shop --answer links=yes
+is_public /paid/2023.csv
+gives '.unchanged == 3' publish prices.csv --source shop
+exits 0 source set shop --answer links:=no
+gives '.changed == 3 and .new == 0 and .questions == []' publish prices.csv --source shop
+is_absent /paid/
+
+# A closed listing that has its link already keeps it until the answer.
+printf 'ID,Title,Access,Download URL\n1,Dredging,Restricted,https://example.org/old.csv\n' >old.csv
+echo '{"id": "o-1", "listing": {"title": {"und": "Dredging"}, "identifier": ["1"], "accessRights": "Restricted",
+	"distribution": [{"downloadURL": "https://example.org/old.csv"}]}}' | tr -d '\n' >old.jsonl
+exits 0 publish old.jsonl
+echo '2,Soundings,Restricted,https://example.org/new.csv' >>old.csv
+gives '.new == 1 and any(.questions[]; .name == "links:" and .rows == 2)' publish old.csv --source old --prefix o- --accept-layout
+is_public old.csv
+is_absent new.csv
+
+# Without its link, a dataset still leads to its DOI.
+printf 'DOI,Title,Access,Download URL\n10.5072/wrecks,Wrecks,Restricted,https://example.org/wrecks.csv\n' >doi.csv
+exits 0 publish doi.csv --source doi --prefix d- --accept-layout
+is_public '"landingPage":"https://doi.org/10.5072/wrecks"'
+is_absent wrecks.csv
