@@ -305,8 +305,8 @@ def test_decisions_of_the_node() -> None:
 
     taken = dcat(Record("dams", "Dams", ["https://example.org/dams/0.csv"], "")) | {"description": "About dams"}
     report = publish(json.dumps([taken, taken, dcat(Record("springs", "Springs", [], ""))]))
-    assert counted(report, "records") == {"published": 1, "merged": 1, "rejected": 1}, report
-    assert counted(report, "files") == {"merged": 1, "rejected": 1}, report
+    assert counted(report, "records") == {"published": 1, "merged": 1, "held": 1}, report
+    assert counted(report, "files") == {"merged": 1, "held": 1}, report
 
 
 def test_repeats() -> None:

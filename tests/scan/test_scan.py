@@ -87,8 +87,9 @@ def check_skipped(site: Site, server: Server) -> None:
         access("landing"), access("about.html"), access("map", format="WMS"), access("resource.csv"),
         access("dump", format="CSV")])
     result = scan(site, server)
-    assert sorted(name for name, _ in server.requests) == ["dump", "resource.csv"], server.requests
-    assert (result["restricted"], result["not_files"], result["new"]) == (5, 3, 2), result
+    assert sorted(name for name, _ in server.requests) == ["dump", "resource.csv", "u.csv"], server.requests
+    assert not any("Authorization" in headers for _, headers in server.requests)  # the password was not published
+    assert (result["restricted"], result["not_files"], result["new"]) == (4, 3, 3), result
 
     publish(site, [{**server.dataset("resource.csv"), "identifier": "closed", "accessLevel": "non-public"}])
     assert scan(site, server, "dump")["published"] == 0 and digest(site, "resource.csv") == sha256(TABLE)
@@ -142,7 +143,7 @@ def check_pages(site: Site, server: Server) -> None:
 
 def check_responses(site: Site, server: Server) -> None:
     wrong = {"a.zip": b"Service unavailable\n", "b.json": b'{"error": {"code": 499}}', "c.csv": b"",
-             "d.xml": b'<?xml version="1.0"?><ows:ExceptionReport/>', "e.pdf": b'{"a": 1}', "f.csv": b"Not found"}
+             "d.xml": b'<?xml version="1.0"?><ows:ExceptionReport/>', "e.pdf": b'{"a": 1}', "k.csv": b"Not found"}
     right = {"g.json": b'{"error": 0.5}', "h.xlsx": TABLE, "i.csv": b"name\nMill\n", "j.json": b"[1, 2]"}
     packed = File(gzip.compress(TABLE), headers={"Content-Encoding": "gzip"})
     datasets = [*(server.dataset(name, File(b"\0")) for name in {**wrong, **right}), server.dataset("made.csv", File()),
