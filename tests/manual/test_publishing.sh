@@ -11,7 +11,7 @@ prepare
 # tables.md, input-formats.md and mappings.md: dry runs
 block tables.md 1 | cmp - inventory.csv
 shows tables.md hd/nbs 'fedcat publish inventory.csv --dry-run --explain'
-counts=$(block publishing.md 2)
+counts=$(block publishing.md 3)
 [[ $(cat out) == *"$counts"* ]] || fail "publishing.md shows other input counts than: $(cat out)"
 gzip -k schools.json
 shows input-formats.md hd/nbs 'fedcat publish schools.json.gz --dry-run'

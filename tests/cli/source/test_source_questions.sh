@@ -28,7 +28,7 @@ says 'change:s-1 Survey of zone 1 The access level was "Restricted"'
 for answer in change:s-1=move change:s-1 other:s-1=accept missing=refuse; do
 	exits 2 publish silent.csv --source s --answer "$answer"
 done
-exits 2 publish silent.csv --answer change:s-1=refuse
+exits 4 publish silent.csv --answer change:s-1=refuse
 gives '.changed == 1 and .questions == []' publish silent.csv --source s --answer change:s-1=accept --dry-run
 
 # Too many missing listings hide no other question.
