@@ -61,15 +61,16 @@ static int check_other_sources(struct node_run *run)
 /* A catalog_reader_noted.  The run reads with a closed layout, and so has no guesses to report. */
 static void keep_guess(void *arg, const struct catalog_reader_note *note)
 {
+	const char *code = note->code != NULL && note->code[0] != '\0' ? note->code : NULL;
 	struct node_run *run = arg;
 	struct catalog_value *guess;
 
-	if (note->code == NULL || strcmp(note->kind, "column") != 0 ||
-	    strcmp(note->code, "guessed") != 0)
+	if (strcmp(note->kind, "column") != 0 || (code != NULL && strcmp(code, "guessed") != 0))
 		return;
 	guess = catalog_map_of("file", catalog_value_new_string(run->part->given));
 	catalog_map_text(&guess, "name", note->name);
 	catalog_map_text(&guess, "text", note->text);
+	catalog_map_optional(&guess, "code", code);
 	(void)catalog_map_append(&guess, run->guesses); /* it is only a note */
 }
 

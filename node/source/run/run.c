@@ -30,6 +30,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "catalog/format/spool/queue.h"
 #include "node/source/run/doubt.h"
 #include "node/source/run/planning.h"
@@ -255,11 +256,15 @@ static void note_guesses(struct node_run *run)
 		const struct catalog_value *guess = catalog_value_at(run->guesses, i, NULL);
 		const struct catalog_reader_note note = {
 			"column", catalog_value_get_text(guess, "name"),
-			catalog_value_get_text(guess, "text"), "guessed"};
+			catalog_value_get_text(guess, "text"),
+			catalog_value_text(catalog_value_get(guess, "code"))};
 		const char *target =
 			node_layout_target(catalog_value_get(run->settings, "layout"), note.name);
 
-		if (target != NULL && strcmp(target, "omit") != 0)
+		/* A note without a code tells how to publish a classified column of a contract. */
+		if (note.code != NULL
+			    ? target != NULL && strcmp(target, "omit") != 0
+			    : catalog_values_contain_text(run->tally.input_counts.formats, "odcs"))
 			node_run_tally_noted(&run->tally, catalog_value_get_text(guess, "file"),
 					     &note);
 	}
