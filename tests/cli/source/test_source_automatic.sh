@@ -102,6 +102,31 @@ gives '.listing | .license == null and .title.fr == null' show a/2
 exits 0 publish a.json --lang fr
 gives '.listing.accessRights | test("restricted"; "i")' show a/1
 
+# The language of the data tags only text that is in that language.
+fresh
+table a.csv ID,Title,Description,Language 1,公共債務情形,每月公共債務資訊,zh-Hant \
+	'2,Marées,Les hauteurs de la mer dans le port,fr' '3,Speech,Recordings of the calls to the port,fr' \
+	4,Wells,Depths,fr 5,人口統計,市の人口をまとめたデータです,ja
+gives '.new == 5' publish a.csv
+for pair in 1=zh-Hant 2=fr 3=und 4=und 5=ja; do
+	gives "[.listing.title, .listing.description | keys[]] | unique == [\"${pair#*=}\"]" show "a/${pair%=*}"
+done
+exits 0 publish a.csv --lang en
+gives '.listing.title == {en: "Wells"}' show a/4
+
+# An unchanged text keeps its published tag, unless that is clearly wrong.
+fresh
+table a.jsonl '{"id": "1", "listing": {"identifier": ["1"], "title": {"fr": "Puits"}, "description": {"fr": "Profondeurs"}, "language": ["fr"]}}' \
+	'{"id": "2", "listing": {"identifier": ["2"], "title": {"fr": "Speech"}, "description": {"fr": "Recordings of the calls to the port"}, "language": ["fr"]}}'
+exits 0 publish a.jsonl --format native
+table a.csv ID,Title,Description,Language 1,Puits,Profondeurs,fr '2,Speech,Recordings of the calls to the port,fr'
+gives '.unchanged == 1 and [.changes[].id] == ["2"]' publish a.csv
+gives '.unchanged == 2' publish a.csv
+gives '.listing.title == {und: "Speech"}' show a/2
+sed -i s/Profondeurs/Depths/ a.csv
+gives '.changed == 1' publish a.csv
+gives '.listing | .title == {fr: "Puits"} and .description == {und: "Depths"}' show a/1
+
 # A table of data is refused.
 table data.csv Name,Age,Town Ann,31,Delft Bob,45,Gouda
 exits 1 publish data.csv
