@@ -357,7 +357,6 @@ static int read_source(struct catalog_reader_source *source,
 		catalog_reader_sink_init(&sink, each, arg);
 	sink.leave_out = options->leave_out;
 	sink.is_source = options->is_source;
-	sink.encodes_doubtful = options->encodes_doubtful;
 	sink.member = options->member;
 	sink.addresses = options->addresses;
 	sink.format = settled.format;

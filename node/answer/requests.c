@@ -475,7 +475,7 @@ static const struct node_requests_row rows[] = {
 	{"source-addresses", READ, NODE(node_source_answer_addresses),
 	 .allow = READER | TENANT | APPLICANT},
 	{"source-rows", READ, NODE(node_source_answer_rows), .allow = READER | TENANT | APPLICANT,
-	 .parameters = {{"name", CATALOG_VALUE_STRING, OPTIONAL, ID_MAX},
+	 .parameters = {{"name", CATALOG_VALUE_STRING, NEEDED, ID_MAX},
 			{"prefix", CATALOG_VALUE_STRING, OPTIONAL, CATALOG_PREFIX_BYTES_MAX},
 			{"salt", CATALOG_VALUE_STRING, OPTIONAL, AFTER_MAX},
 			{"cursor", CATALOG_VALUE_STRING, OPTIONAL, ID_MAX + 1},

@@ -397,23 +397,12 @@ static int fill_rows(struct node_source_call *call)
 	return r == PAGE_FULL ? 0 : r;
 }
 
-/* Open the listings of a plain run with the request's prefix. */
-static int open_plain(struct node_source_call *call, struct node_error *error)
-{
-	int r = node_source_settings_open(call->options, call->request, &call->source, error);
-
-	call->source.prefix = catalog_value_get_text(call->request, "prefix");
-	return r != 0 ? r : node_base_source_init("", NULL, &call->source.hashing);
-}
-
 int node_source_answer_rows(const struct node_control_options *options,
 			    const struct catalog_value *request, struct catalog_value **ret_answer,
 			    struct node_error *ret_error)
 {
 	struct node_source_call call = {.options = options, .request = request};
-	int r = catalog_value_get(request, "name") != NULL
-			? node_source_call_open_named(&call, ret_error)
-			: open_plain(&call, ret_error);
+	int r = node_source_call_open_named(&call, ret_error);
 
 	if (r == 0)
 		r = read_list(&call, "rows", fill_rows);

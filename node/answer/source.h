@@ -76,10 +76,10 @@
  *     Sets run_requested.
  * source-addresses  {} -> {member, addresses: [text]}
  *     The federation's URN, and the URLs of its nodes in the charter, logs and configuration.
- * source-rows       {[name], [prefix], [salt], [cursor], [held], [waiting], [edited]}
+ * source-rows       {name, [prefix], [salt], [cursor], [held], [waiting], [edited]}
  *                   -> {rows: [{id, state, [entry], [hold], [waiting: reason], [like], ...}], [cursor]}
- *     Repeat while there is a cursor.  held and waiting select rows.  Without a name, the rows are
- *     those of a plain run, and the salt is "".  state and entry are as in compare.
+ *     Repeat while there is a cursor.  held and waiting select rows.  state and entry are as in
+ *     compare.
  *       [keys], [former]   as in node/source/base.h; former for a held row's earlier versions
  *       [file]             from node_fields_first_file()
  *       [origin]           catalog_origin_key() of the last listing, except for a table

@@ -69,8 +69,7 @@ int node_published_rows(node_published_ask ask, void *arg, const struct catalog_
 		struct catalog_value *request = catalog_map_new(), *answer = NULL;
 
 		catalog_map_text(&request, "op", "source-rows");
-		catalog_map_optional(&request, "name",
-				     catalog_value_text(catalog_value_get(source, "name")));
+		catalog_map_text(&request, "name", catalog_value_get_text(source, "name"));
 		catalog_map_text(&request, "prefix", catalog_value_get_text(source, "prefix"));
 		catalog_map_text(&request, "salt", catalog_value_get_text(source, "salt"));
 		if (catalog_value_get_bool(source, "edited"))

@@ -24,8 +24,8 @@ int node_published_addresses(const struct catalog_value *answer, const struct ca
 			     struct catalog_buffer *storage,
 			     struct catalog_reader_options *options);
 
-/* Pass each page of the rows of a source, given by its settings, to visit; without a name, those of
- * a plain run.  "edited" in the settings is passed on.  Returns 0, or as ask or visit. */
+/* Pass each page of the rows of a source, given by its settings, to visit.  "edited" in the
+ * settings is passed on.  Returns 0, or as ask or visit. */
 int node_published_rows(node_published_ask ask, void *arg, const struct catalog_value *source,
 			int (*visit)(void *arg, const struct catalog_value *rows), void *visit_arg,
 			struct node_error *ret_error);

@@ -299,9 +299,7 @@ static int tell_withheld(struct catalog_reader_sink *sink, const struct catalog_
 	}
 	record.hold.column = column;
 	record.hold.title = title_of(build->listing, title);
-	if ((sink->is_source || (sink->encodes_doubtful && record.is_doubtful &&
-				 record.hidden != CATALOG_READER_COPY)) &&
-	    check(build, left_out, &(size_t){0}, &problem) == 0) {
+	if (sink->is_source && check(build, left_out, &(size_t){0}, &problem) == 0) {
 		sink->bytes.len = 0;
 		if (catalog_value_encode(build->listing, &sink->bytes) != 0)
 			return -ENOMEM;

@@ -38,7 +38,7 @@ struct catalog_reader_sink {
 	const char *sheet;  /* of a workbook, in which records are; NULL: in none */
 	unsigned leave_out; /* as in catalog_reader_options */
 	const char *today;  /* likewise */
-	bool is_source, encodes_doubtful; /* likewise */
+	bool is_source; /* likewise */
 	const char *member, *addresses; /* likewise */
 	enum catalog_reader_format format;
 	/* Only the rows of a table may be put.  Any other listing gives -EBADMSG and is_refused. */

@@ -144,9 +144,7 @@ static bool is_data_table(struct table *table)
 		table->header = (struct catalog_reader_heading){0};
 	is_data = table->header.known == 0 || catalog_reader_evidence_lacks(table->columns) != NULL;
 	if (!is_data || !has_title || !table->options->is_source ||
-	    table->options->is_published != NULL ||
-
-	    !catalog_reader_layout_is_selected(table))
+	    table->options->is_published != NULL || !catalog_reader_layout_is_selected(table))
 		return is_data;
 	if (table->options->described != NULL)
 		table->options->described(

@@ -482,34 +482,14 @@ static bool renews_rules(const struct command *command)
 	       node_layout_has_old_rules(catalog_value_get(command->settings, "layout"));
 }
 
-/* Nobody reviews a scheduled run, so its differences must be seen beforehand. */
-static int check_rules(const struct command *command)
-{
-	const char *url =
-		catalog_value_get_text(catalog_value_get(command->settings, "portal"), "url");
-
-	if (!renews_rules(command) || url[0] == '\0' ||
-	    tools_call_option(command->call, "yes") != NULL)
-		return 0;
-	return tools_call_fail(
-		command->call, TOOLS_EXIT_REFUSED,
-		"scheduled runs have no review; see the differences with 'fedcat "
-		"publish %.300s --source %s --current-rules --dry-run', then add --yes",
-		url, command->name);
-}
-
 static int set(struct command *command)
 {
 	const struct tools_call *call = command->call;
 	struct catalog_value *const ids[] = {catalog_value_new_list(), catalog_value_new_list()};
 	struct catalog_value *rows = catalog_value_new_list(), *request;
-	int status = 0;
 	bool holds, renews = renews_rules(command);
+	int status = read_answers(command, ids, rows);
 
-	if (status == 0)
-		status = check_rules(command);
-	if (status == 0)
-		status = read_answers(command, ids, rows);
 	if (status == 0)
 		status = report(command, node_run_waiting_move(&command->given, command->client,
 							       command->name));
