@@ -66,10 +66,10 @@ static const struct rule {
 	{"Product name,Type,Description,Price\nA,API,One,$1\nB,Dataset,Two,$2\nC,API,Six,$3\n",
 	 "/title/und", .now = ""},
 	{"标题,价格,备注\n甲,1,未上线\n乙（未上线）,2,\n未上线游戏,3,部分未上线\n", "/title/und",
-	 .now = "gone gone '未上线游戏'"},
+	 .now = "held held '未上线游戏'"},
 	{"Title,Notes,Owner\nA (planned),Planned,X\n", "/title/und", .now = "'A (planned)'"},
 	{"Title,Price,Notes,Owner\nA,$1,Planned,X\nB,$2,,Planning\n", "/title/und",
-	 .now = "gone 'B'"},
+	 .now = "held 'B'"},
 };
 
 struct reading {
