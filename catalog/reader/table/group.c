@@ -363,11 +363,12 @@ static void make_key(const char *const texts[3], char ret_key[CATALOG_HASH_HEX_B
 static int remember(struct catalog_reader_duplicates *set, const char *const texts[3])
 {
 	char key[CATALOG_HASH_HEX_BYTES];
+	size_t count = set->count;
+	int r;
 
 	make_key(texts, key);
-	return catalog_reader_duplicates_has_any(set, key)
-		       ? 1
-		       : catalog_reader_duplicates_add(set, key);
+	r = catalog_reader_duplicates_add(set, key);
+	return r != 0 ? r : set->count == count;
 }
 
 static int open_groups(struct table *table)
@@ -434,16 +435,18 @@ static int identify(struct table *table, const struct catalog_value *cells,
 	for (size_t i = 0; r == 0 && i < columns->count; i++) {
 		const struct catalog_reader_property *property =
 			columns->columns[i].header.property;
-		const char *cell = catalog_reader_columns_value(columns, cells, i, room);
+		const char *cell;
 
-		if (property == NULL || cell == NULL)
+		if (property == NULL)
 			continue;
-		if (catalog_reader_put_is_of_file(&columns->columns[i]) &&
-		    property->kind == CATALOG_READER_PROPERTY_LINK)
+		if (property->kind == CATALOG_READER_PROPERTY_LINK &&
+		    catalog_reader_put_is_of_file(&columns->columns[i]) &&
+		    catalog_reader_columns_value(columns, cells, i, room) != NULL)
 			*ret_link = i;
-		if (catalog_one_of_words(property->name,
-					 "identifier title landingPage publisher.name spatial") ||
-		    (!has_page && strcmp(property->name, "description") == 0))
+		if ((catalog_one_of_words(property->name,
+					  "identifier title landingPage publisher.name spatial") ||
+		     (!has_page && strcmp(property->name, "description") == 0)) &&
+		    (cell = catalog_reader_columns_value(columns, cells, i, room)) != NULL)
 			r = catalog_buffer_print(text, "%zu=%s\n", i, cell);
 	}
 	if (r == 0 && (r = catalog_buffer_append(text, "", 1)) == 0)
@@ -469,12 +472,11 @@ int catalog_reader_group_look(struct table *table, const struct catalog_value *c
 		struct catalog_reader_column *column = &columns->columns[i];
 		struct catalog_reader_duplicates *seen = &table->groups->seen;
 		char room[32];
-		const char *value = catalog_reader_columns_value(columns, cells, i, room);
+		const char *value;
 		int is_repeated;
 
-		if (value == NULL || column->header.property == NULL ||
-		    !catalog_one_of_words(column->header.property->name,
-					  "identifier title landingPage"))
+		if (!catalog_reader_columns_is(column, "identifier title landingPage") ||
+		    (value = catalog_reader_columns_value(columns, cells, i, room)) == NULL)
 			continue;
 		r = is_repeated = remember(seen, (const char *[3]){column->key, value});
 		if (r >= 0)
