@@ -144,7 +144,7 @@ bool catalog_url_has_bare_host(const char *text)
 int catalog_url_repair(const char *text, struct catalog_buffer *ret_url)
 {
 	static const char space[] = " \t\r\n";
-	size_t before = ret_url->len, len;
+	size_t before = ret_url->len, len, done = 0;
 	int r = 0;
 
 	text += strspn(text, space);
@@ -165,10 +165,14 @@ int catalog_url_repair(const char *text, struct catalog_buffer *ret_url)
 				    !(i + 2 < len && is_hex(text[i + 1]) && is_hex(text[i + 2]));
 
 		if (is_url_character(text[i]) && !bare_percent)
-			r = catalog_buffer_append(ret_url, &text[i], 1);
-		else
+			continue;
+		r = catalog_buffer_append(ret_url, text + done, i - done);
+		if (r == 0)
 			r = catalog_buffer_print(ret_url, "%%%02X", (unsigned char)text[i]);
+		done = i + 1;
 	}
+	if (r == 0)
+		r = catalog_buffer_append(ret_url, text + done, len - done);
 	if (r == 0)
 		r = catalog_buffer_append(ret_url, "", 1);
 	if (r == 0)

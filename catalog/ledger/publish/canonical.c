@@ -76,19 +76,22 @@ static int write_moment(const char *date, struct catalog_buffer *out)
 
 static bool is_url(const char *text)
 {
-	size_t scheme = strspn(text, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
-				     "0123456789+-.");
+	const char *colon = strchr(text, ':');
 
-	return scheme > 0 && strncmp(text + scheme, "://", 3) == 0 && text[scheme + 3] != '\0' &&
+	return colon != NULL && colon > text && strncmp(colon, "://", 3) == 0 && colon[3] != '\0' &&
+	       text + strspn(text, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
+				   "0123456789+-.") ==
+		       colon &&
 	       strpbrk(text, " \t\r\n") == NULL;
 }
 
 static int append_lower(const char *text, size_t len, struct catalog_buffer *out)
 {
-	int r = 0;
+	size_t begin = out->len;
+	int r = catalog_buffer_append(out, text, len);
 
-	for (size_t i = 0; r == 0 && i < len; i++)
-		r = catalog_buffer_append(out, &(char){(char)tolower((unsigned char)text[i])}, 1);
+	for (size_t i = begin; i < out->len; i++)
+		out->bytes[i] = (uint8_t)tolower(out->bytes[i]);
 	return r;
 }
 
@@ -128,15 +131,16 @@ static int write_path(const char *path, struct catalog_buffer *out)
 
 	while (r == 0 && *path != '\0') {
 		int character = escaped(path);
+		size_t len = character < 0 ? 1 + strcspn(path + 1, "%") : 3;
 
 		if (character < 0)
-			r = catalog_buffer_append(out, path, 1);
+			r = catalog_buffer_append(out, path, len);
 		else if (character < 0x80 && character > 0 &&
 			 (isalnum(character) || strchr("-._~", character) != NULL))
 			r = catalog_buffer_print(out, "%c", character);
 		else
 			r = catalog_buffer_print(out, "%%%02X", (unsigned)character);
-		path += character < 0 ? 1 : 3;
+		path += len;
 	}
 	return r;
 }

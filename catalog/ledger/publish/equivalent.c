@@ -47,9 +47,12 @@ static int write_value(struct writing *w, const struct catalog_value *value, boo
 /* Step into a child; *ret_len is for step_out(). */
 static void step_into(struct writing *w, const char *name, size_t *ret_len)
 {
-	*ret_len = strlen(w->path);
-	(void)snprintf(w->path + *ret_len, sizeof w->path - *ret_len, "/%s",
-		       name); /* a truncated path matches no key */
+	size_t len = *ret_len = strlen(w->path);
+
+	if (len + 1 == sizeof w->path) /* a truncated path matches no key */
+		return;
+	memcpy(w->path + len, "/", 2);
+	strncat(w->path + len, name, sizeof w->path - len - 2);
 }
 
 static void step_out(struct writing *w, size_t len)
