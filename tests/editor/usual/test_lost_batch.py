@@ -6,10 +6,10 @@ import hashlib
 import pathlib
 import struct
 import sys
-import time
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
+from client import wait_for  # noqa: E402
 from hosted.kept_member import finish, publish  # noqa: E402
 from runner import run_tests  # noqa: E402
 from usual.federation import Company, Server, lone_host  # noqa: E402
@@ -25,10 +25,7 @@ def publish_after_backup(host: Server, ferries: Company) -> None:
 
 
 def replace_key(host: Server, ferries: Company) -> None:
-    deadline = time.monotonic() + 120
-    while ADVICE not in host.health():
-        assert time.monotonic() < deadline, host.health()
-        time.sleep(0.2)
+    wait_for(lambda: ADVICE in host.health(), "the advice of health")
     assert "degraded" in host.health()
     ferries.sign_in()
     for page in finish(ferries.describe("blocked").form("/publish").submit()), ferries.post("/member/confirm"):
