@@ -26,9 +26,11 @@ printf '%s\n' 'identifier,title,description,Spatial resolution in meters,Tempora
 
 found a
 cp -a "$(dir a)" empty
-for file in rdf.ttl data.json ckan.json table.csv; do
+for file in rdf.ttl data.json ckan.json; do
 	fedcat publish $file --dir "$(dir a)" >out || fail "cannot publish $file"
 done
+fedcat publish table.csv --map 'Spatial resolution in meters=extra' --map 'Temporal resolution=extra' \
+	--dir "$(dir a)" >out || fail "cannot publish table.csv"
 listings() { fedcat export --format native --dir "$1" | jq -c '{id, listing}' | sort; }
 listings "$(dir a)" >stored
 [ "$(jq -c 'select(.id == "table" or .id == "json").listing.extra' stored | tr -d '\n')" = \

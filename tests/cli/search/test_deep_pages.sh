@@ -21,7 +21,7 @@ run withdraw d194 --erase --dir "$nbs"
 run hide nbs/d5 --reason legal --dir "$nbs"
 run hide nbs/d291 --reason legal --dir "$nbs"
 run unhide nbs/d291 --dir "$nbs"
-publish nbs 4500 4700 first
+publish nbs 4500 4700 third # a title of the erased listing would wait
 start nbs
 client check "http://$(address http nbs)" 4996 || fail "after edits"
 run hide uni --reason legal --dir "$nbs"

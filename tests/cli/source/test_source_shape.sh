@@ -112,7 +112,7 @@ done
 # Plain publishing, and a column that the table lacks.
 files 2022-01-20 | sed 's/Locks/Cranes/g; s/Piers/Docks/g' >t
 gives '.new == 2' publish t --prefix p- --group-by title
-[ "$(ids p | head -n 1)" = "p-$U/Cranes" ] || fail "the page did not name the group: $(ids p)"
+listed p "map([.landingPage, (.distribution | length)]) == [[\"$U/Cranes\", 3], [\"$U/Docks\", 3]]"
 ! fedcat publish t --prefix p- --group-by Owner >out 2>err || fail "a missing column was ignored"
 says 'the grouping column "Owner" is missing'
 
