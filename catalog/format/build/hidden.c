@@ -246,12 +246,15 @@ catalog_reader_hidden_why(const struct catalog_reader_hidden_flags *flags, unsig
 	for (size_t i = 1; i < CATALOG_READER_HIDDEN_COUNT; i++)
 		if ((flags->reasons & leave_out & BIT(i)) != 0)
 			return (enum catalog_reader_hidden)i;
-	return CATALOG_READER_SHOWN;
+	return flags->has_unclear_terms ? CATALOG_READER_PRIVATE : CATALOG_READER_SHOWN;
 }
 
 bool catalog_reader_hidden_is_doubtful(const struct catalog_reader_hidden_flags *flags,
 				       unsigned leave_out, const char *today)
 {
-	return catalog_reader_hidden_why(flags, leave_out & flags->plain, today) ==
+	struct catalog_reader_hidden_flags plain = *flags;
+
+	plain.has_unclear_terms = false;
+	return catalog_reader_hidden_why(&plain, leave_out & flags->plain, today) ==
 	       CATALOG_READER_SHOWN;
 }

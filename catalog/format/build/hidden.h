@@ -27,6 +27,7 @@ enum catalog_reader_hidden {
 struct catalog_reader_hidden_flags {
 	unsigned reasons;                       /* bit mask: 1 << CATALOG_READER_DRAFT, ... */
 	unsigned plain;                         /* those that clearly cover the metadata */
+	bool has_unclear_terms;                 /* it is left out whatever leave_out says */
 	char until[CATALOG_DATE_BYTES_MAX + 1]; /* end of the embargo; "" if not stated */
 };
 

@@ -10,6 +10,7 @@
 #include "catalog/base/unpack.h"
 #include "catalog/base/value_get.h"
 #include "node/source/change_list.h"
+#include "node/source/question_record.h"
 
 #define FIRST_MAX 3 /* places that are named */
 
@@ -102,7 +103,11 @@ void node_run_tally_add(struct node_run_tally *tally, const struct catalog_reade
 	tally->read++;
 	node_input_counts_record(&tally->input_counts, record);
 	if (record->hidden != CATALOG_READER_SHOWN) {
-		bool waits = record->hold.is_undecided && record->hidden == CATALOG_READER_PRIVATE;
+		const struct catalog_reader_hold *hold = &record->hold;
+		bool waits = record->hidden == CATALOG_READER_PRIVATE &&
+			     (hold->is_undecided ||
+			      (hold->is_remark && record->is_doubtful &&
+			       node_question_record_is_ban(hold->column, hold->value)));
 
 		tally->left_out[record->hidden]++;
 		tally->undecided += waits;

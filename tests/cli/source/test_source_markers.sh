@@ -93,3 +93,13 @@ ID,Title,Description,Licence,Access,Notes,Resale allowed?,Download URL
 TABLE
 gives '.new == 3 and [.questions[] | .name, .now] == ["row:new-2", "Resale allowed?: No", "row:new-3", "禁止商用"]' \
 	publish new.csv --source new --prefix new- --accept-layout --map Notes=omit
+
+# Including private rows lifts no doubt about terms.
+cat >included.csv <<'TABLE'
+ID,Title,Description,Licence,Classification,Notes,AI training
+1,Wells,Depths,CC BY 4.0,Confidential,,Yes
+2,Pumps,Flows,CC BY 4.0,Public,No commercial use,Yes
+3,Dams,Levels,CC BY 4.0,Public,,With written consent
+TABLE
+gives '[.changes[] | .id, .outcome] == ["in-1", "new", "in-2", "waiting", "in-3", "waiting"] and
+	.left_out_as.undecided == 2' publish included.csv --prefix in- --include private
