@@ -42,6 +42,11 @@ void catalog_input_counts_move(struct catalog_input_counts *counts,
 	move(counts->outcomes[CATALOG_INPUT_FILES], outcome, files);
 }
 
+void catalog_input_counts_hold_files(struct catalog_input_counts *counts, uint64_t files)
+{
+	move(counts->outcomes[CATALOG_INPUT_FILES], CATALOG_INPUT_HELD, files);
+}
+
 unsigned catalog_input_counts_files(const struct catalog_value *listing)
 {
 	const struct catalog_value *files = catalog_value_get(listing, "distribution");

@@ -40,6 +40,9 @@ void catalog_input_counts_add(struct catalog_input_counts *counts, enum catalog_
 void catalog_input_counts_move(struct catalog_input_counts *counts,
 			       enum catalog_input_outcome outcome, uint64_t files);
 
+/* Count files as held that were counted as published, although their records stay so. */
+void catalog_input_counts_hold_files(struct catalog_input_counts *counts, uint64_t files);
+
 /* Count the distributions of a listing that have a link. */
 unsigned catalog_input_counts_files(const struct catalog_value *listing);
 

@@ -40,6 +40,7 @@
 struct counts {
 	uint64_t created, changed, unchanged, rejected;
 	uint64_t erased_older; /* also counted as created, changed or unchanged */
+	uint64_t held_files;   /* of the listings that are published */
 };
 
 struct node_publish {
@@ -456,6 +457,8 @@ static int put_item(struct node_publish *run, const struct catalog_value *items,
 	    (r == -EBADMSG || (r == 0 && decision.verdict == NODE_SOURCE_HELD && decision.merged.listing == NULL)) &&
 	    add_unpublished(unpublished, id, listing, r == 0) != 0)
 		r = -ENOMEM;
+	if (r == 0 && decision.verdict != NODE_SOURCE_HELD)
+		counts->held_files += decision.held_files;
 	if (r == -EBADMSG) {
 		counts->rejected++;
 		r = node_withdrawing_looks(run->withdrawing) ? note_listed(run, id, NULL) : 0;
@@ -572,6 +575,8 @@ int node_publish_put(struct node_publish *run, const struct catalog_value *reque
 	catalog_map_value(&fields, "rejected", rejected);
 	if (unpublished != NULL)
 		catalog_map_value(&fields, "unpublished", unpublished);
+	if (counts.held_files > 0)
+		catalog_map_count(&fields, "held_files", counts.held_files);
 	if (run->known_as != NULL)
 		catalog_map_value(&fields, "known_as", run->known_as);
 	run->known_as = NULL; /* taken */

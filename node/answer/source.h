@@ -114,6 +114,7 @@
  * publish-put       {items: [item or row]}
  *     An item with base, even "", is signed as it is, and its row may keep a hold.  The id of a row
  *     is not missing.  See node_client_put() and node_client_put_item() in node/ask/client.h.
+ *     The response has [held_files], the files whose links node/source/closed_links.h withholds.
  * publish-end       -> {held, held_ids: [{id, hold}], conflicts, conflict_ids: [{id, paths, [reason]}],
  *                       loosened, loosened_ids: [{id, paths, [reason]}], waiting, newly_waiting,
  *                       rows_waiting, questions: see node/source/question.h,

@@ -217,6 +217,8 @@ void node_input_counts_response(struct node_input_counts *counts,
 {
 	const struct catalog_value *list = catalog_value_get(response, "unpublished");
 
+	catalog_input_counts_hold_files(&counts->parts,
+					catalog_value_get_count(response, "held_files"));
 	for (size_t i = 0; i < catalog_value_count(list); i++) {
 		const struct catalog_value *item = catalog_value_at(list, i, NULL);
 		const char *id = catalog_value_get_text(item, "id");

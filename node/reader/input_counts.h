@@ -38,7 +38,7 @@ void node_input_counts_repeat(struct node_input_counts *counts,
 void node_input_counts_counted(void *counts, const char *format,
 			       const struct catalog_input_counts *rest);
 
-/* Apply the list "unpublished" of a response to publish-put (node/answer/control.h). */
+/* Apply "unpublished" and "held_files" of a response to publish-put (node/answer/control.h). */
 void node_input_counts_response(struct node_input_counts *counts,
 				const struct catalog_value *response);
 

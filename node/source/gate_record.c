@@ -26,6 +26,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
+#include "catalog/format/input_counts.h"
 #include "catalog/vocabulary/licence.h"
 #include "node/source/closed_links.h"
 #include "node/source/erased.h"
@@ -281,6 +282,9 @@ static int merge(struct node_source_step *step, const struct catalog_value *list
 	step->decision->asks_links = !step->is_held &&
 				     node_closed_links_answer(source->settings)[0] == '\0' &&
 				     node_closed_links_first(source->settings, whole) != NULL;
+	if (unlinked != NULL && !step->is_held)
+		step->decision->held_files =
+			catalog_input_counts_files(whole) - catalog_input_counts_files(unlinked);
 	step->has_old_wording = listing == NULL && gate.wording.is_unconfirmed;
 	step->has_phrase =
 		listing == NULL &&

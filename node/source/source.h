@@ -62,6 +62,7 @@ struct node_source_decision {
 		current;     /* the encoded listing, if any; valid until the next decision */
 	bool waits, is_news; /* at the gate; and no earlier run has reported that */
 	bool asks_links;     /* the record has links about which closed_links.h asks */
+	unsigned held_files; /* those of its files that lose their links for that reason */
 };
 
 /* Whether settings, which may be NULL, are of a kind, or of a source that exists and has a name. */

@@ -45,7 +45,8 @@ gives '.new == 3 and [.questions[] | .name, .rows] == ["links:", 2]' \
 	publish prices.csv --source shop --prefix s- --accept-layout --answer rows=dataset
 is_absent /paid/
 for text in names.csv sample.csv example.org/shop; do is_public "$text"; done
-gives '.unchanged == 3 and [.questions[].name] == ["links:"]' publish prices.csv --source shop
+gives '.unchanged == 3 and [.questions[].name] == ["links:"] and [.input | .files_published, .files_held] == [1, 2]' \
+	publish prices.csv --source shop
 prices 'EUR 20'
 gives '.changed == 1 and .questions[0].rows == 3' publish prices.csv --source shop
 is_absent names.csv

@@ -213,6 +213,7 @@ def test_links_of_sold_data(site: Site, amina: Browser) -> None:
              b"1,Tugs,Moves,On request,EUR 900,https://example.org/t.csv\n")
     page = review(upload(amina, "a.csv", table))
     assert "New links stay private" in page.all("#closed-links")[0].text, page
+    assert [cell.text for cell in page.all("#input")[0].all("tr")[-1].all("td")] == list("100100"), page
     publish(page)
     assert "t.csv" not in str(listings(site))
     page = settle(review(upload(amina, "a.csv", table)).submit("Yes, show them"))

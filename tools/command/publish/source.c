@@ -119,6 +119,8 @@ static const char *summarise(const struct catalog_value *result)
 		return "new values";
 	if (catalog_value_get_count(catalog_value_get(result, "counts"), "waiting") > 0)
 		return "rows waiting";
+	if (catalog_value_get_count(result, "closed_links") > 0)
+		return "links waiting";
 	return result != NULL ? "ok" : "";
 }
 

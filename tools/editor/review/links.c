@@ -2,11 +2,28 @@
 
 #include <string.h>
 
+#include "catalog/format/input_counts.h"
 #include "node/source/closed_links.h"
 
 #define EXAMPLES_MAX 3
 
-int editor_review_links_add(const struct editor_review *review)
+static unsigned count_held(int *error, const struct catalog_value *source,
+			   const struct catalog_value *record, const struct editor_item *item)
+{
+	struct catalog_value *listing = NULL, *unlinked;
+	unsigned count = 0;
+
+	/* Without an answer, the links that are public already are in the new listing too. */
+	*error = item->listing.len > 0 ? editor_item_decode(item->listing, &listing) : 0;
+	unlinked = node_closed_links_withhold(error, source, record, listing);
+	if (unlinked != NULL)
+		count = catalog_input_counts_files(record) - catalog_input_counts_files(unlinked);
+	catalog_value_free(unlinked);
+	catalog_value_free(listing);
+	return count;
+}
+
+int editor_review_links_add(const struct editor_review *review, uint64_t *ret_held_files)
 {
 	const struct catalog_value *source = review->plan != NULL ? review->summary->source : NULL;
 	struct node_view *view = NULL, *examples = NULL;
@@ -14,6 +31,7 @@ int editor_review_links_add(const struct editor_review *review)
 	int64_t count = 0;
 	int r = 0;
 
+	*ret_held_files = 0;
 	for (size_t cursor = 0;
 	     r == 0 && source != NULL && editor_plan_next(review->plan, &cursor, &item) == 0;) {
 		struct catalog_span bytes = item.record.len > 0 ? item.record : item.listing;
@@ -26,6 +44,8 @@ int editor_review_links_add(const struct editor_review *review)
 			continue;
 		r = editor_item_decode(bytes, &record);
 		link = node_closed_links_first(source, record);
+		if (link != NULL)
+			*ret_held_files += count_held(&r, source, record, &item);
 		if (link != NULL && count == 0) {
 			view = node_view_map(review->request->view, "closed_links");
 			examples = node_view_list(view, "examples");

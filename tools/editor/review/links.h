@@ -6,7 +6,8 @@
 
 #include "tools/editor/review/session.h"
 
-/* Add the data of review-links.html, if the draft has such links.  Returns 0, -EBADMSG, -ENOMEM. */
-int editor_review_links_add(const struct editor_review *review);
+/* Add the data of review-links.html, if the draft has such links, and count the files that are
+ * published without theirs.  Returns 0, -EBADMSG, -ENOMEM. */
+int editor_review_links_add(const struct editor_review *review, uint64_t *ret_held_files);
 
 #endif

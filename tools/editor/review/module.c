@@ -33,7 +33,6 @@
 #include "tools/editor/review/choices.h"
 #include "tools/editor/review/files.h"
 #include "tools/editor/review/item.h"
-#include "tools/editor/review/links.h"
 #include "tools/editor/review/overview.h"
 #include "tools/editor/review/session.h"
 #include "tools/editor/review/settings.h"
@@ -549,13 +548,6 @@ static int show_unfinished(struct editor_review *review)
 	return editor_response_page(request, "review-unfinished", NODE_WORDS("Draft"));
 }
 
-static int write_overview(struct editor_review *review, const char *mistake)
-{
-	int r = editor_review_links_add(review);
-
-	return r != 0 ? r : editor_overview_write(review, mistake);
-}
-
 static int show_draft(struct editor_review *review)
 {
 	if (review->draft.state == EDITOR_DRAFT_PREPARING)
@@ -565,7 +557,7 @@ static int show_draft(struct editor_review *review)
 						review->draft.id);
 	if (review->draft.state == EDITOR_DRAFT_PUBLISHED)
 		return result_write(review);
-	return write_overview(review, "");
+	return editor_overview_write(review, "");
 }
 
 /* The outline of the map in a preview. */
@@ -584,7 +576,7 @@ static int show_mistake(struct editor_review *review, const char *mistake)
 	if (review->plan == NULL || review->draft.state == EDITOR_DRAFT_PUBLISHED)
 		return go_to_draft(review);
 	review->request->status = 422;
-	return write_overview(review, mistake);
+	return editor_overview_write(review, mistake);
 }
 
 /* After a double click, or if somebody else was faster, the draft's page explains its state. */

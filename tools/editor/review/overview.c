@@ -15,6 +15,7 @@
 #include "catalog/model/exact.h"
 #include "node/hosting/limits.h"
 #include "node/source/hold.h"
+#include "node/source/question_record.h"
 #include "node/source/run/findings.h"
 #include "tools/editor/account/session.h"
 #include "tools/editor/draft/plan_file.h"
@@ -30,6 +31,7 @@
 #include "tools/editor/review/files.h"
 #include "tools/editor/review/index.h"
 #include "tools/editor/review/item.h"
+#include "tools/editor/review/links.h"
 #include "tools/editor/review/rows.h"
 #include "tools/editor/review/settings.h"
 
@@ -89,7 +91,7 @@ static void add_units(struct node_view *view, const struct catalog_input_counts 
 }
 
 /* Add "input", for review-input.html, if the plan was made from a file or a portal. */
-static void add_input_counts(struct editor_review *review)
+static void add_input_counts(struct editor_review *review, uint64_t held_files)
 {
 	const struct catalog_value *stored = review->summary->input_counts;
 	const struct catalog_value *formats = catalog_value_get(stored, "formats");
@@ -102,6 +104,7 @@ static void add_input_counts(struct editor_review *review)
 	view = node_view_map(review->request->view, "input");
 	apply_outcome(review->plan, EDITOR_OUTCOME_LEFT_OUT, CATALOG_INPUT_HELD, &counts);
 	apply_outcome(review->plan, EDITOR_OUTCOME_REJECTED, CATALOG_INPUT_REJECTED, &counts);
+	catalog_input_counts_hold_files(&counts, held_files);
 	add_units(view, &counts);
 	list = node_view_list(view, "formats");
 	for (size_t i = 0; i < catalog_value_count(formats); i++)
@@ -737,7 +740,10 @@ static void add_staying(struct editor_review *review, struct node_view *view)
 	     i++)
 		if (item.hidden == CATALOG_READER_ROW_HIDDEN)
 			filtered += item.old.len > 0;
-		else if (item.hidden != 0 && item.old.len > 0 && count++ < STAYING_MAX)
+		else if (item.hidden != 0 && item.old.len > 0 &&
+			 !(editor_item_has_remark(&item) &&
+			   node_question_record_is_ban(item.path, item.found)) &&
+			 count++ < STAYING_MAX)
 			editor_review_add_item(review, node_view_map(list, NULL), &item);
 	node_view_count(view, "staying_count", count);
 	node_view_count(view, "filtered_count", filtered);
@@ -766,8 +772,11 @@ int editor_overview_write(struct editor_review *review, const char *mistake)
 	const struct editor_plan_summary *summary = review->summary;
 	struct node_view *view = review->request->view, *counts = node_view_map(view, "counts");
 	const struct editor_proposal choices = get_choices(&review->draft);
-	int r;
+	uint64_t held_files;
+	int r = editor_review_links_add(review, &held_files);
 
+	if (r != 0)
+		return r;
 	for (enum editor_outcome outcome = 0; outcome < EDITOR_OUTCOME_COUNT; outcome++)
 		node_view_count(counts, editor_outcome_name(outcome),
 				(int64_t)summary->counts[outcome]);
@@ -778,7 +787,7 @@ int editor_overview_write(struct editor_review *review, const char *mistake)
 		       review->draft.kind == EDITOR_DRAFT_SOURCE || summary->removes_source);
 	add_decision(review, view);
 	editor_review_add_settings(review);
-	add_input_counts(review);
+	add_input_counts(review, held_files);
 	limit_add(review);
 	editor_response_warn_rotation(review->request);
 	r = sections_add(review, editor_plan_signed(summary, choices.withdraws_missing,
