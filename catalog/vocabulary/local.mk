@@ -4,6 +4,7 @@ libvocab_a_SOURCES += \
 	%D%/claim.c %D%/claim.h \
 	%D%/concept.c %D%/concept.h \
 	%D%/country_forms.c %D%/country_forms.h \
+	%D%/delivery.c %D%/delivery.h \
 	%D%/denial.c %D%/denial.h \
 	%D%/fold.c %D%/fold.h \
 	%D%/format.c %D%/format.h \
@@ -40,6 +41,7 @@ VOCABULARY_LISTS = \
 	catalog/list/access_labels.c \
 	catalog/list/access_values.c \
 	catalog/list/claims.c \
+	catalog/list/delivery.c \
 	catalog/list/commerce.c \
 	catalog/list/countries.c \
 	catalog/list/country_aliases.c \

@@ -89,6 +89,8 @@ static const struct node_parameter layout_fields[NODE_PARAMETERS_MAX] = {
 	{"states_open", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 	{"states_fees", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 	{"links", CATALOG_VALUE_STRING, OPTIONAL, TEXT_MAX},
+	{"omits_price", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+	{"guesses_page", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 	{"on_request", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 	{"old_rules", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 	{"version", CATALOG_VALUE_INT, OPTIONAL, 0},

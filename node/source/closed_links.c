@@ -11,6 +11,7 @@
 #include "catalog/base/values.h"
 #include "catalog/export/facts.h"
 #include "catalog/vocabulary/access.h"
+#include "catalog/vocabulary/delivery.h"
 #include "catalog/vocabulary/terms.h"
 #include "node/source/layout.h"
 
@@ -23,30 +24,48 @@ const char *node_closed_links_answer(const struct catalog_value *settings)
 	return catalog_value_get_text(catalog_value_get(settings, "layout"), "links");
 }
 
-/* Whether a file of a dataset is closed.  settings may be NULL. */
+/* Whether a file (may be NULL) of a dataset is closed.  settings may be NULL. */
 static bool is_closed(const struct catalog_value *settings, const struct catalog_value *dataset,
 		      const struct catalog_value *file)
 {
+	const struct catalog_value *defaults = catalog_value_get(settings, "defaults");
 	const struct catalog_value *access = catalog_value_get(dataset, "accessRights");
 
 	if (access == NULL)
-		access = catalog_value_get(catalog_value_get(settings, "defaults"), "accessRights");
+		access = catalog_value_get(defaults, "accessRights");
+	if (access == NULL && catalog_value_get(dataset, "license") == NULL &&
+	    catalog_value_get(defaults, "license") == NULL &&
+	    catalog_value_get_bool(catalog_value_get(settings, "layout"), "omits_price"))
+		return true;
 	return catalog_value_get(catalog_value_get(dataset, "extra"), CATALOG_TERMS_FEE) != NULL ||
 	       catalog_access_read(catalog_value_text(access)) != 0 ||
 	       catalog_access_restricts_file(file);
 }
 
-/* A link of a closed file, unless it is the landing page; otherwise NULL. */
+/* The landing page of a closed dataset, if it may deliver the data; otherwise NULL. */
+static const char *page_of(const struct catalog_value *settings,
+			   const struct catalog_value *dataset)
+{
+	const char *page = catalog_value_text(catalog_value_get(dataset, "landingPage"));
+
+	return page != NULL && is_closed(settings, dataset, NULL) &&
+			       (catalog_value_get_bool(catalog_value_get(settings, "layout"),
+						       "guesses_page") ||
+				catalog_delivery_is_link(page))
+		       ? page
+		       : NULL;
+}
+
+/* A link of a closed file, unless it is a true landing page; otherwise NULL. */
 static const char *link_of(const struct catalog_value *settings,
 			   const struct catalog_value *dataset, const struct catalog_value *file,
 			   const char *key)
 {
 	const char *link = catalog_value_text(catalog_value_get(file, key));
 
-	return link != NULL && strcmp(link, catalog_value_get_text(dataset, "landingPage")) != 0 &&
-			       is_closed(settings, dataset, file)
-		       ? link
-		       : NULL;
+	if (link != NULL && strcmp(link, catalog_value_get_text(dataset, "landingPage")) == 0)
+		return page_of(settings, dataset);
+	return link != NULL && is_closed(settings, dataset, file) ? link : NULL;
 }
 
 const char *node_closed_links_first(const struct catalog_value *settings,
@@ -54,10 +73,11 @@ const char *node_closed_links_first(const struct catalog_value *settings,
 {
 	const struct catalog_value *files = catalog_value_get(record, "distribution");
 	const struct catalog_value *layout = catalog_value_get(settings, "layout");
-	const char *link = NULL;
+	const char *link;
 
 	if (!node_layout_is_closed(layout))
 		return NULL;
+	link = page_of(settings, record);
 	for (size_t i = 0; link == NULL && i < catalog_value_count(files) * COUNT(keys); i++)
 		link = link_of(settings, record, catalog_value_at(files, i / COUNT(keys), NULL),
 			       keys[i % COUNT(keys)]);
@@ -69,7 +89,10 @@ static struct catalog_value *find_public(int *error, const struct catalog_value 
 {
 	const struct catalog_value *files = catalog_value_get(listing, "distribution");
 	struct catalog_value *links = catalog_map_check(error, catalog_value_new_map());
+	const char *page = catalog_value_text(catalog_value_get(listing, "landingPage"));
 
+	if (page != NULL && is_closed(NULL, listing, NULL))
+		catalog_map_put(error, links, page, catalog_value_new_bool(true));
 	for (size_t i = 0; i < catalog_value_count(files) * COUNT(keys); i++) {
 		const char *link =
 			link_of(NULL, listing, catalog_value_at(files, i / COUNT(keys), NULL),
@@ -138,7 +161,7 @@ struct catalog_value *node_closed_links_withhold(int *error, const struct catalo
 						 const struct catalog_value *listing)
 {
 	const struct catalog_value *files = catalog_value_get(record, "distribution");
-	const char *answer = node_closed_links_answer(settings);
+	const char *answer = node_closed_links_answer(settings), *page;
 	struct catalog_value *public, *withheld, *kept, *copy = NULL;
 	size_t moved = SIZE_MAX;
 
@@ -147,6 +170,8 @@ struct catalog_value *node_closed_links_withhold(int *error, const struct catalo
 	public = find_public(error, answer[0] == '\0' ? listing : NULL);
 	withheld = catalog_map_check(error, catalog_value_new_map());
 	kept = catalog_map_check(error, catalog_value_new_list());
+	if ((page = page_of(settings, record)) != NULL && catalog_value_get(public, page) == NULL)
+		catalog_map_put(error, withheld, page, catalog_value_new_bool(true));
 	for (size_t i = 0; *error == 0 && i < catalog_value_count(files); i++) {
 		const struct catalog_value *given = catalog_value_at(files, i, NULL);
 		struct catalog_value *file = catalog_map_check(error, catalog_value_clone(given));
@@ -171,6 +196,8 @@ struct catalog_value *node_closed_links_withhold(int *error, const struct catalo
 		copy = catalog_map_check(error, catalog_value_clone(record));
 	if (copy != NULL) {
 		catalog_value_free(catalog_value_take(copy, "distribution"));
+		if (page != NULL && catalog_value_get(withheld, page) != NULL)
+			catalog_value_free(catalog_value_take(copy, "landingPage"));
 		if (catalog_value_count(kept) > 0)
 			catalog_map_put(error, copy, "distribution", catalog_value_clone(kept));
 		remove_copies(error, copy, "original", withheld, moved);

@@ -9,7 +9,11 @@
  *   "no"     none is published
  *
  * A row is closed if it has a fee or an access level other than public, its own or the default one.
- * Landing pages, samples and the records of portals are not affected.  Pure functions.
+ * If the table's only price is in an omitted column, so is each row without a licence or access.
+ * A landing page counts if it looks like a delivery (catalog/vocabulary/delivery.h), or if the role
+ * of its column was only guessed.  Samples and the records of portals are not affected.
+ *
+ * Pure functions.
  */
 #ifndef NODE_SOURCE_CLOSED_LINKS_H
 #define NODE_SOURCE_CLOSED_LINKS_H

@@ -5,6 +5,7 @@
  *   sheet, encoding, date_order, language, mapping, rows   as the reader's options
  *   currency                                               likewise
  *   links        the answer of closed_links.h
+ *   omits_price, guesses_page                              see closed_links.h
  *   on_request   the source's default restricts access (plan/on_request.h)
  *   version      NODE_LAYOUT_VERSION; an earlier one is converted when it is loaded
  *   old_rules    see below

@@ -14,6 +14,7 @@
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "node/source/layout.h"
 #include "tools/editor/draft/builder.h"
 #include "tools/editor/draft/listings.h"
 #include "tools/editor/draft/publisher.h"
@@ -81,19 +82,22 @@ static int on_event(void *arg, const struct editor_publish_event *event)
 	return strcmp(event->what, failing_event) == 0 ? -ENOSPC : 0;
 }
 
-static int read_file(struct editor_builder *builder, const char *path)
+static int read_file(struct editor_builder *builder, const char *path,
+		     const struct catalog_value *layout)
 {
-	/* As `fedcat publish` reads a file by default. */
-	const struct catalog_reader_options options = {
-		.name = path,
-		.leave_out = (1U << CATALOG_READER_HIDDEN_COUNT) - 2,
-		.noted = editor_builder_note,
-		.noted_arg = builder};
+	struct node_layout_options storage = {0};
+	struct catalog_reader_options options = {.name = path,
+						 .leave_out =
+							 (1U << CATALOG_READER_HIDDEN_COUNT) - 2,
+						 .noted = editor_builder_note,
+						 .noted_arg = builder};
 	struct node_reader_read_extent extent;
 	struct node_reader *reader = NULL;
 	int file = open(path, O_RDONLY | O_CLOEXEC);
 	int r = node_reader_new(&(struct node_reader_options){.program = reader_program}, &reader);
 
+	if (r == 0 && layout != NULL)
+		r = node_layout_apply(layout, &storage, &options);
 	if (r == 0)
 		r = node_reader_read_begin(reader, &error);
 	if (r == 0)
@@ -104,6 +108,7 @@ static int read_file(struct editor_builder *builder, const char *path)
 	if (r == 0)
 		editor_builder_extent(builder, &extent);
 	node_reader_free(reader);
+	node_layout_apply_close(&storage);
 	assert(close(file) == 0);
 	return r;
 }
@@ -142,7 +147,7 @@ static int build(const char *id, const struct catalog_value *request)
 	int r = editor_builder_new(drafts, id, &options, &builder, &error);
 
 	if (r == 0 && TEXT(request, "file") != NULL)
-		r = read_file(builder, TEXT(request, "file"));
+		r = read_file(builder, TEXT(request, "file"), catalog_value_get(request, "layout"));
 	for (size_t i = 0; r == 0 && i < catalog_value_count(items); i++)
 		add_item(builder, catalog_value_at(items, i, NULL));
 	if (r == 0 && TEXT(request, "meddler") != NULL)

@@ -83,6 +83,7 @@ struct catalog_reader_column {
 	bool is_below_contact; /* a heading such as "Contact" spans it */
 	bool is_likely_rights; /* it withholds and groups rows as an unknown column does */
 	bool groups_files, groups_datasets; /* as in catalog_reader_fact */
+	bool is_notes;                      /* its heading announces remarks */
 	bool is_left_out;
 	bool is_omitted;   /* mapped to "omit": left out, but it can still withhold rows */
 	bool is_guessed;   /* property inferred from the cells, not the heading */

@@ -10,11 +10,13 @@
 #include "catalog/base/count.h"
 #include "catalog/base/wordlist.h"
 #include "catalog/reader/header/names.h"
+#include "catalog/vocabulary/restriction.h"
 
 extern const struct catalog_wordlist catalog_list_remarks_draft, catalog_list_remarks_confidential,
 	catalog_list_remarks_internal, catalog_list_remarks_deleted,
 	catalog_list_remarks_afterwords, catalog_list_remarks_prohibitions,
-	catalog_list_remarks_internal_use, catalog_list_remarks_subjects;
+	catalog_list_remarks_internal_use, catalog_list_remarks_subjects,
+	catalog_list_remarks_notes, catalog_list_remarks_denials, catalog_list_remarks_warnings;
 
 #define TEXT_BYTES_MAX   200 /* longer is a text about something else */
 #define PHRASE_BYTES_MAX 60
@@ -99,7 +101,7 @@ bool catalog_reader_withhold_marker_is(const char *text,
 	bool is_heading = place == CATALOG_READER_WITHHOLD_MARKER_HEADING;
 	const char *before = NULL;
 
-	if (strnlen(text, TEXT_BYTES_MAX + 1) > TEXT_BYTES_MAX)
+	if (!catalog_reader_withhold_marker_is_short(text))
 		return false;
 	for (const char *begin = text; *begin != '\0';) {
 		char part[CATALOG_HEADING_BYTES_MAX + 1];
@@ -144,6 +146,33 @@ bool catalog_reader_withhold_marker_is_within(const char *text)
 			continue;
 		catalog_heading_normalise(at, strnlen(at, PHRASE_BYTES_MAX), part);
 		if (catalog_wordlist_prefix(list, part, strlen(part)) != NULL)
+			return true;
+	}
+	return false;
+}
+
+bool catalog_reader_withhold_marker_is_notes(const char *heading)
+{
+	return catalog_reader_names_is_among(heading, strlen(heading), &catalog_list_remarks_notes);
+}
+
+bool catalog_reader_withhold_marker_is_short(const char *text)
+{
+	return strnlen(text, TEXT_BYTES_MAX + 1) <= TEXT_BYTES_MAX;
+}
+
+bool catalog_reader_withhold_marker_warns(const char *text)
+{
+	const struct catalog_wordlist *list = &catalog_list_remarks_warnings;
+	char split[CATALOG_HEADING_WORDS_BYTES];
+
+	catalog_heading_split(text, split);
+	for (size_t i = 0; i < list->count; i++) {
+		const char *at = strstr(split, list->entries[i].word);
+
+		if (at != NULL && catalog_restriction_holds(split, at + (*at == ' ')) &&
+		    catalog_wordlist_suffix(&catalog_list_remarks_denials, split,
+					    (size_t)(at - split)) == NULL)
 			return true;
 	}
 	return false;

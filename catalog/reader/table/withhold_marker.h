@@ -26,6 +26,13 @@ bool catalog_reader_withhold_marker_is(const char *text,
  */
 bool catalog_reader_withhold_marker_is_within(const char *text);
 
+/* Test whether a heading announces remarks, and whether a text is short enough for one. */
+bool catalog_reader_withhold_marker_is_notes(const char *heading);
+bool catalog_reader_withhold_marker_is_short(const char *text);
+
+/* Test whether a remark has a word such as "confidential" or "NDA" that it does not deny. */
+bool catalog_reader_withhold_marker_warns(const char *text);
+
 /* Test whether a heading has both a word such as "internal" and one such as "notes". */
 bool catalog_reader_withhold_marker_has_word(const char *heading);
 

@@ -73,3 +73,30 @@ printf 'DOI,Title,Access,Download URL\n10.5072/wrecks,Wrecks,Restricted,https://
 exits 0 publish doi.csv --source doi --prefix d- --accept-layout
 is_public '"landingPage":"https://doi.org/10.5072/wrecks"'
 is_absent wrecks.csv
+
+# A delivery need not look like a file: its heading is unknown, or it leads to a shared folder or has a token.
+cat >delivery.csv <<'TABLE'
+ID,Title,Description,Price,Licence,Delivery
+1,Pipes,Lengths,EUR 5,,https://example.org/HIDDEN/1
+2,Valves,Types,,CC0,https://example.org/open/2
+TABLE
+gives '.new == 2 and [.questions[] | .name, .rows] == ["links:", 1]' publish delivery.csv --prefix d-
+gives '.unchanged == 2 and [.questions[].name] == ["links:"]' publish delivery.csv --prefix d-
+cat >folders.csv <<'TABLE'
+ID,Title,Description,Access,Link
+1,Mains,Lengths,On request,https://drive.google.com/file/d/HIDDEN/view
+2,Meters,Types,On request,https://example.org/get?id=2&Token=HIDDEN
+3,Drains,Depths,On request,https://example.org/product?id=3
+TABLE
+gives '.new == 3 and [.questions[] | .name, .rows] == ["links:", 2]' publish folders.csv --prefix f-
+for text in open/2 'product?id=3'; do is_public "$text"; done
+
+# A price shows that a row is sold, even if its column is omitted.
+for cell in 'Annual subscription,GBP 500' 'Rate,$12' 'Paid,Yes' '是否收费,是'; do
+	printf '%s\n' "ID,Title,Description,Licence,Download URL,${cell%,*}" \
+		"1,Sewers,Flows,,https://example.org/HIDDEN.csv,${cell#*,}" >omitted.csv
+	gives '[.questions[] | .name, .rows] == ["links:", 1]' publish omitted.csv --prefix om-
+done
+is_absent HIDDEN
+gives '.changed == 1' publish delivery.csv --prefix d- --map Delivery=landingPage
+is_public HIDDEN/1

@@ -103,3 +103,21 @@ ID,Title,Description,Licence,Classification,Notes,AI training
 TABLE
 gives '[.changes[] | .id, .outcome] == ["in-1", "new", "in-2", "waiting", "in-3", "waiting"] and
 	.left_out_as.undecided == 2' publish included.csv --prefix in- --include private
+
+# A remark may withhold its row by one word, also if it serves as the description.  Its ban is then a condition.
+FEDCAT_DIR=$(dir uni) # it has no layout that omits "Notes"
+cat >notes.csv <<'TABLE'
+ID,Title,Licence,Download URL,Notes
+1,Weirs,CC BY 4.0,https://example.org/1.csv,Confidential
+2,Locks,CC BY 4.0,https://example.org/2.csv,"Under NDA, client X"
+3,Canals,CC BY 4.0,https://example.org/3.csv,需签署保密协议
+4,Sluices,CC BY 4.0,https://example.org/4.csv,Not confidential
+5,Ponds,CC BY 4.0,https://example.org/5.csv,不涉密
+6,Lakes,CC BY 4.0,https://example.org/6.csv,No commercial use
+TABLE
+gives '.new == 3 and [.questions[].name] == ["row:no-1", "row:no-2", "row:no-3"]' publish notes.csv --prefix no-
+printf '%s\n' 'ID,Title,Licence,Terms of use,Notes' '1,Fords,CC BY 4.0,No resale,Ask PRIVATE' \
+	'2,Ferries,CC BY 4.0,,' '3,Bridges,CC BY 4.0,,' >second.csv
+gives '.new == 3 and .omitted_columns == ["Notes"]' publish second.csv --prefix se-
+[ "$(fedcat export --format native | jq -r 'select(.id == "no-6" or .id == "se-1").listing.rights[]' | sort | xargs)" = \
+	'No commercial use No resale' ] || fail "a ban is not among the terms"

@@ -87,10 +87,10 @@ def test_removal_leaves_a_valid_listing(site: Site, user: Browser) -> None:
     confirm(find(user, "okoro").submit(REVIEW), 0)
     assert stored(site, "solo") == {"identifier": ["solo"], "title": {"und": "…"}, "contact": [{"name": "Desk"}]}
     link = "https://example.org/In%C3%A9s%20Vidal.pdf"
-    site.publish([dataset("solo", description=f"Covers 5%ab of farms. See {link}\nor the desk.", landingPage=link)])
+    site.publish([dataset("farms", description=f"Covers 5%ab of farms. See {link}\nor the desk.", landingPage=link)])
     confirm(find(user, "inés vidal").submit(REVIEW, {"replacement": "the desk"}), 0)
-    assert list(stored(site, "solo")["description"].values()) == ["Covers 5%ab of farms. See \nor the desk."]
-    assert "Vidal" not in str(stored(site, "solo")) and "No datasets were found" in find(user, "vidal").text
+    assert list(stored(site, "farms")["description"].values()) == ["Covers 5%ab of farms. See \nor the desk."]
+    assert "Vidal" not in str(stored(site, "farms")) and "No datasets were found" in find(user, "vidal").text
 
 
 def test_lacking(site: Site, user: Browser) -> None:
@@ -202,7 +202,7 @@ def test_automatic_saving(site: Site, user: Browser) -> None:
     assert (stored(site, "old")["version"], stored(site, "old")["description"]) == ("456", {"und": "By a colleague"})
 
     page = edit(user, "old")
-    site.publish([dataset("old", version="theirs", issued="2020")])
+    site.publish([{"id": "old", "listing": {**stored(site, "old"), "version": "theirs", "issued": "2020"}}])
     page = save(page, {"/version": "mine"}).submit(REVIEW, {"/version": "mine"})
     assert "theirs" in page.all("#conflict")[0].text and clashes(page) == "Version", page
 

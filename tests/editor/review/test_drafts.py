@@ -153,13 +153,16 @@ def once(op: bytes, action: Callable[[], object], cuts: bool = False, skip: int 
 
 def test_a_file_is_classified_as_the_command_does(e: Engine) -> None:
     e.site.publish([put("other", "Of another source")], "--prefix", "x-")
-    source = {"name": "list", "prefix": "", "layout": {"open": True}}
-    assert e.publish(e.upload(plain(*"abcdefghij"), source=source)) == PUBLISHED
+    layout = {
+        "version": 4, "holds": ["private"], "accepted": {"complete": True, "public": ["private=no"], "private": []},
+        "columns": {"identifier": "identifier", "title": "title", "description": "description", "private": "omit"}}
+    source = {"name": "list", "prefix": "", "layout": layout}
+    assert e.publish(e.upload(plain(*"abcdefghij"), source=source, layout=layout)) == PUBLISHED
     draft = e.upload(table("a,Survey a,About a,no", "a,Survey a,About a,no", "b,New title,About b,no", "c,,,no",
                            "d,Survey d,About d,yes", "k,Survey k,About k,yes", "l,Survey l,About l,no")
-                     + plain(*"fghij").partition("\n")[2])
+                     + plain(*"fghij").partition("\n")[2], layout=layout)
     items = e.items(draft)
-    assert e.outcomes(draft) == {"a": "unchanged", "b": "changed", "c": "rejected", "d": "left-out", "e": "missing",
+    assert e.outcomes(draft) == {"a": "unchanged", "b": "changed", "c": "rejected", "d": "withdraw", "e": "missing",
                                  "k": "left-out", "l": "new", **dict.fromkeys("fghij", "unchanged")}, items
     assert "Survey b" in items["b"]["old"]["title"].values() and items["e"]["title"] == "Survey e"
     report = e.site.json("publish", e.site.work / "list.csv", "--dry-run", "--withdraw-missing", "--source=list")
@@ -169,14 +172,14 @@ def test_a_file_is_classified_as_the_command_does(e: Engine) -> None:
         counts["withdraw"] + counts["missing"]], (report, counts)
     e.call("events")
     assert e.publish(draft, missing=True) == PUBLISHED
-    assert e.outcomes(draft, "result") == {"b": "changed", "e": "withdraw", "l": "new"}
+    assert e.outcomes(draft, "result") == {"b": "changed", "d": "withdraw", "e": "withdraw", "l": "new"}
     assert all(item["entry"] == e.entry(name) for name, item in e.items(draft, "result").items())
     assert e.call("result", draft=draft)["checkpoint"] == e.entries()
     assert [(v["what"], v["approver"], v.get("signed")) for v in e.call("events")] == [
-        ("approved", "ben", None), ("published", "ben", 3)]
+        ("approved", "ben", None), ("published", "ben", 4)]
     entries = e.entries()
     e.site.fedcat("publish", e.site.work / "list.csv", "--withdraw-missing", "--source=list")
-    assert e.publish(e.upload(plain("a", "l"))) == PUBLISHED
+    assert e.publish(e.upload(plain("a", "l"), layout=layout)) == PUBLISHED
     assert e.entries() == entries
     assert e.outcomes(e.draft([{"id": "a", "action": "keep"}], inventory=True))["x-other"] == "missing"
 

@@ -57,15 +57,17 @@ def test_new_notes(user: Browser) -> None:
     owls, terns = "owls,Owls,Nests of owls,files/owls.csv", "terns,Terns,Flocks of terns,files/terns.csv"
     gulls, kites = "gulls,Gulls,Eggs of gulls,files/gulls.csv", "kites,Kites,Roosts,https://example.org/kites.csv"
     page, marks = prepare(owls, terns, kites)
-    assert marks == [False], page
+    assert marks == [False, False], page  # the note, and the links that were dropped
     publish(page)
+    page, marks = prepare(owls, terns, kites)
+    assert marks == [False, False] and "open" not in page.all("#notes")[0].attrs, page
     page, marks = prepare(gulls, owls, terns, kites)
-    assert marks == [False] and "open" not in page.all("#notes")[0].attrs, page
+    assert marks == [False, True], page
     page, marks = prepare(owls, terns, kites, "Source: Bird club,,,")
-    assert sorted(marks) == [False, True] and "open" in page.all("#notes")[0].attrs, page
+    assert sorted(marks) == [False, False, True] and "open" in page.all("#notes")[0].attrs, page
     publish(prepare(gulls, owls, terns, kites, "Source: Bird club,,,")[0])
     page, marks = prepare(owls, kites, "Total,,,", "Source: Bird society,,,")
-    assert sorted(marks) == [False, False, True], "notes of one kind differ by their codes, and not by their examples"
+    assert sorted(marks) == [False, False, False, True], "notes of one kind differ by their codes, not their examples"
 
 
 def main() -> None:

@@ -175,7 +175,9 @@ def test_no_history_without_a_statement_lifts_a_ban_or_a_fee(site: Site, amina: 
             rows.append([str(n), title, str(version), licence, f"https://example.org/{n}/{link}{ending}", *cells])
         return "".join(",".join(row) + "\n" for row in rows)
 
-    first(amina, table(0, 0), {"Public; no resale": "request"})
+    first(amina, text := table(0, 0), {"Public; no resale": "request"})
+    site.fedcat("source", "set", "list", "--answer", "links=yes")
+    update(amina, text)
     stated, versions = restrictions(listings(site)["0"]), set()
     assert all(stated) and "prohibition" in str(stated), stated
     for version in range(1, 11):

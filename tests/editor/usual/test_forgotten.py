@@ -17,7 +17,7 @@ from uploading import review, settle, step, tick  # noqa: E402
 from usual.federation import REVIEW, Company, Server, lone_host  # noqa: E402
 
 LIST = ("ID,Title,Description,Access,Price,Link,Keywords,Owner,Notes\n"
-        "s1,Ships,Ship positions,On request,EUR 5,https://ferries.example/secret1.csv,secret2,Secret desk,secret3\n"
+        "s1,Ships,Ship positions,On request,EUR 5,https://ferries.example/secret1,secret2,Secret desk,secret3\n"
         "s2,Secret merger,Its target,On request,EUR 5,,secret2,Secret desk,secret3\n"
         "s3,Ports,Calls by secret agent,On request,EUR 5,,secret2,Secret desk,secret3\n"
         "s4,Fuel,Litres by month,On request,EUR 5,,secret2,Secret desk,secret3\n")
@@ -38,7 +38,7 @@ def choose(page: Page, action: str, name: str) -> Page:
 def publish_list(company: Company) -> None:
     page = review(upload(company, LIST), {f"use-{column}": "omit" for column in (6, 7, 8)})
     publish(choose(page, "out", "s2"))
-    publish(company.edit("s1", {"/distribution/0/downloadURL": ""}))
+    publish(company.edit("s1", {"/landingPage": ""}))
 
 
 def assert_private(host: Server) -> None:
@@ -58,7 +58,7 @@ def test_list_from_after_the_backup(host: Server, ferries: Company) -> None:
     prefix = next(one.attrs["value"] for one in page.all("button") if one.attrs.get("value", "").endswith("s1"))
     prefix = prefix.split()[-1].removesuffix("s1")
     publish(choose(page, "out", prefix + "s2"))
-    publish(ferries.edit(prefix + "s1", {"/distribution/0/downloadURL": ""}))
+    publish(ferries.edit(prefix + "s1", {"/landingPage": ""}))
     publish(ferries.erase(prefix + "s3"))
     lose_host(host, ferries)
     page = upload(ferries, LIST)

@@ -114,8 +114,9 @@ int tools_command_withdraw_run(const struct tools_call *call)
 		tools_signing_show_wait(&call->out, answer);
 		tools_via_show(&call->out, answer);
 		if (erases)
-			tools_terminal_say(&call->out, "Also remove it from your input files, or it "
-						       "may be published again.");
+			tools_terminal_say(&call->out,
+					   "Also remove it from your input files. Until then, "
+					   "its record is held.");
 	}
 out:
 	tools_via_free(via);

@@ -39,8 +39,7 @@ int editor_review_links_add(const struct editor_review *review, uint64_t *ret_he
 		const char *link;
 
 		if (item.outcome > EDITOR_OUTCOME_UNCHANGED || item.hidden != 0 || bytes.len == 0 ||
-		    (memmem(bytes.bytes, bytes.len, "downloadURL", strlen("downloadURL")) == NULL &&
-		     memmem(bytes.bytes, bytes.len, "accessURL", strlen("accessURL")) == NULL))
+		    memmem(bytes.bytes, bytes.len, "://", strlen("://")) == NULL)
 			continue;
 		r = editor_item_decode(bytes, &record);
 		link = node_closed_links_first(source, record);

@@ -1,0 +1,16 @@
+/* catalog/vocabulary/delivery.h - tells the link that delivers data from a page about that data.
+ *
+ * A seller's column "Link" may lead to a shop, or to a shared folder that anyone can download.
+ */
+#ifndef CATALOG_VOCABULARY_DELIVERY_H
+#define CATALOG_VOCABULARY_DELIVERY_H
+
+#include <stdbool.h>
+
+/* Whether a URL leads to a service that shares files, or has a parameter such as "token". */
+bool catalog_delivery_is_link(const char *url);
+
+/* Whether a heading promises pages, as "Product link" does. */
+bool catalog_delivery_names_page(const char *heading);
+
+#endif
