@@ -17,6 +17,7 @@
  *                      --prefix, whose name is ":" and the prefix
  *       revision       0 if it is not saved
  *       [has_run], [result], [run_requested: seconds]
+ *       [has_opaque_ids]   as in node/source/ids/match.h; a request may set it too
  *       [rebuilt]      a code, after the loss of the store.  publish-begin then needs dry, exact
  *                      or that code as `reviewed`, and the end of that run removes the mark
  *       listings, held, [unconfigured]   only in source-list; the last if its section is gone

@@ -167,6 +167,7 @@ int node_source_run_record(struct node_source_run *run, const char *id,
 			   const struct node_source_decision *decision,
 			   struct catalog_publisher *publisher)
 {
+	const struct catalog_value *listing = catalog_value_get(item, "listing");
 	size_t asked = catalog_value_count(run->questions);
 	int r = 0;
 
@@ -186,6 +187,7 @@ int node_source_run_record(struct node_source_run *run, const char *id,
 				: NULL);
 	if (r == 0 && decision->merged.loosened != NULL && run->loosened++ < NODE_SOURCE_NAMED_MAX)
 		r = report(run->loosened_ids, id, decision->merged.loosened, NULL);
+	run->has_opaque_ids |= catalog_value_get(listing, "identifier") == NULL && listing != NULL;
 	run->closed_links += decision->asks_links;
 	run->waiting += decision->waits;
 	run->rows_waiting += decision->waits &&
@@ -222,6 +224,7 @@ int node_source_run_flush(struct node_source_run *run)
 }
 
 struct ending {
+	bool has_opaque_ids;
 	const struct node_source *source;
 	struct catalog_value *result;
 	struct catalog_buffer *unpublished; /* NULL if the input was incomplete */
@@ -279,6 +282,8 @@ static int store_result(struct catalog_txn *txn, void *arg)
 	if (settings != NULL)
 		catalog_value_free(catalog_value_take(settings, "rebuilt"));
 	catalog_map_put(&r, settings, "has_run", catalog_value_new_bool(true));
+	if (ending->has_opaque_ids && (source->is_automatic || source->is_config))
+		catalog_map_put(&r, settings, "has_opaque_ids", catalog_value_new_bool(true));
 	if (r == 0)
 		r = node_source_store_put(txn, source->log, NODE_SOURCE_SETTINGS, source->name,
 					  settings);
@@ -297,6 +302,7 @@ int node_source_run_end(struct node_source_run *run, bool is_complete,
 					   "withdrawn", "held",         "conflicts", "loosened",
 					   "waiting",   "newly_waiting"};
 	struct ending ending = {.source = &run->source,
+				.has_opaque_ids = run->has_opaque_ids,
 				.unpublished = is_complete ? &run->unpublished : NULL};
 	struct catalog_value *counts;
 	int r;

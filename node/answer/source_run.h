@@ -20,6 +20,7 @@ struct node_source_run {
 	uint64_t held, conflicts, loosened, waiting, newly_waiting, rows_waiting, closed_links;
 	struct catalog_value *held_ids, *conflict_ids, *loosened_ids, *questions;
 	struct node_change_list changes;
+	bool has_opaque_ids; /* a record had no identifier */
 };
 
 /* Save the settings.  The caller has set the first three fields. */

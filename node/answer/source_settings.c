@@ -54,6 +54,7 @@ static const struct node_parameter source_fields[NODE_PARAMETERS_MAX] = {
 	{"revision", CATALOG_VALUE_INT, OPTIONAL, 0},
 	{"rebuilt", CATALOG_VALUE_STRING, OPTIONAL, TEXT_MAX},
 	{"has_run", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+	{"has_opaque_ids", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 	{"run_requested", CATALOG_VALUE_INT, OPTIONAL, 0},
 };
 static const struct node_parameter layout_fields[NODE_PARAMETERS_MAX] = {

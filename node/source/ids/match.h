@@ -33,6 +33,8 @@ struct node_match_options {
 	/* The rows may come from several inputs.  A record then keeps its identifier, and one
 	 * without it needs more than a title to take the id of a listing with another link. */
 	bool trusts_identifiers;
+	/* Some rows were published without an identifier, so a new one may belong to such a row. */
+	bool has_opaque_ids;
 	const struct catalog_value *layout;  /* whose `remarks` no longer withhold their rows */
 	const char *temporary_dir;           /* NULL: $TMPDIR or /tmp */
 	const struct catalog_value *renames; /* accepted: {new id: old id} with prefixes, or NULL */

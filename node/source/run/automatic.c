@@ -34,6 +34,22 @@
 
 /* --- selecting -------------------------------------------------------------------------------- */
 
+/* Whether a source whose rows may pass to this run has listings without identifiers. */
+static bool has_opaque_ids(const struct node_run *run, const struct catalog_value *sources)
+{
+	const char *prefix = run->settings != NULL ? catalog_value_get_text(run->settings, "prefix")
+						   : run->options.prefix;
+
+	for (size_t i = 0; i < catalog_value_count(sources); i++) {
+		const struct catalog_value *source = catalog_value_at(sources, i, NULL);
+
+		if (catalog_value_get_bool(source, "has_opaque_ids") &&
+		    strcmp(catalog_value_get_text(source, "prefix"), prefix) == 0)
+			return true;
+	}
+	return false;
+}
+
 static int check_other_sources(struct node_run *run)
 {
 	struct node_recognise_run input = {.names = run->input->words,
@@ -50,6 +66,7 @@ static int check_other_sources(struct node_run *run)
 	if (r == -ENOKEY && run->settings == NULL) /* publish-begin explains a missing key */
 		return 1;
 	input.sources = catalog_value_get(answer, "sources");
+	run->has_opaque_ids = has_opaque_ids(run, input.sources);
 	input.removed = run->options.yes ? NULL : catalog_value_get(answer, "removed");
 	node_run_read_surveyor(run, &survey);
 	if (r == 0)

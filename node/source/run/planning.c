@@ -362,6 +362,8 @@ int node_run_planning_decide(struct node_run *run)
 	catalog_map_text(&run->changes, "prefix", run->options.prefix);
 	catalog_map_text(&run->changes, "salt", catalog_value_get_text(run->settings, "salt"));
 	catalog_map_text(&run->changes, "kind", catalog_value_get_text(run->settings, "kind"));
+	if (run->has_opaque_ids)
+		catalog_map_bool(&run->changes, "has_opaque_ids", true);
 	run->reading.map_count = 0;
 	if (run->changes == NULL || node_layout_apply(catalog_value_get(run->settings, "layout"),
 						      &run->storage, &run->reading) != 0)

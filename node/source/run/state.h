@@ -112,6 +112,7 @@ struct node_run {
 	struct catalog_value *settings; /* of the source; NULL for whole listings */
 	struct catalog_value *changes;  /* for publish-begin, which keeps the other stored fields */
 	bool is_unattended;             /* the source is automatic, or a [harvest] section */
+	bool has_opaque_ids;            /* as in node/source/ids/match.h */
 	struct node_columns columns;    /* the saved mappings, and then the given ones */
 	size_t saved_count;
 	struct node_layout_options storage;

@@ -131,3 +131,15 @@ gives '.listing | .title == {fr: "Puits"} and .description == {und: "Depths"}' s
 table data.csv Name,Age,Town Ann,31,Delft Bob,45,Gouda
 exits 1 publish data.csv
 is_absent Ann
+
+# Rows that gain identifiers keep their listings, also when they change or become private later.
+fresh
+table a.csv Title,Description,Classification Rice,Yields,Public Maize,Yields,Public
+gives '.new == 2' publish a.csv
+table a.csv ID,Title,Description,Classification r,Rice,Yields,Public m,Maize,Yields,Public w,Wheat,Yields,Public
+gives '[.new, .changed, .live] == [1, 2, 3]' publish a.csv
+gives '.unchanged == 3' publish a.csv
+table b.csv Identifier,Title,Description other,Rice,Yields
+gives '.new == 1' publish b.csv
+table a.csv ID,Title,Description,Classification r,Paddy,Tonnes,Public m,Maize,Yields,Confidential w,Wheat,Yields,Public
+gives '[.new, .changed, .withdrawn, .live] == [0, 1, 1, 3]' publish a.csv

@@ -200,8 +200,7 @@ def test_records_that_are_no_longer_public_are_withdrawn(e: Engine) -> None:
 
 
 def test_aliases_prefixes_and_doubts(e: Engine) -> None:
-    (e.site.work / "rice.csv").write_text("Title,Description\nRice,Yields of rice\n")
-    e.site.fedcat("publish", e.site.work / "rice.csv")
+    e.site.publish([{"id": "Rice", "listing": {"title": {"und": "Rice"}, "description": {"und": "Yields of rice"}}}])
     draft = e.upload("Title,Description\nRice,Yields of rice\n", source={"name": "list", "prefix": ""})
     [name] = e.outcomes(draft)
     assert e.publish(draft) == PUBLISHED
