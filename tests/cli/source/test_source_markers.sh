@@ -121,3 +121,9 @@ printf '%s\n' 'ID,Title,Licence,Terms of use,Notes' '1,Fords,CC BY 4.0,No resale
 gives '.new == 3 and .omitted_columns == ["Notes"]' publish second.csv --prefix se-
 [ "$(fedcat export --format native | jq -r 'select(.id == "no-6" or .id == "se-1").listing.rights[]' | sort | xargs)" = \
 	'No commercial use No resale' ] || fail "a ban is not among the terms"
+
+# An empty column of descriptions leaves the role to a summary, but not to notes.
+printf '%s\n' 'ID,Title,Summary,Description,Notes' '1,Tides,Hourly heights,,Ask PRIVATE' >summary.csv
+gives '.new == 1 and .omitted_columns == ["Notes"]' publish summary.csv --prefix su-
+[ "$(fedcat export --format native | jq -r 'select(.id == "su-1").listing.description[]')" = 'Hourly heights' ] ||
+	fail "the summary is not the description"
