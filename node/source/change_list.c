@@ -126,13 +126,12 @@ static void compare(struct difference *difference, const char *path,
 	}
 }
 
+/* record supplies the title.  It may be NULL. */
 static struct catalog_value *new_item(struct node_change_list *list, const char *id,
 				      const char *outcome, const struct catalog_value *record)
 {
 	const struct catalog_value *titles = catalog_value_get(record, "title");
-	const char *text = list->has_details && is_map(titles)
-				   ? catalog_listing_text(titles, NULL, NULL)
-				   : NULL;
+	const char *text = is_map(titles) ? catalog_listing_text(titles, NULL, NULL) : NULL;
 	struct catalog_value *item = catalog_map_of("id", catalog_value_new_string(id));
 	struct catalog_value *title = text != NULL ? catalog_value_new_string(text) : NULL;
 
@@ -147,10 +146,11 @@ int node_change_list_add_put(struct node_change_list *list, const char *id, stru
 {
 	struct difference difference = {.list = list};
 	struct catalog_value *item, *was = NULL;
+	bool needs_title = list->has_details || catalog_value_get(listing, "identifier") == NULL;
 
 	if ((is_new ? list->created++ : list->changed++) >= NODE_CHANGE_LIST_NAMED_MAX)
 		return 0;
-	item = new_item(list, id, is_new ? "new" : "changed", listing);
+	item = new_item(list, id, is_new ? "new" : "changed", needs_title ? listing : NULL);
 	/* An invalid version has no properties to compare. */
 	if (list->has_details && !is_new &&
 	    catalog_stored_decode(old, CATALOG_LISTING_ANY_KEYS, &was) == 0) {
@@ -176,8 +176,9 @@ int node_change_list_add_waiting(struct node_change_list *list, const char *id,
 
 	if (list->waiting++ >= NODE_CHANGE_LIST_NAMED_MAX)
 		return 0;
-	entry = new_item(list, id, "waiting",
-			 record != NULL ? record : catalog_value_get(item, "record"));
+	if (record == NULL)
+		record = catalog_value_get(item, "record");
+	entry = new_item(list, id, "waiting", list->has_details ? record : NULL);
 	if (question != NULL)
 		catalog_map_text(&entry, "question", catalog_value_get_text(question, "name"));
 	else if (catalog_value_get(hold, "column") != NULL &&

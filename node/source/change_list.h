@@ -4,7 +4,8 @@
  * The items are {id, outcome: "new" | "changed" | "waiting", [question: its name]}.  A dry run adds
  * `title` and, to a changed listing, properties: [{path, [was], [now]}].  A value is absent if the
  * version lacks it.  Once the details have reached their limit, `properties` has only paths, and
- * the item has `abridged`.
+ * the item has `abridged`.  A real run adds only the titles of published listings that have no
+ * identifier, because their ids are opaque.
  *
  * Functions return 0, -ENOMEM.
  */

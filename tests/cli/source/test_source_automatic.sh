@@ -78,7 +78,7 @@ gives '.new == 1' publish edit.jsonl --answer row:6=accept
 # Records without identifiers are recognised, but a namesake from another file replaces nothing.
 fresh
 table a.csv 'Title,Description,Landing page' 'Budget,Of the port,https://example.org/port'
-gives '.changes[0].id | test("^[0-9a-f]{16}$")' publish a.csv
+gives '.changes[0] | (.id | test("^[0-9a-f]{16}$")) and .title == "Budget"' publish a.csv
 table a.csv 'Title,Description,Landing page' 'Budget,Of the whole port,https://example.org/port'
 gives '.changed == 1 and .new == 0' publish a.csv
 table b.csv 'Title,Description,Landing page' 'Budget,Of the airport,https://example.org/air'
