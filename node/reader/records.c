@@ -50,6 +50,8 @@ static const struct option {
 	{OPTION(hold_columns)},
 	{OPTION(is_grouped)},
 	{OPTION(has_several_tables)},
+	{OPTION(is_union)},
+	{OPTION(is_proposed)},
 	{OPTION(known_sheets)},
 	{OPTION(heading_row)},
 	{OPTION(group_column)},

@@ -266,17 +266,19 @@ static bool was_marked_by(const struct node_source_step *step, const char *state
 }
 
 /* Whether a cell withheld the row in a table that nobody confirmed, and this input lacks its
- * column. */
+ * column.  When a row passes to a source with several tables, its own table may lack it. */
 static bool lacks_marking_column(const struct node_source_step *step)
 {
 	const struct catalog_value *owner =
 		catalog_value_get(step->source->all, step->state.row.source);
+	const struct catalog_value *layout = catalog_value_get(step->source->settings, "layout");
 
 	return step->state.hold == NODE_SOURCE_VISIBILITY && step->row.column[0] != '\0' &&
 	       (node_source_is_automatic(owner) || node_source_is_kind(owner, "config")) &&
 	       node_layout_target(catalog_value_get(owner, "layout"), step->row.column) != NULL &&
-	       node_layout_target(catalog_value_get(step->source->settings, "layout"),
-				  step->row.column) == NULL;
+	       (node_layout_target(layout, step->row.column) == NULL ||
+		(catalog_value_get_bool(layout, "several") &&
+		 strcmp(step->state.row.source, step->source->name) != 0));
 }
 
 /* A source's record that no client has merged: hold it, skip it as unchanged, or merge it. */

@@ -152,6 +152,9 @@ static void merge_column(struct catalog_value *column, const struct catalog_valu
 			catalog_map_put(error, column, "more_values", catalog_value_new_bool(true));
 	}
 	catalog_map_put(error, column, "values", values);
+	catalog_map_put(error, column, "repeats",
+			catalog_value_new_int(catalog_value_get_int(column, "repeats", 0) +
+					      catalog_value_get_int(more, "repeats", 0) + 1));
 }
 
 static void add_column(struct node_source_description *to, struct catalog_value *column)
@@ -299,6 +302,7 @@ struct catalog_value *node_source_description_take(struct node_source_descriptio
 	if (description->top != NULL)
 		catalog_map_value(&map, "top", description->top);
 	catalog_map_count(&map, "more", description->more);
+	catalog_map_count(&map, "tables", description->tables);
 	catalog_map_count(&map, "unclear", description->unclear & INT64_MAX);
 	if (description->error != 0)
 		catalog_map_drop(&map);

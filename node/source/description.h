@@ -14,6 +14,7 @@
  *   rows               {headings, cells, doubt, example, count, titles}, as in
  *                      catalog/reader/core/rows.h; absent with a closed layout or without a table
  *   unproven           true if a table is accepted only because it is read for a source
+ *   tables             the number of tables
  *   more               the number of columns beyond NODE_SOURCE_DESCRIPTION_COLUMNS_MAX
  *   unclear            the number of dates that were omitted because their order is unknown
  *
@@ -21,7 +22,8 @@
  * publishes them, `about`, `table` and `personal`, and their sheet is the contract's title.
  *
  * An omitted column has `recognised`, the target that its heading suggests.
- * Only columns of the first table have a position, from 1.
+ * Only columns of the first table have a position, from 1.  `repeats` counts the further tables
+ * that have a column.
  * A column's key is its name in a layout.  Its target is a property, "extra" or "omit"; its order
  * is "day", "month", "year" or "unclear", or absent.  Its values are [{value, rows, verdict}],
  * where

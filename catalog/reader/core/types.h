@@ -146,6 +146,11 @@ struct catalog_reader_options {
 	bool is_on_request;      /* the source restricts every row that states no access level */
 	const char *currency;    /* of fees that are bare numbers; NULL: none */
 	bool has_several_tables; /* each may lack some columns of the layout */
+	/* The layout unites the columns of this run's files, so none of them has lost one. */
+	bool is_union;
+	/* The layout was proposed for this input, so a schema's unlisted columns are not new: they
+	 * are beyond its limit. */
+	bool is_proposed;
 	/* "day-first" or "month-first", for dates whose column, or file without columns, does not
 	 * show the order; NULL: such dates follow the other columns, or are omitted. */
 	const char *date_order;

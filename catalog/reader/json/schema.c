@@ -214,7 +214,7 @@ int catalog_reader_schema_select(const struct catalog_value *elements,
 		const char *type = catalog_value_get_text(element.value, "type");
 
 		r = element_init(&element, depth > 0 ? table_name : "", targets, run,
-				 options->is_closed);
+				 options->is_closed && !options->is_proposed);
 		table_name = depth > 0 ? table_name : name;
 		element.is_in_omitted = depth > omitted_depth;
 		describe(&element, catalog_value_get_text(dataset, "title"), options);

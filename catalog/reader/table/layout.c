@@ -392,6 +392,10 @@ int catalog_reader_layout_check(struct table *table, struct catalog_reader_error
 			       ? -EBADMSG
 			       : -ENOMSG;
 	}
+	if (options->is_union && is_alone(table) && !table->is_below) {
+		columns->lacks_visibility = false;
+		return check_choices(table, ret_error);
+	}
 	/* In a further table without the visibility column, the rows are held. */
 	if (is_like_first(table) && identifier != NULL &&
 	    (table->next_line == 0 || unlisted > 0)) /* else a table below may have it */

@@ -2,7 +2,8 @@
  *
  * A run without --source uses an *automatic source*, which is named after a hash of the prefix and
  * of the set of headings.  Inputs without columns share one for each prefix.  A [harvest] section
- * has its own name, but gets its layout in the same way.
+ * has its own name, but gets its layout in the same way.  If a run's files have different headings,
+ * the layout is their *union*, and the name changes whenever one file gains or loses a column.
  *
  * Nobody has examined such a layout, and different files may share it.  Every run therefore makes
  * the proposals of a first upload, and then restores the earlier decisions.  For example, a column
@@ -138,6 +139,22 @@ static int check_omissions(const struct node_run_survey *survey)
 	return r;
 }
 
+/* How many of several files' tables lack a column.  -1 when out of memory. */
+static int64_t count_lacking(const struct node_run_survey *survey, const char *key)
+{
+	struct catalog_value *column;
+	int64_t count;
+
+	if (!survey->run->reading.has_several_tables)
+		return 0;
+	if ((column = node_source_description_column(survey->description, key)) == NULL)
+		return -1;
+	count = catalog_value_get_int(survey->description, "tables", 0) -
+		catalog_value_get_int(column, "repeats", 0) - 1;
+	catalog_value_free(column);
+	return count > 0 ? count : 0;
+}
+
 /* Name the source of the described input.  A map has its keys in order, and each only once. */
 static int name_source(const struct node_run_survey *survey)
 {
@@ -149,10 +166,14 @@ static int name_source(const struct node_run_survey *survey)
 	struct catalog_hash hash;
 	int r = catalog_buffer_append(&bytes, run->options.prefix, strlen(run->options.prefix) + 1);
 
-	for (size_t i = 0; i < catalog_value_count(columns); i++)
-		catalog_map_put(&r, keys,
-				catalog_value_get_text(catalog_value_at(columns, i, NULL), "key"),
-				catalog_value_new_null());
+	for (size_t i = 0; i < catalog_value_count(columns); i++) {
+		const char *key = catalog_value_get_text(catalog_value_at(columns, i, NULL), "key");
+		int64_t lacking = count_lacking(survey, key);
+
+		catalog_map_put(&r, keys, key,
+				lacking >= 0 ? catalog_value_new_int(lacking) : NULL);
+		run->reading.is_union |= lacking > 0;
+	}
 	if (r == 0 && keys != NULL && (r = catalog_value_encode(keys, &bytes)) == 0) {
 		catalog_hash_of(bytes.bytes, bytes.len, &hash);
 		catalog_hash_to_hex(&hash, hex);
@@ -389,6 +410,8 @@ int node_run_automatic_plan(struct node_run_planning *p, const struct catalog_va
 
 	catalog_value_free(survey->layout);
 	survey->layout = start_layout(earlier, survey->description);
+	if (run->reading.is_union)
+		catalog_map_bool(&survey->layout, "several", true);
 	if (r == 0 && survey->layout == NULL)
 		r = node_run_state_no_memory(run);
 	if (r == 0 && !node_layout_is_closed(earlier))
@@ -417,6 +440,7 @@ int node_run_automatic_plan(struct node_run_planning *p, const struct catalog_va
 	}
 	p->input = input;
 	p->input.adopts = true;
+	run->reading.is_proposed = true;
 	if (node_source_is_automatic(run->settings) &&
 	    node_run_given_value(run->given, "default") == NULL)
 		catalog_map_null(&run->changes, "defaults");

@@ -450,7 +450,7 @@ void node_run_read_all(struct node_run *run)
 		finish_match(run);
 	measure(run);
 	catalog_buffer_close(&addresses);
-	if (run->facts.more > 0 &&
+	if (run->facts.more > 0 && !run->reading.is_proposed &&
 	    catalog_values_contain_text(run->tally.input_counts.formats, "odcs"))
 		on_noted(run, &(struct catalog_reader_note){"column", "", LAYOUT_IS_FULL, NULL});
 	catalog_reader_duplicates_close(&run->seen);

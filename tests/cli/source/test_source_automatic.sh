@@ -143,3 +143,19 @@ table b.csv Identifier,Title,Description other,Rice,Yields
 gives '.new == 1' publish b.csv
 table a.csv ID,Title,Description,Classification r,Paddy,Tonnes,Public m,Maize,Yields,Confidential w,Wheat,Yields,Public
 gives '[.new, .changed, .withdrawn, .live] == [0, 1, 1, 3]' publish a.csv
+
+# Files with different columns can be published together, and each follows its own deciding column.
+fresh
+table a.csv ID,Title,Description,Classification 1,Rice,Yields,Public 2,Debts,Sums,Confidential
+table b.csv Title,Description,Status Oats,Yields,Published Rye,Yields,Draft
+table c.csv Title,Description,Licence Maize,Yields,CC0-1.0
+gives '.new == 3 and .questions == []' publish c.csv a.csv b.csv
+table b.csv Title,Description,Status Oats,Yields,Published Rye,Yields,Published
+gives '[.new, .unchanged] == [1, 3]' publish c.csv a.csv b.csv
+
+# A private row stays held if its own file loses the column that another file keeps.
+table d.csv ID,Title,Description,Classification 3,Beans,Yields,Public
+gives '.new == 1' publish a.csv d.csv
+table a.csv ID,Title,Description 1,Rice,Yields 2,Debts,Sums
+gives '[.new, .held] == [0, 1]' publish a.csv d.csv
+gives '[.new, .held] == [0, 1]' publish a.csv d.csv

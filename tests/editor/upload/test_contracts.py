@@ -206,7 +206,7 @@ def wide(name: str, count: int) -> str:
 
 
 def test_many_columns(site: Site, amina: Browser) -> None:
-    """A layout takes the first 1,000 tables and columns, and says so.  Without a layout, all are published."""
+    """A layout takes the first 1,000 tables and columns, and says so.  A plain run publishes all."""
     for name, text, published in (("census", wide("census", 5000), 999),
                                   ("wave0", "---\n".join(wide(f"wave{i}", 100) for i in range(50)), 100)):
         page = upload(amina, f"{name}.yaml", text.encode())
@@ -214,6 +214,10 @@ def test_many_columns(site: Site, amina: Browser) -> None:
         publish(review(page))
         assert len(names(site, name)) == published
     assert run(site, wide("panel", 5000)).returncode == 0 and len(names(site, "panel")) == 5000
+    for options in (["--map", "panel.q4000=omit"], []):
+        result = run(site, wide("panel", 5000), *options)
+        assert len(found := names(site, "panel")) == 4999 and "panel.q4000" not in found, result
+        assert "layout is full" not in " ".join(result.stdout.split()), result
     result = run(site, wide("cohort", 5000), "--source", "cohort", "--accept-layout")
     assert "the layout is full" in " ".join(result.stdout.split()), result
     assert "limited to 1000 columns. The other 4001" in result.stdout and len(names(site, "cohort")) == 999, result
@@ -231,16 +235,17 @@ def test_versions_in_several_files(site: Site) -> None:
 
 
 def test_similar_names(site: Site, amina: Browser) -> None:
+    """A layout has one choice for both names."""
     def text(name: str) -> str:
         return wide(name, 1) + f"- name: {name}_q0\n  properties: [{{name: code}}]\n"
 
     assert run(site, text("skiffs"), "--map", "skiffs_q0=omit", "--map", "skiffs.q0=extra").returncode == 0
-    assert names(site, "skiffs") == ["skiffs.q0"]
+    assert names(site, "skiffs") == []
     page = tick(upload(amina, "dhows.yaml", text("dhows").encode()), {"dhows_q0": False})
     publish(page)
     assert names(site, "dhows") == []
 
-    # A layout has one choice for both names.  Neither publishes the other, and both are reported.
+    # Neither choice publishes the other name, and both are reported.
     for options in (("junks_q0=omit", "--map", "junks.q0=extra@secret"), ("junks.q0=extra",)):
         result = run(site, text("junks"), "--source", "junks", "--accept-layout", "--map", *options)
         assert names(site, "junks") == [] and "shares its choice" in " ".join(result.stdout.split()), result
