@@ -266,7 +266,7 @@ class Institution:
         if not any(row.id for row in source.rows):
             options += ("--map", "Case worker=omit", *(["--prefix", "farms-"] if source.member != OWN else []))
         report = json.loads(self.publish(source, "--source", source.name, "--accept-layout", "--withdraw-missing",
-                                         "--yes", "--json", *options))
+                                         "--answer", "links=yes", "--yes", "--json", *options))
         if self.confirm_rows(source, report["questions"]):
             return self.run_command(source, *options)
         return {(one["id"], pointer.split("/")[1]) for one in report["conflict_ids"] for pointer in one["paths"]}
@@ -287,6 +287,13 @@ class Institution:
         return bool(answers)
 
     def upload(self, source: Source) -> Page:
+        """Return the review of a spreadsheet, after stating that its restricted downloads need a sign-in."""
+        page = self.accept_suggestions(source)
+        if any("doubt" in card.attrs["class"] for card in page.all("#closed-links")):
+            page = settle(page.submit("Yes, show them"))
+        return page
+
+    def accept_suggestions(self, source: Source) -> Page:
         """Upload a spreadsheet, accept the editor's suggestions, including the source, and return the review."""
         files = {"file": (f"{source.name}.csv", table(source))}
         page = settle(self.open(source, "/upload").submit("Upload and continue", files=files))

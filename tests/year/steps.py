@@ -239,6 +239,7 @@ def undo_update(world: Institution, source: Source) -> Actions:
         missing.is_live, added.is_live, added.hold = is_undone, not is_undone, "withdrawn" * is_undone
         yield Action("undo" if is_undone else "undo the undo", [changed, missing, added], perform)
     missing.is_present = True
+    changed.base["description"] = old  # the undone value is a conflict until it is answered
     yield run(world, source)
 
 
