@@ -33,12 +33,12 @@ def rates(mark: str, count: int = 8, heading: str = "id,port_name,price") -> byt
     return (heading + "\n" + "".join(f"R{n},{mark},{n}.5\n" for n in range(count))).encode()
 
 
-def book(*counts: int, part: str = "") -> bytes:
-    """A workbook in which all sheets but the first are hidden."""
+def book(*counts: int, part: str = "", state: str = "hidden") -> bytes:
+    """A workbook in which all sheets but the first have the given state."""
     workbook, content = openpyxl.Workbook(), io.BytesIO()
     for number, count in enumerate(counts):
         sheet = workbook.create_sheet() if number else workbook.worksheets[0]
-        sheet.sheet_state = "hidden" if number else "visible"
+        sheet.sheet_state = state if number else "visible"
         for row in [["route_name", "price"]] + [[f"S{number}R{n}", n] for n in range(count)]:
             sheet.append(row)
     workbook.save(content)
@@ -168,8 +168,9 @@ def test_limits(site: InboxSite, user: Browser) -> None:
         assert reason in problem(send(page, content, name)), name
     assert not is_kept(site, "Kilifi")
     assert len(shown(send(page, b"Rates of 2026\n\n" + rates("Tanga", 1000)).submit(REVIEW))) == 1002
-    review = send(page, book(8, 992), "a.xlsx").submit(REVIEW)
-    assert shown(review)[-1] == ["S1R991", "991"] and "1,000 rows" in review.text and "Hidden sheet" in review.text
+    assert "Hidden sheets" in problem(send(page, book(8, 992), "a.xlsx").submit(REVIEW))
+    review = send(page, book(8, 992, state="visible"), "a.xlsx").submit(REVIEW)
+    assert shown(review)[-1] == ["S1R991", "991"] and "1,000 rows" in review.text
     for name, content in (("a.pdf", b"%PDF-1.4\n" + b"1 0 obj\n" * 2000),
                           ("a.json", json.dumps([dict.fromkeys("abcdefghij", 1)] * 1000, indent=1).encode())):
         assert "cannot show everything" in send(page, content, name).submit(REVIEW).text

@@ -35,7 +35,7 @@ def amend(*options: str) -> None:
 
 
 def publish(name: str) -> None:
-    four.publish([{"id": name, "title": {"en": name}}])
+    four.publish([{"id": name, "listing": {"title": {"en": name}}}])
     wait_for(lambda: all(n.fedcat("show", f"four/{name}", status=None).returncode == 0 for n in nodes), "the listing")
 
 

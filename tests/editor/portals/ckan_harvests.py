@@ -239,7 +239,9 @@ def check_shared_pages(ckan: Any, release: pathlib.Path = BUILD) -> None:
         site.build = BUILD
         ckan.act("package_patch", id="dams", notes="Heights")
         before = [(harvest.run()["rejected"], harvest.ids()) for harvest in harvests]
-        assert all(len(ids) == 3 and ids["Springs"] == page and not rejected for rejected, ids in before), before
+        assert all(len(ids) == 3 and not rejected for rejected, ids in before), before
+        # An earlier release made an id from the page, and that id stays.
+        assert all((ids["Springs"] == page) == (release != BUILD) for _, ids in before), before
         ckan.act("package_patch", id="lakes", title="Ponds")
         ckan.act("dataset_purge", id="springs")
         for harvest, (_, ids) in zip(harvests, before):

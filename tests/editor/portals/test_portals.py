@@ -53,6 +53,11 @@ def two_people() -> Iterator[dict[str, object]]:
         yield {"site": site, "portal": Portal("127.0.0.1")}
 
 
+def edit_title(site: Site, key: str, title: str) -> None:
+    listing = listings(site)[key]
+    site.publish([{"id": key, "listing": {**listing, "title": dict.fromkeys(listing["title"], title)}}])
+
+
 def test_refusals(site: Site, browser: Browser) -> None:
     portal, other = Portal("127.0.0.1"), Portal("127.0.0.2")
     for url in (f"file://{site.work}/list.csv", f"{site.work}/list.csv", "", portal.url.replace("//", "//a:b@")):
@@ -78,7 +83,7 @@ def test_runs(site: Site, browser: Browser, portal: Portal) -> None:
         assert connect(browser, portal.url + "/data.json").path == "/sources/portal"
         page = browser.get("/sources/portal")
         assert not page.all("#unattended")
-        site.publish([{"identifier": titles(site)["Wells"], "title": "Edited wells", "description": "Survey 0"}])
+        edit_title(site, titles(site)["Wells"], "Edited wells")
         portal.titles = ["Boreholes", "Rivers", "Lakes"]
         page.submit("Run now")
         page = browser.wait(page.url, lambda now: now.all(".task-decision"))
@@ -182,7 +187,7 @@ def test_section(site: Site, browser: Browser, portal: Portal) -> None:
     site.fedcat("publish", url, "--prefix", "t-", *ALLOW)
     (site.dir / "config").write_text(f"[harvest table]\nurl = {url}\nprefix = t-\nprivate-addresses = yes\n")
     assert "0 new, 0 changed, 0 withdrawn" in site.fedcat("harvest", "--once").stdout
-    site.publish([{"identifier": "t-rain", "title": "Edited rainfall", "description": "Daily rainfall"}])
+    edit_title(site, "t-rain", "Edited rainfall")
     portal.table = "id,title,description,version\nrain,Rainfall,Daily rainfall,2\n"
     site.fedcat("harvest", "--once")
     assert listings(site)[titles(site)["Edited rainfall"]]["version"] == "2"
@@ -199,12 +204,13 @@ def test_section(site: Site, browser: Browser, portal: Portal) -> None:
 
     portal.table = "id,title,description,version\nrain,Storms,Daily storms,3\n"
     site.fedcat("publish", url, "--prefix", "u-", *ALLOW)
-    site.fedcat("publish", url, "--prefix", "u-", "--map", "version=omit", *ALLOW)  # an edit before the first run
-    (site.dir / "config").write_text(f"[harvest late]\nurl = {url}\nprefix = u-\nmap = version=version\n"
-                                     "private-addresses = yes\n")
+    edit_title(site, "u-rain", "Gales")  # before the section's first run
+    (site.dir / "config").write_text(f"[harvest late]\nurl = {url}\nprefix = u-\nprivate-addresses = yes\n")
+    assert "0 new, 0 changed" in site.fedcat("harvest", "--once").stdout and "Gales" in titles(site)
+    portal.table = portal.table.replace("Storms", "Floods")
     assert "lists conflicts" in site.fedcat("harvest", "--once").stdout
-    assert "Storms (Version)" in browser.get("/sources/late").all(".task-decision")[0].text
-    assert "conflicts" not in site.fedcat("harvest", "--once").stdout
+    task = browser.get("/sources/late").all(".task-decision")[0].text
+    assert "Gales" in task and "(Title)" in task, task
     (site.dir / "config").write_text("")
 
 

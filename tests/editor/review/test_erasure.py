@@ -180,10 +180,16 @@ STEPS: list[Callable[[Node, Browser], None]] = [
     access_request, link_check, scan, translation]
 
 
+def native(key: str, title: str, **more: object) -> dict[str, object]:
+    """A whole listing.  Unlike a plain record, it can replace a source's listing, and does not wait after a restore."""
+    return {"id": key, "listing": {"title": {"und": title}, **more}}
+
+
 def spread(site: Node, user: Browser) -> None:
     # The others keep the segment from being merged, and have facet values on both sides of the marker.
-    site.publish([{"id": "case", "title": MARKER, "keywords": [MARKER]},
-                  *({"id": word, "title": f"{word} {next(site.numbers)}", "keywords": [word]} for word in OTHERS)],
+    files = [{"downloadURL": f"{site.portal}/{MARKER}.csv"}]
+    site.publish([native("case", MARKER, keyword={"und": [MARKER]}, distribution=files),
+                  *(native(word, f"{word} {next(site.numbers)}", keyword={"und": [word]}) for word in OTHERS)],
                  "--release", "case", "--take-source", "case")
     assert marked_tables(site) >= {b"entries", b"postings", b"index"}
     for step in STEPS:
@@ -230,7 +236,7 @@ def test_stopped_editor_and_restore(site: Node, user: Browser) -> None:
     site.fedcat("backup", site.work / "old")
     assert "store/data.mdb" in copies(site.work / "old", with_store=True), "the search misses entries"
     site.stop_node()
-    site.publish([{"id": "case", "title": "Corrected"}], "--erase-older", "--force-new-log")
+    site.publish([native("case", "Corrected")], "--erase-older", "--force-new-log")
     check_backup(site)
     site.fedcat("bundle", "export", site.work / "newer.bundle")
     site.start_node()
@@ -285,7 +291,7 @@ def test_activity(site: Node) -> None:
 
     wait_for(lambda: "sizes" not in since(since(0)["stamp"]), "a stamp that stays the same")
     before = since(0)
-    site.publish([{"id": "activity", "title": "Activity"}])
+    site.publish([native("activity", "Activity")])
     site.fedcat("withdraw", "activity")
     assert since(before["stamp"])["sizes"][site.member] >= before["sizes"][site.member] + 2
 
@@ -295,7 +301,7 @@ def test_cleaned_backup_works(site: Node) -> None:
     site.stop_node()
     shutil.rmtree(site.dir)
     site.fedcat("restore", site.work / "new")
-    site.publish([{"id": "quillon", "title": MARKER, "keywords": [MARKER]}], "--force-new-log", "--release", "quillon")
+    site.publish([native("quillon", MARKER, keyword={"und": [MARKER]})], "--force-new-log", "--release", "quillon")
     check_keywords(site, "quillon", *OTHERS)
     site.fedcat("audit")
 

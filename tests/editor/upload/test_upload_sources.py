@@ -196,7 +196,9 @@ def test_omitted_restrictions(site: Site, amina: Browser) -> None:
     (site.work / "a.csv").write_bytes(table)
     site.fedcat("publish", site.work / "a.csv", "--source", "a")
     assert "2" not in listings(site)
-    publish(review(access(upload(amina, "a.csv", table)), {"hold-2": None}))
+    page = review(access(upload(amina, "a.csv", table)), {"hold-2": None})
+    assert "This row has the remark" in page.text, page
+    publish(settle(page.submit("Publish this row")))
     assert titles(site)["2"] == "Loans" and "director" not in str(listings(site))
     assert not upload(amina, "a.csv", table).path.endswith("/columns")
 
@@ -317,7 +319,7 @@ def test_adoption(site: Site, amina: Browser) -> None:
               "ports": ("ID,Title,Description,Regal\n1,Ports,Busy,D1\n2,Ships,Slow,D2\n", ["--prefix", "sea/"])}
     for table, options in tables.values():
         (site.work / "old.csv").write_text(table)
-        site.fedcat("publish", site.work / "old.csv", *options)
+        site.fedcat("publish", site.work / "old.csv", "--map", "Regal=extra", *options)
     memory = {"columns": {"keywords": "omit", "kram": "description", "absent": "identifier"}}
     (site.dir / "editor" / "upload.json").write_text(json.dumps(memory))
     before = site.fedcat("export", "--format", "native").stdout

@@ -121,10 +121,11 @@ def test_one_answer_changes_no_other_column(site: Site, amina: Browser) -> None:
 
 
 def test_an_answer_takes_a_guessed_target(site: Site, amina: Browser) -> None:
-    page = columns(upload(amina, "a.csv", b"Title,Description,Foo,Bar\nWells,Deep,2020-01-31,2021-01-31\n"))
-    assert [use(page, name) for name in ("Foo", "Bar")] == ["modified", "omit"], page
-    publish(review(page, {field(page, "Bar"): "more", field(page, "Bar", "more"): "modified"}))
-    assert "2021-01-31" in str(found := listings(site)) and "2020-01-31" not in str(found), found
+    page = columns(upload(amina, "a.csv", b"Title,Description,Foo,Bar\nWells,Deep,https://example.org/foo,"
+                                          b"example.org/bar\n"))
+    assert [use(page, name) for name in ("Foo", "Bar")] == ["landingPage", "omit"], page
+    publish(review(page, {field(page, "Bar"): "more", field(page, "Bar", "more"): "landingPage"}))
+    assert "example.org/bar" in str(found := listings(site)) and "example.org/foo" not in str(found), found
 
 
 def test_an_unseen_target_is_shown(amina: Browser) -> None:
