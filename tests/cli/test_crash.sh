@@ -12,14 +12,18 @@ holds() { [ "$(ask "$1" '.members[] | select(.name == "a").entries')" -ge "$2" ]
 start a
 start b --peers="a@$(address gossip a)"
 
-# The run cannot come to its end: it reads a pipe that we hold open until the node is dead.
-mkfifo more
-exec 3<>more
-fedcat publish --dir "$(dir a)" many.jsonl - <more >out 2>err 3>&- &
+# The run cannot come to its end.  It first surveys its files, and while it reads standard input, which has more than a
+# pipe holds, the second file becomes a pipe that opens only when the node is dead.
+lines 1 1 >second.jsonl
+{
+	lines $((count + 1)) $((2 * count))
+	rm second.jsonl
+	mkfifo second.jsonl
+} | fedcat publish --dir "$(dir a)" many.jsonl second.jsonl - >out 2>err &
 publishing=$!
 within 60 holds a 1000
 crash a
-exec 3>&-
+exec 3<>second.jsonl
 ! wait $publishing || fail "publishing ended well without a node"
 grep -q "repeat the command to publish the rest" err || fail "$(cat err)"
 told=$(sed -n 's/.* read, \([0-9,]*\) are confirmed .*/\1/p' err | tr -d ,)
