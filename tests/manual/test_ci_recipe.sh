@@ -23,7 +23,7 @@ job() {
 count() { fedcat export --format native --member "$1" --dir "$(dir a)" | wc -l; }
 
 echo 'echo "$TOKEN $PREVIEW_TOKEN"' >>block-2
-(export FEDCAT_DIR="$(dir a)" && job 0 2)
+(FEDCAT_DIR=$(dir a) && export FEDCAT_DIR && job 0 2)
 read -r TOKEN PREVIEW_TOKEN <out
 NODE=http://$(address http a)
 export TOKEN PREVIEW_TOKEN NODE
