@@ -13,19 +13,20 @@ publish() {
 	fedcat publish --json --dir "$dir" "$@" >report 2>err || :
 	[ -s report ] && jq -e "$filter" report >/dev/null || fail "publish $*: not $filter: $(cat report err)"
 }
-# lists PREFIX ID=TITLE...: these are all listings whose ids begin with the prefix.
+# lists PREFIX ID=TITLE...: these are all listings whose ids begin with the prefix.  An opaque id is written "new".
 lists() {
 	prefix=$1
 	shift
 	fedcat export --format native --dir "$dir" | jq -r --arg prefix "$prefix" \
-		'select(.id | startswith($prefix)) | "\(.id | ltrimstr($prefix))=\(.listing.title[])"' | sort >listed
+		'select(.id | startswith($prefix)) | "\(.id | ltrimstr($prefix))=\(.listing.title[])"' |
+		sed -E 's/^[0-9a-f]{16}=/new=/' | sort >listed
 	printf '%s\n' "$@" | sort | diff - listed || fail "other listings under $prefix"
 }
 crate() {
 	cat <<-END
 		{"@context": "https://w3id.org/ro/crate/1.1/context", "@graph": [
-		 {"@id": "./", "@type": "Dataset", "name": "$1", "hasPart": {"@id": "https://example.org/codes.csv"}},
-		 {"@id": "https://example.org/codes.csv", "@type": "File"}]}
+		 {"@id": "./", "@type": "Dataset", "name": "$1", "hasPart": {"@id": "https://example.org/$2.csv"}},
+		 {"@id": "https://example.org/$2.csv", "@type": "File"}]}
 	END
 }
 audits() {
@@ -39,7 +40,7 @@ datajson() {
 }
 
 audits Stroke:yes Asthma:yes >audits.csv
-crate Soil >soil.json
+crate Soil codes >soil.json
 datajson Rain >data.json
 "$old/fedcat" publish audits.csv --prefix t- --dir "$dir" >/dev/null 2>&1 || : # it rejects the second row
 "$old/fedcat" publish soil.json --prefix c- --dir "$dir" >/dev/null
@@ -56,20 +57,20 @@ lists s- Ice=Ice
 audits Asthma:yes Stroke:yes >audits.csv
 publish '.new == 1 and .changed == 1 and .rejected == 0 and .withdrawn == 0' audits.csv --prefix t- --withdraw-missing --yes
 publish '.unchanged == 2 and .withdrawn == 0' audits.csv --prefix t- --withdraw-missing --yes
-lists t- In-Progress=Stroke Asthma=Asthma
+lists t- In-Progress=Stroke new=Asthma
 
 # Only the record that has the id withdraws it by being private.
 audits Asthma:no Stroke:yes Hip:yes >audits.csv
 publish '.withdrawn == 1' audits.csv --prefix t- --yes
-lists t- In-Progress=Stroke Hip=Hip
+lists t- In-Progress=Stroke new=Hip
 audits Stroke:no Hip:yes >audits.csv
 publish '.withdrawn == 1' audits.csv --prefix t- --yes
-lists t- Hip=Hip
+lists t- new=Hip
 
-# Rows with a placeholder and a common page are named by their titles.
+# Rows with a placeholder and a common page are separate listings.
 printf 'Title,DOI,Landing page\nA,TBC,https://example.org/\nB,TBC,https://example.org/\n' >page.csv
 publish '.new == 2' page.csv --prefix p-
-lists p- A=A B=B
+lists p- new=A new=B
 
 # keeps FILE PREFIX COUNT: the release publishes the file, and all of its listings keep their ids.
 keeps() {
@@ -88,7 +89,7 @@ cat >remarks.csv <<-END
 END
 keeps remarks.csv r- 5
 publish '.new == 5' remarks.csv --prefix n-
-lists n- A=A E=E https://example.org/b/=B https://example.org/c.csv=C https://example.org/d.csv=D
+lists n- new=A new=B new=C new=D new=E
 sed 's/yes$/no/; /^D/s/no$/yes/' remarks.csv >private.csv
 publish '.withdrawn == 4' private.csv --prefix r- --yes
 cat >fgdc.xml <<-END
@@ -100,11 +101,11 @@ keeps fgdc.xml f- 1
 
 start nbs
 for title in Birds Fish; do
-	crate "$title" >other.json
+	crate "$title" "$title" >other.json
 	publish '.new == 1' other.json --prefix c-
 done
 publish '.unchanged == 1' soil.json --prefix c-
-lists c- ./=Soil Birds=Birds Fish=Fish
+lists c- ./=Soil new=Birds new=Fish
 
 # A rejected record is not missing.
 jq '.dataset[0].keyword = [range(3000) | "\(.)" + "k" * 190] | .dataset += [{title: "Wind"}]' data.json >large.json

@@ -1,5 +1,5 @@
 #!/bin/sh
-# After an upgrade from 0.3.0, unchanged files and harvests sign nothing, even when they become named sources.
+# After an upgrade from 0.3.0, files and harvests keep their listings, even when they become named sources.
 . "${srcdir:?}/tests/cli/source.sh"
 old=$("$srcdir/tests/upgrade/build_release.sh" 0.3.0) || exit
 found nbs
@@ -29,13 +29,15 @@ printf 'Title,Description,Shelf\nRoads,Paved roads,s4\nBridges,Spans,s4\nDrivers
 "$old/fedcat" withdraw r-Drivers --erase
 "$old/fedcat" harvest --once
 size=$("$old/fedcat" publish health.csv --json | jq .checkpoint.size)
-same=".checkpoint.size == $size + 2 and .unchanged == 2 and .live == 6"
+# The manual says to name the unknown columns that should stay.
+echo 'map = Room=extra' >>"$FEDCAT_DIR/config"
+same=".checkpoint.size == $size + 5 and .unchanged == 2 and .live == 6"
 
-# The node's announcement and its state entry are the only new entries.
+# The node's announcement and its state entry are new, and so is a batch that drops the marker column.
 start nbs
 within 60 grep -q "appended a node announcement" nbs.log
 gives 'any(.sources[]; .prefix == "r-") and any(.sources[]; .name == "weather" and .kind == "config")' source
-gives "$same" publish health.csv --withdraw-missing --yes
+gives ".checkpoint.size == $size + 5 and .changed == 2" publish health.csv --map Room=extra --withdraw-missing --yes
 for _ in first second; do
 	exits 0 harvest --once
 	gives "$same" publish health.csv --source health --accept-layout --withdraw-missing --yes
@@ -61,11 +63,11 @@ post() {
 	curl -sS -o out -w '%{http_code}' -H "Authorization: Bearer $token" --data-binary @class.csv \
 		"http://$(address http uni)/api/v1/listings?source=class"
 }
-[ "$(post)" = 409 ] || fail "the write API used an old layout: $(cat out)"
-says 'fedcat publish FILE --source class'
+[ "$(post)" = 200 ] && jq -e '.new == 0 and .changed == 0 and .withdrawn == 0' out >/dev/null ||
+	fail "the write API has not held the rows: $(cat out)"
 is_absent Doors
 gives '.new == 0 and .withdrawn == 0 and .new_values[0].value == "Official"' publish class.csv --source class --dry-run
-exits 0 source set class --answer value:Classification=Official=none
+exits 0 source set class --current-rules --answer value:Classification=Official=none
 gives '.new == 1 and .changed == 1 and [.new_values[].value] == ["For government use"]' publish class.csv --source class
 [ "$(post)" = 200 ] || fail "the write API refused the new layout: $(cat out)"
 is_absent government

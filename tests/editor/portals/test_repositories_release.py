@@ -53,8 +53,7 @@ def check(site: Site, old: pathlib.Path, way: str, old_path: str, has_dcat: bool
     site.fedcat("withdraw", id_of(site, "Drafts"))
     for title in ("Names", "Addresses"):
         site.fedcat("withdraw", id_of(site, title), "--erase")
-    # Without a source, every version publishes such records again, under the same ids.
-    expected = set(first if way == "plain" else listings(site))
+    expected = set(listings(site))
 
     site.build = BUILD
     for step in ("upgrade", "repeat", "lost cache"):

@@ -29,11 +29,11 @@ def write(site: Site, content: str | bytes) -> pathlib.Path:
     return path
 
 
-def check_command(site: Site, name: str) -> None:
+def check_command(site: Site, name: str, changed: int) -> None:
     assert "--map 'Name=title'" in site.fedcat("publish", write(site, STRANGER), status=None).stderr
     assert "--map 'Name=title'" in site.fedcat("publish", write(site, OLD), "--prefix", "x:", status=None).stderr
     report = site.json("publish", write(site, grown(name)))
-    assert (report["new"], report["changed"], report["unchanged"]) == (1, 0, 2), report
+    assert (report["new"], report["changed"], report["unchanged"]) == (1, changed, 2 - changed), report
 
 
 def check_sheets(site: Site) -> None:
@@ -48,7 +48,8 @@ def check_sheets(site: Site) -> None:
     assert "--map 'Name=title'" in site.fedcat("publish", write(site, workbook({"Staff": STAFF})), status=None).stderr
     wide = [["title", *(f"c{i}" for i in range(500))], ["Rain"]]
     assert "limit 500" in site.fedcat("publish", write(site, workbook({"Wide": wide})), status=None).stderr
-    report = site.fedcat("publish", write(site, workbook({"Staff": STAFF, "Dataset": wanted, "Files": files}))).stdout
+    report = site.fedcat("publish", write(site, workbook({"Staff": STAFF, "Dataset": wanted, "Files": files})),
+                         "--answer", "value:publish==none").stdout
     assert "2 of 4 rows added" in report, report
     found = listings(site)
     assert [(one["downloadURL"], one["issued"]) for one in found["soil"]["distribution"]] == [
@@ -89,10 +90,10 @@ def main() -> None:
     with Site(start=False) as site:
         subprocess.run([pathlib.Path(built.stdout.strip()) / "fedcat", "publish", write(site, OLD), "--dir", site.dir],
                        check=True, stdout=subprocess.DEVNULL, env=site.environment)
-        check_command(site, "offline")
+        check_command(site, "offline", 2)  # it omits the unknown columns, which the release published
         site.start_node()
         site.start_editor()
-        check_command(site, "online")
+        check_command(site, "online", 0)
         check_sheets(site)
         check_push(site)
         check_editor(site)
