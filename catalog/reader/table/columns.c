@@ -278,6 +278,7 @@ static bool read_map(struct catalog_reader_column *column,
 			continue;
 		catalog_reader_property_read_mapped(equals + 1, &column->header);
 		column->is_visibility = strcmp(equals + 1, "visibility") == 0;
+		column->is_extra = strcmp(equals + 1, "extra") == 0;
 		column->is_omitted = strcmp(equals + 1, "omit") == 0;
 		column->is_left_out = column->is_omitted || strcmp(equals + 1, "none") == 0;
 		return true;
@@ -414,7 +415,7 @@ static int read_header(struct catalog_reader_columns *columns, const struct cata
 		column->counted = strtoul(column->name, NULL, 10);
 	if (!column->is_mapped && column->has_name)
 		catalog_reader_property_read(column->name, &column->header);
-	if ((!column->is_mapped || column->is_omitted) && column->has_name)
+	if ((!column->is_mapped || column->is_omitted || column->is_extra) && column->has_name)
 		column->release = catalog_reader_release_column(column->name);
 	column->may_have_units = !column->is_mapped && catalog_reader_unit_is_heading(column->name);
 	return 0;

@@ -85,6 +85,7 @@ struct catalog_reader_column {
 	bool groups_files, groups_datasets; /* as in catalog_reader_fact */
 	bool is_notes;                      /* its heading announces remarks */
 	bool is_left_out;
+	bool is_extra;     /* mapped to "extra": it can still withhold rows */
 	bool is_omitted;   /* mapped to "omit": left out, but it can still withhold rows */
 	bool is_guessed;   /* property inferred from the cells, not the heading */
 	unsigned contents; /* a bit for each kind of content */

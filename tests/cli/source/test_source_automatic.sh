@@ -159,3 +159,11 @@ gives '.new == 1' publish a.csv d.csv
 table a.csv ID,Title,Description 1,Rice,Yields 2,Debts,Sums
 gives '[.new, .held] == [0, 1]' publish a.csv d.csv
 gives '[.new, .held] == [0, 1]' publish a.csv d.csv
+
+# A deciding column still decides if its cells are published, as the report suggests.
+for source in '' '--source s --accept-layout'; do
+	fresh
+	table a.csv 'ID,Title,Description,Publish on portal?' 1,Clinics,Places,yes 2,Patients,Names,no
+	# shellcheck disable=SC2086
+	gives '[.changes[] | select(.outcome == "new").id] == ["1"]' publish a.csv --map 'Publish on portal?=extra' $source
+done
