@@ -3,8 +3,9 @@
 # begun can be done again.
 . "${srcdir:?}/tests/cli/nodes.sh"
 found a b
-count=5000
-lines 1 $count >many.jsonl
+count=10000
+# With this description, a request of 256 KiB has fewer than 350 listings.
+lines 1 $count | sed "s/By variety and season\./$(printf '&%.0s' $(seq 32))/" >many.jsonl
 
 # holds NAME LEAST: so many entries of a at least.
 holds() { [ "$(ask "$1" '.members[] | select(.name == "a").entries')" -ge "$2" ]; }
@@ -21,7 +22,7 @@ lines 1 1 >second.jsonl
 	mkfifo second.jsonl
 } | fedcat publish --dir "$(dir a)" many.jsonl second.jsonl - >out 2>err &
 publishing=$!
-within 60 holds a 1000
+within 60 holds a 7000
 crash a
 exec 3<>second.jsonl
 ! wait $publishing || fail "publishing ended well without a node"
@@ -30,10 +31,11 @@ told=$(sed -n 's/.* read, \([0-9,]*\) are confirmed .*/\1/p' err | tr -d ,)
 [ -n "$told" ] || fail "it does not say how many were acknowledged: $(cat err)"
 start a --peers="b@$(address gossip b)"
 kept=$(ask a .listings)
-[ "$kept" -ge 999 ] || fail "$kept listings are left of those that were on disk"
+[ "$kept" -ge $((7 * 999)) ] || fail "$kept listings are left of those that were on disk"
 [ "$kept" -lt $count ] || fail "nothing was in the middle"
-# What was acknowledged is there, and so may be the batches of which the node could not tell any more.
-[ "$told" -le "$kept" ] && [ $((kept - told)) -le 2500 ] || fail "$told were acknowledged, $kept are there"
+# Every acknowledged listing is there.  So may be those of four unanswered requests, and of the four batches of 999 that
+# the node was gathering or writing at its last answer.
+[ "$told" -le "$kept" ] && [ $((kept - told)) -le $((4 * 350 + 4 * 999)) ] || fail "$told were acknowledged, $kept are there"
 fedcat publish --dir "$(dir a)" many.jsonl --json >out || fail "publishing again"
 [ "$(jq .unchanged out)" = "$kept" ] && [ "$(jq .new out)" = $((count - kept)) ] ||
 	fail "$kept were there, and then: $(cat out)"
