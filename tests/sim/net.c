@@ -17,6 +17,7 @@
 #include "gossip/confirm.h"
 #include "gossip/job.h"
 #include "gossip/state.h"
+#include "gossip/unserved.h"
 #include "tests/sim/net_state.h"
 
 #define REGIONS      6
@@ -703,10 +704,10 @@ enum gossip_pull_supply net_supply(const struct net *net, size_t node, uint32_t 
 {
 	const struct gossip_node *gossip = net->nodes[node].gossip;
 	size_t position = gossip_node_position(gossip, log);
+	struct gossip_unserved unserved;
 
-	return position == gossip->log_count
-		       ? GOSSIP_PULL_EXPECTED
-		       : gossip_pull_overdue_supply(gossip->pull, position, net_time_of(net, node));
+	gossip_unserved_look(gossip, net_time_of(net, node), &unserved);
+	return gossip_unserved_at(&unserved, position);
 }
 
 bool net_is_linked(struct net *net, size_t number, size_t other)
