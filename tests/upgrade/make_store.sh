@@ -67,6 +67,5 @@ done
 stop museum
 stop harbour
 cp federation/harbour/charter files/charter
-rm -f federation/*/addresses federation/*/lock federation/*/store/lock.mdb
-tar -cJf "$here/store-$release.tar.xz" passphrase federation files exports
+"$here/pack.sh" "$here/store-$release.tar.xz" passphrase federation files exports
 ls -l "$here/store-$release.tar.xz"

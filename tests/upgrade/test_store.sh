@@ -63,6 +63,8 @@ go_on() {
 }
 
 for archive in "$srcdir"/tests/upgrade/store-*.tar.xz; do
+	case ${TEST_SHORT:+short}/$archive in short/*-7998aae.* | short/*-67785c4.* | /*) ;; *) continue ;; esac
+	echo "$archive"
 	mkdir "$work/one"
 	cd "$work/one"
 	ln -sfn one/federation "$work/federation" # where nodes.sh looks
