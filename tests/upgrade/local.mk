@@ -2,7 +2,8 @@
 EXTRA_DIST += %D%/build_release.sh %D%/make_store.sh %D%/offers.sh %D%/releases \
 	%D%/listings-harbour.jsonl %D%/listings-museum.jsonl \
 	%D%/offers-7998aae.txt %D%/store-7998aae.tar.xz
-EXTRA_DIST += %D%/pack.sh %D%/store-76a1fb0.tar.xz %D%/store-d5ccd28.tar.xz %D%/store-6c40d2e.tar.xz %D%/store-67785c4.tar.xz
+EXTRA_DIST += %D%/pack.sh %D%/store-76a1fb0.tar.xz %D%/store-1272892.tar.xz
+EXTRA_DIST += %D%/store-d5ccd28.tar.xz %D%/store-6c40d2e.tar.xz %D%/store-67785c4.tar.xz
 THOROUGH_TESTS += %D%/test_offers.sh
 THOROUGH_TESTS += %D%/test_store.sh
 EXTRA_DIST += %D%/make_sources.sh %D%/sources-67785c4.tar.xz

@@ -39,7 +39,9 @@ at fedcat publish "$here/listings-museum.jsonl"
 within 60 are_alike
 
 # The charter: an amendment signed as a file, and a motion that one of two has voted for.
-at fedcat charter propose --name "Two Rivers and a Coast" --listings 50000 --retention 3650 --output files/amendment.txt
+set -- --name "Two Rivers and a Coast" --listings 50000 --retention 3650
+[ "$release" != 76a1fb0 ] || set -- "$@" --edition 2 --yes # release 0.2.0 founds edition 1
+at fedcat charter propose "$@" --output files/amendment.txt
 node=harbour
 at fedcat charter sign files/amendment.txt
 at fedcat charter submit files/amendment.txt
