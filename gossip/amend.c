@@ -108,15 +108,14 @@ static void say_part(struct gossip_link *link)
 	link->saying_at = 0;
 }
 
-/* Choose what the peer is sent next: proofs that the council signed two of a number before what
- * follows.  Returns 0, -ENOENT if it lacks nothing, -ENOMEM, -EIO. */
+/* Choose the peer's next amendment.  Returns 0, -ENOENT if it lacks none, -ENOMEM. */
 static int choose(struct gossip_node *node, struct gossip_link *link)
 {
 	struct catalog_span amendment;
-	int r = gossip_course_next(node, link);
+	int r;
 
-	if (r != -ENOENT || link->amendment_told >= catalog_charter_number(node->charter))
-		return r;
+	if (link->amendment_told >= catalog_charter_number(node->charter))
+		return -ENOENT;
 	amendment = catalog_charter_amendment(node->charter, link->amendment_told + 1);
 	r = catalog_buffer_append(&link->saying, amendment.bytes, amendment.len);
 	if (r == 0)
@@ -298,7 +297,7 @@ void gossip_amend_report(struct gossip_node *node, struct gossip_link *link)
 
 	known.as.amendment.number = node->amendment;
 	known.as.amendment.part = (struct catalog_span){course.bytes, sizeof course.bytes};
-	gossip_course_of(node, link, node->amendment, &course);
+	gossip_course_of(node, node->amendment, &course);
 	if (link->amendment >= known.as.amendment.number)
 		gossip_link_say(link, &known);
 	else

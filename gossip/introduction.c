@@ -97,21 +97,18 @@ bool gossip_introduction_is_valid(const struct gossip_introduction *introduction
 	       now_s < introduction->time_s + GOSSIP_INTRODUCTION_VALID_S;
 }
 
-/* Nodes of edition 1 ban a peer that sends an unknown message, so it is sent sparingly. */
 static bool is_needed(const struct gossip_node *node, const struct catalog_member *self,
 		      const struct catalog_node_key *key)
 {
-	bool is_safe = catalog_charter_edition(node->charter) > 1;
-
 	if (gossip_roster_judge(node->roster, self->index, key, node->now_s, NULL) !=
 	    CATALOG_NODE_GOOD)
-		return is_safe || self->node_count == 0;
+		return true;
 	for (size_t i = 0; i < self->node_count; i++)
 		if (memcmp(&self->nodes[i], key, sizeof *key) == 0)
 			return false;
 	/* The entry that authorises the key may not have left this node yet, or peers may have
 	 * rolled it back for a key rotation. */
-	return is_safe;
+	return true;
 }
 
 void gossip_introduction_send(struct gossip_node *node, uint64_t link_id,

@@ -18,7 +18,6 @@
 #include <assert.h>
 #include <errno.h>
 
-#include "catalog/model/edition.h"
 
 #define FLOOD_MAX   1024 /* bytes of a chunk that all peers get */
 #define BACKLOG_MAX 4096 /* bytes; a connection with more unsent output gets no push */
@@ -45,13 +44,11 @@ bool gossip_push_is_wanted(const struct gossip_node *node)
 	return false;
 }
 
-/* Release 0.1.0 bans a peer for an unknown message, but never has a charter of a later edition. */
 void gossip_push_invite(struct gossip_node *node, struct gossip_link *link)
 {
 	struct gossip_message eager = {.kind = GOSSIP_MESSAGE_EAGER, .as.eager = own_packing(node)};
 
 	if (link->state != GOSSIP_LINK_GREETED || link->push.packing_told == eager.as.eager ||
-	    catalog_charter_edition(node->charter) < CATALOG_EDITION_OPEN ||
 	    !gossip_amend_is_same(node, link))
 		return;
 	link->push.packing_told = eager.as.eager;

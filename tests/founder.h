@@ -29,7 +29,7 @@ static inline struct catalog_charter *founder_edition(unsigned edition, const ch
 	return charter;
 }
 
-/* The same in the first edition. */
+/* The same in the current edition. */
 static inline struct catalog_charter *founder_charter(const char *name,
 						      const struct catalog_member *members,
 						      size_t member_count,

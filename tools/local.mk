@@ -51,7 +51,6 @@ libtools_a_SOURCES = \
 	%D%/command/charter/charter_change_print.c \
 	%D%/command/charter/charter_display.c %D%/command/charter/charter_display.h \
 	%D%/command/charter/consequences.c %D%/command/charter/consequences.h \
-	%D%/command/charter/charter_edition.c %D%/command/charter/charter_edition.h \
 	%D%/command/charter/charter_profile.c %D%/command/charter/charter_profile.h \
 	%D%/command/operate/config.c %D%/command/operate/config.h \
 	%D%/command/publish/columns.c %D%/command/publish/columns.h \

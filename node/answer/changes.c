@@ -12,7 +12,6 @@
 #include "catalog/base/date.h"
 #include "catalog/base/map.h"
 #include "catalog/ledger/log/hidden.h"
-#include "catalog/model/edition.h"
 #include "catalog/model/stored.h"
 #include "catalog/search/query/index.h"
 #include "catalog/ledger/log/log.h"
@@ -480,14 +479,12 @@ static struct node_memo quiet_logs = NODE_MEMO_OF(size_t, QUIET_COUNT);
 /* As scan_log(), but a quiet log is only counted, so that the answer ends at the same place. */
 static int walk_log(struct changes *changes, const struct catalog_member *member)
 {
-	bool has_others =
-		catalog_charter_edition(changes->options->charter) > CATALOG_EDITION_FIRST;
 	size_t before = changes->scanned, candidates = changes->candidates, count;
 	struct catalog_log_status status;
 	struct catalog_hash key;
 	int r = catalog_log_status(changes->txn, member->index, &status);
 
-	if (r != 0 || (status.withdrawn == 0 && !has_others))
+	if (r != 0)
 		return r;
 	if (changes->place.below < status.size)
 		return scan_log(changes, member);

@@ -154,9 +154,7 @@ static int read_state(const struct node_control_options *options, struct catalog
 static bool is_offered(const struct node_control_options *options)
 {
 	return options->custody != NULL && options->custody->is_on &&
-	       options->custody->secret != NULL &&
-	       catalog_charter_edition(options->charter) >=
-		       catalog_entry_edition(CATALOG_ENTRY_MEMBER);
+	       options->custody->secret != NULL;
 }
 
 static struct catalog_value *describe_none(const struct node_control_options *options)
@@ -418,8 +416,8 @@ int node_custody_create(const struct node_control_options *options,
 		r = node_confirm_check_newest(options, "create a key", ret_error);
 	if (r == 0 && !is_offered(options))
 		r = node_error_refuse(ret_error, NODE_CUSTODY_OFF,
-				      "this host keeps no new keys; that needs 'custody = on', "
-				      "edition 3 and a readable " NODE_HOSTING_CUSTODY_SECRET);
+				      "this host keeps no new keys; that needs 'custody = on' "
+				      "and a readable " NODE_HOSTING_CUSTODY_SECRET);
 	if (r == 0 && !is_applicant && options->member->index == NODE_ACTING_APPLICANT_LOG)
 		r = node_error_set(ret_error, -EPERM, "%s has just been admitted", name);
 	if (r != 0)

@@ -5,7 +5,7 @@
  * each connection, and sends it with act-as.  A wrong token is no error, but grants nothing.
  *
  * act-as {member, [token]} also answers, with or without the token:
- *   custody: {offered     new keys can be created: the setting, a member's node and edition 3
+ *   custody: {offered     new keys can be created: the setting and a member's node
  *             kept        this node keeps the key that the charter names, and custody has not ended
  *             ended       it has that key, but the member has signed elsewhere without the field
  *             is_current  kept, and the member's details say so (false before the first batch)

@@ -296,17 +296,11 @@ int node_details_set(const struct node_control_options *options,
 {
 	struct node_own_log_entry entries[2];
 	size_t count = 0;
-	unsigned edition = catalog_entry_edition(CATALOG_ENTRY_MEMBER);
 	struct catalog_value *fields = NULL;
 	struct catalog_log_status status;
 	struct catalog_buffer body = {0}, logo = {0};
 	int r = node_own_log_check_key(options, ret_error);
 
-	if (r == 0 && catalog_charter_edition(options->charter) < edition)
-		r = node_error_set(ret_error, -EPERM,
-				   "cannot " VERB ": this needs edition %u; ask the council to run "
-				   "'fedcat charter propose --edition %u'",
-				   edition, edition);
 	if (r == 0)
 		r = make_body(options, request, &body, ret_error);
 	if (r == 0)

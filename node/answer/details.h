@@ -27,7 +27,7 @@ int node_details_answer_logo(const struct node_control_options *options,
 int node_details_update_logo(struct catalog_span old, const struct catalog_value *logo,
 			     struct catalog_buffer *body);
 
-/* Returns 0, -EINVAL, -E2BIG, -EPERM before edition 3, or as node_own_log_append(). */
+/* Returns 0, -EINVAL, -E2BIG, or as node_own_log_append(). */
 int node_details_set(const struct node_control_options *options,
 		     const struct catalog_value *request, struct catalog_value **ret_answer,
 		     struct node_error *ret_error);

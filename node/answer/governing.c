@@ -8,7 +8,6 @@
 #include "catalog/base/map.h"
 #include "catalog/base/unpack.h"
 #include "catalog/base/value_get.h"
-#include "catalog/ledger/charter/conflict.h"
 #include "catalog/ledger/council/charter_store.h"
 #include "catalog/ledger/council/poll.h"
 #include "catalog/ledger/log/log.h"
@@ -88,7 +87,7 @@ int node_governing_line(const struct node_control_options *options,
 /* The amendments of a request. */
 struct submission {
 	struct catalog_buffer bytes;
-	bool has_next, is_by_hash;
+	bool has_next;
 	struct catalog_hash next; /* the one that follows our newest */
 	uint64_t last_number;
 	struct catalog_hash last;
@@ -104,7 +103,6 @@ static int survey(const struct catalog_charter *charter, struct submission *subm
 	if (amendment == NULL)
 		return -ENOMEM;
 	submission->last = *catalog_charter_federation(charter);
-	submission->is_by_hash = true;
 	for (; catalog_unpack_measure(rest, &len) == 0; rest.bytes += len, rest.len -= len) {
 		struct catalog_span one = {rest.bytes, len};
 
@@ -115,7 +113,6 @@ static int survey(const struct catalog_charter *charter, struct submission *subm
 			submission->has_next = true;
 			submission->next = amendment->hash;
 		}
-		submission->is_by_hash &= catalog_conflict_is_by_hash(charter, one) == 1;
 		submission->last_number = amendment->number;
 		submission->last = amendment->hash;
 	}
@@ -175,12 +172,9 @@ static int take(const struct node_control_options *options, const struct submiss
 	if (ours != NULL && catalog_hash_equal(ours, &submission->last))
 		return 0;
 	return node_error_set(ret_error, -EPERM,
-			      "the council has signed another amendment with the same number; %s",
-			      submission->is_by_hash
-				      ? "all nodes use the amendment with the smaller hash; see "
-					"'fedcat status' and 'fedcat charter conflict'"
-				      : "this node keeps its own; to discard it, use 'fedcat "
-					"charter submit CHARTER --replace'");
+			      "the council has signed another amendment with the same number; this "
+			      "node keeps its own; to discard it, use 'fedcat charter submit "
+			      "CHARTER --replace'");
 }
 
 int node_governing_submit(const struct node_control_options *options,

@@ -64,6 +64,9 @@ static int check_voter(const struct node_control_options *options, struct node_e
 	if (member == NULL || member->standing != CATALOG_STANDING_MEMBER)
 		return node_error_set(error, -EPERM, "cannot vote: %s is suspended or expelled",
 				      options->member->name);
+	if (!catalog_motion_is_enabled(options->charter))
+		return node_error_set(error, -EPERM,
+				      "cannot vote: the council must first " CATALOG_MOTION_ENABLING);
 	return 0;
 }
 
@@ -268,8 +271,7 @@ int node_motions_propose(const struct node_control_options *options,
 				   "%s is not on the council and can only propose a change of its "
 				   "own key; see 'fedcat key rotate --online'",
 				   options->member->name);
-	if (r == 0 && ballot.body.len > CATALOG_BALLOT_BODIES_BYTES_MAX &&
-	    catalog_charter_edition(options->charter) >= CATALOG_EDITION_BALLOTS)
+	if (r == 0 && ballot.body.len > CATALOG_BALLOT_BODIES_BYTES_MAX)
 		r = node_error_set(ret_error, -E2BIG,
 				   "cannot propose: the motion is too large (limit 240 KiB); split "
 				   "it, or propose it without --online");
@@ -384,8 +386,6 @@ int node_motions_vote(const struct node_control_options *options,
 		r = find(&ballot, catalog_value_text(catalog_value_get(request, "id")), ret_error);
 	if (r == 0)
 		r = sign(&ballot, request, ret_error);
-	if (r == 0)
-		r = node_seat_check_connection(options, request, ret_error);
 	if (r == 0)
 		r = cast(&ballot, request, ret_answer, ret_error);
 	close_ballot(&ballot);

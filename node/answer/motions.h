@@ -26,7 +26,7 @@ int node_motions_remark(const struct node_control_options *options,
 			struct node_error *ret_error);
 
 /* Adopt decided amendments, and append the entries that are due (catalog/ledger/council/seat.h).
- * Returns likewise; -EAGAIN if a vote must wait for another motion. */
+ * Returns likewise. */
 int node_motions_carry(const struct node_control_options *options,
 		       const struct catalog_value *request, struct catalog_value **ret_answer,
 		       struct node_error *ret_error);

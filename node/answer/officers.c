@@ -52,8 +52,8 @@ int node_officers_draft(const struct node_control_options *options,
 		catalog_map_hash(&answer, "id", &amendment.hash);
 		catalog_map_value(&answer, "amendment",
 				  node_base64_value(catalog_buffer_span(&body)));
-		node_remarks_add_marks(&answer, draft.charter,
-				       catalog_value_get(request, "changes"), amendment.body);
+		node_remarks_add_marks(&answer, catalog_value_get(request, "changes"),
+				       amendment.body);
 		r = node_description_add(&answer, draft.txn, draft.charter, &amendment, SIZE_MAX);
 		if (r == 0)
 			r = catalog_map_close(&answer, ret_answer);

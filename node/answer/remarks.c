@@ -10,11 +10,6 @@
 
 #define FIELDS_BYTES 400 /* of a remark in a response, without its text and marks */
 
-static bool is_enabled(const struct catalog_charter *charter)
-{
-	return catalog_charter_edition(charter) >= catalog_entry_edition(CATALOG_ENTRY_REMARK);
-}
-
 static bool has_delisting(struct catalog_span body)
 {
 	struct catalog_amendment amendment;
@@ -54,7 +49,7 @@ int node_remarks_add(struct catalog_value **fields, struct catalog_txn *txn,
 	struct catalog_value *objections = catalog_value_new_list(), *objection;
 	int r = 0;
 
-	for (size_t i = 0; is_enabled(charter) && r == 0 && i < council->count; i++) {
+	for (size_t i = 0; r == 0 && i < council->count; i++) {
 		const struct catalog_member *member =
 			catalog_charter_member_with_key(charter, &council->keys[i]);
 		enum catalog_motion_vote vote = CATALOG_MOTION_NOT_VOTED;
@@ -112,9 +107,6 @@ int node_remarks_write(const struct node_control_options *options,
 	copy_note(catalog_value_get_text(request, "note"), note); /* its length was checked */
 	if (role == CATALOG_REMARK_REASON && note[0] == '\0' && marks[0] == '\0')
 		return 0;
-	if (!is_enabled(options->charter))
-		return node_error_refuse(ret_error, "no-remarks",
-					 "reasons and objections need edition 4");
 	if (role != CATALOG_REMARK_CLEARED &&
 	    !node_agenda_is_voter(options->charter, options->member))
 		return node_error_refuse(ret_error, "not-voter",
@@ -133,8 +125,8 @@ int node_remarks_write(const struct node_control_options *options,
 	return r == 0 ? 0 : node_error_set(ret_error, r, "out of memory");
 }
 
-void node_remarks_add_marks(struct catalog_value **fields, const struct catalog_charter *charter,
-			    const struct catalog_value *changes, struct catalog_span body)
+void node_remarks_add_marks(struct catalog_value **fields, const struct catalog_value *changes,
+			    struct catalog_span body)
 {
 	char marks[CATALOG_REMARK_MARKS_MAX];
 	size_t len = 0;
@@ -151,7 +143,7 @@ void node_remarks_add_marks(struct catalog_value **fields, const struct catalog_
 			marks[i] = CATALOG_REMARK_SUCCESSOR;
 		len = i + 1;
 	}
-	if (len > 0 && is_enabled(charter))
+	if (len > 0)
 		catalog_map_text_n(fields, "marks", marks, len);
-	catalog_map_bool(fields, "takes_note", is_enabled(charter) && !has_delisting(body));
+	catalog_map_bool(fields, "takes_note", !has_delisting(body));
 }

@@ -19,8 +19,8 @@ int node_remarks_write(const struct node_control_options *options,
 
 /* Add marks, from each change's field confirmed, and takes_note to the response to officer-draft.
  */
-void node_remarks_add_marks(struct catalog_value **fields, const struct catalog_charter *charter,
-			    const struct catalog_value *changes, struct catalog_span body);
+void node_remarks_add_marks(struct catalog_value **fields, const struct catalog_value *changes,
+			    struct catalog_span body);
 
 /* Add a listed motion's fields, and their approximate size to *bytes.  Returns 0, -ENOMEM, -EIO. */
 int node_remarks_add(struct catalog_value **fields, struct catalog_txn *txn,

@@ -9,7 +9,6 @@
 
 #include <sodium.h>
 
-#include "catalog/base/value_get.h"
 #include "catalog/ledger/council/poll.h"
 #include "node/answer/answer.h"
 #include "node/answer/own_log.h"
@@ -17,32 +16,8 @@
 #include "node/home/keyfile.h"
 #include "node/home/rotation.h"
 #include "node/officer/policy.h"
-#include "node/peer/peers.h"
 
 #define KEY_CHECK_MS 5000 /* between checks that the key of an open rotation still exists */
-
-int node_seat_check_connection(const struct node_control_options *options,
-			       const struct catalog_value *request, struct node_error *ret_error)
-{
-	struct gossip_peer_status peers[NODE_PEERS_MAX];
-	struct gossip_confirm confirm;
-	uint64_t now_ms;
-
-	if (options->peers == NULL || catalog_value_get_bool(request, "force_new_log") ||
-	    catalog_charter_edition(options->charter) >= CATALOG_EDITION_BALLOTS)
-		return 0;
-	node_peers_get_confirm(options->peers, &confirm);
-	if (confirm.needed == 0 || !confirm.is_confirmed)
-		return 0; /* signing reports a missing confirmation */
-	for (size_t i = node_peers_get(options->peers, peers, &now_ms); i-- > 0;)
-		if (peers[i].greeted)
-			return 0;
-	return node_error_set(
-		ret_error, -EINPROGRESS,
-		"cannot vote yet: this node has no connection, so its vote could undo "
-		"amendments that it has not received; check the network with 'fedcat "
-		"doctor', or vote anyway with --force-new-log");
-}
 
 int node_seat_append(const struct node_control_options *options,
 		     const struct catalog_value *request, const char *verb,
@@ -182,17 +157,13 @@ static int step(const struct node_control_options *options, const struct catalog
 {
 	struct catalog_seat_batch batch = {0};
 	unsigned adopted;
-	int r = catalog_poll_adopt(options->store, options->charter, (int64_t)time(NULL), &adopted);
+	int r = catalog_poll_adopt(options->store, options->charter, &adopted);
 
 	if (r == 0 && options->member != NULL && options->secret != NULL)
 		r = find_due(options, &batch, &result->wait_ms);
-	if (r == -EAGAIN)
-		r = node_error_set(error, r,
-				   "the vote is postponed until another motion takes effect");
-	else if (r != 0)
+	if (r != 0)
 		r = node_answer_failed(error, r, "vote");
 	else if (batch.count > 0 &&
-		 (r = node_seat_check_connection(options, request, error)) == 0 &&
 		 (r = node_seat_append(options, request, "vote", &batch, error)) == 0)
 		r = 1;
 	for (size_t i = 0; r == 1 && i < batch.count; i++)

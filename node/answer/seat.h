@@ -16,11 +16,6 @@ struct node_seat_result {
 	uint64_t wait_ms;  /* until the next run is due; 0: none is */
 };
 
-/* Before edition 4, a vote on an isolated node can create a rival amendment.  Returns -EINPROGRESS
- * if such a node is running and has addresses to dial, and otherwise 0. */
-int node_seat_check_connection(const struct node_control_options *options,
-			       const struct catalog_value *request, struct node_error *ret_error);
-
 /* Commit a batch as one checkpoint.  verb is for error messages. */
 int node_seat_append(const struct node_control_options *options,
 		     const struct catalog_value *request, const char *verb,

@@ -228,8 +228,7 @@ int node_via_add_details(const struct node_control_options *options,
 	struct catalog_txn *txn;
 	int r;
 
-	if (!node_via_signs_for_host(options) ||
-	    catalog_charter_edition(options->charter) < catalog_entry_edition(CATALOG_ENTRY_MEMBER))
+	if (!node_via_signs_for_host(options))
 		return 0;
 	r = catalog_store_begin(options->store, &txn);
 	if (r != 0)

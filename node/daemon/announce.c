@@ -127,8 +127,7 @@ static int announce_url(struct node_announce *announce, const char *field, const
 	struct catalog_txn *txn;
 	int r = node_datadir_path(options->dir, file, path, &announce->error);
 
-	if (r != 0 ||
-	    catalog_charter_edition(options->charter) < catalog_entry_edition(CATALOG_ENTRY_MEMBER))
+	if (r != 0)
 		return r;
 	read_announced(path, last);
 	if (strcmp(last, url) == 0)
@@ -385,7 +384,6 @@ static bool must_replace_key(struct node_announce *announce)
 
 	if (!options->is_member || options->keeps_key ||
 	    !node_links_is_key_withdrawn(options->links) ||
-	    catalog_charter_edition(options->charter) < 2 ||
 	    catalog_charter_member(options->charter, options->log_index)->standing != CATALOG_STANDING_MEMBER ||
 	    node_rotation_next(options->dir, NODE_DATADIR_NODE_KEY, next, NULL) != 0)
 		return false;

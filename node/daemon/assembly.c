@@ -47,8 +47,7 @@ static void run(void *arg)
 		r = node_control_handle(session, request, &answer, &assembly->error);
 	/* A publishing run must not delay an adoption.  The retry reports any failure. */
 	if (r == -EBUSY)
-		(void)catalog_poll_adopt(assembly->options.store, assembly->options.charter,
-					 (int64_t)time(NULL), &count);
+		(void)catalog_poll_adopt(assembly->options.store, assembly->options.charter, &count);
 	/* The request reads the same motions, and reports any failure. */
 	(void)catalog_latest_list(assembly->options.store, assembly->options.charter,
 				  (int64_t)time(NULL), &assembly->urgent);

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "catalog/ledger/council/votes.h"
-#include "catalog/model/edition.h"
+#include "catalog/ledger/council/motion.h"
 
 bool node_seats_need_every_key(const struct catalog_council *council)
 {
@@ -81,10 +81,9 @@ void node_seats_check(const struct catalog_charter *charter, struct node_finding
 			findings, EXPELLED,
 			"Ask the council to run 'fedcat charter propose --expel NAME' again.",
 			"%s is expelled but still has a council seat", expelled->name);
-	if (catalog_charter_edition(charter) < CATALOG_EDITION_BALLOTS)
+	if (!catalog_motion_is_enabled(charter))
 		NODE_FINDING_ADVISE(findings, EDITION,
-				    "Ask the council to upgrade its nodes and run 'fedcat charter "
-				    "propose --edition 4 --online'.",
-				    "in edition %u, a late vote can undo adopted amendments",
+				    "Ask the council to " CATALOG_MOTION_ENABLING ".",
+				    "in edition %u, the council cannot vote, or change members or keys",
 				    catalog_charter_edition(charter));
 }

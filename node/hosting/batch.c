@@ -334,11 +334,9 @@ static int check_entry(struct review *review, struct catalog_txn *txn, size_t at
 
 	if (catalog_entry_decode(review->submission->entries[at], &entry) != 0)
 		return refuse(review, INVALID, "entry %" PRIu64 " is malformed", index);
-	if (!catalog_entry_is_understood(entry.kind) ||
-	    catalog_entry_edition(entry.kind) > catalog_charter_edition(review->batch->charter))
+	if (!catalog_entry_is_understood(entry.kind))
 		return refuse(review, INVALID,
-			      "entry %" PRIu64 " has kind %u, which the federation's edition or "
-			      "this node does not support",
+			      "entry %" PRIu64 " has kind %u, which this node does not support",
 			      index, (unsigned)entry.kind);
 	if (entry.kind == CATALOG_ENTRY_PUT && catalog_id_check(entry.id) != 0)
 		return refuse(review, INVALID,

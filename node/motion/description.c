@@ -30,7 +30,7 @@ struct description {
 	struct catalog_txn *txn;
 	const struct catalog_charter *charter;
 	struct catalog_value *changes;
-	unsigned edition; /* that a node needs in order to apply them; 0: any */
+	bool delists;
 	int error;
 	bool has_later_cut_offs;
 };
@@ -232,7 +232,7 @@ static void add_delisting(struct description *d, struct catalog_value **fields,
 	if (change->verb == CATALOG_CHANGE_DELIST) {
 		catalog_map_text(fields, "reason",
 				 catalog_delisting_reason(change->as.delist.reason));
-		d->edition = MAX(d->edition, CATALOG_EDITION_DISPLAY);
+		d->delists = true;
 	} else if (d->txn != NULL &&
 		   catalog_delisting_find(catalog_charter_delistings(d->charter),
 					  change->as.delist.member, id, &current)) {
@@ -285,7 +285,6 @@ static const char *add_change(struct description *d, struct catalog_value **fiel
 		break;
 	case CATALOG_CHANGE_EDITION:
 		catalog_map_count(fields, "number", change->as.edition);
-		d->edition = MAX(d->edition, change->as.edition);
 		break;
 	case CATALOG_CHANGE_BASE: catalog_map_text(fields, "address", change->as.base); break;
 	case CATALOG_CHANGE_DELIST:
@@ -305,12 +304,6 @@ static const char *add_change(struct description *d, struct catalog_value **fiel
 	return catalog_change_word(change->verb);
 }
 
-/* The nodes of an expelled member receive no more amendments. */
-bool node_description_may_ignore(bool is_expelled, uint64_t edition, unsigned needed)
-{
-	return is_expelled || edition < needed;
-}
-
 /* A hosted member is admitted without a node, and names its host when it first publishes. */
 static bool has_node(struct description *d, const struct catalog_member *member, bool has_published)
 {
@@ -322,6 +315,7 @@ static bool has_node(struct description *d, const struct catalog_member *member,
 	return hosting.host[0] == '\0';
 }
 
+/* The nodes of an expelled member receive no more amendments. */
 static struct catalog_value *list_old_nodes(struct description *d)
 {
 	struct catalog_value *list = catalog_value_new_list();
@@ -331,10 +325,8 @@ static struct catalog_value *list_old_nodes(struct description *d)
 		struct catalog_edition edition = {0};
 		struct catalog_value *fields;
 
-		d->error = catalog_log_edition(d->txn, member->index, &edition);
-		if (!node_description_may_ignore(member->standing == CATALOG_STANDING_EXPELLED,
-						 edition.is_known ? edition.number : 0,
-						 d->edition) ||
+		if (member->standing != CATALOG_STANDING_EXPELLED ||
+		    (d->error = catalog_log_edition(d->txn, member->index, &edition)) != 0 ||
 		    !has_node(d, member, edition.is_known))
 			continue;
 		fields = catalog_map_new();
@@ -376,7 +368,7 @@ int node_description_add(struct catalog_value **fields, struct catalog_txn *txn,
 	catalog_map_value(fields, "changes", d.changes);
 	catalog_map_count(fields, "more", amendment->change_count - count);
 	catalog_map_bool(fields, "pending", txn != NULL);
-	if (txn != NULL && d.edition > 0)
+	if (txn != NULL && d.delists)
 		catalog_map_value(fields, "old_nodes", list_old_nodes(&d));
 	return *fields == NULL ? -ENOMEM : d.error;
 }

@@ -20,7 +20,7 @@
  *              (another member with that title).  [keeps] replaces revoked if the cut-off will
  *              move to the end of the log.  A member or seat has [kept_by], the title of the host
  *              that keeps its current key.
- *   old_nodes  [{member, title}]: members whose nodes may ignore the delistings or the edition
+ *   old_nodes  [{member, title}]: expelled members, whose nodes will not get the delistings
  */
 #ifndef NODE_MOTION_DESCRIPTION_H
 #define NODE_MOTION_DESCRIPTION_H
@@ -44,9 +44,6 @@ const char *node_description_subject(const struct catalog_value *change);
  * cleared or erased.  The caller owns it; NULL when out of memory. */
 struct catalog_value *node_description_summarise(const struct catalog_value *description,
 						 const char *member);
-
-/* Whether a member's nodes may ignore a change that needs an edition.  edition is 0 if unknown. */
-bool node_description_may_ignore(bool is_expelled, uint64_t edition, unsigned needed);
 
 /* Add the fields of the verb "profile". */
 void node_description_add_profile(struct catalog_value **fields,

@@ -213,6 +213,9 @@ int node_officer_draft_check(const struct node_officer_draft *draft, struct cata
 	const char *code;
 	int r;
 
+	if (!catalog_motion_is_enabled(draft->charter))
+		return refuse(draft, "edition-required",
+			      "the council must first " CATALOG_MOTION_ENABLING);
 	if (catalog_amendment_decode_body(body, &amendment) != 0)
 		return refuse(draft, "invalid-change", why);
 	if (!catalog_hash_equal(&amendment.prev, catalog_charter_head(draft->charter)) ||
@@ -225,8 +228,6 @@ int node_officer_draft_check(const struct node_officer_draft *draft, struct cata
 	r = catalog_charter_judge(draft->charter, &amendment, &tally, why);
 	if (r != 0)
 		return r == -ENOMEM ? r : refuse(draft, "invalid-change", why);
-	code = catalog_charter_edition(draft->charter) < CATALOG_EDITION_DISPLAY
-		       ? "edition-required"
-		       : "no-effect";
-	return is_new && tally.ignored.cause != NULL ? refuse(draft, code, tally.ignored.cause) : 0;
+	return is_new && tally.ignored.cause != NULL ? refuse(draft, "no-effect", tally.ignored.cause)
+						     : 0;
 }

@@ -37,7 +37,8 @@ static inline void council_member(const struct council *c, uint32_t index, unsig
 }
 
 /* Found a federation of members 0 and 1, whose keys are COUNCIL_SIGNERS and the one after. */
-static inline void council_open(struct council *c, size_t count, unsigned threshold)
+static inline void council_found(struct council *c, unsigned edition, size_t count,
+				 unsigned threshold)
 {
 	struct catalog_member members[2];
 	struct catalog_founding founding = {.name = "East African Data",
@@ -45,7 +46,8 @@ static inline void council_open(struct council *c, size_t count, unsigned thresh
 					    .member_count = 2,
 					    .council = c->keys,
 					    .council_count = count,
-					    .threshold = threshold};
+					    .threshold = threshold,
+					    .edition = edition};
 	struct catalog_buffer amendment = {0};
 
 	memset(c, 0, sizeof *c);
@@ -61,6 +63,12 @@ static inline void council_open(struct council *c, size_t count, unsigned thresh
 		catalog_founding_sign(&founding, c->secrets, threshold, &amendment, c->why), 0);
 	assert_int_equal(catalog_charter_new(catalog_buffer_span(&amendment), &c->charter), 0);
 	catalog_buffer_close(&amendment);
+}
+
+/* The same in the current edition. */
+static inline void council_open(struct council *c, size_t count, unsigned threshold)
+{
+	council_found(c, 0, count, threshold);
 }
 
 static inline void council_close(struct council *c)

@@ -12,7 +12,6 @@
 #include <sodium.h>
 
 #include "catalog/ledger/chunk/chunk.h"
-#include "catalog/model/edition.h"
 #include "catalog/search/query/index.h"
 #include "catalog/base/pack.h"
 #include "catalog/ledger/publish/publisher.h"
@@ -94,36 +93,6 @@ void pair_withdraw(struct pair *pair, unsigned number, bool erase, int64_t time_
 			 0);
 	assert_int_equal(catalog_publisher_flush(publisher, time_s, salt), 0);
 	catalog_publisher_free(publisher);
-}
-
-void pair_switch_on(struct pair *pair)
-{
-	struct catalog_change *change = calloc(1, sizeof *change);
-	struct catalog_buffer changes = {0}, body = {0}, amendment = {0};
-	struct catalog_charter *amended = NULL;
-	struct catalog_signature signature;
-	struct catalog_hash hash;
-
-	assert_non_null(change);
-	change->verb = CATALOG_CHANGE_EDITION;
-	change->as.edition = CATALOG_EDITION;
-	assert_int_equal(catalog_change_encode(change, &changes), 0);
-	assert_int_equal(catalog_amendment_write(catalog_charter_number(pair->charter) + 1,
-						 catalog_charter_head(pair->charter), 0,
-						 catalog_buffer_span(&changes), 1, &body),
-			 0);
-	catalog_hash_of(body.bytes, body.len, &hash);
-	catalog_amendment_sign(&hash, &pair->secret, &signature);
-	assert_int_equal(
-		catalog_amendment_encode(catalog_buffer_span(&body), &signature, 1, &amendment), 0);
-	assert_int_equal(catalog_charter_amend(pair->charter, catalog_buffer_span(&amendment),
-					       &amended, NULL),
-			 0);
-	catalog_charter_replace(pair->charter, amended);
-	catalog_buffer_close(&changes);
-	catalog_buffer_close(&body);
-	catalog_buffer_close(&amendment);
-	free(change);
 }
 
 void pair_append(struct pair *pair, enum catalog_entry_kind kind, unsigned number, const char *what,

@@ -31,9 +31,7 @@ void pair_publish(struct pair *pair, unsigned first, unsigned count, const char 
 /* Withdraw one. */
 void pair_withdraw(struct pair *pair, unsigned number, bool erase, int64_t time_s);
 
-/* Have the charter switch on this version's edition; then the publisher may append entries of kinds
- * that this version does not understand, as a later one would. */
-void pair_switch_on(struct pair *pair);
+/* Append an entry of a kind that this version does not understand, as a later one would. */
 void pair_append(struct pair *pair, enum catalog_entry_kind kind, unsigned number, const char *what,
 		 int64_t time_s);
 

@@ -1,9 +1,9 @@
 # shellcheck shell=sh
-# A conflict in edition 3, for the tests of clients.  Source remote.sh first.  The nodes $winner and $loser follow
+# A conflict, for the tests of clients.  Source remote.sh first.  The nodes $winner and $loser follow
 # different versions of amendment 2, and each has its own log of the member d, which only these amendments admit.
 newest() { fedcat charter show --json --dir "$(dir "$1")" | jq -er .hash; }
 
-expect 0 fedcat federation create Test --out federation --edition 3 --council a,b --threshold 1 \
+expect 0 fedcat federation create Test --out federation --council a,b --threshold 1 \
 	--member a=A,country=KE --member b=B,country=KE
 id=$(newest a)
 on a charter propose --checkpoint-seconds 1
@@ -14,11 +14,7 @@ cp -a "$(dir d_a)" "$(dir d_b)"
 for side in a b; do
 	on "$side" charter propose --name "Branch $side" --admit-request "$(dir "d_$side")/joining"
 done
-if [ "$(printf '%s\n' "$(newest a)" "$(newest b)" | LC_ALL=C sort | head -n 1)" = "$(newest a)" ]; then
-	winner=d_a loser=d_b
-else
-	winner=d_b loser=d_a
-fi
+winner=d_a loser=d_b
 on "${loser#d_}" charter propose --retention 90 # the losing branch is longer
 for side in a b; do
 	on "d_$side" charter submit "$(dir "$side")/charter"

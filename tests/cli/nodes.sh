@@ -32,7 +32,7 @@ fail() {
 # shellcheck source=tests/cli/within.sh
 . "${srcdir:?}/tests/cli/within.sh"
 
-# found NAME...: a federation of members of these names, each with its directory.  FOUND_EDITION chooses its edition.
+# found NAME...: a federation of members of these names, each with its directory.
 found() {
 	set -- "$@" --
 	while [ "$1" != -- ]; do
@@ -41,7 +41,7 @@ found() {
 		set -- "$@" --member "$name=Institute $name,country=KE"
 	done
 	shift
-	fedcat federation create "Test" --out federation ${FOUND_EDITION:+--edition "$FOUND_EDITION"} "$@" >/dev/null || fail "no federation"
+	fedcat federation create "Test" --out federation "$@" >/dev/null || fail "no federation"
 }
 
 dir() { echo "$work/federation/$1"; }

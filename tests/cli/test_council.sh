@@ -1,5 +1,6 @@
 #!/bin/sh
-# In edition 3, a council that signs two amendments of one number: both nodes end with one charter, and anybody can check the proof.
+# A council signs two amendments of one number: after a successor, both nodes end with one charter,
+# and anybody can check the proof.
 . "${srcdir:?}/tests/cli/nodes.sh"
 
 # expect CODE COMMAND...: it ends with that; what it said is in out and err.
@@ -14,7 +15,6 @@ is_at() { [ "$(fedcat charter show --dir "$(dir "$2")" --json | jq .amendment)" 
 members() { fedcat charter show --dir "$(dir "$1")" --json | jq -c '[.members[].name]'; }
 has_proof() { [ "$(ask "$1" '.federation.conflicts | tostring')" = '[3]' ]; }
 
-FOUND_EDITION=3
 found one
 reserve one
 reserve two
@@ -44,29 +44,27 @@ expect 0 fedcat charter submit three.txt --dir "$(dir one)"
 stop one
 expect 0 fedcat charter submit four.txt --dir "$(dir two)"
 [ "$(members one)" != "$(members two)" ] || fail "they go one way"
-cp "$(dir one)/charter" three.charter
 cp "$(dir two)/charter" four.charter
 start one --listen="$at_one" --peers="two@$at_two"
 start two --listen="$at_two" --peers="one@$at_one"
 within 60 has_proof one
 within 60 has_proof two
+expect 0 fedcat charter propose --dir "$(dir one)" --retention 90 --key "$(dir two)/member.key"
+within 60 is_at 4 two
+within 60 grep -q "charter conflict resolved in favour of" two.log
 [ "$(cat one.log two.log | grep -c "charter conflict resolved in favour of")" = 1 ] || fail "one of the two changes course, and one alone"
-within 60 is_at 3 one
 [ "$(members one)" = "$(members two)" ] || fail "they still go two ways: $(members one), $(members two)"
 cat one.log two.log | grep -q "CHARTER CONFLICT" || fail "nobody says so"
 expect 0 fedcat status --dir "$(dir one)"
 says out "two conflicting versions of amendment 3 were signed"
 
 expect 0 fedcat charter submit "$(dir two)/charter" --dir "$(dir one)" --replace # nothing differs
-cmp -s three.charter "$(dir one)/charter" && lost=four || lost=three
-expect 4 fedcat charter submit $lost.charter --dir "$(dir one)"
-says err "the smaller hash"
-expect 4 fedcat charter submit $lost.charter --dir "$(dir one)" --replace --yes
-says err "needs edition 4"
+expect 4 fedcat charter submit four.charter --dir "$(dir one)"
+says err "this node keeps its own"
 
 # The proof, from the command and over HTTP, and who verifies it.
 expect 0 fedcat charter conflict 3 --dir "$(dir one)" --output 3.conflict
-says out "(takes precedence)"
+says out "(in this charter)"
 get two /api/v1/charter/3/conflict >http.conflict
 cmp 3.conflict http.conflict || fail "another proof over HTTP"
 expect 0 fedcat verify 3.conflict --charter "$(dir one)/charter"

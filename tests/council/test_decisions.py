@@ -137,26 +137,6 @@ def test_erasure_and_suspension() -> None:
         assert "Erased" not in mirror.catalogue().values() and not mirror.reports_unavailable(c)
 
 
-def test_late_rival_of_edition() -> None:
-    """The rival has edition 3 and the smaller hash. A seat that adopted it returns after the next decision."""
-    with Federation("abc", "--edition=3", council="abc") as federation:
-        a, b, c = federation.start("abc")
-        for node in (a, b):
-            node.await_confirmation()
-        c.halt()
-        federation.decide([a, b], "--edition=4", "--yes")
-        charter = a.charter()
-        rival = federation.rival(charter, 1)
-        submit_rival(b, rival, 1)
-        c.fedcat("charter", "submit", rival)
-        c.boot()
-        wait_for(lambda: a.conflicts() == c.conflicts() == [1], "the exchange of the rivals")
-        assert a.charter() == b.charter() == charter != c.charter()
-        federation.decide([a, b], "--name", "Voted")
-        assert a.charter()[:-1] == charter
-        await_charter(a.charter(), b, c, federation.start_mirror(c))
-
-
 def test_ten_decisions() -> None:
     """At the default announcement rate, a series of decisions does not wait."""
     with Federation("abc", council="abc") as federation:

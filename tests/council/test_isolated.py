@@ -54,14 +54,6 @@ def test_vote_waits_for_nodes() -> None:
         assert f"motion={motion['id']} amendment=1" in event, event
 
 
-def test_edition_3_waits_for_connection() -> None:
-    with Federation("ab", "--edition=3", council="ab") as federation:
-        _, b, motion = isolate_voter(federation)
-        result = b.fedcat("charter", "vote", motion["id"], "--timeout=0", status=None)
-        assert result.returncode != 0 and "has no connection" in result.stderr and len(b.charter()) == 1, result
-        assert b.json("charter", "vote", motion["id"], "--force-new-log")["taken"]
-
-
 def test_rate_limit_hides_nothing_from_a_suspension() -> None:
     """The member has used up its announcements for the next hour when it erases a listing."""
     with Federation("abc", council="ab") as federation:

@@ -413,7 +413,7 @@ static void follow_council(size_t key)
 	struct catalog_txn *txn;
 	unsigned count;
 
-	require(catalog_poll_adopt(world.node.store, world.node.charter, NOW_S, &count) == 0);
+	require(catalog_poll_adopt(world.node.store, world.node.charter, &count) == 0);
 	require(catalog_store_begin(world.node.store, &txn) == 0);
 	require(catalog_seat_next(txn, &seat, &batch) == 0);
 	catalog_store_end(txn);

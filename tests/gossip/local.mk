@@ -58,12 +58,6 @@ UNIT_TESTS += %D%/test_node
 %C%_test_node_SOURCES = %D%/test_node.c $(GOSSIP_WORLD)
 %C%_test_node_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
 
-# The same tests in edition 1, in which nothing is pushed.
-THOROUGH_UNIT_TESTS += %D%/test_node_edition_1
-%C%_test_node_edition_1_SOURCES = $(%C%_test_node_SOURCES)
-%C%_test_node_edition_1_CPPFLAGS = $(AM_CPPFLAGS) -DWORLD_EDITION=1
-%C%_test_node_edition_1_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
-
 UNIT_TESTS += %D%/test_step
 %C%_test_step_SOURCES = %D%/test_step.c $(GOSSIP_WORLD)
 %C%_test_step_LDADD = $(GOSSIP) $(CMOCKA_LIBS)

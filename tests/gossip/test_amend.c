@@ -534,14 +534,10 @@ static void publish_details(struct world *world, size_t node, const char *body)
 /* The charter keeps the address and the key of the node that the member has given up. */
 static void test_a_hosted_member_is_not_waited_for(void **state)
 {
-	struct world_options options = {.seed = seed_of(131), .node_count = 2, .edition = 1};
+	struct world_options options = {.seed = seed_of(131), .node_count = 2};
 	struct world *world = world_new(&options);
 
 	(void)state;
-	memset(&change, 0, sizeof change);
-	change.verb = CATALOG_CHANGE_EDITION;
-	change.as.edition = 3;
-	amend(world, 0);
 	world_pass(world, 60000);
 	world_publish(world, 0, 0, 5);
 	for (int is_hosted = 1; is_hosted >= 0; is_hosted--) {
@@ -558,16 +554,11 @@ static void test_a_hosted_member_is_not_waited_for(void **state)
 	world_free(world);
 }
 
-static struct world *new_world_of_edition_3(uint64_t seed, size_t node_count)
+static struct world *new_published_world(uint64_t seed, size_t node_count)
 {
-	struct world_options options = {
-		.seed = seed_of(seed), .node_count = node_count, .edition = 1};
+	struct world_options options = {.seed = seed_of(seed), .node_count = node_count};
 	struct world *world = world_new(&options);
 
-	memset(&change, 0, sizeof change);
-	change.verb = CATALOG_CHANGE_EDITION;
-	change.as.edition = 3;
-	amend(world, 0);
 	world_pass(world, 60000);
 	world_publish(world, 0, 0, 5);
 	return world;
@@ -599,7 +590,7 @@ static void leave_newest_batch_on_node_2(struct world *world)
 
 static void test_a_hosted_member_does_not_answer_for_another(void **state)
 {
-	struct world *world = new_world_of_edition_3(132, 3);
+	struct world *world = new_published_world(132, 3);
 
 	(void)state;
 	name_host(world, 1, 0);
@@ -618,7 +609,7 @@ static void test_a_hosted_member_does_not_answer_for_another(void **state)
 
 static void test_the_wait_for_a_former_host_begins_when_the_log_is_here(void **state)
 {
-	struct world *world = new_world_of_edition_3(133, 3);
+	struct world *world = new_published_world(133, 3);
 
 	(void)state;
 	name_host(world, 0, 2);
@@ -638,7 +629,7 @@ static void test_the_wait_for_a_former_host_begins_when_the_log_is_here(void **s
 
 static void test_an_introduction_does_not_evade_a_ban(void **state)
 {
-	struct world *world = new_world_of_edition_3(134, 2);
+	struct world *world = new_published_world(134, 2);
 	struct catalog_node_key banned;
 
 	(void)state;
@@ -673,7 +664,7 @@ static void test_an_amendment_between_the_hellos_is_reported(void **state)
 	world_kill(world, 1);
 	memset(&change, 0, sizeof change);
 	change.verb = CATALOG_CHANGE_EDITION;
-	change.as.edition = 2;
+	change.as.edition = 4;
 	amend(world, 0);
 	world_start(world, 1);
 	for (unsigned i = 0; i < STEPS && !awaits_hello(world_node(world, 1)); i++)

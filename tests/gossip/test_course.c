@@ -1,5 +1,5 @@
-/* A council that signs two amendments of one number: whichever a node hears of first, all end with
- * the same charter, the same catalogue and the proof. */
+/* A council that signs two amendments of one number: nodes keep their branch until the other has a
+ * successor. */
 #include "tests/test.h"
 
 #include <errno.h>
@@ -10,7 +10,6 @@
 
 #include "catalog/ledger/charter/amendment.h"
 #include "catalog/ledger/charter/charter.h"
-#include "catalog/ledger/charter/conflict.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/model/edition.h"
 #include "gossip/pace.h"
@@ -52,97 +51,11 @@ static void part_all(struct world *world, size_t count, bool is_parted)
 				world_part(world, i, k, is_parted);
 }
 
-static void assert_all_alike(struct world *world, size_t count, size_t conflicts)
+static void assert_follows(struct world *world, size_t node, size_t other)
 {
-	const struct catalog_hash *head = catalog_charter_head(world_charter_of(world, 0));
-
-	for (size_t i = 0; i < count; i++) {
-		const struct catalog_charter *charter = world_charter_of(world, i);
-		size_t known;
-		const uint64_t *numbers = catalog_charter_conflicts(charter, &known);
-
-		assert_memory_equal(catalog_charter_head(charter), head, sizeof *head);
-		assert_int_equal(known, conflicts);
-		for (size_t k = 0; k < known; k++) {
-			struct catalog_buffer proof = {0};
-			struct catalog_conflict conflict;
-			struct catalog_txn *txn;
-
-			assert_int_equal(catalog_store_begin(world_store(world, i), &txn), 0);
-			assert_int_equal(catalog_conflict_read(txn, numbers[k], &proof), 0);
-			catalog_store_end(txn);
-			assert_int_equal(catalog_conflict_verify(charter,
-								 catalog_buffer_span(&proof),
-								 &conflict, NULL),
-					 0);
-			catalog_buffer_close(&proof);
-		}
-	}
-}
-
-static void test_the_proof_goes_to_all_and_all_keep_to_one(void **state)
-{
-	for (uint64_t seed = 1; seed <= 8; seed++) {
-		struct world_options options = {.seed = seed, .node_count = 5, .edition = 1};
-		struct world *world = world_new(&options);
-		struct catalog_buffer amendments[2] = {0};
-		struct catalog_hash hashes[2];
-
-		(void)state;
-		print_message("seed %llu\n", (unsigned long long)seed);
-		assert_true(world_settle(world, STEPS));
-		profile("One");
-		write_amendment(world, 0, &change, (int64_t)seed, &amendments[0], &hashes[0]);
-		profile("Another");
-		write_amendment(world, 0, &change, (int64_t)seed, &amendments[1], &hashes[1]);
-		/* At once, at nodes that are linked with each other or not. */
-		assert_int_equal(world_amend(world, seed % 5, catalog_buffer_span(&amendments[0])),
-				 0);
-		assert_int_equal(
-			world_amend(world, (seed + 2) % 5, catalog_buffer_span(&amendments[1])), 0);
-		world_pass(world, 5 * 60 * 1000);
-		assert_true(world_settle(world, STEPS));
-		assert_all_alike(world, 5, 1);
-		assert_string_equal(
-			catalog_charter_name(world_charter_of(world, 0)),
-			memcmp(&hashes[0], &hashes[1], sizeof hashes[0]) < 0 ? "One" : "Another");
-		assert_true(world_counts(world)->notices > 0);
-		catalog_buffer_close(&amendments[0]);
-		catalog_buffer_close(&amendments[1]);
-		world_free(world);
-	}
-}
-
-/* A node that hears of both in one transaction, so that nobody else has heard of either. */
-static void test_one_node_that_knows_tells_all(void **state)
-{
-	struct world_options options = {.seed = 3, .node_count = 4, .edition = 1};
-	struct world *world = world_new(&options);
-	struct catalog_buffer amendments[2] = {0};
-	struct catalog_hash hashes[2];
-	uint64_t bytes;
-
-	(void)state;
-	assert_true(world_settle(world, STEPS));
-	profile("One");
-	write_amendment(world, 0, &change, 1, &amendments[0], &hashes[0]);
-	profile("Another");
-	write_amendment(world, 0, &change, 1, &amendments[1], &hashes[1]);
-	assert_int_equal(world_amend(world, 2, catalog_buffer_span(&amendments[0])), 0);
-	assert_int_equal(world_amend(world, 2, catalog_buffer_span(&amendments[1])), -ENOTUNIQ);
-	world_pass(world, 60000);
-	assert_true(world_settle(world, STEPS));
-	assert_all_alike(world, 4, 1);
-	/* Everybody knows: it is not told again, on new links either. */
-	bytes = world_counts(world)->bytes;
-	world_kill(world, 3);
-	world_start(world, 3);
-	assert_true(world_settle(world, STEPS));
-	assert_true(world_counts(world)->bytes - bytes < amendments[0].len);
-	assert_all_alike(world, 4, 1);
-	catalog_buffer_close(&amendments[0]);
-	catalog_buffer_close(&amendments[1]);
-	world_free(world);
+	assert_memory_equal(catalog_charter_head(world_charter_of(world, node)),
+			    catalog_charter_head(world_charter_of(world, other)),
+			    sizeof(struct catalog_hash));
 }
 
 /* Half of the federation goes one way for a while, half the other, and members publish. */
@@ -153,7 +66,6 @@ static void test_two_halves_come_together_again(void **state)
 	for (uint64_t seed = 1; seed <= 8; seed++) {
 		struct world_options options = {.seed = seed,
 						.node_count = 6,
-						.edition = 1,
 						.founded = 4,
 						.cut_percent = 1,
 						.fail_percent = 5};
@@ -197,7 +109,9 @@ static void test_two_halves_come_together_again(void **state)
 			if (catalog_charter_member(world_charter_of(world, 0), (uint32_t)i) == NULL)
 				world_kill(world, i);
 		assert_true(world_settle(world, STEPS));
-		assert_all_alike(world, 4, 1);
+		assert_string_equal(catalog_charter_name(world_charter_of(world, 0)), "Odd");
+		for (size_t i = 1; i < 4; i++)
+			assert_follows(world, i, 0);
 		for (size_t i = 0; i < 4; i++)
 			for (uint32_t log = 0; log < 4; log++)
 				assert_int_equal(world_status(world, i, log).live,
@@ -250,13 +164,6 @@ static void amend_ranked(struct world *world, size_t node, bool is_small)
 	write_ranked(world, node, is_small, &amendment);
 	assert_int_equal(world_amend(world, node, catalog_buffer_span(&amendment)), 0);
 	catalog_buffer_close(&amendment);
-}
-
-static void assert_follows(struct world *world, size_t node, size_t other)
-{
-	assert_memory_equal(catalog_charter_head(world_charter_of(world, node)),
-			    catalog_charter_head(world_charter_of(world, other)),
-			    sizeof(struct catalog_hash));
 }
 
 static uint64_t rival_of_peer(struct world *world, size_t node)
@@ -407,11 +314,9 @@ static void test_an_amendment_refills_the_burst_of_seats(void **state)
 	world_free(world);
 }
 
-TEST_MAIN("gossip/course", cmocka_unit_test(test_the_proof_goes_to_all_and_all_keep_to_one),
-	  cmocka_unit_test(test_a_successor_ends_a_tie_on_open_connections),
+TEST_MAIN("gossip/course", cmocka_unit_test(test_a_successor_ends_a_tie_on_open_connections),
 	  cmocka_unit_test(test_a_new_node_gets_no_rival),
 	  cmocka_unit_test(test_divided_nodes_stay_connected_and_quiet),
 	  cmocka_unit_test(test_a_member_admitted_on_a_discarded_branch_recovers),
 	  cmocka_unit_test(test_an_amendment_refills_the_burst_of_seats),
-	  cmocka_unit_test(test_one_node_that_knows_tells_all),
 	  cmocka_unit_test(test_two_halves_come_together_again))

@@ -1,9 +1,8 @@
 /* Random histories of a federation: amendments of every kind, with and without the threshold,
  * motions and votes, two amendments of one number, publishing, partitions, kills and wiped disks,
- * at several nodes in whatever order things arrive.  In the end all nodes have the same charter,
- * the same proofs against the council, and the same catalogue, and nobody who signed one history is
- * taken for two.  In edition 4, no node ever discards an amendment that has a successor, and operators
- * replace the branches that the rules cannot resolve.
+ * at several nodes in whatever order things arrive.  In the end all nodes have the same charter
+ * and the same catalogue, and nobody who signed one history is taken for two.  No node ever discards
+ * an amendment that has a successor, and operators replace the branches that the rules cannot resolve.
  *
  * What happens at a step depends on the seed and on what happened before, so a prefix of a history
  * is a history: of one that fails the shortest prefix that fails is printed, with how to run it.
@@ -26,8 +25,6 @@
 #define STEPS   28
 #define RUNS    6
 #define SETTLE  4000000
-
-static bool is_final; /* the histories have edition 4 */
 
 /* --- what happens ----------------------------------------------------------------------------- */
 
@@ -67,7 +64,7 @@ static void restart(struct history *h, size_t node, bool is_wiped)
 
 static void check_finality(struct history *h)
 {
-	for (size_t node = 0; node < HISTORY_NODES && is_final; node++) {
+	for (size_t node = 0; node < HISTORY_NODES; node++) {
 		const struct catalog_charter *charter = history_charter(h, node);
 		uint64_t number = catalog_charter_number(charter);
 		struct gossip_step *final = &h->final[node];
@@ -163,13 +160,12 @@ static void compare_logs(struct history *h, size_t node)
 static void compare(struct history *h)
 {
 	const struct catalog_charter *first = history_charter(h, 0);
-	size_t first_count, count;
-	const uint64_t *first_conflicts = catalog_charter_conflicts(first, &first_count);
+	size_t first_count;
 
+	(void)catalog_charter_conflicts(first, &first_count);
 	h->conflicts = (unsigned)first_count;
 	for (size_t node = 0; node < HISTORY_NODES; node++) {
 		const struct catalog_charter *charter = history_charter(h, node);
-		const uint64_t *conflicts = catalog_charter_conflicts(charter, &count);
 
 		if (world_node(h->world, node) == NULL)
 			continue;
@@ -177,11 +173,6 @@ static void compare(struct history *h)
 			history_fail(h, "node %zu is at amendment %llu, node 0 at %llu", node,
 				     (unsigned long long)catalog_charter_number(charter),
 				     (unsigned long long)catalog_charter_number(first));
-		else if (!is_final &&
-			 (count != first_count ||
-			  memcmp(conflicts, first_conflicts, count * sizeof *conflicts) != 0))
-			history_fail(h, "node %zu knows of %zu conflicts, node 0 of %zu", node,
-				     count, first_count);
 		else
 			compare_logs(h, node);
 	}
@@ -212,7 +203,7 @@ static struct catalog_span branch_of(const struct history *h, size_t node)
 }
 
 /* A node may remain on another branch only if it knows of the conflict and the rules keep it there.
- * In edition 4, its operator then replaces the charter. */
+ * Its operator then replaces the charter. */
 static void resolve(struct history *h, size_t node)
 {
 	size_t conflicts;
@@ -223,7 +214,7 @@ static void resolve(struct history *h, size_t node)
 	(void)world_amend(h->world, node, branch_of(h, node)); /* it must change nothing */
 	if (conflicts == 0 || branch_of(h, node).len == 0) {
 		history_fail(h, "node %zu did not receive the branch of node 0", node);
-	} else if (is_final) {
+	} else {
 		assert_int_equal(catalog_charter_store_replace(world_store(h->world, node),
 							       h->world->nodes[node].charter,
 							       branch_of(h, node), NULL),
@@ -302,8 +293,7 @@ static bool run(struct history *h, uint64_t seed, unsigned steps, bool is_shown)
 	assert_non_null(h->change);
 	h->world = world_new(&options);
 	history_make_keys(h);
-	if (is_final)
-		upgrade(h);
+	upgrade(h);
 	for (unsigned i = 0; i < steps && h->failed[0] == '\0'; i++, h->steps++)
 		step(h, i);
 	come_together(h);
@@ -371,60 +361,4 @@ static void test_all_nodes_end_alike_after_any_history(void **state)
 	assert_int_equal(failed, 0);
 }
 
-static void test_amendments_are_final_in_edition_4(void **state)
-{
-	is_final = true; /* this test is the last */
-	test_all_nodes_end_alike_after_any_history(state);
-}
-
-/* A newcomer that goes another way than all others: each was sent only what follows what the other
- * had said, so neither heard of the amendments that they differ in. */
-static void test_who_comes_from_another_course_is_told_all_of_ours(void **state)
-{
-	struct history *h = malloc(sizeof *h);
-	bool is_good;
-
-	(void)state;
-	assert_non_null(h);
-	is_good = run(h, 28, STEPS, false);
-	if (!is_good)
-		print_message("%s\n", h->failed);
-	free(h);
-	assert_true(is_good);
-}
-
-static void run_each(const uint64_t *seeds, size_t count)
-{
-	struct history *h = malloc(sizeof *h);
-
-	assert_non_null(h);
-	for (size_t i = 0; i < count; i++)
-		if (!run(h, seeds[i], STEPS, false))
-			fail_msg("seed %llu: %s", (unsigned long long)seeds[i], h->failed);
-	free(h);
-}
-
-/* Who followed the amendment that lost had taken away what counts again, and nobody else had it. */
-static void test_what_a_lost_course_took_away_comes_back(void **state)
-{
-	static const uint64_t seeds[] = {716, 1232, 2063, 2465, 2489, 2524};
-
-	(void)state;
-	run_each(seeds, sizeof seeds / sizeof seeds[0]);
-}
-
-/* A member's newest entries were on the one disk that was lost. */
-static void test_what_is_left_of_a_log_is_the_same_everywhere(void **state)
-{
-	static const uint64_t seeds[] = {479, 1759};
-
-	(void)state;
-	run_each(seeds, sizeof seeds / sizeof seeds[0]);
-}
-
-TEST_MAIN("gossip/histories",
-	  cmocka_unit_test(test_who_comes_from_another_course_is_told_all_of_ours),
-	  cmocka_unit_test(test_what_a_lost_course_took_away_comes_back),
-	  cmocka_unit_test(test_what_is_left_of_a_log_is_the_same_everywhere),
-	  cmocka_unit_test(test_all_nodes_end_alike_after_any_history),
-	  cmocka_unit_test(test_amendments_are_final_in_edition_4))
+TEST_MAIN("gossip/histories", cmocka_unit_test(test_all_nodes_end_alike_after_any_history))

@@ -52,7 +52,7 @@ static size_t examples(struct gossip_message *ret_messages)
 					.as.digests = {77, 4, 2, ranges}};
 	*at++ = (struct gossip_message){
 		.kind = GOSSIP_MESSAGE_TRAIL,
-		.as.trail = {true, 2, {1, 1000}, 2, {{1001, {{1}}}, {0, {{2}}}}}};
+		.as.trail = {true, 2, {{1001, {{1}}}, {0, {{2}}}}}};
 	*at++ = (struct gossip_message){.kind = GOSSIP_MESSAGE_EAGER, .as.eager = UINT32_MAX};
 	*at++ = (struct gossip_message){.kind = GOSSIP_MESSAGE_PUSH,
 					.as.push = {6, 7, 9, {(const uint8_t *)"chunk", 5}}};
@@ -103,7 +103,7 @@ static const char *const released[] = {
 	"940f4d049400c408010203040500000040c440090000000000000000000000000000000000000000"
 	"00000000000000000000000000000000000000000000000000000000000000000000000000000000"
 	"000000",
-	"9410019201cd03e894cd03e9c4200100000000000000000000000000000000000000000000000000"
+	"9410019094cd03e9c4200100000000000000000000000000000000000000000000000000"
 	"00000000000000c42002000000000000000000000000000000000000000000000000000000000000"
 	"00",
 	/* The messages of the push were added after 0.9.0. */
@@ -129,6 +129,19 @@ static void test_the_released_version_writes_the_same(void **state)
 		catalog_buffer_close(&bytes);
 		catalog_buffer_close(&hex);
 	}
+}
+
+/* Release 0.10.0 lists its conflicts there before edition 4. */
+static void test_the_unused_numbers_of_a_trail_are_skipped(void **state)
+{
+	static const uint8_t bytes[43] = {0x94, 16, 1, 0x92, 1, 0xcc, 200, 0x92, 7, 0xc4, 32};
+	struct gossip_message message;
+
+	(void)state;
+	assert_int_equal(gossip_message_decode((struct catalog_span){bytes, sizeof bytes}, &message),
+			 0);
+	assert_int_equal(message.as.trail.count, 1);
+	assert_int_equal(message.as.trail.steps[0].number, 7);
 }
 
 static void test_fields_arrive_in_their_places(void **state)
@@ -307,6 +320,7 @@ static void test_no_dictionary_is_taken_for_a_beginning(void **state)
 TEST_MAIN("gossip/message", cmocka_unit_test(test_every_kind_comes_out_as_it_went_in),
 	  cmocka_unit_test(test_the_released_version_writes_the_same),
 	  cmocka_unit_test(test_fields_arrive_in_their_places),
+	  cmocka_unit_test(test_the_unused_numbers_of_a_trail_are_skipped),
 	  cmocka_unit_test(test_a_message_cut_short_or_longer_is_refused),
 	  cmocka_unit_test(test_values_out_of_their_range_are_refused),
 	  cmocka_unit_test(test_proofs_and_lines_have_their_limits),

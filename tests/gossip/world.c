@@ -42,7 +42,6 @@ static void found(struct world *world)
 {
 	size_t count = world->options.member_count, founded = world->options.founded;
 	struct catalog_member *members = calloc(count, sizeof *members);
-	unsigned edition = world->options.edition != 0 ? world->options.edition : WORLD_EDITION;
 
 	must(members != NULL, "memory");
 	for (size_t i = 0; i < count; i++) {
@@ -53,8 +52,8 @@ static void found(struct world *world)
 			world->nodes[i].key.bytes[1] = (uint8_t)(i + 1);
 		world_member(world, i, &members[i]);
 	}
-	world->charter = founder_edition(edition, "World", members, founded != 0 ? founded : count,
-					 world->secrets);
+	world->charter = founder_edition(world->options.edition, "World", members,
+					 founded != 0 ? founded : count, world->secrets);
 	must(world->charter != NULL, "found");
 	free(members);
 }
@@ -409,13 +408,12 @@ void world_publish_as(struct world *world, size_t number, size_t member, unsigne
 	world_published(world, number);
 }
 
-/* Whoever holds enough votes amends. */
-static void assemble(struct world *world, struct node *node)
+/* Whoever holds enough ballots amends. */
+static void assemble(struct node *node)
 {
 	unsigned taken;
 
-	must(catalog_poll_adopt(node->store, node->charter, world_now_s(world), &taken) == 0,
-	     "count votes");
+	must(catalog_poll_adopt(node->store, node->charter, &taken) == 0, "count ballots");
 	node->is_settled = false;
 }
 
@@ -426,7 +424,7 @@ void world_published(struct world *world, size_t number)
 	if (node->gossip != NULL)
 		gossip_node_published(node->gossip, world->now_ms);
 	if (world->options.assembles)
-		assemble(world, node);
+		assemble(node);
 	node->is_settled = false;
 }
 
@@ -572,7 +570,7 @@ static void carry_out(struct world *world, size_t number, const struct gossip_ac
 		break;
 	case GOSSIP_ACTION_ADVANCED:
 		if (world->options.assembles)
-			assemble(world, node);
+			assemble(node);
 		break;
 	case GOSSIP_ACTION_WITNESSED:
 		world->counts.witnessed++;

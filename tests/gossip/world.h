@@ -22,9 +22,6 @@
 
 #define WORLD_NODES_MAX   16
 #define WORLD_MEMBERS_MAX 1000
-#ifndef WORLD_EDITION
-#define WORLD_EDITION CATALOG_EDITION
-#endif
 
 /* The seed of a test; GOSSIP_SEED=n repeats one. */
 static inline uint64_t seed_of(uint64_t standard)
@@ -41,10 +38,10 @@ struct world;
 struct world_options {
 	uint64_t seed;
 	size_t node_count;
-	unsigned edition;      /* 0: WORLD_EDITION */
+	unsigned edition;      /* 0: the current one */
 	unsigned cut_percent;  /* of deliveries after which the link breaks */
 	unsigned fail_percent; /* of dials that fail */
-	bool assembles;        /* nodes put amendments together of the votes in the logs */
+	bool assembles;        /* nodes put amendments together of the ballots in the logs */
 	size_t founded;        /* members at first (0: all); the charter admits the others later */
 	size_t member_count;   /* in all (0: one a node); those beyond the nodes have none */
 	bool starts_down;      /* the nodes are down at first */

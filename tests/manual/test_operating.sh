@@ -171,7 +171,9 @@ finish <<'COMMANDS'
 cli/source/test_harvests.sh fedcat harvest --once
 cli/test_motions.sh fedcat charter propose --online --suspend moh
 cli/test_motions.sh fedcat charter vote 3f9a07c1
-council/test_decisions.py fedcat charter propose --edition 4 --online
+upgrade/test_edition_4.sh fedcat charter propose --edition 4 --output edition.txt
+upgrade/test_edition_4.sh fedcat charter sign edition.txt
+upgrade/test_edition_4.sh fedcat charter submit edition.txt
 cli/council/test_rivals.sh fedcat charter submit CHARTER --replace
 cli/council/test_base.sh fedcat charter propose --base https://data.example.org --online
 cli/test_rotate.sh fedcat key rotate --online

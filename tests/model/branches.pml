@@ -11,7 +11,7 @@
  * Single   Of two rivals that leave the same council, at most one gets a successor.
  *
  * Each of these must fail:
- * HASH     The rule of editions 1 to 3: the smaller hash wins at any depth.
+ * HASH     The smaller hash wins at any depth.
  * LONGEST  The rival's successor needs no signatures of the node's own council.
  * SPLIT    "Single" also for rivals that leave different councils.
  * TIE      Some branch always has the threshold of an unchanged council (with K=4 and LAST=7).

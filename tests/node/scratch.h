@@ -20,10 +20,6 @@
 #include "node/home/datadir.h"
 #include "node/home/keyfile.h"
 
-#ifndef SCRATCH_EDITION /* a test may define it first */
-#define SCRATCH_EDITION 1
-#endif
-
 #define SCRATCH_NBS 3
 #define SCRATCH_UNI 8
 
@@ -50,7 +46,6 @@ static inline void scratch_found(struct scratch *scratch, struct catalog_buffer 
 					     .sector = "research"}};
 	struct catalog_founding founding = {.name = "East African Data",
 					    .time_s = 1795511520,
-					    .edition = SCRATCH_EDITION,
 					    .members = members,
 					    .member_count = 2,
 					    .council = &members[0].key,

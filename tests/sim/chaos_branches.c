@@ -86,7 +86,7 @@ static bool is_final(const struct chaos *chaos, const struct chaos_adopted *adop
 static void discard(struct chaos *chaos, size_t node, uint64_t first)
 {
 	struct chaos_member *member = &chaos->members[node];
-	bool is_bound = chaos->plan->edition >= CATALOG_EDITION_BALLOTS && !member->is_behind;
+	bool is_bound = !member->is_behind;
 
 	chaos->result->counts[CHAOS_DISCARDS]++;
 	chaos->faulty |= (uint64_t)member->is_behind << node;

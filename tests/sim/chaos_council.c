@@ -237,7 +237,7 @@ static void adopt(struct chaos *chaos, size_t node)
 	struct chaos_member *member = &chaos->members[node];
 	unsigned count;
 	int r = catalog_poll_adopt(net_store(chaos->net, node), net_charter(chaos->net, node),
-				   net_clock_s(chaos->net, node), &count);
+				   &count);
 
 	if ((count > 0 ? chaos_amended(chaos, node) : chaos_is_alive(chaos, node)) && r != 0 &&
 	    r != -ENOSPC)
@@ -254,8 +254,8 @@ static void respond(struct chaos *chaos, size_t node)
 	int r = catalog_seat_next(txn, &seat, &batch);
 
 	catalog_store_end(txn);
-	CHAOS_MUST(chaos, r == 0 || r == -EAGAIN);
-	chaos->members[node].must_respond = !commit(chaos, node, &batch) || r == -EAGAIN;
+	CHAOS_MUST(chaos, r == 0);
+	chaos->members[node].must_respond = !commit(chaos, node, &batch);
 }
 
 static void step(struct chaos *chaos, size_t node)
@@ -388,8 +388,7 @@ static int review_motion(void *arg, const struct catalog_motion *motion)
 	if (catalog_motion_state(charter, motion, now_s) != CATALOG_MOTION_OPEN)
 		return 0;
 	r = catalog_votes_approve(review->txn, charter, motion, now_s, &votes);
-	if (r == 1 && catalog_charter_edition(charter) >= CATALOG_EDITION_BALLOTS &&
-	    !can_sign(review, &votes))
+	if (r == 1 && !can_sign(review, &votes))
 		review->lacks_seats = true;
 	if (r == 1 || is_supported(review, motion))
 		review->has_undecided = true;

@@ -4,7 +4,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "catalog/model/edition.h"
 #include "tests/sim/net_state.h"
 
 #define STEP_MS 100
@@ -53,7 +52,6 @@ void faulty_start(struct net_options options, size_t faulty_count)
 	const char *given = getenv("SIM_SEED");
 
 	options.seed = given != NULL ? strtoull(given, NULL, 10) : options.seed;
-	options.edition = options.edition != 0 ? options.edition : CATALOG_EDITION;
 	options.watch = (struct net_watch){.speaks = on_speaks, .ran = on_ran, .closed = on_closed};
 	printf("SIM_SEED=%" PRIu64 "\n", options.seed);
 	faulty = (struct faulty){.random = {options.seed},

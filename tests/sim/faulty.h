@@ -28,7 +28,7 @@ struct faulty {
 
 extern struct faulty faulty;
 
-/* Start a federation of the current edition, in which every node has published ten listings.  The
+/* Start a federation in which every node has published ten listings.  The
  * seed is printed, and SIM_SEED replaces it. */
 void faulty_start(struct net_options options, size_t faulty_count);
 void faulty_end(void);

@@ -341,8 +341,7 @@ static void found(struct net *net)
 					    .members = members,
 					    .member_count = count + hosted,
 					    .council_count = seats,
-					    .threshold = (unsigned)seats / 2 + 1,
-					    .edition = net->options.edition};
+					    .threshold = (unsigned)seats / 2 + 1};
 	struct catalog_secret secrets[CATALOG_CHARTER_COUNCIL_MAX];
 	struct catalog_key keys[CATALOG_CHARTER_COUNCIL_MAX];
 	struct catalog_buffer amendment = {0};

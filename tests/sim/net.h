@@ -48,7 +48,6 @@ struct net_options {
 	size_t leaf;         /* that node is one (0: none is) */
 	bool (*is_host)(struct catalog_store *store); /* at a start; NULL: if there are tenants */
 	bool has_mirror;     /* the last node is a mirror of the first, and not a member */
-	unsigned edition;   /* 0: the first */
 	struct net_watch watch;
 };
 

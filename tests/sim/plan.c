@@ -262,7 +262,6 @@ void plan_make(struct plan *plan, uint64_t seed, enum plan_size size, size_t ten
 	plan->count = (size_t)between(&random, size == PLAN_SHORT ? 30 : 40,
 				      size == PLAN_SHORT ? 80 : PLAN_FAULTS_MAX);
 	plan->seats = (size_t)between(&random, 3, 5);
-	plan->edition = seed % 4 == 3 ? CATALOG_EDITION_DISPLAY : CATALOG_EDITION_BALLOTS;
 	plan->uses_files = seed % 4 >= 2;
 	plan->prunes = between(&random, 0, 2) == 0;
 	plan->erases = plan->prunes || between(&random, 0, 1) == 0;

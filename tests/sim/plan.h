@@ -94,7 +94,7 @@ struct plan_fault {
 };
 
 /* A safeguard that is left out, to show that an invariant depends on it. */
-enum plan_omission { PLAN_OMIT_NOTHING, PLAN_OMIT_BALLOTS, PLAN_OMIT_RECORD };
+enum plan_omission { PLAN_OMIT_NOTHING, PLAN_OMIT_RECORD };
 
 struct plan {
 	uint64_t seed;
@@ -106,7 +106,6 @@ struct plan {
 	unsigned nat_percent;      /* of the nodes but node 0: they have no address */
 	unsigned firewall_percent; /* of the ordered pairs of those nodes: one cannot dial the other */
 	size_t seats;      /* of the first council */
-	unsigned edition;
 	bool uses_files;   /* otherwise the council uses only motions while the faults last */
 	bool has_transfers; /* see plan_add_transfers() */
 	enum plan_omission omission;

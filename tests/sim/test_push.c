@@ -127,16 +127,6 @@ static void test_a_small_change_is_pushed_and_a_larger_one_requested(void **stat
 	faulty_end();
 }
 
-/* Release 0.1.0 would ban the sender of an offer. */
-static void test_nothing_is_offered_in_edition_1(void **state)
-{
-	(void)state;
-	start((struct net_options){.edition = 1}, count_responses);
-	assert_int_equal(link_of(SENDER)->push.packing + link_of(RECEIVER)->push.packing, 0);
-	assert_false(is_pushed());
-	faulty_end();
-}
-
 static void test_a_leaf_neither_offers_nor_pushes(void **state)
 {
 	(void)state;
@@ -184,7 +174,8 @@ static void test_a_push_without_an_offer_is_ignored(void **state)
 	uint64_t from;
 
 	(void)state;
-	start((struct net_options){.edition = 1}, send_nothing);
+	start((struct net_options){0}, send_nothing);
+	limit(RECEIVER, 1000000); /* it withdraws its offer */
 	from = announce(1);
 	assert_false(is_true_push_taken(from));
 	assert_int_equal(faulty.bans, 0);
@@ -331,7 +322,6 @@ static void test_pushed_spans_discard_no_log(void **state)
 }
 
 TEST_MAIN("push", cmocka_unit_test(test_a_small_change_is_pushed_and_a_larger_one_requested),
-	  cmocka_unit_test(test_nothing_is_offered_in_edition_1),
 	  cmocka_unit_test(test_a_leaf_neither_offers_nor_pushes),
 	  cmocka_unit_test(test_a_traffic_limit_withdraws_the_offer_and_stops_pushes),
 	  cmocka_unit_test(test_a_request_that_crosses_its_push_is_refused_once),

@@ -6,6 +6,7 @@ EXTRA_DIST += %D%/pack.sh %D%/store-76a1fb0.tar.xz %D%/store-1272892.tar.xz
 EXTRA_DIST += %D%/store-d5ccd28.tar.xz %D%/store-6c40d2e.tar.xz %D%/store-67785c4.tar.xz
 THOROUGH_TESTS += %D%/test_offers.sh
 THOROUGH_TESTS += %D%/test_store.sh
+THOROUGH_TESTS += %D%/test_edition_4.sh
 EXTRA_DIST += %D%/make_sources.sh %D%/sources-67785c4.tar.xz
 THOROUGH_TESTS += %D%/test_old_sources.sh
 HISTORY_TESTS += %D%/test_charter_edition_3.sh

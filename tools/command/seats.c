@@ -5,7 +5,6 @@
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "catalog/ledger/council/votes.h"
-#include "catalog/model/edition.h"
 
 static void warn(const struct tools_call *call, const struct catalog_charter *charter,
 		 const struct catalog_council *council, struct catalog_span changes)
@@ -28,13 +27,6 @@ void tools_seats_warn(const struct tools_call *call, const struct catalog_charte
 	warn(call, charter, catalog_charter_council(charter), (struct catalog_span){0});
 }
 
-bool tools_seats_is_outdated(const struct catalog_value *member)
-{
-	uint64_t edition = catalog_value_get_count(member, "edition"); /* 0: unknown */
-
-	return edition > 0 && edition < CATALOG_EDITION_BALLOTS;
-}
-
 static bool writes_ballots(const struct catalog_member *member, const struct catalog_value *members)
 {
 	const struct catalog_value *fields;
@@ -44,7 +36,7 @@ static bool writes_ballots(const struct catalog_member *member, const struct cat
 		return false;
 	fields = catalog_values_find(members, "name", member->name);
 	state = catalog_value_get_text(fields, "state");
-	return catalog_value_get_bool(fields, "has_node") && !tools_seats_is_outdated(fields) &&
+	return catalog_value_get_bool(fields, "has_node") &&
 	       strcmp(state, "forked") != 0 && strcmp(state, "broken") != 0;
 }
 
@@ -66,7 +58,7 @@ static bool warn_of_ballots(const struct tools_call *call, const struct catalog_
 	tools_terminal_say(
 		&call->err,
 		"Warning: the %s needs %u of its seats, but only %zu can sign online. "
-		"Spare keys and hosted, suspended, forked or outdated members cannot. An "
+		"Spare keys and hosted, suspended or forked members cannot. An "
 		"amendment file is needed: repeat the command without --online.",
 		name, council->threshold, count);
 	return true;
@@ -92,8 +84,7 @@ int tools_seats_review(const struct tools_call *call, const struct catalog_chart
 				   "amendment, even after the handover. Once it is in force, run "
 				   "'fedcat key rotate', then destroy the old key and any spare "
 				   "council key that no longer has a seat.");
-	if (tools_call_option(call, "online") == NULL ||
-	    catalog_charter_edition(charter) < CATALOG_EDITION_BALLOTS)
+	if (tools_call_option(call, "online") == NULL)
 		return 0;
 	status = tools_call_ask(call, client, tools_call_request("members"), &answer);
 	members = catalog_value_get(answer, "members");

@@ -15,7 +15,4 @@ void tools_seats_warn(const struct tools_call *call, const struct catalog_charte
 int tools_seats_review(const struct tools_call *call, const struct catalog_charter *charter,
 		       struct node_client *client, struct catalog_span changes);
 
-/* Whether a member in the response to "members" reports an edition without ballots. */
-bool tools_seats_is_outdated(const struct catalog_value *member);
-
 #endif

@@ -96,8 +96,6 @@ read_state() {
 		fail refused "$dir already belongs to the federation $name; $(omit_advice create). To rename the federation, \
 use 'fedcat charter propose --name TEXT'"
 	say "Keep the keys and the membership of $member in $name"
-	[[ $status != *'"edition":'[12]',"id"'* ]] ||
-		add_step "The inbox is announced once the council enables edition 3 with 'fedcat charter propose --edition 3'."
 }
 
 # The charter is moved last: until then, the next run continues with the same keys.

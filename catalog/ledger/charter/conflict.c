@@ -9,7 +9,6 @@
 #include "catalog/base/number.h"
 #include "catalog/base/pack.h"
 #include "catalog/base/unpack.h"
-#include "catalog/model/edition.h"
 
 #define PROOF_VERSION 1
 #define KEY_BYTES     9
@@ -154,23 +153,6 @@ int catalog_conflict_verify(const struct catalog_charter *charter, struct catalo
 	}
 	if (r == 0)
 		*ret_conflict = conflict;
-	return r;
-}
-
-int catalog_conflict_is_by_hash(const struct catalog_charter *charter, struct catalog_span rival)
-{
-	struct catalog_amendment *amendment = malloc(sizeof *amendment);
-	struct catalog_change *change = malloc(sizeof *change);
-	int r = catalog_charter_edition(charter) < CATALOG_EDITION_BALLOTS;
-
-	if (amendment == NULL || change == NULL)
-		r = -ENOMEM;
-	if (r == 1 && catalog_amendment_decode(rival, amendment) == 0)
-		while (r == 1 && catalog_amendment_next(&amendment->changes, change, NULL) == 0)
-			r = change->verb != CATALOG_CHANGE_EDITION ||
-			    change->as.edition < CATALOG_EDITION_BALLOTS;
-	free(amendment);
-	free(change);
 	return r;
 }
 

@@ -44,10 +44,6 @@ int catalog_conflict_verify(const struct catalog_charter *charter, struct catalo
 			    struct catalog_conflict *ret_conflict,
 			    char ret_why[CATALOG_CHANGE_WHY_BYTES]);
 
-/* Whether the smaller hash decides between a charter and a rival amendment, because neither has
- * edition 4.  The rival need not be verified.  Returns 1, 0, -ENOMEM. */
-int catalog_conflict_is_by_hash(const struct catalog_charter *charter, struct catalog_span rival);
-
 /* --- in the store, inside its transactions ---------------------------------------------------- */
 
 /* Keep a proof: the first of each number, of the first CATALOG_CHARTER_CONFLICTS_MAX numbers.  Any

@@ -12,7 +12,7 @@
 /* The profile, the council, the members and, last, the edition. */
 static size_t count_changes(const struct catalog_founding *founding)
 {
-	return 2 + founding->member_count + (founding->edition > CATALOG_EDITION_FIRST);
+	return 2 + founding->member_count + (founding->edition != CATALOG_EDITION_FIRST);
 }
 
 /* Append the changes that found; what is wrong with one is in *ret_wrong. */
@@ -36,7 +36,7 @@ static int write_changes(const struct catalog_founding *founding, struct catalog
 			       founding->council_count * sizeof *founding->council);
 		} else if (i == founding->member_count + 2) {
 			change->verb = CATALOG_CHANGE_EDITION;
-			change->as.edition = founding->edition;
+			change->as.edition = founding->edition != 0 ? founding->edition : CATALOG_EDITION;
 		} else {
 			change->verb = CATALOG_CHANGE_ADMIT;
 			change->as.admit = founding->members[i - 2];

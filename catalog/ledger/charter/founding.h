@@ -17,7 +17,7 @@ struct catalog_founding {
 	const struct catalog_key *council;
 	size_t council_count;
 	unsigned threshold; /* 1..council_count */
-	unsigned edition;   /* 0 or 1: the first, which the charter does not name */
+	unsigned edition;   /* 0: the current one; others reproduce stored charters in tests */
 };
 
 /* Append amendment 0, signed by secrets[] (keys of the council, at least threshold of them).

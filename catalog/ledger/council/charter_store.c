@@ -280,28 +280,23 @@ static int take_rival(struct catalog_store *store, struct catalog_charter *chart
 		      struct catalog_span amendment, const struct heading *heading,
 		      struct catalog_charter_store_rival *rival, char *ret_why)
 {
-	struct catalog_hash ours = *catalog_charter_hash(charter, heading->number);
-	int r = 0, by_hash = catalog_conflict_is_by_hash(charter, amendment);
-	bool wins = by_hash == 1 && memcmp(heading->hash.bytes, ours.bytes, sizeof ours.bytes) < 0;
-	bool is_new = wins || !is_known(store, heading);
+	bool is_new = !is_known(store, heading);
+	int r = 0;
 
-	if (by_hash < 0)
-		return by_hash;
 	if (is_new) {
 		struct branch branch;
 
 		r = verify_branch(charter, amendment, &branch, ret_why);
 		if (r == 0)
-			r = store_branch(store, charter, &branch, wins);
+			r = store_branch(store, charter, &branch, false);
 		close_branch(&branch);
 	}
 	if (r != 0)
 		return r;
 	catalog_buffer_close(&rival->branch);
-	*rival = (struct catalog_charter_store_rival){.number = heading->number,
-						      .last = wins ? ours : heading->hash,
-						      .is_by_hash = by_hash == 1};
-	if (!wins && heading->number == catalog_charter_number(charter))
+	rival->number = heading->number;
+	rival->last = heading->hash;
+	if (heading->number == catalog_charter_number(charter))
 		r = catalog_buffer_append(&rival->branch, amendment.bytes, amendment.len);
 	if (r != 0 || !is_new)
 		return r;
@@ -325,8 +320,7 @@ static int is_ratified(const struct catalog_charter *charter, const struct branc
 	return r;
 }
 
-/* Take the next amendment of a rival's branch.  Before edition 4 the branch is only collected, since
- * a later amendment on it may introduce that edition. */
+/* Take the next amendment of a rival's branch. */
 static int take_successor(struct catalog_store *store, struct catalog_charter *charter,
 			  struct catalog_span amendment, struct catalog_charter_store_rival *rival,
 			  char *ret_why)
@@ -334,14 +328,9 @@ static int take_successor(struct catalog_store *store, struct catalog_charter *c
 	struct branch branch = {0};
 	int r = 0;
 
-	if (rival->number != catalog_charter_number(charter) || rival->branch.len == 0 ||
-	    rival->branch.len > CATALOG_AMENDMENT_BYTES_MAX)
+	if (rival->number != catalog_charter_number(charter) || rival->branch.len == 0)
 		goto out;
 	r = catalog_buffer_append(&rival->branch, amendment.bytes, amendment.len);
-	if (r == 0 && rival->is_by_hash)
-		r = catalog_conflict_is_by_hash(charter, amendment);
-	if (r == 1)
-		return 0;
 	if (r == 0)
 		r = verify_branch(charter, catalog_buffer_span(&rival->branch), &branch, ret_why);
 	if (r == 0)

@@ -8,9 +8,9 @@
  * Delistings take effect in the same transaction (catalog/ledger/hiding/hiding.h).
  *
  * Rivals are two fully signed amendments with the same predecessor; the store keeps them as a proof
- * (catalog/ledger/charter/conflict.h).  If neither branch has edition 4, the smaller hash wins at
- * any depth.  Otherwise an amendment with a successor is final, and the newest amendment is replaced
- * only by a rival whose successor also meets the threshold of the node's current council.
+ * (catalog/ledger/charter/conflict.h).  An amendment with a successor is final, and the newest
+ * amendment is replaced only by a rival whose successor also meets the threshold of the node's
+ * current council.
  *
  * A node switches branches in one transaction, which also applies the new cut-offs.  Entries that
  * only the discarded branch revoked are restored (beyond.h).
@@ -64,8 +64,7 @@ int catalog_charter_store_take(struct catalog_store *store, struct catalog_chart
 struct catalog_charter_store_rival {
 	uint64_t number;              /* 0: there is none */
 	struct catalog_hash last;     /* the newest amendment seen on its branch */
-	struct catalog_buffer branch; /* the rival and its successors, while they may still win */
-	bool is_by_hash;              /* no amendment so far has introduced edition 4 */
+	struct catalog_buffer branch; /* the rival, while it may still win */
 };
 
 /* Like catalog_charter_store_take(), for a source that delivers a branch in several calls. */

@@ -51,7 +51,7 @@ static bool is_eligible(const struct catalog_charter *charter, struct catalog_sp
 		has_cut_off |= ends_log(&change);
 		*ret_last = change.verb;
 	}
-	return has_cut_off && catalog_charter_edition(charter) >= CATALOG_EDITION_BALLOTS;
+	return has_cut_off;
 }
 
 int catalog_latest_append(const struct catalog_charter *charter, struct catalog_buffer *changes,
@@ -103,11 +103,10 @@ int catalog_latest_list(struct catalog_store *store, const struct catalog_charte
 			int64_t now_s, struct catalog_latest_members *ret_members)
 {
 	struct catalog_txn *txn;
-	int r = 0;
+	int r = catalog_store_begin(store, &txn);
 
 	ret_members->count = 0;
-	if (catalog_charter_edition(charter) < CATALOG_EDITION_BALLOTS ||
-	    (r = catalog_store_begin(store, &txn)) != 0)
+	if (r != 0)
 		return r;
 	r = catalog_motion_walk(txn, charter, now_s, add_members,
 				&(struct search){charter, now_s, ret_members});

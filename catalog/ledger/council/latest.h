@@ -11,8 +11,8 @@
 #include "catalog/ledger/charter/charter.h"
 #include "catalog/store/store.h"
 
-/* Append "latest" to the encoded changes of a new motion and increment *count, if the edition and
- * the changes permit it.  Returns 0, -ENOMEM. */
+/* Append "latest" to the encoded changes of a new motion and increment *count, if the changes
+ * permit it.  Returns 0, -ENOMEM. */
 int catalog_latest_append(const struct catalog_charter *charter, struct catalog_buffer *changes,
 			  size_t *count);
 

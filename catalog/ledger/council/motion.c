@@ -13,6 +13,7 @@
 #include "catalog/base/unpack.h"
 #include "catalog/ledger/council/rebase.h"
 #include "catalog/ledger/council/votes.h"
+#include "catalog/model/edition.h"
 #include "catalog/model/entry.h"
 #include "catalog/ledger/log/log.h"
 
@@ -244,6 +245,11 @@ int catalog_motion_walk_earlier(struct catalog_txn *txn, const struct catalog_ch
 	return r;
 }
 
+bool catalog_motion_is_enabled(const struct catalog_charter *charter)
+{
+	return catalog_charter_edition(charter) >= CATALOG_EDITION_BALLOTS;
+}
+
 enum catalog_motion_state catalog_motion_state(const struct catalog_charter *charter,
 					       const struct catalog_motion *motion, int64_t now_s)
 {
@@ -253,7 +259,9 @@ enum catalog_motion_state catalog_motion_state(const struct catalog_charter *cha
 		return CATALOG_MOTION_EARLY;
 	if (motion->number == newest + 1 && !motion->has_lost_seat &&
 	    catalog_hash_equal(&motion->prev, catalog_charter_head(charter)))
-		return motion->expires_s < now_s ? CATALOG_MOTION_EXPIRED : CATALOG_MOTION_OPEN;
+		return motion->expires_s < now_s            ? CATALOG_MOTION_EXPIRED
+		       : catalog_motion_is_enabled(charter) ? CATALOG_MOTION_OPEN
+							    : CATALOG_MOTION_OVERTAKEN;
 	if (motion->number > newest)
 		return CATALOG_MOTION_OVERTAKEN;
 	return catalog_rebase_is_in_force(charter, motion->body) ? CATALOG_MOTION_ADOPTED

@@ -100,6 +100,12 @@ int catalog_motion_find_vote(struct catalog_txn *txn, const struct catalog_chart
 int catalog_motion_is_officer_vote(struct catalog_txn *txn, const struct catalog_charter *charter,
 				   const struct catalog_motion *motion, uint32_t member);
 
+/* Whether the charter has edition 4.  Until then no motion is open, and the only new amendment is a
+ * file that enables that edition.  The text says so in errors and advice. */
+bool catalog_motion_is_enabled(const struct catalog_charter *charter);
+#define CATALOG_MOTION_ENABLING                                                                    \
+	"enable edition 4 with 'fedcat charter propose --edition 4', without --online"
+
 /* What became of a motion.  The word for it lives for ever. */
 enum catalog_motion_state catalog_motion_state(const struct catalog_charter *charter,
 					       const struct catalog_motion *motion, int64_t now_s);

@@ -10,7 +10,7 @@
  * Invariants:
  * - Only a verified ballot for the charter's next number is used.  Any other ballot counts as
  *   absent, so a faulty seat cannot make the poll fail.
- * - From edition 4, a current seat's signature is taken only from its ballot, never from its
+ * - A current seat's signature is taken only from its ballot, never from its
  *   vote.  A key that the motion adds to the council has no ballot yet, so its vote is its
  *   signature.
  * - The assembled amendment goes through catalog_charter_store_take(), which checks it like one
@@ -74,8 +74,6 @@ int catalog_poll_read(struct catalog_txn *txn, const struct catalog_charter *cha
 	int r = 0;
 
 	ret_poll->count = 0;
-	if (catalog_charter_edition(charter) < CATALOG_EDITION_BALLOTS)
-		return 0;
 	for (size_t i = 0; r == 0 && i < council->count; i++) {
 		struct catalog_poll_seat *seat = &ret_poll->seats[i];
 
@@ -132,7 +130,6 @@ int catalog_poll_has_other(struct catalog_txn *txn, const struct catalog_charter
 struct assembly {
 	struct catalog_txn *txn;
 	const struct catalog_charter *charter;
-	int64_t now_s;
 	struct catalog_amendment amendment;
 	struct catalog_buffer bytes;
 };
@@ -144,15 +141,6 @@ static int finish(struct assembly *assembly)
 					 amendment->signature_count, &assembly->bytes);
 
 	return r != 0 ? r : 1;
-}
-
-static int assemble_votes(void *arg, const struct catalog_motion *motion)
-{
-	struct assembly *assembly = arg;
-	int r = catalog_votes_approve(assembly->txn, assembly->charter, motion, assembly->now_s,
-				      &assembly->amendment);
-
-	return r == 1 ? finish(assembly) : r;
 }
 
 /* The poll has verified the signature, and its key is in one of the two councils. */
@@ -195,12 +183,8 @@ static int assemble_agreeing(struct assembly *assembly, const struct catalog_pol
 static int assemble(struct assembly *assembly)
 {
 	struct catalog_poll poll;
-	int r;
+	int r = catalog_poll_read(assembly->txn, assembly->charter, &poll);
 
-	if (catalog_charter_edition(assembly->charter) < CATALOG_EDITION_BALLOTS)
-		return catalog_motion_walk(assembly->txn, assembly->charter, assembly->now_s,
-					   assemble_votes, assembly);
-	r = catalog_poll_read(assembly->txn, assembly->charter, &poll);
 	for (size_t i = 0; r == 0 && i < poll.count; i++)
 		if (poll.seats[i].ballot != NULL && poll.seats[i].ballot->state.is_signed)
 			r = assemble_agreeing(assembly, &poll, poll.seats[i].ballot);
@@ -208,10 +192,10 @@ static int assemble(struct assembly *assembly)
 	return r;
 }
 
-int catalog_poll_adopt(struct catalog_store *store, struct catalog_charter *charter, int64_t now_s,
+int catalog_poll_adopt(struct catalog_store *store, struct catalog_charter *charter,
 		       unsigned *ret_count)
 {
-	struct assembly assembly = {.charter = charter, .now_s = now_s};
+	struct assembly assembly = {.charter = charter};
 	int r;
 
 	*ret_count = 0;

@@ -10,7 +10,7 @@
 #include "catalog/store/store.h"
 
 struct catalog_poll {
-	size_t count; /* of seats, in the order of the council's keys; 0 before edition 4 */
+	size_t count; /* of seats, in the order of the council's keys */
 	struct catalog_poll_seat {
 		const struct catalog_member *member; /* NULL: the key belongs to no member */
 		uint64_t number; /* that its stored ballot is for, valid or not; or 0 */
@@ -33,9 +33,9 @@ bool catalog_poll_awaits(const struct catalog_poll *poll, const struct catalog_p
 int catalog_poll_has_other(struct catalog_txn *txn, const struct catalog_charter *charter,
 			   const struct catalog_hash *hash);
 
-/* Adopt every amendment that the stored logs decide: by signed ballots from edition 4, and by votes
- * before.  *ret_count is always written.  Returns 0, or as catalog_charter_store_take(). */
-int catalog_poll_adopt(struct catalog_store *store, struct catalog_charter *charter, int64_t now_s,
+/* Adopt every amendment that the stored ballots decide.  *ret_count is always written.  Returns 0,
+ * or as catalog_charter_store_take(). */
+int catalog_poll_adopt(struct catalog_store *store, struct catalog_charter *charter,
 		       unsigned *ret_count);
 
 #endif

@@ -26,7 +26,6 @@
 
 #include "catalog/ledger/council/latest.h"
 #include "catalog/ledger/council/votes.h"
-#include "catalog/model/edition.h"
 
 /* --- renumbering a motion -------------------------------------------------------------------- */
 
@@ -252,7 +251,7 @@ int catalog_rebase_write(const struct catalog_charter *charter,
 
 /* The parts of the charter that amendments have changed. */
 struct touched {
-	bool profile, council, edition, base, other, has_rotated;
+	bool profile, council, base, other, has_rotated;
 	struct catalog_buffer members;                            /* their indexes */
 	struct catalog_delisting_set delisted, renamed, admitted; /* sets of members and ids */
 };
@@ -274,7 +273,6 @@ static int touch(struct touched *touched, const struct catalog_change *change)
 	switch (change->verb) {
 	case CATALOG_CHANGE_PROFILE: touched->profile = true; return 0;
 	case CATALOG_CHANGE_COUNCIL: touched->council = true; return 0;
-	case CATALOG_CHANGE_EDITION: touched->edition = true; return 0;
 	case CATALOG_CHANGE_BASE: touched->base = true; return 0;
 	case CATALOG_CHANGE_DELIST:
 	case CATALOG_CHANGE_RELIST:
@@ -283,6 +281,7 @@ static int touch(struct touched *touched, const struct catalog_change *change)
 	case CATALOG_CHANGE_RENAME:
 		return touch_display(touched, &touched->renamed, change->as.rename.member, "");
 	case CATALOG_CHANGE_LATEST: return 0;
+	case CATALOG_CHANGE_EDITION: /* the voters did not know the new rules */
 	case CATALOG_CHANGE_OTHER: touched->other = true; return 0;
 	case CATALOG_CHANGE_ADMIT:
 		index = change->as.admit.index;
@@ -307,13 +306,12 @@ static bool has_touched(const struct touched *touched, uint32_t member)
 	return false;
 }
 
-/* Whether a delist, relist or rename conflicts with what was touched.  After a new edition, it
- * might have an effect that it did not have when it was signed. */
+/* Whether a delist, relist or rename conflicts with what was touched. */
 static bool contradicts_display(const struct touched *touched,
 				const struct catalog_delisting_set *set, uint32_t member,
 				const char *id)
 {
-	return touched->edition || catalog_delisting_find(set, member, id, NULL) ||
+	return catalog_delisting_find(set, member, id, NULL) ||
 	       catalog_delisting_find(&touched->admitted, member, "", NULL);
 }
 
@@ -339,11 +337,7 @@ static int contradicts(struct reading *reading, const struct touched *touched,
 		reading->council = change->as.council;
 		r = follow_seats(charter, reading->motion.number,
 				 catalog_charter_number(charter) + 1, &reading->council);
-		/* Version 0.5.0 drops this motion, so only ballots keep its nodes from a rival. */
-		if (r == SEAT_ROTATED)
-			return catalog_charter_edition(charter) < CATALOG_EDITION_BALLOTS;
-		return r < 0 ? r : r != 0;
-	case CATALOG_CHANGE_EDITION: return touched->edition;
+		return r < 0 ? r : (r & OTHER_ROTATED) != 0;
 	case CATALOG_CHANGE_BASE: return touched->base;
 	case CATALOG_CHANGE_DELIST:
 	case CATALOG_CHANGE_RELIST:
@@ -352,6 +346,7 @@ static int contradicts(struct reading *reading, const struct touched *touched,
 	case CATALOG_CHANGE_RENAME:
 		return contradicts_display(touched, &touched->renamed, change->as.rename.member,
 					   "");
+	case CATALOG_CHANGE_EDITION:
 	case CATALOG_CHANGE_LATEST: return 0;
 	case CATALOG_CHANGE_OTHER: return 1;
 	case CATALOG_CHANGE_ADMIT:

@@ -8,10 +8,9 @@
  * see an ordinary amendment.
  *
  * The two conflict if both change the profile, the council (other than by rotating keys), the
- * edition, the same member's key or standing, its title, or the same delisting; if either has a
- * change that this version does not understand; or if the motion gives a seat to a key that a
- * rotation has replaced.  Before edition 4, a motion that changes the seats or the threshold also
- * conflicts with the rotation of a seat that it keeps.
+ * same member's key or standing, its title, or the same delisting; if either has a change that this
+ * version does not understand; if the amendment enables an edition; or if the motion gives a seat
+ * to a key that a rotation has replaced.
  */
 #ifndef CATALOG_LEDGER_COUNCIL_REBASE_H
 #define CATALOG_LEDGER_COUNCIL_REBASE_H

@@ -19,8 +19,6 @@
  *   votes.
  * - A stored ballot that cannot be verified is replaced only once the charter has reached its
  *   number.
- * - Before edition 4 there are no ballots.  The seat then repeats its votes for only one
- *   supported motion at a time, and waits up to PATIENCE_S for that motion's adoption.
  */
 #include "catalog/ledger/council/seat.h"
 
@@ -38,7 +36,6 @@
 #include "catalog/ledger/council/votes.h"
 #include "catalog/ledger/log/log.h"
 
-#define PATIENCE_S        60 /* for another motion's adoption, before edition 4 */
 #define WAIT_MS_PER_ROUND UINT64_C(2000)
 #define WAIT_MS_MAX       UINT64_C(60000)
 
@@ -97,33 +94,7 @@ struct repetition {
 	const struct catalog_seat *seat;
 	const struct catalog_key *key;
 	struct catalog_seat_batch *batch;
-	/* Before edition 4: */
-	bool is_decided; /* an earlier motion will be adopted once its votes are repeated */
-	bool is_waiting; /* a vote was postponed because of it */
 };
-
-/* Whether the threshold has voted for a motion, under any number.  Returns 1, 0, -ENOMEM, -EIO. */
-static int is_supported(struct catalog_txn *txn, const struct catalog_charter *charter,
-			const struct catalog_motion *motion)
-{
-	const struct catalog_council *council = catalog_charter_council(charter);
-	size_t count = 0;
-	int r = 0;
-
-	for (size_t i = 0; r == 0 && i < council->count; i++) {
-		const struct catalog_member *member =
-			catalog_charter_member_with_key(charter, &council->keys[i]);
-		enum catalog_motion_vote vote = CATALOG_MOTION_NOT_VOTED;
-		int64_t time_s;
-
-		if (member != NULL)
-			r = catalog_motion_find_vote(txn, charter, motion, member->index, &vote,
-						     &time_s);
-		if (vote != CATALOG_MOTION_NOT_VOTED)
-			count++;
-	}
-	return r != 0 ? r : count >= council->threshold;
-}
 
 /* Whether an earlier vote may be given for the renumbered motion.  Returns 1, 0, -ENOMEM, -EIO. */
 static int may_repeat(const struct repetition *repetition, const struct catalog_motion *motion,
@@ -156,7 +127,6 @@ static int repeat_vote(void *arg, const struct catalog_motion *motion)
 	enum catalog_seat_voter voter = CATALOG_SEAT_OPERATOR;
 	enum catalog_motion_vote vote;
 	int64_t time_s;
-	bool is_due;
 	int r;
 
 	if (motion->number == motion->first_number ||
@@ -164,21 +134,10 @@ static int repeat_vote(void *arg, const struct catalog_motion *motion)
 		return 0;
 	r = catalog_motion_find_vote(repetition->txn, seat->charter, motion, seat->member, &vote,
 				     &time_s);
-	if (r != 0 || vote == CATALOG_MOTION_NOT_VOTED)
+	if (r != 0 || vote != CATALOG_MOTION_VOTED_BEFORE ||
+	    (r = may_repeat(repetition, motion, &voter)) != 1)
 		return r;
-	is_due = vote == CATALOG_MOTION_VOTED_BEFORE;
-	if (is_due && (r = may_repeat(repetition, motion, &voter)) != 1)
-		return r;
-	/* Without ballots, repeating the votes of two supported motions would create rivals. */
-	if (catalog_charter_edition(seat->charter) < CATALOG_EDITION_BALLOTS &&
-	    (r = is_supported(repetition->txn, seat->charter, motion)) != 0) {
-		if (r < 0 || repetition->is_decided) {
-			repetition->is_waiting |= is_due;
-			return MIN(r, 0);
-		}
-		repetition->is_decided = is_due || time_s > seat->now_s - PATIENCE_S;
-	}
-	return is_due ? catalog_seat_vote(seat, &motion->hash, voter, repetition->batch) : 0;
+	return catalog_seat_vote(seat, &motion->hash, voter, repetition->batch);
 }
 
 /* --- ballots --------------------------------------------------------------------------------- */
@@ -371,7 +330,7 @@ static int add_ballot(struct catalog_txn *txn, const struct catalog_seat *seat,
 	bool may_write = false;
 	int r = catalog_poll_read(txn, seat->charter, &poll);
 
-	if (r == 0 && poll.count > 0)
+	if (r == 0)
 		r = judge(&opening);
 	for (size_t i = 0; r == 0 && i < poll.count; i++) {
 		const struct catalog_poll_seat *each = &poll.seats[i];
@@ -415,12 +374,8 @@ int catalog_seat_next(struct catalog_txn *txn, const struct catalog_seat *seat,
 	if (member == NULL || member->standing != CATALOG_STANDING_MEMBER ||
 	    memcmp(&member->key, &key, sizeof key) != 0)
 		return 0;
-	/* An incoming key's vote can decide a motion, which only ballots put in order. */
-	if (!catalog_motion_is_voter(seat->charter, member) &&
-	    catalog_charter_edition(seat->charter) < CATALOG_EDITION_BALLOTS)
-		return 0;
 	r = catalog_motion_walk(txn, seat->charter, seat->now_s, repeat_vote, &repetition);
 	if (r != 0 || batch->count > 0 || !catalog_motion_is_voter(seat->charter, member))
 		return r;
-	return repetition.is_waiting ? -EAGAIN : add_ballot(txn, seat, timer, batch);
+	return add_ballot(txn, seat, timer, batch);
 }

@@ -60,14 +60,12 @@ int catalog_seat_add(struct catalog_seat_batch *batch, enum catalog_entry_kind k
 /* Release the entries, and leave the batch empty. */
 void catalog_seat_close(struct catalog_seat_batch *batch);
 
-/* Add the member's vote for the amendment with this hash, of the kind that the edition requires.
- * Returns 0, -ENOMEM. */
+/* Add the member's vote for the amendment with this hash.  Returns 0, -ENOMEM. */
 int catalog_seat_vote(const struct catalog_seat *seat, const struct catalog_hash *hash,
 		      enum catalog_seat_voter voter, struct catalog_seat_batch *batch);
 
 /* Add the entries that are due without a person: the member's votes for renumbered motions, or else
- * its next ballot.  Returns 0, -ENOMEM, -EIO, or before edition 4 -EAGAIN if a vote must wait for
- * the adoption of another motion. */
+ * its next ballot.  Returns 0, -ENOMEM, -EIO. */
 int catalog_seat_next(struct catalog_txn *txn, const struct catalog_seat *seat,
 		      struct catalog_seat_batch *batch);
 

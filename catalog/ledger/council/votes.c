@@ -2,7 +2,7 @@
  *
  * Anybody who collects a threshold of signatures on an amendment can adopt it.  If votes were
  * such signatures, two popular motions for amendment 7 could both be adopted, on different
- * nodes.  From edition 4, a seat's vote therefore signs APPROVAL_DOMAIN and the motion's hash.
+ * nodes.  A seat's vote therefore signs APPROVAL_DOMAIN and the motion's hash.
  * It proves the member's consent, but is useless in an amendment.  The seats sign the amendment
  * later, after the ballots have chosen one motion (rounds.c).
  *
@@ -50,12 +50,6 @@ bool catalog_votes_has_key(const struct catalog_amendment *motion, const struct 
 	return false;
 }
 
-static bool gives_approvals(const struct catalog_charter *charter, const struct catalog_key *key)
-{
-	return catalog_charter_edition(charter) >= CATALOG_EDITION_BALLOTS &&
-	       catalog_votes_has_seat(catalog_charter_council(charter), key);
-}
-
 enum catalog_entry_kind catalog_votes_sign(const struct catalog_charter *charter,
 					   const struct catalog_hash *hash,
 					   const struct catalog_secret *secret,
@@ -64,7 +58,7 @@ enum catalog_entry_kind catalog_votes_sign(const struct catalog_charter *charter
 	const struct approval approval = {APPROVAL_DOMAIN, *hash};
 
 	(void)crypto_sign_ed25519_sk_to_pk(ret_vote->key.bytes, secret->bytes); /* always 0 */
-	if (!gives_approvals(charter, &ret_vote->key)) {
+	if (!catalog_votes_has_seat(catalog_charter_council(charter), &ret_vote->key)) {
 		catalog_amendment_sign(hash, secret, ret_vote);
 		return CATALOG_ENTRY_VOTE;
 	}
@@ -79,7 +73,7 @@ static bool is_valid(const struct catalog_charter *charter, const struct catalog
 {
 	const struct approval approval = {APPROVAL_DOMAIN, *hash};
 
-	if (gives_approvals(charter, &vote->key) &&
+	if (catalog_votes_has_seat(catalog_charter_council(charter), &vote->key) &&
 	    crypto_sign_verify_detached(vote->bytes, (const uint8_t *)&approval, sizeof approval,
 					vote->key.bytes) == 0)
 		return true;

@@ -1,8 +1,8 @@
 /* catalog/ledger/council/votes.h - signs, finds and counts the votes for a motion.
  *
- * Before edition 4, a vote is a signature on the amendment.  From then on, a current seat's vote is
- * an approval, which cannot be used in an amendment; only an incoming key still signs the amendment
- * itself.  Votes of both kinds are kept in the signatures of a struct catalog_amendment.
+ * A current seat's vote is an approval, which cannot be used in an amendment; only an incoming key
+ * signs the amendment itself.  Votes of both kinds are kept in the signatures of a struct
+ * catalog_amendment.
  *
  * Threads  any.
  */

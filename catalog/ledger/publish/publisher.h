@@ -89,8 +89,7 @@ int catalog_publisher_withdraw(struct catalog_publisher *publisher, const char *
 
 /* Append an entry that is about no listing: what a node is (CATALOG_ENTRY_NODE), a motion or a vote
  * (catalog/ledger/council/motion.h).  id is one as of a listing; body is one msgpack value.  One that the log
- * holds already as the newest of its thing appends nothing.  Returns 0, -E2BIG, -EPERM if the kind
- * came with an edition that the charter has not switched on (catalog/model/edition.h), or as put. */
+ * holds already as the newest of its thing appends nothing.  Returns 0, -E2BIG, or as put. */
 int catalog_publisher_append(struct catalog_publisher *publisher, enum catalog_entry_kind kind,
 			     const char *id, struct catalog_span body, int64_t now_s,
 			     const uint8_t salt[CATALOG_ENTRY_SALT_BYTES],

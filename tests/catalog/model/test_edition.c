@@ -45,7 +45,6 @@ static int set_up(void **state)
 	seed = given != NULL ? strtoull(given, NULL, 10) : SEED;
 	print_message("TEST_SEED=%" PRIu64 "\n", seed);
 	memset(said, 0, sizeof said);
-	pair_switch_on(pair);
 	*state = pair;
 	return 0;
 }

@@ -1,5 +1,5 @@
 #!/bin/sh
-# The council delists, relists and renames, and the editions that this needs.
+# The council delists, relists and renames.
 # shellcheck source=tests/cli/nodes.sh
 . "${srcdir:?}/tests/cli/nodes.sh"
 
@@ -17,28 +17,19 @@ status_of() { curl -s -o /dev/null -w '%{http_code}' "http://$(address http "$1"
 answers() { [ "$(status_of "$1" "$2")" = "$3" ]; }
 finds() { [ "$(get "$1" "/api/v1/search?$2" | jq .total)" = "$3" ]; }
 
-fedcat federation create New --out new --member "one=One,country=KE" >out
-says "Edition 4. Nodes of fedcat 0.1.0 can join only a federation created with --edition 1"
-[ "$(fedcat charter show new/charter --json | jq -c '[.edition, .amendment]')" = "[4,0]" ] || fail "a new charter"
-fedcat federation create Later --edition 5 --member "one=One,country=KE" 2>err && fail "edition 5 was accepted"
-
-fedcat federation create Test --out federation --edition 2 --council one --member "one=One,country=KE" \
+fedcat federation create Test --out federation --council one --member "one=One,country=KE" \
 	--member "two=Two,country=KE" --member "three=Three,country=KE" --member "idle=Idle,country=KE" >/dev/null
 lines 1 3 >data.jsonl
 
 # Editions.
-propose 0 --edition 2
-says "already uses edition 2"
+propose 0 --edition 4
+says "already uses edition 4"
 propose 0 --edition 1 --json
 [ "$(jq .unchanged out) $(charter .amendment)" = "true 0" ] || fail "an older edition changed the charter"
-for change in --delist=two --relist=two --rename=two=Second; do
-	propose 4 "$change"
-	says "'fedcat charter propose --edition 3'"
-done
 
-# The index follows a new country even without a running node.  The edition can be in the same amendment.
+# The index follows a new country even without a running node.
 fedcat publish data.jsonl --force-new-log --dir "$(dir one)" >/dev/null
-propose 0 --rename "one=First, Ltd, country=Uganda" --edition 3
+propose 0 --rename "one=First, Ltd, country=Uganda"
 says "rename one to First, Ltd (country: UG)"
 [ "$(fedcat search --country UG --json --dir "$(dir one)" | jq .total)" = 3 ] || fail "the index kept the old country"
 [ "$(fedcat search Ltd --json --dir "$(dir one)" | jq .total)" = 3 ] || fail "the index kept the old title"
@@ -68,7 +59,6 @@ done
 # A delisting applies on every node.
 propose 0 --rename "two=<b>Second</b>,country=TZ" --delist two/rice-1 --delist two/typo --reason copyright --online
 says "delist two/rice-1 (reason: copyright)"
-says "may go on showing delisted listings: idle (unknown) The versions of mirrors"
 says "this node has no listing two/typo"
 grep -q "no listing two/rice-1" out && fail "a warning about a listing that exists"
 for name in one two three; do within 60 answers $name two/rice-1 451; done
@@ -98,7 +88,7 @@ propose 0 --expel three
 says "3 listings of three will stay in the catalogue. To hide its listings: fedcat charter propose --delist three"
 answers one three/rice-1 200 || fail "an expulsion hid a listing"
 propose 0 --delist three --json
-[ "$(jq -c '[.consequences.shown_by[] | .member]' out)" = '["three","idle"]' ] || fail "propose --json: $(cat out)"
+[ "$(jq -c '[.consequences.shown_by[] | .member]' out)" = '["three"]' ] || fail "propose --json: $(cat out)"
 within 60 answers two three/rice-1 451
 propose 0 --relist three --relist two/rice-1
 within 60 answers two three/rice-1 200

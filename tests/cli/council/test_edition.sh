@@ -3,7 +3,7 @@
 . "${srcdir:?}/tests/cli/nodes.sh"
 later=$top_builddir/tests/cli/later
 
-FOUND_EDITION=1 found one two three
+found one two three
 reserve one
 place=$(cat one.at)
 start one --listen="$place"
@@ -12,14 +12,6 @@ lines 1 5 >data.jsonl
 fedcat publish data.jsonl --dir "$(dir one)" >/dev/null || fail "publish"
 within 60 are_equal 5 one two
 
-# Nobody writes new kinds before the charter says so; that takes nodes that know of them, or --yes.
-stop one
-"$later" "$(dir one)" entry 200 model-1 "a model" 2>err && fail "a new kind without a new edition"
-grep -q "not permitted" err || fail "later says $(cat err)"
-start one --listen="$place"
-code=0
-fedcat charter propose --edition 2 --dir "$(dir one)" >out 2>err || code=$?
-[ "$code" = 4 ] && tr '\n' ' ' <err | tr -s ' ' | grep -q "may not be supported by: two (unknown), three (unknown)" || fail "propose: $code $(cat out err)"
 code=0
 fedcat charter propose --edition 5 --yes --dir "$(dir one)" >out 2>err || code=$?
 [ "$code" = 2 ] || fail "an edition that is not there yet: $code $(cat out err)"
@@ -27,13 +19,6 @@ fedcat publish data.jsonl --dir "$(dir two)" >/dev/null || fail "publish at two"
 within 60 are_equal 10 one two
 fedcat members --dir "$(dir one)" >out
 [ "$(grep -c ", edition 4" out)" = 2 ] || fail "members says $(cat out)"
-fedcat charter propose --edition 2 --yes --dir "$(dir one)" >out 2>err || fail "propose: $(cat err)"
-grep -q "^Warning: edition 2 may not be supported by: three (unknown)" err || fail "propose says $(cat err)"
-grep -q "enable edition 2" out || fail "propose says $(cat out)"
-fedcat charter sign amendment-1.txt --dir "$(dir two)" >/dev/null || fail "sign"
-fedcat charter submit amendment-1.txt --dir "$(dir two)" >/dev/null || fail "submit"
-uses() { [ "$(ask "$1" .federation.edition)" = 2 ]; }
-within 60 uses one
 
 # An entry of a kind that only a later version has.
 stop one
@@ -68,5 +53,5 @@ fedcat charter sign later.txt --dir "$(dir two)" 2>err || code=$?
 fedcat charter submit later.txt --dir "$(dir one)" >/dev/null || fail "submit what is not understood"
 counts() { [ "$(ask "$1" .federation.not_understood)" = 1 ]; }
 within 60 counts two
-fedcat charter show --dir "$(dir two)" | grep -q 'Amendment 2 contains the change "weights", which this version does not support' || fail "charter show"
+fedcat charter show --dir "$(dir two)" | grep -q 'Amendment 1 contains the change "weights", which this version does not support' || fail "charter show"
 fedcat status --dir "$(dir two)" | grep -q "not supported by this version" || fail "status"

@@ -85,10 +85,3 @@ for node in a suspended; do on "$node" charter submit suspension; done
 start a
 keeps_key suspended
 stop a
-
-# In edition 1, the node would not introduce a new key.
-FOUND_EDITION=1
-prepare
-on first restore night
-keeps_key first
-stop a

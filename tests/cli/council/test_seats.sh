@@ -66,16 +66,10 @@ adopt --suspend b
 on a charter propose --online --retention 90 --force-new-log
 warns "needs 2 of its seats, but only 1 can sign online"
 
-create --threshold 2 --edition 3
+create --threshold 2
 warns "2 of 4 is not a majority"
 doctor
 says out "2 of 4 is not a majority"
-says out "--edition 4"
-draft --edition 4
-on a charter propose --online --suspend d --force-new-log
-says out "The cut-off is fixed"
-rejects 4 "another motion is open" --edition 4
-draft --edition 4 --yes
 
 # One member with a spare key is no divided council, also during a rotation.
 rm -r federation

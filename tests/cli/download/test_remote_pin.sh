@@ -41,7 +41,7 @@ export XDG_STATE_HOME="$work/second"
 start "${loser#d_}"
 url=http://$(address http "${loser#d_}")
 expect 0 fedcat search --url "$url"
-start "${winner#d_}" --peers="${loser#d_}@$(address gossip "${loser#d_}")"
+on "${loser#d_}" charter submit "$(dir "$winner")/charter" --replace --yes
 has_switched() { [ "$(ask "${loser#d_}" .federation.amendment)" = 2 ]; }
 within 60 has_switched
 refuses 6 "conflicting amendments" fedcat search --url "$url"

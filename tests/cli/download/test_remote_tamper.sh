@@ -3,7 +3,7 @@
 . "${srcdir:?}/tests/cli/remote.sh"
 
 expect 0 fedcat federation create Other --out other --member "nbs=Impostor,country=KE"
-FOUND_EDITION=3 found nbs
+found nbs
 lines 1 3 >first.jsonl
 expect 0 fedcat publish first.jsonl --dir other/nbs
 expect 0 fedcat prove nbs/rice-1 --dir other/nbs --output foreign.proof

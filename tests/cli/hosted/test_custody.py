@@ -384,7 +384,7 @@ def test_restore_without_known_nodes() -> None:
     host.stop()
     peer.stop()
     os.chdir(tempfile.mkdtemp(dir="."))
-    subprocess.run(["fedcat", "federation", "create", "Alone", "--out", "federation", "--edition", "3", "--member",
+    subprocess.run(["fedcat", "federation", "create", "Alone", "--out", "federation", "--member",
                     "host=Host,country=KE"], check=True, stdout=subprocess.DEVNULL)
     start()
     admit("ngo", "mover")
@@ -415,7 +415,7 @@ def main() -> None:
     Path("passphrase").chmod(0o600)
     os.environ["FEDCAT_PASSPHRASE_FILE"] = str(Path("passphrase").resolve())
     subprocess.run(["fedcat", "federation", "create", "Test", "--out", "federation", "--council", "host", "--threshold",
-                    "1", "--edition", "3", "--member", "host=Host,country=KE", "--member", "peer=Peer,country=KE"],
+                    "1", "--member", "host=Host,country=KE", "--member", "peer=Peer,country=KE"],
                    check=True, stdout=subprocess.DEVNULL)
     amend("--checkpoint-seconds", "1")
     tests = [test_permissions, test_runs, test_limits, test_crashes, test_lost_entries, test_suspension_and_downloads,

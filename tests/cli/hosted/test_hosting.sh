@@ -20,7 +20,6 @@ for name in busy big; do
 	fedcat host add $name --dir "$host" >out
 done
 says out "now hosts big"
-! grep -q edition out || fail "a needless warning: $(cat out)"
 fedcat host add big --json --dir "$host" | jq -e '.changed == false and .state == "member"' >/dev/null ||
 	fail "a member is added twice"
 fedcat host add later --dir "$host" >out
@@ -48,9 +47,7 @@ fedcat host --json --dir restored >out
 jq -e '[.members[:3][] | [.name, .listings]] == [["big", 10000], ["busy", 1], ["later", 0]]' out >/dev/null ||
 	fail "the restored list: $(cat out)"
 
-fedcat federation create Old --out old --edition 2 --member "one=One,country=KE" >/dev/null
-fedcat host add ngo --dir old/one >out
-says out "edition 3"
+fedcat federation create Old --out old --member "one=One,country=KE" >/dev/null
 echo "leaf = yes" >>old/one/config
 ! fedcat host add other --dir old/one >out 2>&1 || fail "a leaf node hosts a member"
 says out "leaf node"

@@ -140,15 +140,6 @@ def check_hidden(site: Site) -> None:
     assert all(shown())
 
 
-def check_edition(site: Site) -> None:
-    site.fedcat("federation", "create", "Old", "--out", site.work / "old", "--edition", "2",
-                "--member", "old=Old,country=KE")
-    result = subprocess.run([BUILD / "fedcat", "member", "set", "--contact", "a@example.org", "--dir",
-                             site.work / "old" / "old"], capture_output=True, text=True, env=site.environment,
-                            check=False)
-    assert result.returncode == 4 and "--edition 3" in " ".join(result.stderr.split()), result
-
-
 def main() -> None:
     with Site() as site:
         site.publish([{"id": name, "listing": listing} for name, listing in {
@@ -159,8 +150,7 @@ def main() -> None:
         check_no_address(site)
         site.stop_node()
         site.start_node("--operator-contact=legal@example.org")
-        for check in (check_command, check_public, check_report, check_editor, check_hidden, check_receipt,
-                      check_edition):
+        for check in (check_command, check_public, check_report, check_editor, check_hidden, check_receipt):
             check(site)
 
 

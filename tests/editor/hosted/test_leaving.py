@@ -197,7 +197,7 @@ def test_succession(leaver: Browser) -> None:
     site.fedcat("backup", site.work / "ready")
     preview = waiting("#successor-ngo", key.fingerprint.upper())
     assert preview.text.count(REPLACED) == 1 and find(preview, "#propose").fields["marks"] == "s", preview
-    # Without the mark, as in earlier editions, the host's own pages still warn.
+    # Without the mark, the host's own pages still warn.
     changes = json.dumps([{"verb": "rotate", "member": "ngo", "key": key.public.hex()}])
     assert find(preview, "#propose").submit({"changes": changes}).text.count(REPLACED) == 1
     for is_restored in (False, True):

@@ -170,7 +170,7 @@ def test_audit_log(site: Site) -> None:
 @contextlib.contextmanager
 def open_motions() -> Iterator[dict[str, object]]:
     with Site("--url", URL, start=False) as site:
-        found(site, "--council=nbs,uni,met", "--threshold=3", "--edition=2")
+        found(site, "--council=nbs,uni,met", "--threshold=3")
         site.dir = site.dir.with_name("uni")
         changes = (("--suspend", "moh"), ("--name", "Other"), ("--council", "nbs,uni", "--threshold", "2"))
         ordinary, reserved, pair = (site.json("charter", "propose", "--online", *change)["id"] for change in changes)
@@ -200,15 +200,13 @@ def test_votes(site: Site, ordinary: str, reserved: str) -> None:
     assert "New council: 1 of 2 required" in amina.get(COUNCIL).text
     ballot = amina.get(PREFIX + "/").click(ordinary[:16])
     for text in ("Suspension of Health", "1 of 3", "In favour: 1 University", "Not voted: 2 Statistics", "Open until",
-                 "cannot be withdrawn", "To oppose", "JavaScript"):
+                 "cannot be withdrawn", "Object", "JavaScript"):
         assert text in ballot.text and "Your vote decides" not in ballot.text, (text, ballot)
     page = press(ballot, passkey)
     assert "2 of 3" in page.text and "In favour: 2 Statistics" in page.text and not page.forms, page
     assert problem(press(ballot, passkey)) == "already-voted"
     draft = start(amina, "Suspend").click("Health")
     assert draft.link("already open") == ballot.url
-    page = amina.get(COUNCIL + "/propose?verb=rename&member=moh")
-    assert "edition 3" in page.text and not page.forms and not page.all("#propose-delist"), page
     assert amina.get(f"{COUNCIL}/motions/{'0' * 64}").status == 404
     site.fedcat("charter", "officer", "add", "amina", "--url", URL)
     assert problem(press(draft, passkey)) == "not-registered"

@@ -90,12 +90,17 @@ def test_logs(site: Federation, officer: Browser) -> None:
 
 
 def test_old_nodes(site: Federation, officer: Browser) -> None:
-    """A delisting warns about old nodes, but not about members that have no node."""
+    """A delisting warns about the nodes of expelled members only."""
     site.amend("--admit", f"new=Newcomer,country=MW,key={Key(site, 'new').public.hex()}")
     page = officer.get("/council/propose?verb=delist&member=well")
     page = page.submit("Check the motion", {"scope": "all", "reason": "legal"})
+    assert "may not apply" not in page.text, page
+    site.amend("--admit", f"gone=Gone,country=MW,address=127.0.0.1:1,key={Key(site, 'gone').public.hex()}")
+    site.amend("--expel", "gone")
+    page = officer.get("/council/propose?verb=delist&member=well")
+    page = page.submit("Check the motion", {"scope": "all", "reason": "legal"})
     [warning] = [one.text for one in page.all("details") if "may not apply" in one.text]
-    assert "quiet" in warning and "late" not in warning and "Newcomer" not in warning, warning
+    assert "Gone" in warning and "quiet" not in warning and "Newcomer" not in warning, warning
 
 
 def test_newcomer(site: Federation, officer: Browser) -> None:

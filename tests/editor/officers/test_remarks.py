@@ -4,8 +4,10 @@ from __future__ import annotations
 
 import json
 import pathlib
+import shutil
 import socket
 import sys
+import tarfile
 import urllib.error
 import urllib.request
 from typing import Any
@@ -245,14 +247,16 @@ def test_kept_key() -> None:
 
 def test_earlier_edition() -> None:
     with Site("--url", URL, start=False) as old:
-        found(old, "--council=nbs,uni", "--edition=3")
+        shutil.rmtree(old.dir.parent)
+        with tarfile.open(pathlib.Path(__file__).parents[2] / "upgrade/store-7998aae.tar.xz") as archive:
+            archive.extractall(old.work)
+        old.dir = old.dir.with_name("museum")
         old.start_node()
         old.start_editor()
-        officer, key = sign_in(old, "amina"), appoint(old.dir, "amina", URL)
-        preview = start(officer, "Suspend").click("Health")
-        assert not preview.all("#note") and "Suspension of Health" in press(preview, key).text
-        result = old.fedcat("charter", "propose", "--online", "--suspend", "met", "--note", "Why.", status=None)
-        assert result.returncode != 0 and "edition 4" in result.stderr, result
+        officer = sign_in(old, "amina")
+        appoint(old.dir, "amina", URL)
+        page = officer.get(COUNCIL + "/propose?verb=suspend&member=harbour")
+        assert "activate software edition 4" in page.text and not page.forms, page
 
 
 HOSTED = PREFIX + "/hosted/moh"

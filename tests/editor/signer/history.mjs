@@ -22,7 +22,7 @@ fedcat("charter", "propose", "--admit-request", "request");
 const member = () => json("status").members.find(({ name }) => name === "ngo");
 
 const host = new Host(key.publicKey);
-Object.assign(host.facts, { log: member().index, edition: Number(process.env.EDITION), version: process.env.VERSION });
+Object.assign(host.facts, { log: member().index, version: process.env.VERSION });
 const devices = [new Device(), new Device()].map((device) => device.tab(identity, host.fetch.bind(host)));
 for (const device of devices) await device.keep(key);
 let [serial, script, roots] = [0, "", ""];
@@ -40,7 +40,7 @@ function randomChange(id, mayPair, bytes) {
 /** Publishes so many entries from either device, and adds them to the script. @param {number} count @param {number} bytes */
 async function publish(count, bytes = 0) {
 	const [changes, ids, from] = [[], new Set(), host.entries.length];
-	if (host.facts.edition >= 3 && (from === 0 || below(4) === 0)) {
+	if (from === 0 || below(4) === 0) {
 		const body = encode({ contact: `data${serial++}@example.org` }).toString("base64");
 		changes.push({ type: "details", prev: host.view.get("7 details")?.index ?? null, body });
 		count--;

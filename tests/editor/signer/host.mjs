@@ -125,7 +125,7 @@ export class Host {
 	note = null;
 	cutoff = { size: 0, root: hex(sha256()) };
 	/** Fields of the state that do not depend on the log. */
-	facts = { log: 1, edition: 3, amendment: 1, host: "alpha", version: "0.0.0", peers: [] };
+	facts = { log: 1, amendment: 1, host: "alpha", version: "0.0.0", peers: [] };
 
 	/** @param {string} key the member's public key */
 	constructor(key) {

@@ -487,8 +487,6 @@ scenario("details name the host, and keep other fields", async (world) => {
 	world.host.facts.host = "beta";
 	await world.signer.publish([]);
 	assert.deepEqual(details(), Buffer.concat([Buffer.from([0x84]), kept, encode({ host: "beta", interval: 365 }).subarray(1)]));
-	Object.assign(world.host.facts, { host: "gamma", edition: 2 });
-	assert.equal((await world.signer.publish([])).size, 13);
 });
 
 scenario("a batch stops at its limits, and never divides an erasing pair", async (world) => {

@@ -24,8 +24,7 @@ static struct catalog_charter *make_charter(struct catalog_secret *ret_secret)
 						  .member_count = 1,
 						  .council = &member.key,
 						  .council_count = 1,
-						  .threshold = 1,
-						  .edition = 3};
+						  .threshold = 1};
 	struct catalog_buffer amendment = {0};
 	struct catalog_charter *charter = NULL;
 

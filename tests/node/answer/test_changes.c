@@ -207,7 +207,7 @@ static void test_a_quiet_log_is_read_again_when_it_has_something_to_report(void 
 {
 	(void)state;
 	put_at("old", "Old", START_S - 10 * DAY_S);
-	withdraw_at("old", START_S - 10 * DAY_S); /* a log without any is not scanned in edition 1 */
+	withdraw_at("old", START_S - 10 * DAY_S);
 	put_at("a", "A", START_S);
 	put_at("b", "B", START_S);
 	check_twice(START_S, 2, 0);

@@ -1,6 +1,5 @@
 /* Canonical URLs, and what search engines and harvesters read.  This node belongs to nbs.  The
  * tests run in order. */
-#define SCRATCH_EDITION 3
 #include "tests/node/asking.h"
 
 #include <time.h>

@@ -1,5 +1,4 @@
 /* What readers, Prometheus and signers see of a hosted member.  The tests run in order. */
-#define SCRATCH_EDITION 3
 #include "tests/node/asking.h"
 
 #include <time.h>

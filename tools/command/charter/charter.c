@@ -15,6 +15,7 @@
 #include "catalog/base/quote.h"
 #include "catalog/ledger/charter/amendment.h"
 #include "catalog/ledger/charter/armour.h"
+#include "catalog/ledger/council/motion.h"
 #include "catalog/model/edition.h"
 #include "node/base64.h"
 #include "node/file.h"
@@ -22,7 +23,6 @@
 #include "node/home/keyfile.h"
 #include "tools/command/charter/charter_change.h"
 #include "tools/command/charter/charter_display.h"
-#include "tools/command/charter/charter_edition.h"
 #include "tools/command/charter/charter_profile.h"
 #include "tools/command/charter/consequences.h"
 #include "tools/command/charter/motion.h"
@@ -70,6 +70,24 @@ static int judge(const struct tools_call *call, struct draft *draft)
 		      : tools_call_fail(call, r == -ENOMEM ? TOOLS_EXIT_FAILED : TOOLS_EXIT_REFUSED,
 					"invalid amendment: %s",
 					r == -ENOMEM ? "out of memory" : why);
+}
+
+int tools_command_charter_check_edition(const struct tools_call *call,
+					const struct catalog_charter *charter,
+					struct catalog_span changes)
+{
+	struct catalog_change change;
+
+	if (catalog_motion_is_enabled(charter))
+		return 0;
+	while (catalog_amendment_next(&changes, &change, NULL) == 0)
+		if (change.verb == CATALOG_CHANGE_EDITION &&
+		    change.as.edition >= CATALOG_EDITION_BALLOTS)
+			return 0;
+	return tools_call_fail(
+		call, TOOLS_EXIT_REFUSED,
+		"the federation uses edition %u; the council must first " CATALOG_MOTION_ENABLING,
+		catalog_charter_edition(charter));
 }
 
 static int read_draft(const struct tools_call *call, const char *path, struct draft *draft)
@@ -330,6 +348,11 @@ static int write_body(const struct tools_call *call, struct node_client *client,
 	status = next != NULL ? read_rotation(call, client, draft, next, &changes, &count)
 			      : tools_charter_change_read(call, draft->charter, client, &changes,
 							  &count);
+	if (status == 0)
+		status = tools_command_charter_check_edition(
+			call, draft->charter,
+			tools_call_option(call, "online") == NULL ? catalog_buffer_span(&changes)
+								  : (struct catalog_span){0});
 	if (status != 0 || count == 0)
 		goto out;
 	r = uv_gettimeofday(&now);
@@ -393,6 +416,26 @@ static int propose_offline(const struct tools_call *call, struct node_client *cl
 	return status;
 }
 
+static int print_unchanged(const struct tools_call *call, const struct catalog_charter *charter)
+{
+	struct catalog_value *answer;
+	int status;
+
+	if (!call->json) {
+		tools_terminal_say(&call->out,
+				   "The federation already uses edition %u; no amendment is needed.",
+				   catalog_charter_edition(charter));
+		return 0;
+	}
+	answer = catalog_map_new();
+	catalog_map_null(&answer, "amendment");
+	catalog_map_bool(&answer, "unchanged", true);
+	catalog_map_count(&answer, "edition", catalog_charter_edition(charter));
+	status = tools_call_print_json(call, answer);
+	catalog_value_free(answer);
+	return status;
+}
+
 /* next: the key that our member is to have, which signs, too; NULL: what the options say. */
 static int propose(const struct tools_call *call, const struct catalog_secret *next)
 {
@@ -415,7 +458,7 @@ static int propose(const struct tools_call *call, const struct catalog_secret *n
 	if (status == 0)
 		status = write_body(call, client, &draft, next);
 	if (status == 0 && draft.amendment == NULL)
-		status = tools_charter_edition_print_unchanged(call, draft.charter);
+		status = print_unchanged(call, draft.charter);
 	if (status != 0 || draft.amendment == NULL)
 		goto out;
 	if (next != NULL)
@@ -456,6 +499,9 @@ int tools_command_charter_sign(const struct tools_call *call)
 
 	if (status == 0)
 		status = judge(call, &draft);
+	if (status == 0)
+		status = tools_command_charter_check_edition(call, draft.charter,
+							     draft.amendment->changes);
 	if (status == 0)
 		status = tools_call_dir(call, dir);
 	if (status == 0 && node_client_open_to_read(dir, &client, NULL) == 0)
@@ -498,6 +544,9 @@ int tools_command_charter_submit(const struct tools_call *call)
 	status = read_draft(call, call->words[0], &draft);
 	if (status == 0)
 		status = judge(call, &draft);
+	if (status == 0)
+		status = tools_command_charter_check_edition(call, draft.charter,
+							     draft.amendment->changes);
 	if (status == 0 && !catalog_charter_tally_is_full(&draft.tally)) {
 		char word[CATALOG_QUOTE_WORD_BYTES];
 

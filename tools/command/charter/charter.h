@@ -13,4 +13,9 @@ int tools_command_charter_submit(const struct tools_call *call);
  * which signs, too.  Returns 0 or an exit status. */
 int tools_command_charter_rotate(const struct tools_call *call, const struct catalog_secret *next);
 
+/* Before edition 4, refuse encoded changes that do not enable it.  Returns 0 or an exit status. */
+int tools_command_charter_check_edition(const struct tools_call *call,
+					const struct catalog_charter *charter,
+					struct catalog_span changes);
+
 #endif

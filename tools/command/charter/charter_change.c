@@ -19,7 +19,6 @@
 #include "node/home/keyfile.h"
 #include "node/home/nodekey.h"
 #include "tools/command/charter/charter_display.h"
-#include "tools/command/charter/charter_edition.h"
 #include "tools/command/charter/charter_profile.h"
 #include "tools/command/charter/charter_request.h"
 #include "tools/command/seats.h"
@@ -34,7 +33,6 @@ struct reading {
 	struct catalog_change *change;
 	struct catalog_buffer *changes;
 	size_t count;
-	unsigned edition;    /* after the amendment */
 	uint32_t next_index; /* of who is admitted next */
 	struct catalog_profile profile;
 	bool is_profile_new;
@@ -438,17 +436,16 @@ static int read_threshold(struct reading *reading)
 static int read_edition(struct reading *reading)
 {
 	const char *value = tools_call_option(reading->call, "edition");
-	int status;
+	unsigned current = catalog_charter_edition(reading->charter);
+	unsigned long edition;
+	int status = tools_call_number(reading->call, "edition", CATALOG_EDITION_FIRST,
+				       current > CATALOG_EDITION ? current : CATALOG_EDITION, current,
+				       &edition);
 
-	reading->edition = catalog_charter_edition(reading->charter);
-	if (value == NULL)
-		return 0;
-	status = tools_charter_edition_read(reading->call, reading->charter, reading->client,
-					    &reading->edition);
-	if (status != 0 || reading->edition == catalog_charter_edition(reading->charter))
+	if (status != 0 || edition <= current)
 		return status;
 	reading->change->verb = CATALOG_CHANGE_EDITION;
-	reading->change->as.edition = reading->edition;
+	reading->change->as.edition = (unsigned)edition;
 	return add(reading, "edition", value);
 }
 
@@ -509,7 +506,6 @@ static int check_owner(const struct reading *reading, const char *value)
 static int read_display(struct reading *reading, enum catalog_change_verb verb, const char *value)
 {
 	const char *option = catalog_change_word(verb);
-	char what[CATALOG_CHANGE_WORD_BYTES + 2];
 	int status;
 
 	reading->change->verb = verb;
@@ -517,10 +513,6 @@ static int read_display(struct reading *reading, enum catalog_change_verb verb, 
 			 ? read_rename(reading, value)
 			 : tools_charter_display_read(reading->call, reading->charter, value,
 						      reading->change);
-	(void)snprintf(what, sizeof what, "--%s", option); /* it fits */
-	if (status == 0 && reading->edition < CATALOG_EDITION_DISPLAY)
-		status = tools_charter_edition_require(reading->call, reading->charter,
-						       CATALOG_EDITION_DISPLAY, what);
 	if (status == 0 && verb == CATALOG_CHANGE_DELIST && strchr(value, '/') != NULL)
 		status = check_owner(reading, value);
 	return status != 0 ? status : add(reading, option, value);

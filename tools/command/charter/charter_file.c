@@ -5,7 +5,6 @@
 #include <stdlib.h>
 
 #include "catalog/base/map.h"
-#include "catalog/model/edition.h"
 #include "node/answer/control.h"
 #include "node/base64.h"
 #include "node/home/datadir.h"
@@ -130,13 +129,7 @@ int tools_charter_charter_file_submit(const struct tools_call *call, const char 
 		known++;
 	replaces = tools_call_option(call, "replace") != NULL &&
 		   known <= catalog_charter_number(charter) && known <= catalog_charter_number(own);
-	if (replaces && catalog_charter_edition(own) < CATALOG_EDITION_BALLOTS &&
-	    catalog_charter_edition(charter) < CATALOG_EDITION_BALLOTS)
-		status =
-			tools_call_fail(call, TOOLS_EXIT_REFUSED,
-					"--replace needs edition 4; in earlier editions, all nodes "
-					"use the amendment with the smaller hash");
-	else if (replaces)
+	if (replaces)
 		status = confirm_discard(call, own, known);
 	if (status == 0)
 		status = submit_from(call, charter, known,

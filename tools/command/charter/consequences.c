@@ -6,9 +6,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
-#include "catalog/model/edition.h"
 #include "node/base64.h"
-#include "node/motion/description.h"
 #include "tools/command/seats.h"
 #include "tools/command/output.h"
 
@@ -88,19 +86,13 @@ static struct catalog_value *list_shown_by(const struct catalog_value *members)
 
 	for (size_t i = 0; r == 0 && i < catalog_value_count(members); i++) {
 		const struct catalog_value *member = catalog_value_at(members, i, NULL);
-		bool is_expelled =
-			strcmp(catalog_value_get_text(member, "standing"), "expelled") == 0;
-		char version[TOOLS_OUTPUT_TEXT_BYTES];
 		struct catalog_value *one;
 
-		if (!node_description_may_ignore(is_expelled,
-						 catalog_value_get_count(member, "edition"),
-						 CATALOG_EDITION_DISPLAY))
+		if (strcmp(catalog_value_get_text(member, "standing"), "expelled") != 0)
 			continue;
-		tools_output_edition(member, version);
 		one = catalog_map_new();
 		catalog_map_text(&one, "member", catalog_value_get_text(member, "name"));
-		catalog_map_text(&one, "version", is_expelled ? "expelled" : version);
+		catalog_map_text(&one, "version", "expelled");
 		r = catalog_map_append(&one, list);
 	}
 	return list_or_null(list, r);
@@ -199,7 +191,6 @@ out:
 static void print_remaining(const struct tools_call *call, const struct catalog_value *remaining,
 			    const struct catalog_value *consequences)
 {
-	uint64_t edition = catalog_value_get_count(consequences, "edition");
 	bool may_differ = tools_call_option(call, "after") != NULL ||
 			  strcmp(catalog_value_get_text(consequences, "cut_off"), "latest") == 0;
 	const char *name = catalog_value_get_text(remaining, "member");
@@ -218,25 +209,7 @@ static void print_remaining(const struct tools_call *call, const struct catalog_
 				     text, count == 1 ? "" : "s", name);
 	if (count > 0 || may_differ)
 		tools_terminal_print(&call->out,
-				     "To hide its listings: fedcat charter propose %s--delist %s\n",
-				     edition < CATALOG_EDITION_DISPLAY ? "--edition 3 " : "", name);
-}
-
-static void print_shown_by(const struct tools_terminal *t, const struct catalog_value *members)
-{
-	if (catalog_value_count(members) == 0)
-		tools_terminal_print(t, "The nodes of all members support delisting.\n");
-	else
-		tools_terminal_print(t, "The nodes of these members may go on showing delisted "
-					"listings:\n");
-	for (size_t i = 0; i < catalog_value_count(members); i++) {
-		const struct catalog_value *member = catalog_value_at(members, i, NULL);
-
-		tools_terminal_print(t, "  %s (%s)\n", catalog_value_get_text(member, "member"),
-				     catalog_value_get_text(member, "version"));
-	}
-	tools_terminal_print(t, "The versions of mirrors are unknown. A mirror shows delisted "
-				"listings until it is upgraded.\n");
+				     "To hide its listings: fedcat charter propose --delist %s\n", name);
 }
 
 static void print_cut_off(const struct tools_terminal *t, const char *cut_off)
@@ -277,8 +250,10 @@ void tools_charter_consequences_print(const struct tools_call *call,
 	print_cut_off(&call->out, catalog_value_get_text(consequences, "cut_off"));
 	(void)tools_charter_consequences_warn(call, consequences);
 	list = catalog_value_get(consequences, "shown_by");
-	if (catalog_value_type(list) == CATALOG_VALUE_LIST)
-		print_shown_by(&call->out, list);
+	for (size_t i = 0; i < catalog_value_count(list); i++)
+		tools_terminal_say(&call->out,
+				   "%s is expelled, so its nodes may go on showing delisted listings.",
+				   catalog_value_get_text(catalog_value_at(list, i, NULL), "member"));
 	list = catalog_value_get(consequences, "not_found");
 	for (size_t i = 0; i < catalog_value_count(list); i++) {
 		const struct catalog_value *listing = catalog_value_at(list, i, NULL);

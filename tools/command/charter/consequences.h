@@ -11,8 +11,8 @@
  * the caller frees, is NULL unless it suspends, expels or delists, and otherwise a map:
  *
  *   remaining    [{member, listings}]: expelled members whose listings stay visible
- *   shown_by     [{member, version}]: members whose nodes may not apply a delisting; null if the
- *                amendment delists nothing
+ *   shown_by     [{member, version}]: expelled members, whose nodes will not get a delisting; null
+ *                if the amendment delists nothing
  *   not_found    [{member, id}]: delisted ids that have no current listing on this node
  *   edition      the federation's edition after the amendment
  *   cut_off      "latest" or "fixed"; only for a suspension or expulsion

@@ -13,7 +13,6 @@
 #include "catalog/vocabulary/reader_country.h"
 #include "node/base64.h"
 #include "node/home/datadir.h"
-#include "tools/command/charter/charter_edition.h"
 #include "tools/command/publish/via.h"
 #include "tools/command/signing.h"
 
@@ -218,7 +217,6 @@ static int make_request(const struct tools_call *call, struct catalog_value **re
 int tools_command_details_set(const struct tools_call *call)
 {
 	struct catalog_value *answer = NULL, *request = NULL;
-	struct catalog_charter *charter = NULL;
 	struct node_client *client = NULL;
 	struct tools_via *via = NULL;
 	int status = make_request(call, &request);
@@ -228,12 +226,6 @@ int tools_command_details_set(const struct tools_call *call)
 	if (status == 0 && via == NULL && tools_call_option(call, "interval") != NULL)
 		status = tools_call_fail(call, TOOLS_EXIT_USAGE,
 					 "--interval is only for a hosted member; add --via URL");
-	if (status == 0)
-		status = tools_call_charter(call, &charter);
-	if (status == 0)
-		status = tools_charter_edition_require(call, charter,
-						       catalog_entry_edition(CATALOG_ENTRY_MEMBER),
-						       "fedcat member set");
 	if (status == 0 && via != NULL)
 		tools_via_add_details(via, &request);
 	else if (status == 0)
@@ -258,6 +250,5 @@ int tools_command_details_set(const struct tools_call *call)
 	tools_via_free(via);
 	catalog_value_free(answer);
 	node_client_close(client);
-	catalog_charter_free(charter);
 	return status;
 }

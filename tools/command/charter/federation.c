@@ -34,7 +34,7 @@ struct founding {
 	struct catalog_key *council;
 	struct catalog_secret *council_secrets; /* who decides founds */
 	size_t council_count;
-	unsigned long threshold, edition;
+	unsigned long threshold;
 	bool has_spare;                    /* the last of the council is no member's */
 	struct tools_institutions invited; /* who asks to be admitted later */
 };
@@ -321,7 +321,7 @@ static int show_json(const struct tools_call *call, const struct catalog_charter
 	federation = catalog_value_new_map();
 	catalog_map_optional(&federation, "name", catalog_charter_name(charter));
 	catalog_map_optional(&federation, "id", id);
-	catalog_map_count(&federation, "edition", founding->edition);
+	catalog_map_count(&federation, "edition", CATALOG_EDITION);
 	answer = catalog_value_new_map();
 	catalog_map_value(&answer, "federation", federation);
 	catalog_map_optional(&answer, "dir", out);
@@ -401,10 +401,6 @@ static int show_text(const struct tools_call *call, const struct catalog_charter
 	tools_terminal_print(t, " created (federation %.16s)\n", id);
 	show_council(t, founding, out);
 	tools_seats_warn(call, charter);
-	tools_terminal_print(t, "Edition %lu. Nodes of fedcat 0.1.0 %s.\n", founding->edition,
-			     founding->edition > CATALOG_EDITION_FIRST
-				     ? "can join only a federation created with --edition 1"
-				     : "need this edition");
 	tools_terminal_print(t, "\n");
 	r = tools_table_new(columns, 4, &table);
 	for (size_t i = 0; i < count && r == 0; i++) {
@@ -447,8 +443,7 @@ static int found(const struct tools_call *call, const struct founding *founding,
 					 .member_count = founding->count,
 					 .council = founding->council,
 					 .council_count = founding->council_count,
-					 .threshold = (unsigned)founding->threshold,
-					 .edition = (unsigned)founding->edition};
+					 .threshold = (unsigned)founding->threshold};
 	struct catalog_charter *charter = NULL;
 	struct catalog_buffer bytes = {0};
 	char draft[NODE_DATADIR_PATH_BYTES], why[200] = "out of memory";
@@ -500,10 +495,7 @@ int tools_command_federation_create(const struct tools_call *call)
 		status = tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
 		goto out;
 	}
-	status = tools_call_number(call, "edition", CATALOG_EDITION_FIRST, CATALOG_EDITION,
-				   CATALOG_EDITION, &founding.edition);
-	if (status == 0)
-		status = choose_out(call, out);
+	status = choose_out(call, out);
 	if (status == 0)
 		status = read_members(call, &founding);
 	if (status == 0)

@@ -269,6 +269,7 @@ static int cancel(const struct tools_call *call, const char *dir, const char *ne
 
 static int rotate_member(const struct tools_call *call, const char *dir)
 {
+	struct catalog_charter *charter = NULL;
 	struct catalog_secret *secret = NULL;
 	char next[NODE_DATADIR_PATH_BYTES], mounted[NODE_DATADIR_PATH_BYTES];
 	bool is_mounted = node_mounted_path(dir, NODE_DATADIR_KEY, mounted);
@@ -279,6 +280,12 @@ static int rotate_member(const struct tools_call *call, const char *dir)
 		r = finish_last_rotation(dir, is_mounted ? mounted : NULL, &error);
 	if (r == 0 && tools_call_option(call, "cancel") != NULL)
 		return cancel(call, dir, next);
+	if (r == 0 && (r = node_datadir_charter(dir, &charter, &error)) == 0) {
+		status = tools_command_charter_check_edition(call, charter, (struct catalog_span){0});
+		catalog_charter_free(charter);
+		if (status != 0)
+			return status; /* before a new key exists */
+	}
 	if (r == 0 && node_keyfile_new(&secret) != 0)
 		r = node_error_set(&error, -ENOMEM, "out of memory");
 	if (r == 0)

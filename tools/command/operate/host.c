@@ -130,7 +130,6 @@ static int print_added(const struct tools_call *call, const struct catalog_value
 {
 	const char *name = catalog_value_get_text(answer, "member");
 	const char *state = catalog_value_get_text(answer, "state");
-	unsigned edition = catalog_entry_edition(CATALOG_ENTRY_MEMBER);
 
 	tools_terminal_say(&call->out, "This node %s hosts %s.",
 			   catalog_value_get_bool(answer, "changed") ? "now" : "already", name);
@@ -141,12 +140,6 @@ static int print_added(const struct tools_call *call, const struct catalog_value
 	else if (strcmp(state, "suspended") == 0)
 		tools_terminal_say(&call->out, "It is suspended, and can publish once the council "
 					       "has readmitted it.");
-	if (catalog_value_get_count(answer, "edition") < edition)
-		tools_terminal_say(&call->out,
-				   "Until the federation adopts edition %u, pages cannot name the "
-				   "host, and show the member as out of contact between its "
-				   "updates. Publishing works.",
-				   edition);
 	return 0;
 }
 

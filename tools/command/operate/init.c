@@ -174,8 +174,7 @@ static void advise(const struct tools_terminal *t, const struct tools_charter_so
 				      "browser or with --via: two publishers can fork the log.");
 	if (own->is_known)
 		return;
-	if (member != NULL &&
-	    (member->node_count == 0 || catalog_charter_edition(source->charter) > 1))
+	if (member != NULL)
 		tools_terminal_say(t, "The node will fetch the member's log from other nodes and "
 				      "then authorise its own node key. 'fedcat status' shows when "
 				      "it can publish.");
@@ -183,11 +182,8 @@ static void advise(const struct tools_terminal *t, const struct tools_charter_so
 		tools_terminal_say(
 			t,
 			"Other nodes reject this node until a member authorises its node key with "
-			"'fedcat key delegate':\n  %s%s",
-			hex,
-			member != NULL ? "\nIf this will be the member's only node, copy node.key "
-					 "from the previous node, or see docs/reference/backup.md."
-				       : "");
+			"'fedcat key delegate':\n  %s",
+			hex);
 }
 
 static int show(const struct tools_call *call, const struct tools_charter_source *source,

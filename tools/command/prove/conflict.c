@@ -22,8 +22,6 @@ static void show(const struct tools_call *call, const struct catalog_charter *ch
 		 const struct catalog_conflict *conflict)
 {
 	const struct catalog_hash *ours = catalog_charter_hash(charter, conflict->number);
-	bool is_by_hash = catalog_conflict_is_by_hash(charter, conflict->amendments[0]) == 1 &&
-			  catalog_conflict_is_by_hash(charter, conflict->amendments[1]) == 1;
 	const struct tools_terminal *t = &call->out;
 
 	tools_terminal_text(t, TOOLS_TERMINAL_BAD, "Proven:");
@@ -36,8 +34,7 @@ static void show(const struct tools_call *call, const struct catalog_charter *ch
 		char hex[CATALOG_HASH_HEX_BYTES];
 
 		catalog_hash_to_hex(&conflict->hashes[i], hex);
-		tools_terminal_print(t, "  %s%s%s\n", hex,
-				     is_by_hash && i == 0 ? "  (takes precedence)" : "",
+		tools_terminal_print(t, "  %s%s\n", hex,
 				     ours != NULL && catalog_hash_equal(ours, &conflict->hashes[i])
 					     ? "  (in this charter)"
 					     : "");

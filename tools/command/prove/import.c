@@ -14,7 +14,6 @@
 
 #include "catalog/base/map.h"
 #include "catalog/ledger/council/motion.h"
-#include "catalog/model/edition.h"
 #include "catalog/ledger/chunk/bundle.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
@@ -617,7 +616,6 @@ static void apply_ballots(struct import *import, const char *dir)
 	int r = 0;
 
 	if (node_client_running(import->client) ||
-	    catalog_charter_edition(import->charter) < CATALOG_EDITION_BALLOTS ||
 	    node_client_call(import->client, tools_call_request("charter-carry"), NULL, NULL) != 0 ||
 	    node_client_call(import->client, tools_call_request("status"), &status, NULL) != 0)
 		return;

@@ -438,7 +438,6 @@ async function viewRoot(view, keys = [...view.keys()].sort(), bit = 0) {
  * @property {string[]} [erased] ids of erased listings that the cut-off has made current again
  * @property {{url: string}[]} peers
  * @property {number} log
- * @property {number} edition
  * @property {number} amendment the number of the charter's newest
  * @property {string} [other_title] the member's second name, for its first details
  * @property {string | null} host
@@ -546,7 +545,7 @@ function entriesFor({ type, body = "", eraseOlder, erase, reason }, state) {
 	const { map, raw } = unpack(bytes);
 	check(map && raw.length === bytes.length, "bad-change");
 	if (type === "put") return eraseOlder ? [[WITHDRAW, pack({ erase: true })], [PUT, bytes]] : [[PUT, bytes]];
-	check(MEMBER_IDS.has(type) && state.edition >= 3, "bad-change");
+	check(MEMBER_IDS.has(type), "bad-change");
 	const signed = type === "details" ? withHosting(bytes, state) : bytes;
 	// Nodes accept a larger body, but then ignore all its fields.
 	check(signed.length <= MEMBER_BYTES_MAX, "too-large", { id: MEMBER_IDS.get(type) });
@@ -602,7 +601,7 @@ async function makeEntries({ state, view, details }, changes, lineages, time) {
 	/** @param {number} kind @param {string} id */
 	const indexOf = async (kind, id) => view.get(await recordKey(kind, id))?.index ?? null;
 
-	const areOutdated = state.edition >= 3 && withHosting(details, state) !== details;
+	const areOutdated = withHosting(details, state) !== details;
 	const body = toBase64(state.size === 0 && state.other_title ? pack({ other_title: state.other_title }) : details);
 	if (areOutdated && !changes.some(({ type }) => type === "details"))
 		await add({ type: "details", prev: await indexOf(MEMBER, "details"), body });

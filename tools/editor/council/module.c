@@ -40,17 +40,16 @@
 
 static const struct form {
 	enum catalog_change_verb verb;
-	unsigned edition;
 	bool has_fields; /* otherwise, the choice of a member leads straight to the preview */
 	const char *title;
 } forms[] = {
-	{CATALOG_CHANGE_ADMIT, 1, true, NODE_WORDS("Admit new members")},
-	{CATALOG_CHANGE_RENAME, 3, true, NODE_WORDS("Rename a member")},
-	{CATALOG_CHANGE_ROTATE, 1, true, NODE_WORDS("Replace a member's key")},
-	{CATALOG_CHANGE_SUSPEND, 1, false, NODE_WORDS("Suspend a member")},
-	{CATALOG_CHANGE_READMIT, 1, false, NODE_WORDS("Readmit a suspended member")},
-	{CATALOG_CHANGE_DELIST, 3, true, NODE_WORDS("Delist datasets")},
-	{CATALOG_CHANGE_RELIST, 3, false, NODE_WORDS("Relist datasets")},
+	{CATALOG_CHANGE_ADMIT, true, NODE_WORDS("Admit new members")},
+	{CATALOG_CHANGE_RENAME, true, NODE_WORDS("Rename a member")},
+	{CATALOG_CHANGE_ROTATE, true, NODE_WORDS("Replace a member's key")},
+	{CATALOG_CHANGE_SUSPEND, false, NODE_WORDS("Suspend a member")},
+	{CATALOG_CHANGE_READMIT, false, NODE_WORDS("Readmit a suspended member")},
+	{CATALOG_CHANGE_DELIST, true, NODE_WORDS("Delist datasets")},
+	{CATALOG_CHANGE_RELIST, false, NODE_WORDS("Relist datasets")},
 };
 
 /* A posted field, or the query's, which prefills the form. */
@@ -301,9 +300,8 @@ static int show_verbs(struct editor_request *request)
 
 		node_view_text(view, "verb", catalog_change_word(forms[i].verb));
 		node_page_label(&request->page, view, "title", forms[i].title);
-		node_view_flag(view, "available",
-			       forms[i].edition <= catalog_charter_edition(request->charter));
 	}
+	node_view_flag(request->view, "available", catalog_motion_is_enabled(request->charter));
 	return editor_response_page(request, "council-propose", NODE_WORDS("New motion"));
 }
 
@@ -320,8 +318,7 @@ static int propose_show(struct editor_request *request)
 	while (form < forms + COUNT(forms) &&
 	       strcmp(catalog_change_word(form->verb), field(request, "verb")) != 0)
 		form++;
-	if (form == forms + COUNT(forms) ||
-	    form->edition > catalog_charter_edition(request->charter))
+	if (form == forms + COUNT(forms) || !catalog_motion_is_enabled(request->charter))
 		return show_verbs(request);
 	if ((member != NULL || form->verb == CATALOG_CHANGE_ADMIT) &&
 	    (request->is_post || !form->has_fields)) {
@@ -583,9 +580,6 @@ static int show_motion(struct editor_request *request)
 	add_seats(request, view, catalog_value_get(council, "seats"), motion);
 	node_view_text(view, "action", action->name);
 	node_view_text(view, "typed_note", editor_request_field(request, "note"));
-	node_view_flag(view, "may_object",
-		       catalog_charter_edition(request->charter) >=
-			       catalog_entry_edition(CATALOG_ENTRY_REMARK));
 	if (catalog_value_get_count(motion, "more") == 0)
 		editor_officer_add_passkey(request, action->name, request->segment, action->label);
 	/* The adoption normally follows within seconds.  A reload must not interrupt a form. */

@@ -60,8 +60,6 @@ void editor_checklist_add(struct editor_request *request, bool has_dataset)
 	bool has_contact, has_description, has_place;
 
 	if (member == NULL || request->has_moved ||
-	    catalog_charter_edition(request->charter) <
-		    catalog_entry_edition(CATALOG_ENTRY_MEMBER) ||
 	    editor_request_ask(request, catalog_map_of("op", catalog_value_new_string("member")),
 			       &answer) != 0)
 		return;

@@ -4,8 +4,7 @@
 
 #include "tools/editor/http/request.h"
 
-/* Add "checklist" while a step of the first day is open.  Before edition 3 there are no member
- * details, and so no checklist. */
+/* Add "checklist" while a step of the first day is open. */
 void editor_checklist_add(struct editor_request *request, bool has_dataset);
 
 /* The handler of POST /start/no-place, which ends the question about the default place. */

@@ -184,8 +184,6 @@ static void ask_for_name(struct editor_request *request)
 	struct catalog_value *answer = NULL;
 
 	if (member != NULL && tools_translate_language_letters(member->title, "en", NULL) == 0 &&
-	    catalog_charter_edition(request->charter) >=
-		    catalog_entry_edition(CATALOG_ENTRY_MEMBER) &&
 	    editor_request_ask(request, tools_call_request("member"), &answer) == 0 &&
 	    catalog_value_get_text(catalog_value_get(answer, "details"), "other_title")[0] == '\0')
 		node_view_text(request->view, "needs_name", member->title);

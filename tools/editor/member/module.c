@@ -178,12 +178,6 @@ static void add_inbox(struct editor_request *request, struct node_view *errors,
 		       strlen(running) != len || strncmp(running, input->old, len) != 0);
 }
 
-static bool has_details(const struct editor_request *request)
-{
-	return catalog_charter_edition(request->charter) >=
-	       catalog_entry_edition(CATALOG_ENTRY_MEMBER);
-}
-
 static int show_form(struct editor_request *request, const struct form *form)
 {
 	struct node_view *root = request->view, *errors = node_view_list(root, "errors");
@@ -196,7 +190,6 @@ static int show_form(struct editor_request *request, const struct form *form)
 		return -ENOMEM;
 	node_view_flag(root, "applications", form->applications);
 	node_view_flag(root, "old_applications", form->old_applications);
-	node_view_flag(root, "unavailable", !has_details(request));
 	if (request->editor->hosted[0] != '\0')
 		add_intervals(node_view_map(root, "interval"), form);
 	for (enum field i = 0; i < FIELDS; i++) {
@@ -452,8 +445,6 @@ static int publish(struct editor_request *request, const struct catalog_value *c
 		(void)snprintf(keys + len, sizeof keys - len, "%s%s", i > 0 ? ", " : "",
 			       key); /* all keys fit */
 	}
-	if (request->editor->hosted[0] != '\0' && !has_details(request))
-		return node_error_set(&request->error, -EPERM, "member details need edition 3");
 	r = editor_custody_read(request->editor, hosted, NULL, &custody, &request->error);
 	if (r == 0)
 		r = editor_gate_record_first(request, "member-details", keys);

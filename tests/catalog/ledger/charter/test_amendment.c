@@ -12,7 +12,7 @@ static struct council c;
 static int set_up(void **state)
 {
 	(void)state;
-	council_open(&c, 3, 2);
+	council_found(&c, 1, 3, 2);
 	return 0;
 }
 
@@ -621,7 +621,7 @@ static void test_random_histories_come_to_what_they_say(void **state)
 		print_message("seed %llu\n", (unsigned long long)run);
 		seed = run * 0x9e3779b97f4a7c15u;
 		council_close(&c);
-		council_open(&c, 3, 2);
+		council_found(&c, 1, 3, 2);
 		one_history();
 	}
 }
@@ -637,7 +637,7 @@ static void test_random_flips_in_random_histories_are_refused(void **state)
 		print_message("seed %llu\n", (unsigned long long)run);
 		seed = run * 0x9e3779b97f4a7c15u;
 		council_close(&c);
-		council_open(&c, 3, 2);
+		council_found(&c, 1, 3, 2);
 		one_history();
 		all = catalog_charter_bytes(c.charter);
 		assert_int_equal(catalog_buffer_append(&bytes, all.bytes, all.len), 0);

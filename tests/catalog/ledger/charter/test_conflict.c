@@ -54,7 +54,7 @@ static void restart(void)
 static int set_up(void **state)
 {
 	(void)state;
-	council_open(&c, 3, 2);
+	council_found(&c, 3, 3, 2); /* the rules are the same before edition 4 */
 	open_store();
 	return 0;
 }
@@ -151,6 +151,12 @@ static int take(size_t which)
 {
 	return catalog_charter_store_take(store, charter, catalog_buffer_span(&amendments[which]),
 					  c.why);
+}
+
+static int replace(size_t which)
+{
+	return catalog_charter_store_replace(store, charter, catalog_buffer_span(&amendments[which]),
+					     c.why);
 }
 
 static size_t conflicts(void)
@@ -250,57 +256,6 @@ static void test_what_is_no_proof_is_refused(void **state)
 	catalog_buffer_close(&changed);
 }
 
-/* Deliver all in an order until nothing changes any more, as peers do that come again. */
-static void deliver_all(const size_t order[AMENDMENTS], bool is_restarted)
-{
-	for (size_t turn = 0; turn < AMENDMENTS; turn++) {
-		for (size_t i = 0; i < AMENDMENTS; i++) {
-			int r = take(order[i]);
-
-			assert_true(r == 0 || r == -ENOTUNIQ || r == -EAGAIN || r == -EPROTO);
-			if (is_restarted)
-				restart();
-		}
-	}
-}
-
-static void permute(size_t order[AMENDMENTS], size_t fixed, size_t *ret_count)
-{
-	if (fixed < AMENDMENTS) {
-		for (size_t i = fixed; i < AMENDMENTS; i++) {
-			size_t was = order[fixed];
-
-			order[fixed] = order[i];
-			order[i] = was;
-			permute(order, fixed + 1, ret_count);
-			order[i] = order[fixed];
-			order[fixed] = was;
-		}
-		return;
-	}
-	close_store();
-	open_store();
-	deliver_all(order, *ret_count % 10 == 0);
-	assert_true(catalog_hash_equal(catalog_charter_head(charter), &head));
-	assert_int_equal(catalog_charter_number(charter), 3);
-	assert_int_equal(catalog_charter_member_count(charter), 5);
-	assert_int_equal(conflicts(), 1);
-	restart();
-	assert_true(catalog_hash_equal(catalog_charter_head(charter), &head));
-	assert_int_equal(conflicts(), 1);
-	++*ret_count;
-}
-
-static void test_in_every_order_all_end_with_the_smaller_hash(void **state)
-{
-	size_t order[AMENDMENTS] = {0, 1, 2, 3, 4}, count = 0;
-
-	(void)state;
-	write_courses();
-	permute(order, 0, &count);
-	assert_int_equal(count, 120);
-}
-
 static void test_a_course_that_comes_whole_is_taken_whole(void **state)
 {
 	static const size_t low[] = {LOW, AFTER_LOW, AFTER_AFTER_LOW}, high[] = {HIGH, AFTER_HIGH};
@@ -316,8 +271,7 @@ static void test_a_course_that_comes_whole_is_taken_whole(void **state)
 		assert_int_equal(catalog_buffer_append(&highs, amendments[high[i]].bytes,
 						       amendments[high[i]].len),
 				 0);
-	assert_int_equal(
-		catalog_charter_store_take(store, charter, catalog_buffer_span(&highs), c.why), 0);
+	assert_int_equal(take(HIGH), 0);
 	assert_int_equal(
 		catalog_charter_store_take(store, charter, catalog_buffer_span(&lows), c.why),
 		-ENOTUNIQ);
@@ -333,21 +287,20 @@ static void test_a_course_that_comes_whole_is_taken_whole(void **state)
 /* A peer that took us to be on its course sends what comes next, and only then what it goes by. */
 static void test_what_follows_another_does_not_hide_what_is_behind_it(void **state)
 {
-	static const size_t order[] = {AFTER_LOW, LOW};
+	static const size_t order[] = {AFTER_LOW, LOW, AFTER_LOW};
 	struct catalog_buffer both = {0};
 
 	(void)state;
 	write_courses();
 	assert_int_equal(take(HIGH), 0);
-	for (size_t i = 0; i < 2; i++)
+	for (size_t i = 0; i < 3; i++)
 		assert_int_equal(catalog_buffer_append(&both, amendments[order[i]].bytes,
 						       amendments[order[i]].len),
 				 0);
 	assert_int_equal(
 		catalog_charter_store_take(store, charter, catalog_buffer_span(&both), c.why),
 		-ENOTUNIQ);
-	assert_int_equal(catalog_charter_number(charter), 1);
-	assert_int_equal(take(AFTER_LOW), 0);
+	assert_int_equal(catalog_charter_number(charter), 2);
 	assert_int_equal(take(AFTER_AFTER_LOW), 0);
 	assert_true(catalog_hash_equal(catalog_charter_head(charter), &head));
 	catalog_buffer_close(&both);
@@ -365,7 +318,7 @@ static void test_a_charter_file_of_the_other_course_is_no_obstacle(void **state)
 	assert_int_equal(take(AFTER_HIGH), 0);
 	catalog_charter_free(file);
 	assert_int_equal(catalog_charter_as_of(charter, 2, &file), 0);
-	assert_int_equal(take(LOW), -ENOTUNIQ);
+	assert_int_equal(replace(LOW), 0);
 	assert_int_equal(take(AFTER_LOW), 0);
 	assert_int_equal(take(AFTER_AFTER_LOW), 0);
 	assert_int_equal(catalog_charter_store_open(store, file, c.why), 0);
@@ -445,7 +398,7 @@ static void test_who_changes_course_forgets_what_the_other_decided(void **state)
 	publish(charter, 2, 31, 4);
 	assert_true(status_of(0).size > line.size);
 	assert_int_equal(status_of(2).live, 4);
-	assert_int_equal(take(LOW), -ENOTUNIQ);
+	assert_int_equal(replace(LOW), 0);
 	assert_int_equal(take(AFTER_LOW), 0);
 	assert_int_equal(take(AFTER_AFTER_LOW), 0);
 	for (size_t i = 0; i < 2; i++, restart()) {
@@ -475,8 +428,6 @@ static void test_a_superseded_rename_keeps_the_members_log(void **state)
 	write_courses();
 	step_back();
 	follow(&amendments[HIGH]);
-	c.change = (struct catalog_change){.verb = CATALOG_CHANGE_EDITION, .as.edition = 3};
-	council_add(&c);
 	c.change = (struct catalog_change){.verb = CATALOG_CHANGE_RENAME,
 					   .as.rename = {0, "Ministry", "UG"}};
 	council_add(&c);
@@ -485,7 +436,7 @@ static void test_a_superseded_rename_keeps_the_members_log(void **state)
 	assert_int_equal(take(HIGH), 0);
 	assert_int_equal(take(AFTER_HIGH), 0);
 	assert_string_equal(catalog_charter_member(charter, 0)->country, "UG");
-	assert_int_equal(take(LOW), -ENOTUNIQ);
+	assert_int_equal(replace(LOW), 0);
 	assert_string_equal(catalog_charter_member(charter, 0)->country, "KE");
 	assert_int_equal(status_of(0).live, 3);
 }
@@ -570,7 +521,7 @@ static void test_so_many_proofs_are_kept_and_all_are_judged(void **state)
 
 	(void)state;
 	for (unsigned i = 0; i < numbers; i++) {
-		struct catalog_hash less;
+		struct catalog_hash first;
 
 		for (size_t which = LOW; which <= HIGH; which++) {
 			c.nonce++;
@@ -579,16 +530,16 @@ static void test_so_many_proofs_are_kept_and_all_are_judged(void **state)
 			council_write(&c, 3);
 			keep(which);
 		}
-		less = hash_of(&amendments[compare(LOW, HIGH) < 0 ? LOW : HIGH]);
+		first = hash_of(&amendments[LOW]);
 		assert_int_equal(take(LOW), 0);
 		assert_int_equal(take(HIGH), -ENOTUNIQ);
-		assert_true(catalog_hash_equal(catalog_charter_head(charter), &less));
-		follow(&amendments[compare(LOW, HIGH) < 0 ? LOW : HIGH]);
+		assert_true(catalog_hash_equal(catalog_charter_head(charter), &first));
+		follow(&amendments[LOW]);
 	}
 	assert_int_equal(conflicts(), CATALOG_CHARTER_CONFLICTS_MAX);
 }
 
-/* --- edition 4 -------------------------------------------------------------------------------- */
+/* --- rivals ----------------------------------------------------------------------------------- */
 
 static void add_edition(void)
 {
@@ -669,7 +620,7 @@ static void test_only_the_operator_discards_an_amendment_with_a_successor(void *
 static void test_a_rival_needs_its_successor(void **state)
 {
 	(void)state;
-	for (unsigned upgrades = 1; upgrades <= (1U << LOW | 1U << HIGH); upgrades++) {
+	for (unsigned upgrades = 0; upgrades <= (1U << LOW | 1U << HIGH); upgrades++) {
 		close_store();
 		open_store();
 		write_rivals(upgrades);
@@ -702,23 +653,6 @@ static void test_the_successor_needs_our_councils_threshold(void **state)
 	}
 }
 
-/* This is the state of an upgraded node that followed a late rival with a smaller hash. */
-static void test_a_branch_can_reach_edition_4_later(void **state)
-{
-	(void)state;
-	write_rivals(0);
-	step_back();
-	follow(&amendments[HIGH]);
-	follow(&amendments[AFTER_HIGH]);
-	add_edition();
-	extend(AMENDMENTS - 1, 3);
-	assert_int_equal(take(LOW), 0);
-	deliver(HIGH, AFTER_HIGH, LOW);
-	assert_newest(LOW);
-	deliver(HIGH, AFTER_HIGH, AMENDMENTS - 1);
-	assert_newest(AMENDMENTS - 1);
-}
-
 #define A_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 TEST_MAIN("catalog/conflict", A_TEST(test_two_amendments_of_one_number_are_a_proof),
@@ -726,8 +660,6 @@ TEST_MAIN("catalog/conflict", A_TEST(test_two_amendments_of_one_number_are_a_pro
 	  A_TEST(test_only_the_operator_discards_an_amendment_with_a_successor),
 	  A_TEST(test_a_rival_needs_its_successor),
 	  A_TEST(test_the_successor_needs_our_councils_threshold),
-	  A_TEST(test_a_branch_can_reach_edition_4_later),
-	  A_TEST(test_in_every_order_all_end_with_the_smaller_hash),
 	  A_TEST(test_a_course_that_comes_whole_is_taken_whole),
 	  A_TEST(test_what_follows_another_does_not_hide_what_is_behind_it),
 	  A_TEST(test_a_charter_file_of_the_other_course_is_no_obstacle),

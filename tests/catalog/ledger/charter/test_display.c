@@ -14,7 +14,7 @@ static struct council c;
 static int set_up(void **state)
 {
 	(void)state;
-	council_open(&c, 1, 1);
+	council_found(&c, 1, 1, 1);
 	return 0;
 }
 

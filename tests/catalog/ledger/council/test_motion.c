@@ -15,6 +15,7 @@
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/council/motion.h"
 #include "catalog/ledger/council/poll.h"
+#include "catalog/ledger/council/seat.h"
 #include "catalog/ledger/publish/publisher.h"
 
 #define MEMBERS 4 /* the first three are the council; two of them must sign */
@@ -31,7 +32,7 @@ struct fixture {
 	uint8_t salt[CATALOG_ENTRY_SALT_BYTES];
 };
 
-static int set_up(void **state)
+static int found(void **state, unsigned edition)
 {
 	static const char *const names[MEMBERS] = {"one", "two", "three", "four"};
 	struct fixture *f = calloc(1, sizeof *f);
@@ -42,7 +43,8 @@ static int set_up(void **state)
 					    .member_count = MEMBERS,
 					    .council = council,
 					    .council_count = 3,
-					    .threshold = 2};
+					    .threshold = 2,
+					    .edition = edition};
 	struct catalog_buffer amendment = {0};
 	char why[CATALOG_CHANGE_WHY_BYTES];
 
@@ -66,6 +68,16 @@ static int set_up(void **state)
 	free(members);
 	f->store = scratch_store(f->dir, 1);
 	return catalog_charter_store_open(f->store, f->charter, why);
+}
+
+static int set_up(void **state)
+{
+	return found(state, 0);
+}
+
+static int set_up_edition_3(void **state)
+{
+	return found(state, 3);
 }
 
 static int tear_down(void **state)
@@ -161,11 +173,28 @@ static void vote(struct fixture *f, uint32_t member)
 	vote_as(f, member, member, 0);
 }
 
+/* Let the seats write their ballots, and return the number of adopted amendments. */
 static unsigned assemble(struct fixture *f, int64_t now_s)
 {
 	unsigned taken = 99;
 
-	assert_int_equal(catalog_poll_adopt(f->store, f->charter, now_s, &taken), 0);
+	for (uint32_t turn = 0; turn < 3 * 4; turn++) {
+		struct catalog_seat seat = {.charter = f->charter,
+					    .member = turn % 3,
+					    .secret = &f->secrets[turn % 3],
+					    .now_s = now_s};
+		struct catalog_seat_batch batch = {0};
+		struct catalog_txn *txn;
+
+		assert_int_equal(catalog_store_begin(f->store, &txn), 0);
+		assert_int_equal(catalog_seat_next(txn, &seat, &batch), 0);
+		catalog_store_end(txn);
+		for (size_t i = 0; i < batch.count; i++)
+			(void)append(f, seat.member, batch.entries[i].kind, batch.entries[i].id,
+				     catalog_buffer_span(&batch.entries[i].body));
+		catalog_seat_close(&batch);
+	}
+	assert_int_equal(catalog_poll_adopt(f->store, f->charter, &taken), 0);
 	return taken;
 }
 
@@ -226,6 +255,18 @@ static void test_of_two_motions_of_one_number_the_other_is_overtaken(void **stat
 	assert_int_equal(assemble(f, NOW), 1);
 	assert_string_equal(catalog_charter_name(f->charter), "Second");
 	assert_int_equal(states_of(f, NOW).counts[CATALOG_MOTION_ADOPTED], 1);
+	assert_int_equal(states_of(f, NOW).counts[CATALOG_MOTION_OVERTAKEN], 1);
+}
+
+static void test_votes_decide_nothing_before_edition_4(void **state)
+{
+	struct fixture *f = *state;
+
+	rename_to(f, "Other");
+	propose(f, 0, LATER);
+	vote(f, 0);
+	vote(f, 1);
+	assert_int_equal(assemble(f, NOW), 0);
 	assert_int_equal(states_of(f, NOW).counts[CATALOG_MOTION_OVERTAKEN], 1);
 }
 
@@ -410,6 +451,8 @@ static void test_bodies_are_read_whole_or_not_at_all(void **state)
 
 TEST_MAIN("catalog/motion", MOTION_TEST(test_enough_votes_amend_the_charter),
 	  MOTION_TEST(test_of_two_motions_of_one_number_the_other_is_overtaken),
+	  cmocka_unit_test_setup_teardown(test_votes_decide_nothing_before_edition_4,
+					  set_up_edition_3, tear_down),
 	  MOTION_TEST(test_what_has_expired_is_not_assembled),
 	  MOTION_TEST(test_votes_that_do_not_count),
 	  MOTION_TEST(test_a_motion_of_a_stranger_to_the_council_is_not_heeded),

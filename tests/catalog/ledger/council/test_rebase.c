@@ -89,7 +89,7 @@ static int tear_down(void **state)
  * (suspend), xN (expel), cN (a council of members 0 and N), kN (the council as it is, with member
  * N's rotated key in the place of its old one), dN (delist), lN (relist), nN (rename);
  * several one after the other.  RN and KN are like rN and kN, with the other seat's rotated key.
- * AN admits a member with the last index.  EN enables edition N. */
+ * AN admits a member with the last index. */
 static void change_by(struct fixture *f, const char *word)
 {
 	uint8_t n = word[0] == 'p' || word[0] == 'e' ? 0 : (uint8_t)(word[1] - '0');
@@ -106,11 +106,7 @@ static void change_by(struct fixture *f, const char *word)
 		break;
 	case 'e':
 		change->verb = CATALOG_CHANGE_EDITION;
-		change->as.edition = 2;
-		break;
-	case 'E':
-		change->verb = CATALOG_CHANGE_EDITION;
-		change->as.edition = n;
+		change->as.edition = 5;
 		break;
 	case 'a':
 		change->verb = CATALOG_CHANGE_ADMIT;
@@ -217,7 +213,7 @@ static void test_a_motion_goes_on_unless_it_contradicts_what_is_in_force(void **
 	} cases[] = {
 		{"x3", "r2", 0},       {"x3", "r1c9", 0},
 		{"x3", "p", 0},        {"x3", "a1", 0},
-		{"x3", "e", 0},        {"p", "r2", 0},
+		{"x3", "e", -ESTALE},  {"p", "r2", 0},
 		{"r2", "r3", 0},       {"r2", "c3", 0},
 		{"c3", "r2", 0},       {"a1", "a2", 0},
 		{"a1a2", "a3", 0},     {"x3", "r3", -ESTALE},
@@ -365,14 +361,6 @@ static int carry_new_council(struct fixture *f, const char *rotation,
 	return r;
 }
 
-static void enable_ballots(struct fixture *f)
-{
-	struct catalog_buffer body = body_of(f, "E4");
-
-	adopt(f, &body);
-	catalog_buffer_close(&body);
-}
-
 static void test_a_new_council_follows_the_rotation_of_a_seat(void **state)
 {
 	struct fixture *f = *state;
@@ -380,7 +368,6 @@ static void test_a_new_council_follows_the_rotation_of_a_seat(void **state)
 	struct catalog_buffer found = {0};
 	struct catalog_amendment amendment;
 
-	enable_ballots(f);
 	assert_int_equal(carry_new_council(f, "r1k1", &found), 0);
 	assert_int_equal(catalog_amendment_decode_body(catalog_buffer_span(&found), &amendment), 0);
 	assert_int_equal(catalog_amendment_next(&amendment.changes, &f->change, NULL), 0);
@@ -390,14 +377,7 @@ static void test_a_new_council_follows_the_rotation_of_a_seat(void **state)
 
 static void test_a_new_council_does_not_follow_an_incoming_member(void **state)
 {
-	enable_ballots(*state);
 	assert_int_equal(carry_new_council(*state, "r1k1r3", &(struct catalog_buffer){0}), -ESTALE);
-}
-
-/* Nodes on 0.5.0 would repeat their votes for another motion, which could create a rival. */
-static void test_a_new_council_follows_no_rotation_without_ballots(void **state)
-{
-	assert_int_equal(carry_new_council(*state, "r1k1", &(struct catalog_buffer){0}), -ESTALE);
 }
 
 #define CARRY_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
@@ -407,6 +387,5 @@ TEST_MAIN("catalog/carry", CARRY_TEST(test_a_motion_goes_on_unless_it_contradict
 	  CARRY_TEST(test_a_motion_may_give_a_seat_the_key_that_another_has_taken),
 	  CARRY_TEST(test_a_new_council_follows_the_rotation_of_a_seat),
 	  CARRY_TEST(test_a_new_council_does_not_follow_an_incoming_member),
-	  CARRY_TEST(test_a_new_council_follows_no_rotation_without_ballots),
 	  CARRY_TEST(test_an_admission_is_not_renumbered_beyond_the_last_index),
 	  CARRY_TEST(test_a_motion_that_followed_another_amendment_is_overtaken))

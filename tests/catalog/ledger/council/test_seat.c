@@ -202,7 +202,7 @@ static unsigned adopt(void)
 {
 	unsigned count;
 
-	OK(catalog_poll_adopt(f.store, f.charter, NOW, &count));
+	OK(catalog_poll_adopt(f.store, f.charter, &count));
 	return count;
 }
 

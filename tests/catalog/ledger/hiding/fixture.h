@@ -1,4 +1,4 @@
-/* tests/catalog/ledger/hiding/fixture.h - a store with two members, in a federation of edition 3.
+/* tests/catalog/ledger/hiding/fixture.h - a store with two members.
  */
 #ifndef TESTS_CATALOG_LEDGER_HIDING_FIXTURE_H
 #define TESTS_CATALOG_LEDGER_HIDING_FIXTURE_H
@@ -73,10 +73,6 @@ static inline int fixture_set_up(void **state)
 	scratch_make(f->dir);
 	council_open(&f->council, 1, 1);
 	fixture_reopen(f);
-	f->council.change.verb = CATALOG_CHANGE_EDITION;
-	f->council.change.as.edition = 3;
-	council_add(&f->council);
-	fixture_amend(f);
 	*state = f;
 	return 0;
 }

@@ -153,24 +153,6 @@ static void test_a_roll_back_does_not_lose_a_change(void **state)
 	assert_string_equal(arrivals(f, NULL), "0a");
 }
 
-/* Sign the council's changes as a rival of the amendment with the given hash, and make it win. */
-static void write_winner(struct council *c, const struct catalog_hash *rival)
-{
-	size_t len = c->changes.len, count = c->change_count;
-	struct catalog_amendment *amendment = malloc(sizeof *amendment);
-
-	assert_non_null(amendment);
-	do {
-		c->changes.len = len;
-		c->change_count = count;
-		c->nonce++;
-		council_write(c, 1);
-		assert_int_equal(
-			catalog_amendment_decode(catalog_buffer_span(&c->amendment), amendment), 0);
-	} while (memcmp(&amendment->hash, rival, sizeof *rival) >= 0);
-	free(amendment);
-}
-
 /* Unlike FIXTURE_PUT, this signs a checkpoint, which an entry needs to survive a change of branch.
  */
 static void publish(struct fixture *f, uint32_t log, const char *id)
@@ -218,12 +200,12 @@ static void test_rules_follow_the_member_when_an_amendment_loses(void **state)
 		c->change.as.admit.index = index;
 		council_add(c);
 	}
-	write_winner(c, catalog_charter_head(stored));
+	council_write(c, 1);
 	c->charter = stored;
 	catalog_charter_free(before);
-	assert_int_equal(catalog_charter_store_take(f->store, c->charter,
-						    catalog_buffer_span(&c->amendment), c->why),
-			 -ENOTUNIQ);
+	assert_int_equal(catalog_charter_store_replace(f->store, c->charter,
+						       catalog_buffer_span(&c->amendment), c->why),
+			 0);
 	fixture_do(f, FIXTURE_PUT, 2, "b");
 	fixture_do(f, FIXTURE_PUT, 3, "b");
 	assert_string_equal(arrivals(f, NULL), "0a 2b 3b!");

@@ -8,7 +8,6 @@
 #include "catalog/ledger/charter/founding.h"
 #include "catalog/ledger/log/details.h"
 #include "catalog/ledger/publish/publisher.h"
-#include "catalog/model/edition.h"
 #include "catalog/search/index/entry.h"
 #include "catalog/search/query/index.h"
 #include "tests/scratch.h"
@@ -38,8 +37,7 @@ static int set_up(void **state)
 					    .member_count = MEMBERS,
 					    .council = &members[0].key,
 					    .council_count = 1,
-					    .threshold = 1,
-					    .edition = CATALOG_EDITION};
+					    .threshold = 1};
 	struct catalog_buffer amendment = {0};
 
 	(void)state;
