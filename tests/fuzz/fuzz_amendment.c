@@ -175,7 +175,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 
 	require(amendment != NULL && change != NULL);
 	(void)crypto_sign_seed_keypair(founder.key.bytes, secret.bytes, seed); /* always 0 */
-	charter = founder_charter("Test", &founder, 1, &secret);
+	/* The corpus is signed for this federation. */
+	charter = founder_edition(1, "Test", &founder, 1, &secret);
 	require(charter != NULL);
 	(void)catalog_amendment_decode(all, amendment); /* as it may be */
 	(void)catalog_amendment_decode_body(all, amendment);

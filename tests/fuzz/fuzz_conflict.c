@@ -86,7 +86,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		return 0;
 	require(sodium_init() >= 0);
 	(void)crypto_sign_seed_keypair(founder.key.bytes, secret.bytes, seed); /* always 0 */
-	charter = founder_charter("Fuzz", &founder, 1, &secret);
+	/* The corpus is signed for this federation. */
+	charter = founder_edition(1, "Fuzz", &founder, 1, &secret);
 	require(charter != NULL);
 	if (data[0] < 128) {
 		require(catalog_conflict_verify(charter, (struct catalog_span){data + 1, size - 1},

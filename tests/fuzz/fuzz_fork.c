@@ -22,7 +22,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 
 	require(sodium_init() >= 0);
 	crypto_sign_seed_keypair(founder.key.bytes, secret.bytes, seed);
-	charter = founder_charter("Fuzz", &founder, 1, &secret);
+	/* The corpus is signed for this federation. */
+	charter = founder_edition(1, "Fuzz", &founder, 1, &secret);
 	require(charter != NULL);
 	require(catalog_fork_verify(charter, (struct catalog_span){data, size}, &fork) != 0);
 	catalog_charter_free(charter);

@@ -22,7 +22,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		require(sodium_init() >= 0);
 		require(crypto_sign_seed_keypair(member.key.bytes, secret.bytes, node_key.bytes) ==
 			0);
-		charter = founder_charter("Test", &member, 1, &secret);
+		/* The corpus is signed for this federation. */
+		charter = founder_edition(1, "Test", &member, 1, &secret);
 		require(charter != NULL);
 	}
 	r = gossip_introduction_read(charter, (struct catalog_span){data, size}, &node_key,
