@@ -47,17 +47,12 @@ bool gossip_delivery_has_room(const struct gossip_delivery *delivery,
 	return is_settled(delivery, log) || delivery->stacked < GOSSIP_DELIVERY_STACKED_MAX;
 }
 
-bool gossip_delivery_add(struct gossip_delivery *delivery, struct gossip_delivery_log *log,
+void gossip_delivery_add(struct gossip_delivery *delivery, struct gossip_delivery_log *log,
 			 uint64_t size, uint64_t attested_s)
 {
-	if (log->size == size && log->attested_s == attested_s) {
-		if (delivery->repeats == GOSSIP_DELIVERY_REPEATS_MAX)
-			return false;
-		delivery->repeats++;
+	if (log->size == size && log->attested_s == attested_s)
 		delivery->wants_ping = true; /* the peer may drop it again */
-	}
 	delivery->stacked += !is_settled(delivery, log);
 	assert(delivery->stacked <= GOSSIP_DELIVERY_STACKED_MAX);
 	*log = (struct gossip_delivery_log){size, attested_s, delivery->ended + 1};
-	return true;
 }

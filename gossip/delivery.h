@@ -6,12 +6,8 @@
  * ends a *round* of announcements.  The round is *settled* GOSSIP_DELIVERY_VERIFY_MS after its
  * pong, and only then does a missing checkpoint count as dropped.
  *
- * Releases up to 0.6.0 ban a peer that exceeds either of these limits, so both are invariants:
- *
- * - A connection carries at most GOSSIP_DELIVERY_REPEATS_MAX repetitions.  A node that needs more
- *   closes it, because the next connection starts with a new count.
- * - The unsettled announcements are at most one for each log, and GOSSIP_DELIVERY_STACKED_MAX more.
- *   Further ones wait, but the first of a log never does, so a busy log delays no quiet one.
+ * The unsettled announcements are at most one for each log, and GOSSIP_DELIVERY_STACKED_MAX more.
+ * Further ones wait, but the first of a log never does, so a busy log delays no quiet one.
  */
 #ifndef GOSSIP_DELIVERY_H
 #define GOSSIP_DELIVERY_H
@@ -20,7 +16,6 @@
 #include <stdint.h>
 
 #define GOSSIP_DELIVERY_VERIFY_MS   10000
-#define GOSSIP_DELIVERY_REPEATS_MAX 64
 #define GOSSIP_DELIVERY_STACKED_MAX 128
 #define GOSSIP_DELIVERY_PING        3 /* the number in the ping that ends a round */
 
@@ -36,7 +31,6 @@ struct gossip_delivery {
 	uint64_t settles_ms;     /* of the ended round; 0 until its pong */
 	unsigned stacked;        /* unsettled announcements that followed another of their log */
 	unsigned stacked_ended;  /* those of the ended round */
-	unsigned repeats;
 	bool wants_ping;
 };
 
@@ -54,9 +48,8 @@ bool gossip_delivery_await(struct gossip_delivery *delivery, const struct gossip
 bool gossip_delivery_has_room(const struct gossip_delivery *delivery,
 			      const struct gossip_delivery_log *log);
 
-/* Record an announcement for which there is room.  Returns false, and records nothing, if it would
- * be one repetition too many. */
-bool gossip_delivery_add(struct gossip_delivery *delivery, struct gossip_delivery_log *log,
+/* Record an announcement for which there is room. */
+void gossip_delivery_add(struct gossip_delivery *delivery, struct gossip_delivery_log *log,
 			 uint64_t size, uint64_t attested_s);
 
 #endif

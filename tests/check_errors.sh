@@ -25,7 +25,6 @@ echo 'strstr(cell->text, "x") || strncmp(error->kind, "x", 1)' >"$dir/d.c"
 sed 's/ .*//' <<EOT | sort >"$dir/allowed"
 catalog/reader/rdf/raptor.c     messages of libxml2, which Raptor passes on without their codes
 catalog/reader/rdf/rdf.c        messages of the library Raptor
-tools/command/remote/search.c   responses of older nodes
 tools/translate/response.c      messages of translation services
 EOT
 (cd "$srcdir" && searches catalog node tools) | diff "$dir/allowed" - || {

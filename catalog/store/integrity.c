@@ -1,5 +1,4 @@
-/* The checksums are in the search index's table, because a version without them has another index
- * format.  After a downgrade it clears that table, so no outdated checksum remains. */
+/* The checksums are in the search index's table. */
 #include "catalog/store/integrity.h"
 
 #include <errno.h>

@@ -467,10 +467,7 @@ static int no_such_op(const struct catalog_value *request, struct node_error *er
 		return node_error_set(error, -EINVAL, "invalid request: expected a map");
 	if (name == NULL)
 		return node_error_set(error, -EINVAL, "invalid request: \"op\" is missing");
-	return node_error_set(
-		error, -EINVAL,
-		"unknown request \"%.*s\"; the running fedcatd may be older than this command",
-		OP_MAX, name);
+	return node_error_set(error, -EINVAL, "unknown request \"%.*s\"", OP_MAX, name);
 }
 
 /* Warn clients without a terminal, in the answer and in the log. */

@@ -53,7 +53,6 @@ int node_governing_line(const struct node_control_options *options,
 {
 	const char *name = catalog_value_text(catalog_value_get(request, "member"));
 	struct catalog_checkpoint checkpoint;
-	struct catalog_log_status status;
 	const struct catalog_member *member;
 	struct catalog_buffer note = {0};
 	struct catalog_value *fields;
@@ -69,9 +68,8 @@ int node_governing_line(const struct node_control_options *options,
 	if (r != 0)
 		return r;
 	r = read_line(options, txn, member->index, size_max, &note, &checkpoint);
-	if (r == 0 && (r = catalog_log_status(txn, member->index, &status)) == 0) {
+	if (r == 0) {
 		fields = catalog_map_new();
-		catalog_map_bool(&fields, "forked", status.health == CATALOG_LOG_FORKED);
 		catalog_map_count(&fields, "size", checkpoint.size);
 		add_time(&fields, txn, member->index, checkpoint.size);
 		catalog_map_hash(&fields, "root", &checkpoint.root);

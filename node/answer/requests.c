@@ -398,6 +398,7 @@ static const struct node_requests_row rows[] = {
 	{"reader", READ, NODE(node_body_check_reader), .allow = TENANT},
 	{"embedder", READ, NODE(node_embedding_check)},
 	{"config", LOOP, SESSION(LOOP), .allow = READER | GUEST},
+	{"hello", LOOP, SESSION(LOOP), .allow = READER | GUEST},
 	{"stop", LOOP, SESSION(LOOP)},
 	{"bundle-take", WRITE, NODE(node_bundle_take), .allow = SIGNER, .effects = IMPORTS,
 	 .parameters = {{"items", CATALOG_VALUE_LIST, NEEDED, 0},

@@ -375,7 +375,7 @@ static int add_hit(struct search *search, const struct catalog_hit *hit, struct 
 	/* The index has listings of members alone. */
 	r = member != NULL ? read_hit(search, hit, &key, &entry, &listing, &copies) : -EIO;
 	if (r == CATALOG_STORED_INVALID_ERROR)
-		return 0; /* release 0.7.0 indexed it, and the rebuild has not reached it yet */
+		return 0; /* another version indexed it, and the rebuild has not reached it yet */
 	if (r != 0)
 		return r;
 	fields = catalog_value_new_map_with_room(HIT_FIELDS, HIT_BYTES);

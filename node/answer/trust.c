@@ -124,9 +124,7 @@ size_t node_trust_count_with_node(const struct catalog_value *status)
 		if (strcmp(catalog_value_get_text(member, "standing"), "expelled") == 0 &&
 		    strcmp(catalog_value_get_text(member, "name"), own) != 0)
 			continue;
-		/* Older versions of fedcatd do not send the field. */
-		count += catalog_value_get(member, "has_node") == NULL ||
-			 catalog_value_get_bool(member, "has_node") ||
+		count += catalog_value_get_bool(member, "has_node") ||
 			 strcmp(catalog_value_get_text(member, "name"), own) == 0;
 	}
 	return count;

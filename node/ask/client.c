@@ -15,6 +15,7 @@
 #include <unistd.h>
 
 #include "catalog/base/count.h"
+#include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
 #include "catalog/model/id.h"
 #include "catalog/model/listing.h"
@@ -52,6 +53,7 @@ struct node_client {
 	struct node_session *session; /* or this one does; borrowed */
 	pid_t signer;                 /* 0: none */
 	bool is_signer_alone;         /* no fedcatd is behind it */
+	bool is_same_version;         /* fedcatd has confirmed that */
 	/* Publishing. */
 	struct gathered items, ids;
 	unsigned under_way; /* requests whose replies have not been read */
@@ -621,6 +623,26 @@ static int ask(struct node_client *client, const struct catalog_value *request,
 	return r;
 }
 
+/* Compare the versions before the first request.  The quick ones must work regardless, because they
+ * show the mismatch and stop fedcatd.  A signer is this program, and compares for itself. */
+static int check_version(struct node_client *client, const struct catalog_value *next,
+			 struct node_error *error)
+{
+	struct catalog_value *request, *answer = NULL;
+	int r;
+
+	if (client->is_same_version || client->channel == NULL || client->signer != 0 ||
+	    is_quick(next))
+		return 0;
+	request = catalog_map_of("op", catalog_value_new_string("hello"));
+	r = request != NULL ? ask(client, request, &answer, error) : no_memory(error);
+	r = node_reply_check_version(r, answer, error);
+	client->is_same_version = r == 0;
+	catalog_value_free(request);
+	catalog_value_free(answer);
+	return r;
+}
+
 /* Ask ourselves.  Who is there to read cannot read a search index that an earlier fedcat wrote: who
  * may write makes it anew. */
 static int ask_alone(struct node_client *client, const struct catalog_value *request,
@@ -660,6 +682,8 @@ int node_client_call(struct node_client *client, struct catalog_value *request,
 		client->alone = NULL;
 		r = find_way(client, NODE_STANDALONE_TAKE, ret_error);
 	}
+	if (r == 0)
+		r = check_version(client, request, ret_error);
 	if (r != 0) {
 		drop_gathered(client);
 	} else {

@@ -62,7 +62,8 @@ bool node_client_running(const struct node_client *client);
  * bad-request, -ENOENT not-found, -EBUSY busy, -EPERM refused, -ENOKEY no-key, -EKEYREJECTED,
  * -EAGAIN partial, -ESTALE stale, -EINPROGRESS unconfirmed, -E2BIG, -ENOSPC, -ETIMEDOUT timeout,
  * -ESHUTDOWN stopping, -EBADE conflict, -EIO failed), -ENOMEM, -EPIPE when fedcatd went away, or
- * -EPROTO when it does not speak this protocol.  ret_answer may be NULL. */
+ * -EPROTO when it has another version or does not speak this protocol.
+ * ret_answer may be NULL. */
 int node_client_call(struct node_client *client, struct catalog_value *request,
 		     struct catalog_value **ret_answer, struct node_error *ret_error);
 

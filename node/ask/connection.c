@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/log/log.h"
 #include "node/answer/requests.h"
@@ -421,11 +422,15 @@ static bool handle_here(struct request *request)
 		reply(connection);
 		return true;
 	}
-	if (node_waiting_is(request->it.value, "config")) {
-		struct catalog_value *settings = shared->settings(shared->arg);
+	if (node_waiting_is(request->it.value, "config") ||
+	    node_waiting_is(request->it.value, "hello")) {
+		struct catalog_value *answer =
+			node_waiting_is(request->it.value, "config")
+				? shared->settings(shared->arg)
+				: catalog_map_of("version", catalog_value_new_string(PACKAGE_VERSION));
 
-		r = settings != NULL ? 0 : node_error_set(&error, -ENOMEM, "out of memory");
-		node_request_answer(&request->it, r, settings, &error);
+		r = answer != NULL ? 0 : node_error_set(&error, -ENOMEM, "out of memory");
+		node_request_answer(&request->it, r, answer, &error);
 		reply(connection);
 		return true;
 	}

@@ -130,3 +130,15 @@ int node_reply_outcome(struct catalog_value *reply, struct catalog_value **ret_a
 			      "invalid response from fedcatd; check that fedcat and fedcatd are "
 			      "the same version");
 }
+
+int node_reply_check_version(int code, const struct catalog_value *answer,
+			     struct node_error *ret_error)
+{
+	if (code != 0 && code != -EINVAL && code != -EPERM) /* these refuse an unknown request */
+		return code;
+	if (strcmp(catalog_value_get_text(answer, "version"), PACKAGE_VERSION) == 0)
+		return 0;
+	return node_error_set(ret_error, -EPROTO,
+			      "the running fedcatd has another version than this program "
+			      "(" PACKAGE_VERSION "); restart fedcatd and its services");
+}

@@ -22,4 +22,10 @@ struct catalog_value *node_reply_make(int code, struct catalog_value *answer,
 int node_reply_outcome(struct catalog_value *reply, struct catalog_value **ret_answer,
 		       struct node_error *ret_error);
 
+/* The local protocol changes between versions, so a client first sends the request "hello", whose
+ * answer is {version}.  Check its outcome: code, and answer or NULL.  Returns 0, -EPROTO if fedcatd
+ * has another version, or code. */
+int node_reply_check_version(int code, const struct catalog_value *answer,
+			     struct node_error *ret_error);
+
 #endif

@@ -26,46 +26,37 @@ static const struct service {
 	const char *result; /* of a job, in a directory that its sandbox can write */
 	unsigned hours;     /* the default limit on the age of its last success */
 	const char *advice;
-	const char *legacy; /* up to version 0.4.0, each successful run wrote this file */
 } services[NODE_SERVICES] = {
 	{"backup", "backup", NULL, "backup.result", 2 * 24,
-	 "Check its schedule and log ('journalctl -u fedcat-backup'), and run 'fedcat backup'.",
-	 "last-backup"},
+	 "Check its schedule and log ('journalctl -u fedcat-backup'), and run 'fedcat backup'."},
 	{"editor", "editor", NODE_SERVICES_EDITOR_URL, NULL, 0,
-	 "Start it ('systemctl restart fedcat-editor') and check its log.", NULL},
+	 "Start it ('systemctl restart fedcat-editor') and check its log."},
 	{"inbox", "inbox", NULL, NULL, 0,
-	 "This member announces an inbox. Start the editor with inbox-listen and inbox-url.", NULL},
+	 "This member announces an inbox. Start the editor with inbox-listen and inbox-url."},
 	{"mail", "mail", NODE_SERVICES_MAIL, NULL, 0,
 	 "Check that the editor is running, and test its mail settings with 'fedcat doctor --mail "
-	 "ADDRESS'.",
-	 NULL},
+	 "ADDRESS'."},
 	{"harvester", "harvester", NULL, NULL, 0,
-	 "Start it ('systemctl restart fedcat-harvest') and check its log.", NULL},
+	 "Start it ('systemctl restart fedcat-harvest') and check its log."},
 	{"scanner", "scanner", NULL, "scan/scanner.result", 9 * 24,
-	 "Check its schedule and log ('journalctl -u fedcat-scan'), and run 'fedcat scan'.",
-	 "scan/last-success"},
+	 "Check its schedule and log ('journalctl -u fedcat-scan'), and run 'fedcat scan'."},
 	{"audit", "audit", NULL, "store/audit.result", 9 * 24,
-	 "Check its schedule and log ('journalctl -u fedcat-audit'), and run 'fedcat audit'.",
-	 NULL},
+	 "Check its schedule and log ('journalctl -u fedcat-audit'), and run 'fedcat audit'."},
 	{"links", "link check", NULL, "link-check/links.result", 9 * 24,
-	 "Check its schedule and log ('journalctl -u fedcat-links'), and run 'fedcat links'.",
-	 NULL},
+	 "Check its schedule and log ('journalctl -u fedcat-links'), and run 'fedcat links'."},
 	{"translation", "translation", NULL, "harvest/translation.result", 0,
-	 "Check the translation service and the log ('journalctl -u fedcat-harvest').", NULL},
+	 "Check the translation service and the log ('journalctl -u fedcat-harvest')."},
 	{"usage", "usage collection", NULL, "harvest/usage.result", 0,
-	 "Check the log ('journalctl -u fedcat-harvest'), and run 'fedcat harvest --usage'.", NULL},
+	 "Check the log ('journalctl -u fedcat-harvest'), and run 'fedcat harvest --usage'."},
 	{"url", "probe of the public URL", NULL, "harvest/url.result", 0,
 	 "Check the DNS name, the certificate and the reverse proxy, and run 'fedcat harvest "
-	 "--probe'.",
-	 NULL},
+	 "--probe'."},
 	{"embedder", "embedding model", NULL, "embedder.result", 0,
 	 "For an external service, check its log and the settings that start with embedder. "
-	 "Until it works, searches match words alone.",
-	 NULL},
+	 "Until it works, searches match words alone."},
 	{"offsite", "off-site backup", NULL, "offsite/upload.result", 1,
 	 "Check the repository and the log ('journalctl -u fedcat-offsite -u "
-	 "fedcat-offsite-copy').",
-	 NULL},
+	 "fedcat-offsite-copy')."},
 };
 
 static int open_in(const char *dir, const char *name)
@@ -288,8 +279,6 @@ void node_services_check(const char *dir, const char *inbox,
 		if (node_error_is(&result.failure, NODE_ERROR_STORE_DAMAGED) &&
 		    node_results_store(dir, NULL) == NODE_RESULTS_INTACT)
 			result.failure.text[0] = '\0';
-		if (result.success_s == 0)
-			result.success_s = modified_s(dir, service->legacy);
 		*state = (struct node_service_state){
 			.name = service->name,
 			.advice = service->advice,

@@ -167,14 +167,8 @@ def test_the_languages_can_be_turned_off() -> None:
     assert rows(get(link(english, "Include results in other languages"))) == rows(page)
 
 
-def test_a_cursor_of_the_api_continues_its_own_list() -> None:
-    """Pages of earlier releases had the same cursors."""
+def test_the_pages_of_translated_matches_have_each_once() -> None:
     api = "/api/v1/search?q=water+quality&lang=en&like=all"
-    whole = [hit["id"] for hit in json.loads(get(api + "&limit=100"))["hits"]]
-    for shown in 5, len(whole) - 5:
-        cursor = json.loads(get(f"{api}&limit={shown}"))["cursor"]
-        rest = [name for page in pages(f"/{SEARCH}&like=all&cursor={cursor}") for name in rows(page)]
-        assert sorted(rest) == sorted(whole[shown:]), shown
     only = [name for page in pages(QUERY + "&translate=only&limit=7") for name in rows(page)]
     assert len(only) == len(set(only)) == json.loads(get(api + "&translate=only"))["total"] > 0
 

@@ -69,13 +69,14 @@ static void a_conversation_can_always_be_decided(void **state)
 	assert_int_equal(count, EDITOR_INBOX_MESSAGES_MAX - 2);
 	assert_int_equal(append(*state, request.id, count, EDITOR_INBOX_ANSWERED, "a"), -EMLINK);
 	assert_int_equal(append(*state, request.id, count++, EDITOR_INBOX_GRANTED, message), 0);
-	assert_int_equal(append(*state, request.id, count++, EDITOR_INBOX_REFUSED, message), 0);
+	assert_int_equal(append(*state, request.id, count, EDITOR_INBOX_REFUSED, message), -EINVAL);
+	assert_int_equal(append(*state, request.id, count++, EDITOR_INBOX_ENDED, message), 0);
 	assert_int_equal(append(*state, request.id, count, EDITOR_INBOX_GRANTED, ""), -EMLINK);
 
 	assert_int_equal(editor_inbox_expire(*state, request.expires_s - 1, NULL), 0);
 	editor_inbox_close(&request);
 	assert_int_equal(editor_inbox_find(*state, "token", &request), 0);
-	assert_true(editor_inbox_is_ending(&request, editor_inbox_decision(&request)));
+	assert_int_equal(editor_inbox_decision(&request)->state, EDITOR_INBOX_ENDED);
 	assert_int_equal(editor_inbox_expire(*state, request.expires_s, NULL), 0);
 	assert_int_equal(editor_inbox_remove(*state, request.id), -ENOENT);
 	editor_inbox_close(&request);
@@ -93,10 +94,13 @@ static void any_conversation_keeps_its_decision(void **state)
 		struct editor_inbox_request request = {.kind = EDITOR_INBOX_ACCESS};
 		const struct editor_inbox_message *decision = NULL;
 
-		for (int step = 0; step < 60; step++) {
+		for (int step = 0; step < 400; step++) {
 			int choice = rand_r(&seed) % 20;
+			enum editor_inbox_state denial = editor_inbox_grant(&request) != NULL
+								 ? EDITOR_INBOX_ENDED
+								 : EDITOR_INBOX_REFUSED;
 			enum editor_inbox_state next = choice == 0   ? EDITOR_INBOX_GRANTED
-						       : choice == 1 ? EDITOR_INBOX_REFUSED
+						       : choice == 1 ? denial
 						       : choice < 7  ? EDITOR_INBOX_ASKED
 								     : EDITOR_INBOX_ANSWERED;
 
@@ -106,7 +110,7 @@ static void any_conversation_keeps_its_decision(void **state)
 				decision = &request.messages[request.message_count];
 			request.state = request.messages[request.message_count++].state = next;
 			assert_ptr_equal(editor_inbox_decision(&request), decision);
-			assert_true(next == EDITOR_INBOX_REFUSED ||
+			assert_true(next == denial ||
 				    request.message_count < EDITOR_INBOX_MESSAGES_MAX);
 			assert_in_range(editor_inbox_count_answers(&request), 0, 3);
 			assert_int_equal(

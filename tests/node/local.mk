@@ -58,7 +58,6 @@ UNIT_TESTS += %D%/http/test_feed
 UNIT_TESTS += %D%/http/test_hosted_members
 %C%_http_test_hosted_members_LDADD = $(NODE) $(CMOCKA_LIBS)
 UNIT_TESTS += %D%/http/test_canonical
-%C%_http_test_canonical_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=catalog_log_edition
 %C%_http_test_canonical_LDADD = $(NODE) $(CMOCKA_LIBS)
 
 UNIT_TESTS += %D%/http/test_links

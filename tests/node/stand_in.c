@@ -13,6 +13,7 @@
 #include "catalog/base/number.h"
 #include "node/home/datadir.h"
 #include "node/ask/reply.h"
+#include "tests/node/scratch.h"
 
 static bool read_all(int fd, uint8_t *bytes, size_t len)
 {
@@ -43,10 +44,19 @@ static struct catalog_value *read_request(int fd)
 	return request;
 }
 
+static bool is_hello(const struct catalog_value *request)
+{
+	return strcmp(catalog_value_text(catalog_value_get(request, "op")), "hello") == 0;
+}
+
 /* Answer a request; returns whether to go on. */
 static bool reply_to(struct stand_in *server, int fd, const struct catalog_value *request)
 {
-	struct catalog_value *reply = server->answer(server, request);
+	const char *version = server->version_reply != NULL
+				      ? server->version_reply
+				      : "{'ok':{'version':'" PACKAGE_VERSION "'}}";
+	struct catalog_value *reply =
+		is_hello(request) ? scratch_value(version) : server->answer(server, request);
 	struct catalog_buffer frame = {0};
 	bool sent;
 
@@ -84,7 +94,7 @@ static void *serve(void *arg)
 	while (go_on && (request = read_request(fd)) != NULL) {
 		const char *op = catalog_value_text(catalog_value_get(request, "op"));
 
-		server->requests++;
+		server->requests += !is_hello(request);
 		if (strncmp(op, "publish-put", 11) == 0) {
 			server->held[server->held_count++] = request;
 			go_on = let_go(server, fd, server->held_max);

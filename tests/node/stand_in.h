@@ -15,7 +15,8 @@ struct stand_in {
 	unsigned held_max;            /* so many put requests wait before one is answered */
 	unsigned calls;               /* for answer alone, as the next is */
 	struct node_session *session; /* may be NULL */
-	unsigned requests;            /* that came */
+	unsigned requests;            /* that came, except for the version */
+	const char *version_reply;    /* NULL: that of this version */
 	/* Its own: */
 	int listening;
 	pthread_t thread;

@@ -615,7 +615,5 @@ int tools_call_proof(const struct tools_call *call, const struct catalog_value *
 {
 	if (node_base64_read(catalog_value_get(answer, "proof"), ret_proof) == 0)
 		return 0;
-	return tools_call_fail(call, TOOLS_EXIT_FAILED,
-			       "the node's response contains no proof; check whether the running "
-			       "fedcatd is older than this fedcat");
+	return tools_call_fail(call, TOOLS_EXIT_FAILED, "the node's response contains no proof");
 }

@@ -60,8 +60,6 @@ static int read_dead_links(struct scan *scan)
 
 		catalog_map_count(&request, "after", after);
 		r = node_client_call(scan->client, request, &page, scan->error);
-		if (r == -EINVAL || r == -EPERM)
-			return 0; /* an older fedcatd does not have this request */
 		if (r != 0)
 			return r;
 		if (after == 0 && catalog_value_count(catalog_value_get(page, "summary")) > 0)

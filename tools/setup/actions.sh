@@ -2,8 +2,6 @@
 # Messages, commands and files.  Every change goes through run() or write_file(), which honour --dry-run.
 
 STAMP="# Written by fedcat setup, which never replaces an edited file. Checksum:"
-# The setup of 0.7.0 would drop the settings that it does not write.  After this mark, it treats the file as edited.
-NEWER_MARK=" (format 2)"
 
 is_given() { [[ -v given[$1] ]]; }
 say() { printf '%s\n' "$*" | fold -s -w 80 | sed 's/ $//'; }
@@ -117,15 +115,16 @@ copy_file() {
 
 stamp() { echo "$STAMP $(sha256sum | cut -c -16)"; }
 
-# The checksum is in the file itself, so it stays valid after an interruption or a restore.
+# The checksum is in the file itself, so it stays valid after an interruption or a restore.  Releases 0.8.0
+# to 0.10.0 may have added a mark to it.
 is_edited() {
-	[[ -L $1 ]] || [[ -s $1 && $(head -n 1 "$1") != "$(tail -n +2 "$1" | stamp)"?("$NEWER_MARK") ]]
+	[[ -L $1 ]] || [[ -s $1 && $(head -n 1 "$1") != "$(tail -n +2 "$1" | stamp)"?(" (format 2)") ]]
 }
 
-# write_stamped FILE TEXT [MARK]
+# write_stamped FILE TEXT
 write_stamped() {
 	local text
-	text=$(stamp <<<"$2")${3-}$'\n'$2
+	text=$(stamp <<<"$2")$'\n'$2
 	if [[ -r $1 && $(<"$1") == "$text" ]]; then
 		echo "Keep $1 (up to date)"
 	else
@@ -164,11 +163,10 @@ with_setting() {
 # mail settings that belong to a new password or CA file; list the other changes that it needs.  In Compose, the
 # variables of .env apply to an edited file too.
 write_settings() {
-	local name option wanted current missing='' text changed='' mark=''
+	local name option wanted current missing='' text changed=''
 	if ! is_edited "$1"; then
 		text=$(with_direct_settings "$2" "$(render "$2")")
-		[[ $text == "$(render "$2" | sed -E '/^(member-sites|translat)/d')" ]] || mark=$NEWER_MARK
-		write_stamped "$1" "$text" "$mark"
+		write_stamped "$1" "$text"
 		return
 	fi
 	if is_in_compose && [[ ! -L $1 ]]; then

@@ -696,8 +696,7 @@ and uploading. The new host also emails every hosted member that its changes
 since the backup are lost.
 For a drill, run "fedcat-offsite try" on the running host instead.
 
-Make sure that the old host stays off, because two copies can fork the logs.
-A host with version 0.7.0 ignores the backups' generations, so it does not stop.$(storage_notes)
+Make sure that the old host stays off, because two copies can fork the logs.$(storage_notes)
 
 $("${OFFSITE_PLATFORM:-package}_steps")
 

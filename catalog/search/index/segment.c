@@ -12,10 +12,8 @@
 #include "catalog/search/index/index.h"
 #include "catalog/search/index/columns.h"
 
-/* These versions have one layout, and differ only in their terms (origin.h).  An index of any other
- * version is emptied. */
-#define LAYOUT_VERSION_MIN 25
-#define LAYOUT_VERSION     27
+/* An index of any other layout is emptied.  The terms have their own version (origin.h). */
+#define LAYOUT_VERSION 27
 
 #define WINDOW         CATALOG_INDEX_LIST_WINDOW
 #define DEAD_KEY_BYTES 9
@@ -196,7 +194,7 @@ int catalog_index_segment_state_open(struct catalog_txn *txn, struct catalog_ind
 	if (r != 0)
 		return r;
 	version = take_u32(&value, &good);
-	if (version < LAYOUT_VERSION_MIN || version > LAYOUT_VERSION)
+	if (version != LAYOUT_VERSION)
 		return good ? -EPROTONOSUPPORT : -EIO;
 	state.doc_next = take_u32(&value, &good);
 	state.segment_next = take_u32(&value, &good);

@@ -9,6 +9,7 @@
 
 #define FORMAT_VERSION 2  /* plus the basis */
 #define FIXED          34 /* bytes besides the weights */
+#define TIERED         64u /* among the flags; a cursor without it is stale */
 #define CHOSEN_BYTES   (2 + 4 * CATALOG_INDEX_CURSOR_CHOSEN_MAX) /* after them, if semantic */
 
 static uint64_t hash_bytes(uint64_t hash, const void *bytes, size_t len)
@@ -28,7 +29,7 @@ static uint64_t hash_text(uint64_t hash, const char *text)
 uint64_t catalog_index_cursor_hash(const struct catalog_query *query, uint64_t incarnation)
 {
 	uint64_t hash = UINT64_C(14695981039346656037);
-	/* The list with the weaker matches continues the pages of release 0.9.0. */
+	/* A page with the weaker matches can continue a list of the API. */
 	int64_t partial = query->partial == CATALOG_QUERY_PARTIAL_ALL ? 0 : query->partial;
 	const int64_t numbers[] = {query->since,  query->time_from,    query->time_to,
 				   query->box,    query->usage_answer, query->sort,
@@ -72,7 +73,7 @@ int catalog_index_cursor_write(const struct catalog_index_cursor *cursor, char *
 	put(&to, FORMAT_VERSION + cursor->basis, 1);
 	put(&to,
 	    (uint64_t)cursor->skips_rebuilt << 7 |
-		    (uint64_t)!cursor->is_untiered << 6 | (uint64_t)cursor->is_one_list << 5 |
+		    TIERED | (uint64_t)cursor->is_one_list << 5 |
 		    (uint64_t)cursor->in_tail << 4 | (uint64_t)cursor->promotes << 3 |
 		    (uint64_t)cursor->titled << 2 | (uint64_t)cursor->relaxed << 1 | cursor->whole,
 	    1);
@@ -85,11 +86,9 @@ int catalog_index_cursor_write(const struct catalog_index_cursor *cursor, char *
 		memcpy(&idf, &cursor->idfs[i], sizeof idf);
 		put(&to, idf, 4);
 	}
-	if (!cursor->is_untiered) {
-		memcpy(&bar, &cursor->bar, sizeof bar);
-		put(&to, (uint8_t)cursor->tier, 1);
-		put(&to, bar, 4);
-	}
+	memcpy(&bar, &cursor->bar, sizeof bar);
+	put(&to, (uint8_t)cursor->tier, 1);
+	put(&to, bar, 4);
 	if (cursor->chosen.count > 0) {
 		put(&to, cursor->chosen.count, 1);
 		put(&to, cursor->chosen.returned, 1);
@@ -139,6 +138,7 @@ int catalog_index_cursor_read(const char *text, struct catalog_index_cursor *ret
 {
 	struct catalog_index_cursor cursor = {0};
 	bool good = true;
+	uint32_t bar;
 	uint64_t key, tiers, basis = take(&text, 1, &good) - FORMAT_VERSION;
 
 	if (basis > CATALOG_INDEX_CURSOR_BY_MEANING)
@@ -146,7 +146,6 @@ int catalog_index_cursor_read(const char *text, struct catalog_index_cursor *ret
 	cursor.basis = (enum catalog_index_cursor_basis)basis;
 	tiers = take(&text, 1, &good);
 	cursor.skips_rebuilt = (tiers & 128) != 0;
-	cursor.is_untiered = (tiers & 64) == 0;
 	cursor.is_one_list = (tiers & 32) != 0;
 	cursor.in_tail = (tiers & 16) != 0;
 	cursor.promotes = (tiers & 8) != 0;
@@ -159,7 +158,7 @@ int catalog_index_cursor_read(const char *text, struct catalog_index_cursor *ret
 	cursor.doc = (uint32_t)take(&text, 4, &good);
 	cursor.bound = (uint32_t)take(&text, 4, &good);
 	cursor.idf_count = (uint16_t)take(&text, 3, &good);
-	if (!good || cursor.idf_count > CATALOG_INDEX_PLAN_LEAVES_MAX)
+	if (!good || (tiers & TIERED) == 0 || cursor.idf_count > CATALOG_INDEX_PLAN_LEAVES_MAX)
 		return -ESTALE;
 	for (size_t i = 0; i < cursor.idf_count; i++) {
 		uint32_t idf = (uint32_t)take(&text, 4, &good);
@@ -167,13 +166,9 @@ int catalog_index_cursor_read(const char *text, struct catalog_index_cursor *ret
 		memcpy(&cursor.idfs[i], &idf, sizeof idf);
 		good = good && isfinite(cursor.idfs[i]);
 	}
-	if (!cursor.is_untiered) {
-		uint32_t bar;
-
-		cursor.tier = (int8_t)take(&text, 1, &good);
-		bar = (uint32_t)take(&text, 4, &good);
-		memcpy(&cursor.bar, &bar, sizeof bar);
-	}
+	cursor.tier = (int8_t)take(&text, 1, &good);
+	bar = (uint32_t)take(&text, 4, &good);
+	memcpy(&cursor.bar, &bar, sizeof bar);
 	if (good && *text != '\0')
 		good = take_chosen(&text, &cursor.chosen);
 	if (!good || *text != '\0' || !isfinite(cursor.key) || !isfinite(cursor.bar) ||

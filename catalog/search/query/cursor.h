@@ -40,7 +40,6 @@ struct catalog_index_cursor {
 	bool promotes;  /* see struct catalog_index_concepts */
 	bool is_one_list;         /* see struct catalog_index_search */
 	bool skips_rebuilt; /* the caller finds the listings that a rebuild has since renumbered */
-	bool is_untiered; /* it continues a list of 0.7.0 or earlier, without tiers or regions */
 	int8_t tier;      /* of the last hit */
 	float bar;        /* see struct catalog_index_tiers */
 	enum catalog_index_cursor_basis basis;

@@ -283,8 +283,7 @@ static int place_ways_add(struct catalog_index_prepared *question, uint16_t owne
 
 	if (r == 0 && has_countries)
 		r = add_countries(question, owner, codes, CATALOG_INDEX_WAY_COUNTRY);
-	if (r == 0 && has_countries &&
-	    (question->is_untiered ? question->query->for_page : question->query->for_reader))
+	if (r == 0 && has_countries && question->query->for_reader)
 		r = add_countries(question, owner, codes, CATALOG_INDEX_WAY_STATED);
 	for (size_t i = 0; r == 0 && i < names.count; i++)
 		r = read_name(question->text, &names.items[i]);
@@ -299,7 +298,7 @@ static int place_ways_add(struct catalog_index_prepared *question, uint16_t owne
 			r = add_phrase(&question->plan, owner, &names.items[i]);
 		phrases += is;
 	}
-	if (r != 0 || !has_countries || question->is_untiered)
+	if (r != 0 || !has_countries)
 		return r;
 	r = add_regions(question, owner, place,
 			kind == CATALOG_PLACE_COUNTRY ? CATALOG_INDEX_WAY_REGION

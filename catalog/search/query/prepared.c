@@ -766,7 +766,6 @@ int catalog_index_prepared_open(struct catalog_index_prepared *question,
 	struct catalog_index_typos typos = {.count = 0};
 	int r;
 
-	question->is_untiered = from != NULL && from->is_untiered;
 	r = make_plan(question, &typos, ret_why);
 	if (r == 0 && typos.count > 0) {
 		corrected.text = question->corrected;

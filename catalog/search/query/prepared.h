@@ -23,7 +23,6 @@ struct catalog_index_prepared {
 	char *corrected;                           /* the text that the plan was made of, or NULL */
 	struct catalog_understood *understood;     /* plan.concepts.mention_count elements */
 	bool titled;                               /* the query is a title; its leaf is the last */
-	bool is_untiered;                          /* as in the cursor */
 	bool raises_translations; /* set by the caller: they count nearly as much as typed words */
 };
 

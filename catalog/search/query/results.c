@@ -120,7 +120,6 @@ void catalog_index_results_start(const struct catalog_index_search *search,
 		.in_tail = search->in_tail,
 		.is_one_list = search->is_one_list,
 		.whole = true,
-		.is_untiered = search->question->is_untiered,
 		.tier = CATALOG_INDEX_TIER_TITLE,
 		.bar = search->tiers.bar,
 		.basis = search->set == NULL ? CATALOG_INDEX_CURSOR_NO_SET

@@ -86,7 +86,7 @@ void catalog_index_tiers_init(struct catalog_index_search *search)
 	const struct catalog_query *query = search->query;
 	struct catalog_index_tiers *tiers = &search->tiers;
 
-	tiers->is_on = search->question->raises_translations && !search->question->is_untiered &&
+	tiers->is_on = search->question->raises_translations &&
 		       query->sort == CATALOG_QUERY_RELEVANCE && query->least <= 0 &&
 		       query->text[0] != '\0';
 	if (!tiers->is_on || catalog_index_tiers_is_identifier(query->text))

@@ -144,11 +144,6 @@ static int ask_page(struct node_session *session, struct catalog_value *request,
 	int r = ask_list(session, request, "hits", ret_answer, ret_error);
 	bool is_whole = r != -E2BIG;
 
-	/* A cursor of release 0.9.0 continues the list that has the weaker matches. */
-	if (r == -EINVAL && catalog_value_get(shorter, "cursor") != NULL &&
-	    strcmp(catalog_value_get_text(shorter, "partial"), "close") == 0 &&
-	    put_text(shorter, "partial", "all") == 0)
-		r = ask_list(session, catalog_value_clone(shorter), "hits", ret_answer, ret_error);
 	while (r == -E2BIG && shorter != NULL && node_http_search_shorten(shorter))
 		r = ask_list(session, catalog_value_clone(shorter), "hits", ret_answer, ret_error);
 	if (r == 0 && !is_whole && catalog_value_get(*ret_answer, "shortened") == NULL)

@@ -14,21 +14,11 @@
 #include "node/memo.h"
 #include "node/transport/url.h"
 
-#define SITES_SINCE "0.7.0"
-
 /* An export asks for each listing, and a base URL is compared with those of all members. */
 static struct node_memo homes = NODE_MEMO_OF(struct node_http_canonical_home, 256);
 
-static int read_has_sites(struct catalog_txn *txn, uint32_t log, bool *ret_has_sites)
-{
-	struct catalog_edition edition;
-	int r = catalog_log_edition(txn, log, &edition);
-
-	*ret_has_sites = r == 0 && strverscmp(edition.version, SITES_SINCE) >= 0;
-	return r;
-}
-
-/* The base URL has sites if the members that announce it all do. */
+/* The base URL may only redirect to listings.  It has sites if a member announces it for its node.
+ */
 static int use_base(struct catalog_txn *txn, const struct catalog_charter *charter,
 		    struct node_http_canonical_home *home)
 {
@@ -37,18 +27,15 @@ static int use_base(struct catalog_txn *txn, const struct catalog_charter *chart
 	(void)snprintf(home->url, sizeof home->url, "%s",
 		       catalog_charter_base(charter)); /* it fits */
 	home->has_sites = false;
-	for (size_t i = 0; r == 0 && i < catalog_charter_member_count(charter); i++) {
+	for (size_t i = 0; r == 0 && !home->has_sites && i < catalog_charter_member_count(charter);
+	     i++) {
 		const struct catalog_member *member = catalog_charter_member_at(charter, i);
 		char url[CATALOG_DETAILS_URL_BYTES_MAX + 1] = "";
 
 		if (member->standing == CATALOG_STANDING_MEMBER)
 			r = catalog_details_url(txn, member->index, url);
 		url[catalog_trim_end(url, strlen(url), "/")] = '\0';
-		if (r != 0 || strcmp(url, home->url) != 0)
-			continue;
-		r = read_has_sites(txn, member->index, &home->has_sites);
-		if (!home->has_sites)
-			break;
+		home->has_sites = strcmp(url, home->url) == 0;
 	}
 	return r;
 }
@@ -75,7 +62,7 @@ static int use_node(struct catalog_txn *txn, const struct catalog_member *owner,
 	    node_url_is_private_host(url.place.host))
 		return 0;
 	(void)snprintf(home->url, sizeof home->url, "%s", url.text); /* it fits */
-	return read_has_sites(txn, owner->index, &home->has_sites);
+	return 0;
 }
 
 static int read_home(struct catalog_txn *txn, const struct catalog_charter *charter,

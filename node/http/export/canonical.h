@@ -24,7 +24,7 @@
 
 struct node_http_canonical_home {
 	char url[NODE_HTTP_CANONICAL_URL_BYTES]; /* without a final slash; "": this node */
-	bool has_sites;                          /* it is known to run version 0.7.0 or later */
+	bool has_sites;                          /* it is known to be a node */
 	char contact[CATALOG_DETAILS_CONTACT_BYTES_MAX + 1]; /* the member's address; "": none */
 };
 

@@ -253,7 +253,7 @@ static int has_edited_terms(const struct check *check, const struct catalog_valu
 							  find_edit, NULL, survey->error);
 	catalog_value_free(found.results);
 	catalog_value_free(request);
-	return r == -EINVAL ? 0 : r; /* an older node lacks the parameter */
+	return r;
 }
 
 static int check_source(const struct check *plain, const struct catalog_value *source)

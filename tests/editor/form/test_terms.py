@@ -56,13 +56,6 @@ def test_public_links(site: Site, user: Browser) -> None:
             assert ("download links stay public" in page.text) == (shown and access != "open"), (access, page)
 
 
-def test_released_fields(site: Site, user: Browser) -> None:
-    site.publish([dataset("old")])
-    form = edit(user, "old").form(SAVE)
-    publish(user.post(form.action, [*form.pairs, ("/policy/excluded/add", "PE"), ("action", "review")]))
-    assert answers(user, "old").items() >= {("/policy/rule", "except"), ("/policy/countries/PE", "PE")}
-
-
 def test_a_licence_does_not_change_the_answer(site: Site, user: Browser) -> None:
     site.publish([dataset("asked", license="All rights reserved")])
     assert answers(user, "asked")["/terms/access"] == "request"

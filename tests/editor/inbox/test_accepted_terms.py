@@ -117,10 +117,9 @@ def test_links(site: InboxSite) -> None:
 def test_requests(site: InboxSite) -> None:
     steward = site.sign_in("amina")
 
-    def desk(change: dict[str, str] | None) -> tuple[Page, Page, dict[str, Any]]:
+    def desk(change: dict[str, str]) -> tuple[Page, Page, dict[str, Any]]:
         before = set(site.requests())
-        status = (site.requester().post("/request?id=sold", {**FIELDS, "country": "Brazil"}) if change is None
-                  else send_request(site.requester(), "sold", **change))
+        status = send_request(site.requester(), "sold", **change)
         if status.all("#send-anyway"):
             status = status.submit("Send anyway")
         [path] = set(site.requests()) - before
@@ -136,8 +135,9 @@ def test_requests(site: InboxSite) -> None:
     for side in desk({"country": "BR", "category": "ai-training"})[:2]:
         assert "prohibited: AI training" in side.text and "area: Brazil" in side.text, side
     assert side.form("Send the reply").element.all(".conflict") and "Conflicts" in steward.get("/inbox").text
-    released = desk(None)[1]
-    assert "No terms were accepted" in released.text and "area: Brazil" in released.text, released
+    before = site.requests()
+    unseen = site.requester().post("/request?id=sold", {**FIELDS, "category": "research", "accept": "yes"})
+    assert unseen.status == 409 and site.requests() == before, unseen
 
     answers = {**FIELDS, "category": "research", "accept": "yes"}
     site.publish([sold(description={"en": "Only the description is new."})])

@@ -33,8 +33,8 @@ def restart_editor(told: set[str]) -> None:
 
 
 def set_backup_age(days: int) -> None:
-    (site.dir / "last-backup").touch()
-    os.utime(site.dir / "last-backup", (0, time.time() - days * 86400))
+    success_s = int(time.time()) - days * 86400
+    (site.dir / "backup.result").write_text(json.dumps({"time_s": success_s, "success_s": success_s}))
 
 
 def test_restarts() -> None:

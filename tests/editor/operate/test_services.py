@@ -86,8 +86,7 @@ def test_backup() -> None:
 
 def test_scanner() -> None:
     watch("scanner")
-    (site.dir / "scan/scanner.result").unlink()
-    age("scan/last-success", 240)  # as version 0.4.0 left it
+    age_success("scan/scanner.result", 240)
     site.fedcat("scan", "--dry-run")
     expect("scanner", 1, "10 days ago")
     watch("scanner=0")

@@ -9,7 +9,7 @@ import sys
 from collections.abc import Iterator
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
-from client import Browser, Page, Site, Values  # noqa: E402
+from client import Browser, Page, Site  # noqa: E402
 from runner import run_tests, using  # noqa: E402
 from review.reviewing import counts, finish, has_button, ids, post, press  # noqa: E402
 from uploading import listings, publish, review, settle  # noqa: E402
@@ -25,14 +25,6 @@ MAPS = """Title,Keywords,Issued,Frequency,Creator,Version
 Road map of the coast,roads;coast,2020-01-02,annual,Transport unit,3
 Forest cover,trees,2021-03-04,monthly,Forestry unit,1
 """
-
-
-def choose(page: Page, values: Values) -> Page:
-    """Post the checkboxes of 0.4.0.  A row is ticked unless its "publish:ID" is None."""
-    rows = sorted({name.partition(":")[2] for name in values})
-    page = post(page, "/rows", {"row": rows, **{f"publish:{key}": "yes" for key in rows}, **values})
-    assert page.status == 200, page
-    return page
 
 
 @contextlib.contextmanager
@@ -54,13 +46,11 @@ def test_unticking(site: Site, ann: Browser, ben: Browser, cai: Browser) -> None
     assert "Visibility column Publish on portal?" in first.text and "publishonportal" not in first.text, first
     first.submit("Submit for approval")
     approval = cai.get(first.path).form("/publish")
-    assert has_button(choose(ben.get(first.path), {"publish:soil": "yes"}), "Publish")  # no change makes no author
     page = press(ben.get(first.path), "out", "new", "soil")
     assert counts(page)["new"] == 2 and ids(page, "new") == ["rain", "soil", "case"], page
     page = press(press(page, "in", "new", "soil"), "out", "new", "soil")
     assert counts(page)["new"] == 2 and not has_button(page, "Publish") and "Waiting for" not in page.text, page
     assert "seen=older" in approval.submit().url and not listings(site)
-    assert "seen=older" in choose(first, {"publish:soil": "yes"}).url
     assert counts(review(ann.get(first.path + "/columns"), {"language": "fr"}))["new"] == 2
     publish(cai.get(first.path))
     assert set(listings(site)) == {"rain", "case"}
@@ -139,14 +129,6 @@ def test_separate_dataset(site: Site, ann: Browser, ben: Browser, cai: Browser) 
     assert len(listings(site)) == before + 1
 
 
-def test_posted_checkboxes(site: Site, ann: Browser, ben: Browser) -> None:
-    page = prepare(ann, "ID,Name,Abstract\nx,Ports,Cargo by port\ny,Ships,Vessels\nz,Crews,Sailors\n", "sea.csv")
-    before, keys = listings(site), ids(page, "new")
-    for user, action, left in ((ann, "/submit", 2), (ben, "/publish", 1)):
-        page = post(user.get(page.path), action, {"row": keys[left]})
-        assert counts(page)["new"] == left and "Waiting for" not in page.text and listings(site) == before, page
-
-
 @using(one_person)
 def test_outdated_page(site: Site, ann: Browser) -> None:
     first = prepare(ann, table("a,Ants,Nests,CC-BY-4.0,2020-01-01", "b,Bees,Hives,CC-BY-4.0,25.6.2021",
@@ -160,8 +142,8 @@ def test_outdated_page(site: Site, ann: Browser) -> None:
     assert "has changed since you opened it" in press(first, "out", "new", "y").text
     for reply in (press(between, "in", "new", "x"), first.submit("Publish"), between.submit("Publish")):
         assert "seen=older" in reply.url and not listings(site), reply
-    assert ids(ann.get(first.path, {"tab": "left-out"}), "left-out") == ["x", "y"]
-    assert ids(ann.get(first.path, {"tab": "questions"}), "new")
+    assert ids(ann.get(first.path, {"show": "left-out"}), "left-out") == ["x", "y"]
+    assert ids(ann.get(first.path, {"show": "unknown"}), "new")
     publish(ann.get(first.path))
     assert set(listings(site)) == set("abcde")
 

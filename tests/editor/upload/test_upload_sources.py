@@ -100,10 +100,8 @@ def test_copy_of_deleted_row(site: Site, amina: Browser) -> None:
 
 def test_changing_file(site: Site, amina: Browser) -> None:
     page = upload(amina, "a.csv", b"ID,Title,Ampel\n1,Wells,green\n2,Lakes,green\n3,Staff,red\n")
-    # These are the fields of release 0.5.0.
-    page = settle(amina.post(page.path, [*columns(page).form("/columns").pairs, ("visibility", "ampel")]))
-    publish(settle(amina.post(page.path, [*page.form("/columns").pairs, ("next", "review"), ("visibility", "ampel"),
-                                          ("was-visibility", "ampel"), ("value-0", "green"), ("public-0", "yes")])))
+    page = decide(page, "ampel")
+    publish(review(page, meanings(page, {"green": "none", "red": "private"})))
     assert titles(site) == {"1": "Wells", "2": "Lakes"}
 
     table = b"ID,Title,Ampel,Description\n1,Wells,green,gossip\n2,Lakes,amber,x\n3,Staff,red,y\n4,Dams,amber,z\n"
@@ -271,23 +269,21 @@ def test_categories(site: Site, amina: Browser) -> None:
     publish(review(upload(amina, "a.csv", table)))
     assert titles(site) == {"1": "Parks"}
     page = upload(amina, "a.csv", table)
-    publish(settle(amina.post(page.path, [*page.form("/columns").pairs, ("next", "review"),  # as in release 0.5.0
-                                          ("cell-1", "classification=Official"), ("accept-1", "yes")])))
+    publish(review(page, meanings(page, {"Official": "none"})))
     assert titles(site) == {"1": "Parks", "3": "Keys"}
 
 
 def test_earlier_layout(site: Site, amina: Browser) -> None:
     """A layout without accepted values gains the clearly public ones, and asks about the others."""
     table = b"Title,Classification,Status\nParks,Open,Active\nKeys,Official,Final\n"
-    official = [("cell-1", "classification=Official"), ("accept-1", "yes")]
     page = access(upload(amina, "a.csv", table))
-    publish(settle(amina.post(page.path, [*page.form("/columns").pairs, ("next", "review"), *official])))
+    publish(review(page, meanings(page, {"Official": "none"})))
     layout = call(site, "source-list", name="a")["sources"][0]["layout"]
     accepted = layout.pop("accepted")
     call(site, "source-set", source={"name": "a", "layout": layout})
     page = upload(amina, "a.csv", table + b"Moles,Eyes only,Active\nLocks,Official,Active\n")
     assert value(page, "text-0") == "Official" and "meaning-0" not in page.form("/columns").fields, page
-    publish(settle(amina.post(page.path, [*page.form("/columns").pairs, ("next", "review"), *official])))
+    publish(review(page, meanings(page, {"Official": "none"})))
     assert sorted(titles(site).values()) == ["Keys", "Locks", "Parks"]
     layout = call(site, "source-list", name="a")["sources"][0]["layout"]
     assert sorted(layout["accepted"]["public"]) == sorted(accepted["public"]), layout

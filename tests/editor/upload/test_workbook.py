@@ -104,7 +104,7 @@ def test_changed_cells(site: Site, browser: Browser) -> None:
     review = book.upload()
     assert outcomes(review) == {"changed": ["merged", "rice"], "conflict": ["clash", "withdrawn"],
                                 "missing": ["gone", "old/gone"], "rejected": ["twice", "twice"]}, outcomes(review)
-    assert "Remarks" in browser.get(review.path, {"tab": "notes"}).text
+    assert "Remarks" in browser.get(review.path, {"show": "notes"}).text
     before = listings(site)
     publish(review)
     assert listings(site) == {**before, "merged": {"title": {"en": "Theirs"}, "keyword": {"en": ["a", "b"]}},

@@ -140,7 +140,7 @@ def test_titles_are_read_when_sending(host: Server, ferries: Company, mail: Mail
 def test_a_full_conversation_can_end(ferries: Company) -> None:
     sale = Sale(ferries, "rates")
     start = sale.stored()["created"] - 334 * DAY
-    sale.change(created=start, messages=18 * [{"state": "asked", "time": start, "text": "Well?"}])
+    sale.change(created=start, messages=48 * [{"state": "asked", "time": start, "text": "Well?"}])
     assert "conversation is full" in sale.status().text
     assert "stop the delivery yourself" in sale.grant().all("#end-access")[0].text
     assert not ferries.get("/").all("#inbox-expiry")
@@ -148,8 +148,8 @@ def test_a_full_conversation_can_end(ferries: Company) -> None:
     assert ferries.get("/").click("Download spreadsheet").body.startswith(b"PK")
     assert "Access ended" in sale.desk().submit("End access").all("#decision")[0].text
     assert "Access ended" in sale.status().all("#status")[0].text and "Access granted" in sale.status().text
-    end, row = sale.stored()["messages"][19], sale.row()
-    assert (end["state"], row["Decision"]) == ("refused", "Access ended")
+    end, row = sale.stored()["messages"][49], sale.row()
+    assert (end["state"], row["Decision"]) == ("ended", "Access ended")
     days = [time.strftime("%F", time.gmtime(one)) for one in (start, end["time"])]
     assert [row["Granted on"], row["Ended on"]] == days
     assert [sale.file.stem in ferries.get("/inbox", {"show": show}).html

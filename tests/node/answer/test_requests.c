@@ -44,7 +44,7 @@ static const struct {
 	{"yyyymmmm", "publication "},
 	{"yyyymmnn", "history "},
 	{"yyyyy-yy", "hosted-state "},
-	{"yyyyyyyy", "hosted config "},
+	{"yyyyyyyy", "hosted config hello "},
 };
 
 static const char kept[] = " member-set publish-begin publish-put publish-reject publish-hide "

@@ -452,6 +452,34 @@ static void test_a_server_of_another_kind_is_told(void **state)
 	stop(&server);
 }
 
+/* Release 0.10.0 does not know the request, and refuses it on each socket in another way. */
+static void test_a_server_of_another_version_can_only_be_inspected_and_stopped(void **state)
+{
+	static const char *const replies[] = {"{'ok':{'version':'99.0.0'}}",
+					      "{'error':{'code':'bad-request','text':'unknown'}}",
+					      "{'error':{'code':'refused','text':'not allowed'}}"};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof replies / sizeof *replies; i++) {
+		struct stand_in server = {.answer = count_items, .version_reply = replies[i]};
+		char path[NODE_DATADIR_PATH_BYTES];
+
+		stand_in_start(&server, f.scratch.dir);
+		open_client();
+		for (int attempt = 0; attempt < 2; attempt++) {
+			assert_int_equal(call("{'op':'publish-begin'}"), -EPROTO);
+			assert_non_null(strstr(f.error.text, "restart fedcatd"));
+		}
+		assert_int_equal(call("{'op':'status'}"), 0);
+		assert_int_equal(call("{'op':'stop'}"), 0);
+		stop(&server);
+		assert_int_equal(server.requests, 2);
+		assert_int_equal(node_datadir_path(f.scratch.dir, NODE_DATADIR_CONTROL, path, NULL),
+				 0);
+		assert_int_equal(unlink(path), 0);
+	}
+}
+
 static void test_a_request_that_is_too_long_is_not_sent(void **state)
 {
 	struct stand_in server = {.answer = count_items};
@@ -565,6 +593,7 @@ TEST_MAIN("node/client", TEST(test_without_fedcatd_the_client_answers_itself),
 	  TEST(test_a_server_that_dies_is_told),
 	  TEST(test_what_a_server_that_dies_has_kept_is_known),
 	  TEST(test_a_server_of_another_kind_is_told),
+	  TEST(test_a_server_of_another_version_can_only_be_inspected_and_stopped),
 	  TEST(test_a_request_that_is_too_long_is_not_sent),
 	  TEST(test_a_socket_that_nobody_serves_is_no_fedcatd),
 	  TEST(test_a_path_too_long_for_a_socket_is_found), TEST(test_both_ways_give_the_same))

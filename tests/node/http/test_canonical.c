@@ -17,26 +17,6 @@
 #define PAGE  "/listing/uni/wells"
 #define SITE  "/members/uni"
 
-static const char *claimed_version; /* by all members; NULL: the true one */
-
-/* NOLINTBEGIN(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp): the linker's names */
-int __real_catalog_log_edition(struct catalog_txn *txn, uint32_t log,
-			       struct catalog_edition *ret_edition);
-int __wrap_catalog_log_edition(struct catalog_txn *txn, uint32_t log,
-			       struct catalog_edition *ret_edition);
-
-int __wrap_catalog_log_edition(struct catalog_txn *txn, uint32_t log,
-			       struct catalog_edition *ret_edition)
-{
-	int r = __real_catalog_log_edition(txn, log, ret_edition);
-
-	if (claimed_version != NULL)
-		(void)snprintf(ret_edition->version, sizeof ret_edition->version, "%s",
-			       claimed_version);
-	return r;
-}
-/* NOLINTEND(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp) */
-
 static void publish(void)
 {
 	f.public_url = LOCAL;
@@ -128,21 +108,13 @@ static void test_a_silent_host_is_no_home(void **state)
 	assert_string_equal(home.url, "");
 }
 
-static void test_an_older_home_has_no_sites(void **state)
+static void test_the_node_of_a_member_is_its_home(void **state)
 {
-	static const char *const cases[][3] = {{"0.6.0", OTHER, "<" LOCAL SITE PAGE ">"},
-					       {"", OTHER, "<" LOCAL SITE PAGE ">"},
-					       {"0.10.0", OTHER SITE, "<" OTHER SITE PAGE ">"}};
-
 	(void)state;
-	for (size_t i = 0; i < COUNT(cases); i++) {
-		claimed_version = cases[i][0];
-		publish_uni("{'url':'" OTHER "'}");
-		expect_canonical(cases[i][1]);
-		get("/dataset/uni/wells.nt");
-		expect_text(cases[i][2]);
-	}
-	claimed_version = NULL;
+	publish_uni("{'url':'" OTHER "'}");
+	expect_canonical(OTHER SITE);
+	get("/dataset/uni/wells.nt");
+	expect_text("<" OTHER SITE PAGE ">");
 }
 
 static void test_the_base_url_comes_first(void **state)
@@ -199,7 +171,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_the_home_is_a_public_host_or_own_node),
 		cmocka_unit_test(test_a_silent_host_is_no_home),
-		cmocka_unit_test(test_an_older_home_has_no_sites),
+		cmocka_unit_test(test_the_node_of_a_member_is_its_home),
 		cmocka_unit_test(test_the_base_url_comes_first),
 		cmocka_unit_test(test_a_summary_is_one_short_line),
 	};

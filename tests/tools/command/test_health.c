@@ -317,9 +317,8 @@ static void test_only_a_host_without_a_backup_gets_advice(void **state)
 	assert_int_equal(check_host("nbs", "\"uni\"", "member"), NODE_FINDING_OK);
 	assert_int_equal(check_host("nbs", "\"nbs\"", "expelled"), NODE_FINDING_OK);
 	assert_int_equal(check_host("", "null", "member"), NODE_FINDING_OK);
-	create("last-backup");
+	assert_int_equal(node_services_watch(dir, "backup", NULL), 0);
 	assert_int_equal(check_host("nbs", "\"nbs\"", "member"), NODE_FINDING_OK);
-	delete("last-backup");
 	assert_int_equal(node_services_watch(dir, "backup=off", NULL), 0);
 	assert_int_equal(check_host("nbs", "\"nbs\"", "member"), NODE_FINDING_OK);
 	delete("watch/backup");

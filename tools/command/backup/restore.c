@@ -870,8 +870,6 @@ static int replace(struct restore *restore)
 		(void)node_file_mkdir(restore->dir, 0700); /* locking reports any failure */
 	}
 	r = node_services_enter(restore->dir, NODE_SERVICE_RESTORE, &error);
-	if (r == 0 && tools_copy_has_running_editor(restore->dir)) /* of version 0.3.0 */
-		r = node_error_set(&error, -EBUSY, "still running in %s: editor", restore->dir);
 	also = r == -EBUSY && node_client_is_there(restore->dir) ? ", fedcatd" : "";
 	if (r == 0)
 		r = node_datadir_lock(restore->dir, &lock, &error);

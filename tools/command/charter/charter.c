@@ -199,7 +199,7 @@ enum step { PROPOSING, SIGNING, SUBMITTING };
 
 /* Show the node's warnings about a file, and on a terminal ask whether to continue.  Refuse to sign
  * a cut-off whose state the node has pruned, or a seat for a kept key.  Any other failure is ignored, because files
- * must stay signable with a damaged store or an older fedcatd. */
+ * must stay signable with a damaged store. */
 static int check_cut_offs(const struct tools_call *call, struct node_client *client,
 			  const struct draft *draft, enum step step)
 {

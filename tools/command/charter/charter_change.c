@@ -268,12 +268,6 @@ static int read_line(struct reading *reading, const char *option, const char *na
 						   catalog_value_text_len(note)};
 		if (line->size == 0 && after > 0)
 			status = confirm_empty_log(reading->call, name, after);
-		if (catalog_value_get_bool(answer, "forked") && tools_call_option(reading->call, "after") == NULL)
-			tools_terminal_say(&reading->call->err,
-					   "Warning: the log of %s is forked. This cut-off keeps this node's branch, and "
-					   "nodes up to version 0.5.0 that have the other may then reject the log. To avoid "
-					   "that, give --after with the last checkpoint that both branches share, or 0.",
-					   name);
 		if (status == 0)
 			status = add(reading, option, value);
 	}
@@ -482,7 +476,7 @@ static int read_rename(struct reading *reading, const char *spec)
 }
 
 /* Refuse to delist another member's listing, with the check for officers' motions.  Its other
- * failures are ignored, because a proposal must work with a damaged store or an older fedcatd. */
+ * failures are ignored, because a proposal must work with a damaged store. */
 static int check_owner(const struct reading *reading, const char *value)
 {
 	struct catalog_value *request = tools_call_request("officer-draft"),
@@ -635,8 +629,7 @@ static struct catalog_value *begin_rotation(const struct catalog_key *key)
 }
 
 /* A routine rotation uses the cut-off that the node records for it.  --after cancels the records,
- * because this node may have signed an intruder's changes.  An older fedcatd knows neither request
- * (-EINVAL), and keeps nothing. */
+ * because this node may have signed an intruder's changes. */
 static int read_own_cut_off(struct reading *reading, const char *name, const struct catalog_key *key)
 {
 	bool is_routine = tools_call_option(reading->call, "after") == NULL;
@@ -659,7 +652,7 @@ static int read_own_cut_off(struct reading *reading, const char *name, const str
 	}
 	if (r == -EINPROGRESS)
 		status = tools_signing_ask(reading->call, reading->client, begin_rotation(key), &answer);
-	else if (r != 0 && r != -EINVAL)
+	else if (r != 0)
 		status = tools_call_fail_code(reading->call, r, &error);
 	if (status != 0)
 		return status;

@@ -129,7 +129,7 @@ static struct catalog_value *list_not_found(const struct catalog_charter *charte
 	return list_or_null(list, r);
 }
 
-/* Add the node's warnings about cut-offs, if it has any.  An older fedcatd refuses the request. */
+/* Add the node's warnings about cut-offs, if it has any. */
 static void add_warnings(struct catalog_value **fields, const struct catalog_charter *charter,
 			 struct node_client *client, struct catalog_span changes, size_t count)
 {
@@ -209,7 +209,8 @@ static void print_remaining(const struct tools_call *call, const struct catalog_
 				     text, count == 1 ? "" : "s", name);
 	if (count > 0 || may_differ)
 		tools_terminal_print(&call->out,
-				     "To hide its listings: fedcat charter propose --delist %s\n", name);
+				     "To hide its listings: fedcat charter propose --delist %s\n",
+				     name);
 }
 
 static void print_cut_off(const struct tools_terminal *t, const char *cut_off)
@@ -251,9 +252,10 @@ void tools_charter_consequences_print(const struct tools_call *call,
 	(void)tools_charter_consequences_warn(call, consequences);
 	list = catalog_value_get(consequences, "shown_by");
 	for (size_t i = 0; i < catalog_value_count(list); i++)
-		tools_terminal_say(&call->out,
-				   "%s is expelled, so its nodes may go on showing delisted listings.",
-				   catalog_value_get_text(catalog_value_at(list, i, NULL), "member"));
+		tools_terminal_say(
+			&call->out,
+			"%s is expelled, so its nodes may go on showing delisted listings.",
+			catalog_value_get_text(catalog_value_at(list, i, NULL), "member"));
 	list = catalog_value_get(consequences, "not_found");
 	for (size_t i = 0; i < catalog_value_count(list); i++) {
 		const struct catalog_value *listing = catalog_value_at(list, i, NULL);

@@ -5,7 +5,6 @@
 #include <fnmatch.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -126,7 +125,6 @@ static int scrub_store(const char *dir, struct node_error *ret_error)
 /* --- copying ---------------------------------------------------------------------------------- */
 
 #define FILE_BYTES_MAX (256u * 1024 * 1024)
-#define EDITOR_LOCK    "editor/serve.lock"
 
 /* A backup has these besides the paths of node/home/state.h. */
 static const char *const metadata[] = {TOOLS_COPY_MARK, TOOLS_NAMED_FILES_LIST};
@@ -498,21 +496,4 @@ static int move_inbox(struct walk *walk, const struct node_state *state, const c
 int tools_copy_keep_inbox(const char *path, const char *aside, struct node_error *ret_error)
 {
 	return each_path(&(struct walk){aside, path, ret_error, false}, move_inbox);
-}
-
-bool tools_copy_has_running_editor(const char *path)
-{
-	char file[NODE_DATADIR_PATH_BYTES];
-	struct node_error ignored;
-	bool is_locked;
-	int fd;
-
-	if (node_datadir_path(path, EDITOR_LOCK, file, &ignored) != 0)
-		return false;
-	fd = open(file, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
-	if (fd < 0)
-		return false;
-	is_locked = flock(fd, LOCK_SH | LOCK_NB) != 0 && errno == EWOULDBLOCK;
-	(void)close(fd); /* nothing was written */
-	return is_locked;
 }

@@ -51,9 +51,6 @@ int tools_copy_move(const char *path, const char *aside, struct node_error *ret_
  * Returns 0, or an error of the file system. */
 int tools_copy_keep_inbox(const char *path, const char *aside, struct node_error *ret_error);
 
-/* Return whether the web editor is running in the node directory at path. */
-bool tools_copy_has_running_editor(const char *path);
-
 /* Return whether the directory holds a file that a backup would write. */
 bool tools_copy_is_taken(const char *path);
 

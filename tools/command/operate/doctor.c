@@ -419,8 +419,7 @@ static void check_reader(struct tools_doctor *doctor)
 	struct node_error ignored;
 	const char *state, *problem;
 
-	(void)tools_running_ask(doctor->dir, "reader", &answer,
-				&ignored); /* older versions refuse */
+	(void)tools_running_ask(doctor->dir, "reader", &answer, &ignored); /* or none */
 	state = catalog_value_get_text(answer, "state");
 	problem = catalog_value_get_text(answer, "problem");
 	if (strcmp(state, "confined") == 0)

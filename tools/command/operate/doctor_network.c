@@ -582,8 +582,7 @@ static void test_embedder(const struct tools_doctor *doctor, struct node_service
 
 	if (doctor->status == NULL || node_services_is_off(doctor->dir, NODE_SERVICE_EMBEDDER))
 		return;
-	(void)tools_running_ask(doctor->dir, "embedder", &answer,
-				&ignored); /* older versions refuse */
+	(void)tools_running_ask(doctor->dir, "embedder", &answer, &ignored); /* or none */
 	problem = catalog_value_text(catalog_value_get(answer, "problem"));
 	if (problem != NULL) {
 		state->is_watched = true;

@@ -675,8 +675,8 @@ static int check_links(const struct tools_call *call)
 		return status;
 	tools_interrupt_catch();
 	status = gather(&links, client);
-	if (status == 0) /* an older fedcatd does not have this request */
-		(void)node_client_call(client, tools_call_request("hosted"), &hosted, NULL);
+	if (status == 0)
+		status = tools_call_ask(call, client, tools_call_request("hosted"), &hosted);
 	node_client_close(client); /* release the store before contacting servers */
 	if (status == 0) {
 		r = check_gathered(&links, &limits);

@@ -452,8 +452,7 @@ static int prove(const struct tools_call *call, struct node_client *client,
 	if (catalog_value_text(text) == NULL) {
 		catalog_value_free(answer);
 		return tools_call_fail(call, TOOLS_EXIT_FAILED,
-				       "the node's response contains no receipt; check whether the "
-				       "running fedcatd is older than this fedcat");
+				       "the node's response contains no receipt");
 	}
 	bytes = (struct catalog_span){(const uint8_t *)catalog_value_text(text),
 				      catalog_value_text_len(text)};

@@ -63,7 +63,7 @@ void tools_command_revoked_status(const struct tools_call *call, struct node_cli
 	uint64_t count;
 
 	catalog_map_count(&request, "limit", STATUS_CHANGES);
-	(void)node_client_call(client, request, &answer, NULL); /* a mirror or older node refuses */
+	(void)node_client_call(client, request, &answer, NULL); /* a mirror refuses */
 	count = count_all(answer);
 	if (count > 0 && call->json) {
 		catalog_map_value(status, "revoked", catalog_value_clone(answer));

@@ -40,7 +40,7 @@ static int add_parameter(struct catalog_buffer *path, const char *name,
 
 /* Send the request without the parameter `omitted`.  Returns as tools_remote_node_get(). */
 static int send_request(const struct tools_remote_node *node, const struct catalog_value *request,
-			const char *omitted, struct catalog_buffer *body, struct node_error *error)
+			struct catalog_buffer *body, struct node_error *error)
 {
 	struct catalog_buffer path = {0};
 	int r = catalog_buffer_print(&path, "/api/v1/search?");
@@ -49,12 +49,11 @@ static int send_request(const struct tools_remote_node *node, const struct catal
 		const char *name;
 		const struct catalog_value *value = catalog_value_at(request, i, &name);
 
-		if (strcmp(name, "op") != 0 && strcmp(name, omitted) != 0)
+		if (strcmp(name, "op") != 0)
 			r = add_parameter(&path, strcmp(name, "text") == 0 ? "q" : name, value);
 	}
 	if (r == 0) {
 		path.bytes[path.len - 1] = '\0'; /* the last separator */
-		body->len = 0;
 		r = tools_remote_node_get(node, (const char *)path.bytes, ANSWER_BYTES_MAX, body,
 					  error);
 	} else {
@@ -64,43 +63,12 @@ static int send_request(const struct tools_remote_node *node, const struct catal
 	return r;
 }
 
-/* The parameter of the request that an older node has refused, or "".  Released nodes name it only
- * in the text of their response, whose wording can no longer change. */
-static const char *refused_parameter(const struct catalog_value *request,
-				     const struct node_error *error)
-{
-	static const char *const phrases[] = {"there is no parameter \"", "unknown parameter \""};
-
-	for (size_t i = 0; i < sizeof phrases / sizeof *phrases; i++) {
-		const char *at = strstr(error->text, phrases[i]), *name;
-
-		if (at == NULL)
-			continue;
-		at += strlen(phrases[i]);
-		for (size_t k = 0; k < catalog_value_count(request); k++) {
-			(void)catalog_value_at(request, k, &name); /* only the key is needed */
-			if (strncmp(at, name, strlen(name)) == 0 && at[strlen(name)] == '"')
-				return name;
-		}
-	}
-	return "";
-}
-
 static int fetch(const struct tools_remote_node *node, const struct catalog_value *request,
 		 struct catalog_buffer *body)
 {
 	struct node_error error;
-	int r = send_request(node, request, "", body, &error);
+	int r = send_request(node, request, body, &error);
 
-	/* A node without this parameter always searches literally. */
-	if (r == -EINVAL && strcmp(refused_parameter(request, &error), "literal") == 0)
-		r = send_request(node, request, "literal", body, &error);
-	if (r == -EINVAL && refused_parameter(request, &error)[0] != '\0')
-		return tools_call_fail(
-			node->call, TOOLS_EXIT_USAGE,
-			"--%s is not supported by %s, which runs an older version of "
-			"fedcat; omit the option, or use another node",
-			refused_parameter(request, &error), node->url.text);
 	return r == 0 ? 0 : tools_call_fail_code(node->call, r, &error);
 }
 

@@ -146,8 +146,7 @@ static int set_email(struct editor_account *account, void *context)
 	snprintf(account->email, sizeof account->email, "%s",
 		 editor_request_field(request, "email"));
 	snprintf(account->language, sizeof account->language, "%s", request->page.words->tag);
-	if (editor_request_field(request, "has_monthly")[0] != '\0') /* older forms lack the box */
-		account->declines_monthly = editor_request_field(request, "monthly")[0] == '\0';
+	account->declines_monthly = editor_request_field(request, "monthly")[0] == '\0';
 	return 0;
 }
 

@@ -12,9 +12,7 @@
 #include "node/error.h"
 #include "node/http/page/view.h"
 
-#define EDITOR_SAMPLE_PREFIX                                                                       \
-	"sample-" /* of its name, because older nodes show an ordinary file                        \
-		   */
+#define EDITOR_SAMPLE_PREFIX    "sample-" /* of its name */
 #define EDITOR_SAMPLE_BYTES_MAX ((int64_t)5 * 1000 * 1000)
 #define EDITOR_SAMPLE_ROWS_MAX  1000 /* in all sheets, without their headings */
 

@@ -57,12 +57,11 @@ static const char *day_of(int64_t time_s, char room[CATALOG_DATE_BYTES_MAX + 1])
 	return room;
 }
 
-static const char *name_decision(enum editor_inbox_state state, bool is_ended)
+static const char *name_decision(enum editor_inbox_state state)
 {
-	if (is_ended)
-		return NODE_WORDS("Access ended");
 	return state == EDITOR_INBOX_GRANTED   ? NODE_WORDS("Granted")
 	       : state == EDITOR_INBOX_REFUSED ? NODE_WORDS("Refused")
+	       : state == EDITOR_INBOX_ENDED   ? NODE_WORDS("Access ended")
 					       : NODE_WORDS("Closed");
 }
 
@@ -83,7 +82,7 @@ static int add_row(const struct sheet *sheet, const struct editor_inbox_request 
 	struct editor_request *request = sheet->request;
 	const struct editor_inbox_message *decision = editor_inbox_decision(item);
 	const struct editor_inbox_message *grant = editor_inbox_grant(item);
-	bool is_ended = editor_inbox_is_ending(item, decision);
+	bool is_ended = decision != NULL && decision->state == EDITOR_INBOX_ENDED;
 	bool may_copy = item->notice >= EDITOR_INBOX_NOTICE_COPY;
 	char days[5][CATALOG_DATE_BYTES_MAX + 1], names[2][NODE_LOCALE_NAME_BYTES], entry[24] = "";
 	const char *const cells[] = {
@@ -102,9 +101,8 @@ static int add_row(const struct sheet *sheet, const struct editor_inbox_request 
 		may_copy ? item->period : "",
 		entry,
 		item->terms.broken != 0 ? editor_request_words(request, NODE_WORDS("Yes")) : "",
-		decision != NULL
-			? editor_request_words(request, name_decision(decision->state, is_ended))
-			: "",
+		decision != NULL ? editor_request_words(request, name_decision(decision->state))
+				 : "",
 		decision != NULL ? day_of(decision->time_s, days[1]) : "",
 		decision != NULL ? decision->user : "",
 		day_of(item->expires_s, days[2]),
@@ -112,7 +110,7 @@ static int add_row(const struct sheet *sheet, const struct editor_inbox_request 
 		terms,
 		item->is_confirmed ? editor_request_words(request, NODE_WORDS("Yes")) : "",
 		grant != NULL ? day_of(grant->time_s, days[3]) : "",
-		decision != NULL && is_ended ? day_of(decision->time_s, days[4]) : "",
+		is_ended ? day_of(decision->time_s, days[4]) : "",
 	};
 
 	_Static_assert(sizeof cells == sizeof headings, "each cell has a heading");

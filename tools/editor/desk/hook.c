@@ -202,7 +202,7 @@ static struct catalog_value *describe_messages(const struct editor_inbox_request
 		const struct editor_inbox_message *message = &request->messages[i];
 		struct catalog_value *map = catalog_map_new();
 
-		catalog_map_text(&map, "state", editor_inbox_state_name(message->state));
+		catalog_map_text(&map, "state", editor_inbox_hook_state_name(message->state));
 		catalog_map_time(&map, "time", message->time_s);
 		catalog_map_text(&map, "user", message->user);
 		catalog_map_text(&map, "text", message->text);

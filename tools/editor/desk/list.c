@@ -68,7 +68,7 @@ void editor_desk_list_describe(struct node_view *view, const struct editor_inbox
 		return;
 	}
 	view = node_view_map(view, "decision");
-	node_view_text(view, "state", editor_inbox_shown_state(item, decision));
+	node_view_text(view, "state", editor_inbox_state_name(decision->state));
 	editor_response_add_time(view, "date", NODE_VIEW_DATE, decision->time_s);
 }
 
@@ -94,12 +94,10 @@ static int select_one(void *arg, const struct editor_inbox_request *item)
 	struct selection *selection = arg;
 	const struct editor_inbox_message *decision = editor_inbox_decision(item);
 	struct row row = {.changed_s = item->changed_s, .is_open = turn_of(item) == OPEN};
-	bool is_ended = editor_inbox_is_ending(item, decision);
 	bool is_in[SHOW_COUNT + 1] = {
 		[GRANTED] = decision != NULL && decision->state == EDITOR_INBOX_GRANTED,
-		[REFUSED] =
-			decision != NULL && decision->state == EDITOR_INBOX_REFUSED && !is_ended,
-		[ENDED] = is_ended,
+		[REFUSED] = decision != NULL && decision->state == EDITOR_INBOX_REFUSED,
+		[ENDED] = decision != NULL && decision->state == EDITOR_INBOX_ENDED,
 		[ALL] = true};
 
 	if (item->kind == EDITOR_INBOX_APPLICATION ||

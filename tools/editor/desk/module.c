@@ -53,7 +53,7 @@ static const struct reply {
 static const struct reply noted = {EDITOR_INBOX_ASKED, "inbox-note", NULL, NULL};
 
 /* A refusal after a grant. */
-static const struct reply ending = {EDITOR_INBOX_REFUSED, "inbox-end", NODE_WORDS("Access ended"),
+static const struct reply ending = {EDITOR_INBOX_ENDED, "inbox-end", NODE_WORDS("Access ended"),
 				    NULL};
 
 static bool is_complaints(const struct editor_request *request)
@@ -134,7 +134,7 @@ void editor_desk_describe(struct editor_request *request, const struct editor_in
 		const struct editor_inbox_message *message = &item->messages[i];
 		struct node_view *entry = node_view_map(list, NULL);
 
-		node_view_text(entry, "state", editor_inbox_shown_state(item, message));
+		node_view_text(entry, "state", editor_inbox_state_name(message->state));
 		node_view_text(entry, "author",
 			       message->state == EDITOR_INBOX_ANSWERED ? item->name
 								       : message->user);
@@ -239,7 +239,7 @@ static int store_reply(struct editor_request *request, const struct reply *reply
 				&changed);
 	if (r == 0) {
 		if (reply != &noted) {
-			editor_hook_notify(desk->hook, editor_inbox_state_name(reply->state),
+			editor_hook_notify(desk->hook, editor_inbox_hook_state_name(reply->state),
 					   &changed, NULL);
 			editor_notify_request(request->editor, &changed, NULL);
 		}
@@ -268,8 +268,8 @@ static int check_reply(struct editor_request *request, const struct editor_inbox
 		       const char *text)
 {
 	const struct reply *reply = chosen_reply(request, item);
-	bool is_decision = reply != NULL && (reply->state == EDITOR_INBOX_GRANTED ||
-					     reply->state == EDITOR_INBOX_REFUSED);
+	bool is_decision = reply != NULL && reply->state >= EDITOR_INBOX_GRANTED &&
+			   reply->state != EDITOR_INBOX_CLOSED;
 
 	if (is_decision && !request->user.decides_requests && !is_queue(request))
 		return -EPERM;

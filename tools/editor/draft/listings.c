@@ -44,6 +44,7 @@ static int open_listings(const struct editor_drafts *drafts, bool signs,
 	const char *node_dir = editor_drafts_node_dir(drafts);
 	const char *hosted = editor_drafts_hosted(drafts);
 	struct editor_listings *listings = calloc(1, sizeof *listings);
+	struct catalog_value *version = NULL;
 	int r;
 
 	if (listings == NULL)
@@ -55,8 +56,13 @@ static int open_listings(const struct editor_drafts *drafts, bool signs,
 				   node_error_words(r));
 	if (r == 0) {
 		node_channel_limit(listings->channel, SILENCE_MS);
-		r = hosted[0] != '\0' ? act_as(listings, drafts, signs, ret_error) : 0;
+		r = editor_listings_call(listings, tools_call_request("hello"), &version,
+					 ret_error);
+		r = node_reply_check_version(r, version, ret_error);
+		catalog_value_free(version);
 	}
+	if (r == 0 && hosted[0] != '\0')
+		r = act_as(listings, drafts, signs, ret_error);
 	if (r == 0)
 		r = editor_listings_call(listings, tools_call_request("compare"),
 					 &listings->greeting, ret_error);

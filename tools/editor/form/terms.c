@@ -127,35 +127,25 @@ static void add_place(int *error, struct catalog_value *places, const char *code
 static void read_countries(int *error, struct catalog_value *terms,
 			   const struct catalog_value *fields)
 {
-	struct catalog_value *sets[] = {catalog_value_new_map(), catalog_value_new_map()};
+	struct catalog_value *chosen = catalog_value_new_map();
 	struct catalog_value *codes = catalog_value_new_list(), *countries;
 	const char *name;
-	bool excludes;
 
 	for (size_t i = 0; i < catalog_value_count(fields); i++) {
 		const char *code = catalog_value_text(catalog_value_at(fields, i, &name));
 
 		if (editor_form_model_is_within(name, "/policy/countries"))
-			add_place(error, sets[is(fields, "/policy/rule", "except")], code);
-		else if (editor_form_model_is_within(name, "/policy/permitted"))
-			add_place(error, sets[0], code);
-		else if (editor_form_model_is_within(name, "/policy/excluded"))
-			add_place(error, sets[1], code);
+			add_place(error, chosen, code);
 	}
-	for (size_t i = 0; i < catalog_value_count(sets[1]); i++) {
-		(void)catalog_value_at(sets[1], i, &name); /* the key */
-		editor_form_tree_unset(sets[0], name);
-	}
-	excludes = catalog_value_count(sets[0]) == 0;
-	for (size_t i = 0; i < catalog_value_count(sets[excludes]); i++) {
-		(void)catalog_value_at(sets[excludes], i, &name); /* the key */
+	for (size_t i = 0; i < catalog_value_count(chosen); i++) {
+		(void)catalog_value_at(chosen, i, &name); /* the key */
 		catalog_map_push(error, codes, catalog_value_new_string(name));
 	}
 	countries = catalog_map_of("codes", codes);
-	catalog_map_text(&countries, "rule", excludes ? "except" : "only");
-	set(error, terms, "countries", catalog_value_count(sets[excludes]) > 0, countries);
-	catalog_value_free(sets[0]);
-	catalog_value_free(sets[1]);
+	catalog_map_text(&countries, "rule",
+			 is(fields, "/policy/rule", "except") ? "except" : "only");
+	set(error, terms, "countries", catalog_value_count(chosen) > 0, countries);
+	catalog_value_free(chosen);
 }
 
 /* Store a typed fee or link in the terms.  Returns an enum editor_form_error, or -ENOMEM. */

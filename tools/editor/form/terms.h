@@ -4,7 +4,6 @@
  *   /terms/KEY                 access, fee, sample; contract and personal_data are "yes" or "no"
  *   /policy/purposes/PURPOSE   PURPOSE if it is permitted, or "prohibited"
  *   /policy/countries/ANY      a country or group, to which /policy/rule applies
- *   /policy/permitted/ANY and /policy/excluded/ANY   the same with a fixed rule
  *   /policy/shown              present if the form has the purposes and countries
  */
 #ifndef TOOLS_EDITOR_FORM_TERMS_H

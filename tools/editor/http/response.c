@@ -115,7 +115,7 @@ void editor_response_warn_rotation(struct editor_request *request)
 	struct catalog_value *answer = NULL;
 	struct node_client *client;
 
-	if (editor_request_node(request, &client) == 0) /* an older node refuses */
+	if (editor_request_node(request, &client) == 0) /* else there is no warning */
 		(void)node_client_call(client, tools_call_request("rotation"), &answer, NULL);
 	node_view_flag(request->view, "rotation_pending",
 		       catalog_value_get_bool(answer, "pending"));

@@ -2,7 +2,7 @@
  *
  * A setting comes from an option of `fedcat editor serve`, else from the environment
  * (FEDCAT_EDITOR_NAME), else from NODE-DIR/editor/config.  The editor has a file of its own because
- * released versions of fedcatd refuse unknown keys and sections in theirs.
+ * fedcatd refuses unknown keys and sections in theirs.
  */
 #ifndef TOOLS_EDITOR_HTTP_SETTINGS_H
 #define TOOLS_EDITOR_HTTP_SETTINGS_H

@@ -28,22 +28,6 @@ const struct editor_inbox_message *editor_inbox_grant(const struct editor_inbox_
 	return NULL;
 }
 
-bool editor_inbox_is_ending(const struct editor_inbox_request *request,
-			    const struct editor_inbox_message *message)
-{
-	const struct editor_inbox_message *grant = editor_inbox_grant(request);
-
-	return message != NULL && message->state == EDITOR_INBOX_REFUSED && grant != NULL &&
-	       grant < message;
-}
-
-const char *editor_inbox_shown_state(const struct editor_inbox_request *request,
-				     const struct editor_inbox_message *message)
-{
-	return editor_inbox_is_ending(request, message) ? "ended"
-							: editor_inbox_state_name(message->state);
-}
-
 bool editor_inbox_is_silent(const struct editor_inbox_message *message)
 {
 	return message->state == EDITOR_INBOX_ASKED && message->text[0] == '\0';
@@ -83,13 +67,12 @@ int editor_inbox_check_message(const struct editor_inbox_request *request,
 	size_t needed = 1, reserved = count_reserved(request);
 
 	/* Before a decision, a question needs room for its answer.  Afterwards, the requester's
-	 * message needs room for a reply, or it would wait for ever.  Earlier releases reserved
-	 * only one place, so a first grant and a reply that is owed may take one of the two. */
+	 * message needs room for a reply, or it would wait for ever. */
 	switch (state) {
 	case EDITOR_INBOX_NEW: break;
 	case EDITOR_INBOX_ASKED:
 		fits = text[0] != '\0' || is_owed;
-		needed = is_owed ? 2 : reserved + (is_decided ? 1 : 2);
+		needed = reserved + (is_decided ? 1 : 2);
 		break;
 	case EDITOR_INBOX_ANSWERED:
 		if (is_for_officers(request)
@@ -101,9 +84,13 @@ int editor_inbox_check_message(const struct editor_inbox_request *request,
 		break;
 	case EDITOR_INBOX_GRANTED:
 		fits = request->kind == EDITOR_INBOX_ACCESS;
-		needed = is_decided ? 2 : 1;
+		needed = 2;
 		break;
-	case EDITOR_INBOX_REFUSED: fits = !editor_inbox_is_report(request->kind); break;
+	case EDITOR_INBOX_REFUSED:
+		fits = !editor_inbox_is_report(request->kind) &&
+		       editor_inbox_grant(request) == NULL;
+		break;
+	case EDITOR_INBOX_ENDED: fits = editor_inbox_grant(request) != NULL; break;
 	case EDITOR_INBOX_CLOSED: fits = editor_inbox_is_report(request->kind); break;
 	}
 	if (!fits)

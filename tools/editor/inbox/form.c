@@ -375,10 +375,9 @@ static const char *country_of(const struct form *form)
 		       : form->values[COUNTRY];
 }
 
-/* A form from version 0.4.0 has no digest, category or acceptance, and any text as its country. */
-static void check_choices(const struct editor_request *request, struct form *form)
+static void check_choices(struct form *form)
 {
-	bool is_needed = editor_request_field(request, "terms")[0] != '\0' && has_terms(form);
+	bool is_needed = has_terms(form);
 	const char *category = form->values[CATEGORY];
 	bool is_known = strcmp(category, "other") == 0 || (category[0] == '\0' && !is_needed);
 
@@ -415,7 +414,7 @@ static int read_fields(const struct editor_request *request, struct form *form)
 		form->errors[i] = check_field(request, form->kind, i, form->values[i]);
 	}
 	if (form->kind == EDITOR_INBOX_ACCESS)
-		check_choices(request, form);
+		check_choices(form);
 	for (size_t i = 0; i < FIELD_COUNT; i++)
 		if (form->errors[i] != NULL)
 			r = -EINVAL;
@@ -476,9 +475,7 @@ static int create(struct editor_request *request, const struct form *form, const
 		.needs_host = strcmp(form->values[HOST], "yes") == 0,
 		.short_name = form->values[SHORT_NAME]};
 	const struct editor_inbox_terms terms = {
-		.entry = has_terms(form) && editor_request_field(request, "terms")[0] != '\0'
-				 ? form->entry
-				 : 0,
+		.entry = has_terms(form) ? form->entry : 0,
 		.digest = form->digest,
 		.category = form->values[CATEGORY],
 		.country = form->country,
@@ -495,9 +492,8 @@ static int create(struct editor_request *request, const struct form *form, const
 			 .institution = form->values[INSTITUTION],
 			 .country = country_of(form),
 			 .period = form->values[PERIOD],
-			 .notice = strcmp(editor_request_field(request, "notice"), "2") == 0
-					   ? EDITOR_INBOX_NOTICE_COPY
-					   : 0,
+			 .notice = form->kind < EDITOR_INBOX_APPLICATION ? EDITOR_INBOX_NOTICE_COPY
+									 : 0,
 			 .terms = terms,
 			 .application = application};
 	struct catalog_buffer copy = {0};
@@ -519,7 +515,7 @@ static int create(struct editor_request *request, const struct form *form, const
 }
 
 /* Add a warning, unless the terms allow the choices or the requester has seen it for these choices.
- * A form from version 0.4.0 has shown no terms, and gets none.  Returns whether it was added. */
+ * Returns whether it was added. */
 static bool warn_of_conflict(struct editor_request *request, const struct form *form)
 {
 	const char *category = form->values[CATEGORY];
@@ -528,8 +524,7 @@ static bool warn_of_conflict(struct editor_request *request, const struct form *
 	char choices[64];
 
 	(void)snprintf(choices, sizeof choices, "%s/%s", category, form->country); /* it fits */
-	if (broken == 0 || editor_request_field(request, "terms")[0] == '\0' ||
-	    strcmp(editor_request_field(request, "warned"), choices) == 0)
+	if (broken == 0 || strcmp(editor_request_field(request, "warned"), choices) == 0)
 		return false;
 	view = node_view_map(request->view, "warning");
 	node_view_text(view, "choices", choices);
@@ -548,7 +543,8 @@ static int receive(struct editor_request *request, struct form *form, int r)
 	const char *shown = editor_request_field(request, "terms");
 	int checked = read_fields(request, form);
 
-	if (r == 0 && form->terms != NULL && shown[0] != '\0' && strcmp(shown, form->digest) != 0)
+	if (r == 0 && form->terms != NULL && (shown[0] != '\0' || has_terms(form)) &&
+	    strcmp(shown, form->digest) != 0)
 		r = EDITOR_INBOX_TERMS_CHANGED;
 	if (checked == -ENOMEM)
 		return checked;

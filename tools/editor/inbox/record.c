@@ -12,7 +12,8 @@
 #define TIME_MAX_S ((int64_t)1 << 37) /* its year has four digits */
 
 static const char *const kinds[] = {"access", "problem", "application", "complaint"};
-static const char *const states[] = {"new", "asked", "answered", "granted", "refused", "closed"};
+static const char *const states[] = {"new",     "asked",  "answered", "granted",
+				     "refused", "closed", "ended"};
 
 const char *editor_inbox_kind_name(enum editor_inbox_kind kind)
 {
@@ -22,6 +23,11 @@ const char *editor_inbox_kind_name(enum editor_inbox_kind kind)
 const char *editor_inbox_state_name(enum editor_inbox_state state)
 {
 	return states[state];
+}
+
+const char *editor_inbox_hook_state_name(enum editor_inbox_state state)
+{
+	return states[state == EDITOR_INBOX_ENDED ? EDITOR_INBOX_REFUSED : state];
 }
 
 bool editor_inbox_is_report(enum editor_inbox_kind kind)
@@ -143,6 +149,8 @@ static bool read_message(const struct catalog_value *map, struct editor_inbox_re
 
 	if (state == COUNT(states) || !read_time(map, "time", &message->time_s))
 		return false;
+	if (state == EDITOR_INBOX_REFUSED && editor_inbox_grant(request) != NULL)
+		state = EDITOR_INBOX_ENDED; /* as releases up to 0.10.0 stored it */
 	request->state = message->state = (enum editor_inbox_state)state;
 	request->changed_s = message->time_s;
 	message->user = catalog_value_get_text(map, "user");

@@ -4,7 +4,7 @@
 
 #include "tools/editor/inbox/store.h"
 
-#define EDITOR_INBOX_RECORD_MAX ((size_t)256 * 1024) /* bytes; every character may be escaped */
+#define EDITOR_INBOX_RECORD_MAX ((size_t)512 * 1024) /* bytes; every character may be escaped */
 #define EDITOR_INBOX_AGE_S      ((int64_t)EDITOR_INBOX_DAYS * 24 * 3600)
 
 /* Append a request, with the hash of its token.  Returns 0, -ENOMEM. */

@@ -25,8 +25,7 @@ static void add_conversation(struct node_view *view, const struct editor_inbox_r
 	if (head == NULL && stored->state == EDITOR_INBOX_ASKED)
 		head = end - 1;
 	node_view_text(view, "state",
-		       head != NULL ? editor_inbox_shown_state(stored, head)
-				    : editor_inbox_state_name(stored->state));
+		       editor_inbox_state_name(head != NULL ? head->state : stored->state));
 	node_view_text(view, "latest", head != NULL ? head->text : "");
 	editor_response_add_time(view, "changed", NODE_VIEW_DATE,
 				 head != NULL ? head->time_s : stored->changed_s);
@@ -41,7 +40,7 @@ static void add_conversation(struct node_view *view, const struct editor_inbox_r
 		if (editor_inbox_is_silent(one) || (one == head && one + 1 == end))
 			continue;
 		message = node_view_map(messages, NULL);
-		node_view_text(message, "state", editor_inbox_shown_state(stored, one));
+		node_view_text(message, "state", editor_inbox_state_name(one->state));
 		node_view_text(message, "text", one != head ? one->text : "");
 		editor_response_add_time(message, "date", NODE_VIEW_DATE, one->time_s);
 	}

@@ -27,7 +27,8 @@
 #include "tools/editor/inbox/record.h"
 #include "tools/editor/inbox/text.h"
 
-#define LINKS_BYTES (EDITOR_INBOX_MESSAGES_MAX * (CATALOG_HASH_HEX_BYTES - 1) + 1)
+#define LINKS_MAX   20 /* the newest ones work */
+#define LINKS_BYTES (LINKS_MAX * (CATALOG_HASH_HEX_BYTES - 1) + 1)
 #define ID_LEN      (EDITOR_INBOX_ID_BYTES - 1)
 #define SUFFIX      ".json"
 #define COUNTED     ".count"

@@ -17,10 +17,10 @@
 
 #define EDITOR_INBOX_DIR          "inbox"
 #define EDITOR_INBOX_DAYS         365
-#define EDITOR_INBOX_ID_BYTES     17    /* 16 hexadecimal digits and a NUL */
-#define EDITOR_INBOX_TEXT_MAX     8000  /* bytes that the requester types into one form */
-#define EDITOR_INBOX_MESSAGE_MAX  4000  /* bytes of one later message */
-#define EDITOR_INBOX_MESSAGES_MAX 20    /* release 0.6.0 cannot read more */
+#define EDITOR_INBOX_ID_BYTES     17   /* 16 hexadecimal digits and a NUL */
+#define EDITOR_INBOX_TEXT_MAX     8000 /* bytes that the requester types into one form */
+#define EDITOR_INBOX_MESSAGE_MAX  4000 /* bytes of one later message */
+#define EDITOR_INBOX_MESSAGES_MAX 50
 #define EDITOR_INBOX_ANSWERS_MAX  3     /* that a requester may send in a row */
 #define EDITOR_INBOX_NOTICE_COPY  2     /* the privacy notice that mentions the member's own copy */
 #define EDITOR_INBOX_COPY_MAX     32000 /* bytes of a request's copy of the terms */
@@ -46,6 +46,7 @@ enum editor_inbox_state {
 	EDITOR_INBOX_GRANTED,  /* only access requests */
 	EDITOR_INBOX_REFUSED,  /* access requests and applications */
 	EDITOR_INBOX_CLOSED,   /* only problem reports */
+	EDITOR_INBOX_ENDED,    /* takes the place of a refusal after a grant */
 };
 
 /* One change of state.  The requester wrote it if state is EDITOR_INBOX_ANSWERED. */
@@ -109,6 +110,9 @@ struct editor_inbox_request {
 const char *editor_inbox_kind_name(enum editor_inbox_kind kind);
 const char *editor_inbox_state_name(enum editor_inbox_state state);
 
+/* The same for hooks, which know the end of access as "refused". */
+const char *editor_inbox_hook_state_name(enum editor_inbox_state state);
+
 /* Whether requests of this kind are closed, instead of granted or refused. */
 bool editor_inbox_is_report(enum editor_inbox_kind kind);
 
@@ -119,15 +123,6 @@ editor_inbox_decision(const struct editor_inbox_request *request);
 
 /* The first message that grants access; NULL if there is none. */
 const struct editor_inbox_message *editor_inbox_grant(const struct editor_inbox_request *request);
-
-/* Whether one of the request's messages, or NULL, ends access.  That is stored as a refusal after a
- * grant, because release 0.7.0 cannot read a further state. */
-bool editor_inbox_is_ending(const struct editor_inbox_request *request,
-			    const struct editor_inbox_message *message);
-
-/* The name of a message's state for pages and emails, which can also be "ended". */
-const char *editor_inbox_shown_state(const struct editor_inbox_request *request,
-				     const struct editor_inbox_message *message);
 
 /* Whether no steward has written yet, so that the request counts against the limit below. */
 bool editor_inbox_is_unanswered(const struct editor_inbox_request *request);

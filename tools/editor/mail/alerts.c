@@ -127,7 +127,7 @@ static void poll_node(struct editor_alerts *alerts, uint64_t delay_ms)
 		const struct catalog_value *found = catalog_values_find(list, "id", problem->id);
 		const char *state = catalog_value_get_text(found, "state");
 
-		if (strcmp(problem->id, DOWN) == 0 && r != 0 && r != -EINVAL) { /* or it is older */
+		if (strcmp(problem->id, DOWN) == 0 && r != 0) {
 			set_text(problem, "fedcatd does not respond",
 				 "Start it, and check its log.");
 			observe(problem, UNHEALTHY, delay_ms);

@@ -308,7 +308,7 @@ void editor_notify_applicant(struct editor *editor, const char *kind,
 		const struct editor_inbox_message *decision = editor_inbox_decision(request);
 
 		facts = catalog_map_new();
-		catalog_map_text(&facts, "decision", editor_inbox_shown_state(request, decision));
+		catalog_map_text(&facts, "decision", editor_inbox_state_name(request->state));
 		catalog_map_bool(&facts, "has_no_text",
 				 decision != NULL && decision->text[0] == '\0');
 	}

@@ -232,7 +232,7 @@ static int show_details(struct editor_request *request)
 		return r;
 	(void)editor_request_ask(request,
 				 catalog_map_of("op", catalog_value_new_string("member-logo")),
-				 &logo); /* an older node refuses */
+				 &logo); /* or there is none */
 	for (enum field i = 0; i < FIELDS; i++)
 		form.inputs[i] = stored(fields[i].key, NULL, i == LOGO ? logo : details);
 	if (editor_first_title_read(request, form.first_title)[0] != '\0')

@@ -13,7 +13,6 @@
 #include "tools/editor/draft/proposal.h"
 #include "tools/editor/review/rows.h"
 
-#define ROWS_MAX  100 /* in one form */
 #define TRIES_MAX 5
 #define LICENCES  SIZE_MAX /* in place of a conflict: the licences that the source lacks */
 
@@ -202,32 +201,6 @@ static void read_button(struct chooser *chooser, const struct editor_choice *cho
 	catalog_buffer_close(&index);
 }
 
-/* The checkboxes of 0.4.0: "row" names each id, and "publish:ID", "renamed:ID" and "PART:ID" have
- * its choices. */
-static void read_checkboxes(struct chooser *chooser, const struct editor_item *item)
-{
-	const struct editor_request *request = chooser->review->request;
-	char name[CATALOG_ID_BYTES_MAX + 32];
-	struct catalog_value *conflicts = NULL;
-	bool is_ticked, waits = editor_item_may_be_renamed(item);
-
-	(void)snprintf(name, sizeof name, "publish:%s", item->id); /* all three fit */
-	is_ticked = editor_request_field(request, name)[0] != '\0';
-	if (waits || is_ticked == editor_item_is_left_out(item))
-		choose_row(chooser, item, is_ticked);
-	(void)snprintf(name, sizeof name, "renamed:%s", item->id);
-	is_ticked = editor_request_field(request, name)[0] != '\0';
-	if (waits || is_ticked != ((item->flags & EDITOR_ITEM_RENAMED) != 0))
-		choose_former(chooser, item, is_ticked ? item->former_id : NULL);
-	if (item->conflicts.len > 0 && chooser->error == 0)
-		chooser->error = catalog_value_decode(item->conflicts, &conflicts);
-	for (size_t i = 0; i < catalog_value_count(conflicts); i++) {
-		(void)snprintf(name, sizeof name, "%zu:%s", i, item->id);
-		choose_value(chooser, item, i, editor_request_field(request, name));
-	}
-	catalog_value_free(conflicts);
-}
-
 /* Add the choice between automatic runs and drafts, if it was offered and has changed. */
 static int read_portal(const struct editor_review *review, struct catalog_value *choices)
 {
@@ -278,7 +251,7 @@ int editor_choices_save(struct editor_review *review)
 {
 	struct editor_request *request = review->request;
 	const struct editor_choice choice = editor_choices_read(request);
-	const char *id, *digest = editor_request_field(request, "digest");
+	const char *digest = editor_request_field(request, "digest");
 	struct chooser chooser = {.review = review};
 	struct editor_item item;
 
@@ -297,16 +270,6 @@ int editor_choices_save(struct editor_review *review)
 			set(&chooser, item.id, "withdraw", catalog_value_new_bool(true));
 	if (choice.verb[0] != '\0' && chooser.error == 0)
 		read_button(&chooser, &choice);
-	for (size_t i = 0;
-	     chooser.error == 0 && (id = editor_fields_at(&request->form, "row", i)) != NULL; i++)
-		if (i == ROWS_MAX)
-			chooser.error =
-				node_error_set(&request->error, -E2BIG,
-					       "too many rows: expected at most %d", ROWS_MAX);
-		else if (editor_plan_find(review->plan, id, &item) == 0)
-			read_checkboxes(&chooser, &item);
-		else
-			chooser.error = -ESTALE;
 	if (chooser.error == 0)
 		chooser.error = read_portal(review, chooser.choices);
 	if (chooser.error == 0)

@@ -44,7 +44,6 @@
 #define WAIT_MS   1500 /* a draft that is published within this time needs no progress page */
 #define REFRESH_S "2"
 
-#define ROWS_FORM_BYTES  ((size_t)1000 * 1000)     /* a page of long ids, escaped */
 #define BATCH_FORM_BYTES ((size_t)8 * 1000 * 1000) /* the largest bundle in base64, escaped */
 
 /* --- the audit log ---------------------------------------------------------------------------- */
@@ -741,7 +740,6 @@ static int save_rows(struct editor_review *review, int (*next)(struct editor_rev
 {
 	const struct editor_fields *form = &review->request->form;
 	bool has_choices = editor_fields_at(form, "choice", 0) != NULL ||
-			   editor_fields_at(form, "row", 0) != NULL ||
 			   editor_fields_at(form, "runs", 0) != NULL;
 	int r = has_choices ? editor_choices_save(review) : -EALREADY;
 
@@ -752,15 +750,6 @@ static int save_rows(struct editor_review *review, int (*next)(struct editor_rev
 	if (r == 0)
 		trail_note(review, "edit", trail_file_name(&review->draft));
 	return go_to_row(review);
-}
-
-/* In the form of 0.4.0, Enter in any field pressed the same button.  It publishes only if a number
- * was typed. */
-static bool is_confirmation(const struct editor_request *request)
-{
-	return request->user.role == EDITOR_ROLE_APPROVER &&
-	       editor_request_field(request, "enter")[0] != '\0' &&
-	       editor_request_field(request, "number")[0] != '\0';
 }
 
 static int send_back(struct editor_review *review)
@@ -814,7 +803,7 @@ HANDLER(get_preview, editor_item_write_preview)
 HANDLER(get_attachment, editor_files_send)
 HANDLER(get_progress, show_progress)
 HANDLER(get_receipt, result_send_receipt)
-ROWS_HANDLER(post_rows, is_confirmation(review->request) ? publish : NULL)
+ROWS_HANDLER(post_rows, NULL)
 ROWS_HANDLER(post_submit, submit)
 HANDLER(post_discard, discard)
 HANDLER(post_return, send_back)
@@ -831,12 +820,11 @@ static const struct editor_route routes[] = {
 	{"GET", "/drafts/{draft}/progress", EDITOR, 0, get_progress, NULL},
 	{"GET", "/drafts/{draft}/receipt", EDITOR, 0, get_receipt, NULL},
 	{"GET", "/world.svg", EDITOR, 0, get_world, NULL},
-	{"POST", "/drafts/{draft}/rows", EDITOR, ROWS_FORM_BYTES, post_rows,
-	 "edit approve approve-erase-older"},
-	{"POST", "/drafts/{draft}/submit", EDITOR, ROWS_FORM_BYTES, post_submit, "edit submit"},
+	{"POST", "/drafts/{draft}/rows", EDITOR, EDITOR_BODY_FORM, post_rows, "edit"},
+	{"POST", "/drafts/{draft}/submit", EDITOR, EDITOR_BODY_FORM, post_submit, "edit submit"},
 	{"POST", "/drafts/{draft}/discard", EDITOR, EDITOR_BODY_FORM, post_discard, "discard"},
 	{"POST", "/drafts/{draft}/return", APPROVER, EDITOR_BODY_FORM, post_return, "return"},
-	{"POST", "/drafts/{draft}/publish", APPROVER, ROWS_FORM_BYTES, post_publish,
+	{"POST", "/drafts/{draft}/publish", APPROVER, EDITOR_BODY_FORM, post_publish,
 	 "edit approve approve-erase-older"},
 	{"POST", "/drafts/{draft}/sign", APPROVER, EDITOR_BODY_FORM, send_changes,
 	 EDITOR_NO_AUDIT("the signed batch is recorded")},

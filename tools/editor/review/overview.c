@@ -572,8 +572,6 @@ static int sections_add(struct editor_review *review, uint64_t signed_count)
 	struct editor_item item;
 	int r = editor_index_open(review, &index);
 
-	if (show[0] == '\0')
-		show = editor_request_query(request, "tab"); /* a link of 0.4.0 */
 	if (r == 0 && strcmp(show, "contacts") != 0 && strcmp(show, "notes") != 0 &&
 	    (!editor_index_find(&index, show, &list) ||
 	     (list.kind >= EDITOR_LIST_REPAIRS && strcmp(show, "licensed") != 0)))
@@ -681,7 +679,7 @@ static const char *find_obstacle(const struct editor_review *review)
 }
 
 /* Missing listings are decided by row, and erasing is a task of its own.  A proposal for all of
- * them comes from that task, or from the form of 0.4.0. */
+ * them comes from that task, or from a draft of 0.4.0. */
 static void add_choices(const struct editor_review *review, struct node_view *view,
 			const char *obstacle)
 {

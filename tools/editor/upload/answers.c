@@ -216,32 +216,14 @@ static void answer_value(struct catalog_value **changes, const char *name, const
 	catalog_map_value(changes, name, all);
 }
 
-/* Read each checkbox that differs from its earlier state.  The page has only "hold"; the others
- * are fields of release 0.5.0. */
-static void read_boxes(const struct editor_fields *form, size_t i, struct catalog_value **changes)
+/* Read the checkbox that lets column i hold rows, if it differs from its earlier state. */
+static void read_hold(const struct editor_fields *form, size_t i, struct catalog_value **changes)
 {
-	static const struct {
-		const char *subject, *box, *was, *answer;
-		bool meaning;
-	} boxes[] = {{"key", "hold", "was-hold", "holds", true},
-		     {"value", "public", "was-public", "values", true},
-		     {"value", "private", "was-private", "values", false},
-		     {"cell", "accept", "was-accept", "accepted", true},
-		     {"cell", "refuse", "was-refuse", "accepted", false}};
+	const char *key = field(form, "key", i, NULL);
+	bool is_set = field(form, "hold", i, "")[0] != '\0';
 
-	for (size_t k = 0; k < sizeof boxes / sizeof *boxes; k++) {
-		const char *subject = field(form, boxes[k].subject, i, NULL);
-		bool is_set = field(form, boxes[k].box, i, "")[0] != '\0';
-
-		if (subject == NULL || is_set == (field(form, boxes[k].was, i, "")[0] != '\0'))
-			continue;
-		if (strcmp(boxes[k].answer, "values") == 0)
-			answer_value(changes, "values", editor_fields_text(form, "was-visibility"),
-				     subject, catalog_value_new_bool(is_set == boxes[k].meaning));
-		else
-			node_plan_answers_put(changes, boxes[k].answer, subject,
-					      catalog_value_new_bool(is_set == boxes[k].meaning));
-	}
+	if (key != NULL && is_set != (field(form, "was-hold", i, "")[0] != '\0'))
+		node_plan_answers_put(changes, "holds", key, catalog_value_new_bool(is_set));
 }
 
 /* The answer of node/source/plan/plan.h for value i; NULL if it is invalid. */
@@ -331,7 +313,7 @@ int editor_answers_read(const struct editor_fields *form, const struct catalog_v
 	if (r == 0)
 		r = read_sheets(form, &changes, ret_error);
 	for (size_t i = 0; r == 0 && i < NODE_SOURCE_DESCRIPTION_COLUMNS_MAX; i++)
-		read_boxes(form, i, &changes);
+		read_hold(form, i, &changes);
 	for (size_t i = 0; r == 0 && field(form, "column", i, NULL) != NULL; i++)
 		r = read_meaning(form, i, saved, &changes, ret_error);
 	for (size_t i = 0; r == 0 && i < NODE_SOURCE_DESCRIPTION_SCHEMA_MAX; i++)

@@ -134,7 +134,7 @@ class Catalogue:
         results._site = self._shown_url or node.url
         cursors = {""}
         while len(results) < limit:
-            page = self._search_page(node, parameters)
+            page = node.json("/api/v1/search?" + urlencode(parameters, doseq=True))
             hits = lookup(page, list[Any](), "hits")
             results.total = max(results.total, lookup(page, 0, "total"))
             results.more = max(results.more, lookup(page, 0, "more"))
@@ -155,15 +155,6 @@ class Catalogue:
                 break
             cursors.add(parameters["cursor"])
         return results
-
-    def _search_page(self, node: Node, parameters: dict[str, Any]) -> dict[str, Any]:
-        try:
-            return node.json("/api/v1/search?" + urlencode(parameters, doseq=True))
-        except Error as error:
-            if error._status != 400 or parameters.get("like") != "all" or parameters.get("cursor"):
-                raise
-        del parameters["like"]  # release 0.1.0 lacks this parameter, and groups nothing
-        return self._search_page(node, parameters)
 
     def _check_site(self, page: Page) -> None:
         """Another federation may use the same names for other data."""
