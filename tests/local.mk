@@ -20,14 +20,13 @@ SLOW_TESTS =
 BROWSER_TESTS =
 # Need other projects' servers, clients or validators, or Node.js:
 SERVICES_TESTS =
-# Build the first or the latest release:
+# Build the latest release from the git history:
 RELEASES_TESTS =
 # Like the four lists above, but only before a release, because they cost much and rarely find a fault:
 EXTENDED_TESTS =
-# Build any other release:
-HISTORY_TESTS =
 # Check a model with Spin:
 MODELS_TESTS =
+HISTORY_TESTS =
 # Install and run real portals, services and clients from conda-forge, PyPI or Maven:
 REAL_TESTS =
 # Build containers or networks as root:
@@ -35,7 +34,7 @@ SYSTEM_TESTS =
 # Run the benchmarks:
 BENCH_TESTS =
 TESTS = $(SYSTEM_TESTS) $(BROWSER_TESTS) $(SLOW_TESTS) $(SERVICES_TESTS) $(RELEASES_TESTS) $(BENCH_TESTS) \
-	$(EXTENDED_TESTS) $(HISTORY_TESTS) $(MODELS_TESTS) $(REAL_TESTS) $(LINT_TESTS) $(THOROUGH_TESTS) $(DEFAULT_TESTS)
+	$(EXTENDED_TESTS) $(MODELS_TESTS) $(REAL_TESTS) $(LINT_TESTS) $(THOROUGH_TESTS) $(DEFAULT_TESTS)
 
 # Tests from the lists above that also run with sanitizers, because they send strangers' bytes to a parser or server.
 SANITIZE_TESTS =

@@ -3,15 +3,13 @@
 weeks pass, and clocks jump.
 
 The arguments, or else COUNCIL_SEEDS, select the seeds. A seed fixes the council and the order of the steps, but not the
-nodes' timing, which can change a step's target. docs/testing.md lists the invariants. If COUNCIL_OLD_SEAT names a
-directory with the programs of 0.5.0, the seat b runs those.
+nodes' timing, which can change a step's target. docs/testing.md lists the invariants.
 """
 from __future__ import annotations
 
 import collections
 import json
 import os
-import pathlib
 import random
 import re
 import sys
@@ -25,7 +23,6 @@ NAMES = "abcde"
 STEPS = {"publish": 16, "withdraw": 2, "erase": 6, "propose": 6, "vote": 24, "rotate": 2, "suspend": 1, "kill": 4,
          "restart": 6, "split": 4, "heal": 5, "backup": 2, "restore": 1, "restore_old_keys": 1, "cancel": 1, "age": 1,
          "jump": 1, "correct": 1}
-OLD_SEAT = os.environ.get("COUNCIL_OLD_SEAT")
 
 
 class Run:
@@ -156,17 +153,16 @@ class Run:
 
     def cancel(self, node: Peer) -> None:
         """The seats vote for a rotation after its member has cancelled it, which they may not know yet."""
-        if not is_old(node):
-            motion = self.rotate(node)
-            if (node.dir / "member.key.next").exists():
-                self.sign("cancel", node, "key", "rotate", "--cancel")
-            self.support(motion)
+        motion = self.rotate(node)
+        if (node.dir / "member.key.next").exists():
+            self.sign("cancel", node, "key", "rotate", "--cancel")
+        self.support(motion)
 
     def restore_old_keys(self, node: Peer) -> None:
-        """Restore a backup from before a rotation of the member key, or of the node key, which 0.5.0 cannot survive."""
+        """Restore a backup from before a rotation of the member key, or of the node key."""
         self.reunite()
         self.backup(node)
-        if self.random.randrange(2) == 0 or is_old(node):
+        if self.random.randrange(2) == 0:
             self.support(self.rotate(node))
         elif node in self.active():
             node.fedcat("key", "rotate", "--node")
@@ -390,10 +386,6 @@ class Run:
             node.fedcat("audit")
 
 
-def is_old(node: Peer) -> bool:
-    return bool(OLD_SEAT) and node.name == "b"
-
-
 def is_complete(log: Any) -> bool:
     return bool(log["entries"] == log["target"])
 
@@ -407,14 +399,11 @@ def main() -> None:
         council = NAMES[:3 + seed % 3]
         print(f"seed {seed}, council {council}", flush=True)
         with Federation(NAMES, council=council) as federation:
-            if OLD_SEAT:
-                federation.members["b"].build = pathlib.Path(OLD_SEAT).resolve()
             run = Run(federation, seed)
             run.play()
             run.check_progress()
-            if not OLD_SEAT:
-                run.history.check_suspension()
-                run.check_health()
+            run.history.check_suspension()
+            run.check_health()
             run.check_catalogue()
         print(f"seed {seed} passed with {len(run.history.charter) - 2} decisions: {dict(run.counts)}", flush=True)
 

@@ -8,8 +8,6 @@ EXTRA_DIST += %D%/account/passkey.mjs %D%/resetting.py
 SERVICES_TESTS += %D%/account/test_passkey.sh
 EXTENDED_TESTS += %D%/hosted/test_many_tenants.py
 SLOW_TESTS += %D%/officers/test_officers.py
-HISTORY_TESTS += %D%/officers/test_officers_release.py
-HISTORY_TESTS += %D%/officers/test_register_release.py
 
 FUZZ_TARGETS += tests/fuzz/fuzz_webauthn
 tests_fuzz_fuzz_webauthn_SOURCES = tests/fuzz/fuzz_webauthn.c $(FUZZ_MAIN)

@@ -12,7 +12,6 @@ THOROUGH_TESTS += %D%/review/test_erasure.py
 THOROUGH_TESTS += %D%/portals/test_portal_faults.py
 DEFAULT_TESTS += %D%/upload/test_input_counts.py
 THOROUGH_TESTS += %D%/operate/test_invalid_listings.py
-HISTORY_TESTS += %D%/operate/test_invalid_id_release.py
 include $(srcdir)/tests/editor/server.mk
 include $(srcdir)/tests/editor/account.mk
 include $(srcdir)/tests/editor/engine.mk
@@ -37,7 +36,8 @@ EXTENDED_TESTS += %D%/fuzz_requests.py
 SANITIZE_TESTS += %D%/fuzz_requests.py
 EXTRA_DIST += %D%/repositories.py tests/cli/oai_arguments.py
 THOROUGH_TESTS += %D%/portals/test_repositories.py
-HISTORY_TESTS += %D%/portals/test_repositories_release.py
+EXTRA_DIST += %D%/fixtures.py
+SLOW_TESTS += %D%/portals/test_repositories_release.py
 THOROUGH_TESTS += %D%/inbox/test_usage_counts.py
 SANITIZE_TESTS += %D%/inbox/test_usage_counts.py
 SLOW_TESTS += %D%/inbox/test_usage_schedule.py

@@ -3,7 +3,6 @@ EXTRA_DIST += %D%/signer/history.mjs %D%/signer/host.mjs %D%/signer/hosted.mjs %
 	%D%/signer/protocol.mjs %D%/signer/resend.mjs
 check_PROGRAMS += %D%/signer/replay
 %C%_signer_replay_LDADD = $(CATALOG) $(CMOCKA_LIBS)
-HISTORY_TESTS += tests/upgrade/test_signer_release.sh
 SERVICES_TESTS += %D%/signer/test_history.sh
 SERVICES_TESTS += %D%/signer/test_nodes.sh
 SERVICES_TESTS += %D%/signer/test_protocol.sh

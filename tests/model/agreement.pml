@@ -19,8 +19,6 @@
  *            the last vote. Amendment 3 has no cut-off.
  * STALE      With CUT_OFF: round 1 may also have ballots for amendment 3, which has expired for all seats.
  * EXPIRY     Motion 1 expires for each seat at any time.
- * OLD=       These seats run version 0.5.0: they copy ballots of round 1 unchanged, and rule 5 prefers
- *            the smallest number. Kept and Lapsed are not checked.
  * LIARS=f    The last f seats show any ballot and any signature to anyone. Add NO_FINALITY to check
  *            only approval, where 2T - N <= f.
  * NEW=, U=   Motion 1 replaces the council with the keys NEW and the threshold U. Any set of keys
@@ -54,9 +52,6 @@
 #ifndef LIARS
 #define LIARS 0
 #endif
-#ifndef OLD
-#define OLD 0
-#endif
 #define H (N - LIARS)
 #define SEATS ((1 << N) - 1)
 #define HAS(s, i) ((s) >> (i) & 1)
@@ -85,12 +80,12 @@
 #ifdef NO_RAISE
 #define COPIES_FIRST(i) true
 #else
-#define COPIES_FIRST(i) HAS(OLD, i)
+#define COPIES_FIRST(i) false
 #endif
 #ifdef NO_SECOND
 #define RAISED(i, value) (value)
 #else
-#define RAISED(i, value) (round[i] == 2 && value == 2 && HAS(holders, i) && !HAS(OLD, i) -> 4 : value)
+#define RAISED(i, value) (round[i] == 2 && value == 2 && HAS(holders, i) -> 4 : value)
 #endif
 #ifdef STALE
 #define OWN_CHOICE(i) (HAS(holders, i) -> 4 : 2)
@@ -102,12 +97,12 @@
 #elif defined(STALE)
 #define MAY_CARRY(i, m) (m != 3)
 #else
-#define MAY_CARRY(i, m) (HAS(OLD, i) || round[i] > 1 || !IS_EXPIRED(i, m))
+#define MAY_CARRY(i, m) (round[i] > 1 || !IS_EXPIRED(i, m))
 #endif
 #ifdef NO_ORDER
 #define PREFERRED(i, k) (k)
 #else
-#define PREFERRED(i, k) (HAS(OLD, i) -> k : 4 - k)
+#define PREFERRED(i, k) (4 - k)
 #endif
 
 byte ballot[N * (R + 4)], round[N], signers[4], voters;
@@ -125,8 +120,8 @@ inline sign(i, m) {
 	:: else
 	fi;
 	approval = APPROVED(m); assert(approval);
-	kept = (OLD || m != 1 || !holders); assert(kept);
-	lapsed = (OLD || m != 1 || !has_lapsed); assert(lapsed);
+	kept = (m != 1 || !holders); assert(kept);
+	lapsed = (m != 1 || !has_lapsed); assert(lapsed);
 	finality = (LIARS -> SIGNED(1) + SIGNED(2) + SIGNED(3) : (signers[1] > 0) + (signers[2] > 0) + (signers[3] > 0));
 #ifndef NO_FINALITY
 	assert(finality <= 1)
@@ -145,7 +140,7 @@ inline tally(i, seen, last) {
 		fi
 	}
 	for (k : 1 .. 3) { next = (!next && named[k] >= T && MAY_CARRY(i, k) -> 2 * k + 1 : next) }
-	for (k : 1 .. 3) { next = (!next && firm[k] && (round[i] > 1 || HAS(OLD, i)) -> 2 * k : next) }
+	for (k : 1 .. 3) { next = (!next && firm[k] && round[i] > 1 -> 2 * k : next) }
 	for (k : 1 .. 3) { b = PREFERRED(i, k); next = (!next && named[b] && MAY_CARRY(i, b) -> 2 * b : next) }
 	next = (next -> next : OWN_CHOICE(i)); /* only expired ballots: another motion is approved at some time */
 	b = AT(i, round[i]); k = b / 2;

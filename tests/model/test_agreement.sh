@@ -9,14 +9,12 @@ holds N=3 T=2 M=3 R=4
 holds N=4 T=3 M=2 R=4
 holds N=5 T=3 M=2 R=2
 
-# Later cut-offs and expiry, also beside seats of version 0.5.0.
+# Later cut-offs and expiry.
 holds N=3 T=2 M=3 R=3 CUT_OFF
 holds N=5 T=3 M=2 R=2 CUT_OFF
 holds N=3 T=2 M=3 R=3 CUT_OFF STALE
 holds N=3 T=2 M=3 R=3 EXPIRY
-holds N=3 T=2 M=3 R=3 EXPIRY OLD=1
-holds N=3 T=2 M=3 R=3 CUT_OFF OLD=5
-holds N=4 T=3 M=2 R=3 EXPIRY OLD=3
+holds N=4 T=3 M=2 R=3 EXPIRY
 
 # A council of 2 of 3 changes itself.
 holds M=2 R=3 NEW=14 U=2 # a rotation

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Harvest a real InvenioRDM: first through OAI-PMH with version 0.4.0, and then through its REST API."""
+"""Harvest a real InvenioRDM through its REST API."""
 from __future__ import annotations
 
 import contextlib
@@ -18,11 +18,10 @@ TOP = pathlib.Path(__file__).resolve().parents[2]
 sys.path += [str(TOP / "tests/bench"), str(TOP / "tests/editor")]
 
 import servers  # noqa: E402
-from client import BUILD, Site  # noqa: E402
+from client import Site  # noqa: E402
 from repositories import MD5, TABLE  # noqa: E402
 from runner import run_tests  # noqa: E402
 from portals.harvesting import DOI, by_title, download, harvest, public_titles  # noqa: E402
-from uploading import listings  # noqa: E402
 
 OPEN = {"Old yields", "Yields", "Seeds", "Notes", "Last"}
 
@@ -85,23 +84,9 @@ def test_oai(url: str) -> None:
             assert (report["new"], report["rejected"]) == (7, 0) and public_titles(site) == titles, report
 
 
-def test_upgrade(url: str, old: pathlib.Path) -> None:
-    source = (url, "--source", "rdm", "--accept-layout", "--withdraw-missing", "--yes")
-    with Site(start=False) as site:
-        site.build = old
-        site.fedcat("publish", *source, "--private-addresses", "yes", "--rate", "60000", status=None)
-        site.fedcat("withdraw", DOI + "5", "--erase")
-        before = set(listings(site))
-        site.build = BUILD
-        report = harvest(site, *source)
-        assert set(listings(site)) == before and len(before) == 6 and report["held"] == 1, report
-        assert MD5 in json.dumps(by_title(site)["Notes"]) and public_titles(site) == OPEN - {"Seeds"}
-
-
 def main() -> None:
-    old = directory_from(TOP / "tests/upgrade/build_release.sh", "0.4.0")
     with invenio() as url:
-        run_tests(url=url, old=old)
+        run_tests(url=url)
 
 
 if __name__ == "__main__":

@@ -4,7 +4,7 @@ THOROUGH_TESTS += %D%/test_editor.py
 DEFAULT_TESTS += %D%/test_dialect.py
 THOROUGH_TESTS += %D%/test_headers.py
 DEFAULT_TESTS += %D%/test_exports.py
-HISTORY_TESTS += %D%/test_exports_release.py
+THOROUGH_TESTS += %D%/test_exports_release.py
 SYSTEM_TESTS += %D%/test_snippets.py
 THOROUGH_TESTS += %D%/test_scan.py
 

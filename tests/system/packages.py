@@ -1,7 +1,4 @@
-"""Build fedcat's Debian packages, and a release directory, unless TEST_PACKAGE and TEST_RELEASE name existing ones.
-
-The packages of earlier releases are built from the git history, and kept as build-releases/COMMIT.deb.
-"""
+"""Build fedcat's Debian packages, and a release directory, unless TEST_PACKAGE and TEST_RELEASE name existing ones."""
 import contextlib
 import fcntl
 import functools
@@ -14,7 +11,7 @@ from pathlib import Path
 
 from guest import TOP, skip
 
-RELEASES = dict(line.split() for line in (TOP / "tests/upgrade/releases").read_text().splitlines())
+EARLIER_VERSION = "0.0"
 WORK = TOP / "build-release"
 
 
@@ -31,19 +28,17 @@ def current() -> Path:
     return Path(os.environ.get("TEST_PACKAGE") or build(TOP))
 
 
-def released(version: str) -> Path:
-    commit = RELEASES[version]
-    package = TOP / "build-releases" / f"{commit}.deb"
-    if not package.exists():
-        if subprocess.run(["git", "-C", TOP, "cat-file", "-e", f"{commit}^{{commit}}"]).returncode:
-            skip(f"the git history lacks {commit}; run git fetch --unshallow, or supply {package}")
-        source = package.with_suffix(".package")
-        shutil.rmtree(source, ignore_errors=True)
-        source.mkdir(parents=True)
-        archive = subprocess.check_output(["git", "-C", TOP, "archive", commit])
-        subprocess.run(["tar", "-x", "-C", source], input=archive, check=True)
-        build(source).rename(package)
-        shutil.rmtree(source)
+@functools.cache
+def earlier() -> Path:
+    """The current package under a lower version, so that installing another one is an upgrade."""
+    WORK.mkdir(exist_ok=True)
+    package = WORK / f"fedcat_{EARLIER_VERSION}.deb"
+    with tempfile.TemporaryDirectory(dir=WORK) as temporary:
+        tree = Path(temporary, "tree")
+        subprocess.run(["dpkg-deb", "--raw-extract", current(), tree], check=True)
+        subprocess.run(["sed", "-i", f"s/^Version: .*/Version: {EARLIER_VERSION}/", tree / "DEBIAN/control"],
+                       check=True)
+        subprocess.run(["dpkg-deb", "--root-owner-group", "--build", tree, package], check=True)
     return package
 
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Upgrade a node of 0.4.0 through a release's apt repository, then use its model and change its domain.
+"""Upgrade a node through a release's apt repository, then use its model and change its domain.
 
 The node runs in a guest, behind Caddy, whose certificates come from the ACME server Pebble.  The files that
 `fedcat setup` writes are used unchanged.  See packages.py and guest.py for the variables.
@@ -86,8 +86,8 @@ def start_authority(server: Server) -> None:
     server.run(f"cat {PEBBLE}/root.pem >>{TRUSTED}; systemctl daemon-reload; systemctl restart caddy")
 
 
-def set_up_old_release(server: Server) -> None:
-    server.install(packages.released("0.4.0"))
+def set_up_earlier_package(server: Server) -> None:
+    server.install(packages.earlier())
     print(output := server.run(f"{SETUP.replace(' --tls internal', '')} 2>&1"))
     for host in (DATA, EDITOR):
         wait_for_certificate(server, host)
@@ -122,7 +122,7 @@ def refuse_forgeries(server: Server) -> None:
         server.run(f"rm -rf /var/lib/apt/lists/*; {change}")
         result = server.execute(f"exec 2>&1; {documented('apt-get install')}")
         assert result.returncode == 100 and re.search(error, result.stdout.decode()), (change, result)
-        assert server.run(VERSION) == "0.4.0"
+        assert server.run(VERSION) == packages.EARLIER_VERSION
         server.run(f"rm -r {RELEASE}; cp -a /root/genuine {RELEASE}")
 
 
@@ -131,7 +131,7 @@ def upgrade(server: Server) -> None:
     before, listing = set(server.run(state).splitlines()), server.get_json("/api/v1/listings/moh/malaria")["listing"]
     pids = {name: server.unit(name)["MainPID"] for name in DAEMONS}
     print(server.run(f"exec 2>&1; {documented('apt-get install')}"))
-    assert server.run(VERSION) == package().name.split("_")[1] != "0.4.0"
+    assert server.run(VERSION) == package().name.split("_")[1] != packages.EARLIER_VERSION
     for name, pid in pids.items():
         assert server.unit(name)["MainPID"] not in (pid, "0"), f"{name} was not restarted"
     assert before <= (after := set(server.run(state).splitlines())), (before, after)
@@ -179,10 +179,10 @@ def change_domain(server: Server) -> None:
     server.sign_in()
 
 
-STEPS: list[Step] = [start_authority, set_up_old_release, publish, copy_release, refuse_forgeries, upgrade,
+STEPS: list[Step] = [start_authority, set_up_earlier_package, publish, copy_release, refuse_forgeries, upgrade,
                      search_by_meaning, request_access, doctor, change_domain, doctor]
 
 if __name__ == "__main__":
     check_host()
-    needed = [*packages.dependencies(packages.released("0.4.0")), *packages.dependencies(package()), *PACKAGES]
+    needed = [*packages.dependencies(package()), *PACKAGES]
     play("apt", PublicServer(image(needed)), STEPS)

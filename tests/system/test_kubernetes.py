@@ -7,13 +7,11 @@ browsers connect to the pod.
 import contextlib
 import functools
 import http.client
-import io
 import json
 import os
 import re
 import subprocess
 import sys
-import tarfile
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -22,7 +20,6 @@ import yaml
 
 from cluster import GUEST_ADDRESS, PACKAGES, Cluster, free_port, image_archive, install_programs
 from guest import TIMEOUT_S, TOP, check_host, image, wait_for
-from packages import RELEASES
 from server import ADMIN, DATA, EDITOR, NODE, Server, TlsBrowser, blocks
 
 sys.path.append(str(TOP / "tests/editor"))
@@ -30,7 +27,6 @@ import smtp  # noqa: E402
 from runner import needs, run_tests, using  # noqa: E402
 from usual.federation import Storage  # noqa: E402
 
-RELEASE = "0.4.0"  # the last release without a chart
 BUILD = Path(os.environ["top_builddir"]).resolve()
 CHART = TOP / "tools/container/chart"
 POD = "fedcat-0"
@@ -163,41 +159,11 @@ def make_image(source: Path, build: Path) -> tuple[bytes, dict[str, Any]]:
                                    env=os.environ | {"srcdir": str(source), "top_builddir": str(build)}), config
 
 
-def own_files(layer: bytes) -> bytes:
-    """Return a layer with only fedcat's programs and directories, because the guest unpacks slowly."""
-    output = io.BytesIO()
-    with tarfile.open(fileobj=io.BytesIO(layer)) as old, tarfile.open(fileobj=output, mode="w") as new:
-        for member in old:
-            if member.isdir() or re.match(r"\./usr/(bin/fedcat|local/)", member.name):
-                new.addfile(member, old.extractfile(member))
-    return output.getvalue()
-
-
-def build_release() -> Path:
-    result = subprocess.run([TOP / "tests/upgrade/build_release.sh", RELEASE], stdout=subprocess.PIPE, text=True)
-    if result.returncode:
-        sys.exit(result.returncode)
-    return Path(result.stdout.strip())
-
-
 def load_images(cluster: Cluster) -> None:
     layer, config = make_image(TOP, BUILD)
     cluster.load_images(image_archive({
         "localhost/fedcat:new": ([layer], config),
         "localhost/pause:1": ([layer], {"User": "65535", "Env": [PATH], "Entrypoint": ["sleep", "infinity"]})}))
-
-
-def load_release(cluster: Cluster) -> None:
-    release, source = build_release(), cluster.directory / "release"
-    (source / "build").mkdir(parents=True)
-    archive = subprocess.check_output(["git", "-C", TOP, "archive", RELEASES[RELEASE], "tools/container",
-                                       "tests/system"])
-    subprocess.run(["tar", "-x", "-C", source], input=archive, check=True)
-    for path in *release.iterdir(), BUILD / "tools":
-        (source / "build" / path.name).symlink_to(path)
-    (source / "build/fedcat-setup").touch()  # not built, and not used in Kubernetes
-    (new, _), (old, old_config) = make_image(TOP, BUILD), make_image(source, source / "build")
-    cluster.load_images(image_archive({"localhost/fedcat:old": ([new, own_files(old)], old_config)}))
 
 
 @contextlib.contextmanager
@@ -214,12 +180,6 @@ def reporting(member: Member) -> Iterator[dict[str, object]]:
 @contextlib.contextmanager
 def new_member(server: Server, cluster: Cluster) -> Iterator[dict[str, object]]:
     with reporting(Member(server, cluster, "new")) as arguments:
-        yield arguments
-
-
-@contextlib.contextmanager
-def earlier_member(server: Server, cluster: Cluster) -> Iterator[dict[str, object]]:
-    with reporting(Member(server, cluster, "earlier")) as arguments:
         yield arguments
 
 
@@ -352,33 +312,6 @@ def test_upgrade(member: Member) -> None:
     member.exec("editor", "fedcat", "editor", "invite", "grace@moh.example", "--role", "editor")
     assert f"https://{EDITOR}/invitation/" in mail.take("grace@moh.example")[1]
     member.remove()
-
-
-@using(earlier_member)
-def test_earlier_volumes(member: Member) -> None:
-    """The chart takes over from the release's kubernetes.yaml, with another user id."""
-    load_release(member.cluster)
-    member.create_keys()
-    text = member.cluster.run("git", "-C", TOP, "show", f"{RELEASES[RELEASE]}:tools/container/kubernetes.yaml")
-    text = text.replace("image: fedcat", "image: localhost/fedcat:old")
-    objects = [item for item in yaml.safe_load_all(text) if not item["apiVersion"].startswith("gateway.")]
-    member.cluster.apply(*(item | {"metadata": item["metadata"] | {"namespace": member.namespace}} for item in objects))
-    member.wait_for_new_pod()
-    member.wait_until_ready()
-    member.publish("clinics")
-    member.exec("editor", "fedcat", "editor", "invite", "steward", "--role", "admin")
-    member.back_up("earlier")
-    address = member.kubectl("get", "service", "fedcat-peers", "-o", "jsonpath={.spec.clusterIP}")
-
-    member.remove()
-    member.restrict()
-    member.deploy("--take-ownership", "--force-conflicts")
-    member.wait_until_ready()
-    member.publish("wells")
-    member.server.expect("clinics", "wells")
-    assert "steward" in member.exec("editor", "fedcat", "editor", "users")
-    member.back_up("earlier")
-    assert member.kubectl("get", "service", "fedcat-peers", "-o", "jsonpath={.spec.clusterIP}") == address
 
 
 def main() -> None:

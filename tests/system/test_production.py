@@ -158,10 +158,10 @@ def join(server: Server) -> None:
     wait_for("the announcement of the inbox", lambda: b"/requests" in server.visitor.get("/api/v1/members").body)
 
 
-def install_release(server: Server) -> None:
-    """Configure 0.3.0 manually."""
+def install_earlier(server: Server) -> None:
+    """Configure a node without `fedcat setup`."""
     server.start_services()
-    server.install(packages.released("0.3.0"))
+    server.install(packages.earlier())
     sites = (f"{DATA} {{\ntls internal\nrespond /metrics 404\nreverse_proxy 127.0.0.1:7480\n}}\n"
              f"{EDITOR} {{\ntls internal\nreverse_proxy 127.0.0.1:7490\n}}\n")
     server.put("/etc/caddy/Caddyfile", sites.encode())
@@ -217,7 +217,7 @@ SCENARIOS: dict[str, list[Step]] = {
                 scan_on_request, check_links, check_units, cut_power, restore, doctor, fire_timers],
     "join": [install, join, publish, request_access, doctor],
     "usual": [install, usual_federation],
-    "upgrade": [install_release, publish, upgrade, set_up_after_upgrade, request_access, doctor],
+    "upgrade": [install_earlier, publish, upgrade, set_up_after_upgrade, request_access, doctor],
 }
 
 
@@ -226,8 +226,7 @@ def main() -> None:
     if not SCENARIOS.keys() >= set(names):
         sys.exit(__doc__)
     check_host()
-    needed = packages.dependencies(packages.released("0.3.0")) if "upgrade" in names else []
-    needed += ["python3-cryptography", "rclone", "restic"] if "usual" in names else []
+    needed = ["python3-cryptography", "rclone", "restic"] if "usual" in names else []
     source = image([*needed, *packages.dependencies(packages.current()), *PACKAGES])
     for name in names:
         play(name, Server(source), SCENARIOS[name])

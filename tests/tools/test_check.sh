@@ -11,7 +11,7 @@ cp "$srcdir/tests/skips.txt" tests
 stand_in() { printf '#!/bin/sh\n%s\n' "$2" >"bin/$1" && chmod +x "bin/$1"; } # PROGRAM SCRIPT
 
 ln -s "$(command -v dirname)" bin
-printf '%s absent\n' build default releases history services >tools/packages
+printf '%s absent\n' build default releases services >tools/packages
 refuses() { # REASON
 	for command in check demo; do
 		expect 1 env PATH="$work/bin" "tools/$command"
@@ -39,11 +39,10 @@ cat >rules <<'END'
 DEFAULT_TESTS = passes skips
 THOROUGH_TESTS = long
 RELEASES_TESTS = old
-HISTORY_TESTS = old
 SERVICES_TESTS = $(SERVICE)
 list-tests: ; @printf '%s\n' $(TESTS)
 list-needs: ; @echo Makefile
-passes.log long.log old.log: ; @echo :test-result: PASS >$(@:.log=.trs); echo "$$TEST_CASES/$$RELEASES_ALLOWED/" >$@
+passes.log long.log old.log: ; @echo :test-result: PASS >$(@:.log=.trs); echo "$$TEST_CASES/" >$@
 skips.log: ; @echo :test-result: SKIP >skips.trs; echo "$$REASON" >$@
 END
 
@@ -64,14 +63,10 @@ says out 'Not run: default browser '
 says build-check/long.log short/
 
 mkdir tests/upgrade
-cp "$srcdir/tests/upgrade/build_release.sh" tests/upgrade
-printf '0.%d.0 commit\n' 1 2 3 4 5 >tests/upgrade/releases
+stand_in build_release.sh 'echo "$@" >>built' && mv bin/build_release.sh tests/upgrade
+printf '0.%d.0 commit\n' 1 2 3 >tests/upgrade/releases
 expect 0 tools/check releases
-says build-check/old.log '/0.1.0 0.5.0/'
-expect 1 env RELEASES_ALLOWED='0.1.0 0.5.0' tests/upgrade/build_release.sh 0.3.0
-says err HISTORY_TESTS
-expect 0 tools/check history
-says build-check/old.log //
+[ "$(cat built)" = 0.3.0 ] || fail "not only the latest release was built: $(cat built)"
 
 # Each stage of the pool has its own verdict, also for a test that make cannot run.
 expect 0 env SERVICE=passes tools/check releases services

@@ -2,7 +2,7 @@
 EXTRA_DIST += tests/editor/translator.py
 THOROUGH_TESTS += %D%/test_translate.py
 EXTENDED_TESTS += %D%/test_apertium.py
-HISTORY_TESTS += %D%/test_readable_titles.py
+EXTENDED_TESTS += %D%/test_readable_titles.py
 SERVICES_TESTS += tests/editor/usual/test_following.py
 
 UNIT_TESTS += %D%/test_language %D%/test_title

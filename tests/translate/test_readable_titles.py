@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""A hosted company's untagged lists get machine translations, which another node and release 0.7.0 show and find.
+"""A hosted company's untagged lists get machine translations, which another node shows and finds.
 
 The nodes have the settings of `fedcat setup`. Apertium translates Spanish, and a table translates Chinese.
 """
@@ -15,7 +15,7 @@ TESTS = pathlib.Path(__file__).resolve().parents[1]
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(TESTS / "editor"))
 from ckan_mock import Ckan  # noqa: E402
-from client import BUILD, Page, wait_for  # noqa: E402
+from client import Page, wait_for  # noqa: E402
 from hosted.kept_member import publish  # noqa: E402
 from portals.connecting import ALLOW, connect, fetched  # noqa: E402
 from public_pages import portal  # noqa: E402
@@ -56,7 +56,7 @@ def translate() -> list[Page]:
 
 
 def expect_everywhere(query: str, original: str) -> None:
-    for node in host, peer, old:
+    for node in host, peer:
         page = portal(node).wait(f"/?q={query}&translate=no&lang=en", lambda now: "Original title" in now.text)
         assert query in page.all("a.title")[0].text.lower(), page
         assert f"Machine translation · Original title: {original}" in page.text, page
@@ -68,14 +68,10 @@ def take_notice() -> str:
     return message[1]
 
 
-def test_an_upgrade_signs_nothing() -> None:
+def test_without_a_translator() -> None:
     publish(upload(SPANISH))
-    host.halt()
-    host.build = host.editor_build = BUILD
-    host.run()
-    for node in peer, old:
-        node.join(host)
-        node.start_node("--address=", f"--peers=host@{host.listener('gossip')}")
+    peer.join(host)
+    peer.start_node("--address=", f"--peers=host@{host.listener('gossip')}")
     host.await_confirmation()
     assert "nothing to publish" in upload(SPANISH).text and not company.describe("secreto").all("#translator")
 
@@ -176,12 +172,8 @@ def test_a_harvest_under_the_two_people_rule() -> None:
 
 
 require_apertium()
-built = subprocess.run([TESTS / "upgrade/build_release.sh", "0.7.0"], stdout=subprocess.PIPE, text=True, check=False)
-if built.returncode != 0:
-    sys.exit(built.returncode)
-with Server("host") as host, Server("peer") as peer, Server("old") as old:
+with Server("host") as host, Server("peer") as peer:
     service, mail = Translator(engine), MailServer(host.work, "plain")
-    host.build = host.editor_build = old.build = pathlib.Path(built.stdout.strip())
     host.environment["FEDCAT_EDITOR_MAIL_RATE"] = "360000"
     host.set_up("--create=Trade", "--custody=on", f"--mail-server={mail.url}", "--mail-from=data@example.org")
     host.run()

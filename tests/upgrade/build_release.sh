@@ -3,7 +3,7 @@
 # Usage: build_release.sh VERSION
 # The file tests/upgrade/releases gives the commit of each version.
 # The programs are cached by commit in RELEASES_CACHE, by default $XDG_CACHE_HOME/fedcat/releases.
-# If RELEASES_ALLOWED lists versions, any other is an error, even if it is cached.
+# Releases before 0.10.0 are needed only to remake fixtures; the earliest also need libcmark-dev and libjansson-dev.
 # Exits with 77 (skip) if the history is absent.
 set -euo pipefail
 version=${1:?usage: build_release.sh VERSION}
@@ -11,10 +11,6 @@ top=$(cd "$(dirname "$0")/../.." && pwd)
 commit=$(awk -v version="$version" '$1 == version {print $2}' "$top/tests/upgrade/releases")
 [ -n "$commit" ] || {
 	echo "FAILED: tests/upgrade/releases does not list the version $version" >&2
-	exit 1
-}
-[[ " ${RELEASES_ALLOWED:-$version} " == *" $version "* ]] || {
-	echo "FAILED: this stage builds only $RELEASES_ALLOWED; move the tests that need $version to HISTORY_TESTS" >&2
 	exit 1
 }
 programs=${RELEASES_CACHE:-${XDG_CACHE_HOME:-~/.cache}/fedcat/releases}/$commit

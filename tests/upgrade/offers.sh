@@ -14,7 +14,8 @@ options='
 	/^ *One of:/ {words = 1; sub(/^ *One of:/, "")}
 	words {for (i = 1; i <= NF; i++) print "command " name " " option " " $i}'
 
-fedcat --help | sed -n 's/^  \([a-z][a-z ]\{16\}\) .*/\1/p' | sed 's/ *$//' | while read -r name; do
+# A long name has its summary on the next line.
+fedcat --help | sed -nE 's/^  ([a-z][a-z ]{16}) .*/\1/p; t; s/^  ([a-z]+ [a-z]+)$/\1/p' | sed 's/ *$//' | while read -r name; do
 	echo "command $name"
 	# shellcheck disable=SC2086 # a name is one word or two
 	fedcat $name --help | awk -v name="$name" "$options"

@@ -1,5 +1,6 @@
 #!/bin/sh
-# Commands, options, settings, routes, fields of answers and metrics that a release had are still there.
+# The commands, options, settings, routes, response fields and metrics that release 0.10.0 documents still exist.
+# An item may leave the list only with a step in docs/upgrading.md.
 set -eu
 . "${srcdir:?}/tests/cli/nodes.sh"
 

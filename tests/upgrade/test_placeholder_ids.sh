@@ -2,8 +2,8 @@
 # Listings that release 0.2.0 published under placeholders keep their ids; no other record takes them.
 # shellcheck source=tests/cli/nodes.sh
 . "${srcdir:?}/tests/cli/nodes.sh"
-old=$("$srcdir/tests/upgrade/build_release.sh" 0.2.0) || exit
-found nbs
+# shellcheck source=tests/upgrade/fixture.sh
+. "$srcdir/tests/upgrade/fixture.sh"
 dir=$(dir nbs)
 
 # publish FILTER ARGUMENT...: the report satisfies the filter.
@@ -42,14 +42,33 @@ datajson() {
 audits Stroke:yes Asthma:yes >audits.csv
 crate Soil codes >soil.json
 datajson Rain >data.json
-"$old/fedcat" publish audits.csv --prefix t- --dir "$dir" >/dev/null 2>&1 || : # it rejects the second row
-"$old/fedcat" publish soil.json --prefix c- --dir "$dir" >/dev/null
-"$old/fedcat" publish data.json --dir "$dir" >/dev/null
-lists t- In-Progress=Stroke
-
 # The release read no link here, and made the id of the title.
 echo '{"@context": "https://schema.org", "@type": "Dataset", "name": "Ice", "contentUrl": "https://example.org/i"}' >ice.json
-"$old/fedcat" publish ice.json --prefix s- --dir "$dir" >/dev/null
+# The release made ids of links with the text after them.
+cat >remarks.csv <<-END
+	Title,Landing page,Download URL,Released
+	A,https://example.org/a (free registration),,yes
+	B,,https://example.org/b/; ask the author,yes
+	C,https://example.org/all,https://example.org/c.csv (large),yes
+	D,https://example.org/all,https://example.org/d.csv,yes
+	E,https://example.org/a (by request),,yes
+END
+cat >fgdc.xml <<-END
+	<metadata><idinfo><citation><citeinfo><title>Bears</title>
+	<onlink>https://example.org/bears and https://example.org/dens</onlink>
+	</citeinfo></citation><descript><abstract>Dens</abstract></descript></idinfo></metadata>
+END
+create() {
+	found nbs
+	fedcat publish audits.csv --prefix t- --dir "$dir" || : # it rejects the second row
+	fedcat publish data.json --dir "$dir"
+	for file in c-:soil.json s-:ice.json r-:remarks.csv f-:fgdc.xml; do
+		fedcat publish "${file#*:}" --prefix "${file%:*}" --dir "$dir"
+	done
+}
+unpack placeholders 0.2.0 create
+lists t- In-Progress=Stroke
+
 publish '.changed == 1' ice.json --prefix s-
 lists s- Ice=Ice
 
@@ -72,31 +91,16 @@ printf 'Title,DOI,Landing page\nA,TBC,https://example.org/\nB,TBC,https://exampl
 publish '.new == 2' page.csv --prefix p-
 lists p- new=A new=B
 
-# keeps FILE PREFIX COUNT: the release publishes the file, and all of its listings keep their ids.
+# keeps FILE PREFIX COUNT: all listings of the file keep their ids.
 keeps() {
-	"$old/fedcat" publish "$1" --prefix "$2" --dir "$dir" >/dev/null
 	publish ".new == 0 and .withdrawn == 0 and .changed + .unchanged == $3" "$1" --prefix "$2" --withdraw-missing --yes
 	publish ".unchanged == $3" "$1" --prefix "$2"
 }
-# The release made ids of links with the text after them.
-cat >remarks.csv <<-END
-	Title,Landing page,Download URL,Released
-	A,https://example.org/a (free registration),,yes
-	B,,https://example.org/b/; ask the author,yes
-	C,https://example.org/all,https://example.org/c.csv (large),yes
-	D,https://example.org/all,https://example.org/d.csv,yes
-	E,https://example.org/a (by request),,yes
-END
 keeps remarks.csv r- 5
 publish '.new == 5' remarks.csv --prefix n-
 lists n- new=A new=B new=C new=D new=E
 sed 's/yes$/no/; /^D/s/no$/yes/' remarks.csv >private.csv
 publish '.withdrawn == 4' private.csv --prefix r- --yes
-cat >fgdc.xml <<-END
-	<metadata><idinfo><citation><citeinfo><title>Bears</title>
-	<onlink>https://example.org/bears and https://example.org/dens</onlink>
-	</citeinfo></citation><descript><abstract>Dens</abstract></descript></idinfo></metadata>
-END
 keeps fgdc.xml f- 1
 
 start nbs

@@ -1,8 +1,8 @@
 #!/bin/sh
 # After an upgrade from 0.3.0, files and harvests keep their listings, even when they become named sources.
 . "${srcdir:?}/tests/cli/source.sh"
-old=$("$srcdir/tests/upgrade/build_release.sh" 0.3.0) || exit
-found nbs
+# shellcheck source=tests/upgrade/fixture.sh
+. "$srcdir/tests/upgrade/fixture.sh"
 export FEDCAT_DIR="$work/federation/nbs"
 
 mkdir site
@@ -10,13 +10,7 @@ printf 'Title,Description,Shelf,Room\nRain,Daily rainfall,s5,r5\nWind,Wind speed
 python3 -u -m http.server 0 --bind 127.0.0.1 --directory site >site.log 2>&1 &
 nodes="$nodes $!"
 within 60 grep -q ' port ' site.log
-cat >>"$FEDCAT_DIR/config" <<END
-[harvest weather]
-url = http://127.0.0.1:$(sed -n 's/.* port \([0-9]*\).*/\1/p' site.log)/weather.csv
-prefix = w-
-rate = 6000
-private-addresses = yes
-END
+url=http://127.0.0.1:$(sed -n 's/.* port \([0-9]*\).*/\1/p' site.log)/weather.csv
 cat >health.csv <<END
 ID,Caption line,Description,Shelf,Room,Keywords,Publish on portal?
 1,Clinics,Locations of clinics,s1,r1,wards,yes
@@ -24,13 +18,20 @@ ID,Caption line,Description,Shelf,Room,Keywords,Publish on portal?
 3,Patients,Register of patients,s3,r3,wards,no
 END
 printf 'Title,Description,Shelf\nRoads,Paved roads,s4\nBridges,Spans,s4\nDrivers,Names of drivers,s4\n' >roads.csv
-"$old/fedcat" publish health.csv --map 'Caption line=title' --map Shelf=keyword --map Keywords=none
-"$old/fedcat" publish roads.csv --prefix r-
-"$old/fedcat" withdraw r-Drivers --erase
-"$old/fedcat" harvest --once
-size=$("$old/fedcat" publish health.csv --json | jq .checkpoint.size)
+create() {
+	found nbs
+	printf '%s\n' '[harvest weather]' "url = $url" 'prefix = w-' 'rate = 6000' 'private-addresses = yes' >>"$FEDCAT_DIR/config"
+	fedcat publish health.csv --map 'Caption line=title' --map Shelf=keyword --map Keywords=none
+	fedcat publish roads.csv --prefix r-
+	fedcat withdraw r-Drivers --erase
+	fedcat harvest --once
+	fedcat publish health.csv --json | jq .checkpoint.size >federation/size
+}
+unpack tables 0.3.0 create
+sed -i "s,^url = .*,url = $url," "$FEDCAT_DIR/config"
 # The manual says to name the unknown columns that should stay.
 echo 'map = Room=extra' >>"$FEDCAT_DIR/config"
+size=$(cat federation/size)
 same=".checkpoint.size == $size + 5 and .unchanged == 2 and .live == 6"
 
 # The node's announcement and its state entry are new, and so is a batch that drops the marker column.
@@ -48,14 +49,15 @@ exits 4 source set weather --map Room=omit
 stop nbs
 
 # A layout of 0.4.0 accepts the clearly public categories, and asks about the others.
-old=$("$srcdir/tests/upgrade/build_release.sh" 0.4.0) || exit
-mv federation earlier
-found uni
 FEDCAT_DIR=$(dir uni)
 table() { printf '%s\n' ID,Title,Classification "$@" >class.csv; }
-table 1,Parks,Open 2,Keys,Official 3,Locks,Open 4,Pay,Confidential
-"$old/fedcat" publish class.csv --source class --accept-layout
-"$old/fedcat" publish class.csv --source class --map Classification=extra
+create_layout() {
+	found uni
+	table 1,Parks,Open 2,Keys,Official 3,Locks,Open 4,Pay,Confidential
+	fedcat publish class.csv --source class --accept-layout
+	fedcat publish class.csv --source class --map Classification=extra
+}
+unpack layout 0.4.0 create_layout
 table 1,Gardens,Open 2,Keys,Official '3,Locks,For government use' '5,Vaults,For government use' 6,Doors,Official
 start uni
 token=$(fedcat token make script 2>err)

@@ -1,7 +1,7 @@
 /*
  * A new institution joins through a host, changes its host and starts its own node.
- * Usage: journey.js BUILD-DIR RELEASE-DIR
- * The member "delta" runs the programs in RELEASE-DIR throughout.  Each stage continues from the previous one.
+ * Usage: journey.js BUILD-DIR
+ * Each stage continues from the previous one.
  */
 "use strict";
 const assert = require("assert/strict");
@@ -127,9 +127,8 @@ const stages = {
 		await journey.expectPublished("karonga", null);
 	},
 
-	async "the release audits the log, and proves what the browser signed"(journey) {
+	async "another member audits the log, and proves what the browser signed"(journey) {
 		const { federation, federation: { delta } } = journey;
-		assert.match(await delta.fedcat("--version"), / 0\.2\.0\b/);
 		await delta.fedcat("audit");
 		const receipt = federation.file("zomba.tlog-proof", await delta.fedcat("prove", "ngo/zomba"));
 		assert.equal((await federation.gamma.json("verify", receipt)).claim, "current");
@@ -138,7 +137,7 @@ const stages = {
 
 run(Journey, "journey", async (journey) => {
 	const { federation } = journey;
-	federation.delta = federation.add("delta", process.argv[3]);
+	federation.delta = federation.add("delta");
 	await federation.start("delta=Ministry of Health,country=ZM");
 	for (const [name, stage] of Object.entries(stages))
 		if (!await journey.step(name, () => stage(journey))) break;

@@ -1,7 +1,7 @@
 /*
  * A hosted member receives a request, changes its host, moves back, and starts its own node.
- * Usage: moving.js BUILD-DIR [RELEASE-DIR]
- * The reader's node runs the programs in RELEASE-DIR.  Each stage continues from the previous one.
+ * Usage: moving.js BUILD-DIR
+ * Each stage continues from the previous one.
  */
 "use strict";
 const assert = require("assert/strict");
@@ -14,7 +14,6 @@ const FORM = { name: "A reader", email: "reader@example.org", institution: "Univ
 
 run(Scene, "moving", async (scene) => {
 	const { federation, federation: { alpha, beta, gamma } } = scene;
-	gamma.build = process.argv[3] ?? gamma.build;
 	for (const host of [alpha, beta]) host.editorOptions = ["--inbox-listen=127.0.0.1:0"];
 	await federation.start();
 	const [user, colleague, reader] = [await scene.open(), await scene.open(), await scene.open()];

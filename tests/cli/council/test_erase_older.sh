@@ -1,16 +1,12 @@
 #!/bin/sh
 # fedcat publish --erase-older: the older versions are gone from every node, and the listings stay.
-# Usage: test_erase_older.sh [COMMIT]        With a commit, that release runs the peer.
 . "${srcdir:?}/tests/cli/nodes.sh"
-new=$PATH peer=$PATH
-[ $# -eq 0 ] || peer=$("$srcdir/tests/upgrade/build_release.sh" "$1"):$PATH || exit
 found a b c
 hurry a b c
 secret=Wanjiru
 
-# on NAME COMMAND...: with the version that runs that node.
+# on NAME COMMAND...
 on() (
-	[ "$1" != b ] || PATH=$peer
 	directory=$(dir "$1")
 	shift
 	fedcat "$@" --dir "$directory"
@@ -40,9 +36,7 @@ lines 4 4 >fourth.jsonl
 # rice-1 is changed, rice-2 unchanged with a history, rice-3 withdrawn, rice-4 absent, rice-5 unchanged and rice-6 new.
 { lines 1 3 && lines 5 6; } >corrected.jsonl
 start a
-PATH=$peer
 start b --peers="a@$(address gossip a)"
-PATH=$new
 publish "5 0 0 null 0 6" first.jsonl
 publish "0 2 0 null 0 9" second.jsonl fourth.jsonl
 on a withdraw rice-3 >/dev/null || fail "cannot withdraw"
@@ -86,7 +80,7 @@ for one in a b; do
 			get $one $path
 		done
 		# Releases suggest erased words until their index is next merged.
-		[ $one = b ] && [ $# -gt 0 ] || { get $one '/api/v1/suggest?q=wanj' && get $one '/api/v1/search?q=wanjiro'; }
+		get $one '/api/v1/suggest?q=wanj' && get $one '/api/v1/search?q=wanjiro'
 	} >answers
 	! grep -qi "$secret" answers || fail "$one still serves the old text: $(grep -i "$secret" answers)"
 	import_bundle $one

@@ -2,17 +2,13 @@
 # More members are behind NAT than the only reachable node has slots.  All of them get the catalogue, their
 # listings get out, and the hub reports the refusals.  The members share one address.
 #
-# Usage: test_rotation.sh [RELEASE], the version whose programs the members run.  NAT_MEMBERS=60 runs the full size, and
-# also waits for the second round of turns, which brings every listing to every member.
+# NAT_MEMBERS=60 runs the full size, and also waits for the second round of turns, which brings every listing to every
+# member.
 members=${NAT_MEMBERS:-3}
-programs=
-[ $# -eq 0 ] || programs=$("${srcdir:?}/tests/upgrade/build_release.sh" "$1"): || exit
 . "${srcdir:?}/tests/cli/nodes.sh"
 slots=auto
 [ "$members" -gt 44 ] || slots=$((members - 1))
 names=$(seq -f 'm%g' "$members")
-current=$PATH
-PATH=$programs$PATH
 # shellcheck disable=SC2086 # one argument for each name
 found hub $names
 lines 1 1 >listing.jsonl
@@ -20,14 +16,11 @@ for member in hub $names; do
 	fedcat publish listing.jsonl --dir "$(dir "$member")" --force-new-log >out 2>&1 || fail "$member cannot publish: $(cat out)"
 done
 
-PATH=$current
 start hub --incoming-links="$slots"
-PATH=$programs$PATH
 began=$(date +%s)
 for member in $names; do
 	start "$member" --peers="hub@$(address gossip hub)"
 done
-PATH=$current
 echo "$members members started after $(($(date +%s) - began)) s"
 
 has_all() { [ "$(get "$1" /metrics | sed -n 's/^fedcat_listings //p')" = $((members + 1)) ]; }

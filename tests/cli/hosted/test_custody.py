@@ -1,8 +1,5 @@
 #!/usr/bin/python3
-"""A host that keeps its members' keys: creation, signing, download and deletion.
-
-With RELEASE_BUILD, the peer is that build of an earlier release.
-"""
+"""A host that keeps its members' keys: creation, signing, download and deletion."""
 import json
 import os
 import re
@@ -16,7 +13,7 @@ from typing import Any
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
 from hosting import Node, fedcat, wait_for  # noqa: E402
-from hosted.custody_host import NEW_PATH, Session, amend, host, items, peer, sizes, start, sweep  # noqa: E402
+from hosted.custody_host import Session, amend, host, items, peer, sizes, start, sweep  # noqa: E402
 
 DAY = 86400
 PASSPHRASE = "four words or more"
@@ -40,10 +37,8 @@ def set_field(path: Path, name: str, value: int) -> None:
 
 def connect() -> None:
     """Start the peer, and wait until it has the host's logs."""
-    os.environ["PATH"], path = f"{os.environ.get('RELEASE_BUILD', NEW_PATH)}:{os.environ['PATH']}", os.environ["PATH"]
     peer.stop()
     peer.start(f"--peers=host@{host.addresses['gossip']}")
-    os.environ["PATH"] = path
     wait_for(lambda: sizes(peer) == sizes() and any(one["equal"] for one in host.status()["peers"]))
 
 
@@ -335,10 +330,6 @@ def test_peers() -> None:
     mover = Node("mover")
     try:
         mover.start(f"--peers=host@{host.addresses['gossip']},peer@{peer.addresses['gossip']}")
-        if "RELEASE_BUILD" in os.environ:  # 0.2.0 accepts no introduction, so its operator reports the log's size
-            size = sizes(peer)["mover"]
-            wait_for(lambda: sizes(mover)["mover"] >= size)
-            fedcat("mover", "confirm", f"peer={size}")
         wait_for(lambda: details("mover")["host"] is None)
         Session("mover").signs_nothing("custody-ended")
         wait_for(lambda: sweep() == 1 or not files("mover"))  # the host needs all that the new node has announced
@@ -419,9 +410,8 @@ def main() -> None:
                    check=True, stdout=subprocess.DEVNULL)
     amend("--checkpoint-seconds", "1")
     tests = [test_permissions, test_runs, test_limits, test_crashes, test_lost_entries, test_suspension_and_downloads,
-             test_leaving, test_entering_and_deletion, test_lost_host_list]
-    tests = [test_peers] if "RELEASE_BUILD" in os.environ else [*tests, test_peers, test_fork,
-                                                                test_restore_without_known_nodes]
+             test_leaving, test_entering_and_deletion, test_lost_host_list, test_peers, test_fork,
+             test_restore_without_known_nodes]
     try:
         for test in [test_creation, test_signing, *tests]:
             print(test.__name__, flush=True)

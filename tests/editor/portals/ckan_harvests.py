@@ -3,13 +3,12 @@ from __future__ import annotations
 
 import contextlib
 import json
-import pathlib
 import subprocess
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from typing import Any
 
 from ckan_mock import Json, extras, pairs
-from client import BUILD, Site
+from client import Site
 from portals.connecting import ALLOW, connect, fetched
 from uploading import listings, publish, review
 
@@ -17,6 +16,13 @@ FAST = (*ALLOW, "--rate", "60000", "--tries", "1")
 ROUTES = ("/", "/catalog.ttl", "/dcat.json")
 WAYS = ("plain", "source", "section")
 LICENCE = "https://creativecommons.org/licenses/by-nc/4.0/"
+
+# Calls the function that signs a check's first versions, or else supplies the node that a release has left after it.
+Begin = Callable[[Site, Callable[[], object]], object]
+
+
+def begin_now(_: Site, sign: Callable[[], object]) -> None:
+    sign()
 
 
 class Federation(Site):
@@ -68,7 +74,7 @@ def clear(ckan: Any) -> None:
 
 
 def on_moh(site: Site, *words: Any) -> str:
-    return subprocess.run([BUILD / "fedcat", *words, "--dir", site.dir.parent / "moh"], check=True, text=True,
+    return subprocess.run([site.build / "fedcat", *words, "--dir", site.dir.parent / "moh"], check=True, text=True,
                           stdout=subprocess.PIPE, env=site.environment).stdout
 
 
@@ -82,23 +88,27 @@ def serve(site: Site, has_url: bool) -> str:
     return f"http://{address}"
 
 
+def mirror(site: Site, ckan: Any, kind: str, has_url: bool) -> str:
+    """CKAN has a dataset of its own, and copies of a listing of each member.  All have the identifier "1"."""
+    (site.work / "moh.json").write_text(json.dumps({"dataset": [{
+        "identifier": "1", "title": "Clinics", "license": LICENCE,
+        "distribution": [{"downloadURL": "https://example.org/clinics.csv"}]}]}))
+    on_moh(site, "publish", site.work / "moh.json", "--force-new-log")
+    on_moh(site, "bundle", "export", site.work / "bundle")
+    site.fedcat("bundle", "import", site.work / "bundle")
+    site.publish([{"id": "1", "listing": {"title": {"en": "Census"}, "identifier": ["1"]}}], "--force-new-log")
+    url = serve(site, has_url)
+    clear(ckan)
+    create(ckan, "rivers", extras=pairs(identifier="1"))
+    path = "/catalog.ttl" if kind == "dcat_rdf" else ""
+    ckan.harvest(site.work.name.replace(".", "-"), kind, url + path, "office")
+    return url
+
+
 @contextlib.contextmanager
 def mirrored(ckan: Any, kind: str, has_url: bool) -> Iterator[tuple[Site, str]]:
-    """CKAN has a dataset of its own, and copies of a listing of each member.  All have the identifier "1"."""
     with Federation(start=False) as site:
-        (site.work / "moh.json").write_text(json.dumps({"dataset": [{
-            "identifier": "1", "title": "Clinics", "license": LICENCE,
-            "distribution": [{"downloadURL": "https://example.org/clinics.csv"}]}]}))
-        on_moh(site, "publish", site.work / "moh.json", "--force-new-log")
-        on_moh(site, "bundle", "export", site.work / "bundle")
-        site.fedcat("bundle", "import", site.work / "bundle")
-        site.publish([{"id": "1", "listing": {"title": {"en": "Census"}, "identifier": ["1"]}}], "--force-new-log")
-        url = serve(site, has_url)
-        clear(ckan)
-        create(ckan, "rivers", extras=pairs(identifier="1"))
-        path = "/catalog.ttl" if kind == "dcat_rdf" else ""
-        ckan.harvest(site.work.name.replace(".", "-"), kind, url + path, "office")
-        yield site, url
+        yield site, mirror(site, ckan, kind, has_url)
 
 
 def check_copies(ckan: Any, kind: str, has_url: bool) -> None:
@@ -149,7 +159,7 @@ def check_others(ckan: Any) -> None:
         page = connect(site.sign_in("steward"), ckan.url)
         site.fedcat("harvest", "--once", *ALLOW)
         page = review(fetched(page))
-        assert "A copy of a dataset" in page.browser.get(page.url + "?tab=left-out").text
+        assert "A copy of a dataset" in page.browser.get(page.url + "?show=left-out").text
         publish(page)
         assert listings(site)["portal-1"]["title"] == {"und": "Rivers"}
         assert site.json("show", "nbs/1")["listing"]["title"] == {"en": "Census"}
@@ -170,8 +180,7 @@ def check_licence(ckan: Any) -> None:
         assert [one["license"] for one in listings(other).values() if "Clinics" in str(one["title"])] == [LICENCE]
 
 
-def check_identifiers(ckan: Any, release: pathlib.Path = BUILD) -> None:
-    """release signs the first versions."""
+def check_identifiers(ckan: Any, begin: Begin = begin_now) -> None:
     def identify(**identifiers: str) -> None:
         for name, text in identifiers.items():
             ckan.act("package_patch", id=name, extras=pairs(identifier=text) if text else [], title=name.title(),
@@ -184,10 +193,7 @@ def check_identifiers(ckan: Any, release: pathlib.Path = BUILD) -> None:
     expected = {"Added": added, "Changed": "changed", "Removed": "removed", "Left": "left", "Right": "right"}
     with Site(start=False) as site:
         harvests = [Harvest(site, way, ckan.url + route) for route in ROUTES[:2] for way in WAYS]
-        site.build = release
-        for harvest in harvests:
-            harvest.run()
-        site.build = BUILD
+        begin(site, lambda: [harvest.run() for harvest in harvests])
         identify(added="10.1234/a", changed="10.1234/c", removed="", left="right", right="left")
         expected["Heir"] = create(ckan, "heir", extras=pairs(identifier="changed"))
         for step in ("changed", "shared"):
@@ -202,7 +208,7 @@ def check_identifiers(ckan: Any, release: pathlib.Path = BUILD) -> None:
             assert harvest.run()["withdrawn"] == 1 and harvest.ids()["Successor"] == expected["Heir"], harvest
 
 
-def check_holds(ckan: Any, way: str, release: pathlib.Path = BUILD) -> None:
+def check_holds(ckan: Any, way: str, begin: Begin = begin_now) -> None:
     """An erased or withdrawn listing stays held, although nothing but the UUID is the same."""
     clear(ckan)
     create(ckan, "kept")
@@ -211,13 +217,15 @@ def check_holds(ckan: Any, way: str, release: pathlib.Path = BUILD) -> None:
         create(ckan, name, extras=pairs(identifier=names[name]))
     with Site(start=False) as site:
         harvest = Harvest(site, way, ckan.url)
-        site.build = release
-        harvest.run()
-        for name, key in names.items():
-            site.fedcat("withdraw", harvest.prefix + key, *(() if name == "withdrawn" else ("--erase",)))
-        site.build = BUILD
+
+        def sign() -> None:
+            harvest.run()
+            for name, key in names.items():
+                site.fedcat("withdraw", harvest.prefix + key, *(() if name == "withdrawn" else ("--erase",)))
+
+        begin(site, sign)
         for number, name in enumerate(names):
-            is_known = name != "named" or release == BUILD  # 0.4.0 kept no hash of the UUID
+            is_known = name != "named" or begin is begin_now  # 0.4.0 kept no hash of the UUID
             other = {"name": f"other{number}", "title": "xyz"[number] * 9, "notes": "abc"[number]} if is_known else {}
             ckan.act("package_patch", id=name, extras=pairs(identifier=f"new{number}"), **other)
         for _ in range(2):
@@ -225,7 +233,7 @@ def check_holds(ckan: Any, way: str, release: pathlib.Path = BUILD) -> None:
             assert (list(harvest.ids()), report["held"]) == (["Kept"], 3), (harvest, report)
 
 
-def check_shared_pages(ckan: Any, release: pathlib.Path = BUILD) -> None:
+def check_shared_pages(ckan: Any, begin: Begin = begin_now) -> None:
     """/dcat.json has no identifiers, and lists the latest change first."""
     page = "https://example.org/water"
     clear(ckan)
@@ -233,10 +241,7 @@ def check_shared_pages(ckan: Any, release: pathlib.Path = BUILD) -> None:
         create(ckan, name, url=page)
     with Site(start=False) as site:
         harvests = [Harvest(site, way, ckan.url + "/dcat.json") for way in ("plain", "section")]
-        site.build = release
-        for harvest in harvests:
-            harvest.run()
-        site.build = BUILD
+        begin(site, lambda: [harvest.run() for harvest in harvests])
         ckan.act("package_patch", id="dams", notes="Heights")
         before = [(harvest.run()["rejected"], harvest.ids()) for harvest in harvests]
         assert all(len(ids) == 3 and not rejected for rejected, ids in before), before

@@ -3,15 +3,14 @@
 from __future__ import annotations
 
 import json
-import os
 import pathlib
 import re
 import shutil
-import subprocess
 import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
-from client import BUILD, Site  # noqa: E402
+from client import Site  # noqa: E402
+from fixtures import STABLE_URL, unpack, use_as_proxy  # noqa: E402
 from repositories import MD5, Invenio, Record  # noqa: E402
 from portals.harvesting import OPTIONS, public_titles  # noqa: E402
 from uploading import listings  # noqa: E402
@@ -24,8 +23,10 @@ def id_of(site: Site, title: str) -> str:
     return name
 
 
-def check(site: Site, old: pathlib.Path, way: str, old_path: str, has_dcat: bool) -> None:
+def check(site: Site, way: str, old_path: str, has_dcat: bool) -> None:
     portal = Invenio()
+    portal.url = STABLE_URL
+    use_as_proxy(site, portal.server_port)
     portal.records = {
         1: Record("Old yields", is_latest=False), 2: Record("Yields"), 3: Record("Farmers", "restricted"),
         4: Record("Names"), 5: Record("Drafts"), 6: Record("Rainfall", has_doi=way != "section"),
@@ -40,22 +41,21 @@ def check(site: Site, old: pathlib.Path, way: str, old_path: str, has_dcat: bool
         source = ("--source", "rdm", "--accept-layout") if way == "source" else ()
         return site.fedcat("publish", portal.url + path, *OPTIONS, *source, "--withdraw-missing", "--yes").stdout
 
-    if way == "section":
-        with open(site.dir / "config", "a") as config:
-            config.write(SECTION.format(portal.url))
-    site.build = old
-    run(old_path)
-    first = listings(site)
-    edited = id_of(site, "Rainfall")
-    edit = {"id": edited, "listing": {**first[edited], "title": {"und": "Daily rainfall"}}}
-    (site.work / "edit.jsonl").write_text(json.dumps(edit) + "\n")
-    site.fedcat("publish", site.work / "edit.jsonl", "--format", "native", "--yes")
-    site.fedcat("withdraw", id_of(site, "Drafts"))
-    for title in ("Names", "Addresses"):
-        site.fedcat("withdraw", id_of(site, title), "--erase")
-    expected = set(listings(site))
+    def create() -> None:
+        if way == "section":
+            with open(site.dir / "config", "a") as config:
+                config.write(SECTION.format(portal.url))
+        run(old_path)
+        first, rainfall = listings(site), id_of(site, "Rainfall")
+        edit = {"id": rainfall, "listing": {**first[rainfall], "title": {"und": "Daily rainfall"}}}
+        (site.work / "edit.jsonl").write_text(json.dumps(edit) + "\n")
+        site.fedcat("publish", site.work / "edit.jsonl", "--format", "native", "--yes")
+        site.fedcat("withdraw", id_of(site, "Drafts"))
+        for title in ("Names", "Addresses"):
+            site.fedcat("withdraw", id_of(site, title), "--erase")
 
-    site.build = BUILD
+    unpack(site, f"invenio-{way}-{'api' if old_path else 'dcat' if has_dcat else 'datacite'}", "0.4.0", create)
+    edited, expected = id_of(site, "Daily rainfall"), set(listings(site))
     for step in ("upgrade", "repeat", "lost cache"):
         if step == "lost cache":
             shutil.rmtree(site.dir / "harvest")
@@ -72,20 +72,12 @@ def check(site: Site, old: pathlib.Path, way: str, old_path: str, has_dcat: bool
 
 
 def main() -> None:
-    script = pathlib.Path(os.environ["srcdir"]) / "tests/upgrade/build_release.sh"
-    built = subprocess.run([script, "0.4.0"], stdout=subprocess.PIPE, text=True, check=False)
-    if built.returncode != 0:
-        sys.exit(built.returncode)
     cases = [(way, "", has_dcat) for way in ("plain", "source", "section") for has_dcat in (True, False)]
     cases += [(way, "/api/records?size=25", True) for way in ("plain", "source")]
-    old = pathlib.Path(built.stdout.strip())
     for case in cases:
         print(*case, flush=True)
         with Site(start=False) as site:
-            shutil.rmtree(site.dir.parent)
-            subprocess.run([old / "fedcat", "federation", "create", "Test", "--out", site.dir.parent, "--member",
-                            f"{site.member}=Bureau,country=KE"], check=True, stdout=subprocess.DEVNULL)
-            check(site, old, *case)
+            check(site, *case)
 
 
 if __name__ == "__main__":

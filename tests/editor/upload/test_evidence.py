@@ -1,14 +1,13 @@
 #!/usr/bin/env python3
 """A table that lacks evidence of being a catalogue is accepted only if an earlier release published its rows."""
-import os
 import pathlib
-import subprocess
 import sys
 import urllib.error
 import urllib.request
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import Site  # noqa: E402
+from fixtures import unpack  # noqa: E402
 from upload.answering import workbook  # noqa: E402
 from uploading import listings, publish, review, upload  # noqa: E402
 
@@ -83,13 +82,8 @@ def check_editor(site: Site) -> None:
 
 
 def main() -> None:
-    script = pathlib.Path(os.environ["srcdir"]) / "tests/upgrade/build_release.sh"
-    built = subprocess.run([script, "0.2.0"], stdout=subprocess.PIPE, text=True, check=False)
-    if built.returncode != 0:
-        sys.exit(built.returncode)
     with Site(start=False) as site:
-        subprocess.run([pathlib.Path(built.stdout.strip()) / "fedcat", "publish", write(site, OLD), "--dir", site.dir],
-                       check=True, stdout=subprocess.DEVNULL, env=site.environment)
+        unpack(site, "table", "0.2.0", lambda: site.fedcat("publish", write(site, OLD)))
         check_command(site, "offline", 2)  # it omits the unknown columns, which the release published
         site.start_node()
         site.start_editor()

@@ -240,6 +240,14 @@ class Company:
         return form.submit("Send the request", {**FIELDS, **terms, "institution": institution})
 
 
+class StoredCompany(Company):
+    """A hosted member that has enrolled already."""
+
+    def __init__(self, host: Server, name: str) -> None:
+        self.host, self.name, self.base, self.user = host, name, f"/hosted/{name}", f"{name}@example.org"
+        self.sign_in()
+
+
 def invite(host: Server, name: str, title: str = "") -> str:
     link: str = host.json("host", "invite", f"{name}={title or name.title()},country=KE",
                           f"--user={name}@example.org")["link"]

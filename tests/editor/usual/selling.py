@@ -5,14 +5,13 @@ import contextlib
 import io
 import itertools
 import json
-import pathlib
 import re
 from collections.abc import Iterator
 from typing import Any
 
 import openpyxl
 
-from client import BUILD, Page
+from client import Page
 from hosted.kept_member import REVIEW, publish
 from inboxing import FIELDS
 from smtp import USER, MailServer
@@ -64,13 +63,12 @@ def codes(text: str) -> list[str]:
 
 
 @contextlib.contextmanager
-def shop(editor_build: pathlib.Path = BUILD) -> Iterator[dict[str, object]]:
+def shop() -> Iterator[dict[str, object]]:
     """A setup for run_tests()."""
     with Server("host") as host:
         mail = MailServer(host.work, "plain")
         host.set_up("--create=Trade", "--custody=on")
         host.options += [f"--mail-server={mail.url}", f"--mail-from={USER}"]
-        host.editor_build = editor_build
         host.run()
         ferries = admit(host, "ferries", invite(host, "ferries", COMPANY))
         sell(ferries, "rates", "Freight rates")
