@@ -114,11 +114,6 @@ class Peer(Node):
         elif self.environment.pop("FAKETIME", None):
             del self.environment["LD_PRELOAD"]
 
-    def upgrade(self) -> None:
-        self.halt()
-        self.build = BUILD
-        self.boot()
-
     def restore(self) -> None:
         """Replace the stopped node with its backup, and copy the current keys back, as the manual says."""
         keys = {path: path.read_bytes() for path in self.dir.glob("member.key*")}

@@ -16,8 +16,6 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-import yaml
-
 from cluster import GUEST_ADDRESS, PACKAGES, Cluster, free_port, image_archive, install_programs
 from guest import TIMEOUT_S, TOP, check_host, image, wait_for
 from server import ADMIN, DATA, EDITOR, NODE, Server, TlsBrowser, blocks

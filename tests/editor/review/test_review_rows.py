@@ -11,7 +11,7 @@ from collections.abc import Iterator
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import Browser, Page, Site  # noqa: E402
 from runner import run_tests, using  # noqa: E402
-from review.reviewing import counts, finish, has_button, ids, post, press  # noqa: E402
+from review.reviewing import counts, finish, has_button, ids, press  # noqa: E402
 from uploading import listings, publish, review, settle  # noqa: E402
 from review.source_rows import control, prepare, table  # noqa: E402
 
