@@ -18,7 +18,6 @@
 #include <assert.h>
 #include <errno.h>
 
-
 #define FLOOD_MAX   1024 /* bytes of a chunk that all peers get */
 #define BACKLOG_MAX 4096 /* bytes; a connection with more unsent output gets no push */
 

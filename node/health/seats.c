@@ -82,8 +82,8 @@ void node_seats_check(const struct catalog_charter *charter, struct node_finding
 			"Ask the council to run 'fedcat charter propose --expel NAME' again.",
 			"%s is expelled but still has a council seat", expelled->name);
 	if (!catalog_motion_is_enabled(charter))
-		NODE_FINDING_ADVISE(findings, EDITION,
-				    "Ask the council to " CATALOG_MOTION_ENABLING ".",
-				    "in edition %u, the council cannot vote, or change members or keys",
-				    catalog_charter_edition(charter));
+		NODE_FINDING_ADVISE(
+			findings, EDITION, "Ask the council to " CATALOG_MOTION_ENABLING ".",
+			"in edition %u, the council cannot vote, or change members or keys",
+			catalog_charter_edition(charter));
 }

@@ -283,9 +283,7 @@ static const char *add_change(struct description *d, struct catalog_value **fiel
 	case CATALOG_CHANGE_EXPEL:
 		add_member(d, fields, change->as.move.member, &change->as.move.line);
 		break;
-	case CATALOG_CHANGE_EDITION:
-		catalog_map_count(fields, "number", change->as.edition);
-		break;
+	case CATALOG_CHANGE_EDITION: catalog_map_count(fields, "number", change->as.edition); break;
 	case CATALOG_CHANGE_BASE: catalog_map_text(fields, "address", change->as.base); break;
 	case CATALOG_CHANGE_DELIST:
 	case CATALOG_CHANGE_RELIST: add_delisting(d, fields, change); break;

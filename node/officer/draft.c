@@ -228,6 +228,7 @@ int node_officer_draft_check(const struct node_officer_draft *draft, struct cata
 	r = catalog_charter_judge(draft->charter, &amendment, &tally, why);
 	if (r != 0)
 		return r == -ENOMEM ? r : refuse(draft, "invalid-change", why);
-	return is_new && tally.ignored.cause != NULL ? refuse(draft, "no-effect", tally.ignored.cause)
-						     : 0;
+	return is_new && tally.ignored.cause != NULL
+		       ? refuse(draft, "no-effect", tally.ignored.cause)
+		       : 0;
 }

@@ -36,8 +36,8 @@ static bool writes_ballots(const struct catalog_member *member, const struct cat
 		return false;
 	fields = catalog_values_find(members, "name", member->name);
 	state = catalog_value_get_text(fields, "state");
-	return catalog_value_get_bool(fields, "has_node") &&
-	       strcmp(state, "forked") != 0 && strcmp(state, "broken") != 0;
+	return catalog_value_get_bool(fields, "has_node") && strcmp(state, "forked") != 0 &&
+	       strcmp(state, "broken") != 0;
 }
 
 /* Returns whether it warned.  An incoming key signs without ballots. */
@@ -55,12 +55,11 @@ static bool warn_of_ballots(const struct tools_call *call, const struct catalog_
 	}
 	if (count >= council->threshold)
 		return false;
-	tools_terminal_say(
-		&call->err,
-		"Warning: the %s needs %u of its seats, but only %zu can sign online. "
-		"Spare keys and hosted, suspended or forked members cannot. An "
-		"amendment file is needed: repeat the command without --online.",
-		name, council->threshold, count);
+	tools_terminal_say(&call->err,
+			   "Warning: the %s needs %u of its seats, but only %zu can sign online. "
+			   "Spare keys and hosted, suspended or forked members cannot. An "
+			   "amendment file is needed: repeat the command without --online.",
+			   name, council->threshold, count);
 	return true;
 }
 
