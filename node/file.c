@@ -10,6 +10,11 @@
 #include <sys/vfs.h>
 #include <unistd.h>
 
+#include <nettle/sha2.h>
+
+#include "catalog/base/hash.h"
+
+#define BLOCK_BYTES     16384
 #define LINKS_MAX       40
 #define TEMPORARIES_MAX 1000 /* in one directory */
 #define OPEN_WRITE      (O_WRONLY | O_NOCTTY | O_CLOEXEC)
@@ -249,6 +254,41 @@ int node_file_append(int fd, struct catalog_span bytes)
 			return -errno;
 		done += len > 0 ? (size_t)len : 0;
 	}
+	return 0;
+}
+
+int node_file_read_all(int fd, size_t len_max, struct catalog_buffer *ret_bytes)
+{
+	uint8_t block[BLOCK_BYTES];
+	size_t start = ret_bytes->len;
+	ssize_t len;
+	int r = 0;
+
+	while (r == 0 && (len = TEMP_FAILURE_RETRY(read(fd, block, sizeof block))) != 0) {
+		if (len < 0)
+			return -errno;
+		if (ret_bytes->len - start + (size_t)len > len_max)
+			return -E2BIG;
+		r = catalog_buffer_append(ret_bytes, block, (size_t)len);
+	}
+	return r;
+}
+
+int node_file_copy(int fd, FILE *copy, struct catalog_hash *ret_digest)
+{
+	struct sha256_ctx state;
+	uint8_t block[BLOCK_BYTES];
+	ssize_t len;
+
+	sha256_init(&state);
+	for (off_t at = 0; (len = pread(fd, block, sizeof block, at)) != 0; at += len) {
+		if (len < 0 || (copy != NULL && fwrite(block, (size_t)len, 1, copy) != 1))
+			return -errno;
+		if (ret_digest != NULL)
+			sha256_update(&state, (size_t)len, block);
+	}
+	if (ret_digest != NULL)
+		sha256_digest(&state, sizeof ret_digest->bytes, ret_digest->bytes);
 	return 0;
 }
 

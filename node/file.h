@@ -50,6 +50,15 @@ int node_file_write(int dir, const char *path, unsigned mode, enum node_file_kin
 /* Write all of bytes to fd. */
 int node_file_append(int fd, struct catalog_span bytes);
 
+/* Append the rest of fd to a buffer.  Returns -E2BIG if that has more than len_max bytes.  After an
+ * error, a part may have been appended. */
+int node_file_read_all(int fd, size_t len_max, struct catalog_buffer *ret_bytes);
+
+/* Read a whole file without moving its offset.  Write it to copy, and its SHA-256 to ret_digest;
+ * either may be NULL. */
+struct catalog_hash;
+int node_file_copy(int fd, FILE *copy, struct catalog_hash *ret_digest);
+
 /* Like mkdir() and mkdirat(), including errno, but also synchronise the new name in its parent. */
 int node_file_mkdir(const char *path, mode_t mode);
 int node_file_mkdirat(int dir, const char *path, mode_t mode);

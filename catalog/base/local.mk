@@ -26,6 +26,7 @@ libbase_a_SOURCES += \
 	%D%/pack.c %D%/pack.h \
 	%D%/scan.h \
 	%D%/size.c %D%/size.h \
+	%D%/span.h \
 	%D%/unpack.c %D%/unpack.h %D%/unpack_head.h \
 	%D%/url.c %D%/url.h \
 	%D%/utf8.c %D%/utf8.h \

@@ -1,20 +1,19 @@
 /* catalog/base/url.c - the grammar of RFC 3986, as far as it decides what is a URL at all. */
 #include "catalog/base/url.h"
 
+#include <ctype.h>
 #include <errno.h>
+#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
 #include "catalog/base/scan.h"
+#include "catalog/base/span.h"
+#include "catalog/base/utf8.h"
 
 static bool is_alpha(char c)
 {
 	return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
-}
-
-static bool is_hex(char c)
-{
-	return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f') || (c >= 'A' && c <= 'F');
 }
 
 /* Length of the scheme, without its colon; 0 if there is none. */
@@ -86,7 +85,7 @@ int catalog_url_check(const char *text)
 			i += CATALOG_SCAN_BYTES;
 		if (!is_url_character(text[i]))
 			return -EBADMSG;
-		if (text[i] == '%' && (!is_hex(text[i + 1]) || !is_hex(text[i + 2])))
+		if (text[i] == '%' && catalog_url_escape(text + i, len - i) < 0)
 			return -EBADMSG;
 		fragments += text[i] == '#';
 	}
@@ -144,7 +143,7 @@ bool catalog_url_has_bare_host(const char *text)
 int catalog_url_repair(const char *text, struct catalog_buffer *ret_url)
 {
 	static const char space[] = " \t\r\n";
-	size_t before = ret_url->len, len, done = 0;
+	size_t before = ret_url->len, len;
 	int r = 0;
 
 	text += strspn(text, space);
@@ -160,19 +159,8 @@ int catalog_url_repair(const char *text, struct catalog_buffer *ret_url)
 	else if (strncmp(text, "//", 2) == 0 &&
 		 memchr(text, '.', strcspn(text + 2, "/") + 2) != NULL)
 		r = catalog_buffer_append(ret_url, "https:", 6); /* as the page that it stood in */
-	for (size_t i = 0; i < len && r == 0; i++) {
-		bool bare_percent = text[i] == '%' &&
-				    !(i + 2 < len && is_hex(text[i + 1]) && is_hex(text[i + 2]));
-
-		if (is_url_character(text[i]) && !bare_percent)
-			continue;
-		r = catalog_buffer_append(ret_url, text + done, i - done);
-		if (r == 0)
-			r = catalog_buffer_print(ret_url, "%%%02X", (unsigned char)text[i]);
-		done = i + 1;
-	}
 	if (r == 0)
-		r = catalog_buffer_append(ret_url, text + done, len - done);
+		r = catalog_url_append(ret_url, text, len, "/:?=&%#[]@!$'()*+,;");
 	if (r == 0)
 		r = catalog_buffer_append(ret_url, "", 1);
 	if (r == 0)
@@ -215,19 +203,108 @@ struct catalog_span catalog_url_tail(const char *text, size_t len)
 
 size_t catalog_url_segment(const char *text, char *ret_segment)
 {
-	static const char digits[] = "0123456789ABCDEF";
-	size_t len = 0;
+	return catalog_url_encode(text, strlen(text), "", ret_segment);
+}
 
-	for (; *text != '\0'; text++) {
-		if (is_alpha(*text) || (*text >= '0' && *text <= '9') ||
-		    strchr("-._~", *text) != NULL) {
-			ret_segment[len++] = *text;
+size_t catalog_url_encode(const char *text, size_t len, const char *kept, char *ret_text)
+{
+	char *to = ret_text;
+
+	for (size_t i = 0; i < len; i++) {
+		char c = text[i];
+
+		if (is_alpha(c) || (c >= '0' && c <= '9') || c == '-' || c == '.' || c == '_' ||
+		    c == '~' ||
+		    (c != '\0' && strchr(kept, c) != NULL &&
+		     (c != '%' || catalog_url_escape(text + i, len - i) >= 0))) {
+			*to++ = c;
 			continue;
 		}
-		ret_segment[len++] = '%';
-		ret_segment[len++] = digits[(unsigned char)*text >> 4];
-		ret_segment[len++] = digits[*text & 0xf];
+		*to++ = '%';
+		*to++ = "0123456789ABCDEF"[(unsigned char)c >> 4];
+		*to++ = "0123456789ABCDEF"[c & 0xf];
 	}
-	ret_segment[len] = '\0';
-	return len;
+	*to = '\0';
+	return (size_t)(to - ret_text);
+}
+
+int catalog_url_append(struct catalog_buffer *out, const char *text, size_t len, const char *kept)
+{
+	int r = catalog_buffer_reserve(out, 3 * len + 1);
+
+	if (r == 0)
+		out->len += catalog_url_encode(text, len, kept, (char *)out->bytes + out->len);
+	return r;
+}
+
+int catalog_url_append_segment(struct catalog_buffer *out, const char *text)
+{
+	return catalog_url_append(out, text, strlen(text), "");
+}
+
+int catalog_url_escape(const char *text, size_t len)
+{
+	if (len < 3 || text[0] != '%' || !isxdigit((unsigned char)text[1]) ||
+	    !isxdigit((unsigned char)text[2]))
+		return -1;
+	return (int)strtol((const char[]){text[1], text[2], '\0'}, NULL, 16);
+}
+
+size_t catalog_url_character(const char *text, char ret_bytes[4], uint32_t *ret_character)
+{
+	size_t count = 0;
+	int byte, len;
+
+	while (count < 4 && (byte = catalog_url_escape(text + 3 * count, 3)) >= 0)
+		ret_bytes[count++] = (char)byte;
+	len = catalog_utf8_next(ret_bytes, count, ret_character);
+	return len > 0 ? (size_t)len : 0;
+}
+
+size_t catalog_url_decode(const char *text, size_t len, char *ret_bytes)
+{
+	size_t count = 0;
+
+	for (size_t i = 0; i < len; i++) {
+		int byte = catalog_url_escape(text + i, len - i);
+
+		ret_bytes[count++] = (char)(byte < 0 ? text[i] : byte);
+		i += byte < 0 ? 0 : 2;
+	}
+	return count;
+}
+
+struct catalog_url_parts catalog_url_split(const char *url)
+{
+	const char *mark = strstr(url, "://"), *authority = mark != NULL ? mark + 3 : url;
+	const char *path = authority + strcspn(authority, "/?#");
+	const char *at = memrchr(authority, '@', (size_t)(path - authority));
+
+	return (struct catalog_url_parts){authority, at != NULL ? at + 1 : authority, path,
+					  path + strcspn(path, "?#")};
+}
+
+struct catalog_span catalog_url_last(const char *url, const char *separators)
+{
+	size_t end = strcspn(url, "?#"), start = end;
+
+	while (start > 0 && strchr(separators, url[start - 1]) == NULL)
+		start--;
+	return (struct catalog_span){(const uint8_t *)url + start, end - start};
+}
+
+bool catalog_url_is_http(const char *url)
+{
+	return url != NULL &&
+	       (strncasecmp(url, "http://", 7) == 0 || strncasecmp(url, "https://", 8) == 0);
+}
+
+bool catalog_url_is_http_or_ftp(const char *url)
+{
+	return catalog_url_is_http(url) || (url != NULL && strncasecmp(url, "ftp://", 6) == 0);
+}
+
+bool catalog_url_is_same(const char *a, const char *b)
+{
+	return catalog_span_equal(catalog_url_core(a), catalog_url_core(b));
 }

@@ -5,6 +5,8 @@
 #include <errno.h>
 #include <string.h>
 
+#include <unicode/utf8.h>
+
 #include "catalog/base/scan.h"
 
 int catalog_utf8_next(const char *text, size_t len, uint32_t *ret_character)
@@ -61,6 +63,13 @@ size_t catalog_utf8_write(uint32_t character, char ret_bytes[4])
 	ret_bytes[2] = (char)(0x80 | (character >> 6 & 0x3f));
 	ret_bytes[3] = (char)(0x80 | (character & 0x3f));
 	return 4;
+}
+
+size_t catalog_utf8_start(const void *text, size_t at)
+{
+	while (at > 0 && U8_IS_TRAIL(((const uint8_t *)text)[at]))
+		at--;
+	return at;
 }
 
 bool catalog_utf8_is_space(uint32_t character)

@@ -15,6 +15,10 @@ int catalog_utf8_next(const char *text, size_t len, uint32_t *ret_character);
  * surrogate gives three, which are no UTF-8. */
 size_t catalog_utf8_write(uint32_t character, char ret_bytes[4]);
 
+/* Move an offset back to the start of the character that contains it, so that text can be cut
+ * there. The byte at that offset must exist; it may be the NUL. */
+size_t catalog_utf8_start(const void *text, size_t at);
+
 /* Whether a character is white space to Unicode (its property White_Space). */
 bool catalog_utf8_is_space(uint32_t character);
 

@@ -11,6 +11,12 @@
 /* The text under key, borrowed from map; "" if there is none. */
 const char *catalog_value_get_text(const struct catalog_value *map, const char *key);
 
+/* The same, but NULL if there is none. */
+const char *catalog_value_find_text(const struct catalog_value *map, const char *key);
+
+/* Whether catalog_value_get_text() gives this text. */
+bool catalog_value_has(const struct catalog_value *map, const char *key, const char *text);
+
 /* The whole number under key, or standard if there is none. */
 int64_t catalog_value_get_int(const struct catalog_value *map, const char *key, int64_t standard);
 

@@ -13,6 +13,19 @@ const struct catalog_value *catalog_values_find(const struct catalog_value *list
 	return NULL;
 }
 
+const struct catalog_value *catalog_values_at(const struct catalog_value *list, size_t i)
+{
+	return i < catalog_value_count(list) ? catalog_value_at(list, i, NULL) : NULL;
+}
+
+bool catalog_values_have_key(const struct catalog_value *list, const char *key)
+{
+	for (size_t i = 0; i < catalog_value_count(list); i++)
+		if (catalog_value_get(catalog_value_at(list, i, NULL), key) != NULL)
+			return true;
+	return false;
+}
+
 bool catalog_values_contain(const struct catalog_value *list, const struct catalog_value *item)
 {
 	for (size_t i = 0; i < catalog_value_count(list); i++)

@@ -9,6 +9,12 @@
 const struct catalog_value *catalog_values_find(const struct catalog_value *list, const char *key,
 						const char *text);
 
+/* Child number i, borrowed; NULL if there are fewer. */
+const struct catalog_value *catalog_values_at(const struct catalog_value *list, size_t i);
+
+/* Whether any child has this key. */
+bool catalog_values_have_key(const struct catalog_value *list, const char *key);
+
 /* Whether a child is equal to a value, or to a text. */
 bool catalog_values_contain(const struct catalog_value *list, const struct catalog_value *item);
 bool catalog_values_contain_text(const struct catalog_value *list, const char *text);
