@@ -1,4 +1,4 @@
-/* catalog/base/utf8.c - the lead byte gives the length and the least character that may take it. */
+/* catalog/base/utf8.c - ICU's decoder and encoder, with short cuts for common text. */
 #include "catalog/base/utf8.h"
 
 #include <assert.h>
@@ -11,58 +11,24 @@
 
 int catalog_utf8_next(const char *text, size_t len, uint32_t *ret_character)
 {
-	static const uint32_t least[] = {0, 0, 0x80, 0x800, 0x10000};
-	const uint8_t *bytes = (const uint8_t *)text;
-	uint32_t character;
-	int count, i;
+	int32_t count = 0, len_max = len < U8_MAX_LENGTH ? (int32_t)len : U8_MAX_LENGTH;
+	UChar32 character = -1;
 
-	if (len == 0)
+	if (len > 0)
+		U8_NEXT((const uint8_t *)text, count, len_max, character);
+	if (character < 0)
 		return -EBADMSG;
-	if (bytes[0] < 0x80) {
-		*ret_character = bytes[0];
-		return 1;
-	}
-	if (bytes[0] < 0xc2 || bytes[0] > 0xf4)
-		return -EBADMSG;
-	count = bytes[0] < 0xe0 ? 2 : bytes[0] < 0xf0 ? 3 : 4;
-	if (len < (size_t)count)
-		return -EBADMSG;
-	character = bytes[0] & (0x7fu >> count);
-	for (i = 1; i < count; i++) {
-		if ((bytes[i] & 0xc0) != 0x80)
-			return -EBADMSG;
-		character = character << 6 | (bytes[i] & 0x3fu);
-	}
-	if (character < least[count] || character > 0x10ffff ||
-	    (character >= 0xd800 && character <= 0xdfff))
-		return -EBADMSG;
-	*ret_character = character;
+	*ret_character = (uint32_t)character;
 	return count;
 }
 
 size_t catalog_utf8_write(uint32_t character, char ret_bytes[4])
 {
+	size_t count = 0;
+
 	assert(character <= 0x10ffff);
-	if (character < 0x80) {
-		ret_bytes[0] = (char)character;
-		return 1;
-	}
-	if (character < 0x800) {
-		ret_bytes[0] = (char)(0xc0 | character >> 6);
-		ret_bytes[1] = (char)(0x80 | (character & 0x3f));
-		return 2;
-	}
-	if (character < 0x10000) {
-		ret_bytes[0] = (char)(0xe0 | character >> 12);
-		ret_bytes[1] = (char)(0x80 | (character >> 6 & 0x3f));
-		ret_bytes[2] = (char)(0x80 | (character & 0x3f));
-		return 3;
-	}
-	ret_bytes[0] = (char)(0xf0 | character >> 18);
-	ret_bytes[1] = (char)(0x80 | (character >> 12 & 0x3f));
-	ret_bytes[2] = (char)(0x80 | (character >> 6 & 0x3f));
-	ret_bytes[3] = (char)(0x80 | (character & 0x3f));
-	return 4;
+	U8_APPEND_UNSAFE((uint8_t *)ret_bytes, count, character);
+	return count;
 }
 
 size_t catalog_utf8_start(const void *text, size_t at)
