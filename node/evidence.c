@@ -13,19 +13,9 @@ static int append(struct catalog_buffer *url, const char *text)
 	return catalog_buffer_append(url, text, strlen(text));
 }
 
-/* Append text as one segment of a path. */
-static int append_segment(struct catalog_buffer *url, const char *text)
-{
-	int r = catalog_buffer_reserve(url, 3 * strlen(text) + 1);
-
-	if (r == 0)
-		url->len += catalog_url_segment(text, (char *)url->bytes + url->len);
-	return r;
-}
-
 static int append_id(struct catalog_buffer *url, const char *id)
 {
-	int r = append_segment(url, id);
+	int r = catalog_url_append_segment(url, id);
 
 	if (r == 0 && catalog_address_is_ambiguous(CATALOG_ADDRESS_API, id))
 		r = append(url, CATALOG_ADDRESS_TERMINATOR);
@@ -50,11 +40,11 @@ int node_evidence_set(struct catalog_value *map, const char *base, const char *m
 	if (base == NULL || catalog_value_get(map, "receipt") != NULL)
 		return 0;
 	if ((r = append(&url, base)) == 0 && (r = append(&url, "/api/v1/listings/")) == 0 &&
-	    (r = append_segment(&url, member)) == 0 && (r = append(&url, "/")) == 0 &&
+	    (r = catalog_url_append_segment(&url, member)) == 0 && (r = append(&url, "/")) == 0 &&
 	    (r = append_id(&url, id)) == 0 && (r = append(&url, "/receipt")) == 0)
 		r = set_url(map, "receipt", &url);
 	if (r == 0 && (r = append(&url, base)) == 0 && (r = append(&url, "/log/")) == 0 &&
-	    (r = append_segment(&url, member)) == 0)
+	    (r = catalog_url_append_segment(&url, member)) == 0)
 		r = set_url(map, "log", &url);
 	catalog_buffer_close(&url);
 	return r;

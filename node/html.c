@@ -8,6 +8,8 @@
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/base/url.h"
+
 void node_html_raw_n(struct node_html *html, const char *markup, size_t len)
 {
 	if (html->failed == 0)
@@ -86,20 +88,8 @@ void node_html_print(struct node_html *html, const char *format, ...)
 
 void node_html_segment(struct node_html *html, const char *text)
 {
-	static const char digits[] = "0123456789ABCDEF";
-	static const char unreserved[] =
-		"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-._~";
-
-	while (*text != '\0') {
-		size_t len = strspn(text, unreserved);
-		unsigned char c = (unsigned char)text[len];
-		char escaped[3] = {'%', digits[c >> 4], digits[c & 15]};
-
-		node_html_raw_n(html, text, len);
-		if (c != '\0')
-			node_html_raw_n(html, escaped, sizeof escaped);
-		text += len + (c != '\0');
-	}
+	if (html->failed == 0)
+		html->failed = catalog_url_append_segment(html->buffer, text);
 }
 
 bool node_html_is_safe(const char *url)

@@ -5,6 +5,7 @@
 #include <string.h>
 #include <unicode/uchar.h>
 
+#include "catalog/base/url.h"
 #include "catalog/base/utf8.h"
 
 #define PLAIN "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_./:"
@@ -89,11 +90,5 @@ int catalog_quote_python(const char *text, struct catalog_buffer *out)
 
 int catalog_quote_url(const char *url, struct catalog_buffer *out)
 {
-	int r = 0;
-
-	for (const unsigned char *c = (const unsigned char *)url; *c != '\0' && r == 0; c++)
-		r = *c <= ' ' || *c > '~' || *c == '"' || *c == '\\'
-			    ? catalog_buffer_print(out, "%%%02X", *c)
-			    : catalog_buffer_append(out, c, 1);
-	return r;
+	return catalog_url_append(out, url, strlen(url), "!#$%&'()*+,/:;<=>?@[]^`{|}");
 }

@@ -11,6 +11,7 @@
 
 #include "catalog/base/count.h"
 #include "catalog/base/map.h"
+#include "catalog/base/url.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
 #include "catalog/export/authority.h"
@@ -165,11 +166,9 @@ static void write_id(const struct catalog_value *part, size_t place, char ret_id
 /* The name of the file at an address; "" if it has none. */
 static void write_file_name(const char *url, char ret_name[NAME_BYTES])
 {
-	size_t end = strcspn(url, "?#"), begin = end;
+	struct catalog_span name = catalog_url_last(url, "/");
 
-	while (begin > 0 && url[begin - 1] != '/')
-		begin--;
-	(void)snprintf(ret_name, NAME_BYTES, "%.*s", (int)(end - begin), url + begin);
+	(void)snprintf(ret_name, NAME_BYTES, "%.*s", (int)name.len, (const char *)name.bytes);
 }
 
 /* "sha256" or "md5", if the checksum is one. */

@@ -1,7 +1,5 @@
 #include "catalog/export/facts.h"
 
-#include <ctype.h>
-#include <stdio.h>
 #include <string.h>
 #include <strings.h>
 
@@ -163,17 +161,8 @@ bool catalog_export_facts_doi(const struct catalog_export_item *item,
 /* Percent-encode what a path or TeX's \url cannot contain.  "%" stays in a DOI that is encoded. */
 static void write_doi_url(const char *doi, char ret_url[CATALOG_EXPORT_FACTS_LINK_BYTES])
 {
-	char *to = stpcpy(ret_url, "https://doi.org/");
-
-	for (const unsigned char *at = (const unsigned char *)doi; *at != '\0'; at++) {
-		bool is_stray = *at == '%' && !(isxdigit(at[1]) && isxdigit(at[2]));
-
-		if (is_stray || *at <= ' ' || *at > '~' || strchr("#?[]\\^`{|}", *at) != NULL)
-			to += snprintf(to, 4, "%%%02X", *at);
-		else
-			*to++ = (char)*at;
-	}
-	*to = '\0';
+	(void)catalog_url_encode(doi, strlen(doi), "!\"$%&'()*+,/:;<=>@",
+				 stpcpy(ret_url, "https://doi.org/")); /* it fits */
 }
 
 bool catalog_export_facts_doi_url(const char *text, char ret_url[CATALOG_EXPORT_FACTS_LINK_BYTES])

@@ -2,7 +2,6 @@
 
 #include <errno.h>
 #include <stdbool.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "catalog/base/count.h"
@@ -46,7 +45,7 @@ static int append_words(const struct catalog_value *node, struct catalog_buffer 
 			bool *ret_is_all)
 {
 	const struct catalog_value *notation = catalog_value_get(node, "skos:notation");
-	char room[32], words[WORDS_BYTES_MAX + 1], segment[3 * WORDS_BYTES_MAX + 1];
+	char room[32];
 	const char *text = catalog_reader_build_text(notation != NULL ? notation : node, room);
 	size_t len = text != NULL ? strnlen(text, WORDS_BYTES_MAX) : 0;
 
@@ -58,8 +57,7 @@ static int append_words(const struct catalog_value *node, struct catalog_buffer 
 	*ret_is_all =
 		text[len] == '\0' &&
 		catalog_value_count(node) == (catalog_value_get(node, "@type") != NULL ? 2 : 1);
-	(void)snprintf(words, sizeof words, "%.*s", (int)len, text); /* it fits */
-	return catalog_buffer_append(iri, segment, catalog_url_segment(words, segment));
+	return catalog_url_append(iri, text, len, "");
 }
 
 /* Append the IRI of a node below the base: "BASE#type-Survey", and "/2" for the second such node.

@@ -1,6 +1,5 @@
 #include "catalog/export/make.h"
 
-#include <ctype.h>
 #include <errno.h>
 #include <string.h>
 
@@ -85,14 +84,10 @@ static bool has_plain_authority(const char *iri)
  * 3986).  They check it with each "&" still escaped. */
 static bool is_namespace(const char *iri, size_t len)
 {
-	const unsigned char *bytes = (const unsigned char *)iri;
-
-	for (size_t i = 0; i < len; i++) {
-		bool is_escape = i + 2 < len && isxdigit(bytes[i + 1]) && isxdigit(bytes[i + 2]);
-
-		if (strchr("&[]", bytes[i]) != NULL || (bytes[i] == '%' && !is_escape))
+	for (size_t i = 0; i < len; i++)
+		if (strchr("&[]", iri[i]) != NULL ||
+		    (iri[i] == '%' && catalog_url_escape(iri + i, len - i) < 0))
 			return false;
-	}
 	return has_plain_authority(iri);
 }
 

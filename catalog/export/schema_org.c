@@ -4,10 +4,10 @@
 #include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
-#include <strings.h>
 
 #include "catalog/base/count.h"
 #include "catalog/base/map.h"
+#include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
 #include "catalog/export/facts.h"
 #include "catalog/export/make.h"
@@ -158,13 +158,6 @@ static struct catalog_value *places(struct catalog_export_make *maker,
 	return catalog_export_make_each(maker, list, place);
 }
 
-/* What a search engine can follow: no name of a message topic ("arn:aws:sns:..."). */
-static bool is_download(const char *url)
-{
-	return strncasecmp(url, "http://", 7) == 0 || strncasecmp(url, "https://", 8) == 0 ||
-	       strncasecmp(url, "ftp://", 6) == 0;
-}
-
 static struct catalog_value *download(struct catalog_export_make *maker,
 				      const struct catalog_value *part)
 {
@@ -181,7 +174,7 @@ static struct catalog_value *download(struct catalog_export_make *maker,
 		return NULL;
 	if (catalog_storage_read(url, &storage) == 0)
 		url = storage.url;
-	if (!is_download(url))
+	if (!catalog_url_is_http_or_ftp(url))
 		return NULL;
 	node = catalog_export_make_pair(maker, "@type", "DataDownload", "contentUrl", url);
 	if (node == NULL)

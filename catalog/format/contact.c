@@ -20,11 +20,7 @@ static int append_parameter(struct catalog_buffer *url, const char *start, const
 {
 	int r = catalog_buffer_append(url, start, strlen(start));
 
-	if (r == 0)
-		r = catalog_buffer_reserve(url, 3 * strlen(value) + 1);
-	if (r == 0)
-		url->len += catalog_url_segment(value, (char *)url->bytes + url->len);
-	return r;
+	return r != 0 ? r : catalog_url_append_segment(url, value);
 }
 
 int catalog_contact_form_url(const struct catalog_value *details, enum catalog_contact_form form,

@@ -4,6 +4,7 @@
 #include <strings.h>
 
 #include "catalog/base/count.h"
+#include "catalog/base/url.h"
 #include "catalog/model/name.h"
 
 #define DATASET "/dataset/"
@@ -45,9 +46,7 @@ const char *catalog_origin_key(const struct catalog_value *listing)
 /* A node may be reached by HTTP or HTTPS. */
 static const char *without_scheme(const char *address)
 {
-	return strncasecmp(address, "http://", 7) == 0    ? address + 7
-	       : strncasecmp(address, "https://", 8) == 0 ? address + 8
-							  : address;
+	return catalog_url_is_http(address) ? catalog_url_split(address).authority : address;
 }
 
 /* The "MEMBER:ID" or "MEMBER/ID" that follows the federation's URN or a node's URL, or NULL. */

@@ -1,6 +1,5 @@
 #include "catalog/model/file.h"
 
-#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
@@ -61,21 +60,14 @@ size_t catalog_file_extension_len(const char *text, size_t len)
 
 size_t catalog_file_segment(const char *url, char ret_segment[CATALOG_URL_BYTES_MAX])
 {
-	const char *authority = strstr(url, "://"), *path = authority != NULL ? authority + 3 : url;
-	size_t len, used = 0;
+	const char *path = catalog_url_split(url).path;
+	size_t len = strcspn(path, "?#;"), used = 0;
 
-	path += strcspn(path, "/?#");
-	len = strcspn(path, "?#;");
 	for (size_t i = 0; i < len && used < CATALOG_URL_BYTES_MAX; i++) {
-		char c = path[i];
+		int byte = catalog_url_escape(path + i, len - i), c = byte < 0 ? path[i] : byte;
 
-		if (c == '%' && strspn(path + i + 1, "0123456789abcdefABCDEF") >= 2) {
-			const char digits[] = {path[i + 1], path[i + 2], '\0'};
-
-			c = (char)strtol(digits, NULL, 16);
-			i += 2;
-		}
-		ret_segment[used++] = c;
+		ret_segment[used++] = (char)c;
+		i += byte < 0 ? 0 : 2;
 		if (c == '/' || c == '\\')
 			used = 0;
 	}
@@ -153,12 +145,6 @@ unsigned catalog_file_classes(const struct catalog_value *distribution)
 	       read_extension(catalog_scanned_url(distribution), extension);
 }
 
-bool catalog_file_is_http(const char *url)
-{
-	return url != NULL &&
-	       (strncasecmp(url, "http://", 7) == 0 || strncasecmp(url, "https://", 8) == 0);
-}
-
 bool catalog_file_is(const struct catalog_value *listing, const struct catalog_value *distribution)
 {
 	char extension[CATALOG_FILE_EXTENSION_MAX + 2], format[sizeof extension];
@@ -168,7 +154,7 @@ bool catalog_file_is(const struct catalog_value *listing, const struct catalog_v
 	struct catalog_scanned_digest digest;
 	struct catalog_scanned scan;
 
-	if (!catalog_file_is_http(url))
+	if (!catalog_url_is_http(url))
 		return false;
 	if (catalog_scanned_read(distribution, &scan) ||
 	    catalog_scanned_digest(distribution, &digest))

@@ -32,9 +32,6 @@ enum {
 /* Whether a distribution is a file that HTTP can fetch.  Access rights are not considered. */
 bool catalog_file_is(const struct catalog_value *listing, const struct catalog_value *distribution);
 
-/* Whether url, which may be NULL, uses HTTP or HTTPS. */
-bool catalog_file_is_http(const char *url);
-
 /* The classes that a format or media type names. */
 unsigned catalog_file_format_classes(const char *text);
 

@@ -1,6 +1,5 @@
 #include "catalog/model/mention.h"
 
-#include <ctype.h>
 #include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
@@ -12,6 +11,7 @@
 
 #include "catalog/base/casefold.h"
 #include "catalog/base/map.h"
+#include "catalog/base/url.h"
 #include "catalog/base/utf8.h"
 
 #define PLAIN_BYTES 2048 /* a longer text is compared with its accents */
@@ -97,21 +97,13 @@ static void decode(char *text)
 {
 	for (const char *at = text; *at != '\0';) {
 		char bytes[4];
-		size_t count = 0;
 		uint32_t character;
-		int len;
+		size_t len = catalog_url_character(at, bytes, &character);
 
-		for (const char *escape = at;
-		     count < sizeof bytes && escape[0] == '%' &&
-		     isxdigit((unsigned char)escape[1]) && isxdigit((unsigned char)escape[2]);
-		     escape += 3)
-			bytes[count++] =
-				(char)strtol((const char[]){escape[1], escape[2], '\0'}, NULL, 16);
-		len = catalog_utf8_next(bytes, count, &character);
 		if (len > 0 && character >= ' ') {
-			memcpy(text, bytes, (size_t)len);
+			memcpy(text, bytes, len);
 			text += len;
-			at += 3 * (size_t)len;
+			at += 3 * len;
 		} else {
 			*text++ = *at++;
 		}

@@ -214,17 +214,12 @@ void catalog_name_parts(const char *urn, const struct catalog_value *distributio
 /* Decode what is percent-encoded; a "%" that is not the beginning of that stays. */
 static int decode(const char *text, char ret_id[CATALOG_ID_BYTES_MAX + 1])
 {
-	size_t len = 0;
+	char id[3 * CATALOG_ID_BYTES_MAX];
+	size_t len = strlen(text);
 
-	for (; *text != '\0'; text++) {
-		int high = text[0] == '%' ? digit_of(text[1]) : -1;
-		int low = high < 0 ? -1 : digit_of(text[2]);
-
-		if (len == CATALOG_ID_BYTES_MAX)
-			return -ENOENT;
-		ret_id[len++] = (char)(low < 0 ? *text : high << 4 | low);
-		text += low < 0 ? 0 : 2;
-	}
+	if (len > sizeof id || (len = catalog_url_decode(text, len, id)) > CATALOG_ID_BYTES_MAX)
+		return -ENOENT;
+	memcpy(ret_id, id, len);
 	ret_id[len] = '\0';
 	return strlen(ret_id) == len && catalog_id_check(ret_id) == 0 ? 0 : -ENOENT;
 }

@@ -164,7 +164,7 @@ bool catalog_attached_read(const char *id, const struct catalog_value *distribut
 	struct catalog_scanned_digest digest;
 	struct catalog_attached file;
 
-	if (!catalog_file_is_http(url) || !catalog_attached_parse(url, &file) ||
+	if (!catalog_url_is_http(url) || !catalog_attached_parse(url, &file) ||
 	    !catalog_scanned_digest(distribution, &digest) ||
 	    digest.algorithm != CATALOG_SCANNED_SHA256)
 		return false;

@@ -3,7 +3,6 @@
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
-#include <strings.h>
 
 #include <sodium.h>
 
@@ -176,13 +175,11 @@ static int check_portal(const struct catalog_value *portal, struct node_error *e
 
 	if (r != 0 || portal == NULL)
 		return r;
-	if ((strncasecmp(url, "http://", 7) != 0 && strncasecmp(url, "https://", 8) != 0) ||
-	    catalog_url_check(url) != 0)
+	if (!catalog_url_is_http(url) || catalog_url_check(url) != 0)
 		return node_error_set(error, -EINVAL,
 				      "a portal needs a valid http:// or https:// URL");
 	/* Every editor sees the URL, and links that are relative to it would be published. */
-	url = strchr(url, '/') + 2;
-	if (url[strcspn(url, "@/?#")] == '@')
+	if (catalog_url_split(url).host != catalog_url_split(url).authority)
 		return node_error_set(error, -EINVAL,
 				      "the URL must not contain a user name or password");
 	if (every_s != 0 && (every_s < EVERY_LEAST_S || every_s > EVERY_MOST_S))

@@ -10,6 +10,7 @@
 #include <microhttpd.h>
 
 #include "catalog/base/buffer.h"
+#include "catalog/base/url.h"
 #include "node/crash.h"
 #include "node/http/check.h"
 #include "node/http/encode.h"
@@ -34,22 +35,6 @@ static bool is_multipart(const char *content_type)
 	return content_type != NULL && strncasecmp(content_type, type, sizeof type - 1) == 0;
 }
 
-/* Append bytes as a form has them: all but letters and digits as %XX. */
-static int encode_form_text(const char *bytes, size_t len, struct catalog_buffer *form)
-{
-	int r = 0;
-
-	for (size_t i = 0; i < len && r == 0; i++) {
-		unsigned char c = (unsigned char)bytes[i];
-		bool is_plain =
-			(c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
-
-		r = is_plain ? catalog_buffer_append(form, &bytes[i], 1)
-			     : catalog_buffer_print(form, "%%%02X", c);
-	}
-	return r;
-}
-
 /* A field, or some more of the one before. */
 static enum MHD_Result take_part(void *arg, enum MHD_ValueKind kind, const char *key,
 				 const char *file_name, const char *type, const char *coding,
@@ -65,13 +50,12 @@ static enum MHD_Result take_part(void *arg, enum MHD_ValueKind kind, const char 
 	if (offset == 0) {
 		r = catalog_buffer_append(form, "&", 1);
 		if (r == 0)
-			r = encode_form_text(key != NULL ? key : "", key != NULL ? strlen(key) : 0,
-					     form);
+			r = catalog_url_append_segment(form, key != NULL ? key : "");
 		if (r == 0)
 			r = catalog_buffer_append(form, "=", 1);
 	}
 	if (r == 0)
-		r = encode_form_text(data, len, form);
+		r = catalog_url_append(form, data, len, "");
 	return r == 0 ? MHD_YES : MHD_NO;
 }
 

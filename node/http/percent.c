@@ -1,28 +1,19 @@
 #include "node/http/percent.h"
 
-#include <ctype.h>
 #include <errno.h>
-#include <stdlib.h>
 #include <string.h>
 #include <unicode/uchar.h>
 
 #include "catalog/base/buffer.h"
+#include "catalog/base/url.h"
 #include "catalog/base/utf8.h"
-
-int node_http_percent_byte(const char *text, size_t len)
-{
-	if (len < 3 || text[0] != '%' || !isxdigit((unsigned char)text[1]) ||
-	    !isxdigit((unsigned char)text[2]))
-		return -1;
-	return (int)strtol((const char[]){text[1], text[2], '\0'}, NULL, 16);
-}
 
 int node_http_percent_decode(const char *text, size_t len, unsigned flags, char *ret_text)
 {
 	size_t out = 0;
 
 	for (size_t i = 0; i < len; i++) {
-		int byte = node_http_percent_byte(text + i, len - i);
+		int byte = catalog_url_escape(text + i, len - i);
 
 		if (byte >= 0)
 			i += 2;
@@ -42,19 +33,14 @@ int node_http_percent_decode(const char *text, size_t len, unsigned flags, char 
 static size_t decode_readable(const char *text, char ret_bytes[4])
 {
 	uint32_t character = 0;
-	size_t count = 0;
-	int byte, len;
+	size_t len = catalog_url_character(text, ret_bytes, &character);
 
-	for (; count < 4 && (byte = node_http_percent_byte(text, strnlen(text, 3))) >= 0x80;
-	     text += 3)
-		ret_bytes[count++] = (char)byte;
-	len = count > 0 ? catalog_utf8_next(ret_bytes, count, &character) : 0;
-	return len > 0 &&
+	return len > 1 &&
 			       (U_GET_GC_MASK((UChar32)character) &
 				(U_GC_L_MASK | U_GC_M_MASK | U_GC_ND_MASK)) != 0 &&
 			       !u_hasBinaryProperty((UChar32)character,
 						    UCHAR_DEFAULT_IGNORABLE_CODE_POINT)
-		       ? (size_t)len
+		       ? len
 		       : 0;
 }
 

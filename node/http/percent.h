@@ -7,9 +7,6 @@
 #define NODE_HTTP_PERCENT_FORM    1u /* "+" is a space */
 #define NODE_HTTP_PERCENT_LENIENT 2u /* as in browsers, an incomplete escape is literal text */
 
-/* The byte encoded by "%XX" at the start of len bytes; -1 if they start with no such escape. */
-int node_http_percent_byte(const char *text, size_t len);
-
 /* Decode len bytes into a string; ret_text needs len + 1 bytes, and may overlap text if it does not
  * start after it.  Returns 0, or -EBADMSG for an incomplete escape, a NUL or invalid UTF-8. */
 int node_http_percent_decode(const char *text, size_t len, unsigned flags, char *ret_text);

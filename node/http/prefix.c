@@ -4,7 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "node/http/percent.h"
+#include "catalog/base/url.h"
 #include "node/http/route.h"
 
 const char *node_http_prefix_of(const char *url)
@@ -23,7 +23,7 @@ const char *node_http_prefix_of(const char *url)
 /* Read one byte of a path.  Clients and proxies differ in which bytes they percent-encode. */
 static int next_byte(const char **at)
 {
-	int byte = node_http_percent_byte(*at, strnlen(*at, 3));
+	int byte = catalog_url_escape(*at, 3);
 
 	if (byte < 0)
 		return (unsigned char)*(*at)++;

@@ -9,6 +9,7 @@
 #include <strings.h>
 #include <unistd.h>
 
+#include "catalog/base/url.h"
 #include "node/transport/url.h"
 
 #define DEFAULT_PORT 1080
@@ -27,20 +28,12 @@ static bool has_control(const char *text, size_t len)
 static bool decode_credentials(const char *text, size_t len,
 			       char ret_credentials[NODE_PROXY_CREDENTIALS_BYTES])
 {
-	size_t out = 0;
+	char decoded[3 * NODE_PROXY_CREDENTIALS_BYTES];
+	size_t out = len <= sizeof decoded ? catalog_url_decode(text, len, decoded) : len;
 
-	for (size_t i = 0; i < len; i++) {
-		char c = text[i];
-
-		if (out + 2 >= NODE_PROXY_CREDENTIALS_BYTES)
-			return false;
-		if (c == '%' && i + 2 < len && isxdigit((unsigned char)text[i + 1]) &&
-		    isxdigit((unsigned char)text[i + 2])) {
-			c = (char)strtol((char[]){text[i + 1], text[i + 2], '\0'}, NULL, 16);
-			i += 2;
-		}
-		ret_credentials[out++] = c;
-	}
+	if (out + 2 > NODE_PROXY_CREDENTIALS_BYTES)
+		return false;
+	memcpy(ret_credentials, decoded, out);
 	if (out > 0 && memchr(ret_credentials, ':', out) == NULL)
 		ret_credentials[out++] = ':';
 	ret_credentials[out] = '\0';

@@ -7,6 +7,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/base/url.h"
 #include "catalog/ledger/log/node.h"
 
 #define HTTP_PORT  80
@@ -82,7 +83,7 @@ static bool is_path(const char *path)
 	if (path[strspn(path, path_characters)] != '\0')
 		return false;
 	for (const char *c = strchr(path, '%'); c != NULL; c = strchr(c + 1, '%'))
-		if (!isxdigit((unsigned char)c[1]) || !isxdigit((unsigned char)c[2]))
+		if (catalog_url_escape(c, 3) < 0)
 			return false;
 	return true;
 }

@@ -1,15 +1,9 @@
 #include "tools/harvest/fetch.h"
 
 #include <errno.h>
-#include <strings.h>
 #include <time.h>
 
 #include "tools/web/web.h"
-
-bool tools_fetch_is_url(const char *text)
-{
-	return strncasecmp(text, "http://", 7) == 0 || strncasecmp(text, "https://", 8) == 0;
-}
 
 static int take(void *arg, const void *bytes, size_t len)
 {

@@ -14,9 +14,6 @@
 
 #define TOOLS_FETCH_SECONDS 120
 
-/* Return whether a text is an http or https URL. */
-bool tools_fetch_is_url(const char *text);
-
 /* Download url and append at most bytes_max bytes to ret_bytes.  Private addresses are allowed.
  * The server's certificate is verified against ca_file, or the system's trust store if that is
  * NULL.

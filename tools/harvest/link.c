@@ -6,6 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/url.h"
+
 const char *tools_link_state_name(enum tools_link_state state)
 {
 	static const char *const names[] = {[TOOLS_LINK_GOOD] = "good",
@@ -31,8 +33,7 @@ set(struct tools_link_outcome *outcome, enum tools_link_state state, const char 
 /* Whether an address is that of a host alone. */
 static bool is_front(const char *url)
 {
-	const char *host = strstr(url, "://");
-	const char *path = host == NULL ? "" : host + 3 + strcspn(host + 3, "/?#");
+	const char *path = strstr(url, "://") == NULL ? "" : catalog_url_split(url).path;
 
 	return path[0] == '\0' || strcmp(path, "/") == 0;
 }

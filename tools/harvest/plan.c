@@ -4,10 +4,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 
 #include "catalog/base/array.h"
 #include "catalog/base/map.h"
+#include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
 #include "node/home/config_file.h"
 
@@ -176,8 +176,7 @@ void tools_plan_add_portal(struct tools_plan *plan, const char *hosted,
 	if (hosted[0] != '\0' && source.every_s > 0 && source.every_s < HOSTED_EVERY_LEAST)
 		source.every_s = HOSTED_EVERY_LEAST;
 	/* `fedcat publish` would take anything else for a local file or an option. */
-	if ((strncasecmp(source.url, "http://", 7) == 0 ||
-	     strncasecmp(source.url, "https://", 8) == 0) &&
+	if (catalog_url_is_http(source.url) &&
 	    CATALOG_ARRAY_RESERVE(&plan->sources, &plan->room, plan->count + 1) == 0)
 		plan->sources[plan->count++] = source;
 	else

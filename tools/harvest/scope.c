@@ -7,6 +7,7 @@
 #include <strings.h>
 
 #include "catalog/base/count.h"
+#include "catalog/base/url.h"
 #include "tools/web/address.h"
 
 #define GROUPS_MAX 8
@@ -42,7 +43,7 @@ static struct match find_rule(enum tools_scope_role role, const char *text, size
 
 static const char *host_of(const char *url)
 {
-	const char *mark = strstr(url, "://"), *host = mark != NULL ? mark + 3 : url;
+	const char *host = catalog_url_split(url).authority;
 
 	return strncasecmp(host, "www.", 4) == 0 ? host + 4 : host;
 }

@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <string.h>
 
+#include "catalog/base/url.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
 #include "catalog/vocabulary/access.h"
@@ -147,14 +148,13 @@ static bool add_formats(struct files *files, const char *text)
  * downloads as access URLs. */
 static bool is_file_url(const char *url)
 {
-	size_t end = strcspn(url, "?#"), start = end;
+	struct catalog_span extension = catalog_url_last(url, "/.");
+	const char *start = (const char *)extension.bytes;
 	const struct tools_quality_format *format;
 
-	while (start > 0 && url[start - 1] != '.' && url[start - 1] != '/')
-		start--;
-	if (start == 0 || url[start - 1] != '.')
+	if (start == url || start[-1] != '.')
 		return false;
-	format = find_format(catalog_format_find(url + start, end - start));
+	format = find_format(catalog_format_find(start, extension.len));
 	return format != NULL && (format->traits & TOOLS_QUALITY_PAGE) == 0;
 }
 

@@ -50,9 +50,8 @@ static void follow_collections(const struct catalog_value *list, struct tools_in
 static bool is_greeting(const struct catalog_value *page, struct catalog_span text, const char *url)
 {
 	size_t len = strcspn(url, "?#");
-	const char *host = strstr(url, "://");
-	bool is_folder = host != NULL &&
-			 (url[len - 1] == '/' || host + 3 + strcspn(host + 3, "/?#") == url + len);
+	bool is_folder = strstr(url, "://") != NULL &&
+			 (url[len - 1] == '/' || catalog_url_split(url).path == url + len);
 	enum catalog_reader_format format;
 
 	if (!is_folder && catalog_value_get(page, "links") == NULL &&

@@ -347,12 +347,10 @@ static int say_over(const struct tools_web *web, struct node_error *error)
 /* After a redirect, the proxy has refused another host than that of the request. */
 static int say_refused(const struct tools_web *web, long status, struct node_error *error)
 {
-	const char *url = web->request->url, *host = NULL, *login;
+	const char *url = web->request->url, *host = NULL;
 
 	(void)curl_easy_getinfo(web->curl, CURLINFO_EFFECTIVE_URL, &host); /* or stays NULL */
-	host = strstr(host != NULL && strstr(host, "://") != NULL ? host : url, "://") + 3;
-	login = memrchr(host, '@', strcspn(host, "/?#"));
-	host = login != NULL ? login + 1 : host;
+	host = catalog_url_split(host != NULL && strstr(host, "://") != NULL ? host : url).host;
 	(void)node_error_set(error, -EIO, "cannot fetch %s: the proxy returned HTTP %ld; %s%.*s",
 			     url, status,
 			     status == 407 ? "check the setting proxy-credentials-file"
@@ -667,10 +665,8 @@ int tools_web_ask(struct tools_web *web, const struct tools_web_request *request
 {
 	struct tools_web_request ascii = *request;
 	struct catalog_buffer url = {0};
-	int r = strncasecmp(request->url, "http://", 7) == 0 ||
-				strncasecmp(request->url, "https://", 8) == 0
-			? tools_address_ascii(request->url, &url)
-			: -EINVAL;
+	int r = catalog_url_is_http(request->url) ? tools_address_ascii(request->url, &url)
+						  : -EINVAL;
 
 	ascii.url = (const char *)url.bytes;
 	if (r == -ENOMEM)

@@ -6,6 +6,7 @@
 #include <strings.h>
 
 #include "catalog/base/count.h"
+#include "catalog/base/url.h"
 #include "catalog/base/wordlist.h"
 #include "catalog/vocabulary/fold.h"
 #include "catalog/vocabulary/format.h"
@@ -17,8 +18,7 @@ extern const struct catalog_wordlist catalog_list_formats;
 /* Write the extension of the path of a URL, or "". */
 static void find_extension(const char *url, char ret_extension[EXTENSION_BYTES])
 {
-	const char *host = strstr(url, "://");
-	const char *path = host == NULL ? url : host + 3 + strcspn(host + 3, "/?#");
+	const char *path = strstr(url, "://") == NULL ? url : catalog_url_split(url).path;
 	size_t len = strcspn(path, "?#;");
 	const char *dot = memrchr(path, '.', len);
 

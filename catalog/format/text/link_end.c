@@ -6,6 +6,7 @@
 #include <strings.h>
 
 #include "catalog/base/trim.h"
+#include "catalog/base/url.h"
 #include "catalog/base/wordlist.h"
 
 extern const struct catalog_wordlist catalog_list_access_codes;
@@ -15,10 +16,8 @@ extern const struct catalog_wordlist catalog_list_access_codes;
 
 static bool has_scheme(const char *text)
 {
-	if ((text[0] | 0x20) != 'h' && (text[0] | 0x20) != 'f')
-		return false;
-	return strncasecmp(text, "http://", 7) == 0 || strncasecmp(text, "https://", 8) == 0 ||
-	       strncasecmp(text, "ftp://", 6) == 0;
+	return ((text[0] | 0x20) == 'h' || (text[0] | 0x20) == 'f') &&
+	       catalog_url_is_http_or_ftp(text);
 }
 
 /* The offset of a second link, or the length of text.  A link can also be part of another, as in a

@@ -1,11 +1,11 @@
 #include "catalog/format/text/redirect.h"
 
-#include <ctype.h>
 #include <errno.h>
 #include <stdbool.h>
-#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
+
+#include "catalog/base/url.h"
 
 /* A part of the address, and what stands before and behind the one that it leads to. */
 static const struct {
@@ -29,19 +29,12 @@ static const char *find_value(const char *url, const char *before)
 /* Append text without the percent signs with which it was packed. */
 static int append_plain(const char *text, size_t len, struct catalog_buffer *target)
 {
-	int r = 0;
+	int r = catalog_buffer_reserve(target, len);
 
-	for (size_t i = 0; r == 0 && i < len; i++) {
-		char digits[3] = "", byte = text[i];
-
-		if (byte == '%' && i + 2 < len && isxdigit((unsigned char)text[i + 1]) != 0 &&
-		    isxdigit((unsigned char)text[i + 2]) != 0) {
-			memcpy(digits, text + i + 1, 2);
-			byte = (char)(unsigned char)strtoul(digits, NULL, 16);
-			i += 2;
-		}
-		r = byte == '\0' ? -ENOENT : catalog_buffer_append(target, &byte, 1);
-	}
+	if (r == 0 && memmem(text, len, "%00", 3) != NULL)
+		return -ENOENT;
+	if (r == 0)
+		target->len += catalog_url_decode(text, len, (char *)target->bytes + target->len);
 	return r == 0 ? catalog_buffer_append(target, "", 1) : r;
 }
 

@@ -12,13 +12,6 @@
 
 #define GROWTH_BYTES 256 /* room for stricter terms in a listing that is already too large */
 
-static bool is_same(const char *a, const char *b)
-{
-	struct catalog_span x = catalog_url_core(a), y = catalog_url_core(b);
-
-	return x.len == y.len && memcmp(x.bytes, y.bytes, x.len) == 0;
-}
-
 static bool is_of(const char *concept, const char *vocabulary)
 {
 	struct catalog_span x = catalog_url_core(concept), y = catalog_url_core(vocabulary);
@@ -49,7 +42,7 @@ static void quote(const char *text, char *ret_found, size_t room)
 static bool takes_licence(const struct catalog_profile *profile, const char *licence)
 {
 	for (size_t i = 0; i < profile->licence_count; i++)
-		if (is_same(licence, profile->licences[i]))
+		if (catalog_url_is_same(licence, profile->licences[i]))
 			return true;
 	return profile->licence_count == 0;
 }
@@ -63,7 +56,7 @@ static bool has_licence(const struct catalog_value *part, const char *licence)
 	for (size_t i = 0; i < catalog_value_count(files); i++)
 		if (has_licence(catalog_value_at(files, i, NULL), licence))
 			return true;
-	return own != NULL && is_same(own, licence);
+	return own != NULL && catalog_url_is_same(own, licence);
 }
 
 static int check_licence(const struct catalog_profile *profile, const struct catalog_value *value,

@@ -4,7 +4,6 @@
 
 #include <errno.h>
 #include <string.h>
-#include <strings.h>
 
 #include <sodium.h>
 
@@ -53,12 +52,11 @@ static bool is_contact(const struct catalog_value *value)
 /* A user name is refused because it can disguise the host. */
 static bool is_homepage(const struct catalog_value *value)
 {
-	const char *text = text_of(value, CATALOG_DETAILS_URL_BYTES_MAX), *host;
+	const char *text = text_of(value, CATALOG_DETAILS_URL_BYTES_MAX);
+	struct catalog_url_parts url = catalog_url_split(text);
 
-	if (strncasecmp(text, "http://", 7) != 0 && strncasecmp(text, "https://", 8) != 0)
-		return false;
-	host = strchr(text, '/') + 2;
-	return catalog_url_check(text) == 0 && host[strcspn(host, "@/?#")] != '@';
+	return catalog_url_is_http(text) && catalog_url_check(text) == 0 &&
+	       url.host == url.authority;
 }
 
 static bool is_url(const struct catalog_value *value)

@@ -111,26 +111,13 @@ static size_t without_port(const char *url, const char *host, size_t len)
 	return len;
 }
 
-/* The character that "%7E" stands for; -1 if text is no such escape. */
-static int escaped(const char *text)
-{
-	char hex[3] = {0}, *end;
-	long character;
-
-	if (text[0] != '%' || text[1] == '\0')
-		return -1;
-	memcpy(hex, text + 1, 2);
-	character = strtol(hex, &end, 16);
-	return end == hex + 2 ? (int)character : -1;
-}
-
 /* Append what follows the host: with "%7E" as "~", and other escapes in capitals. */
 static int write_path(const char *path, struct catalog_buffer *out)
 {
 	int r = *path == '/' ? 0 : catalog_buffer_append(out, "/", 1);
 
 	while (r == 0 && *path != '\0') {
-		int character = escaped(path);
+		int character = catalog_url_escape(path, 3);
 		size_t len = character < 0 ? 1 + strcspn(path + 1, "%") : 3;
 
 		if (character < 0)

@@ -10,9 +10,7 @@
 
 static const char *path_of(const char *url)
 {
-	const char *host = url != NULL ? strstr(url, "://") : NULL;
-
-	return host != NULL ? host + 3 + strcspn(host + 3, "/?#") : "";
+	return url != NULL && strstr(url, "://") != NULL ? catalog_url_split(url).path : "";
 }
 
 /* The length of url before these whole segments of its path; 0 if it lacks them. */

@@ -3,6 +3,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
 #include "catalog/format/text/separator.h"
 #include "catalog/model/file.h"
@@ -79,7 +80,8 @@ static bool is_format(const char *text, size_t len, struct catalog_span format)
 static bool has_format(const struct catalog_value *file, struct catalog_span format)
 {
 	const char *own = catalog_value_get_text(file, "format");
-	const char *url = catalog_value_get_text(file, "downloadURL"), *end, *dot;
+	const char *url = catalog_value_get_text(file, "downloadURL"), *dot;
+	struct catalog_url_parts parts;
 
 	if (own[0] == '\0')
 		own = catalog_value_get_text(file, "mediaType");
@@ -87,13 +89,10 @@ static bool has_format(const struct catalog_value *file, struct catalog_span for
 		return is_format(own, strlen(own), format);
 	if (url[0] == '\0')
 		url = catalog_value_get_text(file, "accessURL");
-	if (strstr(url, "://") != NULL)
-		url = strstr(url, "://") + 3;
-	url += strcspn(url, "/?#"); /* a host has no extension */
-	end = url + strcspn(url, "?#");
-	dot = memrchr(url, '.', (size_t)(end - url));
-	return dot != NULL && memchr(dot, '/', (size_t)(end - dot)) == NULL &&
-	       is_format(dot + 1, (size_t)(end - dot - 1), format);
+	parts = catalog_url_split(url); /* a host has no extension */
+	dot = memrchr(parts.path, '.', (size_t)(parts.query - parts.path));
+	return dot != NULL && memchr(dot, '/', (size_t)(parts.query - dot)) == NULL &&
+	       is_format(dot + 1, (size_t)(parts.query - dot - 1), format);
 }
 
 /* Add a copy of a value to a file, or to a new one if file is NULL.  Returns that file, or NULL. */

@@ -5,6 +5,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/base/url.h"
 #include "catalog/search/index/facet.h"
 #include "catalog/search/text/letter.h"
 #include "catalog/base/scan.h"
@@ -128,36 +129,6 @@ int catalog_index_verbatim_key_read(const char *key, uint32_t *ret_title)
 
 /* --- names -------------------------------------------------------------------------------- */
 
-static int digit_of(char c)
-{
-	if (c >= '0' && c <= '9')
-		return c - '0';
-	c = (char)(c | 0x20);
-	return c >= 'a' && c <= 'f' ? c - 'a' + 10 : -1;
-}
-
-/* Copy a name with percent-encoding decoded, and return its length. */
-static size_t decode(struct catalog_span name, char to[NAME_BYTES_MAX])
-{
-	const char *from = (const char *)name.bytes;
-	const char *percent = memchr(from, '%', name.len);
-	size_t len = percent != NULL ? (size_t)(percent - from) : name.len;
-
-	memcpy(to, from, len);
-	for (size_t i = len; i < name.len; i++) {
-		int high = from[i] == '%' && i + 2 < name.len ? digit_of(from[i + 1]) : -1;
-		int low = high >= 0 ? digit_of(from[i + 2]) : -1;
-
-		to[len] = from[i];
-		if (low >= 0) {
-			to[len] = (char)(high << 4 | low);
-			i += 2;
-		}
-		len++;
-	}
-	return len;
-}
-
 /* Strip a prefix that only gives the kind of name, such as a URL scheme or "uuid:". */
 static struct catalog_span without_kind(const char *name, size_t len)
 {
@@ -241,7 +212,7 @@ int catalog_index_verbatim_name(struct catalog_index_text *text, struct catalog_
 
 	if (name.len == 0 || name.len > sizeof decoded)
 		return -ENOENT;
-	len = decode(name, decoded);
+	len = catalog_url_decode((const char *)name.bytes, name.len, decoded);
 	while (start < len && memchr(opening, decoded[start], sizeof opening) != NULL)
 		start++;
 	plain = without_kind(decoded + start, len - start);

@@ -8,6 +8,7 @@
 
 #include "catalog/base/casefold.h"
 #include "catalog/base/one_of.h"
+#include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
 #include "catalog/vocabulary/reader_country.h"
 
@@ -319,26 +320,6 @@ int node_http_search_fill(const struct node_http_search *search, const char *op,
 
 /* --- targets ------------------------------------------------------------------------------ */
 
-/* Append text[0..len) percent-encoded, as a value of a query. */
-static int put_encoded(struct catalog_buffer *target, const char *text, size_t len)
-{
-	static const char digits[] = "0123456789ABCDEF";
-	int r = catalog_buffer_reserve(target, 3 * len);
-
-	for (size_t i = 0; i < len && r == 0; i++) {
-		unsigned char c = (unsigned char)text[i];
-		bool is_plain = ((c | 0x20) >= 'a' && (c | 0x20) <= 'z') || (c >= ',' && c <= ':') ||
-				c == '_' || c == '~'; /* the range has , - . / and the digits */
-
-		target->bytes[target->len++] = is_plain ? c : '%';
-		if (is_plain)
-			continue;
-		target->bytes[target->len++] = (uint8_t)digits[c >> 4];
-		target->bytes[target->len++] = (uint8_t)digits[c & 15];
-	}
-	return r;
-}
-
 /* Append a parameter; of a facet once for each line of its value. */
 static int put_parameter(struct catalog_buffer *target, const char **mark, size_t field,
 			 const char *value)
@@ -354,7 +335,7 @@ static int put_parameter(struct catalog_buffer *target, const char **mark, size_
 		if (r == 0)
 			r = catalog_buffer_append(target, "=", 1);
 		if (r == 0)
-			r = put_encoded(target, value, len);
+			r = catalog_url_append(target, value, len, ",/:");
 		*mark = "&";
 		value += len + 1;
 	} while (r == 0 && value[-1] != '\0');

@@ -4,9 +4,6 @@
 
 #include "node/http/page/page.h"
 
-/* Append text with everything percent-encoded except unreserved characters. */
-int node_mailto_encode(struct catalog_buffer *url, const char *text);
-
 /* Append "mailto:" and an address, in which only the last "@" is not encoded. */
 int node_mailto_begin(struct catalog_buffer *url, const char *address);
 

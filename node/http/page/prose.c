@@ -7,6 +7,7 @@
 #include <cmark-gfm-core-extensions.h>
 #include <cmark-gfm.h>
 
+#include "catalog/base/url.h"
 #include "catalog/base/utf8.h"
 #include "catalog/export/conform.h"
 #include "catalog/format/text/markdown_tree.h"
@@ -35,7 +36,7 @@ static size_t address_len(const char *text)
 {
 	size_t len, opened = 0, closed = 0;
 
-	if (strncasecmp(text, "https://", 8) != 0 && strncasecmp(text, "http://", 7) != 0)
+	if (!catalog_url_is_http(text))
 		return 0;
 	len = strcspn(text, " \t\r\n<>\"|\\^`{}");
 	for (size_t i = 0; i < len; i++) {
@@ -118,9 +119,8 @@ static bool is_link(cmark_node *node, bool is_document)
 {
 	const char *url = cmark_node_get_url(node);
 
-	return url != NULL &&
-	       (strncasecmp(url, "https://", 8) == 0 || strncasecmp(url, "http://", 7) == 0 ||
-		strncasecmp(url, "mailto:", 7) == 0 || (is_document && url[0] == '?'));
+	return url != NULL && (catalog_url_is_http(url) || strncasecmp(url, "mailto:", 7) == 0 ||
+			       (is_document && url[0] == '?'));
 }
 
 static void write_link(struct node_html *html, cmark_node *node, bool is_begin, bool is_document)

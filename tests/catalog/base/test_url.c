@@ -3,6 +3,7 @@
 #include <ctype.h>
 #include <errno.h>
 #include <stdbool.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "catalog/base/url.h"
@@ -106,7 +107,65 @@ static void test_what_means_no_url_stays_as_it_was(void **state)
 	catalog_buffer_close(&url);
 }
 
-TEST_MAIN("catalog/base/url", cmocka_unit_test(test_urls_of_rfc_3986_are_good),
+static void test_only_kept_characters_and_escapes_stay(void **state)
+{
+	char text[64];
+
+	(void)state;
+	assert_int_equal(catalog_url_encode("a-._~/ %41\0\xff", 12, "", text), 22);
+	assert_string_equal(text, "a-._~%2F%20%2541%00%FF");
+	/* The last escape is cut by the length. */
+	assert_int_equal(catalog_url_encode("/50% %e9%41", 10, "%/", text), 16);
+	assert_string_equal(text, "/50%25%20%e9%254");
+	assert_int_equal(catalog_url_decode("%7e%4%zz+%00%41", 14, text), 10);
+	assert_memory_equal(text, "~%4%zz+\0%4", 10);
+}
+
+static void test_decoding_reverses_encoding(void **state)
+{
+	unsigned seed = 3986;
+
+	(void)state;
+	print_message("seed %u\n", seed);
+	for (int round = 0; round < 2000; round++) {
+		char text[16], encoded[3 * sizeof text + 1], decoded[sizeof encoded];
+		size_t len = (size_t)rand_r(&seed) % sizeof text, encoded_len;
+
+		for (size_t i = 0; i < len; i++)
+			text[i] =
+				rand_r(&seed) % 2 ? "%4a"[rand_r(&seed) % 3] : (char)rand_r(&seed);
+		encoded_len = catalog_url_encode(text, len, "/:", encoded);
+		assert_int_equal(strlen(encoded), encoded_len);
+		assert_int_equal(catalog_url_decode(encoded, encoded_len, decoded), len);
+		assert_memory_equal(decoded, text, len);
+	}
+}
+
+static void test_any_text_is_split(void **state)
+{
+	static const char *const cases[][5] = {
+		{"https://a:b@c@d:1/e@f?g/h", "a:b@c@d:1/e@f?g/h", "d:1/e@f?g/h", "/e@f?g/h",
+		 "?g/h"},
+		{"http://a#b/c@d", "a#b/c@d", "a#b/c@d", "#b/c@d", "#b/c@d"},
+		{"a.org/水 [1]", "a.org/水 [1]", "a.org/水 [1]", "/水 [1]", ""},
+		{"", "", "", "", ""},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct catalog_url_parts parts = catalog_url_split(cases[i][0]);
+
+		assert_string_equal(parts.authority, cases[i][1]);
+		assert_string_equal(parts.host, cases[i][2]);
+		assert_string_equal(parts.path, cases[i][3]);
+		assert_string_equal(parts.query, cases[i][4]);
+	}
+}
+
+TEST_MAIN("catalog/base/url", cmocka_unit_test(test_only_kept_characters_and_escapes_stay),
+	  cmocka_unit_test(test_decoding_reverses_encoding),
+	  cmocka_unit_test(test_any_text_is_split),
+	  cmocka_unit_test(test_urls_of_rfc_3986_are_good),
 	  cmocka_unit_test(test_what_is_no_url_is_refused),
 	  cmocka_unit_test(test_a_url_holds_the_characters_of_rfc_3986),
 	  cmocka_unit_test(test_what_plainly_means_a_url_becomes_it),

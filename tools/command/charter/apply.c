@@ -101,11 +101,12 @@ static int post(const char *link, const char *ca_file, const char *email,
 	struct tools_web_answer answer;
 	int r = catalog_buffer_print(&form, "format=text&email=");
 
-	for (; r == 0 && *email != '\0'; email++)
-		r = catalog_buffer_print(&form, "%%%02X", (unsigned char)*email);
-	for (size_t i = 0; r == 0 && i < request.len; i++)
-		r = catalog_buffer_print(&form, "%s%%%02X", i == 0 ? "&request=" : "",
-					 request.bytes[i]);
+	if (r == 0)
+		r = catalog_url_append_segment(&form, email);
+	if (r == 0)
+		r = catalog_buffer_print(&form, "&request=");
+	if (r == 0)
+		r = catalog_url_append(&form, (const char *)request.bytes, request.len, "");
 	(void)snprintf(url, sizeof url, "%s/join", link); /* it fits */
 	if (r == 0)
 		r = tools_fetch_post(url, ca_file, catalog_buffer_span(&form), RESPONSE_BYTES_MAX,
@@ -146,7 +147,7 @@ int tools_apply_send(const struct tools_call *call, const char *dir,
 
 	if (given == NULL)
 		return 0;
-	is_email = !tools_fetch_is_url(given) && strchr(given, '@') != NULL;
+	is_email = !catalog_url_is_http(given) && strchr(given, '@') != NULL;
 	if ((r = node_datadir_path(dir, LINK_FILE, path, &error)) != 0 ||
 	    (r = node_datadir_path(dir, UNSENT_FILE, unsent, &error)) != 0)
 		return tools_call_fail_code(call, r, &error);

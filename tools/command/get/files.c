@@ -45,7 +45,7 @@ static int add_links(struct tools_files *files, const char *kind, const struct c
 
 static const char *link_kind(const struct tools_file *file)
 {
-	if (!catalog_file_is_http(file->url))
+	if (!catalog_url_is_http(file->url))
 		return "other";
 	return catalog_value_get(file->distribution, "service") != NULL ? "service" : "page";
 }
@@ -53,7 +53,7 @@ static const char *link_kind(const struct tools_file *file)
 /* Whether release 0.3.0 downloads the distribution. */
 static bool is_original(const struct tools_file *file)
 {
-	return catalog_file_is_http(file->url) &&
+	return catalog_url_is_http(file->url) &&
 	       (file->has_digest || catalog_value_get(file->distribution, "downloadURL") != NULL ||
 		tools_name_is_of_file(file->distribution, file->url));
 }

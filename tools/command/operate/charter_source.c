@@ -8,6 +8,7 @@
 #include <sodium.h>
 
 #include "catalog/base/json.h"
+#include "catalog/base/url.h"
 #include "catalog/ledger/charter/pin.h"
 #include "catalog/ledger/log/node.h"
 #include "node/home/datadir.h"
@@ -83,7 +84,7 @@ int tools_charter_source_read(struct tools_charter_source *source, struct node_e
 {
 	int r;
 
-	if (tools_fetch_is_url(source->name)) {
+	if (catalog_url_is_http(source->name)) {
 		r = complete_url(source->name, source->url, error);
 		if (r == 0)
 			r = tools_fetch_get(source->url, source->ca_file, NODE_DATADIR_CHARTER_MAX,

@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/url.h"
 #include "node/home/keyfile.h"
 #include "node/home/nodekey.h"
 #include "node/home/secretfile.h"
@@ -14,7 +15,6 @@
 #include "tools/command/draft.h"
 #include "tools/command/operate/key_recovery.h"
 #include "tools/command/operate/running.h"
-#include "tools/harvest/fetch.h"
 #include "tools/web/outgoing.h"
 
 /* Read and verify the charter. */
@@ -28,7 +28,7 @@ static int read_charter(const struct tools_call *call, struct tools_charter_sour
 		return tools_call_fail(call, TOOLS_EXIT_USAGE,
 				       "--charter FILE is required; to create a new federation, "
 				       "see 'fedcat federation create --help'");
-	if (tools_fetch_is_url(path)) {
+	if (catalog_url_is_http(path)) {
 		tools_outgoing_load(call);
 		r = tools_charter_source_read(source, &error);
 		return r == 0 ? 0 : tools_call_fail_code(call, r, &error);

@@ -12,12 +12,12 @@
 #include <unistd.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
 #include "node/file.h"
 #include "tools/command/activity.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/publish/publish_own.h"
-#include "tools/harvest/fetch.h"
 #include "tools/harvest/harvest.h"
 #include "tools/harvest/skipped.h"
 #include "tools/web/outgoing.h"
@@ -321,7 +321,7 @@ int tools_harvest_portals_fetch(const struct tools_call *call, const struct tool
 	char *mapping;
 	int lock, r;
 
-	if (!tools_fetch_is_url(url))
+	if (!catalog_url_is_http(url))
 		return node_error_set(ret_error, -EINVAL, "a portal needs an http or https URL");
 	if (bytes_used(file->dir, NULL) + bytes_max > SPOOL_BYTES_MAX ||
 	    bytes_used(file->dir, file->member) + bytes_max > MEMBER_PACKS * bytes_max)

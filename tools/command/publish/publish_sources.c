@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "catalog/base/array.h"
+#include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
 #include "node/file.h"
 #include "node/source/run/record.h"
@@ -14,7 +15,6 @@
 #include "tools/harvest/skipped.h"
 #include "node/home/datadir.h"
 #include "tools/command/publish/publish_options.h"
-#include "tools/harvest/fetch.h"
 #include "tools/command/output.h"
 #include "tools/command/progress.h"
 #include "tools/command/publish/harvest_portals.h"
@@ -71,7 +71,7 @@ int tools_publish_sources_list(const struct tools_call *call, struct tools_publi
 		const char *word = call->words[i];
 		size_t first = sources->input.count;
 
-		r = tools_fetch_is_url(word)
+		r = catalog_url_is_http(word)
 			    ? add_harvest(sources, sources->harvests[harvest++])
 			    : add(sources, &(struct node_run_part){
 						   .path = word, .name = word, .given = word});
@@ -182,7 +182,7 @@ int tools_publish_sources_open(const struct tools_call *call, struct node_reader
 	if (sources.harvests == NULL)
 		return tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
 	for (size_t i = 0; status == 0 && i < call->word_count; i++)
-		if (tools_fetch_is_url(call->words[i]))
+		if (catalog_url_is_http(call->words[i]))
 			status = fetch(call, &sources, call->words[i]);
 	if (status == 0 && tools_publish_sources_list(call, &sources) != 0)
 		status = tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");

@@ -114,13 +114,6 @@ static size_t list_charter_licences(const struct node_page *page, struct offer *
 	return profile->licence_count;
 }
 
-static bool is_same_url(const char *a, const char *b)
-{
-	struct catalog_span x = catalog_url_core(a), y = catalog_url_core(b);
-
-	return x.len == y.len && memcmp(x.bytes, y.bytes, x.len) == 0;
-}
-
 static int compare_names(const void *a, const void *b, void *collator)
 {
 	UErrorCode status = U_ZERO_ERROR;
@@ -205,7 +198,7 @@ void editor_form_choices_add(struct node_page *page, struct node_view *view,
 
 		add_option(page, is_list ? kept : options, value, is_quoted ? room : name, i, true);
 		for (size_t k = 0; k < count; k++)
-			if (is_closed ? is_same_url(offers[k].value, value)
+			if (is_closed ? catalog_url_is_same(offers[k].value, value)
 				      : strcmp(offers[k].name, name) == 0)
 				offers[k].value[0] = '\0';
 	}

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "catalog/base/trim.h"
+#include "catalog/base/url.h"
 #include "tools/editor/http/portal_url.h"
 
 /* Without a colour scheme, the frame would be dark on a light website for some visitors. */
@@ -54,7 +55,6 @@ void editor_member_site_add(struct editor_request *request, const char *domain)
 static const char *complete(const char *start, const char *text, const char *ends,
 			    char room[EDITOR_MEMBER_SITE_BYTES])
 {
-	const char *host;
 	size_t len;
 
 	text += strspn(text, " ");
@@ -62,8 +62,8 @@ static const char *complete(const char *start, const char *text, const char *end
 	if (len == 0 || snprintf(room, EDITOR_MEMBER_SITE_BYTES, "%s%.*s", start, (int)len, text) >=
 				EDITOR_MEMBER_SITE_BYTES)
 		return text;
-	host = strstr(room, "://");
-	len = host != NULL ? (size_t)(host + 3 - room) + strcspn(host + 3, "/?#") : strlen(room);
+	len = strstr(room, "://") != NULL ? (size_t)(catalog_url_split(room).path - room)
+					  : strlen(room);
 	for (size_t i = 0; i < len; i++)
 		room[i] = (char)tolower((unsigned char)room[i]);
 	return room;

@@ -6,6 +6,7 @@
 
 #include "catalog/base/date.h"
 #include "catalog/base/map.h"
+#include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "tools/command/call.h"
@@ -69,16 +70,13 @@ void editor_source_view_portal(struct editor_request *request, const char *url, 
 static void add_section(struct node_view *view, const struct tools_plan *plan, const char *name)
 {
 	for (size_t i = 0; i < plan->count; i++) {
-		const char *host = strstr(plan->sources[i].url, "://"), *at;
+		struct catalog_url_parts url = catalog_url_split(plan->sources[i].url);
 
 		if (strcmp(plan->sources[i].name, name) != 0)
 			continue;
 		add_schedule(node_view_map(view, "schedule"), plan->sources[i].every_s);
-		if (host == NULL)
-			continue;
-		at = memrchr(host + 3, '@', strcspn(host + 3, "/?#"));
-		host = at != NULL ? at + 1 : host + 3;
-		node_view_text_n(view, "address", host, strcspn(host, "/?#"));
+		if (url.authority != plan->sources[i].url)
+			node_view_text_n(view, "address", url.host, (size_t)(url.path - url.host));
 	}
 }
 

@@ -8,6 +8,7 @@
 #include <strings.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/url.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
 #include "catalog/format/build/build.h"
@@ -397,19 +398,9 @@ static int apply_value(const struct editor_workbook_column *column,
 	return store(work, holder, path, column->field->name, column->language, slot);
 }
 
-/* The file name in a URL, or its extension. */
-static struct catalog_span url_tail(const char *url, const char *after)
-{
-	size_t end = strcspn(url, "?#"), start = end;
-
-	while (start > 0 && strchr(after, url[start - 1]) == NULL)
-		start--;
-	return (struct catalog_span){(const uint8_t *)url + start, end - start};
-}
-
 static bool is_same_tail(const char *a, const char *b, const char *after)
 {
-	struct catalog_span x = url_tail(a, after), y = url_tail(b, after);
+	struct catalog_span x = catalog_url_last(a, after), y = catalog_url_last(b, after);
 
 	return x.len == y.len && memcmp(x.bytes, y.bytes, x.len) == 0;
 }

@@ -5,6 +5,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/base/url.h"
 #include "catalog/base/utf8.h"
 #include "catalog/format/contact.h"
 #include "catalog/format/written.h"
@@ -53,12 +54,6 @@ struct files {
 	bool has_sample;
 	bool is_checkable; /* a file has a digest that check.js can compute */
 };
-
-static bool is_web(const char *url)
-{
-	return strncasecmp(url, "https://", 8) == 0 || strncasecmp(url, "http://", 7) == 0 ||
-	       strncasecmp(url, "ftp://", 6) == 0;
-}
 
 /* A file's format by the name that people use: "CSV". */
 static void add_format(struct node_page *page, struct node_view *view,
@@ -187,7 +182,8 @@ static void add_default_title(const struct node_page *page, struct node_view *vi
 		node_page_text(page, view, "title",
 			       text != NULL && strlen(text) <= NAME_BYTES ? title : NULL, SIZE_MAX);
 		/* The end of the URL tells such files apart. */
-		if (len > 0 && len <= LONG_TITLE && strspn(name, PLAIN) == len && is_web(url) &&
+		if (len > 0 && len <= LONG_TITLE && strspn(name, PLAIN) == len &&
+		    catalog_url_is_http_or_ftp(url) &&
 		    catalog_value_count(catalog_value_get(listing, "distribution")) > 1)
 			node_view_text(view, "address", name);
 	}
@@ -295,9 +291,9 @@ static enum reach add_access(const struct files *files, struct node_view *view, 
 		node_view_flag(view, "withheld", true);
 		return REACH_NONE;
 	}
-	if (is_web(url)) {
-		bool is_file = catalog_file_is_http(url) ? catalog_file_is(files->listing, one)
-							 : download[0] != '\0';
+	if (catalog_url_is_http_or_ftp(url)) {
+		bool is_file = catalog_url_is_http(url) ? catalog_file_is(files->listing, one)
+							: download[0] != '\0';
 
 		node_view_flag(add_button(view, url), "download", is_file);
 		if (!is_file)
@@ -456,7 +452,7 @@ static const char *add_services(struct node_page *page, const struct catalog_val
 		const char *url = catalog_value_text(catalog_value_first(urls));
 		struct node_view *view;
 
-		if (url == NULL || !is_web(url))
+		if (url == NULL || !catalog_url_is_http_or_ftp(url))
 			continue;
 		view = node_view_map(list, NULL);
 		if (catalog_value_get(one, "title") == NULL)
@@ -479,7 +475,7 @@ static const char *add_action(const struct files *files, const char *service)
 	struct node_view *view = node_view_map(files->page->view, "action");
 
 	if (catalog_contact_needs_request(files->listing)) {
-		if (is_web(landing))
+		if (catalog_url_is_http_or_ftp(landing))
 			node_view_text(view, "source_url", landing);
 		return "request";
 	}
@@ -490,11 +486,11 @@ static const char *add_action(const struct files *files, const char *service)
 			return "download";
 		return strcmp(catalog_value_get_text(file_at(files, files->main), "accessURL"),
 			      landing) == 0 &&
-				       is_web(landing)
+				       catalog_url_is_http_or_ftp(landing)
 			       ? "source"
 			       : "link";
 	}
-	if (service != NULL || is_web(landing)) {
+	if (service != NULL || catalog_url_is_http_or_ftp(landing)) {
 		add_button(view, service != NULL ? service : landing);
 		return service != NULL ? "service" : "source";
 	}

@@ -7,6 +7,7 @@
 
 #include "catalog/base/json.h"
 #include "catalog/base/quote.h"
+#include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
 #include "catalog/format/contact.h"
 #include "catalog/model/file.h"
@@ -73,14 +74,11 @@ static size_t find_word(const char *const *words, size_t count, struct catalog_s
  */
 static void read_name(struct file *file)
 {
-	const char *host = strstr(file->url, "://") + 3, *end = host + strcspn(host, "?#");
-	const char *name = end;
-	size_t len;
+	struct catalog_span last = catalog_url_last(catalog_url_split(file->url).path, "/");
+	const char *name = (const char *)last.bytes;
+	size_t len = last.len;
 
-	while (name[-1] != '/')
-		name--;
-	len = (size_t)(end - name);
-	if (name != host && len <= NAME_BYTES_MAX && strspn(name, ALPHANUMERIC) > 0 &&
+	if (len <= NAME_BYTES_MAX && strspn(name, ALPHANUMERIC) > 0 &&
 	    strspn(name, ALPHANUMERIC "._-") == len)
 		memcpy(file->name, name, len);
 }

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "catalog/base/count.h"
+#include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
 #include "catalog/model/file.h"
 #include "catalog/model/listing.h"
@@ -23,8 +24,7 @@ struct node_asset node_preview_script = {.name = "preview.js", .text = node_embe
 
 static bool read_origin(const char *url, struct node_url *ret_origin)
 {
-	const char *host = strstr(url, "://");
-	size_t len = host != NULL ? (size_t)(host - url) + 3 + strcspn(host + 3, "/?#") : 0;
+	size_t len = (size_t)(catalog_url_split(url).path - url);
 	char text[NODE_URL_BYTES];
 
 	(void)snprintf(text, sizeof text, "%.*s", (int)len, url); /* a cut is refused below */

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/url.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
 #include "catalog/format/contact.h"
@@ -71,15 +72,15 @@ static void add_mail(struct node_view *report, const char *key, const char *addr
 	if (r == 0)
 		r = catalog_buffer_print(&url, "?subject=");
 	if (r == 0)
-		r = node_mailto_encode(&url, subject);
+		r = catalog_url_append_segment(&url, subject);
 	if (r == 0)
-		r = node_mailto_encode(&url, ": ");
+		r = catalog_url_append_segment(&url, ": ");
 	if (r == 0)
-		r = node_mailto_encode(&url, title);
+		r = catalog_url_append_segment(&url, title);
 	if (r == 0)
 		r = catalog_buffer_print(&url, "&body=");
 	if (r == 0)
-		r = node_mailto_encode(&url, (const char *)body->bytes);
+		r = catalog_url_append_segment(&url, (const char *)body->bytes);
 	node_page_take(view, "mailto", &url, r);
 }
 
