@@ -3,9 +3,9 @@
 #include <errno.h>
 #include <string.h>
 
-#include <msgpack.h>
 #include <sodium.h>
 
+#include "catalog/base/pack.h"
 #include "catalog/base/unpack.h"
 #include "gossip/state.h"
 
@@ -31,11 +31,6 @@ static struct statement make_statement(const struct catalog_charter *charter,
 	return statement;
 }
 
-static int append(void *buffer, const char *bytes, size_t len)
-{
-	return catalog_buffer_append(buffer, bytes, len);
-}
-
 int gossip_introduction_write(const struct catalog_charter *charter, uint32_t member,
 			      const struct catalog_secret *secret,
 			      const struct catalog_node_key *node_key, int64_t now_s,
@@ -43,16 +38,13 @@ int gossip_introduction_write(const struct catalog_charter *charter, uint32_t me
 {
 	struct statement statement = make_statement(charter, node_key, now_s);
 	uint8_t signature[crypto_sign_BYTES];
-	msgpack_packer packer;
 
 	(void)crypto_sign_detached(signature, NULL, (const uint8_t *)&statement, sizeof statement,
 				   secret->bytes); /* cannot fail */
-	msgpack_packer_init(&packer, buffer, append);
-	if (msgpack_pack_array(&packer, 4) != 0 ||
-	    msgpack_pack_uint32(&packer, GOSSIP_INTRODUCTION_KIND) != 0 ||
-	    msgpack_pack_uint32(&packer, member) != 0 || msgpack_pack_int64(&packer, now_s) != 0 ||
-	    msgpack_pack_bin(&packer, sizeof signature) != 0 ||
-	    msgpack_pack_bin_body(&packer, signature, sizeof signature) != 0)
+	if (catalog_pack_array(buffer, 4) != 0 ||
+	    catalog_pack_number(buffer, GOSSIP_INTRODUCTION_KIND) != 0 ||
+	    catalog_pack_number(buffer, member) != 0 || catalog_pack_int(buffer, now_s) != 0 ||
+	    catalog_pack_bin(buffer, signature, sizeof signature) != 0)
 		return -ENOMEM;
 	return 0;
 }

@@ -5,8 +5,7 @@
 #include <errno.h>
 #include <string.h>
 
-#include <msgpack.h>
-
+#include "catalog/base/pack.h"
 #include "catalog/base/unpack.h"
 #include "catalog/model/id.h"
 #include "catalog/base/utf8.h"
@@ -35,11 +34,6 @@ static struct kind_row row_of(enum catalog_entry_kind kind)
 	if (kind < CATALOG_ENTRY_FIRST_UNKNOWN)
 		return kinds[kind];
 	return (struct kind_row){(uint8_t)kind, OPEN_EDITION, true, true};
-}
-
-static int buffer_write(void *data, const char *bytes, size_t len)
-{
-	return catalog_buffer_append(data, bytes, len);
 }
 
 static bool is_kind(uint64_t kind)
@@ -75,7 +69,6 @@ unsigned catalog_entry_edition(enum catalog_entry_kind kind)
 int catalog_entry_encode(const struct catalog_entry *entry, struct catalog_buffer *buffer)
 {
 	size_t before = buffer->len, id_len = strlen(entry->id);
-	msgpack_packer pk;
 	int r;
 
 	assert(is_kind(entry->kind));
@@ -83,17 +76,14 @@ int catalog_entry_encode(const struct catalog_entry *entry, struct catalog_buffe
 	assert((id_len == 0) == (entry->kind == CATALOG_ENTRY_STATE));
 	assert(catalog_unpack_check(entry->body, NULL) == 0);
 
-	msgpack_packer_init(&pk, buffer, buffer_write);
-	if ((r = msgpack_pack_array(&pk, FIELDS)) != 0 ||
-	    (r = msgpack_pack_int(&pk, entry->kind)) != 0 ||
-	    (r = msgpack_pack_str(&pk, id_len)) != 0 ||
-	    (r = msgpack_pack_str_body(&pk, entry->id, id_len)) != 0 ||
-	    (r = msgpack_pack_int64(&pk, entry->time_s)) != 0 ||
+	if ((r = catalog_pack_array(buffer, FIELDS)) != 0 ||
+	    (r = catalog_pack_int(buffer, entry->kind)) != 0 ||
+	    (r = catalog_pack_text_n(buffer, entry->id, id_len)) != 0 ||
+	    (r = catalog_pack_int(buffer, entry->time_s)) != 0 ||
 	    (r = entry->prev == CATALOG_ENTRY_PREV_NONE
-			 ? msgpack_pack_nil(&pk)
-			 : msgpack_pack_uint64(&pk, entry->prev)) != 0 ||
-	    (r = msgpack_pack_bin(&pk, sizeof entry->salt)) != 0 ||
-	    (r = msgpack_pack_bin_body(&pk, entry->salt, sizeof entry->salt)) != 0 ||
+			 ? catalog_pack_nil(buffer)
+			 : catalog_pack_number(buffer, entry->prev)) != 0 ||
+	    (r = catalog_pack_bin(buffer, entry->salt, sizeof entry->salt)) != 0 ||
 	    (r = catalog_buffer_append(buffer, entry->body.bytes, entry->body.len)) != 0)
 		goto out;
 	if (buffer->len - before > CATALOG_ENTRY_BYTES_MAX)
@@ -145,15 +135,12 @@ int catalog_entry_decode(struct catalog_span bytes, struct catalog_entry *ret_en
 int catalog_entry_encode_state(const struct catalog_state *state, struct catalog_buffer *buffer)
 {
 	size_t before = buffer->len;
-	msgpack_packer pk;
 	int r;
 
-	msgpack_packer_init(&pk, buffer, buffer_write);
-	if ((r = msgpack_pack_array(&pk, 3)) != 0 ||
-	    (r = msgpack_pack_uint64(&pk, state->live)) != 0 ||
-	    (r = msgpack_pack_uint64(&pk, state->withdrawn)) != 0 ||
-	    (r = msgpack_pack_bin(&pk, sizeof state->view_root)) != 0 ||
-	    (r = msgpack_pack_bin_body(&pk, state->view_root.bytes, sizeof state->view_root)) != 0)
+	if ((r = catalog_pack_array(buffer, 3)) != 0 ||
+	    (r = catalog_pack_number(buffer, state->live)) != 0 ||
+	    (r = catalog_pack_number(buffer, state->withdrawn)) != 0 ||
+	    (r = catalog_pack_bin(buffer, state->view_root.bytes, sizeof state->view_root)) != 0)
 		buffer->len = before;
 	return r;
 }

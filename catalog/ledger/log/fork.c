@@ -4,8 +4,7 @@
 #include <errno.h>
 #include <string.h>
 
-#include <msgpack.h>
-
+#include "catalog/base/pack.h"
 #include "catalog/base/unpack.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/proof/note.h"
@@ -72,31 +71,19 @@ static int verify(const struct catalog_charter *charter, struct catalog_fork *fo
 
 /* --- writing ---------------------------------------------------------------------------------- */
 
-static int buffer_write(void *data, const char *bytes, size_t len)
+static int pack_hash(struct catalog_buffer *out, const struct catalog_hash *hash)
 {
-	return catalog_buffer_append(data, bytes, len);
+	return catalog_pack_bin(out, hash->bytes, sizeof hash->bytes);
 }
 
-static int pack_bin(msgpack_packer *pk, struct catalog_span span)
+static int pack_side(struct catalog_buffer *out, const struct catalog_fork_side *side)
 {
-	int r = msgpack_pack_bin(pk, span.len);
-
-	return r != 0 ? r : msgpack_pack_bin_body(pk, span.bytes, span.len);
-}
-
-static int pack_hash(msgpack_packer *pk, const struct catalog_hash *hash)
-{
-	return pack_bin(pk, (struct catalog_span){hash->bytes, sizeof hash->bytes});
-}
-
-static int pack_side(msgpack_packer *pk, const struct catalog_fork_side *side)
-{
-	int r = pack_hash(pk, &side->hash);
+	int r = pack_hash(out, &side->hash);
 
 	if (r == 0)
-		r = msgpack_pack_array(pk, side->proof_count);
+		r = catalog_pack_array(out, (uint32_t)side->proof_count);
 	for (size_t i = 0; i < side->proof_count && r == 0; i++)
-		r = pack_hash(pk, &side->proof[i]);
+		r = pack_hash(out, &side->proof[i]);
 	return r;
 }
 
@@ -144,29 +131,27 @@ static int pack(const struct catalog_charter *charter, const struct catalog_fork
 		struct catalog_buffer *buffer)
 {
 	size_t first = first_of(fork);
-	msgpack_packer pk;
 	int r;
 
-	msgpack_packer_init(&pk, buffer, buffer_write);
-	if ((r = msgpack_pack_array(&pk, fork->has_node ? FIELDS_NODE : FIELDS_SIZES)) != 0 ||
-	    (r = msgpack_pack_int(&pk, PROOF_VERSION)) != 0 ||
-	    (r = msgpack_pack_uint32(&pk, fork->log)) != 0)
+	if ((r = catalog_pack_array(buffer, fork->has_node ? FIELDS_NODE : FIELDS_SIZES)) != 0 ||
+	    (r = catalog_pack_int(buffer, PROOF_VERSION)) != 0 ||
+	    (r = catalog_pack_number(buffer, fork->log)) != 0)
 		return r;
 	for (size_t i = 0; i < 2 && r == 0; i++) {
 		struct catalog_buffer note = {0};
 
 		r = bare_note(charter, fork, i == 0 ? first : 1 - first, &note);
 		if (r == 0)
-			r = pack_bin(&pk, catalog_buffer_span(&note));
+			r = catalog_pack_bin(buffer, note.bytes, note.len);
 		catalog_buffer_close(&note);
 	}
 	if (r != 0 || !fork->has_node)
 		return r;
-	if ((r = msgpack_pack_unsigned_int(&pk, fork->level)) != 0 ||
-	    (r = msgpack_pack_uint64(&pk, fork->index)) != 0 ||
-	    (r = pack_side(&pk, &fork->sides[first])) != 0)
+	if ((r = catalog_pack_number(buffer, fork->level)) != 0 ||
+	    (r = catalog_pack_number(buffer, fork->index)) != 0 ||
+	    (r = pack_side(buffer, &fork->sides[first])) != 0)
 		return r;
-	return pack_side(&pk, &fork->sides[1 - first]);
+	return pack_side(buffer, &fork->sides[1 - first]);
 }
 
 int catalog_fork_encode(const struct catalog_charter *charter, const struct catalog_fork *fork,

@@ -12,9 +12,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include <msgpack.h>
 #include <sodium.h>
 
+#include "catalog/base/pack.h"
 #include "catalog/base/unpack.h"
 #include "catalog/model/id.h"
 #include "catalog/model/listing.h"
@@ -55,41 +55,29 @@ __attribute__((format(printf, 3, 4))) static int fail(char why[CATALOG_RECEIPT_W
 
 /* --- writing --------------------------------------------------------------------------------- */
 
-static int buffer_write(void *data, const char *bytes, size_t len)
+static int pack_path(struct catalog_buffer *out, const struct catalog_receipt *receipt)
 {
-	return catalog_buffer_append(data, bytes, len);
-}
-
-static int pack_bin(msgpack_packer *pk, const void *bytes, size_t len)
-{
-	int r = msgpack_pack_bin(pk, len);
-
-	return r != 0 ? r : msgpack_pack_bin_body(pk, bytes, len);
-}
-
-static int pack_path(msgpack_packer *pk, const struct catalog_receipt *receipt)
-{
-	int r = msgpack_pack_array(pk, receipt->step_count);
+	int r = catalog_pack_array(out, (uint32_t)receipt->step_count);
 
 	for (size_t i = 0; i < receipt->step_count && r == 0; i++) {
 		const struct catalog_trie_step *step = &receipt->steps[i];
 
-		if ((r = msgpack_pack_array(pk, 2)) == 0 &&
-		    (r = msgpack_pack_uint16(pk, step->bit)) == 0)
-			r = pack_bin(pk, step->sibling.bytes, HASH_BYTES);
+		if ((r = catalog_pack_array(out, 2)) == 0 &&
+		    (r = catalog_pack_number(out, step->bit)) == 0)
+			r = catalog_pack_bin(out, step->sibling.bytes, HASH_BYTES);
 	}
 	return r;
 }
 
-static int pack_leaf(msgpack_packer *pk, const struct catalog_receipt *receipt)
+static int pack_leaf(struct catalog_buffer *out, const struct catalog_receipt *receipt)
 {
 	int r;
 
 	if (!receipt->has_leaf)
-		return msgpack_pack_nil(pk);
-	if ((r = msgpack_pack_array(pk, 2)) == 0 &&
-	    (r = pack_bin(pk, receipt->leaf.key.bytes, HASH_BYTES)) == 0)
-		r = msgpack_pack_uint64(pk, receipt->leaf.index);
+		return catalog_pack_nil(out);
+	if ((r = catalog_pack_array(out, 2)) == 0 &&
+	    (r = catalog_pack_bin(out, receipt->leaf.key.bytes, HASH_BYTES)) == 0)
+		r = catalog_pack_number(out, receipt->leaf.index);
 	return r;
 }
 
@@ -113,28 +101,25 @@ static int pack_extra(const struct catalog_receipt *receipt, struct catalog_buff
 {
 	size_t id_len = strlen(receipt->id);
 	uint8_t check[CHECK_BYTES];
-	msgpack_packer pk;
 	int r;
 
 	assert(buffer->len == 0);
-	msgpack_packer_init(&pk, buffer, buffer_write);
-	if ((r = msgpack_pack_array(&pk, FIELDS)) != 0 ||
-	    (r = msgpack_pack_int(&pk, VERSION_BYTE)) != 0 ||
-	    (r = msgpack_pack_str(&pk, id_len)) != 0 ||
-	    (r = msgpack_pack_str_body(&pk, receipt->id, id_len)) != 0 ||
-	    (r = receipt->entry.bytes == NULL
-			 ? msgpack_pack_nil(&pk)
-			 : pack_bin(&pk, receipt->entry.bytes, receipt->entry.len)) != 0 ||
-	    (r = pack_bin(&pk, receipt->state.bytes, receipt->state.len)) != 0 ||
-	    (r = msgpack_pack_array(&pk, receipt->state_proof_count)) != 0)
+	if ((r = catalog_pack_array(buffer, FIELDS)) != 0 ||
+	    (r = catalog_pack_int(buffer, VERSION_BYTE)) != 0 ||
+	    (r = catalog_pack_text_n(buffer, receipt->id, id_len)) != 0 ||
+	    (r = receipt->entry.bytes == NULL ? catalog_pack_nil(buffer)
+					      : catalog_pack_bin(buffer, receipt->entry.bytes,
+								 receipt->entry.len)) != 0 ||
+	    (r = catalog_pack_bin(buffer, receipt->state.bytes, receipt->state.len)) != 0 ||
+	    (r = catalog_pack_array(buffer, (uint32_t)receipt->state_proof_count)) != 0)
 		return r;
 	for (size_t i = 0; i < receipt->state_proof_count; i++)
-		if ((r = pack_bin(&pk, receipt->state_proof[i].bytes, HASH_BYTES)) != 0)
+		if ((r = catalog_pack_bin(buffer, receipt->state_proof[i].bytes, HASH_BYTES)) != 0)
 			return r;
-	if ((r = pack_leaf(&pk, receipt)) != 0 || (r = pack_path(&pk, receipt)) != 0)
+	if ((r = pack_leaf(buffer, receipt)) != 0 || (r = pack_path(buffer, receipt)) != 0)
 		return r;
 	check_of(catalog_buffer_span(buffer), receipt->note, check);
-	return pack_bin(&pk, check, CHECK_BYTES);
+	return catalog_pack_bin(buffer, check, CHECK_BYTES);
 }
 
 int catalog_receipt_encode(const struct catalog_receipt *receipt, struct catalog_buffer *buffer)

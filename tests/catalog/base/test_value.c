@@ -112,6 +112,8 @@ static void test_a_value_takes_its_shortest_form(void **state)
 	ASSERT_HEAD(catalog_value_new_bool(false), "\xc2", 0);
 	ASSERT_HEAD(catalog_value_new_bool(true), "\xc3", 0);
 	ASSERT_HEAD(catalog_value_new_double(1.5), "\xcb\x3f\xf8\0\0\0\0\0\0", 0);
+	/* Signed bytes would change if a version of msgpack-c wrote this as an integer. */
+	ASSERT_HEAD(catalog_value_new_double(1.0), "\xcb\x3f\xf0\0\0\0\0\0\0", 0);
 	ASSERT_HEAD(catalog_value_new_int(127), "\x7f", 0);
 	ASSERT_HEAD(catalog_value_new_int(128), "\xcc\x80", 0);
 	ASSERT_HEAD(catalog_value_new_int(256), "\xcd\x01\0", 0);
