@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "catalog/base/span.h"
 #include "gossip/state.h"
 
 #define IDLE_MS     10000 /* without entries, after which a transfer counts as finished */
@@ -319,17 +320,12 @@ bool gossip_rotate_admit(struct gossip_node *node, struct gossip_link *link, uin
 
 /* --- the node that is turned away ------------------------------------------------------------- */
 
-static bool starts_with(const char *text, const char *prefix)
-{
-	return strncmp(text, prefix, strlen(prefix)) == 0;
-}
-
 void gossip_rotate_bye(struct gossip_node *node, struct gossip_link *link, const char *reason,
 		       uint64_t now_ms)
 {
-	bool had_turn = starts_with(reason, REASSIGNED);
-	bool is_full = link->is_outgoing && (had_turn || starts_with(reason, REFUSED) ||
-					     starts_with(reason, REFUSED_BY_RELEASES));
+	bool had_turn = catalog_starts_with(reason, REASSIGNED);
+	bool is_full = link->is_outgoing && (had_turn || catalog_starts_with(reason, REFUSED) ||
+					     catalog_starts_with(reason, REFUSED_BY_RELEASES));
 
 	if (is_full)
 		node->rotate.turned_away_ms = now_ms;
@@ -337,9 +333,9 @@ void gossip_rotate_bye(struct gossip_node *node, struct gossip_link *link, const
 	if (is_full && had_turn && now_ms >= node->rotate.rest_ms + GOSSIP_ROTATE_TURN_MS)
 		node->rotate.rest_ms = now_ms + GOSSIP_ROTATE_REST_MS;
 	gossip_link_close(link,
-			  is_full                                    ? GOSSIP_BOOK_FULL
-			  : starts_with(reason, GOSSIP_SCORE_BANNED) ? GOSSIP_BOOK_BANNED
-								     : GOSSIP_BOOK_FAILED,
+			  is_full                                            ? GOSSIP_BOOK_FULL
+			  : catalog_starts_with(reason, GOSSIP_SCORE_BANNED) ? GOSSIP_BOOK_BANNED
+									     : GOSSIP_BOOK_FAILED,
 			  "peer reported: %.150s", reason);
 }
 

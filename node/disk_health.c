@@ -4,6 +4,7 @@
 #include <stdbool.h>
 #include <stdlib.h>
 
+#include "node/clock.h"
 #include "node/periodic.h"
 
 #define PERIOD_MS   1000 /* between checks of the latest write's result */
@@ -43,14 +44,9 @@ static const char *words_of(int code)
 	}
 }
 
-static uint64_t now_ms(void)
-{
-	return uv_hrtime() / 1000000;
-}
-
 const char *node_disk_health_trouble(struct catalog_store *store)
 {
-	return words_of(catalog_store_try(store, now_ms()));
+	return words_of(catalog_store_try(store, node_clock_ms()));
 }
 
 static void log_change(void *arg)
@@ -72,7 +68,7 @@ static void run(void *arg)
 {
 	struct node_disk_health *health = arg;
 
-	(void)catalog_store_try(health->store, now_ms()); /* the store records the result */
+	(void)catalog_store_try(health->store, node_clock_ms()); /* the store records the result */
 	if (health->retry.is_due())
 		health->retry.run(health->retry.arg);
 }

@@ -1,15 +1,8 @@
 #include "node/slots.h"
 
 #include <assert.h>
-#include <time.h>
 
-static uint64_t now_s(void)
-{
-	struct timespec now;
-
-	(void)clock_gettime(CLOCK_MONOTONIC, &now); /* this clock is always there */
-	return (uint64_t)now.tv_sec;
-}
+#include "node/clock.h"
 
 bool node_slots_take(struct node_slots *places)
 {
@@ -19,10 +12,10 @@ bool node_slots_take(struct node_slots *places)
 		if (!atomic_compare_exchange_weak(&places->taken, &taken, taken + 1))
 			continue;
 		if (taken + 1 == atomic_load(&places->max))
-			atomic_store(&places->full_s, now_s());
+			atomic_store(&places->full_s, node_clock_ms() / 1000);
 		return true;
 	}
-	atomic_store(&places->full_s, now_s());
+	atomic_store(&places->full_s, node_clock_ms() / 1000);
 	return false;
 }
 
@@ -38,5 +31,5 @@ bool node_slots_were_full(const struct node_slots *places, uint64_t seconds)
 {
 	uint64_t full_s = atomic_load(&places->full_s);
 
-	return full_s != 0 && now_s() - full_s <= seconds;
+	return full_s != 0 && node_clock_ms() / 1000 - full_s <= seconds;
 }

@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/span.h"
 #include "catalog/model/columns.h"
 #include "catalog/search/query/index.h"
 #include "catalog/search/index/lender.h"
@@ -279,11 +280,6 @@ static int write_line(struct catalog_span text, size_t from, size_t to, struct c
 	return r;
 }
 
-static struct catalog_span span_of(const char *text)
-{
-	return (struct catalog_span){(const uint8_t *)text, strlen(text)};
-}
-
 int node_snippet_of(struct node_snippet *snippet, const struct catalog_value *description,
 		    const char *lang, struct catalog_buffer *ret_text, const char **ret_tag)
 {
@@ -301,7 +297,7 @@ int node_snippet_beyond(struct node_snippet *snippet, const struct catalog_value
 
 	if (text == NULL)
 		return -ENOENT;
-	r = find(snippet, span_of(text), tag, title, &at);
+	r = find(snippet, catalog_span_of(text), tag, title, &at);
 	for (size_t i = 0; r == 0 && i < catalog_value_count(description); i++) {
 		const char *other_tag;
 		const char *other =
@@ -309,7 +305,7 @@ int node_snippet_beyond(struct node_snippet *snippet, const struct catalog_value
 
 		if (other == NULL || other == text)
 			continue;
-		r = find(snippet, span_of(other), other_tag, title, &at);
+		r = find(snippet, catalog_span_of(other), other_tag, title, &at);
 		if (r == 1) {
 			text = other;
 			tag = other_tag;
@@ -317,7 +313,7 @@ int node_snippet_beyond(struct node_snippet *snippet, const struct catalog_value
 	}
 	if (r < 0)
 		return r;
-	span = span_of(text);
+	span = catalog_span_of(text);
 	from = begin_of(span, at, CHARACTERS_BEFORE);
 	if (title != NULL && at > BYTES_VISIBLE)
 		from = begin_of(span, at, CHARACTERS_BRIEF);
@@ -393,7 +389,7 @@ static void add_line(struct catalog_value **map, const char *key, const char *te
 {
 	struct catalog_buffer line = {0};
 
-	if (write_line(span_of(text), 0, end_of(span_of(text), 0), &line) != 0)
+	if (write_line(catalog_span_of(text), 0, end_of(catalog_span_of(text), 0), &line) != 0)
 		catalog_map_drop(map);
 	else if (line.len > 0)
 		catalog_map_text_n(map, key, (const char *)line.bytes, line.len);

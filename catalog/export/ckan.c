@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
 #include "catalog/export/ckan_extra.h"
 #include "catalog/export/ckan_part.h"
 #include "catalog/export/conform.h"
@@ -56,11 +57,6 @@ static void short_text(struct making *making, const char *key, const char *value
 			  : catalog_value_new_null());
 }
 
-static const char *text_at(const struct catalog_value *map, const char *key)
-{
-	return catalog_value_text(catalog_value_get(map, key));
-}
-
 /* --- members of the package --------------------------------------------------------------- */
 
 /* {en: ..., sw: ...}, if any language is known. */
@@ -94,9 +90,11 @@ static void make_people(struct making *making)
 	if (author == NULL)
 		author = catalog_value_get(making->listing, "publisher");
 	text(making, "author", catalog_listing_text(catalog_value_get(author, "name"), NULL, NULL));
-	text(making, "author_email", catalog_export_ckan_part_email(text_at(author, "email")));
-	text(making, "maintainer", text_at(contact, "name"));
-	text(making, "maintainer_email", catalog_export_ckan_part_email(text_at(contact, "email")));
+	text(making, "author_email",
+	     catalog_export_ckan_part_email(catalog_value_find_text(author, "email")));
+	text(making, "maintainer", catalog_value_find_text(contact, "name"));
+	text(making, "maintainer_email",
+	     catalog_export_ckan_part_email(catalog_value_find_text(contact, "email")));
 }
 
 /* Whether anyone may use the dataset for any purpose.  As on the portal, this depends on the
@@ -116,12 +114,12 @@ static bool is_open(const struct catalog_value *listing)
 static void make_licence(struct making *making)
 {
 	const struct catalog_value *files = catalog_value_get(making->listing, "distribution");
-	const char *said = text_at(making->listing, "license");
+	const char *said = catalog_value_find_text(making->listing, "license");
 	struct catalog_licence licence;
 	int r = -ENODATA;
 
 	if (said == NULL)
-		said = text_at(catalog_value_first(files), "license");
+		said = catalog_value_find_text(catalog_value_first(files), "license");
 	if (said != NULL)
 		r = catalog_licence_text_read(said, strlen(said), &licence);
 	if (r == 0) {
@@ -209,11 +207,11 @@ static void make_resources(struct making *making)
 		.id = making->id,
 		.created = making->created,
 		.modified = making->modified,
-		.said = text_at(making->listing, "modified"),
-		.fallback_url = text_at(making->package, "url")};
+		.said = catalog_value_find_text(making->listing, "modified"),
+		.fallback_url = catalog_value_find_text(making->package, "url")};
 	struct catalog_value *resources =
 		catalog_map_check(&making->make.error, catalog_value_new_list());
-	const char *licence = text_at(making->listing, "license");
+	const char *licence = catalog_value_find_text(making->listing, "license");
 	size_t count = catalog_value_count(list);
 	struct catalog_name_uuid *ids = calloc(count + 1, sizeof *ids);
 
@@ -228,7 +226,8 @@ static void make_resources(struct making *making)
 			&making->make, catalog_value_at(list, i, NULL), i, &ids[i], &package);
 
 		/* ckanext-dcat passes on only the licences of resources. */
-		if (licence != NULL && resource != NULL && text_at(resource, "license") == NULL)
+		if (licence != NULL && resource != NULL &&
+		    catalog_value_find_text(resource, "license") == NULL)
 			catalog_export_ckan_part_text(&making->make, resource, "license", licence);
 		catalog_map_push(&making->make.error, resources, resource);
 	}
@@ -254,7 +253,7 @@ static void make_frame(struct making *making)
 	set(making, "relationships_as_subject", catalog_value_new_list());
 	if (catalog_export_ckan_organization(making->item, making->since, &organization) != 0)
 		making->make.error = -ENOMEM;
-	text(making, "owner_org", text_at(organization, "id"));
+	text(making, "owner_org", catalog_value_find_text(organization, "id"));
 	set(making, "organization", organization);
 }
 
@@ -264,7 +263,7 @@ static void make_all(struct making *making)
 	const char *title = catalog_listing_text(catalog_value_get(listing, "title"), NULL, NULL);
 	const char *notes =
 		catalog_listing_text(catalog_value_get(listing, "description"), NULL, NULL);
-	const char *landing = text_at(listing, "landingPage");
+	const char *landing = catalog_value_find_text(listing, "landingPage");
 
 	make_frame(making);
 	short_text(making, "title", title != NULL ? title : making->item->slug, SIZE_MAX);
@@ -272,7 +271,8 @@ static void make_all(struct making *making)
 	make_translated(making, "title_translated", "title");
 	make_translated(making, "notes_translated", "description");
 	text(making, "url", catalog_storage_is_web(landing) ? landing : making->item->page);
-	short_text(making, "version", text_at(listing, "version"), VERSION_CHARACTERS_MAX);
+	short_text(making, "version", catalog_value_find_text(listing, "version"),
+		   VERSION_CHARACTERS_MAX);
 	make_people(making);
 	make_licence(making);
 	catalog_export_ckan_extra_add_all(&making->make, making->extras);

@@ -6,6 +6,7 @@
 
 #include "catalog/base/count.h"
 #include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
 #include "catalog/export/authority.h"
 #include "catalog/export/ckan_part.h"
 #include "catalog/export/conform.h"
@@ -17,11 +18,6 @@ struct extras {
 	struct catalog_export_make *maker;
 	struct catalog_value *list;
 };
-
-static const char *text_at(const struct catalog_value *map, const char *key)
-{
-	return catalog_value_text(catalog_value_get(map, key));
-}
 
 /* Append {key, value}, unless the value is NULL or empty. */
 static void add(struct extras *extras, const char *key, const char *value)
@@ -100,9 +96,9 @@ static void add_places(struct extras *extras, const struct catalog_value *list)
 			place = catalog_value_at(list, i, NULL);
 			break;
 		}
-	id = text_at(place, "id");
+	id = catalog_value_find_text(place, "id");
 	name = catalog_export_facts_place(place);
-	geometry = text_at(place, "geometry");
+	geometry = catalog_value_find_text(place, "geometry");
 	if (catalog_export_make_is_iri(id))
 		add(extras, "spatial_uri", id);
 	if (name != id)
@@ -119,15 +115,15 @@ static void add_places(struct extras *extras, const struct catalog_value *list)
 /* "publisher_name" and so on.  ckanext-dcat makes IRIs of the id and the address. */
 static void add_agent(struct extras *extras, const char *who, const struct catalog_value *agent)
 {
-	const char *id = text_at(agent, "id");
+	const char *id = catalog_value_find_text(agent, "id");
 	const struct {
 		const char *what, *value;
 	} said[] = {
 		{"name", catalog_listing_text(catalog_value_get(agent, "name"), NULL, NULL)},
 		{catalog_export_make_is_iri(id) ? "uri" : "identifier", id},
-		{"email", catalog_export_ckan_part_email(text_at(agent, "email"))},
-		{"url", text_at(agent, "url")},
-		{"type", text_at(agent, "type")},
+		{"email", catalog_export_ckan_part_email(catalog_value_find_text(agent, "email"))},
+		{"url", catalog_value_find_text(agent, "url")},
+		{"type", catalog_value_find_text(agent, "type")},
 	};
 	char key[40];
 
@@ -139,9 +135,10 @@ static void add_agent(struct extras *extras, const char *who, const struct catal
 
 static void add_contact(struct extras *extras, const struct catalog_value *contact)
 {
-	add(extras, "contact_name", text_at(contact, "name"));
-	add(extras, "contact_email", catalog_export_ckan_part_email(text_at(contact, "email")));
-	add(extras, "contact_url", text_at(contact, "url"));
+	add(extras, "contact_name", catalog_value_find_text(contact, "name"));
+	add(extras, "contact_email",
+	    catalog_export_ckan_part_email(catalog_value_find_text(contact, "email")));
+	add(extras, "contact_url", catalog_value_find_text(contact, "url"));
 }
 
 /* --- texts and lists of texts ------------------------------------------------------------- */
@@ -237,10 +234,10 @@ void catalog_export_ckan_extra_add_all(struct catalog_export_make *maker,
 		catalog_value_free(found.owned);
 	}
 	/* CKAN's harvester stores only license_id, which has no version and few of the terms. */
-	add(&extras, "license", text_at(listing, "license"));
+	add(&extras, "license", catalog_value_find_text(listing, "license"));
 	add_places(&extras, catalog_value_get(listing, "spatial"));
-	add(&extras, "temporal_start", text_at(period, "start"));
-	add(&extras, "temporal_end", text_at(period, "end"));
+	add(&extras, "temporal_start", catalog_value_find_text(period, "start"));
+	add(&extras, "temporal_end", catalog_value_find_text(period, "end"));
 	add_agent(&extras, "publisher", catalog_value_get(listing, "publisher"));
 	add_agent(&extras, "creator", catalog_value_first(catalog_value_get(listing, "creator")));
 	add_contact(&extras, catalog_value_first(catalog_value_get(listing, "contact")));

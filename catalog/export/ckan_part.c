@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
 #include "catalog/export/measured.h"
 #include "catalog/export/table.h"
 #include "catalog/vocabulary/concept.h"
@@ -196,11 +197,6 @@ static void write_format(const struct catalog_value *distribution, char ret_form
 	ret_format[name.len] = '\0';
 }
 
-static const char *text_at(const struct catalog_value *map, const char *key)
-{
-	return catalog_value_text(catalog_value_get(map, key));
-}
-
 /* Set placeholders for CKAN's internal fields. */
 static void set_unused(struct catalog_export_make *maker, struct catalog_value *resource)
 {
@@ -240,8 +236,9 @@ static void set_said(struct catalog_export_make *maker, const struct catalog_val
 	const struct catalog_property_mapping *row =
 		catalog_property_table[CATALOG_PROPERTY_DISTRIBUTION]
 			.exports[CATALOG_PROPERTY_CKAN];
-	const char *id = text_at(distribution, "id");
-	const char *algorithm = text_at(catalog_value_get(distribution, "checksum"), "algorithm");
+	const char *id = catalog_value_find_text(distribution, "id");
+	const char *algorithm =
+		catalog_value_find_text(catalog_value_get(distribution, "checksum"), "algorithm");
 
 	for (; row->name != NULL && maker->error == 0; row++) {
 		struct catalog_property_value found = {0};
@@ -277,7 +274,7 @@ struct catalog_value *catalog_export_ckan_part_make_brief(struct catalog_export_
 	catalog_export_ckan_part_text(maker, resource, "url", url != NULL ? url : "");
 	catalog_export_ckan_part_text(maker, resource, "format", format);
 	catalog_export_ckan_part_text(maker, resource, "mimetype",
-				      text_at(distribution, "mediaType"));
+				      catalog_value_find_text(distribution, "mediaType"));
 	return resource;
 }
 
@@ -290,14 +287,15 @@ catalog_export_ckan_part_make_resource(struct catalog_export_make *maker,
 	struct catalog_value *resource =
 		catalog_export_ckan_part_make_brief(maker, distribution, package->fallback_url);
 	const struct catalog_value *size = catalog_value_get(distribution, "byteSize");
-	const char *hash = text_at(catalog_value_get(distribution, "checksum"), "value");
-	bool is_api = text_at(distribution, "downloadURL") == NULL &&
+	const char *hash =
+		catalog_value_find_text(catalog_value_get(distribution, "checksum"), "value");
+	bool is_api = catalog_value_find_text(distribution, "downloadURL") == NULL &&
 		      catalog_value_get(distribution, "service") != NULL;
 	char issued[CATALOG_EXPORT_CKAN_PART_TIME_BYTES],
 		modified[CATALOG_EXPORT_CKAN_PART_TIME_BYTES];
-	const char *created =
-		catalog_export_ckan_part_time(text_at(distribution, "issued"), issued);
-	const char *changed = text_at(distribution, "modified");
+	const char *created = catalog_export_ckan_part_time(
+		catalog_value_find_text(distribution, "issued"), issued);
+	const char *changed = catalog_value_find_text(distribution, "modified");
 	struct catalog_export_table table;
 
 	if (resource == NULL)

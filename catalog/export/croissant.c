@@ -93,11 +93,6 @@ static struct catalog_value *make_context(struct catalog_export_make *maker)
 	return context;
 }
 
-static const char *text_at(const struct catalog_value *map, const char *key)
-{
-	return catalog_value_text(catalog_value_get(map, key));
-}
-
 static void set_text(struct catalog_export_make *maker, struct catalog_value *map, const char *key,
 		     const char *text)
 {
@@ -155,7 +150,7 @@ static void set_id(struct catalog_export_make *maker, struct catalog_value *node
 /* What a file is called in the description. */
 static void write_id(const struct catalog_value *part, size_t place, char ret_id[NAME_BYTES])
 {
-	const char *id = text_at(part, "id");
+	const char *id = catalog_value_find_text(part, "id");
 
 	if (id != NULL && is_of_class(part, CROISSANT "FileObject"))
 		(void)write_safe(id, "", ret_id); /* references change likewise */
@@ -174,8 +169,8 @@ static void write_file_name(const char *url, char ret_name[NAME_BYTES])
 /* "sha256" or "md5", if the checksum is one. */
 static const char *find_digest(const struct catalog_value *checksum)
 {
-	const char *algorithm = text_at(checksum, "algorithm"),
-		   *digits = text_at(checksum, "value");
+	const char *algorithm = catalog_value_find_text(checksum, "algorithm"),
+		   *digits = catalog_value_find_text(checksum, "value");
 	bool is_sha = algorithm != NULL && strcasestr(algorithm, "sha") != NULL &&
 		      strstr(algorithm, "256") != NULL;
 
@@ -191,7 +186,7 @@ static bool is_live(const struct catalog_value *listing)
 {
 	const struct catalog_value *said =
 		catalog_value_get(catalog_value_get(listing, "extra"), CROISSANT "isLiveDataset");
-	const char *frequency = text_at(listing, "frequency");
+	const char *frequency = catalog_value_find_text(listing, "frequency");
 	const char *interval =
 		frequency != NULL ? catalog_export_authority_interval(frequency) : NULL;
 
@@ -220,7 +215,8 @@ static struct catalog_value *make_file(struct catalog_export_make *maker,
 {
 	const struct catalog_value *checksum = catalog_value_get(part, "checksum");
 	const struct catalog_value *size = catalog_value_get(part, "byteSize");
-	const char *url = text_at(part, "downloadURL"), *digest = find_digest(checksum);
+	const char *url = catalog_value_find_text(part, "downloadURL"),
+		   *digest = find_digest(checksum);
 	const char *type = catalog_export_facts_media_type(part);
 	char id[NAME_BYTES], name[NAME_BYTES], bytes[40];
 	struct catalog_storage storage;
@@ -259,7 +255,7 @@ static struct catalog_value *make_file(struct catalog_export_make *maker,
 	if (has_sha256) /* a SHA-256 from the source replaces it */
 		set_text(maker, node, "sha256", table.scan.sha256);
 	if (digest != NULL)
-		set_text(maker, node, digest, text_at(checksum, "value"));
+		set_text(maker, node, digest, catalog_value_find_text(checksum, "value"));
 	catalog_export_measured_dialect(maker, part, node);
 	return node;
 }
@@ -373,7 +369,7 @@ static struct catalog_value *make_fields(struct catalog_export_make *maker,
 		    column.type == NULL)
 			continue;
 		field = make_field(maker, file, column.name, i, ids);
-		set_text(maker, field, "description", text_at(notes, column.name));
+		set_text(maker, field, "description", catalog_value_find_text(notes, column.name));
 		set_text(maker, field, "dataType", type_of(column.type));
 		catalog_map_put(&maker->error, field, "source",
 				make_source(maker, file, column.heading));
@@ -453,7 +449,7 @@ static void shorten_members(struct catalog_export_make *maker, const struct cata
 		const struct catalog_value *first = catalog_reader_build_count(child) > 0
 							    ? catalog_reader_build_at(child, 0)
 							    : child;
-		const char *iri = text_at(first, "@id");
+		const char *iri = catalog_value_find_text(first, "@id");
 
 		write_key(name, key);
 		if (strcmp(key, "@type") == 0 || strcmp(key, "dataType") == 0) {
@@ -489,7 +485,8 @@ static bool has_file(const struct catalog_value *files, const char *key, const c
 {
 	for (size_t i = 0; i < catalog_value_count(files); i++)
 		if (text != NULL &&
-		    strcmp(text_at(catalog_value_at(files, i, NULL), key), text) == 0)
+		    strcmp(catalog_value_find_text(catalog_value_at(files, i, NULL), key), text) ==
+			    0)
 			return true;
 	return false;
 }
@@ -504,7 +501,7 @@ static bool has_sources(const struct catalog_value *node, const struct catalog_v
 		bool is_file = catalog_value_type(node) == CATALOG_VALUE_MAP &&
 			       (strcmp(name, "fileObject") == 0 || strcmp(name, "fileSet") == 0);
 
-		if (is_file ? !has_file(files, "@id", text_at(child, "@id"))
+		if (is_file ? !has_file(files, "@id", catalog_value_find_text(child, "@id"))
 			    : !has_sources(child, files))
 			return false;
 	}
@@ -523,12 +520,12 @@ static struct catalog_value *make_records(struct catalog_export_make *maker,
 	/* This must be a node even if it has "@value", which shorten() would take for a literal. */
 	node = catalog_map_check(&maker->error, catalog_value_new_map());
 	shorten_members(maker, catalog_value_get(part, "extra"), node);
-	set_id(maker, node, text_at(part, "id"));
+	set_id(maker, node, catalog_value_find_text(part, "id"));
 	set_text(maker, node, "name",
 		 catalog_listing_text(catalog_value_get(part, "title"), "en", NULL));
 	set_text(maker, node, "description",
 		 catalog_listing_text(catalog_value_get(part, "description"), "en", NULL));
-	if (text_at(node, "@id") != NULL && has_sources(node, files))
+	if (catalog_value_find_text(node, "@id") != NULL && has_sources(node, files))
 		return node;
 	catalog_value_free(node);
 	return NULL;
@@ -605,7 +602,7 @@ static struct catalog_value *make_others(struct catalog_export_make *maker,
 	for (size_t i = 0; i < catalog_value_count(downloads); i++) {
 		const struct catalog_value *download = catalog_value_at(downloads, i, NULL);
 
-		if (!has_file(files, "contentUrl", text_at(download, "contentUrl")))
+		if (!has_file(files, "contentUrl", catalog_value_find_text(download, "contentUrl")))
 			catalog_map_push(&maker->error, others, catalog_value_clone(download));
 	}
 	return others;
@@ -640,7 +637,7 @@ static void add_own(struct catalog_export_make *maker, struct catalog_value *pla
 				catalog_value_take(plain, "creator"));
 	if (is_live(item->listing))
 		catalog_map_put(&maker->error, node, "isLiveDataset", catalog_value_new_bool(true));
-	if (write_version(text_at(item->listing, "version"), version))
+	if (write_version(catalog_value_find_text(item->listing, "version"), version))
 		set_text(maker, node, "version", version);
 	for (size_t i = 0; i < COUNT(kept) && maker->error == 0; i++)
 		if (catalog_value_get(plain, kept[i]) != NULL)

@@ -4,6 +4,7 @@
 #include <strings.h>
 
 #include "catalog/base/count.h"
+#include "catalog/base/value_get.h"
 #include "catalog/export/authority.h"
 #include "catalog/export/file_type.h"
 #include "catalog/vocabulary/access.h"
@@ -13,11 +14,6 @@
 #include "catalog/vocabulary/reader_country.h"
 #include "catalog/base/url.h"
 #include "catalog/vocabulary/storage.h"
-
-static const char *text_of(const struct catalog_value *map, const char *key)
-{
-	return catalog_value_text(catalog_value_get(map, key));
-}
 
 static const char *lang_of(const struct catalog_value *map, const char *key)
 {
@@ -45,7 +41,7 @@ const char *catalog_export_facts_name(const struct catalog_value *agent)
 	const char *name = lang_of(agent, "name");
 
 	for (size_t i = 0; i < COUNT(others) && name == NULL; i++)
-		name = text_of(agent, others[i]);
+		name = catalog_value_find_text(agent, others[i]);
 	return name;
 }
 
@@ -53,7 +49,8 @@ const char *catalog_export_facts_label(const struct catalog_value *agent, const 
 				       const char **ret_tag,
 				       char room[CATALOG_EXPORT_FACTS_LABEL_BYTES])
 {
-	const char *const urls[] = {text_of(agent, "url"), text_of(agent, "id")};
+	const char *const urls[] = {catalog_value_find_text(agent, "url"),
+				    catalog_value_find_text(agent, "id")};
 	const char *name = catalog_listing_text(catalog_value_get(agent, "name"), lang, ret_tag);
 
 	for (size_t i = 0; i < COUNT(urls) && name == NULL; i++) {
@@ -70,11 +67,12 @@ const char *catalog_export_facts_label(const struct catalog_value *agent, const 
 
 const char *catalog_export_facts_place(const struct catalog_value *place)
 {
-	const char *country = text_of(place, "country"), *name = lang_of(place, "name");
+	const char *country = catalog_value_find_text(place, "country"),
+		   *name = lang_of(place, "name");
 
 	if (name == NULL && country != NULL)
 		name = catalog_reader_country_name(country);
-	return name != NULL ? name : text_of(place, "id");
+	return name != NULL ? name : catalog_value_find_text(place, "id");
 }
 
 bool catalog_export_facts_box(const struct catalog_value *box,
@@ -94,10 +92,10 @@ const char *catalog_export_facts_publisher(const struct catalog_export_item *ite
 
 const char *catalog_export_facts_date(const struct catalog_export_item *item)
 {
-	const char *date = text_of(item->listing, "issued");
+	const char *date = catalog_value_find_text(item->listing, "issued");
 
 	if (date == NULL)
-		date = text_of(item->listing, "modified");
+		date = catalog_value_find_text(item->listing, "modified");
 	return date != NULL ? date : "";
 }
 
@@ -110,7 +108,7 @@ const char *catalog_export_facts_some_date(const struct catalog_export_item *ite
 
 const char *catalog_export_facts_address(const struct catalog_export_item *item)
 {
-	const char *url = text_of(item->listing, "landingPage");
+	const char *url = catalog_value_find_text(item->listing, "landingPage");
 
 	if (url == NULL)
 		url = catalog_value_text(
@@ -153,8 +151,9 @@ bool catalog_export_facts_doi(const struct catalog_export_item *item,
 	for (size_t i = 0; i < catalog_value_count(identifiers); i++)
 		if (read_doi(catalog_value_text(catalog_value_at(identifiers, i, NULL)), ret_doi))
 			return true;
-	return read_doi(text_of(item->listing, "landingPage"), ret_doi) ||
-	       read_doi(text_of(catalog_value_get(item->listing, "extra"), "@id"), ret_doi) ||
+	return read_doi(catalog_value_find_text(item->listing, "landingPage"), ret_doi) ||
+	       read_doi(catalog_value_find_text(catalog_value_get(item->listing, "extra"), "@id"),
+			ret_doi) ||
 	       read_doi(item->id, ret_doi);
 }
 
@@ -221,7 +220,8 @@ static bool find_email(const struct catalog_value *list,
 		       char ret_email[CATALOG_EXPORT_FACTS_EMAIL_BYTES])
 {
 	for (size_t i = 0; i < catalog_value_count(list); i++)
-		if (read_email(text_of(catalog_value_at(list, i, NULL), "email"), ret_email))
+		if (read_email(catalog_value_find_text(catalog_value_at(list, i, NULL), "email"),
+			       ret_email))
 			return true;
 	return false;
 }
@@ -230,7 +230,8 @@ bool catalog_export_facts_email(const struct catalog_export_item *item,
 				char ret_email[CATALOG_EXPORT_FACTS_EMAIL_BYTES])
 {
 	return find_email(catalog_value_get(item->listing, "contact"), ret_email) ||
-	       read_email(text_of(catalog_value_get(item->listing, "publisher"), "email"),
+	       read_email(catalog_value_find_text(catalog_value_get(item->listing, "publisher"),
+						  "email"),
 			  ret_email) ||
 	       find_email(catalog_value_get(item->listing, "creator"), ret_email);
 }
@@ -256,12 +257,13 @@ const char *catalog_export_facts_shared_licence(const struct catalog_value *list
 						char room[CATALOG_EXPORT_FACTS_LICENCE_BYTES])
 {
 	const struct catalog_value *list = catalog_value_get(listing, "distribution");
-	const char *first = text_of(catalog_value_first(list), "license");
+	const char *first = catalog_value_find_text(catalog_value_first(list), "license");
 
-	if (first == NULL || text_of(listing, "license") != NULL)
+	if (first == NULL || catalog_value_find_text(listing, "license") != NULL)
 		return NULL;
 	for (size_t i = 1; i < catalog_value_count(list); i++) {
-		const char *other = text_of(catalog_value_at(list, i, NULL), "license");
+		const char *other =
+			catalog_value_find_text(catalog_value_at(list, i, NULL), "license");
 
 		if (other == NULL || strcmp(other, first) != 0)
 			return NULL;
@@ -271,7 +273,7 @@ const char *catalog_export_facts_shared_licence(const struct catalog_value *list
 
 enum catalog_export_facts_access catalog_export_facts_access(const struct catalog_export_item *item)
 {
-	const char *said = text_of(item->listing, "accessRights"), *code;
+	const char *said = catalog_value_find_text(item->listing, "accessRights"), *code;
 	char iri[CATALOG_EXPORT_AUTHORITY_IRI_BYTES], access;
 
 	if (said == NULL)
@@ -297,12 +299,12 @@ bool catalog_export_facts_is_person(const struct catalog_value *agent)
 
 const char *catalog_export_facts_media_type(const struct catalog_value *distribution)
 {
-	const char *said = text_of(distribution, "mediaType"), *format;
+	const char *said = catalog_value_find_text(distribution, "mediaType"), *format;
 	const struct catalog_export_file_type *type;
 
 	if (said != NULL && strchr(said, '/') != NULL && strstr(said, "://") == NULL)
 		return said;
-	format = text_of(distribution, "format");
+	format = catalog_value_find_text(distribution, "format");
 	type = said != NULL ? catalog_export_file_type_find(said) : NULL;
 	if (type == NULL && format != NULL)
 		type = catalog_export_file_type_find(format);

@@ -7,6 +7,7 @@
 #include "catalog/base/count.h"
 #include "catalog/base/one_of.h"
 #include "catalog/base/url.h"
+#include "catalog/base/utf8.h"
 #include "catalog/format/build/build.h"
 
 #define THEMES          "urn:fedcat:theme:"
@@ -52,8 +53,7 @@ static int append_words(const struct catalog_value *node, struct catalog_buffer 
 	*ret_is_all = false;
 	if (len == 0)
 		return 0;
-	while (len > 0 && ((unsigned char)text[len] & 0xc0) == 0x80)
-		len--;
+	len = catalog_utf8_start(text, len);
 	*ret_is_all =
 		text[len] == '\0' &&
 		catalog_value_count(node) == (catalog_value_get(node, "@type") != NULL ? 2 : 1);

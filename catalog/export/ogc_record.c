@@ -10,6 +10,7 @@
 #include "catalog/base/date.h"
 #include "catalog/base/map.h"
 #include "catalog/base/url.h"
+#include "catalog/base/value_get.h"
 #include "catalog/export/facts.h"
 #include "catalog/model/listing.h"
 #include "catalog/model/name.h"
@@ -27,11 +28,6 @@ struct record {
 	struct catalog_value *properties, *links;
 	int error;
 };
-
-static const char *text_of(const struct catalog_value *map, const char *key)
-{
-	return catalog_value_text(catalog_value_get(map, key));
-}
 
 static const char *in_language(const struct record *record, const struct catalog_value *map,
 			       const char *key)
@@ -162,8 +158,8 @@ static struct catalog_value *make_time(struct record *record)
 	for (size_t i = 0; i < catalog_value_count(periods); i++) {
 		const struct catalog_value *period = catalog_value_at(periods, i, NULL);
 		char start[DAY_BYTES], end[DAY_BYTES];
-		bool has_start = write_day(text_of(period, "start"), false, start);
-		bool has_end = write_day(text_of(period, "end"), true, end);
+		bool has_start = write_day(catalog_value_find_text(period, "start"), false, start);
+		bool has_end = write_day(catalog_value_find_text(period, "end"), true, end);
 
 		if (!has_start && !has_end)
 			continue;
@@ -226,7 +222,7 @@ static void add_contact(struct record *record, const struct catalog_value *agent
 			const char *role)
 {
 	bool is_publisher = strcmp(role, "publisher") == 0;
-	const char *email = text_of(agent, "email");
+	const char *email = catalog_value_find_text(agent, "email");
 	struct catalog_value *contact;
 
 	if (name == NULL)
@@ -258,12 +254,13 @@ static void add_contacts(struct record *record, const char *key, const char *rol
 static const char *find_licence(const struct catalog_value *listing)
 {
 	const struct catalog_value *files = catalog_value_get(listing, "distribution");
-	const char *first = text_of(catalog_value_first(files), "license");
+	const char *first = catalog_value_find_text(catalog_value_first(files), "license");
 
-	if (text_of(listing, "license") != NULL)
-		return text_of(listing, "license");
+	if (catalog_value_find_text(listing, "license") != NULL)
+		return catalog_value_find_text(listing, "license");
 	for (size_t i = 1; first != NULL && i < catalog_value_count(files); i++) {
-		const char *own = text_of(catalog_value_at(files, i, NULL), "license");
+		const char *own =
+			catalog_value_find_text(catalog_value_at(files, i, NULL), "license");
 
 		if (own == NULL || strcmp(own, first) != 0)
 			return NULL;
@@ -334,8 +331,10 @@ static const char *service_type(const char *format, const char *url)
 
 static void add_file(struct record *record, const struct catalog_value *file)
 {
-	const char *download = text_of(file, "downloadURL"), *access = text_of(file, "accessURL");
-	const char *name = text_of(file, "format"), *media = catalog_export_facts_media_type(file);
+	const char *download = catalog_value_find_text(file, "downloadURL"),
+		   *access = catalog_value_find_text(file, "accessURL");
+	const char *name = catalog_value_find_text(file, "format"),
+		   *media = catalog_export_facts_media_type(file);
 	const char *title = in_language(record, file, "title");
 	const char *service = service_type(name, download);
 	struct catalog_value *format;
@@ -363,7 +362,7 @@ static void add_properties(struct record *record, const struct catalog_export_it
 	set_text(record, "title", catalog_export_facts_title(item));
 	set_text(record, "description", in_language(record, item->listing, "description"));
 	set_text(record, "rights", in_language(record, item->listing, "rights"));
-	set_text(record, "accessRights", text_of(item->listing, "accessRights"));
+	set_text(record, "accessRights", catalog_value_find_text(item->listing, "accessRights"));
 	set_text(record, "updated", item->taken);
 	if (strcmp(record->tag, "und") != 0)
 		catalog_map_put(&record->error, record->properties, "language",
@@ -402,8 +401,8 @@ int catalog_export_ogc_record_make(const struct catalog_export_item *item, const
 	add_link(&record, "collection", collection, CATALOG_EXPORT_OGC_CATALOG_MEDIA, NULL);
 	add_link(&record, "profile", CATALOG_EXPORT_OGC_RECORD_PROFILE, NULL, NULL);
 	add_link(&record, "alternate", item->page, "text/html", "Catalogue page");
-	add_link(&record, "describes", text_of(item->listing, "landingPage"), "text/html",
-		 "Landing page");
+	add_link(&record, "describes", catalog_value_find_text(item->listing, "landingPage"),
+		 "text/html", "Landing page");
 	add_properties(&record, item);
 	add_geometry(&record, &feature);
 	catalog_map_text(&feature, "type", "Feature");

@@ -13,6 +13,7 @@
 #include "catalog/base/one_of.h"
 #include "catalog/base/iri.h"
 #include "catalog/base/map.h"
+#include "catalog/base/span.h"
 #include "catalog/format/build/build.h"
 #include "catalog/format/spool/queue.h"
 #include "catalog/format/spool/spool.h"
@@ -107,11 +108,6 @@ void catalog_reader_graph_free(struct catalog_reader_graph *graph)
 	free(graph);
 }
 
-static struct catalog_span span_of(const char *text)
-{
-	return (struct catalog_span){(const uint8_t *)text, strlen(text)};
-}
-
 static bool is_type(const char *predicate)
 {
 	return strcmp(predicate, RDF "type") == 0;
@@ -186,7 +182,7 @@ static int add(struct catalog_reader_graph *graph, const struct catalog_reader_s
 	if (r == 0 && graph->value.len > CATALOG_READER_SPOOL_VALUE_BYTES_MAX)
 		graph->value.len = sizeof head;
 	if (r == 0)
-		r = catalog_reader_spool_add(graph->spool, span_of(s->subject),
+		r = catalog_reader_spool_add(graph->spool, catalog_span_of(s->subject),
 					     catalog_buffer_span(&graph->value));
 	if (r == 0)
 		graph->count++;
@@ -269,7 +265,7 @@ static int load(struct catalog_reader_graph *graph, const char *subject,
 		struct catalog_buffer *statements)
 {
 	struct catalog_span value;
-	int r = catalog_reader_spool_seek(graph->spool, span_of(subject));
+	int r = catalog_reader_spool_seek(graph->spool, catalog_span_of(subject));
 
 	if (r == 0)
 		r = catalog_buffer_reserve(statements, USUAL_BYTES);

@@ -92,8 +92,7 @@ int catalog_id_make(const char *text, char ret_id[CATALOG_ID_BYTES_MAX + 1])
 
 		catalog_hash_of(id.bytes, id.len, &hash);
 		catalog_hash_to_hex(&hash, hex);
-		while (kept > 0 && (id.bytes[kept] & 0xc0) == 0x80)
-			kept--;
+		kept = catalog_utf8_start(id.bytes, kept);
 		id.len = kept;
 		r = catalog_buffer_print(&id, "-%.*s", HASH_DIGITS, hex);
 		if (r != 0)

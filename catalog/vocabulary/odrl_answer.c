@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "catalog/base/count.h"
+#include "catalog/base/span.h"
 #include "catalog/vocabulary/licences.h"
 #include "catalog/vocabulary/odrl.h"
 #include "catalog/vocabulary/purpose.h"
@@ -55,22 +56,12 @@ static bool next_part(struct catalog_span list, char separator, size_t *at,
 	return true;
 }
 
-static bool is(struct catalog_span name, const char *wanted)
-{
-	return name.len == strlen(wanted) && memcmp(name.bytes, wanted, name.len) == 0;
-}
-
 static bool is_among(struct catalog_span name, const char *const *names, size_t count)
 {
 	for (size_t i = 0; i < count; i++)
-		if (is(name, names[i]))
+		if (catalog_span_is(name, names[i]))
 			return true;
 	return false;
-}
-
-static bool has(struct catalog_span name, const char *part)
-{
-	return name.len > 0 && memmem(name.bytes, name.len, part, strlen(part)) != NULL;
 }
 
 /* Whether a list is not empty and every name satisfies the predicate. */
@@ -98,12 +89,12 @@ static bool covers(struct catalog_span general, struct catalog_span special)
 
 	if (general.len == special.len && memcmp(general.bytes, special.bytes, general.len) == 0)
 		return true;
-	if (is(general, "use"))
+	if (catalog_span_is(general, "use"))
 		return !is_among(special, transfer, COUNT(transfer));
-	if (is(general, "transfer"))
+	if (catalog_span_is(general, "transfer"))
 		return is_among(special, transfer, COUNT(transfer));
-	return (is(general, "play") && is(special, "display")) ||
-	       (is(general, "reproduce") && is(special, "extract"));
+	return (catalog_span_is(general, "play") && catalog_span_is(special, "display")) ||
+	       (catalog_span_is(general, "reproduce") && catalog_span_is(special, "extract"));
 }
 
 /* Return the licence restriction that corresponds to a prohibited action, or 0. */
@@ -112,7 +103,7 @@ static unsigned limit_of(struct catalog_span action)
 	static const char *const changes[] = {"derive", "modify", "transform", "translate"};
 	static const char *const sharing[] = {"distribute", "grantuse", "present"};
 
-	if (is(action, "commercialize") || is(action, "sell"))
+	if (catalog_span_is(action, "commercialize") || catalog_span_is(action, "sell"))
 		return CATALOG_LICENCES_NO_COMMERCE;
 	if (is_among(action, changes, COUNT(changes)))
 		return CATALOG_LICENCES_NO_CHANGES;
@@ -126,9 +117,9 @@ static bool read_duties(struct catalog_span duties, unsigned *terms)
 	size_t at = 0;
 
 	while (duties.len > 0 && next_part(duties, ',', &at, &duty)) {
-		if (is(duty, "attribute"))
+		if (catalog_span_is(duty, "attribute"))
 			*terms |= CATALOG_LICENCES_SOURCE;
-		else if (is(duty, "sharealike"))
+		else if (catalog_span_is(duty, "sharealike"))
 			*terms |= CATALOG_LICENCES_ALIKE;
 		else
 			return false;
@@ -150,11 +141,12 @@ static enum fit fit_purpose(struct catalog_span purposes, const char *asked)
 	char part[80];
 
 	for (size_t at = 0; next_part(purposes, ',', &at, &name);) {
-		if (is(name, asked) || (is_commerce && catalog_purpose_is_commercial(name)))
+		if (catalog_span_is(name, asked) ||
+		    (is_commerce && catalog_purpose_is_commercial(name)))
 			return FITS;
 		(void)snprintf(part, sizeof part, "%.*s", (int)name.len, (const char *)name.bytes);
-		if (!has(name, "commerc") && part[0] != '\0' &&
-		    (has(name, asked) || has(whole, part)))
+		if (!catalog_span_has(name, "commerc") && part[0] != '\0' &&
+		    (catalog_span_has(name, asked) || catalog_span_has(whole, part)))
 			best = FITS_PERHAPS;
 	}
 	return best;
@@ -183,14 +175,16 @@ static enum fit fit_place(struct catalog_span places, const char *country)
 	for (size_t at = 0; next_part(places, ',', &at, &name);) {
 		char title[60];
 
-		if (is(name, country) || is(name, "world") || is(name, "global"))
+		if (catalog_span_is(name, country) || catalog_span_is(name, "world") ||
+		    catalog_span_is(name, "global"))
 			return FITS;
 		for (int i = 0; i < count; i++)
 			if (is_region(name, regions[i]))
 				return FITS;
 		(void)snprintf(title, sizeof title, "%.*s", (int)name.len,
 			       (const char *)name.bytes);
-		if ((name.len != 2 || is(name, "eu")) && catalog_region_title(title) == NULL)
+		if ((name.len != 2 || catalog_span_is(name, "eu")) &&
+		    catalog_region_title(title) == NULL)
 			best = FITS_PERHAPS;
 	}
 	return best;
@@ -221,8 +215,9 @@ static bool is_about(const struct rule *rule, const struct catalog_odrl_question
 	struct catalog_span wanted = {(const uint8_t *)action, strlen(action)};
 
 	return covers(rule->action, wanted) ||
-	       (question->purpose != NULL && is(rule->action, question->purpose)) ||
-	       (rule->permits && is(rule->action, "reproduce") && strcmp(action, "use") == 0);
+	       (question->purpose != NULL && catalog_span_is(rule->action, question->purpose)) ||
+	       (rule->permits && catalog_span_is(rule->action, "reproduce") &&
+		strcmp(action, "use") == 0);
 }
 
 /* --- wording ------------------------------------------------------------------------------ */
@@ -332,7 +327,8 @@ static void judge(struct catalog_span rules, const struct catalog_odrl_question 
 				judged->bans_others |= holds(&rule, &any_purpose) != FITS_NOT;
 			else if (fit == FITS && question->purpose != NULL)
 				judged->names_purpose |=
-					rule.purposes.len > 0 || is(rule.action, question->purpose);
+					rule.purposes.len > 0 ||
+					catalog_span_is(rule.action, question->purpose);
 			if (is_about(&rule, question)) {
 				if (fit > *so_far) {
 					*so_far = fit;

@@ -9,6 +9,7 @@
 #include "catalog/base/one_of.h"
 #include "catalog/base/count.h"
 #include "catalog/base/casefold.h"
+#include "catalog/base/span.h"
 #include "catalog/base/wordlist.h"
 #include "catalog/vocabulary/denial.h"
 
@@ -17,11 +18,6 @@
 extern const struct catalog_wordlist catalog_list_open_access_open,
 	catalog_list_open_access_limit_prefix, catalog_list_open_access_filler,
 	catalog_list_open_access_joint, catalog_list_open_access_lack;
-
-static bool begins(const char *text, const char *front)
-{
-	return strncmp(text, front, strlen(front)) == 0;
-}
 
 /* Whether a word names a limit, and not the lack of one: "unbeschränkt", "bedingungslos". */
 static bool is_limit(const char *word)
@@ -39,7 +35,7 @@ static bool is_limit(const char *word)
 		if (catalog_wordlist_prefix(&catalog_list_open_access_limit_prefix, word,
 					    strlen(word)) != NULL)
 			return true;
-		if (begins(word, fronts[k]))
+		if (catalog_starts_with(word, fronts[k]))
 			word += strlen(fronts[k]);
 	}
 	return false;

@@ -32,11 +32,6 @@ const char *catalog_terms_purpose(size_t n)
 	return catalog_terms_policy_key(n);
 }
 
-static bool is(const struct catalog_value *map, const char *key, const char *text)
-{
-	return strcmp(catalog_value_get_text(map, key), text) == 0;
-}
-
 static void put_text(int *error, struct catalog_value *map, const char *key, const char *text)
 {
 	if (text != NULL && text[0] != '\0')
@@ -64,7 +59,8 @@ static int flag_of(const struct catalog_value *map, const char *key)
 
 bool catalog_terms_is_marked(const struct catalog_value *extra)
 {
-	return !is(extra, CATALOG_TERMS_FEE, "") || flag_of(extra, CATALOG_TERMS_CONTRACT) == 1 ||
+	return !catalog_value_has(extra, CATALOG_TERMS_FEE, "") ||
+	       flag_of(extra, CATALOG_TERMS_CONTRACT) == 1 ||
 	       flag_of(extra, CATALOG_TERMS_PERSONAL) == 1 ||
 	       flag_of(extra, CATALOG_TERMS_CLOSED) == 1;
 }
@@ -120,7 +116,7 @@ static void read_access(int *error, const struct catalog_value *listing,
 
 	if (strcmp(access, "unspecified") != 0)
 		put_text(error, terms, "access", access);
-	else if (is(listing, "accessRights", ACCESS "PUBLIC"))
+	else if (catalog_value_has(listing, "accessRights", ACCESS "PUBLIC"))
 		put_text(error, terms, "access", "open");
 	must_ask |= catalog_value_get(terms, "fee") != NULL || flag_of(terms, "contract") == 1;
 	catalog_map_put(error, terms, "requestable",
@@ -219,7 +215,8 @@ static unsigned add_answers(int *error, struct catalog_value *terms,
 		    (use.source == CATALOG_USE_BY_POLICY ||
 		     (use.source == CATALOG_USE_BY_LICENCE && use.is_licensed)))
 			put_text(error, answers, purpose, "prohibited");
-		else if (use.answer == CATALOG_USE_YES && !is(answers, purpose, "prohibited"))
+		else if (use.answer == CATALOG_USE_YES &&
+			 !catalog_value_has(answers, purpose, "prohibited"))
 			put_text(error, answers, purpose, "permitted");
 		if (use.answer == CATALOG_USE_YES)
 			conditions |= use.terms;
@@ -347,13 +344,13 @@ struct catalog_value *catalog_terms_statement(const struct catalog_value *listin
 		name_file_licence(&r, terms, listing);
 	if (r == 0)
 		add_duties(&r, terms, listing, conditions);
-	if (r == 0 && is(terms, "access", "none") &&
+	if (r == 0 && catalog_value_has(terms, "access", "none") &&
 	    (!catalog_value_get_bool(terms, "requestable") ||
 	     catalog_attached_parse(catalog_attached_sample_url(listing),
 				    &(struct catalog_attached){0})))
 		catalog_value_free(catalog_value_take(terms, "sample"));
 	/* The stored terms are no offer while the publisher takes no requests. */
-	if (r == 0 && is(terms, "access", "none") &&
+	if (r == 0 && catalog_value_has(terms, "access", "none") &&
 	    !catalog_value_get_bool(terms, "requestable")) {
 		catalog_value_free(catalog_value_take(terms, "fee"));
 		catalog_value_free(catalog_value_take(terms, "contract"));
@@ -384,12 +381,13 @@ static struct catalog_value *normalise(int *error, const struct catalog_value *t
 	const struct catalog_value *countries = catalog_value_get(terms, "countries"),
 				   *codes = catalog_value_get(countries, "codes");
 	struct catalog_value *normal = catalog_value_new_map(), *rules;
-	bool has_rule = is(countries, "rule", "only") || is(countries, "rule", "except");
+	bool has_rule = catalog_value_has(countries, "rule", "only") ||
+			catalog_value_has(countries, "rule", "except");
 
 	for (size_t i = 0; has_rule && i < catalog_value_count(codes); i++)
 		if (!is_place(catalog_value_text(catalog_value_at(codes, i, NULL))))
 			*error = -EINVAL;
-	if (!is(terms, "access", "") &&
+	if (!catalog_value_has(terms, "access", "") &&
 	    !catalog_one_of_words(catalog_value_get_text(terms, "access"), "open request none"))
 		*error = -EINVAL;
 	copy_marks(error, normal, terms, false);
@@ -403,7 +401,8 @@ static struct catalog_value *normalise(int *error, const struct catalog_value *t
 		const char *key = catalog_terms_purpose(i);
 		const struct catalog_value *chosen = catalog_value_get(terms, "purposes");
 
-		if (is(chosen, key, "permitted") || is(chosen, key, "prohibited"))
+		if (catalog_value_has(chosen, key, "permitted") ||
+		    catalog_value_has(chosen, key, "prohibited"))
 			put_text(error, rules, key, catalog_value_get_text(chosen, key));
 	}
 	if (catalog_value_count(rules) > 0)
@@ -447,14 +446,15 @@ static void replace_in(int *error, struct catalog_value *listing, const char *ou
 static void write_access(int *error, struct catalog_value *listing,
 			 const struct catalog_value *terms, const struct catalog_value *old)
 {
-	bool is_none = is(terms, "access", "none"), is_changed = differ(terms, old, "access");
+	bool is_none = catalog_value_has(terms, "access", "none"),
+	     is_changed = differ(terms, old, "access");
 	struct catalog_value *mark = catalog_map_check(error, catalog_value_new_bool(true));
 
 	if (is_changed)
 		put_text(error, listing, "accessRights",
-			 is_none                       ? ACCESS "NON_PUBLIC"
-			 : is(terms, "access", "open") ? ACCESS "PUBLIC"
-						       : ACCESS "RESTRICTED");
+			 is_none                                      ? ACCESS "NON_PUBLIC"
+			 : catalog_value_has(terms, "access", "open") ? ACCESS "PUBLIC"
+								      : ACCESS "RESTRICTED");
 	if (is_changed || (is_none && catalog_value_get_bool(old, "requestable") &&
 			   !catalog_value_get_bool(terms, "requestable")))
 		replace_in(error, listing, "extra", CATALOG_TERMS_CLOSED, is_none ? mark : NULL);
@@ -491,7 +491,7 @@ int catalog_terms_write(struct catalog_value *listing, const struct catalog_valu
 			     *old = read_terms(&r, listing, custom, &rules),
 			     *now = normalise(&r, terms), *reread;
 
-	if (r == 0 && differ(now, old, "sample") && !is(now, "sample", "") &&
+	if (r == 0 && differ(now, old, "sample") && !catalog_value_has(now, "sample", "") &&
 	    catalog_url_check(catalog_value_get_text(now, "sample")) != 0)
 		r = -EINVAL;
 	if (r == 0)
@@ -504,13 +504,13 @@ int catalog_terms_write(struct catalog_value *listing, const struct catalog_valu
 		replace(&r, listing, "license", catalog_value_get(now, "licence"));
 	if (catalog_value_count(rights) > 0)
 		(void)catalog_value_at(rights, 0, &language);
-	if (r == 0 && differ(now, old, "conditions") && is(now, "conditions", ""))
+	if (r == 0 && differ(now, old, "conditions") && catalog_value_has(now, "conditions", ""))
 		replace(&r, listing, "rights", NULL);
 	else if (r == 0 && differ(now, old, "conditions"))
 		replace_in(&r, listing, "rights", language, catalog_value_get(now, "conditions"));
 	/* The access may have followed from a licence or policy that has now changed. */
 	reread = r == 0 ? catalog_map_check(&r, catalog_terms_read(listing)) : NULL;
-	if (r == 0 && !is(terms, "access", ""))
+	if (r == 0 && !catalog_value_has(terms, "access", ""))
 		write_access(&r, listing, terms, differ(terms, old, "access") ? old : reread);
 	catalog_value_free(reread);
 	catalog_value_free(custom);
@@ -613,11 +613,12 @@ unsigned catalog_terms_check(const struct catalog_value *terms, const char *purp
 	const struct catalog_value *countries = catalog_value_get(terms, "countries");
 	unsigned broken = 0;
 
-	if (purpose != NULL && is(catalog_value_get(terms, "purposes"), purpose, "prohibited"))
+	if (purpose != NULL &&
+	    catalog_value_has(catalog_value_get(terms, "purposes"), purpose, "prohibited"))
 		broken |= CATALOG_TERMS_PURPOSE;
 	if (country != NULL && country[0] != '\0' && countries != NULL &&
 	    catalog_values_contain_text(catalog_value_get(countries, "codes"), country) !=
-		    is(countries, "rule", "only"))
+		    catalog_value_has(countries, "rule", "only"))
 		broken |= CATALOG_TERMS_COUNTRY;
 	return broken;
 }
@@ -630,7 +631,8 @@ int catalog_terms_contradictions(const struct catalog_value *terms)
 		"license", catalog_value_new_string(catalog_value_get_text(terms, "licence")));
 	int found = listing == NULL ? -ENOMEM : 0;
 
-	if (found == 0 && is(terms, "access", "open") && judge(listing, NULL, NULL).is_licensed) {
+	if (found == 0 && catalog_value_has(terms, "access", "open") &&
+	    judge(listing, NULL, NULL).is_licensed) {
 		if (catalog_value_count(catalog_value_get(countries, "codes")) > 0)
 			found = CATALOG_TERMS_COUNTRY;
 		for (size_t i = 0; catalog_terms_purpose(i) != NULL; i++) {
@@ -638,8 +640,9 @@ int catalog_terms_contradictions(const struct catalog_value *terms)
 				judge(listing, catalog_terms_policy_purpose(i), NULL);
 
 			if (use.answer != CATALOG_USE_ASK &&
-			    is(chosen, catalog_terms_purpose(i),
-			       use.answer == CATALOG_USE_YES ? "prohibited" : "permitted"))
+			    catalog_value_has(chosen, catalog_terms_purpose(i),
+					      use.answer == CATALOG_USE_YES ? "prohibited"
+									    : "permitted"))
 				found |= CATALOG_TERMS_PURPOSE;
 		}
 	}

@@ -14,6 +14,7 @@
 
 #include "catalog/base/count.h"
 #include "catalog/base/url.h"
+#include "catalog/base/value_get.h"
 #include "catalog/vocabulary/licence.h"
 #include "catalog/vocabulary/access.h"
 #include "catalog/vocabulary/licence_text.h"
@@ -41,11 +42,6 @@ static const struct {
 	{'p', CATALOG_LICENCES_ASK_COMMERCE, "ask-commerce"},
 };
 
-static const char *text_of(const struct catalog_value *map, const char *key)
-{
-	return catalog_value_text(catalog_value_get(map, key));
-}
-
 /* --- licences ----------------------------------------------------------------------------- */
 
 /* Read a text as a licence statement.  Returns false if it is missing or a placeholder. */
@@ -68,7 +64,7 @@ static struct catalog_use_stated licence_of(struct catalog_licence_memory *memor
 	const struct catalog_value *rights = catalog_value_get(map, "rights");
 	struct catalog_use_stated stated;
 
-	if (state(memory, text_of(map, "license"), &stated))
+	if (state(memory, catalog_value_find_text(map, "license"), &stated))
 		return stated;
 	for (size_t i = 0; i < catalog_value_count(rights); i++)
 		if (state(memory, catalog_value_text(catalog_value_at(rights, i, NULL)), &stated) &&
@@ -201,7 +197,7 @@ static bool may_permit(const struct catalog_use_licences *all, const struct cata
 /* Add terms that follow a public access level: "Public. No AI training." */
 static void add_access_terms(struct catalog_use_licences *all, const struct catalog_value *listing)
 {
-	const char *text = text_of(listing, "accessRights");
+	const char *text = catalog_value_find_text(listing, "accessRights");
 	const char *rest = text != NULL ? strstr(text, ". ") : NULL;
 	struct catalog_licence licence;
 
@@ -226,7 +222,7 @@ static void add_limits(struct catalog_use_licences *all, struct catalog_licence_
 
 		if (!state(memory, catalog_value_text(catalog_value_at(rights, i, NULL)),
 			   &stated) ||
-		    (text_of(map, "license") == NULL && is_added(all, stated.text)))
+		    (catalog_value_find_text(map, "license") == NULL && is_added(all, stated.text)))
 			continue;
 		if ((*terms & CATALOG_LICENCES_ASK) != 0) /* on failure the terms are unchanged */
 			(void)catalog_permission_read_limits(stated.text, strlen(stated.text),
@@ -252,7 +248,7 @@ static bool has_only_notices(const struct catalog_value *listing, const struct c
 {
 	const struct catalog_value *rights = catalog_value_get(file, "rights");
 
-	if (own->text == NULL || own->text == text_of(file, "license") ||
+	if (own->text == NULL || own->text == catalog_value_find_text(file, "license") ||
 	    own->licence.name[0] != '\0')
 		return false;
 	for (size_t i = 0; i < catalog_value_count(rights); i++) {
@@ -271,7 +267,7 @@ static bool has_only_limit(const struct catalog_value *file, const struct catalo
 {
 	unsigned terms;
 
-	return own->text != NULL && own->text != text_of(file, "license") &&
+	return own->text != NULL && own->text != catalog_value_find_text(file, "license") &&
 	       own->licence.terms == CATALOG_LICENCES_ASK &&
 	       (general->licence.terms & (CATALOG_LICENCES_ASK | CATALOG_LICENCES_NOTHING)) == 0 &&
 	       catalog_value_count(catalog_value_get(file, "rights")) == 1 &&
@@ -286,7 +282,8 @@ static void read_licences(const struct catalog_value *listing,
 {
 	const struct catalog_value *files = catalog_value_get(listing, "distribution");
 	struct catalog_use_stated general = licence_of(memory, listing);
-	bool has_licence = general.text != NULL && general.text == text_of(listing, "license");
+	bool has_licence =
+		general.text != NULL && general.text == catalog_value_find_text(listing, "license");
 
 	*ret_all = (struct catalog_use_licences){.count = 0};
 	for (size_t i = 0; i < catalog_value_count(files); i++) {
@@ -299,7 +296,8 @@ static void read_licences(const struct catalog_value *listing,
 			own.text = NULL;
 		if (own.text != NULL)
 			add_stated(ret_all, memory, &own);
-		if (own.text == NULL || (has_licence && own.text != text_of(file, "license")))
+		if (own.text == NULL ||
+		    (has_licence && own.text != catalog_value_find_text(file, "license")))
 			add_stated(ret_all, memory, &general);
 		add_limits(ret_all, memory, listing, file);
 		if (i > 0 && ret_all->count > before)
@@ -371,7 +369,7 @@ static void write_line(const struct catalog_value *listing, const struct catalog
 		       char ret_line[CATALOG_USE_LINE_BYTES])
 {
 	char policies[CATALOG_ODRL_LINE_BYTES],
-		access = catalog_access_read(text_of(listing, "accessRights"));
+		access = catalog_access_read(catalog_value_find_text(listing, "accessRights"));
 	size_t len = 0;
 
 	write_policies(listing, policies);

@@ -7,6 +7,8 @@
 
 #include "catalog/base/count.h"
 #include "catalog/base/url.h"
+#include "catalog/base/utf8.h"
+#include "catalog/base/value_get.h"
 #include "catalog/vocabulary/access.h"
 
 #define QUOTED_MAX 160 /* maximum bytes of quoted licence text */
@@ -37,11 +39,6 @@ const char *catalog_use_wording_label(const char *value)
 	return NULL;
 }
 
-static const char *text_of(const struct catalog_value *map, const char *key)
-{
-	return catalog_value_text(catalog_value_get(map, key));
-}
-
 /* Append a text, truncating it to fit.  This runs a dozen times per search hit, and snprintf()
  * would take ten times as long. */
 static void add(char *to, size_t room, const char *text)
@@ -49,9 +46,7 @@ static void add(char *to, size_t room, const char *text)
 	size_t len = strlen(to), own;
 
 	assert(len < room);
-	own = strnlen(text, room - len - 1);
-	while (own > 0 && ((unsigned char)text[own] & 0xc0) == 0x80)
-		own--; /* do not split a character */
+	own = catalog_utf8_start(text, strnlen(text, room - len - 1));
 	memcpy(to + len, text, own);
 	to[len + own] = '\0';
 }
@@ -263,7 +258,7 @@ static void say_policy(const struct catalog_value *listing, const struct catalog
 	if (catalog_value_type(policy) == CATALOG_VALUE_LIST)
 		policy = catalog_value_count(policy) == 1 ? catalog_value_first(policy) : NULL;
 	for (size_t i = 0; i < COUNT(ids); i++) {
-		const char *id = text_of(policy, ids[i]);
+		const char *id = catalog_value_find_text(policy, ids[i]);
 
 		if (id != NULL && strncmp(id, "http", 4) == 0 && strlen(id) < sizeof wording->url)
 			put(wording->url, sizeof wording->url, id);
@@ -272,10 +267,10 @@ static void say_policy(const struct catalog_value *listing, const struct catalog
 
 static void say_access(const struct catalog_value *listing, struct catalog_use_wording *wording)
 {
-	char access = catalog_access_read(text_of(listing, "accessRights"));
+	char access = catalog_access_read(catalog_value_find_text(listing, "accessRights"));
 
 	if (access == 'u') {
-		say_own(text_of(listing, "accessRights"), wording);
+		say_own(catalog_value_find_text(listing, "accessRights"), wording);
 		return;
 	}
 	say_why(wording,

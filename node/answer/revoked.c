@@ -11,6 +11,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "catalog/ledger/council/revoked.h"
 #include "catalog/ledger/log/rotation.h"
 #include "catalog/model/stored.h"
@@ -51,7 +52,7 @@ struct catalog_value *node_revoked_rotating(const struct node_control_options *o
 static bool is_affected(const struct node_control_options *options, enum catalog_change_verb verb)
 {
 	struct catalog_value *names = list_affected(options, verb, true);
-	bool is_listed = catalog_revoked_is_pending(names, options->member->name);
+	bool is_listed = catalog_values_contain_text(names, options->member->name);
 
 	catalog_value_free(names);
 	return is_listed;

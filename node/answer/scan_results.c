@@ -2,10 +2,10 @@
 
 #include <errno.h>
 #include <stdio.h>
-#include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "catalog/base/span.h"
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/charter/profile.h"
 #include "catalog/ledger/chunk/submission.h"
@@ -44,11 +44,6 @@ static int carry(const struct catalog_charter *charter, const struct catalog_val
 	return r;
 }
 
-static bool has_key(struct catalog_span listing, const char *key)
-{
-	return listing.len > 0 && memmem(listing.bytes, listing.len, key, strlen(key)) != NULL;
-}
-
 int node_scan_results_carry(const struct catalog_charter *charter, const struct catalog_value *item,
 			    struct catalog_span current, struct catalog_value **ret_listing)
 {
@@ -60,7 +55,8 @@ int node_scan_results_carry(const struct catalog_charter *charter, const struct 
 	if (catalog_value_get_bool(item, NODE_SCAN_RESULTS_KEY))
 		return carry(charter, listing, listing, ret_listing);
 	/* Most listings have no results, and are not decoded. */
-	if (has_key(current, CATALOG_SCANNED_KEY) || has_key(current, CATALOG_TRANSLATIONS_KEY))
+	if (catalog_span_has(current, CATALOG_SCANNED_KEY) ||
+	    catalog_span_has(current, CATALOG_TRANSLATIONS_KEY))
 		r = catalog_stored_decode(current, CATALOG_LISTING_ANY_KEYS, &previous);
 	if (r != -ENOMEM) /* an unreadable version has no results */
 		r = carry(charter, listing, previous, ret_listing);

@@ -69,31 +69,6 @@ int node_datadir_path(const char *dir, const char *name, char ret_path[NODE_DATA
 	return 0;
 }
 
-/* Append what is in the open file, at most len_max bytes. */
-static int read_all(int fd, size_t len_max, struct catalog_buffer *bytes)
-{
-	uint8_t part[16384];
-	size_t len = 0;
-
-	for (;;) {
-		ssize_t n = read(fd, part, sizeof part);
-		int r;
-
-		if (n < 0 && errno == EINTR)
-			continue;
-		if (n < 0)
-			return -errno;
-		if (n == 0)
-			return 0;
-		len += (size_t)n;
-		if (len > len_max)
-			return -E2BIG;
-		r = catalog_buffer_append(bytes, part, (size_t)n);
-		if (r != 0)
-			return r;
-	}
-}
-
 int node_datadir_read(const char *path, size_t len_max, struct catalog_buffer *ret_bytes,
 		      struct node_error *ret_error)
 {
@@ -105,7 +80,7 @@ int node_datadir_read(const char *path, size_t len_max, struct catalog_buffer *r
 		r = -errno;
 		return node_denied_say(path, r, ret_error);
 	}
-	r = read_all(fd, len_max, &bytes);
+	r = node_file_read_all(fd, len_max, &bytes);
 	(void)close(fd); /* read only: nothing to lose */
 	if (r == 0)
 		r = catalog_buffer_append(ret_bytes, bytes.bytes, bytes.len);

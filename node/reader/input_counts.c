@@ -8,6 +8,7 @@
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
+#include "catalog/base/span.h"
 #include "catalog/base/unpack.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
@@ -139,11 +140,6 @@ static void add_extra(struct node_input_counts *counts, struct catalog_span obje
 	}
 }
 
-static bool is_key(struct catalog_span key, const char *name)
-{
-	return key.len == strlen(name) && memcmp(key.bytes, name, key.len) == 0;
-}
-
 /* Add the fields of an encoded listing or, with PREFIX, of a distribution. */
 static void add_fields(struct node_input_counts *counts, struct catalog_span object,
 		       const char *prefix)
@@ -153,13 +149,13 @@ static void add_fields(struct node_input_counts *counts, struct catalog_span obj
 	for (size_t n = catalog_unpack_map(&in, object.len); n > 0 && !in.is_bad; n--) {
 		struct catalog_span key = catalog_unpack_str(&in), value;
 
-		if (prefix[0] == '\0' && is_key(key, "distribution")) {
+		if (prefix[0] == '\0' && catalog_span_is(key, "distribution")) {
 			for (size_t k = catalog_unpack_array(&in, object.len); k > 0; k--)
 				add_fields(counts, catalog_unpack_any(&in), PREFIX);
 			continue;
 		}
 		value = catalog_unpack_any(&in);
-		if (!in.is_bad && is_key(key, "extra"))
+		if (!in.is_bad && catalog_span_is(key, "extra"))
 			add_extra(counts, object, value, prefix);
 	}
 }

@@ -6,6 +6,7 @@
 #include "catalog/base/url.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "catalog/vocabulary/access.h"
 #include "catalog/vocabulary/format.h"
 #include "catalog/vocabulary/placeholder.h"
@@ -53,15 +54,6 @@ static bool has_content(const struct catalog_value *value)
 static bool has(const struct catalog_value *map, const char *key)
 {
 	return has_content(catalog_value_get(map, key));
-}
-
-/* Whether an item of a list has a key. */
-static bool any_has(const struct catalog_value *list, const char *key)
-{
-	for (size_t i = 0; i < catalog_value_count(list); i++)
-		if (catalog_value_get(catalog_value_at(list, i, NULL), key) != NULL)
-			return true;
-	return false;
 }
 
 /* The approximate number of Latin letters that carry as much information as a character. */
@@ -258,12 +250,13 @@ struct tools_quality_assessment tools_quality_assess(struct tools_quality_contex
 	report(&a, TOOLS_QUALITY_THEME, !has(listing, "theme"));
 	report(&a, TOOLS_QUALITY_PLACE,
 	       !context->has_place && !has(listing, "spatial") &&
-		       !any_has(catalog_value_get(listing, "spatial"),
-				"country")); /* NA: Namibia */
+		       !catalog_values_have_key(catalog_value_get(listing, "spatial"),
+						"country")); /* NA: Namibia */
 	report(&a, TOOLS_QUALITY_PERIOD, !has(listing, "temporal"));
 	report(&a, TOOLS_QUALITY_CONTACT,
-	       !context->has_contact && !any_has(contacts, "email") && !any_has(contacts, "url") &&
-		       !any_has(contacts, "phone"));
+	       !context->has_contact && !catalog_values_have_key(contacts, "email") &&
+		       !catalog_values_have_key(contacts, "url") &&
+		       !catalog_values_have_key(contacts, "phone"));
 	report(&a, TOOLS_QUALITY_ACCESS_RIGHTS, !is_restricted && !has(listing, "accessRights"));
 	report(&a, TOOLS_QUALITY_ISSUED, !has(listing, "issued") && !files.has_issued);
 	report(&a, TOOLS_QUALITY_MODIFIED, !has(listing, "modified") && !files.has_modified);

@@ -8,6 +8,7 @@
 #include "catalog/base/hash.h"
 #include "catalog/base/iri.h"
 #include "catalog/base/one_of.h"
+#include "catalog/base/span.h"
 #include "catalog/base/url.h"
 #include "catalog/reader/core/files.h"
 #include "catalog/reader/detect.h"
@@ -19,11 +20,6 @@
 #include "tools/reader/page_json.h"
 #include "tools/reader/page_xml.h"
 #include "tools/reader/tag.h"
-
-static bool holds(struct catalog_span text, const char *word)
-{
-	return text.len > 0 && memmem(text.bytes, text.len, word, strlen(word)) != NULL;
-}
 
 static struct catalog_span trim(struct catalog_span text)
 {
@@ -49,7 +45,7 @@ static enum tools_page_kind kind_of_xml(struct catalog_span text)
 	if (strcmp(root, "OAI-PMH") == 0)
 		return TOOLS_PAGE_OAI;
 	if (strcmp(root, "GetRecordsResponse") == 0 ||
-	    (strcmp(root, "Capabilities") == 0 && holds(text, "/cat/csw/")))
+	    (strcmp(root, "Capabilities") == 0 && catalog_span_has(text, "/cat/csw/")))
 		return TOOLS_PAGE_CSW;
 	return TOOLS_PAGE_FILE;
 }
@@ -68,15 +64,17 @@ enum tools_page_kind tools_page_kind_of(struct catalog_span head, const char *ur
 		return TOOLS_PAGE_CKAN;
 	if (strstr(url, "/api/catalog/search") != NULL)
 		return TOOLS_PAGE_NADA;
-	if (strstr(url, "/api/search?") != NULL && holds(text, "\"total_count\""))
+	if (strstr(url, "/api/search?") != NULL && catalog_span_has(text, "\"total_count\""))
 		return TOOLS_PAGE_DATAVERSE;
 	/* Other applications of the Invenio framework have the same API, but records of their own.
 	 */
 	if (tools_entry_point_is_invenio(url) &&
-	    (holds(text, "\"person_or_org\"") || holds(text, "\"conceptrecid\"") ||
-	     holds(text, "\"hits\":[]") || holds(text, "\"hits\": []")))
+	    (catalog_span_has(text, "\"person_or_org\"") ||
+	     catalog_span_has(text, "\"conceptrecid\"") || catalog_span_has(text, "\"hits\":[]") ||
+	     catalog_span_has(text, "\"hits\": []")))
 		return TOOLS_PAGE_INVENIO;
-	return strstr(url, "/api") != NULL && text.len < 100 && holds(text, "\"version\"")
+	return strstr(url, "/api") != NULL && text.len < 100 &&
+			       catalog_span_has(text, "\"version\"")
 		       ? TOOLS_PAGE_CKAN_API
 		       : TOOLS_PAGE_FILE;
 }
@@ -317,8 +315,8 @@ static int look_at_file(struct catalog_span whole, const char *url, struct tools
 		page->has_more = true;
 		return read_records(whole, url, false, page);
 	}
-	page->has_rdf =
-		holds(text, "/hydra/") || holds(text, "\\/hydra\\/") || holds(text, "\"hydra:");
+	page->has_rdf = catalog_span_has(text, "/hydra/") ||
+			catalog_span_has(text, "\\/hydra\\/") || catalog_span_has(text, "\"hydra:");
 	if (!page->has_rdf && delimiter_of(text) != 0)
 		return count_rows(text, page);
 	if (is_json(text))

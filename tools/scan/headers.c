@@ -5,16 +5,8 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "node/home/link_report.h"
 #include "tools/scan/directory.h"
-
-const char *tools_scan_headers_key(const char *url, char room[CATALOG_HASH_HEX_BYTES])
-{
-	struct catalog_hash hash;
-
-	catalog_hash_of(url, strlen(url), &hash);
-	catalog_hash_to_hex(&hash, room);
-	return room;
-}
 
 void tools_scan_headers_load(struct tools_scan_files *files, const char *dir)
 {
@@ -26,7 +18,7 @@ void tools_scan_headers_load(struct tools_scan_files *files, const char *dir)
 		struct tools_scan_file *file = &files->list[i];
 		const struct catalog_value *used = catalog_value_get(file->memory, "header");
 		const struct catalog_value *one =
-			catalog_value_get(all, tools_scan_headers_key(file->url, key));
+			catalog_value_get(all, node_link_report_key(file->url, key));
 
 		if (catalog_value_get(one, "proposer") != NULL)
 			one = NULL;

@@ -14,9 +14,6 @@
 #define TOOLS_SCAN_HEADERS           "headers"
 #define TOOLS_SCAN_HEADERS_BYTES_MAX ((size_t)256 * 1024 * 1024)
 
-/* The key of a URL.  Returns room. */
-const char *tools_scan_headers_key(const char *url, char room[CATALOG_HASH_HEX_BYTES]);
-
 /* Give the files their confirmed headers, after their memory.  A file whose header has changed
  * loses its validators, so that it is downloaded again. */
 void tools_scan_headers_load(struct tools_scan_files *files, const char *dir);

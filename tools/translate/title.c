@@ -7,6 +7,7 @@
 #include <unicode/ubrk.h>
 
 #include "catalog/base/heading.h"
+#include "catalog/base/span.h"
 #include "catalog/base/trim.h"
 #include "catalog/base/wordlist.h"
 #include "catalog/search/mention/gazetteer.h"
@@ -25,18 +26,14 @@ struct title {
 	uint64_t languages;
 };
 
-static struct catalog_span span_of(const char *text)
-{
-	return (struct catalog_span){(const uint8_t *)text, strlen(text)};
-}
-
 static void read_title(const char *text, const char *language, const char *country,
 		       struct title *ret_title)
 {
 	const struct catalog_mention_options options = {language, country, true};
 
-	catalog_folded_init(&ret_title->folded, span_of(text));
-	ret_title->count = catalog_mention_find(span_of(text), &options, ret_title->mentions);
+	catalog_folded_init(&ret_title->folded, catalog_span_of(text));
+	ret_title->count =
+		catalog_mention_find(catalog_span_of(text), &options, ret_title->mentions);
 	ret_title->languages = catalog_gazetteer_language(language);
 }
 
@@ -187,7 +184,7 @@ static bool has_variant(const struct title *title, const struct catalog_place *p
 		for (size_t k = 0;
 		     strcmp(row->code, catalog_place_code(place)) == 0 && row->names[k] != NULL;
 		     k++) {
-			catalog_folded_init(&name, span_of(row->names[k]));
+			catalog_folded_init(&name, catalog_span_of(row->names[k]));
 			if (has_name(title, name.bytes, (name.bytes[0] & 0x80) != 0 ? STEM : WHOLE))
 				return true;
 		}
@@ -261,9 +258,10 @@ static bool is_essential(const char *text, const struct catalog_mention *mention
 	const char *rest = text + mention->at + mention->len;
 
 	/* "Chinese" and 孟加拉语 may be languages. */
-	if (mention->is_demonym ? catalog_mention_country(span_of(text), mention, NULL) == NULL
-				: strncmp(rest, "语", strlen("语")) == 0 ||
-					  strncmp(rest, "語", strlen("語")) == 0)
+	if (mention->is_demonym
+		    ? catalog_mention_country(catalog_span_of(text), mention, NULL) == NULL
+		    : strncmp(rest, "语", strlen("语")) == 0 ||
+			      strncmp(rest, "語", strlen("語")) == 0)
 		return false;
 	/* 中国香港 is "Hong Kong". */
 	if (next != NULL && next->place != NULL && text + next->at == rest &&

@@ -3,7 +3,8 @@
 #include <errno.h>
 #include <stdbool.h>
 #include <string.h>
-#include <strings.h>
+
+#include "catalog/base/span.h"
 
 #define SEPARATORS ", \t"
 
@@ -17,24 +18,19 @@ static int feed_layer(void *arg, const void *bytes, size_t len)
 	return catalog_decompress_feed(layer->stream, (struct catalog_span){bytes, len});
 }
 
-static bool is_name(const char *text, size_t len, const char *name)
-{
-	return len == strlen(name) && strncasecmp(text, name, len) == 0;
-}
-
 static int add_layer(struct tools_coding *coding, const char *name, size_t len)
 {
 	struct tools_coding_layer *layer = coding->layers + coding->count;
 	enum catalog_decompress_format format;
 	int r;
 
-	if (is_name(name, len, "identity") || is_name(name, len, "none"))
+	if (catalog_is_word(name, len, "identity") || catalog_is_word(name, len, "none"))
 		return 0; /* libcurl accepts both */
-	if (is_name(name, len, "gzip") || is_name(name, len, "x-gzip"))
+	if (catalog_is_word(name, len, "gzip") || catalog_is_word(name, len, "x-gzip"))
 		format = CATALOG_DECOMPRESS_GZIP;
-	else if (is_name(name, len, "deflate"))
+	else if (catalog_is_word(name, len, "deflate"))
 		format = CATALOG_DECOMPRESS_DEFLATE;
-	else if (is_name(name, len, "zstd"))
+	else if (catalog_is_word(name, len, "zstd"))
 		format = CATALOG_DECOMPRESS_ZSTD;
 	else
 		return -ENOTSUP;

@@ -1,14 +1,10 @@
 #include "tools/web/link_header.h"
 
 #include <string.h>
-#include <strings.h>
+
+#include "catalog/base/span.h"
 
 #define SPACE " \t"
-
-static bool is_word(const char *text, size_t len, const char *word)
-{
-	return len == strlen(word) && strncasecmp(text, word, len) == 0;
-}
 
 /* Whether "next" is among the space-separated relation types from begin to end. */
 static bool has_next(const char *begin, const char *end)
@@ -18,7 +14,7 @@ static bool has_next(const char *begin, const char *end)
 
 		while (begin + len < end && strchr(SPACE, begin[len]) == NULL)
 			len++;
-		if (is_word(begin, len, "next"))
+		if (catalog_is_word(begin, len, "next"))
 			return true;
 		begin += len + 1;
 	}
@@ -48,11 +44,12 @@ static bool read_parameters(const char **at)
 		if (*begin == '=')
 			begin += 1 + strspn(begin + 1, SPACE);
 		end = *begin == '"' ? end_of_quoted(++begin) : begin + strcspn(begin, ";,");
-		if (is_word(name, name_len, "rel") && !has_rel) { /* only the first counts */
+		if (catalog_is_word(name, name_len, "rel") &&
+		    !has_rel) { /* only the first counts */
 			has_rel = true;
 			is_next = has_next(begin, end);
 		}
-		has_anchor |= is_word(name, name_len, "anchor") && end > begin;
+		has_anchor |= catalog_is_word(name, name_len, "anchor") && end > begin;
 		text = end + strcspn(end, ";,");
 	}
 	*at = text;

@@ -6,6 +6,7 @@
 #include <strings.h>
 
 #include "catalog/base/count.h"
+#include "catalog/base/span.h"
 #include "catalog/base/url.h"
 #include "catalog/base/wordlist.h"
 #include "catalog/vocabulary/fold.h"
@@ -36,11 +37,6 @@ static bool is_among(const char *extension, const char *const *list, size_t coun
 	return false;
 }
 
-static bool is_named(struct catalog_span span, const char *name)
-{
-	return span.len == strlen(name) && memcmp(span.bytes, name, span.len) == 0;
-}
-
 /* Whether files of a format have the extension of another. */
 static bool is_stored_as(struct catalog_span format, const char *other)
 {
@@ -50,9 +46,9 @@ static bool is_stored_as(struct catalog_span format, const char *other)
 	};
 
 	for (size_t i = 0; i < COUNT(pairs); i++)
-		if (is_named(format, pairs[i][0]) && strcmp(other, pairs[i][1]) == 0)
+		if (catalog_span_is(format, pairs[i][0]) && strcmp(other, pairs[i][1]) == 0)
 			return true;
-	return is_named(format, other);
+	return catalog_span_is(format, other);
 }
 
 enum catalog_reader_link_format catalog_reader_link_format_compare(const char *url,

@@ -21,6 +21,7 @@
 
 #include "catalog/base/array.h"
 #include "catalog/base/hash.h"
+#include "catalog/base/span.h"
 #include "catalog/format/spool/temporary.h"
 #include "catalog/format/spool/tape.h"
 
@@ -116,13 +117,6 @@ static struct catalog_span key_of(const struct catalog_reader_spool *spool, cons
 	return (struct catalog_span){spool->arena + pair->key, pair->key_len};
 }
 
-static int compare_keys(struct catalog_span a, struct catalog_span b)
-{
-	int order = memcmp(a.bytes, b.bytes, a.len < b.len ? a.len : b.len);
-
-	return order != 0 ? order : (a.len > b.len) - (a.len < b.len);
-}
-
 static int compare_pairs(const void *a, const void *b, void *arg)
 {
 	const struct pair *left = a, *right = b;
@@ -130,7 +124,7 @@ static int compare_pairs(const void *a, const void *b, void *arg)
 
 	if (left->hash != right->hash)
 		return left->hash < right->hash ? -1 : 1;
-	order = compare_keys(key_of(arg, left), key_of(arg, right));
+	order = catalog_span_compare(key_of(arg, left), key_of(arg, right));
 	if (order != 0)
 		return order;
 	return (left->value > right->value) - (left->value < right->value); /* as added */
@@ -156,7 +150,7 @@ static int write_run(struct catalog_reader_spool *spool)
 	for (size_t i = 0; i < spool->pair_count && r == 0; i++) {
 		const struct pair *pair = &spool->pairs[i];
 		struct catalog_span key = key_of(spool, pair);
-		bool is_new_key = i == 0 || compare_keys(key, last) != 0;
+		bool is_new_key = i == 0 || catalog_span_compare(key, last) != 0;
 
 		r = catalog_reader_tape_write(
 			spool->runs_file, pair->hash, key, is_new_key,
@@ -227,7 +221,7 @@ int catalog_reader_spool_add(struct catalog_reader_spool *spool, struct catalog_
 		return r;
 	pair = &spool->pairs[spool->pair_count];
 	before = spool->pair_count > 0 ? pair - 1 : NULL;
-	if (before != NULL && compare_keys(key, key_of(spool, before)) == 0) {
+	if (before != NULL && catalog_span_compare(key, key_of(spool, before)) == 0) {
 		pair->hash = before->hash;
 		pair->key = before->key;
 	} else {
@@ -254,8 +248,8 @@ static bool is_before(const struct catalog_reader_tape *tapes, size_t a, size_t 
 
 	if (tapes[a].hash != tapes[b].hash)
 		return tapes[a].hash < tapes[b].hash;
-	order = compare_keys(catalog_buffer_span(&tapes[a].key),
-			     catalog_buffer_span(&tapes[b].key));
+	order = catalog_span_compare(catalog_buffer_span(&tapes[a].key),
+				     catalog_buffer_span(&tapes[b].key));
 	return order != 0 ? order < 0 : a < b;
 }
 
@@ -324,7 +318,7 @@ static int merge(struct catalog_reader_spool *spool, struct catalog_reader_tape 
 		struct catalog_reader_tape *tape = &tapes[heap[0]];
 		struct catalog_span key = catalog_buffer_span(&tape->key);
 		bool is_new_key =
-			last.len == 0 || compare_keys(key, catalog_buffer_span(&last)) != 0;
+			last.len == 0 || catalog_span_compare(key, catalog_buffer_span(&last)) != 0;
 
 		if (is_new_key) {
 			r = mark(spool, tape->hash);
@@ -408,7 +402,8 @@ int catalog_reader_spool_sort(struct catalog_reader_spool *spool)
 /* Whether the pair at i of those in memory has this key. */
 static bool has_key(const struct catalog_reader_spool *spool, size_t i, struct catalog_span key)
 {
-	return i < spool->pair_count && compare_keys(key_of(spool, &spool->pairs[i]), key) == 0;
+	return i < spool->pair_count &&
+	       catalog_span_compare(key_of(spool, &spool->pairs[i]), key) == 0;
 }
 
 static int seek_in_memory(struct catalog_reader_spool *spool, struct catalog_span key)
@@ -421,7 +416,7 @@ static int seek_in_memory(struct catalog_reader_spool *spool, struct catalog_spa
 		const struct pair *pair = &spool->pairs[middle];
 
 		if (pair->hash < hash ||
-		    (pair->hash == hash && compare_keys(key_of(spool, pair), key) < 0))
+		    (pair->hash == hash && catalog_span_compare(key_of(spool, pair), key) < 0))
 			low = middle + 1;
 		else
 			high = middle;
@@ -475,7 +470,7 @@ int catalog_reader_spool_seek(struct catalog_reader_spool *spool, struct catalog
 		if (spool->tape.hash > hash)
 			return -ENOENT;
 	} while (!spool->tape.is_new_key ||
-		 compare_keys(catalog_buffer_span(&spool->tape.key), key) != 0);
+		 catalog_span_compare(catalog_buffer_span(&spool->tape.key), key) != 0);
 	spool->is_at_value = true;
 	return 0;
 }

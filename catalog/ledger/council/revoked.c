@@ -26,6 +26,7 @@
 #include <string.h>
 
 #include "catalog/base/array.h"
+#include "catalog/base/values.h"
 #include "catalog/ledger/chunk/data.h"
 #include "catalog/ledger/council/latest.h"
 #include "catalog/ledger/council/poll.h"
@@ -326,7 +327,7 @@ static int add_members(const struct pending *pending, struct catalog_span change
 				? catalog_charter_member(pending->charter, change.as.move.member)
 				: NULL;
 
-		if (member == NULL || catalog_revoked_is_pending(pending->names, member->name))
+		if (member == NULL || catalog_values_contain_text(pending->names, member->name))
 			continue;
 		if (pending->only_revoking && change.verb == CATALOG_CHANGE_ROTATE)
 			r = catalog_rotation_keeps_next(pending->txn, member->index,
@@ -373,15 +374,4 @@ int catalog_revoked_pending(struct catalog_txn *txn, const struct catalog_charte
 			r = add_members(&pending, poll.seats[i].ballot->motion.changes);
 	catalog_poll_close(&poll);
 	return r != 0 ? r : catalog_motion_walk(txn, charter, now_s, add_affected, &pending);
-}
-
-bool catalog_revoked_is_pending(const struct catalog_value *names, const char *member)
-{
-	for (size_t i = 0; i < catalog_value_count(names); i++) {
-		const char *name = catalog_value_text(catalog_value_at(names, i, NULL));
-
-		if (name != NULL && strcmp(name, member) == 0)
-			return true;
-	}
-	return false;
 }

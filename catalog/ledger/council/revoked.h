@@ -69,7 +69,4 @@ int catalog_revoked_pending(struct catalog_txn *txn, const struct catalog_charte
 			    enum catalog_change_verb verb, bool only_revoking, int64_t now_s,
 			    struct catalog_value *names);
 
-/* Whether such a list, which may be NULL, names a member. */
-bool catalog_revoked_is_pending(const struct catalog_value *names, const char *member);
-
 #endif

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "catalog/base/pack.h"
+#include "catalog/base/span.h"
 #include "catalog/base/unpack.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/proof/note.h"
@@ -105,7 +106,7 @@ static int bare_note(const struct catalog_charter *charter, const struct catalog
 		struct catalog_note_signature signature;
 
 		r = catalog_note_next(&signatures, &signature);
-		if (r != 0 || !catalog_note_is(signature.name, origin) ||
+		if (r != 0 || !catalog_span_is(signature.name, origin) ||
 		    catalog_note_base64(signature.base64, blob, sizeof blob, &len) != 0 ||
 		    len < sizeof id || memcmp(blob, id, sizeof id) != 0)
 			continue;

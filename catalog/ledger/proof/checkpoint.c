@@ -10,6 +10,7 @@
 
 #include <sodium.h>
 
+#include "catalog/base/span.h"
 #include "catalog/model/listing.h"
 #include "catalog/ledger/proof/cosignature.h"
 #include "catalog/ledger/proof/note.h"
@@ -100,7 +101,7 @@ static int verify_signatures(struct catalog_span text, struct catalog_span lines
 
 		if (count == CATALOG_NOTE_SIGNATURES_MAX || catalog_note_next(&lines, &line) != 0)
 			return -EBADMSG;
-		if (!catalog_note_is(line.name, name) ||
+		if (!catalog_span_is(line.name, name) ||
 		    catalog_note_base64(line.base64, blob, sizeof blob, &len) != 0 ||
 		    len != sizeof blob || memcmp(blob, id, sizeof id) != 0)
 			continue; /* by a key that we do not know */

@@ -9,6 +9,7 @@
 
 #include <sodium.h>
 
+#include "catalog/base/span.h"
 #include "catalog/ledger/proof/note.h"
 #include "catalog/base/number.h"
 
@@ -36,7 +37,7 @@ static bool is_by(const struct catalog_note_signature *line, const char *witness
 	uint8_t id[ID_BYTES];
 	size_t len = 0;
 
-	if (!catalog_note_is(line->name, witness) ||
+	if (!catalog_span_is(line->name, witness) ||
 	    catalog_note_base64(line->base64, ret_blob, BLOB_BYTES, &len) != 0 || len != BLOB_BYTES)
 		return false;
 	catalog_note_key_id(witness, CATALOG_NOTE_COSIGNATURE, key, id);

@@ -24,11 +24,6 @@ int catalog_note_line(struct catalog_span *rest, struct catalog_span *ret_line)
 	return 0;
 }
 
-bool catalog_note_is(struct catalog_span span, const char *text)
-{
-	return span.len == strlen(text) && memcmp(span.bytes, text, span.len) == 0;
-}
-
 int catalog_note_decimal(struct catalog_span line, uint64_t *ret_number)
 {
 	uint64_t number = 0;

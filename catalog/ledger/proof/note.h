@@ -67,9 +67,6 @@ int catalog_note_append_verifier(struct catalog_buffer *buffer, const char *name
 /* Take the first line off *rest, without its end.  Returns 0, -EBADMSG if no line ends. */
 int catalog_note_line(struct catalog_span *rest, struct catalog_span *ret_line);
 
-/* Whether a span is this text. */
-bool catalog_note_is(struct catalog_span span, const char *text);
-
 /* Read a decimal number without leading zeros.  Returns 0, -EBADMSG. */
 int catalog_note_decimal(struct catalog_span line, uint64_t *ret_number);
 

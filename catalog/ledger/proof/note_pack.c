@@ -5,6 +5,7 @@
 #include <stdbool.h>
 #include <string.h>
 
+#include "catalog/base/span.h"
 #include "catalog/ledger/proof/checkpoint.h"
 #include "catalog/base/hash.h"
 #include "catalog/ledger/proof/note.h"
@@ -31,7 +32,7 @@ static int pack_line(struct catalog_span *lines, const char *origin, struct cata
 	if (catalog_note_next(lines, &line) != 0 ||
 	    catalog_note_base64(line.base64, blob, sizeof blob, &len) != 0)
 		return -EBADMSG;
-	if (catalog_note_is(line.name, origin))
+	if (catalog_span_is(line.name, origin))
 		line.name.len = 0;
 	if (line.name.len > LEN_MAX)
 		return -EBADMSG;

@@ -15,6 +15,7 @@
 #include <sodium.h>
 
 #include "catalog/base/pack.h"
+#include "catalog/base/span.h"
 #include "catalog/base/unpack.h"
 #include "catalog/model/id.h"
 #include "catalog/model/listing.h"
@@ -259,7 +260,7 @@ static int read_lines(struct catalog_receipt *receipt, struct catalog_span rest,
 		return fail(why, -EBADMSG,
 			    "the receipt has Windows line ends (CRLF); convert them to LF, or ask "
 			    "for the original file");
-	if (catalog_note_line(&rest, &line) != 0 || !catalog_note_is(line, HEADER))
+	if (catalog_note_line(&rest, &line) != 0 || !catalog_span_is(line, HEADER))
 		return fail(why, -EBADMSG, "not a receipt: the first line must be " HEADER);
 	if (catalog_note_line(&rest, &line) != 0 || after(line, EXTRA, &value) != 0)
 		return fail(why, -EBADMSG,

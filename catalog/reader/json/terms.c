@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "catalog/base/count.h"
+#include "catalog/base/values.h"
 #include "catalog/format/build/tree.h"
 
 #define NAME_BYTES 64 /* one component of a path */
@@ -83,15 +84,11 @@ struct row {
 	const struct catalog_value *converter; /* a name, a table, or NULL */
 };
 
-static const struct catalog_value *element(const struct catalog_value *list, size_t i)
-{
-	return i < catalog_value_count(list) ? catalog_value_at(list, i, NULL) : NULL;
-}
-
 static struct row row_of(const struct catalog_value *list)
 {
-	return (struct row){catalog_value_text(element(list, 0)),
-			    catalog_value_text(element(list, 1)), element(list, 2)};
+	return (struct row){catalog_value_text(catalog_values_at(list, 0)),
+			    catalog_value_text(catalog_values_at(list, 1)),
+			    catalog_values_at(list, 2)};
 }
 
 /* Convert one value by a row; the caller owns the result.  Returns as
@@ -272,7 +269,7 @@ static int apply_entry(const struct catalog_reader_terms *terms, const struct ca
 	int r = 0;
 
 	for (size_t i = 0; r == 0 && is_map && i < catalog_value_count(dropped); i++) {
-		row.from = catalog_value_text(element(dropped, i));
+		row.from = catalog_value_text(catalog_values_at(dropped, i));
 		r = apply(terms, &row, source, node);
 	}
 	if (dropped != NULL)
@@ -295,7 +292,7 @@ int catalog_reader_terms_map(const struct catalog_reader_terms *terms,
 	int r = node == NULL ? -ENOMEM : 0;
 
 	for (size_t i = 0; i < catalog_value_count(table) && r == 0; i++)
-		r = apply_entry(terms, element(table, i), source, node);
+		r = apply_entry(terms, catalog_values_at(table, i), source, node);
 	if (r == 0 && catalog_value_type(source) == CATALOG_VALUE_MAP)
 		r = keep_rest(source, node);
 	if (r != 0) {
@@ -330,7 +327,7 @@ static const char *check_entry(const struct catalog_reader_terms *terms,
 
 	if (catalog_value_type(dropped) == CATALOG_VALUE_LIST && catalog_value_count(entry) == 1) {
 		for (size_t i = 0; i < catalog_value_count(dropped); i++)
-			if (!is_path(catalog_value_text(element(dropped, i))))
+			if (!is_path(catalog_value_text(catalog_values_at(dropped, i))))
 				return "drop requires an array of paths";
 		return NULL;
 	}
@@ -356,7 +353,8 @@ const char *catalog_reader_terms_check(const struct catalog_reader_terms *terms,
 		return "expected an array of rows";
 	}
 	for (size_t i = 0; i < catalog_value_count(table); i++) {
-		const struct catalog_value *entry = element(table, i), *inner = element(entry, 2);
+		const struct catalog_value *entry = catalog_values_at(table, i),
+					   *inner = catalog_values_at(entry, 2);
 		const char *problem = check_entry(terms, entry);
 
 		if (problem != NULL)

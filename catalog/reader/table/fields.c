@@ -6,8 +6,10 @@
 #include "catalog/base/heading.h"
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
+#include "catalog/base/span.h"
 #include "catalog/base/trim.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "catalog/base/wordlist.h"
 #include "catalog/model/columns.h"
 #include "catalog/reader/table/term_columns.h"
@@ -120,17 +122,9 @@ bool catalog_reader_fields_is_row(const struct catalog_reader_columns *columns,
 	return false;
 }
 
-static bool any_has(const struct catalog_value *records, const char *key)
-{
-	for (size_t i = 0; i < catalog_value_count(records); i++)
-		if (catalog_value_get(catalog_value_at(records, i, NULL), key) != NULL)
-			return true;
-	return false;
-}
-
 int catalog_reader_fields_inherit(const struct catalog_value *first, struct catalog_value *records)
 {
-	bool has_title = any_has(records, "title");
+	bool has_title = catalog_values_have_key(records, "title");
 	int r = 0;
 
 	for (size_t i = 0; i < catalog_value_count(first); i++) {
@@ -142,7 +136,7 @@ int catalog_reader_fields_inherit(const struct catalog_value *first, struct cata
 							 "license " CATALOG_READER_TERM_COLUMNS_KEY)
 				  : !catalog_one_of_words(key, "extra " CATALOG_READER_FIELDS_KEY);
 
-		if (is_wanted && !any_has(records, key))
+		if (is_wanted && !catalog_values_have_key(records, key))
 			catalog_map_put(&r, own(catalog_value_first(records)), key,
 					catalog_value_clone(value));
 	}
@@ -168,11 +162,6 @@ static struct catalog_value *columns_of(struct catalog_value *tables, const char
 	return *error == 0 ? own(catalog_value_get(table, "columns")) : NULL;
 }
 
-static bool starts(const char *text, const char *sign)
-{
-	return strncmp(text, sign, strlen(sign)) == 0;
-}
-
 /* Return the length of the first name in a list, and advance *list past its separator.  Brackets
  * protect separators: "rate (EUR, net), lane" has two names. */
 static size_t take_name(const char **list)
@@ -182,14 +171,14 @@ static size_t take_name(const char **list)
 	size_t depth = 0;
 
 	for (at = start; *at != '\0'; at++) {
-		if (*at == '(' || starts(at, "（"))
+		if (*at == '(' || catalog_starts_with(at, "（"))
 			depth++;
-		else if (depth > 0 && (*at == ')' || starts(at, "）")))
+		else if (depth > 0 && (*at == ')' || catalog_starts_with(at, "）")))
 			depth--;
 		else if (*at == '\n')
 			depth = 0;
 		for (size_t i = 0; depth == 0 && i < COUNT(separators); i++)
-			if (starts(at, separators[i])) {
+			if (catalog_starts_with(at, separators[i])) {
 				*list = at + strlen(separators[i]);
 				return (size_t)(at - start);
 			}

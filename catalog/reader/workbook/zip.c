@@ -12,6 +12,7 @@
 #include <archive_entry.h>
 #include <libxml/parser.h>
 
+#include "catalog/base/utf8.h"
 #include "catalog/reader/core/xml.h"
 
 #define BLOCK_BYTES ((size_t)64 * 1024)
@@ -362,11 +363,8 @@ bool catalog_reader_zip_attribute(const struct catalog_reader_zip_element *eleme
 
 		if (strcmp((const char *)attribute[0], name) != 0)
 			continue;
-		if (len >= room) {
-			len = room - 1;
-			while (len > 0 && (attribute[3][len] & 0xc0) == 0x80)
-				len--;
-		}
+		if (len >= room)
+			len = catalog_utf8_start(attribute[3], room - 1);
 		memcpy(ret_text, attribute[3], len);
 		ret_text[len] = '\0';
 		return true;

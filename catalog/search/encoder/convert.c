@@ -11,6 +11,7 @@
 
 #include "catalog/base/json.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "catalog/search/encoder/model.h"
 
 #define WIDTH          CATALOG_ENCODER_WIDTH
@@ -25,19 +26,13 @@ struct tensors {
 	bool is_bad;    /* a tensor was missing or too short, or had a value that is not finite */
 };
 
-/* Return the element of a list, or NULL. */
-static const struct catalog_value *element(const struct catalog_value *list, size_t i)
-{
-	return i < catalog_value_count(list) ? catalog_value_at(list, i, NULL) : NULL;
-}
-
 /* Return a number of a list, or 0. */
 static double number_at(const struct catalog_value *list, size_t i)
 {
-	enum catalog_value_type type = catalog_value_type(element(list, i));
+	enum catalog_value_type type = catalog_value_type(catalog_values_at(list, i));
 
 	return type == CATALOG_VALUE_INT || type == CATALOG_VALUE_DOUBLE
-		       ? catalog_value_double(element(list, i))
+		       ? catalog_value_double(catalog_values_at(list, i))
 		       : 0;
 }
 
@@ -162,7 +157,8 @@ static void read_embeddings(struct tensors *tensors, const struct catalog_encode
 /* The vocabulary is a list of [piece, score]. */
 static struct catalog_span piece_at(const struct catalog_value *vocabulary, size_t token)
 {
-	const char *text = catalog_value_text(element(element(vocabulary, token), 0));
+	const char *text =
+		catalog_value_text(catalog_values_at(catalog_values_at(vocabulary, token), 0));
 
 	text = text != NULL ? text : "";
 	return (struct catalog_span){(const uint8_t *)text, strlen(text)};
@@ -175,7 +171,7 @@ static void read_pieces(const struct catalog_value *vocabulary,
 
 	for (uint32_t token = 0; token < model->header->piece_count; token++) {
 		struct catalog_span piece = piece_at(vocabulary, token);
-		double score = number_at(element(vocabulary, token), 1);
+		double score = number_at(catalog_values_at(vocabulary, token), 1);
 
 		model->pieces[token] =
 			(struct catalog_encoder_piece){start, (uint32_t)piece.len, (float)score};

@@ -236,17 +236,10 @@ const char *catalog_index_derive_default(struct catalog_index_derive_places *pla
 	return places->count > 0 ? catalog_value_get_text(details, "city") : "";
 }
 
-static bool has_sector(const char *const *names, size_t count, const char *name)
-{
-	while (count > 0 && strcmp(names[count - 1], name) != 0)
-		count--;
-	return count > 0;
-}
-
 static size_t add_sector(const char *names[CATALOG_THEME_INDUSTRIES], size_t count,
 			 const char *name)
 {
-	if (name == NULL || has_sector(names, count, name))
+	if (name == NULL || catalog_one_of_texts(name, names, count))
 		return count;
 	assert(count < CATALOG_THEME_INDUSTRIES);
 	names[count] = name;
@@ -333,10 +326,10 @@ size_t catalog_index_derive_sectors(const struct catalog_value *listing, const c
 	if (count > 0) {
 		drop_lone_hints(listing, of_member, &scores);
 		for (size_t i = 0; i < CATALOG_THEME_INDUSTRIES; i++)
-			if (has_sector(ret_names, count, catalog_theme_industry(i)->name))
+			if (catalog_one_of_texts(catalog_theme_industry(i)->name, ret_names, count))
 				scores.all[i] += TITLE_FACTOR; /* a theme is worth a hint */
 		best = best_sector(scores.all, 2 * TITLE_FACTOR - 1);
-		return best != NULL && !has_sector(ret_names, count, best)
+		return best != NULL && !catalog_one_of_texts(best, ret_names, count)
 			       ? add_sector(ret_names, 0, best)
 			       : count;
 	}

@@ -13,6 +13,7 @@
 #include "catalog/base/date.h"
 #include "catalog/base/casefold.h"
 #include "catalog/base/scan.h"
+#include "catalog/base/value_get.h"
 #include "catalog/vocabulary/attached.h"
 #include "catalog/vocabulary/format.h"
 #include "catalog/vocabulary/frequency.h"
@@ -124,17 +125,13 @@ static uint32_t seconds_of(const char *date)
 	return seconds > UINT32_MAX ? UINT32_MAX : (uint32_t)seconds;
 }
 
-static const char *text_of(const struct catalog_value *map, const char *key)
-{
-	return catalog_value_text(catalog_value_get(map, key));
-}
-
 void catalog_index_facet_numbers(const struct catalog_value *listing, int64_t signed_s,
 				 struct catalog_index_numbers *ret_numbers)
 {
 	const struct catalog_value *spatial = catalog_value_get(listing, "spatial");
 	const struct catalog_value *temporal = catalog_value_get(listing, "temporal");
-	const char *modified = text_of(listing, "modified"), *issued = text_of(listing, "issued");
+	const char *modified = catalog_value_find_text(listing, "modified"),
+		   *issued = catalog_value_find_text(listing, "issued");
 	struct catalog_index_numbers numbers = {
 		.modified = seconds_of(modified != NULL ? modified : issued),
 		.issued = catalog_index_facet_day(issued, CATALOG_INDEX_FIRST),
@@ -149,9 +146,10 @@ void catalog_index_facet_numbers(const struct catalog_value *listing, int64_t si
 		       sizeof numbers.bbox);
 	for (size_t i = 0; i < catalog_value_count(temporal); i++) {
 		const struct catalog_value *time = catalog_value_at(temporal, i, NULL);
-		int32_t start =
-			catalog_index_facet_day(text_of(time, "start"), CATALOG_INDEX_FIRST);
-		int32_t end = catalog_index_facet_day(text_of(time, "end"), CATALOG_INDEX_LAST);
+		int32_t start = catalog_index_facet_day(catalog_value_find_text(time, "start"),
+							CATALOG_INDEX_FIRST);
+		int32_t end = catalog_index_facet_day(catalog_value_find_text(time, "end"),
+						      CATALOG_INDEX_LAST);
 
 		if (start == CATALOG_INDEX_FACET_NO_DAY && end == CATALOG_INDEX_FACET_NO_DAY)
 			continue;
@@ -263,7 +261,7 @@ int catalog_index_facet_dois(const struct catalog_value *listing, catalog_index_
 	int r = 0;
 
 	for (size_t i = 0; r == 0 && i <= catalog_value_count(ids); i++) {
-		const char *text = i == 0 ? text_of(listing, "landingPage")
+		const char *text = i == 0 ? catalog_value_find_text(listing, "landingPage")
 					  : catalog_value_text(catalog_value_at(ids, i - 1, NULL));
 		size_t len = text != NULL ? strlen(text) : 0;
 		const char *doi = text != NULL ? catalog_index_facet_doi(text, len) : NULL;
@@ -299,16 +297,16 @@ static int give_distributions(const struct values *values, const struct catalog_
 
 	for (size_t i = 0; r == 0 && i < catalog_value_count(all); i++) {
 		const struct catalog_value *one = catalog_value_at(all, i, NULL);
-		const char *format = text_of(one, "format");
+		const char *format = catalog_value_find_text(one, "format");
 
-		r = give_licence(values, text_of(one, "license"));
+		r = give_licence(values, catalog_value_find_text(one, "license"));
 		if (r != 0 || catalog_attached_is_sample(listing, one))
 			continue; /* the data need not have its sample's format */
 		if (format != NULL && strcmp(format, before) == 0)
 			format = NULL; /* as the file before */
 		before = format != NULL ? format : before;
 		if ((r = give_format(values, format)) == 0)
-			r = give_format(values, text_of(one, "mediaType"));
+			r = give_format(values, catalog_value_find_text(one, "mediaType"));
 	}
 	return r;
 }
@@ -396,7 +394,7 @@ static int give_themes(const struct values *values, const struct catalog_value *
 /* By its English name, else by that of the first language. */
 static int give_publisher(const struct values *values, const struct catalog_value *called)
 {
-	const char *name = text_of(called, "en");
+	const char *name = catalog_value_find_text(called, "en");
 
 	if (name == NULL)
 		name = catalog_value_text(catalog_value_first(called));
@@ -513,7 +511,8 @@ static int give_places(const struct values *values, const struct catalog_value *
 		const struct catalog_value *place = catalog_value_at(places, i, NULL);
 
 		has_box = has_box || catalog_value_count(catalog_value_get(place, "bbox")) == 4;
-		r = give(values, CATALOG_INDEX_FACET_COUNTRY, text_of(place, "country"));
+		r = give(values, CATALOG_INDEX_FACET_COUNTRY,
+			 catalog_value_find_text(place, "country"));
 	}
 	return r == 0 ? give(values, CATALOG_INDEX_FACET_COORDINATES, has_box ? "yes" : "no") : r;
 }
@@ -533,21 +532,21 @@ int catalog_index_facet_values(const struct catalog_value *listing,
 			       void *arg)
 {
 	const struct values values = {memory, themes, each, arg};
-	const char *issued = text_of(listing, "issued");
+	const char *issued = catalog_value_find_text(listing, "issued");
 	int r;
 
 	if (issued == NULL)
-		issued = text_of(listing, "modified");
+		issued = catalog_value_find_text(listing, "modified");
 	if ((r = give_places(&values, catalog_value_get(listing, "spatial"))) != 0 ||
 	    (r = give_themes(&values, catalog_value_get(listing, "theme"))) != 0 ||
-	    (r = give_licence(&values, text_of(listing, "license"))) != 0 ||
+	    (r = give_licence(&values, catalog_value_find_text(listing, "license"))) != 0 ||
 	    (r = give_distributions(&values, listing)) != 0 ||
-	    (r = give_access(&values, text_of(listing, "accessRights"))) != 0 ||
+	    (r = give_access(&values, catalog_value_find_text(listing, "accessRights"))) != 0 ||
 	    (r = give_languages(&values, listing)) != 0 ||
 	    (r = give_keywords(&values, catalog_value_get(listing, "keyword"))) != 0 ||
 	    (r = give_publisher(&values, catalog_value_get(catalog_value_get(listing, "publisher"),
 							   "name"))) != 0 ||
-	    (r = give_frequency(&values, text_of(listing, "frequency"))) != 0 ||
+	    (r = give_frequency(&values, catalog_value_find_text(listing, "frequency"))) != 0 ||
 	    (r = give_doi(&values, listing)) != 0)
 		return r;
 	if (issued != NULL && strlen(issued) >= 4)

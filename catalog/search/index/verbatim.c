@@ -6,6 +6,7 @@
 #include <strings.h>
 
 #include "catalog/base/url.h"
+#include "catalog/base/value_get.h"
 #include "catalog/search/index/facet.h"
 #include "catalog/search/text/letter.h"
 #include "catalog/base/scan.h"
@@ -251,11 +252,6 @@ static int give(const struct giver *giver, const char *name)
 	return giver->each(giver->arg, CATALOG_INDEX_TEXT_PART, (struct catalog_span){term, len});
 }
 
-static const char *text_of(const struct catalog_value *map, const char *key)
-{
-	return catalog_value_text(catalog_value_get(map, key));
-}
-
 int catalog_index_verbatim_names(struct catalog_index_text *text,
 				 const struct catalog_value *listing, catalog_index_text_each each,
 				 void *arg)
@@ -263,7 +259,7 @@ int catalog_index_verbatim_names(struct catalog_index_text *text,
 	const struct catalog_value *ids = catalog_value_get(listing, "identifier");
 	const struct catalog_value *files = catalog_value_get(listing, "distribution");
 	const struct giver giver = {text, each, arg};
-	int r = give(&giver, text_of(listing, "landingPage"));
+	int r = give(&giver, catalog_value_find_text(listing, "landingPage"));
 
 	for (size_t i = 0; r == 0 && i < catalog_value_count(ids); i++) {
 		const char *id = catalog_value_text(catalog_value_at(ids, i, NULL)), *tail = id;
@@ -280,9 +276,9 @@ int catalog_index_verbatim_names(struct catalog_index_text *text,
 	     i++) {
 		const struct catalog_value *file = catalog_value_at(files, i, NULL);
 
-		r = give(&giver, text_of(file, "downloadURL"));
+		r = give(&giver, catalog_value_find_text(file, "downloadURL"));
 		if (r == 0)
-			r = give(&giver, text_of(file, "accessURL"));
+			r = give(&giver, catalog_value_find_text(file, "accessURL"));
 	}
 	return r;
 }

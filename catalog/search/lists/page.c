@@ -6,6 +6,7 @@
 #include <endian.h>
 #include <string.h>
 
+#include "catalog/base/span.h"
 #include "catalog/search/lists/little_endian.h"
 
 #define SHORT CATALOG_INDEX_TERMS_SHORT
@@ -243,14 +244,6 @@ static inline const uint8_t *pass(const uint8_t *at, const uint8_t *end, struct 
 	return list + len;
 }
 
-static int compare(struct catalog_span a, struct catalog_span b)
-{
-	size_t len = a.len < b.len ? a.len : b.len;
-	int order = len == 0 ? 0 : memcmp(a.bytes, b.bytes, len);
-
-	return order != 0 ? order : (a.len > b.len) - (a.len < b.len);
-}
-
 bool catalog_index_page_enter(struct catalog_span page, struct catalog_span target,
 			      struct catalog_span *ret_entries)
 {
@@ -277,7 +270,7 @@ bool catalog_index_page_enter(struct catalog_span page, struct catalog_span targ
 		if (at >= page.len || !take_front(&entry, &shared, &len) || shared != 0 ||
 		    !take(&entry, len, &term))
 			return false;
-		if (compare(term, target) > 0) {
+		if (catalog_span_compare(term, target) > 0) {
 			high = middle;
 		} else {
 			low = middle + 1;

@@ -4,6 +4,8 @@
 #include <stdbool.h>
 #include <string.h>
 
+#include "catalog/base/utf8.h"
+
 /* Append as much of a text as fits below the limit.  Returns whether all of it did. */
 static bool append(struct catalog_passage *passage, size_t limit, const char *text)
 {
@@ -14,11 +16,8 @@ static bool append(struct catalog_passage *passage, size_t limit, const char *te
 	room = limit - passage->len;
 	len = strnlen(text, room + 1);
 	fits = len <= room;
-	if (!fits) {
-		len = room;
-		while (len > 0 && ((unsigned char)text[len] & 0xc0) == 0x80)
-			len--;
-	}
+	if (!fits)
+		len = catalog_utf8_start(text, room);
 	memcpy(passage->text + passage->len, text, len);
 	passage->len += len;
 	passage->text[passage->len] = '\0';

@@ -19,6 +19,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "catalog/base/span.h"
 #include "catalog/search/index/origin.h"
 
 #define TEXTS 5   /* of a row */
@@ -205,13 +206,6 @@ static bool take_number(const uint8_t *bytes, size_t end, size_t *at, size_t *re
 	return true;
 }
 
-static int compare(struct catalog_span a, struct catalog_span b)
-{
-	int order = memcmp(a.bytes, b.bytes, a.len < b.len ? a.len : b.len);
-
-	return order != 0 ? order : (a.len > b.len) - (a.len < b.len);
-}
-
 static struct catalog_span texts_of(const struct catalog_words_reader *reader, size_t from)
 {
 	return (struct catalog_span){(const uint8_t *)reader->texts + from, reader->len - from};
@@ -241,7 +235,7 @@ static int take_texts(struct catalog_words_reader *reader)
 
 	if (!take_own(reader->table, &at, &shared, &own) || shared > reader->len ||
 	    own.len > sizeof reader->texts - shared ||
-	    (reader->len > 0 && compare(texts_of(reader, shared), own) > 0))
+	    (reader->len > 0 && catalog_span_compare(texts_of(reader, shared), own) > 0))
 		return -EBADMSG;
 	memcpy(reader->texts + shared, own.bytes, own.len);
 	reader->len = shared + own.len;
@@ -316,7 +310,7 @@ static int seek_block(const struct catalog_words_table *table, struct catalog_sp
 				   block_at(table, middle + (high - middle) / 2));
 		if (!take_own(table, &at, &shared, &own) || shared > 0)
 			return -EBADMSG;
-		if (compare(own, texts) < 0)
+		if (catalog_span_compare(own, texts) < 0)
 			low = middle;
 		else
 			high = middle;

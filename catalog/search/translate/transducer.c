@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/span.h"
 #include "catalog/base/utf8.h"
 
 #define TEXT_BYTES     CATALOG_WORDS_TABLE_TEXT_BYTES
@@ -35,18 +36,13 @@ struct walk {
 	void *arg;
 };
 
-static bool is(struct catalog_span span, const char *text)
-{
-	return span.len == strlen(text) && memcmp(span.bytes, text, span.len) == 0;
-}
-
 /* The text of a symbol. "#" marks where a phrase is inflected. */
 static struct catalog_span text_of(struct catalog_span symbol)
 {
-	if (is(symbol, "@_SPACE_@"))
+	if (catalog_span_is(symbol, "@_SPACE_@"))
 		return (struct catalog_span){(const uint8_t *)" ", 1};
-	if (is(symbol, "ε") || is(symbol, "@0@") || is(symbol, "#") ||
-	    (symbol.len > 2 && symbol.bytes[0] == '<'))
+	if (catalog_span_is(symbol, "ε") || catalog_span_is(symbol, "@0@") ||
+	    catalog_span_is(symbol, "#") || (symbol.len > 2 && symbol.bytes[0] == '<'))
 		symbol.len = 0;
 	return symbol;
 }
@@ -143,7 +139,7 @@ static int read_line(struct walk *walk, struct catalog_span line)
 
 	if (line.len == 0)
 		return 0;
-	if (is(line, "--"))
+	if (catalog_span_is(line, "--"))
 		return end_section(walk);
 	for (size_t at = 0; at <= line.len && count < FIELDS; at += fields[count++].len + 1) {
 		const uint8_t *start = line.bytes + at, *tab = memchr(start, '\t', line.len - at);

@@ -5,11 +5,11 @@
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
 #include "catalog/base/json.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/follow.h"
+#include "node/clock.h"
 #include "node/http/events.h"
 
 #define EVENTS_AT_ONCE 100
@@ -125,14 +125,6 @@ struct follower {
 	int64_t begun_s, said_s; /* said_s: time of the last output */
 };
 
-static int64_t now_s(void)
-{
-	struct timespec now;
-
-	(void)clock_gettime(CLOCK_MONOTONIC, &now); /* this clock is always available */
-	return (int64_t)now.tv_sec;
-}
-
 /* Fetch new changes.  Without changes no event is written, except on the first call, which reports
  * the position. */
 static int fetch(struct follower *follower, struct node_error *error)
@@ -165,14 +157,14 @@ static int go_on(struct follower *follower)
 	int r;
 
 	if (node_http_events_are_over(follower->events) ||
-	    now_s() - follower->begun_s >= NODE_HTTP_EVENTS_SECONDS)
+	    (int64_t)(node_clock_ms() / 1000) - follower->begun_s >= NODE_HTTP_EVENTS_SECONDS)
 		return 1;
 	do {
 		r = fetch(follower, NULL);
 	} while (r == 0 && follower->text.len == 0 && !follower->is_level);
 	if (r != 0 || follower->text.len > 0)
 		return r == -EAGAIN ? -EIO : r;
-	if (now_s() - follower->said_s < NODE_HTTP_FOLLOW_BEAT_S)
+	if ((int64_t)(node_clock_ms() / 1000) - follower->said_s < NODE_HTTP_FOLLOW_BEAT_S)
 		return -EAGAIN;
 	return catalog_buffer_append(&follower->text, beat, sizeof beat - 1);
 }
@@ -193,7 +185,7 @@ static ssize_t read_events(void *arg, char *ret_bytes, size_t len_max)
 		len = len_max;
 	memcpy(ret_bytes, follower->text.bytes + follower->read, len);
 	follower->read += len;
-	follower->said_s = now_s();
+	follower->said_s = (int64_t)(node_clock_ms() / 1000);
 	return (ssize_t)len;
 }
 
@@ -242,7 +234,7 @@ static int answer_events(struct node_http_context *context, struct node_http_rep
 	follower->events = context->events;
 	follower->session = context->session;
 	context->session = NULL;
-	follower->begun_s = now_s();
+	follower->begun_s = (int64_t)(node_clock_ms() / 1000);
 	reply->stream = (struct node_http_reply_stream){.read = read_events,
 							.wait = wait_for_events,
 							.end = end_events,

@@ -109,9 +109,7 @@ static bool is_written(const struct node_page *page, enum catalog_index_facet fa
 		return false;
 	len = strlen(text);
 	if (len >= NODE_LOCALE_NAME_BYTES) {
-		len = NODE_LOCALE_NAME_BYTES - sizeof ellipsis;
-		while (len > 0 && ((unsigned char)text[len] & 0xc0) == 0x80) /* mid-character */
-			len--;
+		len = catalog_utf8_start(text, NODE_LOCALE_NAME_BYTES - sizeof ellipsis);
 		memcpy(text + len, ellipsis, sizeof ellipsis);
 		len += sizeof ellipsis - 1;
 	}

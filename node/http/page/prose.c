@@ -348,8 +348,7 @@ int node_prose_summarise(const char *text, struct catalog_buffer *summary)
 	cmark_node *document;
 	int r;
 
-	while (len > 0 && ((uint8_t)text[len] & 0xc0) == 0x80) /* inside a character */
-		len--;
+	len = catalog_utf8_start(text, len);
 	document = catalog_reader_markdown_tree_parse(text, len);
 	r = document != NULL ? append_tree(&line, document) : append_words(&line, text);
 	if (document != NULL)

@@ -62,22 +62,18 @@ static bool has_duty(const struct catalog_value *use, const char *duty)
 	return false;
 }
 
-static bool is(const struct catalog_value *map, const char *key, const char *text)
-{
-	return strcmp(catalog_value_get_text(map, key), text) == 0;
-}
-
 /* The text beside the badge; NULL if the badge says as much. */
 static const char *label_of(const struct catalog_value *use)
 {
-	if (is(catalog_value_get(use, "because"), "why", "embargo"))
+	if (catalog_value_has(catalog_value_get(use, "because"), "why", "embargo"))
 		return NODE_WORDS("Under embargo");
-	if (!is(use, "availability", "open"))
-		return is(use, "availability", "request") && is(use, "value", "no")
+	if (!catalog_value_has(use, "availability", "open"))
+		return catalog_value_has(use, "availability", "request") &&
+				       catalog_value_has(use, "value", "no")
 			       ? node_terms_english("no")
 			       : NULL;
 	/* "unchanged" also covers terms that allow derivatives but prohibit redistribution. */
-	if (is(use, "value", "unchanged") && !has_duty(use, "no-changes"))
+	if (catalog_value_has(use, "value", "unchanged") && !has_duty(use, "no-changes"))
 		return NODE_WORDS("No redistribution");
 	return node_terms_english(catalog_value_get_text(use, "value"));
 }
@@ -92,16 +88,17 @@ struct node_view *node_terms_add_use(const struct node_page *page, struct node_v
 		node_view_flag(view, "use", false);
 		return NULL;
 	}
-	if (is(use, "availability", "unspecified"))
-		state = is(use, "value", "ask") ? NODE_WORDS("Check the terms")
-						: node_terms_english("unsaid");
+	if (catalog_value_has(use, "availability", "unspecified"))
+		state = catalog_value_has(use, "value", "ask") ? NODE_WORDS("Check the terms")
+							       : node_terms_english("unsaid");
 	view = node_view_map(view, "use");
 	node_view_copy(view, use, "availability");
 	node_page_label(page, view, "state", state);
 	node_view_text(view, "label", label != NULL ? node_words_text(page->words, label) : "");
 	node_view_flag(view, "limited",
-		       !is(use, "value", "free") && !is(use, "value", "source") &&
-			       !is(use, "value", "alike"));
+		       !catalog_value_has(use, "value", "free") &&
+			       !catalog_value_has(use, "value", "source") &&
+			       !catalog_value_has(use, "value", "alike"));
 	return view;
 }
 
@@ -115,8 +112,9 @@ static bool is_inferred(const struct catalog_value *listing,
 			const struct catalog_use_licences *licences, const char *purpose)
 {
 	struct catalog_value *own = catalog_terms_read(listing);
-	bool is_stated = is(catalog_value_get(own, "purposes"), purpose, "permitted") ||
-			 catalog_value_get_bool(own, "custom");
+	bool is_stated =
+		catalog_value_has(catalog_value_get(own, "purposes"), purpose, "permitted") ||
+		catalog_value_get_bool(own, "custom");
 
 	catalog_value_free(own);
 	for (size_t i = 0; !is_stated && i < licences->count && i < CATALOG_USE_NAMES_MAX; i++)
@@ -143,7 +141,8 @@ static void add_purposes(const struct node_page *page, struct node_view *view,
 			  &other, &licences);
 	is_any = other.answer == CATALOG_USE_YES;
 	for (size_t i = 0; (purpose = catalog_terms_purpose(i)) != NULL; i++) {
-		if (is(answers, purpose, "permitted") && !is_inferred(listing, &licences, purpose))
+		if (catalog_value_has(answers, purpose, "permitted") &&
+		    !is_inferred(listing, &licences, purpose))
 			named |= 1U << i;
 		else
 			is_any = false;
@@ -163,9 +162,9 @@ static void add_purposes(const struct node_page *page, struct node_view *view,
 		return;
 	for (size_t i = 0; (purpose = catalog_terms_purpose(i)) != NULL; i++)
 		node_page_label(page,
-				(named & 1U << i) != 0               ? permitted
-				: is(answers, purpose, "prohibited") ? prohibited
-								     : undecided,
+				(named & 1U << i) != 0                              ? permitted
+				: catalog_value_has(answers, purpose, "prohibited") ? prohibited
+										    : undecided,
 				NULL, node_terms_english(purpose));
 }
 
@@ -199,13 +198,14 @@ static void add_texts(const struct node_page *page, struct node_view *view,
 	bool has_rights;
 	int r = catalog_licence_read(name, strlen(name), &licence);
 
-	if (r != -ENODATA && name[0] != '\0' && !is(because, "why", "licence-permits") &&
-	    !is(because, "by", name))
+	if (r != -ENODATA && name[0] != '\0' &&
+	    !catalog_value_has(because, "why", "licence-permits") &&
+	    !catalog_value_has(because, "by", name))
 		node_page_link(view, "licence", r == 0 ? licence.url : name,
 			       r == 0 ? licence.name : name);
 	r = catalog_licence_read(rights, strlen(rights), &licence);
 	has_rights =
-		r != -ENODATA && rights[0] != '\0' && !is(because, "by", rights) &&
+		r != -ENODATA && rights[0] != '\0' && !catalog_value_has(because, "by", rights) &&
 		(r != 0 || strstr(catalog_value_get_text(because, "by"), licence.name) == NULL);
 	node_view_flag(view, "conditional",
 		       has_rights || catalog_value_get_bool(terms, "contract") ||
@@ -259,7 +259,7 @@ void node_terms_add_statement(struct node_page *page, struct node_view *view,
 	node_view_text(view, "sample", node_html_is_safe(url) ? url : "");
 	node_view_flag(view, "sample_file", catalog_attached_sample_in(listing, listing) != NULL);
 	node_view_flag(view, "any",
-		       !is(use, "value", "unsaid") || node_html_is_safe(url) ||
+		       !catalog_value_has(use, "value", "unsaid") || node_html_is_safe(url) ||
 			       catalog_terms_is_marked(catalog_value_get(listing, "extra")) ||
 			       catalog_value_get(terms, "personal_data") != NULL);
 	add_countries(page, view, catalog_value_get(terms, "countries"));

@@ -26,11 +26,10 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include <sodium.h>
-
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/attached.h"
+#include "node/file.h"
 #include "node/home/datadir.h"
 #include "node/hosting/list.h"
 #include "tools/command/operate/copy.h"
@@ -41,19 +40,12 @@ static int verify(const char *dir, const char *name)
 {
 	char hex[CATALOG_HASH_HEX_BYTES];
 	int fd = tools_tree_open(dir, name), r;
-	crypto_hash_sha256_state state;
-	struct catalog_hash digest;
-	uint8_t block[16384];
-	ssize_t len;
+	struct catalog_hash digest = {0};
 
 	if (fd < 0)
 		return fd;
-	(void)crypto_hash_sha256_init(&state); /* these three always return 0 */
-	while ((len = read(fd, block, sizeof block)) > 0)
-		(void)crypto_hash_sha256_update(&state, block, (size_t)len);
-	r = len < 0 ? -errno : 0;
+	r = node_file_copy(fd, NULL, &digest);
 	(void)close(fd); /* only read */
-	(void)crypto_hash_sha256_final(&state, digest.bytes);
 	catalog_hash_to_hex(&digest, hex);
 	return r == 0 && strcmp(hex, strrchr(name, '/') + 1) != 0 ? -EBADMSG : r;
 }

@@ -63,6 +63,7 @@
 #include "node/decision/merge.h"
 #include "node/decision/snapshot.h"
 #include "node/decision/sources.h"
+#include "node/file.h"
 #include "node/home/columns.h"
 #include "node/home/config_file.h"
 #include "node/home/config_value.h"
@@ -793,9 +794,7 @@ static bool send_snapshot(const char *dir, const struct catalog_charter *charter
 static int read_store(const struct tools_later *later, struct catalog_charter *charter,
 		      const struct node_snapshot *full, struct catalog_buffer *output)
 {
-	char block[BUFSIZ];
 	int ends[2], status = 1, r;
-	ssize_t len;
 	pid_t child;
 
 	if (pipe(ends) != 0)
@@ -813,8 +812,8 @@ static int read_store(const struct tools_later *later, struct catalog_charter *c
 		_exit(full == NULL ? !send_snapshot(later->replaced, charter, out)
 				   : !import_later_logs(later, charter, full, out));
 	}
-	while (r == 0 && (len = read(ends[0], block, sizeof block)) != 0)
-		r = len < 0 ? -errno : catalog_buffer_append(output, block, (size_t)len);
+	if (r == 0)
+		r = node_file_read_all(ends[0], SIZE_MAX, output);
 	(void)close(ends[0]); /* only read */
 	if (child > 0)
 		(void)waitpid(child, &status, 0); /* or status stays 1 */

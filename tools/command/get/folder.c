@@ -55,20 +55,11 @@ int tools_folder_open(int folder, const char *name, int flags, int *ret_fd)
 int tools_folder_read(int folder, const char *name, size_t len_max,
 		      struct catalog_buffer *ret_bytes)
 {
-	uint8_t block[BLOCK_BYTES];
 	int fd = -1, r = tools_folder_open(folder, name, O_RDONLY, &fd);
-	ssize_t len;
 
 	if (r != 0)
 		return r;
-	while (r == 0 && (len = read(fd, block, sizeof block)) != 0) {
-		if (len < 0)
-			r = -errno;
-		else if (ret_bytes->len + (size_t)len > len_max)
-			r = -E2BIG;
-		else
-			r = catalog_buffer_append(ret_bytes, block, (size_t)len);
-	}
+	r = node_file_read_all(fd, len_max, ret_bytes);
 	(void)close(fd); /* it was only read */
 	return r;
 }

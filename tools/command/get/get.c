@@ -15,6 +15,7 @@
 #include "catalog/base/count.h"
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
+#include "catalog/base/span.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
 #include "catalog/export/cite.h"
@@ -483,16 +484,11 @@ static int open_folder(struct run *run)
 	return 0;
 }
 
-static bool is_equal(struct catalog_span a, struct catalog_span b)
-{
-	return a.len == b.len && (a.len == 0 || memcmp(a.bytes, b.bytes, a.len) == 0);
-}
-
 static bool has_content(const struct run *run, const char *name, struct catalog_span content)
 {
 	struct catalog_buffer bytes = {0};
 	bool is_same = tools_folder_read(run->transfer.folder, name, content.len, &bytes) == 0 &&
-		       is_equal(catalog_buffer_span(&bytes), content);
+		       catalog_span_equal(catalog_buffer_span(&bytes), content);
 
 	catalog_buffer_close(&bytes);
 	return is_same;
@@ -514,7 +510,7 @@ static bool has_our_receipt(const struct run *run)
 		       theirs.claim == CATALOG_RECEIPT_CURRENT &&
 		       strcmp(theirs.member, ours->member) == 0 &&
 		       strcmp(theirs.id, ours->id) == 0 &&
-		       is_equal(theirs.entry.body, ours->entry.body);
+		       catalog_span_equal(theirs.entry.body, ours->entry.body);
 
 	catalog_receipt_close(&receipt);
 	catalog_buffer_close(&bytes);

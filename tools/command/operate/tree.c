@@ -267,15 +267,9 @@ int tools_tree_link(const char *from, const char *to, const char *name)
 
 int tools_tree_read(const char *dir, const char *name, struct catalog_buffer *out)
 {
-	int fd = tools_tree_open(dir, name), r = fd < 0 ? fd : 0;
-	char block[4096];
-	ssize_t len;
+	int fd = tools_tree_open(dir, name);
+	int r = fd < 0 ? fd : node_file_read_all(fd, TOOLS_TREE_READ_MAX, out);
 
-	while (r == 0 && (len = read(fd, block, sizeof block)) != 0)
-		r = len < 0 ? -errno
-		    : out->len > TOOLS_TREE_READ_MAX
-			    ? -E2BIG
-			    : catalog_buffer_append(out, block, (size_t)len);
 	if (fd >= 0)
 		(void)close(fd); /* only read */
 	return r;
@@ -290,15 +284,7 @@ int tools_tree_write(const char *dir, const char *name, struct catalog_span byte
 		return parent;
 	(void)unlinkat(parent, last, 0); /* else the next call fails */
 	fd = create_entry(parent, last, S_IFREG);
-	r = fd < 0 ? fd : 0;
-	for (size_t done = 0; r == 0 && done < bytes.len;) {
-		ssize_t len = write(fd, bytes.bytes + done, bytes.len - done);
-
-		if (len < 0)
-			r = -errno;
-		else
-			done += (size_t)len;
-	}
+	r = fd < 0 ? fd : node_file_append(fd, bytes);
 	if (r == 0 && (fsync(fd) != 0 || fsync(parent) != 0))
 		r = -errno;
 	if (fd >= 0)

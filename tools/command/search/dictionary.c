@@ -357,16 +357,9 @@ static int add_files(struct making *making, size_t count)
 static int write_output(int table, const char *path)
 {
 	struct node_file file;
-	uint8_t block[65536];
-	ssize_t len;
 	int r = node_file_begin(AT_FDCWD, path, 0644, NODE_FILE_OUTPUT, &file, NULL);
 
-	if (r != 0)
-		return r;
-	for (off_t at = 0; r == 0 && (len = pread(table, block, sizeof block, at)) != 0; at += len)
-		if (len < 0 || fwrite(block, (size_t)len, 1, file.stream) != 1)
-			r = -errno;
-	return node_file_end(&file, r, NULL);
+	return r != 0 ? r : node_file_end(&file, node_file_copy(table, file.stream, NULL), NULL);
 }
 
 static int try_change(const struct tools_call *call, const char *path,

@@ -112,24 +112,11 @@ int editor_directory_open_file(int dir_fd, const char *name, int flags)
 int editor_directory_read(int dir_fd, const char *name, size_t len_max,
 			  struct catalog_buffer *ret_bytes)
 {
-	int r = 0, fd = editor_directory_open_file(dir_fd, name, O_RDONLY);
-	size_t start = ret_bytes->len;
-	char block[4096];
+	int r, fd = editor_directory_open_file(dir_fd, name, O_RDONLY);
 
 	if (fd < 0)
 		return fd;
-	while (r == 0) {
-		ssize_t len = read(fd, block, sizeof block);
-
-		if (len == 0)
-			break;
-		if (len < 0)
-			r = errno == EINTR ? 0 : -errno;
-		else if (ret_bytes->len - start + (size_t)len > len_max)
-			r = -E2BIG;
-		else
-			r = catalog_buffer_append(ret_bytes, block, (size_t)len);
-	}
+	r = node_file_read_all(fd, len_max, ret_bytes);
 	close(fd);
 	return r;
 }

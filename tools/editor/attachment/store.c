@@ -32,8 +32,6 @@
 #include <sys/statvfs.h>
 #include <unistd.h>
 
-#include <sodium.h>
-
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
@@ -315,22 +313,12 @@ int editor_attachment_room(const struct editor *editor, uint64_t bytes,
 /* Read a file, and write it to copy unless that is NULL. */
 static int read_file(int file, FILE *copy, char hex[CATALOG_HASH_HEX_BYTES])
 {
-	crypto_hash_sha256_state state;
 	struct catalog_hash digest;
-	uint8_t block[16384];
-	ssize_t len;
+	int r = node_file_copy(file, copy, &digest);
 
-	(void)crypto_hash_sha256_init(&state); /* these three always return 0 */
-	for (off_t at = 0; (len = pread(file, block, sizeof block, at)) > 0; at += len) {
-		(void)crypto_hash_sha256_update(&state, block, (size_t)len);
-		if (copy != NULL && fwrite(block, 1, (size_t)len, copy) != (size_t)len)
-			return -errno;
-	}
-	if (len < 0)
-		return -errno;
-	(void)crypto_hash_sha256_final(&state, digest.bytes);
-	catalog_hash_to_hex(&digest, hex);
-	return 0;
+	if (r == 0)
+		catalog_hash_to_hex(&digest, hex);
+	return r;
 }
 
 int editor_attachment_digest(int file, char ret_sha256[CATALOG_HASH_HEX_BYTES])

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/span.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "tools/editor/draft/storage.h"
@@ -56,11 +57,6 @@ void editor_proposal_set(struct editor_draft *draft, const char *user,
 	catalog_map_bool(&draft->meta, OLDER, choices.erases_older);
 }
 
-static bool is_same(struct catalog_span a, struct catalog_span b)
-{
-	return a.len == b.len && (a.len == 0 || memcmp(a.bytes, b.bytes, a.len) == 0);
-}
-
 static bool only_leaves_out(const struct editor_plan *before, const struct editor_plan *after)
 {
 	struct editor_item old, now;
@@ -70,7 +66,8 @@ static bool only_leaves_out(const struct editor_plan *before, const struct edito
 		if (editor_plan_next(after, &at, &now) != 0 || strcmp(old.id, now.id) != 0 ||
 		    (!editor_item_is_left_out(&now) &&
 		     (old.outcome != now.outcome || old.flags != now.flags ||
-		      !is_same(old.listing, now.listing) || !is_same(old.paths, now.paths))))
+		      !catalog_span_equal(old.listing, now.listing) ||
+		      !catalog_span_equal(old.paths, now.paths))))
 			return false;
 	return editor_plan_next(after, &at, &now) == -ENOENT &&
 	       catalog_values_match(editor_plan_summary(before)->source,

@@ -1,3 +1,4 @@
+#include "catalog/base/span.h"
 #include "node/home/age.h"
 #include "catalog/base/value_get.h"
 #include "tools/editor/draft/retention.h"
@@ -15,11 +16,6 @@
 
 enum sweep { SWEEP_NONE, SWEEP_ATTACHED, SWEEP_BULKY, SWEEP_ALL };
 
-static bool begins(const char *name, const char *prefix)
-{
-	return strncmp(name, prefix, strlen(prefix)) == 0;
-}
-
 /* Remove files directly in a directory.  Returns the size of those removed, or with SWEEP_NONE of
  * all.  A file that cannot be removed is tried again the next time. */
 static uint64_t sweep(const char *path, enum sweep which)
@@ -34,10 +30,10 @@ static uint64_t sweep(const char *path, enum sweep which)
 		const char *name = entry->d_name;
 		struct stat status;
 
-		if (which == SWEEP_ATTACHED && !begins(name, EDITOR_STORAGE_ATTACHED))
+		if (which == SWEEP_ATTACHED && !catalog_starts_with(name, EDITOR_STORAGE_ATTACHED))
 			continue;
 		if (which == SWEEP_BULKY && strcmp(name, EDITOR_STORAGE_PLAN) != 0 &&
-		    !begins(name, EDITOR_STORAGE_ATTACHED))
+		    !catalog_starts_with(name, EDITOR_STORAGE_ATTACHED))
 			continue;
 		if (fstatat(dirfd(dir), name, &status, AT_SYMLINK_NOFOLLOW) == 0 &&
 		    S_ISREG(status.st_mode) &&
@@ -183,7 +179,7 @@ int editor_retention_recover(struct editor_drafts *drafts, struct node_error *re
 		return node_error_set(ret_error, -errno, "%s: %s", drafts->dir,
 				      node_error_words(-errno));
 	while ((entry = readdir(dir)) != NULL)
-		if (begins(entry->d_name, EDITOR_STORAGE_TEMPORARY))
+		if (catalog_starts_with(entry->d_name, EDITOR_STORAGE_TEMPORARY))
 			(void)unlinkat(dirfd(dir), entry->d_name, 0); /* else at the next start */
 	rewinddir(dir);
 	while ((entry = readdir(dir)) != NULL)

@@ -42,11 +42,6 @@ static const struct catalog_value *tables_of(const struct catalog_value *work)
 	return catalog_value_get(catalog_value_get(work, "extra"), CATALOG_COLUMNS_KEY);
 }
 
-static const struct catalog_value *item_at(const struct catalog_value *list, size_t i)
-{
-	return i < catalog_value_count(list) ? catalog_value_at(list, i, NULL) : NULL;
-}
-
 /* One for each table; none if extra.tables has values that the fields would lose. */
 static size_t count_fields(const struct catalog_value *work)
 {
@@ -55,16 +50,17 @@ static size_t count_fields(const struct catalog_value *work)
 
 	for (size_t i = 0; is_plain && i < catalog_value_count(tables); i++) {
 		const struct catalog_value *columns =
-			catalog_value_get(item_at(tables, i), "columns");
+			catalog_value_get(catalog_values_at(tables, i), "columns");
 
 		is_plain = catalog_value_type(columns) == CATALOG_VALUE_LIST;
 		for (size_t k = 0; is_plain && k < catalog_value_count(columns); k++) {
 			size_t known = 0;
 
 			for (size_t part = 0; part < PARTS; part++)
-				known += catalog_value_get_text(item_at(columns, k),
+				known += catalog_value_get_text(catalog_values_at(columns, k),
 								keys[part])[0] != '\0';
-			is_plain = known > 0 && known == catalog_value_count(item_at(columns, k));
+			is_plain = known > 0 &&
+				   known == catalog_value_count(catalog_values_at(columns, k));
 		}
 	}
 	return !is_plain ? 0 : catalog_value_count(tables) > 0 ? catalog_value_count(tables) : 1;
@@ -80,8 +76,8 @@ static int show(const struct catalog_value *table, struct catalog_buffer *out)
 	if (columns != NULL)
 		r = catalog_buffer_print(out, "name,type,description");
 	for (size_t i = 0; r == 0 && i < PARTS * catalog_value_count(columns); i++) {
-		const char *text =
-			catalog_value_get_text(item_at(columns, i / PARTS), keys[i % PARTS]);
+		const char *text = catalog_value_get_text(catalog_values_at(columns, i / PARTS),
+							  keys[i % PARTS]);
 		const char *quote = strpbrk(text, ",\"\t\r\n") != NULL ? "\"" : "";
 
 		r = catalog_buffer_print(out, "%c%s", i % PARTS == NAME ? '\n' : ',', quote);
@@ -139,7 +135,7 @@ static int split(const char *text, struct catalog_value *rows)
 /* A cell without the spaces around it. */
 static const char *cell_at(const struct catalog_value *row, size_t i, size_t *ret_len)
 {
-	const char *text = catalog_value_text(item_at(row, i));
+	const char *text = catalog_value_text(catalog_values_at(row, i));
 
 	text = text != NULL ? text + strspn(text, " \t\n") : "";
 	*ret_len = catalog_trim_end(text, strlen(text), " \t\n");
@@ -215,14 +211,17 @@ static int parse(const char *text, struct catalog_value *columns)
 	size_t places[PARTS] = {NAME, TYPE, DESCRIPTION}, len;
 	int r = strlen(text) > CATALOG_LISTING_BYTES_MAX ? TOO_LARGE : split(text, rows);
 	bool is_header = catalog_value_count(rows) == 1;
-	bool has_headings = !is_header && read_headings(item_at(rows, 0), places);
+	bool has_headings = !is_header && read_headings(catalog_values_at(rows, 0), places);
 
-	for (size_t i = 0; r == 0 && is_header && i < catalog_value_count(item_at(rows, 0)); i++)
-		r = add_column(columns, names, item_at(rows, 0), (size_t[]){i, SIZE_MAX, SIZE_MAX});
+	for (size_t i = 0;
+	     r == 0 && is_header && i < catalog_value_count(catalog_values_at(rows, 0)); i++)
+		r = add_column(columns, names, catalog_values_at(rows, 0),
+			       (size_t[]){i, SIZE_MAX, SIZE_MAX});
 	for (size_t i = has_headings; r == 0 && !is_header && i < catalog_value_count(rows); i++) {
-		const struct catalog_value *row = item_at(rows, i);
+		const struct catalog_value *row = catalog_values_at(rows, i);
 
-		for (size_t k = has_headings ? catalog_value_count(item_at(rows, 0)) : PARTS;
+		for (size_t k = has_headings ? catalog_value_count(catalog_values_at(rows, 0))
+					     : PARTS;
 		     r == 0 && k < catalog_value_count(row); k++)
 			r = cell_at(row, k, &len)[0] != '\0' ? UNCLEAR : VALID;
 		if (r == 0)
@@ -243,7 +242,7 @@ int editor_form_columns_apply(struct catalog_value *work, const struct catalog_v
 	int r = 0;
 
 	for (size_t i = 0, count = count_fields(work); r == 0 && i < count; i++) {
-		const struct catalog_value *old = item_at(tables_of(work), i);
+		const struct catalog_value *old = catalog_values_at(tables_of(work), i);
 		struct catalog_value *table =
 			old != NULL ? catalog_value_clone(old) : catalog_map_new();
 		struct catalog_value *columns = catalog_value_new_list();
@@ -293,7 +292,7 @@ void editor_form_columns_add(struct node_page *page, struct node_view *view,
 	bool is_open = false;
 
 	for (size_t i = 0, count = count_fields(work); i < count; i++) {
-		const struct catalog_value *table = item_at(tables_of(work), i), *typed;
+		const struct catalog_value *table = catalog_values_at(tables_of(work), i), *typed;
 		struct node_view *item = node_view_map(list, NULL);
 		char key[KEY_BYTES];
 		size_t error;

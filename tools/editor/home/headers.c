@@ -8,6 +8,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "node/home/link_report.h"
 #include "tools/editor/account/consent.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/http/response.h"
@@ -79,7 +80,7 @@ int editor_headers_show(struct editor_request *request)
 		const struct catalog_value *file = catalog_value_at(files, i, &url);
 		const struct catalog_value *rows = catalog_value_get(file, "candidates");
 		const struct catalog_value *chosen =
-			catalog_value_get(all, tools_scan_headers_key(url, key));
+			catalog_value_get(all, node_link_report_key(url, key));
 
 		if (catalog_value_count(rows) == 0 && chosen == NULL)
 			continue;
@@ -147,7 +148,7 @@ int editor_headers_post(struct editor_request *request)
 	char key[CATALOG_HASH_HEX_BYTES];
 	int r = 0;
 
-	tools_scan_headers_key(url, key);
+	node_link_report_key(url, key);
 	(void)pthread_mutex_lock(&writing); /* cannot fail */
 	all = load(request->editor, TOOLS_SCAN_HEADERS);
 	if (strcmp(editor_request_field(request, "action"), "cancel") != 0)

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "catalog/base/casefold.h"
+#include "catalog/base/span.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/wordlist.h"
@@ -45,11 +46,6 @@ static bool is_among(char c, const char *set)
 	return c != '\0' && strchr(set, c) != NULL;
 }
 
-static bool has_prefix(const char *text, const char *prefix)
-{
-	return strncmp(text, prefix, strlen(prefix)) == 0;
-}
-
 /* --- email addresses ---------------------------------------------------------------------- */
 
 /* Includes the accented Latin letters, U+00C0 to U+027F; at points to either of their bytes. */
@@ -70,7 +66,7 @@ static size_t measure_at_sign(const char *text)
 
 	if (is_among(*text, "@%&[({") || (*text == ' ' && is_among(text[1], "[(")))
 		for (size_t i = 0; i < sizeof signs / sizeof *signs; i++)
-			if (has_prefix(text, signs[i]))
+			if (catalog_starts_with(text, signs[i]))
 				return strlen(signs[i]);
 	return 0;
 }
@@ -220,7 +216,8 @@ static void read_number(const char *text, struct number *ret_number)
 	char first = '\0', separator;
 
 	*ret_number = (struct number){0};
-	at += has_prefix(text, "(+") || has_prefix(text, "+(") || has_prefix(text, "+ ");
+	at += catalog_starts_with(text, "(+") || catalog_starts_with(text, "+(") ||
+	      catalog_starts_with(text, "+ ");
 	for (size_t group; (group = strspn(text + at, DIGITS)) > 0 && at + group <= NUMBER_MAX;) {
 		/* After a complete number, a space or slash may start the next one. */
 		if (is_among(first, " /") && count >= 9 &&
@@ -244,7 +241,7 @@ static void read_number(const char *text, struct number *ret_number)
 
 static bool is_year(const char *digits)
 {
-	return has_prefix(digits, "19") || has_prefix(digits, "20");
+	return catalog_starts_with(digits, "19") || catalog_starts_with(digits, "20");
 }
 
 /* Whether a number begins with a date, a month or a range of years, or is a decimal fraction. */
@@ -308,7 +305,7 @@ static bool is_phone(const char *text, const struct number *number, enum hint hi
 /* Whether the digits before text continue as an identifier, a time or an email address. */
 static bool is_continued(const char *text)
 {
-	if (has_prefix(text, "ext") || (*text == 'x' && is_digit(text[1])))
+	if (catalog_starts_with(text, "ext") || (*text == 'x' && is_digit(text[1])))
 		return false;
 	return is_letter(*text) || is_digit(*text) || is_among(*text, "@_%") ||
 	       (is_among(*text, "-:") && is_digit(text[1])) || (*text == '-' && is_letter(text[1]));
@@ -324,7 +321,7 @@ static int find_phones(struct scanner *scanner, const char *text, enum hint fiel
 		size_t word_end = at;
 		enum hint hint;
 
-		if (text[at] == ':' && has_prefix(text + at, "://") &&
+		if (text[at] == ':' && catalog_starts_with(text + at, "://") &&
 		    hint_before(text, at) != HINT_PHONE)
 			while ((signed char)text[at + 1] > ' ' && /* ASCII only */
 			       !is_among(text[at + 1], "\"<>)]"))

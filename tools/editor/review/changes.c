@@ -8,6 +8,7 @@
 #include "catalog/base/count.h"
 #include "catalog/base/json.h"
 #include "catalog/base/one_of.h"
+#include "catalog/base/utf8.h"
 #include "catalog/model/columns.h"
 #include "catalog/model/exact.h"
 #include "catalog/model/listing.h"
@@ -44,14 +45,6 @@ const char *editor_changes_label(const struct node_page *page,
 				 const struct catalog_property *property)
 {
 	return node_words_text(page->words, editor_wording_of(property).label);
-}
-
-/* The start of the character that contains text[at]. */
-static size_t character_start(const char *text, size_t at)
-{
-	while (at > 0 && (text[at] & 0xc0) == 0x80)
-		at--;
-	return at;
 }
 
 /* Count len bytes against the limit.  Returns how many fit. */
@@ -135,9 +128,11 @@ static void add_step(struct writer *writer, struct node_view *path,
 	if (len <= NAME_BYTES)
 		node_view_text(path, NULL, name);
 	else if (step->key != NULL)
-		node_view_print(path, NULL, "…%s", name + character_start(name, len - NAME_BYTES));
+		node_view_print(path, NULL, "…%s",
+				name + catalog_utf8_start(name, len - NAME_BYTES));
 	else
-		node_view_print(path, NULL, "%.*s…", (int)character_start(name, NAME_BYTES), name);
+		node_view_print(path, NULL, "%.*s…", (int)catalog_utf8_start(name, NAME_BYTES),
+				name);
 }
 
 static bool is_in_scan(const struct writer *writer, const struct editor_diff_step *steps,
@@ -236,7 +231,8 @@ static void add_run(struct writer *writer, struct node_view *runs, const char *t
 	if (fitting == 0)
 		return;
 	run = node_view_map(runs, NULL);
-	node_view_text_n(run, "text", text, fitting < len ? character_start(text, fitting) : len);
+	node_view_text_n(run, "text", text,
+			 fitting < len ? catalog_utf8_start(text, fitting) : len);
 	node_view_flag(run, "marked", is_marked);
 	node_view_flag(run, "cut", fitting < len);
 }
@@ -251,9 +247,9 @@ static void add_context(struct writer *writer, struct node_view *runs, const cha
 		add_run(writer, runs, text, len, false);
 		return;
 	}
-	tail = character_start(text, len - CONTEXT_BYTES);
+	tail = catalog_utf8_start(text, len - CONTEXT_BYTES);
 	if (!is_first || is_last)
-		add_run(writer, runs, text, character_start(text, CONTEXT_BYTES), false);
+		add_run(writer, runs, text, catalog_utf8_start(text, CONTEXT_BYTES), false);
 	add_run(writer, runs, " … ", strlen(" … "), false);
 	if (!is_last)
 		add_run(writer, runs, text + tail, len - tail, false);

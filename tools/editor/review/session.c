@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "node/home/config_file.h"
@@ -108,8 +109,7 @@ void editor_review_add_excerpt(struct node_view *view, const char *key, const ch
 {
 	size_t len = strnlen(text, EXCERPT_BYTES);
 
-	while (len > 0 && (text[len] & 0xc0) == 0x80)
-		len--;
+	len = catalog_utf8_start(text, len);
 	node_view_print(view, key, "%.*s%s", (int)len, text, text[len] != '\0' ? "…" : "");
 }
 

@@ -82,8 +82,7 @@ bool editor_workbook_cell_shorten(struct catalog_buffer *text)
 	}
 	if (units <= EDITOR_WORKBOOK_CELL_UNITS_MAX)
 		return false;
-	while (len > 0 && (text->bytes[len] & 0xc0) == 0x80)
-		len--;
+	len = catalog_utf8_start(text->bytes, len);
 	memcpy(text->bytes + len, EXCERPT_END, sizeof EXCERPT_END);
 	text->len = len + sizeof EXCERPT_END;
 	return true;

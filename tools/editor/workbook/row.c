@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/utf8.h"
 #include "catalog/model/translations.h"
 #include "node/http/page/words.h"
 #include "tools/editor/form/model.h"
@@ -43,8 +44,7 @@ void editor_workbook_row_problem(const struct editor_workbook_column *column, co
 			       field->part != NULL ? field->part : field->key,
 			       key[0] != '\0' ? "/" : "", key);
 	}
-	while (len > 0 && ((unsigned char)text[len] & 0xc0) == 0x80)
-		len--;
+	len = catalog_utf8_start(text, len);
 	for (size_t i = 0; i < len; i++)
 		ret_problem->found[i] = (char)((unsigned char)text[i] < ' ' ? ' ' : text[i]);
 	(void)snprintf(ret_problem->expected, sizeof ret_problem->expected, "%s", advice);

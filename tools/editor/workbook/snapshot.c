@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "catalog/base/number.h"
+#include "catalog/base/span.h"
 #include "catalog/format/spool/spool.h"
 #include "catalog/model/id.h"
 #include "catalog/model/stored.h"
@@ -19,11 +20,6 @@ struct editor_workbook_snapshot {
 	int64_t newest;
 	struct catalog_buffer record;
 };
-
-static struct catalog_span span_of(const char *text)
-{
-	return (struct catalog_span){(const uint8_t *)text, strlen(text)};
-}
 
 static struct catalog_span position_key(uint64_t position, uint8_t room[POSITION_BYTES])
 {
@@ -44,7 +40,7 @@ static int add(void *arg, const char *id, int64_t entry, const struct catalog_va
 	if (r == 0)
 		r = catalog_value_encode(listing, record);
 	if (r == 0)
-		r = catalog_reader_spool_add(snapshot->spool, span_of(id),
+		r = catalog_reader_spool_add(snapshot->spool, catalog_span_of(id),
 					     catalog_buffer_span(record));
 	if (r != 0)
 		return r;
@@ -120,7 +116,7 @@ int editor_workbook_snapshot_get(struct editor_workbook_snapshot *snapshot, cons
 				 struct catalog_value **ret_listing, int64_t *ret_entry)
 {
 	struct catalog_span bytes;
-	int r = find(snapshot, span_of(id), ret_entry, &bytes);
+	int r = find(snapshot, catalog_span_of(id), ret_entry, &bytes);
 
 	return r != 0 ? r : catalog_stored_decode(bytes, CATALOG_LISTING_KNOWN_KEYS, ret_listing);
 }

@@ -9,6 +9,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/number.h"
+#include "catalog/base/span.h"
 #include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
 #include "node/http/page/words.h"
@@ -164,11 +165,6 @@ static int take_header(struct editor_workbook_table *table, const struct node_re
 
 /* --- rows ------------------------------------------------------------------------------------ */
 
-static struct catalog_span span_of(const char *text)
-{
-	return (struct catalog_span){(const uint8_t *)text, strlen(text)};
-}
-
 static struct catalog_span position_key(uint64_t position, uint8_t room[POSITION_BYTES])
 {
 	(void)catalog_number_put(room, position, POSITION_BYTES); /* it fits */
@@ -218,9 +214,9 @@ static int store_row(struct editor_workbook_table *table, uint64_t number,
 		r = catalog_reader_spool_add(table->spool, position_key(table->count++, key),
 					     catalog_buffer_span(&table->record));
 	find_id(table, cells, id);
-	return r != 0 || id[0] == '\0'
-		       ? r
-		       : catalog_reader_spool_add(table->spool, span_of(id), span_of("+"));
+	return r != 0 || id[0] == '\0' ? r
+				       : catalog_reader_spool_add(table->spool, catalog_span_of(id),
+								  catalog_span_of("+"));
 }
 
 static int take_cells(struct editor_workbook_table *table, const struct node_reader_cells_row *row)
@@ -329,7 +325,7 @@ int editor_workbook_table_get(struct editor_workbook_table *table, uint64_t i,
 int editor_workbook_table_uses(struct editor_workbook_table *table, const char *id)
 {
 	struct catalog_span value;
-	int uses = 0, r = catalog_reader_spool_seek(table->spool, span_of(id));
+	int uses = 0, r = catalog_reader_spool_seek(table->spool, catalog_span_of(id));
 
 	while (r == 0 && uses < 2 && (r = catalog_reader_spool_next(table->spool, &value)) == 0)
 		uses++;

@@ -77,11 +77,6 @@ void node_front_request(const struct node_page *page, struct node_http_request *
 							     filter->terms[i].value};
 }
 
-static bool has_text(const struct catalog_value *hit, const char *key, const char *text)
-{
-	return strcmp(catalog_value_get_text(hit, key), text) == 0;
-}
-
 /* The newest datasets so far, and the search that continues after them. */
 struct newest {
 	struct catalog_value *hits;
@@ -98,8 +93,8 @@ static bool take_newest(const struct catalog_value *hits, struct newest *newest)
 		size_t count = 0;
 
 		for (size_t k = 0; k < catalog_value_count(newest->hits); k++)
-			count +=
-				has_text(catalog_value_at(newest->hits, k, NULL), "member", member);
+			count += catalog_value_has(catalog_value_at(newest->hits, k, NULL),
+						   "member", member);
 		if (count == PER_MEMBER)
 			continue;
 		if (catalog_value_append(newest->hits, catalog_value_clone(hit)) != 0)
@@ -183,7 +178,7 @@ static void add_sectors(struct node_page *page, const struct catalog_value *foun
 			const struct catalog_value *one = catalog_value_at(values, k, NULL);
 			struct node_view *view;
 
-			if (!has_text(one, "value", industry->name))
+			if (!catalog_value_has(one, "value", industry->name))
 				continue;
 			view = node_view_map(list, NULL);
 			node_view_copy(view, one, "value count");

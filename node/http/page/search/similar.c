@@ -1,3 +1,4 @@
+#include "catalog/base/utf8.h"
 #include "catalog/upkeep/index_rebuild.h"
 #include "node/http/page/search/similar.h"
 
@@ -33,8 +34,7 @@ static size_t add_text(char query[QUERY_BYTES], size_t len, const char *text)
 {
 	size_t count = text != NULL ? strnlen(text, QUERY_BYTES - 2 - len) : 0;
 
-	while (count > 0 && ((unsigned char)text[count] & 0xc0) == 0x80)
-		count--; /* do not cut a character */
+	count = catalog_utf8_start(text, count);
 	for (size_t i = 0; i < count; i++)
 		query[len++] = (char)(strchr("\"():*-[]{}^~\\|&!+'", text[i]) ? ' ' : text[i]);
 	query[len++] = ' ';
