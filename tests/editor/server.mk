@@ -1,5 +1,6 @@
 # Tests of the HTTP server.
 UNIT_TESTS += %D%/http/test_forms
+EXTRA_DIST += %D%/http/connection.h
 %C%_http_test_forms_LDADD = $(EDITOR) $(CMOCKA_LIBS)
 
 FUZZ_TARGETS += tests/fuzz/fuzz_editor_http

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "catalog/base/utf8.h"
+#include "tests/editor/http/connection.h"
 #include "tests/fuzz/target.h"
 #include "tools/editor/http/multipart.h"
 
@@ -26,13 +27,15 @@ static bool parse(struct catalog_span body, size_t step, struct catalog_buffer *
 	struct editor_fields fields = {0};
 	struct editor_multipart parser = {
 		.fields = &fields, .text_max = 2000, .write = collect, .arg = ret_all};
-	int r = editor_multipart_init(&parser, "multipart/form-data; boundary=B");
+	int r = editor_multipart_init(&parser, multipart_connection());
 
 	for (size_t at = 0; r == 0 && at < body.len; at += step)
 		r = editor_multipart_feed(
 			&parser,
 			(struct catalog_span){body.bytes + at,
 					      step < body.len - at ? step : body.len - at});
+	if (r == 0)
+		r = editor_multipart_finish(&parser);
 	require(catalog_utf8_is_text(parser.file_name, strlen(parser.file_name), false));
 	require(strpbrk(parser.file_name, "/\\") == NULL);
 	require(catalog_buffer_append(ret_all, parser.file_name, strlen(parser.file_name) + 1) ==
@@ -40,7 +43,7 @@ static bool parse(struct catalog_span body, size_t step, struct catalog_buffer *
 	require(catalog_buffer_append(ret_all, fields.text.bytes, fields.text.len) == 0);
 	check_fields(&fields);
 	editor_multipart_close(&parser);
-	return r == 0 && parser.state == EDITOR_MULTIPART_END;
+	return r == 0;
 }
 
 /* As the start of a Cookie header, no input hides the cookie that follows it. */

@@ -203,7 +203,7 @@ def check_limits(site: Host, browsers: dict[str, Browser]) -> None:
     waiting = [socket.create_connection((host, int(port)), TIMEOUT_S) for _ in range(5)]
     for connection, status in zip(waiting, [b"100"] * 4 + [b"503"]):
         connection.sendall(f"POST /hosted/ngo/upload HTTP/1.1\r\nHost: {site.address}\r\nOrigin: {site.url}\r\n"
-                           f"Cookie: {cookies}\r\nContent-Type: multipart/form-data; boundary=b\r\n"
+                           f"Cookie: {cookies}\r\nContent-Type: multipart/form-data; boundary=bb\r\n"
                            "Content-Length: 1000\r\nExpect: 100-continue\r\n\r\n".encode())
         assert connection.recv(100).split()[1] == status
     upload(browsers["lab"], "lab", "id,title\na,A\n")

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "catalog/base/count.h"
+#include "tests/editor/http/connection.h"
 #include "tests/test.h"
 #include "tools/editor/http/multipart.h"
 #include "tools/editor/http/routes.h"
@@ -36,17 +37,19 @@ static int parse(struct catalog_span body, size_t step, struct result *result)
 					  .text_max = TEXT_MAX,
 					  .write = collect,
 					  .arg = &result->file};
-	int r = editor_multipart_init(&parser, "multipart/form-data; a=b; Boundary=\"B\"");
+	int r = editor_multipart_init(&parser, multipart_connection());
 
 	for (size_t at = 0; r == 0 && at < body.len; at += step)
 		r = editor_multipart_feed(
 			&parser,
 			(struct catalog_span){body.bytes + at,
 					      step < body.len - at ? step : body.len - at});
+	if (r == 0)
+		r = editor_multipart_finish(&parser);
 	assert_int_equal(editor_fields_finish(&result->fields), 0);
 	memcpy(result->file_name, parser.file_name, sizeof result->file_name);
 	editor_multipart_close(&parser);
-	return r == 0 && parser.state != EDITOR_MULTIPART_END ? -EAGAIN : r;
+	return r;
 }
 
 static void close_result(struct result *result)
@@ -107,13 +110,14 @@ static void content_survives_any_split(void **state)
 		assert_int_equal(
 			catalog_buffer_print(&body,
 					     PART "filename=\"a;b\"; name=\"f\"\r\n\r\n%s\r\n" PART
-						  "name=t\r\n\r\n%s" LAST_PART,
+						  "name=\"t\"\r\n\r\n%s" LAST_PART,
 					     content, content),
 			0);
 		assert_int_equal(
 			parse(catalog_buffer_span(&body), 1 + (size_t)rand_r(&seed) % 90, &result),
 			0);
 		assert_string_equal(editor_fields_at(&result.fields, "t", 0), content);
+		assert_int_equal(result.fields.count, 1);
 		assert_string_equal(result.file_name, "a;b");
 		assert_int_equal(catalog_buffer_append(&result.file, "", 1), 0);
 		assert_string_equal((const char *)result.file.bytes, content);
@@ -129,14 +133,15 @@ static void parts_are_checked(void **state)
 		const char *before, *after, *file_name;
 		int padding, code;
 	} cases[] = {
-		{"name=f; filename=\"C:\\d/e\\a\t\xff.csv\"\r\n\r\n", LAST_PART, "a__.csv", 1, 0},
-		{"name=f; filename=\"\"\r\n\r\n", LAST_PART, "", 1, 0},
-		{"name=f; filename=a\r\n\r\n", "\r\n" PART "name=f; filename=b\r\n\r\n", "a", 1,
-		 -EBADMSG},
-		{"filename=a\r\n\r\n", LAST_PART, "", 1, -EBADMSG},
-		{"name=t\r\n\r\n", "\r\n--B", "", 1, -EAGAIN},
-		{"name=t\r\n\r\n", LAST_PART, "", TEXT_MAX + 1, -E2BIG},
-		{"name=t", "\r\n\r\n" LAST_PART, "", EDITOR_MULTIPART_HEADERS_MAX, -EBADMSG},
+		{"name=\"f\"; filename=\"C:\\d/e\\a\t\xff.csv\"\r\n\r\n", LAST_PART, "a__.csv", 1,
+		 0},
+		{"name=\"f\"; filename=\"\"\r\n\r\n", LAST_PART, "", 1, 0},
+		{"name=\"f\"; filename=\"a\"\r\n\r\n",
+		 "\r\n" PART "name=\"f\"; filename=\"b\"\r\n\r\n" LAST_PART, "a", 1, -EBADMSG},
+		{"filename=\"a\"\r\n\r\n", LAST_PART, "", 1, -EBADMSG},
+		{"name=\"t\"\r\n\r\n", "\r\n--B", "", 1, -EBADMSG},
+		{"name=\"t\"\r\n\r\n", LAST_PART, "", TEXT_MAX + 1, -E2BIG},
+		{"name=\"t\"", "\r\n\r\n" LAST_PART, "", EDITOR_MULTIPART_BUFFER_BYTES, -EBADMSG},
 	};
 
 	(void)state;
@@ -152,6 +157,31 @@ static void parts_are_checked(void **state)
 		close_result(&result);
 		catalog_buffer_close(&body);
 	}
+}
+
+static void only_a_whole_body_is_accepted(void **state)
+{
+	static const char body[] = PART "name=\"e\"\r\n\r\n\r\n" PART "name=\"k\"\r\n\r\n1\r\n" PART
+					"name=\"k\"\r\n\r\n2\r\n" PART
+					"name=\"f\"; filename=\"水 %22.csv\"\r\n\r\n" LAST_PART;
+
+	(void)state;
+	for (size_t len = 0; len < sizeof body; len++)
+		for (size_t step = 1; step <= 256; step *= 2) {
+			struct result result = {0};
+			bool is_whole = len >= strlen(body) - strlen("\r\n");
+
+			assert_int_equal(parse((struct catalog_span){(const uint8_t *)body, len},
+					       step, &result),
+					 is_whole ? 0 : -EBADMSG);
+			if (is_whole) {
+				assert_int_equal(result.fields.count, 3);
+				assert_string_equal(editor_fields_at(&result.fields, "e", 0), "");
+				assert_string_equal(editor_fields_at(&result.fields, "k", 1), "2");
+				assert_string_equal(result.file_name, "水 \".csv");
+			}
+			close_result(&result);
+		}
 }
 
 static void add_other_cookies(struct catalog_buffer *header, unsigned *seed)
@@ -228,5 +258,6 @@ static void routes_match_one_safe_segment(void **state)
 TEST_MAIN("editor forms", cmocka_unit_test(repeated_fields_keep_their_order),
 	  cmocka_unit_test(invalid_fields_are_refused),
 	  cmocka_unit_test(content_survives_any_split), cmocka_unit_test(parts_are_checked),
+	  cmocka_unit_test(only_a_whole_body_is_accepted),
 	  cmocka_unit_test(other_cookies_neither_hide_nor_replace_ours),
 	  cmocka_unit_test(routes_match_one_safe_segment))

@@ -255,7 +255,8 @@ static int begin_body(struct editor_exchange *exchange, uint64_t len)
 					  .text_max = text_max,
 					  .write = takes_file(request) ? write_upload : refuse_file,
 					  .arg = request};
-	return editor_multipart_init(&exchange->multipart, type) == 0 ? READ_BODY : -EBADMSG;
+	return editor_multipart_init(&exchange->multipart, request->connection) == 0 ? READ_BODY
+										     : -EBADMSG;
 }
 
 bool editor_exchange_receive(struct editor_exchange *exchange, struct catalog_span bytes)
@@ -284,8 +285,8 @@ static int finish_body(struct editor_exchange *exchange)
 
 	if (r == 0 && !exchange->is_multipart)
 		r = editor_fields_parse(&request->form, catalog_buffer_span(&exchange->text));
-	else if (r == 0 && exchange->multipart.state != EDITOR_MULTIPART_END)
-		r = -EBADMSG;
+	else if (r == 0)
+		r = editor_multipart_finish(&exchange->multipart);
 	node_wipe_close(&exchange->text);
 	if (r == 0 && exchange->multipart.file_name[0] != '\0' && request->upload.fd < 0)
 		r = takes_file(request) ? create_upload(request) : -EBADMSG; /* an empty file */

@@ -1,56 +1,12 @@
 #include "tools/editor/http/multipart.h"
 
 #include <errno.h>
-#include <stdio.h>
 #include <string.h>
-#include <strings.h>
 
+#include <microhttpd.h>
+
+#include "catalog/base/span.h"
 #include "catalog/base/utf8.h"
-
-#define DISPOSITION "\r\nContent-Disposition:"
-
-/* Find a parameter in a header line, which ends at CR or NUL.  Browsers write a quote in a value as
- * %22, and a backslash as it is. */
-static bool find_parameter(const char *line, const char *name, struct catalog_span *ret_value)
-{
-	for (line += strcspn(line, ";\r"); *line == ';'; line += strcspn(line, ";\r")) {
-		const char *key = line + 1 + strspn(line + 1, " \t");
-		size_t key_len = strcspn(key, "=;\r"), len;
-		bool is_quoted;
-
-		line = key + key_len;
-		if (*line != '=')
-			continue;
-		is_quoted = line[1] == '"';
-		line += is_quoted ? 2 : 1;
-		len = strcspn(line, is_quoted ? "\"\r" : "; \t\r");
-		if (key_len == strlen(name) && strncasecmp(key, name, key_len) == 0) {
-			*ret_value = (struct catalog_span){(const uint8_t *)line, len};
-			return true;
-		}
-		line += len;
-	}
-	return false;
-}
-
-int editor_multipart_init(struct editor_multipart *parser, const char *content_type)
-{
-	struct catalog_span boundary;
-
-	if (!find_parameter(content_type, "boundary", &boundary) || boundary.len == 0 ||
-	    boundary.len > EDITOR_MULTIPART_BOUNDARY_MAX)
-		return -EBADMSG;
-	(void)snprintf(parser->delimiter, sizeof parser->delimiter, "\r\n--%.*s", (int)boundary.len,
-		       (const char *)boundary.bytes); /* it fits */
-	/* The first delimiter has no line break before it. */
-	return catalog_buffer_append(&parser->pending, "\r\n", 2);
-}
-
-void editor_multipart_close(struct editor_multipart *parser)
-{
-	catalog_buffer_close(&parser->pending);
-	catalog_buffer_close(&parser->value);
-}
 
 static bool is_direction_control(uint32_t c)
 {
@@ -87,96 +43,80 @@ static void clean_file_name(struct catalog_span given, char ret_name[EDITOR_MULT
 	ret_name[len] = '\0';
 }
 
-static int begin_part(struct editor_multipart *parser, const char *headers)
+static int end_part(struct editor_multipart *parser)
 {
-	const char *line = strcasestr(headers, DISPOSITION);
-	struct catalog_span name, file;
-
-	if (line == NULL || !find_parameter(line + 2, "name", &name) ||
-	    name.len >= sizeof parser->name)
-		return -EBADMSG;
-	memcpy(parser->name, name.bytes, name.len);
-	parser->name[name.len] = '\0';
-	if (!find_parameter(line + 2, "filename", &file)) {
-		parser->state = EDITOR_MULTIPART_TEXT;
-	} else if (file.len == 0) {
-		parser->state = EDITOR_MULTIPART_SKIPPED;
-	} else if (parser->file_name[0] == '\0') {
-		parser->state = EDITOR_MULTIPART_FILE;
-		clean_file_name(file, parser->file_name);
-	} else {
-		return -EBADMSG;
-	}
-	return 0;
+	return parser->is_text ? editor_fields_add(parser->fields, catalog_span_of(parser->name),
+						   catalog_buffer_span(&parser->value))
+			       : 0;
 }
 
-/* Each of the next two functions consumes the start of *rest.  -EAGAIN: more input is needed. */
-
-static int read_headers(struct editor_multipart *parser, struct catalog_span *rest)
+/* libmicrohttpd reports a part as empty if its content has not arrived yet, and then reports it
+ * again.  A part therefore replaces an empty one of the same name just before it. */
+static int begin_part(struct editor_multipart *parser, const char *name, const char *file_name)
 {
-	char headers[EDITOR_MULTIPART_HEADERS_MAX];
-	size_t len = rest->len < sizeof headers ? rest->len : sizeof headers;
-	const uint8_t *end = memmem(rest->bytes, len, "\r\n\r\n", 4);
-
-	if (len >= 2 && memcmp(rest->bytes, "--", 2) == 0) {
-		parser->state = EDITOR_MULTIPART_END;
-		return 0;
-	}
-	if (end == NULL)
-		return len < sizeof headers ? -EAGAIN : -EBADMSG;
-	len = (size_t)(end - rest->bytes);
-	memcpy(headers, rest->bytes, len);
-	headers[len] = '\0';
-	*rest = (struct catalog_span){end + 4, rest->len - len - 4};
-	return begin_part(parser, headers);
-}
-
-static int read_content(struct editor_multipart *parser, struct catalog_span *rest)
-{
-	size_t delimiter_len = strlen(parser->delimiter);
-	const uint8_t *end = memmem(rest->bytes, rest->len, parser->delimiter, delimiter_len);
-	struct catalog_span content = {rest->bytes, 0};
-	bool is_text = parser->state == EDITOR_MULTIPART_TEXT;
 	int r = 0;
 
-	if (end != NULL)
-		content.len = (size_t)(end - rest->bytes);
-	else if (rest->len > delimiter_len) /* the remainder may start a delimiter */
-		content.len = rest->len - delimiter_len;
-	if (is_text &&
-	    parser->fields->text.len + parser->value.len + content.len > parser->text_max)
-		return -E2BIG;
-	if (content.len > 0 && is_text)
-		r = catalog_buffer_append(&parser->value, content.bytes, content.len);
-	else if (content.len > 0 && parser->state == EDITOR_MULTIPART_FILE)
-		r = parser->write(parser->arg, content);
-	rest->bytes += content.len;
-	rest->len -= content.len;
-	if (r != 0 || end == NULL)
-		return r != 0 ? r : -EAGAIN;
-	rest->bytes += delimiter_len;
-	rest->len -= delimiter_len;
-	if (is_text)
-		r = editor_fields_add(
-			parser->fields,
-			(struct catalog_span){(const uint8_t *)parser->name, strlen(parser->name)},
-			catalog_buffer_span(&parser->value));
+	if (name == NULL || name[0] == '\0' || strlen(name) >= sizeof parser->name)
+		return -EBADMSG;
+	if (parser->has_content || strcmp(name, parser->name) != 0)
+		r = end_part(parser);
+	else if (parser->is_file)
+		parser->file_name[0] = '\0';
+	memcpy(parser->name, name, strlen(name) + 1);
 	parser->value.len = 0;
-	parser->state = EDITOR_MULTIPART_HEADERS;
+	parser->is_text = file_name == NULL;
+	parser->is_file = file_name != NULL && file_name[0] != '\0';
+	if (parser->is_file && parser->file_name[0] != '\0')
+		return -EBADMSG;
+	if (parser->is_file)
+		clean_file_name(catalog_span_of(file_name), parser->file_name);
 	return r;
+}
+
+static enum MHD_Result on_part(void *arg, enum MHD_ValueKind kind, const char *name,
+			       const char *file_name, const char *type, const char *coding,
+			       const char *data, uint64_t offset, size_t len)
+{
+	struct editor_multipart *parser = arg;
+	int r = offset == 0 ? begin_part(parser, name, file_name) : 0;
+
+	(void)kind, (void)type, (void)coding;
+	parser->has_content = offset + len > 0;
+	if (r == 0 && parser->is_text)
+		r = parser->fields->text.len + parser->value.len + len > parser->text_max
+			    ? -E2BIG
+			    : catalog_buffer_append(&parser->value, data, len);
+	else if (r == 0 && parser->is_file && len > 0)
+		r = parser->write(parser->arg, (struct catalog_span){(const uint8_t *)data, len});
+	parser->error = r;
+	return r == 0 ? MHD_YES : MHD_NO;
+}
+
+int editor_multipart_init(struct editor_multipart *parser, struct MHD_Connection *connection)
+{
+	parser->reader = MHD_create_post_processor(connection, EDITOR_MULTIPART_BUFFER_BYTES,
+						   on_part, parser);
+	return parser->reader != NULL ? 0 : -EBADMSG;
+}
+
+void editor_multipart_close(struct editor_multipart *parser)
+{
+	(void)MHD_destroy_post_processor(parser->reader); /* it accepts NULL */
+	catalog_buffer_close(&parser->value);
 }
 
 int editor_multipart_feed(struct editor_multipart *parser, struct catalog_span bytes)
 {
-	int r = catalog_buffer_append(&parser->pending, bytes.bytes, bytes.len);
-	struct catalog_span rest = catalog_buffer_span(&parser->pending);
+	if (MHD_post_process(parser->reader, (const char *)bytes.bytes, bytes.len) == MHD_YES)
+		return 0;
+	return parser->error != 0 ? parser->error : -EBADMSG;
+}
 
-	while (r == 0 && parser->state != EDITOR_MULTIPART_END)
-		r = parser->state == EDITOR_MULTIPART_HEADERS ? read_headers(parser, &rest)
-							      : read_content(parser, &rest);
-	parser->pending.len = r == -EAGAIN ? rest.len : 0;
-	if (r != -EAGAIN)
-		return r;
-	memmove(parser->pending.bytes, rest.bytes, rest.len);
-	return 0;
+int editor_multipart_finish(struct editor_multipart *parser)
+{
+	bool is_complete = MHD_destroy_post_processor(parser->reader) == MHD_YES;
+
+	parser->reader = NULL;
+	/* libmicrohttpd also accepts a body without any boundary. */
+	return is_complete && parser->name[0] != '\0' ? end_part(parser) : -EBADMSG;
 }

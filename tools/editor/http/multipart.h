@@ -1,4 +1,4 @@
-/* tools/editor/http/multipart.h - a streaming parser for multipart/form-data (RFC 7578).
+/* tools/editor/http/multipart.h - reads multipart/form-data with libmicrohttpd.
  *
  * Text fields are collected in memory.  One file is passed to a callback, piece by piece.
  */
@@ -9,9 +9,10 @@
 
 #include "tools/editor/http/fields.h"
 
-#define EDITOR_MULTIPART_BOUNDARY_MAX 70
-#define EDITOR_MULTIPART_HEADERS_MAX  4096 /* bytes, of one part */
+#define EDITOR_MULTIPART_BUFFER_BYTES 16384 /* also limits a header line */
 #define EDITOR_MULTIPART_NAME_BYTES   256
+
+struct MHD_Connection;
 
 struct editor_multipart {
 	/* Set by the caller; the rest starts as zero. */
@@ -23,24 +24,20 @@ struct editor_multipart {
 	/* Valid UTF-8 without folders and control characters; "": no file was chosen. */
 	char file_name[EDITOR_MULTIPART_NAME_BYTES];
 
-	enum {
-		EDITOR_MULTIPART_SKIPPED, /* the preamble, or a file field without a file */
-		EDITOR_MULTIPART_HEADERS,
-		EDITOR_MULTIPART_TEXT,
-		EDITOR_MULTIPART_FILE,
-		EDITOR_MULTIPART_END,
-	} state;
-	char delimiter[sizeof "\r\n--" + EDITOR_MULTIPART_BOUNDARY_MAX];
-	char name[EDITOR_MULTIPART_NAME_BYTES];
-	struct catalog_buffer pending, value;
+	struct MHD_PostProcessor *reader;
+	int error;
+	char name[EDITOR_MULTIPART_NAME_BYTES]; /* of the current part */
+	bool is_text, is_file, has_content;
+	struct catalog_buffer value;
 };
 
-/* Start a body with this Content-Type.  Returns 0, -EBADMSG, -ENOMEM. */
-int editor_multipart_init(struct editor_multipart *parser, const char *content_type);
+/* Start the body of a request.  Returns 0, -EBADMSG. */
+int editor_multipart_init(struct editor_multipart *parser, struct MHD_Connection *connection);
 void editor_multipart_close(struct editor_multipart *parser);
 
-/* Parse the next bytes.  The body is complete once the state is EDITOR_MULTIPART_END.
- * Returns 0, -EBADMSG (also for a second file), -E2BIG, -ENOMEM, or the callback's error. */
+/* Parse the next bytes, and finish after the last.  They return 0, -EBADMSG (also for a second file
+ * or an incomplete body), -E2BIG, -ENOMEM, or the callback's error. */
 int editor_multipart_feed(struct editor_multipart *parser, struct catalog_span bytes);
+int editor_multipart_finish(struct editor_multipart *parser);
 
 #endif
