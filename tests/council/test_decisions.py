@@ -6,7 +6,7 @@ import sys
 import time
 
 sys.dont_write_bytecode = True
-from federation import PATIENT, Federation, Peer, await_charter, submit_rival, wait_for  # noqa: E402
+from federation import PATIENT, Federation, Peer, await_charter, wait_for  # noqa: E402
 from runner import run_tests  # noqa: E402
 
 
