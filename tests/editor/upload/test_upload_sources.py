@@ -100,7 +100,7 @@ def test_copy_of_deleted_row(site: Site, amina: Browser) -> None:
 
 def test_changing_file(site: Site, amina: Browser) -> None:
     page = upload(amina, "a.csv", b"ID,Title,Ampel\n1,Wells,green\n2,Lakes,green\n3,Staff,red\n")
-    page = decide(page, "ampel")
+    page = access(settle(amina.post(page.path, [*columns(page).form("/columns").pairs, ("visibility", "ampel")])))
     publish(review(page, meanings(page, {"green": "none", "red": "private"})))
     assert titles(site) == {"1": "Wells", "2": "Lakes"}
 

@@ -9,6 +9,7 @@
 #include <sys/statvfs.h>
 #include <sys/un.h>
 #include <sys/wait.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "catalog/base/json.h"
@@ -142,7 +143,7 @@ static int health(const char *flag)
 }
 
 #define MEMBER(name, state, current, old)                                                          \
-	"{\"name\":\"" name "\",\"state\":\"" state "\",\"current\":" current ",\"old\":" old "}"
+	"{\"name\":\"" name "\",\"has_node\":true,\"state\":\"" state "\",\"current\":" current ",\"old\":" old "}"
 #define NBS  MEMBER("nbs", "complete", "\"2026-01-01T00:00:00Z\"", "false")
 #define UNI  MEMBER("uni", "complete", "\"2026-01-01T00:00:00Z\"", "false")
 #define PEER "{\"greeted\":true}"
@@ -310,6 +311,17 @@ static enum node_finding_state check_host(const char *own, const char *host, con
 	return result.findings[NODE_CHECK_HOST_BACKUP].state;
 }
 
+static void record_backup(void)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+	FILE *file;
+
+	assert_int_equal(node_datadir_path(dir, "backup.result", path, NULL), 0);
+	assert_non_null(file = fopen(path, "w"));
+	assert_true(fprintf(file, "{\"success_s\": %lld}", (long long)time(NULL)) > 0);
+	assert_int_equal(fclose(file), 0);
+}
+
 static void test_only_a_host_without_a_backup_gets_advice(void **state)
 {
 	(void)state;
@@ -317,8 +329,9 @@ static void test_only_a_host_without_a_backup_gets_advice(void **state)
 	assert_int_equal(check_host("nbs", "\"uni\"", "member"), NODE_FINDING_OK);
 	assert_int_equal(check_host("nbs", "\"nbs\"", "expelled"), NODE_FINDING_OK);
 	assert_int_equal(check_host("", "null", "member"), NODE_FINDING_OK);
-	assert_int_equal(node_services_watch(dir, "backup", NULL), 0);
+	record_backup();
 	assert_int_equal(check_host("nbs", "\"nbs\"", "member"), NODE_FINDING_OK);
+	delete("backup.result");
 	assert_int_equal(node_services_watch(dir, "backup=off", NULL), 0);
 	assert_int_equal(check_host("nbs", "\"nbs\"", "member"), NODE_FINDING_OK);
 	delete("watch/backup");
