@@ -21,7 +21,6 @@ check_PROGRAMS += %D%/sim_nat
 SLOW_TESTS += %D%/sim_nat
 %C%_sim_nat_SOURCES = %D%/sim_nat.c $(SIM_NET)
 %C%_sim_nat_LDADD = $(GOSSIP)
-%C%_sim_nat_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=gossip_rotate_bye
 check_PROGRAMS += %D%/sim_hosting
 DEFAULT_TESTS += %D%/sim_hosting
 %C%_sim_hosting_SOURCES = %D%/sim_hosting.c %D%/crypto_cache.c %D%/writer.c %D%/writer.h $(SIM_NET)

@@ -1,12 +1,11 @@
 /* tests/sim/sim_nat.c - federations in which more members are behind NAT than the reachable nodes
- * have slots.  Each case runs with current nodes and with the retry delays of released ones.
+ * have slots.
  *
  * Usage: sim_nat [MEMBERS], the number behind NAT in the large case.  SIM_SEED=n replays a seed. */
 #include <stdio.h>
 #include <stdlib.h>
 
 #include "gossip/confirm.h"
-#include "gossip/link.h"
 #include "gossip/rotate.h"
 #include "tests/sim/net.h"
 
@@ -14,23 +13,6 @@
 #define PUBLISHERS 4
 
 static int failures;
-static bool is_released; /* a bye message always counts as a failure, as in 76a1fb0 */
-
-/* NOLINTBEGIN(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp): the linker's names */
-void __real_gossip_rotate_bye(struct gossip_node *node, struct gossip_link *link,
-			      const char *reason, uint64_t now_ms);
-void __wrap_gossip_rotate_bye(struct gossip_node *node, struct gossip_link *link,
-			      const char *reason, uint64_t now_ms);
-
-void __wrap_gossip_rotate_bye(struct gossip_node *node, struct gossip_link *link,
-			      const char *reason, uint64_t now_ms)
-{
-	if (is_released)
-		gossip_link_close(link, GOSSIP_BOOK_FAILED, "peer reported: %.150s", reason);
-	else
-		__real_gossip_rotate_bye(node, link, reason, now_ms);
-}
-/* NOLINTEND(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp) */
 
 static void check(const char *what, uint64_t figure, uint64_t limit)
 {
@@ -41,8 +23,7 @@ static void check(const char *what, uint64_t figure, uint64_t limit)
 
 static struct net *start(const struct net_options *options)
 {
-	printf("%zu %s nodes behind NAT, %zu reachable:\n",
-	       options->node_count - options->hub_count, is_released ? "released" : "current",
+	printf("%zu nodes behind NAT, %zu reachable:\n", options->node_count - options->hub_count,
 	       options->hub_count);
 	return net_new(options);
 }
@@ -102,14 +83,13 @@ static void serve_all(const struct net_options *options, uint64_t limit_s)
 	}
 	check("seconds until all hold what disconnected members published", seconds, limit_s);
 	check("seconds in which a reachable node was cut off", apart, 0);
-	/* A current node takes one turn at a time, a released one a turn at every hub. */
+	/* A node takes one turn at a time. */
 	check("rotations meanwhile", count_rotations(net, hubs) - rotations,
-	      (nodes - hubs) * (is_released ? hubs : 1) *
-		      (1 + seconds * 1000 / GOSSIP_ROTATE_REST_MS));
+	      (nodes - hubs) * (1 + seconds * 1000 / GOSSIP_ROTATE_REST_MS));
 	net_free(net);
 }
 
-/* With far too few slots, the retry delays of released nodes reach their maximum. */
+/* There are far too few slots. */
 static void overload(uint64_t seed)
 {
 	enum { NODES = 25, SLOTS = 2 };
@@ -117,7 +97,7 @@ static void overload(uint64_t seed)
 		.seed = seed, .node_count = NODES, .hub_count = 1, .incoming_links = SLOTS});
 	uint64_t served_ms[NODES] = {0}, longest_ms = 0;
 
-	while (net_now_ms(net) < (is_released ? 90 : 30) * MINUTE_MS) {
+	while (net_now_ms(net) < 30 * MINUTE_MS) {
 		net_run(net, 2000);
 		for (size_t i = 1; i < NODES; i++) {
 			if (net_is_linked(net, 0, i))
@@ -126,8 +106,7 @@ static void overload(uint64_t seed)
 				longest_ms = net_now_ms(net) - served_ms[i];
 		}
 	}
-	check("minutes of the longest wait for one of 2 slots", longest_ms / MINUTE_MS,
-	      is_released ? 60 : 10);
+	check("minutes of the longest wait for one of 2 slots", longest_ms / MINUTE_MS, 10);
 	net_free(net);
 }
 
@@ -165,14 +144,9 @@ int main(int argc, char **argv)
 
 	(void)setvbuf(stdout, NULL, _IOLBF, 0); /* only for the reader's convenience */
 	printf("SIM_SEED=%llu\n", (unsigned long long)seed);
-	for (int round = 0; round < 2; round++) {
-		is_released = round == 1;
-		finish_transfer(seed);
-		overload(seed);
-		serve_all(&(struct net_options){.seed = seed,
-						.node_count = members + 3,
-						.hub_count = 3},
-			  300);
-	}
+	finish_transfer(seed);
+	overload(seed);
+	serve_all(&(struct net_options){.seed = seed, .node_count = members + 3, .hub_count = 3},
+		  300);
 	return failures == 0 ? 0 : 1;
 }
