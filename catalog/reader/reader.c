@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/utf8.h"
 #include "catalog/reader/core/dates.h"
 #include "catalog/reader/core/fact.h"
 #include "catalog/reader/detect.h"
@@ -70,6 +71,35 @@ static int read_mapped(struct catalog_reader_source *source,
 	return r;
 }
 
+/* Refuse a document with invalid bytes.  Its parser would garble the text, or name another cause.
+ * Returns 0, -EBADMSG, -EIO. */
+static int check_bytes(struct catalog_reader_source *source, struct catalog_reader_error *ret_error)
+{
+	char block[CATALOG_READER_SOURCE_BLOCK_BYTES + 4];
+	size_t have = 0, len = 1, i;
+	uint64_t line = 1;
+	int r = catalog_reader_source_rewind(source);
+
+	while (r == 0 && len > 0 &&
+	       (r = catalog_reader_source_read(source, block + have, &len)) == 0) {
+		uint32_t character;
+		int used;
+
+		have += len;
+		for (i = 0; (used = catalog_utf8_next(block + i, have - i, &character)) > 0;
+		     i += (size_t)used)
+			line += character == '\n';
+		have -= i;
+		if (have >= 4 || (have > 0 && len == 0)) {
+			snprintf(ret_error->text, sizeof ret_error->text,
+				 "line %" PRIu64 ": " CATALOG_READER_ENCODING_INVALID, line);
+			return -EBADMSG;
+		}
+		memmove(block, block + i, have);
+	}
+	return r != 0 ? r : catalog_reader_source_rewind(source);
+}
+
 /* Read metadata in XML or, if it is of no known format, a table. */
 static int read_xml(struct catalog_reader_source *source,
 		    const struct catalog_reader_options *options, struct catalog_reader_sink *sink,
@@ -77,7 +107,7 @@ static int read_xml(struct catalog_reader_source *source,
 {
 	int r = catalog_reader_envelope_read(source, options, sink, ret_error);
 
-	if (r == -ENOENT)
+	if (r == -ENOENT && (r = check_bytes(source, ret_error)) == 0)
 		r = catalog_reader_plain_xml_read(source, options, sink, ret_error);
 	return r == -ENOENT ? -EBADMSG : r; /* *ret_error says what it is */
 }
@@ -128,7 +158,15 @@ static void describe_encoding(const struct catalog_reader_options *options,
 	describe(options, (struct catalog_reader_fact){
 				  .kind = CATALOG_READER_FACT_ENCODING,
 				  .name = encoding->name[0] == '\0' ? "UTF-8" : encoding->name,
-				  .is_guessed = encoding->is_guessed});
+				  .is_guessed = encoding->is_guessed,
+				  .samples = {encoding->example}});
+	if (encoding->is_guessed)
+		catalog_reader_sink_note(options, "encoding", encoding->name, NULL,
+					 "the file is not UTF-8 and was read in this encoding; use "
+					 "--encoding NAME to select another encoding%s%s",
+					 encoding->example[0] != '\0' ? " if this looks wrong: "
+								      : "",
+					 encoding->example);
 }
 
 static void describe_result(const struct catalog_reader_options *options,
@@ -142,32 +180,6 @@ static void describe_result(const struct catalog_reader_options *options,
 							       .order = dates->order,
 							       .unclear = dates->unclear,
 							       .samples = {dates->example}});
-}
-
-/* Tell of bytes that are no character of the encoding. */
-static void note_strays(const struct catalog_reader_options *options,
-			const struct catalog_reader_source *source)
-{
-	const struct catalog_reader_source_strays *strays = &source->strays;
-	const char *name = source->encoding.name[0] == '\0' ? "UTF-8" : source->encoding.name;
-	char text[400];
-	size_t used;
-
-	if (options->noted == NULL || strays->count == 0)
-		return;
-	used = (size_t)snprintf(
-		text, sizeof text,
-		"%" PRIu64 " byte%s that %s not valid in this encoding %s read as %s; correct the "
-		"file at line",
-		strays->count, strays->count == 1 ? "" : "s", strays->count == 1 ? "is" : "are",
-		strays->count == 1 ? "was" : "were",
-		source->encoding.strays[0] == '\0' ? "U+FFFD" : source->encoding.strays);
-	for (size_t i = 0; i < strays->line_count; i++)
-		used += (size_t)snprintf(text + used, sizeof text - used, "%s %" PRIu64,
-					 i == 0 ? "" : ",", strays->lines[i]);
-	if (strays->line_count == CATALOG_READER_SOURCE_STRAYS_TOLD)
-		(void)snprintf(text + used, sizeof text - used, ", ..."); /* it fits */
-	catalog_reader_sink_note(options, "encoding", name, "bytes", "%s", text);
 }
 
 static void note_dates(const struct catalog_reader_options *options,
@@ -218,9 +230,8 @@ static bool has_own_dates(enum catalog_reader_format format)
 /* Unpack and decode a source, and find out its format unless that is given.  *ret_syntax is
  * the format before YAML or a README is converted. */
 static int settle(struct catalog_reader_source *source,
-		  const struct catalog_reader_options *options, const char *language,
-		  enum catalog_reader_format *format, enum catalog_reader_format *ret_syntax,
-		  struct catalog_reader_error *ret_error)
+		  const struct catalog_reader_options *options, enum catalog_reader_format *format,
+		  enum catalog_reader_format *ret_syntax, struct catalog_reader_error *ret_error)
 {
 	bool is_binary;
 	int r = catalog_reader_archive_open(source, options->temporary_dir, ret_error);
@@ -233,23 +244,23 @@ static int settle(struct catalog_reader_source *source,
 	if (*format == CATALOG_READER_AUTO && catalog_reader_magic_is(source->file, ret_error))
 		return -EBADMSG;
 	if (*format != CATALOG_READER_WORKBOOK || !is_binary) /* which says it itself */
-		r = catalog_reader_source_decode(source, options->encoding, language);
+		r = catalog_reader_source_decode(source, options->encoding, options);
 	if (r == -EINVAL)
 		snprintf(ret_error->text, sizeof ret_error->text,
 			 "unknown encoding \"%.80s\"; use a name such as windows-1252, GB18030, "
 			 "Big5 or Shift_JIS",
-			 options->encoding);
+			 options->encoding != NULL ? options->encoding : options->saved_encoding);
 	if (r == 0 && (*format != CATALOG_READER_WORKBOOK || !is_binary))
 		describe_encoding(options, &source->encoding);
-	if (r == 0 && source->encoding.is_guessed)
-		catalog_reader_sink_note(options, "encoding", source->encoding.name, NULL,
-					 "the file is not UTF-8 and was read in this encoding; use "
-					 "--encoding NAME to select another encoding");
+	if (options->finds_only_encoding)
+		return r;
 	if (r == 0 && *format == CATALOG_READER_AUTO && options->mapping == NULL)
 		r = catalog_reader_detect_format(source, options, format, ret_error);
 	*ret_syntax = *format;
+	if (r == 0 && (*format == CATALOG_READER_HTML || *format == CATALOG_READER_YAML ||
+		       *format == CATALOG_READER_README))
+		r = check_bytes(source, ret_error);
 	if (r == 0 && *format == CATALOG_READER_YAML) {
-		note_strays(options, source);
 		r = catalog_reader_yaml_open(source, options, ret_error);
 		if (r == 0 && options->mapping == NULL)
 			r = catalog_reader_detect_format(source, options, format, ret_error);
@@ -257,7 +268,6 @@ static int settle(struct catalog_reader_source *source,
 	if (options->mapping != NULL)
 		*format = CATALOG_READER_PORTAL;
 	if (r == 0 && *format == CATALOG_READER_README) {
-		note_strays(options, source);
 		r = catalog_reader_readme_open(source, options);
 		*format = CATALOG_READER_OBJECTS;
 	}
@@ -337,7 +347,9 @@ static int read_source(struct catalog_reader_source *source,
 	if (r != 0)
 		return r;
 	settled.default_language = language;
-	r = settle(source, options, language, &settled.format, &syntax, ret_error);
+	r = settle(source, options, &settled.format, &syntax, ret_error);
+	if (options->finds_only_encoding)
+		return r;
 	if (r == 0 && each == NULL) {
 		describe(options,
 			 (struct catalog_reader_fact){.kind = CATALOG_READER_FACT_FORMAT,
@@ -388,7 +400,6 @@ static int read_source(struct catalog_reader_source *source,
 	describe_result(&settled, &sink.dates);
 	if (options->counted != NULL)
 		options->counted(options->counted_arg, name_format(&settled, syntax), &sink.rest);
-	note_strays(options, source);
 	note_dates(options, &sink.dates);
 	note_passed_over(options, sink.passed_over);
 	note_hosts(options, &sink.hosts);

@@ -242,6 +242,21 @@ static void add_rows(struct node_source_description *to,
 	catalog_map_put(&to->error, to->map, "rows", rows);
 }
 
+static void add_encoding(struct node_source_description *to, const char *name,
+			 const struct catalog_reader_fact *fact)
+{
+	set(to, "encoding", name);
+	if (fact->samples[0] == NULL || fact->samples[0][0] == '\0')
+		return;
+	set(to, "encoding_example", fact->samples[0]);
+	if (!fact->is_guessed)
+		return;
+	set(to, "proposed_encoding", name);
+	if (strcmp(catalog_value_get_text(to->map, "proposed_encoding"), name) != 0)
+		catalog_map_put(&to->error, to->map, "proposed_encoding",
+				catalog_value_new_string(""));
+}
+
 void node_source_description_add(void *description, const struct catalog_reader_fact *fact)
 {
 	struct node_source_description *to = description;
@@ -252,7 +267,7 @@ void node_source_description_add(void *description, const struct catalog_reader_
 	to->unclear += fact->unclear;
 	switch (fact->kind) {
 	case CATALOG_READER_FACT_FORMAT: set(to, "format", name); break;
-	case CATALOG_READER_FACT_ENCODING: set(to, "encoding", name); break;
+	case CATALOG_READER_FACT_ENCODING: add_encoding(to, name, fact); break;
 	case CATALOG_READER_FACT_SHEET:
 		if (catalog_value_count(to->sheets) == NODE_SOURCE_DESCRIPTION_SHEETS_MAX)
 			break;

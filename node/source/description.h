@@ -3,6 +3,8 @@
  * A description is a map:
  *
  *   format, encoding   as the reader names them; absent if it has none
+ *   encoding_example   decoded non-ASCII text, unless the encoding is Unicode
+ *   proposed_encoding  that of the files which are not Unicode and state none; "" if they differ
  *   sheets             [{name, hidden, key}]
  *   sheet              the first sheet that was read
  *   heading_row        of the first table; absent if it has none

@@ -2,8 +2,8 @@
  *
  * A layout is stored and reported as a map, all of whose members are optional:
  *
- *   sheet, encoding, date_order, language, mapping, rows   as the reader's options
- *   currency                                               likewise
+ *   sheet, date_order, language, mapping, rows, currency   as the reader's options
+ *   encoding     the reader's saved_encoding; a Unicode encoding is never saved
  *   links        the answer of closed_links.h
  *   omits_price, guesses_page                              see closed_links.h
  *   on_request   the source's default restricts access (plan/on_request.h)

@@ -10,6 +10,7 @@ SERVICES_TESTS += %D%/form/test_scan_results.py
 SERVICES_TESTS += %D%/form/test_translations.py
 SERVICES_TESTS += %D%/upload/test_source_requests.py
 SLOW_TESTS += %D%/upload/test_upload_sources.py
+THOROUGH_TESTS += %D%/upload/test_encodings.py
 THOROUGH_TESTS += %D%/upload/test_upload_steps.py
 THOROUGH_TESTS += %D%/upload/test_one_path.py
 THOROUGH_TESTS += %D%/upload/test_price_list.py

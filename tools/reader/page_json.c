@@ -328,7 +328,7 @@ int tools_page_json_mapped(struct catalog_span text, const struct catalog_reader
 
 	if (r != 0)
 		return r;
-	r = catalog_reader_source_decode(&source, NULL, "und");
+	r = catalog_reader_source_decode(&source, NULL, NULL);
 	if (r == 0)
 		r = catalog_reader_mapping_new(options, &mapping, &error);
 	if (r == 0)

@@ -38,23 +38,6 @@ static void check(struct catalog_reader_build *build, int r)
 
 /* --- lines ------------------------------------------------------------------------------ */
 
-/* The same of text that may be UTF-8 taken for Latin-1. */
-static int make_mended_line(const char *text, struct catalog_buffer *ret_line, bool *ret_changed)
-{
-	struct catalog_buffer mended = {0};
-	int r = catalog_reader_text_mend(text, strlen(text), &mended);
-
-	if (r == 0)
-		r = catalog_buffer_append(&mended, "", 1);
-	*ret_changed = *ret_changed || r == 0;
-	if (r == 0)
-		r = catalog_reader_text_line((const char *)mended.bytes, ret_line, ret_changed);
-	else if (r == -ENOENT)
-		r = catalog_reader_text_line(text, ret_line, ret_changed);
-	catalog_buffer_close(&mended);
-	return r;
-}
-
 /* The line that value says, in room; NULL if it says none or too much. *ret_changed as above. */
 static const char *line_of(struct catalog_reader_build *build, const struct catalog_value *value,
 			   struct catalog_buffer *room, bool *ret_changed)
@@ -67,7 +50,7 @@ static const char *line_of(struct catalog_reader_build *build, const struct cata
 		*ret_changed = true;
 		return NULL;
 	}
-	check(build, make_mended_line(text, room, ret_changed));
+	check(build, catalog_reader_text_line(text, room, ret_changed));
 	if (build->error < 0)
 		return NULL;
 	if (room->len == 0 || room->len > LINE_BYTES_MAX) {
@@ -165,7 +148,7 @@ static const char *phrase_of(struct catalog_reader_build *build, const struct ca
 					       &plain, &has_markup));
 	check(build, catalog_buffer_append(&plain, "", 1));
 	if (build->error == 0)
-		check(build, make_mended_line((const char *)plain.bytes, room, ret_changed));
+		check(build, catalog_reader_text_line((const char *)plain.bytes, room, ret_changed));
 	catalog_buffer_close(&plain);
 	*ret_changed = *ret_changed || has_markup;
 	if (build->error < 0 || room->len == 0) {

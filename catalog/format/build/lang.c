@@ -115,7 +115,6 @@ static bool clean(struct lang *lang, const char *text, size_t len)
 {
 	bool is_line = lang->kind == CATALOG_READER_LANG_TITLE ||
 		       lang->kind == CATALOG_READER_LANG_KEYWORDS;
-	struct catalog_buffer mended = {0};
 	int r;
 
 	lang->build->room.len = lang->build->line.len = 0;
@@ -123,13 +122,7 @@ static bool clean(struct lang *lang, const char *text, size_t len)
 		len = catalog_reader_text_cut(text, len, SOURCE_BYTES_MAX);
 		lang->changed = lang->build->was_cut = true;
 	}
-	if (catalog_reader_text_mend(text, len, &mended) == 0) {
-		text = (const char *)mended.bytes;
-		len = mended.len;
-		lang->changed = true;
-	}
 	r = make_plain(lang, text, len, is_line ? &lang->build->room : &lang->build->line);
-	catalog_buffer_close(&mended);
 	if (r == 0 && is_line)
 		r = catalog_reader_text_line((const char *)lang->build->room.bytes,
 					     &lang->build->line, &lang->changed);

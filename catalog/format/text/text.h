@@ -13,10 +13,6 @@
  * a dash, a quote, ...; "" for those five that were nothing. */
 const char *catalog_reader_text_from_control(uint32_t control);
 
-/* Append text that is UTF-8 taken for Latin-1 or Windows-1252, once or more often ("CafÃ©"), as it
- * was.  Returns 0, -ENOENT if it is none, -ENOMEM. */
-int catalog_reader_text_mend(const char *text, size_t len, struct catalog_buffer *buffer);
-
 /* Append text, cleaned: tags and character references of HTML resolved where text is HTML (the
  * address of a link stands in brackets behind it),
  * control characters dropped or, from U+0080 on, read as Windows-1252, line ends as "\n", white

@@ -20,7 +20,7 @@
 
 enum catalog_reader_fact_kind {
 	CATALOG_READER_FACT_FORMAT,   /* name: as for --format */
-	CATALOG_READER_FACT_ENCODING, /* name, is_guessed; binary workbooks have none */
+	CATALOG_READER_FACT_ENCODING, /* name, is_guessed, samples[0]; not for binary workbooks */
 	CATALOG_READER_FACT_DATES,    /* order, unclear, samples[0]; of a format without columns */
 	CATALOG_READER_FACT_SHEET,    /* name, is_hidden, key; for each sheet of a workbook */
 	CATALOG_READER_FACT_TABLE,    /* name: its sheet, or ""; line, rows; its columns follow */

@@ -12,7 +12,6 @@ libreader_a_SOURCES += \
 	%D%/versions.c %D%/versions.h \
 	%D%/portal_link.c %D%/portal_link.h \
 	%D%/identifier.c %D%/identifier.h \
-	%D%/letters.c %D%/letters.h \
 	%D%/place.c %D%/place.h \
 	%D%/projection.c %D%/projection.h \
 	%D%/secrets.c %D%/secrets.h \
@@ -26,6 +25,3 @@ libvocab_a_SOURCES += %D%/excerpt.c %D%/excerpt.h
 
 WORD_LISTS += catalog/list/identifiers.c
 nodist_libreader_a_SOURCES += catalog/list/identifiers.c
-
-DATA_TABLES += catalog/list/table_letters.c
-nodist_libreader_a_SOURCES += catalog/list/table_letters.c

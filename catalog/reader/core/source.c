@@ -12,13 +12,11 @@
 
 #include "catalog/format/spool/input.h"
 #include "catalog/reader/core/preamble.h"
-#include "catalog/reader/header/names.h"
 #include "catalog/base/utf8.h"
 
 /* A byte gives a unit of UTF-16, in few encodings two, and a unit at most three bytes of UTF-8. */
 #define DECODED_BYTES (CATALOG_READER_SOURCE_BLOCK_BYTES / 8)
 #define NO_CHARACTER  0xdc00u /* half a surrogate, which UTF-8 has not */
-#define REPLACEMENT   0xfffdu /* what stands for a character that nobody knows */
 
 /* Standard input as it is, from its start, if it is a regular file; else NULL. */
 static FILE *open_regular_input(void)
@@ -78,49 +76,13 @@ void catalog_reader_source_close(struct catalog_reader_source *source)
 	*source = (struct catalog_reader_source){0};
 }
 
-/* A catalog_reader_encoding_knows. */
-static bool is_name(const char *word, size_t len)
-{
-	char normal[CATALOG_HEADING_BYTES_MAX + 1];
-
-	catalog_heading_normalise(word, len, normal);
-	return catalog_reader_names_find(normal) != NULL;
-}
-
-/* Find out which characters the bytes beyond ASCII are in an encoding, alone; "": none. */
-static int read_strays(const char *encoding, uint32_t ret_characters[128])
-{
-	UErrorCode error = U_ZERO_ERROR;
-	UConverter *converter = ucnv_open(encoding[0] == '\0' ? "US-ASCII" : encoding, &error);
-
-	if (U_FAILURE(error))
-		return -ENOMEM; /* the name is one of ours */
-	for (int i = 0; i < 128; i++) {
-		const char byte = (char)(0x80 + i), *from = &byte;
-		UChar32 character = ucnv_getNextUChar(converter, &from, from + 1, &error);
-
-		/* What is no character, or a sign for machines alone. */
-		ret_characters[i] =
-			U_FAILURE(error) || character < 0xa0 ? REPLACEMENT : (uint32_t)character;
-		error = U_ZERO_ERROR;
-		ucnv_resetToUnicode(converter);
-	}
-	ucnv_close(converter);
-	return 0;
-}
-
 int catalog_reader_source_decode(struct catalog_reader_source *source, const char *encoding,
-				 const char *tag)
+				 const struct catalog_reader_options *options)
 {
 	struct catalog_reader_encoding found;
 	UErrorCode error = U_ZERO_ERROR;
-	int r = encoding != NULL ? catalog_reader_encoding_named(encoding, &found)
-				 : catalog_reader_encoding_find(source->file, tag, is_name, &found);
+	int r = catalog_reader_encoding_find(source->file, encoding, options, &found);
 
-	if (r == 0 && encoding != NULL)
-		r = catalog_reader_encoding_look(source->file, &found);
-	if (r == 0 && found.has_strays)
-		r = read_strays(found.strays, source->stray_characters);
 	if (r != 0)
 		return r;
 	ucnv_close(source->converter);
@@ -150,59 +112,6 @@ static size_t write_units(const UChar *units, int32_t count, char *to)
 	return len;
 }
 
-/* Count the lines that end in the first len bytes of block, but for those counted before. */
-static void count_lines(struct catalog_reader_source *source, const char *block, size_t len)
-{
-	while (source->counted < len)
-		source->lines += block[source->counted++] == '\n';
-}
-
-/* Take notice of a byte behind the len bytes of block that is no character. */
-static void note_stray(struct catalog_reader_source *source, const char *block, size_t len)
-{
-	struct catalog_reader_source_strays *strays = &source->strays;
-
-	if (!source->encoding.has_strays)
-		return;
-	count_lines(source, block, len);
-	strays->count++;
-	if (strays->line_count == CATALOG_READER_SOURCE_STRAYS_TOLD ||
-	    (strays->line_count > 0 && strays->lines[strays->line_count - 1] == source->lines + 1))
-		return;
-	strays->lines[strays->line_count++] = source->lines + 1;
-}
-
-/* Copy some bytes of a file in UTF-8 into block, and for each that is none the character that it
- * seems to be.  Returns likewise. */
-static size_t mend(struct catalog_reader_source *source, char *block)
-{
-	char bytes[DECODED_BYTES];
-	size_t read = 1, len = 0;
-
-	while (len == 0 && read > 0) {
-		size_t have = source->cut_len, i = 0;
-
-		memcpy(bytes, source->cut, have);
-		read = fread(bytes + have, 1, sizeof bytes - have, source->file);
-		source->done_bytes += read;
-		have += read;
-		while (i < have && (read == 0 || have - i >= sizeof source->cut)) {
-			uint32_t character;
-			int used = catalog_utf8_next(bytes + i, have - i, &character);
-
-			if (used < 0) {
-				note_stray(source, block, len);
-				character = source->stray_characters[(uint8_t)bytes[i] & 0x7f];
-			}
-			len += catalog_utf8_write(character, block + len);
-			i += used < 0 ? 1 : (size_t)used;
-		}
-		source->cut_len = have - i;
-		memcpy(source->cut, bytes + i, source->cut_len);
-	}
-	return len;
-}
-
 /* Decode some bytes of the file into block.  Returns how many it takes, 0 only at the end. */
 static size_t decode(struct catalog_reader_source *source, char *block)
 {
@@ -225,12 +134,8 @@ static size_t decode(struct catalog_reader_source *source, char *block)
 			len += write_units(units, (int32_t)(to - units), block + len);
 			if (U_SUCCESS(error))
 				break;
-			if (error != U_BUFFER_OVERFLOW_ERROR) {
-				note_stray(source, block, len);
-				len += catalog_utf8_write(
-					source->encoding.has_strays ? REPLACEMENT : NO_CHARACTER,
-					block + len);
-			}
+			if (error != U_BUFFER_OVERFLOW_ERROR)
+				len += catalog_utf8_write(NO_CHARACTER, block + len);
 			if (error == U_TRUNCATED_CHAR_FOUND)
 				break;
 		}
@@ -243,9 +148,7 @@ int catalog_reader_source_read(struct catalog_reader_source *source, void *block
 	size_t len;
 
 	assert(source->file != NULL);
-	if (source->converter == NULL && source->encoding.has_strays) {
-		len = mend(source, block);
-	} else if (source->converter == NULL) {
+	if (source->converter == NULL) {
 		len = fread(block, 1, CATALOG_READER_SOURCE_BLOCK_BYTES, source->file);
 		source->done_bytes += len;
 	} else {
@@ -256,9 +159,6 @@ int catalog_reader_source_read(struct catalog_reader_source *source, void *block
 	if (!source->is_begun)
 		catalog_reader_preamble_blank(block, len);
 	source->is_begun = true;
-	if (source->encoding.has_strays)
-		count_lines(source, block, len);
-	source->counted = 0;
 	if (source->progress != NULL)
 		source->progress(source->progress_arg, source->done_bytes, source->total_bytes);
 	*ret_len = len;
@@ -273,8 +173,5 @@ int catalog_reader_source_rewind(struct catalog_reader_source *source)
 		ucnv_resetToUnicode(source->converter);
 	source->done_bytes = source->encoding.mark_bytes;
 	source->is_begun = false;
-	source->strays = (struct catalog_reader_source_strays){.count = 0};
-	source->lines = source->counted = 0;
-	source->cut_len = 0;
 	return 0;
 }

@@ -1,9 +1,8 @@
 /* catalog/reader/core/source.h - the text of a source: read in blocks, rewound, with progress.
  *
- * It comes as UTF-8, whatever the file's encoding is (see catalog/reader/core/encoding.h).  A few
- * bytes that are no character of it come as the one that they seem to be, or as U+FFFD, and are
- * counted; many come as what is no UTF-8, so that their records are rejected.  What an XML
- * declaration says of the encoding is then no longer true, and comes as spaces.
+ * It comes as UTF-8, whatever the file's encoding is (see catalog/reader/core/encoding.h).  Bytes
+ * that are no character of it come as what is no UTF-8, so that their records are rejected.
+ * What an XML declaration says of the encoding is then no longer true, and comes as spaces.
  *
  * Threads  none: one caller at a time.
  */
@@ -18,26 +17,12 @@
 #include "catalog/reader/core/encoding.h"
 
 #define CATALOG_READER_SOURCE_BLOCK_BYTES (64u * 1024)
-#define CATALOG_READER_SOURCE_STRAYS_TOLD 5
-
-/* Bytes that are no character of the file's encoding, and the first lines with such. */
-struct catalog_reader_source_strays {
-	uint64_t count;
-	uint64_t lines[CATALOG_READER_SOURCE_STRAYS_TOLD];
-	size_t line_count;
-};
 
 struct catalog_reader_source {
 	FILE *file;
 	struct catalog_reader_encoding encoding;
 	struct UConverter *converter; /* NULL for UTF-8 */
 	bool is_begun;                /* the first block was read */
-	struct catalog_reader_source_strays strays; /* since the beginning */
-	uint32_t stray_characters[128];             /* what bytes from 0x80 on are among UTF-8 */
-	uint64_t lines; /* that ended so far, if there are strays */
-	size_t counted; /* how much of the block was looked at for them */
-	char cut[4];    /* a character that goes on in the next block */
-	size_t cut_len;
 	uint64_t done_bytes;
 	uint64_t total_bytes;
 	catalog_reader_progress progress; /* NULL while a file is only being looked at */
@@ -55,10 +40,10 @@ int catalog_reader_source_open(const char *path, const char *temporary_dir,
 int catalog_reader_source_of_bytes(struct catalog_span bytes,
 				   struct catalog_reader_source *ret_source);
 
-/* Decode from now on, and begin again: from the encoding of this name, or, if it is NULL, from the
- * one that the bytes show; tag is as in catalog_reader_encoding_find().  Returns 0, -EINVAL if nobody knows the name, -EIO, -ENOMEM. */
+/* Decode from now on, and begin again.  The arguments and errors are those of
+ * catalog_reader_encoding_find(). */
 int catalog_reader_source_decode(struct catalog_reader_source *source, const char *encoding,
-				 const char *tag);
+				 const struct catalog_reader_options *options);
 
 void catalog_reader_source_close(struct catalog_reader_source *source);
 

@@ -235,10 +235,8 @@ static int read_name(struct catalog_reader_column *column, const char *text, siz
 {
 	struct catalog_buffer name = {0};
 	size_t len;
-	int r = catalog_reader_text_mend(text, strlen(text), &name);
+	int r = append_readable(text, &name);
 
-	if (r == -ENOENT)
-		r = append_readable(text, &name);
 	if (r == 0)
 		r = catalog_buffer_append(&name, "", 1);
 	if (r != 0) {

@@ -140,7 +140,7 @@ int node_layout_apply(const struct catalog_value *layout, struct node_layout_opt
 				     &options->heading_row);
 	set_option(layout, "group", &options->group_column);
 	options->rows = catalog_reader_row_kind_named(catalog_value_get_text(layout, "rows"));
-	set_option(layout, "encoding", &options->encoding);
+	set_option(layout, "encoding", &options->saved_encoding);
 	set_option(layout, "date_order", &options->date_order);
 	set_option(layout, "language", &options->default_language);
 	options->is_on_request = catalog_value_get_bool(layout, "on_request");

@@ -40,6 +40,9 @@ static void answer_settings(const struct catalog_value *answers, struct node_lay
 
 		if (!takes_rows && strcmp(names[i], "rows") == 0)
 			continue;
+		if (strcmp(names[i], "encoding") == 0 &&
+		    strncasecmp(catalog_value_get_text(answers, names[i]), "UTF", 3) == 0)
+			continue; /* the next file may be saved either way */
 		/* The node keeps a stored mapping unless it gets an empty one. */
 		if (catalog_value_text_len(value) > 0 ||
 		    (value != NULL && strcmp(names[i], "mapping") == 0))

@@ -13,7 +13,7 @@
  * Invariants
  * - A column keeps its target and its role, and a value its meaning, until an option changes them.
  * - The options that say how to read one file, such as --sheet, --lang and --mapping, apply to one
- * run.  So does --default.
+ * run.  So does --default.  The encoding is saved, but yields to the evidence of another file.
  * - A table that does not look like a list of datasets is refused, unless it was published before.
  */
 #include "node/source/run/automatic.h"
@@ -100,6 +100,8 @@ static int describe(struct node_run_survey *survey, bool *ret_is_native)
 	bool *tables = calloc(run->input->count + 1, sizeof *tables);
 	int r;
 
+	catalog_value_free(survey->layout);
+	catalog_value_free(run->guesses);
 	survey->layout = catalog_map_of("grouped", catalog_value_new_bool(true));
 	run->guesses = catalog_value_new_list();
 	r = tables == NULL || survey->layout == NULL || run->guesses == NULL
@@ -298,10 +300,10 @@ static struct catalog_value *start_layout(const struct catalog_value *earlier,
 					  const struct catalog_value *description)
 {
 	static const char *const dropped[] = {
-		"sheet",    "sheets",     "known_sheets", "heading_row", "group",
-		"encoding", "date_order", "language",     "several",     "visibility",
-		"holds",    "accepted",   "meanings",     "added",       "retired",
-		"empty",    "lost",       "missing",      "gone",        "waiting"};
+		"sheet",      "sheets",   "known_sheets", "heading_row", "group",
+		"date_order", "language", "several",      "visibility",  "holds",
+		"accepted",   "meanings", "added",        "retired",     "empty",
+		"lost",       "missing",  "gone",         "waiting"};
 	struct catalog_value *layout =
 		earlier != NULL ? catalog_value_clone(earlier) : catalog_map_new();
 

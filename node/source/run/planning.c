@@ -328,16 +328,46 @@ static int open_named(struct node_run *run)
 	return r;
 }
 
+static const char *saved_encoding(const struct node_run *run)
+{
+	return catalog_value_get_text(catalog_value_get(run->settings, "layout"), "encoding");
+}
+
+static int select_source(struct node_run_planning *p)
+{
+	struct node_run *run = p->survey.run;
+	int r;
+
+	/* The settings are replaced while the option is in use. */
+	(void)snprintf(run->encoding, sizeof run->encoding, "%s", saved_encoding(run));
+	if (run->is_unattended && run->encoding[0] != '\0' && run->reading.encoding == NULL)
+		run->reading.saved_encoding = run->encoding;
+	if (run->options.source == NULL) {
+		catalog_map_drop(&run->settings);
+		catalog_map_drop(&run->changes);
+	}
+	r = run->is_unattended ? node_run_automatic_select(p) : 0;
+	return r != 0 || run->settings != NULL || run->changes == NULL ? r : complete(run);
+}
+
 /* Make run->settings, unless the input has whole listings or its first file cannot be read. */
 static int open_source(struct node_run_planning *p)
 {
 	struct node_run *run = p->survey.run;
 	int r = run->options.source != NULL ? open_named(run) : 0;
+	const char *proposed;
 
 	run->is_unattended |= run->options.source == NULL;
-	if (r == 0 && run->is_unattended)
-		r = node_run_automatic_select(p);
-	return r != 0 || run->settings != NULL || run->changes == NULL ? r : complete(run);
+	if (r == 0 && (saved_encoding(run)[0] == '\0' || run->reading.encoding != NULL))
+		r = node_run_read_published_words(run);
+	if (r == 0)
+		r = select_source(p);
+	proposed = catalog_value_get_text(p->survey.description, "proposed_encoding");
+	/* The survey that found an automatic source did not know its encoding. */
+	if (r == 0 && proposed[0] != '\0' && saved_encoding(run)[0] != '\0' &&
+	    strcmp(proposed, saved_encoding(run)) != 0)
+		r = select_source(p);
+	return r;
 }
 
 int node_run_planning_decide(struct node_run *run)

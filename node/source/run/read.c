@@ -190,6 +190,17 @@ int node_run_read_begin(struct node_run *run)
 					 : node_reader_read_begin(run->input->reader, &run->error);
 }
 
+/* Make the run stop at run->part, on which the reader has crashed with run->error. */
+static int stop_at_crash(struct node_run *run)
+{
+	struct node_error cause = run->error;
+
+	explain_file(run, -ECHILD, cause.text);
+	run->unreadable = run->part->path;
+	run->unreadable_code = node_error_copy(&run->unreadable_error, -ECHILD, &run->error);
+	return node_run_read_begin(run);
+}
+
 int node_run_read_formats(struct node_run *run, bool *ret_tables, bool *ret_is_native)
 {
 	struct catalog_reader_options options = run->reading;
@@ -203,21 +214,16 @@ int node_run_read_formats(struct node_run *run, bool *ret_tables, bool *ret_is_n
 		struct catalog_value *facts;
 
 		run->part = &run->input->list[i];
+		if (run->part->path == run->unreadable)
+			break;
 		if (i > 0 && run->part->is_page && run->part->word == run->part[-1].word &&
 		    !ret_tables[i - 1])
 			continue;
 		r = read_part(run, &options, NULL, NULL, &run->error);
 		facts = node_source_description_take(&run->facts);
-		if (r == -ECHILD &&
-		    i > 0) { /* the run stops at the file on which the reader crashed */
-			struct node_error cause = run->error;
-
+		if (r == -ECHILD && i > 0) {
 			catalog_value_free(facts);
-			explain_file(run, r, cause.text);
-			run->unreadable = run->part->path;
-			run->unreadable_code =
-				node_error_copy(&run->unreadable_error, r, &run->error);
-			return node_run_read_begin(run);
+			return stop_at_crash(run);
 		}
 		format = catalog_value_get_text(facts, "format");
 		/* The survey reports a file that cannot be read. */
@@ -228,6 +234,35 @@ int node_run_read_formats(struct node_run *run, bool *ret_tables, bool *ret_is_n
 			r = r != 0 ? node_run_read_begin(run) : 0;
 	}
 	return r;
+}
+
+int node_run_read_published_words(struct node_run *run)
+{
+	struct catalog_reader_options options = run->reading;
+	bool is_needed = false;
+	int r;
+
+	if (run->input->lines != NULL || (options.encoding != NULL && options.encoding[0] != '\0'))
+		return 0;
+	options.finds_only_encoding = true;
+	options.described = node_source_description_add;
+	options.described_arg = &run->facts;
+	r = node_run_read_begin(run);
+	for (size_t i = 0; r == 0 && !is_needed && i < run->input->count; i++) {
+		run->part = &run->input->list[i];
+		r = read_part(run, &options, NULL, NULL, &run->error);
+		if (r != 0) { /* a later pass reports the file, and stops there */
+			r = r == -EINTR ? r : r == -ECHILD && i > 0 ? stop_at_crash(run) : 0;
+			break;
+		}
+		is_needed = catalog_value_get(run->facts.map, "proposed_encoding") != NULL;
+	}
+	catalog_value_free(node_source_description_take(&run->facts));
+	if (r != 0 || !is_needed)
+		return r;
+	r = node_published_words(ask, run, &run->published_words, &run->error);
+	run->reading.published_words = r == 0 ? (const char *)run->published_words.bytes : NULL;
+	return r == -ENOKEY ? 0 : r; /* publish-begin explains a missing key */
 }
 
 /* Let the reader compare the data contracts in the files of one argument, or with SIZE_MAX of all,

@@ -352,5 +352,6 @@ void node_run_close(struct node_run *run)
 	catalog_value_free(run->changes);
 	catalog_value_free(run->guesses);
 	node_layout_apply_close(&run->storage);
+	catalog_buffer_close(&run->published_words);
 	node_columns_close(&run->columns);
 }

@@ -6,6 +6,7 @@
 #include <stdio.h>
 
 #include "catalog/base/date.h"
+#include "catalog/reader/core/encoding.h"
 #include "node/answer/body.h"
 #include "node/ask/client.h"
 #include "node/home/columns.h"
@@ -116,6 +117,8 @@ struct node_run {
 	struct node_columns columns;    /* the saved mappings, and then the given ones */
 	size_t saved_count;
 	struct node_layout_options storage;
+	struct catalog_buffer published_words;             /* behind that option of `reading` */
+	char encoding[CATALOG_READER_ENCODING_NAME_BYTES]; /* likewise, for saved_encoding */
 	struct catalog_value
 		*guesses; /* the survey's notes about columns: [{file, name, text}]; or NULL */
 	size_t accepted;  /* values that a layout of version 0.4.0 has gained */

@@ -188,6 +188,8 @@ int tools_source_print_layout(const struct tools_terminal *t, const struct catal
 {
 	print_shape(t, layout, description);
 	tools_source_print_field(t, "Encoding", catalog_value_get_text(layout, "encoding"));
+	tools_source_print_field(t, "Decoded text",
+				 catalog_value_get_text(description, "encoding_example"));
 	tools_source_print_field(t, "Date order", catalog_value_get_text(layout, "date_order"));
 	tools_source_print_field(t, "Language", catalog_value_get_text(layout, "language"));
 	if (catalog_value_get_text(layout, "mapping")[0] != '\0')

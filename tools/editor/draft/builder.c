@@ -322,8 +322,11 @@ int editor_builder_record(void *arg, const struct catalog_reader_record *record,
 void editor_builder_note(void *arg, const struct catalog_reader_note *note)
 {
 	struct editor_builder *builder = arg;
+	struct catalog_reader_note kept = *note;
 
-	node_run_tally_noted(&builder->tally, builder->file, note);
+	if (strcmp(note->kind, "encoding") == 0) /* its example may be from an omitted column */
+		kept.text = "the file is not UTF-8 and was read in this encoding";
+	node_run_tally_noted(&builder->tally, builder->file, &kept);
 }
 
 void editor_builder_counted(void *arg, const char *format, const struct catalog_input_counts *rest)

@@ -170,6 +170,7 @@ static bool has(const struct catalog_value *description, const char *list)
 bool editor_columns_has_questions(const struct catalog_value *description)
 {
 	return catalog_value_get_count(description, "unclear") > 0 ||
+	       catalog_value_get_bool(description, "new_encoding") ||
 	       (has(description, "columns") &&
 		(!is_update(description) || count_doubts(description) > 0 ||
 		 has(description, "gone") || editor_description_asks(description, "value") ||
@@ -506,10 +507,10 @@ void editor_columns_add(struct node_page *page, const struct catalog_value *desc
 		layout = choices;
 	if (catalog_value_get(description, "source") != NULL)
 		add_source(page->view, description);
-	node_view_copy(file, description, "format encoding detected sheet problem detail");
+	node_view_copy(file, description, "format encoding_example detected sheet problem detail");
 	node_view_count(file, "more", (int64_t)catalog_value_get_count(description, "more"));
 	node_view_count(file, "unclear", (int64_t)catalog_value_get_count(description, "unclear"));
-	node_view_copy(settings, layout, "sheet heading_row group encoding date_order currency");
+	node_view_copy(settings, layout, "sheet heading_row group date_order currency");
 	node_view_flag(settings, "has_fees", node_layout_gives(layout, "fee"));
 	if (catalog_value_get(description, "heading_row") != NULL)
 		node_view_print(file, "heading", "%" PRIu64,
@@ -519,14 +520,19 @@ void editor_columns_add(struct node_page *page, const struct catalog_value *desc
 			       catalog_value_get(description, "heading_row") != NULL);
 	node_view_flag(settings, "has_encoding",
 		       catalog_value_get(description, "encoding") != NULL ||
-			       catalog_value_get(layout, "encoding") != NULL);
+			       catalog_value_get(choices, "encoding") != NULL);
 	node_view_flag(page->view, "opens_settings",
 		       has(description, "new_sheets") || !has(description, "columns"));
 	node_view_flag(page->view, "retries",
 		       problem[0] != '\0' &&
 			       !catalog_one_of_words(problem, "title missing undecided"));
 	add_languages(page, settings, catalog_value_get(layout, "language"));
-	editor_menus_add_encodings(page, settings, catalog_value_get_text(layout, "encoding"));
+	/* A saved encoding does not apply to a file that states its own. */
+	editor_menus_add_encodings(
+		page, settings,
+		catalog_value_get_text(choices, "encoding")[0] != '\0'
+			? catalog_value_get_text(choices, "encoding")
+			: catalog_value_get_text(description, "proposed_encoding"));
 	add_sheets(settings, description, layout);
 	if (!is_contract)
 		add_columns(page, description, choices);

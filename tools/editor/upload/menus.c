@@ -40,7 +40,6 @@ static const enum group part_groups[CATALOG_READER_PROPERTY_PARTS] = {
 	[CATALOG_READER_PROPERTY_TERMS] = TERMS,
 };
 
-/* Those of catalog/data/tables/letters.txt, and Unicode. */
 static const struct {
 	const char *name, *label;
 } encodings[] = {
@@ -138,6 +137,9 @@ void editor_menus_add_encodings(const struct node_page *page, struct node_view *
 {
 	struct node_view *list = node_view_list(view, "encodings");
 
+	node_view_text(view, "encoding", current);
+	if (current[0] != '\0' && !editor_menus_is_encoding(current))
+		(void)add_option(list, current, current); /* it has no label */
 	for (size_t i = 0; i < sizeof encodings / sizeof *encodings; i++)
 		node_page_label(page, add_option(list, encodings[i].name, current), "label",
 				encodings[i].label);

@@ -8,7 +8,7 @@
  * column can have. */
 void editor_menus_add_properties(const struct node_page *page, struct node_view *view);
 
-/* Add "encodings", a list of {value, label, selected}. */
+/* Add the current "encoding", and "encodings", a list of {value, label, selected}. */
 void editor_menus_add_encodings(const struct node_page *page, struct node_view *view,
 				const char *current);
 

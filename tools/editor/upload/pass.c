@@ -196,30 +196,39 @@ void editor_pass_close(struct editor_pass *pass)
 {
 	editor_builder_free(pass->builder);
 	node_reader_read_tape_close(&pass->tape);
+	catalog_buffer_close(&pass->published_words);
 	editor_listings_close(pass->listings);
 	node_source_evidence_free(pass->survey.evidence);
 	catalog_value_free(pass->layout);
 	catalog_value_free(pass->description);
 }
 
-int editor_pass_run(struct editor_pass *pass, const struct catalog_value *layout)
+struct catalog_reader_options editor_pass_options(const struct editor_pass *pass,
+						  const struct catalog_value *layout)
+{
+	const struct catalog_value *choices = catalog_value_get(pass->draft->options, "choices");
+
+	return (struct catalog_reader_options){
+		.name = pass->draft->title,
+		.encoding = catalog_value_text(catalog_value_get(choices, "encoding")),
+		.published_words = catalog_value_get(layout, "encoding") == NULL
+					   ? (const char *)pass->published_words.bytes
+					   : NULL};
+}
+
+static int read_once(struct editor_pass *pass, const struct catalog_value *layout)
 {
 	struct catalog_buffer addresses = {0};
 	struct catalog_value *answer = NULL;
-	struct catalog_reader_options options = {
-		.name = pass->draft->title,
-		.noted = pass->builder != NULL ? editor_builder_note : NULL,
-		.noted_arg = pass->builder,
-		.counted = on_counted,
-		.counted_arg = pass,
-		.progress = on_progress,
-		.progress_arg = pass,
-		.today = pass->today};
+	struct catalog_reader_options options = editor_pass_options(pass, layout);
 	int r;
 
-	if (pass->builder == NULL && pass->layout != NULL &&
-	    catalog_value_equal(pass->layout, layout))
-		return 0;
+	options.noted = pass->builder != NULL ? editor_builder_note : NULL;
+	options.noted_arg = pass->builder;
+	options.counted = on_counted;
+	options.progress = on_progress;
+	options.counted_arg = options.progress_arg = pass;
+	options.today = pass->today;
 	for (unsigned i = 1; i < CATALOG_READER_HIDDEN_COUNT; i++)
 		options.leave_out |= 1U << i;
 	atomic_store(&pass->state->records, 0);
@@ -242,10 +251,26 @@ int editor_pass_run(struct editor_pass *pass, const struct catalog_value *layout
 	return r;
 }
 
+int editor_pass_run(struct editor_pass *pass, const struct catalog_value *layout)
+{
+	int r;
+
+	if (pass->builder == NULL && pass->layout != NULL &&
+	    catalog_value_equal(pass->layout, layout))
+		return 0;
+	r = read_once(pass, layout);
+	if (r != 0 || pass->builder != NULL || pass->published_words.len > 0 ||
+	    catalog_value_get(pass->description, "proposed_encoding") == NULL)
+		return r;
+	/* The detector's proposal must not contradict the member's listings. */
+	r = node_published_words(ask, pass, &pass->published_words, &pass->error);
+	return r == 0 && pass->published_words.len > 1 ? read_once(pass, layout) : r;
+}
+
 int editor_pass_check(struct editor_pass *pass)
 {
 	struct node_layout_options storage = {0};
-	struct catalog_reader_options options = {.name = pass->draft->title};
+	struct catalog_reader_options options = editor_pass_options(pass, pass->layout);
 	int r;
 
 	/* In other formats, the check may read other columns than the pass did. */

@@ -14,6 +14,7 @@ struct editor_pass {
 	struct editor_listings *listings; /* see editor_pass_open() */
 	struct node_survey survey;
 	struct editor_builder *builder;
+	struct catalog_buffer published_words;  /* private */
 	bool is_check, is_sample;               /* private */
 	struct node_reader_read_tape tape;      /* private */
 	char today[CATALOG_DATE_BYTES_MAX + 1]; /* private; the same moment for all passes */
@@ -33,6 +34,10 @@ void editor_pass_close(struct editor_pass *pass);
  * receives the records of that pass, if they fit in memory.  Returns 0, also if the file is not
  * valid with this layout; or as node_reader_call() and drafts.h. */
 int editor_pass_run(struct editor_pass *pass, const struct catalog_value *layout);
+
+/* The reader's options that all passes with this layout share; they borrow from the pass. */
+struct catalog_reader_options editor_pass_options(const struct editor_pass *pass,
+						  const struct catalog_value *layout);
 
 /* After a pass, set its failure if the table looks like data, such as a list of people, and the
  * user has not confirmed its title column.  Returns likewise. */

@@ -69,8 +69,6 @@ static void suit_file(const struct catalog_value *description, struct catalog_va
 {
 	const char *sheet = catalog_value_get_text(layout, "sheet");
 
-	if (strncmp(catalog_value_get_text(description, "encoding"), "UTF-", 4) == 0)
-		catalog_value_free(catalog_value_take(layout, "encoding"));
 	if (catalog_value_count(catalog_value_get(description, "sheets")) < 2 &&
 	    strcmp(sheet, "all") != 0 &&
 	    editor_description_find(description, "sheets", "name", sheet) == NULL)
@@ -128,10 +126,9 @@ static int find_renamed(struct editor_pass *pass, const struct layout *origin,
 {
 	struct catalog_value *answers = editor_choices_merge(input.answers, NULL);
 	size_t count = catalog_value_count(catalog_value_get(answers, "columns"));
+	const struct catalog_reader_options options = editor_pass_options(pass, input.read);
 	int failure = pass->failure;
-	int r = node_renamed_find(&pass->survey, origin->source,
-				  &(struct catalog_reader_options){.name = pass->draft->title},
-				  &input, plan, &answers);
+	int r = node_renamed_find(&pass->survey, origin->source, &options, &input, plan, &answers);
 
 	pass->failure = failure;
 	if (catalog_value_count(catalog_value_get(answers, "columns")) == count)
@@ -480,6 +477,8 @@ static bool is_worth_trying(const struct search *search, const struct catalog_va
 	       (source == catalog_value_get(search->all, ":") || has_title(search, source) ||
 		catalog_value_get_text(catalog_value_get(source, "layout"), "mapping")[0] != '\0' ||
 		catalog_value_get(catalog_value_get(source, "layout"), "heading_row") != NULL ||
+		(catalog_value_get(catalog_value_get(source, "layout"), "encoding") != NULL &&
+		 catalog_value_get(search->first, "proposed_encoding") != NULL) ||
 		has_columns(source, search->first) ||
 		(strcmp(sheet, catalog_value_get_text(search->first, "sheet")) != 0 &&
 		 editor_description_find(search->first, "sheets", "name", sheet) != NULL));
@@ -613,6 +612,9 @@ static int conclude(struct search *search, struct catalog_value **findings,
 
 	check_forgotten(search, settings, &origin);
 	r = layout_make(search->pass, &origin, findings);
+	if (catalog_value_get(origin.stored, "encoding") == NULL &&
+	    catalog_value_get(search->first, "proposed_encoding") != NULL)
+		catalog_map_bool(findings, "new_encoding", true);
 	if (portal != NULL)
 		catalog_map_value(&settings, "portal", catalog_value_clone(portal));
 	if (r == 0) {

@@ -8,8 +8,8 @@
 
 #include "catalog/reader/core/encoding.h"
 
-static const char *const countries[] = {"SE", "BR", "KR", "TR", "CZ", "GR", "CN",
-					"EE", "RO", "ET", "MX", "PE", "EG", "AT"};
+static const char *const countries[] = {"SE", "BR", "KR", "TR", "CZ", "GR", "CN", "EE", "RO", "ET",
+					"MX", "PE", "EG", "AT", "US", "GB", "AE", "ZA", "NZ", "CF"};
 
 /* A table of the countries' names in a language, as UTF-8, and in an encoding. */
 static size_t write_table(const char *language, const char *encoding, char *bytes, size_t room)
@@ -47,24 +47,23 @@ static void reads_as_utf8(const char *language, const char *encoding)
 	assert_int_equal(expected.accepted, sizeof countries / sizeof *countries);
 	if (!catalog_value_equal(reading.listings, expected.listings))
 		fail_msg("%s in %s: %s%s", language, encoding, reading.notes, reading.problems);
-	if (strstr(reading.notes, "encoding ") != reading.notes)
+	if (strcmp(encoding, "UTF-16") != 0 && /* it has a byte order mark */
+	    strstr(reading.notes, "encoding ") != reading.notes)
 		fail_msg("%s in %s: not told", language, encoding);
 	reading_close(&reading);
 	reading_close(&expected);
 }
 
-static void test_encodings_are_recognised_by_a_few_words(void **state)
+static void test_lists_of_20_rows_are_read_as_in_utf8(void **state)
 {
 	static const char *const cases[][2] = {
+		{"zh", "GBK"},          {"zh_Hant", "Big5"},    {"ja", "Shift_JIS"},
+		{"ko", "EUC-KR"},       {"zh", "UTF-16"},       {"fr", "UTF-16LE"},
+		{"ar", "UTF-16BE"},     {"en", "UTF-32LE"},     {"ru", "UTF-32BE"},
 		{"de", "windows-1252"}, {"fr", "windows-1252"}, {"es", "ISO-8859-1"},
 		{"pt", "windows-1252"}, {"sv", "windows-1252"}, {"cs", "windows-1250"},
-		{"pl", "windows-1250"}, {"hu", "windows-1250"}, {"ru", "windows-1251"},
-		{"uk", "windows-1251"}, {"ru", "KOI8-R"},       {"el", "windows-1253"},
+		{"pl", "windows-1250"}, {"ru", "KOI8-R"},       {"el", "windows-1253"},
 		{"tr", "windows-1254"}, {"he", "windows-1255"}, {"ar", "windows-1256"},
-		{"th", "windows-874"},  {"lt", "windows-1257"}, {"lv", "windows-1257"},
-		{"zh", "GB18030"},      {"zh_Hant", "Big5"},    {"ja", "Shift_JIS"},
-		{"ko", "EUC-KR"},       {"fr", "UTF-16LE"},     {"ar", "UTF-16BE"},
-		{"en", "UTF-32LE"},     {"ru", "UTF-32BE"},
 	};
 
 	(void)state;
@@ -72,47 +71,78 @@ static void test_encodings_are_recognised_by_a_few_words(void **state)
 		reads_as_utf8(cases[i][0], cases[i][1]);
 }
 
-/* Two or three words, in characters of which thousands are possible in several encodings. */
-static void test_a_few_characters_are_enough(void **state)
+/* The only other character of an English list may be anywhere, also after a very long cell. */
+static void test_one_sign_in_english_is_windows_1252(void **state)
 {
-	static const char *const cases[][2] = {
-		{"人口统计", "GB18030"},     {"空气质量", "GB18030"},   {"學校名錄", "Big5"},
-		{"空氣品質監測", "Big5"},    {"학교 목록", "EUC-KR"},   {"대기오염 측정", "EUC-KR"},
-		{"大気汚染", "windows-31j"}, {"時刻表", "windows-31j"}, {"バス路線", "EUC-JP"},
-	};
-	static const char *const headers[][2] = {
-		{"标题,描述", "GB18030"},          {"제목,설명", "EUC-KR"},
-		{"タイトル,説明", "windows-31j"},  {"標題,描述", "Big5"},
-		{"العنوان,الوصف", "windows-1256"}, {"Название,Описание", "KOI8-R"},
-	};
+	static const char *const cases[][2] = {{"Farmers\x92 prices", "Farmers’ prices"},
+					       {"Caf\xe9 survey", "Café survey"},
+					       {"Fees in \xa3", "Fees in £"},
+					       {"Fees in \x80", "Fees in €"},
+					       {"2019\x96"
+						"2020",
+						"2019–2020"},
+					       {"Z\xfcrich", "Zürich"}};
 	struct reading reading;
-	char text[200], bytes[200], json[100];
-	UErrorCode error = U_ZERO_ERROR;
+	char json[100];
 
 	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-		snprintf(text, sizeof text, "{\"dataset\": [{\"title\": \"%s\"}]}", cases[i][0]);
-		(void)ucnv_convert(cases[i][1], "UTF-8", bytes, sizeof bytes, text, -1, &error);
-		reading_of(bytes, &reading);
-		snprintf(json, sizeof json, "{\"und\":\"%s\"}", cases[i][0]);
+		struct catalog_buffer csv = {0};
+
+		assert_int_equal(catalog_buffer_print(&csv, "title,description\n"), 0);
+		for (size_t row = 0; row < 20; row++)
+			assert_int_equal(catalog_buffer_print(
+						 &csv, "Traffic %zu,Counts of the vehicles%*s\n",
+						 row, row == 9 ? 70000 * (int)(i % 2) : 0, ""),
+					 0);
+		assert_int_equal(catalog_buffer_print(&csv, "%s,Prices\n", cases[i][0]), 0);
+		reading_of_bytes(csv.bytes, csv.len, CATALOG_READER_CSV, &reading);
+		snprintf(json, sizeof json, "{\"und\":\"%s\"}", cases[i][1]);
+		reading_has(&reading, 20, "title", json);
+		assert_non_null(strstr(reading.notes, cases[i][1]));
+		reading_close(&reading);
+		catalog_buffer_close(&csv);
+	}
+}
+
+static void test_the_first_rule_decides(void **state)
+{
+#define PLZEN      "title\nPlze\xf2\n"
+#define PAGE(meta) "<html><head>" meta "</head><table><tr><th>title<tr><td>Plze\xf2</table></html>"
+	static const struct {
+		const char *text, *given, *saved, *published, *title;
+	} cases[] = {
+		{PLZEN, .title = "Plzeò"},
+		{PLZEN, .published = "Zürich Plzeň Côte ", .title = "Plzeň"},
+		{PLZEN, .published = "Zürich Plzeňský ", .title = "Plzeò"},
+		{PLZEN, .saved = "windows-1250", .title = "Plzeň"},
+		{PLZEN, .saved = "windows-1250", .published = "", .title = "Plzeň"},
+		{PLZEN, .saved = "windows-1251", .published = "Plzeň ", .title = "Plzeň"},
+		{PLZEN, .saved = "GB18030", .published = "", .title = "Plzeò"},
+		{PLZEN, .saved = "UTF-8", .title = "Plzeò"},
+		{PLZEN, "windows-1251", "windows-1250", "Plzeň ", "Plzeт"},
+		{"\xef\xbb\xbf" PLZEN, "windows-1250", .title = "Plzeň"},
+		{"title\nPlzeň\n", .saved = "windows-1251", .title = "Plzeň"},
+		{"title\nCafé\n", "latin1", .title = "CafÃ©"},
+		{PAGE("<meta charset=windows-1250>"), .saved = "KOI8-R", .title = "Plzeň"},
+		{PAGE("<meta content='text/html; charset=cp1250'>"), .title = "Plzeň"},
+		{PAGE("<meta charset=\"utf-8\">"), .title = "Plzeò"},
+	};
+	struct reading reading;
+	char json[100];
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		reading_with(cases[i].text, strlen(cases[i].text),
+			     (struct catalog_reader_options){.is_source = true,
+							     .encoding = cases[i].given,
+							     .saved_encoding = cases[i].saved,
+							     .published_words = cases[i].published},
+			     &reading);
+		snprintf(json, sizeof json, "{\"und\":\"%s\"}", cases[i].title);
 		reading_has(&reading, 0, "title", json);
 		reading_close(&reading);
 	}
-	/* "ёжик" and its like say little by themselves, but the header is one in one encoding. */
-	for (size_t i = 0; i < sizeof headers / sizeof *headers; i++) {
-		snprintf(text, sizeof text, "%s\nA,B\n", headers[i][0]);
-		(void)ucnv_convert(headers[i][1], "UTF-8", bytes, sizeof bytes, text, -1, &error);
-		reading_of(bytes, &reading);
-		reading_has(&reading, 0, "description", "{\"und\":\"B\"}");
-		reading_close(&reading);
-	}
-	/* Each of these is known in French letters but one. */
-	(void)ucnv_convert("windows-1257", "UTF-8", bytes, sizeof bytes,
-			   "Nosaukums,Iestāde,Publicēts,Atjaunināts\nSkolēni,A,2019,2020\n", -1,
-			   &error);
-	reading_of(bytes, &reading);
-	reading_has(&reading, 0, "title", "{\"und\":\"Skolēni\"}");
-	reading_close(&reading);
 }
 
 /* Characters of two bytes lie across the blocks in which a file is read. */
@@ -138,6 +168,7 @@ static void test_characters_across_blocks_are_whole(void **state)
 	catalog_buffer_close(&csv);
 }
 
-TEST_MAIN("catalog/reader_encoding", cmocka_unit_test(test_encodings_are_recognised_by_a_few_words),
-	  cmocka_unit_test(test_a_few_characters_are_enough),
+TEST_MAIN("catalog/reader_encoding", cmocka_unit_test(test_lists_of_20_rows_are_read_as_in_utf8),
+	  cmocka_unit_test(test_one_sign_in_english_is_windows_1252),
+	  cmocka_unit_test(test_the_first_rule_decides),
 	  cmocka_unit_test(test_characters_across_blocks_are_whole))

@@ -1,0 +1,148 @@
+#!/usr/bin/env python3
+"""The encoding of a file is a proposal, which the editor and the command show, and which its source saves."""
+import json
+import pathlib
+import sys
+from typing import Any
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
+from client import Browser, Page, Site  # noqa: E402
+from runner import run_tests  # noqa: E402
+from uploading import columns, listings, proceed, publish, review, step, upload  # noqa: E402
+from upload.answering import new_site  # noqa: E402
+
+# The encoding, its name in fedcat, and the words from which 20 titles are made.
+LISTS = [
+    ("gbk", "GB18030", "空气质量 人口统计 公共交通 学校名录 医院床位", "年度数据 月度报告 地区分布 历史记录"),
+    ("cp950", "Big5", "空氣品質 人口統計 公共運輸 學校名錄 醫院病床", "年度資料 每月報告 地區分布 歷史紀錄"),
+    ("cp932", "windows-31j", "大気汚染の 人口の バス路線の 学校の 病院の", "年次データ 月報 地域別の集計 記録"),
+    ("cp1252", "windows-1252", "Qualité Écoles Hôpitaux Forêts Marchés", "d’été régionaux français côtiers"),
+    ("utf-16", None, "空气质量 Écoles Мосты Σχολεία Wells", "2021 2022 2023 2024")]
+BALTIC = "windows-1257"  # the detector never proposes it
+
+
+def table(titles: list[str], first: int = 0) -> str:
+    return "identifier,title,landingPage\r\n" + "".join(
+        f"d{i},{title},https://data.example.org/dataset/{i}\r\n" for i, title in enumerate(titles, first))
+
+
+def titles_of(site: Site) -> list[str]:
+    return sorted(listing["title"]["und"] for listing in listings(site).values())
+
+
+def run(site: Site, content: bytes, *options: str) -> Any:
+    path = site.dir.parent / "list.csv"
+    path.write_bytes(content)
+    return site.json("publish", path, *options)
+
+
+def saved(site: Site) -> list[str | None]:
+    return [source["layout"].get("encoding") for source in site.json("source")["sources"]]
+
+
+def shown(page: Page) -> tuple[str, str]:
+    return page.form("/columns").fields["encoding"], page.all("#encoding-example")[0].text
+
+
+def test_20_rows(site: Site) -> None:
+    for number, (codec, name, subjects, kinds) in enumerate(LISTS):
+        titles = [f"{subject} {kind}" for subject in subjects.split() for kind in kinds.split()]
+        text = table(titles, 20 * number)
+        report = run(site, text.encode(codec))
+        assert report["new"] == 20 and set(titles) <= set(titles_of(site)), report
+        assert [note["name"] for note in report["notes"]] == [name] * bool(name), report
+        for note in report["notes"]:
+            assert "--encoding" in note["text"] and note["text"].split(": ")[-1] in titles, note
+        assert run(site, text.encode())["unchanged"] == 20
+
+
+def test_editor_shows_and_saves(site: Site, amina: Browser) -> None:
+    for number, (codec, name, subjects, kinds) in enumerate(LISTS[:4]):
+        titles = [f"{subject} {kind}" for subject in subjects.split() for kind in kinds.split()]
+        page = upload(amina, f"{codec}.csv", table(titles, 20 * number).encode(codec))
+        for page in (page, columns(page)):
+            assert shown(page)[0] == name and shown(page)[1] in titles, page
+        publish(review(page))
+        assert name in saved(site) and set(titles) <= set(titles_of(site))
+
+
+def test_editor_takes_another(site: Site, amina: Browser) -> None:
+    page = upload(amina, "list.csv", table(["Rīgas skolēni"]).encode(BALTIC))
+    assert shown(page) == ("windows-1252", "Rîgas skolçni"), page
+    assert shown(page := proceed(page, {"encoding": BALTIC})) == (BALTIC, "Rīgas skolēni"), page
+    publish(review(page))
+    assert saved(site) == [BALTIC]
+
+    page = columns(upload(amina, "list.csv", table(["Rīgas skolēni", "Ēkas"]).encode()))
+    assert page.form("/columns").fields["encoding"] == "" and not page.all("#encoding-example"), page
+    publish(review(page, {"encoding": "UTF-8"}))
+    assert saved(site) == [BALTIC]
+
+    page = upload(amina, "list.csv", table(["Rīgas skolēni", "Ēkas", "Ceļi"]).encode(BALTIC))
+    assert step(page) == "review", page
+    publish(page)
+    assert titles_of(site) == ["Ceļi", "Rīgas skolēni", "Ēkas"]
+
+
+def test_editor_keeps_published_text(site: Site, amina: Browser) -> None:
+    publish(review(upload(amina, "list.csv", table(["Rīgas skolēni"]).encode())))
+    assert saved(site) == [None]
+    page = upload(amina, "list.csv", table(["Rīgas skolēni", "Ēkas"]).encode(BALTIC))
+    assert step(page) == "columns" and shown(page) == (BALTIC, "Rīgas skolēni"), page
+    publish(review(page))
+    assert saved(site) == [BALTIC] and titles_of(site) == ["Rīgas skolēni", "Ēkas"]
+
+
+def test_named_source_saves(site: Site) -> None:
+    named = ("--source", "list", "--accept-layout")
+    run(site, table(["Skolēni"]).encode(BALTIC), *named, "--dry-run")
+    proposal = site.fedcat("publish", site.dir.parent / "list.csv", "--source", "list", status=4).stdout
+    assert "Encoding      windows-1252\nDecoded text  Skolçni\n" in proposal, proposal
+    run(site, table(["Skolēni"]).encode(BALTIC), *named, "--encoding", BALTIC)
+    for codec in ("utf-8", "utf-16", BALTIC):
+        assert run(site, table(["Skolēni"]).encode(codec), *named)["unchanged"] == 1
+    run(site, table(["Skolēni"]).encode(), *named, "--encoding", "UTF-8")
+    run(site, table(["Ceļi"], 1).encode(BALTIC), *named)
+    assert saved(site) == [BALTIC] and titles_of(site) == ["Ceļi", "Skolēni"]
+
+
+def test_automatic_source_saves(site: Site) -> None:
+    run(site, table(["Skolēni"]).encode(BALTIC), "--encoding", BALTIC)
+    assert run(site, table(["Ceļi"], 1).encode(BALTIC))["notes"][0]["name"] == BALTIC
+    assert titles_of(site) == ["Ceļi", "Skolēni"]
+
+
+def test_published_text_stays(site: Site) -> None:
+    """A source of an earlier release, and listings without a source, have no saved encoding either."""
+    titles = ["Rīgas skolēni", "Wells", "Lakes"]
+    site.publish([{"id": "d0", "listing": {"title": {"und": titles[0]}}}])
+    run(site, table(titles).encode(BALTIC))
+    assert titles_of(site) == sorted(titles)
+
+    named = ("--source", "thai", "--prefix", "th-", "--accept-layout")
+    text = table(["จำนวนประชากร", "รายชื่อโรงเรียน"], 10)
+    run(site, text.encode(), *named)
+    assert run(site, text.encode("cp874"), *named)["unchanged"] == 2
+    assert "windows-874" in saved(site)
+
+
+def test_repaired_text_waits(site: Site) -> None:
+    """Release 0.10.0 published "Café" for this title."""
+    site.publish([{"id": "d0", "listing": {"title": {"und": "Café"}}}])
+    text = table(["CafÃ©", "ThÃ©"]).encode()
+    for _ in range(2):
+        assert [(one["kind"], one["subject"]) for one in run(site, text)["questions"]] == [("change", "d0")]
+        assert titles_of(site) == ["Café", "ThÃ©"]
+    assert run(site, text, "--answer", "change:d0=accept")["changed"] == 1
+
+
+def test_invalid_bytes(site: Site) -> None:
+    path = site.dir.parent / "list.csv"
+    path.write_bytes(table(["Forêts d’été", "Café"]).encode().replace(b"Caf\xc3\xa9", b"Caf\xe9"))
+    report = json.loads(site.fedcat("publish", path, "--json", status=None).stdout)
+    assert report["rejected"] == 1 and "line 3" in json.dumps(report["rejections"]), report
+    assert titles_of(site) == ["Forêts d’été"]
+
+
+if __name__ == "__main__":
+    run_tests(new_site, fresh=True)
