@@ -2,8 +2,8 @@
  *
  * An edition is a set of entry kinds, charter changes and protocol messages. Edition 1 is fedcat
  * 0.1.0 (commit 7998aae). From edition 2, a node stores and forwards data that it does not
- * understand. The features of an edition are used only after the charter enables it (the change
- * `edition`).
+ * understand. The charter enables an edition with the change `edition`. Charters of editions 1 to 3
+ * are still replayed, but their council can only enable edition 4, with an amendment file.
  *
  * A member announces its node's edition in the salt of its newest state entry. That salt protects
  * nothing, and older nodes accept any value.
@@ -20,7 +20,6 @@
 #define CATALOG_EDITION       4 /* this build's edition */
 #define CATALOG_EDITION_MAX   255
 
-#define CATALOG_EDITION_OPEN    2 /* the first whose nodes forward unknown data */
 #define CATALOG_EDITION_DISPLAY 3 /* adds the changes delist, relist and rename */
 #define CATALOG_EDITION_BALLOTS 4 /* adds approvals, ballots and the change latest */
 

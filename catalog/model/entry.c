@@ -13,19 +13,16 @@
 
 #define FIELDS 6
 
-#define OPEN_EDITION 2 /* the first whose nodes store entries of unknown kinds */
-
 struct kind_row {
-	uint8_t record, edition;
+	uint8_t record;
 	bool is_pruned, is_provable;
 };
 
 #define ROW(name, number, ...) [number] = {__VA_ARGS__},
 static const struct kind_row kinds[CATALOG_ENTRY_FIRST_UNKNOWN] = {CATALOG_ENTRY_KINDS(ROW)};
 
-#define CHECK_ROW(name, number, record, edition, is_pruned, is_provable)                           \
-	_Static_assert((number) <= CATALOG_ENTRY_STATE ||                                          \
-			       ((record) == (number) && (edition) >= OPEN_EDITION && (is_pruned)), \
+#define CHECK_ROW(name, number, record, is_pruned, is_provable)                                    \
+	_Static_assert((number) <= CATALOG_ENTRY_STATE || ((record) == (number) && (is_pruned)),   \
 		       #name " must be stored as older nodes store an unknown kind");
 CATALOG_ENTRY_KINDS(CHECK_ROW)
 
@@ -33,7 +30,7 @@ static struct kind_row row_of(enum catalog_entry_kind kind)
 {
 	if (kind < CATALOG_ENTRY_FIRST_UNKNOWN)
 		return kinds[kind];
-	return (struct kind_row){(uint8_t)kind, OPEN_EDITION, true, true};
+	return (struct kind_row){(uint8_t)kind, true, true};
 }
 
 static bool is_kind(uint64_t kind)
@@ -59,11 +56,6 @@ bool catalog_entry_is_provable(enum catalog_entry_kind kind)
 bool catalog_entry_is_listing(enum catalog_entry_kind kind)
 {
 	return row_of(kind).record == CATALOG_ENTRY_PUT;
-}
-
-unsigned catalog_entry_edition(enum catalog_entry_kind kind)
-{
-	return row_of(kind).edition;
 }
 
 int catalog_entry_encode(const struct catalog_entry *entry, struct catalog_buffer *buffer)

@@ -21,25 +21,24 @@
 /* The entry kinds, numbered without gaps.  docs/formats.md describes their bodies.
  *
  * record    the kind whose record key it shares (catalog_entry_thing())
- * edition   the charter's edition must be at least this before it is published
  * pruned    it is dropped some time after it was superseded
  * provable  it can have a receipt
  *
  * Older nodes store a kind that they do not know as a record of its own and prune it, and all nodes
  * must hold the same entries; entry.c asserts that a new row agrees with them. */
 /* clang-format off */
-#define CATALOG_ENTRY_KINDS(X)                                          \
-	/* name    number record edition pruned provable */             \
-	X(PUT,      1,     1,     1,      true,  true)  /* a listing */ \
-	X(WITHDRAW, 2,     1,     1,      false, true)                  \
-	X(NODE,     3,     3,     1,      false, false) /* a delegated key */ \
-	X(MOTION,   4,     4,     1,      false, false)                 \
-	X(VOTE,     5,     5,     1,      false, false)                 \
-	X(STATE,    6,     6,     1,      false, false) /* ends each batch; has no id */ \
-	X(MEMBER,   7,     7,     3,      true,  true)  /* the member's profile */ \
-	X(APPROVAL, 8,     8,     4,      true,  true)  /* a seat's vote */ \
-	X(BALLOT,   9,     9,     4,      true,  true)                  \
-	X(REMARK,   10,    10,    4,      true,  false) /* a reason or an objection */
+#define CATALOG_ENTRY_KINDS(X)                                  \
+	/* name    number record pruned provable */             \
+	X(PUT,      1,     1,     true,  true)  /* a listing */ \
+	X(WITHDRAW, 2,     1,     false, true)                  \
+	X(NODE,     3,     3,     false, false) /* a delegated key */ \
+	X(MOTION,   4,     4,     false, false)                 \
+	X(VOTE,     5,     5,     false, false)                 \
+	X(STATE,    6,     6,     false, false) /* ends each batch; has no id */ \
+	X(MEMBER,   7,     7,     true,  true)  /* the member's profile */ \
+	X(APPROVAL, 8,     8,     true,  true)  /* a seat's vote */ \
+	X(BALLOT,   9,     9,     true,  true)                  \
+	X(REMARK,   10,    10,    true,  false) /* a reason or an objection */
 
 #define CATALOG_ENTRY_ENUMERATOR(name, number, ...) CATALOG_ENTRY_##name = (number),
 enum catalog_entry_kind {
@@ -81,9 +80,6 @@ bool catalog_entry_is_provable(enum catalog_entry_kind kind);
 
 /* Whether an entry of a kind puts or withdraws a listing. */
 bool catalog_entry_is_listing(enum catalog_entry_kind kind);
-
-/* The lowest edition of the charter (catalog/model/edition.h) that allows a kind. */
-unsigned catalog_entry_edition(enum catalog_entry_kind kind);
 
 /* Append the entry's bytes.  Returns 0, -E2BIG beyond CATALOG_ENTRY_BYTES_MAX, -ENOMEM. */
 int catalog_entry_encode(const struct catalog_entry *entry, struct catalog_buffer *buffer);
