@@ -232,14 +232,14 @@ static int read_once(struct editor_pass *pass, const struct catalog_value *layou
 	for (unsigned i = 1; i < CATALOG_READER_HIDDEN_COUNT; i++)
 		options.leave_out |= 1U << i;
 	atomic_store(&pass->state->records, 0);
-	/* The reader recognises copies by these addresses.  An older node lacks the request. */
+	/* The reader recognises copies by these addresses. */
 	r = ask(pass, tools_call_request("source-addresses"), &answer, &pass->error);
 	if (r == 0)
 		r = node_published_addresses(answer, NULL, &addresses, &options);
 	/* A table's plan has a closed layout, so an open one gives only evidence and a description.
 	 */
 	pass->is_sample = pass->builder == NULL && !node_layout_is_closed(layout);
-	if (r == 0 || r == -EINVAL)
+	if (r == 0)
 		r = node_survey_run(&pass->survey, &options, layout, on_record, pass,
 				    &pass->description);
 	pass->is_sample = false;
