@@ -26,7 +26,6 @@ RELEASES_TESTS =
 EXTENDED_TESTS =
 # Check a model with Spin:
 MODELS_TESTS =
-HISTORY_TESTS =
 # Install and run real portals, services and clients from conda-forge, PyPI or Maven:
 REAL_TESTS =
 # Build containers or networks as root:
