@@ -3,7 +3,7 @@ EXTRA_DIST += %D%/build_release.sh %D%/releases %D%/fixture.sh %D%/pack.sh %D%/d
 EXTRA_DIST += %D%/offers.sh %D%/offers-67785c4.txt
 EXTRA_DIST += %D%/make_store.sh %D%/listings-harbour.jsonl %D%/listings-museum.jsonl
 EXTRA_DIST += %D%/store-7998aae.tar.xz %D%/store-76a1fb0.tar.xz %D%/store-1272892.tar.xz %D%/store-5c93956.tar.xz \
-	%D%/store-d5ccd28.tar.xz %D%/store-a22c85e.tar.xz \
+	%D%/store-9011868.tar.xz %D%/store-d5ccd28.tar.xz %D%/store-f1d864b.tar.xz %D%/store-a22c85e.tar.xz \
 	%D%/store-6c40d2e.tar.xz %D%/store-67785c4.tar.xz
 EXTRA_DIST += %D%/make_sources.sh %D%/sources-67785c4.tar.xz
 THOROUGH_TESTS += %D%/test_drafts_release.py
@@ -15,4 +15,5 @@ THOROUGH_TESTS += %D%/test_placeholder_ids.sh
 THOROUGH_TESTS += %D%/test_sources_release.sh
 THOROUGH_TESTS += %D%/test_store.sh
 SLOW_TESTS += %D%/test_ckan_release.py
+SLOW_TESTS += %D%/test_hosts.py
 SERVICES_TESTS += %D%/test_offsite_release.py
