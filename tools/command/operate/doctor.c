@@ -11,6 +11,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
+#include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "node/answer/via.h"
@@ -144,17 +145,12 @@ static void add(struct catalog_value **rules, const char *direction, const char 
 /* Whether url is an HTTP or HTTPS URL.  Any user name and password are skipped. */
 static bool parse_site(const char *url, struct node_socket_place *ret_place)
 {
-	bool is_tls = strncasecmp(url, "https://", 8) == 0;
-	const char *host, *end, *at;
+	struct catalog_url_parts parts = catalog_url_split(url);
 
-	if (!is_tls && strncasecmp(url, "http://", 7) != 0)
-		return false;
-	host = url + (is_tls ? 8 : 7);
-	end = host + strcspn(host, "/?#");
-	if ((at = memrchr(host, '@', (size_t)(end - host))) != NULL)
-		host = at + 1;
-	return node_url_parse_authority(host, (size_t)(end - host), is_tls ? 443 : 80, ret_place) ==
-	       0;
+	return catalog_url_is_http(url) &&
+	       node_url_parse_authority(parts.host, (size_t)(parts.path - parts.host),
+					strncasecmp(url, "https:", 6) == 0 ? 443 : 80,
+					ret_place) == 0;
 }
 
 /* url may be empty. */

@@ -15,6 +15,7 @@
 #include "catalog/base/hash.h"
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
+#include "catalog/base/url.h"
 #include "catalog/base/value.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
@@ -284,8 +285,7 @@ static int by_turn(const void *a, const void *b)
 
 static bool has_same_host(const char *a, const char *b)
 {
-	const char *host = strstr(a, "://");
-	size_t len = host == NULL ? 0 : (size_t)(host - a) + 3 + strcspn(host + 3, "/?#");
+	size_t len = strstr(a, "://") == NULL ? 0 : (size_t)(catalog_url_split(a).path - a);
 
 	return len > 0 && strncmp(a, b, len) == 0 && strchr("/?#", b[len]) != NULL;
 }

@@ -31,11 +31,8 @@ static int add_parameter(struct catalog_buffer *path, const char *name,
 		return r;
 	r = catalog_buffer_print(path, "%s=", name);
 	if (r == 0)
-		r = catalog_buffer_reserve(path, 3 * strlen(text) + 1);
-	if (r != 0)
-		return r;
-	path->len += catalog_url_segment(text, (char *)path->bytes + path->len);
-	return catalog_buffer_append(path, "&", 1);
+		r = catalog_url_append_segment(path, text);
+	return r != 0 ? r : catalog_buffer_append(path, "&", 1);
 }
 
 /* Send the request without the parameter `omitted`.  Returns as tools_remote_node_get(). */
