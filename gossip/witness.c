@@ -17,12 +17,6 @@
 #define LOOK_MS         (60u * 60 * 1000) /* whether our attestation is old */
 #define LOOK_AGAIN_MS   30000             /* when it could not be renewed */
 
-static void lower(uint64_t *due_ms, uint64_t ms)
-{
-	if (ms < *due_ms)
-		*due_ms = ms;
-}
-
 /* --- for others ------------------------------------------------------------------------------- */
 
 static void answer(struct gossip_node *node, struct gossip_link *link, struct catalog_span line)
@@ -75,11 +69,11 @@ static void begin_cosign(struct gossip_node *node, struct gossip_link *link, uin
 		return;
 	}
 	if (log->size < cosign->size) {
-		lower(due_ms, cosign->since_ms + COSIGN_WAIT_MS);
+		gossip_lower(due_ms, cosign->since_ms + COSIGN_WAIT_MS);
 		return;
 	}
 	if (now_ms < cosign->due_ms) {
-		lower(due_ms, cosign->due_ms);
+		gossip_lower(due_ms, cosign->due_ms);
 		return;
 	}
 	job = gossip_job_new(GOSSIP_JOB_COSIGN);
@@ -207,7 +201,7 @@ static void ask(struct gossip_node *node, uint64_t now_ms, uint64_t *due_ms)
 		    now_ms >= gathering->asked[i].since_ms + ANSWER_MS)
 			continue; /* a late answer is taken all the same */
 		under_way++;
-		lower(due_ms, gathering->asked[i].since_ms + ANSWER_MS);
+		gossip_lower(due_ms, gathering->asked[i].since_ms + ANSWER_MS);
 	}
 	message.as.cosign =
 		(struct gossip_cosign){.log = node->options.self, .size = gathering->size};
@@ -224,7 +218,7 @@ static void ask(struct gossip_node *node, uint64_t now_ms, uint64_t *due_ms)
 		gathering->asked[gathering->asked_count].is_done = false;
 		gathering->asked[gathering->asked_count++].since_ms = now_ms;
 		under_way++;
-		lower(due_ms, now_ms + ANSWER_MS);
+		gossip_lower(due_ms, now_ms + ANSWER_MS);
 		gossip_link_say(link, &message);
 	}
 }
@@ -273,7 +267,7 @@ static void gather(struct gossip_node *node, uint64_t now_ms, uint64_t *due_ms)
 	}
 	if (gathering->line_count < gathering->wanted && now_ms < gathering->until_ms &&
 	    gathering->size > 0 && !is_exhausted(node)) {
-		lower(due_ms, gathering->until_ms);
+		gossip_lower(due_ms, gathering->until_ms);
 		ask(node, now_ms, due_ms);
 		return;
 	}
@@ -298,7 +292,7 @@ void gossip_witness_begin(struct gossip_node *node, uint64_t now_ms, uint64_t *d
 		return; /* there may be a newer checkpoint of ours than we know */
 	if (now_ms >= node->attest_ms && !node->is_writing && begin_attest(node))
 		node->attest_ms = now_ms + LOOK_MS;
-	lower(due_ms, node->attest_ms > now_ms ? node->attest_ms : now_ms + LOOK_AGAIN_MS);
+	gossip_lower(due_ms, node->attest_ms > now_ms ? node->attest_ms : now_ms + LOOK_AGAIN_MS);
 }
 
 static void after_attest(struct gossip_node *node, struct gossip_job *job, uint64_t now_ms)

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
 #include "catalog/model/id.h"
 #include "catalog/model/columns.h"
@@ -259,8 +260,7 @@ static void add_opening(const struct catalog_value *listing, const char *lang,
 		catalog_listing_text(catalog_value_get(listing, "description"), lang, NULL);
 	size_t len = text != NULL ? strnlen(text, OPENING) : 0;
 
-	while (len > 0 && ((uint8_t)text[len] & 0xc0) == 0x80) /* inside a character */
-		len--;
+	len = catalog_utf8_start(text, len);
 	catalog_map_text_n(fields, "opening", len > 0 ? text : "", len);
 }
 

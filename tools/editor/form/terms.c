@@ -35,11 +35,6 @@ static const struct {
 	 NODE_WORDS("Enter a web address, such as https://example.org/data.")},
 };
 
-static bool is(const struct catalog_value *map, const char *key, const char *text)
-{
-	return strcmp(catalog_value_get_text(map, key), text) == 0;
-}
-
 static bool differ(const struct catalog_value *a, const struct catalog_value *b, const char *key)
 {
 	return !catalog_values_match(catalog_value_get(a, key), catalog_value_get(b, key));
@@ -50,7 +45,8 @@ static struct catalog_value *read_answers(const struct catalog_value *work)
 {
 	struct catalog_value *terms = catalog_terms_read(work);
 
-	if (is(terms, "access", "none") && catalog_value_get_bool(terms, "requestable"))
+	if (catalog_value_has(terms, "access", "none") &&
+	    catalog_value_get_bool(terms, "requestable"))
 		editor_form_tree_unset(terms, "access");
 	return terms;
 }
@@ -143,7 +139,7 @@ static void read_countries(int *error, struct catalog_value *terms,
 	}
 	countries = catalog_map_of("codes", codes);
 	catalog_map_text(&countries, "rule",
-			 is(fields, "/policy/rule", "except") ? "except" : "only");
+			 catalog_value_has(fields, "/policy/rule", "except") ? "except" : "only");
 	set(error, terms, "countries", catalog_value_count(chosen) > 0, countries);
 	catalog_value_free(chosen);
 }
@@ -235,9 +231,9 @@ int editor_form_terms_apply(struct catalog_value *work, const struct catalog_val
 		read_countries(&r, chosen, fields);
 	}
 	/* A new licence or condition must not open data whose answer is still "on request". */
-	if (r == 0 && is(old, "access", "request") && differ(old, terms, "access") &&
-	    is(fields, "/terms/access", "request") && !differ(shown, work, "accessRights") &&
-	    !differ(shown, work, "policy"))
+	if (r == 0 && catalog_value_has(old, "access", "request") && differ(old, terms, "access") &&
+	    catalog_value_has(fields, "/terms/access", "request") &&
+	    !differ(shown, work, "accessRights") && !differ(shown, work, "policy"))
 		editor_form_tree_unset(old, "access");
 	for (size_t i = 0; r == 0 && i < COUNT(keys); i++) {
 		if (!differ(old, chosen, keys[i]))
@@ -301,7 +297,7 @@ static void add_texts(struct node_page *page, struct node_view *view, struct nod
 						 : catalog_value_get_text(terms, texts[i].key);
 		struct node_view *item = node_view_map(list, NULL);
 
-		is_used |= !is(terms, texts[i].key, "");
+		is_used |= !catalog_value_has(terms, texts[i].key, "");
 		node_view_text(item, "key", texts[i].key);
 		node_page_label(page, item, "label", texts[i].label);
 		node_view_text(item, "value", text);
