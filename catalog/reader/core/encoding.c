@@ -154,7 +154,7 @@ static void take_sample(FILE *file, struct sample *sample)
 			sample->len = kept;
 		sample->bytes[sample->len++] = (char)byte;
 		is_ascii &= byte < 0x80;
-		if (byte > '>' || memchr(CELL_ENDS, byte, strlen(CELL_ENDS)) == NULL)
+		if (byte > '>' || byte == '\0' || strchr(CELL_ENDS, byte) == NULL)
 			continue;
 		kept = sample->len = is_ascii && kept >= CONTEXT_BYTES ? kept : sample->len;
 		is_ascii = true;
