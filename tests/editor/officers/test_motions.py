@@ -109,7 +109,8 @@ def test_other_changes() -> str:
     assert changes["suspend"]["revoked"] == site.json("status")["members"][0]["entries"] > 0, changes
     assert [one["member"] for one in changes["council"]["leaving"]] == ["three"], changes
     check_page("Delisting of a dataset", "already published will be undone", "to Second (country: Kenya)", "Renamed",
-               "changes: 77", "https://example.org/themes/", changes["rotate"]["fingerprint"], "this decision Three")
+               "changes: 77", "https://example.org/themes/", changes["rotate"]["fingerprint"])
+    assert "may not apply this decision" not in get("/federation")  # only an expelled member's nodes miss a delisting
     check_page("with the current key during the vote may be undone", "should first confirm the new fingerprint")
     assert not any(text in get("/federation") for text in ("patients", "Visits", "mistyped", "Personal data"))
     return motion

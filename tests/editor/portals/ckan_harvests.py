@@ -246,7 +246,7 @@ def check_shared_pages(ckan: Any, begin: Begin = begin_now) -> None:
         before = [(harvest.run()["rejected"], harvest.ids()) for harvest in harvests]
         assert all(len(ids) == 3 and not rejected for rejected, ids in before), before
         # An earlier release made an id from the page, and that id stays.
-        assert all((ids["Springs"] == page) == (release != BUILD) for _, ids in before), before
+        assert all((ids["Springs"] == page) == (begin is not begin_now) for _, ids in before), before
         ckan.act("package_patch", id="lakes", title="Ponds")
         ckan.act("dataset_purge", id="springs")
         for harvest, (_, ids) in zip(harvests, before):
