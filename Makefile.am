@@ -15,7 +15,7 @@ noinst_LIBRARIES =
 check_PROGRAMS =
 
 # Link order is the layer order: a library may only use those after it.
-READER_LIBS = $(XML_LIBS) $(ARCHIVE_LIBS) $(PROJ_LIBS) $(RAPTOR_LIBS) $(YAML_LIBS) $(JQ_LIBS)
+READER_LIBS = $(XML_LIBS) $(ARCHIVE_LIBS) $(PROJ_LIBS) $(RAPTOR_LIBS) $(YAML_LIBS) $(JQ_LIBS) $(UCHARDET_LIBS)
 CATALOG_LIBS = $(MSGPACK_LIBS) $(LMDB_LIBS) $(SODIUM_LIBS) $(NETTLE_LIBS) $(ZSTD_LIBS) $(CMARK_LIBS) \
 	$(ICU_LIBS) $(STEMMER_LIBS) $(ZLIB_LIBS) -lbz2 -llzma -lm
 CORE = libformat.a libupkeep.a libsearch.a libterms.a libledger.a libvocab.a \

@@ -83,6 +83,7 @@ AC_CHECK_HEADER([cmark-gfm-core-extensions.h], [], [
   FC_MISSING([cmark-gfm-core-extensions.h not found], [libcmark-gfm-extensions-dev])])
 FC_PACKAGE([YAML],     [yaml-0.1 >= 0.2.5], [libyaml-dev])
 FC_PACKAGE([ICU],      [icu-uc >= 70 icu-i18n >= 70], [libicu-dev])
+FC_PACKAGE([UCHARDET], [uchardet >= 0.0.7], [libuchardet-dev])
 FC_PACKAGE([CURL],     [libcurl >= 7.85], [libcurl4-gnutls-dev])
 FC_PACKAGE([ZLIB],     [zlib >= 1.2.11], [zlib1g-dev])
 FC_PACKAGE([PQ],       [libpq >= 13], [libpq-dev])

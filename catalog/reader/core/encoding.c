@@ -4,26 +4,32 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include <uchardet/uchardet.h>
+#include <unicode/uchar.h>
 #include <unicode/ucnv.h>
-#include <unicode/ucsdet.h>
+#include <unicode/ustring.h>
 
 #include "catalog/base/count.h"
 #include "catalog/base/scan.h"
 #include "catalog/base/utf8.h"
 #include "catalog/reader/core/excerpt.h"
+#include "catalog/vocabulary/fold.h"
 
 #define BLOCK_BYTES   ((size_t)64 * 1024)
 #define HEAD_BYTES    1024 /* in which a declaration is looked for */
 #define SAMPLE_BYTES  ((size_t)64 * 1024)
-#define CONTEXT_BYTES 256            /* at the start of the sample, in which ASCII cells are kept */
+#define FED_BYTES_MIN 192            /* given to uchardet */
 #define CELL_ENDS     "\t\n\r\",;<>" /* none is ever part of a multibyte character */
-#define BASELINE      10             /* the detector's confidence without any evidence */
+#define WESTERN       "windows-1252"
 
-/* The start of a file, and its cells that are not ASCII.  With their links and codes, the detector
- * would take half of all Arabic and Russian tables for Western European ones. */
+extern const struct catalog_wordlist catalog_list_encoding_answers, catalog_list_encoding_supersets;
+
+/* The cells of a file that are not ASCII. */
 struct sample {
 	char bytes[SAMPLE_BYTES];
-	size_t len;
+	size_t len, non_ascii;
+	uint64_t letters;            /* a bit for each different accented letter */
+	int64_t lone_returns;        /* positive if lines end as in "CSV (Macintosh)" */
 	char text[4 * SAMPLE_BYTES]; /* the result of decode() */
 };
 
@@ -54,42 +60,22 @@ static bool is_unicode(UConverterType type)
 	       type == UCNV_UTF32;
 }
 
-/* Spreadsheets and web pages use the Windows superset of a standard encoding under its name. */
-static const char *superset_of(const char *name)
-{
-	static const char *const supersets[][2] = {{"US-ASCII", "windows-1252"},
-						   {"ISO-8859-8", "windows-1255"},
-						   {"ISO-8859-8-I", "windows-1255"},
-						   {"ISO-8859-9", "windows-1254"},
-						   {"Shift_JIS", "windows-31j"},
-						   {"EUC-KR", "windows-949"},
-						   {"GB2312", "GB18030"}};
-
-	for (size_t i = 0; i < COUNT(supersets); i++)
-		if (ucnv_compareNames(name, supersets[i][0]) == 0)
-			return supersets[i][1];
-	return type_of(name) == UCNV_LATIN_1 ? "windows-1252" : name;
-}
-
 /* --- what the file states --------------------------------------------------------------------- */
 
-static const char *find_mark(const char *head, size_t len, unsigned *ret_mark_bytes)
+/* UTF-16 or UTF-32 without a mark, by the positions of the NULs in its characters; or NULL. */
+static const char *find_wide(const char *head, size_t len)
 {
-	static const struct {
-		const char *bytes, *name;
-		unsigned len;
-	} marks[] = {{"\xff\xfe\0\0", "UTF-32LE", 4},
-		     {"\0\0\xfe\xff", "UTF-32BE", 4},
-		     {"\xff\xfe", "UTF-16LE", 2},
-		     {"\xfe\xff", "UTF-16BE", 2},
-		     {"\xef\xbb\xbf", "UTF-8", 3}};
+	size_t nuls[4] = {0}, even, odd;
 
-	for (size_t i = 0; i < COUNT(marks); i++)
-		if (len >= marks[i].len && memcmp(head, marks[i].bytes, marks[i].len) == 0) {
-			*ret_mark_bytes = marks[i].len;
-			return marks[i].name;
-		}
-	return NULL;
+	for (size_t i = 0; i < len; i++)
+		nuls[i % 4] += head[i] == '\0';
+	even = nuls[0] + nuls[2];
+	odd = nuls[1] + nuls[3];
+	if (even > len / 5 && odd > len / 5 && (nuls[0] < len / 8) != (nuls[3] < len / 8))
+		return nuls[0] < nuls[3] ? "UTF-32LE" : "UTF-32BE";
+	if (odd > 4 * even + len / 100 + 1)
+		return "UTF-16LE";
+	return even > 4 * odd + len / 100 + 1 ? "UTF-16BE" : NULL;
 }
 
 /* The legacy encoding in <?xml encoding="NAME"?> or <meta charset=NAME>, or NULL.  head is cut. */
@@ -99,15 +85,17 @@ static const char *find_declared(char *head)
 	char *at = head[strspn(head, " \t\r\n")] != '<'
 			   ? NULL
 			   : strcasestr(head, is_xml ? "encoding" : "charset=");
+	const char *superset;
 
 	if (at == NULL || (is_xml && at > head + strcspn(head, ">")))
 		return NULL;
 	at += strlen("encoding");
 	at += strspn(at, " =\"'");
 	at[strcspn(at, " \"'/;>")] = '\0';
-	return type_of(at) == UCNV_UNSUPPORTED_CONVERTER || is_unicode(type_of(at))
-		       ? NULL
-		       : superset_of(at);
+	superset = catalog_fold_concept(&catalog_list_encoding_supersets, at, strlen(at));
+	if (type_of(at) == UCNV_UNSUPPORTED_CONVERTER || is_unicode(type_of(at)))
+		return NULL;
+	return superset != NULL ? superset : at;
 }
 
 /* Whether a file is UTF-8.  It may have invalid bytes, whose records are rejected later, but not
@@ -146,7 +134,6 @@ static void take_sample(FILE *file, struct sample *sample)
 	bool is_ascii = true;
 
 	rewind(file);
-	sample->len = 0;
 	for (int byte; kept < SAMPLE_BYTES && (byte = getc_unlocked(file)) != EOF;) {
 		if (sample->len == SAMPLE_BYTES && !is_ascii)
 			return;
@@ -154,9 +141,13 @@ static void take_sample(FILE *file, struct sample *sample)
 			sample->len = kept;
 		sample->bytes[sample->len++] = (char)byte;
 		is_ascii &= byte < 0x80;
+		sample->non_ascii += byte >= 0x80;
+		sample->letters |= (uint64_t)(byte >= 0xc0 || (byte >= 0x9a && byte < 0xa0))
+				   << byte % 64;
+		sample->lone_returns += (byte == '\r') - 3 * (byte == '\n');
 		if (byte > '>' || byte == '\0' || strchr(CELL_ENDS, byte) == NULL)
 			continue;
-		kept = sample->len = is_ascii && kept >= CONTEXT_BYTES ? kept : sample->len;
+		kept = sample->len = is_ascii ? kept : sample->len;
 		is_ascii = true;
 	}
 }
@@ -172,50 +163,61 @@ static char *decode(struct sample *sample, const char *name)
 	return sample->text;
 }
 
-/* Whether most non-ASCII bytes follow another one, unlike the accents in Latin words. */
-static bool has_runs(const struct sample *sample)
+/* Count the signs of a wrong encoding: invalid bytes, control and private characters, and capitals
+ * or symbols inside a word, as in "donnŽes".  A few among many other characters count as none. */
+static size_t count_garbled(struct sample *sample, const char *name)
 {
-	int64_t surplus = 0;
+	const char *at = decode(sample, name), *end = at + strlen(at);
+	uint32_t before = 0, c;
+	size_t count = 0;
 
-	for (size_t i = 1; i < sample->len; i++)
-		if ((sample->bytes[i] & 0x80) != 0)
-			surplus += (sample->bytes[i - 1] & 0x80) != 0 ? 1 : -1;
-	return surplus > 0;
+	for (int len; (len = catalog_utf8_next(at, (size_t)(end - at), &c)) > 0; at += len) {
+		uint32_t kind = U_GET_GC_MASK((UChar32)c);
+		bool is_in_word = u_islower((UChar32)before)
+					  ? (uint8_t)at[len] >= 'a' ||
+						    (kind & (U_GC_LU_MASK | U_GC_PS_MASK)) != 0
+					  : before >= 'A' && before <= 'Z' && at[len] >= 'a' &&
+						    at[len] <= 'z';
+
+		if (c >= 0x80 && c < 0x3000 && is_in_word)
+			count += (kind & (U_GC_LL_MASK | U_GC_M_MASK)) == 0 &&
+				 u_strchr(u"’“”–—…•·´®™\xa0\xad", (UChar)c) == NULL;
+		else
+			count += c == 0x1a || c == 0xfffd ||
+				 (c >= 0x80 && (kind & U_GC_C_MASK & ~U_GC_CF_MASK) != 0);
+		before = c;
+	}
+	return 16 * count > sample->non_ascii ? count : 0;
 }
 
-/* The detector's best answer that ICU can decode, or NULL. */
-static const char *detect(const struct sample *sample, bool *ret_is_reliable)
+/* Propose an encoding for the sample.  If none fits, UTF-8 rejects the records that are affected.
+ */
+static const char *detect(struct sample *sample)
 {
-	UErrorCode error = U_ZERO_ERROR;
-	UCharsetDetector *detector = ucsdet_open(&error);
-	const UCharsetMatch **matches;
-	const char *best = NULL; /* the names are static */
-	int32_t count = 0, highest = 0;
+	/* uchardet lacks the first two, and misses the others in short text. */
+	static const char *const others[] = {"macintosh", "IBM850",  "windows-1250",
+					     "IBM852",    "GB18030", "Big5"};
+	uchardet_t detector = uchardet_new();
+	const char *name;
+	size_t fewest;
 
-	ucsdet_setText(detector, sample->bytes, (int32_t)sample->len, &error);
-	matches = ucsdet_detectAll(detector, &count, &error);
-	for (int32_t i = 0; U_SUCCESS(error) && i < count; i++) {
-		const char *name = ucsdet_getName(matches[i], &error);
-		int32_t confidence = ucsdet_getConfidence(matches[i], &error);
-		UConverterType type = type_of(name);
-
-		/* Any bytes are valid UTF-16, and "Köln" in Windows-1252 is valid Big5. */
-		if (type == UCNV_UNSUPPORTED_CONVERTER ||
-		    (confidence <= BASELINE &&
-		     (is_unicode(type) || (type == UCNV_MBCS && !has_runs(sample)))))
-			continue;
-		/* Up to ten characters fit all multibyte encodings equally, so take the commonest.
-		 */
-		if (best != NULL && (confidence < highest || strcmp(name, "GB18030") != 0))
-			continue;
-		highest = confidence;
-		/* It tells the Greek encodings apart only by punctuation that few files have. */
-		best = strcmp(name, "ISO-8859-7") == 0 ? "windows-1253" : superset_of(name);
-		/* Nearly all of its wrong answers are Windows-1252. */
-		*ret_is_reliable = confidence > BASELINE && strcmp(best, "windows-1252") != 0;
-	}
-	ucsdet_close(detector);
-	return best;
+	/* It ignores a few Chinese characters, so a short sample is repeated. */
+	for (size_t len = 0; sample->len > 0 && len < FED_BYTES_MIN; len += sample->len)
+		(void)uchardet_handle_data(detector, sample->bytes, sample->len); /* else "" */
+	uchardet_data_end(detector);
+	name = uchardet_get_charset(detector)[0] != '\0' ? uchardet_get_charset(detector) : "UTF-8";
+	name = catalog_fold_concept(&catalog_list_encoding_answers, name, strlen(name));
+	uchardet_delete(detector);
+	/* Symbols and one accented letter do not identify a language. */
+	if (name == NULL ||
+	    (type_of(name) == UCNV_SBCS && __builtin_popcountll(sample->letters) < 2))
+		name = sample->lone_returns > 0 ? "macintosh" : WESTERN;
+	fewest = type_of(name) == UCNV_UTF8 ? 0 : count_garbled(sample, name);
+	for (size_t i = 0; fewest > 0 && i < COUNT(others); i++)
+		if ((type_of(name) == UCNV_SBCS || type_of(others[i]) != UCNV_SBCS) &&
+		    count_garbled(sample, others[i]) < fewest)
+			fewest = count_garbled(sample, name = others[i]);
+	return name;
 }
 
 static int compare_words(const void *a, const void *b)
@@ -275,25 +277,6 @@ static int follow_published(struct sample *sample, const char *published, const 
 	return 0;
 }
 
-/* Choose for a file that states no encoding.  *ret_name is NULL if none fits.  Returns 0, -ENOMEM.
- */
-static int propose(struct sample *sample, const char *saved, const char *published,
-		   const char **ret_name)
-{
-	bool is_reliable = false;
-	const char *detected;
-
-	*ret_name = saved;
-	if (saved != NULL && published == NULL)
-		return 0;
-	detected = detect(sample, &is_reliable);
-	if (saved == NULL || is_reliable || strchr(decode(sample, saved), '\x1a') != NULL ||
-	    strstr(sample->text, "\xef\xbf\xbd") != NULL)
-		*ret_name = detected;
-	return published == NULL ? 0
-				 : follow_published(sample, published, saved, detected, ret_name);
-}
-
 /* Show the cell with the most different non-ASCII bytes, since encodings share many letters. */
 static void choose_example(struct sample *sample, struct catalog_reader_encoding *encoding)
 {
@@ -324,22 +307,32 @@ static void choose_example(struct sample *sample, struct catalog_reader_encoding
 static int examine(FILE *file, const char *name, const char *saved, const char *published,
 		   struct catalog_reader_encoding *encoding)
 {
-	struct sample *sample = malloc(sizeof *sample);
+	struct sample *sample = calloc(1, sizeof *sample);
+	bool is_stated = name != NULL;
 	int r = 0;
 
 	if (sample == NULL)
 		return -ENOMEM;
 	take_sample(file, sample);
-	if (name == NULL) {
-		r = propose(sample, saved, published, &name);
-		encoding->is_guessed = name != NULL && type_of(name) != UCNV_UTF8;
+	name = is_stated ? name : saved;
+	if (name == NULL || (!is_stated && published != NULL)) {
+		const char *detected = detect(sample);
+
+		/* A saved encoding yields only to evidence, which the two defaults lack. */
+		if (saved == NULL || count_garbled(sample, saved) > 0 ||
+		    (sample->non_ascii >= 16 && strcmp(detected, WESTERN) != 0 &&
+		     type_of(detected) != UCNV_UTF8))
+			name = detected;
+		if (published != NULL)
+			r = follow_published(sample, published, saved, detected, &name);
 	}
-	if (name != NULL && type_of(name) == UCNV_UNSUPPORTED_CONVERTER)
+	if (type_of(name) == UCNV_UNSUPPORTED_CONVERTER)
 		r = -EINVAL;
-	if (r == 0 && name != NULL && type_of(name) != UCNV_UTF8)
-		set_name(encoding, type_of(name) == UCNV_LATIN_1 ? "windows-1252" : name);
-	if (r == 0 && name != NULL && !is_unicode(type_of(name)))
+	if (r == 0 && type_of(name) != UCNV_UTF8) {
+		encoding->is_guessed = !is_stated;
+		set_name(encoding, type_of(name) == UCNV_LATIN_1 ? WESTERN : name);
 		choose_example(sample, encoding);
+	}
 	free(sample);
 	return r;
 }
@@ -350,24 +343,29 @@ int catalog_reader_encoding_find(FILE *file, const char *given,
 {
 	const char *saved = options != NULL ? options->saved_encoding : NULL, *name;
 	char head[HEAD_BYTES + 1] = "";
-	bool is_wide;
+	UErrorCode error = U_ZERO_ERROR;
+	int32_t mark_bytes = 0;
 	size_t len;
 	int r = 0;
 
-	*ret_encoding = (struct catalog_reader_encoding){0};
 	rewind(file);
 	len = fread(head, 1, HEAD_BYTES, file);
-	name = find_mark(head, len, &ret_encoding->mark_bytes);
-	is_wide = strlen(head) < len; /* the NULs of UTF-16 are valid UTF-8 */
+	name = ucnv_detectUnicodeSignature(head, (int32_t)len, &mark_bytes, &error);
+	if (name != NULL && !is_unicode(type_of(name))) /* the mark of UTF-7 is ASCII text */
+		name = NULL;
+	*ret_encoding = (struct catalog_reader_encoding){
+		.mark_bytes = name != NULL ? (unsigned)mark_bytes : 0};
 	if (given != NULL && given[0] != '\0') {
 		/* The name "UTF-16" leaves the byte order to the mark. */
 		if (name != NULL && type_of(name) != UCNV_UTF8 && type_of(name) != type_of(given))
 			ret_encoding->mark_bytes = 0;
 		name = given;
 	}
-	if (name == NULL && !is_wide)
+	if (name == NULL && (name = find_wide(head, len)) != NULL)
+		ret_encoding->is_guessed = true;
+	if (name == NULL)
 		name = is_utf8(file) ? "UTF-8" : find_declared(head);
-	if (saved != NULL && (is_wide || is_unicode(type_of(saved))))
+	if (saved != NULL && is_unicode(type_of(saved)))
 		saved = NULL;
 	if (name == NULL || !is_unicode(type_of(name)))
 		r = examine(file, name, saved, options != NULL ? options->published_words : NULL,

@@ -1,7 +1,7 @@
 /* catalog/reader/core/encoding.h - chooses the character encoding of a file.
  *
  * The first of these decides: the option `encoding`, a byte order mark, UTF-8 text, a declaration
- * in XML or HTML, and the option `saved_encoding`.  Otherwise, ICU's detector makes a proposal.
+ * in XML or HTML, and the option `saved_encoding`.  Otherwise, uchardet makes a proposal.
  * UTF-8 precedes the declaration because text editors convert a file without changing that.
  *
  * The detector is sometimes wrong, and must not change published text.  For example, it may read

@@ -23,5 +23,9 @@ libreader_a_SOURCES += \
 # The node and the editor shorten values as the reader does.
 libvocab_a_SOURCES += %D%/excerpt.c %D%/excerpt.h
 
+ENCODING_LISTS = catalog/list/encoding_answers.c catalog/list/encoding_supersets.c
+WORD_LISTS += $(ENCODING_LISTS)
+nodist_libreader_a_SOURCES += $(ENCODING_LISTS)
+
 WORD_LISTS += catalog/list/identifiers.c
 nodist_libreader_a_SOURCES += catalog/list/identifiers.c

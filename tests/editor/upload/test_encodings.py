@@ -3,6 +3,7 @@
 import json
 import pathlib
 import sys
+import unicodedata
 from typing import Any
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
@@ -18,7 +19,7 @@ LISTS = [
     ("cp932", "windows-31j", "大気汚染の 人口の バス路線の 学校の 病院の", "年次データ 月報 地域別の集計 記録"),
     ("cp1252", "windows-1252", "Qualité Écoles Hôpitaux Forêts Marchés", "d’été régionaux français côtiers"),
     ("utf-16", None, "空气质量 Écoles Мосты Σχολεία Wells", "2021 2022 2023 2024")]
-BALTIC = "windows-1257"  # the detector never proposes it
+BALTIC = "windows-1257"  # one word is too short to detect it
 
 
 def table(titles: list[str], first: int = 0) -> str:
@@ -54,6 +55,18 @@ def test_20_rows(site: Site) -> None:
         for note in report["notes"]:
             assert "--encoding" in note["text"] and note["text"].split(": ")[-1] in titles, note
         assert run(site, text.encode())["unchanged"] == 20
+
+
+def test_vietnamese(site: Site) -> None:
+    """Windows-1258 writes most tones as separate marks."""
+    titles = [f"{subject} theo {kind}" for subject in ("Dân số", "Đường bộ", "Lượng mưa", "Trường học", "Bệnh viện")
+              for kind in ("năm", "tháng", "tỉnh", "khu vực")]
+    tones = "\u0300\u0301\u0303\u0309\u0323"
+    parts = [unicodedata.normalize("NFD", letter) for letter in table(titles)]
+    text = "".join(unicodedata.normalize("NFC", "".join(c for c in part if c not in tones))
+                   + "".join(c for c in part if c in tones) for part in parts)
+    assert run(site, text.encode("cp1258"))["notes"][0]["name"] == "windows-1258"
+    assert sorted(unicodedata.normalize("NFC", title) for title in titles_of(site)) == sorted(titles)
 
 
 def test_editor_shows_and_saves(site: Site, amina: Browser) -> None:

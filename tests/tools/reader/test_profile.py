@@ -168,6 +168,7 @@ def test_dialects() -> None:
         '"Brücken,\r\nKöln"\r\n\r\nName;Größe\r\nSüd;1,5\r\n'.encode("cp1252"): "; windows-1252 , 3",
         "名称,数量\n北京的公园,1.5\n".encode("gbk"): ", gb18030 . 1",
         "이름,주소,인구\n공원,서울특별시,1\n".encode("cp949"): ", cp949  1",
+        "name,count\nโรงเรียนบ้านใหม่,1\n".encode("cp874"): ", cp874  1",
         "\r\rid\tvalue\r1\t2".encode("utf-16"): "tab utf-16  3",
         b'id,value\n1,"1,234"\n': ", utf-8  1",
         b"id;people;sales\n1;1.200;1.234,50\n2;850;2.241,75\n": "; utf-8 , 1",

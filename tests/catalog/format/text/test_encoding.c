@@ -64,6 +64,10 @@ static void test_lists_of_20_rows_are_read_as_in_utf8(void **state)
 		{"pt", "windows-1252"}, {"sv", "windows-1252"}, {"cs", "windows-1250"},
 		{"pl", "windows-1250"}, {"ru", "KOI8-R"},       {"el", "windows-1253"},
 		{"tr", "windows-1254"}, {"he", "windows-1255"}, {"ar", "windows-1256"},
+		{"lt", "windows-1257"}, {"lv", "windows-1257"}, {"th", "windows-874"},
+		{"ru", "windows-1251"}, {"ru", "IBM866"},       {"bg", "windows-1251"},
+		{"cs", "ISO-8859-2"},   {"fr", "IBM850"},       {"de", "IBM850"},
+		{"es", "IBM850"},       {"fr", "macintosh"},    {"de", "macintosh"},
 	};
 
 	(void)state;
@@ -71,38 +75,69 @@ static void test_lists_of_20_rows_are_read_as_in_utf8(void **state)
 		reads_as_utf8(cases[i][0], cases[i][1]);
 }
 
-/* The only other character of an English list may be anywhere, also after a very long cell. */
-static void test_one_sign_in_english_is_windows_1252(void **state)
+/* Read an English list of 20 rows whose last title is given.  A cell before it has padding. */
+static void reads_last_title(const char *encoding, const char *line_end, int padding,
+			     const char *title)
 {
-	static const char *const cases[][2] = {{"Farmers\x92 prices", "Farmers’ prices"},
-					       {"Caf\xe9 survey", "Café survey"},
-					       {"Fees in \xa3", "Fees in £"},
-					       {"Fees in \x80", "Fees in €"},
-					       {"2019\x96"
-						"2020",
-						"2019–2020"},
-					       {"Z\xfcrich", "Zürich"}};
+	struct catalog_buffer csv = {0};
+	UErrorCode error = U_ZERO_ERROR;
 	struct reading reading;
-	char json[100];
+	char bytes[100], json[100];
+
+	ucnv_convert(encoding, "UTF-8", bytes, sizeof bytes, title, -1, &error);
+	assert_true(U_SUCCESS(error));
+	assert_int_equal(catalog_buffer_print(&csv, "title,description%s", line_end), 0);
+	for (size_t row = 0; row < 19; row++)
+		assert_int_equal(catalog_buffer_print(&csv,
+						      "Traffic %zu,Counts of the vehicles%*s%s",
+						      row, row == 9 ? padding : 0, "", line_end),
+				 0);
+	assert_int_equal(catalog_buffer_print(&csv, "%s,Prices%s", bytes, line_end), 0);
+	reading_of_bytes(csv.bytes, csv.len, CATALOG_READER_CSV, &reading);
+	snprintf(json, sizeof json, "{\"und\":\"%s\"}", title);
+	reading_has(&reading, 19, "title", json);
+	assert_non_null(strstr(reading.notes, title));
+	reading_close(&reading);
+	catalog_buffer_close(&csv);
+}
+
+/* The only other text of an English list may be anywhere, also after a very long cell. */
+static void test_one_cell_in_english_is_read(void **state)
+{
+	static const char *const cases[][2] = {{"windows-1252", "Farmers’ prices"},
+					       {"windows-1252", "Farmer’s prices"},
+					       {"windows-1252", "Café survey"},
+					       {"windows-1252", "Fees in £"},
+					       {"windows-1252", "Fees in €"},
+					       {"windows-1252", "2019–2020"},
+					       {"windows-1252", "Zürich"},
+					       {"windows-1252", "São Paulo"},
+					       {"windows-1252", "Tromsø"},
+					       {"windows-1252", "El Niño"},
+					       {"GBK", "北京"},
+					       {"GBK", "空气质量"},
+					       {"GBK", "华为技术有限公司"},
+					       {"Big5", "台北"},
+					       {"Big5", "空氣品質"},
+					       {"Big5", "中華電信股份有限公司"},
+					       {"Shift_JIS", "東京の人口"},
+					       {"windows-1251", "Население Москвы"},
+					       {"IBM850", "Café survey"},
+					       {"IBM850", "Zürich"},
+					       {"macintosh", "Farmer’s prices"}};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-		struct catalog_buffer csv = {0};
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
+		reads_last_title(cases[i][0], "\r\n", 70000 * (int)(i % 2), cases[i][1]);
+}
 
-		assert_int_equal(catalog_buffer_print(&csv, "title,description\n"), 0);
-		for (size_t row = 0; row < 20; row++)
-			assert_int_equal(catalog_buffer_print(
-						 &csv, "Traffic %zu,Counts of the vehicles%*s\n",
-						 row, row == 9 ? 70000 * (int)(i % 2) : 0, ""),
-					 0);
-		assert_int_equal(catalog_buffer_print(&csv, "%s,Prices\n", cases[i][0]), 0);
-		reading_of_bytes(csv.bytes, csv.len, CATALOG_READER_CSV, &reading);
-		snprintf(json, sizeof json, "{\"und\":\"%s\"}", cases[i][1]);
-		reading_has(&reading, 20, "title", json);
-		assert_non_null(strstr(reading.notes, cases[i][1]));
-		reading_close(&reading);
-		catalog_buffer_close(&csv);
-	}
+/* These bytes are "Poblaci—n" in Windows-1252. */
+static void test_line_ends_show_macintosh(void **state)
+{
+	(void)state;
+	reads_last_title("macintosh", "\r", 0, "Población");
+	reads_last_title("windows-1252", "\r\n", 0, "Prices—net");
+	reads_last_title("windows-1252", "\r\r\n", 0, "Prices—net");
 }
 
 static void test_the_first_rule_decides(void **state)
@@ -169,6 +204,7 @@ static void test_characters_across_blocks_are_whole(void **state)
 }
 
 TEST_MAIN("catalog/reader_encoding", cmocka_unit_test(test_lists_of_20_rows_are_read_as_in_utf8),
-	  cmocka_unit_test(test_one_sign_in_english_is_windows_1252),
+	  cmocka_unit_test(test_one_cell_in_english_is_read),
+	  cmocka_unit_test(test_line_ends_show_macintosh),
 	  cmocka_unit_test(test_the_first_rule_decides),
 	  cmocka_unit_test(test_characters_across_blocks_are_whole))
