@@ -63,11 +63,9 @@ int node_link_accept(const struct node_link_options *options, uv_stream_t *liste
 
 /* Connect, and then read.  A name is looked up first (node/resolve), and its addresses are tried in
  * order: NODE_LINK_TRY_MS for each but the last.  Likewise.  Returns 0, -ENOMEM, -EACCES if it is
- * private and must not be, or what the socket says. */
-int node_link_dial(const struct node_link_options *options, const struct node_socket_place *place,
-		   struct node_link **ret_link);
-
-/* Like node_link_dial(), but through the layers of stack, which the link takes even on failure.
+ * private and must not be, or what the socket says.
+ *
+ * The connection goes through the layers of stack, which the link takes even on failure.
  * Their handshakes may take NODE_LINK_DIAL_MS together.  Unless proxy is NULL, the socket connects
  * to it.  is_public_only then checks place as far as local DNS can resolve it. */
 int node_link_dial_layers(const struct node_link_options *options,

@@ -222,11 +222,3 @@ int node_link_dial_layers(const struct node_link_options *options,
 	*ret_link = link;
 	return 0;
 }
-
-int node_link_dial(const struct node_link_options *options, const struct node_socket_place *place,
-		   struct node_link **ret_link)
-{
-	struct node_stack none = {0};
-
-	return node_link_dial_layers(options, place, NULL, &none, ret_link);
-}

@@ -301,10 +301,6 @@ static void set_up(struct tools_web *web, const struct curl_slist *headers)
 				       (curl_off_t)request->body->len);
 		(void)curl_easy_setopt(curl, CURLOPT_POSTFIELDS, request->body->bytes);
 	}
-	if (request->method != NULL)
-		(void)curl_easy_setopt(curl, CURLOPT_CUSTOMREQUEST, request->method);
-	if (request->reads_netrc)
-		(void)curl_easy_setopt(curl, CURLOPT_NETRC, (long)CURL_NETRC_OPTIONAL);
 	/* libcurl would accept a truncated stream. */
 	(void)curl_easy_setopt(curl, CURLOPT_HTTP_CONTENT_DECODING, 0L);
 	if (request->want == TOOLS_WEB_HEAD)

@@ -46,12 +46,10 @@ struct tools_web_request {
 	bool is_once;                    /* do not retry */
 	bool is_api;                     /* follow no redirect: the body may contain a key */
 	bool wants_certificate;          /* describe the server's certificate in the answer */
-	const char *method;              /* NULL: GET */
 	const struct catalog_span *body; /* to send; NULL: none */
 	const char *type;                /* media type of the body */
 	const char *accept;              /* media types for the response; NULL: any */
 	const char *authorization;       /* the value of that header; or NULL */
-	bool reads_netrc;                /* read the user name and password from .netrc */
 	const char *etag, *modified;     /* the server's validators for the cached copy, or NULL */
 	/* Receive the body: take gets it in pieces after begin, which may be called again on a
 	 * retry.  Both return 0 or a negative errno.  NULL: the body is discarded. */

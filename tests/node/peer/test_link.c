@@ -116,8 +116,10 @@ static int tear_down(void **state)
 static void dial(void)
 {
 	struct node_link_options options = options_of(&f.dialled);
+	struct node_stack none = {0};
 
-	assert_int_equal(node_link_dial(&options, &f.place, &f.dialled.link), 0);
+	assert_int_equal(node_link_dial_layers(&options, &f.place, NULL, &none, &f.dialled.link),
+			 0);
 }
 
 static void test_what_waits_is_told_when_it_is_taken(void **state)
