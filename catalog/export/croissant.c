@@ -14,6 +14,7 @@
 #include "catalog/base/url.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "catalog/export/authority.h"
 #include "catalog/export/cite.h"
 #include "catalog/export/conform.h"
@@ -23,6 +24,7 @@
 #include "catalog/export/measured.h"
 #include "catalog/export/schema_org.h"
 #include "catalog/export/table.h"
+#include "catalog/format/build/tree.h"
 #include "catalog/model/columns.h"
 #include "catalog/model/listing.h"
 #include "catalog/format/build/build.h"
@@ -102,21 +104,6 @@ static void set_text(struct catalog_export_make *maker, struct catalog_value *ma
 
 /* --- files -------------------------------------------------------------------------------- */
 
-/* Whether a part was read from Croissant as one of this class. */
-static bool is_of_class(const struct catalog_value *part, const char *class)
-{
-	const struct catalog_value *types =
-		catalog_value_get(catalog_value_get(part, "extra"), "@type");
-
-	for (size_t i = 0; i < catalog_reader_build_count(types); i++) {
-		const char *type = catalog_value_text(catalog_reader_build_at(types, i));
-
-		if (type != NULL && strcmp(type, class) == 0)
-			return true;
-	}
-	return false;
-}
-
 /* Write text with "_" for each character in signs and each that an id cannot have.  mlcroissant
  * also rejects an encoded space.  Returns whether that is all of text, unchanged. */
 static bool write_safe(const char *text, const char *signs, char ret_id[NAME_BYTES])
@@ -152,7 +139,8 @@ static void write_id(const struct catalog_value *part, size_t place, char ret_id
 {
 	const char *id = catalog_value_find_text(part, "id");
 
-	if (id != NULL && is_of_class(part, CROISSANT "FileObject"))
+	if (id != NULL && catalog_reader_tree_has(catalog_value_get(part, "extra"), "@type",
+						  CROISSANT "FileObject"))
 		(void)write_safe(id, "", ret_id); /* references change likewise */
 	else
 		(void)snprintf(ret_id, NAME_BYTES, "distribution-%zu", place);
@@ -483,12 +471,7 @@ static struct catalog_value *shorten(struct catalog_export_make *maker,
 
 static bool has_file(const struct catalog_value *files, const char *key, const char *text)
 {
-	for (size_t i = 0; i < catalog_value_count(files); i++)
-		if (text != NULL &&
-		    strcmp(catalog_value_find_text(catalog_value_at(files, i, NULL), key), text) ==
-			    0)
-			return true;
-	return false;
+	return text != NULL && catalog_values_find(files, key, text) != NULL;
 }
 
 /* Whether all files are there from which a node takes something. */
@@ -515,7 +498,8 @@ static struct catalog_value *make_records(struct catalog_export_make *maker,
 {
 	struct catalog_value *node;
 
-	if (!is_of_class(part, CROISSANT "RecordSet"))
+	if (!catalog_reader_tree_has(catalog_value_get(part, "extra"), "@type",
+				     CROISSANT "RecordSet"))
 		return NULL;
 	/* This must be a node even if it has "@value", which shorten() would take for a literal. */
 	node = catalog_map_check(&maker->error, catalog_value_new_map());

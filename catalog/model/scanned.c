@@ -9,6 +9,7 @@
 #include "catalog/base/date.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "catalog/model/listing.h"
 #include "catalog/model/translations.h"
 
@@ -89,16 +90,8 @@ static bool are_columns(const struct catalog_value *columns)
 
 static bool names_as_added(const struct catalog_value *file, const char *name)
 {
-	const struct catalog_value *added =
-		catalog_value_get(extra_of(file, CATALOG_SCANNED_KEY), "added");
-
-	for (size_t i = 0; i < catalog_value_count(added); i++) {
-		const char *text = catalog_value_text(catalog_value_at(added, i, NULL));
-
-		if (text != NULL && strcmp(text, name) == 0)
-			return true;
-	}
-	return false;
+	return catalog_values_contain_text(
+		catalog_value_get(extra_of(file, CATALOG_SCANNED_KEY), "added"), name);
 }
 
 const char *catalog_scanned_url(const struct catalog_value *distribution)

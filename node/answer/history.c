@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/values.h"
 #include "catalog/model/listing.h"
 #include "catalog/model/scanned.h"
 #include "catalog/ledger/log/log.h"
@@ -26,15 +27,8 @@ static uint64_t count_missing(const struct catalog_value *of, const struct catal
 {
 	uint64_t count = 0;
 
-	for (size_t i = 0; i < catalog_value_count(of); i++) {
-		size_t k = 0;
-
-		while (k < catalog_value_count(in) &&
-		       !catalog_value_equal(catalog_value_at(of, i, NULL),
-					    catalog_value_at(in, k, NULL)))
-			k++;
-		count += k == catalog_value_count(in);
-	}
+	for (size_t i = 0; i < catalog_value_count(of); i++)
+		count += !catalog_values_contain(in, catalog_value_at(of, i, NULL));
 	return count;
 }
 

@@ -5,6 +5,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/scratch.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "catalog/ledger/log/hidden.h"
 #include "node/answer/answer.h"
 #include "node/answer/own_log.h"
@@ -77,15 +78,6 @@ size_t node_network_count(struct catalog_store *store, const struct catalog_char
 	return count;
 }
 
-static bool is_among(const struct catalog_value *peers, const char *name)
-{
-	for (size_t i = 0; i < catalog_value_count(peers); i++)
-		if (strcmp(catalog_value_get_text(catalog_value_at(peers, i, NULL), "member"),
-			   name) == 0)
-			return true;
-	return false;
-}
-
 static size_t count_copies(struct catalog_txn *txn, const struct catalog_charter *charter,
 			   const char *own, const struct catalog_value *peers, int64_t now_s)
 {
@@ -106,7 +98,7 @@ static size_t count_copies(struct catalog_txn *txn, const struct catalog_charter
 		count += (own != NULL && strcmp(member->name, own) == 0) ||
 			 (status.target_size > 0 &&
 			  !node_trust_judge(member, &status, &hosting, now_s).is_old) ||
-			 is_among(peers, member->name);
+			 catalog_values_find(peers, "member", member->name) != NULL;
 	}
 	return count;
 }

@@ -9,6 +9,7 @@
 
 #include <unicode/uchar.h>
 
+#include "catalog/base/one_of.h"
 #include "catalog/base/utf8.h"
 #include "catalog/model/address.h"
 #include "node/http/percent.h"
@@ -25,22 +26,6 @@ static int decode(const char *from, size_t len, unsigned flags, char **at, const
 	*ret_text = *at;
 	*at += strlen(*at) + 1;
 	return 0;
-}
-
-/* Whether name is one of the words of list. */
-static bool is_listed(const char *name, const char *list)
-{
-	size_t len = strlen(name);
-
-	while (*list != '\0') {
-		size_t word = strcspn(list, " ");
-
-		if (word == len && memcmp(list, name, len) == 0)
-			return true;
-		list += word;
-		list += strspn(list, " ");
-	}
-	return false;
 }
 
 /* "http://host/path" is "/path"; anything else is itself. */
@@ -167,7 +152,7 @@ static bool ignores(const struct node_http_route *route, const char *name)
 	for (size_t i = 0; i < sizeof prefixes / sizeof *prefixes; i++)
 		if (strncasecmp(name, prefixes[i], strlen(prefixes[i])) == 0)
 			return true;
-	return is_listed(name, trackers);
+	return catalog_one_of_words(name, trackers);
 }
 
 /* Whether "from" is the tag of a link, such as "newsletter" or "mail_2027", and not an attempt at a
@@ -199,8 +184,9 @@ static int read_parameter(const char *text, size_t len, char **at,
 	size_t name_len = equals != NULL ? (size_t)(equals - text) : len;
 	const char *value = equals != NULL ? equals + 1 : NULL;
 	bool takes_any = strcmp(request->route->parameters, NODE_HTTP_ROUTE_ANY) == 0;
-	bool is_known = decode(text, name_len, NODE_HTTP_PERCENT_FORM, at, &parameter.name) == 0 &&
-			(takes_any || is_listed(parameter.name, request->route->parameters));
+	bool is_known =
+		decode(text, name_len, NODE_HTTP_PERCENT_FORM, at, &parameter.name) == 0 &&
+		(takes_any || catalog_one_of_words(parameter.name, request->route->parameters));
 
 	if (!is_known && ignores(request->route, parameter.name))
 		return 0;
@@ -220,7 +206,8 @@ static int read_parameter(const char *text, size_t len, char **at,
 	if (request->route->forms[0] == NODE_HTTP_REQUEST_HTML && is_link_tag(&parameter))
 		return 0;
 	if (request->route->repeated != NULL)
-		takes_any = takes_any || is_listed(parameter.name, request->route->repeated);
+		takes_any =
+			takes_any || catalog_one_of_words(parameter.name, request->route->repeated);
 	for (size_t i = 0; i < request->parameter_count && !takes_any; i++) {
 		if (strcmp(request->parameters[i].name, parameter.name) == 0)
 			return node_error_set(ret_error, -EINVAL, "duplicate parameter \"%s\"",

@@ -45,6 +45,7 @@
 #include "catalog/base/one_of.h"
 #include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "catalog/model/columns.h"
 #include "catalog/model/scanned.h"
 #include "catalog/vocabulary/access.h"
@@ -123,11 +124,6 @@ static bool is_term(const struct node_field *field)
 	return false;
 }
 
-static bool differ(const struct catalog_value *a, const struct catalog_value *b)
-{
-	return a == NULL || b == NULL ? a != b : !catalog_value_equal(a, b);
-}
-
 static const struct catalog_value *value_in(const struct catalog_value *part,
 					    const struct node_field *field)
 {
@@ -151,11 +147,11 @@ static bool part_differs(const struct catalog_value *old, const struct catalog_v
 
 	for (size_t i = 0; node_gate_term(old, i, &field); i++)
 		if (field.value[LISTING] != NULL &&
-		    (differ(field.value[LISTING], value_in(now, &field)) ||
-		     differ(catalog_value_get(old, "downloadURL"),
-			    catalog_value_get(now, "downloadURL")) ||
-		     differ(catalog_value_get(old, "accessURL"),
-			    catalog_value_get(now, "accessURL"))))
+		    (!catalog_values_match(field.value[LISTING], value_in(now, &field)) ||
+		     !catalog_values_match(catalog_value_get(old, "downloadURL"),
+					   catalog_value_get(now, "downloadURL")) ||
+		     !catalog_values_match(catalog_value_get(old, "accessURL"),
+					   catalog_value_get(now, "accessURL"))))
 			return true;
 	return false;
 }
@@ -166,9 +162,7 @@ bool node_gate_terms_differ(const struct catalog_value *listing, const struct ca
 				   *now = catalog_value_get(record, "distribution");
 
 	for (size_t i = 0; i < catalog_value_count(old); i++)
-		if (part_differs(catalog_value_at(old, i, NULL),
-				 i < catalog_value_count(now) ? catalog_value_at(now, i, NULL)
-							      : NULL))
+		if (part_differs(catalog_value_at(old, i, NULL), catalog_values_at(now, i)))
 			return true;
 	return part_differs(listing, record);
 }
@@ -505,7 +499,7 @@ bool node_gate_reveals(const struct catalog_value *old, const struct catalog_val
 	bool is_map = catalog_value_type(now) == CATALOG_VALUE_MAP;
 
 	if (!is_map && catalog_value_type(now) != CATALOG_VALUE_LIST)
-		return now != NULL && differ(old, now);
+		return now != NULL && !catalog_values_match(old, now);
 	for (size_t i = 0; i < catalog_value_count(now); i++) {
 		const char *key;
 		const struct catalog_value *child = catalog_value_at(now, i, &key);
@@ -553,7 +547,7 @@ static bool is_renamed(const struct catalog_value *old, const struct catalog_val
 	for (size_t i = 0; i < catalog_value_count(now); i++) {
 		const char *heading;
 
-		if (!differ(catalog_value_at(now, i, &heading), target) &&
+		if (catalog_values_match(catalog_value_at(now, i, &heading), target) &&
 		    catalog_value_get(old, heading) == NULL)
 			return true;
 	}
@@ -573,7 +567,8 @@ struct catalog_value *node_gate_changes(const struct catalog_value *choices,
 			   node_gate_term(catalog_value_get(settings, "defaults"), i, &field);
 	     i++)
 		if ((field.subkey == NULL || is_mark(&field)) &&
-		    differ(field.value[LISTING], catalog_value_get(choices, name_of(&field))))
+		    !catalog_values_match(field.value[LISTING],
+					  catalog_value_get(choices, name_of(&field))))
 			catalog_map_bool(&stated, name_of(&field), true);
 	for (size_t i = 0; i < catalog_value_count(old); i++) {
 		const char *heading;

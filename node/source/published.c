@@ -5,6 +5,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "catalog/model/stored.h"
 #include "catalog/reader/core/encoding.h"
 
@@ -12,10 +13,8 @@
 static bool share_title(const struct catalog_value *a, const struct catalog_value *b)
 {
 	for (size_t i = 0; i < catalog_value_count(a); i++)
-		for (size_t k = 0; k < catalog_value_count(b); k++)
-			if (catalog_value_equal(catalog_value_at(a, i, NULL),
-						catalog_value_at(b, k, NULL)))
-				return true;
+		if (catalog_values_contain(b, catalog_value_at(a, i, NULL)))
+			return true;
 	return false;
 }
 

@@ -16,6 +16,7 @@
 #include "catalog/base/trim.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "catalog/model/listing.h"
 #include "node/home/config_value.h"
 #include "tools/command/call.h"
@@ -668,12 +669,9 @@ static int read_node(struct translate *shared, struct catalog_value **ret_node,
 
 static bool is_hosted_here(const struct catalog_value *members, const char *name)
 {
-	for (size_t i = 0; i < catalog_value_count(members); i++)
-		if (strcmp(catalog_value_get_text(catalog_value_at(members, i, NULL), "name"),
-			   name) == 0)
-			return catalog_value_get(catalog_value_at(members, i, NULL), "moved_to") ==
-			       NULL;
-	return false;
+	const struct catalog_value *member = catalog_values_find(members, "name", name);
+
+	return member != NULL && catalog_value_get(member, "moved_to") == NULL;
 }
 
 /* Run for the members whose logs differ from the sizes in *done.  Returns an exit status. */

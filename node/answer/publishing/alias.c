@@ -241,15 +241,6 @@ static bool is_made(const char *prefix, const char *const *names, const char *id
 	return false;
 }
 
-/* Whether any map of a list has id under key. */
-static bool has_id(const struct catalog_value *list, const char *key, const char *id)
-{
-	for (size_t i = 0; i < catalog_value_count(list); i++)
-		if (strcmp(catalog_value_get_text(catalog_value_at(list, i, NULL), key), id) == 0)
-			return true;
-	return false;
-}
-
 static int note(struct catalog_value **known_as, const char *id, const char *as)
 {
 	struct catalog_value *fields;
@@ -460,8 +451,9 @@ static int find_version(struct catalog_store *store, uint32_t log, const char *p
 static bool is_used(const struct catalog_value *items, const struct catalog_value *known_as,
 		    const char *id)
 {
-	return has_id(known_as, "as", id) ||
-	       (has_id(items, "id", id) && !has_id(known_as, "id", id));
+	return catalog_values_find(known_as, "as", id) != NULL ||
+	       (catalog_values_find(items, "id", id) != NULL &&
+		catalog_values_find(known_as, "id", id) == NULL);
 }
 
 int node_alias_find(struct catalog_store *store, uint32_t log, const char *prefix, const char *id,
@@ -489,7 +481,8 @@ int node_alias_find(struct catalog_store *store, uint32_t log, const char *prefi
 		r = find(store, log, prefix, id, listing, names, count, has_same_iri, ret_id);
 	if (r == -ENOENT) {
 		r = find_former(store, log, prefix, id, listing, ret_id);
-		if (r == 0 && (has_id(*known_as, "as", ret_id) || has_id(items, "id", ret_id)))
+		if (r == 0 && (catalog_values_find(*known_as, "as", ret_id) != NULL ||
+			       catalog_values_find(items, "id", ret_id) != NULL))
 			r = -ENOENT;
 	}
 	catalog_reader_naming_list(listing, names);
@@ -507,7 +500,8 @@ int node_alias_find(struct catalog_store *store, uint32_t log, const char *prefi
 		if (count > 0)
 			r = find(store, log, prefix, id, listing, names, count,
 				 has_identifier ? has_both_names : has_same_files, ret_id);
-		if (r == 0 && (has_id(*known_as, "as", ret_id) || has_id(items, "id", ret_id)))
+		if (r == 0 && (catalog_values_find(*known_as, "as", ret_id) != NULL ||
+			       catalog_values_find(items, "id", ret_id) != NULL))
 			r = -ENOENT;
 	}
 	return r != 0 ? r : note(known_as, id, ret_id);

@@ -10,6 +10,7 @@
 #include "catalog/base/count.h"
 #include "catalog/base/json.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "catalog/export/ckan_extra.h"
 #include "node/http/ckan/call.h"
 
@@ -104,13 +105,7 @@ static const struct catalog_value *value_of(const struct catalog_value *dataset,
 		return catalog_value_type(value) == CATALOG_VALUE_MAP
 			       ? catalog_value_get(value, field->inner)
 			       : value;
-	for (size_t i = 0; i < catalog_value_count(value); i++) {
-		const struct catalog_value *extra = catalog_value_at(value, i, NULL);
-
-		if (strcmp(catalog_value_get_text(extra, "key"), field->inner) == 0)
-			return catalog_value_get(extra, "value");
-	}
-	return NULL;
+	return catalog_value_get(catalog_values_find(value, "key", field->inner), "value");
 }
 
 /* --- queries ------------------------------------------------------------------------------ */

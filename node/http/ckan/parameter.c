@@ -8,6 +8,7 @@
 
 #include "catalog/base/count.h"
 #include "catalog/base/json.h"
+#include "catalog/base/one_of.h"
 #include "node/http/ckan/field.h"
 #include "node/http/ckan/sort.h"
 
@@ -54,11 +55,6 @@ static const struct {
 	{"license_list", ""},
 };
 
-static bool is_among(const char *name, const char *names)
-{
-	return node_ckan_call_is_among(name, strlen(name), names);
-}
-
 static bool is_empty(const struct catalog_value *value)
 {
 	const char *text = catalog_value_text(value);
@@ -76,7 +72,8 @@ static int check_names(struct node_ckan_call *ask, const struct catalog_value *g
 		const char *name;
 		const struct catalog_value *value = catalog_value_at(given, i, &name);
 
-		if (!is_among(name, known) && (strncmp(name, "ext_", 4) != 0 || !is_empty(value)))
+		if (!catalog_one_of_words(name, known) &&
+		    (strncmp(name, "ext_", 4) != 0 || !is_empty(value)))
 			return node_error_set(&ask->error, -EINVAL,
 					      "\"Invalid search parameters: ['%.60s']\"", name);
 	}
@@ -227,7 +224,8 @@ int node_ckan_parameter_warn(const struct node_ckan_call *ask, struct catalog_bu
 		const char *name;
 		const struct catalog_value *value = catalog_value_at(ask->given, i, &name);
 
-		if (!is_empty(value) && !is_among(name, known) && !is_among(name, COMMON))
+		if (!is_empty(value) && !catalog_one_of_words(name, known) &&
+		    !catalog_one_of_words(name, COMMON))
 			r = add_warning(warnings, name);
 	}
 	if (r == 0 && sort != NULL && strstr(sort, "views_") != NULL)

@@ -8,6 +8,7 @@
 #include <strings.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/values.h"
 #include "catalog/export/ckan_part.h"
 #include "catalog/ledger/log/hidden.h"
 #include "catalog/search/index/trigrams.h"
@@ -133,10 +134,7 @@ static int make_list(struct node_ckan_call *ask, list_function *fill,
 
 static bool is_in(const struct catalog_value *names, const char *name)
 {
-	for (size_t i = 0; i < catalog_value_count(names); i++)
-		if (strcmp(catalog_value_text(catalog_value_at(names, i, NULL)), name) == 0)
-			return true;
-	return catalog_value_count(names) == 0;
+	return catalog_value_count(names) == 0 || catalog_values_contain_text(names, name);
 }
 
 static bool is_wanted(const struct catalog_value *one, const struct catalog_value *names,
@@ -552,10 +550,8 @@ static int add_licence(struct catalog_value *list, const char *name)
 	if (catalog_licence_read(name, strlen(name), &licence) != 0 ||
 	    strcmp(licence.ckan, "notspecified") == 0) /* added last, with CKAN's title */
 		return 0;
-	for (size_t i = 0; i < catalog_value_count(list); i++)
-		if (strcmp(catalog_value_get_text(catalog_value_at(list, i, NULL), "id"),
-			   licence.ckan) == 0)
-			return 0;
+	if (catalog_values_find(list, "id", licence.ckan) != NULL)
+		return 0;
 	is_open = catalog_licence_is_open(licence.terms);
 	fields = catalog_map_new();
 	catalog_map_text(&fields, "id", licence.ckan);

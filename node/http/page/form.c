@@ -74,12 +74,7 @@ static const char *split_usage(const char *usage, struct catalog_use_text *ret_t
 /* Whether a field of this form says it. */
 static bool has_field(const char *name)
 {
-	static const char *const fields[] = {"usage", "since", "time", "bbox", "box"};
-
-	for (size_t i = 0; i < sizeof fields / sizeof fields[0]; i++)
-		if (strcmp(fields[i], name) == 0)
-			return true;
-	return false;
+	return catalog_one_of_words(name, "usage since time bbox box");
 }
 
 /* Add a field: as it was typed if the request has it, else its part of a whole parameter.  Returns

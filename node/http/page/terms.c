@@ -6,6 +6,7 @@
 #include "catalog/base/count.h"
 #include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "catalog/vocabulary/attached.h"
 #include "catalog/vocabulary/permission.h"
 #include "catalog/vocabulary/terms.h"
@@ -53,13 +54,8 @@ const char *node_terms_english(const char *value)
 
 static bool has_duty(const struct catalog_value *use, const char *duty)
 {
-	const struct catalog_value *duties =
-		catalog_value_get(catalog_value_get(use, "because"), "terms");
-
-	for (size_t i = 0; i < catalog_value_count(duties); i++)
-		if (strcmp(catalog_value_text(catalog_value_at(duties, i, NULL)), duty) == 0)
-			return true;
-	return false;
+	return catalog_values_contain_text(
+		catalog_value_get(catalog_value_get(use, "because"), "terms"), duty);
 }
 
 /* The text beside the badge; NULL if the badge says as much. */

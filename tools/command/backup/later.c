@@ -51,6 +51,7 @@
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "catalog/ledger/chunk/bundle.h"
 #include "catalog/ledger/council/charter_store.h"
 #include "catalog/ledger/log/log.h"
@@ -133,9 +134,7 @@ static int write_object(const char *dir, const char *name, const struct catalog_
 
 static bool agree(const struct catalog_value *a, const struct catalog_value *b, const char *key)
 {
-	a = catalog_value_get(a, key);
-	b = catalog_value_get(b, key);
-	return a == NULL || b == NULL ? a == b : catalog_value_equal(a, b);
+	return catalog_values_match(catalog_value_get(a, key), catalog_value_get(b, key));
 }
 
 /* Keep only the entries that both files have.  A damaged file has none. */
@@ -465,14 +464,6 @@ static int keep_mapping(struct tools_later *later, const char *name)
 	return r;
 }
 
-static bool has_text(const struct catalog_value *list, const char *part, const char *text)
-{
-	for (size_t i = 0; i < catalog_value_count(list); i++)
-		if (strcmp(text_at(list, i, part), text) == 0)
-			return true;
-	return false;
-}
-
 static int append_lines(struct catalog_buffer *text, const char *lines)
 {
 	bool is_open = text->len > 0 && text->bytes[text->len - 1] != '\n';
@@ -521,8 +512,8 @@ static int merge_section(struct tools_later *later, const char *header,
 		const char *key = text_at(own, i, "key"), *value = text_at(own, i, "value");
 
 		if ((strcmp(key, "map") == 0 && withholds(value) &&
-		     !has_text(other, "value", value)) ||
-		    (strcmp(key, "mapping") == 0 && !has_text(other, "key", key)))
+		     catalog_values_find(other, "value", value) == NULL) ||
+		    (strcmp(key, "mapping") == 0 && catalog_values_find(other, "key", key) == NULL))
 			r = append_lines(text, text_at(own, i, "text"));
 	}
 	if (r == 0 && (own == NULL || !catalog_value_equal(own, other)))

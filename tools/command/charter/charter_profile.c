@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/count.h"
+#include "catalog/base/one_of.h"
 #include "catalog/model/entry.h"
 #include "catalog/vocabulary/licence.h"
 #include "tools/command/output.h"
@@ -17,10 +19,7 @@ bool tools_charter_profile_is(const char *option)
 		"name",     "licences",  "vocabularies",      "listing-bytes",
 		"listings", "retention", "checkpoint-seconds"};
 
-	for (size_t i = 0; i < sizeof options / sizeof options[0]; i++)
-		if (strcmp(option, options[i]) == 0)
-			return true;
-	return false;
+	return catalog_one_of_texts(option, options, COUNT(options));
 }
 
 /* A list separated by commas; "any" is none. */

@@ -1,3 +1,4 @@
+#include "catalog/base/values.h"
 #include "node/health/federation.h"
 #include "node/health/turns.h"
 #include "node/peer/second_copy.h"
@@ -56,13 +57,7 @@ static const char *member_title(const struct catalog_value *answer, const char *
 {
 	const struct catalog_value *members = catalog_value_get(answer, "members");
 
-	for (size_t i = 0; i < catalog_value_count(members); i++) {
-		const struct catalog_value *member = catalog_value_at(members, i, NULL);
-
-		if (strcmp(catalog_value_get_text(member, "name"), name) == 0)
-			return catalog_value_get_text(member, "title");
-	}
-	return "";
+	return catalog_value_get_text(catalog_values_find(members, "name", name), "title");
 }
 
 /* Only while there is something to wait for. */

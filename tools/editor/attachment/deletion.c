@@ -25,6 +25,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "catalog/vocabulary/attached.h"
 #include "node/answer/attached.h"
 #include "tools/command/call.h"
@@ -110,11 +111,8 @@ bool editor_deletion_is_used(const struct editor_file_uses *uses,
 	const struct catalog_value *listing = catalog_value_get(uses->listings, file->key);
 	const struct catalog_value *files = catalog_value_get(listing, "files");
 
-	for (size_t i = 0; i < catalog_value_count(files); i++)
-		if (strcmp(catalog_value_get_text(catalog_value_at(files, i, NULL), "sha256"),
-			   file->sha256) == 0)
-			return true;
-	return strcmp(catalog_value_get_text(listing, "state"), "unreadable") == 0;
+	return catalog_values_find(files, "sha256", file->sha256) != NULL ||
+	       strcmp(catalog_value_get_text(listing, "state"), "unreadable") == 0;
 }
 
 void editor_deletion_judge(const struct editor_file_uses *uses, int64_t erased,

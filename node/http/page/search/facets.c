@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "catalog/base/one_of.h"
+#include "catalog/base/values.h"
 #include "catalog/search/index/facet.h"
 #include "catalog/base/value_get.h"
 #include "catalog/search/query/index.h"
@@ -307,13 +308,7 @@ static void add_named(struct node_page *page, struct node_view *list,
 
 static bool has_coordinates(const struct catalog_value *found)
 {
-	const struct catalog_value *values = values_of(found, "coordinates");
-
-	for (size_t i = 0; i < catalog_value_count(values); i++)
-		if (strcmp(catalog_value_get_text(catalog_value_at(values, i, NULL), "value"),
-			   "yes") == 0)
-			return true;
-	return false;
+	return catalog_values_find(values_of(found, "coordinates"), "value", "yes") != NULL;
 }
 
 void node_facets_add(struct node_page *page, const struct catalog_value *found)

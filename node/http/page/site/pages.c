@@ -1,3 +1,4 @@
+#include "catalog/base/values.h"
 #include "node/http/api/node.h"
 #include "catalog/search/text/readable.h"
 #include "node/http/page/brand.h"
@@ -226,15 +227,7 @@ int node_pages_members(struct node_http_context *context, struct node_http_reply
 
 static const struct catalog_value *find_member(const struct catalog_value *answer, const char *name)
 {
-	const struct catalog_value *members = catalog_value_get(answer, "members");
-
-	for (size_t i = 0; i < catalog_value_count(members); i++) {
-		const struct catalog_value *member = catalog_value_at(members, i, NULL);
-
-		if (strcmp(catalog_value_get_text(member, "name"), name) == 0)
-			return member;
-	}
-	return NULL;
+	return catalog_values_find(catalog_value_get(answer, "members"), "name", name);
 }
 
 /* Return the full record of the dataset that was updated last, or NULL. */
