@@ -12,6 +12,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/span.h"
+#include "catalog/base/text.h"
 #include "catalog/model/columns.h"
 #include "catalog/search/query/index.h"
 #include "catalog/search/index/lender.h"
@@ -140,11 +141,6 @@ static int is_form(void *arg, enum catalog_index_text_form kind, struct catalog_
 	return 0;
 }
 
-static bool is_space(uint8_t byte)
-{
-	return byte == ' ' || byte == '\n' || byte == '\t' || byte == '\r';
-}
-
 /* Make the forms of the query for a set of languages.  Returns 0, -ENOMEM. */
 static int use_language(struct node_snippet *snippet, uint32_t language)
 {
@@ -197,10 +193,7 @@ static int find(struct node_snippet *snippet, struct catalog_span text, const ch
 static size_t back(struct catalog_span text, size_t at)
 {
 	assert(at > 0);
-	do
-		at--;
-	while (at > 0 && (text.bytes[at] & 0xc0) == 0x80);
-	return at;
+	return catalog_utf8_start(text.bytes, at - 1);
 }
 
 /* Where the character after the one at `at` begins; at < text.len. */
@@ -226,7 +219,7 @@ static size_t begin_of(struct catalog_span text, size_t at, unsigned characters)
 	if (from == 0)
 		return 0;
 	for (place = from; place < at; place++)
-		if (is_space(text.bytes[place]))
+		if (catalog_text_is_space(text.bytes[place]))
 			return place + 1;
 	return from; /* no spaces here: any character will do */
 }
@@ -238,12 +231,12 @@ static size_t end_of(struct catalog_span text, size_t from)
 
 	for (unsigned i = 0; i < NODE_SNIPPET_CHARACTERS_MAX && to < text.len; i++)
 		to = forth(text, to);
-	if (to == text.len || is_space(text.bytes[to]))
+	if (to == text.len || catalog_text_is_space(text.bytes[to]))
 		return to;
 	place = to;
 	for (unsigned i = 0; i < BREAK_BEFORE && place > from; i++) {
 		place = back(text, place);
-		if (is_space(text.bytes[place]))
+		if (catalog_text_is_space(text.bytes[place]))
 			return place;
 	}
 	return to;
@@ -264,7 +257,7 @@ static int write_line(struct catalog_span text, size_t from, size_t to, struct c
 		r = catalog_buffer_append(line, more, sizeof more - 1);
 	end = line->bytes + line->len;
 	for (size_t i = from; i < to; i++) {
-		if (is_space(text.bytes[i])) {
+		if (catalog_text_is_space(text.bytes[i])) {
 			gap = end > line->bytes + before;
 			continue;
 		}

@@ -1,7 +1,7 @@
 libbase_a_SOURCES += \
 	%D%/array.c %D%/array.h \
 	%D%/one_of.c %D%/one_of.h \
-	%D%/trim.h \
+	%D%/text.h %D%/trim.h \
 	%D%/bounds.c %D%/bounds.h \
 	%D%/buffer.c %D%/buffer.h \
 	%D%/calendar.c %D%/calendar.h \

@@ -70,17 +70,10 @@ static bool is_tar(FILE *file)
 
 /* --- which file -------------------------------------------------------------------------- */
 
-static const char *last_part(const char *name)
-{
-	const char *slash = strrchr(name, '/');
-
-	return slash == NULL ? name : slash + 1;
-}
-
 /* Whether a name is a directory, or a system or temporary file. */
 static bool is_left_behind(const char *name)
 {
-	const char *last = last_part(name);
+	const char *last = basename(name);
 
 	return strncmp(name, "__MACOSX/", 9) == 0 || last[0] == '.' || last[0] == '\0' ||
 	       strncmp(last, "~$", 2) == 0 || /* an Office lock file */
@@ -94,7 +87,7 @@ static bool is_about(const char *name)
 	static const char *const names[] = {"datapackage.json", "ro-crate-metadata.json",
 					    "croissant.json", "codemeta.json", "eml.xml"};
 
-	return catalog_one_of_texts(last_part(name), names, COUNT(names));
+	return catalog_one_of_texts(basename(name), names, COUNT(names));
 }
 
 static int list(FILE *file, struct contents *ret_contents)

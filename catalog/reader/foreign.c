@@ -6,6 +6,7 @@
 #include <strings.h>
 
 #include "catalog/base/count.h"
+#include "catalog/base/text.h"
 
 #define LINES_MIN 3 /* that show how a text is laid out */
 
@@ -209,15 +210,6 @@ static size_t count_gaps(const char *line, size_t len)
 	return gaps;
 }
 
-static size_t count_commas(const char *line, size_t len)
-{
-	size_t commas = 0;
-
-	for (size_t i = 0; i < len; i++)
-		commas += line[i] == ',';
-	return commas;
-}
-
 const char *catalog_reader_foreign_prose(const char *text)
 {
 	size_t lines = 0, parted = 0, spaced = 0, alike = 0, commas_above = 0;
@@ -229,7 +221,7 @@ const char *catalog_reader_foreign_prose(const char *text)
 		lines++;
 		parted += has_columns(text, len);
 		spaced += count_gaps(text, len) > 0;
-		commas = count_commas(text, len);
+		commas = catalog_text_count(text, len, ',');
 		alike += commas > 0 && commas == commas_above;
 		commas_above = commas;
 	}

@@ -7,6 +7,7 @@
 #include <strings.h>
 
 #include "catalog/base/count.h"
+#include "catalog/base/text.h"
 #include "catalog/base/url.h"
 #include "tools/web/address.h"
 
@@ -53,15 +54,6 @@ static bool is_same_host(const char *a, const char *b)
 	size_t len = strcspn(host_of(a), "/?#");
 
 	return len == strcspn(host_of(b), "/?#") && strncasecmp(host_of(a), host_of(b), len) == 0;
-}
-
-static size_t count_slashes(const char *url, size_t len)
-{
-	size_t count = 0;
-
-	for (size_t i = 0; i < len; i++)
-		count += url[i] == '/';
-	return count;
 }
 
 /* Remove the neutral parts of url in place.  Returns whether a query or a fragment remains. */
@@ -152,9 +144,10 @@ void tools_scope_of(const char *given, const char *final, struct tools_scope *re
 		return;
 	first_len = first.roots[first.root_count - 1].len;
 	len = ret_scope->roots[ret_scope->root_count - 1].len;
-	if (count_slashes(ret_scope->url, len) < count_slashes(first.url, first_len) ||
-	    count_slashes(ret_scope->url, without_language(ret_scope, len)) <
-		    count_slashes(first.url, without_language(&first, first_len))) {
+	if (catalog_text_count(ret_scope->url, len, '/') <
+		    catalog_text_count(first.url, first_len, '/') ||
+	    catalog_text_count(ret_scope->url, without_language(ret_scope, len), '/') <
+		    catalog_text_count(first.url, without_language(&first, first_len), '/')) {
 		*ret_scope = first;
 		return;
 	}
@@ -170,8 +163,9 @@ void tools_scope_of(const char *given, const char *final, struct tools_scope *re
 
 bool tools_scope_is_above(const char *given, const char *final)
 {
-	return is_same_host(given, final) && count_slashes(final, strcspn(final, "?#")) <
-						     count_slashes(given, strcspn(given, "?#"));
+	return is_same_host(given, final) &&
+	       catalog_text_count(final, strcspn(final, "?#"), '/') <
+		       catalog_text_count(given, strcspn(given, "?#"), '/');
 }
 
 bool tools_scope_has_filter(const char *url, const char *other)

@@ -8,6 +8,7 @@
 #include "catalog/base/one_of.h"
 #include "catalog/base/count.h"
 #include "catalog/base/iri.h"
+#include "catalog/base/text.h"
 #include "catalog/reader/json/json.h"
 #include "catalog/reader/json/mapping.h"
 #include "catalog/reader/json/records.h"
@@ -59,11 +60,8 @@ struct scan {
 static uint64_t number_of(const struct catalog_value *value)
 {
 	char room[32];
-	const char *text = catalog_reader_build_text(value, room);
 
-	return text != NULL && strlen(text) < 12 && strspn(text, "0123456789") == strlen(text)
-		       ? strtoull(text, NULL, 10)
-		       : 0;
+	return catalog_text_number(catalog_reader_build_text(value, room));
 }
 
 /* A link is a string, a map that holds one, or a list of these. */

@@ -4,10 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-static bool is_space(uint8_t c)
-{
-	return c == ' ' || c == '\t' || c == '\n' || c == '\r';
-}
+#include "catalog/base/text.h"
 
 /* Where the name of the tag that begins at "<" stands, behind its prefix. */
 static struct catalog_span name_at(struct catalog_span text, size_t at)
@@ -17,7 +14,7 @@ static struct catalog_span name_at(struct catalog_span text, size_t at)
 	for (; end < text.len; end++) {
 		uint8_t c = text.bytes[end];
 
-		if (is_space(c) || c == '>' || c == '/' || c == '<')
+		if (catalog_text_is_space(c) || c == '>' || c == '/' || c == '<')
 			break;
 		if (c == ':')
 			begin = end + 1;
@@ -143,9 +140,9 @@ static bool copy(struct catalog_span text, char *ret_text, size_t room)
 {
 	size_t len = 0;
 
-	while (text.len > 0 && is_space(text.bytes[0]))
+	while (text.len > 0 && catalog_text_is_space(text.bytes[0]))
 		text.bytes++, text.len--;
-	while (text.len > 0 && is_space(text.bytes[text.len - 1]))
+	while (text.len > 0 && catalog_text_is_space(text.bytes[text.len - 1]))
 		text.len--;
 	for (size_t at = 0, step; at < text.len; at += step) {
 		int c = text.bytes[at], entity = 0;
@@ -193,7 +190,7 @@ static const uint8_t *value_after(const uint8_t *at, const uint8_t *end)
 	for (; at < end; at++) {
 		if (*at == '=' && !has_equals)
 			has_equals = true;
-		else if (!is_space(*at))
+		else if (!catalog_text_is_space(*at))
 			break;
 	}
 	return has_equals && at < end ? at : NULL;
@@ -208,7 +205,7 @@ bool tools_tag_attribute(const struct tools_tag *tag, const char *name, char *re
 	for (; (size_t)(end - text) > len + 1; text++) {
 		const uint8_t *value, *last;
 
-		if (!is_space(text[0]) || memcmp(text + 1, name, len) != 0)
+		if (!catalog_text_is_space(text[0]) || memcmp(text + 1, name, len) != 0)
 			continue;
 		value = value_after(text + 1 + len, end);
 		if (value == NULL || (*value != '"' && *value != '\''))

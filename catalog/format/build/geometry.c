@@ -13,6 +13,7 @@
 
 #include "catalog/base/count.h"
 #include "catalog/base/json.h"
+#include "catalog/base/text.h"
 #include "catalog/format/build/build.h"
 
 #define SPACE        " \t\r\n"
@@ -271,15 +272,6 @@ static bool read_envelope(const char *text, struct growing *growing)
 	return true;
 }
 
-static size_t count_sign(const char *text, char sign)
-{
-	size_t count = 0;
-
-	for (; *text != '\0'; text++)
-		count += *text == sign;
-	return count;
-}
-
 /* "x y [z]" between commas and brackets */
 static void read_wkt(const char *text, struct growing *growing)
 {
@@ -287,7 +279,9 @@ static void read_wkt(const char *text, struct growing *growing)
 
 	text = skip_system(text, &growing->geometry);
 	/* A spreadsheet cuts long ones: what is left would be another place. */
-	if (count_sign(text, '(') != count_sign(text, ')') || read_envelope(text, growing))
+	if (catalog_text_count(text, strlen(text), '(') !=
+		    catalog_text_count(text, strlen(text), ')') ||
+	    read_envelope(text, growing))
 		return;
 	for (text = strchr(text, '('); text != NULL && *text != '\0';) {
 		text += strcspn(text, "+-.0123456789"); /* over the names in a collection, too */

@@ -1,5 +1,6 @@
 #include "catalog/reader/core/sink.h"
 #include "catalog/base/hash.h"
+#include "catalog/base/utf8.h"
 #include "catalog/reader/core/place.h"
 #include "catalog/format/text/literature.h"
 
@@ -108,10 +109,8 @@ static void write_place(const struct catalog_reader_sink *sink,
 /* Copy text, cut before a character that does not fit. */
 static void copy_cut(const char *text, char *ret_text, size_t room)
 {
-	size_t len = strlen(text), kept = len < room ? len : room - 1;
+	size_t kept = catalog_utf8_start(text, strnlen(text, room - 1));
 
-	while (kept < len && kept > 0 && ((unsigned char)text[kept] & 0xc0) == 0x80)
-		kept--;
 	memcpy(ret_text, text, kept);
 	ret_text[kept] = '\0';
 }

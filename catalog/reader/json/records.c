@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "catalog/base/one_of.h"
+#include "catalog/base/text.h"
 #include "catalog/base/value_get.h"
 #include "catalog/reader/json/json.h"
 #include "catalog/reader/json/repair.h"
@@ -85,11 +86,8 @@ static bool is_one_of(const char *key, const char *words)
 static uint64_t number_of(const struct catalog_value *value)
 {
 	char room[32];
-	const char *text = catalog_reader_build_text(value, room);
 
-	return text != NULL && strlen(text) < 12 && strspn(text, "0123456789") == strlen(text)
-		       ? strtoull(text, NULL, 10)
-		       : 0;
+	return catalog_text_number(catalog_reader_build_text(value, room));
 }
 
 /* Whether a member beside the records names the next page, by a link, a number or a flag. */

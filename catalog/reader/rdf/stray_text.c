@@ -4,14 +4,10 @@
 
 #include <string.h>
 
+#include "catalog/base/text.h"
 #include "catalog/reader/core/format.h"
 
 #define LITERAL "Literal"
-
-static bool is_space(char c)
-{
-	return c == ' ' || c == '\t' || c == '\r' || c == '\n';
-}
 
 /* Handle the end of a tag. */
 static void end_tag(struct catalog_reader_stray_text *loose)
@@ -92,7 +88,7 @@ size_t catalog_reader_stray_text_blank(struct catalog_reader_stray_text *loose, 
 		const char c = text[i];
 		bool is_kept = !is_cut_off(loose, c);
 
-		if ((unsigned char)c < ' ' && !is_space(c))
+		if ((unsigned char)c < ' ' && !catalog_text_is_space(c))
 			text[i] = ' '; /* not allowed in XML */
 		switch (loose->state) {
 		case CATALOG_READER_STRAY_TEXT_TEXT:
@@ -101,7 +97,8 @@ size_t catalog_reader_stray_text_blank(struct catalog_reader_stray_text *loose, 
 				loose->tag_len = 0;
 				loose->is_literal = false;
 				loose->quote = loose->tag[0] = '\0';
-			} else if (loose->is_behind_end && loose->literals == 0 && !is_space(c)) {
+			} else if (loose->is_behind_end && loose->literals == 0 &&
+				   !catalog_text_is_space(c)) {
 				text[i] = ' ';
 			}
 			break;

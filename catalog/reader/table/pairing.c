@@ -3,6 +3,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/base/text.h"
 #include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
 #include "catalog/format/text/separator.h"
@@ -10,15 +11,6 @@
 #include "catalog/vocabulary/format.h"
 
 #define JOINED_MAX 32 /* further formats of a row are not compared with its files */
-
-static size_t count_bars(const char *text)
-{
-	size_t count = 0;
-
-	for (; *text != '\0'; text++)
-		count += *text == '|';
-	return count;
-}
 
 /* Whether cell i has as many bars as the row's links or, without links, as another file cell. */
 static bool has_equal_list(const struct catalog_reader_columns *columns,
@@ -37,10 +29,10 @@ static bool has_equal_list(const struct catalog_reader_columns *columns,
 		    !(catalog_reader_put_is_of_file(column) ||
 		      catalog_reader_columns_is(column, "landingPage")))
 			continue;
-		if (is_link && count_bars(text) == bars)
+		if (is_link && catalog_text_count(text, strlen(text), '|') == bars)
 			return true;
 		has_link |= is_link;
-		has_equal |= count_bars(text) == bars;
+		has_equal |= catalog_text_count(text, strlen(text), '|') == bars;
 	}
 	return has_equal && !has_link;
 }
@@ -57,7 +49,8 @@ catalog_reader_pairing_find(const struct catalog_reader_columns *columns,
 		    &columns->columns[i],
 		    "distribution.format distribution.mediaType distribution.byteSize"))
 		return CATALOG_READER_PAIRING_PLACE;
-	if (count_bars(text) > 0 && has_equal_list(columns, cells, i, count_bars(text)))
+	if (catalog_text_count(text, strlen(text), '|') > 0 &&
+	    has_equal_list(columns, cells, i, catalog_text_count(text, strlen(text), '|')))
 		return CATALOG_READER_PAIRING_BARS;
 	/* Beside "Format 2", "Format" is the first. */
 	for (size_t k = 0; k < columns->count; k++)

@@ -10,6 +10,8 @@
 #include <strings.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/text.h"
+#include "catalog/base/value_get.h"
 #include "catalog/format/build/build.h"
 #include "catalog/format/build/field.h"
 #include "catalog/format/build/tree.h"
@@ -200,16 +202,6 @@ static void copy_named(const struct catalog_reader_element *element, struct name
 {
 	snprintf(ret_named->name, sizeof ret_named->name, "%s", element->name);
 	snprintf(ret_named->space, sizeof ret_named->space, "%s", element->space);
-}
-
-/* The number that an attribute holds; 0 if it holds none. */
-static uint64_t number_at(const struct catalog_value *attributes, const char *key)
-{
-	const char *text = catalog_value_text(catalog_value_get(attributes, key));
-
-	return text != NULL && strspn(text, "0123456789") == strlen(text) && strlen(text) < 12
-		       ? strtoull(text, NULL, 10)
-		       : 0;
 }
 
 /* --- records --------------------------------------------------------------------------------- */
@@ -429,8 +421,9 @@ static int take_token(struct reading *reading, const struct catalog_value *token
 {
 	char room[32];
 	const char *text = catalog_reader_build_text(token, room);
-	uint64_t here = number_at(token, "cursor") + reading->sink->count + (text != NULL);
-	uint64_t total = number_at(token, "completeListSize");
+	uint64_t here = catalog_text_number(catalog_value_find_text(token, "cursor")) +
+			reading->sink->count + (text != NULL);
+	uint64_t total = catalog_text_number(catalog_value_find_text(token, "completeListSize"));
 
 	if (total > 0 && text != NULL && strcmp(text, "0") == 0) /* pycsw's last page */
 		here = 0;
@@ -574,7 +567,8 @@ static int begin(void *arg, const struct catalog_reader_element *element,
 		reading->is_answer = true;
 		begin_csw(reading, element);
 		r = catalog_reader_sink_total(reading->sink,
-					      number_at(attributes, "numberOfRecordsMatched"));
+					      catalog_text_number(catalog_value_find_text(
+						      attributes, "numberOfRecordsMatched")));
 	} else if (!begin_oai(reading, element, ret_wish)) {
 		r = catalog_reader_layers_look(&reading->layers, element, attributes,
 					       &ret_wish->is_whole);

@@ -4,6 +4,7 @@
 
 #include <unicode/utf8.h>
 
+#include "catalog/base/text.h"
 #include "catalog/search/lists/terms.h"
 
 uint32_t catalog_index_ending_languages(void)
@@ -15,15 +16,6 @@ uint32_t catalog_index_ending_languages(void)
 		for (size_t i = 0; i < sizeof tags / sizeof *tags; i++)
 			languages |= catalog_index_text_language(tags[i]);
 	return languages;
-}
-
-size_t catalog_index_ending_characters(const uint8_t *bytes, size_t len)
-{
-	size_t count = 0;
-
-	for (size_t i = 0; i < len; i++)
-		count += !U8_IS_TRAIL(bytes[i]);
-	return count;
 }
 
 void catalog_index_ending_reverse(struct catalog_span word, uint8_t *to)
@@ -38,8 +30,7 @@ void catalog_index_ending_reverse(struct catalog_span word, uint8_t *to)
 struct catalog_span catalog_index_ending_term(struct catalog_span stem,
 					      uint8_t bytes[CATALOG_INDEX_TEXT_WORD_BYTES_MAX + 1])
 {
-	if (catalog_index_ending_characters(stem.bytes, stem.len) <
-		    CATALOG_INDEX_ENDING_CHARACTERS_MIN ||
+	if (catalog_text_characters(stem.bytes, stem.len) < CATALOG_INDEX_ENDING_CHARACTERS_MIN ||
 	    stem.bytes[0] <= '9')
 		return (struct catalog_span){bytes, 0};
 	bytes[0] = CATALOG_INDEX_TERMS_ENDING;

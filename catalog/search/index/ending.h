@@ -14,9 +14,6 @@
 /* The set of languages (catalog/search/text/text.h) that form compounds. */
 uint32_t catalog_index_ending_languages(void);
 
-/* The number of characters in len bytes of UTF-8. */
-size_t catalog_index_ending_characters(const uint8_t *bytes, size_t len);
-
 /* Write the characters of word in reverse order, in word.len bytes. */
 void catalog_index_ending_reverse(struct catalog_span word, uint8_t *to);
 

@@ -12,6 +12,8 @@
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/base/text.h"
+
 struct parser {
 	const char *at, *end;
 	struct catalog_query_tree *tree;
@@ -46,19 +48,15 @@ static int new_node(struct parser *parser, enum catalog_query_kind kind, uint16_
 	return 0;
 }
 
-static bool is_space(char c)
-{
-	return c == ' ' || c == '\t' || c == '\n' || c == '\r';
-}
-
 static bool is_end_of_word(const struct parser *parser, const char *at)
 {
-	return at == parser->end || is_space(*at) || *at == '(' || *at == ')' || *at == '"';
+	return at == parser->end || catalog_text_is_space(*at) || *at == '(' || *at == ')' ||
+	       *at == '"';
 }
 
 static void skip_spaces(struct parser *parser)
 {
-	while (parser->at < parser->end && is_space(*parser->at))
+	while (parser->at < parser->end && catalog_text_is_space(*parser->at))
 		parser->at++;
 }
 
@@ -263,9 +261,9 @@ static void skip_doi(struct parser *parser)
 	if (parser->end - at < 4 || strncasecmp(at, "doi", 3) != 0)
 		return;
 	at += at[3] == ':' ? 4 : 3;
-	if (at == parser->end || !is_space(*at))
+	if (at == parser->end || !catalog_text_is_space(*at))
 		return;
-	while (at < parser->end && is_space(*at))
+	while (at < parser->end && catalog_text_is_space(*at))
 		at++;
 	if (parser->end - at > 3 && memcmp(at, "10.", 3) == 0)
 		parser->at = at;

@@ -5,6 +5,7 @@
 
 #include <unicode/utf8.h>
 
+#include "catalog/base/text.h"
 #include "catalog/search/index/ending.h"
 #include "catalog/search/query/spell.h"
 
@@ -229,7 +230,7 @@ static int is_compound(struct search *search, const struct catalog_index_spelled
 	struct catalog_span rest = {word->bytes, word->len - part.len};
 
 	*ret_is = true;
-	if (catalog_index_ending_characters(part.bytes, part.len) >= SURE)
+	if (catalog_text_characters(part.bytes, part.len) >= SURE)
 		return 0;
 	if (ending)
 		return is_partner(search, rest) ? 0 : is_first(search, &rest, ret_is);
@@ -359,7 +360,7 @@ static int find_compounds(struct search *search, uint16_t nth, bool *ret_changed
 	for (size_t i = 0; r == 0 && i < count; i++) {
 		struct catalog_span part = {parts[i].bytes, parts[i].len};
 
-		if (catalog_index_ending_characters(part.bytes, part.len) < WORD_LEAST)
+		if (catalog_text_characters(part.bytes, part.len) < WORD_LEAST)
 			continue;
 		/* "Kinder" is a form of "Kind", but "Schüler" is not one of "Schule", despite the
 		 * stem. */
@@ -388,7 +389,7 @@ static int divide_unknown(struct search *search, uint16_t node, struct catalog_s
 
 		if (r != 0)
 			return r;
-		if (!is || catalog_index_ending_characters(first.bytes, first.len) < SURE)
+		if (!is || catalog_text_characters(first.bytes, first.len) < SURE)
 			continue;
 		*ret_changed = true;
 		r = catalog_index_plan_add_parts(search->plan, search->text, node, first, second,
@@ -485,8 +486,8 @@ static int divide(struct search *search, uint16_t node, bool *ret_changed)
 	size_t found = leaf->found;
 	int r;
 
-	if (found >= FEW || catalog_index_ending_characters(word.bytes, word.len) <
-				    CATALOG_INDEX_ENDING_CHARACTERS_MIN)
+	if (found >= FEW ||
+	    catalog_text_characters(word.bytes, word.len) < CATALOG_INDEX_ENDING_CHARACTERS_MIN)
 		return 0;
 	r = find_parts(search, word, &first, &last);
 	if (r == 0 && first.len == 0 && found == 0)
@@ -558,7 +559,7 @@ int catalog_index_compound_add_of(struct catalog_txn *txn, struct catalog_index_
 	bool changed;
 	int r;
 
-	if (catalog_index_ending_characters(word.bytes, word.len) < WORD_LEAST)
+	if (catalog_text_characters(word.bytes, word.len) < WORD_LEAST)
 		return 0;
 	r = catalog_store_cursor_open(txn, CATALOG_TABLE_POSTINGS, &search.cursor);
 	if (r != 0)

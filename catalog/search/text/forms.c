@@ -12,6 +12,7 @@
 #include <unicode/utf16.h>
 #include <unicode/utf8.h>
 
+#include "catalog/base/text.h"
 #include "catalog/search/text/letter.h"
 
 /* UTF-16 to at most `max` whole characters' bytes of UTF-8. */
@@ -30,15 +31,6 @@ static size_t to_utf8(const UChar *units, int32_t count, char *bytes, size_t max
 		U8_APPEND_UNSAFE(bytes, len, c);
 	}
 	return len;
-}
-
-static size_t characters_of(struct catalog_span word)
-{
-	size_t count = 0;
-
-	for (size_t i = 0; i < word.len; i++)
-		count += !U8_IS_TRAIL(word.bytes[i]);
-	return count;
 }
 
 static struct catalog_span span_of(const char *bytes, size_t len)
@@ -100,7 +92,7 @@ static int give_parts(struct catalog_index_text *text, struct catalog_span word)
 	int32_t len = (int32_t)word.len, starts[2] = {0, 0}, i = 0;
 	int r;
 
-	if (characters_of(word) < 3)
+	if (catalog_text_characters(word.bytes, word.len) < 3)
 		return 0;
 	U8_FWD_1(bytes, i, len);
 	starts[1] = i;

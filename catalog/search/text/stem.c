@@ -10,6 +10,8 @@
 #include <unicode/ustring.h>
 #include <unicode/utf8.h>
 
+#include "catalog/base/text.h"
+#include "catalog/base/utf8.h"
 #include "catalog/search/text/arabic.h"
 #include "catalog/search/text/irregular.h"
 #include "catalog/search/text/letter.h"
@@ -60,11 +62,9 @@ size_t catalog_index_stem_language(const char *code)
 /* Longest beginning of bytes[0..len) that fits and ends between characters. */
 static size_t cut(const char *bytes, size_t len)
 {
-	if (len <= CATALOG_INDEX_STEM_BYTES)
-		return len;
-	for (len = CATALOG_INDEX_STEM_BYTES; len > 0 && U8_IS_TRAIL(bytes[len]);)
-		len--;
-	return len;
+	return len <= CATALOG_INDEX_STEM_BYTES
+		       ? len
+		       : catalog_utf8_start(bytes, CATALOG_INDEX_STEM_BYTES);
 }
 
 /* A stem as it is typed; returns its length. */
@@ -85,15 +85,6 @@ static size_t type(const char *found, size_t len, char *ret_stem)
 	count = U_FAILURE(status) ? 0 : catalog_index_letter_type(units, count, spare, UNITS_MAX);
 	u_strToUTF8(ret_stem, CATALOG_INDEX_STEM_BYTES, &typed, units, count, &status);
 	return U_FAILURE(status) ? 0 : (size_t)typed;
-}
-
-static size_t characters_of(const char *bytes, size_t len)
-{
-	size_t count = 0;
-
-	for (size_t i = 0; i < len; i++)
-		count += !U8_IS_TRAIL(bytes[i]);
-	return count;
 }
 
 /* Many of a catalogue's words are, and no language has endings for them. */
@@ -133,7 +124,7 @@ static int ask_snowball(struct catalog_index_stem *stem, size_t language,
 		return -ENOMEM;
 	*ret_len = type(found, cut(found, (size_t)sb_stemmer_length(*stemmer)), ret_stem);
 	/* "cão" has no stem, but it is that of "cães". */
-	if (base_len > 0 && characters_of(ret_stem, *ret_len) < CHARACTERS_MIN)
+	if (base_len > 0 && catalog_text_characters(ret_stem, *ret_len) < CHARACTERS_MIN)
 		*ret_len = type(base, cut(base, base_len), ret_stem);
 	return 0;
 }
@@ -164,7 +155,8 @@ int catalog_index_stem_find(struct catalog_index_stem *stem, size_t language,
 	}
 	if (r != 0)
 		return r;
-	if (characters_of(ret_stem, len) < (language == ARABIC ? ARABIC_MIN : CHARACTERS_MIN) ||
+	if (catalog_text_characters(ret_stem, len) <
+		    (language == ARABIC ? ARABIC_MIN : CHARACTERS_MIN) ||
 	    (len == typed.len && memcmp(ret_stem, typed.bytes, len) == 0))
 		len = 0;
 	*ret_len = len;

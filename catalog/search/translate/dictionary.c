@@ -123,16 +123,9 @@ int catalog_words_dictionary_language(const char *text, char ret_tag[CATALOG_WOR
 	return 0;
 }
 
-static const char *base_of(const char *path)
-{
-	const char *slash = strrchr(path, '/');
-
-	return slash != NULL ? slash + 1 : path;
-}
-
 void catalog_words_dictionary_name(const char *path, char *ret_name, size_t room)
 {
-	const char *base = base_of(path);
+	const char *base = basename(path);
 
 	(void)snprintf(ret_name, room, "%.*s", (int)strcspn(base, "."), base); /* cut: a name */
 	for (char *at = ret_name; *at != '\0'; at++)
@@ -144,7 +137,7 @@ int catalog_words_dictionary_pair(const char *path, char ret_from[CATALOG_WORDS_
 				  char ret_to[CATALOG_WORDS_TABLE_TAG_BYTES])
 {
 	char before[CATALOG_WORDS_TABLE_TAG_BYTES] = "", tag[CATALOG_WORDS_TABLE_TAG_BYTES];
-	const char *at = base_of(path), *end = at + strcspn(at, ".");
+	const char *at = basename(path), *end = at + strcspn(at, ".");
 	int r = -ENOENT;
 
 	/* The last two neighbours that are languages: other words may look like one. */

@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/text.h"
+
 #define NO_NODE NODE_CKAN_QUERY_NO_NODE
 
 struct reading {
@@ -24,14 +26,9 @@ static uint16_t fail(struct reading *reading, const char *sentence)
 	return NO_NODE;
 }
 
-static bool is_blank(char c)
-{
-	return c == ' ' || c == '\t' || c == '\n' || c == '\r';
-}
-
 static void skip_blanks(struct reading *reading)
 {
-	while (is_blank(*reading->at))
+	while (catalog_text_is_space(*reading->at))
 		reading->at++;
 }
 
@@ -116,10 +113,10 @@ static const char *read_end(struct reading *reading)
 	skip_blanks(reading);
 	is_quoted = *reading->at == '"';
 	reading->at += is_quoted;
-	while (*reading->at != '\0' &&
-	       (is_quoted ? *reading->at != '"'
-			  : *reading->at != ']' && *reading->at != '}' && !is_blank(*reading->at) &&
-				    strncmp(reading->at, "%20", 3) != 0)) {
+	while (*reading->at != '\0' && (is_quoted ? *reading->at != '"'
+						  : *reading->at != ']' && *reading->at != '}' &&
+							    !catalog_text_is_space(*reading->at) &&
+							    strncmp(reading->at, "%20", 3) != 0)) {
 		if (*reading->at == '\\' && reading->at[1] != '\0')
 			reading->at++;
 		*to++ = *reading->at++;
@@ -229,7 +226,8 @@ static uint16_t read_clause(struct reading *reading, const char *field)
 	size_t len;
 
 	for (;; skip_blanks(reading)) {
-		bool is_word = strncmp(reading->at, "NOT", 3) == 0 && is_blank(reading->at[3]);
+		bool is_word = strncmp(reading->at, "NOT", 3) == 0 &&
+			       catalog_text_is_space(reading->at[3]);
 
 		if (is_word || *reading->at == '-' || *reading->at == '!')
 			is_not = !is_not;
@@ -274,7 +272,7 @@ static enum joint read_operator(struct reading *reading)
 		if (strncmp(reading->at, operators[i].text, len) != 0)
 			continue;
 		after = reading->at[len];
-		if (i % 2 == 0 && after != '\0' && !is_blank(after) && after != '(')
+		if (i % 2 == 0 && after != '\0' && !catalog_text_is_space(after) && after != '(')
 			continue; /* a word that begins so */
 		reading->at += len;
 		skip_blanks(reading);
