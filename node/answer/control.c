@@ -27,6 +27,7 @@
 #include "node/answer/status.h"
 #include "node/answer/display_case.h"
 #include "node/answer/trail.h"
+#include "node/clock.h"
 #include "node/decision/file.h"
 #include "node/home/system_data.h"
 #include "node/log.h"
@@ -53,14 +54,6 @@ struct node_session {
 	struct node_kept *kept; /* the member's key, during a request or run that signs with it */
 	struct node_hosting_pieces pieces;     /* of the bundle that "hosted-submit" is receiving */
 };
-
-static int64_t monotonic_s(void)
-{
-	struct timespec now = {0};
-
-	(void)clock_gettime(CLOCK_MONOTONIC, &now); /* cannot fail with this clock */
-	return (int64_t)now.tv_sec;
-}
 
 /* A disk that takes no note is no reason to say that what was signed was not; the next one tells
  * more. */
@@ -109,7 +102,7 @@ int node_control_new(const struct node_control_options *options, struct node_con
 		free(control);
 		return r;
 	}
-	control->started_s = monotonic_s();
+	control->started_s = (int64_t)(node_clock_ms() / 1000);
 	control->signed_here = UINT64_MAX;
 	note_own_log(control);
 	*ret_control = control;
@@ -249,8 +242,9 @@ void node_control_session_set_scope(struct node_session *session,
 
 static uint64_t uptime_of(const struct node_control *control)
 {
-	return control->options.peers != NULL ? (uint64_t)(monotonic_s() - control->started_s)
-					      : UINT64_MAX;
+	return control->options.peers != NULL
+		       ? (uint64_t)((int64_t)(node_clock_ms() / 1000) - control->started_s)
+		       : UINT64_MAX;
 }
 
 static int handle_status(struct node_session *session, const struct catalog_value *request,

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/ledger/log/attest.h"
 #include "gossip/node.h"
 
@@ -54,14 +55,11 @@ int node_waiting_read_witness(const struct catalog_value *request, size_t *ret_c
 
 struct catalog_value *node_waiting_witnessed(size_t wanted, size_t found)
 {
-	struct catalog_value *answer = catalog_value_new_map();
+	struct catalog_value *answer = catalog_map_new();
 
-	if (answer != NULL &&
-	    catalog_value_set(answer, "wanted", catalog_value_new_int((int64_t)wanted)) == 0 &&
-	    catalog_value_set(answer, "found", catalog_value_new_int((int64_t)found)) == 0)
-		return answer;
-	catalog_value_free(answer);
-	return NULL;
+	catalog_map_count(&answer, "wanted", wanted);
+	catalog_map_count(&answer, "found", found);
+	return answer;
 }
 
 static int read_key(const char *key, const struct catalog_value *value,
@@ -128,17 +126,11 @@ bool node_waiting_over(const struct node_waiting *waiting, const struct catalog_
 struct catalog_value *node_waiting_answer(const struct node_waiting *waiting,
 					  const struct catalog_hash *vector, uint64_t now_ms)
 {
-	struct catalog_value *answer = catalog_value_new_map();
-	char hex[CATALOG_HASH_HEX_BYTES];
+	struct catalog_value *answer = catalog_map_new();
 
-	catalog_hash_to_hex(vector, hex);
-	if (answer != NULL &&
-	    catalog_value_set(answer, "vector", catalog_value_new_string(hex)) == 0 &&
-	    catalog_value_set(answer, "waited_ms",
-			      catalog_value_new_int((int64_t)(now_ms - waiting->began_ms))) == 0)
-		return answer;
-	catalog_value_free(answer);
-	return NULL;
+	catalog_map_hash(&answer, "vector", vector);
+	catalog_map_count(&answer, "waited_ms", now_ms - waiting->began_ms);
+	return answer;
 }
 
 void node_waiting_timeout(const struct node_waiting *waiting, const struct catalog_hash *vector,

@@ -2,6 +2,8 @@
 
 #include <errno.h>
 
+#include "catalog/base/map.h"
+
 static const char *word_of(enum node_config_source source)
 {
 	switch (source) {
@@ -16,19 +18,12 @@ static const char *word_of(enum node_config_source source)
 static int add_row(struct catalog_value *list, const char *name, const char *value,
 		   enum node_config_source source)
 {
-	struct catalog_value *row = catalog_value_new_map();
-	int r = row != NULL ? 0 : -ENOMEM;
+	struct catalog_value *row = catalog_map_new();
 
-	if (r == 0)
-		r = catalog_value_set(row, "name", catalog_value_new_string(name));
-	if (r == 0)
-		r = catalog_value_set(row, "value", catalog_value_new_string(value));
-	if (r == 0)
-		r = catalog_value_set(row, "source", catalog_value_new_string(word_of(source)));
-	if (r == 0)
-		return catalog_value_append(list, row);
-	catalog_value_free(row);
-	return r;
+	catalog_map_text(&row, "name", name);
+	catalog_map_text(&row, "value", value);
+	catalog_map_text(&row, "source", word_of(source));
+	return catalog_map_append(&row, list);
 }
 
 struct catalog_value *node_config_report_all(const struct node_config *config)

@@ -7,6 +7,7 @@
 #include "catalog/base/json.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
+#include "node/answer/verify.h"
 #include "node/size.h"
 
 /* Whether a character is written as an escape: DEL, C1 controls, line separators, direction. */
@@ -57,16 +58,7 @@ int tools_output_json(FILE *file, const struct catalog_value *value)
 
 void tools_output_count(uint64_t count, char ret_text[TOOLS_OUTPUT_TEXT_BYTES])
 {
-	char digits[TOOLS_OUTPUT_TEXT_BYTES];
-	size_t len, at = 0;
-
-	len = (size_t)snprintf(digits, sizeof digits, "%" PRIu64, count);
-	for (size_t i = 0; i < len; i++) {
-		if (i > 0 && (len - i) % 3 == 0)
-			ret_text[at++] = ',';
-		ret_text[at++] = digits[i];
-	}
-	ret_text[at] = '\0';
+	node_verify_number(count, ret_text);
 }
 
 void tools_output_bytes(uint64_t bytes, char ret_text[TOOLS_OUTPUT_TEXT_BYTES])

@@ -8,6 +8,7 @@
 
 #include "catalog/base/count.h"
 #include "catalog/base/iri.h"
+#include "catalog/base/map.h"
 #include "catalog/base/url.h"
 #include "catalog/format/build/build.h"
 #include "catalog/format/text/epoch.h"
@@ -181,14 +182,8 @@ static struct catalog_value *make_checksum(struct catalog_reader_convert *conver
 	(void)convert;
 	if (node == NULL || text == NULL)
 		return node;
-	if (catalog_value_set(node, "algorithm",
-			      is_named ? catalog_value_new_string_n(text, colon)
-				       : catalog_value_new_string("md5")) != 0 ||
-	    catalog_value_set(node, "value",
-			      catalog_value_new_string(is_named ? text + colon + 1 : text)) != 0) {
-		catalog_value_free(node);
-		return NULL;
-	}
+	catalog_map_text_n(&node, "algorithm", is_named ? text : "md5", is_named ? colon : 3);
+	catalog_map_text(&node, "value", is_named ? text + colon + 1 : text);
 	return node;
 }
 

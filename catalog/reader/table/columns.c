@@ -7,6 +7,7 @@
 #include <strings.h>
 
 #include "catalog/base/casefold.h"
+#include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
 #include "catalog/base/quote.h"
 #include "catalog/base/trim.h"
@@ -557,36 +558,18 @@ static struct catalog_value *make_target(struct catalog_span url)
 struct catalog_value *catalog_reader_columns_link(struct catalog_value *text,
 						  struct catalog_span url)
 {
-	struct catalog_value *map = catalog_value_new_map();
+	struct catalog_value *map = catalog_map_of("@value", text);
 
-	if (map == NULL) {
-		catalog_value_free(text);
-		return NULL;
-	}
-	if (catalog_value_set(map, "@value", text) != 0 ||
-	    catalog_value_set(map, "@id", make_target(url)) != 0) {
-		catalog_value_free(map);
-		map = NULL;
-	}
+	catalog_map_value(&map, "@id", make_target(url));
 	return map;
 }
 
 struct catalog_value *catalog_reader_columns_strike(struct catalog_value *cell)
 {
-	struct catalog_value *map = cell;
-
-	if (catalog_value_type(cell) == CATALOG_VALUE_STRING) {
-		map = catalog_value_new_map();
-		if (map == NULL || catalog_value_set(map, "@value", cell) != 0) {
-			catalog_value_free(map == NULL ? cell : map);
-			return NULL;
-		}
-	}
-	if (map != NULL && catalog_value_set(map, "@struck", catalog_value_new_bool(true)) != 0) {
-		catalog_value_free(map);
-		map = NULL;
-	}
-	return map;
+	if (catalog_value_type(cell) == CATALOG_VALUE_STRING)
+		cell = catalog_map_of("@value", cell);
+	catalog_map_bool(&cell, "@struck", true);
+	return cell;
 }
 
 bool catalog_reader_columns_is_struck(const struct catalog_value *cells, size_t i)

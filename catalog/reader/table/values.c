@@ -270,14 +270,9 @@ int catalog_reader_values_compare_days(const struct catalog_reader_column *colum
 static struct catalog_value *make_told(const char *text, size_t len, const char *key,
 				       const char *what)
 {
-	struct catalog_value *map = catalog_value_new_map();
+	struct catalog_value *map = catalog_map_of("@value", catalog_value_new_string_n(text, len));
 
-	if (map != NULL &&
-	    (catalog_value_set(map, "@value", catalog_value_new_string_n(text, len)) != 0 ||
-	     catalog_value_set(map, key, catalog_value_new_string(what)) != 0)) {
-		catalog_value_free(map);
-		map = NULL;
-	}
+	catalog_map_named(&map, key, catalog_value_new_string(what));
 	return map;
 }
 

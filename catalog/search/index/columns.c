@@ -11,6 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/array.h"
 #include "catalog/search/index/columns_encode.h"
 #include "catalog/search/index/keys.h"
 #include "catalog/search/index/summary.h"
@@ -98,15 +99,8 @@ int catalog_index_columns_add_value(struct catalog_index_window *window, uint32_
 	assert(slot < window->room);
 	if (values->counts[slot] == CATALOG_INDEX_FACET_VALUES_MAX)
 		return 0;
-	if (values->id_count == values->id_room) {
-		size_t room = values->id_room * 2 + window->room;
-		uint32_t *ids = reallocarray(values->ids, room, sizeof *ids);
-
-		if (ids == NULL)
-			return -ENOMEM;
-		values->ids = ids;
-		values->id_room = room;
-	}
+	if (CATALOG_ARRAY_RESERVE(&values->ids, &values->id_room, values->id_count + 1) != 0)
+		return -ENOMEM;
 	values->counts[slot]++;
 	values->ids[values->id_count++] = id;
 	return 0;

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "catalog/base/json.h"
+#include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/follow.h"
 #include "node/clock.h"
@@ -32,19 +33,15 @@ static int64_t number_of(const char *text)
 static int ask(struct node_session *session, const char *after, int64_t limit,
 	       struct catalog_value **ret_answer, struct node_error *ret_error)
 {
-	struct catalog_value *request = catalog_value_new_map();
-	int r = request == NULL
-			? -ENOMEM
-			: catalog_value_set(request, "op", catalog_value_new_string("follow"));
+	struct catalog_value *request = catalog_map_of("op", catalog_value_new_string("follow"));
+	int r;
 
-	if (r == 0 && after != NULL)
-		r = catalog_value_set(request, "after", catalog_value_new_string(after));
-	if (r == 0 && limit >= 0)
-		r = catalog_value_set(request, "limit", catalog_value_new_int(limit));
-	if (r == 0)
-		r = node_control_handle(session, request, ret_answer, ret_error);
-	else
-		(void)node_error_set(ret_error, r, "out of memory");
+	catalog_map_optional(&request, "after", after);
+	if (limit >= 0)
+		catalog_map_count(&request, "limit", (uint64_t)limit);
+	if (request == NULL)
+		return node_error_set(ret_error, -ENOMEM, "out of memory");
+	r = node_control_handle(session, request, ret_answer, ret_error);
 	catalog_value_free(request);
 	return r;
 }
@@ -66,16 +63,11 @@ static int put(const char *before, const struct catalog_value *value, const char
  * when out of memory. */
 static struct catalog_value *place_of(const struct catalog_value *answer)
 {
-	struct catalog_value *last = catalog_value_new_map();
+	struct catalog_value *last = catalog_map_new();
 
-	if (last != NULL &&
-	    catalog_value_set(last, "after",
-			      catalog_value_clone(catalog_value_get(answer, "after"))) == 0 &&
-	    catalog_value_set(last, "level",
-			      catalog_value_clone(catalog_value_get(answer, "level"))) == 0)
-		return last;
-	catalog_value_free(last);
-	return NULL;
+	catalog_map_value(&last, "after", catalog_value_clone(catalog_value_get(answer, "after")));
+	catalog_map_value(&last, "level", catalog_value_clone(catalog_value_get(answer, "level")));
+	return last;
 }
 
 /* Write all items of a response and its position.  Returns 0, -ENOMEM. */

@@ -9,6 +9,7 @@
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
 #include "node/answer/confirm.h"
+#include "node/base64.h"
 #include "tools/editor/http/response.h"
 
 int editor_signing_send(struct editor_request *request, struct catalog_value *value)
@@ -80,16 +81,7 @@ int editor_signing_send_limit(struct editor_request *request)
 void editor_signing_map_bytes(struct catalog_value **map, const char *key,
 			      struct catalog_span bytes)
 {
-	size_t room = sodium_base64_ENCODED_LEN(bytes.len, sodium_base64_VARIANT_ORIGINAL);
-	char *text = malloc(room);
-
-	if (text == NULL)
-		catalog_map_drop(map);
-	else
-		catalog_map_text(map, key,
-				 sodium_bin2base64(text, room, bytes.bytes, bytes.len,
-						   sodium_base64_VARIANT_ORIGINAL));
-	free(text);
+	catalog_map_value(map, key, node_base64_value(bytes));
 }
 
 int editor_signing_decode(const char *text, struct catalog_buffer *buffer)
