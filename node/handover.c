@@ -8,6 +8,7 @@
 #include <pthread.h>
 #include <stdbool.h>
 #include <stdlib.h>
+#include <uv.h>
 
 enum state { STATE_ADDED, STATE_TAKEN_OVER, STATE_BEGUN };
 
@@ -30,22 +31,6 @@ struct node_handover {
 	struct work *all; /* the newest first */
 };
 
-static void lock(struct node_handover *handover)
-{
-	int r = pthread_mutex_lock(&handover->mutex);
-
-	assert(r == 0);
-	(void)r;
-}
-
-static void unlock(struct node_handover *handover)
-{
-	int r = pthread_mutex_unlock(&handover->mutex);
-
-	assert(r == 0);
-	(void)r;
-}
-
 static void free_when_idle(struct node_handover *handover)
 {
 	if (!handover->is_closed || handover->all != NULL)
@@ -60,10 +45,10 @@ static void run(void *arg)
 	struct work *work = arg;
 	bool is_refused;
 
-	lock(work->handover);
+	uv_mutex_lock(&work->handover->mutex);
 	is_refused = work->handover->is_stopped;
 	work->state = STATE_BEGUN;
-	unlock(work->handover);
+	uv_mutex_unlock(&work->handover->mutex);
 	if (!is_refused)
 		work->run(work->arg);
 }
@@ -75,13 +60,13 @@ static void done(void *arg)
 	struct work **at = &handover->all;
 	bool has_moved;
 
-	lock(handover);
+	uv_mutex_lock(&handover->mutex);
 	while (*at != work)
 		at = &(*at)->next;
 	*at = work->next;
 	has_moved = handover->has_moved;
 	handover->has_moved = false;
-	unlock(handover);
+	uv_mutex_unlock(&handover->mutex);
 	free(work);
 	if (!handover->is_stopped && has_moved)
 		handover->options.moved(handover->options.arg);
@@ -97,13 +82,13 @@ static void take_over(struct node_handover *handover)
 
 	do {
 		oldest = NULL;
-		lock(handover);
+		uv_mutex_lock(&handover->mutex);
 		for (struct work *work = handover->all; work != NULL; work = work->next)
 			if (work->state == STATE_ADDED)
 				oldest = work;
 		if (oldest != NULL)
 			oldest->state = STATE_TAKEN_OVER;
-		unlock(handover);
+		uv_mutex_unlock(&handover->mutex);
 		if (oldest != NULL)
 			node_jobs_add(handover->options.jobs, NODE_JOBS_WRITE, &oldest->job);
 	} while (oldest != NULL);
@@ -152,7 +137,7 @@ int node_handover_add(struct node_handover *handover, void (*run_it)(void *arg),
 			      .run = run_it,
 			      .refuse = refuse,
 			      .arg = arg};
-	lock(handover);
+	uv_mutex_lock(&handover->mutex);
 	if (handover->is_stopped) {
 		r = -ESHUTDOWN;
 	} else {
@@ -160,7 +145,7 @@ int node_handover_add(struct node_handover *handover, void (*run_it)(void *arg),
 		handover->all = work;
 		(void)uv_async_send(&handover->wake); /* fails for none that is open */
 	}
-	unlock(handover);
+	uv_mutex_unlock(&handover->mutex);
 	if (r != 0)
 		free(work);
 	return r;
@@ -168,9 +153,9 @@ int node_handover_add(struct node_handover *handover, void (*run_it)(void *arg),
 
 void node_handover_moved(struct node_handover *handover)
 {
-	lock(handover);
+	uv_mutex_lock(&handover->mutex);
 	handover->has_moved = true;
-	unlock(handover);
+	uv_mutex_unlock(&handover->mutex);
 }
 
 static void on_closed(uv_handle_t *wake)
@@ -188,7 +173,7 @@ void node_handover_stop(struct node_handover *handover)
 	if (handover == NULL || uv_is_closing((uv_handle_t *)&handover->wake))
 		return;
 	at = &handover->all;
-	lock(handover);
+	uv_mutex_lock(&handover->mutex);
 	handover->is_stopped = true;
 	while (*at != NULL) {
 		struct work *work = *at;
@@ -203,6 +188,6 @@ void node_handover_stop(struct node_handover *handover)
 			at = &work->next;
 		}
 	}
-	unlock(handover);
+	uv_mutex_unlock(&handover->mutex);
 	uv_close((uv_handle_t *)&handover->wake, on_closed);
 }

@@ -6,6 +6,7 @@
 #include <stddef.h>
 #include <stdlib.h>
 #include <time.h>
+#include <uv.h>
 
 struct waiting {
 	void (*go_on)(void *arg);
@@ -20,22 +21,6 @@ struct node_http_events {
 	size_t entered, count;
 	struct waiting waiting[NODE_HTTP_EVENTS_MAX];
 };
-
-static void lock(struct node_http_events *events)
-{
-	int r = pthread_mutex_lock(&events->mutex);
-
-	assert(r == 0);
-	(void)r;
-}
-
-static void unlock(struct node_http_events *events)
-{
-	int r = pthread_mutex_unlock(&events->mutex);
-
-	assert(r == 0);
-	(void)r;
-}
 
 /* Wake all waiters.  The caller holds the mutex, because a woken client may immediately wait again
  * on another thread. */
@@ -67,7 +52,7 @@ static void *run(void *arg)
 {
 	struct node_http_events *events = arg;
 
-	lock(events);
+	uv_mutex_lock(&events->mutex);
 	while (!events->is_over) {
 		if (events->count == 0) {
 			(void)pthread_cond_wait(&events->wake, &events->mutex); /* cannot fail */
@@ -77,7 +62,7 @@ static void *run(void *arg)
 		}
 	}
 	wake_all(events);
-	unlock(events);
+	uv_mutex_unlock(&events->mutex);
 	return NULL;
 }
 
@@ -106,10 +91,10 @@ int node_http_events_new(struct node_http_events **ret_events)
 
 void node_http_events_stop(struct node_http_events *events)
 {
-	lock(events);
+	uv_mutex_lock(&events->mutex);
 	events->is_over = true;
 	(void)pthread_cond_signal(&events->wake); /* never fails */
-	unlock(events);
+	uv_mutex_unlock(&events->mutex);
 	(void)pthread_join(events->thread, NULL); /* our own thread, which exits */
 }
 
@@ -128,28 +113,28 @@ int node_http_events_enter(struct node_http_events *events)
 {
 	bool has_room;
 
-	lock(events);
+	uv_mutex_lock(&events->mutex);
 	has_room = events->entered < NODE_HTTP_EVENTS_MAX;
 	events->entered += has_room;
-	unlock(events);
+	uv_mutex_unlock(&events->mutex);
 	return has_room ? 0 : -EBUSY;
 }
 
 void node_http_events_leave(struct node_http_events *events)
 {
-	lock(events);
+	uv_mutex_lock(&events->mutex);
 	assert(events->entered > 0);
 	events->entered--;
-	unlock(events);
+	uv_mutex_unlock(&events->mutex);
 }
 
 bool node_http_events_are_over(struct node_http_events *events)
 {
 	bool is_over;
 
-	lock(events);
+	uv_mutex_lock(&events->mutex);
 	is_over = events->is_over;
-	unlock(events);
+	uv_mutex_unlock(&events->mutex);
 	return is_over;
 }
 
@@ -157,7 +142,7 @@ int node_http_events_wait(struct node_http_events *events, void (*go_on)(void *a
 {
 	int r = 0;
 
-	lock(events);
+	uv_mutex_lock(&events->mutex);
 	if (events->is_over) {
 		r = -ESHUTDOWN;
 	} else {
@@ -165,6 +150,6 @@ int node_http_events_wait(struct node_http_events *events, void (*go_on)(void *a
 		events->waiting[events->count++] = (struct waiting){go_on, arg};
 		(void)pthread_cond_signal(&events->wake); /* never fails */
 	}
-	unlock(events);
+	uv_mutex_unlock(&events->mutex);
 	return r;
 }

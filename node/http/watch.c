@@ -10,6 +10,7 @@
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <sys/socket.h>
+#include <uv.h>
 
 #include "node/clock.h"
 #include "node/socket.h"
@@ -44,22 +45,6 @@ struct node_http_watch {
 	struct node_http_watched *first;
 	uint64_t told_ms, told_slow, told_refused; /* in the log; told_ms 0: nothing yet */
 };
-
-static void lock(struct node_http_watch *watch)
-{
-	int r = pthread_mutex_lock(&watch->mutex);
-
-	assert(r == 0);
-	(void)r;
-}
-
-static void unlock(struct node_http_watch *watch)
-{
-	int r = pthread_mutex_unlock(&watch->mutex);
-
-	assert(r == 0);
-	(void)r;
-}
 
 /* --- looking ------------------------------------------------------------------------------ */
 
@@ -167,7 +152,7 @@ static void *run(void *arg)
 {
 	struct node_http_watch *watch = arg;
 
-	lock(watch);
+	uv_mutex_lock(&watch->mutex);
 	while (!watch->is_ending) {
 		uint64_t now = node_clock_ms(), until = now + watch->options.request_ms / LOOKS + 1;
 		struct timespec due = {.tv_sec = (time_t)(until / 1000),
@@ -185,7 +170,7 @@ static void *run(void *arg)
 		(void)pthread_cond_timedwait(&watch->wake, &watch->mutex,
 					     &due); /* woken or not: look */
 	}
-	unlock(watch);
+	uv_mutex_unlock(&watch->mutex);
 	return NULL;
 }
 
@@ -219,10 +204,10 @@ void node_http_watch_free(struct node_http_watch *watch)
 	if (watch == NULL)
 		return;
 	assert(watch->first == NULL);
-	lock(watch);
+	uv_mutex_lock(&watch->mutex);
 	watch->is_ending = true;
 	(void)pthread_cond_signal(&watch->wake); /* never fails */
-	unlock(watch);
+	uv_mutex_unlock(&watch->mutex);
 	(void)pthread_join(watch->thread, NULL); /* it is ours, and ends */
 	(void)pthread_cond_destroy(&watch->wake);
 	(void)pthread_mutex_destroy(&watch->mutex);
@@ -257,13 +242,13 @@ struct node_http_watched *node_http_watch_add(struct node_http_watch *watch, int
 		return NULL;
 	watched->watch = watch;
 	watched->fd = fd;
-	lock(watch);
+	uv_mutex_lock(&watch->mutex);
 	allow(watched, watch->options.request_ms);
 	watched->next = watch->first;
 	if (watch->first != NULL)
 		watch->first->previous = watched;
 	watch->first = watched;
-	unlock(watch);
+	uv_mutex_unlock(&watch->mutex);
 	return watched;
 }
 
@@ -274,7 +259,7 @@ void node_http_watch_remove(struct node_http_watched *watched)
 	if (watched == NULL)
 		return;
 	watch = watched->watch;
-	lock(watch);
+	uv_mutex_lock(&watch->mutex);
 	if (watched->has_place)
 		node_slots_leave(watch->options.places);
 	if (watched->previous != NULL)
@@ -283,7 +268,7 @@ void node_http_watch_remove(struct node_http_watched *watched)
 		watch->first = watched->next;
 	if (watched->next != NULL)
 		watched->next->previous = watched->previous;
-	unlock(watch);
+	uv_mutex_unlock(&watch->mutex);
 	free(watched->pending);
 	free(watched);
 }
@@ -292,9 +277,9 @@ void node_http_watch_release(struct node_http_watched *watched)
 {
 	if (watched == NULL)
 		return;
-	lock(watched->watch);
+	uv_mutex_lock(&watched->watch->mutex);
 	leave(watched);
-	unlock(watched->watch);
+	uv_mutex_unlock(&watched->watch->mutex);
 }
 
 void node_http_watch_identify(struct node_http_watched *watched, uint64_t client)
@@ -302,7 +287,7 @@ void node_http_watch_identify(struct node_http_watched *watched, uint64_t client
 	struct node_http_watch *watch = watched->watch;
 	unsigned max = atomic_load(&watch->options.places->max), others = 0;
 
-	lock(watch);
+	uv_mutex_lock(&watch->mutex);
 	for (const struct node_http_watched *one = watch->first; one != NULL; one = one->next)
 		others += one != watched && one->has_place && one->client == client;
 	watched->client = client;
@@ -312,7 +297,7 @@ void node_http_watch_identify(struct node_http_watched *watched, uint64_t client
 		watched->has_place = false;
 		allow(watched, 0);
 	}
-	unlock(watch);
+	uv_mutex_unlock(&watch->mutex);
 }
 
 bool node_http_watch_exceeds_share(const struct node_http_watched *watched)
@@ -336,11 +321,11 @@ static bool extend(struct node_http_watched *watched, bool is_answering)
 
 	if (watched == NULL)
 		return true;
-	lock(watched->watch);
+	uv_mutex_lock(&watched->watch->mutex);
 	watched->is_answering = is_answering;
 	allow(watched, watched->watch->options.answer_ms);
 	has_place = watched->has_place;
-	unlock(watched->watch);
+	uv_mutex_unlock(&watched->watch->mutex);
 	return has_place;
 }
 
@@ -358,8 +343,8 @@ void node_http_watch_answered(struct node_http_watched *watched)
 {
 	if (watched == NULL)
 		return;
-	lock(watched->watch);
+	uv_mutex_lock(&watched->watch->mutex);
 	watched->is_answering = false;
 	allow(watched, watched->watch->options.request_ms);
-	unlock(watched->watch);
+	uv_mutex_unlock(&watched->watch->mutex);
 }

@@ -10,6 +10,7 @@
 #include <string.h>
 #include <strings.h>
 #include <time.h>
+#include <uv.h>
 
 #include "node/answer/trail.h"
 #include "node/crash.h"
@@ -47,22 +48,6 @@ struct node_http_write {
 	struct node_error error;
 };
 
-static void lock(struct node_http_writes *writes)
-{
-	int r = pthread_mutex_lock(&writes->mutex);
-
-	assert(r == 0);
-	(void)r;
-}
-
-static void unlock(struct node_http_writes *writes)
-{
-	int r = pthread_mutex_unlock(&writes->mutex);
-
-	assert(r == 0);
-	(void)r;
-}
-
 int node_http_writes_new(const struct node_http_writes_options *options,
 			 struct node_http_writes **ret_writes)
 {
@@ -81,7 +66,7 @@ void node_http_writes_stop(struct node_http_writes *writes)
 {
 	struct timespec deadline;
 
-	lock(writes);
+	uv_mutex_lock(&writes->mutex);
 	writes->is_stopped = true;
 	while (writes->running > 0)
 		(void)pthread_cond_wait(&writes->idle, &writes->mutex); /* cannot fail */
@@ -92,7 +77,7 @@ void node_http_writes_stop(struct node_http_writes *writes)
 		continue;
 	while (writes->running > 0) /* a request refused in the meantime */
 		(void)pthread_cond_wait(&writes->idle, &writes->mutex);
-	unlock(writes);
+	uv_mutex_unlock(&writes->mutex);
 }
 
 void node_http_writes_free(struct node_http_writes *writes)
@@ -219,11 +204,11 @@ static bool announce(struct node_http_write *write)
 	struct node_http_writes *writes = write->writes;
 	bool fits;
 
-	lock(writes);
+	uv_mutex_lock(&writes->mutex);
 	fits = len <= NODE_HTTP_WRITES_TOGETHER_MAX - writes->bytes;
 	if (fits)
 		writes->bytes += len;
-	unlock(writes);
+	uv_mutex_unlock(&writes->mutex);
 	write->announced += fits ? len : 0;
 	return fits;
 }
@@ -336,11 +321,11 @@ void node_http_writes_drop(struct node_http_write *write)
 {
 	if (write == NULL)
 		return;
-	lock(write->writes);
+	uv_mutex_lock(&write->writes->mutex);
 	write->writes->bytes -= write->announced;
 	if (write->is_begun && --write->writes->unsent == 0)
 		(void)pthread_cond_signal(&write->writes->idle); /* never fails */
-	unlock(write->writes);
+	uv_mutex_unlock(&write->writes->mutex);
 	node_http_reply_close(&write->reply);
 	catalog_buffer_close(&write->body);
 	free(write);
@@ -354,11 +339,11 @@ static void resume(struct node_http_write *write)
 	struct node_http_writes *writes = write->writes;
 
 	MHD_resume_connection(write->connection);
-	lock(writes);
+	uv_mutex_lock(&writes->mutex);
 	writes->running--;
 	if (writes->running == 0)
 		(void)pthread_cond_signal(&writes->idle); /* never fails */
-	unlock(writes);
+	uv_mutex_unlock(&writes->mutex);
 }
 
 /* Runs on the writer. */
@@ -405,11 +390,11 @@ static void hand_over(struct node_http_write *write)
 	write->is_begun = true;
 	(void)node_error_set(&write->error, -EAGAIN, "this node is shutting down; try again later");
 	MHD_suspend_connection(write->connection);
-	lock(writes);
+	uv_mutex_lock(&writes->mutex);
 	is_stopped = writes->is_stopped;
 	writes->running++;
 	writes->unsent++;
-	unlock(writes);
+	uv_mutex_unlock(&writes->mutex);
 	r = is_stopped ? -ESHUTDOWN
 		       : node_handover_add(writes->options.handover, run, refuse, write);
 	if (r == 0)
