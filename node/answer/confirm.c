@@ -312,7 +312,6 @@ bool node_confirm_knows_no_entry(const struct node_control_options *options)
 void node_confirm_field(struct catalog_value **fields, const struct node_control_options *options)
 {
 	struct gossip_confirm confirm;
-	struct catalog_value *map = NULL;
 	uint64_t held = 0, had = 0;
 	bool is_superseded = node_second_copy_is_superseded(options->dir);
 	struct catalog_value *inner;
@@ -336,6 +335,5 @@ void node_confirm_field(struct catalog_value **fields, const struct node_control
 	catalog_map_bool(&inner, "key_spent", had == held && is_key_spent(options));
 	catalog_map_bool(&inner, "superseded", is_superseded);
 	add_awaited(&inner, options->charter, &confirm);
-	(void)catalog_map_close(&inner, &map); /* NULL says it */
-	catalog_map_value(fields, "signing", map);
+	catalog_map_value(fields, "signing", inner);
 }

@@ -192,7 +192,6 @@ int node_own_log_note(const struct node_control_options *options, uint64_t *sign
 void node_own_log_add_checkpoint(struct catalog_value **fields,
 				 const struct catalog_log_status *status)
 {
-	struct catalog_value *map = NULL;
 	struct catalog_value *inner;
 
 	if (status->target_size == 0) {
@@ -202,8 +201,7 @@ void node_own_log_add_checkpoint(struct catalog_value **fields,
 	inner = catalog_map_new();
 	catalog_map_count(&inner, "size", status->target_size);
 	catalog_map_hash(&inner, "root", &status->target_root);
-	(void)catalog_map_close(&inner, &map); /* NULL says it */
-	catalog_map_value(fields, "checkpoint", map);
+	catalog_map_value(fields, "checkpoint", inner);
 }
 
 int node_own_log_append(const struct node_control_options *options,

@@ -178,7 +178,6 @@ static int say_why(struct catalog_txn *txn, const struct question *question, int
 
 struct catalog_value *node_prove_entry(const struct catalog_receipt_outcome *outcome)
 {
-	struct catalog_value *map = NULL;
 	struct catalog_value *fields;
 
 	if (outcome->claim == CATALOG_RECEIPT_ABSENT)
@@ -187,8 +186,7 @@ struct catalog_value *node_prove_entry(const struct catalog_receipt_outcome *out
 	catalog_map_count(&fields, "index", outcome->index);
 	catalog_map_time(&fields, "time", outcome->time_s);
 	catalog_map_count(&fields, "newest", outcome->newest);
-	(void)catalog_map_close(&fields, &map); /* NULL says it */
-	return map;
+	return fields;
 }
 
 /* Verify as a stranger would, then answer. */

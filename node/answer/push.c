@@ -55,14 +55,12 @@ static int begin(const struct node_push *push, struct node_error *error)
 static int put(const struct node_push *push, struct catalog_value *items,
 	       struct catalog_value **ret_answer, struct node_error *error)
 {
-	struct catalog_value *request = NULL;
 	struct catalog_value *fields;
 
 	fields = catalog_map_new();
 	catalog_map_text(&fields, "op", "publish-put");
 	catalog_map_value(&fields, "items", items);
-	(void)catalog_map_close(&fields, &request); /* request stays NULL on failure */
-	return ask(push, request, ret_answer, error);
+	return ask(push, fields, ret_answer, error);
 }
 
 /* Append an item with the client's confirmation, taking ownership.  NULL means out of memory. */

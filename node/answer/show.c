@@ -73,7 +73,6 @@ static int not_erased(struct catalog_txn *txn, const struct catalog_member *memb
 static struct catalog_value *checkpoint_of(const struct node_verify *verify,
 					   const struct catalog_buffer *note)
 {
-	struct catalog_value *map = NULL;
 	struct catalog_value *fields;
 
 	if (!verify->has_checkpoint)
@@ -83,13 +82,11 @@ static struct catalog_value *checkpoint_of(const struct node_verify *verify,
 	catalog_map_hash(&fields, "root", &verify->checkpoint.root);
 	catalog_map_value(&fields, "note",
 			  catalog_value_new_string_n((const char *)note->bytes, note->len));
-	(void)catalog_map_close(&fields, &map); /* NULL says it */
-	return map;
+	return fields;
 }
 
 static struct catalog_value *place_of(const struct catalog_entry *entry, uint64_t index)
 {
-	struct catalog_value *map = NULL;
 	struct catalog_value *fields;
 
 	fields = catalog_map_new();
@@ -99,8 +96,7 @@ static struct catalog_value *place_of(const struct catalog_entry *entry, uint64_
 		catalog_map_count(&fields, "prev", entry->prev);
 	else
 		catalog_map_null(&fields, "prev");
-	(void)catalog_map_close(&fields, &map); /* NULL says it */
-	return map;
+	return fields;
 }
 
 /* The caller owns *ret_signer.  Returns 0, -ENOMEM, -EIO. */

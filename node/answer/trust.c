@@ -132,7 +132,7 @@ size_t node_trust_count_with_node(const struct catalog_value *status)
 
 struct catalog_value *node_trust_fork_value(const struct catalog_fork *fork)
 {
-	struct catalog_value *list = catalog_value_new_list(), *map = NULL;
+	struct catalog_value *list = catalog_value_new_list();
 	struct catalog_value *fields;
 
 	for (size_t i = 0; i < 2 && list != NULL; i++) {
@@ -153,8 +153,7 @@ struct catalog_value *node_trust_fork_value(const struct catalog_fork *fork)
 		catalog_map_null(&fields, "first");
 		catalog_map_null(&fields, "entries");
 	}
-	(void)catalog_map_close(&fields, &map); /* NULL says it */
-	return map;
+	return fields;
 }
 
 /* Read the proof that is kept of a log, and what it shows. */

@@ -529,7 +529,6 @@ void node_withdrawing_add_counts(struct catalog_value **fields,
 				 const struct node_withdrawing_counts *counts)
 {
 	uint64_t total = counts->missing;
-	struct catalog_value *map = NULL;
 	struct catalog_value *inner;
 
 	inner = catalog_map_new();
@@ -539,9 +538,8 @@ void node_withdrawing_add_counts(struct catalog_value **fields,
 				  counts->hidden[i]);
 		total += counts->hidden[i];
 	}
-	(void)catalog_map_close(&inner, &map); /* NULL says it */
 	catalog_map_count(fields, "withdrawn", total);
-	catalog_map_value(fields, "withdrawn_as", map);
+	catalog_map_value(fields, "withdrawn_as", inner);
 	catalog_map_count(fields, "missing", counts->kept);
 }
 

@@ -69,7 +69,6 @@ static int name(struct node_announce *announce, const struct catalog_node_key *k
 {
 	const struct node_announce_options *options = &announce->options;
 	char hex[NODE_NODEKEY_HEX_BYTES];
-	struct catalog_value *request = NULL;
 	struct catalog_value *fields;
 
 	node_nodekey_hex(key, hex);
@@ -85,22 +84,19 @@ static int name(struct node_announce *announce, const struct catalog_node_key *k
 	if (options->address_count > 0)
 		catalog_map_texts(&fields, "addresses", announce->addresses[0],
 				  sizeof announce->addresses[0], options->address_count);
-	(void)catalog_map_close(&fields, &request); /* NULL says it */
-	return ask(announce, request);
+	return ask(announce, fields);
 }
 
 static int withdraw(struct node_announce *announce, const struct catalog_node_key *key)
 {
 	char hex[NODE_NODEKEY_HEX_BYTES];
-	struct catalog_value *request = NULL;
 	struct catalog_value *fields;
 
 	node_nodekey_hex(key, hex);
 	fields = catalog_map_new();
 	catalog_map_text(&fields, "op", "node-withdraw");
 	catalog_map_text(&fields, "key", hex);
-	(void)catalog_map_close(&fields, &request); /* NULL says it */
-	return ask(announce, request);
+	return ask(announce, fields);
 }
 
 /* The URL that this node last put into the member's details; "" if there is none. */
@@ -123,7 +119,7 @@ static int announce_url(struct node_announce *announce, const char *field, const
 	const struct node_announce_options *options = &announce->options;
 	char current[CATALOG_DETAILS_URL_BYTES_MAX + 1], last[sizeof current];
 	char path[NODE_DATADIR_PATH_BYTES];
-	struct catalog_value *request = NULL, *details = NULL, *fields;
+	struct catalog_value *details = NULL, *fields;
 	struct catalog_txn *txn;
 	int r = node_datadir_path(options->dir, file, path, &announce->error);
 
@@ -147,8 +143,7 @@ static int announce_url(struct node_announce *announce, const char *field, const
 	fields = catalog_map_new();
 	catalog_map_text(&fields, "op", "member-set");
 	catalog_map_text(&fields, field, url);
-	(void)catalog_map_close(&fields, &request); /* ask() reports NULL */
-	r = ask(announce, request);
+	r = ask(announce, fields);
 	if (r != 0)
 		return r == -EPERM ? 0 : r; /* a suspended member publishes nothing */
 	return node_datadir_write(
@@ -160,7 +155,7 @@ static int announce_url(struct node_announce *announce, const char *field, const
 static int end_hosting(struct node_announce *announce)
 {
 	const struct node_announce_options *options = &announce->options;
-	struct catalog_value *request = NULL, *fields, *details = NULL;
+	struct catalog_value *fields, *details = NULL;
 	struct catalog_txn *txn;
 	bool is_hosted;
 	int r = catalog_store_begin(options->store, &txn);
@@ -181,8 +176,7 @@ static int end_hosting(struct node_announce *announce)
 	catalog_map_text(&fields, "op", "member-set");
 	catalog_map_text(&fields, "host", "");
 	catalog_map_count(&fields, "interval", 0);
-	(void)catalog_map_close(&fields, &request); /* ask() reports NULL */
-	r = ask(announce, request);
+	r = ask(announce, fields);
 	return r == -EPERM ? 0 : r; /* a suspended member publishes nothing */
 }
 

@@ -128,7 +128,6 @@ static int look(const struct node_http_context *context, const char *id,
 static struct catalog_value *checkpoint_of(const struct catalog_value *show)
 {
 	const struct catalog_value *from = catalog_value_get(show, "checkpoint");
-	struct catalog_value *map = NULL;
 	struct catalog_value *fields;
 
 	if (from == NULL || catalog_value_type(from) != CATALOG_VALUE_MAP)
@@ -136,8 +135,7 @@ static struct catalog_value *checkpoint_of(const struct catalog_value *show)
 	fields = catalog_map_new();
 	catalog_map_count(&fields, "size", catalog_value_get_count(from, "size"));
 	catalog_map_text(&fields, "root", catalog_value_get_text(from, "root"));
-	(void)catalog_map_close(&fields, &map); /* map stays NULL on failure */
-	return map;
+	return fields;
 }
 
 /* Respond with the outcome and its evidence.  show is the listing's current state. */
@@ -145,7 +143,7 @@ static int answer(const struct node_http_context *context, const char *id, const
 		  const struct catalog_value *done, const struct catalog_value *show,
 		  struct node_http_reply *reply, struct node_error *error)
 {
-	struct catalog_value *value = NULL, *rotation = NULL;
+	struct catalog_value *rotation = NULL;
 	struct catalog_value *fields;
 
 	fields = catalog_map_new();
@@ -164,8 +162,7 @@ static int answer(const struct node_http_context *context, const char *id, const
 			  catalog_value_get_count(catalog_value_get(show, "entry"), "index"));
 	catalog_map_value(&fields, "checkpoint", checkpoint_of(show));
 	node_evidence_fields(&fields, context->prefix, context->member, id);
-	(void)catalog_map_close(&fields, &value); /* value stays NULL on failure */
-	if (node_http_reply_json(reply, value) != 0)
+	if (node_http_reply_json(reply, fields) != 0)
 		return node_error_set(error, -ENOMEM, "out of memory");
 	if (is_listed(show))
 		tag(context, show, reply);

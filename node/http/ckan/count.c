@@ -147,7 +147,7 @@ static struct catalog_value *make_search_facet(const char *field, const struct c
 {
 	size_t count = catalog_value_count(items);
 	const struct catalog_value **sorted = calloc(count + 1, sizeof *sorted);
-	struct catalog_value *list = catalog_value_new_list(), *facet = NULL;
+	struct catalog_value *list = catalog_value_new_list();
 	struct catalog_value *fields;
 
 	if (sorted == NULL || list == NULL) {
@@ -164,9 +164,8 @@ static struct catalog_value *make_search_facet(const char *field, const struct c
 		if (catalog_value_append(list, catalog_value_clone(sorted[i])) != 0)
 			catalog_map_drop(&fields);
 	catalog_map_value(&fields, "items", list);
-	(void)catalog_map_close(&fields, &facet); /* facet stays NULL on failure */
 	free(sorted);
-	return facet;
+	return fields;
 }
 
 static int by_name(const void *a, const void *b)

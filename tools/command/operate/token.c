@@ -49,7 +49,6 @@ static const char *may_words(unsigned may)
  * of memory. */
 static struct catalog_value *describe(const struct node_token *token, const char *text)
 {
-	struct catalog_value *value = NULL;
 	struct catalog_value *fields;
 
 	fields = catalog_map_new();
@@ -61,8 +60,7 @@ static struct catalog_value *describe(const struct node_token *token, const char
 	catalog_map_time(&fields, "made", token->made_s);
 	catalog_map_time(&fields, "expires", token->expires_s);
 	catalog_map_bool(&fields, "expired", token->expires_s <= (int64_t)time(NULL));
-	(void)catalog_map_close(&fields, &value); /* NULL says it */
-	return value;
+	return fields;
 }
 
 /* token is NULL for a revocation. */

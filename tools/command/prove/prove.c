@@ -104,7 +104,6 @@ static int verify(const struct tools_call *call, const char *name, struct catalo
 
 static struct catalog_value *checkpoint_value(const struct catalog_receipt_outcome *outcome)
 {
-	struct catalog_value *map = NULL;
 	struct catalog_value *fields;
 
 	fields = catalog_map_new();
@@ -115,8 +114,7 @@ static struct catalog_value *checkpoint_value(const struct catalog_receipt_outco
 		catalog_map_time(&fields, "current", outcome->checkpoint.attested_s);
 	else
 		catalog_map_null(&fields, "current");
-	(void)catalog_map_close(&fields, &map); /* NULL says it */
-	return map;
+	return fields;
 }
 
 /* Who cosigned the checkpoint, and when. */

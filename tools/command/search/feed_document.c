@@ -104,7 +104,6 @@ static struct catalog_value *document_of(const struct catalog_value *change)
 {
 	const struct catalog_value *listing = catalog_value_get(change, "listing");
 	struct catalog_value *fields = catalog_value_clone(change);
-	struct catalog_value *document = NULL;
 
 	/* A strict mapping would reject these fields, and the hidden text would stay. */
 	if (catalog_value_get(fields, "hidden") != NULL) {
@@ -117,8 +116,7 @@ static struct catalog_value *document_of(const struct catalog_value *change)
 		catalog_map_value(&fields, "words", texts_of(listing));
 		tools_feed_document_add_area(&fields);
 	}
-	(void)catalog_map_close(&fields, &document); /* NULL reports the failure */
-	return document;
+	return fields;
 }
 
 /* A document always replaces one of the same version: the listing may have been hidden or unhidden
