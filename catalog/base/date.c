@@ -2,6 +2,7 @@
  * and a text with two meanings is refused rather than guessed. */
 #include "catalog/base/date.h"
 
+#include <ctype.h>
 #include <errno.h>
 #include <inttypes.h>
 #include <stdbool.h>
@@ -20,11 +21,6 @@ struct date {
 	char clock[CATALOG_DATE_BYTES_MAX + 1]; /* "T09:12:00.5+01:00", or "" */
 };
 
-static bool is_digit(char c)
-{
-	return c >= '0' && c <= '9';
-}
-
 static bool day_exists(int year, int month, int day)
 {
 	static const int days[] = {31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31};
@@ -40,7 +36,7 @@ static bool take_digits(const char **text, int count, int *ret_number)
 	int number = 0;
 
 	for (int i = 0; i < count; i++) {
-		if (!is_digit((*text)[i]))
+		if (!isdigit((unsigned char)(*text)[i]))
 			return false;
 		number = number * 10 + ((*text)[i] - '0');
 	}
@@ -82,9 +78,9 @@ static bool clock_is_good(const char *text)
 		if (!take_digits(&text, 2, &seconds))
 			return false;
 		if (take(&text, '.')) {
-			if (!is_digit(*text))
+			if (!isdigit((unsigned char)*text))
 				return false;
-			while (is_digit(*text))
+			while (isdigit((unsigned char)*text))
 				text++;
 		}
 	}
@@ -160,13 +156,13 @@ static bool split(const char *text, struct parts *ret_parts)
 	while (*text != '\0' && parts.count + (parts.named_month != 0) < 3) {
 		const char *start = text;
 
-		if (is_digit(*text)) {
+		if (isdigit((unsigned char)*text)) {
 			int number = 0;
 
 			parts.before_last = before;
-			for (; is_digit(*text) && text - start < 4; text++)
+			for (; isdigit((unsigned char)*text) && text - start < 4; text++)
 				number = number * 10 + (*text - '0');
-			if (is_digit(*text))
+			if (isdigit((unsigned char)*text))
 				return false;
 			parts.digits[parts.count] = (int)(text - start);
 			parts.numbers[parts.count++] = number;
@@ -346,7 +342,7 @@ static bool zone_of(const char *text, char ret_zone[ZONE_BYTES])
 	    !(take_digits(&text, 2, &hours) || (is_named && take_digits(&text, 1, &hours))))
 		return false;
 	(void)take(&text, ':'); /* optional */
-	if (is_digit(*text) && !take_digits(&text, 2, &minutes))
+	if (isdigit((unsigned char)*text) && !take_digits(&text, 2, &minutes))
 		return false;
 	snprintf(ret_zone, ZONE_BYTES, "%c%02d:%02d", sign, hours % 100, minutes % 100);
 	return *text == '\0' ||
@@ -375,7 +371,7 @@ static bool clock_of(const char *text, char ret_clock[CATALOG_DATE_BYTES_MAX + 1
 		return false;
 	if (*text == '.') {
 		fraction[len++] = *text++;
-		for (; is_digit(*text); text++)
+		for (; isdigit((unsigned char)*text); text++)
 			if (len < sizeof fraction - 1)
 				fraction[len++] = *text;
 		if (len == 1)

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "catalog/base/hash.h"
+#include "catalog/format/dcat.h"
 
 #define ROOM        65536u /* marks, a power of two; three quarters are used */
 #define USUAL_BYTES 1024   /* of an encoded node */
@@ -42,17 +43,6 @@ static int mark_of(const struct catalog_value *node, uint64_t *ret_mark)
 	return r;
 }
 
-static void leave_name(struct catalog_value *node)
-{
-	const char *key;
-
-	for (size_t i = catalog_value_count(node); i > 0; i--) {
-		(void)catalog_value_at(node, i - 1, &key);
-		if (strcmp(key, "@id") != 0)
-			catalog_value_free(catalog_value_take(node, key));
-	}
-}
-
 static int prune(struct catalog_export_described *said, struct catalog_value *value)
 {
 	bool is_named = catalog_value_get(value, "@id") != NULL && catalog_value_count(value) > 1;
@@ -62,7 +52,7 @@ static int prune(struct catalog_export_described *said, struct catalog_value *va
 	if (is_named)
 		r = mark_of(value, &mark);
 	if (r == 0 && is_named && !add(said, mark))
-		leave_name(value);
+		catalog_reader_dcat_point_to(value);
 	for (size_t i = 0; i < catalog_value_count(value) && r == 0; i++)
 		/* The tree is the caller's to change. */
 		r = prune(said,

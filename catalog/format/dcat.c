@@ -340,8 +340,7 @@ static int find_title(struct catalog_value *node)
 	return 0;
 }
 
-/* Leave of a node its address alone. */
-static void point_to(struct catalog_value *node)
+void catalog_reader_dcat_point_to(struct catalog_value *node)
 {
 	const char *key;
 
@@ -362,7 +361,7 @@ static void take_names(struct catalog_value *value, const char *subject)
 	if (id != NULL && strncmp(id, subject, len) == 0 && id[len] == '#')
 		catalog_value_free(catalog_value_take(value, "@id"));
 	else if (id != NULL)
-		point_to(value);
+		catalog_reader_dcat_point_to(value);
 	for (size_t i = 0; i < catalog_value_count(value); i++)
 		/* The tree is ours. */
 		take_names((struct catalog_value *)(uintptr_t)catalog_value_at(value, i, NULL),

@@ -16,4 +16,7 @@ void catalog_reader_dcat_build(struct catalog_value *node, const char *language,
 			       struct catalog_reader_build *build,
 			       char ret_identifier[CATALOG_READER_DCAT_ID_BYTES_MAX]);
 
+/* Remove all members of a node except its "@id". */
+void catalog_reader_dcat_point_to(struct catalog_value *node);
+
 #endif

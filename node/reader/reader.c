@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "catalog/format/spool/temporary.h"
+#include "node/file.h"
 #include "node/reader/child.h"
 #include "node/temporary.h"
 
@@ -458,14 +459,8 @@ int node_reader_file_of(struct catalog_span bytes, int *ret_file, struct node_er
 {
 	int file = memfd_create("fedcat-input", MFD_CLOEXEC), r = file < 0 ? -errno : 0;
 
-	for (size_t done = 0; r == 0 && done < bytes.len;) {
-		ssize_t len = pwrite(file, bytes.bytes + done, bytes.len - done, (off_t)done);
-
-		if (len > 0)
-			done += (size_t)len;
-		else if (errno != EINTR)
-			r = -ENOMEM;
-	}
+	if (r == 0 && (node_file_append(file, bytes) != 0 || lseek(file, 0, SEEK_SET) != 0))
+		r = -ENOMEM;
 	if (r == 0) {
 		*ret_file = file;
 		return 0;

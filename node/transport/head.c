@@ -1,16 +1,12 @@
 #include "node/transport/head.h"
 
+#include <ctype.h>
 #include <errno.h>
 #include <string.h>
 #include <strings.h>
 
 #define PROTOCOL  "HTTP/1."
 #define STATUS_AT (sizeof "HTTP/1.1 " - 1)
-
-static bool is_digit(uint8_t c)
-{
-	return c >= '0' && c <= '9';
-}
 
 static bool is_blank(uint8_t c)
 {
@@ -22,9 +18,8 @@ static int read_status(struct catalog_span line, unsigned *ret_status)
 	const uint8_t *code = line.bytes + STATUS_AT;
 
 	if (line.len < STATUS_AT + 3 || memcmp(line.bytes, PROTOCOL, strlen(PROTOCOL)) != 0 ||
-	    !is_digit(code[-2]) || code[-1] != ' ' || code[0] < '1' || code[0] > '5' ||
-	    !is_digit(code[1]) || !is_digit(code[2]) ||
-	    (line.len > STATUS_AT + 3 && code[3] != ' '))
+	    !isdigit(code[-2]) || code[-1] != ' ' || code[0] < '1' || code[0] > '5' ||
+	    !isdigit(code[1]) || !isdigit(code[2]) || (line.len > STATUS_AT + 3 && code[3] != ' '))
 		return -EBADMSG;
 	*ret_status = (unsigned)((code[0] - '0') * 100 + (code[1] - '0') * 10 + (code[2] - '0'));
 	return 0;

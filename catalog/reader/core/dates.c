@@ -1,5 +1,6 @@
 #include "catalog/reader/core/dates.h"
 
+#include <ctype.h>
 #include <errno.h>
 #include <stdbool.h>
 #include <stdio.h>
@@ -16,16 +17,13 @@ enum catalog_date_order catalog_reader_dates_order(const char *name)
 						  : CATALOG_DATE_ORDER_NONE;
 }
 
-static bool is_digit(char c)
-{
-	return c >= '0' && c <= '9';
-}
-
 /* Whether text begins with a date that has a year of four digits behind two other numbers. */
 static bool is_date(const char *text)
 {
 	for (int part = 0; part < 2; part++) {
-		size_t len = !is_digit(text[0]) ? 0 : is_digit(text[1]) ? 2 : 1;
+		size_t len = !isdigit((unsigned char)text[0])  ? 0
+			     : isdigit((unsigned char)text[1]) ? 2
+							       : 1;
 
 		if (len == 0 || (text[len] != '/' && text[len] != '-'))
 			return false;
@@ -54,7 +52,8 @@ static bool take(struct text *text, char byte)
 	}
 	if (!text->is_open || byte == '\\') /* PHP writes "03\/04\/2019" */
 		return false;
-	text->is_open = (text->len > 0 || is_digit(byte)) && text->len + 1 < sizeof text->bytes;
+	text->is_open = (text->len > 0 || isdigit((unsigned char)byte)) &&
+			text->len + 1 < sizeof text->bytes;
 	if (text->is_open)
 		text->bytes[text->len++] = byte;
 	else

@@ -1,5 +1,6 @@
 #include "catalog/reader/profile/type.h"
 
+#include <ctype.h>
 #include <stdbool.h>
 #include <string.h>
 
@@ -7,14 +8,9 @@
 #define DATE_BYTES         10
 #define CLOCK_BYTES        8
 
-static bool is_digit(char byte)
-{
-	return byte >= '0' && byte <= '9';
-}
-
 static const char *skip_digits(const char *at, const char *end)
 {
-	while (at < end && is_digit(*at))
+	while (at < end && isdigit((unsigned char)*at))
 		at++;
 	return at;
 }
@@ -22,8 +18,9 @@ static const char *skip_digits(const char *at, const char *end)
 /* Two digits as a number; 100 if they are not digits. */
 static unsigned pair(const char *at)
 {
-	return is_digit(at[0]) && is_digit(at[1]) ? (unsigned)((at[0] - '0') * 10 + at[1] - '0')
-						  : 100;
+	return isdigit((unsigned char)at[0]) && isdigit((unsigned char)at[1])
+		       ? (unsigned)((at[0] - '0') * 10 + at[1] - '0')
+		       : 100;
 }
 
 static unsigned number_types(const char *at, const char *end)
@@ -78,7 +75,7 @@ static bool is_time(const char *at, const char *end)
 	if (end - at < CLOCK_BYTES || !is_hour_and_minute(at) || at[5] != ':' || pair(at + 6) > 59)
 		return false;
 	at += CLOCK_BYTES;
-	if (end - at > 1 && *at == '.' && is_digit(at[1]))
+	if (end - at > 1 && *at == '.' && isdigit((unsigned char)at[1]))
 		at = skip_digits(at + 1, end);
 	return at == end || (end - at == 1 && *at == 'Z') ||
 	       (end - at == 6 && (*at == '+' || *at == '-') && is_hour_and_minute(at + 1));

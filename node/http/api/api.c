@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/ledger/log/fork.h"
 #include "catalog/base/json.h"
 #include "catalog/ledger/proof/note.h"
@@ -24,12 +25,7 @@
 
 static struct catalog_value *new_request(const char *op)
 {
-	struct catalog_value *value = catalog_value_new_map();
-
-	if (value != NULL && catalog_value_set(value, "op", catalog_value_new_string(op)) == 0)
-		return value;
-	catalog_value_free(value);
-	return NULL;
+	return catalog_map_of("op", catalog_value_new_string(op));
 }
 
 /* Put text under key, unless it is NULL.  Returns 0, -ENOMEM. */
