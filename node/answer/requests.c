@@ -407,7 +407,6 @@ static const struct node_requests_row rows[] = {
 	 .parameters = {{"items", CATALOG_VALUE_LIST, OPTIONAL, 0},
 			{"prefix", CATALOG_VALUE_STRING, OPTIONAL, CATALOG_PREFIX_BYTES_MAX},
 			{"created", CATALOG_VALUE_INT, OPTIONAL, 0},
-			{"check_prefix", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 			{"absent_terms", CATALOG_VALUE_STRING, OPTIONAL, NAME_BYTES},
 			{"review", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 			{"yes", CATALOG_VALUE_BOOL, OPTIONAL, 0},
