@@ -120,16 +120,12 @@ int node_http_reply_problem(struct node_http_reply *reply, unsigned status, cons
 	if (status == 413)
 		catalog_map_text(&problem, "code", "too-large");
 	/* about:blank: the title says what the status means, and no more is to be known. */
-	if (problem != NULL &&
-	    catalog_value_set(problem, "type", catalog_value_new_string("about:blank")) == 0 &&
-	    catalog_value_set(problem, "title",
-			      catalog_value_new_string(node_http_reply_words(status))) == 0 &&
-	    catalog_value_set(problem, "status", catalog_value_new_int((int64_t)status)) == 0 &&
-	    catalog_value_set(problem, "detail", catalog_value_new_string(detail)) == 0) {
+	catalog_map_text(&problem, "type", "about:blank");
+	catalog_map_text(&problem, "title", node_http_reply_words(status));
+	catalog_map_count(&problem, "status", status);
+	catalog_map_text(&problem, "detail", detail);
+	if (problem != NULL)
 		r = node_http_reply_json(reply, problem);
-		problem = NULL; /* taken */
-	}
-	catalog_value_free(problem);
 	if (r != 0)
 		return r;
 	reply->status = status;

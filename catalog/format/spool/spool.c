@@ -26,9 +26,7 @@
 #include "catalog/format/spool/tape.h"
 
 #define ARENA_BYTES     (16u * 1024 * 1024) /* of pairs in memory */
-#define ARENA_BYTES_MIN (16u * 1024)
 #define PAIRS_MAX       (256u * 1024)
-#define PAIRS_MIN       256u
 #define RUNS_MAX        4096u
 #define MARK_BYTES      (16u * 1024) /* at least, from one place that we remember to the next */
 #define FILTER_BITS_LOG 23u          /* 1 MiB */
@@ -172,28 +170,9 @@ static int write_run(struct catalog_reader_spool *spool)
 /* Make room for one more pair of len bytes, which fits. */
 static int make_room(struct catalog_reader_spool *spool, size_t len)
 {
-	if (spool->arena_len + len > spool->arena_room) {
-		size_t room = spool->arena_room == 0 ? ARENA_BYTES_MIN : spool->arena_room;
-		uint8_t *arena;
-
-		while (room < spool->arena_len + len)
-			room *= 2;
-		arena = realloc(spool->arena, room);
-		if (arena == NULL)
-			return -ENOMEM;
-		spool->arena = arena;
-		spool->arena_room = room;
-	}
-	if (spool->pair_count == spool->pair_room) {
-		size_t room = spool->pair_room == 0 ? PAIRS_MIN : 2 * spool->pair_room;
-		struct pair *pairs = realloc(spool->pairs, room * sizeof *pairs);
-
-		if (pairs == NULL)
-			return -ENOMEM;
-		spool->pairs = pairs;
-		spool->pair_room = room;
-	}
-	return 0;
+	if (CATALOG_ARRAY_RESERVE(&spool->arena, &spool->arena_room, spool->arena_len + len) != 0)
+		return -ENOMEM;
+	return CATALOG_ARRAY_RESERVE(&spool->pairs, &spool->pair_room, spool->pair_count + 1);
 }
 
 int catalog_reader_spool_add(struct catalog_reader_spool *spool, struct catalog_span key,

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/export/facts.h"
 #include "catalog/export/schema_org.h"
 #include "catalog/base/json.h"
@@ -172,22 +173,16 @@ int node_http_links_add(struct node_http_context *context, const struct catalog_
 /* {"relation": [{"href": url, "type": type}]} */
 static int say_set(void *arg, const char *relation, const char *url, const char *type)
 {
-	struct catalog_value *context = arg, *link = catalog_value_new_map(), *list;
-	int r = link == NULL ? -ENOMEM : 0;
+	struct catalog_value *context = arg, *link, *list;
 
-	if (r == 0)
-		r = catalog_value_set(link, "href", catalog_value_new_string(url));
-	if (r == 0 && type != NULL)
-		r = catalog_value_set(link, "type", catalog_value_new_string(type));
-	if (r == 0 && catalog_value_get(context, relation) == NULL)
-		r = catalog_value_set(context, relation, catalog_value_new_list());
-	if (r < 0) {
-		catalog_value_free(link);
-		return r;
-	}
+	if (catalog_value_get(context, relation) == NULL &&
+	    catalog_value_set(context, relation, catalog_value_new_list()) != 0)
+		return -ENOMEM;
+	link = catalog_map_of("href", catalog_value_new_string(url));
+	catalog_map_optional(&link, "type", type);
 	/* The map is ours. */
 	list = (struct catalog_value *)(uintptr_t)catalog_value_get(context, relation);
-	return catalog_value_append(list, link);
+	return catalog_map_append(&link, list);
 }
 
 int node_http_links_set(struct node_http_context *context, struct node_http_reply *reply,

@@ -12,6 +12,7 @@
 #include "node/answer/trust.h"
 #include "tools/command/call.h"
 #include "tools/command/output.h"
+#include "tools/command/prove/prove.h"
 
 bool tools_command_fork_is(struct catalog_span bytes)
 {
@@ -159,15 +160,5 @@ static int fetch(const struct tools_call *call, struct node_client *client,
 
 int tools_command_fork_show(const struct tools_call *call)
 {
-	struct catalog_charter *charter = NULL;
-	struct node_client *client = NULL;
-	int status = tools_call_open(call, &client);
-
-	if (status == 0)
-		status = tools_call_charter(call, &charter);
-	if (status == 0)
-		status = fetch(call, client, charter);
-	catalog_charter_free(charter);
-	node_client_close(client);
-	return status;
+	return tools_command_prove_with(call, fetch);
 }

@@ -463,7 +463,7 @@ static int prove(const struct tools_call *call, struct node_client *client,
 	return status;
 }
 
-int tools_command_prove_run(const struct tools_call *call)
+int tools_command_prove_with(const struct tools_call *call, tools_command_prove_step *step)
 {
 	struct catalog_charter *charter = NULL;
 	struct node_client *client = NULL;
@@ -472,10 +472,15 @@ int tools_command_prove_run(const struct tools_call *call)
 	if (status == 0)
 		status = tools_call_charter(call, &charter);
 	if (status == 0)
-		status = prove(call, client, charter);
+		status = step(call, client, charter);
 	catalog_charter_free(charter);
 	node_client_close(client);
 	return status;
+}
+
+int tools_command_prove_run(const struct tools_call *call)
+{
+	return tools_command_prove_with(call, prove);
 }
 
 /* --- verify ------------------------------------------------------------------------------------

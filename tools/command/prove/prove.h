@@ -17,4 +17,9 @@ int tools_command_prove_check(const struct tools_call *call, const char *name,
 			      struct catalog_span bytes, const struct catalog_receipt_trust *trust,
 			      struct catalog_value **ret_value);
 
+/* Open the node and its charter for one step of a command, and return its exit status. */
+typedef int tools_command_prove_step(const struct tools_call *call, struct node_client *client,
+				     const struct catalog_charter *charter);
+int tools_command_prove_with(const struct tools_call *call, tools_command_prove_step *step);
+
 #endif

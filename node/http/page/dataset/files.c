@@ -7,6 +7,7 @@
 
 #include "catalog/base/url.h"
 #include "catalog/base/utf8.h"
+#include "catalog/base/values.h"
 #include "catalog/format/contact.h"
 #include "catalog/format/written.h"
 #include "catalog/model/columns.h"
@@ -252,9 +253,7 @@ static int64_t count_rows(const struct catalog_value *one)
 /* NULL after the last distribution. */
 static const struct catalog_value *file_at(const struct files *files, size_t index)
 {
-	const struct catalog_value *all = catalog_value_get(files->listing, "distribution");
-
-	return index < catalog_value_count(all) ? catalog_value_at(all, index, NULL) : NULL;
+	return catalog_values_at(catalog_value_get(files->listing, "distribution"), index);
 }
 
 /* Add the size of a distribution, or the source's text for it, to a view that may be NULL.  Returns
