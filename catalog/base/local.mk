@@ -11,7 +11,7 @@ libbase_a_SOURCES += \
 	%D%/date.c %D%/date.h \
 	%D%/date_words.c %D%/date_words.h \
 	%D%/decompress.c %D%/decompress.h \
-	%D%/hash.c %D%/hash.h \
+	%D%/digest.h %D%/hash.c %D%/hash.h \
 	%D%/heading.c %D%/heading.h \
 	%D%/quote.c %D%/quote.h \
 	%D%/iri.c %D%/iri.h \

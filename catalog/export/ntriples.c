@@ -2,8 +2,8 @@
 
 #include <string.h>
 
+#include "catalog/base/digest.h"
 #include "catalog/export/dcat.h"
-#include "catalog/base/hash.h"
 
 struct writer {
 	char prefix[17]; /* of the names of blank nodes */
@@ -77,10 +77,8 @@ int catalog_export_ntriples_write(const char *uri, const struct catalog_value *g
 {
 	struct writer writer = {.buffer = buffer};
 	char hex[CATALOG_HASH_HEX_BYTES];
-	struct catalog_hash hash;
 
-	catalog_hash_of(uri, strlen(uri), &hash);
-	catalog_hash_to_hex(&hash, hex);
+	catalog_digest(uri, strlen(uri), hex);
 	memcpy(writer.prefix, hex, sizeof writer.prefix - 1);
 	return catalog_export_dcat_say(graph, write_statement, &writer);
 }

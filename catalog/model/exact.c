@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "catalog/base/buffer.h"
-#include "catalog/base/hash.h"
+#include "catalog/base/digest.h"
 
 #define WAS_DIGITS     16
 #define PATH_BYTES_MAX 2000
@@ -18,12 +18,10 @@ static int digits_of(const struct catalog_value *value, char ret_digits[WAS_DIGI
 {
 	char hex[CATALOG_HASH_HEX_BYTES];
 	struct catalog_buffer bytes = {0};
-	struct catalog_hash hash;
 	int r = catalog_value_encode(value, &bytes);
 
 	if (r == 0) {
-		catalog_hash_of(bytes.bytes, bytes.len, &hash);
-		catalog_hash_to_hex(&hash, hex);
+		catalog_digest(bytes.bytes, bytes.len, hex);
 		memcpy(ret_digits, hex, WAS_DIGITS);
 		ret_digits[WAS_DIGITS] = '\0';
 	}

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "catalog/base/buffer.h"
-#include "catalog/base/hash.h"
+#include "catalog/base/digest.h"
 #include "catalog/base/utf8.h"
 
 /* White space of Unicode, the byte order mark, and what has no width. */
@@ -87,11 +87,9 @@ int catalog_id_make(const char *text, char ret_id[CATALOG_ID_BYTES_MAX + 1])
 		goto out;
 	if (id.len > CATALOG_ID_BYTES_MAX) {
 		char hex[CATALOG_HASH_HEX_BYTES];
-		struct catalog_hash hash;
 		size_t kept = KEPT;
 
-		catalog_hash_of(id.bytes, id.len, &hash);
-		catalog_hash_to_hex(&hash, hex);
+		catalog_digest(id.bytes, id.len, hex);
 		kept = catalog_utf8_start(id.bytes, kept);
 		id.len = kept;
 		r = catalog_buffer_print(&id, "-%.*s", HASH_DIGITS, hex);

@@ -9,6 +9,7 @@
 #include <nettle/sha1.h>
 #include <unicode/uchar.h>
 
+#include "catalog/base/digest.h"
 #include "catalog/base/url.h"
 #include "catalog/base/utf8.h"
 #include "catalog/model/address.h"
@@ -116,7 +117,6 @@ static void write_slug(const char *member, const char *id, const char *urn,
 {
 	size_t len = (size_t)snprintf(ret_slug, CATALOG_NAME_SLUG_BYTES, "%s_", member);
 	char hex[CATALOG_HASH_HEX_BYTES];
-	struct catalog_hash hash;
 	bool has_lost = false;
 
 	for (; *id != '\0' && len < CATALOG_NAME_SLUG_BYTES - 1; id++) {
@@ -133,8 +133,7 @@ static void write_slug(const char *member, const char *id, const char *urn,
 	ret_slug[len] = '\0';
 	if (!has_lost && *id == '\0')
 		return;
-	catalog_hash_of(urn, strlen(urn), &hash);
-	catalog_hash_to_hex(&hash, hex);
+	catalog_digest(urn, strlen(urn), hex);
 	len = len < SLUG_KEPT ? len : SLUG_KEPT;
 	if (ret_slug[len - 1] == '-')
 		len--;

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/base/digest.h"
 #include "catalog/base/language_tag.h"
 #include "catalog/base/map.h"
 #include "catalog/base/utf8.h"
@@ -111,12 +112,10 @@ static bool hash_original(const struct catalog_value *listing, const char *prope
 			  const char *from, char ret_hex[CATALOG_HASH_HEX_BYTES])
 {
 	const char *original = catalog_translations_original(listing, property, from);
-	struct catalog_hash hash;
 
 	if (original == NULL)
 		return false;
-	catalog_hash_of(original, strlen(original), &hash);
-	catalog_hash_to_hex(&hash, ret_hex);
+	catalog_digest(original, strlen(original), ret_hex);
 	return true;
 }
 

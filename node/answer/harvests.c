@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "catalog/base/date.h"
+#include "catalog/base/digest.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
@@ -43,10 +44,7 @@ struct catalog_value *node_harvests_report(const char *dir, const char *name)
 
 void node_harvests_cache_name(const char *url, char ret_name[CATALOG_HASH_HEX_BYTES])
 {
-	struct catalog_hash hash;
-
-	catalog_hash_of(url, strlen(url), &hash);
-	catalog_hash_to_hex(&hash, ret_name);
+	catalog_digest(url, strlen(url), ret_name);
 	ret_name[NAME_DIGITS] = '\0';
 }
 

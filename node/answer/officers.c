@@ -4,6 +4,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "catalog/base/digest.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/answer.h"
 #include "node/answer/hosting.h"
@@ -147,12 +148,10 @@ static int host_list(const struct node_control_options *options,
 	const char *list = catalog_value_get_text(request, "list");
 	struct catalog_value *officer = NULL;
 	char hex[CATALOG_HASH_HEX_BYTES];
-	struct catalog_hash hash;
 	int r = node_officers_roster(options, request, &officer, error);
 
 	catalog_value_free(officer);
-	catalog_hash_of(list, strlen(list), &hash);
-	catalog_hash_to_hex(&hash, hex);
+	catalog_digest(list, strlen(list), hex);
 	if (r == 0 && strcmp(hex, catalog_value_get_text(request, "subject")) != 0)
 		r = node_error_refuse(error, "assertion-invalid",
 				      "the passkey signed another list");

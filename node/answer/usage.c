@@ -7,6 +7,7 @@
 #include <sys/param.h>
 #include <time.h>
 
+#include "catalog/base/digest.h"
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/log/details.h"
 #include "catalog/ledger/log/node.h"
@@ -343,12 +344,10 @@ int node_usage_store(const struct node_control_options *options,
 	const char *node = catalog_value_get_text(page, "node");
 	char own[NODE_USAGE_NODE_BYTES], name[2 * NODE_USAGE_NODE_BYTES],
 		hex[CATALOG_HASH_HEX_BYTES];
-	struct catalog_hash hash;
 	int r = options->dir != NULL ? node_usage_table_node(options->dir, true, own) : -EIO;
 	bool is_own = r == 0 && strcmp(node, own) == 0;
 
-	catalog_hash_of(url, strlen(url), &hash);
-	catalog_hash_to_hex(&hash, hex);
+	catalog_digest(url, strlen(url), hex);
 	snprintf(name, sizeof name, "%.16s.%.16s", node, hex);
 	for (size_t i = 0; r == 0 && !is_own && i < catalog_charter_member_count(options->charter);
 	     i++)

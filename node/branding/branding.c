@@ -9,6 +9,7 @@
 #include <strings.h>
 #include <sys/stat.h>
 
+#include "catalog/base/digest.h"
 #include "catalog/base/url.h"
 #include "catalog/base/utf8.h"
 #include "node/branding/domains.h"
@@ -123,7 +124,6 @@ static int load_logo(struct node_branding *branding, const struct node_config *c
 		     struct node_error *error)
 {
 	char path[NODE_DATADIR_PATH_BYTES], hex[CATALOG_HASH_HEX_BYTES];
-	struct catalog_hash hash;
 	int r;
 
 	if (config->site.logo[0] == '\0')
@@ -137,8 +137,7 @@ static int load_logo(struct node_branding *branding, const struct node_config *c
 	if (branding->logo_type == NULL)
 		return node_error_set(error, -EINVAL, "%s: not a PNG, JPEG, WebP or SVG image",
 				      path);
-	catalog_hash_of(branding->logo.bytes, branding->logo.len, &hash);
-	catalog_hash_to_hex(&hash, hex);
+	catalog_digest(branding->logo.bytes, branding->logo.len, hex);
 	memcpy(branding->logo_version, hex, sizeof branding->logo_version - 1);
 	return 0;
 }

@@ -7,6 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "catalog/base/digest.h"
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
 #include "node/home/datadir.h"
@@ -15,10 +16,7 @@
 
 const char *node_link_report_key(const char *url, char ret_key[CATALOG_HASH_HEX_BYTES])
 {
-	struct catalog_hash hash;
-
-	catalog_hash_of(url, strlen(url), &hash);
-	catalog_hash_to_hex(&hash, ret_key);
+	catalog_digest(url, strlen(url), ret_key);
 	return ret_key;
 }
 

@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/base/hash.h"
+#include "catalog/base/digest.h"
 #include "catalog/base/iri.h"
 #include "tools/command/output.h"
 #include "tools/web/address.h"
@@ -181,14 +181,12 @@ static int inspect(const struct walk *walk, const char *url, const struct tools_
 {
 	const struct tools_pager *pager = walk->pager;
 	struct catalog_span text;
-	struct catalog_hash hash;
 	uint64_t total = 0;
 	int r = tools_response_map(kept->path, &text, error);
 
 	if (r != 0)
 		return r;
-	catalog_hash_of(text.bytes, text.len, &hash);
-	catalog_hash_to_hex(&hash, ret_digest);
+	catalog_digest(text.bytes, text.len, ret_digest);
 	tools_response_unmap(text);
 	if (pager->kind != TOOLS_PAGE_FILE && tools_scope_has_filter(url, kept->from))
 		return node_error_set(error, -EBADMSG,

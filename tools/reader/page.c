@@ -5,7 +5,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/base/hash.h"
+#include "catalog/base/digest.h"
 #include "catalog/base/iri.h"
 #include "catalog/base/one_of.h"
 #include "catalog/base/span.h"
@@ -146,10 +146,8 @@ int tools_page_count(struct tools_page *page, const char *id)
 int tools_page_count_text(struct tools_page *page, struct catalog_span text)
 {
 	char hex[CATALOG_HASH_HEX_BYTES];
-	struct catalog_hash hash;
 
-	catalog_hash_of(text.bytes, text.len, &hash);
-	catalog_hash_to_hex(&hash, hex);
+	catalog_digest(text.bytes, text.len, hex);
 	return tools_page_count(page, hex);
 }
 

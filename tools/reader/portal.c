@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/base/hash.h"
+#include "catalog/base/digest.h"
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/reader/json/repair.h"
@@ -138,7 +138,6 @@ int tools_portal_formats(struct tools_request *request)
 static int stamp_of(const struct catalog_value *row, char ret_stamp[CATALOG_HASH_HEX_BYTES])
 {
 	struct catalog_buffer bytes = {0};
-	struct catalog_hash hash;
 	bool is_dated = false;
 	int r = 0;
 
@@ -151,8 +150,7 @@ static int stamp_of(const struct catalog_value *row, char ret_stamp[CATALOG_HASH
 			r = catalog_value_encode(value, &bytes);
 	}
 	if (r == 0 && is_dated) {
-		catalog_hash_of(bytes.bytes, bytes.len, &hash);
-		catalog_hash_to_hex(&hash, ret_stamp);
+		catalog_digest(bytes.bytes, bytes.len, ret_stamp);
 	}
 	catalog_buffer_close(&bytes);
 	return r;

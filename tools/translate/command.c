@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "catalog/base/count.h"
+#include "catalog/base/digest.h"
 #include "catalog/base/language_tag.h"
 #include "catalog/base/map.h"
 #include "catalog/base/trim.h"
@@ -271,7 +272,6 @@ static void translate_text(struct run *run, const char *id, struct catalog_value
 	char pair[PAIR_BYTES], key[KEY_BYTES];
 	struct tools_idset *failed = &run->shared->failed;
 	struct catalog_buffer sent = {0};
-	struct catalog_hash hash;
 	int r = tools_translate_minguo_convert(
 		text.text, is_taiwanese && strcmp(property, "title") == 0, &sent);
 
@@ -282,8 +282,7 @@ static void translate_text(struct run *run, const char *id, struct catalog_value
 	}
 	text.text = (const char *)sent.bytes;
 	(void)snprintf(pair, sizeof pair, "%s to %s", text.from, text.to);
-	catalog_hash_of(text.text, strlen(text.text), &hash);
-	catalog_hash_to_hex(&hash, key);
+	catalog_digest(text.text, strlen(text.text), key);
 	memcpy(key + strlen(key), pair, strlen(pair) + 1);
 	if (tools_idset_has(failed, pair) || tools_idset_has(failed, key)) {
 		run->failed++;

@@ -6,7 +6,7 @@
 
 #include <unicode/uchar.h>
 
-#include "catalog/base/hash.h"
+#include "catalog/base/digest.h"
 #include "catalog/base/utf8.h"
 #include "catalog/reader/profile/type.h"
 #include "catalog/reader/table/cell/placeholder.h"
@@ -377,7 +377,6 @@ bool catalog_reader_header_names(const struct catalog_reader_sample *sample, siz
 {
 	char hex[CATALOG_HASH_HEX_BYTES], names[CATALOG_READER_RESULT_NAMES_BYTES],
 		*end = ret_candidate->text;
-	struct catalog_hash hash;
 	size_t used = 0;
 
 	for (size_t i = 0; i < width; i++) {
@@ -394,8 +393,7 @@ bool catalog_reader_header_names(const struct catalog_reader_sample *sample, siz
 		used += len + 1;
 		end = stpcpy(stpcpy(end, i > 0 ? " | " : ""), name);
 	}
-	catalog_hash_of(names, used, &hash);
-	catalog_hash_to_hex(&hash, hex);
+	catalog_digest(names, used, hex);
 	ret_candidate->header =
 		(struct catalog_reader_result_header){.row = sample->rows[row].number};
 	memcpy(ret_candidate->header.digest, hex, sizeof ret_candidate->header.digest - 1);

@@ -10,6 +10,7 @@
 #include "catalog/base/array.h"
 #include "catalog/base/compose.h"
 #include "catalog/base/count.h"
+#include "catalog/base/digest.h"
 #include "catalog/base/hash.h"
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
@@ -100,7 +101,6 @@ static bool is_new(struct combining *c, struct catalog_reader_duplicates *set, c
 		   const struct catalog_value *value)
 {
 	char hex[CATALOG_HASH_HEX_BYTES];
-	struct catalog_hash hash;
 
 	c->scratch.len = 0;
 	if (c->error == 0)
@@ -109,8 +109,7 @@ static bool is_new(struct combining *c, struct catalog_reader_duplicates *set, c
 		c->error = catalog_value_encode(value, &c->scratch);
 	if (c->error != 0)
 		return false;
-	catalog_hash_of(c->scratch.bytes, c->scratch.len, &hash);
-	catalog_hash_to_hex(&hash, hex);
+	catalog_digest(c->scratch.bytes, c->scratch.len, hex);
 	if (catalog_reader_duplicates_has_any(set, hex))
 		return false;
 	c->error = catalog_reader_duplicates_add(set, hex);

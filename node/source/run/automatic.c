@@ -24,6 +24,7 @@
 #include <string.h>
 
 #include "catalog/base/count.h"
+#include "catalog/base/digest.h"
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
@@ -165,7 +166,6 @@ static int name_source(const struct node_run_survey *survey)
 	struct catalog_value *keys = catalog_value_new_map();
 	char hex[CATALOG_HASH_HEX_BYTES], name[NODE_SOURCE_NAME_BYTES_MAX + 1];
 	struct catalog_buffer bytes = {0};
-	struct catalog_hash hash;
 	int r = catalog_buffer_append(&bytes, run->options.prefix, strlen(run->options.prefix) + 1);
 
 	for (size_t i = 0; i < catalog_value_count(columns); i++) {
@@ -177,8 +177,7 @@ static int name_source(const struct node_run_survey *survey)
 		run->reading.is_union |= lacking > 0;
 	}
 	if (r == 0 && keys != NULL && (r = catalog_value_encode(keys, &bytes)) == 0) {
-		catalog_hash_of(bytes.bytes, bytes.len, &hash);
-		catalog_hash_to_hex(&hash, hex);
+		catalog_digest(bytes.bytes, bytes.len, hex);
 		(void)snprintf(name, sizeof name, NODE_SOURCE_AUTOMATIC "%.*s",
 			       NODE_SOURCE_AUTOMATIC_DIGITS, hex);
 		run->changes = catalog_map_of("name", catalog_value_new_string(name));

@@ -8,6 +8,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "catalog/base/digest.h"
 #include "catalog/base/map.h"
 #include "catalog/search/encoder/convert.h"
 #include "catalog/search/encoder/model.h"
@@ -66,11 +67,9 @@ static int check(const struct source *source, const char *origin, struct catalog
 		 struct node_error *ret_error)
 {
 	char hex[CATALOG_HASH_HEX_BYTES] = "";
-	struct catalog_hash hash;
 
 	if (bytes.len == source->len) {
-		catalog_hash_of(bytes.bytes, bytes.len, &hash);
-		catalog_hash_to_hex(&hash, hex);
+		catalog_digest(bytes.bytes, bytes.len, hex);
 	}
 	if (strcmp(hex, source->hash) == 0)
 		return 0;

@@ -5,6 +5,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "catalog/base/digest.h"
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
@@ -95,14 +96,12 @@ static struct catalog_value *collect(const struct tools_call *call, const char *
 	struct node_error error = {.text = "out of memory"};
 	struct catalog_value *outcome = catalog_value_new_map();
 	struct tools_web *web = NULL;
-	struct catalog_hash hash;
 	struct node_client *client = NULL;
 	int r = node_client_open_socket(dir, &client, &error);
 
 	if (r == 0)
 		r = tools_web_new(&limits, &web);
-	catalog_hash_of(members, strlen(members), &hash);
-	catalog_hash_to_hex(&hash, hex);
+	catalog_digest(members, strlen(members), hex);
 	if (tools_call_option(call, "usage") != NULL || from == 0 || from > now ||
 	    strcmp(catalog_value_get_text(*result, "members"), hex) != 0)
 		from = now - (NODE_USAGE_MONTHS - 2);

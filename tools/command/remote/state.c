@@ -10,6 +10,7 @@
 #include <sys/file.h>
 #include <unistd.h>
 
+#include "catalog/base/digest.h"
 #include "catalog/ledger/charter/pin.h"
 #include "node/file.h"
 #include "node/home/datadir.h"
@@ -36,10 +37,8 @@ void tools_remote_state_init(struct tools_remote_state *state)
 static void select_node(struct tools_remote_state *state, const char *url)
 {
 	char hex[CATALOG_HASH_HEX_BYTES];
-	struct catalog_hash hash;
 
-	catalog_hash_of(url, strlen(url), &hash);
-	catalog_hash_to_hex(&hash, hex);
+	catalog_digest(url, strlen(url), hex);
 	(void)snprintf(state->path, sizeof state->path, "%s/nodes/%s", state->dir, hex);
 }
 

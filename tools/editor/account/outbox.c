@@ -1,3 +1,4 @@
+#include "catalog/base/digest.h"
 #include "node/motion/description.h"
 #include "tools/editor/account/outbox.h"
 
@@ -132,12 +133,10 @@ void editor_outbox_failure_name(const struct editor_message *message,
 				char ret_name[CATALOG_HASH_HEX_BYTES])
 {
 	char key[2 * EDITOR_STORE_EMAIL_BYTES];
-	struct catalog_hash hash;
 
 	snprintf(key, sizeof key, "%s %s %s", message->hosted != NULL ? message->hosted : "",
 		 message->request != NULL ? message->request : "", message->to);
-	catalog_hash_of(key, strlen(key), &hash);
-	catalog_hash_to_hex(&hash, ret_name);
+	catalog_digest(key, strlen(key), ret_name);
 }
 
 bool editor_outbox_add_failure(const char *dir, const struct editor_message *message,

@@ -14,6 +14,7 @@
 #include <sodium.h>
 
 #include "catalog/base/count.h"
+#include "catalog/base/digest.h"
 #include "catalog/base/utf8.h"
 #include "node/home/state.h"
 #include "tools/editor/account/directory.h"
@@ -260,14 +261,6 @@ int editor_store_remove(const char *dir, const char *name)
 
 /* --- tokens --------------------------------------------------------------------------------- */
 
-static void hash_token(const char *token, char ret_hex[CATALOG_HASH_HEX_BYTES])
-{
-	struct catalog_hash hash;
-
-	catalog_hash_of(token, strlen(token), &hash);
-	catalog_hash_to_hex(&hash, ret_hex);
-}
-
 struct editor_token editor_store_make_token(const char *name, int64_t now_s, int64_t lifetime_s,
 					    char ret_token[EDITOR_STORE_TOKEN_BYTES])
 {
@@ -280,7 +273,7 @@ struct editor_token editor_store_make_token(const char *name, int64_t now_s, int
 		randombytes_buf(bytes + KEY_BYTES, SECRET_BYTES);
 		sodium_bin2base64(ret_token, EDITOR_STORE_TOKEN_BYTES, bytes, sizeof bytes, BASE64);
 	} while (strchr("-_", ret_token[EDITOR_STORE_TOKEN_BYTES - 2]) != NULL);
-	hash_token(ret_token, stored.hash);
+	catalog_digest(ret_token, strlen(ret_token), stored.hash);
 	return stored;
 }
 
@@ -337,7 +330,7 @@ bool editor_store_matches(const struct editor_token *stored, const char *token, 
 
 	if (token == NULL || now_s >= stored->expires_s)
 		return false;
-	hash_token(token, hex);
+	catalog_digest(token, strlen(token), hex);
 	return sodium_memcmp(hex, stored->hash, sizeof hex) == 0;
 }
 

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/digest.h"
 #include "catalog/base/map.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
@@ -78,12 +79,9 @@ static void close_form(struct form *form)
 static const char *seen_of(const struct step *step, const char *text,
 			   char room[CATALOG_HASH_HEX_BYTES])
 {
-	struct catalog_hash hash;
-
 	if (step == &titles)
 		return text;
-	catalog_hash_of(text, strlen(text), &hash);
-	catalog_hash_to_hex(&hash, room);
+	catalog_digest(text, strlen(text), room);
 	return room;
 }
 

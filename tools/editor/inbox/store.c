@@ -17,6 +17,7 @@
 #include <sodium.h>
 
 #include "catalog/base/count.h"
+#include "catalog/base/digest.h"
 #include "catalog/base/hash.h"
 #include "catalog/vocabulary/fold.h"
 #include "node/file.h"
@@ -50,14 +51,6 @@ static const char *name_of(const char *id, char room[NAME_BYTES])
 	memcpy(room, id, ID_LEN);
 	memcpy(room + ID_LEN, SUFFIX, sizeof SUFFIX);
 	return room;
-}
-
-static void hash_token(const char *token, char ret_hex[CATALOG_HASH_HEX_BYTES])
-{
-	struct catalog_hash hash;
-
-	catalog_hash_of(token, strlen(token), &hash);
-	catalog_hash_to_hex(&hash, ret_hex);
 }
 
 /* Returns the folder's descriptor, or a negative errno.  Closing it releases the lock. */
@@ -195,7 +188,7 @@ int editor_inbox_find(const char *dir, const char *token, struct editor_inbox_re
 	char hash[CATALOG_HASH_HEX_BYTES], id[EDITOR_INBOX_ID_BYTES] = "";
 	int r;
 
-	hash_token(token, hash);
+	catalog_digest(token, strlen(token), hash);
 	memcpy(id, strlen(token) == EDITOR_INBOX_TOKEN_BYTES - 1 ? token : hash, ID_LEN);
 	r = editor_inbox_get(dir, id, ret_request);
 	if (r != 0 ||
@@ -246,7 +239,7 @@ int editor_inbox_add_token(const char *dir, const char *id,
 	memcpy(ret_token, id, ID_LEN);
 	sodium_bin2hex(ret_token + ID_LEN, EDITOR_INBOX_TOKEN_BYTES - ID_LEN, secret,
 		       sizeof secret);
-	hash_token(ret_token, secrets.links);
+	catalog_digest(ret_token, strlen(ret_token), secrets.links);
 	return editor_inbox_update(dir, id, add_secrets, &secrets, NULL);
 }
 
@@ -406,7 +399,7 @@ int editor_inbox_create(const char *dir, const char *token,
 	fd = lock_folder(dir, true);
 	if (fd < 0)
 		return fd;
-	hash_token(token, hash);
+	catalog_digest(token, strlen(token), hash);
 	request.created_s = (int64_t)time(NULL);
 	request.message_count = 0;
 	add_code(&request, code);

@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "catalog/base/csv.h"
+#include "catalog/base/digest.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
@@ -327,10 +328,8 @@ static int handle(struct editor_rows *rows, const char *list, const char *paragr
 	struct editor_request *request = rows->request;
 	bool is_preview = editor_request_field(request, "preview")[0] != '\0';
 	char subject[CATALOG_HASH_HEX_BYTES];
-	struct catalog_hash hash;
 
-	catalog_hash_of(list, strlen(list), &hash);
-	catalog_hash_to_hex(&hash, subject);
+	catalog_digest(list, strlen(list), subject);
 	if (strlen(paragraph) > PARAGRAPH_BYTES_MAX) {
 		(void)editor_desk_reject(
 			request, 422, "paragraph",

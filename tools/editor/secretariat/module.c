@@ -6,6 +6,7 @@
 #include <strings.h>
 #include <time.h>
 
+#include "catalog/base/digest.h"
 #include "tools/command/call.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/account/outbox.h"
@@ -155,7 +156,6 @@ static int reset_handle(struct editor_request *request)
 static int load_path(struct queue *queue)
 {
 	struct catalog_buffer join = {0};
-	struct catalog_hash hash;
 	int r;
 
 	editor_inbox_close(&queue->stored);
@@ -163,8 +163,7 @@ static int load_path(struct queue *queue)
 	if (r == 0)
 		r = editor_application_read(queue->request, &queue->stored, queue->council,
 					    &queue->progress, &join);
-	catalog_hash_of(join.bytes, join.len, &hash);
-	catalog_hash_to_hex(&hash, queue->digest);
+	catalog_digest(join.bytes, join.len, queue->digest);
 	catalog_buffer_close(&join);
 	return r;
 }

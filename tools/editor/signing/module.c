@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/digest.h"
 #include "catalog/base/map.h"
 #include "tools/editor/http/embedded.h"
 #include "tools/editor/http/response.h"
@@ -22,10 +23,8 @@ static const char *find_script(const char *name)
 void editor_signing_hash(char ret_hex[CATALOG_HASH_HEX_BYTES])
 {
 	const char *text = find_script("signer");
-	struct catalog_hash hash;
 
-	catalog_hash_of(text, text != NULL ? strlen(text) : 0, &hash);
-	catalog_hash_to_hex(&hash, ret_hex);
+	catalog_digest(text, text != NULL ? strlen(text) : 0, ret_hex);
 }
 
 static int get_script(struct editor_request *request)
