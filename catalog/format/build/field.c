@@ -525,11 +525,6 @@ CATALOG_READER_FIELD(maps)
 		catalog_reader_build_repaired(build, target, value);
 }
 
-CATALOG_READER_FIELD(keep)
-{
-	catalog_reader_build_keep(build, target, value);
-}
-
 CATALOG_READER_FIELD(extra)
 {
 	if (catalog_value_type(value) != CATALOG_VALUE_MAP) {

@@ -33,7 +33,6 @@ CATALOG_READER_FIELD(
 CATALOG_READER_FIELD(languages); /* list of BCP 47 tags */
 CATALOG_READER_FIELD(bytes);     /* byteSize */
 CATALOG_READER_FIELD(maps);      /* list of maps as they are: policy */
-CATALOG_READER_FIELD(keep);      /* to "extra", as it is */
 CATALOG_READER_FIELD(extra);     /* a map whose members go to "extra": our own export's */
 CATALOG_READER_FIELD(originals); /* a map whose members go to "original": likewise */
 CATALOG_READER_FIELD(type);      /* "@type": classes that every record has are left out, others
