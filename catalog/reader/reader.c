@@ -155,11 +155,12 @@ static void describe(const struct catalog_reader_options *options, struct catalo
 static void describe_encoding(const struct catalog_reader_options *options,
 			      const struct catalog_reader_encoding *encoding)
 {
-	describe(options, (struct catalog_reader_fact){
-				  .kind = CATALOG_READER_FACT_ENCODING,
-				  .name = encoding->name[0] == '\0' ? "UTF-8" : encoding->name,
-				  .is_guessed = encoding->is_guessed,
-				  .samples = {encoding->example}});
+	describe(options,
+		 (struct catalog_reader_fact){
+			 .kind = CATALOG_READER_FACT_ENCODING,
+			 .name = encoding->name[0] == '\0' ? "UTF-8" : encoding->name,
+			 .is_guessed = encoding->is_guessed,
+			 .samples = {encoding->example[0] != '\0' ? encoding->example : NULL}});
 	if (encoding->is_guessed)
 		catalog_reader_sink_note(options, "encoding", encoding->name, NULL,
 					 "the file is not UTF-8 and was read in this encoding; use "
