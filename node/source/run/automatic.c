@@ -13,7 +13,7 @@
  * Invariants
  * - A column keeps its target and its role, and a value its meaning, until an option changes them.
  * - The options that say how to read one file, such as --sheet, --lang and --mapping, apply to one
- * run.  So does --default.  The encoding is saved, but yields to the evidence of another file.
+ * run.  So does --default.
  * - A table that does not look like a list of datasets is refused, unless it was published before.
  */
 #include "node/source/run/automatic.h"

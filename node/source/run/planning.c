@@ -358,7 +358,7 @@ static int open_source(struct node_run_planning *p)
 	const char *proposed;
 
 	run->is_unattended |= run->options.source == NULL;
-	if (r == 0 && (saved_encoding(run)[0] == '\0' || run->reading.encoding != NULL))
+	if (r == 0)
 		r = node_run_read_published_words(run);
 	if (r == 0)
 		r = select_source(p);

@@ -119,6 +119,21 @@ def test_named_source_saves(site: Site) -> None:
     assert saved(site) == [BALTIC] and titles_of(site) == ["Ceļi", "Skolēni"]
 
 
+def test_next_file_is_saved_otherwise(site: Site, amina: Browser) -> None:
+    """The saved encoding would garble the titles, and the remark that holds a row."""
+    named = ("--source", "list", "--accept-layout")
+    text = ("ID;Titel;Beschreibung;Bemerkung\r\n1;Müllabfuhr;Termine für die Müllabfuhr;\r\n2;Bäume;Straßenbäume;\r\n"
+            "3;Löhne;Löhne der Beschäftigten;nicht veröffentlichen\r\n")
+    for codec in ("cp1252", "mac-roman", "cp850", "cp1252"):
+        run(site, text.encode(codec), *named)
+        assert titles_of(site) == ["Bäume", "Müllabfuhr"], codec
+
+    titles = [f"{subject} {kind}" for subject in LISTS[1][2].split() for kind in LISTS[1][3].split()]
+    publish(review(upload(amina, "tw.csv", table(titles).encode("gbk"))))
+    publish(review(upload(amina, "tw.csv", table([*titles, "橋樑"]).encode("cp950"))))
+    assert titles_of(site) == sorted(["Bäume", "Müllabfuhr", "橋樑", *titles]) and "Big5" in saved(site)
+
+
 def test_automatic_source_saves(site: Site) -> None:
     run(site, table(["Skolēni"]).encode(BALTIC), "--encoding", BALTIC)
     assert run(site, table(["Ceļi"], 1).encode(BALTIC))["notes"][0]["name"] == BALTIC

@@ -203,24 +203,21 @@ void editor_pass_close(struct editor_pass *pass)
 	catalog_value_free(pass->description);
 }
 
-struct catalog_reader_options editor_pass_options(const struct editor_pass *pass,
-						  const struct catalog_value *layout)
+struct catalog_reader_options editor_pass_options(const struct editor_pass *pass)
 {
 	const struct catalog_value *choices = catalog_value_get(pass->draft->options, "choices");
 
 	return (struct catalog_reader_options){
 		.name = pass->draft->title,
 		.encoding = catalog_value_text(catalog_value_get(choices, "encoding")),
-		.published_words = catalog_value_get(layout, "encoding") == NULL
-					   ? (const char *)pass->published_words.bytes
-					   : NULL};
+		.published_words = (const char *)pass->published_words.bytes};
 }
 
 static int read_once(struct editor_pass *pass, const struct catalog_value *layout)
 {
 	struct catalog_buffer addresses = {0};
 	struct catalog_value *answer = NULL;
-	struct catalog_reader_options options = editor_pass_options(pass, layout);
+	struct catalog_reader_options options = editor_pass_options(pass);
 	int r;
 
 	options.noted = pass->builder != NULL ? editor_builder_note : NULL;
@@ -270,7 +267,7 @@ int editor_pass_run(struct editor_pass *pass, const struct catalog_value *layout
 int editor_pass_check(struct editor_pass *pass)
 {
 	struct node_layout_options storage = {0};
-	struct catalog_reader_options options = editor_pass_options(pass, pass->layout);
+	struct catalog_reader_options options = editor_pass_options(pass);
 	int r;
 
 	/* In other formats, the check may read other columns than the pass did. */

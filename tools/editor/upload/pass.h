@@ -35,9 +35,8 @@ void editor_pass_close(struct editor_pass *pass);
  * valid with this layout; or as node_reader_call() and drafts.h. */
 int editor_pass_run(struct editor_pass *pass, const struct catalog_value *layout);
 
-/* The reader's options that all passes with this layout share; they borrow from the pass. */
-struct catalog_reader_options editor_pass_options(const struct editor_pass *pass,
-						  const struct catalog_value *layout);
+/* The reader's options that all passes share; they borrow from the pass. */
+struct catalog_reader_options editor_pass_options(const struct editor_pass *pass);
 
 /* After a pass, set its failure if the table looks like data, such as a list of people, and the
  * user has not confirmed its title column.  Returns likewise. */

@@ -126,7 +126,7 @@ static int find_renamed(struct editor_pass *pass, const struct layout *origin,
 {
 	struct catalog_value *answers = editor_choices_merge(input.answers, NULL);
 	size_t count = catalog_value_count(catalog_value_get(answers, "columns"));
-	const struct catalog_reader_options options = editor_pass_options(pass, input.read);
+	const struct catalog_reader_options options = editor_pass_options(pass);
 	int failure = pass->failure;
 	int r = node_renamed_find(&pass->survey, origin->source, &options, &input, plan, &answers);
 
