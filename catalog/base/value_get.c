@@ -1,22 +1,10 @@
 #include "catalog/base/value_get.h"
 
-#include <string.h>
-
 const char *catalog_value_get_text(const struct catalog_value *map, const char *key)
 {
 	const char *text = catalog_value_find_text(map, key);
 
 	return text != NULL ? text : "";
-}
-
-const char *catalog_value_find_text(const struct catalog_value *map, const char *key)
-{
-	return catalog_value_text(catalog_value_get(map, key));
-}
-
-bool catalog_value_has(const struct catalog_value *map, const char *key, const char *text)
-{
-	return strcmp(catalog_value_get_text(map, key), text) == 0;
 }
 
 int64_t catalog_value_get_int(const struct catalog_value *map, const char *key, int64_t standard)

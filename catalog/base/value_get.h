@@ -5,6 +5,7 @@
 
 #include <stdbool.h>
 #include <stdint.h>
+#include <string.h>
 
 #include "catalog/base/value.h"
 
@@ -12,10 +13,17 @@
 const char *catalog_value_get_text(const struct catalog_value *map, const char *key);
 
 /* The same, but NULL if there is none. */
-const char *catalog_value_find_text(const struct catalog_value *map, const char *key);
+static inline const char *catalog_value_find_text(const struct catalog_value *map, const char *key)
+{
+	return catalog_value_text(catalog_value_get(map, key));
+}
 
 /* Whether catalog_value_get_text() gives this text. */
-bool catalog_value_has(const struct catalog_value *map, const char *key, const char *text);
+static inline bool catalog_value_has(const struct catalog_value *map, const char *key,
+				     const char *text)
+{
+	return strcmp(catalog_value_get_text(map, key), text) == 0;
+}
 
 /* The whole number under key, or standard if there is none. */
 int64_t catalog_value_get_int(const struct catalog_value *map, const char *key, int64_t standard);
