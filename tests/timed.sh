@@ -11,5 +11,18 @@ fi
 # No test finds or downloads the built-in model.  Those that need a model from Hugging Face use TEST_HF_ENDPOINT.
 export TEST_HF_ENDPOINT=${TEST_HF_ENDPOINT-${HF_ENDPOINT:-}}
 export _FEDCAT_MODEL=/dev/null/none MODEL_CACHE=/dev/null/none HF_ENDPOINT=none://
+# node/http/page/template.c reports values of the wrong type here.  Some tests run servers as other users.
+_FEDCAT_TEMPLATE_FAULTS=$(mktemp -d)/faults || exit 99
+export _FEDCAT_TEMPLATE_FAULTS
+trap 'rm -r "${_FEDCAT_TEMPLATE_FAULTS%/*}"' EXIT
+chmod 711 "${_FEDCAT_TEMPLATE_FAULTS%/*}"
+install -m 622 /dev/null "$_FEDCAT_TEMPLATE_FAULTS"
+run() {
+	"$@"
+	local status=$?
+	[ -s "$_FEDCAT_TEMPLATE_FAULTS" ] || return "$status"
+	sort -u "$_FEDCAT_TEMPLATE_FAULTS"
+	return 1
+}
 TIMEFORMAT=$'\ntest time: %1R elapsed, %1U user, %1S system'
-time "$@"
+time run "$@"

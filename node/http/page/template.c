@@ -1,6 +1,8 @@
 #include "node/http/page/template.h"
 
 #include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "catalog/base/date.h"
@@ -17,6 +19,7 @@ struct renderer {
 	struct node_page *page;
 	struct node_html *html;
 	const struct node_template *table;
+	const char *name;                /* of the current template */
 	struct catalog_buffer formatted; /* reused for each number and date */
 	bool has_script;                 /* several partials may ask for it, but it must run once */
 };
@@ -76,6 +79,23 @@ static bool is_true(const struct node_view *view)
 
 /* --- values ------------------------------------------------------------------------------- */
 
+/* A map, a list and a true flag have no text, so printing one is a bug.  The page is still sent,
+ * but tests/timed.sh fails a test that has added a line to this file. */
+static const char *text_of(const struct renderer *renderer, const struct node_view *view)
+{
+	bool is_wrong = view->kind == NODE_VIEW_MAP || view->kind == NODE_VIEW_LIST ||
+			(view->kind == NODE_VIEW_FLAG && view->number != 0);
+	const char *path = is_wrong ? getenv("_FEDCAT_TEMPLATE_FAULTS") : NULL;
+	FILE *file = path != NULL ? fopen(path, "ae") : NULL;
+
+	if (file != NULL) {
+		(void)fprintf(file, "%s.html prints \"%s\", which is not a text or a number\n",
+			      renderer->name, view->key != NULL ? view->key : ".");
+		(void)fclose(file); /* only tests read it */
+	}
+	return view->text;
+}
+
 /* A value as text in the reader's locale, borrowed until the next call. */
 static const char *format(struct renderer *renderer, const struct node_view *view)
 {
@@ -88,7 +108,7 @@ static const char *format(struct renderer *renderer, const struct node_view *vie
 	case NODE_VIEW_MAP:
 	case NODE_VIEW_LIST:
 	case NODE_VIEW_FLAG:
-	case NODE_VIEW_TEXT: return view->text;
+	case NODE_VIEW_TEXT: return text_of(renderer, view);
 	case NODE_VIEW_NUMBER: r = node_locale_number(locale, view->number, text); break;
 	case NODE_VIEW_BYTES: r = node_locale_bytes(locale, view->number, text); break;
 	case NODE_VIEW_DATE: r = node_locale_date(locale, view->text, false, text); break;
@@ -294,7 +314,7 @@ static void call_helper(struct renderer *renderer, const struct node_template_op
 			const struct scope *scope)
 {
 	const struct node_view *argument = op->text != NULL ? find(scope, op->text) : NULL;
-	const char *text = argument != NULL ? argument->text : "";
+	const char *text = argument != NULL ? text_of(renderer, argument) : "";
 	const struct node_page *page = renderer->page;
 	struct node_html *html = renderer->html;
 
@@ -353,6 +373,8 @@ static void write_section(struct renderer *renderer, const struct node_template_
 static void run(struct renderer *renderer, const struct node_template_op *ops, size_t count,
 		const struct scope *scope)
 {
+	const char *name = renderer->name;
+
 	for (size_t i = 0; i < count; i++) {
 		const struct node_template_op *op = &ops[i];
 
@@ -369,8 +391,10 @@ static void run(struct renderer *renderer, const struct node_template_op *ops, s
 			i += op->number;
 			break;
 		case NODE_TEMPLATE_PARTIAL:
+			renderer->name = op->text;
 			run(renderer, renderer->table[op->number].ops,
 			    renderer->table[op->number].count, scope);
+			renderer->name = name;
 			break;
 		case NODE_TEMPLATE_SENTENCE:
 			write_sentence(renderer, op, scope);
@@ -389,7 +413,8 @@ static void run(struct renderer *renderer, const struct node_template_op *ops, s
 void node_template_render(struct node_page *page, const struct node_template *table,
 			  const char *name, const struct node_view *view)
 {
-	struct renderer renderer = {.page = page, .html = &page->html, .table = table};
+	struct renderer renderer = {
+		.page = page, .html = &page->html, .table = table, .name = name};
 
 	while (table->name != NULL && strcmp(table->name, name) != 0)
 		table++;

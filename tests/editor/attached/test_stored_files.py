@@ -70,7 +70,7 @@ def restart(*options: str) -> None:
 
 def test_repair() -> None:
     site.publish([listing("wells", FIRST)])
-    assert "wells.csv" in amina.get("/").all("#missing-files")[0].text
+    assert "Missing files (1) wells.csv" in amina.get("/").all("#missing-files")[0].text
     page = upload(SECOND)
     assert page.status == 422 and "exactly this file" in page.text and not stored("wells"), page
     entries = site.json("status")["entries"]

@@ -111,7 +111,7 @@ def test_passkey() -> None:
     link = link_for("keyed", "reset_delayed")
     assert state(link) == "waiting" and wait_for(lambda: site.mail("colleague@example.org", "reset_requested"), "mail")
     token = (visitor := site.visitor()).get(f"{BASE}/sign-in").forms[-1].fields["_token"]
-    assert visitor.post(link, {"_token": token, "password": NEW, "repeat": NEW}).all("#waiting")
+    assert "Hours to wait: 72." in visitor.post(link, {"_token": token, "password": NEW, "repeat": NEW}).text
     assert is_signed_in(site.enter("keyed"))
     assert state(link) == "invalid", "a sign-in cancels the link"
     link = link_for("keyed", "reset_delayed")

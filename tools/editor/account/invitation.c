@@ -20,7 +20,7 @@ struct acceptance {
 static int fail(struct editor_request *request, int r)
 {
 	if (r > 0) {
-		node_view_count(request->view, "hours", (r + 3599) / 3600);
+		node_view_number(request->view, "hours", (r + 3599) / 3600);
 		return editor_response_page(request, "account-reset-waiting",
 					    NODE_WORDS("This link does not work yet"));
 	}

@@ -121,6 +121,7 @@ static int add_files(struct editor_request *request)
 			    .hiding = editor_hidden_list(request->editor->dir)};
 	int r = each_named(&page, add_named);
 
+	node_view_number(view, "missing_count", page.missing != NULL ? page.missing->number : 0);
 	node_view_flag(view, "is_spent",
 		       editor_download_is_spent(&request->editor->traffic,
 						request->editor->settings.files_traffic,

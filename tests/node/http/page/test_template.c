@@ -115,6 +115,33 @@ static void test_sections_and_names_follow_mustache(void **state)
 	expect_all(cases, sizeof cases / sizeof cases[0]);
 }
 
+/* The random templates below print anything, so no report may reach tests/timed.sh. */
+static void test_a_value_of_the_wrong_type_is_reported(void **state)
+{
+	static const char *const cases[][2] = {
+		{"{{state}}{{count}}{{no}}{{missing}}{{one.count}}", "open1,2341"},
+		{"a{{one}}", "a"},
+		{"{{#t}}b{{list}}{{/t}}", "b"},
+		{"<p id=\"{{yes}}\"></p>", "<p id=\"\"></p>"},
+		{"{{#autolink}}{{none}}{{/autolink}}", ""},
+	};
+	FILE *file = tmpfile();
+	char path[32], name[8];
+
+	(void)state;
+	assert_non_null(file);
+	snprintf(path, sizeof path, "/proc/self/fd/%d", fileno(file));
+	assert_int_equal(setenv("_FEDCAT_TEMPLATE_FAULTS", path, 1), 0);
+	expect_all(cases, sizeof cases / sizeof cases[0]);
+	assert_int_equal(unsetenv("_FEDCAT_TEMPLATE_FAULTS"), 0);
+	for (size_t i = 0; i < 4; i++) {
+		assert_int_equal(fscanf(file, " main.html prints \"%7[a-z]%*[^\n]", name), 1);
+		assert_string_equal(name, ((const char *[]){"one", "list", "yes", "none"})[i]);
+	}
+	assert_int_equal(fscanf(file, "%7s", name), EOF);
+	fclose(file);
+}
+
 static void test_a_sentence_has_one_full_stop(void **state)
 {
 	static const char *const cases[][2] = {
@@ -355,6 +382,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_print_keeps_any_length),
 		cmocka_unit_test(test_sections_and_names_follow_mustache),
+		cmocka_unit_test(test_a_value_of_the_wrong_type_is_reported),
 		cmocka_unit_test(test_a_sentence_has_one_full_stop),
 		cmocka_unit_test(test_a_value_is_escaped_for_its_position),
 		cmocka_unit_test(test_only_safe_urls_are_written),
