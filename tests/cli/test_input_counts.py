@@ -229,7 +229,7 @@ def check_table(chance: random.Random, name: str) -> dict[str, Any]:
             rows.append([""] * len(HEADER))
     if name != "objects":
         rows = [["Inventory of 2024"], *rows, ["Total", "", "", str(len(records)), ""]]
-        expected["not_read"] = 2
+        expected["not_read"] = 1  # the total; a title counts as a heading
     report = publish(write(rows), "--prefix", name + "-")
     assert report["input"]["formats"] == [name], report
     assert counted(report, "sheets") == sheets, (name, report)

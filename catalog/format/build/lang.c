@@ -231,20 +231,29 @@ static void put_lang_map(struct lang *lang, const struct catalog_value *map)
 	}
 }
 
+/* The length of the first keyword.  "1,000 stores" is one. */
+static size_t keyword_len(const struct lang *lang, const char *text)
+{
+	for (size_t len = 0;; len++) {
+		len += lang->build->is_whole
+			       ? catalog_reader_separator_find_outside(text + len, ",;|")
+			       : catalog_reader_separator_find(text + len, ",;|");
+		if (!catalog_reader_separator_is_in_number(text, len))
+			return len;
+	}
+}
+
 /* "roads, bridges; rivers": several keywords in one text. */
 static bool put_split(struct lang *lang, const struct catalog_value *value)
 {
 	const char *text = catalog_value_text(value);
-	size_t (*find)(const char *, const char *) = lang->build->is_whole
-							     ? catalog_reader_separator_find_outside
-							     : catalog_reader_separator_find;
 	char tag[CATALOG_READER_LANGUAGE_BYTES];
 
-	if (text == NULL || text[find(text, ",;|")] == '\0')
+	if (text == NULL || text[keyword_len(lang, text)] == '\0')
 		return false;
 	tag_of(lang->build, value, tag);
 	while (*text != '\0') {
-		size_t len = find(text, ",;|");
+		size_t len = keyword_len(lang, text);
 
 		if (strspn(text, " ") < len)
 			put_text(lang, tag, text, len);

@@ -1,5 +1,6 @@
 #include "catalog/format/text/separator.h"
 
+#include <ctype.h>
 #include <string.h>
 
 #define BRACKETED_BYTES_MAX 500
@@ -28,6 +29,17 @@ size_t catalog_reader_separator_find(const char *text, const char *signs)
 	while (text[len] != '\0' && catalog_reader_separator_at(text + len, signs) == 0)
 		len++;
 	return len;
+}
+
+bool catalog_reader_separator_is_in_number(const char *text, size_t i)
+{
+	size_t start = i;
+
+	if (text[i] != ',' || strspn(text + i + 1, "0123456789") != 3)
+		return false;
+	while (start > 0 && i - start < 3 && isdigit((unsigned char)text[start - 1]))
+		start--;
+	return start < i && (start == 0 || !isalnum((unsigned char)text[start - 1]));
 }
 
 size_t catalog_reader_separator_bracketed(const char *text)

@@ -12,10 +12,10 @@ void catalog_reader_input_counts_above(struct table *table, const struct catalog
 	size_t last,
 		cells = row->cells != NULL ? catalog_reader_annotation_count(row->cells, &last) : 0;
 
-	if (row->line == 0 || table->is_below || (row->cells != NULL && cells == 0) ||
+	if (row->line == 0 || table->is_below || (row->cells != NULL && cells <= 1) ||
 	    (table->header.has_two_rows && row->line + 1 == table->header.line))
 		return;
-	catalog_reader_left_out_add(cells == 1 ? &table->titles : &table->preceding, row, NULL);
+	catalog_reader_left_out_add(&table->preceding, row, NULL);
 }
 
 int catalog_reader_input_counts_held(struct table *table, const struct catalog_reader_row *row)
@@ -48,9 +48,9 @@ void catalog_reader_input_counts_files(struct table *table)
 void catalog_reader_input_counts_table(struct table *table)
 {
 	table->sink->rest.totals[CATALOG_INPUT_ROWS] +=
-		table->titles.rows + table->preceding.rows + table->body_rows -
+		table->preceding.rows + table->body_rows -
 		table->fired[CATALOG_READER_RULE_REPEATED_HEADER].rows;
-	/* A title above the header is no reason for a note, but rows with several cells may be
+	/* A title above the header counts as a heading, but rows with several cells may be
 	 * datasets. */
 	catalog_reader_left_out_note(&table->preceding, "preceding", "above the header skipped",
 				     table->options);

@@ -42,10 +42,10 @@ struct table {
 	struct catalog_reader_left_out fired[CATALOG_READER_RULE_COUNT]; /* the rows of each rule */
 	struct catalog_reader_describe *samples; /* NULL unless a description is wanted */
 	struct catalog_reader_section section;
-	uint64_t body_rows;                               /* below the header, unless empty */
-	struct catalog_reader_left_out titles, preceding; /* above it, with one cell and more */
-	size_t hidden_rows;                   /* skipped because the workbook hides them */
-	struct catalog_reader_groups *groups; /* see group.h; may be NULL */
+	uint64_t body_rows;                       /* below the header, unless empty */
+	struct catalog_reader_left_out preceding; /* above it, with several cells */
+	size_t hidden_rows;                       /* skipped because the workbook hides them */
+	struct catalog_reader_groups *groups;     /* see group.h; may be NULL */
 	struct catalog_reader_dataset *open;
 	uint64_t open_line;
 	struct catalog_reader_withheld open_withheld; /* reasons to withhold the open dataset */

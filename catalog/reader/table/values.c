@@ -89,8 +89,11 @@ size_t catalog_reader_values_end(const char *text, size_t i,
 	if (split == CATALOG_READER_PROPERTY_LIST &&
 	    (strncmp(text + i, ";#", 2) == 0 || strncmp(text + i, "##", 2) == 0))
 		return 2; /* SharePoint, Moodle */
-	if (strcmp(property->name, "keyword") == 0)
+	if (strcmp(property->name, "keyword") == 0) {
+		if (catalog_reader_separator_is_in_number(text, i))
+			return 0;
 		len = ends_keyword_at(text, i);
+	}
 	if (strcmp(property->name, "distribution.format") == 0 && text[i] == ',')
 		return 1; /* "CSV, XLSX" */
 	if (len > 0)
