@@ -51,10 +51,11 @@ static uint32_t legible(uint32_t colour, uint32_t background, uint32_t level)
 	return mixed;
 }
 
-/* The colour of text on the unchanged accent.  White or black always reaches 4.58:1. */
+/* The colour of text on the unchanged accent.  It is white wherever that reaches WCAG's 4.5:1,
+ * as brands expect; otherwise black always does. */
 static uint32_t text_on(uint32_t accent)
 {
-	return contrast(WHITE, accent) >= contrast(0, accent) ? WHITE : legible(INK, accent, 0);
+	return contrast(WHITE, accent) >= 4.5 ? WHITE : legible(INK, accent, 0);
 }
 
 void node_branding_colour_style(uint32_t accent, char ret_style[NODE_BRANDING_COLOUR_STYLE_BYTES])

@@ -7,6 +7,7 @@
 #include "catalog/base/one_of.h"
 #include "catalog/base/wordlist.h"
 #include "catalog/model/translations.h"
+#include "catalog/vocabulary/price.h"
 
 #define FEE_BYTES        96
 #define NUMBER_MAX       INT64_C(99999999999)
@@ -148,6 +149,19 @@ static bool is_ascii(const char *text)
 	return *text == '\0';
 }
 
+/* Whether a fee is only zero with a currency or a period: "0.00", "€0", "0 EUR / month". */
+static bool is_zero(const char *text)
+{
+	struct catalog_price words;
+
+	if (strchr(text, '0') == NULL || strpbrk(text, "123456789%") != NULL ||
+	    strlen(text) >= FEE_BYTES)
+		return false;
+	words = catalog_price_read(text, strlen(text));
+	return !words.has_other && !words.has_note && !words.has_unit && !words.has_price &&
+	       !words.has_cost;
+}
+
 void node_fee_add(struct node_page *page, struct node_view *view, const char *text,
 		  const char *member)
 {
@@ -156,6 +170,10 @@ void node_fee_add(struct node_page *page, struct node_view *view, const char *te
 	struct catalog_buffer price = {0};
 	struct node_fee fee;
 
+	if (is_zero(text)) {
+		node_view_flag(node_view_map(view, "fee_reading"), "is_free", true);
+		return;
+	}
 	if (is_ascii(text) || catalog_translations_is_same_language(page->words->tag, "zh") ||
 	    !node_fee_read(text, seller != NULL ? seller->country : "", &fee)) {
 		node_view_flag(view, "fee_reading", false);

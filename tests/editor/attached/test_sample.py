@@ -146,6 +146,13 @@ def test_a_column_is_left_out(site: InboxSite, user: Browser) -> None:
     assert "price" not in str(stored(site, name))
 
 
+def test_a_sample_counts_its_own_columns(site: InboxSite, user: Browser) -> None:
+    sell(site, "narrow", extra={"tables": [{"columns": [{"name": name} for name in ("id", "port_name", "price")]}]})
+    publish(attach(user, "narrow", b"id,port_name\nR1,Suva\nR2,Lautoka\n"))
+    page = public(site, "/listing/nbs/narrow")
+    assert re.findall(r"(\d+) columns", page)[0] == "2" and "price" in page, page
+
+
 def test_a_file_called_sample_keeps_its_name(site: InboxSite, user: Browser) -> None:
     sell(site, "named")
     publish(attach(user, "named", rates("Pemba"), file="sample.csv"))

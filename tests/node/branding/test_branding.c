@@ -61,6 +61,8 @@ static void test_every_accent_is_legible(void **state)
 			assert_true(ratio >= 4.5 || ratio <= 1 / 4.5);
 		}
 	}
+	node_branding_colour_style(0x1a73e8, style);
+	assert_int_equal(variable(style, "--on-accent:#", false), 0xffffff);
 	node_branding_colour_style(0xbb0000, style);
 	assert_int_equal(variable(style, "--lead:#", false), 0xbb0000);
 }

@@ -7,6 +7,7 @@
 #include "catalog/base/count.h"
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
+#include "catalog/vocabulary/attached.h"
 #include "node/budget.h"
 #include "node/http/page/language.h"
 
@@ -133,7 +134,7 @@ static void add_lines(const struct node_page *page, struct node_view *view, cons
 	node_view_flag(view, "described", is_described);
 }
 
-void node_columns_add(const struct node_page *page, struct node_view *view,
+bool node_columns_add(const struct node_page *page, struct node_view *view,
 		      const struct catalog_value *listing,
 		      const struct catalog_columns_table *table, const struct catalog_value *file,
 		      const struct catalog_scanned *scan, size_t unfolded_max)
@@ -141,14 +142,15 @@ void node_columns_add(const struct node_page *page, struct node_view *view,
 	size_t scanned = scan != NULL ? catalog_value_count(catalog_scanned_columns(scan)) : 0;
 	struct line *lines = calloc(scanned + table->count + 1, sizeof *lines);
 	const char *lang = node_language_of_listing(listing);
-	bool is_merged[SCANNED_MAX] = {false}, omits = false;
+	bool is_merged[SCANNED_MAX] = {false}, omits = false, is_whole = true;
+	bool is_sample = scan != NULL && catalog_attached_is_sample(listing, file);
 	struct catalog_columns_table own = {0};
 	char text[DETECTED_BYTES] = " ";
 	size_t count = 0, shown;
 
 	if (lines == NULL) {
 		node_view_fail(view);
-		return;
+		return false;
 	}
 	if (!catalog_columns_of_file(file, &own))
 		own.count = 0;
@@ -163,9 +165,14 @@ void node_columns_add(const struct node_page *page, struct node_view *view,
 			lines[count++] = add_types(
 				scan, i, (const struct catalog_columns_table *[]){&own, table});
 	}
-	for (size_t i = 0; i < table->count; i++)
-		if ((i >= SCANNED_MAX || !is_merged[i]) && !catalog_columns_is_left_out(table, i))
+	for (size_t i = 0; i < table->count; i++) {
+		if ((i < SCANNED_MAX && is_merged[i]) || catalog_columns_is_left_out(table, i))
+			continue;
+		if (is_sample)
+			is_whole = false;
+		else
 			lines[count++].column = catalog_columns_at(table, i);
+	}
 	node_view_flag(view, "omits", omits);
 	node_view_count(view, "column_count", (int64_t)count);
 	node_view_text(view, "remark", table->description);
@@ -181,6 +188,7 @@ void node_columns_add(const struct node_page *page, struct node_view *view,
 		add_lines(page, node_view_map(view, "rest"), lang, lines + shown, count - shown,
 			  scan != NULL);
 	free(lines);
+	return is_whole;
 }
 
 struct catalog_columns_table node_columns_find(const struct catalog_value *listing,

@@ -14,8 +14,9 @@
 
 /* Add the data of table.html: the columns of the scan, and then the other ones of *table.  scan may
  * be NULL.  file is the distribution that is described, or NULL.  A table with more than
- * unfolded_max columns is folded. */
-void node_columns_add(const struct node_page *page, struct node_view *view,
+ * unfolded_max columns is folded.  A sample has only its own columns.  Returns whether all of
+ * *table was added. */
+bool node_columns_add(const struct node_page *page, struct node_view *view,
 		      const struct catalog_value *listing,
 		      const struct catalog_columns_table *table, const struct catalog_value *file,
 		      const struct catalog_scanned *scan, size_t unfolded_max);

@@ -90,7 +90,7 @@ static bool is_own(const struct node_page *page, const struct node_url *origin)
 	       strcmp(inbox.text, origin->text) == 0;
 }
 
-/* Add the data of data-file.html.  Returns the columns of the table that it includes. */
+/* Add the data of data-file.html.  Returns the columns of the table that it includes whole. */
 static const struct catalog_value *add_file(const struct node_page *page, struct node_view *view,
 					    const struct catalog_value *show,
 					    const struct catalog_value *file,
@@ -116,8 +116,9 @@ static const struct catalog_value *add_file(const struct node_page *page, struct
 	node_view_print(view, "header_row", "%u", (unsigned)scan->dialect.header_row);
 	node_view_text(view, "decimal", scan->dialect.decimal);
 	node_view_text(view, "label", table.file == NULL ? table.name : "");
-	node_columns_add(page, view, listing, &table, file, scan, FILE_UNFOLDED_MAX);
-	return table.columns;
+	return node_columns_add(page, view, listing, &table, file, scan, FILE_UNFOLDED_MAX)
+		       ? table.columns
+		       : NULL;
 }
 
 /* Add "tables": those of the dataset but the one whose columns are `shown`.  Without any table or
