@@ -56,6 +56,8 @@ says "Also searched for: .*irrigation"
 ! grep "irrigation, irrigation" "$work/out" || fail "a translation is listed twice"
 url=$(sed -n 's/^   a search: //p' "$work/out")
 [ "$(curl -sS --max-time 30 -o /dev/null -w '%{http_code}' "$url")" = 200 ] || fail "$url does not open"
+curl -fsS --max-time 30 -o /dev/null -D - "${url%%/\?*}/log/ferries/checkpoint" |
+	grep -i '^access-control-allow-origin: \*' || fail "a signing browser cannot ask this node"
 curl -fsS --max-time 30 -o "$work/page" "$url&lang=en"
 grep -o 'href="/listing/[a-z]*/[a-z0-9-]*' "$work/page" | cut -d/ -f3,4 >"$work/found"
 [ "$(head -n 1 "$work/found")" = health/cholera-water-points ] || fail "the first result has no working file"
