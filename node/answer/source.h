@@ -46,7 +46,8 @@
  *       stated         absence is a statement (form, PUT, native format)
  *       open           the portal's flags say "open", so a missing access level is a statement
  *
- * row       {id, [base], [hold], [record], [release], [waiting: reason], [like]}
+ * row       {id, [base], [hold], [record], [release], [waiting: reason], [like], [stays]}
+ *       stays          the listing is kept, and is not missing until the input has had it again
  *       base           from compare.  Without a hold, it ends an "unticked" one
  *       record         of a held row, instead of base.  Only its hashes are kept
  *       release        ends the hold

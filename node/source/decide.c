@@ -362,6 +362,9 @@ static int decide_row(struct node_source_step *step)
 		if (base != NULL || releases)
 			set_hold(&step->row, NODE_SOURCE_NOT_HELD, NULL);
 		step->row.is_released |= releases;
+		step->row.is_moved |= catalog_value_get_bool(step->item, "stays") &&
+				      step->state.is_listed &&
+				      step->row.hold == NODE_SOURCE_NOT_HELD;
 		if (base == NULL)
 			step->waits = step->waited;
 		return waiting != NULL ? keep_waiting(step, waiting) : 0;

@@ -307,8 +307,8 @@ static bool is_private(int *error, const struct node_source_state *state)
 	if (state->body.len > 0 && catalog_stored_withdrawal(state->body, &body) != 0)
 		*error = -ENOMEM;
 	for (size_t i = 0; i < sizeof causes / sizeof *causes; i++)
-		is_found |= strcmp(catalog_value_get_text(body, "reason"),
-				   node_source_row_reason(causes[i])) == 0;
+		is_found |= node_source_row_is_reason(catalog_value_get_text(body, "reason"),
+						      causes[i]);
 	catalog_value_free(body);
 	return is_found;
 }

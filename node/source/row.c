@@ -34,12 +34,13 @@
 #define RELEASED     3 /* stored in place of a hold */
 #define MOVED        4 /* likewise */
 #define NUMBER_BYTES 8
+#define OLD_PRIVATE  "private at its source" /* in logs of releases up to 0.10.0 */
 
 static const char *const reasons[CATALOG_READER_HIDDEN_COUNT] = {
 	[CATALOG_READER_SHOWN] = "no longer listed by its source",
 	[CATALOG_READER_DELETED] = "deleted at its source",
 	[CATALOG_READER_DRAFT] = "a draft at its source",
-	[CATALOG_READER_PRIVATE] = "private at its source",
+	[CATALOG_READER_PRIVATE] = "no longer offered by its source",
 	[CATALOG_READER_EMBARGOED] = "under embargo at its source",
 	[CATALOG_READER_ROW_HIDDEN] = "hidden at its source",
 	[CATALOG_READER_COPY] = "only a copy at its source",
@@ -48,6 +49,12 @@ static const char *const reasons[CATALOG_READER_HIDDEN_COUNT] = {
 const char *node_source_row_reason(enum catalog_reader_hidden hidden)
 {
 	return reasons[hidden];
+}
+
+bool node_source_row_is_reason(const char *reason, enum catalog_reader_hidden hidden)
+{
+	return strcmp(reason, reasons[hidden]) == 0 ||
+	       (hidden == CATALOG_READER_PRIVATE && strcmp(reason, OLD_PRIVATE) == 0);
 }
 
 /* --- encoding --------------------------------------------------------------------------------- */
@@ -203,10 +210,10 @@ static int read_withdrawal(struct catalog_span bytes, struct node_source_state *
 		return -ENOMEM;
 	state->is_erased = catalog_value_get_bool(body, "erase");
 	state->hold = NODE_SOURCE_WITHDRAWN;
-	state->was_private = strcmp(catalog_value_get_text(body, "reason"),
-				    reasons[CATALOG_READER_PRIVATE]) == 0;
-	for (size_t i = 0; i < CATALOG_READER_HIDDEN_COUNT; i++)
-		if (strcmp(catalog_value_get_text(body, "reason"), reasons[i]) == 0)
+	state->was_private = node_source_row_is_reason(catalog_value_get_text(body, "reason"),
+						       CATALOG_READER_PRIVATE);
+	for (enum catalog_reader_hidden i = 0; i < CATALOG_READER_HIDDEN_COUNT; i++)
+		if (node_source_row_is_reason(catalog_value_get_text(body, "reason"), i))
 			state->hold = NODE_SOURCE_NOT_HELD;
 	catalog_value_free(body);
 	return 0;

@@ -21,9 +21,9 @@ struct node_source_version {
 struct node_source_row {
 	const char *source; /* "": none; the source may have been removed */
 	enum node_source_hold hold;
-	bool is_released;           /* the entry of versions[0] does not hold the id */
-	bool is_moved;              /* it was given to the source, whose input has not had it yet */
-	const char *column, *value; /* that caused the hold, or "" */
+	bool is_released; /* the entry of versions[0] does not hold the id */
+	bool is_moved;    /* moved here or kept, so it is not missing until the input has it */
+	const char *column, *value;             /* that caused the hold, or "" */
 	struct node_source_version versions[2]; /* newest first */
 };
 
@@ -63,6 +63,9 @@ int node_source_row_queue_waiting(enum node_source_part part, const char *id,
 /* The reason with which a source withdraws a listing that it hides or, for CATALOG_READER_SHOWN,
  * lacks.  A withdrawal with any other reason holds the id. */
 const char *node_source_row_reason(enum catalog_reader_hidden hidden);
+
+/* Whether a signed reason is that one, in the words of any release. */
+bool node_source_row_is_reason(const char *reason, enum catalog_reader_hidden hidden);
 
 /* Consume one encoded row, which borrows the bytes. */
 int node_source_row_decode(struct catalog_span *rest, struct node_source_row *row);

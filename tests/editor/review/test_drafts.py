@@ -196,7 +196,7 @@ def test_records_that_are_no_longer_public_are_withdrawn(e: Engine) -> None:
         ("b", "unchanged", ""), ("a", "withdraw", "private"), ("b", "left-out", "private"),
         ("c", "left-out", "private")]
     assert e.publish(draft, number=1) == PUBLISHED
-    assert e.site.json("show", "nbs/a")["reason"] == "private at its source"
+    assert e.site.json("show", "nbs/a")["reason"] == "no longer offered by its source"
 
 
 def test_aliases_prefixes_and_doubts(e: Engine) -> None:

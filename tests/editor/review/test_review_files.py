@@ -158,6 +158,7 @@ def test_undo_of_restriction(site: InboxSite, user: Browser) -> None:
     review = form.submit({"/terms/access": "request"}, button="review")
     assert effects(review) == ["stopped"], review
     assert "Scan results › Rows" in review.text and "Added Restricted" in review.text, review
+    assert not [code for code in ("und:", "› und", "decimal", "hints", "_rows", "_cells") if code in review.text], review
     assert "› added" not in review.text and "access-right" not in review.text, review
     publish(review)
     review = undo(user)

@@ -171,8 +171,11 @@ def test_totals_and_missing_rows(site: Site, ann: Browser) -> None:
     publish(page)
     assert sorted(listings(site)) == list("abce") and "Fish" in str(listings(site)["e"]), listings(site)
     page = prepare(ann, content)
-    assert counts(page)["unchanged"] == 3 and ids(page, "missing") == ["c"], page
+    assert counts(page)["unchanged"] == 3 and not ids(page, "missing"), "the kept listing is remembered"
     assert "New" not in page.all("#notes")[0].text, page
+    publish(prepare(ann, content + "c,Cats,Strays,,\n"))
+    page = prepare(ann, content)
+    assert ids(page, "missing") == ["c"], "until the file has had it again"
 
     # A withdrawal was chosen for a version that has since been replaced.
     page = press(page, "take", "missing", "c")
@@ -236,10 +239,30 @@ def test_open_questions(site: Site, ann: Browser) -> None:
 
 
 @using(one_person)
+def test_home_counts_a_conflict_with_an_edit(ann: Browser) -> None:
+    def tasks() -> list[str]:
+        return [task.text for task in ann.get("/").all(".task-decision") if "birds" in task.text]
+
+    content = "ID,Title,Access\nj,Jays,restricted\nk,Kites,restricted\n"
+    page = prepare(ann, content, "birds.csv")
+    publish(page)
+    form = ann.get("/listing", {"id": ids(page, "new")[0]})
+    publish(form.submit("Review changes", {control(form, "/title/"): "Blue jays"}))
+    content = content.replace("Jays", "Grey jays").replace("Kites,restricted", "Kites,public")
+    publish(prepare(ann, content, "birds.csv"))
+    assert tasks()[0].startswith("2 datasets need") and "Changed both here and in the source" in tasks()[0], tasks()
+    page = prepare(ann, content, "birds.csv")
+    publish(press(page, "keep", "edited", *ids(page, "edited")))
+    assert tasks()[0].startswith("1 dataset needs"), tasks()
+
+
+@using(one_person)
 def test_shared_format(ann: Browser) -> None:
     """A format that an unchanged row also has does not identify a dataset."""
-    content = "Title,Format\nBond yields,CSV\nShare indices,CSV\n"
-    publish(prepare(ann, content, "markets.csv"))
+    content = "Our markets,\nTitle,Format\nBond yields,CSV\nShare indices,CSV\n"
+    page = prepare(ann, content, "markets.csv")
+    assert not page.all("#input")[0].all(".badge"), "a title above the headings is no lost row"
+    publish(page)
     page = prepare(ann, content.replace("Bond yields", "Freight rates"), "markets.csv")
     assert counts(page).items() >= {"new": 1, "changed": 0, "missing": 1}.items(), page
 
@@ -253,6 +276,10 @@ def test_fees(ann: Browser) -> None:
     page = prepare(ann, content.replace("$250 / month,yes", "None,no"), "prices.csv")
     labels = {values.all("span")[0].text for values in page.all(".values")}
     assert labels == {"Fee", "Personal data"}, page
+    page = prepare(ann, "ID,Title,Access,Price,Sample URL\nz,Zinc,restricted,€0.00,https://example.org/zinc.csv\n"
+                        "l,Lead,restricted,0.00,\ni,Iron,restricted,EUR 0.50,\n", "metals.csv")
+    assert [fee.text for fee in page.all(".fee")] == ["Fee: Free", "Fee: Free", "Fee: EUR 0.50"], page
+    assert [link.text for link in page.all(".row-link")] == ["https://example.org/zinc.csv"], page
 
 
 @using(one_person)

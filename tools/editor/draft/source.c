@@ -239,6 +239,10 @@ struct catalog_value *editor_draft_source_row(const struct editor_plan_summary *
 	bool is_hidden = item->action == EDITOR_ACTION_HIDE || item->action == EDITOR_ACTION_STAY;
 
 	catalog_map_text(&row, "id", item->id);
+	if (item->outcome == EDITOR_OUTCOME_MISSING && (item->flags & EDITOR_ITEM_KEPT) != 0) {
+		catalog_map_bool(&row, "stays", true);
+		return row;
+	}
 	add_paths(&row, item, "reset");
 	add_paths(&row, item, "move");
 	if (editor_item_restores(item) && item->outcome <= EDITOR_OUTCOME_CHANGED)
@@ -330,6 +334,57 @@ static void add_open(struct catalog_value **result, const char *key, const struc
 		catalog_value_free(open);
 }
 
+/* The {id, path} of an item's first unanswered conflict with an edit, or NULL.  An item that waits
+ * for another reason is reported by its stored row. */
+static struct catalog_value *find_open_edit(const struct editor_item *item)
+{
+	struct catalog_value *conflicts = NULL, *taken, *kept, *found = NULL;
+
+	if (item->conflicts.len == 0 || item->outcome > EDITOR_OUTCOME_UNCHANGED ||
+	    editor_item_waiting(item) != NULL ||
+	    catalog_value_decode(item->conflicts, &conflicts) != 0)
+		return NULL;
+	taken = editor_item_paths(item, "take");
+	kept = editor_item_paths(item, "keep");
+	for (size_t i = 0; found == NULL && i < catalog_value_count(conflicts); i++) {
+		const struct catalog_value *conflict = catalog_value_at(conflicts, i, NULL);
+		const char *path = catalog_value_get_text(conflict, "path");
+
+		if (catalog_value_get(conflict, "reason") != NULL ||
+		    catalog_values_contain_text(taken, path) ||
+		    catalog_values_contain_text(kept, path))
+			continue;
+		found = catalog_map_of("id", catalog_value_new_string(item->id));
+		catalog_map_text(&found, "path", path);
+	}
+	catalog_value_free(taken);
+	catalog_value_free(kept);
+	catalog_value_free(conflicts);
+	return found;
+}
+
+static void add_open_edits(struct catalog_value **result, const struct editor_plan *plan)
+{
+	struct catalog_value *ids = catalog_value_new_list(), *open;
+	struct editor_item item;
+	uint64_t count = 0;
+
+	for (size_t cursor = 0; editor_plan_next(plan, &cursor, &item) == 0;) {
+		struct catalog_value *found = find_open_edit(&item);
+
+		if (found != NULL && count++ < OPEN_IDS_MAX) /* as in add_open() */
+			catalog_map_push(&(int){0}, ids, found);
+		else
+			catalog_value_free(found);
+	}
+	open = catalog_map_of("ids", ids);
+	catalog_map_count(&open, "count", count);
+	if (count > 0)
+		catalog_map_value(result, "edited", open);
+	else
+		catalog_value_free(open);
+}
+
 int editor_draft_source_report(struct editor_listings *listings, const char *draft_id,
 			       const struct editor_plan *plan, bool withdraws_missing,
 			       struct node_error *ret_error)
@@ -359,6 +414,7 @@ int editor_draft_source_report(struct editor_listings *listings, const char *dra
 	if (!withdraws_missing)
 		add_open(&result, "pending", plan, EDITOR_OUTCOME_MISSING);
 	add_open(&result, "renamed", plan, EDITOR_OUTCOME_LEFT_OUT);
+	add_open_edits(&result, plan);
 	catalog_map_value(&request, "result", result);
 	return call(listings, "source-result", request, ret_error);
 }
@@ -380,7 +436,8 @@ static int collect_rows(const struct editor_plan *plan, const struct tools_idset
 
 		if (((item.flags & EDITOR_ITEM_SAVES_ROW) == 0 && !is_tracked) ||
 		    item.outcome == EDITOR_OUTCOME_NEW || item.outcome == EDITOR_OUTCOME_CHANGED ||
-		    editor_item_is_missing(&item) || tools_idset_has(skipped, item.id))
+		    (editor_item_is_missing(&item) && item.outcome != EDITOR_OUTCOME_MISSING) ||
+		    tools_idset_has(skipped, item.id))
 			continue;
 		catalog_map_push(&r, rows,
 				 editor_draft_source_row(editor_plan_summary(plan), &item));

@@ -67,7 +67,8 @@ void editor_draft_source_note_key(const struct editor_plan_summary *summary,
 				  char ret_key[CATALOG_HASH_HEX_BYTES]);
 
 /* Store the counts and the note keys of a published plan as its source's last result.  Listings
- * with an open question are in "pending" (missing) and "renamed", each as {count, ids}. */
+ * with an open question are in "pending" (missing), "renamed" and "edited", each as {count, ids}.
+ * The ids of "edited" are {id, path}. */
 int editor_draft_source_report(struct editor_listings *listings, const char *draft_id,
 			       const struct editor_plan *plan, bool withdraws_missing,
 			       struct node_error *ret_error);

@@ -38,7 +38,8 @@ struct writer {
 	struct node_view *list;
 	size_t room_bytes; /* SIZE_MAX: no limit */
 	bool is_abridged;
-	bool is_in_scan; /* the current change is within scan results */
+	bool is_in_scan;                      /* the current change is within scan results */
+	const struct catalog_property *outer; /* of the whole value that is being added, or NULL */
 };
 
 const char *editor_changes_label(const struct node_page *page,
@@ -113,7 +114,8 @@ static void add_step(struct writer *writer, struct node_view *path,
 	}
 	if (name == NULL)
 		name = name_of_part(writer->page, step->element);
-	else if (editor_changes_is_in_languages(parent) && strcmp(name, "und") == 0)
+	else if (strcmp(name, "und") ==
+		 0) /* also in a column's description, which has no property */
 		return;
 	else if (editor_changes_is_in_languages(parent))
 		name = node_names_of(writer->page, "language", name, room);
@@ -160,12 +162,25 @@ static bool is_internal(const struct writer *writer, const struct editor_diff_st
 static const char *own_label(const struct editor_diff_step *step, bool is_of_scan)
 {
 	static const char *const scan_keys[][2] = {
-		{"date", NODE_WORDS("Date")},         {"rows", NODE_WORDS("Rows")},
-		{"size", NODE_WORDS("Size")},         {"sha256", NODE_WORDS("Checksum")},
-		{"dialect", NODE_WORDS("Format")},    {"delimiter", NODE_WORDS("Separator")},
-		{"encoding", NODE_WORDS("Encoding")}, {"header_row", NODE_WORDS("Heading row")},
-		{"table", NODE_WORDS("Table")},       {"format", NODE_WORDS("Format")},
-		{"sheet", NODE_WORDS("Sheet")},       {"headings", NODE_WORDS("Columns")}};
+		{"date", NODE_WORDS("Date")},
+		{"rows", NODE_WORDS("Rows")},
+		{"size", NODE_WORDS("Size")},
+		{"sha256", NODE_WORDS("Checksum")},
+		{"dialect", NODE_WORDS("Format")},
+		{"delimiter", NODE_WORDS("Separator")},
+		{"encoding", NODE_WORDS("Encoding")},
+		{"header_row", NODE_WORDS("Heading row")},
+		{"table", NODE_WORDS("Table")},
+		{"format", NODE_WORDS("Format")},
+		{"sheet", NODE_WORDS("Sheet")},
+		{"headings", NODE_WORDS("Columns")},
+		{"fields", NODE_WORDS("Columns")},
+		{"hints", NODE_WORDS("Type")},
+		{"decimal", NODE_WORDS("Decimal separator")},
+		{"title_rows", NODE_WORDS("Rows above the headings")},
+		{"width", NODE_WORDS("Cells in the first row")},
+		{"extra_cells", NODE_WORDS("Cells without a heading")},
+		{"error_cells", NODE_WORDS("Cells with errors")}};
 	static const char *const keys[][2] = {
 		{CATALOG_SCANNED_KEY, NODE_WORDS("Scan results")},
 		{CATALOG_COLUMNS_KEY, NODE_WORDS("Columns")},
@@ -195,12 +210,13 @@ static bool is_extra(const struct editor_diff_step *step)
 	return step->property != NULL && strcmp(step->property->name, "extra") == 0;
 }
 
-/* Add "path".  Returns the property that gives the values at its end their type, or NULL. */
+/* Add "path", which starts in a value of `property`, or with NULL in the listing.  Returns the
+ * property that gives the values at its end their type, or NULL. */
 static const struct catalog_property *add_path(struct writer *writer, struct node_view *view,
+					       const struct catalog_property *property,
 					       const struct editor_diff_step *steps, size_t depth)
 {
 	struct node_view *path = node_view_list(view, "path");
-	const struct catalog_property *property = NULL;
 
 	for (size_t i = 0; i < depth; i++) {
 		bool is_of_scan = is_in_scan(writer, steps, i);
@@ -364,7 +380,8 @@ static void add_lines(struct writer *writer, struct node_view *lines,
 		if (spend(writer, ENTRY_BYTES) == 0)
 			return;
 		line = node_view_map(lines, NULL);
-		(void)add_path(writer, line, steps, depth); /* the property is known */
+		(void)add_path(writer, line, writer->outer, steps,
+			       depth); /* the property is known */
 		add_value(writer, line, property, value, NULL);
 		return;
 	}
@@ -443,7 +460,7 @@ static int add_change(void *context, const struct editor_diff_change *change)
 	if (spend(writer, ENTRY_BYTES) < ENTRY_BYTES)
 		return -ECANCELED;
 	view = node_view_map(writer->list, NULL);
-	property = add_path(writer, view, change->steps, change->depth);
+	property = writer->outer = add_path(writer, view, NULL, change->steps, change->depth);
 	writer->is_in_scan = is_in_scan(writer, change->steps, change->depth);
 	r = find_marks(change, marks);
 	node_view_flag(view, "by_words", r == 0);
@@ -476,7 +493,8 @@ void editor_changes_add_value(struct node_page *page, struct node_view *view,
 			      const struct catalog_property *property,
 			      const struct catalog_value *value)
 {
-	struct writer writer = {page, node_view_list(view, "lines"), SIZE_MAX, false, false};
+	struct writer writer = {page,    node_view_list(view, "lines"), SIZE_MAX, false, false,
+				property};
 	struct editor_diff_step steps[CATALOG_VALUE_DEPTH_MAX + 1];
 
 	if (value != NULL)
@@ -512,9 +530,12 @@ void editor_changes_add(struct node_page *page, struct node_view *view,
 			const struct catalog_value *before, const struct catalog_value *after,
 			enum editor_changes_detail detail)
 {
-	struct writer writer = {page, node_view_list(view, "changes"),
-				detail == EDITOR_CHANGES_BRIEF ? BRIEF_BYTES : SIZE_MAX, false,
-				false};
+	struct writer writer = {page,
+				node_view_list(view, "changes"),
+				detail == EDITOR_CHANGES_BRIEF ? BRIEF_BYTES : SIZE_MAX,
+				false,
+				false,
+				NULL};
 	struct catalog_value *old = NULL, *new = NULL;
 	int r = move_translations(&before, &old);
 

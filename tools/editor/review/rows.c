@@ -17,6 +17,7 @@
 #include "node/source/layout.h"
 #include "node/source/merge.h"
 #include "node/source/question_record.h"
+#include "node/http/page/fee.h"
 #include "tools/editor/draft/proposal.h"
 #include "tools/editor/review/changes.h"
 #include "tools/editor/review/files.h"
@@ -226,6 +227,8 @@ static void add_links(struct node_view *view, const char *id, const struct catal
 {
 	const struct catalog_value *files = catalog_value_get(listing, "distribution");
 	const char *page = catalog_value_get_text(listing, "landingPage");
+	const char *sample =
+		catalog_value_get_text(catalog_value_get(listing, "extra"), CATALOG_TERMS_SAMPLE);
 	struct node_view *list = node_view_list(view, "row_links");
 	int64_t count = page[0] != '\0';
 
@@ -236,6 +239,8 @@ static void add_links(struct node_view *view, const char *id, const struct catal
 		const char *link = catalog_value_get_text(file, "downloadURL");
 		struct catalog_attached attached;
 
+		if (strcmp(link, sample) == 0)
+			sample = "";
 		if (catalog_attached_read(id, file, &attached))
 			link = attached.label;
 		else if (link[0] == '\0')
@@ -243,6 +248,8 @@ static void add_links(struct node_view *view, const char *id, const struct catal
 		if (link[0] != '\0' && strcmp(link, page) != 0 && count++ < LINKS_SHOWN)
 			editor_review_add_excerpt(node_view_map(list, NULL), "address", link);
 	}
+	if (sample[0] != '\0' && strcmp(sample, page) != 0)
+		editor_review_add_excerpt(node_view_map(list, NULL), "address", sample);
 	node_view_count(view, "more_links", count - LINKS_SHOWN);
 }
 
@@ -260,6 +267,9 @@ static void add_summary(struct editor_review *review, struct node_view *view, co
 	editor_review_add_excerpt(view, "contact",
 				  email != NULL ? email : catalog_value_get_text(contact, "name"));
 	editor_changes_add_terms(&review->request->page, view, listing);
+	node_fee_add(&review->request->page, view,
+		     catalog_value_get_text(catalog_value_get(listing, "extra"), CATALOG_TERMS_FEE),
+		     review->request->member);
 }
 
 /* Add the changes to one property.  "extra" has translations, which need their originals. */

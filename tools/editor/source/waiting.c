@@ -157,7 +157,8 @@ static void add_conflicts(struct task *task, const struct catalog_value *conflic
 
 static int add_decisions(struct task task, const char *name, const struct catalog_value *result)
 {
-	const struct catalog_value *renamed = catalog_value_get(result, "renamed");
+	const struct catalog_value *renamed = catalog_value_get(result, "renamed"),
+				   *edited = catalog_value_get(result, "edited");
 	struct catalog_value *cursor = NULL;
 	size_t total;
 	int r;
@@ -176,7 +177,9 @@ static int add_decisions(struct task task, const char *name, const struct catalo
 		cursor = r == 0 ? catalog_value_take(page, "cursor") : NULL;
 		catalog_value_free(page);
 	} while (cursor != NULL);
-	total = task.count + catalog_value_get_count(renamed, "count");
+	total = task.count + catalog_value_get_count(renamed, "count") +
+		catalog_value_get_count(edited, "count");
+	add_rows(&task, catalog_value_get(edited, "ids"));
 	add_rows(&task, catalog_value_get(renamed, "ids"));
 	finish(&task, total);
 	return r;
