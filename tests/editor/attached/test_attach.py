@@ -205,6 +205,14 @@ def test_the_preview_saves_nothing(site: Site, user: Browser) -> None:
     assert "<b>9" in card.all("#terms-outcome")[0].text and set((site.dir / "editor/drafts").iterdir()) == drafts
 
 
+def test_an_unannounced_inbox(site: InboxSite, user: Browser) -> None:
+    site.fedcat("member", "set", "--inbox", "")
+    page = user.get("/listing/file")
+    assert "not announced yet" in page.text and "Ask the" not in page.text, page
+    user.get(page.link("Announce the inbox").partition("#")[0]).submit("Announce this address")
+    assert "announce" not in user.get("/listing/file").text.lower()
+
+
 def test_storing_is_off() -> None:
     with Site() as site:
         page = start(site.sign_in("amina"), "wells.csv", wells("Chingale"))

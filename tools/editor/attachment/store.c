@@ -251,8 +251,9 @@ enum editor_attachment_obstacle editor_attachment_obstacle(struct editor_request
 			inbox[len + strspn(inbox + len, "/")] == '\0') ||
 		       will_announce(editor, details);
 	catalog_value_free(answer);
+	node_view_flag(request->view, "unannounced", !is_announced);
 	if (!is_announced)
-		return EDITOR_ATTACHMENT_NO_INBOX;
+		return EDITOR_ATTACHMENT_UNANNOUNCED;
 	return is_disk_low(editor->dir, 0) ? EDITOR_ATTACHMENT_DISK_LOW : EDITOR_ATTACHMENT_READY;
 }
 
@@ -264,6 +265,8 @@ const char *editor_attachment_explain(enum editor_attachment_obstacle obstacle)
 		[EDITOR_ATTACHMENT_NO_INBOX] =
 			NODE_WORDS("Files are downloaded from your inbox, which is off or not "
 				   "announced. Ask the server's operator."),
+		[EDITOR_ATTACHMENT_UNANNOUNCED] = NODE_WORDS(
+			"Files are downloaded from your inbox, which is not announced yet."),
 		[EDITOR_ATTACHMENT_SAME_ORIGIN] =
 			NODE_WORDS("Files cannot be stored until the server's operator gives the "
 				   "inbox its own host name."),

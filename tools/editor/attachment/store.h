@@ -24,13 +24,14 @@
 enum editor_attachment_obstacle {
 	EDITOR_ATTACHMENT_READY,
 	EDITOR_ATTACHMENT_OFF,         /* files-quota is 0 */
-	EDITOR_ATTACHMENT_NO_INBOX,    /* this editor's inbox is off, or is not the announced one */
+	EDITOR_ATTACHMENT_NO_INBOX,    /* this editor's inbox is off, or lacks the editor's TLS */
+	EDITOR_ATTACHMENT_UNANNOUNCED, /* the member's details do not name this inbox */
 	EDITOR_ATTACHMENT_SAME_ORIGIN, /* the inbox shares the editor's origin */
 	EDITOR_ATTACHMENT_DISK_LOW,
 };
 
 /* Asks the node for the member's details.  If the member is ready, the INBOX of its files' URLs is
- * request->editor->public_side->url. */
+ * request->editor->public_side->url.  Also adds the data of announce-inbox.html to the view. */
 enum editor_attachment_obstacle editor_attachment_obstacle(struct editor_request *request);
 
 /* A sentence for the user, marked with NODE_WORDS(); NULL for EDITOR_ATTACHMENT_READY. */
