@@ -279,11 +279,14 @@ static int cannot_add(const char *name, int r, struct node_error *error)
 					    name, NODE_HOSTING_MEMBERS_MAX);
 }
 
-/* Copy the first name of a list, and return the rest; NULL at the end.  A long name stays long. */
+/* Copy the first name of a list, and return the rest; NULL at the end.  A long name stays long.
+ * An address without a name only gets a reminder, and is skipped. */
 static const char *next_name(const char *list, char ret_name[CATALOG_MEMBER_NAME_BYTES_MAX + 2])
 {
 	size_t len = strcspn(list, " ");
 
+	for (; list[0] == '='; len = strcspn(list, " "))
+		list += len + (list[len] == ' ');
 	snprintf(ret_name, CATALOG_MEMBER_NAME_BYTES_MAX + 2, "%.*s", (int)strcspn(list, "= "),
 		 list);
 	return list[0] == '\0' ? NULL : list + len + (list[len] == ' ');

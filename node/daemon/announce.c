@@ -151,6 +151,36 @@ static int announce_url(struct node_announce *announce, const char *field, const
 		0644, &announce->error);
 }
 
+/* Publish the second name from the member's application once, unless it already has one. */
+static int announce_title(struct node_announce *announce)
+{
+	const struct node_announce_options *options = &announce->options;
+	char path[NODE_DATADIR_PATH_BYTES], title[CATALOG_DETAILS_URL_BYTES_MAX + 1];
+	struct catalog_value *details = NULL, *request;
+	struct catalog_txn *txn;
+	int r = node_datadir_path(options->dir, NODE_ANNOUNCE_TITLE_FILE, path, &announce->error);
+
+	if (r != 0 || access(path, F_OK) != 0)
+		return r;
+	read_announced(path, title);
+	r = catalog_store_begin(options->store, &txn);
+	if (r == 0) {
+		r = catalog_details_read(txn, options->log_index, &details);
+		catalog_store_end(txn);
+	}
+	if (r != 0)
+		return node_error_set(&announce->error, r, "%s", node_error_words(r));
+	if (title[0] != '\0' && catalog_value_get(details, "other_title") == NULL) {
+		request = catalog_map_of("op", catalog_value_new_string("member-set"));
+		catalog_map_text(&request, "other_title", title);
+		r = ask(announce, request);
+	}
+	catalog_value_free(details);
+	if (r == 0 || r == -EINVAL)  /* an invalid name is reported once */
+		(void)unlink(path); /* or the details already have the name next time */
+	return r == -EPERM ? 0 : r; /* a suspended member publishes nothing */
+}
+
 /* A member with its own node attests daily, so its details name no host and no interval. */
 static int end_hosting(struct node_announce *announce)
 {
@@ -311,6 +341,8 @@ static void run(void *arg)
 	if (r == 0 && announce->options.is_member)
 		r = announce_url(announce, "inbox", announce->options.inbox,
 				 NODE_ANNOUNCE_INBOX_FILE);
+	if (r == 0 && announce->options.is_member)
+		r = announce_title(announce);
 	announce->outcome = r;
 }
 

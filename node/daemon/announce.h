@@ -28,6 +28,7 @@
 #define NODE_ANNOUNCE_PATIENT_S (10 * 60) /* then one node that knows the new key is enough */
 #define NODE_ANNOUNCE_URL_FILE  "announced-url" /* in the node directory */
 #define NODE_ANNOUNCE_INBOX_FILE "announced-inbox"
+#define NODE_ANNOUNCE_TITLE_FILE "application-title" /* from `fedcat join --apply` */
 
 struct node_announce;
 

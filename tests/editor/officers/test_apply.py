@@ -81,7 +81,7 @@ def test_form() -> str:
     assert "Mining and manufacturing" in page.text and "Santé et" in site.requester().get("/apply?lang=fr").text
     form = site.requester().get("/apply")
     for _ in range(2):
-        page = form.submit("Send", {**APPLICATION, "institution": TITLE, "short_name": "MoH"})
+        page = form.submit("Send", {**APPLICATION, "institution": TITLE, "short_name": "MoH", "other_title": "Wizara ya Afya"})
     assert len(site.requests()) == 1 and TITLE in page.text and "Uganda" in page.text and not page.all("#injected")
     link = page.all("#link")[0].text
     assert "Okello" not in amina.get("/inbox").text and amina.get(f"/inbox/{file_of(link).stem}").status == 404
@@ -171,6 +171,14 @@ def test_admission(link: str) -> None:
           "fedcat charter submit amendment --dir federation/nbs")
     assert not expect(link, "admitted").all("#setup-command")
     wait_for(lambda: '"admitted"' in events.read_text(), "the hook")
+    shell("fedcat bundle export admitted --dir federation/nbs && fedcat bundle import admitted --dir moh")
+    own = subprocess.Popen([BUILD / "fedcatd", "--dir", site.work / "moh", "--listen=127.0.0.1:0", "--http=off",
+                            "--peers=nbs@" + dict(map(str.split, (site.dir / "addresses").open()))["gossip"]],
+                           env=site.environment)
+    try:
+        wait_for(lambda: "Wizara ya Afya" in site.fedcat("member", "show", "moh", status=None).stdout, "the second name")
+    finally:
+        site.stop(own)
     shell("fedcat charter propose --rotate moh=$(fedcat key make new.key --member | tail -n 1) "
           "--output rotation --dir federation/nbs && "
           "fedcat charter sign rotation --key federation/uni/member.key --dir federation/nbs && "

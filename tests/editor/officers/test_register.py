@@ -22,7 +22,7 @@ from officers.registering import REGISTER, Desk, as_csv, names  # noqa: E402
 
 ROWS = [["Institution", "Contact person", "Country", "E-mail", "Language"],
         ["Harbour Authority", "A. B.", "Kenya", "Desk <port@example.org>", "French"],
-        ["=Lake, River & Sea <b id=injected>", "", "mw", "lake@example.org; other@example.org", ""],
+        ["=Lake, River & Sea <b id=injected>", "", "mw", "lake@example.org; desk", ""],
         ["九潮能源", "", "中国", "energy@example.org", "中文"],
         ["موانئ الخليج", "", "OMN", "gulf@example.org", "ar"],
         ["Harbour Authority", "", "Ghana", "tema@example.org", ""],

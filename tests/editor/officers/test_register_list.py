@@ -21,8 +21,8 @@ HEADER = ["序号", "单位名称（中文）", "单位名称（英文）", "国
 # A country as it is written, and a phrase of the invitation that it gets.
 COUNTRIES = [("中国", "邀请"), ("阿联酋", "دعوة"), ("中国香港", "邀請"), ("Hong Kong, China", "邀請"),
              ("刚果（金）", "invite "), ("墨西哥", "invita"), ("Kenya", "invites"), ("Georgia", "invites")]
-CELLS = ["{0}@example.org", "{0}＠example.org", "{0}@example.org；other@example.org", "联系人：{0}@example.org",
-         "办公室 {0}@example.org。", "<{0}@example.org>、other@example.org", " {0}@example.org\u3000"]
+CELLS = ["{0}@example.org", "{0}＠example.org", "{0}@example.org；{0}@EXAMPLE.org", "联系人：{0}@example.org",
+         "办公室 {0}@example.org。", "<{0}@example.org>、无", " {0}@example.org\u3000"]
 PARAGRAPH = "We agreed on this in May. <b id=injected>\n.\n五月的会议已作出决定。"
 
 
@@ -72,6 +72,9 @@ def test_spellings() -> None:
 
 
 def test_corrections() -> None:
+    page = small(*((f"Pair {i}", f"a{i}@example.org{sign}b@example.org") for i, sign in enumerate("； 、/\n")))
+    assert list(problems(page).values()) == 5 * ["emails"] and "Keep only one" in page.text, page
+    assert names(page.submit("Continue", {"email-0": "b@example.org"})) == ["pair-0"]
     page = desk.upload(as_csv([["Our members"], [], ["Name", "Country", "Email"],
                                ["One", "KE", "jean dupont@example.org"],
                                ["Two", "Atlantis", "two@example.org"], ["", "KE", "a..b.@exa..mple.org"],
@@ -198,6 +201,24 @@ def test_account_without_key(links: dict[str, str]) -> None:
     state = json.loads(page.browser.get("/hosted/institute-14/signing/state").body)
     form = page.browser.get("/hosted/institute-14/member").form("/member")
     assert state["other_title"] == form.fields["other_title"] == "Institute 14 Co., Ltd.", state
+
+
+@needs(test_account_without_key)
+def test_every_member_is_reminded() -> None:
+    """The host has its own server and only a public contact."""
+    hosted = site.json("host")["members"]
+    desk.press(desk.remind("nbs"))
+    subject, text = server.take("office@example.org")
+    assert subject == "Publish your first dataset" and "/hosted/" not in text and "五月" not in text, text
+    page = amina.get(REGISTER, {"show": "member"}).click("Remind all (2)")
+    assert page.form("Preview").fields["paragraph"] == "" and page.text.count("Reminded on") == 1, page
+    desk.press(page)
+    server.take("office@example.org")
+    while (mail := server.take("desk14@example.org"))[0] != subject:
+        pass
+    assert "/hosted/institute-14/" in mail[1] and site.json("host")["members"] == hosted
+    assert amina.get(REGISTER, {"show": "member"}).text.count("Reminded on") == 2
+    assert desk.remind("institute-6").form("Preview").fields["paragraph"].split() == PARAGRAPH.split()
 
 
 def ask(link: str, name: str) -> Page:

@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import contextlib
 import hashlib
+import io
 import json
 import pathlib
 import shutil
 import socket
 import subprocess
 import sys
+import zipfile
 import urllib.request
 from collections.abc import Iterator
 
@@ -47,7 +49,7 @@ class Applicant:
         self.name, self.email, self.key = name, f"{name}@example.org", Key(site, name)
         self.title = f"<b id=injected>{name}"
         page = send_application(site.requester(), short_name=name, institution=self.title, email=self.email,
-                                country="MW", sector="general", needs_host=needs_host)
+                                country="MW", sector="general", needs_host=needs_host, other_title=f"Second {name}")
         self.link = page.all("#link")[0].text
         self.id = hashlib.sha256(self.link.rpartition("/")[2].encode()).hexdigest()[:16]
 
@@ -291,6 +293,13 @@ def test_download() -> None:
         one.confirm()
     page = amina.get(QUEUE)
     assert not page.all("#propose"), page
+    Applicant("declined").reply("received", "refused")
+    book = amina.get(REGISTER, {"download": "yes"}).body
+    sheet = zipfile.ZipFile(io.BytesIO(book)).read("xl/worksheets/sheet1.xml").decode()
+    assert "<t>Second one</t>" in sheet and sheet.count("<t>Okello Ouma</t>") == 3, sheet
+    assert "New: 0." in amina.get("/council/import").submit("Upload and continue", files={"file": ("a.xlsx", book)}).text
+    assert "with a key were not deleted" in amina.get(QUEUE).submit("Delete all on this page").text
+    assert len(site.requests()) == 2
     (site.work / "requests").write_bytes(page.submit("Download the join requests").body)
     run("charter", "propose", "--admit-request", site.work / "requests", "--dir", site.dir.parent / "uni")
     members = json.loads(run("members", "--json", "--dir", site.dir.parent / "uni"))["members"]

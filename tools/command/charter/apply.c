@@ -13,6 +13,7 @@
 #include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
 #include "catalog/format/contact.h"
+#include "node/daemon/announce.h"
 #include "node/home/datadir.h"
 #include "tools/harvest/fetch.h"
 #include "tools/web/web.h"
@@ -93,13 +94,30 @@ static int clean_link(struct catalog_buffer *link, char ret_link[TOOLS_APPLY_LIN
 	return catalog_buffer_append(link, "\n", 1);
 }
 
-static int post(const char *link, const char *ca_file, const char *email,
+/* Save the application's second name for the node, which publishes it after the admission. */
+static int keep_title(const char *dir, const char *title, struct node_error *error)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+	int r = node_datadir_path(dir, NODE_ANNOUNCE_TITLE_FILE, path, error);
+
+	if (r != 0)
+		return r;
+	if (title[0] != '\0' && strlen(title) <= CATALOG_CHARTER_TITLE_BYTES_MAX)
+		return node_datadir_write(
+			path, (struct catalog_span){(const uint8_t *)title, strlen(title)}, 0600,
+			error);
+	(void)unlink(path); /* only an earlier application can have left one */
+	return 0;
+}
+
+/* The response is "ok", and on a second line any second name. */
+static int post(const char *dir, const char *link, const char *ca_file, const char *email,
 		struct catalog_span request, struct node_error *error)
 {
 	char url[TOOLS_APPLY_LINK_BYTES + sizeof "/join"];
 	struct catalog_buffer form = {0}, text = {0};
 	struct tools_web_answer answer;
-	int r = catalog_buffer_print(&form, "format=text&email=");
+	int r = catalog_buffer_print(&form, "format=text&other_title=yes&email=");
 
 	if (r == 0)
 		r = catalog_url_append_segment(&form, email);
@@ -113,12 +131,15 @@ static int post(const char *link, const char *ca_file, const char *email,
 				     &text, &answer, error);
 	if (r == 0)
 		r = catalog_buffer_append(&text, "", 1);
-	if (r == 0 && (answer.status != 200 || strcmp((char *)text.bytes, "ok") != 0))
+	if (r == 0 && (answer.status != 200 || (strcmp((char *)text.bytes, "ok") != 0 &&
+						strncmp((char *)text.bytes, "ok\n", 3) != 0)))
 		r = node_error_set(error, answer.status == 404 ? -ENOENT : -EIO,
 				   "%s returned HTTP %d (%.200s)", link, answer.status,
 				   strncmp(answer.type, "text/plain", 10) == 0
 					   ? (char *)text.bytes
 					   : "unexpected response");
+	if (r == 0)
+		r = keep_title(dir, text.len > 3 ? (char *)text.bytes + 3 : "", error);
 	catalog_buffer_close(&form);
 	catalog_buffer_close(&text);
 	return r;
@@ -161,7 +182,7 @@ int tools_apply_send(const struct tools_call *call, const char *dir,
 	if (r == 0 && is_email)
 		r = node_datadir_write(unsent, catalog_buffer_span(&link), 0600, &error);
 	if (r == 0)
-		r = post(ret_link, source->ca_file, is_email ? given : "", request, &error);
+		r = post(dir, ret_link, source->ca_file, is_email ? given : "", request, &error);
 	if (r == 0)
 		r = node_datadir_write(path, catalog_buffer_span(&link), 0600, &error);
 	if (r == 0 || (r == -ENOENT && is_email)) /* the next attempt may find another inbox */

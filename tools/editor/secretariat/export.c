@@ -22,6 +22,31 @@ static const char *const stages[] = {
 /* clang-format on */
 _Static_assert(COUNT(stages) == EDITOR_ROW_STAGES, "every stage needs a name");
 
+/* An applicant has no entry in the register; its details are in the application. */
+static int add_row(const struct editor_rows *rows, const struct editor_row *row,
+		   struct catalog_value *table)
+{
+	const struct catalog_value *entry = editor_rows_entry(rows, row);
+	struct editor_inbox_request item = {0};
+	bool is_applied = entry == NULL && editor_inbox_get(rows->request->editor->dir,
+							    row->application, &item) == 0;
+	const char *const cells[] = {
+		row->title,
+		is_applied ? item.application.other_title
+			   : catalog_value_get_text(entry, "other_title"),
+		row->name,
+		row->country,
+		is_applied ? item.email : row->email,
+		is_applied ? item.name : catalog_value_get_text(entry, "person"),
+		catalog_value_get_text(entry, "phone"),
+		is_applied ? item.language : catalog_value_get_text(entry, "language"),
+		stages[row->stage]};
+	int r = editor_workbook_add_row(table, cells, COUNT(cells));
+
+	editor_inbox_close(&item);
+	return r;
+}
+
 int editor_pages_export(struct editor_rows *rows)
 {
 	struct editor_request *request = rows->request;
@@ -31,18 +56,8 @@ int editor_pages_export(struct editor_rows *rows)
 	if (r == 0)
 		r = editor_workbook_add_row(table, headings, COUNT(headings));
 	for (const struct editor_row *row = rows->items; r == 0 && row < rows->items + rows->count;
-	     row++) {
-		const struct catalog_value *entry = editor_rows_entry(rows, row);
-
-		r = editor_workbook_add_row(
-			table,
-			(const char *[]){
-				row->title, catalog_value_get_text(entry, "other_title"), row->name,
-				row->country, row->email, catalog_value_get_text(entry, "person"),
-				catalog_value_get_text(entry, "phone"),
-				catalog_value_get_text(entry, "language"), stages[row->stage]},
-			COUNT(headings));
-	}
+	     row++)
+		r = add_row(rows, row, table);
 	if (r == 0)
 		r = editor_workbook_send_table(request, table, NAME);
 	catalog_value_free(table);

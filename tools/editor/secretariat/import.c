@@ -64,9 +64,10 @@ struct line {
 	const struct editor_row *same;    /* has the same title and country, so it is not added */
 	const struct editor_row *similar; /* otherwise, one that may be the same institution */
 	bool is_new;
-	bool is_protected;   /* same has a contact that did not come from a list */
-	bool replaces;       /* the line's contact replaces that of same */
-	const char *problem; /* why it is left out: "title", "country", "email", "repeated"; NULL */
+	bool is_protected; /* same has a contact that did not come from a list */
+	bool replaces;     /* the line's contact replaces that of same */
+	/* Why it is left out: "title", "country", "email", "emails" or "repeated"; NULL. */
+	const char *problem;
 	const char *refusal; /* of a typed short name: "invalid", "taken"; NULL */
 };
 
@@ -171,6 +172,7 @@ static void read_line(const struct editor_rows *rows, const int *columns,
 		   *sector = catalog_sector_of_member(
 			   editor_sheet_cell(line->cells, columns[EDITOR_SHEET_SECTOR]));
 	struct editor_row *row = &line->row;
+	unsigned addresses;
 	char field[32];
 
 	for (size_t i = 0; i <= EDITOR_SHEET_EMAIL; i++) {
@@ -192,10 +194,14 @@ static void read_line(const struct editor_rows *rows, const int *columns,
 	line->is_wrong[EDITOR_SHEET_TITLE] = row->title[0] == '\0';
 	line->is_wrong[EDITOR_SHEET_COUNTRY] =
 		!editor_sheet_country(line->texts[EDITOR_SHEET_COUNTRY], row->country);
-	line->is_wrong[EDITOR_SHEET_EMAIL] =
-		!editor_sheet_address(line->texts[EDITOR_SHEET_EMAIL], row->email);
+	addresses = editor_sheet_address(line->texts[EDITOR_SHEET_EMAIL], row->email);
+	line->is_wrong[EDITOR_SHEET_EMAIL] = addresses != 1;
+	if (addresses > 1)
+		row->email[0] = '\0';
 	for (size_t i = 0; line->problem == NULL && i <= EDITOR_SHEET_EMAIL; i++)
-		line->problem = line->is_wrong[i] ? names[i] : NULL;
+		if (line->is_wrong[i])
+			line->problem =
+				i == EDITOR_SHEET_EMAIL && addresses > 1 ? "emails" : names[i];
 	make_keys(row, line->other_title, &line->keys);
 }
 
@@ -240,7 +246,7 @@ static void find_similar(const struct editor_rows *rows, const struct known *kno
 		const struct editor_row *row = &rows->items[i];
 		bool has_mailbox = strcmp(known[i].keys.mailbox, line->keys.mailbox) == 0;
 
-		if (known[i].is_listed || (row->member == NULL && row->stage == EDITOR_ROW_CLOSED))
+		if (known[i].is_listed)
 			continue;
 		if (has_mailbox || shares_name(&known[i].keys, &line->keys) ||
 		    (line->similar == NULL && strcmp(row->country, line->row.country) == 0 &&

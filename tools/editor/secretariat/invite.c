@@ -62,6 +62,42 @@ static bool may_rename(const struct editor_rows *rows, const struct editor_row *
 				      name_of(rows, row));
 }
 
+/* Whether a row gets no invitation, because it has accounts here or is a member without them. */
+static bool is_reminded(const struct editor_row *row)
+{
+	return (row->member != NULL && !row->may_move) || row->stage == EDITOR_ROW_ACCOUNT;
+}
+
+/* Whether a reminded row has its editor on another server, or is the host itself. */
+static bool is_elsewhere(const struct editor_row *row)
+{
+	return row->member != NULL && !row->may_move && !row->has_editor;
+}
+
+/* Whether the query selects a row.  If so, may_move stays set only if hosting is offered to it:
+ * "Invite all" and "Remind" must not offer it to the members of other hosts. */
+static bool select_row(const struct editor_rows *rows, struct editor_row *row)
+{
+	const struct editor_request *request = rows->request;
+	const struct catalog_value *entry = catalog_value_get(rows->stored.map, row->name);
+	bool is_new_here = !row->has_editor && row->stage != EDITOR_ROW_ENDED;
+	bool offers = row->may_move && editor_outbox_is_address(row->email) &&
+		      (!matches(request, "member", "") || !matches(request, "batch", "")) &&
+		      strcmp(editor_request_query(request, "show"), "member") != 0;
+
+	if (!(offers || editor_rows_may_invite(row)) || !matches(request, "member", row->name) ||
+	    !matches(request, "show",
+		     offers && is_new_here ? "uninvited" : editor_rows_audience(row)) ||
+	    !matches(request, "batch", catalog_value_get_text(entry, "batch")))
+		return false;
+	row->may_move &= offers || !is_new_here;
+	if (row->email[0] == '\0')
+		snprintf(row->email, sizeof row->email, "%s",
+			 catalog_value_get_text(catalog_value_get(row->member, "details"),
+						"contact"));
+	return true;
+}
+
 /* Keep only the recipients that the query selects and that the host has room for, and write them to
  * list as the request officer-act takes them. */
 static int select_rows(struct editor_rows *rows, struct catalog_buffer *list)
@@ -69,33 +105,26 @@ static int select_rows(struct editor_rows *rows, struct catalog_buffer *list)
 	int64_t used = (int64_t)catalog_value_count(catalog_value_get(rows->hosted, "members"));
 	int64_t room = NODE_HOSTING_MEMBERS_MAX - used, left_out = 0;
 	struct editor_request *request = rows->request;
-	/* "Invite all" must not reach the members of other hosts. */
-	bool is_chosen = !matches(request, "member", "") || !matches(request, "batch", "");
 	size_t count = 0;
 	int r = 0;
 
 	node_view_number(request->view, "limit", NODE_HOSTING_MEMBERS_MAX);
 	node_view_number(request->view, "used", used);
-	for (const struct editor_row *row = rows->items; r == 0 && row < rows->items + rows->count;
+	for (struct editor_row *row = rows->items; r == 0 && row < rows->items + rows->count;
 	     row++) {
-		const struct catalog_value *entry = catalog_value_get(rows->stored.map, row->name);
-
-		if (!(editor_rows_may_invite(row) ||
-		      (row->may_move && is_chosen && editor_outbox_is_address(row->email))) ||
-		    !matches(request, "member", row->name) ||
-		    !matches(request, "show", editor_rows_audience(row)) ||
-		    !matches(request, "batch", catalog_value_get_text(entry, "batch")))
+		if (!select_row(rows, row))
 			continue;
 		if (is_renaming(rows) && !may_rename(rows, row, count)) {
 			node_view_text(request->view, "taken", name_of(rows, row));
 			continue;
 		}
-		if ((row->hosted == NULL || is_renaming(rows)) && room-- <= 0) {
+		if (!is_elsewhere(row) && (row->hosted == NULL || is_renaming(rows)) &&
+		    room-- <= 0) {
 			left_out++;
 			continue;
 		}
-		r = catalog_buffer_print(list, "%s%s=%s", count > 0 ? " " : "", name_of(rows, row),
-					 row->email);
+		r = catalog_buffer_print(list, "%s%s=%s", count > 0 ? " " : "",
+					 is_elsewhere(row) ? "" : name_of(rows, row), row->email);
 		rows->items[count++] = *row;
 	}
 	rows->count = count;
@@ -111,9 +140,14 @@ static struct catalog_value *add_texts(const struct editor_rows *rows, const str
 		catalog_value_get(catalog_values_find(catalog_value_get(rows->members, "members"),
 						      "name", rows->request->member),
 				  "details");
-	struct catalog_value *entry = catalog_value_clone(editor_rows_entry(rows, row)),
+	const struct catalog_value *stored = editor_rows_entry(rows, row);
+	struct catalog_value *entry = stored != NULL ? catalog_value_clone(stored)
+						     : catalog_map_new(),
 			     *texts = catalog_map_new();
 
+	catalog_map_text(&entry, "title", row->title);
+	catalog_map_text(&entry, "email", row->email);
+	catalog_map_bool(&entry, "elsewhere", is_elsewhere(row));
 	catalog_map_text(&texts, "paragraph", paragraph);
 	catalog_map_text(&texts, "other_invitee", catalog_value_get_text(entry, "other_title"));
 	catalog_map_text(&texts, "person", catalog_value_get_text(entry, "person"));
@@ -170,12 +204,20 @@ static int invite(struct editor_rows *rows, const struct editor_row *row,
 	if (r == 0)
 		r = catalog_csv_row((const char *[]){row->title, row->name, row->email, link}, 4,
 				    CATALOG_CSV_QUOTE_ALL, table);
-	if (r != 0 || row->member != NULL)
+	if (r != 0 || row->may_move)
 		return r;
 	sent = catalog_map_of("wanted_name", catalog_value_new_string(""));
+	if (is_reminded(row) || row->stage == EDITOR_ROW_INVITED)
+		catalog_map_count(&sent, "reminded", (uint64_t)time(NULL));
 	if (invitation.token[0] != '\0') {
 		catalog_map_count(&sent, "invited", (uint64_t)time(NULL));
 		catalog_map_text(&sent, "invited_email", row->email);
+	}
+	/* An entry with the member's short name may belong to a candidate. */
+	if (editor_rows_entry(rows, row) == NULL &&
+	    catalog_value_get(rows->stored.map, row->name) != NULL) {
+		catalog_value_free(sent);
+		return 0;
 	}
 	return editor_rows_put(rows, row, sent);
 }
@@ -193,14 +235,25 @@ static void keep_paragraph(const char *dir, const char *paragraph)
 		close(fd);
 }
 
-/* The posted paragraph, or else the last one.  The caller frees it; NULL when out of memory. */
-static char *read_paragraph(const struct editor_request *request)
+static bool has_invitations(const struct editor_rows *rows)
 {
+	for (size_t i = 0; i < rows->count; i++)
+		if (!is_reminded(&rows->items[i]))
+			return true;
+	return false;
+}
+
+/* The posted paragraph, or else for invitations the last one.  The caller frees it; NULL when out
+ * of memory. */
+static char *read_paragraph(const struct editor_rows *rows)
+{
+	const struct editor_request *request = rows->request;
 	const char *typed = editor_fields_at(&request->form, "paragraph", 0);
 	struct catalog_buffer kept = {0};
 	char *paragraph;
 
-	if (typed == NULL && tools_tree_read(request->editor->dir, PARAGRAPH_FILE, &kept) == 0 &&
+	if (typed == NULL && has_invitations(rows) &&
+	    tools_tree_read(request->editor->dir, PARAGRAPH_FILE, &kept) == 0 &&
 	    catalog_buffer_append(&kept, "", 1) == 0)
 		typed = (const char *)kept.bytes;
 	paragraph = editor_sheet_clean(typed != NULL ? typed : "", true);
@@ -217,7 +270,8 @@ static int invite_all(struct editor_rows *rows, const char *paragraph)
 		r = catalog_csv_row((const char *[]){"Institution", "Short name", "Email", "Link"},
 				    4, CATALOG_CSV_QUOTE_ALL, &table);
 
-	keep_paragraph(request->editor->dir, paragraph);
+	if (has_invitations(rows))
+		keep_paragraph(request->editor->dir, paragraph);
 	for (struct editor_row *row = rows->items; r == 0 && row < rows->items + rows->count;
 	     row++) {
 		struct catalog_value *entry = add_texts(rows, row, paragraph);
@@ -264,7 +318,7 @@ static void add_preview(const struct editor_rows *rows, const struct editor_row 
 	catalog_map_text(&message, "kind",
 			 kind_of(row, row->member == NULL && row->stage != EDITOR_ROW_ACCOUNT));
 	catalog_map_text(&message, "invitee", row->title);
-	catalog_map_text(&message, "link", link);
+	catalog_map_text(&message, "link", is_elsewhere(row) ? "" : link);
 	if (message != NULL &&
 	    editor_compose_message(rows->request->editor, message, NULL, &text, &body) == 0) {
 		node_view_text(view, "subject", (const char *)text.bytes);
@@ -282,10 +336,11 @@ static int has_address(const struct editor_account *account, void *address)
 /* A reminder creates no account, so the officer must know if its recipient cannot sign in. */
 static void add_kind(const struct editor_rows *rows, struct editor_row *row, struct node_view *view)
 {
-	bool is_reminder =
-		(row->member != NULL && !row->may_move) || row->stage == EDITOR_ROW_ACCOUNT;
+	bool is_reminder = is_reminded(row);
 	struct editor_offer_tenant tenant;
 
+	if (is_elsewhere(row))
+		return;
 	if (is_reminder && editor_offer_read(rows->request, row->name, &tenant, NULL) == 0)
 		node_view_flag(view, "no_account",
 			       editor_store_each(tenant.dir, has_address, row->email, NULL) == 0);
@@ -360,14 +415,14 @@ static int handle(struct editor_rows *rows, const char *list, const char *paragr
 int editor_pages_invite(struct editor_rows *rows)
 {
 	const char *links = editor_fields_at(&rows->request->form, "links", 0);
-	char *paragraph = read_paragraph(rows->request);
 	struct catalog_buffer list = {0};
-	int r = paragraph == NULL ? -ENOMEM
-		: links != NULL   ? download(rows->request, links)
-				  : select_rows(rows, &list);
+	char *paragraph = NULL;
+	int r = links != NULL ? download(rows->request, links) : select_rows(rows, &list);
 
-	if (r == 0 && links == NULL)
-		r = handle(rows, (const char *)list.bytes, paragraph);
+	if (r == 0 && links == NULL) {
+		paragraph = read_paragraph(rows);
+		r = paragraph != NULL ? handle(rows, (const char *)list.bytes, paragraph) : -ENOMEM;
+	}
 	free(paragraph);
 	catalog_buffer_close(&list);
 	return r;

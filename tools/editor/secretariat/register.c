@@ -91,6 +91,8 @@ int editor_register_mail(const struct editor *host, const char *name,
 	snprintf(ret_link, EDITOR_REGISTER_LINK_BYTES, "%s/" EDITOR_HOSTED_DIR "/%s/%s%s%s%s",
 		 host->url, name, token[0] != '\0' ? "invitation/" : "", token,
 		 message.language[0] != '\0' ? "?lang=" : "", message.language);
+	if (catalog_value_get_bool(entry, "elsewhere"))
+		ret_link[0] = '\0';
 	return host->settings.mail.server[0] != '\0'
 		       ? editor_outbox_add(host->dir, &message, ret_error)
 		       : 0;
@@ -118,6 +120,8 @@ static int keep_contact(void *arg, const struct editor_inbox_request *item)
 	catalog_map_text(&fields, "title", application.admitted->title);
 	catalog_map_text(&fields, "other_title", item->application.other_title);
 	catalog_map_text(&fields, "email", item->email);
+	if (strlen(item->name) <= EDITOR_REGISTER_TEXT_BYTES_MAX)
+		catalog_map_text(&fields, "person", item->name);
 	catalog_map_text(&fields, "language", item->language);
 	return editor_register_put(&follower->stored, application.admitted->name, fields);
 }

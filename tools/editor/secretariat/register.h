@@ -2,11 +2,11 @@
  *
  * The file register.json in the host's editor maps each short name to {title, other_title, country,
  * sector, email, phone, person, language, changed, batch, invited, invited_email, wanted_name,
- * confirmed_key, successor_key, member, listed}.  "listed" means that the contact is as an uploaded
- * list gave it, "wanted_name" is a short name that an invitee asked for,
- * "invited" and "invited_email" are the time and recipient of the last invitation link, and
- * "member" ties the entry to the charter's member of that name.  rows.h derives everything else.
- * Functions return 0 or a negative errno.
+ * confirmed_key, successor_key, member, listed, reminded}.  "listed" means that the contact is as
+ * an uploaded list gave it, "wanted_name" is a short name that an invitee asked for, "reminded" is
+ * the time of the last reminder, "invited" and "invited_email" are the time and recipient of the
+ * last invitation link, and "member" ties the entry to the charter's member of that name.  rows.h
+ * derives everything else. Functions return 0 or a negative errno.
  *
  * Threads  any: an open register is locked.
  */

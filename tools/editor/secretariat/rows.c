@@ -409,8 +409,6 @@ const struct catalog_value *editor_rows_entry(const struct editor_rows *rows,
 
 const char *editor_rows_audience(const struct editor_row *row)
 {
-	if (row->may_move && !row->has_editor && row->stage != EDITOR_ROW_ENDED)
-		return editor_row_stage_names[EDITOR_ROW_UNINVITED];
 	return editor_row_stage_names[row->stage == EDITOR_ROW_ACCOUNT ? EDITOR_ROW_INVITED
 								       : row->stage];
 }
@@ -424,22 +422,30 @@ int editor_rows_put(struct editor_rows *rows, const struct editor_row *row,
 	return editor_register_put(&rows->stored, row->name, fields);
 }
 
+const char *editor_rows_contact(const struct editor_row *row)
+{
+	return row->email[0] != '\0'
+		       ? row->email
+		       : catalog_value_get_text(catalog_value_get(row->member, "details"),
+						"contact");
+}
+
 bool editor_rows_may_invite(const struct editor_row *row)
 {
+	/* Only an address from the register may get the link of an invitation. */
+	if (row->stage == EDITOR_ROW_MEMBER && !(row->may_move && row->has_editor))
+		return editor_outbox_is_address(editor_rows_contact(row));
 	return !is_applicant(row) && editor_outbox_is_address(row->email) &&
 	       (row->stage == EDITOR_ROW_UNINVITED || row->stage == EDITOR_ROW_INVITED ||
 		row->stage == EDITOR_ROW_ACCOUNT || row->stage == EDITOR_ROW_RENAME ||
-		row->stage == EDITOR_ROW_ENDED ||
-		(row->stage == EDITOR_ROW_MEMBER && row->has_editor));
+		row->stage == EDITOR_ROW_ENDED || row->stage == EDITOR_ROW_MEMBER);
 }
 
 void editor_rows_describe(const struct editor_rows *rows, const struct editor_row *row,
 			  struct node_view *view)
 {
-	const struct catalog_value *details = catalog_value_get(row->member, "details");
 	const struct catalog_value *custody = catalog_value_get(row->hosted, "custody");
-	const char *contact =
-		row->email[0] != '\0' ? row->email : catalog_value_get_text(details, "contact");
+	const char *contact = editor_rows_contact(row);
 	const char *invited = catalog_value_get_text(catalog_value_get(rows->stored.map, row->name),
 						     "invited_email");
 	struct editor_request *request = rows->request;
@@ -466,12 +472,17 @@ void editor_rows_describe(const struct editor_rows *rows, const struct editor_ro
 	node_view_flag(view, "is_asked", row->is_asked);
 	node_view_flag(view, "may_move", row->may_move && editor_outbox_is_address(row->email));
 	node_view_flag(view, "may_invite", editor_rows_may_invite(row));
+	/* "Keep the old name" must not select the list that renames. */
+	node_view_text(view, "audience", row->stage == EDITOR_ROW_MEMBER ? "member" : "");
 	node_view_text(view, "other_recipient",
 		       row->member == NULL && row->invited_s != 0 &&
 				       strcasecmp(invited, row->email) != 0
 			       ? invited
 			       : "");
 	editor_response_add_time(view, "sent", NODE_VIEW_DATE, row->invited_s);
+	editor_response_add_time(
+		view, "reminded", NODE_VIEW_DATE,
+		catalog_value_get_int(editor_rows_entry(rows, row), "reminded", 0));
 	if (row->motion != NULL)
 		node_view_copy(node_view_map(view, "vote"), row->motion, "id signed needed");
 	editor_needs_add(rows, row, view);

@@ -81,6 +81,9 @@ const char *editor_rows_audience(const struct editor_row *row);
 int editor_rows_put(struct editor_rows *rows, const struct editor_row *row,
 		    struct catalog_value *fields);
 
+/* The address in the register, or else the one in the member's public details; borrowed. */
+const char *editor_rows_contact(const struct editor_row *row);
+
 /* Whether the row can get an invitation or a reminder. */
 bool editor_rows_may_invite(const struct editor_row *row);
 

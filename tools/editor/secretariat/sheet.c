@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "catalog/base/heading.h"
 #include "catalog/base/map.h"
@@ -88,31 +89,33 @@ static void narrow(const char *cell, char ret_text[CELL_BYTES])
 	ret_text[len] = '\0';
 }
 
-bool editor_sheet_address(const char *cell, char ret_address[EDITOR_STORE_EMAIL_BYTES])
+unsigned editor_sheet_address(const char *cell, char ret_address[EDITOR_STORE_EMAIL_BYTES])
 {
 	bool follows_word = false; /* which could be the start of an address */
-	char text[CELL_BYTES];
+	char text[CELL_BYTES], word[EDITOR_STORE_EMAIL_BYTES];
+	bool has_other = false;
 
 	narrow(cell, text);
+	ret_address[0] = '\0';
 	for (const char *at = text; *at != '\0';) {
 		size_t gap = strspn(at, SEPARATORS), len = strcspn(at + gap, SEPARATORS);
 		bool is_joined = follows_word && (gap == strspn(at, " ") ||
 						  (gap == 1 && strchr(",;/", *at) != NULL));
+		bool is_address;
 
 		at += gap;
-		snprintf(ret_address, EDITOR_STORE_EMAIL_BYTES, "%.*s",
-			 (int)(len - (len > 0 && at[len - 1] == '.')), at);
-		if (!is_joined && len < EDITOR_STORE_EMAIL_BYTES &&
-		    editor_outbox_is_address(ret_address) && ret_address[0] != '.' &&
-		    strstr(ret_address, "..") == NULL && strstr(ret_address, ".@") == NULL)
-			return true;
+		snprintf(word, sizeof word, "%.*s", (int)(len - (len > 0 && at[len - 1] == '.')),
+			 at);
+		is_address = len < sizeof word && editor_outbox_is_address(word);
+		if (is_address && !is_joined && ret_address[0] == '\0' && word[0] != '.' &&
+		    strstr(word, "..") == NULL && strstr(word, ".@") == NULL)
+			memcpy(ret_address, word, sizeof word);
+		has_other |= is_address && strcasecmp(word, ret_address) != 0;
 		follows_word = false;
 		for (const char *end = at + len; at < end; at++)
-			follows_word |=
-				isalnum((unsigned char)*at) && strchr(ret_address, '@') == NULL;
+			follows_word |= isalnum((unsigned char)*at) && strchr(word, '@') == NULL;
 	}
-	ret_address[0] = '\0';
-	return false;
+	return ret_address[0] == '\0' ? 0 : 1 + has_other;
 }
 
 bool editor_sheet_country(const char *cell, char ret_country[3])
@@ -194,7 +197,7 @@ static int take_row(void *arg, const struct node_reader_cells_row *row)
 		if (r == 0 && text != NULL && text[0] != '\0') {
 			filled++;
 			headings += heading_of(text).field >= 0;
-			has_address |= editor_sheet_address(text, address);
+			has_address |= editor_sheet_address(text, address) > 0;
 			reading->len += strlen(text);
 		}
 		free(text);
@@ -231,7 +234,7 @@ static size_t score(enum editor_sheet_field field, const char *cell)
 	char address[EDITOR_STORE_EMAIL_BYTES], code[3];
 
 	if (field == EDITOR_SHEET_EMAIL)
-		return editor_sheet_address(cell, address);
+		return editor_sheet_address(cell, address) > 0;
 	if (field == EDITOR_SHEET_COUNTRY)
 		return strlen(cell) != 2 || isupper((unsigned char)cell[0])
 			       ? editor_sheet_country(cell, code)

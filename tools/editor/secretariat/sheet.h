@@ -40,10 +40,10 @@ const char *editor_sheet_cell(const struct catalog_value *row, int column);
  * which pages and emails would replace. */
 char *editor_sheet_clean(const char *text, bool has_lines);
 
-/* Copy the first address from a cell such as "Data desk <data@example.org>".  Returns whether there
- * is a valid one; otherwise ret_address is "".  "first last@example.org" has none, because the word
- * before the space may be part of the address. */
-bool editor_sheet_address(const char *cell, char ret_address[EDITOR_STORE_EMAIL_BYTES]);
+/* Copy the first address from a cell such as "Data desk <data@example.org>".  Returns 1, 2 if the
+ * cell also has a different one, or 0 and "" if it has no valid one.  "first last@example.org" has
+ * none, because the word before the space may be part of the address. */
+unsigned editor_sheet_address(const char *cell, char ret_address[EDITOR_STORE_EMAIL_BYTES]);
 
 /* Find the code of the country that a cell names.  Returns whether there is exactly one. */
 bool editor_sheet_country(const char *cell, char ret_country[3]);
