@@ -6,6 +6,7 @@ import json
 import pathlib
 import subprocess
 import sys
+import time
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import BUILD, SECRET_HEADER, USER_HEADER, Browser, Page, wait_for  # noqa: E402
@@ -106,6 +107,42 @@ def test_erasure_and_removal(site: Host) -> None:
     site.fedcat("host", "remove", "lab")
     assert site.send("lab").status == 410 and len(site.stored("lab")) == 1
     assert "Rice of lab" in site.requester().get(other.path).text
+
+
+def test_a_grant_is_kept_until_a_year_after_its_end(site: Host) -> None:
+    amina, start = Browser(site, {USER_HEADER: "amina", SECRET_HEADER: site.secret}), int(time.time())
+
+    def kept_on(day: int) -> set[str]:
+        """Restart the editor on a day from now, as if it had been running until then."""
+        site.stop_editor()
+        site.environment.update(LD_PRELOAD=str(BUILD / "tests/cli/clock_ahead.so"), CLOCK_AHEAD_DAYS=str(day),
+                                ASAN_OPTIONS="verify_asan_link_order=0:" + site.environment.get("ASAN_OPTIONS", ""))
+        (site.dir / "editor/clock").write_text(f"{start + day * 86400}\n")
+        site.start_editor()
+        return {name for name, file in files.items() if file.exists()}
+
+    def desk(name: str) -> Page:
+        return amina.get(f"/hosted/ngo/inbox/{files[name].stem}")
+
+    files, links = {}, {}
+    for name in "open", "old notice", "ended", "running":
+        before, form = set(site.stored("ngo")), site.requester().get("/hosted/ngo/request?id=wells")
+        assert "if access is granted, one year after access ends" in form.text, form
+        links[name] = form.submit("Send the request", {**FIELDS, "category": "other"}).path
+        [files[name]] = set(site.stored("ngo")) - before
+        if name != "open":
+            desk(name).submit("Grant access", {"message": "By SFTP"})
+    files["old notice"].write_text(json.dumps({**json.loads(files["old notice"].read_text()), "notice": 2}))
+    for name, text in ("old notice", "will be deleted"), ("running", "until one year after access ends"):
+        assert text in site.requester().get(links[name]).text and text in desk(name).text
+    assert kept_on(364) == set(files)
+    desk("ended").submit("End access")
+    assert kept_on(366) == kept_on(728) == {"ended", "running"} and kept_on(730) == {"running"}
+    site.fedcat("charter", "propose", "--expel", "ngo", "--output", site.work / "leave")
+    site.fedcat("charter", "sign", site.work / "leave", "--key", site.dir.parent / "lab/member.key")
+    site.fedcat("charter", "submit", site.work / "leave", "--yes")
+    assert kept_on(1000) == {"running"} and "Access ended" in site.requester().get(links["running"]).text
+    assert kept_on(1364) == {"running"} and not kept_on(1366)
 
 
 with Host() as host:

@@ -140,7 +140,7 @@ def test_titles_are_read_when_sending(host: Server, ferries: Company, mail: Mail
 def test_a_full_conversation_can_end(ferries: Company) -> None:
     sale = Sale(ferries, "rates")
     start = sale.stored()["created"] - 334 * DAY
-    sale.change(created=start, messages=48 * [{"state": "asked", "time": start, "text": "Well?"}])
+    sale.change(notice=2, created=start, messages=48 * [{"state": "asked", "time": start, "text": "Well?"}])
     assert "conversation is full" in sale.status().text
     assert "stop the delivery yourself" in sale.grant().all("#end-access")[0].text
     assert not ferries.get("/").all("#inbox-expiry")
@@ -154,6 +154,19 @@ def test_a_full_conversation_can_end(ferries: Company) -> None:
     assert [row["Granted on"], row["Ended on"]] == days
     assert [sale.file.stem in ferries.get("/inbox", {"show": show}).html
             for show in ("granted", "refused", "ended")] == [False, False, True]
+
+
+def test_a_grant_is_never_lost_unnoticed(ferries: Company, mail: MailServer) -> None:
+    spam, sale = Sale(ferries, "rates"), Sale(ferries, "rates")
+    sale.grant()
+    assert "were not deleted" in ferries.get("/inbox").submit("Delete all on this page").text
+    assert sale.file.exists() and not spam.file.exists()
+    page = sale.status().click("Withdraw")
+    assert "The recipient is notified" in page.text and page.submit("Withdraw").status == 200 and not sale.file.exists()
+    while (last := mail.take(ferries.user))[0] != f"A requester has deleted a granted request [{sale.file.stem}]":
+        pass
+    row = ferries.get("/audit").all("tr")[1].text
+    assert f"deleted a granted request {sale.file.stem} rates" in row and FIELDS["name"] not in row + last[1], row
 
 
 def test_two_erasures(host: Server, ferries: Company) -> None:

@@ -50,6 +50,7 @@ static const struct {
 	{"inbox-download", NODE_WORDS("Downloaded the requests")},
 	{"inbox-close", NODE_WORDS("Closed a problem report")},
 	{"inbox-delete", NODE_WORDS("Deleted a request")},
+	{"inbox-withdraw", NODE_WORDS("A requester has deleted a granted request")},
 	{"inbox-failed", NODE_WORDS("The change to a request was not saved")},
 	{"council-register", NODE_WORDS("Created a council passkey")},
 	{"council-propose", NODE_WORDS("Proposed a motion")},

@@ -105,7 +105,7 @@ static int add_row(const struct sheet *sheet, const struct editor_inbox_request 
 				 : "",
 		decision != NULL ? day_of(decision->time_s, days[1]) : "",
 		decision != NULL ? decision->user : "",
-		day_of(item->expires_s, days[2]),
+		editor_inbox_deletion_s(item) != 0 ? day_of(item->expires_s, days[2]) : "",
 		fee,
 		terms,
 		item->is_confirmed ? editor_request_words(request, NODE_WORDS("Yes")) : "",

@@ -61,6 +61,7 @@ void editor_desk_list_describe(struct node_view *view, const struct editor_inbox
 	node_view_text(view, "name", item->name);
 	node_view_text(view, "institution", item->institution);
 	node_view_text(view, "purpose", item->purpose);
+	node_view_flag(view, "was_granted", editor_inbox_grant(item) != NULL);
 	node_view_flag(view, "conflicts", item->terms.broken != 0);
 	editor_response_add_time(view, "ago", NODE_VIEW_AGO, item->changed_s);
 	if (decision == NULL) {

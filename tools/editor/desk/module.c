@@ -124,7 +124,7 @@ void editor_desk_describe(struct editor_request *request, const struct editor_in
 	node_view_text(view, "country", item->country);
 	node_view_text(view, "period", item->period);
 	editor_response_add_time(view, "created", NODE_VIEW_MOMENT, item->created_s);
-	editor_response_add_time(view, "expires", NODE_VIEW_DATE, item->expires_s);
+	editor_response_add_time(view, "expires", NODE_VIEW_DATE, editor_inbox_deletion_s(item));
 	node_view_flag(view, "folded", !request->is_post && editor_inbox_decision(item) != NULL);
 	node_view_flag(view, "sends_mail",
 		       request->editor->settings.inbox_hook[0] != '\0' ||
@@ -317,8 +317,16 @@ static int take_reply(struct editor_request *request)
 
 /* --- deleting --------------------------------------------------------------------------------- */
 
-/* key is "ID.REVISION".  A request that no longer exists counts as deleted. */
-static int delete_one(struct editor_request *request, const char *key)
+/* Whether an item is the record of a customer, or has a key that waits for the council. */
+static bool is_worth_keeping(const struct editor_inbox_request *item)
+{
+	return editor_inbox_grant(item) != NULL ||
+	       (item->application.join[0] != '\0' && item->state != EDITOR_INBOX_REFUSED);
+}
+
+/* key is "ID.REVISION".  A request that no longer exists counts as deleted.  Returns -EEXIST for
+ * one that stays because it was not chosen individually. */
+static int delete_one(struct editor_request *request, const char *key, bool is_whole_page)
 {
 	const char *dot = strchr(key, '.');
 	struct editor_inbox_request item = {0};
@@ -331,7 +339,9 @@ static int delete_one(struct editor_request *request, const char *key)
 	r = editor_desk_read(request, id, &item);
 	if (r != 0)
 		return r == -ENOENT ? 0 : r;
-	r = is_current(&item, dot + 1) ? audit(request, "inbox-delete", &item) : -ESTALE;
+	r = is_whole_page && is_worth_keeping(&item) ? -EEXIST
+	    : is_current(&item, dot + 1)             ? audit(request, "inbox-delete", &item)
+						     : -ESTALE;
 	if (r == 0)
 		r = editor_offer_revoke(request, id);
 	if (r == 0) {
@@ -359,10 +369,14 @@ int editor_desk_delete(struct editor_request *request)
 		int r;
 
 		pthread_mutex_lock(&desk->mutex);
-		r = delete_one(request, key);
+		r = delete_one(request, key, is_whole_page);
 		pthread_mutex_unlock(&desk->mutex);
 		if (r == -ESTALE)
 			notice = NODE_WORDS("Items with a newer message were not deleted.");
+		else if (r == -EEXIST)
+			notice = is_queue(request)
+					 ? NODE_WORDS("Applications with a key were not deleted.")
+					 : NODE_WORDS("Granted requests were not deleted.");
 		else if (r != 0)
 			return r;
 	}
@@ -375,6 +389,23 @@ int editor_desk_delete(struct editor_request *request)
 }
 
 /* --- the module ------------------------------------------------------------------------------- */
+
+/* The requester's deletion must not depend on the audit log, so it is recorded afterwards. */
+static void report_deleted_grant(struct editor *editor, const struct editor_inbox_request *item)
+{
+	const struct editor_audit_event event = {.action = "inbox-withdraw",
+						 .detail = item->id,
+						 .ids = &item->listing,
+						 .id_count = 1};
+	int r = editor_audit_write(editor->dir, &event);
+
+	if (r != 0)
+		node_log_line(editor->log, NODE_LOG_WARNING,
+			      "cannot record the deletion of the granted request %s: %s", item->id,
+			      node_error_words(r));
+	if (editor_inbox_has_access(item))
+		editor_notify_withdrawn(editor, item);
+}
 
 static void notify(struct editor *editor, const char *event,
 		   const struct editor_inbox_request *item, const char *link)
@@ -389,6 +420,8 @@ static void notify(struct editor *editor, const char *event,
 		editor_notify_applicant(editor, event, item);
 	else if (strcmp(event, "withdrawn") != 0)
 		editor_notify_request(editor, item, link);
+	else if (editor_inbox_grant(item) != NULL)
+		report_deleted_grant(editor, item);
 }
 
 /* Every change of a request replaces its file, and so changes the time of the folder. */

@@ -28,6 +28,18 @@ const struct editor_inbox_message *editor_inbox_grant(const struct editor_inbox_
 	return NULL;
 }
 
+bool editor_inbox_has_access(const struct editor_inbox_request *request)
+{
+	const struct editor_inbox_message *decision = editor_inbox_decision(request);
+
+	return decision != NULL && decision->state == EDITOR_INBOX_GRANTED;
+}
+
+int64_t editor_inbox_deletion_s(const struct editor_inbox_request *request)
+{
+	return request->expires_s < INT64_MAX ? request->expires_s : 0;
+}
+
 bool editor_inbox_is_silent(const struct editor_inbox_message *message)
 {
 	return message->state == EDITOR_INBOX_ASKED && message->text[0] == '\0';
@@ -53,10 +65,7 @@ bool editor_inbox_is_unanswered(const struct editor_inbox_request *request)
  * the end of access. */
 static size_t count_reserved(const struct editor_inbox_request *request)
 {
-	const struct editor_inbox_message *decision = editor_inbox_decision(request);
-	bool is_granted = decision != NULL && decision->state == EDITOR_INBOX_GRANTED;
-
-	return request->kind == EDITOR_INBOX_ACCESS && !is_granted ? 2 : 1;
+	return request->kind == EDITOR_INBOX_ACCESS && !editor_inbox_has_access(request) ? 2 : 1;
 }
 
 int editor_inbox_check_message(const struct editor_inbox_request *request,

@@ -492,7 +492,7 @@ static int create(struct editor_request *request, const struct form *form, const
 			 .institution = form->values[INSTITUTION],
 			 .country = country_of(form),
 			 .period = form->values[PERIOD],
-			 .notice = form->kind < EDITOR_INBOX_APPLICATION ? EDITOR_INBOX_NOTICE_COPY
+			 .notice = form->kind < EDITOR_INBOX_APPLICATION ? EDITOR_INBOX_NOTICE_GRANT
 									 : 0,
 			 .terms = terms,
 			 .application = application};

@@ -10,6 +10,7 @@
 #include "node/clock.h"
 #include "node/home/age.h"
 #include "tools/command/operate/tree.h"
+#include "tools/editor/account/audit.h"
 #include "tools/editor/account/throttle.h"
 #include "tools/editor/http/server.h"
 #include "tools/editor/inbox/application.h"
@@ -144,10 +145,50 @@ int editor_inbox_listener_open(struct editor *host, struct editor_tenants *tenan
 	return r;
 }
 
-static void expire(const struct editor *host, const char *dir)
+struct departure {
+	const char *dir;
+	int error; /* the last one; the next hour tries again */
+};
+
+static int end_access(void *arg, const struct editor_inbox_request *request)
+{
+	const struct editor_audit_event event = {.action = "inbox-end",
+						 .detail = request->id,
+						 .ids = &request->listing,
+						 .id_count = 1};
+	const struct editor_inbox_message end = {.state = EDITOR_INBOX_ENDED};
+	struct departure *departure = arg;
+	int r;
+
+	if (!editor_inbox_has_access(request))
+		return 0;
+	r = editor_inbox_append(departure->dir, request->id, request->message_count, &end, NULL);
+	if (r == 0)
+		r = editor_audit_write(departure->dir, &event);
+	if (r != 0)
+		departure->error = r;
+	return 0;
+}
+
+static bool has_left(struct editor *host, const char *name)
+{
+	struct editor_charter *held = editor_take_charter(host);
+	const struct catalog_member *member = catalog_charter_member_named(held->charter, name);
+	bool is_expelled = member != NULL && member->standing == CATALOG_STANDING_EXPELLED;
+
+	editor_return_charter(host, held);
+	return is_expelled;
+}
+
+/* A member that has left the federation may never sign in again to end its customers' access, and
+ * their requests would then be kept for ever. */
+static void expire(struct editor *host, const char *dir, const char *member)
 {
 	int r = editor_inbox_expire(dir, node_age_now(host->dir, (int64_t)time(NULL)), host->log);
+	struct departure departure = {dir, r};
 
+	r = has_left(host, member) ? editor_inbox_each(dir, end_access, &departure) : 0;
+	r = r != 0 ? r : departure.error;
 	if (r != 0)
 		node_log_line(host->log, NODE_LOG_WARNING,
 			      "cannot delete the expired requests in %s/" EDITOR_INBOX_DIR ": %s",
@@ -156,6 +197,7 @@ static void expire(const struct editor *host, const char *dir)
 
 void editor_inbox_listener_tick(struct editor_inbox_listener *listener, uint64_t now_ms)
 {
+	char own[EDITOR_MEMBER_BYTES] = "";
 	glob_t found = {0};
 
 	if (listener->server != NULL)
@@ -164,11 +206,12 @@ void editor_inbox_listener_tick(struct editor_inbox_listener *listener, uint64_t
 	if (now_ms < listener->expiry_ms)
 		return;
 	listener->expiry_ms = now_ms + EXPIRY_MS;
-	expire(listener->host, listener->host->dir);
+	(void)editor_member(listener->host, own, NULL); /* or it is looked up next time */
+	expire(listener->host, listener->host->dir, own);
 	(void)tools_tree_find(listener->host->dir, "/" EDITOR_HOSTED_DIR "/*",
 			      &found); /* or none */
 	for (size_t i = 0; i < found.gl_pathc; i++)
-		expire(listener->host, found.gl_pathv[i]);
+		expire(listener->host, found.gl_pathv[i], strrchr(found.gl_pathv[i], '/') + 1);
 	globfree(&found);
 }
 

@@ -174,6 +174,27 @@ static void read_application(const struct catalog_value *map,
 		application->confirmed_s = 0;
 }
 
+/* The requester has agreed only to the notice in the form.  Ending access twice extends nothing,
+ * and a clock that went back shortens nothing. */
+static int64_t find_expiry(const struct editor_inbox_request *request)
+{
+	int64_t start_s = request->created_s;
+	bool has_access = false;
+
+	for (size_t i = 0;
+	     request->notice >= EDITOR_INBOX_NOTICE_GRANT && i < request->message_count; i++) {
+		const struct editor_inbox_message *message = &request->messages[i];
+
+		if (message->state != EDITOR_INBOX_GRANTED &&
+		    (message->state != EDITOR_INBOX_ENDED || !has_access))
+			continue;
+		has_access = message->state == EDITOR_INBOX_GRANTED;
+		if (message->time_s > start_s)
+			start_s = message->time_s;
+	}
+	return has_access ? INT64_MAX : start_s + EDITOR_INBOX_AGE_S;
+}
+
 static bool read_request(const struct catalog_value *map, struct editor_inbox_request *request)
 {
 	const struct catalog_value *messages = catalog_value_get(map, "messages");
@@ -187,7 +208,6 @@ static bool read_request(const struct catalog_value *map, struct editor_inbox_re
 	memcpy(request->id, hash, sizeof request->id - 1);
 	request->kind = (enum editor_inbox_kind)kind;
 	request->changed_s = request->created_s;
-	request->expires_s = request->created_s + EDITOR_INBOX_AGE_S;
 	request->listing = catalog_value_get_text(map, "listing");
 	request->title = catalog_value_get_text(map, "title");
 	request->translation = catalog_value_get_text(map, "translation");
@@ -214,6 +234,7 @@ static bool read_request(const struct catalog_value *map, struct editor_inbox_re
 	for (size_t i = 0; i < catalog_value_count(messages); i++)
 		if (!read_message(catalog_value_at(messages, i, NULL), request))
 			return false;
+	request->expires_s = find_expiry(request);
 	return true;
 }
 

@@ -69,7 +69,8 @@ static void add_request(struct editor_request *request, const struct editor_inbo
 	add_title(node_view_map(view, "dataset"), stored);
 	node_view_text(view, "dataset_id", stored->listing);
 	editor_inbox_brand_add(request, stored->kind, stored->is_erased ? "" : stored->listing);
-	editor_response_add_time(view, "expires", NODE_VIEW_DATE, stored->expires_s);
+	editor_response_add_time(view, "expires", NODE_VIEW_DATE, editor_inbox_deletion_s(stored));
+	node_view_flag(view, "has_access", editor_inbox_has_access(stored));
 	editor_response_add_time(sent, "date", NODE_VIEW_DATE, stored->created_s);
 	node_view_copy(sent, stored->record, "name email institution purpose period");
 	if (stored->terms.country[0] != '\0')
@@ -89,7 +90,7 @@ int editor_inbox_status_missing(struct editor_request *request)
 	const char *title = NODE_WORDS("Request not found");
 	const char *text = NODE_WORDS(
 		"Check that the link is complete. The request may have been withdrawn or "
-		"deleted. All requests are deleted after one year.");
+		"deleted.");
 
 	/* At the node's own member, the link could be that of a complaint or an application. */
 	if (request->editor->is_public && request->editor->hosted[0] != '\0')
@@ -210,15 +211,29 @@ int editor_inbox_status_code(struct editor_request *request)
 	return show(request, "inbox-status");
 }
 
+/* Only the applicant's own node can sign its second name, so `fedcat join` asks for that too. */
+static int answer_command(struct editor_request *request, const char *problem)
+{
+	struct editor_inbox_request stored = {0};
+	struct catalog_buffer text = {0};
+	int r = catalog_buffer_print(&text, "%s", problem != NULL ? problem : "ok");
+
+	if (r == 0 && problem == NULL && editor_request_field(request, "other_title")[0] != '\0' &&
+	    editor_inbox_find(request->editor->dir, request->segment, &stored) == 0)
+		r = catalog_buffer_print(&text, "\n%s", stored.application.other_title);
+	if (r == 0)
+		r = editor_response_bytes(request, "text/plain", NULL, catalog_buffer_span(&text));
+	editor_inbox_close(&stored);
+	catalog_buffer_close(&text);
+	return r;
+}
+
 int editor_inbox_status_join(struct editor_request *request)
 {
 	const char *problem = editor_applicant_attach(request);
-	const char *text = problem != NULL ? problem : "ok";
 
 	if (strcmp(editor_request_field(request, "format"), "text") == 0)
-		return editor_response_bytes(
-			request, "text/plain", NULL,
-			(struct catalog_span){(const uint8_t *)text, strlen(text)});
+		return answer_command(request, problem);
 	if (problem == NULL)
 		return editor_inbox_visit_redirect(request, request->segment);
 	node_view_text(request->view, "pasted", editor_request_field(request, "request"));

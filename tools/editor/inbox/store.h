@@ -3,7 +3,8 @@
  *
  * dir is the directory of an editor or a tenant.  The functions keep no state and lock the folder,
  * so any thread or process may call them.  They log nothing.  A request expires EDITOR_INBOX_DAYS
- * after it was made.  From then on no function returns it; a tenant's lasts until it is deleted.
+ * after it was made or, if it was granted under EDITOR_INBOX_NOTICE_GRANT, after access has ended.
+ * From then on no function returns it; a tenant's lasts until it is deleted.
  *
  * Errors   -ENOENT for an unknown, withdrawn or expired request, -EBADMSG for a damaged file,
  *          -ENOMEM, or an error of the file system, such as -ENOSPC.
@@ -23,6 +24,7 @@
 #define EDITOR_INBOX_MESSAGES_MAX 50
 #define EDITOR_INBOX_ANSWERS_MAX  3     /* that a requester may send in a row */
 #define EDITOR_INBOX_NOTICE_COPY  2     /* the privacy notice that mentions the member's own copy */
+#define EDITOR_INBOX_NOTICE_GRANT 3     /* the one that also keeps a request during access */
 #define EDITOR_INBOX_COPY_MAX     32000 /* bytes of a request's copy of the terms */
 #define EDITOR_INBOX_CODE_BYTES   11    /* ten base32 characters and a NUL */
 /* Applications and complaints are each counted separately from the other requests. */
@@ -87,7 +89,8 @@ struct editor_inbox_request {
 	char id[EDITOR_INBOX_ID_BYTES]; /* not secret */
 	enum editor_inbox_kind kind;
 	enum editor_inbox_state state;
-	int64_t created_s, changed_s, expires_s;
+	int64_t created_s, changed_s;
+	int64_t expires_s;           /* INT64_MAX until access ends */
 	const char *listing, *title; /* the id without the member; the title at that time */
 	const char *translation;     /* of the title, by a machine, if the requester saw one */
 	bool is_erased;              /* the listing was erased after the request */
@@ -123,6 +126,12 @@ editor_inbox_decision(const struct editor_inbox_request *request);
 
 /* The first message that grants access; NULL if there is none. */
 const struct editor_inbox_message *editor_inbox_grant(const struct editor_inbox_request *request);
+
+/* Whether access is granted and has not ended. */
+bool editor_inbox_has_access(const struct editor_inbox_request *request);
+
+/* The time of the deletion for display; 0 if it is not known yet. */
+int64_t editor_inbox_deletion_s(const struct editor_inbox_request *request);
 
 /* Whether no steward has written yet, so that the request counts against the limit below. */
 bool editor_inbox_is_unanswered(const struct editor_inbox_request *request);

@@ -374,6 +374,15 @@ void editor_notify_request(struct editor *editor, const struct editor_inbox_requ
 		send_receipt(&notice, request);
 }
 
+void editor_notify_withdrawn(struct editor *editor, const struct editor_inbox_request *request)
+{
+	notify_approvers((struct notice){.editor = editor,
+					 .conversation = request,
+					 .audience = READERS,
+					 .message.request = request->id},
+			 "withdrawn", "audit", "");
+}
+
 /* Append the record of a source's state to now.  Returns whether old lacks it. */
 static bool note_state(int *r, const struct catalog_buffer *old, struct catalog_buffer *now,
 		       const char *name, const char *state)

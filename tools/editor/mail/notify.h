@@ -49,6 +49,9 @@ bool editor_notify_officers(struct editor *editor, const char *kind, const char 
 void editor_notify_request(struct editor *editor, const struct editor_inbox_request *request,
 			   const char *link);
 
+/* Tell the stewards that a requester with access has deleted the request. */
+void editor_notify_withdrawn(struct editor *editor, const struct editor_inbox_request *request);
+
 /* Send an applicant a new status link; kind is "application_reply", "offered" or "admitted". */
 void editor_notify_applicant(struct editor *editor, const char *kind,
 			     const struct editor_inbox_request *request);

@@ -68,9 +68,13 @@ static bool is_obsolete(const struct pass *pass, const struct catalog_value *mes
 	const char *slash = strrchr(catalog_value_get_text(message, "link"), '/');
 	struct editor *editor = pass->sender->host;
 	struct editor_account account;
-	int r = hosted[0] != '\0' ? editor_tenants_find(pass->sender->tenants, hosted, &editor) : 0;
+	/* A reminder without a link goes to a member that has no editor here. */
+	int r = hosted[0] != '\0' && (id[0] != '\0' || slash != NULL)
+			? editor_tenants_find(pass->sender->tenants, hosted, &editor)
+			: 0;
 
-	if (r == 0 && id[0] != '\0')
+	if (r == 0 && id[0] != '\0' &&
+	    strcmp(catalog_value_get_text(message, "kind"), "withdrawn") != 0)
 		r = editor_inbox_get(editor->dir, id, ret_request);
 	snprintf(token, sizeof token, "%s", slash != NULL ? slash + 1 : "");
 	if (r == 0 && slash != NULL && is_invitation(message)) {

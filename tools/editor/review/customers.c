@@ -25,11 +25,9 @@ static bool is_removed(const struct search *search, const char *id)
 
 static int count_grant(void *arg, const struct editor_inbox_request *stored)
 {
-	const struct editor_inbox_message *decision = editor_inbox_decision(stored);
 	struct search *search = arg;
 
-	search->count += decision != NULL && decision->state == EDITOR_INBOX_GRANTED &&
-			 is_removed(search, stored->listing);
+	search->count += editor_inbox_has_access(stored) && is_removed(search, stored->listing);
 	return 0;
 }
 
