@@ -25,6 +25,17 @@ struct editor_session_state *editor_session_state(const struct editor_request *r
 	return request->editor->accounts;
 }
 
+void editor_session_trim_name(const char *text, char ret_name[EDITOR_STORE_NAME_BYTES_MAX + 1])
+{
+	size_t len;
+
+	text += strspn(text, " \t");
+	for (len = strlen(text); len > 0 && (text[len - 1] == ' ' || text[len - 1] == '\t');)
+		len--;
+	snprintf(ret_name, EDITOR_STORE_NAME_BYTES_MAX + 1, "%.*s",
+		 len <= EDITOR_STORE_NAME_BYTES_MAX ? (int)len : 0, text);
+}
+
 const char *editor_session_token(const struct editor_request *request)
 {
 	return editor_request_cookie(request, EDITOR_SESSION_COOKIE);

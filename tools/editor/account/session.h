@@ -20,6 +20,9 @@ struct editor_session_state {
 
 struct editor_session_state *editor_session_state(const struct editor_request *request);
 
+/* Copy a typed user name without the spaces that phones add; "" if it is too long. */
+void editor_session_trim_name(const char *text, char ret_name[EDITOR_STORE_NAME_BYTES_MAX + 1]);
+
 /* The token in the session cookie, or NULL. */
 const char *editor_session_token(const struct editor_request *request);
 

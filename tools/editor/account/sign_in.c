@@ -77,18 +77,6 @@ static int admit(struct editor_account *account, void *checked_hash)
 	return strcmp(account->password, checked_hash) == 0 ? 0 : -ENOENT;
 }
 
-/* Phones add a space after a suggested word. */
-static void copy_trimmed(const char *text, char ret_name[EDITOR_STORE_NAME_BYTES_MAX + 1])
-{
-	size_t len;
-
-	text += strspn(text, " \t");
-	for (len = strlen(text); len > 0 && (text[len - 1] == ' ' || text[len - 1] == '\t');)
-		len--;
-	snprintf(ret_name, EDITOR_STORE_NAME_BYTES_MAX + 1, "%.*s",
-		 len <= EDITOR_STORE_NAME_BYTES_MAX ? (int)len : 0, text);
-}
-
 struct address {
 	const char *typed;
 	struct editor_account *account;
@@ -124,7 +112,7 @@ static int use_password(struct editor_request *request, const char **ret_problem
 	struct editor_account account;
 	int r;
 
-	copy_trimmed(editor_request_field(request, "name"), name);
+	editor_session_trim_name(editor_request_field(request, "name"), name);
 	r = find_account(request->editor->dir, name, &account);
 	if (r == -ENOENT || r == -EBADMSG) {
 		memset(&account, 0, sizeof account);
@@ -151,8 +139,8 @@ static bool has_account(const struct editor_request *request, const char *dir)
 
 	if (editor_passkey_is_posted(request))
 		return editor_passkey_is_in(request, dir);
-	copy_trimmed(editor_request_field(request, "name"), name);
-	return editor_store_read(dir, name, &account) == 0 && account.password[0] != '\0';
+	editor_session_trim_name(editor_request_field(request, "name"), name);
+	return find_account(dir, name, &account) == 0 && account.password[0] != '\0';
 }
 
 /* The only tenant with that account, or else the request's editor.  All are searched in any case,
