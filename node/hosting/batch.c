@@ -5,6 +5,9 @@
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
+#include <unistd.h>
+
+#include <sodium.h>
 #include <sys/param.h>
 
 #include "catalog/base/map.h"
@@ -16,6 +19,7 @@
 #include "catalog/ledger/proof/merkle.h"
 #include "catalog/ledger/proof/note.h"
 #include "catalog/model/stored.h"
+#include "node/home/datadir.h"
 #include "node/hosting/authorization.h"
 #include "node/hosting/daily.h"
 #include "node/hosting/limits.h"
@@ -33,6 +37,7 @@ enum verdict {
 	REPEATED,
 	NOT_HOSTED,
 	SUSPENDED,
+	EXPOSED,
 	CONFLICT,
 	BEHIND,
 	UNCONFIRMED,
@@ -50,6 +55,7 @@ static const struct {
 } refusals[] = {
 	[NOT_HOSTED] = {"not-hosted", 403},
 	[SUSPENDED] = {"suspended", 403},
+	[EXPOSED] = {"key-exposed", 403},
 	[CONFLICT] = {"conflict", 409},
 	[BEHIND] = {"behind", 409},
 	[UNCONFIRMED] = {"behind", 409},
@@ -191,6 +197,20 @@ static bool is_resend(const struct review *review)
 		       review->member->name, &review->member->key, batch->now_s) == 0;
 }
 
+static bool is_exposed(const struct review *review)
+{
+	const struct catalog_key *key = &review->member->key;
+	char path[2 * NODE_DATADIR_PATH_BYTES], hex[CATALOG_HASH_HEX_BYTES];
+
+	if (review->batch->anonymous_dir == NULL)
+		return false;
+	(void)snprintf(
+		path, sizeof path, "%s/editor/hosted/%s/" NODE_HOSTING_BATCH_EXPOSED "%s",
+		review->batch->anonymous_dir, review->member->name,
+		sodium_bin2hex(hex, sizeof hex, key->bytes, sizeof key->bytes)); /* it fits */
+	return access(path, F_OK) == 0;
+}
+
 /* Whether a new checkpoint may be added to an incomplete log.  A larger one is compared with the
  * target afterwards.  A smaller one cannot be, so it waits while a peer may still send the entries;
  * it comes from a device that does not have another device's later batch. */
@@ -225,9 +245,14 @@ static int check_log(struct review *review, struct catalog_txn *txn)
 	if (r != 0 && r != -ENOENT)
 		return r;
 	review->is_known = r == 0 && catalog_hash_equal(&root, &review->checkpoint.root);
-	review->is_resend = is_resend(review);
+	review->is_resend = is_resend(review) && !is_exposed(review);
 	if (review->is_known)
 		return 0;
+	if (is_exposed(review))
+		return refuse(review, EXPOSED,
+			      "a former approver of %s may have this key; an approver must select "
+			      "\"Replace the key\" in the editor",
+			      review->member->name);
 	if (log->size < log->target_size && (r == 0 || !may_complete(review)))
 		return refuse_behind(review);
 	if (batch->confirm_arg != NULL &&

@@ -44,6 +44,10 @@
 	"the host is still comparing the log of %s with other nodes, to prevent a fork; try "      \
 	"again later; if this lasts, its operator should run 'fedcat doctor'"
 
+/* If a former approver may have a key, the editor creates an empty file in the member's directory,
+ * with this name and the key in hexadecimal.  New batches must then come through the editor. */
+#define NODE_HOSTING_BATCH_EXPOSED "exposed-key."
+
 struct node_control_options;
 
 /* All borrowed. */
@@ -63,6 +67,8 @@ struct node_hosting_batch {
 	 * may be NULL. */
 	bool is_resend;
 	const char *authorization;
+	/* The node directory, if the sender is not signed in to the editor; NULL: it is. */
+	const char *anonymous_dir;
 	int64_t now_s;
 	struct catalog_span bundle;
 	/* If not NULL, this stores local state with the batch.  -EINVAL and -EPERM refuse it. */

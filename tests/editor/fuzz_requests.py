@@ -83,7 +83,7 @@ def read_routes() -> list[Route]:
     for line in subprocess.check_output([BUILD / "fedcat-editor", "--routes"], text=True).splitlines():
         method, template = line.split()[:2]
         own = [text for text in code.values() if f'{{"{method}", "{template}"' in text]
-        audit = audits.get((method, template), "")
+        audit = re.sub("; (no )?second: .*", "", audits.get((method, template), ""))
         assert bool(audit) == (method == "POST"), f"{method} {template}: only POST rows have an audit field"
         assert re.fullmatch("none: .+", audit) or set(audit.split()) <= set(labelled), f"no label for one of: {audit}"
         routes.append(Route(method, template, False, "".join(own) or code["secretariat"] + code["desk"], audit))

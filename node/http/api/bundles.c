@@ -48,6 +48,7 @@ static struct node_hosting_batch batch_of(const struct node_http_context *contex
 					   .is_lost = node_confirm_is_lost,
 					   .confirm_arg = options,
 					   .authorization = context->writer->authorization,
+					   .anonymous_dir = options != NULL ? options->dir : NULL,
 					   .now_s = (int64_t)time(NULL),
 					   .bundle = context->request->json};
 }

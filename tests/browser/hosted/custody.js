@@ -5,15 +5,16 @@
 "use strict";
 const assert = require("assert/strict");
 const { PUBLISH, RESULT } = require("./drafts");
+const { waitFor } = require("../editor/site");
 const { Mailbox } = require("./mailbox");
-const { Scene, run } = require("./scene");
-const { HOME, PASSPHRASE, PASSWORD, acceptInvitation, chooseFile } = require("./steps");
+const { Scene, refusal, run } = require("./scene");
+const { HOME, PASSPHRASE, PASSWORD, acceptInvitation, chooseFile, signIn } = require("./steps");
 
 /** @typedef {import("../editor/user").User} User */
 
 const CLICKS_MAX = 8;
 const PASSKEY = "#passkey-button";
-const [STEWARD, COLLEAGUE] = ["data@water.example", "second@water.example"];
+const [STEWARD, COLLEAGUE, LEAVER] = ["data@water.example", "second@water.example", "leaver@water.example"];
 
 /** Publish a dataset from Home. @param {User} user @param {string} title */
 async function addDataset(user, title) {
@@ -78,6 +79,42 @@ const steps = {
 		console.log(`${clicks} clicks`);
 		assert(clicks <= CLICKS_MAX);
 		assert.match(await steward.find("#public-page").getAttribute("href"), /\/listing\/.*\/boreholes-in-zomba$/);
+	},
+
+	async "she removes the other approver, who has the key, and gets a new one"(scene) {
+		const { officer, mailbox, editor, name, federation } = scene;
+		const [steward, leaver] = [await scene.open(), await scene.open()];
+		const { key } = await federation.gamma.member(name);
+		await signIn(steward, editor, STEWARD);
+		await steward.page.goto(`${editor}/colleagues`);
+		await steward.type("#name", LEAVER);
+		await steward.press("[name=role][value=admin]");
+		await steward.submit("#name");
+		await acceptInvitation(leaver, (await mailbox.take(LEAVER)).link);
+		await leaver.page.goto(`${editor}/key/download`);
+		await leaver.type("#passphrase", PASSPHRASE);
+		await leaver.type("#repeat", PASSPHRASE);
+		await leaver.download("#download button", federation.work);
+		await scene.see(leaver, "saved", "#saved");
+
+		await steward.page.goto(`${editor}/colleagues?name=${LEAVER}`);
+		await scene.see(steward, "has-key", ".has-key");
+		await steward.press("details:has(#remove-account) summary");
+		await steward.follow("#remove-account button");
+		await scene.see(steward, "exposed", "#key-exposed");
+		await steward.follow("#keep");
+		const fingerprint = await steward.text("#waiting .fingerprint");
+		await steward.page.goto(`${editor}/`);
+		await scene.see(steward, "exposed-home", "#key-exposed");
+
+		await officer.page.goto(`${scene.host}/council/keys/${name}`);
+		await scene.see(officer, "exposed-officer", "#key-exposed");
+		await officer.type("[name=fingerprint]", fingerprint);
+		await officer.follow(`#waiting-${name} button`);
+		await officer.follow(PASSKEY);
+		await officer.find("#motion[data-state=adopted]").waitFor();
+		await waitFor(async () => { await steward.page.reload(); return await steward.count("#key-exposed") === 0; }, "the new key");
+		assert.notEqual((await federation.gamma.member(name)).key, key);
 	},
 
 	async "she forgets her password, and publishes from a new browser"(scene) {
@@ -146,6 +183,29 @@ const steps = {
 		await acceptInvitation(colleague, link);
 		await colleague.page.goto(`${editor}/`);
 		await scene.see(colleague, "missing", "#key-missing");
+		scene.colleague = colleague;
+	},
+
+	async "under the two-people rule, she approves details that the admin's browser signs"(scene) {
+		const { admin, colleague, editor, name, federation: { gamma } } = scene;
+		await admin.page.goto(`${editor}/colleagues`);
+		await admin.press("form[action$='/two-people'] input[type=checkbox]");
+		await admin.follow("form[action$='/two-people'] button");
+		await admin.page.goto(`${editor}/member`);
+		await admin.type("#contact", COLLEAGUE);
+		await admin.type("[name=new-description]", "We measure wells and rainfall.");
+		await admin.submit("#contact");
+		await colleague.page.reload();
+		await colleague.follow("#agreement-details a");
+		await scene.see(colleague, "agreement", "#agreement-details");
+		assert.equal((await gamma.member(name)).details.contact, null);
+		await colleague.follow("#agreement-details [value=approve]");
+		await colleague.find(refusal("no-key")).waitFor();
+		await admin.page.reload();
+		await admin.press("#agreement-details [value=approve]");
+		await admin.page.waitForURL(/signed=yes/);
+		assert.equal(await admin.count("#agreement-details"), 0);
+		assert.equal((await gamma.member(name)).details.contact, COLLEAGUE);
 	},
 };
 

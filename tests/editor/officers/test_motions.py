@@ -8,6 +8,7 @@ import json
 import pathlib
 import subprocess
 import sys
+import time
 import urllib.request
 from typing import Any
 
@@ -183,6 +184,19 @@ def test_long_title() -> None:
     site.publish([{"id": "long", "listing": {"title": {"en": title}}}])
     shown = describe(propose("--delist=nbs/long"))["changes"][0]["listing_title"]
     assert 60 < len(shown) < len(title) and title.startswith(shown.rstrip("\u2026")), shown
+
+
+def test_expiry() -> None:
+    motion = propose("--rename=three=Late")
+    expires = datetime.datetime.fromisoformat(describe(motion)["expires"]).timestamp()
+    for seconds, state in (-3600, "open"), (3600, "expired"):
+        site.stop_node()
+        site.environment.update(LD_PRELOAD=str(BUILD / "tests/cli/clock_ahead.so"),
+                                CLOCK_AHEAD_SECONDS=str(int(expires - time.time()) + seconds),
+                                ASAN_OPTIONS="verify_asan_link_order=0:" + site.environment.get("ASAN_OPTIONS", ""))
+        site.start_node()
+        assert describe(motion)["state"] == state
+    assert "expired" in site.fedcat("charter", "vote", motion, status=None).stderr and not describe(motion)["has_voted"]
 
 
 with CouncilSite() as site:

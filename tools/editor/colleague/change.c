@@ -11,6 +11,9 @@
 #include "tools/editor/account/gate.h"
 #include "tools/editor/account/outbox.h"
 #include "tools/editor/account/session.h"
+#include "tools/editor/draft/browser.h"
+#include "tools/editor/hosted/exposure.h"
+#include "tools/editor/hosted/keys.h"
 #include "tools/editor/mail/notify.h"
 
 #define HOSTED_ACCOUNTS_MAX 50
@@ -85,8 +88,9 @@ static int examine_account(const struct editor_account *account, void *context)
 	const struct editor_colleague_change *change = others->change;
 
 	others->count++;
-	if (account->is_approver && strcmp(account->name, change->requester) != 0 &&
-	    strcmp(account->name, change->excluded) != 0)
+	if (account->is_approver && strcmp(editor_store_state(account), "active") == 0 &&
+	    strcmp(account->name, change->requester) != 0 &&
+	    strcmp(account->name, change->name) != 0)
 		others->has_second = true;
 	if (strcmp(account->name, change->name) != 0 &&
 	    (has_mailbox(account, change->email) || has_mailbox(account, change->name)))
@@ -116,7 +120,7 @@ static int check_others(struct editor_request *request, struct editor_colleague_
 			NODE_WORDS("There are too many accounts. Remove one first."));
 	if (r != 0 || !change->needs_approval)
 		return r;
-	if (change->excluded[0] != '\0' && others.shares_mailbox)
+	if (change->gains && others.shares_mailbox)
 		return editor_colleague_refuse(request, "email",
 					       NODE_WORDS("This address belongs to another "
 							  "account. Each person needs their own."));
@@ -208,9 +212,11 @@ int editor_colleague_check(struct editor_request *request, struct editor_colleag
 	    (is_verb(change, "reset") && change->is_proxy))
 		return node_error_set(&request->error, -EBADMSG, "invalid role or action");
 	rise = weigh(change);
-	change->excluded = invites || rise > 0 ? change->name : "";
+	change->gains = invites || rise > 0;
+	change->has_key = (is_verb(change, "remove") || strcmp(change->role, "editor") == 0) &&
+			  editor_exposure_threatens(request, &change->subject);
 	change->has_link = invites && !change->is_proxy;
-	if ((invites || rise > 0) && editor_session_is_delayed(request))
+	if (change->gains && editor_session_is_delayed(request))
 		return editor_colleague_refuse(
 			request, "main",
 			NODE_WORDS("Your account cannot do this for seven days after a reset, a "
@@ -238,6 +244,13 @@ int editor_colleague_audit(struct editor_request *request,
 		 change->decides ? ", decides requests" : "", change->email[0] != '\0' ? ", " : "",
 		 change->email, change->requester);
 	return editor_gate_record_first(request, action, detail);
+}
+
+void editor_colleague_announce_exposure(struct editor_request *request)
+{
+	editor_notify_key(request->editor, "exposed", "/key", request->user.name);
+	editor_notify_officers(request->editor->host, "key_exposed", EDITOR_KEYS_PATH,
+			       request->editor->hosted, NULL);
 }
 
 struct update {
@@ -285,14 +298,21 @@ static int update_account(struct editor_account *account, void *context)
 int editor_colleague_apply(struct editor_request *request,
 			   const struct editor_colleague_change *change)
 {
+	bool is_exposed = change->has_key && editor_exposure_begin(request, &change->subject);
 	int r;
 
-	if (!is_verb(change, "remove"))
-		return editor_store_change(request->editor->dir, change->name,
-					   is_verb(change, "invite"), update_account,
-					   &(struct update){request, change});
-	r = editor_store_remove(request->editor->dir, change->name);
-	if (r == 0) /* a full disk must not prevent a removal; the failure is logged */
-		(void)editor_colleague_audit(request, change, "remove-account");
+	if (is_verb(change, "remove")) {
+		r = editor_store_remove(request->editor->dir, change->name);
+		if (r == 0) /* a full disk must not prevent a removal; the failure is logged */
+			(void)editor_colleague_audit(request, change, "remove-account");
+	} else {
+		r = editor_store_change(request->editor->dir, change->name,
+					is_verb(change, "invite"), update_account,
+					&(struct update){request, change});
+	}
+	if (is_exposed)
+		editor_colleague_announce_exposure(request);
+	if (r == 0 && request->editor->hosted[0] != '\0')
+		editor_browser_expire(request->editor->drafts);
 	return r;
 }

@@ -1,6 +1,7 @@
 /* tools/editor/colleague/change.h - checks and applies an admin's change to an account.
  *
- * Admins cannot change their own accounts, so an admin always remains.
+ * Admins cannot change their own accounts, so an admin always remains.  Under the two-people rule,
+ * neither the requester nor the subject can be the second person.
  *
  * Errors   a negative errno.  A refusal is -EINVAL, with the reason in "problem" of the view.
  * Threads  one change at a time, from its check until it is applied.
@@ -19,7 +20,8 @@ struct editor_colleague_change {
 	bool decides;         /* an editor can also decide them; read only with "yes" */
 	bool is_proxy, needs_approval;
 	/* Set by the check: */
-	const char *excluded; /* cannot approve, besides the requester; "": nobody */
+	bool gains;   /* the subject gets a link or a further right */
+	bool has_key; /* it loses the right to publish, and may have the member's key */
 	bool has_link;
 	bool needs_officer;            /* only an officer of the host can be the second person */
 	struct editor_account subject; /* all zero for "invite" */
@@ -31,6 +33,9 @@ int editor_colleague_check(struct editor_request *request, struct editor_colleag
 /* Audit and apply a checked change.  Unless it needed approval, the view gets any "link". */
 int editor_colleague_apply(struct editor_request *request,
 			   const struct editor_colleague_change *change);
+
+/* Tell the member's accounts and the host's officers that its key must be replaced. */
+void editor_colleague_announce_exposure(struct editor_request *request);
 
 /* Write the change to the audit log. */
 int editor_colleague_audit(struct editor_request *request,

@@ -3,6 +3,8 @@
 #include <errno.h>
 #include <string.h>
 
+#include "catalog/base/count.h"
+#include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/scan_results.h"
 #include "catalog/base/quote.h"
@@ -14,6 +16,7 @@
 #include "tools/editor/account/recovery.h"
 #include "tools/editor/account/session.h"
 #include "tools/editor/colleague/pending.h"
+#include "tools/editor/hosted/exposure.h"
 #include "tools/editor/http/response.h"
 
 /* Held for each change, so that two admins cannot remove each other at the same time. */
@@ -104,8 +107,50 @@ static int render_account(struct editor_request *request, const char *name)
 	/* Whoever has taken over the account could have changed its other address. */
 	node_view_text(view, "email", typed != NULL ? typed : account.invited_email);
 	node_view_flag(view, "proxy", account.is_proxy);
+	node_view_flag(view, "has_key", editor_exposure_threatens(request, &account));
 	node_view_flag(view, "officer", is_officer(request, account.name));
 	return editor_response_page(request, "colleague", NODE_WORDS("Colleagues"));
+}
+
+/* An invitation that needs a new sign-in returns to its form with these fields in the query. */
+static void keep_invitation(struct editor_request *request,
+			    const struct editor_colleague_change *change)
+{
+	const char *const fields[][2] = {{"invite", change->name},
+					 {"email", change->email},
+					 {"role", change->role},
+					 {"requests", change->requests},
+					 {"decides", change->decides ? "yes" : ""},
+					 {"proxy", change->is_proxy ? "yes" : ""}};
+	struct catalog_buffer query = {0};
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < COUNT(fields); i++) {
+		char text[3 * EDITOR_STORE_EMAIL_BYTES + 1];
+
+		(void)catalog_url_encode(fields[i][1],
+					 strnlen(fields[i][1], EDITOR_STORE_EMAIL_BYTES), "",
+					 text); /* it ends with a NUL */
+		r = catalog_buffer_print(&query, "%s%s=%s", i == 0 ? "?" : "&", fields[i][0], text);
+	}
+	node_page_take(request->view, "kept_query", &query, r);
+}
+
+static void add_form(struct editor_request *request, const struct editor_colleague_change *change)
+{
+	node_view_text(request->view, "name", change->name);
+	node_view_text(request->view, "role", change->role);
+	node_view_text(request->view, "requests", change->requests);
+	node_view_flag(request->view, "decides", change->decides);
+	node_view_text(request->view, "email", change->email);
+	node_view_flag(request->view, "proxy", change->is_proxy);
+}
+
+/* After a holder of the key has lost the right to publish, open the replacement. */
+static int redirect_after_change(struct editor_request *request, bool has_key)
+{
+	return editor_response_return(request, NODE_WORDS("The change has been made."),
+				      has_key ? "/key/new?after=removal" : "/colleagues");
 }
 
 static int show(struct editor_request *request)
@@ -113,6 +158,15 @@ static int show(struct editor_request *request)
 	const char *name = editor_request_query(request, "name");
 	int r = begin(request, name[0] != '\0');
 
+	if (editor_request_query(request, "invite")[0] != '\0')
+		add_form(request,
+			 &(struct editor_colleague_change){
+				 .name = editor_request_query(request, "invite"),
+				 .email = editor_request_query(request, "email"),
+				 .role = editor_request_query(request, "role"),
+				 .requests = editor_request_query(request, "requests"),
+				 .decides = editor_request_query(request, "decides")[0] != '\0',
+				 .is_proxy = editor_request_query(request, "proxy")[0] != '\0'});
 	return r != 0 ? r : name[0] != '\0' ? render_account(request, name) : render_list(request);
 }
 
@@ -132,9 +186,10 @@ static const char *posted_requests(const struct editor_request *request)
 static int post_change(struct editor_request *request)
 {
 	const struct editor_settings *settings = &request->editor->settings;
+	char name[EDITOR_STORE_NAME_BYTES_MAX + 1];
 	struct editor_colleague_change change = {
 		.verb = editor_request_field(request, "verb"),
-		.name = editor_request_field(request, "name"),
+		.name = name,
 		.role = editor_request_field(request, "role"),
 		.requests = posted_requests(request),
 		.decides = editor_request_field(request, "decides")[0] != '\0',
@@ -146,6 +201,7 @@ static int post_change(struct editor_request *request)
 		.needs_approval = settings->needs_two_people};
 	int r;
 
+	editor_session_trim_name(editor_request_field(request, "name"), name);
 	pthread_mutex_lock(&mutex);
 	r = begin(request, true);
 	if (r == 0)
@@ -154,12 +210,9 @@ static int post_change(struct editor_request *request)
 		r = change.needs_approval ? editor_pending_ask(request, &change)
 					  : editor_colleague_apply(request, &change);
 	pthread_mutex_unlock(&mutex);
-	node_view_text(request->view, "name", change.name);
-	node_view_text(request->view, "role", change.role);
-	node_view_text(request->view, "requests", change.requests);
-	node_view_flag(request->view, "decides", change.decides);
-	node_view_text(request->view, "email", change.email);
-	node_view_flag(request->view, "proxy", change.is_proxy);
+	add_form(request, &change);
+	if (r == -EINVAL && strcmp(change.verb, "invite") == 0)
+		keep_invitation(request, &change);
 	if (r == -EINVAL)
 		return strcmp(change.verb, "invite") == 0 ? render_list(request)
 							  : render_account(request, change.name);
@@ -167,29 +220,33 @@ static int post_change(struct editor_request *request)
 		return r;
 	if (change.has_link && !change.needs_approval)
 		return editor_response_page(request, "colleague-link", NODE_WORDS("Colleagues"));
-	return editor_response_redirect(request,
-					change.needs_approval
-						? NODE_WORDS("Submitted for approval")
-						: NODE_WORDS("The change has been made."),
-					"/colleagues");
+	if (!change.needs_approval)
+		return redirect_after_change(request, change.has_key);
+	return editor_response_redirect(
+		request,
+		change.needs_officer
+			? NODE_WORDS("An officer of your host must approve this change.")
+			: NODE_WORDS("Submitted for approval"),
+		"/colleagues");
 }
 
 static int post_decision(struct editor_request *request)
 {
 	bool approves = strcmp(editor_request_field(request, "decision"), "approve") == 0;
+	bool has_key = false;
 	int r;
 
 	pthread_mutex_lock(&mutex);
 	r = begin(request, false);
 	if (r == 0)
-		r = editor_pending_decide(request, request->segment, approves);
+		r = editor_pending_decide(request, request->segment, approves, &has_key);
 	pthread_mutex_unlock(&mutex);
 	if (r != 0)
 		return r == -EINVAL ? render_list(request) : r;
-	return editor_response_redirect(request,
-					approves ? NODE_WORDS("The change has been made.")
-						 : NODE_WORDS("Cancelled an account change"),
-					"/colleagues");
+	return approves ? redirect_after_change(request, has_key)
+			: editor_response_redirect(request,
+						   NODE_WORDS("Cancelled an account change"),
+						   "/colleagues");
 }
 
 int editor_colleague_approve_as_officer(struct editor_request *request, const char *id)
@@ -197,7 +254,7 @@ int editor_colleague_approve_as_officer(struct editor_request *request, const ch
 	int r;
 
 	pthread_mutex_lock(&mutex);
-	r = editor_pending_decide(request, id, true);
+	r = editor_pending_decide(request, id, true, &(bool){false});
 	pthread_mutex_unlock(&mutex);
 	return r;
 }

@@ -84,7 +84,7 @@ int editor_pending_ask(struct editor_request *request, const struct editor_colle
 	catalog_map_text(&map, "email", change->email);
 	catalog_map_text(&map, "language", change->language);
 	catalog_map_text(&map, "requester", change->requester);
-	catalog_map_text(&map, "excluded", change->excluded);
+	catalog_map_bool(&map, "has_key", change->has_key);
 	catalog_map_text(&map, "old_email",
 			 strcmp(change->email, change->subject.invited_email) != 0
 				 ? change->subject.invited_email
@@ -105,7 +105,7 @@ int editor_pending_ask(struct editor_request *request, const struct editor_colle
 	if (r == 0)
 		r = editor_state_save(&all, &request->error);
 	if (r == 0 && editor_colleague_has_mail(request))
-		editor_notify_colleague(request->editor, id, change->requester, change->excluded);
+		editor_notify_colleague(request->editor, id, change->requester, change->name);
 	if (r == 0 && change->needs_officer)
 		editor_notify_officers(request->editor->host, "colleague",
 				       EDITOR_PENDING_OFFICER_PATH, request->editor->hosted, NULL);
@@ -116,13 +116,12 @@ int editor_pending_ask(struct editor_request *request, const struct editor_colle
 /* The subject cannot cancel a change, because that would prevent any removal. */
 static bool may_decide(const struct catalog_value *change, const char *user, bool approves)
 {
-	if (!approves)
-		return strcmp(catalog_value_get_text(change, "name"), user) != 0;
-	return strcmp(catalog_value_get_text(change, "requester"), user) != 0 &&
-	       strcmp(catalog_value_get_text(change, "excluded"), user) != 0;
+	return strcmp(catalog_value_get_text(change, "name"), user) != 0 &&
+	       (!approves || strcmp(catalog_value_get_text(change, "requester"), user) != 0);
 }
 
-static int decide(struct editor_request *request, const struct catalog_value *map, bool approves)
+static int decide(struct editor_request *request, const struct catalog_value *map, bool approves,
+		  bool *ret_has_key)
 {
 	struct editor_colleague_change change = {
 		.verb = catalog_value_get_text(map, "verb"),
@@ -146,17 +145,19 @@ static int decide(struct editor_request *request, const struct catalog_value *ma
 	if (!approves)
 		return editor_colleague_audit(request, &change, "account-cancel");
 	r = editor_colleague_check(request, &change);
+	*ret_has_key = change.has_key;
 	return r == 0 ? editor_colleague_apply(request, &change) : r;
 }
 
-int editor_pending_decide(struct editor_request *request, const char *id, bool approves)
+int editor_pending_decide(struct editor_request *request, const char *id, bool approves,
+			  bool *ret_has_key)
 {
 	struct editor_state all;
 	int r = open_changes(request, &all);
 
 	if (r == 0)
 		r = decide(request, catalog_value_get(catalog_value_get(all.map, id), "change"),
-			   approves);
+			   approves, ret_has_key);
 	if (r == 0) {
 		catalog_value_free(catalog_value_take(all.map, id));
 		r = editor_state_save(&all, &request->error);
@@ -185,6 +186,7 @@ int editor_pending_list(struct editor_request *request, const char *dir, const c
 		node_view_copy(view, change,
 			       "verb name role requests email old_email requester proxy has_link");
 		node_view_flag(view, "decides", catalog_value_get_bool(change, "decides"));
+		node_view_flag(view, "has_key", catalog_value_get_bool(change, "has_key"));
 		node_view_flag(view, "may_approve", may_decide(change, request->user.name, true));
 		node_view_flag(view, "may_cancel", may_decide(change, request->user.name, false));
 		editor_response_add_time(view, "expires", NODE_VIEW_DATE,

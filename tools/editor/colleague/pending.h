@@ -18,8 +18,10 @@
 int editor_pending_ask(struct editor_request *request,
 		       const struct editor_colleague_change *change);
 
-/* Approve and apply a change as the request's user, or cancel it. */
-int editor_pending_decide(struct editor_request *request, const char *id, bool approves);
+/* Approve and apply a change as the request's user, or cancel it.  *ret_has_key is set if the key
+ * must now be replaced. */
+int editor_pending_decide(struct editor_request *request, const char *id, bool approves,
+			  bool *ret_has_key);
 
 /* For an approver, add the list "account_changes" to the view. */
 int editor_pending_show(struct editor_request *request);

@@ -21,12 +21,14 @@
 #include "tools/editor/home/scan.h"
 #include "tools/editor/home/stored.h"
 #include "tools/editor/home/titles.h"
+#include "tools/editor/hosted/exposure.h"
 #include "tools/editor/hosted/module.h"
 #include "tools/editor/http/embedded.h"
 #include "tools/editor/http/paging.h"
 #include "tools/editor/http/portal_url.h"
 #include "tools/editor/http/request.h"
 #include "tools/editor/http/response.h"
+#include "tools/editor/signing/agreement.h"
 #include "tools/editor/member/download.h"
 #include "tools/editor/member/hosted.h"
 #include "tools/editor/review/cache.h"
@@ -275,6 +277,7 @@ static int show_home(struct editor_request *request)
 	editor_complaints_add(request, ITEMS_SHOWN);
 	editor_member_add_update(request);
 	editor_download_add_task(request);
+	editor_agreement_add(request, NULL);
 	editor_council_add_home(request);
 	(void)editor_pending_show(request); /* /colleagues reports a failure */
 	editor_scan_add(request);
@@ -283,6 +286,8 @@ static int show_home(struct editor_request *request)
 	editor_stored_add_home(request);
 	editor_usage_add_home(request);
 	editor_response_warn_rotation(request);
+	if (editor_exposure_review(request))
+		editor_colleague_announce_exposure(request);
 	r = editor_hosted_add_key_check(request);
 	return r != 0 ? r : editor_response_page(request, "home", NODE_WORDS("Home"));
 }

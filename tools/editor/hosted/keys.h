@@ -4,6 +4,8 @@
 
 #include "tools/editor/http/request.h"
 
+#define EDITOR_KEYS_PATH "council/keys"
+
 /* Add the keys that a member asks for in this host's editor to a list, for the partial
  * "keys-waiting".  list may be NULL.  Returns their number. */
 size_t editor_keys_add_waiting(struct editor_request *request, struct node_view *list,

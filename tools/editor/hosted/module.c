@@ -11,6 +11,8 @@
 #include "catalog/ledger/charter/join.h"
 #include "tools/command/call.h"
 #include "tools/editor/account/gate.h"
+#include "tools/editor/hosted/exposure.h"
+#include "tools/editor/hosted/holders.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/signing/custody.h"
 #include "tools/editor/signing/first_title.h"
@@ -150,6 +152,7 @@ int editor_hosted_add_key_check(struct editor_request *request)
 
 	if (load_custody(request, &enrolment, &custody) != 0 || enrolment.member == NULL)
 		return 0; /* /key reports an error */
+	editor_exposure_add(request);
 	node_view_flag(request->view, "recent_download",
 		       time(NULL) - custody.downloaded_s < DOWNLOAD_NOTICE_S);
 	if (custody.is_kept || is_barred(&enrolment) || request->has_moved ||
@@ -222,6 +225,8 @@ static int show_key(struct editor_request *request)
 		break;
 	case EDITOR_ENROLMENT_MEMBER: break;
 	}
+	editor_exposure_add(request);
+	editor_agreement_add(request, "key");
 	editor_signing_hash(hash);
 	node_view_text(request->view, "signer_hash", hash);
 	return editor_hosted_render(request, &enrolment, custody.is_kept ? "key-kept" : "key",
@@ -238,6 +243,10 @@ static int show_new(struct editor_request *request)
 		return r;
 	if (enrolment.step == EDITOR_ENROLMENT_UNINVITED)
 		return editor_response_redirect(request, NULL, "/key");
+	if (enrolment.has_next_key && editor_request_query(request, "after")[0] != '\0')
+		return show_key(request); /* the replacement has begun already */
+	editor_exposure_add(request);
+	node_view_flag(request->view, "is_replacing", true);
 	if (enrolment.step == EDITOR_ENROLMENT_INVITED) {
 		struct catalog_value *entry =
 			editor_first_title_entry(request, request->editor->hosted);
@@ -361,34 +370,41 @@ static int take_request(struct editor_request *request)
 	return editor_response_redirect(request, NULL, "/key");
 }
 
-int editor_hosted_take_next_key(struct editor_request *request, bool *ret_is_new)
+/* "" is the key of zeros. */
+static int parse_key(const char *hex, struct catalog_key *ret_key)
 {
-	const char *hex = editor_request_field(request, "key");
-	struct editor_enrolment enrolment;
-	char created[CATALOG_HASH_HEX_BYTES];
 	struct catalog_hash bytes = {0};
-	struct catalog_key key;
-	int r = load(request, &enrolment);
+	int r = hex[0] != '\0' && catalog_hash_from_hex(hex, &bytes) != 0 ? -EBADMSG : 0;
 
-	if (r != 0)
-		return r;
-	if (enrolment.member == NULL)
-		return -ESTALE;
-	if (chooses_custody(request)) {
+	memcpy(ret_key->bytes, bytes.bytes, sizeof ret_key->bytes);
+	return r;
+}
+
+/* wanted is a key of signing/agreement.h, or NULL to stop asking.  Returns as a handler. */
+static int set_next_key(struct editor_request *request, const struct editor_enrolment *enrolment,
+			const struct catalog_value *wanted, bool *ret_is_new)
+{
+	const char *hex = catalog_value_get_text(wanted, "key");
+	char created[CATALOG_HASH_HEX_BYTES];
+	struct catalog_key key;
+	int r;
+
+	if (catalog_value_get(wanted, "keeper") != NULL) {
 		r = create_key(request, "key", created, sizeof created);
 		if (r != 0)
 			return editor_custody_refuse(request, r);
 		hex = created;
 	}
-	if (hex[0] != '\0' && catalog_hash_from_hex(hex, &bytes) != 0)
-		return -EBADMSG;
-	memcpy(key.bytes, bytes.bytes, sizeof key.bytes);
-	if (editor_enrolment_had_key(request->charter, enrolment.member, &key))
+	r = parse_key(hex, &key);
+	if (r != 0)
+		return r;
+	if (editor_enrolment_had_key(request->charter, enrolment->member, &key) ||
+	    editor_holders_is_exposed(request->editor->dir, &key))
 		return editor_response_error(
 			request, 409, NODE_WORDS("This key is not new"),
 			NODE_WORDS("Your institution has used it before. Go back and create a new "
 				   "key."));
-	if (enrolment.step != EDITOR_ENROLMENT_TAKEN)
+	if (enrolment->step != EDITOR_ENROLMENT_TAKEN)
 		r = editor_enrolment_finish(request->editor->dir);
 	if (r == 0)
 		r = editor_enrolment_set_next_key(request->editor->dir,
@@ -397,11 +413,45 @@ int editor_hosted_take_next_key(struct editor_request *request, bool *ret_is_new
 		return fail_file(request, r);
 	if (hex[0] != '\0')
 		audit(request, "request-key", &key);
-	else if (enrolment.has_next_key)
-		audit(request, "cancel-key", &enrolment.next_key);
-	*ret_is_new = hex[0] != '\0' && enrolment.step != EDITOR_ENROLMENT_TAKEN &&
-		      memcmp(&key, &enrolment.next_key, sizeof key) != 0;
+	else if (enrolment->has_next_key)
+		audit(request, "cancel-key", &enrolment->next_key);
+	if (wanted != NULL)
+		editor_agreement_end(request, "key", wanted);
+	*ret_is_new = hex[0] != '\0' && enrolment->step != EDITOR_ENROLMENT_TAKEN &&
+		      memcmp(&key, &enrolment->next_key, sizeof key) != 0;
 	return editor_response_redirect(request, NULL, "/key");
+}
+
+int editor_hosted_take_next_key(struct editor_request *request, editor_agreement_notify *notify,
+				bool *ret_is_new)
+{
+	const char *hex = editor_request_field(request, "key");
+	struct catalog_value *wanted, *due = NULL;
+	struct editor_enrolment enrolment;
+	struct catalog_key key;
+	int r = load(request, &enrolment);
+
+	if (r == 0)
+		r = enrolment.member != NULL ? parse_key(hex, &key) : -ESTALE;
+	if (r != 0)
+		return r;
+	if (hex[0] == '\0' && !chooses_custody(request) && !editor_agreement_is_decision(request))
+		return set_next_key(request, &enrolment, NULL, ret_is_new);
+	wanted = catalog_map_new();
+	if (chooses_custody(request)) {
+		catalog_map_text(&wanted, "keeper", "host");
+	} else {
+		catalog_map_text(&wanted, "key", editor_enrolment_key_text(&key).hex);
+		catalog_map_text(&wanted, "fingerprint",
+				 editor_enrolment_key_text(&key).fingerprint);
+	}
+	r = wanted != NULL ? editor_agreement_step(request, "key", wanted, notify, &due) : -ENOMEM;
+	if (r == 0)
+		r = due != NULL ? set_next_key(request, &enrolment, due, ret_is_new)
+				: editor_agreement_redirect(request, "key");
+	catalog_value_free(wanted);
+	catalog_value_free(due);
+	return r;
 }
 
 /* A join request that is signed with the admitted key shows that the member is this applicant. */
@@ -459,9 +509,10 @@ static const struct editor_route routes[] = {
 	{"GET", "/key/new", EDITOR_ROLE_APPROVER, 0, show_new, NULL},
 	{"GET", "/key/open", EDITOR_ROLE_APPROVER, 0, show_open, NULL},
 	{"POST", "/key/join", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, take_request,
-	 "request-admission"},
+	 "request-admission" EDITOR_SECOND("the officer who proposes the admission")},
 	{"POST", "/key/ready", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, finish,
-	 "member-details open-recovery-file"},
+	 "member-details open-recovery-file" EDITOR_NO_SECOND(
+		 "the first batch has only the values that the host chooses")},
 	{0},
 };
 

@@ -8,6 +8,7 @@
 
 #include "tools/editor/hosted/enrolment.h"
 #include "tools/editor/http/routes.h"
+#include "tools/editor/signing/agreement.h"
 
 extern const struct editor_module editor_hosted_module;
 
@@ -17,9 +18,10 @@ extern const struct editor_module editor_hosted_module;
 bool editor_hosted_permits(struct editor_request *request);
 
 /* Ask the council for the posted key, or with the field "keeper" for a new kept key.  Without
- * either, stop asking.  Returns as a handler.
+ * either, stop asking.  A request may first wait for a second approver.  Returns as a handler.
  * *ret_is_new is set if a new request was stored. */
-int editor_hosted_take_next_key(struct editor_request *request, bool *ret_is_new);
+int editor_hosted_take_next_key(struct editor_request *request, editor_agreement_notify *notify,
+				bool *ret_is_new);
 
 /* Respond with one of the pages that handle the key. */
 int editor_hosted_render(struct editor_request *request, const struct editor_enrolment *enrolment,

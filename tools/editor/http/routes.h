@@ -24,6 +24,12 @@
 /* The audit field of a POST route that records nothing. */
 #define EDITOR_NO_AUDIT(reason) "none: " reason
 
+/* One of these ends the audit field of every route that can sign, or obtain or replace the key.
+ * It says who the second person is under the two-people rule, or why there is none.
+ * tests/editor/test_signing_routes.py finds these routes from their handlers. */
+#define EDITOR_SECOND(person)    "; second: " person
+#define EDITOR_NO_SECOND(reason) "; no second: " reason
+
 #define EDITOR_SEGMENT_BYTES 129 /* with the NUL */
 
 struct editor;

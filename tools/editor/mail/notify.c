@@ -201,7 +201,7 @@ bool editor_notify_officers(struct editor *editor, const char *kind, const char 
 			    const char *id, const char *request)
 {
 	const struct editor_message message = {.request = request,
-					       .named = strcmp(kind, "key") == 0 ? id : NULL};
+					       .named = strncmp(kind, "key", 3) == 0 ? id : NULL};
 
 	return notify_officers((struct notice){.editor = editor, .message = message}, kind, path,
 			       id);
@@ -230,6 +230,11 @@ void editor_notify_colleague(struct editor *editor, const char *id, const char *
 {
 	notify_approvers((struct notice){.editor = editor, .except = user, .subject = subject},
 			 "colleague", "colleagues", id);
+}
+
+void editor_notify_change(struct editor *editor, const char *path, const char *user)
+{
+	notify_approvers((struct notice){.editor = editor, .except = user}, "change", path, "");
 }
 
 /* An intruder can change the address for notifications, but not the invited one. */

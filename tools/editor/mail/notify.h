@@ -17,8 +17,11 @@ void editor_notify_draft(struct editor *editor, const char *id, const char *user
 void editor_notify_colleague(struct editor *editor, const char *id, const char *user,
 			     const char *subject);
 
+/* The same for a change of the member's own, which is shown at path. */
+void editor_notify_change(struct editor *editor, const char *path, const char *user);
+
 /* Tell all accounts of a hosted member what user has done with its key; kind is
- * "download_requested" or "downloaded". */
+ * "download_requested", "downloaded" or "exposed". */
 void editor_notify_key(struct editor *editor, const char *kind, const char *path, const char *user);
 
 /* Tell the officers about the short name that an entry of the register asks for. */

@@ -12,6 +12,8 @@
 #include "tools/editor/account/gate.h"
 #include "tools/editor/account/session.h"
 #include "tools/editor/account/state.h"
+#include "tools/editor/hosted/holders.h"
+#include "tools/editor/hosted/keys.h"
 #include "tools/editor/hosted/module.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/mail/notify.h"
@@ -173,7 +175,13 @@ static int download(struct editor_request *request, const struct consent *consen
 	if (r != 0)
 		return editor_custody_refuse(request, r);
 	editor_notify_key(request->editor, "downloaded", "/key", request->user.name);
+	editor_notify_officers(request->editor->host, "key_downloaded", EDITOR_KEYS_PATH,
+			       request->editor->hosted, NULL);
 	r = editor_gate_record_first(request, "download-key", consent->approver.name);
+	if (r == 0)
+		r = editor_holders_record(request->editor->dir,
+					  catalog_value_get_text(answer, "key"), consent->user.name,
+					  &request->error);
 	if (r == 0)
 		r = save(request, consent->state, NULL);
 	file = catalog_value_get_text(answer, "file");

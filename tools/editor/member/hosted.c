@@ -10,6 +10,8 @@
 #include "node/answer/details.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/http/response.h"
+#include "tools/editor/mail/notify.h"
+#include "tools/editor/signing/agreement.h"
 #include "tools/editor/signing/custody.h"
 #include "tools/editor/signing/json.h"
 #include "tools/editor/signing/page.h"
@@ -116,6 +118,13 @@ int editor_member_send_changes(struct editor_request *request)
 		r = editor_signing_state(request, -1, &state);
 	if (r == 0)
 		r = make_batch(state, changes, &batch);
+	if (r == 0 && batch == NULL) {
+		editor_agreement_end(request, "details", changes);
+	} else if (r == 0 && !editor_agreement_permits(request, "details", changes)) {
+		r = node_error_set(&request->error, -EINVAL,
+				   "a second approver must approve these details first");
+		catalog_map_drop(&batch);
+	}
 	is_at_limit = editor_signing_is_at_limit(state);
 	catalog_value_free(changes);
 	catalog_value_free(state);
@@ -143,6 +152,23 @@ static int confirm_with_kept_key(struct editor_request *request)
 	return editor_custody_refuse(request, r);
 }
 
+/* Returns 1 if the move is due. */
+static int agree_to_move(struct editor_request *request)
+{
+	struct catalog_value *move = catalog_map_new(), *due = NULL;
+	int r = move != NULL
+			? editor_agreement_step(request, "move", move, editor_notify_change, &due)
+			: -ENOMEM;
+
+	if (due != NULL)
+		editor_agreement_end(request, "move", due);
+	if (r == 0)
+		r = due != NULL ? 1 : editor_agreement_redirect(request, "move");
+	catalog_value_free(move);
+	catalog_value_free(due);
+	return r;
+}
+
 int editor_member_confirm(struct editor_request *request)
 {
 	bool moves = editor_request_query(request, "move")[0] != '\0';
@@ -151,6 +177,8 @@ int editor_member_confirm(struct editor_request *request)
 
 	if (request->editor->hosted[0] == '\0')
 		return -ENOENT;
+	if ((moves || request->has_moved) && (r = agree_to_move(request)) != 1)
+		return r;
 	r = editor_custody_read(request->editor, request->editor->hosted, NULL, &custody,
 				&request->error);
 	if (r != 0 || custody.is_kept)

@@ -15,7 +15,7 @@ int editor_member_sign(struct editor_request *request, const struct catalog_valu
 int editor_member_send_changes(struct editor_request *request);
 
 /* Have the node sign a batch without changes, or show the signing page for it.  With "move" in the
- * query, that batch may move the member back to this host. */
+ * query, that batch may move the member back to this host, which needs a second approver. */
 int editor_member_confirm(struct editor_request *request);
 
 /* Add "update" for the partial "member-update": when the next one is expected.  Adds nothing if

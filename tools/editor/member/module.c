@@ -19,6 +19,8 @@
 #include "tools/editor/account/gate.h"
 #include "tools/editor/http/form_choices.h"
 #include "tools/editor/http/response.h"
+#include "tools/editor/signing/agreement.h"
+#include "tools/editor/mail/notify.h"
 #include "tools/editor/member/download.h"
 #include "tools/editor/member/hosted.h"
 #include "tools/editor/member/site.h"
@@ -208,6 +210,7 @@ static int show_form(struct editor_request *request, const struct form *form)
 				form->texts[last].tag[0] != '\0' ? language : NULL);
 	catalog_value_free(language);
 	editor_member_site_add(request, form->inputs[SITE].old);
+	editor_agreement_add(request, NULL);
 	editor_response_warn_rotation(request);
 	return editor_response_page(request, "member-details", NODE_WORDS("Member details"));
 }
@@ -460,31 +463,48 @@ static int publish(struct editor_request *request, const struct catalog_value *c
 	r = (custody.is_kept ? editor_custody_ask : editor_request_ask)(request, message, NULL);
 	if (r != 0) /* The user is told about the first failure. */
 		editor_gate_note(request, "publish-failed", NULL, request->error.text);
+	else
+		editor_agreement_end(request, "details", changes);
 	return r;
+}
+
+static void add_failure(struct editor_request *request, int r)
+{
+	const char *reason = r != -EPERM || request->error.kind[0] != '\0'
+				     ? editor_custody_explain(r, &request->error)
+				     : NULL;
+
+	if (r == -EEXIST)
+		reason = NODE_WORDS("Other changes are waiting for approval. Approve or cancel "
+				    "them first.");
+	node_view_text(request->view, "reason",
+		       reason != NULL ? editor_request_words(request, reason) : "");
+	node_view_text(request->view, "node_problem", request->error.text);
 }
 
 static int save_details(struct editor_request *request)
 {
-	struct catalog_value *changes = catalog_value_new_map();
+	struct catalog_value *changes = catalog_value_new_map(), *due = NULL;
+	bool is_decision = editor_agreement_is_decision(request);
+	bool has_changes, is_due, needs_browser = false;
 	struct form form;
-	bool has_changes, needs_browser = false;
 	int r;
 
 	read_form(request, &form);
 	r = changes == NULL ? -ENOMEM : collect_all(&form, changes);
-	has_changes = catalog_value_count(changes) > 0;
+	has_changes = is_decision || catalog_value_count(changes) > 0;
 	if (r == 0 && has_changes) {
-		const char *reason;
-
-		r = publish(request, changes, &needs_browser);
-		reason = r != -EPERM || request->error.kind[0] != '\0'
-				 ? editor_custody_explain(r, &request->error)
-				 : NULL;
-		node_view_text(request->view, "reason",
-			       reason != NULL ? editor_request_words(request, reason) : "");
-		node_view_text(request->view, "node_problem", r != 0 ? request->error.text : "");
+		r = editor_agreement_step(request, "details", changes, editor_notify_change, &due);
+		if (due != NULL)
+			r = publish(request, due, &needs_browser);
+		if (r != 0)
+			add_failure(request, r);
 	}
+	is_due = due != NULL;
 	catalog_value_free(changes);
+	catalog_value_free(due);
+	if (r == 0 && has_changes && !is_due)
+		return editor_agreement_redirect(request, "details");
 	if (r == 0 && needs_browser)
 		return 0; /* with the signing page */
 	if (r == 0)
@@ -495,25 +515,29 @@ static int save_details(struct editor_request *request)
 			strcmp(posted(request, "from", 0), "home") == 0     ? "/"
 			: strcmp(posted(request, "from", 0), "titles") == 0 ? "/advice/titles"
 									    : "/member");
-	if (r == -ENOMEM)
+	if (r == -ENOMEM || (is_decision && !is_due))
 		return r;
-	request->status = r == -EINVAL || r == -E2BIG ? 422 : r == -EPERM ? 409 : 503;
+	request->status = r == -EINVAL || r == -E2BIG   ? 422
+			  : r == -EPERM || r == -EEXIST ? 409
+							: 503;
 	node_view_flag(request->view, "invalid", true);
-	return show_form(request, &form);
+	return is_decision ? show_details(request) : show_form(request, &form);
 }
 
 static const struct editor_route routes[] = {
 	{"GET", "/member", EDITOR_ROLE_EDITOR, 0, show_details, NULL},
 	{"POST", "/member", EDITOR_ROLE_APPROVER, EDITOR_BODY_LONG_FORM, save_details,
-	 "member-details publish-failed"},
+	 "member-details publish-failed " EDITOR_AGREEMENT_AUDIT EDITOR_SECOND("an approver")},
 	{"POST", "/member/sign", EDITOR_ROLE_APPROVER, EDITOR_BODY_LONG_FORM,
-	 editor_member_send_changes, EDITOR_NO_AUDIT("the signed batch is recorded")},
+	 editor_member_send_changes,
+	 EDITOR_NO_AUDIT("the signed batch is recorded") EDITOR_SECOND("an approver")},
 	{"POST", "/member/confirm", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, editor_member_confirm,
-	 "confirm-current member-details publish-failed"},
+	 "confirm-current member-details publish-failed " EDITOR_AGREEMENT_AUDIT EDITOR_SECOND(
+		 "an approver, for a move; a confirmation changes nothing")},
 	{"GET", "/key/download", EDITOR_ROLE_APPROVER, 0, editor_download_show, NULL},
 	{"POST", "/key/download", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, editor_download_post,
 	 "request-download approve-download cancel-download download-key sign-in-failed "
-	 "failures-omitted"},
+	 "failures-omitted" EDITOR_SECOND("an approver")},
 	{0},
 };
 

@@ -6,6 +6,7 @@
 #include "tools/editor/account/directory.h"
 #include "tools/editor/account/outbox.h"
 #include "tools/editor/council/officer.h"
+#include "tools/editor/hosted/holders.h"
 #include "tools/editor/hosted/keys.h"
 #include "tools/editor/hosted/module.h"
 #include "tools/editor/hosted/succession.h"
@@ -15,7 +16,7 @@
 int editor_keys_take_request(struct editor_request *request)
 {
 	bool is_new = false;
-	int r = editor_hosted_take_next_key(request, &is_new);
+	int r = editor_hosted_take_next_key(request, editor_notify_change, &is_new);
 
 	if (is_new)
 		editor_notify_officers(request->editor->host, "key", EDITOR_KEYS_PATH,
@@ -86,6 +87,7 @@ int editor_keys_handle(struct editor_request *request)
 			editor_officer_add_passkey(request, "cancel-successor", subject,
 						   NODE_WORDS("Cancel the replacement"));
 	}
+	node_view_flag(view, "key_exposed", editor_holders_is_exposed(next.dir, &member->key));
 	node_view_flag(view, "is_naming", is_naming);
 	r = editor_succession_read(request, member->name, &next);
 	node_page_member(&request->page, view, "chosen", member->name);

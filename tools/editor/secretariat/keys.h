@@ -3,9 +3,8 @@
 #ifndef TOOLS_EDITOR_SECRETARIAT_KEYS_H
 #define TOOLS_EDITOR_SECRETARIAT_KEYS_H
 
+#include "tools/editor/hosted/keys.h"
 #include "tools/editor/http/request.h"
-
-#define EDITOR_KEYS_PATH "council/keys"
 
 /* GET and POST /council/keys/{member} */
 int editor_keys_handle(struct editor_request *request);

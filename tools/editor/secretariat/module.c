@@ -27,6 +27,7 @@
 #include "tools/editor/inbox/status.h"
 #include "tools/editor/secretariat/complaints.h"
 #include "tools/editor/secretariat/invitee.h"
+#include "tools/editor/signing/agreement.h"
 #include "tools/editor/secretariat/keys.h"
 #include "tools/editor/secretariat/pages.h"
 #include "tools/editor/secretariat/successor.h"
@@ -392,7 +393,7 @@ static const struct editor_route routes[] = {
 	 editor_successor_object, "object-successor"},
 	{"GET", "/successor/{token}", EDITOR_ROLE_NONE, 0, editor_successor_handle, NULL},
 	{"POST", "/successor/{token}", EDITOR_ROLE_NONE, EDITOR_BODY_FORM, editor_successor_handle,
-	 "request-key accept-invitation"},
+	 "request-key accept-invitation" EDITOR_SECOND("the officer who named the successor")},
 	{"GET", "/" EDITOR_KEYS_PATH "/{member}", EDITOR_ROLE_EDITOR, 0, editor_keys_handle, NULL},
 	{"POST", "/" EDITOR_KEYS_PATH "/{member}", EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM,
 	 editor_keys_handle,
@@ -403,7 +404,8 @@ static const struct editor_route routes[] = {
 	 "council-reset request-reset council-account-change council-failed end-delay "
 	 "invite-editor invite-approver invite-admin change-role reset-account remove-account"},
 	{"POST", "/key/next", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, editor_keys_take_request,
-	 "request-key cancel-key"},
+	 "request-key cancel-key " EDITOR_AGREEMENT_AUDIT EDITOR_SECOND(
+		 "an approver, or else the officer who proposes the key")},
 	{0},
 };
 

@@ -7,7 +7,6 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
-#include "catalog/base/values.h"
 #include "node/answer/confirm.h"
 #include "node/answer/custody.h"
 #include "tools/command/call.h"
@@ -39,7 +38,6 @@ int editor_custody_call(const struct editor *editor, struct catalog_value *first
 int editor_custody_read(const struct editor *editor, const char *member, const char *requested,
 			struct editor_custody *ret_custody, struct node_error *ret_error)
 {
-	const struct catalog_value *custody, *waiting;
 	struct catalog_value *act_as, *answer = NULL;
 	int r;
 
@@ -52,16 +50,7 @@ int editor_custody_read(const struct editor *editor, const char *member, const c
 		return 0;
 	}
 	r = editor_custody_call(editor, act_as, NULL, &answer, ret_error);
-	custody = catalog_value_get(answer, "custody");
-	waiting = catalog_value_get(custody, "waiting");
-	ret_custody->is_offered = catalog_value_get_bool(custody, "offered");
-	ret_custody->is_lost = catalog_value_get(custody, "lost") != NULL;
-	ret_custody->has_file = catalog_value_get_bool(custody, "kept");
-	ret_custody->is_kept = ret_custody->is_lost || ret_custody->has_file;
-	if (ret_custody->is_kept)
-		ret_custody->downloaded_s = catalog_value_get_int(custody, "downloaded", 0);
-	ret_custody->keeps_requested =
-		requested != NULL && catalog_values_contain_text(waiting, requested);
+	*ret_custody = editor_custody_parse(catalog_value_get(answer, "custody"), requested);
 	catalog_value_free(answer);
 	return r;
 }

@@ -14,8 +14,12 @@ struct editor_custody {
 	bool is_lost;         /* it should, but cannot; this implies is_kept */
 	bool has_file;        /* of that key, even if it does not open */
 	bool keeps_requested; /* it has the key that the council is asked to adopt */
+	bool is_restored;     /* a restore may have forgotten a download */
 	int64_t downloaded_s; /* of the kept key; 0: never */
 };
+
+/* Read the node's map "custody", which may be NULL.  requested is as below. */
+struct editor_custody editor_custody_parse(const struct catalog_value *map, const char *requested);
 
 /* On a new connection, send first, and then message unless that is NULL.  Takes both.  The caller
  * owns *ret_answer, the last one.  Returns as node_client_call(), or -ENOTCONN. */

@@ -1,5 +1,6 @@
 libeditor_a_SOURCES += \
-	%D%/custody.c %D%/custody.h \
+	%D%/agreement.c %D%/agreement.h \
+	%D%/custody.c %D%/custody.h %D%/custody_record.c \
 	%D%/first_title.c %D%/first_title.h \
 	%D%/json.c %D%/json.h \
 	%D%/module.c %D%/module.h \
