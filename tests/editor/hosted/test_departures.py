@@ -205,7 +205,8 @@ def test_invitations_with_a_shifted_clock(site: Host) -> None:
     link = site.json("editor", "invite", "late", "--member=quay")["link"]
     site.restart(hours=71)
     assert site.visitor().get(link).status == 200
-    page = company.get("/colleagues").submit("Invite", {"name": "sam & co ", "email": "s+1@example.org", "role": "admin"})
+    fields = {"name": "sam & co ", "email": "s+1@example.org", "role": "admin"}
+    page = company.get("/colleagues").submit("Invite", fields)
     page = page.click("sign in again").submit("Sign in with a password", {"password": PASSWORD})
     assert "s+1@example.org" in page.submit("Invite").text
     site.restart(hours=2)

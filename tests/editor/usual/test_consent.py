@@ -17,11 +17,11 @@ from usual.federation import Company, Server, lone_host  # noqa: E402
 
 KEY, URL = "a" * 64, "https://example.org/wells.csv"
 EMPTY = "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855"  # the SHA-256 of no bytes
-ACTIONS = {"account", "key", "file", "scan", "header"}
+ACTIONS = {"account", "key", "file", "scan", "header", "details"}
 
 
 class Trial:
-    """Ana proposes all five actions."""
+    """Ana proposes all six actions."""
 
     def __init__(self, host: Server, company: Company) -> None:
         self.host, self.company, self.folder = host, company, host.dir / "editor/hosted/ferries"
@@ -33,6 +33,7 @@ class Trial:
         company.post("/colleagues", self.ana, verb="remove", name="temp")
         [self.change] = json.loads((self.folder / "account-changes.json").read_text())
         company.post("/key/download", self.ana, step="ask")
+        self.digest = company.post("/member", self.ana, city="Lamu", place="KE").form("Cancel the change").fields["digest"]
         assert not self.confirm(self.ana)
 
     def confirm(self, browser: Browser | None = None) -> set[str]:
@@ -45,7 +46,9 @@ class Trial:
         self.company.post("/settings/files/delete", browser, key=KEY, sha256=EMPTY)
         self.company.post("/scan/headers", browser, url=URL, row="2", digest=KEY)
         self.company.post("/scan", browser)
-        done = {"account": "temp" not in self.company.roles(), "key": agreed, "file": not self.file.exists(),
+        page = self.company.post("/member", browser, action="approve", digest=self.digest)
+        done = {"details": "The details are published" in page.text,
+                "account": "temp" not in self.company.roles(), "key": agreed, "file": not self.file.exists(),
                 "header": "proposer" not in (self.scan / "headers").read_text(),
                 "scan": '"scan-start"' in (self.folder / "audit.jsonl").read_text()}
         return {action for action in done if done[action]}
@@ -69,6 +72,7 @@ class Trial:
         self.host.fedcat("backup", self.host.work / "night")
         for path in f"/colleagues/{self.change}", "/key/download", "/settings/files/delete", "/scan/headers", "/scan":
             self.company.post(path, action="cancel", step="cancel", key=KEY, sha256=EMPTY, url=URL)
+        self.company.post("/member", action="cancel", digest=self.digest)
         self.host.restore_over(self.host.work / "night")
 
     def store_as_release(self) -> None:

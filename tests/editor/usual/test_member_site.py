@@ -182,7 +182,7 @@ def test_removal(host: Server, ferries: Company) -> None:
     logo = base64.b64encode(png(shade=1)).decode()
     ferries.get("/member").submit("Submit for approval", {"logo": logo})
     page = second.get(f"{ferries.base}/member")
-    assert page.all(".agreement img")[0].attrs["src"].endswith(logo)
+    assert page.all(".agreement")[0].all("img")[0].attrs["src"].endswith(logo)
     assert "are published" in page.submit("Approve").text and get(host, "/logo").body == png(shade=1)
     host.fedcat("charter", "propose", "--suspend", "ferries")
     assert "Suspended" in get(host, "?embed=1").text and at_domain(host, "/").all("img")
