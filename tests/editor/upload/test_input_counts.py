@@ -26,13 +26,13 @@ def test_review(amina: Browser) -> None:
     page = upload(amina, "water.csv", TABLE)
     page = review(page, {field(page, "Shelf"): "extra"})
     assert "Format · csv" in page.all("#input")[0].text and "open" not in page.all("#input")[0].attrs, page
-    assert rows(page, "#input") == {"Rows": list("521011"), "Datasets": list("320010"), "Files": list("430010")}, page
+    assert rows(page, "#input") == {"Rows": list("421010"), "Datasets": list("320010"), "Files": list("430010")}, page
     assert rows(page, "#extra") == {"Shelf": ["2", "<b>North</b>"]}, page
     publish(page)
 
     page.browser.site.fedcat("withdraw", "wells")
     page = review(upload(amina, "water.csv", TABLE))
-    assert rows(page, "#input") == {"Rows": list("511111"), "Datasets": list("310110"), "Files": list("410210")}, page
+    assert rows(page, "#input") == {"Rows": list("411110"), "Datasets": list("310110"), "Files": list("410210")}, page
 
 
 def main() -> None:

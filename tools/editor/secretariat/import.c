@@ -1,5 +1,6 @@
 /* Adding institutions.  The table travels in the form, so nothing is stored until it is accepted.
  */
+#include <assert.h>
 #include <errno.h>
 
 #include <stdio.h>
@@ -246,6 +247,7 @@ static void find_similar(const struct editor_rows *rows, const struct known *kno
 		const struct editor_row *row = &rows->items[i];
 		bool has_mailbox = strcmp(known[i].keys.mailbox, line->keys.mailbox) == 0;
 
+		assert(row != NULL);
 		if (known[i].is_listed)
 			continue;
 		if (has_mailbox || shares_name(&known[i].keys, &line->keys) ||
