@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import json
 import pathlib
 import re
 import sys
@@ -280,6 +281,15 @@ def test_fees(ann: Browser) -> None:
                         "l,Lead,restricted,0.00,\ni,Iron,restricted,EUR 0.50,\n", "metals.csv")
     assert [fee.text for fee in page.all(".fee")] == ["Fee: Free", "Fee: Free", "Fee: EUR 0.50"], page
     assert [link.text for link in page.all(".row-link")] == ["https://example.org/zinc.csv"], page
+
+
+@using(one_person)
+def test_text_without_a_language(site: Site, ann: Browser) -> None:
+    site.publish([{"id": "urns", "listing": {"title": {"und": "Urns"}}}])
+    table = {"columns": [{"name": "a", "description": {"und": "Size"}}]}
+    page = prepare(ann, json.dumps({"id": "urns", "listing": {"title": {"und": "Urns"}, "extra": {"tables": [table]}}}),
+                   "urns.jsonl")
+    assert "Columns › Description: Size" in page.text, page
 
 
 @using(one_person)

@@ -100,12 +100,12 @@ static void add_step(struct writer *writer, struct node_view *path,
 		return;
 	}
 	if (name != NULL && parent == NULL &&
-	    catalog_one_of_words(name, "columns name type description")) {
+	    catalog_one_of_words(name, "columns fields name type description")) {
 		node_page_label(writer->page, path, NULL,
-				name[0] == 'c'   ? NODE_WORDS("Columns")
-				: name[0] == 'n' ? NODE_WORDS("Name")
-				: name[0] == 't' ? NODE_WORDS("Type")
-						 : NODE_WORDS("Description"));
+				name[0] == 'c' || name[0] == 'f' ? NODE_WORDS("Columns")
+				: name[0] == 'n'                 ? NODE_WORDS("Name")
+				: name[0] == 't'                 ? NODE_WORDS("Type")
+								 : NODE_WORDS("Description"));
 		return;
 	}
 	if (name != NULL && name[0] == MACHINE && editor_changes_is_in_languages(parent)) {
@@ -210,6 +210,14 @@ static bool is_extra(const struct editor_diff_step *step)
 	return step->property != NULL && strcmp(step->property->name, "extra") == 0;
 }
 
+/* Whether step i is "schema" or the "extra" before it, in the path of a file's columns. */
+static bool leads_to_columns(const struct editor_diff_step *steps, size_t i, size_t depth)
+{
+	i += is_extra(&steps[i]);
+	return i + 1 < depth && steps[i].key != NULL && strcmp(steps[i].key, "schema") == 0 &&
+	       steps[i + 1].key != NULL && strcmp(steps[i + 1].key, "fields") == 0;
+}
+
 /* Add "path", which starts in a value of `property`, or with NULL in the listing.  Returns the
  * property that gives the values at its end their type, or NULL. */
 static const struct catalog_property *add_path(struct writer *writer, struct node_view *view,
@@ -226,8 +234,9 @@ static const struct catalog_property *add_path(struct writer *writer, struct nod
 
 		if (label != NULL)
 			node_page_label(writer->page, path, NULL, label);
-		else if (i + 1 == depth || !is_extra(&steps[i]) ||
-			 own_label(&steps[i + 1], false) == NULL)
+		else if (!leads_to_columns(steps, i, depth) &&
+			 (i + 1 == depth || !is_extra(&steps[i]) ||
+			  own_label(&steps[i + 1], false) == NULL))
 			add_step(writer, path, property, &steps[i]);
 		(void)spend(writer, ENTRY_BYTES); /* a label is never cut */
 		if (steps[i].key != NULL)
