@@ -87,7 +87,9 @@ static int add_tables(const struct node_control_options *options, struct catalog
 		if (r == 0 && only != NULL)
 			select_rows(only, &rows);
 		if (r == 0)
-			r = node_usage_table_filter(txn, member->index, from, false, &rows);
+			r = node_usage_table_filter(
+				txn, member->index, from,
+				only != NULL ? NODE_USAGE_LISTINGS : NODE_USAGE_TOTALS, &rows);
 		if (r == 0)
 			r = node_usage_table_merge(&node, &rows, NODE_USAGE_HIGHER);
 		if (r == 0 && strncmp(name, next, NODE_USAGE_NODE_BYTES) != 0) {
@@ -182,13 +184,15 @@ static int summarise(const struct node_control_options *options, struct catalog_
 
 		if (row->month > to)
 			continue;
+		by_month[row->month - from].views += row->views;
+		by_month[row->month - from].clicks += row->clicks;
+		if (node_usage_table_is_anonymous(&row->record))
+			continue;
 		if (count == 0 || !catalog_hash_equal(&sums[count - 1].rows->record, &row->record))
 			sums[count++].rows = row;
 		sums[count - 1].count++;
 		sums[count - 1].views += row->views;
 		sums[count - 1].clicks += row->clicks;
-		by_month[row->month - from].views += row->views;
-		by_month[row->month - from].clicks += row->clicks;
 	}
 	if (r == 0)
 		qsort(sums, count, sizeof *sums, compare);
@@ -316,7 +320,7 @@ static int store_member(const struct node_control_options *options,
 
 	if (r == 0 && rows.count > 0 && (r = catalog_store_begin(options->store, &txn)) == 0) {
 		rows.count = is_ours(options, txn, member) ? rows.count : 0;
-		r = node_usage_table_filter(txn, member->index, 0, false, &rows);
+		r = node_usage_table_filter(txn, member->index, 0, NODE_USAGE_LISTINGS, &rows);
 		catalog_store_end(txn);
 	}
 	if (r == 0 && rows.count > 0) {

@@ -9,9 +9,9 @@
  * from, to   the first and last month, "YYYY-MM" in UTC.  They default to, and are reduced to, the
  *            NODE_USAGE_MONTHS months that are kept.
  * months     every month of that range, oldest first, including those without usage
- * listings   those used in that range: most views and clicks together first.  Hidden and erased
- *            listings are in no figure.  title is in lang if possible.  With by_month, each has the
- *            months in which it was used, in the form above.
+ * listings   those used in that range: most views and clicks together first.  Hidden listings are
+ *            in no figure, and erased ones only in months.  title is in lang if possible.  With
+ *            by_month, each has the months in which it was used, in the form above.
  * limit      of listings, from offset on: 0 to NODE_USAGE_LIMIT_MAX, default 20; total counts all
  * only       [{id}]: count only these listings, at most NODE_USAGE_ONLY_MAX
  * nodes      known: this node and the others with a URL; counted: those that have ever answered

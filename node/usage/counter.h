@@ -2,7 +2,7 @@
  * batches.
  *
  * Clients are known only by hashes, whose random key is replaced every hour.  Nothing about them is
- * written.  Once a day, expired months and erased listings are removed from all tables.
+ * written.  Once a day, all tables lose their expired months and the keys of erased listings.
  *
  * Threads  it has one of its own; any may add.
  */

@@ -137,49 +137,79 @@ int node_usage_table_merge(struct node_usage_rows *into, struct node_usage_rows 
 	return 0;
 }
 
-/* Returns 1 if a listing's rows stay, 0, -ENOMEM, -EIO. */
-static int stays(struct catalog_txn *txn, uint32_t log, const struct catalog_hash *record,
-		 bool keeps_hidden)
+enum fate { DROPPED, KEPT, ANONYMOUS };
+
+/* Returns the fate of a listing's rows, -ENOMEM, -EIO. */
+static int judge(struct catalog_txn *txn, uint32_t log, const struct catalog_hash *record,
+		 enum node_usage_purpose purpose)
 {
 	struct catalog_buffer bytes = {0};
 	struct catalog_view_row row;
 	struct catalog_entry entry;
-	bool erases = false;
-	int r = catalog_view_get(txn, log, record, &row);
+	bool erases = node_usage_table_is_anonymous(record);
+	int r = erases ? 0 : catalog_view_get(txn, log, record, &row);
 
-	if (r == 0 && !keeps_hidden)
-		r = catalog_hidden_check_record(txn, log, record, NULL);
-	if (r == 0 && row.kind == CATALOG_ENTRY_WITHDRAW) {
+	if (r == 0 && !erases && row.kind == CATALOG_ENTRY_WITHDRAW) {
 		r = catalog_log_read(txn, log, row.index, &bytes);
 		if (r == 0 && catalog_entry_decode(catalog_buffer_span(&bytes), &entry) == 0)
 			r = catalog_entry_erases(entry.kind, entry.body, &erases);
 		catalog_buffer_close(&bytes);
 	}
+	if (r == 0 && erases)
+		return purpose == NODE_USAGE_LISTINGS ? DROPPED : ANONYMOUS;
+	if (r == 0 && purpose != NODE_USAGE_STORAGE)
+		r = catalog_hidden_check_record(txn, log, record, NULL);
 	/* A store that is being replicated again does not have all listings yet. */
 	if (r == -ENOENT || r == CATALOG_HIDDEN_ERROR)
-		return keeps_hidden;
-	return r == 0 ? !erases : r;
+		return purpose == NODE_USAGE_STORAGE ? KEPT : DROPPED;
+	return r == 0 ? KEPT : r;
+}
+
+/* Restore the order, and add up the anonymous rows of each month. */
+static void add_anonymous(struct node_usage_rows *rows)
+{
+	size_t count = 1;
+
+	qsort(rows->items, rows->count, ROW_BYTES, compare);
+	for (size_t i = 1; i < rows->count; i++) {
+		struct node_usage_row *last = &rows->items[count - 1], row = rows->items[i];
+
+		if (compare(last, &row) != 0) {
+			rows->items[count++] = row;
+			continue;
+		}
+		last->views = combine(last->views, row.views, NODE_USAGE_ADD);
+		last->clicks = combine(last->clicks, row.clicks, NODE_USAGE_ADD);
+	}
+	rows->count = count;
 }
 
 int node_usage_table_filter(struct catalog_txn *txn, uint32_t log, uint32_t first_month,
-			    bool keeps_hidden, struct node_usage_rows *rows)
+			    enum node_usage_purpose purpose, struct node_usage_rows *rows)
 {
 	struct catalog_hash checked = {0};
+	bool has_anonymous = false;
 	size_t count = 0;
-	int r = 0;
+	int r = judge(txn, log, &checked, purpose);
 
 	for (size_t i = 0; r >= 0 && i < rows->count; i++) {
-		const struct node_usage_row *row = &rows->items[i];
+		struct node_usage_row row = rows->items[i];
 
-		if (row->month < first_month)
+		if (row.month < first_month)
 			continue;
-		if (!catalog_hash_equal(&checked, &row->record))
-			r = stays(txn, log, &row->record, keeps_hidden);
-		checked = row->record;
-		if (r > 0)
-			rows->items[count++] = *row;
+		if (!catalog_hash_equal(&checked, &row.record))
+			r = judge(txn, log, &row.record, purpose);
+		checked = row.record;
+		if (r == ANONYMOUS) {
+			row.record = (struct catalog_hash){0};
+			has_anonymous = true;
+		}
+		if (r > DROPPED)
+			rows->items[count++] = row;
 	}
 	rows->count = count;
+	if (has_anonymous)
+		add_anonymous(rows);
 	return r < 0 ? r : 0;
 }
 
@@ -190,30 +220,32 @@ int node_usage_table_update(const char *dir, struct catalog_store *store,
 	static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
 	uint32_t first_month = node_usage_month_now() - (NODE_USAGE_MONTHS - 1);
 	struct node_usage_rows all = {0};
+	struct catalog_hash before, after;
 	struct catalog_txn *txn;
 	char path[PATH_MAX];
-	size_t old_count;
 	int r;
 
 	pthread_mutex_lock(&mutex);
 	r = node_usage_table_read(dir, member->name, name, &all);
-	old_count = all.count;
+	catalog_hash_of(all.items, all.count * ROW_BYTES, &before);
 	if (r == 0)
 		r = node_usage_table_merge(&all, rows, how);
 	if (r == 0 && (r = catalog_store_begin(store, &txn)) == 0) {
 		bool may_expire = node_age_now(dir, (int64_t)time(NULL)) != 0;
 
-		r = node_usage_table_filter(txn, member->index, may_expire ? first_month : 0, true,
-					    &all);
+		r = node_usage_table_filter(txn, member->index, may_expire ? first_month : 0,
+					    NODE_USAGE_STORAGE, &all);
 		while (r == 0 && all.count > NODE_USAGE_ROWS_MAX)
-			r = node_usage_table_filter(txn, member->index, ++first_month, true, &all);
+			r = node_usage_table_filter(txn, member->index, ++first_month,
+						    NODE_USAGE_STORAGE, &all);
 		catalog_store_end(txn);
 	}
+	catalog_hash_of(all.items, all.count * ROW_BYTES, &after);
 	if (r == 0)
 		r = path_of(dir, member->name, name, path);
 	if (r == 0 && all.count == 0)
 		r = unlink(path) == 0 || errno == ENOENT ? 0 : -errno;
-	else if (r == 0 && (rows->count > 0 || all.count != old_count))
+	else if (r == 0 && !catalog_hash_equal(&before, &after))
 		r = write_file(path, all.items, all.count * ROW_BYTES);
 	pthread_mutex_unlock(&mutex);
 	free(all.items);

@@ -61,10 +61,22 @@ int node_usage_table_read(const char *dir, const char *member, const char *name,
 int node_usage_table_merge(struct node_usage_rows *into, struct node_usage_rows *rows,
 			   enum node_usage_merge how);
 
-/* Drop the rows before a month, and those of erased listings; without keeps_hidden, also those of
- * hidden and unknown listings.  Withdrawn listings stay.  Returns 0, -ENOMEM, -EIO. */
+/* The rows of erased listings become one anonymous row for each month, whose record is zero. */
+static inline bool node_usage_table_is_anonymous(const struct catalog_hash *record)
+{
+	return catalog_hash_equal(record, &(struct catalog_hash){0});
+}
+
+enum node_usage_purpose {
+	NODE_USAGE_STORAGE,  /* keeps all listings, and the anonymous rows */
+	NODE_USAGE_TOTALS,   /* drops hidden and unknown listings */
+	NODE_USAGE_LISTINGS, /* also drops the anonymous rows */
+};
+
+/* Drop the rows before a month, and those that the purpose excludes.  Withdrawn listings stay.
+ * Returns 0, -ENOMEM, -EIO. */
 int node_usage_table_filter(struct catalog_txn *txn, uint32_t log, uint32_t first_month,
-			    bool keeps_hidden, struct node_usage_rows *rows);
+			    enum node_usage_purpose purpose, struct node_usage_rows *rows);
 
 /* Merge rows, which may be empty, into a table, and drop what must no longer be stored.  The caller
  * has no open transaction.  Returns 0, or a negative errno with the table unchanged. */

@@ -87,7 +87,8 @@ static int add_member(const char *dir, struct catalog_txn *txn, const struct cat
 		if (strcmp(key, cursor) <= 0)
 			continue;
 		memcpy(cursor, key, sizeof key);
-		r = node_usage_table_filter(txn, member->index, from, false, &listing);
+		r = node_usage_table_filter(txn, member->index, from, NODE_USAGE_LISTINGS,
+					    &listing);
 		if (r != 0 || listing.count == 0)
 			continue;
 		r = catalog_view_get(txn, member->index, &listing.items->record, &row);

@@ -47,10 +47,16 @@ def cells(page: Page, table: str) -> list[list[str]]:
     return [[cell.text for cell in row.all("th") + row.all("td")] for row in page.all(table)[0].all("tr")[1:]]
 
 
-def requests() -> dict[tuple[str, str], int]:
+def months() -> dict[str, list[int]]:
+    figures = {row["month"]: [row["views"], row["clicks"], row["requests"]] for row in site.json("usage")["months"]}
+    return {name: row for name, row in figures.items() if any(row)}
+
+
+def requests(erased: int = 0) -> dict[tuple[str, str], int]:
+    """`erased` requests count only in the monthly totals."""
     report = site.json("usage")
     counts = {(one["id"], row["month"]): row["requests"] for one in report["listings"] for row in one["months"]}
-    assert sum(counts.values()) == sum(row["requests"] for row in report["months"]), report
+    assert sum(counts.values()) + erased == sum(row["requests"] for row in report["months"]), report
     assert sum(counts.values()) == sum(one["requests"] for one in report["listings"]), report
     return {key: count for key, count in counts.items() if count}
 
@@ -123,9 +129,38 @@ def test_expiry_and_erasure() -> None:
     kept = [json.loads(file.read_text()) for file in site.dir.glob("editor/inbox/*.count")]
     assert len(kept) == 3 and not any(set(FIELDS) & set(one) or "title" in one for one in kept), kept
     assert site.json("usage")["unanswered"] == 5 and len(cells(amina.get("/"), "#usage-months")) == 12
+    totals = months()
     site.fedcat("withdraw", "rice", "--erase")
-    wait_for(lambda: requests() == {key: count for key, count in expected.items() if key[0] != "rice"}, "the erasure")
-    assert len(list(site.dir.glob("editor/inbox/*.count"))) == 1 and "HYPERLINK" not in amina.get("/usage").text
+    wait_for(lambda: "rice" not in site.fedcat("usage", "--json").stdout, "the erasure")
+    assert requests(erased=3) == {key: count for key, count in expected.items() if key[0] != "rice"}
+    assert months() == totals and "HYPERLINK" not in amina.get("/usage").text
+
+
+def test_end_of_a_month() -> None:
+    def restart(clock: int) -> None:
+        site.stop_editor()
+        site.stop_node()
+        site.environment["CLOCK_AHEAD_SECONDS"] = str(clock - int(time.time()))
+        site.start_node()
+        site.start_editor()
+
+    start = datetime.datetime.fromtimestamp(START + 62 * DAY_S, datetime.timezone.utc).replace(
+        day=1, hour=0, minute=0, second=0)
+    first, second = ((start + datetime.timedelta(days)).strftime("%Y-%m") for days in (-1, 0))
+    site.environment.update(LD_PRELOAD=str(BUILD / "tests/cli/clock_ahead.so"),
+                            ASAN_OPTIONS="verify_asan_link_order=0:" + site.environment.get("ASAN_OPTIONS", ""))
+    for offset, events in (-3600, ["view nbs/tea", "view nbs/tea", "view nbs/maize"]), (0, ["click nbs/tea"]):
+        restart(int(start.timestamp()) + offset)
+        site.count(*events)
+        send_request(site.requester(), "tea")
+    totals = months()
+    assert (totals[first], totals[second]) == ([3, 0, 1], [0, 1, 1]), totals
+    site.fedcat("withdraw", "tea", "--erase", "--force-new-log")
+    wait_for(lambda: "tea" not in [one["id"] for one in site.json("usage")["listings"]], "the erasure")
+    assert months() == totals
+    site.count("view nbs/maize", "view nbs/tea")  # the restart makes the erased rows anonymous
+    assert months() == {**totals, second: [1, 1, 1]}
+    assert [row[1:] for row in cells(amina.get("/"), "#usage-months")[:2]] == [["1", "1", "1"], ["3", "0", "1"]]
 
 
 def test_off() -> None:

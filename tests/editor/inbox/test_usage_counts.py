@@ -175,27 +175,6 @@ def test_false_figures(site: Site, liar: Peer) -> None:
     assert totals(site)["tea"] == (315, 0)
 
 
-def test_takedown(site: Site) -> None:
-    before = totals(site)
-    site.fedcat("hide", "nbs/rice", "--reason", "legal")
-    report(site, "rice", client="192.0.2.9")
-    assert "rice" not in totals(site) and "rice" not in json.dumps(served(site))
-    site.fedcat("unhide", "nbs/rice")
-    site.fedcat("withdraw", "tea", "--force-new-log")
-    report(site, "tea", client="192.0.2.9")
-    site.stop_node()
-    site.fedcat("backup", site.work / "backup")
-    site.start_node()
-    assert totals(site) == before and list((site.work / "backup").glob("**/usage/nbs/own"))
-    first = ask(site, {"op": "usage"})["listings"][0]
-    assert (first["title"], first["withdrawn"]) == ("Title of tea", True)
-    site.fedcat("withdraw", "rice", "--erase", "--force-new-log")
-    assert "rice" not in totals(site) and "rice" not in json.dumps(served(site))
-    site.stop_node()
-    site.start_node()
-    wait_for(lambda: not any(record("rice") in path.read_bytes() for path in site.dir.glob("usage/nbs/*")), "the sweep")
-
-
 def test_sums(site: Site) -> None:
     """A URL's latest figure replaces its earlier one, the highest of a node counts, and nodes are added."""
     seed = int(os.environ.get("SEED", random.randrange(1 << 32)))
@@ -212,6 +191,28 @@ def test_sums(site: Site) -> None:
     for (name, _, _), by_url in latest.items():
         expected[name] = (expected[name][0], expected[name][1] + max(by_url.values()))
     assert totals(site) == expected
+
+
+def test_takedown(site: Site) -> None:
+    before = totals(site)
+    site.fedcat("hide", "nbs/rice", "--reason", "legal")
+    report(site, "rice", client="192.0.2.9")
+    assert "rice" not in totals(site) and "rice" not in json.dumps(served(site))
+    site.fedcat("unhide", "nbs/rice")
+    site.fedcat("withdraw", "tea", "--force-new-log")
+    report(site, "tea", client="192.0.2.9")
+    site.stop_node()
+    site.fedcat("backup", site.work / "backup")
+    site.start_node()
+    assert totals(site) == before and list((site.work / "backup").glob("**/usage/nbs/own"))
+    [tea] = [one for one in ask(site, {"op": "usage"})["listings"] if one["id"] == "tea"]
+    assert (tea["title"], tea["withdrawn"]) == ("Title of tea", True)
+    site.fedcat("withdraw", "rice", "--erase", "--force-new-log")
+    assert "rice" not in totals(site, erased=before["rice"]) and "rice" not in json.dumps(served(site))
+    site.stop_node()
+    site.start_node()
+    wait_for(lambda: not any(record("rice") in path.read_bytes() for path in site.dir.glob("usage/nbs/*")), "the sweep")
+    assert "rice" not in totals(site, erased=before["rice"])
 
 
 def main() -> None:

@@ -46,9 +46,11 @@ class Peer(http.server.ThreadingHTTPServer):
         threading.Thread(target=self.serve_forever, daemon=True).start()
 
 
-def totals(site: Site, *before: dict[str, Any], **fields: Any) -> dict[str, tuple[int, int]]:
+def totals(site: Site, *before: dict[str, Any], erased: tuple[int, int] = (0, 0),
+           **fields: Any) -> dict[str, tuple[int, int]]:
+    """The views and clicks of each listing. Those that are `erased` count only in the monthly totals."""
     answer = ask(site, *before, {"op": "usage", "limit": 500, **fields})
     assert "error" not in answer, answer
-    for key in ("views", "clicks"):
-        assert sum(one[key] for one in answer["months"]) == sum(one[key] for one in answer["listings"])
+    for key, rest in zip(("views", "clicks"), erased):
+        assert sum(one[key] for one in answer["months"]) == sum(one[key] for one in answer["listings"]) + rest
     return {one["id"]: (one["views"], one["clicks"]) for one in answer["listings"]}

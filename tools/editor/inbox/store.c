@@ -465,6 +465,27 @@ static bool precedes(const struct editor_inbox_request *request, const struct no
 	       request->created_s < erasure->time_s;
 }
 
+/* Reduce an access request to its listing and day.  Each step is atomic, so it counts once. */
+static int write_count(int fd, const char *name, const struct editor_inbox_request *request)
+{
+	struct editor_inbox_request kept = {.kind = EDITOR_INBOX_ACCESS,
+					    .created_s =
+						    request->created_s - request->created_s % 86400,
+					    .listing = request->listing,
+					    .is_erased = request->is_erased};
+	char hash[CATALOG_HASH_HEX_BYTES], whole[NAME_BYTES], counted[NAME_BYTES];
+	int r = 0;
+
+	(void)snprintf(hash, sizeof hash, "%.*s%048d", ID_LEN, name, 0); /* all fit */
+	(void)snprintf(whole, sizeof whole, "%.*s" SUFFIX, ID_LEN, name);
+	(void)snprintf(counted, sizeof counted, "%.*s" COUNTED, ID_LEN, name);
+	if (strcmp(name, counted) == 0)
+		r = node_file_move(fd, counted, whole, NODE_FILE_REPLACE);
+	if (r == 0)
+		r = write_file(fd, &kept, hash, NULL);
+	return r != 0 ? r : node_file_move(fd, whole, counted, NODE_FILE_REPLACE);
+}
+
 static int erase_title(void *set, int fd, const char *name)
 {
 	const struct node_erasure *erasure;
@@ -479,7 +500,7 @@ static int erase_title(void *set, int fd, const char *name)
 		request.title = request.listing;
 		request.translation = request.terms.copy = "";
 		request.is_erased = true;
-		r = is_counted ? (unlinkat(fd, name, 0) == 0 ? 0 : -errno)
+		r = is_counted ? write_count(fd, name, &request)
 			       : write_file(fd, &request, editor_inbox_record_hash(&request), NULL);
 	}
 	editor_inbox_close(&request);
@@ -516,20 +537,12 @@ struct expiry {
 	int error; /* the last one; it does not stop the walk */
 };
 
-/* Reduce an access request to its listing and day.  Each step is atomic, so it counts once. */
 static bool keep_count(int fd, const char *name)
 {
-	struct editor_inbox_request request, kept = {.kind = EDITOR_INBOX_ACCESS};
-	char hash[CATALOG_HASH_HEX_BYTES], counted[NAME_BYTES];
-	bool is_kept = read_file(fd, name, 0, &request) == 0 && request.kind == kept.kind &&
-		       !request.is_erased;
+	struct editor_inbox_request request;
+	bool is_kept = read_file(fd, name, 0, &request) == 0 &&
+		       request.kind == EDITOR_INBOX_ACCESS && write_count(fd, name, &request) == 0;
 
-	kept.created_s = request.created_s - request.created_s % 86400;
-	kept.listing = request.listing;
-	(void)snprintf(hash, sizeof hash, "%.*s%048d", ID_LEN, name, 0); /* both fit */
-	(void)snprintf(counted, sizeof counted, "%.*s" COUNTED, ID_LEN, name);
-	is_kept = is_kept && write_file(fd, &kept, hash, NULL) == 0 &&
-		  node_file_move(fd, name, counted, NODE_FILE_REPLACE) == 0;
 	editor_inbox_close(&request);
 	return is_kept;
 }

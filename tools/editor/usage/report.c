@@ -24,6 +24,7 @@ struct join {
 	const struct editor_usage_query *query;
 	struct catalog_value *requests; /* {MONTH: count, MONTH + id: count} */
 	struct catalog_value *pending;  /* {id: count} of the listings that are still missing */
+	struct catalog_value *unerased; /* {id: count} of the requests since any erasure */
 	struct catalog_value *months, *listings;
 	char oldest[NODE_USAGE_MONTH_BYTES];
 	size_t unanswered;
@@ -46,14 +47,15 @@ static int count_request(void *arg, const struct editor_inbox_request *request)
 		(request->state == EDITOR_INBOX_NEW || request->state == EDITOR_INBOX_ANSWERED);
 	catalog_date_from_seconds(request->created_s, key);
 	key[MONTH_LEN] = '\0';
-	if (request->kind != EDITOR_INBOX_ACCESS || request->is_erased ||
-	    strcmp(key, join->oldest) < 0 ||
+	if (request->kind != EDITOR_INBOX_ACCESS || strcmp(key, join->oldest) < 0 ||
 	    (join->query->month != NULL && strcmp(key, join->query->month) != 0))
 		return 0;
 	increment(join, join->requests, key);
 	snprintf(key + MONTH_LEN, sizeof key - MONTH_LEN, "%s", request->listing);
 	increment(join, join->requests, key);
 	increment(join, join->pending, request->listing);
+	if (!request->is_erased)
+		increment(join, join->unerased, request->listing);
 	return join->error;
 }
 
@@ -119,7 +121,9 @@ static void add_requested(struct join *join, struct node_client *client)
 	catalog_map_bool(&used, "withdrawn", title == NULL);
 	catalog_map_count(&used, "views", 0);
 	catalog_map_count(&used, "clicks", 0);
-	if (catalog_map_check(&join->error, used) != NULL)
+	if (title == NULL && catalog_value_get(join->unerased, id) == NULL) /* only in the totals */
+		catalog_value_free(catalog_value_take(join->pending, id));
+	else if (catalog_map_check(&join->error, used) != NULL)
 		add_listing(join, used);
 	catalog_value_free(used);
 	catalog_value_free(answer);
@@ -159,6 +163,7 @@ int editor_usage_read(struct node_client *client, const struct editor_usage_quer
 {
 	struct join join = {.requests = catalog_value_new_map(),
 			    .pending = catalog_value_new_map(),
+			    .unerased = catalog_value_new_map(),
 			    .months = catalog_value_new_list(),
 			    .listings = catalog_value_new_list(),
 			    .query = query};
@@ -191,6 +196,7 @@ int editor_usage_read(struct node_client *client, const struct editor_usage_quer
 	catalog_map_value(&answer, "months", join.months);
 	catalog_map_value(&answer, "listings", join.listings);
 	catalog_value_free(join.pending);
+	catalog_value_free(join.unerased);
 	catalog_value_free(join.requests);
 	if (r == 0 && (join.error != 0 || catalog_map_close(&answer, ret_report) != 0))
 		r = node_error_set(ret_error, -ENOMEM, "out of memory");
