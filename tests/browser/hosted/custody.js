@@ -21,6 +21,7 @@ async function addDataset(user, title) {
 	await user.press("#add-datasets summary");
 	await user.follow("a[href$='/listing/new']");
 	await user.type("[name='/title/en']", title);
+	await user.type("[name=id]", title.toLowerCase().replaceAll(" ", "-"));
 	await user.follow("button[value=review]");
 	await user.press(PUBLISH);
 	await user.find(RESULT).waitFor();

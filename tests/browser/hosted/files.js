@@ -18,7 +18,6 @@ const CLICKS_MAX = 6;
 const CONTROLS = "a, button, summary, [type=file]"; // an answer in the form is not counted
 const PHONE = { width: 360, height: 700 };
 const NAME = "village-wells.csv";
-const ID = "village-wells";
 const HEADINGS = ["well_id", "remark", "depth_m", "caretaker_phone"];
 const HOSTILE = [
 	"<img src=x onerror=window.hacked=1>", "</td></table><script>window.hacked=1</script>", "=HYPERLINK(\"https://example.org\")",
@@ -91,6 +90,7 @@ const steps = {
 		await steward.press(PUBLISH);
 		await steward.find(RESULT).waitFor();
 		assert.match(steward.page.url(), /received=/); // the browser has signed
+		scene.id = new URL(await steward.find("main a[href*='/listing?id=']").first().getAttribute("href"), steward.page.url()).searchParams.get("id");
 		console.log(`${clicks} clicks`);
 		assert(clicks <= CLICKS_MAX);
 	},
@@ -106,7 +106,7 @@ const steps = {
 	async "a reader on another node sees the first rows as text"(scene) {
 		const { gamma } = scene.federation;
 		const reader = scene.reader = await scene.open({ locale: "en" });
-		const page = `${gamma.url}/listing/ngo/${ID}`;
+		const page = `${gamma.url}/listing/ngo/${scene.id}`;
 		/** @type {string[]} */
 		const requests = [];
 		await waitFor(async () => (await fetch(page)).ok, "replication");
@@ -134,16 +134,16 @@ const steps = {
 			PYTHONPATH: path.join(__dirname, "../../../tools/python"), PYTHONDONTWRITEBYTECODE: "1" };
 		const output = async (/** @type {string} */ program, /** @type {string[]} */ ...args) =>
 			JSON.parse((await promisify(execFile)(program, args, { env })).stdout);
-		const { files } = await output(path.join(federation.build, "fedcat"), "get", `ngo/${ID}`, "--url", gamma.url,
+		const { files } = await output(path.join(federation.build, "fedcat"), "get", `ngo/${scene.id}`, "--url", gamma.url,
 			"--private-addresses", "yes", "--output", `${work}/command`, "--json");
 		assert.deepEqual(files.map((/** @type {any} */ file) => [file.name, file.outcome]), [[NAME, "verified"]]);
-		assert.deepEqual(await output("/usr/bin/python3", "-c", PYTHON, gamma.url, `ngo/${ID}`, `${work}/python`), { [NAME]: "verified" });
+		assert.deepEqual(await output("/usr/bin/python3", "-c", PYTHON, gamma.url, `ngo/${scene.id}`, `${work}/python`), { [NAME]: "verified" });
 		for (const copy of [saved, `${work}/command/${NAME}`, `${work}/python/${NAME}`]) assert.equal(fs.readFileSync(copy, "utf8"), CSV);
 	},
 
 	async "the data is sold instead, and gets a sample in four clicks"(scene) {
 		const { federation, steward, reader } = scene;
-		await steward.page.goto(new URL(`../listing?id=${ID}`, steward.page.url()).href);
+		await steward.page.goto(new URL(`../listing?id=${scene.id}`, steward.page.url()).href);
 		await steward.press("[name='/terms/access'][value=request]");
 		await steward.follow("button[value=review]");
 		await steward.press(PUBLISH);
@@ -171,7 +171,7 @@ const steps = {
 	async "a column is left out of the published sample"(scene) {
 		const { steward, reader } = scene;
 		scene.editor = new URL("..", steward.page.url()).href.replace(/\/$/, "");
-		await steward.page.goto(`${scene.editor}/listing?id=${ID}`);
+		await steward.page.goto(`${scene.editor}/listing?id=${scene.id}`);
 		await steward.follow("button[value^='omit:'][value$='/3']");
 		await see(scene, steward, "left-out-form", "button[value^='keep:']");
 		await steward.follow("button[value=review]");

@@ -32,7 +32,11 @@ def send(page: Page, name: str, content: bytes) -> Page:
 
 
 def start(user: Browser, name: str, content: bytes) -> Page:
-    return send(user.get("/listing/file"), name, content)
+    """Upload a file, and type the start of its name as the id."""
+    page = send(user.get("/listing/file"), name, content)
+    for field in page.all("#field-id"):
+        field.attrs["value"] = name.partition(".")[0]
+    return page
 
 
 def is_kept(site: Site, text: str) -> bool:
@@ -168,7 +172,7 @@ def test_a_row_of_closed_data_is_neither_published_nor_kept(site: Site, user: Br
 def test_the_data_itself(site: InboxSite, user: Browser) -> None:
     page = send(user.get("/upload"), "survey.csv", wells("Thondwe"))
     page = user.wait(page.url, lambda one: not one.path.endswith("/reading"))
-    publish(page.submit("Continue", {"rows": "data"}).submit(REVIEW, LICENSED))
+    publish(page.submit("Continue", {"rows": "data"}).submit(REVIEW, {**LICENSED, "id": "survey"}))
     assert site.requester().get(path_of("survey", "survey.csv")).body == wells("Thondwe")
 
 
@@ -190,7 +194,7 @@ def test_refusals(site: InboxSite, user: Browser) -> None:
 
 
 def test_open_needs_a_file_or_link(site: Site, user: Browser) -> None:
-    page = user.get("/listing/new").submit(REVIEW, {"/title/en": "Sent", "/terms/access": "open"})
+    page = user.get("/listing/new").submit(REVIEW, {"id": "sent", "/title/en": "Sent", "/terms/access": "open"})
     assert "needs a file or a link" in problem(page)
     publish(page.submit("Free, sent on request").submit(REVIEW))
     assert stored(site, "sent")["accessRights"].endswith("RESTRICTED")

@@ -140,7 +140,7 @@ def test_upload_in_a_draft() -> None:
         backup, content = site.work / "backup", b"village,depth\nKisumu,4\nNakuru,7\n"
         site.fedcat("member", "set", "--inbox", site.ready["inbox"])
         page = site.sign_in("steward").get("/listing/file").submit("Upload", files={"file": ("wells.csv", content)})
-        page = page.submit("Review", {"/terms/access": "open", "/description/en": "The depths of wells.",
+        page = page.submit("Review", {"id": "wells", "/terms/access": "open", "/description/en": "The depths of wells.",
                                       "/license": "https://creativecommons.org/licenses/by/4.0/"})
         site.fedcat("backup", backup)
         with stopped(site):

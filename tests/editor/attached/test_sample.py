@@ -380,7 +380,7 @@ def test_replacing_after_the_review_needs_another(site: InboxSite, user: Browser
     site.stop_editor()
     site.start_editor("--inbox-listen", site.ready["inbox_listen"], "--two-people", "yes")
     second = site.sign_in("second")
-    review = user.get("/listing/new").submit(REVIEW, {"/title/en": "Two", "/terms/access": "request"})
+    review = user.get("/listing/new").submit(REVIEW, {"id": "two", "/title/en": "Two", "/terms/access": "request"})
     publish(second.get(review.path))
     review = send(user.get(review.path).click(ATTACH), rates("Seen")).submit(REVIEW)
     assert user.post(review.path + "/publish", review.form("/rows").fields).status == 403

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import pathlib
+import re
 import sys
 
 sys.dont_write_bytecode = True
@@ -44,9 +45,9 @@ def test_new_listing(site: Site, user: Browser) -> None:
     page = page.submit(REVIEW, {"/title/en": "Rice!", "id": "rice"})
     assert "Another dataset has this ID" in page.text, page
     page = page.submit(SAVE, {"id": "", "/license": "https://creativecommons.org/licenses/by/4.0/"})
-    assert page.form(SAVE).fields["id"] == "rice-2", page
+    assert re.fullmatch("[0-9a-f]{16}", name := page.form(SAVE).fields["id"]), page
     publish(page.submit(REVIEW, {"/landingPage": "https://example.org/rice"}))
-    assert stored(site, "rice-2")["title"] == {"en": "Rice!"}
+    assert stored(site, name)["title"] == {"en": "Rice!"}
     assert [li.text for li in user.get("/listings?q=RIZ").all(".pick")[0].all("a")] == ["Rice"]
 
 
@@ -114,7 +115,8 @@ def test_a_discarded_draft_keeps_the_input(site: Site, user: Browser) -> None:
     assert stored(site, "beans")["distribution"] == [*files, {**files[1], "format": "CSV"}]
 
     page = discard(user.get("/listing/new").submit(SAVE, {"/title/en": "Peas"})).submit(SAVE, {"/version": "1"})
-    assert [page.form(SAVE).fields[name] for name in ("id", "/title/en", "/version")] == ["peas", "Peas", "1"]
+    assert [page.form(SAVE).fields[name] for name in ("/title/en", "/version")] == ["Peas", "1"]
+    assert re.fullmatch("[0-9a-f]{16}", page.form(SAVE).fields["id"])
 
 
 def test_many_files(site: Site, user: Browser) -> None:

@@ -23,7 +23,7 @@ def details(site: Site) -> Any:
 
 
 def prepare(user: Browser, title: str, base: str = BASE) -> Page:
-    return user.get(f"{base}/listing/new").submit(REVIEW, {"/title/en": title})
+    return user.get(f"{base}/listing/new").submit(REVIEW, {"id": title.lower().replace(" ", "-"), "/title/en": title})
 
 
 def finish(page: Page) -> Page:

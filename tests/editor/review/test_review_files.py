@@ -31,7 +31,8 @@ def add(user: Browser, title: str, content: bytes, base: str = "") -> Page:
     form = user.get(f"{base}/listing/file").submit("Upload", files={"file": (f"{title.lower()}.csv", content)})
     headings = {one.attrs["name"]: "yes" for one in form.all("#field-files")[0].all("input")
                 if one.attrs.get("type") == "radio"}
-    review = form.form("review").submit({**headings, "/terms/access": "open", "/license": CC_BY}, button="review")
+    values = {**headings, "id": title.lower(), "/terms/access": "open", "/license": CC_BY}
+    review = form.form("review").submit(values, button="review")
     assert review.all("#decision"), review
     return review
 
@@ -158,7 +159,8 @@ def test_undo_of_restriction(site: InboxSite, user: Browser) -> None:
     review = form.submit({"/terms/access": "request"}, button="review")
     assert effects(review) == ["stopped"], review
     assert "Scan results › Rows" in review.text and "Added Restricted" in review.text, review
-    assert not [code for code in ("und:", "› und", "decimal", "hints", "_rows", "_cells") if code in review.text], review
+    codes = "und:", "› und", "decimal", "hints", "_rows", "_cells"
+    assert not [code for code in codes if code in review.text], review
     assert "› added" not in review.text and "access-right" not in review.text, review
     publish(review)
     review = undo(user)

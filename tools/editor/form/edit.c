@@ -6,12 +6,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/base/casefold.h"
+#include <sodium.h>
+
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
-#include "catalog/format/text/text.h"
 #include "catalog/model/id.h"
 #include "catalog/model/listing.h"
 #include "catalog/model/translations.h"
@@ -65,8 +65,7 @@ struct verdict {
 
 /* The id of a new listing.  Errors are as in draft/listings.h. */
 
-#define PROPOSAL_BYTES_MAX 60 /* of an id that is made from a title */
-#define PROPOSALS_MAX      100
+#define ID_RANDOM_BYTES 8
 
 /* Returns 1 if the member has ever used the id, 0, or an error. */
 static int naming_is_used(struct editor_request *request, struct editor_listings *listings,
@@ -79,50 +78,6 @@ static int naming_is_used(struct editor_request *request, struct editor_listings
 	if (r == -ENOENT)
 		request->error = (struct node_error){0};
 	return r == 0 ? 1 : r == -ENOENT ? 0 : r;
-}
-
-/* The words of a title in lower case, joined by hyphens. */
-static void make_slug(const char *title, char ret_slug[PROPOSAL_BYTES_MAX + 1])
-{
-	char start[4 * PROPOSAL_BYTES_MAX], lower[4 * sizeof start];
-	size_t len = 0;
-
-	snprintf(start, sizeof start, "%s", title);
-	catalog_casefold_write(start, lower, sizeof lower);
-	for (const char *c = lower; *c != '\0'; c++) {
-		if ((unsigned char)*c >= 0x80 || (*c >= 'a' && *c <= 'z') ||
-		    (*c >= '0' && *c <= '9'))
-			lower[len++] = *c;
-		else if (len > 0 && lower[len - 1] != ' ')
-			lower[len++] = ' ';
-	}
-	lower[len] = '\0';
-	len = catalog_reader_text_cut(lower, len, PROPOSAL_BYTES_MAX);
-	memcpy(ret_slug, lower, len);
-	ret_slug[len] = '\0';
-}
-
-/* Make an unused id from the title.  Returns 1, 0 if the title gives none, or an error. */
-static int naming_propose(struct editor_request *request, struct editor_listings *listings,
-			  const struct catalog_value *listing,
-			  char ret_id[CATALOG_ID_BYTES_MAX + 1])
-{
-	const char *title = catalog_listing_text(catalog_value_get(listing, "title"), "en", NULL);
-	char slug[PROPOSAL_BYTES_MAX + 1];
-
-	make_slug(title != NULL ? title : "", slug);
-	for (unsigned number = 1; number <= PROPOSALS_MAX; number++) {
-		char text[sizeof slug + 16];
-		int r;
-
-		snprintf(text, sizeof text, "%s %.0u", slug, number > 1 ? number : 0);
-		if (catalog_id_make(text, ret_id) != 0)
-			return 0;
-		r = naming_is_used(request, listings, ret_id);
-		if (r != 1)
-			return r == 0 ? 1 : r;
-	}
-	return 0;
 }
 
 /* --- the form --------------------------------------------------------------------------------- */
@@ -221,25 +176,23 @@ static int load_newest(struct edit *edit, struct editor_form_state *ret_state, b
 
 /* --- checks ----------------------------------------------------------------------------- */
 
+/* An id cannot be erased, so one that the user has not typed says nothing about the dataset. */
 static int propose_id(struct edit *edit)
 {
-	char id[CATALOG_ID_BYTES_MAX + 1];
-	int r = id_of(edit)[0] == '\0'
-			? naming_propose(edit->request, edit->listings, edit->state.work, id)
-			: 0;
+	uint8_t bytes[ID_RANDOM_BYTES];
+	char id[2 * sizeof bytes + 1];
 
-	return r == 1 ? set_id(edit, id) : r;
+	if (id_of(edit)[0] != '\0')
+		return 0;
+	randombytes_buf(bytes, sizeof bytes);
+	return set_id(edit, sodium_bin2hex(id, sizeof id, bytes, sizeof bytes));
 }
 
 static int check_id(struct edit *edit, const char **ret_error)
 {
 	int r = 0;
 
-	if (id_of(edit)[0] == '\0')
-		*ret_error = catalog_value_get(edit->state.work, "title") != NULL
-				     ? NODE_WORDS("Enter an ID.")
-				     : NULL;
-	else if (catalog_id_check(id_of(edit)) != 0)
+	if (catalog_id_check(id_of(edit)) != 0)
 		*ret_error = NODE_WORDS("Enter a short ID without spaces.");
 	else if (edit->state.is_new &&
 		 (r = naming_is_used(edit->request, edit->listings, id_of(edit))) == 1)
