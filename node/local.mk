@@ -2,6 +2,7 @@ noinst_LIBRARIES += libnode.a
 libnode_a_SOURCES = \
 	%D%/answer/compare.c %D%/answer/compare.h \
 	%D%/answer/origin.c %D%/answer/origin.h \
+	%D%/answer/mentions.c %D%/answer/mentions.h \
 	%D%/answer/overview.c %D%/answer/overview.h %D%/answer/titles.c %D%/answer/titles.h \
 	%D%/answer/embedding.c %D%/answer/embedding.h \
 	%D%/answer/attached.c %D%/answer/attached.h \
@@ -83,6 +84,7 @@ libnode_a_SOURCES = \
 	%D%/source/erased.c %D%/source/erased.h \
 	%D%/source/gate.c %D%/source/gate.h \
 	%D%/source/gate_record.c %D%/source/gate_record.h \
+	%D%/source/mentions.c %D%/source/mentions.h \
 	%D%/source/phrase.c %D%/source/phrase.h \
 	%D%/source/publication.c %D%/source/publication.h \
 	%D%/source/question.c %D%/source/question.h \

@@ -101,8 +101,21 @@ size_t catalog_casefold_spaces(const char *text)
 	return len;
 }
 
-const char *catalog_casefold_find(const char *text, const char *lower, bool is_plain,
-				  size_t *ret_len)
+/* The bytes of white space and punctuation between two words, from text[start] on. */
+static size_t gap_at(const char *text, size_t len, size_t start)
+{
+	for (size_t at = start;;) {
+		size_t end = at += catalog_casefold_spaces(text + at);
+		char bytes[4];
+
+		if (at == len || take(text, len, &at, false, bytes) != 1 ||
+		    strchr(CATALOG_CASEFOLD_GAP, bytes[0]) == NULL)
+			return end - start;
+	}
+}
+
+static const char *find(const char *text, const char *lower, bool is_plain, bool has_gaps,
+			size_t *ret_len)
 {
 	size_t len = strlen(text);
 
@@ -115,7 +128,9 @@ const char *catalog_casefold_find(const char *text, const char *lower, bool is_p
 		    (text[at] | 0x20) != (*rest | 0x20))
 			continue; /* the common case: another ASCII character, without an accent */
 		while (*rest != '\0' && at < len) {
-			size_t spaces = *rest == ' ' ? catalog_casefold_spaces(text + at) : 0;
+			size_t spaces = *rest != ' ' ? 0
+					: has_gaps   ? gap_at(text, len, at)
+						     : catalog_casefold_spaces(text + at);
 
 			at += spaces;
 			if (spaces > 0)
@@ -131,6 +146,34 @@ const char *catalog_casefold_find(const char *text, const char *lower, bool is_p
 			return text + start;
 	}
 	return NULL;
+}
+
+const char *catalog_casefold_find(const char *text, const char *lower, bool is_plain,
+				  size_t *ret_len)
+{
+	return find(text, lower, is_plain, false, ret_len);
+}
+
+const char *catalog_casefold_find_words(const char *text, const char *words, bool is_plain,
+					size_t *ret_len)
+{
+	return find(text, words, is_plain, true, ret_len);
+}
+
+size_t catalog_casefold_words(char *lower)
+{
+	size_t len = strlen(lower), used = 0;
+
+	for (size_t at = 0; at < len;) {
+		size_t gap = gap_at(lower, len, at);
+
+		if (gap == 0)
+			lower[used++] = lower[at++];
+		else if ((at += gap) < len && used > 0)
+			lower[used++] = ' ';
+	}
+	lower[used] = '\0';
+	return used;
 }
 
 size_t catalog_casefold_write_as(const char *text, bool is_plain, char *ret_lower, size_t room)

@@ -21,6 +21,16 @@ size_t catalog_casefold_spaces(const char *text);
 const char *catalog_casefold_find(const char *text, const char *lower, bool is_plain,
 				  size_t *ret_len);
 
+#define CATALOG_CASEFOLD_GAP " -_.+" /* separates words in file names, links and ids */
+
+/* Reduce a lower-case text to its words, with single spaces: "a.lee--2020." becomes "a lee 2020".
+ * Returns the new length. */
+size_t catalog_casefold_words(char *lower);
+
+/* As catalog_casefold_find() for such words.  A space also matches any run of the signs above. */
+const char *catalog_casefold_find_words(const char *text, const char *words, bool is_plain,
+					size_t *ret_len);
+
 /* A bit for each three consecutive bytes of lower-case words.  A text can only contain the words of
  * a query if its sieve has all bits of the query's.  {0} is empty. */
 struct catalog_casefold_sieve {

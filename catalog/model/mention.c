@@ -14,7 +14,7 @@
 #include "catalog/base/url.h"
 #include "catalog/base/utf8.h"
 
-#define PLAIN_BYTES 2048 /* a longer text is compared with its accents */
+#define PLAIN_BYTES 2048 /* a longer text is compared as it is typed */
 
 enum word_class { NO_WORD, LETTER, DIGIT };
 
@@ -59,32 +59,44 @@ bool catalog_mention_counts(const char *text, const char *at, size_t len, size_t
 	       (is_boundary(text, at) && is_boundary(text, at + len));
 }
 
-/* White space counts once. */
-static size_t length_of(const char *lower)
+static const char *next_words(const char *text, const char *from, const char *words,
+			      size_t *ret_len)
 {
-	size_t len = 0;
+	char room[PLAIN_BYTES];
+	bool is_plain = catalog_casefold_write_as(words, true, room, sizeof room) >
+			2; /* "Lê" is not "le" */
+	const char *plain = is_plain ? room : words;
+	size_t len = strlen(plain), typed_len = strlen(words), exact_len;
 
-	for (; *lower != '\0'; len++)
-		lower += catalog_casefold_spaces(lower) > 0 ? catalog_casefold_spaces(lower) : 1;
-	return len;
+	for (; (from = catalog_casefold_find_words(from, plain, is_plain, ret_len)) != NULL; from++)
+		if (((len >= CATALOG_MENTION_SHORT_BYTES || len == typed_len || len == *ret_len) &&
+		     catalog_mention_counts(text, from, *ret_len, len)) ||
+		    (catalog_mention_counts(text, from, *ret_len, typed_len) &&
+		     catalog_casefold_find_words(from, words, false, &exact_len) == from))
+			break;
+	return from;
 }
 
 const char *catalog_mention_next(const char *text, const char *from, const char *lower,
 				 size_t *ret_len)
 {
-	char room[PLAIN_BYTES];
-	bool is_plain = catalog_casefold_write_as(lower, true, room, sizeof room) >
-			2; /* "Lê" is not "le" */
-	const char *plain = is_plain ? room : lower;
-	size_t len = length_of(plain), typed_len = length_of(lower), exact_len;
+	size_t start = strspn(lower, CATALOG_CASEFOLD_GAP), end = strlen(lower);
+	char words[PLAIN_BYTES];
+	const char *at;
 
-	for (; (from = catalog_casefold_find(from, plain, is_plain, ret_len)) != NULL; from++)
-		if (((len >= CATALOG_MENTION_SHORT_BYTES || len == typed_len || len == *ret_len) &&
-		     catalog_mention_counts(text, from, *ret_len, len)) ||
-		    (catalog_mention_counts(text, from, *ret_len, typed_len) &&
-		     catalog_casefold_find(from, lower, false, &exact_len) == from))
-			break;
-	return from;
+	if (end >= sizeof words)
+		return next_words(text, from, lower, ret_len);
+	(void)catalog_casefold_words(memcpy(words, lower, end + 1)); /* the length is not needed */
+	if ((at = next_words(text, from, words, ret_len)) == NULL)
+		return NULL;
+	/* Include the typed signs at both ends, as in "+49 30" and "Ltd.", if the text has them. */
+	for (; start > 0 && at > from && at[-1] == lower[start - 1]; start--, at--)
+		++*ret_len;
+	while (strchr(CATALOG_CASEFOLD_GAP, lower[end - 1]) != NULL)
+		end--;
+	for (; lower[end] != '\0' && at[*ret_len] == lower[end]; end++)
+		++*ret_len;
+	return at;
 }
 
 static bool has_free_keys(const char *key)
@@ -174,6 +186,49 @@ void catalog_mention_texts(const char *property, const struct catalog_value *val
 		   has_free_keys(property));
 }
 
+void catalog_mention_text(const char *text, catalog_mention_visit *visit, void *arg)
+{
+	(void)check(&(struct search){.visit = visit, .arg = arg}, NULL, text);
+}
+
+static bool is_in_link(char byte)
+{
+	return byte > ' ' && byte < 0x7f && strchr("\"<>(),;", byte) == NULL;
+}
+
+/* Extend a mention to the URL or email address that contains it, if there is one and the
+ * replacement cannot be meant for it.  from is the earliest start.  Returns whether it did. */
+static bool extend_to_link(const struct search *search, const char *from, const char **at,
+			   size_t *len)
+{
+	const char *start = *at, *end = *at + *len;
+
+	if (memchr(start, ' ', *len) != NULL ||
+	    (search->replacement[0] != '\0' && strchr(search->lower, ' ') == NULL))
+		return false;
+	while (start > from && is_in_link(start[-1]))
+		start--;
+	while (is_in_link(*end) && (strchr(".:!?", *end) == NULL || is_in_link(end[1])))
+		end++;
+	if (memchr(start, '@', (size_t)(end - start)) == NULL &&
+	    memmem(start, (size_t)(end - start), "://", 3) == NULL)
+		return false;
+	*at = start;
+	*len = (size_t)(end - start);
+	return true;
+}
+
+/* Whether a whole value is a URL, a path or an email address.  A Chinese sentence has no spaces
+ * either, and may have a slash. */
+static bool is_link(const char *text)
+{
+	const char *sign = strpbrk(text, "/@");
+
+	while (sign != NULL && text < sign && is_in_link(*text))
+		text++;
+	return text == sign && strchr(text, ' ') == NULL;
+}
+
 /* Remove the words that still have the text, which are links that encode it. */
 static void remove_words(struct search *search, char *text)
 {
@@ -202,13 +257,15 @@ static struct catalog_value *replace_text(struct search *search, const char *tex
 	size_t len;
 	int r = 0;
 
-	if (text == NULL || (search->replacement[0] == '\0' && strchr(text, ' ') == NULL &&
-			     strpbrk(text, "/@") != NULL))
+	if (text == NULL || (search->replacement[0] == '\0' && is_link(text)))
 		return NULL;
 	for (; r == 0 && (at = catalog_mention_next(whole, text, search->lower, &len)) != NULL;
-	     text = at + len)
-		r = catalog_buffer_print(&out, "%.*s%s", (int)(at - text), text,
-					 search->replacement);
+	     text = at + len) {
+		const char *replacement =
+			extend_to_link(search, text, &at, &len) ? "" : search->replacement;
+
+		r = catalog_buffer_print(&out, "%.*s%s", (int)(at - text), text, replacement);
+	}
 	if (r == 0 && (r = catalog_buffer_append(&out, text, strlen(text) + 1)) == 0) {
 		remove_words(search, (char *)out.bytes);
 		text = (const char *)out.bytes + strspn((const char *)out.bytes, " \n");

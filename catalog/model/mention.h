@@ -5,7 +5,7 @@
  * six bytes matches only whole words: "Ali" is in "Mr Ali's" and "ali_2020", but not in "quality".
  * Scripts without spaces, such as Chinese, have a boundary at every character.  Accents are
  * ignored, except that those of a short text may only be absent: "Đức" is in "Duc", but not in
- * "dục".
+ * "dục".  "-", "_", "." and "+" count as spaces: "Ann Lee" is in "Ann-Lee.csv".
  */
 #ifndef CATALOG_MODEL_MENTION_H
 #define CATALOG_MODEL_MENTION_H
@@ -31,6 +31,9 @@ size_t catalog_mention_each(const struct catalog_value *listing, const char *low
  * a dataset or file. */
 void catalog_mention_texts(const char *property, const struct catalog_value *value,
 			   catalog_mention_visit *visit, void *arg);
+
+/* The same for one text, which is visited as it is and with its percent-encoding decoded. */
+void catalog_mention_text(const char *text, catalog_mention_visit *visit, void *arg);
 
 /* A copy of a listing with the text replaced.  If replacement is "", a URL or email address
  * is removed entirely, because the rest would name something else.  So are integers, the

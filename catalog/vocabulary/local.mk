@@ -1,6 +1,7 @@
 libvocab_a_SOURCES += \
 	%D%/access.c %D%/access.h \
 	%D%/attached.c %D%/attached.h \
+	%D%/renaming.c %D%/renaming.h \
 	%D%/claim.c %D%/claim.h \
 	%D%/concept.c %D%/concept.h \
 	%D%/country_forms.c %D%/country_forms.h \

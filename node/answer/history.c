@@ -123,6 +123,7 @@ struct history {
 	struct catalog_txn *txn;
 	uint32_t log;
 	bool is_own, is_step; /* the latter: the next version to add only erases older ones */
+	bool is_erased;       /* a newer version is an erasure, so no reason is shown */
 	const char *lang;
 	struct catalog_buffer bytes;
 	struct catalog_value *versions;
@@ -161,7 +162,10 @@ static int add_version(struct history *history, uint64_t index, int64_t time_s,
 	catalog_map_time(&fields, "time", time_s);
 	catalog_map_text(&fields, "state", is_put ? "listed" : "withdrawn");
 	catalog_map_text(&fields, "reason",
-			 is_put ? NULL : catalog_value_text(catalog_value_get(body, "reason")));
+			 is_put || history->is_erased
+				 ? NULL
+				 : catalog_value_text(catalog_value_get(body, "reason")));
+	history->is_erased |= !is_put && catalog_value_get_bool(body, "erase");
 	catalog_map_text(&fields, "title",
 			 is_put ? catalog_readable_text(catalog_value_get(body, "title"),
 							history->lang, NULL)

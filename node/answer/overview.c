@@ -294,6 +294,12 @@ static void add_place(void *arg, const char *property, const char *text)
 	catalog_map_push(&overview->error, overview->places, place);
 }
 
+static bool is_erasure(const struct catalog_value *version)
+{
+	return catalog_value_get_bool(version, "erase");
+}
+
+/* Only what an erasure can still remove or hide counts, so the search ends at the newest one. */
 static bool has_phrase(struct overview *overview, const struct line *line)
 {
 	size_t count =
@@ -304,8 +310,11 @@ static bool has_phrase(struct overview *overview, const struct line *line)
 	overview->is_older = false;
 	add_place(overview, "id", line->id);
 	for (uint64_t index = line->title->entry; index != CATALOG_ENTRY_PREV_NONE;) {
-		count += catalog_mention_each(read_version(overview, &index), overview->phrase,
-					      add_place, overview);
+		const struct catalog_value *version = read_version(overview, &index);
+
+		if (is_erasure(version))
+			return overview->is_older && count > 0;
+		count += catalog_mention_each(version, overview->phrase, add_place, overview);
 		overview->is_older = true;
 	}
 	return count > 0;

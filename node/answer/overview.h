@@ -11,7 +11,8 @@
  *     and a page is as long as a response allows.  availability selects by the field of use.
  *
  *     phrase, in lower case, replaces q and state.  It is part of the id, of any stored version or
- *     of the reason for a withdrawal.  In an invalid version, its property is "invalid".
+ *     of the reason for a withdrawal, since the last erasure.  In an invalid version, its property
+ *     is "invalid".
  * item      {id, state, [invalid], [title], [time], [source], [hold], [reason: why it is hidden],
  *           [use: as node_brief_use() gives it], [places]}
  * place     {property, before, match, after, older}: the first few occurrences of phrase

@@ -39,6 +39,7 @@
 #include "node/answer/network.h"
 #include "node/answer/officers.h"
 #include "node/answer/origin.h"
+#include "node/answer/mentions.h"
 #include "node/answer/overview.h"
 #include "node/answer/problems.h"
 #include "node/answer/prove.h"
@@ -436,6 +437,9 @@ static const struct node_requests_row rows[] = {
 			{"from", CATALOG_VALUE_INT, OPTIONAL, 0},
 			{"limit", CATALOG_VALUE_INT, OPTIONAL, 0},
 			{"counts", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
+	{"mentions", READ, NODE(node_mentions_answer), .allow = READER | TENANT | APPLICANT,
+	 .parameters = {{"phrase", CATALOG_VALUE_STRING, NEEDED, NODE_MENTIONS_PHRASE_BYTES}}},
+	{"phrases", READ, NODE(node_mentions_answer), .allow = READER | TENANT | APPLICANT},
 	{"overview", READ, NODE(node_overview_answer), .allow = READER | TENANT | APPLICANT,
 	 .parameters = {{"q", CATALOG_VALUE_STRING, OPTIONAL, NODE_OVERVIEW_TEXT_BYTES},
 			{"phrase", CATALOG_VALUE_STRING, OPTIONAL, NODE_OVERVIEW_TEXT_BYTES},

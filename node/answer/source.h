@@ -91,7 +91,8 @@
  * source-hold       {name, [hold: [id]], [release: [id]]} -> {}
  *     Withdraws nothing.
  * source-commit     {[source: settings], [rows: [row]], [phrase]} -> {}
- *     For a draft that signs nothing.  The text of phrase (node/source/phrase.h) counts as erased.
+ *     For a draft that signs nothing.  The text of phrase (node/source/phrase.h) counts as erased,
+ *     and is removed from the member's sources (node/source/mentions.h).
  *
  * FIELDS OF OTHER REQUESTS
  *

@@ -11,6 +11,7 @@
 #include "node/answer/source_call.h"
 #include "node/answer/source_settings.h"
 #include "node/source/layout.h"
+#include "node/source/mentions.h"
 #include "node/source/phrase.h"
 
 #define RESULT_BYTES_MAX ((size_t)512 * 1024)
@@ -20,11 +21,23 @@ static bool is_op(const struct node_source_call *call, const char *op)
 	return strcmp(catalog_value_get_text(call->request, "op"), op) == 0;
 }
 
+static int remove_phrase(struct catalog_txn *txn, uint32_t log, const char *fingerprint)
+{
+	struct node_mentions mentions;
+	int r = node_phrase_store(txn, log, fingerprint);
+
+	if (r != 0)
+		return r;
+	node_mentions_init(&mentions, fingerprint);
+	node_mentions_visit_sources(&mentions, txn, log, true);
+	return node_mentions_close(&mentions);
+}
+
 static int store_rows(struct catalog_txn *txn, void *arg)
 {
 	struct node_source_call *call = arg;
 	const char *phrase = catalog_value_text(catalog_value_get(call->request, "phrase"));
-	int r = phrase != NULL ? node_phrase_store(txn, call->source.log, phrase) : 0;
+	int r = phrase != NULL ? remove_phrase(txn, call->source.log, phrase) : 0;
 
 	if (r != 0)
 		return r;

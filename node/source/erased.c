@@ -15,6 +15,10 @@
  * someone corrects a word in that cell.  No hash matches the new text, but the description has a
  * mark, so the conflict is reported as one that may restore erased text (find_risk() in merge.c).
  *
+ * "Remove personal data" needs no such guess, because its phrase is known.  It stores neither texts
+ * nor these marks.  It marks the fields that it has changed, so that they do not count as edits
+ * when their source is corrected.
+ *
  * The type in catalog/data/properties.txt decides whether a value is a text.  A date or a country
  * code is none, nor is a standard access level, licence or policy, so stricter terms do not wait.
  *
@@ -29,6 +33,7 @@
 
 #include <errno.h>
 #include <fnmatch.h>
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -50,11 +55,13 @@
 #include "catalog/vocabulary/licence.h"
 #include "catalog/vocabulary/terms_policy.h"
 #include "node/source/derived.h"
+#include "node/source/fields.h"
 #include "node/source/index.h"
 #include "node/source/source.h"
 
 #define HASH_BYTES   ((size_t)8)
 #define KEYS_BYTES   (3 * HASH_BYTES)
+#define FIELD_BYTES  25                   /* a path and a hash in hexadecimal */
 #define VERSIONS_MAX 1000                 /* the newest ones of an erasure */
 #define BYTES_MAX    (KEYS_BYTES * 20000) /* of one id's keys or texts; the newest stay */
 #define VOCABULARIES                                                                               \
@@ -432,6 +439,20 @@ bool node_erased_was_in(const struct node_erased *erased, const char *property)
 				    : catalog_one_of_words(property, SHARED " distribution");
 }
 
+static const char *name_field(uint64_t path, uint32_t hash, char room[FIELD_BYTES])
+{
+	(void)snprintf(room, FIELD_BYTES, "%016" PRIx64 "%08" PRIx32, path, hash); /* it fits */
+	return room;
+}
+
+bool node_erased_is_cleaned(const struct node_erased *erased, uint64_t path, uint32_t hash)
+{
+	char name[FIELD_BYTES];
+
+	return erased != NULL && erased->hashes.len > 0 &&
+	       has_mark(erased, name_field(path, hash, name));
+}
+
 /* --- writing ---------------------------------------------------------------------------------- */
 
 int node_erased_merge(struct catalog_txn *txn, uint32_t log, enum node_source_part part,
@@ -551,11 +572,98 @@ static int add_versions(struct catalog_txn *txn, uint32_t log, const char *id,
 	return r == -ENOENT ? 0 : r; /* older versions are erased or pruned */
 }
 
+/* Whether a version differs from the kept listing only in properties that had a removed text. */
+static bool lost_only_phrases(int *error, const struct node_phrase_set *phrases,
+			      const struct catalog_value *version, const struct catalog_value *kept)
+{
+	for (size_t i = 0; i < catalog_value_count(version); i++) {
+		const char *key;
+		const struct catalog_value *value = catalog_value_at(version, i, &key);
+
+		if (!catalog_values_match(value, catalog_value_get(kept, key)) &&
+		    !node_phrase_is_in(error, phrases, key, NULL, value))
+			return false;
+	}
+	return version != NULL;
+}
+
+/* Whether an erasure comes from "Remove personal data": a stored version has a removed text that
+ * kept lacks, and the newest version loses nothing else.  The caller owns *ret_newest. */
+static bool removes_phrase(int *error, struct catalog_txn *txn, uint32_t log,
+			   const struct catalog_entry *erasure, const struct catalog_value *kept,
+			   struct catalog_value **ret_newest)
+{
+	struct catalog_buffer fingerprints = {0}, bytes = {0};
+	struct catalog_entry entry = {.prev = erasure->prev};
+	struct node_phrase_set phrases = {.listing = kept};
+	bool has_phrase = false;
+
+	*error = node_phrase_load(txn, log, &fingerprints);
+	phrases.fingerprints = catalog_buffer_span(&fingerprints);
+	for (size_t i = 0; *error == 0 && fingerprints.len > 0 && !has_phrase &&
+			   entry.prev != CATALOG_ENTRY_PREV_NONE && i < VERSIONS_MAX;
+	     i++) {
+		struct catalog_value *version = NULL;
+
+		bytes.len = 0;
+		if (catalog_log_read(txn, log, entry.prev, &bytes) != 0 ||
+		    catalog_entry_decode(catalog_buffer_span(&bytes), &entry) != 0)
+			break;
+		*error = listing_of(&entry, &version);
+		has_phrase = node_phrase_is_in(error, &phrases, NULL, NULL, version);
+		if (i == 0)
+			*ret_newest = version;
+		else
+			catalog_value_free(version);
+	}
+	has_phrase = has_phrase && lost_only_phrases(error, &phrases, *ret_newest, kept);
+	catalog_buffer_close(&fingerprints);
+	catalog_buffer_close(&bytes);
+	return has_phrase;
+}
+
+/* Replace texts with the marks of the fields that only the removal has changed since their source
+ * gave them. */
+static int mark_cleaned(struct catalog_txn *txn, uint32_t log, const char *id,
+			const struct catalog_value *newest, const struct catalog_value *kept,
+			struct node_erased *texts)
+{
+	struct node_fields fields = {.source = (const void *)texts->hashings.bytes};
+	struct node_erased earlier = {.hashings = texts->hashings};
+	struct catalog_buffer scratch = {0};
+	struct node_source_state state;
+	struct node_base base = {0};
+	int r = node_source_row_state(txn, log, id, &scratch, &state);
+
+	texts->hashes.len = 0;
+	if (r == 0 && state.valid.base.len > 0 && node_base_decode(state.valid.base, &base) == 0 &&
+	    (r = node_erased_load(txn, log, id, NULL, &earlier)) == 0)
+		r = node_fields_align(&fields, newest, kept, &base);
+	for (size_t i = 0; r == 0 && i < fields.count; i++) {
+		const uint32_t *hash = fields.items[i].hash;
+		uint64_t path = fields.items[i].path;
+		char name[FIELD_BYTES];
+
+		if (hash[NODE_FIELDS_RECORD] != hash[NODE_FIELDS_LISTING] &&
+		    (hash[NODE_FIELDS_RECORD] == hash[NODE_FIELDS_BASE] ||
+		     node_erased_is_cleaned(&earlier, path, hash[NODE_FIELDS_RECORD])))
+			r = add_hash(&texts->hashes,
+				     mark_of(fields.source,
+					     name_field(path, hash[NODE_FIELDS_LISTING], name)));
+	}
+	if (r == 0 && texts->hashes.len > 0)
+		r = add_hash(&texts->hashes, mark_of(fields.source, ""));
+	node_fields_close(&fields);
+	catalog_buffer_close(&earlier.hashes);
+	catalog_buffer_close(&scratch);
+	return r;
+}
+
 int node_erased_record(struct catalog_txn *txn, uint32_t log, struct catalog_span entry,
 		       struct catalog_span next)
 {
 	struct catalog_buffer hashings = {0}, keys = {0};
-	struct catalog_value *listing = NULL;
+	struct catalog_value *listing = NULL, *newest = NULL;
 	struct catalog_entry erasure, put;
 	struct node_erased texts = {0};
 	bool erases = false;
@@ -575,10 +683,13 @@ int node_erased_record(struct catalog_txn *txn, uint32_t log, struct catalog_spa
 	if (r == 0)
 		r = node_erased_merge(txn, log, NODE_SOURCE_ERASED_KEYS, erasure.id,
 				      catalog_buffer_span(&keys));
+	if (r == 0 && listing != NULL && removes_phrase(&r, txn, log, &erasure, listing, &newest))
+		r = mark_cleaned(txn, log, erasure.id, newest, listing, &texts);
 	if (r == 0 && listing != NULL && (r = remove_texts(&texts, listing)) == 0)
 		r = node_erased_merge(txn, log, NODE_SOURCE_ERASED_TEXTS, erasure.id,
 				      catalog_buffer_span(&texts.hashes));
 	catalog_value_free(listing);
+	catalog_value_free(newest);
 	catalog_buffer_close(&texts.hashes);
 	catalog_buffer_close(&keys);
 	catalog_buffer_close(&hashings);

@@ -56,4 +56,8 @@ bool node_erased_has_text(int *error, const char *key, const struct catalog_valu
 /* Whether a text may have been erased from a property of the dataset.  erased may be NULL. */
 bool node_erased_was_in(const struct node_erased *erased, const char *property);
 
+/* Whether a field (fields.h) with this hash has its source's value, except for removed personal
+ * data.  erased may be NULL. */
+bool node_erased_is_cleaned(const struct node_erased *erased, uint64_t path, uint32_t hash);
+
 #endif

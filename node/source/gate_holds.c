@@ -392,6 +392,8 @@ int node_gate_holds_check(struct node_source_step *step)
 	struct node_source_decision *decision = step->decision;
 	struct catalog_problem *problem = &decision->merged.problem;
 	bool has_source = step->source->settings != NULL;
+	bool has_salts =
+		catalog_value_count(step->source->all) > 0 || step->source->hashings.len > 0;
 	struct search search = {.step = step, .like = step->id};
 	struct node_base base = {0};
 	enum node_source_hold hold;
@@ -403,10 +405,10 @@ int node_gate_holds_check(struct node_source_step *step)
 		return 0;
 	if (has_source)
 		r = node_base_decode(catalog_buffer_span(&decision->merged.base), &base);
-	else if ((catalog_value_count(step->source->all) == 0 && step->source->hashings.len == 0) ||
+	else if ((!has_salts && !step->has_phrase) ||
 		 catalog_listing_check(node_gate_record_of(step), NULL) != 0)
 		return 0;
-	if (r == 0 && !step->state.is_listed)
+	if (r == 0 && !step->state.is_listed && (has_source || has_salts))
 		r = find_match(&search, has_source ? &base.keys : NULL);
 	if (r == 0 && !step->state.is_listed && search.match == NO_MATCH && has_source &&
 	    matches_row(&base.keys, &step->state.row))

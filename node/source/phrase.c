@@ -8,6 +8,7 @@
 #include <sodium.h>
 
 #include "catalog/base/casefold.h"
+#include "catalog/base/map.h"
 #include "catalog/base/number.h"
 #include "catalog/model/mention.h"
 
@@ -24,7 +25,8 @@ static_assert(2 * sizeof(struct fingerprint) + 1 == NODE_PHRASE_TEXT_BYTES, "two
 struct texts {
 	struct catalog_buffer bytes;
 	int error;
-	bool is_plain; /* without accents */
+	bool is_plain;    /* without accents */
+	bool keeps_signs; /* as in the fingerprints of 0.10.0, where only white space separates */
 };
 
 static void add_text(void *arg, const char *property, const char *text)
@@ -46,18 +48,21 @@ static void add_text(void *arg, const char *property, const char *text)
 		at += spaces > 0 ? spaces : 1;
 	}
 	lower[len] = '\0';
+	if (!texts->keeps_signs)
+		len = catalog_casefold_words(lower);
 	texts->error = catalog_buffer_append(&texts->bytes, lower, len + 1);
 	free(lower);
 }
 
-static bool contains(const struct texts *texts, const struct fingerprint *wanted)
+/* The first match, which has the length of the fingerprint, or NULL. */
+static const char *find(const struct texts *texts, const struct fingerprint *wanted)
 {
 	const uint8_t *bytes = texts->bytes.bytes;
 	size_t len = (size_t)catalog_number_get(wanted->len, sizeof wanted->len);
 	uint8_t sum = 0, hash[sizeof wanted->hash];
 
 	if (texts->is_plain && sodium_is_zero(wanted->salt, EXACT_BYTES))
-		return false;
+		return NULL;
 	for (size_t end = 1; end <= texts->bytes.len; end++) {
 		sum = (uint8_t)(sum + bytes[end - 1] - (end > len ? bytes[end - 1 - len] : 0));
 		if (end < len || sum != wanted->sum)
@@ -66,9 +71,9 @@ static bool contains(const struct texts *texts, const struct fingerprint *wanted
 		if (memcmp(hash, wanted->hash, sizeof hash) == 0 &&
 		    catalog_mention_counts((const char *)bytes, (const char *)bytes + end - len,
 					   len, len))
-			return true;
+			return (const char *)bytes + end - len;
 	}
-	return false;
+	return NULL;
 }
 
 int node_phrase_fingerprint(const char *text, bool had_accents,
@@ -113,6 +118,18 @@ static int add_stored(void *fingerprints, const char *digits, struct catalog_spa
 				       : -EIO;
 }
 
+int node_phrase_parse(const char *digits, struct catalog_buffer *fingerprints)
+{
+	const size_t len = NODE_PHRASE_TEXT_BYTES - 1;
+	int r = strlen(digits) % len == 0 ? 0 : -EINVAL;
+
+	for (struct fingerprint one; r == 0 && digits[0] != '\0'; digits += len)
+		r = sodium_hex2bin((uint8_t *)&one, sizeof one, digits, len, NULL, NULL, NULL) == 0
+			    ? catalog_buffer_append(fingerprints, &one, sizeof one)
+			    : -EINVAL;
+	return r;
+}
+
 int node_phrase_load(struct catalog_txn *txn, uint32_t log, struct catalog_buffer *fingerprints)
 {
 	return node_source_store_each(txn, log, NODE_SOURCE_ERASED_PHRASE, "", add_stored,
@@ -141,23 +158,50 @@ bool node_phrase_is_in(int *error, const struct node_phrase_set *set, const char
 	const struct fingerprint *all = (const void *)set->fingerprints.bytes;
 	bool is_found = false;
 
-	for (int pass = 0; pass < 2 && !is_found && *error == 0 && set->fingerprints.len > 0;
+	for (int pass = 0; pass < 4 && !is_found && *error == 0 && set->fingerprints.len > 0;
 	     pass++) {
-		struct texts given = {.is_plain = pass == 1}, published = given;
+		struct texts given = {.is_plain = pass % 2 == 1, .keeps_signs = pass >= 2};
+		struct texts published = given;
 
 		if (name != NULL)
-			add_text(&given, key, name);
+			catalog_mention_text(name, add_text, &given);
 		catalog_mention_texts(key, value, add_text, &given);
 		for (size_t i = 0; !is_found && i < set->fingerprints.len / sizeof *all; i++) {
-			if (!contains(&given, &all[i]))
+			if (find(&given, &all[i]) == NULL)
 				continue;
 			if (published.bytes.len == 0)
 				catalog_mention_texts(NULL, set->listing, add_text, &published);
-			is_found = !contains(&published, &all[i]);
+			is_found = find(&published, &all[i]) == NULL;
 		}
 		*error = given.error != 0 ? given.error : published.error;
 		catalog_buffer_close(&given.bytes);
 		catalog_buffer_close(&published.bytes);
 	}
 	return is_found;
+}
+
+int node_phrase_recover(struct catalog_span fingerprints, const struct catalog_value *value,
+			struct catalog_value *phrases)
+{
+	const struct fingerprint *all = (const void *)fingerprints.bytes;
+	struct texts given[2] = {{.is_plain = false}, {.is_plain = true}};
+	int r = 0;
+
+	for (size_t pass = 0; pass < 2; pass++)
+		catalog_mention_texts("extra", value, add_text, &given[pass]);
+	for (size_t i = 0; i < 2 * (fingerprints.len / sizeof *all); i++) {
+		const struct fingerprint *one = &all[i / 2];
+		const char *at = find(&given[i % 2], one);
+
+		if (at != NULL)
+			catalog_map_push(
+				&r, phrases,
+				catalog_value_new_string_n(
+					at, (size_t)catalog_number_get(one->len, sizeof one->len)));
+	}
+	for (size_t pass = 0; pass < 2; pass++) {
+		r = r != 0 ? r : given[pass].error;
+		catalog_buffer_close(&given[pass].bytes);
+	}
+	return r;
 }

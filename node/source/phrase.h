@@ -29,6 +29,14 @@ int node_phrase_fingerprint(const char *text, bool had_accents,
 /* Returns as in store.h, -EINVAL if it is malformed, or -E2BIG if the log has too many. */
 int node_phrase_store(struct catalog_txn *txn, uint32_t log, const char *fingerprint);
 
+/* Append fingerprints, whose digits follow each other directly.  Returns 0, -EINVAL, -ENOMEM. */
+int node_phrase_parse(const char *digits, struct catalog_buffer *fingerprints);
+
+/* Append to a list the texts of the fingerprints that a value contains, in lower case and in the
+ * order of the fingerprints.  Returns 0, -ENOMEM. */
+int node_phrase_recover(struct catalog_span fingerprints, const struct catalog_value *value,
+			struct catalog_value *phrases);
+
 /* Append a log's fingerprints to a buffer.  Returns as in store.h. */
 int node_phrase_load(struct catalog_txn *txn, uint32_t log, struct catalog_buffer *fingerprints);
 

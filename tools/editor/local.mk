@@ -27,6 +27,7 @@ include $(srcdir)/tools/editor/council/local.mk
 include $(srcdir)/tools/editor/desk/local.mk
 include $(srcdir)/tools/editor/secretariat/local.mk
 include $(srcdir)/tools/editor/erasure/local.mk
+include $(srcdir)/tools/editor/removal/local.mk
 include $(srcdir)/tools/editor/home/local.mk
 include $(srcdir)/tools/editor/usage/local.mk
 include $(srcdir)/tools/editor/mail/local.mk

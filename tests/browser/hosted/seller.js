@@ -199,9 +199,8 @@ const steps = {
 		assert(await isShown());
 		await steward.follow(".titles .primary");
 		await steward.page.goto(`${editor}/listing/erase?id=P7`);
-		await steward.type("[name=reason]", "A mistake");
 		await steward.press("[name=confirm]");
-		await steward.submit("[name=reason]");
+		await steward.submit("[name=confirm]");
 		await publish(steward);
 		await waitFor(async () => !await isShown(), "the erasure");
 	},

@@ -149,7 +149,7 @@ def test_other_contact_details(site: Site, user: Browser) -> None:
     page = find(user, "Ines Marlow")
     chosen = ["i.mw@example.org", "i.mw [at] example.org", "+254 20 765432", "Ines"]
     assert sorted(offers(page)) == sorted([*chosen, "desk@example.org"]), offers(page)
-    assert "contact" not in page.form(REVIEW).fields and "Attached files are not searched" in page.text, page
+    assert "contact" not in page.form(REVIEW).fields and page.all("#unsearched"), page
     assert page.submit(REVIEW, {"contact": ["abc"] * 51}).status == 404
     refused = page.submit(REVIEW, {"contact": chosen, "replacement": "i.mw@example.org"})
     assert refused.status == 422, refused
@@ -229,14 +229,15 @@ def test_automatic_saving(site: Site, user: Browser) -> None:
 
     page = save(user.get("/listing/new"), {"/title/en": "Ri"})
     assert not user.get(page.form(SAVE).element.attrs["action"]).all(".error-summary")
-    publish(page.submit(REVIEW, {"/title/en": "Rivers"}))
+    assert page.form(SAVE).fields["id"] == ""
+    publish(page.submit(REVIEW, {"id": "rivers", "/title/en": "Rivers"}))
     assert stored(site, "rivers") == {"title": {"en": "Rivers"}}
 
 
 def test_copy(site: Site, user: Browser) -> None:
     assert edit(user, "deep").forms[0].element.attrs["id"] == "listing"
     page = edit(user, "deep").submit("Copy")
-    publish(page.submit(REVIEW, {"/title/und": "Deeper", "/landingPage": "https://example.org/deeper"}))
+    publish(page.submit(REVIEW, {"id": "deeper", "/title/und": "Deeper", "/landingPage": "https://example.org/deeper"}))
     original = stored(site, "deep")
     assert stored(site, "deeper") == {"title": {"und": "Deeper"}, "license": BY, "contact": original["contact"],
                                       "landingPage": "https://example.org/deeper"}

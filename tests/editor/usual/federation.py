@@ -207,7 +207,7 @@ class Company:
         return self.get("/listing/withdraw", {"id": name}).submit(REVIEW, {"reason": "A mistake"})
 
     def erase(self, name: str) -> Page:
-        return self.get("/listing/erase", {"id": name}).submit(REVIEW, {"reason": "A mistake", "confirm": "on"})
+        return self.get("/listing/erase", {"id": name}).submit(REVIEW, {"confirm": "on"})
 
     def listing(self, name: str) -> Any:
         return self.host.json("show", f"{self.name}/{name}")["listing"]

@@ -40,7 +40,8 @@ static const struct {
 	{"yyyy----", "problems activity "},
 	{"yyyymmkk", "status members member show harvests dead-links prove council export "
 		     "follow erasures file files rotation revoked usage member-logo network "},
-	{"yyyymmmm", "compare origin overview version source-list source-rows source-addresses "},
+	{"yyyymmmm", "compare origin overview version source-list source-rows source-addresses "
+		     "mentions phrases "},
 	{"yyyymmmm", "publication "},
 	{"yyyymmnn", "history "},
 	{"yyyyy-yy", "hosted-state "},

@@ -3,9 +3,14 @@
 #include <errno.h>
 #include <time.h>
 
+#include <sodium.h>
+
 #include "catalog/base/casefold.h"
+#include "catalog/base/json.h"
 #include "catalog/base/map.h"
+#include "catalog/base/span.h"
 #include "catalog/model/mention.h"
+#include "catalog/vocabulary/renaming.h"
 #include "node/source/phrase.h"
 
 #define TEXT_BYTES 256
@@ -28,9 +33,10 @@ static int store_and_load(struct catalog_txn *txn, void *arg)
 static void make_text(unsigned *seed, int count, char ret_text[TEXT_BYTES])
 {
 	/* U+023A grows by a byte in lower case. */
-	static const char *const parts[] = {
-		"a",       "A",      "b",      " ",      "\n",  "\u00a0", "\u3000", "\u00cb",
-		"e\u0308", "\uff22", "\u023a", "\u2c65", "%C3", "%AB",    "%20",    "%"};
+	static const char *const parts[] = {"a",      "A",      "b",      " ",       "\n",
+					    "\u00a0", "\u3000", "\u00cb", "e\u0308", "\uff22",
+					    "\u023a", "\u2c65", "%C3",    "%AB",     "%20",
+					    "%",      "-",      "_",      ".",       "+"};
 	size_t len = 0;
 
 	for (int i = 0; i < count; i++)
@@ -62,6 +68,8 @@ static void test_a_fingerprint_matches_as_the_search_does(void **state)
 		make_text(&seed, 1 + i % 3, typed);
 		make_text(&seed, 1 + i % 40, text);
 		assert_true(catalog_casefold_write(typed, lower, sizeof lower) > 0);
+		if (catalog_casefold_words(lower) == 0)
+			continue;                                  /* the editor refuses it */
 		for (int is_plain = 0; is_plain < 2; is_plain++) { /* as the editor does */
 			if (catalog_casefold_write_as(lower, is_plain, typed, sizeof typed) <= 2 &&
 			    is_plain)
@@ -98,6 +106,44 @@ static void test_a_fingerprint_matches_as_the_search_does(void **state)
 	scratch_remove(dir);
 }
 
+/* Release 0.10.0 hashed the punctuation of a text too. */
+static void test_an_older_fingerprint_still_matches(void **state)
+{
+	static const char text[] = "a.lee@example.org";
+	uint8_t stored[(NODE_PHRASE_TEXT_BYTES - 1) / 2] = {0, sizeof text - 1, 0, 1};
+	const struct node_phrase_set set = {{stored, sizeof stored}, NULL};
+
+	(void)state;
+	for (const char *at = text; *at != '\0'; at++)
+		stored[2] = (uint8_t)(stored[2] + *at);
+	crypto_shorthash_siphash24(stored + 19, (const uint8_t *)text, sizeof text - 1, stored + 3);
+	assert_true(node_phrase_is_in(&(int){0}, &set, NULL, "Ask A.Lee@example.org.", NULL));
+	assert_false(node_phrase_is_in(&(int){0}, &set, NULL, "Ask b.lee@example.org.", NULL));
+}
+
+static void test_renamed_files_keep_distinct_links(void **state)
+{
+#define LINK "https://a.example/files/" HALF HALF "/"
+#define HALF "0123456789abcdef0123456789abcdef"
+#define LISTING(title, first, second)                                                              \
+	"{\"extra\":{\"sampleURL\":\"" LINK first                                                  \
+	"\"},\"distribution\":[{\"title\":{\"und\":\"" title "\"},\"downloadURL\":\"" LINK first   \
+	"\"},{\"downloadURL\":\"" LINK second "\"},{\"downloadURL\":\"" LINK "a.csv\"}]}"
+	static const char *const texts[] = {
+		LISTING("Ann Lee a.csv", "Ann-Lee-a.csv", "ann_lee.csv"),
+		LISTING("2-a.csv", "2-a.csv", "data.csv")};
+	struct catalog_value *values[2], *copy;
+
+	(void)state;
+	for (size_t i = 0; i < 2; i++)
+		assert_int_equal(catalog_json_read(catalog_span_of(texts[i]), &values[i], NULL), 0);
+	copy = catalog_renaming_replace(values[0], "ann lee", "");
+	assert_true(catalog_value_equal(copy, values[1]));
+	catalog_value_free(copy);
+	catalog_value_free(values[0]);
+	catalog_value_free(values[1]);
+}
+
 static void test_word_boundaries_and_accents(void **state)
 {
 	static const struct {
@@ -114,6 +160,11 @@ static void test_word_boundaries_and_accents(void **state)
 		{"1234", "912345", NULL},
 		{"maria", "Mariana", NULL},
 		{"hassan", "MrHassanAli", "MrXAli"},
+		{"ann lee", "Ann-Lee.csv ann_lee ANN.LEE ann+lee Ann - Lee", "X.csv X X X X"},
+		{"ann-lee", "Ann Lee", "X"},
+		{"ann lee", "Annlee, Ann, Lee", NULL},
+		{"ann lee", "See https://a.example/ann-lee or ann.lee@a.example.", "See  or ."},
+		{"+49 30 1234", "Call +49-30-1234 or 49 30 1234.", "Call X or X."},
 		{"penalosa", "Marta Peñalosa, PEN\u0303ALOSA.", "Marta X, X."},
 		{"jose", "Jose\u0301 and Josef", "X and Josef"},
 		{"lukasz", "Łukasz", "X"},
@@ -236,6 +287,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_a_fingerprint_matches_as_the_search_does),
+		cmocka_unit_test(test_an_older_fingerprint_still_matches),
+		cmocka_unit_test(test_renamed_files_keep_distinct_links),
 		cmocka_unit_test(test_word_boundaries_and_accents),
 		cmocka_unit_test(test_a_short_text_does_not_match_other_accents),
 		cmocka_unit_test(test_each_log_has_a_limit),

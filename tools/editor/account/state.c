@@ -6,6 +6,9 @@
 
 #include "tools/editor/account/directory.h"
 
+struct editor_state_file editor_state_terms =
+	EDITOR_STATE_FILE("terms.json", (size_t)1024 * 1024, false);
+
 static int finish(const char *dir, const char *name, int fd, int r, struct node_error *error)
 {
 	if (fd >= 0)

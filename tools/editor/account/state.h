@@ -33,6 +33,9 @@ struct editor_state_file {
 		name, bytes_max, is_empty_if_damaged, PTHREAD_RECURSIVE_MUTEX_INITIALIZER_NP       \
 	}
 
+/* The saved terms (form/saved.h), from which a removal of personal data also takes its text. */
+extern struct editor_state_file editor_state_terms;
+
 struct editor_state {
 	struct editor_state_file *file; /* NULL: closed */
 	const char *dir;                /* borrowed */

@@ -5,6 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "catalog/base/count.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/source/hold.h"
@@ -20,7 +21,9 @@ struct cleaning {
 	struct editor_draft *draft;
 	char id[EDITOR_DRAFT_ID_BYTES];
 	size_t discarded;
-	bool keeps_partial; /* the audit log may lack what such drafts have signed */
+	bool keeps_partial;             /* the audit log may lack what such drafts have signed */
+	struct node_mentions *mentions; /* if not NULL, only this text counts as erased */
+	bool is_in_file;
 };
 
 /* How far erased text extends in a draft. */
@@ -32,6 +35,36 @@ static bool is_held_erased(const struct editor_item *item)
 	       (editor_item_is_left_out(item) && node_hold_named(item->hold)->is_erasure);
 }
 
+/* The id of a listing stays in the log, so only that of an unpublished item counts. */
+static bool is_in_item(struct node_mentions *mentions, const struct editor_item *item)
+{
+	const char *const texts[] = {item->entry < 0 ? item->id : "", item->title, item->path,
+				     item->found, item->reason};
+	const struct catalog_span values[] = {item->listing, item->old, item->record, item->repairs,
+					      item->conflicts};
+	bool is_in = false;
+
+	for (size_t i = 0; !is_in && i < COUNT(texts); i++)
+		is_in = node_mentions_in_text(mentions, texts[i]);
+	for (size_t i = 0; !is_in && i < COUNT(values); i++) {
+		struct catalog_value *value = NULL;
+
+		if (values[i].len > 0 && catalog_value_decode(values[i], &value) == 0)
+			is_in = node_mentions_in(mentions, value, false);
+		catalog_value_free(value);
+	}
+	return is_in;
+}
+
+static bool is_in_summary(struct node_mentions *mentions, const struct editor_plan_summary *summary)
+{
+	return node_mentions_in(mentions, summary->source, true) ||
+	       node_mentions_in(mentions, summary->old_source, true) ||
+	       node_mentions_in(mentions, summary->notes, false) ||
+	       node_mentions_in(mentions, summary->findings, false) ||
+	       node_mentions_in(mentions, summary->input_counts, false);
+}
+
 static bool is_erased(const struct cleaning *cleaning, const struct editor_item *item)
 {
 	const struct node_erasure *erasure = node_erasures_find(cleaning->set, item->id);
@@ -41,6 +74,8 @@ static bool is_erased(const struct cleaning *cleaning, const struct editor_item 
 			? node_erasures_find(cleaning->set, item->expected)
 			: NULL;
 
+	if (cleaning->mentions != NULL)
+		return is_in_item(cleaning->mentions, item);
 	if (like != NULL && node_hold_parse(item->hold) != NODE_SOURCE_LIKE_ERASED &&
 	    cleaning->draft->created_s <= like->time_s)
 		return true;
@@ -64,6 +99,9 @@ static enum extent find_extent(const struct cleaning *cleaning, const struct edi
 	struct editor_item item;
 	size_t cursor = 0;
 
+	if (plan != NULL && cleaning->mentions != NULL &&
+	    is_in_summary(cleaning->mentions, editor_plan_summary(plan)))
+		extent = EXTENT_PLAN;
 	while (plan != NULL && extent != EXTENT_FILES &&
 	       editor_plan_next(plan, &cursor, &item) == 0)
 		if (is_erased(cleaning, &item))
@@ -104,8 +142,10 @@ static int remove_texts(const struct cleaning *cleaning)
 {
 	struct editor_draft *draft = cleaning->draft;
 	bool has_title = !editor_draft_is_file(draft) && draft->title[0] != '\0';
-	bool has_options =
-		draft->state == EDITOR_DRAFT_PUBLISHED && catalog_value_count(draft->options) > 0;
+	/* The fingerprints of a removal stay, for the search on its page. */
+	bool has_options = draft->state == EDITOR_DRAFT_PUBLISHED &&
+			   draft->kind != EDITOR_DRAFT_PERSONAL_DATA &&
+			   catalog_value_count(draft->options) > 0;
 
 	editor_retention_remove_attached(cleaning->drafts, cleaning->id);
 	if (!has_title && !has_options && draft->comment[0] == '\0')
@@ -138,15 +178,19 @@ static int write_without_erased(const struct cleaning *cleaning, const struct ed
 				enum extent extent, int file)
 {
 	struct editor_plan_summary summary = *editor_plan_summary(plan);
+	struct node_mentions *mentions = cleaning->mentions;
+	struct catalog_value *source = NULL, *old_source = NULL;
 	struct editor_plan_writer *writer = NULL;
 	struct editor_item item;
 	size_t cursor = 0;
 	int r = editor_plan_writer_new(file, &writer);
 
 	while (r == 0 && (r = editor_plan_next(plan, &cursor, &item)) == 0) {
+		bool loses_id = mentions != NULL && item.entry < 0 &&
+				node_mentions_in_text(mentions, item.id);
 		const struct editor_item rejected = {.outcome = EDITOR_OUTCOME_REJECTED,
-						     .id = item.id,
-						     .given_id = item.id,
+						     .id = loses_id ? "" : item.id,
+						     .given_id = loses_id ? "" : item.id,
 						     .place = item.place,
 						     .kind = KIND_ERASED,
 						     .found = "an erased listing",
@@ -160,13 +204,24 @@ static int write_without_erased(const struct cleaning *cleaning, const struct ed
 		else if (item.action != EDITOR_ACTION_MISSING)
 			r = editor_plan_writer_add(writer, &rejected);
 	}
-	if (extent == EXTENT_FILES) /* they quote values */
+	if (mentions != NULL && summary.source != NULL)
+		summary.source = source = node_mentions_remove_settings(mentions, summary.source);
+	if (mentions != NULL && summary.old_source != NULL)
+		summary.old_source = old_source =
+			node_mentions_remove_settings(mentions, summary.old_source);
+	if (mentions != NULL && node_mentions_in(mentions, summary.notes, false))
+		summary.notes = NULL;
+	if (mentions != NULL && mentions->error != 0)
+		r = mentions->error;
+	if (extent == EXTENT_FILES || mentions != NULL) /* they quote values */
 		summary.findings = NULL;
 	summary.input_counts = NULL; /* it counts and quotes the erased records */
 	summary.stamp = NULL;
 	if (r == -ENOENT)
 		r = editor_plan_writer_finish(writer, &summary);
 	editor_plan_writer_free(writer);
+	catalog_value_free(source);
+	catalog_value_free(old_source);
 	return r;
 }
 
@@ -230,7 +285,9 @@ static int clean_open(struct cleaning *cleaning, const struct editor_plan *plan,
 				&(struct editor_publish_event){.what = "erased", .draft = draft});
 		return editor_retention_remove(cleaning->drafts, cleaning->id);
 	}
-	r = extent == EXTENT_FILES ? remove_texts(cleaning) : 0;
+	r = extent == EXTENT_FILES
+		    ? remove_texts(cleaning)
+		    : editor_drafts_detach(cleaning->drafts, cleaning->id, "review-", NULL, NULL);
 	return r == 0 ? replace_plan(cleaning, plan, extent) : r;
 }
 
@@ -242,7 +299,8 @@ static int clean_draft(struct cleaning *cleaning)
 
 	if (r != 0 && r != -ENOENT && r != -EBADMSG)
 		return r;
-	extent = edits_erased(cleaning) ? EXTENT_FILES : find_extent(cleaning, plan);
+	extent = cleaning->is_in_file || edits_erased(cleaning) ? EXTENT_FILES
+								: find_extent(cleaning, plan);
 	if (cleaning->draft->state == EDITOR_DRAFT_PUBLISHED)
 		r = clean_published(cleaning, extent != EXTENT_NONE);
 	else
@@ -339,4 +397,25 @@ void editor_erased_apply_result(struct editor_drafts *drafts, const struct edito
 		(void)clean_all(&(struct cleaning){.drafts = drafts, .set = &set},
 				1U << EDITOR_DRAFT_PUBLISHED);
 	node_erasures_close(&set);
+}
+
+bool editor_erased_mentions(struct node_mentions *mentions, const struct editor_plan *plan)
+{
+	const struct cleaning cleaning = {.set = &(struct node_erasures){0}, .mentions = mentions};
+
+	return find_extent(&cleaning, plan) != EXTENT_NONE;
+}
+
+int editor_erased_clean_text(struct editor_drafts *drafts, struct editor_draft *draft,
+			     struct node_mentions *mentions, bool is_in_file)
+{
+	struct cleaning cleaning = {.drafts = drafts,
+				    .set = &(struct node_erasures){0},
+				    .draft = draft,
+				    .keeps_partial = true,
+				    .mentions = mentions,
+				    .is_in_file = is_in_file};
+
+	memcpy(cleaning.id, draft->id, sizeof cleaning.id);
+	return clean_draft(&cleaning);
 }

@@ -12,6 +12,7 @@
 #define TOOLS_EDITOR_DRAFT_ERASED_H
 
 #include "node/answer/erasures.h"
+#include "node/source/mentions.h"
 #include "tools/editor/draft/drafts.h"
 
 /* Clean all drafts.  *discarded is incremented for each open draft that is removed. */
@@ -29,5 +30,13 @@ void editor_erased_apply_result(struct editor_drafts *drafts, const struct edito
  * The caller holds the lock. */
 void editor_erased_clean_held(struct editor_drafts *drafts, struct editor_draft *draft,
 			      const struct editor_plan *plan);
+
+/* Whether a plan, which may be NULL, has a text that is being removed as personal data. */
+bool editor_erased_mentions(struct node_mentions *mentions, const struct editor_plan *plan);
+
+/* Clean a draft as if the items with that text were erased.  With is_in_file, it loses its files
+ * in any case.  The caller holds the lock. */
+int editor_erased_clean_text(struct editor_drafts *drafts, struct editor_draft *draft,
+			     struct node_mentions *mentions, bool is_in_file);
 
 #endif

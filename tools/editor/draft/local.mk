@@ -10,6 +10,7 @@ libeditor_a_SOURCES += \
 	%D%/erased.c %D%/erased.h \
 	%D%/job.c %D%/job.h \
 	%D%/listings.c %D%/listings.h \
+	%D%/mentions.c %D%/mentions.h \
 	%D%/module.c %D%/module.h \
 	%D%/partial.c %D%/partial.h \
 	%D%/plan.c %D%/plan.h \

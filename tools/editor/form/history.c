@@ -181,7 +181,7 @@ static int64_t entry_field(const struct editor_request *request, const char *nam
 static int make_plan(struct editor_request *request, const char *draft, const char *id,
 		     const struct catalog_value *listing, bool erases)
 {
-	const char *reason = editor_request_field(request, "reason");
+	const char *reason = erases ? "" : editor_request_field(request, "reason");
 	struct editor_builder *builder = NULL;
 	int r = new_builder(request, draft, &builder);
 	struct editor_revert revert = {.request = request, .draft = draft, .builder = builder};
@@ -235,21 +235,29 @@ int editor_form_history_restore(struct editor_request *request)
 }
 
 /* The English error of a submitted reason, or NULL. */
-static const char *check_reason(const char *reason, bool is_required)
+static const char *check_reason(const char *reason)
 {
 	if (strlen(reason) > REASON_BYTES_MAX)
 		return NODE_WORDS("This text is too long. Shorten it.");
 	if (!catalog_utf8_is_text(reason, strlen(reason), false))
 		return NODE_WORDS("Enter plain text, without markup.");
-	return is_required && reason[strspn(reason, " ")] == '\0' ? NODE_WORDS("Enter a reason.")
-								  : NULL;
+	return reason[strspn(reason, " ")] == '\0' ? NODE_WORDS("Enter a reason.") : NULL;
+}
+
+static bool has_reasons(const struct catalog_value *versions)
+{
+	for (size_t i = 0; i < catalog_value_count(versions); i++)
+		if (catalog_value_get_text(catalog_value_at(versions, i, NULL), "reason")[0] !=
+		    '\0')
+			return true;
+	return false;
 }
 
 int editor_form_history_remove(struct editor_request *request)
 {
 	bool erases = strcmp(request->route->path, "/listing/erase") == 0;
 	const char *reason = editor_request_field(request, "reason");
-	const char *error = request->is_post ? check_reason(reason, !erases) : NULL;
+	const char *error = request->is_post && !erases ? check_reason(reason) : NULL;
 	bool is_unconfirmed =
 		request->is_post && erases && editor_request_field(request, "confirm")[0] == '\0';
 	struct subject subject;
@@ -261,6 +269,7 @@ int editor_form_history_remove(struct editor_request *request)
 	} else if (r == 0) {
 		request->status = request->is_post ? 422 : 200;
 		node_view_flag(request->view, "erases", erases);
+		node_view_flag(request->view, "has_reasons", has_reasons(subject.versions));
 		node_view_flag(request->view, "unconfirmed", is_unconfirmed);
 		node_view_text(request->view, "reason", reason);
 		editor_customers_add_listing(request, subject.id);

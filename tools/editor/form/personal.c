@@ -10,18 +10,19 @@
 #include "catalog/base/value_get.h"
 #include "catalog/model/listing.h"
 #include "catalog/model/mention.h"
+#include "catalog/vocabulary/renaming.h"
 #include "node/answer/overview.h"
 #include "node/source/derived.h"
 #include "node/source/phrase.h"
 #include "tools/editor/draft/listings.h"
-#include "tools/editor/form/list.h"
-#include "tools/editor/form/saved.h"
 #include "tools/editor/form/selection.h"
 #include "tools/editor/http/response.h"
+#include "tools/editor/removal/places.h"
 #include "tools/editor/review/addresses.h"
 #include "tools/editor/review/changes.h"
 
 #define SHOWN_MAX    100
+#define PHRASE_BYTES (EDITOR_DRAFT_PHRASES_MAX * NODE_PHRASE_TEXT_BYTES)
 #define CONTACTS_MAX (EDITOR_DRAFT_PHRASES_MAX - 1)
 
 struct removal {
@@ -45,7 +46,8 @@ static bool fold(const char *text, char ret_lower[NODE_OVERVIEW_TEXT_BYTES])
 
 	while (len > 0 && ret_lower[len - 1] == ' ')
 		ret_lower[--len] = '\0';
-	return len >= 3 && catalog_utf8_is_text(ret_lower, len, false);
+	return len >= 3 && strspn(ret_lower, CATALOG_CASEFOLD_GAP) < len &&
+	       catalog_utf8_is_text(ret_lower, len, false);
 }
 
 static bool has_contact(const struct contacts *contacts, const char *lower)
@@ -75,7 +77,7 @@ static struct catalog_value *new_search(const struct removal *removal)
 static struct catalog_value *clean(const struct catalog_value *listing, const char *lower,
 				   const char *replacement)
 {
-	struct catalog_value *copy = catalog_mention_replace(listing, lower, replacement);
+	struct catalog_value *copy = catalog_renaming_replace(listing, lower, replacement);
 
 	if (copy != NULL && catalog_value_get(copy, "title") == NULL)
 		catalog_map_value(&copy, "title",
@@ -210,12 +212,37 @@ static int add_contacts(struct removal *removal, const struct catalog_value *ite
 	return r;
 }
 
+/* The fingerprints of the text and of the selected contact details. */
+static int make_phrase(const struct removal *removal, char phrase[PHRASE_BYTES])
+{
+	size_t spare = CONTACTS_MAX - removal->selected.count;
+	char lower[sizeof removal->lower], plain[sizeof lower];
+	int r = 0;
+
+	phrase[0] = '\0';
+	for (size_t i = 0; r == 0 && i <= removal->selected.count; i++) {
+		memcpy(lower, i == 0 ? removal->lower : removal->selected.texts[i - 1],
+		       sizeof lower);
+		(void)catalog_casefold_words(lower); /* the length is not needed */
+		if (catalog_casefold_write_as(lower, true, plain, sizeof plain) <= 2)
+			memcpy(plain, lower, sizeof plain); /* as in catalog_mention_next() */
+		r = node_phrase_fingerprint(plain, spare > 0 && strlen(plain) < strlen(lower),
+					    phrase + strlen(phrase));
+		/* Without its accents, a text may be so short that it matches only whole words. */
+		if (r == 0 && spare > 0 && strcmp(plain, lower) != 0) {
+			r = node_phrase_fingerprint(lower, false, phrase + strlen(phrase));
+			spare--;
+		}
+	}
+	return r;
+}
+
 static int add_results(struct removal *removal)
 {
 	struct editor_request *request = removal->request;
-	struct catalog_value *message = new_search(removal), *answer = NULL, *sources = NULL;
-	struct node_view *list = node_view_list(request->view, "found"),
-			 *defaults = node_view_list(request->view, "defaults");
+	struct catalog_value *message = new_search(removal), *answer = NULL;
+	struct node_view *list = node_view_list(request->view, "found");
+	char phrase[PHRASE_BYTES];
 	const struct catalog_value *items;
 	int r;
 
@@ -233,24 +260,9 @@ static int add_results(struct removal *removal)
 	if (r == 0)
 		r = add_contacts(removal, items);
 	if (r == 0)
-		r = editor_form_saved_search(request, removal->lower);
+		r = make_phrase(removal, phrase);
 	if (r == 0)
-		r = editor_form_list_sources(request, &sources);
-	for (size_t i = 0; i < catalog_value_count(sources); i++) {
-		const struct catalog_value *source = catalog_value_at(sources, i, NULL);
-
-		if (catalog_mention_each(catalog_value_get(source, "defaults"), removal->lower,
-					 NULL, NULL) > 0)
-			node_view_copy(node_view_map(defaults, NULL), source, "name");
-	}
-	catalog_value_free(sources);
-	catalog_map_drop(&answer);
-	if (r == 0 &&
-	    editor_request_ask(request, catalog_map_of("op", catalog_value_new_string("member")),
-			       &answer) == 0)
-		node_view_flag(request->view, "in_details",
-			       catalog_mention_each(catalog_value_get(answer, "details"),
-						    removal->lower, NULL, NULL) > 0);
+		r = editor_places_show(request, phrase);
 	catalog_value_free(answer);
 	return r;
 }
@@ -258,24 +270,9 @@ static int add_results(struct removal *removal)
 static int make_draft(const struct removal *removal)
 {
 	struct catalog_value *ids = catalog_value_new_list(), *options = NULL;
-	char phrase[EDITOR_DRAFT_PHRASES_MAX * NODE_PHRASE_TEXT_BYTES] = "",
-					       plain[sizeof removal->lower];
-	size_t spare = CONTACTS_MAX - removal->selected.count;
-	int r = 0;
+	char phrase[PHRASE_BYTES];
+	int r = make_phrase(removal, phrase);
 
-	for (size_t i = 0; r == 0 && i <= removal->selected.count; i++) {
-		const char *lower = i == 0 ? removal->lower : removal->selected.texts[i - 1];
-
-		if (catalog_casefold_write_as(lower, true, plain, sizeof plain) <= 2)
-			memcpy(plain, lower, sizeof plain); /* as in catalog_mention_next() */
-		r = node_phrase_fingerprint(plain, spare > 0 && strlen(plain) < strlen(lower),
-					    phrase + strlen(phrase));
-		/* Without its accents, a text may be so short that it matches only whole words. */
-		if (r == 0 && spare > 0 && strcmp(plain, lower) != 0) {
-			r = node_phrase_fingerprint(lower, false, phrase + strlen(phrase));
-			spare--;
-		}
-	}
 	if (r == 0)
 		options = catalog_map_check(
 			&r, catalog_map_of("phrase", catalog_value_new_string(phrase)));

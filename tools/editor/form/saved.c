@@ -11,7 +11,6 @@
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
-#include "catalog/model/mention.h"
 #include "catalog/vocabulary/access.h"
 #include "catalog/vocabulary/terms.h"
 #include "tools/editor/account/gate.h"
@@ -28,9 +27,6 @@
 static const char *const names[] = {"accessRights", "license", "rights", "policy"};
 static const char *const marks[] = {CATALOG_TERMS_FEE, CATALOG_TERMS_CONTRACT,
 				    CATALOG_TERMS_PERSONAL, CATALOG_TERMS_CLOSED};
-
-static struct editor_state_file terms_file =
-	EDITOR_STATE_FILE("terms.json", (size_t)1024 * 1024, false);
 
 struct catalog_value *editor_form_saved_extract(const struct catalog_value *listing)
 {
@@ -127,7 +123,7 @@ static int rename_overridden(struct catalog_value **saved)
 static int load(const struct editor *editor, struct catalog_value **ret_saved,
 		struct node_error *error)
 {
-	int r = editor_state_read(editor->dir, &terms_file, ret_saved, error);
+	int r = editor_state_read(editor->dir, &editor_state_terms, ret_saved, error);
 
 	return r != 0 ? r : rename_overridden(ret_saved);
 }
@@ -136,7 +132,8 @@ static int load(const struct editor *editor, struct catalog_value **ret_saved,
 static int store(struct editor_request *request, const char *name, const struct catalog_value *part)
 {
 	struct editor_state saved;
-	int r = editor_state_open(request->editor->dir, &terms_file, &saved, &request->error);
+	int r = editor_state_open(request->editor->dir, &editor_state_terms, &saved,
+				  &request->error);
 
 	if (r == 0)
 		r = rename_overridden(&saved.map);
@@ -267,19 +264,6 @@ static int add_list(struct editor_request *request, bool has_statements, struct 
 void editor_form_saved_add(struct editor_request *request)
 {
 	(void)add_list(request, false, &(struct node_error){0}); /* their own page reports it */
-}
-
-int editor_form_saved_search(struct editor_request *request, const char *lower)
-{
-	struct catalog_value *saved;
-	size_t count = 0;
-	int r = load(request->editor, &saved, &request->error);
-
-	for (size_t i = 0; r == 0 && i < catalog_value_count(saved); i++)
-		count += catalog_mention_each(catalog_value_at(saved, i, NULL), lower, NULL, NULL);
-	node_view_flag(request->view, "in_saved_terms", count > 0);
-	catalog_value_free(saved);
-	return r;
 }
 
 int editor_form_saved_handle(struct editor_request *request)

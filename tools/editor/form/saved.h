@@ -35,9 +35,6 @@ struct catalog_value *editor_form_saved_terms(const struct editor_request *reque
 /* Add "saved_terms", a list of {title}, to the view. */
 void editor_form_saved_add(struct editor_request *request);
 
-/* Add "in_saved_terms" to the view: whether any contain a text, which is in lower case. */
-int editor_form_saved_search(struct editor_request *request, const char *lower);
-
 /* The page that lists and deletes them. */
 int editor_form_saved_handle(struct editor_request *request);
 

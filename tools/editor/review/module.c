@@ -29,6 +29,7 @@
 #include "tools/editor/http/portal_url.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/mail/notify.h"
+#include "tools/editor/removal/places.h"
 #include "tools/editor/review/cache.h"
 #include "tools/editor/review/choices.h"
 #include "tools/editor/review/files.h"
@@ -157,6 +158,8 @@ static int trail_note_publishing(void *editor, const struct editor_publish_event
 	}
 	if (r == 0 && event->result != NULL)
 		r = note_older(editor, entry, event->result);
+	if (strcmp(event->what, "published") == 0) /* before any page shows the result */
+		editor_places_remove(editor, draft);
 	if (r != 0 || strcmp(event->what, "published") == 0 || strcmp(event->what, "partial") == 0)
 		return r;
 	entry.action = event->erases_older ? "approve-erase-older" : "approve";
@@ -335,6 +338,7 @@ static int result_write(struct editor_review *review)
 		editor_signing_add_nodes(review->request);
 		add_spread(review->request, site);
 	}
+	editor_places_show_draft(review->request, &review->draft);
 	node_view_flag(view, "expired", review->plan == NULL);
 	if (editor_attachment_obstacle(review->request) == EDITOR_ATTACHMENT_READY)
 		(void)editor_listings_open(review->request->editor->drafts, &listings,
@@ -668,7 +672,8 @@ static int publish(struct editor_review *review)
 	    editor_plan_signed(review->summary, approval.withdraws_missing,
 			       approval.erases_older ||
 				       review->draft.kind == EDITOR_DRAFT_PERSONAL_DATA) == 0) {
-		if (!editor_draft_source_saves(review->summary))
+		if (!editor_draft_source_saves(review->summary) &&
+		    review->draft.kind != EDITOR_DRAFT_PERSONAL_DATA)
 			return show_mistake(review, "nothing");
 		needs_key = false;
 	}

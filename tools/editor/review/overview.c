@@ -24,6 +24,7 @@
 #include "tools/editor/hosted/module.h"
 #include "tools/editor/http/paging.h"
 #include "tools/editor/http/response.h"
+#include "tools/editor/removal/places.h"
 #include "tools/editor/review/changes.h"
 #include "tools/editor/review/contacts.h"
 #include "tools/editor/review/customers.h"
@@ -662,7 +663,8 @@ static const char *find_obstacle(const struct editor_review *review)
 
 	if (editor_plan_signed(review->summary, choices.withdraws_missing, choices.erases_older) ==
 		    0 &&
-	    !editor_draft_source_saves(review->summary))
+	    !editor_draft_source_saves(review->summary) &&
+	    review->draft.kind != EDITOR_DRAFT_PERSONAL_DATA)
 		return "nothing";
 	if (editor_hosted_is_applicant(request))
 		return "admission";
@@ -787,6 +789,7 @@ int editor_overview_write(struct editor_review *review, const char *mistake)
 	editor_review_add_settings(review);
 	add_input_counts(review, held_files);
 	limit_add(review);
+	editor_places_show_draft(review->request, &review->draft);
 	editor_response_warn_rotation(review->request);
 	r = sections_add(review, editor_plan_signed(summary, choices.withdraws_missing,
 						    choices.erases_older));

@@ -10,9 +10,13 @@
 #include <strings.h>
 #include <unistd.h>
 
+#include "catalog/base/count.h"
 #include "catalog/base/map.h"
+#include "catalog/base/span.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "node/http/page/words.h"
+#include "node/source/mentions.h"
 #include "tools/editor/draft/builder.h"
 #include "tools/editor/workbook/marker.h"
 #include "tools/editor/workbook/row.h"
@@ -21,6 +25,7 @@
 
 #define TEMPORARY_BYTES_MAX ((uint64_t)1024 * 1024 * 1024) /* of each file of the reader */
 #define READING_MS_MAX      120000
+#define OPAQUE_DIGITS       16
 
 struct import {
 	struct editor_request *request;
@@ -30,6 +35,7 @@ struct import {
 	struct editor_builder *builder;
 	struct catalog_value *nothing; /* an empty map, the base of new listings */
 	struct catalog_value *named;   /* keys: listed ids of rows without a version */
+	struct node_mentions removed;  /* see load_removed() */
 	struct catalog_buffer encoded;
 	char temporary_dir[PATH_MAX], federation[CATALOG_HASH_HEX_BYTES];
 };
@@ -211,7 +217,26 @@ static int apply(struct item *item, const struct catalog_value *base,
 	return item->breaks_schema ? EDITOR_WORKBOOK_INVALID : r;
 }
 
-/* A row without an id is named after its title, so a second upload does not list it twice. */
+/* An id cannot be erased, so it is a hash of the title.  A second upload of the row then does not
+ * list it twice.  id is the title as an id, and stays if 0.10.0 has published the row under it. */
+static int hide_title(struct import *import, char id[CATALOG_ID_BYTES_MAX + 1])
+{
+	const struct catalog_span parts[] = {
+		catalog_span_of(import->federation),
+		catalog_span_of(editor_listings_member(import->listings)), catalog_span_of(id)};
+	struct catalog_value *listing = NULL;
+	struct catalog_hash hash;
+	int r = editor_workbook_snapshot_get(import->snapshot, id, &listing, &(int64_t){0});
+
+	catalog_value_free(listing);
+	if (r != -ENOENT)
+		return r;
+	catalog_hash_of_parts(parts, COUNT(parts), &hash);
+	catalog_hash_to_hex(&hash, id);
+	id[OPAQUE_DIGITS] = '\0';
+	return 0;
+}
+
 static int add_new(struct import *import, struct item *item)
 {
 	char *id = item->source.id;
@@ -226,6 +251,8 @@ static int add_new(struct import *import, struct item *item)
 		uses = catalog_id_make(title, id) == 0
 			       ? editor_workbook_table_uses(&import->table, id)
 			       : 1;
+		if (uses == 0 && (uses = hide_title(import, id)) == 0)
+			uses = editor_workbook_table_uses(&import->table, id);
 		if (uses > 0) {
 			id[0] = '\0';
 			return reject_for(import, item, title,
@@ -247,6 +274,71 @@ static int add_new(struct import *import, struct item *item)
 			       NODE_WORDS(
 				       "This ID is already in use. To edit that dataset, download "
 				       "the workbook. For a different dataset, enter another ID."));
+}
+
+/* Ask the node once for the fingerprints of the removed personal data. */
+static int load_removed(struct import *import)
+{
+	struct catalog_value *answer = NULL;
+	int r;
+
+	if (import->removed.found != NULL)
+		return import->removed.error;
+	r = editor_listings_call(import->listings,
+				 catalog_map_of("op", catalog_value_new_string("phrases")), &answer,
+				 &import->request->error);
+	node_mentions_init(&import->removed, catalog_value_get_text(answer, "phrase"));
+	catalog_value_free(answer);
+	return r != 0 ? r : import->removed.error;
+}
+
+/* Whether only an erasure of older versions lies between the row's version and the current one. */
+static bool precedes_erasure(struct import *import, const struct item *item)
+{
+	struct catalog_value *items = catalog_value_new_list(), *request, *answer = NULL;
+	bool precedes;
+
+	catalog_map_push(&(int){0}, items,
+			 catalog_map_of("id", catalog_value_new_string(item->source.id)));
+	request = catalog_map_of("items", items);
+	catalog_map_text(&request, "op", "compare");
+	precedes = editor_listings_call(import->listings, request, &answer,
+					&(struct node_error){0}) == 0 &&
+		   catalog_value_get_int(catalog_value_first(catalog_value_get(answer, "results")),
+					 "before_erasure", -1) == item->version;
+	catalog_value_free(answer);
+	return precedes;
+}
+
+/* The row is older than a removal of personal data.  A property that differs from the listing only
+ * by the removed text was not edited, and keeps its current value. */
+static int put_after_removal(struct import *import, struct item *item)
+{
+	struct catalog_value *given = catalog_value_clone(item->result);
+	bool was_removed = false;
+	int r = given != NULL ? load_removed(import) : -ENOMEM;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(given); i++) {
+		const char *key;
+		const struct catalog_value *value = catalog_value_at(given, i, &key);
+		const struct catalog_value *now = catalog_value_get(item->current, key);
+		struct catalog_value *rest = node_mentions_remove(&import->removed, value);
+
+		if (!catalog_values_match(value, now) && catalog_values_match(rest, now)) {
+			was_removed = true;
+			catalog_value_free(catalog_value_take(item->result, key));
+			if (now != NULL)
+				catalog_map_put(&r, item->result, key, catalog_value_clone(now));
+		}
+		catalog_value_free(rest);
+	}
+	catalog_value_free(given);
+	if (r != 0 || (r = import->removed.error) != 0)
+		return r;
+	if (was_removed && catalog_values_match(item->result, item->current))
+		return editor_builder_keep(import->builder, item->source.id, item->place);
+	return put(import, item,
+		   was_removed && precedes_erasure(import, item) ? item->entry : item->version);
 }
 
 /* If the row's version has been erased or pruned, the user's changes cannot be told from those of
@@ -275,6 +367,8 @@ static int add_existing(struct import *import, struct item *item)
 	case EDITOR_WORKBOOK_UNCHANGED:
 		return editor_builder_keep(import->builder, item->source.id, item->place);
 	case EDITOR_WORKBOOK_CHANGED:
+		if (!is_current && item->base == NULL)
+			return put_after_removal(import, item);
 		return put(import, item,
 			   item->base != NULL && item->current != NULL ? item->entry
 								       : item->version);
@@ -460,6 +554,7 @@ int editor_workbook_import(struct editor_request *request, char ret_draft[EDITOR
 	catalog_value_free(import->nothing);
 	catalog_value_free(import->named);
 	catalog_buffer_close(&import->encoded);
+	(void)node_mentions_close(&import->removed); /* its error was returned */
 	free(import);
 	return r;
 }

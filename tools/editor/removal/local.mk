@@ -1,0 +1,1 @@
+libeditor_a_SOURCES += %D%/places.c %D%/places.h
