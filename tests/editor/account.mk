@@ -4,6 +4,7 @@ UNIT_TESTS += %D%/account/test_audit %D%/account/test_password %D%/account/test_
 %C%_account_test_password_LDADD = $(EDITOR) $(CMOCKA_LIBS)
 %C%_account_test_webauthn_LDADD = $(EDITOR) $(CMOCKA_LIBS)
 THOROUGH_TESTS += %D%/account/test_accounts.py %D%/hosted/test_reset.py %D%/hosted/test_succession.py
+DEFAULT_TESTS += %D%/test_signing_routes.py
 SLOW_TESTS += %D%/hosted/test_departures.py
 EXTRA_DIST += %D%/account/passkey.mjs %D%/resetting.py
 SERVICES_TESTS += %D%/account/test_passkey.sh

@@ -141,6 +141,16 @@ async function hold(user, passed = 0) {
 	return { held };
 }
 
+/** Approve a draft on a device that does not start to sign. @param {Faults} scene @param {string} id @returns {Promise<string>} */
+async function approveAndLeave(scene, id) {
+	const phone = await scene.device();
+	const draft = await scene.prepare(phone, [id]);
+	await phone.page.route("**/scripts/publish.js", (route) => route.fulfill({ contentType: "text/javascript", body: "export default () => {};" }));
+	await phone.press(PUBLISH);
+	await phone.find("#signing").waitFor({ state: "attached" });
+	return draft;
+}
+
 /** @type {Record<string, (scene: Faults, before: any) => Promise<void>>} */
 const steps = {
 	async "a draft is signed and audited"(scene, before) {
@@ -303,7 +313,8 @@ const steps = {
 		await scene.see(phone, "no-key", refusal("no-key"));
 		await phone.follow("a[data-codes~=no-key]");
 		await chooseFile(phone, scene.file);
-		await phone.find(RESULT).waitFor();
+		await scene.see(phone, "released", ".alert");
+		await publish(phone);
 		scene.second = phone.page.context();
 		await route.continue();
 		await tab.find(RESULT).waitFor();
@@ -361,10 +372,7 @@ const steps = {
 	},
 
 	async "an abandoned draft is released"(scene, before) {
-		const phone = await scene.device();
-		const draft = await scene.prepare(phone, ["abandoned"]);
-		await phone.press(PUBLISH);
-		await phone.find(refusal("no-key")).waitFor();
+		const draft = await approveAndLeave(scene, "abandoned");
 		const meta = JSON.parse(fs.readFileSync(scene.metaPath(draft), "utf8"));
 		fs.writeFileSync(scene.metaPath(draft), JSON.stringify({ ...meta, changed_s: meta.changed_s - 16 * 60 }));
 		await scene.user.page.goto(`${scene.editor}/`);
@@ -376,10 +384,7 @@ const steps = {
 	},
 
 	async "a colleague continues only when asked"(scene, before) {
-		const [phone, colleague] = [await scene.device(), await scene.open()];
-		const draft = await scene.prepare(phone, ["shared"]);
-		await phone.press(PUBLISH);
-		await phone.find(refusal("no-key")).waitFor();
+		const [draft, colleague] = [await approveAndLeave(scene, "shared"), await scene.open()];
 		const link = await scene.federation.alpha.fedcat("editor", "invite", "baraka", "--role", "approver", "--member", "ngo");
 		await acceptInvitation(colleague, link.trim());
 		await colleague.page.goto(`${scene.editor}/key/open`);
@@ -390,6 +395,7 @@ const steps = {
 		await scene.expectGrowth(before, 0);
 		await colleague.press("#signing-start");
 		await colleague.find(RESULT).waitFor();
+		assert.match(await colleague.text(), /Published by baraka/);
 		await scene.expectGrowth(before, 2);
 	},
 

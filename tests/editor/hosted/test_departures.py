@@ -140,6 +140,19 @@ def test_browser_keys(site: Host) -> None:
     assert company.post("/key/next", key=key).status == 409
 
 
+def test_unfinished_signing(site: Host) -> None:
+    company = Company(site, "lab", is_kept=False)
+    page = company.get("/listing/new", company.bob).submit(REVIEW, {"/title/en": "Soil"})
+    draft = page.path.removeprefix(company.base).partition("?")[0]
+    digest = page.form("/publish").submit().form("/sign").fields["digest"]
+    assert company.post(f"{draft}/stop", cause="no-key").all("#signing"), "only the approver's browser counts"
+    assert "did not have the key" in company.post(f"{draft}/stop", company.bob, cause="no-key").text
+    company.get(draft, company.bob).form("/publish").submit()
+    site.fedcat("editor", "remove", "bob", "--member", "lab")
+    assert json.loads(company.post(f"{draft}/sign", digest=digest).body) == {}
+    assert "no longer has the right to publish" in company.get(draft).text
+
+
 def test_member_details(site: Host) -> None:
     company = Company(site, "port")
     company.post("/two-people")

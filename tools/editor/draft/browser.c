@@ -13,12 +13,14 @@
  * - No batch is handed out if any item of the plan is stale.  The draft then needs a new review.
  * - The draft becomes "published" only when the log has all its changes, not when a browser says
  *   so.
+ * - No batch is handed out once the approver has lost the right to publish.
  * - A lock on the draft's directory makes concurrent requests take turns.
  */
 #include "tools/editor/draft/browser.h"
 
 #include <errno.h>
 #include <fcntl.h>
+#include <stdio.h>
 #include <string.h>
 #include <sys/file.h>
 #include <time.h>
@@ -28,6 +30,7 @@
 #include "catalog/base/value_get.h"
 #include "node/hosting/daily.h"
 #include "node/hosting/limits.h"
+#include "tools/editor/account/store.h"
 #include "tools/editor/draft/job.h"
 #include "tools/editor/draft/partial.h"
 #include "tools/editor/signing/json.h"
@@ -54,6 +57,26 @@ bool editor_browser_is_signing(const struct editor_drafts *drafts, const struct 
 {
 	return draft->state == EDITOR_DRAFT_PUBLISHING && drafts->hosted[0] != '\0' &&
 	       !catalog_value_get_bool(draft->meta, EDITOR_STORAGE_KEPT_KEY);
+}
+
+const char *editor_browser_signer(const struct editor_draft *draft)
+{
+	const char *signer = catalog_value_get_text(draft->meta, EDITOR_JOB_SIGNER);
+
+	return signer[0] != '\0' ? signer : draft->approver;
+}
+
+/* An account that is newer than the draft's last change is that of a namesake. */
+static bool has_lost_approver(const struct editor_drafts *drafts, const struct editor_draft *draft)
+{
+	char dir[EDITOR_STORAGE_DIR_BYTES];
+	struct editor_account account;
+	int r;
+
+	(void)snprintf(dir, sizeof dir, "%.*s", (int)(strrchr(drafts->dir, '/') - drafts->dir),
+		       drafts->dir); /* it fits */
+	r = editor_store_read(dir, draft->approver, &account);
+	return r != 0 ? r == -ENOENT : !account.is_approver || account.created_s > draft->changed_s;
 }
 
 int editor_browser_start(struct editor_drafts *drafts, const char *id,
@@ -167,6 +190,13 @@ static int end_failed(struct round *round, const char *problem, const char *text
 	return 0;
 }
 
+static int end_unapproved(struct round *round)
+{
+	return end_failed(round, "approver-removed",
+			  "the approver has lost the right to publish; publish the draft again to "
+			  "complete it");
+}
+
 /* The host would refuse a later batch, and leave the draft partly published. */
 static bool has_too_many(const struct round *round)
 {
@@ -189,6 +219,8 @@ static int hand_out(struct round *round, struct catalog_value **ret_batch)
 		(void)node_error_set(&job->error, -EBADE, EDITOR_ATTEMPT_STALE);
 		return editor_job_end_changed(job, &round->attempt);
 	}
+	if (has_lost_approver(job->drafts, &round->draft))
+		return end_unapproved(round);
 	if (has_too_many(round))
 		return end_failed(round, "too-many-listings",
 				  "the draft exceeds the host's limit on listings; withdraw some "
@@ -206,7 +238,7 @@ static int hand_out(struct round *round, struct catalog_value **ret_batch)
 }
 
 int editor_browser_next(struct editor_drafts *drafts, const char *id, const char *digest,
-			bool is_at_limit, struct catalog_value **ret_batch,
+			const char *user, bool is_at_limit, struct catalog_value **ret_batch,
 			struct node_error *ret_error)
 {
 	struct round round;
@@ -217,6 +249,7 @@ int editor_browser_next(struct editor_drafts *drafts, const char *id, const char
 	    strcmp(digest, round.draft.digest) != 0)
 		return close_round(&round, r, ret_error);
 	round.is_at_limit = is_at_limit;
+	round.job.signer = user;
 	round.changes = catalog_value_new_list();
 	r = round.changes != NULL ? survey(&round) : editor_storage_fail(-ENOMEM, &round.job.error);
 	if (r == 0)
@@ -242,6 +275,8 @@ int editor_browser_settle(struct editor_drafts *drafts, const char *id, bool sto
 		return close_round(&round, r, ret_error);
 	if (round.draft.is_partial && survey(&round) == 0 && round.unsigned_count == 0)
 		r = editor_job_end_published(&round.job, &round.attempt);
+	else if (has_lost_approver(drafts, &round.draft))
+		r = end_unapproved(&round);
 	else if (stops)
 		r = end_failed(&round, "stopped",
 			       "an approver stopped the signing; publish the draft again to "
@@ -253,6 +288,21 @@ int editor_browser_settle(struct editor_drafts *drafts, const char *id, bool sto
 	return close_round(&round, r, ret_error);
 }
 
+int editor_browser_lack_key(struct editor_drafts *drafts, const char *id, const char *user,
+			    struct node_error *ret_error)
+{
+	struct round round;
+	int r = open_round(&round, drafts, id);
+
+	if (r == 0 && editor_browser_is_signing(drafts, &round.draft) &&
+	    strcmp(round.draft.approver, user) == 0 &&
+	    catalog_value_get_text(round.draft.meta, EDITOR_JOB_SIGNER)[0] == '\0')
+		r = end_failed(&round, "no-key",
+			       "the browser did not have the key; open the recovery file, and "
+			       "publish the draft again");
+	return close_round(&round, r, ret_error);
+}
+
 void editor_browser_expire(struct editor_drafts *drafts)
 {
 	struct editor_draft *list = NULL;
@@ -261,7 +311,7 @@ void editor_browser_expire(struct editor_drafts *drafts)
 	if (editor_drafts_list(drafts, 1U << EDITOR_DRAFT_PUBLISHING, &list, &count, NULL) != 0)
 		return;
 	for (size_t i = 0; i < count; i++)
-		if (is_abandoned(&list[i]))
+		if (is_abandoned(&list[i]) || has_lost_approver(drafts, &list[i]))
 			(void)editor_browser_settle(drafts, list[i].id, false, NULL); /* repeated */
 	editor_drafts_list_free(list, count);
 }

@@ -4,6 +4,8 @@
  * log shows what is signed, so any browser can continue, also after a restart of the editor.  The
  * draft ends as described in publisher.h, with these further problems:
  *   stopped            an approver stopped the signing;
+ *   no-key             the approver's browser does not have the key;
+ *   approver-removed   the approver has lost the right to publish;
  *   abandoned          no browser has fetched changes for EDITOR_BROWSER_SILENCE_S;
  *   too-many-listings  the member would have more listings than a host accepts.
  *
@@ -31,9 +33,10 @@ int editor_browser_start(struct editor_drafts *drafts, const char *id,
 /* Get {changes, done, total}: the changes of the next batch, as signer.js takes them, and the
  * numbers of signed and of all changes.  The caller owns *ret_batch.  It is NULL if the draft is
  * not, or no longer, being published with this digest.  With is_at_limit, returns
- * NODE_HOSTING_DAILY_ERROR if the host would refuse the changes (node/hosting/daily.h). */
+ * NODE_HOSTING_DAILY_ERROR if the host would refuse the changes (node/hosting/daily.h).  user is
+ * recorded as the signer. */
 int editor_browser_next(struct editor_drafts *drafts, const char *id, const char *digest,
-			bool is_at_limit, struct catalog_value **ret_batch,
+			const char *user, bool is_at_limit, struct catalog_value **ret_batch,
 			struct node_error *ret_error);
 
 /* End a draft that is being published if all of it is signed, if it is abandoned, or if stops.  In
@@ -41,7 +44,15 @@ int editor_browser_next(struct editor_drafts *drafts, const char *id, const char
 int editor_browser_settle(struct editor_drafts *drafts, const char *id, bool stops,
 			  struct node_error *ret_error);
 
-/* End all abandoned drafts.  A failure leaves a draft for the next call. */
+/* End a draft if user has approved it, and no browser has begun to sign it since. */
+int editor_browser_lack_key(struct editor_drafts *drafts, const char *id, const char *user,
+			    struct node_error *ret_error);
+
+/* The user who has signed a draft, or else its approver; borrowed. */
+const char *editor_browser_signer(const struct editor_draft *draft);
+
+/* End all drafts that are abandoned, or whose approver is gone.   A failure leaves a draft for the
+ * next call. */
 void editor_browser_expire(struct editor_drafts *drafts);
 
 #endif

@@ -64,6 +64,7 @@ int editor_job_mark_partial(struct editor_job *job)
 	r = editor_drafts_get(drafts, job->id, &draft, &job->error);
 	if (r == 0) {
 		catalog_map_bool(&draft.meta, "partial", true);
+		catalog_map_optional(&draft.meta, EDITOR_JOB_SIGNER, job->signer);
 		editor_storage_set_state(&draft, EDITOR_DRAFT_PUBLISHING); /* for the time */
 		r = editor_storage_save(drafts, job->id, &draft, &job->error);
 	}
@@ -246,6 +247,7 @@ static int approve(struct editor_job *job, const struct editor_approval *approva
 	catalog_map_bool(&draft->meta, EDITOR_STORAGE_OLDER, job->erases_older);
 	catalog_map_bool(&draft->meta, EDITOR_STORAGE_KEPT_KEY, job->uses_kept_key);
 	editor_storage_set_text(draft, "approver", approval->user);
+	editor_storage_set_text(draft, EDITOR_JOB_SIGNER, "");
 	editor_storage_set_problem(draft, "", "");
 	editor_storage_set_state(draft, EDITOR_DRAFT_PUBLISHING);
 	return editor_storage_save(drafts, job->id, draft, error);

@@ -9,6 +9,8 @@
 #include "node/source/phrase.h"
 #include "tools/editor/draft/attempt.h"
 
+#define EDITOR_JOB_SIGNER "signer" /* the key in a draft's metadata, until the next approval */
+
 /* Starts as zero, with the drafts. */
 struct editor_job {
 	struct editor_drafts *drafts;
@@ -16,6 +18,7 @@ struct editor_job {
 	char phrase[EDITOR_DRAFT_PHRASES_MAX * NODE_PHRASE_TEXT_BYTES]; /* as in attempt.h */
 	struct editor_plan *plan;                                       /* the caller closes it */
 	bool withdraws_missing, withdrew_missing, erases_older, is_partial;
+	const char *signer; /* the user whose browser signs; NULL: the node does */
 	bool uses_kept_key;
 	bool only_checks; /* editor_job_approve() records and changes nothing */
 	struct node_error error;

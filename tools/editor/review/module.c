@@ -141,7 +141,9 @@ static int trail_note_publishing(void *editor, const struct editor_publish_event
 		{"erase", EDITOR_OUTCOME_ERASE, EDITOR_OUTCOME_ERASE},
 	};
 	const struct editor_draft *draft = event->draft;
-	struct editor_audit_event entry = {.user = draft->approver,
+	struct editor_audit_event entry = {.user = strcmp(event->what, "approved") == 0
+							   ? draft->approver
+							   : editor_browser_signer(draft),
 					   .draft = draft->id,
 					   .digest = draft->digest,
 					   .detail = trail_file_name(draft)};
@@ -433,7 +435,7 @@ static int send_changes(struct editor_request *request)
 	if (r != 0)
 		return editor_signing_send_error(request, r);
 	r = editor_browser_next(request->editor->drafts, request->segment,
-				editor_request_field(request, "digest"),
+				editor_request_field(request, "digest"), request->user.name,
 				editor_signing_is_at_limit(state), &batch, &request->error);
 	catalog_value_free(state);
 	if (r == NODE_HOSTING_DAILY_ERROR)
@@ -446,11 +448,15 @@ static int send_changes(struct editor_request *request)
 /* Stop the signing, so that the draft can be changed, discarded or approved again. */
 static int stop_signing(struct editor_request *request)
 {
-	int r = request->editor->hosted[0] == '\0'
-			? -ENOENT
-			: editor_browser_settle(request->editor->drafts, request->segment, true,
-						&request->error);
+	struct editor_drafts *drafts = request->editor->drafts;
+	int r;
 
+	if (request->editor->hosted[0] == '\0')
+		return -ENOENT;
+	r = strcmp(editor_request_field(request, "cause"), "no-key") == 0
+		    ? editor_browser_lack_key(drafts, request->segment, request->user.name,
+					      &request->error)
+		    : editor_browser_settle(drafts, request->segment, true, &request->error);
 	return r != 0 ? r : editor_response_redirect(request, NULL, "/drafts/%s", request->segment);
 }
 
@@ -634,7 +640,8 @@ static int start(struct editor_review *review, struct editor_approval *approval,
 	}
 	r = editor_browser_start(editor->drafts, id, approval, error);
 	if (r == 0 && !needs_key) /* this ends the draft */
-		r = editor_browser_next(editor->drafts, id, approval->digest, false, &batch, error);
+		r = editor_browser_next(editor->drafts, id, approval->digest, approval->user, false,
+					&batch, error);
 	catalog_value_free(batch);
 	return r;
 }
@@ -830,12 +837,15 @@ static const struct editor_route routes[] = {
 	{"POST", "/drafts/{draft}/discard", EDITOR, EDITOR_BODY_FORM, post_discard, "discard"},
 	{"POST", "/drafts/{draft}/return", APPROVER, EDITOR_BODY_FORM, post_return, "return"},
 	{"POST", "/drafts/{draft}/publish", APPROVER, EDITOR_BODY_FORM, post_publish,
-	 "edit approve approve-erase-older"},
+	 "edit approve approve-erase-older" EDITOR_SECOND("an approver other than the author")},
 	{"POST", "/drafts/{draft}/sign", APPROVER, EDITOR_BODY_FORM, send_changes,
-	 EDITOR_NO_AUDIT("the signed batch is recorded")},
+	 EDITOR_NO_AUDIT("the signed batch is recorded")
+		 EDITOR_NO_SECOND("it hands out only a draft that is approved already")},
 	{"POST", "/drafts/{draft}/stop", APPROVER, EDITOR_BODY_FORM, stop_signing,
 	 EDITOR_NO_AUDIT("the publisher records the outcome")},
-	{"POST", "/signing/batch", APPROVER, BATCH_FORM_BYTES, receive_batch, "batch"},
+	{"POST", "/signing/batch", APPROVER, BATCH_FORM_BYTES, receive_batch,
+	 "batch" EDITOR_NO_SECOND(
+		 "the batch is signed already, and refusing it could fork the log")},
 	{0},
 };
 

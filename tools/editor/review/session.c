@@ -12,6 +12,7 @@
 #include "node/home/config_file.h"
 #include "node/http/page/dataset/versions.h"
 #include "node/http/page/names.h"
+#include "tools/editor/draft/browser.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/review/changes.h"
 #include "tools/editor/review/explanation.h"
@@ -66,7 +67,9 @@ static void add_draft(struct editor_review *review, struct node_view *view)
 	node_view_text(view, "state", editor_draft_state_name(draft->state));
 	node_view_text(view, "creator", draft->creator);
 	node_view_text(view, "submitter", draft->submitter);
-	node_view_text(view, "approver", draft->approver);
+	node_view_text(view, "approver",
+		       draft->state == EDITOR_DRAFT_PUBLISHED ? editor_browser_signer(draft)
+							      : draft->approver);
 	node_view_text(view, "comment", draft->comment);
 	node_view_text(view, "commenter", draft->commenter);
 	node_view_text(view, "problem", draft->problem);

@@ -68,6 +68,15 @@ function tagOfPage() {
 	return form ? `${form.action} ${(form.elements.digest ?? form.elements.changes).value}` : "";
 }
 
+/** A draft must not wait for a browser that cannot sign it. After a failure, it is released when it is abandoned. */
+async function releaseDraft() {
+	const form = /** @type {HTMLButtonElement | null} */ (part("stop"))?.form;
+	if (!form) return;
+	const body = new URLSearchParams(new FormData(form));
+	body.set("cause", "no-key");
+	await fetch(form.action, { method: "POST", body, redirect: "manual" }).catch(() => {});
+}
+
 /** The signing of one page's changes, which continues after a refusal. */
 class Run {
 	/** The fewest other nodes that answered before a batch; null until a batch is signed. @type {number | null} */
@@ -161,6 +170,7 @@ export default function start(root) {
 			// A new session has another token, and a page with an obstacle may not connect to other nodes.
 			needsReload = !!obstacle || error.code === "signed-out";
 			if (error.code === "unsent-batch") run.otherTag = error.facts.tag;
+			if (error.code === "no-key" || error.code === "wrong-key") await releaseDraft();
 			showState(root, error);
 		}
 	}
