@@ -33,7 +33,8 @@ class Trial:
         company.post("/colleagues", self.ana, verb="remove", name="temp")
         [self.change] = json.loads((self.folder / "account-changes.json").read_text())
         company.post("/key/download", self.ana, step="ask")
-        self.digest = company.post("/member", self.ana, city="Lamu", place="KE").form("Cancel the change").fields["digest"]
+        page = company.post("/member", self.ana, city="Lamu", place="KE")
+        self.digest = page.form("Cancel the change").fields["digest"]
         assert not self.confirm(self.ana)
 
     def confirm(self, browser: Browser | None = None) -> set[str]:
