@@ -29,7 +29,7 @@ from typing import Any
 from network import Network
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "editor"))
-from client import BUILD, TIMEOUT_S  # noqa: E402
+from client import TIMEOUT_S  # noqa: E402
 from officer import Node, pack, unpack  # noqa: E402
 
 HTTP = urllib.request.build_opener(urllib.request.ProxyHandler({}))

@@ -81,7 +81,8 @@ def test_form() -> str:
     assert "Mining and manufacturing" in page.text and "Santé et" in site.requester().get("/apply?lang=fr").text
     form = site.requester().get("/apply")
     for _ in range(2):
-        page = form.submit("Send", {**APPLICATION, "institution": TITLE, "short_name": "MoH", "other_title": "Wizara ya Afya"})
+        page = form.submit("Send", {**APPLICATION, "institution": TITLE, "short_name": "MoH",
+                                    "other_title": "Wizara ya Afya"})
     assert len(site.requests()) == 1 and TITLE in page.text and "Uganda" in page.text and not page.all("#injected")
     link = page.all("#link")[0].text
     assert "Okello" not in amina.get("/inbox").text and amina.get(f"/inbox/{file_of(link).stem}").status == 404
@@ -176,7 +177,8 @@ def test_admission(link: str) -> None:
                             "--peers=nbs@" + dict(map(str.split, (site.dir / "addresses").open()))["gossip"]],
                            env=site.environment)
     try:
-        wait_for(lambda: "Wizara ya Afya" in site.fedcat("member", "show", "moh", status=None).stdout, "the second name")
+        wait_for(lambda: "Wizara ya Afya" in site.fedcat("member", "show", "moh", status=None).stdout,
+                 "the second name")
     finally:
         site.stop(own)
     shell("fedcat charter propose --rotate moh=$(fedcat key make new.key --member | tail -n 1) "

@@ -297,7 +297,8 @@ def test_download() -> None:
     book = amina.get(REGISTER, {"download": "yes"}).body
     sheet = zipfile.ZipFile(io.BytesIO(book)).read("xl/worksheets/sheet1.xml").decode()
     assert "<t>Second one</t>" in sheet and sheet.count("<t>Okello Ouma</t>") == 3, sheet
-    assert "New: 0." in amina.get("/council/import").submit("Upload and continue", files={"file": ("a.xlsx", book)}).text
+    preview = amina.get("/council/import").submit("Upload and continue", files={"file": ("a.xlsx", book)})
+    assert "New: 0." in preview.text, preview
     assert "with a key were not deleted" in amina.get(QUEUE).submit("Delete all on this page").text
     assert len(site.requests()) == 2
     (site.work / "requests").write_bytes(page.submit("Download the join requests").body)
