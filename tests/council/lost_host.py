@@ -6,7 +6,8 @@ import subprocess
 import time
 from concurrent.futures import ThreadPoolExecutor
 
-from federation import BUILD, Federation, Peer, wait_for
+from federation import Federation, Peer, wait_for
+from client import BUILD  # federation.py has added its folder to the path
 
 
 def sign_all(host: Peer, companies: list[str], contact: str) -> None:
