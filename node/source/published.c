@@ -129,7 +129,9 @@ int node_published_words(node_published_ask ask, void *arg, struct catalog_buffe
 	int r = ask(arg, catalog_map_of("op", catalog_value_new_string("source-addresses")), &own,
 		    ret_error);
 
-	for (bool has_more = r == 0; has_more; has_more = after != NULL) {
+	/* A mirror has no member, and so no words. */
+	for (bool has_more = r == 0 && catalog_value_get_text(own, "member")[0] != '\0'; has_more;
+	     has_more = after != NULL) {
 		struct catalog_value *request = catalog_map_new(), *answer = NULL;
 
 		catalog_map_text(&request, "op", "export");
