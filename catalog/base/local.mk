@@ -13,6 +13,7 @@ libbase_a_SOURCES += \
 	%D%/decompress.c %D%/decompress.h \
 	%D%/digest.h %D%/hash.c %D%/hash.h \
 	%D%/heading.c %D%/heading.h \
+	%D%/html_reference.c %D%/html_reference.h \
 	%D%/quote.c %D%/quote.h \
 	%D%/iri.c %D%/iri.h \
 	%D%/json.c %D%/json.h \

@@ -1,5 +1,6 @@
 #include "catalog/model/mention.h"
 
+#include <ctype.h>
 #include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
@@ -10,11 +11,13 @@
 #include <unicode/uscript.h>
 
 #include "catalog/base/casefold.h"
+#include "catalog/base/html_reference.h"
 #include "catalog/base/map.h"
 #include "catalog/base/url.h"
 #include "catalog/base/utf8.h"
 
-#define PLAIN_BYTES 2048 /* a longer text is compared as it is typed */
+#define PLAIN_BYTES  2048 /* a longer text is compared as it is typed */
+#define MARKUP_SIGNS "&<*`"
 
 enum word_class { NO_WORD, LETTER, DIGIT };
 
@@ -105,7 +108,7 @@ static bool has_free_keys(const char *key)
 }
 
 /* Decode the percent-encoded characters of a text in place.  Escapes that are not UTF-8 stay. */
-static void decode(char *text)
+static void decode_percent(char *text)
 {
 	for (const char *at = text; *at != '\0';) {
 		char bytes[4];
@@ -123,6 +126,40 @@ static void decode(char *text)
 	*text = '\0';
 }
 
+/* The length of the HTML tag or Markdown emphasis at the start of a text, or 0. */
+static size_t markup_length(const char *at)
+{
+	size_t len;
+
+	if (at[0] != '<' || !isalpha((unsigned char)at[1 + (at[1] == '/')]))
+		return strspn(at, "*`");
+	len = 1 + strcspn(at + 1, "<>");
+	return at[len] == '>' ? len + 1 : 0;
+}
+
+/* Reduce a text in place to what a reader sees: "<b>Zo&euml;</b> *Lee*" becomes "Zoë Lee". */
+static void decode_markup(char *text)
+{
+	const char *start = text;
+
+	for (const char *at = text; *at != '\0';) {
+		char bytes[4] = {*at};
+		size_t count = 1, len = markup_length(at);
+
+		if (len > 0) { /* as in "Ann<br>Lee", markup separates words */
+			bytes[0] = ' ';
+			count = text > start && !isspace((unsigned char)text[-1]) &&
+				class_at(at + len) != NO_WORD;
+		} else if (*at == '&') {
+			len = catalog_html_reference_read(at, strnlen(at, 16), bytes, &count);
+		}
+		memcpy(text, bytes, count);
+		text += count;
+		at += len > 0 ? len : 1;
+	}
+	*text = '\0';
+}
+
 static bool check_verbatim(const struct search *search, const char *property, const char *text)
 {
 	if (search->lower != NULL &&
@@ -133,21 +170,34 @@ static bool check_verbatim(const struct search *search, const char *property, co
 	return true;
 }
 
-static bool check(struct search *search, const char *property, const char *text)
+static bool check_decoded(struct search *search, const char *property, const char *text,
+			  const char *signs, void decode(char *))
 {
-	bool is_found = text != NULL && check_verbatim(search, property, text);
 	char *decoded;
+	bool is_found;
 
-	if (text == NULL || (is_found && search->lower != NULL) || strchr(text, '%') == NULL)
-		return is_found;
+	if (strpbrk(text, signs) == NULL)
+		return false;
 	decoded = strdup(text);
 	if (decoded == NULL) {
 		search->error = -ENOMEM;
 		return true;
 	}
 	decode(decoded);
-	is_found = check_verbatim(search, property, decoded);
+	is_found = strcmp(decoded, text) != 0 && check_verbatim(search, property, decoded);
 	free(decoded);
+	return is_found;
+}
+
+/* The two decodings are applied separately, because a tag can contain a percent-encoded link. */
+static bool check(struct search *search, const char *property, const char *text)
+{
+	bool is_found = text != NULL && check_verbatim(search, property, text);
+
+	if (text != NULL && (!is_found || search->lower == NULL))
+		is_found |= check_decoded(search, property, text, "%", decode_percent);
+	if (text != NULL && (!is_found || search->lower == NULL))
+		is_found |= check_decoded(search, property, text, MARKUP_SIGNS, decode_markup);
 	return is_found;
 }
 
@@ -248,25 +298,44 @@ static void remove_words(struct search *search, char *text)
 	}
 }
 
-/* This and replace() return NULL if nothing remains. */
-static struct catalog_value *replace_text(struct search *search, const char *text)
+/* Append a text and its NUL, with the mentions replaced that need no decoding. */
+static int append_replaced(const struct search *search, const char *whole,
+			   struct catalog_buffer *out)
 {
-	struct catalog_buffer out = {0};
-	struct catalog_value *value = NULL;
-	const char *whole = text, *at;
+	const char *text = whole, *at;
 	size_t len;
 	int r = 0;
 
-	if (text == NULL || (search->replacement[0] == '\0' && is_link(text)))
-		return NULL;
 	for (; r == 0 && (at = catalog_mention_next(whole, text, search->lower, &len)) != NULL;
 	     text = at + len) {
 		const char *replacement =
 			extend_to_link(search, text, &at, &len) ? "" : search->replacement;
 
-		r = catalog_buffer_print(&out, "%.*s%s", (int)(at - text), text, replacement);
+		r = catalog_buffer_print(out, "%.*s%s", (int)(at - text), text, replacement);
 	}
-	if (r == 0 && (r = catalog_buffer_append(&out, text, strlen(text) + 1)) == 0) {
+	return r == 0 ? catalog_buffer_append(out, text, strlen(text) + 1) : r;
+}
+
+/* This and replace() return NULL if nothing remains. */
+static struct catalog_value *replace_text(struct search *search, const char *text)
+{
+	struct catalog_buffer out = {0};
+	struct catalog_value *value = NULL;
+	size_t len;
+	int r;
+
+	if (text == NULL || (search->replacement[0] == '\0' && is_link(text)))
+		return NULL;
+	r = append_replaced(search, text, &out);
+	if (r == 0 && check_decoded(search, NULL, (char *)out.bytes, MARKUP_SIGNS, decode_markup)) {
+		struct catalog_buffer marked = out;
+
+		out = (struct catalog_buffer){0};
+		decode_markup((char *)marked.bytes);
+		r = append_replaced(search, (char *)marked.bytes, &out);
+		catalog_buffer_close(&marked);
+	}
+	if (r == 0) {
 		remove_words(search, (char *)out.bytes);
 		text = (const char *)out.bytes + strspn((const char *)out.bytes, " \n");
 		for (len = strlen(text); len > 0 && strchr(" \n", text[len - 1]) != NULL;)

@@ -1,11 +1,13 @@
 /* catalog/model/mention.h - finds and replaces a text in all fields of a listing.
  *
  * lower is the text as catalog_casefold_write() gives it.  Strings, integers and the keys below
- * "extra" and "original" are searched, also with their percent-encoding decoded.  A text of under
- * six bytes matches only whole words: "Ali" is in "Mr Ali's" and "ali_2020", but not in "quality".
- * Scripts without spaces, such as Chinese, have a boundary at every character.  Accents are
- * ignored, except that those of a short text may only be absent: "Đức" is in "Duc", but not in
- * "dục".  "-", "_", "." and "+" count as spaces: "Ann Lee" is in "Ann-Lee.csv".
+ * "extra" and "original" are searched, also with their percent-encoding decoded, and without their
+ * HTML and Markdown emphasis: "Zoë Lee" is in "**Zo&euml;** Lee".  A text of under six bytes
+ * matches only whole words: "Ali" is in "Mr Ali's" and "ali_2020", but not in "quality".  Scripts
+ * without spaces, such as Chinese, have a boundary at every character.  Accents are ignored, except
+ * that those of a short text may only be absent: "Đức" is in "Duc", but not in "dục".  "-", "_",
+ * "." and
+ * "+" count as spaces: "Ann Lee" is in "Ann-Lee.csv".
  */
 #ifndef CATALOG_MODEL_MENTION_H
 #define CATALOG_MODEL_MENTION_H
@@ -32,13 +34,14 @@ size_t catalog_mention_each(const struct catalog_value *listing, const char *low
 void catalog_mention_texts(const char *property, const struct catalog_value *value,
 			   catalog_mention_visit *visit, void *arg);
 
-/* The same for one text, which is visited as it is and with its percent-encoding decoded. */
+/* The same for one text, which is visited as it is and in its decoded forms. */
 void catalog_mention_text(const char *text, catalog_mention_visit *visit, void *arg);
 
 /* A copy of a listing with the text replaced.  If replacement is "", a URL or email address
  * is removed entirely, because the rest would name something else.  So are integers, the
  * members whose key has the text, and values that become empty.  A link that encodes the text is
- * always removed.  The caller owns the result and must check it; NULL when out of memory. */
+ * always removed, and a value whose markup hides the text loses its markup.  The caller owns the
+ * result and must check it; NULL when out of memory. */
 struct catalog_value *catalog_mention_replace(const struct catalog_value *listing,
 					      const char *lower, const char *replacement);
 

@@ -4,17 +4,14 @@
  */
 #include "catalog/format/text/text.h"
 
-#include <assert.h>
 #include <ctype.h>
 #include <errno.h>
-#include <stdint.h>
-#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/base/html_reference.h"
 #include "catalog/base/scan.h"
 #include "catalog/base/url.h"
-#include "catalog/base/utf8.h"
 
 /* Where Word and web pages may break a word; it would not be found with one in it. */
 #define SOFT_HYPHEN "\xc2\xad"
@@ -45,24 +42,6 @@ static const struct {
 	{"sup", TAG_INLINE},    {"table", TAG_BLOCK},      {"tbody", TAG_BLOCK},
 	{"td", TAG_CELL},       {"th", TAG_CELL},          {"thead", TAG_BLOCK},
 	{"tr", TAG_BLOCK},      {"u", TAG_INLINE},         {"ul", TAG_BLOCK},
-};
-
-static const struct {
-	const char *name;
-	const char *text;
-} references[] = {
-	{"amp", "&"},    {"lt", "<"},     {"gt", ">"},     {"quot", "\""},  {"apos", "'"},
-	{"nbsp", " "},   {"ndash", "–"},  {"mdash", "—"},  {"lsquo", "‘"},  {"rsquo", "’"},
-	{"ldquo", "“"},  {"rdquo", "”"},  {"hellip", "…"}, {"bull", "•"},   {"middot", "·"},
-	{"laquo", "«"},  {"raquo", "»"},  {"deg", "°"},    {"euro", "€"},   {"copy", "©"},
-	{"reg", "®"},    {"trade", "™"},  {"aacute", "á"}, {"eacute", "é"}, {"iacute", "í"},
-	{"oacute", "ó"}, {"uacute", "ú"}, {"ntilde", "ñ"}, {"Aacute", "Á"}, {"Eacute", "É"},
-	{"Iacute", "Í"}, {"Oacute", "Ó"}, {"Uacute", "Ú"}, {"Ntilde", "Ñ"}, {"agrave", "à"},
-	{"egrave", "è"}, {"ugrave", "ù"}, {"acirc", "â"},  {"ecirc", "ê"},  {"icirc", "î"},
-	{"ocirc", "ô"},  {"ucirc", "û"},  {"ccedil", "ç"}, {"auml", "ä"},   {"ouml", "ö"},
-	{"uuml", "ü"},   {"Auml", "Ä"},   {"Ouml", "Ö"},   {"Uuml", "Ü"},   {"szlig", "ß"},
-	{"euml", "ë"},   {"iuml", "ï"},   {"sup2", "²"},   {"times", "×"},  {"micro", "µ"},
-	{"ordm", "º"},   {"ordf", "ª"},   {"iquest", "¿"}, {"iexcl", "¡"},  {"sect", "§"},
 };
 
 /* Recognise a tag at text[0] == '<'.  *ret_len is how far it reaches. */
@@ -132,62 +111,6 @@ static bool is_html(const char *text, size_t len)
 			return true;
 	}
 	return false;
-}
-
-const char *catalog_reader_text_from_control(uint32_t control)
-{
-	static const char *const characters[32] = {
-		"€", "",  "‚", "ƒ", "„", "…", "†", "‡", "ˆ", "‰", "Š", "‹", "Œ", "", "Ž", "",
-		"",  "‘", "’", "“", "”", "•", "–", "—", "˜", "™", "š", "›", "œ", "", "ž", "Ÿ",
-	};
-
-	assert(control >= 0x80 && control <= 0x9f);
-	return characters[control - 0x80];
-}
-
-static size_t to_utf8(unsigned long c, char ret_bytes[4])
-{
-	if (c >= 0x80 && c <= 0x9f) {
-		const char *text = catalog_reader_text_from_control((uint32_t)c);
-
-		memcpy(ret_bytes, text, strlen(text));
-		return strlen(text);
-	}
-	if (c < 0x20 || (c >= 0x7f && c < 0xa0) || c > 0x10ffff || (c >= 0xd800 && c < 0xe000))
-		return 0;
-	return catalog_utf8_write((uint32_t)c, ret_bytes);
-}
-
-/* Resolve a reference at text[0] == '&'.  Returns how many bytes it takes, 0 if it is none. */
-static size_t find_reference(const char *text, size_t len, char ret_bytes[4], size_t *ret_count)
-{
-	const char *end = memchr(text, ';', len < 12 ? len : 12);
-	char name[12];
-	size_t n;
-
-	if (end == NULL || end - text < 3)
-		return 0;
-	n = (size_t)(end - text) - 1;
-	memcpy(name, text + 1, n);
-	name[n] = '\0';
-	if (name[0] == '#') {
-		int is_hex = (name[1] | 0x20) == 'x';
-		char *stop;
-		unsigned long c = strtoul(name + 1 + is_hex, &stop, is_hex ? 16 : 10);
-
-		if (*stop != '\0' || stop == name + 1 + is_hex)
-			return 0;
-		*ret_count = to_utf8(c == 0xa0 ? ' ' : c, ret_bytes);
-		return n + 2;
-	}
-	for (size_t i = 0; i < sizeof references / sizeof *references; i++) {
-		if (strcmp(name, references[i].name) != 0)
-			continue;
-		*ret_count = strlen(references[i].text);
-		memcpy(ret_bytes, references[i].text, *ret_count);
-		return n + 2;
-	}
-	return 0;
 }
 
 /* Skip what stands between <script> or <style> and its end. */
@@ -294,8 +217,8 @@ static int put_link(const char *tag, size_t len, struct link *link, struct catal
 	}
 	for (size_t i = 0; i < link->len && r == 0;) {
 		size_t used = link->address[i] == '&'
-				      ? find_reference(link->address + i, link->len - i, bytes,
-						       &count)
+				      ? catalog_html_reference_read(link->address + i,
+								    link->len - i, bytes, &count)
 				      : 0;
 
 		r = used > 0 ? catalog_buffer_append(&address, bytes, count)
@@ -336,7 +259,9 @@ static int unwrap(const char *text, size_t len, struct catalog_buffer *html)
 	if (len < 8 || memcmp(text, "&lt;", 4) != 0 || memcmp(text + len - 4, "&gt;", 4) != 0)
 		return -ENOENT;
 	for (size_t i = 0; r == 0 && i < len; i += used > 0 ? used : 1) {
-		used = text[i] == '&' ? find_reference(text + i, len - i, bytes, &count) : 0;
+		used = text[i] == '&'
+			       ? catalog_html_reference_read(text + i, len - i, bytes, &count)
+			       : 0;
 		r = used > 0 ? catalog_buffer_append(html, bytes, count)
 			     : catalog_buffer_append(html, text + i, 1);
 	}
@@ -391,8 +316,8 @@ int catalog_reader_text_clean(struct catalog_span span, struct catalog_buffer *b
 			r = tag == TAG_LINK ? put_link(text + i, used, &link, buffer)
 					    : put_tag(tag, buffer, start);
 			i += tag == TAG_HIDDEN ? skip_hidden(text + i, len - i) : used;
-		} else if (text[i] == '&' &&
-			   (used = find_reference(text + i, len - i, bytes, &count)) > 0) {
+		} else if (text[i] == '&' && (used = catalog_html_reference_read(
+						      text + i, len - i, bytes, &count)) > 0) {
 			repaired = true;
 			r = catalog_buffer_append(buffer, bytes, count);
 			i += used;
@@ -410,7 +335,7 @@ int catalog_reader_text_clean(struct catalog_span span, struct catalog_buffer *b
 			   (unsigned char)text[i + 1] >= 0x80 &&
 			   (unsigned char)text[i + 1] < 0xa0) {
 			const char *was =
-				catalog_reader_text_from_control((unsigned char)text[i + 1]);
+				catalog_html_reference_control((unsigned char)text[i + 1]);
 
 			repaired = true;
 			r = catalog_buffer_append(buffer, was, strlen(was));
@@ -485,7 +410,7 @@ int catalog_reader_text_line(const char *text, struct catalog_buffer *line, bool
 		}
 		if (byte == 0xc2 && (unsigned char)text[1] >= 0x80 &&
 		    (unsigned char)text[1] < 0xa0) {
-			const char *was = catalog_reader_text_from_control((unsigned char)text[1]);
+			const char *was = catalog_html_reference_control((unsigned char)text[1]);
 
 			*ret_changed = true;
 			r = catalog_buffer_append(line, was, strlen(was));

@@ -9,10 +9,6 @@
 
 #include "catalog/base/buffer.h"
 
-/* What a control character from U+0080 to U+009F was before somebody took Windows-1252 for Latin-1:
- * a dash, a quote, ...; "" for those five that were nothing. */
-const char *catalog_reader_text_from_control(uint32_t control);
-
 /* Append text, cleaned: tags and character references of HTML resolved where text is HTML (the
  * address of a link stands in brackets behind it),
  * control characters dropped or, from U+0080 on, read as Windows-1252, line ends as "\n", white

@@ -189,6 +189,17 @@ def test_chinese_name(host: Server, ferries: Company) -> None:
     assert not stored(host.dir / "editor", re.compile("(?i)张伟|%e5%bc%a0%e4%bc%9f".encode()))
 
 
+def test_name_behind_markup(host: Server, ferries: Company) -> None:
+    rows = ("id,title,description\nhtml,Port calls,<p>Counted by Zo&euml;&nbsp;<b>Example</b> in May.</p>\n"
+            "markdown,Tides,Measured by **Zoë** Example in June.\n")
+    publish(review(upload(ferries, rows)))
+    assert "Zo&euml;" in str(ferries.listing("html"))
+    assert publish(search(ferries, "Zoë Example").submit(REVIEW)).all("#removed")
+    assert "Measured by  in June." in str(listing := ferries.listing("markdown")) and "Example" not in str(listing), listing
+    assert "in May" in str(ferries.listing("html")) and "Example" not in str(ferries.listing("html"))
+    assert not stored(host.dir / "editor", re.compile(b"Zo&euml;|Zo\xc3\xab"))
+
+
 def test_a_form_asks_about_removed_text(host: Server, ferries: Company) -> None:
     draft = save(ferries, "Mesh widths by Jane Example.")
     publish(search(ferries).submit(REVIEW))
