@@ -36,7 +36,11 @@ for state in '"private": true, "state": "active"' '"private": false, "state": "d
 	jq -e '.withdrawn == 1 and .live == 5 and .withdrawals[0].id == "b" and
 		.withdrawn_as[.withdrawals[0].reason] == 1 and .withdrawn_as.missing == 0' out >/dev/null
 	expect 0 fedcat show b
-	says out "at its source"
+	case $state in
+	*true*) says out "no longer offered by its source" ;;
+	*draft*) says out "a draft at its source" ;;
+	*) says out "deleted at its source" ;;
+	esac
 done
 expect 0 fedcat publish hidden.json --include private,draft --json
 jq -e '.left_out == 1 and .left_out_as.deleted == 1' out >/dev/null
