@@ -173,15 +173,16 @@ def test_two_erasures(host: Server, ferries: Company) -> None:
     sell(ferries, "crew", "Crews by Mwangi")
     first, witness = Sale(ferries, "crew"), Sale(ferries, "rates")
     review = ferries.get("/personal-data").submit("Search", {"text": "Mwangi"}).submit(REVIEW)
-    assert "requests lose their copy" in review.text, review
+    assert "requests lose their copy" not in review.text, review
     publish(review)
     second = Sale(ferries, "crew")
     host.stop_editor()
     witness.change(terms_copy="")
     host.start_editor()
     wait_for(lambda: witness.stored().get("terms_copy"), "the missing copy")
-    assert "USD" not in first.file.read_text() and "USD" in second.file.read_text()
-    assert "USD 900" in first.status().text  # the current listing still has these terms
+    assert "USD" in first.file.read_text() and "USD" in second.file.read_text()
+    assert "Mwangi" not in first.file.read_text()
+    assert "USD 900" in first.status().text
     publish(ferries.erase("crew"))
     host.fedcat("backup", host.work / "erased")
     wait_for(lambda: second.stored()["erased"], "the second erasure")

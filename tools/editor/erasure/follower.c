@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "catalog/base/map.h"
@@ -22,6 +23,7 @@
 #define REPEAT_MS   30000
 #define RECOVERY_MS 5000
 #define FILES_MS    (3600 * 1000)
+#define REMOVAL_S   3600 /* the longest wait for a removal that has stalled */
 
 struct editor_followed {
 	struct node_erasures set;
@@ -90,6 +92,24 @@ static int clean_paths(struct editor *editor, bool is_own, const struct node_era
 	return worst;
 }
 
+/* A removal of personal data knows its text, so it cleans drafts and requests more exactly.  It
+ * does that before it becomes "published", and must come first. */
+static bool awaits_removal(struct editor *editor)
+{
+	struct editor_draft *list = NULL;
+	size_t count = 0;
+	bool awaits = false;
+
+	(void)editor_drafts_list(editor->drafts, EDITOR_DRAFTS_UNPUBLISHED, &list, &count,
+				 NULL); /* the cleaning reports the error */
+	for (size_t i = 0; i < count; i++)
+		awaits |= list[i].kind == EDITOR_DRAFT_PERSONAL_DATA &&
+			  (list[i].state == EDITOR_DRAFT_PUBLISHING || list[i].is_partial) &&
+			  llabs((long long)(time(NULL) - list[i].changed_s)) < REMOVAL_S;
+	editor_drafts_list_free(list, count);
+	return awaits;
+}
+
 static void clean(const struct editor_follower *follower, const char *member, bool is_own,
 		  struct editor_followed *log)
 {
@@ -97,6 +117,8 @@ static void clean(const struct editor_follower *follower, const char *member, bo
 	size_t discarded = 0;
 	int r = is_own ? 0 : editor_tenants_find(follower->tenants, member, &editor);
 
+	if (r == 0 && awaits_removal(editor))
+		return; /* until the next tick */
 	tools_spool_expire(editor->node_dir, is_own ? "" : member, log->erased_s);
 	if (r == 0)
 		r = clean_paths(editor, is_own, &log->set, &discarded);

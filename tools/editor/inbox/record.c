@@ -106,6 +106,10 @@ int editor_inbox_record_write(const struct editor_inbox_request *request, const 
 	catalog_map_optional(&map, "links", request->links);
 	catalog_map_optional(&map, "code", request->code);
 	catalog_map_bool(&map, "email_confirmed", request->is_confirmed);
+	if (request->cleaned_entry > 0) {
+		catalog_map_count(&map, "cleaned_entry", (uint64_t)request->cleaned_entry);
+		catalog_map_count(&map, "cleaned", (uint64_t)request->cleaned_s);
+	}
 	if (request->notice > 0)
 		catalog_map_count(&map, "notice", request->notice);
 	if (request->kind == EDITOR_INBOX_ACCESS) {
@@ -212,6 +216,8 @@ static bool read_request(const struct catalog_value *map, struct editor_inbox_re
 	request->title = catalog_value_get_text(map, "title");
 	request->translation = catalog_value_get_text(map, "translation");
 	request->is_erased = catalog_value_get_bool(map, "erased");
+	request->cleaned_entry = catalog_value_get_int(map, "cleaned_entry", 0);
+	request->cleaned_s = catalog_value_get_int(map, "cleaned", 0);
 	request->language = catalog_value_get_text(map, "language");
 	request->name = catalog_value_get_text(map, "name");
 	request->email = catalog_value_get_text(map, "email");

@@ -459,6 +459,8 @@ int editor_inbox_update(const char *dir, const char *id, editor_inbox_change cha
  * It does not decide alone, because a restore can give that number to another entry. */
 static bool precedes(const struct editor_inbox_request *request, const struct node_erasure *erasure)
 {
+	if (erasure->entry < request->cleaned_entry && erasure->time_s <= request->cleaned_s)
+		return false;
 	if (request->terms.entry == 0)
 		return request->created_s - ERASURE_MARGIN_S <= erasure->time_s;
 	return request->terms.entry <= (uint64_t)erasure->entry ||

@@ -102,6 +102,9 @@ struct editor_inbox_request {
 	const char *institution, *country, *period; /* as typed; "" in a problem report */
 	const char *links; /* the hashes of the tokens of editor_inbox_add_token() */
 	unsigned notice;   /* the version of the privacy notice in the form; 0: the first */
+	/* The version that "Remove personal data" last signed, and when it cleaned this request;
+	 * or 0.  The erasure that precedes this version leaves the request as it is. */
+	int64_t cleaned_entry, cleaned_s;
 	struct editor_inbox_terms terms;
 	struct editor_inbox_application application;
 	struct editor_inbox_message messages[EDITOR_INBOX_MESSAGES_MAX]; /* the oldest first */
@@ -193,7 +196,7 @@ int editor_inbox_update(const char *dir, const char *id, editor_inbox_change cha
 int editor_inbox_confirm(const char *dir, const char *id, const char *typed);
 
 /* In the requests that are older than their listing's erasure, replace the title with the listing's
- * id, and delete the copy of the terms. */
+ * id, and delete the copy of the terms.  A request that was cleaned after it stays as it is. */
 struct node_erasures;
 int editor_inbox_erase(const char *dir, const struct node_erasures *set);
 

@@ -7,7 +7,8 @@
  * A request without one, from an earlier release or with longer terms, depends on the node's log.
  *
  * Invariants
- * - A copy is made only from a listing that has the request's digest.
+ * - A copy is made only from a listing that has the request's digest.  Removing personal data
+ *   can later delete a text from it (removal/places.c).
  * - An erased request has no copy, and never gets one.  Later erasures skip such a request, so they
  *   would leave the copy behind.
  */

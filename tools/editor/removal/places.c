@@ -3,8 +3,10 @@
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
+#include <time.h>
 
 #include "catalog/base/count.h"
+#include "catalog/base/date.h"
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
 #include "catalog/base/span.h"
@@ -24,6 +26,7 @@ struct editor_places_visit {
 	struct editor_request *request; /* NULL in a removal */
 	const char *phrase, *draft;
 	struct node_mentions mentions;
+	const struct editor_plan *result; /* in a removal, what it has signed; may be NULL */
 };
 
 static bool removes(const struct editor_places_visit *visit)
@@ -135,29 +138,111 @@ static void visit_terms(struct editor_places_visit *visit)
 	catalog_value_free(cleaned);
 }
 
-/* As after an erasure of the listing. */
-static int forget_title(void *arg, struct editor_inbox_request *request)
+static struct catalog_value *read_terms(const struct editor_inbox_request *request)
 {
-	(void)arg;
-	request->title = request->listing;
-	request->translation = request->terms.copy = "";
-	request->is_erased = true;
-	return 0;
+	struct catalog_value *terms = NULL;
+
+	(void)catalog_json_read(catalog_span_of(request->terms.copy), &terms,
+				NULL); /* or it has none */
+	return terms;
+}
+
+static bool is_in_title(struct node_mentions *mentions, const struct editor_inbox_request *request)
+{
+	return strcmp(request->title, request->listing) != 0 &&
+	       node_mentions_in_text(mentions, request->title);
 }
 
 static bool is_in_copies(struct node_mentions *mentions, const struct editor_inbox_request *request)
 {
-	struct catalog_value *terms = NULL;
-	bool is_in;
+	struct catalog_value *terms = read_terms(request);
+	bool is_in = is_in_title(mentions, request) ||
+		     node_mentions_in_text(mentions, request->translation) ||
+		     node_mentions_in(mentions, terms, false);
 
-	(void)catalog_json_read(catalog_span_of(request->terms.copy), &terms,
-				NULL); /* or it has none */
-	is_in = (strcmp(request->title, request->listing) != 0 &&
-		 node_mentions_in_text(mentions, request->title)) ||
-		node_mentions_in_text(mentions, request->translation) ||
-		node_mentions_in(mentions, terms, false);
 	catalog_value_free(terms);
 	return is_in;
+}
+
+/* The change of one request, which owns the new texts. */
+struct copies {
+	struct node_mentions *mentions;
+	int64_t entry; /* of the listing's corrected version; 0: none */
+	struct catalog_value *title;
+	struct catalog_buffer terms;
+};
+
+/* The terms are the record of a contract, so they lose only the text. */
+static int clean_copies(void *arg, struct editor_inbox_request *request)
+{
+	struct copies *copies = arg;
+	struct node_mentions *mentions = copies->mentions;
+	struct catalog_value *terms = read_terms(request), *rest = NULL;
+
+	/* A translation may spell the name in another script. */
+	if (is_in_title(mentions, request) || node_mentions_in_text(mentions, request->translation))
+		request->translation = "";
+	if (is_in_title(mentions, request)) {
+		copies->title = node_mentions_remove_text(mentions, request->title);
+		request->title = copies->title != NULL ? catalog_value_text(copies->title) : "…";
+	}
+	if (node_mentions_in(mentions, terms, false)) {
+		rest = node_mentions_remove(mentions, terms);
+		if (rest != NULL)
+			node_mentions_fail(mentions, catalog_json_write(rest, CATALOG_JSON_COMPACT,
+									&copies->terms));
+		node_mentions_fail(mentions, catalog_buffer_append(&copies->terms, "", 1));
+		request->terms.copy = (const char *)copies->terms.bytes;
+	}
+	if (mentions->error == 0 && is_in_copies(mentions, request)) { /* as after an erasure */
+		request->title = request->listing;
+		request->translation = request->terms.copy = "";
+		request->is_erased = true;
+	} else if (copies->entry > 0) {
+		request->cleaned_entry = copies->entry;
+		request->cleaned_s = (int64_t)time(NULL);
+	}
+	catalog_value_free(rest);
+	catalog_value_free(terms);
+	return mentions->error;
+}
+
+/* A request without the text is marked too, or the erasure of older versions would empty it. */
+static int clean_request(struct editor_places_visit *visit,
+			 const struct editor_inbox_request *request, bool has_text)
+{
+	struct copies copies = {.mentions = &visit->mentions};
+	struct editor_item item;
+	int r = 0;
+
+	if (visit->result != NULL &&
+	    editor_plan_find(visit->result, request->listing, &item) == 0 &&
+	    editor_item_has_older(&item))
+		copies.entry = item.entry;
+	if (has_text || copies.entry > 0)
+		r = editor_inbox_update(visit->editor->dir, request->id, clean_copies, &copies,
+					NULL);
+	catalog_value_free(copies.title);
+	catalog_buffer_close(&copies.terms);
+	return r == -ENOENT ? 0 : r;
+}
+
+/* For example, "Buyer Co · Ports · 2026-11-24". */
+static void note_request(struct node_mentions *mentions, const char *place,
+			 const struct editor_inbox_request *request)
+{
+	const char *sender = request->institution[0] != '\0' ? request->institution : request->name;
+	char date[CATALOG_DATE_BYTES_MAX + 1];
+	struct catalog_buffer label = {0};
+
+	catalog_date_from_seconds(request->created_s, date);
+	node_mentions_fail(mentions, catalog_buffer_print(&label, "%s%s%s · %.10s", sender,
+							  sender[0] != '\0' ? " · " : "",
+							  request->title, date));
+	node_mentions_fail(mentions, catalog_buffer_append(&label, "", 1));
+	if (mentions->error == 0)
+		node_mentions_note(mentions, place, request->id, (const char *)label.bytes);
+	catalog_buffer_close(&label);
 }
 
 /* Applications and complaints belong to the council. */
@@ -167,9 +252,7 @@ static int visit_request(void *arg, const struct editor_inbox_request *request)
 	struct node_mentions *mentions = &visit->mentions;
 	const char *const typed[] = {request->name,        request->email,   request->purpose,
 				     request->institution, request->country, request->period};
-	const char *label = request->institution[0] != '\0' ? request->institution : request->name;
 	bool is_in = false;
-	int r = 0;
 
 	if (request->kind >= EDITOR_INBOX_APPLICATION)
 		return 0;
@@ -179,13 +262,11 @@ static int visit_request(void *arg, const struct editor_inbox_request *request)
 		is_in |= node_mentions_in_text(mentions, request->messages[i].text) ||
 			 node_mentions_in_text(mentions, request->messages[i].user);
 	if (is_in)
-		node_mentions_note(mentions, "messages", request->id, label);
-	if (!is_in_copies(mentions, request))
-		return 0;
-	node_mentions_note(mentions, "titles", request->id, label);
-	if (removes(visit))
-		r = editor_inbox_update(visit->editor->dir, request->id, forget_title, NULL, NULL);
-	return r == -ENOENT ? 0 : r;
+		note_request(mentions, "messages", request);
+	is_in = is_in_copies(mentions, request);
+	if (is_in)
+		note_request(mentions, "titles", request);
+	return removes(visit) ? clean_request(visit, request, is_in) : 0;
 }
 
 static void visit_inbox(struct editor_places_visit *visit)
@@ -338,7 +419,8 @@ static void add_place(struct node_view *list, const struct editor_place *place,
 static int show(struct editor_request *request, const char *phrase, const char *draft,
 		bool is_after)
 {
-	struct editor_places_visit visit = {request->editor, request, phrase, draft, {.error = 0}};
+	struct editor_places_visit visit = {
+		.editor = request->editor, .request = request, .phrase = phrase, .draft = draft};
 	struct node_view *view = node_view_map(request->view, "removal");
 	struct node_view *lists[] = {[REMOVED] = node_view_list(view, "removable"),
 				     [STAYS] = node_view_list(view, "remaining"),
@@ -390,10 +472,14 @@ void editor_places_show_draft(struct editor_request *request, const struct edito
 void editor_places_remove(struct editor *editor, const struct editor_draft *draft)
 {
 	const char *phrase = phrase_of(draft);
+	struct editor_plan *result = NULL;
 
+	if (phrase[0] != '\0') /* without it, requests are treated as after any erasure */
+		(void)editor_drafts_result(editor->drafts, draft->id, &result, NULL);
 	for (const struct editor_place *place = editor_places;
 	     phrase[0] != '\0' && place->name != NULL; place++) {
-		struct editor_places_visit visit = {editor, NULL, phrase, draft->id, {.error = 0}};
+		struct editor_places_visit visit = {
+			.editor = editor, .phrase = phrase, .draft = draft->id, .result = result};
 		int r;
 
 		node_mentions_init(&visit.mentions, phrase);
@@ -405,4 +491,5 @@ void editor_places_remove(struct editor *editor, const struct editor_draft *draf
 				      "repeat the removal",
 				      draft->id, place->name, editor->dir, node_error_words(r));
 	}
+	editor_plan_close(result);
 }
