@@ -9,6 +9,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/source/hold.h"
+#include "tools/editor/draft/description.h"
 #include "tools/editor/draft/partial.h"
 #include "tools/editor/draft/plan_file.h"
 #include "tools/editor/draft/retention.h"
@@ -263,6 +264,27 @@ static int replace_plan(const struct cleaning *cleaning, const struct editor_pla
 	return r;
 }
 
+/* Without its file, an upload cannot ask its questions, and its plan has only guesses for them.
+ * Accepting a proposal leaves no record, so a removal trusts only a submission. */
+static bool may_be_unanswered(const struct cleaning *cleaning)
+{
+	const struct editor_draft *draft = cleaning->draft;
+	const struct catalog_value *choices = catalog_value_get(draft->options, "choices");
+	struct catalog_value *description;
+	bool asks;
+
+	if (draft->kind != EDITOR_DRAFT_UPLOAD || draft->is_partial ||
+	    draft->state == EDITOR_DRAFT_SUBMITTED)
+		return false;
+	if (cleaning->mentions != NULL)
+		return true;
+	description = editor_description_load(cleaning->drafts, cleaning->id);
+	asks = catalog_value_get(description, "rows") != NULL ||
+	       editor_description_asks(description, "value");
+	catalog_value_free(description);
+	return asks && catalog_value_count(catalog_value_get(choices, "shown")) == 0;
+}
+
 static int clean_open(struct cleaning *cleaning, const struct editor_plan *plan, enum extent extent)
 {
 	const struct editor_draft *draft = cleaning->draft;
@@ -276,7 +298,8 @@ static int clean_open(struct cleaning *cleaning, const struct editor_plan *plan,
 		return -EBUSY;
 	if ((!editor_draft_is_file(draft) && !has_rest) || plan == NULL ||
 	    editor_plan_verify(plan) != 0 ||
-	    (extent == EXTENT_FILES && draft->state == EDITOR_DRAFT_PREPARING)) {
+	    (extent == EXTENT_FILES &&
+	     (draft->state == EDITOR_DRAFT_PREPARING || may_be_unanswered(cleaning)))) {
 		cleaning->discarded++;
 		/* The erasure must not wait for the audit log. */
 		if (cleaning->drafts->audit != NULL)

@@ -2,8 +2,8 @@
  *
  * A published draft loses its plan, files, listing titles and comment.  An open draft of one
  * listing is discarded.  An open draft of a file loses that file, and the listing's row is
- * rejected. The file that identifies the listing is changed last, so an interrupted call can be
- * repeated.
+ * rejected; an upload that may have unanswered questions is discarded instead.  The file that
+ * identifies the listing is changed last, so an interrupted call can be repeated.
  *
  * Errors   -EBUSY if a draft must wait for publishing to end or for the audit log, or as
  *          in drafts.h.  The other drafts are still cleaned.

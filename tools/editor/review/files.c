@@ -49,6 +49,22 @@ static bool serves(const char *id, const struct catalog_value *listing,
 	       strcmp(served.sha256, file->sha256) == 0;
 }
 
+/* Whether a removal of personal data only renames a file, which the other version serves too. */
+static bool is_renamed(const struct editor_review *review, const struct found *found,
+		       const struct catalog_value *other)
+{
+	const struct catalog_value *files = catalog_value_get(other, "distribution");
+	struct catalog_attached file;
+
+	for (size_t i = 0; i < catalog_value_count(files); i++)
+		if (catalog_attached_read(found->item->id, catalog_value_at(files, i, NULL),
+					  &file) &&
+		    strcmp(file.sha256, found->file.sha256) == 0 &&
+		    serves(found->item->id, other, &file))
+			return review->draft.kind == EDITOR_DRAFT_PERSONAL_DATA;
+	return false;
+}
+
 /* Whether the terms may have become stricter.  Another price is no restriction. */
 static bool adds_restriction(const struct catalog_value *old, const struct catalog_value *listing)
 {
@@ -210,6 +226,8 @@ static int visit_item(struct editor_review *review, const struct editor_item *it
 		found.is_false_sample = found.is_sample && is_false_sample(review, old, &found);
 		if (r == 0 || r == -ENOENT)
 			r = find_exposure(review, old, &found);
+		if (found.effect == EDITOR_FILES_SERVED && is_renamed(review, &found, old))
+			found.effect = EDITOR_FILES_MOVED;
 		if (r == 0 || r == -ENOENT)
 			r = each(review, arg, &found);
 		if (found.pending >= 0)
@@ -352,6 +370,7 @@ static int add_removed(struct editor_review *review, const struct editor_item *i
 		found.distribution = catalog_value_at(files, i, NULL);
 		if (catalog_attached_read(item->id, found.distribution, &found.file) &&
 		    (erases || serves(item->id, old, &found.file)) &&
+		    !is_renamed(review, &found, listing) &&
 		    catalog_attached_find(item->id, listing, found.file.name, &next) == -ENOENT)
 			r = add_file(review, page, &found);
 	}

@@ -586,6 +586,17 @@ static int show_reading(struct editor_request *request)
 	return r;
 }
 
+/* An erasure deletes the file of a draft (draft/erased.h). */
+static bool lacks_file(struct editor_request *request, const struct upload *upload)
+{
+	int file, r = editor_drafts_open_file(drafts_of(request), upload->draft.id,
+					      EDITOR_READING_ATTACHMENT, &file, NULL);
+
+	if (r == 0)
+		(void)close(file); /* not used */
+	return r == -ENOENT && upload->draft.state != EDITOR_DRAFT_PREPARING;
+}
+
 static int show_step(struct editor_request *request, const struct upload *upload, const char *step)
 {
 	const struct catalog_value *description = upload->is_described ? upload->description : NULL;
@@ -610,6 +621,8 @@ static int show_step(struct editor_request *request, const struct upload *upload
 		       editor_request_query(request, "again")[0] != '\0');
 	node_view_flag(request->view, "is_new_table", is_first(upload));
 	node_view_flag(request->view, "interrupted", !upload->is_described);
+	node_view_flag(request->view, "lacks_file",
+		       !upload->is_described && lacks_file(request, upload));
 	rows_add(request->view, description);
 	editor_columns_add(&request->page, description, upload->choices);
 	access_add(request, description, strcmp(step, "access") == 0);
@@ -771,6 +784,7 @@ static int take_columns(struct editor_request *request)
 		r = rows_describe_data(request, &upload.draft, upload.description);
 	/* Without a change, the plan stays, and the user does not become an author. */
 	else if (r == 0 && is_editable(&upload) &&
+		 (upload.is_described || !lacks_file(request, &upload)) &&
 		 (catalog_value_count(changes) > 0 || !upload.is_described ||
 		  upload.draft.state == EDITOR_DRAFT_PREPARING ||
 		  editor_choices_has_unseen(upload.description)))
