@@ -13,7 +13,7 @@ from client import Page, wait_for  # noqa: E402
 from hosted.kept_member import publish  # noqa: E402
 from runner import run_tests  # noqa: E402
 from uploading import review, settle, step  # noqa: E402
-from usual.federation import REVIEW, Company, Server, lone_host  # noqa: E402
+from usual.federation import OPEN, REVIEW, Company, Server, lone_host  # noqa: E402
 
 NAME = "Jane Example"
 ROWS = f"ID,Title,Description\ns1,Ships,By {NAME}\ns2,Fuel,Litres\n"
@@ -82,6 +82,23 @@ def test_open_uploads(host: Server, ferries: Company) -> None:
     assert not has_name(host.dir / "editor")
     page = ferries.browser.get(submitted.path + "/columns")
     assert "The file was deleted" in page.text and "Read the file again" not in page.text, page
+
+
+def test_the_same_list_again(host: Server, ferries: Company) -> None:
+    publish(review(upload(ferries, ROWS)))
+    publish(search(ferries).submit(REVIEW))
+    page = review(upload(ferries, ROWS + "s3,Tides,Heights\n"))
+    assert has_name(host.dir / "editor")
+    assert publish(page).all(".success")
+    wait_for(lambda: not has_name(host.dir / "editor"), "the cleaning of the published draft")
+    assert ferries.listing("s3")
+
+
+def test_a_renamed_file_only_gets_a_new_link(host: Server, ferries: Company) -> None:
+    page = ferries.get("/listing/file").submit("Upload", files={"file": (f"{NAME} notes.csv", b"year,n\n2020,12\n")})
+    publish(page.submit(REVIEW, {"id": "survey", "/title/en": "Survey", **OPEN}))
+    files = search(ferries).submit(REVIEW).all("#attached")[0].all("li")
+    assert [one.attrs["data-effect"] for one in files] == ["moved"]
 
 
 run_tests(lone_host, fresh=True)

@@ -34,6 +34,7 @@
 #include "catalog/base/value_get.h"
 #include "tools/editor/draft/proposal.h"
 #include "tools/editor/draft/erased.h"
+#include "tools/editor/draft/mentions.h"
 #include "tools/editor/draft/revision.h"
 #include "tools/editor/draft/source.h"
 
@@ -74,9 +75,23 @@ int editor_job_mark_partial(struct editor_job *job)
 	return r;
 }
 
+/* A file can still have a text that was removed as personal data.  answer may be NULL. */
+static void clean_removed(const struct editor_job *job, struct editor_draft *draft,
+			  const struct catalog_value *answer)
+{
+	const char *phrase = catalog_value_get_text(answer, "phrase");
+
+	if ((answer == NULL || editor_mentions_clean_published(job->drafts, draft, phrase) != 0) &&
+	    job->drafts->log != NULL)
+		node_log_line(job->drafts->log, NODE_LOG_WARNING,
+			      "cannot check the published draft %s/%s for removed personal data",
+			      job->drafts->dir, job->id);
+}
+
 int editor_job_end_published(struct editor_job *job, struct editor_attempt *attempt)
 {
 	struct editor_drafts *drafts = attempt->drafts;
+	struct catalog_value *removed = NULL;
 	struct editor_draft draft = {0};
 	int r = editor_storage_fail(editor_storage_install(drafts, &attempt->result_file, job->id,
 							   EDITOR_STORAGE_RESULT),
@@ -87,6 +102,11 @@ int editor_job_end_published(struct editor_job *job, struct editor_attempt *atte
 	if (r == 0) /* only informative */
 		(void)editor_draft_source_report(attempt->listings, job->id, job->plan,
 						 job->withdraws_missing, NULL);
+	if (r == 0) /* the changes are signed, so a failure is only logged below */
+		(void)editor_listings_call(
+			attempt->listings,
+			catalog_map_of("op", catalog_value_new_string("phrases")), &removed,
+			&(struct node_error){0});
 	/* Before the state changes, so that no failure loses the record. */
 	if (r == 0 && audit(job, "published", &draft, attempt->result) != 0)
 		r = node_error_set(&job->error, -EIO,
@@ -104,8 +124,10 @@ int editor_job_end_published(struct editor_job *job, struct editor_attempt *atte
 	if (r == 0) {
 		editor_erased_apply_result(drafts, attempt->result);
 		editor_erased_clean_held(drafts, &draft, job->plan);
+		clean_removed(job, &draft, removed);
 	}
 	editor_storage_unlock(drafts);
+	catalog_value_free(removed);
 	editor_draft_close(&draft);
 	return r;
 }

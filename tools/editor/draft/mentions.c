@@ -12,6 +12,7 @@
 #include "catalog/base/value_get.h"
 #include "tools/editor/draft/erased.h"
 #include "tools/editor/draft/plan_file.h"
+#include "tools/editor/draft/retention.h"
 #include "tools/editor/draft/storage.h"
 
 #define ATTACHED EDITOR_STORAGE_ATTACHED
@@ -199,6 +200,25 @@ static void visit_draft(struct visit *visit)
 
 		node_mentions_fail(visit->mentions, r == -EBUSY ? 0 : r);
 	}
+}
+
+int editor_mentions_clean_published(struct editor_drafts *drafts, struct editor_draft *draft,
+				    const char *phrase)
+{
+	struct node_mentions mentions;
+	struct visit visit = {drafts, &mentions, draft, .removes = true};
+
+	if (phrase[0] == '\0' || draft->kind == EDITOR_DRAFT_PERSONAL_DATA)
+		return 0;
+	memcpy(visit.id, draft->id, sizeof visit.id);
+	node_mentions_init(&mentions, phrase);
+	visit_files(&visit);
+	if (visit.uploads == NODE_MENTIONS_PRESENT || visit.is_in_form || is_in_plans(&visit) ||
+	    is_in_meta(&visit))
+		node_mentions_fail(&mentions, clean(&visit, true));
+	else if (visit.uploads == NODE_MENTIONS_UNREAD) /* such as a compressed workbook */
+		editor_retention_remove_attached(drafts, visit.id);
+	return node_mentions_close(&mentions);
 }
 
 void editor_mentions_visit(struct editor_drafts *drafts, struct node_mentions *mentions,

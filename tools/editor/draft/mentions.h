@@ -15,4 +15,9 @@
 void editor_mentions_visit(struct editor_drafts *drafts, struct node_mentions *mentions,
 			   const char *skipped, bool removes);
 
+/* Remove the texts of earlier removals from a draft that has just been published.  phrase has their
+ * fingerprints.  The caller holds the lock. */
+int editor_mentions_clean_published(struct editor_drafts *drafts, struct editor_draft *draft,
+				    const char *phrase);
+
 #endif
