@@ -67,6 +67,12 @@ class Company:
     def officer_mail(self, kind: str) -> int:
         return sum(link.split("/")[-1] == self.name for link in self.site.mail("amina@example.org", kind))
 
+    def is_task(self, page: str) -> bool:
+        """Whether the officer's Home lists an exposed key ("keys") or an account change ("accounts")."""
+        task = "#exposed-keys" if page == "keys" else "#hosted-changes"
+        return any(link.attrs["href"] == f"/council/{page}/{self.name}"
+                   for item in self.site.amina.get("/").all(task) for link in item.all("a"))
+
     def sign_in(self) -> None:
         self.ann = self.site.enter("ann", self.name)
 
@@ -96,7 +102,7 @@ def test_removal_stops_the_recovery_file(site: Host) -> None:
     assert company.remove("cy").path.endswith("/colleagues") and not company.is_exposed()
     page = company.remove("bob")
     assert page.all("#key-exposed") and page.all("#keep") and company.officer_mail("key_exposed") == 1, page
-    assert site.amina.get("/council/keys/ferries").all("#key-exposed")
+    assert company.is_task("keys") and site.amina.get("/council/keys/ferries").all("#key-exposed")
 
     change = "member", "set", "--via", f"http://{site.listener('http')}", "--contact", "job@example.org"
     assert "Replace the key" in command(site, job, *change, status=4)
@@ -104,12 +110,16 @@ def test_removal_stops_the_recovery_file(site: Host) -> None:
     publish(company.get("/listing/new").submit(REVIEW, {"/title/en": "Timetable"}))
 
     assert page.submit("Let your host keep the key").all("#waiting") and company.is_exposed()
+    assert not company.is_task("keys")
     company.adopt_key()
     assert not company.is_exposed()
     set_up_job(site, company.download(company.ann), site.work / "new-job")
     shutil.copy(site.work / "new-job/member.key", job)
+    assert company.get("/key/download").all("#ends-custody") and not company.get("/").all(".file-used")
     command(site, job, *change)
     assert company.details()["contact"] == "job@example.org" and not company.is_exposed()
+    assert all(company.get(path).all(".file-used") for path in ("/", "/key", "/key/open"))
+    assert company.get("/").click("Replace the key").all("#keep")
 
 
 def test_demotions_and_commands(site: Host) -> None:
@@ -128,6 +138,7 @@ def test_demotions_and_commands(site: Host) -> None:
 def test_browser_keys(site: Host) -> None:
     company = Company(site, "bank", is_kept=False)
     cy, _ = site.invite("cy", "bank"), site.invite("dee", "bank")
+    assert not company.get("/key").all(".file-used")
     site.invite("typist", "bank", "editor")
     company.post("/colleagues", verb="invite", name=" mistake ", role="approver")
     for name in "typist", "mistake":
@@ -168,9 +179,16 @@ def test_member_details(site: Host) -> None:
     assert "a@example.org" in page.text and not page.submit("Approve").all(".agreement")
     assert (company.details()["contact"], company.details()["homepage"]) == ("a@example.org", "https://example.org/")
     assert company.post("/member", company.bob, action="approve", digest=digest).status == 409
+    page = company.get("/member").submit("Submit for approval", {"contact": "c@example.org", "interval": "30"})
+    assert sorted(value.text for value in page.all("#agreement-details")[0].all("dd")) == [
+        "At least every 30 days Current value: At least every 90 days", "c@example.org Current value: a@example.org"]
+    page.submit("Cancel the change")
     assert company.post("/member/confirm?move=yes").all("#agreement-move")
     assert not company.get("/member").submit("Cancel the change").all(".agreement")
 
+    site.invite("cy", "port")
+    company.remove("cy")
+    assert company.get("/colleagues").all("#pending") and not company.is_task("accounts"), "bob can approve it"
     assert company.post("/key/next", keeper="host").all("#agreement-key") and not waiting(site)
     assert company.get("/key", company.bob).submit("Approve").all("#waiting") and company.officer_mail("key") == 1
     company.post("/key/next")
@@ -194,7 +212,14 @@ def test_removal_of_the_last_other_approver(site: Host) -> None:
     assert "An officer of your host" in company.remove("bob").text and company.officer_mail("colleague") == 1
     [change] = json.loads((company.dir / "account-changes.json").read_text())
     assert company.post(f"/colleagues/{change}", company.bob, decision="approve").status == 403
+    company.get("/listing/new").submit(REVIEW, {"/title/en": "Wells"}).submit("Submit for approval")
+    draft = company.get("/").click("Wells")
+    assert "Waiting for approval" in draft.text and not draft.all("#no-second")
+    assert company.is_task("accounts") and not company.is_task("keys")
     site.press(site.amina.get(f"/council/accounts/water?change={change}"))
+    assert company.is_task("keys") and not company.is_task("accounts")
+    for page in company.get("/"), company.get("/").click("Wells"):
+        assert "invite another approver" in page.text and "Waiting for approval" not in page.text, page
     page = company.get("/member").submit("Submit for approval", {"contact": "a@example.org"})
     assert "invite another approver" in page.text and not company.details().get("contact")
     assert company.get("/").click("Replace the key").submit("Let your host keep the key").all("#waiting")

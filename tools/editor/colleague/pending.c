@@ -11,6 +11,7 @@
 #include "tools/editor/account/state.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/mail/notify.h"
+#include "tools/editor/signing/agreement.h"
 
 #define CHANGES_MAX 20
 
@@ -165,6 +166,25 @@ int editor_pending_decide(struct editor_request *request, const char *id, bool a
 	}
 	editor_state_close(&all);
 	return r;
+}
+
+bool editor_pending_needs_officer(const char *dir)
+{
+	struct catalog_value *all = NULL;
+	bool is_read = editor_state_read(dir, &pending_file, &all, NULL) == 0 &&
+		       drop_lapsed(dir, all) == 0;
+	bool is_needed = false;
+
+	for (size_t i = 0; is_read && !is_needed && i < catalog_value_count(all); i++) {
+		const struct catalog_value *change =
+			catalog_value_get(catalog_value_at(all, i, NULL), "change");
+
+		is_needed = !editor_agreement_has_second(
+			dir, catalog_value_get_text(change, "requester"),
+			catalog_value_get_text(change, "name"));
+	}
+	catalog_value_free(all);
+	return is_needed;
 }
 
 int editor_pending_list(struct editor_request *request, const char *dir, const char *chosen)

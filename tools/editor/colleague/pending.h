@@ -23,6 +23,9 @@ int editor_pending_ask(struct editor_request *request,
 int editor_pending_decide(struct editor_request *request, const char *id, bool approves,
 			  bool *ret_has_key);
 
+/* Whether the editor with this directory has a change that none of its accounts can approve. */
+bool editor_pending_needs_officer(const char *dir);
+
 /* For an approver, add the list "account_changes" to the view. */
 int editor_pending_show(struct editor_request *request);
 

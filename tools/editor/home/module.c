@@ -89,7 +89,8 @@ static size_t count_group(const struct editor_request *request, const struct dra
 	return count;
 }
 
-static void add_draft(struct node_view *view, const struct editor_draft *draft)
+static void add_draft(const struct editor_request *request, struct node_view *view,
+		      const struct editor_draft *draft)
 {
 	bool is_published = draft->state == EDITOR_DRAFT_PUBLISHED;
 	char date[CATALOG_DATE_BYTES_MAX + 1];
@@ -104,6 +105,10 @@ static void add_draft(struct node_view *view, const struct editor_draft *draft)
 		       : draft->submitter[0] != '\0' ? draft->submitter
 						     : draft->creator);
 	node_view_time(view, "ago", NODE_VIEW_AGO, date);
+	node_view_flag(view, "lacks_second",
+		       draft->state == EDITOR_DRAFT_SUBMITTED &&
+			       !editor_draft_may_approve(draft, request->user.name) &&
+			       editor_agreement_is_alone(request));
 	if (draft->state == EDITOR_DRAFT_RETURNED) {
 		node_view_text(view, "commenter", draft->commenter);
 		node_view_text(view, "comment", draft->comment);
@@ -121,7 +126,7 @@ static void add_group(struct editor_request *request, const char *key, const str
 		if (group_of(&drafts->items[i], request->user.name) != group)
 			continue;
 		if (number >= shown.first && number < shown.end)
-			add_draft(node_view_map(list, NULL), &drafts->items[i]);
+			add_draft(request, node_view_map(list, NULL), &drafts->items[i]);
 		number++;
 	}
 	node_view_text(view, "show", groups[group].name);

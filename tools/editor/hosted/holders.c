@@ -118,17 +118,13 @@ static void add_events(const char *dir, const char *action, const char *detail, 
 		(void)close(dir_fd); /* likewise */
 }
 
-/* The recorded holders of a member's current key, as {NAME: time}; NULL when out of memory. */
-static struct catalog_value *read_holders(const struct editor_holders *holders)
+/* The downloads of a member's current key, as {NAME: time}; NULL when out of memory. */
+static struct catalog_value *read_downloads(const struct editor_holders *holders)
 {
-	const struct editor_custody *custody = &holders->custody;
 	struct catalog_value *stored = NULL, *accounts = NULL;
 	char since[CATALOG_DATE_BYTES_MAX + 1];
 	struct editor_enrolment_key_text key;
 
-	if (holders->enrolment.step < EDITOR_ENROLMENT_ADMITTED ||
-	    (custody->has_file && custody->downloaded_s == 0))
-		return catalog_map_new();
 	key = editor_enrolment_key_text(current_key(holders));
 	if (editor_state_read(holders->dir, &downloads_file, &stored, NULL) == 0 &&
 	    strcmp(catalog_value_get_text(stored, "key"), key.hex) == 0)
@@ -138,8 +134,33 @@ static struct catalog_value *read_holders(const struct editor_holders *holders)
 		accounts = catalog_map_new();
 	catalog_date_from_seconds(find_rotation(holders), since);
 	add_events(holders->dir, "download-key", NULL, since, &accounts);
-	add_events(holders->dir, "open-recovery-file", key.fingerprint, "", &accounts);
 	return accounts;
+}
+
+/* The same, with the accounts that have opened its recovery file. */
+static struct catalog_value *read_holders(const struct editor_holders *holders)
+{
+	const struct editor_custody *custody = &holders->custody;
+	struct catalog_value *accounts;
+
+	if (holders->enrolment.step < EDITOR_ENROLMENT_ADMITTED ||
+	    (custody->has_file && custody->downloaded_s == 0))
+		return catalog_map_new();
+	accounts = read_downloads(holders);
+	add_events(holders->dir, "open-recovery-file",
+		   editor_enrolment_key_text(current_key(holders)).fingerprint, "", &accounts);
+	return accounts;
+}
+
+bool editor_holders_was_downloaded(const struct editor_holders *holders)
+{
+	struct catalog_value *accounts = holders->enrolment.step >= EDITOR_ENROLMENT_ADMITTED
+						 ? read_downloads(holders)
+						 : NULL;
+	size_t count = catalog_value_count(accounts);
+
+	catalog_value_free(accounts);
+	return count > 0;
 }
 
 static bool has_current(const struct editor_holders *holders, const struct editor_account *account)

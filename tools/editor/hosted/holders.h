@@ -42,6 +42,9 @@ int editor_holders_record(const char *dir, const char *key, const char *account,
 bool editor_holders_include(const struct editor_holders *holders,
 			    const struct editor_account *account);
 
+/* Whether the current key was downloaded from this host, even if the host has since deleted it. */
+bool editor_holders_was_downloaded(const struct editor_holders *holders);
+
 /* Mark the keys of an account that loses the right to publish, and withdraw any request for such
  * a key.  Returns 1 if it had one, 0 if not, or an error of the file system. */
 int editor_holders_expose(const struct editor_holders *holders,

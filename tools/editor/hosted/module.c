@@ -45,14 +45,15 @@ static int load(struct editor_request *request, struct editor_enrolment *ret_enr
 	return r == 0 ? 0 : fail_file(request, r);
 }
 
-/* Also add "kept_request", "key_lost", "offered" and "downloaded" to the view. */
+/* Also add "kept_request", "key_lost", "offered", "downloaded" and "file_was_used" to the view. */
 static int load_custody(struct editor_request *request, struct editor_enrolment *ret_enrolment,
 			struct editor_custody *ret_custody)
 {
 	int r = load(request, ret_enrolment);
-	struct editor_enrolment_key_text requested = editor_enrolment_key_text(
-		ret_enrolment->member != NULL ? &ret_enrolment->next_key
-					      : &ret_enrolment->applicant.key);
+	const struct editor_holders holders = {.dir = request->editor->dir,
+					       .charter = request->charter,
+					       .enrolment = *ret_enrolment};
+	struct editor_enrolment_key_text requested = editor_holders_requested(&holders);
 
 	if (r == 0)
 		r = editor_custody_read(request->editor, request->editor->hosted, requested.hex,
@@ -70,6 +71,8 @@ static int load_custody(struct editor_request *request, struct editor_enrolment 
 	node_view_flag(request->view, "kept_request", ret_custody->keeps_requested);
 	node_view_flag(request->view, "key_lost", ret_custody->is_lost);
 	node_view_flag(request->view, "offered", ret_custody->is_offered);
+	node_view_flag(request->view, "file_was_used",
+		       !ret_custody->is_kept && editor_holders_was_downloaded(&holders));
 	editor_response_add_time(request->view, "downloaded", NODE_VIEW_DATE,
 				 ret_custody->downloaded_s);
 	return 0;

@@ -35,6 +35,7 @@
 #include "tools/editor/review/links.h"
 #include "tools/editor/review/rows.h"
 #include "tools/editor/review/settings.h"
+#include "tools/editor/signing/agreement.h"
 
 #define STAYING_MAX 5 /* named in the warning */
 
@@ -756,6 +757,9 @@ static void add_decision(struct editor_review *review, struct node_view *view)
 	const char *obstacle = find_obstacle(review);
 
 	node_view_text(view, "obstacle", obstacle);
+	node_view_flag(view, "lacks_second",
+		       strcmp(obstacle, "author") == 0 &&
+			       editor_agreement_is_alone(review->request));
 	node_view_text(view, "releases_erased", releases_erased(review->plan));
 	node_view_flag(view, "may_return",
 		       review->draft.state == EDITOR_DRAFT_SUBMITTED &&

@@ -17,6 +17,7 @@
 #include "tools/editor/council/officer.h"
 #include "tools/editor/desk/module.h"
 #include "tools/editor/hosted/enrolment.h"
+#include "tools/editor/hosted/holders.h"
 #include "tools/editor/hosted/keys.h"
 #include "tools/editor/hosted/succession.h"
 #include "tools/editor/http/request.h"
@@ -322,14 +323,39 @@ static int handle_application(struct editor_request *request)
 
 /* --- the register ----------------------------------------------------------------------------- */
 
+/* These tasks are in no other list, so all are shown.  Only files are read for each member. */
+static void add_hosted_tasks(const struct editor_rows *rows)
+{
+	struct editor_request *request = rows->request;
+	struct node_view *changes = node_view_list(request->view, "hosted_changes");
+	struct node_view *keys = node_view_list(request->view, "exposed_keys");
+	struct editor_offer_tenant tenant;
+
+	for (const struct editor_row *row = rows->items; row < rows->items + rows->count; row++) {
+		if (row->member == NULL || !row->has_editor ||
+		    editor_offer_read(request, row->name, &tenant, NULL) != 0 ||
+		    tenant.enrolment.member == NULL)
+			continue;
+		if (editor_pending_needs_officer(tenant.dir))
+			node_page_member(&request->page, node_view_map(changes, NULL), "member",
+					 row->name);
+		if (row->key.hex[0] == '\0' && /* no new key has been requested */
+		    editor_holders_is_exposed(tenant.dir, &tenant.enrolment.member->key))
+			node_page_member(&request->page, node_view_map(keys, NULL), "member",
+					 row->name);
+	}
+}
+
 void editor_secretariat_add(struct editor_request *request, size_t count_max)
 {
 	struct node_view *list = node_view_list(request->view, "applications");
 	struct editor_rows rows;
 
-	if (editor_rows_open(request, &rows) == 0) /* the register's page reports a failure */
+	if (editor_rows_open(request, &rows) == 0) { /* the register's page reports a failure */
 		for (size_t i = 0; i < count_max && i < rows.count && rows.items[i].is_waiting; i++)
 			editor_rows_describe(&rows, &rows.items[i], node_view_map(list, NULL));
+		add_hosted_tasks(&rows);
+	}
 	editor_rows_close(&rows);
 }
 

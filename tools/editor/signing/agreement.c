@@ -6,6 +6,8 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/ledger/log/details.h"
+#include "tools/command/call.h"
 #include "tools/editor/account/consent.h"
 #include "tools/editor/account/state.h"
 #include "tools/editor/http/form_choices.h"
@@ -47,15 +49,24 @@ static struct change read_change(const struct editor_request *request,
 	return change;
 }
 
-static int is_second(const struct editor_account *account, void *user)
+static int is_second(const struct editor_account *account, void *context)
 {
+	const char **names = context;
+
 	return account->is_approver && strcmp(editor_store_state(account), "active") == 0 &&
-	       strcasecmp(account->name, user) != 0;
+	       strcasecmp(account->name, names[0]) != 0 && strcasecmp(account->name, names[1]) != 0;
 }
 
-static bool is_alone(struct editor_request *request)
+bool editor_agreement_has_second(const char *dir, const char *requester, const char *subject)
 {
-	return editor_store_each(request->editor->dir, is_second, request->user.name, NULL) == 0;
+	return editor_store_each(dir, is_second, (const char *[]){requester, subject}, NULL) != 0;
+}
+
+bool editor_agreement_is_alone(const struct editor_request *request)
+{
+	return request->editor->settings.needs_two_people &&
+	       request->user.role == EDITOR_ROLE_APPROVER &&
+	       !editor_agreement_has_second(request->editor->dir, request->user.name, "");
 }
 
 static bool is_kind(const char *kind, const char *name)
@@ -134,7 +145,7 @@ static int consent(struct editor_request *request, struct editor_state *state, c
 
 	if (!is_cancellation(request)) {
 		*ret_is_due = (is_same && stored.is_agreed) ||
-			      (is_kind(kind, "key") && is_alone(request));
+			      (is_kind(kind, "key") && editor_agreement_is_alone(request));
 		if (*ret_is_due || (is_same && stored.is_own))
 			return 0;
 	}
@@ -241,46 +252,69 @@ void editor_agreement_end(const struct editor_request *request, const char *kind
 
 /* --- showing ---------------------------------------------------------------------------------- */
 
-static void add_field(struct editor_request *request, struct node_view *list, const char *key,
-		      const char *tag, const struct catalog_value *value)
+/* For the partial "member-value".  tag is NULL except for a description. */
+static void add_value(struct editor_request *request, struct node_view *view, const char *key,
+		      const char *tag, const struct catalog_value *details)
 {
-	struct node_view *view = node_view_map(list, NULL);
-	const char *text = catalog_value_text(value);
+	const struct catalog_value *value = catalog_value_get(details, key);
+	const char *text = catalog_value_text(tag != NULL ? catalog_value_get(value, tag) : value);
 	char room[NODE_LOCALE_NAME_BYTES];
 
 	if (text != NULL && text[0] != '\0' && strcmp(key, "place") == 0)
 		text = editor_form_choices_name(&request->page, CATALOG_PROPERTY_COUNTRY, text,
 						room);
-	node_view_text(view, "field", key);
 	node_view_text(view, "text", text != NULL ? text : "");
+	node_view_number(view, "count",
+			 catalog_value_get_int(details, "interval", CATALOG_DETAILS_INTERVAL_DAYS));
+	node_view_flag(view, "accepts", catalog_value_get_bool(details, "applications"));
+}
+
+/* current has the published details, or is NULL if they are unknown. */
+static void add_field(struct editor_request *request, struct node_view *list, const char *key,
+		      const char *tag, const struct catalog_value *details,
+		      const struct catalog_value *current)
+{
+	struct node_view *view = node_view_map(list, NULL);
+	char room[NODE_LOCALE_NAME_BYTES];
+
+	node_view_text(view, "field", key);
 	node_view_text(view, "language",
 		       tag != NULL && strcmp(tag, "und") != 0
 			       ? editor_form_choices_name(&request->page, CATALOG_PROPERTY_LANGUAGE,
 							  tag, room)
 			       : "");
+	add_value(request, node_view_map(view, "proposed"), key, tag, details);
+	if (current != NULL)
+		add_value(request, node_view_map(view, "published"), key, tag, current);
 }
 
 static void add_details(struct editor_request *request, struct node_view *view,
 			const struct catalog_value *details)
 {
 	struct node_view *list = node_view_list(view, "fields");
+	struct catalog_value *member = NULL, *logo = NULL;
 
-	node_view_number(view, "count", catalog_value_get_int(details, "interval", 0));
-	node_view_flag(view, "accepts", catalog_value_get_bool(details, "applications"));
+	/* After a failure, no current value is shown. */
+	(void)editor_request_ask(request, tools_call_request("member"), &member);
+	if (catalog_value_get(details, "logo") != NULL)
+		(void)editor_request_ask(request, tools_call_request("member-logo"), &logo);
 	for (size_t i = 0; i < catalog_value_count(details); i++) {
 		const char *key, *tag;
 		const struct catalog_value *value = catalog_value_at(details, i, &key);
+		const struct catalog_value *current =
+			strcmp(key, "logo") == 0 ? logo : catalog_value_get(member, "details");
 
 		if (strcmp(key, "description") != 0) {
-			add_field(request, list, key, NULL, value);
+			add_field(request, list, key, NULL, details, current);
 			continue;
 		}
 		for (size_t j = 0; j < catalog_value_count(value); j++) {
-			const struct catalog_value *text = catalog_value_at(value, j, &tag);
-
-			add_field(request, list, key, tag, text);
+			(void)catalog_value_at(value, j, &tag); /* for the tag */
+			add_field(request, list, key, tag, details, current);
 		}
 	}
+	catalog_value_free(member);
+	catalog_value_free(logo);
 }
 
 void editor_agreement_add(struct editor_request *request, const char *only)
@@ -302,7 +336,8 @@ void editor_agreement_add(struct editor_request *request, const char *only)
 		change = read_change(request, all, kind);
 		if (change.value == NULL || (only != NULL && !is_kind(kind, only)))
 			continue;
-		lacks_second = change.is_own && !change.is_agreed && is_alone(request);
+		lacks_second =
+			change.is_own && !change.is_agreed && editor_agreement_is_alone(request);
 		view = node_view_map(list, NULL);
 		node_view_text(view, "kind", kind);
 		node_view_print(view, "shown_at", "/%s", page_of(kind));

@@ -27,6 +27,12 @@
 /* Tells the approvers, except user, about a change that is shown at path. */
 typedef void editor_agreement_notify(struct editor *editor, const char *path, const char *user);
 
+/* Whether the editor with this directory has an active approver besides two accounts. */
+bool editor_agreement_has_second(const char *dir, const char *requester, const char *subject);
+
+/* Whether the rule is on, and the user is the only active approver. */
+bool editor_agreement_is_alone(const struct editor_request *request);
+
 /* Whether the form approves or cancels a stored change, instead of describing a new one. */
 bool editor_agreement_is_decision(const struct editor_request *request);
 
