@@ -357,7 +357,7 @@ def test_fork() -> None:
     key = Session("twice").ask("custody-create")["key"]
     result = subprocess.run(["fedcat", "charter", "propose", "--rotate", f"twice={key}", "--dir", host.directory],
                             check=True, capture_output=True, text=True, stdin=subprocess.DEVNULL)
-    assert "is forked" in result.stderr and "--after" in result.stderr and "after entry 4" in result.stdout, result
+    assert not result.stderr and "after entry 4" in result.stdout, result
     publish("twice", "new")
     wait_for(lambda: state(peer, "twice") == "broken" or peer.status()["vector"] == host.status()["vector"]
              and sizes(peer) == sizes())
