@@ -14,13 +14,14 @@ start a
 start b --peers="a@$(address gossip a)"
 
 # The run cannot come to its end.  It first surveys its files, and while it reads standard input, which has more than a
-# pipe holds, the second file becomes a pipe that opens only when the node is dead.
+# pipe holds, the second file becomes a pipe that opens only when the node is dead.  --encoding makes the survey the
+# first pass over the files.
 lines 1 1 >second.jsonl
 {
 	lines $((count + 1)) $((2 * count))
 	rm second.jsonl
 	mkfifo second.jsonl
-} | fedcat publish --dir "$(dir a)" many.jsonl second.jsonl - >out 2>err &
+} | fedcat publish --dir "$(dir a)" --encoding utf-8 many.jsonl second.jsonl - >out 2>err &
 publishing=$!
 within 60 holds a 7000
 crash a
