@@ -280,6 +280,7 @@ def test_earlier_layout(site: Site, amina: Browser) -> None:
     publish(review(page, meanings(page, {"Official": "none"})))
     layout = call(site, "source-list", name="a")["sources"][0]["layout"]
     accepted = layout.pop("accepted")
+    del layout["meanings"]  # Such a layout had no answers either.
     call(site, "source-set", source={"name": "a", "layout": layout})
     page = upload(amina, "a.csv", table + b"Moles,Eyes only,Active\nLocks,Official,Active\n")
     assert value(page, "text-0") == "Official" and "meaning-0" not in page.form("/columns").fields, page
