@@ -48,8 +48,7 @@ static size_t to_utf8(unsigned long c, char ret_bytes[4])
 	if (c >= 0x80 && c <= 0x9f) {
 		const char *text = catalog_html_reference_control((uint32_t)c);
 
-		memcpy(ret_bytes, text, strlen(text));
-		return strlen(text);
+		return (size_t)(stpcpy(ret_bytes, text) - ret_bytes); /* at most three bytes */
 	}
 	if (c < 0x20 || (c >= 0x7f && c < 0xa0) || c > 0x10ffff || (c >= 0xd800 && c < 0xe000))
 		return 0;

@@ -195,7 +195,8 @@ def test_name_behind_markup(host: Server, ferries: Company) -> None:
     publish(review(upload(ferries, rows)))
     assert "Zo&euml;" in str(ferries.listing("html"))
     assert publish(search(ferries, "Zoë Example").submit(REVIEW)).all("#removed")
-    assert "Measured by  in June." in str(listing := ferries.listing("markdown")) and "Example" not in str(listing), listing
+    listing = str(ferries.listing("markdown"))
+    assert "Measured by  in June." in listing and "Example" not in listing, listing
     assert "in May" in str(ferries.listing("html")) and "Example" not in str(ferries.listing("html"))
     assert not stored(host.dir / "editor", re.compile(b"Zo&euml;|Zo\xc3\xab"))
 
