@@ -210,7 +210,8 @@ def test_changed_accounts() -> None:
     decide(bob, path)
     path = propose(cai, "role", "eve")
     demotion = propose(ann, "role", "cai")
-    assert decide(cai, demotion, "cancel").status == 403 and decide(cai, demotion).status == 200
+    assert decide(cai, demotion, "cancel").status == 403 and decide(cai, demotion).status == 403
+    assert decide(bob, demotion).status == 200
     refused(decide(bob, path), "no longer")
     for name in "eve", "cai":  # the subject, then the requester
         site.sign_in("cai", "admin")

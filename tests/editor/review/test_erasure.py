@@ -225,7 +225,7 @@ def test_running_editor(site: Node, user: Browser) -> None:
     check_directory(site)
     check_store(site)
     page = user.get(draft)
-    assert "erased after" in page.all("#list-rejected")[0].text, page
+    assert "because of an erasure" in page.all("#list-rejected")[0].text, page
     publish(page)
     assert set(listings(site)) == {"wells", "rice", *OTHERS}
 

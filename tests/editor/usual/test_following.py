@@ -100,10 +100,10 @@ def test_a_dataset_feed_has_only_the_latest_change(host: Server, ferries: Compan
     host.fedcat("hide", "ferries/sales", "--reason", "other")
     assert portal(host).get(url).status == 451
     host.fedcat("unhide", "ferries/sales")
-    for remove in ferries.withdraw, ferries.erase:
+    for remove, reasons in (ferries.withdraw, ["A mistake"]), (ferries.erase, [""]):
         publish(remove("sales"))
         feed = expect_new("This dataset has been withdrawn (sales)")
-        assert entries(feed, "summary") == ["A mistake"] and b"Tickets" not in feed.body
+        assert entries(feed, "summary") == reasons and b"Tickets" not in feed.body, feed.body
 
 
 os.environ["no_proxy"] = "127.0.0.1"

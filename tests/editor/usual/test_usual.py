@@ -140,7 +140,7 @@ def test_nothing_from_before_the_upload_is_lost() -> None:
     assert b"south,9" in ferries.fetch(ferries.listing("fares")["distribution"][0]["downloadURL"]).body
     assert ferries.listing("after-the-upload") and mills.fetch(links["hidden"]).status != 200
     assert "Staff rota" not in ferries.get("/listings").text and mills.get("/key").all("#downloaded")
-    assert "Submitted for approval" in mills.post("/colleagues", verb="remove", name="second").text
+    assert "An officer of your host" in mills.post("/colleagues", verb="remove", name="second").text
     publish(ferries.browser.get(links["draft"]))
     for name in NAMES[2:]:
         publish(review(upload_list(companies[name], LIST + "wages,Wages,Pay by grade.,On request,secret-3\n")))
