@@ -49,6 +49,7 @@
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/publish/canonical.h"
 #include "catalog/model/property.h"
+#include "catalog/model/scanned.h"
 #include "catalog/model/shown.h"
 #include "catalog/model/stored.h"
 #include "catalog/vocabulary/access.h"
@@ -353,8 +354,16 @@ int node_erased_hashings(struct catalog_txn *txn, uint32_t log, const struct cat
 bool node_erased_dataset_keys(const struct node_base_source *hashing,
 			      const struct catalog_value *listing, struct node_base_keys *ret_keys)
 {
+	const struct catalog_value *files = catalog_value_get(listing, "distribution");
 	const char *id = catalog_origin_ckan_id(listing);
+	struct catalog_scanned_digest digest;
 
+	for (size_t i = 0; id == NULL && i < catalog_value_count(files); i++) {
+		const struct catalog_value *file = catalog_value_at(files, i, NULL);
+
+		if (node_derived_is_attached(file) && catalog_scanned_digest(file, &digest))
+			id = digest.hex;
+	}
 	if (id != NULL)
 		*ret_keys = (struct node_base_keys){
 			.exact[NODE_BASE_LINK] = node_base_hash(hashing, id, strlen(id))};

@@ -231,6 +231,19 @@ def test_after_a_restore(host: Server, ferries: Company) -> None:
     wait_for(lambda: not stored(host.dir / "editor"), "the cleaning")
 
 
+def test_an_erased_file_waits(host: Server, ferries: Company) -> None:
+    crew = b"name,age\nAnn,31\nBob,42\n"
+    publish(attach(ferries, "crew", "crew.csv", crew))
+    publish(ferries.erase("crew"))
+    for name in "staff", "people":
+        page = attach(ferries, name, name + ".csv", crew)
+        assert "This matches a dataset that was erased" in page.text and not page.all("#publish-form"), page
+    publish(attach(ferries, "ages", "crew.csv", b"name,age\nA,31\nB,42\n"))
+    choice = next(one.attrs["value"] for one in page.all("button") if one.attrs.get("value", "").startswith("in "))
+    publish(ferries.browser.post(page.path + "/rows", {**page.form("/rows").fields, "choice": choice}))
+    assert ferries.fetch(ferries.listing("people")["distribution"][0]["downloadURL"]).body == crew
+
+
 def test_sources_ask_only_about_the_name(host: Server, ferries: Company) -> None:
     rows = "ID,Title,Description\ns1,Ships,By Jane Example\ns2,Fuel,By Jane Example\ns3,Tides,By Jane Example\n"
     publish(review(upload(ferries, rows)))
