@@ -55,7 +55,7 @@ include $(srcdir)/catalog/vocabulary/local.mk
 noinst_LIBRARIES += libdictionary.a
 nodist_libdictionary_a_SOURCES = %D%/dictionary.c
 DICTIONARY_LISTINGS = %D%/dictionary/listings.jsonl
-EXTRA_DIST += $(DICTIONARY_LISTINGS) catalog/search/README.md
+EXTRA_DIST += $(DICTIONARY_LISTINGS) catalog/search/README.md catalog/store/README.md
 CLEANFILES += %D%/dictionary.c
 
 noinst_PROGRAMS += tools/mkdict

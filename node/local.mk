@@ -469,7 +469,7 @@ look-at-words: # never a file
 include $(srcdir)/node/http/page/templates.mk
 
 # The table of settings.  The variable keeps automake from taking the last line for the rule of the object.
-EXTRA_DIST += %D%/answer/README.md %D%/source/README.md
+EXTRA_DIST += %D%/answer/README.md %D%/source/README.md %D%/http/page/README.md
 EXTRA_DIST += %D%/home/settings.txt
 BUILT_SOURCES += %D%/home/settings.h
 CLEANFILES += %D%/home/settings.h

@@ -1,6 +1,6 @@
 /* node/decision/snapshot.h - a copy of the rows of a store that no peer can supply.
  *
- * docs/formats.md describes the encoding.  Functions return 0, -ENOMEM, -EIO.
+ * catalog/store/README.md describes the encoding.  Functions return 0, -ENOMEM, -EIO.
  */
 #ifndef NODE_DECISION_SNAPSHOT_H
 #define NODE_DECISION_SNAPSHOT_H

@@ -26,7 +26,7 @@ rejects() {
 	grep -q "^$work/$1.txt:$((last + $3)): .*$4" "$work/error" || fail "wrong message for: $2"
 }
 
-compile licences "$(sed -n '/^    name: Example/,/^$/s/^    //p' "$srcdir/docs/translating.md")" ||
+compile licences "$(sed -n '/^    name: Example/,/^$/s/^    //p' "$srcdir/catalog/data/README.md")" ||
 	fail "the manual's example is rejected"
 grep -q '"Example Open Licence 1.0".*CATALOG_LICENCES_SOURCE | CATALOG_LICENCES_CHANGES.*"EOL 1.0|Licence' "$work/out.c" ||
 	fail "the manual's example is missing"

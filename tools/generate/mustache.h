@@ -1,5 +1,5 @@
 /* tools/generate/mustache.h - compile HTML templates in Mustache syntax into the operations of
- * node/http/page/template.h.  docs/templates.md describes the syntax.
+ * node/http/page/template.h.  README.md in that folder describes the syntax.
  *
  * Limits  MUSTACHE_BYTES_MAX per template; sections, and partials, MUSTACHE_DEPTH_MAX deep.
  */

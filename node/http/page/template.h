@@ -2,7 +2,7 @@
  *
  * The build compiles the files in templates/ into arrays of operations (tools/generate/mustache.h).
  * The compiler determines where in the HTML each value stands, and the renderer escapes the value
- * for that position.  No operation writes a value unescaped.  docs/templates.md has the syntax.
+ * for that position.  No operation writes a value unescaped.  README.md has the syntax.
  *
  * Threads  any: templates are constant.
  */
