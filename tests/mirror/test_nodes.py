@@ -23,8 +23,13 @@ def run(*words: Any) -> subprocess.CompletedProcess[str]:
 
 def report(*words: Any) -> Any:
     result = run(*words)
-    assert (result.returncode, result.stderr) == (0, ""), result
-    return json.loads(result.stdout)
+    assert result.stdout, result
+    answer = json.loads(result.stdout)
+    if answer.get("refused"):
+        assert result.returncode == 3 and f"refused the logs of: {', '.join(answer['refused'])};" in result.stderr, result
+    else:
+        assert (result.returncode, result.stderr) == (0, ""), result
+    return answer
 
 
 def connection(node: Peer, key: str = "audit.key") -> list[Any]:
