@@ -293,9 +293,11 @@ def test_removal() -> None:
     admin = site.sign_in("head", "admin")
     assert "officer remove -- amina" in admin.get("/colleagues", {"name": "amina"}).all("#still-officer")[0].text
     assert not admin.get("/colleagues", {"name": "ben"}).all("#still-officer")
-    assert "officer" not in site.fedcat("editor", "remove", "ben").stderr
-    assert "amina is still an officer" in site.fedcat("editor", "remove", "amina").stderr
-    site.fedcat("charter", "officer", "remove", "amina")
+    done = site.fedcat("editor", "remove", "ben")
+    assert "officer" not in done.stdout + done.stderr, done
+    done = site.fedcat("editor", "remove", "amina")
+    assert site.json("charter", "officer", "list")["officers"] == []
+    assert "officer has also ended" in done.stdout and not done.stderr, done
     assert "/complain?" not in public("/listing/nbs/two")[1]
     assert site.requester().get("/complain", {"id": "nbs/two"}).status == 404
 

@@ -422,24 +422,38 @@ int tools_command_editor_role(const struct tools_call *call)
 	return 0;
 }
 
-/* Without access to the node, there is no warning. */
-static void warn_officer(const struct tools_call *call, const char *name)
+/* End the appointment if name is an officer, because a new account of that name would inherit it.
+ * Returns an exit status. */
+static int dismiss_officer(const struct tools_call *call, const char *name, bool *ret_was_officer)
 {
-	struct catalog_value *answer = tools_host_try(call, "officer-list");
+	struct catalog_value *answer = tools_host_try(call, "officer-list"), *request;
 	struct catalog_buffer word = {0};
+	bool is_unknown = answer == NULL;
+	int status = 0;
 
-	if (editor_appointment_exists(answer, name) && catalog_quote_shell(name, &word) == 0)
+	*ret_was_officer = editor_appointment_exists(answer, name);
+	if (*ret_was_officer) {
+		request = tools_call_request("officer-remove");
+		catalog_map_text(&request, "name", name);
+		answer = NULL;
+		status = tools_host_send(call, request, &answer);
+		catalog_value_free(answer);
+	}
+	if ((is_unknown || status != 0) && catalog_quote_shell(name, &word) == 0)
 		tools_terminal_print(&call->err,
-				     "Warning: %s is still an officer. To end that, run: fedcat "
-				     "charter officer remove -- %.*s\n",
-				     name, (int)word.len, (char *)word.bytes);
+				     "Warning: the account is removed, but %s %s an officer. To end "
+				     "that, run on the node: fedcat charter officer remove -- %.*s\n",
+				     name, is_unknown ? "may be" : "is still", (int)word.len,
+				     (char *)word.bytes);
 	catalog_buffer_close(&word);
+	return status;
 }
 
 int tools_command_editor_remove(const struct tools_call *call)
 {
 	const char *name = call->words[0];
 	char dir[NODE_DATADIR_PATH_BYTES];
+	bool was_officer = false;
 	int r, status = find_editor(call, tools_call_option(call, "member"), false, dir);
 
 	if (status != 0)
@@ -448,10 +462,12 @@ int tools_command_editor_remove(const struct tools_call *call)
 	if (r != 0)
 		return fail_account(call, dir, r);
 	audit(call, dir, "remove-account", name);
-	if (tools_call_option(call, "member") == NULL)
-		warn_officer(call, name);
+	if (tools_call_option(call, "member") == NULL &&
+	    (status = dismiss_officer(call, name, &was_officer)) != 0)
+		return status;
 	if (call->json)
 		return print_json(call, catalog_map_of("removed", catalog_value_new_string(name)));
-	tools_terminal_print(&call->out, "Removed %s with immediate effect.\n", name);
+	tools_terminal_print(&call->out, "Removed %s with immediate effect.%s\n", name,
+			     was_officer ? " The appointment as an officer has also ended." : "");
 	return 0;
 }
