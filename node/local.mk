@@ -142,6 +142,7 @@ libnode_a_SOURCES = \
 	%D%/hosting/key_list.c %D%/hosting/key_list.h \
 	%D%/hosting/limits.h \
 	%D%/hosting/lost.c %D%/hosting/lost.h \
+	%D%/hosting/spent.c %D%/hosting/spent.h \
 	%D%/hosting/list.c %D%/hosting/list.h \
 	%D%/officer/draft.c %D%/officer/draft.h \
 	%D%/officer/policy.c %D%/officer/policy.h \

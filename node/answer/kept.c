@@ -10,6 +10,7 @@
  * - The member is in good standing, and its log is neither forked nor broken.
  * - Peers have confirmed this log since the start (node/peer/recovery.c gives an overview).
  * - The log is as long as it is known to have been, by the key's file, the charter and the peers.
+ * - No cut-off has revoked entries that the key signed, here or elsewhere (node/hosting/spent.h).
  *
  * The daily limit depends on the entries, so the publisher applies it (node/hosting/daily.h).
  *
@@ -43,6 +44,7 @@
 #include "node/answer/via.h"
 #include "node/home/keyfile.h"
 #include "node/hosting/list.h"
+#include "node/hosting/spent.h"
 #include "node/log.h"
 
 int node_kept_check(const struct node_kept *kept, struct node_error *ret_error)
@@ -80,6 +82,18 @@ static int check_request(const struct node_kept *kept, const struct catalog_valu
 	return 0;
 }
 
+static int check_spent(const struct node_kept *kept, struct node_error *error)
+{
+	struct catalog_txn *txn;
+	int r = node_answer_begin(kept->host, &txn, "publish", error);
+
+	if (r != 0)
+		return r;
+	r = node_hosting_spent_check(txn, kept->options.charter, kept->options.member->index);
+	catalog_store_end(txn);
+	return r == 0 ? 0 : node_own_log_failed(&kept->options, error, r > 0 ? -EEXIST : r);
+}
+
 /* Peers are awaited before entries are reported as lost, because they may still send them. */
 static int open_key(struct node_kept *kept, const struct catalog_value *request,
 		    struct node_error *error)
@@ -110,7 +124,7 @@ static int open_key(struct node_kept *kept, const struct catalog_value *request,
 			"%" PRIu64 ", so signing could fork it; import the rest with "
 			"'fedcat bundle import', or ask the council to replace the key",
 			member->name, state.needed_size, state.size);
-	return r;
+	return r == 0 ? check_spent(kept, error) : r;
 }
 
 int node_kept_new(const struct node_control_options *host,

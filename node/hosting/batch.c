@@ -24,6 +24,7 @@
 #include "node/hosting/daily.h"
 #include "node/hosting/limits.h"
 #include "node/hosting/list.h"
+#include "node/hosting/spent.h"
 #include "node/source/erased.h"
 #include "node/source/publication.h"
 
@@ -255,6 +256,15 @@ static int check_log(struct review *review, struct catalog_txn *txn)
 			      review->member->name);
 	if (log->size < log->target_size && (r == 0 || !may_complete(review)))
 		return refuse_behind(review);
+	r = node_hosting_spent_check(txn, batch->charter, review->member->index);
+	if (r < 0)
+		return r;
+	if (r > 0)
+		return refuse(review, FORKED,
+			      "the key of %s has signed entries after the cut-off in the charter, "
+			      "so this batch could fork the log; create a new key, and ask the "
+			      "council to adopt it with 'fedcat charter propose --rotate %s=KEY'",
+			      review->member->name, review->member->name);
 	if (batch->confirm_arg != NULL &&
 	    !batch->is_confirmed(batch->confirm_arg, review->member->index))
 		return refuse(review, UNCONFIRMED, NODE_HOSTING_BATCH_UNCONFIRMED,
@@ -527,6 +537,8 @@ static int store_batch(struct catalog_txn *txn, void *arg)
 		r = catalog_log_status(txn, review->member->index, &review->after);
 	if (r == 0 && is_new)
 		r = check_counts(review);
+	if (r == 0 && is_new)
+		r = node_hosting_spent_note(txn, &review->member->key, review->checkpoint.size);
 	if (r == 0 && review->batch->store_rows != NULL) {
 		r = review->batch->store_rows(txn, review->batch->rows_arg);
 		if (r == -EINVAL || r == -EPERM)
