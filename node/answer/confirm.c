@@ -274,6 +274,17 @@ bool node_confirm_is_recovering(const struct node_control_options *options)
 	       look_for_lost(options, &held, &had) != 0;
 }
 
+bool node_confirm_is_unheard(const struct node_control_options *options)
+{
+	struct gossip_confirm confirm;
+
+	if (options->dir == NULL || !node_recovery_is_marked(options->dir) ||
+	    (options->member == NULL && options->peers != NULL))
+		return false;
+	look(options, &confirm);
+	return !confirm.is_confirmed && confirm.answered == 0;
+}
+
 static bool is_key_replaced(const struct node_control_options *options)
 {
 	const struct catalog_member *member =

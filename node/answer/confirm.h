@@ -54,6 +54,11 @@ bool node_confirm_is_lost(const struct node_control_options *options, uint32_t m
  * hosted member.  An ordinary restart does not count.  The caller has no open transaction. */
 bool node_confirm_is_recovering(const struct node_control_options *options);
 
+/* Whether the store was restored or found empty, and no other node has answered since the start, so
+ * that any log may be outdated.  Without a member key, answers are not counted, and only a stopped
+ * node qualifies. */
+bool node_confirm_is_unheard(const struct node_control_options *options);
+
 /* Whether the member's log is empty here, and no peer has reported an entry. */
 bool node_confirm_knows_no_entry(const struct node_control_options *options);
 

@@ -303,14 +303,23 @@ static const char *find_warning(struct catalog_txn *txn, const struct catalog_ch
 	       "a new key to publish; ask it to run 'fedcat doctor', and add --rotate if so";
 }
 
-/* The warning about a rotation that a node without its log may have proposed; or NULL. */
-static const char *find_emptied(struct catalog_txn *txn, const struct catalog_change *change)
+/* The warning about a rotation that an outdated node may have proposed; or NULL.  Only the member's
+ * own node can tell a routine rotation, which keeps the later entries. */
+static const char *find_outdated_rotation(struct catalog_txn *txn,
+					  const struct catalog_change *change,
+					  const struct catalog_member *member)
 {
 	struct catalog_log_status log;
 
-	if (change->as.move.line.size > 0 ||
-	    catalog_log_status(txn, change->as.move.member, &log) != 0 || log.settled == 0)
+	if (catalog_log_status(txn, member->index, &log) != 0 ||
+	    log.settled <= change->as.move.line.size)
 		return NULL;
+	if (change->as.move.line.size > 0)
+		return catalog_rotation_is_open(txn, member) > 0
+			       ? NULL
+			       : "this node has entries after the cut-off; they will be revoked, "
+				 "including any withdrawals, unless the member's own node proposed "
+				 "a routine rotation with 'fedcat key rotate'";
 	return "the cut-off is 0, so all entries that it signed before this proposal will be "
 	       "revoked; unless that is intended, propose again once its node has its log";
 }
@@ -338,7 +347,7 @@ static int list_warnings(const struct node_control_options *options, struct cata
 		if (member == NULL)
 			continue;
 		text = change.verb == CATALOG_CHANGE_ROTATE
-			       ? find_emptied(txn, &change)
+			       ? find_outdated_rotation(txn, &change, member)
 			       : find_warning(txn, options->charter, amendment.changes, &change,
 					      member);
 		if (text == NULL && change.verb != CATALOG_CHANGE_ROTATE &&

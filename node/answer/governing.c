@@ -12,7 +12,9 @@
 #include "catalog/ledger/council/poll.h"
 #include "catalog/ledger/log/log.h"
 #include "node/answer/answer.h"
+#include "node/answer/confirm.h"
 #include "node/base64.h"
+#include "node/hosting/spent.h"
 
 /* The largest checkpoint under which all is held, of at most so many entries. */
 static int read_line(const struct node_control_options *options, struct catalog_txn *txn,
@@ -55,6 +57,7 @@ int node_governing_line(const struct node_control_options *options,
 	struct catalog_checkpoint checkpoint;
 	const struct catalog_member *member;
 	struct catalog_buffer note = {0};
+	struct catalog_log_status status;
 	struct catalog_value *fields;
 	struct catalog_txn *txn;
 	size_t size_max = SIZE_MAX;
@@ -68,8 +71,15 @@ int node_governing_line(const struct node_control_options *options,
 	if (r != 0)
 		return r;
 	r = read_line(options, txn, member->index, size_max, &note, &checkpoint);
-	if (r == 0) {
+	if (r == 0 && (r = catalog_log_status(txn, member->index, &status)) == 0)
+		r = node_hosting_spent_check(txn, options->charter, member->index);
+	if (r >= 0) {
 		fields = catalog_map_new();
+		catalog_map_bool(&fields, "key_spent", r > 0);
+		catalog_map_bool(&fields, "unheard", node_confirm_is_unheard(options));
+		/* The rest of a forked or invalid log will never arrive. */
+		if (status.health == CATALOG_LOG_GOOD)
+			catalog_map_count(&fields, "announced", status.target_size);
 		catalog_map_count(&fields, "size", checkpoint.size);
 		add_time(&fields, txn, member->index, checkpoint.size);
 		catalog_map_hash(&fields, "root", &checkpoint.root);

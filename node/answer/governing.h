@@ -1,5 +1,9 @@
 /* node/answer/governing.h - what a node answers about its charter: charter-line and
- * charter-submit of node/answer/control.h. */
+ * charter-submit of node/answer/control.h.
+ *
+ * charter-line also has "announced" (the size of the largest known checkpoint, unless the log is
+ * faulty), "unheard" (node_confirm_is_unheard()) and "key_spent" (node/hosting/spent.h).
+ */
 #ifndef NODE_ANSWER_GOVERNING_H
 #define NODE_ANSWER_GOVERNING_H
 

@@ -137,13 +137,22 @@ def open_log(member: str) -> Log:
     return Log(federation, member, MEMBERS.index(member), bytes.fromhex(seed))
 
 
-def amend(*change: str) -> None:
+def amend(*change: str, proposer: str = "host") -> None:
+    council = ("host", "peer", "big", "busy")
     Path("amendment.txt").unlink(missing_ok=True)
-    fedcat("host", "charter", "propose", *change, "--output", "amendment.txt")
-    for member in ("peer", "big", "busy"):
-        fedcat(member, "charter", "sign", "amendment.txt")
-    for member in ("host", "peer", "big", "busy"):
+    fedcat(proposer, "charter", "propose", *change, "--output", "amendment.txt")
+    for member in council:
+        if member != proposer:
+            fedcat(member, "charter", "sign", "amendment.txt")
+    for member in council:
         fedcat(member, "charter", "submit", "amendment.txt")
+
+
+def refuse_proposal(words: str, *change: str) -> None:
+    done = subprocess.run(["fedcat", "charter", "propose", *change, "--output", "refused.txt", "--dir",
+                           "federation/host"], capture_output=True, text=True)
+    assert done.returncode == 4 and words in " ".join(done.stderr.split()), done
+    assert not Path("refused.txt").exists()
 
 
 def import_records(log: Log, records: list[tuple[bytes, bytes]]) -> None:
@@ -264,6 +273,37 @@ def test_erasure(host: Node, ngo: Log) -> None:
     versions = json.loads(host.send("/api/v1/listings/ngo/secret/history")[1])["versions"]
     assert [one["state"] for one in versions] == ["withdrawn"], versions
     check_state(host, ngo)
+
+
+def test_spent_key(host: Node, ngo: Log) -> None:
+    """The host has accepted the revoked batch itself, or received it from elsewhere. The peer never had it."""
+    after = ["--after", str(len(ngo.leaves))]
+    for seed, is_direct in ((7, True), (8, False)):
+        revoked = ngo.branch().put("revoked")
+        if is_direct:
+            host.accept(revoked.batch())
+        else:
+            import_records(ngo, revoked.close().records())
+        amend("--suspend", "ngo", *after)
+        amend("--readmit", "ngo", *after, proposer="peer")
+        host.refuse(ngo.branch().put("fork", "longer").batch(), 409, "forked", "--rotate ngo=KEY")
+        amend("--suspend", "ngo")
+        refuse_proposal("add --rotate ngo=KEY", "--readmit", "ngo")
+        ngo.seed = bytes([seed]) * 32
+        amend("--readmit", "ngo", "--rotate", f"ngo={ngo.public_key().hex()}")
+
+
+def test_missing_entries(log: Log) -> None:
+    """Only the checkpoint of a batch has arrived, so a default cut-off would revoke it."""
+    size = len(log.leaves)
+    records = log.put("unseen").close().records()
+    import_records(log, records[:1])
+    for change in (["--suspend", log.member], ["--expel", log.member], ["--rotate", f"{log.member}={'58' + '66' * 31}"]):
+        refuse_proposal(f"signed {size + 2} entries, but this node's copy is complete only up to entry {size};", *change)
+    assert f"after entry {size}" in fedcat("host", "charter", "propose", "--suspend", log.member, "--after", str(size),
+                                           "--output", "lost.txt")
+    import_records(log, records)
+    assert f"after entry {size + 2}" in fedcat("host", "charter", "propose", "--suspend", log.member, "--output", "all.txt")
 
 
 def test_council(host: Node, ngo: Log) -> None:
@@ -413,11 +453,13 @@ def main() -> None:
         peer.start(f"--peers=host@{host.addresses['gossip']}")
         test_download(peer, ngo)
         peer.stop()
+        test_spent_key(host, ngo)
         test_council(host, ngo)
         test_sources(host, ngo)
         test_full_disk(host, ngo)
         test_listing_limit(host, open_log("big"))
         test_daily_limit(host, open_log("busy"))
+        test_missing_entries(ngo)
         test_fork(host, ngo)
         host.stop()
         host.start("--leaf=yes")

@@ -58,6 +58,10 @@ cp suspend.txt "suspend (1).txt"
 fedcat charter submit "suspend (1).txt" --dir "$(dir one)" >/dev/null 2>err || :
 grep -qF "fedcat charter sign 'suspend (1).txt'" err || fail "the file's name is not quoted: $(cat err)"
 
+entries=$(ask one '.members[1].entries')
+fedcat backup unaware.backup --dir "$(dir one)" >out && fedcat restore unaware.backup --dir "$(dir unaware)" >out 2>&1 ||
+	fail "no copy"
+
 # What two publishes after the line does not count, wherever it went.
 lines 21 30 >more.jsonl
 fedcat publish more.jsonl --dir "$(dir two)" >/dev/null || fail "publish more"
@@ -80,7 +84,11 @@ decide() {
 	fedcat charter sign decided.txt --dir "$(dir two)" >/dev/null || fail "two signs $*"
 	fedcat charter submit decided.txt --dir "$(dir one)" >/dev/null || fail "submit $*"
 }
-decide --readmit two
+# Only a node that never had the revoked entries proposes a readmission with the same key.
+fedcat charter submit mail.txt --dir "$(dir unaware)" >out || fail "submit the suspension to the copy"
+fedcat charter propose --readmit two --after "$entries" --output readmit.txt --dir "$(dir unaware)" >out || fail "readmit"
+fedcat charter sign readmit.txt --dir "$(dir two)" >out || fail "two signs its readmission"
+fedcat charter submit readmit.txt --dir "$(dir one)" >out || fail "submit the readmission"
 within 60 is_at 4 two
 fedcat charter show --dir "$(dir one)" >out
 ! grep -q "two (Institute two), .* suspended" out || fail "it is suspended still: $(cat out)"

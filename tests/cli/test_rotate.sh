@@ -142,13 +142,18 @@ within 60 are_equal 6 bank other
 has_key_spent() { [ "$(ask bank .signing.key_spent)" = "$1" ]; }
 has_key_spent false || fail "a valid key is reported as spent"
 entries=$(ask bank '.members[0].entries')
+within 60 are_equal 6 bank other
+fedcat backup unaware.backup --dir "$(dir other)" >out && fedcat restore unaware.backup --dir unaware >out 2>&1 || fail "copy"
 lines 7 7 >late.jsonl
 fedcat publish late.jsonl --dir "$(dir bank)" >out || fail "publish before the suspension"
 within 60 are_equal 7 bank other
 fedcat charter propose --suspend bank --after "$entries" --output suspend.txt --dir "$(dir other)" >out || fail "suspend"
 fedcat charter submit suspend.txt --dir "$(dir other)" >out || fail "submit the suspension"
 within 60 are_at 2 bank other
-fedcat charter propose --readmit bank --output readmit.txt --dir "$(dir other)" >out || fail "readmit"
+# Only a node that never had the batch proposes a readmission without a new key.
+! fedcat charter propose --readmit bank --output readmit.txt --dir "$(dir other)" >out 2>&1 || fail "a spent key returns"
+fedcat charter submit suspend.txt --dir unaware >out || fail "submit the suspension to the copy"
+fedcat charter propose --readmit bank --after "$entries" --output readmit.txt --dir unaware >out || fail "readmit"
 fedcat charter submit readmit.txt --dir "$(dir other)" >out || fail "submit the readmission"
 within 60 are_at 3 bank other
 within 60 has_key_spent true

@@ -214,8 +214,10 @@ says "may be revoked"
 send three two
 on two charter sign suspend.txt
 for name in one two three; do on "$name" charter submit suspend.txt --force; done
-on two charter propose --readmit three --output readmit.txt
+! fedcat charter propose --readmit three --output readmit.txt --dir "$(dir two)" >out 2>err || fail "a spent key returns"
 says "add --rotate"
+key=$(fedcat key make readmit.key --member --json | jq -r .public)
+on two charter propose --readmit three --rotate "three=$key" --output readmit.txt
 on one charter propose --expel three --output expel.txt
 on two charter sign expel.txt
 on three charter submit expel.txt --force

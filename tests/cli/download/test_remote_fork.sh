@@ -112,7 +112,10 @@ amend() {
 cp -a "$(dir b)" federation/voter
 signer=voter
 amend early --suspend a --after 0
-amend early --readmit a
+# Only a node without the revoked entries proposes a readmission with the same key.
+mkdir -m 700 federation/unaware
+cp -p "$(dir early)/charter" "$(dir early)/member.key" "$(dir early)/node.key" federation/unaware
+amend unaware --readmit a --after 0
 use twin
 expect 0 fedcat show a/rice-1
 

@@ -178,7 +178,8 @@ def test_revoked_entries(firm: Log) -> None:
     fedcat("host", "charter", "propose", "--suspend", "firm", "--after", str(size))
     problem = refusal("firm")
     assert (problem["status"], problem["code"]) == (403, "suspended") and "another node" in problem["detail"], problem
-    fedcat("host", "charter", "propose", "--readmit", "firm")
+    firm.seed = bytes([7]) * 32
+    fedcat("host", "charter", "propose", "--readmit", "firm", "--rotate", f"firm={firm.public_key().hex()}")
     public = audit(firm)
     assert b"SECOND-WORDING" in public and b"REVOKED-TEXT" not in public
 

@@ -1,5 +1,7 @@
 /* The signer sends real nodes the batches that their host has lost. Usage: resend.mjs BUILD-DIRECTORY */
 import assert from "node:assert/strict";
+import fs from "node:fs";
+import path from "node:path";
 import site from "../../browser/editor/site.js";
 import fixture from "../../browser/hosted/federation.js";
 import losing from "../../browser/hosted/losing.js";
@@ -73,7 +75,12 @@ async function run() {
 
 	console.log("a suspension has revoked them");
 	await federation.amend("--suspend", "ngo", "--after", "0", "--yes");
-	await federation.amend("--readmit", "ngo", "--yes");
+	// Only a node without the revoked entries proposes a readmission with the same key.
+	const [unaware, file] = ["unaware", "readmit.txt"].map((name) => path.join(federation.work, name));
+	fs.mkdirSync(unaware, { mode: 0o700 });
+	for (const name of ["charter", "member.key", "node.key"]) fs.copyFileSync(path.join(gamma.dir, name), path.join(unaware, name));
+	await federation.run("charter", "propose", "--readmit", "ngo", "--after", "0", "--output", file, "--dir", unaware);
+	await alpha.fedcat("charter", "submit", file);
 	await assert.rejects(first.publish([]), { code: "host-behind" });
 	assert.deepEqual([resent, (await alpha.member("ngo")).entries], [0, 0]);
 	for (const node of federation.members) await node.fedcat("audit");

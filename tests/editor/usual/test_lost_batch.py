@@ -24,7 +24,7 @@ def publish_after_backup(host: Server, ferries: Company) -> None:
     assert "degraded" not in host.health()
 
 
-def replace_key(host: Server, ferries: Company) -> None:
+def replace_key(host: Server, ferries: Company, *after: str) -> None:
     wait_for(lambda: ADVICE in host.health(), "the advice of health")
     assert "degraded" in host.health()
     ferries.sign_in()
@@ -32,7 +32,10 @@ def replace_key(host: Server, ferries: Company) -> None:
         assert "lost some of your earlier changes" in page.text and "few minutes" not in page.text, page.text
     ferries.get("/key").click("Replace the key").submit("Let your host keep the key")
     [request] = host.json("host")["requests"]
-    host.fedcat("charter", "propose", "--rotate", f"ferries={request['key']}", "--yes")
+    rotate = ["charter", "propose", "--rotate", f"ferries={request['key']}", "--yes"]
+    if after:
+        assert "add " + " ".join(after) in host.fedcat(*rotate, status=4).stderr
+    host.fedcat(*rotate, *after)
     publish(ferries.describe("repaired"))
     assert "degraded" not in host.health()
 
@@ -53,7 +56,7 @@ def test_only_the_checkpoint_survives(host: Server, ferries: Company) -> None:
     host.fedcat("restore", host.work / "night")
     host.fedcat("bundle", "import", host.work / "heads", status=None)
     host.run()
-    replace_key(host, ferries)
+    replace_key(host, ferries, "--after", "4")
 
 
 def test_only_the_file_of_the_key_survives(host: Server, ferries: Company) -> None:

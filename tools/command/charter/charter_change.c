@@ -1,6 +1,7 @@
 #include "tools/command/charter/charter_change.h"
 
 #include <errno.h>
+#include <inttypes.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -40,6 +41,7 @@ struct reading {
 		council; /* the current one after --rotate, --expel and --threshold */
 	bool is_council_new;
 	const struct catalog_value *recorded; /* the cut-off of a routine rotation, or NULL */
+	bool is_own_rotation; /* "rotation-begin" has its own rule for a recovering node */
 };
 
 static int refuse(const struct reading *reading, const char *option, const char *value,
@@ -227,6 +229,55 @@ static int confirm_empty_log(const struct tools_call *call, const char *name, un
 			       after, name, name);
 }
 
+/* Whether --rotate names this member. */
+static bool is_being_rotated(const struct tools_call *call, const char *name)
+{
+	size_t len = strlen(name);
+
+	for (size_t i = 0; i < call->given_count; i++)
+		if (strcmp(call->given[i].option->name, "rotate") == 0 &&
+		    strncmp(call->given[i].value, name, len) == 0 && call->given[i].value[len] == '=')
+			return true;
+	return false;
+}
+
+/* Refuse to readmit a key that can only fork its log, or to choose a default cut-off from an
+ * outdated copy.  answer is the node's response to "charter-line". */
+static int check_cut_off(const struct reading *reading, const char *name,
+			 const struct catalog_value *answer)
+{
+	const struct tools_call *call = reading->call;
+	uint64_t size = catalog_value_get_count(answer, "size");
+	uint64_t announced = catalog_value_get_count(answer, "announced");
+
+	if (reading->change->verb == CATALOG_CHANGE_READMIT &&
+	    catalog_value_get_bool(answer, "key_spent") && !is_being_rotated(call, name))
+		return tools_call_fail(call, TOOLS_EXIT_REFUSED,
+				       "cannot readmit %s with its current key, which has signed "
+				       "entries after the cut-off and would fork the log; ask %s "
+				       "for a new key, and add --rotate %s=KEY",
+				       name, name, name);
+	if (tools_call_option(call, "after") != NULL || reading->recorded != NULL)
+		return 0;
+	if (size < announced)
+		return tools_call_fail(
+			call, TOOLS_EXIT_REFUSED,
+			"%s has signed %" PRIu64 " entries, but this node's copy is complete only up "
+			"to entry %" PRIu64 "; repeat the command when 'fedcat status' shows that log "
+			"as complete, or add --after %" PRIu64 " to revoke the rest, including any "
+			"withdrawals",
+			name, announced, size, size);
+	if (catalog_value_get_bool(answer, "unheard") && !reading->is_own_rotation)
+		return tools_call_fail(
+			call, TOOLS_EXIT_REFUSED,
+			"this node was restored or is new, and no peer has answered it, so %s may "
+			"have more than the %" PRIu64 " entries stored here; repeat the command when "
+			"fedcatd has connected to a peer, or add --after %" PRIu64 " to revoke any "
+			"later entries, including withdrawals",
+			name, size, size);
+	return 0;
+}
+
 /* Ask the node for the newest checkpoint of a member, and draw the line there. */
 static int read_line(struct reading *reading, const char *option, const char *name,
 		     const char *value)
@@ -266,7 +317,8 @@ static int read_line(struct reading *reading, const char *option, const char *na
 		line->size = (uint64_t)catalog_value_int(size);
 		line->note = (struct catalog_span){(const uint8_t *)catalog_value_text(note),
 						   catalog_value_text_len(note)};
-		if (line->size == 0 && after > 0)
+		status = check_cut_off(reading, name, answer);
+		if (status == 0 && line->size == 0 && after > 0)
 			status = confirm_empty_log(reading->call, name, after);
 		if (status == 0)
 			status = add(reading, option, value);
@@ -681,6 +733,7 @@ int tools_charter_change_rotate(const struct tools_call *call,
 	reading.change = calloc(1, sizeof *reading.change);
 	if (reading.change == NULL)
 		return tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
+	reading.is_own_rotation = true;
 	reading.change->verb = CATALOG_CHANGE_ROTATE;
 	reading.change->as.move.key = *key;
 	status = read_own_cut_off(&reading, member->name, key);
