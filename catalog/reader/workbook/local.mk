@@ -3,6 +3,7 @@ libreader_a_SOURCES += \
 	%D%/cell.c %D%/cell.h \
 	%D%/compound.c %D%/compound.h \
 	%D%/docx.c %D%/docx.h \
+	%D%/marker.h \
 	%D%/number_format.c %D%/number_format.h \
 	%D%/ods.c %D%/ods.h \
 	%D%/parser.c %D%/parser.h \

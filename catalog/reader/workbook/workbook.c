@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "catalog/base/quote.h"
+#include "catalog/base/values.h"
 #include "catalog/reader/core/fact.h"
 #include "catalog/reader/core/format.h"
 #include "catalog/reader/table/describe.h"
@@ -13,6 +14,7 @@
 #include "catalog/reader/table/join.h"
 #include "catalog/reader/table/withhold_marker.h"
 #include "catalog/reader/table/table.h"
+#include "catalog/reader/workbook/marker.h"
 #include "catalog/reader/workbook/parser.h"
 
 #define OLE2_MAGIC                                                                                 \
@@ -591,6 +593,32 @@ static int read_sheets(struct opened *opened, struct catalog_reader_error *ret_e
 	return ret_error->text[0] != '\0' ? -EBADMSG : fail_sheets(opened, ret_error);
 }
 
+/* Refuse the editor's workbook of listings, whose cells are only a part of each.  Its empty
+ * template is an ordinary list. */
+static int check_marker(struct opened *opened, size_t i, struct catalog_reader_error *ret_error)
+{
+	struct catalog_reader_sheet *sheet = NULL;
+	struct catalog_reader_rows rows;
+	struct catalog_reader_row row;
+	int r = open_sheet(opened, i, catalog_reader_zip_bytes_max(&opened->workbook.zip), &sheet,
+			   ret_error);
+	bool is_ours = false, has_listings = false;
+
+	if (r == 0)
+		r = catalog_reader_sheet_rows(sheet, &rows);
+	while (r == 0 && (r = rows.next(rows.arg, &row)) == 0) {
+		is_ours |= catalog_values_contain_text(row.cells, CATALOG_READER_MARKER_FORMAT);
+		has_listings |=
+			catalog_values_contain_text(row.cells, CATALOG_READER_MARKER_NEWEST);
+	}
+	catalog_reader_sheet_free(sheet);
+	if (is_ours && has_listings)
+		return fail(ret_error, "the workbook was downloaded from the editor, and has only "
+				       "a part of each listing; upload it in the editor as .xlsx, "
+				       "which applies only the changed cells");
+	return r == -ENODATA ? 0 : r;
+}
+
 int catalog_reader_workbook_read(struct catalog_reader_source *source,
 				 const struct catalog_reader_options *options,
 				 struct catalog_reader_sink *sink,
@@ -609,6 +637,9 @@ int catalog_reader_workbook_read(struct catalog_reader_source *source,
 	if (!catalog_reader_workbook_is(source->file))
 		opened.workbook.flat = source;
 	r = open_workbook(&opened, ret_error);
+	for (size_t i = 0; r == 0 && i < opened.workbook.tab_count; i++)
+		if (strcmp(opened.workbook.tabs[i].name, CATALOG_READER_MARKER_SHEET) == 0)
+			r = check_marker(&opened, i, ret_error);
 	if (r == 0)
 		r = read_sheets(&opened, ret_error);
 	if (r == 0 && options->counted != NULL)

@@ -79,6 +79,17 @@ def test_template_on_command_line(site: Site, browser: Browser) -> None:
         "distribution": [{"downloadURL": f"https://example.org/{name}"} for name in "ab"]}, listings(site)["maize"]
 
 
+def test_download_on_command_line(site: Site, browser: Browser) -> None:
+    put(site, {"rice": {"title": {"en": "Rice"}, "version": "2.1"}})
+    before, book = listings(site), Book(browser)
+    for content in book.download.body, book.content():
+        (site.work / "book.xlsx").write_bytes(content)
+        for options in [], ["--sheet", "Datasets"]:
+            result = site.fedcat("publish", site.work / "book.xlsx", *options, status=None)
+            assert result.returncode != 0 and "upload it in the editor" in result.stderr, result
+    assert listings(site) == before
+
+
 def test_changed_cells(site: Site, browser: Browser) -> None:
     rice = {"title": {"en": "Rice"}, "issued": "2020-03-09", "modified": "2021", "extra": {"a": [1]},
             "original": {"/issued": "9 March 2020", "/modified": "in 2021"}}

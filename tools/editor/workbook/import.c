@@ -15,10 +15,10 @@
 #include "catalog/base/span.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
+#include "catalog/reader/workbook/marker.h"
 #include "node/http/page/words.h"
 #include "node/source/mentions.h"
 #include "tools/editor/draft/builder.h"
-#include "tools/editor/workbook/marker.h"
 #include "tools/editor/workbook/row.h"
 #include "tools/editor/workbook/snapshot.h"
 #include "tools/editor/workbook/table.h"
@@ -480,7 +480,7 @@ static int read_cells(struct import *import, const struct node_reader_cells_hand
 
 	(void)pthread_mutex_lock(&mutex); /* a default mutex cannot fail */
 	if (r == 0)
-		r = node_reader_cells_read(reader, request->upload.fd, EDITOR_WORKBOOK_MARKER_SHEET,
+		r = node_reader_cells_read(reader, request->upload.fd, CATALOG_READER_MARKER_SHEET,
 					   handler, &request->error);
 	node_reader_free(reader);
 	(void)pthread_mutex_unlock(&mutex);

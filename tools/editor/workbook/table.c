@@ -12,10 +12,10 @@
 #include "catalog/base/span.h"
 #include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
+#include "catalog/reader/workbook/marker.h"
 #include "node/http/page/words.h"
 #include "tools/editor/draft/plan.h"
 #include "tools/editor/workbook/cell.h"
-#include "tools/editor/workbook/marker.h"
 
 #define BLANK           " \t\r\n"
 #define POSITION_BYTES  8
@@ -59,13 +59,13 @@ static int take_marker(struct editor_workbook_table *table, const struct node_re
 	struct catalog_value *list;
 	int r = 0;
 
-	if (table->sheet_rows == 1 && strcmp(key, EDITOR_WORKBOOK_MARKER_FORMAT) != 0)
+	if (table->sheet_rows == 1 && strcmp(key, CATALOG_READER_MARKER_FORMAT) != 0)
 		return -ENOENT;
 	table->is_ours = true;
 	for (size_t i = 0; i < row->count; i++)
 		if (strlen(row->cells[i].text) > TEXT_BYTES_MAX)
 			return 0;
-	if (row->count < 2 || table->sheet_rows > EDITOR_WORKBOOK_MARKER_ROWS_MAX)
+	if (row->count < 2 || table->sheet_rows > CATALOG_READER_MARKER_ROWS_MAX)
 		return 0;
 	if (row->count == 2)
 		return catalog_value_set(table->marker, key,
@@ -81,15 +81,15 @@ static int take_marker(struct editor_workbook_table *table, const struct node_re
 static int check_marker(struct editor_workbook_table *table)
 {
 	const struct catalog_value *marker = table->marker;
-	const char *format = catalog_value_get_text(marker, EDITOR_WORKBOOK_MARKER_FORMAT);
-	const char *member = catalog_value_get_text(marker, EDITOR_WORKBOOK_MARKER_MEMBER);
-	const char *federation = catalog_value_get_text(marker, EDITOR_WORKBOOK_MARKER_FEDERATION);
+	const char *format = catalog_value_get_text(marker, CATALOG_READER_MARKER_FORMAT);
+	const char *member = catalog_value_get_text(marker, CATALOG_READER_MARKER_MEMBER);
+	const char *federation = catalog_value_get_text(marker, CATALOG_READER_MARKER_FEDERATION);
 	const char *foreign = NODE_WORDS("This workbook belongs to another member. Upload it in "
 					 "that member's editor, or download your own workbook.");
 
 	if (!table->is_ours)
 		return -ENOENT;
-	if (strcmp(format, EDITOR_WORKBOOK_MARKER_FORMAT_1) != 0)
+	if (strcmp(format, CATALOG_READER_MARKER_FORMAT_1) != 0)
 		return refuse(table,
 			      NODE_WORDS("This workbook is from a newer version of the editor. "
 					 "Download the workbook again."),
@@ -99,8 +99,8 @@ static int check_marker(struct editor_workbook_table *table)
 	if (strcmp(member, table->member) != 0)
 		return refuse(table, foreign, "the workbook is from the member ", member);
 	if (editor_workbook_table_version(
-		    catalog_value_get_text(marker, EDITOR_WORKBOOK_MARKER_NEWEST),
-		    &table->newest) != 0)
+		    catalog_value_get_text(marker, CATALOG_READER_MARKER_NEWEST), &table->newest) !=
+	    0)
 		table->newest = EDITOR_ENTRY_NONE;
 	return 0;
 }

@@ -12,10 +12,10 @@
 
 #include "catalog/base/count.h"
 #include "catalog/base/map.h"
+#include "catalog/reader/workbook/marker.h"
 #include "tools/editor/http/form_choices.h"
 #include "tools/editor/form/model.h"
 #include "tools/editor/workbook/cell.h"
-#include "tools/editor/workbook/marker.h"
 
 #define HEADER_POINTS  36
 #define ROW_POINTS     48 /* three lines; automatic heights would let one row fill the window */
@@ -147,7 +147,7 @@ static void add_sheets(struct writer *writer)
 	writer->heading = add_format(writer, LXW_COLOR_WHITE, BLUE);
 	writer->data = add_sheet(writer, NODE_WORDS("Datasets"));
 	writer->help = add_sheet(writer, NODE_WORDS("Instructions"));
-	writer->marker = add_sheet(writer, EDITOR_WORKBOOK_MARKER_SHEET);
+	writer->marker = add_sheet(writer, CATALOG_READER_MARKER_SHEET);
 	if (writer->error != 0)
 		return;
 	format_set_bold(writer->bold);
@@ -182,14 +182,14 @@ static void write_marker(struct writer *writer)
 	const struct editor_workbook_content *content = writer->content;
 	char newest[24];
 
-	put_marker(writer, EDITOR_WORKBOOK_MARKER_FORMAT, EDITOR_WORKBOOK_MARKER_FORMAT_1, "");
-	put_marker(writer, EDITOR_WORKBOOK_MARKER_FEDERATION, content->federation, "");
-	put_marker(writer, EDITOR_WORKBOOK_MARKER_MEMBER, content->member, "");
+	put_marker(writer, CATALOG_READER_MARKER_FORMAT, CATALOG_READER_MARKER_FORMAT_1, "");
+	put_marker(writer, CATALOG_READER_MARKER_FEDERATION, content->federation, "");
+	put_marker(writer, CATALOG_READER_MARKER_MEMBER, content->member, "");
 	if (content->snapshot == NULL)
 		return;
 	(void)snprintf(newest, sizeof newest, "%" PRId64, /* it fits */
 		       editor_workbook_snapshot_newest(content->snapshot));
-	put_marker(writer, EDITOR_WORKBOOK_MARKER_NEWEST, newest, "");
+	put_marker(writer, CATALOG_READER_MARKER_NEWEST, newest, "");
 }
 
 /* --- columns --------------------------------------------------------------------------------- */
@@ -233,7 +233,7 @@ static void write_validation(struct writer *writer, lxw_col_t i)
 
 		add_choices(writer, column->property);
 		(void)snprintf(range, sizeof range, /* it fits */
-			       "=" EDITOR_WORKBOOK_MARKER_SHEET "!$%c$%" PRIu32 ":$%c$%" PRIu32,
+			       "=" CATALOG_READER_MARKER_SHEET "!$%c$%" PRIu32 ":$%c$%" PRIu32,
 			       LABEL_COLUMN, first, LABEL_COLUMN, writer->marker_row);
 		validation.validate = LXW_VALIDATION_TYPE_LIST_FORMULA;
 		validation.value_formula = range;
