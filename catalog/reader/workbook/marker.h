@@ -14,6 +14,7 @@
 #define CATALOG_READER_MARKER_FORMAT_1   "1"               /* its value */
 #define CATALOG_READER_MARKER_FEDERATION "federation"      /* the id, in hexadecimal */
 #define CATALOG_READER_MARKER_MEMBER     "member"
+#define CATALOG_READER_MARKER_SALT       "salt"   /* random, for the ids of new rows */
 #define CATALOG_READER_MARKER_NEWEST     "newest" /* the highest version; a template has none */
 
 #endif

@@ -90,6 +90,20 @@ def test_download_on_command_line(site: Site, browser: Browser) -> None:
     assert listings(site) == before
 
 
+def test_ids_of_new_rows(site: Site, browser: Browser) -> None:
+    put(site, {"rice": {"title": {"en": "Rice"}}})
+    book, other = Book(browser), Book(browser)
+    for one in book, other:
+        one.add({"title@en": "Debts of Jane Example"})
+    first, second = book.upload(), book.upload()
+    assert outcomes(first) == outcomes(second) != outcomes(other.upload())
+    publish(first)
+    assert_signs_nothing(book.upload())
+    marker = book.book["fedcat"]
+    marker.delete_rows(next(row[0].row for row in marker.rows if row[0].value == "salt"))
+    assert "Enter an ID" in browser.get(book.upload().path, {"show": "rejected"}).text
+
+
 def test_changed_cells(site: Site, browser: Browser) -> None:
     rice = {"title": {"en": "Rice"}, "issued": "2020-03-09", "modified": "2021", "extra": {"a": [1]},
             "original": {"/issued": "9 March 2020", "/modified": "in 2021"}}

@@ -217,13 +217,13 @@ static int apply(struct item *item, const struct catalog_value *base,
 	return item->breaks_schema ? EDITOR_WORKBOOK_INVALID : r;
 }
 
-/* An id cannot be erased, so it is a hash of the title.  A second upload of the row then does not
- * list it twice.  id is the title as an id, and stays if 0.10.0 has published the row under it. */
+/* An id cannot be erased, so it is a hash of the title and of a salt that only the workbook has.  A
+ * second upload of the row then does not list it twice.  id is the title as an id, and stays if
+ * 0.10.0 has published the row under it.  Returns 0, 1 if there is no salt, or an error. */
 static int hide_title(struct import *import, char id[CATALOG_ID_BYTES_MAX + 1])
 {
-	const struct catalog_span parts[] = {
-		catalog_span_of(import->federation),
-		catalog_span_of(editor_listings_member(import->listings)), catalog_span_of(id)};
+	const struct catalog_span parts[] = {catalog_span_of(import->table.salt),
+					     catalog_span_of(id)};
 	struct catalog_value *listing = NULL;
 	struct catalog_hash hash;
 	int r = editor_workbook_snapshot_get(import->snapshot, id, &listing, &(int64_t){0});
@@ -231,6 +231,8 @@ static int hide_title(struct import *import, char id[CATALOG_ID_BYTES_MAX + 1])
 	catalog_value_free(listing);
 	if (r != -ENOENT)
 		return r;
+	if (import->table.salt[0] == '\0')
+		return 1;
 	catalog_hash_of_parts(parts, COUNT(parts), &hash);
 	catalog_hash_to_hex(&hash, id);
 	id[OPAQUE_DIGITS] = '\0';

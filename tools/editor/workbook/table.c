@@ -102,6 +102,7 @@ static int check_marker(struct editor_workbook_table *table)
 		    catalog_value_get_text(marker, CATALOG_READER_MARKER_NEWEST), &table->newest) !=
 	    0)
 		table->newest = EDITOR_ENTRY_NONE;
+	table->salt = catalog_value_get_text(marker, CATALOG_READER_MARKER_SALT);
 	return 0;
 }
 

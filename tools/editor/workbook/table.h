@@ -23,8 +23,9 @@ struct editor_workbook_table {
 	const char *refusal;           /* NODE_WORDS(); with the result -EBADMSG */
 	struct catalog_value *choices; /* as in cell.h */
 	struct editor_workbook_columns columns;
-	int64_t newest; /* the highest version at the download; negative: there was none */
-	uint64_t count; /* of rows that are not empty */
+	const char *salt; /* "" in a workbook of 0.10.0 or earlier */
+	int64_t newest;   /* the highest version at the download; negative: there was none */
+	uint64_t count;   /* of rows that are not empty */
 
 	/* Private. */
 	struct catalog_value *marker;

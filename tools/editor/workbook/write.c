@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
+#include <sodium.h>
 #include <xlsxwriter.h>
 
 #include "catalog/base/count.h"
@@ -20,6 +21,7 @@
 #define HEADER_POINTS  36
 #define ROW_POINTS     48 /* three lines; automatic heights would let one row fill the window */
 #define HINT_CHARS_MAX 255
+#define SALT_BYTES     16
 #define HELP_WIDTH     110
 #define LABEL_COLUMN   'C' /* of the marker sheet */
 #define GREY           0xeeeeee
@@ -180,11 +182,15 @@ static void put_marker(struct writer *writer, const char *key, const char *value
 static void write_marker(struct writer *writer)
 {
 	const struct editor_workbook_content *content = writer->content;
-	char newest[24];
+	char newest[24], digits[2 * SALT_BYTES + 1];
+	uint8_t salt[SALT_BYTES];
 
+	randombytes_buf(salt, sizeof salt);
 	put_marker(writer, CATALOG_READER_MARKER_FORMAT, CATALOG_READER_MARKER_FORMAT_1, "");
 	put_marker(writer, CATALOG_READER_MARKER_FEDERATION, content->federation, "");
 	put_marker(writer, CATALOG_READER_MARKER_MEMBER, content->member, "");
+	put_marker(writer, CATALOG_READER_MARKER_SALT,
+		   sodium_bin2hex(digits, sizeof digits, salt, sizeof salt), "");
 	if (content->snapshot == NULL)
 		return;
 	(void)snprintf(newest, sizeof newest, "%" PRId64, /* it fits */
