@@ -10,8 +10,10 @@
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "catalog/export/facts.h"
+#include "catalog/model/scanned.h"
 #include "catalog/model/shown.h"
 #include "catalog/vocabulary/access.h"
+#include "catalog/vocabulary/attached.h"
 #include "catalog/vocabulary/delivery.h"
 #include "catalog/vocabulary/terms.h"
 #include "node/source/layout.h"
@@ -69,19 +71,28 @@ static const char *link_of(const struct catalog_value *settings,
 	return link != NULL && is_closed(settings, dataset, file) ? link : NULL;
 }
 
+/* The first closed link that is not a key of public, which may be NULL. */
+static const char *first_of(const struct catalog_value *settings,
+			    const struct catalog_value *record, const struct catalog_value *public)
+{
+	const struct catalog_value *files = catalog_value_get(record, "distribution");
+	const char *link = page_of(settings, record);
+
+	for (size_t i = 0; link == NULL || catalog_value_get(public, link) != NULL; i++) {
+		if (i == catalog_value_count(files) * COUNT(keys))
+			return NULL;
+		link = link_of(settings, record, catalog_value_at(files, i / COUNT(keys), NULL),
+			       keys[i % COUNT(keys)]);
+	}
+	return link;
+}
+
 const char *node_closed_links_first(const struct catalog_value *settings,
 				    const struct catalog_value *record)
 {
-	const struct catalog_value *files = catalog_value_get(record, "distribution");
 	const struct catalog_value *layout = catalog_value_get(settings, "layout");
-	const char *link;
+	const char *link = node_layout_is_closed(layout) ? first_of(settings, record, NULL) : NULL;
 
-	if (!node_layout_is_closed(layout))
-		return NULL;
-	link = page_of(settings, record);
-	for (size_t i = 0; link == NULL && i < catalog_value_count(files) * COUNT(keys); i++)
-		link = link_of(settings, record, catalog_value_at(files, i / COUNT(keys), NULL),
-			       keys[i % COUNT(keys)]);
 	return link != NULL && node_layout_gives(layout, "title") ? link : NULL;
 }
 
@@ -101,6 +112,25 @@ static struct catalog_value *find_public(int *error, const struct catalog_value 
 
 		if (link != NULL)
 			catalog_map_put(error, links, link, catalog_value_new_bool(true));
+	}
+	return links;
+}
+
+/* Those that an edit may keep.  The inbox checks the terms before it serves an attached file. */
+static struct catalog_value *find_allowed(int *error, const char *id,
+					  const struct catalog_value *edited,
+					  const struct catalog_value *listing)
+{
+	const struct catalog_value *files = catalog_value_get(edited, "distribution");
+	struct catalog_value *links = find_public(error, listing);
+
+	for (size_t i = 0; i < catalog_value_count(files); i++) {
+		const struct catalog_value *file = catalog_value_at(files, i, NULL);
+
+		if (catalog_attached_read(id, file, NULL) ||
+		    catalog_attached_is_sample(edited, file))
+			catalog_map_put(error, links, catalog_value_get_text(file, "downloadURL"),
+					catalog_value_new_bool(true));
 	}
 	return links;
 }
@@ -157,18 +187,32 @@ static void add_page(int *error, struct catalog_value *record)
 					catalog_value_new_string(url));
 }
 
-struct catalog_value *node_closed_links_withhold(int *error, const struct catalog_value *settings,
-						 const struct catalog_value *record,
-						 const struct catalog_value *listing)
+/* Whether a file says anything without its link.  A title and scan results only describe that. */
+static bool has_more(int *error, const struct catalog_value *file)
+{
+	struct catalog_value *files = catalog_value_new_list(), *listing;
+	bool has;
+
+	catalog_map_push(error, files, catalog_value_clone(file));
+	listing = catalog_map_check(error, catalog_map_of("distribution", files));
+	if (*error == 0)
+		*error = catalog_scanned_strip(listing);
+	file = catalog_value_first(catalog_value_get(listing, "distribution"));
+	has = catalog_value_count(file) > (catalog_value_get(file, "title") != NULL);
+	catalog_value_free(listing);
+	return has;
+}
+
+/* Takes public, whose keys are the links that stay. */
+static struct catalog_value *withhold(int *error, const struct catalog_value *settings,
+				      const struct catalog_value *record,
+				      struct catalog_value *public)
 {
 	const struct catalog_value *files = catalog_value_get(record, "distribution");
-	const char *answer = node_closed_links_answer(settings), *page;
-	struct catalog_value *public, *withheld, *kept, *copy = NULL;
+	struct catalog_value *withheld, *kept, *copy = NULL;
 	size_t moved = SIZE_MAX;
+	const char *page;
 
-	if (strcmp(answer, "yes") == 0 || node_closed_links_first(settings, record) == NULL)
-		return NULL;
-	public = find_public(error, answer[0] == '\0' ? listing : NULL);
 	withheld = catalog_map_check(error, catalog_value_new_map());
 	kept = catalog_map_check(error, catalog_value_new_list());
 	if ((page = page_of(settings, record)) != NULL && catalog_value_get(public, page) == NULL)
@@ -184,9 +228,8 @@ struct catalog_value *node_closed_links_withhold(int *error, const struct catalo
 				catalog_map_put(error, withheld, link,
 						catalog_value_take(file, keys[k]));
 		}
-		/* A title alone only names the link. */
 		if (catalog_value_count(file) == catalog_value_count(given) ||
-		    catalog_value_count(file) > (catalog_value_get(file, "title") != NULL)) {
+		    has_more(error, file)) {
 			catalog_map_push(error, kept, file);
 		} else {
 			catalog_value_free(file);
@@ -211,4 +254,34 @@ struct catalog_value *node_closed_links_withhold(int *error, const struct catalo
 	catalog_value_free(withheld);
 	catalog_value_free(public);
 	return copy;
+}
+
+struct catalog_value *node_closed_links_withhold(int *error, const struct catalog_value *settings,
+						 const struct catalog_value *record,
+						 const struct catalog_value *listing)
+{
+	const char *answer = node_closed_links_answer(settings);
+
+	if (strcmp(answer, "yes") == 0 || node_closed_links_first(settings, record) == NULL)
+		return NULL;
+	return withhold(error, settings, record,
+			find_public(error, answer[0] == '\0' ? listing : NULL));
+}
+
+const char *node_closed_links_first_edited(int *error, const char *id,
+					   const struct catalog_value *edited,
+					   const struct catalog_value *listing)
+{
+	struct catalog_value *allowed = find_allowed(error, id, edited, listing);
+	const char *link = first_of(NULL, edited, allowed);
+
+	catalog_value_free(allowed);
+	return link;
+}
+
+struct catalog_value *node_closed_links_withhold_edited(int *error, const char *id,
+							const struct catalog_value *edited,
+							const struct catalog_value *listing)
+{
+	return withhold(error, NULL, edited, find_allowed(error, id, edited, listing));
 }

@@ -13,6 +13,8 @@
  * A landing page counts if it looks like a delivery (catalog/vocabulary/delivery.h), or if the role
  * of its column was only guessed.  Samples and the records of portals are not affected.
  *
+ * The editor asks the same about a listing that a person has edited, once for each draft.
+ *
  * Pure functions.
  */
 #ifndef NODE_SOURCE_CLOSED_LINKS_H
@@ -32,5 +34,14 @@ const char *node_closed_links_first(const struct catalog_value *settings,
 struct catalog_value *node_closed_links_withhold(int *error, const struct catalog_value *settings,
 						 const struct catalog_value *record,
 						 const struct catalog_value *listing);
+
+/* The same two for an edited version of the listing with this id.  The links that the published
+ * listing has with closed terms do not count, nor do the sample and attached files. */
+const char *node_closed_links_first_edited(int *error, const char *id,
+					   const struct catalog_value *edited,
+					   const struct catalog_value *listing);
+struct catalog_value *node_closed_links_withhold_edited(int *error, const char *id,
+							const struct catalog_value *edited,
+							const struct catalog_value *listing);
 
 #endif

@@ -4,6 +4,7 @@ DEFAULT_TESTS += %D%/inbox/test_usage.py
 THOROUGH_TESTS += %D%/inbox/test_inbox.py %D%/officers/test_apply.py %D%/inbox/test_accepted_terms.py
 EXTRA_DIST += %D%/usual/selling.py
 THOROUGH_TESTS += %D%/usual/test_sale.py %D%/usual/test_salesperson.py %D%/usual/test_products.py
+THOROUGH_TESTS += %D%/usual/test_closed_links.py
 THOROUGH_TESTS += %D%/usual/test_claims.py %D%/usual/test_written_cells.py
 
 UNIT_TESTS += %D%/test_inbox_store

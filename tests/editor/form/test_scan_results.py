@@ -163,6 +163,9 @@ def test_editor(site: Site, user: Browser) -> None:
     assert "fedcat:scan" not in page.text, page
     publish(page)
     assert not has_results(site)
+    assert put(site, scanned_item(site))["changed"] == 1
+    publish(user.get("/listing", {"id": "rice"}).submit("Review changes", {"/terms/access": "request"}))
+    assert "distribution" not in listings(site)["rice"], "the results of a withheld link left an empty file"
 
 
 @contextlib.contextmanager

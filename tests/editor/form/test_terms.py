@@ -50,10 +50,12 @@ def test_public_links(site: Site, user: Browser) -> None:
     for key, shown in ("downloadURL", 1), ("accessURL", 0):
         files = [{key: f"https://example.org/{key}"}]
         site.publish([{"id": key, "listing": {"title": {"en": key}, "distribution": files}}])
-        assert len(edit(user, key).all("#public-links")) == shown
+        assert not edit(user, key).all("#public-links")
         for access in ("request", "none", "open"):
             page = edit(user, key).submit(REVIEW, {"/terms/access": access, "/license": BY})
-            assert ("download links stay public" in page.text) == (shown and access != "open"), (access, page)
+            assert "stay public" not in page.text and bool(page.all("#closed-links")) == (access != "open"), page
+            if access != "open":
+                assert ("download links stay public" in page.submit("Yes, show them").text) == shown, access
 
 
 def test_a_licence_does_not_change_the_answer(site: Site, user: Browser) -> None:

@@ -107,8 +107,10 @@ int editor_builder_commit(struct editor_builder *builder, struct node_error *ret
  *
  * If the plan changes, the user becomes an author and the draft is ready, except as in
  * editor_proposal_narrow().  Also returns -EBUSY if it is partly published.  The key
- * EDITOR_CHOICE_PORTAL replaces the source's portal. */
-#define EDITOR_CHOICE_PORTAL "source portal" /* not a valid id */
+ * EDITOR_CHOICE_PORTAL replaces the source's portal, and EDITOR_CHOICE_LINKS says whether edits
+ * keep their closed links (node/source/closed_links.h). */
+#define EDITOR_CHOICE_PORTAL "source portal" /* these are not valid ids */
+#define EDITOR_CHOICE_LINKS  "closed links"
 int editor_builder_choose(struct editor_drafts *drafts, const char *id, const char *user,
 			  const char *digest, const struct catalog_value *choices,
 			  struct node_error *ret_error);

@@ -47,6 +47,16 @@ enum editor_action {
 	EDITOR_ACTION_COUNT
 };
 
+/* Whether an item has a listing that a person has edited. */
+static inline bool editor_item_is_edit(const struct editor_item *item)
+{
+	return item->action == EDITOR_ACTION_PUT && !editor_item_restores(item);
+}
+
+/* A choice for an edit: its closed links need a sign-in (node/source/closed_links.h).  All bits are
+ * in use, but every edit is stated. */
+#define EDITOR_ITEM_SHOWS_LINKS EDITOR_ITEM_STATED
+
 struct editor_plan_writer;
 
 /* Write a plan to an empty file that is open for reading and writing; the descriptor is borrowed.

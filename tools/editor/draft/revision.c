@@ -67,6 +67,10 @@ static int write_revised(const struct editor_plan *plan, const struct editor_pla
 
 		if (choice != NULL)
 			r = apply_choice(&item, choice, &paths);
+		if (editor_item_is_edit(&item) &&
+		    catalog_value_get(choices, EDITOR_CHOICE_LINKS) != NULL)
+			set_flag(&item, EDITOR_ITEM_SHOWS_LINKS,
+				 catalog_value_get_bool(choices, EDITOR_CHOICE_LINKS));
 		if (strcmp(prefix, summary->prefix) != 0 &&
 		    strlen(item.given_id) > strlen(prefix)) {
 			item.given_id = catalog_prefix_apply(summary->prefix,

@@ -35,6 +35,7 @@
 #include "tools/editor/http/form_choices.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/review/changes.h"
+#include "tools/editor/review/files.h"
 
 /* Makes reading the newest revision of a draft and adding the next one atomic. */
 static pthread_mutex_t saving = PTHREAD_MUTEX_INITIALIZER;
@@ -293,6 +294,9 @@ static int render(struct edit *edit)
 	node_view_flag(view, "new", state->is_new);
 	node_view_flag(view, "replaces_invalid",
 		       state->base == NULL && state->entry != EDITOR_ENTRY_NONE);
+	node_view_flag(view, "has_downloads", /* the review asks about all others */
+		       editor_files_has_downloads(state->base) &&
+			       editor_form_files_is_closed(state->base, NULL));
 	node_view_flag(view, "shifted", state->is_shifted);
 	node_view_print(view, "entry", "%" PRId64, state->entry);
 	node_view_print(view, "revision", "%" PRIu64, state->revision);

@@ -21,7 +21,6 @@
 #include "tools/editor/form/tree.h"
 #include "tools/editor/http/form_choices.h"
 #include "tools/editor/review/changes.h"
-#include "tools/editor/review/files.h"
 
 #define FEE_BYTES_MAX 1000
 #define BLANK         " \t\r\n"
@@ -329,7 +328,6 @@ void editor_form_terms_add(struct node_page *page, struct node_view *view, struc
 		node_view_fail(view);
 	node_view_copy(view, terms, "access licence custom");
 	node_view_flag(view, "contradicts", contradictions > 0);
-	node_view_flag(view, "has_downloads", editor_files_has_downloads(work));
 	node_view_flag(view, "has_rules",
 		       differ(terms, NULL, "purposes") || differ(terms, NULL, "countries"));
 	for (size_t i = 0; (key = catalog_terms_purpose(i)) != NULL; i++) {

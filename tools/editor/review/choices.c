@@ -252,6 +252,7 @@ int editor_choices_save(struct editor_review *review)
 	struct editor_request *request = review->request;
 	const struct editor_choice choice = editor_choices_read(request);
 	const char *digest = editor_request_field(request, "digest");
+	const char *links = editor_request_field(request, "links");
 	struct chooser chooser = {.review = review};
 	struct editor_item item;
 
@@ -262,7 +263,8 @@ int editor_choices_save(struct editor_review *review)
 		return -ESTALE;
 	chooser.choices = catalog_value_new_map();
 	/* The proposal to withdraw all missing listings would expire with this plan. */
-	if (choice.verb[0] != '\0' && editor_proposal_get(&review->draft).withdraws_missing &&
+	if ((choice.verb[0] != '\0' || links[0] != '\0') &&
+	    editor_proposal_get(&review->draft).withdraws_missing &&
 	    (strcmp(choice.verb, "out") != 0 ||
 	     !editor_draft_may_approve(&review->draft, request->user.name)))
 		for (uint64_t i = 0;
@@ -270,6 +272,13 @@ int editor_choices_save(struct editor_review *review)
 			set(&chooser, item.id, "withdraw", catalog_value_new_bool(true));
 	if (choice.verb[0] != '\0' && chooser.error == 0)
 		read_button(&chooser, &choice);
+	if (links[0] != '\0') {
+		bool shows = strcmp(links, "yes") == 0;
+
+		catalog_map_put(&chooser.error, chooser.choices, EDITOR_CHOICE_LINKS,
+				catalog_value_new_bool(shows));
+		chooser.is_author |= shows;
+	}
 	if (chooser.error == 0)
 		chooser.error = read_portal(review, chooser.choices);
 	if (chooser.error == 0)

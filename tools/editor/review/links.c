@@ -4,6 +4,7 @@
 
 #include "catalog/format/input_counts.h"
 #include "node/source/closed_links.h"
+#include "tools/editor/draft/plan_file.h"
 
 #define EXAMPLES_MAX 3
 
@@ -23,17 +24,34 @@ static unsigned count_held(int *error, const struct catalog_value *source,
 	return count;
 }
 
+/* The first link of an edit that needs an answer.  Sets *answer if the item has such a link. */
+static const char *ask_edit(int *error, const struct editor_item *item,
+			    const struct catalog_value *edited, const char **answer)
+{
+	struct catalog_value *old = NULL;
+	const char *link;
+
+	*error = editor_item_decode(
+		item->outcome == EDITOR_OUTCOME_UNCHANGED ? item->listing : item->old, &old);
+	link = node_closed_links_first_edited(error, item->id, edited, old);
+	if (link != NULL)
+		*answer = item->record.len > 0 ? "no" : "yes";
+	catalog_value_free(old);
+	return link;
+}
+
 int editor_review_links_add(const struct editor_review *review, uint64_t *ret_held_files)
 {
 	const struct catalog_value *source = review->plan != NULL ? review->summary->source : NULL;
+	const char *answer = node_closed_links_answer(source);
 	struct node_view *view = NULL, *examples = NULL;
 	struct editor_item item;
 	int64_t count = 0;
 	int r = 0;
 
 	*ret_held_files = 0;
-	for (size_t cursor = 0;
-	     r == 0 && source != NULL && editor_plan_next(review->plan, &cursor, &item) == 0;) {
+	for (size_t cursor = 0; r == 0 && review->plan != NULL &&
+				editor_plan_next(review->plan, &cursor, &item) == 0;) {
 		struct catalog_span bytes = item.record.len > 0 ? item.record : item.listing;
 		struct catalog_value *record = NULL;
 		const char *link;
@@ -42,8 +60,10 @@ int editor_review_links_add(const struct editor_review *review, uint64_t *ret_he
 		    memmem(bytes.bytes, bytes.len, "://", strlen("://")) == NULL)
 			continue;
 		r = editor_item_decode(bytes, &record);
-		link = node_closed_links_first(source, record);
-		if (link != NULL)
+		link = r == 0 && editor_item_is_edit(&item)
+			       ? ask_edit(&r, &item, record, &answer)
+			       : node_closed_links_first(source, record);
+		if (link != NULL && source != NULL)
 			*ret_held_files += count_held(&r, source, record, &item);
 		if (link != NULL && count == 0) {
 			view = node_view_map(review->request->view, "closed_links");
@@ -59,6 +79,7 @@ int editor_review_links_add(const struct editor_review *review, uint64_t *ret_he
 	}
 	node_view_count(view, "total", count);
 	node_view_flag(view, "has_more", count > EXAMPLES_MAX);
-	node_view_text(view, "answer", node_closed_links_answer(source));
+	node_view_flag(view, "is_edit", source == NULL);
+	node_view_text(view, "answer", answer);
 	return r;
 }

@@ -763,6 +763,7 @@ static int save_rows(struct editor_review *review, int (*next)(struct editor_rev
 {
 	const struct editor_fields *form = &review->request->form;
 	bool has_choices = editor_fields_at(form, "choice", 0) != NULL ||
+			   editor_fields_at(form, "links", 0) != NULL ||
 			   editor_fields_at(form, "runs", 0) != NULL;
 	int r = has_choices ? editor_choices_save(review) : -EALREADY;
 
