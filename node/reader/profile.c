@@ -149,7 +149,8 @@ bool node_reader_profile_is_workbook(const uint8_t magic[MAGIC_BYTES])
 
 static void begin(struct node_reader_profile *profile)
 {
-	if (node_reader_profile_is_workbook(profile->magic)) {
+	if (node_reader_profile_is_workbook(profile->magic) ||
+	    (profile->visitor != NULL && profile->visitor->tries_xml)) {
 		int r = catalog_reader_temporary_open(NULL, &profile->workbook);
 
 		profile->failure = r != 0 ? node_temporary_failed(&profile->error, r) : 0;
@@ -332,6 +333,7 @@ static int take_response(void *arg, struct node_reader_in *in)
 	sheet.is_hidden = node_reader_wire_flag(in);
 	sheet.is_described = node_reader_wire_flag(in);
 	sheet.is_unread = node_reader_wire_flag(in);
+	sheet.has_other_data = node_reader_wire_flag(in);
 	sheet.hidden_rows = node_reader_wire_number(in, INT64_MAX);
 	sheet.hidden_columns = node_reader_wire_number(in, INT64_MAX);
 	sheet.hidden_cells = node_reader_wire_number(in, INT64_MAX);

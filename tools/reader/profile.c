@@ -101,6 +101,7 @@ static int send_sheet(const struct catalog_reader_result_sheet *sheet)
 	node_reader_wire_put_number(out, sheet->is_hidden);
 	node_reader_wire_put_number(out, sheet->is_described);
 	node_reader_wire_put_number(out, sheet->is_unread);
+	node_reader_wire_put_number(out, sheet->has_other_data);
 	node_reader_wire_put_number(out, sheet->hidden_rows);
 	node_reader_wire_put_number(out, sheet->hidden_columns);
 	node_reader_wire_put_number(out, sheet->hidden_cells);

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "catalog/base/map.h"
+#include "catalog/model/file.h"
 #include "catalog/reader/profile/tally.h"
 #include "catalog/reader/workbook/parser.h"
 
@@ -140,6 +141,7 @@ static int read_sheet(struct pass *pass, size_t i, bool profiles)
 
 	pass->sheet = (struct catalog_reader_result_sheet){
 		.is_hidden = workbook->tabs[i].is_hidden,
+		.has_other_data = i == 0 && workbook->has_other_data,
 		.is_unread = pass->parser.is_docx || i + 1 == CATALOG_READER_WORKBOOK_SHEETS_MAX};
 	memset(pass->is_filled, 0, sizeof pass->is_filled);
 	pass->has_content = false;
@@ -167,6 +169,35 @@ static int read_sheet(struct pass *pass, size_t i, bool profiles)
 	return r;
 }
 
+static bool is_workbook_name(const char *name)
+{
+	const char *dot = strrchr(name, '.');
+
+	return dot != NULL && (catalog_file_format_classes(dot + 1) & CATALOG_FILE_WORKBOOK) != 0;
+}
+
+/* Visit the sheets of a workbook in an archive, without describing one. */
+static int visit_member(void *arg, struct catalog_reader_zip copy)
+{
+	struct pass *pass = arg;
+	struct catalog_reader_workbook *workbook = pass->parser.workbook;
+	struct catalog_reader_source source = {.file = copy.file, .total_bytes = copy.file_bytes};
+	struct catalog_reader_error error;
+	int r;
+
+	catalog_reader_parser_close(&pass->parser);
+	pass->parser = (struct catalog_reader_parser){.workbook = workbook};
+	memset(workbook->tabs, 0, workbook->tab_count * sizeof *workbook->tabs);
+	*workbook = (struct catalog_reader_workbook){
+		.zip = copy,
+		.tabs = workbook->tabs,
+		.flat = catalog_reader_workbook_is(copy.file) ? NULL : &source};
+	r = catalog_reader_parser_open(&pass->parser, &error);
+	for (size_t i = 0; r == 0 && i < workbook->tab_count; i++)
+		r = read_sheet(pass, i, false);
+	return r == -ENOENT || r == -EBADMSG || r == -E2BIG ? 0 : r;
+}
+
 int catalog_reader_book_profile(struct catalog_reader_source *source,
 				const struct catalog_reader_result_header *confirmed,
 				const struct catalog_reader_book_visitor *visitor,
@@ -184,8 +215,15 @@ int catalog_reader_book_profile(struct catalog_reader_source *source,
 	size_t wanted = SIZE_MAX;
 	int r = workbook.tabs == NULL || pass.trial == NULL ? -ENOMEM : -EBADMSG;
 
-	if (r != -ENOMEM && catalog_reader_workbook_is(source->file))
+	workbook.flat = catalog_reader_workbook_is(source->file) ? NULL : source;
+	if (r != -ENOMEM && (workbook.flat == NULL || visitor != NULL))
 		r = catalog_reader_parser_open(&pass.parser, &error);
+	if (r == -EBADMSG && visitor != NULL && catalog_reader_zip_is(source->file)) {
+		r = catalog_reader_zip_copy_each(
+			&(struct catalog_reader_zip){source->file, source->total_bytes},
+			is_workbook_name, visit_member, &pass, &error);
+		r = r != 0 ? r : -EBADMSG;
+	}
 	for (size_t i = 0; r == 0 && visitor != NULL && i < workbook.tab_count; i++)
 		if (strcmp(workbook.tabs[i].name, visitor->wanted) == 0)
 			wanted = i;

@@ -40,8 +40,9 @@ struct catalog_reader_result_cut {
 struct catalog_reader_result_sheet {
 	char name[CATALOG_READER_RESULT_NAME_BYTES_MAX + 1];
 	bool is_hidden;
-	bool is_described; /* by the profile, instead of any earlier sheet */
-	bool is_unread;    /* wholly or in part */
+	bool is_described;   /* by the profile, instead of any earlier sheet */
+	bool is_unread;      /* wholly or in part */
+	bool has_other_data; /* of the first sheet: as in catalog/reader/workbook/workbook.h */
 	uint64_t hidden_rows, hidden_columns, comments;
 	uint64_t hidden_cells; /* that their format conceals */
 };

@@ -92,9 +92,17 @@ static int on_listed_end(void *arg, const char *name)
 	return 0;
 }
 
+/* A pivot table has no cache, and the cells of linked workbooks are hidden sheets. */
 static int on_manifest(void *arg, const struct catalog_reader_zip_element *element)
 {
-	(void)arg; /* unused */
+	struct catalog_reader_workbook *workbook = arg;
+	char path[4], type[100];
+
+	if (catalog_reader_zip_attribute(element, "full-path", path, sizeof path) &&
+	    strcmp(path, "/") != 0 &&
+	    catalog_reader_zip_attribute(element, "media-type", type, sizeof type))
+		workbook->has_other_data |=
+			strstr(type, ".spreadsheet") != NULL || strstr(type, ".oleobject") != NULL;
 	return strcmp(element->name, "encryption-data") == 0 ? FOUND : 0;
 }
 
@@ -102,7 +110,7 @@ int catalog_reader_ods_open(struct catalog_reader_workbook *workbook,
 			    struct catalog_reader_error *ret_error)
 {
 	struct listing listing = {.workbook = workbook};
-	const struct catalog_reader_zip_told manifest = {.begin = on_manifest};
+	const struct catalog_reader_zip_told manifest = {.begin = on_manifest, .arg = workbook};
 	const struct catalog_reader_zip_told told = {on_listed, NULL, on_listed_end, &listing};
 	int r = workbook->flat != NULL
 			? -ENOENT

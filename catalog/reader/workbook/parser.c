@@ -19,7 +19,7 @@ static int fail(struct catalog_reader_error *ret_error, const char *what)
 	return -EBADMSG;
 }
 
-/* Whether the directory of an OLE2 file, or its first 4 KiB, has an entry of this name. */
+/* Whether the directory of an OLE2 file, or its first 4 KiB, has an entry whose name starts so. */
 static bool has_entry(FILE *file, const char *name)
 {
 	uint8_t bytes[4096] = {0};
@@ -36,7 +36,7 @@ static bool has_entry(FILE *file, const char *name)
 
 		while (i < 31 && name[i] != '\0' && bytes[at + 2 * i] == (uint8_t)name[i])
 			i++;
-		if (name[i] == '\0' && bytes[at + 2 * i] == 0)
+		if (name[i] == '\0')
 			return true;
 	}
 	return false;
@@ -49,6 +49,8 @@ static int open_ole2(struct catalog_reader_parser *parser, struct catalog_reader
 	if (has_entry(parser->workbook->zip.file, "EncryptedPackage"))
 		return fail(ret_error,
 			    "the workbook is password-protected; save it without a password");
+	parser->workbook->has_other_data =
+		has_entry(parser->workbook->zip.file, "MBD"); /* embedded */
 	r = catalog_reader_xls_open(parser->workbook, &parser->xls, ret_error);
 	return r != -ENOENT ? r
 			    : fail(ret_error, "unsupported input: an Office document from before "
@@ -99,6 +101,19 @@ static int look_at_part(void *arg, const char *name)
 
 	if (found != KIND_UNKNOWN && (*kind == KIND_UNKNOWN || *kind > found))
 		*kind = found;
+	return 0;
+}
+
+/* Excel saves the source of a pivot table, a data model, the cells of linked workbooks and embedded
+ * files beside the sheets. */
+static int look_for_other_data(void *workbook, const char *name)
+{
+	static const char *const folders[] = {"pivotCache/", "xl/model/", "xl/externalLinks/",
+					      "xl/embeddings/"};
+
+	for (size_t i = 0; i < sizeof folders / sizeof *folders; i++)
+		if (strcasestr(name, folders[i]) != NULL && name[strlen(name) - 1] != '/')
+			((struct catalog_reader_workbook *)workbook)->has_other_data = true;
 	return 0;
 }
 
@@ -165,7 +180,10 @@ int catalog_reader_parser_open(struct catalog_reader_parser *parser,
 		r = catalog_reader_ods_open(parser->workbook, ret_error);
 		return r != -ENOENT ? r : fail(ret_error, NO_WORKBOOK);
 	case KIND_XLSX:
-		r = catalog_reader_xlsx_open(parser->workbook, &parser->xlsx, ret_error);
+		r = catalog_reader_zip_list(&parser->workbook->zip, look_for_other_data,
+					    parser->workbook, ret_error);
+		if (r == 0)
+			r = catalog_reader_xlsx_open(parser->workbook, &parser->xlsx, ret_error);
 		return r != -ENOENT ? r : fail(ret_error, NO_WORKBOOK);
 	case KIND_UNKNOWN: break;
 	}

@@ -45,6 +45,7 @@ struct catalog_reader_workbook {
 	const char *temporary_dir;
 	struct catalog_reader_workbook_tab *tabs; /* allocated for the maximum count */
 	size_t tab_count;
+	bool has_other_data; /* a pivot cache, cells of linked workbooks, or an embedded file */
 	bool lists_text; /* OpenDocument, in which reading a sheet also parses all earlier ones */
 };
 

@@ -41,6 +41,8 @@ enum {
 	COMMENT = 0x1c,
 	ROW = 0x208,
 	COLUMNS = 0x7d,
+	PIVOT_CACHE = 0xd5,
+	LINKED_CELLS = 0x5a,
 };
 
 struct catalog_reader_xls {
@@ -160,6 +162,8 @@ static int read_globals(struct catalog_reader_xls *xls, struct catalog_reader_er
 		case CELL_FORMAT: r = take_cell_format(xls); break;
 		case SHEET: r = take_sheet(xls); break;
 		case STRINGS: r = take_strings(xls); break;
+		case PIVOT_CACHE:
+		case LINKED_CELLS: xls->workbook->has_other_data = true; break;
 		default: break;
 		}
 	}

@@ -72,6 +72,8 @@ static int on_listed(void *arg, const struct catalog_reader_zip_element *element
 						   sizeof xml2003->id); /* "" if absent */
 	} else if (strcmp(element->name, "NumberFormat") == 0) {
 		return add_style(xml2003, element);
+	} else if (strcmp(element->name, "PivotCache") == 0 || strcmp(element->name, "Crn") == 0) {
+		xml2003->workbook->has_other_data = true; /* Crn: cells of a linked workbook */
 	} else if (strcmp(element->name, "Worksheet") == 0) {
 		xml2003->tab = catalog_reader_workbook_add(xml2003->workbook);
 		if (xml2003->tab != NULL)
@@ -218,6 +220,7 @@ static int on_begin(void *arg, const struct catalog_reader_zip_element *element)
 		begin_cell(reading, element);
 	} else if (strcmp(name, "Comment") == 0) {
 		reading->is_in_comment = true;
+		reading->gaps->comments++;
 	} else if (strcmp(name, "Data") == 0) {
 		reading->is_in_data = true;
 		(void)catalog_reader_zip_attribute(element, "Type", reading->type,

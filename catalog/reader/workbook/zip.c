@@ -229,8 +229,8 @@ static int feed(struct parsing *parsing, const char *block, size_t len,
 			      "the workbook is damaged (invalid XML); open it and save it again");
 }
 
-/* Unpack the part that the archive is at into the parser, or only verify it if parsing is NULL. */
-static int unpack(struct opened *opened, struct parsing *parsing,
+/* Unpack the part that the archive is at into the parser or the file; both may be NULL. */
+static int unpack(struct opened *opened, struct parsing *parsing, FILE *copy,
 		  struct catalog_reader_error *ret_error)
 {
 	char block[BLOCK_BYTES / 4];
@@ -251,6 +251,8 @@ static int unpack(struct opened *opened, struct parsing *parsing,
 					       "save the table in a separate workbook or as CSV");
 		if (parsing != NULL)
 			r = feed(parsing, block, (size_t)len, ret_error);
+		else if (copy != NULL && fwrite(block, 1, (size_t)len, copy) != (size_t)len)
+			r = -EIO;
 	} while (len > 0 && r == 0);
 	return r;
 }
@@ -267,7 +269,31 @@ int catalog_reader_zip_verify(struct catalog_reader_zip *zip,
 	while (r == 0) {
 		r = next_part(opened, &count, &name, &entry, ret_error);
 		if (r == 0)
-			r = unpack(opened, NULL, ret_error);
+			r = unpack(opened, NULL, NULL, ret_error);
+	}
+	close_zip(opened);
+	return r == -ENOENT ? 0 : r;
+}
+
+int catalog_reader_zip_copy_each(struct catalog_reader_zip *zip, bool (*wants)(const char *name),
+				 int (*each)(void *arg, struct catalog_reader_zip copy), void *arg,
+				 struct catalog_reader_error *ret_error)
+{
+	struct archive_entry *entry;
+	struct opened *opened = NULL;
+	const char *name;
+	size_t count = 0;
+	int r = open_zip(zip, &opened, ret_error);
+
+	while (r == 0 && (r = next_part(opened, &count, &name, &entry, ret_error)) == 0) {
+		FILE *copy = NULL;
+
+		if (!wants(name) || (r = catalog_reader_temporary_open(NULL, &copy)) != 0)
+			continue;
+		r = unpack(opened, NULL, copy, ret_error);
+		if (r == 0)
+			r = each(arg, (struct catalog_reader_zip){copy, (uint64_t)ftello(copy)});
+		(void)fclose(copy); /* the file is discarded */
 	}
 	close_zip(opened);
 	return r == -ENOENT ? 0 : r;
@@ -301,7 +327,7 @@ static int parse_part(struct opened *opened, const struct catalog_reader_zip_tol
 
 	if (r != 0)
 		return r;
-	r = unpack(opened, &parsing, ret_error);
+	r = unpack(opened, &parsing, NULL, ret_error);
 	close_parser(&parsing);
 	return r;
 }

@@ -14,6 +14,7 @@ import zipfile
 from typing import Any
 
 import openpyxl
+import openpyxl.comments
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
@@ -26,6 +27,7 @@ from usual.federation import OPEN, Server, admit  # noqa: E402
 
 SALES = b"region,buyer,tonnes\nNorth,Secret A,100\nSouth,Secret B,200\nEast,Secret C,300\n"
 CUT = b"region,tonnes\nNorth,100\nSouth,200\nEast,300\n"
+PIVOT = "xl/pivotCache/pivotCacheDefinition1.xml"
 HIDDEN, ONLY_CSV = "Hidden sheets, rows and columns cannot be published", "only from CSV files"
 
 
@@ -89,7 +91,31 @@ def xlsx(hidden: str = "") -> bytes:
     book["More"].column_dimensions["B"].hidden = hidden == "column"
     book["More"]["B2"].number_format = ";;;" if hidden == "text" else "General"
     book["More"]["C3"].number_format = ";;;" if hidden == "number" else "General"
+    if hidden == "comment":
+        book["More"]["A1"].comment = openpyxl.comments.Comment("Ask Secret A", "Bo")
     book.save(content)
+    if "/" in hidden:
+        with zipfile.ZipFile(content, "a") as archive:
+            archive.writestr(hidden, "<secret/>")
+    return content.getvalue()
+
+
+def xml2003(hidden: str = "") -> bytes:
+    def mark(part: str, text: str) -> str:
+        return text * (hidden == part)
+
+    space = "urn:schemas-microsoft-com:office:spreadsheet"
+    return (f'\ufeff<?xml version="1.0"?><Workbook xmlns="{space}" xmlns:ss="{space}">{mark("pivot", "<PivotCache/>")}'
+            f'<Worksheet ss:Name="Sales"><Table><Row {mark("row", "ss:Hidden='1'")}><Cell><Data ss:Type="String">A</Data>'
+            f'{mark("comment", "<Comment/>")}</Cell></Row></Table>'
+            f'<WorksheetOptions>{mark("sheet", "<Visible>SheetHidden</Visible>")}</WorksheetOptions>'
+            "</Worksheet></Workbook>").encode()
+
+
+def zipped(book: bytes) -> bytes:
+    with zipfile.ZipFile(content := io.BytesIO(), "w", zipfile.ZIP_DEFLATED) as archive:
+        for name, member in ("sales.csv", CUT), ("broken.xls", b"?"), ("first.xlsx", xlsx()), ("2026/B.XLSX", book):
+            archive.writestr(name, member)
     return content.getvalue()
 
 
@@ -101,6 +127,12 @@ def ods(hidden: str = "") -> bytes:
         for row in csv.reader(SALES.decode().splitlines()))
     with zipfile.ZipFile(content, "w") as archive:
         archive.writestr("mimetype", "application/vnd.oasis.opendocument.spreadsheet")
+        kind = "spreadsheet" if hidden == "object" else "chart"
+        archive.writestr("META-INF/manifest.xml", "<manifest>" + "".join(
+            f'<file-entry full-path="{path}" media-type="application/vnd.oasis.opendocument.{one}"/>'
+            for path, one in (("/", "spreadsheet"), ("Object 1/", kind))) + "</manifest>")
+        if hidden == "comment":
+            rows = rows.replace("<text:p>", "<office:annotation/><text:p>", 1)
         archive.writestr("content.xml", "<office:document-content " + " ".join(
             f'xmlns:{one}="{prefix}:{one}:1.0"' for one in ("office", "table", "text", "style"))
             + '><office:automatic-styles><style:style style:name="sheet" style:family="table">'
@@ -226,6 +258,34 @@ def test_workbooks() -> None:
     assert "distribution" not in listing and "buyer" not in str(listing) and "tonnes" in str(listing), listing
 
 
+def test_contents_outside_the_cells() -> None:
+    for part in "comment", PIVOT, "xl/externalLinks/externalLink1.xml", "xl/embeddings/Sheet.xlsx", "xl/model/item.data":
+        page = review(start(xlsx(part), "a.xlsx"), "book")
+        assert HIDDEN in problem(page) and ("This workbook has pivot tables" in page.text) == ("/" in part), part
+    for part in "comment", "object":
+        assert HIDDEN in problem(review(start(ods(part), "a.ods"), "book")), part
+    xls = (pathlib.Path(__file__).parents[2] / "fuzz/corpus/reader_workbook/excel97.xls").read_bytes()
+    for record in 0x5c, 0xd5, 0x5a:  # the author's name becomes a pivot cache, or linked cells
+        page = start(xls.replace(b"\x5c\0\x70\0", bytes([record, 0, 0x70, 0])), "a.xls")
+        assert ("This workbook has pivot tables" in page.text) == (record != 0x5c), page
+    publish(company.describe("tolls"))
+    sample = {"button": "Attach a public sample"}
+    assert "pivot tables" in problem(replace("tolls", xlsx("xl/embeddings/Sheet.xlsx"), "a.xlsx", **sample))
+    assert HIDDEN in problem(review(replace("tolls", xlsx("comment"), "a.xlsx", **sample)))
+    assert HIDDEN in problem(review(replace("tolls", xml2003("row"), "a.xml", **sample)))
+
+
+def test_workbooks_in_other_files() -> None:
+    for part in "sheet", "row", "comment", "pivot":
+        for name in "a.xml", "a.xls":
+            assert HIDDEN in problem(review(start(xml2003(part), name), "book")), (name, part)
+    for content, name in (xlsx("row"), "a.xltx"), (zipped(xlsx("sheet")), "a.zip"), (zipped(xlsx(PIVOT)), "a.zip"):
+        assert HIDDEN in problem(review(start(content, name), "book")), name
+    for content, name in (xml2003(), "plain.xml"), (b"<rows><row/></rows>", "rows.xml"), (zipped(xlsx()), "plain.zip"):
+        publish(review(start(content, name), name))
+        assert download(name) == content
+
+
 def check_earlier_files(site: InboxSite) -> None:
     own = site.sign_in("olga")
     blank = [{"name": "region", "type": "string"}, {"name": "field2"}, {"name": "tonnes", "type": "integer"}]
@@ -245,6 +305,10 @@ def check_earlier_files(site: InboxSite) -> None:
     for name in "old.csv", "hiding.xlsx":
         page = own.get("/listing/history", {"id": name}).submit("Restore this version")
         assert "cannot be published" in problem(page.form("/publish").submit()), page
+    files = {"notes.xlsx": xlsx("comment"), "pivot.xlsx": xlsx(PIVOT), "rows.xml": xml2003("row"),
+             "books.zip": zipped(xlsx("row"))}
+    site.publish([stored(site, name, content, name, license=OPEN["/license"]) for name, content in files.items()])
+    own.wait("/", lambda page: all(name in " ".join(one.text for one in page.all(".exposed-file")) for name in files))
 
 
 def test_files_of_an_earlier_release() -> None:

@@ -27,7 +27,7 @@ static int skip_row(void *arg, const struct node_reader_cells_row *row)
 static int note_sheet(void *hides, const struct catalog_reader_result_sheet *sheet)
 {
 	*(bool *)hides |= sheet->is_hidden || sheet->hidden_rows > 0 || sheet->hidden_columns > 0 ||
-			  sheet->hidden_cells > 0;
+			  sheet->hidden_cells > 0 || sheet->comments > 0 || sheet->has_other_data;
 	return 0;
 }
 
@@ -35,7 +35,8 @@ static int read_workbook(int file, bool *ret_hides)
 {
 	static const struct node_reader_options limits = {
 		.temporary_bytes = (uint64_t)2048 * 1024 * 1024, .total_ms = 60000};
-	const struct node_reader_profile_visitor visitor = {"", skip_row, note_sheet, ret_hides};
+	const struct node_reader_profile_visitor visitor = {"", skip_row, note_sheet, ret_hides,
+							    true};
 	const struct node_reader_profile_result *result;
 	struct node_reader_profile *pass = NULL;
 	struct node_reader *reader = NULL;
@@ -50,19 +51,28 @@ static int read_workbook(int file, bool *ret_hides)
 	return r == -ECHILD ? 0 : r; /* as for an upload that defeats the reader */
 }
 
-int editor_hidden_check(const char *dir, const char *key, const char *sha256)
+int editor_hidden_check_file(int file)
 {
 	uint8_t magic[NODE_READER_PROFILE_MAGIC_BYTES];
 	bool hides = false;
+	int r = 0;
+
+	if (pread(file, magic, sizeof magic, 0) ==
+		    sizeof magic && /* XML may have a byte order mark */
+	    (node_reader_profile_is_workbook(magic) || memchr(magic, '<', sizeof magic) != NULL))
+		r = read_workbook(file, &hides);
+	return r != 0 ? r : hides;
+}
+
+int editor_hidden_check(const char *dir, const char *key, const char *sha256)
+{
 	int file, r = editor_attachment_open(dir, key, sha256, &file);
 
 	if (r != 0)
 		return r;
-	if (pread(file, magic, sizeof magic, 0) == sizeof magic &&
-	    node_reader_profile_is_workbook(magic))
-		r = read_workbook(file, &hides);
+	r = editor_hidden_check_file(file);
 	(void)close(file); /* only read */
-	return r != 0 ? r : hides;
+	return r;
 }
 
 static void sort_file(void *arg, struct editor_attachment *file)

@@ -1,4 +1,7 @@
-/* tools/editor/attachment/hidden.h - finds hidden sheets, rows and columns in stored workbooks.
+/* tools/editor/attachment/hidden.h - finds the hidden parts of workbooks.
+ *
+ * These are hidden sheets, rows, columns and cells, comments, pivot caches, the cells of linked
+ * workbooks, and embedded files.  A workbook may have any name, be XML, or be in a ZIP archive.
  *
  * An upload has its findings (pending.h), but a stored file may be older than the rule against
  * hidden parts.  fedcat-reader therefore reads it.
@@ -8,8 +11,11 @@
 
 #include "tools/editor/attachment/store.h"
 
-/* Whether a stored file is a workbook with hidden parts.  The arguments are as in store.h.  Returns
- * 1, 0, -ENOEXEC, -ENOMEM, or an error of the file system. */
+/* Whether a file has a workbook with hidden parts.  Returns 1, 0, -ENOEXEC, -ENOMEM, or an error of
+ * the file system. */
+int editor_hidden_check_file(int file);
+
+/* The same for a stored file.  The arguments are as in store.h. */
 int editor_hidden_check(const char *dir, const char *key, const char *sha256);
 
 /* Make a map whose keys are the checksums of the stored workbooks with hidden parts.  Unread files

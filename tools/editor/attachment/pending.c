@@ -107,7 +107,9 @@ bool editor_pending_hides(const struct catalog_value *findings)
 		if (catalog_value_get_bool(one, "hidden") ||
 		    catalog_value_get_count(one, "hidden_rows") > 0 ||
 		    catalog_value_get_count(one, "hidden_columns") > 0 ||
-		    catalog_value_get_count(one, "hidden_cells") > 0)
+		    catalog_value_get_count(one, "hidden_cells") > 0 ||
+		    catalog_value_get_count(one, "comments") > 0 ||
+		    catalog_value_get_bool(one, "other_data"))
 			return true;
 	}
 	return false;
@@ -119,12 +121,13 @@ void editor_pending_add_sheets(struct node_view *view, const struct catalog_valu
 					     "hidden_cells", "comments",    "emails",
 					     "phones"};
 	struct node_view *list = node_view_list(view, "sheets"), *item;
-	bool is_unread = false;
+	bool is_unread = false, has_other_data = false;
 
 	for (size_t i = 0; i < catalog_value_count(findings); i++) {
 		const struct catalog_value *one = catalog_value_at(findings, i, NULL);
 
 		is_unread |= catalog_value_get_bool(one, "unread");
+		has_other_data |= catalog_value_get_bool(one, "other_data");
 		if (catalog_value_get(one, "name") != NULL ||
 		    catalog_value_get_text(one, "sheet")[0] == '\0')
 			continue;
@@ -135,6 +138,7 @@ void editor_pending_add_sheets(struct node_view *view, const struct catalog_valu
 	}
 	node_view_copy(view, catalog_value_first(findings), "lacks_heading lacks_preview");
 	node_view_flag(view, "has_hidden_parts", editor_pending_hides(findings));
+	node_view_flag(view, "has_other_data", has_other_data);
 	node_view_flag(view, "has_unread_parts", is_unread);
 }
 

@@ -9,9 +9,9 @@
  *   [{"name": "caretaker_phone", "emails": 0, "phones": 287, "identities": 0, "ibans": 0}]
  *
  * Each sheet has an item without a name too: {sheet, described, hidden, unread, rows, hidden_rows,
- * hidden_columns, hidden_cells, comments}, with the emails and phones in its comments.  The first
- * item has "lacks_heading" if a text file's header is too short, and "lacks_preview" for .xls and
- * .ods.
+ * hidden_columns, hidden_cells, comments, other_data}, with the emails and phones in its comments.
+ * The first item has "lacks_heading" if a text file's header is too short, and "lacks_preview" for
+ * .xls and .ods.
  *
  * sha256 is in lower-case hexadecimal.  Errors and threads are as in draft/drafts.h.
  */
@@ -49,7 +49,7 @@ int editor_pending_open(struct editor_drafts *drafts, const char *draft, const c
 struct catalog_value *editor_pending_findings(struct editor_drafts *drafts, const char *draft,
 					      const char *sha256);
 
-/* Whether findings, which may be NULL, have a hidden sheet, row or column. */
+/* Whether findings, which may be NULL, have hidden parts (hidden.h). */
 bool editor_pending_hides(const struct catalog_value *findings);
 
 /* Add the data of sheets.html. */

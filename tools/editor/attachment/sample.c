@@ -7,7 +7,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "catalog/base/count.h"
 #include "catalog/base/one_of.h"
 #include "catalog/base/utf8.h"
 #include "catalog/model/file.h"
@@ -31,7 +30,7 @@ struct reading {
 	struct node_view *sheets;       /* NULL: only count */
 	struct node_view *sheet, *rows; /* NULL before the first row of a sheet */
 	uint64_t sheet_rows, described_rows, total, shown_cells;
-	bool is_table, is_unread, is_cut;
+	bool is_table, is_unread, is_cut, has_other_data;
 };
 
 static void show_row(struct reading *reading, const struct node_reader_cells_row *row, size_t width)
@@ -85,6 +84,7 @@ static int end_sheet(void *arg, const struct catalog_reader_result_sheet *sheet)
 	reading->total += rows;
 	reading->is_table = true;
 	reading->is_unread |= sheet->is_unread;
+	reading->has_other_data |= sheet->has_other_data;
 	reading->sheet = reading->rows = NULL;
 	reading->sheet_rows = 0;
 	return 0;
@@ -102,7 +102,8 @@ static int read_rows(int fd, struct reading *reading, struct node_error *ret_err
 	static const struct node_reader_options limits = {
 		.temporary_bytes = (uint64_t)512 * 1024 * 1024, .total_ms = 60000};
 	const struct catalog_reader_result_header header = {0, CATALOG_READER_RESULT_LIKELIEST};
-	const struct node_reader_profile_visitor visitor = {"", take_row, end_sheet, reading};
+	const struct node_reader_profile_visitor visitor = {"", take_row, end_sheet, reading,
+							    false};
 	const struct node_reader_cells_handler handler = {take_row, end_text, reading};
 	const struct node_reader_profile_result *result = NULL;
 	struct node_reader_profile *pass = NULL;
@@ -129,19 +130,6 @@ static int read_rows(int fd, struct reading *reading, struct node_error *ret_err
 	return r == -ECHILD ? 0 : r;
 }
 
-/* Excel saves the source of a pivot table, a data model and the ranges of linked workbooks beside
- * the sheets.  A ZIP file has the names of its parts in plain text. */
-static bool has_cached_data(const char *bytes, size_t len)
-{
-	static const char *const parts[] = {"pivotCache/pivotCacheRecords", "xl/model/",
-					    "xl/externalLinks/"};
-
-	for (size_t i = 0; i < COUNT(parts) && len > 4 && memcmp(bytes, "PK\3\4", 4) == 0; i++)
-		if (memmem(bytes, len, parts[i], strlen(parts[i])) != NULL)
-			return true;
-	return false;
-}
-
 static const char *judge(const struct reading *reading, const char *name, const char *bytes,
 			 size_t len)
 {
@@ -160,7 +148,7 @@ static const char *judge(const struct reading *reading, const char *name, const 
 					   (const uint8_t *)bytes, len}) > EDITOR_SAMPLE_ROWS_MAX))
 		return NODE_WORDS("This file has more than 1,000 rows, counting all sheets. Check "
 				  "that it is not the full data.");
-	if (has_cached_data(bytes, len))
+	if (reading->has_other_data)
 		return NODE_WORDS("This workbook has pivot tables or links to other workbooks, "
 				  "which can contain the full data. Save the sample as CSV.");
 	if (reading->is_unread || catalog_one_of_words(extension, PACKED " " OPAQUE) ||

@@ -173,6 +173,7 @@ int editor_form_contents_sheet(void *arg, const struct catalog_reader_result_she
 	catalog_map_count(&finding, "hidden_columns", sheet->hidden_columns);
 	catalog_map_count(&finding, "hidden_cells", sheet->hidden_cells);
 	catalog_map_count(&finding, "comments", sheet->comments);
+	catalog_map_bool(&finding, "other_data", sheet->has_other_data);
 	catalog_map_push(&r, contents->findings, finding);
 	for (size_t i = 0; i < COLUMNS_MAX; i++) {
 		const struct tally *tally = &contents->tallies[i];

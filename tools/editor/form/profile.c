@@ -19,6 +19,7 @@
 #include "catalog/model/scanned.h"
 #include "node/reader/cells.h"
 #include "node/reader/profile.h"
+#include "tools/editor/attachment/hidden.h"
 #include "tools/editor/form/contents.h"
 #include "tools/editor/form/grid.h"
 #include "tools/editor/form/tree.h"
@@ -223,6 +224,20 @@ static int search_text(struct node_reader *reader, int fd,
 	return editor_form_contents_sheet(contents, &sheet);
 }
 
+/* A file that was not described as a workbook may still be or contain one. */
+static int search_other(int fd, const struct node_reader_profile_result *result,
+			struct editor_form_contents *contents)
+{
+	const struct catalog_reader_result_sheet sheet = {.is_hidden = true, .is_unread = true};
+	int r = result != NULL && catalog_one_of_words(
+					  catalog_value_get_text(result->table, "format"),
+					  "xlsx xls ods")
+			? 0
+			: editor_hidden_check_file(fd);
+
+	return r == 1 ? editor_form_contents_sheet(contents, &sheet) : r;
+}
+
 void editor_form_profile_follow(struct editor_form_profile *profile,
 				const struct catalog_value *file)
 {
@@ -244,7 +259,8 @@ int editor_form_profile_read(int fd, const char *name, struct editor_form_profil
 						      CATALOG_READER_RESULT_LIKELIEST};
 	struct editor_form_contents *contents = editor_form_contents_new();
 	const struct node_reader_profile_visitor visitor = {
-		profile->sheet, editor_form_contents_row, editor_form_contents_sheet, contents};
+		profile->sheet, editor_form_contents_row, editor_form_contents_sheet, contents,
+		false};
 	const struct node_reader_profile_result *result = NULL;
 	struct node_reader_profile *pass = NULL;
 	struct catalog_scanned scan = {.rows = -1};
@@ -268,6 +284,8 @@ int editor_form_profile_read(int fd, const char *name, struct editor_form_profil
 			contents, &(struct catalog_reader_result_sheet){.is_unread = true});
 	if (r == 0 && result != NULL && result->dialect.delimiter[0] != '\0')
 		r = search_text(reader, fd, result, contents, &lacks_heading);
+	if (r == 0)
+		r = search_other(fd, result, contents);
 	if (lacks_heading)
 		result = NULL;
 	if (r == 0) {
