@@ -4,8 +4,8 @@
  * drop-down list: the property, the value and the label.  An upload reads the choices from there,
  * so it depends neither on the user's language nor on later changes to the translations.
  */
-#ifndef TOOLS_CATALOG_READER_WORKBOOK_MARKER_H
-#define TOOLS_CATALOG_READER_WORKBOOK_MARKER_H
+#ifndef CATALOG_READER_WORKBOOK_MARKER_H
+#define CATALOG_READER_WORKBOOK_MARKER_H
 
 #define CATALOG_READER_MARKER_SHEET    "fedcat"
 #define CATALOG_READER_MARKER_ROWS_MAX 2000
