@@ -222,9 +222,13 @@ static void make_resources(struct making *making)
 		catalog_name_parts(making->item->urn, list, ids);
 	}
 	for (size_t i = 0; i < count && making->make.error == 0; i++) {
-		struct catalog_value *resource = catalog_export_ckan_part_make_resource(
-			&making->make, catalog_value_at(list, i, NULL), i, &ids[i], &package);
+		const struct catalog_value *file = catalog_value_at(list, i, NULL);
+		struct catalog_value *resource;
 
+		if (!catalog_export_ckan_part_is_resource(file))
+			continue;
+		resource = catalog_export_ckan_part_make_resource(
+			&making->make, file, catalog_value_count(resources), &ids[i], &package);
 		/* ckanext-dcat passes on only the licences of resources. */
 		if (licence != NULL && resource != NULL &&
 		    catalog_value_find_text(resource, "license") == NULL)
@@ -232,7 +236,8 @@ static void make_resources(struct making *making)
 		catalog_map_push(&making->make.error, resources, resource);
 	}
 	free(ids);
-	set(making, "num_resources", catalog_value_new_int((int64_t)count));
+	set(making, "num_resources",
+	    catalog_value_new_int((int64_t)catalog_value_count(resources)));
 	set(making, "resources", resources);
 }
 

@@ -253,28 +253,39 @@ static void set_said(struct catalog_export_make *maker, const struct catalog_val
 		catalog_export_ckan_part_text(maker, resource, "hash_algorithm", algorithm);
 }
 
+bool catalog_export_ckan_part_is_resource(const struct catalog_value *distribution)
+{
+	size_t count = (catalog_value_get(distribution, "format") != NULL) +
+		       (catalog_value_get(distribution, "mediaType") != NULL) +
+		       (catalog_value_get(distribution, "byteSize") != NULL);
+
+	return catalog_value_count(distribution) > count;
+}
+
 struct catalog_value *catalog_export_ckan_part_make_brief(struct catalog_export_make *maker,
 							  const struct catalog_value *distribution,
 							  const char *fallback_url)
 {
 	struct catalog_value *resource = catalog_map_check(&maker->error, catalog_value_new_map());
 	struct catalog_storage storage;
-	const char *url = catalog_storage_url(distribution, fallback_url, &storage);
+	const char *link = catalog_storage_url(distribution, NULL, &storage);
+	const char *url = link != NULL ? link : fallback_url;
+	const char *type = link != NULL ? catalog_value_find_text(distribution, "mediaType") : NULL;
 	const char *description =
 		catalog_listing_text(catalog_value_get(distribution, "description"), NULL, NULL);
-	char format[64];
+	char format[64] = "";
 
 	if (resource == NULL)
 		return NULL;
-	write_format(distribution, format);
+	if (link != NULL) /* otherwise clients would parse the dataset's page in that format */
+		write_format(distribution, format);
 	catalog_export_ckan_part_text(maker, resource, "name",
 				      catalog_storage_name(distribution, url));
 	catalog_export_ckan_part_text(maker, resource, "description",
 				      description != NULL ? description : "");
 	catalog_export_ckan_part_text(maker, resource, "url", url != NULL ? url : "");
 	catalog_export_ckan_part_text(maker, resource, "format", format);
-	catalog_export_ckan_part_text(maker, resource, "mimetype",
-				      catalog_value_find_text(distribution, "mediaType"));
+	catalog_export_ckan_part_text(maker, resource, "mimetype", type);
 	return resource;
 }
 

@@ -47,7 +47,11 @@ const char *catalog_export_ckan_part_licence_title(const char *url);
 struct catalog_value *catalog_export_ckan_part_make_group(struct catalog_export_make *maker,
 							  const char *code);
 
-/* Build only the name, description, url, format and mimetype of a resource. */
+/* Whether a distribution becomes a resource.  One that states only a format or a size does not. */
+bool catalog_export_ckan_part_is_resource(const struct catalog_value *distribution);
+
+/* Build only the name, description, url, format and mimetype of a resource.  Without a link of its
+ * own, it has fallback_url, and neither a format nor a mimetype. */
 struct catalog_value *catalog_export_ckan_part_make_brief(struct catalog_export_make *maker,
 							  const struct catalog_value *distribution,
 							  const char *fallback_url);

@@ -206,10 +206,13 @@ int node_ckan_dataset_brief(const struct node_http_context *http, struct catalog
 	listing = catalog_attached_omit_sample(&maker.error, listing, &copy);
 	files = with_resources ? catalog_value_get(listing, "distribution") : NULL;
 	resources = catalog_map_check(&maker.error, catalog_value_new_list());
-	for (size_t i = 0; maker.error == 0 && i < catalog_value_count(files); i++)
-		catalog_map_push(&maker.error, resources,
-				 catalog_export_ckan_part_make_brief(
-					 &maker, catalog_value_at(files, i, NULL), url));
+	for (size_t i = 0; maker.error == 0 && i < catalog_value_count(files); i++) {
+		const struct catalog_value *file = catalog_value_at(files, i, NULL);
+
+		if (catalog_export_ckan_part_is_resource(file))
+			catalog_map_push(&maker.error, resources,
+					 catalog_export_ckan_part_make_brief(&maker, file, url));
+	}
 	catalog_value_free(copy);
 	fields = catalog_map_new();
 	catalog_map_value(&fields, "resources", resources);

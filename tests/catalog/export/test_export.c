@@ -3,6 +3,8 @@
 #include "tests/catalog/export/items.h"
 
 #include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "catalog/export/ckan.h"
 #include "catalog/export/croissant.h"
 
 #define EVERYTHING                                                                                 \
@@ -390,6 +392,45 @@ static void test_an_edited_export_is_read_as_edited(void **state)
 	items_close(&read);
 }
 
+static void test_a_distribution_without_a_link_is_no_ckan_file(void **state)
+{
+	const struct catalog_value *resources, *named, *linked;
+	const struct catalog_export_ckan_since since = {0};
+	struct catalog_export_item item = {.member = "member",
+					   .id = "stations",
+					   .slug = "stations",
+					   .uri = "urn:a:stations",
+					   .urn = "urn:a:stations",
+					   .page = "https://example.org/page"};
+	struct catalog_value *package;
+	struct items items;
+
+	(void)state;
+	items_init(&items);
+	items_add_json(
+		&items, "stations",
+		"{\"title\": {\"en\": \"Stations\"}, \"distribution\": [{\"format\": \"csv\"}, "
+		"{\"title\": {\"en\": \"Stops\"}, \"format\": \"csv\", \"mediaType\": \"text/csv\"}, "
+		"{\"downloadURL\": \"https://example.org/a.json\", \"format\": \"json\"}]}");
+	items_add_json(&items, "register",
+		       "{\"title\": {\"en\": \"Register\"}, \"distribution\": [{\"format\": \"csv\"}]}");
+	item.listing = catalog_value_first(items.listings);
+	assert_int_equal(catalog_export_ckan_make(&item, &since, &package), 0);
+	resources = catalog_value_get(package, "resources");
+	assert_int_equal(catalog_value_count(resources), 2);
+	assert_int_equal(catalog_value_get_count(package, "num_resources"), 2);
+	named = catalog_value_at(resources, 0, NULL);
+	assert_string_equal(catalog_value_get_text(named, "url"), item.page);
+	assert_string_equal(catalog_value_get_text(named, "format"), "");
+	assert_string_equal(catalog_value_get_text(named, "mimetype"), "");
+	linked = catalog_value_at(resources, 1, NULL);
+	assert_string_equal(catalog_value_get_text(linked, "format"), "JSON");
+	assert_int_equal(catalog_value_get_count(linked, "position"), 1);
+	all_come_back(&items);
+	catalog_value_free(package);
+	items_close(&items);
+}
+
 /* Only catalog_listing_check() limits the number of files. */
 static void test_more_files_than_the_limit_are_exported(void **state)
 {
@@ -446,6 +487,7 @@ static void test_only_a_failed_allocation_stops_an_export(void **state)
 
 TEST_MAIN("catalog/export", cmocka_unit_test(test_a_listing_with_everything_comes_back),
 	  cmocka_unit_test(test_equal_ids_of_two_members_stay_apart),
+	  cmocka_unit_test(test_a_distribution_without_a_link_is_no_ckan_file),
 	  cmocka_unit_test(test_more_files_than_the_limit_are_exported),
 	  cmocka_unit_test(test_a_record_set_with_a_value_is_exported),
 	  cmocka_unit_test(test_only_a_failed_allocation_stops_an_export),
