@@ -35,8 +35,8 @@
 	      "Filter by EU data theme (heal or Health), industry (finance), or the name or URL "  \
 	      "of any other theme.")                                                               \
 	FACET(2, COUNTRY, "country", "Country of data or member", "COUNTRY", NULL,                 \
-	      "Filter by the country or area that the data covers, or by the member's if the "     \
-	      "listing names no place: a code, such as KE, or a name.")                            \
+	      "Filter by the country or area that the data covers, or by the member's if no "      \
+	      "country is recognised in the listing: a code, such as KE, or a name.")              \
 	FACET(15, REGION, "region", "Region of data or member", "REGION", NULL,                    \
 	      "Filter by United Nations region, such as Eastern Africa, or by "                    \
 	      "\"least developed countries\".")                                                    \
