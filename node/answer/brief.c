@@ -159,19 +159,30 @@ static struct catalog_value *countries_of(const struct node_brief_origin *origin
 	return NULL;
 }
 
-/* The one period that the data is about: "1990..2000", "2020-03..", or its words. */
+int node_brief_write_period(const struct catalog_value *period, struct catalog_buffer *text)
+{
+	const char *start = catalog_value_get_text(period, "start"),
+		   *end = catalog_value_get_text(period, "end");
+
+	if (strcmp(start, end) != 0)
+		return catalog_buffer_print(text, "%s..%s", start, end);
+	return catalog_buffer_print(
+		text, "%s", start[0] != '\0' ? start : catalog_value_get_text(period, "text"));
+}
+
+/* Add the period that the data is about, if there is only one and it is short. */
 static void add_period(struct catalog_value **fields, const struct catalog_value *periods)
 {
-	const struct catalog_value *period = catalog_value_first(periods);
-	const char *start = catalog_value_get_text(period, "start"),
-		   *end = catalog_value_get_text(period, "end"),
-		   *words = catalog_value_get_text(period, "text");
-	char text[PERIOD_MAX + 1];
-	int len = start[0] == '\0' && end[0] == '\0' ? snprintf(text, sizeof text, "%s", words)
-		  : strcmp(start, end) == 0 ? snprintf(text, sizeof text, "%s", start)
-					    : snprintf(text, sizeof text, "%s..%s", start, end);
+	struct catalog_buffer text = {0};
 
-	catalog_map_text(fields, "temporal", len > 0 && len <= PERIOD_MAX ? text : NULL);
+	if (catalog_value_count(periods) == 1 &&
+	    node_brief_write_period(catalog_value_first(periods), &text) != 0)
+		catalog_map_drop(fields);
+	else if (text.len > 0 && text.len <= PERIOD_MAX)
+		catalog_map_text_n(fields, "temporal", (const char *)text.bytes, text.len);
+	else
+		catalog_map_null(fields, "temporal");
+	catalog_buffer_close(&text);
 }
 
 void node_brief_add(struct catalog_value **fields, const struct catalog_value *listing,
@@ -200,10 +211,7 @@ void node_brief_add(struct catalog_value **fields, const struct catalog_value *l
 	}
 	catalog_map_text(fields, "issued",
 			 catalog_value_text(catalog_value_get(listing, "issued")));
-	if (catalog_value_count(periods) == 1)
-		add_period(fields, periods);
-	else
-		catalog_map_null(fields, "temporal");
+	add_period(fields, periods);
 	catalog_map_value(fields, "countries", countries_of(origin));
 }
 

@@ -32,6 +32,9 @@ void node_brief_add(struct catalog_value **fields, const struct catalog_value *l
 		    const char *lang, const struct node_brief_origin *origin,
 		    struct catalog_licence_memory *memory);
 
+/* Append a period as "1990..2000", "2020-03..", or its words.  Returns 0, -ENOMEM. */
+int node_brief_write_period(const struct catalog_value *period, struct catalog_buffer *text);
+
 /* Add the publisher that a web page shows, unless it is the member: publisher, publisher_lang and
  * publisher_value (of the facet; null if it has no name).  The member's details may be NULL. */
 void node_brief_add_publisher(struct catalog_value **fields, const struct catalog_value *listing,

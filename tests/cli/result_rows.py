@@ -1,5 +1,7 @@
 """Listings and checks for test_result_rows.sh.  Usage: result_rows.py listings MEMBER | check BASE-URL"""
 import html
+import csv
+import io
 import json
 import pathlib
 import re
@@ -38,6 +40,9 @@ def listings(member: str) -> None:
     listing("cranes-own", "Mobile cranes", publisher={"name": {"en": "Port", "sw": "HARBOUR OFFICE"}},
             temporal=[{"start": "2010"}],
             spatial=[{"country": "US", "name": {"en": "USA"}}, {"name": {"en": "Federal agencies"}}])
+    listing("dredging", "Dredging", temporal=[{"text": "school terms"}, {"start": "1990", "end": "1995"},
+                                              {"start": "2001", "end": "2001"}, {"start": "2010"}])
+    listing("mooring", "Mooring", temporal=[{"text": "every wet season, " * 4 + "so far"}])
     listing("cranes-vague", "Tower cranes", spatial=[{"name": {"en": "Street Address"}}])
     for n, year in enumerate(sorted(YEARS, key=lambda year: year * 7 % 40)):
         listing(f"ferry-{year}", f"Ferry crossings {year}")
@@ -152,6 +157,15 @@ def test_an_excluded_country_is_not_covered() -> None:
 def test_the_export_marks_estimated_places() -> None:
     for query, mark in ("quinoa", "true"), ("copra", "false"):
         assert re.search(rf',"{mark}","[^"]*"\r\n\Z', get(f"/search.csv?q={query}")), query
+
+
+def exported(query: str, column: str) -> dict[str, str]:
+    return {row["id"]: row[column] for row in csv.DictReader(io.StringIO(get(f"/search.csv?{query}")))}
+
+
+def test_the_export_has_every_period() -> None:
+    assert exported("q=dredging", "period")["dredging"] == "school terms; 1990..1995; 2001; 2010.."
+    assert exported("q=mooring", "period")["mooring"] == "every wet season, " * 4 + "so far"
 
 
 def test_a_year_may_have_its_chinese_suffix() -> None:

@@ -17,6 +17,7 @@
 #include "catalog/search/index/epoch.h"
 #include "catalog/search/query/cursor.h"
 #include "catalog/vocabulary/use.h"
+#include "node/answer/brief.h"
 #include "node/answer/search.h"
 #include "node/http/api/search.h"
 #include "node/http/export/item.h"
@@ -116,6 +117,29 @@ static int join_licences(const char *brief, const struct catalog_value *listing,
 	return r == 0 ? catalog_buffer_append(text, "", 1) : r;
 }
 
+/* All periods of a listing, separated by semicolons.  "..." stands for those that did not fit. */
+static int join_periods(const struct catalog_value *listing, struct catalog_buffer *text)
+{
+	const struct catalog_value *periods = catalog_value_get(listing, "temporal");
+	int r = 0;
+
+	for (size_t i = 0; i < catalog_value_count(periods) && r == 0; i++) {
+		size_t before;
+
+		if (text->len > 0)
+			r = catalog_buffer_print(text, "; ");
+		before = text->len;
+		if (r == 0)
+			r = node_brief_write_period(catalog_value_at(periods, i, NULL), text);
+		if (r == 0 && text->len > NODE_LISTS_FILES_BYTES_MAX) {
+			text->len = before;
+			r = catalog_buffer_print(text, "...");
+			break;
+		}
+	}
+	return r == 0 ? catalog_buffer_append(text, "", 1) : r;
+}
+
 /* New columns go at the end, because programs read the released ones by position. */
 static int put_header(const struct node_http_request *request, struct catalog_buffer *csv)
 {
@@ -142,7 +166,7 @@ static int put_row(struct saving *saving, const struct catalog_value *hit,
 {
 	const char *publisher = catalog_value_get_text(hit, "publisher");
 	struct catalog_buffer url = {0}, countries = {0}, formats = {0}, files = {0},
-			      licences = {0}, place = {0};
+			      licences = {0}, place = {0}, periods = {0};
 	char day[sizeof "2024-05-01"]; /* one form in the column: spreadsheets and pandas know it */
 	char doi[CATALOG_EXPORT_FACTS_DOI_BYTES], number[24];
 	size_t omitted = 0;
@@ -157,6 +181,8 @@ static int put_row(struct saving *saving, const struct catalog_value *hit,
 		r = join(catalog_value_get(hit, "formats"), &formats);
 	if (r == 0)
 		r = join_files(item->item.listing, &files, &omitted);
+	if (r == 0)
+		r = join_periods(item->item.listing, &periods);
 	if (r == 0)
 		r = join_licences(catalog_value_get_text(hit, "licence"), item->item.listing,
 				  &licences);
@@ -182,12 +208,13 @@ static int put_row(struct saving *saving, const struct catalog_value *hit,
 			catalog_value_get_bool(hit, "partial_match") ? "true" : "false",
 			catalog_value_get_text(hit, "fee"),
 			catalog_value_get_bool(hit, "place_estimated") ? "true" : "false",
-			catalog_value_get_text(hit, "temporal")};
+			(const char *)periods.bytes};
 
 		r = catalog_csv_row(cells, COLUMNS, CATALOG_CSV_QUOTE_ALL, &saving->text);
 	}
 	catalog_buffer_close(&countries);
 	catalog_buffer_close(&place);
+	catalog_buffer_close(&periods);
 	catalog_buffer_close(&formats);
 	catalog_buffer_close(&files);
 	catalog_buffer_close(&licences);
