@@ -292,6 +292,7 @@ def test_terminal(site: Site) -> None:
     screen = in_terminal(site, command, keys)
     assert levels(site) == {"1": "public", "2": "restricted", "3": "restricted"}, screen
     before = screen.partition("Publish now?")[0]
+    assert "Expected result: read 5 new 3 " in " ".join(before.split()), screen
     assert "licence: Berths" in before and ": Tides" not in before and "3.csv" not in str(listings(site)), screen
     assert site.json(*command)["unchanged"] == 3
 

@@ -296,7 +296,23 @@ static int confirm_missing(struct tools_publish_run *command)
 	return status;
 }
 
-/* Run once, or, with --strict, twice.  Returns an exit status. */
+/* Make a dry run, and ask whether to publish its result.  Returns 0 or an exit status. */
+static int ask_consent(struct tools_publish_run *command)
+{
+	struct node_run *run = &command->run;
+	struct node_run_result result;
+	int status = tools_source_options_fail(command->call, node_run_publish(run, &result),
+					       &run->error);
+
+	if (status == 0)
+		status = explain(run, result.is_ended);
+	if (status == 0)
+		status = tools_publish_layout_ask_consent(command->call, result.report);
+	catalog_value_free(result.report);
+	return status;
+}
+
+/* Make any rehearsals, and then the run itself.  Returns an exit status. */
 static int run_all(struct tools_publish_run *command)
 {
 	struct node_run *run = &command->run;
@@ -308,6 +324,8 @@ static int run_all(struct tools_publish_run *command)
 	run->is_dry = true;
 	if (status == 0 && run->options.is_strict && !is_dry)
 		status = run_once(command, false);
+	if (status == 0 && command->needs_consent)
+		status = ask_consent(command);
 	run->is_dry = is_dry;
 	if (status == 0)
 		status = run_once(command, true);

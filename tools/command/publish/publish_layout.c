@@ -22,6 +22,7 @@
 #include "tools/command/call.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/publish/publish_options.h"
+#include "tools/command/publish/publish_report.h"
 #include "tools/command/publish/source_options.h"
 #include "tools/command/publish/source_print.h"
 #include "tools/command/question.h"
@@ -438,9 +439,20 @@ int tools_publish_layout_confirm(struct node_run_planning *p)
 		return status;
 	if (!ask_about_default(p))
 		return refuse(p, NOT_CONFIRMED);
-	if ((status = node_run_planning_accept(p)) != 0 || (status = review_default(p)) != 0)
-		return status;
-	return choose(call, "Publish now? This cannot be undone. [y/N] ", "yn") == 'y'
-		       ? 0
-		       : refuse(p, NOT_CONFIRMED);
+	((struct tools_publish_run *)p->survey.run->arg)->needs_consent = true;
+	status = node_run_planning_accept(p);
+	return status != 0 ? status : review_default(p);
+}
+
+int tools_publish_layout_ask_consent(const struct tools_call *call,
+				     const struct catalog_value *report)
+{
+	tools_terminal_print(&call->out, "\nExpected result:\n");
+	tools_publish_report_show_counts(&call->out, report);
+	if (choose(call, "Publish now? This cannot be undone. [y/N] ", "yn") == 'y')
+		return 0;
+	return tools_interrupt_came() ? tools_call_fail(call, TOOLS_EXIT_INTERRUPTED,
+							"interrupted: nothing was changed")
+				      : tools_call_fail(call, TOOLS_EXIT_REFUSED,
+							"nothing was published: " NOT_CONFIRMED);
 }

@@ -4,11 +4,18 @@
 #define TOOLS_COMMAND_PUBLISH_PUBLISH_LAYOUT_H
 
 #include "node/source/run/planning.h"
+#include "tools/command/call.h"
 
 /* Ask what one row is, and describe the file again if the answer is not the proposal. */
 int tools_publish_layout_ask_rows(struct node_run_planning *p);
 
-/* Show the layout, and refuse the run unless it is accepted or a dry run. */
+/* Show the layout, and refuse the run unless it is accepted or a dry run.  If it was accepted on a
+ * terminal, set needs_consent. */
 int tools_publish_layout_confirm(struct node_run_planning *p);
+
+/* Show the counts of a dry run's report, and ask whether to publish.  Returns 0 or an exit status.
+ */
+int tools_publish_layout_ask_consent(const struct tools_call *call,
+				     const struct catalog_value *report);
 
 #endif

@@ -21,6 +21,7 @@ struct tools_publish_run {
 	struct tools_via *via;           /* NULL: without a host */
 	unsigned long witnesses;         /* cosignatures to collect after publishing */
 	struct catalog_value *questions; /* of the last report, for --ask; or NULL */
+	bool needs_consent;              /* a layout was just confirmed on a terminal */
 	struct tools_progress progress;
 };
 

@@ -205,7 +205,8 @@ static void show_kinds(const struct tools_terminal *t, const struct catalog_valu
 	}
 }
 
-static void show_counts(const struct tools_terminal *t, const struct catalog_value *report)
+void tools_publish_report_show_counts(const struct tools_terminal *t,
+				      const struct catalog_value *report)
 {
 	static const struct {
 		const char *key, *name;
@@ -340,7 +341,7 @@ void tools_publish_report_show(const struct tools_terminal *t, const struct cata
 
 	if (catalog_value_get_bool(report, "dry_run"))
 		tools_terminal_print(t, "Dry run; nothing was changed. Expected result:\n");
-	show_counts(t, report);
+	tools_publish_report_show_counts(t, report);
 	tools_publish_changes_show(t, report);
 	show_omitted(t, report);
 	show_input_counts(t, catalog_value_get(report, "input"));

@@ -9,4 +9,8 @@
 void tools_publish_report_show(const struct tools_terminal *terminal,
 			       const struct catalog_value *report);
 
+/* Print only the numbers of new, changed and other listings. */
+void tools_publish_report_show_counts(const struct tools_terminal *terminal,
+				      const struct catalog_value *report);
+
 #endif
