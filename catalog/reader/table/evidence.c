@@ -11,7 +11,8 @@
 
 extern const struct catalog_wordlist catalog_list_titles_any_names, catalog_list_titles_any_titles,
 	catalog_list_titles_fallback, catalog_list_patterns_counter,
-	catalog_list_patterns_row_count, catalog_list_patterns_column_count;
+	catalog_list_patterns_row_count, catalog_list_patterns_column_count,
+	catalog_list_patterns_address;
 
 #define AMPLE         4  /* describing properties that outweigh any number of other columns */
 #define HEADING_BYTES 80 /* of a heading in a message */
@@ -133,7 +134,7 @@ struct others {
 	size_t unknown;    /* columns with values but without a property */
 	size_t physical;   /* positions and telephones, which places and people have too */
 	size_t neutral;    /* other recognised columns, including the title */
-	bool has_specific, has_description, has_creator, has_positions;
+	bool has_specific, has_description, has_creator, has_positions, has_address;
 };
 
 static bool is_repeated(const struct catalog_reader_columns *columns, size_t i)
@@ -155,6 +156,15 @@ static bool is_unknown(const struct catalog_reader_column *column)
 	return column->header.property == NULL && column->release == CATALOG_READER_RELEASE_NONE &&
 	       column->has_cells && !column->is_left_out && !column->is_mapped &&
 	       !catalog_reader_guess_counts(column);
+}
+
+static bool is_address(const struct catalog_reader_column *column)
+{
+	const unsigned links =
+		1U << CATALOG_READER_COLUMNS_LINKS | 1U << CATALOG_READER_COLUMNS_PATHS;
+
+	return is_unknown(column) && (column->contents & links) == 0 &&
+	       catalog_reader_words_has(column->name, &catalog_list_patterns_address);
 }
 
 /* Counts of downloads or files are no evidence of data.  Only datasets have both a number of rows
@@ -204,6 +214,7 @@ static struct others weigh(const struct catalog_reader_columns *columns)
 		others.has_description |= catalog_reader_columns_is(column, "description");
 		others.has_creator |= catalog_reader_columns_is(column, "creator");
 		others.has_positions |= is_position;
+		others.has_address |= is_address(column);
 	}
 	if (others.describing > 0)
 		weigh_counters(columns, &others);
@@ -212,6 +223,8 @@ static struct others weigh(const struct catalog_reader_columns *columns)
 
 static bool supports_name(const struct others *others)
 {
+	if (others->has_address) /* lists of shops have descriptions, links and licences too */
+		return false;
 	return others->describing > others->unknown + others->physical ||
 	       (others->has_specific && others->describing >= 2) ||
 	       (others->describing >= AMPLE && !others->has_positions);
