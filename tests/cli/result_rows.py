@@ -1,6 +1,6 @@
 """Listings and checks for test_result_rows.sh.  Usage: result_rows.py listings MEMBER | check BASE-URL"""
-import html
 import csv
+import html
 import io
 import json
 import pathlib
