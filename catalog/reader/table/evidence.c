@@ -263,6 +263,11 @@ catalog_reader_evidence_lacks(const struct catalog_reader_columns *columns)
 	return found;
 }
 
+bool catalog_reader_evidence_lists_addresses(const struct catalog_reader_columns *columns)
+{
+	return weigh(columns).has_address && catalog_reader_evidence_lacks(columns) != NULL;
+}
+
 void catalog_reader_evidence_explain(const struct catalog_reader_column *title,
 				     struct catalog_reader_error *ret_error)
 {

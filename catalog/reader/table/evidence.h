@@ -21,6 +21,9 @@ catalog_reader_evidence_count(const struct catalog_reader_columns *columns);
 const struct catalog_reader_column *
 catalog_reader_evidence_lacks(const struct catalog_reader_columns *columns);
 
+/* Whether a table lacks evidence and has postal addresses. */
+bool catalog_reader_evidence_lists_addresses(const struct catalog_reader_columns *columns);
+
 /* Write the refusal of such a table, with the --map option that accepts it. */
 void catalog_reader_evidence_explain(const struct catalog_reader_column *title,
 				     struct catalog_reader_error *ret_error);

@@ -119,6 +119,15 @@ gives '.new == 1' publish noted.csv --source h --prefix h- --accept-layout
 cut -d, -f1,2 noted.csv >bare.csv
 gives '.new == 0 and [.held_ids[].id] == ["h-2"]' publish bare.csv --source h
 
+# Names with postal addresses are the data itself, unless a person says otherwise.
+cat >shops.csv <<'END'
+ID,Name,Street,Postcode,Homepage,Description,Licence
+1,Corner shop,2 Market Lane,12345,https://example.org/corner,Loose groceries and a tap for bottles,CC0-1.0
+2,Harbour kiosk,7 Quay Road,12346,https://example.org/kiosk,Newspapers and a tap for bottles,CC0-1.0
+END
+exits 4 publish shops.csv --source shops --prefix shops- --accept-layout
+gives '.new == 2' publish shops.csv --source shops --prefix shops- --accept-layout --answer rows=dataset --map Name=title
+
 listed() {
 	fedcat export --format native | jq -es --arg id "$1" "map(select(.id == \$id))[0].listing | $2" >/dev/null ||
 		fail "$1 lacks $2: $(fedcat show "nbs/$1" --json)"
