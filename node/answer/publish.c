@@ -498,8 +498,8 @@ static int answer_step(const struct node_publish *run, struct catalog_value *fie
 
 static bool is_item(const struct catalog_value *item, bool has_source)
 {
-	static const char *const keys[] = {"stated", "open", "take", "release", "waiting",
-					   "like",   "base", "hold", "record",  "keep"};
+	static const char *const keys[] = {"stated", "open", "take",   "release", "waiting", "like",
+					   "base",   "hold", "record", "keep",    "resembles"};
 	size_t allowed = has_source ? sizeof keys / sizeof *keys : 6; /* the rest need one */
 	size_t count = 1U + (catalog_value_get(item, "listing") != NULL) +
 		       (catalog_value_get(item, "reset") != NULL) +

@@ -36,7 +36,7 @@
  *     See node/source/merge.h.  Without a reason, it is a conflict with an edit.
  *
  * item      {id, listing: the record, [take: [path]], [keep: [path]], [release], [reset: [path]],
- *            [stated], [open]}
+ *            [stated], [open], [resembles: id]}
  *       take, release  accept the conflicts at these paths, or end a hold.  They need no source.
  *                      Outside a review, they cover only the record that the last run reported,
  *                      if it reported one
@@ -45,6 +45,7 @@
  *       reset, reopen  as in a row
  *       stated         absence is a statement (form, PUT, native format)
  *       open           the portal's flags say "open", so a missing access level is a statement
+ *       resembles      from node_match_withheld(); a new record waits if that row is withheld
  *
  * row       {id, [base], [hold], [record], [release], [waiting: reason], [like], [stays]}
  *       stays          the listing is kept, and is not missing until the input has had it again

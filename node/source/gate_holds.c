@@ -17,6 +17,9 @@
  *   old_answer      is new, and has wording that its answer used to delete (wording.h)
  *   forgotten       is not listed, and earlier decisions may be lost (forgotten.h)
  *
+ * Without identifiers, a renamed row has no hash in common with its old one.  So the first two
+ * reasons also apply if the record resembles such a row, or a private one, that its input lacks.
+ *
  * The first reason that applies is given.  "Another dataset" means that none of the three hashes
  * agrees with the base and at least two differ, so a new title alone is an ordinary change.
  *
@@ -387,6 +390,43 @@ static int match_forgotten(struct search *search)
 	return 0;
 }
 
+/* Only the first run that has a record reports a resemblance, because later ones find the record's
+ * own row.  The question then stays for as long as the other row is withheld. */
+static int match_resembled(struct search *search)
+{
+	struct node_source_step *step = search->step;
+	struct node_source *source = step->source;
+	const char *like = catalog_value_get_text(step->item, "resembles");
+	struct node_source_state state;
+	int r;
+
+	if (like[0] == '\0' && node_hold_named(step->waited.reason)->is_copy &&
+	    catalog_value_get(node_gate_record_of(step), "identifier") == NULL)
+		like = step->waited.like;
+	if (catalog_id_check(like) != 0)
+		return 0;
+	r = node_source_row_state(step->txn, source->log, like, &source->bytes, &state);
+	if (r == 0 && state.hold != NODE_SOURCE_NOT_HELD &&
+	    node_source_claim(source, like, &state.row) != NODE_SOURCE_TAKEN) {
+		search->match = state.hold == NODE_SOURCE_ERASED ? ERASED : WITHHELD;
+		search->like = like;
+	}
+	return r;
+}
+
+/* Find what a record without a listing matches.  own is as for find_match(). */
+static int match_unlisted(struct search *search, const struct node_base_keys *own)
+{
+	int r = find_match(search, own);
+
+	if (r == 0 && own != NULL && search->match < WITHHELD)
+		r = match_resembled(search);
+	if (r == 0 && own != NULL && search->match == NO_MATCH &&
+	    matches_row(own, &search->step->state.row))
+		r = match_forgotten(search);
+	return r;
+}
+
 int node_gate_holds_check(struct node_source_step *step)
 {
 	struct node_source_decision *decision = step->decision;
@@ -409,10 +449,7 @@ int node_gate_holds_check(struct node_source_step *step)
 		 catalog_listing_check(node_gate_record_of(step), NULL) != 0)
 		return 0;
 	if (r == 0 && !step->state.is_listed && (has_source || has_salts))
-		r = find_match(&search, has_source ? &base.keys : NULL);
-	if (r == 0 && !step->state.is_listed && search.match == NO_MATCH && has_source &&
-	    matches_row(&base.keys, &step->state.row))
-		r = match_forgotten(&search);
+		r = match_unlisted(&search, has_source ? &base.keys : NULL);
 	if (r != 0)
 		return r;
 	if (step->has_phrase && search.match < PHRASE) {

@@ -16,13 +16,13 @@
 #define ROWS 8
 #define URL  "https://example.org/"
 
-/* For a stored row, state is its state; for a record, "rejected", "held" or NULL. */
+/* For a stored row, state is its state or hold; for a record, "rejected", "held" or NULL. */
 struct row {
 	const char *title, *description, *link, *state, *format, *file;
 };
 
 struct outcome {
-	char id[ROWS][20], renamed[ROWS][20];
+	char id[ROWS][20], renamed[ROWS][20], withheld[ROWS][20];
 	unsigned rejected;
 };
 
@@ -66,6 +66,9 @@ static int note(void *arg, const struct catalog_reader_record *record,
 	if (node_match_renamed(match) != NULL)
 		(void)snprintf(outcome->renamed[i], sizeof outcome->renamed[i], "%s",
 			       node_match_renamed(match));
+	if (node_match_withheld(match) != NULL)
+		(void)snprintf(outcome->withheld[i], sizeof outcome->withheld[i], "%s",
+			       node_match_withheld(match));
 	return 0;
 }
 
@@ -86,10 +89,11 @@ static void add_rows(const struct row *rows)
 		assert_int_equal(node_base_keys_of(&source, listing, &keys), 0);
 		catalog_map_text(&row, "id", (char[]){'p', '-', (char)('A' + i), '\0'});
 		catalog_map_text(&row, "state", rows[i].state != NULL ? rows[i].state : "listed");
-		if (rows[i].state != NULL && strcmp(rows[i].state, "erased") == 0)
+		if (rows[i].state != NULL && strcmp(rows[i].state, "listed") != 0 &&
+		    strcmp(rows[i].state, "withdrawn") != 0)
 			catalog_map_value(
 				&row, "hold",
-				catalog_map_of("reason", catalog_value_new_string("erased")));
+				catalog_map_of("reason", catalog_value_new_string(rows[i].state)));
 		catalog_map_value(&row, "keys", node_base_keys_to_value(&keys));
 		assert_int_equal(catalog_map_append(&row, list), 0);
 		catalog_value_free(listing);
@@ -209,6 +213,36 @@ static void a_rename_applies_once_accepted(void **state)
 	catalog_value_free(renames);
 }
 
+static void a_renamed_withheld_row_is_named(void **state)
+{
+	static const struct {
+		struct row rows[ROWS], records[ROWS];
+		const char *withheld; /* for the first record */
+	} cases[] = {
+		{{R("Accounts of 230M companies", .state = "erased")},
+		 {R("Accounts of 230M companies (2027)")},
+		 "p-A"},
+		{{R("Buses"), R("100 million emails", .state = "visibility")},
+		 {R("120 million emails"), R("Buses")},
+		 "p-B"},
+		{{R("Hashed emails", .state = "visibility")}, {R("All hashed emails")}, "p-A"},
+		{{R("Budget 2024", .state = "unticked")}, {R("Budget 2025")}, "p-A"},
+		{{R("Budget 2024", .state = "erased")}, {R("Budget 2025"), R("Budget 2024")}, ""},
+		{{R("Budget 2024", .state = "withdrawn")}, {R("Budget 2025")}, ""},
+		{{R("Budget 2024", .state = "erased"), R("Hashed emails", .state = "visibility")},
+		 {R("Bus stops 2025")},
+		 ""},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < COUNT(cases); i++) {
+		struct outcome outcome = run(cases[i].rows, cases[i].records, 1, NULL);
+
+		assert_int_equal(strlen(outcome.id[0]), 16);
+		assert_string_equal(outcome.withheld[0], cases[i].withheld);
+	}
+}
+
 static void several_versions_of_an_erased_row_are_rejected(void **state)
 {
 	static const struct row rows[ROWS] = {R("Ann Example", "Letters", NULL, "erased")};
@@ -320,7 +354,8 @@ static struct row random_row(unsigned *seed)
 
 static void order_never_matters_and_only_duplicates_share_an_id(void **state)
 {
-	static const char *const states[] = {"listed", "listed", "erased", "withdrawn"};
+	static const char *const states[] = {"listed", "listed", "erased", "withdrawn",
+					     "visibility"};
 	unsigned seed = SEED;
 
 	(void)state;
@@ -332,7 +367,7 @@ static void order_never_matters_and_only_duplicates_share_an_id(void **state)
 		for (int i = 0; i < ROWS; i++) {
 			rows[i] = random_row(&seed);
 			records[i] = rand_r(&seed) % 2 ? rows[i] : random_row(&seed);
-			rows[i].state = states[rand_r(&seed) % 4];
+			rows[i].state = states[rand_r(&seed) % 5];
 		}
 		first = run(rows, records, 1, NULL);
 		second = run(rows, records, 3 + 2 * (round % 3), NULL);
@@ -348,6 +383,7 @@ static void order_never_matters_and_only_duplicates_share_an_id(void **state)
 TEST_MAIN("match", cmocka_unit_test(examples),
 	  cmocka_unit_test(several_versions_of_an_erased_row_are_rejected),
 	  cmocka_unit_test(a_rename_applies_once_accepted),
+	  cmocka_unit_test(a_renamed_withheld_row_is_named),
 	  cmocka_unit_test(order_never_matters_and_only_duplicates_share_an_id),
 	  cmocka_unit_test(the_first_and_newest_versions_are_remembered),
 	  cmocka_unit_test(an_accepted_copy_keeps_its_row_unless_renumbered),

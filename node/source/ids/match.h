@@ -6,6 +6,9 @@
  * rejected. Any other gets an opaque id that depends only on the salt and its content. The order of
  * records never matters.
  *
+ * A record with other digits in its title may be a new edition, so it does not take the id of a
+ * held row.  Nor does a record that resembles a private row.  node_match_withheld() names that row.
+ *
  * A record that combines several rows is rejected if one of them has the title of a held row, which
  * it could otherwise publish as a file.
  *
@@ -64,5 +67,9 @@ int node_match_finish(struct node_match *match);
 /* During `each`: the id, with its prefix, of the missing listing of which this new record may be a
  * renamed version; or NULL. */
 const char *node_match_renamed(const struct node_match *match);
+
+/* Likewise, the missing row that it resembles and that is held or private.  Send it to the node as
+ * the item's `resembles`, so that the record waits. */
+const char *node_match_withheld(const struct node_match *match);
 
 #endif

@@ -17,6 +17,7 @@
  *      one key is enough.  Tables with the same name then pair by their schema, or if only their
  *      columns have changed.
  *   3. Similarity, which pairs nothing.  It notes the most similar row in `partner` for match.c.
+ *      In `withheld` it notes the most similar held or private row, whatever the titles' digits.
  *   4. The identifier alone, unless the record may be a renumbered held row (is_suspect).
  *
  * Invariants
@@ -220,8 +221,8 @@ static uint8_t similarity(const struct node_pairing_item *row, const struct node
 	const struct node_base_keys *a = &row->keys;
 	struct agreement others = {0}, text = {0}, title = {0};
 	/* A common description would make any two texts look alike. */
-	bool may_resemble = !is_sequel(a, b) &&
-			    (row->kind != NODE_PAIRING_HELD || (row->common & DESCRIPTION) == 0);
+	bool may_resemble = row->kind == NODE_PAIRING_LISTED ? !is_sequel(a, b)
+							     : (row->common & DESCRIPTION) == 0;
 	bool is_close;
 
 	tally(&title, a->exact[NODE_BASE_TITLE], b->exact[NODE_BASE_TITLE]);
@@ -235,7 +236,7 @@ static uint8_t similarity(const struct node_pairing_item *row, const struct node
 	is_close = is_correction || title.same > 0 ||
 		   (may_resemble && text.same > 0 && 2 * text.same >= text.all);
 	if (!is_close &&
-	    (row->kind == NODE_PAIRING_HELD || others.same < 2 || 2 * others.same <= others.all))
+	    (row->kind != NODE_PAIRING_LISTED || others.same < 2 || 2 * others.same <= others.all))
 		return 0;
 	return (uint8_t)(8 * (title.same + others.same) + text.same +
 			 (is_correction ? CORRECTION : 0));
@@ -287,6 +288,27 @@ static void offer(struct node_pairing_item *items, uint32_t to, uint32_t other, 
 	}
 }
 
+/* A resemblance can give a record the id of a held row, but not if it may be a new edition.  Such a
+ * record, and one that resembles a private row, keeps its own id and needs a person's answer. */
+static void compare(struct node_pairing_item *items, uint32_t row, uint32_t record,
+		    bool is_correction)
+{
+	struct node_pairing_item *item = &items[record];
+	uint8_t score = similarity(&items[row], &item->keys, is_correction);
+
+	if (items[row].kind != NODE_PAIRING_LISTED) {
+		if (score > item->withheld_score ||
+		    (score == item->withheld_score && row < item->withheld)) {
+			item->withheld = row;
+			item->withheld_score = score;
+		}
+		if (items[row].is_private || is_sequel(&items[row].keys, &item->keys))
+			return;
+	}
+	offer(items, row, record, score);
+	offer(items, record, row, score);
+}
+
 static void find_similar(struct pairing *pairing, enum node_pairing_kind kind, size_t number)
 {
 	struct node_pairing_item *items = pairing->items;
@@ -296,24 +318,22 @@ static void find_similar(struct pairing *pairing, enum node_pairing_kind kind, s
 	if (pairing->unpaired[kind] == 0 || pairing->unpaired[NODE_PAIRING_RECORD] == 0)
 		return;
 	for (uint32_t i = 0; i < pairing->count; i++)
-		if (!items[i].is_paired &&
-		    (items[i].kind == kind || items[i].kind == NODE_PAIRING_RECORD))
+		if (!items[i].is_paired && items[i].kind == kind &&
+		    (kind != NODE_PAIRING_DORMANT || items[i].is_private))
+			entries[count++] = (struct entry){feature(&items[i], number), i, kind};
+	for (uint32_t i = 0; count > 0 && i < pairing->count; i++)
+		if (!items[i].is_paired && items[i].kind == NODE_PAIRING_RECORD)
 			entries[count++] =
-				(struct entry){feature(&items[i], number), i, items[i].kind};
+				(struct entry){feature(&items[i], number), i, NODE_PAIRING_RECORD};
 	qsort(entries, count, sizeof *entries, compare_entries);
 	for (size_t i = 0, end; i < count; i = end) {
 		end = find_group(entries, i, count, &records);
 		if (entries[i].key == 0 || records - i > ROWS_MAX)
 			continue;
 		for (; i < records; i++)
-			for (size_t k = records; k < end; k++) {
-				uint32_t row = entries[i].position, record = entries[k].position;
-				uint8_t score = similarity(&items[row], &items[record].keys,
-							   number >= FEATURES);
-
-				offer(items, row, record, score);
-				offer(items, record, row, score);
-			}
+			for (size_t k = records; k < end; k++)
+				compare(items, entries[i].position, entries[k].position,
+					number >= FEATURES);
 	}
 }
 
@@ -429,8 +449,10 @@ int node_pairing_run(struct node_pairing_item *items, size_t count)
 	pairing.keeps_identifiers = false;
 	mark_common(&pairing, NODE_BASE_LINK);
 	mark_common(&pairing, NODE_BASE_DESCRIPTION);
-	for (size_t i = 0; i < FEATURES + OMISSIONS; i++)
+	for (size_t i = 0; i < FEATURES + OMISSIONS; i++) {
 		find_similar(&pairing, NODE_PAIRING_HELD, i);
+		find_similar(&pairing, NODE_PAIRING_DORMANT, i);
+	}
 	for (size_t i = 0; i < FEATURES; i++)
 		find_similar(&pairing, NODE_PAIRING_LISTED, i);
 	for (size_t i = 0; i < count; i++)

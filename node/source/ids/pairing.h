@@ -18,11 +18,14 @@ struct node_pairing_item {
 	struct node_base_keys keys;
 	uint32_t file; /* from node_fields_first_file(); it tells the rows of one dataset apart */
 	uint32_t id;   /* shared by the versions of a held row, of which the newest is last */
-	uint32_t partner; /* the position of the paired or most similar item, or NONE */
+	uint32_t partner;  /* the position of the paired or most similar item, or NONE */
+	uint32_t withheld; /* of a record: the most similar missing row that is held or private */
+	uint8_t withheld_score; /* 0 if there is none */
 	uint8_t kind;
 	uint8_t score;  /* of the most similar item; with no partner, several are equally similar */
 	uint8_t common; /* private: a bit for each key that NODE_BASE_COMMON rows have */
 	bool is_paired, has_edited_terms;
+	bool is_private; /* a dormant row that a cell marks as not public */
 	bool names_file; /* a record with a file that has an id or a link, not merely a format */
 	bool is_suspect; /* a record with an identifier that may be a renumbered held row */
 };

@@ -28,6 +28,7 @@ static int put(struct node_run *run, const char *id, const struct catalog_reader
 			       : strcmp(change, "refuse") == 0 ? "keep"
 							       : "take";
 	const char *old = run->match != NULL ? node_match_renamed(run->match) : NULL;
+	const char *withheld = run->match != NULL ? node_match_withheld(run->match) : NULL;
 	bool is_public = record->hidden == CATALOG_READER_SHOWN;
 	bool takes_answers = is_public || record->hold.is_undecided;
 	bool releases = strcmp(row, "accept") == 0;
@@ -43,7 +44,7 @@ static int put(struct node_run *run, const char *id, const struct catalog_reader
 							      .id = id,
 							      .found = old});
 	if (is_public && decision == NULL && row[0] == '\0' && !record->is_stated &&
-	    !record->is_open)
+	    !record->is_open && withheld == NULL)
 		return node_client_put(run->client, id, record->encoded, &run->error);
 	r = node_published_item(id, record, &item);
 	if (item != NULL && (takes_answers || record->hold.is_remark) &&
@@ -53,6 +54,7 @@ static int put(struct node_run *run, const char *id, const struct catalog_reader
 		catalog_map_value(&item, "hold",
 				  catalog_map_of("reason", catalog_value_new_string("unticked")));
 	}
+	catalog_map_optional(&item, "resembles", withheld);
 	if (is_public && releases)
 		catalog_map_bool(&item, "release", true);
 	if (takes_answers && decision != NULL &&

@@ -39,7 +39,7 @@ struct editor_builder {
 	struct tools_idset ids; /* of the items that may change a listing */
 	struct node_run_tally tally;
 	struct node_reader_read_extent extent;
-	struct catalog_buffer repairs;
+	struct catalog_buffer repairs, paths;
 	struct editor_listings *listings; /* NULL until it is needed */
 	int error;                        /* the first */
 };
@@ -156,6 +156,7 @@ void editor_builder_free(struct editor_builder *builder)
 	tools_idset_close(&builder->ids);
 	node_run_tally_close(&builder->tally);
 	catalog_buffer_close(&builder->repairs);
+	catalog_buffer_close(&builder->paths);
 	free(builder);
 }
 
@@ -261,6 +262,22 @@ static const char *listed_id(struct editor_builder *builder,
 	return r == 0 && strcmp(title, record->title) == 0 ? record->former_id : record->id;
 }
 
+/* The paths of a record that resembles a withheld row.  Each comparison sends them to the node. */
+static struct catalog_span resemblance(struct editor_builder *builder)
+{
+	const char *id = builder->match != NULL ? node_match_withheld(builder->match) : NULL;
+	struct catalog_value *paths;
+
+	if (id == NULL)
+		return (struct catalog_span){0};
+	paths = catalog_map_of("resembles", catalog_value_new_string(id));
+	builder->paths.len = 0;
+	(void)remember(builder, /* add() returns it */
+		       paths != NULL ? catalog_value_encode(paths, &builder->paths) : -ENOMEM);
+	catalog_value_free(paths);
+	return catalog_buffer_span(&builder->paths);
+}
+
 static int add_record(void *arg, const struct catalog_reader_record *record,
 		      const struct catalog_value *repairs)
 {
@@ -298,6 +315,7 @@ static int add_record(void *arg, const struct catalog_reader_record *record,
 		item.outcome = EDITOR_OUTCOME_UNCHANGED;
 		item.action = record->is_repeat ? EDITOR_ACTION_FIXED : EDITOR_ACTION_RECORD;
 		item.former_id = builder->match != NULL ? node_match_renamed(builder->match) : NULL;
+		item.paths = resemblance(builder);
 		if (tools_idset_has(&builder->unticked, record->place) ||
 		    (id != NULL && tools_idset_has(&builder->unticked, item.id)))
 			item.flags = EDITOR_ITEM_UNTICKED;

@@ -100,7 +100,7 @@ struct editor_item {
 	const char *former_id;      /* a missing listing of which this may be a renamed version */
 	struct catalog_span record; /* as the source gave it, unless that is listing */
 	struct catalog_span conflicts; /* as in node/source/merge.h, including the decided ones */
-	struct catalog_span paths;     /* {[take], [keep], [reset]} */
+	struct catalog_span paths;     /* {[take], [keep], [reset], [resembles]} */
 };
 
 /* Whether an item returns a listing to an earlier version, or to not being listed. */
