@@ -26,7 +26,8 @@
  * itself withdrew 7, because the row was missing, no release is needed: the next public record is
  * merged with the version before the withdrawal.  If the row was private, a review asks first.
  * If the column that made a row private leaves the file, the hold becomes `unticked`, because
- * losing a column does not state that the row is public.
+ * losing a column does not state that the row is public.  But an open question about that cell is
+ * asked until it is answered (ids/match.h).
  *
  * Other items take other paths.  decide_row() stores a hold that the reader found, or the outcome
  * of a review in the editor, which has merged already.  decide_plain() handles a listing without a
@@ -265,6 +266,16 @@ static bool was_marked_by(const struct node_source_step *step, const char *state
 					   node_layout_key(step->row.column, key));
 }
 
+/* Whether a person has answered the row's open question with "publish it despite this cell". */
+static bool is_remark_accepted(const struct node_source_step *step)
+{
+	const struct catalog_value *layout = catalog_value_get(step->source->settings, "layout");
+
+	return step->waited.reason != NULL &&
+	       catalog_value_get_int(catalog_value_get(layout, "remarks"), step->id, 0) ==
+		       node_layout_remark_sum(step->row.value);
+}
+
 /* Whether a cell withheld the row in a table that nobody confirmed, and this input lacks its
  * column.  When a row passes to a source with several tables, its own table may lack it. */
 static bool lacks_marking_column(const struct node_source_step *step)
@@ -292,7 +303,8 @@ static int decide_record(struct node_source_step *step, const struct catalog_val
 	if (r != 0)
 		return r;
 	/* The loss of a column does not state that its private rows are public. */
-	if (was_marked_by(step, "gone") || lacks_marking_column(step))
+	if ((was_marked_by(step, "gone") && !is_remark_accepted(step)) ||
+	    lacks_marking_column(step))
 		step->state.hold = step->row.hold = NODE_SOURCE_UNTICKED;
 	if (step->state.hold != NODE_SOURCE_NOT_HELD &&
 	    step->state.hold != NODE_SOURCE_VISIBILITY &&

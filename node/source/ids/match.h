@@ -20,6 +20,9 @@
  * that was made of it. A copy gets no other id. A new CKAN dataset whose identifier names the
  * listing of another one gets its UUID.
  *
+ * If the question about a row's cell is open when its column leaves the file, the record gets that
+ * cell as its remark, so the question stays.
+ *
  * Unchanged records, and those of the native format, are passed on at once. The others wait in a
  * temporary file until node_match_finish(). Like the reader's, their ids lack the prefix.
  */
@@ -52,8 +55,8 @@ struct node_match_options {
 int node_match_new(const struct node_match_options *options, struct node_match **ret_match);
 void node_match_free(struct node_match *match);
 
-/* Add a page of source-rows, a list of {id, state, hold?, keys?, file?, former?, origin?}. Returns
- * 0, -EBADMSG, -ENOMEM, or the error of a temporary file. */
+/* Add a page of source-rows, a list of {id, state, hold?, waiting?, keys?, file?, former?,
+ * origin?}. Returns 0, -EBADMSG, -ENOMEM, or the error of a temporary file. */
 int node_match_add_rows(struct node_match *match, const struct catalog_value *rows);
 
 /* A node_reader_read_each whose arg is the struct node_match. This and node_match_finish() return

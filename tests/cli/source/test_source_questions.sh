@@ -117,7 +117,7 @@ gives '.questions == [] and .unchanged == 2' publish twins.csv --source k
 printf 'ID,Dataset,Notes\n1,Quarry permits,\n2,Recall plan,Do not publish\n' >noted.csv
 gives '.new == 1' publish noted.csv --source h --prefix h- --accept-layout
 cut -d, -f1,2 noted.csv >bare.csv
-gives '.new == 0 and [.held_ids[].id] == ["h-2"]' publish bare.csv --source h
+gives '.new == 0 and [.questions[].name] == ["row:h-2"] and .left_out_as.private == 1' publish bare.csv --source h
 
 # Names with postal addresses are the data itself, unless a person says otherwise.
 cat >shops.csv <<'END'

@@ -10,7 +10,7 @@ from client import Browser, Page, Site  # noqa: E402
 from review.reviewing import ids, press  # noqa: E402
 from runner import run_tests  # noqa: E402
 from upload.answering import new_site, titles  # noqa: E402
-from uploading import publish, review, upload  # noqa: E402
+from uploading import listings, publish, review, settle, upload  # noqa: E402
 
 ACCOUNTS, EMAILS, BANKS = "Accounts of 230M companies", "100 million hashed emails", "Ratings of banks"
 OTHERS = ["Tide tables", "Port calls", "Truck rates", "Rail slots", "Air cargo", "Fuel prices"]
@@ -73,6 +73,48 @@ def test_renamed_rows_wait_in_every_run(site: Site, amina: Browser) -> None:
         f"--answer={asked['like_erased']['name']}=refuse")
     assert not run(site, table(*RENAMED)).get("questions")
     assert set(titles(site).values()) == {*OTHERS, "Bus stops", RENAMED[1]}
+
+
+def ask_about_banks(site: Site, user: Browser) -> str:
+    publish(update(user, table(BANKS)))
+    publish(update(user, table(BANKS, notes={BANKS: "Confidential - special price for Acme"}, price="$7")))
+    return id_of(site, BANKS)
+
+
+def review_without_notes(site: Site, user: Browser) -> Page:
+    name = ask_about_banks(site, user)
+    for added in "Bus stops", "Wind speeds", "Sea levels":
+        page = update(user, table(BANKS, added, price="$12"))
+        assert ids(page, "waiting") == [name] and "special price for Acme" in page.text and "$12" in page.text, page
+        if added != "Sea levels":
+            publish(page)
+        assert listings(site)[name]["extra"]["accessFee"] == "$10" and "needs your decision" in user.get("/").text
+    return page
+
+
+def test_a_question_outlasts_its_column_until_it_is_accepted(site: Site, amina: Browser) -> None:
+    publish(review(settle(review_without_notes(site, amina).submit("Publish this row"))))
+    assert listings(site)[id_of(site, BANKS)]["extra"]["accessFee"] == "$12"
+    assert "needs your decision" not in amina.get("/").text
+    assert not run(site, table(BANKS, price="$13")).get("questions")
+    assert listings(site)[id_of(site, BANKS)]["extra"]["accessFee"] == "$13"
+
+
+def test_a_question_outlasts_its_column_until_it_is_refused(site: Site, amina: Browser) -> None:
+    page = review_without_notes(site, amina)
+    [button] = (one for one in page.all("button") if one.attrs.get("name") == "refusals")
+    publish(review(settle(page.form("/columns").submit({"refusals": button.attrs["value"]}))))
+    assert BANKS not in titles(site).values() and "needs your decision" not in amina.get("/").text
+    assert not run(site, table(BANKS, price="$13")).get("questions") and BANKS not in titles(site).values()
+
+
+def test_a_run_keeps_asking_too(site: Site, amina: Browser) -> None:
+    name = ask_about_banks(site, amina)
+    for _ in range(2):
+        assert [one["name"] for one in run(site, table(BANKS, price="$12"))["questions"]] == [f"row:{name}"]
+        assert listings(site)[name]["extra"]["accessFee"] == "$10"
+    run(site, table(BANKS, price="$12"), f"--answer=row:{name}=accept")
+    assert listings(site)[name]["extra"]["accessFee"] == "$12"
 
 
 if __name__ == "__main__":
