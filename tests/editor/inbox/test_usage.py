@@ -134,6 +134,8 @@ def test_expiry_and_erasure() -> None:
     wait_for(lambda: "rice" not in site.fedcat("usage", "--json").stdout, "the erasure")
     assert requests(erased=3) == {key: count for key, count in expected.items() if key[0] != "rice"}
     assert months() == totals and "HYPERLINK" not in amina.get("/usage").text
+    assert cells(amina.get("/usage"), "#usage-listings")[-1] == ["Erased datasets", "3", "2", "3"]
+    assert "include erased listings (views 3, clicks 2, requests 3)" in site.fedcat("usage").stdout
 
 
 def test_end_of_a_month() -> None:

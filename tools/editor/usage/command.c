@@ -52,10 +52,19 @@ static int print_text(const struct tools_call *call, const struct catalog_value 
 	const struct catalog_value *months = catalog_value_get(report, "months");
 	const struct catalog_value *nodes = catalog_value_get(report, "nodes");
 	size_t first = catalog_value_count(months) - editor_usage_count_months(report);
+	const struct catalog_value *listings = catalog_value_get(report, "listings");
+	struct editor_usage_rest rest;
 	int r = print_table(call, months, first, true);
 
 	if (r == 0)
-		r = print_table(call, catalog_value_get(report, "listings"), 0, false);
+		r = print_table(call, listings, 0, false);
+	if (editor_usage_rest(report, &rest))
+		tools_terminal_say(
+			&call->out,
+			"The monthly totals include %s listings (views %lld, clicks %lld, requests "
+			"%lld).",
+			catalog_value_count(listings) < LISTINGS_SHOWN ? "erased" : "other",
+			(long long)rest.views, (long long)rest.clicks, (long long)rest.requests);
 	if (!catalog_value_get_bool(report, "enabled"))
 		tools_terminal_say(&call->out, "Views and clicks are not counted: usage = off.");
 	else if (first == catalog_value_count(months))

@@ -99,6 +99,21 @@ void editor_usage_add_home(struct editor_request *request)
 	catalog_value_free(report);
 }
 
+static void add_rest(struct node_view *parent, const struct catalog_value *report)
+{
+	struct editor_usage_rest rest;
+	struct node_view *view;
+
+	if (!editor_usage_rest(report, &rest))
+		return;
+	view = node_view_map(parent, "rest");
+	node_view_flag(view, "is_erased",
+		       catalog_value_count(catalog_value_get(report, "listings")) < LISTINGS_SHOWN);
+	node_view_number(view, "views", rest.views);
+	node_view_number(view, "clicks", rest.clicks);
+	node_view_number(view, "requests", rest.requests);
+}
+
 int editor_usage_show(struct editor_request *request)
 {
 	struct node_view *view = node_view_map(request->view, "usage");
@@ -111,6 +126,7 @@ int editor_usage_show(struct editor_request *request)
 	for (size_t i = 0; i < catalog_value_count(listings); i++)
 		node_view_copy(node_view_map(list, NULL), catalog_value_at(listings, i, NULL),
 			       "id title withdrawn views clicks requests");
+	add_rest(view, report);
 	catalog_value_free(report);
 	return r != 0 ? r : editor_response_page(request, "usage", NODE_WORDS("Usage"));
 }

@@ -219,6 +219,26 @@ size_t editor_usage_count_months(const struct catalog_value *report)
 	return 0;
 }
 
+static int64_t rest_of(const struct catalog_value *report, const char *figure)
+{
+	const struct catalog_value *months = catalog_value_get(report, "months");
+	const struct catalog_value *listings = catalog_value_get(report, "listings");
+	int64_t rest = 0;
+
+	for (size_t i = 0; i < catalog_value_count(months); i++)
+		rest += catalog_value_get_int(catalog_value_at(months, i, NULL), figure, 0);
+	for (size_t i = 0; i < catalog_value_count(listings); i++)
+		rest -= catalog_value_get_int(catalog_value_at(listings, i, NULL), figure, 0);
+	return rest;
+}
+
+bool editor_usage_rest(const struct catalog_value *report, struct editor_usage_rest *ret_rest)
+{
+	*ret_rest = (struct editor_usage_rest){rest_of(report, "views"), rest_of(report, "clicks"),
+					       rest_of(report, "requests")};
+	return ret_rest->views > 0 || ret_rest->clicks > 0 || ret_rest->requests > 0;
+}
+
 int editor_usage_csv(const struct catalog_value *report, struct catalog_buffer *ret_text)
 {
 	static const char *const keys[] = {"id", "title", "month", "views", "clicks", "requests"};

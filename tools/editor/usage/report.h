@@ -19,6 +19,15 @@ int editor_usage_read(struct node_client *client, const struct editor_usage_quer
 /* The number of months from the first one with any figure to the last of the report. */
 size_t editor_usage_count_months(const struct catalog_value *report);
 
+/* What the monthly totals have beyond the report's listings: the figures of erased listings and, if
+ * the query's limit was reached, of the others. */
+struct editor_usage_rest {
+	int64_t views, clicks, requests;
+};
+
+/* Returns false if there is no such figure. */
+bool editor_usage_rest(const struct catalog_value *report, struct editor_usage_rest *ret_rest);
+
 /* Append a row for each listing and month.  Returns 0, -ENOMEM. */
 int editor_usage_csv(const struct catalog_value *report, struct catalog_buffer *ret_text);
 
