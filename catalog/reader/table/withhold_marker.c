@@ -16,7 +16,8 @@ extern const struct catalog_wordlist catalog_list_remarks_draft, catalog_list_re
 	catalog_list_remarks_internal, catalog_list_remarks_deleted,
 	catalog_list_remarks_afterwords, catalog_list_remarks_prohibitions,
 	catalog_list_remarks_internal_use, catalog_list_remarks_subjects,
-	catalog_list_remarks_notes, catalog_list_remarks_denials, catalog_list_remarks_warnings;
+	catalog_list_remarks_notes, catalog_list_remarks_denials;
+extern const struct catalog_wordlist catalog_list_remarks_warnings, catalog_list_remarks_conditions;
 
 #define TEXT_BYTES_MAX   200 /* longer is a text about something else */
 #define PHRASE_BYTES_MAX 60
@@ -133,6 +134,47 @@ bool catalog_reader_withhold_marker_is(const char *text,
 	return false;
 }
 
+/* Whether a hyphen or underscore is beside a character of three bytes.  Scripts without spaces join
+ * no words with them: "机密-客户名单". */
+static bool is_dash(const char *begin, const char *at)
+{
+	return (*at == '-' || *at == '_') &&
+	       ((unsigned char)at[1] >= 0xe0 || (at - begin >= 3 && (unsigned char)at[-3] >= 0xe0));
+}
+
+const char *catalog_reader_withhold_marker_next(const char *text,
+						char ret_part[CATALOG_HEADING_BYTES_MAX + 1])
+{
+	const char *end = text;
+	size_t sign = 0;
+
+	while (*end != '\0' && (sign = is_dash(text, end) ? 1 : sign_at(end)) == 0)
+		end++;
+	catalog_heading_normalise(text, (size_t)(end - text), ret_part);
+	return end + sign;
+}
+
+bool catalog_reader_withhold_marker_has_label(const char *text, bool is_title)
+{
+	char part[CATALOG_HEADING_BYTES_MAX + 1];
+	bool is_first = true, is_label = false;
+
+	while (*text != '\0') {
+		/* "The levels are public, internal, confidential." */
+		bool is_item = !is_first && !is_title && text[-1] == ',';
+
+		text = catalog_reader_withhold_marker_next(text, part);
+		if (part[0] == '\0')
+			continue;
+		is_label =
+			!is_item && catalog_wordlist_has(&catalog_list_remarks_confidential, part);
+		if (is_label && is_first)
+			break;
+		is_first = false;
+	}
+	return is_label;
+}
+
 bool catalog_reader_withhold_marker_is_within(const char *text)
 {
 	const struct catalog_wordlist *list = &catalog_list_remarks_prohibitions;
@@ -161,12 +203,9 @@ bool catalog_reader_withhold_marker_is_short(const char *text)
 	return strnlen(text, TEXT_BYTES_MAX + 1) <= TEXT_BYTES_MAX;
 }
 
-bool catalog_reader_withhold_marker_warns(const char *text)
+/* Whether the words of a text have an entry of a list that they do not deny. */
+static bool states(const char *split, const struct catalog_wordlist *list)
 {
-	const struct catalog_wordlist *list = &catalog_list_remarks_warnings;
-	char split[CATALOG_HEADING_WORDS_BYTES];
-
-	catalog_heading_split(text, split);
 	for (size_t i = 0; i < list->count; i++) {
 		const char *at = strstr(split, list->entries[i].word);
 
@@ -176,6 +215,20 @@ bool catalog_reader_withhold_marker_warns(const char *text)
 			return true;
 	}
 	return false;
+}
+
+bool catalog_reader_withhold_marker_warns(const char *text, bool is_price)
+{
+	char split[CATALOG_HEADING_WORDS_BYTES], part[CATALOG_HEADING_BYTES_MAX + 1];
+
+	for (const char *at = text; is_price && *at != '\0';) {
+		at = catalog_reader_withhold_marker_next(at, part);
+		if (why_of_word(part, true) == CATALOG_READER_PRIVATE)
+			return true;
+	}
+	catalog_heading_split(text, split);
+	return states(split, &catalog_list_remarks_warnings) ||
+	       (!is_price && states(split, &catalog_list_remarks_conditions));
 }
 
 bool catalog_reader_withhold_marker_has_word(const char *heading)

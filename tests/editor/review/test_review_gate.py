@@ -264,13 +264,13 @@ def test_held_but_public(site: Site, ann: Browser, ben: Browser) -> None:
     rows = "ID,Title,Description,Licence,Remarks\n1,Farms,Census,{},{}\n2,Herds,Cattle,CC0,\n"
     run(site, "farms", rows.format("CC0", "Annual"), "list.csv", "--map", "Remarks=extra")
     site.fedcat("source", "set", "farms", "--map", "Remarks=omit")
-    held = rows.format("CC BY-NC 4.0", "Do not publish until Internal Audit agrees").replace("Census", "Secret")
+    held = rows.format("CC BY-NC 4.0", "Do not publish until Internal Audit agrees").replace("Census", "Recount")
     page = update(ann, "farms", held)
     assert ids(page, "waiting") == ["1"], page
-    assert [text in page.all(".row-waiting")[0].text for text in ("Secret", "Annual")] == [True, False], page
+    assert [text in page.all(".row-waiting")[0].text for text in ("Recount", "Annual")] == [True, False], page
     publish(ben.get(page.path))
     farms = listings(site)["1"]
-    assert [text in str(farms) for text in ("BY-NC", "Census", "Annual", "Secret", "Internal")] == [
+    assert [text in str(farms) for text in ("BY-NC", "Census", "Annual", "Recount", "Internal")] == [
         True, True, False, False, False], farms
     assert "Farms" in ann.get("/").all(".task-decision")[0].text
 
@@ -278,7 +278,7 @@ def test_held_but_public(site: Site, ann: Browser, ben: Browser) -> None:
         page = update(ann, "farms", held.replace("CC BY-NC 4.0", licence))
         assert (ids(page, "waiting"), page.all(".row-changed")) == (["1"], []), page
     publish(ben.get(update(ann, "farms", held.replace("Do not publish until Internal Audit agrees", "")).path))
-    assert [text in str(listings(site)["1"]) for text in ("BY-NC", "Secret")] == [True, True]
+    assert [text in str(listings(site)["1"]) for text in ("BY-NC", "Recount")] == [True, True]
 
 
 def test_review_shows_merged_values(site: Site, ann: Browser, ben: Browser) -> None:
