@@ -136,6 +136,7 @@ THOROUGH_TESTS += %D%/search/test_member_pages.sh
 THOROUGH_TESTS += %D%/search/test_site.sh
 THOROUGH_TESTS += %D%/publish/test_notation.sh
 SLOW_TESTS += %D%/source/test_source.sh
+THOROUGH_TESTS += %D%/source/test_source_doubts.sh
 THOROUGH_TESTS += %D%/source/test_source_forgotten.sh
 DEFAULT_TESTS += %D%/source/test_source_gate.sh
 SLOW_TESTS += %D%/source/test_source_identity.sh
