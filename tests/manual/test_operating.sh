@@ -154,6 +154,14 @@ shows monitoring.md one/nbs 'fedcat health'
 shows reverse-proxy.md one/nbs 'curl -s localhost:7480/healthz' localhost:7480 "$http"
 shows monitoring.md one/nbs 'curl -s localhost:7480/metrics' localhost:7480 "$http"
 
+# metrics.md has every metric of this node, and exactly those with values are marked as always present.
+curl -fsS -H 'Accept: text/plain' "$http/metrics" >metrics
+sed -n 's/^# HELP //p' metrics >described
+in_table ../commands/metrics.md
+grep -oE '^fedcat_\w+' metrics | grep -v ^fedcat_service_ | sort -u >served
+sed -nE 's/^\| `(\w+)` .*\| (always|for each member) \|.*/\1/p' "$reference/../commands/metrics.md" | sort | diff - served ||
+	fail "metrics.md is wrong about the presence of these metrics; see METRIC_GROUPS in tools/dev/docs-tables"
+
 # mail.md, with a server that accepts one message
 python3 - >smtp-port <<'END' &
 import socket
