@@ -153,6 +153,19 @@ test("dates need four-digit years, a clear order and a day that exists", async (
 		assert.equal(await figures(cells), "text -0", cells.join(" "));
 });
 
+test("times are ordered by their half of the day and their time zone", async () => {
+	const ascending = [
+		["12:30 AM", "1:05 AM", "11:59 AM", "12:00 PM", "1:04 pm", "13:05", "11:00PM"],
+		["12:00+05:45", "12:00+0530", "12:00+05", "12:00Z", "12:00-03", "12:00-03:30", "12:00-0800"],
+		["9:00 PM +10:00", "11:30 UTC", "7:00 AM -05:00", "1:00 PM +00:00", "1:00 PM -01:00"],
+	];
+	for (const times of ascending) {
+		const cells = times.map((time) => `2026-01-15 ${time}`);
+		for (let i = 1; i < cells.length; i++)
+			assert.equal(await figures([cells[i], cells[i - 1]]), `datetime ${cells[i - 1]}..${cells[i]}  -0`);
+	}
+});
+
 test("a few whole numbers get one bar each, and different or equal ones get none", async () => {
 	const spread = async (/** @type {string} */ text) => (await summary_of(text.split(" "))).spread;
 	assert.deepEqual((await spread("1 2 2 4")).bars, [1, 2, 0, 1]);
