@@ -25,14 +25,25 @@ for version in 2.28 2.31 2.35; do
 	stand_in getconf "echo glibc $version"
 	refuses "too old (glibc $version;"
 done
+expect 0 env PATH="$work/bin" tools/check --help
+cp out help
 [ ! -e installed ] || fail "apt-get ran on an unsupported system"
 
 PATH=$work/bin:$PATH
 stand_in getconf 'echo glibc 2.36'
 stand_in dpkg-query 'echo installed'
-# Every stage has its packages.
-# shellcheck disable=SC2046
-expect 0 "$srcdir/tools/install-packages" $(tools/check none 2>&1 | sed -n 's/.*the stages are: //p')
+expect 2 tools/check none
+read -ra stages < <(sed -n 's/.*the stages are: //p' err)
+# Every stage has its packages and a description.
+expect 0 "$srcdir/tools/install-packages" "${stages[@]}"
+for stage in "${stages[@]}"; do
+	grep -qE "^  $stage +[* ] [a-zA-Z]" help || fail "--help does not explain the stage $stage"
+done
+# The source archive lacks .ci/run.
+if [ -e "$srcdir/.ci/run" ]; then
+	{ echo default && sed -n 's/^\s*tools\/check //p' "$srcdir/.ci/run"; } | xargs -n 1 | sort >in-ci
+	awk '$2 == "*" {print $1}' help | sort | diff - in-ci || fail "--help marks other stages than .ci/run runs"
+fi
 stand_in autoreconf :
 stand_in configure 'cp ../rules Makefile' && mv bin/configure .
 cat >rules <<'END'
