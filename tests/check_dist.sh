@@ -7,7 +7,7 @@ set -euo pipefail
 	exit 77
 }
 
-git -C "$srcdir" -c core.quotePath=false ls-files | grep -vE '^\.ci/|(^|/)\.git[a-z]+$' | sort >tracked
+git -C "$srcdir" -c core.quotePath=false ls-files | grep -vE '^\.(ci|github)/|(^|/)\.git[a-z]+$' | sort >tracked
 MAKEFLAGS='' make -s -C "${top_builddir:?}" distdir distdir="$PWD/dist"
 find dist ! -type d -printf '%P\n' | sort >distributed
 ! comm -23 tracked distributed | grep . || fail "these files are not distributed; add them to the nearest local.mk"
