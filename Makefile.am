@@ -53,10 +53,22 @@ distclean-local:
 AM_DISTCHECK_CONFIGURE_FLAGS = --enable-werror
 
 if COVERAGE
-.PHONY: coverage
-coverage: check
-	$(GCOVR) --root $(srcdir) --object-directory . --exclude '.*tests/.*' --print-summary
+.PHONY: coverage coverage-report
+coverage:
+	find . -name '*.gcda' -delete
+	TEST_CASES=short $(MAKE) $(AM_MAKEFLAGS) check TESTS='$$(DEFAULT_TESTS)'
+	$(MAKE) $(AM_MAKEFLAGS) coverage-report
+
+# Threads update the counters without locks, so gcov may derive a negative count, which gcovr would refuse.
+coverage-report:
+	@for layer in catalog gossip node tools; do \
+	  echo "== $$layer" && \
+	  $(GCOVR) $$layer --root $(abs_srcdir) --object-directory . --filter "$$(realpath $(srcdir))/$$layer/" \
+	    --gcov-ignore-parse-errors=negative_hits.warn_once_per_file --gcov-suspicious-hits-threshold=0 \
+	    --print-summary --txt coverage-$$layer.txt || exit; \
+	done
 
 clean-local:
 	find . -name '*.gcda' -delete -o -name '*.gcno' -delete
+	rm -f coverage-*.txt
 endif
