@@ -11,6 +11,8 @@
 #include <sodium.h>
 
 #include "catalog/ledger/log/attest.h"
+#include "catalog/ledger/log/back.h"
+#include "catalog/ledger/log/row.h"
 #include "catalog/ledger/proof/cosignature.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/publish/publisher.h"
@@ -325,6 +327,35 @@ static void test_nobody_signs_for_a_marked_log(void **state)
 	catalog_buffer_close(&line);
 }
 
+/* Return the log and its target to the first batch, as a cut-off does. */
+static int roll_back(struct catalog_txn *txn, void *arg)
+{
+	const struct fixture *f = arg;
+	struct catalog_log_status status;
+
+	assert_int_equal(catalog_log_back_to(txn, catalog_charter_member(f->charter, 0), 2), 0);
+	assert_int_equal(catalog_log_status(txn, 0, &status), 0);
+	status.target_size = status.size;
+	status.target_root = status.root;
+	return catalog_log_row_put(txn, 0, &status);
+}
+
+static void test_a_witness_signs_no_shorter_log_after_a_rollback(void **state)
+{
+	struct fixture *f = *state;
+	struct catalog_buffer line = {0};
+
+	publish(f, "one", NOW);
+	publish(f, "two", NOW);
+	assert_int_equal(cosign(f, 1, 4, &line), 0);
+	assert_int_equal(catalog_store_write(f->store, roll_back, f), 0);
+	assert_int_equal(status_of(f).target_size, 2);
+	line.len = 0;
+	assert_int_equal(cosign(f, 1, 2, &line), -EPERM);
+	assert_int_equal(line.len, 0);
+	catalog_buffer_close(&line);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 TEST_MAIN("catalog/attest", TEST(test_what_is_published_is_attested),
@@ -332,4 +363,5 @@ TEST_MAIN("catalog/attest", TEST(test_what_is_published_is_attested),
 	  TEST(test_an_older_attestation_is_not_taken),
 	  TEST(test_what_a_clock_that_was_ahead_attested_is_replaced),
 	  TEST(test_witnesses_are_taken_into_the_note), TEST(test_a_false_line_is_left_out),
+	  TEST(test_a_witness_signs_no_shorter_log_after_a_rollback),
 	  TEST(test_a_witness_signs_one_history), TEST(test_nobody_signs_for_a_marked_log))

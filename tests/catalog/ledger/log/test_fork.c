@@ -1,3 +1,4 @@
+#include "tests/catalog/council.h"
 #include "tests/founder.h"
 #include "tests/scratch.h"
 #include "tests/test.h"
@@ -286,11 +287,60 @@ static void test_a_rotation_at_size_0_ends_the_fork_of_an_empty_log(void **state
 	catalog_buffer_close(&amendment);
 }
 
+static void test_a_proof_has_one_order_of_its_sides(void **state)
+{
+	struct fixture *f = *state;
+	struct catalog_buffer a = note_of(f, 0, 30, &f->secret), b = note_of(f, 1, 30, &f->secret);
+	struct catalog_buffer proof = {0}, swapped = {0};
+	struct catalog_fork fork = {.log = 5};
+
+	fork.sides[0].note = catalog_buffer_span(&a);
+	fork.sides[1].note = catalog_buffer_span(&b);
+	assert_int_equal(catalog_fork_encode(f->charter, &fork, &proof), 0);
+	assert_int_equal(catalog_fork_verify(f->charter, catalog_buffer_span(&proof), &fork), 0);
+	assert_int_equal(catalog_buffer_append(&swapped, proof.bytes, proof.len), 0);
+	assert_int_equal(fork.sides[0].note.len, fork.sides[1].note.len);
+	for (size_t i = 0; i < 2; i++)
+		memcpy(swapped.bytes + (fork.sides[i].note.bytes - proof.bytes),
+		       fork.sides[1 - i].note.bytes, fork.sides[i].note.len);
+	assert_int_equal(catalog_fork_verify(f->charter, catalog_buffer_span(&swapped), &fork),
+			 -EBADMSG);
+	catalog_buffer_close(&a);
+	catalog_buffer_close(&b);
+	catalog_buffer_close(&proof);
+	catalog_buffer_close(&swapped);
+}
+
+static void test_a_fork_before_a_cut_off_is_settled(void **)
+{
+	static struct council council;
+	struct catalog_buffer notes[2] = {0}, proof = {0};
+	struct catalog_fork fork = {.log = 1};
+	struct catalog_hash root;
+
+	council_open(&council, 1, 1);
+	for (unsigned i = 0; i < 2; i++) {
+		council_note(&council, 1, COUNCIL_SIGNERS + 1, 30, i, &notes[i], &root);
+		fork.sides[i].note = catalog_buffer_span(&notes[i]);
+	}
+	assert_int_equal(catalog_fork_encode(council.charter, &fork, &proof), 0);
+	council_move(&council, CATALOG_CHANGE_ROTATE, 1, COUNCIL_SIGNERS + 1, 40, 100);
+	assert_int_equal(council_amend(&council, 1), 0);
+	assert_int_equal(catalog_fork_verify(council.charter, catalog_buffer_span(&proof), &fork),
+			 -ESTALE);
+	catalog_buffer_close(&notes[0]);
+	catalog_buffer_close(&notes[1]);
+	catalog_buffer_close(&proof);
+	council_close(&council);
+}
+
 #define FORK_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 TEST_MAIN("catalog/fork", FORK_TEST(test_one_size_and_two_roots_are_a_fork),
 	  FORK_TEST(test_a_subtree_with_two_hashes_is_a_fork),
 	  FORK_TEST(test_what_is_no_fork_proves_nothing),
 	  FORK_TEST(test_a_changed_or_cut_proof_is_refused),
+	  FORK_TEST(test_a_proof_has_one_order_of_its_sides),
+	  cmocka_unit_test(test_a_fork_before_a_cut_off_is_settled),
 	  FORK_TEST(test_a_rotation_at_size_0_ends_the_fork_of_an_empty_log),
 	  FORK_TEST(test_the_first_proof_is_kept_and_marks_the_log))

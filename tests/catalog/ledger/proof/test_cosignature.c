@@ -281,6 +281,47 @@ static void test_a_full_note_takes_no_more(void **state)
 	assert_int_equal(catalog_cosignature_add(&f.note, WITNESS, &f.secret, TIME), -EBADMSG);
 }
 
+static void test_a_witness_sends_exactly_one_line(void **)
+{
+	struct catalog_buffer lines = {0};
+	size_t len = f.note.len, line_len;
+
+	for (unsigned i = 0; i < 2; i++)
+		assert_int_equal(catalog_cosignature_line(catalog_buffer_span(&f.note), WITNESS,
+							  &f.secret, TIME, &lines),
+				 0);
+	line_len = lines.len / 2;
+	assert_int_equal(catalog_cosignature_take(&f.note, &f.witness, catalog_buffer_span(&lines)),
+			 -EBADMSG);
+	lines.len = line_len - 1;
+	assert_int_equal(catalog_cosignature_take(&f.note, &f.witness, catalog_buffer_span(&lines)),
+			 -EBADMSG);
+	assert_int_equal(f.note.len, len);
+	lines.len = line_len;
+	assert_int_equal(catalog_cosignature_take(&f.note, &f.witness, catalog_buffer_span(&lines)),
+			 0);
+	catalog_buffer_close(&lines);
+}
+
+static void test_a_note_has_limited_lines_and_bytes(void **)
+{
+	static const uint8_t blob[8] = {1};
+	struct catalog_buffer clean = {0};
+	int64_t time_s;
+
+	for (unsigned i = 1; i < CATALOG_NOTE_SIGNATURES_MAX; i++)
+		assert_int_equal(catalog_note_append(&f.note, "other", blob, sizeof blob), 0);
+	assert_int_equal(verify(&time_s), -ENOENT);
+	assert_int_equal(catalog_note_append(&f.note, "other", blob, sizeof blob), 0);
+	assert_int_equal(verify(&time_s), -EBADMSG);
+	assert_int_equal(catalog_note_clean(catalog_buffer_span(&f.note), &clean), -EBADMSG);
+	assert_int_equal(clean.len, 0);
+	while (f.note.len <= CATALOG_CHECKPOINT_BYTES_MAX)
+		assert_int_equal(catalog_note_append(&f.note, "other", blob, sizeof blob), 0);
+	assert_int_equal(verify(&time_s), -E2BIG);
+	catalog_buffer_close(&clean);
+}
+
 #define NOTE_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 TEST_MAIN("catalog/ledger/proof/cosignature", NOTE_TEST(test_a_cosignature_is_what_another_program_makes),
@@ -293,4 +334,6 @@ TEST_MAIN("catalog/ledger/proof/cosignature", NOTE_TEST(test_a_cosignature_is_wh
 	  NOTE_TEST(test_a_note_cut_short_anywhere_is_refused),
 	  NOTE_TEST(test_another_key_or_name_did_not_sign),
 	  NOTE_TEST(test_a_cosignature_of_another_checkpoint_is_refused),
+	  NOTE_TEST(test_a_witness_sends_exactly_one_line),
+	  NOTE_TEST(test_a_note_has_limited_lines_and_bytes),
 	  NOTE_TEST(test_those_who_signed_are_listed), NOTE_TEST(test_a_full_note_takes_no_more))

@@ -1,5 +1,6 @@
 #include "tests/test.h"
 
+#include "tests/catalog/council.h"
 #include "tests/catalog/proving.h"
 
 static void test_a_receipt_shows_that_a_listing_is_current(void **state)
@@ -362,6 +363,105 @@ static void test_a_receipt_too_large_is_refused_unread(void **state)
 	free(bytes);
 }
 
+static void sign_for(struct fixture *f, struct catalog_checkpoint checkpoint,
+		     struct catalog_buffer *note, struct catalog_receipt *receipt)
+{
+	note->len = 0;
+	catalog_checkpoint_origin(catalog_charter_federation(f->charter), "nbs", checkpoint.origin);
+	assert_int_equal(catalog_checkpoint_sign(&checkpoint, &f->secret, note), 0);
+	receipt->note = catalog_buffer_span(note);
+}
+
+static void test_an_empty_log_and_a_second_proof_are_refused(void **state)
+{
+	struct fixture *f = *state;
+	struct catalog_buffer note = {0}, bytes = {0};
+	struct catalog_checkpoint empty = {0};
+	struct catalog_receipt receipt;
+
+	publish_some(f);
+	assert_int_equal(prove(f, "wheat"), 0);
+	receipt = take(f, &bytes);
+	catalog_hash_of(NULL, 0, &empty.root);
+	sign_for(f, empty, &note, &receipt);
+	refuse(f, &receipt, -EPROTO, "an empty log");
+
+	assert_int_equal(prove_absent(f, "barley"), 0);
+	receipt = take(f, &bytes);
+	receipt.state_proof_count = 1;
+	refuse(f, &receipt, -EBADMSG, "a duplicate proof");
+	catalog_buffer_close(&note);
+	catalog_buffer_close(&bytes);
+}
+
+/* The member signs a log of the receipt's entry and a state entry, whose view has one leaf. */
+static void refuse_signed_view(struct fixture *f, enum catalog_entry_kind kind, uint64_t newest,
+			       const char *words)
+{
+	struct catalog_buffer note = {0}, bytes = {0}, body = {0}, entries[2] = {0};
+	struct catalog_checkpoint checkpoint = {.size = 2};
+	struct catalog_state view = {.live = 1};
+	struct catalog_receipt receipt;
+	struct catalog_entry entry;
+
+	assert_int_equal(prove(f, "wheat"), 0);
+	receipt = take(f, &bytes);
+	assert_int_equal(catalog_entry_decode(receipt.entry, &entry), 0);
+	entry.kind = kind;
+	assert_int_equal(catalog_entry_encode(&entry, &entries[0]), 0);
+	receipt.leaf.index = newest;
+	catalog_trie_hash_leaf(&receipt.leaf, &view.view_root);
+	assert_int_equal(catalog_entry_encode_state(&view, &body), 0);
+	assert_int_equal(catalog_entry_decode(receipt.state, &entry), 0);
+	entry.body = catalog_buffer_span(&body);
+	assert_int_equal(catalog_entry_encode(&entry, &entries[1]), 0);
+
+	receipt.entry = catalog_buffer_span(&entries[0]);
+	receipt.state = catalog_buffer_span(&entries[1]);
+	receipt.index = receipt.step_count = 0;
+	receipt.proof_count = receipt.state_proof_count = 1;
+	catalog_merkle_leaf(receipt.entry, &receipt.state_proof[0]);
+	catalog_merkle_leaf(receipt.state, &receipt.proof[0]);
+	catalog_merkle_node(&receipt.state_proof[0], &receipt.proof[0], &checkpoint.root);
+	sign_for(f, checkpoint, &note, &receipt);
+	refuse(f, &receipt, -EPROTO, words);
+	catalog_buffer_close(&note);
+	catalog_buffer_close(&bytes);
+	catalog_buffer_close(&body);
+	catalog_buffer_close(&entries[0]);
+	catalog_buffer_close(&entries[1]);
+}
+
+static void test_a_signed_but_impossible_view_is_refused(void **state)
+{
+	publish_some(*state);
+	refuse_signed_view(*state, CATALOG_ENTRY_PUT, 2, "an impossible index");
+	refuse_signed_view(*state, CATALOG_ENTRY_REMARK, 0, "not about a listing");
+}
+
+static void test_a_receipt_after_a_suspension_is_revoked(void **state)
+{
+	static struct council council;
+	struct fixture *f = *state;
+	struct catalog_buffer note = {0}, bytes = {0};
+	struct catalog_receipt receipt;
+	struct catalog_hash root;
+
+	council_open(&council, 1, 1);
+	council_move(&council, CATALOG_CHANGE_SUSPEND, 1, COUNCIL_SIGNERS + 1, 4, 0);
+	assert_int_equal(council_amend(&council, 1), 0);
+	council_note(&council, 1, COUNCIL_SIGNERS + 1, 7, 0, &note, &root);
+	publish_some(f);
+	assert_int_equal(prove(f, "wheat"), 0);
+	receipt = take(f, &bytes);
+	receipt.note = catalog_buffer_span(&note);
+	f->trust.charter = council.charter;
+	refuse(f, &receipt, -EKEYREJECTED, "the checkpoint is revoked");
+	catalog_buffer_close(&note);
+	catalog_buffer_close(&bytes);
+	council_close(&council);
+}
+
 #define RECEIPT_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 TEST_MAIN("catalog/receipt", RECEIPT_TEST(test_a_receipt_shows_that_a_listing_is_current),
@@ -374,6 +474,9 @@ TEST_MAIN("catalog/receipt", RECEIPT_TEST(test_a_receipt_shows_that_a_listing_is
 	  RECEIPT_TEST(test_a_failed_part_is_named),
 	  RECEIPT_TEST(test_parts_of_several_receipts_do_not_make_another),
 	  RECEIPT_TEST(test_an_entry_that_is_no_state_entry_closes_nothing),
+	  RECEIPT_TEST(test_an_empty_log_and_a_second_proof_are_refused),
+	  RECEIPT_TEST(test_a_signed_but_impossible_view_is_refused),
+	  RECEIPT_TEST(test_a_receipt_after_a_suspension_is_revoked),
 	  RECEIPT_TEST(test_a_malformed_line_in_the_checkpoint_is_refused),
 	  RECEIPT_TEST(test_another_federation_member_or_key_is_refused),
 	  RECEIPT_TEST(test_a_receipt_too_large_is_refused_unread))
