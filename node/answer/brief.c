@@ -265,6 +265,7 @@ static void add_years(struct catalog_value **fields, const struct catalog_value 
 	if (from > to) {
 		from = titles->from;
 		to = titles->to;
+		catalog_map_bool(fields, "period_estimated", true);
 	}
 	if (from > CATALOG_MENTION_YEAR_MIN)
 		catalog_map_count(fields, "from", (uint64_t)from);

@@ -47,7 +47,8 @@ struct catalog_value *node_brief_place(const struct catalog_value *listing, cons
 				       const struct node_brief_origin *origin,
 				       const char **ret_locality);
 
-/* Add what else a row of a web page shows: [regions], [from], [to] (years) and formats. */
+/* Add what else a row of a web page shows: [regions], [from], [to] (years), [period_estimated]
+ * and formats. */
 void node_brief_add_row(struct catalog_value **fields, const struct catalog_value *listing,
 			const struct node_brief_origin *origin);
 

@@ -120,6 +120,12 @@ def test_a_place_that_is_not_stated_is_labelled() -> None:
     assert "Place: Bolivia (estimated)" in text(rows(get("/?q=quinoa"))["a/quinoa"])
 
 
+def test_a_period_from_the_title_is_labelled() -> None:
+    assert "Period: 2021 (estimated)" in text(rows(get("/?q=ferry+crossings&member=b"))["b/ferry"])
+    assert "estimated" not in text(rows(get("/?q=cranes"))["a/cranes"])
+    assert json.loads(get("/api/v1/search?q=ferry+crossings&member=b"))["hits"][0]["temporal"] is None
+
+
 def test_a_row_names_what_really_matched() -> None:
     assert "Keyword: Desk comfort" in text(rows(get("/?q=desk+comfort"))["a/tenants"])
     assert "Keyword" not in rows(get("/?q=sensors"))["a/tenants"]

@@ -202,6 +202,7 @@ static void add_period(struct node_view *view, const struct catalog_value *hit)
 	node_view_print(view, "start", "%.0d", from); /* 0 becomes "" */
 	node_view_print(view, "end", "%.0d", to);
 	node_view_flag(view, "single", from == to);
+	node_view_copy(view, hit, "period_estimated");
 }
 
 /* Whether the row shows a title in the reader's language that has a word of the search. */
