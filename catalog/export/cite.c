@@ -22,6 +22,7 @@ struct reference {
 	const char *title, *publisher, *date, *version;
 	const char *member;  /* NULL if the publisher names it */
 	const char *address; /* on the web; may be NULL */
+	const char *receipt; /* of the entry, if that is known; may be NULL */
 	bool has_doi;
 	char doi[CATALOG_EXPORT_FACTS_DOI_BYTES];
 	char site[CATALOG_EXPORT_FACTS_LABEL_BYTES]; /* of a publisher without a name */
@@ -120,6 +121,10 @@ static void write_text(struct reference *reference)
 		put(reference, ")");
 	}
 	put(reference, " [Data set]. ");
+	if (reference->item->is_superseded) {
+		put(reference, reference->entry);
+		put(reference, ". ");
+	}
 	if (!is_own_publisher(reference)) {
 		put_line(reference, reference->publisher);
 		put(reference, ". ");
@@ -284,9 +289,9 @@ static void put_note(struct reference *reference)
 		put(reference, ". ");
 		put(reference, reference->entry);
 	}
-	if (item->receipt != NULL) {
+	if (reference->receipt != NULL) {
 		put(reference, ". Receipt: \\url{");
-		put(reference, item->receipt);
+		put(reference, reference->receipt);
 		put(reference, "}");
 	}
 	put(reference, "}");
@@ -359,7 +364,7 @@ static void write_ris(struct reference *reference)
 	}
 	put_tag(reference, "N1", reference->has_doi ? NULL : reference->item->urn);
 	put_tag(reference, "N1", reference->entry);
-	put_tag(reference, "N1", reference->item->receipt);
+	put_tag(reference, "N1", reference->receipt);
 	put(reference, "ER  - \r\n");
 }
 
@@ -408,7 +413,7 @@ static struct catalog_value *make_author(struct catalog_export_make *maker,
 static void set_note(struct catalog_export_make *maker, const struct reference *reference,
 		     struct catalog_value *map)
 {
-	const char *name = reference->has_doi ? reference->item->receipt : reference->item->urn;
+	const char *name = reference->has_doi ? reference->receipt : reference->item->urn;
 	struct catalog_buffer note = {0};
 
 	if (catalog_buffer_print(&note, "%s%s%s%c", reference->entry,
@@ -448,7 +453,8 @@ static void write_csl(struct reference *reference)
 					make_date(&maker, reference->date));
 		catalog_map_push(&maker.error, list, item);
 	}
-	reference->error = maker.error;
+	if (reference->error == 0)
+		reference->error = maker.error;
 	if (reference->error == 0)
 		reference->error =
 			catalog_json_write(list, CATALOG_JSON_INDENTED, reference->buffer);
@@ -475,11 +481,23 @@ static void attribute(struct reference *reference)
 			       reference->date);
 }
 
+/* Make a URL of the node, which may be NULL, lead to the item's entry.  The result may be in room.
+ */
+static const char *pin(struct reference *reference, const char *url, struct catalog_buffer *room)
+{
+	if (url == NULL || strchr(url, '?') != NULL || reference->error != 0)
+		return url;
+	reference->error = catalog_buffer_print(room, "%s?entry=%" PRIu64 "%c", url,
+						reference->item->entry, '\0');
+	return reference->error == 0 ? (const char *)room->bytes : url;
+}
+
 int catalog_export_cite_write(enum catalog_export_cite_style style,
 			      const struct catalog_export_item *item, struct catalog_buffer *buffer)
 {
 	size_t len = buffer->len;
 	char link[CATALOG_EXPORT_FACTS_LINK_BYTES];
+	struct catalog_buffer page = {0}, receipt = {0};
 	struct reference reference = {
 		.item = item,
 		.creators = catalog_value_get(item->listing, "creator"),
@@ -487,14 +505,20 @@ int catalog_export_cite_write(enum catalog_export_cite_style style,
 		.date = catalog_export_facts_some_date(item),
 		.version = catalog_value_text(catalog_value_get(item->listing, "version")),
 		.address = catalog_export_facts_link(item, link),
+		.receipt = item->receipt,
 		.buffer = buffer,
 	};
 
 	reference.has_doi = catalog_export_facts_doi(item, reference.doi);
 	attribute(&reference);
-	if (item->entry > 0)
+	if (item->entry > 0) {
 		(void)snprintf(reference.entry, sizeof reference.entry, "Catalogue entry %" PRIu64,
 			       item->entry); /* it fits */
+		reference.receipt = pin(&reference, item->receipt, &receipt);
+	}
+	if (item->is_superseded && item->page != NULL && reference.address != NULL &&
+	    strcmp(reference.address, item->page) == 0)
+		reference.address = pin(&reference, item->page, &page);
 	switch (style) {
 	case CATALOG_EXPORT_CITE_TEXT: write_text(&reference); break;
 	case CATALOG_EXPORT_CITE_BIBTEX: write_bibtex(&reference); break;
@@ -506,5 +530,7 @@ int catalog_export_cite_write(enum catalog_export_cite_style style,
 	}
 	if (reference.error < 0)
 		buffer->len = len;
+	catalog_buffer_close(&page);
+	catalog_buffer_close(&receipt);
 	return reference.error;
 }

@@ -368,6 +368,9 @@ static int add_citation(const struct node_mcp *mcp, const struct catalog_value *
 			.receipt =
 				has_site ? catalog_value_text(catalog_value_get(*fields, "receipt"))
 					 : NULL,
+			.entry =
+				catalog_value_get_count(catalog_value_get(show, "entry"), "number"),
+			.is_superseded = catalog_value_get(show, "current") != NULL,
 			.shares_landing_page = catalog_value_get_bool(show, "shares_landing_page"),
 			.listing = catalog_value_get(show, "listing")};
 

@@ -117,7 +117,7 @@ class Versions(client.Case):
             self.assertIn(SECRET, said[key][1], key)
         for key in "bib", "ris", "csl", "cite":
             self.assertIn(f"Catalogue entry {entry}", said[key][1])
-        self.assertIn(f"UR  - {NODE}/listing/nbs/a.bib-1\r\n", said["ris"][1])
+        self.assertIn(f"UR  - {NODE}/listing/nbs/a.bib-1?entry={entry}\r\n", said["ris"][1])
         for text in "earlier version", 'content="noindex', "/a.csv", f"--entry {entry}", f"receipt?entry={entry}":
             self.assertIn(text, said["page"][1])
         self.assertIn(f'href="/listing/nbs/a.bib-1?entry={entry}"', said["current page"][1])
@@ -134,6 +134,24 @@ class Versions(client.Case):
         self.web.routes["/a.csv"] = b"county,yield\nKisumu,9\n"
         with self.refused("signed digest"):
             catalogue.dataset(urn, entry=entry).to_pandas()
+
+    def test_citations_pin_the_version(self) -> None:
+        for name, fields in {"nbs/cited": {}, "nbs/cited-doi": {"identifier": ["10.5072/rice"]}}.items():
+            fields |= OPEN | {"issued": "2020", "distribution": [self.file("cited.csv")]}
+            entry = self.publish(name, "Rice", **fields)
+            self.assertNotIn("entry", self.connect().dataset(name).citation)
+            self.publish(name, "Rice", keyword={"en": ["rice"]}, **fields)
+            address = "https://doi.org/10.5072/rice" if "doi" in name else f"{NODE}/listing/{name}?entry={entry}"
+            wanted = f"Institute nbs (2020). Rice [Data set]. Catalogue entry {entry}. {address}"
+            dataset = self.connect().dataset(name, entry=entry)
+            dataset.download(f"python{entry}")
+            self.run_fedcat("get", name, "--entry", entry, "--url", NODE, "--private-addresses=yes", "--output", entry)
+            self.assertEqual([dataset.citation, fedcat.verify(f"python{entry}").citation,
+                              *(Path(f"{start}{entry}/CITATION.txt").read_text().strip() for start in ("python", "")),
+                              re.findall("<cite[^>]*>([^<]*)", http(f"/listing/{name}?entry={entry}")[1])[0].strip()],
+                             [wanted] * 5)
+            self.assertIn(f"Catalogue entry {entry}. ",
+                          mcp("get_dataset", member="nbs", id=name[4:], entry=entry)["structuredContent"]["citation"])
 
     def test_no_other_entry_takes_its_place(self) -> None:
         other, entry = self.publish("nbs/other", SECRET), self.publish("nbs/own", "Rice")

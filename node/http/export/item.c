@@ -111,8 +111,9 @@ int node_http_item_of(struct node_http_context *context, const struct catalog_va
 	ret_item->item.listing = catalog_value_get(show, "listing");
 	ret_item->item.shares_landing_page = catalog_value_get_bool(show, "shares_landing_page");
 	ret_item->item.entry = catalog_value_get_count(catalog_value_get(show, "entry"), "number");
+	ret_item->item.is_superseded = catalog_value_get(show, "current") != NULL;
 	r = name_it(&place, member, catalog_value_get_text(show, "id"), ret_item);
-	if (r == 0 && catalog_value_get(show, "current") != NULL) {
+	if (r == 0 && ret_item->item.is_superseded) {
 		node_evidence_pin(&ret_item->links, ret_item->item.entry);
 		ret_item->item.receipt = catalog_value_find_text(ret_item->links, "receipt");
 		ret_item->item.log = catalog_value_find_text(ret_item->links, "log");

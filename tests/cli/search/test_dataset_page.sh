@@ -69,6 +69,11 @@ for suffix in "" .bib .ris .csl.json; do
 	done
 done
 
+for suffix in .bib .ris; do
+	[[ $(get a "/listing/a/wells$suffix") == *"Catalogue entry 1"*"/wells/receipt?entry=1"* ]] ||
+		fail "the receipt in $suffix is not that of the cited entry"
+done
+
 path=/listing/a/ice%3A%C3%A9%2F%241
 html=$(page "$path")
 [[ $html == *"fedcat verify a-ice-é--1.tlog-proof "* ]] || fail "the command does not name the receipt"

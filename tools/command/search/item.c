@@ -49,6 +49,7 @@ int tools_item_read(const struct catalog_value *status, const struct catalog_val
 		.log = catalog_value_text(catalog_value_get(said, "log")),
 		.listing = catalog_value_get(said, "listing"),
 		.entry = catalog_value_get_count(catalog_value_get(said, "entry"), "number"),
+		.is_superseded = catalog_value_has(said, "state", "superseded"),
 		.shares_landing_page = catalog_value_get_bool(said, "shares_landing_page"),
 		.urn = ret_item->name.urn,
 		.slug = ret_item->name.slug,

@@ -7,6 +7,7 @@ from urllib.parse import quote
 from ._display import plain
 from ._encoding import lookup
 from ._files import best_text
+from ._receipt import Receipt
 
 LAST_DAY = (date.max - date(1970, 1, 1)).days
 DOI = re.compile(r'(?:https?://)?(?:dx\.)?(?:www\.)?(?:doi\.org/)?(?:doi:)?(10\.[0-9.]{4,}/[^\s<>"]+)', re.IGNORECASE)
@@ -49,7 +50,9 @@ def _address(listing: dict[str, Any], local_id: str, page: str) -> str:
     return url if url.lower().startswith(("http://", "https://")) else page
 
 
-def cite(listing: dict[str, Any], local_id: str, member_title: str, page: str, entry_time: int) -> str:
+def cite(receipt: Receipt, member_title: str, page: str) -> str:
+    """`page` is the URL of the current version's page, or else the URN."""
+    listing, local_id = receipt.body, receipt.id
     agent, creators = lookup(listing, dict[str, Any](), "publisher"), lookup(listing, list[Any](), "creator")
     publisher = best_text(lookup(agent, dict[str, Any](), "name")) or _site(agent) or member_title
     address = _address(listing, local_id, page)
@@ -58,7 +61,11 @@ def cite(listing: dict[str, Any], local_id: str, member_title: str, page: str, e
     source = "" if [_name(each) or publisher for each in creators] in ([], [publisher]) else f"{publisher}. "
     if not has_doi and member_title.encode().lower() not in publisher.encode().lower():
         source += f"{member_title}. "
-    day = (date(1970, 1, 1) + timedelta(min(max(entry_time // 86400, 0), LAST_DAY))).isoformat()
+    if receipt.claim == "superseded":
+        source = f"Catalogue entry {receipt.entry}. {source}"
+        if address == page and not page.startswith("urn:") and "?" not in page:
+            address += f"?entry={receipt.entry}"
+    day = (date(1970, 1, 1) + timedelta(min(max(receipt.time // 86400, 0), LAST_DAY))).isoformat()
     year = (lookup(listing, "", "issued") or lookup(listing, "", "modified"))[:4]
     if not year:
         source += f"Retrieved {day} from "

@@ -64,7 +64,7 @@ class Dataset:
 
     @property
     def citation(self) -> str:
-        return cite(self.listing, self.id, self._signer, self.url, self.receipt.time)
+        return cite(self.receipt, self._signer, self.url)
 
     @property
     def terms(self) -> dict[str, Any]:

@@ -70,7 +70,7 @@ class Folder:
             url = lookup(json.loads(_read(self.path / PACKAGE, PACKAGE_BYTES_MAX)), "", "homepage")
             if (page := read_page(url)) and (page.member, page.id) == (self.receipt.member, self.receipt.id):
                 address = url
-        return cite(self.listing, self.receipt.id, self._signer, address, self.receipt.time)
+        return cite(self.receipt, self._signer, address)
 
     def _locate(self, file: File) -> Path:
         result = outcome(self.path, file, read_sums(self.path))
