@@ -182,14 +182,19 @@ static int read_pinned(struct catalog_txn *txn, const struct catalog_member *mem
 		       : node_version_check_signed(ret_version, error);
 }
 
-void node_show_supersede(struct catalog_value **answer, const struct node_version *version)
+void node_show_supersede(struct catalog_value **answer, const struct node_version *version,
+			 const struct catalog_value *listing)
 {
 	struct catalog_value *current = catalog_map_new();
+	bool offers_data = node_version_offers_data(version);
 
 	catalog_map_count(&current, "number", version->newest + 1);
 	catalog_map_bool(&current, "withdrawn", version->is_withdrawn);
 	catalog_map_bool(&current, "open", version->openness == CATALOG_TERMS_OPEN);
-	catalog_map_bool(&current, "allows_download", node_version_offers_data(version));
+	catalog_map_bool(&current, "allows_download", offers_data);
+	catalog_map_value(&current, "replaced",
+			  node_version_replaced(catalog_value_get(*answer, "listing"),
+						offers_data ? listing : NULL));
 	catalog_map_value(answer, "current", current);
 	catalog_map_text(answer, "state", "superseded");
 	node_evidence_pin(answer,
@@ -267,7 +272,7 @@ int node_show_answer(const struct node_control_options *options,
 		body = NULL; /* taken */
 	}
 	if (r == 0 && version.index != version.newest) {
-		node_show_supersede(ret_answer, &version);
+		node_show_supersede(ret_answer, &version, version.current);
 		r = *ret_answer != NULL ? 0 : -ENOMEM;
 	}
 	if (r != 0)

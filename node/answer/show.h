@@ -17,7 +17,9 @@ int node_show_answer(const struct node_control_options *options,
 
 struct node_version;
 
-/* Mark a response as that of an earlier version.  *answer is as in catalog/base/map.h. */
-void node_show_supersede(struct catalog_value **answer, const struct node_version *version);
+/* Mark a response as that of an earlier version.  listing is the current one, and may be NULL.
+ * *answer is as in catalog/base/map.h. */
+void node_show_supersede(struct catalog_value **answer, const struct node_version *version,
+			 const struct catalog_value *listing);
 
 #endif

@@ -14,6 +14,8 @@
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/log/lineage.h"
 #include "catalog/ledger/log/log.h"
+#include "catalog/model/file.h"
+#include "catalog/model/scanned.h"
 #include "catalog/model/stored.h"
 #include "catalog/search/index/facet.h"
 #include "node/answer/answer.h"
@@ -225,7 +227,8 @@ static int read_current(struct node_version *version, const struct catalog_entry
 		catalog_map_check(&walk.error, catalog_value_new_map());
 	if (walk.found != NULL && listing != NULL)
 		catalog_value_free(copy_value(&walk, "", listing, false));
-	catalog_map_drop(&listing);
+	version->current = listing;
+	listing = NULL;
 	if (version->index != version->newest && version->entry.kind == CATALOG_ENTRY_PUT)
 		version->is_withheld =
 			catalog_stored_decode(version->entry.body, CATALOG_LISTING_ANY_KEYS,
@@ -348,9 +351,71 @@ void node_version_close(struct node_version *version)
 {
 	catalog_buffer_close(&version->bytes);
 	catalog_map_drop(&version->links);
+	catalog_map_drop(&version->current);
 }
 
 /* --- comparison ------------------------------------------------------------------------------- */
+
+/* Whether two distributions have digests of the same kind that differ. */
+static bool has_other_digest(const struct catalog_value *old, const struct catalog_value *new)
+{
+	struct catalog_scanned_digest was, is;
+	struct catalog_scanned before, after;
+
+	if (catalog_scanned_digest(old, &was) && catalog_scanned_digest(new, &is) &&
+	    was.algorithm == is.algorithm && strcmp(was.hex, is.hex) != 0)
+		return true;
+	if (catalog_scanned_source_digest(old, &was) && catalog_scanned_source_digest(new, &is) &&
+	    was.algorithm == is.algorithm && strcmp(was.hex, is.hex) != 0)
+		return true;
+	return catalog_scanned_read(old, &before) && catalog_scanned_read(new, &after) &&
+	       before.size >= 0 && after.size >= 0 && strcmp(before.sha256, after.sha256) != 0;
+}
+
+/* Map the link of each file to its index, or to -1 if several files share it. */
+static struct catalog_value *index_files(int *error, const struct catalog_value *listing)
+{
+	const struct catalog_value *files = catalog_value_get(listing, "distribution");
+	struct catalog_value *map = catalog_map_check(error, catalog_value_new_map());
+
+	for (size_t i = 0; *error == 0 && i < catalog_value_count(files); i++) {
+		const struct catalog_value *file = catalog_value_at(files, i, NULL);
+		const char *url = catalog_scanned_url(file);
+
+		if (url != NULL && catalog_file_is(listing, file))
+			catalog_map_put(error, map, url,
+					catalog_value_new_int(catalog_value_get(map, url) == NULL
+								      ? (int64_t)i
+								      : -1));
+	}
+	return map;
+}
+
+struct catalog_value *node_version_replaced(const struct catalog_value *earlier,
+					    const struct catalog_value *current)
+{
+	const struct catalog_value *old = catalog_value_get(earlier, "distribution"),
+				   *new = catalog_value_get(current, "distribution");
+	int r = 0;
+	struct catalog_value *before = index_files(&r, earlier), *after = index_files(&r, current);
+	struct catalog_value *links = catalog_map_check(&r, catalog_value_new_list());
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(before); i++) {
+		const char *url;
+		int64_t was = catalog_value_int(catalog_value_at(before, i, &url));
+		int64_t is = catalog_value_get_int(after, url, -1);
+
+		if (was >= 0 && is >= 0 &&
+		    has_other_digest(catalog_value_at(old, (size_t)was, NULL),
+				     catalog_value_at(new, (size_t)is, NULL)))
+			catalog_map_push(&r, links, catalog_value_new_string(url));
+	}
+	catalog_value_free(before);
+	catalog_value_free(after);
+	if (r != 0)
+		catalog_map_drop(&links);
+	return links;
+}
 
 struct catalog_value *node_version_unknown(const char *reason)
 {

@@ -31,6 +31,7 @@ struct node_version {
 	/* The current version's links, each with whether it is the address of a file, service or
 	 * sample. */
 	struct catalog_value *links;
+	struct catalog_value *current; /* its listing; NULL if it is withdrawn or invalid */
 };
 
 /* Read the entry of a request: its "entry" is an index, and the default is the newest one.  Close
@@ -61,6 +62,11 @@ int node_version_check_entry(struct catalog_txn *txn, uint32_t log, uint64_t ind
 /* Replace the entry's listing with a copy without withheld links and links to data, if necessary.
  * Returns 0, -ENOMEM. */
 int node_version_unlink(const struct node_version *version, struct catalog_value **listing);
+
+/* List the links of an earlier listing's files for which the current one signs another digest.
+ * Both may be NULL.  The caller owns the list; NULL when out of memory. */
+struct catalog_value *node_version_replaced(const struct catalog_value *earlier,
+					    const struct catalog_value *current);
 
 /* Compare a saved listing, from the entry at index, with the current version in a response to
  * "show": {state: "current", "changed", "withdrawn" or "unknown", [number, time], [changed: list of

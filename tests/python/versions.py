@@ -153,6 +153,33 @@ class Versions(client.Case):
             self.assertIn(f"Catalogue entry {entry}. ",
                           mcp("get_dataset", member="nbs", id=name[4:], entry=entry)["structuredContent"]["citation"])
 
+    def test_a_replaced_file_is_not_offered(self) -> None:
+        def page(entry: int) -> str:
+            return http(f"/listing/nbs/replaced?entry={entry}")[1]
+
+        kept, old = self.file("kept.csv"), self.file("yield.csv", b"year,n\n2022,1\n")
+        url = old["downloadURL"]
+        alone = self.publish("nbs/replaced", "Rice", distribution=[old], **OPEN)
+        sample = self.publish("nbs/replaced", "Rice", distribution=[old, kept], extra={"sampleURL": url}, **OPEN)
+        both = self.publish("nbs/replaced", "Rice", distribution=[old, kept], **OPEN)
+        self.publish("nbs/replaced", "Rice", distribution=[kept, self.file("yield.csv", b"year,n\n2023,2\n")], **OPEN)
+        for entry in alone, sample, both:
+            self.assertNotIn(url, page(entry))
+            self.assertIn("This file has since been replaced", page(entry))
+            self.assertEqual(api(f"/api/v1/listings/nbs/replaced?entry={entry}")["current"]["replaced"], [url])
+        self.assertIn(f'href="{kept["downloadURL"]}"', page(both))
+        self.assertIn(old["checksum"]["value"], page(alone))
+        status, output = self.run_fedcat("get", "nbs/replaced", "--entry", alone, "--url", NODE,
+                                         "--private-addresses=yes")
+        self.assertEqual((status, "has replaced it" in " ".join(output.split())), (6, True), output)
+
+        # Equal, missing and incomparable digests prove no replacement.
+        bare = {"downloadURL": url}
+        for file in old, bare, bare | {"checksum": {"algorithm": "MD5", "value": "a" * 32}}:
+            self.publish("nbs/replaced", "Wheat", distribution=[file], **OPEN)
+            self.assertIn(f'href="{url}"', page(alone))
+            self.assertNotIn("been replaced", page(alone))
+
     def test_no_other_entry_takes_its_place(self) -> None:
         other, entry = self.publish("nbs/other", SECRET), self.publish("nbs/own", "Rice")
         for number in other, entry - 1, entry + 1, entry + 1000:

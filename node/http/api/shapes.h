@@ -103,7 +103,8 @@
 	"{member:{name:text,title:text,country:text,sector:text,key:text,fingerprint:text,"        \
 	"state:text,current:text|null,old:bool," HOSTING "},id:text,state:text,use:" USE           \
 	"|null,terms:" TERMS "|null,listing:map|null,"                                             \
-	"current?:{number:int,withdrawn:bool,open:bool,allows_download:bool},reason:text|null,"    \
+	"current?:{number:int,withdrawn:bool,open:bool,allows_download:bool,replaced:[text]},"     \
+	"reason:text|null,"                                                                        \
 	"entry:{index:int,number:int,time:text,prev:int|null},checkpoint:{size:int,"               \
 	"root:text,note:text}|null,verified:bool,verification:text,"                               \
 	"verification_pending?:bool,shares_landing_page?:bool," PROOF "}"

@@ -16,6 +16,7 @@ from client import Browser, Page, Site  # noqa: E402
 from downloading import OPEN, path_of, stored as with_file  # noqa: E402
 from inboxing import InboxSite  # noqa: E402
 from mutations import workbook  # noqa: E402
+from public_pages import listing_page, portal  # noqa: E402
 from runner import run_tests  # noqa: E402
 from form.editing import REVIEW, SAVE, edit, publish, stored  # noqa: E402
 
@@ -75,6 +76,8 @@ def test_attach_replace_copy_and_remove(site: InboxSite, user: Browser) -> None:
     assert site.requester().get(path).body == wells("Chala")
     assert "no changes to save" in edit(user, "wells").submit(REVIEW).text
 
+    first = site.json("show", "nbs/wells")["entry"]["number"]
+    assert listing_page(site, "wells").all(".data-file")
     upload = edit(user, "wells").submit("Replace the file", {"/version": "2"})
     assert "same format" in problem(send(upload, "wells.xlsx", b"PK"))
     publish(send(upload, "other.CSV", wells("Domasi")).submit(REVIEW))
@@ -84,6 +87,8 @@ def test_attach_replace_copy_and_remove(site: InboxSite, user: Browser) -> None:
     assert new["checksum"]["value"] == new["extra"]["fedcat:scan"]["sha256"] == digest
     assert fields(new)[2] == {"name": "depth_m", "type": "string", "description": "In metres"}
     assert site.requester().get(path).body == wells("Domasi")
+    page = portal(site).get(f"/listing/nbs/wells?entry={first}")
+    assert path not in page.html and "has since been replaced" in page.text and "depth_m" in page.text, page
 
     copy = edit(user, "wells").submit("Copy")
     assert "village_wells" not in copy.html, copy

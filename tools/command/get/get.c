@@ -753,6 +753,22 @@ static int report(const struct run *run)
 	return status;
 }
 
+/* Whether the current version signs another digest for every file that differs. */
+static bool is_replaced(const struct run *run)
+{
+	const struct catalog_value *links =
+		catalog_value_get(catalog_value_get(run->remote.answer, "current"), "replaced");
+	size_t count = 0;
+
+	for (size_t i = 0; i < run->files.count; i++)
+		for (size_t k = 0; run->files.each[i].outcome == TOOLS_FILE_DIFFERENT &&
+				   k < catalog_value_count(links);
+		     k++)
+			count += strcmp(catalog_value_text(catalog_value_at(links, k, NULL)),
+					run->files.each[i].url) == 0;
+	return count > 0 && count == tools_files_count(&run->files, TOOLS_FILE_DIFFERENT);
+}
+
 static int conclude(const struct run *run)
 {
 	const struct tools_call *call = run->call;
@@ -764,13 +780,15 @@ static int conclude(const struct run *run)
 	if (tools_files_count(&run->files, TOOLS_FILE_DIFFERENT) > 0 ||
 	    (!run->transfer.accepts_changed &&
 	     tools_files_count(&run->files, TOOLS_FILE_UNVERIFIED) > 0))
-		return tools_call_fail(
-			call, TOOLS_EXIT_UNVERIFIED,
-			"a file differs from the signed listing: it has been updated "
-			"or tampered with; ask the publisher to check it%s",
-			run->transfer.accepts_changed
-				? ""
-				: ", or add --accept-changed to use it unverified");
+		return tools_call_fail(call, TOOLS_EXIT_UNVERIFIED,
+				       "a file differs from the signed listing: %s%s",
+				       is_replaced(run) ? "the publisher has replaced it since "
+							  "this version; get the current version"
+							: "it has been updated or tampered with; "
+							  "ask the publisher to check it",
+				       run->transfer.accepts_changed
+					       ? ""
+					       : ", or add --accept-changed to use it unverified");
 	if (tools_files_count(&run->files, TOOLS_FILE_FAILED) > 0)
 		return tools_call_fail(call,
 				       run->has_conflict ? TOOLS_EXIT_REFUSED : TOOLS_EXIT_FAILED,

@@ -800,7 +800,8 @@ static int fetch_earlier(struct source *source, unsigned long number,
 			.newest = listing->outcome.newest,
 			.is_withdrawn = catalog_value_has(listing->current, "state", "withdrawn"),
 			.openness = catalog_terms_openness(
-				catalog_value_get(listing->current, "listing"))});
+				catalog_value_get(listing->current, "listing"))},
+		catalog_value_get(listing->current, "listing"));
 	return listing->answer != NULL
 		       ? 0
 		       : tools_call_fail(source->call, TOOLS_EXIT_FAILED, "out of memory");

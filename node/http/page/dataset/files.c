@@ -52,7 +52,7 @@ struct files {
 	struct node_view *bare_sizes;
 	size_t sized_count;
 	size_t bare_count; /* with a withheld sample, which has no row either */
-	bool has_sample;
+	bool has_sample, has_replaced;
 	bool is_checkable; /* a file has a digest that check.js can compute */
 };
 
@@ -221,6 +221,7 @@ void node_files_access_init(struct node_files_access *access, const struct catal
 	*access = (struct node_files_access){.id = catalog_value_get_text(show, "id")};
 	if (catalog_value_count(catalog_value_get(listing, "distribution")) == 0)
 		return;
+	access->replaced = catalog_value_get(catalog_value_get(show, "current"), "replaced");
 	access->terms = catalog_terms_read(listing);
 	access->served = catalog_attached_served(access->id, listing, access->terms);
 	access->all_need_sign_in = catalog_sign_in_is_for_all(listing);
@@ -230,6 +231,17 @@ void node_files_access_close(struct node_files_access *access)
 {
 	catalog_value_free(access->terms);
 	catalog_value_free(access->served);
+}
+
+bool node_files_is_replaced(const struct node_files_access *access, const struct catalog_value *one)
+{
+	const char *url = catalog_scanned_url(one);
+
+	for (size_t i = 0; url != NULL && i < catalog_value_count(access->replaced); i++)
+		if (strcmp(catalog_value_text(catalog_value_at(access->replaced, i, NULL)), url) ==
+		    0)
+			return true;
+	return false;
 }
 
 bool node_files_is_withheld(const struct node_files_access *access, const struct catalog_value *one)
@@ -306,6 +318,10 @@ static enum reach add_access(const struct files *files, struct node_view *view, 
 		node_view_text(view, "attached_name", attached.label);
 	if (node_files_is_withheld(files->access, one)) {
 		node_view_flag(view, "withheld", true);
+		return REACH_NONE;
+	}
+	if (node_files_is_replaced(files->access, one)) {
+		node_view_flag(view, "is_replaced", true);
 		return REACH_NONE;
 	}
 	if (catalog_url_is_http_or_ftp(url)) {
@@ -395,6 +411,19 @@ static void add_bare(struct files *files, size_t index)
 	}
 }
 
+/* Name the first replaced file beside the main action.  A sample has a button of its own. */
+static void add_replaced(struct files *files, const struct catalog_value *one, bool is_sample)
+{
+	struct node_page *page = files->page;
+
+	if (is_sample)
+		node_view_flag(page->view, "is_sample_replaced", true);
+	if (!files->has_replaced)
+		node_files_add_title(page, node_view_map(page->view, "replaced_file"),
+				     files->listing, one);
+	files->has_replaced = true;
+}
+
 /* Add "files": the distributions from one index up to another. */
 static void add_files(struct files *files, struct node_view *parent, size_t from, size_t to)
 {
@@ -436,6 +465,8 @@ static void add_files(struct files *files, struct node_view *parent, size_t from
 					     &tag);
 		add_description(files, view, "description", about, tag);
 		reach = add_access(files, view, i);
+		if (node_files_is_replaced(files->access, one))
+			add_replaced(files, one, is_sample);
 		if (!is_sample && (reach == REACH_DATA || count_rows(one) > 0)) {
 			files->table_count++;
 			files->rows = count_rows(one);

@@ -11,6 +11,7 @@
 struct node_files_access {
 	const char *id;
 	struct catalog_value *terms, *served; /* catalog/vocabulary/attached.h */
+	const struct catalog_value *replaced; /* links that now lead to other bytes */
 	bool all_need_sign_in;
 };
 
@@ -31,6 +32,10 @@ void node_files_add_title(const struct node_page *page, struct node_view *view,
 
 /* Add the data of row-count.html for a distribution. */
 void node_files_add_rows(struct node_view *view, const struct catalog_value *one);
+
+/* Whether the link of an earlier version's file now leads to another file. */
+bool node_files_is_replaced(const struct node_files_access *access,
+			    const struct catalog_value *one);
 
 /* Whether a distribution is an attached file that the inbox refuses to serve. */
 bool node_files_is_withheld(const struct node_files_access *access,

@@ -128,7 +128,8 @@ static bool choose_file(const struct node_files_access *access, const struct cat
 
 		if (!catalog_attached_is_sample(listing, one) && read_file(listing, one, &file) &&
 		    (!is_found || file.format < ret_file->format) &&
-		    node_derived_is_public_file(one) && !node_files_is_withheld(access, one)) {
+		    node_derived_is_public_file(one) && !node_files_is_withheld(access, one) &&
+		    !node_files_is_replaced(access, one)) {
 			*ret_file = file;
 			ret_file->distribution = one;
 			is_found = true;

@@ -212,7 +212,8 @@ const struct catalog_value *node_preview_add(struct node_page *page,
 		struct node_view *view;
 		size_t same = 0;
 
-		if (url == NULL || !catalog_scanned_read(file, &scan) || !is_open(access, file))
+		if (url == NULL || !catalog_scanned_read(file, &scan) || !is_open(access, file) ||
+		    node_files_is_replaced(access, file))
 			continue;
 		obstacle = find_obstacle(
 			file, &scan,
