@@ -32,6 +32,8 @@ bucket() {
 	jq -n '{identifier: "dates", title: "Date harvest in Morocco", landingPage: "https://portal.example/1/23"},
 		{identifier: "figs", title: "Figs", landingPage: "https://portal.example/12/3"},
 		{identifier: ("oats", "rye"), title: "Grain", landingPage: "https://portal.example/all"}'
+	jq -n '{identifier: "world", title: "Elections", keyword: [range(43) | "word\(.)"],
+		spatial: (["Cabo Verde", "Zimbabwe"] + [range(60) | "Ward \(.)"])}'
 	jq -n '{identifier: "ice:é/$1", title: "Ice", spatial: "Kenya", theme: ["envi", "البيئة"]}'
 } | jq -s '{dataset: .}' >data.json
 for file in wells.json data.json; do
@@ -61,6 +63,11 @@ done
 
 [[ $(page /listing/a/snow) != *'?place='* ]] || fail "the member's country is shown as the place"
 [[ $(page /listing/a/dates) == *'?place=MA"><bdi>Morocco'* ]] || fail "the place in the title is not shown"
+
+html=$(page /listing/a/world)
+[[ $html == *"Ward 59"*Zimbabwe* ]] || fail "the list of places is cut"
+[[ $html == *"Cape Verde"* && $html != *"Cabo Verde"* ]] || fail "a country is not shown exactly once"
+[[ $html == *">+3<"* ]] || fail "the omitted keywords are not counted"
 
 for suffix in "" .bib .ris .csl.json; do
 	for pair in "oats https://data.example/listing/a/oats" "dates https://portal.example/1/23"; do

@@ -494,7 +494,9 @@ static const char *add_services(struct node_page *page, const struct catalog_val
 	struct node_view *list = node_view_list(page->view, "services");
 	const char *first = NULL;
 
-	for (size_t i = 0; i < catalog_value_count(services) && i < SHOWN; i++) {
+	node_view_flag(page->view, "omits_services", catalog_value_count(services) > MORE);
+	for (size_t i = 0; i < catalog_value_count(services) && i < MORE && !node_budget_is_spent();
+	     i++) {
 		const struct catalog_value *one = catalog_value_at(services, i, NULL);
 		const struct catalog_value *urls = catalog_value_get(one, "endpointURL");
 		const char *url = catalog_value_text(catalog_value_first(urls));

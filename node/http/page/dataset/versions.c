@@ -101,6 +101,7 @@ static void add_version(struct node_page *page, struct node_view *view,
 	node_view_flag(view, "is_shown", catalog_value_get_count(version, "number") == shown);
 	node_view_time(view, "date", NODE_VIEW_DATE, catalog_value_get_text(version, "time"));
 	node_versions_add_reason(page, view, catalog_value_get_text(version, "reason"));
+	node_view_count(view, "more_changes", (int64_t)catalog_value_count(changes) - CHANGES_MAX);
 	for (size_t i = 0; i < catalog_value_count(changes) && i < CHANGES_MAX; i++)
 		add_change(page, node_view_map(list, NULL), catalog_value_at(changes, i, NULL));
 }
