@@ -7,7 +7,7 @@ import { download, verify } from "./download.mjs";
 import { Refusal } from "./job.mjs";
 import { summarise } from "./summary.mjs";
 import { CELLS_MAX, Table } from "./table.mjs";
-import { find_totals, leave_out } from "./totals.mjs";
+import { find_sums, find_totals, leave_out } from "./totals.mjs";
 import { read_workbook } from "./workbook.mjs";
 
 /** @typedef {import("./download.mjs").Extent} Extent */
@@ -128,6 +128,25 @@ async function read_table(file, received, trust, job) {
 }
 
 /**
+ * @param {SignedFile} file
+ * @param {Table} table
+ * @param {Field[]} fields
+ * @param {import("./totals.mjs").Total[]} totals the rows to leave out
+ * @param {Job} job
+ * @returns {Promise<import("./summary.mjs").Summary[]>}
+ */
+async function summarise_all(file, table, fields, totals, job) {
+	const summaries = [];
+	for (const [index, column] of table.columns.entries()) {
+		// A sheet's stored numbers have a decimal point, but its texts may follow any convention.
+		const decimal = file.sheet && column.values.some((text) => text.includes(".")) ? "." : file.decimal;
+		summaries.push(await summarise(leave_out(column, totals), fields[index].type, decimal, job));
+		if (job.is_due()) await job.pause(index / fields.length);
+	}
+	return summaries;
+}
+
+/**
  * Throws a Refusal, or another error if the file cannot be read.
  * @param {SignedFile} file
  * @param {Extent} extent from plan_reading()
@@ -148,12 +167,11 @@ export async function load_file(file, extent, job) {
 	}
 	table.close();
 	job.begin(1);
-	const summaries = [], totals = find_totals(table);
-	for (const [index, column] of table.columns.entries()) {
-		// A sheet's stored numbers have a decimal point, but its texts may follow any convention.
-		const decimal = file.sheet && column.values.some((text) => text.includes(".")) ? "." : file.decimal;
-		summaries.push(await summarise(leave_out(column, totals), fields[index].type, decimal, job));
-		if (job.is_due()) await job.pause(index / fields.length);
+	let totals = find_totals(table), summaries = await summarise_all(file, table, fields, totals, job);
+	if (totals.length === 0) {
+		totals = find_sums(table, summaries);
+		job.begin(1);
+		if (totals.length > 0) summaries = await summarise_all(file, table, fields, totals, job);
 	}
 	return { table, fields, summaries, totals, is_too_large: false, trust };
 }
