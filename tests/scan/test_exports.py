@@ -51,7 +51,9 @@ def test_resources(site: Site) -> None:
     assert exports(site, "semicolons.csv")[0]["schema"]["fields"][2]["decimalChar"] == ","
     assert "#N/A" in exports(site, "errors.xlsx")[0]["schema"]["missingValues"]
     _, python, r, _, _ = snippets(listing_page(site, "second-xlsx"))
-    assert python.endswith(', sheet_name="Données", skiprows=2)') and 'sheet = "Données", skip = 2' in r, (python, r)
+    assert python.endswith(', sheet_name="Données", skiprows=2, dtype=dict.fromkeys([0], object), '
+                           'keep_default_na=False, na_values=[""])'), python
+    assert 'sheet = "Données", skip = 2' in r, r
 
 
 def test_new_versions(site: Site, server: Server) -> None:

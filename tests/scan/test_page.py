@@ -42,8 +42,10 @@ def test_sheets() -> None:
             assert "3 rows in sheet Coast (1 of 3)" in (found := text(site, "three.xlsx", place)), found
             assert "3 rows" in text(site, "one.xlsx", place) and "in sheet" not in text(site, "one.xlsx", place), place
         _, python, r, _, client = snippets(listing_page(site, "unclear.xlsx"))
-        assert python.endswith('.xlsx", sheet_name=None)') and client.endswith("to_pandas(sheet_name=None)"), python
-        assert r.endswith("<- sapply(readxl::excel_sheets(path), readxl::read_excel, path = path, simplify = FALSE)"), r
+        assert python.endswith('.xlsx", sheet_name=None, dtype=object, keep_default_na=False, na_values=[""])'), python
+        assert client.endswith("to_pandas(sheet_name=None)"), client
+        assert r.endswith("<- sapply(readxl::excel_sheets(path), readxl::read_excel, path = path, "
+                          "guess_max = 1048576, simplify = FALSE)"), r
 
 
 def test_sheets_of_opendocument() -> None:
@@ -61,6 +63,8 @@ def test_sheets_of_opendocument() -> None:
         scan_files(site, Server(), {"a.ods": File(stream.getvalue(), headers=OPEN)})
         assert record(site, "a.ods")["table"] == {"format": "ods", "sheet": "Coast", "sheets": 2}
         assert "format" in text(site, "a.ods", ".unread")
+        python = snippets(listing_page(site, "a.ods"))[1]
+        assert 'engine="odf", dtype=dict.fromkeys([0], object)' in python, python
 
 
 def test_fragile_columns() -> None:
@@ -76,6 +80,21 @@ def test_fragile_columns() -> None:
         scan_files(site, server, {"b.csv": File(body, headers=OPEN)},
                    schema={"fields": [{"name": "year", "type": "string"}, {"name": "income", "type": "number"}]})
         assert snippets(listing_page(site, "b.csv"))[1].endswith("dict.fromkeys([1, 3], str))")
+
+
+def test_codes_of_workbooks() -> None:
+    rows = [["01001", "NA", "+4930", 92550, "7"], ["12345", "KE", "+4931", 247717, "8"]]
+    headers: dict[str, list[Any]] = {"named.xlsx": ["code", "country", "phone", "people", "rank"],
+                                     "ages.xlsx": ["code", "country", "phone", "people", 0],
+                                     "unclear.xlsx": rows[0]}
+    with Site() as site:
+        scan_files(site, Server(), {name: File(workbook(Coast=[header, *rows])) for name, header in headers.items()})
+        _, python, r, _, _ = snippets(listing_page(site, "named.xlsx"))
+        assert python.endswith('dtype=dict.fromkeys([0, 1, 2], object), keep_default_na=False, na_values=[""])'), python
+        assert r.endswith('sheet = "Coast", guess_max = 1048576)'), r
+        for name in "ages.xlsx", "unclear.xlsx":
+            python = snippets(listing_page(site, name))[1]
+            assert python.endswith('dtype=object, keep_default_na=False, na_values=[""]).infer_objects()'), python
 
 
 def test_reasons() -> None:

@@ -29,7 +29,8 @@ URL_PARTS = ["'", "$(id)", "$HOME", "-o", "*", "!", ";", "&a=b", "%22", "%0A", "
 READERS = {"csv": "read_csv", "tsv": "read_csv", "parquet": "read_parquet", "xlsx": "read_excel", "xls": "read_excel",
            "ods": "read_excel", "dta": "read_stata", "geojson": "read_file", "gpkg": "read_file",
            "ndjson": "read_json", "json": "read_json"}
-STAND_IN = "def __getattr__(name):\n    return lambda url, **options: print(name, url)\n"
+STAND_IN = ("class Frame:\n    def infer_objects(self):\n        return self\n"
+            "def __getattr__(name):\n    return lambda url, **options: print(name, url) or Frame()\n")
 
 
 class Files(http.server.BaseHTTPRequestHandler):

@@ -220,8 +220,10 @@ void node_columns_add_texts(struct node_view *view, const struct catalog_value *
 	const struct catalog_value *hints = catalog_value_get(scan->table, "hints");
 	size_t count = catalog_value_count(catalog_scanned_columns(scan));
 	struct catalog_columns_table own = {0}, table = node_columns_find(listing, file, scan);
-	struct node_view *list = NULL;
-	bool has_markers = false;
+	struct node_view *list = NULL, *texts = NULL;
+	bool is_workbook =
+		catalog_one_of_words(catalog_value_get_text(scan->table, "format"), "xlsx xls ods");
+	bool has_markers = false, has_numbers = false;
 
 	if (!catalog_columns_of_file(file, &own))
 		own.count = 0;
@@ -230,23 +232,28 @@ void node_columns_add_texts(struct node_view *view, const struct catalog_value *
 		struct line line =
 			add_types(scan, i, (const struct catalog_columns_table *[]){&own, &table});
 		struct node_view *item;
+		char *end;
 
+		has_numbers |= strtoul(line.column.name, &end, 10) < count && *end == '\0';
 		hint = hint != NULL ? hint : "";
-		if (strcmp(line.kind, "string") != 0 &&
+		/* A workbook's hints do not say which of its texts pandas would change. */
+		if (!catalog_one_of_words(line.kind, is_workbook ? "string any" : "string") &&
 		    (strcmp(hint, "fragile") != 0 || strcmp(line.kind, "number") == 0)) {
 			has_markers |= hint[0] != '\0';
 			continue;
 		}
 		if (list == NULL) {
-			view = node_view_map(view, "as_text");
-			list = node_view_list(view, "columns");
+			texts = node_view_map(view, "as_text");
+			list = node_view_list(texts, "columns");
 		}
 		item = node_view_map(list, NULL);
 		node_view_print(item, "from_0", "%zu", i);
 		node_view_print(item, "from_1", "%zu", i + 1);
 	}
 	if (list != NULL) {
-		node_view_print(view, "width", "%zu", count);
-		node_view_flag(view, "has_markers", has_markers);
+		node_view_print(texts, "width", "%zu", count);
+		node_view_flag(texts, "has_markers", has_markers);
 	}
+	/* pandas would take the position 1 for a column with the heading 1. */
+	node_view_flag(view, "by_position", is_workbook && count > 0 && !has_numbers);
 }

@@ -21,8 +21,9 @@ bool node_columns_add(const struct node_page *page, struct node_view *view,
 		      const struct catalog_columns_table *table, const struct catalog_value *file,
 		      const struct catalog_scanned *scan, size_t unfolded_max);
 
-/* Add "as_text" for the snippets, if a scanned text file has columns whose values pandas and R
- * would change, or that the publisher calls text. */
+/* Add "as_text" for the snippets, if a scanned file has columns whose values pandas and R
+ * may change, or that the publisher calls text.  Add "by_position" if it is a workbook whose
+ * columns pandas can address by their positions. */
 void node_columns_add_texts(struct node_view *view, const struct catalog_value *listing,
 			    const struct catalog_value *file, const struct catalog_scanned *scan);
 
