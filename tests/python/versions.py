@@ -351,6 +351,12 @@ class Versions(client.Case):
                           ["structuredContent"]["now"] for name in files], reports)
         compared = [self.connect().compare(fedcat.verify(name)) for name in files]
         self.assertEqual([(each.state, each.changed, each.reason) for each in compared], wanted)
+        catalogue, receipt = self.connect(), Path("rice", "receipt.tlog-proof")
+        for saved in "rice", Path("rice"), receipt, receipt.read_bytes(), fedcat.verify("rice").receipt:
+            self.assertEqual(catalogue.compare(saved), compared[0])
+        self.assertRaisesRegex(fedcat.NotFoundError, "not a folder", catalogue.compare, "nbs/rice")
+        self.assertRaisesRegex(fedcat.VerificationError, "not a receipt", catalogue.compare, b"rice")
+        self.assertRaisesRegex(TypeError, "Dataset.*saved folder", catalogue.compare, catalogue.dataset("nbs/rice"))
 
         with patch("socket.socket", side_effect=OSError("there is no network")):
             names = {"fedcat": fedcat}

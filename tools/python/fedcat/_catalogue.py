@@ -15,7 +15,7 @@ from ._dataset import Dataset
 from ._display import plain, table
 from ._encoding import lookup
 from ._errors import AccessError, DownloadError, Error, NotFoundError, require, warn
-from ._folder import Folder, PathLike
+from ._folder import Folder, PathLike, verify
 from ._frame import import_pandas
 from ._http import Node, require_public
 from ._now import Comparison, compare
@@ -207,9 +207,27 @@ class Catalogue:
             raise ValueError(f"invalid entry {number!r}: expected a number from 1")
         return self._sites.attempt(lambda node: self._dataset(node, owner, local, int(number or 0)))
 
-    def compare(self, saved: Folder | Receipt) -> Comparison:
-        """Compare a saved folder or receipt with the verified current version, as `fedcat verify --url` does."""
-        old = saved.receipt if isinstance(saved, Folder) else saved
+    def _saved_receipt(self, saved: object) -> Receipt:
+        if isinstance(saved, (str, os.PathLike)) and not isinstance(saved, Folder):
+            path = Path(saved).expanduser()
+            if path.is_file():
+                with path.open("rb") as stream:
+                    saved = stream.read(RECEIPT_BYTES_MAX + 1)
+            else:
+                saved = verify(path, federation=self.federation, ignore_missing=True)
+        if isinstance(saved, bytes):
+            return read_receipt(saved, self._sites.attempt(self._sites.refresh))
+        if not isinstance(saved, (Folder, Receipt)):
+            raise TypeError(f"cannot compare a value of type {type(saved).__name__}; "
+                            "give a saved folder or a receipt, or the path of either")
+        return saved.receipt if isinstance(saved, Folder) else saved
+
+    def compare(self, saved: Folder | Receipt | PathLike | bytes) -> Comparison:
+        """Compare a saved folder or receipt with the verified current version, as `fedcat verify --url` does.
+
+        `saved` is the path of either, a receipt's bytes, or the result of download(), verify() or verify_receipt().
+        """
+        old = self._saved_receipt(saved)
         if old.kind != PUT:
             raise ValueError("the receipt contains no listing")
         charter, now, _ = self._sites.attempt(lambda node: self._receipt(node, old.member, old.id, 0))
