@@ -321,7 +321,7 @@ PYTHON_CLIENT = %D%/python/pyproject.toml %D%/python/fedcat/__init__.py %D%/pyth
 	%D%/python/fedcat/_display.py %D%/python/fedcat/_encoding.py %D%/python/fedcat/_errors.py \
 	%D%/python/fedcat/_files.py %D%/python/fedcat/_folder.py %D%/python/fedcat/_frame.py \
 	%D%/python/fedcat/_http.py %D%/python/fedcat/_merkle.py %D%/python/fedcat/_names.py \
-	%D%/python/fedcat/_now.py %D%/python/fedcat/_parts.py \
+	%D%/python/fedcat/_now.py %D%/python/fedcat/_parts.py %D%/python/fedcat/_separators.py \
 	%D%/python/fedcat/_pages.py %D%/python/fedcat/_sites.py \
 	%D%/python/fedcat/_receipt.py %D%/python/fedcat/_transfer.py %D%/python/fedcat/_trust.py \
 	%D%/python/fedcat/_citation.py %D%/python/fedcat/_table.py %D%/python/fedcat/_values.py \

@@ -11,6 +11,7 @@ import tempfile
 import threading
 import time
 import unittest
+import warnings
 import zipfile
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
@@ -471,6 +472,29 @@ class SimulatedNode(Case):
         dataset = self.signed("a.csv", b"income;people;weight\n10.293;1.859;2.625\n", types, dialect={"delimiter": ";"})
         self.assertEqual(dataset.to_pandas().iloc[0].tolist(), ["10.293", "1.859", 2.625])
         self.assert_values(dataset.to_pandas(decimal=",", thousands=".")["income"], [10293])
+
+    def test_numbers_that_stay_text(self) -> None:
+        for cells, dialect, advice, expected in (
+                (["973,357 ", "1,519,822", "999"], {"decimal": "."}, 'thousands=","', [973357, 1519822, 999]),
+                (["519,822", "NA", "9"], {"decimal": "."}, 'thousands=","', [519822.0, None, 9.0]),
+                (["519,822", "9"], {}, 'thousands="," or decimal=","', [519822, 9]),
+                (["1.859", "9"], {}, 'decimal="." or thousands=".", decimal=","', [1.859, 9.0]),
+                (["1.859,5", "9"], {"decimal": ","}, 'thousands=".", decimal=","', [1859.5, 9.0]),
+                (["3 926 423", " 8 640"], {}, 'thousands=" "', [3926423, 8640]),
+                (["3\u202f926", "8"], {}, 'thousands="\\u202f", engine="python"', [3926, 8])):
+            content = "a;b;code;name\n" + "".join(f"{cell};{cell};007;1,2,3\n" for cell in cells)
+            dataset = self.signed("a.csv", content.encode(), dict.fromkeys(("a", "b", "code", "name"), "string"),
+                                  dialect={"delimiter": ";", **dialect})
+            with self.subTest(cells), warnings.catch_warnings(record=True) as caught:
+                warnings.simplefilter("always")
+                self.assert_values(dataset.to_pandas()["a"], cells)
+                frame = dataset.to_pandas(**eval(f"dict({advice.split(' or ')[0]})"))
+                self.assert_values(frame["a"], expected)
+                self.assertEqual(frame.iloc[0, 2:].tolist(), ["007", "1,2,3"])
+                dataset.to_pandas(dtype=str)
+                dataset.to_pandas(dtype={"a": str}, converters={1: str})
+                self.assertEqual([str(each.message) for each in caught if each.category is UserWarning], [
+                    f"some columns look like numbers, but were read as text; to convert 'a', 'b', pass {advice}"])
 
     def test_formats_of_cells(self) -> None:
         book = openpyxl.Workbook()

@@ -17,6 +17,7 @@ from ._encoding import lookup
 from ._files import File
 from ._frame import MODULES, csv_options, import_pandas, read_frame, reader_of
 from ._names import folders
+from ._separators import warn_of_text_numbers
 from ._table import dialect_of
 
 NULL_PARTITION = "__HIVE_DEFAULT_PARTITION__"
@@ -84,9 +85,7 @@ def _add_partitions(files: list[File], frames: list[Any]) -> None:
             frame[key] = int(text) if is_integer and text is not None else text
 
 
-def read_table(files: list[File], has_pattern: bool, locate: Callable[[File], Path], options: dict[str, Any]) -> Any:
-    """Read the selected files as one data frame. `locate` returns the path of a verified copy."""
-    pandas, files = import_pandas(), _choose(files, has_pattern)
+def _join(pandas: Any, files: list[File], locate: Callable[[File], Path], options: dict[str, Any]) -> Any:
     if len(files) == 1:
         return read_frame(files[0], locate(files[0]), options)
     if len(readers := {reader_of(each) or "csv" for each in files}) > 1:
@@ -108,3 +107,12 @@ def read_table(files: list[File], has_pattern: bool, locate: Callable[[File], Pa
     _add_partitions(files, frames)
     return pandas.concat([frame for frame in frames if len(frame)] or frames[:1],
                          ignore_index=all(isinstance(frame.index, pandas.RangeIndex) for frame in frames))
+
+
+def read_table(files: list[File], has_pattern: bool, locate: Callable[[File], Path], options: dict[str, Any]) -> Any:
+    """Read the selected files as one data frame. `locate` returns the path of a verified copy."""
+    pandas, files = import_pandas(), _choose(files, has_pattern)
+    result = _join(pandas, files, locate, options)
+    if isinstance(result, pandas.DataFrame):
+        warn_of_text_numbers(files[0], result, options)
+    return result

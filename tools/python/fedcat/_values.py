@@ -69,6 +69,8 @@ class Column:
             if decimal == "." and SHORT_NUMBERS.fullmatch(lines) and lines.count("\n") == len(cells):
                 self.has_other = True
                 return
+        # pandas removes every separator, so "1,5" would become 15.
+        short_group = re.compile(rf"\d{re.escape(thousands)}\d\d?(?![\d{re.escape(thousands)}])")
         for cell in cells:
             text = cell.replace(thousands, "") if isinstance(cell, str) else str(cell)
             if not INTEGER.fullmatch(text):
@@ -80,7 +82,8 @@ class Column:
             # Only a workbook has cells that are not text, and pandas keeps those.
             if self.kind != "integer" and isinstance(cell, str) and cell not in truths and (
                     not NUMBER.fullmatch(text.replace(decimal, ".")) or (decimal != "." and "." in text)
-                    or (self.kind == "any" and text.startswith("+") and text[1:].isdigit())):
+                    or (self.kind == "any" and text.startswith("+") and text[1:].isdigit())
+                    or (thousands and short_group.search(cell.strip()))):
                 self.is_text = True
                 return
 
