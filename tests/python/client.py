@@ -1,6 +1,7 @@
 """The Python client from a user's view. test_client.sh starts the node; all other servers are started here."""
 import gzip
 import hashlib
+import importlib.util
 import io
 import json
 import os
@@ -507,6 +508,16 @@ class SimulatedNode(Case):
         self.assertEqual(dataset.to_pandas().to_dict("list"), {
             "zip": ["00501", "12345"], "hours": [pandas.Timedelta("31:12:00"), pandas.Timedelta("12:00:00")],
             "price": [7, 8]})
+
+    @unittest.skipUnless(importlib.util.find_spec("odf"), "odfpy has no wheel for the tests under Wine")
+    def test_formats_of_opendocument(self) -> None:
+        with pandas.ExcelWriter(content := io.BytesIO(), engine="odf") as writer:
+            pandas.DataFrame({"zip": [501, 12345], "rounded": [7.25, 8]}).to_excel(writer, index=False)
+            for paragraph in writer.book.getElementsByType(importlib.import_module("odf.text").P):
+                text = paragraph.firstChild
+                text.data = {"501": "00501", "7.25": "07"}.get(str(text.data), text.data)
+        dataset = self.signed("a.ods", content.getvalue(), {"zip": "string", "rounded": "number"})
+        self.assertEqual(dataset.to_pandas().to_dict("list"), {"zip": ["00501", "12345"], "rounded": [7.25, 8]})
 
     def test_shape_of_the_scan(self) -> None:
         types = {"a": "string", "b": "integer"}

@@ -113,6 +113,22 @@ def _formatted(path: Path) -> Any:
     return book
 
 
+def _formatted_opendocument(path: Path) -> Any:
+    """The document with its codes as text, or the path if it has none or is no .ods file."""
+    try:
+        with zipfile.ZipFile(path) as archive:
+            if not re.search(rb":p>0\d+<", archive.read("content.xml")):
+                return path
+    except (zipfile.BadZipFile, KeyError):
+        return path
+    book = importlib.import_module("odf.opendocument").load(path)
+    for cell in book.getElementsByType(importlib.import_module("odf.table").TableCell):
+        # The file stores the formatted text beside the value.
+        if re.fullmatch(r"0\d+", str(cell)) and float(cell.getAttribute("value") or "nan") == float(str(cell)):
+            cell.setAttribute("valuetype", "string")
+    return book
+
+
 def _trim(file: File, frame: Any) -> Any:
     """Remove the empty rows and the empty last columns that the scan did not count."""
     rows, width = lookup(file.scan, 0, "rows"), len(scanned_columns(file))
@@ -142,9 +158,13 @@ def read_frame(file: File, path: Path, options: dict[str, Any]) -> Any:
     has_mark = reader == "excel" or "decimal" in dialect or bool(options.keys() & {"decimal", "thousands"})
     if "delimiter" in options:
         defaults.pop("sep", None)
-    source = _formatted(path) if reader == "excel" and options.get("engine") in (None, "openpyxl") else path
+    source = path
+    for engine, load in ("openpyxl", _formatted), ("odf", _formatted_opendocument):
+        if reader == "excel" and source is path and options.get("engine") in (None, engine):
+            if (source := load(path)) is not path:
+                options = options | {"engine": engine}
     read = functools.partial(getattr(pandas, f"read_{reader}"), source)
-    options = defaults | options | ({} if source is path else {"engine": "openpyxl"})
+    options = defaults | options
     preserver = Preserver(read, options, reader == "csv")
     try:
         # pyarrow has no options for single columns, and several header rows or sheets give other labels.
