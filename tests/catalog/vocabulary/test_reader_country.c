@@ -52,6 +52,24 @@ static void test_formal_names_are_known(void **state)
 	finds("Korea, Dem. People's Rep.", "KP");
 }
 
+static void test_names_of_statistical_lists_are_known(void **state)
+{
+	(void)state;
+	finds("St Vincent and Grenadines", "VC");
+	finds("St Kitts and Nevis", "KN");
+	finds("Congo Republic", "CG");
+	finds("Congo, Rep. of", "CG");
+	finds("Congo, Dem. Rep. of the", "CD");
+	finds("Korea, Rep. of", "KR");
+	finds("Korea, Democratic People's Republic of", "KP");
+	finds("Lao P.D.R.", "LA");
+	finds("China, P.R.: Hong Kong", "HK");
+	finds("China, Macao Special Administrative Region", "MO");
+	finds("Sint Maarten (Dutch part)", "SX");
+	finds("St. Martin (French part)", "MF");
+	finds("Virgin Islands (U.S.)", "VI");
+}
+
 static void test_what_is_no_country_is_not_found(void **state)
 {
 	static const char *const texts[] = {
@@ -66,4 +84,5 @@ static void test_what_is_no_country_is_not_found(void **state)
 
 TEST_MAIN("catalog/vocabulary/reader_country", cmocka_unit_test(test_countries_are_found_by_code_and_name),
 	  cmocka_unit_test(test_formal_names_are_known),
+	  cmocka_unit_test(test_names_of_statistical_lists_are_known),
 	  cmocka_unit_test(test_what_is_no_country_is_not_found))
