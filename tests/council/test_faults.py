@@ -3,7 +3,11 @@
 weeks pass, and clocks jump.
 
 The arguments, or else COUNCIL_SEEDS, select the seeds. A seed fixes the council and the order of the steps, but not the
-nodes' timing, which can change a step's target. docs/testing.md lists the invariants.
+nodes' timing, which can change a step's target. tests/sim/chaos.h lists the council's invariants.
+
+This test exempts a node that was restored during the rotation from invariant 3, and a member whose key was rotated
+during the vote from invariant 5. For invariant 6, `fedcat health` must degrade no node, except for a suspension, an
+unavailable log or the pause after a clock jump. A node is restored only when two peers have its whole log.
 """
 from __future__ import annotations
 

@@ -28,7 +28,27 @@
  *     (chaos_end.c, chaos_transfer.c).
  * L7  No honest node is banned (chaos.c).
  *
- * docs/testing.md lists the invariants of the council's decisions.
+ * These invariants of the council's decisions have numbers too:
+ *
+ * 1.  With motions alone, every charter that a node ever had is a prefix of the final one. With
+ *     files, no node discards an amendment that has a successor, or that more than n - t of the n
+ *     seats have, where t is the threshold.
+ * 2.  Once enough seats are connected, every approved motion is adopted, overtaken or expired.
+ * 3.  A routine rotation never keeps a thief's entries, and without a thief it loses no
+ *     acknowledged change. The exception is a node that has lost its rotation record.
+ * 4.  An empty node that starts from amendment 0 gets the same charter and catalogue. The exception
+ *     is a log with an erasure after its cut-off, which the node must report as unavailable. If a
+ *     rival has discarded that cut-off, the member's node must report that it needs a new key, and
+ *     a rotation must repair the log.
+ * 5.  A suspension or expulsion with later cut-offs revokes no change that a threshold of seats had
+ *     before the last vote. A seat counts only while it still has the change.
+ * 6.  Once all clocks are right and all nodes have met, no node keeps a future date from a member
+ *     that can sign. A hosted member must publish first.
+ *
+ * After the faults, simulated operators follow the manual, for example to reunite branches or
+ * replace a hosted key whose last batch is lost. A revoked batch need not return with a rival if
+ * its only copy was destroyed, or was revoked with a lost key and has expired. With --without
+ * record, some seeds must fail invariant 3.
  */
 #ifndef TESTS_SIM_CHAOS_H
 #define TESTS_SIM_CHAOS_H
