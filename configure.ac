@@ -1,5 +1,5 @@
 AC_PREREQ([2.71])
-AC_INIT([fedcat], [0.10.0])
+AC_INIT([fedcat], [0.11.0])
 AC_CONFIG_SRCDIR([catalog/model/listing.h])
 AC_CONFIG_AUX_DIR([build-aux])
 AM_INIT_AUTOMAKE([1.16 foreign subdir-objects dist-xz no-dist-gzip tar-ustar -Wall -Werror])
@@ -158,7 +158,7 @@ AS_IF([test "$enable_tsan" = yes], [
   SAN_FLAGS="$SAN_FLAGS -fsanitize=thread"])
 AS_IF([test "$enable_coverage" = yes], [
   AC_CHECK_PROG([GCOVR], [gcovr], [gcovr])
-  AS_IF([test -z "$GCOVR"], [AC_MSG_ERROR([--enable-coverage needs gcovr: apt-get install gcovr])])
+  AS_IF([test -z "$GCOVR"], [AC_MSG_ERROR([--enable-coverage needs gcovr 8.9 or later from PyPI])])
   SAN_FLAGS="$SAN_FLAGS --coverage"])
 AM_CONDITIONAL([COVERAGE], [test "$enable_coverage" = yes])
 
