@@ -8,7 +8,7 @@ copy=$(mktemp -d)
 trap 'rm -rf "$copy"' EXIT
 (cd "$srcdir" && tar cf - tools/dev/docs-tables tools/dev/state_table.py node/home docs/reference \
 	catalog/data/properties.txt catalog/data/tables catalog/reader/formats catalog/search/index/facets.h \
-	node/http/api node/daemon/routes.c docs/commands/metrics.md) |
+	node/http/api node/daemon/routes.c docs/commands/metrics.md docs/commands/node-directory.md) |
 	(cd "$copy" && tar xf -)
 chmod -R u+w "$copy"
 echo '# A museum API.  Only datasets are read.' >"$copy/catalog/reader/formats/museum.jq"
