@@ -136,8 +136,7 @@ expect 0 fedcat key make newer.key --member
 typed hd/nbs 'fedcat charter propose --rotate ngo=KEY --after N' ngo uni KEY "$(grep -oE '[0-9a-f]{64}' out | head -n 1)" 'after N' 'after 0'
 (umask 077 && echo "a long passphrase" >passphrase)
 FEDCAT_PASSPHRASE_FILE=passphrase expect 0 fedcat key export ngo-recovery.json --dir hd/nbs
-FEDCAT_PASSPHRASE_FILE=passphrase typed moved 'fedcat init --charter https://example.org --key ngo-recovery.json' \
-	https://example.org hd/nbs/charter
+FEDCAT_PASSPHRASE_FILE=passphrase expect 0 fedcat init --charter hd/nbs/charter --key ngo-recovery.json --dir moved
 
 # hosting.md: the host list
 mkdir -p hd/nbs/editor
@@ -195,9 +194,6 @@ cli/council/test_cancel_rotation.sh fedcat key rotate --cancel
 cli/council/test_member_gone.sh fedcat charter propose --expel moh --council nbs,uni,met --output expel.txt
 cli/council/test_member_gone.sh fedcat charter sign expel.txt
 cli/council/test_member_gone.sh fedcat charter submit expel.txt
-editor/review/test_revoked.py fedcat revoked
-editor/review/test_revoked.py fedcat revoked --sign DIGEST
-editor/review/test_revoked.py fedcat revoked --dismiss DIGEST
 cli/operate/test_confirm.sh fedcat confirm moh=1204 uni=1198
 integration/test_setup_proxy.sh sudo fedcat setup
 editor/usual/test_usual.py sudo AWS_ACCESS_KEY_ID=... AWS_SECRET_ACCESS_KEY=... fedcat setup --backup-to s3:https://storage.example.org/moh
