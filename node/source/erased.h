@@ -29,9 +29,9 @@ int node_erased_record(struct catalog_txn *txn, uint32_t log, struct catalog_spa
 int node_erased_merge(struct catalog_txn *txn, uint32_t log, enum node_source_part part,
 		      const char *id, struct catalog_span bytes);
 
-/* If a listing describes a CKAN dataset or has an attached file, make keys of only that dataset's id
- * or the first file's digest, in place of the link.  They are stored like those of a version, and
- * match whatever else becomes of the dataset. */
+/* If a listing describes a CKAN dataset or has an attached file, make keys of only that dataset's
+ * id or the first file's digest, in place of the link.  They are stored like those of a version,
+ * and match whatever else becomes of the dataset. */
 bool node_erased_dataset_keys(const struct node_base_source *hashing,
 			      const struct catalog_value *listing, struct node_base_keys *ret_keys);
 

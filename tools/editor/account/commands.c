@@ -441,11 +441,12 @@ static int dismiss_officer(const struct tools_call *call, const char *name, bool
 		catalog_value_free(answer);
 	}
 	if ((is_unknown || status != 0) && catalog_quote_shell(name, &word) == 0)
-		tools_terminal_print(&call->err,
-				     "Warning: the account is removed, but %s %s an officer. To end "
-				     "that, run on the node: fedcat charter officer remove -- %.*s\n",
-				     name, is_unknown ? "may be" : "is still", (int)word.len,
-				     (char *)word.bytes);
+		tools_terminal_print(
+			&call->err,
+			"Warning: the account is removed, but %s %s an officer. To end "
+			"that, run on the node: fedcat charter officer remove -- %.*s\n",
+			name, is_unknown ? "may be" : "is still", (int)word.len,
+			(char *)word.bytes);
 	catalog_buffer_close(&word);
 	return status;
 }
