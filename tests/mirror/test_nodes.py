@@ -26,7 +26,8 @@ def report(*words: Any) -> Any:
     assert result.stdout, result
     answer = json.loads(result.stdout)
     if answer.get("refused"):
-        assert result.returncode == 3 and f"refused the logs of: {', '.join(answer['refused'])};" in result.stderr, result
+        assert result.returncode == 3, result
+        assert f"refused the logs of: {', '.join(answer['refused'])};" in result.stderr, result
     else:
         assert (result.returncode, result.stderr) == (0, ""), result
     return answer

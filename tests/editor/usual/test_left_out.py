@@ -106,7 +106,8 @@ def xml2003(hidden: str = "") -> bytes:
 
     space = "urn:schemas-microsoft-com:office:spreadsheet"
     return (f'\ufeff<?xml version="1.0"?><Workbook xmlns="{space}" xmlns:ss="{space}">{mark("pivot", "<PivotCache/>")}'
-            f'<Worksheet ss:Name="Sales"><Table><Row {mark("row", "ss:Hidden='1'")}><Cell><Data ss:Type="String">A</Data>'
+            f'<Worksheet ss:Name="Sales"><Table><Row {mark("row", "ss:Hidden='1'")}>'
+            '<Cell><Data ss:Type="String">A</Data>'
             f'{mark("comment", "<Comment/>")}</Cell></Row></Table>'
             f'<WorksheetOptions>{mark("sheet", "<Visible>SheetHidden</Visible>")}</WorksheetOptions>'
             "</Worksheet></Workbook>").encode()
@@ -259,7 +260,8 @@ def test_workbooks() -> None:
 
 
 def test_contents_outside_the_cells() -> None:
-    for part in "comment", PIVOT, "xl/externalLinks/externalLink1.xml", "xl/embeddings/Sheet.xlsx", "xl/model/item.data":
+    for part in ("comment", PIVOT, "xl/externalLinks/externalLink1.xml", "xl/embeddings/Sheet.xlsx",
+                 "xl/model/item.data"):
         page = review(start(xlsx(part), "a.xlsx"), "book")
         assert HIDDEN in problem(page) and ("This workbook has pivot tables" in page.text) == ("/" in part), part
     for part in "comment", "object":
