@@ -73,10 +73,10 @@ libnode_a_SOURCES = \
 	%D%/build.c %D%/build.h \
 	%D%/source/base.c %D%/source/base.h \
 	%D%/source/evidence.c %D%/source/evidence.h \
-	%D%/source/description.c %D%/source/description.h \
-	%D%/source/layout.c %D%/source/layout.h \
+	%D%/source/layout/description.c %D%/source/layout/description.h \
+	%D%/source/layout/layout.c %D%/source/layout/layout.h \
 	%D%/source/plan/layout_apply.c %D%/source/plan/layout_convert.c \
-	%D%/source/layout_codec.c \
+	%D%/source/layout/layout_codec.c \
 	%D%/source/plan/layout_plan.c %D%/source/plan/plan.h %D%/source/plan/plan_state.h \
 	%D%/source/plan/plan_answers.c %D%/source/plan/layout_changes.c %D%/source/plan/plan_columns.c \
 	%D%/source/duties.c %D%/source/duties.h %D%/source/ids/grouped.c %D%/source/ids/grouped.h \
@@ -328,19 +328,19 @@ libnode_a_SOURCES = \
 	%D%/source/plan/shape.c %D%/source/plan/shape.h \
 	%D%/source/closed_links.c %D%/source/closed_links.h \
 	%D%/source/source.c %D%/source/source.h %D%/source/decide.c \
-	%D%/source/run/automatic.c %D%/source/run/automatic.h \
-	%D%/source/run/doubt.c %D%/source/run/doubt.h \
-	%D%/source/run/findings.c %D%/source/run/findings.h \
-	%D%/source/run/given.c %D%/source/run/given.h \
-	%D%/source/run/planning.c %D%/source/run/planning.h \
-	%D%/source/run/read.c %D%/source/run/read.h \
-	%D%/source/run/record.c %D%/source/run/record.h \
-	%D%/source/run/report.c %D%/source/run/report.h \
-	%D%/source/run/run.c %D%/source/run/run.h \
-	%D%/source/run/state.c %D%/source/run/state.h \
-	%D%/source/run/survey.c %D%/source/run/survey.h \
-	%D%/source/run/tally.c %D%/source/run/tally.h \
-	%D%/source/run/waiting.c %D%/source/run/waiting.h \
+	%D%/run/automatic.c %D%/run/automatic.h \
+	%D%/run/doubt.c %D%/run/doubt.h \
+	%D%/run/findings.c %D%/run/findings.h \
+	%D%/run/given.c %D%/run/given.h \
+	%D%/run/planning.c %D%/run/planning.h \
+	%D%/run/read.c %D%/run/read.h \
+	%D%/run/record.c %D%/run/record.h \
+	%D%/run/report.c %D%/run/report.h \
+	%D%/run/run.c %D%/run/run.h \
+	%D%/run/state.c %D%/run/state.h \
+	%D%/run/survey.c %D%/run/survey.h \
+	%D%/run/tally.c %D%/run/tally.h \
+	%D%/run/waiting.c %D%/run/waiting.h \
 	%D%/source/change_list.c %D%/source/change_list.h \
 	%D%/http/api/upload.c %D%/http/api/upload.h \
 	%D%/source/store.c %D%/source/store.h \

@@ -14,9 +14,9 @@
 
 #include "catalog/base/count.h"
 #include "catalog/base/one_of.h"
-#include "catalog/reader/table/describe.h"
+#include "catalog/reader/table/whole/describe.h"
 #include "catalog/reader/table/heading.h"
-#include "catalog/reader/table/table.h"
+#include "catalog/reader/table/whole/table.h"
 #include "catalog/reader/workbook/sheet.h"
 
 #define SCRIPTS_BYTES_MAX ((size_t)CATALOG_READER_RECORD_BYTES_MAX)

@@ -14,8 +14,8 @@
 #include "catalog/reader/json/records.h"
 #include "catalog/reader/json/unfold.h"
 #include "catalog/reader/header/property.h"
-#include "catalog/reader/table/describe.h"
-#include "catalog/reader/table/table.h"
+#include "catalog/reader/table/whole/describe.h"
+#include "catalog/reader/table/whole/table.h"
 #include "catalog/reader/workbook/sheet.h"
 
 #define SHEET_BYTES_MAX ((uint64_t)1024 * 1024 * 1024)

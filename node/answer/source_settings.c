@@ -23,7 +23,7 @@
 #include "node/home/config_file.h"
 #include "node/hosting/list.h"
 #include "node/source/forgotten.h"
-#include "node/source/layout.h"
+#include "node/source/layout/layout.h"
 #include "node/source/plan/on_request.h"
 #include "node/source/plan/plan.h"
 #include "node/source/plan/shape.h"

@@ -10,7 +10,7 @@
 #include "node/answer/harvests.h"
 #include "node/answer/source_call.h"
 #include "node/answer/source_settings.h"
-#include "node/source/layout.h"
+#include "node/source/layout/layout.h"
 #include "node/source/mentions.h"
 #include "node/source/phrase.h"
 

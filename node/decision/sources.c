@@ -12,7 +12,7 @@
 #include "catalog/base/value_get.h"
 #include "node/source/erased.h"
 #include "node/source/index.h"
-#include "node/source/layout.h"
+#include "node/source/layout/layout.h"
 #include "node/source/source.h"
 
 #define KEY_HEAD_BYTES 5 /* the log and the part */

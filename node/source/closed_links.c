@@ -16,7 +16,7 @@
 #include "catalog/vocabulary/attached.h"
 #include "catalog/vocabulary/delivery.h"
 #include "catalog/vocabulary/terms.h"
-#include "node/source/layout.h"
+#include "node/source/layout/layout.h"
 
 #define FILES "/distribution/"
 

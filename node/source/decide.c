@@ -57,7 +57,7 @@
 #include "node/source/evidence.h"
 #include "node/source/gate_holds.h"
 #include "node/source/hold.h"
-#include "node/source/layout.h"
+#include "node/source/layout/layout.h"
 #include "node/source/restore.h"
 
 #define NONE          CATALOG_ENTRY_PREV_NONE

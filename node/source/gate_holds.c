@@ -52,7 +52,7 @@
 #include "node/source/gate.h"
 #include "node/source/hold.h"
 #include "node/source/index.h"
-#include "node/source/layout.h"
+#include "node/source/layout/layout.h"
 
 /* In ascending order of importance. */
 enum match { NO_MATCH, DUPLICATE, WITHHELD, PHRASE, ERASED };

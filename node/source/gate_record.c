@@ -34,7 +34,7 @@
 #include "node/source/gate.h"
 #include "node/source/gate_holds.h"
 #include "node/source/hold.h"
-#include "node/source/layout.h"
+#include "node/source/layout/layout.h"
 
 #define CONFIRMED_BYTES_MAX 4096 /* of the paths that are stored for one record */
 

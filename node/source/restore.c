@@ -30,7 +30,7 @@
 #include "node/source/erased.h"
 #include "node/source/gate.h"
 #include "node/source/hold.h"
-#include "node/source/layout.h"
+#include "node/source/layout/layout.h"
 #include "node/source/publication.h"
 
 #define VERSIONS_MAX 1000

@@ -365,8 +365,8 @@ UNIT_TESTS += %D%/reader/table/test_csv
 UNIT_TESTS += %D%/reader/table/test_cells
 %C%_reader_table_test_cells_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/reader/table/test_describe
-%C%_reader_table_test_describe_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/reader/table/whole/test_describe
+%C%_reader_table_whole_test_describe_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
 UNIT_TESTS += %D%/reader/table/test_new_source
 %C%_reader_table_test_new_source_LDADD = $(CATALOG) $(CMOCKA_LIBS)

@@ -14,7 +14,7 @@
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
-#include "node/source/layout.h"
+#include "node/source/layout/layout.h"
 #include "tools/editor/draft/builder.h"
 #include "tools/editor/draft/listings.h"
 #include "tools/editor/draft/publisher.h"

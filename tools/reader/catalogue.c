@@ -11,7 +11,7 @@
 #include "catalog/reader/json/json.h"
 #include "catalog/reader/reader.h"
 #include "catalog/reader/header/property.h"
-#include "catalog/reader/table/table.h"
+#include "catalog/reader/table/whole/table.h"
 #include "node/reader/facts.h"
 #include "node/reader/read.h"
 #include "node/reader/records.h"

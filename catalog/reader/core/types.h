@@ -141,7 +141,8 @@ struct catalog_reader_options {
 	 * without an identifier are distinct unless they are equal, and their ids may repeat. */
 	bool is_source;
 	bool is_grouped; /* even so, adjacent rows with one title may be the files of a dataset */
-	/* A stored layout (node/source/layout.h).  In its lists, a newline ends each item. */
+	/* A stored layout (node/source/layout/layout.h).  In its lists, a newline ends each item.
+	 */
 	bool is_closed;                /* `maps` has the keys of all columns that may be read */
 	const char *visibility_column; /* its key; NULL: none */
 	/* "KEY" holds rows; "?KEY" was added, "!KEY" is retired, and "-KEY" may be missing. */

@@ -1,22 +1,22 @@
 libreader_a_SOURCES += \
-	%D%/input_counts.c %D%/input_counts.h \
+	%D%/whole/input_counts.c %D%/whole/input_counts.h \
 	%D%/annotation.c %D%/annotation.h \
-	%D%/adjacent.c %D%/adjacent.h \
+	%D%/whole/adjacent.c %D%/whole/adjacent.h \
 	%D%/bans.c %D%/bans.h \
 	%D%/csv/cells.c %D%/csv/cells.h \
-	%D%/census.c %D%/census.h \
+	%D%/whole/census.c %D%/whole/census.h \
 	%D%/columns.c %D%/columns.h \
 	%D%/csv/csv.c %D%/csv/csv.h \
 	%D%/dataset.c %D%/dataset.h \
-	%D%/describe.c %D%/describe.h \
+	%D%/whole/describe.c %D%/whole/describe.h \
 	%D%/evidence.c %D%/evidence.h \
-	%D%/fault.c %D%/fault.h \
+	%D%/whole/fault.c %D%/whole/fault.h \
 	%D%/fields.c %D%/fields.h \
 	%D%/footer.c %D%/footer.h \
 	%D%/group.c %D%/group.h \
 	%D%/guess.c %D%/guess.h \
 	%D%/heading.c %D%/heading.h \
-	%D%/join.c %D%/join.h \
+	%D%/whole/join.c %D%/whole/join.h \
 	%D%/kind.c %D%/kind.h \
 	%D%/layout.c %D%/layout.h \
 	%D%/meanings.c %D%/meanings.h \
@@ -33,9 +33,9 @@ libreader_a_SOURCES += \
 	%D%/rows.h \
 	%D%/rules.c %D%/rules.h \
 	%D%/section.c %D%/section.h \
-	%D%/shared_link.c %D%/shared_link.h \
+	%D%/whole/shared_link.c %D%/whole/shared_link.h \
 	%D%/sizes.c %D%/sizes.h \
-	%D%/table.c %D%/table.h \
+	%D%/whole/table.c %D%/whole/table.h \
 	%D%/term_columns.c %D%/term_columns.h \
 	%D%/transposed.c %D%/transposed.h \
 	%D%/values.c %D%/values.h \

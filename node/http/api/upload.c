@@ -10,8 +10,8 @@
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
 #include "node/http/writes.h"
-#include "node/source/run/report.h"
-#include "node/source/run/run.h"
+#include "node/run/report.h"
+#include "node/run/run.h"
 #include "node/source/source.h"
 
 #define REJECTIONS_MAX 100 /* reported individually */

@@ -1,5 +1,5 @@
 /* node/source/plan/layout_apply.c - converts a layout into the reader's options; see layout.h. */
-#include "node/source/layout.h"
+#include "node/source/layout/layout.h"
 
 #include <errno.h>
 #include <stdlib.h>

@@ -9,7 +9,7 @@
 #include "catalog/vocabulary/licence.h"
 #include "catalog/vocabulary/restriction.h"
 #include "catalog/vocabulary/terms.h"
-#include "node/source/layout.h"
+#include "node/source/layout/layout.h"
 
 /* Whether a deciding column publishes some rows without giving their access. */
 static bool has_gap(const struct catalog_value *column)

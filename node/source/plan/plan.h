@@ -43,7 +43,7 @@
 #define NODE_SOURCE_PLAN_PLAN_H
 
 #include "node/error.h"
-#include "node/source/layout.h"
+#include "node/source/layout/layout.h"
 
 /* Everything is borrowed, and may be NULL. */
 struct node_plan_input {

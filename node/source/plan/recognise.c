@@ -11,7 +11,7 @@
 #include "catalog/ledger/publish/prefix.h"
 #include "catalog/model/shown.h"
 #include "catalog/reader/core/target.h"
-#include "node/source/layout.h"
+#include "node/source/layout/layout.h"
 #include "node/source/source.h"
 
 #define FIRST_MAX   20 /* records of a plain run that are looked up by id */

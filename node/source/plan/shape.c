@@ -9,7 +9,7 @@
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
-#include "node/source/layout.h"
+#include "node/source/layout/layout.h"
 
 #define ROW_DIGITS_MAX 7
 

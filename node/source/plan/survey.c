@@ -10,7 +10,7 @@
 #include "catalog/format/naming.h"
 #include "catalog/model/stored.h"
 #include "node/source/base.h"
-#include "node/source/layout.h"
+#include "node/source/layout/layout.h"
 
 /* The first records are sampled, and then every hundredth. */
 #define SAMPLES_FIRST 200

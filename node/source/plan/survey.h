@@ -6,7 +6,7 @@
 
 #include "node/source/published.h"
 #include "node/reader/read.h"
-#include "node/source/description.h"
+#include "node/source/layout/description.h"
 #include "node/source/evidence.h"
 
 #define NODE_SURVEY_OPAQUE_LEN 16 /* of the ids that match.h makes */

@@ -1,5 +1,5 @@
 /* tools/command/publish/publish.c - `fedcat publish`: fetches the input, makes a run
- * (node/source/run/run.c), prints its report, and chooses the exit status.
+ * (node/run/run.c), prints its report, and chooses the exit status.
  *
  * --strict rehearses first: the same run, dry, so that the node's own judgement is in it, and the
  * real run begins only when no record was bad and no question is open, because signed entries
@@ -16,8 +16,8 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
-#include "node/source/run/report.h"
-#include "node/source/run/run.h"
+#include "node/run/report.h"
+#include "node/run/run.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/missing_file.h"
 #include "tools/command/output.h"

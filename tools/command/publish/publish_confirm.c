@@ -5,7 +5,7 @@
 
 #include "catalog/base/map.h"
 #include "node/answer/withdrawing.h"
-#include "node/source/run/record.h"
+#include "node/run/record.h"
 
 _Static_assert(TOOLS_HARVEST_LOOKUPS_MAX < NODE_WITHDRAWING_NAMED_MAX,
 	       "a list of ids that is short enough for lookups must be complete");

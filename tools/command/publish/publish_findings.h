@@ -3,7 +3,7 @@
 #ifndef TOOLS_COMMAND_PUBLISH_PUBLISH_FINDINGS_H
 #define TOOLS_COMMAND_PUBLISH_PUBLISH_FINDINGS_H
 
-#include "node/source/run/findings.h"
+#include "node/run/findings.h"
 #include "tools/command/sheet.h"
 #include "tools/command/terminal.h"
 

@@ -1,5 +1,5 @@
 /* tools/command/publish/publish_layout.c - shows the layout of a named source's first table, and
- * asks about it on a terminal.  node/source/run/planning.c has the steps.
+ * asks about it on a terminal.  node/run/planning.c has the steps.
  *
  * The end of the terminal's input, or Ctrl-C, is a refusal and never a confirmation.
  */
@@ -14,11 +14,11 @@
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "catalog/model/stored.h"
-#include "node/source/layout.h"
+#include "node/source/layout/layout.h"
 #include "node/source/merge.h"
 #include "node/source/plan/on_request.h"
-#include "node/source/run/report.h"
-#include "node/source/run/run.h"
+#include "node/run/report.h"
+#include "node/run/run.h"
 #include "tools/command/call.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/publish/publish_options.h"

@@ -1,9 +1,9 @@
-/* tools/command/publish/publish_layout.h - the hooks (node/source/run/state.h) for a named source's
+/* tools/command/publish/publish_layout.h - the hooks (node/run/state.h) for a named source's
  * first table. */
 #ifndef TOOLS_COMMAND_PUBLISH_PUBLISH_LAYOUT_H
 #define TOOLS_COMMAND_PUBLISH_PUBLISH_LAYOUT_H
 
-#include "node/source/run/planning.h"
+#include "node/run/planning.h"
 #include "tools/command/call.h"
 
 /* Ask what one row is, and describe the file again if the answer is not the proposal. */

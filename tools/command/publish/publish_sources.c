@@ -10,7 +10,7 @@
 #include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
 #include "node/file.h"
-#include "node/source/run/record.h"
+#include "node/run/record.h"
 #include "node/temporary.h"
 #include "tools/harvest/skipped.h"
 #include "node/home/datadir.h"

@@ -7,7 +7,7 @@
 #include <stdbool.h>
 
 #include "tools/command/call.h"
-#include "node/source/run/state.h"
+#include "node/run/state.h"
 #include "tools/harvest/harvest.h"
 
 /* The harvester sets this environment variable for a portal that is not in the configuration file.

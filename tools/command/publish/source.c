@@ -1,5 +1,5 @@
 #include "node/source/hold.h"
-#include "node/source/layout.h"
+#include "node/source/layout/layout.h"
 #include "node/source/row.h"
 #include "tools/command/publish/source.h"
 
@@ -14,7 +14,7 @@
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "tools/command/output.h"
-#include "node/source/run/waiting.h"
+#include "node/run/waiting.h"
 #include "tools/command/publish/source_answers.h"
 #include "tools/command/publish/source_options.h"
 #include "tools/command/publish/source_print.h"

@@ -7,7 +7,7 @@
  *
  * Each kind of answer is applied where its question arose:
  *
- *   rows, column, value  by the planner, before the run (node/source/run/planning.c)
+ *   rows, column, value  by the planner, before the run (node/run/planning.c)
  *   change, row          by the node, which receives the answer with the record
  *   missing              by the node, at the end of the run
  *
@@ -28,10 +28,10 @@
 #include "catalog/base/values.h"
 #include "catalog/model/exact.h"
 #include "node/source/hold.h"
-#include "node/source/layout.h"
+#include "node/source/layout/layout.h"
 #include "node/source/question_record.h"
 #include "node/source/row.h"
-#include "node/source/run/waiting.h"
+#include "node/run/waiting.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/publish/source_options.h"
 #include "tools/command/publish/source_print.h"

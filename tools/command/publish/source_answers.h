@@ -3,7 +3,7 @@
 #ifndef TOOLS_COMMAND_PUBLISH_SOURCE_ANSWERS_H
 #define TOOLS_COMMAND_PUBLISH_SOURCE_ANSWERS_H
 
-#include "node/source/run/given.h"
+#include "node/run/given.h"
 #include "tools/command/call.h"
 
 /* Append the questions that the last run left open.  The node stores no text of the input, so they

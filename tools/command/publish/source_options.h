@@ -6,10 +6,10 @@
 #ifndef TOOLS_COMMAND_PUBLISH_SOURCE_OPTIONS_H
 #define TOOLS_COMMAND_PUBLISH_SOURCE_OPTIONS_H
 
-#include "node/source/run/given.h"
+#include "node/run/given.h"
 #include "tools/command/call.h"
 
-/* Report the result of a function of node/source/run/.  A positive one was reported already. */
+/* Report the result of a function of node/run/.  A positive one was reported already. */
 int tools_source_options_fail(const struct tools_call *call, int r, const struct node_error *error);
 
 /* Convert and validate the options.  The caller frees ret_given->list, also after a failure. */

@@ -7,7 +7,7 @@
 #include "catalog/base/values.h"
 #include "node/source/hold.h"
 #include "tools/command/table.h"
-#include "node/source/layout.h"
+#include "node/source/layout/layout.h"
 
 static void print_text(const struct tools_terminal *t, const char *before, const char *text,
 		       const char *after)

@@ -13,7 +13,7 @@
 #include "catalog/ledger/publish/prefix.h"
 #include "node/answer/compare.h"
 #include "node/answer/withdrawing.h"
-#include "node/source/run/doubt.h"
+#include "node/run/doubt.h"
 #include "tools/editor/draft/classify.h"
 #include "tools/editor/draft/partial.h"
 #include "tools/editor/draft/plan_file.h"

@@ -6,7 +6,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "catalog/vocabulary/price.h"
-#include "node/source/layout.h"
+#include "node/source/layout/layout.h"
 
 #define ATTACHMENT "description"
 

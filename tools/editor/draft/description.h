@@ -1,7 +1,7 @@
 /* tools/editor/draft/description.h - the result of reading a draft's file, for the columns page.
  *
- * It is the map of node/source/description.h with these members.  In drafts of release 0.3.0,
- * there is no source, and columns have no key.
+ * It is the map of node/source/layout/description.h with these members.  In drafts of release
+ * 0.3.0, there is no source, and columns have no key.
  *
  *   source             {name, title, prefix, choice, portal, state: "new"|"adopting"|"saved"}
  *   sources            [{name, title, prefix, adopts}] that the user can select
@@ -17,7 +17,7 @@
 #define TOOLS_EDITOR_DRAFT_DESCRIPTION_H
 
 #include "tools/editor/draft/drafts.h"
-#include "node/source/description.h"
+#include "node/source/layout/description.h"
 
 /* The first item of a list in a description whose member has this text, or the first column with
  * this key.  Borrowed; NULL if there is none. */

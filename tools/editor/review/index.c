@@ -17,7 +17,7 @@
 #include "node/source/gate.h"
 #include "node/source/hold.h"
 #include "node/source/plan/on_request.h"
-#include "node/source/run/findings.h"
+#include "node/run/findings.h"
 #include "tools/editor/review/diff.h"
 #include "tools/editor/review/files.h"
 #include "tools/editor/review/rows.h"

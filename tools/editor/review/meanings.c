@@ -5,7 +5,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/vocabulary/terms.h"
 #include "node/http/page/terms.h"
-#include "node/source/layout.h"
+#include "node/source/layout/layout.h"
 
 static void add_value(struct node_page *page, struct node_view *view,
 		      const struct node_layout_value *value)

@@ -4,7 +4,7 @@
 
 #include "tools/editor/review/changes.h"
 
-/* Add the data of meanings.html for a layout (node/source/layout.h), which may be NULL. */
+/* Add the data of meanings.html for a layout (node/source/layout/layout.h), which may be NULL. */
 void editor_meanings_add(struct node_page *page, struct node_view *view,
 			 const struct catalog_value *map);
 

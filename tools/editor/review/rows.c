@@ -14,7 +14,7 @@
 #include "catalog/vocabulary/attached.h"
 #include "catalog/vocabulary/terms.h"
 #include "node/source/hold.h"
-#include "node/source/layout.h"
+#include "node/source/layout/layout.h"
 #include "node/source/merge.h"
 #include "node/source/question_record.h"
 #include "node/http/page/fee.h"

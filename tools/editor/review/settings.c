@@ -10,7 +10,7 @@
 #include "tools/editor/draft/description.h"
 #include "tools/editor/draft/source.h"
 #include "tools/editor/review/changes.h"
-#include "node/source/layout.h"
+#include "node/source/layout/layout.h"
 #include "tools/editor/review/meanings.h"
 #include "tools/editor/review/wording.h"
 

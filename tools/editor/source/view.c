@@ -17,7 +17,7 @@
 #include "tools/editor/upload/menus.h"
 #include "tools/harvest/plan.h"
 #include "tools/harvest/spool.h"
-#include "node/source/layout.h"
+#include "node/source/layout/layout.h"
 
 #define HELD_PER_PAGE 50
 

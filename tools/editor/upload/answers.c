@@ -13,7 +13,7 @@
 #include "catalog/reader/core/target.h"
 #include "catalog/vocabulary/reader_language.h"
 #include "catalog/vocabulary/terms.h"
-#include "node/source/description.h"
+#include "node/source/layout/description.h"
 #include "node/source/plan/plan.h"
 #include "node/source/plan/shape.h"
 #include "tools/editor/upload/menus.h"

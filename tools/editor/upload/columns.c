@@ -11,7 +11,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "catalog/reader/core/target.h"
-#include "node/source/layout.h"
+#include "node/source/layout/layout.h"
 #include "node/source/plan/plan.h"
 #include "tools/editor/http/form_choices.h"
 #include "tools/editor/draft/description.h"

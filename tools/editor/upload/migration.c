@@ -18,7 +18,7 @@
 #include "node/home/jsonfile.h"
 #include "node/source/plan/plan.h"
 #include "tools/editor/draft/description.h"
-#include "node/source/layout.h"
+#include "node/source/layout/layout.h"
 
 #define FILE_BYTES_MAX ((size_t)1024 * 1024)
 #define DIGEST_LEN     16

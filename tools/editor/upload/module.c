@@ -13,7 +13,7 @@
 #include "catalog/vocabulary/terms.h"
 #include "node/answer/brief.h"
 #include "node/http/page/terms.h"
-#include "node/source/layout.h"
+#include "node/source/layout/layout.h"
 #include "node/source/plan/on_request.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/draft/drafts.h"

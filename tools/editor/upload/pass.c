@@ -10,7 +10,7 @@
 #include "catalog/base/value_get.h"
 #include "node/reader/input_counts.h"
 #include "node/reader/read.h"
-#include "node/source/layout.h"
+#include "node/source/layout/layout.h"
 #include "node/source/published.h"
 #include "node/temporary.h"
 #include "tools/command/call.h"

@@ -7,7 +7,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
-#include "node/source/layout.h"
+#include "node/source/layout/layout.h"
 #include "node/source/plan/plan.h"
 #include "node/source/plan/renamed.h"
 #include "node/source/plan/shape.h"

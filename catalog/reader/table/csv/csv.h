@@ -5,7 +5,7 @@
 #include "catalog/reader/core/source.h"
 #include "catalog/reader/table/heading.h"
 #include "catalog/reader/table/rows.h"
-#include "catalog/reader/table/table.h"
+#include "catalog/reader/table/whole/table.h"
 
 /* Find the delimiter (",", ";", tab, "|", ...) that gives the best header.  Returns 0, -ENOENT if
  * no line has a title heading or heads a list of people, places or goods, -EIO, -ENOMEM. */

@@ -1,0 +1,28 @@
+/* node/run/automatic.h - the source and layout of a run that nobody confirms.
+ *
+ * Functions that return int return 0, or an error with run->error.
+ */
+#ifndef NODE_RUN_AUTOMATIC_H
+#define NODE_RUN_AUTOMATIC_H
+
+#include "node/run/planning.h"
+
+/* Refuse the file of a named source, and describe the input.  If the run has no source, name its
+ * automatic one in run->changes.  That stays NULL for whole listings, and if the first file cannot
+ * be read. */
+int node_run_automatic_select(struct node_run_planning *p);
+
+/* Whether the described input lacks a column that gives ids or terms in a layout, or that decides.
+ * It also counts as lacking if columns with similar headings have been added, moved or removed. */
+bool node_run_automatic_lacks_column(const struct node_run_planning *p,
+				     const struct catalog_value *layout);
+
+/* Plan the described input, and keep the decisions of an earlier layout, which may be NULL. */
+int node_run_automatic_plan(struct node_run_planning *p, const struct catalog_value *earlier);
+
+/* A copy of a layout (may be NULL) with the headings of the described input, in which options find
+ * their columns.  The caller owns it; NULL when out of memory. */
+struct catalog_value *node_run_automatic_headings(const struct node_run_planning *p,
+						  const struct catalog_value *layout);
+
+#endif

@@ -1,0 +1,32 @@
+/* node/run/read.h - reads the files of a run, to survey or to publish them. */
+#ifndef NODE_RUN_READ_H
+#define NODE_RUN_READ_H
+
+#include "node/source/plan/survey.h"
+#include "node/run/state.h"
+
+/* Begin a pass over the files.  Returns as node_reader_call(). */
+int node_run_read_begin(struct node_run *run);
+
+/* Find out which files may be tables, and whether all have the native format.  ret_tables has a
+ * zeroed item for each file.  Returns as node_reader_call(). */
+int node_run_read_formats(struct node_run *run, bool *ret_tables, bool *ret_is_native);
+
+/* Set run->reading.published_words if a file needs a proposal for its encoding.  Returns as
+ * node_reader_call() and node_client_call(). */
+int node_run_read_published_words(struct node_run *run);
+
+/* Read all files, between publish-begin and publish-end.  run->ending says how that went. */
+void node_run_read_all(struct node_run *run);
+
+/* Set the callbacks of a survey.  Its file is the position of an argument, or SIZE_MAX for all. */
+void node_run_read_surveyor(struct node_run *run, struct node_survey *survey);
+
+/* The reader's option is_published, whose argument is a run. */
+int node_run_read_is_published(void *arg, const struct catalog_reader_record *record);
+
+/* Write the error for a missing column of the run's source. */
+void node_run_read_explain(const struct node_run *run, const char *role, const char *key,
+			   struct node_error *error);
+
+#endif

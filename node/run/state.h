@@ -1,0 +1,165 @@
+/* node/run/state.h - the state of a run, which the modules of this directory share.  run.c
+ * has the overview. */
+#ifndef NODE_RUN_STATE_H
+#define NODE_RUN_STATE_H
+
+#include <stdio.h>
+
+#include "catalog/base/date.h"
+#include "catalog/reader/core/encoding.h"
+#include "node/answer/body.h"
+#include "node/ask/client.h"
+#include "node/home/columns.h"
+#include "node/source/ids/match.h"
+#include "node/run/given.h"
+#include "node/run/tally.h"
+
+/* The queue run->hidden stores one number with each id: an enum catalog_reader_hidden, to which
+ * either or both of these are added.  The reason is thus the number modulo NODE_RUN_STAYS. */
+#define NODE_RUN_STAYS CATALOG_READER_HIDDEN_COUNT /* its listing is kept */
+#define NODE_RUN_MATCHED                                                                           \
+	(2U * NODE_RUN_STAYS) /* the id comes from matching, not from the reader                   \
+			       */
+
+/* How reading the files ended. */
+enum node_run_ending {
+	NODE_RUN_WHOLE,
+	NODE_RUN_BAD_RECORD, /* --strict */
+	NODE_RUN_BAD_FILE,
+	NODE_RUN_INTERRUPTED,
+	NODE_RUN_NODE, /* the node failed: the run is over */
+};
+
+/* One file.  Strings are borrowed. */
+struct node_run_part {
+	const char *path;        /* "-": input->stream */
+	const char *name;        /* name in the report: the path or the page's URL */
+	const char *given;       /* the argument that it belongs to */
+	size_t word;             /* the position of that argument */
+	const char *format;      /* the portal's protocol; NULL for a local file */
+	const char *page_format; /* the format of all its pages; NULL: detect it */
+	bool is_page;            /* part of a list that the harvester checked for completeness */
+	bool is_supplement;      /* as in struct tools_pages_item */
+};
+
+struct node_run_input {
+	struct node_reader *reader; /* borrowed */
+	struct node_run_part *list;
+	size_t count, room;
+	const char *const *words; /* the arguments */
+	size_t word_count;
+	bool has_supplements;
+	/* Standard input is copied at its first use, and then serves every pass.  The caller closes
+	 * it. */
+	FILE *stream;
+	int stream_error;
+	const struct node_body_lines *lines; /* if not NULL, they replace the only file */
+};
+
+/* Strings are borrowed. */
+struct node_run_options {
+	bool is_strict, withdraws, erases_older, yes;
+	bool keeps_hidden;   /* the client may not withdraw, so listings of private records stay */
+	bool is_http;        /* messages name parameters instead of options */
+	bool is_harvest;     /* the harvester has started the run */
+	bool expects_source; /* it fails unless the store has the source */
+	const char *source;  /* the name that was given; NULL: none */
+	const char *prefix;  /* "": none */
+	/* Without a source, this is also the prefix, but identifiers must have it already.  NULL:
+	 * any id is permitted. */
+	const char *required_prefix;
+	const char *confirmation;          /* as in struct node_run_tally */
+	const struct catalog_value *nodes; /* further URLs of the federation; may be NULL */
+	unsigned long rejections_max;
+	unsigned long withdraw_most; /* percent of the listings */
+};
+
+struct node_run;
+struct node_run_planning;
+
+/* What only the command does.  Each may be NULL.  Those that return int return 0, a negative errno
+ * with run->error, or a positive status that they have reported; the run returns it unchanged. */
+struct node_run_hooks {
+	bool (*is_interrupted)(void);
+	/* Makes source-set and publish-begin instead of node_client_call(). */
+	int (*ask)(struct node_run *run, struct catalog_value *request,
+		   struct catalog_value **ret_answer);
+	/* For a named source's first table.  Without confirm, that table is refused. */
+	int (*ask_rows)(struct node_run_planning *planning);
+	int (*confirm)(struct node_run_planning *planning);
+	void (*before_files)(struct node_run *run);
+	void (*after_files)(struct node_run *run);
+	bool (*lifts_doubt)(const struct node_run *run); /* of run->tally.doubt */
+	const char *(*explain_absent)(const char *path, char ret_words[NODE_ERROR_BYTES]);
+	catalog_reader_progress progress; /* its argument is the run */
+};
+
+/* The caller sets the first group of fields, and zeroes the others. */
+struct node_run {
+	struct node_client *client;
+	struct node_run_input *input;
+	const struct node_run_given *given; /* its error is that of the run */
+	struct node_run_options options;
+	struct catalog_reader_options reading; /* those that the user chose */
+	const struct node_run_hooks *hooks;
+	void *arg;                   /* for the hooks */
+	node_run_findings_sink sink; /* may be NULL */
+	void *sink_arg;
+	bool is_dry;
+	bool is_rehearsal;   /* it only finds the missing listings */
+	bool is_unconfirmed; /* they could not be confirmed to be gone, so they stay */
+
+	/* From node_run_prepare(). */
+	struct catalog_value *settings; /* of the source; NULL for whole listings */
+	struct catalog_value *changes;  /* for publish-begin, which keeps the other stored fields */
+	bool is_unattended;             /* the source is automatic, or a [harvest] section */
+	bool has_opaque_ids;            /* as in node/source/ids/match.h */
+	struct node_columns columns;    /* the saved mappings, and then the given ones */
+	size_t saved_count;
+	struct node_layout_options storage;
+	struct catalog_buffer published_words;             /* behind that option of `reading` */
+	char encoding[CATALOG_READER_ENCODING_NAME_BYTES]; /* likewise, for saved_encoding */
+	struct catalog_value
+		*guesses; /* the survey's notes about columns: [{file, name, text}]; or NULL */
+	size_t accepted;  /* values that a layout of version 0.4.0 has gained */
+	char today[CATALOG_DATE_BYTES_MAX + 1];
+	/* The first file that its survey could not read, and why; NULL: none. */
+	const char *unreadable;
+	struct node_error unreadable_error;
+	int unreadable_code;
+
+	/* Of the current pass. */
+	const struct node_run_part *part; /* being read */
+	const char *published_source; /* `given` of the last one with a table that was published */
+	bool only_describes;          /* the survey needs none of the records */
+	const bool *tables;           /* by file; if not NULL, the survey reads only these */
+	struct node_match *match;
+	struct node_source_description facts;
+	uint64_t received, understood; /* records from the reader; those that were well-formed */
+	struct node_run_tally tally;
+	struct node_reader_read_extent extent; /* of the files, once they are read */
+	struct catalog_reader_queue *hidden;   /* ids of the records that are not public */
+	struct catalog_reader_duplicates seen; /* ids so far, if the input has supplements */
+	uint64_t bytes_before, bytes_total;    /* of the files: read before this one; in all */
+	enum node_run_ending ending;
+	struct node_error error; /* of the node, or of a file */
+	int error_code;
+};
+
+/* A request with this op; NULL when out of memory. */
+struct catalog_value *node_run_state_request(const char *op);
+
+/* Make a request through the hook `ask`.  Takes request. */
+int node_run_state_ask(struct node_run *run, struct catalog_value *request,
+		       struct catalog_value **ret_answer);
+
+/* Answer source-list without counts, with the automatic sources.  name may be NULL. */
+int node_run_state_sources(struct node_run *run, const char *name,
+			   struct catalog_value **ret_answer);
+
+bool node_run_state_is_interrupted(const struct node_run *run);
+
+/* Set run->error, and return -ENOMEM. */
+int node_run_state_no_memory(struct node_run *run);
+
+#endif

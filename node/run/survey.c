@@ -1,0 +1,142 @@
+#include "node/run/survey.h"
+
+#include <errno.h>
+#include <string.h>
+
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "node/answer/compare.h"
+#include "node/run/read.h"
+#include "node/source/source.h"
+
+/* A node_reader_read_each. */
+static int on_record(void *run, const struct catalog_reader_record *record,
+		     const struct catalog_value *repairs)
+{
+	(void)record;
+	(void)repairs;
+	return node_run_state_is_interrupted(run) ? -EINTR : 0;
+}
+
+int node_run_survey_describe(struct node_run_survey *survey, bool uses_saved_maps)
+{
+	struct node_run *run = survey->run;
+	struct catalog_reader_options options = run->reading;
+	struct node_survey *pass = &survey->pass;
+	int r;
+
+	node_run_read_surveyor(run, pass);
+	pass->file = SIZE_MAX;
+	pass->keeps_maps = uses_saved_maps;
+	pass->samples_max = NODE_COMPARE_ITEMS_MAX - 1; /* a record may add two */
+	if (pass->samples != NULL)
+		pass->salt = catalog_value_get_text(run->settings, "salt");
+	if (!uses_saved_maps)
+		options.map_count = 0;
+	if (run->is_unattended) { /* nobody confirms that a table is a list of datasets */
+		options.is_published = node_run_read_is_published;
+		options.is_published_arg = run;
+	}
+	run->only_describes = pass->samples == NULL && pass->evidence == NULL;
+	r = node_survey_run(pass, &options, survey->layout, on_record, run, &survey->description);
+	run->only_describes = false;
+	if (r == 0 && node_run_state_is_interrupted(run)) /* after the last record */
+		return -EINTR;
+	return r;
+}
+
+/* The rows of an automatic source may have opaque ids, so they are recognised by their content. */
+static int count_adopted(struct node_run_survey *survey, const struct catalog_value *source)
+{
+	int r;
+
+	if (!node_source_is_automatic(source))
+		return source == NULL || node_source_is_kind(source, "prefix")
+			       ? node_recognise_adoption(&survey->pass,
+							 catalog_value_get_text(source, "prefix"))
+			       : 0;
+	r = node_recognise_score(&survey->pass, source, (struct node_source_evidence_target){0});
+	return r <= 0 ? r : (int)node_source_evidence_matches(survey->pass.evidence);
+}
+
+int node_run_survey_adopt(struct node_run_survey *survey)
+{
+	struct node_run *run = survey->run;
+	const char *given = node_run_given_value(run->given, "prefix");
+	struct catalog_value *answer = NULL;
+	int r = node_run_state_sources(run, NULL, &answer);
+	const struct catalog_value *sources = catalog_value_get(answer, "sources");
+
+	for (size_t i = 0; r >= 0 && i <= catalog_value_count(sources); i++) {
+		const struct catalog_value *source =
+			i > 0 ? catalog_value_at(sources, i - 1, NULL) : NULL;
+		const char *prefix = catalog_value_get_text(source, "prefix");
+
+		if ((given != NULL && strcmp(given, prefix) != 0) ||
+		    (r = count_adopted(survey, source)) <= 0 || r < (int)survey->adopts ||
+		    (r == (int)survey->adopts && !node_source_is_automatic(source)))
+			continue;
+		survey->adopts = (size_t)r;
+		catalog_map_text(&run->changes, "prefix", prefix);
+		catalog_map_drop(&survey->automatic);
+		if (node_source_is_automatic(source))
+			survey->automatic = node_run_given_copy(source, "layout");
+	}
+	catalog_value_free(answer);
+	return r < 0 ? r : 0;
+}
+
+int node_run_survey_fail(const struct node_run_survey *survey, int r)
+{
+	struct node_error cause = survey->run->error;
+
+	return node_error_set(&survey->run->error, r, "%.400s; nothing was changed", cause.text);
+}
+
+int node_run_survey_check_omissions(const struct node_run_survey *survey,
+				    const struct catalog_value *known)
+{
+	const char *map = node_run_given_unmatched(survey->run->given, known, survey->description);
+	bool is_table = catalog_value_count(catalog_value_get(survey->description, "columns")) > 0;
+
+	if (map == NULL)
+		return 0;
+	return node_error_set(&survey->run->error, -EPERM,
+			      "--map \"%.100s\" matches no column, so nothing was published; %s",
+			      map,
+			      is_table ? "correct or remove it"
+				       : "the input is not a table; for JSON, use --mapping");
+}
+
+int node_run_survey_similar(const struct node_run_survey *survey, struct catalog_value **ret_layout)
+{
+	struct catalog_value *answer = NULL;
+	const struct catalog_value *sources, *best = NULL;
+	unsigned least = NODE_LAYOUT_MATCH_MIN;
+	int r = node_run_state_sources(survey->run, NULL, &answer);
+
+	sources = catalog_value_get(answer, "sources");
+	for (size_t i = 0; i < catalog_value_count(sources); i++) {
+		const struct catalog_value *source = catalog_value_at(sources, i, NULL);
+		unsigned score =
+			node_layout_match(catalog_value_get(source, "layout"), survey->description);
+
+		if (score >= least) {
+			best = source;
+			least = score + 1;
+		}
+	}
+	*ret_layout = node_run_given_copy(best, "layout");
+	catalog_value_free(answer);
+	return r != 0 || *ret_layout != NULL ? r : node_run_state_no_memory(survey->run);
+}
+
+void node_run_survey_close(struct node_run_survey *survey)
+{
+	catalog_value_free(survey->layout);
+	catalog_value_free(survey->description);
+	catalog_value_free(survey->automatic);
+	catalog_value_free(survey->pass.samples);
+	catalog_value_free(survey->pass.unpublished);
+	node_source_evidence_free(survey->pass.evidence);
+}

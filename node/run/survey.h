@@ -1,0 +1,40 @@
+/* node/run/survey.h - a pass over the input that publishes nothing.
+ *
+ * Functions that return int return 0, or an error with run->error.
+ */
+#ifndef NODE_RUN_SURVEY_H
+#define NODE_RUN_SURVEY_H
+
+#include "node/source/plan/recognise.h"
+#include "node/run/state.h"
+
+struct node_run_survey {
+	struct node_run *run;
+	struct catalog_value *layout, *description;
+	struct node_survey pass; /* only its collections need to be set */
+	size_t adopts;           /* the number of samples that are listed */
+	struct catalog_value
+		*automatic; /* the layout of the automatic source that has them, or NULL */
+};
+
+int node_run_survey_describe(struct node_run_survey *survey, bool uses_saved_maps);
+
+/* Add to an error of that function that nothing was changed.  Returns r. */
+int node_run_survey_fail(const struct node_run_survey *survey, int r);
+
+/* Choose the prefix under which plain runs have published the samples, if there is one. */
+int node_run_survey_adopt(struct node_run_survey *survey);
+
+/* Find the layout of the source whose headings are most like those of the file.  The caller owns
+ * it; it is empty if there is none. */
+int node_run_survey_similar(const struct node_run_survey *survey,
+			    struct catalog_value **ret_layout);
+
+/* Refuse a given omission that matches no column of the input or of the layout `known`.  A typing
+ * error would publish the column. */
+int node_run_survey_check_omissions(const struct node_run_survey *survey,
+				    const struct catalog_value *known);
+
+void node_run_survey_close(struct node_run_survey *survey);
+
+#endif
