@@ -432,7 +432,6 @@ static int dismiss_officer(const struct tools_call *call, const char *name, bool
 	int status = 0;
 
 	*ret_was_officer = editor_appointment_exists(answer, name);
-	catalog_value_free(answer);
 	if (*ret_was_officer) {
 		request = tools_call_request("officer-remove");
 		catalog_map_text(&request, "name", name);
