@@ -138,7 +138,8 @@ def test_a_grant_is_kept_until_a_year_after_its_end(site: Host) -> None:
     assert kept_on(364) == set(files)
     desk("ended").submit("End access")
     assert kept_on(366) == kept_on(728) == {"ended", "running"} and kept_on(730) == {"running"}
-    site.fedcat("charter", "propose", "--expel", "ngo", "--output", site.work / "leave")
+    # No peer has answered since the restore, so the cut-off must be given.
+    site.fedcat("charter", "propose", "--expel", "ngo", "--after", "1000000", "--output", site.work / "leave")
     site.fedcat("charter", "sign", site.work / "leave", "--key", site.dir.parent / "lab/member.key")
     site.fedcat("charter", "submit", site.work / "leave", "--yes")
     assert kept_on(1000) == {"running"} and "Access ended" in site.requester().get(links["running"]).text
