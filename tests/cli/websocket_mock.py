@@ -162,9 +162,12 @@ def check_slots() -> None:
     held = []
     for i in range(HTTP_SLOTS + 64):
         head, connection = upgrade({"X-Forwarded-For": f"2001:db8:{i:x}::1"}, early=b"\x89\x80\0\0\0\0")
+        if " 429 " in head:  # a random hash put this address into the bucket that check_rate_limit() has emptied
+            continue
         assert " 101 " in head, head
         connection.recv(1)  # a pong shows that the connection has left the bounded queue of arrivals
         held.append(connection)
+    assert len(held) >= HTTP_SLOTS + 56, len(held)
     _, connection = upgrade({"Upgrade": "", "Connection": "close"}, "GET /api/v1/status HTTP/1.1")
     http = json.load(connection.makefile())["http"]
     assert http["connections"] < 4 and http["refused"] == http["slow"] == 0, http
