@@ -48,7 +48,7 @@ is_confined
 harvest 2 && grep -q 'table: 1 new' out || fail "not published after a restart: $(cat out)"
 
 # A column that is mapped outside the service stays mapped in it.
-fedcat publish table.csv --map xq7=description --dir "$dir" >out || fail "not mapped: $(cat out)"
+fedcat publish table.csv --source table --map xq7=description --dir "$dir" >out || fail "not mapped: $(cat out)"
 harvest 3 && grep -q 'table: 1 new, 0 changed' out || fail "the mapping was lost: $(cat out)"
 [ "$(fedcat show d3 --dir "$dir" --json | jq -r '.listing.description[]')" = "By station" ] || fail "no description"
 stop nbs

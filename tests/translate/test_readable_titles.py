@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 import pathlib
+import re
 import subprocess
 import sys
 import time
@@ -45,6 +46,11 @@ def entries() -> int:
     return int(portal(host).get(f"/log/{company.name}").body.split(b"\n")[1])
 
 
+def cite(name: str) -> bytes:
+    """The BibTeX citation without the number of its entry, which each publication changes."""
+    return re.sub(rb"(entry[ =])\d+", rb"\1", portal(host).get(f"/listing/ferries/{name}.bib").body)
+
+
 def translate() -> list[Page]:
     """Do what the harvester does, and return the drafts on Home."""
     before = entries()
@@ -79,13 +85,13 @@ def test_without_a_translator() -> None:
 def test_one_draft_translates_a_spanish_list() -> None:
     host.set_up(f"--translator={service.url}")
     host.fedcat("hide", "ferries/hidden", "--reason", "other")
-    before, citation = company.listing("ships"), portal(host).get("/listing/ferries/ships.bib").body
+    before, citation = company.listing("ships"), cite("ships")
     [draft] = translate()
     assert company.base + "/drafts" in take_notice() and not publish(draft).all("#translator")
     expect_everywhere("winds", "Vientos")
     after = company.listing("ships")
     assert after.pop("extra")["fedcat:translations"]["title"]["from"] == "es" and after == before
-    assert portal(host).get("/listing/ferries/ships.bib").body == citation
+    assert cite("ships") == citation and b"title = {Barcos}" in citation
     for lang, title in ("fr", "Winds"), ("ar", "Winds"), ("ja", "Winds"), ("es", "Vientos"):
         assert portal(peer).get("/listing/ferries/winds", {"lang": lang}).all("h1")[0].text == title
         assert portal(peer).get("/", {"q": "Vientos", "lang": lang}).all("a.title")[0].text == title
