@@ -31,10 +31,12 @@ enum catalog_encoder_instructions {
 #define CATALOG_ENCODER_TARGET_VNNI   target("avx2,fma,avx512f,avx512bw,avx512vnni")
 
 /* GCC inlines only into a target that has all extensions of -march, which often include "crypto";
- * it never uses that one automatically.  Clang 14 has the intrinsics only if -march has them. */
+ * it never uses that one automatically. */
 #if defined __aarch64__ && defined __ARM_FEATURE_DOTPROD
 #define CATALOG_ENCODER_TARGET_DOTPROD
-#elif defined __aarch64__ && !defined __clang__
+#elif defined __aarch64__ && defined __clang__
+#define CATALOG_ENCODER_TARGET_DOTPROD target("dotprod")
+#elif defined __aarch64__
 #define CATALOG_ENCODER_TARGET_DOTPROD target("arch=armv8.2-a+dotprod+crypto")
 #endif
 
