@@ -32,7 +32,7 @@ with tempfile.TemporaryDirectory() as work:
     run("make_node", "--varied", "500", directory, catalogue)
 
     pages = run("bench_pages", directory, "--model", model, "-n4", "-r1")
-    assert len(re.findall(r"(?m)^\S+ +(words|model) +[0-9.]*[1-9]", pages)) == 12
+    assert len(re.findall(r"(?m)^\S+ +(words|model) +[0-9.]*[1-9]", pages)) == 14
     assert re.match(r"stored 500 listings: .*\nsearchable: .*\nrebuilt: ", run("bench_sync", directory))
     assert "searchable on half of 3 nodes" in run("bench_searchable", "--nodes=3", "--rounds=1")
     assert len(re.findall(r"(?m)^.{20}(?: +[0-9]+\.[0-9]){3}$", run("bench_host", "2", "4"))) == 9
