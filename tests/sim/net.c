@@ -417,6 +417,7 @@ void net_start(struct net *net, size_t number, struct catalog_span charter)
 					      .can_sign = true,
 					      .incoming_links = net->options.incoming_links,
 					      .is_leaf = number > 0 && number == net->options.leaf,
+					      .is_plain = net->options.is_plain,
 					      .is_recovering = node->is_recovering,
 					      .is_host = net->options.tenant_count > 0,
 					      .now_s = net_clock_s(net, number)};

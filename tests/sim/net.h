@@ -41,6 +41,7 @@ struct net_options {
 	size_t hub_count; /* if not 0: only so many nodes, the first, have an address */
 	size_t incoming_links; /* of each node (0: the default) */
 	bool is_rough;
+	bool is_plain; /* the nodes use no dictionary, so nothing is pushed */
 	size_t founded; /* members at first (0: all), whose nodes start at once */
 	size_t extra_seats; /* the last founding members join the council; a majority decides */
 	size_t tenant_count; /* members without a node, numbered from `founded` */

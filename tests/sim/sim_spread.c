@@ -151,12 +151,18 @@ static uint64_t trace_of(uint64_t seed, size_t nodes)
 }
 
 /* In a small federation the links are a larger part of all that there could be. */
-static void measure(struct net *net, size_t nodes, uint64_t seed, bool is_report)
+static void measure(const struct net_options *options, bool is_report)
 {
+	struct net *net = net_new(options);
+	size_t nodes = options->node_count;
 	struct limits calm = {1.02, nodes < 300 ? 8 : 7.1, 600, 800};
 	struct limits deaf = {1.35, nodes < 300 ? 8 : 7.1, 1500, 5000};
-	struct gossip_random random = {seed + 1};
+	struct gossip_random random = {options->seed + 1};
 
+	/* A body is pushed at most once with each head. */
+	if (!options->is_plain)
+		calm.bodies = deaf.bodies = calm.heads;
+	printf("%s pushes:\n", options->is_plain ? "without" : "with");
 	net_run(net, 120 * 1000); /* everybody finds links */
 	measure_spread(net, nodes, &random, &calm);
 	printf("one in ten of what is asked for is not given:\n");
@@ -170,6 +176,7 @@ static void measure(struct net *net, size_t nodes, uint64_t seed, bool is_report
 	else
 		measure_partition(net, nodes, ROUNDS, 6 * 60 * 1000);
 	measure_healing(net, nodes);
+	net_free(net);
 }
 
 int main(int argc, char **argv)
@@ -179,7 +186,6 @@ int main(int argc, char **argv)
 	size_t nodes = is_report ? 1000 : 40;
 	uint64_t seed = given != NULL ? strtoull(given, NULL, 10) : 20261125;
 	struct net_options options = {.nat_percent = 60};
-	struct net *net;
 
 	argc -= is_report;
 	argv += is_report;
@@ -195,8 +201,8 @@ int main(int argc, char **argv)
 	check("runs of one seed that differ", trace_of(seed, 8) == trace_of(seed, 8) ? 0 : 1, 0);
 	options.seed = seed;
 	options.node_count = nodes;
-	net = net_new(&options);
-	measure(net, nodes, seed, is_report);
-	net_free(net);
+	measure(&options, is_report);
+	options.is_plain = true;
+	measure(&options, is_report);
 	return failures == 0 ? 0 : 1;
 }
