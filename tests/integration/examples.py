@@ -193,7 +193,7 @@ def check_joining(council: list[Container]) -> None:
     env |= {"JOIN": "http://bureau:7480", "MAIL_SERVER": "smtp://127.0.0.1", "MAIL_FROM": "catalogue@moh.example",
             "MAIL_USER": "catalogue", "MAIL_PASSWORD_FILE": "./mail-password", "OPERATOR_EMAIL": "it@moh.example",
             "TRUSTED_PROXIES": "192.0.2.1 198.51.100.0/24", "FILES_QUOTA": "2G"}
-    compose = yaml.safe_load(re.sub(r"\$\{(\w+):.*\}", lambda match: json.dumps(env.get(match[1], "")),
+    compose = yaml.safe_load(re.sub(r'(?<!")\$\{(\w+):.*\}', lambda match: json.dumps(env.get(match[1], "")),
                                     (EXAMPLES / "member/compose.yaml").read_text()))
     (WORK / "mail-password").write_text("a $ecret\n")
     (WORK / "mail-password").chmod(0o600)
