@@ -103,9 +103,10 @@ static void read_access(const char *text, size_t len)
 	catalog_buffer_close(&both);
 }
 
-static void find_secrets(const char *text)
+static void find_secrets(const char *bytes, size_t len)
 {
-	struct catalog_value *given = catalog_value_new_string(text);
+	struct catalog_value *given = catalog_value_new_string_n(bytes, len);
+	const char *text = catalog_value_text(given);
 	struct catalog_value *clean = catalog_password_remove(given);
 	struct catalog_span ban =
 		catalog_restriction_find_ban(text, catalog_restriction_topic_of(text));
@@ -130,7 +131,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	name_themes(text, size);
 	name_licence(text, size);
 	read_access(text, size);
-	find_secrets(text);
+	find_secrets(text, size);
 	if (catalog_json_read((struct catalog_span){data, size}, &listing, NULL) != 0)
 		return 0;
 	for (size_t i = 0; i < sizeof questions / sizeof *questions; i++)
