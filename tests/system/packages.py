@@ -30,14 +30,16 @@ def current() -> Path:
 
 @functools.cache
 def earlier() -> Path:
-    """The current package under a lower version, so that installing another one is an upgrade."""
+    """The current package under a lower version, so that installing another one is an upgrade.
+
+    It does not recommend the model, because an upgrade adds only newly recommended packages."""
     WORK.mkdir(exist_ok=True)
     package = WORK / f"fedcat_{EARLIER_VERSION}.deb"
     with tempfile.TemporaryDirectory(dir=WORK) as temporary:
         tree = Path(temporary, "tree")
         subprocess.run(["dpkg-deb", "--raw-extract", current(), tree], check=True)
-        subprocess.run(["sed", "-i", f"s/^Version: .*/Version: {EARLIER_VERSION}/", tree / "DEBIAN/control"],
-                       check=True)
+        subprocess.run(["sed", "-i", f"s/^Version: .*/Version: {EARLIER_VERSION}/; /^Recommends:/s/ fedcat-model,//",
+                        tree / "DEBIAN/control"], check=True)
         subprocess.run(["dpkg-deb", "--root-owner-group", "--build", tree, package], check=True)
     return package
 
