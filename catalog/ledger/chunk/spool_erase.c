@@ -62,7 +62,8 @@ static int erase_in_copy(struct catalog_txn *txn, const struct catalog_member *m
 			r = catalog_log_batch_erase(batch, member, &one->record, row.index,
 						    one->time_s);
 		if (r == 0 || r == -ENOENT)
-			r = catalog_beyond_row_erase(txn, member->index, &one->record, one->prev);
+			r = catalog_beyond_row_erase(txn, member->index, &one->record, one->prev,
+						     one->index);
 		if (r == 0)
 			r = catalog_ahead_keep(txn, member->index, &one->record,
 					       (struct catalog_ahead){one->index, one->time_s});

@@ -76,10 +76,10 @@ int catalog_beyond_row_is_known(struct catalog_txn *txn, const struct catalog_be
 				bool *ret_is_known);
 
 /* Inside catalog_store_write(): forget the rows with entries that a member has erased: those that
- * put a listing at index up_to or before, or in another history than the log's.  Returns 0,
- * -ENOMEM, -ENOSPC, -EIO. */
+ * put a listing at index up_to or before, or in another history than that of the erasing entry,
+ * which has the index at.  Returns 0, -ENOMEM, -ENOSPC, -EIO. */
 int catalog_beyond_row_erase(struct catalog_txn *txn, uint32_t log,
-			     const struct catalog_hash *thing, uint64_t up_to);
+			     const struct catalog_hash *thing, uint64_t up_to, uint64_t at);
 
 /* Inside catalog_store_write(): forget rows of before before_s, at most max.  *ret_count is how
  * many.  Returns 0, -ENOMEM, -ENOSPC, -EIO. */

@@ -13,6 +13,7 @@
 #include "catalog/ledger/log/back.h"
 #include "catalog/ledger/log/prune.h"
 #include "catalog/ledger/log/rotation.h"
+#include "catalog/ledger/log/row.h"
 #include "catalog/ledger/proof/note.h"
 #include "catalog/search/index/subscriber.h"
 #include "tests/catalog/pair.h"
@@ -226,7 +227,7 @@ static int erase_body(struct catalog_txn *txn, void *arg)
 	catalog_entry_thing(CATALOG_ENTRY_PUT, "dataset-35", &thing);
 	if (*is_other) /* its checkpoints are none of the log's */
 		assert_int_equal(catalog_store_clear(txn, CATALOG_TABLE_CHECKPOINTS), 0);
-	return catalog_beyond_row_erase(txn, PAIR_SELF, &thing, LINE);
+	return catalog_beyond_row_erase(txn, PAIR_SELF, &thing, LINE, LINE);
 }
 
 static void test_what_was_put_after_an_erasure_stays(void **state)
@@ -243,6 +244,53 @@ static void test_what_was_put_after_an_erasure_stays(void **state)
 	assert_int_equal(catalog_store_write(pair->stores[1], erase_body, &is_other), 0);
 	(void)count_rows(pair, 1, "number35", &found);
 	assert_int_equal(found, 0);
+}
+
+/* Like a cut-off in the charter, this also lowers the target. */
+static int revoke_body(struct catalog_txn *txn, void *arg)
+{
+	struct catalog_log_status status;
+
+	assert_int_equal(back_body(txn, arg), 0);
+	assert_int_equal(catalog_log_status(txn, PAIR_SELF, &status), 0);
+	status.target_size = status.size;
+	status.target_root = status.root;
+	return catalog_log_row_put(txn, PAIR_SELF, &status);
+}
+
+static int erase_at_body(struct catalog_txn *txn, void *at)
+{
+	struct catalog_hash thing;
+
+	catalog_entry_thing(CATALOG_ENTRY_PUT, "dataset-35", &thing);
+	assert_int_equal(catalog_store_clear(txn, CATALOG_TABLE_CHECKPOINTS), 0);
+	return catalog_beyond_row_erase(txn, PAIR_SELF, &thing, 0, *(const uint64_t *)at);
+}
+
+static void test_a_rotation_keeps_what_follows_an_earlier_erasure(void **state)
+{
+	const struct catalog_key key = {{1}};
+	struct pair *pair = pair_new();
+	uint64_t at = LINE - 1, cut_off;
+	size_t found;
+
+	(void)state;
+	pair_publish(pair, 0, BATCH, "one", TIME_S);
+	assert_int_equal(
+		catalog_rotation_begin(pair->stores[0], pair->charter, PAIR_SELF, &key, &cut_off), 0);
+	assert_int_equal(cut_off, LINE);
+	pair_publish(pair, BATCH, BATCH, "two", TIME_S);
+	pair_publish(pair, 10, BATCH, "three", TIME_S);
+	assert_int_equal(catalog_beyond_write(pair->stores[0], revoke_body, pair, &lost), 0);
+	assert_int_equal(pair_status(pair, 0).target_size, LINE);
+	assert_int_equal(catalog_store_write(pair->stores[0], erase_at_body, &at), 0);
+	(void)count_rows(pair, 0, "number35", &found);
+	assert_int_equal(found, 2);
+	at = LINE; /* this erasure is in another history */
+	assert_int_equal(catalog_store_write(pair->stores[0], erase_at_body, &at), 0);
+	(void)count_rows(pair, 0, "number35", &found);
+	assert_int_equal(found, 0);
+	pair_free(pair);
 }
 
 static int forget_body(struct catalog_txn *txn, void *arg)
@@ -495,6 +543,7 @@ TEST_MAIN("catalog/beyond", TEST(test_what_counts_again_comes_back), TEST(test_i
 	  TEST(test_what_an_amendment_took_away_that_counts_stays_away),
 	  TEST(test_it_goes_after_the_grace_of_superseded_entries),
 	  TEST(test_an_erasure_reaches_it), TEST(test_what_was_put_after_an_erasure_stays),
+	  cmocka_unit_test(test_a_rotation_keeps_what_follows_an_earlier_erasure),
 	  TEST(test_no_more_is_set_aside_than_its_bound), TEST(test_what_is_damaged_is_let_go),
 	  TEST(test_a_damaged_checkpoint_keeps_no_line_from_being_drawn),
 	  TEST(test_the_copies_of_other_keys_remain),
