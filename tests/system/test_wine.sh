@@ -1,6 +1,8 @@
 #!/bin/bash
 # The tests of the Python client, with conda-forge's Python for Windows under Wine.  Usage: test_wine.sh [TEST]...
 #
+# Those tests also run tests/cli/flip.
+#
 # The node is the Linux build.  Wine runs in a Debian 13 system, because cryptography does not load under the Wine of
 # Debian 12.  WINE_DIR keeps that system for the next run (default: build-wine in the source tree).
 set -euo pipefail
