@@ -21,7 +21,7 @@ dpkg -L bash coreutils dash diffutils findutils grep mawk sed tar | grep -E '^(/
 	xargs cp -t usr/bin /usr/bin/{flock,restic}
 ln -s mawk usr/bin/awk
 curl=/lib/x86_64-linux-gnu/$(sed -n 's/.*CURL "\(.*\)"/\1/p' "$top_builddir/tools/load/sonames.h")
-# ldd fails for scripts.
+# ldd fails for scripts.  The cache finds libraries in other folders, such as those of a newer compiler.
 { echo " $curl" && ldd usr/bin/* "$curl" 2>/dev/null || :; } | grep -oP '\s(/usr)?\K/\S+' | sort -u |
-	xargs cp --parents -t . /etc/ssl/certs/ca-certificates.crt
+	xargs cp --parents -t . /etc/ld.so.cache /etc/ssl/certs/ca-certificates.crt
 tar -c --numeric-owner .
