@@ -7,7 +7,7 @@ import unittest
 import urllib.error
 import urllib.request
 import warnings
-from pathlib import Path
+from pathlib import Path, PurePosixPath
 from typing import Any
 from unittest.mock import patch
 
@@ -16,7 +16,7 @@ import fedcat
 import pandas
 import programs
 
-NODE, HOME = client.NODE, Path(os.environ["NODE_DIR"])
+NODE, HOME = client.NODE, PurePosixPath(os.environ["NODE_DIR"])  # the node runs on Linux
 SECRET = "Zorblatt"
 OPEN = {"license": "https://creativecommons.org/licenses/by/4.0/"}
 CLOSED = {"accessRights": "restricted"}
@@ -347,7 +347,7 @@ class Versions(client.Case):
                   ("current", [], "")]
         reports = [each["now"] for each in json.loads(programs.run(["fedcat", *words, "--json"]).stdout)["results"]]
         self.assertEqual([(each["state"], each.get("changed", []), each.get("reason", "")) for each in reports], wanted)
-        self.assertEqual([mcp("check_receipt", receipt=Path(name, "receipt.tlog-proof").read_text())
+        self.assertEqual([mcp("check_receipt", receipt=Path(name, "receipt.tlog-proof").read_text("utf-8"))
                           ["structuredContent"]["now"] for name in files], reports)
         compared = [self.connect().compare(fedcat.verify(name)) for name in files]
         self.assertEqual([(each.state, each.changed, each.reason) for each in compared], wanted)
@@ -386,9 +386,13 @@ class Versions(client.Case):
         for source in dataset, fedcat.verify("c"):
             self.assertRaisesRegex(ValueError, "pattern", source.to_pandas)
             self.assertEqual(source.to_pandas("year=*/*.csv").values.tolist(), [["007", 1, 2023], ["12", 1, 2024]])
-        Path("python/year=2023/stray.csv").touch()
-        report = json.loads(self.run_fedcat("verify", "python", "--json")[1])
+        self.assertEqual(list(fedcat.verify("python").files), names)
+        # Windows merges year=2024 and YEAR=2024, and fedcat runs on Linux.
+        folder = "c" if os.name == "nt" else "python"
+        (stray := Path(folder, "year=2023/stray.csv")).touch()
+        report = json.loads(self.run_fedcat("verify", folder, "--json")[1])
         self.assertEqual(report["others"], ["year=2023/stray.csv"])
+        stray.unlink()
 
         # Earlier releases saved the files side by side.
         flat = ["p.csv", "p-2.csv", "p-3.csv", "p-4.csv", "p-5.csv"]
@@ -398,6 +402,8 @@ class Versions(client.Case):
         self.assertEqual([self.run_fedcat(*words)[0] for words in ((*get, "--output", "c"), ("verify", "c"))], [0, 0])
         self.assertFalse(Path("c/year=2023").exists())
 
+        if os.name == "nt":  # Wine only pretends to create a symbolic link
+            return
         os.rename("python/year=2024", "outside")
         os.symlink("../outside", "python/year=2024")
         self.assertEqual(self.run_fedcat("verify", "python")[0], 6)
