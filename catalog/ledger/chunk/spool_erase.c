@@ -18,6 +18,7 @@ struct erasure {
 	struct catalog_hash record; /* first, for by_prefix() */
 	uint64_t index, prev;
 	int64_t time_s;
+	struct catalog_hash leaf;
 };
 
 /* A stored put that one of the erasures may be about. */
@@ -40,7 +41,7 @@ int catalog_spool_erase_find(const struct catalog_chunk *chunk, struct catalog_b
 			r = catalog_buffer_append(erasures,
 						  &(struct erasure){entry->thing,
 								    chunk->items[i].at, entry->prev,
-								    entry->time_s},
+								    entry->time_s, entry->leaf},
 						  sizeof(struct erasure));
 	}
 	return r;
@@ -63,7 +64,7 @@ static int erase_in_copy(struct catalog_txn *txn, const struct catalog_member *m
 						    one->time_s);
 		if (r == 0 || r == -ENOENT)
 			r = catalog_beyond_row_erase(txn, member->index, &one->record, one->prev,
-						     one->index);
+						     &one->leaf);
 		if (r == 0)
 			r = catalog_ahead_keep(txn, member->index, &one->record,
 					       (struct catalog_ahead){one->index, one->time_s});

@@ -15,9 +15,11 @@
 #include "catalog/ledger/log/beyond_row.h"
 #include "catalog/ledger/chunk/chunk.h"
 #include "catalog/ledger/chunk/data.h"
+#include "catalog/ledger/log/entry.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/log/rotation.h"
 #include "catalog/ledger/log/row.h"
+#include "catalog/ledger/proof/merkle.h"
 #include "catalog/base/number.h"
 
 #define STEP_BYTES ((size_t)4 * 1024 * 1024) /* set aside in one transaction, and a chunk more */
@@ -25,12 +27,21 @@
 
 /* --- setting aside ---------------------------------------------------------------------------- */
 
+struct erasure {
+	struct catalog_hash thing; /* first, for by_thing() */
+	struct catalog_hash leaf;
+	uint64_t index;
+	uint64_t listed_in; /* the number of the last row that lists it */
+};
+
 struct keep {
 	uint32_t log;
 	struct catalog_beyond_cause cause;
 	uint64_t bytes_max;
 	size_t count;    /* of checkpoints */
 	uint64_t *sizes; /* theirs, rising: the log is kept from one to the next */
+	struct catalog_buffer erasures; /* of the whole log, sorted by thing */
+	uint64_t rows;                  /* how many were made */
 	/* Where it stands, and where it stands after this step. */
 	struct place {
 		uint64_t from;
@@ -77,21 +88,77 @@ static int list_checkpoints(struct catalog_txn *txn, struct keep *keep)
 	return r == -ENOENT ? 0 : r;
 }
 
-static int list_puts(const struct catalog_chunk *chunk, struct catalog_buffer *puts)
+static int by_thing(const void *a, const void *b)
+{
+	return memcmp(a, b, sizeof(struct catalog_hash));
+}
+
+/* Pruning breaks the chain of a listing's entries but keeps its erasures, so the whole log is read.
+ * Damage only shortens the list. */
+static int find_erasures(struct catalog_txn *txn, struct keep *keep)
+{
+	struct catalog_buffer bytes = {0}, *found = &keep->erasures;
+	int r = 0;
+
+	for (uint64_t at = 0; r == 0 && (r = catalog_log_next(txn, keep->log, at, &at)) == 0; at++) {
+		struct catalog_log_entry entry;
+		bool erases;
+
+		bytes.len = 0;
+		if ((r = catalog_log_read(txn, keep->log, at, &bytes)) != 0)
+			break;
+		catalog_log_entry_decode(catalog_buffer_span(&bytes), &entry);
+		if ((r = catalog_entry_erases(entry.kind, entry.body, &erases)) != 0 || !erases)
+			continue;
+		catalog_merkle_leaf(entry.bytes, &entry.leaf);
+		r = catalog_buffer_append(found, &(struct erasure){entry.thing, entry.leaf, at, 0},
+					  sizeof(struct erasure));
+	}
+	catalog_buffer_close(&bytes);
+	if (found->len > 0)
+		qsort(found->bytes, found->len / sizeof(struct erasure), sizeof(struct erasure),
+		      by_thing);
+	return r == -ENOMEM ? r : 0;
+}
+
+/* Append the erasures of a listing, once for each row. */
+static int list_erasures(struct keep *keep, const struct catalog_hash *thing,
+			 struct catalog_buffer *puts)
+{
+	struct erasure *all = (struct erasure *)(void *)keep->erasures.bytes;
+	size_t count = keep->erasures.len / sizeof *all;
+	struct erasure *one = count > 0 ? bsearch(thing, all, count, sizeof *all, by_thing) : NULL;
+	int r = 0;
+
+	if (one == NULL || one->listed_in == keep->rows)
+		return 0;
+	while (one > all && by_thing(one - 1, thing) == 0)
+		one--;
+	for (; r == 0 && one < all + count && by_thing(one, thing) == 0; one++) {
+		one->listed_in = keep->rows;
+		r = catalog_beyond_row_put_of(&one->leaf, one->index, puts);
+	}
+	return r;
+}
+
+static int list_puts(struct keep *keep, const struct catalog_chunk *chunk,
+		     struct catalog_buffer *puts)
 {
 	int r = 0;
 
+	keep->rows++;
 	for (size_t i = 0; i < chunk->item_count && r == 0; i++) {
 		const struct catalog_chunk_item *item = &chunk->items[i];
 
-		if (item->entry != NULL && item->entry->kind == CATALOG_ENTRY_PUT)
-			r = catalog_beyond_row_put_of(&item->entry->thing, item->at, puts);
+		if (item->entry != NULL && item->entry->kind == CATALOG_ENTRY_PUT &&
+		    (r = catalog_beyond_row_put_of(&item->entry->thing, item->at, puts)) == 0)
+			r = list_erasures(keep, &item->entry->thing, puts);
 	}
 	return r;
 }
 
 /* *bytes is raised by what it takes. */
-static int keep_row(struct catalog_txn *txn, const struct keep *keep,
+static int keep_row(struct catalog_txn *txn, struct keep *keep,
 		    const struct catalog_chunk *chunk, struct catalog_span wire, uint64_t *bytes)
 {
 	struct catalog_beyond_row row = {.log = keep->log,
@@ -107,7 +174,7 @@ static int keep_row(struct catalog_txn *txn, const struct keep *keep,
 	if (r == 0 && catalog_beyond_row_mark(row.note, &row.mark) != 0)
 		r = -EIO; /* it was verified when it was kept */
 	if (r == 0)
-		r = list_puts(chunk, &puts);
+		r = list_puts(keep, chunk, &puts);
 	row.puts = catalog_buffer_span(&puts);
 	if (r == 0)
 		r = catalog_beyond_row_keep(txn, &row);
@@ -118,7 +185,7 @@ static int keep_row(struct catalog_txn *txn, const struct keep *keep,
 }
 
 /* Keep the next chunk.  Returns -ENOENT if it cannot be made. */
-static int keep_chunk(struct catalog_txn *txn, const struct keep *keep, struct place *place,
+static int keep_chunk(struct catalog_txn *txn, struct keep *keep, struct place *place,
 		      uint64_t *bytes)
 {
 	const struct catalog_chunk_form form = {.bytes_max = CATALOG_CHUNK_BYTES_MAX,
@@ -198,6 +265,8 @@ int catalog_beyond_keep(struct catalog_store *store, uint32_t log, uint64_t from
 		return r;
 	r = list_checkpoints(txn, &keep);
 	if (r == 0)
+		r = find_erasures(txn, &keep);
+	if (r == 0)
 		r = catalog_rotation_earliest(txn, log, from, &earliest);
 	catalog_store_end(txn);
 	if (r == 0)
@@ -209,6 +278,7 @@ int catalog_beyond_keep(struct catalog_store *store, uint32_t log, uint64_t from
 		r = keep_from(store, &keep, earliest);
 	}
 	free(keep.sizes);
+	catalog_buffer_close(&keep.erasures);
 	return r;
 }
 

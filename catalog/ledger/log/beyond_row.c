@@ -228,40 +228,9 @@ static uint64_t first_put(const struct catalog_beyond_row *row, const struct cat
 	return UINT64_MAX;
 }
 
-/* Read the root, which is the third line of a checkpoint's note. */
-static bool read_root(struct catalog_span note, struct catalog_hash *ret_root)
-{
-	struct catalog_span line;
-	size_t len;
-
-	for (int i = 0; i < 3; i++)
-		if (catalog_note_line(&note, &line) != 0)
-			return false;
-	return catalog_note_base64(line, ret_root->bytes, sizeof ret_root->bytes, &len) == 0 &&
-	       len == sizeof ret_root->bytes;
-}
-
-/* Whether a row's history contains the log's entry at an index, although its checkpoint is unknown.
- * For example, a rival discards a routine rotation, and the node fetches its own log again up to the
- * cut-off.  The erasures in that part are older than the entries that the rotation kept.  Rows with
- * the same cause have the same history.  Returns 1, 0 or an error. */
-static int follows_rotation(struct catalog_txn *txn, const struct catalog_beyond_row *row,
-			    uint64_t at)
-{
-	struct catalog_beyond_row other = {.log = row->log};
-	struct catalog_hash root;
-	int r = 0;
-
-	while (r == 0 && (r = catalog_beyond_row_next(txn, &other, &other)) == 0 &&
-	       other.log == row->log)
-		if (catalog_hash_equal(&other.cause.hash, &row->cause.hash) &&
-		    other.cause.time_s == row->cause.time_s && read_root(other.note, &root))
-			r = catalog_rotation_continues(txn, row->log, at, &root);
-	return r == -ENOENT ? 0 : r;
-}
-
 int catalog_beyond_row_erase(struct catalog_txn *txn, uint32_t log,
-			     const struct catalog_hash *thing, uint64_t up_to, uint64_t at)
+			     const struct catalog_hash *thing, uint64_t up_to,
+			     const struct catalog_hash *leaf)
 {
 	struct catalog_beyond_row row = {.log = log};
 	int r;
@@ -270,14 +239,10 @@ int catalog_beyond_row_erase(struct catalog_txn *txn, uint32_t log,
 		uint64_t index = first_put(&row, thing);
 		bool is_later = false;
 
-		if (index == UINT64_MAX && row.chunk.len > 0)
+		if (row.chunk.len > 0 && (index == UINT64_MAX || first_put(&row, leaf) < index))
 			continue;
-		if (index > up_to && row.chunk.len > 0) {
+		if (index > up_to && row.chunk.len > 0)
 			r = catalog_beyond_row_is_known(txn, &row, &is_later);
-			if (r == 0 && !is_later && index > at &&
-			    (r = follows_rotation(txn, &row, at)) == 1)
-				continue;
-		}
 		if (r == 0 && !is_later)
 			r = note_loss(txn, &row);
 		if (r == 0 && !is_later)

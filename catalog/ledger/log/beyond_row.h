@@ -5,6 +5,11 @@
  * amendment that took it away, to u64, the lengths of the next two as u32, what the chunk puts (the
  * first 8 bytes of each listing's thing and its index u64), the checkpoint's note, and the chunk as
  * it travels (catalog/ledger/chunk).
+ *
+ * For example, a member erases a listing at index 5 and puts it again at 9, and a cut-off at 7 makes
+ * the node fetch the log again.  The erasure then arrives a second time, and must not delete entry 9.
+ * The puts therefore also list each earlier erasure of those listings, with the first 8 bytes of its
+ * leaf hash in place of a thing.
  */
 #ifndef CATALOG_LEDGER_LOG_BEYOND_ROW_H
 #define CATALOG_LEDGER_LOG_BEYOND_ROW_H
@@ -77,9 +82,10 @@ int catalog_beyond_row_is_known(struct catalog_txn *txn, const struct catalog_be
 
 /* Inside catalog_store_write(): forget the rows with entries that a member has erased: those that
  * put a listing at index up_to or before, or in another history than that of the erasing entry,
- * which has the index at.  Returns 0, -ENOMEM, -ENOSPC, -EIO. */
+ * which has this leaf hash.  Returns 0, -ENOMEM, -ENOSPC, -EIO. */
 int catalog_beyond_row_erase(struct catalog_txn *txn, uint32_t log,
-			     const struct catalog_hash *thing, uint64_t up_to, uint64_t at);
+			     const struct catalog_hash *thing, uint64_t up_to,
+			     const struct catalog_hash *leaf);
 
 /* Inside catalog_store_write(): forget rows of before before_s, at most max.  *ret_count is how
  * many.  Returns 0, -ENOMEM, -ENOSPC, -EIO. */

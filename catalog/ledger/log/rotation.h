@@ -58,11 +58,6 @@ int catalog_rotation_keeps_next(struct catalog_txn *txn, uint32_t log,
 /* Whether a recorded rotation keeps the entry before this size.  Returns 1 or 0. */
 int catalog_rotation_covers(struct catalog_txn *txn, uint32_t log, uint64_t size);
 
-/* Whether the log's target is the cut-off of a recorded rotation that ends at this root, and
- * contains the entry at index.  Returns 1 or 0. */
-int catalog_rotation_continues(struct catalog_txn *txn, uint32_t log, uint64_t index,
-			       const struct catalog_hash *end);
-
 /* The earliest cut-off that was proposed for the same key as this one, or else cut_off itself. */
 int catalog_rotation_earliest(struct catalog_txn *txn, uint32_t log, uint64_t cut_off,
 			      uint64_t *ret_size);

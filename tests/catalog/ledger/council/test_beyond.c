@@ -10,6 +10,7 @@
 #include "catalog/ledger/council/beyond_return.h"
 #include "catalog/ledger/log/beyond_row.h"
 #include "catalog/ledger/chunk/data.h"
+#include "catalog/ledger/chunk/spool.h"
 #include "catalog/ledger/log/back.h"
 #include "catalog/ledger/log/prune.h"
 #include "catalog/ledger/log/rotation.h"
@@ -227,7 +228,7 @@ static int erase_body(struct catalog_txn *txn, void *arg)
 	catalog_entry_thing(CATALOG_ENTRY_PUT, "dataset-35", &thing);
 	if (*is_other) /* its checkpoints are none of the log's */
 		assert_int_equal(catalog_store_clear(txn, CATALOG_TABLE_CHECKPOINTS), 0);
-	return catalog_beyond_row_erase(txn, PAIR_SELF, &thing, LINE, LINE);
+	return catalog_beyond_row_erase(txn, PAIR_SELF, &thing, LINE, &(struct catalog_hash){{1}});
 }
 
 static void test_what_was_put_after_an_erasure_stays(void **state)
@@ -246,51 +247,77 @@ static void test_what_was_put_after_an_erasure_stays(void **state)
 	assert_int_equal(found, 0);
 }
 
-/* Like a cut-off in the charter, this also lowers the target. */
-static int revoke_body(struct catalog_txn *txn, void *arg)
+/* A cut-off in a pruned part of a log empties it, and its later checkpoints are forgotten. */
+static int empty_body(struct catalog_txn *txn, void *arg)
 {
+	const struct pair *pair = arg;
 	struct catalog_log_status status;
 
-	assert_int_equal(back_body(txn, arg), 0);
+	assert_int_equal(catalog_log_back_to(txn, catalog_charter_member(pair->charter, PAIR_SELF), 0),
+			 0);
+	assert_int_equal(catalog_store_clear(txn, CATALOG_TABLE_CHECKPOINTS), 0);
 	assert_int_equal(catalog_log_status(txn, PAIR_SELF, &status), 0);
-	status.target_size = status.size;
+	status.target_size = 0;
 	status.target_root = status.root;
 	return catalog_log_row_put(txn, PAIR_SELF, &status);
 }
 
-static int erase_at_body(struct catalog_txn *txn, void *at)
+/* Store 2 ends after two erasures of a listing.  Store 1 has set aside its third publication. */
+static void revoke_a_put_after_erasures(struct pair *pair)
 {
-	struct catalog_hash thing;
-
-	catalog_entry_thing(CATALOG_ENTRY_PUT, "dataset-35", &thing);
-	assert_int_equal(catalog_store_clear(txn, CATALOG_TABLE_CHECKPOINTS), 0);
-	return catalog_beyond_row_erase(txn, PAIR_SELF, &thing, 0, *(const uint64_t *)at);
+	pair_withdraw(pair, 35, true, TIME_S + 1);
+	pair_publish(pair, 35, 1, "four", TIME_S + 2);
+	pair_withdraw(pair, 35, true, TIME_S + 3);
+	assert_int_equal(pair_pull(pair, 0, 2, 0, NULL), 0);
+	pair_publish(pair, 35, 1, "five", TIME_S + 4);
+	assert_int_equal(pair_pull(pair, 0, 1, 0, NULL), 0);
+	assert_int_equal(catalog_beyond_write(pair->stores[1], empty_body, pair, &lost), 0);
 }
 
-static void test_a_rotation_keeps_what_follows_an_earlier_erasure(void **state)
+static void assert_only_a_new_erasure_deletes_it(struct pair *pair)
 {
-	const struct catalog_key key = {{1}};
-	struct pair *pair = pair_new();
-	uint64_t at = LINE - 1, cut_off;
+	bool is_other = true;
 	size_t found;
 
-	(void)state;
-	pair_publish(pair, 0, BATCH, "one", TIME_S);
-	assert_int_equal(
-		catalog_rotation_begin(pair->stores[0], pair->charter, PAIR_SELF, &key, &cut_off), 0);
-	assert_int_equal(cut_off, LINE);
-	pair_publish(pair, BATCH, BATCH, "two", TIME_S);
-	pair_publish(pair, 10, BATCH, "three", TIME_S);
-	assert_int_equal(catalog_beyond_write(pair->stores[0], revoke_body, pair, &lost), 0);
-	assert_int_equal(pair_status(pair, 0).target_size, LINE);
-	assert_int_equal(catalog_store_write(pair->stores[0], erase_at_body, &at), 0);
-	(void)count_rows(pair, 0, "number35", &found);
-	assert_int_equal(found, 2);
-	at = LINE; /* this erasure is in another history */
-	assert_int_equal(catalog_store_write(pair->stores[0], erase_at_body, &at), 0);
-	(void)count_rows(pair, 0, "number35", &found);
+	pair_assert_equal(pair, 1, 2);
+	(void)count_rows(pair, 1, "number35", &found);
+	assert_int_equal(found, 1);
+	assert_int_equal(catalog_store_write(pair->stores[1], erase_body, &is_other), 0);
+	(void)count_rows(pair, 1, "number35", &found);
 	assert_int_equal(found, 0);
-	pair_free(pair);
+}
+
+static void test_a_refetched_erasure_spares_a_later_put(void **state)
+{
+	struct pair *pair = *state;
+
+	revoke_a_put_after_erasures(pair);
+	assert_int_equal(pair_pull(pair, 2, 1, 0, NULL), 0);
+	assert_only_a_new_erasure_deletes_it(pair);
+}
+
+static void test_a_spooled_erasure_spares_a_later_put(void **state)
+{
+	struct pair *pair = *state;
+	struct catalog_buffer wire = {0};
+	struct catalog_chunk *chunk;
+	struct catalog_txn *txn;
+	uint64_t size;
+	int r;
+
+	revoke_a_put_after_erasures(pair);
+	size = pair_status(pair, 2).size;
+	assert_int_equal(catalog_store_begin(pair->stores[2], &txn), 0);
+	assert_int_equal(catalog_chunk_make(txn, PAIR_SELF, 0, size, size, &wire, NULL), 0);
+	catalog_store_end(txn);
+	assert_int_equal(catalog_chunk_new(catalog_buffer_span(&wire), &chunk), 0);
+	pair_tell(pair, 2, 1);
+	catalog_spool_add(pair->stores[1], pair->charter, (const struct catalog_chunk *const *)&chunk, 1,
+			  &r);
+	assert_int_equal(r, 0);
+	catalog_chunk_free(chunk);
+	catalog_buffer_close(&wire);
+	assert_only_a_new_erasure_deletes_it(pair);
 }
 
 static int forget_body(struct catalog_txn *txn, void *arg)
@@ -543,7 +570,8 @@ TEST_MAIN("catalog/beyond", TEST(test_what_counts_again_comes_back), TEST(test_i
 	  TEST(test_what_an_amendment_took_away_that_counts_stays_away),
 	  TEST(test_it_goes_after_the_grace_of_superseded_entries),
 	  TEST(test_an_erasure_reaches_it), TEST(test_what_was_put_after_an_erasure_stays),
-	  cmocka_unit_test(test_a_rotation_keeps_what_follows_an_earlier_erasure),
+	  TEST(test_a_refetched_erasure_spares_a_later_put),
+	  TEST(test_a_spooled_erasure_spares_a_later_put),
 	  TEST(test_no_more_is_set_aside_than_its_bound), TEST(test_what_is_damaged_is_let_go),
 	  TEST(test_a_damaged_checkpoint_keeps_no_line_from_being_drawn),
 	  TEST(test_the_copies_of_other_keys_remain),
