@@ -300,7 +300,7 @@ class Site:
         self.options, self.secret, self.starts = list(options), secrets.token_hex(32), start
         self.address = self.url = ""
         self.ready: Any = {}
-        self.reservations: dict[int, socket.socket] = {}  # of the editor's and the inbox's ports
+        self.reservations: dict[int, socket.socket] = {}  # of the ports of stopped programs
         self.node: subprocess.Popen[bytes] | None = None
         self.editor: subprocess.Popen[bytes] | None = None
         if proxy:
@@ -370,7 +370,11 @@ class Site:
 
     def stop_node(self, kill: bool = False) -> None:
         node, self.node = self.node, None
+        addresses = []
+        with contextlib.suppress(FileNotFoundError):
+            addresses = re.findall(r"127\.0\.0\.1:\d+", (self.dir / "addresses").read_text())
         assert self.stop(node, kill) == 0, "fedcatd failed"
+        self.reserve(*addresses)
 
     def start_editor(self, *options: str) -> None:
         """Start the editor. After a restart it has the same port, so that cookies stay valid."""
@@ -391,8 +395,11 @@ class Site:
     def stop_editor(self, kill: bool = False) -> None:
         editor, self.editor = self.editor, None
         assert self.stop(editor, kill) == 0, "the editor failed"
-        # The editor can listen on a port that is bound in this way, but a request for any free port never gets it.
-        for address in self.address, self.ready.get("inbox_listen"):
+        self.reserve(self.address, self.ready.get("inbox_listen"))
+
+    def reserve(self, *addresses: str | None) -> None:
+        """Keep other tests' servers off these ports. Connections are refused, and a restart can listen there again."""
+        for address in addresses:
             if (port := urllib.parse.urlsplit(f"//{address or ''}").port) and port not in self.reservations:
                 reservation = self.reservations[port] = socket.socket()
                 reservation.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
