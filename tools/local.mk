@@ -19,7 +19,7 @@ EXTRA_DIST += %D%/check %D%/demo %D%/demo-data/health.csv %D%/demo-data/statisti
 	%D%/demo-data/ferries.odcs.yaml %D%/demo-data/price-list.csv %D%/demo-data/files %D%/demo-serve \
 	%D%/demo-hosted %D%/demo-data/ferries.png %D%/demo-data/ferries.csv %D%/demo-data/crossings-sample.csv \
 	%D%/demo-data/university.ttl %D%/choose-compiler %D%/install-packages %D%/packages
-EXTRA_DIST += %D%/dev/check-debian %D%/dev/check-minimal
+EXTRA_DIST += %D%/dev/check-debian %D%/dev/check-minimal %D%/dev/tmp-in-memory
 EXTRA_DIST += %D%/demo-data/titles.tsv %D%/demo-data/columns.txt %D%/demo-data/make-files
 EXTRA_DIST += %D%/dev/docs-tables %D%/dev/draw-world %D%/dev/install-engine %D%/dev/test-python %D%/dev/lint \
 	%D%/dev/lint-paths %D%/dev/linting %D%/dev/reference %D%/dev/screenshots %D%/dev/state_table.py %D%/dev/words
