@@ -41,7 +41,7 @@ for stage in "${stages[@]}"; do
 done
 # The source archive lacks .ci/run.
 if [ -e "$srcdir/.ci/run" ]; then
-	{ echo default && sed -n 's/^\s*tools\/check //p' "$srcdir/.ci/run"; } | xargs -n 1 | sort >in-ci
+	{ echo default && sed -n 's,^\s*\(tools/dev/tmp-in-memory \)\?tools/check ,,p' "$srcdir/.ci/run"; } | xargs -n 1 | sort >in-ci
 	awk '$2 == "*" {print $1}' help | sort | diff - in-ci || fail "--help marks other stages than .ci/run runs"
 fi
 stand_in autoreconf :
