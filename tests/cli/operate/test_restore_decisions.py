@@ -106,7 +106,7 @@ def prepared_node() -> Iterator[None]:
 
 def test_restore_over_the_node() -> None:
     def accounts() -> list[object]:
-        return [json.loads(path.read_text()) for path in NODE.glob("editor/accounts/*")]
+        return [json.loads(path.read_text()) for path in sorted(NODE.glob("editor/accounts/*"))]
 
     before = accounts()
     for _ in range(2):
