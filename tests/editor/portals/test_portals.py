@@ -86,11 +86,11 @@ def test_runs(site: Site, browser: Browser, portal: Portal) -> None:
         edit_title(site, titles(site)["Wells"], "Edited wells")
         portal.titles = ["Boreholes", "Rivers", "Lakes"]
         page.submit("Run now")
-        page = browser.wait(page.url, lambda now: now.all(".task-decision"))
+        page = browser.wait(page.url, lambda now: now.all(".task-decision") and "1 new dataset" in now.text)
         for task in (one.all(".task-decision")[0].text for one in (page, browser.get("/"))):
             assert task.startswith("1 dataset needs your decision portal · Edited wells") and "(Title)" in task, task
             assert "/title" not in task, task
-        assert set(titles(site)) == {"Edited wells", "Rivers", "Lakes"} and "1 new dataset" in page.text, page
+        assert set(titles(site)) == {"Edited wells", "Rivers", "Lakes"}
     assert not any(portal.authorizations)
     portal.authorizations.clear()
     assert site.fedcat("harvest", "--once", status=None).returncode != 0 and not portal.authorizations
