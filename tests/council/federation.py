@@ -81,10 +81,11 @@ class Peer(Node):
         super().__exit__(kind, *details)
 
     def fedcat(self, *arguments: Any, status: int | None = 0) -> subprocess.CompletedProcess[str]:
-        """Repeat an interrupted command, unless the caller checks the exit status."""
+        """Repeat a command that is interrupted or must wait for a log, unless the caller checks the exit status."""
         def attempt() -> Any:
             result = Node.fedcat(self, *arguments, status=None)
-            return (status is None or not is_interrupted(result)) and result
+            must_wait = status == 0 and "is complete only up to" in " ".join((result.stdout + result.stderr).split())
+            return (status is None or not (is_interrupted(result) or must_wait)) and result
         result = wait_for(attempt, f"{arguments} on {self}")
         assert status in (None, result.returncode), result
         return result
