@@ -116,6 +116,14 @@ are_equal() {
 	done
 }
 
+# proposes_suspension NAME MEMBER: writes the motion to out.  It is false while the member's last entries are on their
+# way to that node, and any other refusal fails the test.
+proposes_suspension() {
+	fedcat charter propose --online --suspend "$2" --dir "$(dir "$1")" --json >out 2>err && return
+	grep -q "is complete only up to" out err || fail "$1 cannot propose to suspend $2: $(cat out err)"
+	return 1
+}
+
 # lines FIRST LAST [WORD]: listings, one a line, with WORD in their titles.
 lines() {
 	awk -v a="$1" -v b="$2" -v w="${3:-yield}" 'BEGIN {

@@ -91,8 +91,7 @@ for node in one two three; do within 60 is_at 5 "$node"; done
 refused "two is not on the council" fedcat charter propose --online --name "Mine" --dir "$(dir two)"
 
 # The last vote is that of a member for its own suspension: its log steps back behind the vote, and the others still hear.
-# The proposal is refused while the member's last entries are on their way.
-within 60 eval 'fedcat charter propose --online --suspend three --dir "$(dir one)" --json >out'
+within 60 proposes_suspension one three
 id=$(jq -r .id out)
 within 60 has three "$id" open
 fedcat charter vote "$id" --dir "$(dir three)" --json | jq -e .taken >/dev/null || fail "three votes for its suspension"

@@ -49,8 +49,7 @@ fedcat charter propose --online --expel two --dir "$(dir four)" >/dev/null 2>err
 
 # Three motions that each have all votes but one: the last voter gives them in a row.
 a=$(fedcat charter propose --online --name "Renamed" --dir "$(dir one)" --json | jq -r .id)
-# This proposal is refused while the member's last entries are on their way.
-within 60 eval 'fedcat charter propose --online --suspend four --dir "$(dir one)" --json >out'
+within 60 proposes_suspension one four
 b=$(jq -r .id out)
 within 60 has two "$a" open
 within 60 has two "$b" open
