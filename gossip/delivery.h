@@ -13,7 +13,6 @@
 #ifndef GOSSIP_DELIVERY_H
 #define GOSSIP_DELIVERY_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define GOSSIP_DELIVERY_VERIFY_MS   10000

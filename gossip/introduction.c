@@ -18,7 +18,7 @@ struct statement {
 	struct catalog_node_key node_key;
 	uint8_t time[8];
 };
-_Static_assert(sizeof(struct statement) == sizeof CONTEXT + 72, "it has no padding");
+static_assert(sizeof(struct statement) == sizeof CONTEXT + 72, "it has no padding");
 
 static struct statement make_statement(const struct catalog_charter *charter,
 				       const struct catalog_node_key *node_key, int64_t time_s)

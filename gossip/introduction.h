@@ -8,7 +8,6 @@
 #ifndef GOSSIP_INTRODUCTION_H
 #define GOSSIP_INTRODUCTION_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "catalog/base/buffer.h"

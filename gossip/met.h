@@ -7,7 +7,6 @@
 #ifndef GOSSIP_MET_H
 #define GOSSIP_MET_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

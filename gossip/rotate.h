@@ -25,7 +25,6 @@
 #ifndef GOSSIP_ROTATE_H
 #define GOSSIP_ROTATE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Released nodes reset their retry delay after a connection of 10 s. */

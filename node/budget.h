@@ -10,7 +10,6 @@
 #define NODE_BUDGET_H
 
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 struct node_budget {

@@ -11,7 +11,6 @@
 #ifndef NODE_CRASH_H
 #define NODE_CRASH_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

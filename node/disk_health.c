@@ -1,7 +1,6 @@
 #include "node/disk_health.h"
 
 #include <errno.h>
-#include <stdbool.h>
 #include <stdlib.h>
 
 #include "node/clock.h"

@@ -7,7 +7,6 @@
 #define NODE_MEMO_H
 
 #include <pthread.h>
-#include <stdbool.h>
 
 #include "catalog/base/hash.h"
 #include "catalog/store/store.h"

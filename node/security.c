@@ -3,7 +3,6 @@
 #include <inttypes.h>
 #include <pthread.h>
 #include <pwd.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

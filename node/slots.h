@@ -7,7 +7,6 @@
 #define NODE_SLOTS_H
 
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 /* All zero: there is no server. */

@@ -2,7 +2,6 @@
 #ifndef TESTS_SHARED_DATA_H
 #define TESTS_SHARED_DATA_H
 
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <unistd.h>

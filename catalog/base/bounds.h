@@ -2,8 +2,6 @@
 #ifndef CATALOG_BASE_BOUNDS_H
 #define CATALOG_BASE_BOUNDS_H
 
-#include <stdbool.h>
-
 #include "catalog/base/value.h"
 
 /* In degrees.  If west > east, the box crosses the date line. */

@@ -2,7 +2,6 @@
 #ifndef CATALOG_BASE_CASEFOLD_H
 #define CATALOG_BASE_CASEFOLD_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* Copy text in lower case with accents composed.  Digits of any script, full-width letters

@@ -2,8 +2,6 @@
 #ifndef CATALOG_BASE_COMPOSE_H
 #define CATALOG_BASE_COMPOSE_H
 
-#include <stdbool.h>
-
 /* The caller frees *ret_text, which is NULL if text is composed already.  Returns 0, -ENOMEM. */
 int catalog_compose_text(const char *text, char **ret_text);
 

@@ -1,6 +1,5 @@
 #include "catalog/base/csv.h"
 
-#include <stdbool.h>
 #include <string.h>
 
 #define WORD_CHARACTERS "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_-"

@@ -2,7 +2,6 @@
 #ifndef CATALOG_BASE_DATE_WORDS_H
 #define CATALOG_BASE_DATE_WORDS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "catalog/base/calendar.h"

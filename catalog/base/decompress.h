@@ -10,7 +10,6 @@
 #ifndef CATALOG_BASE_DECOMPRESS_H
 #define CATALOG_BASE_DECOMPRESS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>

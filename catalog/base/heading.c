@@ -1,6 +1,5 @@
 #include "catalog/base/heading.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <string.h>
 

@@ -18,8 +18,8 @@
 
 #define FEW_MEMBERS 32
 
-_Static_assert(offsetof(struct catalog_value, text) == sizeof(struct catalog_value),
-	       "a text stands right behind its value");
+static_assert(offsetof(struct catalog_value, text) == sizeof(struct catalog_value),
+	      "a text stands right behind its value");
 
 struct open_member {
 	struct catalog_value_member own;

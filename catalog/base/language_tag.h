@@ -2,8 +2,6 @@
 #ifndef CATALOG_BASE_LANGUAGE_TAG_H
 #define CATALOG_BASE_LANGUAGE_TAG_H
 
-#include <stdbool.h>
-
 #define CATALOG_LANGUAGE_TAG_BYTES 36 /* with the NUL */
 
 /* Whether a text consists of subtags of 1 to 8 letters and digits, the first of 2 or more letters

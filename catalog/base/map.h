@@ -14,7 +14,6 @@
 #ifndef CATALOG_BASE_MAP_H
 #define CATALOG_BASE_MAP_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -2,7 +2,6 @@
 #ifndef CATALOG_BASE_ONE_OF_H
 #define CATALOG_BASE_ONE_OF_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* Test whether text is in texts[0..count). */

@@ -2,7 +2,6 @@
 #ifndef CATALOG_BASE_SIZE_H
 #define CATALOG_BASE_SIZE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Parse "1234", "1.5e3", "1,234,567", "1.234.567", "12,5 MB" or "350 KiB".  *ret_changed reports

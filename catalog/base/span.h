@@ -2,7 +2,6 @@
 #ifndef CATALOG_BASE_SPAN_H
 #define CATALOG_BASE_SPAN_H
 
-#include <stdbool.h>
 #include <string.h>
 #include <strings.h>
 

@@ -2,7 +2,6 @@
 #ifndef CATALOG_BASE_TEXT_H
 #define CATALOG_BASE_TEXT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>

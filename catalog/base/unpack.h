@@ -10,7 +10,6 @@
 #ifndef CATALOG_BASE_UNPACK_H
 #define CATALOG_BASE_UNPACK_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -3,7 +3,6 @@
 #ifndef CATALOG_BASE_VALUE_PARTS_H
 #define CATALOG_BASE_VALUE_PARTS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <string.h>
 

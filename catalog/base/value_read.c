@@ -17,8 +17,8 @@
 
 #define ALIGNED _Alignof(struct catalog_value)
 
-_Static_assert(sizeof(struct catalog_value) % ALIGNED == 0, "a value may follow a value");
-_Static_assert(sizeof(struct catalog_value_member) % ALIGNED == 0, "and a member");
+static_assert(sizeof(struct catalog_value) % ALIGNED == 0, "a value may follow a value");
+static_assert(sizeof(struct catalog_value_member) % ALIGNED == 0, "and a member");
 
 struct reading {
 	struct catalog_span rest;

@@ -12,7 +12,6 @@
 #ifndef CATALOG_BASE_WORDLIST_H
 #define CATALOG_BASE_WORDLIST_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

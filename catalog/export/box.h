@@ -6,7 +6,6 @@
 #ifndef CATALOG_EXPORT_BOX_H
 #define CATALOG_EXPORT_BOX_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "catalog/base/value.h"

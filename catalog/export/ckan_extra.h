@@ -4,8 +4,6 @@
 #ifndef CATALOG_EXPORT_CKAN_EXTRA_H
 #define CATALOG_EXPORT_CKAN_EXTRA_H
 
-#include <stdbool.h>
-
 #include "catalog/export/make.h"
 
 /* Append the extras of maker's item to list. */

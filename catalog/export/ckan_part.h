@@ -6,7 +6,6 @@
 #ifndef CATALOG_EXPORT_CKAN_PART_H
 #define CATALOG_EXPORT_CKAN_PART_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "catalog/export/make.h"

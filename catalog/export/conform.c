@@ -1,7 +1,6 @@
 #include "catalog/export/conform.h"
 
 #include <errno.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <string.h>
 

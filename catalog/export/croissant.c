@@ -4,7 +4,6 @@
 #include "catalog/export/croissant.h"
 
 #include <errno.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>

@@ -1,7 +1,6 @@
 #include "catalog/export/datacite.h"
 
 #include <fnmatch.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 

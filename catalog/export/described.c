@@ -1,7 +1,6 @@
 #include "catalog/export/described.h"
 
 #include <errno.h>
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 

@@ -2,8 +2,6 @@
 #ifndef CATALOG_EXPORT_EXPORT_H
 #define CATALOG_EXPORT_EXPORT_H
 
-#include <stdbool.h>
-
 #include "catalog/base/buffer.h"
 #include "catalog/export/item.h"
 #include "catalog/export/described.h"

@@ -6,8 +6,6 @@
 #ifndef CATALOG_EXPORT_FACTS_H
 #define CATALOG_EXPORT_FACTS_H
 
-#include <stdbool.h>
-
 #include "catalog/export/box.h"
 #include "catalog/export/item.h"
 

@@ -4,7 +4,6 @@
 #ifndef CATALOG_EXPORT_ITEM_H
 #define CATALOG_EXPORT_ITEM_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "catalog/base/value.h"

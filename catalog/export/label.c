@@ -1,7 +1,6 @@
 #include "catalog/export/label.h"
 
 #include <errno.h>
-#include <stdbool.h>
 #include <string.h>
 
 #include "catalog/base/count.h"

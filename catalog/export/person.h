@@ -2,8 +2,6 @@
 #ifndef CATALOG_EXPORT_PERSON_H
 #define CATALOG_EXPORT_PERSON_H
 
-#include <stdbool.h>
-
 #include "catalog/base/value.h"
 
 #define CATALOG_EXPORT_PERSON_PART_BYTES 256

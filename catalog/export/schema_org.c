@@ -1,7 +1,6 @@
 #include "catalog/export/schema_org.h"
 
 #include <errno.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 

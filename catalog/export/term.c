@@ -1,6 +1,5 @@
 #include "catalog/export/term.h"
 
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 

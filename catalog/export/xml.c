@@ -1,6 +1,5 @@
 #include "catalog/export/xml.h"
 
-#include <stdbool.h>
 #include <string.h>
 
 #define REPLACEMENT "\xef\xbf\xbd"

@@ -6,8 +6,6 @@
 #ifndef CATALOG_FORMAT_CONTACT_H
 #define CATALOG_FORMAT_CONTACT_H
 
-#include <stdbool.h>
-
 #include "catalog/base/buffer.h"
 #include "catalog/base/value.h"
 #include "catalog/format/text/email.h"

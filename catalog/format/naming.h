@@ -2,8 +2,6 @@
 #ifndef CATALOG_FORMAT_NAMING_H
 #define CATALOG_FORMAT_NAMING_H
 
-#include <stdbool.h>
-
 #include "catalog/base/value.h"
 #include "catalog/model/id.h"
 

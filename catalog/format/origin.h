@@ -5,8 +5,6 @@
 #ifndef CATALOG_FORMAT_ORIGIN_H
 #define CATALOG_FORMAT_ORIGIN_H
 
-#include <stdbool.h>
-
 #include "catalog/base/value.h"
 
 /* The UUID of a CKAN dataset, as its API or ckanext-dcat gave it; NULL if there is none. */

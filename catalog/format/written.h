@@ -7,8 +7,6 @@
 #ifndef CATALOG_FORMAT_WRITTEN_H
 #define CATALOG_FORMAT_WRITTEN_H
 
-#include <stdbool.h>
-
 #include "catalog/base/value.h"
 
 #define CATALOG_WRITTEN_BYTES 400 /* a longer text is cut */

@@ -10,8 +10,6 @@
 #ifndef CATALOG_MODEL_ADDRESS_H
 #define CATALOG_MODEL_ADDRESS_H
 
-#include <stdbool.h>
-
 #include "catalog/base/hash.h"
 #include "catalog/model/id.h"
 

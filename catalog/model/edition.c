@@ -10,7 +10,7 @@ static const uint8_t mark[] = {'f', 'e', 'd', 'c', 'a', 't'};
 #define VERSION_AT (NUMBER_AT + 1)
 #define PARTS      3
 
-_Static_assert(VERSION_AT + PARTS <= CATALOG_ENTRY_SALT_BYTES, "it fits");
+static_assert(VERSION_AT + PARTS <= CATALOG_ENTRY_SALT_BYTES, "it fits");
 
 void catalog_edition_write(uint8_t salt[CATALOG_ENTRY_SALT_BYTES])
 {

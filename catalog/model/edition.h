@@ -11,7 +11,6 @@
 #ifndef CATALOG_MODEL_EDITION_H
 #define CATALOG_MODEL_EDITION_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "catalog/model/entry.h"

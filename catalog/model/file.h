@@ -7,8 +7,6 @@
 #ifndef CATALOG_MODEL_FILE_H
 #define CATALOG_MODEL_FILE_H
 
-#include <stdbool.h>
-
 #include "catalog/base/url.h"
 #include "catalog/base/value.h"
 

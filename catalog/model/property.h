@@ -8,7 +8,6 @@
 #ifndef CATALOG_MODEL_PROPERTY_H
 #define CATALOG_MODEL_PROPERTY_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "catalog/base/value.h"

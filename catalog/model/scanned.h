@@ -11,7 +11,6 @@
 #ifndef CATALOG_MODEL_SCANNED_H
 #define CATALOG_MODEL_SCANNED_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -4,8 +4,6 @@
 #ifndef CATALOG_READER_FOREIGN_H
 #define CATALOG_READER_FOREIGN_H
 
-#include <stdbool.h>
-
 #include "catalog/reader/reader.h"
 
 /* Test whether text, a file's first block without leading white space, is in such a format.  If so,

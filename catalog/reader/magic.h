@@ -4,7 +4,6 @@
 #ifndef CATALOG_READER_MAGIC_H
 #define CATALOG_READER_MAGIC_H
 
-#include <stdbool.h>
 #include <stdio.h>
 
 #include "catalog/reader/reader.h"

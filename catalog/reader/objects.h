@@ -4,8 +4,6 @@
 #ifndef CATALOG_READER_OBJECTS_H
 #define CATALOG_READER_OBJECTS_H
 
-#include <stdbool.h>
-
 #include "catalog/base/value.h"
 
 /* Test whether a record is a table row, with a title and keys that only tables use ("Titel",

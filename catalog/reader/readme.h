@@ -4,8 +4,6 @@
 #ifndef CATALOG_READER_README_H
 #define CATALOG_READER_README_H
 
-#include <stdbool.h>
-
 #include "catalog/reader/reader.h"
 #include "catalog/reader/core/source.h"
 

@@ -15,20 +15,20 @@ void catalog_integrity_watch(void (*handler)(void));
 
 /* Call that handler if code is -EIO, and return code.  Use it only for errors that neither a
  * request nor another member's data can cause. */
-int catalog_integrity_report(int code);
+[[nodiscard]] int catalog_integrity_report(int code);
 
 /* Compare a row with its checksum.  Returns 0, also if it has none, -EUCLEAN, -EIO. */
-int catalog_integrity_check(struct catalog_txn *txn, enum catalog_table table,
-			    struct catalog_span key, struct catalog_span value);
+[[nodiscard]] int catalog_integrity_check(struct catalog_txn *txn, enum catalog_table table,
+					  struct catalog_span key, struct catalog_span value);
 
 /* Read the pages as a copy does, and verify the list of free pages.  Returns 0, -EIO, -ENOMEM. */
-int catalog_store_check_pages(struct catalog_store *store);
+[[nodiscard]] int catalog_store_check_pages(struct catalog_store *store);
 
 /* For store.c: record a row's checksum before it is written, or remove it before it is deleted.
  * Both return as catalog_store_put(). */
-int catalog_integrity_put(struct catalog_txn *txn, enum catalog_table table,
-			  struct catalog_span key, struct catalog_span value);
-int catalog_integrity_del(struct catalog_txn *txn, enum catalog_table table,
-			  struct catalog_span key);
+[[nodiscard]] int catalog_integrity_put(struct catalog_txn *txn, enum catalog_table table,
+					struct catalog_span key, struct catalog_span value);
+[[nodiscard]] int catalog_integrity_del(struct catalog_txn *txn, enum catalog_table table,
+					struct catalog_span key);
 
 #endif

@@ -7,8 +7,6 @@
 #ifndef CATALOG_UPKEEP_INDEX_RENAMES_H
 #define CATALOG_UPKEEP_INDEX_RENAMES_H
 
-#include <stdbool.h>
-
 #include "catalog/ledger/charter/charter.h"
 #include "catalog/store/store.h"
 

@@ -17,7 +17,6 @@
 #ifndef CATALOG_VOCABULARY_ATTACHED_H
 #define CATALOG_VOCABULARY_ATTACHED_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "catalog/base/hash.h"

@@ -8,8 +8,6 @@
 #ifndef CATALOG_VOCABULARY_CLAIM_H
 #define CATALOG_VOCABULARY_CLAIM_H
 
-#include <stdbool.h>
-
 enum catalog_claim {
 	CATALOG_CLAIM_NOTHING,
 	CATALOG_CLAIM_NO,

@@ -4,7 +4,6 @@
 #ifndef CATALOG_VOCABULARY_COUNTRY_FORMS_H
 #define CATALOG_VOCABULARY_COUNTRY_FORMS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* Copy a lower-case country name without its form of government to ret_plain, which has room bytes.

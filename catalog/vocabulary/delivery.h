@@ -5,8 +5,6 @@
 #ifndef CATALOG_VOCABULARY_DELIVERY_H
 #define CATALOG_VOCABULARY_DELIVERY_H
 
-#include <stdbool.h>
-
 /* Whether a URL leads to a service that shares files, or has a parameter such as "token". */
 bool catalog_delivery_is_link(const char *url);
 

@@ -5,7 +5,6 @@
 #ifndef CATALOG_VOCABULARY_FOLD_H
 #define CATALOG_VOCABULARY_FOLD_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "catalog/base/wordlist.h"

@@ -1,7 +1,6 @@
 #include "catalog/vocabulary/format.h"
 
 #include <ctype.h>
-#include <stdbool.h>
 #include <string.h>
 #include <strings.h>
 

@@ -1,6 +1,5 @@
 #include "catalog/vocabulary/frequency.h"
 
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -4,7 +4,6 @@
 #ifndef CATALOG_VOCABULARY_FREQUENCY_H
 #define CATALOG_VOCABULARY_FREQUENCY_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* Return the normalised frequency of text[0..len) as a constant, or NULL if it is unclear. */

@@ -7,7 +7,6 @@
 #ifndef CATALOG_VOCABULARY_LICENCE_H
 #define CATALOG_VOCABULARY_LICENCE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -9,7 +9,6 @@
 #ifndef CATALOG_VOCABULARY_MEMO_H
 #define CATALOG_VOCABULARY_MEMO_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

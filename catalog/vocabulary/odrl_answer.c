@@ -1,7 +1,6 @@
 #include "catalog/vocabulary/odrl_answer.h"
 
 #include <ctype.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 

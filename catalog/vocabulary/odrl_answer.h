@@ -9,8 +9,6 @@
 
 #include <stddef.h>
 
-#include <stdbool.h>
-
 #include "catalog/base/buffer.h"
 #include "catalog/base/value.h"
 

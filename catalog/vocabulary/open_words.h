@@ -7,7 +7,6 @@
 #ifndef CATALOG_VOCABULARY_OPEN_WORDS_H
 #define CATALOG_VOCABULARY_OPEN_WORDS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 bool catalog_open_words_are(const char *text, size_t len);

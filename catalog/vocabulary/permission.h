@@ -8,7 +8,6 @@
 #ifndef CATALOG_VOCABULARY_PERMISSION_H
 #define CATALOG_VOCABULARY_PERMISSION_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* Parse the permission in text[0..len) into bits of enum catalog_licences_terms.  Returns 0,

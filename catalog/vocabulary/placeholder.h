@@ -4,7 +4,6 @@
 #ifndef CATALOG_VOCABULARY_PLACEHOLDER_H
 #define CATALOG_VOCABULARY_PLACEHOLDER_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* Test whether text[0..len) is empty, or only a placeholder word or punctuation. */

@@ -6,7 +6,6 @@
 #ifndef CATALOG_VOCABULARY_PRICE_H
 #define CATALOG_VOCABULARY_PRICE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* The kinds of words in a heading.  With has_other, only has_currency is known besides. */

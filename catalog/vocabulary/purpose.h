@@ -4,8 +4,6 @@
 #ifndef CATALOG_VOCABULARY_PURPOSE_H
 #define CATALOG_VOCABULARY_PURPOSE_H
 
-#include <stdbool.h>
-
 #include "catalog/base/buffer.h"
 
 /* Return the ODRL action as a constant: "commercialize" for "commercial use", "distribute",

@@ -6,8 +6,6 @@
 #ifndef CATALOG_VOCABULARY_RESTRICTION_H
 #define CATALOG_VOCABULARY_RESTRICTION_H
 
-#include <stdbool.h>
-
 #include "catalog/base/buffer.h"
 
 #define CATALOG_RESTRICTION_TEXT_BYTES 16384

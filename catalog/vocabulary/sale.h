@@ -5,7 +5,6 @@
 #ifndef CATALOG_VOCABULARY_SALE_H
 #define CATALOG_VOCABULARY_SALE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 enum catalog_sale_state {

@@ -7,8 +7,6 @@
 #ifndef CATALOG_VOCABULARY_SIGN_IN_H
 #define CATALOG_VOCABULARY_SIGN_IN_H
 
-#include <stdbool.h>
-
 #include "catalog/base/value.h"
 
 /* Whether the access rights or texts of a listing state an obstacle for all of its files. */

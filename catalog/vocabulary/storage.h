@@ -4,7 +4,6 @@
 #ifndef CATALOG_VOCABULARY_STORAGE_H
 #define CATALOG_VOCABULARY_STORAGE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "catalog/base/value.h"

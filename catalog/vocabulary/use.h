@@ -8,7 +8,6 @@
 #ifndef CATALOG_VOCABULARY_USE_H
 #define CATALOG_VOCABULARY_USE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "catalog/vocabulary/licence.h"

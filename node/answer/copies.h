@@ -11,7 +11,6 @@
 #ifndef NODE_ANSWER_COPIES_H
 #define NODE_ANSWER_COPIES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "catalog/base/value.h"

@@ -5,8 +5,6 @@
 #ifndef NODE_ANSWER_DISPLAY_H
 #define NODE_ANSWER_DISPLAY_H
 
-#include <stdbool.h>
-
 #include "catalog/ledger/hiding/display.h"
 #include "node/answer/control.h"
 

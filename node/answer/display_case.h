@@ -8,8 +8,6 @@
 #ifndef NODE_ANSWER_DISPLAY_CASE_H
 #define NODE_ANSWER_DISPLAY_CASE_H
 
-#include <stdbool.h>
-
 #include "catalog/search/query/index.h"
 
 #define NODE_DISPLAY_CASE_MAX   4096

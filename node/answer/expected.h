@@ -7,8 +7,6 @@
 #ifndef NODE_ANSWER_EXPECTED_H
 #define NODE_ANSWER_EXPECTED_H
 
-#include <stdbool.h>
-
 #include "node/answer/control.h"
 
 #define NODE_EXPECTED_KEY "expected_entry"

@@ -416,7 +416,7 @@ struct page {
 	char after[NODE_HIDE_AFTER_BYTES_MAX + 1];
 };
 
-_Static_assert(NODE_HIDE_AFTER_BYTES_MAX >= 2 + TARGET_BYTES, "a position must fit");
+static_assert(NODE_HIDE_AFTER_BYTES_MAX >= 2 + TARGET_BYTES, "a position must fit");
 
 /* Returns 1 when the page is full. */
 static int list_rule(void *arg, const struct catalog_hiding_rule *rule)

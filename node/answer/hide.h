@@ -21,7 +21,6 @@
 #ifndef NODE_ANSWER_HIDE_H
 #define NODE_ANSWER_HIDE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "node/answer/control.h"

@@ -5,7 +5,6 @@
 #ifndef NODE_ANSWER_SEARCH_SEMANTIC_H
 #define NODE_ANSWER_SEARCH_SEMANTIC_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "catalog/search/query/index.h"

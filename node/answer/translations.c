@@ -14,10 +14,10 @@
 #define DAMAGED                                                                                    \
 	"the translation table is damaged; delete it, or rebuild it with 'fedcat dictionary add'"
 
-_Static_assert(sizeof(struct node_translations) ==
-		       offsetof(struct node_translations, widen.meant) +
-			       sizeof((struct node_translations){0}.widen.meant),
-	       "the translations come last, and need no clearing");
+static_assert(sizeof(struct node_translations) ==
+		      offsetof(struct node_translations, widen.meant) +
+			      sizeof((struct node_translations){0}.widen.meant),
+	      "the translations come last, and need no clearing");
 
 static int read_request(const struct catalog_value *request, struct node_translations *others,
 			bool *ret_only, struct node_error *error)

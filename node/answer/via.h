@@ -16,8 +16,6 @@
 #ifndef NODE_ANSWER_VIA_H
 #define NODE_ANSWER_VIA_H
 
-#include <stdbool.h>
-
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/publish/publisher.h"
 #include "catalog/model/listing.h"

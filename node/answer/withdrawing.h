@@ -6,7 +6,6 @@
 #ifndef NODE_ANSWER_WITHDRAWING_H
 #define NODE_ANSWER_WITHDRAWING_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "catalog/ledger/publish/publisher.h"

@@ -9,7 +9,6 @@
 #ifndef NODE_ASK_LISTENERS_H
 #define NODE_ASK_LISTENERS_H
 
-#include <stdbool.h>
 #include <sys/un.h>
 
 #include "node/error.h"

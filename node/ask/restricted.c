@@ -7,7 +7,7 @@
 #include "node/answer/requests.h"
 #include "node/home/datadir.h"
 
-_Static_assert(sizeof NODE_RESTRICTED_SOCKET <= sizeof NODE_DATADIR_CONTROL, "see the header");
+static_assert(sizeof NODE_RESTRICTED_SOCKET <= sizeof NODE_DATADIR_CONTROL, "see the header");
 
 static bool is_allowed(enum node_restricted_access access, unsigned allow)
 {

@@ -10,8 +10,6 @@
 #ifndef NODE_ASK_STANDALONE_H
 #define NODE_ASK_STANDALONE_H
 
-#include <stdbool.h>
-
 #include "catalog/base/value.h"
 #include "catalog/ledger/charter/charter.h"
 #include "catalog/store/store.h"

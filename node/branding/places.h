@@ -6,8 +6,6 @@
 #ifndef NODE_BRANDING_PLACES_H
 #define NODE_BRANDING_PLACES_H
 
-#include <stdbool.h>
-
 #include "catalog/base/buffer.h"
 #include "node/error.h"
 

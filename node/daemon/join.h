@@ -5,8 +5,6 @@
 #ifndef NODE_DAEMON_JOIN_H
 #define NODE_DAEMON_JOIN_H
 
-#include <stdbool.h>
-
 #include "node/error.h"
 #include "node/home/config.h"
 

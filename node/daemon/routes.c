@@ -759,7 +759,7 @@ static const struct node_http_route writes[] = {
 	 .shape = BATCH_SHAPE},
 };
 
-_Static_assert(NODE_PAGE_POLICY_BYTES <= NODE_HTTP_ROUTE_POLICY_BYTES, "the policy fits");
+static_assert(NODE_PAGE_POLICY_BYTES <= NODE_HTTP_ROUTE_POLICY_BYTES, "the policy fits");
 
 static void free_state(void *arg)
 {

@@ -2,8 +2,6 @@
 #ifndef NODE_DAEMON_STATE_H
 #define NODE_DAEMON_STATE_H
 
-#include <stdbool.h>
-
 #include <uv.h>
 
 #include "catalog/ledger/council/seat.h"

@@ -2,8 +2,6 @@
 #ifndef NODE_HEALTH_TURNS_H
 #define NODE_HEALTH_TURNS_H
 
-#include <stdbool.h>
-
 #include "catalog/base/value.h"
 
 #define NODE_TURNS_TEXT_BYTES 256

@@ -17,10 +17,10 @@
 
 const size_t node_config_table_count = SETTING_COUNT;
 
-_Static_assert(SETTING_COUNT <= NODE_CONFIG_TABLE_MAX, "raise NODE_CONFIG_TABLE_MAX");
-_Static_assert(NODE_PROXY_BYPASS_BYTES > NODE_CONFIG_VALUE_MAX, "no-proxy must fit");
-_Static_assert(NODE_PROXY_PATH_BYTES == NODE_CONFIG_PATH_BYTES, "a path must fit");
-_Static_assert(SETTING_DIR == NODE_CONFIG_TABLE_DIR, "dir must be the first setting");
+static_assert(SETTING_COUNT <= NODE_CONFIG_TABLE_MAX, "raise NODE_CONFIG_TABLE_MAX");
+static_assert(NODE_PROXY_BYPASS_BYTES > NODE_CONFIG_VALUE_MAX, "no-proxy must fit");
+static_assert(NODE_PROXY_PATH_BYTES == NODE_CONFIG_PATH_BYTES, "a path must fit");
+static_assert(SETTING_DIR == NODE_CONFIG_TABLE_DIR, "dir must be the first setting");
 
 static int set_http(const char *text, struct node_config *config, struct node_error *ret_error)
 {

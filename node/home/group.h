@@ -2,7 +2,6 @@
 #ifndef NODE_HOME_GROUP_H
 #define NODE_HOME_GROUP_H
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 /* Whether group is the primary group of owner or a group of this process, and contains no account

@@ -6,7 +6,6 @@
 #define NODE_HOME_MAIL_H
 
 #include <dirent.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -7,8 +7,6 @@
 #ifndef NODE_HOME_MOUNTED_H
 #define NODE_HOME_MOUNTED_H
 
-#include <stdbool.h>
-
 #include "node/home/datadir.h"
 
 /* Whether a setting names a file for the key, which is then copied to ret_path.  The environment

@@ -7,8 +7,6 @@
 #ifndef NODE_HOME_OWNER_H
 #define NODE_HOME_OWNER_H
 
-#include <stdbool.h>
-
 #include "node/error.h"
 
 /* Change the owner of fd to that of its directory.  fd was opened at path without following

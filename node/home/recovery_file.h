@@ -4,7 +4,6 @@
 #ifndef NODE_HOME_RECOVERY_FILE_H
 #define NODE_HOME_RECOVERY_FILE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "catalog/base/buffer.h"

@@ -6,7 +6,6 @@
 #ifndef NODE_HOME_RELOAD_H
 #define NODE_HOME_RELOAD_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "node/home/config.h"

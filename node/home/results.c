@@ -109,8 +109,8 @@ static int save(int fd, const struct node_result *result, bool is_running, bool 
 	catalog_map_text(&fields, "kind", result->failure.kind);
 	r = fields != NULL ? catalog_json_write(fields, CATALOG_JSON_COMPACT, &json) : -ENOMEM;
 	if (r == 0) {
-		_Static_assert(6 * (NODE_ERROR_BYTES + NODE_ERROR_KIND_BYTES) + 200 < BLOCK_BYTES,
-			       "room for JSON escapes");
+		static_assert(6 * (NODE_ERROR_BYTES + NODE_ERROR_KIND_BYTES) + 200 < BLOCK_BYTES,
+			      "room for JSON escapes");
 		memset(block, ' ', sizeof block);
 		memcpy(block, json.bytes, json.len);
 		errno = ENOSPC; /* for a short write */

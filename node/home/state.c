@@ -179,7 +179,7 @@ const struct node_state node_state_table[] = {
 	{0},
 };
 
-_Static_assert(COUNT(node_state_table) <= NODE_STATE_ROWS_MAX, "raise the limit");
+static_assert(COUNT(node_state_table) <= NODE_STATE_ROWS_MAX, "raise the limit");
 
 bool node_state_is_saved(const struct node_state *state)
 {

@@ -6,7 +6,6 @@
 #ifndef NODE_HOME_STATE_H
 #define NODE_HOME_STATE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define NODE_STATE_DECISIONS "decisions"

@@ -5,7 +5,6 @@
 #define NODE_HOME_SYSTEM_DATA_H
 
 #include <limits.h>
-#include <stdbool.h>
 
 #include "node/home/datadir.h"
 

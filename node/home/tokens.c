@@ -22,10 +22,11 @@
 #define MAY_PREVIEW "preview"
 #define MAY_REMOVE  "withdraw"
 
-_Static_assert(
-	sizeof MARK - 1 + sodium_base64_ENCODED_LEN(32, sodium_base64_VARIANT_URLSAFE_NO_PADDING) ==
-		NODE_TOKENS_TEXT_BYTES,
-	"a token has room");
+static_assert(sizeof MARK - 1 +
+			      sodium_base64_ENCODED_LEN(32,
+							sodium_base64_VARIANT_URLSAFE_NO_PADDING) ==
+		      NODE_TOKENS_TEXT_BYTES,
+	      "a token has room");
 
 void node_tokens_make(char ret_text[NODE_TOKENS_TEXT_BYTES], struct catalog_hash *ret_hash)
 {

@@ -39,9 +39,9 @@
 #define NAME_BYTES   (CATALOG_MEMBER_NAME_BYTES_MAX + 1 + CATALOG_HASH_HEX_BYTES)
 #define TEXT_BYTES   320
 
-_Static_assert(SEALED_BYTES == NONCE_BYTES + crypto_sign_SEEDBYTES +
-				       crypto_aead_xchacha20poly1305_ietf_ABYTES,
-	       "nonce, seed and tag");
+static_assert(SEALED_BYTES == NONCE_BYTES + crypto_sign_SEEDBYTES +
+				      crypto_aead_xchacha20poly1305_ietf_ABYTES,
+	      "nonce, seed and tag");
 
 static void name_of(const struct node_hosting_custody_key *kept, char ret_name[NAME_BYTES])
 {

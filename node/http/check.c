@@ -1,6 +1,5 @@
 #include "node/http/check.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdlib.h>
 #include <string.h>

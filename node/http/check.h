@@ -4,8 +4,6 @@
 #ifndef NODE_HTTP_CHECK_H
 #define NODE_HTTP_CHECK_H
 
-#include <stdbool.h>
-
 #include "node/http/framing.h"
 #include "node/socket.h"
 

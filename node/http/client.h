@@ -10,7 +10,6 @@
 #define NODE_HTTP_CLIENT_H
 
 #include <netinet/in.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/socket.h>
 

@@ -6,8 +6,6 @@
 #ifndef NODE_HTTP_ENCODE_H
 #define NODE_HTTP_ENCODE_H
 
-#include <stdbool.h>
-
 #include "node/http/reply.h"
 
 #define NODE_HTTP_ENCODE_LEAST  1024u                 /* bytes; smaller bodies are not compressed */

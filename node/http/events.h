@@ -8,7 +8,6 @@
 #ifndef NODE_HTTP_EVENTS_H
 #define NODE_HTTP_EVENTS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define NODE_HTTP_EVENTS_MAX     64

@@ -4,8 +4,6 @@
 #ifndef NODE_HTTP_EXCHANGE_H
 #define NODE_HTTP_EXCHANGE_H
 
-#include <stdbool.h>
-
 #include "node/http/framing.h"
 #include "node/http/http.h"
 #include "node/http/request.h"

@@ -4,7 +4,6 @@
 #ifndef NODE_HTTP_FRAMING_H
 #define NODE_HTTP_FRAMING_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

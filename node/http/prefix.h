@@ -7,8 +7,6 @@
 #ifndef NODE_HTTP_PREFIX_H
 #define NODE_HTTP_PREFIX_H
 
-#include <stdbool.h>
-
 #include "node/home/config.h"
 
 struct node_http_routes;

@@ -12,7 +12,6 @@
 #ifndef NODE_HTTP_ROUTE_H
 #define NODE_HTTP_ROUTE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "catalog/ledger/charter/charter.h"

@@ -3,7 +3,6 @@
 #include "node/mcp/mcp.h"
 
 #include <errno.h>
-#include <stdbool.h>
 #include <string.h>
 
 #include "catalog/base/json.h"
@@ -459,7 +458,7 @@ int node_mcp_answer(const struct node_mcp *mcp, const struct node_mcp_headers *h
 	struct catalog_json_error error = {0};
 	int r;
 
-	_Static_assert(NODE_MCP_BATCH_MAX == 20, "a sentence says so");
+	static_assert(NODE_MCP_BATCH_MAX == 20, "a sentence says so");
 	if (text.len > NODE_MCP_BYTES_MAX)
 		return refuse_text(ERROR_REQUEST, "message too large (limit 1 MiB)", ret_reply);
 	r = catalog_json_read(text, &message, &error);

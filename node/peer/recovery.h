@@ -13,7 +13,6 @@
 #ifndef NODE_PEER_RECOVERY_H
 #define NODE_PEER_RECOVERY_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "catalog/ledger/charter/charter.h"

@@ -10,7 +10,6 @@
 #ifndef NODE_READER_WIRE_H
 #define NODE_READER_WIRE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "catalog/base/buffer.h"

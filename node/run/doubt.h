@@ -4,8 +4,6 @@
 #ifndef NODE_RUN_DOUBT_H
 #define NODE_RUN_DOUBT_H
 
-#include <stdbool.h>
-
 #include "node/error.h"
 #include "node/reader/read.h"
 #include "node/run/tally.h"

@@ -4,7 +4,6 @@
 #ifndef NODE_RUN_TALLY_H
 #define NODE_RUN_TALLY_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "catalog/reader/core/types.h"

@@ -6,7 +6,6 @@
 #ifndef NODE_SEMANTIC_EMBEDDER_H
 #define NODE_SEMANTIC_EMBEDDER_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "catalog/search/semantic/passage.h"

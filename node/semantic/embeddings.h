@@ -2,7 +2,6 @@
 #ifndef NODE_SEMANTIC_EMBEDDINGS_H
 #define NODE_SEMANTIC_EMBEDDINGS_H
 
-#include <stdbool.h>
 #include <time.h>
 
 #include "catalog/base/buffer.h"

@@ -35,7 +35,7 @@
 #define WINDOW        CATALOG_INDEX_LIST_WINDOW
 #define DELETED_SHARE 8 /* rows are compacted when more than one in so many is deleted */
 
-_Static_assert(CATALOG_CHARTER_MEMBERS_MAX <= UINT16_MAX, "a row has 16 bits for its queue");
+static_assert(CATALOG_CHARTER_MEMBERS_MAX <= UINT16_MAX, "a row has 16 bits for its queue");
 
 /* A window of the index. */
 struct window {

@@ -8,7 +8,6 @@
 #ifndef NODE_SEMANTIC_TEXTS_H
 #define NODE_SEMANTIC_TEXTS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "catalog/search/semantic/passage.h"

@@ -5,7 +5,6 @@
 #ifndef NODE_SOURCE_DERIVED_H
 #define NODE_SOURCE_DERIVED_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "catalog/base/value.h"

@@ -13,10 +13,10 @@
 struct catalog_value *node_duties_of(int *error, const struct catalog_value *listing);
 
 /* Replace the fee and the duty to pay it.  An empty text removes both.  Returns 0, -ENOMEM. */
-int node_duties_set_fee(struct catalog_value *listing, const char *fee);
+[[nodiscard]] int node_duties_set_fee(struct catalog_value *listing, const char *fee);
 
 /* Whether a policy is one that some fee or contract implies. */
-bool node_duties_is(int *error, const struct catalog_value *policy);
+[[nodiscard]] bool node_duties_is(int *error, const struct catalog_value *policy);
 
 /* A new list of the policies, without the known duties. */
 struct catalog_value *node_duties_omit(int *error, const struct catalog_value *policies,

@@ -17,48 +17,54 @@ struct node_erased {
 };
 
 /* Append a struct node_base_source for each salt of a member.  There is usually one. */
-int node_erased_hashings(struct catalog_txn *txn, uint32_t log, const struct catalog_value *all,
-			 struct catalog_buffer *hashings);
+[[nodiscard]] int node_erased_hashings(struct catalog_txn *txn, uint32_t log,
+				       const struct catalog_value *all,
+				       struct catalog_buffer *hashings);
 
 /* Call this before an encoded entry is appended.  If it erases a listing, store the keys of its
  * versions and, if next (may be empty) puts it again, the hashes of the texts that it loses. */
-int node_erased_record(struct catalog_txn *txn, uint32_t log, struct catalog_span entry,
-		       struct catalog_span next);
+[[nodiscard]] int node_erased_record(struct catalog_txn *txn, uint32_t log,
+				     struct catalog_span entry, struct catalog_span next);
 
 /* Add NODE_SOURCE_ERASED_KEYS or NODE_SOURCE_ERASED_TEXTS from another store. */
-int node_erased_merge(struct catalog_txn *txn, uint32_t log, enum node_source_part part,
-		      const char *id, struct catalog_span bytes);
+[[nodiscard]] int node_erased_merge(struct catalog_txn *txn, uint32_t log,
+				    enum node_source_part part, const char *id,
+				    struct catalog_span bytes);
 
 /* If a listing describes a CKAN dataset or has an attached file, make keys of only that dataset's
  * id or the first file's digest, in place of the link.  They are stored like those of a version,
  * and match whatever else becomes of the dataset. */
-bool node_erased_dataset_keys(const struct node_base_source *hashing,
-			      const struct catalog_value *listing, struct node_base_keys *ret_keys);
+[[nodiscard]] bool node_erased_dataset_keys(const struct node_base_source *hashing,
+					    const struct catalog_value *listing,
+					    struct node_base_keys *ret_keys);
 
 /* Set *matches if an erased version of id matches keys. */
-int node_erased_match(struct catalog_txn *txn, uint32_t log, const char *id,
-		      const struct node_base_keys *keys, bool *matches);
+[[nodiscard]] int node_erased_match(struct catalog_txn *txn, uint32_t log, const char *id,
+				    const struct node_base_keys *keys, bool *matches);
 
 /* Load the hashes of id, except for texts that its listing (may be NULL) has again. */
-int node_erased_load(struct catalog_txn *txn, uint32_t log, const char *id,
-		     const struct catalog_value *listing, struct node_erased *erased);
+[[nodiscard]] int node_erased_load(struct catalog_txn *txn, uint32_t log, const char *id,
+				   const struct catalog_value *listing, struct node_erased *erased);
 
 /* Append the hashes of all ids to an empty buffer, sorted. */
-int node_erased_load_all(struct catalog_txn *txn, uint32_t log, struct catalog_buffer *hashes);
+[[nodiscard]] int node_erased_load_all(struct catalog_txn *txn, uint32_t log,
+				       struct catalog_buffer *hashes);
 
 /* Whether the value of a property or, if key is NULL, a dataset or file has an erased text.  erased
  * may be NULL. */
-bool node_erased_is_in(int *error, const struct node_erased *erased, const char *key,
-		       const struct catalog_value *value);
+[[nodiscard]] bool node_erased_is_in(int *error, const struct node_erased *erased, const char *key,
+				     const struct catalog_value *value);
 
 /* Whether such a value can contain an erased text at all. */
-bool node_erased_has_text(int *error, const char *key, const struct catalog_value *value);
+[[nodiscard]] bool node_erased_has_text(int *error, const char *key,
+					const struct catalog_value *value);
 
 /* Whether a text may have been erased from a property of the dataset.  erased may be NULL. */
-bool node_erased_was_in(const struct node_erased *erased, const char *property);
+[[nodiscard]] bool node_erased_was_in(const struct node_erased *erased, const char *property);
 
 /* Whether a field (fields.h) with this hash has its source's value, except for removed personal
  * data.  erased may be NULL. */
-bool node_erased_is_cleaned(const struct node_erased *erased, uint64_t path, uint32_t hash);
+[[nodiscard]] bool node_erased_is_cleaned(const struct node_erased *erased, uint64_t path,
+					  uint32_t hash);
 
 #endif

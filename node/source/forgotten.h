@@ -28,6 +28,7 @@
 
 /* Set may_have_forgotten and has_lost_removal for the selected source.  Returns 0, -ENOMEM, -EIO.
  */
-int node_forgotten_check(struct node_source *source, struct catalog_txn *txn, bool is_review);
+[[nodiscard]] int node_forgotten_check(struct node_source *source, struct catalog_txn *txn,
+				       bool is_review);
 
 #endif

@@ -48,18 +48,19 @@ struct node_gate_verdict node_gate_judge(int *error, const struct node_gate *gat
 					 const struct node_field *field);
 
 /* Whether the record's value denies something that the listing's allows. */
-bool node_gate_is_stricter(int *error, const struct node_field *field);
+[[nodiscard]] bool node_gate_is_stricter(int *error, const struct node_field *field);
 
 /* Whether the record's value would lift a restriction of the listing's. */
-bool node_gate_loosens(int *error, const struct node_gate *gate,
-		       const struct node_gate_parts *parts, const struct node_field *field);
+[[nodiscard]] bool node_gate_loosens(int *error, const struct node_gate *gate,
+				     const struct node_gate_parts *parts,
+				     const struct node_field *field);
 
 /* Whether the record's value is a new or looser licence. */
-bool node_gate_grants(int *error, const struct node_field *field);
+[[nodiscard]] bool node_gate_grants(int *error, const struct node_field *field);
 
 /* Give a listing whose policy waits the record's new bans.  Returns whether there were any. */
-bool node_gate_add_bans(int *error, struct catalog_value *listing,
-			const struct catalog_value *record);
+[[nodiscard]] bool node_gate_add_bans(int *error, struct catalog_value *listing,
+				      const struct catalog_value *record);
 
 enum node_gate_direction { NODE_GATE_LOOSER, NODE_GATE_SAME, NODE_GATE_STRICTER };
 
@@ -70,18 +71,20 @@ enum node_gate_direction node_gate_compare(const struct catalog_value *old,
 
 /* Make field the nth field of a published dataset or file that can hold a restriction.  Its value
  * may be NULL.  Returns false after the last. */
-bool node_gate_term(const struct catalog_value *part, size_t n, struct node_field *ret_field);
+[[nodiscard]] bool node_gate_term(const struct catalog_value *part, size_t n,
+				  struct node_field *ret_field);
 
 /* A quick test: if false, the record has all terms of the listing and its files. */
-bool node_gate_terms_differ(const struct catalog_value *listing,
-			    const struct catalog_value *record);
+[[nodiscard]] bool node_gate_terms_differ(const struct catalog_value *listing,
+					  const struct catalog_value *record);
 
 /* Whether a new version of a listing, or of a part of it, has a value that the old one lacks.
  * Standard access levels, licences and policies do not count, nor does an update's date, size or
  * checksum.
  */
-bool node_gate_reveals(const struct catalog_value *old, const struct catalog_value *now);
-bool node_gate_reveals_field(const struct node_field *field);
+[[nodiscard]] bool node_gate_reveals(const struct catalog_value *old,
+				     const struct catalog_value *now);
+[[nodiscard]] bool node_gate_reveals_field(const struct node_field *field);
 
 /* The part of a source's settings that node_gate_changes() compares; NULL when out of memory. */
 struct catalog_value *node_gate_choices(const struct catalog_value *settings);
@@ -92,6 +95,6 @@ struct catalog_value *node_gate_changes(const struct catalog_value *choices,
 					const struct catalog_value *settings);
 
 /* Whether an edit goes because a column that supplied the field is now omitted. */
-bool node_gate_resets(const struct node_gate *gate, const struct node_field *field);
+[[nodiscard]] bool node_gate_resets(const struct node_gate *gate, const struct node_field *field);
 
 #endif

@@ -10,7 +10,7 @@
 
 /* Change the decision and `waits` of a merged record if it must be held.  If no source is
  * involved, a match with an erased listing only sets `republishes`. */
-int node_gate_holds_check(struct node_source_step *step);
+[[nodiscard]] int node_gate_holds_check(struct node_source_step *step);
 
 /* A copy of the record with the listing's values of lost columns; NULL if there are none. */
 struct catalog_value *node_gate_holds_keep_lost(int *error, const struct node_source_step *step,

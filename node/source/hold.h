@@ -4,8 +4,6 @@
 #ifndef NODE_SOURCE_HOLD_H
 #define NODE_SOURCE_HOLD_H
 
-#include <stdbool.h>
-
 enum node_source_hold {
 	NODE_SOURCE_NOT_HELD, /* rows store the first three numbers */
 	NODE_SOURCE_UNTICKED,

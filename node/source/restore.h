@@ -10,12 +10,13 @@
 
 /* Call this when the settings replace `old`.  For each property whose column they omit, remember
  * the size of the log, because the layout forgets the column's target. */
-int node_restore_note_omitted(struct node_source *source, struct catalog_txn *txn,
-			      const struct catalog_value *old);
+[[nodiscard]] int node_restore_note_omitted(struct node_source *source, struct catalog_txn *txn,
+					    const struct catalog_value *old);
 
 /* As node_gate_record(), for an item with "restores".  A property that must not return stays as it
  * is, and is listed in merged.reset.  A withheld dataset is invalid, and so is a version that
  * would lose a restriction. */
-int node_restore_record(struct node_source_step *step, const struct catalog_value *listing);
+[[nodiscard]] int node_restore_record(struct node_source_step *step,
+				      const struct catalog_value *listing);
 
 #endif

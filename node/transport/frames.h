@@ -8,8 +8,6 @@
 #ifndef NODE_TRANSPORT_FRAMES_H
 #define NODE_TRANSPORT_FRAMES_H
 
-#include <stdbool.h>
-
 #include "catalog/base/buffer.h"
 
 /* The payload of a frame that is sent.  Some proxies buffer whole messages and limit their size. */

@@ -8,8 +8,6 @@
 #ifndef NODE_TRANSPORT_HEAD_H
 #define NODE_TRANSPORT_HEAD_H
 
-#include <stdbool.h>
-
 #include "catalog/base/buffer.h"
 
 #define NODE_HEAD_BYTES_MAX 16384

@@ -10,8 +10,6 @@
 #ifndef NODE_TRANSPORT_LAYER_H
 #define NODE_TRANSPORT_LAYER_H
 
-#include <stdbool.h>
-
 #include "catalog/base/buffer.h"
 #include "node/error.h"
 #include "node/transport/step.h"

@@ -4,8 +4,6 @@
 #ifndef NODE_TRANSPORT_PROXY_H
 #define NODE_TRANSPORT_PROXY_H
 
-#include <stdbool.h>
-
 #include "node/error.h"
 #include "node/socket.h"
 

@@ -3,7 +3,6 @@
 #ifndef NODE_TRANSPORT_UPGRADE_H
 #define NODE_TRANSPORT_UPGRADE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "catalog/base/buffer.h"

@@ -5,7 +5,6 @@
 #ifndef NODE_TRANSPORT_URL_H
 #define NODE_TRANSPORT_URL_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -18,7 +18,7 @@
 
 #define ROW_BYTES sizeof(struct node_usage_row)
 
-_Static_assert(ROW_BYTES == 44, "rows are stored without padding");
+static_assert(ROW_BYTES == 44, "rows are stored without padding");
 
 static int path_of(const char *dir, const char *member, const char *name, char ret_path[PATH_MAX])
 {

@@ -10,7 +10,6 @@
  * file if KEPT is 1: a disk that says EIO may have written.  The file is counted down in place. */
 #include <errno.h>
 #include <fcntl.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

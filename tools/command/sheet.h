@@ -6,7 +6,6 @@
 #ifndef TOOLS_COMMAND_SHEET_H
 #define TOOLS_COMMAND_SHEET_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "node/error.h"

@@ -9,8 +9,6 @@
 #ifndef TOOLS_GENERATE_MARKUP_H
 #define TOOLS_GENERATE_MARKUP_H
 
-#include <stdbool.h>
-
 #include "node/http/page/template.h"
 
 #define MARKUP_NAME_BYTES 32

@@ -149,6 +149,6 @@ END {
 		fail(FNR, "a table needs the directive @c and at least one record")
 	printf "};\nconst size_t %s_count = %d;\n", name, rows
 	if (expected != "")
-		printf "#line %d %s\n_Static_assert(%s == %d, \"set the constant to the number of records\");\n",
+		printf "#line %d %s\nstatic_assert(%s == %d, \"set the constant to the number of records\");\n",
 			expected_line, quote(FILENAME), expected, rows
 }

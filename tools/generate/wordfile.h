@@ -3,7 +3,6 @@
 #ifndef TOOLS_GENERATE_WORDFILE_H
 #define TOOLS_GENERATE_WORDFILE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "tools/generate/normalisers.h"

@@ -14,7 +14,6 @@
 #ifndef TOOLS_HARVEST_CACHE_H
 #define TOOLS_HARVEST_CACHE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 

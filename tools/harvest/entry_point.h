@@ -6,8 +6,6 @@
 #ifndef TOOLS_HARVEST_ENTRY_POINT_H
 #define TOOLS_HARVEST_ENTRY_POINT_H
 
-#include <stdbool.h>
-
 #include "catalog/base/buffer.h"
 #include "tools/web/address.h"
 #include "tools/harvest/page.h"

@@ -5,7 +5,6 @@
 #ifndef TOOLS_HARVEST_FETCH_H
 #define TOOLS_HARVEST_FETCH_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

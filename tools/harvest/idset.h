@@ -6,8 +6,6 @@
 #ifndef TOOLS_HARVEST_IDSET_H
 #define TOOLS_HARVEST_IDSET_H
 
-#include <stdbool.h>
-
 #include "catalog/format/spool/duplicates.h"
 
 /* {0} is the empty set. */

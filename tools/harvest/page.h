@@ -3,7 +3,6 @@
 #ifndef TOOLS_HARVEST_PAGE_H
 #define TOOLS_HARVEST_PAGE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "catalog/base/buffer.h"

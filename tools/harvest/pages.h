@@ -2,7 +2,6 @@
 #ifndef TOOLS_HARVEST_PAGES_H
 #define TOOLS_HARVEST_PAGES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct tools_pages_item {

@@ -15,7 +15,7 @@
 #include "node/home/link_report.h"
 #include "tools/quality/overdue.h"
 
-_Static_assert(TOOLS_QUALITY_INDICATORS <= 32, "problems has one bit for each indicator");
+static_assert(TOOLS_QUALITY_INDICATORS <= 32, "problems has one bit for each indicator");
 
 /* What at least one of a listing's files has. */
 struct files {

@@ -7,7 +7,6 @@
 #ifndef TOOLS_QUALITY_ASSESS_H
 #define TOOLS_QUALITY_ASSESS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "catalog/base/value.h"

@@ -7,7 +7,6 @@
 #ifndef TOOLS_READER_TAG_H
 #define TOOLS_READER_TAG_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "catalog/base/buffer.h"

@@ -7,8 +7,6 @@
 #ifndef TOOLS_TRANSLATE_MINGUO_H
 #define TOOLS_TRANSLATE_MINGUO_H
 
-#include <stdbool.h>
-
 #include "catalog/base/buffer.h"
 
 /* Append the converted text and a NUL to ret_text.  Returns 0, -ENOMEM. */

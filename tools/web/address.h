@@ -2,7 +2,6 @@
 #ifndef TOOLS_WEB_ADDRESS_H
 #define TOOLS_WEB_ADDRESS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "catalog/base/buffer.h"

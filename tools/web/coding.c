@@ -1,7 +1,6 @@
 #include "tools/web/coding.h"
 
 #include <errno.h>
-#include <stdbool.h>
 #include <string.h>
 
 #include "catalog/base/span.h"

@@ -5,7 +5,6 @@
 #ifndef TOOLS_WEB_CODING_H
 #define TOOLS_WEB_CODING_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

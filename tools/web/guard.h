@@ -11,7 +11,6 @@
 #ifndef TOOLS_WEB_GUARD_H
 #define TOOLS_WEB_GUARD_H
 
-#include <stdbool.h>
 #include <sys/socket.h>
 
 #include <curl/curl.h>
@@ -41,7 +40,7 @@ curl_socket_t tools_guard_open(void *guard, curlsocktype purpose, struct curl_so
 
 /* Implement CURLOPT_PREREQFUNCTION, for requests that reuse a connection to a proxy; guard is its
  * CURLOPT_PREREQDATA. */
-int tools_guard_request(void *guard, char *remote_ip, char *local_ip, int remote_port,
-			int local_port);
+[[nodiscard]] int tools_guard_request(void *guard, char *remote_ip, char *local_ip, int remote_port,
+				      int local_port);
 
 #endif

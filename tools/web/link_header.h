@@ -3,8 +3,6 @@
 #ifndef TOOLS_WEB_LINK_HEADER_H
 #define TOOLS_WEB_LINK_HEADER_H
 
-#include <stdbool.h>
-
 #include "catalog/base/buffer.h"
 
 /* Find the first link with the relation type "next" in the value of one Link header.  A link with

@@ -2,7 +2,6 @@
 #ifndef TOOLS_WEB_PAGE_H
 #define TOOLS_WEB_PAGE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define TOOLS_WEB_PAGE_HEAD_BYTES 16384

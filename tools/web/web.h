@@ -9,7 +9,6 @@
 #ifndef TOOLS_WEB_WEB_H
 #define TOOLS_WEB_WEB_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

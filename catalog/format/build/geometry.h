@@ -4,8 +4,6 @@
 #ifndef CATALOG_FORMAT_BUILD_GEOMETRY_H
 #define CATALOG_FORMAT_BUILD_GEOMETRY_H
 
-#include <stdbool.h>
-
 #include "catalog/base/value.h"
 
 /* The bounding box of a geometry, in its own reference system. */

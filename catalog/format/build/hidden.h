@@ -7,8 +7,6 @@
 #ifndef CATALOG_FORMAT_BUILD_HIDDEN_H
 #define CATALOG_FORMAT_BUILD_HIDDEN_H
 
-#include <stdbool.h>
-
 #include "catalog/base/date.h"
 #include "catalog/base/value.h"
 

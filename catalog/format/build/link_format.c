@@ -1,6 +1,5 @@
 #include "catalog/format/build/link_format.h"
 
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>

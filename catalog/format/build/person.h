@@ -2,8 +2,6 @@
 #ifndef CATALOG_FORMAT_BUILD_PERSON_H
 #define CATALOG_FORMAT_BUILD_PERSON_H
 
-#include <stdbool.h>
-
 #include "catalog/base/value.h"
 
 /* Marks a person in the "extra" of an agent, in DataCite's terms. */

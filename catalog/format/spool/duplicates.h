@@ -6,7 +6,6 @@
 #ifndef CATALOG_FORMAT_SPOOL_DUPLICATES_H
 #define CATALOG_FORMAT_SPOOL_DUPLICATES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

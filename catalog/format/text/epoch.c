@@ -1,7 +1,6 @@
 #include "catalog/format/text/epoch.h"
 
 #include <errno.h>
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 

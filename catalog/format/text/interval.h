@@ -2,8 +2,6 @@
 #ifndef CATALOG_FORMAT_TEXT_INTERVAL_H
 #define CATALOG_FORMAT_TEXT_INTERVAL_H
 
-#include <stdbool.h>
-
 #include "catalog/base/date.h"
 
 /* Parse the two ends of an interval:

@@ -1,7 +1,6 @@
 #include "catalog/format/text/link_end.h"
 
 #include <ctype.h>
-#include <stdbool.h>
 #include <string.h>
 #include <strings.h>
 

@@ -4,8 +4,6 @@
 #ifndef CATALOG_FORMAT_TEXT_LITERATURE_H
 #define CATALOG_FORMAT_TEXT_LITERATURE_H
 
-#include <stdbool.h>
-
 #include "catalog/base/value.h"
 
 /* Test whether a DataCite, Dublin Core, DSpace, EPrints or Zotero type denotes literature or

@@ -2,7 +2,6 @@
 #ifndef CATALOG_FORMAT_TEXT_MARKDOWN_H
 #define CATALOG_FORMAT_TEXT_MARKDOWN_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "catalog/base/buffer.h"

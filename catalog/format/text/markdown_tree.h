@@ -9,7 +9,6 @@
 #ifndef CATALOG_FORMAT_TEXT_MARKDOWN_TREE_H
 #define CATALOG_FORMAT_TEXT_MARKDOWN_TREE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct cmark_node;

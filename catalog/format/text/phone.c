@@ -4,7 +4,6 @@
 #include "catalog/format/text/phone.h"
 
 #include <errno.h>
-#include <stdbool.h>
 #include <string.h>
 
 #include "catalog/base/trim.h"

@@ -1,7 +1,6 @@
 #include "catalog/format/text/redirect.h"
 
 #include <errno.h>
-#include <stdbool.h>
 #include <string.h>
 #include <strings.h>
 

@@ -4,8 +4,6 @@
 #ifndef CATALOG_FORMAT_TEXT_RELATIVE_H
 #define CATALOG_FORMAT_TEXT_RELATIVE_H
 
-#include <stdbool.h>
-
 /* Test whether text is a relative link, which needs a base URL: "/wells", "files/wells.csv". */
 bool catalog_reader_relative_is(const char *text);
 

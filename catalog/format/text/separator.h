@@ -4,7 +4,6 @@
 #ifndef CATALOG_FORMAT_TEXT_SEPARATOR_H
 #define CATALOG_FORMAT_TEXT_SEPARATOR_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* Return the length in bytes of the separator at the start of text, or 0.  A separator is one of

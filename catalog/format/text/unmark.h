@@ -7,8 +7,6 @@
 #ifndef CATALOG_FORMAT_TEXT_UNMARK_H
 #define CATALOG_FORMAT_TEXT_UNMARK_H
 
-#include <stdbool.h>
-
 #include "catalog/base/buffer.h"
 
 /* Remove the syntax in place.  Returns whether there was any. */

@@ -1,6 +1,5 @@
 #include "catalog/format/text/unwrap.h"
 
-#include <stdbool.h>
 #include <string.h>
 
 #define SPACES     " \t\r\n"

@@ -7,7 +7,6 @@
 #ifndef CATALOG_LEDGER_CHARTER_DELISTING_H
 #define CATALOG_LEDGER_CHARTER_DELISTING_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -36,20 +35,21 @@ struct catalog_delisting catalog_delisting_at(const struct catalog_delisting_set
 
 /* Find the delisting of exactly this id, or with "" that of the whole member.  ret_delisting may be
  * NULL. */
-bool catalog_delisting_find(const struct catalog_delisting_set *set, uint32_t member,
-			    const char *id, struct catalog_delisting *ret_delisting);
+[[nodiscard]] bool catalog_delisting_find(const struct catalog_delisting_set *set, uint32_t member,
+					  const char *id, struct catalog_delisting *ret_delisting);
 
 /* Add a delisting, or replace its reason.  Returns 0, -EEXIST if it is in the set with the same
  * reason, -E2BIG if the set is full, -ENOMEM. */
-int catalog_delisting_add(struct catalog_delisting_set *set,
-			  const struct catalog_delisting *delisting);
+[[nodiscard]] int catalog_delisting_add(struct catalog_delisting_set *set,
+					const struct catalog_delisting *delisting);
 
 /* Returns whether the delisting was in the set. */
-bool catalog_delisting_remove(struct catalog_delisting_set *set, uint32_t member, const char *id);
+[[nodiscard]] bool catalog_delisting_remove(struct catalog_delisting_set *set, uint32_t member,
+					    const char *id);
 
 /* Copy a set into an empty one, which the caller closes even on failure.  Returns 0, -ENOMEM. */
-int catalog_delisting_copy(const struct catalog_delisting_set *set,
-			   struct catalog_delisting_set *ret_copy);
+[[nodiscard]] int catalog_delisting_copy(const struct catalog_delisting_set *set,
+					 struct catalog_delisting_set *ret_copy);
 void catalog_delisting_close(struct catalog_delisting_set *set);
 
 #endif

@@ -22,8 +22,8 @@
 #define CATALOG_MEMBERSHIP_REASON "other" /* of the delisting that ends a membership */
 
 /* member may be NULL, which is no former member. */
-bool catalog_membership_is_former(const struct catalog_charter *charter,
-				  const struct catalog_member *member);
+[[nodiscard]] bool catalog_membership_is_former(const struct catalog_charter *charter,
+						const struct catalog_member *member);
 
 struct catalog_membership_event {
 	uint32_t member; /* its index */
@@ -43,14 +43,14 @@ struct catalog_membership_events {
 };
 
 /* Find the events of all amendments.  This decodes the whole charter.  Returns 0, -ENOMEM. */
-int catalog_membership_history(const struct catalog_charter *charter,
-			       struct catalog_membership_events *ret_events);
+[[nodiscard]] int catalog_membership_history(const struct catalog_charter *charter,
+					     struct catalog_membership_events *ret_events);
 
 /* Find the events that changes cause as the amendment with this number, or none if they are only
  * admissions.  A number beyond the charter's means the next amendment.   Returns 0, -ENOMEM. */
-int catalog_membership_effects(const struct catalog_charter *charter, uint64_t number,
-			       struct catalog_span changes,
-			       struct catalog_membership_events *ret_events);
+[[nodiscard]] int catalog_membership_effects(const struct catalog_charter *charter, uint64_t number,
+					     struct catalog_span changes,
+					     struct catalog_membership_events *ret_events);
 
 /* A member's first or last event; NULL if it has none. */
 const struct catalog_membership_event *

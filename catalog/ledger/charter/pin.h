@@ -9,6 +9,6 @@
 
 /* Whether the hash of an amendment starts with these hexadecimal digits.  The caller checks that
  * there are enough of them. */
-bool catalog_pin_matches(const struct catalog_charter *charter, const char *digits);
+[[nodiscard]] bool catalog_pin_matches(const struct catalog_charter *charter, const char *digits);
 
 #endif

@@ -8,21 +8,20 @@
 #ifndef CATALOG_LEDGER_CHUNK_RESUME_H
 #define CATALOG_LEDGER_CHUNK_RESUME_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "catalog/base/buffer.h"
 
 /* Test whether begun is the prefix of a resumable chunk, that is, one in the most compact
  * encoding. */
-bool catalog_chunk_resume_is_of(struct catalog_span begun);
+[[nodiscard]] bool catalog_chunk_resume_is_of(struct catalog_span begun);
 
 /* Replace a chunk with its remainder from byte `from`.  A chunk of at most that length is left
  * unchanged.  Returns 0, -ENOMEM. */
-int catalog_chunk_resume_cut(struct catalog_buffer *wire, size_t from);
+[[nodiscard]] int catalog_chunk_resume_cut(struct catalog_buffer *wire, size_t from);
 
 /* Append a remainder, which may be incomplete, to the prefix.  Returns 0, -ENOENT if rest is a
  * chunk and not a remainder, -ESTALE if it belongs to another prefix, -EBADMSG, -E2BIG, -ENOMEM. */
-int catalog_chunk_resume_join(struct catalog_buffer *begun, struct catalog_span rest);
+[[nodiscard]] int catalog_chunk_resume_join(struct catalog_buffer *begun, struct catalog_span rest);
 
 #endif

@@ -7,11 +7,11 @@
 #include "catalog/ledger/chunk/bundle.h"
 #include "catalog/ledger/chunk/data.h"
 
-_Static_assert(CATALOG_SUBMISSION_HEAD_BYTES >= 128 + 5 + 4 + CATALOG_BUNDLE_NOTE_MAX,
-	       "the first line and the checkpoint record fit");
-_Static_assert(CATALOG_SUBMISSION_RANGE_MAX >=
-		       CATALOG_SUBMISSION_CHUNKS_MAX * CATALOG_CHUNK_LEAVES_MAX,
-	       "the entries of all chunks fit");
+static_assert(CATALOG_SUBMISSION_HEAD_BYTES >= 128 + 5 + 4 + CATALOG_BUNDLE_NOTE_MAX,
+	      "the first line and the checkpoint record fit");
+static_assert(CATALOG_SUBMISSION_RANGE_MAX >=
+		      CATALOG_SUBMISSION_CHUNKS_MAX * CATALOG_CHUNK_LEAVES_MAX,
+	      "the entries of all chunks fit");
 
 struct reading {
 	struct catalog_bundle_reader *reader;

@@ -7,7 +7,6 @@
 #ifndef CATALOG_LEDGER_CHUNK_SUBMISSION_H
 #define CATALOG_LEDGER_CHUNK_SUBMISSION_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -41,22 +40,25 @@ struct catalog_submission {
 
 /* Read the checkpoint from the start of a bundle, without decompressing anything.
  * Returns 0, -EBADMSG, -ENOMEM. */
-int catalog_submission_read_head(struct catalog_span bytes,
-				 struct catalog_submission_head *ret_head);
+[[nodiscard]] int catalog_submission_read_head(struct catalog_span bytes,
+					       struct catalog_submission_head *ret_head);
 
 /* Read the entries of a whole bundle.  They must be consecutive, none may be pruned, and only the
  * last is a state entry.  The caller owns *ret_submission.  Returns 0, -ENOMEM, or -EBADMSG or
  * -E2BIG with a constant sentence in *ret_why. */
-int catalog_submission_new(struct catalog_span bytes, struct catalog_submission **ret_submission,
-			   const char **ret_why);
+[[nodiscard]] int catalog_submission_new(struct catalog_span bytes,
+					 struct catalog_submission **ret_submission,
+					 const char **ret_why);
 
 /* Likewise for a range, which may have hashes and several batches, and may end before its
  * checkpoint. */
-int catalog_submission_new_range(struct catalog_span bytes,
-				 struct catalog_submission **ret_submission, const char **ret_why);
+[[nodiscard]] int catalog_submission_new_range(struct catalog_span bytes,
+					       struct catalog_submission **ret_submission,
+					       const char **ret_why);
 
 /* Whether one of its hashes covers both the entry at index and the one before it. */
-bool catalog_submission_spans(const struct catalog_submission *submission, uint64_t index);
+[[nodiscard]] bool catalog_submission_spans(const struct catalog_submission *submission,
+					    uint64_t index);
 
 void catalog_submission_free(struct catalog_submission *submission);
 

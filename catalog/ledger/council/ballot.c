@@ -12,10 +12,10 @@
 #define MSGPACK_TRUE  0xc3
 
 /* A vote has at most 111 bytes in any encoding, so a seat can copy every valid ballot. */
-_Static_assert(CATALOG_BALLOT_BODIES_BYTES_MAX + 111 * (size_t)CATALOG_AMENDMENT_SIGNATURES_MAX +
-			       1024 <=
-		       (size_t)CATALOG_ENTRY_BYTES_MAX,
-	       "a ballot fits into an entry");
+static_assert(CATALOG_BALLOT_BODIES_BYTES_MAX + 111 * (size_t)CATALOG_AMENDMENT_SIGNATURES_MAX +
+			      1024 <=
+		      (size_t)CATALOG_ENTRY_BYTES_MAX,
+	      "a ballot fits into an entry");
 
 int catalog_ballot_write_content(const struct catalog_amendment *motion,
 				 struct catalog_span amendment, struct catalog_buffer *buffer)

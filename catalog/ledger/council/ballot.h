@@ -27,19 +27,22 @@ struct catalog_ballot {
 
 /* Append the content for a motion with its votes.  amendment is empty, or the motion's body with
  * later cut-offs.  Returns 0, -ENOMEM. */
-int catalog_ballot_write_content(const struct catalog_amendment *motion,
-				 struct catalog_span amendment, struct catalog_buffer *buffer);
+[[nodiscard]] int catalog_ballot_write_content(const struct catalog_amendment *motion,
+					       struct catalog_span amendment,
+					       struct catalog_buffer *buffer);
 
 /* Append a ballot, signed with secret if state->is_signed.  Returns 0, -ENOMEM. */
-int catalog_ballot_encode(const struct catalog_rounds_ballot *state,
-			  const struct catalog_secret *secret, struct catalog_buffer *buffer);
+[[nodiscard]] int catalog_ballot_encode(const struct catalog_rounds_ballot *state,
+					const struct catalog_secret *secret,
+					struct catalog_buffer *buffer);
 
 /* Decode untrusted bytes without verifying them.  Returns 0, -EBADMSG, -E2BIG. */
-int catalog_ballot_decode(struct catalog_span bytes, struct catalog_ballot *ret_ballot);
+[[nodiscard]] int catalog_ballot_decode(struct catalog_span bytes,
+					struct catalog_ballot *ret_ballot);
 
 /* Verify the content: the amendment may follow the charter, this version understands it, and the
  * votes approve the motion.  Returns 0, -EPROTO, -EKEYREJECTED, -ENOMEM. */
-int catalog_ballot_verify(const struct catalog_charter *charter,
-			  const struct catalog_ballot *ballot);
+[[nodiscard]] int catalog_ballot_verify(const struct catalog_charter *charter,
+					const struct catalog_ballot *ballot);
 
 #endif

@@ -21,21 +21,23 @@ struct catalog_poll {
 
 /* Read and verify the committed ballots.  The caller must close the poll, also after a failure.
  * Returns 0, -ENOMEM, -EIO. */
-int catalog_poll_read(struct catalog_txn *txn, const struct catalog_charter *charter,
-		      struct catalog_poll *ret_poll);
+[[nodiscard]] int catalog_poll_read(struct catalog_txn *txn, const struct catalog_charter *charter,
+				    struct catalog_poll *ret_poll);
 void catalog_poll_close(struct catalog_poll *poll);
 
 /* Whether a seat of the poll may write ballots, but has none or is behind another seat. */
-bool catalog_poll_awaits(const struct catalog_poll *poll, const struct catalog_poll_seat *seat);
+[[nodiscard]] bool catalog_poll_awaits(const struct catalog_poll *poll,
+				       const struct catalog_poll_seat *seat);
 
 /* Whether a seat has a valid ballot for an amendment with another hash.  Returns 1, 0, -ENOMEM,
  * -EIO. */
-int catalog_poll_has_other(struct catalog_txn *txn, const struct catalog_charter *charter,
-			   const struct catalog_hash *hash);
+[[nodiscard]] int catalog_poll_has_other(struct catalog_txn *txn,
+					 const struct catalog_charter *charter,
+					 const struct catalog_hash *hash);
 
 /* Adopt every amendment that the stored ballots decide.  *ret_count is always written.  Returns 0,
  * or as catalog_charter_store_take(). */
-int catalog_poll_adopt(struct catalog_store *store, struct catalog_charter *charter,
-		       unsigned *ret_count);
+[[nodiscard]] int catalog_poll_adopt(struct catalog_store *store, struct catalog_charter *charter,
+				     unsigned *ret_count);
 
 #endif

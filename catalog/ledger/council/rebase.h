@@ -26,17 +26,18 @@ uint32_t catalog_rebase_next_index(const struct catalog_charter *charter);
 
 /* Append the body of an amendment as it is written for a number from 1 to the one after the newest.
  * Returns 0, -EBADMSG if its changes cannot be read or are invalid for that number, -ENOMEM. */
-int catalog_rebase_write(const struct catalog_charter *charter,
-			 const struct catalog_amendment *amendment, uint64_t number,
-			 struct catalog_buffer *body);
+[[nodiscard]] int catalog_rebase_write(const struct catalog_charter *charter,
+				       const struct catalog_amendment *amendment, uint64_t number,
+				       struct catalog_buffer *body);
 
 /* Whether the charter has this body under its own number, possibly with later cut-offs. */
-bool catalog_rebase_is_in_force(const struct catalog_charter *charter, struct catalog_span body);
+[[nodiscard]] bool catalog_rebase_is_in_force(const struct catalog_charter *charter,
+					      struct catalog_span body);
 
 /* Append a motion's body whose number is taken, rewritten for the number under which it was
  * adopted, or else for the next number.  Returns 0, -ESTALE if it contradicts what is in force or
  * followed another amendment, -EBADMSG, -ENOMEM. */
-int catalog_rebase_on(const struct catalog_charter *charter, struct catalog_span body,
-		      struct catalog_buffer *ret_body);
+[[nodiscard]] int catalog_rebase_on(const struct catalog_charter *charter, struct catalog_span body,
+				    struct catalog_buffer *ret_body);
 
 #endif

@@ -37,15 +37,17 @@ struct catalog_remark {
 };
 
 /* Append a body.  Returns 0, -EINVAL if readers would ignore it, -ENOMEM. */
-int catalog_remark_encode(enum catalog_remark_role role, const char *text, const char *marks,
-			  struct catalog_buffer *buffer);
+[[nodiscard]] int catalog_remark_encode(enum catalog_remark_role role, const char *text,
+					const char *marks, struct catalog_buffer *buffer);
 
 /* Decode untrusted bytes.  Returns 0, or -EBADMSG, also for a cleared remark. */
-int catalog_remark_decode(struct catalog_span bytes, struct catalog_remark *ret_remark);
+[[nodiscard]] int catalog_remark_decode(struct catalog_span bytes,
+					struct catalog_remark *ret_remark);
 
 /* Read a log's remark on a motion, without applying the hiding rules.  Returns 0, -ENOENT if it is
  * absent, cleared or malformed, -ENOMEM, -EIO. */
-int catalog_remark_read(struct catalog_txn *txn, uint32_t log, const struct catalog_hash *motion,
-			struct catalog_remark *ret_remark);
+[[nodiscard]] int catalog_remark_read(struct catalog_txn *txn, uint32_t log,
+				      const struct catalog_hash *motion,
+				      struct catalog_remark *ret_remark);
 
 #endif

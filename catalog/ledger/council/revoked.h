@@ -43,30 +43,35 @@ struct catalog_revoked {
 };
 
 /* Find a log's revoked changes.  The caller frees ret_revoked->changes, also after an error. */
-int catalog_revoked_find(struct catalog_txn *txn, const struct catalog_charter *charter,
-			 uint32_t log, bool with_dismissed, struct catalog_revoked *ret_revoked);
+[[nodiscard]] int catalog_revoked_find(struct catalog_txn *txn,
+				       const struct catalog_charter *charter, uint32_t log,
+				       bool with_dismissed, struct catalog_revoked *ret_revoked);
 
 /* After catalog_revoked_find(), add each node key that has a revoked withdrawal and is valid, or
  * will be on readmission.  Later authorisations do not hide it: they may be a thief's, or automatic
  * renewals. */
-int catalog_revoked_find_withdrawals(struct catalog_txn *txn, const struct catalog_charter *charter,
-				     bool with_dismissed, int64_t now_s,
-				     struct catalog_revoked *revoked);
+[[nodiscard]] int catalog_revoked_find_withdrawals(struct catalog_txn *txn,
+						   const struct catalog_charter *charter,
+						   bool with_dismissed, int64_t now_s,
+						   struct catalog_revoked *revoked);
 
 /* In the same transaction, call each for the changes from number first on.  Its arguments are
  * borrowed; a result other than 0 stops the walk and is returned. */
 typedef int (*catalog_revoked_each)(void *arg, const struct catalog_revoked_change *change,
 				    const struct catalog_entry *entry);
-int catalog_revoked_read(struct catalog_txn *txn, const struct catalog_revoked *revoked,
-			 size_t first, catalog_revoked_each each, void *arg);
+[[nodiscard]] int catalog_revoked_read(struct catalog_txn *txn,
+				       const struct catalog_revoked *revoked, size_t first,
+				       catalog_revoked_each each, void *arg);
 
 /* Inside catalog_store_write(): stop reporting these changes.  The entries stay stored. */
-int catalog_revoked_dismiss(struct catalog_txn *txn, const struct catalog_revoked *revoked);
+[[nodiscard]] int catalog_revoked_dismiss(struct catalog_txn *txn,
+					  const struct catalog_revoked *revoked);
 
 /* Append to a list the name of each member that an open motion would rotate or suspend (verb).
  * only_revoking skips the motions that would keep a batch which this store signs now. */
-int catalog_revoked_pending(struct catalog_txn *txn, const struct catalog_charter *charter,
-			    enum catalog_change_verb verb, bool only_revoking, int64_t now_s,
-			    struct catalog_value *names);
+[[nodiscard]] int catalog_revoked_pending(struct catalog_txn *txn,
+					  const struct catalog_charter *charter,
+					  enum catalog_change_verb verb, bool only_revoking,
+					  int64_t now_s, struct catalog_value *names);
 
 #endif

@@ -7,7 +7,6 @@
 #ifndef CATALOG_LEDGER_COUNCIL_ROUNDS_H
 #define CATALOG_LEDGER_COUNCIL_ROUNDS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "catalog/base/buffer.h"
@@ -42,8 +41,8 @@ enum catalog_rounds_result {
 };
 
 /* Whether a is a better choice than b: an open motion, then a larger reach, then a smaller hash. */
-bool catalog_rounds_prefers(const struct catalog_rounds_ballot *a,
-			    const struct catalog_rounds_ballot *b);
+[[nodiscard]] bool catalog_rounds_prefers(const struct catalog_rounds_ballot *a,
+					  const struct catalog_rounds_ballot *b);
 
 /* Apply the first matching rule to the seat's own ballot. */
 enum catalog_rounds_result catalog_rounds_apply(const struct catalog_rounds *rounds,

@@ -54,19 +54,20 @@ enum catalog_seat_voter {
 };
 
 /* Copy an entry into the batch, unless it has this kind and id.  Returns 0, -ENOMEM. */
-int catalog_seat_add(struct catalog_seat_batch *batch, enum catalog_entry_kind kind, const char *id,
-		     struct catalog_span body);
+[[nodiscard]] int catalog_seat_add(struct catalog_seat_batch *batch, enum catalog_entry_kind kind,
+				   const char *id, struct catalog_span body);
 
 /* Release the entries, and leave the batch empty. */
 void catalog_seat_close(struct catalog_seat_batch *batch);
 
 /* Add the member's vote for the amendment with this hash.  Returns 0, -ENOMEM. */
-int catalog_seat_vote(const struct catalog_seat *seat, const struct catalog_hash *hash,
-		      enum catalog_seat_voter voter, struct catalog_seat_batch *batch);
+[[nodiscard]] int catalog_seat_vote(const struct catalog_seat *seat,
+				    const struct catalog_hash *hash, enum catalog_seat_voter voter,
+				    struct catalog_seat_batch *batch);
 
 /* Add the entries that are due without a person: the member's votes for renumbered motions, or else
  * its next ballot.  Returns 0, -ENOMEM, -EIO. */
-int catalog_seat_next(struct catalog_txn *txn, const struct catalog_seat *seat,
-		      struct catalog_seat_batch *batch);
+[[nodiscard]] int catalog_seat_next(struct catalog_txn *txn, const struct catalog_seat *seat,
+				    struct catalog_seat_batch *batch);
 
 #endif

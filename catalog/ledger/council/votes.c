@@ -32,7 +32,7 @@ struct approval {
 	struct catalog_hash motion;
 };
 
-_Static_assert(sizeof(struct approval) == sizeof APPROVAL_DOMAIN + 32, "it has no padding");
+static_assert(sizeof(struct approval) == sizeof APPROVAL_DOMAIN + 32, "it has no padding");
 
 bool catalog_votes_has_seat(const struct catalog_council *council, const struct catalog_key *key)
 {

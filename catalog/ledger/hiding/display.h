@@ -16,7 +16,8 @@
  * listing or has a hidden member's details.  Other entries are never hidden.  ret_hidden may be
  * NULL.  Returns 0, CATALOG_HIDDEN_ERROR with *ret_hidden and the buffer's content unchanged,
  * -ENOENT if the entry is not held, -ENOMEM, -EIO. */
-int catalog_display_read(struct catalog_txn *txn, uint32_t log, uint64_t index,
-			 struct catalog_buffer *buffer, struct catalog_hidden *ret_hidden);
+[[nodiscard]] int catalog_display_read(struct catalog_txn *txn, uint32_t log, uint64_t index,
+				       struct catalog_buffer *buffer,
+				       struct catalog_hidden *ret_hidden);
 
 #endif

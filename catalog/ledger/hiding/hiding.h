@@ -22,25 +22,30 @@
  * number of current listings that become hidden or shown; other rules and delistings still apply.
  * Returns 0, -ENOENT for an unknown member or a missing rule, -EINVAL for an invalid id, reason or
  * expiry, -E2BIG beyond CATALOG_HIDING_RULES_MAX, -ENOMEM, -ENOSPC, -EIO. */
-int catalog_hiding_change(struct catalog_txn *txn, const struct catalog_charter *charter,
-			  const struct catalog_hiding_rule *rules, size_t count, bool is_deletion,
-			  uint64_t *ret_changed);
+[[nodiscard]] int catalog_hiding_change(struct catalog_txn *txn,
+					const struct catalog_charter *charter,
+					const struct catalog_hiding_rule *rules, size_t count,
+					bool is_deletion, uint64_t *ret_changed);
 
 /* Remove the rules whose until_s is at or before now_s; *ret_count is their number.
  * Returns 0, -ENOMEM, -ENOSPC, -EIO. */
-int catalog_hiding_expire(struct catalog_txn *txn, const struct catalog_charter *charter,
-			  int64_t now_s, uint64_t *ret_count);
+[[nodiscard]] int catalog_hiding_expire(struct catalog_txn *txn,
+					const struct catalog_charter *charter, int64_t now_s,
+					uint64_t *ret_count);
 
 /* Hide exactly what the stored rules and the charter's delistings name.  Call it whenever the
  * stored charter changes.  It writes nothing if nothing differs.
  * Returns 0, -ENOMEM, -ENOSPC, -EIO. */
-int catalog_hiding_reconcile(struct catalog_txn *txn, const struct catalog_charter *charter);
+[[nodiscard]] int catalog_hiding_reconcile(struct catalog_txn *txn,
+					   const struct catalog_charter *charter);
 
 /* Check that catalog_hiding_reconcile() would change nothing.  Call it outside any transaction; the
  * store may be read-only.  Returns 0, -ESTALE, -ENOMEM, -EIO. */
-int catalog_hiding_check_store(struct catalog_store *store, const struct catalog_charter *charter);
+[[nodiscard]] int catalog_hiding_check_store(struct catalog_store *store,
+					     const struct catalog_charter *charter);
 
 /* The same for the operator's rules alone, in any transaction. */
-int catalog_hiding_check_rules(struct catalog_txn *txn, const struct catalog_charter *charter);
+[[nodiscard]] int catalog_hiding_check_rules(struct catalog_txn *txn,
+					     const struct catalog_charter *charter);
 
 #endif

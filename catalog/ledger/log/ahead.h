@@ -15,7 +15,6 @@
 #ifndef CATALOG_LEDGER_LOG_AHEAD_H
 #define CATALOG_LEDGER_LOG_AHEAD_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "catalog/base/hash.h"
@@ -28,17 +27,19 @@ struct catalog_ahead {
 
 /* Inside catalog_store_write(): keep the erasure of a record, unless a later one is kept.  Returns
  * 0, -ENOSPC, -EIO. */
-int catalog_ahead_keep(struct catalog_txn *txn, uint32_t log, const struct catalog_hash *record,
-		       struct catalog_ahead erasure);
+[[nodiscard]] int catalog_ahead_keep(struct catalog_txn *txn, uint32_t log,
+				     const struct catalog_hash *record,
+				     struct catalog_ahead erasure);
 
 /* Returns 0, -ENOENT, -EIO. */
-int catalog_ahead_get(struct catalog_txn *txn, uint32_t log, const struct catalog_hash *record,
-		      struct catalog_ahead *ret_erasure);
+[[nodiscard]] int catalog_ahead_get(struct catalog_txn *txn, uint32_t log,
+				    const struct catalog_hash *record,
+				    struct catalog_ahead *ret_erasure);
 
 /* Find out whether the log has any row.  Returns 0, -ENOMEM, -EIO. */
-int catalog_ahead_has_any(struct catalog_txn *txn, uint32_t log, bool *ret_has_any);
+[[nodiscard]] int catalog_ahead_has_any(struct catalog_txn *txn, uint32_t log, bool *ret_has_any);
 
 /* Inside catalog_store_write(): delete the log's rows.  Returns 0, -ENOMEM, -ENOSPC, -EIO. */
-int catalog_ahead_drop(struct catalog_txn *txn, uint32_t log);
+[[nodiscard]] int catalog_ahead_drop(struct catalog_txn *txn, uint32_t log);
 
 #endif

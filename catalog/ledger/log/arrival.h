@@ -22,7 +22,6 @@
 #ifndef CATALOG_LEDGER_LOG_ARRIVAL_H
 #define CATALOG_LEDGER_LOG_ARRIVAL_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -49,8 +48,8 @@ struct catalog_arrival {
  * nothing, because changed listings move to the end.  The caller owns *ret_walk and must close it
  * before the transaction ends.  Returns 0, -ENOMEM, -EIO. */
 struct catalog_arrival_walk;
-int catalog_arrival_walk_open(struct catalog_txn *txn, uint64_t from,
-			      struct catalog_arrival_walk **ret_walk);
+[[nodiscard]] int catalog_arrival_walk_open(struct catalog_txn *txn, uint64_t from,
+					    struct catalog_arrival_walk **ret_walk);
 void catalog_arrival_walk_close(struct catalog_arrival_walk *walk); /* NULL is allowed */
 
 /* Excludes entries from a walk before they are read.  skip returns the number of entries of a log
@@ -67,34 +66,36 @@ struct catalog_arrival_filter catalog_arrival_only(uint32_t *log);
 
 /* Fetch the next listing, examining at most entries_max entries.  Returns 0, -ENOENT at the end,
  * -EAGAIN if the limit was reached, -ENOMEM, -EIO. */
-int catalog_arrival_walk_next(struct catalog_arrival_walk *walk, size_t entries_max,
-			      struct catalog_arrival *ret_arrival);
+[[nodiscard]] int catalog_arrival_walk_next(struct catalog_arrival_walk *walk, size_t entries_max,
+					    struct catalog_arrival *ret_arrival);
 
 /* Return the position to resume from, after the last entry examined. */
 uint64_t catalog_arrival_walk_place(const struct catalog_arrival_walk *walk);
 
 /* Find the first position with a timestamp at or after time_s, or the end if there is none.
  * Returns 0, -ENOMEM, -EIO. */
-int catalog_arrival_since(struct catalog_txn *txn, int64_t time_s, uint64_t *ret_place);
+[[nodiscard]] int catalog_arrival_since(struct catalog_txn *txn, int64_t time_s,
+					uint64_t *ret_place);
 
 /* Get the next position and the newest timestamp, both 0 if nothing has arrived.  A query from that
  * timestamp includes all later arrivals.  Returns 0, -ENOMEM, -EIO. */
-int catalog_arrival_end(struct catalog_txn *txn, uint64_t *ret_place, int64_t *ret_time_s);
+[[nodiscard]] int catalog_arrival_end(struct catalog_txn *txn, uint64_t *ret_place,
+				      int64_t *ret_time_s);
 
 /* Get the position and time of a stored entry's arrival or latest move.  Returns 0, -ENOENT,
  * -ENOMEM, -EIO. */
-int catalog_arrival_of(struct catalog_txn *txn, uint32_t log, uint64_t index, uint64_t *ret_place,
-		       int64_t *ret_time_s);
+[[nodiscard]] int catalog_arrival_of(struct catalog_txn *txn, uint32_t log, uint64_t index,
+				     uint64_t *ret_place, int64_t *ret_time_s);
 
 /* Get the time when an entry was stored here, even if its listing has moved since.  Returns as
  * catalog_arrival_of(). */
-int catalog_arrival_stored(struct catalog_txn *txn, uint32_t log, uint64_t index,
-			   int64_t *ret_time_s);
+[[nodiscard]] int catalog_arrival_stored(struct catalog_txn *txn, uint32_t log, uint64_t index,
+					 int64_t *ret_time_s);
 
 /* Get only the position, which is known before the arrival is recorded.  Returns 0, 1 if the
  * listing has moved, or an error as above. */
-int catalog_arrival_place(struct catalog_txn *txn, uint32_t log, uint64_t index,
-			  uint64_t *ret_place);
+[[nodiscard]] int catalog_arrival_place(struct catalog_txn *txn, uint32_t log, uint64_t index,
+					uint64_t *ret_place);
 
 /* Positions with one timestamp.  {0} is empty. */
 struct catalog_arrival_period {
@@ -104,8 +105,8 @@ struct catalog_arrival_period {
 
 /* Replace *period with that of a position, unless it contains it.  Returns as catalog_arrival_of().
  */
-int catalog_arrival_period(struct catalog_txn *txn, uint64_t place,
-			   struct catalog_arrival_period *period);
+[[nodiscard]] int catalog_arrival_period(struct catalog_txn *txn, uint64_t place,
+					 struct catalog_arrival_period *period);
 
 /* The latest reset of future timestamps: its time, and the newest timestamp before it. */
 struct catalog_arrival_reset {
@@ -113,7 +114,8 @@ struct catalog_arrival_reset {
 };
 
 /* Returns 0, -ENOENT if there was none or the clock has reached future_s since, -EIO. */
-int catalog_arrival_last_reset(struct catalog_txn *txn, struct catalog_arrival_reset *ret_reset);
+[[nodiscard]] int catalog_arrival_last_reset(struct catalog_txn *txn,
+					     struct catalog_arrival_reset *ret_reset);
 
 /* --- inside catalog_store_write() ----------------------------------------------------------- */
 
@@ -124,20 +126,20 @@ struct catalog_arrival_run {
 };
 
 /* Append runs of newly arrived entries.  Returns 0, -ENOMEM, -ENOSPC, -EIO. */
-int catalog_arrival_put(struct catalog_txn *txn, const struct catalog_arrival_run *runs,
-			size_t count);
+[[nodiscard]] int catalog_arrival_put(struct catalog_txn *txn,
+				      const struct catalog_arrival_run *runs, size_t count);
 
 /* Move a listing, whose newest entry is at index, to the end.  Returns as above. */
-int catalog_arrival_move(struct catalog_txn *txn, uint32_t log, uint64_t index,
-			 const struct catalog_hash *record);
+[[nodiscard]] int catalog_arrival_move(struct catalog_txn *txn, uint32_t log, uint64_t index,
+				       const struct catalog_hash *record);
 
 /* Handle a rollback that made the put at index current again.  If the listing is hidden or was ever
  * moved, move it, because the position that reported its state may be gone.  Returns as above. */
-int catalog_arrival_restore(struct catalog_txn *txn, uint32_t log, uint64_t index,
-			    const struct catalog_hash *record);
+[[nodiscard]] int catalog_arrival_restore(struct catalog_txn *txn, uint32_t log, uint64_t index,
+					  const struct catalog_hash *record);
 
 /* Follow a correction of the clock, and record entries written by a version that does not track
  * arrivals.  Call it after opening the store, and after a jump of the clock.  Returns as above. */
-int catalog_arrival_catch_up(struct catalog_txn *txn);
+[[nodiscard]] int catalog_arrival_catch_up(struct catalog_txn *txn);
 
 #endif

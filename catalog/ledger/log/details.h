@@ -23,7 +23,6 @@
 #ifndef CATALOG_LEDGER_LOG_DETAILS_H
 #define CATALOG_LEDGER_LOG_DETAILS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "catalog/base/value.h"
@@ -60,7 +59,8 @@ struct catalog_details_problem {
 /* Read a body, which may come from a peer.  The caller owns *ret_details, a map with the valid
  * known fields.  It is empty if the body is malformed.  If a key is repeated, the first counts.
  * Returns 0, -ENOMEM. */
-int catalog_details_decode(struct catalog_span body, struct catalog_value **ret_details);
+[[nodiscard]] int catalog_details_decode(struct catalog_span body,
+					 struct catalog_value **ret_details);
 
 /* Append a body with changes applied; a malformed or empty span counts as an empty map.  changes
  * is a map with any of the known keys, and its other keys are ignored.  "" removes a field, as do 0
@@ -68,31 +68,33 @@ int catalog_details_decode(struct catalog_span body, struct catalog_value **ret_
  * after CATALOG_DETAILS_ALL_LANGUAGES has removed all.  Fields that keep their value keep their
  * bytes and their order. Returns 0, -EINVAL with *ret_problem, -E2BIG if the body would be too
  * large, -ENOMEM. */
-int catalog_details_update(struct catalog_span body, const struct catalog_value *changes,
-			   struct catalog_buffer *buffer,
-			   struct catalog_details_problem *ret_problem);
+[[nodiscard]] int catalog_details_update(struct catalog_span body,
+					 const struct catalog_value *changes,
+					 struct catalog_buffer *buffer,
+					 struct catalog_details_problem *ret_problem);
 
 /* Find a member's body, which borrows from bytes; it is an empty span if there is none.  This takes
  * one lookup in the view, and does not apply the hiding rules.  Returns 0, -ENOMEM, -EIO. */
-int catalog_details_find(struct catalog_txn *txn, uint32_t log, struct catalog_buffer *bytes,
-			 struct catalog_span *ret_body);
+[[nodiscard]] int catalog_details_find(struct catalog_txn *txn, uint32_t log,
+				       struct catalog_buffer *bytes, struct catalog_span *ret_body);
 
 /* Find and decode it.  The caller owns *ret_details.  Returns 0, -ENOMEM, -EIO. */
-int catalog_details_read(struct catalog_txn *txn, uint32_t log, struct catalog_value **ret_details);
+[[nodiscard]] int catalog_details_read(struct catalog_txn *txn, uint32_t log,
+				       struct catalog_value **ret_details);
 
 /* Get only the url, or "".  Returns 0, -ENOMEM, -EIO. */
-int catalog_details_url(struct catalog_txn *txn, uint32_t log,
-			char ret_url[CATALOG_DETAILS_URL_BYTES_MAX + 1]);
+[[nodiscard]] int catalog_details_url(struct catalog_txn *txn, uint32_t log,
+				      char ret_url[CATALOG_DETAILS_URL_BYTES_MAX + 1]);
 
 /* Get only the host and the interval.  Returns 0, -ENOMEM, -EIO. */
-int catalog_details_hosting(struct catalog_txn *txn, uint32_t log,
-			    struct catalog_details_hosting *ret_hosting);
+[[nodiscard]] int catalog_details_hosting(struct catalog_txn *txn, uint32_t log,
+					  struct catalog_details_hosting *ret_hosting);
 
 /* Whether decoded details, which may be NULL, say that the member's host keeps its key.  The field
  * counts only while it names their host and key, which is the member's in the charter, because
  * older writers copy it unchanged. */
 struct catalog_key;
-bool catalog_details_has_custody(const struct catalog_value *details,
-				 const struct catalog_key *key);
+[[nodiscard]] bool catalog_details_has_custody(const struct catalog_value *details,
+					       const struct catalog_key *key);
 
 #endif

@@ -22,14 +22,15 @@ struct catalog_log_growth {
 
 /* Read up to `most` (1 to CATALOG_LOG_GROWTH_MAX) points in log order.  The last is the current
  * state; an empty log has none.  Returns 0, -ENOMEM, -EIO. */
-int catalog_log_growth_read(struct catalog_txn *txn, uint32_t log, size_t most,
-			    struct catalog_log_growth ret_points[CATALOG_LOG_GROWTH_MAX],
-			    size_t *ret_count);
+[[nodiscard]] int
+catalog_log_growth_read(struct catalog_txn *txn, uint32_t log, size_t most,
+			struct catalog_log_growth ret_points[CATALOG_LOG_GROWTH_MAX],
+			size_t *ret_count);
 
 /* Whether a log has gained CATALOG_LOG_GROWTH_FACTOR entries for each of its current and withdrawn
  * listings within a day, and at least CATALOG_LOG_GROWTH_FLOOR.  A daily harvest adds at most two
  * for each.  Signing times count, so fetching an old log is no growth.  Returns 1, 0, -ENOMEM,
  * -EIO. */
-int catalog_log_growth_is_fast(struct catalog_txn *txn, uint32_t log, int64_t now_s);
+[[nodiscard]] int catalog_log_growth_is_fast(struct catalog_txn *txn, uint32_t log, int64_t now_s);
 
 #endif

@@ -8,7 +8,6 @@
 #ifndef CATALOG_LEDGER_LOG_HIDDEN_H
 #define CATALOG_LEDGER_LOG_HIDDEN_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "catalog/base/hash.h"
@@ -36,7 +35,8 @@ struct catalog_hidden {
 const char *catalog_hidden_reason_name(enum catalog_hidden_reason reason);
 
 /* Parse the name of a reason.  Returns 0, -EINVAL. */
-int catalog_hidden_reason_parse(const char *name, enum catalog_hidden_reason *ret_reason);
+[[nodiscard]] int catalog_hidden_reason_parse(const char *name,
+					      enum catalog_hidden_reason *ret_reason);
 
 /* The error of everything that refuses to show a hidden listing.  Needs <errno.h>. */
 #define CATALOG_HIDDEN_ERROR (-EKEYREVOKED)
@@ -45,26 +45,26 @@ int catalog_hidden_reason_parse(const char *name, enum catalog_hidden_reason *re
  * Of several rules, a delisting is reported first, then the rule that lasts longest, then the rule
  * for the id.  ret_hidden may be NULL.  Returns 0 if it may be shown, CATALOG_HIDDEN_ERROR with
  * *ret_hidden if it is hidden, -EIO. */
-int catalog_hidden_check(struct catalog_txn *txn, uint32_t log, const char *id,
-			 struct catalog_hidden *ret_hidden);
+[[nodiscard]] int catalog_hidden_check(struct catalog_txn *txn, uint32_t log, const char *id,
+				       struct catalog_hidden *ret_hidden);
 
 /* The same for a record key from catalog_entry_thing(), or NULL. */
-int catalog_hidden_check_record(struct catalog_txn *txn, uint32_t log,
-				const struct catalog_hash *record,
-				struct catalog_hidden *ret_hidden);
+[[nodiscard]] int catalog_hidden_check_record(struct catalog_txn *txn, uint32_t log,
+					      const struct catalog_hash *record,
+					      struct catalog_hidden *ret_hidden);
 
 /* Whether any rule or delisting applies to a log, or to any log with CATALOG_HIDDEN_ALL_LOGS.
  * This costs one lookup.  Returns 0, -ENOMEM, -EIO. */
 #define CATALOG_HIDDEN_ALL_LOGS UINT32_MAX
-int catalog_hidden_any(struct catalog_txn *txn, uint32_t log, bool *ret_any);
+[[nodiscard]] int catalog_hidden_any(struct catalog_txn *txn, uint32_t log, bool *ret_any);
 
 /* The same, with the result of catalog_hidden_check(), and one of the rules in *ret_hidden. */
-int catalog_hidden_check_log(struct catalog_txn *txn, uint32_t log,
-			     struct catalog_hidden *ret_hidden);
+[[nodiscard]] int catalog_hidden_check_log(struct catalog_txn *txn, uint32_t log,
+					   struct catalog_hidden *ret_hidden);
 
 /* A number that grows with every change of the rules or delistings, for caches and ETags.  It is 0
  * if there never was one.  Returns 0, -EIO. */
-int catalog_hidden_generation(struct catalog_txn *txn, uint64_t *ret_generation);
+[[nodiscard]] int catalog_hidden_generation(struct catalog_txn *txn, uint64_t *ret_generation);
 
 /* The number of current listings that are hidden, each under the reason that
  * catalog_hidden_check() reports. */
@@ -76,11 +76,12 @@ struct catalog_hidden_counts {
 
 /* Count in one log or in CATALOG_HIDDEN_ALL_LOGS.  The time is proportional to the number of
  * rules, not of listings.  Returns 0, -ENOMEM, -EIO. */
-int catalog_hidden_count(struct catalog_txn *txn, uint32_t log,
-			 struct catalog_hidden_counts *ret_counts);
+[[nodiscard]] int catalog_hidden_count(struct catalog_txn *txn, uint32_t log,
+				       struct catalog_hidden_counts *ret_counts);
 
 /* Call each for every current listing of a log that is hidden, until it returns non-zero, which
  * is then returned and must not be -ENOENT.  Returns 0, -ENOMEM, -EIO. */
-int catalog_hidden_each(struct catalog_txn *txn, uint32_t log, catalog_log_each each, void *arg);
+[[nodiscard]] int catalog_hidden_each(struct catalog_txn *txn, uint32_t log, catalog_log_each each,
+				      void *arg);
 
 #endif

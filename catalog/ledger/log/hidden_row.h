@@ -6,7 +6,6 @@
 #ifndef CATALOG_LEDGER_LOG_HIDDEN_ROW_H
 #define CATALOG_LEDGER_LOG_HIDDEN_ROW_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "catalog/base/hash.h"
@@ -29,30 +28,34 @@ struct catalog_hidden_mark {
 };
 
 /* Whether a row is well-formed and of any kind except a rule. */
-bool catalog_hidden_row_is_valid(struct catalog_span key, struct catalog_span value);
+[[nodiscard]] bool catalog_hidden_row_is_valid(struct catalog_span key, struct catalog_span value);
 
 /* Compare marks in the order of their keys, for qsort(). */
-int catalog_hidden_row_compare(const void *a, const void *b);
+[[nodiscard]] int catalog_hidden_row_compare(const void *a, const void *b);
 
 /* Read the stored mark that has the key of mark.  Returns 0, -ENOENT, -EIO. */
-int catalog_hidden_row_get(struct catalog_txn *txn, const struct catalog_hidden_mark *mark,
-			   struct catalog_hidden *ret_hidden);
+[[nodiscard]] int catalog_hidden_row_get(struct catalog_txn *txn,
+					 const struct catalog_hidden_mark *mark,
+					 struct catalog_hidden *ret_hidden);
 
 /* Write or delete a mark.  Return 0, -ENOENT (deletion only), -ENOSPC, -EIO. */
-int catalog_hidden_row_put(struct catalog_txn *txn, const struct catalog_hidden_mark *mark);
-int catalog_hidden_row_delete(struct catalog_txn *txn, const struct catalog_hidden_mark *mark);
+[[nodiscard]] int catalog_hidden_row_put(struct catalog_txn *txn,
+					 const struct catalog_hidden_mark *mark);
+[[nodiscard]] int catalog_hidden_row_delete(struct catalog_txn *txn,
+					    const struct catalog_hidden_mark *mark);
 
 /* Call each for the marks of a log or of CATALOG_HIDDEN_ALL_LOGS, in key order, until it returns
  * non-zero, which is then returned.  Returns 0, -ENOMEM, -EIO. */
 typedef int (*catalog_hidden_row_visit)(void *arg, const struct catalog_hidden_mark *mark);
-int catalog_hidden_row_each(struct catalog_txn *txn, uint32_t log, catalog_hidden_row_visit each,
-			    void *arg);
+[[nodiscard]] int catalog_hidden_row_each(struct catalog_txn *txn, uint32_t log,
+					  catalog_hidden_row_visit each, void *arg);
 
 /* Read or write the generation or the rule count; a missing row is 0.  Return 0, -ENOSPC, -EIO. */
-int catalog_hidden_row_get_number(struct catalog_txn *txn, enum catalog_hidden_row_kind kind,
-				  uint64_t *ret_number);
-int catalog_hidden_row_put_number(struct catalog_txn *txn, enum catalog_hidden_row_kind kind,
-				  uint64_t number);
+[[nodiscard]] int catalog_hidden_row_get_number(struct catalog_txn *txn,
+						enum catalog_hidden_row_kind kind,
+						uint64_t *ret_number);
+[[nodiscard]] int catalog_hidden_row_put_number(struct catalog_txn *txn,
+						enum catalog_hidden_row_kind kind, uint64_t number);
 
 /* The arrival position that a listing got when it was last hidden or unhidden. */
 struct catalog_hidden_place {
@@ -61,17 +64,17 @@ struct catalog_hidden_place {
 };
 
 /* Read or write it.  Return 0, -ENOENT (reading only), -ENOSPC, -EIO. */
-int catalog_hidden_row_get_place(struct catalog_txn *txn, uint32_t log,
-				 const struct catalog_hash *record,
-				 struct catalog_hidden_place *ret_place);
-int catalog_hidden_row_put_place(struct catalog_txn *txn, uint32_t log,
-				 const struct catalog_hash *record,
-				 const struct catalog_hidden_place *place);
+[[nodiscard]] int catalog_hidden_row_get_place(struct catalog_txn *txn, uint32_t log,
+					       const struct catalog_hash *record,
+					       struct catalog_hidden_place *ret_place);
+[[nodiscard]] int catalog_hidden_row_put_place(struct catalog_txn *txn, uint32_t log,
+					       const struct catalog_hash *record,
+					       const struct catalog_hidden_place *place);
 
 /* Call each for all of them, like catalog_hidden_row_each(). */
 typedef int (*catalog_hidden_row_moved)(void *arg, uint32_t log,
 					const struct catalog_hidden_place *place);
-int catalog_hidden_row_each_place(struct catalog_txn *txn, catalog_hidden_row_moved each,
-				  void *arg);
+[[nodiscard]] int catalog_hidden_row_each_place(struct catalog_txn *txn,
+						catalog_hidden_row_moved each, void *arg);
 
 #endif

@@ -7,7 +7,6 @@
 #ifndef CATALOG_LEDGER_LOG_LOGO_H
 #define CATALOG_LEDGER_LOG_LOGO_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "catalog/base/buffer.h"
@@ -28,11 +27,11 @@ struct catalog_span catalog_logo_decode(struct catalog_span body);
 /* Append the body for an image, or for none if png is empty.  Nothing is appended if the old body,
  * which may be empty, says the same.  Returns 0, -EINVAL unless it is CATALOG_LOGO_EXPECTED,
  * -ENOMEM. */
-int catalog_logo_update(struct catalog_span old, struct catalog_span png,
-			struct catalog_buffer *body);
+[[nodiscard]] int catalog_logo_update(struct catalog_span old, struct catalog_span png,
+				      struct catalog_buffer *body);
 
 /* Find a member's body, as catalog_details_find() does. */
-int catalog_logo_find(struct catalog_txn *txn, uint32_t log, struct catalog_buffer *bytes,
-		      struct catalog_span *ret_body);
+[[nodiscard]] int catalog_logo_find(struct catalog_txn *txn, uint32_t log,
+				    struct catalog_buffer *bytes, struct catalog_span *ret_body);
 
 #endif

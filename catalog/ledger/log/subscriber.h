@@ -11,7 +11,6 @@
 #ifndef CATALOG_LEDGER_LOG_SUBSCRIBER_H
 #define CATALOG_LEDGER_LOG_SUBSCRIBER_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -14,6 +14,6 @@
 #include "catalog/base/buffer.h"
 
 /* Append text (NUL-terminated) in the one spelling, without a NUL.  Returns 0, -ENOMEM. */
-int catalog_canonical_write(const char *text, struct catalog_buffer *out);
+[[nodiscard]] int catalog_canonical_write(const char *text, struct catalog_buffer *out);
 
 #endif

@@ -7,8 +7,6 @@
 #ifndef CATALOG_LEDGER_PUBLISH_EQUIVALENT_H
 #define CATALOG_LEDGER_PUBLISH_EQUIVALENT_H
 
-#include <stdbool.h>
-
 #include "catalog/base/buffer.h"
 #include "catalog/base/value.h"
 
@@ -22,22 +20,25 @@ enum catalog_equivalence {
 
 /* Compare two listings as catalog_value_encode() writes them; bytes that are no such value are the
  * same as their copy only.  Returns 0, -ENOMEM. */
-int catalog_equivalent_compare(struct catalog_span a, struct catalog_span b,
-			       enum catalog_equivalence *ret_equivalence);
+[[nodiscard]] int catalog_equivalent_compare(struct catalog_span a, struct catalog_span b,
+					     enum catalog_equivalence *ret_equivalence);
 
 /* The same for a caller to which notations do not matter. */
-int catalog_equivalent_listing(struct catalog_span a, struct catalog_span b, bool *ret_same);
+[[nodiscard]] int catalog_equivalent_listing(struct catalog_span a, struct catalog_span b,
+					     bool *ret_same);
 
 /* Whether `was`, the member of "original" with this path, is another notation of the date or number
  * that listing has there. */
-bool catalog_equivalent_is_notation(const struct catalog_value *listing, const char *path,
-				    const struct catalog_value *was);
+[[nodiscard]] bool catalog_equivalent_is_notation(const struct catalog_value *listing,
+						  const char *path,
+						  const struct catalog_value *was);
 
 /* Append the bytes by which a member of the map at path is compared; none if it is insignificant.
  * Sources store hashes of them (node/source/base.h), so a change here makes listings look edited.
  * Returns 0, -ENOMEM. */
-int catalog_equivalent_member(const char *path, const char *key, const struct catalog_value *value,
-			      struct catalog_buffer *out);
+[[nodiscard]] int catalog_equivalent_member(const char *path, const char *key,
+					    const struct catalog_value *value,
+					    struct catalog_buffer *out);
 
 /* Releases up to 0.10.0 repeated a policy's first prohibited purpose in a further rule, the guard.
  * Return a copy of a listing's policies without it, for comparisons; NULL if they have none. */

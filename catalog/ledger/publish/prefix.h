@@ -6,7 +6,6 @@
 #ifndef CATALOG_LEDGER_PUBLISH_PREFIX_H
 #define CATALOG_LEDGER_PUBLISH_PREFIX_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "catalog/model/id.h"
@@ -15,7 +14,8 @@
 #define CATALOG_PREFIX_BYTES_MAX 100
 
 /* Test whether id belongs to prefix or, if that is "", to none of the prefixes. */
-bool catalog_prefix_owns(const struct catalog_value *prefixes, const char *prefix, const char *id);
+[[nodiscard]] bool catalog_prefix_owns(const struct catalog_value *prefixes, const char *prefix,
+				       const char *id);
 
 /* Precedes the complete id of a listing that was moved to a source with another prefix. */
 #define CATALOG_PREFIX_NONE ' '

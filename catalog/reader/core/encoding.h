@@ -14,7 +14,6 @@
 #ifndef CATALOG_READER_CORE_ENCODING_H
 #define CATALOG_READER_CORE_ENCODING_H
 
-#include <stdbool.h>
 #include <stdio.h>
 
 #include "catalog/reader/core/fact.h"

@@ -7,7 +7,6 @@
 #ifndef CATALOG_READER_CORE_FACT_H
 #define CATALOG_READER_CORE_FACT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "catalog/base/date.h"

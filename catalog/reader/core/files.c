@@ -29,7 +29,7 @@ struct seen {
 	uint32_t content; /* hash */
 	uint32_t place;   /* from 1, after all places of the files before */
 };
-_Static_assert(sizeof(struct seen) == 16, "the header says 16 bytes a listing");
+static_assert(sizeof(struct seen) == 16, "the header says 16 bytes a listing");
 
 /* The listings whose ids begin with the same bits. */
 struct part {

@@ -7,7 +7,6 @@
 #ifndef CATALOG_READER_CORE_FILES_H
 #define CATALOG_READER_CORE_FILES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -4,7 +4,6 @@
 #ifndef CATALOG_READER_CORE_HOSTS_H
 #define CATALOG_READER_CORE_HOSTS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "catalog/format/build/build.h"

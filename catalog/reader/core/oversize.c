@@ -1,7 +1,6 @@
 #include "catalog/reader/core/oversize.h"
 
 #include <errno.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>

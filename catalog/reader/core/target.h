@@ -2,7 +2,6 @@
 #ifndef CATALOG_READER_CORE_TARGET_H
 #define CATALOG_READER_CORE_TARGET_H
 
-#include <stdbool.h>
 #include <string.h>
 
 /* Followed by a classification, it publishes a column of a data contract that has it. */

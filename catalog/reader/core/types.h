@@ -3,7 +3,6 @@
 #define CATALOG_READER_CORE_TYPES_H
 
 #include <limits.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "catalog/model/listing.h"

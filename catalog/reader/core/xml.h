@@ -10,7 +10,6 @@
 #ifndef CATALOG_READER_CORE_XML_H
 #define CATALOG_READER_CORE_XML_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -2,7 +2,6 @@
 #ifndef CATALOG_READER_HEADER_NAMES_H
 #define CATALOG_READER_HEADER_NAMES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "catalog/base/heading.h"

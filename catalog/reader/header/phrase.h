@@ -4,8 +4,6 @@
 #ifndef CATALOG_READER_HEADER_PHRASE_H
 #define CATALOG_READER_HEADER_PHRASE_H
 
-#include <stdbool.h>
-
 #include "catalog/reader/header/names.h"
 
 /* Write text, normalised, without stop words (articles, prepositions, "data").  Returns false if it

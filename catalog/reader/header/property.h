@@ -2,8 +2,6 @@
 #ifndef CATALOG_READER_HEADER_PROPERTY_H
 #define CATALOG_READER_HEADER_PROPERTY_H
 
-#include <stdbool.h>
-
 #include "catalog/format/build/build.h"
 #include "catalog/model/target.h"
 

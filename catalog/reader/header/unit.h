@@ -4,7 +4,6 @@
 #ifndef CATALOG_READER_HEADER_UNIT_H
 #define CATALOG_READER_HEADER_UNIT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* A unit that makes a size invalid, so that the size is dropped and reported. */

@@ -4,8 +4,6 @@
 #ifndef CATALOG_READER_JSON_RECOGNISE_H
 #define CATALOG_READER_JSON_RECOGNISE_H
 
-#include <stdbool.h>
-
 #include "catalog/reader/core/types.h"
 #include "catalog/base/value.h"
 

@@ -1,7 +1,6 @@
 #include "catalog/reader/json/unfold.h"
 
 #include <errno.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 

@@ -6,8 +6,6 @@
 #ifndef CATALOG_READER_PROFILE_INFERENCE_H
 #define CATALOG_READER_PROFILE_INFERENCE_H
 
-#include <stdbool.h>
-
 #include "catalog/reader/profile/type.h"
 
 #define CATALOG_READER_INFERENCE_EXACT_MAX "9007199254740992" /* 2^53 */

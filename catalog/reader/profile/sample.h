@@ -2,8 +2,6 @@
 #ifndef CATALOG_READER_PROFILE_SAMPLE_H
 #define CATALOG_READER_PROFILE_SAMPLE_H
 
-#include <stdbool.h>
-
 #include "catalog/reader/profile/result.h"
 
 #define CATALOG_READER_SAMPLE_ROWS       100

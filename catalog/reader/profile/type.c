@@ -1,7 +1,6 @@
 #include "catalog/reader/profile/type.h"
 
 #include <ctype.h>
-#include <stdbool.h>
 #include <string.h>
 
 #define INTEGER_DIGITS_MAX 18 /* always fit in 64 bits */

@@ -4,7 +4,6 @@
 #ifndef CATALOG_READER_RDF_QUADS_H
 #define CATALOG_READER_RDF_QUADS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* Blank out the graph name in an N-Quads line.  An N-Triples line is left unchanged. */

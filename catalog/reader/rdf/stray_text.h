@@ -4,7 +4,6 @@
 #ifndef CATALOG_READER_RDF_STRAY_TEXT_H
 #define CATALOG_READER_RDF_STRAY_TEXT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* Scanner state; initialise to {0}. */

@@ -2,8 +2,6 @@
 #ifndef CATALOG_READER_TABLE_ANNOTATION_H
 #define CATALOG_READER_TABLE_ANNOTATION_H
 
-#include <stdbool.h>
-
 #include "catalog/base/value.h"
 
 struct catalog_reader_column;

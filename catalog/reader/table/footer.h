@@ -4,7 +4,6 @@
 #ifndef CATALOG_READER_TABLE_FOOTER_H
 #define CATALOG_READER_TABLE_FOOTER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "catalog/reader/table/rows.h"

@@ -4,8 +4,6 @@
 #ifndef CATALOG_READER_TABLE_KIND_H
 #define CATALOG_READER_TABLE_KIND_H
 
-#include <stdbool.h>
-
 #include "catalog/reader/table/reading.h"
 
 /* Test whether a row has a single non-empty cell, which is not a file: a section heading or a

@@ -4,8 +4,6 @@
 #ifndef CATALOG_READER_TABLE_LISTOPAD_H
 #define CATALOG_READER_TABLE_LISTOPAD_H
 
-#include <stdbool.h>
-
 #include "catalog/reader/table/columns.h"
 
 bool catalog_reader_listopad_is_in(const char *date);

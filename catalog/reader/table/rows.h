@@ -4,7 +4,6 @@
 #ifndef CATALOG_READER_TABLE_ROWS_H
 #define CATALOG_READER_TABLE_ROWS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -6,7 +6,6 @@
 #ifndef CATALOG_READER_TABLE_TRANSPOSED_H
 #define CATALOG_READER_TABLE_TRANSPOSED_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "catalog/reader/core/types.h"

@@ -7,7 +7,6 @@
 #ifndef CATALOG_READER_WORKBOOK_BIFF_H
 #define CATALOG_READER_WORKBOOK_BIFF_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 

@@ -9,7 +9,6 @@
 #ifndef CATALOG_READER_WORKBOOK_NUMBER_FORMAT_H
 #define CATALOG_READER_WORKBOOK_NUMBER_FORMAT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define CATALOG_READER_NUMBER_FORMAT_CODE_BYTES   1024 /* Excel allows 255 characters */

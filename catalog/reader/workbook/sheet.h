@@ -11,7 +11,6 @@
 #ifndef CATALOG_READER_WORKBOOK_SHEET_H
 #define CATALOG_READER_WORKBOOK_SHEET_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "catalog/base/buffer.h"

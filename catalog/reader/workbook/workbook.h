@@ -6,7 +6,6 @@
 #ifndef CATALOG_READER_WORKBOOK_WORKBOOK_H
 #define CATALOG_READER_WORKBOOK_WORKBOOK_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>

@@ -1,6 +1,5 @@
 #include "catalog/reader/workbook/xlsx_strings.h"
 
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 

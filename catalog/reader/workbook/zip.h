@@ -10,7 +10,6 @@
 #ifndef CATALOG_READER_WORKBOOK_ZIP_H
 #define CATALOG_READER_WORKBOOK_ZIP_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>

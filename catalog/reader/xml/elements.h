@@ -13,7 +13,6 @@
 #ifndef CATALOG_READER_XML_ELEMENTS_H
 #define CATALOG_READER_XML_ELEMENTS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "catalog/reader/core/types.h"

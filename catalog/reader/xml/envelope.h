@@ -4,8 +4,6 @@
 #ifndef CATALOG_READER_XML_ENVELOPE_H
 #define CATALOG_READER_XML_ENVELOPE_H
 
-#include <stdbool.h>
-
 #include "catalog/reader/core/types.h"
 #include "catalog/reader/core/source.h"
 

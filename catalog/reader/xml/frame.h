@@ -3,7 +3,6 @@
 #ifndef CATALOG_READER_XML_FRAME_H
 #define CATALOG_READER_XML_FRAME_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "catalog/base/buffer.h"

@@ -38,7 +38,7 @@
 
 #define INLINE static inline __attribute__((always_inline))
 
-_Static_assert(WIDTH % BLOCK == 0 && INNER % BLOCK == 0, "blocks have no remainder");
+static_assert(WIDTH % BLOCK == 0 && INNER % BLOCK == 0, "blocks have no remainder");
 
 /* --- floats ---------------------------------------------------------------------------------- */
 
@@ -139,7 +139,7 @@ static void apply_baseline(const struct catalog_encoder_map *map, const float *i
 #define KEEP_LOOP _Pragma("GCC unroll 1")
 #define UNROLL    _Pragma("GCC unroll 16")
 
-_Static_assert((CHAIN_MAX + PARTS) * UINT8_MAX <= INT16_MAX, "the sum of a chain fits");
+static_assert((CHAIN_MAX + PARTS) * UINT8_MAX <= INT16_MAX, "the sum of a chain fits");
 
 /* Put each panel's weights in the order in which tiles of that many columns read them:
  * [PANEL / columns][blocks][PART / GROUP][PARTS][columns][GROUP]. */

@@ -9,8 +9,8 @@
 #define TOGETHER     16 /* words: eight bits each fill no byte */
 #define HALF         32 /* a word's bits */
 
-_Static_assert(WINDOW_WORDS % TOGETHER == 0, "a window is whole groups of words");
-_Static_assert(TOGETHER * 8 <= UINT8_MAX, "so many bits are counted in a byte");
+static_assert(WINDOW_WORDS % TOGETHER == 0, "a window is whole groups of words");
+static_assert(TOGETHER * 8 <= UINT8_MAX, "so many bits are counted in a byte");
 
 /* Two words, which need one instruction on most processors. */
 typedef uint64_t pair __attribute__((vector_size(16), aligned(8), may_alias));

@@ -5,7 +5,6 @@
 #ifndef CATALOG_SEARCH_INDEX_INDEX_H
 #define CATALOG_SEARCH_INDEX_INDEX_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

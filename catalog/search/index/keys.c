@@ -9,8 +9,8 @@
 #define HEADER CATALOG_INDEX_KEYS_HEADER
 #define ROW    CATALOG_INDEX_KEYS_ROW
 
-_Static_assert(HEADER + (ROW + CATALOG_NAME_SLUG_BYTES) * CATALOG_INDEX_LIST_WINDOW < 1U << 21,
-	       "the offset of a slug has 21 bits");
+static_assert(HEADER + (ROW + CATALOG_NAME_SLUG_BYTES) * CATALOG_INDEX_LIST_WINDOW < 1U << 21,
+	      "the offset of a slug has 21 bits");
 
 static uint8_t lower(char c)
 {

@@ -9,7 +9,6 @@
 #ifndef CATALOG_SEARCH_INDEX_LEXICON_H
 #define CATALOG_SEARCH_INDEX_LEXICON_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "catalog/search/index/segment.h"

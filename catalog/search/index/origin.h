@@ -8,8 +8,6 @@
 #ifndef CATALOG_SEARCH_INDEX_ORIGIN_H
 #define CATALOG_SEARCH_INDEX_ORIGIN_H
 
-#include <stdbool.h>
-
 #include "catalog/store/store.h"
 
 #define CATALOG_INDEX_VERSION      29  /* of the stored terms; segment.c has that of the layout */

@@ -18,7 +18,7 @@
 
 #define NO_PUT CATALOG_SUBSCRIBER_NO_PUT
 
-_Static_assert(CATALOG_LOG_TXN_ENTRIES_MAX <= CATALOG_INDEX_BATCH_DOCS_MAX, "one segment each");
+static_assert(CATALOG_LOG_TXN_ENTRIES_MAX <= CATALOG_INDEX_BATCH_DOCS_MAX, "one segment each");
 
 /* --- before the transaction ------------------------------------------------------------------- */
 

@@ -9,7 +9,7 @@
 
 #define PAIR_BYTES 4
 
-_Static_assert(CATALOG_INDEX_LIST_WINDOW <= UINT16_MAX, "a count fits in 16 bits");
+static_assert(CATALOG_INDEX_LIST_WINDOW <= UINT16_MAX, "a count fits in 16 bits");
 
 static size_t bitmap_len(uint32_t slots)
 {

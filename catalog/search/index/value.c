@@ -21,7 +21,7 @@
 #define ENTRY_BYTES 8
 #define KEY_BYTES   6
 
-_Static_assert(2 + 2 + CATALOG_INDEX_FACET_BYTES_MAX <= GROUP_BYTES, "a value has room in a group");
+static_assert(2 + 2 + CATALOG_INDEX_FACET_BYTES_MAX <= GROUP_BYTES, "a value has room in a group");
 
 enum kind { BY_NUMBER = 'V', BY_HASH = 'v', NAMES = 'N' };
 
@@ -164,7 +164,7 @@ static uint32_t hash_of(const struct catalog_index_state *state, struct catalog_
 	uint8_t key[crypto_shorthash_KEYBYTES] = {0};
 	uint64_t hash;
 
-	_Static_assert(sizeof hash == crypto_shorthash_BYTES, "libsodium's");
+	static_assert(sizeof hash == crypto_shorthash_BYTES, "libsodium's");
 	memcpy(key, &state->seed, sizeof state->seed);
 	(void)crypto_shorthash((uint8_t *)&hash, value.bytes, value.len, key); /* always 0 */
 	return (uint32_t)hash;
@@ -233,7 +233,7 @@ static int put_hash(struct catalog_txn *txn, enum catalog_index_facet facet, uin
 	struct catalog_span entries;
 	int r = get_bucket(txn, facet, bucket, &entries);
 
-	_Static_assert(sizeof entry == ENTRY_BYTES, "a hash and a number");
+	static_assert(sizeof entry == ENTRY_BYTES, "a hash and a number");
 	if (r == 0 && (r = catalog_buffer_append(&bytes, entries.bytes, entries.len)) == 0 &&
 	    (r = catalog_buffer_append(&bytes, entry, sizeof entry)) == 0)
 		r = put_bucket(txn, facet, bucket, &bytes);

@@ -5,7 +5,6 @@
 #ifndef CATALOG_SEARCH_INDEX_VERBATIM_H
 #define CATALOG_SEARCH_INDEX_VERBATIM_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -8,7 +8,6 @@
 #ifndef CATALOG_SEARCH_LISTS_POSITIONS_H
 #define CATALOG_SEARCH_LISTS_POSITIONS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -7,7 +7,6 @@
 #ifndef CATALOG_SEARCH_MENTION_FOLDED_H
 #define CATALOG_SEARCH_MENTION_FOLDED_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -9,7 +9,6 @@
 #ifndef CATALOG_SEARCH_MENTION_MENTION_H
 #define CATALOG_SEARCH_MENTION_MENTION_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "catalog/base/buffer.h"

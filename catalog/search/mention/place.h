@@ -5,7 +5,6 @@
 #ifndef CATALOG_SEARCH_MENTION_PLACE_H
 #define CATALOG_SEARCH_MENTION_PLACE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define CATALOG_PLACE_CODE_BYTES_MAX 47

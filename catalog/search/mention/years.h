@@ -2,7 +2,6 @@
 #ifndef CATALOG_SEARCH_MENTION_YEARS_H
 #define CATALOG_SEARCH_MENTION_YEARS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "catalog/search/mention/folded.h"

@@ -6,7 +6,6 @@
 #ifndef CATALOG_SEARCH_QUERY_BEST_H
 #define CATALOG_SEARCH_QUERY_BEST_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

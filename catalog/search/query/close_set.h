@@ -24,7 +24,6 @@
 #ifndef CATALOG_SEARCH_QUERY_CLOSE_SET_H
 #define CATALOG_SEARCH_QUERY_CLOSE_SET_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -10,8 +10,6 @@
 #ifndef CATALOG_SEARCH_QUERY_CLOSENESS_H
 #define CATALOG_SEARCH_QUERY_CLOSENESS_H
 
-#include <stdbool.h>
-
 #define CATALOG_CLOSENESS_ROWS        10   /* of full matches, which leave no room for others */
 #define CATALOG_CLOSENESS_PARTIAL_MAX 1000 /* partial matches that are close by their scores */
 #define CATALOG_CLOSENESS_FIRST_ROWS  3    /* that decide whether the page warns */

@@ -7,7 +7,6 @@
 #ifndef CATALOG_SEARCH_QUERY_COMPOUND_H
 #define CATALOG_SEARCH_QUERY_COMPOUND_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "catalog/search/query/plan.h"

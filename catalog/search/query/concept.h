@@ -7,7 +7,6 @@
 #ifndef CATALOG_SEARCH_QUERY_CONCEPT_H
 #define CATALOG_SEARCH_QUERY_CONCEPT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -6,8 +6,6 @@
 #ifndef CATALOG_SEARCH_QUERY_CURRENT_WORD_H
 #define CATALOG_SEARCH_QUERY_CURRENT_WORD_H
 
-#include <stdbool.h>
-
 #include "catalog/search/index/segment.h"
 
 /* word is normalised, and has at most CATALOG_INDEX_TEXT_WORD_BYTES_MAX bytes.  The search stops at

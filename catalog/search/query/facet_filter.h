@@ -4,7 +4,6 @@
 #ifndef CATALOG_SEARCH_QUERY_FACET_FILTER_H
 #define CATALOG_SEARCH_QUERY_FACET_FILTER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "catalog/search/query/index.h"

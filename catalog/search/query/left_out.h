@@ -22,7 +22,7 @@ enum catalog_index_left_out_filter {
 	CATALOG_INDEX_LEFT_OUT_MODIFIED,
 	CATALOG_INDEX_LEFT_OUT_FILTERS
 };
-_Static_assert(CATALOG_INDEX_LEFT_OUT_FILTERS <= 32, "a set of filters is 32 bits");
+static_assert(CATALOG_INDEX_LEFT_OUT_FILTERS <= 32, "a set of filters is 32 bits");
 
 /* The name of a filter's parameter or field. */
 const char *catalog_index_left_out_name(int filter);

@@ -5,7 +5,6 @@
 #ifndef CATALOG_SEARCH_QUERY_SAME_TITLE_H
 #define CATALOG_SEARCH_QUERY_SAME_TITLE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -4,7 +4,6 @@
 #ifndef CATALOG_SEARCH_QUERY_SEARCH_H
 #define CATALOG_SEARCH_QUERY_SEARCH_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -8,7 +8,6 @@
 #ifndef CATALOG_SEARCH_QUERY_SEMANTIC_H
 #define CATALOG_SEARCH_QUERY_SEMANTIC_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "catalog/search/query/index.h"

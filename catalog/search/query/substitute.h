@@ -5,7 +5,6 @@
 #ifndef CATALOG_SEARCH_QUERY_SUBSTITUTE_H
 #define CATALOG_SEARCH_QUERY_SUBSTITUTE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -18,7 +18,6 @@
 #ifndef CATALOG_SEARCH_QUERY_TIERS_H
 #define CATALOG_SEARCH_QUERY_TIERS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -9,8 +9,6 @@
 #ifndef CATALOG_SEARCH_QUERY_TYPO_H
 #define CATALOG_SEARCH_QUERY_TYPO_H
 
-#include <stdbool.h>
-
 #include "catalog/search/query/prepared.h"
 
 #define CATALOG_INDEX_TYPOS_MAX 6

@@ -1,7 +1,6 @@
 #include "catalog/search/query/user_terms.h"
 
 #include <errno.h>
-#include <stdbool.h>
 #include <string.h>
 #include <strings.h>
 

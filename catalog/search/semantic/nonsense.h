@@ -8,8 +8,6 @@
 #ifndef CATALOG_SEARCH_SEMANTIC_NONSENSE_H
 #define CATALOG_SEARCH_SEMANTIC_NONSENSE_H
 
-#include <stdbool.h>
-
 /* Return whether a text has no letters, or at least half of them are in words typed at random.
  * If no listing matches any word, even in translation, one unpronounceable word is enough. */
 bool catalog_nonsense_is(const char *text, bool is_unmatched);

@@ -1,7 +1,6 @@
 #include "catalog/search/semantic/passage.h"
 
 #include <assert.h>
-#include <stdbool.h>
 #include <string.h>
 
 #include "catalog/base/utf8.h"

@@ -10,7 +10,6 @@
 #define CATALOG_SEARCH_SEMANTIC_VECTORS_H
 
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -4,7 +4,6 @@
 #ifndef CATALOG_SEARCH_TEXT_ARABIC_H
 #define CATALOG_SEARCH_TEXT_ARABIC_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "catalog/base/buffer.h"

@@ -4,8 +4,6 @@
 #ifndef CATALOG_SEARCH_TEXT_CONTEXT_H
 #define CATALOG_SEARCH_TEXT_CONTEXT_H
 
-#include <stdbool.h>
-
 #include <unicode/unorm2.h>
 
 #include "catalog/search/text/divide.h"
@@ -20,8 +18,8 @@
 #define SEVERAL    UINT8_MAX /* several languages: stems are not cached for such a set */
 #define LANGUAGES  CATALOG_INDEX_STEM_LANGUAGES
 #define WORD_BYTES CATALOG_INDEX_TEXT_WORD_BYTES_MAX
-_Static_assert(LANGUAGES < 32, "a set of languages is 32 bits, not all of them set");
-_Static_assert(WORD_BYTES == CATALOG_INDEX_STEM_BYTES, "a stem is a word");
+static_assert(LANGUAGES < 32, "a set of languages is 32 bits, not all of them set");
+static_assert(WORD_BYTES == CATALOG_INDEX_STEM_BYTES, "a stem is a word");
 
 struct stem {
 	char bytes[WORD_BYTES];

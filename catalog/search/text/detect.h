@@ -4,7 +4,6 @@
 #ifndef CATALOG_SEARCH_TEXT_DETECT_H
 #define CATALOG_SEARCH_TEXT_DETECT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "catalog/base/buffer.h"

@@ -1,6 +1,5 @@
 #include "catalog/search/text/irregular.h"
 
-#include <stdbool.h>
 #include <string.h>
 
 #include "catalog/base/one_of.h"

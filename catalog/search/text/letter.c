@@ -17,7 +17,7 @@ static const char latin[] = "aaaaaa*ceeeeiiiidnooooo*ouuuuy*y" /* U+00E0 */
 			    "llllllllllnnnnnnnnnoooooo**"      /* U+0139 */
 			    "rrrrrrssssssssttttttuuuuuuuuuuuu" /* U+0154 */
 			    "wwyyyzzzzzzs";                    /* U+0174 */
-_Static_assert(sizeof latin == LATIN_END - LATIN_FIRST + 1, "one for each letter");
+static_assert(sizeof latin == LATIN_END - LATIN_FIRST + 1, "one for each letter");
 
 static const struct {
 	uint16_t letter;

@@ -6,7 +6,6 @@
 #ifndef CATALOG_SEARCH_TEXT_LETTER_H
 #define CATALOG_SEARCH_TEXT_LETTER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "catalog/base/buffer.h"

@@ -2,7 +2,6 @@
 #ifndef CATALOG_SEARCH_TEXT_RUN_H
 #define CATALOG_SEARCH_TEXT_RUN_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "catalog/base/buffer.h"

@@ -7,7 +7,6 @@
 #ifndef CATALOG_SEARCH_TEXT_STEMMED_H
 #define CATALOG_SEARCH_TEXT_STEMMED_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

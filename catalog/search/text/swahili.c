@@ -1,6 +1,5 @@
 #include "catalog/search/text/swahili.h"
 
-#include <stdbool.h>
 #include <string.h>
 
 #define ROOT_LEAST 3 /* letters: shorter ones are of too many words */

@@ -19,7 +19,7 @@ struct catalog_index_word_cache {
 	void *memory;                                              /* that all this lies in */
 };
 
-_Static_assert(sizeof(struct catalog_index_word_cache_word) == LINE_BYTES, "a word is one line");
+static_assert(sizeof(struct catalog_index_word_cache_word) == LINE_BYTES, "a word is one line");
 
 int catalog_index_word_cache_new(struct catalog_index_word_cache **ret_known)
 {

@@ -5,7 +5,6 @@
 #ifndef CATALOG_SEARCH_TEXT_WORD_CACHE_H
 #define CATALOG_SEARCH_TEXT_WORD_CACHE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -6,7 +6,6 @@
 #ifndef CATALOG_SEARCH_TRANSLATE_INPUT_H
 #define CATALOG_SEARCH_TRANSLATE_INPUT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -205,7 +205,7 @@ int catalog_words_parts_add_common(struct catalog_words_pool *pool,
 	struct catalog_words_phrase phrase; /* in the loop, it would be cleared for every slot */
 	int r = 0;
 
-	_Static_assert(2 * CATALOG_WORDS_POOL_MAX < SLOTS, "there is always a free slot");
+	static_assert(2 * CATALOG_WORDS_POOL_MAX < SLOTS, "there is always a free slot");
 	for (size_t i = 0; i < pool->count; i++) {
 		const char *word = pool->items[i].text;
 		size_t len = strlen(word);

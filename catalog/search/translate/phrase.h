@@ -6,8 +6,6 @@
 #ifndef CATALOG_SEARCH_TRANSLATE_PHRASE_H
 #define CATALOG_SEARCH_TRANSLATE_PHRASE_H
 
-#include <stdbool.h>
-
 #include "catalog/search/text/text.h"
 #include "catalog/search/translate/table.h"
 

@@ -10,7 +10,6 @@
 #ifndef CATALOG_SEARCH_TRANSLATE_TABLE_H
 #define CATALOG_SEARCH_TRANSLATE_TABLE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

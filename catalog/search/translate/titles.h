@@ -6,8 +6,6 @@
 #ifndef CATALOG_SEARCH_TRANSLATE_TITLES_H
 #define CATALOG_SEARCH_TRANSLATE_TITLES_H
 
-#include <stdbool.h>
-
 #include "catalog/search/text/text.h"
 #include "catalog/base/value.h"
 #include "catalog/search/translate/builder.h"

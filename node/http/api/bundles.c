@@ -12,8 +12,8 @@
 #include "node/http/writes.h"
 #include "node/peer/peers.h"
 
-_Static_assert(NODE_HTTP_WRITES_SCREEN_BYTES >= CATALOG_SUBMISSION_HEAD_BYTES,
-	       "the screen sees the whole checkpoint");
+static_assert(NODE_HTTP_WRITES_SCREEN_BYTES >= CATALOG_SUBMISSION_HEAD_BYTES,
+	      "the screen sees the whole checkpoint");
 
 void node_http_bundles_log_failure(const struct node_http_context *context,
 				   const struct node_http_client *client, const char *member,

@@ -17,8 +17,8 @@
 #include "node/http/api/api.h"
 #include "node/http/writes.h"
 
-_Static_assert(NODE_HTTP_REQUEST_PARAMETERS_MAX <= NODE_PUSH_RELEASED_MAX,
-	       "every parameter may be release");
+static_assert(NODE_HTTP_REQUEST_PARAMETERS_MAX <= NODE_PUSH_RELEASED_MAX,
+	      "every parameter may be release");
 
 static struct node_push push_of(const struct node_http_context *context)
 {

@@ -2,8 +2,6 @@
 #ifndef NODE_HTTP_CKAN_CALL_H
 #define NODE_HTTP_CKAN_CALL_H
 
-#include <stdbool.h>
-
 #include "node/http/ckan/ckan.h"
 
 struct node_ckan_call {

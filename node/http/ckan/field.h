@@ -6,8 +6,6 @@
 #ifndef NODE_HTTP_CKAN_FIELD_H
 #define NODE_HTTP_CKAN_FIELD_H
 
-#include <stdbool.h>
-
 #include "catalog/base/value.h"
 #include "node/http/ckan/query.h"
 

@@ -6,7 +6,6 @@
 #ifndef NODE_HTTP_CKAN_QUERY_H
 #define NODE_HTTP_CKAN_QUERY_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "node/error.h"

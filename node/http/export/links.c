@@ -1,7 +1,6 @@
 #include "node/http/export/links.h"
 
 #include <errno.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 

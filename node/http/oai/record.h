@@ -2,8 +2,6 @@
 #ifndef NODE_HTTP_OAI_RECORD_H
 #define NODE_HTTP_OAI_RECORD_H
 
-#include <stdbool.h>
-
 #include "catalog/export/xml.h"
 #include "node/http/export/item.h"
 #include "node/http/oai/token.h"

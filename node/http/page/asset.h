@@ -8,8 +8,6 @@
 #ifndef NODE_HTTP_PAGE_ASSET_H
 #define NODE_HTTP_PAGE_ASSET_H
 
-#include <stdbool.h>
-
 #define NODE_ASSET_PATH       "/assets/"
 #define NODE_ASSET_CACHING    "public, max-age=31536000, immutable"
 #define NODE_ASSET_HASH_BYTES 52

@@ -30,7 +30,7 @@ struct node_locale_name {
 };
 
 enum date { YEAR, MONTH, DAY, MOMENT, SHORT_DAY };
-_Static_assert(SHORT_DAY + 1 == NODE_LOCALE_DATES, "a formatter for each kind of date");
+static_assert(SHORT_DAY + 1 == NODE_LOCALE_DATES, "a formatter for each kind of date");
 
 void node_locale_init(struct node_locale *locale, const char *tag)
 {

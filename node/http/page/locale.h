@@ -9,7 +9,6 @@
 #ifndef NODE_HTTP_PAGE_LOCALE_H
 #define NODE_HTTP_PAGE_LOCALE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "catalog/base/buffer.h"

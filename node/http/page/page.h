@@ -8,7 +8,6 @@
 #ifndef NODE_HTTP_PAGE_PAGE_H
 #define NODE_HTTP_PAGE_PAGE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "catalog/ledger/charter/charter.h"

@@ -11,7 +11,6 @@
 #ifndef NODE_HTTP_PAGE_VIEW_H
 #define NODE_HTTP_PAGE_VIEW_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

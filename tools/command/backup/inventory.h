@@ -2,8 +2,6 @@
 #ifndef TOOLS_COMMAND_BACKUP_INVENTORY_H
 #define TOOLS_COMMAND_BACKUP_INVENTORY_H
 
-#include <stdbool.h>
-
 #include "node/error.h"
 
 /* Copy the current keys that `newer` lacks from `older`, if both are backups of the same node.

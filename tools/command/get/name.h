@@ -9,8 +9,6 @@
 #ifndef TOOLS_COMMAND_GET_NAME_H
 #define TOOLS_COMMAND_GET_NAME_H
 
-#include <stdbool.h>
-
 #include "catalog/base/hash.h"
 #include "catalog/base/value.h"
 

@@ -6,7 +6,6 @@
 #define TOOLS_COMMAND_OPERATE_COPY_H
 
 #include <glob.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "node/home/state.h"

@@ -3,7 +3,6 @@
 #include "tools/command/operate/doctor.h"
 
 #include <errno.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>

@@ -7,8 +7,6 @@
 #ifndef TOOLS_COMMAND_OPERATE_SCREEN_H
 #define TOOLS_COMMAND_OPERATE_SCREEN_H
 
-#include <stdbool.h>
-
 #include "tools/command/terminal.h"
 
 struct tools_screen;

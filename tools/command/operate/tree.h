@@ -9,7 +9,6 @@
 #define TOOLS_COMMAND_OPERATE_TREE_H
 
 #include <glob.h>
-#include <stdbool.h>
 
 #include "catalog/base/buffer.h"
 #include "node/error.h"

@@ -7,8 +7,8 @@
 #include "node/answer/withdrawing.h"
 #include "node/run/record.h"
 
-_Static_assert(TOOLS_HARVEST_LOOKUPS_MAX < NODE_WITHDRAWING_NAMED_MAX,
-	       "a list of ids that is short enough for lookups must be complete");
+static_assert(TOOLS_HARVEST_LOOKUPS_MAX < NODE_WITHDRAWING_NAMED_MAX,
+	      "a list of ids that is short enough for lookups must be complete");
 
 bool tools_publish_confirm_is_needed(const struct tools_publish_sources *sources)
 {

@@ -4,8 +4,6 @@
 #ifndef TOOLS_COMMAND_PUBLISH_PUBLISH_SOURCES_H
 #define TOOLS_COMMAND_PUBLISH_PUBLISH_SOURCES_H
 
-#include <stdbool.h>
-
 #include "tools/command/call.h"
 #include "node/run/state.h"
 #include "tools/harvest/harvest.h"

@@ -3,7 +3,6 @@
 #include "tools/command/search/mcp.h"
 
 #include <errno.h>
-#include <stdbool.h>
 #include <string.h>
 #include <unistd.h>
 

@@ -4,7 +4,6 @@
 #ifndef TOOLS_COMMAND_SEARCH_PACKAGES_H
 #define TOOLS_COMMAND_SEARCH_PACKAGES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "catalog/search/translate/table.h"

@@ -35,11 +35,12 @@ void editor_consent_write(const struct editor_consent *consent, const char *name
 			  struct catalog_value **map);
 
 /* Whether a consent still counts in the editor with this directory.  If not, it is cleared. */
-bool editor_consent_check(const char *dir, int64_t lifetime_s, struct editor_consent *consent);
+[[nodiscard]] bool editor_consent_check(const char *dir, int64_t lifetime_s,
+					struct editor_consent *consent);
 
 /* Add "proposer" and "is_own" to a view.  Returns whether the user can be the second person. */
-bool editor_consent_show(const struct editor_request *request, struct editor_consent proposal,
-			 struct node_view *view);
+[[nodiscard]] bool editor_consent_show(const struct editor_request *request,
+				       struct editor_consent proposal, struct node_view *view);
 
 /* The events of the audit log. */
 struct editor_consent_action {
@@ -49,7 +50,9 @@ struct editor_consent_action {
 /* Take the user's step: cancel if the form's "action" says so, or else propose or confirm.  The
  * event is recorded first.  The caller stores *proposal, and acts if *ret_is_due.  Returns 0,
  * -EPERM for the same person, or as editor_gate_record_first(). */
-int editor_consent_step(struct editor_request *request, const struct editor_consent_action *action,
-			const char *detail, struct editor_consent *proposal, bool *ret_is_due);
+[[nodiscard]] int editor_consent_step(struct editor_request *request,
+				      const struct editor_consent_action *action,
+				      const char *detail, struct editor_consent *proposal,
+				      bool *ret_is_due);
 
 #endif

@@ -8,8 +8,6 @@
 #ifndef TOOLS_EDITOR_ACCOUNT_DIRECTORY_H
 #define TOOLS_EDITOR_ACCOUNT_DIRECTORY_H
 
-#include <stdbool.h>
-
 #include "catalog/base/buffer.h"
 #include "catalog/base/json.h"
 #include "node/home/datadir.h"

@@ -12,7 +12,7 @@
 #define EDITOR_GATE_SECRET_HEADER "Fedcat-Proxy-Secret"
 
 /* Set and release editor->accounts.  Returns 0 or a negative errno. */
-int editor_gate_open(struct editor *editor, struct node_error *ret_error);
+[[nodiscard]] int editor_gate_open(struct editor *editor, struct node_error *ret_error);
 void editor_gate_close(struct editor *editor);
 
 /* Fill in request->user from the headers and cookies; it may set cookies.  The server calls this
@@ -21,7 +21,7 @@ void editor_gate_close(struct editor *editor);
  * token to post the sign-in form.  The server redirects such a visitor from other pages to
  * /sign-in?next=TARGET.  Behind a reverse proxy, request->peer becomes the address of its client.
  * Returns 0, or a negative errno with request->error. */
-int editor_gate_identify(struct editor_request *request);
+[[nodiscard]] int editor_gate_identify(struct editor_request *request);
 
 /* Only set request->peer to the address of a reverse proxy's client. */
 void editor_gate_find_client(struct editor_request *request);
@@ -30,7 +30,7 @@ void editor_gate_find_client(struct editor_request *request);
 const char *editor_gate_proxy_user(const struct editor_request *request);
 
 /* editor_audit_write() that also logs a failure. */
-int editor_gate_record(struct editor *editor, const struct editor_audit_event *event);
+[[nodiscard]] int editor_gate_record(struct editor *editor, const struct editor_audit_event *event);
 
 /* Record a finished action of the request's user; a failure is only logged.  draft and detail may
  * be NULL. */
@@ -38,7 +38,7 @@ void editor_gate_note(const struct editor_request *request, const char *action, 
 		      const char *detail);
 
 /* Record an action that must not happen unrecorded.  Returns 0, or an error with request->error. */
-int editor_gate_record_first(struct editor_request *request, const char *action,
-			     const char *detail);
+[[nodiscard]] int editor_gate_record_first(struct editor_request *request, const char *action,
+					   const char *detail);
 
 #endif

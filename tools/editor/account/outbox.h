@@ -6,8 +6,6 @@
 #ifndef TOOLS_EDITOR_ACCOUNT_OUTBOX_H
 #define TOOLS_EDITOR_ACCOUNT_OUTBOX_H
 
-#include <stdbool.h>
-
 #include "catalog/base/value.h"
 #include "node/error.h"
 #include "node/http/page/view.h"

@@ -10,7 +10,6 @@
 #ifndef TOOLS_EDITOR_ACCOUNT_STORE_H
 #define TOOLS_EDITOR_ACCOUNT_STORE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

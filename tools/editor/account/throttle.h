@@ -11,7 +11,6 @@
 #define TOOLS_EDITOR_ACCOUNT_THROTTLE_H
 
 #include <pthread.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 #define EDITOR_THROTTLE_LIMITS  3

@@ -1,6 +1,5 @@
 #include "tools/editor/attachment/nested.h"
 
-#include <stdbool.h>
 #include <string.h>
 
 #define DEPTH_MAX 32 /* deeper lists are not counted */

@@ -113,7 +113,7 @@ static int add_row(const struct sheet *sheet, const struct editor_inbox_request 
 		is_ended ? day_of(decision->time_s, days[4]) : "",
 	};
 
-	_Static_assert(sizeof cells == sizeof headings, "each cell has a heading");
+	static_assert(sizeof cells == sizeof headings, "each cell has a heading");
 	if (item->terms.entry > 0)
 		(void)snprintf(entry, sizeof entry, "%" PRIu64, item->terms.entry); /* it fits */
 	return editor_workbook_add_row(sheet->table, cells, COUNT(cells));

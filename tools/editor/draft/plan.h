@@ -8,7 +8,6 @@
 #ifndef TOOLS_EDITOR_DRAFT_PLAN_H
 #define TOOLS_EDITOR_DRAFT_PLAN_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -20,7 +20,7 @@
 #include "tools/editor/form/tree.h"
 #include "tools/editor/http/response.h"
 
-_Static_assert(CATALOG_ATTACHED_BYTES_MAX == EDITOR_BODY_UPLOAD, "the route limits a file's size");
+static_assert(CATALOG_ATTACHED_BYTES_MAX == EDITOR_BODY_UPLOAD, "the route limits a file's size");
 
 struct upload {
 	struct editor_request *request;

@@ -4,8 +4,6 @@
 #ifndef TOOLS_EDITOR_HOSTED_MODULE_H
 #define TOOLS_EDITOR_HOSTED_MODULE_H
 
-#include <stdbool.h>
-
 #include "tools/editor/hosted/enrolment.h"
 #include "tools/editor/http/routes.h"
 #include "tools/editor/signing/agreement.h"

@@ -16,7 +16,6 @@
 #ifndef TOOLS_EDITOR_HTTP_DOWNLOAD_H
 #define TOOLS_EDITOR_HTTP_DOWNLOAD_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define EDITOR_DOWNLOADS_MAX        64

@@ -21,7 +21,7 @@
 #define LANGUAGE_AGE_S ((int64_t)365 * 24 * 3600)
 #define HEALTH_PATH    "/healthz"
 
-_Static_assert(EDITOR_FILE_NAME_BYTES == EDITOR_MULTIPART_NAME_BYTES, "is copied");
+static_assert(EDITOR_FILE_NAME_BYTES == EDITOR_MULTIPART_NAME_BYTES, "is copied");
 
 static int answer_text(struct editor_request *request, unsigned status, const char *text)
 {

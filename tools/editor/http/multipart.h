@@ -5,8 +5,6 @@
 #ifndef TOOLS_EDITOR_HTTP_MULTIPART_H
 #define TOOLS_EDITOR_HTTP_MULTIPART_H
 
-#include <stdbool.h>
-
 #include "tools/editor/http/fields.h"
 
 #define EDITOR_MULTIPART_BUFFER_BYTES 16384 /* also limits a header line */

@@ -1,7 +1,6 @@
 #include "tools/editor/http/routes.h"
 
 #include <errno.h>
-#include <stdbool.h>
 #include <string.h>
 
 #define SEGMENT_CHARACTERS "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"

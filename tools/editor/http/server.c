@@ -22,8 +22,8 @@
 #define LINGER_IDLE_MS   5000
 #define NO_DEADLINE      UINT64_MAX
 
-_Static_assert(2 * EDITOR_DOWNLOADS_MAX <= EDITOR_SERVER_PUBLIC_CONNECTIONS_MAX,
-	       "downloads must leave connections for the forms");
+static_assert(2 * EDITOR_DOWNLOADS_MAX <= EDITOR_SERVER_PUBLIC_CONNECTIONS_MAX,
+	      "downloads must leave connections for the forms");
 
 struct slot {
 	bool is_used;

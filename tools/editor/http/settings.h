@@ -7,8 +7,6 @@
 #ifndef TOOLS_EDITOR_HTTP_SETTINGS_H
 #define TOOLS_EDITOR_HTTP_SETTINGS_H
 
-#include <stdbool.h>
-
 #include "node/home/config.h"
 
 #define EDITOR_DIR          "editor"  /* in the node directory */

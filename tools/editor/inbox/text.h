@@ -2,8 +2,6 @@
 #ifndef TOOLS_EDITOR_INBOX_TEXT_H
 #define TOOLS_EDITOR_INBOX_TEXT_H
 
-#include <stdbool.h>
-
 #define EDITOR_INBOX_EMAIL_MAX 254 /* bytes */
 
 /* A copy of text without surrounding white space.  With has_lines, each line break becomes LF and

@@ -7,7 +7,6 @@
 #ifndef TOOLS_EDITOR_MAIL_BACKOFF_H
 #define TOOLS_EDITOR_MAIL_BACKOFF_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* {0} has no pause. */

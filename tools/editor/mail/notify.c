@@ -38,8 +38,8 @@
 #define TRANSLATIONS_BYTES_MAX 100
 #define WEEK_S                 ((int64_t)7 * 86400)
 
-_Static_assert(MONTH_QUEUED_MAX + EDITOR_STORE_ACCOUNTS_MAX <= EDITOR_OUTBOX_BULK_MAX,
-	       "a member's monthly emails must fit into the bulk queue");
+static_assert(MONTH_QUEUED_MAX + EDITOR_STORE_ACCOUNTS_MAX <= EDITOR_OUTBOX_BULK_MAX,
+	      "a member's monthly emails must fit into the bulk queue");
 
 /* For each member and kind of message: to one mailbox, and to all together. */
 static const struct editor_throttle_limit receipt_limits[EDITOR_THROTTLE_LIMITS] = {

@@ -323,7 +323,7 @@ static const char *name_of_code(struct node_page *page, const struct catalog_pro
 	};
 	const char *name = text, *term;
 
-	_Static_assert(CATALOG_CONCEPT_NAME_BYTES <= NODE_LOCALE_NAME_BYTES, "room holds both");
+	static_assert(CATALOG_CONCEPT_NAME_BYTES <= NODE_LOCALE_NAME_BYTES, "room holds both");
 	if (property == NULL)
 		return "";
 	if (property->type == CATALOG_PROPERTY_FREQUENCY &&

@@ -27,7 +27,7 @@ struct editor_choice editor_choices_read(const struct editor_request *request)
 {
 	struct editor_choice choice = {0};
 
-	_Static_assert(sizeof choice.id == 201 && sizeof choice.list == 80, "the widths below");
+	static_assert(sizeof choice.id == 201 && sizeof choice.list == 80, "the widths below");
 	(void)sscanf(editor_request_field(request, "choice"), "%7s %79s %11s %11s %200[^\n]",
 		     choice.verb, choice.list, choice.number, choice.part, choice.id);
 	return choice;

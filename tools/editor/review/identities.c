@@ -1,6 +1,5 @@
 #include "tools/editor/review/identities.h"
 
-#include <stdbool.h>
 #include <string.h>
 #include <strings.h>
 

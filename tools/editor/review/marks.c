@@ -1,7 +1,6 @@
 #include "tools/editor/review/marks.h"
 
 #include <errno.h>
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 

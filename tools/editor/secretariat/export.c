@@ -29,7 +29,7 @@ static const char *const stages[] = {
 	"Account created", "In a vote", "No datasets yet", "Publishing datasets",
 	"All datasets hidden", "Application declined", "Suspended", "Former member"};
 /* clang-format on */
-_Static_assert(COUNT(stages) == EDITOR_ROW_STAGES, "every stage needs a name");
+static_assert(COUNT(stages) == EDITOR_ROW_STAGES, "every stage needs a name");
 
 /* Append the day of a time in ISO 8601, or an empty cell for "". */
 static void push_day(int *error, struct catalog_value *cells, const char *time)

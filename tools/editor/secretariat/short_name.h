@@ -7,8 +7,6 @@
 #ifndef TOOLS_EDITOR_SECRETARIAT_SHORT_NAME_H
 #define TOOLS_EDITOR_SECRETARIAT_SHORT_NAME_H
 
-#include <stdbool.h>
-
 #include <unicode/utrans.h>
 
 #define EDITOR_SHORT_NAME_BYTES 32 /* leaves room for a number */

@@ -19,8 +19,8 @@
 #include "tools/harvest/skipped.h"
 #include "tools/harvest/spool.h"
 
-_Static_assert(NODE_READER_READ_SAMPLE_ROWS >= NODE_SOURCE_EVIDENCE_RECORDS_MAX,
-	       "a sample has all evidence");
+static_assert(NODE_READER_READ_SAMPLE_ROWS >= NODE_SOURCE_EVIDENCE_RECORDS_MAX,
+	      "a sample has all evidence");
 
 /* --- packs ------------------------------------------------------------------------------------ */
 

@@ -64,7 +64,7 @@ static struct job *choose(const struct editor_queue *queue)
 	const struct editor_drafts *busy = NULL;
 	struct job *job;
 
-	_Static_assert(EDITOR_QUEUE_READERS == 2, "at most one other job is running");
+	static_assert(EDITOR_QUEUE_READERS == 2, "at most one other job is running");
 	for (job = queue->jobs; job != NULL; job = job->next)
 		if (job->is_running && editor_drafts_hosted(job->drafts)[0] != '\0')
 			busy = job->drafts;

@@ -27,7 +27,7 @@
 	NODE_WORDS("A column heading is missing or damaged. Restore the text in square brackets, " \
 		   "or download the workbook again.")
 
-_Static_assert(NODE_READER_CELLS_COLUMNS_MAX <= EDITOR_WORKBOOK_COLUMNS_MAX, "a header must fit");
+static_assert(NODE_READER_CELLS_COLUMNS_MAX <= EDITOR_WORKBOOK_COLUMNS_MAX, "a header must fit");
 
 static int refuse(struct editor_workbook_table *table, const char *refusal, const char *detail,
 		  const char *subject)

@@ -2,8 +2,6 @@
 #ifndef CATALOG_READER_TABLE_CELL_BOX_H
 #define CATALOG_READER_TABLE_CELL_BOX_H
 
-#include <stdbool.h>
-
 #include "catalog/base/value.h"
 
 /* Normalise a box such as "8,5; 47,2; 9,1; 48" to decimal points and comma separators.  Other text

@@ -4,8 +4,6 @@
 #ifndef CATALOG_READER_TABLE_CELL_LITERAL_H
 #define CATALOG_READER_TABLE_CELL_LITERAL_H
 
-#include <stdbool.h>
-
 #include "catalog/base/value.h"
 
 /* Parse a list literal; a single object becomes a one-element list.  The caller owns *ret_list.

@@ -3,8 +3,6 @@
 #ifndef CATALOG_READER_TABLE_CELL_PLACEHOLDER_H
 #define CATALOG_READER_TABLE_CELL_PLACEHOLDER_H
 
-#include <stdbool.h>
-
 /* Test whether text is a missing-value marker from R, pandas, SAS, a database, a spreadsheet or an
  * unfilled form field. */
 bool catalog_reader_placeholder_is(const char *text);

@@ -6,7 +6,6 @@
 #ifndef CATALOG_READER_TABLE_CSV_CELLS_H
 #define CATALOG_READER_TABLE_CSV_CELLS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "catalog/base/buffer.h"

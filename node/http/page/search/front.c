@@ -65,8 +65,8 @@ bool node_front_is_filtered(const struct node_page *page)
 	return true;
 }
 
-_Static_assert(NODE_BRANDING_FILTER_TERMS_MAX < NODE_HTTP_REQUEST_PARAMETERS_MAX,
-	       "the filter fits beside lang");
+static_assert(NODE_BRANDING_FILTER_TERMS_MAX < NODE_HTTP_REQUEST_PARAMETERS_MAX,
+	      "the filter fits beside lang");
 
 void node_front_request(const struct node_page *page, struct node_http_request *ret_request)
 {

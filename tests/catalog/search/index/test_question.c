@@ -2,7 +2,6 @@
  * say: one catalogue, and for each question all listings that have it. */
 #include "tests/scratch.h"
 
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 

@@ -2,7 +2,6 @@
  * word finds the listings that a look at each would find, whatever was merged and deleted. */
 #include "tests/catalog/search/index/asking.h"
 
-#include <stdbool.h>
 #include <string.h>
 
 #include "catalog/search/index/merge.h"

@@ -16,7 +16,7 @@
 #define KEYWORDS  301 /* more than a byte tells apart */
 #define RARE      211 /* one listing in so many has the word */
 
-_Static_assert(LISTINGS > CATALOG_INDEX_LIST_WINDOW, "they are more than one window");
+static_assert(LISTINGS > CATALOG_INDEX_LIST_WINDOW, "they are more than one window");
 
 static const char *const countries[COUNTRIES] = {"ke", "pe", "tw"};
 

@@ -3,7 +3,6 @@
 #include "tests/catalog/search/index/asking.h"
 
 #include <errno.h>
-#include <stdbool.h>
 #include <string.h>
 
 #include "catalog/search/query/spell.h"

@@ -2,7 +2,6 @@
  * refused, wherever it is cut. */
 #include <errno.h>
 #include <fcntl.h>
-#include <stdbool.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
