@@ -450,15 +450,15 @@ nodist_libnode_a_SOURCES += catalog/list/fee_words.c
 		NAME=node_embedded_world world.svg >$(abs_top_builddir)/$@
 
 # The source distribution of the Python client, which the node serves.  The archive is reproducible.
+# ccache before 4.10 does not follow #embed, so each generated source has a checksum of the files that it embeds.
 nodist_libnode_a_SOURCES += %D%/http/page/assets/client.c
-CLEANFILES += %D%/http/page/assets/client.c
+CLEANFILES += %D%/http/page/assets/client.c %D%/http/page/assets/client.tar.gz
 %D%/http/page/assets/client.c: $(PYTHON_CLIENT) LICENSE
-	$(AM_V_GEN)$(MKDIR_P) $(@D) && tar -cf $@.tar -C $(srcdir) --format=ustar --mtime=@1000000000 --mode=644 \
+	$(AM_V_GEN)$(MKDIR_P) $(@D) && tar -cf $(@D)/client.tar -C $(srcdir) --format=ustar --mtime=@1000000000 --mode=644 \
 		--owner=0 --group=0 --numeric-owner --transform='s|^tools/python/||;s|^|fedcat/|' $(PYTHON_CLIENT) LICENSE && \
-	gzip -9nf $@.tar && { echo '#include "node/http/page/assets/embedded.h"' && \
-		echo 'const unsigned char node_embedded_client[] = {' && od -An -v -tu1 $@.tar.gz | sed 's/[0-9][0-9]*/&,/g' && \
-		echo '}; const size_t node_embedded_client_len = sizeof node_embedded_client;'; } >$@.tmp && \
-	rm $@.tar.gz && mv -f $@.tmp $@
+	gzip -9nf $(@D)/client.tar && printf '%s\n' '#include "node/http/page/assets/embedded.h"' \
+		'const unsigned char node_embedded_client[] = {' "#embed \"client.tar.gz\" /* `cksum <$(@D)/client.tar.gz` */" \
+		'};' 'const size_t node_embedded_client_len = sizeof node_embedded_client;' >$@.tmp && mv -f $@.tmp $@
 
 # Looked at each time, so that a new language is a file and nothing else.
 %D%/http/page/words_made.c: look-at-words

@@ -37,24 +37,25 @@ scan-editor: # never a file
 		NAME=editor_form_script $@.js $$assets/form.js | sed 's/^\(const char [a-z_]*\[\] =\)/\1 ""/' >$@.new && \
 	rm -f $@.css $@.js && $(EDITOR_RENAME)
 
+# Prints the row for the file $$name in the folder "embedded".  node/local.mk explains the checksum.
+EDITOR_EMBED = printf '{"%s", (const char *)(const unsigned char[]){\n\043embed "embedded/%s" /* %s */\n, 0}},\n' \
+	"$${name%.*}" "$$name" "`cksum <$(@D)/embedded/$$name`"
+CLEANFILES += %D%/embedded/*.* %D%/embedded/zh/*
+
 # Modules are embedded byte for byte, so that users can compare the signer with its published hash.
 # The pages of Help lose their images and the line breaks inside paragraphs.
 %D%/scripts_made.c: scan-editor
-	$(AM_V_at)$(MKDIR_P) $(@D) && assets=$(srcdir)/tools/editor/assets && ( \
+	$(AM_V_at)$(MKDIR_P) $(@D)/embedded/zh && assets=$(srcdir)/tools/editor/assets && help=$(srcdir)/docs/steward && { \
 	echo '#include "tools/editor/http/embedded.h"' && \
 	echo 'const struct editor_embedded_file editor_module_scripts[] = {' && \
 	for file in $$assets/signer.js $$assets/modules/*.js $(srcdir)/node/http/page/assets/translation.mjs; do \
-		test -f $$file || continue; \
-		echo "{\"`basename $${file%.*}`\", (const char *)(const unsigned char[]){" && \
-		od -An -v -tu1 $$file | sed 's/[0-9][0-9]*/&,/g' && echo '0}},' || exit 1; \
+		name=$${file##*/} && cat $$file >$(@D)/embedded/$$name && $(EDITOR_EMBED) || exit 1; \
 	done && echo '{0}};' && \
-	echo 'const struct editor_embedded_file editor_help_pages[] = {' && cd $(srcdir)/docs/steward && \
-	for file in *.md zh/*.md; do \
-		echo "{\"$${file%.md}\", (const char *)(const unsigned char[]){" && \
-		sed -E '/^ *!\[/d; s/\]\(([A-Za-z-]+)\.md\)/](?topic=\1)/g' $$file | \
-			sed -Ez 's/([^\n])\n *([^-\n0-9 ])/\1 \2/g' | \
-			od -An -v -tu1 | sed 's/[0-9][0-9]*/&,/g' && echo '0}},' || exit 1; \
-	done && echo '{0}};'; ) >$@.new && $(EDITOR_RENAME)
+	echo 'const struct editor_embedded_file editor_help_pages[] = {' && \
+	for file in $$help/*.md $$help/zh/*.md; do \
+		name=$${file#$$help/} && sed -E '/^ *!\[/d; s/\]\(([A-Za-z-]+)\.md\)/](?topic=\1)/g' $$file | \
+			sed -Ez 's/([^\n])\n *([^-\n0-9 ])/\1 \2/g' >$(@D)/embedded/$$name && $(EDITOR_EMBED) || exit 1; \
+	done && echo '{0}};'; } >$@.new && $(EDITOR_RENAME)
 
 %D%/templates_made.c: tools/mktemplates$(EXEEXT) scan-editor
 	$(AM_V_at)$(MKDIR_P) $(@D) && $(EMULATOR) tools/mktemplates$(EXEEXT) $(srcdir)/node/http/page/templates/*.html \
