@@ -1,7 +1,8 @@
 #include "catalog/base/array.h"
 
 #include <errno.h>
-#include <stdint.h>
+#include <stdckdint.h>
+#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -10,15 +11,16 @@
 int catalog_array_grow(void *items, size_t *room, size_t count, size_t item_bytes)
 {
 	size_t new_room = 2 * *room + EXTRA_BYTES / item_bytes;
+	ptrdiff_t bytes;
 	void *array;
 
 	if (new_room < count)
 		new_room = count;
-	if (new_room > PTRDIFF_MAX / item_bytes)
+	if (ckd_mul(&bytes, new_room, item_bytes))
 		return -ENOMEM;
 	/* The caller's pointer is not a void *, so a cast would break the aliasing rules. */
 	memcpy(&array, items, sizeof array);
-	void *grown = realloc(array, new_room * item_bytes);
+	void *grown = realloc(array, (size_t)bytes);
 
 	if (grown == NULL)
 		return -ENOMEM;

@@ -7,6 +7,7 @@
 
 #include <errno.h>
 #include <math.h>
+#include <stdckdint.h>
 #include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -231,8 +232,8 @@ static int read_number(struct reading *reading, struct catalog_value **ret_value
 	while (is_digit(reading, at)) {
 		uint64_t digit = *at++ - '0';
 
-		is_integer = is_integer && !__builtin_mul_overflow(number, 10, &number) &&
-			     !__builtin_add_overflow(number, digit, &number);
+		is_integer = is_integer && !ckd_mul(&number, number, 10) &&
+			     !ckd_add(&number, number, digit);
 	}
 	if (at == first || (*first == '0' && at - first > 1))
 		return fail(reading, first, "expected a number");

@@ -7,6 +7,7 @@
 #include <assert.h>
 #include <errno.h>
 #include <math.h>
+#include <stdckdint.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -148,7 +149,7 @@ static int take_value(struct reading *reading, unsigned levels,
 		      const struct catalog_value_unread *unread, struct catalog_value **ret_value)
 {
 	struct catalog_unpack_head head = catalog_unpack_head(&reading->rest);
-	size_t count = (size_t)head.number;
+	size_t count = (size_t)head.number, members_len;
 	struct catalog_value *value = allocate(
 		reading, sizeof *value + (head.type == CATALOG_UNPACK_STR ? count + 1 : 0));
 	int r = 0;
@@ -169,7 +170,9 @@ static int take_value(struct reading *reading, unsigned levels,
 	value->type = head.type == CATALOG_UNPACK_MAP ? CATALOG_VALUE_MAP : CATALOG_VALUE_LIST;
 	if (count == 0)
 		return 0;
-	value->c.members = allocate(reading, count * sizeof *value->c.members);
+	if (ckd_mul(&members_len, count, sizeof *value->c.members))
+		return -ENOMEM;
+	value->c.members = allocate(reading, members_len);
 	if (value->c.members == NULL)
 		return -ENOMEM;
 	value->c.room = (uint32_t)count;

@@ -13,6 +13,7 @@
 #include <fcntl.h>
 #include <limits.h>
 #include <pthread.h>
+#include <stdckdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -392,10 +393,10 @@ int catalog_store_env_grow(struct catalog_store_env *env)
 	pthread_rwlock_unlock(&env->map);
 	if (rc != 0 || dead > 0 || info.me_mapsize == 0)
 		return catalog_store_env_code(rc);
-	if (info.me_mapsize > SIZE_MAX / 2)
-		return -ENOSPC;
 	more = info.me_mapsize < MAP_BYTES_STEP ? info.me_mapsize : MAP_BYTES_STEP;
-	return may_map(more) ? remap(env, info.me_mapsize + more) : -ENOMEM;
+	if (ckd_add(&info.me_mapsize, info.me_mapsize, more))
+		return -ENOSPC;
+	return may_map(more) ? remap(env, info.me_mapsize) : -ENOMEM;
 }
 
 /* Copy into dir or, if that is NULL, to fd. */

@@ -3,6 +3,7 @@
 #include "node/transport/frames.h"
 
 #include <errno.h>
+#include <stdckdint.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -200,8 +201,10 @@ static int put(struct node_frames *frames, uint8_t opcode, const uint8_t *bytes,
 int node_frames_write(struct node_frames *frames, struct catalog_span payload,
 		      struct catalog_buffer *wire)
 {
-	size_t count = payload.len / NODE_FRAMES_PAYLOAD_MAX + 1;
-	int r = catalog_buffer_reserve(wire, payload.len + count * HEADER_MAX);
+	size_t count = payload.len / NODE_FRAMES_PAYLOAD_MAX + 1, len;
+	int r = ckd_mul(&len, count, HEADER_MAX) || ckd_add(&len, len, payload.len)
+			? -ENOMEM
+			: catalog_buffer_reserve(wire, len);
 
 	for (size_t at = 0; at < payload.len && r == 0; at += NODE_FRAMES_PAYLOAD_MAX) {
 		size_t left = payload.len - at;

@@ -5,6 +5,7 @@
 #include <limits.h>
 #include <pthread.h>
 #include <sodium.h>
+#include <stdckdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -103,8 +104,10 @@ static int compare(const void *a, const void *b)
 
 static uint32_t combine(uint32_t old, uint32_t new, enum node_usage_merge how)
 {
+	uint32_t sum;
+
 	if (how == NODE_USAGE_ADD)
-		return new > UINT32_MAX - old ? UINT32_MAX : old + new;
+		return ckd_add(&sum, old, new) ? UINT32_MAX : sum;
 	return how == NODE_USAGE_HIGHER && old > new ? old : new;
 }
 
