@@ -18,7 +18,6 @@
 #include "catalog/format/dcat.h"
 #include "catalog/format/jsonld_node.h"
 #include "catalog/model/translations.h"
-#include "catalog/vocabulary/reader_language.h"
 
 #define HYDRA "http://www.w3.org/ns/hydra/core#"
 
@@ -250,26 +249,20 @@ struct catalog_value *catalog_export_dcat_page(const struct catalog_export_page 
 
 /* --- listings ----------------------------------------------------------------------------- */
 
-/* Add machine translations to node.  Readers up to 0.3.0 take them for the publisher's text, so
- * they are also added to read, which makes the patch remove them. */
 static void add_translations(struct catalog_export_make *maker, struct catalog_value *node,
-			     const char *name, struct catalog_value *read)
+			     const char *name)
 {
-	const char *property = name + strlen("dct:");
 	struct catalog_translation all[CATALOG_TRANSLATIONS_MAX];
-	size_t count = catalog_translations_read(maker->item->listing, property, all);
+	size_t count = catalog_translations_read(maker->item->listing, name + strlen("dct:"), all);
 
 	for (size_t i = 0; i < count; i++) {
-		char tag[64], old_tag[CATALOG_READER_LANGUAGE_BYTES] = "und", path[80];
+		char tag[64];
 		struct catalog_value *text;
 
 		(void)snprintf(tag, sizeof tag, "%s-t-%s" CATALOG_TRANSLATIONS_TAG_END, all[i].to,
-			       all[i].from);                      /* it fits */
-		(void)catalog_reader_language_find(tag, old_tag); /* else it stays unknown */
-		(void)snprintf(path, sizeof path, "/%s/%s", property, old_tag); /* it fits */
+			       all[i].from); /* it fits */
 		text = catalog_export_make_pair(maker, "@value", all[i].text, "@language", tag);
-		if (text != NULL && (catalog_reader_build_add(node, name, text) < 0 ||
-				     catalog_exact_put(read, path, all[i].text) < 0))
+		if (text != NULL && catalog_reader_build_add(node, name, text) < 0)
 			maker->error = -ENOMEM;
 	}
 }
@@ -290,14 +283,13 @@ int catalog_export_dcat_make(const struct catalog_export_catalogue *catalogue,
 	catalog_map_put(&maker.error, node, "fedcat:member",
 			catalog_value_new_string(item->member));
 	add_links(&maker, node);
+	add_translations(&maker, node, "dct:title");
+	add_translations(&maker, node, "dct:description");
 	r = maker.error;
 	if (r == 0)
 		r = read_back(graph, &read);
-	if (r == 0) {
-		add_translations(&maker, node, "dct:title", read);
-		add_translations(&maker, node, "dct:description", read);
+	if (r == 0)
 		r = catalog_export_dcat_patch(read, item->listing, &patch);
-	}
 	if (r == 0 && patch != NULL)
 		r = set_exact(node, patch);
 	catalog_value_free(read);

@@ -226,8 +226,8 @@
  * signed; other nodes are told of it in wait_s seconds (gossip/pace.h).  With withdraw_missing,
  * listings that the run did not name are withdrawn, or with keep_missing only counted, as missing.
  * code refused, the puts kept, when more than withdraw_percent of the listings before it would go
- * (NODE_CONTROL_MISSING_PERCENT if that is not said), unless yes. If publish-begin answered {asks:
- * true}, the request may have missing: "ask", and such a run then answers with {refusal: text,
+ * (NODE_CONTROL_MISSING_PERCENT if that is not said), unless yes. The request may have
+ * missing: "ask", and such a run then answers with {refusal: text,
  * purpose, refused: count} instead of failing; purpose is the subject of NODE_ERROR_NEEDS_YES. With
  * "refuse", the missing listings of a named source also stay in later runs publish-abort   {} -> {}
  * publish-begin and member-set also take [account] and [account_client]: the editor's user and that

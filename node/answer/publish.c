@@ -190,7 +190,6 @@ int node_publish_begin(const struct node_control_options *options,
 		fields = catalog_map_new();
 		catalog_map_text(&fields, "member", options->member->name);
 		catalog_map_count(&fields, "live", run->before.live);
-		catalog_map_bool(&fields, "asks", true);
 		if (run->sourced.source.settings != NULL)
 			catalog_map_value(&fields, "source",
 					  catalog_value_clone(run->sourced.source.settings));

@@ -58,7 +58,7 @@ static int check_choice(enum catalog_index_facet facet, const char *given, struc
 }
 
 /* Check one value of a facet: members, countries, regions, frequencies and answers that there are
- * not are slips.  Any value of doi is taken, for clients of 0.1.0. */
+ * not are slips. */
 static int check_known(const struct node_control_options *options, enum catalog_index_facet facet,
 		       const char *value, struct node_error *error)
 {
@@ -66,7 +66,7 @@ static int check_known(const struct node_control_options *options, enum catalog_
 
 	if (facet == CATALOG_INDEX_FACET_MEMBER)
 		return node_answer_member(options, value, &member, error);
-	if (facet != CATALOG_INDEX_FACET_DOI && catalog_index_facet_choices(facet) != NULL)
+	if (catalog_index_facet_choices(facet) != NULL)
 		return check_choice(facet, value, error);
 	if (facet == CATALOG_INDEX_FACET_REGION && catalog_region_meant(value, 0) == NULL)
 		return node_error_set(

@@ -108,7 +108,7 @@ void tools_output_day(const char *time, char ret_text[TOOLS_OUTPUT_TEXT_BYTES])
 void tools_output_version(const struct catalog_value *status,
 			  char ret_text[TOOLS_OUTPUT_TEXT_BYTES])
 {
-	const char *commit = catalog_value_get_text(status, "build"); /* "" before 0.2.0 */
+	const char *commit = catalog_value_get_text(status, "build"); /* "" outside a git clone */
 
 	(void)snprintf(ret_text, TOOLS_OUTPUT_TEXT_BYTES, "%.11s%s%.12s%s",
 		       catalog_value_get_text(status, "version"), commit[0] != '\0' ? " (" : "",
@@ -121,10 +121,8 @@ void tools_output_edition(const struct catalog_value *member,
 	const char *version = catalog_value_get_text(member, "version");
 	uint64_t edition = catalog_value_get_count(member, "edition");
 
-	if (edition == 0)
+	if (version[0] == '\0')
 		(void)snprintf(ret_text, TOOLS_OUTPUT_TEXT_BYTES, "unknown"); /* it fits */
-	else if (version[0] == '\0')
-		(void)snprintf(ret_text, TOOLS_OUTPUT_TEXT_BYTES, "0.1.0 or earlier"); /* too */
 	else
 		(void)snprintf(ret_text, TOOLS_OUTPUT_TEXT_BYTES, "%.11s, edition %u", version,
 			       (unsigned)edition);

@@ -38,7 +38,7 @@ void tools_output_day(const char *time, char ret_text[TOOLS_OUTPUT_TEXT_BYTES]);
 void tools_output_version(const struct catalog_value *status,
 			  char ret_text[TOOLS_OUTPUT_TEXT_BYTES]);
 
-/* What a member's node runs, as `members` answers: "0.2.0, edition 2"; "0.1.0 or earlier". */
+/* What a member's node runs, as `members` answers: "0.11.0, edition 4" or "unknown". */
 void tools_output_edition(const struct catalog_value *member,
 			  char ret_text[TOOLS_OUTPUT_TEXT_BYTES]);
 

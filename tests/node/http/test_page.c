@@ -39,7 +39,7 @@ static const char *const targets[] = {
 	"/?q=rice",
 	"/?q=rice+nothing&facets=all&explain=1",
 	"/?limit=1",
-	"/?q=%22%3E%3C%2Fform%3E&theme=%3C%2Faside%3E%3Cb%3E&sector=%22&year=%3C&doi=%26",
+	"/?q=%22%3E%3C%2Fform%3E&theme=%3C%2Faside%3E%3Cb%3E&sector=%22&year=%3C&format=%26",
 	"/?usage=no:research+in+KE&bbox=170,-30,-170,0&box=within&time=1990..&since=2000",
 	"/?q=zzzz&country=KE&member=nbs",
 	"/?country=Kenya",

@@ -287,6 +287,7 @@ static void test_each_mistake_is_told_with_what_to_do(void **state)
 		{"country=Atlantis", "two-letter", 400},
 		{"country=K1", "two-letter", 400},
 		{"use=bogus", "yes free source alike unchanged noncommercial no ask unsaid", 400},
+		{"doi=maybe", "yes no", 400},
 		{"region=Atlantis", "such as Africa", 400},
 		{"frequency=sometimes", "such as daily", 400},
 		{"use=free&use=yes+free", "is not one of", 400},
