@@ -2,6 +2,8 @@
 : "${top_builddir:?}" "${srcdir:?}"
 PATH=$top_builddir:$PATH
 unset FEDCAT_DIR NO_COLOR COLUMNS LC_ALL LC_MESSAGES LANG || :
+# shellcheck source=tests/cli/never.sh
+. "${srcdir:?}/tests/cli/never.sh"
 # shellcheck source=tests/cli/omit.sh
 . "${srcdir:?}/tests/cli/omit.sh"
 # shellcheck source=tests/cli/jq.sh

@@ -4,7 +4,7 @@ EXTRA_DIST += %D%/addresses.py %D%/deep_pages.py %D%/hosted/custody_host.py
 EXTRA_DIST += %D%/downloads.py %D%/file_server.py
 EXTRA_DIST += %D%/auditor.py %D%/ckan.py %D%/ckan_paging.py %D%/door.py %D%/engine.py %D%/gateway.py %D%/lib.sh %D%/nodes.sh %D%/portal.py \
 	%D%/bad_input.py %D%/guide.py %D%/mapped_portal.py %D%/paged_portal.py %D%/secrets.py %D%/within.sh
-EXTRA_DIST += %D%/jq.sh %D%/omit.sh
+EXTRA_DIST += %D%/jq.sh %D%/never.sh %D%/omit.sh
 EXTRA_DIST += %D%/result_rows.py %D%/results_page.py %D%/relay.py %D%/recovery.mjs
 EXTRA_DIST += %D%/remote.sh %D%/tamper_proxy.py
 EXTRA_DIST += %D%/via_mock.py %D%/via.sh

@@ -4,6 +4,8 @@ set -eu
 : "${top_builddir:?}"
 PATH=$top_builddir:$PATH
 unset FEDCAT_DIR NOTIFY_SOCKET NO_COLOR COLUMNS LC_ALL LANG || :
+# shellcheck source=tests/cli/never.sh
+. "${srcdir:?}/tests/cli/never.sh"
 # shellcheck source=tests/cli/omit.sh
 . "${srcdir:?}/tests/cli/omit.sh"
 # shellcheck source=tests/cli/jq.sh

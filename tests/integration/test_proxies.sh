@@ -39,7 +39,7 @@ within 60 all_have 1000
 # Squid refuses the peer port, so the listings went through nginx.
 code=$(on one curl -s -w '%{http_connect}' -p --proxy http://10.1.0.1:3128 "http://$hub_address:7420/" || :)
 [ "$code" = 403 ] || fail "Squid answers $code for the peer port"
-[ "$(on hub ss -Htn state established 'sport = 7420' | wc -l)" -eq 0 ] || fail "a member uses the peer port"
+direct=$(on hub ss -Htn state established 'sport = 7420') && [ -z "$direct" ] || fail "a member uses the peer port"
 
 # The connections return after nginx has restarted.
 kill -9 "$nginx"

@@ -33,13 +33,13 @@ migrate() {
 }
 
 check_federation() {
-	[ "$(motions museum | grep -c open)" = 0 ] || fail "a motion is open in edition $edition"
+	never open motions museum
 	check_refusals
 	start harbour --private-addresses=no
 	start museum --private-addresses=no --peers="harbour@$(address gossip harbour)"
 	on museum member set --contact data@example.org
 	migrate
-	[ "$(motions museum | grep -c open)" = 0 ] || fail "an earlier motion has reopened"
+	never open motions museum # no earlier motion has reopened
 	on museum charter propose --name Again --online --json
 	on harbour charter vote "$(jq -r .id out)"
 	for node in harbour museum; do

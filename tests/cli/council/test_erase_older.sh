@@ -98,8 +98,9 @@ for expected in "1 0" "3 1"; do
 done
 [ "$(get a /api/v1/listings/a/rice-3/history | jq -c '[.versions[] | [.state, .erases_older]]')" = \
 	'[["listed",null],["withdrawn",true],["withdrawn",null]]' ] || fail "the API does not mark the erasing step"
-! get a /listing/a/none | grep "fedcat search" || fail "a page advises a command"
-! get a /feed.atom | grep -qi withdrawn || fail "the Atom feed reports a withdrawal"
+never 'fedcat search' get a /listing/a/none
+get a /feed.atom >feed && grep -q '<feed' feed || fail "there is no Atom feed: $(cat feed)"
+! grep -i withdrawn feed || fail "the Atom feed reports a withdrawal"
 
 # A new node fills from the peer alone.
 stop a

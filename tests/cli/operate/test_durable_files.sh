@@ -3,8 +3,8 @@
 set -eu
 . "${srcdir:?}/tests/cli/nodes.sh"
 
-! grep -rnE --include='*.c' '[^_]mkdir(at)?\(' "$srcdir/node" "$srcdir/tools" | grep -v '/node/file\.c:' ||
-	fail "create directories with node_file_mkdir()"
+grep -rnE --include='*.c' '[^_]mkdir(at)?\(' "$srcdir/node" "$srcdir/tools" >calls
+! grep -v '/node/file\.c:' calls || fail "create directories with node_file_mkdir()"
 
 found a
 start a
@@ -19,7 +19,7 @@ fedcat health --dir "$(dir a)" >out || :
 grep -q "degraded: cannot save .*/decisions" out || fail "health ignores the failure: $(cat out)"
 rmdir "$(dir a)/decisions"
 within 30 test -f "$(dir a)/decisions"
-is_saved() { ! fedcat health --dir "$(dir a)" | grep -q decisions; }
+is_saved() { fedcat health --json --dir "$(dir a)" | jq '.checks | all(.text | contains("decisions") | not)' | grep -q true; }
 within 30 is_saved
 stop a
 

@@ -10,7 +10,10 @@ on() {
 }
 advice() { on "$1" health --json | jq -r '.advice[] | select(.check == "key-backup").text'; }
 advises() { [ "$(advice "$1")" = "the last backup predates the current $2 key" ]; }
-is_quiet() { [ -z "$(advice "$1")" ] || fail "false alarm $2: $(advice "$1")"; }
+is_quiet() {
+	[ "$(on "$1" health --json | jq '.advice | all(.check != "key-backup")')" = true ] ||
+		fail "false alarm $2: $(advice "$1")"
+}
 backup_rows() { on a doctor --json | jq -r '[.checks[] | select(.check == "backup").state] | join(",")'; }
 
 fedcat federation create Alone --out federation --member a=A,country=KE >/dev/null

@@ -31,7 +31,8 @@ done
 grep -qx "fedcat_findings{severity=\"advice\"} $(jq '.advice | length' health.json)" metrics || fail "$(grep findings metrics)"
 ! grep -qiw spare page metrics || fail "HTTP reveals the spare key"
 rm "$dir/../council-spare.key"
-! fedcat doctor --dir "$dir" | grep spare || fail "the advice outlasts the spare key"
+fedcat doctor --dir "$dir" >out || grep -q '^ok ' out || fail "doctor: $(cat out)"
+! grep spare out || fail "the advice outlasts the spare key"
 
 cp "$dir/config" valid
 # diagnoses LINES PATTERN
@@ -40,7 +41,7 @@ diagnoses() {
 	fedcat doctor --dir "$dir" | grep -q "$2" || fail "doctor accepts $1"
 }
 diagnoses 'site-titel = A' '^bad *config .*site-titel'
-! get nbs /operator | grep site-titel || fail "the page quotes the configuration file"
+never site-titel get nbs /operator
 diagnoses '[harvest a]\nurl = a.json\nsite-title = A' '^warning *config'
 cp valid "$dir/config"
 fedcat top --dir "$dir" >out || fail "top: $(cat out)"

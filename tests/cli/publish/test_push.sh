@@ -148,7 +148,7 @@ gets 200 GET /portal-1
 gets 404 GET /portal-9
 fedcat token make spare --dir "$dir" >out 2>&1 || fail "$(cat out)"
 fedcat token revoke unknown spare --dir "$dir" 2>err && fail "revoked an unknown token"
-fedcat token --dir "$dir" | grep -q spare && fail "an unknown name left the next token valid"
+never spare fedcat token --dir "$dir" # an unknown name must not leave the next token valid
 fedcat token revoke portal --dir "$dir" >out || fail "not revoked"
 gets 401 PUT /portal-1 -d "$listing"
 

@@ -9,8 +9,8 @@ shows() { fedcat show "nbs/$1" --dir "$dir" --json >shown && jq -e ".listing | $
 
 # Only the reader links the parsers.
 for program in fedcat fedcatd; do
-	! readelf -d "$top_builddir/$program" | grep -E 'lib(xml2|raptor2|yaml|archive|proj|jq)[-.]' || fail "$program links a parser"
-	! nm "$top_builddir/$program" | grep -w catalog_reader_sink_put || fail "$program links libreader.a"
+	never 'lib(xml2|raptor2|yaml|archive|proj|jq)[-.]' readelf -d "$top_builddir/$program"
+	never ' catalog_reader_sink_put$' nm "$top_builddir/$program"
 done
 ldd "$top_builddir/fedcatd" | grep -vE 'linux-vdso|lib[a-z]+san' >libraries
 ! grep curl libraries || fail "fedcatd links libcurl"

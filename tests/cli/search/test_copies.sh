@@ -76,7 +76,7 @@ is API "$(get a '/api/v1/search?q=10.1234/seed' | jq -r "$shape")" '3 3 0'
 is API "$(get a '/api/v1/search?q=10.1234/seed&copies=yes' | jq -r "$shape")" '3 3 6'
 
 similar a/seed a/seed-price
-get a /listing/a/wind | grep -qF 'Similar datasets' && fail "an empty section of similar datasets"
+never 'Similar datasets' curl -fsS --max-time 30 "http://$(address http a)/listing/a/wind"
 
 # The totals of the home page and the coverage table are cached, and follow each change below.
 total() {

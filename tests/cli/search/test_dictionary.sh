@@ -141,7 +141,7 @@ says err crc-eng-deu
 says err our-eng-deu.tsv
 others "en-rain" pluie --lang fr
 others "de-water" drinking water --lang en
-! fedcat dictionary | grep crc-eng-deu || fail "a damaged dictionary was added"
+never crc-eng-deu fedcat dictionary
 # JMdict's layout: labels before the word, and grammar before the translation.
 printf '%-63s\n' "$(printf ' [news1]  (rare) 降雨 /x/\n(noun (common))\nrain')" >our-jpn-eng.dict
 printf '降雨\tA\tBA\n' >our-jpn-eng.index

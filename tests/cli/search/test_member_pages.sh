@@ -18,7 +18,7 @@ lists() { # QUERY NAMES
 	[ "$listed" = "${2:+$2 }" ] || fail "$1 lists $listed"
 }
 has() { get a "$1" | grep -qF -- "$2" || fail "$1 lacks $2"; }
-lacks() { ! get a "$1" | grep -qF -- "$2" || fail "$1 has $2"; }
+lacks() { never "$2" curl -fsS --max-time 30 "http://$(address http a)$1"; }
 
 lists '' "a b $(seq -f 'm%g' -s ' ' 160) c"
 lists q=ECOLE b

@@ -67,7 +67,7 @@ run r '.new == 0 and .changed == 6'
 exits 0 source set r --group-by Title
 run r '.new == 0 and .changed == 2 and .withdrawn == 4' --yes
 ids r >grouped
-[ -z "$(comm -13 before grouped)" ] || fail "grouping gave new ids"
+[ -s grouped ] && [ -z "$(comm -13 before grouped)" ] || fail "grouping gave new ids"
 run r '.changed == 2 and .withdrawn == 0' --group-by none
 [ -z "$(ids r | comm -13 - grouped)" ] || fail "dividing the groups lost their ids"
 
