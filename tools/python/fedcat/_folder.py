@@ -6,7 +6,7 @@ import secrets
 from contextlib import suppress
 from dataclasses import dataclass, field, replace as replace_fields
 from pathlib import Path
-from typing import Any, Union
+from typing import Any
 from urllib.parse import quote
 
 from ._charter import CHARTER_BYTES_MAX, Charter
@@ -21,7 +21,7 @@ from ._receipt import PUT, RECEIPT_BYTES_MAX, Receipt, read_receipt
 
 SUMS_BYTES_MAX = 1 << 20
 PACKAGE_BYTES_MAX = 16 << 20
-PathLike = Union[str, "os.PathLike[str]"]
+PathLike = str | os.PathLike[str]
 UNCHECKED = "Not signed and not checked: LICENSE.txt, CITATION.txt, CITATION.bib and datapackage.json."
 
 

@@ -5,7 +5,7 @@ from collections.abc import Callable, Hashable, Iterator
 from dataclasses import dataclass
 from typing import Any
 
-# The default na_values of pandas 2 and later.
+# The default na_values of pandas.
 MARKERS = frozenset(("", "#N/A", "#N/A N/A", "#NA", "-1.#IND", "-1.#QNAN", "-NaN", "-nan", "1.#IND", "1.#QNAN", "<NA>",
                      "N/A", "NA", "NULL", "NaN", "None", "n/a", "nan", "null"))
 NUMBER = re.compile(r"\s*[-+]?(((0|[1-9]\d*)(\.\d*)?|\.\d+)(e[-+]?\d+)?|inf(inity)?)\s*", re.ASCII | re.IGNORECASE)
@@ -195,9 +195,8 @@ class Preserver:
         """Make the second pass."""
         options, columns = dict(self._options), self._columns
         if any(column.is_text for column in columns.values()) and not options.keys() & {"keep_default_na", "na_filter"}:
-            defaults = MARKERS - {"None"} if pandas.__version__.startswith("1.") else MARKERS
             options["keep_default_na"] = False
-            options["na_values"] = {label: column.given | ({""} if column.is_text else defaults)
+            options["na_values"] = {label: column.given | ({""} if column.is_text else MARKERS)
                                     for label, column in columns.items()}
         types = {label: dtype for label, column in columns.items()
                  if (dtype := column.dtype("string" if "dtype_backend" in options else str))
