@@ -5,6 +5,7 @@ The image is the guest's whole system, with Debian's arm64 kernel, because qemu-
 arm64_init.sh has the guest's steps.  See packages.py for the variables.
 """
 import json
+import lzma
 import os
 import shutil
 import socket
@@ -51,10 +52,10 @@ def add_kernel() -> Path:
     run("apt-get", *options, "download", package, "busybox-static")
     for file in Path().glob("*.deb"):
         run("dpkg-deb", "--extract", file, "debian")
-    shutil.copy("debian/bin/busybox", "root")
+    shutil.copy("debian/usr/bin/busybox", "root")
     for number, name in enumerate(MODULES):
-        for module in Path("debian").rglob(f"{name}.ko"):  # the others are part of the kernel
-            shutil.copy(module, f"root/{number}.ko")
+        for module in Path("debian").rglob(f"{name}.ko.xz"):  # the others are part of the kernel
+            Path(f"root/{number}.ko").write_bytes(lzma.decompress(module.read_bytes()))
     return next(Path("debian/boot").glob("vmlinuz-*"))
 
 

@@ -113,12 +113,12 @@ class Contents(Case):
     def test_arm64_is_included_if_the_machine_can_emulate_it(self) -> None:
         if subprocess.call([packages.release()[1] / "tools/packaging/emulate", "true"]):
             self.skipTest("this machine cannot run arm64 programs")
-        run("dpkg-deb", "--extract", self.one("apt/pool/bookworm/fedcat_*_arm64.deb"), self.work)
+        run("dpkg-deb", "--extract", self.one("apt/pool/trixie/fedcat_*_arm64.deb"), self.work)
         self.assertIn("AArch64", run("readelf", "--file-header", self.work / "usr/bin/fedcatd"))
-        for name in ("bookworm", "image"):
+        for name in ("trixie", "image"):
             bill = self.one(f"sbom/{name}-arm64.spdx.json").read_text()
             self.assertEqual(set(re.findall(r"arch=(\w+64)", bill)), {"arm64"})
-        self.assertIn("Architectures: amd64 arm64\n", self.one("apt/dists/bookworm/Release").read_text())
+        self.assertIn("Architectures: amd64 arm64\n", self.one("apt/dists/trixie/Release").read_text())
 
     def test_manual_is_in_the_archive_and_the_packages(self) -> None:
         run("tar", "-xf", self.one("*-manual.tar.gz"), "-C", self.work)
@@ -140,7 +140,7 @@ class Contents(Case):
         self.assertEqual(config["Healthcheck"]["Test"], ["CMD", "/usr/bin/fedcat", "health"])
         inside = [*buildah, "run", "--isolation", "chroot", run(*buildah, "from", "--pull-never", name), "--"]
         self.assertIn(f"{self.version} ({self.commit[:10]})", run(*inside, "fedcat", "--version"))
-        run("dpkg-deb", "--extract", self.one("apt/pool/bookworm/fedcat_*_amd64.deb"), self.work / "package")
+        run("dpkg-deb", "--extract", self.one("apt/pool/trixie/fedcat_*_amd64.deb"), self.work / "package")
         sums = ["sh", "-c", "cd $0/usr/bin && sha256sum fedcat fedcatd fedcat-editor fedcat-reader fedcat-setup"]
         self.assertEqual(run(*inside, *sums, "/"), run(*sums, self.work / "package"))
         self.assertEqual(run(*inside, "cat", "/usr/share/fedcat/fedcat.spdx.json"),
@@ -150,7 +150,7 @@ class Contents(Case):
         with tarfile.open(self.one("*-chart.tgz")) as chart:
             for name in ("Chart.yaml", "values.yaml", "values.schema.json", "templates/statefulset.yaml"):
                 self.assertIn(f"fedcat/{name}", chart.getnames())
-        run("/usr/bin/python3", "-m", "pip", "--isolated", "install", "--no-index", "--no-deps", "--target", self.work,
+        run(sys.executable, "-m", "pip", "--isolated", "install", "--no-index", "--no-deps", "--target", self.work,
             self.one("*.whl"))
         names = [{path.name for path in (parent / "fedcat").iterdir() if path.is_file()}
                  for parent in (self.work, packages.release()[1] / "tools/python")]
