@@ -8,13 +8,13 @@ on:
 permissions:
   contents: read
 
-# Both jobs run in Debian 12 with Python, where tools/check installs Clang 22.
+# Both jobs run in Debian 13 with Python, where tools/check installs Clang 22.
 jobs:
   fuzz:
     runs-on: ubuntu-latest
     timeout-minutes: 240
     container:
-      image: python:3.15-bookworm
+      image: python:3.15-trixie
       options: --init --cap-add SYS_PTRACE # for LeakSanitizer
     steps:
       - uses: actions/checkout@v7
@@ -33,7 +33,7 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 240
     container:
-      image: python:3.15-bookworm
+      image: python:3.15-trixie
       options: --init
     steps:
       - uses: actions/checkout@v7

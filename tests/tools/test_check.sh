@@ -39,11 +39,44 @@ expect 0 "$srcdir/tools/install-packages" "${stages[@]}"
 for stage in "${stages[@]}"; do
 	grep -qE "^  $stage +[* ] [a-zA-Z]" help || fail "--help does not explain the stage $stage"
 done
-# The source archive lacks .ci/run.
+# The source archive lacks .ci/run.  The workflow has a job for each stage that it lists.
 if [ -e "$srcdir/.ci/run" ]; then
-	{ echo default && sed -n 's,^\s*\(tools/dev/tmp-in-memory \)\?tools/check ,,p' "$srcdir/.ci/run"; } | xargs -n 1 | sort >in-ci
-	awk '$2 == "*" {print $1}' help | sort | diff - in-ci || fail "--help marks other stages than .ci/run runs"
+	mkdir -p ci/.ci ci/tools/dev ci/tests/upgrade
+	cp "$srcdir/.ci/run" ci/.ci
+	echo 0.1.0 commit >ci/tests/upgrade/releases
+	stand_in record "case \$1 in --help) cat '$work/help' ;; *) printf '%s\n' \"\$@\" >>'$work/ran' ;; esac"
+	stand_in nothing :
+	stand_in tmp-in-memory '"$@"'
+	cp bin/record ci/tools/check && cp bin/record ci/tools/dev/check-minimal && cp bin/tmp-in-memory ci/tools/dev
+	for name in tools/install-packages tools/dev/lint tests/upgrade/build_release.sh; do cp bin/nothing "ci/$name"; done
+	ci/.ci/run --list >listed
+	says listed sanitize
+	ci/.ci/run
+	diff listed ran || fail ".ci/run runs other stages than it lists"
+	rm ran
+	xargs -n 1 ci/.ci/run <listed
+	diff listed ran || fail "the jobs run other stages than .ci/run"
+	expect 2 ci/.ci/run fuzz
 fi
+
+# A missing Python is reported before anything is installed.
+mkdir tools/dev
+cp "$srcdir/tools/dev/test-python" tools/dev
+echo 3.99 >.python-version
+stand_in dpkg-query 'exit 1'
+expect 1 env -u TEST_PYTHON_DIR tools/check
+says err 'need python3.99'
+[ ! -e installed ] || fail "apt-get ran without Python"
+
+stand_in id 'echo 0'
+for package in clang-22 libclang-rt-22-dev jq; do
+	stand_in apt-get "[ \$1 = update ] || { echo 'E: Unable to locate package $package' && exit 100; }"
+	expect 1 tools/install-packages build
+	says err "locate package $package"
+	[ "$(grep -c 'security updates' err)" -eq "$(grep -c 22 <<<"$package")" ] || fail "wrong advice: $(cat err)"
+done
+rm bin/id
+stand_in dpkg-query 'echo installed'
 stand_in autoreconf :
 stand_in configure 'cp ../rules Makefile' && mv bin/configure .
 cat >rules <<'END'
