@@ -3,7 +3,7 @@
 # Usage: build_release.sh VERSION
 # The file tests/upgrade/releases gives the commit of each version.
 # The programs are cached by commit in RELEASES_CACHE, by default $XDG_CACHE_HOME/fedcat/releases.
-# Releases before 0.10.0 are needed only to remake fixtures; the earliest also need libcmark-dev and libjansson-dev.
+# Releases before 0.11.0 are needed only to remake fixtures; the earliest also need libcmark-dev and libjansson-dev.
 # Exits with 77 (skip) if the history is absent.
 set -euo pipefail
 version=${1:?usage: build_release.sh VERSION}

@@ -1,5 +1,5 @@
 #!/bin/sh
-# The commands, options, settings, routes, response fields and metrics that release 0.10.0 documents still exist.
+# The commands, options, settings, routes, response fields and metrics that release 0.11.0 documents still exist.
 # An item may leave the list only with a step in docs/upgrading.md.
 set -eu
 . "${srcdir:?}/tests/cli/nodes.sh"

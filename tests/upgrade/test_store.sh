@@ -63,7 +63,7 @@ go_on() {
 }
 
 for archive in "$srcdir"/tests/upgrade/store-*.tar.xz; do
-	case ${TEST_SHORT:+short}/$archive in short/*-7998aae.* | short/*-67785c4.* | /*) ;; *) continue ;; esac
+	case ${TEST_SHORT:+short}/$archive in short/*-7998aae.* | short/*-13272a9.* | /*) ;; *) continue ;; esac
 	echo "$archive"
 	mkdir "$work/one"
 	cd "$work/one"
