@@ -74,6 +74,7 @@ libnode_a_SOURCES = \
 	%D%/source/base.c %D%/source/base.h \
 	%D%/source/evidence.c %D%/source/evidence.h \
 	%D%/source/layout/description.c %D%/source/layout/description.h \
+	%D%/source/layout/encoding.c %D%/source/layout/encoding.h \
 	%D%/source/layout/layout.c %D%/source/layout/layout.h \
 	%D%/source/plan/layout_apply.c %D%/source/plan/layout_convert.c \
 	%D%/source/layout/layout_codec.c \
@@ -330,6 +331,7 @@ libnode_a_SOURCES = \
 	%D%/source/source.c %D%/source/source.h %D%/source/decide.c \
 	%D%/run/automatic.c %D%/run/automatic.h \
 	%D%/run/doubt.c %D%/run/doubt.h \
+	%D%/run/encoding.c %D%/run/encoding.h \
 	%D%/run/findings.c %D%/run/findings.h \
 	%D%/run/given.c %D%/run/given.h \
 	%D%/run/planning.c %D%/run/planning.h \

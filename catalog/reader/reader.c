@@ -160,7 +160,9 @@ static void describe_encoding(const struct catalog_reader_options *options,
 			 .kind = CATALOG_READER_FACT_ENCODING,
 			 .name = encoding->name[0] == '\0' ? "UTF-8" : encoding->name,
 			 .is_guessed = encoding->is_guessed,
-			 .samples = {encoding->example[0] != '\0' ? encoding->example : NULL}});
+			 .samples = {encoding->example[0] != '\0' ? encoding->example : NULL,
+				     encoding->other[0] != '\0' ? encoding->other : NULL,
+				     encoding->other[0] != '\0' ? encoding->other_example : NULL}});
 	if (encoding->is_guessed)
 		catalog_reader_sink_note(options, "encoding", encoding->name, NULL,
 					 "the file is not UTF-8 and was read in this encoding; use "

@@ -36,7 +36,7 @@ static const struct option {
 	{OPTION(name)},
 	{OPTION(encoding)},
 	{OPTION(saved_encoding)},
-	{OPTION(published_words)},
+	{OPTION(content_type)},
 	{OPTION(finds_only_encoding)},
 	{OPTION(default_language)},
 	{OPTION(base_url)},

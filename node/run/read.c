@@ -145,6 +145,7 @@ static int read_part(struct node_run *run, const struct catalog_reader_options *
 	if (run->input->lines != NULL)
 		return node_body_replay(run->input->lines, common, callback, arg);
 	options.name = part->name;
+	options.content_type = part->type;
 	if (part->format != NULL && options.base_url == NULL)
 		options.base_url = part->name;
 	if (options.format_name == NULL && options.format == CATALOG_READER_AUTO)
@@ -236,33 +237,26 @@ int node_run_read_formats(struct node_run *run, bool *ret_tables, bool *ret_is_n
 	return r;
 }
 
-int node_run_read_published_words(struct node_run *run)
+int node_run_read_encodings(struct node_run *run, struct catalog_value **ret_description)
 {
 	struct catalog_reader_options options = run->reading;
-	bool is_needed = false;
-	int r;
+	int r = node_run_read_begin(run);
 
-	if (run->input->lines != NULL || (options.encoding != NULL && options.encoding[0] != '\0'))
-		return 0;
 	options.finds_only_encoding = true;
 	options.described = node_source_description_add;
 	options.described_arg = &run->facts;
-	r = node_run_read_begin(run);
-	for (size_t i = 0; r == 0 && !is_needed && i < run->input->count; i++) {
+	for (size_t i = 0; r == 0 && run->input->lines == NULL && i < run->input->count; i++) {
 		run->part = &run->input->list[i];
+		if (run->part->path == run->unreadable)
+			break;
 		r = read_part(run, &options, NULL, NULL, &run->error);
 		if (r != 0) { /* a later pass reports the file, and stops there */
 			r = r == -EINTR ? r : r == -ECHILD && i > 0 ? stop_at_crash(run) : 0;
 			break;
 		}
-		is_needed = catalog_value_get(run->facts.map, "proposed_encoding") != NULL;
 	}
-	catalog_value_free(node_source_description_take(&run->facts));
-	if (r != 0 || !is_needed)
-		return r;
-	r = node_published_words(ask, run, &run->published_words, &run->error);
-	run->reading.published_words = r == 0 ? (const char *)run->published_words.bytes : NULL;
-	return r == -ENOKEY ? 0 : r; /* publish-begin explains a missing key */
+	*ret_description = node_source_description_take(&run->facts);
+	return r != 0 || *ret_description != NULL ? r : node_run_state_no_memory(run);
 }
 
 /* Let the reader compare the data contracts in the files of one argument, or with SIZE_MAX of all,

@@ -12,9 +12,9 @@ int node_run_read_begin(struct node_run *run);
  * zeroed item for each file.  Returns as node_reader_call(). */
 int node_run_read_formats(struct node_run *run, bool *ret_tables, bool *ret_is_native);
 
-/* Set run->reading.published_words if a file needs a proposal for its encoding.  Returns as
- * node_reader_call() and node_client_call(). */
-int node_run_read_published_words(struct node_run *run);
+/* Describe only the encodings of the files.  The caller owns *ret_description, also after an error.
+ * Returns 0, or a negative errno with run->error. */
+int node_run_read_encodings(struct node_run *run, struct catalog_value **ret_description);
 
 /* Read all files, between publish-begin and publish-end.  run->ending says how that went. */
 void node_run_read_all(struct node_run *run);

@@ -38,6 +38,7 @@ struct node_run_part {
 	size_t word;             /* the position of that argument */
 	const char *format;      /* the portal's protocol; NULL for a local file */
 	const char *page_format; /* the format of all its pages; NULL: detect it */
+	const char *type;        /* the Content-Type of a response; may be NULL */
 	bool is_page;            /* part of a list that the harvester checked for completeness */
 	bool is_supplement;      /* as in struct tools_pages_item */
 };
@@ -87,6 +88,8 @@ struct node_run_hooks {
 	/* For a named source's first table.  Without confirm, that table is refused. */
 	int (*ask_rows)(struct node_run_planning *planning);
 	int (*confirm)(struct node_run_planning *planning);
+	/* Whether the user, if there is one to ask, says that this text is decoded correctly. */
+	bool (*confirms_text)(struct node_run *run, const char *encoding, const char *example);
 	void (*before_files)(struct node_run *run);
 	void (*after_files)(struct node_run *run);
 	bool (*lifts_doubt)(const struct node_run *run); /* of run->tally.doubt */
@@ -117,8 +120,7 @@ struct node_run {
 	struct node_columns columns;    /* the saved mappings, and then the given ones */
 	size_t saved_count;
 	struct node_layout_options storage;
-	struct catalog_buffer published_words;             /* behind that option of `reading` */
-	char encoding[CATALOG_READER_ENCODING_NAME_BYTES]; /* likewise, for saved_encoding */
+	char encoding[CATALOG_READER_ENCODING_NAME_BYTES]; /* behind reading.saved_encoding */
 	struct catalog_value
 		*guesses; /* the survey's notes about columns: [{file, name, text}]; or NULL */
 	size_t accepted;  /* values that a layout of version 0.4.0 has gained */

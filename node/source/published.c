@@ -7,7 +7,6 @@
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "catalog/model/stored.h"
-#include "catalog/reader/core/encoding.h"
 
 /* Whether two maps from languages to titles share a title. */
 static bool share_title(const struct catalog_value *a, const struct catalog_value *b)
@@ -105,53 +104,6 @@ int node_published_addresses(const struct catalog_value *answer, const struct ca
 	options->member = (const char *)storage->bytes;
 	options->addresses = options->member + strlen(member) + 1;
 	return 0;
-}
-
-// NOLINTNEXTLINE(misc-no-recursion): the depth of a value is limited
-static int append_words(const struct catalog_value *value, struct catalog_buffer *words)
-{
-	const char *at = catalog_value_text(value);
-	int r = 0;
-
-	for (size_t len; r == 0 && at != NULL && words->len < NODE_PUBLISHED_WORDS_BYTES_MAX &&
-			 (len = catalog_reader_encoding_next_word(&at)) > 0;
-	     at += len)
-		r = catalog_buffer_print(words, "%.*s ", (int)len, at);
-	for (size_t i = 0; r == 0 && i < catalog_value_count(value); i++)
-		r = append_words(catalog_value_at(value, i, NULL), words);
-	return r;
-}
-
-int node_published_words(node_published_ask ask, void *arg, struct catalog_buffer *words,
-			 struct node_error *ret_error)
-{
-	struct catalog_value *own = NULL, *after = NULL;
-	int r = ask(arg, catalog_map_of("op", catalog_value_new_string("source-addresses")), &own,
-		    ret_error);
-
-	/* A mirror has no member, and so no words. */
-	for (bool has_more = r == 0 && catalog_value_get_text(own, "member")[0] != '\0'; has_more;
-	     has_more = after != NULL) {
-		struct catalog_value *request = catalog_map_new(), *answer = NULL;
-
-		catalog_map_text(&request, "op", "export");
-		catalog_map_text(&request, "member", catalog_value_get_text(own, "member"));
-		catalog_map_bool(&request, "own", true);
-		if (after != NULL)
-			catalog_map_value(&request, "after", after);
-		r = ask(arg, request, &answer, ret_error);
-		if (r == 0)
-			r = append_words(catalog_value_get(answer, "items"), words);
-		after = r == 0 && words->len < NODE_PUBLISHED_WORDS_BYTES_MAX &&
-					catalog_value_get_text(answer, "after")[0] != '\0'
-				? catalog_value_take(answer, "after")
-				: NULL;
-		catalog_value_free(answer);
-	}
-	catalog_value_free(own);
-	if (r == 0)
-		r = catalog_buffer_append(words, "", 1);
-	return r == -ENOMEM ? node_error_set(ret_error, r, "out of memory") : r;
 }
 
 static struct catalog_value *make_hold(const struct catalog_reader_record *record)

@@ -8,8 +8,6 @@
 #include "catalog/reader/core/types.h"
 #include "node/error.h"
 
-#define NODE_PUBLISHED_WORDS_BYTES_MAX ((size_t)4 * 1024 * 1024)
-
 /* Makes a request as node_client_call() does, and takes it. */
 typedef int (*node_published_ask)(void *arg, struct catalog_value *request,
 				  struct catalog_value **ret_answer, struct node_error *ret_error);
@@ -31,11 +29,6 @@ int node_published_addresses(const struct catalog_value *answer, const struct ca
 int node_published_rows(node_published_ask ask, void *arg, const struct catalog_value *source,
 			int (*visit)(void *arg, const struct catalog_value *rows), void *visit_arg,
 			struct node_error *ret_error);
-
-/* Make the reader's option published_words from the member's listings, up to
- * NODE_PUBLISHED_WORDS_BYTES_MAX.  The caller closes words.  Returns 0, -ENOMEM, or as ask. */
-int node_published_words(node_published_ask ask, void *arg, struct catalog_buffer *words,
-			 struct node_error *ret_error);
 
 /* Make the item of publish-put for a valid record, or the row of a source's record that is not
  * public.  id includes the prefix.  The caller owns *ret_item.  Returns as catalog_value_decode().

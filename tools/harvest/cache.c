@@ -40,6 +40,7 @@ static void free_page(struct tools_cache_page *page)
 	free(page->path);
 	free(page->etag);
 	free(page->modified);
+	free(page->type);
 	free(page->next);
 	*page = (struct tools_cache_page){0};
 }
@@ -130,8 +131,9 @@ static int take(struct tools_cache *kept, const struct tools_cache_page *page)
 	copy.etag = strdup(page->etag);
 	copy.modified = strdup(page->modified);
 	copy.next = strdup(page->next != NULL ? page->next : "");
+	copy.type = strdup(page->type != NULL ? page->type : "");
 	if (copy.url == NULL || copy.from == NULL || copy.path == NULL || copy.etag == NULL ||
-	    copy.modified == NULL || copy.next == NULL) {
+	    copy.modified == NULL || copy.next == NULL || copy.type == NULL) {
 		free_page(&copy);
 		return -ENOMEM;
 	}
@@ -214,6 +216,7 @@ static int append_page(const struct tools_cache_page *page, struct catalog_buffe
 	catalog_map_optional(&line, "etag", page->etag);
 	catalog_map_optional(&line, "modified", page->modified);
 	catalog_map_optional(&line, "next", page->next != NULL ? page->next : "");
+	catalog_map_optional(&line, "type", page->type);
 	catalog_map_value(&line, "file", catalog_value_new_int((int64_t)page->file));
 	catalog_map_value(&line, "bytes", catalog_value_new_int((int64_t)page->bytes));
 	catalog_map_value(&line, "time", catalog_value_new_int(page->time));
@@ -246,6 +249,7 @@ static int take_line(struct tools_cache *kept, const struct catalog_value *line)
 		.etag = (char *)(uintptr_t)catalog_value_get_text(line, "etag"),
 		.modified = (char *)(uintptr_t)catalog_value_get_text(line, "modified"),
 		.next = (char *)(uintptr_t)catalog_value_get_text(line, "next"),
+		.type = (char *)(uintptr_t)catalog_value_get_text(line, "type"),
 		.file = catalog_value_get_count(line, "file"),
 		.bytes = catalog_value_get_count(line, "bytes"),
 		.time = catalog_value_get_int(line, "time", 0),

@@ -4,7 +4,7 @@
  * portal's directory may be deleted at any time. It contains:
  *
  *   pages    JSON lines, newest last: {"url", "from", "file", "bytes", "time", "etag",
- *            "modified", "next"}; {"begun": time} when a run starts after a complete one;
+ *            "modified", "next", "type"}; {"begun": time} when a run starts after a complete one;
  *            or {"entrance": url}
  *   1, 2...  the responses
  *   others   notes that outlast a run, such as the record format that was harvested
@@ -35,6 +35,7 @@ struct tools_cache_page {
 	char *path;            /* the file */
 	char *etag, *modified; /* "" if the server gave none */
 	char *next;            /* the Link header's rel="next", unresolved; "" if it has none */
+	char *type;            /* Content-Type; "" if it has none */
 	uint64_t file, bytes;
 	int64_t time;       /* time received, in seconds since 1970 */
 	bool is_current;    /* from this run */

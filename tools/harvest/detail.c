@@ -201,7 +201,7 @@ static int add_description(struct archive *archive, const char *search, const ch
 		r = extend_url(url, LINKED_FRAGMENT);
 	if (r == 0)
 		r = tools_pages_add(&archive->source->pages, page.path, (const char *)url->bytes,
-				    archive->is_supplement);
+				    "", archive->is_supplement);
 	free(page.path);
 	return r;
 }
@@ -287,7 +287,7 @@ static int add_rows(struct archive *archive, const char *search, struct node_err
 		r = tools_cache_put(source->ask.kept, &page, error);
 	if (r == 0)
 		r = tools_pages_add(&source->pages,
-				    tools_cache_find(source->ask.kept, page.url)->path, search,
+				    tools_cache_find(source->ask.kept, page.url)->path, search, "",
 				    archive->is_supplement);
 	catalog_buffer_close(&key);
 	return r;

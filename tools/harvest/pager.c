@@ -90,7 +90,9 @@ static int accept_page(struct walk *walk, const char *url, const struct tools_ca
 	bool is_known = pager->known != NULL && page->is_counted &&
 			count_in(page, pager->known) == page->records;
 	bool is_empty = page->is_counted && page->records == 0 && walk->count > 0;
-	int r = is_known || is_empty ? 0 : tools_pages_add(&pager->pages, kept->path, url, false);
+	int r = is_known || is_empty
+			? 0
+			: tools_pages_add(&pager->pages, kept->path, url, kept->type, false);
 
 	pager->read += page->records - count_in(page, &pager->ids);
 	for (size_t at = 0; r == 0 && at < page->ids.len; at += strlen(ids + at) + 1) {

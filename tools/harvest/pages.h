@@ -6,6 +6,7 @@
 
 struct tools_pages_item {
 	char *path, *url;
+	char *type;         /* Content-Type; "" if it has none */
 	bool is_supplement; /* only its records that no earlier page has are to be published */
 };
 
@@ -15,8 +16,8 @@ struct tools_pages {
 	size_t count, room;
 };
 
-/* Append a page; path and url are copied.  Returns 0, -ENOMEM. */
-int tools_pages_add(struct tools_pages *pages, const char *path, const char *url,
+/* Append a page; the strings are copied.  Returns 0, -ENOMEM. */
+int tools_pages_add(struct tools_pages *pages, const char *path, const char *url, const char *type,
 		    bool is_supplement);
 
 /* Append a copy of each page of more.  Returns 0, -ENOMEM. */

@@ -170,6 +170,7 @@ static int keep(struct tools_response *ask, const char *url, const char *key,
 							  .etag = answer->etag,
 							  .modified = answer->modified,
 							  .next = answer->next,
+							  .type = answer->type,
 							  .time = now},
 			       error);
 }

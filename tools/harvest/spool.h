@@ -9,7 +9,7 @@
  *
  * MEMBER is empty for the node's own member.  A file starts with a header, which is a line of JSON.
  * That of a pack is {problem, kind} or {url, paged, whole, format?, skipped?, pages: [{url,
- * bytes}]}, and the pages follow it.  The directory may be emptied at any time.
+ * type, bytes}]}, and the pages follow it.  The directory may be emptied at any time.
  */
 #ifndef TOOLS_HARVEST_SPOOL_H
 #define TOOLS_HARVEST_SPOOL_H

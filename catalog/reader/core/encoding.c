@@ -5,11 +5,9 @@
 #include <string.h>
 
 #include <uchardet/uchardet.h>
-#include <unicode/uchar.h>
 #include <unicode/ucnv.h>
-#include <unicode/ustring.h>
+#include <unicode/ucnv_cb.h>
 
-#include "catalog/base/count.h"
 #include "catalog/base/scan.h"
 #include "catalog/base/utf8.h"
 #include "catalog/reader/core/excerpt.h"
@@ -27,17 +25,41 @@ extern const struct catalog_wordlist catalog_list_encoding_answers, catalog_list
 /* The cells of a file that are not ASCII. */
 struct sample {
 	char bytes[SAMPLE_BYTES];
-	size_t len, non_ascii;
-	uint64_t letters;            /* a bit for each different accented letter */
-	int64_t lone_returns;        /* positive if lines end as in "CSV (Macintosh)" */
-	char text[4 * SAMPLE_BYTES]; /* the result of decode() */
+	size_t len;
+	char text[4 * SAMPLE_BYTES], other[4 * SAMPLE_BYTES]; /* in two encodings */
 };
 
 /* --- names ------------------------------------------------------------------------------------ */
 
-static void set_name(struct catalog_reader_encoding *encoding, const char *name)
+/* An ICU callback.  Chinese Windows writes the euro sign as a byte that ICU's GB18030 refuses. */
+static void on_invalid(const void *is_strict, UConverterToUnicodeArgs *args, const char *bytes,
+		       int32_t len, UConverterCallbackReason reason, UErrorCode *error)
 {
-	(void)snprintf(encoding->name, sizeof encoding->name, "%s", name); /* it fits */
+	if (reason <= UCNV_IRREGULAR && len == 1 && bytes[0] == '\x80' &&
+	    strcmp(ucnv_getName(args->converter, &(UErrorCode){0}), "gb18030") == 0) {
+		*error = U_ZERO_ERROR;
+		ucnv_cbToUWriteUChars(args, u"€", 1, 0, error);
+	} else if (is_strict == NULL) {
+		UCNV_TO_U_CALLBACK_SUBSTITUTE(NULL, args, bytes, len, reason, error);
+	}
+}
+
+UConverter *catalog_reader_encoding_open(const char *label, enum catalog_reader_encoding_use use)
+{
+	UErrorCode error = U_ZERO_ERROR;
+	const char *standard = ucnv_getStandardName(label, "MIME", &(UErrorCode){0}), *name;
+	UConverter *converter;
+
+	if (standard == NULL)
+		standard = ucnv_getStandardName(label, "IANA", &(UErrorCode){0});
+	if (standard == NULL)
+		standard = label;
+	name = catalog_fold_concept(&catalog_list_encoding_supersets, standard, strlen(standard));
+	converter = ucnv_open(name != NULL ? name : label, &error);
+	ucnv_setToUCallBack(converter, on_invalid,
+			    use == CATALOG_READER_ENCODING_STRICT ? converter : NULL, NULL, NULL,
+			    &error);
+	return converter;
 }
 
 /* The type of an encoding; UCNV_UNSUPPORTED_CONVERTER if its name is unknown. */
@@ -78,24 +100,26 @@ static const char *find_wide(const char *head, size_t len)
 	return even > 4 * odd + len / 100 + 1 ? "UTF-16BE" : NULL;
 }
 
+/* The legacy encoding that is named after a key such as "charset=", or NULL.  text is cut. */
+static const char *find_named(char *text, const char *key)
+{
+	char *at = strcasestr(text, key);
+
+	if (at == NULL)
+		return NULL;
+	at += strlen(key);
+	at += strspn(at, " =\"'");
+	at[strcspn(at, " \"'/;>")] = '\0';
+	return type_of(at) == UCNV_UNSUPPORTED_CONVERTER || is_unicode(type_of(at)) ? NULL : at;
+}
+
 /* The legacy encoding in <?xml encoding="NAME"?> or <meta charset=NAME>, or NULL.  head is cut. */
 static const char *find_declared(char *head)
 {
-	bool is_xml = strncmp(head, "<?xml", 5) == 0;
-	char *at = head[strspn(head, " \t\r\n")] != '<'
-			   ? NULL
-			   : strcasestr(head, is_xml ? "encoding" : "charset=");
-	const char *superset;
-
-	if (at == NULL || (is_xml && at > head + strcspn(head, ">")))
-		return NULL;
-	at += strlen("encoding");
-	at += strspn(at, " =\"'");
-	at[strcspn(at, " \"'/;>")] = '\0';
-	superset = catalog_fold_concept(&catalog_list_encoding_supersets, at, strlen(at));
-	if (type_of(at) == UCNV_UNSUPPORTED_CONVERTER || is_unicode(type_of(at)))
-		return NULL;
-	return superset != NULL ? superset : at;
+	if (strncmp(head, "<?xml", strlen("<?xml")) != 0)
+		return head[strspn(head, " \t\r\n")] == '<' ? find_named(head, "charset=") : NULL;
+	head[strcspn(head, ">")] = '\0';
+	return find_named(head, "encoding");
 }
 
 /* Whether a file is UTF-8.  It may have invalid bytes, whose records are rejected later, but not
@@ -141,10 +165,6 @@ static void take_sample(FILE *file, struct sample *sample)
 			sample->len = kept;
 		sample->bytes[sample->len++] = (char)byte;
 		is_ascii &= byte < 0x80;
-		sample->non_ascii += byte >= 0x80;
-		sample->letters |= (uint64_t)(byte >= 0xc0 || (byte >= 0x9a && byte < 0xa0))
-				   << byte % 64;
-		sample->lone_returns += (byte == '\r') - 3 * (byte == '\n');
 		if (byte > '>' || byte == '\0' || strchr(CELL_ENDS, byte) == NULL)
 			continue;
 		kept = sample->len = is_ascii ? kept : sample->len;
@@ -153,134 +173,35 @@ static void take_sample(FILE *file, struct sample *sample)
 }
 
 /* Decode the sample, with U+FFFD or U+001A for invalid bytes. */
-static char *decode(struct sample *sample, const char *name)
+static void decode(const struct sample *sample, const char *name, char ret_text[4 * SAMPLE_BYTES])
 {
+	UConverter *converter = catalog_reader_encoding_open(name, CATALOG_READER_ENCODING_LENIENT);
 	UErrorCode error = U_ZERO_ERROR;
-	int32_t len = ucnv_convert("UTF-8", name, sample->text, sizeof sample->text - 1,
-				   sample->bytes, (int32_t)sample->len, &error);
+	int32_t len = ucnv_toAlgorithmic(UCNV_UTF8, converter, ret_text, 4 * SAMPLE_BYTES - 1,
+					 sample->bytes, (int32_t)sample->len, &error);
 
-	sample->text[U_SUCCESS(error) ? len : 0] = '\0';
-	return sample->text;
+	ret_text[U_SUCCESS(error) ? len : 0] = '\0';
+	ucnv_close(converter);
 }
 
-/* Count the signs of a wrong encoding: invalid bytes, control and private characters, and capitals
- * or symbols inside a word, as in "donnŽes".  A few among many other characters count as none. */
-static size_t count_garbled(struct sample *sample, const char *name)
+static const char *propose(const struct sample *sample)
 {
-	const char *at = decode(sample, name), *end = at + strlen(at);
-	uint32_t before = 0, c;
-	size_t count = 0;
-
-	for (int len; (len = catalog_utf8_next(at, (size_t)(end - at), &c)) > 0; at += len) {
-		uint32_t kind = U_GET_GC_MASK((UChar32)c);
-		bool is_in_word = u_islower((UChar32)before)
-					  ? (uint8_t)at[len] >= 'a' ||
-						    (kind & (U_GC_LU_MASK | U_GC_PS_MASK)) != 0
-					  : before >= 'A' && before <= 'Z' && at[len] >= 'a' &&
-						    at[len] <= 'z';
-
-		if (c >= 0x80 && c < 0x3000 && is_in_word)
-			count += (kind & (U_GC_LL_MASK | U_GC_M_MASK)) == 0 &&
-				 u_strchr(u"’“”–—…•·´®™\xa0\xad", (UChar)c) == NULL;
-		else
-			count += c == 0x1a || c == 0xfffd ||
-				 (c >= 0x80 && (kind & U_GC_C_MASK & ~U_GC_CF_MASK) != 0);
-		before = c;
-	}
-	return 16 * count > sample->non_ascii ? count : 0;
-}
-
-/* Propose an encoding for the sample.  If none fits, UTF-8 rejects the records that are affected.
- */
-static const char *detect(struct sample *sample)
-{
-	/* uchardet lacks the first two, and misses the others in short text. */
-	static const char *const others[] = {"macintosh", "IBM850",  "windows-1250",
-					     "IBM852",    "GB18030", "Big5"};
 	uchardet_t detector = uchardet_new();
 	const char *name;
-	size_t fewest;
 
 	/* It ignores a few Chinese characters, so a short sample is repeated. */
 	for (size_t len = 0; sample->len > 0 && len < FED_BYTES_MIN; len += sample->len)
 		(void)uchardet_handle_data(detector, sample->bytes, sample->len); /* else "" */
 	uchardet_data_end(detector);
-	name = uchardet_get_charset(detector)[0] != '\0' ? uchardet_get_charset(detector) : "UTF-8";
+	name = uchardet_get_charset(detector);
 	name = catalog_fold_concept(&catalog_list_encoding_answers, name, strlen(name));
 	uchardet_delete(detector);
-	/* Symbols and one accented letter do not identify a language. */
-	if (name == NULL ||
-	    (type_of(name) == UCNV_SBCS && __builtin_popcountll(sample->letters) < 2))
-		name = sample->lone_returns > 0 ? "macintosh" : WESTERN;
-	fewest = type_of(name) == UCNV_UTF8 ? 0 : count_garbled(sample, name);
-	for (size_t i = 0; fewest > 0 && i < COUNT(others); i++)
-		if ((type_of(name) == UCNV_SBCS || type_of(others[i]) != UCNV_SBCS) &&
-		    count_garbled(sample, others[i]) < fewest)
-			fewest = count_garbled(sample, name = others[i]);
-	return name;
-}
-
-static int compare_words(const void *a, const void *b)
-{
-	const char *x = *(const char *const *)a, *y = *(const char *const *)b;
-
-	for (; *x == *y && *x != ' '; x++)
-		y++;
-	return (unsigned char)*x - (unsigned char)*y;
-}
-
-/* Count the words of the decoded sample that are in a sorted list. */
-static size_t count_known(struct sample *sample, const char *name, const char **words, size_t count)
-{
-	const char *at = decode(sample, name);
-	size_t known = 0;
-
-	for (size_t len; (len = catalog_reader_encoding_next_word(&at)) > 0; at += len) {
-		char *end = sample->text + (at - sample->text) + len, next = *end;
-
-		*end = ' ';
-		known += bsearch(&at, words, count, sizeof *words, compare_words) != NULL;
-		*end = next;
-	}
-	return known;
-}
-
-/* Replace *name by the first encoding that gives the most published words, if any gives one.
- * Returns 0, -ENOMEM. */
-static int follow_published(struct sample *sample, const char *published, const char *saved,
-			    const char *detected, const char **name)
-{
-	const char *const names[] = {
-		saved,          detected,       "windows-1252", "windows-1250", "windows-1251",
-		"windows-1253", "windows-1254", "windows-1255", "windows-1256", "windows-1257",
-		"windows-1258", "windows-874",  "GB18030",      "Big5",         "windows-31j",
-		"EUC-JP",       "windows-949",  "ISO-8859-2",   "ISO-8859-6",   "ISO-8859-7",
-		"KOI8-R",       "KOI8-U",       "IBM866",       "IBM850",       "macintosh"};
-	const char **words = calloc(strlen(published) / 2 + 1, sizeof *words);
-	size_t count = 0, most = 0;
-
-	if (words == NULL)
-		return -ENOMEM;
-	for (const char *end; (end = strchr(published, ' ')) != NULL; published = end + 1)
-		if (end > published)
-			words[count++] = published;
-	qsort(words, count, sizeof *words, compare_words);
-	for (size_t i = 0; count > 0 && i < COUNT(names); i++) {
-		size_t known = names[i] != NULL ? count_known(sample, names[i], words, count) : 0;
-
-		if (known > most) {
-			most = known;
-			*name = names[i];
-		}
-	}
-	free(words);
-	return 0;
+	return name != NULL ? name : WESTERN;
 }
 
 /* Show the cell with the most different non-ASCII bytes, since encodings share many letters. */
-static void choose_example(struct sample *sample, struct catalog_reader_encoding *encoding)
+static void choose_example(char *rest, char ret_example[CATALOG_READER_FACT_SAMPLE_BYTES])
 {
-	char *rest = decode(sample, encoding->name);
 	const char *best = "";
 	size_t most = 0, ascii;
 
@@ -298,53 +219,65 @@ static void choose_example(struct sample *sample, struct catalog_reader_encoding
 		}
 	}
 	ascii = catalog_scan_ascii(best, strlen(best));
-	if (ascii > sizeof encoding->example / 2)
-		best += ascii - sizeof encoding->example / 2;
-	catalog_reader_excerpt(best, encoding->example, sizeof encoding->example);
+	if (ascii > CATALOG_READER_FACT_SAMPLE_BYTES / 2)
+		best += ascii - CATALOG_READER_FACT_SAMPLE_BYTES / 2;
+	catalog_reader_excerpt(best, ret_example, CATALOG_READER_FACT_SAMPLE_BYTES);
 }
 
-/* Complete an encoding that is not Unicode.  If name is NULL, propose one. */
-static int examine(FILE *file, const char *name, const char *saved, const char *published,
+/* Complete an encoding that is not Unicode.  If proposal is NULL, uchardet makes one; if name is
+ * NULL, the proposal applies. */
+static int examine(FILE *file, const char *name, const char *proposal,
 		   struct catalog_reader_encoding *encoding)
 {
-	struct sample *sample = calloc(1, sizeof *sample);
-	bool is_stated = name != NULL;
-	int r = 0;
+	struct sample *sample;
 
-	if (sample == NULL)
+	if (name != NULL && type_of(name) == UCNV_UNSUPPORTED_CONVERTER)
+		return -EINVAL;
+	if ((sample = calloc(1, sizeof *sample)) == NULL)
 		return -ENOMEM;
 	take_sample(file, sample);
-	name = is_stated ? name : saved;
-	if (name == NULL || (!is_stated && published != NULL)) {
-		const char *detected = detect(sample);
-
-		/* A saved encoding yields only to evidence, which the two defaults lack. */
-		if (saved == NULL || count_garbled(sample, saved) > 0 ||
-		    (sample->non_ascii >= 16 && strcmp(detected, WESTERN) != 0 &&
-		     type_of(detected) != UCNV_UTF8))
-			name = detected;
-		if (published != NULL)
-			r = follow_published(sample, published, saved, detected, &name);
+	if (proposal == NULL)
+		proposal = propose(sample);
+	(void)snprintf(encoding->name, sizeof encoding->name, "%s", /* it fits */
+		       name != NULL ? name : proposal);
+	decode(sample, encoding->name, sample->text);
+	decode(sample, proposal, sample->other);
+	if (strcmp(sample->text, sample->other) != 0) {
+		(void)snprintf(encoding->other, sizeof encoding->other, "%s", proposal); /* too */
+		choose_example(sample->other, encoding->other_example);
 	}
-	if (type_of(name) == UCNV_UNSUPPORTED_CONVERTER)
-		r = -EINVAL;
-	if (r == 0 && type_of(name) != UCNV_UTF8) {
-		encoding->is_guessed = !is_stated;
-		set_name(encoding, type_of(name) == UCNV_LATIN_1 ? WESTERN : name);
-		choose_example(sample, encoding);
-	}
+	choose_example(sample->text, encoding->example);
 	free(sample);
-	return r;
+	return 0;
+}
+
+/* Choose the encoding of a file that has no byte order mark and is not Unicode. */
+static int find_legacy(FILE *file, char *head, const struct catalog_reader_options *options,
+		       struct catalog_reader_encoding *encoding)
+{
+	const char *declared = find_declared(head), *saved = options->saved_encoding, *sent;
+	char type[HEAD_BYTES];
+
+	if (declared != NULL)
+		return examine(file, declared, declared, encoding);
+	if (saved != NULL && is_unicode(type_of(saved)))
+		saved = NULL;
+	(void)snprintf(type, sizeof type, "%s", /* the rest is ignored */
+		       options->content_type != NULL ? options->content_type : "");
+	sent = find_named(type, "charset=");
+	encoding->is_guessed = saved != NULL || sent == NULL;
+	return examine(file, saved, sent, encoding);
 }
 
 int catalog_reader_encoding_find(FILE *file, const char *given,
 				 const struct catalog_reader_options *options,
 				 struct catalog_reader_encoding *ret_encoding)
 {
-	const char *saved = options != NULL ? options->saved_encoding : NULL, *name;
+	static const struct catalog_reader_options defaults;
 	char head[HEAD_BYTES + 1] = "";
 	UErrorCode error = U_ZERO_ERROR;
 	int32_t mark_bytes = 0;
+	const char *name;
 	size_t len;
 	int r = 0;
 
@@ -363,14 +296,12 @@ int catalog_reader_encoding_find(FILE *file, const char *given,
 	}
 	if (name == NULL && (name = find_wide(head, len)) != NULL)
 		ret_encoding->is_guessed = true;
-	if (name == NULL)
-		name = is_utf8(file) ? "UTF-8" : find_declared(head);
-	if (saved != NULL && is_unicode(type_of(saved)))
-		saved = NULL;
-	if (name == NULL || !is_unicode(type_of(name)))
-		r = examine(file, name, saved, options != NULL ? options->published_words : NULL,
-			    ret_encoding);
-	else if (type_of(name) != UCNV_UTF8)
-		set_name(ret_encoding, name);
+	if (name == NULL && !is_utf8(file))
+		r = find_legacy(file, head, options != NULL ? options : &defaults, ret_encoding);
+	else if (name != NULL && !is_unicode(type_of(name)))
+		r = examine(file, name, NULL, ret_encoding);
+	else if (name != NULL && type_of(name) != UCNV_UTF8)
+		(void)snprintf(ret_encoding->name, sizeof ret_encoding->name, "%s",
+			       name); /* fits */
 	return r == 0 && ferror(file) != 0 ? -EIO : r;
 }

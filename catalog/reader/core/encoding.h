@@ -1,12 +1,12 @@
 /* catalog/reader/core/encoding.h - chooses the character encoding of a file.
  *
- * The first of these decides: the option `encoding`, a byte order mark, UTF-8 text, a declaration
- * in XML or HTML, and the option `saved_encoding`.  Otherwise, uchardet makes a proposal.
+ * The bytes "Plze\xf2" are "Plzeň" in one encoding and "Plzeò" in another, and nothing in them says
+ * which.  So the first of these decides: the option `encoding`, a byte order mark, UTF-8 text, a
+ * declaration in XML or HTML, the option `saved_encoding`, and the charset in `content_type`.
  * UTF-8 precedes the declaration because text editors convert a file without changing that.
  *
- * The detector is sometimes wrong, and must not change published text.  For example, it may read
- * "Plzeò" in a short file.  If the option `published_words` has "Plzeň", the encoding that gives
- * this word is proposed instead.
+ * Otherwise the file is read with uchardet's proposal, which is often wrong for short text.  A
+ * person must confirm it before anything is signed (node/source/layout/encoding.h).
  *
  * Time     one pass for UTF-8, and at most three for other encodings.
  * Memory   independent of the file's size.
@@ -30,7 +30,17 @@ struct catalog_reader_encoding {
 	bool is_guessed; /* neither the file nor the option `encoding` states it */
 	/* A decoded cell or line with non-ASCII text; "" for a Unicode encoding. */
 	char example[CATALOG_READER_FACT_SAMPLE_BYTES];
+	/* The proposal of uchardet or the server, with its example, if it gives other text. */
+	char other[CATALOG_READER_ENCODING_NAME_BYTES];
+	char other_example[CATALOG_READER_FACT_SAMPLE_BYTES];
 };
+
+enum catalog_reader_encoding_use {
+	CATALOG_READER_ENCODING_STRICT,  /* the decoder stops at invalid bytes */
+	CATALOG_READER_ENCODING_LENIENT, /* it replaces them */
+};
+
+struct UConverter;
 
 /* Choose the encoding of file, changing its position.  given replaces options->encoding, and both
  * may be NULL.  Returns 0, -EINVAL if the given or the saved name is unknown, -EIO, -ENOMEM. */
@@ -38,22 +48,9 @@ int catalog_reader_encoding_find(FILE *file, const char *given,
 				 const struct catalog_reader_options *options,
 				 struct catalog_reader_encoding *ret_encoding);
 
-/* Move *text to its next word that could tell encodings apart: one of at least five bytes that is
- * not ASCII.  Returns its length, or 0 at the end of the text. */
-static inline size_t catalog_reader_encoding_next_word(const char **text)
-{
-	for (const char *at = *text; *at != '\0'; at++) {
-		bool is_ascii = true;
-
-		for (*text = at; (*at & 0x80) != 0 || ((*at | 0x20) >= 'a' && (*at | 0x20) <= 'z');
-		     at++)
-			is_ascii &= (*at & 0x80) == 0;
-		if (!is_ascii && at - *text >= 5)
-			return (size_t)(at - *text);
-		if (*at == '\0')
-			break;
-	}
-	return 0;
-}
+/* Open the decoder that browsers use for a label, such as GB18030's for "GBK".  The caller closes
+ * it with ucnv_close().  Returns NULL for an unknown label, or when out of memory. */
+struct UConverter *catalog_reader_encoding_open(const char *label,
+						enum catalog_reader_encoding_use use);
 
 #endif

@@ -18,12 +18,13 @@
 #define CATALOG_READER_FACT_ABOUT_BYTES  2000
 
 enum catalog_reader_fact_kind {
-	CATALOG_READER_FACT_FORMAT,   /* name: as for --format */
-	CATALOG_READER_FACT_ENCODING, /* name, is_guessed, samples[0]; not for binary workbooks */
-	CATALOG_READER_FACT_DATES,    /* order, unclear, samples[0]; of a format without columns */
-	CATALOG_READER_FACT_SHEET,    /* name, is_hidden, key; for each sheet of a workbook */
-	CATALOG_READER_FACT_TABLE,    /* name: its sheet, or ""; line, rows; its columns follow */
-	CATALOG_READER_FACT_COLUMN,   /* name: its heading; all members */
+	CATALOG_READER_FACT_FORMAT, /* name: as for --format */
+	/* name, is_guessed, samples: example, other and other_example; not for binary workbooks */
+	CATALOG_READER_FACT_ENCODING,
+	CATALOG_READER_FACT_DATES,  /* order, unclear, samples[0]; of a format without columns */
+	CATALOG_READER_FACT_SHEET,  /* name, is_hidden, key; for each sheet of a workbook */
+	CATALOG_READER_FACT_TABLE,  /* name: its sheet, or ""; line, rows; its columns follow */
+	CATALOG_READER_FACT_COLUMN, /* name: its heading; all members */
 	/* line, values: cells of one of the first rows of the next table.  A wide row takes
 	 * several facts.  Line 0 comes before the first row. */
 	CATALOG_READER_FACT_ROW,

@@ -80,7 +80,6 @@ int catalog_reader_source_decode(struct catalog_reader_source *source, const cha
 				 const struct catalog_reader_options *options)
 {
 	struct catalog_reader_encoding found;
-	UErrorCode error = U_ZERO_ERROR;
 	int r = catalog_reader_encoding_find(source->file, encoding, options, &found);
 
 	if (r != 0)
@@ -88,12 +87,8 @@ int catalog_reader_source_decode(struct catalog_reader_source *source, const cha
 	ucnv_close(source->converter);
 	source->converter = NULL;
 	source->encoding = found;
-	if (found.name[0] != '\0') {
-		source->converter = ucnv_open(found.name, &error);
-		ucnv_setToUCallBack(source->converter, UCNV_TO_U_CALLBACK_STOP, NULL, NULL, NULL,
-				    &error);
-	}
-	if (U_FAILURE(error))
+	if (found.name[0] != '\0' && (source->converter = catalog_reader_encoding_open(
+					      found.name, CATALOG_READER_ENCODING_STRICT)) == NULL)
 		return -ENOMEM; /* the name was tried before */
 	return catalog_reader_source_rewind(source);
 }

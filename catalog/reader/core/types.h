@@ -109,16 +109,14 @@ struct catalog_reader_mapping;
 
 struct catalog_reader_options {
 	enum catalog_reader_format format;
-	const char *format_name;    /* as --format has it; if not NULL, it overrides format */
-	const char *mapping;        /* the text of a user's mapping; NULL: none */
-	const char *mapping_name;   /* its file, for messages */
-	const char *name;           /* of the file, in messages on other files; NULL: its path */
-	const char *temporary_dir;  /* for RDF; NULL: $TMPDIR or /tmp */
-	const char *encoding;       /* "windows-1252", ...; NULL: as in encoding.h */
-	const char *saved_encoding; /* for a file that states none; may be NULL */
-	/* Words of the member's listings, each followed by a space.  If not NULL, saved_encoding
-	 * may be that of another file, and gives way to these words or to a reliable detection. */
-	const char *published_words;
+	const char *format_name;      /* as --format has it; if not NULL, it overrides format */
+	const char *mapping;          /* the text of a user's mapping; NULL: none */
+	const char *mapping_name;     /* its file, for messages */
+	const char *name;             /* of the file, in messages on other files; NULL: its path */
+	const char *temporary_dir;    /* for RDF; NULL: $TMPDIR or /tmp */
+	const char *encoding;         /* "windows-1252", ...; NULL: as in encoding.h */
+	const char *saved_encoding;   /* for a file that states none; may be NULL */
+	const char *content_type;     /* of the response that had the file; may be NULL */
 	bool finds_only_encoding;     /* describe it, and read no further */
 	const char *default_language; /* BCP 47 tag for untagged text; NULL: und */
 	const char *base_url; /* for relative links, and for a portal whose responses omit its

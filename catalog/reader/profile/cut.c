@@ -261,7 +261,6 @@ int catalog_reader_cut_columns(struct catalog_span file,
 			       const struct catalog_reader_result_cut *cut,
 			       struct catalog_buffer *out, uint64_t *ret_row)
 {
-	UErrorCode error = U_ZERO_ERROR;
 	struct layout layout;
 	struct cursor cursor;
 	int r = profile(file, cut->header_row, &layout);
@@ -272,11 +271,11 @@ int catalog_reader_cut_columns(struct catalog_span file,
 	if ((cut->columns > 0 && cut->columns != layout.columns) ||
 	    count_kept(cut, layout.columns) == 0)
 		return -EBADMSG;
-	cursor = (struct cursor){
-		file.bytes + layout.encoding.mark_bytes, file.bytes + file.len,
-		layout.encoding.name[0] != '\0' ? ucnv_open(layout.encoding.name, &error) : NULL,
-		layout.dialect.delimiter[0]};
-	if (U_FAILURE(error))
+	cursor = (struct cursor){file.bytes + layout.encoding.mark_bytes, file.bytes + file.len,
+				 NULL, layout.dialect.delimiter[0]};
+	if (layout.encoding.name[0] != '\0' &&
+	    (cursor.converter = catalog_reader_encoding_open(
+		     layout.encoding.name, CATALOG_READER_ENCODING_LENIENT)) == NULL)
 		return -ENOMEM; /* the detection has used the name */
 	r = catalog_buffer_append(out, file.bytes, layout.encoding.mark_bytes);
 	if (r == 0)

@@ -183,10 +183,11 @@ static int decode_head(struct catalog_reader_stream *stream)
 		return r == -ENOMSG ? 0 : r;
 	stream->is_ascii = encoding.name[0] == '\0' && ascii_len(head) == HEAD_BYTES;
 	if (encoding.name[0] != '\0') {
-		stream->from = ucnv_open(encoding.name, &error);
+		stream->from = catalog_reader_encoding_open(encoding.name,
+							    CATALOG_READER_ENCODING_LENIENT);
 		stream->to = ucnv_open("UTF-8", &error);
 	}
-	if (U_FAILURE(error))
+	if (encoding.name[0] != '\0' && (stream->from == NULL || stream->to == NULL))
 		return -ENOMEM; /* the detection has used the name */
 	stream->extends_ascii = (strncmp(encoding.name, "windows-125", 11) == 0 ||
 				 strncmp(encoding.name, "ISO-8859-", 9) == 0);

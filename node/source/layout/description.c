@@ -249,6 +249,10 @@ static void add_encoding(struct node_source_description *to, const char *name,
 	if (fact->samples[0] == NULL || fact->samples[0][0] == '\0')
 		return;
 	set(to, "encoding_example", fact->samples[0]);
+	if (fact->samples[1] != NULL && fact->samples[2] != NULL) {
+		set(to, "other_encoding", fact->samples[1]);
+		set(to, "other_example", fact->samples[2]);
+	}
 	if (!fact->is_guessed)
 		return;
 	set(to, "proposed_encoding", name);

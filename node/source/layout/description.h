@@ -5,6 +5,7 @@
  *   format, encoding   as the reader names them; absent if it has none
  *   encoding_example   decoded non-ASCII text, unless the encoding is Unicode
  *   proposed_encoding  that of the files which are not Unicode and state none; "" if they differ
+ *   other_encoding, other_example   the first proposal that would give other text (encoding.h)
  *   sheets             [{name, hidden, key}]
  *   sheet              the first sheet that was read
  *   heading_row        of the first table; absent if it has none

@@ -3,7 +3,7 @@
  * A layout is stored and reported as a map, all of whose members are optional:
  *
  *   sheet, date_order, language, mapping, rows, currency   as the reader's options
- *   encoding     the reader's saved_encoding; a Unicode encoding is never saved
+ *   encoding, encoding_proposal                            see encoding.h
  *   links        the answer of closed_links.h
  *   omits_price, guesses_page                              see closed_links.h
  *   on_request   the source's default restricts access (plan/on_request.h)

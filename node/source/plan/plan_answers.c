@@ -43,6 +43,11 @@ static void answer_settings(const struct catalog_value *answers, struct node_lay
 		if (strcmp(names[i], "encoding") == 0 &&
 		    strncasecmp(catalog_value_get_text(answers, names[i]), "UTF", 3) == 0)
 			continue; /* the next file may be saved either way */
+		if (strcmp(names[i], "encoding") == 0 && value != NULL &&
+		    strcmp(catalog_value_get_text(answers, "encoding"),
+			   catalog_value_get_text(layout->settings, "encoding")) != 0)
+			catalog_map_put(error, layout->settings, "encoding_proposal",
+					catalog_value_new_string(""));
 		/* The node keeps a stored mapping unless it gets an empty one. */
 		if (catalog_value_text_len(value) > 0 ||
 		    (value != NULL && strcmp(names[i], "mapping") == 0))

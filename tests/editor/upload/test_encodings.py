@@ -1,8 +1,10 @@
 #!/usr/bin/env python3
-"""The encoding of a file is a proposal, which the editor and the command show, and which its source saves."""
+"""The encoding of a file is a proposal, which a person confirms, and which its source saves."""
+import http.server
 import json
 import pathlib
 import sys
+import threading
 import unicodedata
 from typing import Any
 
@@ -37,6 +39,15 @@ def run(site: Site, content: bytes, *options: str) -> Any:
     return site.json("publish", path, *options)
 
 
+def refusal(site: Site, content: bytes, *options: str) -> str:
+    before = titles_of(site), saved(site)
+    path = site.dir.parent / "list.csv"
+    path.write_bytes(content)
+    message = " ".join(site.fedcat("publish", path, *options, status=4).stderr.split())
+    assert "nothing was published" in message and (titles_of(site), saved(site)) == before, message
+    return message
+
+
 def saved(site: Site) -> list[str | None]:
     return [source["layout"].get("encoding") for source in site.json("source")["sources"]]
 
@@ -48,8 +59,11 @@ def shown(page: Page) -> tuple[str, str]:
 def test_20_rows(site: Site) -> None:
     for number, (codec, name, subjects, kinds) in enumerate(LISTS):
         titles = [f"{subject} {kind}" for subject in subjects.split() for kind in kinds.split()]
-        text = table(titles, 20 * number)
-        report = run(site, text.encode(codec))
+        text = table(titles, 20 * number).replace("landingPage", ["landingPage", "url", "link", "page", "website"][number])
+        if name:
+            assert f"--encoding {name}" in refusal(site, text.encode(codec))
+            assert run(site, text.encode(codec), "--dry-run")["new"] == 20
+        report = run(site, text.encode(codec), *["--accept-layout"] * bool(name))
         assert report["new"] == 20 and set(titles) <= set(titles_of(site)), report
         assert [note["name"] for note in report["notes"]] == [name] * bool(name), report
         for note in report["notes"]:
@@ -65,7 +79,7 @@ def test_vietnamese(site: Site) -> None:
     parts = [unicodedata.normalize("NFD", letter) for letter in table(titles)]
     text = "".join(unicodedata.normalize("NFC", "".join(c for c in part if c not in tones))
                    + "".join(c for c in part if c in tones) for part in parts)
-    assert run(site, text.encode("cp1258"))["notes"][0]["name"] == "windows-1258"
+    assert run(site, text.encode("cp1258"), "--accept-layout")["notes"][0]["name"] == "windows-1258"
     assert sorted(unicodedata.normalize("NFC", title) for title in titles_of(site)) == sorted(titles)
 
 
@@ -97,13 +111,13 @@ def test_editor_takes_another(site: Site, amina: Browser) -> None:
     assert titles_of(site) == ["Ceļi", "Rīgas skolēni", "Ēkas"]
 
 
-def test_editor_keeps_published_text(site: Site, amina: Browser) -> None:
-    publish(review(upload(amina, "list.csv", table(["Rīgas skolēni"]).encode())))
+def test_editor_asks_about_a_later_file(site: Site, amina: Browser) -> None:
+    publish(review(upload(amina, "list.csv", table(["Wells", "Lakes", "Rīgas skolēni"]).encode())))
     assert saved(site) == [None]
-    page = upload(amina, "list.csv", table(["Rīgas skolēni", "Ēkas"]).encode(BALTIC))
-    assert step(page) == "columns" and shown(page) == (BALTIC, "Rīgas skolēni"), page
-    publish(review(page))
-    assert saved(site) == [BALTIC] and titles_of(site) == ["Rīgas skolēni", "Ēkas"]
+    page = upload(amina, "list.csv", table(["Wells", "Lakes", "Rīgas skolēni", "Ēkas"]).encode(BALTIC))
+    assert step(page) == "columns" and shown(page) == ("windows-1252", "Rîgas skolçni"), page
+    publish(review(proceed(page, {"encoding": BALTIC})))
+    assert saved(site) == [BALTIC] and titles_of(site) == ["Lakes", "Rīgas skolēni", "Wells", "Ēkas"]
 
 
 def test_named_source_saves(site: Site) -> None:
@@ -119,39 +133,62 @@ def test_named_source_saves(site: Site) -> None:
     assert saved(site) == [BALTIC] and titles_of(site) == ["Ceļi", "Skolēni"]
 
 
-def test_next_file_is_saved_otherwise(site: Site, amina: Browser) -> None:
-    """The saved encoding would garble the titles, and the remark that holds a row."""
+def test_next_file_is_saved_otherwise(site: Site) -> None:
+    """A permanent --accept-layout does not answer, and a proposal that was declined is not repeated."""
     named = ("--source", "list", "--accept-layout")
-    text = ("ID;Titel;Beschreibung;Bemerkung\r\n1;Müllabfuhr;Termine für die Müllabfuhr;\r\n2;Bäume;Straßenbäume;\r\n"
-            "3;Löhne;Löhne der Beschäftigten;nicht veröffentlichen\r\n")
-    for codec in ("cp1252", "mac-roman", "cp850", "cp1252"):
-        run(site, text.encode(codec), *named)
-        assert titles_of(site) == ["Bäume", "Müllabfuhr"], codec
+    titles = [f"{subject} {kind}" for subject in LISTS[1][2].split() for kind in LISTS[1][3].split()]
+    run(site, table(titles).encode("gbk"), *named)
+    content = table([*titles, "橋樑"]).encode("cp950")
+    for _ in range(2):
+        message = refusal(site, content, *named)
+        assert "the saved encoding GB18030" in message and message.split('in Big5 "')[1].split('"')[0] in titles
+    assert run(site, content, *named, "--encoding", "Big5")["new"] == 1
+    assert run(site, table([*titles, "橋樑", "道路"]).encode("cp950"), *named)["new"] == 1
+    assert saved(site) == ["Big5"] and titles_of(site) == sorted([*titles, "橋樑", "道路"])
 
+
+def test_editor_shows_a_changed_proposal(site: Site, amina: Browser) -> None:
     titles = [f"{subject} {kind}" for subject in LISTS[1][2].split() for kind in LISTS[1][3].split()]
     publish(review(upload(amina, "tw.csv", table(titles).encode("gbk"))))
-    publish(review(upload(amina, "tw.csv", table([*titles, "橋樑"]).encode("cp950"))))
-    assert titles_of(site) == sorted(["Bäume", "Müllabfuhr", "橋樑", *titles]) and "Big5" in saved(site)
+    page = upload(amina, "tw.csv", table([*titles, "橋樑"]).encode("cp950"))
+    assert step(page) == "columns" and shown(page)[0] == "GB18030", page
+    assert page.all("#encoding-other")[0].text in titles, page
+    publish(review(proceed(page, {"encoding": "Big5"})))
+    assert titles_of(site) == sorted(["橋樑", *titles]) and saved(site) == ["Big5"]
+
+
+def test_response_declares(site: Site) -> None:
+    class Handler(http.server.BaseHTTPRequestHandler):
+        def do_GET(self) -> None:
+            content = table(["Skolēni"]).encode(BALTIC)
+            self.send_response(200)
+            self.send_header("Content-Type", "text/csv" + f"; charset={BALTIC}" * ("declared" in self.path))
+            self.send_header("Content-Length", str(len(content)))
+            self.end_headers()
+            self.wfile.write(content)
+
+    with http.server.HTTPServer(("127.0.0.1", 0), Handler) as server:
+        threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
+        url = f"http://127.0.0.1:{server.server_port}"
+        assert "Skolçni" in site.fedcat("publish", f"{url}/list.csv", status=4).stderr
+        site.fedcat("publish", f"{url}/declared.csv")
+        server.shutdown()
+    assert titles_of(site) == ["Skolēni"]
 
 
 def test_automatic_source_saves(site: Site) -> None:
     run(site, table(["Skolēni"]).encode(BALTIC), "--encoding", BALTIC)
-    assert run(site, table(["Ceļi"], 1).encode(BALTIC))["notes"][0]["name"] == BALTIC
+    assert run(site, table(["Skolēni", "Ceļi"]).encode(BALTIC))["notes"][0]["name"] == BALTIC
     assert titles_of(site) == ["Ceļi", "Skolēni"]
 
 
-def test_published_text_stays(site: Site) -> None:
-    """A source of an earlier release, and listings without a source, have no saved encoding either."""
-    titles = ["Rīgas skolēni", "Wells", "Lakes"]
-    site.publish([{"id": "d0", "listing": {"title": {"und": titles[0]}}}])
-    run(site, table(titles).encode(BALTIC))
-    assert titles_of(site) == sorted(titles)
-
-    named = ("--source", "thai", "--prefix", "th-", "--accept-layout")
-    text = table(["จำนวนประชากร", "รายชื่อโรงเรียน"], 10)
-    run(site, text.encode(), *named)
-    assert run(site, text.encode("cp874"), *named)["unchanged"] == 2
-    assert "windows-874" in saved(site)
+def test_unchanged_file_needs_no_answer(site: Site) -> None:
+    """It confirms nothing either, because its only other letters may be in a private column."""
+    named = ("--source", "list")
+    run(site, table(["Café", "Wells"]).encode(), *named, "--accept-layout")
+    assert run(site, table(["Café", "Wells"]).encode("cp1252"), *named)["unchanged"] == 2
+    assert saved(site) == [None]
+    assert 'in windows-1252 it has "Café"' in refusal(site, table(["Café", "Wells", "Lakes"]).encode("cp1252"), *named)
 
 
 def test_repaired_text_waits(site: Site) -> None:

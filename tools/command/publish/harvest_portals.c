@@ -201,6 +201,7 @@ static int write_pack(const struct tools_spool_file *file, const struct tools_ha
 		r = stat(pages->items[i].path, &status) == 0 ? 0 : -errno;
 		bytes += (uint64_t)status.st_size;
 		catalog_map_text(&page, "url", pages->items[i].url);
+		catalog_map_text(&page, "type", pages->items[i].type);
 		catalog_map_count(&page, "bytes", (uint64_t)status.st_size);
 		catalog_map_bool(&page, "supplement", pages->items[i].is_supplement);
 		catalog_map_push(&r, list, page);

@@ -281,6 +281,18 @@ int tools_publish_layout_ask_rows(struct node_run_planning *p)
 	return r == 0 ? 0 : node_run_survey_fail(survey, r);
 }
 
+bool tools_publish_layout_confirms_text(struct node_run *run, const char *encoding,
+					const char *example)
+{
+	const struct tools_call *call = call_of(run);
+
+	if (!converses(call))
+		return false;
+	tools_terminal_say(&call->err, "The file is not UTF-8. In %s, it has this text: %s",
+			   encoding, example);
+	return tools_question_ask(call, "Is that correct?");
+}
+
 static int print_proposal(const struct node_run_survey *survey)
 {
 	const struct tools_terminal *t = &call_of(survey->run)->out;

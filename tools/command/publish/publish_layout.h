@@ -1,5 +1,5 @@
-/* tools/command/publish/publish_layout.h - the hooks (node/run/state.h) for a named source's
- * first table. */
+/* tools/command/publish/publish_layout.h - the hooks (node/run/state.h) for a source's first
+ * file. */
 #ifndef TOOLS_COMMAND_PUBLISH_PUBLISH_LAYOUT_H
 #define TOOLS_COMMAND_PUBLISH_PUBLISH_LAYOUT_H
 
@@ -12,6 +12,10 @@ int tools_publish_layout_ask_rows(struct node_run_planning *p);
 /* Show the layout, and refuse the run unless it is accepted or a dry run.  If it was accepted on a
  * terminal, set needs_consent. */
 int tools_publish_layout_confirm(struct node_run_planning *p);
+
+/* On a terminal, show a decoded cell, and ask whether it is correct. */
+bool tools_publish_layout_confirms_text(struct node_run *run, const char *encoding,
+					const char *example);
 
 /* Show the counts of a dry run's report, and ask whether to publish.  Returns 0 or an exit status.
  */

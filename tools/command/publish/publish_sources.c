@@ -52,6 +52,7 @@ static int add_harvest(struct tools_publish_sources *sources, const struct tools
 			.given = tools_harvest_url(harvest),
 			.format = tools_harvest_format(harvest),
 			.page_format = tools_harvest_page_format(harvest),
+			.type = pages->items[i].type,
 			.is_page = tools_harvest_is_paged(harvest),
 			.is_supplement = pages->items[i].is_supplement};
 

@@ -187,7 +187,12 @@ int tools_source_print_layout(const struct tools_terminal *t, const struct catal
 			      const struct catalog_value *description)
 {
 	print_shape(t, layout, description);
-	tools_source_print_field(t, "Encoding", catalog_value_get_text(layout, "encoding"));
+	tools_source_print_field(
+		t, "Encoding",
+		catalog_value_get_text(catalog_value_get(description, "encoding_example") != NULL
+					       ? description
+					       : layout,
+				       "encoding"));
 	tools_source_print_field(t, "Decoded text",
 				 catalog_value_get_text(description, "encoding_example"));
 	tools_source_print_field(t, "Date order", catalog_value_get_text(layout, "date_order"));

@@ -9,7 +9,7 @@
  *   layout, marks, ... the members of the plan; see node/source/plan/plan.h
  *   rows               the row check, only for a new source
  *   detected           the encoding, unless the user chose one
- *   new_encoding       the source has not yet saved the proposed encoding
+ *   new_encoding       nobody has confirmed the encoding (node/source/layout/encoding.h)
  *   choices            those with which the file was read (choices.h)
  *   problem, detail    if no plan was made: a kind (see reading.c), and the English message
  */

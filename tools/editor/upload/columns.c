@@ -508,6 +508,8 @@ void editor_columns_add(struct node_page *page, const struct catalog_value *desc
 	if (catalog_value_get(description, "source") != NULL)
 		add_source(page->view, description);
 	node_view_copy(file, description, "format encoding_example detected sheet problem detail");
+	if (catalog_value_get_bool(description, "new_encoding"))
+		node_view_copy(file, description, "other_encoding other_example");
 	node_view_count(file, "more", (int64_t)catalog_value_get_count(description, "more"));
 	node_view_count(file, "unclear", (int64_t)catalog_value_get_count(description, "unclear"));
 	node_view_copy(settings, layout, "sheet heading_row group date_order currency");

@@ -79,6 +79,7 @@ static int pack_read(struct node_reader *reader, int file,
 			break;
 		}
 		own.name = own.base_url = catalog_value_get_text(page, "url");
+		own.content_type = catalog_value_text(catalog_value_get(page, "type"));
 		filter.is_supplement = catalog_value_get_bool(page, "supplement");
 		own.noted = filter.is_supplement ? NULL : options->noted; /* it would repeat them */
 		r = tools_spool_copy(fileno(copy), file, &offset,
@@ -196,7 +197,6 @@ void editor_pass_close(struct editor_pass *pass)
 {
 	editor_builder_free(pass->builder);
 	node_reader_read_tape_close(&pass->tape);
-	catalog_buffer_close(&pass->published_words);
 	editor_listings_close(pass->listings);
 	node_source_evidence_free(pass->survey.evidence);
 	catalog_value_free(pass->layout);
@@ -209,8 +209,7 @@ struct catalog_reader_options editor_pass_options(const struct editor_pass *pass
 
 	return (struct catalog_reader_options){
 		.name = pass->draft->title,
-		.encoding = catalog_value_text(catalog_value_get(choices, "encoding")),
-		.published_words = (const char *)pass->published_words.bytes};
+		.encoding = catalog_value_text(catalog_value_get(choices, "encoding"))};
 }
 
 static int read_once(struct editor_pass *pass, const struct catalog_value *layout)
@@ -250,18 +249,10 @@ static int read_once(struct editor_pass *pass, const struct catalog_value *layou
 
 int editor_pass_run(struct editor_pass *pass, const struct catalog_value *layout)
 {
-	int r;
-
 	if (pass->builder == NULL && pass->layout != NULL &&
 	    catalog_value_equal(pass->layout, layout))
 		return 0;
-	r = read_once(pass, layout);
-	if (r != 0 || pass->builder != NULL || pass->published_words.len > 0 ||
-	    catalog_value_get(pass->description, "proposed_encoding") == NULL)
-		return r;
-	/* The detector's proposal must not contradict the member's listings. */
-	r = node_published_words(ask, pass, &pass->published_words, &pass->error);
-	return r == 0 && pass->published_words.len > 1 ? read_once(pass, layout) : r;
+	return read_once(pass, layout);
 }
 
 int editor_pass_check(struct editor_pass *pass)

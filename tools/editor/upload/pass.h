@@ -14,7 +14,6 @@ struct editor_pass {
 	struct editor_listings *listings; /* see editor_pass_open() */
 	struct node_survey survey;
 	struct editor_builder *builder;
-	struct catalog_buffer published_words;  /* private */
 	bool is_check, is_sample;               /* private */
 	struct node_reader_read_tape tape;      /* private */
 	char today[CATALOG_DATE_BYTES_MAX + 1]; /* private; the same moment for all passes */

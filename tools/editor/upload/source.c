@@ -7,6 +7,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
+#include "node/source/layout/encoding.h"
 #include "node/source/layout/layout.h"
 #include "node/source/plan/plan.h"
 #include "node/source/plan/renamed.h"
@@ -612,8 +613,7 @@ static int conclude(struct search *search, struct catalog_value **findings,
 
 	check_forgotten(search, settings, &origin);
 	r = layout_make(search->pass, &origin, findings);
-	if (catalog_value_get(origin.stored, "encoding") == NULL &&
-	    catalog_value_get(search->first, "proposed_encoding") != NULL)
+	if (node_layout_encoding_is_doubtful(origin.stored, search->pass->description))
 		catalog_map_bool(findings, "new_encoding", true);
 	if (portal != NULL)
 		catalog_map_value(&settings, "portal", catalog_value_clone(portal));

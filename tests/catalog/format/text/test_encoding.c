@@ -66,8 +66,7 @@ static void test_lists_of_20_rows_are_read_as_in_utf8(void **state)
 		{"tr", "windows-1254"}, {"he", "windows-1255"}, {"ar", "windows-1256"},
 		{"lt", "windows-1257"}, {"lv", "windows-1257"}, {"th", "windows-874"},
 		{"ru", "windows-1251"}, {"ru", "IBM866"},       {"bg", "windows-1251"},
-		{"cs", "ISO-8859-2"},   {"fr", "IBM850"},       {"de", "IBM850"},
-		{"es", "IBM850"},       {"fr", "macintosh"},    {"de", "macintosh"},
+		{"cs", "ISO-8859-2"},
 	};
 
 	(void)state;
@@ -76,11 +75,11 @@ static void test_lists_of_20_rows_are_read_as_in_utf8(void **state)
 }
 
 /* Read an English list of 20 rows whose last title is given.  A cell before it has padding. */
-static void reads_last_title(const char *encoding, const char *line_end, int padding,
-			     const char *title)
+static void reads_last_title(const char *encoding, int padding, const char *title)
 {
 	struct catalog_buffer csv = {0};
 	UErrorCode error = U_ZERO_ERROR;
+	const char *line_end = "\r\n";
 	struct reading reading;
 	char bytes[100], json[100];
 
@@ -93,7 +92,8 @@ static void reads_last_title(const char *encoding, const char *line_end, int pad
 						      row, row == 9 ? padding : 0, "", line_end),
 				 0);
 	assert_int_equal(catalog_buffer_print(&csv, "%s,Prices%s", bytes, line_end), 0);
-	reading_of_bytes(csv.bytes, csv.len, CATALOG_READER_CSV, &reading);
+	reading_with(csv.bytes, csv.len,
+		     (struct catalog_reader_options){.saved_encoding = encoding}, &reading);
 	snprintf(json, sizeof json, "{\"und\":\"%s\"}", title);
 	reading_has(&reading, 19, "title", json);
 	assert_non_null(strstr(reading.notes, title));
@@ -102,7 +102,7 @@ static void reads_last_title(const char *encoding, const char *line_end, int pad
 }
 
 /* The only other text of an English list may be anywhere, also after a very long cell. */
-static void test_one_cell_in_english_is_read(void **state)
+static void test_one_cell_in_english_is_the_example(void **state)
 {
 	static const char *const cases[][2] = {{"windows-1252", "Farmers’ prices"},
 					       {"windows-1252", "Farmer’s prices"},
@@ -128,40 +128,55 @@ static void test_one_cell_in_english_is_read(void **state)
 
 	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
-		reads_last_title(cases[i][0], "\r\n", 70000 * (int)(i % 2), cases[i][1]);
+		reads_last_title(cases[i][0], 70000 * (int)(i % 2), cases[i][1]);
 }
 
-/* These bytes are "Poblaci—n" in Windows-1252. */
-static void test_line_ends_show_macintosh(void **state)
+static void test_labels_mean_what_they_mean_to_browsers(void **state)
 {
+	static const char *const cases[][3] = {
+		{"GB18030", "\x80\xb5\xc4", "€的"}, {"gb2312", "\x95\x34\xb2\x35\x80", "𠮷€"},
+		{"GBK", "\x95\x34\xb2\x35", "𠮷"},  {"Big5", "\x96\xf5\xf9\xd6", "埗碁"},
+		{"ascii", "\xe9\x80", "é€"},        {"latin1", "\x80", "€"},
+		{"ISO-8859-9", "\x80\xf0", "€ğ"},   {"euc-kr", "\x8c\x63", "똠"},
+	};
+	struct reading reading;
+	char text[100], json[100];
+
 	(void)state;
-	reads_last_title("macintosh", "\r", 0, "Población");
-	reads_last_title("windows-1252", "\r\n", 0, "Prices—net");
-	reads_last_title("windows-1252", "\r\r\n", 0, "Prices—net");
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		reading_with(
+			text, (size_t)snprintf(text, sizeof text, "title\nA%s\n", cases[i][1]),
+			(struct catalog_reader_options){.is_source = true, .encoding = cases[i][0]},
+			&reading);
+		snprintf(json, sizeof json, "{\"und\":\"A%s\"}", cases[i][2]);
+		reading_has(&reading, 0, "title", json);
+		reading_close(&reading);
+	}
 }
 
 static void test_the_first_rule_decides(void **state)
 {
 #define PLZEN      "title\nPlze\xf2\n"
+#define CAFE       "title\nCaf\xe9\n" /* any proposal reads it so */
 #define PAGE(meta) "<html><head>" meta "</head><table><tr><th>title<tr><td>Plze\xf2</table></html>"
 	static const struct {
-		const char *text, *given, *saved, *published, *title;
+		const char *text, *given, *saved, *type, *title;
 	} cases[] = {
-		{PLZEN, .title = "Plzeò"},
-		{PLZEN, .published = "Zürich Plzeň Côte ", .title = "Plzeň"},
-		{PLZEN, .published = "Zürich Plzeňský ", .title = "Plzeò"},
+		{CAFE, .title = "Café"},
+		{PLZEN, .type = "text/csv; charset=\"windows-1250\"", .title = "Plzeň"},
+		{CAFE, .type = "text/csv; charset=utf-8", .title = "Café"},
+		{CAFE, .type = "text/csv; charset=unknown", .title = "Café"},
 		{PLZEN, .saved = "windows-1250", .title = "Plzeň"},
-		{PLZEN, .saved = "windows-1250", .published = "", .title = "Plzeň"},
-		{PLZEN, .saved = "windows-1251", .published = "Plzeň ", .title = "Plzeň"},
-		{PLZEN, .saved = "GB18030", .published = "", .title = "Plzeò"},
-		{PLZEN, .saved = "UTF-8", .title = "Plzeò"},
-		{PLZEN, "windows-1251", "windows-1250", "Plzeň ", "Plzeт"},
+		{PLZEN, .saved = "windows-1250", .type = "text/csv;charset=latin1",
+		 .title = "Plzeň"},
+		{CAFE, .saved = "UTF-8", .title = "Café"},
+		{PLZEN, "windows-1251", "windows-1250", "text/csv; charset=latin2", "Plzeт"},
 		{"\xef\xbb\xbf" PLZEN, "windows-1250", .title = "Plzeň"},
 		{"title\nPlzeň\n", .saved = "windows-1251", .title = "Plzeň"},
 		{"title\nCafé\n", "latin1", .title = "CafÃ©"},
 		{PAGE("<meta charset=windows-1250>"), .saved = "KOI8-R", .title = "Plzeň"},
 		{PAGE("<meta content='text/html; charset=cp1250'>"), .title = "Plzeň"},
-		{PAGE("<meta charset=\"utf-8\">"), .title = "Plzeò"},
+		{PAGE("<meta charset=\"utf-8\">"), .saved = "windows-1250", .title = "Plzeň"},
 	};
 	struct reading reading;
 	char json[100];
@@ -172,7 +187,7 @@ static void test_the_first_rule_decides(void **state)
 			     (struct catalog_reader_options){.is_source = true,
 							     .encoding = cases[i].given,
 							     .saved_encoding = cases[i].saved,
-							     .published_words = cases[i].published},
+							     .content_type = cases[i].type},
 			     &reading);
 		snprintf(json, sizeof json, "{\"und\":\"%s\"}", cases[i].title);
 		reading_has(&reading, 0, "title", json);
@@ -204,7 +219,7 @@ static void test_characters_across_blocks_are_whole(void **state)
 }
 
 TEST_MAIN("catalog/reader_encoding", cmocka_unit_test(test_lists_of_20_rows_are_read_as_in_utf8),
-	  cmocka_unit_test(test_one_cell_in_english_is_read),
-	  cmocka_unit_test(test_line_ends_show_macintosh),
+	  cmocka_unit_test(test_one_cell_in_english_is_the_example),
+	  cmocka_unit_test(test_labels_mean_what_they_mean_to_browsers),
 	  cmocka_unit_test(test_the_first_rule_decides),
 	  cmocka_unit_test(test_characters_across_blocks_are_whole))
