@@ -15,6 +15,16 @@
 #define LINKS          3
 #define FULL_CELLS_MIN 3 /* next to rows this full, a single cell is not a dataset */
 
+/* The numbers of cells in the rows of a CSV table; see whole/fault.h. */
+struct catalog_reader_widths {
+	size_t full, padded;  /* rows with a cell for each column; those whose last cell is empty */
+	size_t narrow;        /* rows with fewer cells */
+	size_t wide, width;   /* rows with the smallest number of cells above that; this number */
+	size_t rows, last;    /* all rows so far; the cells of the last one that was counted */
+	bool was_narrow;      /* that row may be the first half of one with a line break */
+	bool varies_in_block; /* unlike the rows that Excel writes */
+};
+
 struct table {
 	const struct catalog_reader_rows *rows;
 	const struct catalog_reader_options *options;
@@ -33,10 +43,11 @@ struct table {
 	bool has_rows;                     /* of any kind */
 	bool is_below;                     /* follows a table whose datasets were imported */
 	struct catalog_reader_footer foot; /* notes below the datasets */
-	bool has_merged;                   /* cells were merged */
-	struct catalog_value *above;       /* if so, the last row with those cells filled in */
-	uint64_t next_line;                /* of the next table's header; 0 if there is none */
-	bool has_sections;                 /* the first row is a section heading */
+	struct catalog_reader_widths widths;
+	bool has_merged;             /* cells were merged */
+	struct catalog_value *above; /* if so, the last row with those cells filled in */
+	uint64_t next_line;          /* of the next table's header; 0 if there is none */
+	bool has_sections;           /* the first row is a section heading */
 	bool has_bare_fields; /* fields without a title, so a title alone is their dataset's */
 	bool is_beside;       /* the sheet has other tables next to it */
 	struct catalog_reader_left_out fired[CATALOG_READER_RULE_COUNT]; /* the rows of each rule */

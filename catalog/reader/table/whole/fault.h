@@ -4,7 +4,7 @@
 
 #include <stddef.h>
 
-#include "catalog/reader/table/rows.h"
+#include "catalog/reader/table/reading.h"
 
 /* Return the first non-empty cell beyond the header's columns, or NULL. */
 const char *catalog_reader_fault_beside(const struct catalog_reader_row *row, size_t columns,
@@ -14,5 +14,14 @@ const char *catalog_reader_fault_beside(const struct catalog_reader_row *row, si
  * is readable; otherwise describes the fault and sets *ret_expected to the expected form. */
 const char *catalog_reader_fault_find(const struct catalog_reader_row *row, size_t columns,
 				      const char **ret_expected);
+
+/* Count a row's cells in table->widths.  The first pass calls this for every row below the header.
+ */
+void catalog_reader_fault_look(struct table *table, const struct catalog_value *cells);
+
+/* After the first pass, check that a CSV row has as many cells as the header, or the file's regular
+ * number.  Returns as catalog_reader_fault_find(). */
+const char *catalog_reader_fault_width(const struct table *table, const struct catalog_value *cells,
+				       const char **ret_expected);
 
 #endif

@@ -611,7 +611,7 @@ static void test_harmless_quotation_marks_reject_nothing(void **state)
 	for (size_t i = 0; i < COUNT(cases); i++) {
 		char rows[200];
 
-		snprintf(rows, sizeof rows, "1,Rain,a/%s/3,Soil,c,memo/", cases[i][0]);
+		snprintf(rows, sizeof rows, "1,Rain,a/%s/3,Soil,c/", cases[i][0]);
 		assert_descriptions(rows, cases[i][1]);
 	}
 }
