@@ -59,7 +59,7 @@ static uint64_t heading_line(struct catalog_reader_source *source, char delimite
 }
 
 /* Returns false for a table in which another row passes for the header even with the right
- * delimiter, such as "Dataset" directly below "Title".  Its user must choose the heading row. */
+ * delimiter, because several of its cells are headings.  Its user must choose the heading row. */
 static bool check_random(unsigned *seed)
 {
 	const char *const *header = headers[(size_t)rand_r(seed) % COUNT(headers)];
@@ -90,6 +90,45 @@ static bool check_random(unsigned *seed)
 	return is_clear;
 }
 
+/* One cell such as "Dataset" never makes a row the header, with any delimiter. */
+static void test_one_recognised_cell(void **state)
+{
+	static const char *const heads[][2] = {{"Asset", "Kind"}, {"Title", "Shelf"}};
+	static const char *const plain[] = {"Ports", "Freight rates", "Report", "$5", "1,50", ""};
+	static const char *const known[] = {"Dataset", "Title", "Name", "Data set", "Report"};
+	const char *given = getenv("DELIMITER_SEED");
+	unsigned seed = given != NULL ? (unsigned)strtoul(given, NULL, 10) : 1;
+
+	(void)state;
+	print_message("seed %u\n", seed);
+	for (unsigned run = 0; run < RUNS / 3; run++) {
+		char delimiter = ",;\t"[rand_r(&seed) % 3], found = '\0';
+		const bool has_title = run % 2 == 1;
+		struct catalog_reader_heading heading;
+		struct catalog_reader_source source;
+		struct catalog_buffer text = {};
+		int r;
+
+		write_cell(&text, heads[has_title][0], delimiter, false);
+		write_cell(&text, heads[has_title][1], delimiter, true);
+		for (int rows = 1 + rand_r(&seed) % ROWS_MAX; rows > 0; rows--)
+			for (int i = 0, at = rand_r(&seed) % 2; i < 2; i++)
+				write_cell(&text,
+					   i == at ? known[(size_t)rand_r(&seed) % COUNT(known)]
+						   : plain[(size_t)rand_r(&seed) % COUNT(plain)],
+					   delimiter, i == 1);
+		assert_int_equal(
+			catalog_reader_source_of_bytes(catalog_buffer_span(&text), &source), 0);
+		r = catalog_reader_csv_find_delimiter(&source, &(struct catalog_reader_options){},
+						      &found, &heading);
+		if (has_title ? r != 0 || heading.line != 1 || found != delimiter : r != -ENOENT)
+			fail_msg("%.*shas its header in line %d", (int)text.len, text.bytes,
+				 (int)heading.line);
+		catalog_reader_source_close(&source);
+		catalog_buffer_close(&text);
+	}
+}
+
 static void test_random(void **state)
 {
 	const char *given = getenv("DELIMITER_SEED");
@@ -99,12 +138,13 @@ static void test_random(void **state)
 	print_message("seed %u\n", seed);
 	for (unsigned run = 0; run < RUNS; run++)
 		checked += check_random(&seed);
-	assert_true(checked > RUNS * 3 / 4);
+	assert_true(checked > RUNS * 9 / 10);
 }
 
 int main(void)
 {
-	const struct CMUnitTest tests[] = {cmocka_unit_test(test_random)};
+	const struct CMUnitTest tests[] = {cmocka_unit_test(test_random),
+					   cmocka_unit_test(test_one_recognised_cell)};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
