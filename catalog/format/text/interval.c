@@ -163,6 +163,15 @@ static bool read_spans(const char *from, const char *to, char start[CATALOG_DATE
 	       read_years(from, start, inner) && read_years(to, inner, end);
 }
 
+/* "2001-02 to 2010-11" is either months or spans of years. */
+static bool is_ambiguous(const char *from, const char *to)
+{
+	char start[CATALOG_DATE_BYTES_MAX + 1], end[CATALOG_DATE_BYTES_MAX + 1];
+
+	return catalog_date_check(from) == 0 && catalog_date_check(to) == 0 &&
+	       read_years(from, start, end) && read_years(to, start, end);
+}
+
 /* Read both ends, of which one may be a duration. */
 static bool read_ends(const char *from, const char *to, char start[CATALOG_DATE_BYTES_MAX + 1],
 		      char end[CATALOG_DATE_BYTES_MAX + 1], bool *ret_changed)
@@ -200,6 +209,7 @@ static bool read_between(const char *text, char start[CATALOG_DATE_BYTES_MAX + 1
 
 		if (at != NULL && copy_end(text, (size_t)(at - text), from) &&
 		    copy_end(at + strlen(between[i]), strlen(at + strlen(between[i])), to) &&
+		    (i == 0 || !is_ambiguous(from, to)) && /* "/" is ISO 8601, which has months */
 		    read_ends(from, to, start, end, &changed)) {
 			*ret_changed = changed;
 			return true;
@@ -251,7 +261,7 @@ static bool read_around(const char *text, const struct catalog_wordlist *separat
 		size_t len = separators->entries[i].len;
 
 		if (at != NULL && at != text && copy_end(text, (size_t)(at - text), from) &&
-		    copy_end(at + len, strlen(at + len), to) &&
+		    copy_end(at + len, strlen(at + len), to) && !is_ambiguous(from, to) &&
 		    read_ends(from, to, start, end, &changed))
 			return true;
 	}
