@@ -10,6 +10,7 @@
 #include "catalog/base/one_of.h"
 #include "catalog/base/count.h"
 #include "catalog/base/json.h"
+#include "catalog/model/property.h"
 #include "catalog/reader/core/format.h"
 #include "catalog/reader/json/records.h"
 #include "catalog/reader/json/unfold.h"
@@ -191,6 +192,35 @@ static bool is_row(const struct catalog_value *record)
 
 	return signs.has_title && signs.has_others && !has_parts(record) &&
 	       (!signs.has_objects || !signs.has_name || signs.told >= TOLD_MIN);
+}
+
+static bool is_of_datajson(const char *key)
+{
+	const struct catalog_property_mapping *mapping =
+		catalog_property_table[CATALOG_PROPERTY_DATASET].imports[CATALOG_PROPERTY_DCAT_US];
+
+	while (mapping->name != NULL && strcmp(mapping->name, key) != 0)
+		mapping++;
+	return mapping->name != NULL || catalog_one_of_words(key, "@type extra original fedcat:id");
+}
+
+enum catalog_reader_objects_form catalog_reader_objects_form(const struct catalog_value *record)
+{
+	bool has_column = false;
+
+	for (size_t i = 0; i < catalog_value_count(record); i++) {
+		const char *key;
+		const struct catalog_value *value = catalog_value_at(record, i, &key);
+
+		if (catalog_value_type(value) == CATALOG_VALUE_LIST)
+			value = catalog_value_first(value);
+		if (!is_of_datajson(key))
+			has_column |= !catalog_one_of_words(key, "id name notes"); /* CKAN's */
+		else if (!is_plain(value) || strcmp(key, "fedcat:id") == 0)
+			return CATALOG_READER_OBJECTS_DATASET;
+	}
+	return has_column && look_at_row(record).has_title ? CATALOG_READER_OBJECTS_ROW
+							   : CATALOG_READER_OBJECTS_EITHER;
 }
 
 bool catalog_reader_objects_tells(const struct catalog_value *record)

@@ -15,4 +15,13 @@ bool catalog_reader_objects_is(const struct catalog_value *record);
  * arbitrary list: {"name": "Chair", "price": 12}. */
 bool catalog_reader_objects_tells(const struct catalog_value *record);
 
+/* What a record says about a list that may be either a table or the datasets of a data.json. */
+enum catalog_reader_objects_form {
+	CATALOG_READER_OBJECTS_EITHER,
+	CATALOG_READER_OBJECTS_ROW,     /* it has a title, and a key that data.json lacks */
+	CATALOG_READER_OBJECTS_DATASET, /* a key of data.json has objects, as "distribution" does */
+};
+
+enum catalog_reader_objects_form catalog_reader_objects_form(const struct catalog_value *record);
+
 #endif

@@ -219,7 +219,7 @@ static void test_what_nobody_knows_gives_way_to_the_rest(void **state)
 	for (int i = 0; i < 100000; i++)
 		assert_int_equal(catalog_buffer_print(&json, "%s%d", i == 0 ? "" : ",", i), 0);
 	assert_int_equal(catalog_buffer_print(&json, "]}]"), 0);
-	reading_of_bytes(json.bytes, json.len, CATALOG_READER_AUTO, &reading);
+	reading_of_bytes(json.bytes, json.len, CATALOG_READER_DATAJSON, &reading);
 	assert_string_equal(reading.problems, "");
 	reading_has(&reading, 0, "extra", "{\"a\":1}");
 	assert_non_null(strstr(reading.notes, "length T /cells: omitted"));
