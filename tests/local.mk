@@ -40,7 +40,7 @@ SANITIZE_TESTS =
 
 EXTRA_DIST += %D%/shared_data.h %D%/shared_data.py %D%/shared_data.sh %D%/test-data.md
 EXTRA_DIST += %D%/lsan.supp %D%/needs.sh %D%/relevance/queries.json %D%/founder.h %D%/scratch.h %D%/test.h
-EXTRA_DIST += %D%/changed.sh %D%/json_file.h %D%/requirements.txt %D%/reserve_port.py %D%/short.txt %D%/skips.txt %D%/timed.sh %D%/threats.md
+EXTRA_DIST += %D%/changed.py %D%/json_file.h %D%/requirements.txt %D%/reserve_port.py %D%/short.txt %D%/skips.txt %D%/timed.sh %D%/threats.md
 LOG_COMPILER = $(srcdir)/%D%/timed.sh
 
 # =2: cmocka catches these signals itself and would hide ASan's stack trace.  SIGILL is what
@@ -65,6 +65,7 @@ THOROUGH_TESTS += %D%/check_lists.sh
 DEFAULT_TESTS += %D%/check_security.sh
 DEFAULT_TESTS += %D%/check_word_scripts.py
 THOROUGH_TESTS += %D%/check_words.sh
+DEFAULT_TESTS += %D%/tools/test_changed.sh
 THOROUGH_TESTS += %D%/tools/test_check.sh
 LINT_TESTS += %D%/check_dist.sh
 LINT_TESTS += %D%/tools/test_lint.sh

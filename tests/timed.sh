@@ -1,6 +1,12 @@
 #!/bin/bash
 # Run a test, and end its log with the seconds that it took, for tools/check.  Usage: timed.sh TEST
 # With TEST_CASES=short, a test in tests/short.txt runs only its short cases.
+# After TEST_START_BY, in seconds since 1970, a test that passed with earlier inputs is left for the next run.
+if [ "$EPOCHSECONDS" -gt "${TEST_START_BY:-$EPOCHSECONDS}" ] && grep -qs . "tests/${1##*tests/}.passed"; then
+	echo "skipped: no time"
+	exit 77
+fi
+unset TEST_START_BY
 if [ "${TEST_CASES:-}" = short ]; then
 	while read -r test variable; do
 		[[ /$1 != */"$test" ]] || export "${variable?}"

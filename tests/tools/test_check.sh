@@ -7,7 +7,7 @@ export CCACHE_DIR=$work/ccache
 
 mkdir bin tools tests
 cp "$srcdir"/tools/{check,choose-compiler,demo,install-packages} tools
-cp "$srcdir/tests/skips.txt" tests
+cp "$srcdir"/tests/{changed.py,skips.txt} tests
 stand_in() { printf '#!/bin/sh\n%s\n' "$2" >"bin/$1" && chmod +x "bin/$1"; } # PROGRAM SCRIPT
 
 ln -s "$(command -v dirname)" bin

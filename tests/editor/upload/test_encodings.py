@@ -59,7 +59,8 @@ def shown(page: Page) -> tuple[str, str]:
 def test_20_rows(site: Site) -> None:
     for number, (codec, name, subjects, kinds) in enumerate(LISTS):
         titles = [f"{subject} {kind}" for subject in subjects.split() for kind in kinds.split()]
-        text = table(titles, 20 * number).replace("landingPage", ["landingPage", "url", "link", "page", "website"][number])
+        heading = ["landingPage", "url", "link", "page", "website"][number]  # each list has its own source
+        text = table(titles, 20 * number).replace("landingPage", heading)
         if name:
             assert f"--encoding {name}" in refusal(site, text.encode(codec))
             assert run(site, text.encode(codec), "--dry-run")["new"] == 20
@@ -169,9 +170,9 @@ def test_response_declares(site: Site) -> None:
 
     with http.server.HTTPServer(("127.0.0.1", 0), Handler) as server:
         threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
-        url = f"http://127.0.0.1:{server.server_port}"
-        assert "Skolçni" in site.fedcat("publish", f"{url}/list.csv", status=4).stderr
-        site.fedcat("publish", f"{url}/declared.csv")
+        url, fetch = f"http://127.0.0.1:{server.server_port}", ("publish", "--private-addresses=yes")
+        assert "Skolçni" in site.fedcat(*fetch, f"{url}/list.csv", status=4).stderr
+        site.fedcat(*fetch, f"{url}/declared.csv")
         server.shutdown()
     assert titles_of(site) == ["Skolēni"]
 
