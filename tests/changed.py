@@ -70,7 +70,8 @@ def named_by(name: str) -> tuple[set[str], set[str]]:
     files, contents = set[str](), set[str]()
     for package, module, members in re.findall(r"(?m)^\s*(?:from ([\w.]+) import|import ([\w.]+))( \([^)]*|.*)", text):
         for one in module, package, *(f"{package}.{member}" for member in re.findall(r"\w+", members)):
-            files |= MODULES.get(one, set())
+            found = MODULES.get(one, set())
+            files |= found & {f"{folder}/{one.replace('.', '/')}.py" for folder in folders_of(name)} or found
     for path in set(re.findall(r"[\w./-]+", re.sub(r'[])}":?]*\s*/\s*(f?")?', "/", text))):
         parts = path.strip("./").split("/")
         for start in range(len(parts)):
