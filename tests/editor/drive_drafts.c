@@ -15,6 +15,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/source/layout/layout.h"
+#include "tools/editor/account/store.h"
 #include "tools/editor/draft/builder.h"
 #include "tools/editor/draft/listings.h"
 #include "tools/editor/draft/publisher.h"
@@ -23,6 +24,7 @@ static struct editor_drafts *drafts;
 static struct editor_publisher *publisher;
 static struct catalog_value *events, *response;
 static struct node_error error;
+static char editor_dir[4096];
 static char failing_event[20];
 static const char *reader_program;
 
@@ -158,6 +160,17 @@ static int build(const char *id, const struct catalog_value *request)
 	return r;
 }
 
+static int set_role(struct editor_account *account, void *role)
+{
+	editor_store_set_role(account, role);
+	return 0;
+}
+
+static int give_role(const char *user, const char *role)
+{
+	return editor_store_change(editor_dir, user, true, set_role, (void *)(uintptr_t)role);
+}
+
 static int approve(const char *id, const struct catalog_value *request)
 {
 	const struct editor_approval approval = {
@@ -171,6 +184,8 @@ static int approve(const char *id, const struct catalog_value *request)
 
 	(void)snprintf(failing_event, sizeof failing_event, "%s",
 		       catalog_value_get_text(request, "failing_event"));
+	if (give_role(approval.user, "approver") != 0)
+		return -EIO;
 	return editor_publisher_start(publisher, drafts, id, &approval, &error);
 }
 
@@ -248,6 +263,10 @@ static int handle(const struct catalog_value *request)
 		return editor_drafts_discard(drafts, id, &error);
 	if (strcmp(op, "approve") == 0)
 		return approve(id, request);
+	if (strcmp(op, "role") == 0) /* without a role, the account is removed */
+		return TEXT(request, "role") != NULL
+			       ? give_role(TEXT(request, "user"), TEXT(request, "role"))
+			       : editor_store_remove(editor_dir, TEXT(request, "user"));
 	if (strcmp(op, "get") == 0)
 		return get(id);
 	if (strcmp(op, "version") == 0)
@@ -266,6 +285,7 @@ int main(int argc, char **argv)
 	    editor_publisher_new(drafts, on_event, NULL, &publisher) != 0)
 		return 1;
 	reader_program = argv[2];
+	(void)snprintf(editor_dir, sizeof editor_dir, "%s/editor", argv[1]);
 	while ((len = getline(&line, &room, stdin)) > 0) {
 		struct catalog_buffer text = {0};
 		struct catalog_value *request = NULL;

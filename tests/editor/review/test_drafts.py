@@ -502,6 +502,34 @@ def test_another_run_delays_publishing_but_not_comparing(e: Engine) -> None:
     assert e.wait(draft) == PUBLISHED
 
 
+def test_a_waiting_draft_needs_its_approver(e: Engine) -> None:
+    with e.connect() as other:
+        request = b"\x81\xa2op\xadpublish-begin"
+        other.sendall(struct.pack(">I", len(request)) + request)
+        assert b"\xa2ok" in read_frame(other)
+        drafts = {user: e.draft([put(user, user)]) for user in ("ben", "cai", "dee")}
+        for user, draft in drafts.items():
+            e.approve(draft, user=user)
+        e.call("role", user="cai", role="editor")
+        e.call("role", user="dee")
+    assert [e.wait(draft) for draft in drafts.values()] == [PUBLISHED] + [("failed", "approver-removed")] * 2
+    assert e.site.json("status")["listings"] == 1
+    assert e.publish(drafts["dee"]) == PUBLISHED
+
+
+def test_each_batch_needs_the_approver(e: Engine) -> None:
+    count, reached, removed = 2100, threading.Event(), threading.Event()
+    draft = e.draft([put(f"n{i}", f"Survey {i}") for i in range(count)])
+    e.after = once(b"publish-put", lambda: (reached.set(), removed.wait(TIMEOUT_S)))
+    e.approve(draft)
+    assert reached.wait(TIMEOUT_S)
+    e.call("role", user="ben")
+    removed.set()
+    assert e.wait(draft) == ("failed", "approver-removed")
+    assert e.site.json("status")["listings"] <= 1000
+    assert e.publish(draft, user="cai") == PUBLISHED and e.site.json("status")["listings"] == count
+
+
 def test_large_listings_span_several_responses(e: Engine) -> None:
     large = {"title": {"en": "Large"}, "extra": {f"k{i}": "x" * 2000 for i in range(100)}}
     assert e.publish(e.draft([{"id": f"n{i}", "listing": large} for i in range(24)])) == PUBLISHED

@@ -27,6 +27,7 @@
  *
  * Invariants:
  * - If any item or the source is stale, or a host's limit would be exceeded, nothing is signed.
+ * - The approval is checked again before each request that can sign.
  * - Every request names the entry that it expects to replace, so the node checks it too.
  * - The result has only items whose entries were found in the log.
  */
@@ -300,7 +301,11 @@ static int send_items(struct run *run, bool puts, bool is_last)
 	run->items_len = 0;
 	if (!puts && !is_last)
 		catalog_map_bool(&request, "more", true);
-	r = call(run, puts ? "publish-put" : "publish-withdraw", request, NULL);
+	r = run->attempt->may_sign(run->attempt->arg);
+	if (r == 0)
+		r = call(run, puts ? "publish-put" : "publish-withdraw", request, NULL);
+	else
+		catalog_value_free(request);
 	return r == 0 ? report(run, "signing") : r;
 }
 

@@ -34,6 +34,8 @@ struct editor_attempt {
 	 * anything is signed.  An error, for which it sets the message, ends the attempt.  May be
 	 * NULL. */
 	int (*report)(void *arg, const char *step, uint64_t done, uint64_t total);
+	/* Called before each batch, and needed to sign.  An error ends the attempt likewise. */
+	int (*may_sign)(void *arg);
 	/* After a survey, receives each approved item that is not signed yet.  Withdrawals come
 	 * first, because they make room for new listings.  Returns 0, -ENOMEM.  May be NULL. */
 	editor_attempt_visitor *each_unsigned;

@@ -31,7 +31,6 @@
 #include "node/answer/custody.h"
 #include "node/hosting/daily.h"
 #include "node/hosting/limits.h"
-#include "tools/editor/account/store.h"
 #include "tools/editor/draft/allowance.h"
 #include "tools/editor/draft/job.h"
 #include "tools/editor/draft/partial.h"
@@ -68,17 +67,9 @@ const char *editor_browser_signer(const struct editor_draft *draft)
 	return signer[0] != '\0' ? signer : draft->approver;
 }
 
-/* An account that is newer than the draft's last change is that of a namesake. */
 static bool has_lost_approver(const struct editor_drafts *drafts, const struct editor_draft *draft)
 {
-	char dir[EDITOR_STORAGE_DIR_BYTES];
-	struct editor_account account;
-	int r;
-
-	(void)snprintf(dir, sizeof dir, "%.*s", (int)(strrchr(drafts->dir, '/') - drafts->dir),
-		       drafts->dir); /* it fits */
-	r = editor_store_read(dir, draft->approver, &account);
-	return r != 0 ? r == -ENOENT : !account.is_approver || account.created_s > draft->changed_s;
+	return editor_job_check_approver(drafts, draft->approver, draft->changed_s) == -ENOENT;
 }
 
 int editor_browser_start(struct editor_drafts *drafts, const char *id,
@@ -194,9 +185,7 @@ static int end_failed(struct round *round, const char *problem, const char *text
 
 static int end_unapproved(struct round *round)
 {
-	return end_failed(round, "approver-removed",
-			  "the approver has lost the right to publish; publish the draft again to "
-			  "complete it");
+	return end_failed(round, EDITOR_JOB_UNAPPROVED, EDITOR_JOB_UNAPPROVED_TEXT);
 }
 
 static int hand_out(struct round *round, struct catalog_value **ret_batch)
@@ -214,8 +203,9 @@ static int hand_out(struct round *round, struct catalog_value **ret_batch)
 		(void)node_error_set(&job->error, -EBADE, EDITOR_ATTEMPT_STALE);
 		return editor_job_end_changed(job, &round->attempt);
 	}
-	if (has_lost_approver(job->drafts, &round->draft))
-		return end_unapproved(round);
+	r = editor_job_check_approver(job->drafts, round->draft.approver, round->draft.changed_s);
+	if (r != 0)
+		return r == -ENOENT ? end_unapproved(round) : editor_storage_fail(r, &job->error);
 	if (editor_allowance_check(&round->allowance, &limit) != 0)
 		return node_error_is(&limit, NODE_CUSTODY_TOO_MANY_BATCHES)
 			       ? node_error_copy(&job->error, NODE_HOSTING_DAILY_ERROR, &limit)

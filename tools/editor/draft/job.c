@@ -18,6 +18,7 @@
  * Invariants:
  * - Nothing is signed without an approval in the audit log.  An event may be recorded twice, but
  *   a draft is never "published" without its event.
+ * - No batch is signed or handed out once the approver has lost the right to publish.
  * - An approval must name the digest of both the draft's metadata and its plan file.
  * - The choice to erase older versions cannot change while a part may be signed, because the
  *   next attempt needs it to recognise that part.
@@ -32,6 +33,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "tools/editor/account/store.h"
 #include "tools/editor/draft/proposal.h"
 #include "tools/editor/draft/erased.h"
 #include "tools/editor/draft/mentions.h"
@@ -53,6 +55,31 @@ static int audit(const struct editor_job *job, const char *what, const struct ed
 						   .erases_older = job->erases_older};
 
 	return drafts->audit != NULL ? drafts->audit(drafts->audit_arg, &event) : 0;
+}
+
+int editor_job_find_approver(const struct editor_drafts *drafts, const char *name,
+			     int64_t *ret_created_s)
+{
+	char dir[EDITOR_STORAGE_DIR_BYTES];
+	struct editor_account account;
+	int r;
+
+	(void)snprintf(dir, sizeof dir, "%.*s", (int)(strrchr(drafts->dir, '/') - drafts->dir),
+		       drafts->dir); /* it fits */
+	r = editor_store_read(dir, name, &account);
+	if (r != 0)
+		return r;
+	*ret_created_s = account.created_s;
+	return account.is_approver ? 0 : -ENOENT;
+}
+
+int editor_job_check_approver(const struct editor_drafts *drafts, const char *name,
+			      int64_t approved_s)
+{
+	int64_t created_s = 0;
+	int r = editor_job_find_approver(drafts, name, &created_s);
+
+	return r == 0 && created_s > approved_s ? -ENOENT : r;
 }
 
 int editor_job_mark_partial(struct editor_job *job)

@@ -11,6 +11,11 @@
 
 #define EDITOR_JOB_SIGNER "signer" /* the key in a draft's metadata, until the next approval */
 
+/* A problem of drafts.h, and its text. */
+#define EDITOR_JOB_UNAPPROVED "approver-removed"
+#define EDITOR_JOB_UNAPPROVED_TEXT                                                                 \
+	"the approver has lost the right to publish; publish the draft again to complete it"
+
 /* Starts as zero, with the drafts. */
 struct editor_job {
 	struct editor_drafts *drafts;
@@ -32,6 +37,16 @@ int editor_job_approve(struct editor_job *job, const char *id,
 /* Fill in a job, whose id is set, from an approved draft.  Returns 0, -EBADMSG if the plan is not
  * the approved one, or as editor_drafts_plan(). */
 int editor_job_resume(struct editor_job *job, const struct editor_draft *draft);
+
+/* Read when an approver's account was created.  Returns 0, -ENOENT if there is no such approver, or
+ * as editor_store_read(). */
+[[nodiscard]] int editor_job_find_approver(const struct editor_drafts *drafts, const char *name,
+					   int64_t *ret_created_s);
+
+/* Both signers call this before each batch.  An account that was created after approved_s is that
+ * of a namesake.  Returns as editor_job_find_approver(). */
+[[nodiscard]] int editor_job_check_approver(const struct editor_drafts *drafts, const char *name,
+					    int64_t approved_s);
 
 /* Record on disk that entries may be signed from now on.  Returns as in drafts.h. */
 int editor_job_mark_partial(struct editor_job *job);

@@ -23,7 +23,8 @@
 struct job {
 	struct job *next;
 	struct editor_publisher *publisher;
-	char account[256], client[64];       /* of the approver */
+	char account[256], client[64]; /* of the approver */
+	int64_t account_created_s;
 	struct catalog_value *first_details; /* until they are signed */
 	struct editor_progress progress;     /* under the publisher's mutex */
 	struct editor_job draft;
@@ -86,6 +87,19 @@ static int on_report(void *arg, const char *step, uint64_t done, uint64_t total)
 		       : 0;
 }
 
+/* A draft may wait for minutes, behind other drafts or for the node. */
+static int check_approver(void *arg)
+{
+	struct job *job = arg;
+	struct node_error *error = &job->draft.error;
+	int r = editor_job_check_approver(job->draft.drafts, job->account, job->account_created_s);
+
+	if (r != -ENOENT)
+		return editor_storage_fail(r, error);
+	r = node_error_set(error, -ECANCELED, EDITOR_JOB_UNAPPROVED_TEXT);
+	return node_error_classify(error, r, EDITOR_JOB_UNAPPROVED, job->account);
+}
+
 static void pause_before_retry(struct editor_publisher *publisher)
 {
 	const struct timespec deadline = deadline_after(RETRY_MS);
@@ -127,6 +141,8 @@ static int attempt_with_retries(struct job *job, struct editor_attempt *attempt)
 		attempt->is_resumed = job->draft.is_partial;
 		attempt->withdrew_missing = job->draft.withdrew_missing;
 		if (r == 0)
+			r = check_approver(job);
+		if (r == 0)
 			r = editor_listings_open_signing(attempt->drafts, &attempt->listings,
 							 &job->draft.error);
 		if (r == 0 && job->first_details != NULL)
@@ -147,13 +163,11 @@ static int attempt_with_retries(struct job *job, struct editor_attempt *attempt)
 
 static const char *problem_of(int r, bool uses_kept_key, const struct node_error *error)
 {
-	static const char *const kinds[] = {NODE_CUSTODY_TOO_MANY_BATCHES,
-					    EDITOR_ALLOWANCE_LISTINGS,
-					    EDITOR_ALLOWANCE_RECORDS,
-					    NODE_CUSTODY_ENTRIES_LOST,
-					    NODE_CONFIRM_SUPERSEDED,
-					    NODE_CONFIRM_MIRROR,
-					    "forked"};
+	static const char *const kinds[] = {
+		NODE_CUSTODY_TOO_MANY_BATCHES, EDITOR_ALLOWANCE_LISTINGS,
+		EDITOR_ALLOWANCE_RECORDS,      NODE_CUSTODY_ENTRIES_LOST,
+		NODE_CONFIRM_SUPERSEDED,       NODE_CONFIRM_MIRROR,
+		EDITOR_JOB_UNAPPROVED,         "forked"};
 
 	for (size_t i = 0; i < COUNT(kinds); i++)
 		if (node_error_is(error, kinds[i]))
@@ -205,6 +219,7 @@ static void publish(struct job *job)
 					 .withdraws_missing = job->draft.withdraws_missing,
 					 .erases_older = job->draft.erases_older,
 					 .report = on_report,
+					 .may_sign = check_approver,
 					 .arg = job};
 	int r = editor_storage_fail(editor_plan_verify(job->draft.plan), &job->draft.error);
 
@@ -339,6 +354,9 @@ int editor_publisher_start(struct editor_publisher *publisher, struct editor_dra
 	(void)snprintf(job->account, sizeof job->account, "%s", approval->user); /* both fit */
 	if (approval->client != NULL)
 		(void)snprintf(job->client, sizeof job->client, "%s", approval->client);
+	/* If this fails, so does the check before the first batch. */
+	if (editor_job_find_approver(drafts, job->account, &job->account_created_s) != 0)
+		job->account_created_s = INT64_MIN;
 	editor_storage_lock(drafts);
 	r = editor_job_approve(&job->draft, id, approval, ret_error);
 	if (r == 0) {
