@@ -169,14 +169,30 @@ def test_a_column_is_left_out_later_and_in_new_versions() -> None:
         publish(review(replace("later", content)))
         assert download("later") == expected
     wider = b"region,buyer,tonnes,cost\nWest,Secret,6,1\nEast,Secret,7,2\n"
-    assert "names of the columns?" in problem(replace("later", wider).submit(REVIEW))
-    publish(review(replace("later", wider), answer="no"))
+    publish(review(replace("later", wider)))
     assert download("later") == b"region,tonnes\nWest,6\nEast,7\n"
     for unreadable in gzip.compress(SALES), SALES + b'"West,Secret,1\n':
         assert "columns of this file cannot be read" in problem(replace("later", unreadable))
     publish(review(omit(edit("later"), 0)))
     publish(review(replace("later", wider.replace(b",6,", b",8,"))))
     assert download("later") == b"tonnes\n8\n7\n"
+
+
+def test_a_new_column_is_left_out_until_it_is_kept() -> None:
+    publish(review(start(CUT), "wider"))
+    for extra in b"", b"West,Secret D,4\n":
+        publish(review(replace("wider", SALES + extra + b"Far,Secret E,5\n")))
+        assert download("wider") == CUT + extra.replace(b"Secret D,", b"") + b"Far,5\n"
+    content = b"gear,region,buyer,tonnes\nNet,West,Secret,6\nLine,East,Secret,7\n"
+    publish(review(replace("wider", content).submit("Keep the column gear")))
+    assert download("wider") == b"gear,region,tonnes\nNet,West,6\nLine,East,7\n"
+    publish(review(replace("wider", b"buyer,tonnes,phone,gear\nSecret,8,Secret,Net\nSecret,9,Secret,Pot\n")))
+    assert download("wider") == b"tonnes,gear\n8,Net\n9,Pot\n"
+    publish(review(start(CUT), "other"))
+    other = b"port,calls\nLamu,4\nTanga,7\n"
+    assert "names of the columns?" in problem(replace("other", other).submit(REVIEW))
+    publish(review(replace("other", other)))
+    assert download("other") == other
 
 
 def test_titles_and_repeated_or_missing_headings() -> None:

@@ -141,39 +141,35 @@ static bool has_same_places(const struct layout *now, const struct layout *then)
 
 int editor_form_omitted_again(struct catalog_value *file, const struct catalog_value *old)
 {
-	struct catalog_value *grid = editor_form_tree_own(editor_form_grid_of(file)), *names;
-	bool is_new[COLUMNS_MAX] = {false}, is_placed;
+	struct catalog_value *grid = editor_form_tree_own(editor_form_grid_of(file));
+	bool is_left_out[COLUMNS_MAX] = {false}, is_placed;
 	struct layout now, then;
+	size_t count = 0;
 	int r = 0;
 
 	read_layout(old, &then);
 	read_layout(file, &now);
-	if (then.private_count == 0)
+	if (then.private_count == 0 && (columns_of(old) == NULL || now.count == 0))
 		return 0;
 	is_placed = columns_of(old) == NULL || has_same_places(&now, &then);
-	if (is_placed && columns_of(old) != NULL &&
+	if (is_placed && then.private_count > 0 && columns_of(old) != NULL &&
 	    catalog_value_get(editor_form_grid_of(old), EDITOR_FORM_GRID_UNCONFIRMED) == NULL)
 		editor_form_tree_unset(grid, EDITOR_FORM_GRID_UNCONFIRMED);
-	names = catalog_map_check(&r, catalog_value_new_list());
 	for (size_t i = 0; i < now.count; i++) {
-		is_new[i] = is_placed ? then.slots[i].is_private
-				      : count_public(&now, &now.slots[i]) >
-						count_public(&then, &now.slots[i]);
-		if (is_new[i])
-			catalog_map_push(
-				&r, names,
-				catalog_value_clone(catalog_value_get(
-					catalog_value_at(columns_of(file), i, NULL), "name")));
+		is_left_out[i] = is_placed ? then.slots[i].is_private
+					   : count_public(&now, &now.slots[i]) >
+						     count_public(&then, &now.slots[i]);
+		count += is_left_out[i];
 	}
-	if (catalog_value_count(names) > then.private_count) {
-		catalog_map_put(&r, grid, EDITOR_FORM_GRID_UNCONFIRMED, names);
+	if (then.private_count == 0 && count == now.count) { /* nothing would be left */
+		catalog_map_put(&r, grid, EDITOR_FORM_GRID_UNCONFIRMED,
+				catalog_value_new_bool(true));
 		return r;
 	}
-	if (r == 0 && catalog_value_count(names) == 0) /* a later version may have them again */
+	if (count == 0 && then.private_count > 0) /* a later version may have them again */
 		r = write_positions(file, &then);
 	for (size_t i = 0; r == 0 && i < now.count; i++)
-		r = is_new[i] ? editor_form_grid_make_blank(file, i) : 0;
-	catalog_value_free(names);
+		r = is_left_out[i] ? editor_form_grid_make_blank(file, i) : 0;
 	return r;
 }
 

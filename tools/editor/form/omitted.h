@@ -4,8 +4,9 @@
  * its distribution records the position 1, but not the name, which may be private.  Next month's
  * export has the column again.  Its other headings are the old ones, so position 1 is left out.
  *
- * If the columns have moved, those with unknown headings are left out.  If they are more than
- * before, the private ones cannot be told from new ones, and the steward is asked (grid.h).
+ * If the columns have changed, only those whose headings were published are kept.  So "buyer" stays
+ * out wherever it moves, and a new column is left out until someone keeps it.  If a file shares no
+ * heading with one that had no private column, the steward confirms its headings instead (grid.h).
  *
  * The arguments are distributions of a working copy.  Pure functions, which return 0 or -ENOMEM.
  */
@@ -17,7 +18,7 @@
 /* Whether columns are left out of a file, or were removed from it.  file may be NULL. */
 bool editor_form_omitted_any(const struct catalog_value *file);
 
-/* Leave the columns out of a new upload that were left out of the file which it replaces. */
+/* Leave the columns out of a new upload that the file which it replaces did not publish. */
 int editor_form_omitted_again(struct catalog_value *file, const struct catalog_value *old);
 
 /* The same for another reading of the same bytes. */
