@@ -6,7 +6,22 @@
 #include "catalog/base/wordlist.h"
 
 extern const struct catalog_wordlist catalog_list_delivery_hosts, catalog_list_delivery_parameters,
-	catalog_list_delivery_page;
+	catalog_list_delivery_keys, catalog_list_delivery_page;
+
+bool catalog_delivery_has_key(const char *url)
+{
+	for (const char *at = strpbrk(url, "?#;"); at != NULL; at = strpbrk(at + 1, "?#;&")) {
+		const char *end = at + 1 + strcspn(at + 1, "=?#;&");
+
+		if (*end != '=' || strcspn(end + 1, "#&") == 0)
+			continue;
+		for (const char *name = at + 1; name < end; name++)
+			if (catalog_wordlist_find_ascii(&catalog_list_delivery_keys, name,
+							(size_t)(end - name)) != NULL)
+				return true;
+	}
+	return false;
+}
 
 bool catalog_delivery_is_link(const char *url)
 {
@@ -25,7 +40,7 @@ bool catalog_delivery_is_link(const char *url)
 		if (catalog_wordlist_find_ascii(&catalog_list_delivery_parameters, at + 1,
 						strcspn(at + 1, "=&#")) != NULL)
 			return true;
-	return false;
+	return catalog_delivery_has_key(end);
 }
 
 bool catalog_delivery_names_page(const char *heading)

@@ -5,7 +5,10 @@
 #ifndef CATALOG_VOCABULARY_DELIVERY_H
 #define CATALOG_VOCABULARY_DELIVERY_H
 
-/* Whether a URL leads to a service that shares files, or has a parameter such as "token". */
+/* Whether a URL has a parameter that grants access, such as "api_key=5f1c". */
+bool catalog_delivery_has_key(const char *url);
+
+/* Whether a URL has a key, leads to a service that shares files, or starts a download. */
 bool catalog_delivery_is_link(const char *url);
 
 /* Whether a heading promises pages, as "Product link" does. */

@@ -279,10 +279,22 @@ static int add_item(struct comparison *comparison, const char *id, const struct 
 			  &restricted);
 	catalog_value_free(restricted);
 	catalog_store_end(txn);
+	if (decision.unlinked != NULL) {
+		item = decision.unlinked;
+		listing = catalog_value_get(item, "listing");
+	}
 	if (r == 0 && listing != NULL)
 		r = source->settings != NULL || decision.waits
 			    ? add_decision(comparison, listing, &decision, newest, fields, ret_same)
 			    : add_carried(comparison, item, newest, fields, ret_same);
+	if (r == 0 && decision.unlinked != NULL) {
+		struct catalog_value *unlinked = catalog_value_take(decision.unlinked, "listing");
+
+		catalog_map_bool(fields, "unlinked", true);
+		if (catalog_value_get(*fields, "listing") == NULL)
+			add_large(comparison, fields, "listing", &unlinked);
+		catalog_value_free(unlinked);
+	}
 	node_source_decision_close(&decision);
 	return r;
 }

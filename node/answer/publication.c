@@ -85,6 +85,21 @@ static uint64_t find_seen(struct reading *in, uint64_t index)
 	return newest;
 }
 
+/* Whether the entry ends a hold.  Undoing it must restore the hold. */
+static bool was_held(struct reading *in)
+{
+	struct catalog_value *body = NULL;
+	bool holds;
+
+	if (in->older.kind != CATALOG_ENTRY_WITHDRAW)
+		return false;
+	if (catalog_stored_withdrawal(in->older.body, &body) != 0)
+		in->error = -ENOMEM;
+	holds = node_source_row_is_hold(body);
+	catalog_value_free(body);
+	return holds;
+}
+
 static struct catalog_value *describe(struct reading *in, uint64_t index, const char *state)
 {
 	struct catalog_value *change = catalog_map_new(), *listing;
@@ -100,6 +115,8 @@ static struct catalog_value *describe(struct reading *in, uint64_t index, const 
 		catalog_map_value(&change, "before", listing);
 	else if (in->older.kind == CATALOG_ENTRY_PUT)
 		catalog_map_bool(&change, "was_invalid", true);
+	if (was_held(in))
+		catalog_map_bool(&change, "was_held", true);
 	if ((listing = listing_of(in, &in->entry)) != NULL)
 		catalog_map_value(&change, "after", listing);
 	catalog_map_count(&change, "seen", find_seen(in, index));

@@ -7,7 +7,8 @@
  *     state is "new", "changed", "withdraw", "erase" or "lost" (the entry is no longer stored).
  *     changes start at the entry from, and continue at next.  before is absent if that version is
  *     no longer stored or, with was_invalid, is not valid; after is absent if it is not valid.
- *      With repeats, the publication has an earlier change of the id.  seen is
+ *     With was_held, a person had withdrawn or erased the listing before.
+ *     With repeats, the publication has an earlier change of the id.  seen is
  *     the id's newest entry if its listing is still as the publication left it, apart from derived
  *     values; otherwise it is entry.  With more, the counts cover only the first entries.
  *

@@ -353,6 +353,8 @@ static int put_decided(struct node_publish *run, const char *id, const struct ca
 	bool erased = false, is_signed;
 	int r = 0;
 
+	if (decision->unlinked != NULL)
+		item = decision->unlinked;
 	if (merged->listing == NULL && catalog_value_get(item, "base") == NULL)
 		r = node_scan_results_carry(run->options->charter, item, decision->current,
 					    &merged->listing);
@@ -498,8 +500,8 @@ static int answer_step(const struct node_publish *run, struct catalog_value *fie
 static bool is_item(const struct catalog_value *item, bool has_source)
 {
 	static const char *const keys[] = {"stated", "open", "take",   "release", "waiting", "like",
-					   "base",   "hold", "record", "keep",    "resembles"};
-	size_t allowed = has_source ? sizeof keys / sizeof *keys : 6; /* the rest need one */
+					   "links",  "base", "hold",   "record",  "keep",    "resembles"};
+	size_t allowed = has_source ? sizeof keys / sizeof *keys : 7; /* the rest need one */
 	size_t count = 1U + (catalog_value_get(item, "listing") != NULL) +
 		       (catalog_value_get(item, "reset") != NULL) +
 		       (catalog_value_get(item, "reopen") != NULL);

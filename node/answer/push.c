@@ -145,6 +145,7 @@ int node_push_put(const struct node_push *push, const char *id, const struct cat
 	item = items != NULL ? catalog_map_of("listing", catalog_value_clone(listing)) : NULL;
 	catalog_map_text(&item, "id", id);
 	catalog_map_bool(&item, "stated", true);
+	catalog_map_optional(&item, "links", push->links);
 	if (item == NULL || add_item(push, items, item) != 0) {
 		catalog_value_free(items);
 		items = NULL; /* put() then fails; the run ends with the session */

@@ -20,6 +20,7 @@ struct node_push {
 	const char *prefix;           /* required prefix of written ids; "": any */
 	bool is_owner;                /* the client has a token, so it sees hidden listings */
 	const char *absent_terms;     /* as in publish-begin; may be NULL */
+	const char *links;            /* the answer of node/source/closed_links.h; may be NULL */
 	const char
 		*released[NODE_PUSH_RELEASED_MAX]; /* ids whose holds and conflicts are confirmed */
 	size_t released_count;

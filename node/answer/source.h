@@ -37,7 +37,7 @@
  *     See node/source/merge.h.  Without a reason, it is a conflict with an edit.
  *
  * item      {id, listing: the record, [take: [path]], [keep: [path]], [release], [reset: [path]],
- *            [stated], [open], [resembles: id]}
+ *            [stated], [open], [resembles: id], [links: "yes"|"no"]}
  *       take, release  accept the conflicts at these paths, or end a hold.  They need no source.
  *                      Outside a review, they cover only the record that the last run reported,
  *                      if it reported one
@@ -45,6 +45,9 @@
  *                      outside a review
  *       reset, reopen  as in a row
  *       stated         absence is a statement (form, PUT, native format)
+ *       links          without a source, the answer of node/source/closed_links.h.  Outside a
+ *                      review, release implies "yes", and a new closed link without an answer is
+ *                      rejected
  *       open           the portal's flags say "open", so a missing access level is a statement
  *       resembles      from node_match_withheld(); a new record waits if that row is withheld
  *
@@ -108,14 +111,18 @@
  *                          published one with the record's stricter terms and without its omitted
  *                          columns, if that is a change
  *       [restricted]       the same for a record that is held or unticked
+ *       [unlinked]         without a source: `listing` lacks closed links that the item has
  *       [base]             unless it is stored already
  *       [conflicts: [conflict]], [hold]
  *       [differences]      in a review, as in node/source/merge.h
  *       [reset: [path]]    the edits that go because their column is now omitted
  *       [edited: [path]]   if the request has `edited`
  *       [source: name]     or, if that was removed, [had_source]
- * publish-begin     {[source: settings], [absent_terms], [yes], [exact]} -> {[source: settings]}
+ * publish-begin     {[source: settings], [absent_terms], [yes], [exact], [from_portal]}
+ *                   -> {[source: settings]}
  *     Saves the settings, unless dry.  With exact, reviewed listings are signed without the gate.
+ *     from_portal says that the whole input comes from public servers.  By default, as in compare,
+ *     the URL of the source's portal decides.
  * publish-put       {items: [item or row]}
  *     An item with base, even "", is signed as it is, and its row may keep a hold.  The id of a row
  *     is not missing.  See node_client_put() and node_client_put_item() in node/ask/client.h.

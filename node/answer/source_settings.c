@@ -90,7 +90,8 @@ static const struct node_parameter layout_fields[NODE_PARAMETERS_MAX] = {
 	{"states_open", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 	{"states_fees", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 	{"links", CATALOG_VALUE_STRING, OPTIONAL, TEXT_MAX},
-	{"omits_price", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+	{"has_unlisted", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+	{"omits_price", CATALOG_VALUE_BOOL, OPTIONAL, 0}, /* only earlier releases set it */
 	{"guesses_page", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 	{"on_request", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 	{"shows_kept", CATALOG_VALUE_BOOL, OPTIONAL, 0},

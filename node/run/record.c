@@ -55,6 +55,9 @@ static int put(struct node_run *run, const char *id, const struct catalog_reader
 				  catalog_map_of("reason", catalog_value_new_string("unticked")));
 	}
 	catalog_map_optional(&item, "resembles", withheld);
+	if (run->settings == NULL)
+		catalog_map_optional(&item, "links",
+				     node_run_given_answer_to(run->given, NODE_QUESTION_LINKS, ""));
 	if (is_public && releases)
 		catalog_map_bool(&item, "release", true);
 	if (takes_answers && decision != NULL &&

@@ -28,7 +28,6 @@
 #include "catalog/base/values.h"
 #include "catalog/format/input_counts.h"
 #include "catalog/vocabulary/licence.h"
-#include "node/source/closed_links.h"
 #include "node/source/erased.h"
 #include "node/source/forgotten.h"
 #include "node/source/gate.h"
@@ -50,6 +49,9 @@ void node_gate_record_configure(struct node_source *source, const struct catalog
 	source->is_reviewed = catalog_value_get_bool(request, "exact");
 	source->erases_older = erases;
 	source->permits_duplicates = catalog_value_get_bool(request, "yes");
+	source->is_from_portal = catalog_value_get(request, "from_portal") != NULL
+					 ? catalog_value_get_bool(request, "from_portal")
+					 : node_closed_links_has_portal(source->settings);
 }
 
 const struct catalog_value *node_gate_record_of(const struct node_source_step *step)
@@ -171,6 +173,8 @@ int node_gate_record_prepare(struct node_source *source, struct catalog_txn *txn
 		r = node_forgotten_check(source, txn, source->is_review);
 	if (r == 0 && (source->memory = calloc(1, sizeof *source->memory)) == NULL)
 		r = -ENOMEM;
+	source->links =
+		node_closed_links_open(source->settings, source->is_from_portal, source->memory);
 	return r;
 }
 
@@ -231,6 +235,68 @@ static int identify_with_links(struct node_source_step *step)
 	return r;
 }
 
+/* A restored version had its links in public.  In a review, a release only ends a hold. */
+static const char *links_answer(const struct node_source_step *step)
+{
+	const char *answer = catalog_value_get_text(step->item, "links");
+
+	if (step->source->settings != NULL)
+		return node_closed_links_answer(step->source->settings);
+	if (answer[0] == '\0' &&
+	    (catalog_value_get_bool(step->item, "restores") ||
+	     (catalog_value_get_bool(step->item, "release") && !step->source->is_review)))
+		return "yes";
+	return answer;
+}
+
+/* The record without the links that must wait, or NULL; the caller owns it.  Outside a review, a
+ * whole listing with a new one is rejected instead, with -EBADMSG, because nothing would store the
+ * question.  One that only restricts a public link must not be delayed. */
+static struct catalog_value *guard_links(int *error, struct node_source_step *step,
+					 const struct catalog_value *record,
+					 const struct catalog_value *listing)
+{
+	const struct node_source *source = step->source;
+	struct node_source_decision *decision = step->decision;
+	const struct node_closed_links_item item = {.id = step->id,
+						    .record = record,
+						    .listing =
+							    step->state.is_listed ? listing : NULL,
+						    .answer = links_answer(step)};
+	const struct node_closed_links_verdict verdict =
+		node_closed_links_judge(error, &source->links, &item);
+	bool is_asked = item.answer[0] == '\0' && !step->is_held;
+
+	if (*error == 0 && source->settings == NULL && !source->is_review && is_asked &&
+	    verdict.adds) {
+		decision->merged.problem = (struct catalog_problem){
+			.found = "a download link of data with a fee or restricted access",
+			.expected =
+				"no link or, if the link needs a sign-in, the answer links=yes"};
+		(void)snprintf(decision->merged.problem.path, sizeof decision->merged.problem.path,
+			       "/%s", /* it fits */
+			       strcmp(verdict.first_unanswered,
+				      catalog_value_get_text(record, "landingPage")) == 0
+				       ? "landingPage"
+				       : "distribution");
+		catalog_value_free(verdict.unlinked);
+		*error = -EBADMSG;
+		return NULL;
+	}
+	decision->asks_links =
+		is_asked &&
+		(source->settings != NULL ? verdict.first : verdict.first_unanswered) != NULL;
+	if (verdict.unlinked != NULL && !step->is_held)
+		decision->held_files = catalog_input_counts_files(record) -
+				       catalog_input_counts_files(verdict.unlinked);
+	if (verdict.unlinked != NULL && source->settings == NULL) {
+		decision->unlinked = catalog_map_check(error, catalog_value_clone(step->item));
+		catalog_map_put(error, decision->unlinked, "listing",
+				catalog_value_clone(verdict.unlinked));
+	}
+	return verdict.unlinked;
+}
+
 static int merge(struct node_source_step *step, const struct catalog_value *listing,
 		 const struct catalog_value *take, const struct catalog_value *keep)
 {
@@ -247,8 +313,7 @@ static int merge(struct node_source_step *step, const struct catalog_value *list
 			: NULL;
 	struct catalog_value *kept = node_gate_holds_keep_lost(&r, step, listing);
 	const struct catalog_value *whole = kept != NULL ? kept : node_gate_record_of(step);
-	struct catalog_value *unlinked = node_closed_links_withhold(
-		&r, source->settings, whole, step->state.is_listed ? listing : NULL);
+	struct catalog_value *unlinked = guard_links(&r, step, whole, listing);
 	struct node_gate gate = gate_of(step, listing);
 	const struct node_merge_input input = {
 		.source = &source->hashing,
@@ -277,14 +342,8 @@ static int merge(struct node_source_step *step, const struct catalog_value *list
 	if (r == 0 && (has_source || erased.hashes.len > 0 || erased.phrases.fingerprints.len > 0 ||
 		       node_gate_terms_differ(listing, input.record)))
 		r = node_merge_record(&input, merged);
-	if (r == 0 && unlinked != NULL && merged->base.len > 0)
+	if (r == 0 && has_source && unlinked != NULL && merged->base.len > 0)
 		r = identify_with_links(step);
-	step->decision->asks_links = !step->is_held &&
-				     node_closed_links_answer(source->settings)[0] == '\0' &&
-				     node_closed_links_first(source->settings, whole) != NULL;
-	if (unlinked != NULL && !step->is_held)
-		step->decision->held_files =
-			catalog_input_counts_files(whole) - catalog_input_counts_files(unlinked);
 	step->has_old_wording = listing == NULL && gate.wording.is_unconfirmed;
 	step->has_phrase =
 		listing == NULL &&

@@ -107,10 +107,9 @@ static const struct sentence {
 	{NODE_QUESTION_ROW, "remark", "This row has the remark \"{now}\". Publish it anyway?"},
 	{NODE_QUESTION_ROW, NULL, "This row may not be meant for publication."},
 	{NODE_QUESTION_LINKS, NULL,
-	 "Datasets with a fee or restricted access that have a download link: {rows}. Do all these "
-	 "links need a sign-in? \"yes\" publishes them, and \"no\" also removes any that are "
-	 "public "
-	 "already."},
+	 "Datasets with a download link that may give closed data away or contains a key: {rows}. "
+	 "May everyone see these links, because they need a sign-in or the data is open? \"yes\" "
+	 "publishes them, and \"no\" also removes any that are public already."},
 	{NODE_QUESTION_MISSING, NULL,
 	 "Listings that are missing or no longer public in the input: {rows}. Withdraw them?"},
 };

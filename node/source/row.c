@@ -12,7 +12,7 @@
  *
  * Invariants
  * - The holds `withdrawn` and `erased` are read from the log.  A withdrawal holds the id unless its
- *   reason is one that a source gives (node_source_row_reason()).
+ *   reason is one that a source gives (node_source_row_reason()), or that of Undo.
  * - A release refers to one entry, so a later withdrawal or erasure holds the id again.
  */
 #include "node/source/row.h"
@@ -55,6 +55,16 @@ bool node_source_row_is_reason(const char *reason, enum catalog_reader_hidden hi
 {
 	return strcmp(reason, reasons[hidden]) == 0 ||
 	       (hidden == CATALOG_READER_PRIVATE && strcmp(reason, OLD_PRIVATE) == 0);
+}
+
+bool node_source_row_is_hold(const struct catalog_value *withdrawal)
+{
+	const char *reason = catalog_value_get_text(withdrawal, "reason");
+	bool holds = strcmp(reason, NODE_SOURCE_UNDONE) != 0;
+
+	for (enum catalog_reader_hidden i = 0; i < CATALOG_READER_HIDDEN_COUNT; i++)
+		holds &= !node_source_row_is_reason(reason, i);
+	return holds || catalog_value_get_bool(withdrawal, "erase");
 }
 
 /* --- encoding --------------------------------------------------------------------------------- */
@@ -209,12 +219,10 @@ static int read_withdrawal(struct catalog_span bytes, struct node_source_state *
 	if (catalog_stored_withdrawal(bytes, &body) != 0)
 		return -ENOMEM;
 	state->is_erased = catalog_value_get_bool(body, "erase");
-	state->hold = NODE_SOURCE_WITHDRAWN;
+	state->is_undone = strcmp(catalog_value_get_text(body, "reason"), NODE_SOURCE_UNDONE) == 0;
+	state->hold = node_source_row_is_hold(body) ? NODE_SOURCE_WITHDRAWN : NODE_SOURCE_NOT_HELD;
 	state->was_private = node_source_row_is_reason(catalog_value_get_text(body, "reason"),
 						       CATALOG_READER_PRIVATE);
-	for (enum catalog_reader_hidden i = 0; i < CATALOG_READER_HIDDEN_COUNT; i++)
-		if (node_source_row_is_reason(catalog_value_get_text(body, "reason"), i))
-			state->hold = NODE_SOURCE_NOT_HELD;
 	catalog_value_free(body);
 	return 0;
 }

@@ -34,6 +34,7 @@ struct node_source_state {
 	struct node_source_version valid; /* the newest version that was not revoked */
 	uint64_t index, mark, prev;       /* of the newest entry */
 	bool is_listed, is_erased;
+	bool is_undone;           /* Undo withdrew it */
 	bool was_private;         /* its source withdrew it as private */
 	struct catalog_span body; /* of the listing, in the scratch buffer */
 };
@@ -61,10 +62,16 @@ int node_source_row_queue_waiting(enum node_source_part part, const char *id,
 				  struct catalog_buffer *queue);
 
 /* The reason with which a source withdraws a listing that it hides or, for CATALOG_READER_SHOWN,
- * lacks.  A withdrawal with any other reason holds the id. */
+ * lacks.  Such a withdrawal does not hold the id. */
 const char *node_source_row_reason(enum catalog_reader_hidden hidden);
 
-/* Whether a signed reason is that one, in the words of any release. */
+/* The reason with which Undo withdraws a listing that was new.  It holds nothing either. */
+#define NODE_SOURCE_UNDONE "its publication was undone"
+
+/* Whether the decoded body of a withdrawal holds its id. */
+[[nodiscard]] bool node_source_row_is_hold(const struct catalog_value *withdrawal);
+
+/* Whether a signed reason is a source's for this cause, in the words of any release. */
 bool node_source_row_is_reason(const char *reason, enum catalog_reader_hidden hidden);
 
 /* Consume one encoded row, which borrows the bytes. */

@@ -8,6 +8,7 @@
 #define NODE_SOURCE_SOURCE_H
 
 #include "catalog/ledger/charter/charter.h"
+#include "node/source/closed_links.h"
 #include "node/source/merge.h"
 #include "node/source/row.h"
 
@@ -37,6 +38,8 @@ struct node_source {
 	struct catalog_value *changes;
 	struct catalog_buffer hashings, erased_texts, phrases;
 	struct catalog_licence_memory *memory;
+	bool is_from_portal; /* as in closed_links.h */
+	struct node_closed_links links;
 };
 
 enum node_source_claim {
@@ -61,6 +64,8 @@ struct node_source_decision {
 	struct catalog_span
 		current;     /* the encoded listing, if any; valid until the next decision */
 	bool waits, is_news; /* at the gate; and no earlier run has reported that */
+	/* Without a source: the item without its withheld links, which replaces it; or NULL. */
+	struct catalog_value *unlinked;
 	bool asks_links;     /* the record has links about which closed_links.h asks */
 	unsigned held_files; /* those of its files that lose their links for that reason */
 };

@@ -354,9 +354,10 @@ class Site:
         return json.loads(self.fedcat(*arguments, "--json").stdout)
 
     def publish(self, listings: Sequence[Mapping[str, Any]], *options: str) -> None:
-        """Publish listings with `fedcat publish`, as JSON Lines."""
+        """Publish listings with `fedcat publish`, as JSON Lines.  Whole listings keep their links."""
         (self.work / "listings.jsonl").write_text("".join(json.dumps(one) + "\n" for one in listings))
-        self.fedcat("publish", self.work / "listings.jsonl", *options)
+        self.fedcat("publish", self.work / "listings.jsonl",
+                    *(() if "--source" in options else ("--answer", "links=yes")), *options)
 
     def start_node(self, *options: str) -> None:
         addresses = self.dir / "addresses"

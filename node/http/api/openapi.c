@@ -96,9 +96,17 @@ static const struct parameter {
 	{"dry_run", "Return the report without changing anything.", "true false"},
 	{"withdraw_missing", "Withdraw the listings that the file lacks.", "true false"},
 	{"map", "COLUMN=PROPERTY: the property that a column of a table gives.", NULL},
-	{"answer", "NAME=ANSWER: the answer to a question of the report.", NULL},
+	{"answer",
+	 "NAME=ANSWER: the answer to a question of the report. A whole listing with a fee or "
+	 "restricted access is rejected if it has a new download link, unless links=yes confirms "
+	 "that the link needs a sign-in. links=no publishes it without the link. PUT takes only "
+	 "these two answers.",
+	 NULL},
 	{"default", "PROPERTY=VALUE: the value for records that lack the property.", NULL},
-	{"release", "Id of a record to publish although it is held or has a conflict.", NULL},
+	{"release",
+	 "Id of a record to publish although it is held or has a conflict. For a whole listing, "
+	 "this also publishes its download links.",
+	 NULL},
 	{"absent_terms", "Whether a restriction stays if a record has no value for it.",
 	 "keep remove"},
 	{"entry", "Entry number of a version, from 1. A history starts at this entry.", "1.."},

@@ -16,6 +16,7 @@
 #include "node/evidence.h"
 #include "node/http/api/api.h"
 #include "node/http/writes.h"
+#include "node/source/question.h"
 
 static_assert(NODE_HTTP_REQUEST_PARAMETERS_MAX <= NODE_PUSH_RELEASED_MAX,
 	      "every parameter may be release");
@@ -248,14 +249,32 @@ static int check_scope(const struct node_http_context *context, const char *id,
 }
 
 /* Publish a listing and respond with its new state. */
+/* Set push->links from the parameter answer. */
+static int read_answer(const struct node_http_context *context, struct node_push *push,
+		       struct node_error *error)
+{
+	const char *text = node_http_request_parameter(context->request, "answer");
+	struct node_question_answer answer;
+
+	if (text == NULL)
+		return 0;
+	if (node_question_read_answer(text, &answer, NULL) != 0 ||
+	    answer.kind != NODE_QUESTION_LINKS)
+		return node_error_set(error, -EINVAL, "answer must be links=yes or links=no");
+	push->links = strcmp(answer.answer, "yes") == 0 ? "yes" : "no";
+	return 0;
+}
+
 static int put(const struct node_http_context *context, const char *id,
 	       const struct catalog_value *listing, struct node_http_reply *reply,
 	       struct node_error *error)
 {
-	const struct node_push push = push_of(context);
+	struct node_push push = push_of(context);
 	struct catalog_value *done = NULL, *show = NULL;
-	int r = node_push_put(&push, id, listing, &done, error);
+	int r = read_answer(context, &push, error);
 
+	if (r == 0)
+		r = node_push_put(&push, id, listing, &done, error);
 	if (r == 0 && catalog_value_get(done, "rejected") != NULL) {
 		r = answer_rejected(catalog_value_take(done, "rejected"), reply, error);
 		catalog_value_free(done);

@@ -5,7 +5,8 @@
  *   sheet, date_order, language, mapping, rows, currency   as the reader's options
  *   encoding, encoding_proposal                            see encoding.h
  *   links        the answer of closed_links.h
- *   omits_price, guesses_page                              see closed_links.h
+ *   has_unlisted   the latest file has values in a column without a target (closed_links.h)
+ *   guesses_page   the role of the column of landing pages was only guessed (likewise)
  *   on_request   the source's default restricts access (plan/on_request.h)
  *   shows_kept   pages show the columns with the target "extra" (catalog/model/shown.h)
  *   version      NODE_LAYOUT_VERSION; an earlier one is converted when it is loaded

@@ -62,7 +62,7 @@ is_absent /paid/
 printf 'ID,Title,Access,Download URL\n1,Dredging,Restricted,https://example.org/old.csv\n' >old.csv
 echo '{"id": "o-1", "listing": {"title": {"und": "Dredging"}, "identifier": ["1"], "accessRights": "Restricted",
 	"distribution": [{"downloadURL": "https://example.org/old.csv"}]}}' | tr -d '\n' >old.jsonl
-exits 0 publish old.jsonl
+exits 0 publish old.jsonl --answer links=yes
 echo '2,Soundings,Restricted,https://example.org/new.csv' >>old.csv
 gives '.new == 1 and any(.questions[]; .name == "links:" and .rows == 2)' publish old.csv --source old --prefix o- --accept-layout
 is_public old.csv
@@ -100,3 +100,54 @@ done
 is_absent HIDDEN
 gives '.changed == 1' publish delivery.csv --prefix d- --map Delivery=landingPage
 is_public HIDDEN/1
+
+# asks ROWS PREFIX HEADINGS CELLS [OPTION...]: so many rows of a new list with these further columns have closed links.
+asks() {
+	printf '%s\n' "ID,Title,Download URL$3" "1,Survey $2,https://example.org/$2.csv$4" >"$2.csv"
+	rows=$1 name=$2
+	shift 4
+	for _ in first second; do
+		gives "[.questions[] | select(.name == \"links:\") | .rows] | (add // 0) == $rows" \
+			publish "$name.csv" --source "$name" --prefix "$name-" --accept-layout --answer rows=dataset "$@"
+	done
+	if [ "$rows" = 0 ]; then is_public "/$name.csv"; else is_absent "/$name.csv"; fi
+}
+asks 0 bare '' ''
+asks 1 unpriced ,Price ',EUR 5' --map Price=omit
+asks 1 priceless ,Price , --map Price=fee
+asks 1 omits ,Shelf ,B4
+asks 1 custom ,Licence ',Acme licence 2'
+asks 0 licensed ,Licence,Shelf ',CC BY-NC 4.0,B4'
+asks 0 stated ,Access,Shelf ,Public,B4
+asks 0 defaulted ,Shelf ,B4 --default license=CC0-1.0
+asks 1 overridden ,Licence ',Acme licence 2' --default license=CC0-1.0
+
+# A column that nobody has mapped is not published either.  The public link stays.
+printf '%s\n' 'ID,Title,Download URL,Price' '1,Survey bare,https://example.org/bare.csv,' \
+	'2,Buoys,https://example.org/buoys.csv,EUR 9' >bare.csv
+gives '.changed == 0' publish bare.csv --source bare
+is_absent buoys.csv
+is_public /bare.csv
+
+# Keys count in tables, whatever the licence.
+cat >keys.csv <<'TABLE'
+ID,Title,Licence,Download URL,Landing page
+1,Calls,CC0,https://example.org/a.csv?api_key=KEYED,
+2,Rates,CC0,https://example.org/b.csv?sp=r&X-Amz-Signature=KEYED,
+3,Loads,CC0,,https://example.org/c#access_token=KEYED
+4,Tolls,CC0,https://example.org/d.csv?table=token&token=&download=1,
+TABLE
+gives '[.questions[] | .name, .rows] == ["links:", 3]' publish keys.csv --source keys --prefix k- --accept-layout
+is_absent KEYED
+is_public 'd.csv?table=token'
+gives '.changed == 3' publish keys.csv --source keys --answer links=yes
+
+# A catalogue on the member's own disk is no portal.
+printf '%s\n' '{"dataset": [{"identifier": "a", "title": "Manifests", "accessLevel": "restricted public",
+	"distribution": [{"downloadURL": "https://example.org/manifests.csv"}]}, {"identifier": "b", "title": "Lights",
+	"distribution": [{"downloadURL": "https://example.org/lights.csv?token=demo"}]}]}' >local.json
+gives '.new == 2 and [.questions[] | .name, .rows] == ["links:", 1]' publish local.json --prefix l-
+is_absent manifests.csv
+is_public 'lights.csv?token=demo'
+gives '.changed == 1 and .questions == []' publish local.json --prefix l- --answer links=yes
+gives '.unchanged == 2 and .questions == []' publish local.json --prefix l-

@@ -61,8 +61,25 @@ def test_undo(site: Site, browser: Browser) -> None:
 
     publish(undo(browser), {"number": "1"})
     run(site, row(0, "Totals"), row(1), row(2), row(3))
-    assert listings(site) == first, "the next run repeated an undone change"
+    assert listings(site) == {**first, "3": second["3"]}, "the changed value must wait, and the row is new again"
     run(site, row(0), row(1), row(2))
+
+
+def test_only_withdraw_holds_a_row(site: Site, browser: Browser) -> None:
+    rows = row(0), row(1), row(2)
+    run(site, *rows, row(3, "Wrong", "restricted"))
+    for _ in range(2):  # nothing of the undone version stays, not even its restriction
+        publish(undo(browser), {"number": "1"})
+        assert "3" not in listings(site)
+        run(site, *rows, row(3, "Right", ""))
+        assert text(site, "3") == "Right of Markets." and "accessRights" not in listings(site)["3"], listings(site)
+    site.fedcat("withdraw", "3")
+    run(site, *rows, row(3), options=("--release", "3"))
+    publish(undo(browser), {"number": "1"})
+    run(site, *rows, row(3))
+    assert "3" not in listings(site), "undoing a release did not restore the hold"
+    run(site, *rows, row(3), options=("--release", "3"))
+    run(site, *rows)
 
 
 def test_decisions(site: Site, browser: Browser) -> None:

@@ -234,6 +234,7 @@ static int survey(struct run *run)
 	struct editor_attempt *attempt = run->attempt;
 	struct editor_comparer comparer = {.listings = attempt->listings,
 					   .prefix = run->summary->prefix,
+					   .is_approved = true,
 					   .releases = run->summary->source != NULL,
 					   .each = on_compared,
 					   .arg = run,

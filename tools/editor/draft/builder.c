@@ -14,6 +14,7 @@
 #include "node/answer/compare.h"
 #include "node/answer/withdrawing.h"
 #include "node/run/doubt.h"
+#include "node/source/row.h"
 #include "tools/editor/draft/classify.h"
 #include "tools/editor/draft/partial.h"
 #include "tools/editor/draft/plan_file.h"
@@ -427,17 +428,27 @@ int editor_builder_move(struct editor_builder *builder, const char *id, struct c
 			"move", catalog_value_new_string(source));
 }
 
+int editor_builder_undo_new(struct editor_builder *builder, const char *id, int64_t seen,
+			    bool was_held)
+{
+	return add_valid(builder, (struct editor_item){.action = EDITOR_ACTION_WITHDRAW,
+						       .id = id,
+						       .seen = seen,
+						       .reason = was_held ? "" : NODE_SOURCE_UNDONE,
+						       .flags = EDITOR_ITEM_RESTORES_OR_REMARK});
+}
+
 int editor_builder_restore(struct editor_builder *builder, const char *id,
 			   const struct catalog_value *version, int64_t seen, bool has_derived)
 {
 	struct catalog_buffer bytes = {0};
-	int r = version != NULL ? catalog_value_encode(version, &bytes) : 0;
-	const struct editor_item item = {
-		.action = version != NULL ? EDITOR_ACTION_PUT : EDITOR_ACTION_WITHDRAW,
-		.id = id,
-		.listing = catalog_buffer_span(&bytes),
-		.seen = seen,
-		.flags = EDITOR_ITEM_RESTORES_OR_REMARK | (has_derived ? EDITOR_ITEM_SCANNED : 0U)};
+	int r = catalog_value_encode(version, &bytes);
+	const struct editor_item item = {.action = EDITOR_ACTION_PUT,
+					 .id = id,
+					 .listing = catalog_buffer_span(&bytes),
+					 .seen = seen,
+					 .flags = EDITOR_ITEM_RESTORES_OR_REMARK |
+						  (has_derived ? EDITOR_ITEM_SCANNED : 0U)};
 
 	if (r == 0)
 		r = add_valid(builder, item);

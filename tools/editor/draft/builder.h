@@ -70,9 +70,14 @@ int editor_builder_move(struct editor_builder *builder, const char *id, struct c
 int editor_builder_put_scanned(struct editor_builder *builder, const char *id,
 			       struct catalog_span listing, int64_t seen);
 
-/* Return a listing to an earlier version, within the limits of node/source/restore.h, or withdraw
- * it if version is NULL.  Looser terms need a decision, and so does a listing that is no longer at
- * the entry seen.  has_derived is as above. */
+/* Withdraw a listing that an undone publication has added at the entry seen.  This holds its row
+ * only if it was held before. */
+int editor_builder_undo_new(struct editor_builder *builder, const char *id, int64_t seen,
+			    bool was_held);
+
+/* Return a listing to an earlier version, within the limits of node/source/restore.h.  Looser
+ * terms need a decision, and so does a listing that is no longer at the entry seen.  has_derived is
+ * as above. */
 int editor_builder_restore(struct editor_builder *builder, const char *id,
 			   const struct catalog_value *version, int64_t seen, bool has_derived);
 

@@ -22,8 +22,7 @@
  *   the id of a public record.
  * - A decision about a conflict, a hold or a missing listing applies only to the version for
  *   which it was made.  It is dropped if the listing has a newer entry.
- * - An edit gives closed data no new download link, unless a person has said that it needs a
- *   sign-in.  Until then, only the item's record has the link.
+ * - If the node withholds a link of an edit, the item's record keeps it for a later answer.
  * - The input is never changed.  The new plan is written to a temporary file, and then
  *   installed.
  */
@@ -40,7 +39,6 @@
 #include "catalog/model/listing.h"
 #include "catalog/model/stored.h"
 #include "node/answer/withdrawing.h"
-#include "node/source/closed_links.h"
 #include "node/source/hold.h"
 #include "tools/editor/draft/comparer.h"
 #include "tools/editor/draft/plan_file.h"
@@ -274,7 +272,8 @@ static int set_merged(struct classifier *classifier, struct editor_item *item,
 								      : compared->listing,
 					 &classifier->merged);
 		if (!is_hidden(item) && item->record.len == 0 &&
-		    (has_source || compared->conflicts != NULL || compared->reset != NULL))
+		    (has_source || compared->is_unlinked || compared->conflicts != NULL ||
+		     compared->reset != NULL))
 			item->record = item->listing;
 		item->listing = catalog_buffer_span(&classifier->merged);
 	}
@@ -402,37 +401,6 @@ static int claim_ids(struct classifier *classifier, const struct editor_plan *in
 	return editor_storage_fail(r == -ENOENT ? 0 : r, classifier->error);
 }
 
-/* Compare an edit without its unconfirmed closed links. */
-static int add_edit(struct classifier *classifier, struct editor_item item)
-{
-	struct catalog_value *edited = NULL, *old = NULL, *unlinked = NULL;
-	struct catalog_buffer bytes = {0};
-	struct node_error error;
-	int r = editor_item_decode(item.listing, &edited), read = -ENOENT;
-
-	if (node_closed_links_first_edited(&r, item.id, edited, NULL) != NULL) {
-		read = editor_listings_version(classifier->listings, item.id, EDITOR_ENTRY_ANY,
-					       &old, NULL, &error);
-		unlinked = node_closed_links_withhold_edited(&r, item.id, edited, old);
-	}
-	if (r == 0 && unlinked != NULL) {
-		r = catalog_value_encode(unlinked, &bytes);
-		item.record = item.listing;
-		item.listing = catalog_buffer_span(&bytes);
-	}
-	r = read != 0 && read != -ENOENT ? node_error_set(classifier->error, read, "%s", error.text)
-					 : editor_storage_fail(r, classifier->error);
-	if (r == 0)
-		r = editor_comparer_add(&classifier->comparer, &item, EDITOR_QUESTION_LISTING);
-	if (r == 0 && unlinked != NULL) /* the comparer borrows the bytes */
-		r = editor_comparer_flush(&classifier->comparer);
-	catalog_buffer_close(&bytes);
-	catalog_value_free(unlinked);
-	catalog_value_free(old);
-	catalog_value_free(edited);
-	return r;
-}
-
 static int add_item(struct classifier *classifier, struct editor_item item)
 {
 	enum editor_question question = EDITOR_QUESTION_STATE;
@@ -458,8 +426,6 @@ static int add_item(struct classifier *classifier, struct editor_item item)
 		   tools_idset_add(&classifier->claimed, item.id) != 0) {
 		return editor_storage_fail(-ENOMEM, classifier->error);
 	}
-	if (editor_item_is_edit(&item) && (item.flags & EDITOR_ITEM_SHOWS_LINKS) == 0)
-		return add_edit(classifier, item);
 	if (item.action == EDITOR_ACTION_FIXED)
 		question = EDITOR_QUESTION_NONE;
 	else if (item.action == EDITOR_ACTION_PUT || (item.flags & EDITOR_ITEM_RENAMED) != 0)

@@ -52,6 +52,9 @@ static int add_question(const struct editor_comparer *comparer, struct catalog_v
 		catalog_map_bool(&fields, "open", true);
 	if (comparer->releases || (waiting->item.flags & EDITOR_ITEM_RELEASED) != 0)
 		catalog_map_bool(&fields, "release", true);
+	if (comparer->is_approved || (editor_item_is_edit(&waiting->item) &&
+				      (waiting->item.flags & EDITOR_ITEM_SHOWS_LINKS) != 0))
+		catalog_map_text(&fields, "links", "yes");
 	if ((waiting->item.flags & EDITOR_ITEM_SCANNED) != 0)
 		catalog_map_bool(&fields, "scanned", true);
 	if (editor_item_restores(&waiting->item))
@@ -134,6 +137,7 @@ static int pass_on(struct editor_comparer *comparer, const struct editor_item *g
 		.is_same = strcmp(outcome, "unchanged") == 0,
 		.is_held = strcmp(outcome, "held") == 0,
 		.changes_row = catalog_value_get(result, "base") != NULL,
+		.is_unlinked = catalog_value_get_bool(result, "unlinked"),
 		.is_taken = catalog_value_get_bool(result, "taken"),
 		.source = catalog_value_get_text(result, "source"),
 		.base = catalog_value_get_text(result, "base"),

@@ -26,6 +26,7 @@ struct editor_compared {
 	const char *like;                       /* the id that a held item matches, or "" */
 	const struct catalog_value *conflicts, *differences, *reset;
 	bool is_held, is_taken, changes_row;
+	bool is_unlinked;  /* `listing` lacks closed links that the edit has */
 	bool is_undecided; /* the node lists it as waiting for a decision about its value */
 };
 
@@ -42,7 +43,8 @@ struct editor_comparer {
 	const char *prefix;
 	const struct catalog_value *source; /* the listings are its records; may be NULL */
 	bool wants_old;
-	bool releases; /* no listing is held because it matches another */
+	bool is_approved; /* the listings are those of an approved plan, so their links stay */
+	bool releases;    /* no listing is held because it matches another */
 	/* Receives each item; compared is NULL if nothing was asked.  Its error ends the
 	 * comparison, and it sets the message. */
 	int (*each)(void *arg, const struct editor_item *item,

@@ -275,6 +275,9 @@ static int undo_change(struct editor_revert *revert, const struct catalog_value 
 		return editor_builder_reject(
 			revert->builder, id, title_of(revert->request, change), NULL, "record",
 			catalog_value_get_bool(change, "was_invalid") ? &invalid : &lost);
+	if (before == NULL)
+		return editor_builder_undo_new(revert->builder, id, seen,
+					       catalog_value_get_bool(change, "was_held"));
 	/* Scan results and translations that were added since are kept. */
 	return editor_revert_add(revert, id, before, seen,
 				 seen == catalog_value_get_int(change, "entry", 0));

@@ -1,49 +1,54 @@
 #include "tools/editor/review/links.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "catalog/format/input_counts.h"
+#include "catalog/vocabulary/licence.h"
 #include "node/source/closed_links.h"
 #include "tools/editor/draft/plan_file.h"
 
 #define EXAMPLES_MAX 3
 
-static unsigned count_held(int *error, const struct catalog_value *source,
-			   const struct catalog_value *record, const struct editor_item *item)
+/* Repeat the node's verdict on an item, to show it.  Returns the link that the question is about,
+ * or NULL. */
+static const char *find_link(int *error, const struct node_closed_links *input,
+			     const struct editor_item *item, const struct catalog_value *record,
+			     uint64_t *held_files)
 {
-	struct catalog_value *listing = NULL, *unlinked;
-	unsigned count = 0;
+	bool has_source = input->settings != NULL;
+	struct node_closed_links_item asked = {.id = item->id,
+					       .record = record,
+					       .answer = node_closed_links_answer(input->settings),
+					       .only_asks = true};
+	struct node_closed_links_verdict verdict = node_closed_links_judge(error, input, &asked);
+	struct catalog_value *listing = NULL;
 
-	/* Without an answer, the links that are public already are in the new listing too. */
-	*error = item->listing.len > 0 ? editor_item_decode(item->listing, &listing) : 0;
-	unlinked = node_closed_links_withhold(error, source, record, listing);
-	if (unlinked != NULL)
-		count = catalog_input_counts_files(record) - catalog_input_counts_files(unlinked);
-	catalog_value_free(unlinked);
-	catalog_value_free(listing);
-	return count;
-}
-
-/* The first link of an edit that needs an answer.  Sets *answer if the item has such a link. */
-static const char *ask_edit(int *error, const struct editor_item *item,
-			    const struct catalog_value *edited, const char **answer)
-{
-	struct catalog_value *old = NULL;
-	const char *link;
-
+	if (verdict.first == NULL)
+		return NULL;
+	/* Without an answer, the links that are public already are in a source's new listing too.
+	 */
 	*error = editor_item_decode(
-		item->outcome == EDITOR_OUTCOME_UNCHANGED ? item->listing : item->old, &old);
-	link = node_closed_links_first_edited(error, item->id, edited, old);
-	if (link != NULL)
-		*answer = item->record.len > 0 ? "no" : "yes";
-	catalog_value_free(old);
-	return link;
+		has_source || item->outcome == EDITOR_OUTCOME_UNCHANGED ? item->listing : item->old,
+		&listing);
+	asked.listing = listing;
+	asked.only_asks = false;
+	verdict = node_closed_links_judge(error, input, &asked);
+	if (has_source && verdict.unlinked != NULL)
+		*held_files += catalog_input_counts_files(record) -
+			       catalog_input_counts_files(verdict.unlinked);
+	catalog_value_free(verdict.unlinked);
+	catalog_value_free(listing);
+	return has_source ? verdict.first : verdict.first_unanswered;
 }
 
 int editor_review_links_add(const struct editor_review *review, uint64_t *ret_held_files)
 {
 	const struct catalog_value *source = review->plan != NULL ? review->summary->source : NULL;
 	const char *answer = node_closed_links_answer(source);
+	struct catalog_licence_memory *memory = calloc(1, sizeof *memory); /* it is only a cache */
+	const struct node_closed_links input =
+		node_closed_links_open(source, node_closed_links_has_portal(source), memory);
 	struct node_view *view = NULL, *examples = NULL;
 	struct editor_item item;
 	int64_t count = 0;
@@ -57,14 +62,13 @@ int editor_review_links_add(const struct editor_review *review, uint64_t *ret_he
 		const char *link;
 
 		if (item.outcome > EDITOR_OUTCOME_UNCHANGED || item.hidden != 0 || bytes.len == 0 ||
+		    (source == NULL && !editor_item_is_edit(&item)) ||
 		    memmem(bytes.bytes, bytes.len, "://", strlen("://")) == NULL)
 			continue;
 		r = editor_item_decode(bytes, &record);
-		link = r == 0 && editor_item_is_edit(&item)
-			       ? ask_edit(&r, &item, record, &answer)
-			       : node_closed_links_first(source, record);
-		if (link != NULL && source != NULL)
-			*ret_held_files += count_held(&r, source, record, &item);
+		link = r == 0 ? find_link(&r, &input, &item, record, ret_held_files) : NULL;
+		if (link != NULL && source == NULL)
+			answer = (item.flags & EDITOR_ITEM_SHOWS_LINKS) != 0 ? "yes" : "no";
 		if (link != NULL && count == 0) {
 			view = node_view_map(review->request->view, "closed_links");
 			examples = node_view_list(view, "examples");
@@ -77,6 +81,7 @@ int editor_review_links_add(const struct editor_review *review, uint64_t *ret_he
 		}
 		catalog_value_free(record);
 	}
+	free(memory);
 	node_view_count(view, "total", count);
 	node_view_flag(view, "has_more", count > EXAMPLES_MAX);
 	node_view_flag(view, "is_edit", source == NULL);

@@ -17,8 +17,6 @@ extern const struct catalog_wordlist catalog_list_signs_types, catalog_list_sign
 
 #define NAME_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_"
 
-#define MONEY_BYTES_MAX 32
-
 static enum catalog_reader_census_kind kind_of(const char *text)
 {
 	char address[CATALOG_LICENCE_BYTES];
@@ -72,12 +70,6 @@ void catalog_reader_census_add(struct catalog_reader_census *census,
 	census->distinct += same == census->distinct;
 	catalog_heading_normalise(text, strlen(text), key);
 	census->amounts += strpbrk(key, "0123456789") != NULL;
-	if (columns->columns[i].header.property == NULL && strpbrk(key, "0123456789") != NULL &&
-	    strlen(text) <= MONEY_BYTES_MAX) {
-		struct catalog_price words = catalog_price_read(text, strlen(text));
-
-		census->money += words.has_currency && !words.has_other;
-	}
 	census->sentences +=
 		strchr(text, ' ') != strrchr(text, ' ') ||
 		(strlen(key) >= 18 && strpbrk(key, "\xe4\xe5\xe6\xe7\xe8\xe9") != NULL);

@@ -25,7 +25,6 @@ struct catalog_reader_census {
 	size_t phrases;    /* cells of three or more words */
 	size_t sentences;  /* likewise, or of about six Chinese characters */
 	size_t amounts;    /* cells with a digit */
-	size_t money;      /* those of them that are only an amount with a currency: "GBP 500" */
 	size_t units;      /* below "pricing_unit" of signs.txt: cells such as "per call" */
 	size_t currencies; /* those of them with a currency */
 	size_t answers;    /* cells that say yes or no */
