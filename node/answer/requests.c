@@ -523,6 +523,7 @@ static const struct node_requests_row rows[] = {
 			{"withdraw_missing", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 			{"absent_terms", CATALOG_VALUE_STRING, OPTIONAL, NAME_BYTES},
 			{"withdraw_percent", CATALOG_VALUE_INT, OPTIONAL, 0},
+			{"from_portal", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 			{"yes", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 			{"dry", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 			{"exact", CATALOG_VALUE_BOOL, OPTIONAL, 0},
