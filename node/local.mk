@@ -324,6 +324,7 @@ libnode_a_SOURCES = \
 	%D%/source/row.c %D%/source/row.h \
 	%D%/source/plan/recognise.c %D%/source/plan/recognise.h \
 	%D%/source/plan/survey.c %D%/source/plan/survey.h \
+	%D%/source/plan/asks.c %D%/source/plan/asks.h \
 	%D%/source/plan/on_request.c %D%/source/plan/on_request.h \
 	%D%/source/plan/sale.c %D%/source/plan/sale.h \
 	%D%/source/plan/shape.c %D%/source/plan/shape.h \

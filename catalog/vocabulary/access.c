@@ -114,6 +114,14 @@ bool catalog_access_is_yes_or_no(const char *text)
 	       catalog_wordlist_has(&catalog_list_release_no, word);
 }
 
+bool catalog_access_is_unknown(const char *text)
+{
+	/* A pictogram such as a padlock is as short as a tick, but answers no question. */
+	return text != NULL && text[0] != '\0' && catalog_access_read(text) == 'u' &&
+	       ((unsigned char)text[0] >= 0xf0 || !catalog_access_is_yes_or_no(text)) &&
+	       !catalog_placeholder_is(text, strlen(text));
+}
+
 static bool is_entry(const char *text, const struct catalog_wordlist *list)
 {
 	for (size_t i = 0; i < list->count; i++)

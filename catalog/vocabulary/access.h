@@ -29,4 +29,7 @@ bool catalog_access_restricts_file(const struct catalog_value *distribution);
  * business use" is.  "For internal use only" and "Confidential, ask us" begin with their level. */
 bool catalog_access_is_buried(const char *text);
 
+/* Whether a text states neither a known level nor yes or no, as "FTP" or "Board members". */
+bool catalog_access_is_unknown(const char *text);
+
 #endif

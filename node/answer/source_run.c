@@ -312,7 +312,7 @@ int node_source_run_end(struct node_source_run *run, bool is_complete,
 								      .rows = run->closed_links}) !=
 		    0)
 		return -ENOMEM;
-	catalog_map_value(answer, "questions", catalog_value_clone(run->questions));
+	catalog_map_value(answer, "questions", node_question_record_join(run->questions));
 	catalog_map_value(answer, "changes", catalog_value_clone(run->changes.items));
 	if (run->source.settings != NULL || run->conflicts > 0) {
 		catalog_map_count(answer, "conflicts", run->conflicts);

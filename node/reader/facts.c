@@ -49,6 +49,7 @@ int node_reader_facts_put(struct node_reader_out *out, const struct catalog_read
 	node_reader_wire_put_number(out, fact->may_be_price);
 	node_reader_wire_put_number(out, fact->lacks_currency);
 	put_text(out, fact->proposed);
+	put_text(out, fact->asks);
 	node_reader_wire_put_number(out, fact->rows.headings);
 	node_reader_wire_put_number(out, fact->rows.cells);
 	put_text(out, fact->rows.doubt);
@@ -111,6 +112,7 @@ int node_reader_facts_take(struct node_reader_in *in, struct catalog_reader_fact
 	fact.may_be_price = node_reader_wire_flag(in);
 	fact.lacks_currency = node_reader_wire_flag(in);
 	fact.proposed = take_text(in);
+	fact.asks = take_text(in);
 	fact.rows.headings =
 		(enum catalog_reader_row_kind)node_reader_wire_number(in, CATALOG_READER_ROWS_DATA);
 	fact.rows.cells =

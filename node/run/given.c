@@ -172,7 +172,8 @@ int node_run_given_check_maps(const struct node_run_given *given, struct node_re
 
 	for (size_t i = 0; r == 0 && (text = next_value(given, "answer", &i)) != NULL;)
 		if (strncmp(text, "column:", strlen("column:")) == 0 && strchr(text, '=') != NULL &&
-		    !catalog_one_of_words(strrchr(text, '=') + 1, "decides include exclude"))
+		    !catalog_one_of_words(strrchr(text, '=') + 1,
+					  "decides written accept include exclude"))
 			r = check_map(given, reader, text);
 	for (size_t i = 0; r == 0 && (text = next_value(given, "map", &i)) != NULL;)
 		r = check_map(given, reader, text);
@@ -245,6 +246,10 @@ static void answer_column(const struct catalog_value *stored, const char *headin
 				      catalog_value_new_bool(strcmp(target, "include") == 0));
 		return;
 	}
+	if (is_answer && strcmp(target, "written") == 0)
+		node_plan_answers_put(answers, "written", key, catalog_value_new_bool(true));
+	if (is_answer && catalog_one_of_words(target, "written accept"))
+		return; /* the latter is about rows; see waiting.h */
 	if (catalog_one_of_words(target, "none decides"))
 		node_plan_answers_put(answers, "holds", key,
 				      catalog_value_new_bool(strcmp(target, "decides") == 0));

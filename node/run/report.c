@@ -189,6 +189,8 @@ static void report_layout(struct node_run *run, struct catalog_value **report)
 	add_list(run, changes, "new_values", "new value", report);
 	if (changes != NULL)
 		catalog_map_value(report, "questions", catalog_value_take(changes, "questions"));
+	if (catalog_value_count(catalog_value_get(changes, "asked")) > 0)
+		catalog_map_value(report, "asked", catalog_value_take(changes, "asked"));
 	catalog_value_free(changes);
 	catalog_value_free(description);
 }
@@ -304,6 +306,8 @@ void node_run_report_save(const struct node_run *run, const struct catalog_value
 	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
 		catalog_map_count(&counts, keys[i], catalog_value_get_count(report, keys[i]));
 	catalog_map_value(&result, "counts", counts);
+	if (catalog_value_get(report, "asked") != NULL)
+		catalog_map_value(&result, "asked", node_run_given_copy(report, "asked"));
 	if (links != NULL)
 		catalog_map_count(&result, "closed_links", catalog_value_get_count(links, "rows"));
 	catalog_map_value(&result, "conflicts", list_conflicts(report));

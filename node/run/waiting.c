@@ -77,6 +77,25 @@ int node_run_waiting_move(const struct node_run_given *given, struct node_client
 	return r;
 }
 
+/* Accept the remark of a waiting row, if the answer is about its id or its column. */
+static void accept_remark(const struct catalog_value *row,
+			  const struct node_question_answer *answer, struct catalog_value **answers)
+{
+	const struct catalog_value *hold = catalog_value_get(row, "hold");
+	const char *id = catalog_value_get_text(row, "id");
+	const char *column = catalog_value_get_text(hold, "column");
+	char key[NODE_LAYOUT_KEY_BYTES], other[NODE_LAYOUT_KEY_BYTES];
+
+	if (strcmp(catalog_value_get_text(row, "waiting"), NODE_SOURCE_REMARK) == 0 &&
+	    (answer->kind == NODE_QUESTION_ROW
+		     ? strcmp(id, answer->subject) == 0
+		     : column[0] != '\0' && strcmp(node_layout_key(column, key),
+						   node_layout_key(answer->subject, other)) == 0))
+		node_plan_answers_put(
+			answers, "remarks", id,
+			catalog_value_new_string(catalog_value_get_text(hold, "value")));
+}
+
 int node_run_waiting_remarks(const struct node_run_given *given, struct node_client *client,
 			     const struct catalog_value *settings, struct catalog_value **answers)
 {
@@ -86,20 +105,16 @@ int node_run_waiting_remarks(const struct node_run_given *given, struct node_cli
 	int r = 0;
 
 	for (size_t i = 0; r == 0 && node_run_given_answer(given, &i, &answer);) {
-		const struct catalog_value *row;
-
-		if (answer.kind != NODE_QUESTION_ROW || strcmp(answer.answer, "accept") != 0)
+		if ((answer.kind != NODE_QUESTION_ROW && answer.kind != NODE_QUESTION_COLUMN) ||
+		    strcmp(answer.answer, "accept") != 0)
 			continue;
 		if (!is_loaded)
 			r = node_run_waiting_rows(given, client,
 						  catalog_value_get_text(settings, "name"),
 						  "waiting", waiting);
 		is_loaded = true;
-		row = catalog_values_find(waiting, "id", answer.subject);
-		if (strcmp(catalog_value_get_text(row, "waiting"), NODE_SOURCE_REMARK) == 0)
-			node_plan_answers_put(answers, "remarks", answer.subject,
-					      catalog_value_new_string(catalog_value_get_text(
-						      catalog_value_get(row, "hold"), "value")));
+		for (size_t k = 0; k < catalog_value_count(waiting); k++)
+			accept_remark(catalog_value_at(waiting, k, NULL), &answer, answers);
 	}
 	catalog_value_free(waiting);
 	return r;

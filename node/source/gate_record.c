@@ -322,6 +322,10 @@ static int merge(struct node_source_step *step, const struct catalog_value *list
 		.base = has_source ? step->base : (struct catalog_span){0},
 		.take = take,
 		.asks_rules = asks_rules(step),
+		.was_filled_down =
+			step->state.is_listed && !source->erases_older &&
+			catalog_value_get_bool(catalog_value_get(source->settings, "layout"),
+					       "filled_down"),
 		.keep = has_source ? keep : NULL, /* an edit needs a base */
 		.is_unseen = catalog_value_get(step->item, "keep") == NULL &&
 			     (step->waited.hash == 0 || step->waits.hash != step->waited.hash),

@@ -33,7 +33,8 @@ struct node_merge_input {
 	/* Lists of paths, or NULL: changes that are accepted, and refused.  A refusal also covers
 	 * what the gate stops or reports as looser, and turns the listing's value into an edit. */
 	const struct catalog_value *take, *keep;
-	bool asks_rules;  /* without a current base, a difference waits as a `rules` question */
+	bool was_filled_down; /* a missing publisher or theme waits as a `rules` question */
+	bool asks_rules;      /* without a current base, a difference waits as a `rules` question */
 	bool is_unseen;   /* whoever refused saw another record, so stricter terms still apply */
 	size_t bytes_max; /* the charter's limit for a listing, or 0 */
 	const struct node_gate *gate; /* judges the values that would be replaced; may be NULL */

@@ -27,6 +27,13 @@ static const struct kind {
 #define RULES                                                                                      \
 	" The cause may be a newer way of reading the file; --current-rules accepts all such "     \
 	"changes."
+#define PUBLISHES(target)                                                                          \
+	" Rows that fill it are waiting. \"" target                                                \
+	"\" publishes the column, \"none\" ignores it, "                                           \
+	"and \"decides\" asks what each value means."
+#define UNKNOWN                                                                                    \
+	" Its rows are not published. \"decides\" asks what each text means, \"written\" "         \
+	"publishes the texts as terms of access, and \"none\" ignores the column."
 #define ACCENTS " The match can ignore accents; if it is a different word, answer \"accept\"."
 
 /* The first sentence applies whose kind and reason match, and whose {fields} the question has. */
@@ -42,6 +49,38 @@ static const struct sentence {
 	{NODE_QUESTION_COLUMN, "terms",
 	 "The column \"{subject}\" is new and is about terms, so new rows are waiting. The answer "
 	 "can also be a property, such as {property}."},
+	{NODE_QUESTION_COLUMN, "remarks",
+	 "The column \"{property}\" is not published, but its remarks may change a row: "
+	 "{now}." PUBLISHES("extra")},
+	{NODE_QUESTION_COLUMN, "remarks",
+	 "The column \"{property}\" is not published, but its remarks may change a row." PUBLISHES(
+		 "extra")},
+	{NODE_QUESTION_COLUMN, "unit",
+	 "The column \"{property}\" is not published, but may say what a price is for: "
+	 "{now}." PUBLISHES("fee.period")},
+	{NODE_QUESTION_COLUMN, "unit",
+	 "The column \"{property}\" is not published, but may say what a price is for." PUBLISHES(
+		 "fee.period")},
+	{NODE_QUESTION_COLUMN, "unnamed",
+	 "A column without a heading is not published, but may belong to the price: "
+	 "{now}." PUBLISHES("extra")},
+	{NODE_QUESTION_COLUMN, "unnamed",
+	 "A column without a heading is not published, but may belong to the price." PUBLISHES(
+		 "extra")},
+	{NODE_QUESTION_COLUMN, "tier",
+	 "Two heading rows were joined to \"{property}\". Is this a price for buyers: "
+	 "{now}?" PUBLISHES("fee")},
+	{NODE_QUESTION_COLUMN, "tier",
+	 "Two heading rows were joined to \"{property}\". Is this a price for buyers?" PUBLISHES(
+		 "fee")},
+	{NODE_QUESTION_COLUMN, "access",
+	 "The column \"{property}\" has text that is no known level of access: {now}." UNKNOWN},
+	{NODE_QUESTION_COLUMN, "access",
+	 "The column \"{property}\" has text that is no known level of access." UNKNOWN},
+	{NODE_QUESTION_COLUMN, "remark",
+	 "{rows} rows are waiting because of their cells in the column \"{property}\": {now}. "
+	 "\"accept\" publishes these rows anyway. To publish the column as conditions, answer "
+	 "\"rights\". A single row can be answered as row:ID."},
 	{NODE_QUESTION_COLUMN, "sheet", "The sheet \"{subject}\" is new, and is not published."},
 	{NODE_QUESTION_COLUMN, NULL,
 	 "The column \"{subject}\" is new, and is not published. The answer can also be a "
@@ -104,6 +143,9 @@ static const struct sentence {
 	 "This row has \"{now}\" in the column \"{property}\", which is not published. Publish the "
 	 "row without this restriction? To publish the whole column as conditions, map it to "
 	 "\"rights\" instead."},
+	{NODE_QUESTION_ROW, "remark",
+	 "This row has only the name \"{was}\" and amounts, so it may be a sum. Publish it "
+	 "anyway?"},
 	{NODE_QUESTION_ROW, "remark", "This row has the remark \"{now}\". Publish it anyway?"},
 	{NODE_QUESTION_ROW, NULL, "This row may not be meant for publication."},
 	{NODE_QUESTION_LINKS, NULL,

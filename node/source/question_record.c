@@ -8,6 +8,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "catalog/model/listing.h"
 #include "catalog/vocabulary/restriction.h"
 #include "catalog/vocabulary/terms.h"
@@ -16,6 +17,7 @@
 #include "node/source/row.h"
 
 #define WORDS_BYTES 240 /* of a title, a label or a value; longer ones are cut */
+#define CELLS_MAX   20  /* that a question about a column shows */
 #define ELLIPSIS    "..."
 #define ACCESS      "http://publications.europa.eu/resource/authority/access-right/"
 
@@ -206,16 +208,104 @@ int node_question_record_remark(struct catalog_value *list, const char *id,
 {
 	const char *column = catalog_value_get_text(hold, "column"),
 		   *remark = catalog_value_get_text(hold, "value");
-	char title[WORDS_BYTES] = "";
+	char room[WORDS_BYTES] = "";
+	const char *title = title_of(record, room);
 
 	return node_question_add(
 		list,
 		&(struct node_question){
 			.kind = NODE_QUESTION_ROW,
 			.subject = id,
-			.title = title_of(record, title),
+			.title = title,
 			.reason = NODE_SOURCE_REMARK,
 			.property = node_question_record_is_ban(column, remark) ? column : NULL,
+			.label = column,
+			.was = column[0] == '\0' && strcmp(title, remark) == 0 ? remark : NULL,
 			.now = remark,
 			.answers = "accept refuse"});
+}
+
+/* The column whose cell holds the row of a question, or "". */
+static const char *holding_column(const struct catalog_value *question)
+{
+	return strcmp(catalog_value_get_text(question, "kind"), "row") == 0 &&
+			       strcmp(catalog_value_get_text(question, "reason"),
+				      NODE_SOURCE_REMARK) == 0
+		       ? catalog_value_get_text(question, "label")
+		       : "";
+}
+
+/* Add one question for all that a column holds.  Returns 0, -ENOMEM. */
+static int add_joined(struct catalog_value *list, const struct catalog_value *questions,
+		      const char *column, size_t rows)
+{
+	struct catalog_value *shown = catalog_value_new_list(), *ids = catalog_value_new_list();
+	struct catalog_value *one = catalog_value_new_list(), *joined;
+	struct catalog_buffer cells = {0};
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(questions); i++) {
+		const struct catalog_value *question = catalog_value_at(questions, i, NULL);
+		const char *cell = catalog_value_get_text(question, "now");
+
+		if (strcmp(holding_column(question), column) != 0)
+			continue;
+		catalog_map_push(&r, ids,
+				 catalog_value_clone(catalog_value_get(question, "subject")));
+		if (r != 0 || catalog_value_count(shown) > CELLS_MAX ||
+		    catalog_values_contain_text(shown, cell))
+			continue;
+		r = catalog_value_count(shown) == CELLS_MAX
+			    ? catalog_buffer_print(&cells, " and others")
+			    : catalog_buffer_print(&cells, "%s\"%s\" (%s)",
+						   cells.len > 0 ? ", " : "", cell,
+						   catalog_value_get_text(question, "subject"));
+		catalog_map_push(&r, shown, catalog_value_new_string(cell));
+	}
+	if (r == 0 && (r = catalog_buffer_append(&cells, "", 1)) == 0)
+		r = node_question_add(one, &(struct node_question){.kind = NODE_QUESTION_COLUMN,
+								   .subject = column,
+								   .reason = NODE_SOURCE_REMARK,
+								   .property = column,
+								   .now = (const char *)cells.bytes,
+								   .answers = "accept rights",
+								   .rows = rows});
+	joined = r == 0 ? catalog_value_clone(catalog_value_first(one)) : NULL;
+	catalog_map_value(&joined, "ids", ids);
+	catalog_map_push(&r, list, joined);
+	catalog_buffer_close(&cells);
+	catalog_value_free(shown);
+	catalog_value_free(one);
+	return r;
+}
+
+struct catalog_value *node_question_record_join(const struct catalog_value *questions)
+{
+	struct catalog_value *list = catalog_value_new_list(), *counts = catalog_value_new_map();
+	int r = list != NULL && counts != NULL ? 0 : -ENOMEM;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(questions); i++) {
+		const char *column = holding_column(catalog_value_at(questions, i, NULL));
+
+		if (column[0] != '\0')
+			catalog_map_put(&r, counts, column,
+					catalog_value_new_int(
+						catalog_value_get_int(counts, column, 0) + 1));
+	}
+	for (size_t i = 0; r == 0 && i < catalog_value_count(questions); i++) {
+		const struct catalog_value *question = catalog_value_at(questions, i, NULL);
+		const char *column = holding_column(question);
+		int64_t rows = catalog_value_get_int(counts, column, 1);
+
+		if (rows == 1) {
+			catalog_map_push(&r, list, catalog_value_clone(question));
+		} else if (rows > 1) {
+			r = add_joined(list, questions, column, (size_t)rows);
+			catalog_map_put(&r, counts, column, catalog_value_new_int(0));
+		}
+	}
+	catalog_value_free(counts);
+	if (r != 0)
+		catalog_map_drop(&list);
+	return list;
 }

@@ -26,4 +26,9 @@ int node_question_record_remark(struct catalog_value *list, const char *id,
 				const struct catalog_value *record,
 				const struct catalog_value *hold);
 
+/* Copy a list of questions.  Those about several rows that the cells of one column hold become one
+ * `column` question, which lists their `ids`.  The caller owns the copy; NULL when out of memory.
+ */
+struct catalog_value *node_question_record_join(const struct catalog_value *questions);
+
 #endif

@@ -22,7 +22,7 @@ enum catalog_reader_fact_kind {
 	/* name, is_guessed, samples: example, other and other_example; not for binary workbooks */
 	CATALOG_READER_FACT_ENCODING,
 	CATALOG_READER_FACT_DATES,  /* order, unclear, samples[0]; of a format without columns */
-	CATALOG_READER_FACT_SHEET,  /* name, is_hidden, key; for each sheet of a workbook */
+	CATALOG_READER_FACT_SHEET,  /* name, is_hidden; for each sheet of a workbook */
 	CATALOG_READER_FACT_TABLE,  /* name: its sheet, or ""; line, rows; its columns follow */
 	CATALOG_READER_FACT_COLUMN, /* name: its heading; all members */
 	/* line, values: cells of one of the first rows of the next table.  A wide row takes
@@ -75,7 +75,7 @@ struct catalog_reader_fact {
 	enum catalog_date_order order;
 	uint64_t unclear; /* dates that are omitted because the order is unknown */
 	const char *samples[CATALOG_READER_FACT_SAMPLES]; /* the first distinct values */
-	/* A column's name in a layout.  Sheets that may be proposed together have the same key. */
+	/* A column's name in a layout. */
 	const char *key;
 	uint64_t line; /* of the heading row, 0 if there is none; or a column's position from 1 */
 	/* Some rows with the same value seem to be the files of a dataset, or different datasets.
@@ -97,6 +97,9 @@ struct catalog_reader_fact {
 	bool may_be_price;    /* it has amounts that may be internal: "Purchase price" */
 	bool lacks_currency;  /* it gives fees that are bare numbers */
 	const char *proposed; /* the target for a new source, if it differs */
+	/* Why a new source must ask about the column if it omits it: "remarks", "unit", "unnamed"
+	 * or "tier". */
+	const char *asks;
 	struct catalog_reader_row_check rows;
 	bool has_more_values;
 	size_t value_count; /* 0 if there are too many, unless the column withholds rows */

@@ -124,7 +124,7 @@ static void tell_column(const struct catalog_reader_column *column,
 		tell(column, options, "column", "hidden",
 		     "hidden column skipped; to publish it, unhide it in the workbook or use "
 		     "--include hidden");
-	if (column->is_left_out && !column->is_mapped && !column->is_hidden)
+	if (column->is_left_out && !column->is_mapped && !column->is_hidden && !column->is_omitted)
 		tell(column, options, "column", "skipped",
 		     column->is_tally ? "column skipped because it contains usage statistics, such "
 					"as views or downloads"

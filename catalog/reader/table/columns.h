@@ -28,12 +28,6 @@ enum catalog_reader_columns_content {
 	CATALOG_READER_COLUMNS_OTHER,
 };
 
-enum catalog_reader_merged {
-	CATALOG_READER_MERGED_UNCLEAR, /* no cell is empty so far */
-	CATALOG_READER_MERGED,
-	CATALOG_READER_NOT_MERGED,
-};
-
 /* A column can mix dates such as 4/1/11 and 31/01/2014, each form with its own order. */
 enum catalog_reader_year_form {
 	CATALOG_READER_YEAR_LONG,
@@ -73,12 +67,15 @@ struct catalog_reader_column {
 	bool has_name, has_cells;
 	bool is_mapped; /* the caller specified its property */
 	enum catalog_reader_gate gate;
-	const char *meanings;  /* see meanings.h */
-	bool is_new_access;    /* unlisted, and its heading is about access */
-	bool is_visibility;    /* mapped to "visibility" */
-	bool is_flag;          /* named like a flag of catalog/format/build/hidden.h: "is_draft" */
-	bool is_unlisted;      /* in a closed layout */
-	bool is_internal;      /* its heading marks it as not for publication */
+	const char *meanings; /* see meanings.h */
+	bool is_new_access;   /* unlisted, and its heading is about access */
+	bool is_visibility;   /* mapped to "visibility" */
+	bool is_flag;         /* named like a flag of catalog/format/build/hidden.h: "is_draft" */
+	bool is_unlisted;     /* in a closed layout */
+	bool is_asked;        /* its cells or, as access rights, its unknown texts need an answer */
+	bool is_as_written;   /* its unknown texts of access need none, although it decides */
+	bool is_tier;         /* one of the prices below a merged heading; see tiers.h */
+	bool is_internal;     /* its heading marks it as not for publication */
 	bool is_geometry_file; /* links below "GeoJSON"; ids are never derived from them */
 	bool is_below_contact; /* a heading such as "Contact" spans it */
 	bool is_likely_rights; /* it withholds and groups rows as an unknown column does */
@@ -116,13 +113,10 @@ struct catalog_reader_column {
 	size_t cut_numbers;         /* identifiers rounded by a spreadsheet */
 	bool has_other_than_digits; /* some cells do not start with a digit */
 	bool has_other_than_numbers;
-	bool has_dates;                    /* some cells may be dates */
-	bool has_frequencies;              /* cells such as "monthly" */
-	bool is_tally;                     /* omitted as a visit or download counter */
-	size_t fits, misfits;              /* cells valid and invalid for the inferred property */
-	enum catalog_reader_merged merged; /* whether empty cells inherit the value above */
-	char above[40];                    /* start of the last non-empty cell */
-	bool is_below;                     /* that cell is in the previous row */
+	bool has_dates;       /* some cells may be dates */
+	bool has_frequencies; /* cells such as "monthly" */
+	bool is_tally;        /* omitted as a visit or download counter */
+	size_t fits, misfits; /* cells valid and invalid for the inferred property */
 };
 
 struct catalog_reader_columns {

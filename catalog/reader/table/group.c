@@ -646,8 +646,8 @@ static bool is_public(const struct table *table, const struct group *group, cons
 		row->withheld.is_answered || group->rows[0].withheld.is_of_field);
 }
 
-/* The row whose status the dataset gets.  An undecided row holds it, so that its published files
- * stay until the decision.  Without a public row, one that is clearly private withdraws it. */
+/* The row whose status the dataset gets.  An undecided row decides for all its files until the
+ * answer.  Without a public row, one that is clearly private withdraws it. */
 static const struct row *find_decisive(const struct table *table, const struct group *group)
 {
 	const struct row *public = NULL, *private = NULL, *undecided = NULL;
@@ -658,7 +658,9 @@ static const struct row *find_decisive(const struct table *table, const struct g
 		if (is_public(table, group, row))
 			public = row;
 		else if (is_withheld && row->withheld.is_undecided && table->options->is_closed)
-			undecided = row;
+			undecided = undecided != NULL && undecided->withheld.flags.plain != 0
+					    ? undecided
+					    : row;
 		else if (!catalog_reader_hidden_is_doubtful(&row->withheld.flags,
 							    table->options->leave_out,
 							    table->options->today))

@@ -247,6 +247,8 @@ void catalog_reader_layout_apply(struct catalog_reader_columns *columns,
 			assign(column, target_of(options, column->key));
 		}
 		column->meanings = catalog_reader_meanings_of(options, column->key);
+		column->is_asked = options->is_closed && has_state(options, '*', column->key);
+		column->is_as_written = has_state(options, '+', column->key);
 		if (options->visibility_column != NULL &&
 		    strcmp(options->visibility_column, column->key) == 0)
 			column->gate = CATALOG_READER_GATE_VALUES;

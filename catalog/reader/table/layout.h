@@ -3,11 +3,14 @@
  * Headings with the same normalised form, such as "Price" and "Price*", are *twins*.  A first
  * upload numbers their keys by position: "price" and "price#2".  After that, a twin follows its
  * exact heading, so that moving or deleting one never gives another its target.  For this,
- * hold_columns ends with a line "=KEY=DIGEST" for each stored heading.
+ * hold_columns has a line "=KEY=DIGEST" for each stored heading.
  *
- * Identical headings keep their order while their number stays the same.  A twin that this does not
+ * Identical headings keep their order while their number stays the same; the planner compares
+ * their cells (node/source/plan/renamed.h).  A twin that this does not
  * identify gets its own key, such as "price#483920", and is a new column until that key is listed.
  * Its number depends only on the heading, its repetitions and its place among them.
+ *
+ * Among those lines, "*KEY" sets is_asked of a column, and "+KEY" sets is_as_written.
  */
 #ifndef CATALOG_READER_TABLE_LAYOUT_H
 #define CATALOG_READER_TABLE_LAYOUT_H

@@ -23,7 +23,6 @@ libreader_a_SOURCES += \
 	%D%/left_out.c %D%/left_out.h \
 	%D%/listopad.c %D%/listopad.h \
 	%D%/withhold_marker.c %D%/withhold_marker.h \
-	%D%/merged.c %D%/merged.h \
 	%D%/order.c %D%/order.h \
 	%D%/pairing.c %D%/pairing.h \
 	%D%/put.c %D%/put.h \
@@ -37,6 +36,7 @@ libreader_a_SOURCES += \
 	%D%/sizes.c %D%/sizes.h \
 	%D%/whole/table.c %D%/whole/table.h \
 	%D%/term_columns.c %D%/term_columns.h \
+	%D%/tiers.c %D%/tiers.h \
 	%D%/transposed.c %D%/transposed.h \
 	%D%/values.c %D%/values.h \
 	%D%/withheld.c %D%/withheld.h \

@@ -130,6 +130,17 @@ static int sign_of(const char *meaning)
 	return meaning[0] == '\t' ? meaning[1] : 0;
 }
 
+bool catalog_reader_meanings_is_unknown(const struct catalog_reader_column *column,
+					const char *text)
+{
+	char value[CATALOG_READER_FACT_SAMPLE_BYTES];
+
+	if (text == NULL || !catalog_reader_columns_is(column, "accessRights"))
+		return false;
+	catalog_reader_excerpt(text, value, sizeof value); /* the planner sees no more of it */
+	return catalog_access_is_unknown(value);
+}
+
 bool catalog_reader_meanings_lack(const struct catalog_reader_columns *columns,
 				  const struct catalog_reader_column *column, const char *text)
 {
@@ -138,8 +149,11 @@ bool catalog_reader_meanings_lack(const struct catalog_reader_columns *columns,
 
 	/* Without a source, an access cell is an edit in the steward's own words. */
 	if (property == NULL || column->is_left_out ||
-	    (!columns->options->is_source && property->part != CATALOG_READER_PROPERTY_TERMS) ||
-	    !catalog_claim_is_unclear(property->name, text))
+	    (!columns->options->is_source && property->part != CATALOG_READER_PROPERTY_TERMS))
+		return false;
+	if (column->is_asked && catalog_reader_meanings_is_unknown(column, text))
+		return catalog_reader_meanings_find(columns, column, text) == NULL;
+	if (!catalog_claim_is_unclear(property->name, text))
 		return false;
 	meaning = catalog_reader_meanings_find(columns, column, text);
 	return meaning == NULL || meaning[0] == CATALOG_READER_MEANING_ACCEPTED[0];

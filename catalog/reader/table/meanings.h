@@ -62,8 +62,12 @@ int catalog_reader_meanings_write(const struct catalog_reader_meanings *meanings
 int catalog_reader_meanings_state_open(const struct catalog_reader_meanings *meanings, bool is_open,
 				       struct catalog_value *listing);
 
-/* Whether a cell is unclear (catalog/vocabulary/claim.h) and has no answer, so that its row waits.
- */
+/* Whether a cell (may be NULL) of a column of access rights has unknown text. */
+bool catalog_reader_meanings_is_unknown(const struct catalog_reader_column *column,
+					const char *text);
+
+/* Whether a cell has no answer, although it is unclear (catalog/vocabulary/claim.h) or is unknown
+ * text that its layout asks about.  Its row then waits. */
 bool catalog_reader_meanings_lack(const struct catalog_reader_columns *columns,
 				  const struct catalog_reader_column *column, const char *text);
 

@@ -44,10 +44,10 @@ struct table {
 	bool is_below;                     /* follows a table whose datasets were imported */
 	struct catalog_reader_footer foot; /* notes below the datasets */
 	struct catalog_reader_widths widths;
-	bool has_merged;             /* cells were merged */
-	struct catalog_value *above; /* if so, the last row with those cells filled in */
-	uint64_t next_line;          /* of the next table's header; 0 if there is none */
-	bool has_sections;           /* the first row is a section heading */
+	size_t width;         /* columns, if the header has fewer cells; see tiers.h */
+	size_t widest;        /* the position of the last filled cell of any row */
+	uint64_t next_line;   /* of the next table's header; 0 if there is none */
+	bool has_sections;    /* the first row is a section heading */
 	bool has_bare_fields; /* fields without a title, so a title alone is their dataset's */
 	bool is_beside;       /* the sheet has other tables next to it */
 	struct catalog_reader_left_out fired[CATALOG_READER_RULE_COUNT]; /* the rows of each rule */

@@ -152,6 +152,7 @@
 	"expected:text}],rejections_left_out:int,waiting:int,newly_waiting:int,rows_waiting:int,"  \
 	"source?:text,prefix?:text,layout?:map,accepted?:int,omitted_columns?:[text],"             \
 	"new_columns?:[text],new_sheets?:[text],unmatched_columns?:[text],new_values?:[map],"      \
+	"asked?:map,"                                                                              \
 	"changes:" CHANGES ",warning:text|null,checkpoint:" SIGNED ",input:" INPUT "," FINDINGS    \
 	"}"
 

@@ -54,6 +54,8 @@ static struct catalog_value *make_column(const struct catalog_reader_fact *fact,
 								    : "extra");
 	if (fact->proposed != NULL && fact->proposed[0] != '\0')
 		catalog_map_text(&column, "proposed", fact->proposed);
+	if (fact->asks != NULL && fact->asks[0] != '\0')
+		catalog_map_text(&column, "asks", fact->asks);
 	catalog_map_bool(&column, "names", fact->has_names);
 	catalog_map_bool(&column, "about_access", fact->is_about_access);
 	catalog_map_bool(&column, "gives_access", fact->gives_access);
@@ -277,7 +279,6 @@ void node_source_description_add(void *description, const struct catalog_reader_
 			break;
 		sheet = catalog_map_of("name", catalog_value_new_string(name));
 		catalog_map_bool(&sheet, "hidden", fact->is_hidden);
-		catalog_map_optional(&sheet, "key", fact->key);
 		catalog_map_push(&to->error, to->sheets, sheet);
 		break;
 	case CATALOG_READER_FACT_TABLE:

@@ -6,13 +6,13 @@
  *   encoding_example   decoded non-ASCII text, unless the encoding is Unicode
  *   proposed_encoding  that of the files which are not Unicode and state none; "" if they differ
  *   other_encoding, other_example   the first proposal that would give other text (encoding.h)
- *   sheets             [{name, hidden, key}]
+ *   sheets             [{name, hidden}]
  *   sheet              the first sheet that was read
  *   heading_row        of the first table; absent if it has none
  *   top                {line: [cell]}: the first rows of that table
  *   columns            [{name, key, sheet, target, language, samples, values, more_values, mapped,
  *                      guessed, hidden, internal, release, withholds, may_withdraw, groups_files,
- *                      groups_datasets, order, unclear, position, proposed, names,
+ *                      groups_datasets, order, unclear, position, proposed, asks, names,
  *                      about_access, gives_access, names_price, may_be_price, lacks_currency}]
  *   rows               {headings, cells, doubt, example, count, titles}, as in
  *                      catalog/reader/core/rows.h; absent with a closed layout or without a table

@@ -75,6 +75,7 @@ struct node_layout_column *node_layout_column(struct node_layout *layout, const 
 	*column = (struct node_layout_column){.key = node_layout_copy(layout, key, strlen(key)),
 					      .target = "",
 					      .heading = "",
+					      .asks = "",
 					      .position = -1};
 	return column;
 }

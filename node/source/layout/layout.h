@@ -11,9 +11,11 @@
  *   shows_kept   pages show the columns with the target "extra" (catalog/model/shown.h)
  *   version      NODE_LAYOUT_VERSION; an earlier one is converted when it is loaded
  *   old_rules    see below
+ *   filled_down  an earlier release gave empty cells the publisher or theme above them, so the loss
+ *                of either is a `rules` question
  *   sheets, known_sheets, heading_row, group               see shape.h
  *   several, grouped, open, lost, waiting                  see struct node_layout
- *   columns, headings, positions   {KEY: ...}; see struct node_layout_column
+ *   columns, headings, positions, asks   {KEY: ...}; see struct node_layout_column
  *   added, retired, empty, missing, gone   [KEY]: the states of columns
  *   visibility   {column: KEY, public: [value], private: [value]}
  *   holds        [KEY]
@@ -46,7 +48,7 @@
 #include "node/source/layout/description.h"
 
 #define NODE_LAYOUT_KEY_BYTES          (CATALOG_HEADING_BYTES_MAX + 12)
-#define NODE_LAYOUT_VERSION            4
+#define NODE_LAYOUT_VERSION            5
 #define NODE_LAYOUT_CURRENCY_BYTES_MAX 96 /* 24 characters */
 #define NODE_LAYOUT_MATCH_MIN          60 /* the score from which a source is worth suggesting */
 
@@ -87,6 +89,7 @@ struct node_layout_column {
 	const char *key;
 	const char *target;  /* "title@fr", ..., "extra" or "omit"; "" if it is not listed */
 	const char *heading; /* as a file spelled it; "" if unknown */
+	const char *asks;    /* a question about the whole column (plan/asks.h), or "" */
 	int64_t position;    /* its index when the last column was added, or -1 */
 	enum node_layout_role role;
 	bool is[NODE_LAYOUT_STATES];

@@ -11,9 +11,9 @@
 #include "catalog/reader/core/meaning.h"
 
 /* The members that describe columns.  The first ones list those in each enum node_layout_state. */
-static const char *const members[] = {"added", "retired",  "empty",    "missing",
-				      "gone",  "columns",  "headings", "positions",
-				      "holds", "accepted", "meanings", "visibility"};
+static const char *const members[] = {"added",    "retired",    "empty",     "missing", "gone",
+				      "columns",  "headings",   "positions", "holds",   "accepted",
+				      "meanings", "visibility", "asks"};
 
 static const char *text_at(const struct catalog_value *list, size_t i, const char **ret_key)
 {
@@ -110,6 +110,8 @@ void node_layout_codec_decode(const struct catalog_value *map, struct node_layou
 				column->target = text;
 			} else if (strcmp(members[m], "headings") == 0) {
 				column->heading = text;
+			} else if (strcmp(members[m], "asks") == 0) {
+				column->asks = text;
 			} else if (strcmp(members[m], "positions") == 0) {
 				column->position = catalog_value_get_int(list, column->key, -1);
 			} else {
@@ -204,6 +206,9 @@ static struct catalog_value *encode_columns(int *error, const struct node_layout
 		if (c->heading[0] != '\0')
 			catalog_map_put(error, part(error, map, "headings", catalog_value_new_map),
 					c->key, catalog_value_new_string(c->heading));
+		if (c->asks[0] != '\0')
+			catalog_map_put(error, part(error, map, "asks", catalog_value_new_map),
+					c->key, catalog_value_new_string(c->asks));
 		if (c->position >= 0)
 			catalog_map_put(error, part(error, map, "positions", catalog_value_new_map),
 					c->key, catalog_value_new_int(c->position));

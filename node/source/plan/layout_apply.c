@@ -9,6 +9,7 @@
 #include "catalog/base/json.h"
 #include "catalog/base/value_get.h"
 #include "catalog/reader/core/meaning.h"
+#include "node/source/plan/asks.h"
 #include "node/source/plan/shape.h"
 
 /* Append the meanings of a column as in catalog/reader/core/meaning.h. */
@@ -58,11 +59,17 @@ static int append_states(struct catalog_buffer *texts, const struct node_layout_
 static int append_heading(struct catalog_buffer *texts, const struct node_layout_column *column)
 {
 	char digest[CATALOG_HASH_HEX_BYTES];
+	int r = 0;
 
-	if (column->heading[0] == '\0' || column->target[0] == '\0')
-		return 0;
-	catalog_digest(column->heading, strlen(column->heading), digest);
-	return catalog_buffer_print(texts, "=%s=%s\n", column->key, digest);
+	if (column->heading[0] != '\0' && column->target[0] != '\0') {
+		catalog_digest(column->heading, strlen(column->heading), digest);
+		r = catalog_buffer_print(texts, "=%s=%s\n", column->key, digest);
+	}
+	if (r == 0 && column->asks[0] != '\0')
+		r = catalog_buffer_print(texts, "%c%s\n",
+					 strcmp(column->asks, NODE_ASKS_WRITTEN) == 0 ? '+' : '*',
+					 column->key);
+	return r;
 }
 
 static int append_target(struct catalog_buffer *texts, const struct node_layout_column *column)

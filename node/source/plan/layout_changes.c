@@ -14,6 +14,7 @@
 #include "catalog/vocabulary/access.h"
 #include "catalog/vocabulary/claim.h"
 #include "node/source/question.h"
+#include "node/source/plan/asks.h"
 #include "node/source/plan/shape.h"
 
 #define LABEL_BYTES_MAX 50 /* a longer value that occurs once is free text */
@@ -86,6 +87,7 @@ static void add_lists(struct node_planner *p)
 
 	for (size_t i = 0; i < sizeof lists / sizeof *lists; i++)
 		catalog_map_value(&p->plan, lists[i], catalog_value_new_list());
+	catalog_map_value(&p->plan, "asked", catalog_value_new_map());
 }
 
 static void add(struct node_planner *p, const char *list, struct catalog_value *item)
@@ -125,10 +127,30 @@ static const char *word_of(const struct node_layout_column *column,
 		return "";
 	if (value->meaning != NODE_LAYOUT_UNANSWERED)
 		return node_layout_meaning_word(value);
+	if (node_asks_is_unknown(column, catalog_value_get_text(described, "value")))
+		return "";
+	if (node_asks_is_written(column, catalog_value_get_text(described, "value")) &&
+	    !catalog_value_get_bool(described, "withdraws"))
+		return "none";
 	if (node_plan_is(described, "verdict", "synonym") ||
 	    (column->role == NODE_LAYOUT_HOLDS && node_plan_is(described, "verdict", "exempt")))
 		return NULL;
 	return column->role == NODE_LAYOUT_PLAIN ? "none" : "";
+}
+
+/* Whether a value without a meaning withdraws its listings (catalog/reader/table/withheld.c). */
+static bool withdraws(const struct node_layout_column *column,
+		      const struct catalog_value *described)
+{
+	const char *text = catalog_value_get_text(described, "value");
+
+	if (catalog_value_get_bool(described, "withdraws"))
+		return true;
+	if (strcmp(column->target, "accessRights") == 0 &&
+	    (is_unclear(column, described) || node_asks_is_unknown(column, text)))
+		return true;
+	return text[0] != '\0' && column->role != NODE_LAYOUT_PLAIN &&
+	       !column->is[NODE_LAYOUT_ADDED] && !node_plan_is(described, "verdict", "private");
 }
 
 static void ask_value(struct node_planner *p, const struct node_layout_column *column,
@@ -141,27 +163,48 @@ static void ask_value(struct node_planner *p, const struct node_layout_column *c
 
 	(void)snprintf(subject, sizeof subject, "%s=%s", /* it fits */
 		       strchr(name, '=') == NULL ? name : column->key, text);
-	ask(p, (struct node_question){
-		       .kind = NODE_QUESTION_VALUE,
-		       .subject = subject,
-		       .reason = catalog_value_get_bool(described, "withdraws") ? "private" : NULL,
-		       .property = name,
-		       .now = text,
-		       .answers = node_plan_purpose(column) != NULL
-					  ? "permitted prohibited unspecified private"
-				  : strcmp(column->target, "personal_data") == 0
-					  ? "yes no unspecified private"
-					  : NULL,
-		       .rows = rows});
+	ask(p,
+	    (struct node_question){.kind = NODE_QUESTION_VALUE,
+				   .subject = subject,
+				   .reason = withdraws(column, described) ? "private" : NULL,
+				   .property = name,
+				   .now = text,
+				   .answers = node_plan_purpose(column) != NULL
+						      ? "permitted prohibited unspecified private"
+					      : strcmp(column->target, "personal_data") == 0
+						      ? "yes no unspecified private"
+						      : NULL,
+				   .rows = rows});
 	if (column->role == NODE_LAYOUT_HOLDS && node_plan_is(described, "verdict", "private") &&
 	    !catalog_value_get_bool(described, "withdraws"))
 		return; /* it has a meaning, or its heading is unclear */
 	item = catalog_map_of("column", catalog_value_new_string(name));
 	catalog_map_text(&item, "value", text);
 	catalog_map_count(&item, "rows", rows);
-	if (catalog_value_get_bool(described, "withdraws"))
+	if (withdraws(column, described))
 		catalog_map_bool(&item, "withdraws", true);
 	add(p, "new_values", item);
+}
+
+/* Ask the question about a whole column, if it has one.  Returns whether it has. */
+static bool ask_column(struct node_planner *p, const struct node_layout_column *column,
+		       const char *name)
+{
+	struct catalog_buffer cells = {0};
+	struct node_question question;
+	int r = node_asks_question(&p->layout, column, &cells, &question);
+
+	if (r < 0)
+		p->layout.error = r;
+	if (r == 1) {
+		question.subject = strchr(name, '=') == NULL ? name : column->key;
+		question.property = name;
+		ask(p, question);
+		node_plan_answers_put(&p->plan, "asked", column->key,
+				      catalog_value_new_string(column->asks));
+	}
+	catalog_buffer_close(&cells);
+	return r == 1;
 }
 
 bool node_layout_changes_is_free_text(const struct node_layout_column *column)
@@ -223,10 +266,18 @@ static void compare_values(struct node_planner *p, const struct node_layout_colu
 {
 	const struct catalog_value *values = catalog_value_get(column->described, "values");
 	struct catalog_value *list, *item;
+	const bool is_asked = ask_column(p, column, name);
 	bool has_unclear = false;
 
-	for (size_t i = 0; i < catalog_value_count(values); i++)
-		has_unclear |= is_unclear(column, catalog_value_at(values, i, NULL));
+	if (is_asked && node_plan_is_omitted(column))
+		return;
+	for (size_t i = 0; i < catalog_value_count(values); i++) {
+		const struct catalog_value *described = catalog_value_at(values, i, NULL);
+
+		has_unclear |=
+			is_unclear(column, described) ||
+			node_asks_is_unknown(column, catalog_value_get_text(described, "value"));
+	}
 	if (!node_plan_decides(column) && !has_unclear &&
 	    (column->is_ignored || !column->has_values || catalog_value_count(values) == 0 ||
 	     catalog_value_count(values) > NODE_PLAN_FEW_VALUES ||
@@ -245,7 +296,9 @@ static void compare_values(struct node_planner *p, const struct node_layout_colu
 
 		if (word == NULL)
 			continue;
-		if (word[0] == '\0')
+		if (word[0] == '\0' &&
+		    !(is_asked &&
+		      node_asks_is_unknown(column, catalog_value_get_text(described, "value"))))
 			ask_value(p, column, name, described);
 		item = catalog_value_clone(described);
 		catalog_map_text(&item, "meaning", word);
@@ -385,20 +438,37 @@ struct catalog_value *node_layout_changes_unanswered(const struct catalog_value 
 						       .subject = name,
 						       .property = "description"});
 	}
-	NODE_PLAN_EACH (&p, column)
+	NODE_PLAN_EACH (&p, column) {
+		const char *name = node_layout_heading(layout, column->key);
+
 		ask_missing(&p, column);
+		/* A result has no cells, because an erasure would not reach them. */
+		if (node_asks_answers(column) != NULL &&
+		    catalog_value_get(catalog_value_get(result, "asked"), column->key) != NULL)
+			ask(&p, (struct node_question){
+					.kind = NODE_QUESTION_COLUMN,
+					.subject = strpbrk(column->key, "#") == NULL &&
+								   strchr(name, '=') == NULL
+							   ? name
+							   : column->key,
+					.reason = column->asks,
+					.property = name,
+					.answers = node_asks_answers(column)});
+	}
 	ask_sheets(&p, catalog_value_get(result, "new_sheets"));
 	for (size_t i = 0; i < catalog_value_count(values); i++) {
 		const struct catalog_value *value = catalog_value_at(values, i, NULL);
 		const char *name = catalog_value_get_text(value, "column");
 		const struct node_layout_column *column = node_layout_column(&p.layout, name);
+		const char *text = catalog_value_get_text(value, "value");
 		enum node_layout_meaning meaning =
-			node_layout_value(&p.layout, column, catalog_value_get_text(value, "value"))
-				->meaning;
+			node_layout_value(&p.layout, column, text)->meaning;
 
 		if (is_unclear(column, value) ? meaning <= NODE_LAYOUT_ACCEPTED
-					      : column->role != NODE_LAYOUT_PLAIN &&
-							meaning == NODE_LAYOUT_UNANSWERED)
+					      : meaning == NODE_LAYOUT_UNANSWERED &&
+							!node_asks_is_written(column, text) &&
+							(column->role != NODE_LAYOUT_PLAIN ||
+							 node_asks_is_unknown(column, text)))
 			ask_value(&p, column, name, value);
 	}
 	return node_layout_changes_close(&p);

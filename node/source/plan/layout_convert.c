@@ -7,6 +7,9 @@
  * For example, {"columns": {"price": "fee", "cost": "fee"}} without states_fees gave only the first
  * fee of a row.  It would now give "Price: 9; Cost: 4", so "cost" becomes an omitted column.
  *
+ * Up to version 4, an empty cell to the left of the title could take the publisher or theme above
+ * it. A layout with such a column gets `filled_down`, so that its listings lose nothing unasked.
+ *
  * Stores, backups and drafts have such layouts, so settings are converted whenever they are loaded
  * or received.  Converting twice changes nothing.
  */
@@ -19,6 +22,7 @@
 #include "node/source/plan/sale.h"
 
 #define WHOLE_CELLS_VERSION 3 /* its listings were read as they are today */
+#define SWITCHLESS_VERSION  4
 
 static bool take_switch(struct node_layout *layout, const char *name)
 {
@@ -52,7 +56,24 @@ static void forget_open_meanings(struct node_layout_column *column)
 			link = &(*link)->next;
 }
 
-static void convert(struct node_planner *p, bool is_on_request)
+/* A column without a position may be anywhere. */
+static bool may_fill_down(const struct node_planner *p)
+{
+	int64_t title = INT64_MAX;
+
+	NODE_PLAN_EACH (p, column)
+		if (strncmp(column->target, "title", strlen("title")) == 0 &&
+		    column->position >= 0 && column->position < title)
+			title = column->position;
+	NODE_PLAN_EACH (p, column)
+		if (column->position < title &&
+		    (strncmp(column->target, "theme", strlen("theme")) == 0 ||
+		     strncmp(column->target, "publisher.name", strlen("publisher.name")) == 0))
+			return true;
+	return false;
+}
+
+static void convert_switches(struct node_planner *p, bool is_on_request)
 {
 	struct node_layout *layout = &p->layout;
 	bool is_old = catalog_value_get_count(layout->settings, "version") < WHOLE_CELLS_VERSION;
@@ -69,6 +90,17 @@ static void convert(struct node_planner *p, bool is_on_request)
 	}
 	if (is_old)
 		catalog_map_put(&layout->error, layout->settings, "old_rules",
+				catalog_value_new_bool(true));
+}
+
+static void convert(struct node_planner *p, bool is_on_request)
+{
+	struct node_layout *layout = &p->layout;
+
+	if (catalog_value_get_count(layout->settings, "version") < SWITCHLESS_VERSION)
+		convert_switches(p, is_on_request);
+	if (may_fill_down(p))
+		catalog_map_put(&layout->error, layout->settings, "filled_down",
 				catalog_value_new_bool(true));
 	catalog_map_put(&layout->error, layout->settings, "version",
 			catalog_value_new_int(NODE_LAYOUT_VERSION));

@@ -22,6 +22,7 @@
  *   shown_values the `deciding` of the plan that was last seen, likewise
  *   new_sheets   {name: whether to read it}
  *   holds        {KEY: whether the column decides}
+ *   written      {KEY: true}: unknown text in this column of access is published (asks.h)
  *   meanings     {KEY: {value: meaning}}; the column then decides.  A meaning is "open",
  *                "request", "listed", "private", "none" or a map of terms; for a purpose, also
  *                "permitted", "prohibited" or "unspecified"; for personal data, also "yes",
@@ -71,6 +72,7 @@ struct node_plan_input {
  *                 is a word as in the answers, "terms", or "" while its rows wait.  A value with
  *                 further wording has `wording`: "condition", "label" or "unconfirmed".  In a
  *                 published column of access, a restricting text has `effect`: "request" or "none"
+ *   asked         {KEY: the open question about that whole column (asks.h)}
  *   candidates    [{key, name, values}]: the other columns with a few short values
  *   marks         {KEY: "new" | "filled" | "unknown" | "guessed" | "price" | "saved" | ""}, or the
  *                 target that a vague heading may mean, such as "temporal" for "Year"
@@ -95,7 +97,7 @@ void node_plan_answers_put(struct catalog_value **map, const char *name, const c
  *   new_columns        [heading]
  *   new_sheets         [name]
  *   unmatched_columns  [KEY]: omitted, but neither in this file nor known from an earlier one
- *   new_values         [{column, value, rows}]
+ *   new_values         [{column, value, rows, [withdraws]}]
  *   missing            [{column: KEY, role: "identifier" | "title" | "visibility" | "hold" |
  *                      "published"}]
  *   questions, deciding

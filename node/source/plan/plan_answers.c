@@ -9,6 +9,7 @@
 #include "catalog/reader/core/meaning.h"
 #include "catalog/reader/core/target.h"
 #include "catalog/vocabulary/terms.h"
+#include "node/source/plan/asks.h"
 #include "node/source/plan/shape.h"
 
 void node_plan_answers_put(struct catalog_value **map, const char *name, const char *key,
@@ -133,6 +134,10 @@ void node_plan_answers_roles(struct node_planner *p)
 		(void)catalog_value_at(holds, i, &key); /* only for the key */
 		column = node_layout_column(&p->layout, key);
 		column->is_ignored = !catalog_value_get_bool(holds, key);
+		/* If it began to decide without a file, even "Open" would wait for a meaning. */
+		if (!column->is_ignored && strcmp(column->asks, NODE_ASKS_ACCESS) == 0 &&
+		    p->in->description == NULL && p->in->read == NULL)
+			continue;
 		if (column->is_ignored || column->role == NODE_LAYOUT_PLAIN)
 			node_layout_set_role(&p->layout, column,
 					     column->is_ignored ? NODE_LAYOUT_PLAIN

@@ -154,6 +154,7 @@ static void replace(struct node_planner *p, struct node_layout_column *column)
 			old->position = -1;
 			memset(old->is, 0, sizeof old->is);
 		}
+		column->asks = old->asks;
 		node_layout_set_role(&p->layout, old, NODE_LAYOUT_PLAIN);
 		node_layout_set_target(&p->layout, old, "");
 		if (!node_plan_decides(column) && (role != NODE_LAYOUT_PLAIN || values != NULL)) {

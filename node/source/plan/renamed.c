@@ -148,18 +148,15 @@ static bool is_confirmed(const struct trial *trial, const struct candidate *colu
 	return 2 * column->same > column->filled;
 }
 
-/* Read the file as if the trial's columns were answered, and answer those that are confirmed. */
-static int try_columns(const struct node_survey *survey, struct catalog_reader_options reading,
-		       struct node_plan_input input, struct trial *trial,
-		       struct catalog_value **answers)
+/* Read the file with some assumed answers, and count the unchanged cells of the trial's columns. */
+static int read_trial(const struct node_survey *survey, struct catalog_reader_options reading,
+		      struct node_plan_input input, const struct catalog_value *assumed,
+		      struct trial *trial)
 {
-	struct catalog_value *assumed = catalog_value_clone(*answers), *tried = NULL;
 	struct node_layout_options storage = {0};
+	struct catalog_value *tried = NULL;
 	int r;
 
-	for (struct candidate *c = trial->columns; c < trial->columns + trial->count; c++)
-		node_plan_answers_put(&assumed, "columns", c->key,
-				      catalog_value_new_string(c->target));
 	input.answers = assumed;
 	r = node_layout_plan(&input, &tried, survey->error);
 	if (r == 0)
@@ -167,14 +164,29 @@ static int try_columns(const struct node_survey *survey, struct catalog_reader_o
 	if (r == 0)
 		r = survey->read(survey->arg, survey->file, &reading, compare, trial,
 				 survey->error);
+	node_layout_apply_close(&storage);
+	catalog_value_free(tried);
+	return r;
+}
+
+/* Read the file as if the trial's columns were answered, and answer those that are confirmed. */
+static int try_columns(const struct node_survey *survey, struct catalog_reader_options reading,
+		       struct node_plan_input input, struct trial *trial,
+		       struct catalog_value **answers)
+{
+	struct catalog_value *assumed = catalog_value_clone(*answers);
+	int r;
+
+	for (struct candidate *c = trial->columns; c < trial->columns + trial->count; c++)
+		node_plan_answers_put(&assumed, "columns", c->key,
+				      catalog_value_new_string(c->target));
+	r = read_trial(survey, reading, input, assumed, trial);
 	for (struct candidate *c = trial->columns; r == 0 && c < trial->columns + trial->count; c++)
 		if (is_confirmed(trial, c))
 			node_plan_answers_put(answers, "columns", c->key,
 					      catalog_value_new_string(c->target));
 	trial->count = trial->records = 0;
-	node_layout_apply_close(&storage);
 	catalog_value_free(assumed);
-	catalog_value_free(tried);
 	return r == -EBADMSG ? 0 : r;
 }
 
@@ -189,6 +201,93 @@ static bool add_column(struct trial *trial, const struct catalog_value *answers,
 		return false;
 	trial->columns[trial->count++] = (struct candidate){.key = key, .target = target};
 	return true;
+}
+
+/* Whether the columns at two positions of a layout's "columns" have the same heading, and only the
+ * first is published. */
+static bool are_twins(const struct catalog_value *layout, size_t i, size_t k)
+{
+	const struct catalog_value *columns = catalog_value_get(layout, "columns");
+	const char *shown, *hidden;
+	const char *first = catalog_value_text(catalog_value_at(columns, i, &shown));
+	const char *second = catalog_value_text(catalog_value_at(columns, k, &hidden));
+
+	return (strchr(shown, '#') != NULL || strchr(hidden, '#') != NULL) &&
+	       strcmp(first, "omit") != 0 && strcmp(second, "omit") == 0 &&
+	       strcmp(node_layout_heading(layout, shown), node_layout_heading(layout, hidden)) == 0;
+}
+
+bool node_renamed_has_twins(const struct catalog_value *layout)
+{
+	size_t count = catalog_value_count(catalog_value_get(layout, "columns"));
+
+	for (size_t i = 0; i < count * count; i++)
+		if (are_twins(layout, i / count, i % count))
+			return true;
+	return false;
+}
+
+/* Give `hidden` the target of `shown` if more of its cells are the published ones. */
+static int try_twins(const struct node_survey *survey, const struct catalog_reader_options *options,
+		     const struct node_plan_input *input, const char *shown, const char *hidden,
+		     struct trial *trial, struct catalog_value **answers)
+{
+	const struct catalog_value *answered = catalog_value_get(*answers, "columns");
+	const char *target = node_layout_target(input->stored, shown);
+	struct catalog_value *swapped;
+	size_t same[2] = {0, 0};
+	int r = 0;
+
+	if (catalog_value_get(answered, shown) != NULL ||
+	    catalog_value_get(answered, hidden) != NULL)
+		return 0;
+	swapped = catalog_value_clone(*answers);
+	node_plan_answers_put(&swapped, "columns", shown, catalog_value_new_string("omit"));
+	node_plan_answers_put(&swapped, "columns", hidden, catalog_value_new_string(target));
+	for (size_t i = 0; r == 0 && i < 2; i++) {
+		trial->count = 1;
+		trial->columns[0] = (struct candidate){.target = target};
+		r = read_trial(survey, *options, *input, i == 0 ? *answers : swapped, trial);
+		same[i] = trial->columns[0].same;
+	}
+	if (r == 0 && same[1] > same[0]) {
+		catalog_value_free(*answers);
+		*answers = swapped;
+	} else {
+		catalog_value_free(swapped);
+	}
+	return r == -EBADMSG ? 0 : r;
+}
+
+int node_renamed_find_twins(const struct node_survey *survey, const struct catalog_value *source,
+			    const struct catalog_reader_options *options,
+			    const struct node_plan_input *input, struct catalog_value **answers)
+{
+	const struct catalog_value *columns = catalog_value_get(input->stored, "columns");
+	const size_t count = catalog_value_count(columns);
+	struct trial trial = {.listings = catalog_value_new_map()};
+	struct node_plan_input undescribed = *input;
+	size_t pairs = 0;
+	int r = node_base_source_init(catalog_value_get_text(source, "salt"), NULL, &trial.hashing);
+
+	undescribed.description = NULL;
+	if (r == 0) {
+		trial.items = catalog_value_new_list();
+		r = load_listings(survey, source, &trial);
+	}
+	for (size_t i = 0; r == 0 && i < count * count && pairs < COLUMNS_MAX; i++) {
+		const char *shown, *hidden;
+
+		if (!are_twins(input->stored, i / count, i % count))
+			continue;
+		(void)catalog_value_at(columns, i / count, &shown); /* only for the keys */
+		(void)catalog_value_at(columns, i % count, &hidden);
+		pairs++;
+		r = try_twins(survey, options, &undescribed, shown, hidden, &trial, answers);
+	}
+	catalog_multimap_close(&trial.bases);
+	catalog_value_free(trial.listings);
+	return r;
 }
 
 int node_renamed_find(const struct node_survey *survey, const struct catalog_value *source,

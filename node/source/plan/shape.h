@@ -32,9 +32,8 @@ int node_shape_follow_group(struct node_layout *layout, const struct catalog_val
 /* Apply {name: whether to read it} for new sheets. */
 int node_shape_answer_sheets(struct catalog_value *layout, const struct catalog_value *answers);
 
-/* Add a suggestion to the open layout with which a new source's file was described: the sheets with
- * the columns of the first, or else a grouping.  Returns 1 if the file must be described again, 0
- * if nothing was added, -ENOMEM. */
+/* Add a suggested grouping to the open layout with which a new source's file was described. Returns
+ * 1 if the file must be described again, 0 if nothing was added, -ENOMEM. */
 int node_shape_suggest(struct catalog_value *layout, const struct catalog_value *description);
 
 /* If the reader refused a table that the row check takes for a list, add its proposed titles to

@@ -481,7 +481,9 @@ static int read_answers(const struct command *command, struct catalog_value *con
 static bool renews_rules(const struct command *command)
 {
 	return tools_call_option(command->call, "current-rules") != NULL &&
-	       node_layout_has_old_rules(catalog_value_get(command->settings, "layout"));
+	       (node_layout_has_old_rules(catalog_value_get(command->settings, "layout")) ||
+		catalog_value_get_bool(catalog_value_get(command->settings, "layout"),
+				       "filled_down"));
 }
 
 static int set(struct command *command)

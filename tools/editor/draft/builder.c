@@ -30,7 +30,7 @@ struct editor_builder {
 	struct editor_drafts *drafts;
 	char id[EDITOR_DRAFT_ID_BYTES], prefix[CATALOG_PREFIX_BYTES_MAX + 1];
 	char user[USER_BYTES], file[FILE_BYTES];
-	bool is_inventory, removes_source;
+	bool is_inventory, needs_meanings, removes_source;
 	struct catalog_value *source, *old_source;
 	struct node_match *match;    /* NULL without a source */
 	struct tools_idset unticked; /* the ids and places of such rows in the draft's last plan */
@@ -120,6 +120,7 @@ int editor_builder_new(struct editor_drafts *drafts, const char *id,
 		return editor_storage_fail(-ENOMEM, ret_error);
 	builder->drafts = drafts;
 	builder->is_inventory = options->is_inventory;
+	builder->needs_meanings = options->needs_meanings;
 	builder->removes_source = options->removes_source;
 	builder->extent.is_whole = true;
 	memcpy(builder->id, id, sizeof builder->id);
@@ -607,6 +608,17 @@ static int keep_choices(struct editor_builder *builder, struct editor_temporary 
 	return r;
 }
 
+static bool withdraws_undecided(const struct editor_plan *plan)
+{
+	struct editor_item item;
+
+	for (size_t cursor = 0; editor_plan_next(plan, &cursor, &item) == 0;)
+		if (item.outcome == EDITOR_OUTCOME_WITHDRAW &&
+		    (item.flags & EDITOR_ITEM_UNDECIDED) != 0 && !editor_item_has_remark(&item))
+			return true;
+	return false;
+}
+
 int editor_builder_commit(struct editor_builder *builder, struct node_error *ret_error)
 {
 	struct editor_drafts *drafts = builder->drafts;
@@ -624,6 +636,8 @@ int editor_builder_commit(struct editor_builder *builder, struct node_error *ret
 				    ret_error);
 	editor_plan_close(input);
 	editor_storage_end(&builder->temporary);
+	if (r == 0 && builder->needs_meanings && withdraws_undecided(plan))
+		r = -EDOM;
 	if (r == 0 && builder->source != NULL)
 		r = keep_choices(builder, &temporary, &plan, ret_error);
 	if (r == 0)

@@ -23,6 +23,9 @@ struct editor_builder_options {
 	 * to the source's listings and merged with them.  Without a source, any listing can be
 	 * missing. */
 	const struct catalog_value *source;
+	/* If a value without a meaning would withdraw a listing, no plan is made, and committing
+	 * returns -EDOM. */
+	bool needs_meanings;
 	bool removes_source; /* publishing removes the source instead; add no items */
 };
 

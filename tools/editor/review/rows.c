@@ -385,6 +385,9 @@ int editor_review_add_row(struct editor_review *review, struct node_view *view,
 		       (item->flags & EDITOR_ITEM_UNTICKED) != 0 ? "unticked" : item->hold);
 	node_view_text(view, "cause", node_hold_named(item->hold)->waits_whole ? item->hold : "");
 	node_view_text(view, "remark", editor_item_has_remark(item) ? item->found : "");
+	node_view_flag(view, "is_sum",
+		       editor_item_has_remark(item) && item->path[0] == '\0' &&
+			       strcmp(item->found, item->title) == 0);
 	node_view_flag(view, "is_ban",
 		       editor_item_has_remark(item) && item->outcome != EDITOR_OUTCOME_WITHDRAW &&
 			       node_question_record_is_ban(item->path, item->found));

@@ -173,6 +173,8 @@ static int read_column(const struct editor_fields *form, size_t i, struct catalo
 
 	if (strcmp(use, "more") == 0)
 		use = field(form, "more", i, "")[0] != '\0' ? field(form, "more", i, "") : was;
+	if (strcmp(use, "decides") == 0) /* read_hold() does the rest */
+		use = "omit";
 	if (strcmp(use, was) == 0 && strcmp(language, field(form, "was-language", i, "")) == 0)
 		return 0;
 	if (!editor_menus_is_property(use) && strcmp(use, "auto") != 0 &&
@@ -225,6 +227,24 @@ static void read_hold(const struct editor_fields *form, size_t i, struct catalog
 
 	if (key != NULL && is_set != (field(form, "was-hold", i, "")[0] != '\0'))
 		node_plan_answers_put(changes, "holds", key, catalog_value_new_bool(is_set));
+	if (key != NULL && strcmp(field(form, "use", i, ""), "decides") == 0) {
+		node_plan_answers_put(changes, "holds", key, catalog_value_new_bool(true));
+		answer_value(changes, "meanings", key, "", catalog_value_new_string("none"));
+	}
+}
+
+/* Read the answer about all unknown texts of deciding column i, which gives access rights. */
+static void read_access(const struct editor_fields *form, size_t i, struct catalog_value **changes,
+			struct catalog_value **columns)
+{
+	const char *key = field(form, "access-key", i, ""), *answer = field(form, "access", i, "");
+
+	if (key[0] == '\0' || !is_name(key))
+		return;
+	if (strcmp(answer, "written") == 0)
+		node_plan_answers_put(changes, "written", key, catalog_value_new_bool(true));
+	else if (strcmp(answer, "none") == 0)
+		catalog_map_named(columns, key, catalog_value_new_string("none"));
 }
 
 /* The answer of node/source/plan/plan.h for value i; NULL if it is invalid. */
@@ -321,6 +341,7 @@ int editor_answers_read(const struct editor_fields *form, const struct catalog_v
 		if (field(form, "key", i, NULL) != NULL)
 			r = read_column(form, i, &columns, ret_error);
 	for (size_t i = 0; i < NODE_SOURCE_DESCRIPTION_COLUMNS_MAX; i++) {
+		read_access(form, i, &changes, &columns);
 		if ((key = editor_fields_at(form, "without", i)) != NULL)
 			drop_missing(form, key, &columns);
 		if (strcmp(field(form, "use", i, ""), "omit") == 0) /* it was not renamed */

@@ -12,6 +12,7 @@
 #include "catalog/base/values.h"
 #include "catalog/reader/core/target.h"
 #include "node/source/layout/layout.h"
+#include "node/source/plan/asks.h"
 #include "node/source/plan/plan.h"
 #include "tools/editor/http/form_choices.h"
 #include "tools/editor/draft/description.h"
@@ -126,6 +127,14 @@ static void add_languages(struct node_page *page, struct node_view *parent,
 				catalog_value_text_len(current) > 0 ? current : NULL);
 }
 
+/* The open question about an omitted column (node/source/plan/asks.h), or "". */
+static const char *question_of(const struct catalog_value *description, const char *key)
+{
+	const char *asks = catalog_value_get_text(catalog_value_get(description, "asked"), key);
+
+	return strcmp(asks, NODE_ASKS_ACCESS) != 0 ? asks : "";
+}
+
 /* Why the user should look at a column; "" if there is no reason. */
 static const char *doubt_of(const struct catalog_value *description,
 			    const struct catalog_value *column)
@@ -138,6 +147,8 @@ static const char *doubt_of(const struct catalog_value *description,
 
 	if (catalog_value_get(catalog_value_get(description, "replaced"), key) != NULL)
 		return "renamed";
+	if (question_of(description, key)[0] != '\0')
+		return "asked";
 	if (catalog_value_get_count(column, "unclear") > 0)
 		return "dates";
 	return catalog_value_get_text(chosen, key)[0] != '\0' || strcmp(mark, "saved") == 0 ||
@@ -173,8 +184,8 @@ bool editor_columns_has_questions(const struct catalog_value *description)
 	       catalog_value_get_bool(description, "new_encoding") ||
 	       (has(description, "columns") &&
 		(!is_update(description) || count_doubts(description) > 0 ||
-		 has(description, "gone") || editor_description_asks(description, "value") ||
-		 has(description, "new_sheets")));
+		 has(description, "gone") || has(description, "asked") ||
+		 editor_description_asks(description, "value") || has(description, "new_sheets")));
 }
 
 /* After a problem, the description has the reader's guesses, but the layout is what applies. */
@@ -199,7 +210,7 @@ static const char *place_of(const struct table *table, const struct catalog_valu
 	bool is_omitted = strcmp(target, "omit") == 0;
 
 	if (is_omitted && !table->is_update && catalog_value_get_bool(column, "names") &&
-	    has(column, "samples"))
+	    strcmp(doubt, "asked") != 0 && has(column, "samples"))
 		return "private";
 	if (doubt[0] != '\0')
 		return "doubtful";
@@ -258,7 +269,7 @@ static void add_column(const struct table *table, struct node_view *view,
 	size_t len = strcmp(replaced, "visibility") != 0 ? strcspn(replaced, "@") : 0;
 	struct catalog_value *language =
 		replaced[len] == '@' ? catalog_value_new_string(replaced + len + 1) : NULL;
-	bool is_open = strcmp(doubt, "filled") == 0 && strcmp(target, "omit") == 0;
+	bool is_open = catalog_one_of_words(doubt, "filled asked") && strcmp(target, "omit") == 0;
 
 	node_view_copy(view, column, "name sheet order hidden names more_values");
 	node_view_print(view, "index", "%zu", i);
@@ -283,6 +294,7 @@ static void add_column(const struct table *table, struct node_view *view,
 	node_view_flag(view, "gives_terms", catalog_reader_target_gives_terms(target));
 	node_view_text(view, "target", is_open && len == 0 ? "" : target);
 	node_view_text(view, "doubt", doubt);
+	node_view_text(view, "asks", question_of(table->description, key));
 	node_view_text(view, "place", place_of(table, column));
 	node_view_flag(view, "decides", decides);
 	node_view_flag(view, "gives_access",

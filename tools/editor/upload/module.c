@@ -47,7 +47,7 @@ struct meanings {
 	const struct catalog_value *description;
 	struct catalog_value *saved; /* {name: terms} */
 	const char *with_terms;      /* the key of the column that offers saved terms */
-	size_t count;                /* of the values so far */
+	size_t count, asked;         /* the values so far, and the columns with a question */
 	bool is_all;
 };
 
@@ -112,6 +112,8 @@ static void add_column(struct meanings *all, struct node_view *list,
 		all->with_terms = key;
 	node_view_copy(view, column, "key name");
 	node_view_copy(view, described, "more_values");
+	if (catalog_value_get(catalog_value_get(all->description, "asked"), key) != NULL)
+		node_view_print(view, "asked", "%zu", all->asked++);
 	node_view_text(view, "purpose", purpose);
 	node_view_flag(view, "gives_terms", catalog_reader_target_gives_terms(target));
 	node_view_flag(view, "is_yes_no", is_yes_no);
@@ -752,6 +754,9 @@ static const char *next_of(const struct editor_request *request, const struct up
 		return is_first(upload) ? "access" : "columns";
 	if (strcmp(step, "access") == 0 && catalog_value_get(changes, "holds") != NULL)
 		return strcmp(next, "review") == 0 ? "again" : step;
+	if (strcmp(step, "columns") == 0 && strcmp(next, "review") == 0 &&
+	    catalog_value_get(changes, "holds") != NULL)
+		return step; /* it asks about the values now */
 	if (catalog_one_of_words(next, "rows columns access"))
 		return next;
 	if (is_first(upload) && next[0] == '\0' && catalog_one_of_words(step, "rows columns") &&

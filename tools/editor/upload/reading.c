@@ -9,9 +9,10 @@
 #include "tools/editor/upload/choices.h"
 #include "tools/editor/draft/description.h"
 #include "tools/editor/upload/source.h"
+#include "node/source/plan/asks.h"
 #include "node/source/plan/plan.h"
 
-#define UNDECIDED (-EDOM)
+#define UNDECIDED (-EDOM) /* as from editor_builder_commit() */
 
 /* Whether a column that used to be empty has values in any sheet, and no answer.  They may
  * restrict their rows, so there is no plan until it has one. */
@@ -33,11 +34,25 @@ static bool has_undecided(const struct editor_pass *pass)
 	return false;
 }
 
+/* Whether the page of an update asks about values.  Nobody attends a harvest, so that withdraws the
+ * listings of such a value instead of waiting for its answer. */
+static bool asks_values(const struct editor_pass *pass, const struct catalog_value *findings)
+{
+	return pass->draft->kind == EDITOR_DRAFT_UPLOAD &&
+	       catalog_value_get(findings, "rows") == NULL &&
+	       (editor_description_asks(findings, "value") ||
+		catalog_values_contain_text(catalog_value_get(findings, "asked"),
+					    NODE_ASKS_ACCESS));
+}
+
 static int make_plan(struct editor_pass *pass, const struct catalog_value *source,
 		     struct catalog_value **findings)
 {
-	const struct editor_builder_options options = {
-		.source = source, .file = pass->draft->title, .is_inventory = true};
+	const struct editor_builder_options options = {.source = source,
+						       .file = pass->draft->title,
+						       .is_inventory = true,
+						       .needs_meanings =
+							       asks_values(pass, *findings)};
 	struct editor_draft now = {0};
 	int r = editor_builder_new(pass->drafts, pass->draft->id, &options, &pass->builder,
 				   &pass->error);

@@ -119,8 +119,8 @@ static int suggest_layout(struct editor_pass *pass)
 	return r;
 }
 
-/* If a column is missing, look for it under a new heading.  If it is found, *ret_answers has that
- * besides the draft's choices; otherwise it is NULL. */
+/* Look for a column under a new heading, or in the place of its twin.  If one is found,
+ * *ret_answers has that besides the draft's choices; otherwise it is NULL. */
 static int find_renamed(struct editor_pass *pass, const struct layout *origin,
 			struct node_plan_input input, const struct catalog_value *plan,
 			struct catalog_value **ret_answers)
@@ -129,7 +129,13 @@ static int find_renamed(struct editor_pass *pass, const struct layout *origin,
 	size_t count = catalog_value_count(catalog_value_get(answers, "columns"));
 	const struct catalog_reader_options options = editor_pass_options(pass);
 	int failure = pass->failure;
-	int r = node_renamed_find(&pass->survey, origin->source, &options, &input, plan, &answers);
+	int r = input.is_stopped ? node_renamed_find(&pass->survey, origin->source, &options,
+						     &input, plan, &answers)
+				 : 0;
+
+	if (r == 0 && node_renamed_has_twins(origin->stored))
+		r = node_renamed_find_twins(&pass->survey, origin->source, &options, &input,
+					    &answers);
 
 	pass->failure = failure;
 	if (catalog_value_count(catalog_value_get(answers, "columns")) == count)
@@ -174,7 +180,8 @@ static int layout_make(struct editor_pass *pass, const struct layout *origin,
 	input.is_stopped = pass->failure != 0;
 	if (r == 0)
 		r = node_layout_plan(&input, &plan, &pass->error);
-	if (r == 0 && !is_first && input.is_stopped && origin->answers == NULL)
+	if (r == 0 && !is_first && origin->answers == NULL &&
+	    (input.is_stopped || node_renamed_has_twins(origin->stored)))
 		r = find_renamed(pass, origin, input, plan, &answers);
 	if (r == 0 && answers != NULL) {
 		struct layout renamed = *origin;
