@@ -17,7 +17,6 @@ import itertools
 import json
 import os
 import pathlib
-import re
 import subprocess
 import sys
 import tempfile
@@ -156,10 +155,6 @@ class Peer(Node):
 
     def checks(self) -> list[Any]:
         return list(json.loads(self.fedcat("health", "--json", status=None).stdout)["checks"])
-
-    def reports_unavailable(self, member: Peer) -> bool:
-        return any(one["check"] == "replication" and re.search(rf"(log|entries) of (\w, )*{member}\b", one["text"])
-                   for one in self.checks())
 
     def charter(self) -> list[Amendment]:
         data = self.get("/charter") if self.node else (self.dir / "charter").read_bytes()

@@ -71,9 +71,6 @@ class History:
         return any(change.number < number and change.size > size
                    for number, size in self.revoking_cut_offs(change.node))
 
-    def has_erasure_after_cut_off(self, node: Peer) -> bool:
-        return any(one.node is node and one.is_erasure and self.may_be_revoked(one) for one in self.changes)
-
     def check_suspension(self) -> None:
         """Invariant 5, for the run's only suspension. A rotation during the vote can shorten the seats' copies."""
         threshold = self.federation.threshold

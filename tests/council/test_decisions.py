@@ -115,7 +115,7 @@ def test_restore_after_rotation() -> None:
 
 
 def test_erasure_and_suspension() -> None:
-    """A motion's cut-off moves past an erasure. A file's cannot, so a new node reports that log as unavailable."""
+    """A motion's cut-off moves past an erasure. A file's cannot, so a new node gets that log with a hole."""
     with Federation("abcd", council="ab") as federation:
         federation.hurry()
         a, b, c, d = federation.start("abcd")
@@ -133,8 +133,8 @@ def test_erasure_and_suspension() -> None:
         b.approve(motion)
         b.await_amendment(3)
         mirror = federation.start_mirror(b)
-        wait_for(lambda: "c/kept" in mirror.catalogue() and mirror.reports_unavailable(d), "the mirror")
-        assert "Erased" not in mirror.catalogue().values() and not mirror.reports_unavailable(c)
+        mirror.await_catalogue({"c/kept": "Kept", "d/kept": "Kept"})
+        wait_for(lambda: mirror.status()["holes"] == ["d/erased"], "the hole")
 
 
 def test_ten_decisions() -> None:

@@ -6,8 +6,8 @@ The arguments, or else COUNCIL_SEEDS, select the seeds. A seed fixes the council
 nodes' timing, which can change a step's target. tests/sim/chaos.h lists the council's invariants.
 
 This test exempts a node that was restored during the rotation from invariant 3, and a member whose key was rotated
-during the vote from invariant 5. For invariant 6, `fedcat health` must degrade no node, except for a suspension, an
-unavailable log or the pause after a clock jump. A node is restored only when two peers have its whole log.
+during the vote from invariant 5. For invariant 6, `fedcat health` must degrade no node, except for a suspension or
+the pause after a clock jump. A node is restored only when two peers have its whole log.
 """
 from __future__ import annotations
 
@@ -112,8 +112,8 @@ class Run:
         wait_for(self.has_converged, "the votes for the suspension to spread")
         self.network.split([late.name], set(NAMES) - {late.name})
         self.publish(node)
-        wait_for(lambda: all(self.has_log(seat, node) or self.lacks(seat, node)
-                             for seat in self.federation.seats if seat is not late), "the change to reach the seats")
+        wait_for(lambda: all(self.has_log(seat, node) for seat in self.federation.seats if seat is not late),
+                 "the change to reach the seats")
         self.cast(late, motion["id"])
         if story == "absent":
             self.age(late)
@@ -258,10 +258,7 @@ class Run:
         return False
 
     def restore(self, node: Peer) -> None:
-        wait_for(lambda: self.halt_if_replicated(node) or self.history.has_erasure_after_cut_off(node), "a restore")
-        if node.node:
-            self.note("restores omitted", f"because the log of {node} cannot be replicated")
-            return
+        wait_for(lambda: self.halt_if_replicated(node), "a restore")
         for rotation in self.history.rotations:
             rotation.is_record_lost |= rotation.node is node and not self.is_finished(rotation)
         for vote in self.history.suspension_votes:
@@ -277,15 +274,10 @@ class Run:
 
     def active(self) -> list[Peer]:
         """The members that can sign once they are connected."""
-        return [node for node in self.nodes if not self.is_suspended(node) and not self.lacks(node, node)]
+        return [node for node in self.nodes if not self.is_suspended(node)]
 
     def is_suspended(self, node: Peer) -> bool:
         return bool(self.history.cut_offs(node, "suspend"))
-
-    def lacks(self, node: Peer, member: Peer) -> bool:
-        """The exception of invariant 4. It also affects restored nodes, including the member's own."""
-        return bool(self.history.has_erasure_after_cut_off(member) and node.node
-                    and not is_complete(node.log(member)) and node.reports_unavailable(member))
 
     def has_log(self, node: Peer, member: Peer) -> bool:
         log = node.log(member)
@@ -294,8 +286,7 @@ class Run:
     def has_converged(self) -> bool:
         self.observe()
         return (all(node.charter() == self.history.charter for node in self.nodes)
-                and all(self.has_log(node, member) or self.lacks(node, member)
-                        for node in self.nodes for member in self.nodes)
+                and all(self.has_log(node, member) for node in self.nodes for member in self.nodes)
                 and all(node.is_confirmed() for node in self.active()))
 
     def can_finish(self, seats: list[Peer]) -> bool:
@@ -350,8 +341,6 @@ class Run:
         lasting = ["has suspended deletion by age"]  # for a day of running time
         if self.is_suspended(node):
             lasting.append(f"{node} is suspended")
-        if any(map(self.history.has_erasure_after_cut_off, self.nodes)):
-            lasting.append("erased after (a|the) cut-off")
         return [f"{node}: {one['text']}" for one in node.checks()
                 if one["state"] in ("degraded", "unhealthy") and not re.search("|".join(lasting), one["text"])]
 
@@ -378,14 +367,13 @@ class Run:
         await_charter(self.history.charter, mirror, *self.nodes)
         for member in self.nodes:
             for node in (mirror, *self.nodes):
-                wait_for(lambda: self.has_log(node, member) or self.lacks(node, member), f"{member}'s log on {node}")
-            holders = [node for node in (mirror, *self.nodes) if not self.lacks(node, member)]
+                wait_for(lambda: self.has_log(node, member), f"{member}'s log on {node}")
+            holders = [mirror, *self.nodes]
             catalogues = [listings_of(member, node) for node in holders]
             assert all(one == catalogues[0] for one in catalogues), (holders, catalogues)
             cause = "a suspension" if self.is_suspended(member) else "a lost rotation record"
             for catalogue in catalogues[:1]:
                 self.counts[f"listings reverted by {cause}"] += self.history.check_changes(member, catalogue)
-            self.counts["logs unavailable after an erasure"] += len(holders) <= len(self.nodes)
         for node in self.nodes:
             node.fedcat("audit")
 

@@ -23,9 +23,10 @@ struct catalog_chunk_walk_item {
 
 struct catalog_chunk_walk {
 	size_t count, entry_count;
-	size_t omitted; /* entries that the form's check has turned into hashes */
+	size_t omitted; /* holes, and entries that the form's check has turned into hashes */
 	struct catalog_chunk_walk_item items[CATALOG_CHUNK_LEAVES_MAX + CATALOG_CHUNK_NODES_MAX];
 	struct catalog_buffer bytes; /* of the entries, one after the other */
+	struct catalog_buffer unpacked; /* of the last one, if they are packed */
 	bool is_kept;                /* they are packed, as by catalog_log_read_packed() */
 	size_t plain;                /* how many bytes they are unpacked */
 	const struct catalog_chunk_form *form;

@@ -19,23 +19,31 @@
 int catalog_log_back_to(struct catalog_txn *txn, const struct catalog_member *member,
 			uint64_t size);
 
-/* The same for entries that the charter revokes.  Also returns -ENODATA if a listing would be
- * current again whose body was dropped only because a gap followed it: nobody has erased it, so the
- * log must be fetched again. */
-int catalog_log_back_revoke(struct catalog_txn *txn, const struct catalog_member *member,
-			    uint64_t size);
+/* Roll a log back to a cut-off, and keep every listing before it.  The revoked erasures still apply
+ * to those entries (catalog/ledger/log/ahead.h).  If the signed view cannot be rebuilt, the copy
+ * ends before the cut-off's state entry and has a gap.  Its next check then fails, and a replacement
+ * repairs it.  Returns 0, -ENOMEM, -ENOSPC, -EIO. */
+[[nodiscard]] int catalog_log_back_cut(struct catalog_txn *txn, const struct catalog_member *member,
+				       uint64_t size);
 
-/* Empty a log for its replacement, but keep the records of its erased entries.  Returns 0, -ENOMEM,
- * -ENOSPC, -EIO. */
-int catalog_log_back_clear(struct catalog_txn *txn, const struct catalog_member *member);
+/* Do the latter with a copy that ends at a cut-off, and has failed the check there. */
+[[nodiscard]] int catalog_log_back_doubt(struct catalog_txn *txn,
+					 const struct catalog_member *member);
+
+/* Roll a log back for its replacement, to 0 or to the end of a stored entry, but keep the records of
+ * its erased entries.  The view is only a guess until the replacement is checked, in the same
+ * transaction.  Returns 0, -ENOMEM, -ENOSPC, -EIO. */
+[[nodiscard]] int catalog_log_back_replace(struct catalog_txn *txn,
+					   const struct catalog_member *member, uint64_t size);
 
 /* Find the first entry that arrived as a hash since the log's view was last verified, or the log's
  * size if there is none.  Returns 0, -ENOMEM, -EIO. */
 int catalog_log_back_find_gap(struct catalog_txn *txn, uint32_t log, uint64_t *ret_gap);
 
 /* Roll a log back to that gap, after its view has failed a check.  Returns like
- * catalog_log_back_revoke(), and -ENODATA unless the view is known to be that of the entries before
- * the gap: the log must then be replaced.  The erasures after the gap remain in force
+ * catalog_log_back_to(), and -ENODATA if the gap lies before a cut-off, or unless the view and its
+ * texts are known to be those of the entries before the gap: the log must then be replaced.  The
+ * erasures after the gap remain in force
  * (catalog/ledger/log/ahead.h). */
 int catalog_log_back_to_gap(struct catalog_txn *txn, const struct catalog_member *member,
 			    uint64_t gap);

@@ -44,6 +44,11 @@ int catalog_log_batch_append_pruned(struct catalog_log_batch *batch,
 				    const struct catalog_member *member, unsigned level,
 				    const struct catalog_hash *hash);
 
+/* Put a received hole (catalog/ledger/log/hole.h) into the view, after the pruned subtree that
+ * contains it.  Returns 0, -ENOMEM, -ENOSPC, -EIO. */
+[[nodiscard]] int catalog_log_batch_append_hole(struct catalog_log_batch *batch, uint64_t index,
+						const char *id);
+
 /* Erase a listing's versions, from the one at index back, although the log has no entry that says
  * so. A current version leaves the search index, and stays in the view
  * (catalog/ledger/log/erased.h). The batch must be settled.  Returns 0, -ENOMEM, -ENOSPC, -EIO. */

@@ -31,4 +31,9 @@ int catalog_charter_lines_check(struct catalog_txn *txn, const struct catalog_ch
 int catalog_charter_lines_leave_branch(struct catalog_txn *txn,
 				       const struct catalog_charter *charter, uint32_t log);
 
+/* Get a cut-off that the store has applied, without its note; age 0 is the newest.  Returns 0,
+ * -ENOENT, -EIO. */
+[[nodiscard]] int catalog_charter_lines_applied(struct catalog_txn *txn, uint32_t log, size_t age,
+						struct catalog_charter_line *ret_line);
+
 #endif

@@ -3,7 +3,8 @@
  * The body of an erased put is gone, and with it what it superseded.  A line that the charter draws
  * before the withdrawal makes that put the newest of its thing again, and the view, whose root the
  * member signed, needs its index.  So a row is kept of each: its thing, its id (which the
- * withdrawal tells, too) and what it superseded.
+ * withdrawal tells, too) and what it superseded.  A received hole (catalog/ledger/log/hole.h) has
+ * such a row too.
  */
 #ifndef CATALOG_LEDGER_LOG_ERASED_H
 #define CATALOG_LEDGER_LOG_ERASED_H
@@ -20,6 +21,7 @@ struct catalog_erased {
 	struct catalog_hash thing;
 	uint64_t prev; /* what it superseded, or CATALOG_ENTRY_PREV_NONE */
 	char id[CATALOG_ID_BYTES_MAX + 1];
+	bool is_received; /* a peer sent it as a hole; prev is then only the copy's version before it */
 };
 
 /* Whether the store has received an erasure, and whether the search index has started to remove
@@ -34,6 +36,10 @@ uint64_t catalog_erased_generation(struct catalog_txn *txn);
 /* Inside catalog_store_write(): a put is erased.  Returns 0, -ENOSPC, -EIO. */
 int catalog_erased_keep(struct catalog_txn *txn, uint32_t log, uint64_t index,
 			const struct catalog_entry *put);
+
+/* Inside catalog_store_write(): write a row.  Returns 0, -ENOSPC, -EIO. */
+[[nodiscard]] int catalog_erased_put(struct catalog_txn *txn, uint32_t log, uint64_t index,
+				     const struct catalog_erased *erased);
 
 /* Returns 0, -ENOENT, -EIO. */
 int catalog_erased_get(struct catalog_txn *txn, uint32_t log, uint64_t index,
@@ -50,6 +56,11 @@ int catalog_erased_drop_from(struct catalog_txn *txn, uint32_t log, uint64_t fro
 /* The first from index `from` on and before `to`.  Returns 0, -ENOENT, -ENOMEM, -EIO. */
 int catalog_erased_next(struct catalog_txn *txn, uint32_t log, uint64_t from, uint64_t to,
 			uint64_t *ret_index, struct catalog_erased *ret_erased);
+
+/* The same among the received holes. */
+[[nodiscard]] int catalog_erased_next_received(struct catalog_txn *txn, uint32_t log, uint64_t from,
+					       uint64_t to, uint64_t *ret_index,
+					       struct catalog_erased *ret_erased);
 
 /* Whether the entry is erased, and the newest of its thing all the same.  Returns 0, -EIO. */
 int catalog_erased_is_current(struct catalog_txn *txn, uint32_t log, uint64_t index,

@@ -49,6 +49,11 @@
 				       const struct catalog_key *key,
 				       const struct catalog_line *cut_off, uint64_t *ret_end);
 
+/* Whether this store has recorded such a rotation.  Returns 1 or 0. */
+[[nodiscard]] int catalog_rotation_is_routine(struct catalog_txn *txn, uint32_t log,
+					      const struct catalog_key *key,
+					      const struct catalog_line *cut_off);
+
 /* Whether such a rotation was to keep entries that the stored log no longer has.  Returns 1 or 0.
  */
 [[nodiscard]] int catalog_rotation_lacks_entries(struct catalog_txn *txn, uint32_t log,

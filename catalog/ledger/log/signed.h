@@ -23,4 +23,13 @@ int catalog_signed_largest(struct catalog_txn *txn, const struct catalog_key *ke
  * replaced.  Returns 1, 0, -EIO. */
 int catalog_signed_is_spent(struct catalog_txn *txn, uint32_t log, const struct catalog_key *key);
 
+/* Inside catalog_store_write(): a suspension has revoked a checkpoint of this size, which the key
+ * signed anywhere.  Unlike the revoked entries, this is never pruned.  Returns 0, -ENOSPC, -EIO. */
+[[nodiscard]] int catalog_signed_note_revoked(struct catalog_txn *txn,
+					      const struct catalog_key *key, uint64_t size);
+
+/* The largest such size; 0 if there is none.  Returns 0, -EIO. */
+[[nodiscard]] int catalog_signed_largest_revoked(struct catalog_txn *txn,
+						 const struct catalog_key *key, uint64_t *ret_size);
+
 #endif

@@ -229,7 +229,9 @@ static int take_record(const struct tools_via_log *log, const struct catalog_bun
 					"result");
 	if (strcmp(result, "taken") != 0 && strcmp(result, "held") != 0)
 		r = refuse_bundle(log, result, error);
-	if (strcmp(result, "spanned") == 0)
+	/* A copy must also be replaced if it could not rebuild the view at a cut-off. */
+	if (strcmp(result, "spanned") == 0 ||
+	    (strcmp(result, "withheld") == 0 && log->status.has_gap && log->status.settled == 0))
 		r = -ERANGE;
 	catalog_value_free(answer);
 	return r;

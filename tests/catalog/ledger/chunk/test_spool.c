@@ -208,7 +208,7 @@ static void test_a_replacement_that_hides_a_listing_changes_nothing(void **state
 
 	fall_behind(pair);
 	assert_int_equal(pair_pull(pair, 0, RELAY, 0, NULL), 0);
-	hide(pair, 3);
+	hide(pair, pair_status(pair, RELAY).size - 2);
 	pair_tell(pair, RELAY, COPY);
 	before = pair_status(pair, COPY);
 	assert_int_equal(send_up_to(pair, RELAY, UINT64_MAX), -ENODATA);
