@@ -15,9 +15,10 @@ fedcat federation create "Open Shores" --out federation \
 	--member "health=Ziwani Public Health Agency,country=KE,sector=health" >/dev/null || fail "no federation"
 for one in "statistics statistics.json" "university university.ttl" "health health.csv"; do
 	# Each publishes at home; the first then takes the others' as files, so that no test waits for a link.
-	fedcat publish "$data/${one#* }" --dir "$(dir "${one% *}")" --force-new-log >/dev/null 2>&1 || fail "cannot publish $one"
+	fedcat publish "$data/${one#* }" --dir "$(dir "${one% *}")" --force-new-log --answer links=yes >/dev/null 2>&1 ||
+		fail "cannot publish $one"
 done
-fedcat publish "$srcdir/tests/browser/hostile.jsonl" --dir "$(dir university)" --force-new-log >/dev/null 2>&1 ||
+fedcat publish "$srcdir/tests/browser/hostile.jsonl" --dir "$(dir university)" --force-new-log --answer links=yes >/dev/null 2>&1 ||
 	fail "cannot publish what is hostile"
 for member in university health; do
 	fedcat bundle export "$work/$member.bundle" --dir "$(dir "$member")" >/dev/null

@@ -49,7 +49,7 @@ def publish(**listings: dict[str, Any]) -> None:
     Path("listings.jsonl").write_text("".join(
         json.dumps({"id": name, "listing": {"title": {"en": f"Title of {name}"}, **listing}}) + "\n"
         for name, listing in listings.items()))
-    run(0, "fedcat", "publish", "listings.jsonl", "--strict", "--dir", PUBLISHER)
+    run(0, "fedcat", "publish", "listings.jsonl", "--strict", "--answer", "links=yes", "--dir", PUBLISHER)
 
 
 def is_replicated() -> bool:

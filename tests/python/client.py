@@ -87,7 +87,7 @@ class RealNode(Case):
     def publish_all(self, listings: dict[str, Any]) -> None:
         Path("new.jsonl").write_text("".join(json.dumps({"id": name, "listing": listing}) + "\n"
                                              for name, listing in listings.items()))
-        self.command("publish", "new.jsonl", "--dir", os.environ["NODE_DIR"])
+        self.command("publish", "new.jsonl", "--answer", "links=yes", "--dir", os.environ["NODE_DIR"])
 
     def publish(self, *files: Any, **fields: Any) -> fedcat.Dataset:
         self.publish_all({"rice": make.LISTING | {"distribution": files} | fields})

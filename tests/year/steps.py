@@ -75,7 +75,8 @@ def begin(world: Institution) -> Actions:
         if source not in world.sheets:
             url, mapping = world.portal.url + "/data.json", world.site.work / "mapping.jq"
             mapping.write_text(MAPPING)
-            world.site.fedcat("publish", url, "--source", source.name, "--mapping", mapping, *LOOPBACK)
+            world.site.fedcat("publish", url, "--source", source.name, "--mapping", mapping, *LOOPBACK,
+                              "--answer", "links=yes")
             world.site.fedcat("source", "set", source.name, "--url", url)
         yield run(world, source)
 
@@ -216,7 +217,7 @@ def delete_lost(world: Institution, source: Source) -> Actions:
 
 
 def undo_update(world: Institution, source: Source) -> Actions:
-    """Undo an update, undo that, and undo it again. The source's next run must not repeat the update."""
+    """Undo an update, undo that, and undo it again. The source's next run repeats only the new row."""
     def perform() -> None:
         page = world.open(source, "/history")
         action = page.all("li.event")[0].all("form")[0].attrs["action"]
@@ -236,7 +237,7 @@ def undo_update(world: Institution, source: Source) -> Actions:
     for is_undone in (True, False, True):
         actions: list[str] = []
         changed.edits = {"description": old} if is_undone else {}
-        missing.is_live, added.is_live, added.hold = is_undone, not is_undone, "withdrawn" * is_undone
+        missing.is_live, added.is_live = is_undone, not is_undone
         yield Action("undo" if is_undone else "undo the undo", [changed, missing, added], perform)
     missing.is_present = True
     changed.base["description"] = old  # the undone value is a conflict until it is answered

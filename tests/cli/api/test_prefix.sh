@@ -5,7 +5,7 @@ found nbs uni
 nbs=$(dir nbs)
 
 python3 "$srcdir/tests/cli/route_walk.py" listings new >listings.jsonl
-fedcat publish listings.jsonl --dir "$nbs" >out 2>&1 || fail "$(cat out)"
+fedcat publish listings.jsonl --answer links=yes --dir "$nbs" >out 2>&1 || fail "$(cat out)"
 fedcat withdraw case-18 --dir "$nbs" >out 2>&1 || fail "$(cat out)"
 token=$(fedcat token make library --dir "$nbs" 2>err) || fail "$(cat err)"
 "$top_builddir/tests/cli/route_table" >routes.tsv

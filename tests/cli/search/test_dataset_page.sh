@@ -37,7 +37,7 @@ bucket() {
 	jq -n '{identifier: "ice:é/$1", title: "Ice", spatial: "Kenya", theme: ["envi", "البيئة"]}'
 } | jq -s '{dataset: .}' >data.json
 for file in wells.json data.json; do
-	fedcat publish "$file" --dir "$(dir a)" --force-new-log >/dev/null 2>&1 || fail "cannot publish $file"
+	fedcat publish "$file" --dir "$(dir a)" --force-new-log --answer links=yes >/dev/null 2>&1 || fail "cannot publish $file"
 done
 start a --public-url=https://data.example
 

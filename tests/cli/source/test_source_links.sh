@@ -31,13 +31,13 @@ gives '.new == 1' publish native.jsonl
 is_absent secret
 is_absent SECRET
 
-# prices FEE: a price list without ids, in which "Port names" has this fee.
+# prices FEE [ACCESS]: a price list without ids, in which "Port names" has these terms.
 prices() {
 	cat >prices.csv <<TABLE
 Title,Description,Access,Price,Download link,Landing page,Sample
 Port calls,Calls of 2023,On request,EUR 500,www.example.org/paid/2023.csv,https://example.org/shop,https://example.org/sample.csv
 Port calls,Calls of 2024,On request,EUR 500,https://example.org/paid/2024.csv,https://example.org/shop/2,https://example.org/sample.csv
-Port names,Names and codes,,$1,https://example.org/names.csv,,
+Port names,Names and codes,${2:-Public},$1,https://example.org/names.csv,,
 TABLE
 }
 prices ''
@@ -47,7 +47,7 @@ is_absent /paid/
 for text in names.csv sample.csv example.org/shop; do is_public "$text"; done
 gives '.unchanged == 3 and [.questions[].name] == ["links:"] and [.input | .files_published, .files_held] == [1, 2]' \
 	publish prices.csv --source shop
-prices 'EUR 20'
+prices 'EUR 20' 'On request'
 gives '.changed == 1 and .questions[0].rows == 3' publish prices.csv --source shop
 is_absent names.csv
 gives '[.questions[].name] == ["links:"]' source show shop

@@ -83,7 +83,7 @@ for restricted in 1 2; do
 	run "q$restricted" '.new == 2' --group-by none
 	fedcat export --format native | jq -c "select(.listing.distribution[0].downloadURL ==
 		\"$U/q$restricted/$restricted.csv\") | .listing.accessRights = \"restricted\"" >edit
-	gives '.changed == 1' publish edit
+	gives '.changed == 1' publish edit --answer links=yes
 	fedcat publish t --source "q$restricted" --group-by Title --withdraw-missing --yes >out 2>err || :
 	listed "q$restricted" "map(select(any(.distribution[]; .downloadURL == \"$U/q$restricted/$restricted.csv\")))
 		| length > 0 and all(.accessRights == \"restricted\")"

@@ -62,7 +62,7 @@ def test_publish(site: Site) -> None:
     for changed in (source(modified="2026-05-01"), source(downloadURL="https://example.org/2.csv"),
                     source(access="restricted public")):
         reset(site)
-        assert publish_file(site, changed) == (1, 0) and not has_results(site)
+        assert publish_file(site, changed, "--answer", "links=yes") == (1, 0) and not has_results(site)
     assert put(site, scanned_item(site))["unchanged"] == 1, "a restricted file got results"
     publish_file(site, source(**RESULTS["extra"]))  # type: ignore[arg-type]
     assert not has_results(site), "a source posed as a scan"

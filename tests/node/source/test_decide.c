@@ -51,7 +51,11 @@
 #define ROW(id, title, rest)     ITEM(id, "", title, rest)
 #define UNDECIDED(answers) "{'id':'a'," answers "'hold':{'reason':'visibility','undecided':true}}"
 
-#define RUN(items)     .options = "'source':{'name':'s','prefix':''}", items
+#define RUN(items) .options = "'source':{'name':'s','prefix':''}", items
+#define PUBLIC_PORTAL(items)                                                                       \
+	.options = "'source':{'name':'s','prefix':''},'from_portal':true", items
+#define WHOLE(answers, rest)                                                                       \
+	.options = "'yes':false", ITEM("a", "'stated':true," answers, "Wells", rest)
 #define OTHER(items)   .options = "'source':{'name':'t','prefix':'t-'}", items
 #define ERASING(items) .options = "'source':{'name':'s'},'erase_older':true", items
 #define EDIT(rest)     .options = "'exact':true", ITEM("a", "'stated':true,", "Wells", rest)
@@ -74,6 +78,16 @@ static const struct history {
 	const char *name;
 	struct step steps[STEPS_MAX];
 } histories[] = {
+	{"only a public portal is a reason for a closed link, which then stays",
+	 {{RUN(A(RESTRICTED FILE_AT("1.csv", ""))), "", "restricted", "1.csv"},
+	  {PUBLIC_PORTAL(A(RESTRICTED FILE_AT("1.csv", ""))), "", "1.csv"},
+	  {RUN(A(RESTRICTED FILE_AT("1.csv", ""))), "", "1.csv"},
+	  {RUN(A(RESTRICTED TWO_FILES("1.csv", "2.csv"))), "", "1.csv", "2.csv"}}},
+	{"a whole listing loses its link when it is restricted, until the answer",
+	 {{WHOLE("", FILE_AT("1.csv", "")), "", "1.csv"},
+	  {WHOLE("", RESTRICTED FILE_AT("1.csv", "")), "", "restricted", "1.csv"},
+	  {WHOLE("'links':'yes',", RESTRICTED FILE_AT("1.csv", "")), "", "1.csv"},
+	  {WHOLE("'links':'no',", RESTRICTED FILE_AT("1.csv", "")), "", "restricted", "1.csv"}}},
 	{"a stated loosening needs nobody",
 	 {{RUN(A(RESTRICTED)), ""}, {RUN(A(OPEN)), "loosened", "'public", "restricted"}}},
 	{"a vanished restriction stays, and the rest is published",
@@ -100,7 +114,7 @@ static const struct history {
 	  {RUN(A(GIVEN("1.csv") TEXT("Depths"))), "loosened", "1.csv", "accessFee"},
 	  {RUN(A(GIVEN("1.csv"))), "", "licenses"}}},
 	{"a replaced link outlasts a refusal, and a different link asks again",
-	 {{RUN(A(FEE FILE_AT("1.csv", ""))), ""},
+	 {{PUBLIC_PORTAL(A(FEE FILE_AT("1.csv", ""))), ""},
 	  {RUN(A(GIVEN("2.csv"))), "absent", "1.csv", "2.csv"},
 	  {RUN(REFUSE(GIVEN("2.csv"))), "", "1.csv", "2.csv"},
 	  {RUN(A(GIVEN("2.csv") TEXT("Depths"))), "", "1.csv", "licenses"},
@@ -115,7 +129,7 @@ static const struct history {
 	  {RUN(A(FILE_AT("1.csv", ""))), "absent", "shop", "1.csv"},
 	  {RUN(ACCEPT(FILE_AT("1.csv", ""))), "loosened", "1.csv", "shop"}}},
 	{"a refused link does not delay a later removal",
-	 {{RUN(A(FEE FILE_AT("1.csv", ""))), ""},
+	 {{PUBLIC_PORTAL(A(FEE FILE_AT("1.csv", ""))), "", "1.csv"},
 	  {RUN(REFUSE(TWO_FILES("1.csv", "2.csv"))), "", "1.csv", "2.csv"},
 	  {RUN(A(FILE_AT("2.csv", ""))), "", NULL, ".csv"}}},
 	{"a stored refusal does not cover a link that nobody saw",
