@@ -44,13 +44,14 @@ cut -d, -f1,2 whole.csv >back.csv
 exits 1 publish back.csv --source back
 cp whole.csv back.csv
 again '.new == 1 and .questions == []' back --answer value:Classification=Partners=request
-printf 'ID,Title,Classification\n1,Weirs,Public\n2,Dykes,Partners\n' >gone.csv
+printf 'ID,Title,Classification\n1,Weirs,Public\n2,Dykes,Allies\n' >gone.csv
 first '.new == 1' gone
 cp gone.csv whole.csv
 cut -d, -f1,2 whole.csv >gone.csv
+exits 1 publish gone.csv --source gone
 again '.new == 0' gone --answer column:Classification=omit
 cp whole.csv gone.csv
-again '.new == 1 and .held == 0' gone --answer value:Classification=Partners=request
+again '.new == 1 and .unchanged == 1 and .questions == []' gone --answer value:Classification=Allies=request
 
 # Remarks are one question, with three answers.
 remarks() {

@@ -154,7 +154,7 @@ def once(op: bytes, action: Callable[[], object], cuts: bool = False, skip: int 
 def test_a_file_is_classified_as_the_command_does(e: Engine) -> None:
     e.site.publish([put("other", "Of another source")], "--prefix", "x-")
     layout = {
-        "version": 4, "holds": ["private"], "accepted": {"complete": True, "public": ["private=no"], "private": []},
+        "version": 5, "holds": ["private"], "accepted": {"complete": True, "public": ["private=no"], "private": []},
         "columns": {"identifier": "identifier", "title": "title", "description": "description", "private": "omit"}}
     source = {"name": "list", "prefix": "", "layout": layout}
     assert e.publish(e.upload(plain(*"abcdefghij"), source=source, layout=layout)) == PUBLISHED

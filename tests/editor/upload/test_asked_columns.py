@@ -23,7 +23,7 @@ def test_an_unknown_value_blocks_the_draft(site: Site, amina: Browser) -> None:
     page = proceed(upload(amina, "list.csv", levels("Wombat")))
     assert step(page) == "columns" and page.all("#needs-meanings"), page
     assert not amina.get(page.path.removesuffix("/columns")).all("#publish-form")
-    publish(review(page, meanings(page, {"Wombat": "private"})))
+    publish(review(page, meanings(page, {"Wombat": "private"})), {"number": "1"})
     assert list(titles(site).values()) == ["Berths"]
 
 

@@ -144,7 +144,7 @@ static void test_second_month(void **state)
 		"{'accepted':{'complete':true,'private':[],'public':['confidential=No']},"
 		"'columns':{'confidential':'omit','descriptioninternal':'omit',"
 		"'publishonportal':'omit','shelf':'omit','title':'title'},'holds':['confidential'],"
-		"'rows':'dataset','shows_kept':true,'version':4,"
+		"'rows':'dataset','shows_kept':true,'version':5,"
 		"'visibility':{'column':'publishonportal','private':['No'],'public':['Yes']}}");
 	assert_text(&result.records,
 		    "{'title':{'und':'Wells'}}\nwithdraw Rice: Publish on portal?=No\n"
@@ -154,7 +154,8 @@ static void test_second_month(void **state)
 	catalog_value_free(catalog_value_take(changes, "questions"));
 	catalog_value_free(catalog_value_take(changes, "deciding"));
 	assert_json(changes,
-		    "{'candidates':[],'missing':[],'new_columns':['Keywords'],'new_sheets':[],"
+		    "{'asked':{},'candidates':[],'missing':[],'new_columns':['Keywords'],'new_"
+		    "sheets':[],"
 		    "'new_values':[{'column':'Publish on portal?','rows':1,'value':'Ask Ann'},"
 		    "{'column':'Confidential','rows':1,'value':'Yes','withdraws':true}],"
 		    "'unmatched_columns':['descriptioninternal']}");

@@ -88,7 +88,8 @@ int tools_source_answers_open(const struct tools_call *call, const struct node_r
 	const struct node_question links = {
 		.kind = NODE_QUESTION_LINKS,
 		.rows = catalog_value_get_count(result, "closed_links")};
-	struct catalog_value *rows = catalog_value_new_list();
+	struct catalog_value *rows = catalog_value_new_list(), *of_rows = catalog_value_new_list();
+	struct catalog_value *joined;
 	int status = tools_source_options_fail(
 		call,
 		node_run_waiting_rows(given, client, catalog_value_get_text(settings, "name"),
@@ -110,8 +111,14 @@ int tools_source_answers_open(const struct tools_call *call, const struct node_r
 		const struct catalog_value *row = catalog_value_at(rows, i, NULL);
 
 		if (catalog_values_find(conflicts, "id", catalog_value_get_text(row, "id")) == NULL)
-			r = add_open(client, settings, row, questions);
+			r = add_open(client, settings, row, of_rows);
 	}
+	joined = catalog_map_check(&r, node_question_record_join(of_rows));
+	for (size_t i = 0; i < catalog_value_count(joined); i++)
+		catalog_map_push(&r, questions,
+				 catalog_value_clone(catalog_value_at(joined, i, NULL)));
+	catalog_value_free(joined);
+	catalog_value_free(of_rows);
 	if (r == 0 && links.rows > 0 &&
 	    catalog_value_get(catalog_value_get(settings, "layout"), "links") == NULL)
 		r = node_question_add(questions, &links);

@@ -250,7 +250,10 @@ static void test_proposals(void **state)
 		{"标题,样例链接\n甲,https://a.example/a.csv\n", "样例链接=sample;"},
 		{"name,price_usd,price_min\nA,99,80\n", "price_usd=fee;"},
 		{"Title,Base Cost,Client Price\nA,$3,$12\n", "Client Price=fee;"},
-		{"Title,Cost\nA,$3\n", "Cost=fee;"},
+		{"Title,Cost\nA,$3\n", "Cost=omit;"},
+		{"Title,Access cost\nA,$3\n", "Access cost=fee;"},
+		{"Title,Notes\nA,Ask Dana\n", "Notes=omit;"},
+		{"title,notes\nA,As in CKAN\n", ""},
 		{"Title,Cost (USD),List price\nA,3,$12\n", "Cost (USD)=omit;List price=fee;"},
 		{"Title,Cost,Partner price\nA,$3,$12\n", "Cost=omit;"},
 		{"Titel,Preis,Kosten\nA,12 €,3 €\n", "Preis=fee;Kosten=omit;"},
@@ -400,15 +403,16 @@ static void test_headings_of_prices(void **state)
 		"Price/year|EUR/year|$/month|Price (excl. VAT)|Price per day|Net price|"
 		"Price NET|Price per 1,000 calls|Price per vessel|Price incl. 19% VAT|"
 		"Annual subscription (USD)|unitPrice|Price (US$ p.a.)|Licence fee (GBP a year)|"
-		"Price/dataset|Cost (USD)|Prix HT|"
+		"Price/dataset|Prix HT|"
 		"单价|报价|年费|目录价|含税单价（元/千次）|标准价格（万元/年）|元/次|"
 		"單價（新台幣）|服务费|对外报价|",
 		" fee");
-	expect_prices("Purchase price|Floor price (EUR)|Cost price|Unit cost|Price (partner)|"
-		      "Price MIN|Price per reseller|Wholesale price/year|Price 2019|Fee (%)|"
-		      "Transfer price|Price per kg|EUR|"
-		      "渠道价格|成本价|底价|采购单价|价格（代理）|结算价|",
-		      " asked");
+	expect_prices(
+		"Cost (USD)|Purchase price|Floor price (EUR)|Cost price|Unit cost|Price (partner)|"
+		"Price MIN|Price per reseller|Wholesale price/year|Price 2019|Fee (%)|"
+		"Transfer price|Price per kg|EUR|"
+		"渠道价格|成本价|底价|采购单价|价格（代理）|结算价|",
+		" asked");
 	expect_prices("Year|Feed|Coffee|Price index|Cost centre|Revenue (EUR)|Records per day|"
 		      "Price unit|Price period|Fee currency|"
 		      "评价|数据价值|单元|计费周期|价格单位|",
