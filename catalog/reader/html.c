@@ -14,6 +14,7 @@
 
 #include "catalog/base/count.h"
 #include "catalog/base/one_of.h"
+#include "catalog/reader/css.h"
 #include "catalog/reader/table/whole/describe.h"
 #include "catalog/reader/table/heading.h"
 #include "catalog/reader/table/whole/table.h"
@@ -44,7 +45,15 @@ struct reading {
 	uint32_t covered[CELLS_MAX]; /* remaining rowspan in each column */
 	size_t columns;              /* span of the open cell */
 	uint64_t rows;
-	bool has_link;  /* of the open cell */
+	size_t head_columns;        /* declared by <col> so far */
+	struct catalog_buffer link; /* of the open cell */
+	bool is_link_struck, is_in_link;
+	bool is_marked; /* the last mark in the text says that it is struck */
+	bool is_table_hidden, is_row_hidden, is_cell_hidden;
+	bool is_cell_struck;    /* it is hidden, although its row and column are not */
+	bool hidden[CELLS_MAX]; /* columns */
+	bool is_of_excel, has_unread_style;
+	struct catalog_reader_css css;
 	bool was_read;  /* a table has been read */
 	size_t tables;  /* so far */
 	bool is_unseen; /* inside an element that is not displayed */
@@ -108,6 +117,17 @@ static void read_script(struct reading *reading)
 	stop(reading, r == -EBADMSG ? 0 : r);
 }
 
+static void read_style(struct reading *reading)
+{
+	int r = reading->is_too_long ? -E2BIG : catalog_buffer_append(&reading->text, "", 1);
+
+	reading->is_open = false;
+	if (r == 0)
+		r = catalog_reader_css_add(&reading->css, (char *)reading->text.bytes);
+	reading->has_unread_style |= r == -E2BIG;
+	stop(reading, r == -E2BIG ? 0 : r);
+}
+
 /* --- tables ------------------------------------------------------------------------------ */
 
 static void begin_table(struct reading *reading)
@@ -116,8 +136,11 @@ static void begin_table(struct reading *reading)
 	reading->sheet = NULL;
 	reading->row = 0;
 	reading->column = 0;
+	reading->head_columns = 0;
+	reading->is_table_hidden = catalog_reader_css_look(&reading->css).is_hidden;
 	reading->is_open = false;
 	memset(reading->covered, 0, sizeof reading->covered);
+	memset(reading->hidden, 0, sizeof reading->hidden);
 	stop(reading, catalog_reader_sheet_new(reading->options->temporary_dir, SHEET_BYTES_MAX,
 					       &reading->sheet));
 	if (reading->sheet != NULL)
@@ -178,21 +201,12 @@ static void end_table(struct reading *reading)
 	stop(reading, r);
 }
 
-/* Whether an element has "display: none", which Excel uses for hidden rows. */
-static bool is_hidden(const xmlChar **attributes)
-{
-	const char *style = attribute(attributes, "style");
-	const char *display = style == NULL ? NULL : strcasestr(style, "display:");
-
-	return display != NULL &&
-	       strncasecmp(display + 8 + strspn(display + 8, " "), "none", 4) == 0;
-}
-
-static void begin_row(struct reading *reading, const xmlChar **attributes)
+static void begin_row(struct reading *reading)
 {
 	reading->row++;
 	reading->column = 0;
-	if (is_hidden(attributes))
+	reading->is_row_hidden = catalog_reader_css_look(&reading->css).is_hidden;
+	if (reading->is_row_hidden)
 		catalog_reader_sheet_hide_row(reading->sheet);
 }
 
@@ -212,13 +226,35 @@ static uint32_t span_of(const xmlChar **attributes, const char *name, uint32_t m
 	return span < 1 ? 1 : span > most ? most : (uint32_t)span;
 }
 
-static void begin_cell(struct reading *reading, const xmlChar **attributes)
+static void hide_columns(struct reading *reading, size_t first, size_t count)
+{
+	for (size_t i = first; i < first + count && i < CELLS_MAX; i++)
+		reading->hidden[i] = true;
+	catalog_reader_sheet_hide_columns(reading->sheet, first, first + count - 1);
+}
+
+static void begin_column(struct reading *reading, const xmlChar **attributes)
+{
+	const size_t count = span_of(attributes, "span", CELLS_MAX);
+
+	if (catalog_reader_css_look(&reading->css).is_hidden && !reading->is_table_hidden)
+		hide_columns(reading, reading->head_columns, count);
+	reading->head_columns += count;
+}
+
+static void begin_cell(struct reading *reading, bool is_heading, const xmlChar **attributes)
 {
 	while (reading->column < CELLS_MAX && reading->covered[reading->column] > 0)
 		reading->column++;
 	reading->columns = span_of(attributes, "colspan", CELLS_MAX);
 	reading->rows = span_of(attributes, "rowspan", SPAN_MAX);
-	reading->has_link = false;
+	reading->link.len = 0;
+	reading->is_marked = reading->is_link_struck = false;
+	reading->is_cell_hidden = catalog_reader_css_look(&reading->css).is_hidden;
+	reading->is_cell_struck = reading->is_cell_hidden && !reading->is_row_hidden;
+	if (reading->is_cell_struck && (reading->row == 1 || (is_heading && reading->column > 0)))
+		hide_columns(reading, reading->column, reading->columns);
+	reading->is_cell_struck &= reading->column < CELLS_MAX && !reading->hidden[reading->column];
 	open_text(reading);
 }
 
@@ -247,11 +283,17 @@ static void squeeze(struct catalog_buffer *text)
 
 static void end_cell(struct reading *reading)
 {
+	const enum catalog_reader_struck struck =
+		catalog_reader_struck_resolve(&reading->text, false, true);
 	int r;
 
 	squeeze(&reading->text);
 	r = catalog_reader_sheet_put(reading->sheet, reading->column,
 				     catalog_buffer_span(&reading->text));
+	catalog_reader_sheet_strike(reading->sheet, reading->column, struck);
+	if (r == 0 && (struck != CATALOG_READER_STRUCK_PARTLY || !reading->is_link_struck))
+		r = catalog_reader_sheet_link(reading->sheet, reading->column, reading->row,
+					      catalog_buffer_span(&reading->link));
 	if (r == 0)
 		r = catalog_reader_sheet_merge(reading->sheet, reading->column, reading->row,
 					       reading->row + reading->rows - 1);
@@ -261,14 +303,41 @@ static void end_cell(struct reading *reading)
 	stop(reading, r);
 }
 
+/* Whether the innermost element is a hidden part of its cell.  Excel writes the end of a text that
+ * is too long for its column like that, but shows it again. */
+static bool is_hidden_part(const struct reading *reading)
+{
+	return catalog_reader_css_look(&reading->css).is_hidden && !reading->is_cell_hidden &&
+	       !reading->is_of_excel;
+}
+
+/* Keep the first link of a cell that is not struck through, or else a struck one. */
 static void take_link(struct reading *reading, const char *url)
 {
-	if (url == NULL || strncasecmp(url, "http", 4) != 0 || reading->has_link)
+	if (url == NULL || strncasecmp(url, "http", 4) != 0 || is_hidden_part(reading) ||
+	    (reading->link.len > 0 && !reading->is_link_struck))
 		return;
-	reading->has_link = true;
-	stop(reading,
-	     catalog_reader_sheet_link(reading->sheet, reading->column, reading->row,
-				       (struct catalog_span){(const uint8_t *)url, strlen(url)}));
+	reading->link.len = 0;
+	reading->is_in_link = true;
+	reading->is_link_struck = catalog_reader_css_look(&reading->css).is_struck;
+	stop(reading, catalog_buffer_append(&reading->link, url, strlen(url)));
+}
+
+static void take_text(struct reading *reading, const char *text, size_t len)
+{
+	const bool is_struck =
+		reading->is_cell_struck || catalog_reader_css_look(&reading->css).is_struck;
+
+	if (reading->is_unseen || !reading->is_open || is_hidden_part(reading) ||
+	    reading->text.len > SCRIPTS_BYTES_MAX)
+		return;
+	if (is_struck != reading->is_marked)
+		stop(reading, catalog_reader_struck_mark(&reading->text,
+							 is_struck ? CATALOG_READER_STRUCK_YES
+								   : CATALOG_READER_STRUCK_NO));
+	reading->is_marked = is_struck;
+	reading->is_link_struck |= reading->is_in_link && is_struck;
+	append(reading, text, len);
 }
 
 /* --- elements ---------------------------------------------------------------------------- */
@@ -290,28 +359,55 @@ static bool is_unseen(const char *name)
 	       strcmp(name, "script") == 0;
 }
 
+/* The first pass collects scripts and style sheets. */
+static void begin_first_pass(struct reading *reading, const char *name, const xmlChar **attributes)
+{
+	const char *type = attribute(attributes, "type"), *media = attribute(attributes, "media");
+	const char *content = attribute(attributes, "content");
+
+	if (strcmp(name, "script") == 0
+		    ? type != NULL && strncasecmp(type, "application/ld+json", 19) == 0
+		    : strcmp(name, "style") == 0 &&
+			      (media == NULL || strcasecmp(media, "print") != 0))
+		open_text(reading);
+	reading->is_of_excel |=
+		strcmp(name, "meta") == 0 && content != NULL && strcmp(content, "Excel.Sheet") == 0;
+}
+
+static void enter(struct reading *reading, const char *name, const xmlChar **attributes)
+{
+	struct catalog_reader_css_element element = {name, attribute(attributes, "id"),
+						     attribute(attributes, "class"),
+						     attribute(attributes, "style"), false};
+
+	for (size_t i = 0; attributes != NULL && attributes[i] != NULL; i += 2)
+		element.is_hidden |= strcasecmp((const char *)attributes[i], "hidden") == 0;
+	stop(reading, catalog_reader_css_enter(&reading->css, &element));
+}
+
 static void on_begin(void *arg, const xmlChar *element, const xmlChar **attributes)
 {
 	struct reading *reading = arg;
-	const char *name = (const char *)element, *type;
+	const char *name = (const char *)element;
 
 	if (reading->result != 0)
 		return;
 	if (!reading->wants_tables) {
-		type = strcmp(name, "script") == 0 ? attribute(attributes, "type") : NULL;
-		if (type != NULL && strncasecmp(type, "application/ld+json", 19) == 0)
-			open_text(reading);
+		begin_first_pass(reading, name, attributes);
 		return;
 	}
+	enter(reading, name, attributes);
 	reading->is_unseen = reading->is_unseen || is_unseen(name);
 	if (strcmp(name, "table") == 0)
 		begin_table(reading);
 	if (reading->sheet == NULL)
 		return;
 	if (strcmp(name, "tr") == 0)
-		begin_row(reading, attributes);
+		begin_row(reading);
+	else if (strcmp(name, "col") == 0)
+		begin_column(reading, attributes);
 	else if (strcmp(name, "td") == 0 || strcmp(name, "th") == 0)
-		begin_cell(reading, attributes);
+		begin_cell(reading, name[1] == 'h', attributes);
 	else if (reading->is_open && strcmp(name, "a") == 0)
 		take_link(reading, attribute(attributes, "href"));
 	else if (is_line(name))
@@ -328,8 +424,12 @@ static void on_end(void *arg, const xmlChar *element)
 	if (!reading->wants_tables) {
 		if (reading->is_open && strcmp(name, "script") == 0)
 			read_script(reading);
+		else if (reading->is_open && strcmp(name, "style") == 0)
+			read_style(reading);
 		return;
 	}
+	catalog_reader_css_leave(&reading->css);
+	reading->is_in_link &= strcmp(name, "a") != 0;
 	if (is_unseen(name) || strcmp(name, "td") == 0 || strcmp(name, "th") == 0)
 		reading->is_unseen = false;
 	if (reading->sheet == NULL)
@@ -348,8 +448,8 @@ static void on_text(void *arg, const xmlChar *text, int len)
 {
 	const struct reading *reading = arg;
 
-	if (!reading->is_unseen)
-		append(arg, (const char *)text, len > 0 ? (size_t)len : 0);
+	(reading->wants_tables ? take_text : append)(arg, (const char *)text,
+						     len > 0 ? (size_t)len : 0);
 }
 
 /* Parse source from the start, passing SAX events to reading. */
@@ -389,6 +489,13 @@ int catalog_reader_html_read(struct catalog_reader_source *source,
 	struct reading reading = {.options = options, .sink = sink, .error = ret_error};
 	int r = parse(&reading, source);
 
+	if (r == 0 && sink->count == 0 && reading.has_unread_style) {
+		snprintf(ret_error->text, sizeof ret_error->text,
+			 "the style sheets of the web page are too large to find its hidden rows; "
+			 "open "
+			 "it in a spreadsheet program and save it as .xlsx");
+		r = -EBADMSG;
+	}
 	if (r == 0 && sink->count == 0) {
 		reading.wants_tables = true;
 		r = parse(&reading, source);
@@ -408,5 +515,7 @@ int catalog_reader_html_read(struct catalog_reader_source *source,
 	}
 	catalog_reader_sheet_free(reading.sheet);
 	catalog_buffer_close(&reading.text);
+	catalog_buffer_close(&reading.link);
+	catalog_reader_css_close(&reading.css);
 	return r;
 }

@@ -1,4 +1,5 @@
 libreader_a_SOURCES += \
+	%D%/css.c %D%/css.h \
 	%D%/detect.c %D%/detect.h \
 	%D%/foreign.c %D%/foreign.h \
 	%D%/html.c \

@@ -347,6 +347,9 @@ UNIT_TESTS += %D%/reader/workbook/test_cell
 UNIT_TESTS += %D%/reader/workbook/test_ods
 %C%_reader_workbook_test_ods_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
+UNIT_TESTS += %D%/reader/workbook/test_struck
+%C%_reader_workbook_test_struck_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+
 UNIT_TESTS += %D%/reader/workbook/test_xls
 %C%_reader_workbook_test_xls_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 

@@ -6,6 +6,7 @@
 #include <unicode/ucnv.h>
 
 #include "catalog/base/utf8.h"
+#include "catalog/reader/workbook/struck.h"
 
 #define CONTINUE 0x3c
 
@@ -141,15 +142,17 @@ static int old_text(struct catalog_reader_biff *biff, uint64_t count, struct cat
 	return r;
 }
 
-int catalog_reader_biff_text(struct catalog_reader_biff *biff, size_t length_bytes,
-			     struct catalog_buffer *text)
+/* Read a string's characters.  *ret_runs font changes and *ret_rest other bytes follow them. */
+static int read_text(struct catalog_reader_biff *biff, size_t length_bytes,
+		     struct catalog_buffer *text, uint64_t *ret_runs, uint64_t *ret_rest)
 {
-	uint64_t count = catalog_reader_biff_number(biff, length_bytes), runs = 0, rest = 0;
+	uint64_t count = catalog_reader_biff_number(biff, length_bytes);
 	uint32_t half = 0;
 	bool is_wide;
 	int flags, r = 0;
 
 	text->len = 0;
+	*ret_runs = *ret_rest = 0;
 	if (biff->is_old) {
 		r = old_text(biff, count, text);
 		return r == 0 ? end_text(text) : r;
@@ -157,9 +160,9 @@ int catalog_reader_biff_text(struct catalog_reader_biff *biff, size_t length_byt
 	flags = (int)catalog_reader_biff_number(biff, 1);
 	is_wide = (flags & 1) != 0;
 	if ((flags & 8) != 0) /* where its fonts change */
-		runs = catalog_reader_biff_number(biff, 2);
+		*ret_runs = catalog_reader_biff_number(biff, 2);
 	if ((flags & 4) != 0) /* how it is spoken */
-		rest = catalog_reader_biff_number(biff, 4);
+		*ret_rest = catalog_reader_biff_number(biff, 4);
 	while (r == 0 && count > 0 && !biff->is_cut) {
 		/* What goes on says anew how wide its characters are. */
 		if (biff->at == biff->len) {
@@ -172,6 +175,66 @@ int catalog_reader_biff_text(struct catalog_reader_biff *biff, size_t length_byt
 			     &half);
 		count--;
 	}
-	catalog_reader_biff_skip(biff, 4 * runs + rest);
 	return r == 0 ? end_text(text) : r;
+}
+
+int catalog_reader_biff_text(struct catalog_reader_biff *biff, size_t length_bytes,
+			     struct catalog_buffer *text)
+{
+	uint64_t runs, rest;
+	int r = read_text(biff, length_bytes, text, &runs, &rest);
+
+	catalog_reader_biff_skip(biff, 4 * runs + rest);
+	return r;
+}
+
+/* [MS-XLS] 2.5.129: no font has the index 4. */
+bool catalog_reader_biff_is_struck(struct catalog_span fonts, uint64_t index)
+{
+	index -= index > 4;
+	return index < fonts.len && fonts.bytes[index] != 0;
+}
+
+/* Each run has the position of its first UTF-16 unit, and its font. */
+static int mark_runs(struct catalog_reader_biff *biff, uint64_t runs, struct catalog_span fonts,
+		     struct catalog_buffer *text)
+{
+	const size_t number_bytes = biff->is_old ? 1 : 2;
+	struct catalog_buffer marked = {};
+	size_t at = 0, units = 0;
+	int r = 0;
+
+	for (; r == 0 && runs > 0 && !biff->is_cut; runs--) {
+		const uint64_t first = catalog_reader_biff_number(biff, number_bytes);
+		const uint64_t font = catalog_reader_biff_number(biff, number_bytes);
+		const size_t from = at;
+
+		for (; at < text->len && (units < first || (text->bytes[at] & 0xc0) == 0x80); at++)
+			units += text->bytes[at] >= 0xf0 ? 2 : (text->bytes[at] & 0xc0) != 0x80;
+		r = catalog_buffer_append(&marked, text->bytes + from, at - from);
+		if (r == 0)
+			r = catalog_reader_struck_mark(&marked,
+						       catalog_reader_biff_is_struck(fonts, font)
+							       ? CATALOG_READER_STRUCK_YES
+							       : CATALOG_READER_STRUCK_NO);
+	}
+	if (r == 0)
+		r = catalog_buffer_append(&marked, text->bytes + at, text->len - at);
+	catalog_buffer_close(text);
+	*text = marked;
+	return r == 0 ? end_text(text) : r;
+}
+
+int catalog_reader_biff_rich_text(struct catalog_reader_biff *biff, bool has_runs,
+				  struct catalog_span fonts, struct catalog_buffer *text)
+{
+	uint64_t runs, rest;
+	int r = read_text(biff, 2, text, &runs, &rest);
+
+	if (has_runs && runs == 0)
+		runs = catalog_reader_biff_number(biff, biff->is_old ? 1 : 2);
+	if (r == 0 && runs > 0)
+		r = mark_runs(biff, runs, fonts, text);
+	catalog_reader_biff_skip(biff, rest);
+	return r;
 }

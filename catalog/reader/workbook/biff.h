@@ -39,6 +39,15 @@ void catalog_reader_biff_skip(struct catalog_reader_biff *biff, uint64_t len);
 int catalog_reader_biff_text(struct catalog_reader_biff *biff, size_t length_bytes,
 			     struct catalog_buffer *text);
 
+/* Read a string whose font may change within it, and insert the marks of struck.h.  `fonts` has a
+ * byte for each font, which is 1 if it is struck through.  has_runs: the changes follow the string,
+ * as in an RString record.  Returns 0, -ENOMEM. */
+int catalog_reader_biff_rich_text(struct catalog_reader_biff *biff, bool has_runs,
+				  struct catalog_span fonts, struct catalog_buffer *text);
+
+/* Whether the font with this index is struck through. */
+bool catalog_reader_biff_is_struck(struct catalog_span fonts, uint64_t index);
+
 /* Read count UTF-16 code units in the same way. */
 int catalog_reader_biff_units(struct catalog_reader_biff *biff, uint64_t count,
 			      struct catalog_buffer *text);

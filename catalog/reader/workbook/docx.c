@@ -1,6 +1,6 @@
 /* The text is one part, in which tables stand among paragraphs.  A table within a cell is text of
- * that cell.  Text that was deleted while changes were tracked has elements of its own, and is not
- * read.
+ * that cell.  Struck, hidden and changed text is only detected, so that the document can be
+ * refused.
  */
 #include "catalog/reader/workbook/docx.h"
 
@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/one_of.h"
 #include "catalog/reader/workbook/xlsx_links.h"
 
 #define CELLS_MAX CATALOG_READER_ROWS_CELLS_MAX
@@ -18,14 +19,63 @@
 struct listing {
 	struct catalog_reader_workbook *workbook;
 	const char *part;
-	unsigned depth; /* of tables in each other */
+	unsigned depth;               /* of tables in each other */
+	struct catalog_value *styles; /* that strike or hide text; see struck.h */
+	char style[100];              /* the one being defined */
+	bool is_paragraph_mark; /* within the properties of a paragraph, which style no text */
 };
+
+/* Whether an element strikes or hides text, by itself or through the style that it names. */
+static bool strikes(const struct listing *listing, const struct catalog_reader_zip_element *element)
+{
+	const bool is_style = catalog_one_of_words(element->name, "rStyle pStyle tblStyle basedOn");
+	char value[100];
+
+	if (!is_style && !catalog_one_of_words(element->name, "strike dstrike vanish hidden"))
+		return false;
+	(void)catalog_reader_zip_attribute(element, "val", value, sizeof value); /* "" is true */
+	return is_style ? catalog_reader_struck_find(listing->styles, value,
+						     CATALOG_READER_STRUCK_NO) ==
+				  CATALOG_READER_STRUCK_YES
+			: strcmp(value, "0") != 0 && strcmp(value, "false") != 0 &&
+				  strcmp(value, "off") != 0;
+}
+
+static int on_style(void *arg, const struct catalog_reader_zip_element *element)
+{
+	struct listing *listing = arg;
+
+	if (strcmp(element->name, "style") == 0)
+		(void)catalog_reader_zip_attribute(element, "styleId", listing->style,
+						   sizeof listing->style); /* "" if absent */
+	/* Here "hidden" only hides the style in the menus. */
+	if (strcmp(element->name, "hidden") == 0 || !strikes(listing, element))
+		return 0;
+	return catalog_reader_struck_define(&listing->styles, listing->style,
+					    CATALOG_READER_STRUCK_YES);
+}
+
+static void look_for_markup(struct listing *listing,
+			    const struct catalog_reader_zip_element *element)
+{
+	const bool is_change =
+		catalog_one_of_words(element->name, "ins del moveFrom moveTo cellIns cellDel");
+
+	listing->is_paragraph_mark |= strcmp(element->name, "pPr") == 0;
+	listing->workbook->has_other_data |= is_change;
+	if (listing->depth > 0)
+		listing->workbook->has_markup |=
+			is_change ||
+			((!listing->is_paragraph_mark || strcmp(element->name, "pStyle") == 0) &&
+			 strikes(listing, element));
+}
 
 static int on_listed(void *arg, const struct catalog_reader_zip_element *element)
 {
 	struct listing *listing = arg;
 	struct catalog_reader_workbook_tab *tab;
 
+	look_for_markup(listing, element);
 	if (strcmp(element->name, "tbl") != 0 || listing->depth++ > 0)
 		return 0;
 	tab = catalog_reader_workbook_add(listing->workbook);
@@ -41,6 +91,7 @@ static int on_listed_end(void *arg, const char *name)
 	struct listing *listing = arg;
 
 	listing->depth -= strcmp(name, "tbl") == 0;
+	listing->is_paragraph_mark &= strcmp(name, "pPr") != 0;
 	return 0;
 }
 
@@ -50,13 +101,20 @@ int catalog_reader_docx_open(struct catalog_reader_workbook *workbook,
 	struct catalog_reader_xlsx_links root;
 	struct listing listing = {.workbook = workbook, .part = "word/document.xml"};
 	const struct catalog_reader_zip_told told = {on_listed, NULL, on_listed_end, &listing};
+	const struct catalog_reader_zip_told styles = {.begin = on_style, .arg = &listing};
 	int r = catalog_reader_xlsx_links_read(&workbook->zip, "", workbook->temporary_dir, &root,
 					       ret_error);
 
 	if (root.document[0] != '\0')
 		listing.part = root.document;
+	/* The second pass is for styles that precede their parents. */
+	for (int pass = 0; r == 0 && pass < 1 + (listing.styles != NULL); pass++) {
+		r = catalog_reader_zip_read(&workbook->zip, "word/styles.xml", &styles, ret_error);
+		r = r == -ENOENT ? 0 : r;
+	}
 	if (r == 0)
 		r = catalog_reader_zip_read(&workbook->zip, listing.part, &told, ret_error);
+	catalog_value_free(listing.styles);
 	catalog_reader_xlsx_links_close(&root);
 	return r == 0 && workbook->tab_count == 0 ? -ENOENT : r;
 }

@@ -52,12 +52,28 @@ static bool is_among(const struct catalog_buffer *names, const char *style)
 	return false;
 }
 
+/* Whether an element of a text document is a tracked change, or may hide a table or its text. */
+static bool is_markup(const struct listing *listing,
+		      const struct catalog_reader_zip_element *element)
+{
+	char text[16];
+
+	if (strcmp(element->name, "section") == 0)
+		return catalog_reader_zip_attribute(element, "display", text, sizeof text) &&
+		       strcmp(text, "true") != 0;
+	return strcmp(element->name, "changed-region") == 0 ||
+	       (listing->depth > 0 &&
+		catalog_one_of_words(element->name, "hidden-text hidden-paragraph"));
+}
+
 static int on_listed(void *arg, const struct catalog_reader_zip_element *element)
 {
 	struct listing *listing = arg;
 	struct catalog_reader_workbook_tab *tab;
 	char text[100];
 
+	listing->workbook->has_other_data |= strcmp(element->name, "change-info") == 0;
+	listing->workbook->has_markup |= !listing->is_spreadsheet && is_markup(listing, element);
 	if (strcmp(element->name, "spreadsheet") == 0) {
 		listing->is_spreadsheet = true;
 	} else if (strcmp(element->name, "style") == 0) {
@@ -130,6 +146,7 @@ int catalog_reader_ods_open(struct catalog_reader_workbook *workbook,
 	if (r == 0 && !listing.is_spreadsheet && workbook->tab_count == 0) {
 		snprintf(ret_error->text, sizeof ret_error->text,
 			 "the OpenDocument file contains no table; list the datasets in a table");
+		workbook->is_other_file = true;
 		r = -EBADMSG;
 	}
 	return r;
@@ -148,10 +165,13 @@ struct reading {
 	uint64_t head_columns;     /* columns declared so far */
 	uint64_t row, row_repeats; /* from 1 */
 	uint64_t column, column_repeats;
-	bool is_cell, is_covered, has_formula, has_paragraph;
-	char style[100];              /* the current style, before the tables */
-	struct catalog_buffer struck; /* names of strikethrough styles, each with a NUL */
-	bool is_struck;
+	bool is_cell, is_in_link, is_covered, has_formula, has_paragraph;
+	char style[100];                   /* the current style, before the tables */
+	struct catalog_value *styles;      /* see struck.h */
+	struct catalog_buffer runs;        /* the strikethrough of each open paragraph and span */
+	enum catalog_reader_struck marked; /* the last mark in the text */
+	bool is_struck, is_link_struck, is_row_struck;
+	bool is_column_struck[CATALOG_READER_ROWS_CELLS_MAX];
 	char type[20], value[CATALOG_READER_CELL_BYTES], link[URL_BYTES_MAX];
 	struct catalog_buffer text; /* as displayed */
 };
@@ -181,21 +201,73 @@ static bool is_hidden_part(const struct catalog_reader_zip_element *element)
 	       strcmp(text, "visible") != 0;
 }
 
-/* Record the names of strikethrough styles. */
-static int look_at_style(struct reading *reading, const struct catalog_reader_zip_element *element)
+/* The strikethrough of the style that an attribute names, or else `outer`. */
+static enum catalog_reader_struck style_of(const struct reading *reading,
+					   const struct catalog_reader_zip_element *element,
+					   const char *attribute, enum catalog_reader_struck outer)
 {
-	char line[20];
+	char name[100];
 
-	if (strcmp(element->name, "style") == 0)
+	if (reading->styles == NULL ||
+	    !catalog_reader_zip_attribute(element, attribute, name, sizeof name))
+		return outer;
+	return catalog_reader_struck_find(reading->styles, name, outer);
+}
+
+static bool has_struck_cells(const struct reading *reading,
+			     const struct catalog_reader_zip_element *element)
+{
+	return style_of(reading, element, "default-cell-style-name", CATALOG_READER_STRUCK_NO) ==
+	       CATALOG_READER_STRUCK_YES;
+}
+
+/* Record which styles strike text through.  Hidden text is treated alike. */
+static int on_style(void *arg, const struct catalog_reader_zip_element *element)
+{
+	/* Each with its ordinary value.  LibreOffice sometimes writes only the line's type. */
+	static const char *const attributes[][2] = {{"display", "true"},
+						    {"text-line-through-style", "none"},
+						    {"text-line-through-type", "none"}};
+	enum catalog_reader_struck struck = CATALOG_READER_STRUCK_INHERITED;
+	struct reading *reading = arg;
+	char text[100];
+
+	if (strcmp(element->name, "style") == 0) {
 		(void)catalog_reader_zip_attribute(element, "name", reading->style,
 						   sizeof reading->style); /* "" if absent */
-	else if (strcmp(element->name, "text-properties") == 0 &&
-		 catalog_reader_zip_attribute(element, "text-line-through-style", line,
-					      sizeof line) &&
-		 strcmp(line, "none") != 0 && reading->struck.len < HIDDEN_BYTES)
-		return catalog_buffer_append(&reading->struck, reading->style,
-					     strlen(reading->style) + 1);
+		return catalog_reader_struck_define(&reading->styles, reading->style,
+						    style_of(reading, element, "parent-style-name",
+							     CATALOG_READER_STRUCK_INHERITED));
+	}
+	if (strcmp(element->name, "text-properties") != 0 || reading->style[0] == '\0')
+		return 0;
+	for (size_t i = 0; i < COUNT(attributes) && struck != CATALOG_READER_STRUCK_YES; i++)
+		if (catalog_reader_zip_attribute(element, attributes[i][0], text, sizeof text))
+			struck = strcmp(text, attributes[i][1]) != 0 ? CATALOG_READER_STRUCK_YES
+				 : i > 0                             ? CATALOG_READER_STRUCK_NO
+								     : struck;
+	return struck == CATALOG_READER_STRUCK_INHERITED
+		       ? 0
+		       : catalog_reader_struck_define(&reading->styles, reading->style, struck);
+}
+
+static int on_style_end(void *arg, const char *name)
+{
+	if (strcmp(name, "style") == 0)
+		((struct reading *)arg)->style[0] = '\0';
 	return 0;
+}
+
+/* The strikethrough of the text that is being read. */
+static enum catalog_reader_struck current(const struct reading *reading)
+{
+	return reading->runs.len > 0 ? reading->runs.bytes[reading->runs.len - 1]
+				     : CATALOG_READER_STRUCK_INHERITED;
+}
+
+static bool is_struck_here(const struct reading *reading)
+{
+	return current(reading) == CATALOG_READER_STRUCK_YES;
 }
 
 static int begin_cell(struct reading *reading, const struct catalog_reader_zip_element *element)
@@ -206,9 +278,18 @@ static int begin_cell(struct reading *reading, const struct catalog_reader_zip_e
 	struct catalog_span link;
 	char style[100];
 
-	(void)catalog_reader_zip_attribute(element, "style-name", style,
-					   sizeof style); /* likewise */
-	reading->is_struck = style[0] != '\0' && is_among(&reading->struck, style);
+	/* A cell without a style has the default of its row or column. */
+	if (catalog_reader_zip_attribute(element, "style-name", style, sizeof style))
+		reading->is_struck = catalog_reader_struck_find(reading->styles, style,
+								CATALOG_READER_STRUCK_NO) ==
+				     CATALOG_READER_STRUCK_YES;
+	else
+		reading->is_struck = reading->is_row_struck ||
+				     (reading->column < CATALOG_READER_ROWS_CELLS_MAX &&
+				      reading->is_column_struck[reading->column]);
+	reading->is_link_struck = false;
+	reading->runs.len = 0;
+	reading->marked = CATALOG_READER_STRUCK_INHERITED;
 	reading->is_cell = true;
 	reading->has_paragraph = false;
 	reading->is_covered = strcmp(element->name, "covered-table-cell") == 0;
@@ -235,6 +316,11 @@ static int add_text(struct reading *reading, const char *text, size_t len)
 {
 	if (reading->text.len > CATALOG_READER_RECORD_BYTES_MAX)
 		return 0; /* already over the row limit, which is reported later */
+	if (current(reading) != reading->marked &&
+	    catalog_reader_struck_mark(&reading->text, current(reading)) != 0)
+		return -ENOMEM;
+	reading->marked = current(reading);
+	reading->is_link_struck |= reading->is_in_link && is_struck_here(reading);
 	return catalog_buffer_append(&reading->text, text, len);
 }
 
@@ -248,6 +334,13 @@ static int begin_text(struct reading *reading, const struct catalog_reader_zip_e
 		reading->aside++;
 	if (reading->aside > 0)
 		return 0;
+	if (strcmp(name, "p") == 0 || strcmp(name, "span") == 0) {
+		const uint8_t run =
+			(uint8_t)style_of(reading, element, "style-name", current(reading));
+
+		if (catalog_buffer_append(&reading->runs, &run, 1) != 0)
+			return -ENOMEM;
+	}
 	if (strcmp(name, "p") == 0) {
 		reading->paragraph++;
 		reading->has_paragraph = true;
@@ -260,9 +353,11 @@ static int begin_text(struct reading *reading, const struct catalog_reader_zip_e
 		r = add_text(reading, "\t", 1);
 	else if (strcmp(name, "line-break") == 0)
 		r = add_text(reading, "\n", 1);
-	else if (strcmp(name, "a") == 0 && reading->link[0] == '\0')
-		(void)catalog_reader_zip_attribute(element, "href", reading->link,
-						   sizeof reading->link); /* "" if absent */
+	else if (strcmp(name, "a") == 0 && (reading->link[0] == '\0' || reading->is_link_struck)) {
+		reading->is_in_link = catalog_reader_zip_attribute(element, "href", reading->link,
+								   sizeof reading->link);
+		reading->is_link_struck = false;
+	}
 	return r;
 }
 
@@ -271,15 +366,16 @@ static int on_begin(void *arg, const struct catalog_reader_zip_element *element)
 	struct reading *reading = arg;
 	const char *name = element->name;
 
-	if (reading->seen == 0 && reading->depth == 0 && look_at_style(reading, element) != 0)
-		return -ENOMEM;
 	if (strcmp(name, "table") == 0 && reading->depth++ == 0)
 		reading->seen++;
+	if (reading->seen == 0)
+		return on_style(reading, element);
 	if (reading->seen != reading->wanted || reading->depth != 1)
 		return 0;
 	if (strcmp(name, "table-row") == 0) {
 		reading->row_repeats = repeats(element, "number-rows-repeated");
 		reading->column = 0;
+		reading->is_row_struck = has_struck_cells(reading, element);
 		if (is_hidden_part(element))
 			catalog_reader_sheet_hide_row(reading->sheet);
 	} else if (strcmp(name, "table-column") == 0) {
@@ -288,6 +384,9 @@ static int on_begin(void *arg, const struct catalog_reader_zip_element *element)
 		if (is_hidden_part(element))
 			catalog_reader_sheet_hide_columns(reading->sheet, reading->head_columns,
 							  next - 1);
+		for (uint64_t i = reading->head_columns;
+		     i < next && i < CATALOG_READER_ROWS_CELLS_MAX; i++)
+			reading->is_column_struck[i] = has_struck_cells(reading, element);
 		reading->head_columns = next;
 	} else if (strcmp(name, "table-cell") == 0 || strcmp(name, "covered-table-cell") == 0) {
 		return begin_cell(reading, element);
@@ -421,7 +520,11 @@ static const char *say(struct reading *reading, struct catalog_reader_cell *cell
 
 static int end_cell(struct reading *reading)
 {
-	const struct catalog_span link = {(const uint8_t *)reading->link, strlen(reading->link)};
+	const enum catalog_reader_struck struck =
+		catalog_reader_sheet_unmark(reading->sheet, &reading->text, reading->is_struck);
+	const bool has_link = struck != CATALOG_READER_STRUCK_PARTLY || !reading->is_link_struck;
+	const struct catalog_span link = {(const uint8_t *)reading->link,
+					  has_link ? strlen(reading->link) : 0};
 	const struct catalog_span stored = {(const uint8_t *)reading->value,
 					    strlen(reading->value)};
 	uint64_t last = reading->column + reading->column_repeats;
@@ -444,8 +547,8 @@ static int end_cell(struct reading *reading)
 		r = catalog_reader_sheet_put_cell(
 			reading->sheet, reading->column,
 			(struct catalog_span){(const uint8_t *)text, strlen(text)}, stored, &cell);
-		if (reading->is_struck && *text != '\0')
-			catalog_reader_sheet_strike(reading->sheet);
+		if (*text != '\0')
+			catalog_reader_sheet_strike(reading->sheet, reading->column, struck);
 		if (r == 0)
 			r = catalog_reader_sheet_link(reading->sheet, reading->column, reading->row,
 						      link);
@@ -463,7 +566,7 @@ static int on_end(void *arg, const char *name)
 	if (strcmp(name, "table") == 0)
 		return --reading->depth == 0 && reading->seen == reading->wanted ? FOUND : 0;
 	if (reading->seen != reading->wanted || reading->depth != 1)
-		return 0;
+		return on_style_end(reading, name);
 	if (strcmp(name, "table-row") == 0) {
 		r = catalog_reader_sheet_end_row(reading->sheet, reading->row,
 						 reading->row_repeats);
@@ -474,6 +577,10 @@ static int on_end(void *arg, const char *name)
 		return 0;
 	if (strcmp(name, "table-cell") == 0 || strcmp(name, "covered-table-cell") == 0)
 		return end_cell(reading);
+	reading->is_in_link &= strcmp(name, "a") != 0;
+	if (reading->aside == 0 && reading->runs.len > 0 &&
+	    (strcmp(name, "p") == 0 || strcmp(name, "span") == 0))
+		reading->runs.len--;
 	if (is_aside(name) && reading->aside > 0)
 		reading->aside--;
 	else if (strcmp(name, "p") == 0 && reading->aside == 0 && reading->paragraph > 0)
@@ -488,9 +595,17 @@ int catalog_reader_ods_read(struct catalog_reader_workbook *workbook, size_t i,
 {
 	struct reading reading = {.sheet = sheet, .gaps = gaps, .wanted = i + 1, .row = 1};
 	const struct catalog_reader_zip_told told = {on_begin, on_text, on_end, &reading};
-	int r = read_content(workbook, &told, ret_error);
+	const struct catalog_reader_zip_told styles = {on_style, NULL, on_style_end, &reading};
+	int r = 0;
 
+	/* The second pass is for styles that precede their parents. */
+	for (int pass = 0; r == 0 && workbook->flat == NULL && pass < 1 + (reading.styles != NULL);
+	     pass++)
+		r = catalog_reader_zip_read(&workbook->zip, "styles.xml", &styles, ret_error);
+	if (r == 0 || r == -ENOENT)
+		r = read_content(workbook, &told, ret_error);
 	catalog_buffer_close(&reading.text);
-	catalog_buffer_close(&reading.struck);
+	catalog_buffer_close(&reading.runs);
+	catalog_value_free(reading.styles);
 	return r == FOUND ? 0 : r;
 }

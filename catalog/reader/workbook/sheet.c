@@ -35,7 +35,7 @@ enum second { SHOWN, PLAIN, CONCEALED };
 
 struct cell {
 	uint32_t column, len;
-	bool is_struck;
+	uint8_t struck;    /* an enum catalog_reader_struck */
 	uint8_t shown_len; /* of a second text, which follows the first */
 	uint8_t second;    /* its kind */
 };
@@ -131,8 +131,8 @@ int catalog_reader_sheet_put(struct catalog_reader_sheet *sheet, uint64_t column
 	}
 	r = catalog_buffer_append(&sheet->texts, text.bytes, text.len);
 	if (r == 0)
-		sheet->cells[sheet->head.cells++] =
-			(struct cell){(uint32_t)column, (uint32_t)text.len, false, 0, SHOWN};
+		sheet->cells[sheet->head.cells++] = (struct cell){
+			(uint32_t)column, (uint32_t)text.len, CATALOG_READER_STRUCK_NO, 0, SHOWN};
 	return r;
 }
 
@@ -167,10 +167,17 @@ void catalog_reader_sheet_keep_shown(struct catalog_reader_sheet *sheet)
 	sheet->keeps_shown = true;
 }
 
-void catalog_reader_sheet_strike(struct catalog_reader_sheet *sheet)
+enum catalog_reader_struck catalog_reader_sheet_unmark(const struct catalog_reader_sheet *sheet,
+						       struct catalog_buffer *text, bool is_struck)
 {
-	if (sheet->head.cells > 0)
-		sheet->cells[sheet->head.cells - 1].is_struck = true;
+	return catalog_reader_struck_resolve(text, is_struck, sheet->keeps_shown);
+}
+
+void catalog_reader_sheet_strike(struct catalog_reader_sheet *sheet, uint64_t column,
+				 enum catalog_reader_struck struck)
+{
+	if (sheet->head.cells > 0 && sheet->cells[sheet->head.cells - 1].column == column)
+		sheet->cells[sheet->head.cells - 1].struck = (uint8_t)struck;
 }
 
 static int write_all(struct catalog_reader_sheet *sheet, const void *bytes, size_t len)
@@ -306,8 +313,7 @@ static int make_value(struct catalog_reader_sheet *sheet, const struct cell *cel
 	if (cell->shown_len > 0)
 		catalog_map_text_n(ret_value, keys[cell->second], text + cell->len,
 				   cell->shown_len);
-	if (cell->is_struck)
-		*ret_value = catalog_reader_columns_strike(*ret_value);
+	*ret_value = catalog_reader_struck_cell(*ret_value, cell->struck);
 	return *ret_value == NULL ? -ENOMEM : 0;
 }
 

@@ -17,6 +17,7 @@
 #include "catalog/reader/core/types.h"
 #include "catalog/reader/table/rows.h"
 #include "catalog/reader/workbook/cell.h"
+#include "catalog/reader/workbook/struck.h"
 
 #define CATALOG_READER_SHEET_MERGED_MAX ((size_t)1024 * 1024)
 
@@ -44,8 +45,14 @@ int catalog_reader_sheet_put_cell(struct catalog_reader_sheet *sheet, uint64_t c
 				  const struct catalog_reader_cell *cell);
 void catalog_reader_sheet_keep_shown(struct catalog_reader_sheet *sheet);
 
-/* Mark the last written cell as struck through. */
-void catalog_reader_sheet_strike(struct catalog_reader_sheet *sheet);
+/* Call catalog_reader_struck_resolve() for a cell's text.  A struck part is dropped only after
+ * catalog_reader_sheet_keep_shown(), because the file still contains it. */
+enum catalog_reader_struck catalog_reader_sheet_unmark(const struct catalog_reader_sheet *sheet,
+						       struct catalog_buffer *text, bool is_struck);
+
+/* Set the strikethrough of the last written cell, if that is in this column. */
+void catalog_reader_sheet_strike(struct catalog_reader_sheet *sheet, uint64_t column,
+				 enum catalog_reader_struck struck);
 
 /* End the current row, which occurs `times` times starting at row `number` (from 1).  All write
  * functions return 0, -E2BIG if the sheet is over a limit, -EIO, -ENOSPC, -ENOMEM. */
@@ -76,7 +83,7 @@ int catalog_reader_sheet_link(struct catalog_reader_sheet *sheet, uint64_t colum
 void catalog_reader_sheet_keep_gaps(struct catalog_reader_sheet *sheet);
 
 /* Finish writing and set *ret_rows to a borrowed row reader.  A hyperlink cell is {"@value": text,
- * "@id": url}; a struck-through cell has "@struck": true. */
+ * "@id": url}; for struck-through cells, see struck.h. */
 int catalog_reader_sheet_rows(struct catalog_reader_sheet *sheet,
 			      struct catalog_reader_rows *ret_rows);
 

@@ -637,6 +637,10 @@ int catalog_reader_workbook_read(struct catalog_reader_source *source,
 	if (!catalog_reader_workbook_is(source->file))
 		opened.workbook.flat = source;
 	r = open_workbook(&opened, ret_error);
+	if (r == 0 && opened.workbook.has_markup)
+		r = fail(ret_error, "the document has tracked changes, or struck-through or hidden "
+				    "text in a table; accept the changes and delete that text, or "
+				    "copy the table into a workbook and save it as .xlsx");
 	for (size_t i = 0; r == 0 && i < opened.workbook.tab_count; i++)
 		if (strcmp(opened.workbook.tabs[i].name, CATALOG_READER_MARKER_SHEET) == 0)
 			r = check_marker(&opened, i, ret_error);

@@ -44,7 +44,11 @@ struct catalog_reader_workbook {
 	const char *temporary_dir;
 	struct catalog_reader_workbook_tab *tabs; /* allocated for the maximum count */
 	size_t tab_count;
-	bool has_other_data; /* a pivot cache, cells of linked workbooks, or an embedded file */
+	/* A pivot cache, cells of linked workbooks, an embedded file, or tracked changes. */
+	bool has_other_data;
+	/* The tables of a text document have struck, hidden or changed text that would be read. */
+	bool has_markup;
+	bool is_other_file; /* opening failed because it is no workbook at all */
 	bool lists_text; /* OpenDocument, in which reading a sheet also parses all earlier ones */
 };
 

@@ -3,7 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/one_of.h"
 #include "catalog/base/utf8.h"
+#include "catalog/reader/workbook/struck.h"
 
 void catalog_reader_xlsx_strings_unescape(struct catalog_buffer *text, size_t offset)
 {
@@ -30,6 +32,24 @@ void catalog_reader_xlsx_strings_unescape(struct catalog_buffer *text, size_t of
 	text->len = to;
 }
 
+int catalog_reader_xlsx_strings_mark(const struct catalog_reader_zip_element *element,
+				     struct catalog_buffer *text)
+{
+	char value[8];
+
+	if (text->len > CATALOG_READER_RECORD_BYTES_MAX)
+		return 0;
+	if (strcmp(element->name, "r") == 0)
+		return catalog_reader_struck_mark(text, CATALOG_READER_STRUCK_INHERITED);
+	if (strcmp(element->name, "rPr") == 0)
+		return catalog_reader_struck_mark(text, CATALOG_READER_STRUCK_NO);
+	if (strcmp(element->name, "strike") != 0 ||
+	    (catalog_reader_zip_attribute(element, "val", value, sizeof value) &&
+	     catalog_one_of_words(value, "0 false")))
+		return 0;
+	return catalog_reader_struck_mark(text, CATALOG_READER_STRUCK_YES);
+}
+
 struct texts {
 	struct catalog_reader_strings *strings;
 	struct catalog_buffer text;
@@ -46,6 +66,8 @@ static int on_text_begin(void *arg, const struct catalog_reader_zip_element *ele
 		texts->is_spoken = true;
 	else if (strcmp(element->name, "t") == 0)
 		texts->is_text = !texts->is_spoken;
+	else
+		return catalog_reader_xlsx_strings_mark(element, &texts->text);
 	return 0;
 }
 

@@ -5,7 +5,13 @@
 #include "catalog/format/spool/strings.h"
 #include "catalog/reader/workbook/zip.h"
 
-/* Read a shared strings part into strings.  Returns as catalog_reader_zip_read(), -E2BIG, -EIO. */
+/* Follow an element within a string, and append the mark of a run's font (struck.h).  Returns 0,
+ * -ENOMEM. */
+int catalog_reader_xlsx_strings_mark(const struct catalog_reader_zip_element *element,
+				     struct catalog_buffer *text);
+
+/* Read a shared strings part into strings, with those marks.  Returns as catalog_reader_zip_read(),
+ * -E2BIG, -EIO. */
 int catalog_reader_xlsx_strings_read(struct catalog_reader_zip *zip, const char *part,
 				     struct catalog_reader_strings *strings,
 				     struct catalog_reader_error *ret_error);

@@ -19,6 +19,7 @@ struct style {
 struct catalog_reader_xml2003 {
 	struct catalog_reader_workbook *workbook;
 	struct catalog_buffer styles; /* of struct style */
+	struct catalog_value *struck; /* see struck.h */
 	/* While the tabs are listed: */
 	struct catalog_reader_workbook_tab *tab;
 	char id[STYLE_BYTES];
@@ -66,10 +67,25 @@ static int add_style(struct catalog_reader_xml2003 *xml2003,
 static int on_listed(void *arg, const struct catalog_reader_zip_element *element)
 {
 	struct catalog_reader_xml2003 *xml2003 = arg;
+	char text[STYLE_BYTES];
 
 	if (strcmp(element->name, "Style") == 0) {
 		(void)catalog_reader_zip_attribute(element, "ID", xml2003->id,
 						   sizeof xml2003->id); /* "" if absent */
+		(void)catalog_reader_zip_attribute(element, "Parent", text,
+						   sizeof text); /* likewise */
+		return catalog_reader_struck_define(
+			&xml2003->struck, xml2003->id,
+			catalog_reader_struck_find(xml2003->struck, text,
+						   CATALOG_READER_STRUCK_INHERITED));
+	}
+	if (strcmp(element->name, "Font") == 0 &&
+	    catalog_reader_zip_attribute(element, "StrikeThrough", text, sizeof text)) {
+		return catalog_reader_struck_define(&xml2003->struck, xml2003->id,
+						    strcmp(text, "0") == 0 ||
+								    strcmp(text, "false") == 0
+							    ? CATALOG_READER_STRUCK_INHERITED
+							    : CATALOG_READER_STRUCK_YES);
 	} else if (strcmp(element->name, "NumberFormat") == 0) {
 		return add_style(xml2003, element);
 	} else if (strcmp(element->name, "PivotCache") == 0 || strcmp(element->name, "Crn") == 0) {
@@ -133,6 +149,7 @@ void catalog_reader_xml2003_close(struct catalog_reader_xml2003 *xml2003)
 	if (xml2003 == NULL)
 		return;
 	catalog_buffer_close(&xml2003->styles);
+	catalog_value_free(xml2003->struck);
 	free(xml2003);
 }
 
@@ -147,6 +164,8 @@ struct reading {
 	uint64_t column, columns, rows; /* of the cell, from 0; how many it covers */
 	uint64_t head_column;           /* the next column to be declared */
 	bool is_in_table, is_in_comment, is_in_data, has_formula;
+	bool is_struck, is_row_struck, is_column_struck[CATALOG_READER_ROWS_CELLS_MAX];
+	unsigned struck_depth; /* of the elements <S> in rich text */
 	char type[12], style[STYLE_BYTES], link[URL_BYTES_MAX];
 	struct catalog_buffer text;
 };
@@ -156,6 +175,18 @@ static bool is_hidden(const struct catalog_reader_zip_element *element)
 	return catalog_reader_zip_number(element, "Hidden", 0) == 1;
 }
 
+/* A cell without a style has that of its row, or else of its column. */
+static bool is_struck(const struct reading *reading,
+		      const struct catalog_reader_zip_element *element, bool is_inherited)
+{
+	char id[STYLE_BYTES];
+
+	if (!catalog_reader_zip_attribute(element, "StyleID", id, sizeof id))
+		return is_inherited;
+	return catalog_reader_struck_find(reading->xml2003->struck, id, CATALOG_READER_STRUCK_NO) ==
+	       CATALOG_READER_STRUCK_YES;
+}
+
 static void begin_column(struct reading *reading, const struct catalog_reader_zip_element *element)
 {
 	uint64_t first = catalog_reader_zip_number(element, "Index", reading->head_column + 1) - 1;
@@ -163,6 +194,8 @@ static void begin_column(struct reading *reading, const struct catalog_reader_zi
 
 	if (is_hidden(element))
 		catalog_reader_sheet_hide_columns(reading->sheet, first, last);
+	for (uint64_t i = first; i <= last && i < CATALOG_READER_ROWS_CELLS_MAX; i++)
+		reading->is_column_struck[i] = is_struck(reading, element, false);
 	reading->head_column = last + 1;
 }
 
@@ -172,6 +205,7 @@ static void begin_row(struct reading *reading, const struct catalog_reader_zip_e
 		catalog_reader_zip_number(element, "Index", reading->row + reading->row_span + 1);
 	reading->row_span = catalog_reader_zip_number(element, "Span", 0);
 	reading->column = 0;
+	reading->is_row_struck = is_struck(reading, element, false);
 	if (is_hidden(element))
 		catalog_reader_sheet_hide_row(reading->sheet);
 }
@@ -184,6 +218,10 @@ static void begin_cell(struct reading *reading, const struct catalog_reader_zip_
 
 	if (index > 0)
 		reading->column = index - 1;
+	reading->is_struck = is_struck(reading, element,
+				       reading->is_row_struck ||
+					       (reading->column < CATALOG_READER_ROWS_CELLS_MAX &&
+						reading->is_column_struck[reading->column]));
 	reading->columns = 1 + catalog_reader_zip_number(element, "MergeAcross", 0);
 	reading->rows = 1 + catalog_reader_zip_number(element, "MergeDown", 0);
 	(void)catalog_reader_zip_attribute(element, "StyleID", reading->style,
@@ -210,6 +248,8 @@ static int on_begin(void *arg, const struct catalog_reader_zip_element *element)
 		return 0;
 	if (strcmp(name, "Table") == 0) {
 		reading->is_in_table = true;
+	} else if (reading->is_in_data && strcmp(name, "S") == 0) {
+		reading->struck_depth++;
 	} else if (!reading->is_in_table || reading->is_in_data || reading->is_in_comment) {
 		return 0;
 	} else if (strcmp(name, "Column") == 0) {
@@ -232,10 +272,13 @@ static int on_begin(void *arg, const struct catalog_reader_zip_element *element)
 static int on_text(void *arg, const char *text, size_t len)
 {
 	struct reading *reading = arg;
+	int r = 0;
 
 	if (!reading->is_in_data || reading->text.len > CATALOG_READER_RECORD_BYTES_MAX)
 		return 0; /* already over the row limit, which is reported later */
-	return catalog_buffer_append(&reading->text, text, len);
+	if (reading->struck_depth > 0)
+		r = catalog_reader_struck_mark(&reading->text, CATALOG_READER_STRUCK_YES);
+	return r != 0 ? r : catalog_buffer_append(&reading->text, text, len);
 }
 
 static const struct catalog_reader_number_format *format_at(const struct reading *reading)
@@ -279,6 +322,8 @@ static int put_value(struct reading *reading)
 static int end_cell(struct reading *reading)
 {
 	const struct catalog_span link = {(const uint8_t *)reading->link, strlen(reading->link)};
+	const enum catalog_reader_struck struck =
+		catalog_reader_sheet_unmark(reading->sheet, &reading->text, reading->is_struck);
 	int r = catalog_buffer_append(&reading->text, "", 1);
 
 	if (r != 0)
@@ -288,6 +333,7 @@ static int end_cell(struct reading *reading)
 				       reading->row + reading->rows - 1);
 	if (r == 0 && reading->text.len > 1)
 		r = put_value(reading);
+	catalog_reader_sheet_strike(reading->sheet, reading->column, struck);
 	if (r == 0)
 		r = catalog_reader_sheet_link(reading->sheet, reading->column, reading->row, link);
 	reading->column += reading->columns;
@@ -302,6 +348,13 @@ static int on_end(void *arg, const char *name)
 		return 0;
 	if (strcmp(name, "Worksheet") == 0)
 		return FOUND;
+	if (reading->struck_depth > 0 && strcmp(name, "S") == 0) {
+		reading->struck_depth--;
+		return reading->text.len > CATALOG_READER_RECORD_BYTES_MAX
+			       ? 0
+			       : catalog_reader_struck_mark(&reading->text,
+							    CATALOG_READER_STRUCK_NO);
+	}
 	if (strcmp(name, "Table") == 0)
 		reading->is_in_table = false;
 	else if (strcmp(name, "Comment") == 0)

@@ -15,9 +15,12 @@
 #include <errno.h>
 #include <string.h>
 
+#include "catalog/base/count.h"
+#include "catalog/base/utf8.h"
 #include "catalog/reader/core/types.h"
 #include "catalog/reader/table/columns.h"
 #include "catalog/reader/table/rows.h"
+#include "catalog/reader/workbook/struck.h"
 
 static void keep(struct catalog_reader_cells *cells, char byte)
 {
@@ -26,17 +29,17 @@ static void keep(struct catalog_reader_cells *cells, char byte)
 		cells->error = catalog_buffer_append(&cells->cell, &byte, 1);
 }
 
-/* The value of the open cell: a link as Markdown has it, "[Wells](https://...)", is one. */
-static struct catalog_value *value_of(const struct catalog_reader_cells *cells)
+/* The value of a Markdown cell without strikethrough: "[Wells](https://...)" is a link. */
+static struct catalog_value *link_or_text(const struct catalog_buffer *cell)
 {
-	const char *text = cells->cell.len > 0 ? (const char *)cells->cell.bytes : "";
-	const char *end = text + cells->cell.len, *middle;
+	const char *text = cell->len > 0 ? (const char *)cell->bytes : "";
+	const char *end = text + cell->len, *middle;
 
-	while (cells->delimiter == '|' && text < end && *text == ' ')
+	while (text < end && *text == ' ')
 		text++;
-	while (cells->delimiter == '|' && text < end && end[-1] == ' ')
+	while (text < end && end[-1] == ' ')
 		end--;
-	middle = cells->delimiter == '|' && end - text > 4 && *text == '[' && end[-1] == ')'
+	middle = end - text > 4 && *text == '[' && end[-1] == ')'
 			 ? memmem(text, (size_t)(end - text), "](http", 6)
 			 : NULL;
 	/* "[a.csv](https://...) (12 MB)" says more, and is text. */
@@ -45,6 +48,75 @@ static struct catalog_value *value_of(const struct catalog_reader_cells *cells)
 	return catalog_reader_columns_link(
 		catalog_value_new_string_n(text + 1, (size_t)(middle - text) - 1),
 		(struct catalog_span){(const uint8_t *)middle + 2, (size_t)(end - middle) - 3});
+}
+
+/* The length of the sign that starts a struck text, which *ret_end closes; 0 if there is none. */
+static size_t find_struck(const char *text, size_t len, const char **ret_end)
+{
+	static const char *const signs[][2] = {
+		{"~~", "~~"}, {"<s>", "</s>"}, {"<del>", "</del>"}, {"<strike>", "</strike>"}};
+
+	for (size_t i = 0; (*text == '~' || *text == '<') && i < COUNT(signs); i++) {
+		const size_t sign = strlen(signs[i][0]);
+
+		*ret_end = signs[i][1];
+		if (len > sign && memcmp(text, signs[i][0], sign) == 0)
+			return sign;
+	}
+	return 0;
+}
+
+/* Copy a Markdown cell with marks (struck.h) in place of its signs.  Returns 0, -ENOMEM. */
+static int mark_struck(const char *text, size_t len, struct catalog_buffer *ret_marked)
+{
+	bool is_closed = true; /* all signs so far; after an open one, the rest is text */
+	int r = 0;
+
+	for (const char *end = text + len; r == 0 && text < end;) {
+		const char *closing = NULL;
+		const size_t sign =
+			is_closed ? find_struck(text, (size_t)(end - text), &closing) : 0;
+		const char *last = sign == 0 ? NULL
+					     : memmem(text + sign, (size_t)(end - text) - sign,
+						      closing, strlen(closing));
+
+		if (last == NULL) {
+			is_closed &= sign == 0;
+			r = catalog_buffer_append(ret_marked, text++, 1);
+			continue;
+		}
+		r = catalog_reader_struck_mark(ret_marked, CATALOG_READER_STRUCK_YES);
+		if (r == 0)
+			r = catalog_buffer_append(ret_marked, text + sign,
+						  (size_t)(last - text) - sign);
+		if (r == 0)
+			r = catalog_reader_struck_mark(ret_marked, CATALOG_READER_STRUCK_NO);
+		text = last + strlen(closing);
+	}
+	return r;
+}
+
+/* The value of the open cell; NULL when out of memory. */
+static struct catalog_value *value_of(const struct catalog_reader_cells *cells)
+{
+	const char *text = cells->cell.len > 0 ? (const char *)cells->cell.bytes : "";
+	const size_t len = cells->cell.len;
+	struct catalog_buffer marked = {};
+	struct catalog_value *value = NULL;
+
+	if (cells->delimiter != '|')
+		return catalog_value_new_string_n(text, len);
+	if ((memchr(text, '~', len) == NULL && memchr(text, '<', len) == NULL) ||
+	    catalog_utf8_check(text, len) != 0)
+		return link_or_text(&cells->cell);
+	if (mark_struck(text, len, &marked) == 0) {
+		const enum catalog_reader_struck struck =
+			catalog_reader_struck_resolve(&marked, false, true);
+
+		value = catalog_reader_struck_cell(link_or_text(&marked), struck);
+	}
+	catalog_buffer_close(&marked);
+	return value;
 }
 
 static void end_cell(struct catalog_reader_cells *cells)

@@ -123,6 +123,16 @@ static bool fills_named_columns(const struct table *table, const struct catalog_
 	return !ends_empty(cells);
 }
 
+/* The rest of such a title may be a new one, or a remark such as "(discontinued)". */
+static bool has_partly_struck_title(const struct table *table, const struct catalog_value *cells)
+{
+	for (size_t i = 0; i < table->columns->count && i < catalog_value_count(cells); i++)
+		if (table->columns->columns[i].header.property == table->title &&
+		    catalog_value_get(catalog_value_at(cells, i, NULL), "@partly_struck") != NULL)
+			return true;
+	return false;
+}
+
 const char *catalog_reader_fault_width(const struct table *table, const struct catalog_value *cells,
 				       const char **ret_expected)
 {
@@ -132,6 +142,11 @@ const char *catalog_reader_fault_width(const struct table *table, const struct c
 		widths->wide > widths->full + widths->narrow + PADDED_WEIGHT * widths->padded;
 	const size_t regular = is_wide ? widths->width : columns;
 
+	if (has_partly_struck_title(table, cells)) {
+		*ret_expected =
+			"a title in one piece; delete the struck part, or strike the whole title";
+		return "a title that is partly struck through";
+	}
 	if (count == regular || !may_shift(table, cells))
 		return NULL;
 	if (count > regular) {

@@ -462,8 +462,8 @@ static void test_tables_of_a_text_document_are_read(void **state)
 	book_text(&book, "word/document.xml",
 		"<w:document xmlns:w='urn:w' xmlns:r='urn:r'><w:body><w:p><w:r><w:t>Our data</w:t></w:r></w:p>"
 		"<w:tbl><w:tr>" WORD("", "Theme") WORD("", "Dataset") WORD("", "Link") "</w:tr>"
-		"<w:tr>" WORD("<w:vMerge w:val='restart'/>", "Soil") WORD("", "Peat</w:t></w:r><w:del><w:r>"
-		"<w:delText>, old</w:delText></w:r></w:del><w:r><w:t> cores")
+		"<w:tr>" WORD("<w:vMerge w:val='restart'/>", "Soil") WORD("", "Peat</w:t></w:r>"
+		"<w:r><w:t> cores")
 		"<w:tc><w:p><w:hyperlink r:id='r1'><w:r><w:t>here</w:t></w:r></w:hyperlink></w:p></w:tc></w:tr>"
 		"<w:tr>" WORD("<w:vMerge/>", "") WORD("", "Worms") WORD("", "") "</w:tr>"
 		"</w:tbl></w:body></w:document>");
