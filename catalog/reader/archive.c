@@ -266,3 +266,56 @@ int catalog_reader_archive_open(struct catalog_reader_source *source, const char
 				       "extract the file and publish the extracted files");
 	return r;
 }
+
+/* --- all members ------------------------------------------------------------------------- */
+
+/* Pass on the current member of tar, or the decompressed content of `from` if tar is NULL. */
+static int pass_copy(struct catalog_reader_zip from, struct archive *tar, const char *name,
+		     catalog_reader_zip_member each, void *arg)
+{
+	const uint64_t bytes_max = catalog_reader_zip_bytes_max(&from);
+	enum catalog_decompress_format format;
+	FILE *file = NULL;
+	int r;
+
+	if (tar == NULL && !catalog_decompress_detect(from.file, &format))
+		return 0;
+	r = catalog_reader_temporary_open(NULL, &file);
+	if (r != 0)
+		return r;
+	r = tar != NULL ? copy(tar, bytes_max, file)
+			: catalog_decompress_file(format, from.file, bytes_max, file);
+	if (r == 0)
+		r = each(arg, name, (struct catalog_reader_zip){file, (uint64_t)ftello(file)});
+	(void)fclose(file); /* the file is discarded */
+	return r;
+}
+
+int catalog_reader_archive_each(struct catalog_reader_zip archive, catalog_reader_zip_member each,
+				void *arg)
+{
+	struct archive_entry *entry;
+	struct archive *tar = NULL;
+	char magic[6];
+	int r, next;
+
+	if (catalog_reader_zip_is(archive.file))
+		return catalog_reader_zip_copy_each(&archive, each, arg,
+						    &(struct catalog_reader_error){});
+	if (fread(magic, 1, sizeof magic, archive.file) == sizeof magic &&
+	    (memcmp(magic, "7z\xbc\xaf", 4) == 0 || memcmp(magic, "Rar!\x1a\x07", 6) == 0))
+		return -EBADMSG;
+	if (!is_tar(archive.file))
+		return pass_copy(archive, NULL, "", each, arg);
+	r = open_archive(archive.file, &tar);
+	while (r == 0 && (next = archive_read_next_header(tar, &entry)) != ARCHIVE_EOF) {
+		const bool is_read = next == ARCHIVE_OK || next == ARCHIVE_WARN;
+		const char *name = is_read ? archive_entry_pathname(entry) : NULL;
+
+		r = is_read ? pass_copy(archive, tar, name != NULL ? name : "", each, arg)
+			    : -EBADMSG;
+	}
+	if (tar != NULL)
+		(void)archive_read_free(tar); /* nothing was written */
+	return r;
+}

@@ -1,14 +1,21 @@
 #include "catalog/reader/profile/book.h"
 
 #include <errno.h>
+#include <stdckdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "catalog/base/map.h"
 #include "catalog/model/file.h"
+#include "catalog/reader/archive.h"
 #include "catalog/reader/profile/tally.h"
 #include "catalog/reader/workbook/parser.h"
+
+static constexpr unsigned DEPTH_MAX = 6; /* of archives within each other */
+
+static const struct catalog_reader_result_sheet uninspected = {.is_hidden = true,
+							       .is_unread = true};
 
 struct pass {
 	struct catalog_reader_parser parser;
@@ -17,6 +24,8 @@ struct pass {
 	struct catalog_reader_result *result,
 		*trial; /* of the best sheet, and of the current one */
 	bool is_found, has_header;
+	unsigned depth;                           /* of the archives around the current file */
+	uint64_t bytes_left;                      /* for their members */
 	uint64_t sheets;                          /* that have content, and are visible or wanted */
 	bool has_content;                         /* of the current sheet */
 	struct catalog_reader_result_sheet sheet; /* the current one */
@@ -161,7 +170,8 @@ static int read_sheet(struct pass *pass, size_t i, bool profiles)
 	pass->sheet.hidden_cells = gaps.concealed;
 	pass->sheet.is_unread |= r != 0 || gaps.concealed > 0;
 	pass->sheets += (profiles || !pass->sheet.is_hidden) && (pass->has_content || r != 0);
-	if ((r == -EBADMSG || r == -E2BIG) && (pass->visitor != NULL || pass->is_found))
+	if ((r == -EBADMSG || r == -E2BIG) && pass->depth == 0 &&
+	    (pass->visitor != NULL || pass->is_found))
 		r = 0;
 	if (r == 0 && pass->visitor != NULL)
 		r = visit_sheet(pass, gaps.comments, &comments);
@@ -176,8 +186,37 @@ static bool is_workbook_name(const char *name)
 	return dot != NULL && (catalog_file_format_classes(dot + 1) & CATALOG_FILE_WORKBOOK) != 0;
 }
 
+static int visit_member(void *arg, const char *name, struct catalog_reader_zip copy);
+
+/* Visit the members of a file that could not be opened as a workbook.  If the file or one of them
+ * cannot be inspected, it may hide anything, so it counts as a hidden sheet. */
+static int visit_other(struct pass *pass, struct catalog_reader_zip file)
+{
+	const struct catalog_reader_workbook *workbook = pass->parser.workbook;
+	int r = -EBADMSG;
+
+	if (workbook->is_other_file && !workbook->has_other_data && pass->depth < DEPTH_MAX) {
+		pass->depth++;
+		r = catalog_reader_archive_each(file, visit_member, pass);
+		pass->depth--;
+	}
+	if (r != -EBADMSG && r != -E2BIG)
+		return r;
+	return pass->depth > 0 ? -EBADMSG : pass->visitor->sheet(&uninspected);
+}
+
+/* Business programs export web pages under the name of a workbook. */
+static bool is_page(const char *name, FILE *file)
+{
+	char head[64] = "";
+
+	rewind(file);
+	return is_workbook_name(name) && fread(head, 1, sizeof head - 1, file) > 0 &&
+	       head[strspn(head, "\xef\xbb\xbf \t\r\n")] == '<';
+}
+
 /* Visit the sheets of a workbook in an archive, without describing one. */
-static int visit_member(void *arg, struct catalog_reader_zip copy)
+static int visit_member(void *arg, const char *name, struct catalog_reader_zip copy)
 {
 	struct pass *pass = arg;
 	struct catalog_reader_workbook *workbook = pass->parser.workbook;
@@ -185,6 +224,8 @@ static int visit_member(void *arg, struct catalog_reader_zip copy)
 	struct catalog_reader_error error;
 	int r;
 
+	if (ckd_sub(&pass->bytes_left, pass->bytes_left, copy.file_bytes))
+		return -E2BIG;
 	catalog_reader_parser_close(&pass->parser);
 	pass->parser = (struct catalog_reader_parser){.workbook = workbook};
 	memset(workbook->tabs, 0, workbook->tab_count * sizeof *workbook->tabs);
@@ -193,9 +234,11 @@ static int visit_member(void *arg, struct catalog_reader_zip copy)
 		.tabs = workbook->tabs,
 		.flat = catalog_reader_workbook_is(copy.file) ? NULL : &source};
 	r = catalog_reader_parser_open(&pass->parser, &error);
+	if (r == -EBADMSG)
+		return is_page(name, copy.file) ? r : visit_other(pass, copy);
 	for (size_t i = 0; r == 0 && i < workbook->tab_count; i++)
 		r = read_sheet(pass, i, false);
-	return r == -ENOENT || r == -EBADMSG || r == -E2BIG ? 0 : r;
+	return r == -ENOENT ? 0 : r;
 }
 
 int catalog_reader_book_profile(struct catalog_reader_source *source,
@@ -218,10 +261,9 @@ int catalog_reader_book_profile(struct catalog_reader_source *source,
 	workbook.flat = catalog_reader_workbook_is(source->file) ? NULL : source;
 	if (r != -ENOMEM && (workbook.flat == NULL || visitor != NULL))
 		r = catalog_reader_parser_open(&pass.parser, &error);
-	if (r == -EBADMSG && visitor != NULL && catalog_reader_zip_is(source->file)) {
-		r = catalog_reader_zip_copy_each(
-			&(struct catalog_reader_zip){source->file, source->total_bytes},
-			is_workbook_name, visit_member, &pass, &error);
+	if ((r == -EBADMSG || r == -E2BIG) && visitor != NULL) {
+		pass.bytes_left = DEPTH_MAX * catalog_reader_zip_bytes_max(&workbook.zip);
+		r = visit_other(&pass, workbook.zip);
 		r = r != 0 ? r : -EBADMSG;
 	}
 	for (size_t i = 0; r == 0 && visitor != NULL && i < workbook.tab_count; i++)

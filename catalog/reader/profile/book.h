@@ -16,7 +16,8 @@ struct catalog_reader_book_visitor {
 
 /* Profile the first visible sheet with a clear or confirmed header, or else the first with a table.
  * Without a header, none of several sheets is named.  A damaged file is an outcome, not an error.
- * A visitor also receives the sheets of a workbook in XML, and of the workbooks in a ZIP archive.
+ * A visitor also receives the sheets of a workbook in XML, and of the workbooks in an archive.
+ * A workbook or an archive that cannot be inspected gives it a sheet that is hidden and unread.
  * confirmed and visitor may be NULL.  Returns 0, -ENOMEM, or an error of the temporary file. */
 int catalog_reader_book_profile(struct catalog_reader_source *source,
 				const struct catalog_reader_result_header *confirmed,

@@ -275,9 +275,8 @@ int catalog_reader_zip_verify(struct catalog_reader_zip *zip,
 	return r == -ENOENT ? 0 : r;
 }
 
-int catalog_reader_zip_copy_each(struct catalog_reader_zip *zip, bool (*wants)(const char *name),
-				 int (*each)(void *arg, struct catalog_reader_zip copy), void *arg,
-				 struct catalog_reader_error *ret_error)
+int catalog_reader_zip_copy_each(struct catalog_reader_zip *zip, catalog_reader_zip_member each,
+				 void *arg, struct catalog_reader_error *ret_error)
 {
 	struct archive_entry *entry;
 	struct opened *opened = NULL;
@@ -288,11 +287,13 @@ int catalog_reader_zip_copy_each(struct catalog_reader_zip *zip, bool (*wants)(c
 	while (r == 0 && (r = next_part(opened, &count, &name, &entry, ret_error)) == 0) {
 		FILE *copy = NULL;
 
-		if (!wants(name) || (r = catalog_reader_temporary_open(NULL, &copy)) != 0)
-			continue;
+		r = catalog_reader_temporary_open(NULL, &copy);
+		if (r != 0)
+			break;
 		r = unpack(opened, NULL, copy, ret_error);
 		if (r == 0)
-			r = each(arg, (struct catalog_reader_zip){copy, (uint64_t)ftello(copy)});
+			r = each(arg, name,
+				 (struct catalog_reader_zip){copy, (uint64_t)ftello(copy)});
 		(void)fclose(copy); /* the file is discarded */
 	}
 	close_zip(opened);

@@ -58,11 +58,14 @@ int catalog_reader_zip_list(struct catalog_reader_zip *zip,
 int catalog_reader_zip_verify(struct catalog_reader_zip *zip,
 			      struct catalog_reader_error *ret_error);
 
-/* Call each with a temporary copy of every part whose name is wanted.  Returns as
+/* Receives a member of an archive, as a borrowed temporary file. */
+typedef int (*catalog_reader_zip_member)(void *arg, const char *name,
+					 struct catalog_reader_zip copy);
+
+/* Call each with a copy of every part.  Returns as
  * catalog_reader_zip_verify(), an error of the temporary file, or each's result other than 0. */
-int catalog_reader_zip_copy_each(struct catalog_reader_zip *zip, bool (*wants)(const char *name),
-				 int (*each)(void *arg, struct catalog_reader_zip copy), void *arg,
-				 struct catalog_reader_error *ret_error);
+int catalog_reader_zip_copy_each(struct catalog_reader_zip *zip, catalog_reader_zip_member each,
+				 void *arg, struct catalog_reader_error *ret_error);
 
 /* Parse the XML part with this name, ignoring case.  Returns 0, -ENOENT if it is missing, -EBADMSG
  * and *ret_error if it is damaged, encrypted, not XML or over a limit, -ENOMEM, or a callback's

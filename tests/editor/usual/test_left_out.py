@@ -10,6 +10,7 @@ import os
 import pathlib
 import random
 import sys
+import tarfile
 import zipfile
 from typing import Any
 
@@ -117,6 +118,21 @@ def zipped(book: bytes) -> bytes:
     with zipfile.ZipFile(content := io.BytesIO(), "w", zipfile.ZIP_DEFLATED) as archive:
         for name, member in ("sales.csv", CUT), ("broken.xls", b"?"), ("first.xlsx", xlsx()), ("2026/B.XLSX", book):
             archive.writestr(name, member)
+    return content.getvalue()
+
+
+def archived(members: dict[str, bytes]) -> bytes:
+    with zipfile.ZipFile(content := io.BytesIO(), "w") as archive:
+        for name, member in members.items():
+            archive.writestr(name, member)
+    return content.getvalue()
+
+
+def tarred(book: bytes) -> bytes:
+    with tarfile.open(fileobj=(content := io.BytesIO()), mode="w") as archive:
+        member = tarfile.TarInfo("book")
+        member.size = len(book)
+        archive.addfile(member, io.BytesIO(book))
     return content.getvalue()
 
 
@@ -277,7 +293,7 @@ def test_workbooks() -> None:
 
 def test_contents_outside_the_cells() -> None:
     for part in ("comment", PIVOT, "xl/externalLinks/externalLink1.xml", "xl/embeddings/Sheet.xlsx",
-                 "xl/model/item.data"):
+                 "xl/model/item.data", "xl/revisions/revisionLog1.xml"):
         page = review(start(xlsx(part), "a.xlsx"), "book")
         assert HIDDEN in problem(page) and ("This workbook has pivot tables" in page.text) == ("/" in part), part
     for part in "comment", "object":
@@ -300,6 +316,26 @@ def test_workbooks_in_other_files() -> None:
     for content, name in (xlsx("row"), "a.xltx"), (zipped(xlsx("sheet")), "a.zip"), (zipped(xlsx(PIVOT)), "a.zip"):
         assert HIDDEN in problem(review(start(content, name), "book")), name
     for content, name in (xml2003(), "plain.xml"), (b"<rows><row/></rows>", "rows.xml"), (zipped(xlsx()), "plain.zip"):
+        publish(review(start(content, name), name))
+        assert download(name) == content
+
+
+def test_archives_that_cannot_be_inspected() -> None:
+    binary = archived({"[Content_Types].xml": b"<Types/>", "xl/workbook.bin": b"?"})
+    encrypted = bytearray(archived({"a.csv": CUT}))
+    encrypted[6] = encrypted[encrypted.index(b"PK\1\2") + 8] = 1
+    seven = b"7z\xbc\xaf\x27\x1c\0\4"
+    changed = archived({"word/document.xml": b"<document><p><del><r><delText>Secret</delText></r></del></p></document>"})
+    for name, content in (("a.tar", tarred(xlsx("row"))), ("a.tar.gz", gzip.compress(tarred(xlsx("sheet")))),
+                          ("a.xlsx.gz", gzip.compress(xlsx("row"))), ("a.7z", seven), ("a.xlsb", binary),
+                          ("nested.zip", archived({"b.zip": zipped(xlsx("row"))})), ("7z.zip", archived({"b": seven})),
+                          ("binary.zip", archived({"b.xlsb": binary})), ("cut.zip", zipped(xlsx()[:900])),
+                          ("page.zip", archived({"b.xls": b"<table><tr hidden><td>Secret</table>"})),
+                          ("encrypted.zip", bytes(encrypted)), ("a.docx", changed)):
+        assert "cannot be inspected" in problem(review(start(content, name), "book")), name
+    for name, content in (("plain.tar.gz", gzip.compress(tarred(xlsx()))), ("plain.csv.gz", gzip.compress(CUT)),
+                          ("twice.zip", archived({"dir/": b"", "a.html": b"<p>", "b.zip": zipped(xlsx())})),
+                          ("plain.docx", archived({"word/document.xml": b"<document/>"}))):
         publish(review(start(content, name), name))
         assert download(name) == content
 

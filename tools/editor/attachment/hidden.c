@@ -4,12 +4,15 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "catalog/base/count.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/clock.h"
 #include "node/reader/profile.h"
 
 #define READING_MS 1000 /* after which editor_hidden_list() starts no further file */
+
+static constexpr size_t TAR_MAGIC_AT = 257;
 
 struct lists {
 	struct catalog_value *hiding; /* a set of checksums */
@@ -48,19 +51,33 @@ static int read_workbook(int file, bool *ret_hides)
 	}
 	node_reader_profile_free(pass);
 	node_reader_free(reader);
-	return r == -ECHILD ? 0 : r; /* as for an upload that defeats the reader */
+	*ret_hides |= r == -ECHILD;
+	return r == -ECHILD ? 0 : r;
+}
+
+/* Whether a file starts like a workbook or an archive.  Only fedcat-reader parses it. */
+static bool may_have_workbook(int file)
+{
+	static const char *const archives[] = {"\x1f\x8b",         "BZh",        "\3757zXZ",
+					       "\x28\xb5\x2f\xfd", "7z\xbc\xaf", "Rar!"};
+	uint8_t head[TAR_MAGIC_AT + sizeof "ustar"] = {};
+
+	if (pread(file, head, sizeof head, 0) < NODE_READER_PROFILE_MAGIC_BYTES)
+		return false;
+	for (size_t i = 0; i < COUNT(archives); i++)
+		if (memcmp(head, archives[i], strlen(archives[i])) == 0)
+			return true;
+	return node_reader_profile_is_workbook(head) ||
+	       memcmp(head + TAR_MAGIC_AT, "ustar", 5) == 0 ||
+	       /* XML may have a byte order mark. */
+	       memchr(head, '<', NODE_READER_PROFILE_MAGIC_BYTES) != NULL;
 }
 
 int editor_hidden_check_file(int file)
 {
-	uint8_t magic[NODE_READER_PROFILE_MAGIC_BYTES];
 	bool hides = false;
-	int r = 0;
+	int r = may_have_workbook(file) ? read_workbook(file, &hides) : 0;
 
-	if (pread(file, magic, sizeof magic, 0) ==
-		    sizeof magic && /* XML may have a byte order mark */
-	    (node_reader_profile_is_workbook(magic) || memchr(magic, '<', sizeof magic) != NULL))
-		r = read_workbook(file, &hides);
 	return r != 0 ? r : hides;
 }
 

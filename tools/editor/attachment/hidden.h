@@ -1,7 +1,8 @@
 /* tools/editor/attachment/hidden.h - finds the hidden parts of workbooks.
  *
  * These are hidden sheets, rows, columns and cells, comments, pivot caches, the cells of linked
- * workbooks, and embedded files.  A workbook may have any name, be XML, or be in a ZIP archive.
+ * workbooks, embedded files and tracked changes.  A workbook may have any name, be XML, or be in an
+ * archive.  A workbook or an archive that cannot be inspected counts as having hidden parts.
  *
  * An upload has its findings (pending.h), but a stored file may be older than the rule against
  * hidden parts.  fedcat-reader therefore reads it.
