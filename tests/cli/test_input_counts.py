@@ -230,7 +230,7 @@ def check_table(chance: random.Random, name: str) -> dict[str, Any]:
     if name != "objects":
         rows = [["Inventory of 2024"], *rows, ["Total", "", "", str(len(records)), ""]]
         expected["not_read"] = 1  # the total; a title counts as a heading
-    report = publish(write(rows), "--prefix", name + "-")
+    report = publish(write(rows), "--prefix", name + "-", "--answer", "links=yes")
     assert report["input"]["formats"] == [name], report
     assert counted(report, "sheets") == sheets, (name, report)
     assert counted(report, "rows") == +expected, (name, rows, report)

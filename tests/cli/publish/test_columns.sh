@@ -103,7 +103,7 @@ ships,,,,flag,text,,yes
 staff,Staff,,,salary,number,,no
 ,,,,grade,text,,
 X
-publish rows.csv --json
+publish rows.csv --json --answer links=yes
 holds '.input | [.rows_total, .rows_published, .rows_merged, .rows_held] == [10, 2, 4, 4]'
 listing ships
 holds "$names"' == ["total", "na", "flag"] and .title.und == "Ships" and .rights.und == "No resale"'

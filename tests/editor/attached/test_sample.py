@@ -105,7 +105,8 @@ def test_attach_replace_undo_copy_remove_and_erase(site: InboxSite, user: Browse
     assert " data-sample" in page and "Download the sample" in page and "<h2>Files" not in page, page
     assert ATTACH not in edit(user, "rates").text and "no changes to save" in edit(user, "rates").submit(REVIEW).text
 
-    review = attach(user, "rates", second, REPLACE, "Sample_2027.csv")
+    form = send(edit(user, "rates").submit(REPLACE), second, "Sample_2027.csv")
+    review = form.submit("Keep the column email").submit(REVIEW)
     assert "Email addresses in the column “email”: 8" in review.text and served(site, "rates") == first, review
     publish(review)
     assert served(site, "rates") == second

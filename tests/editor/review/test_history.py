@@ -82,6 +82,18 @@ def test_only_withdraw_holds_a_row(site: Site, browser: Browser) -> None:
     run(site, *rows)
 
 
+def test_an_undone_row_keeps_its_erasure(site: Site, browser: Browser) -> None:
+    rows = row(0), row(1), row(2)
+    named = "9,Wells,Dug by Okoth Odhiambo.,https://example.org/wells.csv,public,rain,north,yes"
+    run(site, *rows, named)
+    run(site, *rows, named.replace(" by Okoth Odhiambo", " by hand"), options=("--erase-older",))
+    publish(press(undo(browser, 1), "in", "superseded", "9"), {"number": "1"})
+    assert "9" not in listings(site)
+    run(site, *rows, named)
+    assert "Okoth" not in str(listings(site))
+    run(site, *rows)
+
+
 def test_decisions(site: Site, browser: Browser) -> None:
     run(site, row(0), row(1, "Sums", "restricted"), row(2))
     publish(undo(browser))

@@ -142,6 +142,8 @@ def test_links_and_licences_are_part_of_the_question(site: Site, amina: Browser)
 def test_undo_restores_a_link_beside_a_private_column(site: Site, amina: Browser) -> None:
     text = "ID,Title,Data owner,Link\n1,Tides,P. Example,https://example.org/a.csv\n2,Tugs,Q. Sample,{}\n"
     first(amina, text.format("https://example.org/b.csv"), {})
+    site.fedcat("source", "set", "list", "--answer", "links=yes")
+    update(amina, text.format("https://example.org/b.csv"))
     before = listings(site)
     update(amina, text.format(""))
     assert "b.csv" not in str(listings(site)) and "Sample" not in str(before)

@@ -2,6 +2,7 @@
 """The form, a bulk change and the workbook sign a download link of closed data only after a yes."""
 from __future__ import annotations
 
+import json
 import pathlib
 import sys
 
@@ -11,6 +12,7 @@ from client import Page  # noqa: E402
 from hosted.kept_member import REVIEW, publish  # noqa: E402
 from runner import run_tests  # noqa: E402
 from upload.book import Book  # noqa: E402
+from uploading import review, settle  # noqa: E402
 from usual.federation import OPEN, Company, lone_host  # noqa: E402
 
 SOLD = {"/terms/access": "request", "/terms/fee": "EUR 500"}
@@ -87,6 +89,25 @@ def test_attached_files_and_samples(ferries: Company) -> None:
     assert not page.all("#closed-links") and ferries.listing("attached")["distribution"] == files
     publish(add(ferries, "sampled", {**SOLD, "/terms/sample": link("sample")}))
     assert ferries.listing("sampled")["extra"]["sampleURL"] == link("sample") and not is_linked(ferries, "sampled")
+
+
+def test_an_uploaded_catalogue(ferries: Company) -> None:
+    def send(name: str) -> Page:
+        content = json.dumps({"dataset": [{"identifier": one, "title": one, "accessLevel": "restricted public",
+                                           "distribution": [{"downloadURL": link(one)}]} for one in {"cargo", name}]})
+        files = {"file": ("data.json", content.encode())}
+        return review(settle(ferries.get("/upload").submit("Upload and continue", files=files)))
+
+    def signed() -> str:
+        return "".join(
+            str(cell.value) for row in Book(ferries.browser, ferries.base + "/workbook/listings").sheet for cell in row)
+
+    page = send("cargo")
+    assert link("cargo") in page.all("#closed-links")[0].text, page
+    publish(page)
+    assert "cargo" in signed() and link("cargo") not in signed()
+    publish(settle(send("crews").submit(YES)))
+    assert link("cargo") in signed() and link("crews") in signed()
 
 
 def test_after_an_erasure(ferries: Company) -> None:

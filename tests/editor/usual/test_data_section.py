@@ -92,8 +92,8 @@ def test_a_column_that_was_left_out_returns_only_after_a_question() -> None:
     finish(send(company.get("/listing", {"id": "crew"}), "Replace the sample", text.replace("Port", "Pier")), {})
     assert "captain" not in str(company.listing("crew")) and "In yuan" in str(company.listing("crew"))
     wider = "".join(f"{'berth_count' if n == 0 else n},{line}\n" for n, line in enumerate(text.splitlines()))
-    assert asked(send(company.get("/listing", {"id": "crew"}), "Replace the sample", wider)) == [
-        "berth_count", "captain_name"]
+    form = send(company.get("/listing", {"id": "crew"}), "Replace the sample", wider)
+    assert [name.text for name in form.all("s")] == ["berth_count", "captain_name"], form
 
 
 def test_row_labels_without_a_heading_sign_no_columns() -> None:

@@ -6,6 +6,8 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/model/property.h"
+#include "catalog/vocabulary/delivery.h"
+#include "node/source/closed_links.h"
 #include "node/source/ids/pairing.h"
 #include "node/source/store.h"
 
@@ -542,9 +544,56 @@ static void test_common_text_does_not_resemble_a_held_row(void **state)
 	}
 }
 
+static void test_only_a_public_server_is_a_portal(void **state)
+{
+	static const char *const others[] = {"",
+					     "data.json",
+					     "file:///srv/data.json",
+					     "http://127.0.0.1:8080/data.json",
+					     "http://[::1]/",
+					     "https://10.0.0.7",
+					     "https://intranet/data.json",
+					     "https://data.corp/?x=example.org",
+					     "https://ann:secret@example.org/"};
+
+	(void)state;
+	assert_true(node_closed_links_is_public("https://data.example.org/data.json"));
+	assert_true(node_closed_links_is_public("http://example.org:8080?page=1"));
+	for (size_t i = 0; i < COUNT(others); i++)
+		assert_false(node_closed_links_is_public(others[i]));
+}
+
+static void test_a_key_is_found_among_any_parameters(void **state)
+{
+	/* The first three are keys. */
+	static const char *const parameters[] = {
+		"api_key=5f1c", "X-Amz-Signature=a%2F", "authToken=1", "token=", "q=token",
+		"tokens=2",     "download=1",           "secret",      "",       "="};
+	unsigned seed = 1;
+
+	(void)state;
+	print_message("seed %u\n", seed);
+	for (int round = 0; round < 1000; round++) {
+		char url[200] = "https://example.org/token=1/a.csv";
+		bool has_key = false;
+
+		for (int i = 0, count = rand_r(&seed) % 5; i < count; i++) {
+			size_t chosen = (size_t)rand_r(&seed) % COUNT(parameters),
+			       len = strlen(url);
+
+			(void)snprintf(url + len, sizeof url - len, "%c%s", i == 0 ? '?' : '&',
+				       parameters[chosen]);
+			has_key |= chosen < 3;
+		}
+		assert_int_equal(catalog_delivery_has_key(url), has_key);
+	}
+}
+
 int main(void)
 {
-	struct CMUnitTest tests[COUNT(histories) + 4] = {
+	struct CMUnitTest tests[COUNT(histories) + 6] = {
+		cmocka_unit_test(test_only_a_public_server_is_a_portal),
+		cmocka_unit_test(test_a_key_is_found_among_any_parameters),
 		cmocka_unit_test(test_erased_text_waits_in_every_property),
 		cmocka_unit_test_setup_teardown(
 			test_after_a_lost_addition_only_a_review_holds_new_rows, set_up, tear_down),
@@ -552,7 +601,7 @@ int main(void)
 		cmocka_unit_test(test_common_text_does_not_resemble_a_held_row)};
 
 	for (size_t i = 0; i < COUNT(histories); i++)
-		tests[i + 4] = (struct CMUnitTest){histories[i].name, check_history, set_up,
+		tests[i + 6] = (struct CMUnitTest){histories[i].name, check_history, set_up,
 						   tear_down, (void *)(uintptr_t)&histories[i]};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
