@@ -15,7 +15,7 @@ void node_run_doubt_find(const struct node_run_tally *tally,
 			 const struct node_reader_read_extent *extent, bool yes,
 			 char ret_why[NODE_ERROR_BYTES]);
 
-/* Return that reason as a keyword: "partial", "no-valid-records", "unnamed", "empty", or "" for
+/* Return that reason as a keyword: "partial", "no-valid-records", "rejected", "empty", or "" for
  * none. */
 const char *node_run_doubt_kind(const struct node_run_tally *tally,
 				const struct node_reader_read_extent *extent, bool yes);

@@ -40,12 +40,24 @@ void node_run_tally_close(struct node_run_tally *tally)
 	*tally = (struct node_run_tally){0};
 }
 
+static void note_damaged(struct node_run_tally *tally, const char *place)
+{
+	struct node_run_tally_places *damaged = &tally->damaged;
+	size_t len = strlen(damaged->first);
+
+	if (damaged->count++ < FIRST_MAX)
+		(void)snprintf(damaged->first + len, sizeof damaged->first - len, "%s%.60s, %.60s",
+			       len > 0 ? "; " : "", tally->file != NULL ? tally->file : "the input",
+			       place != NULL ? place : "a record"); /* three fit */
+}
+
 static void note_rejection(struct node_run_tally *tally, const char *place, const char *id,
 			   const char *path, const char *found, const char *expected)
 {
 	struct catalog_value *one;
 
 	tally->rejected++;
+	note_damaged(tally, place != NULL ? place : id);
 	node_run_findings_rejected(tally->finds, &(struct node_run_find){.file = tally->file,
 									 .place = place,
 									 .id = id,
@@ -63,16 +75,6 @@ static void note_rejection(struct node_run_tally *tally, const char *place, cons
 	catalog_map_optional(&one, "expected", expected);
 	if (one != NULL)
 		(void)catalog_value_append(tally->rejections, one); /* else it is only counted */
-}
-
-static void note_unnamed(struct node_run_tally_unnamed *unnamed, const char *file,
-			 const char *place)
-{
-	size_t len = strlen(unnamed->first);
-
-	if (unnamed->count++ < FIRST_MAX)
-		(void)snprintf(unnamed->first + len, sizeof unnamed->first - len, "%s%.60s, %.60s",
-			       len > 0 ? "; " : "", file, place); /* three fit */
 }
 
 /* Whether an encoded listing, or a part of one, has a page, a file or a service. */
@@ -124,7 +126,6 @@ void node_run_tally_add(struct node_run_tally *tally, const struct catalog_reade
 				.found = record->hold.value});
 		return;
 	}
-	tally->has_identifiers |= record->has_identifier;
 	if (record->problem == NULL) {
 		tally->good++;
 		tally->repeats += record->is_repeat;
@@ -149,10 +150,6 @@ void node_run_tally_add(struct node_run_tally *tally, const struct catalog_reade
 		return;
 	}
 	tally->taken += record->is_taken;
-	if (record->id == NULL)
-		note_unnamed(&tally->unnamed, tally->file, record->place);
-	else if (!record->has_identifier)
-		note_unnamed(&tally->unsure, tally->file, record->place);
 	note_rejection(tally, record->place, record->id, record->problem->path,
 		       record->problem->found, record->problem->expected);
 }
@@ -193,7 +190,7 @@ void node_run_tally_withdrawn(struct node_run_tally *tally, const char *id, cons
 
 void node_run_tally_stays(struct node_run_tally *tally, const char *id, const char *reason)
 {
-	struct node_run_tally_unnamed *staying =
+	struct node_run_tally_places *staying =
 		strcmp(reason, catalog_reader_hidden_name(CATALOG_READER_COPY)) == 0
 			? &tally->copies
 			: &tally->staying;
@@ -209,7 +206,7 @@ void node_run_tally_stays(struct node_run_tally *tally, const char *id, const ch
 
 static void note_copies(struct node_run_tally *tally)
 {
-	const struct node_run_tally_unnamed *copies = &tally->copies;
+	const struct node_run_tally_places *copies = &tally->copies;
 	char text[NODE_RUN_TALLY_TEXT_BYTES + 300];
 	bool is_one = copies->count == 1;
 
@@ -227,7 +224,7 @@ static void note_copies(struct node_run_tally *tally)
 
 void node_run_tally_note_staying(struct node_run_tally *tally)
 {
-	const struct node_run_tally_unnamed *staying = &tally->staying;
+	const struct node_run_tally_places *staying = &tally->staying;
 	struct catalog_reader_note note = {.kind = "listed", .name = ""};
 	bool is_one = staying->count == 1;
 	char text[NODE_RUN_TALLY_TEXT_BYTES + 300];
@@ -310,16 +307,4 @@ uint64_t node_run_tally_left_out(const struct node_run_tally *tally)
 	for (size_t i = 0; i < CATALOG_READER_HIDDEN_COUNT; i++)
 		sum += tally->left_out[i];
 	return sum;
-}
-
-struct node_run_tally_unnamed node_run_tally_nameless(const struct node_run_tally *tally)
-{
-	struct node_run_tally_unnamed all = tally->unnamed;
-
-	if (!tally->has_identifiers)
-		return all;
-	if (all.count == 0)
-		return tally->unsure;
-	all.count += tally->unsure.count;
-	return all;
 }

@@ -13,8 +13,8 @@
 
 #define NODE_RUN_TALLY_TEXT_BYTES 400
 
-/* Rejected records that cannot be matched to a listing. */
-struct node_run_tally_unnamed {
+/* Records of one kind, and where the first few are. */
+struct node_run_tally_places {
 	uint64_t count;
 	char first[NODE_RUN_TALLY_TEXT_BYTES]; /* locations of the first few */
 };
@@ -37,15 +37,13 @@ struct node_run_tally {
 	struct catalog_value *withdrawn;   /* the items of `changes` for both kinds of withdrawal */
 	struct catalog_value *notes;       /* a list of notes about whole files */
 	struct node_run_findings *finds;   /* all of these, by kind */
-	bool has_identifiers;              /* at least one record has an identifier */
-	struct node_run_tally_unnamed unnamed; /* without any name */
-	struct node_run_tally_unnamed unsure;  /* without identifier */
-	struct node_run_tally_unnamed staying; /* ids of skipped records that stay listed */
-	struct node_run_tally_unnamed copies;  /* likewise, of copies */
-	const char *empty_file;                /* a file without records; borrowed */
-	const char *bad_file;                  /* a file without valid records; borrowed */
-	const char *broken;                    /* why reading a portal failed, or NULL; borrowed */
-	const char *doubt;                     /* why it may have more records; likewise */
+	struct node_run_tally_places damaged; /* rejected ones that make the input doubtful */
+	struct node_run_tally_places staying; /* ids of skipped records that stay listed */
+	struct node_run_tally_places copies;  /* likewise, of copies */
+	const char *empty_file;               /* a file without records; borrowed */
+	const char *bad_file;                 /* a file without valid records; borrowed */
+	const char *broken;                   /* why reading a portal failed, or NULL; borrowed */
+	const char *doubt;                    /* why it may have more records; likewise */
 };
 
 /* Initialise an empty tally.  sink receives each finding and may be NULL.  Returns 0, -ENOMEM. */
@@ -82,9 +80,5 @@ void node_run_tally_noted(struct node_run_tally *tally, const char *name,
 bool node_run_tally_all_rejected(const struct node_run_tally *tally);
 
 uint64_t node_run_tally_left_out(const struct node_run_tally *tally);
-
-/* Return the rejected records that could match any apparently missing listing.  The name of a
- * record without an identifier is known only if no record has an identifier. */
-struct node_run_tally_unnamed node_run_tally_nameless(const struct node_run_tally *tally);
 
 #endif

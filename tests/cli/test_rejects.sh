@@ -45,7 +45,8 @@ jq -e '.read == 3 and .repaired == 2 and .dropped == 1 and ([.findings[].what] |
 
 # The rejected ones are at the source still: 4 of 9 are missing.
 expect 4 fedcat publish bad.json --withdraw-missing
-says err "4 of the 9"
+says err "4 listings are missing"
+says err "3 records were rejected"
 expect 0 fedcat publish bad.json --withdraw-missing --yes --json
 jq -e '.withdrawn == 4 and .live == 5' out >/dev/null
 

@@ -94,10 +94,11 @@ sed 's/"identifier": "rice-5", "title": "[^"]*"/"x": 1/' most.json >nameless.jso
 keeps 4 "nameless.json, record 5 (line 6)" nameless.json
 says out "rejected             1"
 sed 's/"identifier": "rice-5", "title": "[^"]*"/"landingPage": "https:\/\/nbs.example\/5"/' most.json >page.json
-keeps 4 "no known id" page.json
-# One that has its name is not missing.
+keeps 4 "1 record was rejected" page.json
+# One that has its name is not missing, but the input may be damaged elsewhere too.
 sed 's/"title": "Rice yield in county 5"/"x": 1/' most.json >named.json
-expect 0 fedcat publish named.json --withdraw-missing --dry-run --json
+keeps 4 "so the input may be damaged" named.json
+expect 0 fedcat publish named.json --withdraw-missing --yes --dry-run --json
 jq -e '.withdrawn == 2 and .rejected == 1' out >/dev/null
 # Where nothing is missing, nothing is refused.
 sed 's/"dataset": \[/"dataset": [{"x": 1},/' all.json >more.json

@@ -79,7 +79,7 @@ is_absent Gossip
 # A rejected row that matches nothing may be any missing listing.
 sed -i 's|^Wind.*|,Gusts,https://example.org/d.csv,Others,Gales,None|' t.csv
 fedcat publish t.csv --source c --withdraw-missing --json >out 2>err || :
-says "no known id"
+says "1 record was rejected"
 jq -e '.rejected == 1 and .withdrawn == 0' out || fail "$(cat out)"
 is_public Wind
 

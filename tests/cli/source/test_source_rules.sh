@@ -27,5 +27,5 @@ printf '%s\n' ID,Title,Description 10,Locks,Levels 11,Sluices,Openings 12,Weirs,
 gives '.new == 3' publish water.csv --source water --accept-layout
 printf '%s\n' ID,Title,Description 10,Locks,Levels '"11,Sluices,Openings by day",,' 12,Weirs,Flows >water.csv
 exits 4 publish water.csv --source water --withdraw-missing
-says 'no known id'
+says '1 record was rejected'
 is_public Sluices

@@ -212,7 +212,7 @@ def test_aliases_prefixes_and_doubts(e: Engine) -> None:
         "p-a": "unchanged", "p-b": "unchanged", "p-c": "missing"}
     assert e.outcomes(e.upload(plain(*"abc"))).items() >= dict.fromkeys("abc", "left-out").items()
     for doubt, items in (("empty", []), ("no-valid-records", [{"id": "z", "action": "reject"}]),
-                         ("unnamed", [put("y", "Y"), {"action": "reject"}])):
+                         ("rejected", [put("y", "Y"), {"action": "reject"}])):
         draft = e.draft(items, inventory=True)
         assert e.call("plan", draft=draft)["doubt"] == doubt
         e.approve(draft, errno.ENOTSUP, missing=True, number=2)

@@ -260,7 +260,7 @@ static void reject_skipped(struct node_run *run, const struct tools_harvest *har
 	run->part = &source;
 	for (size_t i = 0; i < catalog_value_count(list) && run->ending == NODE_RUN_WHOLE; i++) {
 		const struct catalog_value *item = catalog_value_at(list, i, NULL);
-		struct node_run_tally_unnamed unnamed = run->tally.unnamed;
+		struct node_run_tally_places damaged = run->tally.damaged;
 		bool is_named = catalog_value_get(item, "name") != NULL;
 		int r;
 
@@ -269,7 +269,7 @@ static void reject_skipped(struct node_run *run, const struct tools_harvest *har
 		r = tools_skipped_report(
 			item, is_named ? node_run_record_receive : node_run_record_take, run);
 		/* Its listing is safe without an id, since every removal is confirmed. */
-		run->tally.unnamed = unnamed;
+		run->tally.damaged = damaged;
 		if (r != 0 && run->ending == NODE_RUN_WHOLE) {
 			run->ending = r == -EINTR ? NODE_RUN_INTERRUPTED : NODE_RUN_BAD_FILE;
 			run->error_code = node_temporary_failed(&run->error, r);
