@@ -103,6 +103,7 @@ libnode_a_SOURCES = \
 	%D%/source/merge_links.c %D%/source/merge_links.h \
 	%D%/source/merge_columns.c %D%/source/merge_columns.h %D%/source/merge_edits.c \
 	%D%/source/gate_holds.c %D%/source/gate_holds.h \
+	%D%/source/owners.c %D%/source/owners.h \
 	%D%/source/forgotten.c %D%/source/forgotten.h \
 	%D%/source/hold.c %D%/source/hold.h \
 	%D%/source/wording.c %D%/source/wording.h \
@@ -331,6 +332,7 @@ libnode_a_SOURCES = \
 	%D%/source/closed_links.c %D%/source/closed_links.h \
 	%D%/source/source.c %D%/source/source.h %D%/source/decide.c \
 	%D%/run/automatic.c %D%/run/automatic.h \
+	%D%/run/belonging.c %D%/run/belonging.h \
 	%D%/run/doubt.c %D%/run/doubt.h \
 	%D%/run/encoding.c %D%/run/encoding.h \
 	%D%/run/findings.c %D%/run/findings.h \

@@ -54,7 +54,6 @@ libtools_a_SOURCES = \
 	%D%/command/charter/consequences.c %D%/command/charter/consequences.h \
 	%D%/command/charter/charter_profile.c %D%/command/charter/charter_profile.h \
 	%D%/command/operate/config.c %D%/command/operate/config.h \
-	%D%/command/publish/columns.c %D%/command/publish/columns.h \
 	%D%/command/command.c %D%/command/command.h \
 	%D%/command/missing_file.c %D%/command/missing_file.h \
 	%D%/command/operate/audit.c %D%/command/operate/audit.h \

@@ -21,6 +21,7 @@
 #include "node/source/gate.h"
 #include "node/source/gate_holds.h"
 #include "node/source/hold.h"
+#include "node/source/owners.h"
 
 #define PAGE_ROWS       1000
 #define PAGE_FULL       1    /* ends a walk */
@@ -406,6 +407,26 @@ int node_source_answer_rows(const struct node_control_options *options,
 
 	if (r == 0)
 		r = read_list(&call, "rows", fill_rows);
+	return node_source_call_finish(&call, r, ret_answer, ret_error);
+}
+
+/* --- source-owners ---------------------------------------------------------------------------- */
+
+int node_source_answer_owners(const struct node_control_options *options,
+			      const struct catalog_value *request,
+			      struct catalog_value **ret_answer, struct node_error *ret_error)
+{
+	struct node_source_call call = {.options = options, .request = request};
+	struct catalog_value *owners = NULL;
+	int r = node_source_settings_open(options, request, &call.source, ret_error);
+
+	if (r == 0 && (r = catalog_store_begin(options->store, &call.txn)) == 0) {
+		r = node_owners_find(&call.source, call.txn,
+				     catalog_value_get_text(request, "prefix"),
+				     catalog_value_get(request, "records"), &owners);
+		catalog_store_end(call.txn);
+		call.answer = catalog_map_of("owners", owners);
+	}
 	return node_source_call_finish(&call, r, ret_answer, ret_error);
 }
 

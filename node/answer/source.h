@@ -8,7 +8,8 @@
  * settings  {name, [title], [prefix], [salt], [kind: "config"],
  *            [layout: see node/source/layout/layout.h],
  *            [defaults: part of a listing], [portal: {url, every_s}],
- *            [absent_terms: "keep"|"remove"], [reviewed: code]}
+ *            [absent_terms: "keep"|"remove"], [reviewed: code],
+ *            [input: see node/run/automatic.c]}
  *     An absent field keeps its stored value, so {name} means the stored source; null removes a
  *     field.  The node chooses a new source's prefix and salt (32 hexadecimal digits) if they are
  *     absent.  With "remove", absence is always a statement.  Answers have further fields, which
@@ -81,6 +82,8 @@
  *     Adds the time if it is absent, and clears run_requested.
  * source-run        {name} -> {}
  *     Sets run_requested.
+ * source-owners     {prefix, records} -> {owners}
+ *     Finds the automatic sources that have the rows of a file; see node/source/owners.h.
  * source-addresses  {} -> {member, addresses: [text]}
  *     The federation's URN, and the URLs of its nodes in the charter, logs and configuration.
  * source-rows       {name, [prefix], [salt], [cursor], [held], [waiting], [edited]}
@@ -148,8 +151,9 @@
 
 #define NODE_SOURCE_NAMED_MAX 1000
 
-/* Answer source-list, source-rows, source-addresses, and any request that writes.  The caller owns
- * *ret_answer.  Return 0, -ENOKEY, -EINVAL, -ENOENT, -EBADE (another revision), -EPERM (a limit, or
+/* Answer source-list, source-rows, source-owners, source-addresses, and any request that writes.
+ * The caller owns *ret_answer.
+ *  Return 0, -ENOKEY, -EINVAL, -ENOENT, -EBADE (another revision), -EPERM (a limit, or
  * a prefix that is fixed or in use), -ENOSPC, -ENOMEM, -EIO. */
 int node_source_answer_list(const struct node_control_options *options,
 			    const struct catalog_value *request, struct catalog_value **ret_answer,
@@ -157,6 +161,9 @@ int node_source_answer_list(const struct node_control_options *options,
 int node_source_answer_rows(const struct node_control_options *options,
 			    const struct catalog_value *request, struct catalog_value **ret_answer,
 			    struct node_error *ret_error);
+int node_source_answer_owners(const struct node_control_options *options,
+			      const struct catalog_value *request,
+			      struct catalog_value **ret_answer, struct node_error *ret_error);
 int node_source_answer_addresses(const struct node_control_options *options,
 				 const struct catalog_value *request,
 				 struct catalog_value **ret_answer, struct node_error *ret_error);

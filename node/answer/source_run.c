@@ -7,7 +7,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/source.h"
-#include "node/source/gate_record.h"
+#include "node/source/gate_holds.h"
 #include "node/source/hold.h"
 #include "node/source/migrate.h"
 #include "node/source/question_record.h"
@@ -28,8 +28,10 @@ int node_source_run_begin(struct node_source_run *run)
 	run->held_ids = catalog_value_new_list();
 	run->conflict_ids = catalog_value_new_list();
 	run->questions = catalog_value_new_list();
+	run->others = catalog_value_new_map();
 	if (node_change_list_init(&run->changes, run->dry) != 0 || run->questions == NULL ||
-	    run->held_ids == NULL || run->conflict_ids == NULL || run->loosened_ids == NULL)
+	    run->others == NULL || run->held_ids == NULL || run->conflict_ids == NULL ||
+	    run->loosened_ids == NULL)
 		return -ENOMEM;
 	return run->dry || run->source.settings == NULL
 		       ? 0
@@ -46,6 +48,7 @@ void node_source_run_close(struct node_source_run *run)
 	catalog_value_free(run->conflict_ids);
 	catalog_value_free(run->loosened_ids);
 	catalog_value_free(run->questions);
+	catalog_value_free(run->others);
 	node_change_list_close(&run->changes);
 }
 
@@ -88,7 +91,13 @@ int node_source_run_decide(struct node_source_run *run, const char *id,
 	*ret_decision = (struct node_source_decision){0};
 	if (r != 0)
 		return r;
-	r = node_source_decide(&run->source, txn, id, item, needs_listing, ret_decision);
+	r = node_gate_holds_check_id(&run->source, txn, id, item, ret_decision);
+	if (r == 0)
+		r = node_source_decide(&run->source, txn, id, item, needs_listing, ret_decision);
+	else if (r == 1) /* a private record must not withdraw the other dataset */
+		r = ret_decision->verdict == NODE_SOURCE_FOREIGN
+			    ? catalog_value_set(run->others, id, catalog_value_new_bool(true))
+			    : 0;
 	if (r == 0 && run->source.settings != NULL && ret_decision->current.len > 0)
 		r = restrict_listing(run, txn, id, item, ret_decision);
 	catalog_store_end(txn);
@@ -103,6 +112,8 @@ int node_source_run_check_owner(struct node_source_run *run, const char *id)
 
 	if (run->source.settings == NULL)
 		return 0;
+	if (catalog_value_get(run->others, id) != NULL)
+		return -EPERM;
 	r = catalog_store_begin(run->store, &txn);
 	if (r != 0)
 		return r;

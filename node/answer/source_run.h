@@ -19,6 +19,8 @@ struct node_source_run {
 	struct catalog_buffer seen;        /* a bit for each entry whose listing had an item */
 	uint64_t held, conflicts, loosened, waiting, newly_waiting, rows_waiting, closed_links;
 	struct catalog_value *held_ids, *conflict_ids, *loosened_ids, *questions;
+	struct catalog_value
+		*others; /* the set of the private records' ids that other lists have */
 	struct node_change_list changes;
 	bool has_opaque_ids; /* a record had no identifier */
 };

@@ -48,6 +48,7 @@ static const struct node_parameter source_fields[NODE_PARAMETERS_MAX] = {
 	{"layout", CATALOG_VALUE_MAP, OPTIONAL, 0},
 	{"defaults", CATALOG_VALUE_MAP, OPTIONAL, 0},
 	{"portal", CATALOG_VALUE_MAP, OPTIONAL, 0},
+	{"input", CATALOG_VALUE_MAP, OPTIONAL, 0},
 	{"absent_terms", CATALOG_VALUE_STRING, OPTIONAL, TEXT_MAX},
 	{"kind", CATALOG_VALUE_STRING, OPTIONAL, TEXT_MAX},
 	{"revision", CATALOG_VALUE_INT, OPTIONAL, 0},

@@ -246,14 +246,18 @@ static int keep_listings(struct catalog_txn *txn, void *arg)
 	const struct node_source *source = withdrawing->options.source;
 	struct catalog_buffer scratch = {0}, rows = {0};
 	struct node_source_state state;
+	bool is_own;
 	int r = 0;
 
 	for (size_t i = 0; r == 0 && i < withdrawing->kept_count; i++) {
 		r = node_source_row_state(txn, source->log, withdrawing->kept[i], &scratch, &state);
 		state.row.versions[0].base = node_source_base(source, &state);
+		/* The listing may be that of another list, which must be able to adopt it. */
+		is_own = !node_source_is_rebuilt_bare(source->settings) ||
+			 strcmp(state.row.source, source->name) == 0;
 		state.row.source = source->name;
 		state.row.is_moved = true;
-		if (r == 0)
+		if (r == 0 && is_own)
 			r = node_source_row_queue(withdrawing->kept[i], &state.row, &rows);
 		if (r == 0)
 			node_missing_seen(withdrawing->missing, state.index);
@@ -371,7 +375,7 @@ static int guard(const struct node_withdrawing *withdrawing, enum node_source_pa
 	const struct node_withdrawing_options *options = &withdrawing->options;
 	const struct node_source *source = options->source;
 	struct total total = {.log = source->log, .part = part};
-	bool is_named = node_source_is_named(source->settings), was_refused, is_refused;
+	bool is_named = node_source_exists(source->settings), was_refused, is_refused;
 	int r;
 
 	(void)snprintf(total.name, sizeof total.name, "%s%s", is_named ? "" : ":",
@@ -394,6 +398,27 @@ static int guard(const struct node_withdrawing *withdrawing, enum node_source_pa
 	if (r != 0)
 		return node_own_log_failed(options->control, error, r);
 	return is_refused ? refuse(withdrawing, count, of, what, way_on, error) : 0;
+}
+
+/* Without a prefix, a rebuilt source cannot tell its deleted rows from the member's other listings,
+ * so a person must confirm their withdrawal. */
+static int guard_rebuilt(const struct node_withdrawing *withdrawing, uint64_t count,
+			 struct node_error *error)
+{
+	const struct node_withdrawing_options *options = &withdrawing->options;
+	char number[NODE_VERIFY_NUMBER_BYTES];
+
+	if (count == 0 || options->yes || options->percent == 100 ||
+	    !node_source_is_rebuilt_bare(options->source->settings))
+		return 0;
+	node_verify_number(count, number);
+	(void)node_error_set(error, -EPERM,
+			     "the input lacks %s of the listings of %s, which may have belonged to "
+			     "the rebuilt source %s; nothing was withdrawn%s",
+			     number, options->control->member->name, options->source->name,
+			     options->dry ? "" : ", but new and changed listings were published");
+	(void)node_error_advise(error, -EPERM, "add --yes to withdraw them");
+	return node_error_classify(error, -EPERM, NODE_ERROR_NEEDS_YES, "to withdraw them");
 }
 
 struct pending {
@@ -498,7 +523,8 @@ int node_withdrawing_settle(struct node_withdrawing *withdrawing,
 		counts.kept = missing;
 	else
 		counts.missing = missing;
-	if (withdrawing->missing != NULL && !keep_missing)
+	if (withdrawing->missing != NULL && !keep_missing &&
+	    (r = guard_rebuilt(withdrawing, missing, ret_error)) == 0)
 		r = guard(withdrawing, NODE_SOURCE_MISSING_TOTAL, missing, options->live - others,
 			  "are missing from the input, which may be incomplete", "to withdraw them",
 			  ret_error);

@@ -1,4 +1,5 @@
-/* node/home/columns.h - the file "columns", which keeps the mappings of `fedcat publish --map`. */
+/* node/home/columns.h - reads the file "columns", in which releases up to 0.11.0 saved the mappings
+ * of `fedcat publish --map` for the whole node.  Nothing writes it any more. */
 #ifndef NODE_HOME_COLUMNS_H
 #define NODE_HOME_COLUMNS_H
 

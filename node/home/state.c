@@ -67,7 +67,7 @@ const struct node_state node_state_table[] = {
 	ROW("config", DECISION, CONFIG, PUBLIC | REQUIRED | EDITOR | HARVESTER | SCANNER | LINKS,
 	    "settings and `[harvest]` sections"),
 	ROW("columns", DECISION, COLUMNS, PUBLIC | REQUIRED | WRITABLE | EDITOR | HARVESTER,
-	    "mappings from `--map`"),
+	    "mappings that releases up to 0.11.0 saved for all files"),
 	ROW("tokens", DECISION, TOKENS, 0, "tokens of the write API"),
 
 	ROW("editor", WORK, PLAIN, TREE | REQUIRED | WRITABLE | EDITOR,

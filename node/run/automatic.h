@@ -1,4 +1,4 @@
-/* node/run/automatic.h - the source and layout of a run that nobody confirms.
+/* node/run/automatic.h - the source and first layout of a run that nobody confirms.
  *
  * Functions that return int return 0, or an error with run->error.
  */
@@ -7,15 +7,10 @@
 
 #include "node/run/planning.h"
 
-/* Refuse the file of a named source, and describe the input.  If the run has no source, name its
- * automatic one in run->changes.  That stays NULL for whole listings, and if the first file cannot
- * be read. */
+/* Refuse the file of a named source, and describe the input unless its source has a closed layout.
+ * If the run has no source, name its automatic one in run->changes.  That stays NULL for whole
+ * listings, and if the first file cannot be read. */
 int node_run_automatic_select(struct node_run_planning *p);
-
-/* Whether the described input lacks a column that gives ids or terms in a layout, or that decides.
- * It also counts as lacking if columns with similar headings have been added, moved or removed. */
-bool node_run_automatic_lacks_column(const struct node_run_planning *p,
-				     const struct catalog_value *layout);
 
 /* Plan the described input, and keep the decisions of an earlier layout, which may be NULL. */
 int node_run_automatic_plan(struct node_run_planning *p, const struct catalog_value *earlier);

@@ -35,6 +35,7 @@ static int refuse(struct node_run *run, const struct catalog_value *found)
 					 catalog_value_get_text(found, "other_example"));
 	if (other[0] != '\0')
 		name = other;
+	node_run_state_remedy(run, "encoding", name);
 	if (r != 0)
 		r = node_run_state_no_memory(run);
 	else if (run->options.is_http)

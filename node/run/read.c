@@ -432,7 +432,10 @@ static void begin_match(struct node_run *run)
 {
 	const struct node_match_options options = {
 		.salt = catalog_value_get_text(run->settings, "salt"),
-		.trusts_identifiers = run->is_unattended,
+		.trusts_identifiers =
+			run->is_unattended &&
+			!catalog_value_get_bool(catalog_value_get(run->settings, "input"),
+						"renumbered"),
 		.has_opaque_ids = run->has_opaque_ids,
 		.prefix = run->options.prefix,
 		.layout = catalog_value_get(run->settings, "layout"),

@@ -33,6 +33,12 @@ bool node_run_state_is_interrupted(const struct node_run *run)
 	return run->hooks->is_interrupted != NULL && run->hooks->is_interrupted();
 }
 
+void node_run_state_remedy(struct node_run *run, const char *option, const char *value)
+{
+	run->remedy = option;
+	(void)snprintf(run->remedy_value, sizeof run->remedy_value, "%s", value); /* it is short */
+}
+
 int node_run_state_no_memory(struct node_run *run)
 {
 	return node_error_set(&run->error, -ENOMEM, "out of memory");

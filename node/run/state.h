@@ -6,7 +6,6 @@
 #include <stdio.h>
 
 #include "catalog/base/date.h"
-#include "catalog/reader/core/encoding.h"
 #include "node/answer/body.h"
 #include "node/ask/client.h"
 #include "node/home/columns.h"
@@ -117,10 +116,12 @@ struct node_run {
 	struct catalog_value *changes;  /* for publish-begin, which keeps the other stored fields */
 	bool is_unattended;             /* the source is automatic, or a [harvest] section */
 	bool has_opaque_ids;            /* as in node/source/ids/match.h */
-	struct node_columns columns;    /* the saved mappings, and then the given ones */
+	struct node_columns columns;    /* an earlier release's mappings, and then the given ones */
 	size_t saved_count;
+	struct catalog_value
+		*omitted; /* the set of the keys that automatic sources omit, or NULL */
 	struct node_layout_options storage;
-	char encoding[CATALOG_READER_ENCODING_NAME_BYTES]; /* behind reading.saved_encoding */
+	char title_map[NODE_LAYOUT_KEY_BYTES + 100]; /* a mapping that the headings suggest */
 	struct catalog_value
 		*guesses; /* the survey's notes about columns: [{file, name, text}]; or NULL */
 	size_t accepted;  /* values that a layout of version 0.4.0 has gained */
@@ -129,6 +130,9 @@ struct node_run {
 	const char *unreadable;
 	struct node_error unreadable_error;
 	int unreadable_code;
+	/* If a question has refused the run: the option that answers it, without its dashes. */
+	const char *remedy;
+	char remedy_value[NODE_ERROR_SUBJECT_BYTES]; /* "" if it takes none */
 
 	/* Of the current pass. */
 	const struct node_run_part *part; /* being read */
@@ -160,6 +164,9 @@ int node_run_state_sources(struct node_run *run, const char *name,
 			   struct catalog_value **ret_answer);
 
 bool node_run_state_is_interrupted(const struct node_run *run);
+
+/* Name the option that answers the question for which the run is refused.  option is borrowed. */
+void node_run_state_remedy(struct node_run *run, const char *option, const char *value);
 
 /* Set run->error, and return -ENOMEM. */
 int node_run_state_no_memory(struct node_run *run);

@@ -80,7 +80,7 @@ int node_run_survey_adopt(struct node_run_survey *survey)
 		catalog_map_text(&run->changes, "prefix", prefix);
 		catalog_map_drop(&survey->automatic);
 		if (node_source_is_automatic(source))
-			survey->automatic = node_run_given_copy(source, "layout");
+			survey->automatic = catalog_value_clone(source);
 	}
 	catalog_value_free(answer);
 	return r < 0 ? r : 0;
@@ -96,9 +96,25 @@ int node_run_survey_fail(const struct node_run_survey *survey, int r)
 int node_run_survey_check_omissions(const struct node_run_survey *survey,
 				    const struct catalog_value *known)
 {
-	const char *map = node_run_given_unmatched(survey->run->given, known, survey->description);
-	bool is_table = catalog_value_count(catalog_value_get(survey->description, "columns")) > 0;
+	const struct catalog_value *columns = catalog_value_get(survey->description, "columns");
+	/* The names in a data contract are its own. */
+	const struct catalog_value *omitted =
+		catalog_value_get(catalog_value_first(columns), "grant") == NULL
+			? survey->run->omitted
+			: NULL;
+	struct catalog_value *all = known != NULL ? catalog_value_clone(known) : catalog_map_new();
+	bool is_table = catalog_value_count(columns) > 0;
+	const char *map, *key;
 
+	for (size_t i = 0; i < catalog_value_count(omitted); i++) {
+		const struct catalog_value *target = catalog_value_at(omitted, i, &key);
+
+		node_plan_answers_put(&all, "columns", key, catalog_value_clone(target));
+	}
+	if (all == NULL)
+		return node_run_state_no_memory(survey->run);
+	map = node_run_given_unmatched(survey->run->given, all, survey->description);
+	catalog_value_free(all);
 	if (map == NULL)
 		return 0;
 	return node_error_set(&survey->run->error, -EPERM,
@@ -108,12 +124,36 @@ int node_run_survey_check_omissions(const struct node_run_survey *survey,
 				       : "the input is not a table; for JSON, use --mapping");
 }
 
+/* Add the omissions and the restricting meanings of another layout.  Returns 0, -ENOMEM. */
+static int add_restrictions(struct catalog_value *map, const struct catalog_value *from)
+{
+	struct node_layout layout, other;
+	int r;
+
+	node_layout_codec_decode(map, &layout);
+	node_layout_codec_decode(from, &other);
+	for (const struct node_layout_column *c = other.columns; c != NULL; c = c->next) {
+		struct node_layout_column *column = node_layout_column(&layout, c->key);
+
+		if (column->target[0] != '\0' &&
+		    (strcmp(c->target, "omit") != 0 || c->is[NODE_LAYOUT_EMPTY]))
+			continue;
+		column->target = c->target;
+		column->heading = c->heading;
+		column->is[NODE_LAYOUT_EMPTY] = c->is[NODE_LAYOUT_EMPTY];
+	}
+	r = node_layout_codec_store(&layout, map);
+	r = r != 0 ? r : other.error;
+	node_layout_close(&other);
+	return r != 0 ? r : node_layout_keep_meanings(map, from);
+}
+
 int node_run_survey_similar(const struct node_run_survey *survey, struct catalog_value **ret_layout)
 {
 	struct catalog_value *answer = NULL;
 	const struct catalog_value *sources, *best = NULL;
 	unsigned least = NODE_LAYOUT_MATCH_MIN;
-	int r = node_run_state_sources(survey->run, NULL, &answer);
+	int r = node_run_state_sources(survey->run, NULL, &answer), lack = 0;
 
 	sources = catalog_value_get(answer, "sources");
 	for (size_t i = 0; i < catalog_value_count(sources); i++) {
@@ -126,9 +166,17 @@ int node_run_survey_similar(const struct node_run_survey *survey, struct catalog
 			least = score + 1;
 		}
 	}
-	*ret_layout = node_run_given_copy(best, "layout");
+	*ret_layout = catalog_map_check(&lack, node_run_given_copy(best, "layout"));
+	for (size_t i = 0; lack == 0 && i < catalog_value_count(sources); i++) {
+		const struct catalog_value *source = catalog_value_at(sources, i, NULL);
+		const struct catalog_value *layout = catalog_value_get(source, "layout");
+
+		if (source != best &&
+		    node_layout_match(layout, survey->description) >= NODE_LAYOUT_MATCH_MIN)
+			lack = add_restrictions(*ret_layout, layout);
+	}
 	catalog_value_free(answer);
-	return r != 0 || *ret_layout != NULL ? r : node_run_state_no_memory(survey->run);
+	return r != 0 || lack == 0 ? r : node_run_state_no_memory(survey->run);
 }
 
 void node_run_survey_close(struct node_run_survey *survey)

@@ -13,8 +13,8 @@ struct node_run_survey {
 	struct catalog_value *layout, *description;
 	struct node_survey pass; /* only its collections need to be set */
 	size_t adopts;           /* the number of samples that are listed */
-	struct catalog_value
-		*automatic; /* the layout of the automatic source that has them, or NULL */
+	/* The settings of the automatic source whose decisions a new layout keeps, or NULL. */
+	struct catalog_value *automatic;
 };
 
 int node_run_survey_describe(struct node_run_survey *survey, bool uses_saved_maps);
@@ -25,8 +25,8 @@ int node_run_survey_fail(const struct node_run_survey *survey, int r);
 /* Choose the prefix under which plain runs have published the samples, if there is one. */
 int node_run_survey_adopt(struct node_run_survey *survey);
 
-/* Find the layout of the source whose headings are most like those of the file.  The caller owns
- * it; it is empty if there is none. */
+/* Combine the omissions and restricting meanings of the sources whose headings are like those of
+ * the file.  The caller owns the layout; it is empty if there are none. */
 int node_run_survey_similar(const struct node_run_survey *survey,
 			    struct catalog_value **ret_layout);
 

@@ -562,10 +562,7 @@ struct catalog_value *node_gate_changes(const struct catalog_value *choices,
 	struct catalog_value *stated = catalog_map_new(), *omitted = catalog_map_new(), *changes;
 	struct node_field field;
 
-	/* An automatic source's defaults apply to one run, so forgetting one states nothing. */
-	for (size_t i = 0; strcmp(catalog_value_get_text(settings, "kind"), "automatic") != 0 &&
-			   node_gate_term(catalog_value_get(settings, "defaults"), i, &field);
-	     i++)
+	for (size_t i = 0; node_gate_term(catalog_value_get(settings, "defaults"), i, &field); i++)
 		if ((field.subkey == NULL || is_mark(&field)) &&
 		    !catalog_values_match(field.value[LISTING],
 					  catalog_value_get(choices, name_of(&field))))

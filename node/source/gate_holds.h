@@ -12,6 +12,13 @@
  * involved, a match with an erased listing only sets `republishes`. */
 [[nodiscard]] int node_gate_holds_check(struct node_source_step *step);
 
+/* Call this before node_source_decide().  If an automatic source's record has the id of another
+ * list's dataset, it waits as `replaced` and nothing is stored.  Returns 1 then, with a decision
+ * that the caller closes. */
+[[nodiscard]] int node_gate_holds_check_id(struct node_source *source, struct catalog_txn *txn,
+					   const char *id, const struct catalog_value *item,
+					   struct node_source_decision *ret_decision);
+
 /* A copy of the record with the listing's values of lost columns; NULL if there are none. */
 struct catalog_value *node_gate_holds_keep_lost(int *error, const struct node_source_step *step,
 						const struct catalog_value *listing);

@@ -131,7 +131,8 @@ static const struct sentence {
 	 "This row looks like {like}, which is already published. If this input updates an "
 	 "existing source, publish it as that source."},
 	{NODE_QUESTION_ROW, "replaced",
-	 "This row seems to be a different dataset under the id of an edited listing."},
+	 "This row seems to be a different dataset under the id of an existing one. Accepting "
+	 "replaces that dataset. If this is another list, give it its own prefix or source."},
 	{NODE_QUESTION_ROW, "no_terms", "This row has no terms, because their column is missing."},
 	{NODE_QUESTION_ROW, "was_private",
 	 "This dataset was withdrawn as private. Publish it again?"},

@@ -75,11 +75,15 @@ bool node_source_is_kind(const struct catalog_value *settings, const char *kind)
 bool node_source_is_named(const struct catalog_value *settings);
 
 /* Whether they are of an automatic source (run/automatic.c), which has no name that a person chose.
- * Its listings pass to any source that has them in its input. */
+ * Its listings pass to any source that has the same datasets in its input. */
 bool node_source_is_automatic(const struct catalog_value *settings);
 
 /* Whether they are of a named or an automatic source. */
 bool node_source_exists(const struct catalog_value *settings);
+
+/* Whether they are of a rebuilt source without a prefix, whose listings cannot be told from others.
+ */
+bool node_source_is_rebuilt_bare(const struct catalog_value *settings);
 
 /* Delete the automatic sources that have no rows.  Also returns -ENOSPC. */
 int node_source_delete_empty(struct catalog_txn *txn, uint32_t log);

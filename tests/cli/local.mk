@@ -147,6 +147,7 @@ THOROUGH_TESTS += %D%/source/test_source_shape.sh
 THOROUGH_TESTS += %D%/source/test_source_rules.sh %D%/source/test_source_claims.sh
 THOROUGH_TESTS += %D%/source/test_source_chosen.sh
 THOROUGH_TESTS += %D%/source/test_source_automatic.sh
+THOROUGH_TESTS += %D%/source/test_source_belonging.sh
 THOROUGH_TESTS += %D%/source/test_source_via.sh
 THOROUGH_TESTS += %D%/source/test_source_withheld.sh
 EXTRA_DIST += %D%/source.sh

@@ -37,34 +37,34 @@ is_absent Winds
 gives '.new == 2 and .withdrawn == 1' publish b.csv --strict --answer value:Classification=Partners=request
 gives '.questions == [] and .new + .changed == 0' publish b.csv
 
-# Another table has its own source.  It takes over rows, but not one that its missing column withheld.
-table c.csv ID,Title,Licence '1,Tides,ODbL' '3,Debts,' '7,Winds,CC0'
-gives '.new == 1 and .changed == 0 and .held == 1' publish c.csv
+# A table with these rows has their source, which misses its deciding column, and keeps private rows out without it.
+table c.csv ID,Title,Licence '1,Tides,ODbL' '3,Debts,' '7,Waves,CC0'
+exits 1 publish c.csv
+says 'deciding column "Classification" is missing'
+is_absent Waves
+gives '.new == 1 and .changed == 0 and .held == 1' publish c.csv --answer column:Classification=omit
 is_absent Debts
-sources 2
+sources 1
 exits 0 show a/4
 gives '.new == 1' publish c.csv --answer row:3=accept
 table d.csv ID,Title,Licence '8,Berths,CC BY 4.0'
 gives '.new == 0 and .questions[0].reason == "like_withheld"' publish d.csv
 
-# A column begins to decide when it first marks a row, and goes on deciding.
+# An omitted column holds a row that it marks as private.
 fresh
 table a.csv ID,Title,Licence,Tier 1,Tides,CC0,Public 2,Berths,CC0,Public
 gives '.new == 2' publish a.csv
 table a.csv ID,Title,Licence,Tier 1,Tides,CC0,Public 3,Debts,CC0,Confidential
 gives '.new == 0' publish a.csv
-table a.csv ID,Title,Licence,Tier 1,Tides,CC0,Public 4,Deals,CC0,Board
-gives '.new == 0 and .questions[0].name == "value:Tier=Board"' publish a.csv
 
-# Edits stay, withdrawn rows are held, and --withdraw-missing covers whole listings too.
+# Edits stay, withdrawn rows are held, and --withdraw-missing spares later whole listings.
 fresh
 table a.csv ID,Title,Licence 1,Tides,CC0 2,Berths,CC0
 gives '.new == 2' publish a.csv
 table edit.jsonl '{"id": "1", "listing": {"title": {"und": "Tide tables"}}}' '{"id": "9", "listing": {"title": {"und": "Ferries"}}}'
 gives '.changed == 1 and .source == null' publish edit.jsonl
 exits 0 withdraw 2
-gives '.changed == 0 and .held == 1 and (.changes == [{id: "9", outcome: "withdrawn", reason: "missing"}])' \
-	publish a.csv --withdraw-missing --yes
+gives '.changed == 0 and .held == 1 and .changes == []' publish a.csv --withdraw-missing --yes
 is_public 'Tide tables'
 
 # Erased text waits in a whole listing.
@@ -137,12 +137,12 @@ fresh
 table a.csv Title,Description,Classification Rice,Yields,Public Maize,Yields,Public
 gives '.new == 2' publish a.csv
 table a.csv ID,Title,Description,Classification r,Rice,Yields,Public m,Maize,Yields,Public w,Wheat,Yields,Public
-gives '[.new, .changed, .live] == [1, 2, 3]' publish a.csv
+gives '[.new, .changed, .live] == [1, 2, 3]' publish a.csv --map ID=identifier
 gives '.unchanged == 3' publish a.csv
-table b.csv Identifier,Title,Description other,Rice,Yields
-gives '.new == 1' publish b.csv
-table a.csv ID,Title,Description,Classification r,Paddy,Tonnes,Public m,Maize,Yields,Confidential w,Wheat,Yields,Public
-gives '[.new, .changed, .withdrawn, .live] == [0, 1, 1, 3]' publish a.csv
+table b.csv Identifier,Title,Description other,Rice,Yields more,Oats,Prices most,Rye,Prices
+gives '.new == 3' publish b.csv
+table a.csv ID,Title,Description,Classification r,Paddy,Yields,Public m,Maize,Yields,Confidential w,Wheat,Yields,Public
+gives '[.new, .changed, .withdrawn, .live] == [0, 1, 1, 5]' publish a.csv
 
 # Files with different columns can be published together, and each follows its own deciding column.
 fresh

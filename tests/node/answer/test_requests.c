@@ -41,7 +41,7 @@ static const struct {
 	{"yyyymmkk", "status members member show harvests dead-links prove council export "
 		     "follow erasures file files rotation revoked usage member-logo network "},
 	{"yyyymmmm", "compare origin overview version source-list source-rows source-addresses "
-		     "mentions phrases "},
+		     "source-owners mentions phrases "},
 	{"yyyymmmm", "publication "},
 	{"yyyymmnn", "history "},
 	{"yyyyy-yy", "hosted-state "},

@@ -431,6 +431,7 @@ int tools_publish_layout_confirm(struct node_run_planning *p)
 			reason, sizeof reason,
 			"%s; say what one row is with --answer rows=dataset, =file or =column",
 			catalog_reader_row_doubt_text(catalog_value_get_text(rows, "reason")));
+		node_run_state_remedy(p->survey.run, "answer", "rows=ANSWER");
 		return refuse(p, reason);
 	}
 	if (status == 0 && !converses(call))
@@ -438,8 +439,10 @@ int tools_publish_layout_confirm(struct node_run_planning *p)
 	if (status != 0 ||
 	    node_run_given_find(p->survey.run->given, "accept-layout dry-run") != NULL)
 		return status;
-	if (!converses(call))
+	if (!converses(call)) {
+		node_run_state_remedy(p->survey.run, "accept-layout", "");
 		return refuse(p, NOT_CONFIRMED ", or accept it with --accept-layout");
+	}
 	letter = choose(call, "Are these columns correct? [Y/n] ", "yn");
 	if ((letter != 'y' && letter != '\n') || !ask_about_candidates(call, p->plan, &p->answers))
 		return refuse(p, NOT_CONFIRMED);

@@ -116,8 +116,6 @@ static void show_input_counts(const struct tools_terminal *t, const struct catal
 
 /* --- the report ------------------------------------------------------------------------------- */
 
-#define DECISIONS_SHOWN_MAX 20
-
 /* --- for people ----------------------------------------------------------------------------- */
 
 static void show_heading(const struct tools_terminal *t, const char *heading)
@@ -353,7 +351,7 @@ void tools_publish_report_show(const struct tools_terminal *t, const struct cata
 	show_rejections(t, report);
 	show_summary(t, report);
 	tools_source_print_decisions(t, catalog_value_get_text(report, "source"), report,
-				     DECISIONS_SHOWN_MAX);
+				     TOOLS_PUBLISH_REPORT_QUESTIONS_MAX);
 	if (catalog_value_get(report, "live") == NULL)
 		return;
 	show_log(t, report);

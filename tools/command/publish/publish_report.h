@@ -6,6 +6,8 @@
 #include "catalog/base/value.h"
 #include "tools/command/terminal.h"
 
+constexpr size_t TOOLS_PUBLISH_REPORT_QUESTIONS_MAX = 20; /* shown; --json has more */
+
 void tools_publish_report_show(const struct tools_terminal *terminal,
 			       const struct catalog_value *report);
 

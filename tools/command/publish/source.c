@@ -290,6 +290,10 @@ static int show(struct command *command)
 	status = check_memory(call, open != NULL ? print_settings(&call->out, command->settings)
 						 : -ENOMEM);
 	tools_source_print_decisions(&call->out, command->name, open, SIZE_MAX);
+	if (catalog_value_count(catalog_value_get(open, "questions")) > 0)
+		tools_terminal_print(
+			&call->out,
+			"\nTo answer, publish again with --answer NAME=ANSWER or --ask.\n");
 	catalog_value_free(open);
 	return status;
 }

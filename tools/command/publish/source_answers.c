@@ -12,7 +12,8 @@
  *   missing              by the node, at the end of the run
  *
  * --ask adds no second way of answering.  It turns the replies into --answer options, and runs the
- * command once more without --ask.  A skipped question stays open.
+ * command once more without --ask.  A skipped question stays open.  A source's first run on a
+ * terminal asks without that option.  Any other report ends with the command that answers.
  *
  * Questions are not stored.  `fedcat source show` rebuilds them from the waiting rows and the last
  * result (tools_source_answers_open()).
@@ -24,6 +25,7 @@
 #include <string.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/quote.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "catalog/model/exact.h"
@@ -127,6 +129,91 @@ int tools_source_answers_open(const struct tools_call *call, const struct node_r
 	catalog_value_free(rows);
 	return check_memory(call, status, r);
 }
+
+/* --- the command that answers ----------------------------------------------------------------- */
+
+static int append_word(struct catalog_buffer *line, const char *before, const char *word)
+{
+	int r = catalog_buffer_print(line, "%s", before);
+
+	return r != 0 ? r : catalog_quote_shell(word, line);
+}
+
+/* With "=", a value may begin with a dash. */
+static int append_option(struct catalog_buffer *line, const char *name, const char *value)
+{
+	int r = catalog_buffer_print(line, " --%s", name);
+
+	return r != 0 || value == NULL ? r : append_word(line, value[0] == '-' ? "=" : " ", value);
+}
+
+/* Append the command line without --ask and the option `replaced`. */
+static int append_call(struct catalog_buffer *line, const struct tools_call *call,
+		       const char *replaced)
+{
+	int r = catalog_buffer_print(line, "  fedcat %s", call->command->name);
+
+	for (size_t i = 0; r == 0 && i < call->word_count; i++)
+		r = append_word(line,
+				call->words[i][0] == '-' && call->words[i][1] != '\0' ? " ./" : " ",
+				call->words[i]);
+	for (size_t i = 0; r == 0 && i < call->given_count; i++) {
+		const struct tools_option *option = call->given[i].option;
+
+		if (strcmp(option->name, "ask") != 0 && strcmp(option->name, replaced) != 0)
+			r = append_option(line, option->name,
+					  option->value != NULL ? call->given[i].value : NULL);
+	}
+	return r;
+}
+
+/* The line is not wrapped, so that it can be copied.  It has no control characters to escape. */
+static void print_line(const struct tools_terminal *t, const char *heading, int r,
+		       struct catalog_buffer *line)
+{
+	if (r == 0)
+		tools_terminal_print(t, "%s\n%.*s\n", heading, (int)line->len,
+				     (const char *)line->bytes);
+	catalog_buffer_close(line);
+}
+
+void tools_source_answers_print_command(const struct tools_call *call, const char *option,
+					const char *value)
+{
+	struct catalog_buffer line = {0};
+	int r = append_call(&line, call, strcmp(option, "answer") != 0 ? option : "");
+
+	if (r == 0)
+		r = append_option(&line, option, value[0] != '\0' ? value : NULL);
+	print_line(&call->err, "To answer, check and run this command:", r, &line);
+}
+
+void tools_source_answers_print(const struct tools_call *call,
+				const struct catalog_value *questions, size_t most)
+{
+	struct catalog_buffer line = {0}, answer = {0};
+	const char *last = "";
+	int r;
+
+	if (catalog_value_count(questions) == 0)
+		return;
+	r = append_call(&line, call, "");
+	for (size_t i = 0; r == 0 && i < catalog_value_count(questions) && i < most; i++) {
+		const char *name =
+			catalog_value_get_text(catalog_value_at(questions, i, NULL), "name");
+
+		answer.len = 0;
+		/* A listing has a question for each property, but one answer. */
+		if (strcmp(name, last) != 0 &&
+		    (r = catalog_buffer_print(&answer, "%s=ANSWER%c", name, '\0')) == 0)
+			r = append_option(&line, "answer", (const char *)answer.bytes);
+		last = name;
+	}
+	catalog_buffer_close(&answer);
+	print_line(&call->out, "\nTo answer, replace each ANSWER in this command:", r, &line);
+}
+
+/* --- asking ----------------------------------------------------------------------------------- */
 
 int tools_source_answers_ask(const struct tools_call *call, const struct catalog_value *questions,
 			     int (*repeat)(const struct tools_call *call), int status)

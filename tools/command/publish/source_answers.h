@@ -17,4 +17,13 @@ int tools_source_answers_open(const struct tools_call *call, const struct node_r
 int tools_source_answers_ask(const struct tools_call *call, const struct catalog_value *questions,
 			     int (*repeat)(const struct tools_call *call), int status);
 
+/* Print the command line of call again, with further options.  option, without its dashes, is given
+ * once with value, or without one if that is "". */
+void tools_source_answers_print_command(const struct tools_call *call, const char *option,
+					const char *value);
+
+/* Likewise, with an --answer for each of the first questions.  Prints nothing if there are none. */
+void tools_source_answers_print(const struct tools_call *call,
+				const struct catalog_value *questions, size_t most);
+
 #endif

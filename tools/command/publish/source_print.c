@@ -317,9 +317,6 @@ void tools_source_print_decisions(const struct tools_terminal *t, const char *na
 		position = tools_source_print_question(t, questions, position);
 	if (position < total)
 		tools_terminal_print(t, "... and %zu more; --json lists them.\n", total - position);
-	if (total > 0)
-		tools_terminal_print(
-			t, "To answer, publish again with --answer NAME=ANSWER or --ask.\n");
 	for (size_t i = 0; i < sizeof sections / sizeof *sections; i++) {
 		const struct section *section = &sections[i];
 		const struct catalog_value *items = catalog_value_get(report, section->key);
