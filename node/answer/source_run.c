@@ -195,7 +195,8 @@ int node_source_run_record(struct node_source_run *run, const char *id,
 			&run->changes, id, item,
 			catalog_value_count(run->questions) > asked
 				? catalog_value_at(run->questions, asked, NULL)
-				: NULL);
+				: NULL,
+			catalog_value_get(run->source.settings, "layout"));
 	if (r == 0 && decision->merged.loosened != NULL && run->loosened++ < NODE_SOURCE_NAMED_MAX)
 		r = report(run->loosened_ids, id, decision->merged.loosened, NULL);
 	run->has_opaque_ids |= catalog_value_get(listing, "identifier") == NULL && listing != NULL;

@@ -8,6 +8,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/model/listing.h"
 #include "catalog/model/stored.h"
+#include "node/source/plan/asks.h"
 #include "node/source/question.h"
 
 #define DETAIL_BYTES_MAX ((size_t)1024 * 1024) /* of all titles and values */
@@ -167,10 +168,13 @@ int node_change_list_add_put(struct node_change_list *list, const char *id, stru
 
 int node_change_list_add_waiting(struct node_change_list *list, const char *id,
 				 const struct catalog_value *item,
-				 const struct catalog_value *question)
+				 const struct catalog_value *question,
+				 const struct catalog_value *layout)
 {
 	const struct catalog_value *hold = catalog_value_get(item, "hold"),
 				   *record = catalog_value_get(item, "listing");
+	const char *column = catalog_value_get_text(hold, "column");
+	const char *cell = catalog_value_get_text(hold, "value");
 	char name[NODE_QUESTION_SUBJECT_MAX];
 	struct catalog_value *entry;
 
@@ -181,10 +185,11 @@ int node_change_list_add_waiting(struct node_change_list *list, const char *id,
 	entry = new_item(list, id, "waiting", list->has_details ? record : NULL);
 	if (question != NULL)
 		catalog_map_text(&entry, "question", catalog_value_get_text(question, "name"));
-	else if (catalog_value_get(hold, "column") != NULL &&
-		 (size_t)snprintf(name, sizeof name, "value:%s=%s",
-				  catalog_value_get_text(hold, "column"),
-				  catalog_value_get_text(hold, "value")) < sizeof name)
+	else if (column[0] != '\0' &&
+		 (size_t)(node_asks_is_open(layout, column, cell)
+				  ? snprintf(name, sizeof name, "column:%s", column)
+				  : snprintf(name, sizeof name, "value:%s=%s", column, cell)) <
+			 sizeof name)
 		catalog_map_text(&entry, "question", name);
 	return catalog_map_append(&entry, list->items);
 }

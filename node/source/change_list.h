@@ -33,6 +33,7 @@ int node_change_list_add_put(struct node_change_list *list, const char *id, stru
 /* Add an item of publish-put that waits.  question is its first one, or NULL if the layout asks. */
 int node_change_list_add_waiting(struct node_change_list *list, const char *id,
 				 const struct catalog_value *item,
-				 const struct catalog_value *question);
+				 const struct catalog_value *question,
+				 const struct catalog_value *layout);
 
 #endif

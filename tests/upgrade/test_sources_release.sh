@@ -68,12 +68,12 @@ post() {
 	curl -sS -o out -w '%{http_code}' -H "Authorization: Bearer $token" --data-binary @class.csv \
 		"http://$(address http uni)/api/v1/listings?source=class"
 }
-[ "$(post)" = 200 ] && jq -e '.new == 0 and .changed == 0 and .withdrawn == 0' out >/dev/null ||
+[ "$(post)" = 200 ] && jq -e '.new == 0 and .changed == 0 and .withdrawn == 2' out >/dev/null ||
 	fail "the write API has not held the rows: $(cat out)"
 is_absent Doors
 gives '.new == 0 and .withdrawn == 0 and .new_values[0].value == "Official"' publish class.csv --source class --dry-run
 exits 0 source set class --current-rules --answer value:Classification=Official=none
-gives '.new == 1 and .changed == 1 and [.new_values[].value] == ["For government use"]' publish class.csv --source class
+gives '.new == 2 and .changed == 1 and [.new_values[].value] == ["For government use"]' publish class.csv --source class
 [ "$(post)" = 200 ] || fail "the write API refused the new layout: $(cat out)"
 is_absent government
 stop uni

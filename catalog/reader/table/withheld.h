@@ -22,6 +22,7 @@ struct catalog_reader_withheld {
 	const char *column; /* its heading, or NULL */
 	char value[CATALOG_READER_FACT_SAMPLE_BYTES];
 	bool is_undecided;
+	bool is_asked;            /* only the open question about that column withholds the row */
 	unsigned causes, remarks; /* the cells that withhold the row, and the remarks among them */
 	struct catalog_reader_meanings meanings;
 	struct catalog_reader_bans bans; /* the caller fills them */

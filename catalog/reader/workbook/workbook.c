@@ -496,21 +496,13 @@ static int fail_sheets(const struct opened *opened, struct catalog_reader_error 
 static void describe_sheets(struct opened *opened)
 {
 	const struct catalog_reader_options *options = opened->options;
-	bool proposes = options->is_source && !options->is_closed && options->sheet == NULL &&
-			opened->workbook.tab_count > 1;
 
 	for (size_t i = 0; options->described != NULL && i < opened->workbook.tab_count; i++) {
 		const struct catalog_reader_workbook_tab *tab = &opened->workbook.tabs[i];
-		uint64_t hash = proposes && !tab->is_hidden && !is_withheld(opened, tab)
-					? hash_headings(opened, i)
-					: 0;
-		char key[17];
 
-		(void)snprintf(key, sizeof key, "%" PRIx64, hash); /* it fits */
 		options->described(options->described_arg,
 				   &(struct catalog_reader_fact){.kind = CATALOG_READER_FACT_SHEET,
 								 .name = tab->name,
-								 .key = hash != 0 ? key : NULL,
 								 .is_hidden = tab->is_hidden});
 	}
 }

@@ -24,6 +24,17 @@ const char *node_asks_answers(const struct node_layout_column *column)
 	return NULL;
 }
 
+bool node_asks_is_open(const struct catalog_value *layout, const char *heading, const char *cell)
+{
+	char key[NODE_LAYOUT_KEY_BYTES];
+	const struct node_layout_column column = {
+		.asks = catalog_value_get_text(catalog_value_get(layout, "asks"),
+					       node_layout_key(heading, key))};
+
+	return node_asks_answers(&column) != NULL &&
+	       (strcmp(column.asks, NODE_ASKS_ACCESS) != 0 || catalog_access_is_unknown(cell));
+}
+
 static bool gives_access(const struct node_layout_column *column)
 {
 	return strcmp(column->target, "accessRights") == 0;

@@ -45,4 +45,7 @@ int node_asks_question(const struct node_layout *layout, const struct node_layou
 /* The answers to a column's question; NULL if it has none that is open. */
 const char *node_asks_answers(const struct node_layout_column *column);
 
+/* Whether such a question of a stored layout is about a cell. */
+bool node_asks_is_open(const struct catalog_value *layout, const char *heading, const char *cell);
+
 #endif

@@ -146,9 +146,10 @@ static bool withdraws(const struct node_layout_column *column,
 
 	if (catalog_value_get_bool(described, "withdraws"))
 		return true;
-	if (strcmp(column->target, "accessRights") == 0 &&
-	    (is_unclear(column, described) || node_asks_is_unknown(column, text)))
-		return true;
+	if (strcmp(column->target, "accessRights") == 0)
+		return is_unclear(column, described) || node_asks_is_unknown(column, text) ||
+		       (column->role != NODE_LAYOUT_PLAIN && text[0] != '\0' &&
+			catalog_access_read(text) != 0);
 	return text[0] != '\0' && column->role != NODE_LAYOUT_PLAIN &&
 	       !column->is[NODE_LAYOUT_ADDED] && !node_plan_is(described, "verdict", "private");
 }

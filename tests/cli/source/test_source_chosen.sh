@@ -62,6 +62,7 @@ remarks() {
 	again ".new == 0 and $NAMES == [\"column:$2\"]" "$1"
 }
 remarks quiet Notes
+again '[.changes[].question] == ["column:Notes", "column:Notes"]' quiet
 again '.new == 2 and .questions == []' quiet --answer column:Notes=none
 remarks told 'Legal comments'
 exits 0 source set told --answer 'column:Legal comments=decides'
@@ -74,6 +75,11 @@ again '.withdrawn == 1' told
 remarks shown 备注
 again '.new == 2 and .questions == []' shown --answer column:备注=extra
 is_public Popular
+
+# The questions of the word lists come in the same run, so that one more command answers all.
+printf 'ID,Title,Licence,Notes\n1,Eels,CC0,No resale\n2,Cod,CC0,Popular\n' >both.csv
+first ".new == 0 and $NAMES == [\"column:Notes\", \"row:both-1\"]" both
+again '.new == 2 and .questions == []' both --answer column:Notes=none --answer row:both-1=accept
 
 # An empty column is asked about when it is filled, and a script can answer beforehand.
 printf 'ID,Title,Remarks\n1,Piers,\n' >late.csv

@@ -27,13 +27,15 @@ has c '.extra.personalData == true'
 has d '.policy == null'
 has e '(.accessRights | test("RESTRICTED")) and (.rights | tostring | test("internal business use"))'
 
-# In an update, the published claims stay until the answer.
+# In an update, a published claim stays until the answer, but unclear access withdraws its listing.
 printf '%s\n' 'ID,Title,Description,Personal data,Access' 'a,Locks,Levels,No,Public' 'b,Weirs,Flows,No,Public' >water.csv
 gives '.new == 2' publish water.csv --source water --accept-layout
 sed -i '/^a/s/,No,/,Mostly not,/; /^b/s/Public/Free after a 30-day embargo/' water.csv
-for _ in 1 2; do
-	gives '.changed == 0 and .withdrawn == 0 and (.questions | length) == 2' publish water.csv --source water
+for withdrawn in 1 0; do
+	gives ".changed == 0 and .withdrawn == $withdrawn and (.questions | length) == 2" publish water.csv --source water
 done
+has water-a '.extra.personalData == false'
+is_absent Weirs
 gives '.changed == 1' publish water.csv --source water --map 'Personal data=extra'
 has water-a '.extra["Personal data"] == "Mostly not"'
 

@@ -9,8 +9,8 @@ export FEDCAT_DIR
 holds() {
 	{ echo ID,Title,Description,Price; cat; } >"$1.csv"
 	waiting=$(grep -c '^w' "$1.csv")
-	gives ".new == $(grep -c '^p' "$1.csv") and (.questions | length) == $waiting and
-		all(.questions[]; .name | startswith(\"row:$1-w\"))" \
+	gives ".new == $(grep -c '^p' "$1.csv") and
+		([.questions[] | .ids[]? // .subject] | length == $waiting and all(startswith(\"$1-w\")))" \
 		publish "$1.csv" --source "$1" --prefix "$1-" --accept-layout --answer rows=dataset
 }
 
@@ -39,7 +39,7 @@ p6,Migration (internal),Moves,EUR 10
 TABLE
 gives '.new == 1' publish secret.csv --source secret --answer row:secret-w9=accept
 sed 's/^p1,.*/p1,Confidential Computing Benchmarks,Timings,EUR 7 (under NDA)/' secret.csv >update.csv
-gives '.changed == 0 and any(.questions[]; .name == "row:secret-p1")' publish update.csv --source secret
+gives '.changed == 0 and any(.questions[].ids[]?; . == "secret-p1")' publish update.csv --source secret
 is_absent NDA
 
 holds unsold <<'TABLE'

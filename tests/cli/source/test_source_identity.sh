@@ -70,7 +70,7 @@ Rain,Daily rain,https://example.org/a.csv,Millers,Floods,Gossip
 Rain,Daily rain,https://example.org/b.csv,Millers,Floods,Gossip
 Wind,Hourly wind,https://example.org/c.csv,Growers,Storms,Rumour
 END
-gives '.new == 2' publish t.csv --prefix c- --map 'Internal displacement=extra'
+gives '.new == 2' publish t.csv --prefix c- --map 'Internal displacement=extra' --map 'Internal notes=none'
 update c '.unchanged == 2 and .new + .changed + .withdrawn == 0'
 is_public Millers
 is_public Floods

@@ -30,8 +30,8 @@ listed() { is_public "\"$1\""; }
 gone() { is_absent "\"$1\""; }
 
 first class Classification Public
-update class Classification Public Partners '[.questions[] | .name, .reason] == ["value:Classification=Partners", null]'
-listed class-3
+update class Classification Public Partners '[.questions[] | .name, .reason] == ["value:Classification=Partners", "private"]'
+gone class-3
 update class Classification Public Confidential \
 	'[.questions[] | .name, .reason] == ["value:Classification=Confidential", "private"]'
 gone class-3
@@ -62,7 +62,7 @@ first access Access Public
 update access Access Public Confidential '.changed == 1'
 listed access-3
 update access Access Public Confidential '.new == 0' --answer value:Access=Paid=request
-listed access-3
+gone access-3 # the column now decides
 
 # A new column withdraws by a clear word, but not by the answer to another question.
 first added Description Wells
@@ -102,7 +102,7 @@ ID,Title,Description,Licence,Classification,Notes,AI training
 3,Dams,Levels,CC BY 4.0,Public,,With written consent
 TABLE
 gives '[.changes[] | .id, .outcome] == ["in-1", "new", "in-2", "waiting", "in-3", "waiting"] and
-	.left_out_as.undecided == 2' publish included.csv --prefix in- --include private
+	.left_out_as.undecided == 2' publish included.csv --prefix in- --include private --map Notes=none
 
 # A remark may withhold its row by one word, also if it serves as the description.  Its ban is then a condition.
 FEDCAT_DIR=$(dir uni) # it has no layout that omits "Notes"
@@ -115,15 +115,16 @@ ID,Title,Licence,Download URL,Notes
 5,Ponds,CC BY 4.0,https://example.org/5.csv,不涉密
 6,Lakes,CC BY 4.0,https://example.org/6.csv,No commercial use
 TABLE
-gives '.new == 3 and [.questions[].name] == ["row:no-1", "row:no-2", "row:no-3"]' publish notes.csv --prefix no-
+gives '.new == 3 and [.questions[] | .name, .ids] == ["column:Notes", ["no-1", "no-2", "no-3"]]' \
+	publish notes.csv --prefix no- --map Notes=description
 printf '%s\n' 'ID,Title,Licence,Terms of use,Notes' '1,Fords,CC BY 4.0,No resale,Ask PRIVATE' \
 	'2,Ferries,CC BY 4.0,,' '3,Bridges,CC BY 4.0,,' >second.csv
-gives '.new == 3 and .omitted_columns == ["Notes"]' publish second.csv --prefix se-
+gives '.new == 3 and .omitted_columns == ["Notes"]' publish second.csv --prefix se- --map Notes=none
 [ "$(fedcat export --format native | jq -r 'select(.id == "no-6" or .id == "se-1").listing.rights[]' | sort | xargs)" = \
 	'No commercial use No resale' ] || fail "a ban is not among the terms"
 
 # An empty column of descriptions leaves the role to a summary, but not to notes.
 printf '%s\n' 'ID,Title,Summary,Description,Notes' '1,Tides,Hourly heights,,Ask PRIVATE' >summary.csv
-gives '.new == 1 and .omitted_columns == ["Notes"]' publish summary.csv --prefix su-
+gives '.new == 1 and .omitted_columns == ["Notes"]' publish summary.csv --prefix su- --map Notes=none
 [ "$(fedcat export --format native | jq -r 'select(.id == "su-1").listing.description[]')" = 'Hourly heights' ] ||
 	fail "the summary is not the description"

@@ -63,10 +63,9 @@ remarks() {
 	printf 'ID,Title,Notes\n1,Bus stops,%s\n2,Tram lines,%s\n3,Ferry piers,\n' "$1" "$2" >remarks.csv
 }
 remarks 'Do not publish' 'Do not publish'
-gives '.new == 1 and .rows_waiting == 2 and [.questions[] | .name, .title, .now] ==
-	["row:r-1", "Bus stops", "Do not publish", "row:r-2", "Tram lines", "Do not publish"]' \
-	publish remarks.csv --source r --prefix r- --accept-layout
-gives '[.questions[].name] == ["row:r-1", "row:r-2"]' source show r
+gives '.new == 1 and .rows_waiting == 2 and [.questions[] | .name, .ids] == ["column:Notes", ["r-1", "r-2"]]' \
+	publish remarks.csv --source r --prefix r- --accept-layout --map Notes=none
+gives '[.questions[] | .name, .ids] == ["column:Notes", ["r-1", "r-2"]]' source show r
 gives '.new == 1 and .left_out == 1 and [.questions[].name] == ["row:r-2"]' publish remarks.csv --source r --answer row:r-1=accept
 gives '.new == 0 and .unchanged == 2 and .questions == []' publish remarks.csv --source r --answer row:r-2=refuse
 gives '.new == 0 and .unchanged == 2 and .questions == []' publish remarks.csv --source r
@@ -115,7 +114,7 @@ gives '.new == 2' publish twins.csv --source k --prefix k- --accept-layout --ans
 sed -i 1s/Rights/Xyz/ twins.csv
 gives '.questions == [] and .unchanged == 2' publish twins.csv --source k
 printf 'ID,Dataset,Notes\n1,Quarry permits,\n2,Recall plan,Do not publish\n' >noted.csv
-gives '.new == 1' publish noted.csv --source h --prefix h- --accept-layout
+gives '.new == 1' publish noted.csv --source h --prefix h- --accept-layout --map Notes=none
 cut -d, -f1,2 noted.csv >bare.csv
 gives '.new == 0 and [.questions[].name] == ["row:h-2"] and .left_out_as.private == 1' publish bare.csv --source h
 
@@ -137,7 +136,8 @@ priced() {
 	printf 'ID,Dataset,Description,Notes,Price GBP,AI training,Access\n1,Footfall,Visitors,Ask Sam,%s,No,CC BY-NC 4.0\n' "$1" >priced.csv
 }
 priced 1200
-gives '.new == 1' publish priced.csv --source p --prefix p- --accept-layout --answer 'value:Access=CC BY-NC 4.0=open'
+gives '.new == 1' publish priced.csv --source p --prefix p- --accept-layout --map Notes=none \
+	--answer 'value:Access=CC BY-NC 4.0=open'
 listed p-1 '.extra == {accessFee: "1200 GBP"} and (.license | test("BY-NC")) and (.policy | length) == 2'
 priced ''
 gives '.changed == 0 and [.questions[].property] == ["/extra/accessFee"]' publish priced.csv --source p

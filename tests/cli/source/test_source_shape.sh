@@ -40,11 +40,13 @@ is_absent secret.csv
 { head -n 1 t && sed 1d t | sort; } >sorted && mv sorted t
 run g "$NOTHING"
 echo "Tides,$U/t,$U/unsure.csv,CC0,public,2024-01-20,ask the port" >>t
-run g "$NOTHING"
+run g '.new + .changed == 0 and .withdrawn == 1'
 is_absent unsure.csv
 exits 0 source show g
 says 'rows with the same "Title" are one dataset'
-sed -i '$d; 1s/Title/Dataset/' t
+sed -i '$d' t
+run g '.new == 1'
+sed -i '1s/Title/Dataset/' t
 exits 0 source set g --map Title=none --map Dataset=title
 run g "$NOTHING"' and .layout.group == "dataset"'
 
@@ -73,7 +75,7 @@ run r '.changed == 2 and .withdrawn == 0' --group-by none
 
 # A file without a licence does not get that of another row.
 printf '%s\n' 'Title,Download URL,Licence' "Jetties,$U/j1.csv,CC0" "Jetties,$U/j2.csv," >t
-run l '.new == 1' --group-by Title
+run l '.new == 1' --group-by Title --answer links=yes
 listed l '.[0] | .license == null and (.distribution | map(.license != null)) == [true, false]'
 
 # A restriction that was added by an edit survives, whichever row has it.
@@ -142,7 +144,8 @@ book() {
 	echo '</Workbook>'
 }
 book North:Licence Other:Keywords South:Licence Drafts:Licence >t
-run s '.new == 2 and .layout.sheets == ["North", "South"] and .new_sheets == []'
+run s '.new == 1 and .layout.sheet == "North" and .new_sheets == []'
+run s '.new == 1 and .layout.sheets == ["North", "South"]' --sheet North --sheet South
 says '"Other"'
 book East:Licence North:Licence Other:Keywords South:Licence >t
 run s "$NOTHING"' and .new_sheets == ["East"]'

@@ -45,7 +45,7 @@ is_absent secret.org
 
 # Unrecognised text lifts no ban.
 sed 's/non-public/see notes/; s/CC-BY-NC-4.0/see notes/' t.csv >v.csv
-gives '.conflicts == 2 and .changed == 0' publish v.csv --source s
+gives '.conflicts == 2 and .changed == 0' publish v.csv --source s --answer column:Access=written
 gives '.conflicts == 1 and .loosened == 1' publish v.csv --source s --take-source 2
 gives '.conflicts == 0' publish t.csv --source s
 

@@ -148,15 +148,16 @@ static void test_second_month(void **state)
 		"'visibility':{'column':'publishonportal','private':['No'],'public':['Yes']}}");
 	assert_text(&result.records,
 		    "{'title':{'und':'Wells'}}\nwithdraw Rice: Publish on portal?=No\n"
-		    "hold Roads: Publish on portal?=Ask Ann\nwithdraw Pay: Confidential=Yes\n");
+		    "withdraw Roads: Publish on portal?=Ask Ann\nwithdraw Pay: Confidential=Yes\n");
 	changes = node_layout_changes(layout, result.description);
 	assert_int_equal(catalog_value_count(catalog_value_get(changes, "questions")), 3);
 	catalog_value_free(catalog_value_take(changes, "questions"));
 	catalog_value_free(catalog_value_take(changes, "deciding"));
 	assert_json(changes,
-		    "{'asked':{},'candidates':[],'missing':[],'new_columns':['Keywords'],'new_"
-		    "sheets':[],"
-		    "'new_values':[{'column':'Publish on portal?','rows':1,'value':'Ask Ann'},"
+		    "{'asked':{},'candidates':[],'missing':[],'new_columns':['Keywords'],"
+		    "'new_sheets':[],"
+		    "'new_values':[{'column':'Publish on portal?','rows':1,'value':'Ask Ann',"
+		    "'withdraws':true},"
 		    "{'column':'Confidential','rows':1,'value':'Yes','withdraws':true}],"
 		    "'unmatched_columns':['descriptioninternal']}");
 	assert_int_equal(node_layout_match(layout, result.description), 66);

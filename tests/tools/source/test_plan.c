@@ -311,7 +311,7 @@ static const struct rule {
 	{"except as visibility", .stored = VISIBLE, .file = C_WITH(ONE("2020", "exempt")),
 	 .has = "value:C=2020"},
 	{"an unknown word is a new value", .stored = DECIDING, .file = FILE_WITH(CLASS),
-	 .has = "'new_values':[{'column':'C','rows':1,'value':'Paid'}]"},
+	 .has = "'new_values':[{'column':'C','rows':1,'value':'Paid','withdraws':true}]"},
 	{"private is answered", .stored = DECIDING, MEANS("'private'"), FILE_WITH(CLASS),
 	 .has = "'private':['c=Paid']", .lacks = "value:C=Paid"},
 	{"no effect is answered", .stored = DECIDING, MEANS("'none'"),
