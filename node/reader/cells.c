@@ -16,8 +16,12 @@ static const char *take_text(struct node_reader_in *in, struct node_reader_cells
 
 int node_reader_cells_take(struct node_reader_in *in, struct node_reader_cells_row *ret_row)
 {
+	uint64_t state;
+
 	ret_row->number = node_reader_wire_number(in, INT64_MAX);
-	ret_row->is_unreadable = node_reader_wire_flag(in);
+	state = node_reader_wire_number(in, 2);
+	ret_row->is_unreadable = state == 1;
+	ret_row->is_marked = state == 2;
 	ret_row->count = (size_t)node_reader_wire_number(in, NODE_READER_CELLS_COLUMNS_MAX);
 	for (size_t i = 0; i < ret_row->count; i++) {
 		ret_row->cells[i].text = take_text(in, ret_row);

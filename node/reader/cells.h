@@ -1,8 +1,9 @@
 /* node/reader/cells.h - the uninterpreted cells of a workbook, read by fedcat-reader.
  *
  * The request NODE_READER_CELLS has a file and the name of the marker sheet.  Each row is an ITEM:
- * its number, whether it is unreadable, the number of cells, and the text and link of each cell.
- * Each sheet ends with a RESULT: the number of formulas that have an error or no saved result.
+ * its number, its state (1: unreadable; 2: struck or hidden), the number of cells, and the text and
+ * link of each cell. Each sheet ends with a RESULT: the number of formulas that have an error or no
+ * saved result.
  */
 #ifndef NODE_READER_CELLS_H
 #define NODE_READER_CELLS_H
@@ -14,6 +15,7 @@
 struct node_reader_cells_row {
 	uint64_t number;    /* from 1 */
 	bool is_unreadable; /* too wide, too long or not UTF-8; count is then 0 */
+	bool is_marked;     /* it is hidden, or has struck-through text */
 	size_t count;
 	/* UTF-8, "" if there is none.  Numbers appear as displayed, and dates in ISO 8601. */
 	struct {

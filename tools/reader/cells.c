@@ -12,6 +12,16 @@
 
 #define SAMPLE_ROWS 100 /* that decide the delimiter */
 
+static bool is_marked(const struct catalog_reader_row *row)
+{
+	for (size_t i = 0; i < catalog_value_count(row->cells); i++)
+		if (catalog_reader_columns_is_struck(row->cells, i) ||
+		    catalog_value_get(catalog_value_at(row->cells, i, NULL), "@partly_struck") !=
+			    NULL)
+			return true;
+	return row->is_hidden;
+}
+
 int tools_cells_send_row(const struct catalog_reader_row *row)
 {
 	struct node_reader_out *out = tools_channel_begin(NODE_READER_ITEM);
@@ -20,7 +30,9 @@ int tools_cells_send_row(const struct catalog_reader_row *row)
 	size_t count = is_too_wide ? 0 : catalog_value_count(row->cells);
 
 	node_reader_wire_put_number(out, row->line);
-	node_reader_wire_put_number(out, row->cells == NULL || is_too_wide);
+	node_reader_wire_put_number(out, row->cells == NULL || is_too_wide ? 1
+					 : is_marked(row)                  ? 2
+									   : 0);
 	node_reader_wire_put_number(out, count);
 	for (size_t i = 0; i < count; i++) {
 		const struct catalog_value *cell = catalog_value_at(row->cells, i, NULL);

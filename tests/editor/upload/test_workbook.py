@@ -13,6 +13,7 @@ import zipfile
 from collections.abc import Iterator
 from typing import Any
 
+import openpyxl.styles
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 import uploading  # noqa: E402
@@ -102,6 +103,19 @@ def test_ids_of_new_rows(site: Site, browser: Browser) -> None:
     marker = book.book["fedcat"]
     marker.delete_rows(next(row[0].row for row in marker.rows if row[0].value == "salt"))
     assert "Enter an ID" in browser.get(book.upload().path, {"show": "rejected"}).text
+
+
+def test_struck_and_hidden_rows(site: Site, browser: Browser) -> None:
+    put(site, {"rice": {"title": {"en": "Rice"}}})
+    book = Book(browser)
+    for name in "shown", "hidden", "struck":
+        book.add({"id": name, "title@en": name})
+    book.cell("struck", "title@en").font = openpyxl.styles.Font(strike=True)
+    book.cell("rice", "title@en").value = "Paddy"
+    for name in "hidden", "rice":
+        book.sheet.row_dimensions[book.cell(name, "id").row].hidden = True
+    publish(book.upload())
+    assert {id: one["title"]["en"] for id, one in listings(site).items()} == {"rice": "Paddy", "shown": "shown"}
 
 
 def test_changed_cells(site: Site, browser: Browser) -> None:

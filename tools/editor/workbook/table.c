@@ -220,6 +220,19 @@ static int store_row(struct editor_workbook_table *table, uint64_t number,
 								  catalog_span_of("+"));
 }
 
+/* A new row that is struck or hidden is left out.  The others are read, because a filter may hide a
+ * row whose access has just been restricted. */
+static bool is_left_out(const struct editor_workbook_table *table,
+			const struct node_reader_cells_row *row)
+{
+	size_t i = editor_workbook_columns_find(&table->columns, EDITOR_WORKBOOK_VERSION);
+	int64_t entry;
+
+	return row->is_marked &&
+	       (i >= row->count ||
+		editor_workbook_table_version(row->cells[i].text, &entry) == -ENOENT);
+}
+
 static int take_cells(struct editor_workbook_table *table, const struct node_reader_cells_row *row)
 {
 	struct catalog_value *cells = catalog_value_new_list();
@@ -247,7 +260,7 @@ static int take_row(void *arg, const struct node_reader_cells_row *row)
 	if (table->sheets == 0)
 		return take_marker(table, row);
 	if (table->is_in_table)
-		return take_cells(table, row);
+		return is_left_out(table, row) ? 0 : take_cells(table, row);
 	return table->sheet_rows <= HEADER_ROWS_MAX && is_header(row) ? take_header(table, row) : 0;
 }
 

@@ -231,6 +231,7 @@ static void test_proposals(void **state)
 		 "Contact name= names;"},
 		{"Dataset,,Contact,\nTitle,Description,Name,Email\nA,B,Amina,a@example.org\n",
 		 "Name= names;"},
+		{"Título,Entidade responsável\nA,Câmara de Lisboa\n", ""},
 		{"Title,Data owner\nA,Amina\n", "Data owner=omit names;"},
 		{"SKU,Product,History from\nA1,Rates,2015\nA2,Calls,2019\n",
 		 "SKU=identifier;Product=title;History from=temporal.start;"},
