@@ -42,6 +42,15 @@ ERRORS = {
     "no state entry": "the last leaf is not a state entry",
     "short salt": "entry 0: malformed entry",
 }
+HOLE_ERRORS = {
+    "hole with another id": "a current entry is omitted, or the state entry is wrong",
+    "holes with exchanged indices": "a current entry is omitted, or the state entry is wrong",
+    "hole omitted": "a current entry is omitted",
+    "hole after the cut-off": "a hole follows the cut-off",
+    "hole at a present entry": "a hole is not inside a pruned subtree",
+    "holes out of order": "malformed holes",
+    "empty list of holes": "malformed holes",
+}
 
 
 def run(*words: Any) -> subprocess.CompletedProcess[str]:
@@ -92,8 +101,10 @@ def test_the_published_logs(work: pathlib.Path) -> None:
         if case["verdict"] == "valid":
             assert sorted(listings["nbs"]) == case["listings"], (case["name"], listings)
             assert json.loads(result.stdout)["listings"] == {f"nbs/{k}": v for k, v in listings["nbs"].items()}, result
+            assert json.loads(result.stdout)["holes"] == [f"nbs/{name}" for name in case["holes"]], result
+            assert log["live"] == len(case["listings"]), (case["name"], log)
         else:
-            assert_rejected(result, "log of nbs: " + ERRORS[case["name"]])
+            assert_rejected(result, "log of nbs: " + (ERRORS | HOLE_ERRORS)[case["name"]])
 
 
 def test_a_log_must_pass_through_its_cut_offs(work: pathlib.Path) -> None:

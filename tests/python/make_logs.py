@@ -3,10 +3,11 @@
 Each element of the output has these fields:
 
     name, rule   the case, and the rule of docs/formats.md that it shows
-    charter      amendment 0, with the one member "nbs" (base64)
+    charter      amendment 0, with the one member "nbs", and for a case about holes a key rotation (base64)
     bundle       that member's log (base64); its signature and proofs are always valid
     verdict      "valid"; "broken" if the member broke the rule; "incomplete" if only this copy must be refused
-    listings     the ids of the current listings of a valid log, or else null
+    listings     the ids of the current listings of a valid log, without its holes, or else null
+    holes        the ids of the holes of a valid log, or else null
 
 The output is reproducible. This file shares no code with fedcat or the mirror.
 """
@@ -16,7 +17,7 @@ import struct
 from collections.abc import Callable, Iterable
 from typing import Any
 
-from make_vectors import FOUNDING, TIME, admit, amend, b64, encode, public, record, secret, sha, trie
+from make_vectors import FOUNDING, TIME, admit, amend, b64, encode, public, record, rotate, secret, sha, trie
 from msgpack import packb
 
 PUT, WITHDRAW, STATE = 1, 2, 6
@@ -121,8 +122,9 @@ def found(names: Iterable[str]) -> list[Any]:
 
 
 def records(number: int, note: bytes, chunks: list[list[Any]]) -> list[tuple[bytes, bytes]]:
-    packed = [[*chunk[:6], frame(packb(chunk[6])) if isinstance(chunk[6], list) else chunk[6]] for chunk in chunks]
-    return [(b"H", struct.pack(">I", number) + note), *((b"C", b"\x97" + b"".join(map(pack, c))) for c in packed)]
+    packed = [[*chunk[:-1], frame(packb(chunk[-1])) if isinstance(chunk[-1], list) else chunk[-1]] for chunk in chunks]
+    return [(b"H", struct.pack(">I", number) + note),
+            *((b"C", bytes([0x90 + len(chunk)]) + b"".join(map(pack, chunk))) for chunk in packed)]
 
 
 def bundle(charter: list[Any], parts: list[tuple[bytes, bytes]]) -> bytes:
@@ -170,14 +172,55 @@ CASES = [
 ]
 
 
+# The first list of leaves ends at a cut-off. The last element is the chunk's field with the holes.
+LOST = [put("rice"), put("tea", "Tea", True), put("maize", "Maize", True), state()]
+HOLE_CASES: list[tuple[str, str, str, list[Leaf], list[Leaf], list[Any]]] = [
+    ("holes", "valid", "A current listing before the newest cut-off may be a hole, which counts as a current put.",
+     LOST, [], [1, "tea", 2, "maize"]),
+    ("hole beside a new listing", "valid", "A hole stays current until a later entry supersedes it.",
+     LOST, [put("maize", "Maize"), put("wheat", "Wheat"), state()], [1, "tea"]),
+    ("superseded holes", "valid", "A later entry may name a hole as its prev.",
+     LOST, [put("tea", "Tea"), withdraw("maize"), state()], [1, "tea", 2, "maize"]),
+    ("hole with another id", "incomplete", "The view root authenticates the id of a hole.",
+     LOST, [], [1, "tea", 2, "millet"]),
+    ("holes with exchanged indices", "incomplete", "The view root authenticates the index of a hole.",
+     LOST, [], [1, "maize", 2, "tea"]),
+    ("hole omitted", "incomplete", "Every current entry must be present or a hole.",
+     LOST, [], [1, "tea"]),
+    ("hole after the cut-off", "incomplete", "A hole lies before its log's newest cut-off.",
+     [put("rice"), state()], [put("tea", "Tea", True), state()], [2, "tea"]),
+    ("hole at a present entry", "incomplete", "A hole lies inside a pruned subtree.",
+     LOST, [], [0, "rice", 1, "tea", 2, "maize"]),
+    ("holes out of order", "incomplete", "The holes of a chunk are in log order.",
+     LOST, [], [2, "maize", 1, "tea"]),
+    ("empty list of holes", "incomplete", "A chunk of version 3 has 1 to 256 holes.",
+     [put("rice"), state()], [], []),
+]
+
+
+def describe(name: str, verdict: str, rule: str, charter: list[Any], parts: list[tuple[bytes, bytes]],
+             log: Log, holes: list[str]) -> dict[str, Any]:
+    is_valid = verdict == "valid"
+    return {"name": name, "rule": rule, "charter": b64(encode(charter)).decode(),
+            "bundle": b64(bundle(charter, parts)).decode(), "verdict": verdict,
+            "listings": [one for one in log.listings if one not in holes] if is_valid else None,
+            "holes": holes if is_valid else None}
+
+
 def published() -> str:
-    charter, cases = found(["nbs"]), []
+    founding, cases = found(["nbs"]), []
     for name, verdict, rule, leaves in CASES:
         log = Log(leaves)
-        parts = records(0, log.note(charter, "nbs"), [log.chunk(0, 0, (log.size - 1).bit_length())])
-        cases.append({"name": name, "rule": rule, "charter": b64(encode(charter)).decode(),
-                      "bundle": b64(bundle(charter, parts)).decode(), "verdict": verdict,
-                      "listings": log.listings if verdict == "valid" else None})
+        parts = records(0, log.note(founding, "nbs"), [log.chunk(0, 0, (log.size - 1).bit_length())])
+        cases.append(describe(name, verdict, rule, founding, parts, log, []))
+    for name, verdict, rule, before, after, holes in HOLE_CASES:
+        cut, log = Log(before), Log(before + after)
+        charter = amend(founding, rotate({"size": cut.size, "root": cut.hash(0, cut.size),
+                                          "note": cut.note(founding, "nbs")}))
+        _, *fields, items = log.chunk(0, 0, (log.size - 1).bit_length())
+        parts = records(0, log.note(charter, "nbs", key="new" if after else ""), [[3, *fields, holes, items]])
+        current = sorted(set(holes[1::2]) - {leaf.name for leaf in after})
+        cases.append(describe(name, verdict, rule, charter, parts, log, current))
     return json.dumps(cases, indent=1) + "\n"
 
 
