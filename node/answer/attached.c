@@ -6,6 +6,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/log/erased.h"
 #include "catalog/ledger/log/hidden.h"
+#include "catalog/ledger/log/hole.h"
 #include "catalog/ledger/log/view.h"
 #include "catalog/model/columns.h"
 #include "catalog/model/stored.h"
@@ -42,8 +43,8 @@ static int find_row(struct reader *reader, const struct catalog_hash *key)
 		       : r;
 }
 
-/* Read the entry of the row.  Returns 0, -ESTALE if it is a withdrawal or erased, -EBADMSG,
- * -ENOMEM, -EIO. */
+/* Read the entry of the row.  Returns 0, -ESTALE if it is a withdrawal or erased,
+ * CATALOG_HOLE_ERROR, -EBADMSG, -ENOMEM, -EIO. */
 static int read_listing(struct reader *reader)
 {
 	bool is_erased = false;
@@ -52,8 +53,10 @@ static int read_listing(struct reader *reader)
 
 	reader->listing = NULL;
 	reader->entry.id[0] = '\0';
+	if (r == 0 && is_erased) /* a peer's word must not delete the files */
+		r = catalog_hole_is_received(reader->txn, reader->log, reader->row.index);
 	if (r != 0 || is_erased)
-		return r != 0 ? r : -ESTALE;
+		return r > 0 ? CATALOG_HOLE_ERROR : r < 0 ? r : -ESTALE;
 	r = node_answer_entry_as(reader->txn, reader->log, reader->row.index, true,
 				 &reader->room.bytes, &reader->entry);
 	if (r != 0 || reader->row.kind != CATALOG_ENTRY_PUT)
@@ -110,6 +113,8 @@ int node_attached_file(const struct node_control_options *options,
 				      r == -ENOENT   ? "no open listing has this file"
 				      : r == -ESTALE ? "the listing is withdrawn"
 						     : "the listing is hidden");
+	if (r == CATALOG_HOLE_ERROR)
+		return node_error_set(ret_error, r, "the listing is unavailable");
 	if (r != 0)
 		return node_answer_failed(ret_error, r, "file");
 	fields = catalog_map_of("sha256", catalog_value_new_string(file.sha256));

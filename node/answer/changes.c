@@ -19,6 +19,7 @@
 #include "catalog/search/index/later.h"
 #include "catalog/search/text/readable.h"
 #include "node/answer/answer.h"
+#include "node/answer/display.h"
 #include "node/evidence.h"
 #include "node/memo.h"
 #include "node/answer/translations.h"
@@ -394,7 +395,7 @@ static int add_withdrawal(struct changes *changes, const struct catalog_member *
 			     NULL);
 	if (r != 0 || newest != index || entry->time_s < changes->withdrawn_since_s)
 		return r == -ENOENT ? -EIO : r;
-	r = catalog_stored_withdrawal(entry->body, &body);
+	r = node_display_withdrawal(changes->txn, member->index, index, entry, &body);
 	if (r != 0)
 		return r;
 	fields = catalog_map_new();

@@ -4,6 +4,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/model/stored.h"
 #include "node/answer/answer.h"
 
 #define CAUSE_COUNT (2 * CATALOG_HIDDEN_REASON_COUNT) /* by the operator or the council */
@@ -54,6 +55,52 @@ int node_display_check_entry(struct catalog_txn *txn, uint32_t log, uint64_t ind
 
 	catalog_buffer_close(&bytes);
 	return explain(r == -ENOENT ? 0 : r, &hidden, ret_error);
+}
+
+int node_display_check_text(struct catalog_txn *txn, const struct catalog_member *member,
+			    const char *id, struct node_error *ret_error)
+{
+	uint64_t index;
+	int r = catalog_log_find(txn, member->index, CATALOG_ENTRY_PUT, id, &index, NULL);
+
+	if (r == 0)
+		r = catalog_hole_is(txn, member->index, index);
+	if (r <= 0)
+		return r == 0 || r == -ENOENT ? 0 : node_answer_failed(ret_error, r, "listing");
+	r = node_error_set(ret_error, CATALOG_HOLE_ERROR,
+			   "listing \"%s\" of %s (%s) is unavailable: it is current, but this "
+			   "node lacks its text after a cut-off; try another node, or ask the "
+			   "member to publish it again",
+			   id, member->title, member->name);
+	return node_error_classify(ret_error, r, NODE_DISPLAY_UNAVAILABLE, "");
+}
+
+int node_display_has_erased_reason(struct catalog_txn *txn, uint32_t log, uint64_t index,
+				   const struct catalog_entry *entry)
+{
+	struct catalog_value *fields = NULL;
+	struct catalog_hash record;
+	int r;
+
+	if (entry->kind != CATALOG_ENTRY_WITHDRAW)
+		return 0;
+	catalog_entry_thing(entry->kind, entry->id, &record);
+	r = catalog_hole_was_erased(txn, log, &record, index);
+	if (r > 0 && (r = catalog_stored_withdrawal(entry->body, &fields)) == 0)
+		r = catalog_value_get(fields, "reason") != NULL;
+	catalog_value_free(fields);
+	return r;
+}
+
+int node_display_withdrawal(struct catalog_txn *txn, uint32_t log, uint64_t index,
+			    const struct catalog_entry *entry, struct catalog_value **ret_fields)
+{
+	int is_erased = node_display_has_erased_reason(txn, log, index, entry);
+	int r = is_erased < 0 ? is_erased : catalog_stored_withdrawal(entry->body, ret_fields);
+
+	if (r == 0 && is_erased > 0)
+		catalog_value_free(catalog_value_take(*ret_fields, "reason"));
+	return r;
 }
 
 /* The causes are numbered from 0 to CAUSE_COUNT - 1. */

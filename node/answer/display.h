@@ -1,4 +1,5 @@
-/* node/answer/display.h - tells readers that a listing is hidden, and how many listings are.
+/* node/answer/display.h - tells readers that a listing is hidden or unavailable, and how many
+ * listings are hidden.
  *
  * Threads  any.
  */
@@ -6,6 +7,7 @@
 #define NODE_ANSWER_DISPLAY_H
 
 #include "catalog/ledger/hiding/display.h"
+#include "catalog/ledger/log/hole.h"
 #include "node/answer/control.h"
 
 /* Whether a request has "own" and is about this node's member.  Such a request ignores the hiding
@@ -25,6 +27,22 @@ int node_display_check(struct catalog_txn *txn, uint32_t log, const char *id,
 /* The same for the listing of an entry.  An entry that is not stored passes. */
 int node_display_check_entry(struct catalog_txn *txn, uint32_t log, uint64_t index,
 			     struct node_error *ret_error);
+
+#define NODE_DISPLAY_UNAVAILABLE                                                                   \
+	"unavailable" /* the kind of CATALOG_HOLE_ERROR, and its code in JSON */
+
+/* Check that a listing is no hole.  Returns 0, or CATALOG_HOLE_ERROR or -EIO with a message. */
+int node_display_check_text(struct catalog_txn *txn, const struct catalog_member *member,
+			    const char *id, struct node_error *ret_error);
+
+/* Whether the entry at index is a withdrawal with a reason that a revoked erasure had removed.
+ * Such a reason stays private.  Returns 1, 0, -ENOMEM, -EIO. */
+int node_display_has_erased_reason(struct catalog_txn *txn, uint32_t log, uint64_t index,
+				   const struct catalog_entry *entry);
+
+/* catalog_stored_withdrawal() without such a reason.  The caller owns *ret_fields. */
+int node_display_withdrawal(struct catalog_txn *txn, uint32_t log, uint64_t index,
+			    const struct catalog_entry *entry, struct catalog_value **ret_fields);
 
 /* Read reason and is_delisted from an error of the two checks.  Returns false for other errors. */
 bool node_display_cause(const struct node_error *error, struct catalog_hidden *ret_hidden);

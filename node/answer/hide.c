@@ -10,6 +10,7 @@
 #include "catalog/base/date.h"
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/hiding/hiding.h"
+#include "catalog/ledger/log/hole.h"
 #include "node/answer/answer.h"
 #include "node/log.h"
 
@@ -59,7 +60,7 @@ static int count_covered(struct catalog_txn *txn, const struct catalog_member *m
 	if (member == NULL) /* it was admitted on another branch of the charter */
 		return 0;
 	if (id[0] == '\0') {
-		r = catalog_log_status(txn, member->index, &status);
+		r = catalog_hole_status(txn, member->index, &status);
 		*ret_count = status.live;
 		return r;
 	}

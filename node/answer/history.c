@@ -154,7 +154,8 @@ static int read_version(struct history *history, uint64_t index, struct catalog_
 		return -EIO;
 	r = ret_entry->kind == CATALOG_ENTRY_PUT
 		    ? catalog_stored_decode(ret_entry->body, CATALOG_LISTING_ANY_KEYS, ret_body)
-		    : catalog_stored_withdrawal(ret_entry->body, ret_body);
+		    : node_display_withdrawal(history->txn, history->log, index, ret_entry,
+					      ret_body);
 	return r == -EBADMSG ? 0 : r;
 }
 

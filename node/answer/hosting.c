@@ -7,6 +7,7 @@
 
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/log/details.h"
+#include "catalog/ledger/log/hole.h"
 #include "node/answer/answer.h"
 #include "node/answer/custody.h"
 #include "node/answer/confirm.h"
@@ -113,7 +114,7 @@ static int append_row(const struct node_control_options *options, struct catalog
 		catalog_charter_member_named(options->charter, row->name);
 	struct catalog_log_status status = {0};
 	struct catalog_value *fields;
-	int r = member != NULL ? catalog_log_status(txn, member->index, &status) : 0;
+	int r = member != NULL ? catalog_hole_status(txn, member->index, &status) : 0;
 
 	if (r != 0)
 		return r;

@@ -111,6 +111,35 @@ static bool is_version(struct catalog_txn *txn, const struct question *question)
 	return catalog_entry_is_listing(entry.kind) && strcmp(entry.id, question->id) == 0;
 }
 
+/* A receipt has the whole entry, so there is none for a hole or for a private reason. */
+static int check_whole(struct catalog_txn *txn, const struct question *question,
+		       struct node_error *error)
+{
+	const struct catalog_member *member = question->member;
+	struct catalog_buffer bytes = {0};
+	uint64_t index = question->entry;
+	struct catalog_entry entry;
+	int r = 0;
+
+	if (!question->has_entry) {
+		if ((r = node_display_check_text(txn, member, question->id, error)) != 0)
+			return r;
+		r = catalog_log_find(txn, member->index, CATALOG_ENTRY_PUT, question->id, &index,
+				     NULL);
+	}
+	if (r == 0 && (r = catalog_log_read(txn, member->index, index, &bytes)) == 0 &&
+	    catalog_entry_decode(catalog_buffer_span(&bytes), &entry) == 0)
+		r = node_display_has_erased_reason(txn, member->index, index, &entry);
+	catalog_buffer_close(&bytes);
+	if (r <= 0)
+		return r == 0 || r == -ENOENT ? 0 : node_answer_failed(error, r, "prove");
+	return node_error_set(
+		error, -EPERM,
+		"cannot create a receipt: this withdrawal by %s (%s) has a reason that "
+		"was erased; try again after the member's next publication",
+		member->title, member->name);
+}
+
 /* With "any_kind", the entry may also be a vote or member details, or belong to another listing. */
 static int check_shown(struct catalog_txn *txn, const struct catalog_value *request,
 		       const struct question *question, struct node_error *error)
@@ -118,7 +147,7 @@ static int check_shown(struct catalog_txn *txn, const struct catalog_value *requ
 	struct node_version version;
 	int r = node_display_check(txn, question->member->index, question->id, error);
 
-	if (r != 0 || !question->has_entry)
+	if (r != 0 || (r = check_whole(txn, question, error)) != 0 || !question->has_entry)
 		return r;
 	if (catalog_value_get_bool(request, "any_kind") && !is_version(txn, question))
 		return node_display_check_entry(txn, question->member->index, question->entry,

@@ -10,6 +10,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/format/input_counts.h"
+#include "catalog/ledger/log/hole.h"
 #include "catalog/model/id.h"
 #include "catalog/model/listing.h"
 #include "catalog/ledger/log/hidden.h"
@@ -715,6 +716,19 @@ static uint64_t count_delisted(const struct node_control_options *options)
 	return sum;
 }
 
+/* The number of listings that readers see, which excludes holes. */
+static uint64_t count_live(const struct node_control_options *options,
+			   struct catalog_log_status status)
+{
+	struct catalog_txn *txn;
+
+	if (catalog_store_begin(options->store, &txn) == 0) {
+		(void)catalog_hole_status(txn, options->member->index, &status); /* only a report */
+		catalog_store_end(txn);
+	}
+	return status.live;
+}
+
 int node_publish_end(struct node_publish *run, const struct catalog_value *request,
 		     struct catalog_value **ret_answer, struct node_error *ret_error)
 {
@@ -750,7 +764,7 @@ int node_publish_end(struct node_publish *run, const struct catalog_value *reque
 	}
 	catalog_map_value(&fields, "missing_ids",
 			  catalog_value_clone(node_withdrawing_missing(run->withdrawing)));
-	catalog_map_count(&fields, "live", after.live);
+	catalog_map_count(&fields, "live", count_live(run->options, after));
 	catalog_map_count(&fields, "delisted", count_delisted(run->options));
 	node_own_log_add_checkpoint(&fields, &after);
 	catalog_map_count(&fields, "wait_s",

@@ -13,6 +13,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "catalog/ledger/council/revoked.h"
+#include "catalog/ledger/log/hole.h"
 #include "catalog/ledger/log/rotation.h"
 #include "catalog/model/stored.h"
 #include "node/answer/answer.h"
@@ -26,6 +27,8 @@
 #define PAGE_BYTES   (NODE_CONTROL_REPLY_MAX / 2)
 #define FIELDS_BYTES 128 /* of a change, without its id and body */
 #define DIGEST_BYTES 8
+
+static constexpr size_t HOLES_MAX = 1000; /* in a response */
 
 static struct catalog_value *list_affected(const struct node_control_options *options,
 					   enum catalog_change_verb verb, bool only_revoking)
@@ -111,7 +114,8 @@ struct query {
 	const struct catalog_value *request;
 	struct catalog_value *changes; /* NULL to dismiss them */
 	struct catalog_value *withdrawals;
-	size_t count, len;
+	struct catalog_value *holes; /* NULL likewise */
+	size_t count, len, hole_count;
 	char digest[2 * DIGEST_BYTES + 1];
 };
 
@@ -168,6 +172,27 @@ static int add_withdrawal(const struct catalog_revoked_withdrawal *withdrawal,
 	return catalog_map_append(&fields, list);
 }
 
+static int add_holes(struct catalog_txn *txn, struct query *query)
+{
+	uint32_t log = query->options->member->index;
+	struct catalog_erased hole;
+	uint64_t limit;
+	int r = catalog_hole_limit(txn, log, &limit);
+
+	for (uint64_t at = 0;
+	     r == 0 && (r = catalog_erased_next_current(txn, log, at, limit, &at, &hole)) == 0;
+	     at++) {
+		struct catalog_value *fields;
+
+		if (query->hole_count++ >= HOLES_MAX)
+			continue;
+		fields = catalog_map_of("id", catalog_value_new_string(hole.id));
+		catalog_map_bool(&fields, "erased", !hole.is_received);
+		r = catalog_map_append(&fields, query->holes);
+	}
+	return r == -ENOENT ? 0 : r;
+}
+
 static int run_query(struct catalog_txn *txn, void *arg)
 {
 	struct query *query = arg;
@@ -220,6 +245,10 @@ static int finish(struct query *query, int r, struct catalog_value **ret_answer,
 	catalog_map_text(&fields, "digest", query->digest);
 	if (query->changes != NULL)
 		catalog_map_value(&fields, "changes", query->changes);
+	if (query->holes != NULL) {
+		catalog_map_count(&fields, "hole_count", query->hole_count);
+		catalog_map_value(&fields, "holes", query->holes);
+	}
 	catalog_map_value(&fields, "node_withdrawals", query->withdrawals);
 	if (r == 0 && is_expelled(query->options))
 		catalog_map_bool(&fields, "expelled", true);
@@ -240,13 +269,18 @@ int node_revoked_list(const struct node_control_options *options,
 		      const struct catalog_value *request, struct catalog_value **ret_answer,
 		      struct node_error *ret_error)
 {
-	struct query query = {
-		.options = options, .request = request, .changes = catalog_value_new_list()};
+	struct query query = {.options = options,
+			      .request = request,
+			      .changes = catalog_value_new_list(),
+			      .holes = catalog_value_new_list()};
 	struct catalog_txn *txn;
-	int r = query.changes != NULL ? catalog_store_begin(options->store, &txn) : -ENOMEM;
+	int r = query.changes != NULL && query.holes != NULL
+			? catalog_store_begin(options->store, &txn)
+			: -ENOMEM;
 
 	if (r == 0) {
-		r = run_query(txn, &query);
+		if ((r = run_query(txn, &query)) == 0)
+			r = add_holes(txn, &query);
 		catalog_store_end(txn);
 	}
 	return finish(&query, r, ret_answer, ret_error);

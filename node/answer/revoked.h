@@ -9,6 +9,8 @@
  *                  publish-put or publish-withdraw, unless it is uncertain.  count excludes
  *                  node_withdrawals, which is complete on every page.  dismissed includes the
  *                  dismissed changes and withdrawals.  An expelled member also gets expelled: true.
+ *                  Every page also has hole_count and holes: [{id, erased}], the first 1,000 of
+ *                  catalog/ledger/log/hole.h.  They cannot be dismissed.
  * revoked-dismiss  {digest} -> {count, digest, node_withdrawals}
  *
  * Errors   -EBADE if digest is not that of the current list; -ENOKEY on a mirror; -ENOMEM, -EIO.

@@ -49,27 +49,20 @@ static int not_here(struct catalog_txn *txn, const struct catalog_member *member
 			      id, member->title, member->name, held, target);
 }
 
-/* A put that was erased is current again where the charter has drawn a line before its withdrawal.
- * It is also still current if its erasure has arrived ahead of earlier entries. */
+/* An erased put is still current if its erasure has arrived ahead of earlier entries. */
 static int not_erased(struct catalog_txn *txn, const struct catalog_member *member, const char *id,
 		      uint64_t index, struct node_error *error)
 {
-	struct catalog_log_status status = {0};
 	bool is_erased = false;
 	int r = catalog_erased_is_current(txn, member->index, index, &is_erased);
 
-	if (r == 0 && is_erased)
-		r = catalog_log_status(txn, member->index, &status);
 	if (r != 0)
 		return node_answer_failed(error, r, "show");
 	if (!is_erased)
 		return 0;
-	return node_error_set(
-		error, -ENOENT, "%s (%s) has erased listing \"%s\" and only its hash remains%s",
-		member->title, member->name, id,
-		member->standing == CATALOG_STANDING_EXPELLED || status.size < status.target_size
-			? ""
-			: "; it will be withdrawn again when the member next publishes");
+	return node_error_set(error, -ENOENT,
+			      "%s (%s) has erased listing \"%s\" and only its hash remains",
+			      member->title, member->name, id);
 }
 
 static struct catalog_value *checkpoint_of(const struct node_verify *verify,
@@ -211,6 +204,8 @@ static int find_entry(struct catalog_txn *txn, const struct catalog_member *memb
 
 	if (catalog_value_get(request, "entry") != NULL)
 		return read_pinned(txn, member, request, ret_version, error);
+	if ((r = node_display_check_text(txn, member, id, error)) != 0)
+		return r;
 	r = catalog_log_find(txn, member->index, CATALOG_ENTRY_PUT, id, &ret_version->newest, NULL);
 	ret_version->index = ret_version->newest;
 	if (r == 0)
@@ -250,7 +245,8 @@ int node_show_answer(const struct node_control_options *options,
 	if (r == 0)
 		r = entry.kind == CATALOG_ENTRY_PUT
 			    ? catalog_stored_decode(entry.body, CATALOG_LISTING_ANY_KEYS, &body)
-			    : catalog_stored_withdrawal(entry.body, &body);
+			    : node_display_withdrawal(txn, member->index, version.index, &entry,
+						      &body);
 	if (r == -EBADMSG) {
 		r = node_answer_invalid(member, id, ret_error);
 		goto out;

@@ -301,6 +301,9 @@ int node_version_open(struct catalog_txn *txn, const struct catalog_member *memb
 	r = catalog_log_find(txn, member->index, CATALOG_ENTRY_PUT, id, &ret_version->newest, NULL);
 	ret_version->index = index =
 		(uint64_t)catalog_value_get_int(request, "entry", (int64_t)ret_version->newest);
+	if (r == 0 && index == ret_version->newest &&
+	    (r = node_display_check_text(txn, member, id, ret_error)) != 0)
+		return r;
 	r = r == 0 ? read_version(txn, member->index, id, ret_version) : r == -ENOENT ? -EDOM : r;
 	if (r == -ENOENT)
 		return node_error_classify(ret_error,
@@ -335,6 +338,8 @@ int node_version_check_entry(struct catalog_txn *txn, uint32_t log, uint64_t ind
 	if (!is_listing && entry->kind != CATALOG_ENTRY_REMARK &&
 	    entry->kind != CATALOG_ENTRY_MEMBER)
 		return 0;
+	if ((r = node_display_has_erased_reason(txn, log, index, entry)) != 0)
+		return r > 0 ? -EPERM : r;
 	r = catalog_log_find(txn, log, entry->kind, entry->id, &version.newest, NULL);
 	if (r != 0 || version.newest == index)
 		return r == -ENOENT ? -EIO : r;

@@ -9,6 +9,7 @@
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/log/hidden.h"
+#include "catalog/ledger/log/hole.h"
 #include "catalog/model/stored.h"
 #include "node/answer/control.h"
 #include "node/wipe.h"
@@ -49,6 +50,7 @@ static const struct {
 	{-ESHUTDOWN, "stopping"}, {-EINPROGRESS, "unconfirmed"},
 	{-ENODATA, "lost"},       {-EBADE, "conflict"},
 	{CATALOG_HIDDEN_ERROR, "hidden"},
+	{CATALOG_HOLE_ERROR, "unavailable"},
 	{CATALOG_STORED_INVALID_ERROR, "invalid-listing"},
 };
 

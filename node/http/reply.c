@@ -72,6 +72,7 @@ unsigned node_http_reply_status(int code)
 	case -E2BIG: return 400;
 	case -EACCES: return 403;
 	case -ENOENT: return 404;
+	case CATALOG_HOLE_ERROR:
 	case -ENOKEY:
 	case -EPERM: return 409;
 	case -ENODATA: /* withdrawn */
@@ -144,6 +145,8 @@ int node_http_reply_error(struct node_http_reply *reply, unsigned status,
 		extra = catalog_map_of("code", catalog_value_new_string("hidden"));
 		catalog_map_text(&extra, "reason", catalog_hidden_reason_name(hidden.reason));
 		catalog_map_text(&extra, "by", node_display_decider(&hidden));
+	} else if (node_error_is(error, NODE_DISPLAY_UNAVAILABLE)) {
+		extra = catalog_map_of("code", catalog_value_new_string(NODE_DISPLAY_UNAVAILABLE));
 	}
 	return node_http_reply_problem(reply, status, error->text, extra);
 }

@@ -18,6 +18,7 @@
 #include "catalog/ledger/council/votes.h"
 #include "catalog/ledger/hiding/display.h"
 #include "catalog/ledger/log/details.h"
+#include "catalog/ledger/log/hole.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/model/entry.h"
 #include "catalog/model/listing.h"
@@ -106,7 +107,7 @@ static const struct catalog_member *add_member(struct description *d, struct cat
 		catalog_map_count(fields, "cut_off", cut_off->size);
 	if (member == NULL || d->txn == NULL)
 		return member;
-	d->error = catalog_log_status(d->txn, index, &log);
+	d->error = catalog_hole_status(d->txn, index, &log);
 	add_custody(d, fields, member);
 	catalog_map_count(fields, "listings", log.live);
 	catalog_map_bool(fields, "on_council", catalog_motion_is_voter(d->charter, member));

@@ -9,6 +9,7 @@
 #include "catalog/base/one_of.h"
 #include "catalog/base/map.h"
 #include "catalog/ledger/log/hidden.h"
+#include "catalog/ledger/log/hole.h"
 #include "catalog/model/id.h"
 #include "catalog/base/utf8.h"
 #include "catalog/model/stored.h"
@@ -366,6 +367,7 @@ static const struct {
 	{-EPERM, "refused", TOOLS_EXIT_REFUSED},
 	{CATALOG_HIDDEN_ERROR, "hidden", TOOLS_EXIT_REFUSED},
 	{CATALOG_STORED_INVALID_ERROR, "invalid-listing", TOOLS_EXIT_FAILED},
+	{CATALOG_HOLE_ERROR, "unavailable", TOOLS_EXIT_FAILED},
 	{-EEXIST, "exists", TOOLS_EXIT_REFUSED},
 	{-ENOKEY, "no-key", TOOLS_EXIT_REFUSED},
 	{-EKEYREJECTED, "key-rejected", TOOLS_EXIT_UNVERIFIED},

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "catalog/ledger/log/hidden_row.h"
+#include "catalog/ledger/log/hole.h"
 #include "catalog/ledger/log/view.h"
 
 static const char *const reason_names[CATALOG_HIDDEN_REASON_COUNT] = {
@@ -125,13 +126,18 @@ int catalog_hidden_generation(struct catalog_txn *txn, uint64_t *ret_generation)
 
 /* --- counting and listing -------------------------------------------------------------------- */
 
-/* Find the current put of the listing that a mark names.  Returns 0, -ENOENT, -EIO. */
+/* Find the current put of the listing that a mark names.  Returns 0, -ENOENT also for a hole,
+ * -EIO. */
 static int find_current(struct catalog_txn *txn, const struct catalog_hidden_mark *mark,
 			struct catalog_view_row *ret_row)
 {
 	int r = catalog_view_get(txn, mark->log, &mark->record, ret_row);
 
-	return r == 0 && ret_row->kind != CATALOG_ENTRY_PUT ? -ENOENT : r;
+	if (r == 0)
+		r = ret_row->kind == CATALOG_ENTRY_PUT
+			    ? catalog_hole_is(txn, mark->log, ret_row->index)
+			    : -ENOENT;
+	return r > 0 ? -ENOENT : r;
 }
 
 struct counting {
@@ -169,7 +175,7 @@ static int count_mark(void *arg, const struct catalog_hidden_mark *mark)
 	counting->last = *mark;
 	if (mark->hidden.is_whole_member) {
 		verdict = &counting->member;
-		r = catalog_log_status(counting->txn, mark->log, &status);
+		r = catalog_hole_status(counting->txn, mark->log, &status);
 	} else {
 		r = find_current(counting->txn, mark, &row);
 	}

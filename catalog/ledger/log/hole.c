@@ -64,6 +64,33 @@ int catalog_hole_next(struct catalog_txn *txn, uint32_t log, enum catalog_hole_o
 	return 0;
 }
 
+int catalog_hole_is(struct catalog_txn *txn, uint32_t log, uint64_t index)
+{
+	bool is_current;
+	uint64_t limit;
+	int r = catalog_erased_is_current(txn, log, index, &is_current);
+
+	if (r != 0 || !is_current || (r = catalog_hole_limit(txn, log, &limit)) != 0)
+		return r;
+	return index < limit;
+}
+
+int catalog_hole_status(struct catalog_txn *txn, uint32_t log,
+			struct catalog_log_status *ret_status)
+{
+	uint64_t limit;
+	int r = catalog_log_status(txn, log, ret_status);
+
+	if (r != 0 || (r = catalog_hole_limit(txn, log, &limit)) != 0)
+		return r;
+	for (uint64_t at = 0;
+	     at < limit && ret_status->live > 0 &&
+	     (r = catalog_erased_next_current(txn, log, at, limit, &at, NULL)) == 0;
+	     at++)
+		ret_status->live--;
+	return r == -ENOENT ? 0 : r;
+}
+
 int catalog_hole_is_received(struct catalog_txn *txn, uint32_t log, uint64_t index)
 {
 	struct catalog_erased hole;

@@ -9,6 +9,7 @@
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/ledger/log/hole.h"
 #include "catalog/model/stored.h"
 #include "node/answer/follow.h"
 #include "node/answer/push.h"
@@ -92,10 +93,12 @@ static int look(const struct node_http_context *context, const char *id,
 	struct catalog_value *show = NULL;
 	int r = node_push_look(&push, id, &show, error);
 
-	if (r == CATALOG_STORED_INVALID_ERROR) { /* it exists, but has no entity tag */
+	/* It exists, but has no entity tag. */
+	if (r == CATALOG_STORED_INVALID_ERROR || r == CATALOG_HOLE_ERROR) {
 		show = catalog_map_of("state", catalog_value_new_string("current"));
+		(void)snprintf(now.etag, sizeof now.etag, "%s", /* for the messages */
+			       r == CATALOG_HOLE_ERROR ? "unavailable" : "invalid");
 		r = show != NULL ? 0 : node_error_set(error, -ENOMEM, "out of memory");
-		(void)snprintf(now.etag, sizeof now.etag, "invalid"); /* for the messages */
 	} else if (is_listed(show)) {
 		tag(context, show, &now);
 	}

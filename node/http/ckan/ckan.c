@@ -8,6 +8,7 @@
 
 #include "catalog/base/json.h"
 #include "catalog/ledger/log/hidden.h"
+#include "catalog/ledger/log/hole.h"
 #include "catalog/model/stored.h"
 #include "node/http/ckan/call.h"
 #include "node/http/ckan/complete.h"
@@ -302,6 +303,7 @@ static void explain(struct node_ckan_call *ask, int r)
 		{CATALOG_STORED_INVALID_ERROR, 404, "Not Found Error", NULL},
 		{-EPERM, 403, "Authorization Error", "Access denied"},
 		{CATALOG_HIDDEN_ERROR, 451, "Unavailable For Legal Reasons", NULL},
+		{CATALOG_HOLE_ERROR, 409, "Unavailable", NULL},
 		{-EAGAIN, 503, "Service Unavailable", NULL},
 		{-EBUSY, 503, "Service Unavailable", NULL},
 		{-ENOMEM, 503, "Service Unavailable", "out of memory; try again later"},

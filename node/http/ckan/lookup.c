@@ -24,8 +24,15 @@ struct lookup {
 static int has_name(struct lookup *lookup)
 {
 	struct catalog_name name;
-	int r = node_ckan_dataset_name(lookup->txn, lookup->charter, lookup->entry, &name);
+	struct catalog_erased hole;
+	int r = catalog_erased_get(lookup->txn, lookup->entry.log, lookup->entry.index, &hole);
 
+	if (r == 0)
+		catalog_name_of(catalog_charter_federation(lookup->charter),
+				catalog_charter_member(lookup->charter, lookup->entry.log)->name,
+				hole.id, &name);
+	else if (r == -ENOENT)
+		r = node_ckan_dataset_name(lookup->txn, lookup->charter, lookup->entry, &name);
 	if (r != 0)
 		return r;
 	return lookup->slug != NULL ? strcmp(name.slug, lookup->slug) == 0
@@ -126,6 +133,38 @@ static int find_in_view(struct lookup *lookup)
 	return r == -ENOENT ? 0 : r;
 }
 
+/* The index has no holes. */
+static int find_hole(struct lookup *lookup)
+{
+	struct node_ckan_entry *at = &lookup->entry;
+	uint64_t limit;
+	int r = catalog_hole_limit(lookup->txn, at->log, &limit);
+
+	for (at->index = 0; r == 0 && at->index < limit; at->index++) {
+		r = catalog_erased_next_current(lookup->txn, at->log, at->index, limit, &at->index,
+						NULL);
+		if (r != 0 || (r = check_hidden(lookup, at->index, NULL)) != 0)
+			break;
+	}
+	return r == -ENOENT ? 0 : r;
+}
+
+static int check_shown(const struct lookup *lookup, struct node_error *error)
+{
+	const struct node_ckan_entry at = lookup->entry;
+	struct catalog_erased hole;
+	int r;
+
+	if (catalog_erased_get(lookup->txn, at.log, at.index, &hole) != 0)
+		return node_display_check_entry(lookup->txn, at.log, at.index, error);
+	r = node_display_check(lookup->txn, at.log, hole.id, error);
+	if (r == 0)
+		r = node_display_check_text(lookup->txn,
+					    catalog_charter_member(lookup->charter, at.log),
+					    hole.id, error);
+	return r != 0 ? r : -ENOENT; /* its erasure is still to be appended */
+}
+
 int node_ckan_lookup_name(struct catalog_txn *txn, const struct node_ckan *ckan, const char *name,
 			  struct node_ckan_entry *ret_entry, struct node_error *ret_error)
 {
@@ -144,13 +183,15 @@ int node_ckan_lookup_name(struct catalog_txn *txn, const struct node_ckan *ckan,
 		const struct catalog_member *member = catalog_charter_member_at(charter, i);
 
 		lookup.entry.log = member->index;
-		if (lookup.slug == NULL || strncmp(name, member->name, strlen(member->name)) == 0)
-			r = catalog_hidden_each(txn, member->index, check_hidden, &lookup);
+		if ((lookup.slug == NULL ||
+		     strncmp(name, member->name, strlen(member->name)) == 0) &&
+		    (r = catalog_hidden_each(txn, member->index, check_hidden, &lookup)) == 0)
+			r = find_hole(&lookup);
 	}
 	if (r != 1)
 		return r == 0 ? -ENOENT : r;
 	*ret_entry = lookup.entry;
-	return node_display_check_entry(txn, lookup.entry.log, lookup.entry.index, ret_error);
+	return check_shown(&lookup, ret_error);
 }
 
 int node_ckan_lookup_resource(const struct node_http_context *http,

@@ -9,6 +9,7 @@
 #include "catalog/base/number.h"
 #include "catalog/ledger/log/arrival.h"
 #include "catalog/ledger/log/hidden.h"
+#include "catalog/ledger/log/hole.h"
 #include "catalog/model/stored.h"
 #include "catalog/vocabulary/attached.h"
 #include "node/answer/answer.h"
@@ -118,6 +119,8 @@ static int add_listing(void *arg, uint64_t index, const struct catalog_hash *rec
 	if (building->is_hiding &&
 	    (r = catalog_hidden_check_record(building->txn, row.log, record, NULL)) != 0)
 		return r == CATALOG_HIDDEN_ERROR ? 0 : r;
+	if ((r = catalog_hole_is(building->txn, row.log, index)) != 0)
+		return r > 0 ? 0 : r;
 	r = catalog_arrival_place(building->txn, row.log, index, &row.keys.place);
 	if (r < 0 && r != -ENOENT)
 		return r;

@@ -12,6 +12,7 @@
 #include "catalog/export/ckan_part.h"
 #include "catalog/ledger/charter/membership.h"
 #include "catalog/ledger/log/hidden.h"
+#include "catalog/ledger/log/hole.h"
 #include "catalog/search/index/trigrams.h"
 #include "catalog/vocabulary/licence.h"
 #include "catalog/vocabulary/theme.h"
@@ -70,7 +71,7 @@ static int list_organizations(struct node_ckan_call *ask, struct catalog_value *
 		struct catalog_log_status status;
 		struct catalog_value *one = NULL;
 
-		if ((r = catalog_log_status(txn, member->index, &status)) != 0 ||
+		if ((r = catalog_hole_status(txn, member->index, &status)) != 0 ||
 		    (r = catalog_hidden_count(txn, member->index, &hidden)) != 0 ||
 		    (catalog_membership_is_former(ckan->charter, member) &&
 		     status.live == hidden.total))

@@ -9,6 +9,7 @@
 
 #include "catalog/base/url.h"
 #include "catalog/format/contact.h"
+#include "catalog/ledger/log/hole.h"
 #include "catalog/model/address.h"
 #include "catalog/base/value_get.h"
 #include "catalog/model/stored.h"
@@ -200,7 +201,7 @@ int node_http_item_find(struct node_http_context *context, struct node_http_item
 		if (longer == 0)
 			r = 0;
 		else if (longer == CATALOG_HIDDEN_ERROR || longer == -ENODATA ||
-			 longer == CATALOG_STORED_INVALID_ERROR)
+			 longer == CATALOG_STORED_INVALID_ERROR || longer == CATALOG_HOLE_ERROR)
 			r = node_error_copy(ret_error, longer, &other);
 	}
 	if (r != 0)

@@ -15,6 +15,7 @@
 #include "catalog/export/export.h"
 #include "catalog/ledger/log/arrival.h"
 #include "catalog/ledger/log/hidden_row.h"
+#include "catalog/ledger/log/hole.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/log/runs.h"
 #include "catalog/model/stored.h"
@@ -300,7 +301,7 @@ static int count_all(const struct page *page, struct catalog_txn *txn, uint64_t 
 
 		if (!is_asked_for(page, member))
 			continue;
-		r = catalog_log_status(txn, member->index, &status);
+		r = catalog_hole_status(txn, member->index, &status);
 		if (r == 0)
 			r = catalog_hidden_count(txn, member->index, &hidden);
 		*ret_total += r == 0 ? status.live - hidden.total : 0;
@@ -506,7 +507,7 @@ static int write_hit(struct page *page, const struct catalog_value *hit)
 		r = node_http_item_export(&item, &page->export, page->context->log, page->body);
 		node_http_item_close(&item);
 	} else if (r == -ENOENT || r == -ENODATA || r == CATALOG_HIDDEN_ERROR ||
-		   r == CATALOG_STORED_INVALID_ERROR) {
+		   r == CATALOG_STORED_INVALID_ERROR || r == CATALOG_HOLE_ERROR) {
 		r = 0; /* withdrawn, hidden or replaced a moment ago */
 	}
 	free(request);

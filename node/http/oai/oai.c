@@ -15,10 +15,12 @@
 #include "catalog/export/facts.h"
 #include "catalog/export/xml.h"
 #include "catalog/ledger/log/arrival.h"
+#include "catalog/ledger/log/hole.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/search/index/entry.h"
 #include "catalog/search/query/index.h"
 #include "catalog/vocabulary/theme.h"
+#include "node/answer/display.h"
 #include "node/budget.h"
 #include "node/home/config.h"
 #include "node/http/export/stamp.h"
@@ -223,7 +225,13 @@ static bool find_record(struct question *question, struct catalog_buffer *bytes,
 					   NODE_HTTP_TOKEN_ALL, 0))
 			return true;
 	}
-	fail(question, "idDoesNotExist", "record not found");
+	/* The protocol has no other code for a hole. */
+	fail(question, "idDoesNotExist",
+	     member != NULL &&
+			     node_display_check_text(question->txn, member, id,
+						     &(struct node_error){0}) == CATALOG_HOLE_ERROR
+		     ? "the record is unavailable on this node"
+		     : "record not found");
 	return false;
 }
 
@@ -367,7 +375,7 @@ static int count_records(struct question *question, struct node_http_token *toke
 
 		if (token->set == NODE_HTTP_TOKEN_MEMBER && member->index != token->number)
 			continue;
-		r = catalog_log_status(question->txn, member->index, &status);
+		r = catalog_hole_status(question->txn, member->index, &status);
 		token->total += r == 0 ? status.live + status.withdrawn : 0;
 	}
 	return r;

@@ -9,6 +9,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/log/hidden.h"
 #include "catalog/ledger/log/details.h"
+#include "catalog/ledger/log/hole.h"
 #include "catalog/ledger/log/logo.h"
 #include "catalog/model/listing.h"
 #include "node/answer/answer.h"
@@ -191,7 +192,7 @@ static int add_stored(struct node_page *page, struct catalog_txn *txn, struct no
 	struct catalog_log_status status;
 	struct catalog_hidden hidden = {0};
 	bool has_rules = false;
-	int r = catalog_log_status(txn, member->index, &status);
+	int r = catalog_hole_status(txn, member->index, &status);
 
 	if (r == 0)
 		r = node_trust_add_problem(page, view, txn, member, &status);

@@ -282,6 +282,11 @@ void node_error_page_write(struct node_page *page, unsigned status, const struct
 		title = NODE_WORDS("This dataset cannot be displayed");
 		cause = "invalid";
 		node_view_text(page->view, "member", member->title);
+	} else if (node_error_is(error, NODE_DISPLAY_UNAVAILABLE) &&
+		   (member = member_in_path(page)) != NULL) {
+		title = NODE_WORDS("This dataset is unavailable");
+		cause = "unavailable";
+		node_view_text(page->view, "member", member->title);
 	} else if (page->search != NULL && status < 500) {
 		title = NODE_WORDS("Check your filters");
 		cause = explain_search(page);

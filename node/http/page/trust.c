@@ -8,6 +8,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/charter/membership.h"
 #include "catalog/ledger/log/hidden.h"
+#include "catalog/ledger/log/hole.h"
 #include "node/answer/answer.h"
 #include "node/answer/display.h"
 #include "node/answer/trust.h"
@@ -63,7 +64,7 @@ int node_trust_count_visible(struct catalog_txn *txn, const struct catalog_membe
 			     struct catalog_log_status *ret_status, int64_t *ret_count)
 {
 	struct catalog_hidden_counts hidden = {0};
-	int r = catalog_log_status(txn, member->index, ret_status);
+	int r = catalog_hole_status(txn, member->index, ret_status);
 
 	if (r == 0 && ret_status->live > 0)
 		r = catalog_hidden_count(txn, member->index, &hidden);

@@ -5,6 +5,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "node/answer/control.h"
 #include "tools/command/publish/via.h"
 #include "tools/command/signing.h"
@@ -56,6 +57,32 @@ static void show_changes(const struct tools_terminal *out, const struct catalog_
 	}
 }
 
+static void show_holes(const struct tools_terminal *out, const struct catalog_value *answer)
+{
+	const struct catalog_value *holes = catalog_value_get(answer, "holes");
+	uint64_t count = catalog_value_get_count(answer, "hole_count");
+
+	if (count == 0)
+		return;
+	tools_terminal_print(out, "\nUnavailable listings (%" PRIu64 "):\n", count);
+	for (size_t i = 0; i < catalog_value_count(holes); i++) {
+		const struct catalog_value *hole = catalog_value_at(holes, i, NULL);
+
+		tools_terminal_print(out, "  %-8s  ",
+				     catalog_value_get_bool(hole, "erased") ? "erased" : "missing");
+		tools_terminal_text(out, TOOLS_TERMINAL_BOLD, catalog_value_get_text(hole, "id"));
+		tools_terminal_print(out, "\n");
+	}
+	if (count > catalog_value_count(holes))
+		tools_terminal_print(out, "  and %" PRIu64 " more\n",
+				     count - catalog_value_count(holes));
+	if (!catalog_value_get_bool(answer, "expelled"))
+		tools_terminal_say(
+			out, "A cut-off has left these listings without a text. Publish them "
+			     "again, or withdraw them. Your next publication erases those marked "
+			     "\"erased\" again, unless it contains them.");
+}
+
 void tools_command_revoked_status(const struct tools_call *call, struct node_client *client,
 				  struct catalog_value **status)
 {
@@ -100,6 +127,26 @@ static void add_selected(const struct tools_call *call, const struct catalog_val
 	}
 }
 
+/* Keep the holes that the arguments name, or none if the changes are about to be signed.  Returns
+ * the number of those that have no revoked change. */
+static size_t select_holes(const struct tools_call *call, const struct catalog_value *changes,
+			   struct catalog_value **answer, int *r)
+{
+	struct catalog_value *holes = catalog_value_new_list();
+	size_t count = 0;
+
+	if (tools_call_option(call, "sign") == NULL)
+		add_selected(call, catalog_value_get(*answer, "holes"), "id", holes, r);
+	for (size_t i = 0; i < catalog_value_count(holes); i++) {
+		const char *id = catalog_value_get_text(catalog_value_at(holes, i, NULL), "id");
+
+		count += catalog_values_find(changes, "id", id) == NULL;
+	}
+	catalog_map_count(answer, "hole_count", catalog_value_count(holes));
+	catalog_map_value(answer, "holes", holes);
+	return count;
+}
+
 /* Read all pages before signing, because an erasure deletes revoked entries. */
 static int fetch(const struct tools_call *call, struct node_client *client,
 		 struct catalog_value **answer)
@@ -107,7 +154,7 @@ static int fetch(const struct tools_call *call, struct node_client *client,
 	const char *digest = tools_call_option(call, "sign");
 	struct catalog_value *changes = catalog_value_new_list();
 	struct catalog_value *withdrawals = catalog_value_new_list();
-	size_t offset = 0;
+	size_t offset = 0, only_holes = 0;
 	int status, r = 0;
 
 	do {
@@ -125,8 +172,11 @@ static int fetch(const struct tools_call *call, struct node_client *client,
 		offset += catalog_value_count(page);
 	} while (status == 0 && offset < catalog_value_get_count(*answer, "count"));
 	add_selected(call, catalog_value_get(*answer, "node_withdrawals"), "key", withdrawals, &r);
+	if (call->word_count > 0 || tools_call_option(call, "sign") != NULL)
+		only_holes = select_holes(call, changes, answer, &r);
 	if (status == 0 && r == 0 &&
-	    catalog_value_count(changes) + catalog_value_count(withdrawals) < call->word_count)
+	    catalog_value_count(changes) + catalog_value_count(withdrawals) + only_holes <
+		    call->word_count)
 		status = tools_call_fail(call, TOOLS_EXIT_NOT_FOUND,
 					 "an id is repeated or has no revoked change; run 'fedcat "
 					 "revoked' for the list");
@@ -291,6 +341,7 @@ static void show(const struct tools_call *call, const struct catalog_value *answ
 			"To sign them again, repeat this command with --sign %s\n"
 			"To dismiss all of them: fedcat revoked --dismiss %s\n",
 			digest, digest);
+	show_holes(&call->out, answer);
 	tools_via_show(&call->out, answer);
 }
 

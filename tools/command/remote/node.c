@@ -11,6 +11,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/charter/pin.h"
 #include "catalog/ledger/log/hidden.h"
+#include "catalog/ledger/log/hole.h"
 #include "tools/command/output.h"
 #include "tools/command/prove/belief.h"
 #include "tools/command/remote/page.h"
@@ -83,8 +84,10 @@ static int report_status(const struct tools_remote_node *node, int status, struc
 		len = (int)strcspn(detail, "\n");
 	while (len > 0 && ((unsigned char)detail[len] & 0xc0) == 0x80)
 		len--;
-	r = node_error_set(error, code_of(status), "%s returned HTTP %d%s%.*s", node->url.text,
-			   status, len > 0 ? ": " : "", len, detail);
+	r = catalog_value_has(problem, "code", "unavailable") ? CATALOG_HOLE_ERROR
+							      : code_of(status);
+	r = node_error_set(error, r, "%s returned HTTP %d%s%.*s", node->url.text, status,
+			   len > 0 ? ": " : "", len, detail);
 	catalog_value_free(problem);
 	return r;
 }

@@ -435,7 +435,7 @@ async function viewRoot(view, keys = [...view.keys()].sort(), bit = 0) {
  * @property {string} view rows of a record key, a u64 index and a kind
  * @property {{entry: string, proof: string[]} | null} details
  * @property {string[] | null} consistency
- * @property {string[]} [erased] ids of erased listings that the cut-off has made current again
+ * @property {string[]} [erased] ids of the listings whose erasure a cut-off has revoked
  * @property {{url: string}[]} peers
  * @property {number} log
  * @property {number} amendment the number of the charter's newest
@@ -564,9 +564,12 @@ function entriesFor({ type, body = "", eraseOlder, erase, reason }, state) {
  *
  * The first four bytes of a listing's salt are its lineage. It is that of the previous entry, plus one for an erasure, so
  * a node that misses entries can tell whether one of them erased the listing. A random lineage tells it to assume so.
+ *
+ * Revoked erasures are repeated only at the end of a user's work, because that work may publish those listings again.
  * @param {Log} log @param {Change[]} changes @param {Map<number, number>} lineages verified, by index @param {number} time
+ * @param {boolean} endsWork
  */
-async function makeEntries({ state, view, details }, changes, lineages, time) {
+async function makeEntries({ state, view, details }, changes, lineages, time, endsWork) {
 	/** @type {Item[]} */
 	const entries = [];
 	let bytes = 0;
@@ -605,11 +608,11 @@ async function makeEntries({ state, view, details }, changes, lineages, time) {
 	const body = toBase64(state.size === 0 && state.other_title ? pack({ other_title: state.other_title }) : details);
 	if (areOutdated && !changes.some(({ type }) => type === "details"))
 		await add({ type: "details", prev: await indexOf(MEMBER, "details"), body });
-	for (const id of state.erased ?? [])
-		if (!changes.some((change) => change.id === id))
-			await add({ type: "withdraw", id, prev: await indexOf(PUT, id), erase: true });
 	let taken = 0;
 	while (taken < changes.length && (await add(changes[taken]))) taken++;
+	for (const id of endsWork && taken === changes.length ? (state.erased ?? []) : [])
+		if (!changes.some((change) => change.id === id))
+			await add({ type: "withdraw", id, prev: await indexOf(PUT, id), erase: true });
 	return { entries, taken };
 }
 
@@ -811,10 +814,11 @@ export class Signer {
 	/**
 	 * Publishes one batch with the first `taken` changes, after `answered` other nodes were consulted. Without changes,
 	 * it signs only if the details need an update or `always` is set. `tag` names the work, such as a draft. The user
-	 * may cancel that work, so a stored batch with a tag is resent only by a call with the same tag.
-	 * @param {Change[]} changes @param {string} [tag] @param {{always?: boolean}} [options]
+	 * may cancel that work, so a stored batch with a tag is resent only by a call with the same tag. `more` means
+	 * that the work has further changes.
+	 * @param {Change[]} changes @param {string} [tag] @param {{always?: boolean, more?: boolean}} [options]
 	 */
-	publish(changes, tag = "", { always = false } = {}) {
+	publish(changes, tag = "", { always = false, more = false } = {}) {
 		return this.#locked(async () => {
 			let { slot, log } = await this.#load();
 			if ((await this.#settle(slot, log, tag)) === "published") ({ slot, log } = await this.#load());
@@ -823,7 +827,8 @@ export class Signer {
 			await this.#prune(slot, log, time);
 			const listings = changes.slice(0, BATCH_ENTRIES_MAX).filter(({ type }) => !MEMBER_IDS.has(type));
 			const lineages = await this.#lineages(log, listings.flatMap(({ prev }) => prev ?? []));
-			const { entries, taken } = await makeEntries(log, changes, lineages, time);
+			const endsWork = !more && (changes.length > 0 || always);
+			const { entries, taken } = await makeEntries(log, changes, lineages, time, endsWork);
 			check(countKind(view, PUT) <= limit, "too-many-listings");
 			const answered = await this.#consult(slot, log);
 			if (entries.length > 0 || always) {

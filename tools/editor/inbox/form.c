@@ -14,6 +14,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/charter/membership.h"
 #include "catalog/ledger/log/hidden.h"
+#include "catalog/ledger/log/hole.h"
 #include "catalog/model/id.h"
 #include "catalog/model/listing.h"
 #include "catalog/model/stored.h"
@@ -182,7 +183,9 @@ static int find_target(struct editor_request *request, struct form *form)
 	r = editor_request_ask(request, message, &answer);
 	form->listing = r == 0 ? catalog_value_take(answer, "listing") : NULL;
 	catalog_value_free(answer);
-	return r == CATALOG_HIDDEN_ERROR ? -ENOENT : r == CATALOG_STORED_INVALID_ERROR ? 0 : r;
+	if (r == CATALOG_STORED_INVALID_ERROR || r == CATALOG_HOLE_ERROR)
+		return 0;
+	return r == CATALOG_HIDDEN_ERROR ? -ENOENT : r;
 }
 
 static void make_key(char ret_key[CATALOG_HASH_HEX_BYTES])
@@ -584,6 +587,11 @@ static int show_failure(struct editor_request *request, enum editor_inbox_kind k
 	    code == EDITOR_INBOX_NO_REQUESTS)
 		return editor_inbox_brand_not_found(request, kind, NODE_WORDS("Page not found"),
 						    editor_inbox_visit_fail(request, code));
+	if (code == CATALOG_HOLE_ERROR)
+		return editor_response_error(request, 409,
+					     NODE_WORDS("This dataset is unavailable"),
+					     NODE_WORDS("You can send a request when its publisher "
+							"has published it again."));
 	if (code == -EREMOTE)
 		return editor_response_error(request, 410,
 					     NODE_WORDS("This member is no longer hosted here"),

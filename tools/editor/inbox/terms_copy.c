@@ -7,6 +7,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/log/hidden.h"
+#include "catalog/ledger/log/hole.h"
 #include "catalog/model/stored.h"
 #include "node/clock.h"
 #include "node/source/gate.h"
@@ -200,8 +201,10 @@ static int fill(void *arg, const struct editor_inbox_request *stored)
 	}
 	catalog_buffer_close(&text);
 	catalog_value_free(listing);
-	return r == -ENOENT || r == CATALOG_HIDDEN_ERROR || r == CATALOG_STORED_INVALID_ERROR ? 0
-											      : r;
+	return r == -ENOENT || r == CATALOG_HIDDEN_ERROR || r == CATALOG_HOLE_ERROR ||
+			       r == CATALOG_STORED_INVALID_ERROR
+		       ? 0
+		       : r;
 }
 
 int editor_inbox_terms_fill(struct node_client *client, const char *member, const char *dir,

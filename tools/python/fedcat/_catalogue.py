@@ -14,7 +14,7 @@ from ._checkpoint import DAY_S
 from ._dataset import Dataset
 from ._display import plain, table
 from ._encoding import lookup
-from ._errors import AccessError, DownloadError, Error, NotFoundError, require, warn
+from ._errors import AccessError, DownloadError, Error, NotFoundError, outage, require, warn
 from ._folder import Folder, PathLike, verify
 from ._frame import import_pandas
 from ._http import Node, require_public
@@ -257,6 +257,9 @@ class Catalogue:
         try:
             receipt = read_receipt(node.read(f"/api/v1/listings/{path}/receipt{query}", RECEIPT_BYTES_MAX), charter)
         except Error as error:
+            if error._is_hole:
+                raise outage(DownloadError(f"{name!r} is unavailable: the node lacks its text after a cut-off; "
+                                           "try another node, or ask the member to publish it again")) from None
             if entry and error._status in ENTRY_ERRORS:
                 raise ENTRY_ERRORS[error._status](*error.args) from None
             if isinstance(error, NotFoundError) and not entry:

@@ -9,6 +9,7 @@ class Error(Exception):
     _status = 0  # of the HTTP response that caused it
     _is_outage = False  # the server could not be reached, did not answer in time, or is not serving the catalogue
     _is_lag = False  # the node has older data than the client remembers
+    _is_hole = False  # the node lacks the text of a current listing
 
 
 class VerificationError(Error):

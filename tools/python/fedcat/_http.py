@@ -191,10 +191,12 @@ def request(url: str, private: bool, headers: dict[str, str], node: str = "", re
                 url = target
                 continue
             if status not in retried or tries == TRIES:
-                detail = lookup(parse_json(next(blocks(response), b"")), "", "detail")[:300]
+                problem = parse_json(next(blocks(response), b""))
+                detail = lookup(problem, "", "detail")[:300]
                 message = f"HTTP {status} from {url!r}" + (detail and f": {detail!r}")
                 failure = ERRORS.get(status, DownloadError)(message)
                 failure._status, failure._is_outage = status, status in UNAVAILABLE
+                failure._is_hole = status == 409 and lookup(problem, "", "code") == "unavailable"
                 raise failure
             wait_s = number(response, "Retry-After")
         time.sleep(min(2**tries if wait_s is None else wait_s, WAIT_S_MAX))

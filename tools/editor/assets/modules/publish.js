@@ -93,7 +93,7 @@ class Run {
 		this.signer = signer;
 	}
 
-	/** @param {any[]} changes @param {{always?: boolean}} [options] @returns {Promise<number>} how many were signed */
+	/** @param {any[]} changes @param {{always?: boolean, more?: boolean}} [options] @returns {Promise<number>} how many were signed */
 	async sign(changes, options) {
 		this.hasSent = true;
 		const { taken, answered } = await this.signer.publish(changes, this.tag, options);
@@ -123,7 +123,7 @@ class Run {
 		this.otherTag = undefined;
 		if (!part("next")) return void (await this.sign([], { always: true }));
 		for (let batch; (batch = await fetchBatch()).changes; ) {
-			const taken = await this.sign(batch.changes);
+			const taken = await this.sign(batch.changes, { more: batch.done + batch.changes.length < batch.total });
 			if (batch.total) part("progress").querySelector("progress").value = (batch.done + taken) / batch.total;
 		}
 	}
