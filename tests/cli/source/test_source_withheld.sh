@@ -103,8 +103,8 @@ mines() {
 	gives "$4" publish m.csv --source mines --prefix m- --withdraw-missing
 }
 mines Granite CC0-1.0 yes '.new == 2'
-mines Uranium CC-BY-NC-SA-4.0 later '.changed == 1 and .withdrawn == 0 and .left_out == 2'
-mines Uranium CC0-1.0 later '.changed == 0 and .withdrawn == 0'
+mines Uranium CC-BY-NC-SA-4.0 '' '.changed == 1 and .withdrawn == 0 and .left_out == 2'
+mines Uranium CC0-1.0 '' '.changed == 0 and .withdrawn == 0'
 is_absent Uranium
 is_absent Shafts
 exits 0 show m-1 --json

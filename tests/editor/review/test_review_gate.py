@@ -133,13 +133,13 @@ def test_a_waiting_row_is_renumbered(site: Site, ann: Browser, ben: Browser) -> 
     """Its new number identifies it when only its title is left of the published version."""
     heading = "ID,Title,Description,Classification\n"
     run(site, "gates", heading + "1,Sluices,All sluices,Open\n2,Weirs,All weirs,Open\n")
-    rows = heading + "1,Weirs,All weirs,Open\n2,Sluices,All sluices,Official\n"
-    run(site, "gates", heading + "1,Sluices,All sluices,Official\n2,Weirs,All weirs,Open\n")
+    rows = heading + "1,Weirs,All weirs,Open\n2,Sluices,All sluices,\n"
+    run(site, "gates", heading + "1,Sluices,All sluices,\n2,Weirs,All weirs,Open\n")
     publish(ben.get(update(ann, "gates", rows).path))
     page = update(ann, "gates", rows.replace("All sluices", "Gates in canals"))
     assert "Missing from the file" not in page.text and "stays public" in page.text, page
     page.submit("Discard the draft", follow=False)
-    run(site, "gates", rows.replace("Official", "Open"))
+    run(site, "gates", rows.replace("sluices,", "sluices,Open"))
 
 
 def test_undecided_values(site: Site, ann: Browser, ben: Browser) -> None:
@@ -151,7 +151,8 @@ def test_undecided_values(site: Site, ann: Browser, ben: Browser) -> None:
     assert not waiting()
     rows += "3,Keys,Official\n4,Moles,Tier B\n"
     run(site, "parks", rows)
-    assert waiting() == ["Keys Classification Official New value", "4 Classification Tier B New value"], waiting()
+    assert not titled(site, "Keys")
+    assert waiting() == ["3 Classification Official New value", "4 Classification Tier B New value"], waiting()
     site.fedcat("source", "set", "parks", "--public", "Classification=Official")
     run(site, "parks", rows)
     assert waiting() == ["4 Classification Tier B New value"] and titled(site, "Keys"), waiting()

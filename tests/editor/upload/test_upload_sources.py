@@ -108,7 +108,8 @@ def test_changing_file(site: Site, amina: Browser) -> None:
     page = upload(amina, "b.csv", table)
     assert doubtful(page) == ["Description"] and "New column" in page.text, page
     assert [name.text for name in page.all(".meanings")[0].all("tbody")[0].all("th")] == ["amber Rows: 2 Waiting"], page
-    page = review(page)
+    assert proceed(page).all("#needs-meanings"), "the value would withdraw a dataset"
+    page = review(upload(amina, "b.csv", table.replace(b"Lakes,amber", b"Lakes,")))
     assert "public: 1 Lakes" in page.all("#staying")[0].text and "Not published 3" in page.text, page
     publish(page)
     assert sorted(found := listings(site)) == ["1", "2"] and "gossip" not in str(found), found
@@ -138,7 +139,7 @@ def test_changing_file(site: Site, amina: Browser) -> None:
 
 def test_remarks(site: Site, amina: Browser) -> None:
     table = b"ID,Dataset,Notes\n1,Wells,Do not publish\n2,Dams,Do not publish\n3,Lakes,\n"
-    page = review(upload(amina, "a.csv", table))
+    page = review(upload(amina, "a.csv", table), {"use-2": "none"})
     assert page.text.count("This row has the remark “Do not publish”.") == 2, page
     page = settle(page.submit("Publish this row"))
     assert page.text.count("This row has the remark") == 1, page

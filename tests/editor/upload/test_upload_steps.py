@@ -111,7 +111,7 @@ def test_one_answer_changes_no_other_column(site: Site, amina: Browser) -> None:
              b"2,2016-03-30,Dues,Disputed,https://example.org/b,none\n")
     for heading, target in (("Description", "omit"), ("Added", "omit"), ("Link", "extra"), ("Mirror", "title"),
                             ("Description", "title")):
-        page = columns(upload(amina, "boats.csv", table))
+        page = columns(proceed(columns(upload(amina, "boats.csv", table)), {"use-3": "none"}))
         before = targets(page)
         assert before["notes"] == "omit", page
         page = proceed(page, {field(page, heading): "more", field(page, heading, "more"): target})
