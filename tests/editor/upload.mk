@@ -15,6 +15,7 @@ THOROUGH_TESTS += %D%/upload/test_upload_steps.py
 THOROUGH_TESTS += %D%/upload/test_one_path.py
 THOROUGH_TESTS += %D%/upload/test_price_list.py %D%/upload/test_withheld_rows.py
 THOROUGH_TESTS += %D%/upload/test_asked_columns.py
+SLOW_TESTS += %D%/upload/test_only_chosen.py
 SLOW_TESTS += %D%/upload/test_upload_shared.py
 THOROUGH_TESTS += %D%/upload/test_statements.py
 THOROUGH_TESTS += %D%/upload/test_old_answers.py
