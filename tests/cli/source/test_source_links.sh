@@ -73,6 +73,9 @@ printf 'DOI,Title,Access,Download URL\n10.5072/wrecks,Wrecks,Restricted,https://
 exits 0 publish doi.csv --source doi --prefix d- --accept-layout
 is_public '"landingPage":"https://doi.org/10.5072/wrecks"'
 is_absent wrecks.csv
+echo '10.5072/reefs,Reefs,Restricted,https://doi.org/10.5072/reefs' >>doi.csv
+gives '.new == 1' publish doi.csv --source doi
+gives '.unchanged == 2' publish doi.csv --source doi
 
 # A delivery need not look like a file: its heading is unknown, or it leads to a shared folder or has a token.
 cat >delivery.csv <<'TABLE'

@@ -86,8 +86,11 @@ def test_an_undone_row_keeps_its_erasure(site: Site, browser: Browser) -> None:
     rows = row(0), row(1), row(2)
     named = "9,Wells,Dug by Okoth Odhiambo.,https://example.org/wells.csv,public,rain,north,yes"
     run(site, *rows, named)
-    run(site, *rows, named.replace(" by Okoth Odhiambo", " by hand"), options=("--erase-older",))
-    publish(press(undo(browser, 1), "in", "superseded", "9"), {"number": "1"})
+    cleaned = named.replace(" by Okoth Odhiambo", " by hand")
+    run(site, *rows, cleaned, options=("--erase-older",))
+    run(site, *rows)
+    run(site, *rows, cleaned)
+    publish(undo(browser), {"number": "1"})
     assert "9" not in listings(site)
     run(site, *rows, named)
     assert "Okoth" not in str(listings(site))
