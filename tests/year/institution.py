@@ -310,12 +310,16 @@ class Institution:
         if "visibility" in page.form("/columns").fields:  # the column is missing
             page = proceed(page, {"visibility": source.headings["visibility"].lower()})
             asked = {value for key, value in page.form("/columns").fields.items() if key.startswith("text-")}
-            return review(page, meanings(page, {value: "private" if value == "no" else "none"
-                                                for value in asked & {*source.public, "no"}}))
+            return review(page, meanings(page, {value: "none" if value in source.public else "private"
+                                                for value in asked & {*source.public, "no", "ask legal"}}))
         if any(name.startswith("target:") for name in page.form("/columns").fields) and \
                 {"keyword", "comment", "cited"} & {*source.columns[:-1]}:
             # The editor suggests no replacement by position if an undecided column has moved the others.
-            return review(page, {f"use-{source.columns.index(name)}": name for name in OPEN})
+            page = proceed(page, {f"use-{source.columns.index(name)}": name for name in OPEN})
+        else:
+            page = proceed(page)
+        if page.all("#needs-meanings"):  # the unknown value would withdraw a dataset
+            return review(page, meanings(page, {"ask legal": "private"}))
         return review(page)
 
     def run_editor(self, source: Source, decision: str = "") -> Conflicts:

@@ -94,7 +94,7 @@ class Source:
         conflicts, rejected = set(), self.rejected()
         for row in (row for row in self.rows if row not in rejected):
             row.is_known |= row.is_present and row.hold != "erased"
-            if not row.is_present or row.visibility == "no":
+            if not row.is_present or row.visibility not in self.public:
                 row.is_live = False
             elif self.allows(row):
                 row.is_live = True

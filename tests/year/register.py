@@ -134,7 +134,11 @@ class Register:
         result = self.site.fedcat("publish", path, "--source", SOURCE, "--withdraw-missing", "--json", *options,
                                   status=None)
         assert result.stdout, result
-        self.questions = {self.key(one): one for one in json.loads(result.stdout)["questions"]}
+        # The rows that one column holds are one question, but she answers for each of them.
+        questions = [{**one, "kind": "row", "name": f"row:{name}", "subject": name, "answers": ["accept", "refuse"]}
+                     if name else one
+                     for one in json.loads(result.stdout)["questions"] for name in one.get("ids", [""])]
+        self.questions = {self.key(one): one for one in questions}
         print(f"  {' '.join(options)} -> {[one['name'] for one in self.questions.values()]}", flush=True)
         stops = {4: ("rows", "missing"), 1: ("column",)}.get(result.returncode, ())
         assert result.returncode == 0 or any(key[0] in stops for key in self.questions), result
