@@ -35,6 +35,7 @@ libreader_a_SOURCES += \
 	%D%/whole/shared_link.c %D%/whole/shared_link.h \
 	%D%/sizes.c %D%/sizes.h \
 	%D%/whole/table.c %D%/whole/table.h \
+	%D%/struck.c %D%/struck.h \
 	%D%/term_columns.c %D%/term_columns.h \
 	%D%/tiers.c %D%/tiers.h \
 	%D%/transposed.c %D%/transposed.h \

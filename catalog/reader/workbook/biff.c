@@ -6,7 +6,7 @@
 #include <unicode/ucnv.h>
 
 #include "catalog/base/utf8.h"
-#include "catalog/reader/workbook/struck.h"
+#include "catalog/reader/table/struck.h"
 
 #define CONTINUE 0x3c
 

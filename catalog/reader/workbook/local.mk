@@ -8,7 +8,6 @@ libreader_a_SOURCES += \
 	%D%/ods.c %D%/ods.h \
 	%D%/parser.c %D%/parser.h \
 	%D%/sheet.c %D%/sheet.h \
-	%D%/struck.c %D%/struck.h \
 	%D%/styles.c %D%/styles.h \
 	%D%/workbook.c %D%/workbook.h \
 	%D%/xls.c %D%/xls.h \

@@ -17,7 +17,7 @@
 #include "catalog/reader/core/types.h"
 #include "catalog/reader/table/rows.h"
 #include "catalog/reader/workbook/cell.h"
-#include "catalog/reader/workbook/struck.h"
+#include "catalog/reader/table/struck.h"
 
 #define CATALOG_READER_SHEET_MERGED_MAX ((size_t)1024 * 1024)
 

@@ -5,7 +5,7 @@
 
 #include "catalog/base/one_of.h"
 #include "catalog/base/utf8.h"
-#include "catalog/reader/workbook/struck.h"
+#include "catalog/reader/table/struck.h"
 
 void catalog_reader_xlsx_strings_unescape(struct catalog_buffer *text, size_t offset)
 {

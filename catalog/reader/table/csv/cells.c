@@ -20,7 +20,7 @@
 #include "catalog/reader/core/types.h"
 #include "catalog/reader/table/columns.h"
 #include "catalog/reader/table/rows.h"
-#include "catalog/reader/workbook/struck.h"
+#include "catalog/reader/table/struck.h"
 
 static void keep(struct catalog_reader_cells *cells, char byte)
 {

@@ -133,7 +133,7 @@ static bool has_partly_struck_title(const struct table *table, const struct cata
 	return false;
 }
 
-const char *catalog_reader_fault_width(const struct table *table, const struct catalog_value *cells,
+const char *catalog_reader_fault_cells(const struct table *table, const struct catalog_value *cells,
 				       const char **ret_expected)
 {
 	const struct catalog_reader_widths *widths = &table->widths;

@@ -21,7 +21,7 @@ void catalog_reader_fault_look(struct table *table, const struct catalog_value *
 
 /* After the first pass, check that a CSV row has as many cells as the header, or the file's regular
  * number, and that no title is partly struck through.  Returns as catalog_reader_fault_find(). */
-const char *catalog_reader_fault_width(const struct table *table, const struct catalog_value *cells,
+const char *catalog_reader_fault_cells(const struct table *table, const struct catalog_value *cells,
 				       const char **ret_expected);
 
 #endif

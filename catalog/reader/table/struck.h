@@ -1,4 +1,4 @@
-/* catalog/reader/workbook/struck.h - strikethrough within the text of a cell.
+/* catalog/reader/table/struck.h - strikethrough within the text of a cell.
  *
  * A part of a cell may have its own font.  A parser puts a mark into the text wherever the font
  * changes, because a shared string is read long before the cells whose style it inherits.  With the
@@ -9,8 +9,8 @@
  *
  * A mark starts with the byte 0xff, which UTF-8 never has.
  */
-#ifndef CATALOG_READER_WORKBOOK_STRUCK_H
-#define CATALOG_READER_WORKBOOK_STRUCK_H
+#ifndef CATALOG_READER_TABLE_STRUCK_H
+#define CATALOG_READER_TABLE_STRUCK_H
 
 #include "catalog/base/buffer.h"
 #include "catalog/base/value.h"

@@ -1,4 +1,4 @@
-#include "catalog/reader/workbook/struck.h"
+#include "catalog/reader/table/struck.h"
 
 #include <assert.h>
 #include <errno.h>
