@@ -12,6 +12,10 @@
  * listings, and if the first file cannot be read. */
 int node_run_automatic_select(struct node_run_planning *p);
 
+/* Whether a stored layout, which may be NULL, must be proposed again in every run: it has no
+ * columns, or cannot list all those of its data contracts. */
+bool node_run_automatic_needs_proposal(const struct catalog_value *layout);
+
 /* Plan the described input, and keep the decisions of an earlier layout, which may be NULL. */
 int node_run_automatic_plan(struct node_run_planning *p, const struct catalog_value *earlier);
 

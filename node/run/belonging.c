@@ -8,7 +8,8 @@
  * The steps, until one finds a source:
  *
  *   1. Read the first records as the run's options say, and let the node look them up
- *      (node/source/owners.h).  If the input is longer, try again with more.
+ *      (node/source/owners.h).  If the input is longer, try again with more.  To save a reading,
+ *      begin with the layout of the likely source, since its update needs that description anyway.
  *   2. A choice such as --sheet or --map can give a file other titles.  Read the input once for
  *      each different way of reading that a source has and that may fit it.
  *   3. Take a source that last had an input with this name, these headings and these ids.
@@ -68,6 +69,7 @@ struct sample {
 	size_t most;
 	struct catalog_value *records, *owners;
 	bool is_cut, is_readable;
+	struct catalog_value **description; /* if not NULL, it is read as by a survey, to its end */
 };
 
 /* A node_reader_read_each. */
@@ -86,7 +88,7 @@ static int add_record(void *arg, const struct catalog_reader_record *record,
 	if (record->is_repeat || record->encoded.len == 0)
 		return 0;
 	if (catalog_value_count(sample->records) == sample->most)
-		return -ECANCELED;
+		return sample->description != NULL ? 0 : -ECANCELED;
 	r = catalog_stored_decode(record->encoded, CATALOG_LISTING_KNOWN_KEYS, &listing);
 	if (r == 0)
 		r = node_base_keys_of(&sample->hashing, listing, &keys);
@@ -135,13 +137,19 @@ static int take_sample(struct sample *sample, const char *salt, const struct cat
 	if (layout == NULL || (sample->records = catalog_value_new_list()) == NULL ||
 	    node_base_source_init(salt, NULL, &sample->hashing) != 0)
 		return node_run_state_no_memory(run);
-	options.leave_out = 0;
+	if (sample->description == NULL)
+		options.leave_out = 0;
 	options.is_published = accept_table;
 	options.maps += run->saved_count; /* only the given ones */
 	options.map_count -= run->saved_count;
 	node_run_read_surveyor(run, &survey);
+	run->only_describes = sample->description != NULL;
 	r = node_survey_run(&survey, &options, layout, add_record, sample, &description);
-	catalog_value_free(description);
+	run->only_describes = false;
+	if (r == 0 && sample->description != NULL)
+		*sample->description = description;
+	else
+		catalog_value_free(description);
 	sample->is_cut = r == -ECANCELED;
 	sample->is_readable = r == 0 || r == -ECANCELED;
 	/* After these errors, the run might read further.  It reports the others itself. */
@@ -256,6 +264,52 @@ static int read_plainly(struct node_run_belonging *b, size_t most)
 	b->is_cut = sample.is_cut;
 	catalog_value_free(sample.records);
 	catalog_value_free(layout);
+	return r;
+}
+
+/* The table source that a single file probably updates: its only namesake, or the only one of all.
+ * NULL if there is none, or if the run says how to read the file. */
+static const struct catalog_value *likely_source(const struct node_run_belonging *b)
+{
+	const struct catalog_value *last[2] = {NULL}, *source, *layout;
+	size_t counts[2] = {0}; /* of the others, and of the namesakes */
+
+	for (size_t i = 0; i < catalog_value_count(b->sources); i++) {
+		source = catalog_value_at(b->sources, i, NULL);
+		if (is_candidate(b, source)) {
+			last[is_namesake(b, source)] = source;
+			counts[is_namesake(b, source)]++;
+		}
+	}
+	source = counts[counts[1] > 0] == 1 ? last[counts[1] > 0] : NULL;
+	layout = catalog_value_get(source, "layout");
+	return b->run->input->count == 1 && node_layout_is_closed(layout) &&
+			       !catalog_value_get_bool(layout, "several") &&
+			       catalog_value_get(catalog_value_get(source, "input"), "name") !=
+				       NULL &&
+			       node_run_given_find(b->run->given,
+						   "sheet heading-row group-by encoding mapping") ==
+				       NULL
+		       ? source
+		       : NULL;
+}
+
+static int read_as_likely(struct node_run_belonging *b, const struct catalog_value *source)
+{
+	struct sample sample = {
+		.run = b->run, .most = GLANCE_RECORDS, .description = &b->description};
+	int r = take_sample(&sample, catalog_value_get_text(source, "salt"),
+			    catalog_value_get(source, "layout"));
+
+	if (r == 0)
+		r = judge(b, &sample);
+	if (b->found != source) {
+		b->found = NULL;
+		b->is_renumbered = false;
+		catalog_map_drop(&b->description);
+	}
+	catalog_value_free(sample.records);
+	catalog_value_free(sample.owners);
 	return r;
 }
 
@@ -469,11 +523,13 @@ static int make_name(struct node_run_belonging *b)
 	return r == 0 ? 0 : node_run_state_no_memory(b->run);
 }
 
-int node_run_belonging_glance(struct node_run_belonging *b)
+int node_run_belonging_glance(struct node_run_belonging *b, bool has_table)
 {
 	int r = make_name(b);
 
-	return r != 0 || first_candidate(b) == NULL
+	if (r == 0 && has_table && likely_source(b) != NULL)
+		r = read_as_likely(b, likely_source(b));
+	return r != 0 || b->found != NULL || first_candidate(b) == NULL
 		       ? r
 		       : read_plainly(b, b->run->input->word_count > 1 ? SEARCH_RECORDS
 								       : GLANCE_RECORDS);
@@ -513,4 +569,5 @@ int node_run_belonging_search(struct node_run_belonging *b, const struct catalog
 void node_run_belonging_close(struct node_run_belonging *belonging)
 {
 	catalog_map_drop(&belonging->owners);
+	catalog_map_drop(&belonging->description);
 }

@@ -17,6 +17,7 @@ struct node_run_belonging {
 	bool is_renumbered;                /* it has rows of the input under other ids */
 	bool needs_its_layout;             /* only a reading with its choices shows its rows */
 	char name[CATALOG_HASH_HEX_BYTES]; /* the digest of the input's name */
+	struct catalog_value *description; /* of the input as read with its layout, or NULL */
 
 	/* The rest is private. */
 	struct catalog_value *owners; /* of the plain reading, as in node/source/owners.h */
@@ -25,7 +26,7 @@ struct node_run_belonging {
 };
 
 /* Look for the first records of the input.  This usually finds the source of a known file. */
-int node_run_belonging_glance(struct node_run_belonging *belonging);
+int node_run_belonging_glance(struct node_run_belonging *belonging, bool has_table);
 
 /* If that has found nothing, try all other ways.  description is that of the input; it may be
  * incomplete if is_readable is false. */

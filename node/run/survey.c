@@ -18,6 +18,20 @@ static int on_record(void *run, const struct catalog_reader_record *record,
 	return node_run_state_is_interrupted(run) ? -EINTR : 0;
 }
 
+static bool reuse(struct node_run_survey *survey)
+{
+	bool is_same =
+		survey->earlier != NULL &&
+		catalog_value_equal(catalog_value_get(survey->earlier, "layout"), survey->layout);
+
+	if (is_same) {
+		catalog_value_free(survey->description);
+		survey->description = catalog_value_take(survey->earlier, "description");
+	}
+	catalog_map_drop(&survey->earlier);
+	return is_same && survey->description != NULL;
+}
+
 int node_run_survey_describe(struct node_run_survey *survey, bool uses_saved_maps)
 {
 	struct node_run *run = survey->run;
@@ -31,6 +45,8 @@ int node_run_survey_describe(struct node_run_survey *survey, bool uses_saved_map
 	pass->samples_max = NODE_COMPARE_ITEMS_MAX - 1; /* a record may add two */
 	if (pass->samples != NULL)
 		pass->salt = catalog_value_get_text(run->settings, "salt");
+	if (!uses_saved_maps && pass->samples == NULL && pass->evidence == NULL && reuse(survey))
+		return 0;
 	if (!uses_saved_maps)
 		options.map_count = 0;
 	if (run->is_unattended) { /* nobody confirms that a table is a list of datasets */
@@ -184,6 +200,7 @@ void node_run_survey_close(struct node_run_survey *survey)
 	catalog_value_free(survey->layout);
 	catalog_value_free(survey->description);
 	catalog_value_free(survey->automatic);
+	catalog_value_free(survey->earlier);
 	catalog_value_free(survey->pass.samples);
 	catalog_value_free(survey->pass.unpublished);
 	node_source_evidence_free(survey->pass.evidence);

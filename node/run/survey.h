@@ -15,6 +15,9 @@ struct node_run_survey {
 	size_t adopts;           /* the number of samples that are listed */
 	/* The settings of the automatic source whose decisions a new layout keeps, or NULL. */
 	struct catalog_value *automatic;
+	/* {layout, description} of an earlier pass, which saves the next one if it has that layout.
+	 */
+	struct catalog_value *earlier;
 };
 
 int node_run_survey_describe(struct node_run_survey *survey, bool uses_saved_maps);

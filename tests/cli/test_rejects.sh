@@ -8,11 +8,11 @@ vector() { fedcat status --json | jq -r .vector; }
 catalogue 1 9 >good.json
 cat >bad.json <<END
 {"@type": "dcat:Catalog", "dataset": [
-{"identifier": "rice-1", "title": "Rice yield"},
+{"identifier": "rice-1", "title": "Rice yield in county 1"},
 {"identifier": "rice-2"},
 {"identifier": "rice-3"},
 {"identifier": "rice-4"},
-{"identifier": "rice-5", "title": "Rice prices"}]}
+{"identifier": "rice-5", "title": "Rice yield in county 5"}]}
 END
 
 empty=$(vector)

@@ -89,12 +89,16 @@ jq -e '.read == 125' out >/dev/null
 
 # A saved response that states that it is truncated, with and without a mapping.
 echo 'def records: .features[].attributes; def record: {title: .Title};' >layer.jq
+for title in Wells Ponds; do
+	jq -n --arg t $title '{attributes: {Title: $t, Description: "Levels.", Licence: "CC0-1.0"}}'
+done | jq -s '{features: .}' >saved.json
+expect 0 fedcat publish saved.json --prefix s1-
 for flag in '"exceededTransferLimit": true' '"properties": {"exceededTransferLimit": true}'; do
 	echo '{"features": [{"attributes": {"Title": "Wells", "Description": "Levels.", "Licence": "CC0-1.0"}}],' \
 		"$flag}" >saved.json
-	expect 4 fedcat publish saved.json --prefix s1- --withdraw-missing
+	expect 4 fedcat publish saved.json --prefix s1- --withdraw-missing --dry-run
 	says err "next page that was not read"
-	expect 4 fedcat publish saved.json --prefix s1- --withdraw-missing --mapping layer.jq
+	expect 4 fedcat publish saved.json --prefix s1- --withdraw-missing --mapping layer.jq --dry-run
 	says err "next page that was not read"
 done
 

@@ -104,6 +104,36 @@ cp a.csv b.csv
 gives '[.new, .unchanged] == [0, 2]' publish b.csv
 is_absent Nordbank
 
+# A workbook keeps its sheet.  With wholly new rows, it needs the choice again.
+# book FILE ROW: the sheet "All" has a private product, and the sheet "Offer" has this row.
+book() {
+	python3 - "$@" <<'END'
+import sys, zipfile
+sheets = {"All": "P9,Feed for Nordbank", "Offer": sys.argv[2]}
+with zipfile.ZipFile(sys.argv[1], "w") as book:
+    book.writestr("mimetype", "application/vnd.oasis.opendocument.spreadsheet")
+    book.writestr("content.xml", "<o:document-content " + " ".join(
+        f'xmlns:{short}="urn:oasis:names:tc:opendocument:xmlns:{name}:1.0"'
+        for short, name in (("o", "office"), ("t", "table"), ("x", "text"))) + "><o:body><o:spreadsheet>" + "".join(
+        f'<t:table t:name="{name}">' + "".join("<t:table-row>" + "".join(
+            f"<t:table-cell><x:p>{cell}</x:p></t:table-cell>" for cell in line.split(",")) + "</t:table-row>"
+            for line in ("ID,Title", row)) + "</t:table>"
+        for name, row in sheets.items()) + "</o:spreadsheet></o:body></o:document-content>")
+END
+}
+fresh
+book may.ods P1,Calls
+gives '.new == 1' publish may.ods --sheet Offer
+book june.ods P1,Calls
+gives '[.new, .unchanged] == [0, 1]' publish june.ods
+book july.ods P2,Rates
+exits 4 publish july.ods
+says 'the sheet "All" was left out'
+gives '.new == 1' publish july.ods --sheet Offer
+book august.ods P1,Calls
+gives '[.new, .unchanged] == [0, 1]' publish august.ods
+is_absent Nordbank
+
 # A title column that only the headings suggest is found, in later runs too.
 fresh
 gives '.new > 0' publish "$srcdir/tools/demo-data/price-list.csv"

@@ -77,3 +77,19 @@ on ngo publish bees.csv --source bees "$(grep -o -e '--reviewed=[0-9a-f]*' err)"
 on ngo publish bees.csv --source bees
 on ngo source show bees
 ! grep -q rebuilt out || fail "bees is still shown as blocked"
+
+# Without a prefix, a rebuilt source asks about the listings that its file lacks.  A refusal leaves them to their lists.
+printf 'ID,Title\nk1,Kilns\nk2,Mills\n' >works.csv
+rm -r "$(dir ngo)/store" "$(dir ngo)/decisions"
+reviewed works.csv --source works --prefix '' --accept-layout
+rm -r "$(dir ngo)/store" "$(dir ngo)/decisions"
+sed -i '$d' works.csv
+set -- publish works.csv --source works --accept-layout --withdraw-missing --withdraw-most 99
+exits 4 ngo "$@" --dry-run
+set -- "$@" "$(grep -o -e '--reviewed=[0-9a-f]*' err)"
+exits 4 ngo "$@" --json
+reports '.withdrawn == 0 and [.questions[].name] == ["missing:"]'
+on ngo "$@" --answer missing:=refuse --json
+reports '.withdrawn == 0 and .questions == []'
+reviewed bees.csv --source bees --prefix bees- --map Keeper=omit --accept-layout --json
+reports '.rejected == 0 and .unchanged == 1'
