@@ -293,6 +293,10 @@ UNIT_TESTS += %D%/ledger/chunk/test_malformed
 UNIT_TESTS += %D%/ledger/chunk/test_refused
 %C%_ledger_chunk_test_refused_SOURCES = %D%/ledger/chunk/test_refused.c %D%/forging.h %D%/pair.c %D%/pair.h
 %C%_ledger_chunk_test_refused_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/chunk/test_holes
+%C%_ledger_chunk_test_holes_SOURCES = %D%/ledger/chunk/test_holes.c %D%/pair.c %D%/pair.h tests/sim/liar.c \
+	tests/sim/liar.h
+%C%_ledger_chunk_test_holes_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
 UNIT_TESTS += %D%/ledger/chunk/test_spool
 %C%_ledger_chunk_test_spool_SOURCES = %D%/ledger/chunk/test_spool.c %D%/pair.c %D%/pair.h
 %C%_ledger_chunk_test_spool_LDADD = $(GOSSIP) $(CMOCKA_LIBS)

@@ -8,6 +8,8 @@
 
 #include "catalog/ledger/chunk/bundle.h"
 #include "catalog/ledger/chunk/chunk.h"
+#include "catalog/ledger/chunk/data.h"
+#include "catalog/ledger/chunk/holes.h"
 #include "tests/fuzz/target.h"
 
 /* The next record from at most len bytes that are there, asking for more one by one. */
@@ -24,6 +26,20 @@ static int read_slowly(struct catalog_bundle_reader *reader, const uint8_t *data
 	}
 }
 
+/* A sender reads only the holes of its chunk, and must agree with the receiver. */
+static void decode_chunk(struct catalog_span wire)
+{
+	struct catalog_chunk *chunk = NULL;
+	uint64_t end = 0;
+	int r = catalog_chunk_holes_end(wire, &end);
+
+	if (catalog_chunk_new(wire, &chunk) != 0)
+		return;
+	assert(r == 0 && chunk->hole_count <= CATALOG_CHUNK_HOLES_MAX);
+	assert(end == (chunk->hole_count > 0 ? chunk->holes[chunk->hole_count - 1].index + 1 : 0));
+	catalog_chunk_free(chunk);
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	struct catalog_bundle_reader *one = NULL, *two = NULL;
@@ -34,7 +50,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		abort();
 	do {
 		struct catalog_bundle_record a, b;
-		struct catalog_chunk *chunk = NULL;
 		size_t used_a = 0, used_b = 0;
 
 		r = catalog_bundle_read(one, (struct catalog_span){data + at, size - at}, &used_a,
@@ -46,8 +61,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		assert(a.kind == b.kind && a.bytes.bytes == b.bytes.bytes &&
 		       a.bytes.len == b.bytes.len);
 		assert(a.bytes.len <= CATALOG_BUNDLE_CHUNK_MAX);
-		if (a.kind == CATALOG_BUNDLE_CHUNK && catalog_chunk_new(a.bytes, &chunk) == 0)
-			catalog_chunk_free(chunk);
+		if (a.kind == CATALOG_BUNDLE_CHUNK)
+			decode_chunk(a.bytes);
 		at += used_a;
 	} while (r == 0);
 	assert(r == -EAGAIN || r == -EBADMSG || r == -ENODATA);

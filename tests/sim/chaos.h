@@ -28,6 +28,9 @@
  *     (chaos_end.c, chaos_transfer.c).
  * L7  No honest node is banned (chaos.c).
  *
+ * The invariants of catalog/ledger/log/hole.h are H1 to H6.  H1 is checked in chaos_newcomer.c, H2 to
+ * H5 in chaos_copies.c, and H6 is L7.  In the end, no honest node has a hole that a relay invented.
+ *
  * These invariants of the council's decisions have numbers too:
  *
  * 1.  With motions alone, every charter that a node ever had is a prefix of the final one. With
@@ -36,10 +39,9 @@
  * 2.  Once enough seats are connected, every approved motion is adopted, overtaken or expired.
  * 3.  A routine rotation never keeps a thief's entries, and without a thief it loses no
  *     acknowledged change. The exception is a node that has lost its rotation record.
- * 4.  An empty node that starts from amendment 0 gets the same charter and catalogue. The exception
- *     is a log with an erasure after its cut-off, which the node must report as unavailable. If a
- *     rival has discarded that cut-off, the member's node must report that it needs a new key, and
- *     a rotation must repair the log.
+ * 4.  An empty node that starts from amendment 0 gets the same charter and catalogue, also before
+ *     the members have repaired their holes. If a rival has discarded the cut-off before an erasure,
+ *     the member's node must report that it needs a new key, and a rotation must repair the log.
  * 5.  A suspension or expulsion with later cut-offs revokes no change that a threshold of seats had
  *     before the last vote. A seat counts only while it still has the change.
  * 6.  Once all clocks are right and all nodes have met, no node keeps a future date from a member
@@ -59,7 +61,7 @@
 #include "tests/sim/plan.h"
 #include "tests/sim/truth.h"
 
-/* Events that are summed over all seeds.  The last four are the exceptions to the invariants. */
+/* Events that are summed over all seeds.  The last three are the exceptions to the invariants. */
 enum chaos_count {
 	CHAOS_MOTIONS,
 	CHAOS_LATE_VOTES,
@@ -87,8 +89,11 @@ enum chaos_count {
 	CHAOS_RESENDS,
 	CHAOS_ROLLBACKS,
 	CHAOS_ERASURES,
+	CHAOS_NEWCOMERS,
+	CHAOS_HOLES,
+	CHAOS_INVENTED_HOLES,
+	CHAOS_FILLS,
 	CHAOS_LOST_RECORDS,
-	CHAOS_ERASED_LOGS,
 	CHAOS_SPENT_KEYS,
 	CHAOS_LOST_BATCHES,
 	CHAOS_COUNTS

@@ -124,7 +124,8 @@ static int sign(const struct tenant *tenant, struct catalog_store *store)
 {
 	struct chaos *chaos = tenant->chaos;
 	struct writer_batch batch = {.count = chaos->members[tenant->log].wanted,
-				     .may_erase = chaos->plan->erases};
+				     .may_erase = chaos->plan->erases,
+				     .only_erases = chaos->members[tenant->log].wants_erasures};
 	int64_t now_s = net_clock_s(chaos->net, tenant->host);
 	struct catalog_value *details = catalog_map_new();
 	struct catalog_publisher *publisher;
@@ -140,7 +141,7 @@ static int sign(const struct tenant *tenant, struct catalog_store *store)
 	r = catalog_publisher_append(publisher, CATALOG_ENTRY_MEMBER, CATALOG_DETAILS_ID,
 				     catalog_buffer_span(&body), now_s, net_salt(chaos->net),
 				     &outcome);
-	if (r == 0 && (!chaos->has_ended || chaos_add_erasures(chaos, tenant->log, publisher) == 0))
+	if (r == 0 && (!chaos->may_mend || chaos_add_erasures(chaos, tenant->log, publisher) == 0))
 		r = writer_add(publisher, &batch,
 			       (unsigned)gossip_random_below(&chaos->random, WRITER_IDS), now_s,
 			       &chaos->random);

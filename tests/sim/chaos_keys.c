@@ -126,7 +126,9 @@ void chaos_steal(struct chaos *chaos, const struct plan_fault *fault)
 {
 	struct writer_batch batch = {.node = fault->other,
 				     .member = (uint32_t)fault->node,
-				     .count = (unsigned)fault->number};
+				     .count = (unsigned)fault->number,
+				     .may_erase = chaos->plan->has_holes,
+				     .only_erases = fault->kind == PLAN_ROB};
 	struct chaos_key *key;
 	int r;
 

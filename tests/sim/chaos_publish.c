@@ -37,12 +37,14 @@ bool chaos_committed(struct chaos *chaos, size_t node, int r)
 	return r == 0;
 }
 
-static void publish_as(struct chaos *chaos, size_t node, uint32_t member, unsigned count)
+static void publish_as(struct chaos *chaos, size_t node, uint32_t member, unsigned count,
+		       bool only_erases)
 {
 	struct writer_batch batch = {.node = node,
 				     .member = member,
 				     .secret = net_secret(chaos->net, member),
 				     .count = count,
+				     .only_erases = only_erases,
 				     .may_erase = chaos->plan->erases &&
 						  !plan_is_liar(chaos->plan, member)};
 	int r = writer_publish(chaos->net, &batch, &chaos->random);
@@ -93,12 +95,24 @@ bool chaos_prepare(struct chaos *chaos, size_t node)
 	       chaos_finish_rotation(chaos, node);
 }
 
+static void change(struct chaos *chaos, size_t node, unsigned count, bool only_erases)
+{
+	if (plan_is_tenant(chaos->plan, node)) {
+		chaos->members[node].wanted = count;
+		chaos->members[node].wants_erasures = only_erases;
+	} else if (chaos_prepare(chaos, node)) {
+		publish_as(chaos, node, (uint32_t)node, count, only_erases);
+	}
+}
+
 void chaos_publish(struct chaos *chaos, size_t node, unsigned count)
 {
-	if (plan_is_tenant(chaos->plan, node))
-		chaos->members[node].wanted = count;
-	else if (chaos_prepare(chaos, node))
-		publish_as(chaos, node, (uint32_t)node, count);
+	change(chaos, node, count, false);
+}
+
+void chaos_erase(struct chaos *chaos, size_t node, unsigned count)
+{
+	change(chaos, node, count, true);
 }
 
 void chaos_correct_time(struct chaos *chaos, size_t node)
@@ -170,7 +184,7 @@ void chaos_fork(struct chaos *chaos, const struct plan_fault *fault)
 
 	if (fault->other != fault->node && net_is_up(chaos->net, fault->other) &&
 	    net_is_up(chaos->net, fault->node)) {
-		publish_as(chaos, fault->other, (uint32_t)fault->node, count);
+		publish_as(chaos, fault->other, (uint32_t)fault->node, count, false);
 		if (!net_is_up(chaos->net, fault->other))
 			chaos->members[fault->other].forgery = fault; /* the batch may be durable */
 		count++;

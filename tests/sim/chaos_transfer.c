@@ -1,4 +1,5 @@
-/* tests/sim/chaos_transfer.c - hosts that die during a transfer, and relays that send hashes.
+/* tests/sim/chaos_transfer.c - hosts that die during a transfer, and relays that send hashes or
+ * holes.
  *
  * A member signs two batches about mostly the same listings.  Its host serves them whole to the
  * malicious nodes, and up to a random entry to each honest one, as if the connections broke there.
@@ -6,8 +7,10 @@
  */
 #include <errno.h>
 #include <inttypes.h>
+#include <stdio.h>
 #include <sys/param.h>
 
+#include "catalog/ledger/chunk/holes.h"
 #include "gossip/job.h"
 #include "gossip/state.h"
 #include "tests/sim/chaos_state.h"
@@ -39,6 +42,10 @@ static void shorten(struct chaos *chaos, size_t node, struct gossip_job *job, ui
 	job->outcome =
 		catalog_chunk_make(txn, job->log, job->from, size, job->size, &job->wire, NULL);
 	catalog_store_end(txn);
+	if (job->outcome == 0 &&
+	    (catalog_chunk_holes_end(catalog_buffer_span(&job->wire), &size) != 0 ||
+	     size > job->holes_end))
+		job->outcome = -ENOENT;
 }
 
 /* The size of the checkpoint before the requested one, or 0. */
@@ -87,6 +94,46 @@ static void send_hashes(struct chaos *chaos, size_t node, struct gossip_job *job
 	chaos->result->counts[CHAOS_HASHED_CHUNKS] += job->outcome == 0;
 }
 
+struct invention {
+	struct chaos *chaos;
+	enum plan_invent how;
+	uint64_t cut_off;
+	char id[CATALOG_ID_BYTES_MAX + 1];
+};
+
+static const char *name_hole(void *arg, uint64_t index, const struct catalog_entry *entry)
+{
+	struct invention *invention = arg;
+	bool is_careful = invention->how == PLAN_INVENT_PUTS;
+
+	if ((index >= invention->cut_off && invention->how != PLAN_INVENT_LATE) ||
+	    (is_careful && entry->kind != CATALOG_ENTRY_PUT) ||
+	    below(invention->chaos, is_careful ? 3 : 10) > 0)
+		return NULL;
+	if (is_careful || below(invention->chaos, 2) == 0)
+		snprintf(invention->id, sizeof invention->id, "%s", entry->id);
+	else
+		snprintf(invention->id, sizeof invention->id, "dataset-%u",
+			 (unsigned)below(invention->chaos, WRITER_IDS));
+	invention->chaos->result->counts[CHAOS_INVENTED_HOLES]++;
+	return invention->id;
+}
+
+static void invent_holes(struct chaos *chaos, size_t node, struct gossip_job *job)
+{
+	struct invention invention = {
+		.chaos = chaos, .how = (enum plan_invent)chaos->members[node].inventing->number};
+	struct catalog_charter_line line;
+
+	if (catalog_charter_line(net_charter(chaos->net, node), job->log, CATALOG_CHARTER_NEWEST,
+				 &line) != 0 ||
+	    line.size == 0)
+		return;
+	invention.cut_off = line.size;
+	liar_invent_holes(catalog_store_codec(net_store(chaos->net, node)), name_hole, &invention,
+			  &job->wire);
+}
+
 void chaos_transfer_tamper(struct chaos *chaos, size_t node, struct gossip_job *job)
 {
 	const struct plan_fault *hashing = chaos->members[node].hashing;
@@ -94,6 +141,9 @@ void chaos_transfer_tamper(struct chaos *chaos, size_t node, struct gossip_job *
 	bool is_dying = transfer->is_active && transfer->host == node;
 	const struct gossip_link *link;
 
+	if (chaos->members[node].inventing != NULL && job->kind == GOSSIP_JOB_READ &&
+	    job->outcome == 0)
+		invent_holes(chaos, node, job);
 	if (hashing == NULL && !is_dying)
 		return;
 	for (size_t i = 0; i < job->place_count; i++)
@@ -160,8 +210,7 @@ static bool may_die(struct chaos *chaos, uint32_t log)
 	size_t host = chaos->members[log].host;
 
 	return host != 0 && chaos_is_honest(chaos, host) && !chaos->members[log].is_gone &&
-	       !chaos_is_distrusted(chaos, log) &&
-	       !truth_brings_back(chaos->truth, log, chaos->charter);
+	       !chaos_is_distrusted(chaos, log);
 }
 
 static bool is_receiver(struct chaos *chaos, size_t node)

@@ -2,6 +2,7 @@
 
 #include <assert.h>
 #include <stdbool.h>
+#include <stdio.h>
 #include <stdlib.h>
 
 #include <zstd.h>
@@ -63,6 +64,7 @@ static void pack(const struct catalog_chunk *chunk, const struct items *items,
 		 struct catalog_buffer *ret_wire)
 {
 	struct catalog_buffer plain = {0}, packed = {0};
+	bool has_holes = chunk->hole_count > 0;
 	int r;
 
 	pack_items(items, &plain);
@@ -72,7 +74,8 @@ static void pack(const struct catalog_chunk *chunk, const struct items *items,
 				   plain.len, 1);
 	assert(!ZSTD_isError(packed.len));
 	ret_wire->len = 0;
-	r = catalog_pack_array(ret_wire, 7) + catalog_pack_number(ret_wire, FORMAT) +
+	r = catalog_pack_array(ret_wire, 7 + has_holes) +
+	    catalog_pack_number(ret_wire, FORMAT + has_holes) +
 	    catalog_pack_number(ret_wire, chunk->log) + catalog_pack_number(ret_wire, chunk->size) +
 	    catalog_pack_number(ret_wire, chunk->level) +
 	    catalog_pack_number(ret_wire, chunk->from) +
@@ -80,6 +83,12 @@ static void pack(const struct catalog_chunk *chunk, const struct items *items,
 	assert(r == 0);
 	for (size_t i = 0; i < chunk->proof_count; i++)
 		put_bin(ret_wire, span_of(&chunk->proof[i]));
+	if (has_holes)
+		r = catalog_pack_array(ret_wire, 2 * (uint32_t)chunk->hole_count);
+	for (size_t i = 0; i < chunk->hole_count; i++)
+		r += catalog_pack_number(ret_wire, chunk->holes[i].index) +
+		     catalog_pack_text(ret_wire, chunk->holes[i].id);
+	assert(r == 0);
 	put_bin(ret_wire, catalog_buffer_span(&packed));
 	catalog_buffer_close(&plain);
 	catalog_buffer_close(&packed);
@@ -247,6 +256,47 @@ void liar_hide_range(const struct catalog_codec *codec, uint64_t from, uint64_t 
 		     struct catalog_buffer *wire)
 {
 	liar_rewrite(codec, unless_in_range, (const uint64_t[]){from, to}, wire);
+}
+
+void liar_invent_holes(const struct catalog_codec *codec, liar_name name, void *arg,
+		       struct catalog_buffer *wire)
+{
+	const struct catalog_chunk_reader reader = {.codec = codec, .memory_max = SIZE_MAX};
+	struct catalog_chunk_hole *holes;
+	struct catalog_chunk *chunk;
+	size_t count = 0, kept = 0;
+	struct items items;
+
+	if (catalog_chunk_read(catalog_buffer_span(wire), &reader, &chunk) != 0)
+		return;
+	items = (struct items){chunk->item_count, calloc(chunk->item_count, sizeof *items.items)};
+	holes = calloc(chunk->item_count + chunk->hole_count, sizeof *holes);
+	assert(items.items != NULL && holes != NULL);
+	for (size_t i = 0; i < items.count; i++) {
+		const struct catalog_chunk_item *item = &chunk->items[i];
+		struct catalog_entry entry;
+		const char *id = NULL;
+
+		items.items[i] = (struct item){.level = item->level, .hash = item->hash};
+		while (kept < chunk->hole_count &&
+		       catalog_chunk_item_covers(item, chunk->holes[kept].index))
+			holes[count++] = chunk->holes[kept++];
+		if (item->entry != NULL && catalog_entry_decode(item->entry->bytes, &entry) == 0 &&
+		    (entry.kind == CATALOG_ENTRY_PUT || entry.kind == CATALOG_ENTRY_WITHDRAW))
+			id = name(arg, item->at, &entry);
+		if (id != NULL) {
+			holes[count].index = item->at;
+			snprintf(holes[count++].id, sizeof holes->id, "%s", id);
+		} else if (item->entry != NULL) {
+			items.items[i].entry = item->entry->bytes;
+		}
+	}
+	free(chunk->holes);
+	chunk->holes = holes;
+	chunk->hole_count = count;
+	pack(chunk, &items, wire);
+	free(items.items);
+	catalog_chunk_free(chunk);
 }
 
 void liar_prune_all(struct catalog_store *store, uint32_t log, uint64_t size,

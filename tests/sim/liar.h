@@ -41,6 +41,11 @@ void liar_hide_range(const struct catalog_codec *codec, uint64_t from, uint64_t 
 void liar_hide_kind(const struct catalog_codec *codec, enum catalog_entry_kind kind,
 		    struct catalog_buffer *wire);
 
+/* Turn each listing of a chunk into a hole, if name() returns an id for it. */
+typedef const char *(*liar_name)(void *arg, uint64_t index, const struct catalog_entry *entry);
+void liar_invent_holes(const struct catalog_codec *codec, liar_name name, void *arg,
+		       struct catalog_buffer *wire);
+
 /* Replace a chunk with a valid one in which the whole log, up to this checkpoint, is pruned. */
 void liar_prune_all(struct catalog_store *store, uint32_t log, uint64_t size,
 		    struct catalog_buffer *wire);

@@ -7,7 +7,7 @@ EXTENDED_TESTS += %D%/sim_load
 EXTENDED_TESTS += %D%/sim_spread
 %C%_sim_chaos_SOURCES = %D%/sim_chaos.c %D%/attacker.c %D%/attacker.h %D%/chaos.c %D%/chaos.h %D%/chaos_amend.c %D%/chaos_end.c \
 	%D%/chaos_branches.c %D%/chaos_copies.c %D%/chaos_council.c %D%/chaos_crowd.c %D%/chaos_cut_offs.c %D%/chaos_hosting.c \
-	%D%/chaos_keys.c %D%/chaos_publish.c %D%/chaos_reach.c %D%/chaos_state.h %D%/chaos_transfer.c %D%/crypto_cache.c \
+	%D%/chaos_keys.c %D%/chaos_newcomer.c %D%/chaos_publish.c %D%/chaos_reach.c %D%/chaos_state.h %D%/chaos_transfer.c %D%/crypto_cache.c \
 	%D%/liar.c %D%/liar.h %D%/plan.c %D%/plan.h %D%/truth.c %D%/truth.h %D%/twist.c %D%/twist.h \
 	%D%/writer.c %D%/writer.h $(SIM_NET)
 %C%_sim_chaos_LDADD = $(NODE)
@@ -47,6 +47,10 @@ THOROUGH_UNIT_TESTS += %D%/test_unserved
 %C%_test_unserved_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
 %C%_test_unserved_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=crypto_sign_verify_detached
 SIM_RELAY = %D%/listings.c %D%/listings.h %D%/relay.c %D%/relay.h $(SIM_FAULTY)
+THOROUGH_UNIT_TESTS += %D%/test_holes
+%C%_test_holes_SOURCES = %D%/test_holes.c $(SIM_RELAY)
+%C%_test_holes_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
+%C%_test_holes_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=crypto_sign_verify_detached
 THOROUGH_UNIT_TESTS += %D%/test_lineage
 %C%_test_lineage_SOURCES = %D%/test_lineage.c $(SIM_RELAY)
 %C%_test_lineage_LDADD = $(GOSSIP) $(CMOCKA_LIBS)

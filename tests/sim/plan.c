@@ -1,6 +1,7 @@
 #include "tests/sim/plan.h"
 
 #include <stdlib.h>
+#include <sys/param.h>
 
 #include "gossip/random.h"
 #include "tests/sim/liar.h"
@@ -57,6 +58,10 @@ static const struct kind kinds[PLAN_KINDS] = {
 	[PLAN_LAG] = {"is slow, kB a second:", 0, 20, 200, 4, 32},
 	[PLAN_TRANSFER] = {"publishes, and its host dies during the transfer, changes:", 0, 5, 400,
 			   5, 40},
+	[PLAN_ERASE] = {"erases, listings:", 0, 0, 0, 1, 5},
+	[PLAN_ROB] = {"has its key used by a thief, erasures:", 0, 0, 0, 1, 5},
+	[PLAN_INVENT] = {"invents holes (enum plan_invent):", 0, 60, 200, PLAN_INVENT_PUTS,
+			 PLAN_INVENT_LATE},
 	[PLAN_TWO] = {"(the council) signs two rival files", 6, 0, 40, 0, 0},
 	[PLAN_ADMIT] = {"(nobody yet) is admitted", 3, 0, 0, 0, 0},
 	[PLAN_DELIST] = {"is delisted or relisted, listing:", 4, 0, 0, 0, 3},
@@ -97,7 +102,8 @@ static enum plan_kind choose(struct gossip_random *random)
 static bool is_malicious(enum plan_kind kind)
 {
 	return kind == PLAN_LIE || kind == PLAN_FORK || kind == PLAN_FALSIFY ||
-	       kind == PLAN_FORGE || kind == PLAN_RAVE || kind == PLAN_HASH;
+	       kind == PLAN_FORGE || kind == PLAN_RAVE || kind == PLAN_HASH ||
+	       kind == PLAN_INVENT;
 }
 
 static size_t choose_node(const struct plan *plan, enum plan_kind kind,
@@ -359,6 +365,7 @@ static size_t choose_host(const struct plan *plan, struct gossip_random *random)
 static bool needs_no_node(enum plan_kind kind)
 {
 	return kind == PLAN_PUBLISH || kind == PLAN_STEAL || kind == PLAN_LAST ||
+	       kind == PLAN_ERASE || kind == PLAN_ROB ||
 	       kind == PLAN_DEVICE || (kind >= PLAN_ADMIT && kind != PLAN_SEAT);
 }
 
@@ -477,6 +484,57 @@ void plan_add_transfers(struct plan *plan)
 	sort_faults(plan);
 }
 
+/* In these stories, a cut-off is one checkpoint back, and a wipe hits any honest node. */
+static const struct step hole_stories[][STORY_STEPS_MAX] = {
+	{{PLAN_PUBLISH, 1}, {PLAN_ROB, 6000}, {PLAN_ROTATE, 6000}, {PLAN_WIPE, 50000}},
+	{{PLAN_PUBLISH, 1}, {PLAN_PUBLISH, 4000}, {PLAN_SUSPEND, 6000}, {PLAN_ERASE, 1500}, {PLAN_WIPE, 50000}},
+	{{PLAN_PUBLISH, 1}, {PLAN_ERASE, 4000}, {PLAN_EXPEL, 6000}, {PLAN_ERASE, 1500}, {PLAN_WIPE, 50000}},
+	{{PLAN_PUBLISH, 1}, {PLAN_KEEP, 4000}, {PLAN_ERASE, 16000}, {PLAN_ROTATE, 6000}, {PLAN_RESTORE, 50000}},
+	{{PLAN_PUBLISH, 1}, {PLAN_ROB, 4000}, {PLAN_SUSPEND, 6000}, {PLAN_PRUNE, 30000}, {PLAN_ROTATE, 20000}},
+};
+
+static void add_hole_story(struct plan *plan, const struct step *steps, struct gossip_random *random)
+{
+	size_t member =
+		(size_t)between(random, plan->liar_count + 1, plan->founded + plan->tenant_count - 1);
+	uint64_t at_ms = between(random, 10000, MAX(plan->end_ms, 90000) - 80000);
+	struct plan_fault *fault;
+
+	for (size_t liar = 1; plan_is_liar(plan, liar); liar++)
+		if ((fault = add_at(plan, PLAN_INVENT, at_ms, random)) != NULL)
+			fault->node = liar;
+	for (size_t i = 0; i < STORY_STEPS_MAX && steps[i].delay_ms > 0; i++) {
+		enum plan_kind kind = steps[i].kind;
+
+		at_ms += between(random, steps[i].delay_ms / 2, steps[i].delay_ms);
+		if ((fault = add_at(plan, kind, at_ms, random)) == NULL)
+			continue;
+		fault->node = member;
+		if (kind == PLAN_WIPE)
+			fault->node = choose_host(plan, random);
+		else if (plan_is_tenant(plan, member) && !needs_no_node(kind))
+			fault->node = plan->hosts[member - plan->founded];
+		if (kind >= PLAN_ROTATE)
+			fault->number = 1;
+	}
+}
+
+void plan_add_holes(struct plan *plan)
+{
+	struct gossip_random random = {plan->seed ^ 0x686f6c65};
+
+	plan->has_holes = true;
+	for (size_t i = 0, count = plan->count; i < count; i++)
+		if (plan->faults[i].kind >= PLAN_ROTATE)
+			follow(plan, &plan->faults[i], PLAN_ERASE, 50, &random);
+	for (uint64_t n = between(&random, 1, 3); n > 0; n--)
+		add_hole_story(plan,
+			       hole_stories[between(&random, 0,
+						    sizeof hole_stories / sizeof *hole_stories - 1)],
+			       &random);
+	sort_faults(plan);
+}
+
 void plan_print(const struct plan *plan, size_t i, FILE *file)
 {
 	const struct plan_fault *fault = &plan->faults[i];
@@ -487,7 +545,8 @@ void plan_print(const struct plan *plan, size_t i, FILE *file)
 	if (kind->number_max > kind->number_min)
 		fprintf(file, " %lld", (long long)fault->number);
 	if (fault->kind == PLAN_BLOCK || fault->kind == PLAN_FORK || fault->kind == PLAN_FORGE ||
-	    fault->kind == PLAN_STEAL || fault->kind == PLAN_MOVE || fault->kind == PLAN_CROWD)
+	    fault->kind == PLAN_STEAL || fault->kind == PLAN_ROB ||
+	    fault->kind == PLAN_MOVE || fault->kind == PLAN_CROWD)
 		fprintf(file, ", other %zu", fault->other);
 	if (fault->for_ms > 0)
 		fprintf(file, "; for %.3f s", (double)fault->for_ms / 1000);

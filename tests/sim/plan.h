@@ -55,6 +55,9 @@ enum plan_kind {
 	PLAN_HASH,    /* `node`, which is malicious, sends entries as hashes (enum plan_hash) */
 	PLAN_LAG,     /* `node` sends `number` kB a second, and its jobs are slow */
 	PLAN_TRANSFER, /* `node` publishes `number` changes, and its host dies during the transfer */
+	PLAN_ERASE,   /* `node` erases `number` listings */
+	PLAN_ROB,     /* a thief does so with node's key, on the node `other` */
+	PLAN_INVENT,  /* `node`, which is malicious, sends holes (enum plan_invent) */
 	PLAN_TWO,     /* the council signs two rival files; the second is submitted at the end */
 	/* Decisions.  If `number` is positive, a cut-off is that many checkpoints back. */
 	PLAN_ADMIT,   /* the next member is admitted */
@@ -85,6 +88,13 @@ enum plan_hash {
 	PLAN_HASH_LOG,   /* the whole log, as if it were pruned */
 };
 
+/* Which holes a relay invents. */
+enum plan_invent {
+	PLAN_INVENT_PUTS, /* for some puts before the cut-off, so that the check succeeds */
+	PLAN_INVENT_ANY,  /* also for withdrawals, and with the ids of other listings */
+	PLAN_INVENT_LATE, /* also after the cut-off */
+};
+
 struct plan_fault {
 	enum plan_kind kind;
 	uint64_t at_ms, for_ms; /* for_ms 0: it has no end */
@@ -108,6 +118,7 @@ struct plan {
 	size_t seats;      /* of the first council */
 	bool uses_files;   /* otherwise the council uses only motions while the faults last */
 	bool has_transfers; /* see plan_add_transfers() */
+	bool has_holes;     /* see plan_add_holes() */
 	enum plan_omission omission;
 	bool prunes;       /* nodes prune, without a grace */
 	bool erases;       /* publishers erase */
@@ -131,9 +142,13 @@ void plan_add_hosting(struct plan *plan);
 void plan_add_crowds(struct plan *plan);
 size_t plan_crowd_members(const struct plan *plan);
 
-/* Last, add hosts that die during a transfer, relays that send hashes, and slow nodes.  The other
+/* Then add hosts that die during a transfer, relays that send hashes, and slow nodes.  The other
  * faults do not change. */
 void plan_add_transfers(struct plan *plan);
+
+/* Last, let thieves erase, and add erasures that a cut-off revokes, empty and restored nodes after
+ * them, and relays that invent holes. */
+void plan_add_holes(struct plan *plan);
 
 /* A random decision of the council. */
 void plan_make_decision(const struct plan *plan, struct gossip_random *random,

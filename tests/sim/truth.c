@@ -384,6 +384,17 @@ bool truth_contains(const struct truth *truth, uint32_t log, const struct catalo
 	return size <= end.size && has_root(end.history, size, root);
 }
 
+bool truth_share(const struct truth *truth, uint32_t log, uint64_t size,
+		 const struct catalog_hash *root, uint64_t prefix_size,
+		 const struct catalog_hash *prefix_root)
+{
+	for (const struct history *at = truth->logs[log]; at != NULL; at = at->next)
+		if (prefix_size <= size && has_root(at, size, root) &&
+		    has_root(at, prefix_size, prefix_root))
+			return true;
+	return false;
+}
+
 bool truth_has_stolen_entry(const struct truth *truth, uint32_t log,
 			    const struct catalog_charter *charter, uint64_t from)
 {
@@ -567,6 +578,14 @@ uint64_t truth_next_erased(const struct truth *truth, uint32_t log,
 		    !is_superseded(history, size, i))
 			return i;
 	return UINT64_MAX;
+}
+
+bool truth_is_current(const struct truth *truth, uint32_t log,
+		      const struct catalog_charter *charter, uint64_t index)
+{
+	struct checkpoint end = largest(truth, log, charter);
+
+	return index < end.size && !is_superseded(end.history, end.size, index);
 }
 
 bool truth_is_erased(const struct truth *truth, uint32_t log, const struct catalog_charter *charter,

@@ -44,7 +44,16 @@ uint64_t truth_size(const struct truth *truth, uint32_t log, const struct catalo
 bool truth_contains(const struct truth *truth, uint32_t log, const struct catalog_charter *charter,
 		    uint64_t size, const struct catalog_hash *root);
 
-/* Whether it has a thief's entry at or after an index. */
+/* Whether one history has both trees, of which the second is not larger. */
+bool truth_share(const struct truth *truth, uint32_t log, uint64_t size,
+		 const struct catalog_hash *root, uint64_t prefix_size,
+		 const struct catalog_hash *prefix_root);
+
+/* Whether no later entry of the log under a charter supersedes this one. */
+bool truth_is_current(const struct truth *truth, uint32_t log,
+		      const struct catalog_charter *charter, uint64_t index);
+
+/* Whether that log has a thief's entry at or after an index. */
 bool truth_has_stolen_entry(const struct truth *truth, uint32_t log,
 			    const struct catalog_charter *charter, uint64_t from);
 
@@ -64,8 +73,7 @@ bool truth_is_erased(const struct truth *truth, uint32_t log, const struct catal
 /* Whether an entry is a withdrawal that erases. */
 bool truth_erases(const struct catalog_entry *entry);
 
-/* Whether a listing that was erased after a cut-off is current again.  An empty node cannot verify
- * such a log. */
+/* Whether a listing that was erased after a cut-off is current again. */
 bool truth_brings_back(const struct truth *truth, uint32_t log,
 		       const struct catalog_charter *charter);
 

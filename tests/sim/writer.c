@@ -58,6 +58,24 @@ static int change(struct catalog_publisher *publisher, unsigned number, bool may
 	return r;
 }
 
+static int erase(struct catalog_publisher *publisher, unsigned first, unsigned count, int64_t now_s,
+		 struct gossip_random *random)
+{
+	int r = 0;
+
+	for (unsigned i = 0; i < WRITER_IDS && count > 0 && (r == 0 || r == -ENOENT); i++) {
+		uint8_t salt[CATALOG_ENTRY_SALT_BYTES];
+		char id[32];
+
+		snprintf(id, sizeof id, "dataset-%u", (first + i) % WRITER_IDS);
+		salt_of(random, salt);
+		r = catalog_publisher_withdraw(publisher, id, CATALOG_PUBLISHER_ERASE, NULL, now_s,
+					       salt);
+		count -= r == 0;
+	}
+	return r == -ENOENT ? 0 : r;
+}
+
 int writer_add(struct catalog_publisher *publisher, const struct writer_batch *batch, unsigned first,
 	       int64_t now_s, struct gossip_random *random)
 {
@@ -65,6 +83,8 @@ int writer_add(struct catalog_publisher *publisher, const struct writer_batch *b
 
 	/* Each of another listing: a second change of one would begin a batch of its own. */
 	assert(batch->count <= WRITER_IDS);
+	if (batch->only_erases)
+		return erase(publisher, first, batch->count, now_s, random);
 	for (unsigned i = 0; i < batch->count && r == 0; i++)
 		r = change(publisher, first + i, batch->may_erase, now_s, random);
 	return r;

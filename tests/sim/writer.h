@@ -16,6 +16,7 @@ struct writer_batch {
 	const struct catalog_secret *secret; /* the member's */
 	unsigned count;                      /* of changes, at most WRITER_IDS */
 	bool may_erase;
+	bool only_erases; /* so many of the listings that exist */
 };
 
 /* Publish a batch at a node, which is up and may sign.  Returns 0 when it is durable, or what the
