@@ -14,7 +14,7 @@
  *  2. A turn ends after TURN_MS, or with the first text.  So no peer can keep another from being
  *     asked, or cause more than one replacement in a round.
  *  3. Each turn starts at a random hole, so true holes cannot keep a false one from being
- * requested.
+ *     requested.
  */
 #include <assert.h>
 #include <errno.h>

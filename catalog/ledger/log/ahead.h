@@ -14,7 +14,7 @@
  *  2. The batch that appends an earlier entry of that listing erases it in the same transaction.
  *  3. A *pending* erasure stays until the copy is verified at its target, or until a cut-off makes
  *     it a *revoked* one.  That stays for ever, and applies only to the history in which it was
- * seen.
+ *     seen.
  */
 #ifndef CATALOG_LEDGER_LOG_AHEAD_H
 #define CATALOG_LEDGER_LOG_AHEAD_H
