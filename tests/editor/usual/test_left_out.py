@@ -325,7 +325,7 @@ def test_archives_that_cannot_be_inspected() -> None:
     encrypted = bytearray(archived({"a.csv": CUT}))
     encrypted[6] = encrypted[encrypted.index(b"PK\1\2") + 8] = 1
     seven = b"7z\xbc\xaf\x27\x1c\0\4"
-    changed = archived({"word/document.xml": b"<document><p><del><r><delText>Secret</delText></r></del></p></document>"})
+    changed = archived({"word/document.xml": b"<document><del><r><delText>Secret</delText></r></del></document>"})
     for name, content in (("a.tar", tarred(xlsx("row"))), ("a.tar.gz", gzip.compress(tarred(xlsx("sheet")))),
                           ("a.xlsx.gz", gzip.compress(xlsx("row"))), ("a.7z", seven), ("a.xlsb", binary),
                           ("nested.zip", archived({"b.zip": zipped(xlsx("row"))})), ("7z.zip", archived({"b": seven})),
