@@ -82,7 +82,8 @@ static void answer_access(const struct node_planner *p, struct node_layout_colum
 
 	if (!gives_access(column))
 		column->asks = "";
-	else if (catalog_value_get_bool(catalog_value_get(answers, "written"), column->key))
+	else if (column->is_ignored || /* it is published, but does not decide */
+		 catalog_value_get_bool(catalog_value_get(answers, "written"), column->key))
 		column->asks = NODE_ASKS_WRITTEN;
 	else if (catalog_value_get_bool(catalog_value_get(answers, "holds"), column->key) ||
 		 (strcmp(column->asks, NODE_ASKS_ACCESS) == 0 &&

@@ -291,7 +291,7 @@ def test_review_shows_merged_values(site: Site, ann: Browser, ben: Browser) -> N
     page = ann.get("/listing?id=2")
     name = next(name for name in page.form(REVIEW).fields if name.startswith("/title/"))
     publish(ben.get(page.submit(REVIEW, {name: "Livestock"}).path))
-    page = update(ann, "farms", rows.format("Tier B", "Goats").replace("Census", "Survey"))
+    page = update(ann, "farms", rows.format("", "Goats").replace("Census", "Survey"))
     waiting = page.all(".row-waiting")[0].text
     assert "Survey" in waiting and "Licence" not in waiting, page
     assert "Livestock" in page.text and "Herds" not in page.text and not page.all("#omitted-column"), page

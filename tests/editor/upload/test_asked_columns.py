@@ -7,6 +7,7 @@ import sys
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import Browser, Site  # noqa: E402
+from node_requests import ask  # noqa: E402
 from runner import run_tests  # noqa: E402
 from upload.answering import field, new_site, titles, workbook  # noqa: E402
 from uploading import access, columns, listings, meanings, proceed, publish, review, step, upload  # noqa: E402
@@ -77,6 +78,20 @@ def test_twins_change_places(site: Site, amina: Browser) -> None:
     publish(review(upload(amina, "list.csv", head + b"1,Moorings,WOMBAT,By berth\n2,Anchors,WOMBAT 2,By size\n")))
     text = json.dumps(listings(site))
     assert "By size" in text and "WOMBAT" not in text
+
+
+def test_an_inherited_publisher_stays_until_the_answer(site: Site) -> None:
+    """Release 0.11.0 gave the second file the listings of the first, and stored a layout of version 4."""
+    path, table = site.work / "list.csv", "Publisher,ID,Title\nHarbour board,1,Ferries\n{},2,Barges\n"
+    path.write_text(table.format("Harbour board"))
+    report = site.json("publish", path, "--source=list", "--accept-layout", "--answer=rows=dataset")
+    ask(site, {"op": "source-set", "source": {"name": "list", "layout": {**report["layout"], "version": 4}}})
+    path.write_text(table.format(""))
+    for _ in range(2):
+        report = site.json("publish", path, "--source=list")
+        assert (report["changed"], [one["reason"] for one in report["questions"]]) == (0, ["rules"]), report
+    assert site.json("publish", path, "--source=list", "--current-rules")["changed"] == 1
+    assert "publisher" not in listings(site)["2"]
 
 
 if __name__ == "__main__":

@@ -57,7 +57,7 @@ int tools_publish_options_read(struct tools_publish_run *command)
 	if (status != 0)
 		return status;
 	if (options.source == NULL &&
-	    (option = node_run_given_find(&command->given, "reviewed current-rules")) != NULL)
+	    (option = node_run_given_find(&command->given, "reviewed")) != NULL)
 		return tools_call_fail(call, TOOLS_EXIT_USAGE, "--%s needs --source NAME", option);
 	mapping = node_run_given_value(&command->given, "mapping");
 	options.is_strict = tools_call_option(call, "strict") != NULL;
