@@ -354,10 +354,11 @@ class Site:
         return json.loads(self.fedcat(*arguments, "--json").stdout)
 
     def publish(self, listings: Sequence[Mapping[str, Any]], *options: str) -> None:
-        """Publish listings with `fedcat publish`, as JSON Lines.  Whole listings keep their links."""
-        (self.work / "listings.jsonl").write_text("".join(json.dumps(one) + "\n" for one in listings))
-        self.fedcat("publish", self.work / "listings.jsonl",
-                    *(() if "--source" in options else ("--answer", "links=yes")), *options)
+        """Publish listings with `fedcat publish`, as JSON Lines.  Closed ones keep their links."""
+        text = "".join(json.dumps(one) + "\n" for one in listings)
+        (self.work / "listings.jsonl").write_text(text)
+        may_ask = "--source" not in options and re.search(r'"access(Rights|Level|Fee)"', text) and "://" in text
+        self.fedcat("publish", self.work / "listings.jsonl", *(("--answer", "links=yes") if may_ask else ()), *options)
 
     def start_node(self, *options: str) -> None:
         addresses = self.dir / "addresses"

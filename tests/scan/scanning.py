@@ -12,7 +12,7 @@ KEYS = ("encoding", "dialect", "schema")
 
 def publish(site: Site, datasets: list[dict[str, Any]], *options: str) -> None:
     (site.work / "data.json").write_text(json.dumps({"@type": "dcat:Catalog", "dataset": datasets}))
-    site.fedcat("publish", site.work / "data.json", "--yes", "--answer", "links=yes", *options)
+    site.fedcat("publish", site.work / "data.json", "--yes", *options)
 
 
 def scan(site: Site, server: Server, *arguments: str, status: int = 0) -> dict[str, Any]:

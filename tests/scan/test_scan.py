@@ -12,7 +12,13 @@ from typing import Any
 
 from files import OPTIONS, TABLE, File, Server
 from client import BUILD, TIMEOUT_S, Site, wait_for
-from scanning import digest, publish, scan, sha256, shown
+import scanning
+from scanning import digest, scan, sha256, shown
+
+
+def publish(site: Site, datasets: list[dict[str, Any]], *options: str) -> None:
+    """All files belong to one source, whose restricted datasets keep their links."""
+    scanning.publish(site, datasets, "--source", "files", "--prefix", "", "--answer", "links=yes", *options)
 
 
 def replace_all(site: Site, server: Server, datasets: list[dict[str, Any]]) -> None:
@@ -91,7 +97,8 @@ def check_skipped(site: Site, server: Server) -> None:
     assert not any("Authorization" in headers for _, headers in server.requests)  # the password was not published
     assert (result["restricted"], result["not_files"], result["new"]) == (4, 3, 3), result
 
-    publish(site, [{**server.dataset("resource.csv"), "identifier": "closed", "accessLevel": "non-public"}])
+    publish(site, [access("resource.csv"),
+                   {**server.dataset("resource.csv"), "identifier": "closed", "accessLevel": "non-public"}])
     assert scan(site, server, "dump")["published"] == 0 and digest(site, "resource.csv") == sha256(TABLE)
     assert scan(site, server)["published"] == 1 and digest(site, "resource.csv") is None and not server.downloads
     assert scan(site, server)["published"] == 0

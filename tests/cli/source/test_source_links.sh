@@ -95,10 +95,12 @@ gives '.new == 3 and [.questions[] | .name, .rows] == ["links:", 2]' publish fol
 for text in open/2 'product?id=3'; do is_public "$text"; done
 
 # A price shows that a row is sold, even if its column is omitted.
+number=0
 for cell in 'Annual subscription,GBP 500' 'Rate,$12' 'Paid,Yes' '是否收费,是'; do
+	number=$((number + 1))
 	printf '%s\n' "ID,Title,Description,Licence,Download URL,${cell%,*}" \
-		"1,Sewers,Flows,,https://example.org/HIDDEN.csv,${cell#*,}" >omitted.csv
-	gives '[.questions[] | .name, .rows] == ["links:", 1]' publish omitted.csv --prefix om-
+		"1,Sewers $number,Flows,,https://example.org/HIDDEN$number.csv,${cell#*,}" >omitted.csv
+	gives '[.questions[] | .name, .rows] == ["links:", 1]' publish omitted.csv --prefix "om$number-"
 done
 is_absent HIDDEN
 gives '.changed == 1' publish delivery.csv --prefix d- --map Delivery=landingPage

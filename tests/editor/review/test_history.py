@@ -82,19 +82,18 @@ def test_only_withdraw_holds_a_row(site: Site, browser: Browser) -> None:
     run(site, *rows)
 
 
-def test_an_undone_row_keeps_its_erasure(site: Site, browser: Browser) -> None:
-    rows = row(0), row(1), row(2)
+def test_an_undone_row_keeps_its_erasure() -> None:
     named = "9,Wells,Dug by Okoth Odhiambo.,https://example.org/wells.csv,public,rain,north,yes"
-    run(site, *rows, named)
     cleaned = named.replace(" by Okoth Odhiambo", " by hand")
-    run(site, *rows, cleaned, options=("--erase-older",))
-    run(site, *rows)
-    run(site, *rows, cleaned)
-    publish(undo(browser), {"number": "1"})
-    assert "9" not in listings(site)
-    run(site, *rows, named)
-    assert "Okoth" not in str(listings(site))
-    run(site, *rows)
+    with Site() as site:
+        run(site, row(0), named)
+        run(site, row(0), cleaned, options=("--erase-older",))
+        run(site, row(0))
+        run(site, row(0), cleaned)
+        publish(undo(site.sign_in("steward")), {"number": "1"})
+        assert "9" not in listings(site)
+        run(site, row(0), named)
+        assert "Okoth" not in str(listings(site))
 
 
 def test_decisions(site: Site, browser: Browser) -> None:

@@ -39,7 +39,10 @@ def add(user: Browser, title: str, content: bytes, base: str = "") -> Page:
 
 def replace(user: Browser, content: bytes) -> Page:
     page = user.get("/listing", {"id": "wells"}).submit("Replace the file")
-    return page.submit("Upload", files={"file": ("new.csv", content)}).form("review").submit(button="review")
+    page = page.submit("Upload", files={"file": ("new.csv", content)})
+    if "Keep the column depth" in page.text:
+        page = page.submit("Keep the column depth")
+    return page.form("review").submit(button="review")
 
 
 def digest(content: bytes) -> str:

@@ -93,7 +93,9 @@ def test_a_restore_removes_a_replacement_while_a_term_waits(ferries: Company) ->
     page = form.submit(REVIEW, {"/terms/personal_data": ""})
     assert not page.all(".personal")
     publish(page)
-    publish(attach(ferries, "people.csv", PEOPLE).submit(REVIEW, {"/terms/personal_data": "yes"}))
+    form = attach(ferries, "people.csv", PEOPLE)  # all its headings are new
+    names = {one.attrs["name"]: "yes" for one in form.all("input") if one.attrs.get("name", "").endswith("/headings")}
+    publish(form.submit(REVIEW, {"/terms/personal_data": "yes", **names}))
     url = ferries.listing("calls")["extra"]["sampleURL"]
     assert ferries.fetch(url).body == PEOPLE
     publish(next(form for form in ferries.get("/listing/history?id=calls").forms if "/restore" in form.action).submit())
