@@ -80,6 +80,16 @@ def test_saved_mapping(site: Site, amina: Browser) -> None:
     assert use(change(page, {field(page, "Kram"): "description"}), "Kram") == "description"
 
 
+def test_saved_omission(site: Site, amina: Browser) -> None:
+    """A column that a plain run omits is not proposed, for its own list or for a similar one."""
+    path = site.work / "omitted.csv"
+    path.write_text("ID,Title,Description,Keywords\nq1,Quarries,Sold to Nordbank,stone\n")
+    site.fedcat("publish", path, "--map", "Description=omit")
+    for content in (path.read_bytes(), b"ID,Title,Description,Keywords\nm1,Mines,Sold to Sudbank,ore\n"):
+        page = upload(amina, "list.csv", content)
+        assert [use(page, name) for name in ("Description", "Keywords")] == ["omit", "keyword"], page
+
+
 def test_no_title(amina: Browser) -> None:
     rows = [["Foo", "Bar"], ["Pumps", "deep"]]
     for name, content in (("a.csv", b"Our stock\nFoo;Bar\nPumps;deep\n"), ("a.ods", workbook({"One": rows}))):

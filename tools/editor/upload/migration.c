@@ -17,6 +17,8 @@
 #include "node/home/datadir.h"
 #include "node/home/jsonfile.h"
 #include "node/source/plan/plan.h"
+#include "node/source/plan/recognise.h"
+#include "node/source/source.h"
 #include "tools/editor/draft/description.h"
 #include "node/source/layout/layout.h"
 
@@ -131,6 +133,74 @@ static int recall_maps(struct editor_pass *pass, bool adopts, struct catalog_val
 	return r;
 }
 
+/* Copy the targets that a person chose for an automatic source, or only its omissions. */
+static int recall_targets(const struct editor_pass *pass, const struct catalog_value *from,
+			  bool only_omits, struct catalog_value *layout)
+{
+	const struct catalog_value *columns = catalog_value_get(from, "columns");
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(columns); i++) {
+		const char *key, *target = catalog_value_text(catalog_value_at(columns, i, &key));
+		const struct catalog_value *column =
+			editor_description_column(pass->description, key);
+		const char *read = catalog_value_get_text(column, "target");
+		bool is_proposed = !catalog_value_get_bool(column, "mapped") &&
+				   strcmp(target, strcmp(read, "extra") == 0 ? "omit" : read) == 0;
+
+		if (!is_proposed && (omits(target) ? column != NULL || !only_omits : !only_omits))
+			r = node_layout_set_column(layout, key, target);
+	}
+	return r;
+}
+
+/* Take the choices of the automatic source whose rows the file has, and the omissions of similar
+ * ones. */
+static int recall_automatic(struct editor_pass *pass, bool adopts, struct catalog_value *layout)
+{
+	static const char *const options[] = {"sheet", "heading_row", "date_order", "language"};
+	struct catalog_value *request = catalog_map_new(), *answer = NULL;
+	const struct catalog_value *sources, *own = NULL;
+	int r, best = 0;
+
+	catalog_map_text(&request, "op", "source-list");
+	catalog_map_bool(&request, "automatic", true);
+	catalog_map_bool(&request, "counts", false);
+	r = editor_listings_call(pass->listings, request, &answer, &pass->error);
+	sources = catalog_value_get(answer, "sources");
+	for (size_t i = 0; r >= 0 && i < catalog_value_count(sources); i++) {
+		const struct catalog_value *source = catalog_value_at(sources, i, NULL);
+		const struct catalog_value *its = catalog_value_get(source, "layout");
+
+		if (!node_source_is_automatic(source) ||
+		    node_layout_match(its, pass->description) <
+			    NODE_LAYOUT_MATCH_MIN / (adopts ? 2 : 1))
+			continue;
+		r = adopts && pass->survey.evidence != NULL
+			    ? node_recognise_score(&pass->survey, source,
+						   (struct node_source_evidence_target){0})
+			    : 0;
+		if (r > best) {
+			best = r;
+			own = its;
+		}
+	}
+	for (size_t i = 0; r >= 0 && own == NULL && i < catalog_value_count(sources); i++) {
+		const struct catalog_value *source = catalog_value_at(sources, i, NULL);
+		const struct catalog_value *its = catalog_value_get(source, "layout");
+
+		if (node_source_is_automatic(source) &&
+		    node_layout_match(its, pass->description) >= NODE_LAYOUT_MATCH_MIN)
+			r = recall_targets(pass, its, true, layout);
+	}
+	if (r >= 0)
+		r = recall_targets(pass, own, false, layout);
+	for (size_t i = 0; i < sizeof options / sizeof *options; i++)
+		copy(&r, layout, own, options[i]);
+	catalog_value_free(answer);
+	return r;
+}
+
 int editor_migration_recall(struct editor_pass *pass, bool adopts, struct catalog_value *layout)
 {
 	struct catalog_value *memory = load(pass->drafts);
@@ -141,6 +211,8 @@ int editor_migration_recall(struct editor_pass *pass, bool adopts, struct catalo
 	int r = editor_drafts_hosted(pass->drafts)[0] == '\0' ? recall_maps(pass, adopts, layout)
 							      : 0;
 
+	if (r == 0)
+		r = recall_automatic(pass, adopts, layout);
 	for (size_t i = 0; r == 0 && i < count; i++) {
 		const char *key, *target = catalog_value_text(catalog_value_at(columns, i, &key));
 
