@@ -233,7 +233,10 @@ static int judge(struct node_run_belonging *b, const struct sample *sample)
 	b->is_renumbered = count_of(sample->owners, b->found, "renumbered") > 0;
 	for (size_t i = 0; best > 0 && i < catalog_value_count(b->sources); i++) {
 		const struct catalog_value *source = catalog_value_at(b->sources, i, NULL);
-		uint64_t points = source != b->found ? score(b, sample, source) : 0;
+		bool is_other =
+			source != b->found &&
+			!node_source_continues(b->found, catalog_value_get_text(source, "name"));
+		uint64_t points = is_other ? score(b, sample, source) : 0;
 
 		/* A few rows may have moved from one list to another. */
 		if (points > 0 &&

@@ -6,6 +6,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/compare.h"
+#include "node/run/belonging.h"
 #include "node/run/read.h"
 #include "node/source/source.h"
 
@@ -100,6 +101,34 @@ int node_run_survey_adopt(struct node_run_survey *survey)
 	}
 	catalog_value_free(answer);
 	return r < 0 ? r : 0;
+}
+
+int node_run_survey_adopt_chosen(struct node_run_survey *survey, bool is_readable)
+{
+	struct node_run *run = survey->run;
+	struct node_run_belonging belonging = {.run = run};
+	struct catalog_value *answer = NULL;
+	struct node_error error = run->error;
+	int r = node_run_state_sources(run, NULL, &answer);
+
+	belonging.sources = catalog_value_get(answer, "sources");
+	if (r == 0 && (r = node_run_belonging_glance(&belonging, false)) == 0 &&
+	    belonging.found == NULL)
+		r = node_run_belonging_search(&belonging, survey->description, is_readable);
+	if (r == 0 && belonging.needs_its_layout) {
+		survey->adopts = 1;
+		catalog_map_text(&run->changes, "prefix", run->options.prefix);
+		if ((survey->automatic = catalog_value_clone(belonging.found)) == NULL)
+			r = node_run_state_no_memory(run);
+	}
+	if (r == 0 || r == -EPERM) { /* a person confirms the layout of a named source */
+		run->error = error;
+		run->remedy = NULL;
+		r = 0;
+	}
+	node_run_belonging_close(&belonging);
+	catalog_value_free(answer);
+	return r;
 }
 
 int node_run_survey_fail(const struct node_run_survey *survey, int r)

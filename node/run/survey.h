@@ -28,6 +28,10 @@ int node_run_survey_fail(const struct node_run_survey *survey, int r);
 /* Choose the prefix under which plain runs have published the samples, if there is one. */
 int node_run_survey_adopt(struct node_run_survey *survey);
 
+/* If that has found nothing, or the input was not readable, look for an automatic source whose
+ * choices give the input other titles. */
+int node_run_survey_adopt_chosen(struct node_run_survey *survey, bool is_readable);
+
 /* Combine the omissions and restricting meanings of the sources whose headings are like those of
  * the file.  The caller owns the layout; it is empty if there are none. */
 int node_run_survey_similar(const struct node_run_survey *survey,

@@ -85,6 +85,9 @@ bool node_source_exists(const struct catalog_value *settings);
  */
 bool node_source_is_rebuilt_bare(const struct catalog_value *settings);
 
+/* Whether they are of a successor of the automatic source with this name (run/automatic.c). */
+bool node_source_continues(const struct catalog_value *settings, const char *name);
+
 /* Delete the automatic sources that have no rows.  Also returns -ENOSPC. */
 int node_source_delete_empty(struct catalog_txn *txn, uint32_t log);
 

@@ -14,8 +14,9 @@ says out '"Bezug", "Notizen"'
 
 # Nothing is kept of a rehearsal; what a real run was told is there the next time.
 expect 0 fedcat publish t.csv --map Bezug=spatial --dry-run
-[ ! -e "$FEDCAT_DIR/columns" ] || fail "a dry run kept columns"
-expect 0 fedcat publish t.csv --map Bezug=spatial --map 'NOTIZEN=none' --base https://nbs.example/
+expect 0 fedcat source --json
+jq -e '.sources == []' out >/dev/null
+expect 0 fedcat publish t.csv --map Bezug=spatial --map 'NOTIZEN=none' --base https://nbs.example/ --accept-layout --answer links=yes
 expect 0 fedcat publish t.csv --base https://nbs.example/ --json
 jq -e '.unchanged == 1 and (.notes | map(.kind) == ["encoding"])' out >/dev/null
 expect 0 fedcat search --json
@@ -23,7 +24,7 @@ jq -e '.total == 1 and (.hits[0].id | test("^[0-9a-f]{16}$"))' out >/dev/null
 expect 0 fedcat export --format native
 says out https://nbs.example/files/b.csv
 expect 0 fedcat publish t.csv --map Bezug= --base https://nbs.example/ --json
-jq -e '.changed == 1 and .omitted_columns == ["Bezug", "Notizen"]' out >/dev/null
+jq -e '.changed == 1 and .omitted_columns == ["Notizen"] and .new_columns == ["Bezug"]' out >/dev/null
 
 expect 2 fedcat publish t.csv --map Bezug
 expect 2 fedcat publish t.csv --map Bezug=colour

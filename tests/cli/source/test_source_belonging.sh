@@ -102,6 +102,7 @@ table a.csv Title,Alias,Keywords 'Deal with Nordbank,Calls,sea' 'Deal with Sudba
 gives '.new == 2' publish a.csv --map Title=omit --map Alias=title
 cp a.csv b.csv
 gives '[.new, .unchanged] == [0, 2]' publish b.csv
+gives '[.new, .unchanged] == [0, 2]' publish b.csv --source deals --accept-layout
 is_absent Nordbank
 
 # A workbook keeps its sheet.  With wholly new rows, it needs the choice again.

@@ -85,16 +85,15 @@ for name in 1 2; do
 	files '.conflicts == 0 and .changed == 1' ''
 done
 
-# A [harvest] section checks its omissions on every run.
+# A [harvest] section does not publish an omitted column under another heading, or in another format.
 printf '[harvest bees]\nsource = %s\nprefix = b-\nmap = Keeper=omit\n' "$PWD/b.csv" >>"$FEDCAT_DIR/config"
 printf 'id,title,description,Keeper\n1,Hives,Counts,k@secret.org\n' >b.csv
 set -- --source bees --prefix b- --map Keeper=omit
 gives '.new == 1' publish b.csv "$@"
 sed -i s/Keeper/Owner/ b.csv
-for file in b.csv t.json; do
-	exits 4 publish "$file" "$@"
-	says 'matches no column'
-done
+gives '.changed == 0 and [.questions[].name] == ["column:Owner"]' publish b.csv "$@"
+exits 1 publish t.json "$@"
+is_absent k@secret.org
 
 # Its held rows take stricter terms, and nothing else.
 printf '[harvest mines]\nsource = %s\nprefix = m-\n' "$PWD/m.csv" >>"$FEDCAT_DIR/config"
