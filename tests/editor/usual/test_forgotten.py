@@ -22,6 +22,7 @@ LIST = ("ID,Title,Description,Access,Price,Link,Keywords,Owner,Notes\n"
         "s3,Ports,Calls by secret agent,On request,EUR 5,,secret2,Secret desk,secret3\n"
         "s4,Fuel,Litres by month,On request,EUR 5,,secret2,Secret desk,secret3\n")
 NEW_ROW = "s5,Tides,Ask the secret agent,On request,EUR 5,,,,\n"
+IGNORES_NOTES = {"use-8": "omit"}
 LOST = "Earlier decisions about this list may be lost"
 
 
@@ -62,14 +63,14 @@ def test_list_from_after_the_backup(host: Server, ferries: Company) -> None:
     publish(ferries.erase(prefix + "s3"))
     lose_host(host, ferries)
     page = upload(ferries, LIST)
-    assert step(page) == "rows" and LOST in (page := review(page)).text, page
+    assert step(page) == "rows" and LOST in (page := review(page, IGNORES_NOTES)).text, page
     assert "Restriction no longer stated" not in page.text, page
     publish(page)
     publish(review(upload(ferries, LIST.replace("by month", "by week"))))
     assert "by week" in str(ferries.listing(prefix + "s4"))
     assert_private(host)
     publish(ferries.get("/sources/list").forms[-1].submit())
-    publish(review(upload(ferries, LIST)))
+    publish(review(upload(ferries, LIST), IGNORES_NOTES))
     assert_private(host)
 
 
@@ -79,7 +80,7 @@ def test_removed_source(host: Server, ferries: Company) -> None:
     for name in ("list.csv", "other.csv"):
         publish(ferries.get("/sources/list").forms[-1].submit())
         assert step(page := upload(ferries, LIST, name)) == "rows", page
-        publish(review(page))
+        publish(review(page, IGNORES_NOTES))
         assert_private(host)
         assert "EUR 5" in str(ferries.listing("s4"))
 
