@@ -41,7 +41,7 @@
 	"motions:{open:int,expires:text|null,waiting:int,waiting_expires:text|null,"               \
 	"approved:int,approved_since:text|null,waiting_for:[text]}|null,"                          \
 	"vector:text,listings:int,hiding:bool,hidden:int,withdrawn:int,"                           \
-	"joining:bool,unserved:[text],unavailable:[text],"                                         \
+	"joining:bool,unserved:[text],holes:[text],unavailable:[text],"                            \
 	"entries:int,disk_free_bytes:int,store_bytes:int,index_bytes:int,index_missing:int,"       \
 	"semantic:{embedded:int,pending:int,skipped:int,bytes:int}|null,"                          \
 	"trouble:text|null,dates_reset:text|null,uptime_s:int|null,"                               \
