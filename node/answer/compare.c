@@ -45,6 +45,7 @@ struct newest {
 	struct catalog_span body; /* of a listing, unless it was erased */
 	uint64_t before_erasure;  /* if prev is an erasing withdrawal, what that superseded */
 	bool is_erased;
+	bool may_stay; /* it is a listing that may count as unchanged */
 };
 
 void node_compare_too_large(struct catalog_problem *ret_problem)
@@ -88,9 +89,12 @@ static int read_newest(struct comparison *comparison, struct catalog_txn *txn, c
 		return r;
 	newest->is_listed = kind == CATALOG_ENTRY_PUT;
 	newest->state = newest->is_listed ? "listed" : "withdrawn";
+	if (newest->is_listed && (r = catalog_newest_may_stay(txn, log, newest->index)) < 0)
+		return r;
+	newest->may_stay = r > 0;
 	comparison->bytes.len = 0;
 	r = catalog_log_read(txn, log, newest->index, &comparison->bytes);
-	if (r != 0) /* -ENOENT: it was erased, and the charter has revoked the erasure */
+	if (r != 0) /* -ENOENT: it is a hole */
 		return r;
 	if (catalog_entry_decode(catalog_buffer_span(&comparison->bytes), &entry) != 0)
 		return -EIO;
@@ -156,12 +160,12 @@ static int add_outcome(struct comparison *comparison, const struct catalog_value
 	comparison->body.len = 0;
 	if (r == 0 && newest->body.len > 0)
 		r = catalog_value_encode(listing, &comparison->body);
-	if (r == 0 && newest->body.len > 0)
+	if (r == 0 && newest->body.len > 0 && newest->may_stay)
 		r = catalog_equivalent_compare(newest->body, catalog_buffer_span(&comparison->body),
 					       ret_same);
 	comparison->created += !newest->is_listed && !comparison->is_unticked;
 	catalog_map_text(fields, "outcome",
-			 !newest->is_listed                    ? "new"
+			 newest->body.len == 0                 ? "new" /* also for a hole */
 			 : *ret_same != CATALOG_EQUIVALENT_NOT ? "unchanged"
 							       : "changed");
 	return r;
@@ -490,16 +494,23 @@ int node_compare_answer(const struct node_control_options *options,
 	return r == 0 ? 0 : node_answer_failed(ret_error, r, "compare");
 }
 
-/* Read the listing at *index, or the newest one if that is UINT64_MAX.  It is NULL if invalid. */
+/* Read the listing at *index, or the newest one if that is UINT64_MAX.  It is NULL if it is invalid
+ * or a hole. */
 static int read_version(struct catalog_txn *txn, uint32_t log, const char *id, uint64_t *index,
 			struct catalog_value **ret_listing, struct catalog_problem *ret_problem)
 {
 	struct catalog_buffer bytes = {0};
 	struct catalog_entry entry;
-	int r = 0;
+	uint64_t newest = 0;
+	int r = catalog_log_find(txn, log, CATALOG_ENTRY_PUT, id, &newest, NULL);
 
 	if (*index == UINT64_MAX)
-		r = catalog_log_find(txn, log, CATALOG_ENTRY_PUT, id, index, NULL);
+		*index = newest;
+	if (r == 0 && *index == newest && (r = catalog_hole_is(txn, log, newest)) > 0) {
+		*ret_problem = (struct catalog_problem){.found = "no text after a cut-off",
+							.expected = "a new version"};
+		return 0;
+	}
 	if (r == 0)
 		r = catalog_log_read(txn, log, *index, &bytes);
 	if (r == 0 && catalog_entry_decode(catalog_buffer_span(&bytes), &entry) != 0)
@@ -548,9 +559,13 @@ int node_compare_version(const struct node_control_options *options,
 	r = catalog_id_check(id) == 0 ? 0 : -ENOENT;
 	if (r == 0 && name != NULL) /* a reader's request, so hiding rules apply */
 		r = node_display_check(txn, member->index, id, ret_error);
+	if (r == 0 && name != NULL)
+		r = node_display_check_text(txn, member, id, ret_error);
 	if (r == 0)
 		r = read_version(txn, member->index, id, &index, &listing, &problem);
 	catalog_store_end(txn);
+	if (r == CATALOG_HOLE_ERROR)
+		return r;
 	if (r == 0 && listing == NULL && name != NULL)
 		return node_answer_invalid(member, id, ret_error);
 	if (r == -ENOENT)

@@ -268,7 +268,7 @@ int node_history_answer(const struct node_control_options *options,
 	struct history history = {.lang = catalog_value_text(catalog_value_get(request, "lang"))};
 	const struct catalog_member *member = NULL;
 	struct catalog_value *fields;
-	bool is_older = false;
+	bool is_older = false, is_hole;
 	uint64_t index = 0;
 	int r;
 
@@ -286,6 +286,8 @@ int node_history_answer(const struct node_control_options *options,
 		catalog_store_end(history.txn);
 		return r;
 	}
+	is_hole =
+		catalog_hole_is(history.txn, member->index, index) > 0; /* walk() reports errors */
 	history.versions = catalog_value_new_list();
 	r = history.versions == NULL ? -ENOMEM : walk(&history, index, &is_older);
 	node_version_close(&history.first);
@@ -297,6 +299,8 @@ int node_history_answer(const struct node_control_options *options,
 		catalog_map_text(&fields, "id", id);
 		catalog_map_value(&fields, "versions", history.versions);
 		catalog_map_bool(&fields, "older", is_older);
+		if (is_hole)
+			catalog_map_count(&fields, "hole", index);
 		if (history.next > 0)
 			catalog_map_count(&fields, "next", history.next);
 		r = catalog_map_close(&fields, ret_answer);

@@ -10,6 +10,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/format/origin.h"
 #include "catalog/ledger/log/details.h"
+#include "catalog/ledger/log/hole.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/log/view.h"
 #include "catalog/model/name.h"
@@ -90,9 +91,10 @@ static int count_row(void *arg, const char *id, const struct node_source_row *ro
 		return 0;
 	r = catalog_log_find(call->txn, call->source.log, CATALOG_ENTRY_PUT, id, &state.index,
 			     &kind);
-	if (r == 0 && kind == CATALOG_ENTRY_PUT)
+	if (r == 0 && kind == CATALOG_ENTRY_PUT &&
+	    (r = catalog_hole_is(call->txn, call->source.log, state.index)) == 0)
 		count->listings++;
-	else if (r == 0)
+	else if (r >= 0)
 		r = node_source_row_state(call->txn, call->source.log, id, &call->source.entry,
 					  &state);
 	if (r == 0 || r == -ENOENT)
@@ -296,6 +298,7 @@ static int add_row(struct node_source_call *call, const char *id, const struct n
 	catalog_map_text(&fields, "id", id);
 	catalog_map_text(&fields, "state",
 			 state.is_listed                          ? "listed"
+			 : state.is_hole                          ? "unavailable"
 			 : state.is_erased                        ? "erased"
 			 : state.index != CATALOG_ENTRY_PREV_NONE ? "withdrawn"
 								  : "absent");

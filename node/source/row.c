@@ -26,6 +26,7 @@
 #include "catalog/base/number.h"
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/log/erased.h"
+#include "catalog/ledger/log/hole.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/model/stored.h"
 #include "node/source/index.h"
@@ -235,7 +236,11 @@ static int read_newest(struct catalog_txn *txn, uint32_t log, const char *id,
 
 	if (r == 0) {
 		r = read_entry(txn, log, state->index, scratch, &entry, &state->mark);
-		state->is_erased = r == -ENOENT; /* and a cut-off has revoked the erasure */
+		if (r == -ENOENT && (r = catalog_hole_is(txn, log, state->index)) >= 0) {
+			state->is_hole = r > 0;
+			state->is_erased = r == 0; /* its erasure is still to be appended */
+			return 0;
+		}
 	}
 	if (r != 0)
 		return r == -ENOENT ? 0 : r;
@@ -263,7 +268,7 @@ static int find_valid(struct catalog_txn *txn, uint32_t log, struct node_source_
 			continue;
 		if (version->index != state->index)
 			r = read_entry(txn, log, version->index, &scratch, &entry, &mark);
-		if (r == -ENOENT || state->is_erased ||
+		if (r == -ENOENT || state->is_erased || state->is_hole ||
 		    mark == version->mark) { /* -ENOENT: pruned */
 			state->valid = *version;
 			break;

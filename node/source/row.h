@@ -34,6 +34,7 @@ struct node_source_state {
 	struct node_source_version valid; /* the newest version that was not revoked */
 	uint64_t index, mark, prev;       /* of the newest entry */
 	bool is_listed, is_erased;
+	bool is_hole;             /* it is current without a text, and neither of those */
 	bool is_undone;           /* Undo withdrew it */
 	bool was_private;         /* its source withdrew it as private */
 	struct catalog_span body; /* of the listing, in the scratch buffer */

@@ -7,3 +7,5 @@ SERVICES_TESTS += %D%/signer/test_history.sh
 SERVICES_TESTS += %D%/signer/test_nodes.sh
 SERVICES_TESTS += %D%/signer/test_protocol.sh
 SERVICES_TESTS += %D%/signer/test_resend.sh
+EXTRA_DIST += %D%/usual/browser_key.mjs %D%/usual/browser_key.py
+SERVICES_TESTS += %D%/usual/test_stolen_key.py

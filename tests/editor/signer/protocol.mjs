@@ -378,8 +378,9 @@ scenario("a new key continues from the cut-off", async (world) => {
 	await refuses(world.publish("x"), "wrong-key", true);
 	await world.signer.keep(nextKey);
 	world.host.facts.erased = ["b"];
+	assert.equal((await world.signer.publish([])).size, 5, "opening the key erases nothing");
 	assert.deepEqual(await world.publish("y"), { taken: 1, size: 8, answered: 3 });
-	assert.deepEqual(decode(readEntry(world.host.entries[5]).body), { erase: true });
+	assert.deepEqual(decode(readEntry(world.host.entries[6]).body), { erase: true });
 	world.host.facts.erased = [];
 	assert.equal((await world.publish("z")).size, 10);
 	await world.signer.forget();

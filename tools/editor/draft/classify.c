@@ -141,7 +141,8 @@ static void decide_put(struct editor_item *item, const struct editor_compared *c
 		item->outcome = EDITOR_OUTCOME_LEFT_OUT;
 		item->kind = EDITOR_KIND_RENAMED;
 	} else {
-		item->outcome = compared->is_listed ? EDITOR_OUTCOME_CHANGED : EDITOR_OUTCOME_NEW;
+		item->outcome = compared->is_listed && !compared->is_new ? EDITOR_OUTCOME_CHANGED
+									 : EDITOR_OUTCOME_NEW;
 	}
 }
 

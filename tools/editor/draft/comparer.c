@@ -134,6 +134,7 @@ static int pass_on(struct editor_comparer *comparer, const struct editor_item *g
 		.has_older = catalog_value_get_bool(result, "older"),
 		.is_listed = strcmp(state, "listed") == 0,
 		.is_erased = strcmp(state, "erased") == 0,
+		.is_new = strcmp(outcome, "new") == 0,
 		.is_same = strcmp(outcome, "unchanged") == 0,
 		.is_held = strcmp(outcome, "held") == 0,
 		.changes_row = catalog_value_get(result, "base") != NULL,

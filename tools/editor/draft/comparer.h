@@ -15,6 +15,7 @@ struct editor_compared {
 	int64_t entry, prev;
 	int64_t before_erasure; /* as in node/answer/compare.h, or EDITOR_ENTRY_NONE */
 	bool is_listed, is_erased, has_older;
+	bool is_new;  /* there is no current text, also if the listing is a hole */
 	bool is_same; /* the item's listing is equivalent to the current one */
 	const struct catalog_value *problem; /* {path, found, expected} if it is rejected */
 	const struct catalog_value *old;

@@ -89,6 +89,18 @@ static const char *id_of(const struct edit *edit)
 	return catalog_value_text(edit->state.id);
 }
 
+/* Whether the listing is a hole, rather than invalid. */
+static bool is_lost(const struct edit *edit)
+{
+	struct catalog_value *history = NULL;
+	bool is_hole = editor_form_history_ask(edit->request, edit->listings, id_of(edit),
+					       &history) == 0 &&
+		       catalog_value_get(history, "hole") != NULL;
+
+	catalog_value_free(history);
+	return is_hole;
+}
+
 static const char *field(const struct edit *edit, const char *name)
 {
 	return editor_request_field(edit->request, name);
@@ -292,8 +304,8 @@ static int render(struct edit *edit)
 		return r;
 	node_view_text(view, "draft", edit->draft);
 	node_view_flag(view, "new", state->is_new);
-	node_view_flag(view, "replaces_invalid",
-		       state->base == NULL && state->entry != EDITOR_ENTRY_NONE);
+	if (state->base == NULL && state->entry != EDITOR_ENTRY_NONE)
+		node_view_flag(view, is_lost(edit) ? "is_lost" : "replaces_invalid", true);
 	node_view_flag(view, "has_downloads", /* the review asks about all others */
 		       editor_files_has_downloads(state->base) &&
 			       editor_form_files_is_closed(state->base, NULL));

@@ -113,7 +113,7 @@ static int open_subject(struct editor_request *request, struct subject *ret_subj
 	newest = catalog_value_first(subject.versions);
 	subject.entry = is_listed(newest)
 				? catalog_value_get_int(newest, "entry", EDITOR_ENTRY_NONE)
-				: EDITOR_ENTRY_NONE;
+				: catalog_value_get_int(subject.history, "hole", EDITOR_ENTRY_NONE);
 	for (size_t i = 0; subject.title[0] == '\0' && i < catalog_value_count(subject.versions);
 	     i++)
 		subject.title = catalog_value_get_text(catalog_value_at(subject.versions, i, NULL),
@@ -124,6 +124,8 @@ static int open_subject(struct editor_request *request, struct subject *ret_subj
 	node_view_text(request->view, "heading", subject.title);
 	node_view_print(request->view, "entry", "%" PRId64, subject.entry);
 	node_view_flag(request->view, "withdrawn", subject.entry == EDITOR_ENTRY_NONE);
+	node_view_flag(request->view, "is_lost",
+		       catalog_value_get(subject.history, "hole") != NULL);
 	*ret_subject = subject;
 	return r;
 }

@@ -44,7 +44,7 @@ static void add_holes(struct editor_request *request, const struct catalog_value
 		if (i < HOLES_SHOWN)
 			node_view_copy(node_view_map(list, NULL), hole, "id");
 	}
-	node_view_count(view, "count", (int64_t)count);
+	node_view_number(view, "count", (int64_t)count);
 	node_view_flag(view, "more", count > HOLES_SHOWN);
 	node_view_flag(view, "has_erased", has_erased);
 }

@@ -25,17 +25,17 @@
 #include "tools/translate/language.h"
 
 #define FILE_NAME    "review-index"
-#define HEADER       "D %-12.12s %.64s " /* layout, program version, digest */
+#define HEADER       "E %-12.12s %.64s " /* layout, program version, digest */
 #define HEADER_BYTES 80
 #define EXAMPLES_MAX 5 /* new and known repairs of each property */
 #define PROPERTIES   (catalog_property_table[CATALOG_PROPERTY_DATASET].properties)
 
 static const char *const names[] = {
-	"loosened", "absent",   "erased",   "wording",    "unchecked", "rules",     "differs",
-	"edited",   "held",     "no-terms", "superseded", "waiting",   "renamed",   "missing",
-	"erase",    "withdraw", "moved",    "removed",    "terms",     "prices",    "new",
-	"field",    "added",    "changed",  "rejected",   "conflict",  "left-out",  "unchanged",
-	"repairs",  "files",    "licensed", "no-english", "no-link",   "on-request"};
+	"loosened",  "absent",   "erased",   "wording",    "unchecked",  "rules",    "differs",
+	"edited",    "held",     "no-terms", "superseded", "waiting",    "renamed",  "missing",
+	"erase",     "withdraw", "moved",    "removed",    "terms",      "prices",   "new",
+	"field",     "added",    "again",    "changed",    "rejected",   "conflict", "left-out",
+	"unchanged", "repairs",  "files",    "licensed",   "no-english", "no-link",  "on-request"};
 
 struct indexer {
 	struct catalog_buffer *out;
@@ -140,14 +140,21 @@ static void add_price(struct indexer *indexer)
 	catalog_value_free(new);
 }
 
+static enum editor_list list_of_change(const struct indexer *indexer)
+{
+	return indexer->old != NULL && catalog_values_match(indexer->old, indexer->new)
+		       ? EDITOR_LIST_AGAIN
+		       : EDITOR_LIST_CHANGED;
+}
+
 static void add_changes(struct indexer *indexer, const struct editor_item *item)
 {
 	size_t len;
 
-	add(indexer, EDITOR_LIST_CHANGED, NULL, 0, indexer->is_included);
-	len = indexer->out->len;
 	indexer->old = decode_listing(indexer, item->old);
 	indexer->new = decode_listing(indexer, item->listing);
+	add(indexer, list_of_change(indexer), NULL, 0, indexer->is_included);
+	len = indexer->out->len;
 	add_price(indexer);
 	if (indexer->error == 0)
 		indexer->error = editor_diff_known(indexer->old, indexer->new, add_change, indexer);
@@ -359,6 +366,8 @@ static void add_item(struct indexer *indexer, const struct editor_item *item)
 	else if (is_unticked)
 		add(indexer, EDITOR_LIST_NEW, NULL, 0, false);
 	if (item->outcome != EDITOR_OUTCOME_MISSING &&
+	    (item->outcome != EDITOR_OUTCOME_CHANGED ||
+	     list_of_change(indexer) == EDITOR_LIST_CHANGED) &&
 	    (indexer->is_included || !(is_held || has_remark || editor_item_may_be_renamed(item))))
 		add(indexer, target != NULL ? EDITOR_LIST_MOVED : lists[item->outcome], NULL, 0,
 		    true);

@@ -38,6 +38,7 @@ enum editor_list {
 	EDITOR_LIST_NEW,
 	EDITOR_LIST_FIELD, /* likewise */
 	EDITOR_LIST_ADDED,
+	EDITOR_LIST_AGAIN,   /* equal to a version before a cut-off */
 	EDITOR_LIST_CHANGED, /* all changed listings */
 	/* Stays as it is. */
 	EDITOR_LIST_REJECTED,

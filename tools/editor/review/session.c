@@ -262,7 +262,8 @@ void editor_review_add_item(struct editor_review *review, struct node_view *view
 						 item->expected);
 	node_versions_add_reason(&review->request->page, view, item->reason);
 	node_view_flag(view, "listed",
-		       item->entry >= 0 && (item->flags & EDITOR_ITEM_UNLISTED) == 0);
+		       item->entry >= 0 && (item->flags & EDITOR_ITEM_UNLISTED) == 0 &&
+			       item->outcome != EDITOR_OUTCOME_NEW);
 	node_view_flag(view, "has_listing", item->listing.len > 0);
 	node_view_flag(view, "has_old", item->old.len > 0);
 }
