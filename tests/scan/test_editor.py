@@ -76,7 +76,9 @@ def check_proposed_rescan(site: Site, server: Server) -> None:
         assert digest(site, "b.csv") and not request.exists()
         publish(site, [{**server.dataset("b.csv"), "modified": date}])
 
-    publish(site, [server.dataset("b.csv", File())], "--withdraw-missing")
+    for line in site.fedcat("export", "--format", "native").stdout.splitlines():
+        site.fedcat("withdraw", json.loads(line)["id"])
+    publish(site, [server.dataset("b.csv", File())])
     site.stop_editor()
     change_date("2025-01-01")
     site.start_editor("--two-people", "yes")
@@ -144,7 +146,7 @@ def check_hosted(site: Host, server: Server) -> None:
     sign("scan", "rice", *OPTIONS)
     assert digest(site, "ngo/rice")
     table.write_text(f"id,title,download url,modified\nrice,Rice,{public},2025-01-01\n")
-    as_member("publish", table, "--force-new-log")
+    as_member("publish", table, "--force-new-log", "--map", "modified=modified")
     as_member("bundle", "export", site.work / "batch", "--since", bundle, "--member", "ngo")
     signed = base64.b64encode((site.work / "batch").read_bytes()).decode()
     response = browser.post("/hosted/ngo/signing/batch", {"_token": form.fields["_token"], "bundle": signed})

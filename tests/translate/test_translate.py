@@ -31,6 +31,10 @@ class Node(Site):
     def titles(self, *titles: str) -> None:
         """Replace the catalogue with Spanish titles, which are also the ids."""
         self.publish([{"id": title, "title": title} for title in titles], "--lang", "es", "--force-new-log",
+                     "--yes")
+        # Only whole listings cover the listings of every automatic source.
+        records = map(json.loads, self.fedcat("export", "--format", "native").stdout.splitlines())
+        self.publish([one for one in records if one["listing"].get("identifier", [None])[0] in titles],
                      "--withdraw-missing", "--yes")
 
     def translate(self, service: Translator, *options: Any, status: int = 0) -> str:
@@ -238,7 +242,7 @@ def test_concurrent_changes(site: Node) -> None:
     def engine(text: str, *languages: str) -> str:
         if text == "c3":
             site.publish([{"id": "c1", "title": "Nuevo"}, {"id": "c3", "title": "c3", "version": "2"}],
-                         "--lang", "es")
+                         "--lang", "es", "--map", "version=version")
             site.fedcat("withdraw", "c2", "--erase")
             site.fedcat("hide", "nbs/c4", "--reason", "other")
         return label(text, *languages)
@@ -313,7 +317,7 @@ def test_schedule(site: Node) -> Translator:
     with site.running("translate", "--watch", "1"):
         wait_for(site.english, "the first run")
         site.publish([{"id": "malo", "title": "malo", "version": "2"}, {"id": "tres", "title": "tres"}],
-                     "--lang", "es")
+                     "--lang", "es", "--map", "version=version")
         wait_for(lambda: "tres" in site.english(), "the second run")
     assert service.texts == ["uno", "malo", "dos", "tres"] and set(service.keys) == {KEY}
     site.translate(other := Translator())
