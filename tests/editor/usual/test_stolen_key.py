@@ -18,7 +18,7 @@ sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[1]),
                 str(pathlib.Path(__file__).resolve().parents[3] / "tools/python")]
 import fedcat  # noqa: E402
 from client import BUILD, Page, wait_for  # noqa: E402
-from hosted.kept_member import REVIEW, publish  # noqa: E402
+from hosted.kept_member import REVIEW, finish, publish  # noqa: E402
 from runner import run_tests  # noqa: E402
 from uploading import review, settle  # noqa: E402
 from usual.browser_key import BrowserKey  # noqa: E402
@@ -159,6 +159,19 @@ def test_a_restored_host_signs_what_others_lack(host: Server, ferries: Company) 
     assert set(titles_in(host, other).values()) == set(TITLES.values())
 
 
+def test_an_erased_older_version_does_not_return(host: Server, ferries: Company) -> None:
+    named = TITLES | {"fares": "Ferry fares compiled by Amina Odhiambo"}
+    publish(upload(ferries, named))
+    correction = upload(ferries)
+    finish(correction.browser.post(correction.path + "/publish",
+                                   {**correction.form("/publish").fields, "erase_older": "yes"}))
+    assert "Amina" not in host.fedcat("log", "ferries/fares", "--json").stdout
+    size, _ = steal(ferries, publish, "fares")
+    replace_kept_key(ferries, size)
+    page = upload(ferries, named)
+    assert page.all("#list-held") and not page.all("#list-new"), page
+
+
 def test_a_list_without_the_listing_erases_it_again(host: Server, ferries: Company) -> None:
     publish(upload(ferries))
     size, [fares] = steal(ferries, publish, "fares")
@@ -166,6 +179,16 @@ def test_a_list_without_the_listing_erases_it_again(host: Server, ferries: Compa
     publish(upload(ferries, {name: title for name, title in TITLES.items() if name != "fares"}))
     assert host.json("show", f"ferries/{fares}")["state"] == "withdrawn" and not lost(ferries)
     assert not upload(ferries).all("#list-new")
+
+
+def test_removed_personal_data_does_not_return(host: Server, ferries: Company) -> None:
+    named = TITLES | {"fares": "Ferry fares compiled by Amina Odhiambo"}
+    publish(upload(ferries, named))
+    publish(ferries.get("/personal-data").submit("Search", {"text": "Amina Odhiambo"}).submit(REVIEW))
+    size, _ = steal(ferries, publish, "fares")
+    replace_kept_key(ferries, size)
+    page = upload(ferries, named)
+    assert page.all("#list-held") and not page.all("#list-new"), page
 
 
 def test_a_lost_listing_is_described_again_or_withdrawn(host: Server, ferries: Company) -> None:
