@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/ledger/log/erased.h"
 #include "catalog/ledger/publish/publisher.h"
 #include "gossip/confirm.h"
 #include "tests/sim/chaos_state.h"
@@ -136,7 +137,8 @@ void chaos_correct_time(struct chaos *chaos, size_t node)
 	(void)chaos_committed(chaos, node, r); /* the next look retries */
 }
 
-/* Add an erasure for each erased listing whose body the node has again.  Returns their number. */
+/* Add an erasure for each erased listing that the node does not withdraw by itself, because it has
+ * received the text or a hole.  Returns their number. */
 unsigned chaos_add_erasures(struct chaos *chaos, uint32_t log, struct catalog_publisher *publisher)
 {
 	size_t node = chaos->members[log].host;
@@ -146,13 +148,19 @@ unsigned chaos_add_erasures(struct chaos *chaos, uint32_t log, struct catalog_pu
 	     (i = truth_next_erased(chaos->truth, log, chaos->charter, i)) != UINT64_MAX; i++) {
 		struct catalog_txn *txn = chaos_read(chaos, node);
 		struct catalog_buffer bytes = {0};
+		struct catalog_erased hole;
 		struct catalog_entry put;
+		const char *id = NULL;
 		int r = catalog_log_read(txn, log, i, &bytes);
 
+		if (r == 0 && catalog_entry_decode(catalog_buffer_span(&bytes), &put) == 0)
+			id = put.id;
+		else if (catalog_erased_get(txn, log, i, &hole) == 0 && hole.is_received)
+			id = hole.id;
 		catalog_store_end(txn);
-		if (r == 0 && catalog_entry_decode(catalog_buffer_span(&bytes), &put) == 0) {
-			chaos_trace(chaos, node, "erases %s again", put.id);
-			r = catalog_publisher_withdraw(publisher, put.id, CATALOG_PUBLISHER_ERASE,
+		if (id != NULL) {
+			chaos_trace(chaos, node, "erases %s again", id);
+			r = catalog_publisher_withdraw(publisher, id, CATALOG_PUBLISHER_ERASE,
 						       NULL, net_clock_s(chaos->net, node),
 						       net_salt(chaos->net));
 			count += r == 0;
