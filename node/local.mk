@@ -338,6 +338,7 @@ libnode_a_SOURCES = \
 	%D%/run/findings.c %D%/run/findings.h \
 	%D%/run/given.c %D%/run/given.h \
 	%D%/run/planning.c %D%/run/planning.h \
+	%D%/run/proposal.c %D%/run/proposal.h \
 	%D%/run/read.c %D%/run/read.h \
 	%D%/run/record.c %D%/run/record.h \
 	%D%/run/report.c %D%/run/report.h \

@@ -1,4 +1,4 @@
-/* node/run/automatic.h - the source and first layout of a run that nobody confirms.
+/* node/run/automatic.h - the source of a run that names none.
  *
  * Functions that return int return 0, or an error with run->error.
  */
@@ -15,13 +15,5 @@ int node_run_automatic_select(struct node_run_planning *p);
 /* Whether a stored layout, which may be NULL, must be proposed again in every run: it has no
  * columns, or cannot list all those of its data contracts. */
 bool node_run_automatic_needs_proposal(const struct catalog_value *layout);
-
-/* Plan the described input, and keep the decisions of an earlier layout, which may be NULL. */
-int node_run_automatic_plan(struct node_run_planning *p, const struct catalog_value *earlier);
-
-/* A copy of a layout (may be NULL) with the headings of the described input, in which options find
- * their columns.  The caller owns it; NULL when out of memory. */
-struct catalog_value *node_run_automatic_headings(const struct node_run_planning *p,
-						  const struct catalog_value *layout);
 
 #endif

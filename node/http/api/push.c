@@ -251,7 +251,6 @@ static int check_scope(const struct node_http_context *context, const char *id,
 			      prefix);
 }
 
-/* Publish a listing and respond with its new state. */
 /* Set push->links from the parameter answer. */
 static int read_answer(const struct node_http_context *context, struct node_push *push,
 		       struct node_error *error)
@@ -268,6 +267,7 @@ static int read_answer(const struct node_http_context *context, struct node_push
 	return 0;
 }
 
+/* Publish a listing and respond with its new state. */
 static int put(const struct node_http_context *context, const char *id,
 	       const struct catalog_value *listing, struct node_http_reply *reply,
 	       struct node_error *error)
