@@ -15,6 +15,9 @@ counts=$(block publishing.md 3)
 [[ $(cat out) == *"$counts"* ]] || fail "publishing.md shows other input counts than: $(cat out)"
 gzip -k schools.json
 shows input-formats.md hd/nbs 'fedcat publish schools.json.gz --dry-run'
+printf 'ID,Title\n1,Skol\347ni\n' >list.csv
+shows input-formats.md hd/nbs 'fedcat publish list.csv' list.csv 'list.csv; [ $? -eq 4 ]'
+rm list.csv
 cat >contract.yaml <<'END'
 apiVersion: v3.0.2
 kind: DataContract

@@ -30,7 +30,7 @@ layouts() {
 		2,Beds,Beds by ward,shelf-b,yes
 		3,Patients,Register of patients,shelf-c,no
 	END
-	exits 2 publish health.csv --accept-layout
+	exits 2 publish health.csv --reviewed=1
 	exits 2 publish health.csv --source 'a b'
 	exits 4 publish health.csv --source health --yes
 	says 'Shelf not published shelf-a'
