@@ -73,6 +73,7 @@ libnode_a_SOURCES = \
 	%D%/build.c %D%/build.h \
 	%D%/source/base.c %D%/source/base.h \
 	%D%/source/evidence.c %D%/source/evidence.h \
+	%D%/source/layout/asks.c %D%/source/layout/asks.h \
 	%D%/source/layout/description.c %D%/source/layout/description.h \
 	%D%/source/layout/encoding.c %D%/source/layout/encoding.h \
 	%D%/source/layout/layout.c %D%/source/layout/layout.h \

@@ -8,7 +8,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/model/listing.h"
 #include "catalog/model/stored.h"
-#include "node/source/plan/asks.h"
+#include "node/source/layout/asks.h"
 #include "node/source/question.h"
 
 #define DETAIL_BYTES_MAX ((size_t)1024 * 1024) /* of all titles and values */
@@ -186,7 +186,7 @@ int node_change_list_add_waiting(struct node_change_list *list, const char *id,
 	if (question != NULL)
 		catalog_map_text(&entry, "question", catalog_value_get_text(question, "name"));
 	else if (column[0] != '\0' &&
-		 (size_t)(node_asks_is_open(layout, column, cell)
+		 (size_t)(node_layout_asks_is_open(layout, column, cell)
 				  ? snprintf(name, sizeof name, "column:%s", column)
 				  : snprintf(name, sizeof name, "value:%s=%s", column, cell)) <
 			 sizeof name)

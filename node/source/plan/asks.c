@@ -2,38 +2,10 @@
 
 #include <errno.h>
 
-#include "catalog/base/count.h"
 #include "catalog/base/one_of.h"
 #include "catalog/vocabulary/access.h"
 
-constexpr size_t cells_max = 5; /* that a question shows */
-
-static const struct {
-	const char *asks, *answers;
-} questions[] = {{"remarks", "extra none decides"},
-		 {"unit", "fee.period none decides"},
-		 {"unnamed", "extra none decides"},
-		 {"tier", "fee none decides"},
-		 {NODE_ASKS_ACCESS, "decides written none"}};
-
-const char *node_asks_answers(const struct node_layout_column *column)
-{
-	for (size_t i = 0; i < COUNT(questions); i++)
-		if (strcmp(column->asks, questions[i].asks) == 0)
-			return questions[i].answers;
-	return NULL;
-}
-
-bool node_asks_is_open(const struct catalog_value *layout, const char *heading, const char *cell)
-{
-	char key[NODE_LAYOUT_KEY_BYTES];
-	const struct node_layout_column column = {
-		.asks = catalog_value_get_text(catalog_value_get(layout, "asks"),
-					       node_layout_key(heading, key))};
-
-	return node_asks_answers(&column) != NULL &&
-	       (strcmp(column.asks, NODE_ASKS_ACCESS) != 0 || catalog_access_is_unknown(cell));
-}
+constexpr size_t CELLS_MAX = 5; /* that a question shows */
 
 static bool gives_access(const struct node_layout_column *column)
 {
@@ -119,8 +91,8 @@ void node_asks_follow(struct node_planner *p)
 /* Append a cell to those that a question shows; count has their number so far. */
 static int show(struct catalog_buffer *cells, const char *text, size_t *count)
 {
-	if (++*count > cells_max)
-		return *count == cells_max + 1 ? catalog_buffer_print(cells, " and others") : 0;
+	if (++*count > CELLS_MAX)
+		return *count == CELLS_MAX + 1 ? catalog_buffer_print(cells, " and others") : 0;
 	return catalog_buffer_print(cells, "%s\"%s\"", *count > 1 ? ", " : "", text);
 }
 
@@ -133,7 +105,7 @@ int node_asks_question(const struct node_layout *layout, const struct node_layou
 	size_t count = 0;
 	int r = 0;
 
-	if (node_asks_answers(column) == NULL)
+	if (node_layout_asks_answers(column) == NULL)
 		return 0;
 	for (size_t i = 0; r == 0 && i < catalog_value_count(values); i++) {
 		const struct catalog_value *value = catalog_value_at(values, i, NULL);
@@ -159,7 +131,7 @@ int node_asks_question(const struct node_layout *layout, const struct node_layou
 	*ret_question = (struct node_question){.kind = NODE_QUESTION_COLUMN,
 					       .reason = column->asks,
 					       .now = (const char *)cells->bytes,
-					       .answers = node_asks_answers(column),
+					       .answers = node_layout_asks_answers(column),
 					       .rows = rows};
 	return 1;
 }

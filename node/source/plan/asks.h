@@ -21,12 +21,9 @@
 #ifndef NODE_SOURCE_PLAN_ASKS_H
 #define NODE_SOURCE_PLAN_ASKS_H
 
+#include "node/source/layout/asks.h"
 #include "node/source/plan/plan_state.h"
 #include "node/source/question.h"
-
-#define NODE_ASKS_ACCESS  "access"
-#define NODE_ASKS_VALUES  "values"
-#define NODE_ASKS_WRITTEN "written"
 
 /* Open the questions of the columns that are new, and apply the answers to all questions. */
 void node_asks_follow(struct node_planner *p);
@@ -41,11 +38,5 @@ bool node_asks_is_written(const struct node_layout_column *column, const char *t
  * caller closes.  Returns 1, 0 if there is none, -ENOMEM. */
 int node_asks_question(const struct node_layout *layout, const struct node_layout_column *column,
 		       struct catalog_buffer *cells, struct node_question *ret_question);
-
-/* The answers to a column's question; NULL if it has none that is open. */
-const char *node_asks_answers(const struct node_layout_column *column);
-
-/* Whether such a question of a stored layout is about a cell. */
-bool node_asks_is_open(const struct catalog_value *layout, const char *heading, const char *cell);
 
 #endif

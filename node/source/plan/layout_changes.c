@@ -444,7 +444,7 @@ struct catalog_value *node_layout_changes_unanswered(const struct catalog_value 
 
 		ask_missing(&p, column);
 		/* A result has no cells, because an erasure would not reach them. */
-		if (node_asks_answers(column) != NULL &&
+		if (node_layout_asks_answers(column) != NULL &&
 		    catalog_value_get(catalog_value_get(result, "asked"), column->key) != NULL)
 			ask(&p, (struct node_question){
 					.kind = NODE_QUESTION_COLUMN,
@@ -454,7 +454,7 @@ struct catalog_value *node_layout_changes_unanswered(const struct catalog_value 
 							   : column->key,
 					.reason = column->asks,
 					.property = name,
-					.answers = node_asks_answers(column)});
+					.answers = node_layout_asks_answers(column)});
 	}
 	ask_sheets(&p, catalog_value_get(result, "new_sheets"));
 	for (size_t i = 0; i < catalog_value_count(values); i++) {
