@@ -131,7 +131,7 @@ list staff '.new == 4'
 edit_contacts
 staff "$1" "$2"
 list staff '.withdrawn == 1' --withdraw-missing --yes
-staff 2,Mills,Desk,jane@example.org,maybe
+staff 2,Mills,Desk,jane@example.org, # an empty cell only holds its row
 list staff '.changed == 1' --map 'Contact email=omit'
 exits 0 show staff-2 --json
 ! grep -F jane@ out || fail "the held row keeps the omitted column"

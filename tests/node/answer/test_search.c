@@ -85,7 +85,8 @@ static void test_filters_and_pages(void **state)
 	refuse("{'op':'search','country':'Atlantis'}", -EINVAL, "ISO 3166");
 	refuse("{'op':'search','country':''}", -EINVAL, "ISO 3166");
 	refuse("{'op':'search','use':'bogus'}", -EINVAL, "\"bogus\" is not one of yes free");
-	answer = ask("{'op':'search','use':['Unsaid','YES'],'doi':'bogus'}");
+	refuse("{'op':'search','doi':'bogus'}", -EINVAL, "\"bogus\" is not one of yes no");
+	answer = ask("{'op':'search','use':['Unsaid','YES'],'doi':'yes'}");
 	assert_int_equal(scratch_int(answer, "total"), 0);
 	catalog_value_free(answer);
 	refuse("{'op':'search','limit':0}", -EINVAL, "from 1 to 100");
