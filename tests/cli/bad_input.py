@@ -195,7 +195,7 @@ def test_intact_data_is_published() -> None:
 
 
 def test_search_csv_has_no_formula() -> None:
-    assert publish("stdin", "id,title\nf1,＝sum\nf2,sum;=1\n".encode())[0] == 0
+    assert publish("stdin", "id,title\ns1,＝sum\ns2,sum;=1\n".encode())[0] == 0
     with urllib.request.urlopen(NODE + "/search.csv") as response:
         titles = {row["title"] for row in csv.DictReader(io.StringIO(response.read().decode()))}
     assert {"'＝sum", "sum;'=1"} <= titles, titles

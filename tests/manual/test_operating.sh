@@ -194,6 +194,7 @@ cli/council/test_cancel_rotation.sh fedcat key rotate --cancel
 cli/council/test_member_gone.sh fedcat charter propose --expel moh --council nbs,uni,met --output expel.txt
 cli/council/test_member_gone.sh fedcat charter sign expel.txt
 cli/council/test_member_gone.sh fedcat charter submit expel.txt
+editor/usual/test_stolen_key.py fedcat publish list.csv --source list
 cli/operate/test_confirm.sh fedcat confirm moh=1204 uni=1198
 integration/test_setup_proxy.sh sudo fedcat setup
 editor/usual/test_usual.py sudo AWS_ACCESS_KEY_ID=... AWS_SECRET_ACCESS_KEY=... fedcat setup --backup-to s3:https://storage.example.org/moh

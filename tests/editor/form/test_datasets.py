@@ -151,7 +151,7 @@ def test_a_value_that_the_log_lacks(site: Site, user: Browser) -> None:
 
 def test_a_truncated_log(site: Site, user: Browser) -> None:
     site.fedcat("key", "rotate", "--after", "1000000", "--output", site.work / "rotation")
-    site.publish([dataset("o-0", title="Revoked"), dataset("late", title="Revoked too")])
+    site.publish([dataset("o-0", title="Revoked"), dataset("late", title="Revoked too")], "--release", "o-0")
     assert titles(user, "q=revoked") == ["Revoked too", "Revoked"]
     site.fedcat("charter", "submit", site.work / "rotation")
     wait_for(lambda: not (site.dir / "member.key.next").exists(), "the new key")
