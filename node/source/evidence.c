@@ -135,6 +135,14 @@ bool node_source_evidence_is_other(const struct node_base_keys *record,
 			   : likeness.different > likeness.same;
 }
 
+bool node_source_evidence_is_same(const struct node_base_keys *record,
+				  const struct node_base_keys *row, const char *id)
+{
+	return strlen(id) >= GLOBAL_ID_LEN_MIN ||
+	       (node_index_compare(record, row).same > 0 &&
+		!node_source_evidence_is_other(record, row, id, false));
+}
+
 static int points_of(const struct comparison *comparison, const uint64_t *record,
 		     const uint64_t *row, const char *id)
 {

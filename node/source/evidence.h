@@ -48,6 +48,10 @@ bool node_source_evidence_is_other(const struct node_base_keys *record,
 				   const struct node_base_keys *row, const char *id,
 				   bool may_be_edit);
 
+/* Whether it is proved to be that dataset.  A record may be neither: a short id is no proof. */
+bool node_source_evidence_is_same(const struct node_base_keys *record,
+				  const struct node_base_keys *row, const char *id);
+
 /* Whether a listing may have come from the file. */
 bool node_source_evidence_covers(const struct node_source_evidence *evidence,
 				 const struct catalog_value *listing);

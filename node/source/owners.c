@@ -83,8 +83,10 @@ static int compare_id(struct search *search, const char *id)
 	if (r != 0 || base.keys.exact[NODE_BASE_TITLE] == 0)
 		return r;
 	is_elsewhere = catalog_value_get(search->matched, name) != NULL;
-	if (!node_source_evidence_is_other(&search->keys, &base.keys, id, false))
+	if (node_source_evidence_is_same(&search->keys, &base.keys, id))
 		return add_match(search, name);
+	if (!node_source_evidence_is_other(&search->keys, &base.keys, id, false))
+		return 0;
 	return count(search, name, is_elsewhere ? "renumbered" : "clashes");
 }
 
