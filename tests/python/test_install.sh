@@ -4,7 +4,11 @@
 . "${srcdir:?}/tests/python/lib.sh"
 needs cryptography,msgpack,setuptools,wheel,pip
 unset PYTHONPATH
-pip() { "$python" -m pip --isolated --quiet "$@" --no-index --no-build-isolation --no-cache-dir; }
+# conda-forge has no Python 3.15 for Windows yet, so the tests under Wine use 3.14.
+pip() {
+	"$python" -m pip --isolated --quiet "$@" --no-index --no-build-isolation --no-cache-dir \
+		${WINDOWS_PYTHON:+--ignore-requires-python}
+}
 
 mkdir -p clone/tools
 cp -R "$srcdir/tools/python" clone/tools/
