@@ -86,8 +86,13 @@ refuses 6 "may simply be behind" fedcat show a/rice-1
 remembers 600
 rm mock/receipt
 
-# Erasure prunes the hashes of the first tile, which only the older checkpoint needs.
+# A node that joins after an erasure lacks hashes of the first tile, which only the older checkpoint needs.
 add a 7 100 price --erase-older
+cp -a "$(dir b)" federation/late
+on a bundle export erased.bundle
+on late bundle import erased.bundle
+start late
+use late
 expect 0 fedcat show a/rice-1
 is_empty err
 expect 0 env XDG_STATE_HOME="$work/before-pruning" fedcat show a/rice-1
@@ -95,6 +100,7 @@ says err "consistency could not be checked"
 expect 0 env XDG_STATE_HOME="$work/before-pruning" fedcat verify 2.proof 4.proof 7.proof \
 	--charter federation/charter --url "$FEDCAT_URL"
 [ "$(grep -c "erased or pruned" err)" = 1 ] || fail "expected one warning: $(cat err)"
+use a
 
 # amend NODE OPTION...: change the charter that the proxy serves.
 amend() {

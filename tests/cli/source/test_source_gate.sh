@@ -146,20 +146,20 @@ list staff '.conflicts == 3'
 printf '%s\n' 'ID,Title,Publish on portal?,Classification' 1,Oaks,yes,Open 2,Elms,no,Open 3,Firs,yes,Official >list.csv
 list trees '.new == 3' --include private,draft,deleted,embargoed,hidden
 printf '%s\n' 4,Yews,no,Open 5,Yewberries,yes,Official >>list.csv
-list trees '.new == 0 and .withdrawn == 1' --yes
+list trees '.new == 0 and .withdrawn == 2' --yes
 is_absent Yew
 
 # A published row that is held takes stricter terms and omissions, and nothing else.
 mines() { printf '%s\n' 'ID,Title,Description,Licence,Surveyor,Confidential?' "1,Quarries,$1,$2,Okello,$3" >list.csv; }
 mines Granite CC0-1.0 no
 list mines '.new == 1' --map Surveyor=extra
-mines Uranium CC-BY-NC-SA-4.0 maybe
+mines Uranium CC-BY-NC-SA-4.0 ''
 list mines '.changed == 1' --map Surveyor=omit --dry-run
 is_public Okello
 list mines '.changed == 1 and .waiting == 1' --map Surveyor=omit
 is_absent Okello
 for licence in CC-BY-NC-SA-4.0 CC0-1.0; do
-	mines Uranium "$licence" maybe
+	mines Uranium "$licence" ''
 	list mines '.changed == 0 and .waiting == 1'
 done
 is_absent Uranium
@@ -169,7 +169,7 @@ says Granite
 
 # A held row does not undo the change of an earlier row with its id.
 mines Slate CC-BY-NC-SA-4.0 no
-echo 1,Pits,Uranium,CC-BY-NC-ND-4.0,Okello,maybe >>list.csv
+echo 1,Pits,Uranium,CC-BY-NC-ND-4.0,Okello, >>list.csv
 list mines '.changed == 1'
 is_public Slate
 
@@ -190,4 +190,4 @@ for way in run set; do
 	is_absent "Trout $way again"
 done
 exits 0 source set ponds-set --map Sharing=none
-list ponds-set '.changed == 1 and .waiting == 0'
+list ponds-set '.new == 1 and .waiting == 0' # the unknown value had withdrawn it

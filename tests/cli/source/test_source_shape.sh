@@ -115,8 +115,8 @@ done
 files 2022-01-20 | sed 's/Locks/Cranes/g; s/Piers/Docks/g' >t
 gives '.new == 2' publish t --prefix p- --group-by title
 listed p "map([.landingPage, (.distribution | length)]) == [[\"$U/Cranes\", 3], [\"$U/Docks\", 3]]"
-! fedcat publish t --prefix p- --group-by Owner >out 2>err || fail "a missing column was ignored"
-says 'the grouping column "Owner" is missing'
+! fedcat publish t --prefix p- --group-by owner >out 2>err || fail "a missing column was ignored"
+says 'the grouping column "owner" is missing'
 
 # --- The heading row.
 printf '%s\n' 'Title,Description,Licence' 'Name,Summary,Shelf' 'Beacons,On the coast,3' >t

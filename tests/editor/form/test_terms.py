@@ -79,7 +79,8 @@ def test_name_with_a_direction_override(site: Site, user: Browser) -> None:
 
 
 def test_saved_terms(site: Site, user: Browser) -> None:
-    site.publish([dataset("model"), dataset("one", colour="red", sampleURL="https://example.org/1"), dataset("two")])
+    site.publish([dataset("model"), dataset("one", colour="red", sampleURL="https://example.org/1"), dataset("two")],
+                 "--format", "datajson")
     assert "were not saved" in edit(user, "model").submit(SAVE, {"terms-name": "Empty"}).text
     assert "were not saved" in edit(user, "model").submit(SAVE, {**PARTNERS, "terms-name": "x" * 300}).text
     edit(user, "model").submit(SAVE, {**PARTNERS, "terms-name": "Partners: <b>"})
@@ -116,7 +117,7 @@ def test_saved_terms(site: Site, user: Browser) -> None:
 
 
 def test_pasted_columns(site: Site, user: Browser) -> None:
-    site.publish([dataset("orders"), dataset("foreign", tables="twelve")])
+    site.publish([dataset("orders"), dataset("foreign", tables="twelve")], "--format", "datajson")
     assert "/columns/0" not in edit(user, "foreign").form(SAVE).fields
     full = [{"name": "sku", "type": "text", "description": 'The "item", if any'}, {"name": "net"}]
     for text, columns in [("sku\nnet\n", [{"name": "sku"}, {"name": "net"}]),

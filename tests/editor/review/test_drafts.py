@@ -158,18 +158,22 @@ def test_a_file_is_classified_as_the_command_does(e: Engine) -> None:
         "columns": {"identifier": "identifier", "title": "title", "description": "description", "private": "omit"}}
     source = {"name": "list", "prefix": "", "layout": layout}
     assert e.publish(e.upload(plain(*"abcdefghij"), source=source, layout=layout)) == PUBLISHED
-    draft = e.upload(table("a,Survey a,About a,no", "a,Survey a,About a,no", "b,New title,About b,no", "c,,,no",
-                           "d,Survey d,About d,yes", "k,Survey k,About k,yes", "l,Survey l,About l,no")
-                     + plain(*"fghij").partition("\n")[2], layout=layout)
+    content = table("a,Survey a,About a,no", "a,Survey a,About a,no", "b,New title,About b,no", "c,,,no",
+                    "d,Survey d,About d,yes", "k,Survey k,About k,yes", "l,Survey l,About l,no")
+    content += plain(*"fghij").partition("\n")[2]
+    draft = e.upload(content, layout=layout)
     items = e.items(draft)
     assert e.outcomes(draft) == {"a": "unchanged", "b": "changed", "c": "rejected", "d": "withdraw", "e": "missing",
                                  "k": "left-out", "l": "new", **dict.fromkeys("fghij", "unchanged")}, items
     assert "Survey b" in items["b"]["old"]["title"].values() and items["e"]["title"] == "Survey e"
-    report = e.site.json("publish", e.site.work / "list.csv", "--dry-run", "--withdraw-missing", "--source=list")
+    report = e.site.json("publish", e.site.work / "list.csv", "--dry-run", "--withdraw-missing", "--source=list",
+                         "--yes")  # despite the rejected row
     counts = e.call("get", draft=draft)["counts"]
     assert [report[key] for key in ("new", "changed", "unchanged", "rejected", "withdrawn")] == [
         counts["new"], counts["changed"], counts["unchanged"], counts["rejected"],
         counts["withdraw"] + counts["missing"]], (report, counts)
+    e.approve(draft, errno.ENOTSUP, missing=True)  # a missing dataset may be in the rejected row
+    draft = e.upload(content.replace("c,,,no", "c,Survey c,About c,no"), layout=layout)
     e.call("events")
     assert e.publish(draft, missing=True) == PUBLISHED
     assert e.outcomes(draft, "result") == {"b": "changed", "d": "withdraw", "e": "withdraw", "l": "new"}

@@ -189,7 +189,7 @@ def test_unchanged_file_needs_no_answer(site: Site) -> None:
     run(site, table(["Café", "Wells"]).encode(), *named, "--accept-layout")
     assert run(site, table(["Café", "Wells"]).encode("cp1252"), *named)["unchanged"] == 2
     assert saved(site) == [None]
-    assert 'in windows-1252 it has "Café"' in refusal(site, table(["Café", "Wells", "Lakes"]).encode("cp1252"), *named)
+    assert 'it has "Café"' in refusal(site, table(["Café", "Wells", "Lakes"]).encode("cp1252"), *named)
 
 
 def test_repaired_text_waits(site: Site) -> None:

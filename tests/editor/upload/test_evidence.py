@@ -22,14 +22,14 @@ def grown(name: str) -> str:
     return OLD.replace(HEADER, f"{HEADER}{name},{name.title()},c,red\n")
 
 
-def write(site: Site, content: str | bytes) -> pathlib.Path:
-    path = site.work / "table"
+def write(site: Site, content: str | bytes, name: str = "table") -> pathlib.Path:
+    path = site.work / name
     path.write_bytes(content.encode() if isinstance(content, str) else content)
     return path
 
 
 def check_command(site: Site, name: str, changed: int) -> None:
-    assert "--map 'Name=title'" in site.fedcat("publish", write(site, STRANGER), status=None).stderr
+    assert "--map 'Name=title'" in site.fedcat("publish", write(site, STRANGER, "staff"), status=None).stderr
     assert "--map 'Name=title'" in site.fedcat("publish", write(site, OLD), "--prefix", "x:", status=None).stderr
     report = site.json("publish", write(site, grown(name)))
     assert (report["new"], report["changed"], report["unchanged"]) == (1, changed, 2 - changed), report
@@ -48,7 +48,7 @@ def check_sheets(site: Site) -> None:
     wide = [["title", *(f"c{i}" for i in range(500))], ["Rain"]]
     assert "limit 500" in site.fedcat("publish", write(site, workbook({"Wide": wide})), status=None).stderr
     report = site.fedcat("publish", write(site, workbook({"Staff": STAFF, "Dataset": wanted, "Files": files})),
-                         "--answer", "value:publish==none").stdout
+                         "--answer", "value:publish==none", "--answer", "links=yes").stdout
     assert "2 of 4 rows added" in report, report
     found = listings(site)
     assert [(one["downloadURL"], one["issued"]) for one in found["soil"]["distribution"]] == [

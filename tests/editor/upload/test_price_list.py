@@ -276,19 +276,20 @@ def test_every_open_row_is_named(amina: Browser) -> None:
     name = "#licensed-closed"
     first = amina.get(page.all(name)[0].all("a")[0].attrs["href"])
     named = [item.text for part in (first, first.click("Next")) for item in part.all(name)[0].all("li")]
-    assert "download link: 53" in page.all("#closed-links")[0].text, page
+    assert "contain a key: 53" in page.all("#closed-links")[0].text, page
     assert sorted(named) == sorted(f"Lane {n}" for n in range(53)), named
 
 
 def in_terminal(site: Site, command: list[str], keys: tuple[str, ...]) -> str:
     line = shlex.join([f"{BUILD}/fedcat", *command, f"--dir={site.dir}"])
     return subprocess.run(["script", "-qec", line, "/dev/null"],
-                          input="\n".join(keys) + "\n", text=True, capture_output=True).stdout
+                          input="\n".join(keys) + "\n", text=True, capture_output=True, timeout=120).stdout
 
 
 def test_terminal(site: Site) -> None:
     command = ["publish", str(save(site, MIXED)), "--source=s"]
-    keys = "", "", "", "o", "n", "", "", "y", "y"  # rows, columns, deciding columns, four values, default, publish
+    # The keys answer: rows, columns, deciding columns, four values, default, publish, links.
+    keys = "", "", "", "o", "n", "", "", "y", "y", "no"
     screen = in_terminal(site, command, keys)
     assert levels(site) == {"1": "public", "2": "restricted", "3": "restricted"}, screen
     before = screen.partition("Publish now?")[0]

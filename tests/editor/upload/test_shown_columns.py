@@ -111,8 +111,8 @@ def test_similar_headings_keep_their_choices(site: Site) -> None:
         before = listings(site)
         assert "8000" in str(before[f"{name}.{name}"]), before
         for cells in ([private, public], [public, private], [public], [private]):
-            run(site, twins(name, *cells), *options, status=int(cells == [private] and bool(first)))
-            assert listings(site) == before or (cells == [private] and not first), (name, cells)
+            run(site, twins(name, *cells), *options, status=int(cells == [private]))
+            assert listings(site) == before, (name, cells)
             assert "3111" not in str(listings(site)), (name, cells)
 
 

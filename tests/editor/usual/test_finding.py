@@ -221,6 +221,7 @@ def test_at_most_1000_links_are_checked(host: Server, ferries: Company, proxy: s
         "title": {"en": f"Many {k}"}, "accessRights": "restricted",
         "distribution": [{"downloadURL": url} for url in urls[k::4]]}}) for k in range(4)]
     page = ferries.get("/upload").submit("Upload", files={"file": ("many.jsonl", "\n".join(lines).encode())})
+    page = page.browser.wait(page.path, lambda now: "/publish" in now.html).submit("Yes, show them")
     publish(page.browser.wait(page.path, lambda now: "/publish" in now.html))
     summary = check_links(host, proxy)
     assert (summary["addresses"], summary["complete"], Proxy.asked) == (1002, False, []), summary
