@@ -68,7 +68,7 @@ struct sample {
 	struct node_base_source hashing;
 	size_t most;
 	struct catalog_value *records, *owners;
-	bool is_cut, is_readable;
+	bool is_cut;
 	struct catalog_value **description; /* if not NULL, it is read as by a survey, to its end */
 };
 
@@ -151,7 +151,6 @@ static int take_sample(struct sample *sample, const char *salt, const struct cat
 	else
 		catalog_value_free(description);
 	sample->is_cut = r == -ECANCELED;
-	sample->is_readable = r == 0 || r == -ECANCELED;
 	/* After these errors, the run might read further.  It reports the others itself. */
 	if (run->ending == NODE_RUN_NODE || r == -ENOMEM || r == -EINTR || r == -ENOSPC ||
 	    r == -EIO || r == -ETIMEDOUT)
@@ -402,18 +401,28 @@ static bool may_fit(const struct node_run_belonging *b, const struct catalog_val
 	       (sheets != NULL && sheet != NULL && strcmp(sheet, "all") == 0);
 }
 
-/* Whether a source has read another sheet instead of the one that the run would take. */
-static bool has_passed_over(const struct catalog_value *source, const struct catalog_value *way,
-			    const struct catalog_value *description)
+/* Whether a similar source, named or not, has left out the sheet that the run would take. */
+static bool doubts_sheet(const struct node_run_belonging *b,
+			 const struct catalog_value *description, bool is_readable)
 {
-	const struct catalog_value *layout = catalog_value_get(source, "layout");
 	const char *sheet = catalog_value_get_text(description, "sheet");
 
-	return (catalog_value_get(way, "sheet") != NULL ||
-		catalog_value_get(way, "sheets") != NULL) &&
-	       strcmp(catalog_value_get_text(way, "sheet"), "all") != 0 &&
-	       !catalog_values_contain_text(catalog_value_get(way, "sheets"), sheet) &&
-	       catalog_values_contain_text(catalog_value_get(layout, "known_sheets"), sheet);
+	if (node_run_given_value(b->run->given, "sheet") != NULL)
+		return false;
+	for (size_t i = 0; i < catalog_value_count(b->sources); i++) {
+		const struct catalog_value *source = catalog_value_at(b->sources, i, NULL);
+		const struct catalog_value *layout = catalog_value_get(source, "layout");
+		const struct catalog_value *chosen = catalog_value_get(layout, "sheets");
+		const char *name = catalog_value_get_text(layout, "sheet");
+
+		if ((name[0] != '\0' || catalog_value_count(chosen) > 0) &&
+		    strcmp(name, "all") != 0 && strcmp(name, sheet) != 0 &&
+		    !catalog_values_contain_text(chosen, sheet) &&
+		    catalog_values_contain_text(catalog_value_get(layout, "known_sheets"), sheet) &&
+		    may_fit(b, source, description, is_readable))
+			return true;
+	}
+	return false;
 }
 
 /* Add a way of reading and its salt to a list.  Returns 1 if it is new, 0, -ENOMEM. */
@@ -429,9 +438,8 @@ static int add_way(struct catalog_value *tried, const struct catalog_value *way,
 	return 0;
 }
 
-/* *ret_doubts: a similar workbook was published without the sheet that the run would take. */
 static int read_as_sources(struct node_run_belonging *b, const struct catalog_value *description,
-			   bool is_readable, bool *ret_doubts)
+			   bool is_readable)
 {
 	struct catalog_value *tried = catalog_value_new_list();
 	struct catalog_value *way = node_run_belonging_options(b->run, NULL);
@@ -448,7 +456,6 @@ static int read_as_sources(struct node_run_belonging *b, const struct catalog_va
 		if ((r = add_way(tried, way, source)) == 1 &&
 		    (r = take_sample(&sample, catalog_value_get_text(source, "salt"), way)) == 0)
 			r = judge(b, &sample);
-		*ret_doubts |= sample.is_readable && has_passed_over(source, way, description);
 		catalog_value_free(sample.records);
 		catalog_value_free(sample.owners);
 	}
@@ -541,15 +548,14 @@ int node_run_belonging_glance(struct node_run_belonging *b, bool has_table)
 int node_run_belonging_search(struct node_run_belonging *b, const struct catalog_value *description,
 			      bool is_readable)
 {
-	bool doubts_sheet = false;
 	/* The description may have found a title column that the glance lacked. */
 	bool has_more = b->samples == 0 ? is_readable && first_candidate(b) != NULL
 					: b->is_cut && b->samples < SEARCH_RECORDS;
 	int r = has_more ? read_plainly(b, SEARCH_RECORDS) : 0;
 
 	if (r == 0 && b->found == NULL && first_candidate(b) != NULL)
-		r = read_as_sources(b, description, is_readable, &doubts_sheet);
-	if (r == 0 && b->found == NULL && doubts_sheet) {
+		r = read_as_sources(b, description, is_readable);
+	if (r == 0 && b->found == NULL && doubts_sheet(b, description, is_readable)) {
 		node_run_state_remedy(b->run, "sheet", "SHEET");
 		return node_error_set(&b->run->error, -EPERM,
 				      "the sheet \"%.100s\" was left out of a similar workbook, so "

@@ -1,6 +1,8 @@
 #include "node/run/encoding.h"
 
 #include <errno.h>
+#include <stdio.h>
+#include <string.h>
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
@@ -84,4 +86,23 @@ int node_run_encoding_settle(struct node_run *run, bool (*would_sign)(struct nod
 		r = save(run, found);
 	catalog_value_free(found);
 	return r;
+}
+
+void node_run_encoding_explain(struct node_run *run)
+{
+	const struct node_run_part *part = run->part;
+	struct node_error error = run->error;
+	struct catalog_value *found = NULL;
+	size_t len = strlen(error.text);
+
+	if (run->input->count == 1 && node_run_read_encodings(run, &found) == 0 &&
+	    node_layout_encoding_is_doubtful(catalog_value_get(run->settings, "layout"), found))
+		snprintf(error.text + len, sizeof error.text - len,
+			 "; the file is not UTF-8, and was read as %s%s",
+			 catalog_value_get_text(found, "encoding"),
+			 run->options.is_http ? "" : " (name another encoding with --encoding)");
+	catalog_value_free(found);
+	run->part = part;
+	run->ending = NODE_RUN_BAD_FILE;
+	run->error = error;
 }

@@ -11,4 +11,7 @@
 [[nodiscard]] int node_run_encoding_settle(struct node_run *run,
 					   bool (*would_sign)(struct node_run *run));
 
+/* Add to a file's error that its encoding was only proposed, since that may be the cause. */
+void node_run_encoding_explain(struct node_run *run);
+
 #endif

@@ -43,7 +43,7 @@ static int read_row(const struct search *search, const char *id, const char **re
 		return r == -ENOENT ? 0 : r;
 	*ret_name = catalog_value_get_text(owner, "name");
 	if (node_base_decode(row.versions[0].base, ret_base) != 0) /* it was erased */
-		*ret_base = (struct node_base){0};
+		ret_base->keys = (struct node_base_keys){0};
 	return 0;
 }
 

@@ -106,11 +106,11 @@ gives '[.new, .unchanged] == [0, 2]' publish b.csv --source deals --accept-layou
 is_absent Nordbank
 
 # A workbook keeps its sheet.  With wholly new rows, it needs the choice again.
-# book FILE ROW: the sheet "All" has a private product, and the sheet "Offer" has this row.
+# book FILE ROW [NAME]: the sheet "All" has a private product, and the sheet "Offer", or NAME, has this row.
 book() {
 	python3 - "$@" <<'END'
 import sys, zipfile
-sheets = {"All": "P9,Feed for Nordbank", "Offer": sys.argv[2]}
+sheets = {"All": "P9,Feed for Nordbank", (sys.argv[3:] or ["Offer"])[0]: sys.argv[2]}
 with zipfile.ZipFile(sys.argv[1], "w") as book:
     book.writestr("mimetype", "application/vnd.oasis.opendocument.spreadsheet")
     book.writestr("content.xml", "<o:document-content " + " ".join(
@@ -133,7 +133,31 @@ says 'the sheet "All" was left out'
 gives '.new == 1' publish july.ods --sheet Offer
 book august.ods P1,Calls
 gives '[.new, .unchanged] == [0, 1]' publish august.ods
+book august.ods P1,Calls Renamed
+exits 4 publish august.ods
+says 'the sheet "All" was left out'
 is_absent Nordbank
+
+# So does a workbook whose --source is forgotten.
+fresh
+gives '.new == 1' publish may.ods --sheet Offer --source offers --accept-layout
+exits 4 publish may.ods
+says 'the sheet "All" was left out'
+is_absent Nordbank
+
+# An unknown value withdraws its listing even if the heading was only guessed to decide.
+fresh
+printf '%s\n' ID,Title,機密区分 1,Calls,公開 2,Tides,公開 >levels.csv
+gives '.new == 2' publish levels.csv
+sed -i '$s/公開/役員限り/' levels.csv
+gives '[.withdrawn, .live, (.questions | length)] == [1, 1, 1]' publish levels.csv
+
+# A proposed encoding may be the reason why no heading is known.
+printf 'Caf\351s,Gr\366\337en\nZ\374rich,gro\337\n' >latin.csv
+for source in '' --source=latin; do
+	exits 1 publish latin.csv $source
+	says 'the file is not UTF-8, and was read as'
+done
 
 # A title column that only the headings suggest is found, in later runs too.
 fresh
