@@ -137,7 +137,7 @@ is_public /bare.csv
 # Keys count in tables, whatever the licence.
 cat >keys.csv <<'TABLE'
 ID,Title,Licence,Download URL,Landing page
-1,Calls,CC0,https://example.org/a.csv?api_key=KEYED,
+1,Calls,CC0,https://example.org/a.csv?api_key=KEYED,https://example.org/a?subscription-key=KEYED
 2,Rates,CC0,https://example.org/b.csv?sp=r&X-Amz-Signature=KEYED,
 3,Loads,CC0,,https://example.org/c#access_token=KEYED
 4,Tolls,CC0,https://example.org/d.csv?table=token&token=&download=1,
