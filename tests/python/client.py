@@ -209,6 +209,7 @@ class RealNode(Case):
         self.assertEqual(list(dataset.to_pandas(f"{self.web.url}/b.csv")), ["b", "c"])
         catalogue, local = self.connect(f"{NODE}/?lang=fr#main"), ("--dir", os.environ["NODE_DIR"])
         self.assertEqual([hit.id for hit in catalogue.search("rice", translate=False, bbox=(0, 0, 3, 3))], ["rice"])
+        self.assertEqual([hit.id for hit in catalogue.search("rice", translate=False, licence=None)], ["rice"])
         self.assertFalse(catalogue.search("rice", semantic=True)[0].semantic)
         self.assertTrue(fedcat.Hit("nbs", "rice", "Rice", "", "", {"semantic": True}).semantic)
         self.assertEqual(catalogue.dataset(f"{NODE}/listing/nbs/%72ice?lang=fr#files").id, "rice")

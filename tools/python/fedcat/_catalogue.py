@@ -138,7 +138,7 @@ class Catalogue:
         limit = sys.maxsize if limit is None else limit
         parameters: dict[str, Any] = {
             "q": query, "limit": min(limit, PAGE_HITS_MAX), "lang": self._lang or "", "like": "all",
-            **{name: _parameter(name, value) for name, value in filters.items()}}
+            **{name: _parameter(name, value) for name, value in filters.items() if value is not None}}
         results = Results()
         results._site = self._shown_url or node.url
         cursors = {""}
