@@ -39,6 +39,6 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - run: tools/check --quick sim/sim_chaos
+      - run: tools/check --quick sim/sim_chaos # builds the simulator
       # Each run takes the next 1,000 seeds, above those that are run before a release.  A failure prints its seed.
       - run: build-check/tests/sim/sim_chaos --seed "$((10000 + 1000 * GITHUB_RUN_NUMBER))" --seeds 1000

@@ -3,10 +3,11 @@
 set -euo pipefail
 . "${srcdir:?}/tests/cli/lib.sh"
 
+other=docs/other.md
 mkdir -p build/tests/{cli,editor,unit} docs tests/{cli,editor,unit}
 cp "$srcdir/tests/changed.py" tests
-echo '. "$srcdir/tests/cli/helper.sh" # like docs/other.md' >tests/cli/test_search.sh
-printf '%s\n' '# See docs/other.md.' 'cat "$srcdir/docs/guide.md"' >tests/cli/helper.sh
+echo '. "$srcdir/tests/cli/helper.sh" # like'" $other" >tests/cli/test_search.sh
+printf '%s\n' "# See $other." 'cat "$srcdir/docs/guide.md"' >tests/cli/helper.sh
 echo 'import client; client.get("/inbox")' >tests/editor/test_requests.py
 echo 'from client import get; get("/drafts")' >tests/editor/test_upload.py
 echo 'run("fedcat-editor")' >tests/editor/client.py
