@@ -129,7 +129,8 @@ def test_a_column_is_left_out(site: InboxSite, user: Browser) -> None:
     content = site.requester().get(path_of("part", "part.csv")).body
     assert "village" not in str(file) and content.startswith(b"well_id,depth_m,last_visit\nX0,0.5,2026-01-01\n")
     page = send(edit(user, "part").submit("Replace the file"), "part.csv", wells("Neno").replace(b"depth_m", b"depth"))
-    assert "names of the columns?" in problem(page.submit(REVIEW))
+    publish(page.submit(REVIEW))  # a renamed column is new, and so is left out
+    assert [one["name"] for one in fields(stored(site, "part")["distribution"][0])] == ["well_id", "last_visit"]
 
     page = start(user, "sold.csv", wells("Balaka")).submit("Leave out village", {"/terms/access": "request"})
     publish(page.submit("Leave out well_id").submit(REVIEW))
