@@ -73,10 +73,14 @@ static int save(struct node_run *run, const struct catalog_value *found)
 int node_run_encoding_settle(struct node_run *run, bool (*would_sign)(struct node_run *run))
 {
 	struct catalog_value *found = NULL;
-	int r = node_run_read_encodings(run, &found);
-	bool is_confirmed = !node_layout_encoding_is_doubtful(
-		catalog_value_get(run->settings, "layout"), found);
+	bool is_confirmed;
+	int r;
 
+	if (run->settings == NULL && node_run_given_value(run->given, "encoding") != NULL)
+		return 0; /* there is nothing to ask, and no source to save it in */
+	r = node_run_read_encodings(run, &found);
+	is_confirmed = !node_layout_encoding_is_doubtful(catalog_value_get(run->settings, "layout"),
+							 found);
 	if (r == 0 && !is_confirmed && !run->is_dry && would_sign(run)) {
 		is_confirmed = is_answered(run, found);
 		r = is_confirmed ? 0 : refuse(run, found);

@@ -23,7 +23,7 @@ lines 1 1 >second.jsonl
 	mkfifo second.jsonl
 } | fedcat publish --dir "$(dir a)" --encoding utf-8 many.jsonl second.jsonl - >out 2>err &
 publishing=$!
-within 60 holds a 7000
+(within 60 holds a 7000) || { exec 3<>second.jsonl && kill $publishing && exit 1; } # or the run would wait for ever
 crash a
 exec 3<>second.jsonl
 ! wait $publishing || fail "publishing ended well without a node"
