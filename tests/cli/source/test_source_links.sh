@@ -156,3 +156,11 @@ is_absent manifests.csv
 is_public 'lights.csv?token=demo'
 gives '.changed == 1 and .questions == []' publish local.json --prefix l- --answer links=yes
 gives '.unchanged == 2 and .questions == []' publish local.json --prefix l-
+
+# Rows that wait for a meaning already ask about their links, so a second command answers everything.
+printf '%s\n' 'ID,Title,Price,Classification,Download URL' '1,Lock passages,EUR 5,Tier 2,https://example.org/held.csv' >held.csv
+gives '[.questions[].name] == ["value:Classification=Tier 2", "links:"]' \
+	publish held.csv --source held --prefix h- --accept-layout
+gives '[.new, .questions] == [1, []]' \
+	publish held.csv --source held --answer 'value:Classification=Tier 2=request' --answer links=no
+is_absent example.org/held.csv
