@@ -184,11 +184,12 @@ def test_pending_withdrawals(site: Site, browser: Browser, portal: Portal) -> No
 def test_section(site: Site, browser: Browser, portal: Portal) -> None:
     """The listings were published as an earlier release's harvester did."""
     url = portal.url + "/list.csv?key=hunter2"
+    portal.table = "id,title,description,version\nrain,Rainfall,Daily rainfall,1\n"
     site.fedcat("publish", url, "--prefix", "t-", *ALLOW)
     (site.dir / "config").write_text(f"[harvest table]\nurl = {url}\nprefix = t-\nprivate-addresses = yes\n")
     assert "0 new, 0 changed, 0 withdrawn" in site.fedcat("harvest", "--once").stdout
     edit_title(site, "t-rain", "Edited rainfall")
-    portal.table = "id,title,description,version\nrain,Rainfall,Daily rainfall,2\n"
+    portal.table = portal.table.replace(",1", ",2")
     site.fedcat("harvest", "--once")
     assert listings(site)[titles(site)["Edited rainfall"]]["version"] == "2"
     page = browser.get("/sources/table")
