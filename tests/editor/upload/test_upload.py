@@ -121,6 +121,7 @@ def test_values_of_all_sheets(amina: Browser) -> None:
     header = ["Title", "Description", "Publish"]
     page = upload(amina, "yards.ods", workbook({"East": [header, ["Yard 1", "x", "yes"]], "West": [
         header, ["Yard 2", "x", "yes"], ["Yard 3", "x", "ask the manager"]]}))
+    page = proceed(page, {"sheet": "all"})
     assert "yes Rows: 2" in (page := access(page)).text and "ask the manager Rows: 1" in page.text, page
 
 
