@@ -1,4 +1,4 @@
-"""CKAN 2.11 with ckanext-dcat and ckanext-harvest.  tests/real/test_ckan.py compares it with the real program."""
+"""CKAN 2.12 with ckanext-dcat and ckanext-harvest.  tests/real/test_ckan.py compares it with the real program."""
 from __future__ import annotations
 
 import copy
@@ -115,7 +115,7 @@ class Ckan(http.server.ThreadingHTTPServer):
         _, first, *rest = path.split("/")
         if path.startswith("/api/3/action/"):
             if not re.fullmatch("package_search|(package|organization|group)_show", rest[-1]):
-                return 400, "application/json", json.dumps(f"Bad request - Action name not known: {rest[-1]}")
+                return 400, "application/json", json.dumps(f"Bad request: Action name not known: {rest[-1]}")
             try:
                 result = self.act(rest[-1], **query)
                 if result.get("private"):

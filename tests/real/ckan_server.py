@@ -17,7 +17,7 @@ import urllib.request
 from typing import Any
 
 TOP = pathlib.Path(__file__).resolve().parents[2]
-PACKAGES = ("ckan[requirements]==2.11.6", "ckanext-dcat==2.4.4", "ckanext-harvest[amqp]==1.6.3", "ckanapi==4.11",
+PACKAGES = ("ckan[requirements]==2.12.0", "ckanext-dcat==2.4.6", "ckanext-harvest[amqp]==1.6.3", "ckanapi==4.11",
             "factory-boy", "pytest")  # `ckan harvester run-test` imports the last two
 SOLR = "9.10.1"
 START_S = 600

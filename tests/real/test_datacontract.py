@@ -60,7 +60,7 @@ def check(member: Member, path: pathlib.Path, advice: str, *options: str) -> Any
 
 
 def main() -> int:
-    program = install("datacontract", "pip", "datacontract-cli==1.2.8") / "datacontract"
+    program = install("datacontract", "pip", "datacontract-cli==1.3.1") / "datacontract"
     with tempfile.TemporaryDirectory() as name:
         work = pathlib.Path(name)
         member = Member(work)

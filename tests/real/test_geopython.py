@@ -33,9 +33,9 @@ server.serve_forever()
 """
 
 
-def install(name: str, *packages: str) -> pathlib.Path:
+def install(name: str, *packages: str, python: str = "") -> pathlib.Path:
     result = subprocess.run([TOP / "tools/dev/install-engine", name, "pip", *packages], check=True,
-                            stdout=subprocess.PIPE, text=True)
+                            stdout=subprocess.PIPE, text=True, env={**os.environ, "ENGINE_PYTHON": python})
     return pathlib.Path(result.stdout.strip()) / "bin"
 
 
@@ -131,7 +131,8 @@ def test_pygeoapi(member: Member, work: pathlib.Path) -> None:
                            "_metadata-anytext": title(n).lower()},
         } for n in sorted(numbers)}}))
 
-    programs, (listener, url) = install("pygeoapi", "pygeoapi==0.21.0"), listen()
+    programs = install("pygeoapi", "pygeoapi==0.25.0", python=os.path.realpath(sys.executable))
+    listener, url = listen()
     numbers, site = set(range(COUNT)), {"name": "Maps", "url": "https://example.org"}
     about = {"title": "Maps", "description": "Our maps.", "keywords": ["maps"]}
     provider = {"type": "record", "name": "TinyDBCatalogue", "data": str(work / "records.json"), "id_field": "id",

@@ -28,7 +28,7 @@ libretranslate.main()
 
 
 def main() -> None:
-    python = install("libretranslate", "pip", "libretranslate==1.9.6") / "python"
+    python = install("libretranslate", "pip", "libretranslate==1.11.0") / "python"
     url = f"http://127.0.0.1:{(port := free_port())}"
     with Site(start=False) as site:
         def translate(*options: str, key: str = KEY, status: int = 0) -> str:

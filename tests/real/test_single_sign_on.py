@@ -157,7 +157,7 @@ def main() -> None:
     if not (MODULES / "mod_auth_openidc.so").exists():
         print("skipped: needs apache2-bin and libapache2-mod-auth-openidc")
         sys.exit(77)
-    python = install("openid", "pip", "django-oauth-toolkit==3.4.1") / "python"
+    python = install("openid", "pip", "django-oauth-toolkit==3.4.2") / "python"
     with Host(proxy=False, start=False) as site:
         recipe = Recipe(site)
         site.work.chmod(0o711)  # Apache reads the certificate as "nobody"
