@@ -7,7 +7,7 @@ nbs=$(dir nbs)
 
 for version in old new; do
 	python3 "$walk" listings $version >$version.jsonl
-	fedcat publish $version.jsonl --dir "$nbs" >out 2>&1 || fail "$(cat out)"
+	fedcat publish $version.jsonl --answer links=yes --dir "$nbs" >out 2>&1 || fail "$(cat out)"
 done
 fedcat withdraw case-18 --reason "Named Zorblatt" --dir "$nbs" >out 2>&1 || fail "$(cat out)"
 fedcat member set --description Vexmoor --contact vexmoor@example.org --homepage https://example.org/vexmoor \
