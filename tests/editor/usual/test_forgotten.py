@@ -6,6 +6,7 @@ import json
 import pathlib
 import subprocess
 import sys
+from datetime import datetime
 from typing import Any
 
 sys.dont_write_bytecode = True
@@ -83,6 +84,24 @@ def test_removed_source(host: Server, ferries: Company) -> None:
         publish(review(page, IGNORES_NOTES))
         assert_private(host)
         assert "EUR 5" in str(ferries.listing("s4"))
+
+
+def test_upload_in_the_second_of_an_erasure(host: Server, ferries: Company) -> None:
+    """The times do not show which came first. Only the earlier upload is discarded."""
+    publish_list(ferries)
+    publish(ferries.get("/sources/list").forms[-1].submit())
+    earlier = upload(ferries, LIST, "earlier.csv").path
+    publish(ferries.erase("s3"))
+    later = upload(ferries, LIST, "later.csv").path
+    host.halt()
+    erased_s = int(datetime.fromisoformat(host.json("log", "ferries/s3")["versions"][0]["time"]).timestamp())
+    for file in (host.dir / "editor").rglob("draft.json"):
+        file.write_text(json.dumps(json.loads(file.read_bytes()) | {"created_s": erased_s}))
+    host.run()
+    ferries.sign_in()
+    ferries.browser.wait(earlier, lambda page: page.status == 404)
+    publish(review(ferries.browser.get(later), IGNORES_NOTES))
+    assert_private(host)
 
 
 def test_text_removed_after_the_backup(host: Server, ferries: Company) -> None:

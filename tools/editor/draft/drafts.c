@@ -152,6 +152,7 @@ int editor_drafts_create(struct editor_drafts *drafts, enum editor_draft_kind ki
 	editor_storage_set_state(&draft, EDITOR_DRAFT_PREPARING);
 	editor_storage_path(drafts, ret_id, "", path);
 	editor_storage_lock(drafts);
+	catalog_map_count(&draft.meta, EDITOR_STORAGE_ERASED_END, drafts->erased_end);
 	r = r == 0 ? editor_retention_admit(
 			     drafts, &(struct editor_draft){.kind = kind, .options = options},
 			     ret_error)

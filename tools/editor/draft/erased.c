@@ -66,6 +66,15 @@ static bool is_in_summary(struct node_mentions *mentions, const struct editor_pl
 	       node_mentions_in(mentions, summary->input_counts, false);
 }
 
+/* Times are whole seconds, so a draft of the same second counts as the earlier one, unless it was
+ * created after the editor had signed the erasure. */
+static bool precedes(const struct editor_draft *draft, const struct node_erasure *erasure)
+{
+	if (draft->created_s != erasure->time_s)
+		return draft->created_s < erasure->time_s;
+	return catalog_value_get_int(draft->meta, EDITOR_STORAGE_ERASED_END, 0) <= erasure->entry;
+}
+
 static bool is_erased(const struct cleaning *cleaning, const struct editor_item *item)
 {
 	const struct node_erasure *erasure = node_erasures_find(cleaning->set, item->id);
@@ -78,9 +87,9 @@ static bool is_erased(const struct cleaning *cleaning, const struct editor_item 
 	if (cleaning->mentions != NULL)
 		return is_in_item(cleaning->mentions, item);
 	if (like != NULL && node_hold_parse(item->hold) != NODE_SOURCE_LIKE_ERASED &&
-	    cleaning->draft->created_s <= like->time_s)
+	    precedes(cleaning->draft, like))
 		return true;
-	if (former != NULL && cleaning->draft->created_s <= former->time_s)
+	if (former != NULL && precedes(cleaning->draft, former))
 		return true;
 	if (cleaning->draft->state == EDITOR_DRAFT_PUBLISHED && is_held_erased(item))
 		return true;
@@ -88,7 +97,7 @@ static bool is_erased(const struct cleaning *cleaning, const struct editor_item 
 		return false;
 	if (item->action == EDITOR_ACTION_FIXED ||
 	    (item->outcome == EDITOR_OUTCOME_LEFT_OUT && !editor_item_is_optional(item)))
-		return cleaning->draft->created_s <= erasure->time_s; /* it records no entry */
+		return precedes(cleaning->draft, erasure); /* it records no entry */
 	return item->entry < erasure->entry || (item->outcome == EDITOR_OUTCOME_CONFLICT &&
 						item->seen >= 0 && item->seen < erasure->entry);
 }
@@ -413,9 +422,12 @@ void editor_erased_apply_result(struct editor_drafts *drafts, const struct edito
 	size_t cursor = 0;
 	int r = 0;
 
-	while (r == 0 && editor_plan_next(result, &cursor, &item) == 0)
-		if (item.outcome == EDITOR_OUTCOME_ERASE || editor_item_has_older(&item))
-			r = node_erasures_add(&set, item.id, item.entry, 0);
+	while (r == 0 && editor_plan_next(result, &cursor, &item) == 0) {
+		if (item.outcome != EDITOR_OUTCOME_ERASE && !editor_item_has_older(&item))
+			continue;
+		r = node_erasures_add(&set, item.id, item.entry, 0);
+		drafts->erased_end = (uint64_t)(item.entry + 1);
+	}
 	if (set.tree != NULL) /* after a failure, tools/editor/erasure/follower.h repeats this */
 		(void)clean_all(&(struct cleaning){.drafts = drafts, .set = &set},
 				1U << EDITOR_DRAFT_PUBLISHED);

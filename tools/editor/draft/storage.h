@@ -18,6 +18,9 @@
 #define EDITOR_STORAGE_ATTACHED  "file-" /* before the name of an attached file */
 #define EDITOR_STORAGE_TEMPORARY ".tmp-"
 
+/* The key of draft.json for the value that erased_end had when the draft was created. */
+#define EDITOR_STORAGE_ERASED_END "erased_end"
+
 /* Keys of draft.json that last as long as the plan. */
 #define EDITOR_STORAGE_RECORDED "recorded"     /* signed items that are in the audit log */
 #define EDITOR_STORAGE_OLDER    "erases_older" /* the last approval included the older versions */
@@ -34,6 +37,8 @@ struct editor_drafts {
 	size_t open_max, done_max;
 	uint64_t bytes_max;
 	pthread_mutex_t mutex;
+	uint64_t
+		erased_end; /* one past the entry of the last erasure that this process has shown */
 	editor_publish_audit audit; /* the publisher's; may be NULL */
 	void *audit_arg;
 	struct node_log *log; /* for deletions by age; may be NULL */
