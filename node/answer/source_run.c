@@ -1,6 +1,7 @@
 #include "node/answer/source_run.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -200,7 +201,9 @@ int node_source_run_record(struct node_source_run *run, const char *id,
 	if (r == 0 && decision->merged.loosened != NULL && run->loosened++ < NODE_SOURCE_NAMED_MAX)
 		r = report(run->loosened_ids, id, decision->merged.loosened, NULL);
 	run->has_opaque_ids |= catalog_value_get(listing, "identifier") == NULL && listing != NULL;
-	run->closed_links += decision->asks_links;
+	if (decision->asks_links && run->closed_links++ == 0)
+		(void)snprintf(run->closed_link_id, sizeof run->closed_link_id, "%s",
+			       id); /* it fits */
 	run->waiting += decision->waits;
 	run->rows_waiting += decision->waits &&
 			     (decision->held != NULL || catalog_value_get(item, "listing") == NULL);
@@ -316,13 +319,13 @@ int node_source_run_end(struct node_source_run *run, bool is_complete,
 	struct ending ending = {.source = &run->source,
 				.has_opaque_ids = run->has_opaque_ids,
 				.unpublished = is_complete ? &run->unpublished : NULL};
+	const struct node_question links = {.kind = NODE_QUESTION_LINKS,
+					    .rows = run->closed_links,
+					    .example = run->closed_link_id};
 	struct catalog_value *counts;
 	int r;
 
-	if (run->closed_links > 0 &&
-	    node_question_add(run->questions, &(struct node_question){.kind = NODE_QUESTION_LINKS,
-								      .rows = run->closed_links}) !=
-		    0)
+	if (links.rows > 0 && node_question_add(run->questions, &links) != 0)
 		return -ENOMEM;
 	catalog_map_value(answer, "questions", node_question_record_join(run->questions));
 	catalog_map_value(answer, "changes", catalog_value_clone(run->changes.items));

@@ -22,7 +22,8 @@ struct node_source_run {
 	struct catalog_value
 		*others; /* the set of the private records' ids that other lists have */
 	struct node_change_list changes;
-	bool has_opaque_ids; /* a record had no identifier */
+	bool has_opaque_ids;                           /* a record had no identifier */
+	char closed_link_id[CATALOG_ID_BYTES_MAX + 1]; /* the first that closed_links counts */
 };
 
 /* Save the settings.  The caller has set the first three fields. */

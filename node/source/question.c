@@ -34,6 +34,11 @@ static const struct kind {
 #define UNKNOWN                                                                                    \
 	" Its rows are not published. \"decides\" asks what each text means, \"written\" "         \
 	"publishes the texts as terms of access, and \"none\" ignores the column."
+#define CLOSED_LINKS                                                                               \
+	"Datasets with a download link that may give closed data away or contains a key: {rows}"
+#define PUBLISH_LINKS                                                                              \
+	" May everyone see these links, because they need a sign-in or the data is open? \"yes\" " \
+	"publishes them, and \"no\" also removes any that are public already."
 #define ACCENTS " The match can ignore accents; if it is a different word, answer \"accept\"."
 
 /* The first sentence applies whose kind and reason match, and whose {fields} the question has. */
@@ -149,10 +154,8 @@ static const struct sentence {
 	 "anyway?"},
 	{NODE_QUESTION_ROW, "remark", "This row has the remark \"{now}\". Publish it anyway?"},
 	{NODE_QUESTION_ROW, NULL, "This row may not be meant for publication."},
-	{NODE_QUESTION_LINKS, NULL,
-	 "Datasets with a download link that may give closed data away or contains a key: {rows}. "
-	 "May everyone see these links, because they need a sign-in or the data is open? \"yes\" "
-	 "publishes them, and \"no\" also removes any that are public already."},
+	{NODE_QUESTION_LINKS, NULL, CLOSED_LINKS ", such as {example}." PUBLISH_LINKS},
+	{NODE_QUESTION_LINKS, NULL, CLOSED_LINKS "." PUBLISH_LINKS},
 	{NODE_QUESTION_MISSING, NULL,
 	 "Listings that are missing or no longer public in the input: {rows}. Withdraw them?"},
 };
@@ -210,7 +213,7 @@ int node_question_add(struct catalog_value *list, const struct node_question *qu
 		{"title", question->title},       {"reason", question->reason},
 		{"property", question->property}, {"label", question->label},
 		{"was", question->was},           {"now", question->now},
-		{"like", question->like}};
+		{"like", question->like},         {"example", question->example}};
 	const char *subject = question->subject != NULL ? question->subject : "";
 	const char *word = question->answers != NULL ? question->answers : kind->answers;
 	struct catalog_value *map = catalog_map_new(), *answers = catalog_value_new_list();

@@ -38,6 +38,7 @@ struct node_question {
 	const char *label;     /* the property in plain words */
 	const char *was, *now; /* the published value and the input's, in plain words */
 	const char *like;      /* the id of a listing that the row resembles */
+	const char *example;   /* the id of the first dataset that `rows` counts */
 	const char *answers;   /* separated by spaces, if they are not the usual ones of the kind */
 	uint64_t rows;
 };

@@ -83,7 +83,8 @@ ID,Title,Description,Price,Licence,Delivery
 1,Pipes,Lengths,EUR 5,,https://example.org/HIDDEN/1
 2,Valves,Types,,CC0,https://example.org/open/2
 TABLE
-gives '.new == 2 and [.questions[] | .name, .rows] == ["links:", 1]' publish delivery.csv --prefix d-
+gives '.new == 2 and [.questions[] | .name, .rows, .example] == ["links:", 1, "d-1"] and
+	(.questions[0].text | contains(": 1, such as d-1. May"))' publish delivery.csv --prefix d-
 gives '.unchanged == 2 and [.questions[].name] == ["links:"]' publish delivery.csv --prefix d-
 cat >folders.csv <<'TABLE'
 ID,Title,Description,Access,Link
