@@ -145,6 +145,7 @@ void chaos_steal(struct chaos *chaos, const struct plan_fault *fault)
 		key->is_stolen = true;
 		chaos->result->counts[CHAOS_THEFTS]++;
 		chaos_learn(chaos, batch.node, batch.member);
+		chaos_check_node(chaos, batch.node);
 		net_moved(chaos->net, batch.node);
 	}
 }
