@@ -115,6 +115,8 @@ def test_kept_key(host: Server, ferries: Company) -> None:
         page = upload(ferries)
         assert all(TITLES[name] in page.all("#list-new")[0].text for name in names), page
         assert TITLES["tides"] in page.all("#list-again")[0].text and not page.all("#list-changed"), page
+        assert not page.all("#lost"), page
+        assert [code.text for code in ferries.describe("staff").all("#lost")[0].all("code")] == ids
         publish(page)
         assert on_new_node(host) == set(TITLES.values()) and not lost(ferries)
         assert not upload(ferries).all("#list-again"), "they are signed again only once"
@@ -170,6 +172,8 @@ def test_an_erased_older_version_does_not_return(host: Server, ferries: Company)
     replace_kept_key(ferries, size)
     page = upload(ferries, named)
     assert page.all("#list-held") and not page.all("#list-new"), page
+    assert "fares" in page.all("#lost")[0].text and "erases them again" in page.text, page
+    assert "stays public" not in page.text, page
 
 
 def test_a_list_without_the_listing_erases_it_again(host: Server, ferries: Company) -> None:
@@ -290,6 +294,7 @@ def test_readers_see_a_hole_as_unavailable(host: Server, ferries: Company) -> No
     else:
         raise AssertionError("the Python client has a dataset")
 
+    assert f"Unavailable: a cut-off has left {name} without a text." in host.fedcat("status").stdout
     assert host.json("status")["listings"] == log_of(host, "ferries")["live"] == 3
     assert len(json.loads(get(host, "/api/3/action/package_list")[1])["result"]) == 3
     assert "3 datasets" in re.sub("<[^>]*>", "", get(host, "/members/ferries")[1])

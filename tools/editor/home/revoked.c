@@ -9,10 +9,9 @@
 #include "tools/editor/account/gate.h"
 #include "tools/editor/draft/builder.h"
 #include "tools/editor/http/response.h"
+#include "tools/editor/review/lost.h"
 
 #define CHANGES_SHOWN 200
-
-static constexpr size_t HOLES_SHOWN = 50;
 
 static int ask(struct editor_request *request, size_t offset, size_t limit,
 	       struct catalog_value **ret_answer)
@@ -26,29 +25,6 @@ static int ask(struct editor_request *request, size_t offset, size_t limit,
 	return editor_request_ask(request, message, ret_answer);
 }
 
-static void add_holes(struct editor_request *request, const struct catalog_value *answer)
-{
-	const struct catalog_value *holes = catalog_value_get(answer, "holes");
-	uint64_t count = catalog_value_get_count(answer, "hole_count");
-	struct node_view *view, *list;
-	bool has_erased = false;
-
-	if (count == 0)
-		return;
-	view = node_view_map(request->view, "lost");
-	list = node_view_list(view, "datasets");
-	for (size_t i = 0; i < catalog_value_count(holes); i++) {
-		const struct catalog_value *hole = catalog_value_at(holes, i, NULL);
-
-		has_erased |= catalog_value_get_bool(hole, "erased");
-		if (i < HOLES_SHOWN)
-			node_view_copy(node_view_map(list, NULL), hole, "id");
-	}
-	node_view_number(view, "count", (int64_t)count);
-	node_view_flag(view, "more", count > HOLES_SHOWN);
-	node_view_flag(view, "has_erased", has_erased);
-}
-
 void editor_revoked_add(struct editor_request *request)
 {
 	struct catalog_value *answer = NULL;
@@ -56,7 +32,7 @@ void editor_revoked_add(struct editor_request *request)
 	node_view_flag(request->view, "has_revoked",
 		       ask(request, 0, 0, &answer) == 0 &&
 			       catalog_value_get_count(answer, "count") > 0);
-	add_holes(request, answer);
+	(void)editor_lost_add(request->view, answer, NULL); /* the page has other tasks */
 	catalog_value_free(answer);
 }
 

@@ -12,6 +12,7 @@ libeditor_a_SOURCES += \
 	%D%/index.c %D%/index.h \
 	%D%/item.c %D%/item.h \
 	%D%/links.c %D%/links.h \
+	%D%/lost.c %D%/lost.h \
 	%D%/marks.c %D%/marks.h \
 	%D%/meanings.c %D%/meanings.h \
 	%D%/module.c %D%/module.h \

@@ -34,6 +34,7 @@
 #include "tools/editor/review/index.h"
 #include "tools/editor/review/item.h"
 #include "tools/editor/review/links.h"
+#include "tools/editor/review/lost.h"
 #include "tools/editor/review/rows.h"
 #include "tools/editor/review/settings.h"
 #include "tools/editor/signing/agreement.h"
@@ -801,7 +802,7 @@ int editor_overview_write(struct editor_review *review, const char *mistake)
 	uint64_t held_files;
 	int r = editor_review_links_add(review, &held_files);
 
-	if (r != 0)
+	if (r != 0 || (r = editor_lost_add_to_review(review)) != 0)
 		return r;
 	for (enum editor_outcome outcome = 0; outcome < EDITOR_OUTCOME_COUNT; outcome++)
 		node_view_count(counts, editor_outcome_name(outcome),

@@ -242,6 +242,9 @@ static void add_title(struct editor_review *review, struct node_view *view,
 void editor_review_add_item(struct editor_review *review, struct node_view *view,
 			    const struct editor_item *item)
 {
+	bool is_listed = item->entry >= 0 && (item->flags & EDITOR_ITEM_UNLISTED) == 0 &&
+			 item->outcome != EDITOR_OUTCOME_NEW;
+
 	node_view_text(view, "id", item->id);
 	add_title(review, view, item);
 	node_view_text(view, "outcome", editor_outcome_name(item->outcome));
@@ -261,9 +264,9 @@ void editor_review_add_item(struct editor_review *review, struct node_view *view
 		editor_explanation_add_rejection(review->request, view, item->found,
 						 item->expected);
 	node_versions_add_reason(&review->request->page, view, item->reason);
-	node_view_flag(view, "listed",
-		       item->entry >= 0 && (item->flags & EDITOR_ITEM_UNLISTED) == 0 &&
-			       item->outcome != EDITOR_OUTCOME_NEW);
+	node_view_flag(view, "listed", is_listed);
+	/* A dataset that has lost its text is listed too, but has no old version. */
+	node_view_flag(view, "stays_public", is_listed && (item->old.len > 0 || !review->has_lost));
 	node_view_flag(view, "has_listing", item->listing.len > 0);
 	node_view_flag(view, "has_old", item->old.len > 0);
 }

@@ -16,6 +16,7 @@ struct editor_review {
 	struct editor_draft draft;
 	struct editor_plan *plan; /* the result if the draft is published; NULL if there is none */
 	const struct editor_plan_summary *summary; /* of plan */
+	bool has_lost; /* a dataset of the member has no text (lost.h) */
 };
 
 /* Read the draft of the request's path, add "draft" to the view, and call handle.  Returns its
