@@ -394,6 +394,21 @@ static void show_kept_out(const struct tools_terminal *t, const struct catalog_v
 	}
 }
 
+static void show_holes(const struct tools_terminal *t, const struct catalog_value *holes)
+{
+	constexpr size_t SHOWN_MAX = 10;
+
+	for (size_t i = 0; i < catalog_value_count(holes) && i < SHOWN_MAX; i++) {
+		tools_terminal_text(t, TOOLS_TERMINAL_WORSE, "Unavailable:");
+		tools_terminal_print(t, " a cut-off has left ");
+		tools_terminal_text(t, TOOLS_TERMINAL_BOLD,
+				    catalog_value_text(catalog_value_at(holes, i, NULL)));
+		tools_terminal_print(t, " without a text.\n");
+	}
+	if (catalog_value_count(holes) > SHOWN_MAX)
+		tools_terminal_print(t, "More listings are unavailable; --json names up to 100.\n");
+}
+
 /* What people should know of the members' logs: forks, and who has not been heard of for long. */
 static void show_warnings(const struct tools_call *call, const struct catalog_value *answer)
 {
@@ -497,6 +512,8 @@ static int show_status(const struct tools_call *call, struct catalog_value *answ
 		show_motions(&call->out, catalog_value_get(answer, "motions"));
 	if (r == 0)
 		show_warnings(call, answer);
+	if (r == 0)
+		show_holes(&call->out, catalog_value_get(answer, "holes"));
 	if (r == 0)
 		show_kept_out(&call->out, catalog_value_get(answer, "kept_out"));
 	if (r == 0 && catalog_value_count(catalog_value_get(answer, "peers")) > 0) {
