@@ -122,6 +122,16 @@ def test_kept_key(host: Server, ferries: Company) -> None:
         assert not upload(ferries).all("#list-again"), "they are signed again only once"
 
 
+def test_status_names_ten_holes(host: Server, ferries: Company) -> None:
+    berths = {f"berth{i:02}": f"Berth {i} occupancy" for i in range(11)}
+    publish(upload(ferries, berths))
+    size, _ = steal(ferries, publish, *berths)
+    replace_kept_key(ferries, size)
+    status = host.fedcat("status").stdout
+    assert status.count("Unavailable:") == 10 and "More listings are unavailable" in status, status
+    assert len(host.json("status")["holes"]) == 11
+
+
 def test_two_people_after_a_restore(host: Server, ferries: Company) -> None:
     ferries.add_colleague("ana")
     publish(upload(ferries))
