@@ -353,6 +353,7 @@ libnode_a_SOURCES = \
 	%D%/source/store.c %D%/source/store.h \
 	%D%/decision/file.c %D%/decision/file.h \
 	%D%/decision/merge.c %D%/decision/merge.h \
+	%D%/decision/revoked.c %D%/decision/revoked.h \
 	%D%/decision/snapshot.c %D%/decision/snapshot.h \
 	%D%/decision/sources.c %D%/decision/sources.h \
 	%D%/snippet.c %D%/snippet.h \

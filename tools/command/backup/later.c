@@ -11,7 +11,8 @@
  * node/home/state.h gives each path a format, which selects the merge:
  *
  *   STORE      hiding rules, sources and other rows, by node/decision/merge.h; then the later
- *              amendments and log entries, verified like a bundle from a stranger
+ *              amendments and log entries, verified like a bundle from a stranger, and the
+ *              erasures that a cut-off has revoked (node/decision/revoked.h)
  *   TOKENS     only those that both nodes have
  *   GRANTS     likewise, and HEADERS too: only the entries on which both agree
  *   ACCOUNTS   only those that both have, with the later credentials and the lower role
@@ -62,6 +63,7 @@
 #include "node/base64.h"
 #include "node/decision/file.h"
 #include "node/decision/merge.h"
+#include "node/decision/revoked.h"
 #include "node/decision/snapshot.h"
 #include "node/decision/sources.h"
 #include "node/file.h"
@@ -660,6 +662,21 @@ static int copy_entries(const struct node_control_options *node, struct catalog_
 	return r;
 }
 
+static bool keep_revoked(const struct node_control_options *node, struct catalog_txn *replaced,
+			 const struct catalog_member *member)
+{
+	struct node_decision_revoked from = {.replaced = replaced, .member = member};
+	struct catalog_charter_line cut_off;
+
+	/* Most logs have no cut-off, and each write waits for the disk. */
+	if (member->standing == CATALOG_STANDING_MEMBER &&
+	    catalog_charter_line(node->charter, member->index, CATALOG_CHARTER_NEWEST, &cut_off) ==
+		    0 &&
+	    cut_off.size == 0)
+		return true;
+	return catalog_store_write(node->store, node_decision_revoked_keep, &from) == 0;
+}
+
 /* Returns whether the log now has all entries of the replaced one. */
 static bool import_log(const struct node_control_options *node, struct catalog_txn *replaced,
 		       struct node_decision_bases bases, FILE *out)
@@ -672,13 +689,17 @@ static bool import_log(const struct node_control_options *node, struct catalog_t
 	if (read_status(node->store, bases.log, &before) != 0 ||
 	    catalog_log_status(replaced, bases.log, &other) != 0)
 		return false;
-	if (other.size <= before.size)
-		return other.size < before.size || catalog_hash_equal(&other.root, &before.root);
+	if (other.size < before.size)
+		return true;
+	if (other.size == before.size)
+		return catalog_hash_equal(&other.root, &before.root) &&
+		       keep_revoked(node, replaced, member);
 	/* The restore may be meant to discard a fork. */
 	if (other.health != CATALOG_LOG_GOOD ||
 	    (before.size > 0 &&
 	     catalog_merkle_root_at(before.size, catalog_log_tree_read, &tree, &root) == 0 &&
-	     !catalog_hash_equal(&root, &before.root)))
+	     !catalog_hash_equal(&root, &before.root)) ||
+	    !keep_revoked(node, replaced, member))
 		return false;
 	if (copy_entries(node, replaced, member, before.size) != 0 ||
 	    read_status(node->store, bases.log, &after) != 0 || after.size < other.size)
