@@ -1,6 +1,7 @@
 #include "node/answer/display.h"
 
 #include <errno.h>
+#include <string.h>
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
@@ -89,6 +90,28 @@ int node_display_has_erased_reason(struct catalog_txn *txn, uint32_t log, uint64
 	if (r > 0 && (r = catalog_stored_withdrawal(entry->body, &fields)) == 0)
 		r = catalog_value_get(fields, "reason") != NULL;
 	catalog_value_free(fields);
+	return r;
+}
+
+int node_display_erased_reasons(struct catalog_txn *txn, uint32_t log,
+				struct catalog_value **ret_ids)
+{
+	struct catalog_buffer ids = {0}, bytes = {0};
+	struct catalog_entry entry;
+	uint64_t index;
+	int r = catalog_hole_find_reasons(txn, log, &ids);
+
+	*ret_ids = catalog_map_check(&r, catalog_value_new_list());
+	for (size_t at = 0; r == 0 && at < ids.len; at += strlen((char *)ids.bytes + at) + 1) {
+		const char *id = (char *)ids.bytes + at;
+
+		if ((r = catalog_log_find(txn, log, CATALOG_ENTRY_PUT, id, &index, NULL)) == 0 &&
+		    (r = node_answer_entry_head(txn, log, index, &bytes, &entry)) == 0 &&
+		    (r = node_display_has_erased_reason(txn, log, index, &entry)) > 0)
+			r = catalog_value_append(*ret_ids, catalog_value_new_string(id));
+	}
+	catalog_buffer_close(&ids);
+	catalog_buffer_close(&bytes);
 	return r;
 }
 

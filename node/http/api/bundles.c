@@ -8,6 +8,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/chunk/submission.h"
 #include "node/answer/confirm.h"
+#include "node/answer/display.h"
 #include "node/hosting/batch.h"
 #include "node/http/writes.h"
 #include "node/peer/peers.h"
@@ -87,6 +88,23 @@ int node_http_bundles_screen(struct node_http_context *context, struct node_http
 	return r != 0 || answer == NULL ? r : send_answer(context, answer, reply, ret_error);
 }
 
+/* The signer may never have seen the revoked erasures, so it could not repeat them.  The batch is
+ * stored already, so a failure here only postpones this to the next one. */
+static void add_erased_reasons(const struct node_http_context *context, uint32_t log,
+			       struct catalog_value **answer)
+{
+	struct catalog_value *ids;
+	struct catalog_txn *txn;
+
+	if (catalog_store_begin(context->store, &txn) != 0)
+		return;
+	if (node_display_erased_reasons(txn, log, &ids) == 0 && catalog_value_count(ids) > 0)
+		catalog_map_value(answer, "erased_reasons", ids);
+	else
+		catalog_value_free(ids);
+	catalog_store_end(txn);
+}
+
 int node_http_bundles_post(struct node_http_context *context, struct node_http_reply *reply,
 			   struct node_error *ret_error)
 {
@@ -99,9 +117,11 @@ int node_http_bundles_post(struct node_http_context *context, struct node_http_r
 		return r;
 	member = catalog_charter_member_named(context->charter,
 					      catalog_value_get_text(answer, "member"));
-	if (member != NULL && catalog_value_get(answer, "code") == NULL)
+	if (member != NULL && catalog_value_get(answer, "code") == NULL) {
+		add_erased_reasons(context, member->index, &answer);
 		catalog_map_count(&answer, "wait_s",
 				  node_peers_wait_s(node_control_options(context->session)->peers,
 						    member->index));
+	}
 	return send_answer(context, answer, reply, ret_error);
 }

@@ -122,14 +122,15 @@
 
 #define BATCH_SHAPE                                                                                \
 	"{member:text,size:int,root:text,entries:int,listings:int,repeated:bool,batches_today:"    \
-	"int,wait_s:int,resend_from?:int}"
+	"int,wait_s:int,resend_from?:int,erased_reasons?:[text]}"
 
 #define SIGNED "{size:int,root:text}|null"
 #define FINDINGS                                                                                   \
 	"held:int,held_ids:[{id:text,hold:{reason:text,like?:text,column?:text,value?:text}}],"    \
 	"conflicts:int,conflict_ids:[{id:text,paths:[text],reason?:text}],"                        \
 	"questions:[{name:text,kind:text,subject:text,title?:text,reason?:text,property?:text,"    \
-	"label?:text,was?:text,now?:text,like?:text,rows?:int,answers:[text],text:text}],"         \
+	"label?:text,was?:text,now?:text,like?:text,example?:text,rows?:int,answers:[text],text:"  \
+	"text}],"                                                                                  \
 	"loosened:int,loosened_ids:[{id:text,paths:[text],reason?:text}]"
 #define WRITTEN_SHAPE                                                                              \
 	"{member:text,id:text,outcome:text,warning:text|null,entry:int,checkpoint:" SIGNED         \
