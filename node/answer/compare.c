@@ -345,6 +345,8 @@ static int compare_item(struct comparison *comparison, const struct catalog_valu
 	fields = catalog_map_new();
 	catalog_map_text(&fields, "id", id);
 	catalog_map_text(&fields, "state", newest.state);
+	if (newest.is_listed && newest.body.len == 0)
+		catalog_map_bool(&fields, "lost", true);
 	if (newest.index != CATALOG_ENTRY_PREV_NONE)
 		catalog_map_count(&fields, "entry", newest.index);
 	if (newest.prev != CATALOG_ENTRY_PREV_NONE)

@@ -6,7 +6,7 @@
  *          results: [{id, state: "absent"|"listed"|
  *          "withdrawn"|"erased", [entry], [prev], [before_erasure], [older], [outcome: "new"|
  *          "changed"|"unchanged"|"rejected"], [problem: {path, found, expected}], [old],
- *          [listing]}]}.
+ *          [listing], [lost]}]}.
  *          What publish-put would do with each item; without a listing, only the state of its id.
  *          The id of a result is the one that it would be stored under (publishing/alias.h),
  *          unless exact.  entry is the newest entry about that id, and prev the one before.  If
@@ -16,6 +16,7 @@
  *          new listings in earlier requests, which count towards the charter's limit.  An item with
  *          "unticked": true does not count.  If the response would be too large, there are fewer
  *          results than items.
+ *          lost is true if a cut-off has left the listed id without a text.
  *          listing is what would be signed, if scan results
  *          make it differ from the item's (node/answer/scan_results.h); it is omitted like old.
  *          With a source and without items, the response also has stamp.  While that is the same,

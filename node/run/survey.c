@@ -99,6 +99,9 @@ int node_run_survey_adopt(struct node_run_survey *survey)
 		if (node_source_is_automatic(source))
 			survey->automatic = catalog_value_clone(source);
 	}
+	if (r >= 0 && survey->adopts == 0 && given == NULL &&
+	    (r = node_recognise_lost(&survey->pass)) > 0)
+		catalog_map_text(&run->changes, "prefix", "");
 	catalog_value_free(answer);
 	return r < 0 ? r : 0;
 }
@@ -232,5 +235,7 @@ void node_run_survey_close(struct node_run_survey *survey)
 	catalog_value_free(survey->earlier);
 	catalog_value_free(survey->pass.samples);
 	catalog_value_free(survey->pass.unpublished);
+	catalog_value_free(survey->pass.cells);
+	catalog_value_free(survey->pass.fees);
 	node_source_evidence_free(survey->pass.evidence);
 }

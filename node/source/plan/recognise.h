@@ -46,8 +46,13 @@ int node_recognise_score(const struct node_survey *survey, const struct catalog_
 int node_recognise_adoption(struct node_survey *survey, const char *prefix);
 
 /* Then omit the columns that an adoption would begin to publish: those that are unrecognised, have
- * only a saved mapping, or were omitted by a removed source. */
+ * only a saved mapping, or were omitted by a removed source.  A column of prices stays the fee if
+ * most of those listings have its cells as their fees. */
 int node_recognise_omit(const struct node_survey *survey, const struct catalog_value *description,
 			struct catalog_value *layout);
+
+/* Whether the samples' ids, without a prefix, are those of listings that have all lost their text
+ * in a cut-off, so that no title can show it.  Returns 1, 0, or an error. */
+int node_recognise_lost(const struct node_survey *survey);
 
 #endif

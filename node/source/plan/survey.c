@@ -52,6 +52,9 @@ static int add_sample(struct node_survey *survey, const struct catalog_reader_re
 		return r;
 	catalog_reader_naming_title(listing, title);
 	r = node_survey_mark_keys(survey, listing, true);
+	if (survey->cells != NULL && catalog_value_get(listing, "extra") != NULL)
+		catalog_map_put(&r, survey->cells, record->id,
+				catalog_value_take(listing, "extra"));
 	catalog_value_free(listing);
 	catalog_map_put(&r, survey->samples, record->id, catalog_value_new_string(title));
 	if (r != 0 || survey->salt == NULL || record->has_identifier ||

@@ -25,6 +25,9 @@ struct node_survey {
 	struct node_source_evidence *evidence; /* of the latest pass */
 	struct catalog_value *samples;         /* {id: title}; at most samples_max */
 	struct catalog_value *unpublished; /* the set of the samples' properties and extra keys */
+	struct catalog_value *cells;       /* {id: the sample's unrecognised cells} */
+	struct catalog_value
+		*fees; /* {heading: adopted listings whose fee is its cell, less the others} */
 	size_t samples_max;
 	const char *salt; /* if not NULL, samples also have the ids that a source would give them */
 	bool had_source;  /* see node_recognise_adoption() */

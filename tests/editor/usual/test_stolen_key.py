@@ -148,6 +148,38 @@ def test_two_people_after_a_restore(host: Server, ferries: Company) -> None:
     assert on_new_node(host) == set(TITLES.values()) and not lost(ferries)
 
 
+def test_a_restore_in_place_keeps_revoked_erasures(host: Server, ferries: Company) -> None:
+    publish(upload(ferries))
+    tides = id_of(host, "tides")
+    host.fedcat("backup", host.work / "early")
+    publish(ferries.get("/listing/withdraw", {"id": tides}).submit(REVIEW, {"reason": REASON}))
+    host.fedcat("backup", host.work / "late")
+    size, ids = steal(ferries, publish, "routes")
+    publish(ferries.erase(tides))
+    replace_kept_key(ferries, size)
+    for backup in "late", "early", "late":
+        host.restore_over(host.work / backup)
+        ferries.sign_in()
+        assert lost(ferries) == ids and REASON not in host.fedcat("log", "--json").stdout
+        assert set(titles_in(host, host.dir).values()) == {TITLES["fares"], TITLES["wind"]}
+        assert TITLES["routes"] not in host.fedcat("search", "routes", status=None).stdout
+        host.fedcat("audit")
+    publish(upload(ferries))
+    assert on_new_node(host) == set(TITLES.values()) - {TITLES["tides"]} and not lost(ferries)
+    assert get(host, "/api/v1/bundles/ferries")[0] == 200, "the batch has erased the reason again"
+
+
+def test_a_restore_in_place_readmits_no_stolen_key(host: Server, ferries: Company) -> None:
+    publish(upload(ferries))
+    host.fedcat("backup", host.work / "night")
+    size, _ = steal(ferries, publish, "routes")
+    host.fedcat("charter", "propose", "--suspend", "ferries", "--after", str(size), "--yes")
+    wait_for(lambda: log_of(host, "ferries")["entries"] == size, "the cut-off")
+    host.restore_over(host.work / "night")
+    refusal = host.shell("fedcat charter propose --readmit ferries --yes --dir node", status=4)
+    assert "cannot readmit ferries with its current key" in refusal, refusal
+
+
 def test_a_restored_host_signs_what_others_lack(host: Server, ferries: Company) -> None:
     """This host never saw the erasure, so it knows of no hole."""
     publish(upload(ferries))
@@ -234,35 +266,100 @@ def test_browser_key(host: Server, ferries: Company) -> None:
         assert on_new_node(host) == set(titles.values()) and not lost(ferries)
 
 
+def join_firm(host: Server, folder: pathlib.Path) -> tuple[str, str]:
+    """Admit a company that signs in this directory. Return its option --via."""
+    with Server("firm") as laptop:
+        laptop.join(host, offline=True)
+        shutil.copytree(laptop.dir, folder)
+    host.fedcat("host", "add", "firm")
+    return "--via", f"http://{host.listener('http')}"
+
+
+def replace_firm_key(host: Server, folder: pathlib.Path, size: int) -> None:
+    key = host.work / f"{size}.key"
+    cut_off(host, "firm", re.findall("[0-9a-f]{64}", host.fedcat("key", "make", "--member", key).stdout)[0], size)
+    shutil.copy(key, folder / "member.key")
+
+
+def reviewed(host: Server, folder: pathlib.Path, *words: str | pathlib.Path) -> tuple[str, str]:
+    """A directory that lacks the source must first review a run."""
+    return "--reviewed", re.findall(r"--reviewed=(\w+)", run(host, folder, *words, "--dry-run"))[0]
+
+
 def test_via(host: Server, ferries: Company) -> None:
     """The company's first directory has every text, and its second has only the new key."""
     firm, thief, new = (host.work / name for name in ("firm", "thief", "new"))
-    via, file = ("--via", f"http://{host.listener('http')}"), host.work / "list.csv"
+    via, file = join_firm(host, firm), host.work / "list.csv"
     file.write_text(table(TITLES))
-    with Server("firm") as laptop:
-        laptop.join(host, offline=True)
-        shutil.copytree(laptop.dir, firm)
-    host.fedcat("host", "add", "firm")
     shutil.copytree(firm, new)
     words: list[str | pathlib.Path] = ["publish", file, "--source", "list", "--accept-layout", *via]
     run(host, firm, *words)
-    for number, folder in enumerate((firm, new)):
+    for folder in firm, new:
         size, tides = log_of(host, "firm")["entries"], id_of(host, "tides")
         shutil.rmtree(thief, ignore_errors=True)
         shutil.copytree(firm, thief)
         run(host, thief, "withdraw", tides, "--erase", *via)
-        key = host.work / f"{number}.key"
-        cut_off(host, "firm", re.findall("[0-9a-f]{64}", host.fedcat("key", "make", "--member", key).stdout)[0], size)
-        shutil.copy(key, folder / "member.key")
+        replace_firm_key(host, folder, size)
         assert on_new_node(host) == set(TITLES.values()) - {TITLES["tides"]}
         if folder == new:
             assert json.loads(run(host, new, "revoked", "--json", *via))["holes"] == [{"id": tides, "erased": False}]
             assert re.search(rf"missing +{tides}\n", run(host, new, "revoked", tides, *via))
-            # A directory that lacks the source must first review a run.
-            words += ["--reviewed", re.findall(r"--reviewed=(\w+)", run(host, new, *words, "--dry-run"))[0]]
+            words += reviewed(host, new, *words)
         run(host, folder, *words)
         assert on_new_node(host) == set(TITLES.values()) and not host.json("status")["holes"]
     assert not lost(ferries)
+
+
+def recover_price_list(host: Server, stolen: tuple[str, ...], *options: str) -> dict[str, Any]:
+    """Publish a list, lose some of it, and publish it from a new directory. Return the extra keys of each id."""
+    firm, new = host.work / "firm", host.work / "new"
+    via, file = join_firm(host, firm), host.work / "list.csv"
+    file.write_text("ID,Title,Price,Partners\n" + "".join(f"{name},{title},EUR {number}00,EUR {number}\n"
+                                                         for number, (name, title) in enumerate(TITLES.items(), 1)))
+    shutil.copytree(firm, new)
+    words: list[str | pathlib.Path] = ["publish", file, "--source", "list", "--accept-layout", *via]
+    run(host, firm, *words, *options)
+    size = log_of(host, "firm")["entries"]
+    for name in stolen:
+        run(host, firm, "withdraw", name, "--erase", *via)
+    replace_firm_key(host, new, size)
+    run(host, new, *words, *reviewed(host, new, *words))
+    assert not host.json("status")["holes"]
+    rows = map(json.loads, host.fedcat("export", "--format", "native").stdout.splitlines())
+    return {row["id"]: row["listing"].get("extra", {}) for row in rows}
+
+
+FEES = {name: {"accessFee": f"EUR {number}00"} for number, name in enumerate(TITLES, 1)}
+
+
+def test_via_keeps_the_price_of_a_lost_listing(host: Server) -> None:
+    assert recover_price_list(host, ("fares", "routes", "tides")) == FEES
+
+
+def test_via_keeps_the_ids_if_all_are_lost(host: Server) -> None:
+    assert recover_price_list(host, tuple(TITLES)) == FEES
+
+
+def test_via_publishes_no_price_that_was_private(host: Server) -> None:
+    extras = recover_price_list(host, ("fares",), "--map", "Price=omit", "--map", "Partners=fee")
+    assert extras["fares"] == {} and extras["wind"] == {"accessFee": "EUR 4"} and "00" not in str(extras), extras
+
+
+def test_via_learns_of_an_erased_reason(host: Server) -> None:
+    firm, thief = host.work / "firm", host.work / "thief"
+    via, file = join_firm(host, firm), host.work / "list.csv"
+    file.write_text(table(TITLES))
+    run(host, firm, "publish", file, *via)
+    run(host, firm, "withdraw", "tides", "--reason", REASON, *via)
+    size = log_of(host, "firm")["entries"]
+    shutil.copytree(firm, thief)
+    run(host, thief, "withdraw", "tides", "--erase", *via)
+    replace_firm_key(host, firm, size)
+    assert re.search(r"--erase':\s+tides\n", run(host, firm, "withdraw", "wind", *via))
+    assert json.loads(run(host, firm, "withdraw", "fares", "--json", *via))["via"]["erased_reasons"] == ["tides"]
+    assert get(host, "/api/v1/bundles/firm")[0] == 409
+    assert "--erase" not in run(host, firm, "withdraw", "tides", "--erase", *via)
+    assert get(host, "/api/v1/bundles/firm")[0] == 200
 
 
 def test_a_run_asks_about_an_erasure_of_this_node(host: Server, ferries: Company) -> None:
