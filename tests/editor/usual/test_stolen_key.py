@@ -314,8 +314,8 @@ def recover_price_list(host: Server, stolen: tuple[str, ...], *options: str) -> 
     """Publish a list, lose some of it, and publish it from a new directory. Return the extra keys of each id."""
     firm, new = host.work / "firm", host.work / "new"
     via, file = join_firm(host, firm), host.work / "list.csv"
-    file.write_text("ID,Title,Price,Partners\n" + "".join(f"{name},{title},EUR {number}00,EUR {number}\n"
-                                                         for number, (name, title) in enumerate(TITLES.items(), 1)))
+    lines = (f"{name},{title},EUR {number}00,EUR {number}\n" for number, (name, title) in enumerate(TITLES.items(), 1))
+    file.write_text("ID,Title,Price,Partners\n" + "".join(lines))
     shutil.copytree(firm, new)
     words: list[str | pathlib.Path] = ["publish", file, "--source", "list", "--accept-layout", *via]
     run(host, firm, *words, *options)
