@@ -201,6 +201,7 @@ static void forget_said(struct gossip_node *node, struct gossip_link *link)
 			(struct gossip_link_told){.delivery = link->told_of[log].delivery};
 		link->compared[log] = 0;
 	}
+	catalog_buffer_close(&link->push.wire); /* a cut-off may have revoked its entries */
 	link->exchange_ms = 0; /* at once */
 	link->exchange_pause_ms = 0;
 	link->is_comparing = false; /* a request under another charter is ignored */

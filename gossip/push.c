@@ -12,7 +12,9 @@
  *  1. Only committed entries are pushed, and only after their checkpoint was announced.
  *  2. A connection holds one received push, and each peer gets one try for each checkpoint.
  *  3. A push is taken only under the verified target, after its sender's announcements were judged.
- *  4. A push has no pruned parts, so it never rolls a log back, and it cancels no request. */
+ *  4. A push has no pruned parts, so it never rolls a log back, and it cancels no request.
+ *  5. A push counts only while both nodes have the charter under which it was sent.  After a
+ * cut-off, a checkpoint of the same size may have other entries, and the sender would be banned. */
 #include "gossip/state.h"
 
 #include <assert.h>
@@ -121,7 +123,7 @@ void gossip_push_arrived(struct gossip_node *node, struct gossip_link *link,
 	link->push.received = *push;
 	link->push.received.wire = (struct catalog_span){0};
 	if (link->push.packing_told == 0 || own_packing(node) == 0 ||
-	    push->size - push->from > GOSSIP_JOB_FRESH_MAX ||
+	    !gossip_amend_is_same(node, link) || push->size - push->from > GOSSIP_JOB_FRESH_MAX ||
 	    gossip_node_position(node, push->log) == node->log_count)
 		return;
 	/* Without memory, the entries are requested. */

@@ -234,6 +234,20 @@ static void test_a_push_waits_for_the_announcements_of_its_sender(void **state)
 	faulty_end();
 }
 
+static void test_a_push_under_another_charter_is_ignored(void **state)
+{
+	uint64_t from;
+
+	(void)state;
+	start((struct net_options){0}, send_nothing);
+	from = announce(1);
+	link_of(RECEIVER)->amendment++;
+	assert_false(is_true_push_taken(from));
+	link_of(RECEIVER)->amendment--;
+	assert_true(is_true_push_taken(from));
+	faulty_end();
+}
+
 static void test_a_useless_push_cancels_no_request(void **state)
 {
 	struct catalog_buffer wire = {0};
@@ -329,6 +343,7 @@ TEST_MAIN("push", cmocka_unit_test(test_a_small_change_is_pushed_and_a_larger_on
 	  cmocka_unit_test(test_a_push_of_more_than_eight_entries_is_ignored),
 	  cmocka_unit_test(test_a_push_with_pruned_parts_is_ignored),
 	  cmocka_unit_test(test_a_push_waits_for_the_announcements_of_its_sender),
+	  cmocka_unit_test(test_a_push_under_another_charter_is_ignored),
 	  cmocka_unit_test(test_a_useless_push_cancels_no_request),
 	  cmocka_unit_test(test_a_false_or_oversized_push_is_an_offence),
 	  cmocka_unit_test(test_a_flood_of_pushes_costs_one_chunk_and_no_job),
