@@ -27,19 +27,19 @@ async function draw([source, colours, fontFamily]) {
 	const rankSpacing = source.includes("subgraph") ? 56 : 30; // a group's title gets half of this height
 	mermaid.initialize({
 		theme: "base", htmlLabels: false, fontFamily, handDrawnSeed: 1, deterministicIds: true,
-		themeCSS: ".edgeLabel rect { opacity: 1; }",
 		flowchart: { htmlLabels: false, nodeSpacing: 30, rankSpacing, padding: 10, wrappingWidth: 300 },
 		sequence: { mirrorActors: false, height: 40 },
 		themeVariables: {
 			fontFamily, background: colours.paper, edgeLabelBackground: colours.paper, primaryColor: colours.box,
-			primaryBorderColor: colours.edge, primaryTextColor: colours.ink, textColor: colours.ink, titleColor: colours.ink,
+			primaryBorderColor: colours.edge, primaryTextColor: colours.ink, nodeTextColor: colours.ink,
+			textColor: colours.ink, titleColor: colours.ink,
 			lineColor: colours.line, clusterBkg: colours.group, clusterBorder: colours.line, actorLineColor: colours.faint,
 		},
 	});
 	const holder = document.createElement("div");
 	holder.innerHTML = (await mermaid.render("diagram", source)).svg;
 	const svg = holder.firstElementChild;
-	svg.removeAttribute("style");
+	svg.style.removeProperty("max-width");
 	for (const side of ["width", "height"]) svg.setAttribute(side, Math.ceil(svg.viewBox.baseVal[side]));
 	return new XMLSerializer().serializeToString(svg).replace(/(\.\d\d)\d+/g, "$1") + "\n";
 }
