@@ -44,6 +44,11 @@ int catalog_log_batch_append_pruned(struct catalog_log_batch *batch,
 				    const struct catalog_member *member, unsigned level,
 				    const struct catalog_hash *hash);
 
+/* Take back the leaves from size on, before a pruned subtree that covers them is appended.  They
+ * are unchecked hashes without entries or holes.  Returns 0, -ENOMEM, -ENOSPC, -EIO. */
+[[nodiscard]] int catalog_log_batch_drop_hashes(struct catalog_log_batch *batch,
+						const struct catalog_member *member, uint64_t size);
+
 /* Put a received hole (catalog/ledger/log/hole.h) into the view, after the pruned subtree that
  * contains it.  Returns 0, -ENOMEM, -ENOSPC, -EIO. */
 [[nodiscard]] int catalog_log_batch_append_hole(struct catalog_log_batch *batch, uint64_t index,
