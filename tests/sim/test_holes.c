@@ -26,8 +26,9 @@ static void watch(size_t node, struct gossip_job *job)
 				catalog_chunk_to(job->chunks[i]) == cut_off;
 }
 
-/* NODE is down, and has lost its store, when the member erases a listing. */
-static void erase(uint64_t seed)
+/* NODE is down, and has lost its store, when the member erases a listing.  If the member changes
+ * it first, the erasure names that version, so NODE cannot infer which entry was current before. */
+static void erase_after(uint64_t seed, bool changes)
 {
 	faulty_start((struct net_options){.seed = seed, .node_count = 4, .is_rough = true}, 1);
 	listings_put(MEMBER, MEMBER, 10, LISTINGS - 10, 1);
@@ -35,11 +36,18 @@ static void erase(uint64_t seed)
 	cut_off = listings_status(HUB, MEMBER).size;
 	net_kill(faulty.net, NODE);
 	net_wipe(faulty.net, NODE);
+	if (changes)
+		listings_put(MEMBER, MEMBER, ERASED, 1, 2);
 	listings_erase(MEMBER, ERASED);
 	net_run(faulty.net, MINUTE);
 	net_kill(faulty.net, MEMBER);
 	probes = replacements = 0;
 	faulty.accident = watch;
+}
+
+static void erase(uint64_t seed)
+{
+	erase_after(seed, false);
 }
 
 static void revoke_erasure(void)
@@ -88,29 +96,34 @@ static void test_a_true_hole_costs_one_small_request_for_each_round(void **state
 	assert_only_the_erased_text_is_lost();
 }
 
-/* It never had the erased text or its id, so it cannot rebuild the view by itself. */
+/* It never had the erased text, so it must infer the hole or replace its copy. */
 static void test_a_node_that_joined_after_the_erasure_keeps_its_listings(void **state)
 {
 	(void)state;
-	erase(2);
-	start_node(HUB);
-	listings_cut_off(MEMBER, cut_off);
-	for (unsigned step = 0; step < 1000; step++) {
-		net_run(faulty.net, 10);
-		assert_int_equal(listings_shown(NODE, MEMBER, 0, 10), 9);
+	for (unsigned changes = 0; changes < 2; changes++) {
+		erase_after(2, changes);
+		start_node(HUB);
+		listings_cut_off(MEMBER, cut_off);
+		for (unsigned step = 0; step < 1000; step++) {
+			net_run(faulty.net, 10);
+			assert_int_equal(listings_shown(NODE, MEMBER, 0, 10), 9);
+		}
+		assert_int_equal(replacements, changes);
+		assert_only_the_erased_text_is_lost();
 	}
-	assert_int_equal(replacements, 1);
-	assert_only_the_erased_text_is_lost();
 }
 
 static void test_a_second_cut_off_during_a_replacement(void **state)
 {
 	(void)state;
-	erase(3);
+	erase_after(3, true);
 	start_node(HUB);
 	listings_cut_off(MEMBER, cut_off);
-	while (net_gossip(faulty.net, NODE)->logs[MEMBER].replacement.spooled == 0)
+	for (uint64_t ms = 0; net_gossip(faulty.net, NODE)->logs[MEMBER].replacement.spooled == 0;
+	     ms++) {
+		assert_true(ms < MINUTE);
 		net_run(faulty.net, 1);
+	}
 	cut_off = 11; /* the first batch */
 	listings_cut_off(MEMBER, cut_off);
 	net_run(faulty.net, MINUTE);

@@ -353,17 +353,35 @@ static void test_a_signer_erases_a_reason_again(void **)
 
 /* --- rolling back ----------------------------------------------------------------------------- */
 
-/* The copy joins after the erasure of listing 3, and the relay misses that. */
+/* The copy joins after the erasure of listing 3 and a change of listing 5, and the relay misses
+ * both. The copy gets entry 5 as a hash too, so it cannot rebuild the view at the cut-off. */
 static void join_late(void)
 {
 	struct pair_news genuine = publish(0, 20);
+	struct catalog_buffer wire = {0};
+	struct catalog_chunk *chunk;
+	struct catalog_txn *txn;
+	uint64_t size;
+	int r;
 
 	assert_int_equal(pair_pull(pair, MEMBER, RELAY, 0, NULL), 0);
 	erase(3, 1);
-	assert_int_equal(extend(MEMBER, NULL), 0);
+	pair_publish(pair, 5, 1, "stolen", 250);
+	pair_tell(pair, MEMBER, COPY);
+	size = size_of(MEMBER);
+	txn = begin(MEMBER);
+	assert_int_equal(catalog_chunk_make(txn, PAIR_SELF, 0, size, size, &wire, NULL), 0);
+	catalog_store_end(txn);
+	liar_hide_range(NULL, 5, 6, &wire);
+	assert_int_equal(catalog_chunk_new(catalog_buffer_span(&wire), &chunk), 0);
+	catalog_chunk_commit_all(pair->stores[COPY], pair->charter,
+				 (const struct catalog_chunk *const *)&chunk, 1, &r);
+	assert_int_equal(r, 0);
+	catalog_chunk_free(chunk);
+	catalog_buffer_close(&wire);
 	rotate(genuine);
 	assert_int_equal(size_of(COPY), 20);
-	assert_int_equal(pair_find(pair, COPY, ""), 19);
+	assert_int_equal(pair_find(pair, COPY, ""), 18);
 	assert_int_equal(extend(MEMBER, NULL), -ENODATA);
 }
 
@@ -402,6 +420,28 @@ static void test_an_earlier_cut_off_limits_a_revoked_erasure(void **)
 	assert_int_equal(extend(MEMBER, NULL), 0);
 	assert_verified(MEMBER, 22);
 	assert_verified(COPY, 22);
+}
+
+static void test_a_node_that_joined_after_the_erasure_infers_the_hole(void **)
+{
+	struct pair_news genuine = publish(0, 20);
+
+	erase(4, 4);
+	assert_int_equal(extend(MEMBER, NULL), 0);
+	rotate(genuine);
+	assert_int_equal(count_holes(COPY, CATALOG_HOLE_ERASED), 4);
+	assert_verified(COPY, 16);
+	assert_int_equal(pair_pull(pair, COPY, RELAY, 0, NULL), 0);
+	assert_verified(RELAY, 16);
+}
+
+static void test_no_hole_is_inferred_without_the_signed_view(void **)
+{
+	join_late();
+	assert_int_equal(count_holes(COPY, CATALOG_HOLE_ANY), 0);
+	assert_true(pair_status(pair, COPY).has_gap);
+	assert_int_equal(replace(MEMBER, NULL), 0);
+	assert_verified(COPY, 19);
 }
 
 static void test_a_copy_that_has_pruned_the_cut_off_keeps_its_listings(void **)
@@ -508,6 +548,28 @@ static uint64_t arrival_of(uint64_t index)
 	assert_int_equal(catalog_arrival_place(txn, PAIR_SELF, index, &place), 0);
 	catalog_store_end(txn);
 	return place;
+}
+
+/* The copy ends after the hash of entry 8, and the relay has one hash for entries 8 to 11. */
+static void test_a_subtree_takes_the_place_of_unchecked_hashes(void **)
+{
+	struct catalog_chunk *chunk;
+	int r;
+
+	pair_publish(pair, 0, 20, "first", 100);
+	erase(8, 4);
+	assert_int_equal(pair_pull(pair, MEMBER, RELAY, 0, NULL), 0);
+	pair_tell(pair, MEMBER, COPY);
+	while (size_of(COPY) < 9) {
+		chunk = make_chunk(MEMBER, size_of(COPY), 9, NULL);
+		catalog_chunk_commit_all(pair->stores[COPY], pair->charter,
+					 (const struct catalog_chunk *const *)&chunk, 1, &r);
+		assert_int_equal(r, 0);
+		catalog_chunk_free(chunk);
+	}
+	assert_int_equal(size_of(COPY), 9);
+	assert_int_equal(extend(RELAY, NULL), 0);
+	assert_verified(COPY, 16);
 }
 
 static void test_a_replacement_keeps_the_entries_before_the_difference(void **)
@@ -749,12 +811,15 @@ TEST_MAIN("catalog/holes", HOLES_TEST(test_a_hole_passes_from_node_to_node_after
 	  HOLES_TEST(test_a_revoked_erasure_outlasts_a_second_cut_off),
 	  HOLES_TEST(test_a_revoked_erasure_spares_only_the_later_version),
 	  HOLES_TEST(test_an_earlier_cut_off_limits_a_revoked_erasure),
+	  HOLES_TEST(test_a_node_that_joined_after_the_erasure_infers_the_hole),
+	  HOLES_TEST(test_no_hole_is_inferred_without_the_signed_view),
 	  HOLES_TEST(test_a_copy_that_has_pruned_the_cut_off_keeps_its_listings),
 	  HOLES_TEST(test_a_suspended_key_is_remembered_after_pruning),
 	  HOLES_TEST(test_a_forged_hole_is_refused_without_breaking_the_log),
 	  HOLES_TEST(test_a_replacement_fills_a_false_hole_and_makes_none),
 	  HOLES_TEST(test_an_unverified_hole_lets_no_current_text_be_pruned),
 	  HOLES_TEST(test_a_hole_disguises_no_erasure),
+	  HOLES_TEST(test_a_subtree_takes_the_place_of_unchecked_hashes),
 	  HOLES_TEST(test_a_replacement_keeps_the_entries_before_the_difference),
 	  HOLES_TEST(test_an_entry_that_does_not_match_its_hash_is_not_sent),
 	  HOLES_TEST(test_a_larger_checkpoint_clears_only_the_mark_of_a_wrong_view),
