@@ -572,6 +572,27 @@ static void test_a_subtree_takes_the_place_of_unchecked_hashes(void **)
 	assert_verified(COPY, 16);
 }
 
+/* The member signs two histories.  The copy has one hash for the first four entries of one. */
+static void test_a_pruned_subtree_hides_no_other_history(void **)
+{
+	struct catalog_chunk *chunk;
+	int r;
+
+	pair_publish(pair, 0, 4, "first", 100);
+	erase(0, 4);
+	pair_tell(pair, MEMBER, COPY);
+	chunk = make_chunk(MEMBER, 0, 4, NULL);
+	assert_int_equal(chunk->item_count, 1);
+	catalog_chunk_commit_all(pair->stores[COPY], pair->charter,
+				 (const struct catalog_chunk *const *)&chunk, 1, &r);
+	catalog_chunk_free(chunk);
+	assert_int_equal(r, 0);
+	swap_with_member(RELAY);
+	pair_publish(pair, 0, 20, "second", 100);
+	assert_int_equal(send_log(catalog_chunk_commit_all, MEMBER, 0, NULL), -EPROTO);
+	assert_int_equal(size_of(COPY), 4);
+}
+
 static void test_a_replacement_keeps_the_entries_before_the_difference(void **)
 {
 	uint64_t place;
@@ -820,6 +841,7 @@ TEST_MAIN("catalog/holes", HOLES_TEST(test_a_hole_passes_from_node_to_node_after
 	  HOLES_TEST(test_an_unverified_hole_lets_no_current_text_be_pruned),
 	  HOLES_TEST(test_a_hole_disguises_no_erasure),
 	  HOLES_TEST(test_a_subtree_takes_the_place_of_unchecked_hashes),
+	  HOLES_TEST(test_a_pruned_subtree_hides_no_other_history),
 	  HOLES_TEST(test_a_replacement_keeps_the_entries_before_the_difference),
 	  HOLES_TEST(test_an_entry_that_does_not_match_its_hash_is_not_sent),
 	  HOLES_TEST(test_a_larger_checkpoint_clears_only_the_mark_of_a_wrong_view),
