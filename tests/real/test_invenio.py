@@ -36,7 +36,7 @@ def directory_from(*command: str | pathlib.Path) -> pathlib.Path:
 @contextlib.contextmanager
 def invenio() -> Iterator[str]:
     install = TOP / "tools/dev/install-engine"
-    python = directory_from(install, "invenio", "pip", "--no-deps", "--no-compile", "invenio-app-rdm==13.1.2",
+    python = directory_from(install, "invenio", "pip", "--no-deps", "--no-compile", "invenio-app-rdm==14.0.5",
                             "-r", TOP / "tests/real/invenio-requirements.txt") / "bin/python"
     redis = directory_from(install, "redis", "conda", "redis-server") / "bin/redis-server"
     postgres = max(pathlib.Path("/usr/lib/postgresql").glob("*/bin"))
