@@ -93,7 +93,7 @@ int node_display_has_erased_reason(struct catalog_txn *txn, uint32_t log, uint64
 	return r;
 }
 
-int node_display_erased_reasons(struct catalog_txn *txn, uint32_t log,
+int node_display_erased_reasons(struct catalog_txn *txn, uint32_t log, size_t most,
 				struct catalog_value **ret_ids)
 {
 	struct catalog_buffer ids = {0}, bytes = {0};
@@ -102,7 +102,8 @@ int node_display_erased_reasons(struct catalog_txn *txn, uint32_t log,
 	int r = catalog_hole_find_reasons(txn, log, &ids);
 
 	*ret_ids = catalog_map_check(&r, catalog_value_new_list());
-	for (size_t at = 0; r == 0 && at < ids.len; at += strlen((char *)ids.bytes + at) + 1) {
+	for (size_t at = 0; r == 0 && at < ids.len && catalog_value_count(*ret_ids) < most;
+	     at += strlen((char *)ids.bytes + at) + 1) {
 		const char *id = (char *)ids.bytes + at;
 
 		if ((r = catalog_log_find(txn, log, CATALOG_ENTRY_PUT, id, &index, NULL)) == 0 &&

@@ -40,9 +40,9 @@ int node_display_check_text(struct catalog_txn *txn, const struct catalog_member
 int node_display_has_erased_reason(struct catalog_txn *txn, uint32_t log, uint64_t index,
 				   const struct catalog_entry *entry);
 
-/* List the ids of the current withdrawals that have such a reason.  The caller owns *ret_ids, also
- * after a failure.  Returns 0, -ENOMEM, -EIO. */
-[[nodiscard]] int node_display_erased_reasons(struct catalog_txn *txn, uint32_t log,
+/* List up to `most` ids of the current withdrawals that have such a reason.  The caller owns
+ * *ret_ids, also after a failure.  Returns 0, -ENOMEM, -EIO. */
+[[nodiscard]] int node_display_erased_reasons(struct catalog_txn *txn, uint32_t log, size_t most,
 					      struct catalog_value **ret_ids);
 
 /* catalog_stored_withdrawal() without such a reason.  The caller owns *ret_fields. */

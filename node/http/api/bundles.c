@@ -93,12 +93,14 @@ int node_http_bundles_screen(struct node_http_context *context, struct node_http
 static void add_erased_reasons(const struct node_http_context *context, uint32_t log,
 			       struct catalog_value **answer)
 {
+	constexpr size_t IDS_MAX = 50; /* a signer reads at most 64 KiB of the response */
 	struct catalog_value *ids;
 	struct catalog_txn *txn;
 
 	if (catalog_store_begin(context->store, &txn) != 0)
 		return;
-	if (node_display_erased_reasons(txn, log, &ids) == 0 && catalog_value_count(ids) > 0)
+	if (node_display_erased_reasons(txn, log, IDS_MAX, &ids) == 0 &&
+	    catalog_value_count(ids) > 0)
 		catalog_map_value(answer, "erased_reasons", ids);
 	else
 		catalog_value_free(ids);

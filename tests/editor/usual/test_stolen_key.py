@@ -362,6 +362,22 @@ def test_via_learns_of_an_erased_reason(host: Server) -> None:
     assert get(host, "/api/v1/bundles/firm")[0] == 200
 
 
+def test_via_learns_of_many_reasons_in_parts(host: Server) -> None:
+    firm, thief = host.work / "firm", host.work / "thief"
+    via, file = join_firm(host, firm), host.work / "list.csv"
+    berths = {f"berth{i}": f"Berth {i} occupancy" for i in range(53)}
+    file.write_text(table(berths | TITLES))
+    run(host, firm, "publish", file, *via)
+    run(host, firm, "withdraw", *berths, "--reason", REASON, "--yes", *via)
+    size = log_of(host, "firm")["entries"]
+    shutil.copytree(firm, thief)
+    run(host, thief, "withdraw", *berths, "--erase", "--yes", *via)
+    replace_firm_key(host, firm, size)
+    first = json.loads(run(host, firm, "withdraw", "wind", "--json", *via))["via"]["erased_reasons"]
+    rest = json.loads(run(host, firm, "withdraw", *first, "--erase", "--yes", "--json", *via))["via"]["erased_reasons"]
+    assert len(first) == 50 and sorted(first + rest) == sorted(berths)
+
+
 def test_a_run_asks_about_an_erasure_of_this_node(host: Server, ferries: Company) -> None:
     """The member may have meant it, and nobody reviews a run."""
     file = host.work / "list.csv"
