@@ -64,6 +64,7 @@ libtools_a_SOURCES = \
 	%D%/command/backup/newcomers.c %D%/command/backup/newcomers.h \
 	%D%/command/backup/own_keys.c %D%/command/backup/own_keys.h \
 	%D%/command/backup/later.c %D%/command/backup/later.h \
+	%D%/command/backup/later_logs.c %D%/command/backup/later_logs.h \
 	%D%/command/backup/custody.c %D%/command/backup/custody.h \
 	%D%/command/backup/restore.c %D%/command/backup/restore.h \
 	%D%/command/operate/copy.c %D%/command/operate/copy.h \
