@@ -1,4 +1,4 @@
-/* node/decision/revoked.h - copies what a store knows of revoked entries into a restored one.
+/* node/decision/revoked.h - copies the records of revoked entries into a restored store.
  *
  * A thief erases "rice", the council revokes that, and the operator then restores a backup from
  * before the theft.  No peer sends revoked entries, so the restored store would show the erased
