@@ -365,17 +365,19 @@ def test_via_learns_of_an_erased_reason(host: Server) -> None:
 def test_via_learns_of_many_reasons_in_parts(host: Server) -> None:
     firm, thief = host.work / "firm", host.work / "thief"
     via, file = join_firm(host, firm), host.work / "list.csv"
-    berths = {f"berth{i}": f"Berth {i} occupancy" for i in range(53)}
+    berths = {f"berth{i}": f"Berth {i} occupancy" for i in range(51)}
     file.write_text(table(berths | TITLES))
     run(host, firm, "publish", file, *via)
-    run(host, firm, "withdraw", *berths, "--reason", REASON, "--yes", *via)
+    for name in berths:
+        run(host, firm, "withdraw", name, "--reason", REASON, *via)
     size = log_of(host, "firm")["entries"]
     shutil.copytree(firm, thief)
-    run(host, thief, "withdraw", *berths, "--erase", "--yes", *via)
+    for name in berths:
+        run(host, thief, "withdraw", name, "--erase", *via)
     replace_firm_key(host, firm, size)
     first = json.loads(run(host, firm, "withdraw", "wind", "--json", *via))["via"]["erased_reasons"]
-    rest = json.loads(run(host, firm, "withdraw", *first, "--erase", "--yes", "--json", *via))["via"]["erased_reasons"]
-    assert len(first) == 50 and sorted(first + rest) == sorted(berths)
+    rest = json.loads(run(host, firm, "withdraw", first[0], "--erase", "--json", *via))["via"]["erased_reasons"]
+    assert len(first) == 50 and sorted([first[0], *rest]) == sorted(berths)
 
 
 def test_a_run_asks_about_an_erasure_of_this_node(host: Server, ferries: Company) -> None:
