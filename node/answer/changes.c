@@ -329,6 +329,7 @@ static int add_item(struct changes *changes, const struct catalog_member *member
 			 catalog_export_facts_label(publisher, changes->lang, NULL, site));
 	catalog_map_value(&fields, "keywords", keywords_of(listing, title.tag));
 	catalog_map_count(&fields, "entry", index);
+	catalog_map_count(&fields, "number", index + 1);
 	catalog_map_time(&fields, "updated", entry->time_s);
 	node_evidence_fields(&fields, changes->options->public_url, member->name, entry->id);
 	note_time(changes, entry->time_s);
@@ -404,6 +405,7 @@ static int add_withdrawal(struct changes *changes, const struct catalog_member *
 	catalog_map_time(&fields, "time", entry->time_s);
 	catalog_map_text(&fields, "reason", catalog_value_text(catalog_value_get(body, "reason")));
 	catalog_map_count(&fields, "entry", index);
+	catalog_map_count(&fields, "number", index + 1);
 	catalog_value_free(body);
 	note_time(changes, entry->time_s);
 	return catalog_map_append(&fields, changes->withdrawn);
@@ -424,6 +426,7 @@ static int add_other(struct changes *changes, const struct catalog_member *membe
 	catalog_map_count(&fields, "kind", entry->kind);
 	catalog_map_time(&fields, "time", entry->time_s);
 	catalog_map_count(&fields, "entry", index);
+	catalog_map_count(&fields, "number", index + 1);
 	note_time(changes, entry->time_s);
 	return catalog_map_append(&fields, changes->others);
 }

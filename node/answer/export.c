@@ -133,6 +133,7 @@ static int export_entry(struct export *export, const struct catalog_member *memb
 	}
 	catalog_map_value(&fields, "listing", listing);
 	catalog_map_count(&fields, "entry", export->index);
+	catalog_map_count(&fields, "number", export->index + 1);
 	catalog_map_time(&fields, "time", entry.time_s);
 	node_evidence_fields(&fields, export->options->public_url, member->name, entry.id);
 	return catalog_map_append(&fields, export->items);

@@ -237,6 +237,7 @@ struct catalog_value *node_prove_entry(const struct catalog_receipt_outcome *out
 		return catalog_value_new_null();
 	fields = catalog_map_new();
 	catalog_map_count(&fields, "index", outcome->index);
+	catalog_map_count(&fields, "number", outcome->index + 1);
 	catalog_map_time(&fields, "time", outcome->time_s);
 	catalog_map_count(&fields, "newest", outcome->newest);
 	return fields;

@@ -386,8 +386,10 @@ static int add_hit(struct search *search, const struct catalog_hit *hit, struct 
 	catalog_map_text(&fields, "id", entry.id);
 	r = add_texts(search, listing, quotes && !search->skip_details, &fields);
 	catalog_map_count(&fields, "entry", hit->index);
-	if (!for_page)
+	if (!for_page) {
+		catalog_map_count(&fields, "number", hit->index + 1);
 		catalog_map_value(&fields, "score", catalog_value_new_double(hit->score));
+	}
 	place = add_facts(search, member, listing, &key, &fields, &locality);
 	if (for_page && hit->by_translation != NULL)
 		add_opening(listing, search->lang, &fields);

@@ -164,6 +164,8 @@ static int answer(const struct node_http_context *context, const char *id, const
 	catalog_value_free(rotation);
 	catalog_map_count(&fields, "entry",
 			  catalog_value_get_count(catalog_value_get(show, "entry"), "index"));
+	catalog_map_count(&fields, "number",
+			  catalog_value_get_count(catalog_value_get(show, "entry"), "number"));
 	catalog_map_value(&fields, "checkpoint", checkpoint_of(show));
 	node_evidence_fields(&fields, context->prefix, context->member, id);
 	if (node_http_reply_json(reply, fields) != 0)

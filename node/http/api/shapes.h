@@ -30,7 +30,7 @@
 	"authors:[{name:text}],items:[{id:text,url:text,title:text,content_text:text,"             \
 	"date_modified:text,authors:[{name:text}],tags?:[text],language?:text}],"                  \
 	"_fedcat:{updated:text,withdrawn:[{id:text,when:text,by:text,reason:text|null}],"          \
-	"not_understood?:[{member:text,id:text,kind:int,time:text,entry:int}]}}"
+	"not_understood?:[{member:text,id:text,kind:int,time:text,entry:int,number:int}]}}"
 #define STATUS_SHAPE                                                                               \
 	"{version:text,build:text|null,federation:{name:text,id:text,amendment:int,edition:int,"   \
 	"delistings:int,not_understood:int,conflicts:[int],"                                       \
@@ -79,7 +79,7 @@
 #define TRANSLATION "{text:text,lang:text,from:text}"
 #define HITS                                                                                       \
 	"[{member:text,member_title:text,id:text,title:text,"                                      \
-	"title_lang:text|null,snippet:text|null,snippet_lang?:text|null,entry:int,"                \
+	"title_lang:text|null,snippet:text|null,snippet_lang?:text|null,entry:int,number:int,"     \
 	"score:number,modified:text|null," BRIEF                                                   \
 	",usage?:text,usage_reason?:text,usage_because?:" BECAUSE                                  \
 	",title_translation?:" TRANSLATION ",snippet_translation?:" TRANSLATION                    \
@@ -133,8 +133,8 @@
 	"text}],"                                                                                  \
 	"loosened:int,loosened_ids:[{id:text,paths:[text],reason?:text}]"
 #define WRITTEN_SHAPE                                                                              \
-	"{member:text,id:text,outcome:text,warning:text|null,entry:int,checkpoint:" SIGNED         \
-	"," FINDINGS "," PROOF "}"
+	"{member:text,id:text,outcome:text,warning:text|null,entry:int,number:int,"                \
+	"checkpoint:" SIGNED "," FINDINGS "," PROOF "}"
 #define PARTS(unit)                                                                                \
 	"," unit "_total:int," unit "_published:int," unit "_merged:int," unit "_held:int," unit   \
 	"_rejected:int," unit "_not_read:int"
