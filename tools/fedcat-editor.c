@@ -23,8 +23,8 @@
 #include "tools/editor/account/recovery.h"
 #include "tools/editor/account/restored.h"
 #include "tools/editor/erasure/follower.h"
-#include "tools/editor/home/scan.h"
-#include "tools/editor/desk/module.h"
+#include "tools/editor/dashboard/scan.h"
+#include "tools/editor/staff_inbox/module.h"
 #include "tools/editor/hosted/module.h"
 #include "tools/editor/hosted/succession.h"
 #include "tools/editor/http/server.h"
@@ -155,7 +155,7 @@ static int serve(const struct tools_call *call, struct editor *editor, struct no
 				   .modules = editor_modules,
 				   .identify = editor_succession_identify,
 				   .permits_tenant = editor_hosted_permits,
-				   .add_menu = editor_desk_add_menu};
+				   .add_menu = editor_staff_inbox_add_menu};
 	struct editor_server *server = NULL;
 	struct editor_inbox_listener *inbox = NULL;
 	int fd = -1, r = listen_on(editor, &fd, error);

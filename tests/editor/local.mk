@@ -24,7 +24,7 @@ include $(srcdir)/tests/editor/advice.mk
 include $(srcdir)/tests/editor/browser.mk
 include $(srcdir)/tests/editor/signer.mk
 include $(srcdir)/tests/editor/inbox.mk
-include $(srcdir)/tests/editor/desk.mk
+include $(srcdir)/tests/editor/staff_inbox.mk
 include $(srcdir)/tests/editor/council.mk
 
 SANITIZE_TESTS += %D%/account/test_accounts.py

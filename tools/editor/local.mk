@@ -24,11 +24,11 @@ include $(srcdir)/tools/editor/source/local.mk
 include $(srcdir)/tools/editor/form/local.mk
 include $(srcdir)/tools/editor/workbook/local.mk
 include $(srcdir)/tools/editor/council/local.mk
-include $(srcdir)/tools/editor/desk/local.mk
+include $(srcdir)/tools/editor/staff_inbox/local.mk
 include $(srcdir)/tools/editor/secretariat/local.mk
 include $(srcdir)/tools/editor/erasure/local.mk
 include $(srcdir)/tools/editor/removal/local.mk
-include $(srcdir)/tools/editor/home/local.mk
+include $(srcdir)/tools/editor/dashboard/local.mk
 include $(srcdir)/tools/editor/usage/local.mk
 include $(srcdir)/tools/editor/mail/local.mk
 include $(srcdir)/tools/editor/member/local.mk

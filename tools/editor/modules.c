@@ -3,10 +3,10 @@
 #include "tools/editor/account/module.h"
 #include "tools/editor/colleague/module.h"
 #include "tools/editor/council/module.h"
-#include "tools/editor/desk/module.h"
+#include "tools/editor/staff_inbox/module.h"
 #include "tools/editor/draft/module.h"
 #include "tools/editor/form/module.h"
-#include "tools/editor/home/module.h"
+#include "tools/editor/dashboard/module.h"
 #include "tools/editor/hosted/module.h"
 #include "tools/editor/member/module.h"
 #include "tools/editor/review/module.h"
@@ -20,9 +20,9 @@ const struct editor_module *const editor_modules[] = {
 	&editor_account_module,     &editor_colleague_module,
 	&editor_draft_module,       &editor_review_module,
 	&editor_upload_module,      &editor_form_module,
-	&editor_workbook_module,    &editor_desk_module,
+	&editor_workbook_module,    &editor_staff_inbox_module,
 	&editor_secretariat_module, &editor_council_module,
-	&editor_home_module,        &editor_member_module,
+	&editor_dashboard_module,   &editor_member_module,
 	&editor_signing_module,     &editor_hosted_module,
 	&editor_source_module,      NULL,
 };

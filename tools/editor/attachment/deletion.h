@@ -2,7 +2,7 @@
  *
  * A lost store, a restore and a cut-off make listings disappear for a while, so the absence of a
  * listing proves nothing.  A file goes only because of an entry that is newer than the file, or by
- * an approver's decision (home/stored.h).  For example, a file is stored when the log has 7
+ * an approver's decision (dashboard/stored.h).  For example, a file is stored when the log has 7
  * entries:
  *
  *     entry 3   an erasure            older than the file: no effect

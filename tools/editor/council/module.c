@@ -19,7 +19,7 @@
 #include "catalog/vocabulary/fold.h"
 #include "node/http/page/amendment.h"
 #include "tools/editor/council/officer.h"
-#include "tools/editor/desk/module.h"
+#include "tools/editor/staff_inbox/module.h"
 #include "tools/editor/hosted/keys.h"
 #include "tools/editor/http/form_choices.h"
 #include "tools/editor/http/request.h"
@@ -178,7 +178,7 @@ static int read_admissions(struct editor_request *request, struct catalog_value 
 	if (r == 0 && (catalog_value_count(changes) == 0 || strstr(text, "FEDCAT JOIN") != NULL))
 		return editor_officer_refuse(request, "invalid-request");
 	if (r == 0 && !are_confirmed)
-		return editor_desk_reject(
+		return editor_staff_inbox_reject(
 			request, 422, "fingerprint",
 			NODE_WORDS("This fingerprint does not match the request. Ask for it again. "
 				   "If it still differs, do not admit this key."));
@@ -209,11 +209,12 @@ static int confirm_key(struct editor_request *request, const struct catalog_memb
 	if (catalog_fold_compact(told, strlen(told), key, sizeof key) &&
 	    memcmp(bytes.bytes, member->key.bytes, sizeof bytes.bytes) != 0 &&
 	    strncmp(key, editor_enrolment_key_text(&member->key).hex, FINGERPRINT_DIGITS) == 0)
-		return editor_desk_reject(request, 422, "fingerprint",
-					  NODE_WORDS("This is the fingerprint of the old key. Ask "
-						     "for that of the new key."));
+		return editor_staff_inbox_reject(
+			request, 422, "fingerprint",
+			NODE_WORDS("This is the fingerprint of the old key. Ask "
+				   "for that of the new key."));
 	catalog_hash_to_hex(&bytes, key);
-	if (editor_desk_check_fingerprint(request, key) != 0)
+	if (editor_staff_inbox_check_fingerprint(request, key) != 0)
 		return 1;
 	catalog_map_text(change, "key", key);
 	catalog_map_bool(change, "confirmed", true);

@@ -14,7 +14,7 @@
 #include "tools/command/call.h"
 #include "tools/editor/attachment/deletion.h"
 #include "tools/editor/draft/erased.h"
-#include "tools/editor/home/headers.h"
+#include "tools/editor/dashboard/headers.h"
 #include "tools/editor/inbox/store.h"
 #include "tools/editor/inbox/terms_copy.h"
 #include "tools/scan/hosted.h"

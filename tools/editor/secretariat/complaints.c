@@ -10,8 +10,8 @@
 #include "catalog/model/id.h"
 #include "tools/command/call.h"
 #include "tools/editor/council/officer.h"
-#include "tools/editor/desk/list.h"
-#include "tools/editor/desk/module.h"
+#include "tools/editor/staff_inbox/list.h"
+#include "tools/editor/staff_inbox/module.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/inbox/status.h"
 #include "tools/editor/mail/notify.h"
@@ -21,8 +21,9 @@
 void editor_complaints_add(struct editor_request *request, size_t count_max)
 {
 	if (request->editor->hosted[0] == '\0') /* the inbox's section reports a failure */
-		(void)editor_desk_list_fill(request, EDITOR_DESK_COMPLAINTS,
-					    node_view_map(request->view, "complaints"), count_max);
+		(void)editor_staff_inbox_list_fill(request, EDITOR_STAFF_INBOX_COMPLAINTS,
+						   node_view_map(request->view, "complaints"),
+						   count_max);
 }
 
 /* A hidden or withdrawn listing has no text. */
@@ -99,17 +100,17 @@ static int handle_one(struct editor_request *request)
 {
 	struct editor_inbox_request item = {0};
 	int r = request->is_post && editor_request_field(request, "do")[0] == '\0'
-			? editor_desk_reply(request)
+			? editor_staff_inbox_reply(request)
 			: 1;
 
 	if (r != 1)
 		return r;
-	r = editor_desk_read(request, request->segment, &item);
+	r = editor_staff_inbox_read(request, request->segment, &item);
 	if (r == 0)
 		r = offer_hiding(request, item.listing);
 	if (r == 1) {
 		add_listing(request, item.listing);
-		editor_desk_describe(request, &item);
+		editor_staff_inbox_describe(request, &item);
 		r = editor_response_page(request, "complaint", NODE_WORDS("Legal complaint"));
 	}
 	editor_inbox_close(&item);
@@ -125,8 +126,8 @@ int editor_complaints_handle(struct editor_request *request)
 	if (request->segment[0] != '\0')
 		return handle_one(request);
 	if (request->is_post)
-		return editor_desk_delete(request);
+		return editor_staff_inbox_delete(request);
 	node_view_flag(request->view, "selectable", true);
-	r = editor_desk_list_fill(request, EDITOR_DESK_COMPLAINTS, request->view, 0);
+	r = editor_staff_inbox_list_fill(request, EDITOR_STAFF_INBOX_COMPLAINTS, request->view, 0);
 	return r != 0 ? r : editor_response_page(request, "complaints", NODE_WORDS("Complaints"));
 }

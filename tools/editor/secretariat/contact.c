@@ -7,7 +7,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "tools/editor/account/gate.h"
-#include "tools/editor/desk/module.h"
+#include "tools/editor/staff_inbox/module.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/inbox/offer.h"
 #include "tools/editor/secretariat/pages.h"
@@ -17,8 +17,9 @@ static const char *const texts[] = {"other_title", "person", "phone"};
 
 int editor_pages_reject_stale(struct editor_request *request)
 {
-	return editor_desk_reject(request, 409, "main",
-				  NODE_WORDS("The status has changed since you opened this page."));
+	return editor_staff_inbox_reject(
+		request, 409, "main",
+		NODE_WORDS("The status has changed since you opened this page."));
 }
 
 void editor_pages_add_languages(struct editor_request *request, const char *chosen)
@@ -69,16 +70,17 @@ static int set_contact(struct editor_rows *rows, const struct editor_row *row)
 		return editor_rows_put(rows, row, fields);
 	catalog_value_free(fields);
 	if (is_valid)
-		return editor_desk_reject(request, 422, too_long,
-					  NODE_WORDS("This text is too long."));
-	return editor_desk_reject(request, 422, "email",
-				  NODE_WORDS("Enter one email address, such as data@example.org."));
+		return editor_staff_inbox_reject(request, 422, too_long,
+						 NODE_WORDS("This text is too long."));
+	return editor_staff_inbox_reject(
+		request, 422, "email",
+		NODE_WORDS("Enter one email address, such as data@example.org."));
 }
 
 static int confirm(struct editor_rows *rows, const struct editor_row *row)
 {
 	int r = row->stage == EDITOR_ROW_CHECK || row->stage == EDITOR_ROW_READY
-			? editor_desk_check_fingerprint(rows->request, row->key.hex)
+			? editor_staff_inbox_check_fingerprint(rows->request, row->key.hex)
 			: editor_pages_reject_stale(rows->request);
 
 	return r != 0 ? r

@@ -21,7 +21,7 @@
 #include "node/http/page/names.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/account/outbox.h"
-#include "tools/editor/desk/module.h"
+#include "tools/editor/staff_inbox/module.h"
 #include "tools/editor/http/form_choices.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/inbox/offer.h"
@@ -436,7 +436,7 @@ static int read_upload(struct editor_request *request, struct editor_sheet *shee
 	if (r == 0 || r == -ENOMEM)
 		return r;
 	node_view_text(request->view, "detail", request->error.text);
-	return editor_desk_reject(
+	return editor_staff_inbox_reject(
 		request, 422, "file",
 		r == -E2BIG ? NODE_WORDS("This list is too large. Delete the columns that are not "
 					 "needed, and upload at most 2,000 rows at a time.")

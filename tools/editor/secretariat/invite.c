@@ -19,7 +19,7 @@
 #include "tools/command/operate/tree.h"
 #include "tools/editor/account/directory.h"
 #include "tools/editor/account/outbox.h"
-#include "tools/editor/desk/module.h"
+#include "tools/editor/staff_inbox/module.h"
 #include "tools/editor/council/officer.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/inbox/offer.h"
@@ -386,7 +386,7 @@ static int handle(struct editor_rows *rows, const char *list, const char *paragr
 
 	catalog_digest(list, strlen(list), subject);
 	if (strlen(paragraph) > PARAGRAPH_BYTES_MAX) {
-		(void)editor_desk_reject(
+		(void)editor_staff_inbox_reject(
 			request, 422, "paragraph",
 			NODE_WORDS("This text is too long.")); /* the page follows */
 	} else if (request->is_post && !is_preview) {

@@ -10,7 +10,7 @@
 #include "node/officer/draft.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/council/officer.h"
-#include "tools/editor/desk/module.h"
+#include "tools/editor/staff_inbox/module.h"
 #include "tools/editor/http/paging.h"
 #include "tools/editor/http/portal_url.h"
 #include "tools/editor/http/response.h"
@@ -145,7 +145,7 @@ static int read_join(const struct editor_rows *rows, const struct editor_row *ro
 	if (row->application[0] == '\0') {
 		r = editor_offer_read(rows->request, row->name, &tenant, joins);
 		application.key = editor_enrolment_key_text(&tenant.enrolment.applicant.key);
-	} else if ((r = editor_desk_read(rows->request, row->application, &item)) == 0) {
+	} else if ((r = editor_staff_inbox_read(rows->request, row->application, &item)) == 0) {
 		r = editor_application_read(rows->request, &item, NULL, &application, joins);
 		r = r == 0 && !application.is_confirmed ? -ESTALE : r;
 	}
@@ -197,7 +197,8 @@ static int propose(const struct editor_rows *rows, bool is_download)
 			r = editor_gate_record_first(request, "application-download", field->value);
 	}
 	if (r == 0 && joins.len == 0)
-		r = editor_desk_reject(request, 422, "ready", NODE_WORDS("Nothing was selected."));
+		r = editor_staff_inbox_reject(request, 422, "ready",
+					      NODE_WORDS("Nothing was selected."));
 	if (r == 0)
 		r = is_download ? editor_response_bytes(request, "text/plain; charset=utf-8",
 							"join-requests.txt",
@@ -222,7 +223,7 @@ static int delete_spam(const struct editor_rows *rows)
 		if (row != NULL && (row->has_editor || row->stage == EDITOR_ROW_PROPOSED))
 			return editor_pages_reject_stale(request);
 	}
-	return editor_desk_delete(request);
+	return editor_staff_inbox_delete(request);
 }
 
 int editor_pages_list(struct editor_rows *rows)

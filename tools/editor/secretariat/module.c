@@ -17,7 +17,7 @@
 #include "tools/editor/colleague/module.h"
 #include "tools/editor/colleague/pending.h"
 #include "tools/editor/council/officer.h"
-#include "tools/editor/desk/module.h"
+#include "tools/editor/staff_inbox/module.h"
 #include "tools/editor/hosted/enrolment.h"
 #include "tools/editor/hosted/holders.h"
 #include "tools/editor/hosted/keys.h"
@@ -164,7 +164,7 @@ static int load_path(struct queue *queue)
 	int r;
 
 	editor_inbox_close(&queue->stored);
-	r = editor_desk_read(queue->request, queue->request->segment, &queue->stored);
+	r = editor_staff_inbox_read(queue->request, queue->request->segment, &queue->stored);
 	if (r == 0)
 		r = editor_application_read(queue->request, &queue->stored, queue->council,
 					    &queue->progress, &join);
@@ -216,7 +216,7 @@ static int show_application(struct queue *queue)
 	if (r != 0)
 		return r;
 	editor_application_add_progress(request, view, &queue->stored, &queue->progress);
-	editor_desk_describe(request, &queue->stored);
+	editor_staff_inbox_describe(request, &queue->stored);
 	node_view_text(view, "applied_as",
 		       strcmp(queue->stored.institution, queue->progress.member.title) != 0
 			       ? queue->stored.institution
@@ -243,8 +243,8 @@ static int read_sector(struct editor_request *request, struct catalog_member *me
 	int r = sector == NULL ? -ENOMEM : 0;
 
 	if (r == 0 && strlen(sector) >= sizeof member->sector)
-		r = editor_desk_reject(request, 422, "sector",
-				       NODE_WORDS("This text is too long."));
+		r = editor_staff_inbox_reject(request, 422, "sector",
+					      NODE_WORDS("This text is too long."));
 	else if (r == 0 && sector[0] != '\0')
 		memcpy(member->sector, sector, strlen(sector) + 1);
 	free(sector);
@@ -297,7 +297,7 @@ static int confirm(struct queue *queue)
 	if (queue->progress.stage != EDITOR_APPLICATION_REQUESTED ||
 	    strcmp(editor_request_field(request, "digest"), queue->digest) != 0)
 		return editor_pages_reject_stale(request);
-	r = editor_desk_check_fingerprint(request, queue->progress.key.hex);
+	r = editor_staff_inbox_check_fingerprint(request, queue->progress.key.hex);
 	if (r == 0)
 		r = editor_inbox_update(request->editor->dir, queue->stored.id, set_confirmed,
 					queue, NULL);
@@ -322,11 +322,11 @@ static int take_form(struct queue *queue)
 	if (is_deletion)
 		return queue->progress.stage == EDITOR_APPLICATION_PROPOSED
 			       ? editor_pages_reject_stale(request)
-			       : editor_desk_delete(request);
+			       : editor_staff_inbox_delete(request);
 	return queue->progress.stage >= EDITOR_APPLICATION_PROPOSED &&
 			       strcmp(editor_request_field(request, "reply"), "refused") == 0
 		       ? editor_pages_reject_stale(request)
-		       : editor_desk_reply(request);
+		       : editor_staff_inbox_reply(request);
 }
 
 static int handle_application(struct editor_request *request)

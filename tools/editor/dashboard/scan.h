@@ -1,11 +1,11 @@
-/* tools/editor/home/scan.h - the page on which approvers request `fedcat scan` and follow it.
+/* tools/editor/dashboard/scan.h - the page on which approvers request `fedcat scan` and follow it.
  *
  * The editor downloads nothing.  It leaves a request for a separate service, and shows the status
  * that the service writes (tools/scan/directory.h).  With two-people, one approver proposes a scan
  * and another starts it.  A hosted member's results become a draft (tools/scan/hosted.h).
  */
-#ifndef TOOLS_EDITOR_HOME_SCAN_H
-#define TOOLS_EDITOR_HOME_SCAN_H
+#ifndef TOOLS_EDITOR_DASHBOARD_SCAN_H
+#define TOOLS_EDITOR_DASHBOARD_SCAN_H
 
 #include "tools/editor/http/request.h"
 #include "tools/editor/http/tenants.h"

@@ -1,4 +1,4 @@
-#include "tools/editor/desk/list.h"
+#include "tools/editor/staff_inbox/list.h"
 
 #include <errno.h>
 #include <stdlib.h>
@@ -31,7 +31,7 @@ struct row {
 
 /* The requests that match a search and one value of "show", and the counts for all its values. */
 struct selection {
-	enum editor_desk_list list;
+	enum editor_staff_inbox_list list;
 	enum show show;                  /* SHOW_COUNT: only count */
 	char words[2 * QUERY_BYTES_MAX]; /* in lower case, each with a NUL */
 	size_t words_len;
@@ -48,7 +48,8 @@ static enum show turn_of(const struct editor_inbox_request *item)
 	return editor_inbox_decision(item) != NULL ? DONE : ASKED;
 }
 
-void editor_desk_list_describe(struct node_view *view, const struct editor_inbox_request *item)
+void editor_staff_inbox_list_describe(struct node_view *view,
+				      const struct editor_inbox_request *item)
 {
 	const struct editor_inbox_message *decision = editor_inbox_decision(item);
 
@@ -103,7 +104,8 @@ static int select_one(void *arg, const struct editor_inbox_request *item)
 		[ALL] = true};
 
 	if (item->kind == EDITOR_INBOX_APPLICATION ||
-	    (item->kind == EDITOR_INBOX_COMPLAINT) != (selection->list == EDITOR_DESK_COMPLAINTS))
+	    (item->kind == EDITOR_INBOX_COMPLAINT) !=
+		    (selection->list == EDITOR_STAFF_INBOX_COMPLAINTS))
 		return 0;
 	for (const char *word = selection->words; word < selection->words + selection->words_len;
 	     word += strlen(word) + 1)
@@ -140,7 +142,7 @@ static int read_query(struct editor_request *request, struct selection *selectio
 	if (strlen(text) > QUERY_BYTES_MAX)
 		return node_error_set(&request->error, -EINVAL,
 				      "the search is too long (limit %d bytes)", QUERY_BYTES_MAX);
-	selection->show = selection->list == EDITOR_DESK_REQUESTS ? ALL : OPEN;
+	selection->show = selection->list == EDITOR_STAFF_INBOX_REQUESTS ? ALL : OPEN;
 	for (enum show show = OPEN; show < SHOW_COUNT; show++)
 		if (strcmp(editor_request_query(request, "show"), show_names[show]) == 0)
 			selection->show = show;
@@ -197,7 +199,7 @@ static int add_row(void *arg, const struct editor_inbox_request *item)
 	const struct listing *listing = arg;
 	struct node_view *view = node_view_map(listing->list, NULL);
 
-	editor_desk_list_describe(view, item);
+	editor_staff_inbox_list_describe(view, item);
 	node_view_print(view, "url", "/inbox/%s%s", item->id,
 			strchrnul(listing->request->target, '?'));
 	node_view_flag(view, "current", strcmp(item->id, listing->request->segment) == 0);
@@ -244,8 +246,8 @@ static void add_warnings(const struct editor_request *request, struct node_view 
 	editor_response_add_time(view, "expires", NODE_VIEW_DATE, is_due ? selection->expiry_s : 0);
 }
 
-int editor_desk_list_fill(struct editor_request *request, enum editor_desk_list list,
-			  struct node_view *view, size_t count_max)
+int editor_staff_inbox_list_fill(struct editor_request *request, enum editor_staff_inbox_list list,
+				 struct node_view *view, size_t count_max)
 {
 	struct selection selection = {.list = list, .show = OPEN};
 	struct editor_paging range = {0, count_max};
@@ -257,7 +259,7 @@ int editor_desk_list_fill(struct editor_request *request, enum editor_desk_list 
 		if (count_max == 0)
 			range = editor_paging_add(request, selection.counts[selection.show],
 						  ITEMS_PER_PAGE);
-		else if (list == EDITOR_DESK_REQUESTS)
+		else if (list == EDITOR_STAFF_INBOX_REQUESTS)
 			add_warnings(request, view, &selection);
 		add_counts(view, &selection);
 		r = visit_range(request, &selection, range, add_row,
@@ -269,9 +271,9 @@ int editor_desk_list_fill(struct editor_request *request, enum editor_desk_list 
 
 /* --- the stewards' lists ---------------------------------------------------------------------- */
 
-int editor_desk_list_each(struct editor_request *request, editor_inbox_visit each, void *arg)
+int editor_staff_inbox_list_each(struct editor_request *request, editor_inbox_visit each, void *arg)
 {
-	struct selection selection = {.list = EDITOR_DESK_REQUESTS};
+	struct selection selection = {.list = EDITOR_STAFF_INBOX_REQUESTS};
 	int r = read_query(request, &selection);
 
 	if (r == 0)
@@ -283,9 +285,9 @@ int editor_desk_list_each(struct editor_request *request, editor_inbox_visit eac
 	return r;
 }
 
-size_t editor_desk_list_count(const char *dir)
+size_t editor_staff_inbox_list_count(const char *dir)
 {
-	struct selection selection = {.list = EDITOR_DESK_REQUESTS, .show = SHOW_COUNT};
+	struct selection selection = {.list = EDITOR_STAFF_INBOX_REQUESTS, .show = SHOW_COUNT};
 
 	(void)editor_inbox_each(dir, select_one, &selection); /* Home reports a failure */
 	return selection.counts[OPEN];
@@ -320,9 +322,10 @@ static int add_readers(struct editor_request *request)
 	return r;
 }
 
-int editor_desk_list_show(struct editor_request *request, const char *title)
+int editor_staff_inbox_list_show(struct editor_request *request, const char *title)
 {
-	int r = editor_desk_list_fill(request, EDITOR_DESK_REQUESTS, request->view, 0);
+	int r = editor_staff_inbox_list_fill(request, EDITOR_STAFF_INBOX_REQUESTS, request->view,
+					     0);
 
 	if (r == 0)
 		r = add_readers(request);
@@ -330,7 +333,7 @@ int editor_desk_list_show(struct editor_request *request, const char *title)
 	return r != 0 ? r : editor_response_page(request, "desk-list", title);
 }
 
-void editor_desk_list_add(struct editor_request *request, size_t count_max)
+void editor_staff_inbox_list_add(struct editor_request *request, size_t count_max)
 {
 	struct node_view *view;
 
@@ -338,7 +341,8 @@ void editor_desk_list_add(struct editor_request *request, size_t count_max)
 		return;
 	view = node_view_map(request->view, "inbox");
 	node_view_text(view, "problem",
-		       editor_desk_list_fill(request, EDITOR_DESK_REQUESTS, view, count_max) != 0
+		       editor_staff_inbox_list_fill(request, EDITOR_STAFF_INBOX_REQUESTS, view,
+						    count_max) != 0
 			       ? request->error.text
 			       : "");
 }

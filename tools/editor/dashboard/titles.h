@@ -1,12 +1,12 @@
-/* tools/editor/home/titles.h - the pages /advice/titles and /advice/descriptions, which add English
- * texts to many listings.
+/* tools/editor/dashboard/titles.h - the pages /advice/titles and /advice/descriptions, which add
+ * English texts to many listings.
  *
  * Each row sends the fields "id", "original" and "english".  A description can be long, so its
  * "original" is only a hash.  The filled rows become one draft of ordinary edits.  An original
  * keeps its language tag, so its source can still change it.  The pages store nothing.
  */
-#ifndef TOOLS_EDITOR_HOME_TITLES_H
-#define TOOLS_EDITOR_HOME_TITLES_H
+#ifndef TOOLS_EDITOR_DASHBOARD_TITLES_H
+#define TOOLS_EDITOR_DASHBOARD_TITLES_H
 
 #include "tools/editor/http/request.h"
 

@@ -1,5 +1,5 @@
-/* tools/editor/home/module.c - the home page with its to-do list, Settings and Help. */
-#include "tools/editor/home/module.h"
+/* tools/editor/dashboard/module.c - the home page with its to-do list, Settings and Help. */
+#include "tools/editor/dashboard/module.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -12,15 +12,15 @@
 #include "tools/command/call.h"
 #include "tools/editor/colleague/pending.h"
 #include "tools/editor/council/module.h"
-#include "tools/editor/desk/list.h"
+#include "tools/editor/staff_inbox/list.h"
 #include "tools/editor/draft/browser.h"
-#include "tools/editor/home/advice.h"
-#include "tools/editor/home/checklist.h"
-#include "tools/editor/home/headers.h"
-#include "tools/editor/home/revoked.h"
-#include "tools/editor/home/scan.h"
-#include "tools/editor/home/stored.h"
-#include "tools/editor/home/titles.h"
+#include "tools/editor/dashboard/advice.h"
+#include "tools/editor/dashboard/checklist.h"
+#include "tools/editor/dashboard/headers.h"
+#include "tools/editor/dashboard/revoked.h"
+#include "tools/editor/dashboard/scan.h"
+#include "tools/editor/dashboard/stored.h"
+#include "tools/editor/dashboard/titles.h"
 #include "tools/editor/hosted/exposure.h"
 #include "tools/editor/hosted/module.h"
 #include "tools/editor/http/embedded.h"
@@ -278,7 +278,7 @@ static int show_home(struct editor_request *request)
 	/* Drafts remain available while the node is down. */
 	if (add_overview(request) != 0 || add_catalogue(request) != 0)
 		node_view_text(request->view, "node_problem", request->error.text);
-	editor_desk_list_add(request, ITEMS_SHOWN);
+	editor_staff_inbox_list_add(request, ITEMS_SHOWN);
 	editor_complaints_add(request, ITEMS_SHOWN);
 	editor_member_add_update(request);
 	editor_download_add_task(request);
@@ -364,4 +364,4 @@ static const struct editor_route routes[] = {
 	{0},
 };
 
-const struct editor_module editor_home_module = {routes, NULL, editor_cache_close};
+const struct editor_module editor_dashboard_module = {routes, NULL, editor_cache_close};

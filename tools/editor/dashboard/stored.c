@@ -1,4 +1,4 @@
-#include "tools/editor/home/stored.h"
+#include "tools/editor/dashboard/stored.h"
 
 #include <errno.h>
 #include <stdio.h>

@@ -1,7 +1,7 @@
-/* tools/editor/home/advice.h - the page /advice: overall, for one indicator (?indicator=NAME) or
- * for one listing (?id=ID). */
-#ifndef TOOLS_EDITOR_HOME_ADVICE_H
-#define TOOLS_EDITOR_HOME_ADVICE_H
+/* tools/editor/dashboard/advice.h - the page /advice: overall, for one indicator (?indicator=NAME)
+ * or for one listing (?id=ID). */
+#ifndef TOOLS_EDITOR_DASHBOARD_ADVICE_H
+#define TOOLS_EDITOR_DASHBOARD_ADVICE_H
 
 #include "tools/editor/http/request.h"
 #include "tools/quality/report.h"

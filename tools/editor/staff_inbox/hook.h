@@ -1,12 +1,12 @@
-/* tools/editor/desk/hook.h - runs the operator's program for each event in the inbox.
+/* tools/editor/staff_inbox/hook.h - runs the operator's program for each event in the inbox.
  *
  * The program gets no arguments, and the event as JSON on standard input.  Events wait in memory,
  * and are handled in order, one at a time.  A failure is logged, and the event is not repeated.
  *
  * Threads  any; the hook has one of its own.
  */
-#ifndef TOOLS_EDITOR_DESK_HOOK_H
-#define TOOLS_EDITOR_DESK_HOOK_H
+#ifndef TOOLS_EDITOR_STAFF_INBOX_HOOK_H
+#define TOOLS_EDITOR_STAFF_INBOX_HOOK_H
 
 #include "tools/editor/http/editor.h"
 #include "tools/editor/inbox/store.h"

@@ -1,4 +1,4 @@
-#include "tools/editor/home/advice.h"
+#include "tools/editor/dashboard/advice.h"
 
 #include <errno.h>
 

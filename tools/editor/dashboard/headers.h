@@ -1,7 +1,7 @@
-/* tools/editor/home/headers.h - the page on which approvers confirm the header rows of tables
+/* tools/editor/dashboard/headers.h - the page on which approvers confirm the header rows of tables
  * (tools/scan/headers.h).  With two-people, one proposes a row and another confirms it. */
-#ifndef TOOLS_EDITOR_HOME_HEADERS_H
-#define TOOLS_EDITOR_HOME_HEADERS_H
+#ifndef TOOLS_EDITOR_DASHBOARD_HEADERS_H
+#define TOOLS_EDITOR_DASHBOARD_HEADERS_H
 
 #include "node/answer/erasures.h"
 #include "tools/editor/http/request.h"

@@ -1,6 +1,6 @@
-/* tools/editor/home/checklist.h - "Getting started" on the home page. */
-#ifndef TOOLS_EDITOR_HOME_CHECKLIST_H
-#define TOOLS_EDITOR_HOME_CHECKLIST_H
+/* tools/editor/dashboard/checklist.h - "Getting started" on the home page. */
+#ifndef TOOLS_EDITOR_DASHBOARD_CHECKLIST_H
+#define TOOLS_EDITOR_DASHBOARD_CHECKLIST_H
 
 #include "tools/editor/http/request.h"
 

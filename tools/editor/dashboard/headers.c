@@ -1,4 +1,4 @@
-#include "tools/editor/home/headers.h"
+#include "tools/editor/dashboard/headers.h"
 
 #include <assert.h>
 #include <errno.h>

@@ -1,4 +1,4 @@
-#include "tools/editor/desk/hook.h"
+#include "tools/editor/staff_inbox/hook.h"
 
 #include <errno.h>
 #include <fcntl.h>

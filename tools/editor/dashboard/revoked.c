@@ -1,4 +1,4 @@
-#include "tools/editor/home/revoked.h"
+#include "tools/editor/dashboard/revoked.h"
 
 #include <errno.h>
 #include <string.h>

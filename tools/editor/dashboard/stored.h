@@ -1,7 +1,7 @@
-/* tools/editor/home/stored.h - the page Settings, Files: the use of the quota, the deletion of
+/* tools/editor/dashboard/stored.h - the page Settings, Files: the use of the quota, the deletion of
  * unused files, the repair of missing ones, and new links after a change of host. */
-#ifndef TOOLS_EDITOR_HOME_STORED_H
-#define TOOLS_EDITOR_HOME_STORED_H
+#ifndef TOOLS_EDITOR_DASHBOARD_STORED_H
+#define TOOLS_EDITOR_DASHBOARD_STORED_H
 
 #include "tools/editor/http/request.h"
 

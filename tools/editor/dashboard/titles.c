@@ -1,4 +1,4 @@
-#include "tools/editor/home/titles.h"
+#include "tools/editor/dashboard/titles.h"
 
 #include <errno.h>
 #include <stdlib.h>

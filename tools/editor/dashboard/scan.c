@@ -1,4 +1,4 @@
-#include "tools/editor/home/scan.h"
+#include "tools/editor/dashboard/scan.h"
 
 #include <errno.h>
 #include <stdio.h>

@@ -1,6 +1,6 @@
-/* tools/editor/desk/module.c - every form repeats the revision of the request that it showed, and
- * changes nothing if there is a newer one. */
-#include "tools/editor/desk/module.h"
+/* tools/editor/staff_inbox/module.c - every form repeats the revision of the request that it
+ * showed, and changes nothing if there is a newer one. */
+#include "tools/editor/staff_inbox/module.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -15,9 +15,9 @@
 #include "tools/editor/account/audit.h"
 #include "tools/editor/account/directory.h"
 #include "tools/editor/account/outbox.h"
-#include "tools/editor/desk/export.h"
-#include "tools/editor/desk/hook.h"
-#include "tools/editor/desk/list.h"
+#include "tools/editor/staff_inbox/export.h"
+#include "tools/editor/staff_inbox/hook.h"
+#include "tools/editor/staff_inbox/list.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/inbox/application.h"
 #include "tools/editor/inbox/offer.h"
@@ -66,8 +66,8 @@ static bool is_queue(const struct editor_request *request)
 	return strstr(request->route->path, EDITOR_APPLICATION_PATH) != NULL;
 }
 
-int editor_desk_read(struct editor_request *request, const char *id,
-		     struct editor_inbox_request *ret_item)
+int editor_staff_inbox_read(struct editor_request *request, const char *id,
+			    struct editor_inbox_request *ret_item)
 {
 	int r = editor_inbox_get(request->editor->dir, id, ret_item);
 
@@ -109,13 +109,14 @@ static int audit(struct editor_request *request, const char *action,
 
 /* --- one request ------------------------------------------------------------------------------ */
 
-void editor_desk_describe(struct editor_request *request, const struct editor_inbox_request *item)
+void editor_staff_inbox_describe(struct editor_request *request,
+				 const struct editor_inbox_request *item)
 {
 	struct node_view *view = request->view, *list = node_view_list(view, "messages");
 	const struct editor_message mail = {
 		.to = item->email, .hosted = request->editor->hosted, .request = item->id};
 
-	editor_desk_list_describe(view, item);
+	editor_staff_inbox_list_describe(view, item);
 	node_view_text(view, "email", item->email);
 	node_view_flag(view, "email_confirmed", item->is_confirmed);
 	node_mailto_add(view, item->email);
@@ -147,24 +148,24 @@ void editor_desk_describe(struct editor_request *request, const struct editor_in
 static int show_request(struct editor_request *request)
 {
 	struct editor_inbox_request item = {0};
-	int r = editor_desk_read(request, request->segment, &item);
+	int r = editor_staff_inbox_read(request, request->segment, &item);
 
 	if (r == 0) {
-		editor_desk_describe(request, &item);
+		editor_staff_inbox_describe(request, &item);
 		editor_inbox_terms_add_accepted(request, &item);
 		node_view_flag(request->view, "opened", true);
 		node_view_flag(request->view, "may_decide", request->user.decides_requests);
 		node_view_text(request->view, "action", request->target);
-		r = editor_desk_list_show(request, item.kind == EDITOR_INBOX_ACCESS
-							   ? NODE_WORDS("Access request")
-							   : NODE_WORDS("Problem report"));
+		r = editor_staff_inbox_list_show(request, item.kind == EDITOR_INBOX_ACCESS
+								  ? NODE_WORDS("Access request")
+								  : NODE_WORDS("Problem report"));
 	}
 	editor_inbox_close(&item);
 	return r == -ENOENT ? editor_inbox_status_missing(request) : r;
 }
 
-int editor_desk_reject(struct editor_request *request, unsigned status, const char *field,
-		       const char *message)
+int editor_staff_inbox_reject(struct editor_request *request, unsigned status, const char *field,
+			      const char *message)
 {
 	struct node_view *error = node_view_map(request->view, "error");
 
@@ -178,17 +179,18 @@ int editor_desk_reject(struct editor_request *request, unsigned status, const ch
 	return 1;
 }
 
-int editor_desk_check_fingerprint(struct editor_request *request, const char *key)
+int editor_staff_inbox_check_fingerprint(struct editor_request *request, const char *key)
 {
 	const char *told = editor_request_field(request, "fingerprint");
 	char digits[CATALOG_HASH_HEX_BYTES];
 	bool fits = catalog_fold_compact(told, strlen(told), digits, sizeof digits);
 
 	if (fits && strlen(digits) < FINGERPRINT_DIGITS)
-		return editor_desk_reject(request, 422, "fingerprint",
-					  NODE_WORDS("Type all 16 characters of the fingerprint."));
+		return editor_staff_inbox_reject(
+			request, 422, "fingerprint",
+			NODE_WORDS("Type all 16 characters of the fingerprint."));
 	if (!fits || strncmp(digits, key, strlen(digits)) != 0)
-		return editor_desk_reject(
+		return editor_staff_inbox_reject(
 			request, 422, "fingerprint",
 			NODE_WORDS("This fingerprint does not match the request. Ask for it again. "
 				   "If it still differs, do not admit this key."));
@@ -197,7 +199,7 @@ int editor_desk_check_fingerprint(struct editor_request *request, const char *ke
 
 static int reject_stale(struct editor_request *request)
 {
-	return editor_desk_reject(
+	return editor_staff_inbox_reject(
 		request, 409, "history",
 		NODE_WORDS("Your reply was not saved, because there is a newer message. Read "
 			   "it first. Your text is still in the form."));
@@ -253,11 +255,11 @@ static int store_reply(struct editor_request *request, const struct reply *reply
 		return reject_stale(request);
 	if (r == -EMLINK && (item->message_count == EDITOR_INBOX_MESSAGES_MAX ||
 			     editor_inbox_decision(item) != NULL))
-		return editor_desk_reject(
+		return editor_staff_inbox_reject(
 			request, 422, "reply",
 			NODE_WORDS("This conversation is full. Continue by email."));
 	if (r == -EMLINK)
-		return editor_desk_reject(
+		return editor_staff_inbox_reject(
 			request, 422, "reply",
 			NODE_WORDS("This conversation has no room for this message. Make a "
 				   "decision, or continue by email."));
@@ -276,19 +278,21 @@ static int check_reply(struct editor_request *request, const struct editor_inbox
 	if (!is_current(item, editor_request_field(request, "revision")))
 		return reject_stale(request);
 	if (reply == NULL)
-		return editor_desk_reject(request, 422, "reply", NODE_WORDS("Choose a reply."));
+		return editor_staff_inbox_reject(request, 422, "reply",
+						 NODE_WORDS("Choose a reply."));
 	if (text[0] == '\0' && reply->if_empty != NULL)
-		return editor_desk_reject(request, 422, "message", reply->if_empty);
+		return editor_staff_inbox_reject(request, 422, "message", reply->if_empty);
 	if (text[0] != '\0' && reply == &noted)
-		return editor_desk_reject(request, 422, "message",
-					  NODE_WORDS("Send your reply, or delete its text."));
+		return editor_staff_inbox_reject(
+			request, 422, "message",
+			NODE_WORDS("Send your reply, or delete its text."));
 	if (strlen(text) > EDITOR_INBOX_MESSAGE_MAX)
-		return editor_desk_reject(request, 422, "message",
-					  NODE_WORDS("Shorten the message."));
+		return editor_staff_inbox_reject(request, 422, "message",
+						 NODE_WORDS("Shorten the message."));
 	return store_reply(request, reply, item, text);
 }
 
-int editor_desk_reply(struct editor_request *request)
+int editor_staff_inbox_reply(struct editor_request *request)
 {
 	struct desk *desk = request->editor->desk;
 	struct editor_inbox_request item = {0};
@@ -299,7 +303,7 @@ int editor_desk_reply(struct editor_request *request)
 	if (text == NULL)
 		return -ENOMEM;
 	pthread_mutex_lock(&desk->mutex);
-	r = editor_desk_read(request, request->segment, &item);
+	r = editor_staff_inbox_read(request, request->segment, &item);
 	if (r == 0)
 		r = check_reply(request, &item, text);
 	pthread_mutex_unlock(&desk->mutex);
@@ -310,7 +314,7 @@ int editor_desk_reply(struct editor_request *request)
 
 static int take_reply(struct editor_request *request)
 {
-	int r = editor_desk_reply(request);
+	int r = editor_staff_inbox_reply(request);
 
 	return r == 1 ? show_request(request) : r;
 }
@@ -336,7 +340,7 @@ static int delete_one(struct editor_request *request, const char *key, bool is_w
 	if (dot != key + strnlen(key, sizeof id - 1))
 		return node_error_set(&request->error, -EINVAL, "invalid request id");
 	memcpy(id, key, (size_t)(dot - key));
-	r = editor_desk_read(request, id, &item);
+	r = editor_staff_inbox_read(request, id, &item);
 	if (r != 0)
 		return r == -ENOENT ? 0 : r;
 	r = is_whole_page && is_worth_keeping(&item) ? -EEXIST
@@ -356,7 +360,7 @@ static int delete_one(struct editor_request *request, const char *key, bool is_w
 	return r == -ENOENT ? 0 : r;
 }
 
-int editor_desk_delete(struct editor_request *request)
+int editor_staff_inbox_delete(struct editor_request *request)
 {
 	bool is_whole_page = editor_request_field(request, "all")[0] != '\0';
 	const char *field = is_whole_page ? "shown" : "request", *key;
@@ -425,7 +429,7 @@ static void notify(struct editor *editor, const char *event,
 }
 
 /* Every change of a request replaces its file, and so changes the time of the folder. */
-void editor_desk_add_menu(struct editor_request *request)
+void editor_staff_inbox_add_menu(struct editor_request *request)
 {
 	struct desk *desk = request->editor->desk;
 	int fd = request->user.reads_requests
@@ -439,7 +443,7 @@ void editor_desk_add_menu(struct editor_request *request)
 	pthread_mutex_lock(&desk->mutex);
 	if (fstat(fd, &folder) != 0 || folder.st_mtime >= desk->counted_s - 1 ||
 	    desk->counted_s > now_s) {
-		desk->open_count = editor_desk_list_count(request->editor->dir);
+		desk->open_count = editor_staff_inbox_list_count(request->editor->dir);
 		desk->counted_s = now_s;
 	}
 	node_view_count(request->view, "inbox_count", (int64_t)desk->open_count);
@@ -491,13 +495,13 @@ static int handle(struct editor_request *request)
 			request, 403, NODE_WORDS("Your account cannot read requests"),
 			NODE_WORDS("To change an account, ask an admin or the server's operator."));
 	if (strcmp(request->route->path, "/inbox.xlsx") == 0)
-		return editor_desk_export(request);
+		return editor_staff_inbox_export(request);
 	if (strcmp(request->route->path, "/inbox") != 0)
 		return request->is_post ? take_reply(request) : show_request(request);
 	if (request->is_post)
-		return editor_desk_delete(request);
+		return editor_staff_inbox_delete(request);
 	node_view_flag(request->view, "selectable", request->user.role == EDITOR_ROLE_APPROVER);
-	return editor_desk_list_show(request, NODE_WORDS("Inbox"));
+	return editor_staff_inbox_list_show(request, NODE_WORDS("Inbox"));
 }
 
 static const struct editor_route routes[] = {
@@ -512,4 +516,4 @@ static const struct editor_route routes[] = {
 	{0},
 };
 
-const struct editor_module editor_desk_module = {routes, open_desk, close_desk};
+const struct editor_module editor_staff_inbox_module = {routes, open_desk, close_desk};

@@ -1,4 +1,4 @@
-#include "tools/editor/desk/export.h"
+#include "tools/editor/staff_inbox/export.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -12,7 +12,7 @@
 #include "catalog/vocabulary/terms_wording.h"
 #include "node/http/page/names.h"
 #include "tools/editor/account/gate.h"
-#include "tools/editor/desk/list.h"
+#include "tools/editor/staff_inbox/list.h"
 #include "tools/editor/inbox/terms_copy.h"
 #include "tools/editor/workbook/cell.h"
 #include "tools/editor/workbook/module.h"
@@ -158,7 +158,7 @@ static int add_request(void *arg, const struct editor_inbox_request *item)
 	return r;
 }
 
-int editor_desk_export(struct editor_request *request)
+int editor_staff_inbox_export(struct editor_request *request)
 {
 	struct sheet sheet = {request, catalog_value_new_list(), NULL};
 	char today[CATALOG_DATE_BYTES_MAX + 1], name[EDITOR_FILE_NAME_BYTES];
@@ -173,7 +173,7 @@ int editor_desk_export(struct editor_request *request)
 		       day_of(request->page.now_s, today)); /* it fits */
 	r = editor_workbook_add_row(sheet.table, cells, COUNT(cells));
 	if (r == 0)
-		r = editor_desk_list_each(request, add_request, &sheet);
+		r = editor_staff_inbox_list_each(request, add_request, &sheet);
 	if (r == 0) /* without the search, which may be a person's name */
 		r = editor_gate_record_first(request, "inbox-download", name);
 	if (r == 0)

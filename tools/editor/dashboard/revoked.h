@@ -1,7 +1,7 @@
-/* tools/editor/home/revoked.h - the page of revoked changes, which makes a draft of them or
+/* tools/editor/dashboard/revoked.h - the page of revoked changes, which makes a draft of them or
  * dismisses them. */
-#ifndef TOOLS_EDITOR_HOME_REVOKED_H
-#define TOOLS_EDITOR_HOME_REVOKED_H
+#ifndef TOOLS_EDITOR_DASHBOARD_REVOKED_H
+#define TOOLS_EDITOR_DASHBOARD_REVOKED_H
 
 #include "tools/editor/http/request.h"
 

@@ -1,4 +1,4 @@
-#include "tools/editor/home/checklist.h"
+#include "tools/editor/dashboard/checklist.h"
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"

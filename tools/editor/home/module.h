@@ -1,9 +1,0 @@
-/* tools/editor/home/module.h - the routes and the shared state of this folder. */
-#ifndef TOOLS_EDITOR_HOME_MODULE_H
-#define TOOLS_EDITOR_HOME_MODULE_H
-
-#include "tools/editor/http/routes.h"
-
-extern const struct editor_module editor_home_module;
-
-#endif
