@@ -82,7 +82,8 @@ libnode_a_SOURCES = \
 	%D%/source/plan/layout_plan.c %D%/source/plan/plan.h %D%/source/plan/plan_state.h \
 	%D%/source/plan/plan_answers.c %D%/source/plan/layout_changes.c %D%/source/plan/plan_columns.c \
 	%D%/source/duties.c %D%/source/duties.h %D%/source/ids/grouped.c %D%/source/ids/grouped.h \
-	%D%/source/ids/match.c %D%/source/ids/match.h \
+	%D%/source/ids/match.c %D%/source/ids/match.h %D%/source/ids/match_state.h \
+	%D%/source/ids/match_record.c %D%/source/ids/match_finish.c %D%/source/ids/match_deliver.c \
 	%D%/source/ids/pairing.c %D%/source/ids/pairing.h \
 	%D%/source/fields.c %D%/source/fields.h \
 	%D%/source/erased.c %D%/source/erased.h \
