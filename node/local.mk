@@ -99,6 +99,8 @@ libnode_a_SOURCES = \
 	%D%/source/index.c %D%/source/index.h \
 	%D%/source/migrate.c %D%/source/migrate.h \
 	%D%/source/merge.c %D%/source/merge.h %D%/source/merge_defaults.c \
+	%D%/source/merge_state.h %D%/source/merge_field.c %D%/source/merge_files.c \
+	%D%/source/merge_marks.c %D%/source/merge_original.c %D%/source/merge_tables.c \
 	%D%/source/merge_grants.c %D%/source/merge_grants.h \
 	%D%/source/merge_shown.c %D%/source/merge_shown.h \
 	%D%/source/merge_title.c %D%/source/merge_title.h \

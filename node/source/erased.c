@@ -13,7 +13,7 @@
  * For example, a steward removes a telephone number from a description, and erases the older
  * versions.  The file still has the number, but its cell is unchanged, so the edit stays.  Later
  * someone corrects a word in that cell.  No hash matches the new text, but the description has a
- * mark, so the conflict is reported as one that may restore erased text (find_risk() in merge.c).
+ * mark, so the conflict is reported as one that may restore erased text (merge_field.c).
  *
  * "Remove personal data" needs no such guess, because its phrase is known.  It stores neither texts
  * nor these marks.  It marks the fields that it has changed, so that they do not count as edits

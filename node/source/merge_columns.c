@@ -1,17 +1,12 @@
 #include "node/source/merge_columns.h"
 
 #include <errno.h>
-#include <string.h>
 
 #include "catalog/base/casefold.h"
 #include "catalog/base/count.h"
-#include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
-
-#define RECORD  NODE_FIELDS_RECORD
-#define LISTING NODE_FIELDS_LISTING
-#define BASE    NODE_FIELDS_BASE
+#include "node/source/merge_state.h"
 
 /* Of new columns with edited ones that have left the source.  Further new columns are doubtful. */
 #define COMPARISONS_MAX 10000
@@ -134,8 +129,7 @@ static bool may_undo_edit(struct columns *merge, const struct catalog_value *giv
 		const struct node_field *old = &merge->fields->items[i];
 		const struct catalog_value *edited = old->value[LISTING];
 
-		if (old->hash[RECORD] != 0 || old->hash[BASE] == 0 ||
-		    old->hash[LISTING] == old->hash[BASE] ||
+		if (old->hash[RECORD] != 0 || old->hash[BASE] == 0 || !is_edited(old) ||
 		    !node_fields_is_column(merge->fields, old))
 			continue;
 		if (catalog_value_get(edited, "name") == NULL ||
@@ -151,8 +145,7 @@ static bool may_undo_edit(struct columns *merge, const struct catalog_value *giv
 static void add_unpublished(struct columns *merge, struct node_field *field,
 			    const struct catalog_value *given)
 {
-	if (field->hash[BASE] != 0 &&
-	    (!merge->options.doubts_all || field->hash[BASE] == field->hash[RECORD]))
+	if (field->hash[BASE] != 0 && (!merge->options.doubts_all || !is_changed(field)))
 		return;
 	catalog_map_push(&merge->error, merge->offered, catalog_value_clone(given));
 	if (!merge->options.doubts_all && !may_undo_edit(merge, given))

@@ -2,14 +2,10 @@
 #include "node/source/merge.h"
 
 #include <errno.h>
-#include <string.h>
 
-#include "catalog/base/map.h"
-#include "node/source/fields.h"
 #include "node/source/merge_shown.h"
+#include "node/source/merge_state.h"
 
-#define LISTING  NODE_FIELDS_LISTING
-#define BASE     NODE_FIELDS_BASE
 #define REPLACED NODE_FIELDS_RECORD /* the side of the version that an Undo replaces */
 
 /* Turns the source's hash into a base that matches neither side, which is a conflict (merge.c).
@@ -23,7 +19,7 @@ static int add_edited(struct node_fields *fields, size_t first, struct catalog_v
 	size_t end = node_fields_end(fields, first);
 	int r = 0;
 
-	if ((whole->path & NODE_FIELDS_IN_FILE) != 0) {
+	if (is_in_file(whole)) {
 		if (whole->hash[LISTING] != 0 && whole->hash[BASE] != 0)
 			first++;
 		else

@@ -2,17 +2,11 @@
 
 #include <assert.h>
 #include <errno.h>
-#include <string.h>
 
-#include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
-#include "catalog/vocabulary/terms.h"
 #include "node/source/merge_links.h"
-
-#define RECORD  NODE_FIELDS_RECORD
-#define LISTING NODE_FIELDS_LISTING
-#define BASE    NODE_FIELDS_BASE
+#include "node/source/merge_state.h"
 
 struct node_merge_grants node_merge_grants_open(int *error, const struct node_merge_input *input,
 						struct node_fields *fields)
@@ -85,8 +79,7 @@ static bool is_grant(struct node_merge_grants *grants, const struct node_field *
 	return node_merge_links_has_new(field, RECORD, grants->links) ||
 	       (field->key == NULL
 			? node_merge_grants_licenses_file(grants->error, NULL, field->value[RECORD])
-			: field->hash[RECORD] != field->hash[LISTING] &&
-				  node_gate_grants(grants->error, field));
+			: differs(field) && node_gate_grants(grants->error, field));
 }
 
 /* A link that is being erased, or whose column is omitted, cannot wait for its replacement.  Nor
@@ -127,8 +120,7 @@ struct node_merge_grants_verdict node_merge_grants_judge(struct node_merge_grant
 static struct node_field *next_replaced(struct node_merge_grants *grants,
 					const struct node_field *added)
 {
-	bool is_new = grants->restraint != NODE_MERGE_GRANTS_UNRESTRAINED &&
-		      added->hash[RECORD] != added->hash[BASE];
+	bool is_new = grants->restraint != NODE_MERGE_GRANTS_UNRESTRAINED && is_changed(added);
 	struct node_field *best = NULL;
 	unsigned best_score = 0;
 

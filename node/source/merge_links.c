@@ -1,17 +1,9 @@
 #include "node/source/merge_links.h"
 
-#include <string.h>
-
 #include "catalog/base/count.h"
-#include "catalog/base/map.h"
 #include "catalog/base/values.h"
 #include "catalog/model/property.h"
-#include "catalog/vocabulary/terms.h"
-#include "node/source/derived.h"
-#include "node/source/gate.h"
-
-#define RECORD  NODE_FIELDS_RECORD
-#define LISTING NODE_FIELDS_LISTING
+#include "node/source/merge_state.h"
 
 struct search {
 	const struct catalog_value *known;
@@ -19,11 +11,6 @@ struct search {
 	bool has_new;
 	int error;
 };
-
-static bool is_in_file(const struct node_field *field)
-{
-	return (field->path & NODE_FIELDS_IN_FILE) != 0;
-}
 
 static enum catalog_property_type type_of(enum catalog_property_type class, const char *key)
 {

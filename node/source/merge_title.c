@@ -1,16 +1,11 @@
 #include "node/source/merge_title.h"
 
 #include <errno.h>
-#include <string.h>
 
-#include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
 #include "catalog/model/translations.h"
 #include "catalog/search/text/readable.h"
-
-#define RECORD  NODE_FIELDS_RECORD
-#define LISTING NODE_FIELDS_LISTING
-#define BASE    NODE_FIELDS_BASE
+#include "node/source/merge_state.h"
 
 /* The upper half of a marked base.  The lower half identifies the title that is in question. */
 #define MARK UINT32_C(0x7777)
@@ -22,8 +17,8 @@ static uint32_t mark_of(const struct node_field *field)
 
 static bool is_english_text(const struct node_field *field)
 {
-	return (field->path & NODE_FIELDS_IN_FILE) == 0 && field->value[LISTING] != NULL &&
-	       field->subkey != NULL && catalog_one_of_words(field->key, "title description") &&
+	return !is_in_file(field) && field->value[LISTING] != NULL && field->subkey != NULL &&
+	       catalog_one_of_words(field->key, "title description") &&
 	       catalog_translations_is_same_language(field->subkey, "en");
 }
 
@@ -49,11 +44,11 @@ static bool changes_original(const struct node_field *titles, size_t count)
 static void mark_property(struct node_field *fields, size_t count)
 {
 	for (struct node_field *field = fields; field < fields + count; field++) {
-		if (!is_english_text(field) || field->hash[LISTING] == field->hash[BASE])
+		if (!is_english_text(field) || !is_edited(field))
 			continue;
 		if (field->hash[BASE] >> 16 == MARK && field->hash[BASE] != mark_of(field))
 			field->hash[BASE] = field->hash[RECORD];
-		if (field->hash[BASE] == field->hash[RECORD] && changes_original(fields, count))
+		if (!is_changed(field) && changes_original(fields, count))
 			field->hash[BASE] = mark_of(field);
 	}
 }
