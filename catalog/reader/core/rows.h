@@ -13,7 +13,7 @@ enum catalog_reader_row_kind {
 	CATALOG_READER_ROWS_DATA,
 };
 
-/* The result of the row check in catalog/reader/table/whole/describe.c. */
+/* The result of the row check in catalog/reader/table/whole/row_check.c. */
 struct catalog_reader_row_check {
 	enum catalog_reader_row_kind headings, cells; /* unstated if the rows were not checked */
 	/* Why `headings` needs a confirmation: "column", "data", "title", "heading" or "repeated";

@@ -9,6 +9,7 @@ libreader_a_SOURCES += \
 	%D%/csv/csv.c %D%/csv/csv.h \
 	%D%/dataset.c %D%/dataset.h \
 	%D%/whole/describe.c %D%/whole/describe.h \
+	%D%/whole/proposal.c %D%/whole/proposal.h %D%/whole/row_check.c \
 	%D%/evidence.c %D%/evidence.h \
 	%D%/whole/fault.c %D%/whole/fault.h \
 	%D%/fields.c %D%/fields.h \
