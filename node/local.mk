@@ -437,7 +437,8 @@ PAGE_DATA_JS = %D%/http/page/assets/data/cell.mjs %D%/http/page/assets/data/colu
 	%D%/http/page/assets/data/order.mjs %D%/http/page/assets/data/rows.mjs \
 	%D%/http/page/assets/data/sheet.mjs %D%/http/page/assets/data/summary.mjs \
 	%D%/http/page/assets/data/table.mjs %D%/http/page/assets/data/text.mjs \
-	%D%/http/page/assets/data/totals.mjs \
+	%D%/http/page/assets/data/totals.mjs %D%/http/page/assets/data/omitted.mjs \
+	%D%/http/page/assets/data/labels.mjs \
 	%D%/http/page/assets/data/values.mjs %D%/http/page/assets/data/workbook.mjs \
 	%D%/http/page/assets/data/xml.mjs %D%/http/page/assets/data/zip.mjs
 PAGE_JS = %D%/http/page/assets/script.js %D%/http/page/assets/preview.js %D%/http/page/assets/check.js \

@@ -31,6 +31,8 @@ const FILES = {
 	"long.csv": csv([["reading_id", "remark"], ...times(12000, (i) => [`${i}`, "calm ".repeat(18)])]),
 	"wide.csv": csv(wide),
 	"ports.csv": `port;tonnes;income;remark\nNorth;110;10.293;${"calm and clear ".repeat(9)}\nSouth;;797;\nEast;210;9.715;\nTotal;320;20.805;\n`,
+	"pupils.csv": ",district_name,pupil_count,عدد_المدارس\n,Lamu,28271,391\n,Jumla,14042,577\n,<b>Kwale,16274,214\n,Total,58587,1182\n\n,Source: census,,\n",
+	"choir.csv": "Alice,Smith\nBob,<b>Jones\n",
 	"hostile.csv": csv([...hostile, ["exe\u202egpj", "9"]]),
 };
 
@@ -104,7 +106,7 @@ const tests = {
 		assert.equal((await read(page)).view, "columns");
 		assert.deepEqual(await cells(page, ".column-list tbody tr"), [
 			["code", "text", "007 75%008 25%", "2 values", "", "no empty cells"],
-			["price", "number", "", "1001,5 to 8999,5", "median 5000,5", "10% missing 800 rows"],
+			["price", "number", "", "1001,5 (007) to 8999,5 (007)", "median 5000,5", "10% missing 800 rows"],
 			["stock", "whole number", "One value", "12", "", "1% missing “NA” in 80 rows"],
 			["day", "date", "", "1.3.2026 to 28.3.2026", "", "none"]]);
 		await page.click(".views [value=rows]");
@@ -150,16 +152,45 @@ const tests = {
 		assert.deepEqual(await read(page), { message: "The rows are not shown, because this workbook has hidden content.", rows: [], view: "columns" });
 	},
 
-	async "the page names a total row, a doubt and the one sheet of its figures, and wraps a long cell"(page) {
-		assert.equal((await read(page, "ports")).message, "Figures leave out the row “Total”. The file matches its signed checksum.");
+	async "the page names its doubts and the one sheet of its figures, and wraps a long cell"(page) {
+		assert.equal((await read(page, "ports")).message, VERIFIED);
 		assert.deepEqual((await cells(page, ".column-list tbody tr")).slice(1, 3), [
-			["tonnes", "whole number", "All different", "110 to 210", "median 160", "33% missing 1 row"],
-			["income", "text", "No figures: unclear decimal mark", "3 values", "", "no empty cells"]]);
+			["tonnes", "whole number", "All different", "110 (North) to 320 (Total)", "No median: the last row may be a total", "25% missing 1 row"],
+			["income", "text", "No figures: unclear decimal mark", "4 values", "", "no empty cells"]]);
 		await page.click(".views [value=rows]");
 		assert.equal((await cells(page, ".sheet tbody tr")).at(-1)[0], "Total");
 		assert(await page.$eval(".sheet tbody td:last-child", (cell) => cell.scrollWidth === cell.clientWidth));
 		assert.equal((await read(page, "sheets")).message, "Figures cover only the sheet 数据. The file matches its signed checksum.");
 		assert.match(await page.innerText("[data-caption]"), /312 rows in sheet \u2068?数据\u2069? \(1 of 2\)/);
+	},
+
+	async "one sentence names the omitted rows, and an empty column without a name disappears"(page) {
+		const { message, rows } = await read(page, "pupils");
+		assert.equal(message, "Figures leave out 2 rows: “Total” and “Source: census”. The file matches its signed checksum.");
+		assert.deepEqual([rows.length, rows[0], await page.textContent("[data-column-count]")], [6, ["district_name", "pupil_count", "عدد_المدارس"], "3"]);
+		assert.deepEqual((await cells(page, ".column-list tbody tr")).map((row) => [row[0], row[3], row[5]]), [
+			["district_name", "3 values", "no empty cells"], ["pupil_count", "14042 (Jumla) to 28271 (Lamu)", "none"],
+			["عدد_المدارس", "214 (<b>Kwale) to 577 (Jumla)", "none"]]);
+	},
+
+	async "a file without a header shows its rows under letters, after the files that have one"(page) {
+		assert.deepEqual(await read(page, "choir"),
+			{ message: "The file matches its signed checksum.", rows: [["A", "B"], ["Alice", "Smith"], ["Bob", "<b>Jones"]], view: "rows" });
+		assert.equal(await page.locator(".data :is(.views, .shape, button):visible").count(), 0);
+		assert.match(await page.innerText(".data"), /no figures, because no clear header row/);
+		await page.goto(`${base}/listing/wells/mixed`);
+		assert.deepEqual(await page.locator(".data option").allTextContents(), ["wells.csv", "choirs.xlsx"]);
+		await page.selectOption(".data select", "choirs.xlsx");
+		assert.match((await read(page)).message, /^These rows are from the sheet \S+\. The file matches/);
+	},
+
+	async "Arabic has one kind of digits, and column names have the font of the text"(page) {
+		await page.goto(`${base}/listing/wells/pupils?lang=ar-EG`);
+		await read(page);
+		assert.equal(await page.getAttribute("html", "lang"), "ar-EG");
+		assert.doesNotMatch(await page.textContent(".data"), /[\u0660-\u0669]/);
+		const fonts = await page.$$eval(".data, .data code", (all) => all.map((one) => getComputedStyle(one).fontFamily));
+		assert.equal(new Set(fonts).size, 1);
 	},
 
 	async "cells and the headings of a changed file stay text"(page) {
@@ -200,7 +231,7 @@ const tests = {
 			assert.deepEqual(violations.map((one) => `${one.id}: ${one.nodes[0].html}`), [], name);
 		};
 		for (const [id, lang, width, colorScheme] of [["wells", "en", 1280, "light"], ["large", "zh", 390, "dark"],
-			["large", "ar", 1280, "dark"], ["several", "ar", 390, "light"]]) {
+			["large", "ar", 1280, "dark"], ["several", "ar", 390, "light"], ["pupils", "ar", 390, "light"]]) {
 			await page.emulateMedia({ colorScheme });
 			await page.setViewportSize({ width, height: 900 });
 			await page.goto(`${base}/listing/wells/${id}?lang=${lang}`);
@@ -213,6 +244,9 @@ const tests = {
 				await check(`${id}-${view}`, width);
 			}
 		}
+		await read(page, "choir");
+		await page.evaluate(axe);
+		await check("choir", 390);
 	},
 
 	async "without a script, the columns and each file's link remain"(page) {
@@ -227,10 +261,11 @@ const tests = {
 	const { parts_of, rows_of, zip } = await import("./units/books.mjs");
 	FILES["book.xlsx"] = zip(parts_of(rows_of(wells)));
 	FILES["sheets.xlsx"] = zip(parts_of(rows_of(wells)).map(([name, text]) => [name, text.replace(' state="hidden"', "")]));
+	FILES["choirs.xlsx"] = zip(parts_of(rows_of([["Alice", "Smith"], ["Bob", "Jones"]])).map(([name, text]) => [name, text.replace(' state="hidden"', "")]));
 	FILES["hidden.xlsx"] = zip(parts_of(`<cols><col min="2" max="2" hidden="1"/></cols>${rows_of(wells)}`));
 	await once(server.listen(0, "127.0.0.1"), "listening");
 	const datasets = { wells: ["wells.csv"], large: ["large.csv"], long: ["long.csv"], hostile: ["hostile.csv"],
-		ports: ["ports.csv"], sheets: ["sheets.xlsx"],
+		ports: ["ports.csv"], sheets: ["sheets.xlsx"], pupils: ["pupils.csv"], choir: ["choir.csv"], mixed: ["choirs.xlsx", "wells.csv"],
 		several: ["wide.csv", "book.xlsx", "hidden.xlsx", "wells.csv"] };
 	const columns = [{ name: "depth_m", description: "Depth of the water, in metres" }, { name: "village", description: "Nearest village" }];
 	fs.writeFileSync("data.jsonl", Object.entries(datasets).map(([id, names]) => JSON.stringify({ id, listing: {

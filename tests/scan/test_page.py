@@ -109,7 +109,8 @@ def test_reasons() -> None:
         "strict.csv": (File(for_origin=File(b"Invalid CORS request", 403)), "CORS"),
         "hop.csv": (File(status=302, headers={"Location": server.url("target.csv")}), "CORS"),
         "away.csv": (File(status=302, headers={"Location": other.url("target.csv"), **OPEN}), "redirects"),
-        "people.csv": (File(b"Alice,Smith\nBob,Jones\n", headers=OPEN), "clear header row"),
+        "people.csv": (File(b"Alice,Smith\nBob,Jones\n", headers=OPEN), ""),
+        "choir.csv": (File(b"Alice,Smith\nBob,Jones\n"), "CORS"),
         "wide.csv": (File(TABLE.decode().encode("utf-32"), headers=OPEN), "format"),
     }
     with Site() as site:
@@ -118,6 +119,8 @@ def test_reasons() -> None:
             note, buttons = text(site, name, ".unread"), listing_page(site, name).all(".data-file")
             assert reason in note and (bool(note), bool(buttons)) == (bool(reason), not reason), (name, note)
         assert "county" in text(site, "plain.csv", ".column-list")
+        assert "no clear header row" in text(site, "people.csv", ".data-file")
+        assert "Alice" not in listing_page(site, "people.csv").text
         server.files["plain.csv"] = File(headers=OPEN)
         scan(site, server, "--recheck", "plain.csv")
         assert listing_page(site, "plain.csv").all(".data-file") and not text(site, "plain.csv", ".unread")

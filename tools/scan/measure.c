@@ -248,7 +248,7 @@ static int keep_profile(struct transfer *transfer, struct tools_scan_measure *me
 		set(measure, TOOLS_SCAN_NEW, result->reason);
 	if (result->table != NULL)
 		measure->table = catalog_map_check(&r, catalog_value_clone(result->table));
-	if (measure->table != NULL && result->has_rows && find_block(transfer) != NULL)
+	if (measure->table != NULL && find_block(transfer) != NULL)
 		catalog_map_put(&r, measure->table, "blocked",
 				catalog_value_new_string(find_block(transfer)));
 	if (result->column_count > 0)

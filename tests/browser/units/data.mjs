@@ -1,6 +1,5 @@
 /* The rows and figures of the Data section, from text files.  SEED selects other random tables. */
 import assert from "node:assert/strict";
-import { readdirSync, readFileSync } from "node:fs";
 import { createHash } from "node:crypto";
 import { once } from "node:events";
 import http from "node:http";
@@ -11,7 +10,6 @@ import { sort_rows } from "../../../node/http/page/assets/data/order.mjs";
 import { summarise } from "../../../node/http/page/assets/data/summary.mjs";
 import { CELLS_MAX, Table, VALUES_MAX } from "../../../node/http/page/assets/data/table.mjs";
 import { percentage, printable, rounded } from "../../../node/http/page/assets/data/text.mjs";
-import { find_totals } from "../../../node/http/page/assets/data/totals.mjs";
 import { parts_of, rows_of, seeded, zip } from "./books.mjs";
 
 /** @typedef {import("../../../node/http/page/assets/data/load.mjs").SignedFile} SignedFile */
@@ -95,40 +93,58 @@ test("percentages and the minus sign are numbers, but not percentages among othe
 	for (const cells of [["85%", "0.5"], ["%", "1"], ["−−1", "1"]]) assert.equal(await figures(cells), "text -0", cells.join(" "));
 });
 
-test("rows of totals stay in the table, but not in the figures", async (context) => {
-	for (const [rows, labels, range] of [
-		["x,1/y,4/TOTAL:,5", ["TOTAL:"], "1..4"], ["合 计,5/x,1/y,4", ["合 计"], "1..4"], ["Total,5/x,1/y,4/Total,5", ["Total", "Total"], "1..4"],
-		["x,1/y,4/Total Kenya,5/Source: census,", ["Total Kenya"], "1..4"], ["x,0/y,4/全国合计,4", ["全国合计"], "0..4"],
-		["x,1/Total,5/y,4", [], "1..5"], ["Total rain,9/Wind,1/Total sun,4", [], "1..9"],
-		["Total,5/Male,1/Total,7/Male,2", ["Total", "Total"], "1..2"], ["Total,5/Total,7", [], "5..7"],
-		["x,1/SUB-TOTAL,5/SYSTEM TOTAL,9/y,4/SYSTEM TOTAL,9/* Note,", ["SUB-TOTAL", "SYSTEM TOTAL", "SYSTEM TOTAL"], "1..4"],
-		["x,1/x Total,5/y,4/y Total,6/Grand Total,11", ["x Total", "y Total", "Grand Total"], "1..4"],
-		["x,1/Totally,5", [], "1..5"], ["x,1/会計,5", [], "1..5"], ["Total,5", [], "5..5"],
-	]) {
-		const { totals, table, summaries: [, { spread }] } = await load(context, `a,b/${rows}`.replaceAll("/", "\n"));
-		assert.deepEqual([totals.map(({ label }) => label), `${spread.least}..${spread.most}`, table.length], [labels, range, rows.split("/").length], rows);
+test("a covered cell is not missing, and a merged number counts once", async (context) => {
+	const read = async (/** @type {(string | number)[][]} */ rows, /** @type {string[]} */ ranges) => {
+		const merges = `<mergeCells>${ranges.map((range) => `<mergeCell ref="${range}"/>`).join("")}</mergeCells>`;
+		const book = zip(parts_of(rows_of([["a", "b"], ...rows]) + merges));
+		return load(context, book, signed(book, { sheet: "数据", rows: rows.length }));
+	};
+	for (const amount of [1.125, "1.125"]) {
+		const { rows, summaries: [a, b] } = await read([["x", amount], ["covered", 7], ["covered"], ["y", 3], ["z"]], ["A2:A4", "B2:B4"]);
+		assert.deepEqual(rows, [["x", "1.125"], ["x", "1.125"], ["x", "1.125"], ["y", "3"], ["z", ""]]);
+		assert.deepEqual([a.commonest[0], a.missing, b.spread.median, b.missing], [["x", 3], 0, "2.0625", 1]);
 	}
-	const { summaries: [years, names] } = await load(context, "a,b\n2020,x\n2021,x\nTotal,2 years\n");
-	assert.deepEqual([years.spread.most, years.missing, names.different, names.commonest], ["2021", 0, 1, [["x", 2]]]);
+	const across = await read([["x"], ["y", 3], ["z", 5], ["v"], ["w"]], ["A2:B2", "B5:B6"]);
+	assert.deepEqual([across.rows[0], across.summaries[1].missing], [["x", ""], 2]);
+	// The year starts in the row of a total.
+	const years = await read([[2019, 58587], ["", 28271], ["", 14042], ["", 16274], [2021, 7]], ["A2:A5"]);
+	assert.deepEqual([years.omitted.count, years.summaries[0].spread.median], [1, "2020"]);
+	const summed = await read([["x", 28271], ["y"], ["z", 14042], ["v", 16274], ["w", 58587]], ["B2:B3"]);
+	assert.deepEqual([...summed.omitted.rows], [0, 0, 0, 0, 1]);
 });
 
-test("the page knows the catalogue's words for a total", () => {
-	const folder = new URL("../../../catalog/data/lang/", import.meta.url);
-	const words = readdirSync(folder).filter((lang) => readdirSync(new URL(lang, folder)).includes("cells.txt"))
-		.flatMap((lang) => /^totals: (.*)/m.exec(readFileSync(new URL(`${lang}/cells.txt`, folder), "utf8"))?.[1].split(" | ") ?? []);
-	assert(words.includes("Total"));
-	for (const label of words) {
-		const table = new Table([0, 1], 2);
-		for (const row of [["x", "1"], [label, "1"]]) table.add(row);
-		assert.deepEqual(find_totals(table), [{ row: 1, label }]);
-	}
+test("a column is dropped only if it has neither a heading nor a value", async (context) => {
+	const text = " ,,c,d\n,x,,1\n ,y,,2\n", fields = ["field1", "field2", "c", "d"].map((name, position) => ({ name, type: "any", position }));
+	const { names, rows, blank_fields, summaries } = await load(context, text, signed(text, { fields }));
+	assert.deepEqual([names, rows[0], blank_fields, summaries.length], [["field2", "c", "d"], ["x", "", "1"], [fields[0]], 3]);
 });
 
-test("a merged number counts once, and a sheet's point is a decimal point", async (context) => {
-	const merges = '<mergeCells><mergeCell ref="A2:A4"/><mergeCell ref="B2:B4"/></mergeCells>';
-	const book = zip(parts_of(rows_of([["a", "b"], ["x", 1.125], ["covered", 7], ["covered"], ["y", 3]]) + merges));
-	const { rows, summaries } = await load(context, book, signed(book, { sheet: "数据", rows: 4 }));
-	assert.deepEqual([rows, summaries[1].spread.median], [[["x", "1.125"], ["x", ""], ["x", ""], ["y", "3"]], "2.0625"]);
+test("without a signed header, the first rows stand under letters", async (context) => {
+	const unsigned = { header_row: 0, rows: -1, fields: [] }, text = `,Title\n\n,x,1${",".repeat(25)}end\n`;
+	const small = await load(context, text, signed(text, unsigned));
+	assert.deepEqual([small.names, small.rows, small.summaries, small.is_whole, small.trust],
+		[["B", "C", "AB"], [["Title", "", ""], ["x", "1", "end"]], null, true, "verified"]);
+	for (const count of [100, 101]) {
+		const long = "x,1\n".repeat(count), { rows, is_whole } = await load(context, long, signed(long, unsigned));
+		assert.deepEqual([rows.length, is_whole], [100, count === 100]);
+	}
+	const book = zip(parts_of(rows_of([["x", 1], ["y", 2]]))), unnamed = { ...unsigned, delimiter: 0 };
+	const { sheet, rows } = await load(context, book, signed(book, unnamed));
+	assert.deepEqual([sheet, rows], ["数据", [["x", "1"], ["y", "2"]]]);
+	const hiding = zip(parts_of(`<cols><col min="2" max="2" hidden="1"/></cols>${rows_of([["x", 1]])}`));
+	await assert.rejects(load(context, hiding, signed(hiding, unnamed)), { reason: "concealed" });
+	await assert.rejects(load(context, text, signed(text, { ...unsigned, omits: true })), /no rows/);
+});
+
+test("the first rows of a large table come before its figures, which can be cancelled", async (context) => {
+	const text = `a,b\n${Array.from({ length: 20000 }, (_, row) => `x,${row}\n`).join("")}`, file = signed(text), job = new Job(), heads = [];
+	context.mock.method(globalThis, "fetch", async () => new Response(text));
+	await assert.rejects(load_file(file, plan_reading(file, false).asked, job, ({ table, summaries }) => {
+		heads.push([table.length, summaries]);
+		job.is_due = () => true;
+		job.cancel();
+	}), { name: "AbortError" });
+	assert.deepEqual(heads, [[100, null]]);
 });
 
 test("the signed type wins, except over a long code or a value that does not fit", async () => {
@@ -218,6 +234,8 @@ test("the size, the server and the format decide how much is read", () => {
 	assert.equal(plan({ is_own: true, sheet: "a", rows: 50000 }), "all, all");
 	assert.equal(plan({ is_own: true, sheet: "a", rows: 50001 }), "nothing, all");
 	assert.equal(plan({ is_own: true, sheet: "a", size: 2e6 }), "nothing, all");
+	assert.equal(plan({ is_own: true, header_row: 0, rows: -1, size: 2e6 }), "65536 bytes, 1000000 bytes");
+	assert.equal(plan({ is_own: true, header_row: 0, rows: -1, size: 2e6, delimiter: 0 }), "nothing, all");
 	assert.equal(plan({ size: 50e6 + 1 }), "nothing, 1000000 bytes");
 	assert.equal(plan({ is_own: true, rows: 10e6 + 1 }), "1000000 bytes, 1000000 bytes");
 	assert.equal(plan({ sheet: "a", size: 50e6 + 1 }), "nothing, nothing");

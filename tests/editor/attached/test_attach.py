@@ -155,7 +155,10 @@ def test_an_unclear_header_is_a_question(site: Site, user: Browser) -> None:
         assert "names of the columns?" in problem(page)
         publish(page.submit(REVIEW, {cell(page, "/headings"): answer}))
         assert ("Zomba" in str(stored(site, answer))) == (answer == "yes")
-        assert stored(site, answer)["distribution"][0]["extra"]["fedcat:scan"].get("rows") == {"yes": 2}.get(answer)
+        record = stored(site, answer)["distribution"][0]["extra"]["fedcat:scan"]
+        assert record.get("rows") == {"yes": 2}.get(answer)
+    record = stored(site, "no")["distribution"][0]["extra"]["fedcat:scan"]
+    assert (record["table"], record["dialect"]) == ({"format": "csv"}, {"delimiter": ",", "encoding": "utf-8"}), record
 
 
 def test_a_row_of_closed_data_is_neither_published_nor_kept(site: Site, user: Browser) -> None:

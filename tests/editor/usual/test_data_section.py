@@ -101,8 +101,9 @@ def test_row_labels_without_a_heading_sign_no_columns() -> None:
     form = start("r.tsv", f'"port_name"\t"depth"\n{rows}'.encode())
     assert NO_HEADING in form.text, form
     finish(form, {"id": "r", **OPEN})
-    assert "port_name" not in str(company.listing("r")) and not elsewhere("r").all(".column-list")
-    assert "no table with a clear header row" in elsewhere("r").text
+    assert "port_name" not in str(company.listing("r")) and not columns(elsewhere("r"))
+    [file] = elsewhere("r").all(".data-file")
+    assert (file.attrs["data-header-row"], file.attrs["data-delimiter"]) == ("0", "9"), file.attrs
     regular = "".join(f"Port {n},{n}.5\n" for n in range(30))
     for text in (f'""\t"port_name"\t"depth"\n{rows}', f"port_name,depth\n{regular}Port, old,3\n",
                  "port_name,depth\n" + regular.replace("\n", ",\n")):

@@ -113,14 +113,26 @@ int editor_form_grid_apply(struct catalog_value *grid, const char *key,
 int editor_form_grid_reject(struct catalog_value *file)
 {
 	struct catalog_value *files = catalog_value_new_list(), *listing;
+	struct catalog_value *table = NULL;
 	struct catalog_scanned scan = {0};
 	size_t omitted;
 	int r = 0;
 
 	(void)catalog_scanned_read(file, &scan); /* else no record is made */
+	if (scan.table != NULL) {
+		const struct catalog_value *sheets = catalog_value_get(scan.table, "sheets");
+
+		table = catalog_map_new();
+		catalog_map_text(&table, "format", catalog_value_get_text(scan.table, "format"));
+		if (sheets != NULL)
+			catalog_map_value(&table, "sheets", catalog_value_clone(sheets));
+		table = catalog_map_check(&r, table);
+	}
 	scan.rows = -1;
-	scan.columns = scan.table = NULL;
-	scan.dialect = (struct catalog_dialect){0};
+	scan.columns = NULL;
+	scan.table = table;
+	scan.dialect.header_row = 0;
+	scan.dialect.decimal[0] = '\0';
 	editor_form_tree_remove(file, "extra", "schema");
 	editor_form_tree_remove(file, "extra", CATALOG_SCANNED_KEY);
 	catalog_map_push(&r, files, catalog_value_clone(file));
@@ -135,6 +147,7 @@ int editor_form_grid_reject(struct catalog_value *file)
 			catalog_map_put(&r, file, "extra", catalog_value_clone(extra));
 	}
 	catalog_value_free(listing);
+	catalog_value_free(table);
 	return r;
 }
 

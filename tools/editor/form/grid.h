@@ -75,7 +75,8 @@ int editor_form_grid_ask_if_wider(struct catalog_value *grid, const struct catal
  */
 struct catalog_value *editor_form_grid_named(const struct catalog_value *grid);
 
-/* Remove all that depends on a file's header: its columns, row count, sheet and dialect. */
+/* Remove all that depends on a file's header: its columns, row count, sheet and decimal mark.  The
+ * format, delimiter and encoding stay, so that a page can show the first rows. */
 int editor_form_grid_reject(struct catalog_value *file);
 
 #endif

@@ -286,12 +286,14 @@ int editor_form_profile_read(int fd, const char *name, struct editor_form_profil
 		r = search_text(reader, fd, result, contents, &lacks_heading);
 	if (r == 0)
 		r = search_other(fd, result, contents);
-	if (lacks_heading)
-		result = NULL;
 	if (r == 0) {
 		*ret_error = (struct node_error){0};
 		profile->file = catalog_map_check(
 			&r, describe(name, scan, result, is_clear(result, profile)));
+	}
+	if (r == 0 && lacks_heading) {
+		r = editor_form_grid_reject(profile->file);
+		result = NULL;
 	}
 	profile->findings = editor_form_contents_close(contents, result, &profile->top);
 	if (profile->findings != NULL && lacks_heading)

@@ -4,8 +4,9 @@
  * modules of data/ into one script, so their top-level names must differ. */
 import { ColumnsView } from "./data/columns.mjs";
 import { Job, Refusal } from "./data/job.mjs";
+import { label_omitted } from "./data/labels.mjs";
 import { load_file, plan_reading } from "./data/load.mjs";
-import { Messages } from "./data/markup.mjs";
+import { element, Messages } from "./data/markup.mjs";
 import { RowsView } from "./data/rows.mjs";
 import { printable } from "./data/text.mjs";
 
@@ -80,7 +81,10 @@ import { printable } from "./data/text.mjs";
 			this.failure = "";
 			this.update();
 			try {
-				this.show(await load_file(this.file, extent, job));
+				this.show(await load_file(this.file, extent, job, (head) => {
+					this.show(head);
+					this.update();
+				}));
 			} catch (error) {
 				if (!job.is_cancelled()) {
 					this.failure = error instanceof Refusal ? error.reason : "failed";
@@ -95,34 +99,57 @@ import { printable } from "./data/text.mjs";
 
 		/** @param {Contents} contents */
 		show(contents) {
-			const { table, fields, summaries, totals } = contents, was_on_rows = !this.part(".view-rows").hidden;
+			const { table, fields, summaries } = contents, is_first = !this.contents;
 			const rows = new RowsView(this.part(".view-rows"), messages, contents, fields.map((field) => this.columns.description(field)));
 			this.contents = contents;
-			if (summaries) this.columns.add_figures(fields, summaries, table.length - totals.length);
+			if (summaries) this.columns.add_figures(contents);
 			this.part("[data-row-count]").textContent = summaries ? table.length.toLocaleString(messages.locale) : "";
 			this.part("[data-column-count]").textContent = this.columns.fields().length.toLocaleString(messages.locale);
+			if (!is_first) return;
 			this.choose("rows");
-			if (!was_on_rows && (location.hash === "#columns" || !rows.fits())) this.choose("columns");
+			if (this.file.header_row > 0 && (location.hash === "#columns" || !rows.fits())) this.choose("columns");
+		}
+
+		/** @returns {boolean} false for the rows of a file without known columns */
+		has_views() {
+			return this.contents !== null && this.columns.fields().length + Number(this.contents.summaries !== null) > 0;
 		}
 
 		/** @param {string} view "rows" or "columns" */
 		choose(view) {
+			if (this.contents && !this.has_views()) view = "rows";
 			for (const radio of this.part(".views").querySelectorAll("input")) radio.checked = radio.value === view;
 			this.part(".view-rows").hidden = view !== "rows";
 			this.part(".view-columns").hidden = view === "rows";
+		}
+
+		/**
+		 * @param {Contents} contents
+		 * @returns {Element[]} the sentence about the omitted rows, if there are any
+		 */
+		describe_omitted(contents) {
+			const number = contents.omitted?.count ?? 0, { labels, is_complete } = label_omitted(contents);
+			if (number <= 1) return labels.map((value) => messages.phrase("omitsRow", { value }));
+			const quoted = labels.map((value) => messages.phrase("quoted", { value }));
+			const name = element("span", ...new Intl.ListFormat(messages.locale).formatToParts(labels.map((_, index) => `${index}`))
+				.map(({ type, value }) => type === "element" ? quoted[Number(value)] : value));
+			return [messages.phrase(is_complete ? "omitsRows" : "omitsRowsSuchAs", { number, name })];
 		}
 
 		/** @returns {(Element | string)[]} the sentences about the figures and the checksum, or about a failure */
 		describe() {
 			if (this.job) return [messages.phrase("reading")];
 			if (!this.contents) return this.failure ? [messages.phrase(this.failure)] : [];
-			const { summaries, totals, is_too_large, trust } = this.contents, { dataset } = this.root;
+			const { summaries, sheet, is_whole, is_too_large, trust } = this.contents, { dataset } = this.root;
+			const omissions = this.describe_omitted(this.contents);
 			const scope = "sample" in dataset ? "coversSample" : "sheets" in dataset ? "coversSheet" : "coversFile";
 			const extent = summaries ? scope : is_too_large ? "tooLarge" : "firstRows";
-			const check = extent === "coversSample" && trust === "verified" && totals.length === 0 ? "sampleVerified" : trust;
+			const check = extent === "coversSample" && trust === "verified" && omissions.length === 0 ? "sampleVerified" : trust;
+			const needs_extent = extent === "coversFile" ? omissions.length === 0 : summaries || !is_whole;
 			return [
-				...extent === "coversFile" && totals.length > 0 ? [] : [messages.phrase(extent, { name: this.file.sheet })],
-				...[...new Set(totals.map(({ label }) => label))].map((label) => messages.phrase("omitsTotal", { value: printable(label) })),
+				...sheet === this.file.sheet ? [] : [messages.phrase("showsSheet", { name: printable(sheet) })],
+				...needs_extent ? [messages.phrase(extent, { name: sheet })] : [],
+				...omissions,
 				messages.phrase(check, { date: String(dataset.date) }),
 			].flatMap((sentence) => [" ", sentence]).slice(1);
 		}
@@ -130,13 +157,14 @@ import { printable } from "./data/text.mjs";
 		/** Show the controls and sentences of the current state. */
 		update() {
 			const { job, contents, failure } = this, had_focus = this.part(".tools").contains(document.activeElement);
-			const is_final = contents ? contents.summaries !== null || contents.is_too_large : failure !== "" && failure !== "failed";
-			const may_read = !job && !is_final, is_head = this.plan.asked?.is_range;
+			const has_header = this.file.header_row > 0, has_views = this.has_views();
+			const is_final = contents ? contents.is_whole || contents.is_too_large || !has_header : failure !== "" && failure !== "failed";
+			const may_read = !job && !is_final, is_head = this.plan.asked?.is_range, has_figures = has_header && !is_head;
 			const shown = {
-				".tools": true, ".views": contents, ".state .good": !job && contents?.trust === "verified",
+				".tools": true, ".views": has_views, ".state .good": !job && contents?.trust === "verified",
 				".reading": job || may_read, "[data-read]": may_read, "[data-cancel]": job, "progress": job,
-				"[data-whole]": !is_head, "[data-cost]": may_read && !failure && !is_head,
-				"[data-head]": is_head, "[data-head-cost]": may_read && !failure && is_head,
+				"[data-whole]": has_figures, "[data-cost]": may_read && !failure && !is_head,
+				"[data-head]": !has_figures, "[data-head-cost]": may_read && !failure && is_head,
 			};
 			for (const [selector, is_shown] of Object.entries(shown)) this.part(selector).toggleAttribute("hidden", !is_shown);
 			this.part(".state span").replaceChildren(...this.describe());
@@ -144,7 +172,7 @@ import { printable } from "./data/text.mjs";
 			this.caption.classList.toggle("is-read", Boolean(contents?.summaries));
 			// The control that had the focus may have disappeared.
 			if (had_focus && !this.part(".views").contains(document.activeElement))
-				this.part(job ? "[data-cancel]" : !is_final ? "[data-read]" : contents ? ".views :checked" : ".state").focus({ preventScroll: true });
+				this.part(job ? "[data-cancel]" : !is_final ? "[data-read]" : has_views ? ".views :checked" : ".state").focus({ preventScroll: true });
 		}
 
 		/** @param {boolean} is_shown */

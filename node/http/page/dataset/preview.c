@@ -55,12 +55,15 @@ bool node_preview_origin(const char *url, bool is_local, struct node_url *ret_or
 	return ret_origin->is_tls && dot != NULL && isalpha((unsigned char)dot[1]);
 }
 
+static bool is_xlsx(const struct catalog_scanned *scan)
+{
+	return strcmp(catalog_value_get_text(scan->table, "format"), "xlsx") == 0;
+}
+
 /* The signed sheet of an .xlsx file; "" for any other format. */
 static const char *sheet_of(const struct catalog_scanned *scan)
 {
-	return strcmp(catalog_value_get_text(scan->table, "format"), "xlsx") == 0
-		       ? catalog_value_get_text(scan->table, "sheet")
-		       : "";
+	return is_xlsx(scan) ? catalog_value_get_text(scan->table, "sheet") : "";
 }
 
 /* Whether any reader may download a distribution. */
@@ -87,10 +90,11 @@ static const char *find_obstacle(const struct catalog_value *file,
 		return "";
 	if ((classes & CATALOG_FILE_GZIP) != 0 || strncmp(scan->dialect.encoding, "utf-32", 6) == 0)
 		return "format";
-	if (scan->rows < 0)
+	/* Without a header, a column that the steward left out could not be recognised. */
+	if (scan->rows < 0 && (scan->table == NULL || catalog_columns_count_left_out(file) > 0))
 		return "header";
-	if (scan->dialect.header_row == 0 ||
-	    (scan->dialect.delimiter[0] == '\0' && sheet_of(scan)[0] == '\0'))
+	if ((scan->rows > 0 && scan->dialect.header_row == 0) ||
+	    (scan->dialect.delimiter[0] == '\0' && !is_xlsx(scan)))
 		return scan->table != NULL ? "format" : ""; /* else the scan is too old */
 	if (origin == NULL)
 		return "address";
@@ -135,7 +139,9 @@ static const struct catalog_value *add_file(const struct node_page *page, struct
 	node_view_text(view, "sheet", sheet_of(scan));
 	node_view_print(view, "delimiter", "%d", scan->dialect.delimiter[0]);
 	node_view_text(view, "encoding", scan->dialect.encoding);
-	node_view_print(view, "header_row", "%u", (unsigned)scan->dialect.header_row);
+	node_view_flag(view, "has_header", scan->rows > 0);
+	node_view_print(view, "header_row", "%u",
+			scan->rows > 0 ? (unsigned)scan->dialect.header_row : 0);
 	node_view_text(view, "decimal", scan->dialect.decimal);
 	node_view_text(view, "label", table.file == NULL ? table.name : "");
 	return node_columns_add(page, view, listing, &table, file, scan, FILE_UNFOLDED_MAX)
@@ -201,18 +207,20 @@ const struct catalog_value *node_preview_add(struct node_page *page,
 	struct node_view *unread = node_view_list(page->view, "unread_files");
 	struct node_url found[NODE_PREVIEW_FILES_MAX];
 	char origins[NODE_PREVIEW_FILES_MAX * NODE_URL_BYTES + 1] = "", *end = origins;
-	size_t count = 0, unread_count = 0;
+	size_t count = 0, unread_count = 0, file_count = catalog_value_count(files);
 
-	for (size_t i = 0; i < catalog_value_count(files) && count < NODE_PREVIEW_FILES_MAX &&
-			   !node_budget_is_spent();
-	     i++) {
-		const struct catalog_value *file = catalog_value_at(files, i, NULL), *columns;
+	/* The files with a header come first, and the others in a second round. */
+	for (size_t i = 0;
+	     i < 2 * file_count && count < NODE_PREVIEW_FILES_MAX && !node_budget_is_spent(); i++) {
+		const struct catalog_value *file = catalog_value_at(files, i % file_count, NULL);
+		const struct catalog_value *columns;
 		const char *url = catalog_scanned_url(file), *obstacle;
 		struct catalog_scanned scan;
 		struct node_view *view;
 		size_t same = 0;
 
-		if (url == NULL || !catalog_scanned_read(file, &scan) || !is_open(access, file) ||
+		if (url == NULL || !catalog_scanned_read(file, &scan) ||
+		    (scan.rows >= 0) != (i < file_count) || !is_open(access, file) ||
 		    node_files_is_replaced(access, file))
 			continue;
 		obstacle = find_obstacle(
@@ -225,7 +233,7 @@ const struct catalog_value *node_preview_add(struct node_page *page,
 		    (policy != NULL || strcmp(obstacle, "address") != 0)) {
 			view = node_view_map(unread, NULL);
 			node_view_text(view, "reason", obstacle);
-			node_view_flag(view, "named", catalog_value_count(files) > 1);
+			node_view_flag(view, "named", file_count > 1);
 			node_files_add_title(page, view, listing, file);
 			unread_count++;
 		}
@@ -235,7 +243,7 @@ const struct catalog_value *node_preview_add(struct node_page *page,
 		columns = add_file(page, view, show, file, &scan);
 		node_view_text(view, "host", found[count].authority);
 		node_view_flag(view, "is_own", is_own(page, &found[count]));
-		if (count == 0) {
+		if (count == 0 && (scan.rows > 0 || columns != NULL)) {
 			featured = file;
 			shown = columns;
 		}
@@ -246,7 +254,7 @@ const struct catalog_value *node_preview_add(struct node_page *page,
 	}
 	node_view_flag(page->view, "has_file_menu", count > 1);
 	node_view_flag(page->view, "data_section",
-		       add_tables(page, listing, shown, &featured) || unread_count > 0 ||
+		       add_tables(page, listing, shown, &featured) || count + unread_count > 0 ||
 			       catalog_value_get_text(catalog_value_get(show, "terms"),
 						      "sample")[0] != '\0');
 	if (count > 0 && policy != NULL) {

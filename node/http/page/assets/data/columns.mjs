@@ -52,15 +52,17 @@ export class ColumnsView {
 
 	/**
 	 * Call this at most once.
-	 * @param {Field[]} fields
-	 * @param {import("./summary.mjs").Summary[]} summaries one for each field
-	 * @param {number} total the number of rows
+	 * @param {import("./load.mjs").Contents} contents with figures
 	 */
-	add_figures(fields, summaries, total) {
+	add_figures(contents) {
+		for (const field of contents.blank_fields) {
+			this.lines.get(field)?.remove();
+			this.lines.delete(field);
+		}
 		const { messages } = this, absent = new Set(this.lines.values());
-		fields.forEach((field, index) => {
-			const line = this.lines.get(field) ?? this.add_line(field), summary = summaries[index];
-			const figures = new Figures(summary, total, messages), label = line.querySelector(".type");
+		contents.fields.forEach((field, index) => {
+			const line = this.lines.get(field) ?? this.add_line(field);
+			const figures = new Figures(contents, index, messages), { summary } = figures, label = line.querySelector(".type");
 			absent.delete(line);
 			if (summary.type !== field.type || !label?.textContent)
 				label?.replaceChildren(messages.phrase(summary.type === "any" ? "string" : summary.type));

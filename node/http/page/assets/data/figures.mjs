@@ -1,7 +1,9 @@
 /* Shows the figures of one column, for both views of the Data section. */
+import { label_ends } from "./labels.mjs";
 import { drawing, element } from "./markup.mjs";
 import { percentage, printable, rounded } from "./text.mjs";
 
+/** @typedef {import("./load.mjs").Contents} Contents */
 /** @typedef {import("./markup.mjs").Messages} Messages */
 /** @typedef {import("./summary.mjs").Summary} Summary */
 
@@ -9,13 +11,14 @@ const CHART_HEIGHT = 30, BAR_WIDTH = 10, BAR_GAP = 1.5;
 
 export class Figures {
 	/**
-	 * @param {Summary} summary
-	 * @param {number} total the number of rows
+	 * @param {Contents} contents with figures
+	 * @param {number} column
 	 * @param {Messages} messages
 	 */
-	constructor(summary, total, messages) {
-		this.summary = summary;
-		this.total = total;
+	constructor(contents, column, messages) {
+		this.summary = /** @type {Summary[]} */ (contents.summaries)[column];
+		this.total = contents.table.length - (contents.omitted?.count ?? 0);
+		this.labels = label_ends(contents, column);
 		this.messages = messages;
 	}
 
@@ -61,14 +64,19 @@ export class Figures {
 		})));
 	}
 
-	/** @returns {Element} the range, or the number of different values */
+	/** @returns {Element} the range, such as "45 (Beans) to 310 (Rice)", or the number of different values */
 	values() {
 		const { spread, different } = this.summary;
 		if (!spread) return this.messages.phrase(different === 1 ? "oneValue" : "values", { number: different });
 		const { least, most } = spread;
 		if (least === most) return element("bdi", rounded(least));
-		const [start, end] = rounded(least) === rounded(most) ? [least, most] : [rounded(least), rounded(most)];
-		return this.messages.phrase("range", { start, end });
+		const [start, end] = (rounded(least) === rounded(most) ? [least, most] : [rounded(least), rounded(most)]).map((value, index) => {
+			if (!this.labels[index]) return value;
+			const name = element("bdi.row-name", this.labels[index]);
+			name.title = this.labels[index];
+			return element("span.named", this.messages.phrase("named", { value, name }));
+		});
+		return element("span.range", this.messages.phrase("range", { start, end }));
 	}
 
 	/**
@@ -85,7 +93,9 @@ export class Figures {
 
 	/** @returns {Element[]} */
 	median() {
-		return this.summary.spread?.median ? [this.labelled("median", rounded(this.summary.spread.median))] : [];
+		const { spread } = this.summary;
+		if (spread?.may_have_total) return [element("span.plain", this.messages.phrase("mayHaveTotal"))];
+		return spread?.median ? [this.labelled("median", rounded(spread.median))] : [];
 	}
 
 	/** @returns {Element[]} the share of missing values, if there are any */

@@ -1,15 +1,17 @@
 /* Decides how much of a file to read, and turns it into a table with figures.
  *
- * Invariants: figures describe all rows of a file except its totals, or there are none.  A column that the steward left
- * out is never stored.  Signed positions are trusted only in a verified file; in any other, columns are found by their names. */
+ * Invariants: figures describe all rows of a file except its totals and notes, or there are none.  A column that the steward
+ * left out is never stored.  Signed positions are trusted only in a verified file; in any other, columns are found by their
+ * names.  Without a signed header, no row is taken for one. */
 import { read_delimited } from "./delimited.mjs";
 import { download, verify } from "./download.mjs";
 import { Refusal } from "./job.mjs";
+import { find_omitted, leave_out } from "./omitted.mjs";
 import { summarise } from "./summary.mjs";
 import { CELLS_MAX, Table } from "./table.mjs";
-import { find_sums, find_totals, leave_out } from "./totals.mjs";
 import { read_workbook } from "./workbook.mjs";
 
+/** @typedef {import("./download.mjs").Download} Download */
 /** @typedef {import("./download.mjs").Extent} Extent */
 /** @typedef {import("./download.mjs").Trust} Trust */
 /** @typedef {import("./job.mjs").Job} Job */
@@ -22,12 +24,12 @@ import { read_workbook } from "./workbook.mjs";
  *
  * @typedef {object} Layout
  * @property {boolean} is_own whether this node's inbox serves the file
- * @property {string} sheet of a workbook; empty for delimited text
- * @property {number} delimiter a code point
+ * @property {string} sheet of a workbook; empty for delimited text, or if none of several has a header
+ * @property {number} delimiter a code point; 0 for a workbook
  * @property {string} encoding
  * @property {string} decimal
- * @property {number} header_row
- * @property {number} rows
+ * @property {number} header_row 0 if no header is signed
+ * @property {number} rows -1 in that case
  * @property {Field[]} fields
  * @property {boolean} omits whether the steward has left out a column
  *
@@ -36,15 +38,24 @@ import { read_workbook } from "./workbook.mjs";
  * @typedef {object} Contents
  * @property {Table} table with at least one row
  * @property {Field[]} fields one for each column of the table; a changed file may have new ones
- * @property {import("./summary.mjs").Summary[] | null} summaries null if the table has only the first rows
- * @property {import("./totals.mjs").Total[]} totals the rows that the summaries leave out
+ * @property {Field[]} blank_fields the columns that were dropped, because they have neither a heading nor a value
+ * @property {string} sheet the name of the one that was read
+ * @property {import("./summary.mjs").Summary[] | null} summaries null if the table has only the first rows, or no header
+ * @property {import("./omitted.mjs").Omitted | null} omitted the rows that the summaries leave out
+ * @property {boolean} is_whole whether the table has all rows
  * @property {boolean} is_too_large whether the file exceeds a limit, so that reading more is useless
  * @property {Trust} trust
  */
 
 const FILE_BYTES_MAX = 50e6, UNASKED_BYTES_MAX = 1e6, UNASKED_WORKBOOK_CELLS_MAX = 1e5, HEAD_ROWS = 100;
+const INSTANT_CELLS_MAX = 2e4; // Their figures are ready so soon that earlier rows would only flicker.
 const WHOLE_FILE = { bytes_max: FILE_BYTES_MAX, is_range: false }, SMALL_FILE = { bytes_max: UNASKED_BYTES_MAX, is_range: false };
 const FIRST_ROWS = { bytes_max: 65536, is_range: true }, HEAD_OF_LARGE_FILE = { bytes_max: UNASKED_BYTES_MAX, is_range: true };
+
+/** @param {SignedFile} file */
+function is_workbook(file) {
+	return file.sheet !== "" || file.delimiter === 0;
+}
 
 /**
  * @param {SignedFile} file
@@ -52,14 +63,16 @@ const FIRST_ROWS = { bytes_max: 65536, is_range: true }, HEAD_OF_LARGE_FILE = { 
  * @returns {{unasked: Extent | null, asked: Extent | null}} the part to read once the file is on the screen, and that to
  *   read after a click
  */
-export function plan_reading({ is_own, sheet, size, rows, fields }, saves_data) {
+export function plan_reading(file, saves_data) {
+	const { is_own, size, rows, fields, header_row } = file, is_book = is_workbook(file);
 	const cells = rows * fields.filter((field) => field.position >= 0).length, is_free = is_own && !saves_data;
 	if (size > FILE_BYTES_MAX || cells > CELLS_MAX) {
-		const asked = sheet ? null : HEAD_OF_LARGE_FILE; // A workbook cannot be read in part.
+		const asked = is_book ? null : HEAD_OF_LARGE_FILE; // A workbook cannot be read in part.
 		return { unasked: is_free ? asked : null, asked };
 	}
-	const is_small = size >= 0 && size <= UNASKED_BYTES_MAX && (!sheet || cells <= UNASKED_WORKBOOK_CELLS_MAX);
-	return { unasked: !is_free ? null : is_small ? SMALL_FILE : sheet ? null : FIRST_ROWS, asked: WHOLE_FILE };
+	const is_small = size >= 0 && size <= UNASKED_BYTES_MAX && (!is_book || cells <= UNASKED_WORKBOOK_CELLS_MAX);
+	const asked = header_row > 0 || is_book ? WHOLE_FILE : is_small ? SMALL_FILE : HEAD_OF_LARGE_FILE;
+	return { unasked: !is_free ? null : is_small ? SMALL_FILE : is_book ? null : FIRST_ROWS, asked };
 }
 
 /**
@@ -97,50 +110,104 @@ function match_fields({ fields, omits }, header, trust) {
 
 /**
  * @param {SignedFile} file
- * @param {import("./download.mjs").Download} received
+ * @param {Download} received
+ * @param {import("./table.mjs").RowHandler} on_row
+ * @param {Job} job
+ * @returns {Promise<string>} the name of the sheet; empty for delimited text
+ */
+async function read_rows(file, received, on_row, job) {
+	if (is_workbook(file)) return read_workbook(received.bytes, file.sheet, on_row, job);
+	await read_delimited(received, file, on_row, job);
+	return "";
+}
+
+/**
+ * @param {number} position
+ * @returns {string} as in a spreadsheet: A to Z, then AA
+ */
+function letters_of(position) {
+	return (position < 26 ? "" : letters_of(Math.floor(position / 26) - 1)) + String.fromCharCode(65 + position % 26);
+}
+
+/**
+ * Read the first rows of a file without a signed header.
+ * @param {SignedFile} file
+ * @param {Download} received
+ * @param {Job} job
+ * @returns {Promise<Pick<Contents, "table" | "fields" | "sheet" | "is_whole">>}
+ */
+async function read_lettered(file, received, job) {
+	/** @type {string[][]} */
+	const rows = [];
+	const sheet = await read_rows(file, received, (cells) => rows.length <= HEAD_ROWS && rows.push(cells) > 0, job);
+	const head = rows.slice(0, HEAD_ROWS), width = Math.max(0, ...head.map((cells) => cells.length));
+	const positions = [...new Array(width).keys()].filter((position) => head.some((cells) => cells[position]?.trim()));
+	if (file.omits || positions.length === 0) throw new Error("no rows to show");
+	const table = new Table(positions, head.length);
+	for (const cells of head) table.add(cells);
+	table.close();
+	return {
+		table, sheet, is_whole: received.is_whole && rows.length <= HEAD_ROWS,
+		fields: positions.map((position) => ({ name: letters_of(position), type: "any", position })),
+	};
+}
+
+/**
+ * @param {SignedFile} file
+ * @param {Download} received
  * @param {Trust} trust
  * @param {Job} job
- * @returns {Promise<{table: Table, fields: Field[], is_full: boolean}>} is_full: the table could not take all rows
+ * @returns {Promise<Pick<Contents, "table" | "fields" | "blank_fields"> & {is_full: boolean, gaps: number[]}>}
+ *   is_full: the table could not take all rows; gaps: the rows that follow an empty line
  */
 async function read_table(file, received, trust, job) {
 	/** @type {Table | undefined} */
 	let table;
 	/** @type {Field[]} */
 	let fields = [];
-	let count = 0, is_full = false;
-	/** @type {import("./table.mjs").RowHandler} */
-	const on_row = (cells, line, repeated) => {
+	/** @type {boolean[]} */
+	let are_named = [];
+	/** @type {number[]} */
+	const gaps = [];
+	let count = 0, last_line = 0, is_full = false;
+	await read_rows(file, received, (cells, line, covered) => {
 		if (line === file.header_row) {
 			const found = match_fields(file, cells, trust);
 			fields = [...found.values()];
+			are_named = [...found.keys()].map((position) => Boolean(cells[position]?.trim()));
 			table = new Table([...found.keys()], received.is_whole ? file.rows : HEAD_ROWS);
 		} else if (table) {
+			if (line > last_line + 1) gaps.push(count);
 			count++;
-			for (const column of repeated ?? []) cells[column] = ""; // It counts once.
-			is_full ||= !table.add(cells);
+			is_full ||= !table.add(cells, covered);
 		}
+		last_line = line;
 		return !is_full && (received.is_whole || count < HEAD_ROWS);
-	};
-	if (file.sheet) await read_workbook(received.bytes, file.sheet, on_row, job);
-	else await read_delimited(received, file, on_row, job);
-	if (!table || count === 0 || (file.sheet && trust === "verified" && count !== file.rows)) throw new Error("not the signed table");
-	return { table, fields, is_full };
+	}, job);
+	if (!table || count === 0 || (is_workbook(file) && trust === "verified" && count !== file.rows)) throw new Error("not the signed table");
+	table.close();
+	const are_kept = table.columns.map(({ values }, index) => are_named[index] || values.length > 1);
+	if (!are_kept.includes(true)) throw new Error("no columns to show");
+	table.keep_columns(are_kept);
+	return { table, is_full, gaps, fields: fields.filter((_, index) => are_kept[index]), blank_fields: fields.filter((_, index) => !are_kept[index]) };
 }
 
 /**
  * @param {SignedFile} file
  * @param {Table} table
  * @param {Field[]} fields
- * @param {import("./totals.mjs").Total[]} totals the rows to leave out
+ * @param {import("./omitted.mjs").Omitted} omitted
  * @param {Job} job
  * @returns {Promise<import("./summary.mjs").Summary[]>}
  */
-async function summarise_all(file, table, fields, totals, job) {
+async function summarise_all(file, table, fields, omitted, job) {
 	const summaries = [];
 	for (const [index, column] of table.columns.entries()) {
 		// A sheet's stored numbers have a decimal point, but its texts may follow any convention.
-		const decimal = file.sheet && column.values.some((text) => text.includes(".")) ? "." : file.decimal;
-		summaries.push(await summarise(leave_out(column, totals), fields[index].type, decimal, job));
+		const decimal = is_workbook(file) && column.values.some((text) => text.includes(".")) ? "." : file.decimal;
+		const summary = await summarise(await leave_out(column, omitted, job), fields[index].type, decimal, job);
+		if (summary.spread?.median && omitted.doubtful.includes(index)) Object.assign(summary.spread, { median: "", may_have_total: true });
+		summaries.push(summary);
 		if (job.is_due()) await job.pause(index / fields.length);
 	}
 	return summaries;
@@ -151,27 +218,23 @@ async function summarise_all(file, table, fields, totals, job) {
  * @param {SignedFile} file
  * @param {Extent} extent from plan_reading()
  * @param {Job} job
+ * @param {(head: Contents) => void} [on_head] receives the first rows of a large table, before its figures are computed
  * @returns {Promise<Contents>}
  */
-export async function load_file(file, extent, job) {
-	job.begin(0.4);
+export async function load_file(file, extent, job, on_head) {
+	job.begin(0.3);
 	const received = await download(file, extent, job), trust = await verify(file, received);
 	if (file.is_attached && trust === "changed") throw new Refusal("replaced");
-	if (file.sheet && !received.is_whole) throw extent === WHOLE_FILE ? new Refusal("oversized") : new Error("a larger file");
+	if (is_workbook(file) && !received.is_whole) throw extent === WHOLE_FILE ? new Refusal("oversized") : new Error("a larger file");
+	job.begin(0.6);
+	const plain = { summaries: null, omitted: null, is_too_large: false, trust };
+	if (file.header_row === 0) return { ...plain, blank_fields: [], ...await read_lettered(file, received, job) };
+	const { table, fields, blank_fields, is_full, gaps } = await read_table(file, received, trust, job);
+	const head = { ...plain, table: table.head(HEAD_ROWS), fields, blank_fields, sheet: file.sheet, is_whole: false };
+	if (is_full || !received.is_whole) return { ...head, is_too_large: is_full || extent === WHOLE_FILE || extent === HEAD_OF_LARGE_FILE };
+	if (table.length * fields.length > INSTANT_CELLS_MAX) on_head?.(head);
 	job.begin(0.85);
-	const { table, fields, is_full } = await read_table(file, received, trust, job);
-	if (is_full || !received.is_whole) {
-		const head = table.head(HEAD_ROWS), is_too_large = is_full || extent === WHOLE_FILE || extent === HEAD_OF_LARGE_FILE;
-		head.close();
-		return { table: head, fields, summaries: null, totals: [], is_too_large, trust };
-	}
-	table.close();
+	const omitted = await find_omitted(table, is_workbook(file) ? "." : file.decimal, gaps, job);
 	job.begin(1);
-	let totals = find_totals(table), summaries = await summarise_all(file, table, fields, totals, job);
-	if (totals.length === 0) {
-		totals = find_sums(table, summaries);
-		job.begin(1);
-		if (totals.length > 0) summaries = await summarise_all(file, table, fields, totals, job);
-	}
-	return { table, fields, summaries, totals, is_too_large: false, trust };
+	return { ...head, table, is_whole: true, omitted, summaries: await summarise_all(file, table, fields, omitted, job) };
 }

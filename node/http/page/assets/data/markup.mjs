@@ -35,10 +35,12 @@ export class Messages {
 	constructor(holder) {
 		const { lang } = document.documentElement;
 		this.texts = holder.dataset;
+		// The server and a file's values have Latin digits in every language.
+		const options = { numberingSystem: "latn" };
 		try {
-			this.locale = Intl.getCanonicalLocales(lang)[0];
+			this.locale = new Intl.Locale(lang, options).toString();
 		} catch {
-			this.locale = lang.split("-")[0]; // The subtags come from the request.
+			this.locale = new Intl.Locale(lang.split("-")[0], options).toString(); // The subtags come from the request.
 		}
 	}
 

@@ -20,7 +20,7 @@ export class RowsView {
 	 */
 	constructor(place, messages, contents, descriptions) {
 		const part = (/** @type {string} */ selector) => /** @type {HTMLElement} */ (place.querySelector(selector));
-		const { fields, summaries, table, totals } = contents;
+		const { fields, summaries } = contents;
 		this.messages = messages;
 		this.contents = contents;
 		this.scroller = part(".scroll");
@@ -28,21 +28,22 @@ export class RowsView {
 		this.back = part("[data-back]");
 		this.more = part("[data-more]");
 		this.start = 0;
-		this.page_rows = OPENING_ROWS;
+		this.full_page_rows = Math.min(PAGE_ROWS, Math.floor(PAGE_CELLS_MAX / fields.length));
+		// The reader may have asked for more rows before the figures arrived.
+		this.page_rows = this.scroller.classList.contains("paged") ? this.full_page_rows : OPENING_ROWS;
 		/** @type {Order | null} */
 		this.order = null;
 		/** @type {Job | null} */
 		this.sorting = null;
 		this.are_numbers = fields.map((field, index) => /^(integer|number)$/.test((summaries?.[index] ?? field).type));
 		this.headings = fields.map((field, index) => this.heading(field.name, descriptions[index], index));
-		this.figures = (summaries ?? []).map((summary) => {
-			const figures = new Figures(summary, table.length - totals.length, messages);
+		this.figures = (summaries ?? []).map((_, column) => {
+			const figures = new Figures(contents, column, messages);
 			return element("td", figures.shape(), figures.values(), " ", ...figures.missing_share());
 		});
 		this.body = element("tbody");
 		this.scroller.replaceChildren(element("table.sheet",
 			element("thead", element("tr", ...this.headings), ...summaries ? [element("tr.figures", ...this.figures)] : []), this.body));
-		this.scroller.classList.remove("paged");
 		this.back.onclick = () => this.turn(-1);
 		this.more.onclick = () => this.turn(1);
 		this.draw();
@@ -71,9 +72,8 @@ export class RowsView {
 
 	/** @param {1 | -1} step */
 	turn(step) {
-		const page_rows = Math.min(PAGE_ROWS, Math.floor(PAGE_CELLS_MAX / this.headings.length));
-		if (this.page_rows === page_rows) this.start += step * page_rows;
-		this.page_rows = page_rows;
+		if (this.page_rows === this.full_page_rows) this.start += step * this.page_rows;
+		this.page_rows = this.full_page_rows;
 		this.scroller.classList.add("paged");
 		this.draw();
 		this.scroller.scrollTop = 0;

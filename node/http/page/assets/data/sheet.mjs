@@ -13,7 +13,7 @@ import { attributes_of, walk_xml } from "./xml.mjs";
 /** @typedef {import("./job.mjs").Job} Job */
 /** @typedef {import("./table.mjs").RowHandler} RowHandler */
 /** @typedef {{strings: string[], formats: Format[], is_from_1904: boolean}} Book the parts that all sheets share */
-/** @typedef {{left: number, right: number, top: number, bottom: number, value: string, is_number?: boolean}} Merge */
+/** @typedef {{left: number, right: number, top: number, bottom: number, value: string}} Merge */
 
 const CELL_LENGTH_MAX = 131072; // four times the limit of Excel
 const NO_FORMAT = read_format("");
@@ -84,12 +84,11 @@ class Merges {
 	/**
 	 * @param {string[]} cells of the next row with content; they are changed
 	 * @param {number} line
-	 * @param {boolean[]} are_numbers for each of the cells
-	 * @returns {number[]} the columns that repeat a stored number
+	 * @returns {number[]} the covered columns, as for a RowHandler
 	 */
-	apply(cells, line, are_numbers) {
+	apply(cells, line) {
 		/** @type {number[]} */
-		const repeated = [];
+		const covered = [];
 		for (let merge; (merge = this.waiting.at(-1)) && merge.top <= line; this.waiting.pop())
 			for (let column = merge.left; merge.bottom >= line && column <= merge.right; column++) {
 				if ((this.latest[column]?.bottom ?? 0) >= line) throw new Error("merged cells overlap");
@@ -97,11 +96,11 @@ class Merges {
 			}
 		this.latest.forEach((merge, column) => {
 			if (!merge || merge.bottom < line) return;
-			if (column === merge.left && merge.top === line) Object.assign(merge, { value: cells[column] ?? "", is_number: are_numbers[column] });
-			else if (column === merge.left && merge.is_number) repeated.push(column);
+			if (column === merge.left && merge.top === line) merge.value = cells[column] ?? "";
+			else if (merge.value.trim() !== "") covered.push(column);
 			cells[column] = column === merge.left ? merge.value : "";
 		});
-		return repeated;
+		return covered;
 	}
 }
 
@@ -143,8 +142,6 @@ class SheetReader {
 		this.is_hidden = false;
 		/** @type {string[]} */
 		this.cells = [];
-		/** @type {boolean[]} */
-		this.are_numbers = [];
 		this.column = -1;
 		this.type = "";
 		this.format = NO_FORMAT;
@@ -219,7 +216,6 @@ class SheetReader {
 		if (this.column >= COLUMNS_MAX) throw new Refusal("oversized");
 		if (this.is_hidden || this.hidden_columns[this.column]) throw new Refusal("concealed");
 		this.cells[this.column] = text;
-		this.are_numbers[this.column] = this.type === "n";
 	}
 
 	end_row() {
@@ -228,8 +224,8 @@ class SheetReader {
 		if (this.place.line <= this.last_line) throw new Error("rows out of order");
 		this.cells = [];
 		this.last_line = this.place.line;
-		const repeated = this.merges.apply(cells, this.last_line, this.are_numbers);
-		if (cells.some(Boolean)) this.on_row(cells, this.last_line, repeated);
+		const covered = this.merges.apply(cells, this.last_line);
+		if (cells.some(Boolean)) this.on_row(cells, this.last_line, covered);
 	}
 }
 
@@ -239,9 +235,11 @@ class SheetReader {
  * @param {Book} book
  * @param {RowHandler} on_row
  * @param {Job} job
+ * @returns {Promise<boolean>} whether the sheet has content
  */
 export async function read_sheet(xml, book, on_row, job) {
 	const reader = new SheetReader(book, await read_merges(xml, job), on_row);
 	await walk_xml(xml, reader, job);
 	reader.end_row();
+	return reader.last_line > 0;
 }

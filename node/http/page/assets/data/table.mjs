@@ -5,12 +5,13 @@
  * Invariants: value 0 is the empty cell.  The counts of each column add up to the table's length. */
 
 /**
- * @typedef {{values: string[], counts: number[], ids: Uint32Array}} Column
+ * @typedef {{values: string[], counts: number[], ids: Uint32Array, covered?: Uint8Array}} Column
+ *   covered has a 1 for each row in which a merged cell from above or from the left covers the column
  *
  * @callback RowHandler receives each row that has content
  * @param {string[]} cells at most COLUMNS_MAX; empty cells may be absent
  * @param {number} line counted from 1, including empty rows
- * @param {number[]} [repeated] the columns in which a merged cell repeats a stored number
+ * @param {number[]} [covered] the columns that a merged cell with a value covers, apart from its first cell
  * @returns {boolean} whether to continue
  */
 
@@ -40,15 +41,20 @@ export class Table {
 			const ids = new Uint32Array(room);
 			ids.set(column.ids.subarray(0, room));
 			column.ids = ids;
+			if (!column.covered) continue;
+			const covered = new Uint8Array(room);
+			covered.set(column.covered.subarray(0, room));
+			column.covered = covered;
 		}
 	}
 
 	/**
 	 * Add a row, without the spaces around its cells.
 	 * @param {string[]} cells
+	 * @param {number[]} [covered] as for a RowHandler
 	 * @returns {boolean} false if the table exceeds a limit; it then takes no more rows
 	 */
-	add(cells) {
+	add(cells, covered) {
 		if (this.length === this.rows_max || this.value_count > VALUES_MAX) return false;
 		if (this.length === this.room) this.resize(Math.min(2 * this.room, this.rows_max));
 		const { columns, positions, indexes, length } = this;
@@ -65,6 +71,12 @@ export class Table {
 			counts[id]++;
 			ids[length] = id;
 		}
+		for (const position of covered ?? []) {
+			const column = columns[positions.indexOf(position)];
+			if (!column) continue;
+			column.covered ||= new Uint8Array(this.room);
+			column.covered[length] = 1;
+		}
 		this.length++;
 		return this.value_count <= VALUES_MAX;
 	}
@@ -73,6 +85,12 @@ export class Table {
 	close() {
 		this.indexes = [];
 		if (this.room > this.length) this.resize(this.length);
+	}
+
+	/** @param {boolean[]} are_kept for each column of a closed table */
+	keep_columns(are_kept) {
+		this.positions = this.positions.filter((_, index) => are_kept[index]);
+		this.columns = this.columns.filter((_, index) => are_kept[index]);
 	}
 
 	/**
@@ -85,11 +103,12 @@ export class Table {
 
 	/**
 	 * @param {number} count
-	 * @returns {Table} a copy of at most so many rows
+	 * @returns {Table} a closed copy of at most so many rows
 	 */
 	head(count) {
 		const copy = new Table([...this.positions.keys()], count);
 		while (copy.length < Math.min(count, this.length)) copy.add(this.row(copy.length));
+		copy.close();
 		return copy;
 	}
 }

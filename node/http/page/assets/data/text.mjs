@@ -5,13 +5,22 @@ const SHOWN_LENGTH_MAX = 200;
 /**
  * Shorten a value, and replace the characters that are invisible or reverse the text after them.
  * @param {string} value
+ * @param {number} length_max in characters
  * @returns {string}
  */
-export function printable(value) {
-	const start = value.slice(0, 2 * SHOWN_LENGTH_MAX + 1);
+export function shortened(value, length_max) {
+	const start = value.slice(0, 2 * length_max + 1);
 	const characters = [...start.replace(/\s+/g, " ").replace(/[\p{Cc}\u202d\u202e]/gu, "\ufffd")];
-	const is_cut = characters.length > SHOWN_LENGTH_MAX || start.length < value.length;
-	return characters.slice(0, SHOWN_LENGTH_MAX).join("") + (is_cut ? "\u2026" : "");
+	const is_cut = characters.length > length_max || start.length < value.length;
+	return characters.slice(0, length_max).join("") + (is_cut ? "\u2026" : "");
+}
+
+/**
+ * @param {string} value
+ * @returns {string} as from shortened(), with the length of a cell
+ */
+export function printable(value) {
+	return shortened(value, SHOWN_LENGTH_MAX);
 }
 
 /**

@@ -1,164 +1,283 @@
-/* Finds the rows of totals in a table, which the figures leave out.
+/* Finds the rows of totals in a table by arithmetic.  No word has a meaning, so a district may be called "Total".
  *
- * Below "North, 110" and "South, 150", the row "Total, 260" is one, and so is "Total Kenya, 260".  Among "Total rainfall, 9"
- * and "Total sunshine, 4", the word is part of the data.  Only a table that begins or ends with a total is searched for
- * further ones, such as "Sub-total" and "North total".
+ * Below 28271, 14042 and 16274, the row 58587 is a total.  6 below 1, 2 and 3 is not, because chance can explain it.  Each
+ * sum therefore gets the odds against an accident.  Rows with the same label multiply their odds, so "Both" is proved if
+ * it follows "Male" and "Female" often enough.
  *
- * Without such a word, the first or last row is a total if it is the sum of the others, and chance cannot explain that.
- * "Kenya, 29940" below 28271, 42 and 1627 is one, but 6 below 1, 2 and 3 is not. */
+ * A sweep walks down or up the table, and compares each row with the rows that it has kept.  Totals are not kept, so a
+ * grand total is the sum of the same rows as its subtotals.
+ *
+ * Invariants: a total is the sum of the run of rows directly above or below it, within rounding, or the mean that follows
+ * the total of the whole table.  At least one row remains. */
+import { BATCH } from "./job.mjs";
+import { read_number } from "./values.mjs";
 
-/** @typedef {import("./table.mjs").Column} Column */
+/** @typedef {import("./job.mjs").Job} Job */
 /** @typedef {import("./table.mjs").Table} Table */
-/** @typedef {{row: number, label: string}} Total */
-/** @typedef {Column & {places: Float64Array, sum: number}} Numbers a column of numbers; see Axis */
-
-const LABEL_LENGTH_MAX = 60, FOOTNOTES_MAX = 30;
-const PARTS_MIN = 3, ODDS_MIN = 10000;
-const SUM_ERROR = 1e-12, STEP_ERROR = 1e-9; // of floating point, relative to the total
 
 /**
- * @param {string} text
- * @returns {string} its words in lower case and without accents; Chinese and Korean lose their spaces, as in "合 计"
+ * @typedef {object} Numbers a column in which most filled cells are numbers
+ * @property {number} index in the table
+ * @property {Uint32Array} ids as in the Column, but 0 for a covered cell
+ * @property {number[]} counts
+ * @property {Float64Array} places of each value: 1250.5 for "1,250.50", and NaN for text
+ * @property {Float64Array} written its digits: 125050
  */
-function words_of(text) {
-	return text.toLowerCase().normalize("NFKD").replace(/[\u0300-\u036f]/g, "").normalize().replace(/[^\p{L}\p{M}]+/gu, " ").trim()
-		.replace(/(?<=[\p{sc=Han}\p{sc=Hangul}]) /gu, "");
-}
 
-// The list "totals" of catalog/data/cells.txt, in all languages.
-const TOTAL_WORDS = (
-	"المجموع|الإجمالي|общо|celkem|i alt|gesamt|summe|gesamtsumme|insgesamt|σύνολο|total|totals|grand total|" +
-	"sum|subtotal|total general|totales|suma|kokku|جمع|جمع کل|yhteensä|totaux|total général|somme|סה כ|סך הכל|" +
-	"ukupno|összesen|mindösszesen|jumlah|juml|totale|totali|somma|合計|計|합계|총계|계|iš viso|kopā|totaal|totalt|" +
-	"razem|ogółem|łącznie|total geral|totais|soma|итого|всего|spolu|skupaj|укупно|jumla|รวม|รวมทั้งหมด|" +
-	"toplam|genel toplam|всього|усього|разом|tổng|tổng cộng|合计|总计|總計|总数").split("|").map(words_of);
-const TOTAL_AT_END = new RegExp(String.raw`^(?:${TOTAL_WORDS.join("|")}) | (?:${TOTAL_WORDS.join("|")})$|[合总總][计計]$`);
-
-/**
- * @param {string} text
- * @returns {boolean} whether its first or last word is one for a total
- */
-function mentions_total(text) {
-	return text.length <= LABEL_LENGTH_MAX && TOTAL_AT_END.test(words_of(text));
-}
-
-/**
- * @param {string} text
- * @returns {boolean} whether it is only a word for a total
- */
-function is_total(text) {
-	return text.length <= LABEL_LENGTH_MAX && TOTAL_WORDS.includes(words_of(text).replace(/^sub /, "sub"));
-}
+const ODDS_MIN = 1e4; // that prove a total
+const COLUMN_ODDS_MAX = 1e6; // The numbers of one column may follow a pattern, so they never prove everything.
+const FAILURE_ODDS = 0.01; // of a label, for each of its rows that is no sum
+const REPEATS_MAX = 1000; // A value of 7 proves nothing once it occurs 7,000 times.
+const PRECISE_DIGITS_MIN = 100, FLOAT_ERROR = 1e-9, SWEEPS_MAX = 6;
 
 /**
  * @param {Table} table
- * @param {number} row the first or the last
- * @returns {number} the column that calls the row a total, or -1
+ * @param {string} decimal the mark
+ * @param {Job} job
+ * @returns {Promise<Numbers[]>}
  */
-function find_label(table, row) {
-	const cells = table.row(row), first_text = cells.findIndex((text) => /\p{L}/u.test(text));
-	if (!cells.some((text) => /\d/.test(text))) return -1;
-	return cells.findIndex((text, index) => {
-		const { values, counts, ids } = table.columns[index];
-		if (counts[ids[row]] === table.length) return false;
-		return is_total(text) || (index === first_text && mentions_total(text) &&
-			(values.some(is_total) || !values.some((other) => other !== text && mentions_total(other))));
-	});
-}
-
-/**
- * @param {Table} table
- * @returns {number} the last row, except for notes in a single cell
- */
-function find_last(table) {
-	let last = table.length - 1;
-	while (last > 0 && table.length - last <= FOOTNOTES_MAX && table.columns.length > 1 && table.row(last).filter(Boolean).length < 2) last--;
-	return last;
-}
-
-/**
- * @param {Table} table
- * @returns {Total[]} the rows with a word for a total; never all rows
- */
-export function find_totals(table) {
-	const last = find_last(table), labelling = [0, last].map((row) => find_label(table, row));
-	if (labelling.every((index) => index < 0)) return [];
-	/** @type {Map<number, Total>} */
-	const totals = new Map();
-	for (const [index, { values, counts, ids }] of table.columns.entries()) {
-		const are_labels = values.map((text, id) =>
-			counts[id] <= last && /\p{L}/u.test(text) && (is_total(text) || (labelling.includes(index) && mentions_total(text))));
-		for (let row = 0; row <= last; row++)
-			if (are_labels[ids[row]] && !totals.has(row)) totals.set(row, { row, label: values[ids[row]] });
+export async function find_numbers(table, decimal, job) {
+	const columns = [];
+	for (const [index, { values, counts, ids, covered }] of table.columns.entries()) {
+		const places = new Float64Array(values.length).fill(NaN), written = new Float64Array(values.length);
+		let majority = 0;
+		for (let id = 1; id < values.length; id++) {
+			const number = read_number(values[id], decimal, false);
+			if (Number.isFinite(number)) {
+				places[id] = number;
+				written[id] = Number(values[id].replace(/e.*|\D/gi, ""));
+			}
+			majority += Number.isFinite(number) ? counts[id] : -1; // A mark such as "NA" may fill most rows.
+			if (id % BATCH === 0 && job.is_due()) await job.pause();
+		}
+		if (majority > 0) columns.push({ index, ids: covered ? ids.map((id, row) => covered[row] ? 0 : id) : ids, counts, places, written });
+		if (job.is_due()) await job.pause();
 	}
-	return totals.size > last ? [] : [...totals.values()];
+	return columns;
 }
 
 /**
  * @param {Numbers} column
- * @param {number[]} rows the total, and any other row that is not one of its parts
- * @returns {number} the odds against an accidental sum: the total in steps of the parts' greatest common divisor.  They are 6
- *   for 100, 200 and 300, and 1 if there are too few parts, or if one is as large as the total.
+ * @param {number} row which has a number other than 0
+ * @param {Uint32Array} parts
+ * @returns {number} by how much the row differs from the sum of the parts; NaN if rounding cannot explain that
  */
-function find_odds({ places, counts, ids }, rows) {
-	const total = Math.abs(places[ids[rows[0]]]), others = rows.map((row) => ids[row]);
-	let step = total, parts = 0;
-	for (let id = 1; id < places.length; id++) {
-		const count = others.includes(id) ? counts[id] - others.filter((other) => other === id).length : counts[id];
-		let rest = Math.abs(places[id]);
-		if (count === 0 || !rest) continue;
-		if (rest >= total) return 1;
-		parts += count;
-		while (rest > total * STEP_ERROR) [step, rest] = [rest, step % rest];
+function find_error({ places, written, ids }, row, parts) {
+	const total = Math.abs(places[ids[row]]), last_digit = total / written[ids[row]];
+	let error = -places[ids[row]];
+	for (let i = 0; i < parts.length; i++) error += places[ids[parts[i]]] || 0;
+	error = Math.abs(error);
+	return error <= total * FLOAT_ERROR ? 0 : error <= last_digit * Math.sqrt(parts.length) ? error : NaN;
+}
+
+/**
+ * @param {Numbers} column
+ * @param {number} row which has a number other than 0
+ * @param {Uint32Array} parts
+ * @returns {number} the odds against an accidental sum, or NaN if it is no sum.  They are low if the parts are round, if one
+ *   is nearly the whole, or if the total is round or frequent, as 100 is among shares.
+ */
+function find_odds(column, row, parts) {
+	const { places, written, counts, ids } = column, error = find_error(column, row, parts);
+	if (Number.isNaN(error)) return NaN;
+	const total = Math.abs(places[ids[row]]), slack = total * FLOAT_ERROR;
+	let largest = 0, largest_id = 0, step = total, digits = written[ids[row]];
+	for (let i = 0; i < parts.length; i++) {
+		let rest = Math.abs(places[ids[parts[i]]] || 0);
+		if (rest > largest) [largest, largest_id] = [rest, ids[parts[i]]];
+		while (rest > slack) [step, rest] = [rest, step % rest]; // the greatest common divisor
 	}
-	return parts < PARTS_MIN ? 1 : Math.round(total / step);
+	while (digits % 10 === 0) digits /= 10;
+	// Long numbers may have few possible values: 0.6700000762939453 is 0.67 in single precision, and 3.333333 recurs on a scale.
+	if (digits * FLOAT_ERROR > 1 && total % 1 !== 0 && Math.fround(total) === total) digits = PRECISE_DIGITS_MIN;
+	if (counts[ids[row]] > 2 && counts[largest_id] > 2) digits = Math.min(digits, ids.length);
+	// In 1, 2, 4, 8 and so on, every number is nearly the sum of those before it.
+	const steps = Math.abs(total - 2 * largest) <= slack ? 1 : Math.round((total - largest) / (step + 2 * error));
+	return Math.max(0, Math.min(digits / counts[ids[row]], steps));
+}
+
+/**
+ * Columns of rates and codes do not add up, so only the best columns count.
+ * @param {Numbers[]} columns
+ * @param {number} row
+ * @param {Uint32Array} parts
+ * @returns {number} the product of their odds, divided by the ways to choose them; 0 if the row is no sum
+ */
+function prove(columns, row, parts) {
+	/** @type {number[]} */
+	const all = [];
+	let filled = 0, sums = 0, product = 1, best = 0;
+	for (const column of columns) {
+		if (!column.places[column.ids[row]]) continue;
+		const odds = find_odds(column, row, parts);
+		filled++;
+		if (odds >= 0) sums++;
+		// Proportional columns, such as a count and its share, have equal odds and count once.
+		if (odds > 0 && !all.includes(odds)) all.push(odds);
+	}
+	all.sort((a, b) => b - a);
+	for (let i = 0; i < all.length; i++) best = Math.max(best, product *= Math.min(all[i], COLUMN_ODDS_MAX) * (i + 1) / (filled - i));
+	// If all parts but one are 0, the row is a sum, but proves nothing.
+	return best || Number(filled > 0 && sums === filled);
 }
 
 /**
  * @param {Numbers[]} columns
- * @param {number[]} rows as for find_odds()
- * @returns {boolean} whether one column proves the sum, or most columns together.  Zeros prove nothing.
+ * @param {number} row
+ * @param {number} part
+ * @returns {boolean} whether the row has the same numbers, as the total of a single part does
  */
-function is_sum(columns, rows) {
-	const filled = columns.filter(({ places, ids }) => places[ids[rows[0]]]);
-	const odds = filled.filter(({ places, ids, sum }) => {
-		const [total, other] = rows.map((row) => places[ids[row]]);
-		return Math.abs(sum - (other || 0) - 2 * total) <= Math.abs(total) * SUM_ERROR;
-	}).map((column) => find_odds(column, rows));
-	// Proportional columns, such as a count and its share, have equal odds and count once.
-	return odds.some((each) => each >= ODDS_MIN * filled.length) ||
-		(2 * odds.length > filled.length && [...new Set(odds)].reduce((product, each) => product * each) >= ODDS_MIN);
+function is_repeat(columns, row, part) {
+	return columns.every(({ places, ids }) => ids[row] === ids[part] || Number.isNaN(places[ids[row]])) &&
+		columns.some(({ places, ids }) => places[ids[row]]);
+}
+
+/**
+ * Only ever larger values go back over the same rows, so all calls together take little more than linear time.
+ * @param {Numbers} column
+ * @param {number} row
+ * @param {Uint32Array} kept
+ * @param {number} count of these
+ * @returns {number} where in kept a run starts that may add up to the row, or -1
+ */
+function find_start({ places, written, counts, ids }, row, kept, count) {
+	if (written[ids[row]] * REPEATS_MAX <= counts[ids[row]]) return -1;
+	const total = Math.abs(places[ids[row]]);
+	let rest = total, start = count, last = 0;
+	while (start > 0 && rest > total * FLOAT_ERROR) {
+		last = Math.abs(places[ids[kept[--start]]] || 0);
+		rest -= last;
+	}
+	if (-rest > last / 2) {
+		start++;
+		rest += last;
+	}
+	return count - start > 1 && Math.abs(rest) <= total * FLOAT_ERROR + Math.sqrt(count - start) ? start : -1;
+}
+
+/**
+ * @param {Numbers[]} columns
+ * @param {number} row
+ * @param {number} total the row with the sum of the parts
+ * @param {Uint32Array} parts
+ * @returns {boolean} whether the row has their mean wherever it has a number and the total is a sum
+ */
+function is_mean(columns, row, total, parts) {
+	const summed = columns.filter((column) =>
+		column.places[column.ids[row]] && column.places[column.ids[total]] && find_error(column, total, parts) >= 0);
+	return summed.some(({ written, ids }) => written[ids[row]] > PRECISE_DIGITS_MIN) && summed.every(({ places, written, ids }) => {
+		const count = parts.reduce((sum, part) => sum + Number(!Number.isNaN(places[ids[part]])), 0);
+		return Math.abs(places[ids[total]] / count / places[ids[row]] - 1) <= 0.5 / written[ids[row]] + FLOAT_ERROR;
+	});
+}
+
+/**
+ * Mark the totals that follow their parts and need no other row's evidence.
+ * @param {Numbers[]} columns
+ * @param {Uint32Array} order the rows that are not yet marked, from the top or from the bottom
+ * @param {Uint8Array} found
+ * @param {Job} job
+ * @returns {Promise<Float64Array>} the odds that each row gives its label; 0 if it is no sum
+ */
+async function sweep(columns, order, found, job) {
+	const { length } = order, kept = new Uint32Array(length), odds = new Float64Array(found.length);
+	const batch = Math.ceil(BATCH / columns.length ** 2);
+	for (let at = 0, count = 0; at < length; at++) {
+		if (at % batch === 0 && job.is_due()) await job.pause();
+		// The last two rows may be the total and its mean.  The first may number the columns, and parts may be negative.
+		const row = order[at], is_last = at >= length - 2, starts = is_last ? [0, 1].filter((start) => start < count) : [];
+		if (found[row]) continue;
+		if (count > 0 && is_repeat(columns, row, kept[count - 1])) odds[row] = 1;
+		for (const column of columns) {
+			const start = find_start(column, row, kept, count);
+			if (start >= 0 && !starts.includes(start)) starts.push(start);
+		}
+		for (const start of starts) {
+			const parts = kept.subarray(start, count), proof = prove(columns, row, parts), is_whole = is_last && start <= 1;
+			odds[row] = Math.max(odds[row], proof / parts.length);
+			// A run from the table's edge is one of few.  Any other is one of many, and needs more proof.
+			if (proof < ODDS_MIN * (start === 0 || is_whole ? 1 : length * parts.length)) continue;
+			found[row] = 1;
+			if (is_whole && at + 1 < length && is_mean(columns, order[at + 1], row, parts)) found[order[at + 1]] = 1;
+			break;
+		}
+		if (!found[row]) kept[count++] = row;
+	}
+	return odds;
+}
+
+/**
+ * Mark the sums whose label is proved by all its rows together.  A label that a sum shares with its nearest part, such as
+ * their region, does not tell them apart.
+ * @param {Table} table
+ * @param {Uint32Array} order as for sweep()
+ * @param {Float64Array} odds from sweep()
+ * @param {Uint8Array} found
+ * @param {Job} job
+ * @returns {Promise<boolean>} whether there were any
+ */
+async function pool_labels(table, order, odds, found, job) {
+	let has_more = false;
+	for (const { values, ids } of table.columns) {
+		const proofs = new Float64Array(values.length), needed = Math.log(ODDS_MIN * values.length), failure = Math.log(FAILURE_ODDS);
+		const sums = [];
+		for (let at = 0, nearest = -1; at < order.length; at++) {
+			if (at % BATCH === 0 && job.is_due()) await job.pause();
+			const row = order[at], id = ids[row], is_sum = odds[row] > 0 && id !== nearest;
+			proofs[id] += is_sum ? Math.log(odds[row]) : failure;
+			if (found[row]) continue;
+			if (is_sum) sums.push(row);
+			nearest = id;
+		}
+		for (const row of sums) {
+			if (proofs[ids[row]] < needed || !/\p{L}/u.test(values[ids[row]])) continue;
+			found[row] = 1;
+			has_more = true;
+		}
+	}
+	return has_more;
+}
+
+/**
+ * @param {Uint8Array} found
+ * @returns {Uint32Array} the other rows
+ */
+function list_unmarked(found) {
+	const rows = new Uint32Array(found.length);
+	let count = 0;
+	for (let row = 0; row < found.length; row++) if (!found[row]) rows[count++] = row;
+	return rows.subarray(0, count);
 }
 
 /**
  * @param {Table} table
- * @param {import("./summary.mjs").Summary[]} summaries of all rows
- * @returns {Total[]} the first or last row, if it is the sum of the others.  The row at the other end may be missing from
- *   the sum, because it may number the columns or repeat the total.
+ * @param {Numbers[]} columns not empty
+ * @param {Uint8Array} found gets a 1 for each total; it ends with the last row that has a number
+ * @param {Job} job
  */
-export function find_sums(table, summaries) {
-	const columns = summaries.flatMap(({ type, spread }, index) => {
-		if (!spread || type === "date" || type === "datetime") return [];
-		const column = table.columns[index], { places } = spread;
-		return { ...column, places, sum: places.reduce((sum, place, id) => sum + (place || 0) * column.counts[id], 0) };
-	});
-	let last = find_last(table);
-	// Unlike a note, a total without a label has a number in its single cell.
-	for (let row = last + 1; row < table.length; row++) if (columns.some(({ places, ids }) => places[ids[row]])) last = row;
-	return [[0, last], [last, 0]].filter((ends) => is_sum(columns, [ends[0]]) || is_sum(columns, ends)).map(([row]) => {
-		const cells = table.row(row).filter(Boolean);
-		return { row, label: cells.find((text) => /\p{L}/u.test(text)) ?? cells[0] };
-	});
+export async function mark_totals(table, columns, found, job) {
+	// A grand total appears only once its subtotals are marked, so a direction is swept again after any later finding.
+	const is_pending = [true, true];
+	for (let turn = 0; turn < SWEEPS_MAX; turn++) {
+		const direction = turn % 2;
+		if (!is_pending[direction]) continue;
+		const order = direction === 0 ? list_unmarked(found) : list_unmarked(found).reverse();
+		is_pending[direction] = await pool_labels(table, order, await sweep(columns, order, found, job), found, job);
+		is_pending[1 - direction] ||= list_unmarked(found).length < order.length;
+	}
+	if (!found.includes(0)) throw new Error("every row is a total");
 }
 
 /**
- * @param {Column} column
- * @param {Total[]} totals
- * @returns {Column} for summarise(): these rows are not counted, and a value that only they have is empty
+ * @param {Numbers[]} columns
+ * @param {Uint8Array} found after mark_totals()
+ * @returns {number[]} the columns in which the last row is the sum of the others, although it is not proved to be a total
  */
-export function leave_out(column, totals) {
-	if (totals.length === 0) return column;
-	const { ids } = column, values = [...column.values], counts = [...column.counts];
-	for (const { row } of totals) if (--counts[ids[row]] === 0) values[ids[row]] = "";
-	return { values, counts, ids };
+export function find_doubtful(columns, found) {
+	const row = found.length - 1, parts = list_unmarked(found.subarray(0, row));
+	return found[row] ? [] : columns.filter((column) => {
+		const { places, written, ids } = column, error = places[ids[row]] ? find_error(column, row, parts) : NaN;
+		// Rounding would explain too much among small numbers, such as 4 below 1 and 2.
+		return (error === 0 || (error > 0 && written[ids[row]] > PRECISE_DIGITS_MIN)) && parts.filter((part) => places[ids[part]]).length > 1;
+	}).map(({ index }) => index);
 }

@@ -101,21 +101,26 @@ async function read_formats(xml, job) {
 /**
  * Throws an error if the workbook is damaged or lacks the sheet, and a Refusal if it is too large or hides content.
  * @param {Uint8Array<ArrayBuffer>} bytes
- * @param {string} sheet_name
+ * @param {string} sheet_name empty for the first visible sheet with content
  * @param {import("./table.mjs").RowHandler} on_row
  * @param {Job} job
+ * @returns {Promise<string>} the name of the sheet
  */
 export async function read_workbook(bytes, sheet_name, on_row, job) {
 	const archive = new Archive(bytes), main = path_of(await read_links(archive, "", job), "officeDocument");
 	const xml = await archive.text(main, job), links = await read_links(archive, main, job);
-	const sheet = (await find_elements(xml, "sheet", job)).find((one) => one.get("name") === sheet_name);
-	const link = links.find((one) => one.id === sheet?.get("id"));
-	if (!sheet || !link) throw new Error("no such sheet");
-	if ((sheet.get("state") ?? "visible") !== "visible") throw new Refusal("concealed");
+	const is_visible = (/** @type {Map<string, string>} */ sheet) => (sheet.get("state") ?? "visible") === "visible";
+	const sheets = (await find_elements(xml, "sheet", job)).filter((one) => sheet_name ? one.get("name") === sheet_name : is_visible(one));
+	if (!sheets.every(is_visible)) throw new Refusal("concealed");
 	const book = {
 		is_from_1904: (await find_elements(xml, "workbookPr", job)).some((one) => is_true(one.get("date1904"))),
 		strings: await read_strings(await archive.text(path_of(links, "sharedStrings"), job), job),
 		formats: await read_formats(await archive.text(path_of(links, "styles"), job), job),
 	};
-	await read_sheet(await archive.text(link.path, job), book, on_row, job);
+	for (const sheet of sheets) {
+		const link = links.find((one) => one.id === sheet.get("id"));
+		if (!link) break;
+		if (await read_sheet(await archive.text(link.path, job), book, on_row, job) || sheet_name) return sheet.get("name") ?? "";
+	}
+	throw new Error("no such sheet");
 }
