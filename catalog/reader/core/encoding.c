@@ -16,7 +16,7 @@
 #define BLOCK_BYTES   ((size_t)64 * 1024)
 #define HEAD_BYTES    1024 /* in which a declaration is looked for */
 #define SAMPLE_BYTES  ((size_t)64 * 1024)
-#define FED_BYTES_MIN 192            /* given to uchardet */
+#define FED_BYTES_MIN 4096           /* given to uchardet */
 #define CELL_ENDS     "\t\n\r\",;<>" /* none is ever part of a multibyte character */
 #define WESTERN       "windows-1252"
 
@@ -189,7 +189,8 @@ static const char *propose(const struct sample *sample)
 	uchardet_t detector = uchardet_new();
 	const char *name;
 
-	/* It ignores a few Chinese characters, so a short sample is repeated. */
+	/* A short sample is repeated.  uchardet ignores a few Chinese characters, and prefers
+	 * GB18030 to Big5 until it has seen about a thousand. */
 	for (size_t len = 0; sample->len > 0 && len < FED_BYTES_MIN; len += sample->len)
 		(void)uchardet_handle_data(detector, sample->bytes, sample->len); /* else "" */
 	uchardet_data_end(detector);
