@@ -280,6 +280,7 @@ libnode_a_SOURCES = \
 	%D%/http/page/amendment.c %D%/http/page/amendment.h \
 	%D%/notify.c %D%/notify.h \
 	%D%/http/api/openapi.c %D%/http/api/openapi.h \
+	%D%/http/api/schema.c %D%/http/api/schema.h \
 	%D%/home/owner.c %D%/home/owner.h \
 	%D%/home/system_data.c %D%/home/system_data.h \
 	%D%/answer/own_log.c %D%/answer/own_log.h \

@@ -94,9 +94,7 @@ unsigned node_http_check_headers(struct MHD_Connection *connection,
 	if (strcmp(check->method, MHD_HTTP_METHOD_GET) != 0 &&
 	    strcmp(check->method, MHD_HTTP_METHOD_HEAD) != 0 && !is_post && !check->may_write &&
 	    !(is_public && strcmp(check->method, MHD_HTTP_METHOD_OPTIONS) == 0))
-		refuse(&headers, 405,
-		       check->takes_post ? "this resource is read-only; use GET, HEAD or POST"
-					 : "this resource is read-only; use GET or HEAD");
+		refuse(&headers, 405, "this path does not accept the request's method");
 	(void)MHD_get_connection_values(connection, MHD_HEADER_KIND, look_at, &headers);
 	if (headers.count > NODE_HTTP_HEADERS_MAX || headers.bytes > NODE_HTTP_HEADER_BYTES_MAX)
 		refuse(&headers, 431, "request headers too large (limit 64 headers, 8,192 bytes)");

@@ -178,6 +178,21 @@ static enum MHD_Result take_body(struct node_http_exchange *exchange, const char
 	return MHD_YES;
 }
 
+/* Whether the target names a listing of this node's member as MEMBER/ID, which a write route for
+ * ID also accepts. */
+static bool is_own_listing(const struct node_http *http, const struct node_http_route *read,
+			   const struct node_http_route *write, const char *target)
+{
+	size_t start = strcspn(write->path, "{");
+	const char *member = http->options.member;
+	struct catalog_span names[2];
+
+	return member != NULL && strncmp(read->path, write->path, start) == 0 &&
+	       strcmp(read->path + start, "{member}/{id}") == 0 &&
+	       node_http_route_fits(read->path, target, strcspn(target, "?"), names) &&
+	       names[0].len == strlen(member) && memcmp(names[0].bytes, member, names[0].len) == 0;
+}
+
 /* Write the methods that the request's path accepts on this node. */
 static const char *list_methods(const struct node_http *http,
 				const struct node_http_exchange *exchange,
@@ -195,7 +210,8 @@ static const char *list_methods(const struct node_http *http,
 			node_http_request_write(routes, writing[i], exchange->target);
 
 		/* With a slash in its id, a write's path can be that of another resource. */
-		if (write != NULL && route != NULL && strcmp(write->path, route->path) != 0)
+		if (write != NULL && route != NULL && strcmp(write->path, route->path) != 0 &&
+		    !is_own_listing(http, route, write, exchange->target))
 			continue;
 		takes_get &= route != NULL || write == NULL;
 		if ((i == 0 && takes_post) || node_http_writes_allow(http->writes, write))
@@ -212,14 +228,18 @@ static enum MHD_Result refuse(const struct node_http *http, struct node_http_exc
 	enum MHD_Result sent = MHD_NO;
 	struct node_http_reply reply;
 	struct node_error error;
-	char allow[ALLOW_BYTES];
+	char room[ALLOW_BYTES];
+	const char *allow = list_methods(http, exchange, room);
 
-	(void)node_error_set(&error, -EINVAL, "%s", why);
+	if (status == 405)
+		(void)node_error_set(&error, -EINVAL, "%s; allowed methods: %s", why, allow);
+	else
+		(void)node_error_set(&error, -EINVAL, "%s", why);
 	if (node_http_send_make_error(
 		    exchange->send, exchange->connection,
 		    node_http_request_guess(exchange->send->routes, exchange->target), status,
 		    &error, &reply) == 0) {
-		reply.allow = list_methods(http, exchange, allow);
+		reply.allow = allow;
 		sent = node_http_send_reply(&http->send, exchange->connection, &reply);
 	}
 	node_http_reply_close(&reply);

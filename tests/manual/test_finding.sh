@@ -52,6 +52,9 @@ contains() {
 responds api.md "curl -s 'localhost:7480/api/v1/search?q=rice+yield&limit=1' | jq '.total, (.hits[] | {member, id, title})'"
 responds api.md "curl -s 'localhost:7480/search.csv?q=rice&bom=true'"
 says out '"Rice prices","Bureau of Statistics","TZ","CC BY-NC 4.0","xlsx","2024-06-10",'
+typed '' 'curl -so all.json localhost:7480/api/openapi.json' localhost:7480 "$http"
+typed '' "$(grep -F 'all.json >api.json' printed)"
+jq -e '[.paths[][].operationId] | contains(["search", "put"]) and all' api.json || fail "api.json has other operations"
 typed '' 'curl -OJ localhost:7480/api/v1/listings/nbs/rice-yield-2024/receipt' localhost:7480 "$http"
 contains 'fedcat verify nbs-rice-yield-2024.tlog-proof --charter charter' 'newest version' '--charter ' '--charter hd/'
 typed '' 'curl -fo nbs.bundle localhost:7480/api/v1/bundles/nbs' localhost:7480 "$http"
@@ -59,7 +62,7 @@ expect 0 fedcat init --charter hd/charter --dir auditor
 expect 0 fedcat bundle import nbs.bundle --dir auditor
 expect 0 fedcat show nbs/rice-yield-2024 --dir auditor
 curl -fsS "$http/api/openapi.json" | jq -r '.components.parameters as $all |
-	.paths["/api/v1/search"].get.parameters[] | $all[.["$ref"] | split("/") | last] |
+	.paths["/api/v1/search"].get.parameters[] | if .name then . else $all[.["$ref"] | split("/") | last] end |
 	select(.description | startswith("Filter by ") | not) | "\(.name) \(.description)"' >described
 in_table api.md
 [ "$(curl -s -H 'Accept: image/png' -w '%{http_code} ' -o out "$http/catalog" -o out "$http/api/v1/search")" = "406 200 " ] ||

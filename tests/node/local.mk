@@ -83,6 +83,7 @@ UNIT_TESTS += %D%/http/test_prefix
 UNIT_TESTS += %D%/http/test_chunked
 %C%_http_test_chunked_LDADD = $(NODE) $(CMOCKA_LIBS)
 DEFAULT_TESTS += %D%/http/test_openapi_limits.py
+SERVICES_TESTS += %D%/http/test_openapi_contract.py
 UNIT_TESTS += %D%/http/test_openapi
 %C%_http_test_openapi_LDADD = $(NODE) $(CMOCKA_LIBS)
 UNIT_TESTS += %D%/http/page/test_pages

@@ -74,7 +74,7 @@ static int link_each(const struct catalog_value *list, struct node_error *ret_er
 	return 0;
 }
 
-/* Ask, and link what is listed under key. */
+/* Ask, and link what is listed under key, also among the results in other languages. */
 static int ask_list(struct node_session *session, struct catalog_value *request, const char *key,
 		    struct catalog_value **ret_answer, struct node_error *ret_error)
 {
@@ -83,6 +83,8 @@ static int ask_list(struct node_session *session, struct catalog_value *request,
 
 	if (r == 0)
 		r = link_each(catalog_value_get(answer, key), ret_error);
+	if (r == 0)
+		r = link_each(catalog_value_get(catalog_value_get(answer, "others"), key), ret_error);
 	if (r == 0)
 		*ret_answer = answer;
 	else

@@ -1,12 +1,6 @@
-/* node/http/api/openapi.c - what an answer holds is told in a short form, which is written out as JSON
- * Schema:
- *
- *   shape = "int" | "number" | "text" | "bool" | "map" (of anything)
- *         | "[" shape "]" | "{" name ["?"] ":" shape { "," name ["?"] ":" shape } "}"
- *   and "|null" after a shape that may be null; "?" marks what may be left out. */
+/* node/http/api/openapi.c - builds the document from the route table and the tables below. */
 #include "node/http/api/openapi.h"
 
-#include <assert.h>
 #include <ctype.h>
 #include <errno.h>
 #include <stdio.h>
@@ -15,8 +9,10 @@
 
 #include "catalog/base/count.h"
 #include "catalog/base/map.h"
+#include "catalog/base/one_of.h"
 #include "catalog/search/index/facets.h"
 #include "node/hosting/authorization.h"
+#include "node/http/api/schema.h"
 #include "node/http/route.h"
 
 static const struct parameter {
@@ -185,20 +181,43 @@ static const struct {
 	{"/unapi", "200", "application/x-research-info-systems", NULL},
 };
 
-/* --- schemas ---------------------------------------------------------------------------------- */
+/* The group of the paths that start with a prefix.  The first matching row counts. */
+static const struct {
+	const char *name, *prefixes, *text;
+} tags[] = {
+	{"publishing", "", "Publish and withdraw listings."}, /* all writes */
+	{"search", "/api/v1/search /api/v1/suggest /api/v1/coverage", "Find and count listings."},
+	{"listings", "/api/v1/listings", "Read a listing, its versions and its receipts."},
+	{"exports", "/api/v1/export /search. /coverage.csv", "Download many listings at once."},
+	{"feeds", "/api/v1/changes /feed", "Follow new and changed listings."},
+	{"logs", "/api/v1/bundles /log /link", "Audit and replicate the members' logs."},
+	{"federation", "/charter /api/v1/charter /api/v1/members /api/v1/nodes",
+	 "Read the charter, the members and their nodes."},
+	{"site", "/api/v1/usage/report /assets /logo /world.svg /python /robots.txt /sitemap "
+		 "/opensearch.xml /suggest.json /llms.txt",
+	 "Files and services for the web pages, browsers and crawlers."},
+	{"node", "/api/v1/status /api/v1/hidden /api/v1/usage /api/openapi.json /healthz /readyz "
+		 "/metrics",
+	 "Monitor this node."},
+	{"citations", "/listing /unapi /linkset", "Cite and describe a listing."},
+	{"dcat", "/catalog /dataset /data.json /dcat-us-3.json", "DCAT-AP and DCAT-US."},
+	{"ckan", "/api/3 /api/action /api/util", "The read actions of CKAN's API."},
+	{"oai-pmh", "/oai", "OAI-PMH 2.0."},
+	{"ogc", "/ogc", "OGC API - Records."},
+	{"mcp", "/mcp", "The Model Context Protocol."},
+};
 
-static struct catalog_value *read_shape(const char **at);
+/* The path whose resource has its version as its entity tag. */
+#define VERSIONED_PATH "/api/v1/listings/{id}"
 
-/* Take a text if it is next. */
-static bool take(const char **at, const char *text)
-{
-	size_t len = strlen(text);
+/* The headers that make a write at that path conditional. */
+static const struct parameter conditions[] = {
+	{"If-Match", "Change the listing only if this is its ETag; otherwise the status is 412.",
+	 NULL},
+	{"If-None-Match", "With *, the status is 412 if the listing exists.", NULL},
+};
 
-	if (strncmp(*at, text, len) != 0)
-		return false;
-	*at += len;
-	return true;
-}
+/* --- values ----------------------------------------------------------------------------------- */
 
 static struct catalog_value *closed(struct catalog_value **fields)
 {
@@ -208,85 +227,23 @@ static struct catalog_value *closed(struct catalog_value **fields)
 	return map;
 }
 
-/* Append to a list that may be NULL, and is then or when out of memory. */
-static void append(struct catalog_value **list, const char *text)
+/* Append to a list that may be NULL, and is then or when out of memory.  The item is taken. */
+static void append(struct catalog_value **list, struct catalog_value *item)
 {
-	if (*list != NULL && catalog_value_append(*list, catalog_value_new_string(text)) != 0) {
-		catalog_value_free(*list);
-		*list = NULL;
-	}
+	int r = 0;
+
+	catalog_map_push(&r, *list, item);
+	if (r != 0)
+		catalog_map_drop(list);
 }
 
-/* The inside of an object, up to its end. */
-static void read_names(const char **at, struct catalog_value **schema)
+/* A list of one; taken. */
+static struct catalog_value *list_of(struct catalog_value *one)
 {
-	struct catalog_value *required = catalog_value_new_list();
-	struct catalog_value *properties;
+	struct catalog_value *list = catalog_value_new_list();
 
-	properties = catalog_map_new();
-	do {
-		size_t len = strcspn(*at, "?:");
-		char name[40];
-
-		assert(len > 0 && len < sizeof name);
-		(void)snprintf(name, sizeof name, "%.*s", (int)len, *at);
-		*at += len;
-		if (!take(at, "?"))
-			append(&required, name);
-		if (!take(at, ":"))
-			assert(false); /* no shape */
-		catalog_map_named(&properties, name, read_shape(at));
-	} while (take(at, ","));
-	if (!take(at, "}"))
-		assert(false); /* no end */
-	catalog_map_value(schema, "properties", closed(&properties));
-	catalog_map_value(schema, "required", required);
-}
-
-static struct catalog_value *read_shape(const char **at)
-{
-	static const char *const plain[][2] = {{"int", "integer"},
-					       {"number", "number"},
-					       {"text", "string"},
-					       {"bool", "boolean"},
-					       {"map", "object"}};
-	const char *type = "object";
-	struct catalog_value *types;
-	struct catalog_value *schema;
-
-	schema = catalog_map_new();
-	if (take(at, "[")) {
-		type = "array";
-		catalog_map_value(&schema, "items", read_shape(at));
-		if (!take(at, "]"))
-			assert(false); /* no end */
-	} else if (take(at, "{")) {
-		read_names(at, &schema);
-	} else {
-		size_t i = 0;
-
-		while (i < 5 && !take(at, plain[i][0]))
-			i++;
-		assert(i < 5);
-		type = plain[i][1];
-	}
-	if (take(at, "|null")) {
-		types = catalog_value_new_list();
-		append(&types, type);
-		append(&types, "null");
-		catalog_map_value(&schema, "type", types);
-	} else {
-		catalog_map_text(&schema, "type", type);
-	}
-	return closed(&schema);
-}
-
-static struct catalog_value *schema_of(const char *shape)
-{
-	struct catalog_value *schema = read_shape(&shape);
-
-	assert(*shape == '\0');
-	return schema;
+	append(&list, one);
+	return list;
 }
 
 /* --- parameters ------------------------------------------------------------------------------- */
@@ -318,28 +275,30 @@ static struct catalog_value *parameter_schema(const char *choices)
 		char word[16];
 
 		(void)snprintf(word, sizeof word, "%.*s", (int)strcspn(at, " "), at);
-		append(&list, word);
+		append(&list, catalog_value_new_string(word));
 		at += strcspn(at, " ");
 	}
 	catalog_map_value(&schema, "enum", list);
 	return schema;
 }
 
-/* What a search takes several of is a list, each value in a parameter of its own, which is how
- * OpenAPI has lists unless told otherwise.  (A member is also asked for alone.) */
-static struct catalog_value *parameter_type(const char *name, const char *choices)
+/* Whether every route that takes a parameter takes several values of it.  That is so for the
+ * facets, except that a member is also asked for alone. */
+static bool is_always_repeated(const char *name)
 {
-	static const char *const several[] = {CATALOG_INDEX_FACETS_NAMES};
-	struct catalog_value *schema = parameter_schema(choices);
-	struct catalog_value *list;
+	return catalog_one_of_words(name, CATALOG_INDEX_FACETS_WORDS) && strcmp(name, "member") != 0;
+}
 
-	for (size_t i = 0; i < sizeof several / sizeof *several; i++)
-		if (strcmp(several[i], name) == 0 && strcmp(name, "member") != 0) {
-			list = catalog_map_new();
-			catalog_map_text(&list, "type", "array");
-			catalog_map_value(&list, "items", schema);
-			return closed(&list);
-		}
+/* A repeated parameter is a list, each value in a parameter of its own, which is how OpenAPI has
+ * lists unless told otherwise. */
+static struct catalog_value *parameter_type(const char *choices, bool is_repeated)
+{
+	struct catalog_value *schema = parameter_schema(choices);
+
+	if (is_repeated) {
+		schema = catalog_map_of("items", schema);
+		catalog_map_text(&schema, "type", "array");
+	}
 	return schema;
 }
 
@@ -356,7 +315,8 @@ static struct catalog_value *all_parameters(void)
 		catalog_map_text(&one, "in", "query");
 		catalog_map_text(&one, "description", parameters[i].text);
 		catalog_map_value(&one, "schema",
-				  parameter_type(parameters[i].name, parameters[i].choices));
+				  parameter_type(parameters[i].choices,
+						 is_always_repeated(parameters[i].name)));
 		catalog_map_value(&all, parameters[i].name, closed(&one));
 	}
 	return closed(&all);
@@ -400,15 +360,16 @@ static bool has_prefix(const char *path, const char *prefix)
 	       !(isalpha((unsigned char)prefix[len - 1]) && isalpha((unsigned char)path[len]));
 }
 
-/* The definition of a parameter at a path, or a reference to the common one. */
-static struct catalog_value *parameter_at(const char *path, const char *name)
+/* The definition of a route's parameter, or a reference to the common one. */
+static struct catalog_value *parameter_at(const struct node_http_route *route, const char *name)
 {
+	const char *path = route->path;
 	static const struct parameter any = {"parameters", "As the standard defines them.", NULL};
 	struct catalog_value *one;
 	char reference[64];
 
 	if (strcmp(name, NODE_HTTP_ROUTE_ANY) == 0)
-		return query_parameter(&any, schema_of("map"));
+		return query_parameter(&any, node_schema_of_shape("map"));
 	for (size_t i = 0; i < sizeof local_parameters / sizeof *local_parameters; i++) {
 		const struct parameter *local = &local_parameters[i].parameter;
 		const char *prefix = local_parameters[i].prefix;
@@ -417,11 +378,16 @@ static struct catalog_value *parameter_at(const char *path, const char *name)
 			continue;
 		if (!local_parameters[i].is_list)
 			return query_parameter(local, parameter_schema(local->choices));
-		one = query_parameter(local,
-				      schema_of(strcmp(name, "bbox") == 0 ? "[number]" : "[text]"));
+		one = query_parameter(local, node_schema_of_shape(
+			strcmp(name, "bbox") == 0 ? "[number]" : "[text]"));
 		catalog_map_bool(&one, "explode", false);
 		return one;
 	}
+	if (route->repeated != NULL && catalog_one_of_words(name, route->repeated) &&
+	    !is_always_repeated(name))
+		for (const struct parameter *at = parameters; at < parameters + PARAMETERS; at++)
+			if (strcmp(at->name, name) == 0)
+				return query_parameter(at, parameter_type(at->choices, true));
 	(void)snprintf(reference, sizeof reference, "#/components/parameters/%s", name);
 	one = pair("$ref", reference);
 	for (size_t i = 0; i < COUNT(wider_parameters); i++)
@@ -431,9 +397,15 @@ static struct catalog_value *parameter_at(const char *path, const char *name)
 	return one;
 }
 
-/* Those in the path, and references to those after it. */
-static struct catalog_value *route_parameters(const char *path, const char *names)
+static bool is_versioned(const struct node_http_route *route)
 {
+	return strcmp(route->path, VERSIONED_PATH) == 0;
+}
+
+/* Those in the path, those after it, and the headers. */
+static struct catalog_value *route_parameters(const struct node_http_route *route)
+{
+	const char *path = route->path, *names = route->parameters;
 	struct catalog_value *list = catalog_value_new_list();
 	int r = list != NULL ? 0 : -ENOMEM;
 
@@ -444,8 +416,15 @@ static struct catalog_value *route_parameters(const char *path, const char *name
 		char name[32];
 
 		(void)snprintf(name, sizeof name, "%.*s", (int)len, names);
-		r = catalog_value_append(list, parameter_at(path, name));
+		r = catalog_value_append(list, parameter_at(route, name));
 		names += len + (names[len] == ' ');
+	}
+	for (size_t i = 0; route->method != NULL && is_versioned(route) && i < COUNT(conditions);
+	     i++) {
+		struct catalog_value *one = query_parameter(&conditions[i], parameter_schema(NULL));
+
+		catalog_map_text(&one, "in", "header");
+		catalog_map_push(&r, list, one);
 	}
 	if (r == 0)
 		return list;
@@ -480,16 +459,37 @@ static struct catalog_value *response(const struct node_http_route *route, const
 	return fields;
 }
 
-/* Its answer, in each form that there is. */
-static struct catalog_value *answers(const struct node_http_route *route)
+/* The body of a response.  Without a schema, a generated client would discard it. */
+static struct catalog_value *body(const struct node_http_route *route,
+				  enum node_http_request_form form)
 {
-	struct catalog_value *content = catalog_map_new();
+	const char *type = node_http_request_type(form);
+
+	if (route->shape != NULL)
+		return media(node_schema_of_shape(route->shape));
+	if (form == NODE_HTTP_REQUEST_BYTES)
+		return media(node_schema_of_shape("bytes"));
+	if (strstr(type, "json") != NULL || form == NODE_HTTP_REQUEST_EVENTS)
+		return media(NULL); /* a standard or the manual describes it */
+	return media(node_schema_of_shape("text"));
+}
+
+/* Its answer, in each form that there is. */
+static struct catalog_value *answers(const struct node_http_route *route, const char *status)
+{
+	struct catalog_value *content = catalog_map_new(), *fields, *version;
 
 	for (size_t i = 0;
 	     i < NODE_HTTP_ROUTE_FORMS_MAX && route->forms[i] != NODE_HTTP_REQUEST_NO_FORM; i++)
 		catalog_map_value(&content, node_http_request_type(route->forms[i]),
-				  media(route->shape != NULL ? schema_of(route->shape) : NULL));
-	return response(route, "200", route->summary, content);
+				  body(route, route->forms[i]));
+	fields = response(route, status, route->summary, content);
+	if (is_versioned(route)) {
+		version = pair("description", "The version of a current listing, for If-Match.");
+		catalog_map_value(&version, "schema", parameter_schema(NULL));
+		catalog_map_value(&fields, "headers", catalog_map_of("ETag", version));
+	}
+	return fields;
 }
 
 static struct catalog_value *problem(const struct node_http_route *route)
@@ -499,22 +499,32 @@ static struct catalog_value *problem(const struct node_http_route *route)
 				       media(pair("$ref", "#/components/schemas/problem"))));
 }
 
-/* What a request that writes sends: a listing, lines of them, or a bundle. */
+/* What a request that writes sends: a listing, or a file or a bundle as it is. */
 static struct catalog_value *request_body(const struct node_http_route *route)
 {
-	bool is_one = strstr(route->path, "{id}") != NULL;
-	struct catalog_value *content, *fields;
+	bool is_one = is_versioned(route);
+	struct catalog_value *fields = catalog_map_of(
+		"content", catalog_map_of(is_one ? "application/json" : "application/octet-stream",
+					  media(node_schema_of_shape(is_one ? "listing" : "bytes"))));
 
-	content = catalog_map_new();
-	catalog_map_value(&content,
-			  route->screen != NULL ? "application/octet-stream"
-			  : is_one              ? "application/json"
-						: "application/x-ndjson",
-			  media(is_one ? schema_of("map") : NULL));
-	fields = catalog_map_new();
 	catalog_map_bool(&fields, "required", true);
-	catalog_map_value(&fields, "content", closed(&content));
-	return closed(&fields);
+	return fields;
+}
+
+static const char *tag_of(const struct node_http_route *route)
+{
+	if (route->method != NULL)
+		return tags[0].name;
+	for (size_t i = 0; i < COUNT(tags); i++)
+		for (const char *at = tags[i].prefixes; *at != '\0'; at += strspn(at, " ")) {
+			char prefix[32];
+
+			(void)snprintf(prefix, sizeof prefix, "%.*s", (int)strcspn(at, " "), at);
+			if (has_prefix(route->path, prefix))
+				return tags[i].name;
+			at += strcspn(at, " ");
+		}
+	return NULL; /* a test requires a row for every path */
 }
 
 /* The requirement to use one of schemes(). */
@@ -537,19 +547,21 @@ static struct catalog_value *operation(const struct node_http_route *route)
 
 	responses = catalog_map_new();
 	if (!route->takes_upgrade)
-		catalog_map_value(&responses, "200", answers(route));
+		catalog_map_value(&responses, "200", answers(route, "200"));
 	for (size_t i = 0; route->method == NULL && i < COUNT(other_responses); i++)
 		if (has_prefix(route->path, other_responses[i].prefix) &&
 		    other_responses[i].type == NULL)
 			catalog_map_value(&responses, other_responses[i].status,
 					  pair("description", other_responses[i].text));
 	if (route->method != NULL && strcmp(route->method, "PUT") == 0)
-		catalog_map_value(&responses, "201", answers(route));
+		catalog_map_value(&responses, "201", answers(route, "201"));
 	catalog_map_value(&responses, "default", problem(route));
 	fields = catalog_map_new();
 	catalog_map_optional(&fields, "operationId", route->name);
 	catalog_map_text(&fields, "summary", route->summary);
-	catalog_map_value(&fields, "parameters", route_parameters(route->path, route->parameters));
+	if (tag_of(route) != NULL)
+		catalog_map_value(&fields, "tags", list_of(catalog_value_new_string(tag_of(route))));
+	catalog_map_value(&fields, "parameters", route_parameters(route));
 	if (route->method != NULL && route->screen == NULL)
 		catalog_map_value(&fields, "security", security("token"));
 	if (route->takes_signature) {
@@ -571,10 +583,10 @@ static struct catalog_value *posted(const struct node_http_route *route)
 	struct catalog_value *fields = operation(route), *content = catalog_map_new();
 
 	if (route->forms[0] == NODE_HTTP_REQUEST_JSON)
-		catalog_map_value(&content, "application/json", media(schema_of("map")));
+		catalog_map_value(&content, "application/json", media(node_schema_of_shape("map")));
 	if (route->parameters[0] != '\0')
 		catalog_map_value(&content, "application/x-www-form-urlencoded",
-				  media(schema_of("map")));
+				  media(node_schema_of_shape("map")));
 	catalog_map_value(&fields, "requestBody", catalog_map_of("content", content));
 	return fields;
 }
@@ -639,17 +651,17 @@ static struct catalog_value *schemes(void)
 	return closed(&all);
 }
 
-/* A list of one; taken. */
-static struct catalog_value *list_of(struct catalog_value *one)
+static struct catalog_value *all_tags(void)
 {
 	struct catalog_value *list = catalog_value_new_list();
 
-	if (list != NULL && one != NULL && catalog_value_append(list, one) == 0)
-		return list;
-	if (list == NULL)
-		catalog_value_free(one);
-	catalog_value_free(list);
-	return NULL;
+	for (size_t i = 0; i < COUNT(tags); i++) {
+		struct catalog_value *one = pair("name", tags[i].name);
+
+		catalog_map_text(&one, "description", tags[i].text);
+		append(&list, one);
+	}
+	return list;
 }
 
 int node_openapi_make(const struct node_http_routes *routes, const char *prefix,
@@ -664,11 +676,11 @@ int node_openapi_make(const struct node_http_routes *routes, const char *prefix,
 			 "API of a federated data catalogue. Every node of the federation serves "
 			 "the same catalogue. Reading is public; publishing and withdrawing "
 			 "listings require a token, or the signature of a hosted member.");
-	schemas = catalog_map_new();
-	catalog_map_value(&schemas, "problem",
-			  schema_of("{type:text,title:text,status:int,detail:text,code?:text,"
-				    "reason?:text|null,by?:text,member?:text,size?:int,"
-				    "root?:text,retry_after_s?:int,time?:int}"));
+	schemas = node_schema_components();
+	catalog_map_value(&schemas, "problem", node_schema_of_shape(
+		"{type:text,title:text,status:int,detail:text,code?:text,"
+		"reason?:text|null,by?:text,member?:text|map,size?:int,"
+		"root?:text,retry_after_s?:int,time?:int}"));
 	components = catalog_map_new();
 	catalog_map_value(&components, "parameters", all_parameters());
 	catalog_map_value(&components, "schemas", closed(&schemas));
@@ -679,6 +691,7 @@ int node_openapi_make(const struct node_http_routes *routes, const char *prefix,
 	catalog_map_value(&document, "servers",
 			  list_of(pair("url", prefix[0] != '\0' ? prefix : "/")));
 	catalog_map_value(&document, "security", catalog_value_new_list()); /* what reads is free */
+	catalog_map_value(&document, "tags", all_tags());
 	catalog_map_value(&document, "paths", all_paths(routes));
 	catalog_map_value(&document, "components", closed(&components));
 	return catalog_map_close(&document, ret_document);
@@ -688,7 +701,8 @@ int node_openapi_make_part(const struct node_http_routes *routes, const char *ba
 			   const char *folder, struct catalog_value **ret_document)
 {
 	struct catalog_value *info = catalog_map_new(), *paths = catalog_map_new(), *document;
-	struct catalog_value *error = schema_of("{type:text,title:text,status:int,detail:text}");
+	struct catalog_value *error =
+		node_schema_of_shape("{type:text,title:text,status:int,detail:text}");
 	struct catalog_buffer url = {0};
 	size_t len = strlen(folder);
 

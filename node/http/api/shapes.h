@@ -1,5 +1,5 @@
-/* node/http/api/shapes.h - private to openapi.c: the fields of the JSON responses of
- * node/daemon/routes.c. A test compares them with real responses, so add every new field here.
+/* node/http/api/shapes.h - the fields of the JSON responses of node/daemon/routes.c, in the
+ * notation of schema.h. Tests compare them with real responses, so add every new field here.
  */
 #ifndef NODE_HTTP_API_SHAPES_H
 #define NODE_HTTP_API_SHAPES_H
@@ -20,6 +20,7 @@
 #define TERMS                                                                                      \
 	"{access?:text,licence?:text,fee?:text,purposes:map,countries?:{rule:text,codes:[text]},"  \
 	"contract?:bool,personal_data?:bool,sample?:text,conditions?:text,custom?:bool,"           \
+	"duties?:[text],attribution?:[text],reason?:text,"                                         \
 	"policy?:text,requestable:bool,summary:text}"
 #define BRIEF                                                                                      \
 	"publisher:text|null,licence:text|null,use:" USE ",formats:[text],issued:text|null,"       \
@@ -102,7 +103,7 @@
 #define LISTING_SHAPE                                                                              \
 	"{member:{name:text,title:text,country:text,sector:text,key:text,fingerprint:text,"        \
 	"state:text,current:text|null,old:bool," HOSTING "},id:text,state:text,use:" USE           \
-	"|null,terms:" TERMS "|null,listing:map|null,"                                             \
+	"|null,terms:" TERMS "|null,listing:listing|null,"                                         \
 	"current?:{number:int,withdrawn:bool,open:bool,allows_download:bool,replaced:[text]},"     \
 	"reason:text|null,"                                                                        \
 	"entry:{index:int,number:int,time:text,prev:int|null},checkpoint:{size:int,"               \

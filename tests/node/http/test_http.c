@@ -192,11 +192,11 @@ static void test_methods_but_get_and_head_are_refused(void **state)
 	(void)state;
 	for (size_t i = 0; i < sizeof methods / sizeof methods[0]; i++) {
 		ask_with(methods[i], "/api/v1/status", "");
-		expect_problem(405, "GET or HEAD");
+		expect_problem(405, "allowed methods: GET, HEAD");
 		expect(405, "Allow: GET, HEAD");
 	}
 	send_raw("POST /api/v1/search HTTP/1.1\r\nHost: localhost\r\nContent-Length: 3\r\n\r\nq=a");
-	expect_problem(405, "GET or HEAD");
+	expect_problem(405, "allowed methods: GET, HEAD");
 	ask_with("HEAD", "/api/v1/listings/nbs/rice", "");
 	expect(200, "Content-Length: ");
 	assert_string_equal(f.body, "");

@@ -114,7 +114,7 @@ static bool was_seen(const char *where)
 static void check(const struct catalog_value *schema, const struct catalog_value *value,
 		  const char *where)
 {
-	const struct catalog_value *type = at(schema, "type");
+	const struct catalog_value *type = catalog_value_get(schema, "type");
 	const struct catalog_value *properties = catalog_value_get(schema, "properties");
 	const struct catalog_value *required = catalog_value_get(schema, "required");
 	char inner[WHERE_MAX];
@@ -122,6 +122,8 @@ static void check(const struct catalog_value *schema, const struct catalog_value
 	const char *key;
 
 	see(where);
+	if (catalog_value_get(schema, "oneOf") != NULL)
+		return; /* a listing, which test_openapi_contract.py validates */
 	for (size_t i = 0; catalog_value_text(type) == NULL && i < catalog_value_count(type); i++)
 		fits = fits || is_type(catalog_value_text(catalog_value_at(type, i, NULL)), value);
 	if (!fits)

@@ -12,6 +12,7 @@ from typing import Any
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "editor"))
 from client import Site  # noqa: E402
 
+LISTING = "/api/v1/listings/{member}/{id}"
 PLACEHOLDERS = {"member": "nbs", "collection": "_all", "number": "0"}
 
 
@@ -42,8 +43,11 @@ def check(address: str, token: str) -> None:
     api = json.loads(ask("/api/openapi.json")[1])
     for path, item in api["paths"].items():
         target = re.sub(r"\{(\w+)\}", lambda found: PLACEHOLDERS.get(found[1], "absent"), path)
-        allowed = set(ask(target, "PATCH")[0].headers["Allow"].lower().split(", ")) - {"head"}
-        assert allowed == set(item), (path, allowed)
+        refusal, problem = ask(target, "PATCH")
+        allowed = set(refusal.headers["Allow"].lower().split(", ")) - {"head"}
+        # The node's own member may precede the id of a write.
+        assert allowed == set(item) | ({"put", "delete"} if path == LISTING else set()), (path, allowed)
+        assert f"allowed methods: {refusal.headers['Allow']}".encode() in problem or path.startswith("/dataset/"), path
         for method, operation in item.items():
             response = ask(target, method.upper())[0]
             described = operation["responses"].get(str(response.status), operation["responses"]["default"])
@@ -51,6 +55,7 @@ def check(address: str, token: str) -> None:
                 name.split(";")[0] for name in described["content"]], (method, path, response.status)
         for parameter in item.get("get", {}).get("parameters", []):
             check_range(target, parameter)
+    assert ask("/api/v1/listings/uni/absent", "PATCH")[0].headers["Allow"] == "GET, HEAD"
 
 
 def main() -> None:
