@@ -325,4 +325,5 @@ PYTHON_CLIENT = %D%/python/pyproject.toml %D%/python/fedcat/__init__.py %D%/pyth
 	%D%/python/fedcat/_pages.py %D%/python/fedcat/_sites.py \
 	%D%/python/fedcat/_receipt.py %D%/python/fedcat/_transfer.py %D%/python/fedcat/_trust.py \
 	%D%/python/fedcat/_citation.py %D%/python/fedcat/_table.py %D%/python/fedcat/_values.py \
+	%D%/python/fedcat/_charsets.py %D%/python/fedcat/_formats.py %D%/python/fedcat/_typed.py \
 	%D%/python/fedcat/py.typed

@@ -162,6 +162,11 @@ class RealNode(Case):
         self.publish_all({name: {"title": {"en": f"Tea <i> {name}"}} for name in [*odd, *map(str, range(300))]})
         hits = catalogue.search("tea", limit=250, like="all", member=["nbs", "uni"])
         self.assertEqual((len(set(hits)), hits.total, len(hits.to_pandas())), (250, 303, 250))
+        self.assertEqual(hits.facets, {})
+        for limit in 0, 250:
+            counted = catalogue.search("tea", limit=limit, facets=["member", "format"])
+            self.assertEqual((len(counted), counted.facets, counted.facet_totals), (
+                limit, {"member": [{"value": "nbs", "count": 303}], "format": []}, {"member": 1, "format": 0}))
         dataset = catalogue.dataset(hits[0])
         self.assertEqual(dataset.consistency, "checked")
         for shown in (hits, dataset):
@@ -433,7 +438,8 @@ class SimulatedNode(Case):
             "marked": ("string", [str(odd), "NA", "1"], [odd, None, 1]),
             "unsigned": ("string", [str(2**64 - 1), "", "1"], [2**64 - 1, None, 1]),
             "longer": ("string", [str(10**22 + 1), "", "1"], [str(10**22 + 1), None, "1"]),
-            "measured": ("string", ["0.5", "NA", "-1e3"], None), "counted": ("string", ["0", "n/a", "+3"], None),
+            "measured": ("string", ["0.5", "NA", "-1e3"], None), "counted": ("string", ["0", "n/a", "3"], None),
+            "phone": ("string", ["+4930", "", "+8610"], ["+4930", None, "+8610"]),
             "unknown": ("string", ["NA", "", "null"], None), "short": ("integer", ["1", "", "3"], None),
             "exact": ("integer", [str(2**60), "", "3"], None), "full": ("integer", [str(odd), "2", "3"], None),
             "rate": ("number", ["1.5", "NA", "007"], None), "other": ("any", ["007", "NA", "1"], ["007", "NA", "1"])}

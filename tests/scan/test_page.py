@@ -75,11 +75,11 @@ def test_fragile_columns() -> None:
         assert "decimal" not in record(site, "a.csv")["dialect"]
         assert record(site, "a.csv")["table"]["hints"] == ["", "", "fragile", "fragile"]
         _, python, r, _, _ = snippets(listing_page(site, "a.csv"))
-        assert python.endswith('sep=";", converters=dict.fromkeys([2, 3], str))'), python
+        assert python.endswith('";", dtype=dict.fromkeys([2, 3], str), keep_default_na=False, na_values=[""])'), python
         assert r.endswith('sep = ";", colClasses = replace(rep(NA, 4), c(3, 4), "character"), na.strings = "")'), r
         scan_files(site, server, {"b.csv": File(body, headers=OPEN)},
                    schema={"fields": [{"name": "year", "type": "string"}, {"name": "income", "type": "number"}]})
-        assert snippets(listing_page(site, "b.csv"))[1].endswith("dict.fromkeys([1, 3], str))")
+        assert "dtype=dict.fromkeys([1, 3], str), " in snippets(listing_page(site, "b.csv"))[1]
 
 
 def test_codes_of_workbooks() -> None:

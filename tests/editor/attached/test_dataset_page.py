@@ -28,7 +28,7 @@ ID_PARTS = ["'", '"', "\\", "$(touch+x)", "`id`", "${HOME}", "--url", "-", "*", 
 URL_PARTS = ["'", "$(id)", "$HOME", "-o", "*", "!", ";", "&a=b", "%22", "%0A", "%5C", "(", ")", "~", ",", "&amp;", "+"]
 READERS = {"csv": "read_csv", "tsv": "read_csv", "parquet": "read_parquet", "xlsx": "read_excel", "xls": "read_excel",
            "ods": "read_excel", "dta": "read_stata", "geojson": "read_file", "gpkg": "read_file",
-           "ndjson": "read_json", "json": "read_json"}
+           "ndjson": "DataFrame", "json": "DataFrame"}
 STAND_IN = ("class Frame:\n    def infer_objects(self):\n        return self\n"
             "def __getattr__(name):\n    return lambda url, **options: print(name, url) or Frame()\n")
 
@@ -105,7 +105,10 @@ def check_formats(site: Site, base: str) -> None:
     for kind, reader in READERS.items():
         curl, python, r, _, _ = snippets(listing_page(site, kind))
         assert curl == f"curl -fL -o a.{kind} {base}/a.{kind}", curl
-        assert run(site, sys.executable, "-Bc", python) == f"{reader} {base}/a.{kind}\n", python
+        if reader == "DataFrame":  # tests/python/test_values.py runs these
+            assert f'urlopen("{base}/a.{kind}")\ndata = pd.DataFrame(' in python, python
+        else:
+            assert run(site, sys.executable, "-Bc", python) == f"{reader} {base}/a.{kind}\n", python
         assert f'("{base}/a.{kind}"' in r and r.split("\n")[-1].startswith("data <- ") and r.endswith(")"), r
     assert snippets(listing_page(site, "packed"))[:-1] == [f"curl -fL -o a.zip {base}/a.zip"]
     assert snippets(listing_page(site, "named"))[0] == f"curl -fL -o a.xlsx {base}/a.xlsx"

@@ -70,10 +70,18 @@ def _shown_title(hit: Hit) -> str:
 
 
 class Results(list[Hit]):
-    """Search results. `total` counts all full matches in the catalogue, and `more` the partial ones."""
+    """Search results. `total` counts all full matches in the catalogue, and `more` the partial ones.
+
+    `facets` and `facet_totals` are those of the HTTP API, and are empty unless the search asked for facets.
+    """
     total = 0
     more = 0
     _site = ""
+
+    def __init__(self, hits: Iterable[Hit] = ()) -> None:
+        super().__init__(hits)
+        self.facets: dict[str, Any] = {}
+        self.facet_totals: dict[str, int] = {}
 
     def to_pandas(self) -> Any:
         return import_pandas().DataFrame([_frame_row(hit, self._site) for hit in self], columns=FRAME_FIELDS)
@@ -91,7 +99,7 @@ class Results(list[Hit]):
 def _parameter(name: str, value: Any) -> Any:
     if isinstance(value, bool):
         return "yes" if value else "no"
-    return ",".join(map(str, value)) if name == "bbox" and not isinstance(value, str) else value
+    return ",".join(map(str, value)) if name in ("bbox", "facets") and not isinstance(value, str) else value
 
 
 def _path(owner: str, local: str) -> str:
@@ -128,6 +136,7 @@ class Catalogue:
 
         Datasets with equal titles are separate hits.
         Filters are those of the HTTP API: country="KE", format=["csv", "xlsx"].
+        With facets=["format", "country"], the result's `facets` counts their values.
         With semantic=True, a node may add hits that are only similar in meaning; see Hit.semantic.
         """
         return self._sites.attempt(lambda node: self._search(node, query, limit, filters))
@@ -137,13 +146,16 @@ class Catalogue:
         only_full = limit is None and filters.get("translate") != "only"  # that list counts all its hits
         limit = sys.maxsize if limit is None else limit
         parameters: dict[str, Any] = {
-            "q": query, "limit": min(limit, PAGE_HITS_MAX), "lang": self._lang or "", "like": "all",
+            "q": query, "limit": min(max(limit, 1), PAGE_HITS_MAX), "lang": self._lang or "", "like": "all",
             **{name: _parameter(name, value) for name, value in filters.items() if value is not None}}
         results = Results()
         results._site = self._shown_url or node.url
         cursors = {""}
-        while len(results) < limit:
+        while len(results) < limit or "facets" in parameters:
             page = node.json("/api/v1/search?" + urlencode(parameters, doseq=True))
+            if parameters.pop("facets", None):  # they count all pages
+                results.facets = lookup(page, dict[str, Any](), "facets")
+                results.facet_totals = lookup(page, dict[str, int](), "facet_totals")
             hits = lookup(page, list[Any](), "hits")
             results.total = max(results.total, lookup(page, 0, "total"))
             results.more = max(results.more, lookup(page, 0, "more"))

@@ -10,20 +10,19 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
+from ._charsets import decoding
 from ._encoding import lookup
 from ._errors import Error
 from ._files import File
+from ._formats import open_table, reader_of
 from ._table import corrected_to_text, dialect_of, scanned_columns, table_of
+from ._typed import read_json, read_parquet
 from ._values import Preserver
 
-COMPRESSED = r"\.(gz|bz2|xz|zip)$"
-MODULES = {".gz": "gzip", ".bz2": "bz2", ".xz": "lzma"}
 HEAD_BYTES = 4096
 # In the styles of a workbook: a format that may add leading zeros, or that is a duration.
 SIGNIFICANT_FORMAT = re.compile(rb'formatCode="[^".]*(0[-\\ ]*0|\[[hms]+\])|numFmtId="46"')
 LITERALS = re.compile(r'"[^"]*"|\[[^]]*]|[\\_*].')
-READERS = {".csv": "csv", ".tsv": "csv", ".tab": "csv", ".xlsx": "excel", ".xlsm": "excel", ".xls": "excel",
-           ".ods": "excel", ".parquet": "parquet", ".dta": "stata", ".json": "json"}
 
 
 def import_pandas() -> Any:
@@ -33,25 +32,10 @@ def import_pandas() -> Any:
         raise ImportError("to_pandas() needs pandas; install it, or use download()") from error
 
 
-def reader_of(file: File) -> str | None:
-    """The suffix of the pandas function that reads the file."""
-    if "delimiter" in dialect_of(file):
-        return "csv"
-    if table_of(file).get("format") in ("xlsx", "xls", "ods"):
-        return "excel"
-    declared = "csv" if "table" in file.classes else "excel" if "workbook" in file.classes else None
-    return READERS.get(Path(re.sub(COMPRESSED, "", file.name.lower())).suffix, declared)
-
-
 def _head(path: Path) -> bytes:
     """The start of the table that pandas will read, after decompression."""
-    suffix = path.suffix.lower()
-    with suppress(Exception):  # pandas reports a damaged archive
-        if suffix == ".zip":
-            with zipfile.ZipFile(path) as archive, archive.open(archive.namelist()[0]) as member:
-                return member.read(HEAD_BYTES)
-        with importlib.import_module(MODULES.get(suffix, "io")).open(path, "rb") as stream:
-            return bytes(stream.read(HEAD_BYTES))
+    with suppress(Exception), open_table(path) as stream:  # pandas reports a damaged archive
+        return stream.read(HEAD_BYTES)
     return b""
 
 
@@ -62,8 +46,8 @@ def csv_options(path: Path, dialect: dict[str, Any]) -> dict[str, Any]:
     if "delimiter" not in dialect:
         with suppress(csv.Error):
             delimiter = csv.Sniffer().sniff(head.decode(encoding, "replace").rpartition("\n")[0], ",;\t|").delimiter
-    return {"sep": dialect.get("delimiter", delimiter), "encoding": encoding, "decimal": dialect.get("decimal", "."),
-            "index_col": False}
+    return {"sep": dialect.get("delimiter", delimiter), "decimal": dialect.get("decimal", "."), "index_col": False,
+            **decoding(encoding)}
 
 
 def _scanned_sheet(file: File, path: Path, skip: int, engine: str | None) -> tuple[int, Any]:
@@ -138,12 +122,12 @@ def _trim(file: File, frame: Any) -> Any:
                                if width and str(label).startswith("Unnamed: ") and frame[label].isna().all()])
 
 
-def read_frame(file: File, path: Path, options: dict[str, Any]) -> Any:
-    reader, dialect, pandas = reader_of(file) or "csv", dialect_of(file), import_pandas()
+def _read_cells(pandas: Any, reader: str, file: File, path: Path, options: dict[str, Any]) -> Any:
+    """Read delimited text or a workbook."""
+    dialect = dialect_of(file)
     defaults = csv_options(path, dialect) if reader == "csv" else {}
+    defaults["skiprows"] = dialect.get("header_row", 1) - 1
     is_described = True  # by the signed columns
-    if reader in ("csv", "excel"):
-        defaults["skiprows"] = dialect.get("header_row", 1) - 1
     if reader == "excel":
         index, sheet, table = 0, 0, table_of(file)
         if lookup(table, 0, "sheets") > 1 and "sheet" not in table and "sheet_name" not in options:
@@ -167,9 +151,8 @@ def read_frame(file: File, path: Path, options: dict[str, Any]) -> Any:
     options = defaults | options
     preserver = Preserver(read, options, reader == "csv")
     try:
-        # pyarrow has no options for single columns, and several header rows or sheets give other labels.
-        if (reader in ("csv", "excel") and options.get("engine") != "pyarrow"
-                and not isinstance(options.get("header"), (list, tuple))
+        # Several header rows or sheets give other labels.
+        if (not isinstance(options.get("header"), (list, tuple))
                 and isinstance(options.get("sheet_name", 0), (str, int))):
             preserver.examine(lambda labels: _signed_types(file, labels) if is_described else {}, has_mark)
         frame = preserver.read(pandas)
@@ -178,6 +161,21 @@ def read_frame(file: File, path: Path, options: dict[str, Any]) -> Any:
             raise
         raise type(error)(f"{file.name} has rows with more cells than its header; to leave out those cells, as the "
                           f"dataset's page does, pass usecols=range({len(scanned_columns(file))})") from error
+    return _trim(file, frame) if is_described and isinstance(frame, pandas.DataFrame) else frame
+
+
+def read_frame(file: File, path: Path, options: dict[str, Any]) -> Any:
+    """Read a file that has a reader."""
+    pandas = import_pandas()
+    try:
+        match reader := reader_of(file):
+            case "csv" | "excel":
+                return _read_cells(pandas, reader, file, path, options)
+            case "json" | "jsonl":
+                return read_json(pandas, path, {"lines": reader == "jsonl"} | options)
+            case "parquet":
+                return read_parquet(pandas, path, options)
+        assert reader == "stata"
+        return pandas.read_stata(path, **options)
     except UnicodeDecodeError as error:
         raise Error(f'{file.name} is not in {error.encoding}; name its encoding, as in encoding="cp1252"') from error
-    return _trim(file, frame) if is_described and isinstance(frame, pandas.DataFrame) else frame

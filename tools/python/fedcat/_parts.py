@@ -15,10 +15,12 @@ from urllib.parse import unquote
 
 from ._encoding import lookup
 from ._files import File
-from ._frame import MODULES, csv_options, import_pandas, read_frame, reader_of
+from ._formats import EXTENSIONS, MODULES, reader_of
+from ._frame import csv_options, import_pandas, read_frame
 from ._names import folders
 from ._separators import warn_of_text_numbers
 from ._table import dialect_of
+from ._typed import narrow
 
 NULL_PARTITION = "__HIVE_DEFAULT_PARTITION__"
 
@@ -34,10 +36,10 @@ def _is_whole_resource(files: list[File]) -> bool:
 
 def _choose(files: list[File], has_pattern: bool) -> list[File]:
     tables = [each for each in files if reader_of(each)]
-    if not tables and not has_pattern:
-        raise ValueError(f"none of {[each.name for each in files]} is known to be a table; "
-                         "use fetch() or download(), or name a file to read it as CSV")
-    chosen = [each for each in tables if reader_of(each) != "json"] or tables or files
+    if not tables:
+        raise ValueError(f"none of {[each.name for each in files]} is known to be a table; use fetch() or download(), "
+                         f"because to_pandas() reads only {', '.join(EXTENSIONS)}")
+    chosen = [each for each in tables if reader_of(each) not in ("json", "jsonl")] or tables
     names = [each.name for each in chosen]
     if has_pattern or _is_whole_resource(chosen):
         return chosen
@@ -53,12 +55,13 @@ def _concatenate(files: list[File], paths: list[Path], options: dict[str, Any]) 
     first, dialect = files[0], dialect_of(files[0])
     settings = csv_options(paths[0], dialect) | options
     separator, encoding = settings.get("delimiter", settings["sep"]) or ",", settings["encoding"]
+    errors = settings.get("encoding_errors")
     header: list[list[str]] = []
     with tempfile.TemporaryDirectory() as folder:
         with Path(folder, "table.csv").open("w", encoding="utf-8", newline="") as whole:
             for file, path in zip(files, paths):
                 module = importlib.import_module(MODULES.get(path.suffix.lower(), "io"))
-                with module.open(path, "rt", encoding=encoding, newline="") as part:
+                with module.open(path, "rt", encoding=encoding, errors=errors, newline="") as part:
                     head = [part.readline().lstrip("\ufeff") for _ in range(dialect.get("header_row", 1))]
                     cells = [[cell.strip(' "\r\n') for cell in line.split(separator)] for line in head]
                     if file is first or cells != header:
@@ -85,10 +88,30 @@ def _add_partitions(files: list[File], frames: list[Any]) -> None:
             frame[key] = int(text) if is_integer and text is not None else text
 
 
+def _stack(pandas: Any, frames: list[Any]) -> Any:
+    """pandas would turn integers into floating point if their type differs between the parts, and round long ones."""
+    def is_long(column: Any) -> bool:
+        return column.dtype.kind in "iu" and bool(((column > 2**53) | (column < -2**53)).any())
+
+    def exact(column: Any) -> Any:
+        cells = [int(cell) if isinstance(cell, float) and cell.is_integer() else cell for cell in column.tolist()]
+        return pandas.Series(cells, index=column.index, dtype=object)
+
+    labels = [label for label in frames[0].columns
+              if len({frame[label].dtype for frame in frames}) > 1 and any(is_long(frame[label]) for frame in frames)]
+    for frame in frames:
+        for label in labels:
+            frame[label] = exact(frame[label])
+    whole = pandas.concat(frames, ignore_index=all(isinstance(frame.index, pandas.RangeIndex) for frame in frames))
+    for label in labels:
+        whole[label] = narrow(pandas, whole[label])
+    return whole
+
+
 def _join(pandas: Any, files: list[File], locate: Callable[[File], Path], options: dict[str, Any]) -> Any:
     if len(files) == 1:
         return read_frame(files[0], locate(files[0]), options)
-    if len(readers := {reader_of(each) or "csv" for each in files}) > 1:
+    if len(readers := {reader_of(each) for each in files}) > 1:
         raise ValueError(f"{[each.name for each in files]} have different formats; name one of them")
     paths = [locate(each) for each in files]
     if readers == {"csv"} and _is_whole_resource(files) and all(path.suffix.lower() != ".zip" for path in paths):
@@ -105,8 +128,7 @@ def _join(pandas: Any, files: list[File], locate: Callable[[File], Path], option
     if texts and readers <= {"csv", "excel"} and isinstance(given := options.get("dtype", {}), dict):
         frames = [read_frame(file, path, options | {"dtype": texts | given}) for file, path in zip(files, paths)]
     _add_partitions(files, frames)
-    return pandas.concat([frame for frame in frames if len(frame)] or frames[:1],
-                         ignore_index=all(isinstance(frame.index, pandas.RangeIndex) for frame in frames))
+    return _stack(pandas, [frame for frame in frames if len(frame)] or frames[:1])
 
 
 def read_table(files: list[File], has_pattern: bool, locate: Callable[[File], Path], options: dict[str, Any]) -> Any:

@@ -6,7 +6,7 @@ from typing import Any
 
 from ._errors import warn
 from ._files import File
-from ._frame import reader_of
+from ._formats import reader_of
 from ._table import corrected_to_text, dialect_of
 from ._values import MARKERS, PROOF
 
@@ -38,7 +38,7 @@ def _remedies(cells: list[str], decimals: str, is_csv: bool) -> Iterator[str]:
 
 def warn_of_text_numbers(file: File, frame: Any, options: dict[str, Any]) -> None:
     """Issue one warning for all such columns, except those whose type the caller or the steward has chosen."""
-    reader, dtype = reader_of(file) or "csv", options.get("dtype", {})
+    reader, dtype = reader_of(file), options.get("dtype", {})
     if reader not in ("csv", "excel") or "thousands" in options or not isinstance(dtype, dict):
         return
     chosen = {*dtype, *(options.get("converters") or ()), *corrected_to_text(file)}

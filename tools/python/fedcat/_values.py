@@ -15,7 +15,9 @@ SHORT_NUMBERS = re.compile(r"(?:-?(?:0|[1-9]\d{0,14})(?:\.\d+)?\n)*", re.ASCII)
 # Searched in lines of numbers: "1.859" may be a fraction or 1859, but "0.859" and "1.85" prove a decimal point.
 PROOF = re.compile(r"^(?! *[-+]?[1-9]\d{0,2}\.\d{3} *$).*\.", re.ASCII | re.MULTILINE)
 BOOLEANS = frozenset(("true", "True", "TRUE", "false", "False", "FALSE"))
-UNEXAMINED = ("number", "boolean", "date", "datetime", "time", "year")  # signed types that pandas keeps
+TIMES = ("date", "datetime", "time")
+UNEXAMINED = ("number", "boolean", "year", *TIMES)  # signed types that pandas keeps
+RENAMED = re.compile(r"^Unnamed: \d+$|\.\d+$")  # the labels of empty and repeated headings
 BLOCK_ROWS = 50000
 # The options that interpret or arrange cells. All others select cells, and also apply to the first pass.
 INTERPRETING = ("chunksize converters date_format date_parser dtype dtype_backend false_values index_col iterator "
@@ -82,7 +84,7 @@ class Column:
             # Only a workbook has cells that are not text, and pandas keeps those.
             if self.kind != "integer" and isinstance(cell, str) and cell not in truths and (
                     not NUMBER.fullmatch(text.replace(decimal, ".")) or (decimal != "." and "." in text)
-                    or (self.kind == "any" and text.startswith("+") and text[1:].isdigit())
+                    or (text.startswith("+") and text[1:].isdigit())
                     or (thousands and short_group.search(cell.strip()))):
                 self.is_text = True
                 return
@@ -121,7 +123,8 @@ def _blocks(read: Callable[..., Any], plain: dict[str, Any], is_csv: bool) -> It
 def _convert(pandas: Any, frame: Any, types: dict[Hashable, str], options: dict[str, Any]) -> Any:
     """Turn the columns and index levels in types from text into nullable integers."""
     def convert(values: Any) -> Any:
-        return pandas.array([None if pandas.isna(cell) else int(str(cell).replace(options.get("thousands") or "", ""))
+        return pandas.array([None if pandas.isna(cell) or cell in MARKERS
+                             else int(str(cell).replace(options.get("thousands") or "", ""))
                              for cell in values], dtype=types[values.name])
 
     for label in types.keys() & set(frame):
@@ -139,6 +142,7 @@ class Preserver:
     def __init__(self, read: Callable[..., Any], options: dict[str, Any], is_csv: bool) -> None:
         self._read, self._options, self._is_csv = read, options, is_csv
         self._columns: dict[Hashable, Column] = {}
+        self._is_arrow = is_csv and options.get("engine") == "pyarrow"
 
     def _option(self, key: str, label: Hashable, position: int) -> Any:
         """The caller's value of an option for one column."""
@@ -152,7 +156,9 @@ class Preserver:
         markers = {*given, *map(str, given), *(MARKERS if self._options.get("keep_default_na", True) else ())}
         return Column(position, kind if kind in ("string", "integer") else "any", given,
                       markers if self._options.get("na_filter", True) else set(),
-                      is_text=kind == "text" and self._is_free(label, position))
+                      # pyarrow parses dates and times, and reads integers over 63 bits as floating point.
+                      is_text=(kind == "text" or (self._is_arrow and kind in TIMES)) and self._is_free(label, position),
+                      has_gap=self._is_arrow)
 
     def _is_free(self, label: Hashable, position: int) -> bool:
         """Whether the caller leaves the column to the defaults, or asks for its text."""
@@ -169,6 +175,8 @@ class Preserver:
         """
         plain = {key: value for key, value in self._options.items() if key not in INTERPRETING}
         plain |= {"dtype": object, "na_filter": False, "index_col": False if self._is_csv else None}
+        if self._is_arrow:
+            del plain["engine"]  # pyarrow cannot read in blocks
         pending: list[Hashable] | None = None
         for block in _blocks(self._read, plain, self._is_csv):
             if pending is None:
@@ -194,7 +202,19 @@ class Preserver:
     def read(self, pandas: Any) -> Any:
         """Make the second pass."""
         options, columns = dict(self._options), self._columns
-        if any(column.is_text for column in columns.values()) and not options.keys() & {"keep_default_na", "na_filter"}:
+        is_default = not options.keys() & {"keep_default_na", "na_filter"}
+        # pyarrow finds a column by its heading, so not one that pandas has renamed.
+        if self._is_arrow and any(not isinstance(label, str) or RENAMED.search(label) or "names" in options
+                                  for label, column in columns.items() if column.dtype(str)):
+            del options["engine"]
+        elif self._is_arrow:
+            if options.get("index_col") is False:
+                del options["index_col"]
+            options.setdefault("dtype_backend", "numpy_nullable")  # else a dtype for one column fails on another's gap
+            if is_default:  # it has one list of missing values for all columns
+                options |= {"keep_default_na": False, "na_values": ["", *_listed(options.get("na_values"))]}
+                is_default = False
+        if is_default and any(column.is_text for column in columns.values()):
             options["keep_default_na"] = False
             options["na_values"] = {label: column.given | ({""} if column.is_text else MARKERS)
                                     for label, column in columns.items()}

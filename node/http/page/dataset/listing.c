@@ -6,6 +6,7 @@
 #include <strings.h>
 
 #include "catalog/base/json.h"
+#include "catalog/base/one_of.h"
 #include "catalog/base/quote.h"
 #include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
@@ -45,8 +46,8 @@
 
 #define ALPHANUMERIC   "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
 #define NAME_BYTES_MAX 80
-#define TABLE_FORMATS  6  /* the first formats, which the Python client reads */
-#define FILES_MAX      50 /* that are considered for the example */
+#define FILES_MAX      50                  /* that are considered for the example */
+#define OTHER_FORMATS  "geojson gpkg json" /* which need not hold a table */
 
 /* The formats that snippets.html has code for, in order of preference. */
 static const char *const formats[] = {"csv", "tsv",     "parquet", "xlsx",   "xls", "ods",
@@ -90,7 +91,9 @@ static size_t find_format(const struct catalog_value *one, const char *name)
 	const char *dot = strrchr(name, '.'), *suffix = dot != NULL ? dot + 1 : "";
 	const char *text = catalog_value_get_text(one, "format");
 	struct catalog_span ending = {(const uint8_t *)suffix, strlen(suffix)};
-	size_t by_name = find_word(formats, FORMATS, ending), stated;
+	/* A format may have several extensions, such as "jsonl" and "ndjson". */
+	struct catalog_span format = catalog_format_find(suffix, ending.len);
+	size_t by_name = find_word(formats, FORMATS, format), stated;
 
 	if (find_word(archives, ARCHIVES, ending) < ARCHIVES)
 		return FORMATS;
@@ -169,7 +172,10 @@ static void add_dialect(struct node_view *view, const struct catalog_value *list
 	/* R skips the byte order mark of UTF-16LE only under this spelling. */
 	for (char *c = dialect->encoding; *c != '\0'; c++)
 		*c = (char)toupper((unsigned char)*c);
-	if (strcmp(dialect->encoding, "UTF-8") != 0)
+	/* The scan's Big5 is that of Windows.  Python's codec of this name has fewer characters. */
+	if (strcmp(dialect->encoding, "BIG5") == 0)
+		node_view_text(view, "encoding", "CP950");
+	else if (strcmp(dialect->encoding, "UTF-8") != 0)
 		node_view_text(view, "encoding", dialect->encoding);
 	if (catalog_value_get_text(scan.table, "sheet")[0] != '\0') /* R has the same escapes */
 		node_page_take(
@@ -178,6 +184,7 @@ static void add_dialect(struct node_view *view, const struct catalog_value *list
 	else
 		node_view_flag(view, "all_sheets",
 			       catalog_value_get_int(scan.table, "sheets", 1) > 1);
+	node_view_flag(view, "typed", catalog_value_count(catalog_scanned_columns(&scan)) > 0);
 	node_columns_add_texts(view, listing, file->distribution, &scan);
 	node_view_flag(view, "decimal_comma", dialect->decimal[0] == ',');
 	if (dialect->header_row > 1)
@@ -195,7 +202,8 @@ static void add_file(struct node_view *view, const struct catalog_value *listing
 	node_page_take(view, "url_string", &literal, catalog_quote_url(file->url, &literal));
 	node_view_text(view, "format", format);
 	add_dialect(view, listing, file, format);
-	node_view_flag(view, "tabular", file->format < TABLE_FORMATS);
+	node_view_flag(view, "tabular",
+		       format[0] != '\0' && !catalog_one_of_words(format, OTHER_FORMATS));
 	node_view_flag(view, "globs", strpbrk(file->url, "[]{}") != NULL);
 	/* A name such as "export.php" or "pandas.py" does not describe the data. */
 	if (format[0] != '\0' && (dot == NULL || strcasecmp(dot + 1, format) != 0))
