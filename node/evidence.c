@@ -1,7 +1,6 @@
 #include "node/evidence.h"
 
 #include <errno.h>
-#include <inttypes.h>
 #include <string.h>
 
 #include "catalog/base/buffer.h"
@@ -58,13 +57,13 @@ void node_evidence_fields(struct catalog_value **fields, const char *base, const
 		catalog_map_drop(fields);
 }
 
-void node_evidence_pin(struct catalog_value **fields, uint64_t number)
+void node_evidence_pin(struct catalog_value **fields, const char *pin)
 {
 	const char *receipt = catalog_value_text(catalog_value_get(*fields, "receipt"));
 	struct catalog_buffer url = {0};
 
 	if (receipt != NULL && strchr(receipt, '?') == NULL &&
-	    (catalog_buffer_print(&url, "%s?entry=%" PRIu64, receipt, number) != 0 ||
+	    (catalog_buffer_print(&url, "%s?entry=%s", receipt, pin) != 0 ||
 	     set_url(*fields, "receipt", &url) != 0))
 		catalog_map_drop(fields);
 	catalog_buffer_close(&url);

@@ -18,7 +18,7 @@ int node_evidence_set(struct catalog_value *map, const char *base, const char *m
 void node_evidence_fields(struct catalog_value **fields, const char *base, const char *member,
 			  const char *id);
 
-/* Make the "receipt" of these fields, if they have one, that of an entry, counted from 1. */
-void node_evidence_pin(struct catalog_value **fields, uint64_t number);
+/* Make the "receipt" of these fields, if they have one, that of an entry: "N" or "N-HASH". */
+void node_evidence_pin(struct catalog_value **fields, const char *pin);
 
 #endif

@@ -1,7 +1,6 @@
 #include "catalog/export/cite.h"
 
 #include <errno.h>
-#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -21,13 +20,14 @@ struct reference {
 	const char *title, *publisher, *date, *version;
 	const char *member;  /* NULL if the publisher names it */
 	const char *address; /* on the web; may be NULL */
+	const char *pinned;  /* the version's page, unless it is the address; may be NULL */
 	const char *receipt; /* of the entry, if that is known; may be NULL */
 	bool has_doi;
 	char doi[CATALOG_EXPORT_FACTS_DOI_BYTES];
 	char site[CATALOG_EXPORT_FACTS_LABEL_BYTES]; /* of a publisher without a name */
 	char year[5];                                /* "" if nothing tells when */
-	char retrieved[11]; /* the day of the entry, if there is no year; else "" */
-	char entry[40];     /* "Catalogue entry 41", or "" */
+	/* "Catalogue entry 41-HASH"; "" if the entry is unknown or its page is cited. */
+	char entry[80];
 	struct catalog_buffer *buffer;
 	int error; /* 0, -ENOMEM; then nothing more is written */
 };
@@ -43,20 +43,25 @@ static void put(struct reference *reference, const char *text)
 	put_n(reference, text, strlen(text));
 }
 
-/* Text on one line, with single blanks: "  - " would be the end of a tag to some readers of RIS. */
-static void put_line(struct reference *reference, const char *text)
-{
-	static const char blanks[] = " \r\n\t";
+#define BLANKS " \r\n\t"
 
+/* Text with one space for each run of blanks between its words. */
+static void put_words(struct reference *reference, const char *text, const char *blanks)
+{
+	text += strspn(text, blanks);
 	while (*text != '\0') {
 		size_t len = strcspn(text, blanks);
 
 		put_n(reference, text, len);
-		text += len;
-		len = strspn(text, blanks);
-		put(reference, len > 0 ? " " : "");
-		text += len;
+		text += len + strspn(text + len, blanks);
+		put(reference, *text != '\0' ? " " : "");
 	}
+}
+
+/* Text on one line, with single blanks: "  - " would be the end of a tag to some readers of RIS. */
+static void put_line(struct reference *reference, const char *text)
+{
+	put_words(reference, text, BLANKS);
 }
 
 /* A creator, or the publisher if there is none; may be NULL. */
@@ -120,7 +125,7 @@ static void write_text(struct reference *reference)
 		put(reference, ")");
 	}
 	put(reference, " [Data set]. ");
-	if (reference->item->is_superseded) {
+	if (reference->entry[0] != '\0') {
 		put(reference, reference->entry);
 		put(reference, ". ");
 	}
@@ -132,31 +137,41 @@ static void write_text(struct reference *reference)
 		put_line(reference, reference->member);
 		put(reference, ". ");
 	}
-	if (reference->retrieved[0] != '\0') {
-		put(reference, "Retrieved ");
-		put(reference, reference->retrieved);
-		put(reference, " from ");
-	}
 	/* The URN is too long for a page of references, unless there is nothing else. */
 	put(reference, reference->address != NULL ? reference->address
 						  : catalog_export_facts_address(reference->item));
+	if (reference->pinned != NULL) {
+		put(reference, " Cited version: ");
+		put(reference, reference->pinned);
+	}
 	put(reference, "\n");
 }
 
 /* --- BibTeX ------------------------------------------------------------------------------- */
 
+static bool has_paired_braces(const char *text)
+{
+	ptrdiff_t depth = 0;
+
+	for (; *text != '\0' && depth >= 0; text++)
+		depth += (*text == '{') - (*text == '}');
+	return depth == 0;
+}
+
 /* What TeX would read as its own stands for itself. */
 static void put_tex(struct reference *reference, const char *text)
 {
-	static const struct {
+	/* BibTeX counts braces, also after a backslash, but Pandoc does not know their names. */
+	bool is_paired = has_paired_braces(text);
+	const struct {
 		char sign;
 		const char *tex;
 	} signs[] = {
 		{'\\', "\\textbackslash{}"},
 		{'~', "\\textasciitilde{}"},
 		{'^', "\\textasciicircum{}"},
-		{'{', "\\textbraceleft{}"}, /* BibTeX counts braces, also after a backslash */
-		{'}', "\\textbraceright{}"},
+		{'{', is_paired ? "\\{" : "\\textbraceleft{}"},
+		{'}', is_paired ? "\\}" : "\\textbraceright{}"},
 		{'$', "\\$"},
 		{'&', "\\&"},
 		{'#', "\\#"},
@@ -192,14 +207,12 @@ static void put_protected(struct reference *reference, const char *text)
 /* Whether text has the word that separates the elements of a list. */
 static bool has_and(const char *text)
 {
-	static const char blanks[] = " \r\n\t";
-
 	while (*text != '\0') {
-		size_t len = strcspn(text, blanks);
+		size_t len = strcspn(text, BLANKS);
 
 		if (len == 3 && strncasecmp(text, "and", len) == 0)
 			return true;
-		text += len + strspn(text + len, blanks);
+		text += len + strspn(text + len, BLANKS);
 	}
 	return false;
 }
@@ -267,32 +280,36 @@ static void put_author(struct reference *reference, size_t i)
 	}
 }
 
+/* Add an address, which may be NULL, to the note.  biblatex passes a note to a macro, and \url then
+ * no longer protects % and #. */
+static void put_link(struct reference *reference, const char *before, const char *url)
+{
+	bool is_safe;
+
+	if (url == NULL)
+		return;
+	is_safe = is_verbatim(url) && strpbrk(url, "%#^") == NULL;
+	put(reference, before);
+	put(reference, is_safe ? "\\url{" : "\\texttt{");
+	(is_safe ? put : put_tex)(reference, url);
+	put(reference, "}");
+}
+
 /* The standard styles print the note of @misc, but neither its url nor its doi. */
 static void put_note(struct reference *reference)
 {
-	const struct catalog_export_item *item = reference->item;
-	const char *separator = "";
-
 	put(reference, ",\n  note = {");
-	if (is_verbatim(reference->address)) {
-		put(reference, "\\url{");
-		put(reference, reference->address);
-		put(reference, "}");
-		separator = ". ";
-	}
+	put_link(reference, "", reference->address);
+	put_link(reference, ". Cited version: ", reference->pinned);
 	if (!reference->has_doi) {
-		put(reference, separator);
-		put_tex(reference, item->urn);
+		put(reference, reference->address != NULL ? ". " : "");
+		put_tex(reference, reference->item->urn);
 	}
 	if (reference->entry[0] != '\0') {
 		put(reference, ". ");
 		put(reference, reference->entry);
 	}
-	if (reference->receipt != NULL) {
-		put(reference, ". Receipt: \\url{");
-		put(reference, reference->receipt);
-		put(reference, "}");
-	}
+	put_link(reference, ". Receipt: ", reference->receipt);
 	put(reference, "}");
 }
 
@@ -310,7 +327,6 @@ static void write_bibtex(struct reference *reference)
 	put_field(reference, "year", reference->year, false);
 	put_field(reference, "publisher", reference->publisher, has_and(reference->publisher));
 	put_field(reference, "organization", reference->member, true);
-	put_field(reference, "urldate", reference->retrieved, false);
 	put_field(reference, "version", reference->version, false);
 	if (reference->has_doi)
 		put_address(reference, "doi", reference->doi);
@@ -331,22 +347,29 @@ static void put_tag(struct reference *reference, const char *tag, const char *te
 	put(reference, "\r\n");
 }
 
+/* Readers divide an author at the first comma, so only a person's name may have one. */
+static void put_ris_author(struct reference *reference, size_t i)
+{
+	struct catalog_export_person person;
+	bool is_person = catalog_export_person_read(agent_at(reference, i), &person);
+
+	put(reference, "AU  - ");
+	put_words(reference, author_at(reference, i, &person), is_person ? BLANKS : BLANKS ",");
+	put(reference, "\r\n");
+}
+
 static void write_ris(struct reference *reference)
 {
 	const struct catalog_value *keywords =
 		catalog_value_get(reference->item->listing, "keyword");
-	struct catalog_export_person person;
 
 	put(reference, "TY  - DATA\r\n");
-	for (size_t i = 0; i < creator_count(reference); i++)
-		put_tag(reference, "AU", author_at(reference, i, &person));
-	if (creator_count(reference) == 0)
-		put_tag(reference, "AU", reference->publisher);
+	for (size_t i = 0; i == 0 || i < creator_count(reference); i++)
+		put_ris_author(reference, i);
 	put_tag(reference, "TI", reference->title);
 	put_tag(reference, "PY", reference->year);
 	put_tag(reference, "PB", reference->publisher);
 	put_tag(reference, "DB", reference->member);
-	put_tag(reference, "Y2", reference->retrieved);
 	put_tag(reference, "ET", reference->version);
 	put_tag(reference, "DO", reference->has_doi ? reference->doi : NULL);
 	put_tag(reference, "UR", reference->address);
@@ -360,6 +383,11 @@ static void write_ris(struct reference *reference)
 		for (size_t k = 0; k < catalog_value_count(list); k++)
 			put_tag(reference, "KW",
 				catalog_value_text(catalog_value_at(list, k, NULL)));
+	}
+	if (reference->pinned != NULL) {
+		put(reference, "N1  - Cited version: ");
+		put(reference, reference->pinned);
+		put(reference, "\r\n");
 	}
 	put_tag(reference, "N1", reference->has_doi ? NULL : reference->item->urn);
 	put_tag(reference, "N1", reference->entry);
@@ -409,15 +437,18 @@ static struct catalog_value *make_author(struct catalog_export_make *maker,
 	return author;
 }
 
+/* A note must not start with the URN, because citation processors take "urn:" for a variable. */
 static void set_note(struct catalog_export_make *maker, const struct reference *reference,
 		     struct catalog_value *map)
 {
 	const char *name = reference->has_doi ? reference->receipt : reference->item->urn;
+	const char *version = reference->pinned != NULL ? reference->pinned : reference->entry;
+	const char *separator = version[0] != '\0' ? ". " : "Identifier ";
 	struct catalog_buffer note = {0};
 
-	if (catalog_buffer_print(&note, "%s%s%s%c", reference->entry,
-				 name != NULL && reference->entry[0] != '\0' ? ". " : "",
-				 name != NULL ? name : "", '\0') == 0)
+	if (catalog_buffer_print(
+		    &note, "%s%s%s%s%c", reference->pinned != NULL ? "Cited version: " : "",
+		    version, name != NULL ? separator : "", name != NULL ? name : "", '\0') == 0)
 		set_text(maker, map, "note", (const char *)note.bytes);
 	else
 		maker->error = -ENOMEM;
@@ -447,8 +478,7 @@ static void write_csl(struct reference *reference)
 			 catalog_export_facts_description(reference->item));
 		set_note(&maker, reference, item);
 		if (reference->date[0] != '\0')
-			catalog_map_put(&maker.error, item,
-					reference->year[0] != '\0' ? "issued" : "accessed",
+			catalog_map_put(&maker.error, item, "issued",
 					make_date(&maker, reference->date));
 		catalog_map_push(&maker.error, list, item);
 	}
@@ -473,11 +503,7 @@ static void attribute(struct reference *reference)
 		reference->publisher = member;
 	if (!reference->has_doi && strcasestr(reference->publisher, member) == NULL)
 		reference->member = member;
-	if (catalog_export_facts_date(item)[0] != '\0')
-		(void)snprintf(reference->year, sizeof reference->year, "%.4s", reference->date);
-	else
-		(void)snprintf(reference->retrieved, sizeof reference->retrieved, "%.10s",
-			       reference->date);
+	(void)snprintf(reference->year, sizeof reference->year, "%.4s", reference->date);
 }
 
 /* Make a URL of the node, which may be NULL, lead to the item's entry.  The result may be in room.
@@ -486,9 +512,26 @@ static const char *pin(struct reference *reference, const char *url, struct cata
 {
 	if (url == NULL || strchr(url, '?') != NULL || reference->error != 0)
 		return url;
-	reference->error = catalog_buffer_print(room, "%s?entry=%" PRIu64 "%c", url,
-						reference->item->entry, '\0');
+	reference->error =
+		catalog_buffer_print(room, "%s?entry=%s%c", url, reference->item->pin, '\0');
 	return reference->error == 0 ? (const char *)room->bytes : url;
+}
+
+/* Name the item's version by its page, or else by its pin alone.  The results may be in the rooms.
+ */
+static void name_version(struct reference *reference, struct catalog_buffer *page_room,
+			 struct catalog_buffer *receipt_room)
+{
+	const struct catalog_export_item *item = reference->item;
+
+	reference->receipt = pin(reference, item->receipt, receipt_room);
+	if (item->page == NULL)
+		(void)snprintf(reference->entry, sizeof reference->entry, "Catalogue entry %s",
+			       item->pin); /* it fits */
+	else if (reference->address == NULL || strcmp(reference->address, item->page) == 0)
+		reference->address = pin(reference, item->page, page_room);
+	else
+		reference->pinned = pin(reference, item->page, page_room);
 }
 
 int catalog_export_cite_write(enum catalog_export_cite_style style,
@@ -501,7 +544,7 @@ int catalog_export_cite_write(enum catalog_export_cite_style style,
 		.item = item,
 		.creators = catalog_value_get(item->listing, "creator"),
 		.title = catalog_export_facts_title(item),
-		.date = catalog_export_facts_some_date(item),
+		.date = catalog_export_facts_date(item),
 		.version = catalog_value_text(catalog_value_get(item->listing, "version")),
 		.address = catalog_export_facts_link(item, link),
 		.receipt = item->receipt,
@@ -510,14 +553,8 @@ int catalog_export_cite_write(enum catalog_export_cite_style style,
 
 	reference.has_doi = catalog_export_facts_doi(item, reference.doi);
 	attribute(&reference);
-	if (item->entry > 0) {
-		(void)snprintf(reference.entry, sizeof reference.entry, "Catalogue entry %" PRIu64,
-			       item->entry); /* it fits */
-		reference.receipt = pin(&reference, item->receipt, &receipt);
-	}
-	if (item->is_superseded && item->page != NULL && reference.address != NULL &&
-	    strcmp(reference.address, item->page) == 0)
-		reference.address = pin(&reference, item->page, &page);
+	if (item->pin != NULL)
+		name_version(&reference, &page, &receipt);
 	switch (style) {
 	case CATALOG_EXPORT_CITE_TEXT: write_text(&reference); break;
 	case CATALOG_EXPORT_CITE_BIBTEX: write_bibtex(&reference); break;

@@ -1,9 +1,10 @@
 /* catalog/export/cite.h - formats a listing as a citation, in plain text and for reference
  * managers.
  *
- * A citation links to the DOI if there is one. Otherwise it has the listing's page, its URN, which
- * is the same on every node, and its version. Machine-readable formats also get the URL of the
- * receipt, which would clutter a printed bibliography.
+ * A citation names one version, by the address of the listing's page with the pin of its entry:
+ * /listing/health/wells?entry=134-HASH.  A DOI or landing page comes first, if there is one.  A
+ * fixed version needs no day of retrieval.  Machine-readable formats also get the URN and the URL
+ * of the receipt, which would clutter a printed bibliography.
  */
 #ifndef CATALOG_EXPORT_CITE_H
 #define CATALOG_EXPORT_CITE_H

@@ -24,8 +24,7 @@ struct catalog_export_item {
 	const char *member_email; /* from the member's details; may be NULL */
 	const char *landing_page; /* for DCAT, if the listing has none of its own; may be NULL */
 	const struct catalog_value *listing;
-	uint64_t entry;           /* the number of its entry, from 1; 0 if unknown */
-	bool is_superseded;       /* the entry is an earlier version */
+	const char *pin;          /* of its entry (catalog/ledger/proof/entry_pin.h); may be NULL */
 	bool shares_landing_page; /* with other listings of the member, so it identifies none */
 	bool is_for_xml; /* its RDF is written as RDF/XML, which cannot express all of it */
 };

@@ -4,7 +4,9 @@
 #include <string.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/utf8.h"
 #include "catalog/base/values.h"
+#include "catalog/model/file.h"
 #include "catalog/model/listing.h"
 #include "catalog/model/scanned.h"
 #include "catalog/ledger/log/log.h"
@@ -17,6 +19,8 @@
 
 #define COMPARISONS_MAX 250000 /* for longer lists only the field name is reported */
 
+constexpr size_t NAME_BYTES_MAX = 200; /* a file's title that is longer is no name */
+
 struct history {
 	struct catalog_txn *txn;
 	uint32_t log;
@@ -26,6 +30,7 @@ struct history {
 	struct node_version first; /* of the page; zero for the member's own request */
 	struct catalog_buffer bytes;
 	struct catalog_value *versions;
+	char pin[CATALOG_ENTRY_PIN_BYTES]; /* of the next version to add */
 	uint64_t next; /* the number of the next page's first entry; 0 if there is none */
 };
 
@@ -45,11 +50,11 @@ static uint64_t count_missing(const struct catalog_value *of, const struct catal
 	return count;
 }
 
-/* Add one change: "from" and "to" if each side is text or absent, "added" and "removed" for lists,
- * and otherwise only the field name. */
-static int add_change(const char *key, const struct catalog_value *older,
-		      const struct catalog_value *newer, const struct history *history,
-		      struct catalog_value *changes)
+/* Describe one change: "from" and "to" if each side is text or absent, "added" and "removed" for
+ * lists, and otherwise only the field name.  NULL when out of memory. */
+static struct catalog_value *describe_change(const char *key, const struct catalog_value *older,
+					     const struct catalog_value *newer,
+					     const struct history *history)
 {
 	const struct catalog_value *before = catalog_value_get(older, key),
 				   *after = catalog_value_get(newer, key);
@@ -62,7 +67,7 @@ static int add_change(const char *key, const struct catalog_value *older,
 	if (was != CATALOG_VALUE_LIST && is != CATALOG_VALUE_LIST &&
 	    (node_version_withholds(&history->first, older, key) ||
 	     node_version_withholds(&history->first, newer, key)))
-		return catalog_map_append(&fields, changes);
+		return fields;
 	if (strcmp(key, "title") == 0) { /* short enough to report in the user's language */
 		catalog_map_text(&fields, "from", catalog_listing_text(before, lang, NULL));
 		catalog_map_text(&fields, "to", catalog_listing_text(after, lang, NULL));
@@ -76,7 +81,7 @@ static int add_change(const char *key, const struct catalog_value *older,
 		catalog_map_count(&fields, "added", count_missing(after, before));
 		catalog_map_count(&fields, "removed", count_missing(before, after));
 	}
-	return catalog_map_append(&fields, changes);
+	return fields;
 }
 
 /* Whether two listings have the same files apart from scan results; false without memory. */
@@ -98,12 +103,67 @@ static bool has_same_files(const struct catalog_value *before, const struct cata
 	return is_same;
 }
 
-static int add_scan_change(struct catalog_value *changes)
+/* The title of a file, or else the last segment of its link, or else that link.  The result may be
+ * in room. */
+static const char *name_file(const struct catalog_value *file, const char *lang,
+			     char room[CATALOG_URL_BYTES_MAX + 1])
 {
-	struct catalog_value *fields = catalog_map_new();
+	const char *title = catalog_listing_text(catalog_value_get(file, "title"), lang, NULL);
+	size_t len;
 
-	catalog_map_text(&fields, "field", "distribution");
-	catalog_map_bool(&fields, "scan", true);
+	if (title != NULL && strlen(title) <= NAME_BYTES_MAX)
+		return title;
+	len = catalog_file_segment(catalog_scanned_url(file), room);
+	room[len] = '\0';
+	return len > 0 && catalog_utf8_is_text(room, len, false) ? room : catalog_scanned_url(file);
+}
+
+/* Add the files whose checksums differ to a change, as "replaced".  A name can reveal a link, so it
+ * is null if readers may not see all links of the newer version. */
+static void add_replaced(struct catalog_value **change, const struct catalog_value *older,
+			 const struct catalog_value *newer, const struct history *history)
+{
+	struct catalog_value *files = node_version_replaced_files(newer, older), *list;
+	char room[CATALOG_URL_BYTES_MAX + 1];
+	bool is_withheld;
+	int r = files != NULL ? 0 : -ENOMEM;
+
+	if (catalog_value_count(files) > 0) {
+		is_withheld = node_version_withholds(&history->first, newer, "distribution");
+		list = catalog_map_check(&r, catalog_value_new_list());
+		for (size_t i = 0; i < catalog_value_count(files) && r == 0; i++) {
+			struct catalog_value *fields = catalog_map_new();
+
+			catalog_map_text(&fields, "name",
+					 is_withheld ? NULL
+						     : name_file(catalog_value_at(files, i, NULL),
+								 history->lang, room));
+			r = catalog_map_append(&fields, list);
+		}
+		catalog_map_value(change, "replaced", list);
+	}
+	if (r != 0)
+		catalog_map_drop(change);
+	catalog_value_free(files);
+}
+
+static int add_change(const char *key, const struct catalog_value *older,
+		      const struct catalog_value *newer, const struct history *history,
+		      struct catalog_value *changes)
+{
+	bool is_files = strcmp(key, "distribution") == 0 && catalog_value_get(older, key) != NULL &&
+			catalog_value_get(newer, key) != NULL;
+	struct catalog_value *fields;
+
+	if (is_files && has_same_files(older, newer)) {
+		fields = catalog_map_new();
+		catalog_map_text(&fields, "field", key);
+		catalog_map_bool(&fields, "scan", true);
+	} else {
+		fields = describe_change(key, older, newer, history);
+	}
+	if (is_files)
+		add_replaced(&fields, older, newer, history);
 	return catalog_map_append(&fields, changes);
 }
 
@@ -120,12 +180,7 @@ static struct catalog_value *compare(const struct catalog_value *before,
 		const struct catalog_value *is = catalog_value_at(after, i, &key),
 					   *was = catalog_value_get(before, key);
 
-		if (is_kept(key) || (was != NULL && catalog_value_equal(was, is)))
-			continue;
-		if (was != NULL && strcmp(key, "distribution") == 0 &&
-		    has_same_files(before, after))
-			r = add_scan_change(changes);
-		else
+		if (!is_kept(key) && (was == NULL || !catalog_value_equal(was, is)))
 			r = add_change(key, before, after, history, changes);
 	}
 	for (size_t i = 0; i < catalog_value_count(before) && r == 0; i++) {
@@ -172,6 +227,7 @@ static int add_version(struct history *history, uint64_t index, int64_t time_s,
 	fields = catalog_map_new();
 	catalog_map_count(&fields, "entry", index);
 	catalog_map_count(&fields, "number", index + 1);
+	catalog_map_text(&fields, "pin", history->pin);
 	catalog_map_time(&fields, "time", time_s);
 	catalog_map_text(&fields, "state", is_put ? "listed" : "withdrawn");
 	catalog_map_text(&fields, "reason",
@@ -208,6 +264,8 @@ static int walk(struct history *history, uint64_t index, bool *ret_older)
 		int64_t time_s = entry.time_s;
 		uint64_t prev = entry.prev;
 
+		(void)catalog_entry_pin_write(index, catalog_buffer_span(&history->bytes),
+					      history->pin);
 		if (prev != CATALOG_ENTRY_PREV_NONE)
 			r = read_version(history, prev, &older, &before);
 		else

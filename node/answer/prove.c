@@ -147,6 +147,8 @@ static int check_shown(struct catalog_txn *txn, const struct catalog_value *requ
 	struct node_version version;
 	int r = node_display_check(txn, question->member->index, question->id, error);
 
+	if (r == 0)
+		r = node_version_check_hash(txn, question->member, request, error);
 	if (r != 0 || (r = check_whole(txn, question, error)) != 0 || !question->has_entry)
 		return r;
 	if (catalog_value_get_bool(request, "any_kind") && !is_version(txn, question))
@@ -295,8 +297,9 @@ int node_prove_answer(const struct node_control_options *options,
 		r = node_answer_begin(options, &txn, "prove", ret_error);
 	if (r != 0)
 		return r;
-	if (!node_display_is_own(options, request, question.member))
-		r = check_shown(txn, request, &question, ret_error);
+	r = node_display_is_own(options, request, question.member)
+		    ? node_version_check_hash(txn, question.member, request, ret_error)
+		    : check_shown(txn, request, &question, ret_error);
 	if (r == 0 && (r = prove(txn, &question, &bytes)) != 0)
 		r = say_why(txn, &question, r, ret_error);
 	catalog_store_end(txn);

@@ -8,6 +8,7 @@
 #include "catalog/model/id.h"
 #include "catalog/search/index/facets.h"
 #include "catalog/search/query/index.h"
+#include "catalog/ledger/proof/entry_pin.h"
 #include "node/answer/activity.h"
 #include "node/answer/addresses.h"
 #include "node/answer/attached.h"
@@ -170,6 +171,8 @@ static const struct node_requests_row rows[] = {
 			{"id", CATALOG_VALUE_STRING, NEEDED, ID_MAX},
 			{"lang", CATALOG_VALUE_STRING, OPTIONAL, LANG_MAX},
 			{"entry", CATALOG_VALUE_INT, OPTIONAL, 0},
+			{"entry_hash", CATALOG_VALUE_STRING, OPTIONAL,
+			 CATALOG_ENTRY_PIN_HASH_DIGITS},
 			{"unlinked", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 			{"own", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
 	{"history", READ, NODE(node_history_answer), .allow = READER | TENANT | APPLICANT_NOT_FOUND,
@@ -177,6 +180,8 @@ static const struct node_requests_row rows[] = {
 			{"id", CATALOG_VALUE_STRING, NEEDED, ID_MAX},
 			{"lang", CATALOG_VALUE_STRING, OPTIONAL, LANG_MAX},
 			{"entry", CATALOG_VALUE_INT, OPTIONAL, 0},
+			{"entry_hash", CATALOG_VALUE_STRING, OPTIONAL,
+			 CATALOG_ENTRY_PIN_HASH_DIGITS},
 			{"own", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
 	{"coverage", READ, NODE(node_coverage_answer), .allow = TENANT,
 	 .parameters = {{"by", CATALOG_VALUE_STRING, OPTIONAL, NAME_BYTES}}},
@@ -204,6 +209,8 @@ static const struct node_requests_row rows[] = {
 			{"absent", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 			{"any_kind", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 			{"entry", CATALOG_VALUE_INT, OPTIONAL, 0},
+			{"entry_hash", CATALOG_VALUE_STRING, OPTIONAL,
+			 CATALOG_ENTRY_PIN_HASH_DIGITS},
 			{"own", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
 	{"fork", READ, NODE(node_trust_answer_fork), .allow = TENANT,
 	 .parameters = {{"member", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES}}},

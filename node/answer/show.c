@@ -80,13 +80,15 @@ static struct catalog_value *checkpoint_of(const struct node_verify *verify,
 	return fields;
 }
 
-static struct catalog_value *place_of(const struct catalog_entry *entry, uint64_t index)
+static struct catalog_value *place_of(const struct catalog_entry *entry, uint64_t index,
+				      const char *pin)
 {
 	struct catalog_value *fields;
 
 	fields = catalog_map_new();
 	catalog_map_count(&fields, "index", index);
 	catalog_map_count(&fields, "number", index + 1);
+	catalog_map_text(&fields, "pin", pin);
 	catalog_map_time(&fields, "time", entry->time_s);
 	if (entry->prev != CATALOG_ENTRY_PREV_NONE)
 		catalog_map_count(&fields, "prev", entry->prev);
@@ -119,10 +121,10 @@ static int read_signer(const struct catalog_charter *charter, struct catalog_txn
 
 /* Takes signer and body, which may be NULL. */
 static int make_show(const struct catalog_member *member, struct catalog_value *signer,
-		     const char *id, uint64_t index, const struct catalog_entry *entry,
-		     struct catalog_value *body, const struct node_verify *verify,
-		     const struct catalog_buffer *note, const char *public_url, bool shares_page,
-		     struct catalog_value **ret_answer)
+		     const char *id, uint64_t index, const char *pin,
+		     const struct catalog_entry *entry, struct catalog_value *body,
+		     const struct node_verify *verify, const struct catalog_buffer *note,
+		     const char *public_url, bool shares_page, struct catalog_value **ret_answer)
 {
 	bool current = entry->kind == CATALOG_ENTRY_PUT;
 	struct catalog_value *fields;
@@ -143,7 +145,7 @@ static int make_show(const struct catalog_member *member, struct catalog_value *
 		catalog_map_null(&fields, "listing");
 		catalog_value_free(body);
 	}
-	catalog_map_value(&fields, "entry", place_of(entry, index));
+	catalog_map_value(&fields, "entry", place_of(entry, index, pin));
 	catalog_map_value(&fields, "checkpoint", checkpoint_of(verify, note));
 	catalog_map_bool(&fields, "verified", verify->verified);
 	catalog_map_text(&fields, "verification", verify->sentence);
@@ -190,8 +192,12 @@ void node_show_supersede(struct catalog_value **answer, const struct node_versio
 						offers_data ? listing : NULL));
 	catalog_map_value(answer, "current", current);
 	catalog_map_text(answer, "state", "superseded");
-	node_evidence_pin(answer,
-			  catalog_value_get_count(catalog_value_get(*answer, "entry"), "number"));
+	node_evidence_pin(answer, node_show_pin(*answer));
+}
+
+const char *node_show_pin(const struct catalog_value *answer)
+{
+	return catalog_value_find_text(catalog_value_get(answer, "entry"), "pin");
 }
 
 /* Find the index of the requested entry, or else of the newest one. */
@@ -226,6 +232,7 @@ int node_show_answer(const struct node_control_options *options,
 	struct node_verify verify;
 	struct node_version version = {0};
 	struct catalog_txn *txn;
+	char pin[CATALOG_ENTRY_PIN_BYTES];
 	bool is_own;
 	int r;
 
@@ -260,8 +267,9 @@ int node_show_answer(const struct node_control_options *options,
 		r = read_signer(options->charter, txn, member, &signer);
 	if (r == 0) {
 		r = make_show(
-			member, signer, id, version.index, &entry, body, &verify, &note,
-			options->public_url,
+			member, signer, id, version.index,
+			catalog_entry_pin_write(version.index, catalog_buffer_span(&bytes), pin),
+			&entry, body, &verify, &note, options->public_url,
 			entry.kind == CATALOG_ENTRY_PUT &&
 				node_copies_shares_page(txn, options->charter, member->index, body),
 			ret_answer);

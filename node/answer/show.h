@@ -15,6 +15,10 @@ int node_show_answer(const struct node_control_options *options,
 		     const struct catalog_value *request, struct catalog_value **ret_answer,
 		     struct node_error *ret_error);
 
+/* The pin of a response's entry (catalog/ledger/proof/entry_pin.h), borrowed; NULL if it has none.
+ */
+const char *node_show_pin(const struct catalog_value *answer);
+
 struct node_version;
 
 /* Mark a response as that of an earlier version.  listing is the current one, and may be NULL.

@@ -284,17 +284,86 @@ static int read_version(struct catalog_txn *txn, uint32_t log, const char *id,
 	return r;
 }
 
+int node_version_parse(const char *name, const char *text, size_t len,
+		       struct catalog_entry_pin *ret_pin, struct node_error *ret_error)
+{
+	if (catalog_entry_pin_read(text, len, ret_pin) == 0)
+		return 0;
+	return node_error_set(
+		ret_error, -EINVAL,
+		"%s: \"%.*s\" is not an entry number; expected N from 1, or N-HASH "
+		"with the 32 hexadecimal digits of a citation",
+		name, (int)(len < CATALOG_ENTRY_PIN_BYTES ? len : CATALOG_ENTRY_PIN_BYTES), text);
+}
+
+void node_version_request(struct catalog_value **request, const struct catalog_entry_pin *pin)
+{
+	if (pin->number > 0)
+		catalog_map_count(request, "entry", pin->number - 1);
+	if (pin->hash[0] != '\0')
+		catalog_map_text(request, "entry_hash", pin->hash);
+}
+
+int node_version_gone(const struct catalog_member *member, uint64_t number,
+		      struct node_error *ret_error)
+{
+	int r = node_error_set(
+		ret_error, -ENOENT,
+		"the cited version (entry %" PRIu64
+		") of %s (%s) is not stored here: it may have been pruned, erased or "
+		"revoked; try another node, or use a saved receipt",
+		number, member->title, member->name);
+
+	return node_error_classify(ret_error, r, NODE_VERSION_GONE, "");
+}
+
+/* Returns -EAGAIN if the entry at index is still to be fetched, and otherwise 0. */
+static int check_arrived(struct catalog_txn *txn, const struct catalog_member *member,
+			 uint64_t index, struct node_error *error)
+{
+	struct catalog_log_status status;
+
+	if (catalog_log_status(txn, member->index, &status) != 0 || index < status.size ||
+	    index >= status.target_size)
+		return 0;
+	return node_error_set(error, -EAGAIN,
+			      "entry %" PRIu64 " of %s (%s) has not arrived yet; try again later",
+			      index + 1, member->title, member->name);
+}
+
+int node_version_check_hash(struct catalog_txn *txn, const struct catalog_member *member,
+			    const struct catalog_value *request, struct node_error *ret_error)
+{
+	const char *hash = catalog_value_get_text(request, "entry_hash");
+	int64_t index = catalog_value_get_int(request, "entry", -1);
+	struct catalog_buffer bytes = {0};
+	bool matches;
+	int r;
+
+	if (hash[0] == '\0')
+		return 0;
+	if (index < 0)
+		return node_error_set(ret_error, -EINVAL, "entry_hash needs the index of an entry");
+	if ((r = check_arrived(txn, member, (uint64_t)index, ret_error)) != 0)
+		return r;
+	r = catalog_log_read(txn, member->index, (uint64_t)index, &bytes);
+	matches = r == 0 && catalog_entry_pin_matches(hash, catalog_buffer_span(&bytes));
+	catalog_buffer_close(&bytes);
+	if (r != 0 && r != -ENOENT)
+		return node_answer_failed(ret_error, r, "version");
+	return matches ? 0 : node_version_gone(member, (uint64_t)index + 1, ret_error);
+}
+
 int node_version_open(struct catalog_txn *txn, const struct catalog_member *member,
 		      const struct catalog_value *request, struct node_version *ret_version,
 		      struct node_error *ret_error)
 {
 	const char *id = catalog_value_get_text(request, "id");
-	struct catalog_log_status status;
 	uint64_t index;
 	int r = node_display_check(txn, member->index, id, ret_error);
 
 	*ret_version = (struct node_version){0};
-	if (r != 0)
+	if (r != 0 || (r = node_version_check_hash(txn, member, request, ret_error)) != 0)
 		return r;
 	if (catalog_value_get_int(request, "entry", 0) < 0)
 		return node_error_set(ret_error, -EINVAL, "the entry index must not be negative");
@@ -315,12 +384,8 @@ int node_version_open(struct catalog_txn *txn, const struct catalog_member *memb
 					   NODE_VERSION_GONE, "");
 	if (r != -EDOM)
 		return r == 0 ? 0 : node_answer_failed(ret_error, r, "version");
-	if (catalog_log_status(txn, member->index, &status) == 0 && index >= status.size &&
-	    index < status.target_size)
-		return node_error_set(ret_error, -EAGAIN,
-				      "entry %" PRIu64
-				      " of %s (%s) has not arrived yet; try again later",
-				      index + 1, member->title, member->name);
+	if ((r = check_arrived(txn, member, index, ret_error)) != 0)
+		return r;
 	return node_error_set(ret_error, -ENOENT,
 			      "entry %" PRIu64
 			      " of %s (%s) is not a version of \"%s\"; its history "
@@ -396,8 +461,9 @@ static struct catalog_value *index_files(int *error, const struct catalog_value 
 	return map;
 }
 
-struct catalog_value *node_version_replaced(const struct catalog_value *earlier,
-					    const struct catalog_value *current)
+/* List the files of earlier that have another digest in current: their links, or else copies. */
+static struct catalog_value *list_replaced(const struct catalog_value *earlier,
+					   const struct catalog_value *current, bool wants_links)
 {
 	const struct catalog_value *old = catalog_value_get(earlier, "distribution"),
 				   *new = catalog_value_get(current, "distribution");
@@ -413,13 +479,28 @@ struct catalog_value *node_version_replaced(const struct catalog_value *earlier,
 		if (was >= 0 && is >= 0 &&
 		    has_other_digest(catalog_value_at(old, (size_t)was, NULL),
 				     catalog_value_at(new, (size_t)is, NULL)))
-			catalog_map_push(&r, links, catalog_value_new_string(url));
+			catalog_map_push(&r, links,
+					 wants_links ? catalog_value_new_string(url)
+						     : catalog_value_clone(catalog_value_at(
+							       old, (size_t)was, NULL)));
 	}
 	catalog_value_free(before);
 	catalog_value_free(after);
 	if (r != 0)
 		catalog_map_drop(&links);
 	return links;
+}
+
+struct catalog_value *node_version_replaced(const struct catalog_value *earlier,
+					    const struct catalog_value *current)
+{
+	return list_replaced(earlier, current, true);
+}
+
+struct catalog_value *node_version_replaced_files(const struct catalog_value *listing,
+						  const struct catalog_value *other)
+{
+	return list_replaced(listing, other, false);
 }
 
 struct catalog_value *node_version_unknown(const char *reason)

@@ -6,6 +6,7 @@
  * because signed bytes cannot omit anything.  Invariants:
  *
  *   - An entry is available only if its listing is not hidden, and no erasure has followed it.
+ *   - A request with the hash of a pin gets that entry, or an error.
  *   - A response has a link that the current version lacks only if both versions are open.
  *   - The cost does not depend on the number of versions, if the signer keeps the lineage.
  *
@@ -14,11 +15,13 @@
 #ifndef NODE_ANSWER_VERSION_H
 #define NODE_ANSWER_VERSION_H
 
+#include "catalog/ledger/proof/entry_pin.h"
 #include "catalog/model/entry.h"
 #include "catalog/vocabulary/terms.h"
 #include "node/answer/control.h"
 
-/* The kind of an -ENOENT for an entry that was erased or pruned.  HTTP answers 410. */
+/* The kind of an -ENOENT for an entry that was erased or pruned, or has another hash than the
+ * request.  HTTP answers 410. */
 #define NODE_VERSION_GONE "version-gone"
 
 struct node_version {
@@ -33,6 +36,23 @@ struct node_version {
 	struct catalog_value *links;
 	struct catalog_value *current; /* its listing; NULL if it is withdrawn or invalid */
 };
+
+/* Read "N" or "N-HASH" from len bytes of the parameter or option name.  Returns 0, -EINVAL. */
+int node_version_parse(const char *name, const char *text, size_t len,
+		       struct catalog_entry_pin *ret_pin, struct node_error *ret_error);
+
+/* Make a request name the entry of a pin, unless its number is 0.  *request is as in
+ * catalog/base/map.h. */
+void node_version_request(struct catalog_value **request, const struct catalog_entry_pin *pin);
+
+/* Report that the entry of a pin is not stored.  Returns -ENOENT, of the kind NODE_VERSION_GONE. */
+int node_version_gone(const struct catalog_member *member, uint64_t number,
+		      struct node_error *ret_error);
+
+/* Check that the entry of a request has its "entry_hash", if it has one.  Returns 0, -EINVAL,
+ * -ENOENT as above, -EAGAIN, -ENOMEM, -EIO. */
+int node_version_check_hash(struct catalog_txn *txn, const struct catalog_member *member,
+			    const struct catalog_value *request, struct node_error *ret_error);
 
 /* Read the entry of a request: its "entry" is an index, and the default is the newest one.  Close
  * *ret_version in any case.  Returns 0, -EINVAL, -ENOENT, -EAGAIN, CATALOG_HIDDEN_ERROR, -ENOMEM,
@@ -67,6 +87,10 @@ int node_version_unlink(const struct node_version *version, struct catalog_value
  * Both may be NULL.  The caller owns the list; NULL when out of memory. */
 struct catalog_value *node_version_replaced(const struct catalog_value *earlier,
 					    const struct catalog_value *current);
+
+/* The same for any two versions, with copies of listing's distributions instead of their links. */
+struct catalog_value *node_version_replaced_files(const struct catalog_value *listing,
+						  const struct catalog_value *other);
 
 /* Compare a saved listing, from the entry at index, with the current version in a response to
  * "show": {state: "current", "changed", "withdrawn" or "unknown", [number, time], [changed: list of

@@ -24,6 +24,7 @@
 #include "node/answer/display.h"
 #include "node/answer/prove.h"
 #include "node/answer/repeats.h"
+#include "node/answer/show.h"
 #include "node/answer/version.h"
 #include "node/evidence.h"
 #include "node/mcp/names.h"
@@ -363,14 +364,10 @@ static int add_citation(const struct node_mcp *mcp, const struct catalog_value *
 			.slug = names.slug,
 			.page = has_site ? catalog_value_text(catalog_value_get(*fields, "page"))
 					 : NULL,
-			.taken = catalog_value_text(
-				catalog_value_get(catalog_value_get(show, "entry"), "time")),
 			.receipt =
 				has_site ? catalog_value_text(catalog_value_get(*fields, "receipt"))
 					 : NULL,
-			.entry =
-				catalog_value_get_count(catalog_value_get(show, "entry"), "number"),
-			.is_superseded = catalog_value_get(show, "current") != NULL,
+			.pin = node_show_pin(show),
 			.shares_landing_page = catalog_value_get_bool(show, "shares_landing_page"),
 			.listing = catalog_value_get(show, "listing")};
 
@@ -422,15 +419,16 @@ static int add_contacts(const struct node_mcp *mcp, const struct catalog_value *
 static int name_version(const char *op, const struct catalog_value *given,
 			struct catalog_value **ret_request, struct node_error *error)
 {
-	int64_t number = catalog_value_get_int(given, "entry", 1);
+	const char *text = catalog_value_find_text(given, "entry");
 	struct catalog_value *request;
+	struct catalog_entry_pin pin = {0};
+	int r = text != NULL ? node_version_parse("entry", text, strlen(text), &pin, error) : 0;
 
-	if (number < 1)
-		return node_error_set(error, -EINVAL, "entry must be at least 1");
+	if (r != 0)
+		return r;
 	request = catalog_value_clone(given);
 	catalog_map_text(&request, "op", op);
-	if (catalog_value_get(given, "entry") != NULL)
-		catalog_map_count(&request, "entry", (uint64_t)number - 1);
+	node_version_request(&request, &pin);
 	return catalog_map_close(&request, ret_request);
 }
 
@@ -444,14 +442,12 @@ static int get_dataset(const struct node_mcp *mcp, struct catalog_value *given,
 	struct catalog_value *request = NULL, *show = NULL;
 	struct catalog_value *fields, *copy;
 	size_t files;
-	uint64_t number;
 	int r = name_version("show", given, &request, ret_error);
 
 	if (r == 0)
 		r = mcp->ask(mcp->arg, request, &show, ret_error);
 	if (r != 0)
 		return r;
-	number = catalog_value_get_count(catalog_value_get(show, "entry"), "number");
 	member = catalog_value_get(show, "member");
 	listing = catalog_attached_omit_sample(&r, catalog_value_get(show, "listing"), &copy);
 	files = catalog_value_count(catalog_value_get(listing, "distribution"));
@@ -472,9 +468,12 @@ static int get_dataset(const struct node_mcp *mcp, struct catalog_value *given,
 		if (r == 0)
 			r = add_contacts(mcp, show, &fields);
 	}
-	catalog_map_count(&fields, "entry", number);
+	catalog_map_count(&fields, "entry",
+			  catalog_value_get_count(catalog_value_get(show, "entry"), "number"));
+	node_mcp_response_copy(&fields, catalog_value_get(show, "entry"), "number");
+	node_mcp_response_copy(&fields, catalog_value_get(show, "entry"), "pin");
 	if (catalog_value_get(show, "current") != NULL)
-		node_evidence_pin(&fields, number);
+		node_evidence_pin(&fields, node_show_pin(show));
 	if (r == 0)
 		r = add_columns(listing, &fields);
 	if (files > DATASET_ITEMS)
@@ -672,6 +671,7 @@ static int tell_outcome(const struct node_mcp *mcp, const struct catalog_receipt
 	catalog_map_time(&fields, "as_of", outcome->state_time_s);
 	if (outcome->claim != CATALOG_RECEIPT_ABSENT && outcome->entry.kind == CATALOG_ENTRY_PUT) {
 		catalog_map_count(&fields, "entry", outcome->index + 1);
+		catalog_map_count(&fields, "number", outcome->index + 1);
 		catalog_map_value(&fields, "now", tell_now(mcp, outcome));
 	}
 	return catalog_map_close(&fields, ret_answer);
@@ -739,7 +739,7 @@ static int check_receipt(const struct node_mcp *mcp, struct catalog_value *given
 
 /* --- the table -------------------------------------------------------------------------------- */
 
-enum kind { TEXT, NUMBER };
+enum kind { TEXT, NUMBER, ENTRY /* a number or a pin, read as text */ };
 enum need { OPTIONAL, NEEDED };
 
 struct parameter {
@@ -762,8 +762,8 @@ struct node_mcp_tool {
 	{"lang", TEXT, OPTIONAL, NULL,                                                             \
 	 "Preferred language for titles and descriptions, such as fr, pt-BR or zh."}
 #define ENTRY_PARAMETER                                                                            \
-	{"entry", NUMBER, OPTIONAL, NULL,                                                          \
-	 "Entry number of an exact version (default: the current one)."}
+	{"entry", ENTRY, OPTIONAL, NULL,                                                           \
+	 "An exact version: its number, or the N-HASH of a citation (default: the current one)."}
 #define FACET_PARAMETER(number, id, name, title, value, choices, help)                             \
 	{name, TEXT, OPTIONAL, choices, help},
 
@@ -874,13 +874,23 @@ static struct catalog_value *with(struct catalog_value *list, struct catalog_val
 	return NULL;
 }
 
+static struct catalog_value *type_schema(const char *type)
+{
+	return catalog_map_of("type", catalog_value_new_string(type));
+}
+
 static struct catalog_value *parameter_schema(const struct parameter *parameter)
 {
 	struct catalog_value *choices = catalog_value_new_list();
 	struct catalog_value *fields;
 
 	fields = catalog_map_new();
-	catalog_map_text(&fields, "type", parameter->kind == NUMBER ? "integer" : "string");
+	if (parameter->kind == ENTRY)
+		catalog_map_value(&fields, "anyOf",
+				  with(with(catalog_value_new_list(), type_schema("integer")),
+				       type_schema("string")));
+	else
+		catalog_map_text(&fields, "type", parameter->kind == NUMBER ? "integer" : "string");
 	catalog_map_text(&fields, "description", parameter->text);
 	for (const char *at = parameter->choices; at != NULL && *at != '\0';
 	     at += strspn(at, " ")) {
@@ -974,6 +984,19 @@ static struct catalog_value *read_text(const struct catalog_value *value)
 	return NULL;
 }
 
+/* A number or a pin, as text; NULL if it is neither a number nor a text. */
+static struct catalog_value *read_version(const struct catalog_value *value)
+{
+	struct catalog_value *number, *text;
+
+	if (catalog_value_text(value) != NULL)
+		return catalog_value_clone(value);
+	number = read_number(value);
+	text = read_text(number);
+	catalog_value_free(number);
+	return text;
+}
+
 static int unknown(const struct node_mcp_tool *tool, const char *name, struct node_error *error)
 {
 	char names[400] = "";
@@ -1003,10 +1026,12 @@ static int read_argument(const struct node_mcp_tool *tool, const char *name,
 		return unknown(tool, name, error);
 	if (catalog_value_type(value) == CATALOG_VALUE_NULL || (text != NULL && text[0] == '\0'))
 		return 0;
-	read = parameter->kind == NUMBER ? read_number(value) : read_text(value);
+	read = parameter->kind == NUMBER  ? read_number(value)
+	       : parameter->kind == ENTRY ? read_version(value)
+					  : read_text(value);
 	if (read == NULL)
 		return node_error_set(error, -EINVAL, "%s: %s must be %s", tool->name, name,
-				      parameter->kind == NUMBER ? "an integer" : "a string");
+				      parameter->kind == TEXT ? "a string" : "an integer");
 	return catalog_value_set(given, name, read);
 }
 

@@ -12,7 +12,7 @@ const glaciers = "/listing/university/glaciares-retroceso";
 const pages = ["/", "/?q=water", "/?q=zzzz&country=KE", "/?usage=research&bbox=-80,-20,-60,0&time=1990..", "/members",
 	"/members/university", "/coverage", "/federation", "/operator", glaciers, "/nothing", "/help",
 	"/?q=water&facets=all", "/developers", "/hidden", "/?q=water+Peru+2015",
-	"/?q=water&from=01/2015&country=Narnia", "/status"];
+	"/?q=water&from=01/2015&country=Narnia", "/status", `${glaciers}?entry=1-${"0".repeat(32)}`];
 
 function expect(found, what) {
 	if (!found) throw new Error(what);

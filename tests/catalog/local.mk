@@ -137,7 +137,7 @@ check_PROGRAMS += %D%/export/convert
 THOROUGH_TESTS += %D%/export/test_clients.py
 SERVICES_TESTS += %D%/export/test_strangers.sh
 SERVICES_TESTS += %D%/export/test_shapes.sh
-SYSTEM_TESTS += %D%/export/test_citation_tools.py
+SYSTEM_TESTS += %D%/export/test_citation_tools.py %D%/export/test_citation_readers.py
 EXTRA_DIST += %D%/export/export_case.py
 EXTRA_DIST += %D%/export/items.h %D%/export/hard.py %D%/export/shapes/check.js %D%/export/shapes/package.json
 
@@ -239,6 +239,9 @@ UNIT_TESTS += %D%/ledger/council/test_motion
 
 UNIT_TESTS += %D%/ledger/proof/test_note
 %C%_ledger_proof_test_note_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+
+UNIT_TESTS += %D%/ledger/proof/test_entry_pin
+%C%_ledger_proof_test_entry_pin_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
 UNIT_TESTS += %D%/ledger/proof/test_note_pack
 %C%_ledger_proof_test_note_pack_LDADD = $(CATALOG) $(CMOCKA_LIBS)

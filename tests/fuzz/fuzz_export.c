@@ -166,6 +166,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		.urn = "urn:uuid:6ba7b810-9dad-51d1-80b4-00c04fd430c8",
 		.slug = "peer_rice",
 		.page = SITE "/listing/peer/rice",
+		.pin = "1-6e340b9cffb37a989ca544e6bb780a2c",
 		.taken = TIME,
 		.receipt = SITE "/api/v1/listings/peer/rice/receipt",
 		.log = SITE "/log/peer",

@@ -43,6 +43,13 @@ def mcp(tool: str, **arguments: Any) -> Any:
     return api("/mcp", call)["result"]
 
 
+def pin_of(name: str, entry: int) -> str:
+    """The pin in the citation on a version's page."""
+    found = re.search(rf"<cite.*\?entry=({entry}-[0-9a-f]{{32}})\n</cite>", http(f"/listing/{name}?entry={entry}")[1])
+    assert found
+    return found[1]
+
+
 class Versions(client.Case):
     def run_fedcat(self, *words: Any) -> tuple[int, str]:
         done = programs.run(["fedcat", *map(str, words)])
@@ -64,7 +71,7 @@ class Versions(client.Case):
             os.unlink("log.bundle")
         return int(api(f"/api/v1/listings/{name}")["entry"]["number"])
 
-    def ask_all(self, name: str, entry: int) -> dict[str, tuple[Any, str]]:
+    def ask_all(self, name: str, entry: int | str) -> dict[str, tuple[Any, str]]:
         """Request a version through every interface. Return the status and the output of each."""
         member, _, local = name.partition("/")
         said = {key: http(f"{path}?entry={entry}") for key, path in {
@@ -101,6 +108,17 @@ class Versions(client.Case):
         self.require(said, *statuses)
         self.assertEqual([key for key, (_, output) in said.items() if SECRET in output], [])
 
+    def require_lost(self, name: str, pin: str) -> str:
+        """Check that every interface reports a cited version as gone, and return its page."""
+        said = self.ask_all(name, pin)
+        self.require_secret(said, 410, 410, 3, fedcat.NotFoundError)
+        for key in said.keys() - {"current page", "log"}:
+            self.assertRegex(" ".join(said[key][1].split()), "cited version .*is not stored here", key)
+        for link, target in ("/status", 'class="page flow network"'), ("/help#receipts", 'id="receipts"'):
+            self.assertIn(f'href="{link}"', said["page"][1].partition("<main")[2].partition("</main>")[0])
+            self.assertIn(target, http(link)[1])
+        return said["page"][1]
+
     def two_versions(self, name: str) -> int:
         """Publish a version with the secret and one without, and check that the first is available."""
         entry = self.publish(name, f"Rice of {SECRET}", **OPEN)
@@ -111,22 +129,24 @@ class Versions(client.Case):
     def test_every_interface_gives_the_version(self) -> None:
         entry = self.publish("nbs/a.bib-1", SECRET, distribution=[self.file("a.csv")], **OPEN)
         newest = self.publish("nbs/a.bib-1", "Rice", distribution=[self.file("b.csv")], **OPEN)
-        said = self.ask_all("nbs/a.bib-1", entry)
-        self.require(said, 200, 200, 0, 0)
-        for key in "page,site,bib,ris,csl,listing,show,show --url,prove,get_dataset,python".split(","):
-            self.assertIn(SECRET, said[key][1], key)
-        for key in "bib", "ris", "csl", "cite":
-            self.assertIn(f"Catalogue entry {entry}", said[key][1])
-        self.assertIn(f"UR  - {NODE}/listing/nbs/a.bib-1?entry={entry}\r\n", said["ris"][1])
-        for text in "earlier version", 'content="noindex', "/a.csv", f"--entry {entry}", f"receipt?entry={entry}":
+        pin = pin_of("nbs/a.bib-1", entry)
+        for form in entry, pin:
+            said = self.ask_all("nbs/a.bib-1", form)
+            self.require(said, 200, 200, 0, 0)
+            for key in "page,site,bib,ris,csl,listing,show,show --url,prove,get_dataset,python".split(","):
+                self.assertIn(SECRET, said[key][1], key)
+            for key in "bib", "ris", "csl", "cite", "history", "get_dataset":
+                self.assertIn(pin, said[key][1])
+        self.assertIn(f"UR  - {NODE}/listing/nbs/a.bib-1?entry={pin}\r\n", said["ris"][1])
+        for text in "earlier version", 'content="noindex', "/a.csv", f"--entry {pin}", f'{pin}">Save receipt':
             self.assertIn(text, said["page"][1])
-        self.assertIn(f'href="/listing/nbs/a.bib-1?entry={entry}"', said["current page"][1])
+        self.assertIn(f'href="/listing/nbs/a.bib-1?entry={pin}"', said["current page"][1])
         self.assertNotIn("noindex", http(f"/listing/nbs/a.bib-1?entry={newest}")[1])
         catalogue = self.connect()
         urn = f"urn:fedcat:{catalogue.federation}:nbs:a.bib-1"
         self.assertEqual([catalogue.dataset(name, entry=number).entry for name, number in (
-            (urn, None), (urn, entry), (f"{NODE}/listing/nbs/a.bib-1?entry={entry}", None))], [newest, entry, entry])
-        for name in (urn, "--entry", entry), (f"{NODE}/listing/nbs/a.bib-1?lang=fr&entry={entry}#files",):
+            (urn, None), (urn, entry), (f"{NODE}/listing/nbs/a.bib-1?entry={pin}", None))], [newest, entry, entry])
+        for name in (urn, "--entry", entry), (f"{NODE}/listing/nbs/a.bib-1?lang=fr&entry={pin.upper()}#files",):
             for _ in range(2):
                 self.assertEqual(self.run_fedcat("get", *name, "--url", NODE, "--private-addresses", "yes")[0], 0)
             self.assertIn(SECRET, self.on("nbs", "show", *name))
@@ -139,10 +159,15 @@ class Versions(client.Case):
         for name, fields in {"nbs/cited": {}, "nbs/cited-doi": {"identifier": ["10.5072/rice"]}}.items():
             fields |= OPEN | {"issued": "2020", "distribution": [self.file("cited.csv")]}
             entry = self.publish(name, "Rice", **fields)
-            self.assertNotIn("entry", self.connect().dataset(name).citation)
+            current = self.connect().dataset(name)
+            doi = "https://doi.org/10.5072/rice Cited version: " if "doi" in name else ""
+            wanted = f"Institute nbs (2020). Rice [Data set]. {doi}{NODE}/listing/{name}?entry={current.pin}"
+            self.assertEqual(current.citation, wanted)
+            said = self.ask_all(name, current.pin)
+            self.require(said, 200, 200, 0, 0)
+            self.assertNotIn("earlier version", said["page"][1])
+            self.assertIn(current.pin, http("/search.bib?q=rice&member=nbs&like=all")[1])
             self.publish(name, "Rice", keyword={"en": ["rice"]}, **fields)
-            address = "https://doi.org/10.5072/rice" if "doi" in name else f"{NODE}/listing/{name}?entry={entry}"
-            wanted = f"Institute nbs (2020). Rice [Data set]. Catalogue entry {entry}. {address}"
             dataset = self.connect().dataset(name, entry=entry)
             dataset.download(f"python{entry}")
             self.run_fedcat("get", name, "--entry", entry, "--url", NODE, "--private-addresses=yes", "--output", entry)
@@ -150,8 +175,39 @@ class Versions(client.Case):
                               *(Path(f"{start}{entry}/CITATION.txt").read_text().strip() for start in ("python", "")),
                               re.findall("<cite[^>]*>([^<]*)", http(f"/listing/{name}?entry={entry}")[1])[0].strip()],
                              [wanted] * 5)
-            self.assertIn(f"Catalogue entry {entry}. ",
-                          mcp("get_dataset", member="nbs", id=name[4:], entry=entry)["structuredContent"]["citation"])
+            told = mcp("get_dataset", member="nbs", id=name[4:], entry=entry)["structuredContent"]
+            self.assertIn(current.pin, told["citation"])
+            self.assertIn(current.pin, Path(f"python{entry}/CITATION.bib").read_text())
+
+    def test_responses_have_a_number(self) -> None:
+        entry = self.publish("nbs/numbered", "Sorghum")
+        lines = map(json.loads, http("/api/v1/export?member=nbs")[1].partition("\n\n")[2].splitlines())
+        named = [api("/api/v1/search?q=sorghum")["hits"][0], next(each for each in lines if each["id"] == "numbered"),
+                 mcp("search_datasets", q="sorghum")["structuredContent"]["hits"][0],
+                 *(mcp(tool, member="nbs", id="numbered")["structuredContent"]
+                   for tool in ("get_dataset", "check_receipt")),
+                 json.loads(self.on("nbs", "prove", "numbered", "--json"))["entry"]]
+        self.assertEqual([each["number"] for each in named], [entry] * len(named))
+
+    def test_the_history_names_a_replaced_file(self) -> None:
+        def publish(*files: Any, **fields: Any) -> list[str]:
+            """Return the newest version's changes, as its page lists them."""
+            self.publish("nbs/files", "Rice", distribution=files, **OPEN | fields)
+            newest = re.findall(r'(?s)id="history".*?<ul class="meta">(.*?)</ul>', http("/listing/nbs/files")[1])
+            return [re.sub("<[^>]*>", "", line).strip() for line in re.findall("(?s)<li>(.*?)</li>", "".join(newest))]
+
+        kept, titled = self.file("kept.csv"), {"title": {"en": "Prices <2024>"}}
+        publish(kept, self.file(f"{SECRET}.csv", b"n\n1\n"), self.file("b.csv", b"n\n1\n") | titled)
+        new = self.file(f"{SECRET}.csv", b"n\n2\n"), self.file("b.csv", b"n\n2\n") | titled
+        self.assertEqual(publish(*new, kept), [f"File replaced: {SECRET}.csv", "File replaced: Prices &lt;2024&gt;"])
+        self.assertIn(f"file replaced: {SECRET}.csv", self.on("nbs", "log", "files"))
+        self.assertEqual(publish(new[0], self.file("b.csv", b"n\n3\n")),
+                         ["File replaced: b.csv", "Files: 0 added, 1 removed"])
+        self.assertEqual(publish(new[0], {"downloadURL": new[1]["downloadURL"]}), ["Files: 1 added, 1 removed"])
+        publish({"format": "CSV"}, **CLOSED)
+        for path in "/listing/nbs/files", "/api/v1/listings/nbs/files/history":
+            self.assertIn("replaced", http(path)[1])
+            self.assertNotIn(SECRET, http(path)[1])
 
     def test_a_replaced_file_is_not_offered(self) -> None:
         def page(entry: int) -> str:
@@ -184,7 +240,11 @@ class Versions(client.Case):
         other, entry = self.publish("nbs/other", SECRET), self.publish("nbs/own", "Rice")
         for number in other, entry - 1, entry + 1, entry + 1000:
             self.require_secret(self.ask_all("nbs/own", number), 404, 404, 3, fedcat.NotFoundError)
-        for text in "0", "-1", "1x", "9" * 30:
+        for number in other, entry, entry + 1000:
+            self.assertIn("Go to the current version", self.require_lost("nbs/own", f"{number}-{'0' * 32}"))
+        self.assertNotIn("Go to the current version", http(f"/listing/nbs/never?entry={entry}-{'0' * 32}")[1])
+        for text in "0", "-1", "1x", "9" * 30, "1-", f"1-{'0' * 31}", f"1-{'g' * 32}":
+            self.assertTrue(mcp("get_dataset", member="nbs", id="own", entry=text)["isError"])
             self.assertEqual(http(f"/api/v1/listings/nbs/own?entry={text}")[0], 400)
             self.assertEqual(self.run_fedcat("show", f"{NODE}/listing/nbs/own?entry={text}")[0], 2)
             self.assertRaises(ValueError, self.connect().dataset, f"{NODE}/listing/nbs/own?entry={text}")
@@ -201,6 +261,7 @@ class Versions(client.Case):
 
     def test_erasure(self) -> None:
         entry = self.two_versions("nbs/erased")
+        pin = pin_of("nbs/erased", entry)
         self.on("nbs", "withdraw", "erased", "--reason", f"It names {SECRET}")
         withdrawal = api("/api/v1/listings/nbs/erased")["entry"]["number"]
         self.publish("nbs/erased", "Rice", **OPEN)
@@ -208,15 +269,20 @@ class Versions(client.Case):
         self.on("nbs", "withdraw", "erased", "--erase")
         for number in entry, withdrawal:
             self.require_secret(self.ask_all("nbs/erased", number), 410, 410, 3, fedcat.NotFoundError)
+        self.assertIn("This dataset has been withdrawn", self.require_lost("nbs/erased", pin))
         entry = self.two_versions("nbs/corrected")
+        pin = pin_of("nbs/corrected", entry)
         self.publish("nbs/corrected", "Rice yield", "--erase-older", **OPEN)
         self.require_secret(self.ask_all("nbs/corrected", entry), 410, 410, 3, fedcat.NotFoundError)
+        self.assertIn("Rice yield", self.require_lost("nbs/corrected", pin))
 
     def test_hiding(self) -> None:
         entry = self.two_versions("nbs/hidden")
         receipt = http(f"/api/v1/listings/nbs/hidden/receipt?entry={entry}")[1].partition("\n\n")[2]
+        pin = pin_of("nbs/hidden", entry)
         self.on("nbs", "hide", "nbs/hidden", "--reason", "legal")
-        self.require_secret(self.ask_all("nbs/hidden", entry), 451, 451, 4, fedcat.AccessError)
+        for form in entry, pin, f"{entry}-{'0' * 32}":
+            self.require_secret(self.ask_all("nbs/hidden", form), 451, 451, 4, fedcat.AccessError)
         self.assertEqual(mcp("check_receipt", receipt=receipt)["structuredContent"]["now"]["state"], "unknown")
 
     def test_delisting(self) -> None:
@@ -229,18 +295,36 @@ class Versions(client.Case):
         entry = self.two_versions("uni/cut")
         self.on("nbs", "prove", "uni/cut", "--entry", entry, "--output", "saved")
         Path("charter").write_bytes(urllib.request.urlopen(f"{NODE}/charter").read())
+        pin = pin_of("uni/cut", entry)
         self.on("nbs", "charter", "propose", "--suspend", "uni", "--after", entry - 1, "--online")
         self.assertEqual(api("/api/v1/listings/uni/cut")["entry"]["number"], first)
         self.require_secret(self.ask_all("uni/cut", entry), 404, 404, 3, fedcat.NotFoundError)
+        self.require_lost("uni/cut", pin)
         status, output = self.run_fedcat("verify", "saved", "--charter", "charter", "--url", NODE)
         self.assertEqual((status, "not compared" in output), (6, True), output)
+
+    def test_a_reused_number_is_not_the_cited_version(self) -> None:
+        self.publish("firm/wheat", "Wheat", **OPEN)
+        size = api("/api/v1/listings/firm/wheat")["checkpoint"]["size"]
+        entry = self.publish("firm/wheat", f"Wheat of {SECRET}", **OPEN)
+        pin, key = pin_of("firm/wheat", entry), HOME.with_name("firm") / "member.key"
+        public = re.findall(r"\b[0-9a-f]{64}\b", self.run_fedcat("key", "make", "new.key", "--member")[1])[0]
+        self.on("nbs", "charter", "propose", "--rotate", f"firm={public}", "--after", size, "--online", "--yes")
+        self.on("nbs", "bundle", "export", "charter.bundle")
+        self.on("firm", "bundle", "import", "charter.bundle")
+        Path(key).write_bytes(Path("new.key").read_bytes())
+        self.assertEqual(self.publish("firm/wheat", "Dearer wheat", **OPEN), entry)
+        self.assertIn("Dearer wheat", self.require_lost("firm/wheat", pin))
+        self.publish("firm/wheat", "Barley", **OPEN)
+        self.assertNotIn("Dearer wheat", self.require_lost("firm/wheat", pin))
 
     def test_pruning(self) -> None:
         said = self.ask_all("nbs/pruned", 1)
         self.require_secret(said, 410, 410, 3, fedcat.NotFoundError)
-        for key in "page", "listing", "show", "get --url", "python":
+        for key in "listing", "show", "get --url", "python":
             self.assertIn("no longer stored", said[key][1])
-        self.assertIn('href="/listing/nbs/pruned"', said["page"][1])
+        for page in said["page"][1], self.require_lost("nbs/pruned", os.environ["PRUNED_PIN"]):
+            self.assertRegex(page, r'(?s)Current version.*Rice.*Institute nbs.*<time.*href="/listing/nbs/pruned"')
 
     def test_closing(self) -> None:
         link, kept = f"https://data.example/{SECRET}", self.file("kept.csv")
@@ -314,7 +398,7 @@ class Versions(client.Case):
                          [numbers[:20], numbers[20:40], numbers[40:]])
         self.assertEqual(pages[0]["versions"][-1]["changes"], [{"field": "title", "from": "Rice 20", "to": "Rice 21"}])
         self.assertIn(f"?history={numbers[20]}#history", http("/listing/nbs/long")[1])
-        self.assertIn(f'?entry={numbers[39]}"', http(f"/listing/nbs/long?history={numbers[20]}")[1])
+        self.assertIn(f"?entry={numbers[39]}-", http(f"/listing/nbs/long?history={numbers[20]}")[1])
         log = self.on("nbs", "log", "long")
         self.assertEqual(list(map(int, re.findall(r"entry (\d+)", log))), numbers)
         short = self.on("nbs", "log", "long", "--limit", 3)

@@ -47,8 +47,8 @@ def entries() -> int:
 
 
 def cite(name: str) -> bytes:
-    """The BibTeX citation without the number of its entry, which each publication changes."""
-    return re.sub(rb"(entry[ =])\d+", rb"\1", portal(host).get(f"/listing/ferries/{name}.bib").body)
+    """The BibTeX citation without the pin of its entry, which each publication changes."""
+    return re.sub(rb"(entry=)\d+-\w+", rb"\1", portal(host).get(f"/listing/ferries/{name}.bib").body)
 
 
 def translate() -> list[Page]:

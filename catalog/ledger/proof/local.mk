@@ -4,4 +4,5 @@ libledger_a_SOURCES += \
 	%D%/merkle.c %D%/merkle.h \
 	%D%/note.c %D%/note.h \
 	%D%/note_pack.c %D%/note_pack.h \
+	%D%/entry_pin.c %D%/entry_pin.h \
 	%D%/trie.c %D%/trie.h

@@ -13,6 +13,7 @@
 #include "catalog/ledger/proof/note.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/search.h"
+#include "node/answer/show.h"
 #include "node/answer/version.h"
 #include "node/evidence.h"
 #include "node/http/api/search.h"
@@ -211,27 +212,23 @@ int node_http_api_ask_suggest(struct node_session *session, const struct node_ht
 	return node_error_set(ret_error, -ENOMEM, "out of memory");
 }
 
-/* Send a request about the listing in the path, and the entry number in a parameter.  Takes
- * request.
- */
+/* Send a request about the listing in the path, and the entry in a parameter.  Takes request. */
 static int ask_listing(struct node_session *session, const struct node_http_request *from,
 		       const char *parameter, struct catalog_value *request,
 		       struct catalog_value **ret_answer, struct node_error *ret_error)
 {
 	const char *text = node_http_request_parameter(from, parameter);
-	uint64_t number = text != NULL ? strtoull(text, NULL, 10) : 0;
+	struct catalog_entry_pin pin = {0};
+	int r = text != NULL ? node_version_parse(parameter, text, strlen(text), &pin, ret_error)
+			     : 0;
 
-	if (text != NULL && (number == 0 || strlen(text) > NUMBER_DIGITS_MAX ||
-			     text[strspn(text, "0123456789")] != '\0')) {
+	if (r != 0) {
 		catalog_value_free(request);
-		return node_error_set(ret_error, -EINVAL,
-				      "%s: \"%.40s\" is not an entry number; they start at 1",
-				      parameter, text);
+		return r;
 	}
 	catalog_map_optional(&request, "member", from->member);
 	catalog_map_optional(&request, "id", from->id);
-	if (number > 0)
-		catalog_map_count(&request, "entry", number - 1);
+	node_version_request(&request, &pin);
 	return ask(session, request, ret_answer, ret_error);
 }
 
@@ -249,8 +246,7 @@ static int ask_show(struct node_session *session, const struct node_http_request
 		return r;
 	node_evidence_fields(&answer, "", from->member, from->id);
 	if (catalog_value_get(answer, "current") != NULL)
-		node_evidence_pin(&answer, catalog_value_get_count(
-						   catalog_value_get(answer, "entry"), "number"));
+		node_evidence_pin(&answer, node_show_pin(answer));
 	return catalog_map_close(&answer, ret_answer) == 0
 		       ? 0
 		       : node_error_set(ret_error, -ENOMEM, "out of memory");

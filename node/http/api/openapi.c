@@ -15,6 +15,8 @@
 #include "node/http/api/schema.h"
 #include "node/http/route.h"
 
+#define PIN_PATTERN "^[1-9][0-9]{0,17}(-[0-9a-fA-F]{32})?$" /* catalog/ledger/proof/entry_pin.h */
+
 static const struct parameter {
 	const char *name, *text;
 	const char *choices; /* separated by spaces, or a range "MIN..[MAX]"; NULL: any text */
@@ -105,7 +107,10 @@ static const struct parameter {
 	 NULL},
 	{"absent_terms", "Whether a restriction stays if a record has no value for it.",
 	 "keep remove"},
-	{"entry", "Entry number of a version, from 1. A history starts at this entry.", "1.."},
+	{"entry",
+	 "A version, by its number or by its pin, which adds a hash. A history starts at this "
+	 "entry.",
+	 PIN_PATTERN},
 	{"history", "Entry number at which the page's history starts.", "1.."},
 	{"absent", "Request a proof that the listing does not exist.", "1"},
 	{"newest", "Return the largest known checkpoint, even if this node lacks its entries.",
@@ -263,6 +268,15 @@ static struct catalog_value *parameter_schema(const char *choices)
 	const char *dots = choices != NULL ? strstr(choices, "..") : NULL;
 	struct catalog_value *schema = pair("type", dots != NULL ? "integer" : "string"), *list;
 
+	if (choices != NULL && strcmp(choices, PIN_PATTERN) == 0) {
+		list = catalog_value_new_list();
+		append(&list, catalog_value_new_string("integer"));
+		append(&list, catalog_value_new_string("string"));
+		catalog_map_value(&schema, "type", list);
+		catalog_map_count(&schema, "minimum", 1);
+		catalog_map_text(&schema, "pattern", PIN_PATTERN);
+		return schema;
+	}
 	if (dots != NULL) {
 		catalog_map_count(&schema, "minimum", strtoull(choices, NULL, 10));
 		if (dots[2] != '\0')

@@ -106,15 +106,16 @@
 	"|null,terms:" TERMS "|null,listing:listing|null,"                                         \
 	"current?:{number:int,withdrawn:bool,open:bool,allows_download:bool,replaced:[text]},"     \
 	"reason:text|null,"                                                                        \
-	"entry:{index:int,number:int,time:text,prev:int|null},checkpoint:{size:int,"               \
+	"entry:{index:int,number:int,pin:text,time:text,prev:int|null},checkpoint:{size:int,"      \
 	"root:text,note:text}|null,verified:bool,verification:text,"                               \
 	"verification_pending?:bool,shares_landing_page?:bool," PROOF "}"
 
 #define HISTORY_SHAPE                                                                              \
-	"{member:text,id:text,versions:[{entry:int,number:int,time:text,state:text,"               \
+	"{member:text,id:text,versions:[{entry:int,number:int,pin:text,time:text,state:text,"      \
 	"reason:text|null,"                                                                        \
 	"title:text|null,invalid?:bool,changes?:[{field:text,from?:text|null,to?:text|null,"       \
-	"added?:int,removed?:int,scan?:bool}],erases_older?:bool}],older:bool,next?:int}"
+	"added?:int,removed?:int,scan?:bool,replaced?:[{name:text|null}]}],erases_older?:bool}],"  \
+	"older:bool,next?:int}"
 #define COVERAGE_SHAPE                                                                             \
 	"{countries:[{country:text,least_developed:bool,datasets:int,industries:map,"              \
 	"unclassified:int,gaps:text}],partial:bool,unplaced?:int}"

@@ -26,7 +26,7 @@ int node_http_cite_listing(struct node_http_context *context, struct node_http_r
 		return r;
 	r = node_http_item_redirect(context, &item, reply);
 	if (r == 0)
-		r = node_http_item_cite(context, item.listing, &item, style, &reply->body);
+		r = node_http_item_cite(context, &item, style, &reply->body);
 	node_http_item_close(&item);
 	return r >= 0 ? 0 : node_error_set(ret_error, r, "out of memory");
 }

@@ -14,6 +14,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/model/stored.h"
 #include "catalog/vocabulary/terms.h"
+#include "node/answer/show.h"
 #include "node/crash.h"
 #include "node/evidence.h"
 #include "node/http/api/api.h"
@@ -69,7 +70,6 @@ int node_http_item_read(const struct node_http_item_place *place,
 	r = catalog_stored_decode(arrival->entry.body, CATALOG_LISTING_KNOWN_KEYS,
 				  &ret_item->listing);
 	ret_item->item.listing = ret_item->listing;
-	ret_item->item.entry = arrival->index + 1;
 	if (r == 0)
 		r = name_it(place, member, arrival->entry.id, ret_item);
 	if (r == 0)
@@ -111,11 +111,10 @@ int node_http_item_of(struct node_http_context *context, const struct catalog_va
 	ret_item->taken_s = when(context, member, catalog_value_get(show, "entry"));
 	ret_item->item.listing = catalog_value_get(show, "listing");
 	ret_item->item.shares_landing_page = catalog_value_get_bool(show, "shares_landing_page");
-	ret_item->item.entry = catalog_value_get_count(catalog_value_get(show, "entry"), "number");
-	ret_item->item.is_superseded = catalog_value_get(show, "current") != NULL;
+	ret_item->item.pin = node_show_pin(show);
 	r = name_it(&place, member, catalog_value_get_text(show, "id"), ret_item);
-	if (r == 0 && ret_item->item.is_superseded) {
-		node_evidence_pin(&ret_item->links, ret_item->item.entry);
+	if (r == 0 && catalog_value_get(show, "current") != NULL) {
+		node_evidence_pin(&ret_item->links, ret_item->item.pin);
 		ret_item->item.receipt = catalog_value_find_text(ret_item->links, "receipt");
 		ret_item->item.log = catalog_value_find_text(ret_item->links, "log");
 	}
@@ -152,17 +151,14 @@ int node_http_item_add_contacts(struct node_http_item *item, struct catalog_txn 
 	return r;
 }
 
-int node_http_item_cite(const struct node_http_context *context, const struct catalog_value *show,
-			struct node_http_item *item, enum catalog_export_cite_style style,
-			struct catalog_buffer *text)
+int node_http_item_cite(const struct node_http_context *context, struct node_http_item *item,
+			enum catalog_export_cite_style style, struct catalog_buffer *text)
 {
-	if (style != CATALOG_EXPORT_CITE_DATACITE) {
-		item->item.taken = catalog_value_get_text(catalog_value_get(show, "entry"), "time");
-		if (item->item.page == NULL && context->base[0] != '\0' &&
-		    catalog_buffer_print(&item->page, "%s/listing/%s%c", context->base,
-					 item->path.bytes, '\0') == 0)
-			item->item.page = (const char *)item->page.bytes;
-	}
+	if (style != CATALOG_EXPORT_CITE_DATACITE && item->item.page == NULL &&
+	    context->base[0] != '\0' &&
+	    catalog_buffer_print(&item->page, "%s/listing/%s%c", context->base, item->path.bytes,
+				 '\0') == 0)
+		item->item.page = (const char *)item->page.bytes;
 	return catalog_export_cite_write(style, &item->item, text);
 }
 

@@ -50,11 +50,10 @@ int node_http_item_of(struct node_http_context *context, const struct catalog_va
 int node_http_item_add_contacts(struct node_http_item *item, struct catalog_txn *txn,
 				const struct catalog_charter *charter, const char *local);
 
-/* Append the citation of an item, with the date of the entry in show, which is the same on all
- * nodes. Without a public URL, its link is the one that the client used.  Returns 0, -ENOMEM. */
-int node_http_item_cite(const struct node_http_context *context, const struct catalog_value *show,
-			struct node_http_item *item, enum catalog_export_cite_style style,
-			struct catalog_buffer *text);
+/* Append the citation of an item.  If the node has no public URL, it links to the one that the
+ * client used.  Returns 0, -ENOMEM. */
+int node_http_item_cite(const struct node_http_context *context, struct node_http_item *item,
+			enum catalog_export_cite_style style, struct catalog_buffer *text);
 
 /* If node_http_item_find() took the route's suffix as part of the id, and the client prefers
  * another format than that suffix names, redirect to the listing's IRI.  Returns 1 after a

@@ -292,9 +292,9 @@ void node_error_page_write(struct node_page *page, unsigned status, const struct
 		cause = explain_search(page);
 	} else if ((status == 404 || status == 410) && add_current(page)) {
 		title = node_error_is(error, NODE_VERSION_GONE)
-				? NODE_WORDS("This version is no longer stored")
+				? NODE_WORDS("The cited version is not stored here")
 				: NODE_WORDS("Page not found");
-		cause = node_error_is(error, NODE_VERSION_GONE) ? "pruned" : "version";
+		cause = node_error_is(error, NODE_VERSION_GONE) ? "lost" : "version";
 	} else if (status == 404) {
 		title = NODE_WORDS("Page not found");
 		cause = explain_missing(page);

@@ -1,4 +1,5 @@
 #include "node/answer/copies.h"
+#include "catalog/ledger/proof/entry_pin.h"
 #include "catalog/vocabulary/attached.h"
 #include "node/http/page/lists.h"
 
@@ -230,6 +231,7 @@ static int put_hit(struct saving *saving, struct catalog_txn *txn, const struct 
 		saving->charter, catalog_value_get_text(hit, "member"));
 	struct catalog_arrival arrival = {.index = catalog_value_get_count(hit, "entry")};
 	struct node_http_item item;
+	char pin[CATALOG_ENTRY_PIN_BYTES];
 	int r;
 
 	if (member == NULL)
@@ -240,11 +242,14 @@ static int put_hit(struct saving *saving, struct catalog_txn *txn, const struct 
 	if (r == 0 &&
 	    catalog_entry_decode(catalog_buffer_span(&saving->entry), &arrival.entry) != 0)
 		r = -EIO;
-	arrival.time_s = arrival.entry.time_s; /* a citation has the same date on all nodes */
+	arrival.time_s = arrival.entry.time_s;
 	if (r == 0)
 		r = node_http_item_read(&place, &arrival, &item);
 	if (r != 0)
 		return r == -ENOENT || r == CATALOG_HIDDEN_ERROR ? 0 : r;
+	if (!saving->is_table)
+		item.item.pin = catalog_entry_pin_write(arrival.index,
+							catalog_buffer_span(&saving->entry), pin);
 	item.item.shares_landing_page =
 		!saving->is_table &&
 		node_copies_shares_page(txn, saving->charter, arrival.log, item.listing);

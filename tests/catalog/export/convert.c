@@ -118,6 +118,7 @@ static int write_listing(void *arg, const struct catalog_reader_record *record)
 		.urn = urn,
 		.slug = slug,
 		.page = page,
+		.pin = "41-6e340b9cffb37a989ca544e6bb780a2c",
 		.taken = "2026-12-20T10:00:00Z",
 		.receipt = "https://data.example.org/api/v1/listings/nbs/x/receipt",
 		.log = "https://data.example.org/log/nbs",

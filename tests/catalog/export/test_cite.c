@@ -5,8 +5,12 @@
 #include "catalog/export/cite.h"
 #include "catalog/base/json.h"
 
-/* Check that a listing as a reference holds a text, or, after "!", does not. */
-static void cites(const char *listing, enum catalog_export_cite_style style, const char *text)
+#define PIN  "41-6e340b9cffb37a989ca544e6bb780a2c"
+#define PAGE "https://node.example.org/listing/nbs/a"
+
+/* Check that a listing as a reference holds a text, or, after "!", does not.  page may be NULL. */
+static void cites_at(const char *page, const char *listing, enum catalog_export_cite_style style,
+		     const char *text)
 {
 	struct catalog_export_item item = {.member = "nbs",
 					   .member_title = "Bureau",
@@ -14,6 +18,8 @@ static void cites(const char *listing, enum catalog_export_cite_style style, con
 					   .uri = "urn:fedcat:0:nbs:a",
 					   .urn = "urn:fedcat:0:nbs:a",
 					   .slug = "nbs_a",
+					   .page = page,
+					   .pin = PIN,
 					   .receipt = "https://node.example.org/receipt",
 					   .taken = "2026-12-20T10:00:00Z"};
 	struct catalog_value *value = NULL;
@@ -33,6 +39,45 @@ static void cites(const char *listing, enum catalog_export_cite_style style, con
 	catalog_value_free(value);
 }
 
+static void cites(const char *listing, enum catalog_export_cite_style style, const char *text)
+{
+	cites_at(NULL, listing, style, text);
+}
+
+static void test_a_reference_names_its_version(void **state)
+{
+	static const char bare[] = "{\"title\":{\"en\":\"Rain\"}}";
+	static const char doi[] = "{\"title\":{\"en\":\"Rain\"},\"identifier\":[\"10.5072/a\"]}";
+
+	(void)state;
+	cites_at(PAGE, bare, CATALOG_EXPORT_CITE_TEXT, "[Data set]. " PAGE "?entry=" PIN "\n");
+	cites_at(PAGE, bare, CATALOG_EXPORT_CITE_BIBTEX, "url = {" PAGE "?entry=" PIN "}");
+	cites_at(PAGE, bare, CATALOG_EXPORT_CITE_RIS, "UR  - " PAGE "?entry=" PIN "\r");
+	cites_at(PAGE, bare, CATALOG_EXPORT_CITE_CSL, "\"URL\": \"" PAGE "?entry=" PIN "\"");
+	cites_at(PAGE, doi, CATALOG_EXPORT_CITE_TEXT,
+		 " https://doi.org/10.5072/a Cited version: " PAGE "?entry=" PIN "\n");
+	cites_at(PAGE, doi, CATALOG_EXPORT_CITE_BIBTEX, "version: \\url{" PAGE "?entry=" PIN "}");
+	cites_at(PAGE, doi, CATALOG_EXPORT_CITE_RIS, "N1  - Cited version: " PAGE "?entry=" PIN);
+	cites_at(PAGE, doi, CATALOG_EXPORT_CITE_CSL, "\"Cited version: " PAGE "?entry=" PIN);
+	for (unsigned style = 0; style < CATALOG_EXPORT_CITE_DATACITE; style++) {
+		cites(bare, style, "Catalogue entry " PIN);
+		cites(doi, style, "Catalogue entry " PIN);
+	}
+}
+
+static void test_only_a_person_has_a_comma_in_ris(void **state)
+{
+	static const char listing[] =
+		"{\"title\":{\"en\":\"Rain\"},\"creator\":[{\"name\":{\"en\":\"Fish,Game , "
+		"Ltd.,\"}},"
+		"{\"name\":{\"und\":\"Okafor, Ada\"},\"extra\":{\"nameType\":\"Personal\"}}],"
+		"\"publisher\":{\"name\":{\"en\":\"Harbour Co., Ltd.\"}}}";
+
+	(void)state;
+	cites(listing, CATALOG_EXPORT_CITE_RIS, "AU  - Fish Game Ltd.\r\nAU  - Okafor, Ada\r\n");
+	cites(listing, CATALOG_EXPORT_CITE_RIS, "PB  - Harbour Co., Ltd.\r");
+}
+
 static void test_a_reference_has_the_year_of_the_data(void **state)
 {
 	static const char dated[] = "{\"title\":{\"en\":\"Rain\"},\"issued\":\"1998-05\"}";
@@ -46,11 +91,8 @@ static void test_a_reference_has_the_year_of_the_data(void **state)
 	cites(undated, CATALOG_EXPORT_CITE_BIBTEX, "!year");
 	cites(undated, CATALOG_EXPORT_CITE_RIS, "!PY  -");
 	cites(undated, CATALOG_EXPORT_CITE_CSL, "!issued");
-	cites(undated, CATALOG_EXPORT_CITE_TEXT,
-	      "Retrieved 2026-12-20 from https://example.org/rain");
-	cites(undated, CATALOG_EXPORT_CITE_BIBTEX, "urldate = {2026-12-20}");
-	cites(undated, CATALOG_EXPORT_CITE_RIS, "Y2  - 2026-12-20");
-	cites(undated, CATALOG_EXPORT_CITE_CSL, "accessed");
+	for (unsigned style = 0; style < CATALOG_EXPORT_CITE_DATACITE; style++)
+		cites(undated, style, "!2026"); /* the day of signing is no day of retrieval */
 }
 
 static void test_a_reference_names_the_member_once(void **state)
@@ -61,10 +103,12 @@ static void test_a_reference_names_the_member_once(void **state)
 	static const char other[] = RAIN("Bonn", "},\"landingPage\":\"https://example.org/rain\"");
 
 	(void)state;
-	cites(unit, CATALOG_EXPORT_CITE_TEXT, "Retail (n.d.). Rain [Data set]. Bureau. Retrieved");
+	cites_at(PAGE, unit, CATALOG_EXPORT_CITE_TEXT,
+		 "Retail (n.d.). Rain [Data set]. Bureau. https");
 	cites(unit, CATALOG_EXPORT_CITE_BIBTEX, "author = {{Retail}}");
 	cites(unit, CATALOG_EXPORT_CITE_BIBTEX, "!year");
-	cites(other, CATALOG_EXPORT_CITE_TEXT, "Bonn (n.d.). Rain [Data set]. Bureau. Retrieved");
+	cites_at(PAGE, other, CATALOG_EXPORT_CITE_TEXT,
+		 "Bonn (n.d.). Rain [Data set]. Bureau. https");
 	cites(other, CATALOG_EXPORT_CITE_BIBTEX, "organization = {{Bureau}}");
 	cites(other, CATALOG_EXPORT_CITE_RIS, "DB  - Bureau");
 	cites(other, CATALOG_EXPORT_CITE_CSL, "archive");
@@ -89,7 +133,8 @@ static void test_a_publisher_without_a_name_is_cited_by_its_site(void **state)
 		"{\"title\":{\"en\":\"Rain\"},\"publisher\":{\"id\":\"https://www.met.example/\"}}";
 
 	(void)state;
-	cites(listing, CATALOG_EXPORT_CITE_TEXT, "met.example (n.d.). Rain [Data set]. Bureau.");
+	cites_at(PAGE, listing, CATALOG_EXPORT_CITE_TEXT,
+		 "met.example (n.d.). Rain [Data set]. Bureau.");
 	cites(listing, CATALOG_EXPORT_CITE_BIBTEX, "author = {{met.example}}");
 	cites(listing, CATALOG_EXPORT_CITE_RIS, "AU  - met.example");
 	cites(listing, CATALOG_EXPORT_CITE_CSL, "\"met.example\"");
@@ -103,6 +148,10 @@ static void test_braces_do_not_end_a_field_of_bibtex(void **state)
 	      "title = {Set \\textbraceleft{}a},");
 	cites("{\"title\":{\"en\":\"a} and\"}}", CATALOG_EXPORT_CITE_BIBTEX,
 	      "title = {a\\textbraceright{} and},");
+	cites("{\"title\":{\"en\":\"a} {b\"}}", CATALOG_EXPORT_CITE_BIBTEX,
+	      "title = {a\\textbraceright{} \\textbraceleft{}b},");
+	cites("{\"title\":{\"en\":\"Set {a}\"}}", CATALOG_EXPORT_CITE_BIBTEX,
+	      "title = {Set \\{a\\}},");
 }
 
 static void test_a_page_of_references_has_an_address_and_no_urn(void **state)
@@ -111,7 +160,7 @@ static void test_a_page_of_references_has_an_address_and_no_urn(void **state)
 		"{\"title\":{\"en\":\"Rain\"},\"landingPage\":\"https://example.org/rain\"}";
 
 	(void)state;
-	cites(listing, CATALOG_EXPORT_CITE_TEXT, " from https://example.org/rain\n");
+	cites(listing, CATALOG_EXPORT_CITE_TEXT, ". https://example.org/rain\n");
 	cites(listing, CATALOG_EXPORT_CITE_BIBTEX, "urn:fedcat:0:nbs:a");
 }
 
@@ -120,7 +169,7 @@ static void test_a_list_of_references_names_no_receipt(void **state)
 	static const char listing[] = "{\"title\":{\"en\":\"Rain\"}}";
 
 	(void)state;
-	cites(listing, CATALOG_EXPORT_CITE_TEXT, "Retrieved 2026-12-20 from urn:fedcat:0:nbs:a\n");
+	cites(listing, CATALOG_EXPORT_CITE_TEXT, ". urn:fedcat:0:nbs:a\n");
 	cites(listing, CATALOG_EXPORT_CITE_BIBTEX, "node.example.org/receipt");
 	cites(listing, CATALOG_EXPORT_CITE_RIS, "node.example.org/receipt");
 }
@@ -156,10 +205,11 @@ static void test_a_doi_is_preferred_and_a_urn_is_no_url(void **state)
 	static const char bare[] = "{\"title\":{\"en\":\"Rain\"}}";
 
 	(void)state;
-	cites(doi, CATALOG_EXPORT_CITE_BIBTEX, "note = {\\url{https://doi.org/10.5072/a%23%7Bb}");
+	cites(doi, CATALOG_EXPORT_CITE_BIBTEX,
+	      "note = {\\texttt{https://doi.org/10.5072/a\\%23\\%7Bb}");
 	cites(doi, CATALOG_EXPORT_CITE_RIS, "UR  - https://doi.org/10.5072/a%23%7Bb\r");
 	cites(doi, CATALOG_EXPORT_CITE_CSL, "\"URL\": \"https://doi.org/10.5072/a%23%7Bb\"");
-	cites(doi, CATALOG_EXPORT_CITE_TEXT, " from https://doi.org/10.5072/a%23%7Bb\n");
+	cites(doi, CATALOG_EXPORT_CITE_TEXT, ". https://doi.org/10.5072/a%23%7Bb\n");
 	cites(bare, CATALOG_EXPORT_CITE_BIBTEX, "!url =");
 	cites(bare, CATALOG_EXPORT_CITE_RIS, "!UR  -");
 	cites(bare, CATALOG_EXPORT_CITE_CSL, "!\"URL\"");
@@ -193,6 +243,8 @@ static void test_datacite_has_orcid_and_ror_ids(void **state)
 }
 
 TEST_MAIN("cite", cmocka_unit_test(test_datacite_has_orcid_and_ror_ids),
+	  cmocka_unit_test(test_a_reference_names_its_version),
+	  cmocka_unit_test(test_only_a_person_has_a_comma_in_ris),
 	  cmocka_unit_test(test_bibtex_keeps_titles_and_publishers_whole),
 	  cmocka_unit_test(test_a_doi_is_preferred_and_a_urn_is_no_url),
 	  cmocka_unit_test(test_a_reference_has_the_year_of_the_data),

@@ -21,7 +21,7 @@ walk() {
 		.use.answer == "Yes, with attribution" and (.description | contains("\"}]} <b>obey</b>")))' "no hit"
 	$ask "$(call get_dataset '{"member":"nbs","id":"rice/2024","lang":"sw"}')"
 	told '.result.structuredContent | .verified and .listing.title == "Mavuno ya mpunga" and
-		(.citation | endswith("https://doi.org/10.5072/rice")) and
+		(.citation | contains("https://doi.org/10.5072/rice") and test("entry[ =]1-[0-9a-f]{32}")) and
 		.listing.distribution[0].downloadURL == "https://nbs.example.org/rice.csv"' "no dataset"
 	$ask "$(call list_members '{"q":"institute"}')"
 	told '.result.structuredContent | .total == 2 and .members[0] == {name: "nbs", title: "Institute nbs", country: "KE",

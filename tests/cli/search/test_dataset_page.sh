@@ -77,7 +77,7 @@ for suffix in "" .bib .ris .csl.json; do
 done
 
 for suffix in .bib .ris; do
-	[[ $(get a "/listing/a/wells$suffix") == *"Catalogue entry 1"*"/wells/receipt?entry=1"* ]] ||
+	[[ $(get a "/listing/a/wells$suffix") == *"/wells?entry=1-"*"/wells/receipt?entry=1-"* ]] ||
 		fail "the receipt in $suffix is not that of the cited entry"
 done
 

@@ -236,11 +236,11 @@ static void test_a_reference_has_a_year_and_a_link(void **state)
 	get("/listing/nbs/n001.bib");
 	expect(200, NULL);
 	expect_no_text("year = {");
-	expect_text("urldate = {");
+	expect_no_text("urldate");
 	get("/listing/nbs/n001");
 	expect_text("(n.d.)");
 	expect_text("<cite dir=\"auto\" translate=\"no\">");
-	expect_text("/listing/nbs/n001\n</cite>");
+	expect_text("/listing/nbs/n001?entry=");
 }
 
 static void test_data_json_has_every_listing(void **state)

@@ -169,6 +169,7 @@ static void check_seen(const struct catalog_value *schema, const char *where)
 		"/api/v1/search/demoted",                /* see test_result_rows.sh */
 		"/api/v1/listings/{member}/{id}/history/versions/*/invalid",
 		"/api/v1/listings/{member}/{id}/history/next", /* see test_versions.sh */
+		"/api/v1/listings/{member}/{id}/history/versions/*/changes/*/replaced",
 		"/api/v1/listings/{member}/{id}/current",
 		"/api/v1/search/note",
 		"/api/v1/search/partial",

@@ -16,6 +16,7 @@
 #include "node/home/keyfile.h"
 #include "node/answer/prove.h"
 #include "node/answer/verify.h"
+#include "node/answer/version.h"
 #include "tools/command/prove/belief.h"
 #include "tools/command/prove/conflict.h"
 #include "tools/command/prove/fork.h"
@@ -374,12 +375,14 @@ static int make_request(const struct tools_call *call, const char *member, const
 {
 	bool absent = tools_call_option(call, "absent") != NULL;
 	struct catalog_value *request;
-	unsigned long number = 0;
-	int status = tools_call_number(call, "entry", 1, INT32_MAX, 0, &number);
+	const char *entry = tools_call_option(call, "entry");
+	struct catalog_entry_pin pin = {0};
+	struct node_error error;
+	int r = entry != NULL ? node_version_parse("entry", entry, strlen(entry), &pin, &error) : 0;
 
-	if (status != 0)
-		return status;
-	if (number != 0 && absent)
+	if (r != 0)
+		return tools_call_fail_code(call, r, &error);
+	if (pin.number != 0 && absent)
 		return tools_call_fail(call, TOOLS_EXIT_USAGE,
 				       "--entry cannot be combined with --absent");
 	request = tools_call_request("prove");
@@ -387,8 +390,7 @@ static int make_request(const struct tools_call *call, const char *member, const
 	catalog_map_optional(&request, "id", id);
 	if (absent)
 		catalog_map_bool(&request, "absent", true);
-	if (number != 0)
-		catalog_map_value(&request, "entry", catalog_value_new_int((int64_t)number - 1));
+	node_version_request(&request, &pin);
 	catalog_map_bool(&request, "any_kind", true);
 	*ret_request = request;
 	return 0;

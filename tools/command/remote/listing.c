@@ -268,7 +268,7 @@ struct source {
 	struct tools_remote_node remote;
 	struct consistency consistency; /* of the last remote receipt */
 	const char *name;               /* for messages */
-	unsigned long entry;            /* the requested entry number; 0 for the newest */
+	struct catalog_entry_pin pin;   /* the requested entry; of number 0 for the newest */
 };
 
 static void clear_receipt(struct tools_remote_listing *listing)
@@ -286,8 +286,7 @@ static int ask_local(const struct source *source, const char *op, const char *me
 
 	catalog_map_optional(&request, "member", member);
 	catalog_map_optional(&request, "id", id);
-	if (source->entry > 0)
-		catalog_map_count(&request, "entry", source->entry - 1);
+	node_version_request(&request, &source->pin);
 	if (request == NULL)
 		return node_error_set(error, -ENOMEM, "out of memory");
 	return node_client_call(source->client, request, ret_answer, error);
@@ -297,14 +296,17 @@ static int download(const struct source *source, const char *member, const char 
 		    struct catalog_buffer *bytes, struct node_error *error)
 {
 	struct catalog_value *value = NULL;
+	char number[CATALOG_ENTRY_PIN_BYTES];
 	const char *text;
 	int r;
 
 	if (source->client == NULL) {
 		value = catalog_map_new();
 		node_evidence_fields(&value, "", member, id);
-		if (source->entry > 0)
-			node_evidence_pin(&value, source->entry);
+		/* Every release accepts the number, and verify() compares the hash. */
+		(void)snprintf(number, sizeof number, "%" PRIu64, source->pin.number); /* it fits */
+		if (source->pin.number > 0)
+			node_evidence_pin(&value, number);
 		r = value == NULL ? node_error_set(error, -ENOMEM, "out of memory")
 				  : tools_remote_node_get(&source->remote,
 							  catalog_value_get_text(value, "receipt"),
@@ -316,7 +318,15 @@ static int download(const struct source *source, const char *member, const char 
 			r = node_error_set(error, -ENOMEM, "out of memory");
 	}
 	catalog_value_free(value);
-	return r == -ESTALE && source->entry > 0 ? -ENOENT : r;
+	return r == -ESTALE && source->pin.number > 0 ? -ENOENT : r;
+}
+
+static int fail_gone(const struct tools_call *call, const struct catalog_member *member,
+		     const struct catalog_entry_pin *pin)
+{
+	struct node_error error;
+
+	return tools_call_fail_code(call, node_version_gone(member, pin->number, &error), &error);
 }
 
 /* Verify the receipt, and that it answers the question.  Returns 0 or an exit status. */
@@ -348,19 +358,21 @@ static int verify(const struct source *source, const char *id, struct tools_remo
 				       "the receipt from %s is not valid: a member's cosignature "
 				       "of the checkpoint is not valid",
 				       source->name);
-	if (source->entry > 0 &&
-	    (outcome->claim == CATALOG_RECEIPT_ABSENT || outcome->index + 1 != source->entry))
-		return tools_call_fail(
-			source->call, TOOLS_EXIT_UNVERIFIED,
-			"%s sent another version of %s/%s than entry %lu; use another "
-			"node",
-			source->name, outcome->member, id, source->entry);
-	if (source->entry > 0 && outcome->entry.kind != CATALOG_ENTRY_PUT)
+	if (source->pin.number > 0 &&
+	    (outcome->claim == CATALOG_RECEIPT_ABSENT || outcome->index + 1 != source->pin.number))
+		return tools_call_fail(source->call, TOOLS_EXIT_UNVERIFIED,
+				       "%s sent another version of %s/%s than entry %" PRIu64
+				       "; use another node",
+				       source->name, outcome->member, id, source->pin.number);
+	if (!catalog_entry_pin_matches(source->pin.hash, listing->receipt.entry))
+		return fail_gone(source->call, listing->member, &source->pin);
+	if (source->pin.number > 0 && outcome->entry.kind != CATALOG_ENTRY_PUT)
 		return tools_call_fail(source->call, TOOLS_EXIT_NOT_FOUND,
-				       "entry %lu is not a version of %s/%s; its history has the "
-				       "entry numbers",
-				       source->entry, outcome->member, id);
-	if (source->entry == 0 && outcome->claim == CATALOG_RECEIPT_SUPERSEDED)
+				       "entry %" PRIu64
+				       " is not a version of %s/%s; its history has "
+				       "the entry numbers",
+				       source->pin.number, outcome->member, id);
+	if (source->pin.number == 0 && outcome->claim == CATALOG_RECEIPT_SUPERSEDED)
 		return tools_call_fail(source->call, TOOLS_EXIT_UNVERIFIED,
 				       "%s sent a superseded version of %s/%s; use another node",
 				       source->name, outcome->member, id);
@@ -383,7 +395,7 @@ static int prove(struct source *source, const struct catalog_member *member, con
 	if (status != 0)
 		return status;
 	r = download(source, member->name, id, &listing->receipt_bytes, error);
-	if (r != 0 && (r != -ENOENT || source->client == NULL || source->entry > 0))
+	if (r != 0 && (r != -ENOENT || source->client == NULL || source->pin.number > 0))
 		return r == -ENOENT ? r : tools_call_fail_code(source->call, r, error);
 	if (r == 0)
 		status = verify(source, id, listing);
@@ -602,10 +614,13 @@ static void add_proof(struct catalog_value **fields, const struct tools_remote_l
 	const struct catalog_receipt_outcome *outcome = &listing->outcome;
 	char number[NODE_VERIFY_NUMBER_BYTES], size[NODE_VERIFY_NUMBER_BYTES];
 	char print[NODE_KEYFILE_FINGERPRINT_BYTES], sentence[NODE_ERROR_BYTES];
+	char pin[CATALOG_ENTRY_PIN_BYTES];
 	struct catalog_value *entry = catalog_map_new(), *checkpoint = catalog_map_new();
 
 	catalog_map_count(&entry, "index", outcome->index);
 	catalog_map_count(&entry, "number", outcome->index + 1);
+	catalog_map_text(&entry, "pin",
+			 catalog_entry_pin_write(outcome->index, listing->receipt.entry, pin));
 	catalog_map_time(&entry, "time", outcome->time_s);
 	if (outcome->entry.prev != CATALOG_ENTRY_PREV_NONE)
 		catalog_map_count(&entry, "prev", outcome->entry.prev);
@@ -758,24 +773,23 @@ const char *tools_remote_listing_resolve(const struct catalog_charter *charter, 
 }
 
 int tools_remote_listing_entry(const struct tools_call *call, const char *name,
-			       unsigned long *ret_number)
+			       struct catalog_entry_pin *ret_pin)
 {
-	int status = tools_call_number(call, "entry", 1, INT32_MAX, 0, ret_number);
+	const char *text = tools_call_option(call, "entry");
+	size_t len = text != NULL ? strlen(text) : 0;
 	struct tools_remote_page page;
+	struct node_error error;
+	int r;
 
-	if (status != 0 || *ret_number > 0 || !tools_remote_page_read(name, &page) ||
-	    page.entry == NULL)
-		return status;
-	*ret_number = strtoul(page.entry, NULL, 10);
-	if (*ret_number > 0 && *ret_number <= INT32_MAX &&
-	    strspn(page.entry, "0123456789") == strcspn(page.entry, "&#"))
-		return 0;
-	return tools_call_fail(call, TOOLS_EXIT_USAGE,
-			       "the URL has no valid entry number; they start at 1");
+	*ret_pin = (struct catalog_entry_pin){0};
+	if (text == NULL && tools_remote_page_read(name, &page) && (text = page.entry) != NULL)
+		len = strcspn(text, "&#");
+	r = text != NULL ? node_version_parse("entry", text, len, ret_pin, &error) : 0;
+	return r == 0 ? 0 : tools_call_fail_code(call, r, &error);
 }
 
 /* Replace the current version, which has been described, with that of an entry. */
-static int fetch_earlier(struct source *source, unsigned long number,
+static int fetch_earlier(struct source *source, const struct catalog_entry_pin *pin,
 			 struct tools_remote_listing *listing)
 {
 	struct node_error error;
@@ -785,9 +799,11 @@ static int fetch_earlier(struct source *source, unsigned long number,
 	listing->answer = NULL;
 	catalog_map_drop(&listing->about);
 	clear_receipt(listing);
-	source->entry = number;
+	source->pin = *pin;
 	status = prove(source, listing->member, catalog_value_get_text(listing->current, "id"),
 		       listing, &error);
+	if (status == -ENOENT && pin->hash[0] != '\0')
+		return fail_gone(source->call, listing->member, pin);
 	if (status < 0)
 		return tools_call_fail_code(source->call, status, &error);
 	if (status == 0)
@@ -814,8 +830,8 @@ int tools_remote_listing_fetch(const struct tools_call *call, const char *name,
 	struct tools_remote_page page;
 	bool is_page = tools_remote_page_read(name, &page);
 	struct node_error error;
-	unsigned long number;
-	int status = tools_remote_listing_entry(call, name, &number);
+	struct catalog_entry_pin pin;
+	int status = tools_remote_listing_entry(call, name, &pin);
 
 	*ret_listing = (struct tools_remote_listing){0};
 	if (status != 0)
@@ -830,8 +846,10 @@ int tools_remote_listing_fetch(const struct tools_call *call, const char *name,
 		status = check_delisting(&source, ret_listing);
 	if (status == 0)
 		status = describe(&source, ret_listing);
-	if (status == 0 && number > 0 && number != ret_listing->outcome.index + 1)
-		status = fetch_earlier(&source, number, ret_listing);
+	if (status == 0 && pin.number > 0 && pin.number != ret_listing->outcome.index + 1)
+		status = fetch_earlier(&source, &pin, ret_listing);
+	else if (status == 0 && !catalog_entry_pin_matches(pin.hash, ret_listing->receipt.entry))
+		status = fail_gone(call, ret_listing->member, &pin);
 	if (status == 0)
 		warn(&source, ret_listing);
 	node_client_close(source.client);

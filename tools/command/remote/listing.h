@@ -6,6 +6,7 @@
 #ifndef TOOLS_COMMAND_REMOTE_LISTING_H
 #define TOOLS_COMMAND_REMOTE_LISTING_H
 
+#include "catalog/ledger/proof/entry_pin.h"
 #include "catalog/ledger/publish/receipt.h"
 #include "tools/command/call.h"
 
@@ -35,10 +36,10 @@ int tools_remote_listing_fetch(const struct tools_call *call, const char *name,
 			       struct tools_remote_listing *ret_listing);
 void tools_remote_listing_close(struct tools_remote_listing *listing);
 
-/* The entry number in --entry or in the URL of a page; 0 for the current version.  Returns 0 or an
- * exit status. */
+/* The entry in --entry, or else in name if that is the URL of a page.  Its number is 0 for the
+ * current version.  Returns 0 or an exit status. */
 int tools_remote_listing_entry(const struct tools_call *call, const char *name,
-			       unsigned long *ret_number);
+			       struct catalog_entry_pin *ret_pin);
 
 /* Return "MEMBER/ID", in room, if name is a URN of this federation, and otherwise name. */
 #define TOOLS_REMOTE_LISTING_NAME_BYTES (CATALOG_MEMBER_NAME_BYTES_MAX + CATALOG_ID_BYTES_MAX + 2)

@@ -7,6 +7,7 @@
 #include "catalog/model/address.h"
 #include "catalog/model/id.h"
 #include "catalog/base/value_get.h"
+#include "node/answer/show.h"
 
 /* Append the address that the node has for others: what a receipt's URL begins with. */
 static int append_base(const char *receipt, struct catalog_buffer *base)
@@ -48,8 +49,7 @@ int tools_item_read(const struct catalog_value *status, const struct catalog_val
 		.receipt = catalog_value_text(catalog_value_get(said, "receipt")),
 		.log = catalog_value_text(catalog_value_get(said, "log")),
 		.listing = catalog_value_get(said, "listing"),
-		.entry = catalog_value_get_count(catalog_value_get(said, "entry"), "number"),
-		.is_superseded = catalog_value_has(said, "state", "superseded"),
+		.pin = node_show_pin(said),
 		.shares_landing_page = catalog_value_get_bool(said, "shares_landing_page"),
 		.urn = ret_item->name.urn,
 		.slug = ret_item->name.slug,

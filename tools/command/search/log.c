@@ -45,6 +45,7 @@ static void show_change(const struct tools_call *call, const struct catalog_valu
 {
 	const char *from = catalog_value_get_text(change, "from"),
 		   *to = catalog_value_get_text(change, "to");
+	const struct catalog_value *replaced = catalog_value_get(change, "replaced");
 	char added[TOOLS_OUTPUT_TEXT_BYTES], removed[TOOLS_OUTPUT_TEXT_BYTES];
 
 	tools_terminal_print(&call->out, "    ");
@@ -58,6 +59,12 @@ static void show_change(const struct tools_call *call, const struct catalog_valu
 		tools_terminal_print(&call->out, ": rewritten");
 	}
 	tools_terminal_print(&call->out, "\n");
+	for (size_t i = 0; i < catalog_value_count(replaced); i++) {
+		const char *name =
+			catalog_value_find_text(catalog_value_at(replaced, i, NULL), "name");
+
+		show_value(call, "file replaced:", name != NULL ? name : "(name withheld)");
+	}
 	if (strcmp(from, to) == 0)
 		return;
 	show_value(call, "was", from);

@@ -19,6 +19,7 @@
 #include "catalog/model/translations.h"
 #include "catalog/search/text/readable.h"
 #include "catalog/vocabulary/attached.h"
+#include "node/answer/version.h"
 #include "tools/command/remote/page.h"
 #include "tools/command/search/item.h"
 #include "tools/command/output.h"
@@ -605,15 +606,15 @@ static int find_entry(const struct tools_call *call, struct node_client *client,
 		      struct catalog_value **answer)
 {
 	struct catalog_value *request;
-	unsigned long number;
-	int status = tools_remote_listing_entry(call, call->words[0], &number);
+	struct catalog_entry_pin pin;
+	int status = tools_remote_listing_entry(call, call->words[0], &pin);
 
-	if (status != 0 || number == 0)
+	if (status != 0 || pin.number == 0)
 		return status;
 	request = make_request(call,
 			       catalog_value_get_text(catalog_value_get(*answer, "member"), "name"),
 			       catalog_value_get_text(*answer, "id"));
-	catalog_map_count(&request, "entry", number - 1);
+	node_version_request(&request, &pin);
 	catalog_map_drop(answer);
 	return tools_call_ask(call, client, request, answer);
 }

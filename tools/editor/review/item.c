@@ -43,7 +43,8 @@ int editor_item_write_changes(struct editor_review *review)
 					     NODE_WORDS("All changes"));
 }
 
-/* Append the citation, with a NUL, as the portal will write it if the listing is signed now. */
+/* Append the citation, with a NUL, as the portal will write it, but without the unsigned entry's
+ * pin. */
 static int write_citation(struct editor_review *review, const struct catalog_member *member,
 			  const char *id, struct catalog_span listing, struct catalog_buffer *out)
 {

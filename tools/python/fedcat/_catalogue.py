@@ -53,6 +53,11 @@ class Hit:
         return self.data.get("partial_match") is True
 
 
+def _gone(name: str, entry: int) -> NotFoundError:
+    return NotFoundError(f"the cited version (entry {entry}) of {name!r} is not stored here: it may have been pruned, "
+                         "erased or revoked; try another node, or use a saved receipt")
+
+
 def _frame_row(hit: Hit, site: str) -> list[Any]:
     def joined(key: str) -> str:
         return ", ".join(plain(str(item)) for item in lookup(hit.data, list[Any](), key))
@@ -198,10 +203,10 @@ class Catalogue:
         if not is_ours:
             raise ValueError(f"{page.site!r} is not a site of this federation; connect to it, or give MEMBER/ID")
 
-    def dataset(self, name: str | Hit, *, entry: int | None = None) -> Dataset:
+    def dataset(self, name: str | Hit, *, entry: int | str | None = None) -> Dataset:
         """Fetch and verify the listing of "MEMBER/ID", of a search result, of a citation's URN, or of a page's URL.
 
-        `entry` is the number of an exact version. Without it, the result is the current version.
+        `entry` is the number of an exact version, or the "N-HASH" of a citation. The default is the current version.
         """
         name = f"{name.member}/{name.id}" if isinstance(name, Hit) else name
         number = None if entry is None else str(entry)
@@ -215,9 +220,9 @@ class Catalogue:
         owner, _, local = name.partition("/")
         if not local or ":" in owner:
             raise ValueError(f"invalid dataset name {name!r}: expected MEMBER/ID, or the URL of a dataset's page")
-        if number is not None and not re.fullmatch("[1-9][0-9]{0,17}", number):
-            raise ValueError(f"invalid entry {number!r}: expected a number from 1")
-        return self._sites.attempt(lambda node: self._dataset(node, owner, local, int(number or 0)))
+        if number is not None and not re.fullmatch("[1-9][0-9]{0,17}(-[0-9a-fA-F]{32})?", number):
+            raise ValueError(f"invalid entry {number!r}: expected a number from 1, or the N-HASH of a citation")
+        return self._sites.attempt(lambda node: self._dataset(node, owner, local, (number or "").lower()))
 
     def _saved_receipt(self, saved: object) -> Receipt:
         if isinstance(saved, (str, os.PathLike)) and not isinstance(saved, Folder):
@@ -242,10 +247,10 @@ class Catalogue:
         old = self._saved_receipt(saved)
         if old.kind != PUT:
             raise ValueError("the receipt contains no listing")
-        charter, now, _ = self._sites.attempt(lambda node: self._receipt(node, old.member, old.id, 0))
+        charter, now, _ = self._sites.attempt(lambda node: self._receipt(node, old.member, old.id, ""))
         return compare(read_receipt(old.data, charter), now)  # this charter may have revoked the saved entry
 
-    def _dataset(self, node: Node, owner: str, local: str, entry: int) -> Dataset:
+    def _dataset(self, node: Node, owner: str, local: str, entry: str) -> Dataset:
         charter, receipt, is_checked = self._receipt(node, owner, local, entry)
         name = f"{owner}/{local}"
         if receipt.claim == "absent":
@@ -254,8 +259,10 @@ class Catalogue:
             raise NotFoundError(f"{name!r} was withdrawn: {plain(lookup(receipt.body, 'no reason given', 'reason'))}")
         return Dataset(self._sites, _path(owner, local), charter, receipt, is_checked, self._cache, self._lang or "en")
 
-    def _receipt(self, node: Node, owner: str, local: str, entry: int) -> tuple[Charter, Receipt, bool]:
-        """Fetch and verify the receipt of an entry, or of the newest for 0. Also return whether it is consistent."""
+    def _receipt(self, node: Node, owner: str, local: str, pin: str) -> tuple[Charter, Receipt, bool]:
+        """Fetch and verify the receipt of "N" or "N-HASH", or the newest for "". Also say whether it is consistent."""
+        number, _, digits = pin.partition("-")  # every release accepts the number, and the receipt proves the hash
+        entry = int(number or 0)
         name, charter = f"{owner}/{local}", self._sites.refresh(node)
         if owner not in charter.members:
             raise NotFoundError(f"the federation has no member {owner!r}")
@@ -272,6 +279,8 @@ class Catalogue:
             if error._is_hole:
                 raise outage(DownloadError(f"{name!r} is unavailable: the node lacks its text after a cut-off; "
                                            "try another node, or ask the member to publish it again")) from None
+            if digits and error._status in (404, 410):
+                raise _gone(name, entry) from None
             if entry and error._status in ENTRY_ERRORS:
                 raise ENTRY_ERRORS[error._status](*error.args) from None
             if isinstance(error, NotFoundError) and not entry:
@@ -281,6 +290,8 @@ class Catalogue:
         require((receipt.member, receipt.id) == (owner, local) and is_wanted,
                 f"the node's receipt is not for {f'entry {entry}' if entry else 'the current version'} of {name!r}; "
                 "use another node")
+        if digits and receipt.pin != pin:
+            raise _gone(name, entry)
         is_checked = self._trust.accept_checkpoint(charter, member, base, receipt.checkpoint,
                                                    lambda tile: node.read(f"/log/{owner}/{tile}", 1 << 16))
         if receipt.attested is None or receipt.attested < time.time() - 2 * DAY_S:

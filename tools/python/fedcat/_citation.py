@@ -1,6 +1,5 @@
 """The plain-text citation of a verified listing, as catalog/export/cite.c writes it."""
 import re
-from datetime import date, timedelta
 from typing import Any
 from urllib.parse import quote
 
@@ -9,7 +8,6 @@ from ._encoding import lookup
 from ._files import best_text
 from ._receipt import Receipt
 
-LAST_DAY = (date.max - date(1970, 1, 1)).days
 DOI = re.compile(r'(?:https?://)?(?:dx\.)?(?:www\.)?(?:doi\.org/)?(?:doi:)?(10\.[0-9.]{4,}/[^\s<>"]+)', re.IGNORECASE)
 
 
@@ -61,14 +59,12 @@ def cite(receipt: Receipt, member_title: str, page: str) -> str:
     source = "" if [_name(each) or publisher for each in creators] in ([], [publisher]) else f"{publisher}. "
     if not has_doi and member_title.encode().lower() not in publisher.encode().lower():
         source += f"{member_title}. "
-    if receipt.claim == "superseded":
-        source = f"Catalogue entry {receipt.entry}. {source}"
-        if address == page and not page.startswith("urn:") and "?" not in page:
-            address += f"?entry={receipt.entry}"
-    day = (date(1970, 1, 1) + timedelta(min(max(receipt.time // 86400, 0), LAST_DAY))).isoformat()
+    pinned = f"{page.partition('?')[0]}?entry={receipt.pin}"
+    if page.startswith("urn:"):
+        source = f"Catalogue entry {receipt.pin}. {source}"
+    else:
+        address = pinned if address == page else f"{address} Cited version: {pinned}"
     year = (lookup(listing, "", "issued") or lookup(listing, "", "modified"))[:4]
-    if not year:
-        source += f"Retrieved {day} from "
     title = best_text(listing.get("title")) or local_id
     if version := lookup(listing, "", "version"):
         title += f" (Version {version})"

@@ -48,7 +48,7 @@ class Dataset:
         self._sites, self._path, self._charter, self._cache = sites, path, charter, cache
         self._signer = charter.members[receipt.member].title
         self.receipt, self.member, self.id, self.listing = receipt, receipt.member, receipt.id, receipt.body
-        self.entry = receipt.entry
+        self.entry, self.pin = receipt.entry, receipt.pin
         self.consistency = "checked" if is_checked else "unchecked"
         self.title = plain(best_text(self.listing.get("title"), lang))
         self.description = best_text(self.listing.get("description"), lang)
@@ -129,6 +129,15 @@ class Dataset:
         return read_table(self._select(file), bool(file),
                           lambda each: self._fetch(each, accept_changed, refresh, max_bytes), options)
 
+    def _bibtex(self) -> bytes:
+        path = f"/listing/{self._path}.bib?entry="
+        try:
+            return self._sites.read(path + self.pin, 1 << 20)
+        except Error as error:
+            if error._status != 400:  # a node of 0.11.0 accepts only the number
+                raise
+        return self._sites.read(f"{path}{self.entry}", 1 << 20)
+
     def _prepare(self, folder: Path) -> Receipt:
         """Write the folder's missing documents, and return its receipt."""
         folder.mkdir(parents=True, exist_ok=True)
@@ -144,7 +153,7 @@ class Dataset:
         documents = {CHARTER: self._charter.data, RECEIPT: receipt.data, "CITATION.txt": f"{self.citation}\n".encode(),
                      "LICENSE.txt": "".join(f"{line}\n" for line in terms_of(self.listing, self.url)).encode()}
         with suppress(Error):  # the data matters more than its citation
-            documents["CITATION.bib"] = self._sites.read(f"/listing/{self._path}.bib?entry={self.entry}", 1 << 20)
+            documents["CITATION.bib"] = self._bibtex()
         for name, data in documents.items():
             if not os.path.lexists(folder / name):
                 replace(folder / name, data)

@@ -27,8 +27,8 @@ class Receipt:
     body: dict[str, Any] = field(repr=False)
     checkpoint: Checkpoint = field(repr=False)
     data: bytes = field(repr=False)
-    time: int = field(default=0, repr=False)  # of a listing's entry, by the member's clock
     entry: int = 0  # its number, from 1; 0 if there is none
+    pin: str = field(default="", repr=False)  # the number with the start of its leaf hash, as in a citation
 
 
 def _entry(data: Any, limit: int) -> tuple[int, str, Any]:
@@ -91,7 +91,7 @@ def read_receipt(data: bytes, charter: Charter) -> Receipt:
     require(member in charter.members, f"the charter has no member {member!r}")
     attested = checkpoint.attested(charter.members[member].verify(checkpoint))
     root = _view_root(state, proof if entry is None else state_proof, checkpoint)
-    kind, body, claim, time = None, {}, "absent", 0
+    kind, body, claim = None, {}, "absent"
     if entry is None:
         require(index == checkpoint.size - 1 and not state_proof and _newest(PUT, name, leaf, path, root) is None,
                 "the receipt does not prove absence")
@@ -103,11 +103,11 @@ def read_receipt(data: bytes, charter: Charter) -> Receipt:
         require(newest is not None and index <= newest, "the view does not contain the entry")
         claim = CLAIMS.get(kind, "not understood") if newest == index else "superseded"
         if kind in (PUT, WITHDRAW):
-            fields = unpack(entry)
-            time, body = fields[2], typed(fields[5], dict, "the entry's body")
+            body = typed(unpack(entry)[5], dict, "the entry's body")
     require(msgpack.packb(parts) == extra, "the receipt does not use the shortest encoding")
-    return Receipt(charter.federation, member, name, claim, attested, kind, body, checkpoint, data, time,
-                   0 if entry is None else index + 1)
+    return Receipt(charter.federation, member, name, claim, attested, kind, body, checkpoint, data,
+                   0 if entry is None else index + 1,
+                   "" if entry is None else f"{index + 1}-{sha256(b'\0', entry).hex()[:32]}")
 
 
 def verify_receipt(receipt: bytes, charter: bytes, *, federation: str | None = None) -> Receipt:

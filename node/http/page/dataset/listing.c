@@ -10,6 +10,7 @@
 #include "catalog/base/quote.h"
 #include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
+#include "catalog/export/facts.h"
 #include "catalog/format/contact.h"
 #include "catalog/model/file.h"
 #include "catalog/model/listing.h"
@@ -505,4 +506,31 @@ void node_listing_write_gone(struct node_page *page, const struct node_listing_a
 	node_page_render(
 		page, "withdrawn",
 		node_words_text(page->words, NODE_WORDS("This dataset has been withdrawn")));
+}
+
+void node_listing_write_lost(struct node_page *page, const struct catalog_value *show)
+{
+	const struct catalog_value *member = catalog_value_get(show, "member");
+	const struct catalog_value *listing = catalog_value_get(show, "listing");
+	char site[CATALOG_EXPORT_FACTS_LABEL_BYTES];
+	struct node_view *view = page->view;
+
+	if (show != NULL) {
+		(void)node_names_add_member(page, view, "owner",
+					    catalog_value_get_text(member, "name"));
+		node_view_copy(view, show, "id state");
+		node_page_terminator(view, CATALOG_ADDRESS_PAGE,
+				     catalog_value_get_text(show, "id"));
+		node_view_text(view, "member", catalog_value_get_text(member, "title"));
+		node_view_time(view, "date", NODE_VIEW_DATE,
+			       catalog_value_get_text(catalog_value_get(show, "entry"), "time"));
+		node_versions_add_reason(page, view, catalog_value_get_text(show, "reason"));
+		add_heading(page, show);
+		node_view_text(view, "publisher",
+			       catalog_export_facts_label(catalog_value_get(listing, "publisher"),
+							  page->texts, NULL, site));
+	}
+	node_page_render(
+		page, "lost",
+		node_words_text(page->words, NODE_WORDS("The cited version is not stored here")));
 }

@@ -26,4 +26,8 @@ bool node_listing_add(struct node_page *page, const struct node_listing_answers 
 /* Render the page of a withdrawn listing, with the author, time and reason of the withdrawal. */
 void node_listing_write_gone(struct node_page *page, const struct node_listing_answers *answers);
 
+/* Render the page of a cited version that is not stored.  show is the response to `show` about the
+ * current version or the withdrawal, and NULL if there is neither. */
+void node_listing_write_lost(struct node_page *page, const struct catalog_value *show);
+
 #endif

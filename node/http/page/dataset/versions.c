@@ -6,6 +6,7 @@
 #include "catalog/vocabulary/concept.h"
 #include "catalog/base/value_get.h"
 #include "catalog/model/property.h"
+#include "node/answer/show.h"
 
 #define CHANGES_MAX 12  /* of one version */
 #define VALUE_MAX   120 /* bytes: a longer value is only said to have changed */
@@ -25,18 +26,34 @@ static const char *name_of(struct node_page *page, const char *text,
 	return catalog_concept_name(text, room) == 0 ? node_words_text(page->words, room) : text;
 }
 
+static void add_replaced(struct node_view *view, const struct catalog_value *replaced)
+{
+	struct node_view *list = node_view_list(view, "replaced_files");
+
+	for (size_t i = 0; i < catalog_value_count(replaced) && i < CHANGES_MAX; i++)
+		node_view_copy(node_view_map(list, NULL), catalog_value_at(replaced, i, NULL),
+			       "name");
+	node_view_count(view, "more_files", (int64_t)catalog_value_count(replaced) - CHANGES_MAX);
+}
+
 static void add_change(struct node_page *page, struct node_view *view,
 		       const struct catalog_value *change)
 {
 	const char *from = catalog_value_get_text(change, "from"),
 		   *to = catalog_value_get_text(change, "to"), *kind;
 	char room[CATALOG_CONCEPT_NAME_BYTES];
-	int64_t added = catalog_value_get_int(change, "added", 0),
-		removed = catalog_value_get_int(change, "removed", 0);
+	const struct catalog_value *replaced = catalog_value_get(change, "replaced");
+	/* The counts include each replaced file. */
+	int64_t files = (int64_t)catalog_value_count(replaced),
+		added = catalog_value_get_int(change, "added", files) - files,
+		removed = catalog_value_get_int(change, "removed", files) - files;
 
 	if (strlen(from) > VALUE_MAX || strlen(to) > VALUE_MAX || strcmp(from, to) == 0)
 		from = to = "";
-	if (catalog_value_get_bool(change, "scan"))
+	add_replaced(view, replaced);
+	if (files > 0 && added <= 0 && removed <= 0)
+		kind = "files";
+	else if (catalog_value_get_bool(change, "scan"))
 		kind = "scan";
 	else if (to[0] != '\0')
 		kind = from[0] != '\0' ? "replaced" : "set";
@@ -98,6 +115,7 @@ static void add_version(struct node_page *page, struct node_view *view,
 	if (catalog_value_has(version, "state", "listed") &&
 	    !catalog_value_get_bool(version, "invalid"))
 		add_number(view, "version_number", catalog_value_get_count(version, "number"));
+	node_view_copy(view, version, "pin");
 	node_view_flag(view, "is_shown", catalog_value_get_count(version, "number") == shown);
 	node_view_time(view, "date", NODE_VIEW_DATE, catalog_value_get_text(version, "time"));
 	node_versions_add_reason(page, view, catalog_value_get_text(version, "reason"));
@@ -119,6 +137,7 @@ void node_versions_add(struct node_page *page, const struct catalog_value *histo
 	bool has_newer = current != NULL || (first > 0 && first != shown);
 	bool is_older = catalog_value_get_bool(history, "older");
 
+	node_view_text(page->view, "shown_pin", node_show_pin(show));
 	node_view_flag(page->view, "older", is_older);
 	add_number(page->view, "older_page", catalog_value_get_count(history, "next"));
 	node_view_flag(page->view, "later_page", first > 0 && first != shown);

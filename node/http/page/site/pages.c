@@ -19,6 +19,7 @@
 #include "catalog/model/name.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/copies.h"
+#include "node/answer/version.h"
 #include "node/home/results.h"
 #include "node/http/api/api.h"
 #include "node/http/api/coverage.h"
@@ -494,8 +495,7 @@ static void write_current(struct node_http_context *context, struct node_page *p
 	int r = node_http_item_of(context, answers->show, &item);
 
 	if (r == 0) {
-		r = node_http_item_cite(context, answers->show, &item, CATALOG_EXPORT_CITE_TEXT,
-					&cite);
+		r = node_http_item_cite(context, &item, CATALOG_EXPORT_CITE_TEXT, &cite);
 		node_http_item_close(&item);
 	}
 	if (r == 0)
@@ -516,6 +516,19 @@ static struct catalog_value *ask_member(struct node_session *session, const char
 	return ask_anyway(session, &fields);
 }
 
+/* Write the page of a cited version that is not stored, with the current one if there is any. */
+static void write_lost(struct node_http_context *context, struct node_page *page)
+{
+	struct catalog_value *fields, *show;
+
+	begin_request(&fields, "show");
+	catalog_map_text(&fields, "member", context->request->member);
+	catalog_map_text(&fields, "id", context->request->id);
+	show = ask_anyway(context->session, &fields);
+	node_listing_write_lost(page, show);
+	catalog_value_free(show);
+}
+
 int node_pages_listing(struct node_http_context *context, struct node_http_reply *reply,
 		       struct node_error *ret_error)
 {
@@ -528,6 +541,11 @@ int node_pages_listing(struct node_http_context *context, struct node_http_reply
 	node_pages_open(context, reply, &page);
 	r = node_http_api_ask_show(context->session, context->request, page.texts, &show,
 				   ret_error);
+	if (r != 0 && node_error_is(ret_error, NODE_VERSION_GONE)) {
+		reply->status = node_http_reply_status(r);
+		write_lost(context, &page);
+		return node_page_close(&page);
+	}
 	/* The page is complete without the first page of its history. */
 	if (r == 0 && node_http_request_parameter(context->request, "history") != NULL)
 		r = node_http_api_ask_history(context->session, context->request, "history",
