@@ -88,11 +88,11 @@ static struct catalog_value *tell_use(const struct catalog_value *use)
 
 static struct catalog_value *tell_hits(const struct node_mcp *mcp, const struct catalog_value *hits)
 {
-	static const char *const kept[] = {
-		"member",       "member_title", "id",       "title",    "publisher", "licence",
-		"formats",      "countries",    "temporal", "modified", "issued",    "usage",
-		"usage_reason", "like",         "copies",   "column",   "place",     "locality",
-		"number"};
+	static const char *const kept[] = {"member",       "member_title", "id",      "title",
+					   "publisher",    "licence",      "formats", "countries",
+					   "temporal",     "modified",     "issued",  "usage",
+					   "usage_reason", "like",         "copies",  "column",
+					   "place",        "locality",     "number"};
 	struct catalog_value *list = catalog_value_new_list();
 
 	for (size_t i = 0; i < catalog_value_count(hits) && list != NULL; i++) {

@@ -1,5 +1,6 @@
 #include "tools/command/remote/listing.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <inttypes.h>
 #include <stdlib.h>
@@ -572,6 +573,7 @@ static int check_delisting(const struct source *source, const struct tools_remot
 	struct catalog_delisting delisting;
 	struct node_error error;
 
+	assert(listing->member != NULL);
 	if (!catalog_delisting_find(set, listing->member->index, listing->outcome.id, &delisting) &&
 	    !catalog_delisting_find(set, listing->member->index, "", &delisting))
 		return 0;
