@@ -178,19 +178,23 @@ static enum MHD_Result take_body(struct node_http_exchange *exchange, const char
 	return MHD_YES;
 }
 
-/* Whether the target names a listing of this node's member as MEMBER/ID, which a write route for
- * ID also accepts. */
+/* Whether a write route for ID also accepts the target, which a read route takes for MEMBER/ID.  It
+ * does unless that is another member. */
 static bool is_own_listing(const struct node_http *http, const struct node_http_route *read,
 			   const struct node_http_route *write, const char *target)
 {
 	size_t start = strcspn(write->path, "{");
-	const char *member = http->options.member;
+	char name[CATALOG_MEMBER_NAME_BYTES_MAX + 2];
 	struct catalog_span names[2];
 
-	return member != NULL && strncmp(read->path, write->path, start) == 0 &&
-	       strcmp(read->path + start, "{member}/{id}") == 0 &&
-	       node_http_route_fits(read->path, target, strcspn(target, "?"), names) &&
-	       names[0].len == strlen(member) && memcmp(names[0].bytes, member, names[0].len) == 0;
+	if (http->options.member == NULL || strncmp(read->path, write->path, start) != 0 ||
+	    strcmp(read->path + start, "{member}/{id}") != 0 ||
+	    !node_http_route_fits(read->path, target, strcspn(target, "?"), names))
+		return false;
+	(void)snprintf(name, sizeof name, "%.*s", (int)names[0].len,
+		       (const char *)names[0].bytes); /* a longer one is no member's */
+	return strcmp(name, http->options.member) == 0 ||
+	       catalog_charter_member_named(http->options.charter, name) == NULL;
 }
 
 /* Write the methods that the request's path accepts on this node. */

@@ -214,6 +214,8 @@ static const struct {
 
 /* The path whose resource has its version as its entity tag. */
 #define VERSIONED_PATH "/api/v1/listings/{id}"
+/* Its writes also accept this path, with the name of the node's member. */
+#define QUALIFIED_PATH "/api/v1/listings/{member}/{id}"
 
 /* The headers that make a write at that path conditional. */
 static const struct parameter conditions[] = {
@@ -413,7 +415,8 @@ static struct catalog_value *parameter_at(const struct node_http_route *route, c
 
 static bool is_versioned(const struct node_http_route *route)
 {
-	return strcmp(route->path, VERSIONED_PATH) == 0;
+	return strcmp(route->path, VERSIONED_PATH) == 0 ||
+	       (route->method != NULL && strcmp(route->path, QUALIFIED_PATH) == 0);
 }
 
 /* Those in the path, those after it, and the headers. */
@@ -605,6 +608,18 @@ static struct catalog_value *posted(const struct node_http_route *route)
 	return fields;
 }
 
+/* A write of VERSIONED_PATH, at QUALIFIED_PATH. */
+static struct catalog_value *qualified(const struct node_http_route *route)
+{
+	struct node_http_route alias = *route;
+	char name[32];
+
+	(void)snprintf(name, sizeof name, "%s_qualified", route->name); /* it fits */
+	alias.path = QUALIFIED_PATH;
+	alias.name = name;
+	return operation(&alias);
+}
+
 /* All that can be done at a path: read (NULL: nothing can), and what writes there. */
 static struct catalog_value *item(const struct node_http_routes *routes, const char *path,
 				  const struct node_http_route *read)
@@ -624,6 +639,8 @@ static struct catalog_value *item(const struct node_http_routes *routes, const c
 			method[k] = (char)(route->method[k] - 'A' + 'a');
 		if (strcmp(route->path, path) == 0)
 			catalog_map_named(&fields, method, operation(route));
+		else if (is_versioned(route) && strcmp(path, QUALIFIED_PATH) == 0)
+			catalog_map_named(&fields, method, qualified(route));
 	}
 	return closed(&fields);
 }

@@ -140,6 +140,8 @@ def test_other_reads(api: Api) -> None:
 def test_writes(api: Api) -> None:
     assert api.call(201, "PUT", OWN, body=WATER, id="written")["outcome"] == "new"
     assert api.call(200, "PUT", OWN, body=WATER | {"accessRights": "restricted"}, id="written")["questions"]
+    api.call(403, "PUT", LISTING, body=WATER, member="uni", id="copy")
+    assert api.call(201, "PUT", LISTING, body=WATER, member="nbs", id="qualified")["id"] == "qualified"
     assert api.call(200, "DELETE", OWN, "reason=Test", id="written")["outcome"] == "withdrawn"
     table = b"ID,Title,Licence,Access,Colour\nt1,Tea,CC BY 4.0,public,red\nt2,,CC BY 4.0,public,red\nt3,Oats,,odd,red\n"
     for query in "dry_run=true", "":

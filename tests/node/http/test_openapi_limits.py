@@ -12,7 +12,6 @@ from typing import Any
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "editor"))
 from client import Site  # noqa: E402
 
-LISTING = "/api/v1/listings/{member}/{id}"
 PLACEHOLDERS = {"member": "nbs", "collection": "_all", "number": "0"}
 
 
@@ -45,8 +44,7 @@ def check(address: str, token: str) -> None:
         target = re.sub(r"\{(\w+)\}", lambda found: PLACEHOLDERS.get(found[1], "absent"), path)
         refusal, problem = ask(target, "PATCH")
         allowed = set(refusal.headers["Allow"].lower().split(", ")) - {"head"}
-        # The node's own member may precede the id of a write.
-        assert allowed == set(item) | ({"put", "delete"} if path == LISTING else set()), (path, allowed)
+        assert allowed == set(item), (path, allowed)
         assert f"allowed methods: {refusal.headers['Allow']}".encode() in problem or path.startswith("/dataset/"), path
         for method, operation in item.items():
             response = ask(target, method.upper())[0]
@@ -56,10 +54,13 @@ def check(address: str, token: str) -> None:
         for parameter in item.get("get", {}).get("parameters", []):
             check_range(target, parameter)
     assert ask("/api/v1/listings/uni/absent", "PATCH")[0].headers["Allow"] == "GET, HEAD"
+    assert ask("/api/v1/listings/rain/2024", "PATCH")[0].headers["Allow"] == "GET, HEAD, PUT, DELETE"
 
 
 def main() -> None:
-    with Site(start=False) as site:
+    site = Site(start=False)
+    site.others = ["uni=University,country=UG"]
+    with site:
         token = site.fedcat("token", "make", "test").stdout.strip()
         site.start_node()
         check(dict(line.split()[:2] for line in (site.dir / "addresses").read_text().splitlines())["http"], token)
