@@ -151,6 +151,17 @@ static enum fit fit_purpose(struct catalog_span purposes, const char *asked)
 	return best;
 }
 
+/* Whether a rule has exactly this purpose, or this action. */
+static bool has_name(const struct rule *rule, const char *purpose)
+{
+	struct catalog_span name;
+
+	for (size_t at = 0; rule->purposes.len > 0 && next_part(rule->purposes, ',', &at, &name);)
+		if (catalog_span_is(name, purpose))
+			return true;
+	return catalog_span_is(rule->action, purpose);
+}
+
 /* Whether a name from a line, where dashes are written as "_", is this region. */
 static bool is_region(struct catalog_span name, const char *region)
 {
@@ -325,9 +336,7 @@ static void judge(struct catalog_span rules, const struct catalog_odrl_question 
 			if (!rule.permits)
 				judged->bans_others |= holds(&rule, &any_purpose) != FITS_NOT;
 			else if (fit == FITS && question->purpose != NULL)
-				judged->names_purpose |=
-					rule.purposes.len > 0 ||
-					catalog_span_is(rule.action, question->purpose);
+				judged->names_purpose |= has_name(&rule, question->purpose);
 			if (is_about(&rule, question)) {
 				if (fit > *so_far) {
 					*so_far = fit;

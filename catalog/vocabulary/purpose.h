@@ -6,6 +6,20 @@
 
 #include "catalog/base/buffer.h"
 
+constexpr size_t CATALOG_PURPOSE_BYTES = 65; /* of a text that is split, with the NUL */
+constexpr size_t CATALOG_PURPOSE_PARTS_MAX = CATALOG_PURPOSE_BYTES / 3;
+
+struct catalog_purpose_parts {
+	size_t count;
+	const char *known[CATALOG_PURPOSE_PARTS_MAX]; /* constants */
+	char unknown[CATALOG_PURPOSE_BYTES];          /* the remaining words; may be "" */
+};
+
+/* Split a use into its purposes: "commercial ai-training for drones" has "commercial", "ai
+ * training" and the unknown "drones".  Words such as "for" and "use" are no part, so there may be
+ * none.  A text that is too long always has an unknown part. */
+void catalog_purpose_split(const char *text, struct catalog_purpose_parts *ret_parts);
+
 /* Return the ODRL action as a constant: "commercialize" for "commercial use", "distribute",
  * "derive", or otherwise (also for NULL) "use". */
 const char *catalog_purpose_action(const char *purpose);

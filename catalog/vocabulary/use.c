@@ -459,10 +459,11 @@ static enum catalog_use_answer ask_licence(const struct front *front, const char
 	return CATALOG_USE_YES;
 }
 
-void catalog_use_ask(struct catalog_span line, const struct catalog_odrl_question *question,
-		     struct catalog_use *ret_use)
+/* Answer for a single purpose.  Returns whether a permission names it. */
+static bool ask_one(struct front front, struct catalog_span line,
+		    const struct catalog_odrl_question *question, bool is_recognised,
+		    struct catalog_use *ret_use)
 {
-	struct front front = take_front(&line);
 	enum catalog_use_answer licence = ask_licence(&front, question->purpose);
 	struct catalog_odrl_told policy;
 	enum catalog_odrl_answer said;
@@ -495,7 +496,7 @@ void catalog_use_ask(struct catalog_span line, const struct catalog_odrl_questio
 		use.source = CATALOG_USE_BY_LICENCE;
 	}
 	if (use.answer == CATALOG_USE_YES && ((use.terms & BANS) != 0 || policy.bans_others) &&
-	    !policy.names_purpose && !catalog_purpose_is_recognised(question->purpose))
+	    !policy.names_purpose && !is_recognised)
 		use = (struct catalog_use){.answer = CATALOG_USE_ASK,
 					   .source = CATALOG_USE_BY_PURPOSE};
 	if (use.source == CATALOG_USE_BY_POLICY)
@@ -503,6 +504,50 @@ void catalog_use_ask(struct catalog_span line, const struct catalog_odrl_questio
 	use.access = front.access;
 	use.is_licensed = front.licence == 'y';
 	*ret_use = use;
+	return policy.names_purpose;
+}
+
+/* Keep the stricter of two answers, or the conditions of both permissions. */
+static void combine(struct catalog_use *use, const struct catalog_use *other)
+{
+	static const int strictness[CATALOG_USE_ANSWERS] = {
+		[CATALOG_USE_UNSAID] = 1, [CATALOG_USE_ASK] = 2, [CATALOG_USE_NO] = 3};
+
+	if (strictness[other->answer] > strictness[use->answer])
+		*use = *other;
+	else if (use->answer == CATALOG_USE_YES)
+		use->terms |= other->terms;
+}
+
+/* A use is permitted only if each of its parts is.  A policy may also name the whole text, such as
+ * "medical research".  Its prohibition then holds, and so does its permission, unless a part is
+ * prohibited. */
+void catalog_use_ask(struct catalog_span line, const struct catalog_odrl_question *question,
+		     struct catalog_use *ret_use)
+{
+	struct front front = take_front(&line);
+	bool is_plain = question->purpose == NULL || (line.len == 0 && (front.terms & BANS) == 0);
+	bool is_named =
+		ask_one(front, line, question,
+			is_plain || catalog_purpose_is_recognised(question->purpose), ret_use);
+	bool stands = is_named || ret_use->policy.answer == CATALOG_ODRL_DOUBTFUL;
+	struct catalog_purpose_parts parts;
+
+	if (is_plain || ret_use->answer == CATALOG_USE_NO)
+		return;
+	catalog_purpose_split(question->purpose, &parts);
+	for (size_t i = 0; i < parts.count + (parts.unknown[0] != '\0'); i++) {
+		const struct catalog_odrl_question part = {
+			i < parts.count ? parts.known[i] : parts.unknown, question->country};
+		struct catalog_use use;
+
+		(void)ask_one(front, line, &part, /* only the whole text's name matters */
+			      i < parts.count && catalog_purpose_is_recognised(part.purpose), &use);
+		if (i == 0 && !stands)
+			*ret_use = use;
+		else if (!is_named || use.answer == CATALOG_USE_NO)
+			combine(ret_use, &use);
+	}
 }
 
 void catalog_use_judge(const struct catalog_value *listing, struct catalog_licence_memory *memory,

@@ -787,7 +787,8 @@ static const struct node_mcp_tool tools[] = {
 	   "a column name. Omit q to list all datasets, newest first."},
 	  CATALOG_INDEX_FACETS(FACET_PARAMETER){
 		  "usage", TEXT, OPTIONAL, NULL,
-		  "Filter by permitted purpose, country or both, such as \"research in KE\"."},
+		  "Filter by permitted purposes, country or both, such as \"research in KE\" or "
+		  "\"commercial ai-training\". Every purpose must be permitted."},
 	  {"time", TEXT, OPTIONAL, NULL,
 	   "Filter by temporal coverage that overlaps this interval, such as 1990..2000."},
 	  {"bbox", TEXT, OPTIONAL, NULL,

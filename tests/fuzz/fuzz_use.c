@@ -1,6 +1,7 @@
 /* Whatever a catalogue writes about use, formats and themes: every text gets an answer in words,
  * and the line that the index keeps of a listing answers as the listing itself does. */
 #include <stdint.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "catalog/model/password.h"
@@ -103,6 +104,23 @@ static void read_access(const char *text, size_t len)
 	catalog_buffer_close(&both);
 }
 
+/* Whatever else a use includes, its prohibited part decides. */
+static void ask_purpose(const char *bytes, size_t len)
+{
+	static const char line[] = "=ys:n-use?ai training";
+	struct catalog_odrl_question question;
+	struct catalog_use_text parts;
+	struct catalog_use use;
+	char text[80];
+
+	(void)snprintf(text, sizeof text, "ai-training %.*s", (int)len, bytes); /* it may be cut */
+	if (catalog_use_question(text, &parts, &question) != 0)
+		return;
+	catalog_use_ask((struct catalog_span){(const uint8_t *)line, strlen(line)}, &question,
+			&use);
+	require(use.answer == CATALOG_USE_NO);
+}
+
 static void find_secrets(const char *bytes, size_t len)
 {
 	struct catalog_value *given = catalog_value_new_string_n(bytes, len);
@@ -132,6 +150,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	name_licence(text, size);
 	read_access(text, size);
 	find_secrets(text, size);
+	ask_purpose(text, size);
 	if (catalog_json_read((struct catalog_span){data, size}, &listing, NULL) != 0)
 		return 0;
 	for (size_t i = 0; i < sizeof questions / sizeof *questions; i++)

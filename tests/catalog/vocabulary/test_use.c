@@ -368,7 +368,8 @@ static void expect(const char *form, const char *text, const char *purpose, cons
 	listing = read_listing(json);
 	catalog_use_wording_read(listing, NULL, &question, &wording);
 	if (strcmp(wording.value, value) != 0)
-		fail_msg("%s: %s, not %s: %s", json, wording.value, value, wording.reason);
+		fail_msg("%s, %s: %s, not %s: %s", json, purpose != NULL ? purpose : "any use",
+			 wording.value, value, wording.reason);
 	catalog_value_free(listing);
 }
 
@@ -609,6 +610,89 @@ static void test_a_long_rule_is_cut_between_letters(void **state)
 	}
 }
 
+#define RULE(kind, purpose)                                                                        \
+	"'" kind                                                                                   \
+	"':{'action':'use','constraint':{'leftOperand':'purpose','rightOperand':'" purpose "'}}"
+
+static void test_a_use_needs_all_its_parts(void **state)
+{
+	static const char licence[] = "{'license':'%s'}", policy[] = "{'policy':{%s}}";
+	static const char both[] = "{'license':" CC_BY ",'policy':{%s}}";
+	static const char no_ai[] = RULE("prohibition", "ai training");
+	static const char *const cases[][4] = {
+		{both, no_ai, "commercial", "source"},
+		{both, no_ai, "for commercial purposes", "source"},
+		{both, no_ai, "research and education", "source"},
+		{both, no_ai, "商业研究", "source"},
+		{both, no_ai, "ai-training", "no"},
+		{both, no_ai, "commercial ai-training", "no"},
+		{both, no_ai, "ai_training/commercial", "no"},
+		{both, no_ai, "non-commercial ai training", "no"},
+		{both, no_ai, "commercial machine learning", "ask"},
+		{both, no_ai, "training a commercial model", "ask"},
+		{both, no_ai, "selling models", "ask"},
+		{both, no_ai, "商业人工智能训练", "ask"},
+		{both, no_ai, "research without ai training", "ask"},
+		{both, RULE("prohibition", "medical research"), "medical research", "no"},
+		{licence, "CC BY 4.0", "commercial machine learning", "source"},
+		{licence, "CC BY-NC 4.0", "non-commercial research", "noncommercial"},
+		{licence, "CC BY-NC 4.0", "novel commercial research", "no"},
+		{licence, "CC BY-NC 4.0", "non-profit and commercial", "no"},
+		{licence, "CC BY-ND 4.0", "commercial adaptation", "no"},
+		{licence, "CC BY-ND 4.0", "climate change research", "ask"},
+		{policy, RULE("permission", "commercial"), "commercial use", "free"},
+		{policy, RULE("permission", "commercial"), "commercial ai-training", "ask"},
+		{policy, RULE("permission", "ai training"), "ai-training", "free"},
+		{policy, RULE("permission", "medical research"), "medical research", "free"},
+		{policy, RULE("permission", "commercial") "," RULE("prohibition", "ai training"),
+		 "selling models", "ask"},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
+		expect(cases[i][0], cases[i][1], cases[i][2], cases[i][3]);
+}
+
+/* In any order and with any separators, known purposes give the strictest of their own answers. */
+static void test_random_uses_have_the_answer_of_their_strictest_part(void **state)
+{
+	static const char *const lines[] = {"=ys",
+					    "=ysn",
+					    "=ysd",
+					    "=ys:n-use?ai training",
+					    "=ys:n-distribute",
+					    ":n+use?research,commercial",
+					    ":n+use?education;-use?research"};
+	static const char *const parts[] = {"research",       "education",  "commercial",
+					    "redistribution", "adaptation", "ai training"};
+	static const char *const gaps[] = {" ", "-", ", ", " and ", "/"};
+	constexpr unsigned SEED = 5;
+	unsigned chance = SEED;
+
+	(void)state;
+	for (size_t round = 0; round < 2000; round++) {
+		const char *line = lines[round % (sizeof lines / sizeof *lines)];
+		struct catalog_span encoded = {(const uint8_t *)line, strlen(line)};
+		bool are_permitted = true, is_prohibited = false;
+		struct catalog_use use;
+		char text[65] = "";
+
+		for (size_t i = 0; i < 2 + round % 2; i++) {
+			const char *part = parts[rand_r(&chance) % 6];
+
+			catalog_use_ask(encoded, &(struct catalog_odrl_question){part, NULL}, &use);
+			are_permitted &= use.answer == CATALOG_USE_YES;
+			is_prohibited |= use.answer == CATALOG_USE_NO;
+			snprintf(text + strlen(text), sizeof text - strlen(text), "%s%s",
+				 i > 0 ? gaps[rand_r(&chance) % 5] : "", part);
+		}
+		catalog_use_ask(encoded, &(struct catalog_odrl_question){text, NULL}, &use);
+		if ((use.answer == CATALOG_USE_YES) != are_permitted ||
+		    (use.answer == CATALOG_USE_NO) != is_prohibited)
+			fail_msg("seed %u: \"%s\" for %s is %d", SEED, text, line, use.answer);
+	}
+}
+
 TEST_MAIN("use", cmocka_unit_test(test_a_listing_says_whether_it_may_be_used),
 	  cmocka_unit_test(test_rights_that_take_something_away_mean_ask),
 	  cmocka_unit_test(test_rights_may_repeat_that_commerce_is_out),
@@ -619,6 +703,8 @@ TEST_MAIN("use", cmocka_unit_test(test_a_listing_says_whether_it_may_be_used),
 	  cmocka_unit_test(test_some_kinds_of_policy_are_not_for_everybody),
 	  cmocka_unit_test(test_a_purpose_is_known_in_its_forms),
 	  cmocka_unit_test(test_an_unknown_purpose_needs_terms_without_bans),
+	  cmocka_unit_test(test_a_use_needs_all_its_parts),
+	  cmocka_unit_test(test_random_uses_have_the_answer_of_their_strictest_part),
 	  cmocka_unit_test(test_each_value_has_a_label),
 	  cmocka_unit_test(test_a_long_rule_is_cut_between_letters),
 	  cmocka_unit_test(test_long_texts_are_cut_between_letters))
