@@ -53,6 +53,8 @@ def record:
       as {$list, $value} (.; .[$list] = [(.[$list] | arrays[]), $value])
   | from_card("license"; "licences")
   | from_card("language"; "languages")
+  # That is the language of the data.  A card does not say in which one it is written.
+  | .["@language"] = "und"
   | from_card("tags"; "keywords")
   | set_text("licence"; licence($id))
   | del(.licences)

@@ -1,5 +1,6 @@
 #include "catalog/reader/json/datajson_put.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "catalog/base/value_get.h"
@@ -17,7 +18,10 @@ int catalog_reader_datajson_put(struct catalog_reader_sink *sink,
 	int r;
 
 	catalog_reader_own_take(record, &own);
-	if (catalog_reader_build_language(catalog_value_get(marks, "@language"), tag) == 0)
+	if (catalog_value_has(marks, "@language", "und")) /* its "language" is only the data's */
+		(void)snprintf(own.language, sizeof own.language, "%s",
+			       language != NULL ? language : "und"); /* a tag fits */
+	else if (catalog_reader_build_language(catalog_value_get(marks, "@language"), tag) == 0)
 		memcpy(own.language, tag, sizeof tag);
 	catalog_reader_datajson_build(language, false, record, &own, &build);
 	if (catalog_value_get_bool(marks, "@copy"))
