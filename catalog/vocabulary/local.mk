@@ -7,6 +7,7 @@ libvocab_a_SOURCES += \
 	%D%/country_forms.c %D%/country_forms.h \
 	%D%/delivery.c %D%/delivery.h \
 	%D%/denial.c %D%/denial.h \
+	%D%/file_formats.c %D%/file_formats.h \
 	%D%/fold.c %D%/fold.h \
 	%D%/format.c %D%/format.h \
 	%D%/frequency.c %D%/frequency.h \

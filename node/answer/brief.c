@@ -6,9 +6,10 @@
 #include <strings.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/utf8.h"
 #include "catalog/export/facts.h"
 #include "catalog/vocabulary/attached.h"
-#include "catalog/vocabulary/format.h"
+#include "catalog/vocabulary/file_formats.h"
 #include "catalog/vocabulary/placeholder.h"
 #include "catalog/vocabulary/reader_country.h"
 #include "catalog/model/listing.h"
@@ -23,6 +24,8 @@
 #define COUNTRIES_MAX 8
 #define PART_MIN      10 /* bytes of a name that identify an institution */
 #define PERIOD_MAX    60 /* bytes; a longer one is for the listing itself */
+
+constexpr size_t PLACE_MAX = 60; /* bytes of the name of a place that is not recognised */
 
 /* The terms of a yes, each in a word. */
 static struct catalog_value *terms_of(const struct catalog_use *use)
@@ -90,28 +93,51 @@ static int add_once(struct catalog_value *list, const char *text, size_t len)
 	return catalog_value_append(list, catalog_value_new_string_n(text, len));
 }
 
+static const char *stated_format(const struct catalog_value *file)
+{
+	const char *format = catalog_value_find_text(file, "format");
+
+	return format != NULL ? format : catalog_value_get_text(file, "mediaType");
+}
+
+bool node_brief_lacks_format(const struct catalog_value *listing)
+{
+	const struct catalog_value *files = catalog_value_get(listing, "distribution");
+	const char *before = NULL;
+
+	for (size_t i = 0; i < catalog_value_count(files); i++) {
+		const char *format = stated_format(catalog_value_at(files, i, NULL));
+
+		if ((before == NULL || strcmp(format, before) != 0) &&
+		    catalog_format_find(format, strlen(format)).len == 0)
+			return true;
+		before = format;
+	}
+	return false;
+}
+
 static struct catalog_value *formats_of(const struct catalog_value *listing)
 {
 	const struct catalog_value *files = catalog_value_get(listing, "distribution");
 	struct catalog_value *list = catalog_value_new_list();
-	const char *before = ""; /* some have hundreds of files, nearly all of one format */
+	const char *before = NULL; /* some have hundreds of files, nearly all of one format */
 	int r = list == NULL ? -1 : 0;
 
 	for (size_t i = 0;
 	     r == 0 && i < catalog_value_count(files) && catalog_value_count(list) < FORMATS_MAX;
 	     i++) {
 		const struct catalog_value *file = catalog_value_at(files, i, NULL);
-		const char *format = catalog_value_text(catalog_value_get(file, "format"));
-		struct catalog_span names[CATALOG_FORMAT_NAMES_MAX];
+		const char *format = stated_format(file);
+		struct catalog_span names[CATALOG_FILE_FORMATS_MAX];
 		size_t count;
 
-		if (format == NULL)
-			format = catalog_value_text(catalog_value_get(file, "mediaType"));
-		if (format == NULL || strcmp(format, before) == 0 ||
+		if ((before != NULL && strcmp(format, before) == 0) ||
 		    catalog_attached_is_sample(listing, file))
 			continue;
-		before = format;
 		count = catalog_format_find_all(format, strlen(format), names);
+		before = count > 0 ? format : NULL;
+		if (count == 0)
+			count = catalog_file_formats(file, names);
 		for (size_t k = 0; r == 0 && k < count; k++)
 			r = add_once(list, (const char *)names[k].bytes, names[k].len);
 	}
@@ -337,8 +363,28 @@ struct catalog_value *node_brief_place(const struct catalog_value *listing, cons
 	return list;
 }
 
+/* Add the first name among the stated places, shortened if it is long. */
+static void add_place_name(struct catalog_value **fields, const struct catalog_value *places,
+			   const char *lang)
+{
+	for (size_t i = 0; i < catalog_value_count(places); i++) {
+		const char *name = catalog_listing_text(
+			catalog_value_get(catalog_value_at(places, i, NULL), "name"), lang, NULL);
+		char text[PLACE_MAX + sizeof "…"];
+		size_t len;
+
+		if (name == NULL || catalog_placeholder_is(name, strlen(name)))
+			continue;
+		len = catalog_utf8_start(name, strnlen(name, PLACE_MAX));
+		(void)snprintf(text, sizeof text, "%.*s%s", (int)len, name,
+			       name[len] != '\0' ? "…" : ""); /* it fits */
+		catalog_map_text(fields, "place_name", text);
+		return;
+	}
+}
+
 void node_brief_add_row(struct catalog_value **fields, const struct catalog_value *listing,
-			const struct node_brief_origin *origin)
+			const char *lang, const struct node_brief_origin *origin)
 {
 	const struct catalog_place *regions[CATALOG_INDEX_DERIVE_REGIONS_MAX];
 	size_t count = catalog_index_derive_regions(listing, regions);
@@ -352,6 +398,8 @@ void node_brief_add_row(struct catalog_value **fields, const struct catalog_valu
 		catalog_map_drop(&codes);
 	if (count > 0)
 		catalog_map_value(fields, "regions", codes);
+	else if (origin->places.count == 0)
+		add_place_name(fields, catalog_value_get(listing, "spatial"), lang);
 	add_years(fields, catalog_value_get(listing, "temporal"), &origin->titles);
 	catalog_map_value(fields, "formats", formats_of(listing));
 }

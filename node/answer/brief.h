@@ -48,9 +48,13 @@ struct catalog_value *node_brief_place(const struct catalog_value *listing, cons
 				       const char **ret_locality);
 
 /* Add what else a row of a web page shows: [regions], [from], [to] (years), [period_estimated]
- * and formats. */
+ * and formats; and [place_name] if it states a place in which no country or region is recognised.
+ */
 void node_brief_add_row(struct catalog_value **fields, const struct catalog_value *listing,
-			const struct node_brief_origin *origin);
+			const char *lang, const struct node_brief_origin *origin);
+
+/* Whether a file states no format, so that "formats" needs its link and its scan. */
+bool node_brief_lacks_format(const struct catalog_value *listing);
 
 /* Add the fields that only web pages show, from struct catalog_hit: [missing], [by_translation],
  * [matched], [undated], [other_members], [series: a key, as in like], [years: [{id, from, to}]].

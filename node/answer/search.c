@@ -11,6 +11,7 @@
 #include "catalog/model/columns.h"
 #include "catalog/model/stored.h"
 #include "catalog/model/translations.h"
+#include "catalog/search/query/close_set.h"
 #include "catalog/search/query/index.h"
 #include "catalog/search/query/left_out.h"
 #include "catalog/search/index/later.h"
@@ -90,6 +91,11 @@ static const struct catalog_value_unread unneeded[] = {{"contact", NULL},
 						       {"spatial", unshown_of_places},
 						       {"theme", NULL},
 						       {NULL, NULL}};
+
+/* The same, but all of the files and "extra" are read. */
+static const struct catalog_value_unread unlinked[] = {
+	{"contact", NULL},    {"keyword", NULL},              {"original", NULL},
+	{"provenance", NULL}, {"spatial", unshown_of_places}, {NULL, NULL}};
 
 /* The text of a hit's modified, or of what says nearly the same. */
 static const char *modified_of(const struct catalog_value *listing)
@@ -304,11 +310,13 @@ static int read_hit(struct search *search, const struct catalog_hit *hit,
 	if (r == -EBADMSG) /* also for an invalid address, which only prevents finding copies */
 		r = node_answer_look(search->txn, hit->log, hit->index, unshown, &search->room,
 				     ret_entry, ret_listing);
-	/* Only the whole listing shows which file is the sample.  An invalid one stays a hit. */
+	/* Links show which file is the sample, and an unstated format.  An invalid one stays a hit.
+	 */
 	if (r == 0 &&
-	    memmem(ret_entry->body.bytes, ret_entry->body.len, sample, sizeof sample - 1) != NULL &&
-	    catalog_stored_read(ret_entry->body, CATALOG_LISTING_ANY_KEYS, NULL, &search->room.body,
-				ret_listing) != 0)
+	    (memmem(ret_entry->body.bytes, ret_entry->body.len, sample, sizeof sample - 1) != NULL ||
+	     (!search->skip_details && node_brief_lacks_format(*ret_listing))) &&
+	    catalog_stored_read(ret_entry->body, CATALOG_LISTING_ANY_KEYS, unlinked,
+				&search->room.body, ret_listing) != 0)
 		r = catalog_stored_read(ret_entry->body, CATALOG_LISTING_ANY_KEYS, unshown,
 					&search->room.body, ret_listing);
 	if (r == -EBADMSG && catalog_id_check(ret_entry->id) != 0)
@@ -338,7 +346,7 @@ static struct catalog_value *add_facts(struct search *search, const struct catal
 	if (search->skip_details)
 		return NULL;
 	if (is_row)
-		node_brief_add_row(fields, listing, &origin);
+		node_brief_add_row(fields, listing, search->lang, &origin);
 	if (origin.places.city != NULL || (origin.places.count > 0 && !origin.places.is_stated))
 		catalog_map_bool(fields, "place_estimated", true);
 	return node_brief_place(listing, search->lang, &origin, ret_locality);
@@ -822,6 +830,7 @@ static int answer(const struct node_control_options *options, const struct catal
 	struct node_translations *others = NULL;
 	struct node_search_query asked;
 	struct node_search_semantic semantic;
+	struct catalog_close_set set = {0};
 	const char *why = "";
 	int r;
 
@@ -842,6 +851,7 @@ static int answer(const struct node_control_options *options, const struct catal
 		node_translations_free(others);
 		return r;
 	}
+	asked.query.set = &set; /* add_left_out() counts within it */
 	search.query = &asked.query;
 	search.marks_partial = asked.query.for_reader;
 	search.query_lang = others->widen.question.language;
@@ -862,6 +872,7 @@ static int answer(const struct node_control_options *options, const struct catal
 	catalog_store_end(search.txn);
 	node_translations_free(others);
 	catalog_index_found_close(&found);
+	catalog_close_set_close(&set);
 	node_snippet_free(search.snippet);
 	node_answer_room_close(&search.room);
 	catalog_buffer_close(&search.line);

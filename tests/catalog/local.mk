@@ -25,6 +25,8 @@ UNIT_TESTS += %D%/vocabulary/test_restriction
 %C%_vocabulary_test_restriction_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 UNIT_TESTS += %D%/vocabulary/test_rights
 %C%_vocabulary_test_rights_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/vocabulary/test_file_formats
+%C%_vocabulary_test_file_formats_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 UNIT_TESTS += %D%/vocabulary/test_use
 %C%_vocabulary_test_use_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
@@ -156,6 +158,8 @@ UNIT_TESTS += %D%/search/index/test_merge
 %C%_search_index_test_merge_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 UNIT_TESTS += %D%/search/index/test_question
 %C%_search_index_test_question_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/search/index/test_counts
+%C%_search_index_test_counts_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 UNIT_TESTS += %D%/search/index/test_tiers
 %C%_search_index_test_tiers_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 UNIT_TESTS += %D%/search/index/test_closeness

@@ -253,9 +253,9 @@ def test_a_loose_translation_is_noted_in_the_readers_words() -> None:
 
 def test_the_country_of_a_member_is_not_that_of_the_data() -> None:
     found = {name: text(row) for name, row in rows(get("/?q=tolls+Peru&partial=yes")).items()}
-    assert found["b/tolls"].endswith("Lake Institute")
+    assert found["b/tolls"].endswith("Lake Institute Place not stated")
     assert found["b/tolls-stated"].endswith("Lake Institute Place: Peru")
-    assert list(found)[-1] == "a/tolls"
+    assert list(found) == ["b/tolls-stated", "b/tolls", "a/tolls"]
 
 
 def test_a_place_offers_the_unplaced_datasets_of_its_members() -> None:

@@ -122,6 +122,31 @@ def test_a_filter_reports_datasets_without_a_value() -> None:
     assert "terms of use are missing or unclear: 1." in text(get("/?q=census&purpose=research&may=yes"))
 
 
+def test_close_matches_without_a_value_are_counted_too() -> None:
+    page = get("/?q=maize+census&from=1990")
+    assert titles(page) == ["Agricultural census"] and "Time period: 1 dataset was left out" in text(page), text(page)
+
+
+def test_a_row_says_that_it_states_no_place() -> None:
+    def rows(query: str) -> dict[str, bool]:
+        return {titles(row)[0]: "Place not stated" in row for row in get(f"/?q={query}").split('<li class="hit">')[1:]}
+
+    assert rows("rice+Germany&partial=yes") == {MAIZE: True, RICE: False}
+    assert rows("rice") == {MAIZE: False, RICE: False}
+    assert "Lakeside" in text(get("/?q=regen+Germany")) and not rows("regen+Germany")["Regen am See"]
+
+
+def test_a_link_gives_a_format() -> None:
+    page = get("/?format=ods")
+    assert titles(page) == ["Klinik am See"] and "ODS" in text(part(page, r'<li class="hit">.*?</li>')), text(page)
+
+
+def test_a_second_permitted_use_joins_the_first() -> None:
+    url = links(get("/?permits=research"))["Education 1"]
+    assert "permits=research" in url and "permits=education" in url and titles(get(url)) == [MAIZE], url
+    assert not titles(get("/?permits=research&permits=commercial"))
+
+
 def test_a_permitted_purpose_does_not_hide_a_restriction() -> None:
     page = text(get("/?q=maize&purpose=research&may=yes"))
     assert "Permitted" in page and "Non-commercial use only" in page, page

@@ -15,7 +15,7 @@
 #include "catalog/base/scan.h"
 #include "catalog/base/value_get.h"
 #include "catalog/vocabulary/attached.h"
-#include "catalog/vocabulary/format.h"
+#include "catalog/vocabulary/file_formats.h"
 #include "catalog/vocabulary/frequency.h"
 #include "catalog/search/text/detect.h"
 #include "catalog/vocabulary/licence.h"
@@ -212,18 +212,6 @@ static int give_access(const struct values *values, const char *text)
 					      (const char *)access.bytes, access.len);
 }
 
-static int give_format(const struct values *values, const char *text)
-{
-	struct catalog_span formats[CATALOG_FORMAT_NAMES_MAX];
-	size_t count = text != NULL ? catalog_format_find_all(text, strlen(text), formats) : 0;
-	int r = 0;
-
-	for (size_t i = 0; r == 0 && i < count; i++)
-		r = values->each(values->arg, CATALOG_INDEX_FACET_FORMAT,
-				 (const char *)formats[i].bytes, formats[i].len);
-	return r;
-}
-
 /* One address for those that are known; others are told apart by more than their last part. */
 static int give_licence(const struct values *values, const char *text)
 {
@@ -292,21 +280,20 @@ static int give_doi(const struct values *values, const struct catalog_value *lis
 static int give_distributions(const struct values *values, const struct catalog_value *listing)
 {
 	const struct catalog_value *all = catalog_value_get(listing, "distribution");
-	const char *before = "";
 	int r = 0;
 
 	for (size_t i = 0; r == 0 && i < catalog_value_count(all); i++) {
 		const struct catalog_value *one = catalog_value_at(all, i, NULL);
-		const char *format = catalog_value_find_text(one, "format");
+		struct catalog_span formats[CATALOG_FILE_FORMATS_MAX];
+		size_t count;
 
 		r = give_licence(values, catalog_value_find_text(one, "license"));
 		if (r != 0 || catalog_attached_is_sample(listing, one))
 			continue; /* the data need not have its sample's format */
-		if (format != NULL && strcmp(format, before) == 0)
-			format = NULL; /* as the file before */
-		before = format != NULL ? format : before;
-		if ((r = give_format(values, format)) == 0)
-			r = give_format(values, catalog_value_find_text(one, "mediaType"));
+		count = catalog_file_formats(one, formats);
+		for (size_t k = 0; r == 0 && k < count; k++)
+			r = values->each(values->arg, CATALOG_INDEX_FACET_FORMAT,
+					 (const char *)formats[k].bytes, formats[k].len);
 	}
 	return r;
 }
@@ -346,6 +333,14 @@ struct catalog_span catalog_index_facet_bare_theme(struct catalog_span theme)
 	return theme;
 }
 
+/* Whether the name of an industry is counted as a theme, because it stands for no EU theme. */
+static bool is_own_theme(const char *industry)
+{
+	struct catalog_theme theme;
+
+	return catalog_theme_find(industry, strlen(industry), &theme) != 0 || theme.code == NULL;
+}
+
 /* A theme is counted as what it stands for; as it stands it is still found, and by industry. */
 static int give_theme(const struct values *values, const char *text)
 {
@@ -361,6 +356,11 @@ static int give_theme(const struct values *values, const char *text)
 
 		r = give(values, CATALOG_INDEX_FACET_THEME, themes[i].code);
 		counted = counted || themes[i].code != NULL;
+		/* The filter "tourism" finds the theme "Travel" too, so that value counts it. */
+		if (r == 0 && themes[i].industry != NULL && is_own_theme(themes[i].industry)) {
+			r = give(values, CATALOG_INDEX_FACET_THEME, themes[i].industry);
+			counted = counted || count > 1;
+		}
 		if (r == 0 && themes[i].industry != NULL) {
 			catalog_index_facet_industry(themes[i].industry, industry);
 			r = give(values, CATALOG_INDEX_FACET_THEME_URL, industry);
@@ -458,16 +458,25 @@ static const char *detect(const struct catalog_value *text)
 				       (const uint8_t *)bytes, strlen(bytes)});
 }
 
-/* By its shortest tag: "es" for "spa". */
+/* A language has its shortest code, "es" for "spa".  Each shorter tag is a value too, so that "zh"
+ * both counts and finds zh-Hant. */
 static int give_language(const struct values *values, const char *tag)
 {
 	char found[CATALOG_READER_LANGUAGE_BYTES];
+	int r = 0;
 
-	return give(values, CATALOG_INDEX_FACET_LANGUAGE,
-		    tag != NULL && strcspn(tag, "-") != 2 &&
-				    catalog_reader_language_find(tag, found) == 0
-			    ? found
-			    : tag);
+	if (tag == NULL)
+		return 0;
+	if (strcspn(tag, "-") != 2 && catalog_reader_language_find(tag, found) == 0)
+		tag = found;
+	for (size_t end = 0, len; r == 0 && tag[end] != '\0';) {
+		end += tag[end] == '-';
+		len = strcspn(tag + end, "-");
+		end += len;
+		if (len > 1 || tag[end] == '\0') /* "en-x" of en-x-legal is no tag */
+			r = values->each(values->arg, CATALOG_INDEX_FACET_LANGUAGE, tag, end);
+	}
+	return r;
 }
 
 static int give_declared(const struct values *values, const struct catalog_value *list)

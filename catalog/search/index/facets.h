@@ -21,7 +21,7 @@
 	FACET(19, PERMITS, "permits", "Permitted use", "PURPOSE",                                  \
 	      "research education commercial ai-training",                                         \
 	      "Filter by a purpose that the terms permit: research, education, commercial or "     \
-	      "ai-training.")                                                                      \
+	      "ai-training. If you give several, all must be permitted.")                          \
 	FACET(20, PLACE, "place", "Place covered", "COUNTRY", NULL,                                \
 	      "Filter by a country or area that the listing states or its title names: a code, "   \
 	      "such as KE, or a name.")                                                            \

@@ -10,7 +10,7 @@
 
 #include "catalog/store/store.h"
 
-#define CATALOG_INDEX_VERSION      29  /* of the stored terms; segment.c has that of the layout */
+#define CATALOG_INDEX_VERSION      30  /* of the stored terms; segment.c has that of the layout */
 #define CATALOG_INDEX_ORIGIN_BYTES 120 /* with the NUL */
 
 enum catalog_index_origin_change {

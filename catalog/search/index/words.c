@@ -237,29 +237,31 @@ static struct catalog_span span_of(const struct catalog_value *text)
 				     catalog_value_text_len(text)};
 }
 
-/* The language in which texts of a listing most likely are that do not say: the one that it
- * declares, else the one that its description plainly is in. */
+/* The likely language of a listing's untagged texts.  The declared language is that of the data, so
+ * an untagged description that is plainly in another one comes first. */
 static void guess_language(struct catalog_index_words *words, const struct catalog_value *listing)
 {
 	const struct catalog_value *declared = catalog_value_get(listing, "language");
 	const struct catalog_value *texts = catalog_value_get(listing, "description");
-	uint32_t language = 0;
+	uint32_t language = 0, of_data = 0;
 
 	if (catalog_value_count(declared) == 1) {
 		const char *tag = catalog_value_text(catalog_value_first(declared));
 
-		language = tag == NULL ? 0 : catalog_index_text_language(tag);
+		of_data = tag == NULL ? 0 : catalog_index_text_language(tag);
 	}
 	words->told = NULL;
 	for (size_t i = 0; language == 0 && i < catalog_value_count(texts); i++) {
-		const struct catalog_value *text = catalog_value_at(texts, i, NULL);
+		const char *tag = "und";
+		const struct catalog_value *text = catalog_value_at(texts, i, &tag);
 
-		if (catalog_value_type(text) != CATALOG_VALUE_STRING)
+		if (catalog_value_type(text) != CATALOG_VALUE_STRING ||
+		    (of_data != 0 && strcmp(tag, "und") != 0))
 			continue;
 		language = catalog_index_detect_language(span_of(text));
 		words->told = span_of(text).bytes;
 	}
-	words->likely = language;
+	words->likely = language != 0 ? language : of_data;
 }
 
 /* Words of a text in the language of a BCP 47 tag. */

@@ -22,7 +22,7 @@ uint32_t catalog_index_facet_filter_of(const struct catalog_query *query)
 
 	for (int f = 0; f < CATALOG_INDEX_FACET_COUNTED; f++)
 		filtered |= query->values[f] != NULL ? bit(f) : 0;
-	return filtered & query->facets;
+	return filtered & query->facets & ~bit(CATALOG_INDEX_FACET_PERMITS);
 }
 
 int catalog_index_facet_filter_count(struct catalog_index_search *search,

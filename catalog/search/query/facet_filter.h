@@ -19,7 +19,8 @@ struct catalog_index_facet_filter {
 	uint32_t full;    /* facets, filtered or not, that have counted a full match */
 };
 
-/* Return the facets that a query both filters by and counts. */
+/* Return the facets that a query both filters by and counts, except "permits": a further value of
+ * that narrows the results, so it is counted among them. */
 uint32_t catalog_index_facet_filter_of(const struct catalog_query *query);
 
 /* Count a set of facets over the matches in bits. Partial matches count only as long as there is no

@@ -22,8 +22,8 @@
 #define LICENCE_BYTES 128   /* likewise, or of a URL that has a name */
 #define YEAR_BYTES    4
 #define PARTS_MAX     CATALOG_FORMAT_NAMES_MAX /* values that one text stands for */
-#define KNOWN_MAX     10000 /* languages, or licences, that are looked at */
-#define KINDS_MAX     256   /* of one of them that are asked for: anybody can publish more */
+#define KNOWN_MAX     10000 /* years, or licences, that are looked at */
+#define KINDS_MAX     256   /* licences that one name stands for: anybody can publish more */
 
 static int add_term(struct catalog_buffer *values, struct catalog_span term)
 {
@@ -102,28 +102,6 @@ static struct catalog_span bare_licence(struct catalog_span licence)
 		break;
 	}
 	return licence;
-}
-
-/* Append the languages of the index that are kinds of tag, which is folded. */
-static int add_kinds(struct catalog_txn *txn, struct catalog_span tag,
-		     struct catalog_buffer *values)
-{
-	struct catalog_index_value_group group = {0};
-	struct catalog_span known;
-	size_t count = 0;
-	int r = 0;
-
-	for (uint32_t id = 0;
-	     r == 0 && id < KNOWN_MAX && count < KINDS_MAX &&
-	     catalog_index_value_get(txn, CATALOG_INDEX_FACET_LANGUAGE, id, &group, &known) == 0;
-	     id++) {
-		if (known.len <= tag.len || known.bytes[tag.len] != '-' ||
-		    memcmp(known.bytes, tag.bytes, tag.len) != 0)
-			continue;
-		r = catalog_index_filter_add(values, CATALOG_INDEX_FACET_LANGUAGE, id);
-		count++;
-	}
-	return r;
 }
 
 /* A licence that is asked for by name.  Empty fields match nothing. */
@@ -278,7 +256,6 @@ static int read_one(struct catalog_txn *txn, const struct catalog_index_state *s
 	char industry[CATALOG_INDEX_FACET_INDUSTRY_BYTES], code[3];
 	char tag[CATALOG_READER_LANGUAGE_BYTES], address[CATALOG_LICENCE_BYTES];
 	struct catalog_buffer folded = {0};
-	bool language = facet == CATALOG_INDEX_FACET_LANGUAGE;
 	bool licence = facet == CATALOG_INDEX_FACET_LICENCE;
 	const char *dots = facet == CATALOG_INDEX_FACET_YEAR ? memmem(text, len, "..", 2) : NULL;
 	bool by_name = licence;
@@ -300,15 +277,13 @@ static int read_one(struct catalog_txn *txn, const struct catalog_index_state *s
 		by_name = memchr(text, '/', len) == NULL;
 	} else if (licence)
 		value = bare_licence(value);
-	else if (language)
+	else if (facet == CATALOG_INDEX_FACET_LANGUAGE)
 		value = ask_language(value, tag);
 	if (facet == CATALOG_INDEX_FACET_USE && len == 3 && strncasecmp(text, "yes", 3) == 0)
 		return add_yes(txn, state, values);
 	r = catalog_index_text_fold(folder, value, &folded);
 	if (r == 0)
 		r = add_value(txn, state, values, facet, catalog_buffer_span(&folded));
-	if (r == 0 && language)
-		r = add_kinds(txn, catalog_buffer_span(&folded), values);
 	if (r == 0 && facet == CATALOG_INDEX_FACET_THEME_URL) /* as it is counted, too */
 		r = add_value(txn, state, values, CATALOG_INDEX_FACET_THEME,
 			      catalog_buffer_span(&folded));
@@ -375,14 +350,35 @@ static size_t find_parts(enum catalog_index_facet facet, const char *text, size_
 		       : 0;
 }
 
+/* Custom terms that link to a known licence are counted under that link, without its scheme.  Such a
+ * value must find those listings, and not the licence's. */
+static int add_counted_link(struct catalog_txn *txn, const struct catalog_index_state *state,
+			    struct catalog_index_text *folder, struct catalog_span text,
+			    struct catalog_buffer *values)
+{
+	struct catalog_buffer folded = {0};
+	int r = catalog_index_text_fold(folder, text, &folded);
+
+	if (r == 0)
+		r = add_value(txn, state, values, CATALOG_INDEX_FACET_LICENCE,
+			      catalog_buffer_span(&folded));
+	catalog_buffer_close(&folded);
+	return r == -EBADMSG ? 0 : r;
+}
+
 int catalog_index_filter_read(struct catalog_txn *txn, const struct catalog_index_state *state,
 			      struct catalog_index_text *folder, enum catalog_index_facet facet,
 			      const char *text, size_t len, struct catalog_buffer *values)
 {
 	struct catalog_span parts[PARTS_MAX];
-	size_t count = find_parts(facet, text, len, parts);
+	size_t count = find_parts(facet, text, len, parts), before = values->len;
 	int r = 0;
 
+	if (facet == CATALOG_INDEX_FACET_LICENCE && memchr(text, '/', len) != NULL)
+		r = add_counted_link(txn, state, folder,
+				     (struct catalog_span){(const uint8_t *)text, len}, values);
+	if (r != 0 || values->len > before)
+		return r;
 	if (count == 0 || facet == CATALOG_INDEX_FACET_THEME) /* a theme may be called so */
 		r = read_one(txn, state, folder, facet, text, len, values);
 	for (size_t i = 0; r == 0 && i < count; i++)

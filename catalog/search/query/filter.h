@@ -13,9 +13,8 @@
 int catalog_index_filter_add(struct catalog_buffer *values, enum catalog_index_facet facet,
 			     uint32_t id);
 
-/* Append those of what text[0..len) stands for: a listing that has any of them is let through.  A
- * language stands for its scripts and countries, too ("zh" for zh-Hant).  Text that is no UTF-8
- * stands for nothing.  Returns 0, -ENOMEM, -EIO. */
+/* Append those of what text[0..len) stands for: a listing that has any of them is let through.
+ * Text that is no UTF-8 stands for nothing.  Returns 0, -ENOMEM, -EIO. */
 int catalog_index_filter_read(struct catalog_txn *txn, const struct catalog_index_state *state,
 			      struct catalog_index_text *folder,
 			      enum catalog_index_facet facet, const char *text, size_t len,

@@ -75,23 +75,24 @@ int catalog_index_find(struct catalog_txn *txn, const struct catalog_query *quer
 	struct catalog_query searched = *query;
 	uint32_t free_facets = 0, left;
 	char *shortened = NULL;
-	struct catalog_close_set set = {0};
+	struct catalog_close_set own = {0}, *set = query->set != NULL ? query->set : &own;
 	int r;
 
-	searched.set = catalog_index_wants_set(query) ? &set : NULL;
+	searched.set = catalog_index_wants_set(query) ? set : NULL;
 	searched.for_reader |= searched.set != NULL;
 	r = catalog_index_query_run(txn, &searched, &found, &free_facets, ret_why);
 	if (r == -E2BIG || r == -ESTALE) { /* a long question's cursor is for the shortened text */
 		int status = catalog_index_shorten(txn, query, &shortened);
 
-		catalog_close_set_close(&set);
+		if (searched.set != NULL)
+			catalog_close_set_close(searched.set);
 		if (status != 0)
 			return status == -ENOENT ? r : status;
 		searched.text = shortened;
 		r = catalog_index_query_run(txn, &searched, &found, &free_facets, ret_why);
 	}
 	if (r != 0) {
-		catalog_close_set_close(&set);
+		catalog_close_set_close(&own);
 		free(shortened);
 		return catalog_integrity_report(r);
 	}
@@ -100,7 +101,7 @@ int catalog_index_find(struct catalog_txn *txn, const struct catalog_query *quer
 	for (int f = 0; r == 0 && f < CATALOG_INDEX_FACET_COUNTED; f++)
 		if ((left >> f & 1) != 0)
 			r = count_freely(txn, &searched, (enum catalog_index_facet)f, &found);
-	catalog_close_set_close(&set);
+	catalog_close_set_close(&own);
 	if (r == 0)
 		*ret_found = found;
 	else

@@ -60,7 +60,7 @@ struct catalog_query {
 	const char
 		*theme; /* exact, case folded: the theme's URL, its last part, or its plain name */
 	const char *values[CATALOG_INDEX_FACET_COUNTED]; /* likewise, by facet; of several lines any
-							    one is met */
+							    one is met, but all of "permits" */
 	const char *usage;                    /* "research in KE": catalog/vocabulary/use */
 	enum catalog_use_answer usage_answer; /* CATALOG_USE_ASK stands for UNSAID, too */
 	int64_t since;                        /* modified at or after: seconds since 1970 */
@@ -122,7 +122,9 @@ struct catalog_query {
 	const struct catalog_vector *vector;
 	const struct catalog_vectors *vectors;
 	double cosine_min; /* that the model needs of a neighbour among many listings; 0: none */
-	struct catalog_close_set *set; /* private to catalog_index_find() */
+	/* If not NULL, an undecided set in which the close matches stay after the search
+	 * (catalog/search/query/close_set.h).  The caller closes it. */
+	struct catalog_close_set *set;
 };
 
 struct catalog_hit {
@@ -200,7 +202,8 @@ struct catalog_found {
 /* Search.  Facets count the full matches, or the partial ones if there is no full match.
  * For a page, they count both.
  * A facet that is filtered by and counted is counted as if it were not filtered by: so one
- * sees what another value would add.  The caller owns what *ret_found holds and ends it with
+ * sees what another value would add.  Only "permits" keeps its filter.
+ * The caller owns what *ret_found holds and ends it with
  * catalog_index_found_close(). Returns 0, -E2BIG if the query has too many bytes, words or parts,
  * -EINVAL if something in it has no meaning, each with a sentence in *ret_why (borrowed for ever),
  * -ESTALE if the cursor is none for this query, -EPROTONOSUPPORT as batch_new, -ENOMEM, -EIO. */

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "catalog/search/index/value.h"
+#include "catalog/search/query/close_set.h"
 #include "catalog/search/query/index_query.h"
 #include "catalog/search/query/plan_builder.h"
 
@@ -72,7 +73,8 @@ static int negate(struct catalog_index_plan_builder *maker, uint16_t at)
 	nodes[at] = (struct catalog_index_node){.kind = CATALOG_INDEX_NODE_NOT,
 						.leaf = NONE,
 						.child = child,
-						.next = nodes[at].next};
+						.next = nodes[at].next,
+						.is_filter = nodes[at].is_filter};
 	return 0;
 }
 
@@ -142,12 +144,38 @@ int catalog_index_left_out_plan(struct catalog_index_plan_builder *maker,
 		return r;
 	r = replaced < CATALOG_INDEX_LEFT_OUT_TIME ? add_no_value(maker, replaced, &node)
 						   : add_no_number(maker, replaced, &node);
-	if (r == 0)
-		plan->nodes[last].next = node;
-	return r;
+	if (r != 0)
+		return r;
+	plan->nodes[node].is_filter = query->set != NULL; /* its members must meet it too */
+	plan->nodes[last].next = node;
+	return 0;
 }
 
 /* --- counting ----------------------------------------------------------------------------- */
+
+static bool is_parameter(const struct catalog_query *query, int filter)
+{
+	switch (filter) {
+	case CATALOG_INDEX_FACET_COUNTRY:
+		return query->country != NULL || query->values[filter] != NULL;
+	case CATALOG_INDEX_FACET_THEME:
+		return query->theme != NULL || query->values[filter] != NULL;
+	case CATALOG_INDEX_FACET_POLICY: return query->usage != NULL;
+	case CATALOG_INDEX_LEFT_OUT_TIME: return query->time_from != 0 || query->time_to != 0;
+	case CATALOG_INDEX_LEFT_OUT_BBOX: return query->box != CATALOG_QUERY_BOX_NONE;
+	case CATALOG_INDEX_LEFT_OUT_SINCE: return query->since > 0;
+	default: return filter < CATALOG_INDEX_FACET_COUNTED && query->values[filter] != NULL;
+	}
+}
+
+/* Whether the set has more than the full matches among those that a filter leaves out.  A filter in
+ * the text applies before the close matches are chosen, so they include none of those. */
+static bool needs_set(const struct catalog_query *query, int filter)
+{
+	return query->set != NULL &&
+	       (query->set->kind == CATALOG_CLOSE_SET_WIDE ||
+		(query->set->kind == CATALOG_CLOSE_SET_LISTED && is_parameter(query, filter)));
+}
 
 int catalog_index_left_out_count(struct catalog_txn *txn, const struct catalog_query *query,
 				 int filter, struct catalog_found *found, uint64_t *ret_count)
@@ -165,7 +193,9 @@ int catalog_index_left_out_count(struct catalog_txn *txn, const struct catalog_q
 	counting.sort = CATALOG_QUERY_BY_ENTRY; /* the cheapest */
 	counting.facets = 0;
 	counting.cursor = NULL;
-	counting.explain = counting.gather = counting.for_page = counting.for_reader = false;
+	counting.explain = counting.gather = counting.for_page = false;
+	counting.for_reader = needs_set(query, filter);
+	counting.set = needs_set(query, filter) ? query->set : NULL;
 	counting.offset = 0;
 	counting.limit = 1;
 	counting.least = 0;
@@ -176,7 +206,7 @@ int catalog_index_left_out_count(struct catalog_txn *txn, const struct catalog_q
 	}
 	if (r != 0)
 		return r;
-	*ret_count = counted.total;
+	*ret_count = counted.total + (counting.set != NULL ? counted.more : 0);
 	found->partial = found->partial || counted.partial;
 	catalog_index_found_close(&counted);
 	return 0;

@@ -27,8 +27,9 @@ static_assert(CATALOG_INDEX_LEFT_OUT_FILTERS <= 32, "a set of filters is 32 bits
 /* The name of a filter's parameter or field. */
 const char *catalog_index_left_out_name(int filter);
 
-/* Count the full matches of query that meet every other filter and state nothing for one of
- * found->filters.  Sets found->partial if the count may be too low.  Returns 0, -ENOMEM, -EIO. */
+/* Count the matches of query that meet every other filter and state nothing for one of
+ * found->filters.  They are those in query->set, if the search has decided it, or else the full
+ * matches.  Sets found->partial if the count may be too low.  Returns 0, -ENOMEM, -EIO. */
 int catalog_index_left_out_count(struct catalog_txn *txn, const struct catalog_query *query,
 				 int filter, struct catalog_found *found, uint64_t *ret_count);
 

@@ -290,6 +290,24 @@ static int add_phrase(struct catalog_index_plan *plan, uint16_t owner, const str
 	return add_leaf(plan, owner, node);
 }
 
+/* Limit a place's ways in the text to what describes the data.  "Kenya Water Trust" may publish
+ * data about Uganda, so its name meets Kenya only in a way of its own. */
+static void exclude_names(struct catalog_index_plan *plan, uint16_t owner)
+{
+	for (size_t i = 0; i < plan->concepts.way_count; i++) {
+		const struct catalog_index_way *way = &plan->concepts.ways[i];
+		uint16_t at = way->node;
+
+		if (way->owner != owner || way->kind != CATALOG_INDEX_WAY_TEXT)
+			continue;
+		if (plan->nodes[at].kind == CATALOG_INDEX_NODE_AND)
+			at = plan->nodes[at].child;
+		for (; at != NONE; at = plan->nodes[at].next)
+			plan->leaves[plan->nodes[at].leaf].fields =
+				(uint8_t)~CATALOG_INDEX_FIELDS_NAMES;
+	}
+}
+
 /* Add them to the concept of the node owner. Returns 0, -E2BIG if only some fit, -ENOMEM, -EIO. */
 static int place_ways_add(struct catalog_index_prepared *question, uint16_t owner,
 			  const struct catalog_place *place)
@@ -320,6 +338,7 @@ static int place_ways_add(struct catalog_index_prepared *question, uint16_t owne
 	}
 	if (r != 0 || !has_countries)
 		return r;
+	exclude_names(&question->plan, owner);
 	r = add_regions(question, owner, place,
 			kind == CATALOG_PLACE_COUNTRY ? CATALOG_INDEX_WAY_REGION
 						      : CATALOG_INDEX_WAY_SUBREGION);

@@ -246,6 +246,24 @@ static int take_title(struct catalog_index_plan_builder *maker, uint32_t title, 
 	return r;
 }
 
+/* Append the filter of a facet.  Its lines are alternatives, but all permitted uses must hold. */
+static int take_facet(struct catalog_index_plan_builder *maker, enum catalog_index_facet facet,
+		      const char *lines, uint16_t *first, uint16_t *last)
+{
+	do {
+		size_t len = strcspn(lines, facet == CATALOG_INDEX_FACET_PERMITS ? "\n" : "");
+		uint16_t node;
+		int r = take_value(maker, facet, lines, len, &node);
+
+		if (r != 0)
+			return r;
+		maker->plan->nodes[node].filter = (uint8_t)(1 + facet);
+		catalog_index_plan_builder_append(maker, first, last, node);
+		lines += len + strspn(lines + len, "\n");
+	} while (*lines != '\0');
+	return 0;
+}
+
 /* What the query asks for besides its text. */
 static int take_filters(struct catalog_index_plan_builder *maker, const struct catalog_query *query,
 			uint16_t *first, uint16_t *last)
@@ -262,16 +280,10 @@ static int take_filters(struct catalog_index_plan_builder *maker, const struct c
 		values[CATALOG_INDEX_FACET_COUNTRY] = query->country;
 	if (query->theme != NULL)
 		values[CATALOG_INDEX_FACET_THEME] = query->theme;
-	for (int f = 0; f < CATALOG_INDEX_FACET_COUNTED; f++) {
-		if (values[f] == NULL)
-			continue;
-		r = take_value(maker, (enum catalog_index_facet)f, values[f], strlen(values[f]),
-			       &node);
-		if (r != 0)
+	for (int f = 0; f < CATALOG_INDEX_FACET_COUNTED; f++)
+		if (values[f] != NULL &&
+		    (r = take_facet(maker, (enum catalog_index_facet)f, values[f], first, last)) != 0)
 			return r;
-		maker->plan->nodes[node].filter = (uint8_t)(1 + f);
-		catalog_index_plan_builder_append(maker, first, last, node);
-	}
 	if (query->scope != NULL) {
 		r = take_value(maker, CATALOG_INDEX_FACET_MEMBER, query->scope,
 			       strlen(query->scope), &node);

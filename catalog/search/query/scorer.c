@@ -280,7 +280,7 @@ static int score_concept(struct catalog_index_scorer *scorer, size_t nth, const 
 {
 	const struct catalog_index_plan *plan = scorer->hands->plan;
 	const struct catalog_index_concepts *concepts = &plan->concepts;
-	uint64_t bits[WORDS], allowed[WORDS], named[WORDS] = {0};
+	uint64_t bits[WORDS], allowed[WORDS], named[WORDS] = {0}, assumed[WORDS] = {0};
 
 	pass->concept = &concepts->items[nth];
 	pass->weight = weight_of(plan, pass->concept);
@@ -315,12 +315,18 @@ static int score_concept(struct catalog_index_scorer *scorer, size_t nth, const 
 			catalog_index_bits_remove(pass->indirect, bits);
 		else if (!catalog_index_bits_are_none(bits))
 			take_way(scorer, pass, way, bits);
+		if (way->kind == CATALOG_INDEX_WAY_COUNTRY || way->kind == CATALOG_INDEX_WAY_NAME)
+			catalog_index_bits_or(assumed, bits);
 		if (way->kind == CATALOG_INDEX_WAY_REGION) { /* after those that name the place */
 			catalog_index_bits_remove(bits, named);
 			catalog_index_bits_or(scorer->grades.regional, bits);
 		}
 		if (catalog_index_way_names_place(way) || way->kind == CATALOG_INDEX_WAY_REGION)
 			catalog_index_bits_or(named, bits);
+	}
+	if (pass->concept->kind == CATALOG_INDEX_CONCEPT_PLACE) {
+		catalog_index_bits_remove(assumed, named);
+		catalog_index_bits_or(scorer->grades.regional, assumed);
 	}
 	catalog_index_bits_and(scorer->grades.full, pass->met);
 	return add_concept(scorer, pass);

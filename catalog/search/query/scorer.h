@@ -19,7 +19,7 @@ struct catalog_index_grades {
 	uint64_t full[CATALOG_INDEX_LIST_WINDOW_WORDS];       /* meet every concept */
 	uint64_t on_topic[CATALOG_INDEX_LIST_WINDOW_WORDS];   /* meet every topic word */
 	uint64_t translated[CATALOG_INDEX_LIST_WINDOW_WORDS]; /* need a translation or synonym */
-	uint64_t regional[CATALOG_INDEX_LIST_WINDOW_WORDS];   /* name only a country's region */
+	uint64_t regional[CATALOG_INDEX_LIST_WINDOW_WORDS];   /* by a region or the member */
 	uint64_t elsewhere[CATALOG_INDEX_LIST_WINDOW_WORDS];  /* name only other regions */
 	uint64_t strong[CATALOG_INDEX_LIST_WINDOW_WORDS]; /* full, and rank above partial matches */
 	/* Of each concept; in a relaxed plan without concepts, met is of each required word. */

@@ -4,7 +4,8 @@
  *
  *	1. full matches whose title has all typed words	"Truck rates in Germany"
  *	2. other full matches				"Lkw-Tarife", which covers Germany
- *	3. full matches by a stated region only		"Truck rates", which covers Europe
+ *	3. full matches by a stated region only,	"Truck rates", which covers Europe
+ *	   or by the member's country or name only	a German member's "Truck rates"
  *	4. those that state only other regions		a German member's "Truck rates" for Asia
  *	5. the closest matches				"Truck drivers"
  *

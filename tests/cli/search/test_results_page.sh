@@ -14,8 +14,9 @@ cat >data.json <<-'END'
 	{"identifier": "census", "title": "Agricultural census", "theme": ["Agriculture"], "temporal": "1995-01-01/1996-12-31", "language": ["en"]},
 	{"identifier": "beds", "title": "Hospital beds", "description": "Not a Klinik.", "language": ["en"],
 	 "spatial": "20,20,21,21"},
-	{"identifier": "klinik", "title": "Klinik am See", "language": ["de"]},
-	{"identifier": "regen", "title": "Regen am See", "language": ["de"]}
+	{"identifier": "klinik", "title": "Klinik am See", "language": ["de"],
+	 "distribution": [{"downloadURL": "https://example.org/klinik.ods"}]},
+	{"identifier": "regen", "title": "Regen am See", "language": ["de"], "spatial": "Lakeside"}
 	]}
 END
 cat >datapackage.json <<-'END'

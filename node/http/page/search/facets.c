@@ -174,13 +174,10 @@ static void add_toggle(struct node_page *page, struct node_view *list, const cha
 	char lines[NODE_HTTP_REQUEST_TARGET_MAX];
 	bool is_chosen = node_http_search_toggle(page->search, name,
 						 catalog_value_get_text(one, "value"), lines);
-	struct node_http_search_change with[] = {
+	const struct node_http_search_change with[] = {
 		{name, lines[0] != '\0' ? lines : NULL}, {"facets", NULL}, {"values", NULL}};
 	struct node_view *view = add_value(page, list, name, one);
 
-	/* Values are alternatives, but a reader who ticked two purposes would expect both. */
-	if (strcmp(name, "permits") == 0 && !is_chosen)
-		with[0].value = catalog_value_get_text(one, "value");
 	node_page_target(page, view, "url", "/", with, 3);
 	node_view_flag(view, "current", is_chosen);
 }

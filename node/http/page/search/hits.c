@@ -5,6 +5,7 @@
 
 #include "catalog/base/scratch.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "catalog/search/index/query.h"
 #include "catalog/search/mention/place.h"
 #include "catalog/search/text/detect.h"
@@ -147,9 +148,10 @@ static void add_maker(struct node_view *view, const struct catalog_value *hit)
 	node_page_lang(view, catalog_value_get_text(hit, "publisher_lang"));
 }
 
-/* Add "places", as in "Bonn, Germany".  A locality may already include its country. */
+/* Add "places", as in "Bonn, Germany".  A locality may already include its country.  If the query
+ * has a place, a row without one must not seem to be about it. */
 static void add_places(struct node_page *page, struct node_view *view,
-		       const struct catalog_value *hit)
+		       const struct catalog_value *hit, bool asks_place)
 {
 	const struct catalog_value *codes = catalog_value_get(hit, "place");
 	const struct catalog_value *regions = catalog_value_get(hit, "regions");
@@ -174,6 +176,13 @@ static void add_places(struct node_page *page, struct node_view *view,
 
 		if (strcmp(name, locality) != 0 && count++ < PLACES_MAX)
 			node_view_text(list, NULL, name);
+	}
+	if (asks_place && count == 0 && locality[0] == '\0') {
+		const char *stated = catalog_value_get_text(hit, "place_name");
+
+		if (stated[0] != '\0')
+			node_view_text(list, NULL, stated);
+		node_view_flag(view, "place_unstated", stated[0] == '\0');
 	}
 	node_view_count(view, "more_places", (int64_t)count - PLACES_MAX);
 	node_view_copy(view, hit, "place_estimated");
@@ -298,7 +307,9 @@ static void add_hit(struct node_page *page, struct node_view *list, const struct
 	node_page_reference(view, catalog_value_get_text(hit, "member"),
 			    catalog_value_get_text(hit, "id"));
 	add_maker(view, hit);
-	add_places(page, view, hit);
+	add_places(page, view, hit,
+		   catalog_values_find(catalog_value_get(found, "understood"), "kind", "place") !=
+			   NULL);
 	add_period(view, hit);
 	add_reason(page, view, hit, catalog_value_get(found, "searched"));
 	add_usage(view, hit);

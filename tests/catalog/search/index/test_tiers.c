@@ -56,7 +56,8 @@ static struct catalog_value *listing_of(const struct sample *sample)
 
 static int publish(struct catalog_txn *txn, void *arg)
 {
-	static const struct catalog_member member = {.name = "nbs", .country = "DE"};
+	static const struct catalog_member member = {
+		.name = "nbs", .title = "Statistics Germany", .country = "DE"};
 	const struct sample *sample = &samples[*(size_t *)arg];
 	struct catalog_value *listing = listing_of(sample);
 	struct catalog_index_batch *batch = NULL;
@@ -178,9 +179,9 @@ static void test_a_region_follows_its_country(void **state)
 	check_order("truck rates France", "FDhge", 2, 0);
 	check_order("truck rates Ghana", "Hgfde", 1, 0);
 	check_order("truck rates Africa", "Hgfde", 1, 0);
-	/* Listings without a country have the member's, but another region comes last. */
-	check_order("truck rates Germany", "GEDHf", 4, 0);
-	check_order("truck rates Europe", "GFDEH", 5, 0);
+	/* The member's country or name follows a named place, and another region comes last. */
+	check_order("truck rates Germany", "EGFDH", 5, 0);
+	check_order("truck rates Europe", "FDEGH", 5, 0);
 	assert_int_equal(count_places("truck rates", true, NULL), 2);
 }
 
