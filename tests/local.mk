@@ -91,6 +91,7 @@ include $(srcdir)/tests/translate/local.mk
 include $(srcdir)/tests/real/local.mk
 include $(srcdir)/tests/system/local.mk
 include $(srcdir)/tests/upgrade/local.mk
+include $(srcdir)/tests/compare/local.mk
 include $(srcdir)/tests/year/local.mk
 include $(srcdir)/tests/council/local.mk
 include $(srcdir)/tests/model/local.mk

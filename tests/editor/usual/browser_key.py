@@ -12,10 +12,10 @@ from usual.federation import Company
 class BrowserKey:
     """Each use starts on a new device, which has only the recovery file."""
 
-    def __init__(self, company: Company) -> None:
-        self.company = company
-        self.recovery: str | None = None
-        self.recovery = self.run()
+    def __init__(self, company: Company, recovery: str | None = None) -> None:
+        """Without a recovery file, create a key."""
+        self.company, self.recovery = company, recovery
+        self.recovery = recovery or self.run()
         self.public: str = json.loads(self.recovery)["publicKey"]
 
     def run(self, draft: dict[str, object] | None = None) -> str:
@@ -36,6 +36,9 @@ class BrowserKey:
 
     def publish(self, review: Page) -> None:
         page = review.form("/publish").submit({"number": "1"} if review.all("#number") else {})
-        form = page.form("/sign")
-        self.run({"path": form.action.removeprefix(self.company.base), "fields": {"digest": form.fields["digest"]}})
+        self.sign(page)
         assert "Changes published" in review.browser.get(review.path).text
+
+    def sign(self, approved: Page) -> None:
+        form = approved.form("/sign")
+        self.run({"path": form.action.removeprefix(self.company.base), "fields": {"digest": form.fields["digest"]}})
