@@ -14,3 +14,4 @@ THOROUGH_TESTS += %D%/review/test_review_files.py
 SLOW_TESTS += %D%/review/test_review_gate.py
 THOROUGH_TESTS += %D%/review/test_review_rows.py
 THOROUGH_TESTS += %D%/review/test_review_reuse.py
+THOROUGH_TESTS += %D%/review/test_same_outcomes.py
