@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Nodes of the latest release in a federation of edition 4.  This is the only test that builds a release."""
+"""Nodes of the latest release in a federation of edition 4."""
 import sys
 
 sys.dont_write_bytecode = True

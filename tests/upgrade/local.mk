@@ -14,6 +14,7 @@ THOROUGH_TESTS += %D%/test_old_sources.sh
 THOROUGH_TESTS += %D%/test_placeholder_ids.sh
 THOROUGH_TESTS += %D%/test_sources_release.sh
 THOROUGH_TESTS += %D%/test_store.sh
+RELEASES_TESTS += %D%/test_approved_drafts.py
 SLOW_TESTS += %D%/test_ckan_release.py
 SLOW_TESTS += %D%/test_hosts.py
 SERVICES_TESTS += %D%/test_offsite_release.py
