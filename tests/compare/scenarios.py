@@ -27,9 +27,9 @@ FIRST = """ID,Title,Description,Licence,Price,Download URL,Classification
 9,Pilot hours,Hours by month,CC BY 4.0,Free,https://example.org/pilots.csv,Public
 10,Buoy sites,Places of the buoys,CC BY 4.0,Free,https://example.org/buoys.csv,Public
 """
-# Before this list, listing 1 is edited, 3 is withdrawn and 9 is erased.  The list has a conflict (1), a private row (4),
-# a missing one (5), looser terms (6), absent terms (8), a copy of the erased row (11), an unknown value (12) and a new
-# row (13).
+# Before this list, listing 1 is edited, 3 is withdrawn and 9 is erased.  The list has a conflict (1), a private
+# row (4), a missing one (5), looser terms (6), absent terms (8), a copy of the erased row (11), an unknown value (12)
+# and a new row (13).
 SECOND = (re.sub(r"(?m)^(5|9),.*\n", "", FIRST).replace("Tide tables", "Tides")
           .replace("pipes.csv,Public", "pipes.csv,Confidential").replace("berth,CC BY-NC 4.0", "berth,CC BY 4.0")
           .replace("shift,CC BY-NC 4.0", "shift,")
@@ -71,7 +71,8 @@ def plain(site: Trial) -> None:
 
 def source(site: Trial) -> None:
     publish_lists(site, "--source", "list", "--accept-layout")
-    site.run("publish", site.write(THIRD.replace("Gusts at the pier", "Gusts")), "--source=list", "--erase-older", "--yes")
+    site.run("publish", site.write(THIRD.replace("Gusts at the pier", "Gusts")), "--source=list", "--erase-older",
+             "--yes")
     site.run("publish", site.write(THIRD, "copy.csv"), "--source=copy", "--accept-layout")
 
 
@@ -106,8 +107,9 @@ def via(site: Trial) -> None:
     site.start()
     site.fedcat("host", "add", IN_BROWSER)
     url, runner = f"http://{site.http}", site.work / "runner"
-    subprocess.run([site.build / "fedcat", "init", "--charter", url, "--key", site.dir.parent / IN_BROWSER / "member.key",
-                    "--dir", runner], check=True, capture_output=True, env=site.environment)
+    key = site.dir.parent / IN_BROWSER / "member.key"
+    subprocess.run([site.build / "fedcat", "init", "--charter", url, "--key", key, "--dir", runner],
+                   check=True, capture_output=True, env=site.environment)
     for table in FIRST, SECOND, THIRD:
         site.run("publish", site.write(table), "--source=list", "--accept-layout", "--withdraw-missing", "--via", url,
                  directory=runner)
@@ -233,7 +235,7 @@ def sign_in(site: Trial, member: str) -> Browser:
 
 
 def prepare_members(site: Trial) -> None:
-    """A hosted member's first source gets a random salt, which its later sources share.  So both builds start with it."""
+    """A hosted member's sources share the random salt of its first one, so both builds must start with that."""
     site.start()
     site.enrol()
     for member in KEPT, IN_BROWSER:

@@ -62,7 +62,8 @@ class Trial(Host):
         self.lines: list[str] = []
         self.seen: set[Entry] = set()
         self.key: BrowserKey | None = None  # signs the drafts, if the node does not
-        self.environment = {name: text for name, text in self.environment.items() if not name.lower().endswith("_proxy")}
+        self.environment = {name: text for name, text in self.environment.items()
+                            if not name.lower().endswith("_proxy")}
         self.environment.update(XDG_STATE_HOME=str(self.work / "state"), XDG_CACHE_HOME=str(self.work / "cache"),
                                 http_proxy=server.url(""), https_proxy=server.url(""), no_proxy="127.0.0.1")
 
@@ -84,7 +85,7 @@ class Trial(Host):
         for entry in read_entries(self.work / "bundle"):
             if entry not in self.seen:
                 self.seen.add(entry)
-                self.lines.append(f"entry {entry.log} {entry.kind} {entry.id} after {entry.prev} {unpacked(entry.body)}")
+                self.lines += [f"entry {entry.log} {entry.kind} {entry.id} after {entry.prev} {unpacked(entry.body)}"]
         (self.work / "bundle").unlink()
         for source in self.json("source")["sources"]:
             if source["kind"] != "prefix":

@@ -80,7 +80,8 @@ class Member:
         """Publish the first list and an edit, and prepare the review of the second list."""
         self.host, self.name = host, name
         self.surveys = {f"s{number}": (f"Survey {number}", "Depths") for number in range(more_rows)}
-        self.table = SECOND + "".join(f"{key},{','.join(texts)},CC BY 4.0,Public\n" for key, texts in self.surveys.items())
+        self.table = SECOND + "".join(f"{key},{','.join(texts)},CC BY 4.0,Public\n"
+                                      for key, texts in self.surveys.items())
         self.company: Company = host.company(name)
         self.user: Browser = self.company.browser
         self.key = host.browser_key(self.company) if name == IN_BROWSER else None

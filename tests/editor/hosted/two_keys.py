@@ -34,8 +34,9 @@ class Host(Site):
 
     def create(self) -> None:
         """Create the federation with the programs in `build`."""
-        subprocess.run([self.build / "fedcat", "federation", "create", "Trade", "--out", self.dir.parent, "--council=nbs",
-                        "--member=nbs=Harbour Office,country=KE", f"--member={IN_BROWSER}=Water Network,country=MW"],
+        subprocess.run([self.build / "fedcat", "federation", "create", "Trade", "--out", self.dir.parent,
+                        "--council=nbs", "--member=nbs=Harbour Office,country=KE",
+                        f"--member={IN_BROWSER}=Water Network,country=MW"],
                        check=True, stdout=subprocess.DEVNULL, env=self.environment)
 
     def start(self) -> None:

@@ -46,8 +46,8 @@ class Row:
 class Table:
     """Each method that CHANGES names changes one row or their numbers."""
 
-    CHANGES = ["retitle", "redescribe", *3 * ["change_terms"], "hide", "doubt", *2 * ["show"], "delete", "restore", "add",
-               "copy", "renumber"]
+    CHANGES = ["retitle", "redescribe", *3 * ["change_terms"], "hide", "doubt", *2 * ["show"], "delete", "restore",
+               "add", "copy", "renumber"]
 
     def __init__(self, chance: random.Random, has_ids: bool) -> None:
         self.chance, self.has_ids, self.numbers = chance, has_ids, itertools.count(1)
