@@ -10,7 +10,6 @@ libnode_a_SOURCES = \
 	%D%/answer/erasures.c %D%/answer/erasures.h \
 	%D%/answer/cut_off.c %D%/answer/cut_off.h \
 	%D%/answer/revoked.c %D%/answer/revoked.h \
-	%D%/answer/expected.c %D%/answer/expected.h \
 	%D%/crash.c %D%/crash.h \
 	%D%/wipe.c %D%/wipe.h \
 	%D%/ask/listeners.c %D%/ask/listeners.h \
@@ -93,7 +92,6 @@ libnode_a_SOURCES = \
 	%D%/source/phrase.c %D%/source/phrase.h \
 	%D%/source/publication.c %D%/source/publication.h \
 	%D%/source/question.c %D%/source/question.h \
-	%D%/source/question_record.c %D%/source/question_record.h \
 	%D%/source/plan/renamed.c %D%/source/plan/renamed.h \
 	%D%/source/restore.c %D%/source/restore.h \
 	%D%/source/index.c %D%/source/index.h \
@@ -109,7 +107,6 @@ libnode_a_SOURCES = \
 	%D%/source/gate_holds.c %D%/source/gate_holds.h \
 	%D%/source/owners.c %D%/source/owners.h \
 	%D%/source/forgotten.c %D%/source/forgotten.h \
-	%D%/source/hold.c %D%/source/hold.h \
 	%D%/source/wording.c %D%/source/wording.h \
 	%D%/source/derived.c %D%/source/derived.h \
 	%D%/error.c %D%/error.h \
@@ -244,7 +241,6 @@ libnode_a_SOURCES = \
 	%D%/home/mounted.c %D%/home/mounted.h \
 	%D%/answer/acting.c %D%/answer/acting.h \
 	%D%/answer/activity.c %D%/answer/activity.h \
-	%D%/answer/publishing/alias.c %D%/answer/publishing/alias.h \
 	%D%/limits.c %D%/limits.h \
 	%D%/peer/dial.c %D%/peer/dial.h \
 	%D%/peer/link.c %D%/peer/link.h \
@@ -323,7 +319,6 @@ libnode_a_SOURCES = \
 	%D%/answer/show.c %D%/answer/show.h \
 	%D%/answer/source.c %D%/answer/source.h %D%/answer/source_write.c \
 	%D%/answer/source_call.c %D%/answer/source_call.h \
-	%D%/answer/source_run.c %D%/answer/source_run.h \
 	%D%/answer/source_settings.c %D%/answer/source_settings.h \
 	%D%/memo.c %D%/memo.h \
 	%D%/missing.c %D%/missing.h \
@@ -335,7 +330,23 @@ libnode_a_SOURCES = \
 	%D%/source/plan/sale.c %D%/source/plan/sale.h \
 	%D%/source/plan/shape.c %D%/source/plan/shape.h \
 	%D%/source/closed_links.c %D%/source/closed_links.h \
-	%D%/source/source.c %D%/source/source.h %D%/source/decide.c \
+	%D%/source/source.c %D%/source/source.h \
+	%D%/source/step.c %D%/source/step.h \
+	%D%/source/decide.c %D%/source/decide.h %D%/source/decide_row.c \
+	%D%/item/item.c %D%/item/item.h \
+	%D%/item/outcome.c %D%/item/outcome.h \
+	%D%/item/policy.c %D%/item/policy.h \
+	%D%/item/reason.c %D%/item/reason.h \
+	%D%/item/record.c %D%/item/record.h \
+	%D%/publish/alias.c %D%/publish/alias.h \
+	%D%/publish/change_list.c %D%/publish/change_list.h \
+	%D%/publish/evaluate.c %D%/publish/evaluate.h \
+	%D%/publish/guards.c %D%/publish/guards.h \
+	%D%/publish/question_record.c %D%/publish/question_record.h \
+	%D%/publish/rows.c %D%/publish/rows.h \
+	%D%/publish/sign.c %D%/publish/sign.h \
+	%D%/publish/tally.c %D%/publish/tally.h \
+	%D%/publish/details.c \
 	%D%/run/automatic.c %D%/run/automatic.h \
 	%D%/run/belonging.c %D%/run/belonging.h \
 	%D%/run/doubt.c %D%/run/doubt.h \
@@ -352,7 +363,6 @@ libnode_a_SOURCES = \
 	%D%/run/survey.c %D%/run/survey.h \
 	%D%/run/tally.c %D%/run/tally.h \
 	%D%/run/waiting.c %D%/run/waiting.h \
-	%D%/source/change_list.c %D%/source/change_list.h \
 	%D%/http/api/upload.c %D%/http/api/upload.h \
 	%D%/source/store.c %D%/source/store.h \
 	%D%/decision/file.c %D%/decision/file.h \
@@ -483,7 +493,7 @@ look-at-words: # never a file
 include $(srcdir)/node/http/page/templates.mk
 
 # The table of settings.  The variable keeps automake from taking the last line for the rule of the object.
-EXTRA_DIST += %D%/answer/README.md %D%/source/README.md %D%/http/page/README.md
+EXTRA_DIST += %D%/answer/README.md %D%/publish/README.md %D%/source/README.md %D%/http/page/README.md
 EXTRA_DIST += %D%/home/settings.txt
 BUILT_SOURCES += %D%/home/settings.h
 CLEANFILES += %D%/home/settings.h

@@ -200,36 +200,38 @@
  *
  * Publishing, for a node with its member's key.  One run at a time; a run ends with its connection
  * or with an error (what was not acknowledged as kept may or may not be there: publish again).
- * publish-begin   {[withdraw_missing], [withdraw_percent], [yes], [dry], [prefix], [exact],
- *                 [erase_older], [force_new_log]} -> {member, live}.  exact: ids are used as given,
- *                 without aliases.  erase_older: the older versions of each listing that is put are
- *                 erased; answers count such listings in erased_older, unless there are none.
- *                 prefix is what the ids of this source begin with (the requests give them with
- *                 it): only such can be missing (catalog/ledger/publish/prefix.h).  dry counts and
- * changes nothing; all else is refused with unconfirmed until enough members have told, since the
- * start, where our own log stands, and all of it is here (gossip/confirm.h).  force_new_log signs
- * without that: it forks the log if another node holds more of it publish-put     {items: [{id,
- * listing, [expected_entry]}, ...]} -> {new, changed, unchanged, kept, rejected: [{id, path, found,
- * expected}], [known_as: [{id, as}]]}.  A listing that is not valid is counted as seen; one whose
- * dataset is listed under another of its identifiers stays there, as known_as tells
- * (node/answer/publishing/alias.h).  kept is how many of the whole run are on disk and signed, or
- * were before.  code conflict, and no item is put, if an expected_entry is not current
- * (node/answer/expected.h).  An item may also have "scanned" (node/answer/scan_results.h).
- * [unpublished: [{id, held, files}]] has the listings that were held or rejected publish-reject
- * {ids: [...]} -> {kept}.  Records that could be named but not shown: they are at the source still,
- * so that withdraw_missing leaves them alone publish-hide    {ids: [...], reason:
- * "private"|"draft"|"deleted", [keep]} -> {kept, listed: [id]}.  Records that the source has and
- * does not show to the public: those that are listed are withdrawn at the end, or with keep only
- * told publish-end     {[keep_missing]} -> {new, changed, unchanged, rejected, withdrawn,
- * withdrawn_as: {missing, private, draft, deleted}, missing, missing_ids: [the first 1000 that were
- * withdrawn, or are missing], live, checkpoint: {size, root}|null, wait_s}.  All is on disk and
- * signed; other nodes are told of it in wait_s seconds (gossip/pace.h).  With withdraw_missing,
- * listings that the run did not name are withdrawn, or with keep_missing only counted, as missing.
- * code refused, the puts kept, when more than withdraw_percent of the listings before it would go
- * (NODE_CONTROL_MISSING_PERCENT if that is not said), unless yes. The request may have
- * missing: "ask", and such a run then answers with {refusal: text,
- * purpose, refused: count} instead of failing; purpose is the subject of NODE_ERROR_NEEDS_YES. With
- * "refuse", the missing listings of a named source also stay in later runs publish-abort   {} -> {}
+ * publish-begin   {[withdraw_missing], [withdraw_percent], [dry], [prefix], [force_new_log], the
+ *                 options of node/item/policy.h} -> {member, live}.  prefix is what the ids of this
+ *                 source begin with (the requests give them with it): only such can be missing
+ *                 (catalog/ledger/publish/prefix.h).  dry counts and changes nothing; all else is
+ *                 refused with unconfirmed until enough members have told, since the start, where
+ *                 our own log stands, and all of it is here (gossip/confirm.h).  force_new_log signs
+ *                 without that: it forks the log if another node holds more of it
+ * publish-put     {items: node/item/item.h} -> {new, changed, unchanged, [erased_older], kept,
+ *                 rejected: [{id, path, found, expected}], [known_as: [{id, as}]],
+ *                 [unpublished: [{id, held, files}]]}.  A listing that is not valid is counted as
+ *                 seen; one whose dataset is listed under another of its identifiers stays there, as
+ *                 known_as tells (node/publish/alias.h).  kept is how many of the whole run are on
+ *                 disk and signed, or were before.  code conflict, and no item is put, if an id is
+ *                 not as its item expects
+ * publish-reject  {ids: [...]} -> {kept}.  Records that could be named but not shown: they are at
+ *                 the source still, so that withdraw_missing leaves them alone
+ * publish-hide    {ids: [...], reason: "private"|"draft"|"deleted", [keep]} -> {kept, listed: [id]}.
+ *                 Records that the source has and does not show to the public: those that are listed
+ *                 are withdrawn at the end, or with keep only told
+ * publish-end     {[keep_missing]} -> {new, changed, unchanged, rejected, withdrawn, withdrawn_as:
+ *                 {missing, private, draft, deleted}, missing, missing_ids: [the first 1000 that
+ *                 were withdrawn, or are missing], live, checkpoint: {size, root}|null, wait_s}.
+ *                 All is on disk and signed; other nodes are told of it in wait_s seconds
+ *                 (gossip/pace.h).  With withdraw_missing, listings that the run did not name are
+ *                 withdrawn, or with keep_missing only counted, as missing.  code refused, the puts
+ *                 kept, when more than withdraw_percent of the listings before it would go
+ *                 (NODE_CONTROL_MISSING_PERCENT if that is not said), unless yes.  The request may
+ *                 have missing: "ask", and such a run then answers with {refusal: text, purpose,
+ *                 refused: count} instead of failing; purpose is the subject of
+ *                 NODE_ERROR_NEEDS_YES.  With "refuse", the missing listings of a named source also
+ *                 stay in later runs
+ * publish-abort   {} -> {}
  * publish-begin and member-set also take [account] and [account_client]: the editor's user and that
  * user's address, for the security log
  * publish-withdraw is described in node/answer/withdrawing.h, compare and version in compare.h

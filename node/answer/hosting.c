@@ -13,6 +13,7 @@
 #include "node/answer/confirm.h"
 #include "node/answer/scan_results.h"
 #include "node/answer/source_settings.h"
+#include "node/publish/rows.h"
 #include "node/base64.h"
 #include "node/hosting/batch.h"
 #include "node/hosting/limits.h"
@@ -406,7 +407,7 @@ static int store_rows(struct catalog_txn *txn, void *arg)
 {
 	struct rows *rows = arg;
 
-	return node_source_commit(&rows->source, txn, rows->list);
+	return node_rows_commit(&rows->source, txn, rows->list);
 }
 
 static int submit(struct node_control_options options, const struct catalog_value *request,

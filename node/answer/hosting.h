@@ -50,7 +50,7 @@ int node_hosting_remove(const struct node_control_options *options,
 /* What a session has received of a batch. */
 struct node_hosting_pieces {
 	struct catalog_buffer bundle;
-	struct catalog_value *rows; /* node/answer/source.h */
+	struct catalog_value *rows; /* node/publish/rows.h */
 	size_t rows_len;
 };
 

@@ -113,7 +113,7 @@ static int add_row(void *arg, const char *id, const struct node_source_row *row)
 		return 0;
 	if (title != NULL) {
 		line = &overview->lines[title - overview->titles->items];
-	} else if (row->hold == NODE_SOURCE_NOT_HELD) {
+	} else if (row->hold == NODE_REASON_NONE) {
 		return 0;
 	} else if (CATALOG_ARRAY_RESERVE(&overview->lines, &overview->room, overview->count + 1) !=
 		   0) {
@@ -123,7 +123,7 @@ static int add_row(void *arg, const char *id, const struct node_source_row *row)
 		*line = (struct line){.id = keep_text(overview, id), .state = HELD};
 	}
 	line->source = catalog_value_get_text(source, "name");
-	line->is_held = row->hold != NODE_SOURCE_NOT_HELD;
+	line->is_held = row->hold != NODE_REASON_NONE;
 	return line->id == NULL ? -ENOMEM : 0;
 }
 

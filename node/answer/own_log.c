@@ -17,6 +17,8 @@
 #include "node/hosting/limits.h"
 #include "node/peer/recovery.h"
 #include "node/peer/seen.h"
+#include "node/publish/sign.h"
+#include "node/source/erased.h"
 
 int node_own_log_publisher(const struct node_control_options *options,
 			   struct catalog_publisher **ret_publisher)
@@ -28,6 +30,17 @@ int node_own_log_publisher(const struct node_control_options *options,
 		catalog_publisher_screen(*ret_publisher, options->kept != NULL
 								 ? node_hosting_daily_check
 								 : node_hosting_daily_predict);
+	return r;
+}
+
+int node_own_log_signing(const struct node_control_options *options, struct node_signing *signing)
+{
+	int r = node_own_log_publisher(options, &signing->publisher);
+
+	signing->store = options->store;
+	signing->log = options->member->index;
+	if (r == 0)
+		catalog_publisher_watch(signing->publisher, node_erased_record);
 	return r;
 }
 

@@ -67,4 +67,8 @@ struct catalog_publisher;
 int node_own_log_publisher(const struct node_control_options *options,
 			   struct catalog_publisher **ret_publisher);
 
+/* Give such a publisher to a signing of node/publish/sign.h, which the caller closes. */
+struct node_signing;
+int node_own_log_signing(const struct node_control_options *options, struct node_signing *signing);
+
 #endif

@@ -21,7 +21,7 @@ void node_publish_free(struct node_publish *run);
 
 bool node_publish_is_dry(const struct node_publish *run);
 
-/* Returns 0, -EINVAL, -EBADE (node/answer/expected.h), -ESTALE, -EPERM, -ENOSPC, -ENOMEM, -EIO. */
+/* Returns 0, -EINVAL, -EBADE (an item is stale), -ESTALE, -EPERM, -ENOSPC, -ENOMEM, -EIO. */
 int node_publish_put(struct node_publish *run, const struct catalog_value *request,
 		     struct catalog_value **ret_answer, struct node_error *ret_error);
 

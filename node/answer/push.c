@@ -5,6 +5,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
+#include "node/item/item.h"
 
 /* --- requests ------------------------------------------------------------------------------- */
 
@@ -49,31 +50,6 @@ static int begin(const struct node_push *push, struct node_error *error)
 	if (push->prefix[0] != '\0')
 		catalog_map_text(&request, "prefix", push->prefix);
 	return tell(push, request, error);
-}
-
-/* Send a publish-put request.  Takes ownership of items. */
-static int put(const struct node_push *push, struct catalog_value *items,
-	       struct catalog_value **ret_answer, struct node_error *error)
-{
-	struct catalog_value *fields;
-
-	fields = catalog_map_new();
-	catalog_map_text(&fields, "op", "publish-put");
-	catalog_map_value(&fields, "items", items);
-	return ask(push, fields, ret_answer, error);
-}
-
-/* Append an item with the client's confirmation, taking ownership.  NULL means out of memory. */
-static int add_item(const struct node_push *push, struct catalog_value *items,
-		    struct catalog_value *item)
-{
-	if (catalog_value_get(item, "listing") != NULL &&
-	    catalog_one_of_texts(catalog_value_get_text(item, "id"), push->released,
-				 push->released_count)) {
-		catalog_map_bool(&item, "release", true);
-		catalog_map_texts(&item, "take", "", 1, 1); /* all paths */
-	}
-	return catalog_map_append(&item, items);
 }
 
 void node_push_add_findings(const struct catalog_value *from, struct catalog_value **fields)
@@ -132,25 +108,35 @@ static int make_answer(const struct catalog_value *put_answer, const char *id,
 	return catalog_map_close(&fields, ret_answer);
 }
 
+/* The request that puts one whole listing, with the client's answers; NULL when out of memory. */
+static struct catalog_value *make_put(const struct node_push *push, const char *id,
+				      const struct catalog_value *listing)
+{
+	struct catalog_value *request = request_with("publish-put", NULL, NULL),
+			     *all = node_item_all_paths();
+	struct node_item item = {.operation = NODE_OP_EDIT,
+				 .id = id,
+				 .listing = listing,
+				 .statement = NODE_STATES_ALL,
+				 .choices.links = node_item_choice(push->links)};
+
+	if (catalog_one_of_texts(id, push->released, push->released_count)) {
+		item.choices.row = NODE_CHOICE_ACCEPT;
+		item.choices.take = all;
+	}
+	catalog_map_value(&request, "items", all != NULL ? node_item_encode_alone(&item) : NULL);
+	catalog_value_free(all);
+	return request;
+}
+
 int node_push_put(const struct node_push *push, const char *id, const struct catalog_value *listing,
 		  struct catalog_value **ret_answer, struct node_error *ret_error)
 {
-	struct catalog_value *items = catalog_value_new_list(), *answer = NULL, *end = NULL, *item;
+	struct catalog_value *answer = NULL, *end = NULL;
 	int r = begin(push, ret_error);
 
-	if (r != 0) {
-		catalog_value_free(items);
-		return r;
-	}
-	item = items != NULL ? catalog_map_of("listing", catalog_value_clone(listing)) : NULL;
-	catalog_map_text(&item, "id", id);
-	catalog_map_bool(&item, "stated", true);
-	catalog_map_optional(&item, "links", push->links);
-	if (item == NULL || add_item(push, items, item) != 0) {
-		catalog_value_free(items);
-		items = NULL; /* put() then fails; the run ends with the session */
-	}
-	r = put(push, items, &answer, ret_error);
+	if (r == 0) /* after a failure, the run ends with the session */
+		r = ask(push, make_put(push, id, listing), &answer, ret_error);
 	if (r == 0)
 		r = ask(push, request_with("publish-end", NULL, NULL), &end, ret_error);
 	if (r == 0 && make_answer(answer, id, end, ret_answer) != 0)

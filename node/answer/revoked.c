@@ -17,7 +17,6 @@
 #include "catalog/ledger/log/rotation.h"
 #include "catalog/model/stored.h"
 #include "node/answer/answer.h"
-#include "node/answer/expected.h"
 #include "node/home/datadir.h"
 #include "node/home/keyfile.h"
 #include "node/home/mounted.h"
@@ -144,9 +143,9 @@ static int add_change(void *arg, const struct catalog_revoked_change *change,
 	catalog_map_time(&fields, "time", entry->time_s);
 	catalog_map_count(&fields, "amendment", change->amendment);
 	if (change->current != CATALOG_ENTRY_PREV_NONE)
-		catalog_map_count(&fields, NODE_EXPECTED_KEY, change->current);
+		catalog_map_count(&fields, "expected_entry", change->current);
 	else
-		catalog_map_null(&fields, NODE_EXPECTED_KEY);
+		catalog_map_null(&fields, "expected_entry");
 	if (!change->is_put)
 		catalog_map_optional(&fields, "reason",
 				     catalog_value_text(catalog_value_get(body, "reason")));

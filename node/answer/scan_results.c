@@ -5,64 +5,17 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "catalog/base/span.h"
 #include "catalog/base/value_get.h"
-#include "catalog/ledger/charter/profile.h"
 #include "catalog/ledger/chunk/submission.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/model/listing.h"
 #include "catalog/model/scanned.h"
 #include "catalog/model/stored.h"
-#include "catalog/model/translations.h"
 #include "node/answer/kept.h"
 #include "node/home/datadir.h"
 #include "node/source/derived.h"
 
 #define NAME_BYTES (CATALOG_MEMBER_NAME_BYTES_MAX + 32)
-
-static int carry(const struct catalog_charter *charter, const struct catalog_value *listing,
-		 const struct catalog_value *previous, struct catalog_value **ret_listing)
-{
-	uint64_t bytes_max = catalog_charter_profile(charter)->listing_bytes_max;
-	struct catalog_value *copy;
-	int r;
-
-	*ret_listing = NULL;
-	/* The caller rejects an invalid listing afterwards.  Its size may still shrink here. */
-	if ((!node_derived_any(previous) && !node_derived_any(listing)) ||
-	    catalog_listing_check_depth(listing) != 0 ||
-	    catalog_listing_check_properties(listing, CATALOG_LISTING_ANY_KEYS) != 0)
-		return 0;
-	if (bytes_max == 0 || bytes_max > CATALOG_LISTING_BYTES_MAX)
-		bytes_max = CATALOG_LISTING_BYTES_MAX;
-	copy = catalog_value_clone(listing);
-	r = copy == NULL ? -ENOMEM : node_derived_carry(copy, previous, (size_t)bytes_max);
-	if (r == 0 && !catalog_value_equal(copy, listing))
-		*ret_listing = copy;
-	else
-		catalog_value_free(copy);
-	return r;
-}
-
-int node_scan_results_carry(const struct catalog_charter *charter, const struct catalog_value *item,
-			    struct catalog_span current, struct catalog_value **ret_listing)
-{
-	const struct catalog_value *listing = catalog_value_get(item, "listing");
-	struct catalog_value *previous = NULL;
-	int r = 0;
-
-	*ret_listing = NULL;
-	if (catalog_value_get_bool(item, NODE_SCAN_RESULTS_KEY))
-		return carry(charter, listing, listing, ret_listing);
-	/* Most listings have no results, and are not decoded. */
-	if (catalog_span_has(current, CATALOG_SCANNED_KEY) ||
-	    catalog_span_has(current, CATALOG_TRANSLATIONS_KEY))
-		r = catalog_stored_decode(current, CATALOG_LISTING_ANY_KEYS, &previous);
-	if (r != -ENOMEM) /* an unreadable version has no results */
-		r = carry(charter, listing, previous, ret_listing);
-	catalog_value_free(previous);
-	return r;
-}
 
 /* Set *current to the encoded listing under id, if there is one. */
 static int read_current(const struct node_control_options *options, const char *id,

@@ -1,22 +1,10 @@
-/* node/answer/scan_results.h - gives a listing the scan results and translations of its current
- * version before the two are compared (node/source/derived.h). Those in the listing itself are
- * discarded.
- *
- * An item of publish-put with "scanned": true brings new results instead, which replace the stored
- * ones. It must have an "expected_entry" (node/answer/expected.h). Results of restricted files are
- * still discarded, and the charter's limit on the size of a listing still applies.
+/* node/answer/scan_results.h - asks for a new scan when a publication drops the results of the last
+ * one (node/source/derived.h).
  */
 #ifndef NODE_ANSWER_SCAN_RESULTS_H
 #define NODE_ANSWER_SCAN_RESULTS_H
 
 #include "node/answer/control.h"
-
-#define NODE_SCAN_RESULTS_KEY "scanned"
-
-/* The listing of an item, given the encoded current version, which may be empty. The caller owns
- * *ret_listing, which is NULL if listing needs no change. Returns 0, -ENOMEM. */
-int node_scan_results_carry(const struct catalog_charter *charter, const struct catalog_value *item,
-			    struct catalog_span current, struct catalog_value **ret_listing);
 
 /* Whether the member has run a scan of all its listings. Others get no scan without asking. */
 bool node_scan_results_are_wanted(const struct node_control_options *options);

@@ -21,7 +21,7 @@
 #include "node/source/fields.h"
 #include "node/source/gate.h"
 #include "node/source/gate_holds.h"
-#include "node/source/hold.h"
+#include "node/item/reason.h"
 #include "node/source/owners.h"
 
 #define PAGE_ROWS       1000
@@ -53,19 +53,19 @@ static int read_waiting(const struct node_source_call *call, const char *id,
 					ret_waiting);
 	bool is_over;
 
-	if (r != 0 || ret_waiting->reason == NULL)
+	if (r != 0 || ret_waiting->reason == NODE_REASON_NONE)
 		return r;
-	if (catalog_one_of_words(ret_waiting->reason, "undecided " NODE_SOURCE_REMARK))
-		is_over = state->hold != NODE_SOURCE_VISIBILITY;
+	if (node_reason_get(ret_waiting->reason)->waits_cell)
+		is_over = state->hold != NODE_REASON_VISIBILITY;
 	else
 		is_over =
-			state->hold != NODE_SOURCE_NOT_HELD ||
-			strcmp(ret_waiting->reason, NODE_SOURCE_EDITED) == 0 ||
+			state->hold != NODE_REASON_NONE ||
+			ret_waiting->reason == NODE_REASON_EDITED ||
 			strchr(ret_waiting->like, '\n') != NULL || /* it is answered */
-			(node_hold_named(ret_waiting->reason)->waits_whole ? state->row.is_released
+			(node_reason_get(ret_waiting->reason)->waits_whole ? state->row.is_released
 									   : !state->is_listed);
 	if (is_over)
-		ret_waiting->reason = NULL;
+		ret_waiting->reason = NODE_REASON_NONE;
 	return r;
 }
 
@@ -100,7 +100,7 @@ static int count_row(void *arg, const char *id, const struct node_source_row *ro
 	if (r == 0 || r == -ENOENT)
 		r = read_waiting(call, id, &state, &waiting);
 	count->held +=
-		state.hold != NODE_SOURCE_NOT_HELD || node_hold_named(waiting.reason)->waits_whole;
+		state.hold != NODE_REASON_NONE || node_reason_get(waiting.reason)->waits_whole;
 	return r;
 }
 
@@ -289,10 +289,10 @@ static int add_row(struct node_source_call *call, const char *id, const struct n
 	if (r == 0)
 		r = read_waiting(call, id, &state, &waiting);
 	/* The erased rows of a removed source concern its successor, whatever the prefix. */
-	if (r != 0 || (only_waiting && waiting.reason == NULL) ||
-	    (only_held && state.hold == NODE_SOURCE_NOT_HELD &&
-	     !node_hold_named(waiting.reason)->waits_whole) ||
-	    (claim == NODE_SOURCE_OUTSIDE && state.hold != NODE_SOURCE_ERASED))
+	if (r != 0 || (only_waiting && waiting.reason == NODE_REASON_NONE) ||
+	    (only_held && state.hold == NODE_REASON_NONE &&
+	     !node_reason_get(waiting.reason)->waits_whole) ||
+	    (claim == NODE_SOURCE_OUTSIDE && state.hold != NODE_REASON_ERASED))
 		return r;
 	fields = catalog_map_new();
 	catalog_map_text(&fields, "id", id);
@@ -311,10 +311,10 @@ static int add_row(struct node_source_call *call, const char *id, const struct n
 	if (row->is_moved)
 		catalog_map_bool(&fields, "moved", true);
 	node_source_row_add_hold(&state, &fields);
-	if (only_held || only_waiting)
-		node_gate_holds_add(&waiting, &fields);
-	catalog_map_optional(&fields, "waiting", waiting.reason);
-	if (node_hold_named(waiting.reason)->waits_whole)
+	if ((only_held || only_waiting) && node_reason_get(waiting.reason)->waits_whole)
+		catalog_map_value(&fields, "hold", node_gate_holds_describe(&waiting));
+	node_reason_add(&fields, "waiting", waiting.reason);
+	if (node_reason_get(waiting.reason)->waits_whole)
 		catalog_map_text(&fields, "like", waiting.like);
 	r = add_keys(call, &state, &fields);
 	if (r == 0)

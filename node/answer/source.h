@@ -20,7 +20,7 @@
  *       revision       0 if it is not saved
  *       [has_run], [result], [run_requested: seconds]
  *       [has_opaque_ids]   as in node/source/ids/match.h; a request may set it too
- *       [rebuilt]      a code, after the loss of the store.  publish-begin then needs dry, exact
+ *       [rebuilt]      a code, after the loss of the store.  publish-begin then needs dry, review
  *                      or that code as `reviewed`, and the end of that run removes the mark
  *       listings, held, [unconfigured]   only in source-list; the last if its section is gone
  *
@@ -28,43 +28,11 @@
  *     counts are those of publish-end.  The items of loosened_ids have a time, and stay for 30
  *     days.  waiting_runs counts the runs in which rows began to wait, and later results keep it.
  *
- * hold      {reason, [column], [value], [like], [undecided], [remark], [restricts]}
- *       like           the matching id.  "like_erased" without it is a row that contains a phrase
- *       undecided      nobody has decided about the value, so the row waits as "undecided"
- *       remark         the value is a remark, so the row waits as "remark"
- *       restricts      in publish-put, the row's record restricts the listing as in compare
+ * hold      {reason, [column], [value], [like]}
+ *     like is the matching id.  "like_erased" without it is a row that contains a phrase.
  *
  * conflict  {path, [listing], [source], [file], [applied], [reason], [with]}
  *     See node/source/merge.h.  Without a reason, it is a conflict with an edit.
- *
- * item      {id, listing: the record, [take: [path]], [keep: [path]], [release], [reset: [path]],
- *            [stated], [open], [resembles: id], [links: "yes"|"no"]}
- *       take, release  accept the conflicts at these paths, or end a hold.  They need no source.
- *                      Outside a review, they cover only the record that the last run reported,
- *                      if it reported one
- *       keep           with a source, makes the listing's values edits.  It also stops looser terms
- *                      outside a review
- *       reset, reopen  as in a row
- *       stated         absence is a statement (form, PUT, native format)
- *       links          without a source, the answer of node/source/closed_links.h.  Outside a
- *                      review, release implies "yes", and a new closed link without an answer is
- *                      rejected
- *       open           the portal's flags say "open", so a missing access level is a statement
- *       resembles      from node_match_withheld(); a new record waits if that row is withheld
- *
- * row       {id, [base], [hold], [record], [release], [waiting: reason], [like], [stays]}
- *       stays          the listing is kept, and is not missing until the input has had it again
- *       base           from compare.  Without a hold, it ends an "unticked" one
- *       record         of a held row, instead of base.  Only its hashes are kept
- *       release        ends the hold
- *       waiting, like  the row still waits after a review
- *     These rows need no source in the request:
- *       {id, reset: [path]}   the next run takes the source's values, also those that wait
- *       {id, reopen: true}    the newest version is a restored one, so the next run asks about the
- *                             source's values that it has replaced
- *       {id, accept: [path]}, {id, keep: [path]}   answers for the next run
- *       {id, move: name}      gives a listing to that source.  It keeps its id, and is not missing
- *                             until the source's input has had it
  *
  * REQUESTS ABOUT SOURCES
  *
@@ -98,49 +66,29 @@
  *       [edited_terms]     access or terms are edited; only with a grouping column or `edited`
  * source-hold       {name, [hold: [id]], [release: [id]]} -> {}
  *     Withdraws nothing.
- * source-commit     {[source: settings], [rows: [row]], [phrase]} -> {}
- *     For a draft that signs nothing.  The text of phrase (node/source/phrase.h) counts as erased,
+ * source-commit     {[source: settings], [rows: [item]], [phrase]} -> {}
+ *     For answers, and the items of a plan that are not signed (node/publish/rows.h).
+ *      The text of phrase (node/source/phrase.h) counts as erased,
  *     and is removed from the member's sources (node/source/mentions.h).
  *
  * FIELDS OF OTHER REQUESTS
  *
- * The gate applies with or without a source.  Without one, an item that would be held is rejected
- * with the problem's path "id", except in a review.  yes permits duplicates.
- *
- * compare           {[source: settings], [absent_terms], [yes], [review], [erase_older], [edited]}
- *     An item may have [exact] and [unticked], or be {id} alone, or {id, record} for a held row.
- *     The outcome may be "held".  Another source's id is "rejected", with [taken].  A result has:
- *       [listing]          what would be signed, if it is not the record.  For a held row, the
- *                          published one with the record's stricter terms and without its omitted
- *                          columns, if that is a change
- *       [restricted]       the same for a record that is held or unticked
- *       [unlinked]         without a source: `listing` lacks closed links that the item has
- *       [base]             unless it is stored already
- *       [conflicts: [conflict]], [hold]
- *       [differences]      in a review, as in node/source/merge.h
- *       [reset: [path]]    the edits that go because their column is now omitted
- *       [edited: [path]]   if the request has `edited`
- *       [source: name]     or, if that was removed, [had_source]
- * publish-begin     {[source: settings], [absent_terms], [yes], [exact], [from_portal]}
- *                   -> {[source: settings]}
- *     Saves the settings, unless dry.  With exact, reviewed listings are signed without the gate.
- *     from_portal says that the whole input comes from public servers.  By default, as in compare,
- *     the URL of the source's portal decides.
- * publish-put       {items: [item or row]}
- *     An item with base, even "", is signed as it is, and its row may keep a hold.  The id of a row
- *     is not missing.  See node_client_put() and node_client_put_item() in node/ask/client.h.
- *     The response has [held_files], the files whose links node/source/closed_links.h withholds.
+ * compare, publish-begin   {[source: settings]}
+ *     Their items are then that source's records (node/item/item.h).  publish-begin saves the
+ *     settings, unless dry, and answers with them.
+ * publish-put       -> {[held_files]}
+ *     The files whose links node/source/closed_links.h withholds.
  * publish-end       -> {held, held_ids: [{id, hold}], conflicts, conflict_ids: [{id, paths, [reason]}],
  *                       loosened, loosened_ids: [{id, paths, [reason]}], waiting, newly_waiting,
  *                       rows_waiting, questions: see node/source/question.h,
- *                       changes: see node/source/change_list.h}
- *     Stores the result.  Each list has at most NODE_SOURCE_NAMED_MAX items, and rows are not
+ *                       changes: see node/publish/change_list.h}
+ *     Stores the result.  Each list has at most NODE_TALLY_NAMED_MAX items, and rows are not
  *     counted.  Without a source, conflicts and loosened appear unless they are 0.
  *       reason             that of the first conflict
  *       waiting            the records that the gate has held or kept back
  *       newly_waiting      those of them that no earlier run reported
  *       rows_waiting       those of them that wait as a whole
- * hosted-submit     {[source: settings] with the last piece, [rows: [row]] with any}
+ * hosted-submit     {[source: settings] with the last piece, [rows: [item]] with any}
  *     They are stored with the batch.
  */
 /* clang-format on */
@@ -148,8 +96,6 @@
 #define NODE_ANSWER_SOURCE_H
 
 #include "node/answer/control.h"
-
-#define NODE_SOURCE_NAMED_MAX 1000
 
 /* Answer source-list, source-rows, source-owners, source-addresses, and any request that writes.
  * The caller owns *ret_answer.

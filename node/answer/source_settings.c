@@ -331,11 +331,12 @@ static int check_change(const struct node_control_options *options, struct catal
 			error, -EBADE,
 			"another source named %s was created meanwhile; read the input again",
 			source->name);
-	if (source->is_automatic &&
+	if (source->kind == NODE_SOURCE_KIND_AUTOMATIC &&
 	    (old != NULL || catalog_value_count(source->all) < NODE_SOURCE_STORED_MAX))
 		return 0;
-	if (source->is_config && ((exists && !node_source_is_kind(old, "config")) ||
-				  catalog_value_get(source->settings, "portal") != NULL))
+	if (source->kind == NODE_SOURCE_KIND_CONFIG &&
+	    ((exists && !node_source_is_kind(old, "config")) ||
+	     catalog_value_get(source->settings, "portal") != NULL))
 		return node_error_set(error, -EPERM,
 				      "a [harvest] section and another source cannot both be named "
 				      "%s; rename one",
@@ -346,7 +347,7 @@ static int check_change(const struct node_control_options *options, struct catal
 		return node_error_set(error, -EPERM,
 				      "%s has too many sources (limit %zu); remove or reuse one",
 				      options->member->name, limit);
-	if (source->is_config ||
+	if (source->kind == NODE_SOURCE_KIND_CONFIG ||
 	    (exists && strcmp(catalog_value_get_text(old, "prefix"), source->prefix) == 0))
 		return 0;
 	r = check_prefix_free(txn, source);
@@ -569,5 +570,7 @@ int node_source_settings_open(const struct node_control_options *options,
 	    !catalog_value_get_bool(ret_source->settings, "has_run"))
 		r = node_forgotten_check(ret_source, txn, true);
 	catalog_store_end(txn);
+	ret_source->policy = node_policy_decode(request, ret_source->settings,
+						node_closed_links_has_portal(ret_source->settings));
 	return r == -ENOMEM || r == -EIO ? node_answer_failed(ret_error, r, "sources") : r;
 }

@@ -10,6 +10,8 @@
 #include "node/answer/harvests.h"
 #include "node/answer/source_call.h"
 #include "node/answer/source_settings.h"
+#include "node/item/item.h"
+#include "node/publish/rows.h"
 #include "node/source/layout/layout.h"
 #include "node/source/mentions.h"
 #include "node/source/phrase.h"
@@ -41,9 +43,9 @@ static int store_rows(struct catalog_txn *txn, void *arg)
 
 	if (r != 0)
 		return r;
-	return node_source_commit(&call->source, txn,
-				  call->list != NULL ? call->list
-						     : catalog_value_get(call->request, "rows"));
+	return node_rows_commit(&call->source, txn,
+				call->list != NULL ? call->list
+						   : catalog_value_get(call->request, "rows"));
 }
 
 static int commit(struct node_source_call *call, struct node_error *error)
@@ -74,40 +76,40 @@ static int set(struct node_source_call *call, struct node_error *error)
 				      "source %s was changed meanwhile; review it again",
 				      source->name);
 	if (!catalog_value_get_bool(call->request, "dry"))
-		r = source->is_config
+		r = source->kind == NODE_SOURCE_KIND_CONFIG
 			    ? node_error_set(error, -EPERM, NODE_SOURCE_IS_SECTION, source->name)
 			    : commit(call, error);
 	settings = catalog_value_clone(source->settings);
-	if (source->may_have_forgotten)
+	if (source->history != NODE_HISTORY_TRUSTED)
 		catalog_map_bool(&settings, "forgotten", true);
 	catalog_map_value(&call->answer, "source", settings);
 	return r;
 }
 
+static void add_answers(int *error, struct node_source_call *call, const char *key,
+			enum node_choice choice)
+{
+	const struct catalog_value *ids = catalog_value_get(call->request, key);
+
+	for (size_t i = 0; i < catalog_value_count(ids); i++) {
+		const char *id = catalog_value_text(catalog_value_at(ids, i, NULL));
+		const struct node_item item = {.operation = NODE_OP_ANSWER,
+					       .id = id != NULL ? id : "",
+					       .choices.row = choice};
+
+		catalog_map_push(error, call->list, node_item_encode(&item));
+	}
+}
+
 static int hold(struct node_source_call *call, struct node_error *error)
 {
-	const struct catalog_value *held = catalog_value_get(call->request, "hold"),
-				   *released = catalog_value_get(call->request, "release");
-	size_t count = catalog_value_count(held);
 	int r;
 
 	node_source_close(&call->source);
 	r = node_source_call_open_named(call, error);
 	call->list = catalog_value_new_list();
-	for (size_t i = 0; r == 0 && i < count + catalog_value_count(released); i++) {
-		struct catalog_value *row = catalog_map_of(
-			"id", catalog_value_clone(
-				      i < count ? catalog_value_at(held, i, NULL)
-						: catalog_value_at(released, i - count, NULL)));
-
-		if (i < count)
-			catalog_map_value(
-				&row, "hold",
-				catalog_map_of("reason", catalog_value_new_string("unticked")));
-		else
-			catalog_map_bool(&row, "release", true);
-		catalog_map_push(&r, call->list, row);
-	}
+	add_answers(&r, call, "hold", NODE_CHOICE_REFUSE);
+	add_answers(&r, call, "release", NODE_CHOICE_ACCEPT);
 	if (r == 0)
 		r = commit(call, error);
 	catalog_value_free(call->list);

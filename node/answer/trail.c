@@ -13,6 +13,7 @@
 #include "node/answer/own_log.h"
 #include "node/home/security_queue.h"
 #include "node/hosting/batch.h"
+#include "node/item/item.h"
 #include "node/source/publication.h"
 
 static const char *const names[NODE_TRAIL_KINDS] = {
@@ -54,8 +55,8 @@ static struct catalog_value *describe(const struct node_trail *trail,
 	const char *login = strstr(trail->actor.text, " login=");
 	char by[16] = "", author[128] = "", run[32];
 
-	if (catalog_value_get(request, "items") != NULL &&
-	    catalog_value_get_bool(request, "exact")) {
+	if (node_item_operation_of(catalog_value_first(catalog_value_get(request, "items"))) ==
+	    NODE_OP_DERIVE) {
 		(void)snprintf(run, sizeof run, "p%ld", /* it fits */
 			       (long)(trail->origin.is_local ? trail->origin.pid : getpid()));
 		return node_publication_describe(request, "derived", "", run);

@@ -244,24 +244,6 @@ int node_via_add_details(const struct node_control_options *options,
 	return r;
 }
 
-bool node_via_is_full(const struct node_control_options *options,
-		      const struct catalog_log_status *status, uint64_t created,
-		      struct catalog_problem *ret_problem)
-{
-	bool has_room = status->live + created < NODE_HOSTING_LISTINGS_MAX;
-
-	if (!node_via_signs_for_host(options) ||
-	    (has_room && status->live + status->withdrawn + created < NODE_HOSTING_RECORDS_MAX))
-		return false;
-	*ret_problem = (struct catalog_problem){.found = "too many listings"};
-	(void)snprintf(ret_problem->expected, sizeof ret_problem->expected,
-		       "at most %d listings%s (the limit for a hosted member); %s",
-		       has_room ? (int)NODE_HOSTING_RECORDS_MAX : (int)NODE_HOSTING_LISTINGS_MAX,
-		       has_room ? ", including withdrawn ones" : "",
-		       has_room ? "run a node of your own" : "withdraw other listings first");
-	return true;
-}
-
 /* The member is named in the file, because a node without the key also passes the log on. */
 static int check_file(const struct catalog_value *file, const char *dir,
 		      struct catalog_store *store, const struct catalog_charter *charter,

@@ -58,12 +58,6 @@ int node_via_check(const struct node_control_options *options, const char *verb,
 int node_via_add_details(const struct node_control_options *options,
 			 struct catalog_publisher *publisher);
 
-/* Whether the host would refuse another new listing, after `created` were added to this log.  If
- * so, *ret_problem says why. */
-bool node_via_is_full(const struct node_control_options *options,
-		      const struct catalog_log_status *status, uint64_t created,
-		      struct catalog_problem *ret_problem);
-
 /* Refuse if the store has batches that no host has acknowledged.  Another device may have overtaken
  * them, so they must not reach other nodes in any other way.  The caller holds or shares the
  * directory's lock.  Returns 0, -EPERM, -EIO, or as node_datadir_read(). */

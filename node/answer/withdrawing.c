@@ -5,21 +5,14 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
-
-#include <sodium.h>
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
-#include "catalog/ledger/council/revoked.h"
 #include "catalog/model/id.h"
 #include "catalog/format/spool/queue.h"
-#include "catalog/model/stored.h"
 #include "node/missing.h"
-#include "node/source/erased.h"
-#include "node/source/source.h"
-#include "node/answer/expected.h"
 #include "node/answer/own_log.h"
+#include "node/answer/source_settings.h"
 #include "node/answer/via.h"
 #include "node/answer/verify.h"
 #include "node/peer/peers.h"
@@ -43,7 +36,7 @@ static int note(struct catalog_txn *txn, void *arg)
 {
 	const struct node_withdrawing *withdrawing = arg;
 
-	return node_source_store_use_prefix(txn, withdrawing->options.source->log,
+	return node_source_store_use_prefix(txn, withdrawing->options.evaluation->source->log,
 					    withdrawing->prefix, true);
 }
 
@@ -69,16 +62,18 @@ int node_withdrawing_new(const struct node_withdrawing_options *options,
 	if (withdrawing == NULL)
 		return -ENOMEM;
 	withdrawing->options = *options;
-	withdrawing->prefix = options->source->prefix;
+	withdrawing->prefix = options->evaluation->source->prefix;
 	withdrawing->missing_ids = catalog_value_new_list();
 	r = withdrawing->missing_ids == NULL ? -ENOMEM
 					     : catalog_reader_queue_new(NULL, &withdrawing->hidden);
-	if (r == 0 && withdrawing->prefix[0] != '\0' && !options->dry &&
-	    (options->source->settings == NULL || options->source->is_automatic))
+	if (r == 0 && withdrawing->prefix[0] != '\0' && !options->signing->is_dry &&
+	    (options->evaluation->source->settings == NULL ||
+	     options->evaluation->source->kind == NODE_SOURCE_KIND_AUTOMATIC))
 		r = catalog_store_write(options->control->store, note, withdrawing);
 	if (r == 0 && options->missing)
-		r = node_missing_new(options->control->store, options->source->log, options->size,
-				     owns, options->source, &withdrawing->missing);
+		r = node_missing_new(options->control->store, options->evaluation->source->log,
+				     options->evaluation->limits.start, owns,
+				     options->evaluation->source, &withdrawing->missing);
 	if (r != 0) {
 		node_withdrawing_free(withdrawing);
 		return r;
@@ -95,16 +90,6 @@ void node_withdrawing_free(struct node_withdrawing *withdrawing)
 	node_missing_free(withdrawing->missing);
 	catalog_value_free(withdrawing->missing_ids);
 	free(withdrawing);
-}
-
-const char *node_withdrawing_prefix(const struct node_withdrawing *withdrawing)
-{
-	return withdrawing->prefix;
-}
-
-uint64_t node_withdrawing_start(const struct node_withdrawing *withdrawing)
-{
-	return withdrawing->options.size;
 }
 
 bool node_withdrawing_looks(const struct node_withdrawing *withdrawing)
@@ -128,95 +113,73 @@ int node_withdrawing_hide(struct node_withdrawing *withdrawing, const char *id,
 	return r;
 }
 
-const char *node_withdrawing_reason(enum catalog_reader_hidden hidden)
-{
-	return node_source_row_reason(hidden);
-}
-
 /* --- withdrawals by id ------------------------------------------------------------------------ */
 
-/* Whether a value is absent, or a string without NULs of at most len_max bytes. */
-static bool is_text(const struct catalog_value *value, size_t len_max)
+/* Whether an item that changes nothing has what it asks for.  If it expects another entry and is
+ * not stale, the erasure is this run's own. */
+static bool is_erased_already(const struct node_item *item, const struct node_outcome *outcome)
 {
-	const char *text = catalog_value_text(value);
+	bool follows_entry =
+		item->expects == NODE_EXPECTS_ENTRY && (int64_t)item->entry != outcome->entry;
 
-	return value == NULL || (text != NULL && strlen(text) == catalog_value_text_len(value) &&
-				 strlen(text) <= len_max);
+	return outcome->state == NODE_STATE_ERASED &&
+	       (item->operation == NODE_OP_ERASE || follows_entry);
 }
 
-static int check_item(const struct node_control_options *control, const struct catalog_value *item,
-		      uint64_t since, struct node_error *error)
+int node_withdrawing_item(const struct node_control_options *control,
+			  struct node_evaluation *evaluation, struct node_signing *signing,
+			  const struct node_item *item, struct node_error *ret_error)
 {
-	const struct catalog_value *erase = catalog_value_get(item, "erase"),
-				   *reason = catalog_value_get(item, "reason");
-	const char *id = catalog_value_get_text(item, "id");
-	size_t count = 1U + (erase != NULL) + (reason != NULL) +
-		       (catalog_value_get(item, NODE_EXPECTED_KEY) != NULL);
+	struct node_outcome outcome;
+	int r = node_evaluate_in(evaluation, control->store, item, &outcome);
 
-	if (catalog_value_count(item) != count || catalog_id_check(id) != 0 ||
-	    !is_text(catalog_value_get(item, "id"), CATALOG_ID_BYTES_MAX) ||
-	    !is_text(reason, NODE_WITHDRAWING_REASON_MAX) ||
-	    (erase != NULL && catalog_value_type(erase) != CATALOG_VALUE_BOOL))
-		return node_error_set(
-			error, -EINVAL,
-			"publish-withdraw: each item must be a map with a valid \"id\", "
-			"and optionally \"reason\" (at most %d bytes), \"erase\" and "
-			"\"" NODE_EXPECTED_KEY "\"",
-			NODE_WITHDRAWING_REASON_MAX);
-	if (node_expected_is_erased_since(control, item, since))
-		return 0;
-	return node_expected_check(control, id, item, error);
-}
-
-int node_withdrawing_items(const struct node_withdrawing *withdrawing,
-			   struct catalog_publisher *publisher, const struct catalog_value *items,
-			   struct node_error *ret_error)
-{
-	const struct node_control_options *control = withdrawing->options.control;
-	uint8_t salt[CATALOG_ENTRY_SALT_BYTES];
-	int r = 0;
-
-	for (size_t i = 0; r == 0 && i < catalog_value_count(items); i++)
-		r = check_item(control, catalog_value_at(items, i, NULL), withdrawing->options.size,
-			       ret_error);
-	if (r != 0 || withdrawing->options.dry)
-		return r;
-	for (size_t i = 0; r == 0 && i < catalog_value_count(items); i++) {
-		const struct catalog_value *item = catalog_value_at(items, i, NULL);
-		const char *id = catalog_value_get_text(item, "id");
-
-		if (node_expected_is_erased_since(control, item, withdrawing->options.size))
-			continue;
-		randombytes_buf(salt, sizeof salt);
-		r = catalog_publisher_withdraw(
-			publisher, id,
-			catalog_value_get_bool(item, "erase") ? CATALOG_PUBLISHER_ERASE
-							      : CATALOG_PUBLISHER_WITHDRAW,
-			catalog_value_text(catalog_value_get(item, "reason")), (int64_t)time(NULL),
-			salt);
-		if (r == -ENOENT)
-			return node_error_set(ret_error, r,
-					      "nothing to withdraw: %s has no current listing with "
-					      "id \"%s\"",
-					      control->member->name, id);
-	}
+	if (r != 0)
+		return node_own_log_failed(control, ret_error, r);
+	if (outcome.verdict == NODE_VERDICT_REJECTED)
+		return node_error_set(ret_error, -EINVAL,
+				      "withdraw: \"%s\" is not a valid id; expected %s",
+				      outcome.problem.found, outcome.problem.expected);
+	if (outcome.verdict == NODE_VERDICT_TAKEN)
+		return node_error_set(ret_error, -EPERM, "listing \"%s\" belongs to another source",
+				      item->id);
+	if (outcome.is_stale)
+		return node_sign_refuse(item, &outcome, ret_error);
+	if (outcome.verdict == NODE_VERDICT_WITHDRAWS || outcome.verdict == NODE_VERDICT_ERASES)
+		r = node_sign_withdrawal(signing, item, &outcome);
+	else if (!signing->is_dry && !is_erased_already(item, &outcome))
+		r = -ENOENT;
+	if (r == -ENOENT)
+		return node_error_set(ret_error, r,
+				      "nothing to withdraw: %s has no current listing with id "
+				      "\"%s\"; see 'fedcat list'",
+				      control->member->name, item->id);
 	return r == 0 ? 0 : node_own_log_failed(control, ret_error, r);
 }
 
 /* --- the end ---------------------------------------------------------------------------------- */
 
-static int withdraw(struct catalog_publisher *publisher, const char *id, const char *reason)
+/* Withdraw a listing that the source hides or, for CATALOG_READER_SHOWN, lacks.  Also returns
+ * -ENOENT if it is not listed. */
+static int withdraw(const struct node_withdrawing *withdrawing, const char *id,
+		    enum catalog_reader_hidden hidden)
 {
-	uint8_t salt[CATALOG_ENTRY_SALT_BYTES];
+	const struct node_withdrawing_options *options = &withdrawing->options;
+	const struct node_item item = {
+		.operation = hidden == CATALOG_READER_SHOWN ? NODE_OP_MISSING : NODE_OP_WITHDRAW,
+		.id = id,
+		.reason = node_source_row_reason(hidden)};
+	struct node_outcome outcome;
+	int r = node_evaluate_in(options->evaluation, options->control->store, &item, &outcome);
 
-	randombytes_buf(salt, sizeof salt);
-	return catalog_publisher_withdraw(publisher, id, CATALOG_PUBLISHER_WITHDRAW, reason,
-					  (int64_t)time(NULL), salt);
+	if (r != 0)
+		return r;
+	return outcome.verdict == NODE_VERDICT_WITHDRAWS
+		       ? node_sign_withdrawal(options->signing, &item, &outcome)
+		       : -ENOENT;
 }
 
-/* Withdraw what is missing, and name the first; or, if publisher is NULL, only name them. */
-static int withdraw_missing(struct node_withdrawing *withdrawing,
-			    struct catalog_publisher *publisher)
+/* Name the first listings that are missing and, with signs, withdraw them all. */
+static int withdraw_missing(struct node_withdrawing *withdrawing, bool signs)
 {
 	char (*ids)[CATALOG_ID_BYTES_MAX + 1] = calloc(NODE_MISSING_AT_ONCE, sizeof *ids);
 	struct catalog_value *named = withdrawing->missing_ids;
@@ -224,14 +187,13 @@ static int withdraw_missing(struct node_withdrawing *withdrawing,
 	int r = ids == NULL ? -ENOMEM : 0;
 
 	while (r == 0 && count > 0 &&
-	       (publisher != NULL || catalog_value_count(named) < NODE_WITHDRAWING_NAMED_MAX)) {
+	       (signs || catalog_value_count(named) < NODE_WITHDRAWING_NAMED_MAX)) {
 		r = node_missing_next(withdrawing->missing, ids, &count);
 		for (size_t i = 0; r == 0 && i < count; i++) {
 			if (catalog_value_count(named) < NODE_WITHDRAWING_NAMED_MAX)
 				r = catalog_value_append(named, catalog_value_new_string(ids[i]));
-			if (r == 0 && publisher != NULL)
-				r = withdraw(publisher, ids[i],
-					     node_source_row_reason(CATALOG_READER_SHOWN));
+			if (r == 0 && signs)
+				r = withdraw(withdrawing, ids[i], CATALOG_READER_SHOWN);
 			if (r == -ENOENT)
 				r = -EIO; /* it was current a moment ago, and we are the writer */
 		}
@@ -243,7 +205,7 @@ static int withdraw_missing(struct node_withdrawing *withdrawing,
 static int keep_listings(struct catalog_txn *txn, void *arg)
 {
 	struct node_withdrawing *withdrawing = arg;
-	const struct node_source *source = withdrawing->options.source;
+	const struct node_source *source = withdrawing->options.evaluation->source;
 	struct catalog_buffer scratch = {0}, rows = {0};
 	struct node_source_state state;
 	bool is_own;
@@ -262,7 +224,7 @@ static int keep_listings(struct catalog_txn *txn, void *arg)
 		if (r == 0)
 			node_missing_seen(withdrawing->missing, state.index);
 	}
-	if (r == 0 && !withdrawing->options.dry)
+	if (r == 0 && !withdrawing->options.signing->is_dry)
 		r = node_source_row_store(txn, source->log, catalog_buffer_span(&rows));
 	catalog_buffer_close(&scratch);
 	catalog_buffer_close(&rows);
@@ -274,7 +236,8 @@ int node_withdrawing_keep(struct node_withdrawing *withdrawing, struct node_erro
 	const struct node_control_options *control = withdrawing->options.control;
 	int r;
 
-	if (withdrawing->missing == NULL || withdrawing->options.source->settings == NULL)
+	if (withdrawing->missing == NULL ||
+	    withdrawing->options.evaluation->source->settings == NULL)
 		return 0;
 	do {
 		r = node_missing_next(withdrawing->missing, withdrawing->kept,
@@ -292,8 +255,7 @@ const struct catalog_value *node_withdrawing_missing(const struct node_withdrawi
 }
 
 /* Withdraw what is hidden, or only count it; an id may be there twice. */
-static int withdraw_hidden(struct node_withdrawing *withdrawing,
-			   struct catalog_publisher *publisher, uint64_t *counts)
+static int withdraw_hidden(struct node_withdrawing *withdrawing, uint64_t *counts)
 {
 	const char *id;
 	uint64_t reason;
@@ -304,9 +266,7 @@ static int withdraw_hidden(struct node_withdrawing *withdrawing,
 		if (r != 0)
 			break;
 		assert(reason < CATALOG_READER_HIDDEN_COUNT);
-		if (!withdrawing->options.dry)
-			r = withdraw(publisher, id,
-				     node_source_row_reason((enum catalog_reader_hidden)reason));
+		r = withdraw(withdrawing, id, (enum catalog_reader_hidden)reason);
 		counts[reason] += r == 0;
 		if (r == -ENOENT)
 			r = 0;
@@ -334,7 +294,9 @@ static int refuse(const struct node_withdrawing *withdrawing, uint64_t count, ui
 		"%s of the %s listings of %s%s (more than %u%%) %s; nothing was withdrawn%s",
 		number, live, withdrawing->options.control->member->name, under,
 		withdrawing->options.percent, what,
-		withdrawing->options.dry ? "" : ", but new and changed listings were published");
+		withdrawing->options.signing->is_dry
+			? ""
+			: ", but new and changed listings were published");
 	(void)node_error_advise(error, -EPERM, "add --yes %s", way_on);
 	return node_error_classify(error, -EPERM, NODE_ERROR_NEEDS_YES, way_on);
 }
@@ -373,7 +335,7 @@ static int guard(const struct node_withdrawing *withdrawing, enum node_source_pa
 		 struct node_error *error)
 {
 	const struct node_withdrawing_options *options = &withdrawing->options;
-	const struct node_source *source = options->source;
+	const struct node_source *source = options->evaluation->source;
 	struct total total = {.log = source->log, .part = part};
 	bool is_named = node_source_exists(source->settings), was_refused, is_refused;
 	int r;
@@ -388,7 +350,7 @@ static int guard(const struct node_withdrawing *withdrawing, enum node_source_pa
 	if (was_refused && of < count)
 		of = count;
 	is_refused = !options->yes && is_too_much(withdrawing, count, of);
-	if (r == 0 && !options->dry && is_refused != was_refused) {
+	if (r == 0 && !options->signing->is_dry && is_refused != was_refused) {
 		total.value = is_refused ? catalog_value_new_int((int64_t)of) : NULL;
 		r = is_refused && total.value == NULL
 			    ? -ENOMEM
@@ -409,14 +371,15 @@ static int guard_rebuilt(const struct node_withdrawing *withdrawing, uint64_t co
 	char number[NODE_VERIFY_NUMBER_BYTES];
 
 	if (count == 0 || options->yes || options->percent == 100 ||
-	    !node_source_is_rebuilt_bare(options->source->settings))
+	    !node_source_is_rebuilt_bare(options->evaluation->source->settings))
 		return 0;
 	node_verify_number(count, number);
-	(void)node_error_set(error, -EPERM,
-			     "the input lacks %s of the listings of %s, which may have belonged to "
-			     "the rebuilt source %s; nothing was withdrawn%s",
-			     number, options->control->member->name, options->source->name,
-			     options->dry ? "" : ", but new and changed listings were published");
+	(void)node_error_set(
+		error, -EPERM,
+		"the input lacks %s of the listings of %s, which may have belonged to "
+		"the rebuilt source %s; nothing was withdrawn%s",
+		number, options->control->member->name, options->evaluation->source->name,
+		options->signing->is_dry ? "" : ", but new and changed listings were published");
 	(void)node_error_advise(error, -EPERM, "add --yes to withdraw them");
 	return node_error_classify(error, -EPERM, NODE_ERROR_NEEDS_YES, "to withdraw them");
 }
@@ -447,16 +410,16 @@ static int write_pending(struct catalog_txn *txn, void *arg)
 /* Add refused withdrawals to the source's result as "pending": {count, ids}, for the editor. */
 static void note_pending(struct node_withdrawing *withdrawing, uint64_t count, bool are_hidden)
 {
-	struct pending pending = {withdrawing->options.source, NULL};
+	struct pending pending = {withdrawing->options.evaluation->source, NULL};
 	struct catalog_value *ids;
 	const char *id;
 	uint64_t reason;
 	int r;
 
-	if (withdrawing->options.dry || pending.source->settings == NULL)
+	if (withdrawing->options.signing->is_dry || pending.source->settings == NULL)
 		return;
 	r = are_hidden ? catalog_reader_queue_finish(withdrawing->hidden)
-		       : withdraw_missing(withdrawing, NULL);
+		       : withdraw_missing(withdrawing, false);
 	ids = catalog_value_new_list();
 	for (size_t i = 0; r == 0 && i < count && i < PENDING_NAMED_MAX; i++) {
 		if (are_hidden)
@@ -480,33 +443,27 @@ static int forget(struct catalog_txn *txn, void *arg)
 {
 	const struct node_withdrawing *withdrawing = arg;
 
-	return node_source_store_use_prefix(txn, withdrawing->options.source->log,
+	return node_source_store_use_prefix(txn, withdrawing->options.evaluation->source->log,
 					    withdrawing->prefix, false);
 }
 
-static int carry_out(struct node_withdrawing *withdrawing, struct catalog_publisher *publisher,
-		     struct node_withdrawing_counts *counts)
+static int carry_out(struct node_withdrawing *withdrawing, struct node_withdrawing_counts *counts)
 {
-	uint8_t salt[CATALOG_ENTRY_SALT_BYTES];
-	bool is_dry = withdrawing->options.dry;
-	int r = withdraw_hidden(withdrawing, publisher, counts->hidden);
+	bool is_dry = withdrawing->options.signing->is_dry;
+	int r = withdraw_hidden(withdrawing, counts->hidden);
 
 	if (r == 0 && counts->missing + counts->kept > 0)
-		r = withdraw_missing(withdrawing,
-				     is_dry || counts->missing == 0 ? NULL : publisher);
+		r = withdraw_missing(withdrawing, !is_dry && counts->missing > 0);
 	if (r != 0 || is_dry)
 		return r;
-	randombytes_buf(salt, sizeof salt);
-	if (r == 0)
-		r = catalog_publisher_flush(publisher, (int64_t)time(NULL), salt);
+	r = node_sign_flush(withdrawing->options.signing);
 	if (r == 0 && withdrawing->missing != NULL && withdrawing->prefix[0] != '\0' &&
 	    withdrawing->seen == 0 && counts->kept == 0)
 		r = catalog_store_write(withdrawing->options.control->store, forget, withdrawing);
 	return r;
 }
 
-int node_withdrawing_settle(struct node_withdrawing *withdrawing,
-			    struct catalog_publisher *publisher, bool keep_missing,
+int node_withdrawing_settle(struct node_withdrawing *withdrawing, bool keep_missing,
 			    struct node_withdrawing_counts *ret_counts,
 			    struct node_error *ret_error)
 {
@@ -541,7 +498,7 @@ int node_withdrawing_settle(struct node_withdrawing *withdrawing,
 		note_pending(withdrawing, ret_counts->refused = withdrawing->hidden_count, true);
 	if (r != 0)
 		return r;
-	r = carry_out(withdrawing, publisher, &counts);
+	r = carry_out(withdrawing, &counts);
 	if (r != 0)
 		return node_own_log_failed(options->control, ret_error, r);
 	*ret_counts = counts;
@@ -566,85 +523,53 @@ void node_withdrawing_add_counts(struct catalog_value **fields,
 	catalog_map_count(fields, "missing", counts->kept);
 }
 
-/* Whether erasing an id again would change nothing.  It is still needed to replace the reason, to
- * cancel the release of a source's row, to remove revoked entries, and in any case of doubt. */
-static bool is_erased_already(const struct node_control_options *options, const char *id,
-			      const char *reason)
+static int withdraw_alone(const struct node_control_options *options, const struct node_item *item,
+			  struct node_error *error)
 {
-	uint32_t log = options->member->index;
-	struct catalog_revoked revoked = {0};
-	struct catalog_buffer scratch = {0};
-	struct catalog_value *body = NULL;
-	struct node_source_state state;
-	struct catalog_txn *txn;
-	bool is_erased;
+	struct node_source source;
+	struct node_evaluation evaluation = {.source = &source, .limits.start = UINT64_MAX};
+	struct node_signing signing = {0};
+	int r = node_source_settings_open(options, NULL, &source, error);
 
-	if (catalog_store_begin(options->store, &txn) != 0)
-		return false;
-	is_erased = node_source_row_state(txn, log, id, &scratch, &state) == 0 &&
-		    state.hold == NODE_SOURCE_ERASED && state.body.len > 0 &&
-		    catalog_stored_withdrawal(state.body, &body) == 0 && body != NULL &&
-		    strcmp(catalog_value_get_text(body, "reason"), reason) == 0 &&
-		    catalog_revoked_find(txn, options->charter, log, true, &revoked) == 0 &&
-		    revoked.count == 0;
-	catalog_store_end(txn);
-	free(revoked.changes);
-	catalog_value_free(body);
-	catalog_buffer_close(&scratch);
-	return is_erased;
+	if (r == 0 && (r = node_own_log_signing(options, &signing)) != 0)
+		r = node_own_log_failed(options, error, r);
+	if (r == 0)
+		r = node_withdrawing_item(options, &evaluation, &signing, item, error);
+	if (r == 0 && ((r = node_via_add_details(options, signing.publisher)) != 0 ||
+		       (r = node_sign_flush(&signing)) != 0))
+		r = node_own_log_failed(options, error, r);
+	node_sign_close(&signing);
+	node_evaluation_close(&evaluation);
+	node_source_close(&source);
+	return r;
 }
 
 int node_withdrawing_one(const struct node_control_options *options,
 			 const struct catalog_value *request, struct catalog_value **ret_answer,
 			 struct node_error *ret_error)
 {
-	const char *id = catalog_value_text(catalog_value_get(request, "id"));
-	const char *reason = catalog_value_text(catalog_value_get(request, "reason"));
-	enum catalog_publisher_withdrawal withdrawal = catalog_value_get_bool(request, "erase")
-							       ? CATALOG_PUBLISHER_ERASE
-							       : CATALOG_PUBLISHER_WITHDRAW;
-	struct catalog_publisher *publisher = NULL;
-	uint8_t salt[CATALOG_ENTRY_SALT_BYTES];
+	struct node_item item = {.operation = catalog_value_get_bool(request, "erase")
+						      ? NODE_OP_ERASE
+						      : NODE_OP_WITHDRAW,
+				 .id = catalog_value_get_text(request, "id"),
+				 .reason = catalog_value_get_text(request, "reason")};
+	int64_t expected = catalog_value_get_int(request, "expected_entry", 0);
 	struct catalog_log_status after;
 	struct catalog_value *fields;
 	int r = node_own_log_check_key(options, ret_error);
 
+	if (r == 0 && expected < 0)
+		r = node_error_set(ret_error, -EINVAL,
+				   "expected_entry must be the index of an entry");
+	if (catalog_value_get(request, "expected_entry") != NULL)
+		node_item_expect(&item, expected);
+	if (r == 0)
+		r = node_own_log_check(options, request, "withdraw", &after, ret_error);
+	if (r == 0)
+		r = withdraw_alone(options, &item, ret_error);
 	if (r != 0)
 		return r;
-	if (catalog_id_check(id) != 0)
-		return node_error_set(ret_error, -EINVAL,
-				      "withdraw: \"%.80s\" is not a valid id; expected 1 to 200 "
-				      "bytes without white space or control characters",
-				      id);
-	r = node_own_log_check(options, request, "withdraw", &after, ret_error);
-	if (r == 0)
-		r = node_expected_check(options, id, request, ret_error);
-	if (r != 0)
-		return r;
-	r = node_own_log_publisher(options, &publisher);
-	if (r != 0)
-		return node_own_log_failed(options, ret_error, r);
-	catalog_publisher_watch(publisher, node_erased_record);
-	randombytes_buf(salt, sizeof salt);
-	if (withdrawal != CATALOG_PUBLISHER_ERASE ||
-	    !is_erased_already(options, id, reason != NULL ? reason : ""))
-		r = catalog_publisher_withdraw(publisher, id, withdrawal, reason,
-					       (int64_t)time(NULL), salt);
-	if (r == -ENOENT) {
-		catalog_publisher_free(publisher);
-		return node_error_set(ret_error, r,
-				      "nothing to withdraw: %s has no current listing with id "
-				      "\"%s\"; see 'fedcat list'",
-				      options->member->name, id);
-	}
-	if (r == 0)
-		r = node_via_add_details(options, publisher);
-	randombytes_buf(salt, sizeof salt);
-	if (r == 0)
-		r = catalog_publisher_flush(publisher, (int64_t)time(NULL), salt);
-	catalog_publisher_free(publisher);
-	if (r == 0)
-		r = node_own_log_status(options, &after);
+	r = node_own_log_status(options, &after);
 	if (r == 0) {
 		fields = catalog_map_new();
 		node_own_log_add_checkpoint(&fields, &after);

@@ -8,23 +8,22 @@
 
 #include <stdint.h>
 
-#include "catalog/ledger/publish/publisher.h"
-#include "catalog/format/build/hidden.h"
 #include "node/answer/control.h"
+#include "node/publish/evaluate.h"
+#include "node/publish/sign.h"
 
-#define NODE_WITHDRAWING_NAMED_MAX  1000
-#define NODE_WITHDRAWING_REASON_MAX 1000 /* bytes */
+#define NODE_WITHDRAWING_NAMED_MAX 1000
 
-struct node_source;
 struct node_withdrawing;
 
 struct node_withdrawing_options {
 	const struct node_control_options *control; /* borrowed */
-	const struct node_source *source;           /* borrowed */
-	uint64_t size, live;                        /* of the log before the run */
+	struct node_evaluation *evaluation;         /* borrowed */
+	struct node_signing *signing;               /* borrowed */
+	uint64_t live;                              /* of the log before the run */
 	bool missing;                               /* withdraw listings missing from the source */
 	unsigned percent;                           /* of the listings; more need confirmation */
-	bool yes, dry;
+	bool yes;
 };
 
 struct node_withdrawing_counts {
@@ -38,12 +37,6 @@ struct node_withdrawing_counts {
 int node_withdrawing_new(const struct node_withdrawing_options *options,
 			 struct node_withdrawing **ret_withdrawing);
 void node_withdrawing_free(struct node_withdrawing *withdrawing); /* NULL is allowed */
-
-/* Return the prefix of the run's ids, "" if there is none; borrowed. */
-const char *node_withdrawing_prefix(const struct node_withdrawing *withdrawing);
-
-/* Return the size of the log before the run. */
-uint64_t node_withdrawing_start(const struct node_withdrawing *withdrawing);
 
 /* Return whether the run needs to track which listings the source contains. */
 bool node_withdrawing_looks(const struct node_withdrawing *withdrawing);
@@ -65,25 +58,19 @@ const struct catalog_value *node_withdrawing_missing(const struct node_withdrawi
 int node_withdrawing_keep(struct node_withdrawing *withdrawing, struct node_error *ret_error);
 
 /* Withdraw the missing and hidden listings, or none if there are too many.  With keep_missing,
- * withdraw only the hidden ones.  publisher must have nothing pending.
+ * withdraw only the hidden ones.  Everything so far must be committed.
  * Returns 0, -EPERM, -ESTALE, -ENOSPC, -ENOMEM, -EIO. */
-int node_withdrawing_settle(struct node_withdrawing *withdrawing,
-			    struct catalog_publisher *publisher, bool keep_missing,
+int node_withdrawing_settle(struct node_withdrawing *withdrawing, bool keep_missing,
 			    struct node_withdrawing_counts *ret_counts,
 			    struct node_error *ret_error);
 
-/* Return the reason that is signed for a listing that its source hides; for CATALOG_READER_SHOWN,
- * for one that is missing. */
-const char *node_withdrawing_reason(enum catalog_reader_hidden hidden);
-
-/* For publish-withdraw {items: [{id, [reason], [erase], [expected_entry]}], [more]} -> {kept},
- * which commits the run's earlier puts, and then its withdrawals unless more of them follow. Checks
- * all items, and appends their withdrawals.  publisher must have nothing pending about their ids.
- * Returns 0, -EINVAL, -EBADE (node/answer/expected.h), -ENOENT if there is nothing to withdraw
- * under an id, or as node_withdrawing_settle(). */
-int node_withdrawing_items(const struct node_withdrawing *withdrawing,
-			   struct catalog_publisher *publisher, const struct catalog_value *items,
-			   struct node_error *ret_error);
+/* Evaluate and sign one item of publish-withdraw {items, [more]} -> {kept}, which commits the run's
+ * earlier puts, and then its withdrawals unless more of them follow.  Nothing about its id may be
+ * uncommitted.  Returns 0, -EINVAL, -EBADE if it is stale, -ENOENT if there is nothing to withdraw,
+ * or as node_withdrawing_settle(). */
+int node_withdrawing_item(const struct node_control_options *control,
+			  struct node_evaluation *evaluation, struct node_signing *signing,
+			  const struct node_item *item, struct node_error *ret_error);
 
 /* Add "withdrawn", "withdrawn_as" and "missing" to a map of catalog/base/map.h. */
 void node_withdrawing_add_counts(struct catalog_value **fields,

@@ -76,7 +76,7 @@ int node_client_put(struct node_client *client, const char *id, struct catalog_s
 		    struct node_error *ret_error);
 int node_client_reject(struct node_client *client, const char *id, struct node_error *ret_error);
 
-/* As node_client_put(), for any item of publish-put (node/answer/source.h), which is borrowed. */
+/* As node_client_put(), for any item of publish-put (node/item/item.h), which is borrowed. */
 int node_client_put_item(struct node_client *client, const struct catalog_value *item,
 			 struct node_error *ret_error);
 

@@ -75,7 +75,7 @@ static bool is_source_decision(struct catalog_span key, struct catalog_span valu
 	case NODE_SOURCE_PUBLICATION: return is_full;
 	case NODE_SOURCE_ROW:
 		return node_source_row_decode(&value, &row) == 0 &&
-		       (is_full || row.hold != NODE_SOURCE_NOT_HELD);
+		       (is_full || row.hold != NODE_REASON_NONE);
 	default: return false;
 	}
 }

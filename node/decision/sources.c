@@ -185,8 +185,8 @@ static int merge_row(const struct item *item, const struct node_snapshot_row *ro
 		return other.hold == own.hold && !other.is_released
 			       ? put_row(item, row, &own, &other)
 			       : 0;
-	is_new_hold = other.hold != NODE_SOURCE_NOT_HELD && other.hold != own.hold &&
-		      own.hold != NODE_SOURCE_UNTICKED;
+	is_new_hold = other.hold != NODE_REASON_NONE && other.hold != own.hold &&
+		      own.hold != NODE_REASON_UNTICKED;
 	is_later_identity = item->merge->is_later && other.hold == own.hold && !other.is_released &&
 			    node_base_decode(other.versions[0].base, &base) == 0 && base.count == 0;
 	if (r == 0 && !is_new_hold && !is_later_identity)

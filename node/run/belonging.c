@@ -247,7 +247,9 @@ static int judge(struct node_run_belonging *b, const struct sample *sample)
 				"differ; nothing was published; publish the lists separately%s",
 				catalog_value_get_text(b->found, "name"),
 				catalog_value_get_text(source, "name"),
-				b->run->options.is_http ? "" : ", or together with --source NAME");
+				b->run->options.caller == NODE_RUN_BY_HTTP
+					? ""
+					: ", or together with --source NAME");
 	}
 	return 0;
 }

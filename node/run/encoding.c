@@ -40,7 +40,7 @@ static int refuse(struct node_run *run, const struct catalog_value *found)
 	node_run_state_remedy(run, "encoding", name);
 	if (r != 0)
 		r = node_run_state_no_memory(run);
-	else if (run->options.is_http)
+	else if (run->options.caller == NODE_RUN_BY_HTTP)
 		r = node_error_set(&run->error, -EPERM, "%s; send it as UTF-8", (char *)text.bytes);
 	else if (node_source_is_kind(run->settings, "config"))
 		r = node_error_set(&run->error, -EPERM,
@@ -104,7 +104,9 @@ void node_run_encoding_explain(struct node_run *run)
 		snprintf(error.text + len, sizeof error.text - len,
 			 "; the file is not UTF-8, and was read as %s%s",
 			 catalog_value_get_text(found, "encoding"),
-			 run->options.is_http ? "" : " (name another encoding with --encoding)");
+			 run->options.caller == NODE_RUN_BY_HTTP
+				 ? ""
+				 : " (name another encoding with --encoding)");
 	catalog_value_free(found);
 	run->part = part;
 	run->ending = NODE_RUN_BAD_FILE;

@@ -25,7 +25,7 @@ static void on_rejected(void *arg, const char *id, const char *path, const char 
 		run->ending = NODE_RUN_BAD_RECORD;
 }
 
-/* A node_published_ask.  A failure ends the run. */
+/* A node_item_ask.  A failure ends the run. */
 static int ask(void *arg, struct catalog_value *request, struct catalog_value **ret_answer,
 	       struct node_error *ret_error)
 {
@@ -80,7 +80,7 @@ static void explain_file(struct node_run *run, int r, const char *why)
 		why = run->hooks->explain_absent(source->path, nearby);
 	else if (why[0] == '\0')
 		why = node_error_words(r);
-	if (run->options.is_http)
+	if (run->options.caller == NODE_RUN_BY_HTTP)
 		(void)node_error_set(&run->error, r, "%s", why);
 	else if (source->format != NULL)
 		(void)node_error_set(&run->error, r, "%s (%s): %s", source->name, source->format,
@@ -152,7 +152,7 @@ static int read_part(struct node_run *run, const struct catalog_reader_options *
 		options.format_name = part->page_format;
 	if (part->is_supplement) /* its notes would repeat those of the earlier pages */
 		options.noted = NULL;
-	if (run->options.is_http && options.mapping == NULL &&
+	if (run->options.caller == NODE_RUN_BY_HTTP && options.mapping == NULL &&
 	    (role != NODE_READER_READ_SAMPLE || run->tables == NULL))
 		role = callback == NULL ? NODE_READER_READ_BODY_AHEAD : NODE_READER_READ_BODY;
 	r = open_file(run->input, part->path, &file);

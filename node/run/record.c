@@ -3,13 +3,10 @@
 #include <errno.h>
 #include <string.h>
 
-#include "catalog/base/map.h"
 #include "catalog/base/utf8.h"
-#include "catalog/base/value_get.h"
-#include "catalog/format/naming.h"
 #include "catalog/format/spool/queue.h"
 #include "catalog/ledger/publish/prefix.h"
-#include "node/source/published.h"
+#include "node/item/record.h"
 #include "node/temporary.h"
 
 const char *node_run_record_id(const struct node_run *run, const char *id,
@@ -18,24 +15,43 @@ const char *node_run_record_id(const struct node_run *run, const char *id,
 	return catalog_prefix_apply(run->options.prefix, id, room);
 }
 
-/* Send a record with any decision about its conflicts, or the row of a record that is not public.
- */
+/* Add the answers that the command line has for an item.  *ret_paths is NULL or the list that it
+ * borrows, which the caller owns.  Returns 0, -ENOMEM. */
+static int add_answers(const struct node_run *run, struct node_item *item,
+		       struct catalog_value **ret_paths)
+{
+	const char *change = node_run_given_answer_to(run->given, NODE_QUESTION_CHANGE, item->id);
+	enum node_choice row =
+		node_item_choice(node_run_given_answer_to(run->given, NODE_QUESTION_ROW, item->id));
+	bool is_public = item->operation == NODE_OP_RECORD;
+
+	if (is_public ||
+	    (row == NODE_CHOICE_REFUSE && node_reason_get(item->hold.reason)->waits_cell))
+		item->choices.row = row;
+	if (run->settings == NULL)
+		item->choices.links = node_item_choice(
+			node_run_given_answer_to(run->given, NODE_QUESTION_LINKS, ""));
+	if (change[0] == '\0' || !(is_public || item->hold.reason == NODE_REASON_UNDECIDED))
+		return 0;
+	*ret_paths = node_run_given_value(run->given, "property") != NULL
+			     ? node_run_given_list(run->given, "property")
+			     : node_item_all_paths();
+	if (node_item_choice(change) == NODE_CHOICE_REFUSE)
+		item->choices.keep = *ret_paths;
+	else
+		item->choices.take = *ret_paths;
+	return *ret_paths != NULL ? 0 : -ENOMEM;
+}
+
+/* Send a record that is valid or not public, with its answers. */
 static int put(struct node_run *run, const char *id, const struct catalog_reader_record *record)
 {
-	const char *change = node_run_given_answer_to(run->given, NODE_QUESTION_CHANGE, id);
-	const char *row = node_run_given_answer_to(run->given, NODE_QUESTION_ROW, id);
-	const char *decision = change[0] == '\0'               ? NULL
-			       : strcmp(change, "refuse") == 0 ? "keep"
-							       : "take";
 	const char *old = run->match != NULL ? node_match_renamed(run->match) : NULL;
-	const char *withheld = run->match != NULL ? node_match_withheld(run->match) : NULL;
-	bool is_public = record->hidden == CATALOG_READER_SHOWN;
-	bool takes_answers = is_public || record->hold.is_undecided;
-	bool releases = strcmp(row, "accept") == 0;
-	struct catalog_value *item = NULL;
-	int r;
+	struct node_item item = node_item_record(record, id);
+	struct catalog_value *paths = NULL, *form;
+	int r = add_answers(run, &item, &paths);
 
-	if (is_public && old != NULL)
+	if (item.operation == NODE_OP_RECORD && old != NULL)
 		node_run_findings_add(run->tally.finds,
 				      &(struct node_run_find){.what = "new",
 							      .kind = "resembles a missing listing",
@@ -43,62 +59,22 @@ static int put(struct node_run *run, const char *id, const struct catalog_reader
 							      .place = record->place,
 							      .id = id,
 							      .found = old});
-	if (is_public && decision == NULL && row[0] == '\0' && !record->is_stated &&
-	    !record->is_open && withheld == NULL)
+	item.resembles = run->match != NULL ? node_match_withheld(run->match) : NULL;
+	if (r == 0 && node_item_is_plain(&item)) /* most are, and these are not decoded */
 		return node_client_put(run->client, id, record->encoded, &run->error);
-	r = node_published_item(id, record, &item);
-	if (item != NULL && (takes_answers || record->hold.is_remark) &&
-	    strcmp(row, "refuse") == 0) {
-		if (is_public)
-			catalog_map_value(&item, "record", catalog_value_take(item, "listing"));
-		catalog_map_value(&item, "hold",
-				  catalog_map_of("reason", catalog_value_new_string("unticked")));
-	}
-	catalog_map_optional(&item, "resembles", withheld);
-	if (run->settings == NULL)
-		catalog_map_optional(&item, "links",
-				     node_run_given_answer_to(run->given, NODE_QUESTION_LINKS, ""));
-	if (is_public && releases)
-		catalog_map_bool(&item, "release", true);
-	if (takes_answers && decision != NULL &&
-	    node_run_given_value(run->given, "property") != NULL)
-		catalog_map_value(&item, decision, node_run_given_list(run->given, "property"));
-	else if (takes_answers && decision != NULL) /* the empty path selects all conflicts */
-		catalog_map_texts(&item, decision, "", 1, 1);
-	if (item == NULL)
-		return node_error_set(&run->error, r != 0 ? r : -ENOMEM,
-				      "cannot send the record %s: %s", id,
-				      node_error_words(r != 0 ? r : -ENOMEM));
-	r = node_client_put_item(run->client, item, &run->error);
-	catalog_value_free(item);
+	form = r == 0 ? node_item_encode(&item) : NULL;
+	r = form != NULL ? node_client_put_item(run->client, form, &run->error)
+			 : node_error_set(&run->error, -ENOMEM,
+					  "cannot send the record %s: out of memory", id);
+	catalog_value_free(form);
+	catalog_value_free(paths);
 	return r;
 }
 
-/* Find the reader's id of a record without a listing, for which the node can find no alias: its
- * former id, if that is listed with the same title.  Returns 0, or as node_client_call(). */
-static int find_listed_id(struct node_run *run, const struct catalog_reader_record *record,
-			  const char **ret_id)
+static int ask(void *client, struct catalog_value *request, struct catalog_value **ret_answer,
+	       struct node_error *ret_error)
 {
-	char room[CATALOG_ID_BYTES_MAX + 1], title[CATALOG_ID_BYTES_MAX + 1];
-	struct catalog_value *request, *answer = NULL;
-	struct node_error error;
-	int r;
-
-	*ret_id = record->id;
-	if (record->former_id == NULL || !run->is_unattended ||
-	    (record->encoded.len > 0 && record->hidden == CATALOG_READER_SHOWN))
-		return 0;
-	request = node_run_state_request("version");
-	catalog_map_text(&request, "id", node_run_record_id(run, record->former_id, room));
-	r = node_client_call(run->client, request, &answer, &error);
-	catalog_reader_naming_title(catalog_value_get(answer, "listing"), title);
-	catalog_value_free(answer);
-	if (r == 0 && strcmp(title, record->title) == 0)
-		*ret_id = record->former_id;
-	if (r == 0 || r == -ENOENT)
-		return 0;
-	run->error = error;
-	return r;
+	return node_client_call(client, request, ret_answer, ret_error);
 }
 
 /* Tell the node of a record, if there is something to tell.  Returns 0, or as node_client_put(). */
@@ -108,7 +84,8 @@ static int pass_on(struct node_run *run, const struct catalog_reader_record *rec
 	const char *read_id, *id;
 	bool is_matched = run->settings != NULL && !record->has_identifier;
 	bool stays = record->is_doubtful || run->options.keeps_hidden;
-	int r = find_listed_id(run, record, &read_id);
+	int r = node_item_record_id(record, run->options.prefix, run->is_unattended, ask,
+				    run->client, &read_id, &run->error);
 
 	if (r != 0 || read_id == NULL)
 		return r;
@@ -143,7 +120,8 @@ static int take(struct node_run *run, const struct catalog_reader_record *record
 		run->ending = NODE_RUN_INTERRUPTED;
 		return -EINTR;
 	}
-	if (run->options.is_http && record->id != NULL) /* a client knows only complete ids */
+	if (run->options.caller == NODE_RUN_BY_HTTP &&
+	    record->id != NULL) /* a client knows only complete ids */
 		counted.id = node_run_record_id(run, record->id, room);
 	node_run_tally_add(&run->tally, &counted, repairs);
 	if (run->options.is_strict && record->problem != NULL) {

@@ -229,7 +229,7 @@ void node_run_report_add_source(struct node_run *run, const struct catalog_value
 	for (size_t i = 0; i < sizeof fields / sizeof *fields; i++) {
 		uint64_t count = catalog_value_get_count(answer, fields[i].count);
 
-		if (run->settings == NULL && !run->options.is_http && count == 0)
+		if (run->settings == NULL && run->options.caller != NODE_RUN_BY_HTTP && count == 0)
 			continue;
 		catalog_map_count(report, fields[i].count, count);
 		if (fields[i].list != NULL)

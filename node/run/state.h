@@ -56,12 +56,17 @@ struct node_run_input {
 	const struct node_body_lines *lines; /* if not NULL, they replace the only file */
 };
 
+enum node_run_caller : uint8_t {
+	NODE_RUN_BY_COMMAND,
+	NODE_RUN_BY_HARVEST,
+	NODE_RUN_BY_HTTP, /* messages name parameters instead of options */
+};
+
 /* Strings are borrowed. */
 struct node_run_options {
 	bool is_strict, withdraws, erases_older, yes;
-	bool keeps_hidden;   /* the client may not withdraw, so listings of private records stay */
-	bool is_http;        /* messages name parameters instead of options */
-	bool is_harvest;     /* the harvester has started the run */
+	bool keeps_hidden; /* the client may not withdraw, so listings of private records stay */
+	enum node_run_caller caller;
 	bool expects_source; /* it fails unless the store has the source */
 	const char *source;  /* the name that was given; NULL: none */
 	const char *prefix;  /* "": none */

@@ -9,8 +9,8 @@
 #include "catalog/base/one_of.h"
 #include "catalog/base/unpack.h"
 #include "catalog/base/value_get.h"
-#include "node/source/change_list.h"
-#include "node/source/question_record.h"
+#include "node/publish/change_list.h"
+#include "node/publish/question_record.h"
 
 #define FIRST_MAX 3 /* places that are named */
 

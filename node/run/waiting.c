@@ -6,6 +6,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
+#include "node/item/item.h"
 #include "node/source/row.h"
 #include "node/run/state.h"
 
@@ -50,22 +51,22 @@ int node_run_waiting_move(const struct node_run_given *given, struct node_client
 
 	for (size_t i = 0; r == 0 && node_run_given_answer(given, &i, &answer);) {
 		const struct catalog_value *row;
-		struct catalog_value *move;
 
 		if (answer.kind != NODE_QUESTION_ROW || strcmp(answer.answer, "move") != 0)
 			continue;
 		if (catalog_value_count(waiting) == 0)
 			r = node_run_waiting_rows(given, client, name, "waiting", waiting);
 		row = catalog_values_find(waiting, "id", answer.subject);
-		if (r == 0 && node_hold_parse(catalog_value_get_text(row, "waiting")) !=
-				      NODE_SOURCE_DUPLICATE)
+		if (r == 0 && node_reason_in(row, "waiting") != NODE_REASON_DUPLICATE)
 			r = node_error_set(given->error, -ENOENT,
 					   "row:%.200s: the last run of %s reported no listing "
 					   "that could be moved; see 'fedcat source show %s'",
 					   answer.subject, name, name);
-		move = catalog_map_of("move", catalog_value_new_string(name));
-		catalog_map_text(&move, "id", catalog_value_get_text(row, "like"));
-		catalog_map_push(&lack, rows, move);
+		catalog_map_push(&lack, rows,
+				 node_item_encode(&(struct node_item){
+					 .operation = NODE_OP_ANSWER,
+					 .id = catalog_value_get_text(row, "like"),
+					 .choices.move = name}));
 	}
 	if (r == 0 && lack != 0)
 		r = node_error_set(given->error, -ENOMEM, "out of memory");
@@ -86,7 +87,7 @@ static void accept_remark(const struct catalog_value *row,
 	const char *column = catalog_value_get_text(hold, "column");
 	char key[NODE_LAYOUT_KEY_BYTES], other[NODE_LAYOUT_KEY_BYTES];
 
-	if (strcmp(catalog_value_get_text(row, "waiting"), NODE_SOURCE_REMARK) == 0 &&
+	if (node_reason_in(row, "waiting") == NODE_REASON_REMARK &&
 	    (answer->kind == NODE_QUESTION_ROW
 		     ? strcmp(id, answer->subject) == 0
 		     : column[0] != '\0' && strcmp(node_layout_key(column, key),

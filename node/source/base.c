@@ -271,10 +271,9 @@ struct catalog_value *node_base_keys_to_value(const struct node_base_keys *keys)
 	return node_base_to_value((struct catalog_span){bytes, sizeof bytes});
 }
 
-static int read_base64(const struct catalog_value *value, struct catalog_buffer *out)
+static int read_base64(const char *text, struct catalog_buffer *out)
 {
-	const char *text = catalog_value_text(value);
-	size_t len = text != NULL ? catalog_value_text_len(value) : 0;
+	size_t len = text != NULL ? strlen(text) : 0;
 	struct base64_decode_ctx context;
 
 	out->len = 0;
@@ -291,10 +290,10 @@ static int read_base64(const struct catalog_value *value, struct catalog_buffer 
 	return -EBADMSG;
 }
 
-int node_base_from_value(const struct catalog_value *value, struct catalog_buffer *out)
+int node_base_from_text(const char *text, struct catalog_buffer *out)
 {
 	struct node_base base;
-	int r = read_base64(value, out);
+	int r = read_base64(text, out);
 
 	return r != 0 ? r : node_base_decode(catalog_buffer_span(out), &base);
 }
@@ -302,7 +301,7 @@ int node_base_from_value(const struct catalog_value *value, struct catalog_buffe
 int node_base_keys_from_value(const struct catalog_value *value, struct node_base_keys *ret_keys)
 {
 	struct catalog_buffer bytes = {0};
-	int r = read_base64(value, &bytes);
+	int r = read_base64(catalog_value_text(value), &bytes);
 
 	if (r == 0 && bytes.len != KEYS_BYTES)
 		r = -EBADMSG;

@@ -97,7 +97,7 @@ struct catalog_value *node_base_to_value(struct catalog_span base);
 struct catalog_value *node_base_keys_to_value(const struct node_base_keys *keys);
 
 /* Convert back and validate. The base replaces the content of out. Return 0, -EBADMSG, -ENOMEM. */
-int node_base_from_value(const struct catalog_value *value, struct catalog_buffer *out);
+int node_base_from_text(const char *text, struct catalog_buffer *out);
 int node_base_keys_from_value(const struct catalog_value *value, struct node_base_keys *ret_keys);
 
 #endif

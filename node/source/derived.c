@@ -6,10 +6,12 @@
 #include <string.h>
 
 #include "catalog/base/count.h"
+#include "catalog/base/span.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "catalog/ledger/publish/canonical.h"
 #include "catalog/model/scanned.h"
+#include "catalog/model/stored.h"
 #include "catalog/model/translations.h"
 #include "catalog/vocabulary/access.h"
 #include "catalog/vocabulary/attached.h"
@@ -278,5 +280,44 @@ int node_derived_carry(struct catalog_value *listing, const struct catalog_value
 	if (r == 0 && has_files)
 		r = node_derived_carry_profiles(listing, given, given);
 	catalog_value_free(given);
+	return r;
+}
+
+int node_derived_replace(const struct catalog_value *listing, const struct catalog_value *previous,
+			 size_t bytes_max, struct catalog_value **ret_copy)
+{
+	struct catalog_value *copy;
+	int r;
+
+	*ret_copy = NULL;
+	/* The size of the listing is not checked, because it may still shrink here. */
+	if ((!node_derived_any(previous) && !node_derived_any(listing)) ||
+	    catalog_listing_check_depth(listing) != 0 ||
+	    catalog_listing_check_properties(listing, CATALOG_LISTING_ANY_KEYS) != 0)
+		return 0;
+	if (bytes_max == 0 || bytes_max > CATALOG_LISTING_BYTES_MAX)
+		bytes_max = CATALOG_LISTING_BYTES_MAX;
+	copy = catalog_value_clone(listing);
+	r = copy == NULL ? -ENOMEM : node_derived_carry(copy, previous, bytes_max);
+	if (r == 0 && !catalog_value_equal(copy, listing))
+		*ret_copy = copy;
+	else
+		catalog_value_free(copy);
+	return r;
+}
+
+int node_derived_keep(const struct catalog_value *listing, struct catalog_span current,
+		      size_t bytes_max, struct catalog_value **ret_copy)
+{
+	struct catalog_value *previous = NULL;
+	int r = 0;
+
+	/* Most listings have no derived values, and are not decoded. */
+	if (catalog_span_has(current, CATALOG_SCANNED_KEY) ||
+	    catalog_span_has(current, CATALOG_TRANSLATIONS_KEY))
+		r = catalog_stored_decode(current, CATALOG_LISTING_ANY_KEYS, &previous);
+	if (r != -ENOMEM) /* an unreadable version has none */
+		r = node_derived_replace(listing, previous, bytes_max, ret_copy);
+	catalog_value_free(previous);
 	return r;
 }

@@ -30,6 +30,14 @@ int node_derived_strip(struct catalog_value *listing);
 int node_derived_carry(struct catalog_value *listing, const struct catalog_value *previous,
 		       size_t bytes_max);
 
+/* As node_derived_carry(), in a copy that the caller owns.  *ret_copy is NULL if nothing changes,
+ * or if the listing is invalid.  bytes_max is the charter's limit, or 0.  The second function takes
+ * the values from an encoded version, which may be empty.  Return 0, -ENOMEM. */
+int node_derived_replace(const struct catalog_value *listing, const struct catalog_value *previous,
+			 size_t bytes_max, struct catalog_value **ret_copy);
+int node_derived_keep(const struct catalog_value *listing, struct catalog_span current,
+		      size_t bytes_max, struct catalog_value **ret_copy);
+
 /* No scan repeats the profile of an attached file, so copy each one of from that the checksum in
  * given does not contradict. given may be listing itself. Returns 0, -ENOMEM. */
 int node_derived_carry_profiles(struct catalog_value *listing, const struct catalog_value *given,

@@ -6,7 +6,7 @@
 
 #include "catalog/base/value_get.h"
 #include "catalog/model/stored.h"
-#include "node/source/hold.h"
+#include "node/item/reason.h"
 #include "node/source/index.h"
 
 #define SLOTS             ((size_t)2 * NODE_SOURCE_EVIDENCE_RECORDS_MAX)
@@ -211,7 +211,7 @@ int node_source_evidence_compare(void *evidence, const struct catalog_value *row
 
 		if (catalog_value_get_bool(row, "adoptable") != comparison->target.adopts ||
 		    (comparison->target.ignores_copies &&
-		     node_hold_named(catalog_value_get_text(row, "waiting"))->is_copy))
+		     node_reason_named(catalog_value_get_text(row, "waiting"))->is_copy))
 			continue;
 		compare_row(comparison, row, catalog_value_get(row, "keys"));
 		for (size_t k = 0; k < catalog_value_count(former); k++)

@@ -8,6 +8,7 @@
 #include "catalog/model/stored.h"
 #include "node/source/gate.h"
 #include "node/source/publication.h"
+#include "node/source/source.h"
 
 struct search {
 	struct catalog_txn *txn;
@@ -104,7 +105,7 @@ static int removes_value(void *arg, const struct catalog_entry *entry)
 	if (r == 0)
 		r = node_source_row_state(search->txn, search->source->log, entry->id,
 					  &search->scratch, &state);
-	return r != 0 ? r : erases || state.hold != NODE_SOURCE_WITHDRAWN;
+	return r != 0 ? r : erases || state.hold != NODE_REASON_WITHDRAWN;
 }
 
 /* Returns 1 if an entry of a publication passes a test.  One that is gone passes, or pruning would
@@ -154,17 +155,19 @@ static int has_open_gap(struct search *search, node_publication_test *sign,
 int node_forgotten_check(struct node_source *source, struct catalog_txn *txn, bool is_review)
 {
 	struct search search = {.txn = txn, .source = source};
+	enum node_history lost = NODE_HISTORY_LOST_ROWS;
 	int r;
 
 	if (!catalog_value_get_bool(source->settings, "has_run")) {
 		r = is_review ? adopts_orphan(&search) : 0;
 	} else if ((r = node_publication_has_gap(txn, source->log, 0, UINT64_MAX)) > 0) {
 		r = has_open_gap(&search, removes_value, adds_value);
-		source->has_lost_removal = r > 0;
-		if (r == 0 && is_review)
+		if (r > 0)
+			lost = NODE_HISTORY_LOST_REMOVAL;
+		else if (r == 0 && is_review)
 			r = has_open_gap(&search, NULL, adds_listing);
 	}
 	catalog_buffer_close(&search.scratch);
-	source->may_have_forgotten = r > 0;
+	source->history = r > 0 ? lost : NODE_HISTORY_TRUSTED;
 	return r > 0 ? 0 : r;
 }

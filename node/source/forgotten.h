@@ -24,10 +24,18 @@
 #ifndef NODE_SOURCE_FORGOTTEN_H
 #define NODE_SOURCE_FORGOTTEN_H
 
-#include "node/source/source.h"
+#include "catalog/store/store.h"
 
-/* Set may_have_forgotten and has_lost_removal for the selected source.  Returns 0, -ENOMEM, -EIO.
- */
+struct node_source;
+
+/* What a source may have lost.  Each level includes the earlier ones. */
+enum node_history : uint8_t {
+	NODE_HISTORY_TRUSTED,
+	NODE_HISTORY_LOST_ROWS,    /* the first line of the table above */
+	NODE_HISTORY_LOST_REMOVAL, /* the second */
+};
+
+/* Set the history of the selected source.  Returns 0, -ENOMEM, -EIO. */
 [[nodiscard]] int node_forgotten_check(struct node_source *source, struct catalog_txn *txn,
 				       bool is_review);
 

@@ -412,9 +412,9 @@ struct node_gate_verdict node_gate_judge(int *error, const struct node_gate *gat
 	if (node_erased_is_in(error, gate->erased, whole.key, whole.value[RECORD]) ||
 	    (gate->erased != NULL && whole.value[RECORD] != NULL &&
 	     node_phrase_is_in(error, &gate->erased->phrases, whole.key, whole.subkey, NULL)))
-		verdict.reason = "erased";
+		verdict.reason = NODE_REASON_ERASED;
 	else if (is_rights && gate->wording.is_unconfirmed)
-		verdict.reason = "wording";
+		verdict.reason = NODE_REASON_WORDING;
 	if (!is_term(&whole) || (old = restrictions(error, gate, &whole, LISTING)) == 0)
 		return verdict;
 	now = restrictions(error, gate, &whole, RECORD);
@@ -422,20 +422,22 @@ struct node_gate_verdict node_gate_judge(int *error, const struct node_gate *gat
 	verdict.loosens = (old & ~now) != 0 || is_obscured || lacks_part;
 	if (is(field, "policy") && whole.value[RECORD] != NULL)
 		lacks_part = drops_ban(error, parts, &whole, &verdict.loosens);
-	if (verdict.reason != NULL || gate->only_reports)
+	if (verdict.reason != NODE_REASON_NONE || gate->care == NODE_REPORTS)
 		return verdict;
 	if (lacks_part || is_blank(gate, value_in(parts->raw, &whole))) {
 		if (catalog_value_get_bool(catalog_value_get(gate->changes, "stated"),
 					   name_of(&whole)) ||
 		    (is(field, "accessRights") && now > old))
 			return verdict;
-		if (!gate->is_stated && !(gate->is_open && is_from_flags(&whole)))
-			verdict.reason = "absent";
-	} else if (is_obscured && !gate->is_verbatim) {
-		verdict.reason = "absent";
+		if (gate->statement <
+		    (is_from_flags(&whole) ? NODE_STATES_OPEN : NODE_STATES_ABSENCE))
+			verdict.reason = NODE_REASON_ABSENT;
+	} else if (is_obscured && gate->statement != NODE_STATES_ALL) {
+		verdict.reason = NODE_REASON_ABSENT;
 	}
-	if (verdict.reason == NULL && verdict.loosens && gate->is_review)
-		verdict.reason = "loosened";
+	if (verdict.reason == NODE_REASON_NONE && verdict.loosens &&
+	    gate->care == NODE_ASKS_IF_LOOSER)
+		verdict.reason = NODE_REASON_LOOSENED;
 	return verdict;
 }
 

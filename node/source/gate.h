@@ -7,7 +7,9 @@
 #ifndef NODE_SOURCE_GATE_H
 #define NODE_SOURCE_GATE_H
 
+#include "node/item/item.h"
 #include "node/source/fields.h"
+#include "node/source/forgotten.h"
 #include "node/source/wording.h"
 
 #define NODE_GATE_TERMS "license rights policy"
@@ -15,14 +17,18 @@
 struct catalog_licence_memory;
 struct node_erased;
 
+/* What happens to a value that would lose a restriction. */
+enum node_care : uint8_t {
+	NODE_ASKS_IF_ABSENT, /* it waits unless the record states the change */
+	NODE_ASKS_IF_LOOSER, /* it waits in any case, because a person is there to answer */
+	NODE_REPORTS,        /* it is published, because no source is involved */
+};
+
 /* What is known about one record.  Pointers are borrowed, and may be NULL. */
 struct node_gate {
-	bool only_reports;                   /* no source is involved */
-	bool is_review;                      /* a stated loosening waits too */
-	bool may_have_forgotten;             /* see forgotten.h */
-	bool has_lost_removal;               /* likewise */
-	bool is_verbatim;                    /* unrecognised text is a statement too */
-	bool is_stated, is_open;             /* absence is a statement: always, or about access */
+	enum node_care care;
+	enum node_history history;
+	enum node_statement statement;
 	const struct catalog_value *changes; /* from node_gate_changes() */
 	const struct catalog_value *missed;  /* likewise, since the base of this row */
 	const struct catalog_value *take;    /* the confirmed paths */
@@ -38,7 +44,7 @@ struct node_gate_parts {
 };
 
 struct node_gate_verdict {
-	const char *reason; /* why the listing's value stays unless confirmed, or NULL */
+	enum node_reason reason; /* why the listing's value stays unless confirmed */
 	bool loosens;
 };
 

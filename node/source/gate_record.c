@@ -25,41 +25,14 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
-#include "catalog/base/values.h"
 #include "catalog/format/input_counts.h"
 #include "catalog/vocabulary/licence.h"
-#include "node/source/erased.h"
 #include "node/source/forgotten.h"
 #include "node/source/gate.h"
 #include "node/source/gate_holds.h"
-#include "node/source/hold.h"
 #include "node/source/layout/layout.h"
 
 #define CONFIRMED_BYTES_MAX 4096 /* of the paths that are stored for one record */
-
-void node_gate_record_configure(struct node_source *source, const struct catalog_value *request)
-{
-	const struct catalog_value *chooser =
-		catalog_value_get(request, "absent_terms") != NULL ? request : source->settings;
-	bool erases = catalog_value_get_bool(request, "erase_older");
-
-	source->is_stated =
-		erases || strcmp(catalog_value_get_text(chooser, "absent_terms"), "remove") == 0;
-	source->is_review = catalog_value_get_bool(request, "review");
-	source->is_reviewed = catalog_value_get_bool(request, "exact");
-	source->erases_older = erases;
-	source->permits_duplicates = catalog_value_get_bool(request, "yes");
-	source->is_from_portal = catalog_value_get(request, "from_portal") != NULL
-					 ? catalog_value_get_bool(request, "from_portal")
-					 : node_closed_links_has_portal(source->settings);
-}
-
-const struct catalog_value *node_gate_record_of(const struct node_source_step *step)
-{
-	const struct catalog_value *listing = catalog_value_get(step->item, "listing");
-
-	return listing == NULL && step->is_held ? catalog_value_get(step->item, "record") : listing;
-}
 
 /* --- omitted columns -------------------------------------------------------------------------- */
 
@@ -170,38 +143,57 @@ int node_gate_record_prepare(struct node_source *source, struct catalog_txn *txn
 		catalog_value_free(choices);
 	}
 	if (r == 0 && source->settings != NULL)
-		r = node_forgotten_check(source, txn, source->is_review);
+		r = node_forgotten_check(source, txn, source->policy.is_review);
 	if (r == 0 && (source->memory = calloc(1, sizeof *source->memory)) == NULL)
 		r = -ENOMEM;
-	source->links =
-		node_closed_links_open(source->settings, source->is_from_portal, source->memory);
+	source->links = node_closed_links_open(source->settings, source->policy.is_from_portal,
+					       source->memory);
 	return r;
 }
 
-static struct node_gate gate_of(const struct node_source_step *step,
-				const struct catalog_value *listing)
+/* If no record was reported, both hashes are 0, and an answer covers this one. */
+static bool is_reported(const struct node_source_step *step)
+{
+	return step->waits.hash == step->waited.hash;
+}
+
+static bool may_confirm(const struct node_source_step *step)
+{
+	return is_reported(step) || step->source->policy.is_review;
+}
+
+static enum node_care care_of(const struct node_source_step *step)
 {
 	const struct node_source *source = step->source;
-	bool has_source = source->settings != NULL;
-	bool restores = catalog_value_get_bool(step->item, "restores");
 
-	return (struct node_gate){
-		.only_reports = !has_source && !restores &&
-				!node_source_is_named(
-					catalog_value_get(source->all, step->state.row.source)),
-		.is_review = source->is_review && (has_source || restores) && !source->erases_older,
-		.may_have_forgotten = source->may_have_forgotten,
-		/* A correction that waited would leave the text public that it is meant to erase.
-		 */
-		.has_lost_removal = source->has_lost_removal && !source->erases_older,
-		.is_stated = source->is_stated || catalog_value_get_bool(step->item, "stated"),
-		.is_verbatim = source->erases_older || catalog_value_get_bool(step->item, "stated"),
-		.is_open = catalog_value_get_bool(step->item, "open"),
+	if (source->settings == NULL && step->item->operation != NODE_OP_RESTORE)
+		return node_source_is_named(catalog_value_get(source->all, step->state.row.source))
+			       ? NODE_ASKS_IF_ABSENT
+			       : NODE_REPORTS;
+	return source->policy.is_review && !source->policy.erases_older ? NODE_ASKS_IF_LOOSER
+									: NODE_ASKS_IF_ABSENT;
+}
+
+static struct node_gate gate_of(const struct node_source_step *step)
+{
+	const struct node_source *source = step->source;
+	struct node_gate gate = {
+		.care = care_of(step),
+		.history = source->history,
+		.statement = source->policy.erases_older ? NODE_STATES_ALL : step->item->statement,
 		.changes = source->changes,
-		.listing = listing,
+		.listing = step->last,
+		.erased = &step->erased,
 		.wording = node_wording_compare(catalog_value_get(source->settings, "layout"),
-						node_gate_record_of(step), listing),
+						step->record, step->last),
 		.memory = source->memory};
+
+	if (source->policy.absence_removes && gate.statement < NODE_STATES_ABSENCE)
+		gate.statement = NODE_STATES_ABSENCE;
+	/* A correction that waited would leave the text public that it is meant to erase. */
+	if (source->policy.erases_older && gate.history == NODE_HISTORY_LOST_REMOVAL)
+		gate.history = NODE_HISTORY_LOST_ROWS;
+	return gate;
 }
 
 /* Only a named source of files has promised that an unchanged file signs nothing.  Nobody would
@@ -211,7 +203,7 @@ static bool asks_rules(const struct node_source_step *step)
 	const struct catalog_value *settings = step->source->settings;
 
 	return step->state.is_listed && node_source_is_kind(settings, "file") &&
-	       !step->source->erases_older &&
+	       !step->source->policy.erases_older &&
 	       node_layout_has_old_rules(catalog_value_get(settings, "layout"));
 }
 
@@ -219,13 +211,12 @@ static bool asks_rules(const struct node_source_step *step)
  * its row. */
 static int identify_with_links(struct node_source_step *step)
 {
-	struct catalog_buffer *old = &step->decision->merged.base, new = {0};
+	struct catalog_buffer *old = &step->merged.base, new = {0};
 	struct node_base base;
 	int r = node_base_decode(catalog_buffer_span(old), &base);
 
 	if (r == 0)
-		r = node_base_keys_of(&step->source->hashing, node_gate_record_of(step),
-				      &base.keys);
+		r = node_base_keys_of(&step->source->hashing, step->record, &base.keys);
 	if (r == 0)
 		r = node_base_begin(base.rules, 0, &base.keys, &new);
 	for (size_t i = 0; r == 0 && i < base.count; i++)
@@ -235,186 +226,144 @@ static int identify_with_links(struct node_source_step *step)
 	return r;
 }
 
-/* A restored version had its links in public.  In a review, a release only ends a hold. */
+/* A person has seen the links of an approved listing, and a restored version had its links in
+ * public.  In a review, a release only ends a hold. */
 static const char *links_answer(const struct node_source_step *step)
 {
-	const char *answer = catalog_value_get_text(step->item, "links");
+	const struct node_item *item = step->item;
+	bool is_released =
+		item->choices.row == NODE_CHOICE_ACCEPT && !step->source->policy.is_review;
 
 	if (step->source->settings != NULL)
 		return node_closed_links_answer(step->source->settings);
-	if (answer[0] == '\0' &&
-	    (catalog_value_get_bool(step->item, "restores") ||
-	     (catalog_value_get_bool(step->item, "release") && !step->source->is_review)))
-		return "yes";
-	return answer;
+	if (item->choices.links != NODE_CHOICE_NONE)
+		return item->choices.links == NODE_CHOICE_ACCEPT ? "yes" : "no";
+	return node_item_is_approved(item) || item->operation == NODE_OP_RESTORE || is_released
+		       ? "yes"
+		       : "";
 }
 
-/* The record without the links that must wait, or NULL; the caller owns it.  Outside a review, a
- * whole listing with a new one is rejected instead, with -EBADMSG, because nothing would store the
- * question.  One that only restricts a public link must not be delayed. */
-static struct catalog_value *guard_links(int *error, struct node_source_step *step,
-					 const struct catalog_value *record,
-					 const struct catalog_value *listing)
+static void reject_link(struct node_source_step *step, const char *link)
+{
+	struct catalog_problem problem = {
+		.path = "/distribution",
+		.found = "a download link of data with a fee or restricted access",
+		.expected = "no link or, if the link needs a sign-in, the answer links=yes"};
+
+	if (catalog_value_has(step->offered, "landingPage", link))
+		(void)snprintf(problem.path, sizeof problem.path, "/landingPage");
+	node_source_step_reject(step, problem);
+}
+
+/* Outside a review, a whole listing with a new closed link is rejected, because nothing would store
+ * the question.  One that only restricts a public link must not be delayed. */
+int node_gate_record_links(struct node_source_step *step)
 {
 	const struct node_source *source = step->source;
-	struct node_source_decision *decision = step->decision;
-	const struct node_closed_links_item item = {.id = step->id,
-						    .record = record,
-						    .listing =
-							    step->state.is_listed ? listing : NULL,
-						    .answer = links_answer(step)};
-	const struct node_closed_links_verdict verdict =
-		node_closed_links_judge(error, &source->links, &item);
-	bool is_asked = item.answer[0] == '\0' && !step->is_held;
+	struct node_closed_links_item item = {.id = step->id, .answer = links_answer(step)};
+	struct node_closed_links_verdict verdict;
+	bool has_source = source->settings != NULL, is_asked = item.answer[0] == '\0';
+	int r = node_source_step_load(step);
 
-	if (*error == 0 && source->settings == NULL && !source->is_review && is_asked &&
-	    verdict.adds) {
-		decision->merged.problem = (struct catalog_problem){
-			.found = "a download link of data with a fee or restricted access",
-			.expected =
-				"no link or, if the link needs a sign-in, the answer links=yes"};
-		(void)snprintf(decision->merged.problem.path, sizeof decision->merged.problem.path,
-			       "/%s", /* it fits */
-			       strcmp(verdict.first_unanswered,
-				      catalog_value_get_text(record, "landingPage")) == 0
-				       ? "landingPage"
-				       : "distribution");
-		catalog_value_free(verdict.unlinked);
-		*error = -EBADMSG;
-		return NULL;
+	step->kept = node_gate_holds_keep_lost(&r, step);
+	item.record = step->offered = step->kept != NULL ? step->kept : step->record;
+	item.listing = step->state.is_listed ? step->last : NULL;
+	verdict = node_closed_links_judge(&r, &source->links, &item);
+	step->unlinked = verdict.unlinked;
+	if (r == 0 && !has_source && !source->policy.is_review && is_asked && verdict.adds) {
+		reject_link(step, verdict.first_unanswered);
+		return 0;
 	}
-	decision->asks_links =
-		is_asked &&
-		(source->settings != NULL ? verdict.first : verdict.first_unanswered) != NULL;
-	if (verdict.unlinked != NULL && !step->is_held)
-		decision->held_files = catalog_input_counts_files(record) -
-				       catalog_input_counts_files(verdict.unlinked);
-	if (verdict.unlinked != NULL && source->settings == NULL) {
-		decision->unlinked = catalog_map_check(error, catalog_value_clone(step->item));
-		catalog_map_put(error, decision->unlinked, "listing",
-				catalog_value_clone(verdict.unlinked));
+	step->outcome.asks_links =
+		is_asked && (has_source ? verdict.first : verdict.first_unanswered) != NULL;
+	if (step->unlinked != NULL) {
+		step->outcome.held_files = catalog_input_counts_files(step->offered) -
+					   catalog_input_counts_files(step->unlinked);
+		step->outcome.is_unlinked = !has_source;
+		step->offered = step->unlinked;
 	}
-	return verdict.unlinked;
+	return r;
 }
 
-static int merge(struct node_source_step *step, const struct catalog_value *listing,
-		 const struct catalog_value *take, const struct catalog_value *keep)
+/* The merge keeps such a text back.  A revoked version is not merged, so it is rejected instead. */
+int node_gate_record_erased(struct node_source_step *step)
+{
+	const struct node_source *source = step->source;
+	struct node_erased *erased = &step->erased;
+	bool is_revoked = step->item->operation == NODE_OP_RETURN;
+	int r = node_source_step_load(step);
+
+	erased->hashings = catalog_buffer_span(&source->hashings);
+	erased->phrases =
+		(struct node_phrase_set){catalog_buffer_span(&source->phrases), step->last};
+	if (r == 0 && (step->last != NULL || is_revoked))
+		r = node_erased_load(step->txn, source->log, step->id, step->last, erased);
+	if (r == 0 && is_revoked &&
+	    (node_erased_is_in(&r, erased, NULL, step->record) ||
+	     node_phrase_is_in(&r, &erased->phrases, NULL, NULL, step->record)))
+		node_source_step_reject(step, (struct catalog_problem){
+						      .found = "erased data",
+						      .expected = "a dataset without erased data"});
+	return r;
+}
+
+static int merge(struct node_source_step *step, const struct catalog_value *take,
+		 const struct catalog_value *keep)
 {
 	struct node_source *source = step->source;
-	struct node_merge_result *merged = &step->decision->merged;
-	bool has_source = source->settings != NULL;
-	struct node_erased erased = {.hashings = catalog_buffer_span(&source->hashings),
-				     .phrases = {catalog_buffer_span(&source->phrases), listing}};
+	struct node_merge_result *merged = &step->merged;
+	const struct node_item *item = step->item;
+	const struct catalog_value *layout = catalog_value_get(source->settings, "layout");
+	bool has_source = source->settings != NULL, erases = source->policy.erases_older;
+	bool has_erased = step->erased.hashes.len > 0 || step->erased.phrases.fingerprints.len > 0;
 	int r = 0;
 	struct catalog_value *choices = has_source ? row_choices(&r, step) : NULL;
 	struct catalog_value *missed =
 		choices != NULL
 			? catalog_map_check(&r, node_gate_changes(choices, source->settings))
 			: NULL;
-	struct catalog_value *kept = node_gate_holds_keep_lost(&r, step, listing);
-	const struct catalog_value *whole = kept != NULL ? kept : node_gate_record_of(step);
-	struct catalog_value *unlinked = guard_links(&r, step, whole, listing);
-	struct node_gate gate = gate_of(step, listing);
+	struct node_gate gate = gate_of(step);
 	const struct node_merge_input input = {
 		.source = &source->hashing,
-		.record = unlinked != NULL ? unlinked : whole,
-		.listing = listing,
+		.record = step->offered,
+		.listing = step->last,
 		.base = has_source ? step->base : (struct catalog_span){0},
 		.take = take,
 		.asks_rules = asks_rules(step),
-		.was_filled_down =
-			step->state.is_listed && !source->erases_older &&
-			catalog_value_get_bool(catalog_value_get(source->settings, "layout"),
-					       "filled_down"),
+		.was_filled_down = step->state.is_listed && !erases &&
+				   catalog_value_get_bool(layout, "filled_down"),
 		.keep = has_source ? keep : NULL, /* an edit needs a base */
-		.is_unseen = catalog_value_get(step->item, "keep") == NULL &&
-			     (step->waited.hash == 0 || step->waits.hash != step->waited.hash),
+		.is_unseen = item->choices.keep == NULL &&
+			     (step->waited.hash == 0 || !is_reported(step)),
 		.bytes_max = step->state.body.len > source->bytes_max ? 0 : source->bytes_max,
 		.gate = &gate,
-		.lacks_terms = kept != NULL && node_gate_compare(kept, node_gate_record_of(step)) ==
-						       NODE_GATE_LOOSER,
-		.erases = source->erases_older,
-		.is_complete = !has_source && (catalog_value_get_bool(step->item, "restores") ||
-					       catalog_value_get_bool(step->item, "stated")),
+		.lacks_terms = step->kept != NULL &&
+			       node_gate_compare(step->kept, step->record) == NODE_GATE_LOOSER,
+		.erases = erases,
+		.is_complete = !has_source && (item->operation == NODE_OP_RESTORE ||
+					       item->statement == NODE_STATES_ALL),
 		.is_held = step->is_held};
 
 	gate.missed = missed;
 	gate.take = take;
-	gate.erased = &erased;
-	if (r == 0 && listing != NULL)
-		r = node_erased_load(step->txn, source->log, step->id, listing, &erased);
-	if (r == 0 && (has_source || erased.hashes.len > 0 || erased.phrases.fingerprints.len > 0 ||
-		       node_gate_terms_differ(listing, input.record)))
+	if (r == 0 &&
+	    (has_source || has_erased || node_gate_terms_differ(step->last, step->offered)))
 		r = node_merge_record(&input, merged);
-	if (r == 0 && has_source && unlinked != NULL && merged->base.len > 0)
+	if (r == 0 && has_source && step->unlinked != NULL && merged->base.len > 0)
 		r = identify_with_links(step);
-	step->has_old_wording = listing == NULL && gate.wording.is_unconfirmed;
+	step->has_old_wording = step->last == NULL && gate.wording.is_unconfirmed;
 	step->has_phrase =
-		listing == NULL &&
-		node_phrase_is_in(&r, &erased.phrases, NULL, NULL,
-				  merged->listing != NULL ? merged->listing : input.record);
-	catalog_buffer_close(&erased.hashes);
-	catalog_value_free(unlinked);
-	catalog_value_free(kept);
+		step->last == NULL &&
+		node_phrase_is_in(&r, &step->erased.phrases, NULL, NULL,
+				  merged->listing != NULL ? merged->listing : step->offered);
 	catalog_value_free(missed);
 	catalog_value_free(choices);
 	if (!has_source) {
 		merged->base.len = 0;
-		if (merged->reason == NULL)
+		if (merged->reason == NODE_REASON_NONE)
 			catalog_map_drop(&merged->listing);
 	}
 	return r;
-}
-
-int node_gate_record_restrict(struct node_source *source, struct catalog_txn *txn, const char *id,
-			      const struct catalog_value *item, struct catalog_value **ret_listing)
-{
-	struct node_source_decision decision = {0};
-	struct node_source_step step = {.source = source,
-					.txn = txn,
-					.id = id,
-					.item = item,
-					.decision = &decision,
-					.is_held = true};
-	struct catalog_value *listing = NULL;
-	int r = node_gate_record_prepare(source, txn);
-
-	*ret_listing = NULL;
-	if (r == 0)
-		r = node_source_row_state(txn, source->log, id, &source->entry, &step.state);
-	if (r == 0 && step.state.is_listed && strcmp(step.state.row.source, source->name) == 0)
-		r = node_source_row_listing(txn, source->log, &step.state, &listing);
-	step.base = step.state.valid.base;
-	if (listing != NULL && (r = merge(&step, listing, NULL, NULL)) == 0 &&
-	    !catalog_value_equal(decision.merged.listing, listing)) {
-		*ret_listing = decision.merged.listing;
-		decision.merged.listing = NULL;
-	}
-	node_merge_close(&decision.merged);
-	catalog_value_free(listing);
-	return r == -EBADMSG ? 0 : r;
-}
-
-int node_gate_record_find_differences(const struct node_source_step *step,
-				      const struct catalog_value *listing)
-{
-	struct node_source_decision decision = {0};
-	struct node_source_step trial = *step;
-	struct catalog_value *edits = NULL;
-	int r = catalog_values_match(listing, node_gate_record_of(step))
-			? 0
-			: node_merge_edits_find(&step->source->hashing, step->base, listing,
-						&edits);
-
-	trial.decision = &decision;
-	if (catalog_value_count(edits) > 0 &&
-	    (r = node_gate_record_prepare(step->source, step->txn)) == 0)
-		r = merge(&trial, listing, NULL, NULL);
-	step->decision->merged.differences = decision.merged.differences;
-	decision.merged.differences = NULL;
-	node_merge_close(&decision.merged);
-	catalog_value_free(edits);
-	return r == -EBADMSG ? 0 : r;
 }
 
 static int hash_record(struct node_source_step *step)
@@ -427,7 +376,7 @@ static int hash_record(struct node_source_step *step)
 	int r;
 
 	source->bytes.len = 0;
-	r = catalog_value_encode(node_gate_record_of(step), &source->bytes);
+	r = catalog_value_encode(step->record, &source->bytes);
 	step->waits.hash = node_base_hash(hashing, source->bytes.bytes, source->bytes.len);
 	return r == -E2BIG ? 0 : r;
 }
@@ -478,8 +427,8 @@ int node_gate_record_answer(struct node_source_step *step, const struct catalog_
 	int r = node_source_row_waiting(step->txn, step->source->log, NODE_SOURCE_WAITING, step->id,
 					&waiting);
 
-	if (r != 0 || (waiting.reason == NULL && !is_refusal) ||
-	    node_hold_named(waiting.reason)->waits_whole)
+	if (r != 0 || (waiting.reason == NODE_REASON_NONE && !is_refusal) ||
+	    node_reason_get(waiting.reason)->waits_whole)
 		return r;
 	same = answered_paths(&r, paths, waiting.like, is_refusal);
 	other = answered_paths(&r, NULL, waiting.like, !is_refusal);
@@ -487,49 +436,51 @@ int node_gate_record_answer(struct node_source_step *step, const struct catalog_
 	    (r = print_answers(other, !is_refusal, paths, &lines)) == 0)
 		r = catalog_buffer_append(&lines, "", 1);
 	waiting.like = (const char *)lines.bytes;
-	waiting.reason = waiting.reason != NULL ? waiting.reason : NODE_SOURCE_EDITED;
+	waiting.reason = waiting.reason != NODE_REASON_NONE ? waiting.reason : NODE_REASON_EDITED;
 	if (r == 0)
 		r = node_source_row_queue_waiting(NODE_SOURCE_WAITING, step->id, &waiting,
-						  &step->decision->row);
+						  &step->queue);
 	catalog_value_free(same);
 	catalog_value_free(other);
 	catalog_buffer_close(&lines);
 	return r;
 }
 
-int node_gate_record(struct node_source_step *step, const struct catalog_value *listing)
+/* --- the guards ------------------------------------------------------------------------------- */
+
+int node_gate_record_terms(struct node_source_step *step)
 {
-	struct node_source_decision *decision = step->decision;
+	const struct node_choices *choices = &step->item->choices;
 	struct catalog_value *take = NULL, *keep;
-	bool is_reported, may_confirm;
-	int r = node_gate_record_prepare(step->source, step->txn);
+	int r = node_source_step_load(step);
 
 	if (r == 0 && step->waited.hash != 0)
 		r = hash_record(step);
-	/* If no record was reported, both hashes are 0, and an answer covers this one. */
-	is_reported = step->waits.hash == step->waited.hash;
-	may_confirm = is_reported || step->source->is_review;
-	if (may_confirm)
-		take = answered_paths(&r, catalog_value_get(step->item, "take"),
-				      is_reported ? step->waited.like : "", false);
-	keep = answered_paths(&r, catalog_value_get(step->item, "keep"), step->waited.like, true);
+	if (may_confirm(step))
+		take = answered_paths(&r, choices->take, is_reported(step) ? step->waited.like : "",
+				      false);
+	keep = answered_paths(&r, choices->keep, step->waited.like, true);
 	if (r == 0)
-		r = merge(step, listing, take, keep);
+		r = merge(step, take, keep);
 	catalog_value_free(take);
 	catalog_value_free(keep);
-	if (r == -EBADMSG) {
-		decision->verdict = NODE_SOURCE_INVALID;
-		step->waits = step->waited;
-		return 0;
-	}
-	step->waits.reason = decision->merged.reason;
-	if (r == 0 && !(may_confirm && catalog_value_get_bool(step->item, "release")) &&
-	    !(is_reported && step->state.row.is_released))
-		r = node_gate_holds_check(step);
-	if (r != 0 || step->waits.reason == NULL)
-		return r == 0 && decision->merged.is_open ? hash_record(step) : r;
-	decision->waits = true;
-	decision->is_news =
-		step->waited.reason == NULL || strcmp(step->waited.reason, step->waits.reason) != 0;
-	return hash_record(step);
+	step->waits.reason = step->merged.reason;
+	if (r == -EBADMSG)
+		node_source_step_reject(step, step->merged.problem);
+	return r == -EBADMSG ? 0 : r;
+}
+
+int node_gate_record_copies(struct node_source_step *step)
+{
+	const struct node_item *item = step->item;
+	/* No answer overrides the limits of restoring. */
+	bool is_accepted =
+		item->choices.row == NODE_CHOICE_ACCEPT && item->operation != NODE_OP_RESTORE;
+	bool is_released = (is_accepted && may_confirm(step)) ||
+			   (step->state.row.is_released && is_reported(step));
+	int r = is_released || step->source->policy.is_verified ? 0 : node_gate_holds_check(step);
+
+	step->outcome.waits = step->waits.reason != NODE_REASON_NONE;
+	step->outcome.is_news = step->outcome.waits && step->waited.reason != step->waits.reason;
+	return r == 0 && (step->outcome.waits || step->merged.is_open) ? hash_record(step) : r;
 }

@@ -5,43 +5,22 @@
 #ifndef NODE_SOURCE_GATE_RECORD_H
 #define NODE_SOURCE_GATE_RECORD_H
 
-#include "node/source/source.h"
-
-/* One item on its way to a decision. */
-struct node_source_step {
-	struct node_source *source;
-	struct catalog_txn *txn;
-	const char *id;
-	const struct catalog_value *item;
-	struct node_source_state state;
-	struct node_source_row row;               /* to be stored */
-	struct catalog_span base;                 /* the stored one */
-	struct node_source_waiting waited, waits; /* stored, and to be stored */
-	struct node_source_decision *decision;
-	bool is_held;         /* as in node/source/merge.h */
-	bool has_phrase;      /* a new listing would have a text of node/source/phrase.h */
-	bool has_old_wording; /* or unconfirmed wording (node/source/wording.h) */
-};
-
-/* The record that the item gives. */
-const struct catalog_value *node_gate_record_of(const struct node_source_step *step);
-
-/* Read the gate's options from publish-begin or compare. */
-void node_gate_record_configure(struct node_source *source, const struct catalog_value *request);
+#include "node/source/step.h"
 
 /* Load what all records of a request share, unless that was done. */
 [[nodiscard]] int node_gate_record_prepare(struct node_source *source, struct catalog_txn *txn);
 
-/* Merge the item's record into listing, the id's last version or NULL, and set the decision and
- * `waits`.  Without a source, there is a merged listing only if the gate has kept a value. */
-[[nodiscard]] int node_gate_record(struct node_source_step *step,
-				   const struct catalog_value *listing);
+/* These are guards, in their order.  The first withholds closed links, and the second finds the
+ * erased texts that must not return. */
+[[nodiscard]] int node_gate_record_links(struct node_source_step *step);
+[[nodiscard]] int node_gate_record_erased(struct node_source_step *step);
 
-/* Apply the stricter terms and the omitted columns of a held or left-out record to the
- * listing of its row.  *ret_listing is NULL if that changes nothing; the caller owns it. */
-[[nodiscard]] int node_gate_record_restrict(struct node_source *source, struct catalog_txn *txn,
-					    const char *id, const struct catalog_value *item,
-					    struct catalog_value **ret_listing);
+/* Merge the offered record into the last version, with the answers that cover it.  Without a
+ * source, there is a merged listing only if the gate has kept a value. */
+[[nodiscard]] int node_gate_record_terms(struct node_source_step *step);
+
+/* Hold a merged record that must wait as a whole (gate_holds.h), and complete `waits`. */
+[[nodiscard]] int node_gate_record_copies(struct node_source_step *step);
 
 /* Call this when the settings replace `old`.  If they omit a column, each row with an edit of its
  * property keeps the old choices, because the next run may lack that row.  Also returns -ENOSPC. */
@@ -52,10 +31,5 @@ void node_gate_record_configure(struct node_source *source, const struct catalog
  * that waits; a refusal covers any. */
 [[nodiscard]] int node_gate_record_answer(struct node_source_step *step,
 					  const struct catalog_value *paths, bool is_refusal);
-
-/* For a review of a record that needs no merging: list the values that edits of its listing
- * replace, in step->decision->merged.differences.  Nothing else is decided. */
-[[nodiscard]] int node_gate_record_find_differences(const struct node_source_step *step,
-						    const struct catalog_value *listing);
 
 #endif

@@ -16,6 +16,8 @@
 #define NODE_SOURCE_MERGE_H
 
 #include "catalog/model/listing.h"
+#include "node/item/reason.h"
+#include "node/item/reason.h"
 #include "node/source/base.h"
 
 /* Bases that mark tables of columns, from a question until a change is accepted.  They cannot
@@ -55,7 +57,7 @@ struct node_merge_result {
 	 * conflict, or
 	 * "" if it has none. */
 	struct catalog_value *conflicts;
-	const char *reason; /* of the first conflict that the gate added, with "reason"; or NULL */
+	enum node_reason reason; /* of the first conflict that the gate added, with "reason" */
 	/* In a review: NULL, or a list like conflicts, with the reason "differs", of the values
 	 * that the record states but that earlier edits replace.  Possibly erased text is never in
 	 * it. */

@@ -20,13 +20,13 @@ static bool is_policy(const struct node_field *field)
 }
 
 static struct catalog_value *new_conflict(const struct node_field *field, const char *path,
-					  const char *url, bool is_applied, const char *reason)
+					  const char *url, bool is_applied, enum node_reason reason)
 {
 	struct catalog_value *conflict = catalog_map_new();
 
 	catalog_map_text(&conflict, "path", path);
 	catalog_map_optional(&conflict, "file", url);
-	catalog_map_optional(&conflict, "reason", reason);
+	node_reason_add(&conflict, "reason", reason);
 	if (field->value[LISTING] != NULL)
 		catalog_map_value(&conflict, "listing", catalog_value_clone(field->value[LISTING]));
 	if (field->value[RECORD] != NULL)
@@ -37,15 +37,15 @@ static struct catalog_value *new_conflict(const struct node_field *field, const 
 }
 
 void node_merge_field_ask(struct node_merge *merge, struct node_field *field, const char *path,
-			  const char *url, const char *reason)
+			  const char *url, enum node_reason reason)
 {
 	struct node_field shown = *field;
 
 	shown.value[RECORD] = node_merge_title_offered(field, merge->record);
 	append(merge, &merge->result->conflicts, new_conflict(&shown, path, url, false, reason));
-	if (merge->result->reason == NULL)
+	if (merge->result->reason == NODE_REASON_NONE)
 		merge->result->reason = reason;
-	if (reason != NULL && strcmp(reason, "rules") == 0 && merge->asks_rules)
+	if (reason == NODE_REASON_RULES && merge->asks_rules)
 		merge->fields.rules = NODE_BASE_EARLIER_RULES;
 	field->next = field->hash[BASE];
 	merge->result->is_open = true;
@@ -66,7 +66,7 @@ static bool withholds_grant(struct node_merge *merge, struct node_field *field, 
 	}
 	if (verdict.is_refused)
 		return merge->result->has_edits = true;
-	conflict = new_conflict(field, verdict.path, url, false, "loosened");
+	conflict = new_conflict(field, verdict.path, url, false, NODE_REASON_LOOSENED);
 	catalog_map_text(&conflict, "with", catalog_value_get_text(merge->grants.leader, "path"));
 	append(merge, &merge->withheld, conflict);
 	field->next = field->hash[BASE];
@@ -109,11 +109,11 @@ bool node_merge_field_is_stopped(struct node_merge *merge, struct node_field *fi
 	if (gate == NULL)
 		return false;
 	verdict = node_gate_judge(&merge->error, gate, &merge->parts, field);
-	if (verdict.reason == NULL && awaits_rules(merge, field, verdict.loosens)) {
-		verdict.reason = "rules";
+	if (verdict.reason == NODE_REASON_NONE && awaits_rules(merge, field, verdict.loosens)) {
+		verdict.reason = NODE_REASON_RULES;
 		merge->has_rules_change = true;
 	}
-	if (verdict.reason == NULL && !verdict.loosens) {
+	if (verdict.reason == NODE_REASON_NONE && !verdict.loosens) {
 		bool is_barred_default = merge->keeps_terms && is_term &&
 					 field->value[RECORD] != NULL &&
 					 catalog_value_get(merge->parts.raw, field->key) == NULL;
@@ -132,7 +132,7 @@ bool node_merge_field_is_stopped(struct node_merge *merge, struct node_field *fi
 		merge->refuses_terms |= is_term;
 		return merge->result->has_edits = true;
 	}
-	if (verdict.reason == NULL || node_fields_selects(gate->take, path)) {
+	if (verdict.reason == NODE_REASON_NONE || node_fields_selects(gate->take, path)) {
 		if (withholds_grant(merge, field, url))
 			return true;
 		if (verdict.loosens)
@@ -155,17 +155,17 @@ static bool may_be_erased(struct node_merge *merge, const struct node_field *fie
 }
 
 /* Why the source's new value for an edited field must be confirmed, or NULL. */
-static const char *find_risk(struct node_merge *merge, const struct node_field *field,
-			     const char *path)
+static enum node_reason find_risk(struct node_merge *merge, const struct node_field *field,
+				  const char *path)
 {
 	const struct node_gate *gate = merge->input->gate;
 
 	if (gate == NULL || field->value[RECORD] == NULL || merge->drops_edits ||
 	    node_fields_selects(gate->take, path) || node_fields_selects(merge->input->keep, path))
-		return NULL;
+		return NODE_REASON_NONE;
 	if (!node_gate_resets(gate, field) && may_be_erased(merge, field))
-		return "erased";
-	return field->hash[BASE] == doubtful_base(field) ? "unchecked" : NULL;
+		return NODE_REASON_ERASED;
+	return field->hash[BASE] == doubtful_base(field) ? NODE_REASON_UNCHECKED : NODE_REASON_NONE;
 }
 
 uint32_t node_merge_field_hash_in(struct node_merge *merge, const struct catalog_value *listing,
@@ -208,17 +208,18 @@ static void note_difference(struct node_merge *merge, struct node_field *field, 
 {
 	const struct node_gate *gate = merge->input->gate;
 
-	if (gate != NULL && gate->is_review && field->value[RECORD] != NULL &&
-	    !is_default(merge, field) && find_risk(merge, field, path) == NULL)
+	if (gate != NULL && gate->care == NODE_ASKS_IF_LOOSER && field->value[RECORD] != NULL &&
+	    !is_default(merge, field) && find_risk(merge, field, path) == NODE_REASON_NONE)
 		append(merge, &merge->result->differences,
-		       new_conflict(field, path, url, false, "differs"));
+		       new_conflict(field, path, url, false, NODE_REASON_DIFFERS));
 }
 
 /* Decide about an edited field. Returns true if the edit stays. */
 static bool keeps_edit(struct node_merge *merge, struct node_field *field, const char *url)
 {
 	const struct node_merge_input *input = merge->input;
-	const char *path = node_fields_path(&merge->fields, field), *risk;
+	const char *path = node_fields_path(&merge->fields, field);
+	enum node_reason risk;
 	bool is_conflict =
 		is_changed(field) && !is_default(merge, field) && !only_follows_fee(merge, field);
 	bool is_accepted, is_refused, was_cleaned, may_yield;
@@ -227,7 +228,7 @@ static bool keeps_edit(struct node_merge *merge, struct node_field *field, const
 		merge->error = -ENOMEM;
 		return false;
 	}
-	if (is_conflict && (risk = find_risk(merge, field, path)) != NULL) {
+	if (is_conflict && (risk = find_risk(merge, field, path)) != NODE_REASON_NONE) {
 		node_merge_field_ask(merge, field, path, url, risk);
 		return true;
 	}
@@ -247,13 +248,13 @@ static bool keeps_edit(struct node_merge *merge, struct node_field *field, const
 	may_yield = is_conflict && (!is_refused || input->is_unseen);
 	if (merge->drops_edits || (may_yield && node_gate_is_stricter(&merge->error, field))) {
 		append(merge, &merge->result->conflicts,
-		       new_conflict(field, path, url, true, NULL));
+		       new_conflict(field, path, url, true, NODE_REASON_NONE));
 		return false;
 	}
 	if (!is_conflict)
 		note_difference(merge, field, path, url);
 	else if (!is_refused)
-		node_merge_field_ask(merge, field, path, url, NULL);
+		node_merge_field_ask(merge, field, path, url, NODE_REASON_NONE);
 	return true;
 }
 
@@ -264,7 +265,7 @@ static bool keeps_while_held(struct node_merge *merge, struct node_field *field)
 	const struct node_gate *gate = merge->input->gate;
 	struct node_gate_verdict verdict =
 		node_gate_judge(&merge->error, gate, &merge->parts, field);
-	bool is_allowed = verdict.reason == NULL && !verdict.loosens;
+	bool is_allowed = verdict.reason == NODE_REASON_NONE && !verdict.loosens;
 	bool is_omitted = is_allowed && node_gate_resets(gate, field);
 	bool may_restrict =
 		is_allowed && is_changed(field) && field->hash[BASE] != doubtful_base(field);

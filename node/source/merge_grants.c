@@ -48,8 +48,7 @@ void node_merge_grants_note(struct node_merge_grants *grants, const struct node_
 		grants->restraint = restraint;
 	/* A stated loosening explains a grant better than an empty cell does. */
 	if (restraint == NODE_MERGE_GRANTS_ASKED &&
-	    (grants->leader == NULL ||
-	     strcmp(catalog_value_get_text(last, "reason"), "loosened") == 0)) {
+	    (grants->leader == NULL || node_reason_in(last, "reason") == NODE_REASON_LOOSENED)) {
 		catalog_value_free(grants->leader);
 		grants->leader = catalog_map_check(grants->error, catalog_value_clone(last));
 	}

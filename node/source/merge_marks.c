@@ -13,7 +13,8 @@ static void assume_base(struct node_merge *merge)
 {
 	const struct node_gate *gate = merge->input->gate;
 	struct node_fields *fields = &merge->fields;
-	bool was_lost = merge->listing != NULL && gate != NULL && gate->may_have_forgotten;
+	bool was_lost =
+		merge->listing != NULL && gate != NULL && gate->history != NODE_HISTORY_TRUSTED;
 	bool is_added = false;
 
 	for (size_t i = 0; i < fields->count; i++) {
@@ -85,7 +86,7 @@ static bool would_apply(struct node_merge *merge, const struct node_field *field
 static void doubt_new_values(struct node_merge *merge)
 {
 	const struct node_merge_input *input = merge->input;
-	bool doubts_all = input->gate != NULL && input->gate->has_lost_removal;
+	bool doubts_all = input->gate != NULL && input->gate->history == NODE_HISTORY_LOST_REMOVAL;
 
 	for (size_t i = 0; merge->listing != NULL && i < merge->fields.count; i++) {
 		struct node_field *field = &merge->fields.items[i];

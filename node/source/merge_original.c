@@ -30,7 +30,7 @@ static bool is_erased_original(struct node_merge *merge, const struct catalog_va
 /* Another notation changes the base, but signs nothing.  A run that erases must still apply it. */
 static bool renews(const struct node_merge *merge)
 {
-	return merge->input->gate != NULL && merge->input->gate->is_verbatim;
+	return merge->input->gate != NULL && merge->input->gate->statement == NODE_STATES_ALL;
 }
 
 void node_merge_original_note(struct node_merge *merge, const struct node_field *all)
@@ -104,7 +104,7 @@ static int hold_originals(struct node_merge *merge, struct node_field *all)
 	if (r != 0 || is_same)
 		return r;
 	if (!merge->has_rules_change && !node_fields_selects(merge->input->keep, path))
-		node_merge_field_ask(merge, all, path, NULL, "rules");
+		node_merge_field_ask(merge, all, path, NULL, NODE_REASON_RULES);
 	node_fields_put(&merge->error, merge->result->listing, all, LISTING);
 	return merge->error;
 }

@@ -51,7 +51,7 @@ bool node_merge_field_is_stopped(struct node_merge *merge, struct node_field *fi
 
 /* Report a value that waits for an answer. */
 void node_merge_field_ask(struct node_merge *merge, struct node_field *field, const char *path,
-			  const char *url, const char *reason);
+			  const char *url, enum node_reason reason);
 
 /* The hash that a field has in another listing, or the fallback if that lacks it. */
 uint32_t node_merge_field_hash_in(struct node_merge *merge, const struct catalog_value *listing,

@@ -6,24 +6,25 @@
 #include "node/source/merge_columns.h"
 
 /* Why any new text in the source's tables must be confirmed, or NULL. */
-static const char *find_risk_of_tables(struct node_merge *merge, const struct node_field *field)
+static enum node_reason find_risk_of_tables(struct node_merge *merge,
+					    const struct node_field *field)
 {
 	const struct node_gate *gate = merge->input->gate;
 	uint32_t base = field->hash[BASE];
-	bool is_doubted =
-		base == NODE_MERGE_TABLES_DOUBTED || base == NODE_MERGE_TABLES_DOUBTED_UNEDITED ||
-		base == lost_base(field) ||
-		(gate != NULL && gate->has_lost_removal && node_gate_reveals_field(field));
+	bool is_doubted = base == NODE_MERGE_TABLES_DOUBTED ||
+			  base == NODE_MERGE_TABLES_DOUBTED_UNEDITED || base == lost_base(field) ||
+			  (gate != NULL && gate->history == NODE_HISTORY_LOST_REMOVAL &&
+			   node_gate_reveals_field(field));
 
 	if (gate != NULL && (is_doubted || is_edited(field)) &&
 	    (node_erased_was_in(gate->erased, "extra") ||
 	     node_erased_is_in(&merge->error, gate->erased, "extra", field->value[RECORD])))
-		return "erased";
-	return is_doubted ? "unchecked" : NULL;
+		return NODE_REASON_ERASED;
+	return is_doubted ? NODE_REASON_UNCHECKED : NODE_REASON_NONE;
 }
 
 static void ask_about_tables(struct node_merge *merge, struct node_field choice, const char *path,
-			     const char *reason)
+			     enum node_reason reason)
 {
 	struct catalog_value *old = node_merge_columns_abridge(&merge->error, choice.value[LISTING],
 							       choice.value[RECORD]);
@@ -48,24 +49,26 @@ bool node_merge_tables(struct node_merge *merge, struct node_field *field)
 	bool accepts = node_fields_selects(input->gate ? input->gate->take : input->take, path);
 	struct node_field choice = *field;
 	struct node_merge_columns merged = {0};
-	const char *risk;
+	enum node_reason risk;
 	bool asks;
 
 	if (input->is_held || merge->drops_edits || !is_changed(field) || !differs(field) ||
 	    (is_lost && field->value[RECORD] == NULL))
 		return false;
 	risk = find_risk_of_tables(merge, field);
-	if (merge->error != 0 || (is_unedited && risk == NULL))
+	if (merge->error != 0 || (is_unedited && risk == NODE_REASON_NONE))
 		return false;
 	merge->error = node_merge_columns(
 		&merge->fields, field,
-		(struct node_merge_columns_options){risk != NULL, accepts || refuses}, &merged);
+		(struct node_merge_columns_options){risk != NODE_REASON_NONE, accepts || refuses},
+		&merged);
 	choice.value[LISTING] = merged.safe;
 	choice.value[RECORD] = lacks_edits ? field->value[RECORD] : merged.offered;
 	asks = node_gate_reveals(merged.safe, choice.value[RECORD]) ||
 	       node_gate_reveals(choice.value[RECORD], merged.safe);
 	if (asks && !accepts && !refuses) {
-		ask_about_tables(merge, choice, path, risk != NULL ? risk : "unchecked");
+		ask_about_tables(merge, choice, path,
+				 risk != NODE_REASON_NONE ? risk : NODE_REASON_UNCHECKED);
 		field->next = lacks_edits ? NODE_MERGE_TABLES_DOUBTED_UNEDITED
 					  : NODE_MERGE_TABLES_DOUBTED;
 	} else if (asks ? !accepts : base == NODE_MERGE_TABLES_DOUBTED) {

@@ -20,23 +20,16 @@ static bool share_title(const struct catalog_value *a, const struct catalog_valu
 static struct catalog_value *make_request(const char *prefix, const char *id,
 					  const struct catalog_value *listing)
 {
-	struct catalog_value *request = catalog_map_new(), *item = catalog_map_new();
-	struct catalog_value *items = catalog_value_new_list();
-	int r = 0;
+	const struct node_item item = {.operation = NODE_OP_EDIT, .id = id, .listing = listing};
+	struct catalog_value *request = catalog_map_of("items", node_item_encode_alone(&item));
 
-	catalog_map_text(&item, "id", id);
-	catalog_map_value(&item, "listing", catalog_value_clone(listing));
-	catalog_map_push(&r, items, item);
-	if (r != 0)
-		catalog_map_drop(&request);
 	catalog_map_text(&request, "op", "compare");
-	catalog_map_value(&request, "items", items);
 	if (prefix != NULL && prefix[0] != '\0')
 		catalog_map_text(&request, "prefix", prefix);
 	return request;
 }
 
-int node_published_has(node_published_ask ask, void *arg, const char *prefix, const char *id,
+int node_published_has(node_item_ask ask, void *arg, const char *prefix, const char *id,
 		       struct catalog_span encoded, struct node_error *ret_error)
 {
 	struct catalog_value *listing = NULL, *answer = NULL;
@@ -58,7 +51,7 @@ int node_published_has(node_published_ask ask, void *arg, const char *prefix, co
 	return r;
 }
 
-int node_published_rows(node_published_ask ask, void *arg, const struct catalog_value *source,
+int node_published_rows(node_item_ask ask, void *arg, const struct catalog_value *source,
 			int (*visit)(void *arg, const struct catalog_value *rows), void *visit_arg,
 			struct node_error *ret_error)
 {
@@ -104,48 +97,4 @@ int node_published_addresses(const struct catalog_value *answer, const struct ca
 	options->member = (const char *)storage->bytes;
 	options->addresses = options->member + strlen(member) + 1;
 	return 0;
-}
-
-static struct catalog_value *make_hold(const struct catalog_reader_record *record)
-{
-	const struct catalog_reader_hold *cause = &record->hold;
-	struct catalog_value *hold =
-		catalog_map_of("reason", catalog_value_new_string("visibility"));
-
-	if (cause->column != NULL && cause->column[0] != '\0') {
-		catalog_map_text(&hold, "column", cause->column);
-		catalog_map_optional(&hold, "value", cause->value);
-	}
-	if (cause->is_undecided)
-		catalog_map_bool(&hold, "undecided", true);
-	if (cause->is_remark) {
-		catalog_map_optional(&hold, "value", cause->value);
-		catalog_map_bool(&hold, "remark", true);
-	}
-	if (record->is_doubtful && record->hidden != CATALOG_READER_COPY && record->encoded.len > 0)
-		catalog_map_bool(&hold, "restricts", true);
-	return hold;
-}
-
-int node_published_item(const char *id, const struct catalog_reader_record *record,
-			struct catalog_value **ret_item)
-{
-	bool is_public = record->hidden == CATALOG_READER_SHOWN;
-	struct catalog_value *listing = NULL, *item;
-	int r = is_public || record->encoded.len > 0
-			? catalog_value_decode(record->encoded, &listing)
-			: 0;
-
-	if (r != 0)
-		return r;
-	item = catalog_map_of("id", catalog_value_new_string(id));
-	if (listing != NULL)
-		catalog_map_value(&item, is_public ? "listing" : "record", listing);
-	if (!is_public)
-		catalog_map_value(&item, "hold", make_hold(record));
-	if (is_public && record->is_stated)
-		catalog_map_bool(&item, "stated", true);
-	if (is_public && record->is_open)
-		catalog_map_bool(&item, "open", true);
-	return catalog_map_close(&item, ret_item);
 }

@@ -7,6 +7,7 @@
 #include "catalog/base/one_of.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
+#include "node/item/reason.h"
 
 static const struct kind {
 	const char *name, *answers;
@@ -21,12 +22,6 @@ static const struct kind {
 	[NODE_QUESTION_MISSING] = {"missing", "accept refuse", false, false},
 };
 
-#define FORGOTTEN                                                                                  \
-	"Earlier decisions about this list may be lost. Check that this row and its columns "      \
-	"contain nothing private or erased."
-#define RULES                                                                                      \
-	" The cause may be a newer way of reading the file; --current-rules accepts all such "     \
-	"changes."
 #define PUBLISHES(target)                                                                          \
 	" Rows that fill it are waiting. \"" target                                                \
 	"\" publishes the column, \"none\" ignores it, "                                           \
@@ -39,9 +34,9 @@ static const struct kind {
 #define PUBLISH_LINKS                                                                              \
 	" May everyone see these links, because they need a sign-in or the data is open? \"yes\" " \
 	"publishes them, and \"no\" also removes any that are public already."
-#define ACCENTS " The match can ignore accents; if it is a different word, answer \"accept\"."
 
-/* The first sentence applies whose kind and reason match, and whose {fields} the question has. */
+/* The first sentence applies whose kind and reason match, and whose {fields} the question has.  The
+ * sentences of a row's or value's reason come before these (node/item/reason.h). */
 static const struct sentence {
 	enum node_question_kind kind;
 	const char *reason, *text;
@@ -95,64 +90,11 @@ static const struct sentence {
 	 "as private, and their listings are withdrawn."},
 	{NODE_QUESTION_VALUE, NULL, "What does \"{now}\" in the column \"{property}\" mean?"},
 	{NODE_QUESTION_VALUE, NULL, "What does an empty cell in the column \"{property}\" mean?"},
-	{NODE_QUESTION_CHANGE, "absent",
-	 "The {label} was \"{was}\". The input now has \"{now}\", which states no known terms."},
-	{NODE_QUESTION_CHANGE, "absent",
-	 "The {label} was \"{was}\", and the input no longer states it."},
-	{NODE_QUESTION_CHANGE, "absent", "The input no longer states a restriction."},
-	{NODE_QUESTION_CHANGE, "erased",
-	 "The {label} is \"{was}\". The input has \"{now}\", which may contain erased "
-	 "text." ACCENTS},
-	{NODE_QUESTION_CHANGE, "erased", "The input's {label} may contain erased text." ACCENTS},
-	{NODE_QUESTION_CHANGE, "erased", "The input may contain erased text." ACCENTS},
-	{NODE_QUESTION_CHANGE, "edited",
-	 "The {label} was edited to \"{was}\", and the input now has \"{now}\"."},
-	{NODE_QUESTION_CHANGE, "edited",
-	 "The {label} was removed by an edit, and the input now has \"{now}\"."},
-	{NODE_QUESTION_CHANGE, "edited",
-	 "The {label} was edited to \"{was}\", and the input has since changed or removed it."},
-	{NODE_QUESTION_CHANGE, "edited",
-	 "The {label} was edited, and has since changed in the input."},
-	{NODE_QUESTION_CHANGE, "wording",
-	 "The input has wording that used to be left out. Publish \"{now}\" as the conditions?"},
-	{NODE_QUESTION_CHANGE, "wording", "The input has conditions that used to be left out."},
-	{NODE_QUESTION_CHANGE, "unchecked", "The input's {label} is now \"{now}\". " FORGOTTEN},
-	{NODE_QUESTION_CHANGE, "unchecked", FORGOTTEN},
-	{NODE_QUESTION_CHANGE, "rules",
-	 "The {label} was \"{was}\", and would become \"{now}\"." RULES},
-	{NODE_QUESTION_CHANGE, "rules", "The {label} would be added: \"{now}\"." RULES},
-	{NODE_QUESTION_CHANGE, "rules", "The {label} would change or be removed." RULES},
-	{NODE_QUESTION_CHANGE, "rules", "The listing would change." RULES},
 	{NODE_QUESTION_CHANGE, NULL, "The {label} was \"{was}\", and the input now has \"{now}\"."},
 	{NODE_QUESTION_CHANGE, NULL,
 	 "The input adds \"{now}\", which waits because the listing has stricter terms."},
 	{NODE_QUESTION_CHANGE, NULL, "A new {label} waits because the listing has stricter terms."},
 	{NODE_QUESTION_CHANGE, NULL, "The input has looser terms."},
-	{NODE_QUESTION_ROW, "like_erased", "This row looks like the erased listing {like}."},
-	{NODE_QUESTION_ROW, "like_erased",
-	 "This row contains a text that was removed as personal data." ACCENTS},
-	{NODE_QUESTION_ROW, "like_withheld", "This row looks like {like}, which is not published."},
-	{NODE_QUESTION_ROW, "duplicate",
-	 "This row looks like {like}, which is already published. If this input updates an "
-	 "existing source, publish it as that source."},
-	{NODE_QUESTION_ROW, "replaced",
-	 "This row seems to be a different dataset under the id of an existing one. Accepting "
-	 "replaces that dataset. If this is another list, give it its own prefix or source."},
-	{NODE_QUESTION_ROW, "no_terms", "This row has no terms, because their column is missing."},
-	{NODE_QUESTION_ROW, "was_private",
-	 "This dataset was withdrawn as private. Publish it again?"},
-	{NODE_QUESTION_ROW, "old_answer",
-	 "This row's access or rights cell has wording that used to be left out. Accepting "
-	 "publishes it as a condition. If the column has only labels, map it to \"omit\" instead."},
-	{NODE_QUESTION_ROW, "forgotten", FORGOTTEN},
-	{NODE_QUESTION_ROW, "remark",
-	 "This row has \"{now}\" in the column \"{property}\", which is not published. Publish the "
-	 "row without this restriction? To publish the whole column as conditions, map it to "
-	 "\"rights\" instead."},
-	{NODE_QUESTION_ROW, "remark",
-	 "This row has only the name \"{was}\" and amounts, so it may be a sum. Publish it "
-	 "anyway?"},
-	{NODE_QUESTION_ROW, "remark", "This row has the remark \"{now}\". Publish it anyway?"},
 	{NODE_QUESTION_ROW, NULL, "This row may not be meant for publication."},
 	{NODE_QUESTION_LINKS, NULL, CLOSED_LINKS ", such as {example}." PUBLISH_LINKS},
 	{NODE_QUESTION_LINKS, NULL, CLOSED_LINKS "." PUBLISH_LINKS},
@@ -191,13 +133,18 @@ static int fill(const char *text, const struct catalog_value *map, struct catalo
 
 static void add_text(struct catalog_value **map, enum node_question_kind kind)
 {
+	const char *reason = catalog_value_get_text(*map, "reason");
+	const char *const *own = node_reason_named(reason)->sentences;
+	bool is_of_record = kind == NODE_QUESTION_CHANGE || kind == NODE_QUESTION_ROW;
 	struct catalog_buffer text = {0};
 	int r = -ENOENT;
 
+	for (size_t i = 0; r == -ENOENT && is_of_record && i < NODE_REASON_SENTENCES_MAX; i++)
+		if (own[i] != NULL)
+			r = fill(own[i], *map, &text);
 	for (size_t i = 0; r == -ENOENT && i < sizeof sentences / sizeof *sentences; i++)
 		if (sentences[i].kind == kind &&
-		    (sentences[i].reason == NULL ||
-		     strcmp(sentences[i].reason, catalog_value_get_text(*map, "reason")) == 0))
+		    (sentences[i].reason == NULL || strcmp(sentences[i].reason, reason) == 0))
 			r = fill(sentences[i].text, *map, &text);
 	if (r == -ENOMEM)
 		catalog_map_drop(map);

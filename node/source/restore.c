@@ -27,9 +27,7 @@
 #include "catalog/model/columns.h"
 #include "catalog/model/stored.h"
 #include "node/source/derived.h"
-#include "node/source/erased.h"
 #include "node/source/gate.h"
-#include "node/source/hold.h"
 #include "node/source/layout/layout.h"
 #include "node/source/publication.h"
 
@@ -79,7 +77,7 @@ int node_restore_note_omitted(struct node_source *source, struct catalog_txn *tx
  * instead of a page if its cell links to one, and documentation if it has several links. */
 static bool may_be_from_link(const struct limits *limits, const char *key)
 {
-	const struct catalog_value *version = catalog_value_get(limits->step->item, "listing");
+	const struct catalog_value *version = limits->step->record;
 
 	return catalog_one_of_words(key, "distribution page") &&
 	       catalog_value_get(version, "landingPage") == NULL;
@@ -274,7 +272,7 @@ static void withhold(struct limits *limits, const struct catalog_value *version,
 static bool is_looser(int *error, const struct catalog_value *version,
 		      const struct catalog_value *allowed)
 {
-	const struct node_gate gate = {.only_reports = true, .listing = version};
+	const struct node_gate gate = {.care = NODE_REPORTS, .listing = version};
 	const struct node_gate_parts parts = {allowed, allowed, version};
 	const struct catalog_value *then = catalog_value_get(version, "distribution"),
 				   *now = catalog_value_get(allowed, "distribution");
@@ -300,7 +298,7 @@ static bool is_private(int *error, const struct node_source_state *state)
 		CATALOG_READER_DRAFT, CATALOG_READER_PRIVATE, CATALOG_READER_EMBARGOED,
 		CATALOG_READER_ROW_HIDDEN};
 	struct catalog_value *body = NULL;
-	bool is_found = state->row.hold != NODE_SOURCE_NOT_HELD || state->is_erased;
+	bool is_found = state->row.hold != NODE_REASON_NONE || state->is_erased;
 
 	if (state->is_listed)
 		return false;
@@ -316,31 +314,32 @@ static bool is_private(int *error, const struct node_source_state *state)
 /* The one reason why a dataset is not restored.  explanations.txt has the way back for each. */
 static struct catalog_problem explain(const struct node_source_step *step, bool is_withheld)
 {
-	const char *reason = step->waits.reason != NULL ? step->waits.reason : "";
+	enum node_reason reason = step->waits.reason;
 	struct catalog_problem problem = {.found = "a private dataset",
 					  .expected = "a dataset that is public in its source"};
 
-	if (step->state.is_erased || node_hold_parse(reason) == NODE_SOURCE_LIKE_ERASED)
+	if (step->state.is_erased || reason == NODE_REASON_LIKE_ERASED)
 		return (struct catalog_problem){.found = "erased data",
 						.expected = "a dataset without erased data"};
-	if (step->state.row.hold == NODE_SOURCE_UNTICKED)
+	if (step->state.row.hold == NODE_REASON_UNTICKED)
 		return (struct catalog_problem){.found = "a row that was left out",
 						.expected = "a dataset whose row is included"};
 	if (is_withheld)
 		return problem;
 	(void)snprintf(problem.expected, sizeof problem.expected, "no copy of a dataset that is %s",
-		       node_hold_parse(reason) == NODE_SOURCE_DUPLICATE ? "listed" : "withheld");
+		       reason == NODE_REASON_DUPLICATE ? "listed" : "withheld");
 	problem.found[0] = '\0';
 	if (strlen(step->waits.like) < sizeof problem.found)
 		memcpy(problem.found, step->waits.like, strlen(step->waits.like) + 1);
 	return problem;
 }
 
-static int load(struct limits *limits, const struct catalog_value *listing)
+static int load(struct limits *limits)
 {
-	const struct node_source_step *step = limits->step;
+	struct node_source_step *step = limits->step;
 	struct node_source *source = step->source;
-	int r = node_gate_record_prepare(source, step->txn);
+	int r = node_source_step_load(step);
+	const struct catalog_value *listing = step->last;
 
 	limits->last = listing;
 	limits->current = step->state.is_listed ? listing : NULL;
@@ -356,46 +355,41 @@ static int load(struct limits *limits, const struct catalog_value *listing)
 					      step->state.row.source, &limits->omitted);
 }
 
-int node_restore_record(struct node_source_step *step, const struct catalog_value *listing)
+int node_restore_withhold(struct node_source_step *step)
 {
-	const struct catalog_value *given = step->item;
-	struct node_source_decision *decision = step->decision;
-	struct catalog_value *item = catalog_value_clone(given), *allowed = catalog_value_new_map(),
-			     *paths = catalog_value_new_list();
 	struct limits limits = {.step = step, .all.is_foreign = true};
-	int r;
 
-	limits.error = load(&limits, listing);
-	withhold(&limits, catalog_value_get(given, "listing"), allowed, paths);
-	catalog_map_value(&item, "listing", allowed);
-	catalog_map_bool(&item, "release", false);
-	step->item = item;
-	r = item == NULL ? -ENOMEM : limits.error;
-	if (r == 0)
-		r = node_gate_record(step, listing);
-	step->item = given;
-	if (r == 0 && (is_private(&r, &step->state) || decision->verdict == NODE_SOURCE_HELD)) {
-		decision->verdict = NODE_SOURCE_INVALID;
-		catalog_map_drop(&decision->held);
-		decision->merged.problem = explain(step, is_private(&r, &step->state));
-	} else if (r == 0 && catalog_value_count(paths) > 0 &&
-		   is_looser(&r, catalog_value_get(given, "listing"), allowed)) {
-		decision->verdict = NODE_SOURCE_INVALID;
-		decision->merged.problem = (struct catalog_problem){
-			.found = "an erased or omitted restriction",
-			.expected = "a version whose restrictions may be restored"};
-	} else if (r == 0 && catalog_value_count(paths) > 0) {
-		if (decision->merged.listing == NULL)
-			decision->merged.listing =
-				catalog_map_check(&r, catalog_value_take(item, "listing"));
-		catalog_value_free(decision->merged.reset);
-		decision->merged.reset = paths;
-		paths = NULL;
-	}
-	decision->waits |= decision->verdict == NODE_SOURCE_INVALID || paths == NULL;
-	catalog_value_free(item);
-	catalog_value_free(paths);
+	limits.error = load(&limits);
+	step->allowed = catalog_map_check(&limits.error, catalog_value_new_map());
+	step->withheld = catalog_map_check(&limits.error, catalog_value_new_list());
+	withhold(&limits, step->record, step->allowed, step->withheld);
+	step->record = step->offered = step->allowed;
 	catalog_value_free(limits.omitted);
 	catalog_buffer_close(&limits.own.hashes);
+	return limits.error;
+}
+
+int node_restore_finish(struct node_source_step *step)
+{
+	const struct node_item *item = step->item;
+	int r = 0;
+	bool is_withheld = is_private(&r, &step->state);
+
+	if (is_withheld || step->outcome.verdict == NODE_VERDICT_HELD) {
+		catalog_map_drop(&step->hold);
+		node_source_step_reject(step, explain(step, is_withheld));
+	} else if (catalog_value_count(step->withheld) == 0) {
+		return r;
+	} else if (is_looser(&r, item->listing != NULL ? item->listing : item->approval.listing,
+			     step->allowed)) {
+		node_source_step_reject(
+			step, (struct catalog_problem){
+				      .found = "an erased or omitted restriction",
+				      .expected = "a version whose restrictions may be restored"});
+	} else {
+		catalog_value_free(step->merged.reset);
+		step->merged.reset = step->withheld;
+		step->withheld = NULL;
+	}
 	return r;
 }

@@ -6,17 +6,18 @@
 #ifndef NODE_SOURCE_RESTORE_H
 #define NODE_SOURCE_RESTORE_H
 
-#include "node/source/gate_record.h"
+#include "node/source/step.h"
 
 /* Call this when the settings replace `old`.  For each property whose column they omit, remember
  * the size of the log, because the layout forgets the column's target. */
 [[nodiscard]] int node_restore_note_omitted(struct node_source *source, struct catalog_txn *txn,
 					    const struct catalog_value *old);
 
-/* As node_gate_record(), for an item with "restores".  A property that must not return stays as it
- * is, and is listed in merged.reset.  A withheld dataset is invalid, and so is a version that
- * would lose a restriction. */
-[[nodiscard]] int node_restore_record(struct node_source_step *step,
-				      const struct catalog_value *listing);
+/* The guard: a property that must not return stays as it is. */
+[[nodiscard]] int node_restore_withhold(struct node_source_step *step);
+
+/* After the later guards, reject a withheld dataset, and a version that would lose a restriction.
+ * Otherwise list the paths of the withheld properties in merged.reset. */
+[[nodiscard]] int node_restore_finish(struct node_source_step *step);
 
 #endif

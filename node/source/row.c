@@ -118,7 +118,7 @@ int node_source_row_decode(struct catalog_span *rest, struct node_source_row *ro
 		return -EIO;
 	row->is_released = *at == RELEASED;
 	row->is_moved = *at == MOVED;
-	row->hold = *at >= RELEASED ? NODE_SOURCE_NOT_HELD : (enum node_source_hold)at[0];
+	row->hold = *at >= RELEASED ? NODE_REASON_NONE : (enum node_reason)at[0];
 	for (size_t i = 0; i < 2; i++) {
 		struct node_source_version *version = &row->versions[i];
 		uint64_t len;
@@ -221,7 +221,7 @@ static int read_withdrawal(struct catalog_span bytes, struct node_source_state *
 		return -ENOMEM;
 	state->is_erased = catalog_value_get_bool(body, "erase");
 	state->is_undone = strcmp(catalog_value_get_text(body, "reason"), NODE_SOURCE_UNDONE) == 0;
-	state->hold = node_source_row_is_hold(body) ? NODE_SOURCE_WITHDRAWN : NODE_SOURCE_NOT_HELD;
+	state->hold = node_source_row_is_hold(body) ? NODE_REASON_WITHDRAWN : NODE_REASON_NONE;
 	state->was_private = node_source_row_is_reason(catalog_value_get_text(body, "reason"),
 						       CATALOG_READER_PRIVATE);
 	catalog_value_free(body);
@@ -232,9 +232,10 @@ static int read_newest(struct catalog_txn *txn, uint32_t log, const char *id,
 		       struct catalog_buffer *scratch, struct node_source_state *state)
 {
 	struct catalog_entry entry;
-	int r = catalog_log_find(txn, log, CATALOG_ENTRY_PUT, id, &state->index, NULL);
+	int r = catalog_log_find(txn, log, CATALOG_ENTRY_PUT, id, &state->index, &entry.kind);
 
 	if (r == 0) {
+		state->is_put = entry.kind == CATALOG_ENTRY_PUT;
 		r = read_entry(txn, log, state->index, scratch, &entry, &state->mark);
 		if (r == -ENOENT && (r = catalog_hole_is(txn, log, state->index)) >= 0) {
 			state->is_hole = r > 0;
@@ -295,10 +296,10 @@ int node_source_row_state(struct catalog_txn *txn, uint32_t log, const char *id,
 	if (r != 0)
 		return r;
 	if (state->is_erased)
-		state->hold = NODE_SOURCE_ERASED;
+		state->hold = NODE_REASON_ERASED;
 	state->row.is_released &=
 		row->versions[0].index == state->index && row->versions[0].mark == state->mark;
-	if (row->is_released || state->hold == NODE_SOURCE_NOT_HELD)
+	if (row->is_released || state->hold == NODE_REASON_NONE)
 		state->hold = row->hold;
 	return find_valid(txn, log, state);
 }
@@ -342,20 +343,35 @@ int node_source_row_at(struct catalog_txn *txn, uint32_t log, uint64_t index,
 	return r == -ENOENT ? 0 : r;
 }
 
-void node_source_row_add_hold(const struct node_source_state *state, struct catalog_value **fields)
+struct catalog_value *node_source_row_hold(const struct node_source_state *state)
 {
-	struct catalog_value *hold;
+	struct catalog_value *hold = catalog_map_new();
 
-	if (state->hold == NODE_SOURCE_NOT_HELD)
-		return;
-	hold = catalog_map_new();
-	catalog_map_text(&hold, "reason", node_hold_get(state->hold)->name);
+	node_reason_add(&hold, "reason", state->hold);
 	if (state->hold == state->row.hold &&
 	    (state->row.column[0] != '\0' || state->row.value[0] != '\0')) {
 		catalog_map_text(&hold, "column", state->row.column);
 		catalog_map_text(&hold, "value", state->row.value);
 	}
-	catalog_map_value(fields, "hold", hold);
+	return hold;
+}
+
+void node_source_row_add_hold(const struct node_source_state *state, struct catalog_value **fields)
+{
+	if (state->hold != NODE_REASON_NONE)
+		catalog_map_value(fields, "hold", node_source_row_hold(state));
+}
+
+void node_source_row_set_hold(struct node_source_row *row, enum node_reason hold,
+			      const char *column, const char *value)
+{
+	constexpr size_t text_bytes_max = 1000;
+
+	row->hold = hold;
+	row->is_moved = false;
+	row->is_released &= hold == NODE_REASON_VISIBILITY; /* which only postpones a release */
+	row->column = strlen(column) <= text_bytes_max ? column : "";
+	row->value = strlen(value) <= text_bytes_max ? value : "";
 }
 
 int node_source_row_describe(struct catalog_txn *txn, uint32_t log, const char *id,
@@ -385,11 +401,12 @@ int node_source_row_describe(struct catalog_txn *txn, uint32_t log, const char *
 
 static int take_waiting(struct catalog_span *rest, struct node_source_waiting *waiting)
 {
-	waiting->reason = take_text(rest);
+	const char *name = take_text(rest);
+
+	waiting->reason = node_reason_parse(name);
 	waiting->like = take_text(rest);
-	return waiting->reason != NULL && waiting->like != NULL && take_number(rest, &waiting->hash)
-		       ? 0
-		       : -EIO;
+	return name != NULL && waiting->like != NULL && take_number(rest, &waiting->hash) ? 0
+											  : -EIO;
 }
 
 int node_source_row_waiting(struct catalog_txn *txn, uint32_t log, enum node_source_part part,
@@ -407,7 +424,7 @@ int node_source_row_queue_waiting(enum node_source_part part, const char *id,
 				  const struct node_source_waiting *waiting,
 				  struct catalog_buffer *queue)
 {
-	const char *texts[] = {id, waiting->reason != NULL ? waiting->reason : "", waiting->like};
+	const char *texts[] = {id, node_reason_get(waiting->reason)->name, waiting->like};
 	uint8_t bytes[1 + NUMBER_BYTES] = {0, (uint8_t)part};
 	int r = catalog_buffer_append(queue, bytes, 2);
 
@@ -427,7 +444,7 @@ static int store_waiting(struct catalog_txn *txn, uint32_t log, struct catalog_s
 
 	if (part == NULL || id == NULL || take_waiting(queue, &waiting) != 0)
 		return -EIO;
-	bytes.len = waiting.reason[0] != '\0' ? bytes.len - queue->len : 0;
+	bytes.len = waiting.reason != NODE_REASON_NONE ? bytes.len - queue->len : 0;
 	return node_source_store_write(txn, log, (enum node_source_part)part[0], id, bytes);
 }
 

@@ -9,7 +9,7 @@
 
 #include "catalog/format/build/hidden.h"
 #include "catalog/model/entry.h"
-#include "node/source/hold.h"
+#include "node/item/reason.h"
 #include "node/source/store.h"
 
 struct node_source_version {
@@ -20,7 +20,7 @@ struct node_source_version {
 
 struct node_source_row {
 	const char *source; /* "": none; the source may have been removed */
-	enum node_source_hold hold;
+	enum node_reason hold;
 	bool is_released; /* the entry of versions[0] does not hold the id */
 	bool is_moved;    /* moved here or kept, so it is not missing until the input has it */
 	const char *column, *value;             /* that caused the hold, or "" */
@@ -30,29 +30,23 @@ struct node_source_row {
 /* An id's row together with what the log says about it. */
 struct node_source_state {
 	struct node_source_row row;
-	enum node_source_hold hold;       /* in effect */
-	struct node_source_version valid; /* the newest version that was not revoked */
-	uint64_t index, mark, prev;       /* of the newest entry */
-	bool is_listed, is_erased;
-	bool is_hole;             /* it is current without a text, and neither of those */
-	bool is_undone;           /* Undo withdrew it */
-	bool was_private;         /* its source withdrew it as private */
-	struct catalog_span body; /* of the listing, in the scratch buffer */
+	enum node_reason hold;             /* in effect */
+	struct node_source_version valid;  /* the newest version that was not revoked */
+	uint64_t index, mark, prev;        /* of the newest entry */
+	bool is_put, is_listed, is_erased; /* a put is listed unless its text is gone */
+	bool is_hole;                      /* it is current without a text, and neither of those */
+	bool is_undone;                    /* Undo withdrew it */
+	bool was_private;                  /* its source withdrew it as private */
+	struct catalog_span body;          /* of the listing, in the scratch buffer */
 };
 
-/* The reason of a conflict with an edit.  It is stored only to bind answers, and is not reported.
- */
-#define NODE_SOURCE_EDITED  "edited"
 #define NODE_SOURCE_REFUSED '-' /* precedes a refused path in `like` */
-#define NODE_SOURCE_REMARK                                                                         \
-	"remark" /* the reason of a row with a remark such as "Do not publish"                     \
-		  */
 
 /* A record that waits for confirmation at the gate. */
 struct node_source_waiting {
-	const char *reason; /* of its hold or conflict (node/answer/source.h); NULL: none waits */
-	const char *like;   /* the matching id, or a line for each answered path, or "" */
-	uint64_t hash;      /* of the record; 0 if it is unknown */
+	enum node_reason reason; /* of its hold or conflict; NONE: nothing waits */
+	const char *like;        /* the matching id, or a line for each answered path, or "" */
+	uint64_t hash;           /* of the record; 0 if it is unknown */
 };
 
 /* Read one, or append it to a queue of rows.  part is NODE_SOURCE_WAITING or its plain variant. */
@@ -101,8 +95,14 @@ int node_source_row_at(struct catalog_txn *txn, uint32_t log, uint64_t index,
 		       struct catalog_buffer *scratch, char ret_id[CATALOG_ID_BYTES_MAX + 1],
 		       struct node_source_row *ret_row);
 
-/* Add "hold" (node/answer/source.h), if there is one, to a map of catalog/base/map.h. */
+/* The hold of an id that has one (node/answer/source.h), which the caller owns; NULL when out of
+ * memory.  The second function adds any hold to a map of catalog/base/map.h. */
+struct catalog_value *node_source_row_hold(const struct node_source_state *state);
 void node_source_row_add_hold(const struct node_source_state *state, struct catalog_value **fields);
+
+/* Replace the hold of a row.  It borrows the texts, unless they are too long to be stored. */
+void node_source_row_set_hold(struct node_source_row *row, enum node_reason hold,
+			      const char *column, const char *value);
 
 /* Add "source" and "hold" if the id belongs to a source that has not been removed. */
 int node_source_row_describe(struct catalog_txn *txn, uint32_t log, const char *id,

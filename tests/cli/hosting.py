@@ -334,7 +334,7 @@ def test_sources(host: Node, ngo: Log) -> None:
 
     def submit(log: Log, text: str, base: str = "") -> Any:
         return ask("hosted-submit", member="ngo", bundle=base64.b64encode(log.put("s-1", text=text).batch()).decode(),
-                   source=source, rows=[{"id": "s-1", "base": base or compare(text)["base"]}])
+                   source=source, rows=[{"id": "s-1", "operation": "record", "base": base or compare(text)["base"]}])
 
     source = ask("source-set", source={"name": "s"}, dry=True)["source"]
     assert submit(ngo.branch(), "One", base="AAAA")["code"] == "invalid" and not ask("source-list")["sources"]

@@ -35,7 +35,7 @@ def ask(site: Site, *requests: dict[str, Any], path: str = "publish/sock") -> An
 
 
 def put(site: Site, item: dict[str, Any]) -> Any:
-    return ask(site, {"op": "publish-begin", "exact": True}, {"op": "publish-put", "items": [item]},
+    return ask(site, {"op": "publish-begin"}, {"op": "publish-put", "items": [item]},
                {"op": "publish-end"})
 
 

@@ -48,7 +48,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 			require(node_base_add(node_base_at(&base, i), &bytes) == 0);
 		require(bytes.len == size && memcmp(bytes.bytes, data, size) == 0);
 	}
-	if (node_base_from_value(text, &bytes) == 0)
+	if (node_base_from_text(catalog_value_text(text), &bytes) == 0)
 		input.base = catalog_buffer_span(&bytes);
 	(void)node_base_keys_from_value(text, &base.keys);
 	require(node_merge_edits_find(&source, input.base, listing, &paths) == 0);

@@ -38,8 +38,9 @@ static void check_waiting(struct catalog_txn *txn, struct catalog_span bytes)
 	if (node_source_row_waiting(txn, 0, NODE_SOURCE_WAITING, "a", &waiting) != 0)
 		return;
 	require(node_source_row_queue_waiting(NODE_SOURCE_WAITING, "a", &waiting, &queue) == 0);
-	require(queue.len - head <= bytes.len &&
-		memcmp(queue.bytes + head, bytes.bytes, queue.len - head) == 0);
+	if (waiting.reason != NODE_REASON_UNKNOWN) /* which stands for any other name */
+		require(queue.len - head <= bytes.len &&
+			memcmp(queue.bytes + head, bytes.bytes, queue.len - head) == 0);
 	catalog_buffer_close(&queue);
 }
 

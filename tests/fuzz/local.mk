@@ -37,6 +37,9 @@ FUZZ_TARGETS += %D%/fuzz_conflict
 %C%_fuzz_conflict_SOURCES = %D%/fuzz_conflict.c $(FUZZ_MAIN)
 %C%_fuzz_conflict_LDADD = $(CATALOG) $(FUZZ_ENGINE)
 
+FUZZ_TARGETS += %D%/fuzz_item
+%C%_fuzz_item_SOURCES = %D%/fuzz_item.c $(FUZZ_MAIN)
+%C%_fuzz_item_LDADD = $(NODE) $(FUZZ_ENGINE)
 FUZZ_TARGETS += %D%/fuzz_control
 %C%_fuzz_control_SOURCES = %D%/fuzz_control.c $(FUZZ_MAIN)
 %C%_fuzz_control_LDADD = $(NODE) $(FUZZ_ENGINE)

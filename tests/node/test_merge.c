@@ -84,9 +84,10 @@ static bool are_equivalent(const struct catalog_value *a, const struct catalog_v
 
 static void store_base(struct node_merge_input *input, struct catalog_buffer *base)
 {
-	assert_int_equal(
-		node_base_from_value(pooled(node_base_to_value(catalog_buffer_span(base))), base),
-		0);
+	assert_int_equal(node_base_from_text(catalog_value_text(pooled(node_base_to_value(
+						     catalog_buffer_span(base)))),
+					     base),
+			 0);
 	input->base.bytes = (const uint8_t *)catalog_value_text(
 		pooled(catalog_value_new_string_n((char *)base->bytes, base->len)));
 	input->base.len = base->len;
@@ -282,8 +283,8 @@ static void an_undo_removes_a_sample_while_a_term_waits(void **state)
 		{SAMPLE("old.csv"), ACCESS("RESTRICTED"), true},
 		{"", ACCESS("RESTRICTED") SAMPLE("wrong.csv"), false},
 	};
-	const struct node_gate gate = {.is_review = true,
-				       .is_stated = true,
+	const struct node_gate gate = {.care = NODE_ASKS_IF_LOOSER,
+				       .statement = NODE_STATES_ABSENCE,
 				       .listing = parse(ACCESS("RESTRICTED") SAMPLE("wrong.csv"))};
 
 	(void)state;
@@ -402,14 +403,14 @@ static void an_attached_file_stays_even_without_a_base(void **state)
 
 static void every_difference_conflicts_if_the_base_was_lost(void **state)
 {
-	struct node_gate gate = {.may_have_forgotten = true};
+	struct node_gate gate = {.history = NODE_HISTORY_LOST_ROWS};
 	struct node_merge_input input = {.listing = parse(V("1")), .gate = &gate};
 
 	(void)state;
 	for (int i = 0; i < 2; i++) {
 		assert_int_equal(run(&input, parse(V("2") FILES(A("")))), 2);
 		assert_true(are_equivalent(input.listing, parse(V("1"))));
-		gate.may_have_forgotten = false; /* the new base keeps the questions open */
+		gate.history = NODE_HISTORY_TRUSTED; /* the new base keeps the questions open */
 	}
 }
 
@@ -420,11 +421,11 @@ static void new_values_wait_after_a_lost_removal(void **state)
 
 	(void)state;
 	assert_int_equal(run(&input, parse(V("1") D("'en':'Calls'"))), 0);
-	gate.has_lost_removal = true;
+	gate.history = NODE_HISTORY_LOST_REMOVAL;
 	for (int i = 0; i < 2; i++) {
 		assert_int_equal(run(&input, parse(V("2") FILES(A("")) ACCESS("RESTRICTED"))), 2);
 		assert_true(are_equivalent(input.listing, parse(V("1") ACCESS("RESTRICTED"))));
-		gate.has_lost_removal = false; /* each value needs its own answer */
+		gate.history = NODE_HISTORY_TRUSTED; /* each value needs its own answer */
 	}
 	assert_int_equal(run(&input, parse(ACCESS("RESTRICTED"))), 0);
 	assert_true(are_equivalent(input.listing, parse(ACCESS("RESTRICTED"))));
@@ -432,7 +433,7 @@ static void new_values_wait_after_a_lost_removal(void **state)
 
 static void a_held_row_does_not_apply_a_doubtful_term(void **state)
 {
-	struct node_gate gate = {.has_lost_removal = true};
+	struct node_gate gate = {.history = NODE_HISTORY_LOST_REMOVAL};
 	struct node_merge_input input = edited("", "");
 
 	(void)state;
@@ -444,7 +445,7 @@ static void a_held_row_does_not_apply_a_doubtful_term(void **state)
 
 static void an_omitted_column_does_not_undo_a_lost_removal(void **state)
 {
-	struct node_gate gate = {.has_lost_removal = true,
+	struct node_gate gate = {.history = NODE_HISTORY_LOST_REMOVAL,
 				 .changes = parse("{'omitted':{'description':true}}")};
 	struct node_merge_input input =
 		edited(D("'en':'Calls by agent. Notes'"), D("'en':'Calls. Notes'"));
@@ -521,8 +522,10 @@ static void doubtful_columns_wait(void **state)
 
 	(void)state;
 	for (size_t i = 0; i < COUNT(cases); i++) {
-		struct node_gate gate = {.has_lost_removal = cases[i].has_lost_removal,
-					 .may_have_forgotten = cases[i].before == NULL};
+		struct node_gate gate = {
+			.history = cases[i].has_lost_removal ? NODE_HISTORY_LOST_REMOVAL
+				   : cases[i].before == NULL ? NODE_HISTORY_LOST_ROWS
+							     : NODE_HISTORY_TRUSTED};
 		struct node_merge_input input = {0}, refused;
 
 		if (cases[i].before != NULL)
@@ -540,7 +543,7 @@ static void doubtful_columns_wait(void **state)
 
 static void a_refused_column_is_offered_again_when_it_changes(void **state)
 {
-	struct node_gate gate = {.has_lost_removal = true};
+	struct node_gate gate = {.history = NODE_HISTORY_LOST_REMOVAL};
 	struct node_merge_input input = {0};
 
 	(void)state;
@@ -572,7 +575,7 @@ static void a_question_has_only_the_columns_that_differ(void **state)
 static void tables_of_another_shape_wait_as_a_whole(void **state)
 {
 	static const char old[] = ",'extra':{'tables':[{'columns':['a']}]}";
-	struct node_gate gate = {.has_lost_removal = true};
+	struct node_gate gate = {.history = NODE_HISTORY_LOST_REMOVAL};
 	struct node_merge_input input = edited(old, old);
 
 	(void)state;
@@ -583,7 +586,7 @@ static void tables_of_another_shape_wait_as_a_whole(void **state)
 
 static void added_tables_conflict_if_the_base_was_lost(void **state)
 {
-	struct node_gate gate = {.may_have_forgotten = true};
+	struct node_gate gate = {.history = NODE_HISTORY_LOST_ROWS};
 	struct node_merge_input input = {.listing = with_columns("a1"), .gate = &gate};
 
 	(void)state;

@@ -8,6 +8,7 @@
 #include "catalog/base/date.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "node/item/item.h"
 #include "node/source/derived.h"
 #include "tools/command/signing.h"
 #include "tools/scan/memory.h"
@@ -154,7 +155,6 @@ struct catalog_value *tools_scan_batch_item(const char *id, struct catalog_value
 
 	catalog_map_text(&item, "id", id);
 	catalog_map_count(&item, "expected_entry", catalog_value_get_count(version, "entry"));
-	catalog_map_bool(&item, "scanned", true);
 	return item;
 }
 
@@ -194,16 +194,37 @@ static int add_item(struct tools_scan_batch *batch, size_t first, size_t end,
 
 /* --- publishing ------------------------------------------------------------------------------ */
 
-int tools_scan_batch_sign(struct tools_scan_batch *batch, struct catalog_value *items,
+/* The request that signs a list or map of results; NULL when out of memory. */
+static struct catalog_value *make_request(const struct catalog_value *results)
+{
+	struct catalog_value *request = tools_call_request("publish-begin"),
+			     *items = catalog_value_new_list();
+	int r = 0;
+
+	for (size_t i = 0; i < catalog_value_count(results); i++) {
+		const struct catalog_value *result = catalog_value_at(results, i, NULL);
+		const struct node_item item = {
+			.operation = NODE_OP_DERIVE,
+			.id = catalog_value_get_text(result, "id"),
+			.listing = catalog_value_get(result, "listing"),
+			.expects = NODE_EXPECTS_ENTRY,
+			.entry = catalog_value_get_count(result, "expected_entry")};
+
+		catalog_map_push(&r, items, node_item_encode(&item));
+	}
+	if (r != 0)
+		catalog_map_drop(&items);
+	catalog_map_value(&request, "items", items);
+	return request;
+}
+
+int tools_scan_batch_sign(struct tools_scan_batch *batch, const struct catalog_value *items,
 			  struct node_error *ret_error)
 {
-	struct catalog_value *request = tools_call_request("publish-begin"), *answer = NULL;
+	struct catalog_value *answer = NULL;
 	const struct catalog_value *rejected;
-	int r;
+	int r = tools_signing_ask(batch->call, batch->client, make_request(items), &answer);
 
-	catalog_map_bool(&request, "exact", true);
-	catalog_map_value(&request, "items", items);
-	r = tools_signing_ask(batch->call, batch->client, request, &answer);
 	if (r == -EBADE)
 		return node_error_set(ret_error, r, "the listings keep changing; try again later");
 	rejected = catalog_value_get(answer, "rejected");
@@ -264,7 +285,6 @@ static int publish_part(struct tools_scan_batch *batch, size_t *next, struct nod
 		batch->published += catalog_value_count(items);
 	} else if (r == 0 && catalog_value_count(items) > 0) {
 		r = tools_scan_batch_sign(batch, items, error);
-		items = NULL;
 	}
 	if (r == 0)
 		*next = first;

@@ -44,13 +44,14 @@ int tools_scan_batch_add(struct tools_scan_batch *batch, const char *id,
 			 const struct tools_scan_file *file,
 			 const struct tools_scan_measure *measure);
 
-/* The item of publish-put that replaces the response to "version" with listing, which is taken. */
+/* The item {id, listing, expected_entry} that replaces the response to "version" with listing,
+ * which is taken. */
 struct catalog_value *tools_scan_batch_item(const char *id, struct catalog_value *listing,
 					    const struct catalog_value *version);
 
-/* Sign a list of such items, which is taken.  Returns 0, an exit status, or a negative errno with
- * ret_error: -EBADE if a listing has changed. */
-int tools_scan_batch_sign(struct tools_scan_batch *batch, struct catalog_value *items,
+/* Sign the scan results and translations in a list or map of such items.  Returns 0, an exit
+ * status, or a negative errno with ret_error: -EBADE if a listing has changed. */
+int tools_scan_batch_sign(struct tools_scan_batch *batch, const struct catalog_value *items,
 			  struct node_error *ret_error);
 
 /* Publish and empty the batch.  Returns 0 or an exit status. */

@@ -130,7 +130,7 @@ int tools_translate_pending_read(struct tools_translate_pending *pending, const 
 	return r;
 }
 
-/* Move the translations to the current versions of their listings, as items of publish-put. */
+/* Move the translations to the current versions of their listings. */
 static int refresh(struct tools_translate_pending *pending)
 {
 	struct tools_scan_batch *batch = &pending->batch;
@@ -239,18 +239,8 @@ static int spool(const struct tools_translate_pending *pending, bool is_last,
 
 static int sign(struct tools_scan_batch *batch, struct node_error *error)
 {
-	struct catalog_value *items = catalog_value_new_list();
-	int r = 0; /* a later run adds any item for which there is no memory */
+	int r = tools_scan_batch_sign(batch, batch->drafted, error);
 
-	for (size_t i = 0; i < catalog_value_count(batch->drafted); i++) {
-		struct catalog_value *item =
-			catalog_value_clone(catalog_value_at(batch->drafted, i, NULL));
-
-		if (item != NULL)
-			catalog_value_free(catalog_value_take(item, "replaces"));
-		catalog_map_push(&r, items, item);
-	}
-	r = tools_scan_batch_sign(batch, items, error);
 	if (r == 0) {
 		catalog_value_free(batch->drafted);
 		batch->drafted = catalog_value_new_map();

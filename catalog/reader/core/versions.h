@@ -2,7 +2,7 @@
  * version, as SDMX dataflows do.
  *
  * The first of them has the id "ID", so that a listing survives when its only version is replaced.
- * The others have "ID(VERSION)".  If their order changes, node/answer/publishing/alias.h keeps the
+ * The others have "ID(VERSION)".  If their order changes, node/publish/alias.h keeps the
  * ids.
  */
 #ifndef CATALOG_READER_CORE_VERSIONS_H

@@ -24,7 +24,7 @@ def registry_id:
   (at("person_or_org.identifiers.identifier") | strings);
 
 # With the second identifier, a listing keeps its id in every protocol; see
-# node/answer/publishing/alias.h.  Zenodo's older form lacks the one of OAI-PMH.
+# node/publish/alias.h.  Zenodo's older form lacks the one of OAI-PMH.
 def with_names($doi):
   (if has("conceptrecid") then "oai:zenodo.org:\(.id | scalar)" else text("pids.oai.identifier") end)
     as $oai

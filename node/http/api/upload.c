@@ -272,7 +272,7 @@ int node_http_upload_answer(struct node_http_context *context, struct node_http_
 		.input = &upload.input,
 		.given = &upload.given,
 		.hooks = &no_hooks,
-		.options = {.is_http = true,
+		.options = {.caller = NODE_RUN_BY_HTTP,
 			    .source = node_http_request_parameter(context->request, "source"),
 			    .prefix = prefix,
 			    .required_prefix = prefix[0] != '\0' ? prefix : NULL,

@@ -16,8 +16,7 @@ int node_match_deliver_note(struct node_match *match, const struct catalog_value
 	const struct catalog_value *hold = catalog_value_get(row, "hold");
 	const char *column = catalog_value_get_text(hold, "column");
 	const struct catalog_value *gone = catalog_value_get(match->options.layout, "gone");
-	bool is_open = catalog_one_of_words(catalog_value_get_text(row, "waiting"),
-					    "undecided " NODE_SOURCE_REMARK);
+	bool is_open = node_reason_named(catalog_value_get_text(row, "waiting"))->waits_cell;
 	bool names_cell = column[0] != '\0' && catalog_value_get_text(hold, "value")[0] != '\0';
 	char key[NODE_LAYOUT_KEY_BYTES];
 	int r = 0;

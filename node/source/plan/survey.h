@@ -12,7 +12,7 @@
 #define NODE_SURVEY_OPAQUE_LEN 16 /* of the ids that match.h makes */
 
 struct node_survey {
-	node_published_ask ask;
+	node_item_ask ask;
 	/* Reads one file of the input, as node_reader_read_file() does. */
 	int (*read)(void *arg, size_t file, const struct catalog_reader_options *options,
 		    node_reader_read_each each, void *each_arg, struct node_error *ret_error);

@@ -35,7 +35,8 @@ def source(title: str = "Rice", access: str = "public", **file: Any) -> bytes:
 def scanned_item(site: Site) -> dict[str, Any]:
     current = ask(site, {"op": "version", "id": "rice"})
     current["listing"]["distribution"][0].update(copy.deepcopy(RESULTS))
-    return {"id": "rice", "listing": current["listing"], "expected_entry": current["entry"], "scanned": True}
+    return {"id": "rice", "listing": current["listing"], "operation": "derive", "expects": "entry",
+            "entry": current["entry"]}
 
 
 def reset(site: Site) -> None:
@@ -72,8 +73,8 @@ def test_new_results(site: Site) -> None:
     item = scanned_item(site)
     assert put(site, item)["unchanged"] == 1
     item["listing"]["distribution"][0]["extra"]["fedcat:scan"]["rows"] = 5
-    assert "item 0" in str(put(site, {key: item[key] for key in item if key != "expected_entry"}))
-    assert put(site, {**item, "scanned": False})["unchanged"] == 1
+    assert "item 0" in str(put(site, {key: item[key] for key in item if key != "expects"}))
+    assert put(site, {**item, "operation": "edit"})["unchanged"] == 1
     assert put(site, item)["changed"] == 1 and file_of(site)["extra"]["fedcat:scan"]["rows"] == 5
     item = scanned_item(site)
     publish_file(site, source("Maize"))

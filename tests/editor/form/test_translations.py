@@ -37,7 +37,7 @@ def translate(site: Site) -> None:
     listing["extra"] = {KEY: {name: {"from": "de", "text": texts,
                                      "original_sha256": hashlib.sha256(listing[name]["de"].encode()).hexdigest()}
                               for name, texts in TEXTS.items()}}
-    put(site, {"id": "birds", "listing": listing, "expected_entry": current["entry"], "scanned": True})
+    put(site, {"id": "birds", "listing": listing, "operation": "derive", "expects": "entry", "entry": current["entry"]})
     assert stored(site) == TEXTS
 
 

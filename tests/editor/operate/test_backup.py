@@ -85,7 +85,7 @@ with Site() as site:
     site.fedcat("withdraw", "api-1", "--erase")
     assert b"api-1" in decisions.read_bytes()
     # A run stores its rows after each megabyte.
-    rows = [{"id": f"s-abandoned-{number:0180}", "hold": {"reason": "unticked"}} for number in range(6000)]
+    rows = [{"id": f"s-abandoned-{number:0180}", "operation": "answer", "row": "refuse"} for number in range(6000)]
     ask(site, {"op": "publish-begin", "source": {"name": "s"}},
         *({"op": "publish-put", "items": rows[at:at + 500]} for at in range(0, len(rows), 500)))
     wait_for(lambda: b"s-abandoned" in decisions.read_bytes(), "the hold of an abandoned run")

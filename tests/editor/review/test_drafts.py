@@ -22,6 +22,7 @@ from typing import Any
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import BUILD, TIMEOUT_S, Site, wait_for  # noqa: E402
+from node_requests import ask  # noqa: E402
 from runner import run_tests  # noqa: E402
 
 Json = dict[str, Any]
@@ -246,6 +247,28 @@ def test_an_unticked_row_makes_room_below_the_limit(e: Engine) -> None:
                                      "c": "rejected" if publishes else "new", "d": "rejected"}
     assert e.publish(draft) == PUBLISHED
     assert e.site.json("status")["listings"] == 2 and e.entry("b") < e.entry("c")
+
+
+def test_a_restriction_that_the_charter_refuses_is_reported(e: Engine) -> None:
+    header = "Identifier,Title,Rights\n"
+    assert e.publish(e.upload(header + "a,Survey,\n")) == PUBLISHED
+    amendment = e.site.work / "amendment.txt"
+    e.site.fedcat("charter", "propose", "--listing-bytes", "400", "--output", amendment)
+    e.site.fedcat("charter", "submit", amendment)
+    entries, draft = e.entries(), e.upload(header + f"a,Survey,No commercial use {'whatsoever ' * 50}\n")
+    e.site.fedcat("source", "set", "list", "--answer", "row:a=refuse")
+    for _ in range(2):
+        e.call("recompare", draft=draft)
+        items = e.call("plan", draft=draft)["items"]
+        assert sorted((item["outcome"], item["kind"]) for item in items) == [("left-out", "held"), ("rejected", "node")]
+    assert e.entries() == entries
+
+
+def test_an_invalid_id_is_rejected_in_the_words_of_the_node(e: Engine) -> None:
+    (item,) = e.items(e.draft([put("two words", "Survey")])).values()
+    request = {"op": "publish-begin", "items": [put("two words", "Survey")]}
+    (rejected,) = ask(e.site, request)["rejected"]
+    assert item["outcome"] == "rejected" and all(item[key] == rejected[key] for key in ("path", "found", "expected"))
 
 
 def retitle(e: Engine, name: str, title: str, **more: Any) -> None:

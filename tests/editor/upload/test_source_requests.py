@@ -52,10 +52,12 @@ def test_ownership(site: Site) -> None:
     assert run(site, "a", item("1"), item("b-1", "Tea"), withdraw_missing=True) == {
         "unchanged": 1, "rejected": 1, "withdrawn": 1}
     begin = {"op": "publish-begin", "source": {"name": "a"}}
-    assert "error" in ask(site, begin, {"op": "publish-withdraw", "items": [{"id": "b-1"}]})
+    withdrawal = {"op": "publish-withdraw", "items": [{"id": "b-1", "operation": "withdraw"}]}
+    assert "another source" in ask(site, begin, withdrawal)["error"]["text"]
     hide = {"op": "publish-hide", "ids": ["b-1"], "reason": "private"}
     assert ask(site, begin, hide, {"op": "publish-end"})["withdrawn"] == 0
-    refuse(site, "another source", "source-commit", source={"name": "a"}, rows=[{"id": "b-1", "base": ""}])
+    refuse(site, "another source", "source-commit", source={"name": "a"},
+           rows=[{"id": "b-1", "operation": "record", "base": ""}])
     assert run(site, None, withdraw_missing=True) == {"withdrawn": 1}
     assert [(one["prefix"], one["listings"]) for one in call(site, "source-list")["sources"]] == [("", 1), ("b-", 1)]
     refuse(site, "cannot change", "source-set", source={"name": "b", "prefix": "c-"})
@@ -70,16 +72,17 @@ def test_edits(site: Site) -> None:
     run(site, None, item("e-1", "Edited", version="2"))
     assert run(site, "e", item("e-1")) == {"unchanged": 1}
     assert run(site, "e", withdraw_missing=True) == {"withdrawn": 1} and run(site, "e", item("e-1")) == {"new": 1}
-    result = call(site, "compare", items=[{"id": "e-1"}], edited=True)["results"][0]
-    assert (result["source"], sorted(result["edited"])) == ("e", ["/title/en", "/version"]), result
+    assert call(site, "compare", items=[{"id": "e-1"}])["results"][0]["source"] == "e"
+    assert listing(site, "e-1") == item("", "Edited", version="2")["listing"]
     for _ in range(2):
         assert run(site, "e", item("e-1", "Tea")) == {"unchanged": 1, "conflicts": 1}
     decided = {**item("e-1", "Tea"), "take": ["/title"]}
     result = call(site, "compare", source={"name": "e"}, items=[decided])["results"][0]
-    assert run(site, "e", {key: result[key] for key in ("id", "listing", "base")}) == {"changed": 1}
+    approved = {"id": "e-1", "operation": "record", "approved": result["listing"], "base": result["base"]}
+    assert run(site, "e", approved, review=True) == {"changed": 1}
     assert listing(site, "e-1") == item("", "Tea", version="2")["listing"]
     assert "base" not in call(site, "compare", source={"name": "e"}, items=[item("e-1", "Tea")])["results"][0]
-    assert run(site, None, {"id": "e-1", "reset": ["/version"]}) == {}
+    assert run(site, None, {"id": "e-1", "operation": "answer", "reset": ["/version"]}) == {}
     assert run(site, "e", item("e-1", "Tea")) == {"changed": 1} and "version" not in listing(site, "e-1")
     assert run(site, {"name": "e", "defaults": {"license": "CC0-1.0"}}, item("e-1", "Tea")) == {"changed": 1}
     assert listing(site, "e-1")["license"] == "CC0-1.0"
@@ -88,7 +91,8 @@ def test_edits(site: Site) -> None:
 def test_holds(site: Site) -> None:
     items = [item(f"h-{number}", f"Herd {number}") for number in range(4)]
     hidden = {"reason": "visibility", "column": "status", "value": "draft"}
-    assert run(site, "h", *items[:2], {"id": "h-3", "hold": hidden, "record": items[3]["listing"]}) == {"new": 2}
+    private = {"operation": "private", "hold": "visibility", "column": "status", "value": "draft"}
+    assert run(site, "h", *items[:2], items[3] | private) == {"new": 2}
     call(site, "withdraw", id="h-0", erase=True)
     call(site, "withdraw", id="h-1")
     call(site, "source-hold", name="h", hold=["h-2"])
@@ -102,8 +106,8 @@ def test_holds(site: Site) -> None:
     assert run(site, "i", item("i-1", "Herd 1")) == {"held": 1}
     assert run(site, "h", *items) == {"unchanged": 3, "held": 1}
     assert run(site, "h", item("h-doi", "Herd 1", identifier=["doi", "1"])) == {"held": 1}
-    run(site, "v", {"id": "v-7", "hold": hidden}, {"id": "v-8", "hold": hidden})
-    run(site, "v", {"id": "v-8", "hold": hidden}, withdraw_missing=True)
+    run(site, "v", {"id": "v-7", **private}, {"id": "v-8", **private})
+    run(site, "v", {"id": "v-8", **private}, withdraw_missing=True)
     assert [row["id"] for row in rows(site, "v")] == ["v-8"]
 
 

@@ -641,7 +641,7 @@ static void put_expecting(int fd, const char *title, const char *expected)
 	expect_ok(fd, "ok/member");
 	snprintf(json, sizeof json,
 		 "{'op':'publish-put','items':[{'id':'other-%s','listing':{'title':{'en':'O%s'}}},"
-		 "{'id':'a','listing':{'title':{'en':'%s'}},'expected_entry':%s}]}",
+		 "{'id':'a','listing':{'title':{'en':'%s'}},'expects':%s}]}",
 		 title, title, title, expected);
 	say(fd, json);
 }
@@ -656,27 +656,27 @@ static void end_put(int fd)
 static void test_a_put_is_refused_unless_the_expected_entry_is_current(void **state)
 {
 	int fd = dial_restricted();
-	char first[24];
+	char first[48];
 	int64_t second;
 
 	(void)state;
-	put_expecting(fd, "A", "0");
+	put_expecting(fd, "A", "'entry'");
 	expect_error(fd, "conflict", "a: expected entry 0, but found none");
-	put_expecting(fd, "A", "null");
+	put_expecting(fd, "A", "'unlisted'");
 	end_put(fd);
-	snprintf(first, sizeof first, "%lld", (long long)entry_of(fd, "a"));
+	snprintf(first, sizeof first, "'entry','entry':%lld", (long long)entry_of(fd, "a"));
 	put_expecting(fd, "B", first);
 	end_put(fd);
 	second = entry_of(fd, "a");
 
 	put_expecting(fd, "C", first);
 	expect_error(fd, "conflict", "but found entry");
-	put_expecting(fd, "C", "null");
+	put_expecting(fd, "C", "'unlisted'");
 	expect_error(fd, "conflict", "expected no listing");
-	put_expecting(fd, "C", "'1'");
-	expect_error(fd, "bad-request", "expected_entry");
-	put_expecting(fd, "C", "-1");
-	expect_error(fd, "bad-request", "expected_entry");
+	put_expecting(fd, "C", "'entry','entry':'1'");
+	expect_error(fd, "bad-request", "\"entry\"");
+	put_expecting(fd, "C", "'entry','entry':-1");
+	expect_error(fd, "bad-request", "\"entry\"");
 	assert_int_equal(entry_of(fd, "a"), second);
 	assert_int_equal(entry_of(fd, "other-C"), -1);
 	close(fd);
@@ -687,10 +687,10 @@ static void test_an_expectation_sees_earlier_puts_of_its_run(void **state)
 	int fd = dial_restricted();
 
 	(void)state;
-	put_expecting(fd, "A", "null");
+	put_expecting(fd, "A", "'unlisted'");
 	expect_ok(fd, "ok/new");
 	say(fd, "{'op':'publish-put','items':[{'id':'a','listing':{'title':{'en':'B'}},"
-		"'expected_entry':null}]}");
+		"'expects':'unlisted'}]}");
 	expect_error(fd, "conflict", "expected no listing");
 	close(fd);
 }
@@ -703,7 +703,7 @@ static void test_a_withdrawal_is_refused_unless_the_expected_entry_is_current(vo
 	long long listed;
 
 	(void)state;
-	put_expecting(fd, "A", "null");
+	put_expecting(fd, "A", "'unlisted'");
 	end_put(fd);
 	listed = entry_of(fd, "a");
 	snprintf(json, sizeof json, format, "false", listed - 1);
@@ -719,7 +719,7 @@ static void test_a_withdrawal_is_refused_unless_the_expected_entry_is_current(vo
 	snprintf(json, sizeof json, format, "true", (long long)entry_of(fd, "a"));
 	say(fd, json);
 	expect_ok(fd, "ok/checkpoint/root");
-	put_expecting(fd, "B", "null"); /* it is not listed any more */
+	put_expecting(fd, "B", "'unlisted'"); /* it is not listed any more */
 	end_put(fd);
 	close(fd);
 }
@@ -752,7 +752,7 @@ static void test_a_restart_serves_accepted_clients_and_queues_new_ones(void **st
 	begin_draining();
 	queued[0] = dial();
 	queued[1] = dial_restricted();
-	put_expecting(accepted, "A", "null");
+	put_expecting(accepted, "A", "'unlisted'");
 	end_put(accepted);
 	close(accepted);
 	replace_drained_server();

@@ -43,13 +43,13 @@ static void publish(void)
 	do_control("{'op':'publish-put','items':[{'id':'tea','listing':{'title':{'en':'Tea leaves'},"
 		   "'distribution':[{'downloadURL':'https://example.org/a'}]}}]}");
 	do_control("{'op':'publish-end'}");
-	do_control("{'op':'publish-begin','exact':true}");
-	do_control("{'op':'publish-put','items':[{'id':'tea','scanned':true,'expected_entry':11,"
+	do_control("{'op':'publish-begin'}");
+	do_control("{'op':'publish-put','items':[{'id':'tea','has_derived':true,"
 		   "'listing':{'title':{'en':'Tea leaves'},'distribution':[{'downloadURL':"
 		   "'https://example.org/a','extra':{'fedcat:scan':{'date':'2026-01-01','size':0,"
 		   "'sha256':'e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855',"
 		   "'added':[]}}}]}}]}");
-	do_control("{'op':'publish-put','items':[{'id':'birds','scanned':true,'expected_entry':null,"
+	do_control("{'op':'publish-put','items':[{'id':'birds','has_derived':true,"
 		   "'listing':{'title':{'de':'abc'},'description':{'de':'abc'},'extra':{"
 		   "'fedcat:translations':{'title':" TRANSLATED ",'description':" TRANSLATED
 		   "}}}}]}");

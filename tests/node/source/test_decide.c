@@ -1,4 +1,4 @@
-/* The gate and node_source_decide(), as a table of histories.  Each history starts with an empty
+/* The gate and the holds, as a table of histories.  Each history starts with an empty
  * store, and each step states what the run reports and what is public afterwards. */
 #include "tests/node/session.h"
 
@@ -51,22 +51,24 @@
 #define TABLE(name, columns)     ",'extra':{'tables':[{'name':'" name "','columns':[" columns "]}]}"
 #define COLUMN(name, type, text) "{'name':'" name "','type':'" type "','description':'" text "'}"
 #define ROW(id, title, rest)     ITEM(id, "", title, rest)
-#define UNDECIDED(answers) "{'id':'a'," answers "'hold':{'reason':'visibility','undecided':true}}"
+#define UNDECIDED(answers)       "{'id':'a'," answers "'operation':'doubtful','hold':'undecided'}"
 
 #define RUN(items) .options = "'source':{'name':'s','prefix':''}", items
 #define PUBLIC_PORTAL(items)                                                                       \
 	.options = "'source':{'name':'s','prefix':''},'from_portal':true", items
 #define WHOLE(answers, rest)                                                                       \
-	.options = "'yes':false", ITEM("a", "'stated':true," answers, "Wells", rest)
+	.options = "'yes':false", ITEM("a", "'states':'all'," answers, "Wells", rest)
 #define OTHER(items)   .options = "'source':{'name':'t','prefix':'t-'}", items
 #define ERASING(items) .options = "'source':{'name':'s'},'erase_older':true", items
-#define EDIT(rest)     .options = "'exact':true", ITEM("a", "'stated':true,", "Wells", rest)
+#define EDIT(rest)                                                                                 \
+	.options = "'review':true",                                                                \
+	"{'id':'a','operation':'edit','base':'','approved':{'title':{'en':'Wells'}" rest "}}"
 #define ASK(request)   .options = NULL, "{" request "}"
-#define ANSWER(row)    ASK("'op':'source-commit','rows':[{'id':'a'," row "}]")
+#define ANSWER(row)    ASK("'op':'source-commit','rows':[{'id':'a','operation':'answer'," row "}]")
 #define HOLD(what, id) ASK("'op':'source-hold','name':'s','" what "':['" id "']")
 #define RESTORE(id, title, rest)                                                                   \
-	ASK("'op':'compare','review':true,'items':[" ITEM(id, "'stated':true,'restores':true,",    \
-							  title, rest) "]")
+	ASK("'op':'compare','review':true,'items':[" ITEM(                                         \
+		id, "'states':'all','operation':'restore',", title, rest) "]")
 #define WITHDRAW(id) ASK("'op':'withdraw','id':'" id "'")
 
 struct step {
@@ -88,8 +90,9 @@ static const struct history {
 	{"a whole listing loses its link when it is restricted, until the answer",
 	 {{WHOLE("", FILE_AT("1.csv", "")), "", "1.csv"},
 	  {WHOLE("", RESTRICTED FILE_AT("1.csv", "")), "", "restricted", "1.csv"},
-	  {WHOLE("'links':'yes',", RESTRICTED FILE_AT("1.csv", "")), "", "1.csv"},
-	  {WHOLE("'links':'no',", RESTRICTED FILE_AT("1.csv", "")), "", "restricted", "1.csv"}}},
+	  {WHOLE("'links':'accept',", RESTRICTED FILE_AT("1.csv", "")), "", "1.csv"},
+	  {WHOLE("'links':'refuse',", RESTRICTED FILE_AT("1.csv", "")), "", "restricted",
+	   "1.csv"}}},
 	{"a stated loosening needs nobody",
 	 {{RUN(A(RESTRICTED)), ""}, {RUN(A(OPEN)), "loosened", "'public", "restricted"}}},
 	{"a vanished restriction stays, and the rest is published",
@@ -112,7 +115,7 @@ static const struct history {
 	  {RUN(A(GIVEN("1.csv") TEXT("Depths"))), "absent", "Depths", "licenses"},
 	  {RUN(ITEM("a", "'take':['/distribution'],", "Wells", GIVEN("1.csv") TEXT("Depths"))),
 	   "absent", NULL, "1.csv"},
-	  {ANSWER("'accept':['/extra/accessFee']")},
+	  {ANSWER("'take':['/extra/accessFee']")},
 	  {RUN(A(GIVEN("1.csv") TEXT("Depths"))), "loosened", "1.csv", "accessFee"},
 	  {RUN(A(GIVEN("1.csv"))), "", "licenses"}}},
 	{"a replaced link outlasts a refusal, and a different link asks again",
@@ -210,23 +213,23 @@ static const struct history {
 	 {{RUN(A(CLOSED)), ""}, {RUN(A(ACCESS("see notes"))), "absent", "non-public"}}},
 	{"absence can be a statement",
 	 {{RUN(A(RESTRICTED)), ""},
-	  {RUN(ITEM("a", "'stated':true,", "Wells", "")), "loosened", NULL, "restricted"}}},
+	  {RUN(ITEM("a", "'states':'all',", "Wells", "")), "loosened", NULL, "restricted"}}},
 	{"an acceptance covers only the reported record",
 	 {{RUN(A(RESTRICTED)), ""},
 	  {RUN(A("")), "absent"},
 	  {RUN(ACCEPT(TEXT("Names"))), "absent", "restricted"},
-	  {ANSWER("'accept':['/accessRights']")},
+	  {ANSWER("'take':['/accessRights']")},
 	  {RUN(A(TEXT("Addresses"))), "absent", "restricted"},
-	  {ANSWER("'accept':['/accessRights']")},
+	  {ANSWER("'take':['/accessRights']")},
 	  {RUN(A(TEXT("Addresses"))), "loosened", NULL, "restricted"}}},
 	{"so does that of a conflict with an edit",
 	 {{RUN(A(TEXT("Old"))), ""},
 	  {EDIT(TEXT("Edited")), ""},
 	  {RUN(A(TEXT("Seen"))), "edited", "Edited"},
 	  {RUN(ACCEPT(TEXT("Unseen"))), "edited", "Edited"},
-	  {ANSWER("'accept':['/description']")},
+	  {ANSWER("'take':['/description']")},
 	  {RUN(A(TEXT("Later"))), "edited", "Edited"},
-	  {ANSWER("'accept':['/description']")},
+	  {ANSWER("'take':['/description']")},
 	  {RUN(A(TEXT("Later"))), "", "Later"}}},
 	{"a refusal is asked again only if its property changes",
 	 {{RUN(A(RESTRICTED)), ""},
@@ -261,7 +264,7 @@ static const struct history {
 	 {{RUN(A(RESTRICTED)), ""},
 	  {RUN(A("")), "absent"},
 	  {ANSWER("'keep':['/accessRights']")},
-	  {ANSWER("'accept':['/accessRights']")},
+	  {ANSWER("'take':['/accessRights']")},
 	  {RUN(A("")), "loosened", NULL, "restricted"}}},
 	{"a stored refusal does not stop stricter terms that nobody saw",
 	 {{RUN(A(OPEN)), ""},
@@ -303,8 +306,8 @@ static const struct history {
 	  {WITHDRAW("a")},
 	  {RUN(ROW("c", "Roads", PORTAL)), "like_withheld", NULL, "Roads"},
 	  {RUN(ROW("d", "Crops", PORTAL)), "like_withheld", NULL, "Crops"},
-	  {RUN(ITEM("d", "'release':true,", "Pay", PORTAL)), "like_withheld", NULL, "Pay"},
-	  {RUN(ITEM("d", "'release':true,", "Pay", PORTAL)), "", "Pay"}}},
+	  {RUN(ITEM("d", "'row':'accept',", "Pay", PORTAL)), "like_withheld", NULL, "Pay"},
+	  {RUN(ITEM("d", "'row':'accept',", "Pay", PORTAL)), "", "Pay"}}},
 	{"three listings do, but the title is still evidence",
 	 {{RUN(A(PORTAL) "," ROW("b", "Rain", PORTAL) "," ROW("c", "Roads", PORTAL)), ""},
 	  {WITHDRAW("a")},

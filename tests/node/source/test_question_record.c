@@ -7,7 +7,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
-#include "node/source/question_record.h"
+#include "node/publish/question_record.h"
 
 /* The sentence for a conflict or hold in JSON, with ' for "; "" if nothing is asked. */
 static const char *ask(const char *json, bool is_row)

@@ -99,14 +99,15 @@ static uint64_t random_hash(unsigned *seed, int count)
 
 static void check_waiting(struct catalog_txn *txn, const char *id, unsigned *seed)
 {
-	struct node_source_waiting read, made = {"duplicate", id, random_hash(seed, RAND_MAX)};
+	struct node_source_waiting read,
+		made = {NODE_REASON_DUPLICATE, id, random_hash(seed, RAND_MAX)};
 	struct catalog_buffer queue = {0};
 
 	made.hash >>= rand_r(seed) % 64;
 	assert_int_equal(node_source_row_queue_waiting(NODE_SOURCE_WAITING, id, &made, &queue), 0);
 	assert_int_equal(node_source_row_store(txn, 0, catalog_buffer_span(&queue)), 0);
 	assert_int_equal(node_source_row_waiting(txn, 0, NODE_SOURCE_WAITING, id, &read), 0);
-	assert_string_equal(read.reason, made.reason);
+	assert_int_equal(read.reason, made.reason);
 	assert_string_equal(read.like, made.like);
 	assert_int_equal(read.hash, made.hash);
 	queue.len -= 1 + (size_t)rand_r(seed) % (queue.len - 1);

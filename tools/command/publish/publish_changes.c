@@ -7,7 +7,7 @@
 #include "catalog/base/json.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
-#include "node/source/change_list.h"
+#include "node/publish/change_list.h"
 
 #define SHOWN_MAX     20 /* of each outcome */
 #define VALUE_BYTES   100

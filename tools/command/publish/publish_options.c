@@ -47,11 +47,11 @@ int tools_publish_options_read(struct tools_publish_run *command)
 	const char *saved = getenv(TOOLS_PUBLISH_SAVED_VARIABLE),
 		   *advice = getenv(TOOLS_PUBLISH_CONFIRMATION_VARIABLE), *mapping, *option;
 	struct catalog_reader_options reader = {.format = CATALOG_READER_AUTO};
-	struct node_run_options options = {.source = tools_call_option(call, "source"),
-					   .is_harvest = saved != NULL,
-					   .expects_source =
-						   saved != NULL && strcmp(saved, "1") == 0,
-					   .confirmation = advice != NULL ? advice : "add --yes"};
+	struct node_run_options options = {
+		.source = tools_call_option(call, "source"),
+		.caller = saved != NULL ? NODE_RUN_BY_HARVEST : NODE_RUN_BY_COMMAND,
+		.expects_source = saved != NULL && strcmp(saved, "1") == 0,
+		.confirmation = advice != NULL ? advice : "add --yes"};
 	int status = tools_source_options_open(call, &command->run.error, &command->given);
 
 	if (status != 0)

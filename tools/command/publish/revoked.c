@@ -7,6 +7,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "node/answer/control.h"
+#include "node/item/item.h"
 #include "tools/command/publish/via.h"
 #include "tools/command/signing.h"
 
@@ -192,7 +193,6 @@ static int fetch(const struct tools_call *call, struct node_client *client,
 static struct catalog_value *next_items(const struct catalog_value *changes, const char *action,
 					bool erases, size_t *next)
 {
-	static const char *const keys[] = {"id", "listing", "reason", "expected_entry"};
 	struct catalog_value *items = catalog_value_new_list();
 	size_t total = 0, len = 0;
 	int r = 0;
@@ -200,22 +200,20 @@ static struct catalog_value *next_items(const struct catalog_value *changes, con
 	while (r == 0 && *next < catalog_value_count(changes) &&
 	       total < NODE_CONTROL_REQUEST_MAX / 2 && catalog_value_count(items) < REQUEST_ITEMS) {
 		const struct catalog_value *change = catalog_value_at(changes, (*next)++, NULL);
-		struct catalog_value *item;
+		struct node_item item = {.id = catalog_value_get_text(change, "id"),
+					 .listing = catalog_value_get(change, "listing"),
+					 .reason = catalog_value_get_text(change, "reason")};
 
-		if (strcmp(catalog_value_get_text(change, "action"), action) != 0 ||
+		if (!catalog_value_has(change, "action", action) ||
 		    catalog_value_get_bool(change, "erase") != erases)
 			continue;
-		item = catalog_map_new();
-		for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
-			if (catalog_value_get(change, keys[i]) != NULL)
-				catalog_map_value(
-					&item, keys[i],
-					catalog_value_clone(catalog_value_get(change, keys[i])));
-		if (strcmp(action, "erase") == 0)
-			catalog_map_bool(&item, "erase", true);
+		item.operation = item.listing != NULL ? NODE_OP_RETURN
+				 : erases             ? NODE_OP_ERASE
+						      : NODE_OP_WITHDRAW;
+		node_item_expect(&item, catalog_value_get_int(change, "expected_entry", -1));
 		r = catalog_value_measure(change, CATALOG_LISTING_DEPTH_MAX + 1, &len);
 		total += len;
-		catalog_map_push(&r, items, item);
+		catalog_map_push(&r, items, node_item_encode(&item));
 	}
 	if (r != 0)
 		catalog_map_drop(&items);
@@ -251,7 +249,6 @@ static int sign_run(const struct tools_call *call, struct node_client *client,
 	struct catalog_value *request = tools_call_request("publish-begin"), *answer = NULL;
 	int status;
 
-	catalog_map_bool(&request, "exact", true);
 	catalog_map_bool(&request, "erase_older", erases);
 	status = tools_signing_ask(call, client, request, &answer);
 	catalog_map_drop(&answer);
@@ -303,8 +300,8 @@ static int sign(const struct tools_call *call, struct node_client *client, struc
 	if (status == 0 && count < total)
 		return tools_call_fail(
 			call, TOOLS_EXIT_REFUSED,
-			"signed %zu of %zu change%s; the others are uncertain or violate the "
-			"federation's profile; publish them from their source",
+			"signed %zu of %zu change%s; the others are uncertain, contain erased "
+			"text or violate the federation's profile; publish them from their source",
 			count, total, total == 1 ? "" : "s");
 	return status;
 }

@@ -1,4 +1,4 @@
-#include "node/source/hold.h"
+#include "node/item/item.h"
 #include "node/source/layout/layout.h"
 #include "node/source/row.h"
 #include "tools/command/publish/source.h"
@@ -378,14 +378,17 @@ static int change_settings(const struct command *command)
 	return status;
 }
 
-/* Append a row that has under key the paths of --property, or else the last run's conflicts. */
-static int add_change(const struct command *command, const char *id, const char *key,
+/* Append the answer about the paths of --property, or else about the last run's conflicts. */
+static int add_change(const struct command *command, const char *id, bool refuses,
 		      struct catalog_value *rows)
 {
 	const struct catalog_value *conflicts =
 		catalog_value_get(catalog_value_get(command->settings, "result"), "conflicts");
 	struct catalog_value *paths = node_run_given_list(&command->given, "property");
-	struct catalog_value *row = catalog_map_of("id", catalog_value_new_string(id));
+	const struct node_item item = {.operation = NODE_OP_ANSWER,
+				       .id = id,
+				       .choices.take = refuses ? NULL : paths,
+				       .choices.keep = refuses ? paths : NULL};
 	size_t count = catalog_value_count(paths);
 	int r = 0;
 
@@ -396,8 +399,8 @@ static int add_change(const struct command *command, const char *id, const char 
 			catalog_map_push(&r, paths, node_run_given_copy(conflict, "path"));
 	}
 	count = catalog_value_count(paths);
-	catalog_map_value(&row, key, paths);
-	catalog_map_push(&r, rows, row);
+	catalog_map_push(&r, rows, paths != NULL ? node_item_encode(&item) : NULL);
+	catalog_value_free(paths);
 	if (r == 0 && count == 0)
 		return tools_call_fail(
 			command->call, TOOLS_EXIT_NOT_FOUND,
@@ -439,9 +442,8 @@ static int check_id(const struct command *command, bool is_row, bool refuses, co
 	else if (is_unknown && !call->json)
 		tools_terminal_say(&call->err, "fedcat: warning: source %s has no row %.200s yet",
 				   command->name, id);
-	else if (is_row && !refuses &&
-		 strcmp(catalog_value_get_text(result, "waiting"), NODE_SOURCE_REMARK) != 0 &&
-		 node_hold_parse(catalog_value_get_text(hold, "reason")) == NODE_SOURCE_VISIBILITY)
+	else if (is_row && !refuses && node_reason_in(result, "waiting") != NODE_REASON_REMARK &&
+		 node_reason_in(hold, "reason") == NODE_REASON_VISIBILITY)
 		status = tools_call_fail(call, TOOLS_EXIT_REFUSED,
 					 "%.200s is not public at the source; change the row, or "
 					 "use --answer value:COLUMN=VALUE=MEANING",
@@ -472,8 +474,7 @@ static int read_answers(const struct command *command, struct catalog_value *con
 		status = check_id(command, answer.kind == NODE_QUESTION_ROW, refuses,
 				  answer.subject);
 		if (status == 0 && answer.kind == NODE_QUESTION_CHANGE)
-			status = add_change(command, answer.subject, refuses ? "keep" : "accept",
-					    rows);
+			status = add_change(command, answer.subject, refuses, rows);
 		else
 			catalog_map_push(&r, ids[refuses],
 					 catalog_value_new_string(answer.subject));

@@ -29,9 +29,9 @@
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "catalog/model/exact.h"
-#include "node/source/hold.h"
+#include "node/item/reason.h"
 #include "node/source/layout/layout.h"
-#include "node/source/question_record.h"
+#include "node/publish/question_record.h"
 #include "node/source/row.h"
 #include "node/run/waiting.h"
 #include "tools/command/interrupt.h"
@@ -68,11 +68,13 @@ static int add_open(struct node_client *client, const struct catalog_value *sett
 				  catalog_value_clone(catalog_exact_find(listing, path)));
 	if (hold == NULL)
 		r = node_question_record_change(questions, id, listing, conflict);
-	else if (strcmp(catalog_value_get_text(row, "waiting"), NODE_SOURCE_REMARK) != 0)
+	else if (node_reason_in(row, "waiting") != NODE_REASON_REMARK)
 		r = node_question_record_row(questions, id, listing, hold, settings);
 	else if (catalog_value_get_int(remarks, id, -1) !=
 		 node_layout_remark_sum(catalog_value_get_text(hold, "value")))
-		r = node_question_record_remark(questions, id, listing, hold);
+		r = node_question_record_remark(questions, id, listing,
+						catalog_value_get_text(hold, "column"),
+						catalog_value_get_text(hold, "value"));
 	catalog_value_free(conflict);
 	catalog_value_free(answer);
 	return r;

@@ -5,7 +5,7 @@
 
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
-#include "node/source/hold.h"
+#include "node/item/reason.h"
 #include "tools/command/table.h"
 #include "node/source/layout/layout.h"
 
@@ -246,7 +246,7 @@ static void print_held(const struct tools_terminal *t, const struct catalog_valu
 		print_text(t, "\"", catalog_value_get_text(hold, "column"), "\" is ");
 		print_text(t, "\"", catalog_value_get_text(hold, "value"), "\"");
 	} else {
-		const char *text = node_hold_named(reason)->text;
+		const char *text = node_reason_named(reason)->text;
 
 		print_text(t, "", text != NULL ? text : reason, "");
 	}

@@ -28,7 +28,7 @@
  * Invariants:
  * - If any item or the source is stale, or a host's limit would be exceeded, nothing is signed.
  * - The approval is checked again before each request that can sign.
- * - Every request names the entry that it expects to replace, so the node checks it too.
+ * - The node decides whether an item is stale, in the survey and again when it signs.
  * - The result has only items whose entries were found in the log.
  */
 #include "tools/editor/draft/attempt.h"
@@ -40,16 +40,12 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/compare.h"
-#include "node/answer/expected.h"
 #include "node/hosting/limits.h"
 #include "node/source/phrase.h"
 #include "tools/editor/draft/allowance.h"
 #include "tools/editor/draft/batch.h"
 #include "tools/editor/draft/comparer.h"
-#include "tools/editor/draft/plan_file.h"
 #include "tools/editor/draft/source.h"
-
-#define ITEM_OVERHEAD_BYTES 96 /* keys and lengths */
 
 struct run {
 	struct editor_attempt *attempt;
@@ -57,7 +53,7 @@ struct run {
 	struct editor_plan_writer *writer; /* of the result */
 	struct tools_idset signed_ids;     /* by earlier attempts */
 	bool is_after;                     /* the survey follows the signing */
-	bool has_checked_matches;
+	bool is_verified; /* a survey has passed before the source's rows were stored */
 	bool withdraws_first;
 	uint64_t stale; /* items whose compared version is not current */
 	struct tools_idset stale_ids;
@@ -101,53 +97,50 @@ static int report(const struct run *run, const char *step)
 /* --- the survey: which items are current, done or stale -----------------------------------------
  */
 
-static enum editor_question question_for(const struct run *run, const struct editor_item *item)
+/* Whether some version of its listing could make an item a change. */
+static bool can_be_stale(const struct editor_item *item)
 {
-	if (is_put(run, item))
-		return run->is_after ? EDITOR_QUESTION_STATE : EDITOR_QUESTION_LISTING;
-	if (is_removal(item))
-		return EDITOR_QUESTION_STATE;
-	if (run->is_after || item->action == EDITOR_ACTION_FIXED ||
-	    item->action == EDITOR_ACTION_STAY || item->outcome == EDITOR_OUTCOME_REJECTED ||
-	    item->outcome == EDITOR_OUTCOME_CONFLICT ||
-	    (item->outcome == EDITOR_OUTCOME_LEFT_OUT && item->action != EDITOR_ACTION_HIDE))
-		return EDITOR_QUESTION_NONE; /* no version could make it a change */
-	return EDITOR_QUESTION_STATE;
+	return item->action != EDITOR_ACTION_FIXED && item->action != EDITOR_ACTION_STAY &&
+	       item->outcome != EDITOR_OUTCOME_REJECTED &&
+	       item->outcome != EDITOR_OUTCOME_CONFLICT &&
+	       (item->outcome != EDITOR_OUTCOME_LEFT_OUT || item->action == EDITOR_ACTION_HIDE);
+}
+
+static int ask_about(const struct run *run, struct editor_comparer *comparer,
+		     const struct editor_item *item)
+{
+	bool puts = is_put(run, item);
+	struct node_item ask = {.id = item->id};
+	struct catalog_value *decoded = NULL;
+	int r = 0;
+
+	if (!puts && !is_removal(item) && (run->is_after || !can_be_stale(item)))
+		return editor_comparer_add(comparer, item, NULL, NULL);
+	if (!run->is_after)
+		r = editor_plan_item_ask(run->summary, item, puts ? EDITOR_TO_PUT : EDITOR_TO_CHECK,
+					 &ask, &decoded);
+	/* Only the record can show that a new listing has become a copy since the review. */
+	if (item->outcome == EDITOR_OUTCOME_NEW && comparer->source != NULL &&
+	    !comparer->is_verified)
+		ask.encoded = item->record;
+	return r == 0 ? editor_comparer_add(comparer, item, &ask, decoded)
+		      : editor_storage_fail(r, run->error);
 }
 
 static bool is_done(const struct run *run, const struct editor_item *item,
-		    const struct editor_compared *compared)
+		    const struct node_outcome *outcome)
 {
-	if ((!run->is_after && !run->attempt->is_resumed) || compared->entry == item->entry ||
-	    (erases_older(run, item) ? compared->before_erasure : compared->prev) != item->entry)
+	if ((!run->is_after && !run->attempt->is_resumed) || outcome->entry == item->entry ||
+	    (erases_older(run, item) ? outcome->before_erasure : outcome->prev) != item->entry)
 		return false;
 	if (is_put(run, item))
-		return run->is_after ? compared->is_listed : compared->is_same;
+		return run->is_after ? outcome->state == NODE_STATE_LISTED
+				     : outcome->verdict == NODE_VERDICT_UNCHANGED;
 	if (item->outcome == EDITOR_OUTCOME_ERASE)
-		return compared->is_erased;
+		return outcome->state == NODE_STATE_ERASED;
 	if (item->outcome == EDITOR_OUTCOME_MISSING && !run->attempt->withdrew_missing)
 		return false; /* somebody else withdrew it */
-	return is_removal(item) && !compared->is_listed;
-}
-
-static bool is_current(const struct run *run, const struct editor_item *item,
-		       const struct editor_compared *compared)
-{
-	if (item->outcome == EDITOR_OUTCOME_LEFT_OUT)
-		return !compared->is_listed;
-	if (item->action == EDITOR_ACTION_KEEP && !is_put(run, item)) /* any version is kept */
-		return compared->is_listed == (strcmp(item->kind, "withdrawn") != 0);
-	if (compared->entry != item->entry || compared->problem != NULL || compared->is_held)
-		return false;
-	if (run->summary->source == NULL) /* a value that it restores may have been barred since */
-		return compared->reset == NULL;
-	/* Since the comparison, another source may have adopted the listing, or a steward held it.
-	 */
-	if (compared->source[0] != '\0' && compared->is_listed &&
-	    strcmp(compared->source, catalog_value_get_text(run->summary->source, "name")) != 0)
-		return false;
-	return !is_put(run, item) || compared->hold[0] == '\0' || editor_item_is_left_out(item) ||
-	       (item->flags & EDITOR_ITEM_RELEASED) != 0;
+	return is_removal(item) && outcome->state != NODE_STATE_LISTED;
 }
 
 static int add_to_result(struct run *run, const struct editor_item *item, int64_t entry)
@@ -174,15 +167,14 @@ static int add_to_result(struct run *run, const struct editor_item *item, int64_
 	return r == 0 ? editor_plan_writer_add(run->writer, &done) : r;
 }
 
-static int on_compared(void *arg, const struct editor_item *item,
-		       const struct editor_compared *compared)
+static int on_compared(void *arg, const struct editor_item *item, struct node_outcome *outcome)
 {
 	struct run *run = arg;
 	int r = 0;
 
-	if (compared != NULL && is_done(run, item, compared)) {
-		r = editor_storage_fail(add_to_result(run, item, compared->entry), run->error);
-	} else if (compared != NULL && !is_current(run, item, compared)) {
+	if (outcome != NULL && is_done(run, item, outcome)) {
+		r = editor_storage_fail(add_to_result(run, item, outcome->entry), run->error);
+	} else if (outcome != NULL && outcome->is_stale) {
 		run->stale++;
 		r = editor_storage_fail(tools_idset_add(&run->stale_ids, item->id), run->error);
 	}
@@ -191,57 +183,10 @@ static int on_compared(void *arg, const struct editor_item *item,
 	return r;
 }
 
-static int count_held(void *arg, const struct editor_item *item,
-		      const struct editor_compared *compared)
-{
-	struct run *run = arg;
-
-	(void)item;
-	run->stale += compared->is_held;
-	return 0;
-}
-
-/* Since the review, a listing that matches a new record may have been published or erased.  Only
- * the record's source can tell, so this is a separate comparison. */
-static int check_matches(struct run *run)
-{
-	struct editor_comparer comparer = {.listings = run->attempt->listings,
-					   .prefix = run->summary->prefix,
-					   .source = run->summary->source,
-					   .each = count_held,
-					   .arg = run,
-					   .error = run->error};
-	struct editor_item item;
-	int r = 0;
-
-	run->has_checked_matches = true;
-	for (uint64_t i = 0;
-	     r == 0 && editor_plan_at(run->attempt->plan, EDITOR_OUTCOME_NEW, i, &item) == 0; i++) {
-		if (item.record.len > 0)
-			item.listing = item.record;
-		if (!tools_idset_has(&run->signed_ids, item.id))
-			r = editor_comparer_add(&comparer, &item, EDITOR_QUESTION_LISTING);
-	}
-	if (r == 0)
-		r = editor_comparer_flush(&comparer);
-	editor_comparer_close(&comparer);
-	return r;
-}
-
-/* Begin a new result, and compare all items. */
-static int survey(struct run *run)
+static int begin_result(struct run *run)
 {
 	struct editor_attempt *attempt = run->attempt;
-	struct editor_comparer comparer = {.listings = attempt->listings,
-					   .prefix = run->summary->prefix,
-					   .is_approved = true,
-					   .releases = run->summary->source != NULL,
-					   .each = on_compared,
-					   .arg = run,
-					   .error = run->error};
-	struct editor_item item;
-	size_t cursor = 0;
-	int r, read = 0;
+	int r;
 
 	run->done = run->total = 0;
 	for (size_t i = 0; i < EDITOR_OUTCOME_COUNT; i++)
@@ -252,19 +197,39 @@ static int survey(struct run *run)
 	r = editor_storage_begin(attempt->drafts, &attempt->result_file);
 	if (r == 0)
 		r = editor_plan_writer_new(attempt->result_file.file, &run->writer);
-	r = editor_storage_fail(r, run->error);
-	while (r == 0 && (read = editor_plan_next(attempt->plan, &cursor, &item)) == 0)
-		r = editor_comparer_add(&comparer, &item, question_for(run, &item));
-	if (r == 0)
-		r = read == -ENOENT ? editor_comparer_flush(&comparer)
-				    : editor_storage_fail(read, run->error);
-	editor_comparer_close(&comparer);
+	return editor_storage_fail(r, run->error);
+}
+
+/* Begin a new result, and have the node verify all items. */
+static int survey(struct run *run)
+{
+	struct editor_attempt *attempt = run->attempt;
+	struct editor_comparer comparer = {.listings = attempt->listings,
+					   .prefix = run->summary->prefix,
+					   .is_verified = run->is_verified,
+					   .each = on_compared,
+					   .arg = run,
+					   .error = run->error};
+	struct catalog_value *name = editor_draft_source_name(run->summary);
+	struct editor_item item;
+	size_t cursor = 0;
+	int r = begin_result(run), read = 0;
+
 	if (r == 0 && !run->is_after)
 		r = editor_draft_source_check(attempt->listings, run->summary,
 					      &attempt->is_source_stale, run->error);
 	run->stale += attempt->is_source_stale;
-	if (r == 0 && run->stale == 0 && run->summary->source != NULL && !run->has_checked_matches)
-		r = check_matches(run);
+	/* The node might refuse stale settings, but the items that are done must still be found. */
+	if (!run->is_after && run->summary->source != NULL)
+		comparer.source = attempt->is_source_stale ? name : run->summary->source;
+	while (r == 0 && (read = editor_plan_next(attempt->plan, &cursor, &item)) == 0)
+		r = ask_about(run, &comparer, &item);
+	if (r == 0)
+		r = read == -ENOENT ? editor_comparer_flush(&comparer)
+				    : editor_storage_fail(read, run->error);
+	run->is_verified = comparer.source != NULL;
+	editor_comparer_close(&comparer);
+	catalog_value_free(name);
 	return r;
 }
 
@@ -312,32 +277,17 @@ static int send_items(struct run *run, bool puts, bool is_last)
 
 static int add_item(struct run *run, const struct editor_item *item)
 {
-	struct catalog_value *fields =
-		is_put(run, item) ? editor_draft_source_row(run->summary, item) : catalog_map_new();
-	struct catalog_value *listing = NULL;
-	int r = 0;
+	struct catalog_value *decoded;
+	struct node_item ask;
+	int r = editor_plan_item_ask(run->summary, item,
+				     is_put(run, item) ? EDITOR_TO_PUT : EDITOR_TO_CHECK, &ask,
+				     &decoded);
 
-	catalog_map_text(&fields, "id", item->id);
-	if (item->entry >= 0)
-		catalog_map_count(&fields, NODE_EXPECTED_KEY, (uint64_t)item->entry);
-	else
-		catalog_map_null(&fields, NODE_EXPECTED_KEY);
-	if (is_put(run, item)) {
-		r = catalog_value_decode(item->listing, &listing);
-		catalog_map_value(&fields, "listing", listing);
-		catalog_map_bool(&fields, "stated", true);
-		if ((item->flags & EDITOR_ITEM_SCANNED) != 0)
-			catalog_map_bool(&fields, "scanned", true);
-	} else {
-		catalog_map_optional(&fields, "reason",
-				     item->reason[0] != '\0' ? item->reason : NULL);
-		catalog_map_bool(&fields, "erase", item->outcome == EDITOR_OUTCOME_ERASE);
-	}
 	if (run->items == NULL)
 		run->items = catalog_value_new_list();
-	catalog_map_push(&r, run->items, fields);
-	run->items_len += ITEM_OVERHEAD_BYTES + strlen(item->id) + strlen(item->reason) +
-			  item->listing.len + strlen(item->base) + item->paths.len;
+	catalog_map_push(&r, run->items, node_item_encode(&ask));
+	run->items_len += editor_comparer_measure(item, &ask);
+	catalog_value_free(decoded);
 	return r;
 }
 
@@ -406,9 +356,9 @@ static int begin(const struct run *run)
 {
 	struct catalog_value *request = catalog_map_new();
 
-	catalog_map_bool(&request, "exact", true);
-	if (run->attempt->erases_older)
-		catalog_map_bool(&request, "erase_older", true);
+	catalog_map_bool(&request, "review", true);
+	catalog_map_bool(&request, "verified", true);
+	catalog_map_bool(&request, "erase_older", run->attempt->erases_older);
 	catalog_map_text(&request, "prefix", run->summary->prefix);
 	if (run->summary->source != NULL)
 		catalog_map_value(&request, "source", editor_draft_source_name(run->summary));

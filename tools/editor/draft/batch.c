@@ -45,7 +45,7 @@ static int collect_rows(const struct editor_plan *plan, const struct catalog_sub
 			return -ENOENT;
 		if (summary->source != NULL || item.paths.len > 0 || editor_item_restores(&item) ||
 		    (item.flags & EDITOR_ITEM_RELEASED) != 0)
-			catalog_map_push(&r, rows, editor_draft_source_row(summary, &item));
+			r = editor_draft_source_add_row(summary, &item, rows, &(size_t){0});
 	}
 	return r == 0 && !has_item ? -ENOENT : r;
 }
@@ -78,7 +78,7 @@ static bool is_partial(struct editor_drafts *drafts, const char *id)
 		is_found = item.outcome == EDITOR_OUTCOME_LEFT_OUT ||
 			   item.outcome == EDITOR_OUTCOME_REJECTED ||
 			   item.outcome == EDITOR_OUTCOME_CONFLICT ||
-			   editor_item_waiting(&item) != NULL;
+			   editor_item_waiting(&item) != NODE_REASON_NONE;
 	editor_plan_close(plan);
 	return is_found;
 }

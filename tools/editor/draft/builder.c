@@ -9,15 +9,13 @@
 #include "catalog/base/map.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
-#include "catalog/format/naming.h"
 #include "catalog/ledger/publish/prefix.h"
-#include "node/answer/compare.h"
-#include "node/answer/withdrawing.h"
+#include "node/item/record.h"
 #include "node/run/doubt.h"
 #include "node/source/row.h"
 #include "tools/editor/draft/classify.h"
 #include "tools/editor/draft/partial.h"
-#include "tools/editor/draft/plan_file.h"
+#include "tools/editor/draft/plan_item.h"
 #include "tools/editor/draft/proposal.h"
 #include "tools/editor/draft/revision.h"
 #include "tools/editor/draft/source.h"
@@ -173,14 +171,8 @@ static void set_rejected(struct editor_item *item, const char *kind,
 			 const struct catalog_problem *problem)
 {
 	item->action = EDITOR_ACTION_FIXED;
-	item->outcome = EDITOR_OUTCOME_REJECTED;
-	item->kind = kind;
 	item->listing = (struct catalog_span){0};
-	if (problem == NULL)
-		return;
-	item->path = problem->path;
-	item->found = problem->found;
-	item->expected = problem->expected;
+	editor_plan_item_reject(item, kind, problem);
 }
 
 /* Find the title of a listing, and count its files.  Returns 0, -E2BIG if it cannot be sent to the
@@ -203,11 +195,8 @@ static int inspect(struct catalog_span bytes, char ret_title[EDITOR_CLASSIFY_TIT
 /* Write an item, or reject it if the node cannot be asked about it. */
 static int add(struct editor_builder *builder, struct editor_item item)
 {
-	struct catalog_problem problem = {
-		.path = "id",
-		.expected = "1 to 200 bytes without white space or control characters"};
-	bool is_put = item.action == EDITOR_ACTION_PUT || item.action == EDITOR_ACTION_RECORD,
-	     is_hidden = item.action == EDITOR_ACTION_HIDE || item.action == EDITOR_ACTION_STAY;
+	struct catalog_problem problem;
+	bool is_put = item.action == EDITOR_ACTION_PUT || item.action == EDITOR_ACTION_RECORD;
 	char title[EDITOR_CLASSIFY_TITLE_BYTES] = "";
 	bool is_record = item.action == EDITOR_ACTION_RECORD;
 	unsigned files = 0;
@@ -219,14 +208,12 @@ static int add(struct editor_builder *builder, struct editor_item item)
 	if (item.title == NULL)
 		item.title = title;
 	item.entry = EDITOR_ENTRY_NONE;
-	if (item.action != EDITOR_ACTION_FIXED && catalog_id_check(item.id) != 0) {
-		editor_storage_shorten(item.id, problem.found, sizeof problem.found);
+	if (item.action != EDITOR_ACTION_FIXED && node_item_refuses_id(item.id, &problem)) {
 		item.id = item.given_id = "";
 		set_rejected(&item, "node", &problem);
 	} else if (r != 0) {
-		node_compare_too_large(&problem);
-		set_rejected(&item, "node", &problem);
-	} else if (item.action != EDITOR_ACTION_FIXED && !is_hidden) {
+		set_rejected(&item, "node", &node_item_too_large);
+	} else if (item.action != EDITOR_ACTION_FIXED && !editor_item_is_hidden(&item)) {
 		if (tools_idset_has(&builder->ids, item.id))
 			set_rejected(&item, "duplicate", NULL);
 		else if (tools_idset_add(&builder->ids, item.id) != 0)
@@ -236,32 +223,6 @@ static int add(struct editor_builder *builder, struct editor_item item)
 		catalog_input_counts_move(&builder->tally.input_counts.parts,
 					  CATALOG_INPUT_REJECTED, files);
 	return remember(builder, editor_plan_writer_add(builder->writer, &item));
-}
-
-/* The reader's id of a record without a listing, for which the node can find no alias: its former
- * id, if that is listed with the same title.  If the node does not answer, the commit fails. */
-static const char *listed_id(struct editor_builder *builder,
-			     const struct catalog_reader_record *record)
-{
-	char room[CATALOG_ID_BYTES_MAX + 1], title[CATALOG_ID_BYTES_MAX + 1];
-	struct catalog_value *listing = NULL;
-	struct node_error error;
-	int r = 0;
-
-	if (record->former_id == NULL || record->encoded.len > 0)
-		return record->id;
-	if (builder->listings == NULL)
-		r = editor_listings_open(builder->drafts, &builder->listings, &error);
-	if (r == 0)
-		r = editor_listings_version(
-			builder->listings,
-			catalog_prefix_apply(builder->prefix, record->former_id, room),
-			EDITOR_ENTRY_ANY, &listing, NULL, &error);
-	if (r != -ENOENT)
-		(void)remember(builder, r); /* add() returns it */
-	catalog_reader_naming_title(listing, title);
-	catalog_value_free(listing);
-	return r == 0 && strcmp(title, record->title) == 0 ? record->former_id : record->id;
 }
 
 /* The paths of a record that resembles a withheld row.  Each comparison sends them to the node. */
@@ -280,49 +241,55 @@ static struct catalog_span resemblance(struct editor_builder *builder)
 	return catalog_buffer_span(&builder->paths);
 }
 
+/* A node_item_ask.  Without a source, the connection is not open yet. */
+static int ask(void *arg, struct catalog_value *request, struct catalog_value **ret_answer,
+	       struct node_error *ret_error)
+{
+	struct editor_builder *builder = arg;
+	int r = builder->listings == NULL
+			? editor_listings_open(builder->drafts, &builder->listings, ret_error)
+			: 0;
+
+	if (r == 0)
+		return editor_listings_call(builder->listings, request, ret_answer, ret_error);
+	catalog_value_free(request);
+	return r;
+}
+
 static int add_record(void *arg, const struct catalog_reader_record *record,
 		      const struct catalog_value *repairs)
 {
 	struct editor_builder *builder = arg;
 	struct editor_item item = {.place = record->place, .seen = EDITOR_ENTRY_ANY};
-	const char *id = listed_id(builder, record);
+	const struct node_item given = node_item_record(record, NULL);
 	char room[CATALOG_ID_BYTES_MAX + 1];
+	const char *id;
+	int r = node_item_record_id(record, builder->prefix, false, ask, builder, &id,
+				    &(struct node_error){0});
 
 	node_run_tally_add(&builder->tally, record, repairs);
-	if (id != NULL)
-		item.id = catalog_prefix_apply(builder->prefix, id, room);
 	builder->repairs.len = 0;
-	if (repairs != NULL &&
-	    remember(builder, catalog_value_encode(repairs, &builder->repairs)) != 0)
+	if (r == 0 && repairs != NULL)
+		r = catalog_value_encode(repairs, &builder->repairs);
+	if (remember(builder, r) != 0)
 		return builder->error;
 	item.repairs = catalog_buffer_span(&builder->repairs);
-	if (record->hidden != CATALOG_READER_SHOWN) {
+	if (id != NULL)
+		item.id = catalog_prefix_apply(builder->prefix, id, room);
+	if (given.operation != NODE_OP_RECORD) {
+		editor_plan_item_make(&given, &item);
 		item.title = record->hold.title;
-		item.path = record->hold.column;
-		item.found = record->hold.value;
-		item.flags = record->hold.is_undecided ? EDITOR_ITEM_UNDECIDED
-			     : record->hold.is_remark
-				     ? EDITOR_ITEM_UNDECIDED | EDITOR_ITEM_RESTORES_OR_REMARK
-				     : 0;
-		if (record->encoded.len <= CATALOG_ENTRY_BYTES_MAX)
-			item.record = record->encoded;
-		item.outcome = EDITOR_OUTCOME_LEFT_OUT;
-		item.hidden = record->hidden;
-		item.kind = catalog_reader_hidden_name(record->hidden);
-		item.reason = node_withdrawing_reason(record->hidden);
-		if (item.id != NULL)
-			item.action = record->is_doubtful ? EDITOR_ACTION_STAY : EDITOR_ACTION_HIDE;
+		if (id == NULL)
+			item.action = EDITOR_ACTION_FIXED;
 	} else if (record->problem == NULL && record->encoded.len > 0) {
-		item.listing = record->encoded;
-		item.outcome = EDITOR_OUTCOME_UNCHANGED;
-		item.action = record->is_repeat ? EDITOR_ACTION_FIXED : EDITOR_ACTION_RECORD;
+		editor_plan_item_make(&given, &item);
+		if (record->is_repeat)
+			item.action = EDITOR_ACTION_FIXED;
 		item.former_id = builder->match != NULL ? node_match_renamed(builder->match) : NULL;
 		item.paths = resemblance(builder);
 		if (tools_idset_has(&builder->unticked, record->place) ||
 		    (id != NULL && tools_idset_has(&builder->unticked, item.id)))
-			item.flags = EDITOR_ITEM_UNTICKED;
-		item.flags |= (record->is_stated ? EDITOR_ITEM_STATED : 0U) |
-			      (record->is_open ? EDITOR_ITEM_OPEN : 0U);
+			item.flags |= EDITOR_ITEM_UNTICKED;
 	} else {
 		set_rejected(&item, "record", record->problem);
 	}
@@ -486,7 +453,7 @@ int editor_builder_reject(struct editor_builder *builder, const char *id, const 
 int editor_builder_withdraw(struct editor_builder *builder, const char *id, bool erases,
 			    const char *reason, int64_t seen, const char *place)
 {
-	if (reason != NULL && strlen(reason) > NODE_WITHDRAWING_REASON_MAX)
+	if (reason != NULL && strlen(reason) > NODE_ITEM_REASON_BYTES_MAX)
 		return remember(builder, -E2BIG);
 	if (reason != NULL && catalog_utf8_check(reason, strlen(reason)) != 0)
 		return remember(builder, -EILSEQ);

@@ -38,10 +38,8 @@
 #include "catalog/base/value_get.h"
 #include "catalog/model/listing.h"
 #include "catalog/model/stored.h"
-#include "node/answer/withdrawing.h"
-#include "node/source/hold.h"
+#include "node/source/row.h"
 #include "tools/editor/draft/comparer.h"
-#include "tools/editor/draft/plan_file.h"
 #include "tools/editor/draft/retention.h"
 #include "tools/harvest/idset.h"
 
@@ -58,7 +56,8 @@ struct classifier {
 	bool has_missing;
 	const struct catalog_value *choices; /* if not NULL, other records keep their outcomes */
 	char stamp[sizeof PACKAGE_VERSION + CATALOG_HASH_HEX_BYTES];
-	struct catalog_buffer old, merged, conflicts, paths;
+	struct catalog_buffer old;
+	struct editor_plan_item_room room;
 	struct node_error *error;
 };
 
@@ -69,11 +68,6 @@ void editor_classify_title(const struct catalog_value *listing,
 	editor_storage_shorten(
 		catalog_listing_text(catalog_value_get(listing, "title"), "und", NULL), ret_title,
 		EDITOR_CLASSIFY_TITLE_BYTES);
-}
-
-static bool is_hidden(const struct editor_item *item)
-{
-	return item->action == EDITOR_ACTION_HIDE || item->action == EDITOR_ACTION_STAY;
 }
 
 /* Write an item with the current listing, which may be NULL. */
@@ -90,7 +84,7 @@ static int write_item(struct classifier *classifier, struct editor_item item,
 		r = catalog_value_encode(old, &classifier->old);
 	item.old = catalog_buffer_span(&classifier->old);
 	if (item.listing.len == 0 && item.action != EDITOR_ACTION_FIXED &&
-	    (old != NULL || !is_hidden(&item))) {
+	    (old != NULL || !editor_item_is_hidden(&item))) {
 		editor_classify_title(old, title);
 		item.title = title;
 	} else if (r == 0 && item.action == EDITOR_ACTION_RECORD && old != NULL) {
@@ -108,213 +102,20 @@ static int write_item(struct classifier *classifier, struct editor_item item,
 	return r == 0 ? editor_plan_writer_add(classifier->writer, &item) : r;
 }
 
-static bool is_conflict(const struct editor_item *item, const struct editor_compared *compared)
-{
-	if (item->seen == EDITOR_ENTRY_NONE)
-		return compared->is_listed;
-	return item->seen != EDITOR_ENTRY_ANY && item->seen != compared->entry;
-}
-
-static void decide_put(struct editor_item *item, const struct editor_compared *compared)
-{
-	if (compared->is_taken) {
-		item->outcome = EDITOR_OUTCOME_REJECTED;
-		item->kind = "taken";
-		item->found = compared->source;
-	} else if (compared->is_held || (item->flags & EDITOR_ITEM_UNTICKED) != 0) {
-		item->outcome = compared->restricted != NULL ? EDITOR_OUTCOME_CHANGED
-							     : EDITOR_OUTCOME_LEFT_OUT;
-		item->kind = "held";
-		item->expected = compared->like;
-	} else if (compared->problem != NULL) {
-		item->outcome = EDITOR_OUTCOME_REJECTED;
-		item->kind = "node";
-		item->path = catalog_value_get_text(compared->problem, "path");
-		item->found = catalog_value_get_text(compared->problem, "found");
-		item->expected = catalog_value_get_text(compared->problem, "expected");
-	} else if (compared->is_same) {
-		item->outcome = EDITOR_OUTCOME_UNCHANGED;
-	} else if (is_conflict(item, compared)) {
-		item->outcome = EDITOR_OUTCOME_CONFLICT;
-	} else if (!compared->is_listed && item->former_id[0] != '\0' &&
-		   (item->flags & (EDITOR_ITEM_RENAMED | EDITOR_ITEM_KEPT)) == 0) {
-		item->outcome = EDITOR_OUTCOME_LEFT_OUT;
-		item->kind = EDITOR_KIND_RENAMED;
-	} else {
-		item->outcome = compared->is_listed && !compared->is_new ? EDITOR_OUTCOME_CHANGED
-									 : EDITOR_OUTCOME_NEW;
-	}
-}
-
-static void decide(struct editor_item *item, const struct editor_compared *compared)
-{
-	bool erases = item->action == EDITOR_ACTION_ERASE;
-
-	switch (item->action) {
-	case EDITOR_ACTION_PUT:
-	case EDITOR_ACTION_RECORD: decide_put(item, compared); break;
-	case EDITOR_ACTION_HIDE:
-	case EDITOR_ACTION_STAY:
-		item->kind = catalog_reader_hidden_name(item->hidden);
-		item->outcome = compared->is_listed && item->action == EDITOR_ACTION_HIDE
-					? EDITOR_OUTCOME_WITHDRAW
-					: EDITOR_OUTCOME_LEFT_OUT;
-		if (!compared->is_listed)
-			item->entry = EDITOR_ENTRY_NONE;
-		else if (item->action == EDITOR_ACTION_STAY &&
-			 item->hidden != CATALOG_READER_ROW_HIDDEN)
-			item->flags |= EDITOR_ITEM_UNDECIDED; /* it stays public until a decision */
-		if (compared->listing != NULL) /* but with stricter terms, or fewer columns */
-			item->outcome = EDITOR_OUTCOME_CHANGED;
-		break;
-	case EDITOR_ACTION_WITHDRAW:
-	case EDITOR_ACTION_ERASE:
-		if (compared->is_held || (item->flags & EDITOR_ITEM_UNTICKED) != 0) {
-			item->outcome = EDITOR_OUTCOME_LEFT_OUT;
-			item->kind = "held";
-			break;
-		}
-		if (compared->is_listed ||
-		    (erases && compared->entry != EDITOR_ENTRY_NONE && !compared->is_erased)) {
-			item->outcome = is_conflict(item, compared) ? EDITOR_OUTCOME_CONFLICT
-					: erases                    ? EDITOR_OUTCOME_ERASE
-								    : EDITOR_OUTCOME_WITHDRAW;
-			break;
-		}
-		/* fall through */
-	default:
-		item->outcome = EDITOR_OUTCOME_UNCHANGED;
-		item->kind = compared->is_listed ? "" : "withdrawn";
-	}
-}
-
-static bool saves_row(const struct classifier *classifier, const struct editor_item *item,
-		      const struct editor_compared *compared)
-{
-	if (classifier->summary.source == NULL)
-		return item->paths.len > 0 && editor_item_is_optional(item) &&
-		       item->outcome != EDITOR_OUTCOME_LEFT_OUT;
-	if (editor_item_may_be_renamed(item)) /* with a row, it would not be asked about again */
-		return false;
-	if (is_hidden(item))
-		return compared->hold[0] == '\0' &&
-		       (compared->visibility == NULL ||
-			compared->is_undecided != ((item->flags & EDITOR_ITEM_UNDECIDED) != 0) ||
-			(item->path[0] != '\0' &&
-			 strcmp(catalog_value_get_text(compared->visibility, "value"),
-				item->found) != 0));
-	return editor_item_is_optional(item) &&
-	       (compared->changes_row || (item->flags & EDITOR_ITEM_UNTICKED) != 0 ||
-		((item->flags & EDITOR_ITEM_REFUSED) != 0 &&
-		 node_hold_named(item->hold)->waits_whole));
-}
-
-/* The edits that an omitted column resets are listed as conflicts with the reason "omitted".
- * The edits that stay follow them. */
-static int encode_conflicts(const struct editor_compared *compared, struct catalog_buffer *out)
-{
-	struct catalog_value *list = compared->conflicts != NULL
-					     ? catalog_value_clone(compared->conflicts)
-					     : catalog_value_new_list();
-	int r = list == NULL ? -ENOMEM : 0;
-
-	for (size_t i = 0; i < catalog_value_count(compared->reset); i++) {
-		struct catalog_value *one = catalog_map_of(
-			"path", catalog_value_clone(catalog_value_at(compared->reset, i, NULL)));
-
-		catalog_map_text(&one, "reason", "omitted");
-		catalog_map_push(&r, list, one);
-	}
-	for (size_t i = 0; i < catalog_value_count(compared->differences); i++)
-		catalog_map_push(
-			&r, list,
-			catalog_value_clone(catalog_value_at(compared->differences, i, NULL)));
-	if (r == 0)
-		r = catalog_value_encode(list, out);
-	catalog_value_free(list);
-	return r;
-}
-
-/* The values that a withdrawn listing returns without are not edits, so its source can supply them.
- */
-static int reset_withheld(struct editor_item *item, const struct catalog_value *withheld,
-			  struct catalog_buffer *out)
-{
-	struct catalog_value *paths = NULL;
-	int r = item->paths.len > 0 ? catalog_value_decode(item->paths, &paths) : 0;
-
-	if (paths == NULL)
-		paths = catalog_value_new_map();
-	catalog_map_put(&r, paths, "reset", catalog_value_clone(withheld));
-	out->len = 0;
-	if (r == 0)
-		r = catalog_value_encode(paths, out);
-	item->paths = catalog_buffer_span(out);
-	catalog_value_free(paths);
-	return r;
-}
-
-/* Take over the result of merging.  The item borrows the classifier's buffers. */
-static int set_merged(struct classifier *classifier, struct editor_item *item,
-		      const struct editor_compared *compared)
-{
-	bool has_source = classifier->summary.source != NULL;
-	int r = 0;
-
-	classifier->merged.len = classifier->conflicts.len = 0;
-	item->base = compared->base;
-	if ((item->flags & EDITOR_ITEM_RELEASED) == 0)
-		item->hold = has_source || compared->is_held ? compared->hold : "";
-	if (compared->is_held)
-		item->flags &= ~(unsigned)EDITOR_ITEM_UNTICKED;
-	if (compared->restricted != NULL ||
-	    (compared->listing != NULL && compared->problem == NULL)) {
-		r = catalog_value_encode(compared->restricted != NULL ? compared->restricted
-								      : compared->listing,
-					 &classifier->merged);
-		if (!is_hidden(item) && item->record.len == 0 &&
-		    (has_source || compared->is_unlinked || compared->conflicts != NULL ||
-		     compared->reset != NULL))
-			item->record = item->listing;
-		item->listing = catalog_buffer_span(&classifier->merged);
-	}
-	if (r == 0 &&
-	    (compared->differences != NULL ||
-	     catalog_value_count(compared->conflicts) + catalog_value_count(compared->reset) > 0))
-		r = encode_conflicts(compared, &classifier->conflicts);
-	if (item->paths.len == 0 ||
-	    item->conflicts.len == 0) /* else the node omits the decided ones */
-		item->conflicts = catalog_buffer_span(&classifier->conflicts);
-	if (!compared->is_listed)
-		item->flags |= EDITOR_ITEM_UNLISTED;
-	if (r == 0 && editor_item_restores(item) && compared->reset != NULL &&
-	    item->outcome == EDITOR_OUTCOME_NEW && compared->source[0] != '\0')
-		r = reset_withheld(item, compared->reset, &classifier->paths);
-	if (saves_row(classifier, item, compared))
-		item->flags |= EDITOR_ITEM_SAVES_ROW;
-	return r;
-}
-
-/* Whether the approver may have the item's older versions erased. */
-static bool offers_erasing(const struct editor_item *item, const struct editor_compared *compared)
-{
-	if (!compared->has_older || editor_item_is_left_out(item) || is_hidden(item))
-		return false;
-	if (item->action == EDITOR_ACTION_KEEP)
-		return compared->old != NULL;
-	return item->outcome == EDITOR_OUTCOME_NEW || item->outcome == EDITOR_OUTCOME_CHANGED ||
-	       compared->is_same;
-}
-
 /* Compare a record again, under exactly its id. */
 static int compare_exactly(struct classifier *classifier, const struct editor_item *item)
 {
 	struct editor_comparer comparer = classifier->comparer;
-	int r;
+	struct catalog_value *decoded;
+	struct node_item ask;
+	int r = editor_plan_item_ask(&classifier->summary, item, EDITOR_TO_REVIEW, &ask, &decoded);
 
+	if (r != 0)
+		return editor_storage_fail(r, classifier->error);
+	ask.keeps_id = true;
 	comparer.waiting = (struct catalog_buffer){0};
 	comparer.bytes = 0;
-	r = editor_comparer_add(&comparer, item, EDITOR_QUESTION_LISTING);
+	r = editor_comparer_add(&comparer, item, &ask, decoded);
 	if (r == 0)
 		r = editor_comparer_flush(&comparer);
 	classifier->comparer.created = comparer.created;
@@ -331,50 +132,65 @@ static void detach(struct editor_item *item)
 	item->entry = EDITOR_ENTRY_NONE;
 }
 
-static int on_compared(void *arg, const struct editor_item *given,
-		       const struct editor_compared *compared)
+/* If the charter refuses the stricter terms of a row that is left out, a second item reports that,
+ * as a run would.  Its hold tells it from the producer's rejected items. */
+static int write_refusal(struct classifier *classifier, const struct editor_item *row,
+			 const struct node_outcome *outcome)
+{
+	struct editor_item item = {.id = row->id,
+				   .given_id = row->id,
+				   .title = row->title,
+				   .place = row->place,
+				   .entry = EDITOR_ENTRY_NONE,
+				   .seen = EDITOR_ENTRY_ANY,
+				   .hold = node_reason_get(NODE_REASON_UNTICKED)->name};
+
+	editor_plan_item_reject(&item, "node", &outcome->problem);
+	return editor_plan_writer_add(classifier->writer, &item);
+}
+
+static bool is_refusal(const struct editor_item *item)
+{
+	return item->action == EDITOR_ACTION_FIXED && item->outcome == EDITOR_OUTCOME_REJECTED &&
+	       item->hold[0] != '\0';
+}
+
+static int on_compared(void *arg, const struct editor_item *given, struct node_outcome *outcome)
 {
 	struct classifier *classifier = arg;
-	const struct catalog_value *source = classifier->summary.source;
 	struct editor_item item = *given;
 	int r = 0;
 
-	if (compared == NULL && item.action == EDITOR_ACTION_RECORD) { /* it keeps its outcome */
+	if (outcome == NULL && item.action == EDITOR_ACTION_RECORD) { /* it keeps its outcome */
 		r = tools_idset_add(&classifier->named, item.id);
 		return editor_storage_fail(
 			r != 0 ? r : editor_plan_writer_add(classifier->writer, given),
 			classifier->error);
 	}
-	if (compared != NULL && source != NULL && is_hidden(&item) && compared->source[0] != '\0' &&
-	    strcmp(compared->source, catalog_value_get_text(source, "name")) != 0)
+	if (outcome != NULL && outcome->verdict == NODE_VERDICT_TAKEN &&
+	    editor_item_is_hidden(&item))
 		detach(&item);
-	if (compared == NULL || item.action == EDITOR_ACTION_FIXED)
+	if (outcome == NULL || item.action == EDITOR_ACTION_FIXED)
 		return editor_storage_fail(write_item(classifier, item, NULL), classifier->error);
-	if (strcmp(compared->id, item.id) != 0) {
-		if (tools_idset_has(&classifier->claimed, compared->id))
+	if (strcmp(outcome->id, item.id) != 0) {
+		if (tools_idset_has(&classifier->claimed, outcome->id))
 			return compare_exactly(classifier, given);
-		item.id = compared->id;
+		item.id = outcome->id;
 		r = tools_idset_add(&classifier->claimed, item.id);
 	}
-	if (r == 0 && item.action == EDITOR_ACTION_RECORD && item.entry != compared->entry &&
+	if (r == 0 && item.action == EDITOR_ACTION_RECORD && item.entry != outcome->entry &&
 	    (item.paths.len > 0 || (item.flags & EDITOR_ITEM_RELEASED) != 0)) {
 		/* These choices were made for another version. */
 		item.paths = (struct catalog_span){0};
 		item.flags &= ~(unsigned)EDITOR_ITEM_RELEASED;
 		return compare_exactly(classifier, &item);
 	}
-	item.entry = compared->entry;
-	if (!is_hidden(&item))
-		item.kind = item.path = item.found = item.expected = "";
-	if (item.action == EDITOR_ACTION_KEEP)
-		item.listing = (struct catalog_span){0}; /* of an earlier comparison */
-	decide(&item, compared);
-	if (offers_erasing(&item, compared))
-		item.kind = EDITOR_KIND_OLDER;
 	if (r == 0)
-		r = set_merged(classifier, &item, compared);
+		r = editor_plan_item_take(&classifier->summary, &item, outcome, &classifier->room);
 	if (r == 0)
-		r = write_item(classifier, item, compared->old);
+		r = write_item(classifier, item, outcome->old);
+	if (r == 0 && item.outcome == EDITOR_OUTCOME_LEFT_OUT && node_outcome_has_problem(outcome))
+		r = write_refusal(classifier, &item, outcome);
 	return editor_storage_fail(r, classifier->error);
 }
 
@@ -395,7 +211,7 @@ static int claim_ids(struct classifier *classifier, const struct editor_plan *in
 		if (strcmp(item.id, item.given_id) != 0 && strcmp(item.id, chosen_id(&item)) != 0)
 			classifier->choices = NULL;
 		if (item.action != EDITOR_ACTION_FIXED && item.action != EDITOR_ACTION_MISSING &&
-		    !is_hidden(&item) &&
+		    !editor_item_is_hidden(&item) &&
 		    (r = tools_idset_add(&classifier->claimed, chosen_id(&item))) != 0)
 			break;
 	}
@@ -404,23 +220,25 @@ static int claim_ids(struct classifier *classifier, const struct editor_plan *in
 
 static int add_item(struct classifier *classifier, struct editor_item item)
 {
-	enum editor_question question = EDITOR_QUESTION_STATE;
+	struct catalog_value *decoded;
+	struct node_item ask;
+	int r;
 
 	if (classifier->choices != NULL && item.action == EDITOR_ACTION_RECORD &&
 	    item.outcome <= EDITOR_OUTCOME_UNCHANGED &&
 	    catalog_value_get(classifier->choices, item.id) == NULL)
-		return editor_comparer_add(&classifier->comparer, &item, EDITOR_QUESTION_NONE);
+		return editor_comparer_add(&classifier->comparer, &item, NULL, NULL);
 	item.id = chosen_id(&item);
 	item.flags &= ~(unsigned)(EDITOR_ITEM_UNLISTED | EDITOR_ITEM_SAVES_ROW);
 	if ((item.flags & EDITOR_ITEM_REFUSED) != 0) /* a hold may have taken its place */
 		item.flags |= EDITOR_ITEM_UNTICKED;
-	if (is_hidden(&item))
+	if (editor_item_is_hidden(&item))
 		item.listing = (struct catalog_span){0};
 	if (item.listing.len > 0 && item.record.len > 0) {
 		item.listing = item.record;
 		item.record = (struct catalog_span){0};
 	}
-	if (is_hidden(&item) && tools_idset_has(&classifier->claimed, item.id)) {
+	if (editor_item_is_hidden(&item) && tools_idset_has(&classifier->claimed, item.id)) {
 		/* A public record has the same id, or the record is repeated. */
 		detach(&item);
 	} else if (item.action == EDITOR_ACTION_HIDE &&
@@ -428,17 +246,18 @@ static int add_item(struct classifier *classifier, struct editor_item item)
 		return editor_storage_fail(-ENOMEM, classifier->error);
 	}
 	if (item.action == EDITOR_ACTION_FIXED)
-		question = EDITOR_QUESTION_NONE;
-	else if (item.action == EDITOR_ACTION_PUT || (item.flags & EDITOR_ITEM_RENAMED) != 0)
-		question = EDITOR_QUESTION_LISTING;
-	else if (item.action == EDITOR_ACTION_RECORD)
-		question = EDITOR_QUESTION_ALIAS;
-	else if (item.action == EDITOR_ACTION_STAY && item.record.len > 0 &&
-		 !tools_idset_has(&classifier->held, item.id))
-		question = EDITOR_QUESTION_HELD;
-	if (question == EDITOR_QUESTION_HELD && tools_idset_add(&classifier->held, item.id) != 0)
-		return editor_storage_fail(-ENOMEM, classifier->error);
-	return editor_comparer_add(&classifier->comparer, &item, question);
+		return editor_comparer_add(&classifier->comparer, &item, NULL, NULL);
+	r = editor_plan_item_ask(&classifier->summary, &item, EDITOR_TO_REVIEW, &ask, &decoded);
+	if (r != 0)
+		return editor_storage_fail(r, classifier->error);
+	if (item.action == EDITOR_ACTION_STAY && item.record.len > 0) {
+		if (tools_idset_has(&classifier->held, item.id))
+			ask.encoded.len = 0;
+		else if (tools_idset_add(&classifier->held, item.id) != 0)
+			return editor_storage_fail(-ENOMEM,
+						   classifier->error); /* it has no paths */
+	}
+	return editor_comparer_add(&classifier->comparer, &item, &ask, decoded);
 }
 
 static int add_items(struct classifier *classifier, const struct editor_plan *input)
@@ -448,7 +267,7 @@ static int add_items(struct classifier *classifier, const struct editor_plan *in
 	int r = claim_ids(classifier, input), read = 0;
 
 	while (r == 0 && (read = editor_plan_next(input, &cursor, &item)) == 0)
-		if (item.action != EDITOR_ACTION_MISSING)
+		if (item.action != EDITOR_ACTION_MISSING && !is_refusal(&item))
 			r = add_item(classifier, item);
 	if (r == 0 && read != -ENOENT)
 		r = editor_storage_fail(read, classifier->error);
@@ -484,7 +303,7 @@ static int add_missing(void *arg, const char *id, int64_t entry,
 			.action = EDITOR_ACTION_MISSING,
 			.id = id,
 			.given_id = id,
-			.reason = is_all ? "" : node_withdrawing_reason(CATALOG_READER_SHOWN),
+			.reason = is_all ? "" : node_source_row_reason(CATALOG_READER_SHOWN),
 			.entry = entry,
 			.seen = EDITOR_ENTRY_ANY},
 		listing);
@@ -641,9 +460,9 @@ int editor_classify(struct editor_drafts *drafts, struct editor_listings *listin
 	tools_idset_close(&classifier.named);
 	tools_idset_close(&classifier.missing);
 	catalog_buffer_close(&classifier.old);
-	catalog_buffer_close(&classifier.merged);
-	catalog_buffer_close(&classifier.conflicts);
-	catalog_buffer_close(&classifier.paths);
+	catalog_buffer_close(&classifier.room.listing);
+	catalog_buffer_close(&classifier.room.conflicts);
+	catalog_buffer_close(&classifier.room.paths);
 	return r;
 }
 

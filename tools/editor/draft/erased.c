@@ -8,7 +8,7 @@
 #include "catalog/base/count.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
-#include "node/source/hold.h"
+#include "node/item/reason.h"
 #include "tools/editor/draft/description.h"
 #include "tools/editor/draft/partial.h"
 #include "tools/editor/draft/plan_file.h"
@@ -32,8 +32,8 @@ enum extent { EXTENT_NONE, EXTENT_PLAN, EXTENT_FILES };
 
 static bool is_held_erased(const struct editor_item *item)
 {
-	return editor_item_is_kept_back(item, "erased") ||
-	       (editor_item_is_left_out(item) && node_hold_named(item->hold)->is_erasure);
+	return editor_item_is_kept_back(item, NODE_REASON_ERASED) ||
+	       (editor_item_is_left_out(item) && node_reason_named(item->hold)->is_erasure);
 }
 
 /* The id of a listing stays in the log, so only that of an unpublished item counts. */
@@ -80,13 +80,13 @@ static bool is_erased(const struct cleaning *cleaning, const struct editor_item 
 	const struct node_erasure *erasure = node_erasures_find(cleaning->set, item->id);
 	const struct node_erasure *former = node_erasures_find(cleaning->set, item->former_id);
 	const struct node_erasure *like =
-		node_hold_named(item->hold)->waits_whole
+		node_reason_named(item->hold)->waits_whole
 			? node_erasures_find(cleaning->set, item->expected)
 			: NULL;
 
 	if (cleaning->mentions != NULL)
 		return is_in_item(cleaning->mentions, item);
-	if (like != NULL && node_hold_parse(item->hold) != NODE_SOURCE_LIKE_ERASED &&
+	if (like != NULL && node_reason_parse(item->hold) != NODE_REASON_LIKE_ERASED &&
 	    precedes(cleaning->draft, like))
 		return true;
 	if (former != NULL && precedes(cleaning->draft, former))

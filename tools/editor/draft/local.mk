@@ -16,6 +16,7 @@ libeditor_a_SOURCES += \
 	%D%/partial.c %D%/partial.h \
 	%D%/plan.c %D%/plan.h \
 	%D%/plan_file.c %D%/plan_file.h \
+	%D%/plan_item.c %D%/plan_item.h \
 	%D%/proposal.c %D%/proposal.h \
 	%D%/publisher.c %D%/publisher.h \
 	%D%/retention.c %D%/retention.h \

@@ -14,7 +14,7 @@
 #include "catalog/format/build/hidden.h"
 #include "catalog/model/stored.h"
 #include "node/answer/control.h"
-#include "node/source/hold.h"
+#include "node/item/reason.h"
 #include "node/source/plan/plan.h"
 #include "tools/editor/draft/plan_file.h"
 
@@ -319,8 +319,8 @@ bool editor_item_has_older(const struct editor_item *item)
 bool editor_item_is_optional(const struct editor_item *item)
 {
 	return (item->action == EDITOR_ACTION_RECORD || item->action == EDITOR_ACTION_PUT ||
-		(item->action == EDITOR_ACTION_WITHDRAW && item->hold != NULL &&
-		 strcmp(item->hold, "changed") == 0)) &&
+		(item->action == EDITOR_ACTION_WITHDRAW &&
+		 node_reason_parse(item->hold) == NODE_REASON_CHANGED)) &&
 	       item->outcome != EDITOR_OUTCOME_REJECTED && item->outcome != EDITOR_OUTCOME_CONFLICT;
 }
 
@@ -351,8 +351,8 @@ bool editor_item_only_differs(const struct editor_item *item)
 	    catalog_value_decode(item->conflicts, &conflicts) != 0)
 		return false;
 	/* Differences come last. */
-	only_differs = strcmp(catalog_value_get_text(catalog_value_first(conflicts), "reason"),
-			      "differs") == 0;
+	only_differs =
+		node_reason_in(catalog_value_first(conflicts), "reason") == NODE_REASON_DIFFERS;
 	catalog_value_free(conflicts);
 	return only_differs;
 }
@@ -375,7 +375,8 @@ struct catalog_value *editor_item_paths(const struct editor_item *item, const ch
 	return list;
 }
 
-static bool has_conflict(const struct editor_item *item, const char *reason, bool skips_refused)
+static bool has_conflict(const struct editor_item *item, enum node_reason reason,
+			 bool skips_refused)
 {
 	struct catalog_value *conflicts = NULL, *taken, *refused;
 	bool is_found = false;
@@ -388,7 +389,7 @@ static bool has_conflict(const struct editor_item *item, const char *reason, boo
 		const struct catalog_value *conflict = catalog_value_at(conflicts, i, NULL);
 		const char *path = catalog_value_get_text(conflict, "path");
 
-		is_found = strcmp(catalog_value_get_text(conflict, "reason"), reason) == 0 &&
+		is_found = node_reason_in(conflict, "reason") == reason &&
 			   !catalog_values_contain_text(taken, path) &&
 			   !catalog_values_contain_text(refused, path);
 	}
@@ -398,25 +399,24 @@ static bool has_conflict(const struct editor_item *item, const char *reason, boo
 	return is_found;
 }
 
-bool editor_item_is_kept_back(const struct editor_item *item, const char *reason)
+bool editor_item_is_kept_back(const struct editor_item *item, enum node_reason reason)
 {
 	return has_conflict(item, reason, false);
 }
 
-const char *editor_item_waiting(const struct editor_item *item)
+enum node_reason editor_item_waiting(const struct editor_item *item)
 {
-	static const char *const reasons[] = {"erased",  "absent",    "loosened",
-					      "wording", "unchecked", "rules"};
-
 	if (editor_item_is_left_out(item))
 		return editor_item_is_optional(item) && (item->flags & EDITOR_ITEM_REFUSED) == 0 &&
-				       node_hold_named(item->hold)->waits_whole
-			       ? item->hold
-			       : NULL;
-	for (size_t i = 0; i < sizeof reasons / sizeof *reasons; i++)
-		if (has_conflict(item, reasons[i], item->action == EDITOR_ACTION_RECORD))
-			return reasons[i];
-	return NULL;
+				       node_reason_named(item->hold)->waits_whole
+			       ? node_reason_parse(item->hold)
+			       : NODE_REASON_NONE;
+	for (enum node_reason reason = 0; item->conflicts.len > 0 && reason < NODE_REASON_UNKNOWN;
+	     reason++)
+		if (node_reason_get(reason)->waits_value &&
+		    has_conflict(item, reason, item->action == EDITOR_ACTION_RECORD))
+			return reason;
+	return NODE_REASON_NONE;
 }
 
 uint64_t editor_plan_withdrawals(const struct editor_plan_summary *summary, bool withdraws_missing)

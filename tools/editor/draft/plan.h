@@ -13,6 +13,7 @@
 
 #include "catalog/base/buffer.h"
 #include "catalog/base/value.h"
+#include "node/item/reason.h"
 
 #define EDITOR_PLAN_ITEMS_MAX    1000000
 #define EDITOR_PLAN_DIGEST_BYTES 65 /* hexadecimal, with the NUL */
@@ -195,10 +196,10 @@ bool editor_item_may_be_renamed(const struct editor_item *item);
 bool editor_item_is_missing(const struct editor_item *item);
 
 /* Whether an item has an undecided conflict with this reason of the gate. */
-bool editor_item_is_kept_back(const struct editor_item *item, const char *reason);
+bool editor_item_is_kept_back(const struct editor_item *item, enum node_reason reason);
 
-/* The reason for which the gate holds an item or keeps back an unanswered value, or NULL. */
-const char *editor_item_waiting(const struct editor_item *item);
+/* The reason for which the gate holds an item or keeps back an unanswered value. */
+enum node_reason editor_item_waiting(const struct editor_item *item);
 
 /* Decode the listing, record or old version of an item.  The caller owns *ret_listing, which is
  * NULL if the bytes are empty or, as in a rejected item, not a valid listing.  Returns 0, -ENOMEM.

@@ -8,15 +8,12 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
-#include "node/source/hold.h"
 #include "tools/editor/draft/comparer.h"
-#include "tools/editor/draft/plan_file.h"
 #include "tools/editor/draft/storage.h"
 
-#define ROW_OVERHEAD_BYTES 700 /* the id, the hold and the keys */
-#define NOTE_KEY_DIGITS    8
-#define NOTE_KEYS_MAX      200
-#define OPEN_IDS_MAX       20
+#define NOTE_KEY_DIGITS 8
+#define NOTE_KEYS_MAX   200
+#define OPEN_IDS_MAX    20
 
 static const char *const parts[] = {"name",   "prefix",   "salt",  "title",
 				    "layout", "defaults", "portal"};
@@ -222,66 +219,18 @@ struct catalog_value *editor_draft_source_interim(const struct editor_plan_summa
 	return settings;
 }
 
-static void add_paths(struct catalog_value **row, const struct editor_item *item, const char *key)
+int editor_draft_source_add_row(const struct editor_plan_summary *summary,
+				const struct editor_item *item, struct catalog_value *rows,
+				size_t *len)
 {
-	struct catalog_value *paths = editor_item_paths(item, key);
+	struct catalog_value *decoded;
+	struct node_item ask;
+	int r = editor_plan_item_ask(summary, item, EDITOR_TO_STORE, &ask, &decoded);
 
-	if (paths != NULL)
-		catalog_map_value(row, key, paths);
-}
-
-struct catalog_value *editor_draft_source_row(const struct editor_plan_summary *summary,
-					      const struct editor_item *item)
-{
-	struct catalog_span record = item->record.len > 0 ? item->record : item->listing;
-	struct catalog_value *row = catalog_map_new(), *hold, *value = NULL;
-	const char *waiting = editor_item_waiting(item);
-	bool is_hidden = item->action == EDITOR_ACTION_HIDE || item->action == EDITOR_ACTION_STAY;
-
-	catalog_map_text(&row, "id", item->id);
-	if (item->outcome == EDITOR_OUTCOME_MISSING && (item->flags & EDITOR_ITEM_KEPT) != 0) {
-		catalog_map_bool(&row, "stays", true);
-		return row;
-	}
-	add_paths(&row, item, "reset");
-	add_paths(&row, item, "move");
-	if (editor_item_restores(item) && item->outcome <= EDITOR_OUTCOME_CHANGED)
-		catalog_map_bool(&row, "reopen", true);
-	if (!editor_item_is_left_out(item))
-		add_paths(&row, item, "take");
-	if ((item->flags & EDITOR_ITEM_RELEASED) != 0)
-		catalog_map_bool(&row, "release", true);
-	if (summary->source == NULL)
-		return row;
-	add_paths(&row, item, "keep");
-	catalog_map_optional(&row, "waiting", waiting);
-	if (waiting != NULL && item->expected[0] != '\0')
-		catalog_map_text(&row, "like", item->expected);
-	if (!is_hidden && (!editor_item_is_left_out(item) || waiting != NULL)) {
-		catalog_map_text(&row, "base", item->base);
-		return row;
-	}
-	if (item->outcome == EDITOR_OUTCOME_CHANGED) /* a held row restricts its listing */
-		catalog_map_text(&row, "base", "");
-	hold = catalog_map_new();
-	catalog_map_text(&hold, "reason",
-			 is_hidden ? "visibility"
-			 : item->hold[0] != '\0' && item->entry >= 0 &&
-					 !node_hold_named(item->hold)->waits_whole
-				 ? item->hold
-				 : "unticked");
-	if (item->path[0] != '\0') {
-		catalog_map_text(&hold, "column", item->path);
-		catalog_map_text(&hold, "value", item->found);
-	}
-	if ((item->flags & EDITOR_ITEM_UNDECIDED) != 0)
-		catalog_map_bool(&hold, editor_item_has_remark(item) ? "remark" : "undecided",
-				 true);
-	catalog_map_value(&row, "hold", hold);
-	if (record.len > 0 && (is_hidden || (item->flags & EDITOR_ITEM_UNLISTED) != 0))
-		catalog_map_value(&row, "record",
-				  catalog_value_decode(record, &value) == 0 ? value : NULL);
-	return row;
+	catalog_map_push(&r, rows, node_item_encode(&ask));
+	*len += editor_comparer_measure(item, &ask);
+	catalog_value_free(decoded);
+	return r;
 }
 
 /* Takes request. */
@@ -341,7 +290,7 @@ static struct catalog_value *find_open_edit(const struct editor_item *item)
 	struct catalog_value *conflicts = NULL, *taken, *kept, *found = NULL;
 
 	if (item->conflicts.len == 0 || item->outcome > EDITOR_OUTCOME_UNCHANGED ||
-	    editor_item_waiting(item) != NULL ||
+	    editor_item_waiting(item) != NODE_REASON_NONE ||
 	    catalog_value_decode(item->conflicts, &conflicts) != 0)
 		return NULL;
 	taken = editor_item_paths(item, "take");
@@ -439,11 +388,7 @@ static int collect_rows(const struct editor_plan *plan, const struct tools_idset
 		    (editor_item_is_missing(&item) && item.outcome != EDITOR_OUTCOME_MISSING) ||
 		    tools_idset_has(skipped, item.id))
 			continue;
-		catalog_map_push(&r, rows,
-				 editor_draft_source_row(editor_plan_summary(plan), &item));
-		len += ROW_OVERHEAD_BYTES + strlen(item.base) + item.paths.len;
-		if (item.outcome != EDITOR_OUTCOME_UNCHANGED)
-			len += item.record.len + item.listing.len;
+		r = editor_draft_source_add_row(editor_plan_summary(plan), &item, rows, &len);
 	}
 	return r;
 }

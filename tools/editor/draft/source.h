@@ -44,11 +44,14 @@ int editor_draft_source_check(struct editor_listings *listings,
 			      const struct editor_plan_summary *summary, bool *ret_is_stale,
 			      struct node_error *ret_error);
 
-/* The settings that refer to the plan's source without changing it, and the row of an item.  NULL
- * when out of memory. */
+/* The settings that refer to the plan's source without changing it; NULL when out of memory. */
 struct catalog_value *editor_draft_source_name(const struct editor_plan_summary *summary);
-struct catalog_value *editor_draft_source_row(const struct editor_plan_summary *summary,
-					      const struct editor_item *item);
+
+/* Append an item whose row is to be stored to a list, and add its size to *len.  Returns 0,
+ * -EBADMSG, -ENOMEM. */
+int editor_draft_source_add_row(const struct editor_plan_summary *summary,
+				const struct editor_item *item, struct catalog_value *rows,
+				size_t *len);
 
 /* The settings to send until all holds are stored, so that no harvest publishes a held row: a
  * connected portal keeps its old settings, and a new one is not connected yet.  NULL without a

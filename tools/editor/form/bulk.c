@@ -10,7 +10,7 @@
 #include "catalog/base/utf8.h"
 #include "catalog/base/values.h"
 #include "catalog/vocabulary/licence.h"
-#include "node/answer/withdrawing.h"
+#include "node/item/item.h"
 #include "node/source/source.h"
 #include "tools/editor/draft/listings.h"
 #include "tools/editor/form/list.h"
@@ -285,7 +285,7 @@ static int withdraw(const struct bulk *bulk, bool is_final)
 	const char *reason = editor_request_field(bulk->request, "reason");
 
 	if (is_final && reason[strspn(reason, " ")] != '\0' &&
-	    strlen(reason) <= NODE_WITHDRAWING_REASON_MAX &&
+	    strlen(reason) <= NODE_ITEM_REASON_BYTES_MAX &&
 	    catalog_utf8_is_text(reason, strlen(reason), false))
 		return make_draft(bulk,
 				  editor_request_words(bulk->request, NODE_WORDS("Withdrawal")));

@@ -8,7 +8,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
-#include "node/source/hold.h"
+#include "node/item/reason.h"
 #include "tools/editor/draft/builder.h"
 #include "tools/editor/draft/proposal.h"
 #include "tools/editor/review/rows.h"
@@ -176,7 +176,8 @@ static bool restores_erased(const struct editor_choice *choice, const struct edi
 {
 	return strcmp(choice->verb, "take") == 0
 		       ? strcmp(choice->list, "erased") == 0
-		       : strcmp(choice->verb, "in") == 0 && node_hold_named(item->hold)->is_erasure;
+		       : strcmp(choice->verb, "in") == 0 &&
+				 node_reason_named(item->hold)->is_erasure;
 }
 
 /* A choice for a list applies to its open rows, or to all if none is open. */

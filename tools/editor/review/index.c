@@ -15,7 +15,7 @@
 #include "catalog/vocabulary/access.h"
 #include "catalog/vocabulary/terms.h"
 #include "node/source/gate.h"
-#include "node/source/hold.h"
+#include "node/item/reason.h"
 #include "node/source/plan/on_request.h"
 #include "node/run/findings.h"
 #include "tools/editor/review/diff.h"
@@ -323,9 +323,9 @@ static void add_item(struct indexer *indexer, const struct editor_item *item)
 		EDITOR_LIST_REJECTED, EDITOR_LIST_LEFT_OUT, EDITOR_LIST_MISSING,
 		EDITOR_LIST_WITHDRAW, EDITOR_LIST_ERASE,    EDITOR_LIST_CONFLICT};
 	bool is_unticked = (item->flags & EDITOR_ITEM_UNTICKED) != 0;
-	bool is_superseded = strcmp(item->hold, "changed") == 0;
+	bool is_superseded = node_reason_parse(item->hold) == NODE_REASON_CHANGED;
 	bool is_held = editor_item_is_optional(item) &&
-		       (is_superseded || node_hold_named(item->hold)->waits_whole);
+		       (is_superseded || node_reason_named(item->hold)->waits_whole);
 	/* For a published row, the question is whether it may stay public. */
 	bool has_remark =
 		editor_item_has_remark(item) && item->hold[0] == '\0' && item->old.len == 0;
@@ -345,9 +345,9 @@ static void add_item(struct indexer *indexer, const struct editor_item *item)
 		add(indexer, EDITOR_LIST_FILES, NULL, 0, true);
 	if (is_held)
 		add(indexer,
-		    is_superseded                                         ? EDITOR_LIST_SUPERSEDED
-		    : node_hold_parse(item->hold) == NODE_SOURCE_NO_TERMS ? EDITOR_LIST_NO_TERMS
-									  : EDITOR_LIST_HELD,
+		    is_superseded                                           ? EDITOR_LIST_SUPERSEDED
+		    : node_reason_parse(item->hold) == NODE_REASON_NO_TERMS ? EDITOR_LIST_NO_TERMS
+									    : EDITOR_LIST_HELD,
 		    NULL, 0, (item->flags & (EDITOR_ITEM_RELEASED | EDITOR_ITEM_REFUSED)) == 0);
 	if (has_remark)
 		add(indexer, EDITOR_LIST_HELD, NULL, 0, true);

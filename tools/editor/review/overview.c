@@ -14,9 +14,9 @@
 #include "catalog/format/written.h"
 #include "catalog/model/exact.h"
 #include "node/hosting/limits.h"
-#include "node/source/hold.h"
+#include "node/item/reason.h"
 #include "node/source/layout/layout.h"
-#include "node/source/question_record.h"
+#include "node/publish/question_record.h"
 #include "node/run/findings.h"
 #include "tools/editor/account/session.h"
 #include "tools/editor/draft/plan_file.h"
@@ -745,10 +745,10 @@ static const char *releases_erased(const struct editor_plan *plan)
 	struct editor_item item;
 
 	for (uint64_t i = 0; editor_plan_at(plan, EDITOR_OUTCOME_NEW, i, &item) == 0; i++)
-		if (node_hold_parse(item.hold) == NODE_SOURCE_LIKE_ERASED &&
+		if (node_reason_parse(item.hold) == NODE_REASON_LIKE_ERASED &&
 		    item.expected[0] == '\0')
 			what = "text";
-		else if (node_hold_named(item.hold)->is_erasure)
+		else if (node_reason_named(item.hold)->is_erasure)
 			return "dataset";
 	return what;
 }

@@ -13,10 +13,10 @@
 #include "catalog/model/translations.h"
 #include "catalog/vocabulary/attached.h"
 #include "catalog/vocabulary/terms.h"
-#include "node/source/hold.h"
+#include "node/item/reason.h"
 #include "node/source/layout/layout.h"
 #include "node/source/merge.h"
-#include "node/source/question_record.h"
+#include "node/publish/question_record.h"
 #include "node/http/page/fee.h"
 #include "tools/editor/draft/proposal.h"
 #include "tools/editor/review/changes.h"
@@ -383,7 +383,7 @@ int editor_review_add_row(struct editor_review *review, struct node_view *view,
 	node_view_flag(view, "decided", !row->is_open);
 	node_view_text(view, "hold",
 		       (item->flags & EDITOR_ITEM_UNTICKED) != 0 ? "unticked" : item->hold);
-	node_view_text(view, "cause", node_hold_named(item->hold)->waits_whole ? item->hold : "");
+	node_view_text(view, "cause", node_reason_named(item->hold)->waits_whole ? item->hold : "");
 	node_view_text(view, "remark", editor_item_has_remark(item) ? item->found : "");
 	node_view_flag(view, "is_sum",
 		       editor_item_has_remark(item) && item->path[0] == '\0' &&
@@ -405,7 +405,7 @@ int editor_review_add_row(struct editor_review *review, struct node_view *view,
 	node_view_flag(view, "optional",
 		       !review->draft.is_partial && editor_review_may_leave_out(review, item));
 	node_view_flag(view, "is_left_out", editor_item_is_left_out(item));
-	node_view_flag(view, "loses_edit", editor_item_is_kept_back(item, "omitted"));
+	node_view_flag(view, "loses_edit", editor_item_is_kept_back(item, NODE_REASON_OMITTED));
 	if (list->kind <= EDITOR_LIST_EDITED &&
 	    add_conflicts(review, view, item, row->part, &takes) != 0)
 		return -EBADMSG;

@@ -206,7 +206,6 @@ static struct catalog_value *ask_withdrawn(struct editor_request *request, const
 	int64_t entry;
 	int r = 0;
 
-	catalog_map_bool(&item, "exact", true);
 	catalog_map_push(&r, items, item);
 	message = catalog_map_of("items", items);
 	catalog_map_text(&message, "op", "compare");

@@ -135,7 +135,7 @@ static bool needs_decision(const struct editor_plan *plan)
 
 	while (editor_plan_next(plan, &cursor, &item) == 0)
 		if (editor_item_may_be_renamed(&item) ||
-		    ((editor_item_waiting(&item) != NULL ||
+		    ((editor_item_waiting(&item) != NODE_REASON_NONE ||
 		      (item.flags & EDITOR_ITEM_UNDECIDED) != 0) &&
 		     (item.flags & EDITOR_ITEM_SAVES_ROW) != 0))
 			return true;

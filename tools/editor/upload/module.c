@@ -203,7 +203,7 @@ static const char *group_of(const struct editor_item *item, const struct catalog
 	const char *availability = catalog_value_get_text(use, "availability");
 
 	if ((item->flags & EDITOR_ITEM_UNDECIDED) != 0 || editor_item_may_be_renamed(item) ||
-	    (editor_item_is_left_out(item) && editor_item_waiting(item) != NULL))
+	    (editor_item_is_left_out(item) && editor_item_waiting(item) != NODE_REASON_NONE))
 		return "waiting";
 	if (item->outcome > EDITOR_OUTCOME_UNCHANGED || editor_item_is_left_out(item))
 		return "unpublished";

@@ -1,4 +1,4 @@
-#include "node/source/change_list.h"
+#include "node/publish/change_list.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -167,22 +167,16 @@ int node_change_list_add_put(struct node_change_list *list, const char *id, stru
 }
 
 int node_change_list_add_waiting(struct node_change_list *list, const char *id,
-				 const struct catalog_value *item,
-				 const struct catalog_value *question,
+				 const struct node_item *item, const struct catalog_value *question,
 				 const struct catalog_value *layout)
 {
-	const struct catalog_value *hold = catalog_value_get(item, "hold"),
-				   *record = catalog_value_get(item, "listing");
-	const char *column = catalog_value_get_text(hold, "column");
-	const char *cell = catalog_value_get_text(hold, "value");
+	const char *column = item->hold.column, *cell = item->hold.value;
 	char name[NODE_QUESTION_SUBJECT_MAX];
 	struct catalog_value *entry;
 
 	if (list->waiting++ >= NODE_CHANGE_LIST_NAMED_MAX)
 		return 0;
-	if (record == NULL)
-		record = catalog_value_get(item, "record");
-	entry = new_item(list, id, "waiting", list->has_details ? record : NULL);
+	entry = new_item(list, id, "waiting", list->has_details ? item->listing : NULL);
 	if (question != NULL)
 		catalog_map_text(&entry, "question", catalog_value_get_text(question, "name"));
 	else if (column[0] != '\0' &&

@@ -1,9 +1,9 @@
-/* node/source/question_record.h - the questions about one record, with its values in plain words.
+/* node/publish/question_record.h - the questions about one record, with its values in plain words.
  *
  * record gives the title, and may be NULL.  Both functions return 0, -ENOMEM.
  */
-#ifndef NODE_SOURCE_QUESTION_RECORD_H
-#define NODE_SOURCE_QUESTION_RECORD_H
+#ifndef NODE_PUBLISH_QUESTION_RECORD_H
+#define NODE_PUBLISH_QUESTION_RECORD_H
 
 #include "node/source/question.h"
 
@@ -21,10 +21,10 @@ int node_question_record_row(struct catalog_value *list, const char *id,
  * wording of its question. */
 bool node_question_record_is_ban(const char *column, const char *remark);
 
-/* Append the `row` question for a hold that has a remark as its value. */
+/* Append the `row` question for a remark, which may be in a column or in none (""). */
 int node_question_record_remark(struct catalog_value *list, const char *id,
-				const struct catalog_value *record,
-				const struct catalog_value *hold);
+				const struct catalog_value *record, const char *column,
+				const char *remark);
 
 /* Copy a list of questions.  Those about several rows that the cells of one column hold become one
  * `column` question, which lists their `ids`.  The caller owns the copy; NULL when out of memory.

@@ -1,4 +1,4 @@
-#include "node/source/question_record.h"
+#include "node/publish/question_record.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -13,8 +13,7 @@
 #include "catalog/vocabulary/restriction.h"
 #include "catalog/vocabulary/terms.h"
 #include "node/source/duties.h"
-#include "node/source/hold.h"
-#include "node/source/row.h"
+#include "node/item/reason.h"
 
 #define WORDS_BYTES 240 /* of a title, a label or a value; longer ones are cut */
 #define CELLS_MAX   20  /* that a question about a column shows */
@@ -176,22 +175,22 @@ int node_question_record_row(struct catalog_value *list, const char *id,
 	const char *reason = catalog_value_get_text(hold, "reason");
 	char title[WORDS_BYTES] = "";
 
-	if (!node_hold_named(reason)->waits_whole)
+	if (!node_reason_named(reason)->waits_whole)
 		return 0;
-	if (node_hold_parse(reason) ==
-		    NODE_SOURCE_NO_TERMS && /* the question is about the column */
+	if (node_reason_parse(reason) ==
+		    NODE_REASON_NO_TERMS && /* the question is about the column */
 	    catalog_value_get(catalog_value_get(settings, "layout"), "waiting") != NULL)
 		return 0;
 	return node_question_add(
-		list,
-		&(struct node_question){.kind = NODE_QUESTION_ROW,
-					.subject = id,
-					.title = title_of(record, title),
-					.reason = reason,
-					.like = catalog_value_get_text(hold, "like"),
-					.answers = node_hold_parse(reason) != NODE_SOURCE_DUPLICATE
-							   ? "accept refuse"
-							   : NULL});
+		list, &(struct node_question){.kind = NODE_QUESTION_ROW,
+					      .subject = id,
+					      .title = title_of(record, title),
+					      .reason = reason,
+					      .like = catalog_value_get_text(hold, "like"),
+					      .answers = node_reason_parse(reason) !=
+									 NODE_REASON_DUPLICATE
+								 ? "accept refuse"
+								 : NULL});
 }
 
 bool node_question_record_is_ban(const char *column, const char *remark)
@@ -203,11 +202,9 @@ bool node_question_record_is_ban(const char *column, const char *remark)
 }
 
 int node_question_record_remark(struct catalog_value *list, const char *id,
-				const struct catalog_value *record,
-				const struct catalog_value *hold)
+				const struct catalog_value *record, const char *column,
+				const char *remark)
 {
-	const char *column = catalog_value_get_text(hold, "column"),
-		   *remark = catalog_value_get_text(hold, "value");
 	char room[WORDS_BYTES] = "";
 	const char *title = title_of(record, room);
 
@@ -217,7 +214,7 @@ int node_question_record_remark(struct catalog_value *list, const char *id,
 			.kind = NODE_QUESTION_ROW,
 			.subject = id,
 			.title = title,
-			.reason = NODE_SOURCE_REMARK,
+			.reason = node_reason_get(NODE_REASON_REMARK)->name,
 			.property = node_question_record_is_ban(column, remark) ? column : NULL,
 			.label = column,
 			.was = column[0] == '\0' && strcmp(title, remark) == 0 ? remark : NULL,
@@ -229,8 +226,7 @@ int node_question_record_remark(struct catalog_value *list, const char *id,
 static const char *holding_column(const struct catalog_value *question)
 {
 	return strcmp(catalog_value_get_text(question, "kind"), "row") == 0 &&
-			       strcmp(catalog_value_get_text(question, "reason"),
-				      NODE_SOURCE_REMARK) == 0
+			       node_reason_in(question, "reason") == NODE_REASON_REMARK
 		       ? catalog_value_get_text(question, "label")
 		       : "";
 }
@@ -263,13 +259,15 @@ static int add_joined(struct catalog_value *list, const struct catalog_value *qu
 		catalog_map_push(&r, shown, catalog_value_new_string(cell));
 	}
 	if (r == 0 && (r = catalog_buffer_append(&cells, "", 1)) == 0)
-		r = node_question_add(one, &(struct node_question){.kind = NODE_QUESTION_COLUMN,
-								   .subject = column,
-								   .reason = NODE_SOURCE_REMARK,
-								   .property = column,
-								   .now = (const char *)cells.bytes,
-								   .answers = "accept rights",
-								   .rows = rows});
+		r = node_question_add(
+			one,
+			&(struct node_question){.kind = NODE_QUESTION_COLUMN,
+						.subject = column,
+						.reason = node_reason_get(NODE_REASON_REMARK)->name,
+						.property = column,
+						.now = (const char *)cells.bytes,
+						.answers = "accept rights",
+						.rows = rows});
 	joined = r == 0 ? catalog_value_clone(catalog_value_first(one)) : NULL;
 	catalog_map_value(&joined, "ids", ids);
 	catalog_map_push(&r, list, joined);

@@ -1,18 +1,25 @@
-/* node/answer/publishing/alias.h - finds a dataset that is already listed under a different id.
+/* node/publish/alias.h - finds a dataset that is already listed under a different id.
  *
  * The id is a dataset's first identifier, but RDF does not order identifiers and many sources
  * shuffle them. A source may also gain identifiers, or a later fedcat may start to recognise them.
  * A new id can therefore denote an existing listing.
  */
-#ifndef NODE_ANSWER_PUBLISHING_ALIAS_H
-#define NODE_ANSWER_PUBLISHING_ALIAS_H
+#ifndef NODE_PUBLISH_ALIAS_H
+#define NODE_PUBLISH_ALIAS_H
 
 #include "catalog/model/id.h"
 #include "catalog/store/store.h"
-#include "catalog/base/value.h"
+#include "node/item/item.h"
 
-/* Find the id, including prefix, under which log currently lists the dataset, if that is not id.
- * It may have been derived from:
+struct node_alias_search {
+	struct catalog_txn *txn;
+	uint32_t log;
+	const char *prefix;
+	const struct node_items *items; /* of the request */
+};
+
+/* Find the id, including prefix, under which the log currently lists the dataset, if that is not
+ * id. It may have been derived from:
  *   - another of its identifiers, if the IRI is the same;
  *   - a placeholder, or a link and the text after it, as used by earlier releases, if the title is
  *     the same;
@@ -26,8 +33,8 @@
  * withdrawn. Appends {id, as} to the list *known_as, which is created if NULL.  An id that an item
  * of the request uses, directly or through that list, is never assigned to another item by title.
  * Returns 0, -ENOENT if there is none, -EIO, -ENOMEM. */
-int node_alias_find(struct catalog_store *store, uint32_t log, const char *prefix, const char *id,
-		    const struct catalog_value *listing, const struct catalog_value *items,
-		    struct catalog_value **known_as, char ret_id[CATALOG_ID_BYTES_MAX + 1]);
+int node_alias_find(const struct node_alias_search *search, const char *id,
+		    const struct catalog_value *listing, struct catalog_value **known_as,
+		    char ret_id[CATALOG_ID_BYTES_MAX + 1]);
 
 #endif

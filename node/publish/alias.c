@@ -1,4 +1,4 @@
-#include "node/answer/publishing/alias.h"
+#include "node/publish/alias.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -169,13 +169,13 @@ static size_t list_beside(const struct catalog_value *listing, const char *names
 /* Check that the log has a listing under id and that is_it() matches it with this listing.  Returns
  * 0, -ENOENT, -EIO, -ENOMEM. */
 static int
-check(struct catalog_txn *txn, uint32_t log, const char *id, const struct catalog_value *listing,
+check(const struct node_alias_search *search, const char *id, const struct catalog_value *listing,
       bool (*is_it)(const struct catalog_value *listed, const struct catalog_value *listing))
 {
 	struct catalog_value *listed = NULL;
 	struct catalog_buffer bytes = {0};
 	struct catalog_entry entry;
-	int r = catalog_log_newest(txn, log, CATALOG_ENTRY_PUT, id, &bytes, &entry);
+	int r = catalog_log_newest(search->txn, search->log, CATALOG_ENTRY_PUT, id, &bytes, &entry);
 
 	if (r == 0)
 		r = entry.kind == CATALOG_ENTRY_PUT
@@ -200,7 +200,7 @@ static int make_id(const char *prefix, const char *name, char ret_id[CATALOG_ID_
 }
 
 /* Look for a dataset under each of the names, unless it is already listed under id. */
-static int find(struct catalog_store *store, uint32_t log, const char *prefix, const char *id,
+static int find(const struct node_alias_search *search, const char *id,
 		const struct catalog_value *listing, const char *const *names, size_t count,
 		bool (*is_it)(const struct catalog_value *listed,
 			      const struct catalog_value *listing),
@@ -208,23 +208,16 @@ static int find(struct catalog_store *store, uint32_t log, const char *prefix, c
 {
 	enum catalog_entry_kind kind = CATALOG_ENTRY_WITHDRAW;
 	char other[CATALOG_ID_BYTES_MAX + 1];
-	struct catalog_txn *txn;
 	uint64_t index;
-	int r = catalog_store_begin(store, &txn);
+	int r = catalog_log_find(search->txn, search->log, CATALOG_ENTRY_PUT, id, &index, &kind);
 
-	if (r != 0)
-		return r;
-	r = catalog_log_find(txn, log, CATALOG_ENTRY_PUT, id, &index, &kind);
-	if (r == 0 && kind == CATALOG_ENTRY_PUT) {
-		catalog_store_end(txn);
+	if (r == 0 && kind == CATALOG_ENTRY_PUT)
 		return -ENOENT; /* it is listed under id */
-	}
 	if (r == 0)
 		r = -ENOENT;
 	for (size_t i = 0; r == -ENOENT && i < count; i++)
-		if (make_id(prefix, names[i], other) == 0 && strcmp(other, id) != 0)
-			r = check(txn, log, other, listing, is_it);
-	catalog_store_end(txn);
+		if (make_id(search->prefix, names[i], other) == 0 && strcmp(other, id) != 0)
+			r = check(search, other, listing, is_it);
 	if (r == 0)
 		memcpy(ret_id, other, sizeof other);
 	return r;
@@ -286,15 +279,14 @@ static bool is_same_record(const struct catalog_value *listed, const struct cata
 }
 
 /* Look for a dataset under the ids that earlier releases may have given it. */
-static int find_former(struct catalog_store *store, uint32_t log, const char *prefix,
-		       const char *id, const struct catalog_value *listing,
-		       char ret_id[CATALOG_ID_BYTES_MAX + 1])
+static int find_former(const struct node_alias_search *search, const char *id,
+		       const struct catalog_value *listing, char ret_id[CATALOG_ID_BYTES_MAX + 1])
 {
 	struct catalog_reader_naming_former_ids former;
 	const char *names[CATALOG_READER_NAMING_FORMER_MAX];
-	size_t len = strlen(prefix);
+	size_t len = strlen(search->prefix);
 	int r = catalog_reader_naming_former_ids(
-		listing, strncmp(id, prefix, len) == 0 ? id + len : id, &former);
+		listing, strncmp(id, search->prefix, len) == 0 ? id + len : id, &former);
 
 	if (r != 0)
 		return r;
@@ -302,25 +294,21 @@ static int find_former(struct catalog_store *store, uint32_t log, const char *pr
 		return -ENOENT;
 	for (size_t i = 0; i < former.count; i++)
 		names[i] = former.ids[i];
-	return find(store, log, prefix, id, listing, names, former.count, is_same_record, ret_id);
+	return find(search, id, listing, names, former.count, is_same_record, ret_id);
 }
 
 /* Find the first of these names that has ever been an id in the log.  NULL is skipped.  Returns 0,
  * -ENOENT, -EIO, -ENOMEM. */
-static int find_known(struct catalog_store *store, uint32_t log, const char *prefix,
-		      const char *const *names, size_t count, char ret_id[CATALOG_ID_BYTES_MAX + 1])
+static int find_known(const struct node_alias_search *search, const char *const *names,
+		      size_t count, char ret_id[CATALOG_ID_BYTES_MAX + 1])
 {
-	struct catalog_txn *txn;
 	uint64_t index;
-	int r = catalog_store_begin(store, &txn);
+	int r = -ENOENT;
 
-	if (r != 0)
-		return r;
-	r = -ENOENT;
 	for (size_t i = 0; r == -ENOENT && i < count; i++)
-		if (make_id(prefix, names[i], ret_id) == 0)
-			r = catalog_log_find(txn, log, CATALOG_ENTRY_PUT, ret_id, &index, NULL);
-	catalog_store_end(txn);
+		if (make_id(search->prefix, names[i], ret_id) == 0)
+			r = catalog_log_find(search->txn, search->log, CATALOG_ENTRY_PUT, ret_id,
+					     &index, NULL);
 	return r;
 }
 
@@ -337,28 +325,25 @@ static bool has_no_identifier(const struct catalog_value *listed,
 }
 
 /* Find the id that was made of a title, if it is withdrawn or its listing has no identifier. */
-static int find_by_title(struct catalog_store *store, uint32_t log, const char *prefix,
-			 const char *title, const struct catalog_value *listing,
-			 char ret_id[CATALOG_ID_BYTES_MAX + 1])
+static int find_by_title(const struct node_alias_search *search, const char *title,
+			 const struct catalog_value *listing, char ret_id[CATALOG_ID_BYTES_MAX + 1])
 {
 	enum catalog_entry_kind kind;
-	struct catalog_txn *txn;
 	uint64_t index;
-	int r = make_id(prefix, title, ret_id) == 0 ? catalog_store_begin(store, &txn) : -ENOENT;
+	int r;
 
-	if (r != 0)
-		return r;
-	r = catalog_log_find(txn, log, CATALOG_ENTRY_PUT, ret_id, &index, &kind);
+	if (make_id(search->prefix, title, ret_id) != 0)
+		return -ENOENT;
+	r = catalog_log_find(search->txn, search->log, CATALOG_ENTRY_PUT, ret_id, &index, &kind);
 	if (r == 0 && kind == CATALOG_ENTRY_PUT)
-		r = check(txn, log, ret_id, listing, has_no_identifier);
-	catalog_store_end(txn);
+		r = check(search, ret_id, listing, has_no_identifier);
 	return r;
 }
 
 /* Find a repository record that was harvested through another protocol.  It has two identifiers;
  * the second is its OAI-PMH identifier or its bare DOI. */
-static int find_harvested(struct catalog_store *store, uint32_t log, const char *prefix,
-			  const char *id, const struct catalog_value *listing,
+static int find_harvested(const struct node_alias_search *search, const char *id,
+			  const struct catalog_value *listing,
 			  char ret_id[CATALOG_ID_BYTES_MAX + 1])
 {
 	const struct catalog_value *identifiers = catalog_value_get(listing, "identifier");
@@ -370,7 +355,7 @@ static int find_harvested(struct catalog_store *store, uint32_t log, const char 
 		return -ENOENT;
 	catalog_reader_naming_list(listing, names);
 	second = catalog_value_text(catalog_value_at(identifiers, 1, NULL));
-	if (names[0] == NULL || second == NULL || make_id(prefix, names[0], ret_id) != 0 ||
+	if (names[0] == NULL || second == NULL || make_id(search->prefix, names[0], ret_id) != 0 ||
 	    strcmp(ret_id, id) != 0)
 		return -ENOENT;
 	bare = without(DOI_URL, names[0]);
@@ -378,14 +363,13 @@ static int find_harvested(struct catalog_store *store, uint32_t log, const char 
 		return -ENOENT;
 	if (without("10.", bare) != bare) {
 		(void)snprintf(url, sizeof url, DOI_URL "%s", bare); /* a DOI always fits */
-		return find_known(store, log, prefix, (const char *[]){names[0], url, bare, second},
-				  4, ret_id);
+		return find_known(search, (const char *[]){names[0], url, bare, second}, 4, ret_id);
 	}
 	/* Without a DOI, a DCAT harvest derived the id from the first file or the title. */
 	if (names[1] == NULL || strstr(names[1], "/records/") == NULL)
 		return -ENOENT;
-	r = find_known(store, log, prefix, (const char *[]){names[0], second, names[3]}, 3, ret_id);
-	return r == -ENOENT ? find_by_title(store, log, prefix, names[4], listing, ret_id) : r;
+	r = find_known(search, (const char *[]){names[0], second, names[3]}, 3, ret_id);
+	return r == -ENOENT ? find_by_title(search, names[4], listing, ret_id) : r;
 }
 
 static bool has_same_version(const struct catalog_value *listed,
@@ -397,111 +381,117 @@ static bool has_same_version(const struct catalog_value *listed,
 			catalog_value_get_text(listing, "version"));
 }
 
-static bool is_other_version(const struct catalog_value *item, const struct catalog_value *listing)
+/* item may be NULL. */
+static bool is_other_version(const struct node_item *item, const struct catalog_value *listing)
 {
-	const struct catalog_value *other = catalog_value_get(item, "listing");
-
-	return catalog_value_equal(catalog_value_get(other, "identifier"),
+	return item != NULL && node_item_offers_listing(item) &&
+	       catalog_value_equal(catalog_value_get(item->listing, "identifier"),
 				   catalog_value_get(listing, "identifier")) &&
-	       !has_same_version(other, listing);
+	       !has_same_version(item->listing, listing);
 }
 
 /* Find a version whose position among the others has changed. */
-static int find_version(struct catalog_store *store, uint32_t log, const char *prefix,
-			const char *id, const struct catalog_value *listing,
-			const struct catalog_value *items, char ret_id[CATALOG_ID_BYTES_MAX + 1])
+static int find_version(const struct node_alias_search *search, const char *id,
+			const struct catalog_value *listing, char ret_id[CATALOG_ID_BYTES_MAX + 1])
 {
 	const char *version = catalog_value_get_text(listing, "version");
 	const char *names[CATALOG_READER_NAMING_MAX];
 	char versioned[2 * CATALOG_ID_BYTES_MAX], made[CATALOG_ID_BYTES_MAX + 1];
-	struct catalog_txn *txn;
 	int r;
 
 	catalog_reader_naming_list(listing, names);
-	if (version[0] == '\0' || make_id(prefix, names[0], made) != 0)
+	if (version[0] == '\0' || make_id(search->prefix, names[0], made) != 0)
 		return -ENOENT;
 	(void)snprintf(versioned, sizeof versioned, "%.200s(%.100s)", names[0], version);
 	if (strcmp(made, id) == 0)
 		names[0] = versioned;
-	else if (make_id(prefix, versioned, made) != 0 || strcmp(made, id) != 0)
+	else if (make_id(search->prefix, versioned, made) != 0 || strcmp(made, id) != 0)
 		return -ENOENT;
-	r = make_id(prefix, names[0], ret_id) == 0 ? catalog_store_begin(store, &txn) : -ENOENT;
-	if (r != 0)
-		return r;
+	if (make_id(search->prefix, names[0], ret_id) != 0)
+		return -ENOENT;
 	/* If both ids have this version, keep the id that includes the version. */
-	r = names[0] == versioned ? -ENOENT : check(txn, log, id, listing, has_same_version);
+	r = names[0] == versioned ? -ENOENT : check(search, id, listing, has_same_version);
 	if (r == -ENOENT)
-		r = check(txn, log, ret_id, listing, has_same_version);
+		r = check(search, ret_id, listing, has_same_version);
 	else if (r == 0)
 		r = -ENOENT;
 	/* A new version that comes first leaves the plain id to the version that has it. */
-	for (size_t i = 0; r == -ENOENT && names[0] == versioned && i < catalog_value_count(items);
-	     i++) {
-		const struct catalog_value *item = catalog_value_at(items, i, NULL);
+	for (size_t i = 0; r == -ENOENT && names[0] == versioned && i < search->items->count; i++) {
+		const struct node_item *item = &search->items->list[i];
 
 		if (is_other_version(item, listing))
-			r = check(txn, log, id, catalog_value_get(item, "listing"),
-				  has_same_version);
+			r = check(search, id, item->listing, has_same_version);
 	}
-	catalog_store_end(txn);
 	return r;
 }
 
+/* The first item of the request with this id, or NULL. */
+static const struct node_item *find_item(const struct node_alias_search *search, const char *id)
+{
+	for (size_t i = 0; i < search->items->count; i++)
+		if (strcmp(search->items->list[i].id, id) == 0)
+			return &search->items->list[i];
+	return NULL;
+}
+
 /* Whether an item of the request has this id, or has been given it. */
-static bool is_used(const struct catalog_value *items, const struct catalog_value *known_as,
+static bool is_used(const struct node_alias_search *search, const struct catalog_value *known_as,
+		    const char *id)
+{
+	return catalog_values_find(known_as, "as", id) != NULL || find_item(search, id) != NULL;
+}
+
+/* The same, unless that item has left the id for another. */
+static bool is_kept(const struct node_alias_search *search, const struct catalog_value *known_as,
 		    const char *id)
 {
 	return catalog_values_find(known_as, "as", id) != NULL ||
-	       (catalog_values_find(items, "id", id) != NULL &&
-		catalog_values_find(known_as, "id", id) == NULL);
+	       (find_item(search, id) != NULL && catalog_values_find(known_as, "id", id) == NULL);
 }
 
-int node_alias_find(struct catalog_store *store, uint32_t log, const char *prefix, const char *id,
-		    const struct catalog_value *listing, const struct catalog_value *items,
-		    struct catalog_value **known_as, char ret_id[CATALOG_ID_BYTES_MAX + 1])
+int node_alias_find(const struct node_alias_search *search, const char *id,
+		    const struct catalog_value *listing, struct catalog_value **known_as,
+		    char ret_id[CATALOG_ID_BYTES_MAX + 1])
 {
 	const struct catalog_value *identifiers = catalog_value_get(listing, "identifier");
 	size_t count = catalog_value_count(identifiers);
 	const char *names[NAMES_MAX] = {NULL};
 	char url[URL_BYTES];
 	const char *other = url;
-	int r = find_harvested(store, log, prefix, id, listing, ret_id);
+	int r = find_harvested(search, id, listing, ret_id);
 
 	if (r == 0 && strcmp(ret_id, id) == 0)
 		return -ENOENT;
 	if (r == -ENOENT)
-		r = find_version(store, log, prefix, id, listing, items, ret_id);
-	if (r == 0 && is_used(items, *known_as, ret_id) &&
-	    !is_other_version(catalog_values_find(items, "id", ret_id), listing))
+		r = find_version(search, id, listing, ret_id);
+	if (r == 0 && is_kept(search, *known_as, ret_id) &&
+	    !is_other_version(find_item(search, ret_id), listing))
 		r = -ENOENT;
 	count = count < NAMES_MAX ? count : NAMES_MAX;
 	for (size_t i = 0; i < count; i++)
 		names[i] = catalog_value_text(catalog_value_at(identifiers, i, NULL));
 	if (r == -ENOENT && count > 1 && iri_of(listing) != NULL)
-		r = find(store, log, prefix, id, listing, names, count, has_same_iri, ret_id);
+		r = find(search, id, listing, names, count, has_same_iri, ret_id);
 	if (r == -ENOENT) {
-		r = find_former(store, log, prefix, id, listing, ret_id);
-		if (r == 0 && (catalog_values_find(*known_as, "as", ret_id) != NULL ||
-			       catalog_values_find(items, "id", ret_id) != NULL))
+		r = find_former(search, id, listing, ret_id);
+		if (r == 0 && is_used(search, *known_as, ret_id))
 			r = -ENOENT;
 	}
 	catalog_reader_naming_list(listing, names);
-	if (r == -ENOENT && is_made(prefix, names, id)) {
+	if (r == -ENOENT && is_made(search->prefix, names, id)) {
 		bool has_identifier = names[0] != NULL;
 
-		r = find(store, log, prefix, id, listing, names + 1, CATALOG_READER_NAMING_MAX - 1,
-			 says_same, ret_id);
+		r = find(search, id, listing, names + 1, CATALOG_READER_NAMING_MAX - 1, says_same,
+			 ret_id);
 		if (r == -ENOENT && !has_identifier && swap_scheme(link_of(names), url))
-			r = find(store, log, prefix, id, listing, &other, 1, has_same_title,
-				 ret_id);
+			r = find(search, id, listing, &other, 1, has_same_title, ret_id);
 		count = r != -ENOENT     ? 0
 			: has_identifier ? list_beside(listing, names)
 					 : list_files(listing, names);
 		if (count > 0)
-			r = find(store, log, prefix, id, listing, names, count,
+			r = find(search, id, listing, names, count,
 				 has_identifier ? has_both_names : has_same_files, ret_id);
-		if (r == 0 && (catalog_values_find(*known_as, "as", ret_id) != NULL ||
-			       catalog_values_find(items, "id", ret_id) != NULL))
+		if (r == 0 && is_used(search, *known_as, ret_id))
 			r = -ENOENT;
 	}
 	return r != 0 ? r : note(known_as, id, ret_id);

@@ -1,5 +1,5 @@
-/* node/source/change_list.h - names the listings that a run has added or changed, and the rows that
- * wait.
+/* node/publish/change_list.h - names the listings that a run has added or changed, and the rows
+ * that wait.
  *
  * The items are {id, outcome: "new" | "changed" | "waiting", [question: its name]}.  A dry run adds
  * `title` and, to a changed listing, properties: [{path, [was], [now]}].  A value is absent if the
@@ -9,10 +9,10 @@
  *
  * Functions return 0, -ENOMEM.
  */
-#ifndef NODE_SOURCE_CHANGE_LIST_H
-#define NODE_SOURCE_CHANGE_LIST_H
+#ifndef NODE_PUBLISH_CHANGE_LIST_H
+#define NODE_PUBLISH_CHANGE_LIST_H
 
-#include "catalog/base/value.h"
+#include "node/item/item.h"
 
 #define NODE_CHANGE_LIST_NAMED_MAX 1000 /* items of each outcome */
 
@@ -32,8 +32,7 @@ int node_change_list_add_put(struct node_change_list *list, const char *id, stru
 
 /* Add an item of publish-put that waits.  question is its first one, or NULL if the layout asks. */
 int node_change_list_add_waiting(struct node_change_list *list, const char *id,
-				 const struct catalog_value *item,
-				 const struct catalog_value *question,
+				 const struct node_item *item, const struct catalog_value *question,
 				 const struct catalog_value *layout);
 
 #endif
