@@ -347,22 +347,22 @@ libnode_a_SOURCES = \
 	%D%/publish/sign.c %D%/publish/sign.h \
 	%D%/publish/tally.c %D%/publish/tally.h \
 	%D%/publish/details.c \
-	%D%/run/automatic.c %D%/run/automatic.h \
-	%D%/run/belonging.c %D%/run/belonging.h \
-	%D%/run/doubt.c %D%/run/doubt.h \
-	%D%/run/encoding.c %D%/run/encoding.h \
-	%D%/run/findings.c %D%/run/findings.h \
-	%D%/run/given.c %D%/run/given.h \
-	%D%/run/planning.c %D%/run/planning.h \
-	%D%/run/proposal.c %D%/run/proposal.h \
-	%D%/run/read.c %D%/run/read.h \
-	%D%/run/record.c %D%/run/record.h \
-	%D%/run/report.c %D%/run/report.h \
-	%D%/run/run.c %D%/run/run.h \
-	%D%/run/state.c %D%/run/state.h \
-	%D%/run/survey.c %D%/run/survey.h \
-	%D%/run/tally.c %D%/run/tally.h \
-	%D%/run/waiting.c %D%/run/waiting.h \
+	%D%/ingest/automatic.c %D%/ingest/automatic.h \
+	%D%/ingest/belonging.c %D%/ingest/belonging.h \
+	%D%/ingest/doubt.c %D%/ingest/doubt.h \
+	%D%/ingest/encoding.c %D%/ingest/encoding.h \
+	%D%/ingest/findings.c %D%/ingest/findings.h \
+	%D%/ingest/given.c %D%/ingest/given.h \
+	%D%/ingest/ingest.c %D%/ingest/ingest.h \
+	%D%/ingest/planning.c %D%/ingest/planning.h \
+	%D%/ingest/proposal.c %D%/ingest/proposal.h \
+	%D%/ingest/read.c %D%/ingest/read.h \
+	%D%/ingest/record.c %D%/ingest/record.h \
+	%D%/ingest/report.c %D%/ingest/report.h \
+	%D%/ingest/state.c %D%/ingest/state.h \
+	%D%/ingest/survey.c %D%/ingest/survey.h \
+	%D%/ingest/tally.c %D%/ingest/tally.h \
+	%D%/ingest/waiting.c %D%/ingest/waiting.h \
 	%D%/http/api/upload.c %D%/http/api/upload.h \
 	%D%/source/store.c %D%/source/store.h \
 	%D%/decision/file.c %D%/decision/file.h \

@@ -56,7 +56,7 @@ static int compare_item(struct comparison *comparison, struct catalog_txn *txn,
 	int r = node_evaluate(&comparison->evaluation, txn, item, &outcome);
 
 	if (r == 0)
-		r = node_evaluate_details(&comparison->evaluation, comparison->wants_old, &outcome);
+		r = node_details_add(&comparison->evaluation, comparison->wants_old, &outcome);
 	if (r != 0)
 		return r;
 	/* The client has these already. */
@@ -198,7 +198,7 @@ int node_compare_answer(const struct node_control_options *options,
 				 &comparison.evaluation.items, ret_error);
 	if (r == 0 && (r = compare_all(&comparison, request, ret_answer)) != 0)
 		r = node_answer_failed(ret_error, r, "compare");
-	node_evaluation_close(&comparison.evaluation);
+	node_evaluate_close(&comparison.evaluation);
 	free(comparison.evaluation.items.list);
 	node_source_close(source);
 	return r;

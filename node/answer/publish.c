@@ -191,7 +191,7 @@ void node_publish_free(struct node_publish *run)
 	catalog_buffer_close(&run->entry);
 	node_withdrawing_free(run->withdrawing);
 	node_tally_close(&run->tally);
-	node_evaluation_close(&run->evaluation);
+	node_evaluate_close(&run->evaluation);
 	node_source_close(&run->source);
 	catalog_value_free(run->others);
 	free(run);

@@ -9,12 +9,12 @@
  *            [layout: see node/source/layout/layout.h],
  *            [defaults: part of a listing], [portal: {url, every_s}],
  *            [absent_terms: "keep"|"remove"], [reviewed: code],
- *            [input: see node/run/automatic.c]}
+ *            [input: see node/ingest/automatic.c]}
  *     An absent field keeps its stored value, so {name} means the stored source; null removes a
  *     field.  The node chooses a new source's prefix and salt (32 hexadecimal digits) if they are
  *     absent.  With "remove", absence is always a statement.  Answers have further fields, which
  *     requests may repeat without effect:
- *       kind           "file", "portal", "automatic" (node/run/automatic.c), "config" for
+ *       kind           "file", "portal", "automatic" (node/ingest/automatic.c), "config" for
  *                      a [harvest] section, or "prefix" for a plain
  *                      --prefix, whose name is ":" and the prefix
  *       revision       0 if it is not saved

@@ -539,7 +539,7 @@ static int withdraw_alone(const struct node_control_options *options, const stru
 		       (r = node_sign_flush(&signing)) != 0))
 		r = node_own_log_failed(options, error, r);
 	node_sign_close(&signing);
-	node_evaluation_close(&evaluation);
+	node_evaluate_close(&evaluation);
 	node_source_close(&source);
 	return r;
 }

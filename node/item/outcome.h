@@ -63,7 +63,7 @@ struct node_outcome {
 	bool asks_links;     /* the record has links about which node/source/closed_links.h asks */
 	unsigned held_files; /* those of its files that lose their links for that reason */
 
-	/* These are set by node_evaluate_details(), and so are any stored hold and the base. */
+	/* These are set by node_details_add(), and so are any stored hold and the base. */
 	const char *source;              /* the named source that has the id, or "" */
 	bool had_source;                 /* that source was removed */
 	enum node_reason waited;         /* the stored reason for which a held row waits */

@@ -30,8 +30,8 @@ static int add_source(struct node_source_step *step, struct node_outcome *outcom
 	return r;
 }
 
-int node_evaluate_details(struct node_evaluation *evaluation, bool wants_old,
-			  struct node_outcome *outcome)
+int node_details_add(struct node_evaluation *evaluation, bool wants_old,
+		     struct node_outcome *outcome)
 {
 	struct node_source_step *step = &evaluation->step;
 	bool has_base = step->item->operation == NODE_OP_RECORD &&

@@ -422,7 +422,7 @@ int node_evaluate_in(struct node_evaluation *evaluation, struct catalog_store *s
 	return r;
 }
 
-void node_evaluation_close(struct node_evaluation *evaluation)
+void node_evaluate_close(struct node_evaluation *evaluation)
 {
 	release_outcome(evaluation);
 	catalog_value_free(evaluation->known_as);

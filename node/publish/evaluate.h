@@ -33,9 +33,9 @@ struct node_evaluation {
 
 /* Complete the last outcome for a person who reviews it, in the same transaction.  It then borrows
  * from that too.  Returns 0, -ENOMEM, -EIO. */
-[[nodiscard]] int node_evaluate_details(struct node_evaluation *evaluation, bool wants_old,
-					struct node_outcome *outcome);
+[[nodiscard]] int node_details_add(struct node_evaluation *evaluation, bool wants_old,
+				   struct node_outcome *outcome);
 
-void node_evaluation_close(struct node_evaluation *evaluation);
+void node_evaluate_close(struct node_evaluation *evaluation);
 
 #endif

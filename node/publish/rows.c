@@ -96,7 +96,7 @@ int node_rows_commit(struct node_source *source, struct catalog_txn *txn,
 		r = store_row(&evaluation, txn, &items.list[i]);
 		has_move |= items.list[i].choices.move[0] != '\0';
 	}
-	node_evaluation_close(&evaluation);
+	node_evaluate_close(&evaluation);
 	free(items.list);
 	return r == 0 && has_move ? forget_copies(txn, source->log) : r;
 }

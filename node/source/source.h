@@ -55,8 +55,8 @@ enum node_source_claim {
 bool node_source_is_kind(const struct catalog_value *settings, const char *kind);
 bool node_source_is_named(const struct catalog_value *settings);
 
-/* Whether they are of an automatic source (run/automatic.c), which has no name that a person chose.
- * Its listings pass to any source that has the same datasets in its input. */
+/* Whether they are of an automatic source (ingest/automatic.c), which has no name that a person
+ * chose. Its listings pass to any source that has the same datasets in its input. */
 bool node_source_is_automatic(const struct catalog_value *settings);
 
 /* Whether they are of a named or an automatic source. */
@@ -66,7 +66,7 @@ bool node_source_exists(const struct catalog_value *settings);
  */
 bool node_source_is_rebuilt_bare(const struct catalog_value *settings);
 
-/* Whether they are of a successor of the automatic source with this name (run/automatic.c). */
+/* Whether they are of a successor of the automatic source with this name (ingest/automatic.c). */
 bool node_source_continues(const struct catalog_value *settings, const char *name);
 
 /* Delete the automatic sources that have no rows.  Also returns -ENOSPC. */

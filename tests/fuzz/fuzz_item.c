@@ -1,5 +1,5 @@
-/* Any list of items, as JSON, is refused or gets outcomes that keep the invariants of the evaluation.
- * They are only compared, so every input meets the same store. */
+/* Any list of items, as JSON, is refused or gets outcomes that keep the invariants of the
+ * evaluation. They are only compared, so every input meets the same store. */
 #include <errno.h>
 
 #include "catalog/base/json.h"
@@ -21,7 +21,8 @@ static struct catalog_value *parse(const void *text, size_t len)
 	struct catalog_json_error error;
 	struct catalog_value *value = NULL;
 
-	(void)catalog_json_read((struct catalog_span){text, len}, &value, &error); /* or it stays NULL */
+	(void)catalog_json_read((struct catalog_span){text, len}, &value,
+				&error); /* or it stays NULL */
 	return value;
 }
 
@@ -46,9 +47,11 @@ static void open_node(void)
 	require(node_control_session_new(node.control, &session) == 0);
 	require(atexit(close_node) == 0);
 	require(ask("{\"op\":\"publish-begin\",\"source\":{\"name\":\"s\"},\"items\":["
-		    "{\"id\":\"a\",\"listing\":{\"title\":{\"en\":\"Wells\"},\"accessRights\":\"restricted\"}},"
+		    "{\"id\":\"a\",\"listing\":{\"title\":{\"en\":\"Wells\"},\"accessRights\":"
+		    "\"restricted\"}},"
 		    "{\"id\":\"b\",\"listing\":{\"title\":{\"en\":\"Pipes\"}}},"
-		    "{\"id\":\"c\",\"listing\":{\"title\":{\"en\":\"Meters\"}}}]}", NULL) == 0);
+		    "{\"id\":\"c\",\"listing\":{\"title\":{\"en\":\"Meters\"}}}]}",
+		    NULL) == 0);
 	require(ask("{\"op\":\"withdraw\",\"id\":\"b\"}", NULL) == 0);
 	require(ask("{\"op\":\"withdraw\",\"id\":\"c\",\"erase\":true}", NULL) == 0);
 }
@@ -56,8 +59,7 @@ static void open_node(void)
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	static const char *const requests[] = {
-		"{\"op\":\"compare\"}",
-		"{\"op\":\"compare\",\"review\":true,\"erase_older\":true}",
+		"{\"op\":\"compare\"}", "{\"op\":\"compare\",\"review\":true,\"erase_older\":true}",
 		"{\"op\":\"compare\",\"source\":{\"name\":\"s\"}}",
 		"{\"op\":\"compare\",\"source\":{\"name\":\"s\"},\"review\":true}"};
 	struct catalog_value *items = parse(data, size);

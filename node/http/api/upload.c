@@ -10,19 +10,19 @@
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
 #include "node/http/writes.h"
-#include "node/run/report.h"
-#include "node/run/run.h"
+#include "node/ingest/report.h"
+#include "node/ingest/ingest.h"
 #include "node/source/source.h"
 
 #define REJECTIONS_MAX 100 /* reported individually */
 
 struct upload {
 	struct node_http_context *context;
-	struct node_run run;
-	struct node_run_option options[2 * NODE_HTTP_REQUEST_PARAMETERS_MAX];
-	struct node_run_given given;
-	struct node_run_input input;
-	struct node_run_part part;
+	struct node_ingest run;
+	struct node_ingest_option options[2 * NODE_HTTP_REQUEST_PARAMETERS_MAX];
+	struct node_ingest_given given;
+	struct node_ingest_input input;
+	struct node_ingest_part part;
 	struct node_body_lines lines;
 };
 
@@ -43,7 +43,7 @@ static int read_parameters(struct upload *upload)
 {
 	const struct node_http_request *request = upload->context->request;
 	const char *absent_terms = node_http_request_parameter(request, "absent_terms");
-	struct node_run *run = &upload->run;
+	struct node_ingest *run = &upload->run;
 	size_t count = 0;
 	int r;
 
@@ -52,28 +52,30 @@ static int read_parameters(struct upload *upload)
 			   *value = request->parameters[i].value;
 
 		if (catalog_one_of_words(name, "map answer default release"))
-			upload->options[count++] = (struct node_run_option){name, value};
+			upload->options[count++] = (struct node_ingest_option){name, value};
 		if (strcmp(name, "release") == 0)
-			upload->options[count++] = (struct node_run_option){"take-source", value};
+			upload->options[count++] =
+				(struct node_ingest_option){"take-source", value};
 		if (strcmp(name, "absent_terms") == 0)
-			upload->options[count++] = (struct node_run_option){"absent-terms", value};
+			upload->options[count++] =
+				(struct node_ingest_option){"absent-terms", value};
 	}
-	upload->given = (struct node_run_given){upload->options, count,
-						node_control_session_dir(upload->context->session),
-						&run->error};
+	upload->given = (struct node_ingest_given){
+		upload->options, count, node_control_session_dir(upload->context->session),
+		&run->error};
 	if (absent_terms != NULL && !catalog_one_of_words(absent_terms, "keep remove"))
 		return node_error_set(&run->error, -EINVAL, "absent_terms must be keep or remove");
 	r = read_flag(upload, "dry_run", &run->is_dry);
 	if (r == 0)
 		r = read_flag(upload, "withdraw_missing", &run->options.withdraws);
-	return r != 0 ? r : node_run_given_check(&upload->given);
+	return r != 0 ? r : node_ingest_given_check(&upload->given);
 }
 
 /* A preview shows what a token with all permissions would do. */
 static int check_token(struct upload *upload)
 {
 	unsigned may = upload->context->writer->token.may;
-	struct node_run *run = &upload->run;
+	struct node_ingest *run = &upload->run;
 	struct node_question_answer answer;
 
 	if ((may & NODE_TOKENS_PUT) == 0 && !run->is_dry)
@@ -84,7 +86,7 @@ static int check_token(struct upload *upload)
 	if (run->options.keeps_hidden && run->options.withdraws)
 		return node_error_set(&run->error, -EACCES,
 				      "the token does not permit withdrawing listings");
-	for (size_t i = 0; node_run_given_answer(&upload->given, &i, &answer);)
+	for (size_t i = 0; node_ingest_given_answer(&upload->given, &i, &answer);)
 		if (run->options.required_prefix != NULL && answer.kind == NODE_QUESTION_ROW &&
 		    strcmp(answer.answer, "move") == 0)
 			return node_error_set(
@@ -93,11 +95,11 @@ static int check_token(struct upload *upload)
 	return 0;
 }
 
-static int check_source(struct node_run *run)
+static int check_source(struct node_ingest *run)
 {
 	const char *name = run->options.source, *prefix = run->options.prefix;
 	struct catalog_value *answer = NULL;
-	int r = node_run_state_sources(run, name, &answer);
+	int r = node_ingest_state_sources(run, name, &answer);
 	const struct catalog_value *source =
 		name[0] != '\0' ? catalog_value_first(catalog_value_get(answer, "sources")) : NULL;
 
@@ -125,7 +127,7 @@ static int check_source(struct node_run *run)
 
 static int open_body(struct upload *upload)
 {
-	struct node_run *run = &upload->run;
+	struct node_ingest *run = &upload->run;
 	int file, r = node_reader_file_of(upload->context->request->json, &file, &run->error);
 
 	if (r != 0)
@@ -134,7 +136,7 @@ static int open_body(struct upload *upload)
 	if (upload->input.stream != NULL)
 		return 0;
 	(void)close(file); /* it is discarded */
-	return node_run_state_no_memory(run);
+	return node_ingest_state_no_memory(run);
 }
 
 static int prepare(struct upload *upload)
@@ -144,7 +146,7 @@ static int prepare(struct upload *upload)
 						   .temporary_bytes = NODE_BODY_TEMPORARY_BYTES,
 						   .total_ms = NODE_BODY_TOTAL_MS,
 						   .is_stopped = context->writer->is_stopped};
-	struct node_run *run = &upload->run;
+	struct node_ingest *run = &upload->run;
 	int r = read_parameters(upload);
 
 	if (r == 0)
@@ -152,7 +154,7 @@ static int prepare(struct upload *upload)
 	if (r == 0)
 		r = node_client_open_session(context->session, &run->client, &run->error);
 	if (r == 0 && node_reader_new(&limits, &upload->input.reader) != 0)
-		r = node_run_state_no_memory(run);
+		r = node_ingest_state_no_memory(run);
 	if (r == 0 && node_body_convert(context->request->json, &upload->lines))
 		upload->input.lines = &upload->lines;
 	if (r == 0 && run->options.source != NULL)
@@ -160,8 +162,8 @@ static int prepare(struct upload *upload)
 	if (r == 0 && upload->input.lines == NULL)
 		r = open_body(upload);
 	if (r == 0)
-		r = node_run_check(run);
-	return r != 0 ? r : node_run_prepare(run);
+		r = node_ingest_check(run);
+	return r != 0 ? r : node_ingest_prepare(run);
 }
 
 /* --- the response ----------------------------------------------------------------------------- */
@@ -192,10 +194,10 @@ static void complete(struct catalog_value **report)
 }
 
 /* Respond with the report, which is taken. */
-static int respond(struct upload *upload, const struct node_run_result *result,
+static int respond(struct upload *upload, const struct node_ingest_result *result,
 		   struct catalog_value *report, struct node_http_reply *reply)
 {
-	struct node_run *run = &upload->run;
+	struct node_ingest *run = &upload->run;
 	uint64_t good = catalog_value_get_count(report, "new") +
 			catalog_value_get_count(report, "changed") +
 			catalog_value_get_count(report, "unchanged");
@@ -207,11 +209,11 @@ static int respond(struct upload *upload, const struct node_run_result *result,
 		      run->is_dry ? "checked" : "accepted",
 		      catalog_value_get_count(report, "rejected"));
 	complete(&report);
-	if (run->ending == NODE_RUN_NODE) /* it has refused the withdrawals */
+	if (run->ending == NODE_INGEST_NODE) /* it has refused the withdrawals */
 		r = node_http_reply_problem(reply, 409, run->error.text, report);
 	else if (catalog_value_get_count(report, "missing") > 0)
 		r = node_http_reply_problem(reply, 409, result->why, report);
-	else if (node_run_check_columns(run) != 0)
+	else if (node_ingest_check_columns(run) != 0)
 		r = node_http_reply_problem(reply, 400, run->error.text, report);
 	else if (good + catalog_value_get_count(report, "held") +
 			 catalog_value_get_count(report, "withdrawn") ==
@@ -222,24 +224,24 @@ static int respond(struct upload *upload, const struct node_run_result *result,
 			report);
 	else
 		r = node_http_reply_json(reply, report);
-	return r == 0 ? 0 : node_run_state_no_memory(run);
+	return r == 0 ? 0 : node_ingest_state_no_memory(run);
 }
 
 static int publish(struct upload *upload, struct node_http_reply *reply)
 {
-	struct node_run *run = &upload->run;
-	struct node_run_result result;
+	struct node_ingest *run = &upload->run;
+	struct node_ingest_result result;
 	struct node_error cause;
-	int r = node_run_publish(run, &result);
+	int r = node_ingest_publish(run, &result);
 
 	if (r != 0)
 		return r;
-	if (run->settings != NULL && !run->is_dry && !node_run_report_is_cut_short(run))
-		node_run_report_save(run, result.report);
+	if (run->settings != NULL && !run->is_dry && !node_ingest_report_is_cut_short(run))
+		node_ingest_report_save(run, result.report);
 	cause = run->error;
-	if (node_run_report_is_cut_short(run))
+	if (node_ingest_report_is_cut_short(run))
 		r = run->error_code;
-	else if (run->ending == NODE_RUN_BAD_FILE || run->ending == NODE_RUN_INTERRUPTED)
+	else if (run->ending == NODE_INGEST_BAD_FILE || run->ending == NODE_INGEST_INTERRUPTED)
 		r = node_error_set(&run->error, run->error_code, "%.400s; %s", cause.text,
 				   run->is_dry || run->tally.read == 0
 					   ? "nothing was changed"
@@ -258,21 +260,21 @@ static int publish(struct upload *upload, struct node_http_reply *reply)
 int node_http_upload_answer(struct node_http_context *context, struct node_http_reply *reply,
 			    struct node_error *ret_error)
 {
-	static const struct node_run_hooks no_hooks;
+	static const struct node_ingest_hooks no_hooks;
 	static const char *const names[] = {"the file"};
 	const char *prefix = context->writer->token.prefix;
 	struct upload upload = {.context = context,
 				.part = {.path = "-", .name = names[0], .given = names[0]}};
-	struct node_run *run = &upload.run;
+	struct node_ingest *run = &upload.run;
 	int r;
 
-	upload.input = (struct node_run_input){
+	upload.input = (struct node_ingest_input){
 		.list = &upload.part, .count = 1, .words = names, .word_count = 1};
-	*run = (struct node_run){
+	*run = (struct node_ingest){
 		.input = &upload.input,
 		.given = &upload.given,
 		.hooks = &no_hooks,
-		.options = {.caller = NODE_RUN_BY_HTTP,
+		.options = {.caller = NODE_INGEST_BY_HTTP,
 			    .source = node_http_request_parameter(context->request, "source"),
 			    .prefix = prefix,
 			    .required_prefix = prefix[0] != '\0' ? prefix : NULL,
@@ -290,7 +292,7 @@ int node_http_upload_answer(struct node_http_context *context, struct node_http_
 	else if (r != 0) /* -ECHILD: the reader failed on this body */
 		r = node_error_copy(ret_error, r == -EBADMSG || r == -ECHILD ? -EINVAL : r,
 				    &run->error);
-	node_run_close(run);
+	node_ingest_close(run);
 	node_client_close(run->client);
 	node_reader_free(upload.input.reader);
 	if (upload.input.stream != NULL)

@@ -1,5 +1,5 @@
 /* node/http/api/upload.h - POST /api/v1/listings: publishes a file with a run
- * (node/run/run.h). */
+ * (node/ingest/ingest.h). */
 #ifndef NODE_HTTP_API_UPLOAD_H
 #define NODE_HTTP_API_UPLOAD_H
 

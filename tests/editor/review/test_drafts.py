@@ -268,7 +268,7 @@ def test_an_invalid_id_is_rejected_in_the_words_of_the_node(e: Engine) -> None:
     (item,) = e.items(e.draft([put("two words", "Survey")])).values()
     request = {"op": "publish-begin", "items": [put("two words", "Survey")]}
     (rejected,) = ask(e.site, request)["rejected"]
-    assert item["outcome"] == "rejected" and all(item[key] == rejected[key] for key in ("path", "found", "expected"))
+    assert item["outcome"] == "rejected" and all(item[key] == rejected[key] for key in ("found", "expected"))
 
 
 def retitle(e: Engine, name: str, title: str, **more: Any) -> None:

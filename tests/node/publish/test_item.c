@@ -1,4 +1,5 @@
-/* The socket form of items, and the id of a record that an earlier release has named differently. */
+/* The socket form of items, and the id of a record that an earlier release has named differently.
+ */
 #include "tests/test.h"
 
 #include <errno.h>
@@ -23,10 +24,12 @@ static const char *any_text(void)
 }
 
 /* A valid item of a request with a source. */
-static struct node_item any_item(const struct catalog_value *listing, const struct catalog_value *paths)
+static struct node_item any_item(const struct catalog_value *listing,
+				 const struct catalog_value *paths)
 {
-	static const enum node_operation operations[] = {NODE_OP_PRESENT, NODE_OP_RECORD, NODE_OP_PRIVATE, NODE_OP_DOUBTFUL,
-		NODE_OP_MISSING, NODE_OP_WITHDRAW, NODE_OP_ERASE, NODE_OP_ANSWER};
+	static const enum node_operation operations[] = {
+		NODE_OP_PRESENT, NODE_OP_RECORD,   NODE_OP_PRIVATE, NODE_OP_DOUBTFUL,
+		NODE_OP_MISSING, NODE_OP_WITHDRAW, NODE_OP_ERASE,   NODE_OP_ANSWER};
 	struct node_item item = {.operation = operations[below(COUNT(operations))],
 				 .id = any_text(),
 				 .statement = (enum node_statement)below(NODE_STATES_ALL + 1),
@@ -37,8 +40,9 @@ static struct node_item any_item(const struct catalog_value *listing, const stru
 				 .entry = below(3) * (uint64_t)UINT32_MAX,
 				 .keeps_id = below(2) == 0,
 				 .has_derived = below(2) == 0,
-				 .choices = {(enum node_choice)below(3), (enum node_choice)below(3), below(2) ? paths : NULL,
-					     below(2) ? paths : NULL, below(2) ? paths : NULL, any_text()},
+				 .choices = {(enum node_choice)below(3), (enum node_choice)below(3),
+					     below(2) ? paths : NULL, below(2) ? paths : NULL,
+					     below(2) ? paths : NULL, any_text()},
 				 .approval.like = any_text()};
 
 	if (item.operation < NODE_OP_RECORD || item.operation > NODE_OP_DOUBTFUL)
@@ -47,26 +51,42 @@ static struct node_item any_item(const struct catalog_value *listing, const stru
 	item.hidden = (enum catalog_reader_hidden)below(CATALOG_READER_HIDDEN_COUNT);
 	item.hold.reason = (enum node_reason)(1 + below(NODE_REASON_UNKNOWN - 1));
 	if (below(2) == 0)
-		item.approval = (struct node_approval){.base = any_text(), .listing = below(2) ? listing : NULL,
-						       .waits = (enum node_reason)below(NODE_REASON_UNKNOWN), .like = any_text()};
+		item.approval = (struct node_approval){
+			.base = any_text(),
+			.listing = below(2) ? listing : NULL,
+			.waits = (enum node_reason)below(NODE_REASON_UNKNOWN),
+			.like = any_text()};
 	return item;
 }
 
 static void assert_same(const struct node_item *a, const struct node_item *b)
 {
-	const uint64_t numbers[][2] = {
-		{a->operation, b->operation}, {a->statement, b->statement}, {a->hidden, b->hidden},
-		{a->hold.reason, b->hold.reason}, {a->expects, b->expects}, {a->entry, b->entry},
-		{a->keeps_id, b->keeps_id}, {a->has_derived, b->has_derived}, {a->choices.row, b->choices.row},
-		{a->choices.links, b->choices.links}, {a->approval.waits, b->approval.waits},
-		{node_item_is_approved(a), node_item_is_approved(b)}};
-	const char *const texts[][2] = {
-		{a->id, b->id}, {a->hold.column, b->hold.column}, {a->hold.value, b->hold.value},
-		{a->resembles, b->resembles}, {a->reason, b->reason}, {a->choices.move, b->choices.move},
-		{a->approval.like, b->approval.like}, {a->approval.base, b->approval.base}};
+	const uint64_t numbers[][2] = {{a->operation, b->operation},
+				       {a->statement, b->statement},
+				       {a->hidden, b->hidden},
+				       {a->hold.reason, b->hold.reason},
+				       {a->expects, b->expects},
+				       {a->entry, b->entry},
+				       {a->keeps_id, b->keeps_id},
+				       {a->has_derived, b->has_derived},
+				       {a->choices.row, b->choices.row},
+				       {a->choices.links, b->choices.links},
+				       {a->approval.waits, b->approval.waits},
+				       {node_item_is_approved(a), node_item_is_approved(b)}};
+	const char *const texts[][2] = {{a->id, b->id},
+					{a->hold.column, b->hold.column},
+					{a->hold.value, b->hold.value},
+					{a->resembles, b->resembles},
+					{a->reason, b->reason},
+					{a->choices.move, b->choices.move},
+					{a->approval.like, b->approval.like},
+					{a->approval.base, b->approval.base}};
 	const struct catalog_value *const values[][2] = {
-		{a->listing, b->listing}, {a->choices.take, b->choices.take}, {a->choices.keep, b->choices.keep},
-		{a->choices.reset, b->choices.reset}, {a->approval.listing, b->approval.listing}};
+		{a->listing, b->listing},
+		{a->choices.take, b->choices.take},
+		{a->choices.keep, b->choices.keep},
+		{a->choices.reset, b->choices.reset},
+		{a->approval.listing, b->approval.listing}};
 
 	for (size_t i = 0; i < COUNT(numbers); i++)
 		assert_int_equal(numbers[i][0], numbers[i][1]);
@@ -74,12 +94,14 @@ static void assert_same(const struct node_item *a, const struct node_item *b)
 		if (texts[i][0] != NULL)
 			assert_string_equal(texts[i][0], texts[i][1]);
 	for (size_t i = 0; i < COUNT(values); i++)
-		assert_true(values[i][0] == NULL ? values[i][1] == NULL : catalog_value_equal(values[i][0], values[i][1]));
+		assert_true(values[i][0] == NULL ? values[i][1] == NULL
+						 : catalog_value_equal(values[i][0], values[i][1]));
 }
 
 static void test_an_item_survives_its_socket_form(void **state)
 {
-	struct catalog_value *listing = scratch_value("{'title':{'en':'Wells'}}"), *paths = node_item_all_paths();
+	struct catalog_value *listing = scratch_value("{'title':{'en':'Wells'}}"),
+			     *paths = node_item_all_paths();
 
 	(void)state;
 	seed = getenv("SEED") != NULL ? (unsigned)strtoul(getenv("SEED"), NULL, 10) : 1;
@@ -101,7 +123,8 @@ static void test_an_item_survives_its_socket_form(void **state)
 }
 
 /* The member has the listing "p-old" with the title "Wells". */
-static int ask(void *arg, struct catalog_value *request, struct catalog_value **ret_answer, struct node_error *ret_error)
+static int ask(void *arg, struct catalog_value *request, struct catalog_value **ret_answer,
+	       struct node_error *ret_error)
 {
 	bool is_listed = strcmp(scratch_text(request, "id"), "p-old") == 0;
 
@@ -131,12 +154,17 @@ static void test_a_record_without_a_public_listing_takes_its_former_id(void **st
 	(void)state;
 	for (size_t i = 0; i < COUNT(cases); i++) {
 		const struct catalog_reader_record record = {
-			.id = "new", .former_id = cases[i].former_id, .title = cases[i].title, .hidden = cases[i].hidden,
+			.id = "new",
+			.former_id = cases[i].former_id,
+			.title = cases[i].title,
+			.hidden = cases[i].hidden,
 			.encoded = {(const uint8_t *)"\x80", cases[i].is_valid}};
 		struct node_error error;
 		const char *id;
 
-		assert_int_equal(node_item_record_id(&record, "p-", cases[i].is_unnamed, ask, NULL, &id, &error), 0);
+		assert_int_equal(node_item_record_id(&record, "p-", cases[i].is_unnamed, ask, NULL,
+						     &id, &error),
+				 0);
 		assert_string_equal(id, cases[i].id);
 	}
 }

@@ -5,7 +5,7 @@
 
 #include "catalog/base/map.h"
 #include "node/answer/withdrawing.h"
-#include "node/run/record.h"
+#include "node/ingest/record.h"
 
 static_assert(TOOLS_HARVEST_LOOKUPS_MAX < NODE_WITHDRAWING_NAMED_MAX,
 	      "a list of ids that is short enough for lookups must be complete");
@@ -24,7 +24,7 @@ bool tools_publish_confirm_is_needed(const struct tools_publish_sources *sources
 	return is_needed;
 }
 
-bool tools_publish_confirm_lifts_doubt(const struct node_run *run)
+bool tools_publish_confirm_lifts_doubt(const struct node_ingest *run)
 {
 	const struct tools_publish_sources *sources =
 		&((const struct tools_publish_run *)run->arg)->sources;
@@ -37,7 +37,7 @@ bool tools_publish_confirm_lifts_doubt(const struct node_run *run)
 }
 
 /* The identifier of a listing from which its local id was made, borrowed; NULL if there is none. */
-static const char *find_name(const struct node_run *run, const struct catalog_value *listing,
+static const char *find_name(const struct node_ingest *run, const struct catalog_value *listing,
 			     const char *id)
 {
 	const struct catalog_value *names = catalog_value_get(listing, "identifier");
@@ -47,7 +47,7 @@ static const char *find_name(const struct node_run *run, const struct catalog_va
 		const char *name = catalog_value_text(catalog_value_at(names, i, NULL));
 
 		if (name != NULL && catalog_id_make(name, made) == 0 &&
-		    strcmp(node_run_record_id(run, made, room), id) == 0)
+		    strcmp(node_ingest_record_id(run, made, room), id) == 0)
 			return name;
 	}
 	return NULL;
@@ -56,7 +56,7 @@ static const char *find_name(const struct node_run *run, const struct catalog_va
 int tools_publish_confirm_missing(struct tools_publish_run *command, const char *member,
 				  const struct catalog_value *ids)
 {
-	const struct node_run *run = &command->run;
+	const struct node_ingest *run = &command->run;
 	struct tools_publish_sources *sources = &command->sources;
 	struct tools_harvest_missing missing[TOOLS_HARVEST_LOOKUPS_MAX];
 	struct catalog_value *shown[TOOLS_HARVEST_LOOKUPS_MAX] = {NULL};

@@ -16,6 +16,6 @@ int tools_publish_confirm_missing(struct tools_publish_run *command, const char 
 
 /* Whether missing listings may be withdrawn although a portal returned fewer records than it
  * announced, because each was looked up, or will be after this rehearsal. */
-bool tools_publish_confirm_lifts_doubt(const struct node_run *run);
+bool tools_publish_confirm_lifts_doubt(const struct node_ingest *run);
 
 #endif

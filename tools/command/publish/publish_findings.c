@@ -17,7 +17,7 @@ int tools_publish_findings_sheet(const char *path, struct tools_sheet **ret_shee
 	return tools_sheet_open(path, titles, sizeof titles / sizeof *titles, ret_sheet, ret_error);
 }
 
-void tools_publish_findings_write(void *sheet, const struct node_run_find *find)
+void tools_publish_findings_write(void *sheet, const struct node_ingest_find *find)
 {
 	const char *const cells[] = {find->what, find->kind, find->file,  find->place,
 				     find->id,   find->path, find->found, find->expected};

@@ -3,7 +3,7 @@
 #ifndef TOOLS_COMMAND_PUBLISH_PUBLISH_FINDINGS_H
 #define TOOLS_COMMAND_PUBLISH_PUBLISH_FINDINGS_H
 
-#include "node/run/findings.h"
+#include "node/ingest/findings.h"
 #include "tools/command/sheet.h"
 #include "tools/command/terminal.h"
 
@@ -11,8 +11,8 @@
 int tools_publish_findings_sheet(const char *path, struct tools_sheet **ret_sheet,
 				 struct node_error *ret_error);
 
-/* A node_run_findings_sink whose argument is such a spreadsheet. */
-void tools_publish_findings_write(void *sheet, const struct node_run_find *find);
+/* A node_ingest_findings_sink whose argument is such a spreadsheet. */
+void tools_publish_findings_write(void *sheet, const struct node_ingest_find *find);
 
 /* Print the findings in such a list that the rest of the report omits. */
 void tools_publish_findings_show(const struct tools_terminal *terminal,

@@ -1,5 +1,5 @@
 /* tools/command/publish/publish_layout.c - shows the layout of a named source's first table, and
- * asks about it on a terminal.  node/run/planning.c has the steps.
+ * asks about it on a terminal.  node/ingest/planning.c has the steps.
  *
  * The end of the terminal's input, or Ctrl-C, is a refusal and never a confirmation.
  */
@@ -17,8 +17,8 @@
 #include "node/source/layout/layout.h"
 #include "node/source/merge.h"
 #include "node/source/plan/on_request.h"
-#include "node/run/report.h"
-#include "node/run/run.h"
+#include "node/ingest/report.h"
+#include "node/ingest/ingest.h"
 #include "tools/command/call.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/publish/publish_options.h"
@@ -37,7 +37,7 @@
 
 #define LINE_BYTES 256
 
-static const struct tools_call *call_of(const struct node_run *run)
+static const struct tools_call *call_of(const struct node_ingest *run)
 {
 	return ((const struct tools_publish_run *)run->arg)->call;
 }
@@ -97,7 +97,7 @@ static bool ask_about_rows(const struct tools_call *call, const struct catalog_v
 	return letter != '\0';
 }
 
-static bool ask_value(const struct node_run *run, const char *key,
+static bool ask_value(const struct node_ingest *run, const char *key,
 		      const struct catalog_value *value, struct catalog_value **answers)
 {
 	static const char letters[] = "orldnt", *const words[] = {"open",    "request", "listed",
@@ -121,7 +121,7 @@ static bool ask_value(const struct node_run *run, const char *key,
 	} while (letter != '\0' && letter != '\n' &&
 		 tools_source_options_fail(
 			 call,
-			 node_run_given_meaning(
+			 node_ingest_given_meaning(
 				 run->given, key, text,
 				 letter == 't' ? word : words[strchr(letters, letter) - letters],
 				 answers),
@@ -133,7 +133,7 @@ static bool ask_value(const struct node_run *run, const char *key,
 		call, "    Publish this wording as a condition? Answer no for a mere label. [Y/n] ",
 		"yn");
 	if (letter == 'n') {
-		struct catalog_value *all = node_run_given_copy(*answers, "wording");
+		struct catalog_value *all = node_ingest_given_copy(*answers, "wording");
 
 		node_plan_answers_put(&all, key, text, catalog_value_new_bool(false));
 		catalog_map_value(answers, "wording", all);
@@ -192,7 +192,7 @@ static bool ask_about_candidates(const struct tools_call *call, const struct cat
 }
 
 /* Ask what the values of a plan mean. */
-static bool ask_about_plan(const struct node_run *run, const struct catalog_value *plan,
+static bool ask_about_plan(const struct node_ingest *run, const struct catalog_value *plan,
 			   struct catalog_value **answers)
 {
 	const struct catalog_value *columns = catalog_value_get(plan, "deciding");
@@ -227,7 +227,7 @@ static bool ask_about_plan(const struct node_run *run, const struct catalog_valu
 	"the layout was not confirmed; correct it with --map, --answer, --sheet, --heading-row "   \
 	"or --group-by"
 
-static int fail_memory(const struct node_run *run)
+static int fail_memory(const struct node_ingest *run)
 {
 	return tools_call_fail(call_of(run), TOOLS_EXIT_FAILED, "out of memory");
 }
@@ -239,20 +239,20 @@ static bool converses(const struct tools_call *call)
 	       tools_call_option(call, "dry-run") == NULL;
 }
 
-static int refuse(const struct node_run_planning *p, const char *reason)
+static int refuse(const struct node_ingest_planning *p, const char *reason)
 {
 	const struct tools_call *call = call_of(p->survey.run);
 	int status = 0;
 
 	if (tools_interrupt_came())
-		return node_run_survey_fail(&p->survey, -EINTR);
+		return node_ingest_survey_fail(&p->survey, -EINTR);
 	if (call->json) {
 		struct catalog_value *proposal = catalog_map_new();
 
-		node_run_report_identify(p->survey.run, &proposal);
+		node_ingest_report_identify(p->survey.run, &proposal);
 		if (catalog_value_get(p->plan, "questions") != NULL)
 			catalog_map_value(&proposal, "questions",
-					  node_run_given_copy(p->plan, "questions"));
+					  node_ingest_given_copy(p->plan, "questions"));
 		status = tools_call_print_json(call, proposal);
 		catalog_value_free(proposal);
 	}
@@ -261,9 +261,9 @@ static int refuse(const struct node_run_planning *p, const char *reason)
 					     reason);
 }
 
-int tools_publish_layout_ask_rows(struct node_run_planning *p)
+int tools_publish_layout_ask_rows(struct node_ingest_planning *p)
 {
-	struct node_run_survey *survey = &p->survey;
+	struct node_ingest_survey *survey = &p->survey;
 	const struct catalog_value *rows = catalog_value_get(survey->description, "rows");
 	const char *kind;
 	int r;
@@ -275,13 +275,13 @@ int tools_publish_layout_ask_rows(struct node_run_planning *p)
 		return refuse(p, NOT_CONFIRMED);
 	kind = catalog_value_get_text(p->answers, "rows");
 	if (kind[0] == '\0' || strcmp(kind, "data") == 0)
-		return kind[0] == '\0' ? 0 : refuse(p, NODE_RUN_IS_DATA);
+		return kind[0] == '\0' ? 0 : refuse(p, NODE_INGEST_IS_DATA);
 	catalog_map_text(&survey->layout, "rows", kind);
-	r = node_run_survey_describe(survey, false);
-	return r == 0 ? 0 : node_run_survey_fail(survey, r);
+	r = node_ingest_survey_describe(survey, false);
+	return r == 0 ? 0 : node_ingest_survey_fail(survey, r);
 }
 
-bool tools_publish_layout_confirms_text(struct node_run *run, const char *encoding,
+bool tools_publish_layout_confirms_text(struct node_ingest *run, const char *encoding,
 					const char *example)
 {
 	const struct tools_call *call = call_of(run);
@@ -293,7 +293,7 @@ bool tools_publish_layout_confirms_text(struct node_run *run, const char *encodi
 	return tools_question_ask(call, "Is that correct?");
 }
 
-static int print_proposal(const struct node_run_survey *survey)
+static int print_proposal(const struct node_ingest_survey *survey)
 {
 	const struct tools_terminal *t = &call_of(survey->run)->out;
 	const struct catalog_value *settings = survey->run->settings;
@@ -311,17 +311,17 @@ static int print_proposal(const struct node_run_survey *survey)
 	return r == 0 ? 0 : fail_memory(survey->run);
 }
 
-static bool has_default_access(const struct node_run_planning *p)
+static bool has_default_access(const struct node_ingest_planning *p)
 {
 	return catalog_value_get(catalog_value_get(p->survey.run->settings, "defaults"),
 				 "accessRights") != NULL;
 }
 
 /* Offer the default "on request".  Returns false if the input ends. */
-static bool ask_about_default(const struct node_run_planning *p)
+static bool ask_about_default(const struct node_ingest_planning *p)
 {
 	const struct tools_call *call = call_of(p->survey.run);
-	struct node_run *run = p->survey.run;
+	struct node_ingest *run = p->survey.run;
 	bool is_proposed =
 		!p->input.adopts && node_on_request_is_proposed(p->plan, p->survey.description);
 	char letter;
@@ -334,7 +334,7 @@ static bool ask_about_default(const struct node_run_planning *p)
 				     : "");
 	letter = choose(call, is_proposed ? "[Y/n] " : "[y/N] ", "yn");
 	if (letter == 'y' || (letter == '\n' && is_proposed)) {
-		struct catalog_value *defaults = node_run_given_copy(run->settings, "defaults");
+		struct catalog_value *defaults = node_ingest_given_copy(run->settings, "defaults");
 
 		catalog_map_text(&defaults, "accessRights", NODE_ON_REQUEST);
 		catalog_map_value(&run->changes, "defaults", defaults);
@@ -346,7 +346,7 @@ static bool ask_about_default(const struct node_run_planning *p)
 static int name_open_row(void *arg, const struct catalog_reader_record *record,
 			 const struct catalog_value *repairs)
 {
-	const struct node_run *run = arg;
+	const struct node_ingest *run = arg;
 	struct catalog_value *listing = NULL;
 	int r = tools_interrupt_came() ? -EINTR : 0;
 
@@ -385,10 +385,10 @@ static void name_columns(const struct tools_call *call, const struct catalog_val
 
 /* Name doubtful prices, and the rows that contradict the default "on request", or tell a script how
  * to set it. */
-static int review_default(struct node_run_planning *p)
+static int review_default(struct node_ingest_planning *p)
 {
-	struct node_run_survey *survey = &p->survey;
-	struct node_run *run = survey->run;
+	struct node_ingest_survey *survey = &p->survey;
+	struct node_ingest *run = survey->run;
 	struct catalog_value *description = NULL;
 	int r = 0;
 
@@ -413,10 +413,10 @@ static int review_default(struct node_run_planning *p)
 				     "add --default accessRights=restricted.\n");
 	}
 	catalog_value_free(description);
-	return r == 0 ? 0 : node_run_survey_fail(survey, r);
+	return r == 0 ? 0 : node_ingest_survey_fail(survey, r);
 }
 
-int tools_publish_layout_confirm(struct node_run_planning *p)
+int tools_publish_layout_confirm(struct node_ingest_planning *p)
 {
 	const struct tools_call *call = call_of(p->survey.run);
 	const struct catalog_value *rows =
@@ -431,31 +431,31 @@ int tools_publish_layout_confirm(struct node_run_planning *p)
 			reason, sizeof reason,
 			"%s; say what one row is with --answer rows=dataset, =file or =column",
 			catalog_reader_row_doubt_text(catalog_value_get_text(rows, "reason")));
-		node_run_state_remedy(p->survey.run, "answer", "rows=ANSWER");
+		node_ingest_state_remedy(p->survey.run, "answer", "rows=ANSWER");
 		return refuse(p, reason);
 	}
 	if (status == 0 && !converses(call))
 		status = review_default(p);
 	if (status != 0 ||
-	    node_run_given_find(p->survey.run->given, "accept-layout dry-run") != NULL)
+	    node_ingest_given_find(p->survey.run->given, "accept-layout dry-run") != NULL)
 		return status;
 	if (!converses(call)) {
-		node_run_state_remedy(p->survey.run, "accept-layout", "");
+		node_ingest_state_remedy(p->survey.run, "accept-layout", "");
 		return refuse(p, NOT_CONFIRMED ", or accept it with --accept-layout");
 	}
 	letter = choose(call, "Are these columns correct? [Y/n] ", "yn");
 	if ((letter != 'y' && letter != '\n') || !ask_about_candidates(call, p->plan, &p->answers))
 		return refuse(p, NOT_CONFIRMED);
-	if ((status = node_run_planning_plan(p)) != 0)
+	if ((status = node_ingest_planning_plan(p)) != 0)
 		return status;
 	if (!ask_about_plan(p->survey.run, p->plan, &p->answers))
 		return refuse(p, NOT_CONFIRMED);
-	if ((status = node_run_planning_plan(p)) != 0)
+	if ((status = node_ingest_planning_plan(p)) != 0)
 		return status;
 	if (!ask_about_default(p))
 		return refuse(p, NOT_CONFIRMED);
 	((struct tools_publish_run *)p->survey.run->arg)->needs_consent = true;
-	status = node_run_planning_accept(p);
+	status = node_ingest_planning_accept(p);
 	return status != 0 ? status : review_default(p);
 }
 

@@ -47,9 +47,9 @@ int tools_publish_options_read(struct tools_publish_run *command)
 	const char *saved = getenv(TOOLS_PUBLISH_SAVED_VARIABLE),
 		   *advice = getenv(TOOLS_PUBLISH_CONFIRMATION_VARIABLE), *mapping, *option;
 	struct catalog_reader_options reader = {.format = CATALOG_READER_AUTO};
-	struct node_run_options options = {
+	struct node_ingest_options options = {
 		.source = tools_call_option(call, "source"),
-		.caller = saved != NULL ? NODE_RUN_BY_HARVEST : NODE_RUN_BY_COMMAND,
+		.caller = saved != NULL ? NODE_INGEST_BY_HARVEST : NODE_INGEST_BY_COMMAND,
 		.expects_source = saved != NULL && strcmp(saved, "1") == 0,
 		.confirmation = advice != NULL ? advice : "add --yes"};
 	int status = tools_source_options_open(call, &command->run.error, &command->given);
@@ -57,9 +57,9 @@ int tools_publish_options_read(struct tools_publish_run *command)
 	if (status != 0)
 		return status;
 	if (options.source == NULL &&
-	    (option = node_run_given_find(&command->given, "reviewed")) != NULL)
+	    (option = node_ingest_given_find(&command->given, "reviewed")) != NULL)
 		return tools_call_fail(call, TOOLS_EXIT_USAGE, "--%s needs --source NAME", option);
-	mapping = node_run_given_value(&command->given, "mapping");
+	mapping = node_ingest_given_value(&command->given, "mapping");
 	options.is_strict = tools_call_option(call, "strict") != NULL;
 	options.withdraws = tools_call_option(call, "withdraw-missing") != NULL;
 	options.erases_older = tools_call_option(call, "erase-older") != NULL;

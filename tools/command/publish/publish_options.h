@@ -14,9 +14,9 @@
 #define TOOLS_PUBLISH_CONFIRMATION_VARIABLE "_FEDCAT_CONFIRMATION"
 
 struct tools_publish_run {
-	struct node_run run; /* its arg is this structure */
+	struct node_ingest run; /* its arg is this structure */
 	const struct tools_call *call;
-	struct node_run_given given;
+	struct node_ingest_given given;
 	struct tools_publish_sources sources;
 	struct tools_via *via;           /* NULL: without a host */
 	unsigned long witnesses;         /* cosignatures to collect after publishing */

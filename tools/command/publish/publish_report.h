@@ -1,4 +1,4 @@
-/* tools/command/publish/publish_report.h - prints the report of a run (node/run/report.h).
+/* tools/command/publish/publish_report.h - prints the report of a run (node/ingest/report.h).
  */
 #ifndef TOOLS_COMMAND_PUBLISH_PUBLISH_REPORT_H
 #define TOOLS_COMMAND_PUBLISH_PUBLISH_REPORT_H

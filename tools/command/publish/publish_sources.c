@@ -10,7 +10,7 @@
 #include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
 #include "node/file.h"
-#include "node/run/record.h"
+#include "node/ingest/record.h"
 #include "node/temporary.h"
 #include "tools/harvest/skipped.h"
 #include "node/home/datadir.h"
@@ -31,7 +31,7 @@ static void on_progress(void *arg, size_t pages, uint64_t records, uint64_t tota
 }
 
 /* Returns 0, -ENOMEM. */
-static int add(struct tools_publish_sources *sources, const struct node_run_part *source)
+static int add(struct tools_publish_sources *sources, const struct node_ingest_part *source)
 {
 	if (CATALOG_ARRAY_RESERVE(&sources->input.list, &sources->input.room,
 				  sources->input.count + 1) != 0)
@@ -46,7 +46,7 @@ static int add_harvest(struct tools_publish_sources *sources, const struct tools
 	int r = 0;
 
 	for (size_t i = 0; r == 0 && i < pages->count; i++) {
-		const struct node_run_part source = {
+		const struct node_ingest_part source = {
 			.path = pages->items[i].path,
 			.name = pages->items[i].url,
 			.given = tools_harvest_url(harvest),
@@ -74,7 +74,7 @@ int tools_publish_sources_list(const struct tools_call *call, struct tools_publi
 
 		r = catalog_url_is_http(word)
 			    ? add_harvest(sources, sources->harvests[harvest++])
-			    : add(sources, &(struct node_run_part){
+			    : add(sources, &(struct node_ingest_part){
 						   .path = word, .name = word, .given = word});
 		while (first < sources->input.count)
 			sources->input.list[first++].word = i;
@@ -206,7 +206,7 @@ void tools_publish_sources_close(struct tools_publish_sources *sources, bool is_
 	*sources = (struct tools_publish_sources){0};
 }
 
-static void note_retained(const struct tools_harvest *harvest, struct node_run_tally *tally)
+static void note_retained(const struct tools_harvest *harvest, struct node_ingest_tally *tally)
 {
 	const struct catalog_value *names = tools_harvest_retained(harvest);
 	bool is_sure = tools_harvest_doubt(harvest)[0] == '\0' &&
@@ -219,14 +219,14 @@ static void note_retained(const struct tools_harvest *harvest, struct node_run_t
 			       "returned; the listing is unchanged",
 			       catalog_value_text(catalog_value_at(names, i, NULL)),
 			       is_sure ? "still exists" : "may still exist");
-		node_run_tally_noted(
+		node_ingest_tally_noted(
 			tally, tools_harvest_url(harvest),
 			&(struct catalog_reader_note){.kind = "listed", .name = "", .text = text});
 	}
 }
 
 void tools_publish_sources_note(const struct tools_publish_sources *sources,
-				struct node_run_tally *tally)
+				struct node_ingest_tally *tally)
 {
 	for (size_t i = 0; i < sources->harvest_count; i++) {
 		struct tools_harvest *harvest = sources->harvests[i];
@@ -237,7 +237,7 @@ void tools_publish_sources_note(const struct tools_publish_sources *sources,
 		tools_output_count(pages, count);
 		(void)snprintf(text, sizeof text, "fetched in %s response%s%s%s", count,
 			       pages == 1 ? "" : "s", doubt[0] != '\0' ? "; " : "", doubt);
-		node_run_tally_noted(
+		node_ingest_tally_noted(
 			tally, tools_harvest_url(harvest),
 			&(struct catalog_reader_note){.kind = "source",
 						      .name = tools_harvest_format(harvest),
@@ -251,27 +251,27 @@ void tools_publish_sources_note(const struct tools_publish_sources *sources,
 }
 
 /* Count the records that a portal did not deliver as rejected, unless another list had them. */
-static void reject_skipped(struct node_run *run, const struct tools_harvest *harvest)
+static void reject_skipped(struct node_ingest *run, const struct tools_harvest *harvest)
 {
 	const struct catalog_value *list = tools_harvest_skipped(harvest);
-	const struct node_run_part *last = run->part;
-	const struct node_run_part source = {.is_supplement = true};
+	const struct node_ingest_part *last = run->part;
+	const struct node_ingest_part source = {.is_supplement = true};
 
 	run->part = &source;
-	for (size_t i = 0; i < catalog_value_count(list) && run->ending == NODE_RUN_WHOLE; i++) {
+	for (size_t i = 0; i < catalog_value_count(list) && run->ending == NODE_INGEST_WHOLE; i++) {
 		const struct catalog_value *item = catalog_value_at(list, i, NULL);
-		struct node_run_tally_places damaged = run->tally.damaged;
+		struct node_ingest_tally_places damaged = run->tally.damaged;
 		bool is_named = catalog_value_get(item, "name") != NULL;
 		int r;
 
 		run->tally.file = tools_harvest_url(harvest);
 		run->tally.input_counts.parts.totals[CATALOG_INPUT_RECORDS]++;
 		r = tools_skipped_report(
-			item, is_named ? node_run_record_receive : node_run_record_take, run);
+			item, is_named ? node_ingest_record_receive : node_ingest_record_take, run);
 		/* Its listing is safe without an id, since every removal is confirmed. */
 		run->tally.damaged = damaged;
-		if (r != 0 && run->ending == NODE_RUN_WHOLE) {
-			run->ending = r == -EINTR ? NODE_RUN_INTERRUPTED : NODE_RUN_BAD_FILE;
+		if (r != 0 && run->ending == NODE_INGEST_WHOLE) {
+			run->ending = r == -EINTR ? NODE_INGEST_INTERRUPTED : NODE_INGEST_BAD_FILE;
 			run->error_code = node_temporary_failed(&run->error, r);
 		}
 	}
@@ -279,22 +279,23 @@ static void reject_skipped(struct node_run *run, const struct tools_harvest *har
 }
 
 /* Tell the node of the records that still exist at a portal although none of its pages has them. */
-static void retain(struct node_run *run, const struct catalog_value *names)
+static void retain(struct node_ingest *run, const struct catalog_value *names)
 {
 	char id[CATALOG_ID_BYTES_MAX + 1], room[CATALOG_ID_BYTES_MAX + 1];
 
-	for (size_t i = 0; i < catalog_value_count(names) && run->ending == NODE_RUN_WHOLE; i++) {
+	for (size_t i = 0; i < catalog_value_count(names) && run->ending == NODE_INGEST_WHOLE;
+	     i++) {
 		if (catalog_id_make(catalog_value_text(catalog_value_at(names, i, NULL)), id) != 0)
 			continue; /* it was never listed */
-		run->error_code = node_client_reject(run->client, node_run_record_id(run, id, room),
-						     &run->error);
+		run->error_code = node_client_reject(
+			run->client, node_ingest_record_id(run, id, room), &run->error);
 		if (run->error_code != 0)
-			run->ending = NODE_RUN_NODE;
+			run->ending = NODE_INGEST_NODE;
 	}
 }
 
 void tools_publish_sources_add_unread(const struct tools_publish_sources *sources,
-				      struct node_run *run)
+				      struct node_ingest *run)
 {
 	for (size_t i = 0; i < sources->harvest_count; i++)
 		reject_skipped(run, sources->harvests[i]);

@@ -5,7 +5,7 @@
 #define TOOLS_COMMAND_PUBLISH_PUBLISH_SOURCES_H
 
 #include "tools/command/call.h"
-#include "node/run/state.h"
+#include "node/ingest/state.h"
 #include "tools/harvest/harvest.h"
 
 /* The harvester sets this environment variable for a portal that is not in the configuration file.
@@ -13,7 +13,7 @@
 #define TOOLS_PUBLISH_PORTAL_VARIABLE "_FEDCAT_PORTAL_RUN" /* FEDCAT_* would be a setting */
 
 struct tools_publish_sources {
-	struct node_run_input input;
+	struct node_ingest_input input;
 	const char *mapping;             /* the text of --mapping, borrowed; NULL: none */
 	char *stored_mapping;            /* of --source, if it was used for fetching instead */
 	struct tools_harvest **harvests; /* one per URL */
@@ -36,10 +36,10 @@ void tools_publish_sources_close(struct tools_publish_sources *sources, bool is_
 /* Describe the portals in the tally's notes, and set tally->broken and tally->doubt to the reasons
  * why records may be missing. */
 void tools_publish_sources_note(const struct tools_publish_sources *sources,
-				struct node_run_tally *tally);
+				struct node_ingest_tally *tally);
 
 /* Tell the run of the records that a portal has, but did not deliver. */
 void tools_publish_sources_add_unread(const struct tools_publish_sources *sources,
-				      struct node_run *run);
+				      struct node_ingest *run);
 
 #endif

@@ -14,7 +14,7 @@
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "tools/command/output.h"
-#include "node/run/waiting.h"
+#include "node/ingest/waiting.h"
 #include "tools/command/publish/source_answers.h"
 #include "tools/command/publish/source_options.h"
 #include "tools/command/publish/source_print.h"
@@ -31,7 +31,7 @@ struct command {
 	struct node_client *client;
 	const char *name;
 	struct catalog_value *settings;
-	struct node_run_given given;
+	struct node_ingest_given given;
 	struct node_error error;
 };
 
@@ -205,8 +205,8 @@ static int load_open(struct command *command)
 	    status = check_memory(command->call, r);
 
 	if (status == 0)
-		status = report(command, node_run_waiting_rows(&command->given, command->client,
-							       command->name, "held", held));
+		status = report(command, node_ingest_waiting_rows(&command->given, command->client,
+								  command->name, "held", held));
 	if (status == 0)
 		status = tools_source_answers_open(command->call, &command->given, command->client,
 						   command->settings, questions);
@@ -283,10 +283,11 @@ static int show(struct command *command)
 
 	if (status != 0 || call->json)
 		return status != 0 ? status : tools_call_print_json(call, command->settings);
-	open = node_run_given_copy(command->settings, "result");
-	catalog_map_value(&open, "conflict_ids", node_run_given_copy(open, "conflicts"));
-	catalog_map_value(&open, "questions", node_run_given_copy(command->settings, "questions"));
-	catalog_map_value(&open, "held_ids", node_run_given_copy(command->settings, "held_ids"));
+	open = node_ingest_given_copy(command->settings, "result");
+	catalog_map_value(&open, "conflict_ids", node_ingest_given_copy(open, "conflicts"));
+	catalog_map_value(&open, "questions",
+			  node_ingest_given_copy(command->settings, "questions"));
+	catalog_map_value(&open, "held_ids", node_ingest_given_copy(command->settings, "held_ids"));
 	status = check_memory(call, open != NULL ? print_settings(&call->out, command->settings)
 						 : -ENOMEM);
 	tools_source_print_decisions(&call->out, command->name, open, SIZE_MAX);
@@ -308,14 +309,14 @@ static int warn_of_unmatched(const struct command *command)
 {
 	const struct catalog_value *headings =
 		catalog_value_get(catalog_value_get(command->settings, "result"), "new_columns");
-	struct catalog_value *known = node_run_given_copy(command->settings, "layout");
+	struct catalog_value *known = node_ingest_given_copy(command->settings, "layout");
 	const char *text;
 	int r = known != NULL ? 0 : -ENOMEM;
 
 	for (size_t i = 0; r == 0 && i < catalog_value_count(headings); i++)
 		if ((text = catalog_value_text(catalog_value_at(headings, i, NULL))) != NULL)
 			r = node_layout_set_column(known, text, "omit");
-	if (r == 0 && (text = node_run_given_unmatched(&command->given, known, NULL)) != NULL)
+	if (r == 0 && (text = node_ingest_given_unmatched(&command->given, known, NULL)) != NULL)
 		tools_terminal_say(
 			&command->call->err,
 			"fedcat: warning: --map \"%.100s\" matches no known column; check "
@@ -335,13 +336,14 @@ static int change_layout(const struct command *command, struct catalog_value **c
 				  node_reader_new(&(struct node_reader_options){0}, &reader));
 
 	if (status == 0) /* only the reader can validate --map */
-		status = report(command, node_run_given_check_maps(&command->given, reader));
+		status = report(command, node_ingest_given_check_maps(&command->given, reader));
 	if (status == 0)
 		status = report(command,
-				node_run_given_answers(&command->given, input.stored, &answers));
+				node_ingest_given_answers(&command->given, input.stored, &answers));
 	if (status == 0)
-		status = report(command, node_run_waiting_remarks(&command->given, command->client,
-								  command->settings, &answers));
+		status = report(command,
+				node_ingest_waiting_remarks(&command->given, command->client,
+							    command->settings, &answers));
 	input.answers = answers;
 	if (status == 0 && catalog_value_count(answers) > 0)
 		status = report(command, node_layout_plan(&input, &plan, command->given.error));
@@ -364,7 +366,7 @@ static int change_settings(const struct command *command)
 
 	catalog_map_optional(&changes, "absent_terms",
 			     tools_call_option(command->call, "absent-terms"));
-	if (node_run_given_find(&command->given, LAYOUT_OPTIONS) != NULL)
+	if (node_ingest_given_find(&command->given, LAYOUT_OPTIONS) != NULL)
 		status = change_layout(command, &changes);
 	if (status == 0)
 		status = tools_source_options_settings(command->call, &command->given,
@@ -384,7 +386,7 @@ static int add_change(const struct command *command, const char *id, bool refuse
 {
 	const struct catalog_value *conflicts =
 		catalog_value_get(catalog_value_get(command->settings, "result"), "conflicts");
-	struct catalog_value *paths = node_run_given_list(&command->given, "property");
+	struct catalog_value *paths = node_ingest_given_list(&command->given, "property");
 	const struct node_item item = {.operation = NODE_OP_ANSWER,
 				       .id = id,
 				       .choices.take = refuses ? NULL : paths,
@@ -396,7 +398,7 @@ static int add_change(const struct command *command, const char *id, bool refuse
 		const struct catalog_value *conflict = catalog_value_at(conflicts, i, NULL);
 
 		if (strcmp(catalog_value_get_text(conflict, "id"), id) == 0)
-			catalog_map_push(&r, paths, node_run_given_copy(conflict, "path"));
+			catalog_map_push(&r, paths, node_ingest_given_copy(conflict, "path"));
 	}
 	count = catalog_value_count(paths);
 	catalog_map_push(&r, rows, paths != NULL ? node_item_encode(&item) : NULL);
@@ -460,7 +462,7 @@ static int read_answers(const struct command *command, struct catalog_value *con
 	struct node_question_answer answer;
 	int status = 0, r = 0;
 
-	for (size_t i = 0; status == 0 && node_run_given_answer(&command->given, &i, &answer);) {
+	for (size_t i = 0; status == 0 && node_ingest_given_answer(&command->given, &i, &answer);) {
 		bool refuses = strcmp(answer.answer, "refuse") == 0;
 
 		if (answer.kind == NODE_QUESTION_MISSING)
@@ -500,9 +502,9 @@ static int set(struct command *command)
 	int status = read_answers(command, ids, rows);
 
 	if (status == 0)
-		status = report(command, node_run_waiting_move(&command->given, command->client,
-							       command->name));
-	if (status == 0 && node_run_given_find(&command->given, SETTINGS_OPTIONS) != NULL)
+		status = report(command, node_ingest_waiting_move(&command->given, command->client,
+								  command->name));
+	if (status == 0 && node_ingest_given_find(&command->given, SETTINGS_OPTIONS) != NULL)
 		status = change_settings(command);
 	holds = catalog_value_count(ids[1]) > 0;
 	if (status == 0 && (holds || catalog_value_count(ids[0]) > 0)) {

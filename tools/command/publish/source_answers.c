@@ -7,7 +7,7 @@
  *
  * Each kind of answer is applied where its question arose:
  *
- *   rows, column, value  by the planner, before the run (node/run/planning.c)
+ *   rows, column, value  by the planner, before the run (node/ingest/planning.c)
  *   change, row          by the node, which receives the answer with the record
  *   missing              by the node, at the end of the run
  *
@@ -33,7 +33,7 @@
 #include "node/source/layout/layout.h"
 #include "node/publish/question_record.h"
 #include "node/source/row.h"
-#include "node/run/waiting.h"
+#include "node/ingest/waiting.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/publish/source_options.h"
 #include "tools/command/publish/source_print.h"
@@ -80,7 +80,7 @@ static int add_open(struct node_client *client, const struct catalog_value *sett
 	return r;
 }
 
-int tools_source_answers_open(const struct tools_call *call, const struct node_run_given *given,
+int tools_source_answers_open(const struct tools_call *call, const struct node_ingest_given *given,
 			      struct node_client *client, const struct catalog_value *settings,
 			      struct catalog_value *questions)
 {
@@ -96,8 +96,8 @@ int tools_source_answers_open(const struct tools_call *call, const struct node_r
 	struct catalog_value *joined;
 	int status = tools_source_options_fail(
 		call,
-		node_run_waiting_rows(given, client, catalog_value_get_text(settings, "name"),
-				      "waiting", rows),
+		node_ingest_waiting_rows(given, client, catalog_value_get_text(settings, "name"),
+					 "waiting", rows),
 		given->error);
 	int r = 0;
 

@@ -3,12 +3,12 @@
 #ifndef TOOLS_COMMAND_PUBLISH_SOURCE_ANSWERS_H
 #define TOOLS_COMMAND_PUBLISH_SOURCE_ANSWERS_H
 
-#include "node/run/given.h"
+#include "node/ingest/given.h"
 #include "tools/command/call.h"
 
 /* Append the questions that the last run left open.  The node stores no text of the input, so they
  * have only the published title and value. */
-int tools_source_answers_open(const struct tools_call *call, const struct node_run_given *given,
+int tools_source_answers_open(const struct tools_call *call, const struct node_ingest_given *given,
 			      struct node_client *client, const struct catalog_value *settings,
 			      struct catalog_value *questions);
 

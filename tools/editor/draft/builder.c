@@ -11,7 +11,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/publish/prefix.h"
 #include "node/item/record.h"
-#include "node/run/doubt.h"
+#include "node/ingest/doubt.h"
 #include "node/source/row.h"
 #include "tools/editor/draft/classify.h"
 #include "tools/editor/draft/partial.h"
@@ -36,7 +36,7 @@ struct editor_builder {
 	struct editor_temporary temporary;
 	struct editor_plan_writer *writer;
 	struct tools_idset ids; /* of the items that may change a listing */
-	struct node_run_tally tally;
+	struct node_ingest_tally tally;
 	struct node_reader_read_extent extent;
 	struct catalog_buffer repairs, paths;
 	struct editor_listings *listings; /* NULL until it is needed */
@@ -125,7 +125,7 @@ int editor_builder_new(struct editor_drafts *drafts, const char *id,
 	editor_storage_shorten(options->user, builder->user, sizeof builder->user);
 	editor_storage_shorten(options->file != NULL ? options->file : "the file", builder->file,
 			       sizeof builder->file);
-	r = node_run_tally_init(&builder->tally, 0, NULL, NULL);
+	r = node_ingest_tally_init(&builder->tally, 0, NULL, NULL);
 	builder->tally.file = builder->file;
 	if (r == 0)
 		r = editor_storage_begin(drafts, &builder->temporary);
@@ -154,7 +154,7 @@ void editor_builder_free(struct editor_builder *builder)
 	catalog_value_free(builder->old_source);
 	tools_idset_close(&builder->unticked);
 	tools_idset_close(&builder->ids);
-	node_run_tally_close(&builder->tally);
+	node_ingest_tally_close(&builder->tally);
 	catalog_buffer_close(&builder->repairs);
 	catalog_buffer_close(&builder->paths);
 	free(builder);
@@ -267,7 +267,7 @@ static int add_record(void *arg, const struct catalog_reader_record *record,
 	int r = node_item_record_id(record, builder->prefix, false, ask, builder, &id,
 				    &(struct node_error){0});
 
-	node_run_tally_add(&builder->tally, record, repairs);
+	node_ingest_tally_add(&builder->tally, record, repairs);
 	builder->repairs.len = 0;
 	if (r == 0 && repairs != NULL)
 		r = catalog_value_encode(repairs, &builder->repairs);
@@ -313,7 +313,7 @@ void editor_builder_note(void *arg, const struct catalog_reader_note *note)
 
 	if (strcmp(note->kind, "encoding") == 0) /* its example may be from an omitted column */
 		kept.text = "the file is not UTF-8 and was read in this encoding";
-	node_run_tally_noted(&builder->tally, builder->file, &kept);
+	node_ingest_tally_noted(&builder->tally, builder->file, &kept);
 }
 
 void editor_builder_counted(void *arg, const char *format, const struct catalog_input_counts *rest)
@@ -327,7 +327,7 @@ void editor_builder_extent(struct editor_builder *builder,
 			   const struct node_reader_read_extent *extent)
 {
 	builder->extent = *extent;
-	node_run_doubt_note(&builder->tally, extent);
+	node_ingest_doubt_note(&builder->tally, extent);
 }
 
 /* Add an item that does not come from a reader, and count it as a valid record. */
@@ -445,7 +445,7 @@ int editor_builder_reject(struct editor_builder *builder, const char *id, const 
 		.id = id, .title = shortened, .place = place, .seen = EDITOR_ENTRY_ANY};
 
 	editor_storage_shorten(title, shortened, sizeof shortened);
-	node_run_tally_add(&builder->tally, &record, NULL);
+	node_ingest_tally_add(&builder->tally, &record, NULL);
 	set_rejected(&item, kind, problem);
 	return add(builder, item);
 }
@@ -500,8 +500,8 @@ static struct catalog_value *copy_valid(const struct catalog_value *value)
 /* Complete the list of items, with the facts about its source, and open it. */
 static int finish_input(struct editor_builder *builder, struct editor_plan **ret_input)
 {
-	struct node_run_tally *tally = &builder->tally;
-	struct catalog_value *found = node_run_findings_list(tally->finds),
+	struct node_ingest_tally *tally = &builder->tally;
+	struct catalog_value *found = node_ingest_findings_list(tally->finds),
 			     *findings = copy_valid(found), *notes = copy_valid(tally->notes);
 	struct catalog_value *input_counts = node_input_counts_value(&tally->input_counts);
 	char why[NODE_ERROR_BYTES], doubt_text[NODE_ERROR_BYTES] = "";
@@ -521,11 +521,11 @@ static int finish_input(struct editor_builder *builder, struct editor_plan **ret
 
 	if (tally->read == 0)
 		tally->empty_file = builder->file;
-	else if (tally->good + tally->taken + node_run_tally_left_out(tally) == 0)
+	else if (tally->good + tally->taken + node_ingest_tally_left_out(tally) == 0)
 		tally->bad_file = builder->file;
 	if (builder->is_inventory) {
-		summary.doubt = node_run_doubt_kind(tally, &builder->extent, false);
-		node_run_doubt_find(tally, &builder->extent, false, why);
+		summary.doubt = node_ingest_doubt_kind(tally, &builder->extent, false);
+		node_ingest_doubt_find(tally, &builder->extent, false, why);
 		editor_storage_shorten(why, doubt_text, sizeof doubt_text);
 	}
 	if (r == 0)

@@ -137,7 +137,7 @@ struct editor_plan_summary {
 	const char *doubt_text; /* the English sentence of `fedcat publish` */
 	/* [{kind, name, [code], text}] about the source as a whole. */
 	const struct catalog_value *notes;
-	/* Repairs and other findings by kind, as node_run_findings_list() gives them. */
+	/* Repairs and other findings by kind, as node_ingest_findings_list() gives them. */
 	const struct catalog_value *findings;
 	/* As node_input_counts_value() gave it before the comparison; NULL in plans of 0.4.0. */
 	const struct catalog_value *input_counts; /* stored as "account" */

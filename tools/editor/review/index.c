@@ -17,7 +17,7 @@
 #include "node/source/gate.h"
 #include "node/item/reason.h"
 #include "node/source/plan/on_request.h"
-#include "node/run/findings.h"
+#include "node/ingest/findings.h"
 #include "tools/editor/review/diff.h"
 #include "tools/editor/review/files.h"
 #include "tools/editor/review/rows.h"
@@ -207,7 +207,7 @@ static void add_repairs(struct indexer *indexer, const struct editor_item *item)
 	     i++) {
 		const char *path;
 		const struct catalog_value *pair = catalog_value_at(repairs, i, &path), *was, *seen;
-		char name[NODE_RUN_FINDINGS_KIND_BYTES + 1];
+		char name[NODE_INGEST_FINDINGS_KIND_BYTES + 1];
 		struct catalog_value *list;
 		bool is_new;
 
@@ -221,7 +221,7 @@ static void add_repairs(struct indexer *indexer, const struct editor_item *item)
 						   path),
 				 was);
 		name[0] = is_new ? '+' : '=';
-		node_run_findings_property(path, name + 1);
+		node_ingest_findings_property(path, name + 1);
 		seen = catalog_value_get(indexer->examples, name);
 		if (catalog_value_count(seen) == EXAMPLES_MAX || catalog_values_contain(seen, was))
 			continue;

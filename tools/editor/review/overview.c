@@ -17,7 +17,7 @@
 #include "node/item/reason.h"
 #include "node/source/layout/layout.h"
 #include "node/publish/question_record.h"
-#include "node/run/findings.h"
+#include "node/ingest/findings.h"
 #include "tools/editor/account/session.h"
 #include "tools/editor/draft/plan_file.h"
 #include "tools/editor/draft/proposal.h"
@@ -267,7 +267,7 @@ static int add_example(struct editor_review *review, struct node_view *list,
 		       const struct catalog_value *finding, const struct editor_index_row *row)
 {
 	struct catalog_value *repairs = NULL, *record = NULL;
-	char kind[NODE_RUN_FINDINGS_KIND_BYTES];
+	char kind[NODE_INGEST_FINDINGS_KIND_BYTES];
 	const struct catalog_value *pair;
 	struct editor_item item;
 	const char *path;
@@ -276,7 +276,7 @@ static int add_example(struct editor_review *review, struct node_view *list,
 	if (r != 0 || (r = catalog_value_decode(item.repairs, &repairs)) != 0)
 		return r;
 	pair = catalog_value_at(repairs, row->part, &path);
-	node_run_findings_property(path, kind);
+	node_ingest_findings_property(path, kind);
 	if (strcmp(kind, catalog_value_get_text(finding, "kind")) == 0 &&
 	    catalog_value_bool(catalog_value_first(pair)) ==
 		    (strcmp(catalog_value_get_text(finding, "what"), "repaired") == 0) &&
