@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/scan.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
 #include "catalog/model/id.h"
@@ -97,6 +98,26 @@ static const struct catalog_value_unread unlinked[] = {
 	{"contact", NULL},    {"keyword", NULL},              {"original", NULL},
 	{"provenance", NULL}, {"spatial", unshown_of_places}, {NULL, NULL}};
 
+/* Whether an encoded listing contains a key, which few do.  Comparing the key's first and last byte
+ * at 16 positions at once is several times faster than memmem(). */
+static bool contains(struct catalog_span body, const char *key)
+{
+	size_t len = strlen(key), at = 0;
+
+	for (; at + len - 1 + CATALOG_SCAN_BYTES <= body.len; at += CATALOG_SCAN_BYTES) {
+		const uint8_t *start = body.bytes + at;
+		uint32_t ends = catalog_scan_bits(
+			(catalog_scan_sixteen)((catalog_scan_load(start) == (uint8_t)key[0]) &
+					       (catalog_scan_load(start + len - 1) ==
+						(uint8_t)key[len - 1])));
+
+		for (; ends != 0; ends &= ends - 1)
+			if (memcmp(start + __builtin_ctz(ends), key, len) == 0)
+				return true;
+	}
+	return catalog_scan_find((const char *)body.bytes + at, body.len - at, key) != NULL;
+}
+
 /* The text of a hit's modified, or of what says nearly the same. */
 static const char *modified_of(const struct catalog_value *listing)
 {
@@ -148,7 +169,7 @@ static void add_translations(struct search *search, struct catalog_span body, bo
 	struct catalog_value *texts;
 	const char *title;
 
-	if (memmem(body.bytes, body.len, key, sizeof key - 1) == NULL ||
+	if (!contains(body, key) ||
 	    catalog_stored_read(body, CATALOG_LISTING_ANY_KEYS, files, &search->room.body,
 				&listing) != 0)
 		return;
@@ -181,8 +202,12 @@ static void add_translations(struct search *search, struct catalog_span body, bo
 static void add_column(struct search *search, struct catalog_span body,
 		       struct catalog_value **fields)
 {
+	static const struct catalog_value_unread of_files[] = {
+		{"accessURL", NULL}, {"description", NULL}, {"downloadURL", NULL}, {"issued", NULL},
+		{"license", NULL},   {"mediaType", NULL},   {"modified", NULL},    {NULL, NULL}};
 	static const struct catalog_value_unread unread[] = {
-		{"original", NULL}, {"spatial", NULL}, {NULL, NULL}};
+		{"description", NULL}, {"distribution", of_files}, {"keyword", NULL},
+		{"original", NULL},    {"spatial", NULL},          {NULL, NULL}};
 	const struct catalog_value *listing;
 	struct catalog_value *column = NULL;
 
@@ -277,7 +302,7 @@ static void add_fee(struct search *search, struct catalog_span body, struct cata
 	const struct catalog_value *listing;
 	struct catalog_value *terms;
 
-	if (memmem(body.bytes, body.len, key, sizeof key - 1) == NULL ||
+	if (!contains(body, key) ||
 	    catalog_stored_read(body, CATALOG_LISTING_ANY_KEYS, NULL, &search->room.body,
 				&listing) != 0)
 		return;
@@ -313,7 +338,7 @@ static int read_hit(struct search *search, const struct catalog_hit *hit,
 	/* Links show which file is the sample, and an unstated format.  An invalid one stays a hit.
 	 */
 	if (r == 0 &&
-	    (memmem(ret_entry->body.bytes, ret_entry->body.len, sample, sizeof sample - 1) != NULL ||
+	    (contains(ret_entry->body, sample) ||
 	     (!search->skip_details && node_brief_lacks_format(*ret_listing))) &&
 	    catalog_stored_read(ret_entry->body, CATALOG_LISTING_ANY_KEYS, unlinked,
 				&search->room.body, ret_listing) != 0)

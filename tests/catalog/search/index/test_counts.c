@@ -37,8 +37,7 @@ static const struct {
 	 {"'CC BY 4.0'", "'CC BY'", "'CC BY 3.0 DE'", "'CC BY-NC 4.0'", "'CC0'", "'Own terms'",
 	  "'https://example.org/terms'", "'https://example.org/terms/2'", "'All rights reserved'",
 	  "'https://creativecommons.org/licenses/by/4.0/legalcode'",
-	  "'Only the code is under "
-	  "[this](https://creativecommons.org/licenses/by/4.0/legalcode)'"}},
+	  "'Code only: [BY](https://creativecommons.org/licenses/by/4.0/legalcode)'"}},
 	{"policy", {BAN("ai training"), BAN("commercial"), BAN("education")}},
 	{"accessRights", {"'public'", "'restricted'", "'https://example.org/NON_PUBLIC'"}},
 	{"distribution",
