@@ -373,12 +373,15 @@ int node_evaluate(struct node_evaluation *evaluation, struct catalog_txn *txn,
 		  const struct node_item *item, struct node_outcome *ret_outcome)
 {
 	struct node_source_step *step = &evaluation->step;
+	/* Another program may have signed an id that nobody can type.  It can still go missing. */
+	bool may_be_any_id = item->operation == NODE_OP_MISSING && item->id[0] != '\0' &&
+			     strlen(item->id) <= CATALOG_ID_BYTES_MAX;
 	int r;
 
 	release_outcome(evaluation);
 	*ret_outcome = (struct node_outcome){
 		.verdict = NODE_VERDICT_REJECTED, .id = item->id, .entry = NODE_ENTRY_NONE};
-	if (node_item_refuses_id(item->id, &ret_outcome->problem))
+	if (!may_be_any_id && node_item_refuses_id(item->id, &ret_outcome->problem))
 		return 0;
 	r = open_step(evaluation, txn, item);
 	if (r == 0)
