@@ -76,6 +76,12 @@ test("rows with the same label pool their evidence, unless their parts have it t
 	await expect(context, "Coast;Kwale;1;28271;91713/Coast;Kilifi;2;14042;72309/Coast;Lamu;3;16274;65521/!Coast;All;6;58587;229543");
 });
 
+test("the namesake of a total stays, although one of its small numbers is a sum", async (context) => {
+	const town = "a;54661;45068;2/b;24435;22768;3/Isiolo;60414;60647;5";
+	await expect(context, `${town}/!Isiolo;139510;128483;10/c;38101;38497;1`);
+	await expect(context, `d;2817;391;7/e;1403;577;9/f;1627;214;4/!Isiolo;5847;1182;20/${town}/!Isiolo;139510;128483;10/c;38101;38497;1`);
+});
+
 test("a mean is left out only beyond the total of the whole table", async (context) => {
 	await expect(context, `${PARTS}/w;/!Total;58587/!Average;19529.0`);
 	await expect(context, `!Average;19529/!Total;58587/${PARTS}`);
@@ -140,8 +146,10 @@ function plant(below) {
 	const with_total = (place, total, rows) => [rows, [...rows, total], [total, ...rows]][place];
 	const groups = Array.from({ length: 1 + below(8) }, (_, group) => Array.from({ length: 2 + below(12) }, (_, index) =>
 		({ kind: "real", cells: [`Zone ${group}`, below(20) ? `Place ${group}.${index}` : word(), ...[...columns, ...rate].map((make) => make())] })));
-	const inner = groups.length > 1 ? below(3) : 0, label = below(2) ? "Subtotal" : "";
-	const body = groups.flatMap((parts, group) => with_total(inner, total_of([`Zone ${group}`, label], parts), parts));
+	// A subtotal may have the name of a real row, as a county has that of its capital.
+	const inner = groups.length > 1 ? below(3) : 0, label = ["Subtotal", "", "Total", null][below(4)];
+	const body = groups.flatMap((parts, group) =>
+		with_total(inner, total_of([`Zone ${group}`, label ?? String(parts[below(parts.length)].cells[1])], parts), parts));
 	const rows = with_total(below(3), total_of(["All", ""], groups.flat()), body);
 	const notes = Array.from({ length: below(3) }, (_, index) => ({ kind: "note", cells: [`Note ${index}`, below(2) ? `See page ${index}` : ""] }));
 	if (notes.length > 0 && (rows.at(-1).kind !== "total" || below(2))) rows.push({ kind: "empty", cells: [] });

@@ -2,7 +2,7 @@
  *
  * Below 28271, 14042 and 16274, the row 58587 is a total.  6 below 1, 2 and 3 is not, because chance can explain it.  Each
  * sum therefore gets the odds against an accident.  Rows with the same label multiply their odds, so "Both" is proved if
- * it follows "Male" and "Female" often enough.
+ * it follows "Male" and "Female" often enough.  But the town Isiolo is no total just because the county Isiolo is one.
  *
  * A sweep walks down or up the table, and compares each row with the rows that it has kept.  Totals are not kept, so a
  * grand total is the sum of the same rows as its subtotals.
@@ -24,9 +24,17 @@ import { read_number } from "./values.mjs";
  * @property {Float64Array} written its digits: 125050
  */
 
+/**
+ * @typedef {object} Sums what a sweep knows about each row
+ * @property {Float64Array} odds that the row gives its label; 0 if it is no sum
+ * @property {(row: number) => Uint32Array} parts of a row that is a sum
+ */
+
 const ODDS_MIN = 1e4; // that prove a total
 const COLUMN_ODDS_MAX = 1e6; // The numbers of one column may follow a pattern, so they never prove everything.
 const FAILURE_ODDS = 0.01; // of a label, for each of its rows that is no sum
+const TELLING_ODDS = 100; // that a column adds up, and is no rate or code
+const UNLISTED_SHARE_MAX = 0.01; // A census may count people in "Total" who are neither "Male" nor "Female".
 const REPEATS_MAX = 1000; // A value of 7 proves nothing once it occurs 7,000 times.
 const PRECISE_DIGITS_MIN = 100, FLOAT_ERROR = 1e-9, SWEEPS_MAX = 6;
 
@@ -177,16 +185,19 @@ function is_mean(columns, row, total, parts) {
  * @param {Uint32Array} order the rows that are not yet marked, from the top or from the bottom
  * @param {Uint8Array} found
  * @param {Job} job
- * @returns {Promise<Float64Array>} the odds that each row gives its label; 0 if it is no sum
+ * @returns {Promise<Sums>}
  */
 async function sweep(columns, order, found, job) {
 	const { length } = order, kept = new Uint32Array(length), odds = new Float64Array(found.length);
+	const firsts = new Uint32Array(found.length), ends = new Uint32Array(found.length);
 	const batch = Math.ceil(BATCH / columns.length ** 2);
 	for (let at = 0, count = 0; at < length; at++) {
 		if (at % batch === 0 && job.is_due()) await job.pause();
 		// The last two rows may be the total and its mean.  The first may number the columns, and parts may be negative.
 		const row = order[at], is_last = at >= length - 2, starts = is_last ? [0, 1].filter((start) => start < count) : [];
 		if (found[row]) continue;
+		ends[row] = count;
+		firsts[row] = count - 1;
 		if (count > 0 && is_repeat(columns, row, kept[count - 1])) odds[row] = 1;
 		for (const column of columns) {
 			const start = find_start(column, row, kept, count);
@@ -194,7 +205,7 @@ async function sweep(columns, order, found, job) {
 		}
 		for (const start of starts) {
 			const parts = kept.subarray(start, count), proof = prove(columns, row, parts), is_whole = is_last && start <= 1;
-			odds[row] = Math.max(odds[row], proof / parts.length);
+			if (proof / parts.length > odds[row]) [odds[row], firsts[row]] = [proof / parts.length, start];
 			// A run from the table's edge is one of few.  Any other is one of many, and needs more proof.
 			if (proof < ODDS_MIN * (start === 0 || is_whole ? 1 : length * parts.length)) continue;
 			found[row] = 1;
@@ -203,34 +214,65 @@ async function sweep(columns, order, found, job) {
 		}
 		if (!found[row]) kept[count++] = row;
 	}
-	return odds;
+	return { odds, parts: (row) => kept.subarray(firsts[row], ends[row]) };
 }
 
 /**
- * Mark the sums whose label is proved by all its rows together.  A label that a sum shares with its nearest part, such as
- * their region, does not tell them apart.
+ * @param {Numbers[]} columns
+ * @param {Sums} sums
+ * @param {number} row which is a sum
+ * @returns {Numbers[]} those that clearly add up in this row
+ */
+function find_additive(columns, sums, row) {
+	return columns.filter((column) => column.places[column.ids[row]] && find_odds(column, row, sums.parts(row)) >= TELLING_ODDS);
+}
+
+/**
+ * @param {Numbers} column
+ * @param {number} row
+ * @param {Uint32Array} parts
+ * @returns {boolean} whether neither rounding nor a small unlisted part can explain the row's difference from their sum
+ */
+function is_far(column, row, parts) {
+	const { places, ids } = column, total = places[ids[row]], sum = parts.reduce((all, part) => all + (places[ids[part]] || 0), 0);
+	return Math.abs(total - sum) > Math.abs(total) * UNLISTED_SHARE_MAX && (total === 0 || Number.isNaN(find_error(column, row, parts)));
+}
+
+/**
+ * Mark the sums whose label is proved by its rows together.  A label that a sum shares with its nearest part, such as their
+ * region, does not tell them apart.  Two rules protect a namesake of a total: the label's best row does not count towards
+ * the proof, and the others must nearly add up wherever that row clearly does.
  * @param {Table} table
+ * @param {Numbers[]} columns
  * @param {Uint32Array} order as for sweep()
- * @param {Float64Array} odds from sweep()
+ * @param {Sums} sums from sweep()
  * @param {Uint8Array} found
  * @param {Job} job
  * @returns {Promise<boolean>} whether there were any
  */
-async function pool_labels(table, order, odds, found, job) {
+async function pool_labels(table, columns, order, sums, found, job) {
+	const { odds } = sums;
 	let has_more = false;
 	for (const { values, ids } of table.columns) {
 		const proofs = new Float64Array(values.length), needed = Math.log(ODDS_MIN * values.length), failure = Math.log(FAILURE_ODDS);
-		const sums = [];
+		const bests = new Int32Array(values.length).fill(-1), unproved = [];
 		for (let at = 0, nearest = -1; at < order.length; at++) {
 			if (at % BATCH === 0 && job.is_due()) await job.pause();
 			const row = order[at], id = ids[row], is_sum = odds[row] > 0 && id !== nearest;
 			proofs[id] += is_sum ? Math.log(odds[row]) : failure;
+			if (is_sum && (bests[id] < 0 || odds[row] > odds[bests[id]])) bests[id] = row;
 			if (found[row]) continue;
-			if (is_sum) sums.push(row);
+			if (is_sum) unproved.push(row);
 			nearest = id;
 		}
-		for (const row of sums) {
-			if (proofs[ids[row]] < needed || !/\p{L}/u.test(values[ids[row]])) continue;
+		/** @type {Map<number, Numbers[]>} */
+		const additive = new Map();
+		for (const [at, row] of unproved.entries()) {
+			if (at % BATCH === 0 && job.is_due()) await job.pause();
+			const id = ids[row], best = bests[id], borrowed = row === best ? 0 : Math.log(odds[best]);
+			if (proofs[id] - Math.max(0, borrowed) < needed || !/\p{L}/u.test(values[id])) continue;
+			if (!additive.has(id)) additive.set(id, find_additive(columns, sums, best));
+			if (additive.get(id)?.some((column) => is_far(column, row, sums.parts(row)))) continue;
 			found[row] = 1;
 			has_more = true;
 		}
@@ -262,7 +304,7 @@ export async function mark_totals(table, columns, found, job) {
 		const direction = turn % 2;
 		if (!is_pending[direction]) continue;
 		const order = direction === 0 ? list_unmarked(found) : list_unmarked(found).reverse();
-		is_pending[direction] = await pool_labels(table, order, await sweep(columns, order, found, job), found, job);
+		is_pending[direction] = await pool_labels(table, columns, order, await sweep(columns, order, found, job), found, job);
 		is_pending[1 - direction] ||= list_unmarked(found).length < order.length;
 	}
 	if (!found.includes(0)) throw new Error("every row is a total");
