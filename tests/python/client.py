@@ -440,7 +440,7 @@ class SimulatedNode(Case):
             "longer": ("string", [str(10**22 + 1), "", "1"], [str(10**22 + 1), None, "1"]),
             "measured": ("string", ["0.5", "NA", "-1e3"], None), "counted": ("string", ["0", "n/a", "3"], None),
             "phone": ("string", ["+4930", "", "+8610"], ["+4930", None, "+8610"]),
-            "unknown": ("string", ["NA", "", "null"], None), "short": ("integer", ["1", "", "3"], None),
+            "namibia": ("string", ["NA", "", "NA"], ["NA", None, "NA"]), "short": ("integer", ["1", "", "3"], None),
             "exact": ("integer", [str(2**60), "", "3"], None), "full": ("integer", [str(odd), "2", "3"], None),
             "rate": ("number", ["1.5", "NA", "007"], None), "other": ("any", ["007", "NA", "1"], ["007", "NA", "1"])}
         cells, book = pandas.DataFrame({name: each[1] for name, each in columns.items()}), io.BytesIO()

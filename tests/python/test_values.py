@@ -190,10 +190,18 @@ def test_what_was_written_is_read(site: Site, server: Server, catalogue: fedcat.
 
 
 def test_a_marker_is_a_gap_only_among_numbers(site: Site, server: Server, catalogue: fedcat.Catalogue) -> None:
-    offer(site, server, {"a.csv": b"country,rate\nNA,0.5\nKE,NA\nDE,2\n"})
+    offer(site, server, {"a.csv": b"country,owner,rate\nNA,NA,0.5\nKE,NA,NA\nDE,NA,2\n"})
     scan(site, server)
     for frame in catalogue.dataset("nbs/a-csv").to_pandas(), run_snippet(site, "a.csv"):
-        compare(frame, {"country": ["NA", "KE", "DE"], "rate": [0.5, None, 2]}, True, "a.csv")
+        compare(frame, {"country": ["NA", "KE", "DE"], "owner": ["NA"] * 3, "rate": [0.5, None, 2]}, True, "a.csv")
+
+
+def test_uneven_records_keep_long_integers(site: Site, server: Server, catalogue: fedcat.Catalogue) -> None:
+    odd = 2**53 + 1
+    shapes = {"columns.json": {"x": {"a": 1, "b": 2}, "y": {"b": odd}}, "records.json": [{"x": 1}, {"x": 2, "y": odd}]}
+    offer(site, server, {name: json.dumps(data).encode() for name, data in shapes.items()})
+    for name in shapes:
+        compare(catalogue.dataset(f"nbs/{identifier(name)}").to_pandas(), {"x": [1, 2], "y": [None, odd]}, True, name)
 
 
 def test_joined_parts_keep_long_integers(site: Site, server: Server, catalogue: fedcat.Catalogue) -> None:

@@ -93,8 +93,8 @@ enum catalog_reader_result_hint catalog_reader_inference_hint(enum catalog_reade
 	if ((kinds & KIND(TEXT)) != 0)
 		is_changed = (kinds & KIND(MARKER)) != 0 ||
 			     ((kinds & KIND(CODE)) != 0 && table_cells > BLOCK_CELLS);
-	else
-		is_changed = (kinds & KIND(CODE)) != 0 ||
+	else /* Without any number, "NA" is a code too. */
+		is_changed = kinds == KIND(MARKER) || (kinds & KIND(CODE)) != 0 ||
 			     ((kinds & KIND(LONG)) != 0 && type != CATALOG_READER_RESULT_NUMBER &&
 			      (has_gaps || (kinds & (KIND(MARKER) | KIND(FRACTION))) != 0));
 	if (is_changed)

@@ -105,9 +105,11 @@ def read_receipt(data: bytes, charter: Charter) -> Receipt:
         if kind in (PUT, WITHDRAW):
             body = typed(unpack(entry)[5], dict, "the entry's body")
     require(msgpack.packb(parts) == extra, "the receipt does not use the shortest encoding")
-    return Receipt(charter.federation, member, name, claim, attested, kind, body, checkpoint, data,
-                   0 if entry is None else index + 1,
-                   "" if entry is None else f"{index + 1}-{sha256(b'\0', entry).hex()[:32]}")
+    number, pin = 0, ""
+    if entry is not None:
+        leaf = sha256(b"\0", entry)
+        number, pin = index + 1, f"{index + 1}-{leaf.hex()[:32]}"
+    return Receipt(charter.federation, member, name, claim, attested, kind, body, checkpoint, data, number, pin)
 
 
 def verify_receipt(receipt: bytes, charter: bytes, *, federation: str | None = None) -> Receipt:

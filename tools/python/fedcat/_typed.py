@@ -82,6 +82,8 @@ def read_json(pandas: Any, path: Path, options: dict[str, Any]) -> Any:
     if not _is_table(data := _parse(path, options)):
         raise ValueError(f"{path.name} is not a table: expected a list of rows or an object of columns; "
                          "use fetch() to read it yourself")
+    if isinstance(data, dict):  # else pandas aligns columns with different keys as floating point
+        data = {label: pandas.Series(column, dtype=object) for label, column in data.items()}
     frame = _narrow_all(pandas, pandas.DataFrame(data, dtype=object).iloc[:options.get("nrows")].copy())
     if dates := [label for label in dates if label in frame]:
         frame[dates] = pandas.read_json(path, **options)[dates].set_axis(frame.index)

@@ -92,7 +92,7 @@ class Column:
     def settle(self, has_mark: bool) -> None:
         """Decide, after the last cell, whether the column stays text. has_mark: the file's decimal mark is known."""
         self.is_text |= ((self.has_point and not self.proves_point and not has_mark)
-                         or (self.kind == "any" and self.has_marker and not self.has_value)
+                         or (self.kind != "integer" and self.has_marker and not self.has_value)
                          or (self.is_rounded and self.has_other))
 
     def dtype(self, text: Any) -> Any:
