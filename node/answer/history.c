@@ -303,7 +303,7 @@ static int find_first(struct history *history, const struct catalog_member *memb
 	const char *id = catalog_value_get_text(request, "id");
 	int r = history->is_own ? 0 : node_display_check(history->txn, member->index, id, error);
 
-	if (r != 0)
+	if (r != 0 || (r = node_version_check_hash(history->txn, member, request, error)) != 0)
 		return r;
 	r = catalog_log_find(history->txn, member->index, CATALOG_ENTRY_PUT, id, ret_index, NULL);
 	if (r == -ENOENT)

@@ -112,7 +112,8 @@ class Versions(client.Case):
         """Check that every interface reports a cited version as gone, and return its page."""
         said = self.ask_all(name, pin)
         self.require_secret(said, 410, 410, 3, fedcat.NotFoundError)
-        for key in said.keys() - {"current page", "log"}:
+        # The history's page is a part of the current one, which may not exist.
+        for key in said.keys() - {"current page", "log", *["history page"] * (said["current page"][0] == 404)}:
             self.assertRegex(" ".join(said[key][1].split()), "cited version .*is not stored here", key)
         for link, target in ("/status", 'class="page flow network"'), ("/help#receipts", 'id="receipts"'):
             self.assertIn(f'href="{link}"', said["page"][1].partition("<main")[2].partition("</main>")[0])
@@ -295,11 +296,12 @@ class Versions(client.Case):
         entry = self.two_versions("uni/cut")
         self.on("nbs", "prove", "uni/cut", "--entry", entry, "--output", "saved")
         Path("charter").write_bytes(urllib.request.urlopen(f"{NODE}/charter").read())
-        pin = pin_of("uni/cut", entry)
+        pin, only = pin_of("uni/cut", entry), pin_of("uni/only", self.publish("uni/only", SECRET, **OPEN))
         self.on("nbs", "charter", "propose", "--suspend", "uni", "--after", entry - 1, "--online")
         self.assertEqual(api("/api/v1/listings/uni/cut")["entry"]["number"], first)
         self.require_secret(self.ask_all("uni/cut", entry), 404, 404, 3, fedcat.NotFoundError)
         self.require_lost("uni/cut", pin)
+        self.require_lost("uni/only", only)
         status, output = self.run_fedcat("verify", "saved", "--charter", "charter", "--url", NODE)
         self.assertEqual((status, "not compared" in output), (6, True), output)
 

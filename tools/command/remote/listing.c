@@ -449,6 +449,7 @@ static int prove_anywhere(struct source *source, const char *id,
 		if (r == 0)
 			first = member;
 	}
+	listing->member = first;
 	if (first == NULL)
 		return node_error_set(
 			error, -ENOENT,
@@ -842,6 +843,10 @@ int tools_remote_listing_fetch(const struct tools_call *call, const char *name,
 		status = find_page(&source, name, &page, ret_listing, &error);
 	else if ((status = open_source(&source, NULL, ret_listing)) == 0)
 		status = find(&source, name, ret_listing, &error);
+	/* A cut-off or a restore may have removed a cited listing's only version. */
+	if (status == -ENOENT && pin.hash[0] != '\0' && ret_listing->member != NULL &&
+	    ret_listing->outcome.claim != CATALOG_RECEIPT_OTHER)
+		status = fail_gone(call, ret_listing->member, &pin);
 	if (status < 0)
 		status = tools_call_fail_code(call, status, &error);
 	if (status == 0)

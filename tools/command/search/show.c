@@ -564,6 +564,16 @@ static int find_anywhere(const struct tools_call *call, struct node_client *clie
 	return 0;
 }
 
+/* Ask for the version that a pin names, or else for the current one.  Returns as find(). */
+static int ask_version(const struct tools_call *call, struct node_client *client,
+		       struct catalog_value *request, const struct catalog_entry_pin *pin,
+		       struct catalog_value **answer)
+{
+	node_version_request(&request, pin);
+	catalog_map_drop(answer);
+	return tools_call_ask(call, client, request, answer);
+}
+
 /* Ask for the listing that text names.  Returns 0 or an exit status. */
 static int find(const struct tools_call *call, struct node_client *client, const char *text,
 		struct catalog_value **ret_answer)
@@ -573,14 +583,15 @@ static int find(const struct tools_call *call, struct node_client *client, const
 	struct catalog_charter *charter = NULL;
 	struct node_error error;
 	const char *id, *own;
-	int r, status = tools_call_charter(call, &charter);
+	struct catalog_entry_pin pin;
+	int r, status = tools_remote_listing_entry(call, call->words[0], &pin);
 
-	if (status != 0)
+	if (status != 0 || (status = tools_call_charter(call, &charter)) != 0)
 		return status;
 	status = tools_call_split(call, charter, tools_remote_listing_resolve(charter, text, room),
 				  name, &id);
 	if (status == 0 && name[0] != '\0') {
-		status = tools_call_ask(call, client, make_request(call, name, id), ret_answer);
+		status = ask_version(call, client, make_request(call, name, id), &pin, ret_answer);
 		goto out;
 	}
 	if (status == 0)
@@ -595,28 +606,17 @@ static int find(const struct tools_call *call, struct node_client *client, const
 		status = find_anywhere(call, client, charter, id, ret_answer);
 	else if (r != 0)
 		status = tools_call_fail_code(call, r, &error);
+	if (status == 0 && pin.number > 0) {
+		const struct catalog_value *member = catalog_value_get(*ret_answer, "member");
+
+		status = ask_version(call, client,
+				     make_request(call, catalog_value_get_text(member, "name"), id),
+				     &pin, ret_answer);
+	}
 out:
 	catalog_value_free(status_answer);
 	catalog_charter_free(charter);
 	return status;
-}
-
-/* Replace the answer about the current version with that about the requested entry, if any. */
-static int find_entry(const struct tools_call *call, struct node_client *client,
-		      struct catalog_value **answer)
-{
-	struct catalog_value *request;
-	struct catalog_entry_pin pin;
-	int status = tools_remote_listing_entry(call, call->words[0], &pin);
-
-	if (status != 0 || pin.number == 0)
-		return status;
-	request = make_request(call,
-			       catalog_value_get_text(catalog_value_get(*answer, "member"), "name"),
-			       catalog_value_get_text(*answer, "id"));
-	node_version_request(&request, &pin);
-	catalog_map_drop(answer);
-	return tools_call_ask(call, client, request, answer);
 }
 
 /* Print the listing as a reference of the given style.  Returns 0 or an exit status. */
@@ -663,8 +663,6 @@ static int show_local(const struct tools_call *call, const char *name)
 	if (status != 0)
 		return status;
 	status = find(call, client, name, &answer);
-	if (status == 0)
-		status = find_entry(call, client, &answer);
 	if (status == 0 && (!call->json || tools_call_option(call, "cite") != NULL))
 		status = tools_call_ask(call, client, tools_call_request("status"), &about);
 	if (status == 0)
