@@ -440,7 +440,7 @@ libnode_a_SOURCES = \
 # What the pages say, and look like, stands in files of its own, which become C.
 PAGE_STYLES = %D%/http/page/assets/style.css %D%/http/page/assets/search.css %D%/http/page/assets/dataset.css \
 	%D%/http/page/assets/hits.css %D%/http/page/assets/federation.css %D%/http/page/assets/coverage.css \
-	%D%/http/page/assets/preview.css %D%/http/page/assets/member.css
+	%D%/http/page/assets/rows.css %D%/http/page/assets/preview.css %D%/http/page/assets/member.css
 PAGE_DATA_JS = %D%/http/page/assets/data/cell.mjs %D%/http/page/assets/data/columns.mjs \
 	%D%/http/page/assets/data/delimited.mjs %D%/http/page/assets/data/download.mjs \
 	%D%/http/page/assets/data/figures.mjs %D%/http/page/assets/data/job.mjs \
@@ -468,7 +468,7 @@ nodist_libnode_a_SOURCES += catalog/list/fee_words.c
 		$(PAGE_JS) %D%/http/page/assets/world.svg
 	$(AM_V_GEN)$(MKDIR_P) $(@D) && cd $(srcdir)/%D%/http/page/assets && \
 		LC_ALL=C $(AWK) -f embed.awk NAME=node_embedded_style style.css search.css hits.css dataset.css federation.css coverage.css \
-		preview.css member.css NAME=node_embedded_script $(PAGE_COMMON_JS) network.js \
+		rows.css preview.css member.css NAME=node_embedded_script $(PAGE_COMMON_JS) network.js \
 		NAME=node_embedded_preview $(PAGE_COMMON_JS) $(PAGE_DATA_JS:%D%/http/page/assets/%=%) preview.js \
 		NAME=node_embedded_world world.svg >$(abs_top_builddir)/$@
 
