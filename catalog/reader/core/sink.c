@@ -291,6 +291,10 @@ static int tell_withheld(struct catalog_reader_sink *sink, const struct catalog_
 			     catalog_reader_hidden_is_doubtful(&build->hidden, sink->leave_out,
 							       sink->today);
 	record.hold = place->hold;
+	/* No answer about a doubtful cell can publish a hidden row, so that reason comes first. */
+	if (record.is_doubtful && !place->hold.is_undecided && original == NULL &&
+	    (build->hidden.reasons & sink->leave_out & 1U << CATALOG_READER_ROW_HIDDEN) != 0)
+		record.hidden = CATALOG_READER_ROW_HIDDEN;
 	record.is_open = place->is_open; /* for an answer that overrules a remark */
 	if (original != NULL) {
 		catalog_reader_excerpt(original, value, sizeof value);

@@ -329,5 +329,25 @@ def test_filter_left_on(site: Site, amina: Browser) -> None:
         assert not site.json("source", "show", "port").get("questions")
 
 
+def test_reasons_of_hidden_and_struck_rows(site: Site, amina: Browser) -> None:
+    def prepare(cranes: str, is_marked: bool) -> Page:
+        book = openpyxl.Workbook()
+        for row in "ID,Product,Description,Price", "a,Tides,Levels,$9", f"b,Cranes,{cranes},$5", "c,Pilots,Trips,$7":
+            book.active.append(row.split(","))
+        book.active.row_dimensions[3].hidden = is_marked
+        book.active["B4"].font = openpyxl.styles.Font(strike=is_marked)
+        book.save(content := io.BytesIO())
+        return review(upload(amina, "port.xlsx", content.getvalue()))
+
+    page = prepare("Not yet launched.", True)
+    assert "Cranes Hidden in the source" in page.text and "Pilots Deleted or struck through" in page.text, page
+    assert "“Pilots”" not in page.text and "Choose the public values" not in page.text, page
+    publish(page)
+    assert list(listings(site)) == ["a"]
+    publish(prepare("Moves", False))
+    # A filter does not hide that a published row is now in doubt.
+    assert "Cranes" in prepare("Not yet launched.", True).all("#staying")[0].text
+
+
 if __name__ == "__main__":
     run_tests(new_site, fresh=True)

@@ -13,6 +13,7 @@
 
 #include "catalog/base/buffer.h"
 #include "catalog/base/value.h"
+#include "catalog/format/build/hidden.h"
 #include "node/item/reason.h"
 
 #define EDITOR_PLAN_ITEMS_MAX    1000000
@@ -113,6 +114,13 @@ static inline bool editor_item_restores(const struct editor_item *item)
 static inline bool editor_item_has_remark(const struct editor_item *item)
 {
 	return (item->flags & EDITOR_ITEM_RESTORES_OR_REMARK) != 0 && item->hidden != 0;
+}
+
+/* Whether a row is hidden in its spreadsheet, and none of its cells withholds it. */
+static inline bool editor_item_is_only_filtered(const struct editor_item *item)
+{
+	return item->hidden == CATALOG_READER_ROW_HIDDEN && item->path[0] == '\0' &&
+	       item->found[0] == '\0';
 }
 
 struct editor_plan_summary {

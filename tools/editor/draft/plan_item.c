@@ -211,7 +211,7 @@ static void take_hidden(struct editor_item *item, const struct node_outcome *out
 								   : EDITOR_OUTCOME_LEFT_OUT;
 	if (outcome->state != NODE_STATE_LISTED)
 		item->entry = EDITOR_ENTRY_NONE;
-	else if (item->action == EDITOR_ACTION_STAY && item->hidden != CATALOG_READER_ROW_HIDDEN)
+	else if (item->action == EDITOR_ACTION_STAY && !editor_item_is_only_filtered(item))
 		item->flags |= EDITOR_ITEM_UNDECIDED; /* it stays public until a decision */
 }
 

@@ -352,7 +352,7 @@ static void add_item(struct indexer *indexer, const struct editor_item *item)
 	if (has_remark)
 		add(indexer, EDITOR_LIST_HELD, NULL, 0, true);
 	else if (item->outcome != EDITOR_OUTCOME_WITHDRAW && item->hidden != 0 &&
-		 item->hidden != CATALOG_READER_ROW_HIDDEN && item->old.len > 0)
+		 !editor_item_is_only_filtered(item) && item->old.len > 0)
 		add(indexer, EDITOR_LIST_WAITING, NULL, 0, true);
 	if (editor_item_is_missing(item))
 		add(indexer, EDITOR_LIST_MISSING, NULL, 0,

@@ -762,7 +762,7 @@ static void add_staying(struct editor_review *review, struct node_view *view)
 
 	for (uint64_t i = 0; editor_plan_at(review->plan, EDITOR_OUTCOME_LEFT_OUT, i, &item) == 0;
 	     i++)
-		if (item.hidden == CATALOG_READER_ROW_HIDDEN)
+		if (editor_item_is_only_filtered(&item))
 			filtered += item.old.len > 0;
 		else if (item.hidden != 0 && item.old.len > 0 &&
 			 !(editor_item_has_remark(&item) &&

@@ -396,7 +396,7 @@ int editor_review_add_row(struct editor_review *review, struct node_view *view,
 	node_view_flag(view, "is_text", item->expected[0] == '\0');
 	node_view_text(view, "match", list->kind == EDITOR_LIST_HELD ? item->expected : "");
 	node_view_flag(view, "undecided",
-		       !editor_item_has_remark(item) &&
+		       !editor_item_has_remark(item) && item->hidden != CATALOG_READER_ROW_HIDDEN &&
 			       ((item->flags & EDITOR_ITEM_UNDECIDED) != 0 ||
 				(item->outcome == EDITOR_OUTCOME_WITHDRAW &&
 				 item->hidden == CATALOG_READER_PRIVATE) ||
