@@ -97,6 +97,7 @@ const struct node_state node_state_table[] = {
 	ROW("editor/hosted/*/exposed-key.*", DECISION, MARKER, HOSTED, ""),
 	ROW("editor/hosted/*/invitation", DECISION, ENROLMENT, HOSTED, ""),
 	ROW("editor/hosted/*/join-request.txt", DECISION, ENROLMENT, HOSTED, ""),
+	ROW("editor/hosted/*/requested-keys.json", DECISION, ENROLMENT, HOSTED, ""),
 	ROW("editor/hosted/*/application", DECISION, ENROLMENT, HOSTED, ""),
 	ROW("editor/hosted/*/next-key", DECISION, ENROLMENT, HOSTED, ""),
 	ROW("editor/hosted/*/scan-proposal*", DECISION, ENROLMENT, HOSTED, ""),

@@ -17,7 +17,8 @@ static const struct {
 	{"keys and secrets",
 	 "member.key member.key.next member.key.cancelled-* node.key node.key.next custody.key "
 	 "custody *.key.old council-spare.key application* proxy-credentials translator-key "
-	 "embedder-key tokens editor/custody-token editor/hosted/*/next-key"},
+	 "embedder-key tokens editor/custody-token editor/hosted/*/next-key "
+	 "editor/hosted/*/requested-keys.json"},
 	{"the operator's records, which every page of a removal names as not searched",
 	 "joining proxy-options container ca.pem host seen restored-keys removed-keys site watch "
 	 "words config columns editor/config editor/hosted/*/config editor/set-aside "

@@ -10,15 +10,23 @@
 
 #include <sodium.h>
 
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "catalog/ledger/charter/armour.h"
 #include "catalog/ledger/charter/join.h"
 #include "tools/editor/account/directory.h"
+#include "tools/editor/account/state.h"
 #include "tools/editor/account/store.h"
 
 #define INVITATION_FILE "invitation" /* an `admit` change without a key */
 #define NEXT_KEY_FILE   "next-key"   /* 32 bytes */
 #define FILE_BYTES_MAX  ((size_t)2 * CATALOG_JOIN_BYTES_MAX)
 #define ARMOUR          "JOIN REQUEST"
+#define KEYS_MAX        32 /* a further key replaces any one of them */
+
+static struct editor_state_file keys_file =
+	EDITOR_STATE_FILE(EDITOR_ENROLMENT_KEYS_FILE, (size_t)KEYS_MAX * 128, true);
 
 /* --- files ------------------------------------------------------------------------------------ */
 
@@ -129,6 +137,33 @@ static int read_next_key(const char *dir, const struct catalog_charter *charter,
 	return r;
 }
 
+/* A motion can name a key that the applicant has replaced before that motion reached this host. */
+static int find_earlier_key(const char *dir, const struct catalog_charter *charter,
+			    struct editor_enrolment *enrolment)
+{
+	struct catalog_value *keys = NULL;
+	int r = editor_state_read(dir, &keys_file, &keys, NULL);
+
+	for (size_t i = 0; i < catalog_value_count(keys); i++) {
+		struct catalog_key key;
+		const char *hex = "";
+
+		(void)catalog_value_at(keys, i, &hex); /* any keeper will do */
+		if (sodium_hex2bin(key.bytes, sizeof key.bytes, hex, strlen(hex), NULL, NULL,
+				   NULL) != 0 ||
+		    strlen(hex) != 2 * sizeof key.bytes ||
+		    !editor_enrolment_had_key(charter, enrolment->member, &key))
+			continue;
+		enrolment->step = EDITOR_ENROLMENT_ADMITTED;
+		enrolment->has_next_key = enrolment->has_request;
+		enrolment->next_key = enrolment->applicant.key;
+		enrolment->applicant.key = key;
+		break;
+	}
+	catalog_value_free(keys);
+	return r;
+}
+
 int editor_enrolment_read(const char *dir, const char *name, const struct catalog_charter *charter,
 			  struct editor_enrolment *ret_enrolment,
 			  struct catalog_buffer *ret_request)
@@ -160,6 +195,8 @@ int editor_enrolment_read(const char *dir, const char *name, const struct catalo
 			: has_request && editor_enrolment_had_key(charter, member, &applicant->key)
 				? EDITOR_ENROLMENT_ADMITTED
 				: EDITOR_ENROLMENT_TAKEN;
+	if (r == 0 && ret_enrolment->step == EDITOR_ENROLMENT_TAKEN)
+		r = find_earlier_key(dir, charter, ret_enrolment);
 	return r == 0 && member != NULL ? read_next_key(dir, charter, ret_enrolment) : r;
 }
 
@@ -187,6 +224,32 @@ bool editor_enrolment_has_owner(const char *dir)
 
 	catalog_buffer_close(&owner);
 	return has_owner;
+}
+
+bool editor_enrolment_was_kept(const char *dir, const struct catalog_key *key)
+{
+	struct catalog_value *keys = NULL;
+	bool was_kept = editor_state_read(dir, &keys_file, &keys, NULL) == 0 &&
+			strcmp(catalog_value_get_text(keys, editor_enrolment_key_text(key).hex),
+			       "host") == 0;
+
+	catalog_value_free(keys);
+	return was_kept;
+}
+
+const struct catalog_value *editor_enrolment_find_motion(const struct catalog_value *council,
+							 const char *key)
+{
+	const struct catalog_value *motions = catalog_value_get(council, "motions");
+
+	for (size_t i = 0; i < catalog_value_count(motions); i++) {
+		const struct catalog_value *motion = catalog_value_at(motions, i, NULL);
+
+		if (strcmp(catalog_value_get_text(motion, "state"), "open") == 0 &&
+		    catalog_values_find(catalog_value_get(motion, "changes"), "key", key) != NULL)
+			return motion;
+	}
+	return NULL;
 }
 
 /* --- changing --------------------------------------------------------------------------------- */
@@ -234,8 +297,27 @@ static bool has_replaced_key(const struct catalog_charter *charter,
 	       editor_enrolment_had_key(charter, member, &applicant->key);
 }
 
+int editor_enrolment_note_key(const char *dir, const struct catalog_key *key, bool is_kept)
+{
+	struct editor_enrolment_key_text text = editor_enrolment_key_text(key);
+	struct editor_state keys;
+	const char *dropped = "";
+	int r = editor_state_open(dir, &keys_file, &keys, NULL);
+
+	if (r == 0 && catalog_value_get(keys.map, text.hex) == NULL) {
+		if (catalog_value_count(keys.map) >= KEYS_MAX &&
+		    catalog_value_at(keys.map, 0, &dropped) != NULL)
+			catalog_value_free(catalog_value_take(keys.map, dropped));
+		catalog_map_named(&keys.map, text.hex,
+				  catalog_value_new_string(is_kept ? "host" : "member"));
+		r = editor_state_save(&keys, NULL);
+	}
+	editor_state_close(&keys);
+	return r;
+}
+
 int editor_enrolment_request(const char *dir, const struct catalog_charter *charter,
-			     struct catalog_span text, struct catalog_key *ret_key)
+			     struct catalog_span text, bool is_kept, struct catalog_key *ret_key)
 {
 	struct catalog_buffer verified = {0};
 	struct catalog_member applicant;
@@ -245,6 +327,8 @@ int editor_enrolment_request(const char *dir, const struct catalog_charter *char
 		r = verify(charter, text, &applicant, &verified);
 	if (r == 0 && has_replaced_key(charter, &applicant))
 		r = -ESTALE;
+	if (r == 0)
+		r = editor_enrolment_note_key(dir, &applicant.key, is_kept);
 	if (r == 0)
 		r = write_file(dir, EDITOR_ENROLMENT_REQUEST_FILE, catalog_buffer_span(&verified));
 	*ret_key = applicant.key;

@@ -18,6 +18,7 @@
 #include "tools/editor/signing/first_title.h"
 #include "tools/editor/signing/module.h"
 #include "tools/editor/signing/policy.h"
+#include "tools/editor/signing/state.h"
 
 #define REFRESH_S         "30"
 #define DOWNLOAD_NOTICE_S ((int64_t)30 * 24 * 3600)
@@ -45,29 +46,63 @@ static int load(struct editor_request *request, struct editor_enrolment *ret_enr
 	return r == 0 ? 0 : fail_file(request, r);
 }
 
+/* The node learns of a lost key from the member's signed details, which a newcomer lacks. */
+static bool has_lost_first_key(struct editor_request *request,
+			       const struct editor_enrolment *enrolment,
+			       const struct editor_custody *custody)
+{
+	const struct catalog_member *member = enrolment->member;
+	const struct node_error earlier = request->error;
+	const char *dir = request->editor->dir;
+	struct catalog_value *state = NULL;
+	bool is_lost;
+
+	if (member == NULL)
+		return !custody->keeps_requested &&
+		       editor_enrolment_was_kept(dir, &enrolment->applicant.key);
+	is_lost = !custody->is_kept && editor_enrolment_was_kept(dir, &member->key) &&
+		  editor_signing_ask(request, catalog_map_new(), &state) == 0 &&
+		  catalog_value_get_count(state, "size") == 0;
+	request->error = earlier;
+	catalog_value_free(state);
+	return is_lost;
+}
+
+static int read_custody(struct editor_request *request, struct editor_enrolment *ret_enrolment,
+			struct editor_custody *ret_custody)
+{
+	int r = load(request, ret_enrolment);
+	const struct editor_holders holders = {.enrolment = *ret_enrolment};
+
+	return r != 0 ? r
+		      : editor_custody_read(request->editor, request->editor->hosted,
+					    editor_holders_requested(&holders).hex, ret_custody,
+					    &request->error);
+}
+
 /* Also add "kept_request", "key_lost", "offered", "downloaded" and "file_was_used" to the view. */
 static int load_custody(struct editor_request *request, struct editor_enrolment *ret_enrolment,
 			struct editor_custody *ret_custody)
 {
-	int r = load(request, ret_enrolment);
-	const struct editor_holders holders = {.dir = request->editor->dir,
-					       .charter = request->charter,
-					       .enrolment = *ret_enrolment};
-	struct editor_enrolment_key_text requested = editor_holders_requested(&holders);
+	struct editor_holders holders = {.dir = request->editor->dir, .charter = request->charter};
+	const struct catalog_member *member;
+	int r = read_custody(request, ret_enrolment, ret_custody);
 
-	if (r == 0)
-		r = editor_custody_read(request->editor, request->editor->hosted, requested.hex,
-					ret_custody, &request->error);
+	member = ret_enrolment->member;
+	/* A restore or release 0.11.0 can forget the request for a key that the host keeps. */
+	if (r == 0 && member != NULL && ret_enrolment->step == EDITOR_ENROLMENT_TAKEN &&
+	    ret_custody->is_kept && strcmp(member->title, ret_enrolment->applicant.title) == 0 &&
+	    editor_enrolment_note_key(holders.dir, &member->key, true) == 0)
+		r = read_custody(request, ret_enrolment, ret_custody);
 	if (r != 0)
 		return r;
-	/* A restore can forget the request for a key that this editor has created. */
-	if (ret_enrolment->step == EDITOR_ENROLMENT_TAKEN && !ret_enrolment->has_request &&
-	    ret_custody->is_kept && ret_enrolment->member != NULL &&
-	    strcmp(ret_enrolment->member->title, ret_enrolment->applicant.title) == 0 &&
-	    editor_enrolment_finish(request->editor->dir) == 0)
-		ret_enrolment->step = EDITOR_ENROLMENT_MEMBER;
-	if (ret_enrolment->step == EDITOR_ENROLMENT_TAKEN) /* it is another institution's */
+	if (ret_enrolment->step == EDITOR_ENROLMENT_TAKEN) { /* it is another institution's */
 		*ret_custody = (struct editor_custody){0};
+	} else if (has_lost_first_key(request, ret_enrolment, ret_custody)) {
+		ret_custody->is_lost = ret_custody->is_kept = true;
+		ret_custody->keeps_requested |= member == NULL;
+	}
+	holders.enrolment = *ret_enrolment;
 	node_view_flag(request->view, "kept_request", ret_custody->keeps_requested);
 	node_view_flag(request->view, "key_lost", ret_custody->is_lost);
 	node_view_flag(request->view, "offered", ret_custody->is_offered);
@@ -76,6 +111,25 @@ static int load_custody(struct editor_request *request, struct editor_enrolment 
 	editor_response_add_time(request->view, "downloaded", NODE_VIEW_DATE,
 				 ret_custody->downloaded_s);
 	return 0;
+}
+
+/* Returns 1 if an open motion admits the requested key, and then adds "voting" to the view. */
+static int add_vote(struct editor_request *request, const struct editor_enrolment *enrolment)
+{
+	struct catalog_value *council = NULL;
+	int r;
+
+	if (enrolment->step != EDITOR_ENROLMENT_WAITING)
+		return 0;
+	r = editor_custody_call(request->editor, tools_call_request("council"), NULL, &council,
+				&request->error);
+	if (r == 0)
+		r = editor_enrolment_find_motion(
+			    council, editor_enrolment_key_text(&enrolment->applicant.key).hex) !=
+		    NULL;
+	node_view_flag(request->view, "voting", r == 1);
+	catalog_value_free(council);
+	return r;
 }
 
 static bool is_for_applicants(const char *path)
@@ -210,7 +264,9 @@ static int show_key(struct editor_request *request)
 	case EDITOR_ENROLMENT_WAITING:
 		node_view_flag(request->view, "has_applied",
 			       editor_enrolment_has_owner(request->editor->dir));
-		r = editor_response_header(request, "Refresh", REFRESH_S);
+		r = add_vote(request, &enrolment);
+		if (r >= 0)
+			r = editor_response_header(request, "Refresh", REFRESH_S);
 		return r != 0 ? r
 			      : editor_hosted_render(request, &enrolment, "key-waiting",
 						     NODE_WORDS("Waiting for admission"));
@@ -242,9 +298,12 @@ static int show_new(struct editor_request *request)
 	struct editor_custody custody;
 	int r = load_custody(request, &enrolment, &custody);
 
-	if (r != 0)
+	if (r == 0)
+		r = add_vote(request, &enrolment);
+	if (r < 0)
 		return r;
-	if (enrolment.step == EDITOR_ENROLMENT_UNINVITED)
+	if (r == 1 || enrolment.step == EDITOR_ENROLMENT_UNINVITED ||
+	    enrolment.step == EDITOR_ENROLMENT_TAKEN)
 		return editor_response_redirect(request, NULL, "/key");
 	if (enrolment.has_next_key && editor_request_query(request, "after")[0] != '\0')
 		return show_key(request); /* the replacement has begun already */
@@ -343,9 +402,18 @@ static int take_request(struct editor_request *request)
 	const char *text = editor_request_field(request, "request");
 	char created[2 * CATALOG_JOIN_BYTES_MAX];
 	struct editor_enrolment enrolment;
+	struct editor_custody custody;
 	struct catalog_key key;
-	int r = load(request, &enrolment);
+	int r = load_custody(request, &enrolment, &custody);
 
+	if (r == 0)
+		r = add_vote(request, &enrolment);
+	if (r == 1)
+		return editor_response_error(
+			request, 409, NODE_WORDS("Nothing was changed"),
+			NODE_WORDS(
+				"The council is voting on your key, so you cannot change it now. "
+				"You can replace it after the vote."));
 	if (r != 0)
 		return r;
 	if (chooses_custody(request)) {
@@ -360,7 +428,8 @@ static int take_request(struct editor_request *request)
 		    ? -ESTALE
 		    : editor_enrolment_request(
 			      request->editor->dir, request->charter,
-			      (struct catalog_span){(const uint8_t *)text, strlen(text)}, &key);
+			      (struct catalog_span){(const uint8_t *)text, strlen(text)},
+			      chooses_custody(request), &key);
 	if (r == -ESTALE)
 		return node_error_set(&request->error, r,
 				      "the join request does not match an open invitation");
@@ -465,7 +534,7 @@ static bool proves_key(struct editor_request *request, const struct catalog_memb
 
 	return editor_enrolment_request(request->editor->dir, request->charter,
 					(struct catalog_span){(const uint8_t *)text, strlen(text)},
-					&key) == 0 &&
+					false, &key) == 0 &&
 	       editor_enrolment_had_key(request->charter, member, &key);
 }
 
@@ -495,9 +564,11 @@ static int finish(struct editor_request *request)
 		return editor_response_redirect(request, NULL, "/key");
 	if (custody.is_kept && enrolment.step == EDITOR_ENROLMENT_ADMITTED)
 		announce_host(request);
-	r = editor_enrolment_finish(request->editor->dir);
-	if (r == 0 && !enrolment.has_next_key)
-		r = editor_enrolment_set_next_key(request->editor->dir, NULL);
+	/* The next key may be known only from the request, which is now deleted. */
+	r = editor_enrolment_set_next_key(request->editor->dir,
+					  enrolment.has_next_key ? &enrolment.next_key : NULL);
+	if (r == 0)
+		r = editor_enrolment_finish(request->editor->dir);
 	if (r != 0)
 		return fail_file(request, r);
 	if (has_opened)

@@ -7,7 +7,6 @@
 #include <sodium.h>
 
 #include "catalog/base/value_get.h"
-#include "catalog/base/values.h"
 #include "catalog/ledger/charter/armour.h"
 #include "catalog/ledger/charter/join.h"
 #include "catalog/ledger/charter/membership.h"
@@ -72,21 +71,6 @@ static int read_tenant(const struct editor_request *request, const char *name,
 	return 0;
 }
 
-const struct catalog_value *editor_application_find_motion(const struct catalog_value *council,
-							   const char *key)
-{
-	const struct catalog_value *motions = catalog_value_get(council, "motions");
-
-	for (size_t i = 0; i < catalog_value_count(motions); i++) {
-		const struct catalog_value *motion = catalog_value_at(motions, i, NULL);
-
-		if (strcmp(catalog_value_get_text(motion, "state"), "open") == 0 &&
-		    catalog_values_find(catalog_value_get(motion, "changes"), "key", key) != NULL)
-			return motion;
-	}
-	return NULL;
-}
-
 static void find_stage(const struct catalog_charter *charter,
 		       const struct editor_inbox_request *stored,
 		       const struct catalog_value *council, struct editor_application *application)
@@ -104,7 +88,7 @@ static void find_stage(const struct catalog_charter *charter,
 		application->is_confirmed =
 			(!application->is_from_tenant || stored->application.join[0] == '\0') &&
 			strcmp(application->key.hex, stored->application.confirmed_key) == 0;
-		application->motion = editor_application_find_motion(council, application->key.hex);
+		application->motion = editor_enrolment_find_motion(council, application->key.hex);
 		/* The council may have chosen another short name. */
 		is_admitted =
 			(owner != NULL && strcmp(owner->title, application->member.title) == 0) ||

@@ -67,10 +67,6 @@ void editor_application_add_progress(struct editor_request *request, struct node
 /* Whether a member has the name or key of an undecided application. */
 bool editor_application_is_taken(const struct editor_application *application);
 
-/* The open motion that admits a key in hexadecimal or gives it to a member; NULL: none. */
-const struct catalog_value *editor_application_find_motion(const struct catalog_value *council,
-							   const char *key);
-
 /* If the number of members differs from *member_count, update that and report each newly admitted
  * application to host->on_inbox, once.  Failures are logged. */
 void editor_application_notify_admitted(struct editor *host, size_t *member_count);

@@ -146,6 +146,8 @@ static int clear(struct editor_request *request, const struct editor_offer_tenan
 {
 	int r = tools_tree_remove(tenant->dir, EDITOR_STORE_DIR, &request->error);
 
+	if (r == 0)
+		r = tools_tree_remove(tenant->dir, EDITOR_ENROLMENT_KEYS_FILE, &request->error);
 	return r != 0 ? r
 		      : tools_tree_remove(tenant->dir, EDITOR_ENROLMENT_REQUEST_FILE,
 					  &request->error);

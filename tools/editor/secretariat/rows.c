@@ -103,7 +103,7 @@ static void examine_request(const struct editor_rows *rows,
 	    (!enrolment->has_next_key || enrolment->step == EDITOR_ENROLMENT_TAKEN))
 		return;
 	row->key = editor_enrolment_key_text(has_successor ? &next.key : &enrolment->next_key);
-	row->motion = editor_application_find_motion(rows->council, row->key.hex);
+	row->motion = editor_enrolment_find_motion(rows->council, row->key.hex);
 	row->stage = row->motion != NULL ? EDITOR_ROW_PROPOSED : EDITOR_ROW_NEW_KEY;
 }
 
@@ -153,8 +153,8 @@ static int add_member(struct editor_rows *rows, const struct catalog_value *item
 		row.stage = EDITOR_ROW_FORMER;
 	if (row.hosted != NULL && member->standing != CATALOG_STANDING_EXPELLED &&
 	    editor_offer_read(rows->request, name, &tenant, NULL) == 0) {
-		row.has_editor =
-			tenant.has_accounts && tenant.enrolment.step != EDITOR_ENROLMENT_TAKEN;
+		row.is_foreign = tenant.enrolment.step == EDITOR_ENROLMENT_TAKEN;
+		row.has_editor = tenant.has_accounts && !row.is_foreign;
 		if (row.stage != EDITOR_ROW_FORMER)
 			examine_request(rows, &tenant.enrolment, &row);
 	}
@@ -173,7 +173,7 @@ static void examine_key(const struct editor_rows *rows, const struct catalog_val
 
 	row->key = editor_enrolment_key_text(key);
 	row->is_confirmed = strcmp(confirmed, row->key.hex) == 0;
-	row->motion = editor_application_find_motion(rows->council, row->key.hex);
+	row->motion = editor_enrolment_find_motion(rows->council, row->key.hex);
 	if (row->motion != NULL)
 		row->stage = EDITOR_ROW_PROPOSED;
 	else if (catalog_charter_member_with_key(rows->request->charter, key) != NULL)
@@ -481,6 +481,7 @@ void editor_rows_describe(const struct editor_rows *rows, const struct editor_ro
 				 catalog_value_get_int(custody, "downloaded", 0));
 	node_view_flag(view, "is_member", row->member != NULL);
 	node_view_flag(view, "has_editor", row->has_editor);
+	node_view_flag(view, "is_foreign", row->is_foreign);
 	node_view_flag(view, "is_confirmed", row->is_confirmed);
 	node_view_flag(view, "is_asked", row->is_asked);
 	node_view_flag(view, "may_move", row->may_move && editor_outbox_is_address(row->email));

@@ -48,6 +48,7 @@ struct editor_row {
 	bool is_confirmed; /* the fingerprint of key */
 	bool is_asked;     /* the applicant has yet to answer a question */
 	bool has_editor;   /* on this host, with an account or an offer */
+	bool is_foreign;   /* the editor with its name has not shown that it has the member's key */
 	bool may_move; /* a member without a node, which an invitation would bring to this host */
 	int64_t invited_s; /* 0: the register has sent no link */
 	/* Borrowed items of the node's answers, or NULL. */
