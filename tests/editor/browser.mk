@@ -40,3 +40,4 @@ SERVICES_TESTS += %D%/usual/test_usual.py %D%/usual/test_offsite.py %D%/usual/te
 SERVICES_TESTS += %D%/usual/test_reverted_host.py %D%/usual/test_recovery_checks.py
 EXTRA_DIST += %D%/usual/repository.py
 THOROUGH_TESTS += %D%/usual/test_rebuild_export.py
+THOROUGH_TESTS += %D%/hosted/test_shared_name.py

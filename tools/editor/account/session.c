@@ -190,15 +190,16 @@ void editor_session_check_password(struct editor_request *request,
 	if (wait_s == 0 && r != -EKEYREJECTED)
 		editor_throttle_refund(throttle, key, address);
 	*ret_problem = NULL;
-	if (r == -EKEYREJECTED) {
+	if (r == -EKEYREJECTED && wrong != NULL) {
 		/* An unknown name is not recorded: it may be a password in the wrong field. */
 		editor_session_audit_failure(request, account->created_s > 0 ? account->name : "",
 					     "password");
-		request->status = 422;
+		request->status = request->status == 429 ? 429 : 422;
 		*ret_problem = wrong;
-	} else if (r != 0) {
+	} else if (r != 0 && r != -EKEYREJECTED) {
 		snprintf(wait, sizeof wait, "%u", wait_s > 0 ? wait_s : 5);
-		(void)editor_response_header(request, "Retry-After", wait); /* only a hint */
+		if (request->status != 429)
+			(void)editor_response_header(request, "Retry-After", wait); /* a hint */
 		request->status = 429;
 		*ret_problem = NODE_WORDS("Too many attempts. Wait two minutes, then try again.");
 	}

@@ -62,7 +62,8 @@ int editor_session_mark_browser(struct editor_request *request, const char *pass
 
 /* Check a password within the rate limits.  For an unknown name, account has only that name.
  * *ret_problem is NULL if the password is right.  Otherwise it is a NODE_WORDS() text, which is
- * wrong unless a limit applied, and the response's status is set. */
+ * wrong unless a limit applied, and the response's status is set.  With a wrong of NULL, a wrong
+ * password only counts towards the limits. */
 void editor_session_check_password(struct editor_request *request,
 				   const struct editor_account *account, const char *password,
 				   const char *wrong, const char **ret_problem);

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
+#include <sys/param.h>
 #include <unistd.h>
 
 #include "node/http/page/order.h"
@@ -17,6 +18,9 @@
 #include "tools/editor/http/tenants.h"
 
 #define WRONG NODE_WORDS("The user name or password is incorrect.")
+
+/* A name with more accounts, such as "admin", must be used on the page of its member. */
+static constexpr size_t CANDIDATES_MAX = 3;
 
 static const char *next_page(const struct editor_request *request)
 {
@@ -106,30 +110,12 @@ static int find_account(const char *dir, const char *name, struct editor_account
 		       : -ENOENT;
 }
 
-static int use_password(struct editor_request *request, const char **ret_problem)
-{
-	char name[EDITOR_STORE_NAME_BYTES_MAX + 1];
-	struct editor_account account;
-	int r;
-
-	editor_session_trim_name(editor_request_field(request, "name"), name);
-	r = find_account(request->editor->dir, name, &account);
-	if (r == -ENOENT || r == -EBADMSG) {
-		memset(&account, 0, sizeof account);
-		memcpy(account.name, name, sizeof name);
-	} else if (r != 0) {
-		return r;
-	}
-	editor_session_check_password(request, &account, editor_request_field(request, "password"),
-				      WRONG, ret_problem);
-	if (*ret_problem != NULL)
-		return 0;
-	r = editor_session_start(request, account.name, admit, account.password, "sign-in",
-				 "password");
-	if (r == -ENOENT)
-		*ret_problem = WRONG;
-	return r == -ENOENT ? 0 : r;
-}
+/* The editors in which a sign-in is tried.  A name can have an account in each. */
+struct candidates {
+	struct editor *editors[CANDIDATES_MAX];
+	size_t count;
+	size_t checks; /* of a wrong password, whatever count is */
+};
 
 /* Whether an editor's directory has the account that the form names. */
 static bool has_account(const struct editor_request *request, const char *dir)
@@ -143,46 +129,144 @@ static bool has_account(const struct editor_request *request, const char *dir)
 	return find_account(dir, name, &account) == 0 && account.password[0] != '\0';
 }
 
-/* The only tenant with that account, or else the request's editor.  All are searched in any case,
- * so that the time does not tell whether an account exists. */
-static struct editor *find_editor(const struct editor_request *request)
+/* Find the editors with that account, or else use the request's.  All are searched in any case, so
+ * that the time does not tell whether an account exists. */
+static struct candidates find_candidates(const struct editor_request *request)
 {
-	struct editor *editor = request->editor;
-	const char *member = NULL;
+	const char *members[CANDIDATES_MAX];
+	struct editor *host = request->editor;
+	struct candidates found = {.editors = {host}, .count = 1, .checks = 1};
 	glob_t dirs = {0};
 	size_t count = 0;
 
-	if (editor->tenants == NULL || request->user.name[0] != '\0')
-		return editor;
-	(void)tools_tree_find(editor->dir, "/" EDITOR_HOSTED_DIR "/*", &dirs); /* or none */
+	if (host->tenants == NULL || request->user.name[0] != '\0')
+		return found;
+	(void)tools_tree_find(host->dir, "/" EDITOR_HOSTED_DIR "/*", &dirs); /* or none */
 	for (size_t i = 0; i < dirs.gl_pathc; i++) {
-		if (!has_account(request, dirs.gl_pathv[i]))
+		const char *member = strrchr(dirs.gl_pathv[i], '/') + 1;
+
+		if (has_account(request, dirs.gl_pathv[i]) && editor_settings_is_member(member))
+			members[count++ % CANDIDATES_MAX] = member;
+	}
+	found.checks = MIN(dirs.gl_pathc + 1, CANDIDATES_MAX);
+	found.count = has_account(request, host->dir);
+	if (found.count + count > CANDIDATES_MAX)
+		count = 0;
+	for (size_t i = 0; i < count; i++)
+		found.count += editor_tenants_find(host->tenants, members[i],
+						   &found.editors[found.count]) == 0;
+	found.count = MAX(found.count, 1);
+	globfree(&dirs);
+	return found;
+}
+
+/* Check the password in request->editor. */
+static int check_password(struct editor_request *request, const char *name,
+			  struct editor_account *ret_account, const char **ret_problem)
+{
+	int r = find_account(request->editor->dir, name, ret_account);
+
+	if (r == -ENOENT || r == -EBADMSG) {
+		memset(ret_account, 0, sizeof *ret_account);
+		memcpy(ret_account->name, name, strlen(name));
+	} else if (r != 0) {
+		return r;
+	}
+	editor_session_check_password(request, ret_account,
+				      editor_request_field(request, "password"), WRONG,
+				      ret_problem);
+	return 0;
+}
+
+/* Take the time and the attempts of the accounts that a name does not have. */
+static void check_decoys(struct editor_request *request, const struct candidates *found,
+			 const char *name, const char **problem)
+{
+	for (size_t i = found->count; i < found->checks; i++) {
+		struct editor_account decoy = {0};
+		const char *limit = NULL;
+
+		/* No typed name starts with a space, so nothing else uses these attempts. */
+		(void)snprintf(decoy.name, sizeof decoy.name, " %c%.120s", (char)('0' + i), name);
+		editor_session_check_password(
+			request, &decoy, editor_request_field(request, "password"), NULL, &limit);
+		*problem = limit != NULL ? limit : *problem;
+	}
+}
+
+/* Sign in, and set request->editor.  Returns 1 if the password fits several accounts, of which the
+ * field "member" then selects one.  Each other account counts a failure, even if one fits. */
+static int use_password(struct editor_request *request, const struct candidates *found,
+			const char **ret_problem)
+{
+	const char *chosen = editor_request_field(request, "member"), *members[CANDIDATES_MAX];
+	char name[EDITOR_STORE_NAME_BYTES_MAX + 1], own[EDITOR_MEMBER_BYTES] = "";
+	struct editor *addressed = request->editor, *fitting = NULL;
+	struct editor_account account, accepted;
+	const char *refusal = WRONG;
+	size_t count = 0;
+	int r = 0;
+
+	editor_session_trim_name(editor_request_field(request, "name"), name);
+	if (found->count > 1)
+		(void)editor_member(addressed, own, NULL); /* or it stays empty */
+	for (size_t i = 0; r == 0 && i < found->count; i++) {
+		const char *problem = NULL;
+
+		request->editor = found->editors[i];
+		members[count] = request->editor->hosted[0] != '\0' ? request->editor->hosted : own;
+		r = check_password(request, name, &account, &problem);
+		if (problem != NULL && strcmp(problem, WRONG) != 0)
+			refusal = problem;
+		if (r != 0 || problem != NULL ||
+		    (chosen[0] != '\0' && strcmp(chosen, members[count]) != 0))
 			continue;
-		member = strrchr(dirs.gl_pathv[i], '/') + 1;
+		fitting = request->editor;
+		accepted = account;
 		count++;
 	}
-	if (!has_account(request, editor->dir) && count == 1 && editor_settings_is_member(member))
-		(void)editor_tenants_find(editor->tenants, member, &editor); /* or it stays */
-	globfree(&dirs);
-	return editor;
+	request->editor = addressed;
+	if (r != 0)
+		return r;
+	if (count == 0) {
+		check_decoys(request, found, name, &refusal);
+		*ret_problem = refusal;
+		return 0;
+	}
+	if (count > 1) {
+		struct node_view *list = node_view_list(request->view, "fitting");
+
+		for (size_t i = 0; i < count; i++)
+			node_page_member(&request->page, list, NULL, members[i]);
+		request->status = 200;
+		return 1;
+	}
+	request->editor = fitting;
+	r = editor_session_start(request, accepted.name, admit, accepted.password, "sign-in",
+				 "password");
+	if (r == -ENOENT)
+		*ret_problem = WRONG;
+	return r == -ENOENT ? 0 : r;
 }
 
 int editor_sign_in_post(struct editor_request *request)
 {
 	struct editor_challenges *issuer = &editor_session_state(request)->challenges;
+	const struct candidates found = find_candidates(request);
 	struct editor *addressed = request->editor;
 	bool is_passkey = editor_passkey_is_posted(request);
 	const char *problem = NULL;
 	int r;
 
-	request->editor = find_editor(request);
+	if (is_passkey && found.count == 1)
+		request->editor = found.editors[0];
 	r = is_passkey ? editor_passkey_sign_in(request, issuer, &problem)
-		       : use_password(request, &problem);
+		       : use_password(request, &found, &problem);
 	if (r == 0 && problem == NULL)
 		r = editor_response_return(request, NULL,
 					   request->editor == addressed ? next_page(request) : "/");
 	request->editor = addressed;
-	if (r != 0 || problem == NULL)
+	if (r < 0 || (r == 0 && problem == NULL))
 		return r;
 	return render(request, is_passkey ? "passkey" : "password", problem);
 }
