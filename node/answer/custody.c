@@ -408,6 +408,7 @@ int node_custody_create(const struct node_control_options *options,
 {
 	const char *name = options->member->name;
 	bool is_applicant = catalog_charter_member_named(options->charter, name) == NULL;
+	bool may_reuse = is_applicant && !catalog_value_get_bool(request, "fresh");
 	struct unused unused = {.options = options};
 	struct catalog_buffer text = {0};
 	int r = check_listed(options, ret_error);
@@ -425,12 +426,12 @@ int node_custody_create(const struct node_control_options *options,
 	r = node_hosting_custody_each(options->dir, name, count_unused, &unused);
 	if (r != 0)
 		return node_answer_failed(ret_error, r, READING);
-	if (!is_applicant && unused.count >= NODE_HOSTING_UNUSED_KEYS_MAX)
+	if (!may_reuse && unused.count >= NODE_HOSTING_UNUSED_KEYS_MAX)
 		return node_error_refuse(ret_error, NODE_CUSTODY_TOO_MANY_KEYS,
 					 "%s has %zu kept keys that the council has not adopted; "
 					 "ask the operator to delete those without a motion",
 					 name, unused.count);
-	if (!is_applicant || unused.count == 0)
+	if (!may_reuse || unused.count == 0)
 		r = node_hosting_custody_create(options->dir, options->custody->secret,
 						catalog_charter_federation(options->charter), name,
 						&unused.last, ret_error);

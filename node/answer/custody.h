@@ -20,10 +20,10 @@
  *
  * With the token, the connection may also send:
  *
- * custody-create {[title, country, sector]} -> {member, key, fingerprint, [request]}.  Before the
- *     admission, request is the join request in text form, and repeating this keeps the key.  For a
- *     member, each call creates another key for the council to adopt.  Refused with the kinds
- *     custody-off and too-many-keys
+ * custody-create {[title, country, sector], [fresh]} -> {member, key, fingerprint, [request]}.
+ *     Before the admission, request is the join request in text form, and repeating this keeps the
+ *     key.  With fresh or for a member, each call creates another key for the council to adopt.
+ *     Refused with the kinds custody-off and too-many-keys
  * custody-download {passphrase} -> {file: text, key, fingerprint}.  The recovery file of the key
  *     that the charter names, also during a suspension.  The passphrase has 8 to 1,024 bytes.
  *     Refused with the kinds custody-ended and too-many-downloads

@@ -371,6 +371,7 @@ static const struct node_requests_row rows[] = {
 			{"country", CATALOG_VALUE_STRING, OPTIONAL, 2},
 			{"sector", CATALOG_VALUE_STRING, OPTIONAL,
 			 CATALOG_CHARTER_SECTOR_BYTES_MAX},
+			{"fresh", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 			{"account", CATALOG_VALUE_STRING, OPTIONAL, ACCOUNT_MAX},
 			{"account_client", CATALOG_VALUE_STRING, OPTIONAL, AFTER_MAX}}},
 	{"custody-download", WRITE, SESSION(DOWNLOAD),

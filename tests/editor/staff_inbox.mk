@@ -13,3 +13,4 @@ SERVICES_TESTS += %D%/operate/test_findings.py
 THOROUGH_TESTS += %D%/usual/test_new_domain.py %D%/usual/test_stopped_host.py %D%/usual/test_lost_mirror.py
 EXTRA_DIST += %D%/front.py
 SLOW_TESTS += %D%/officers/test_joining.py
+THOROUGH_TESTS += %D%/officers/test_candidates.py

@@ -140,21 +140,11 @@ static int set_keys_aside(const struct host *host, const char *member)
 /* Move another institution's folder to NODE_STATE_SET_ASIDE. */
 static int set_aside(const struct host *host, const char *member, bool is_new)
 {
-	char dir[NODE_DATADIR_PATH_BYTES], name[128], from[128];
-	int r = editor_directory_make(host->dir, NULL, dir);
-	int to = r == 0 ? editor_directory_open(dir, strchr(NODE_STATE_SET_ASIDE, '/') + 1, true)
-			: r;
-	long long now_s = time(NULL);
+	char name[EDITOR_ENROLMENT_ASIDE_BYTES];
+	int r = is_new ? set_keys_aside(host, member) : 0;
 
-	r = to < 0 ? to : is_new ? set_keys_aside(host, member) : 0;
-	do
-		(void)snprintf(name, sizeof name, "%s.%lld", member, now_s++); /* it fits */
-	while (r == 0 && faccessat(to, name, F_OK, AT_SYMLINK_NOFOLLOW) == 0);
-	(void)snprintf(from, sizeof from, "../" EDITOR_HOSTED_DIR "/%s", member); /* likewise */
 	if (r == 0)
-		r = node_file_move(to, from, name, NODE_FILE_REPLACE);
-	if (to >= 0)
-		(void)close(to); /* a directory */
+		r = editor_enrolment_set_aside(host->dir, member, name);
 	if (r == 0)
 		tools_terminal_say(&host->call->err,
 				   "The name %s belonged to another institution. Its accounts have "

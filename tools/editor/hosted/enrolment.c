@@ -1,11 +1,13 @@
 #include "tools/editor/hosted/enrolment.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 #include <sys/file.h>
+#include <time.h>
 #include <unistd.h>
 
 #include <sodium.h>
@@ -15,9 +17,13 @@
 #include "catalog/base/values.h"
 #include "catalog/ledger/charter/armour.h"
 #include "catalog/ledger/charter/join.h"
+#include "node/file.h"
+#include "node/home/state.h"
+#include "tools/command/operate/tree.h"
 #include "tools/editor/account/directory.h"
 #include "tools/editor/account/state.h"
 #include "tools/editor/account/store.h"
+#include "tools/editor/http/settings.h"
 
 #define INVITATION_FILE "invitation" /* an `admit` change without a key */
 #define NEXT_KEY_FILE   "next-key"   /* 32 bytes */
@@ -284,6 +290,41 @@ int editor_enrolment_invite(const char *node_dir, const struct catalog_member *a
 	catalog_buffer_close(&bytes);
 	free(change);
 	return r;
+}
+
+int editor_enrolment_set_aside(const char *node_dir, const char *member,
+			       char ret_name[EDITOR_ENROLMENT_ASIDE_BYTES])
+{
+	char dir[NODE_DATADIR_PATH_BYTES], from[128];
+	int r = editor_directory_make(node_dir, NULL, dir);
+	int to = r == 0 ? editor_directory_open(dir, strchr(NODE_STATE_SET_ASIDE, '/') + 1, true)
+			: r;
+	long long now_s = time(NULL);
+
+	if (to < 0)
+		return to;
+	do
+		(void)snprintf(ret_name, EDITOR_ENROLMENT_ASIDE_BYTES, "%s.%lld", member,
+			       now_s++); /* it fits */
+	while (faccessat(to, ret_name, F_OK, AT_SYMLINK_NOFOLLOW) == 0);
+	(void)snprintf(from, sizeof from, "../" EDITOR_HOSTED_DIR "/%s", member); /* likewise */
+	r = node_file_move(to, from, ret_name, NODE_FILE_REPLACE);
+	(void)close(to); /* a directory */
+	return r;
+}
+
+bool editor_enrolment_had_owner(const char *node_dir, const char *member)
+{
+	char pattern[128];
+	glob_t found = {0};
+	size_t count;
+
+	(void)snprintf(pattern, sizeof pattern, "/" NODE_STATE_SET_ASIDE "/%s.*",
+		       member);                           /* fits */
+	(void)tools_tree_find(node_dir, pattern, &found); /* or none */
+	count = found.gl_pathc;
+	globfree(&found);
+	return count > 0;
 }
 
 /* A key that the council has replaced may be stolen. */

@@ -47,6 +47,14 @@ int editor_enrolment_read(const char *dir, const char *name, const struct catalo
  * if it still matches, and an earlier offer only if it has led to an account. */
 int editor_enrolment_invite(const char *node_dir, const struct catalog_member *applicant);
 
+/* Move the directory of a name's previous owner to NODE_STATE_SET_ASIDE, and write its new name. */
+#define EDITOR_ENROLMENT_ASIDE_BYTES 128
+int editor_enrolment_set_aside(const char *node_dir, const char *member,
+			       char ret_name[EDITOR_ENROLMENT_ASIDE_BYTES]);
+
+/* Whether such a directory exists. */
+bool editor_enrolment_had_owner(const char *node_dir, const char *member);
+
 /* Whether the invitation was for this institution, by its title and country. */
 bool editor_enrolment_describes(const struct editor_enrolment *enrolment,
 				const struct catalog_member *member);

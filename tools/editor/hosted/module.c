@@ -389,6 +389,10 @@ static int create_key(struct editor_request *request, const char *field, char *r
 		catalog_map_text(&message, "title", enrolment.applicant.title);
 		catalog_map_text(&message, "country", enrolment.applicant.country);
 		catalog_map_text(&message, "sector", enrolment.applicant.sector);
+		/* The council may still have a request of the name's previous owner. */
+		catalog_map_bool(&message, "fresh",
+				 editor_enrolment_had_owner(request->editor->node_dir,
+							    request->editor->hosted));
 	}
 	r = editor_custody_ask(request, message, &answer);
 	(void)snprintf(ret_text, room_len, "%s",

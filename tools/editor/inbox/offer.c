@@ -51,6 +51,7 @@ int editor_offer_read(const struct editor_request *request, const char *name,
 		close(fd);
 	}
 	if (r == 0 && (r = editor_inbox_get(dir, tenant->owner, &stored)) == 0) {
+		tenant->has_application = true;
 		tenant->is_offered = strcmp(stored.application.hosted, name) == 0;
 		editor_inbox_close(&stored);
 	}
@@ -69,11 +70,25 @@ static int write_owner(const struct editor_offer_tenant *tenant, const char *id)
 			       (struct catalog_span){(const uint8_t *)id, strlen(id)}, NULL);
 }
 
-/* Nobody inherits the accounts, drafts or audit log of another institution. */
+/* A declined application keeps the directory that it has used, in case it gets another offer. */
 bool editor_offer_is_free(const struct editor_offer_tenant *tenant, const char *id)
 {
 	return tenant->enrolment.member == NULL && !tenant->is_offered && !tenant->has_accounts &&
-	       (!tenant->was_used || (id != NULL && strcmp(tenant->owner, id) == 0));
+	       (!tenant->was_used || !tenant->has_application ||
+		(id != NULL && strcmp(tenant->owner, id) == 0));
+}
+
+/* Nobody inherits the drafts or audit log of another institution. */
+static int take_free(const struct editor_request *request, const struct editor_offer_tenant *tenant,
+		     const struct catalog_member *member)
+{
+	const char *node_dir = request->editor->node_dir;
+	char name[EDITOR_ENROLMENT_ASIDE_BYTES];
+	int r = tenant->was_used && !tenant->has_application
+			? editor_enrolment_set_aside(node_dir, member->name, name)
+			: 0;
+
+	return r != 0 ? r : editor_enrolment_invite(node_dir, member);
 }
 
 bool editor_offer_is_for(const struct editor_offer_tenant *tenant, const char *title)
@@ -123,7 +138,7 @@ static int make_offer(void *arg, struct editor_inbox_request *stored)
 		return -ESTALE;
 	stored->application.hosted = offer->member->name;
 	stored->application.sector = offer->member->sector;
-	r = editor_enrolment_invite(offer->request->editor->node_dir, offer->member);
+	r = take_free(offer->request, &tenant, offer->member);
 	return r != 0 ? r : write_owner(&tenant, stored->id);
 }
 
@@ -263,7 +278,7 @@ int editor_offer_invite(struct editor_request *request, const struct catalog_mem
 			    ? receive_member(request, &tenant)
 			    : -ESTALE;
 	else if (r == 0 && editor_offer_is_free(&tenant, NULL))
-		r = editor_enrolment_invite(request->editor->node_dir, member);
+		r = take_free(request, &tenant, member);
 	else if (r == 0 && !editor_offer_is_for(&tenant, member->title))
 		r = -ESTALE;
 	else if (r == 0 && (r = editor_store_each(tenant.dir, refuse_used, NULL, NULL)) == 0)

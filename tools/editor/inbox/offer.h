@@ -19,7 +19,8 @@ struct editor_offer_tenant {
 	struct editor_enrolment enrolment;
 	char owner[EDITOR_INBOX_ID_BYTES]; /* its last application */
 	bool exists, has_accounts, was_used;
-	bool is_offered; /* the owner's offer is still open */
+	bool has_application; /* the owner is still stored */
+	bool is_offered;      /* the owner's offer is still open */
 };
 
 /* Read the state of a short name.  Any join request is appended to ret_join, which may be NULL.

@@ -20,9 +20,10 @@ bool editor_invitee_is_free(const struct editor_request *request, const struct e
 	struct editor_offer_tenant tenant;
 
 	return catalog_value_get(stored->map, name) == NULL &&
-	       catalog_values_find(catalog_value_get(hosted, "members"), "name", name) == NULL &&
 	       editor_offer_read(request, name, &tenant, NULL) == 0 &&
-	       editor_offer_is_free(&tenant, NULL);
+	       editor_offer_is_free(&tenant, NULL) &&
+	       (tenant.exists ||
+		catalog_values_find(catalog_value_get(hosted, "members"), "name", name) == NULL);
 }
 
 /* Note the wanted name.  Returns 1 to show the page again. */
