@@ -9,15 +9,16 @@
 #include "node/http/page/order.h"
 
 struct item {
-	const char *value;
+	const char *value, *shown;
 	uint64_t datasets;
 };
 
 void node_groups_count(struct node_groups *groups, const char *value, uint64_t datasets)
 {
 	if (groups->error == 0)
-		groups->error = catalog_buffer_append(
-			&groups->items, &(struct item){value, datasets}, sizeof(struct item));
+		groups->error = catalog_buffer_append(&groups->items,
+						      &(struct item){value, value, datasets},
+						      sizeof(struct item));
 }
 
 void node_groups_count_sectors(struct node_groups *groups, const struct catalog_charter *charter)
@@ -35,7 +36,7 @@ void node_groups_count_sectors(struct node_groups *groups, const struct catalog_
 static int compare(const void *left, const void *right)
 {
 	const struct item *a = left, *b = right;
-	int order = strcasecmp(a->value, b->value);
+	int order = strcasecmp(a->shown, b->shown);
 
 	return order != 0 ? order : strcmp(a->value, b->value);
 }
@@ -49,14 +50,16 @@ struct node_view *node_groups_close(struct node_groups *groups, struct node_page
 
 	if (groups->error != 0)
 		node_view_fail(parent);
+	for (size_t i = 0; i < count && strcmp(key, "sectors") == 0; i++)
+		items[i].shown = node_names_sector(page, items[i].value);
 	if (count > 0)
 		qsort(items, count, sizeof *items, compare);
 	for (size_t i = 0; i < count;) {
 		struct node_view *view = node_view_map(list, NULL);
 		int64_t members = 0, with_data = 0, datasets = 0;
-		const char *value = items[i].value;
+		const char *value = items[i].value, *shown = items[i].shown;
 
-		for (; i < count && strcasecmp(items[i].value, value) == 0; i++) {
+		for (; i < count && strcasecmp(items[i].shown, shown) == 0; i++) {
 			members++;
 			with_data += items[i].datasets > 0;
 			datasets += (int64_t)items[i].datasets;

@@ -1,7 +1,7 @@
 /* node/http/page/groups.h - counts institutions by sector or country.
  *
- * Values that differ only in the case of A to Z form one group, as in the filters of the list of
- * members.
+ * Sectors whose names on the page differ only in the case of A to Z form one group, as in the
+ * filters of the list of members.
  */
 #ifndef NODE_HTTP_PAGE_GROUPS_H
 #define NODE_HTTP_PAGE_GROUPS_H

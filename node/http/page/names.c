@@ -32,12 +32,13 @@ static const char *theme_of(const char *value)
 	return label;
 }
 
-/* Only our own keys are translated.  Any other sector is the organisation's, and stays as written.
- */
-static const char *sector_of(const struct node_page *page, const char *value)
+/* Only our own keys and their titles are translated.  Any other sector is the organisation's, and
+ * stays as written. */
+const char *node_names_sector(const struct node_page *page, const char *value)
 {
 	for (size_t i = 0; i < CATALOG_THEME_INDUSTRIES; i++)
-		if (strcmp(catalog_theme_industry(i)->name, value) == 0)
+		if (strcmp(catalog_theme_industry(i)->name, value) == 0 ||
+		    strcasecmp(catalog_theme_industry(i)->title, value) == 0)
 			return node_words_text(page->words, catalog_theme_industry(i)->title);
 	return strcasecmp(value, "general") == 0
 		       ? node_words_text(page->words, NODE_WORDS("Not stated"))
@@ -252,7 +253,7 @@ const char *node_names_of(struct node_page *page, const char *facet, const char 
 	if (strcmp(facet, "frequency") == 0)
 		return frequency_of(page, value, false);
 	if (strcmp(facet, "sector") == 0)
-		return sector_of(page, value);
+		return node_names_sector(page, value);
 	if (strcmp(facet, "year") == 0)
 		return year_of(page, value, room) ? room : value;
 	if (strcmp(facet, "format") == 0)
@@ -307,12 +308,12 @@ static UScriptCode script_of(const char *text)
 void node_names_add_sector(struct node_page *page, struct node_view *parent, const char *key,
 			   const char *sector)
 {
-	const char *label = sector_of(page, sector), *recognised = "";
+	const char *label = node_names_sector(page, sector), *recognised = "";
 	const char *industry = label == sector ? catalog_sector_of_member(sector) : NULL;
 	struct node_view *view = key != NULL ? node_view_map(parent, key) : parent;
 
-	if (industry != NULL && script_of(sector_of(page, industry)) != script_of(sector))
-		recognised = sector_of(page, industry);
+	if (industry != NULL && script_of(node_names_sector(page, industry)) != script_of(sector))
+		recognised = node_names_sector(page, industry);
 	node_view_text(view, "label", label);
 	node_view_text(view, "recognised", recognised);
 }

@@ -8,7 +8,10 @@
 const char *node_names_of(struct node_page *page, const char *facet, const char *value,
 			  char room[NODE_LOCALE_NAME_BYTES]);
 
-/* Add that name to a view; "" for the value "". */
+/* The name of a member's sector, borrowed.  Sectors are the same if these differ only in case. */
+const char *node_names_sector(const struct node_page *page, const char *value);
+
+/* Add the name of a facet's value to a view; "" for the value "". */
 void node_names_add(struct node_page *page, struct node_view *parent, const char *key,
 		    const char *facet, const char *value);
 

@@ -54,6 +54,22 @@ def test_corrected_candidate(host: Server) -> None:
     assert names(check_list(host, "Pier", "desk@pier.example")) == ["pier-2"], "the operator has reserved it"
 
 
+def test_sectors(host: Server) -> None:
+    sectors = ("health", "Health and social work", "HEALTH AND SOCIAL WORK", "finance", "Finance")
+    for number, sector in enumerate(sectors):
+        key = Key(host, f"s{number}").public.hex()
+        host.fedcat("charter", "propose", "--admit", f"s{number}=S{number},country=KE,sector={sector},key={key}")
+    for language, expected in (("en", {"Health and social work": 3, "Finance and insurance": 1, "Finance": 1}),
+                               ("fr", {"Santé et action sociale": 3, "Finance et assurance": 1, "Finance": 1})):
+        page = portal(host).get("/members", {"view": "statistics", "lang": language})
+        rows = page.all("#by-sector")[0].all("tbody")[0].all("tr")[:-1]  # without "Not stated"
+        assert {row.all("th")[0].text: int(row.all("td.end")[0].text) for row in rows} == expected, page
+        assert len(rows) == len(expected)
+        for row in rows:
+            listed = page.browser.get(row.all("a")[0].attrs["href"])
+            assert len(listed.all(".members")[0].all("a")) == expected[row.all("th")[0].text], listed
+
+
 @contextlib.contextmanager
 def secretariat() -> Iterator[dict[str, object]]:
     with Server("host") as host:

@@ -111,7 +111,8 @@ static int add_members(struct node_page *page, struct catalog_txn *txn)
 		r = read_other_title(txn, member, other);
 		if (r != 0 || catalog_membership_is_former(page->reader.charter, member) ||
 		    (country[0] != '\0' && strcasecmp(code, country) != 0) ||
-		    (sector[0] != '\0' && strcasecmp(member->sector, sector) != 0) ||
+		    (sector[0] != '\0' && strcasecmp(node_names_sector(page, member->sector),
+						     node_names_sector(page, sector)) != 0) ||
 		    (text[0] != '\0' && strcasecmp(code, text) != 0 &&
 		     !node_member_search_matches(page, &query, member, other)))
 			continue;
