@@ -70,6 +70,13 @@ def test_sectors(host: Server) -> None:
             assert len(listed.all(".members")[0].all("a")) == expected[row.all("th")[0].text], listed
 
 
+def test_remind_all(host: Server) -> None:
+    host.download_links(host.upload_register(["lighthouse"]))
+    for show, reminded in (("", {"lighthouse", "quay"}), ("invited", {"lighthouse"}), ("member", {"quay"})):
+        page = host.desk.browser.get(REGISTER, {"show": show}).click(f"Remind all ({len(reminded)})")
+        assert set(host.download_links(page)) == reminded, show
+
+
 @contextlib.contextmanager
 def secretariat() -> Iterator[dict[str, object]]:
     with Server("host") as host:

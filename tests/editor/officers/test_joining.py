@@ -258,6 +258,18 @@ def test_forgotten_keys(council: Council) -> None:
             replace_key(company, "browser", "kept", True)
 
 
+def test_motion_to_end_a_membership(council: Council) -> None:
+    company = Company(council, "leaving", applies=False)
+    company.create(company.get("/key"), "kept")
+    council.adopt(council.propose(company.preview()))
+    motion = council.propose(company.row("member").click("End a membership"))
+    page = company.row("member")
+    assert "Motion to end the membership" in page.text and "Votes: 1 of 2" in page.text, page
+    assert page.link("Motion to end").endswith(motion) and "End a membership" not in page.text, page
+    council.adopt(motion)
+    assert "Motion to end" not in company.row("former").text
+
+
 def test_restore(council: Council) -> None:
     """The backup has only the first request, and the member has turned on the two-people rule."""
     host, company = council.host, Company(council, "restored", applies=False)

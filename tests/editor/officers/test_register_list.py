@@ -192,7 +192,8 @@ def test_account_without_key(links: dict[str, str]) -> None:
     assert "Institute 14 Co., Ltd." in page.text and page.all("#short-name")[0].text == "institute-14", page
     assert "第14" not in site.visitor().get("/hosted/institute-14/invitation/wrong").text
     accept(page.browser, links["institute-14"])
-    assert desk.stages(show="help") == {"institute-14": "account"} and "Remind all (199)" in amina.get(REGISTER).text
+    assert desk.stages(show="help") == {"institute-14": "account"} and "Remind all (200)" in amina.get(REGISTER).text
+    assert "Remind all (199)" in amina.get(REGISTER, {"show": "invited"}).text, "the host has no datasets"
     desk.join(page.browser, "institute-14", "第14研究院", "KE")
     assert desk.stages(show="help") == {}
     assert "+86 10 5550 0014" in amina.get(f"{REGISTER}/institute-14").all("#known-number")[0].text

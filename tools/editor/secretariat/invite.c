@@ -80,14 +80,15 @@ static bool select_row(const struct editor_rows *rows, struct editor_row *row)
 {
 	const struct editor_request *request = rows->request;
 	const struct catalog_value *entry = catalog_value_get(rows->stored.map, row->name);
+	const char *show = editor_request_query(request, "show");
 	bool is_new_here = !row->has_editor && row->stage != EDITOR_ROW_ENDED;
 	bool offers = row->may_move && editor_outbox_is_address(row->email) &&
 		      (!matches(request, "member", "") || !matches(request, "batch", "")) &&
-		      strcmp(editor_request_query(request, "show"), "member") != 0;
+		      strcmp(show, "member") != 0;
 
 	if (!(offers || editor_rows_may_invite(row)) || !matches(request, "member", row->name) ||
-	    !matches(request, "show",
-		     offers && is_new_here ? "uninvited" : editor_rows_audience(row)) ||
+	    !(offers && is_new_here ? matches(request, "show", "uninvited")
+				    : show[0] == '\0' || editor_rows_is_audience(row, show)) ||
 	    !matches(request, "batch", catalog_value_get_text(entry, "batch")))
 		return false;
 	row->may_move &= offers || !is_new_here;

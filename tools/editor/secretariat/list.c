@@ -49,9 +49,23 @@ static bool is_shown(const struct editor_rows *rows, const struct editor_row *ro
 				      q, false, &len) != NULL);
 }
 
+static int64_t count_recipients(const struct editor_rows *rows, const char *audience)
+{
+	int64_t count = 0;
+
+	for (const struct editor_row *row = rows->items; row < rows->items + rows->count; row++)
+		count += editor_rows_is_audience(row, audience) && editor_rows_may_invite(row);
+	return count;
+}
+
 static void add_totals(const struct editor_rows *rows)
 {
+	const char *show = editor_request_query(rows->request, "show");
+	const char *reminded = strcmp(show, "invited") == 0 || strcmp(show, "member") == 0
+				       ? show
+				       : EDITOR_ROWS_UNFINISHED;
 	struct node_view *view = rows->request->view, *totals = node_view_list(view, "totals");
+	struct node_view *reminder = node_view_map(view, "reminder");
 	int64_t members = 0, candidates = 0;
 
 	for (const struct editor_row *row = rows->items; row < rows->items + rows->count; row++) {
@@ -63,19 +77,17 @@ static void add_totals(const struct editor_rows *rows)
 	for (size_t i = 0; i <= EDITOR_ROW_STAGES; i++) {
 		const char *name = i < EDITOR_ROW_STAGES ? editor_row_stage_names[i] : "help";
 		struct node_view *total = node_view_map(totals, NULL);
-		int64_t count = 0, recipients = 0;
+		int64_t count = 0;
 
-		for (size_t k = 0; k < rows->count; k++) {
+		for (size_t k = 0; k < rows->count; k++)
 			count += is_in(&rows->items[k], name);
-			recipients += strcmp(editor_rows_audience(&rows->items[k]), name) == 0 &&
-				      editor_rows_may_invite(&rows->items[k]);
-		}
 		node_view_text(total, "filter", name);
 		node_view_number(total, "count", count);
-		node_view_number(total, "recipients", recipients);
-		node_view_flag(total, "current",
-			       strcmp(editor_request_query(rows->request, "show"), name) == 0);
+		node_view_number(total, "recipients", count_recipients(rows, name));
+		node_view_flag(total, "current", strcmp(show, name) == 0);
 	}
+	node_view_text(reminder, "audience", reminded);
+	node_view_number(reminder, "recipients", count_recipients(rows, reminded));
 	node_view_number(view, "members", members);
 	node_view_number(view, "candidates", candidates);
 }

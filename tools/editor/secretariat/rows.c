@@ -416,10 +416,14 @@ const struct catalog_value *editor_rows_entry(const struct editor_rows *rows,
 		       : entry;
 }
 
-const char *editor_rows_audience(const struct editor_row *row)
+bool editor_rows_is_audience(const struct editor_row *row, const char *name)
 {
-	return editor_row_stage_names[row->stage == EDITOR_ROW_ACCOUNT ? EDITOR_ROW_INVITED
-								       : row->stage];
+	enum editor_row_stage stage =
+		row->stage == EDITOR_ROW_ACCOUNT ? EDITOR_ROW_INVITED : row->stage;
+
+	if (strcmp(name, EDITOR_ROWS_UNFINISHED) == 0)
+		return stage == EDITOR_ROW_INVITED || stage == EDITOR_ROW_MEMBER;
+	return strcmp(name, editor_row_stage_names[stage]) == 0;
 }
 
 int editor_rows_put(struct editor_rows *rows, const struct editor_row *row,
@@ -450,10 +454,34 @@ bool editor_rows_may_invite(const struct editor_row *row)
 		row->stage == EDITOR_ROW_ENDED || row->stage == EDITOR_ROW_MEMBER);
 }
 
+/* The open motion that ends a membership; NULL: none. */
+static const struct catalog_value *find_ending(const struct editor_rows *rows, const char *name)
+{
+	const struct catalog_value *motions = catalog_value_get(rows->council, "motions");
+
+	for (size_t i = 0; i < catalog_value_count(motions); i++) {
+		const struct catalog_value *motion = catalog_value_at(motions, i, NULL),
+					   *changes = catalog_value_get(motion, "changes");
+		bool is_open = strcmp(catalog_value_get_text(motion, "state"), "open") == 0;
+
+		for (size_t k = 0; is_open && k < catalog_value_count(changes); k++) {
+			const struct catalog_value *change = catalog_value_at(changes, k, NULL);
+
+			if (strcmp(catalog_value_get_text(change, "member"), name) == 0 &&
+			    (strcmp(catalog_value_get_text(change, "membership"), "end") == 0 ||
+			     strcmp(catalog_value_get_text(change, "verb"), "expel") == 0))
+				return motion;
+		}
+	}
+	return NULL;
+}
+
 void editor_rows_describe(const struct editor_rows *rows, const struct editor_row *row,
 			  struct node_view *view)
 {
 	const struct catalog_value *custody = catalog_value_get(row->hosted, "custody");
+	const struct catalog_value *ending =
+		row->member != NULL ? find_ending(rows, row->name) : NULL;
 	const char *contact = editor_rows_contact(row);
 	const char *invited = catalog_value_get_text(catalog_value_get(rows->stored.map, row->name),
 						     "invited_email");
@@ -499,6 +527,8 @@ void editor_rows_describe(const struct editor_rows *rows, const struct editor_ro
 		catalog_value_get_int(editor_rows_entry(rows, row), "reminded", 0));
 	if (row->motion != NULL)
 		node_view_copy(node_view_map(view, "vote"), row->motion, "id signed needed");
+	if (ending != NULL)
+		node_view_copy(node_view_map(view, "ending"), ending, "id signed needed");
 	editor_needs_add(rows, row, view);
 	if (row->has_editor)
 		editor_recovery_add_notices(request->editor, row->name, view);

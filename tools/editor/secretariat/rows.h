@@ -78,8 +78,10 @@ const struct editor_row *editor_rows_find(const struct editor_rows *rows, const 
 const struct catalog_value *editor_rows_entry(const struct editor_rows *rows,
 					      const struct editor_row *row);
 
-/* The name of the stage whose bulk reminder reaches the row. */
-const char *editor_rows_audience(const struct editor_row *row);
+/* Whether the bulk email for a stage reaches the row.  EDITOR_ROWS_UNFINISHED stands for both the
+ * invitees without a key and the members without datasets. */
+#define EDITOR_ROWS_UNFINISHED "unfinished"
+bool editor_rows_is_audience(const struct editor_row *row, const char *name);
 
 /* Set fields of a row's entry, as editor_register_put() does. */
 int editor_rows_put(struct editor_rows *rows, const struct editor_row *row,
