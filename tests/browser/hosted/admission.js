@@ -48,7 +48,13 @@ async function expectText(user, ...texts) {
 async function propose(officer) {
 	await officer.follow(PASSKEY);
 	await officer.find("#motion[data-state=open] #voted").waitFor();
-	return new URL(officer.page.url()).pathname;
+	const path = new URL(officer.page.url()).pathname;
+	await officer.page.goBack();
+	await officer.find("#council-menu").waitFor();
+	assert.equal(await officer.page.locator("#passkey-controls").count(), 0);
+	await officer.page.goForward();
+	await officer.find("#motion").waitFor();
+	return path;
 }
 
 class Admission extends Scene {

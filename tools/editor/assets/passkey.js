@@ -172,6 +172,9 @@
 		try {
 			const fields = await (data.council ? runForCouncil : runForAccount)(data);
 			for (const [name, bytes] of Object.entries(fields)) input(name).value = encode(bytes);
+			/* A page that answered a POST is not cached, so Back would show the browser's error page. */
+			const before = /** @type {HTMLAnchorElement | null} */ (document.getElementById("before-preview"));
+			if (data.council) history.replaceState(null, "", before?.href ?? location.href);
 			form.submit();
 		} catch (error) {
 			/** @type {Record<string, string>} */
