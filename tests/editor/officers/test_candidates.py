@@ -77,6 +77,19 @@ def test_remind_all(host: Server) -> None:
         assert set(host.download_links(page)) == reminded, show
 
 
+def test_first_request_form(host: Server) -> None:
+    """A hosted member's first publication announces its inbox."""
+    company = Company(host, "tugs", invite(host, "tugs"))
+    draft = company.describe("tows")
+    assert not draft.all("#no-inbox"), draft
+    host.fedcat("charter", "propose", "--admit-request", host.dir / "editor/hosted/tugs/join-request.txt")
+    page = company.browser.wait(draft.path, lambda page: page.all("#publish-form"))
+    assert not page.all("#no-inbox"), page
+    publish(page)
+    assert company.receive_request("tows", "Port Authority").status == 200
+    assert not admit(host, "barges").describe("loads").all("#no-inbox")
+
+
 @contextlib.contextmanager
 def secretariat() -> Iterator[dict[str, object]]:
     with Server("host") as host:

@@ -160,6 +160,9 @@ bool editor_hosted_permits(struct editor_request *request)
 
 	if (load(request, &enrolment) != 0)
 		return false; /* /key reports the error */
+	node_view_flag(request->view, "will_announce_inbox",
+		       enrolment.step != EDITOR_ENROLMENT_MEMBER && !request->has_begun &&
+			       editor_signing_inbox(request->editor) != NULL);
 	if (enrolment.step >= EDITOR_ENROLMENT_ADMITTED)
 		return true;
 	is_waiting = enrolment.step == EDITOR_ENROLMENT_WAITING;

@@ -12,7 +12,8 @@ extern const struct editor_module editor_hosted_module;
 
 /* Whether a tenant may use the request's route.  An applicant that has signed its join request may
  * prepare drafts; one whose name the council gave to another key may not.  Also adds the data of
- * the page header: "applicant" (its title), "awaits_admission" and "no_menu". */
+ * the page header: "applicant" (its title), "awaits_admission" and "no_menu".
+ * "will_announce_inbox" says that the first publication, which does so, is still to come. */
 bool editor_hosted_permits(struct editor_request *request);
 
 /* Ask the council for the posted key, or with the field "keeper" for a new kept key.  Without
