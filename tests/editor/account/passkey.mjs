@@ -39,6 +39,7 @@ async function register(attestation) {
 	SCRIPT.runInNewContext({
 		atob, btoa, crypto: webcrypto,
 		window: { PublicKeyCredential: {} },
+		history: { replaceState() {} }, location: { href: "/council" },
 		navigator: { credentials: { create: async () => ({ response }) } },
 		document: { getElementById: (/** @type {string} */ id) => id === "passkey-status" ? status : { dataset, closest: () => form } },
 	});
