@@ -310,7 +310,7 @@ def test_interrupted_holds(site: Site, browser: Browser, portal: Portal) -> None
     for name in ("a", "b"):
         url, before = f"{portal.url}/{name}.csv", addresses()
         portal.table = "id,title,description,Publish on portal?\nopen,Lakes,Depths,yes\n" + "".join(
-            f"{name}{i},Survey {name}{i},Results of {name}{i},no\n" for i in range(500))
+            f"{name}{i},Survey {name}{i},Results of {name}{i},no\n" for i in range(1500))  # two requests
         page = submit(browser.get("/sources/portal"), "settings", {"url": url}) if before else connect(browser, url)
         with harvester(site):
             page = review(fetched(page))
