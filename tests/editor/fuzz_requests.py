@@ -86,7 +86,7 @@ def read_routes() -> list[Route]:
         audit = re.sub("; (no )?second: .*", "", audits.get((method, template), ""))
         assert bool(audit) == (method == "POST"), f"{method} {template}: only POST rows have an audit field"
         assert re.fullmatch("none: .+", audit) or set(audit.split()) <= set(labelled), f"no label for one of: {audit}"
-        routes.append(Route(method, template, False, "".join(own) or code["secretariat"] + code["desk"], audit))
+        routes.append(Route(method, template, False, "".join(own) or code["secretariat"] + code["staff_inbox"], audit))
     public = re.findall(r'\{"(GET|POST)", ([^,]+),', (SOURCES / "inbox/listener.c").read_text())
     assert public, "the route table of the inbox has moved"
     return routes + [Route(method, json.loads(template), True, code["inbox"]) for method, template in public]
