@@ -1,5 +1,6 @@
 libeditor_a_SOURCES += \
 	%D%/addresses.c %D%/addresses.h \
+	%D%/approval.c %D%/approval.h \
 	%D%/cache.c %D%/cache.h \
 	%D%/changes.c %D%/changes.h \
 	%D%/choices.c %D%/choices.h \

@@ -31,6 +31,7 @@
 #include "tools/editor/mail/notify.h"
 #include "tools/editor/member/hosted.h"
 #include "tools/editor/removal/places.h"
+#include "tools/editor/review/approval.h"
 #include "tools/editor/review/cache.h"
 #include "tools/editor/review/choices.h"
 #include "tools/editor/review/files.h"
@@ -43,7 +44,6 @@
 #include "tools/editor/signing/page.h"
 #include "tools/editor/signing/state.h"
 
-#define WAIT_MS   1500 /* a draft that is published within this time needs no progress page */
 #define REFRESH_S "2"
 
 #define BATCH_FORM_BYTES ((size_t)8 * 1000 * 1000) /* the largest bundle in base64, escaped */
@@ -620,43 +620,6 @@ static uint64_t read_number(const char *typed)
 	return number;
 }
 
-/* Pass an approved draft to the node or to the browser, whichever has the key. */
-static int start(struct editor_review *review, struct editor_approval *approval, bool needs_key)
-{
-	struct editor *editor = review->request->editor;
-	struct node_error *error = &review->request->error;
-	const char *id = review->draft.id;
-	struct catalog_value *batch = NULL, *details = NULL;
-	struct editor_progress progress;
-	struct editor_custody custody;
-	int r = editor_custody_read(editor, editor->hosted, NULL, &custody, error);
-
-	if (r == 0)
-		r = editor_files_keep(review, approval);
-	if (r != 0)
-		return r;
-	if (custody.is_kept)
-		details = editor_custody_first_details(review->request);
-	if (custody.is_kept && details == NULL && needs_key)
-		details = editor_custody_moved_details(review->request);
-	approval->first_details = details;
-	if (editor->hosted[0] == '\0' || custody.is_kept) {
-		r = editor_publisher_start(editor->host->publisher, editor->drafts, id, approval,
-					   error);
-		catalog_value_free(details);
-		if (r == 0) /* only waits */
-			(void)editor_publisher_progress(editor->host->publisher, id, WAIT_MS,
-							&progress);
-		return r;
-	}
-	r = editor_browser_start(editor->drafts, id, approval, error);
-	if (r == 0 && !needs_key) /* this ends the draft */
-		r = editor_browser_next(editor->drafts, id, approval->digest, approval->user,
-					&batch, error);
-	catalog_value_free(batch);
-	return r;
-}
-
 static int publish(struct editor_review *review)
 {
 	struct editor_request *request = review->request;
@@ -695,7 +658,7 @@ static int publish(struct editor_review *review)
 			return show_mistake(review, "nothing");
 		needs_key = false;
 	}
-	r = start(review, &approval, needs_key);
+	r = editor_approval_start(review, &approval, needs_key);
 	if (r == -EMEDIUMTYPE || r == -EBADE)
 		return show_mistake(review, r == -EBADE ? "cells" : "sample");
 	if (r == -ERANGE || r == -ENODATA || r == -EDQUOT)
