@@ -38,18 +38,22 @@
 
 #define BACKLOG 128
 
-/* For the tests that check the guards and the audit actions of every route. */
-static int print_routes(bool prints_audit)
+/* For the tests that check the guards and the audit actions of every route.  part is "" for the
+ * pages, "api", or "audit" for the actions of both. */
+static int print_routes(const char *part)
 {
-	static const char *const roles[] = {"none", "editor", "approver"};
+	static const char *const roles[] = {"none",    "editor",  "approver", "token",
+					    "preview", "publish", "requests"};
+	bool prints_audit = strcmp(part, "audit") == 0, prints_api = strcmp(part, "api") == 0;
 
 	for (size_t i = 0; editor_modules[i] != NULL; i++)
 		for (const struct editor_route *route = editor_modules[i]->routes;
 		     route != NULL && route->path != NULL; route++)
-			if (!prints_audit)
+			if (!prints_audit && prints_api == (strncmp(route->path, EDITOR_API,
+								    strlen(EDITOR_API)) == 0))
 				printf("%s %s %s %zu\n", route->method, route->path,
 				       roles[route->role], route->body_max);
-			else if (route->audit != NULL)
+			else if (prints_audit && route->audit != NULL)
 				printf("%s %s %s\n", route->method, route->path, route->audit);
 	return fflush(stdout) == 0 ? TOOLS_EXIT_OK : TOOLS_EXIT_FAILED;
 }
@@ -293,7 +297,7 @@ int main(int argc, char **argv)
 
 	node_crash_disable_dumps();
 	if (argc > 1 && strcmp(argv[1], "--routes") == 0)
-		return print_routes(argc > 2 && strcmp(argv[2], "audit") == 0);
+		return print_routes(argc > 2 ? argv[2] : "");
 	words = argc > 0 ? calloc((size_t)argc + 2, sizeof *words) : NULL;
 	if (words == NULL)
 		return TOOLS_EXIT_FAILED;

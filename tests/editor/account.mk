@@ -18,3 +18,6 @@ tests_fuzz_fuzz_webauthn_LDADD = $(EDITOR) $(FUZZ_ENGINE)
 FUZZ_TARGETS += tests/fuzz/fuzz_assertion
 tests_fuzz_fuzz_assertion_SOURCES = tests/fuzz/fuzz_assertion.c $(FUZZ_MAIN)
 tests_fuzz_fuzz_assertion_LDADD = $(PROGRAM) $(FUZZ_ENGINE)
+
+THOROUGH_TESTS += %D%/usual/test_tokens.py
+EXTRA_DIST += %D%/tokens.py

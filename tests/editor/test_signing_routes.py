@@ -65,7 +65,7 @@ class Source:
         """The method and path, everything that the handler leads to, and the declaration."""
         found = []
         for file, text in self.files.items():
-            for row in re.finditer(r'\{"(GET|POST)",\s+([^,]+),\s+\w+,\s+\w+,\s+(\w+),(.*?)\},\n', text, re.S):
+            for row in re.finditer(r'\{"(GET|POST|PUT)",\s+([^,]+),\s+\w+,\s+\w+,\s+(\w+),(.*?)\},\n', text, re.S):
                 handler = self.find(file, row[3])
                 assert handler, f"{file}: the handler {row[3]} was not found"
                 declared = re.search(r'EDITOR_(NO_)?SECOND\(\s*"[^"]+"', row[4])
@@ -90,7 +90,8 @@ FILES = {str(path.relative_to(TOP)): path.read_text() for path in sorted((TOP / 
 
 
 def test_all_routes_are_read() -> None:
-    served = subprocess.check_output([BUILD / "fedcat-editor", "--routes"], text=True).splitlines()
+    served = [line for part in ("", "api")
+              for line in subprocess.check_output([BUILD / "fedcat-editor", "--routes", part], text=True).splitlines()]
     source = Source({file: text for file, text in FILES.items() if not file.endswith("inbox/listener.c")})
     assert len(source.routes()) == len(served), (len(source.routes()), len(served))
     assert {'"member-set"', '"publish-begin"', '"custody-sign"'} <= signing_requests()

@@ -34,3 +34,4 @@ include $(srcdir)/tools/editor/mail/local.mk
 include $(srcdir)/tools/editor/member/local.mk
 include $(srcdir)/tools/editor/hosted/local.mk
 include $(srcdir)/tools/editor/inbox/local.mk
+include $(srcdir)/tools/editor/api/local.mk

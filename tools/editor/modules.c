@@ -1,6 +1,7 @@
 #include "tools/editor/modules.h"
 
 #include "tools/editor/account/module.h"
+#include "tools/editor/api/module.h"
 #include "tools/editor/colleague/module.h"
 #include "tools/editor/council/module.h"
 #include "tools/editor/staff_inbox/module.h"
@@ -17,12 +18,21 @@
 #include "tools/editor/workbook/module.h"
 
 const struct editor_module *const editor_modules[] = {
-	&editor_account_module,     &editor_colleague_module,
-	&editor_draft_module,       &editor_review_module,
-	&editor_upload_module,      &editor_form_module,
-	&editor_workbook_module,    &editor_staff_inbox_module,
-	&editor_secretariat_module, &editor_council_module,
-	&editor_dashboard_module,   &editor_member_module,
-	&editor_signing_module,     &editor_hosted_module,
-	&editor_source_module,      NULL,
+	&editor_account_module,
+	&editor_colleague_module,
+	&editor_draft_module,
+	&editor_review_module,
+	&editor_upload_module,
+	&editor_form_module,
+	&editor_workbook_module,
+	&editor_staff_inbox_module,
+	&editor_secretariat_module,
+	&editor_council_module,
+	&editor_dashboard_module,
+	&editor_member_module,
+	&editor_signing_module,
+	&editor_hosted_module,
+	&editor_source_module,
+	&editor_api_module,
+	NULL,
 };

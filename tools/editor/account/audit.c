@@ -55,6 +55,7 @@ static int format_line(const struct editor_audit_event *event, int64_t now_s, si
 	catalog_map_time(&line, "time", now_s);
 	add_text(&line, "action", event->action);
 	add_text(&line, "user", event->user);
+	add_text(&line, "token", event->token);
 	add_text(&line, "client", event->client);
 	add_text(&line, "draft", event->draft);
 	add_text(&line, "digest", event->digest);
@@ -127,6 +128,7 @@ static bool is_wanted(const struct catalog_value *event, const char *match)
 	    catalog_value_get(event, "action") == NULL)
 		return false;
 	return match[0] == '\0' || strcmp(catalog_value_get_text(event, "user"), match) == 0 ||
+	       strcmp(catalog_value_get_text(event, "token"), match) == 0 ||
 	       strcmp(catalog_value_get_text(event, "draft"), match) == 0;
 }
 

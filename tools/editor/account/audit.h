@@ -26,6 +26,7 @@ struct editor_audit_event {
 	 * unchanged. */
 	const char *action;
 	const char *user, *client; /* the account name and the client's IP address */
+	const char *token;         /* the name of the token with which a program acted for user */
 	const char *draft, *digest;
 	const char *detail;     /* a file name, an account name or a reason */
 	const char *const *ids; /* of the listings concerned */
@@ -37,9 +38,9 @@ struct editor_audit_event {
 int editor_audit_write(const char *dir, const struct editor_audit_event *event);
 
 /* Read at most count_max events that end before a byte offset (-1: the end), newest first.  If
- * match is not "", only events with exactly this user, draft or listing id are read.  The caller
- * owns the list *ret_events.  *ret_next is the offset for older events, or 0 if there are none.
- * Damaged lines are skipped.  Returns 0, -ENOMEM, or another errno. */
+ * match is not "", only events with exactly this user, token, draft or listing id are read.  The
+ * caller owns the list *ret_events.  *ret_next is the offset for older events, or 0 if there are
+ * none. Damaged lines are skipped.  Returns 0, -ENOMEM, or another errno. */
 int editor_audit_read(const char *dir, int64_t before, const char *match, size_t count_max,
 		      struct catalog_value **ret_events, int64_t *ret_next);
 

@@ -106,6 +106,9 @@ static const struct {
 	{"account-propose", NODE_WORDS("Proposed an account change")},
 	{"account-cancel", NODE_WORDS("Cancelled an account change")},
 	{"remove-account", NODE_WORDS("Removed an account")},
+	{"token-create", NODE_WORDS("Created a token")},
+	{"token-revoke", NODE_WORDS("Revoked a token")},
+	{"token-end", NODE_WORDS("A token has ended")},
 	{"accept-invitation", NODE_WORDS("Accepted an invitation")},
 	{"sign-in", NODE_WORDS("Signed in")},
 	{"sign-in-failed", NODE_WORDS("Sign-in failed")},
@@ -134,7 +137,7 @@ static void add_event(const struct node_page *page, struct node_view *events,
 	size_t count = 0;
 
 	node_page_label(page, item, "label", label_of(catalog_value_get_text(event, "action")));
-	node_view_copy(item, event, "user client draft digest detail");
+	node_view_copy(item, event, "user token client draft digest detail");
 	node_view_time(item, "time", NODE_VIEW_MOMENT, catalog_value_get_text(event, "time"));
 	for (size_t i = 0; i < catalog_value_count(ids); i++) {
 		const char *id = catalog_value_text(catalog_value_at(ids, i, NULL));

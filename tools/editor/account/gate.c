@@ -12,6 +12,7 @@
 
 #include "node/home/secretfile.h"
 #include "node/http/client.h"
+#include "tools/editor/account/programs.h"
 #include "tools/editor/account/recovery.h"
 #include "tools/editor/account/session.h"
 #include "tools/editor/http/response.h"
@@ -97,6 +98,7 @@ static int record_user(const struct editor_request *request, const char *action,
 {
 	const struct editor_audit_event event = {.action = action,
 						 .user = request->user.name,
+						 .token = request->user.program.name,
 						 .client = request->peer,
 						 .draft = draft,
 						 .detail = detail};
@@ -207,14 +209,13 @@ static int identify_visitor(struct editor_request *request)
 	return r;
 }
 
-int editor_gate_identify(struct editor_request *request)
+static int identify_person(struct editor_request *request)
 {
 	const char *dir = request->editor->dir, *token = editor_session_token(request);
 	const char *name = editor_gate_proxy_user(request);
 	struct editor_account account;
 	int r = name != NULL ? editor_store_read(dir, name, &account) : -ENOENT;
 
-	editor_gate_find_client(request);
 	if (r == 0 && account.is_proxy) {
 		set_token(request, &editor_session_state(request)->proxy_secret,
 			  sizeof(struct catalog_hash), account.handle);
@@ -233,4 +234,35 @@ int editor_gate_identify(struct editor_request *request)
 	request->user.reads_requests = editor_store_reads_requests(&account);
 	request->user.decides_requests = editor_store_decides_requests(&account);
 	return 0;
+}
+
+static int identify_program(struct editor_request *request)
+{
+	static const char scheme[] = "Bearer ";
+	const char *header = editor_request_header(request, "Authorization");
+	struct editor_user *user = &request->user;
+	struct editor_program_token token;
+	int r;
+
+	if (header == NULL || strncasecmp(header, scheme, sizeof scheme - 1) != 0)
+		return node_error_set(&request->error, -EKEYREJECTED,
+				      "authentication required; send the header \"Authorization: "
+				      "Bearer TOKEN\" with a token from " EDITOR_PROGRAMS_PAGE);
+	header += sizeof scheme - 1;
+	r = editor_programs_use(request->editor->dir, header + strspn(header, " "), &token,
+				&request->error);
+	if (r != 0)
+		return r;
+	snprintf(user->name, sizeof user->name, "%s", token.creator);
+	user->role = EDITOR_ROLE_APPROVER;
+	user->program = token.program;
+	user->reads_requests = user->decides_requests =
+		(token.program.rights & EDITOR_RIGHT_REQUESTS) != 0;
+	return 0;
+}
+
+int editor_gate_identify(struct editor_request *request)
+{
+	editor_gate_find_client(request);
+	return request->is_api ? identify_program(request) : identify_person(request);
 }

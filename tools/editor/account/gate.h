@@ -20,7 +20,8 @@ void editor_gate_close(struct editor *editor);
  * A visitor who is not signed in gets no name and no role, but needs a
  * token to post the sign-in form.  The server redirects such a visitor from other pages to
  * /sign-in?next=TARGET.  Behind a reverse proxy, request->peer becomes the address of its client.
- * Returns 0, or a negative errno with request->error. */
+ * In the API, only a program's token counts (programs.h), and the user is its creator.
+ * Returns 0, or a negative errno with request->error: -EKEYREJECTED without a valid token. */
 [[nodiscard]] int editor_gate_identify(struct editor_request *request);
 
 /* Only set request->peer to the address of a reverse proxy's client. */

@@ -79,7 +79,7 @@ static int admit(struct editor_account *account, void *context)
 	acceptance->is_reset = editor != editor->host && editor_recovery_is_possible(account);
 	if (acceptance->is_reset) {
 		memset(account->sessions, 0, sizeof account->sessions);
-		account->revision++;
+		account->tokens_revision = ++account->revision;
 		account->recovered = node_age_begin(editor->host->dir, (int64_t)time(NULL));
 	}
 	account->invitation = (struct editor_token){0};

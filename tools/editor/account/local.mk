@@ -13,6 +13,7 @@ libeditor_a_SOURCES += \
 	%D%/outbox.c %D%/outbox.h \
 	%D%/passkey.c %D%/passkey.h \
 	%D%/password.c %D%/password.h \
+	%D%/programs.c %D%/programs.h \
 	%D%/record.c %D%/record.h \
 	%D%/recovery.c %D%/recovery.h \
 	%D%/restored.c %D%/restored.h %D%/restored_notice.c \

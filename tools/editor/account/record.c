@@ -74,6 +74,9 @@ int editor_record_write(const struct editor_account *account, struct catalog_buf
 	catalog_map_text(&map, "email", account->email);
 	catalog_map_text(&map, "invited_email", account->invited_email);
 	catalog_map_count(&map, "revision", (uint64_t)account->revision);
+	catalog_map_count(&map, "tokens_revision", (uint64_t)account->tokens_revision);
+	catalog_map_count(&map, "request_tokens_revision",
+			  (uint64_t)account->request_tokens_revision);
 	catalog_map_text(&map, "language", account->language);
 	catalog_map_bool(&map, "declines_monthly", account->declines_monthly);
 	catalog_map_bool(&map, "requests", editor_store_reads_requests(account));
@@ -168,6 +171,8 @@ static bool read_account(const struct catalog_value *map, struct editor_account 
 		return false;
 	editor_store_set_role(account, role);
 	account->revision = read_count(map, "revision");
+	account->tokens_revision = read_count(map, "tokens_revision");
+	account->request_tokens_revision = read_count(map, "request_tokens_revision");
 	account->is_proxy = catalog_value_get_bool(map, "proxy");
 	account->declines_monthly = catalog_value_get_bool(map, "declines_monthly");
 	account->lacks_requests = catalog_value_get(map, "requests") != NULL &&

@@ -46,7 +46,7 @@ void editor_restored_find_editors(const char *host_dir, glob_t *ret_dirs)
 static int mark(struct editor_account *account, void *visit)
 {
 	account->restored = ((struct visit *)visit)->mark;
-	account->revision++; /* which ends its proposals */
+	account->tokens_revision = ++account->revision; /* which ends its proposals too */
 	account->reset = (struct editor_reset){0};
 	memset(account->sessions, 0, sizeof account->sessions);
 	if (account->invitation.hash[0] != '\0') { /* it stays visible as an expired one */

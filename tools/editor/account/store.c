@@ -209,6 +209,20 @@ static int create(const char *dir, const char *name, struct editor_account *ret_
 	return editor_store_each(dir, count_one, &count, NULL);
 }
 
+/* A right that is taken away and given again must not revive a token. */
+static int apply(struct editor_account *account, int (*change)(struct editor_account *, void *),
+		 void *context)
+{
+	bool approved = account->is_approver, decided = editor_store_decides_requests(account);
+	int r = change(account, context);
+
+	if (approved && !account->is_approver)
+		account->tokens_revision = account->revision;
+	if (decided && !editor_store_decides_requests(account))
+		account->request_tokens_revision = account->revision;
+	return r;
+}
+
 int editor_store_change(const char *dir, const char *name, bool may_create,
 			int (*change)(struct editor_account *, void *), void *context)
 {
@@ -226,7 +240,7 @@ int editor_store_change(const char *dir, const char *name, bool may_create,
 	if (may_create && (r == -ENOENT || r == -EBADMSG))
 		r = create(dir, name, &account);
 	if (r == 0)
-		r = change(&account, context);
+		r = apply(&account, change, context);
 	if (r == 0)
 		r = editor_record_write(&account, &text);
 	if (r == 0)
@@ -296,7 +310,7 @@ int editor_store_reset(struct editor_account *account, void *context)
 	account->reset = (struct editor_reset){0};
 	account->restored = (struct editor_restoration){0};
 	account->is_proxy = invitation->is_proxy;
-	account->revision++;
+	account->tokens_revision = ++account->revision;
 	if (invitation->role != NULL)
 		editor_store_set_role(account, invitation->role);
 	if (invitation->email != NULL)

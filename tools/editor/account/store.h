@@ -70,7 +70,10 @@ struct editor_account {
 	char language[EDITOR_STORE_LANGUAGE_BYTES]; /* of email; "": not chosen */
 	/* The address of the last invitation.  Unlike email, the user cannot change it. */
 	char invited_email[EDITOR_STORE_EMAIL_BYTES];
-	int64_t revision;           /* increases with each reset, restore and change of role */
+	int64_t revision; /* increases with each reset, restore and change of role */
+	/* Programs' tokens (programs.h) from before these revisions have ended: all of them, and
+	 * those with the right "requests". */
+	int64_t tokens_revision, request_tokens_revision;
 	bool is_approver, is_admin; /* an admin is also an approver */
 	bool is_proxy;              /* signs in through the sign-on proxy only */
 	bool lacks_requests;        /* see editor_store_reads_requests() */

@@ -120,15 +120,18 @@ static int refuse_origin(struct editor_request *request)
 static int refuse_method(struct editor_request *request, const struct editor_site *site,
 			 const char *path)
 {
+	static const char *const methods[] = {"GET", "POST", "PUT"};
 	const struct editor_route *route;
-	char segment[EDITOR_SEGMENT_BYTES];
-	bool gets = editor_routes_find(site->modules, "GET", path, &route, segment) == 0;
-	bool posts = editor_routes_find(site->modules, "POST", path, &route, segment) == 0;
-	int r = editor_response_header(request, "Allow",
-				       !gets   ? "POST"
-				       : posts ? "GET, HEAD, POST"
-					       : "GET, HEAD");
+	char segment[EDITOR_SEGMENT_BYTES], allowed[sizeof "GET, HEAD, POST, PUT"];
+	int r, len = 0;
 
+	for (size_t i = 0; i < sizeof methods / sizeof *methods; i++)
+		if (editor_routes_find(site->modules, methods[i], path, &route, segment) == 0)
+			len += snprintf(allowed + len, sizeof allowed - (size_t)len, "%s%s",
+					len > 0 ? ", " : "", i == 0 ? "GET, HEAD" : methods[i]);
+	if (request->is_api)
+		(void)node_error_set(&request->error, 0, "this route only accepts %s", allowed);
+	r = editor_response_header(request, "Allow", allowed);
 	return r != 0 ? r
 		      : editor_response_error(
 				request, 405, NODE_WORDS("This page cannot be opened directly"),
@@ -163,6 +166,10 @@ static int redirect_to_current_url(struct editor_exchange *exchange)
 
 static int refuse_removed_tenant(struct editor_request *request)
 {
+	if (request->is_api) {
+		(void)node_error_set(&request->error, 0, "this member is no longer hosted here");
+		return editor_response_problem(request, 410, NULL);
+	}
 	request->status = 410;
 	return editor_response_page(request, "hosting-ended",
 				    NODE_WORDS("This member is no longer hosted here"));
@@ -220,6 +227,17 @@ static bool takes_file(const struct editor_request *request)
 	       request->user.role != EDITOR_ROLE_NONE;
 }
 
+static int take_upload_slot(struct editor_exchange *exchange)
+{
+	struct editor_request *request = &exchange->request;
+
+	if (editor_tenants_begin_upload(exchange->site->tenants, request->editor) != 0)
+		return node_error_set(&request->error, -EBUSY,
+				      "too many files are being uploaded at once");
+	exchange->has_upload_slot = true;
+	return 0;
+}
+
 static int begin_body(struct editor_exchange *exchange, uint64_t len)
 {
 	struct editor_request *request = &exchange->request;
@@ -244,12 +262,8 @@ static int begin_body(struct editor_exchange *exchange, uint64_t len)
 			       ? READ_BODY
 			       : node_error_set(&request->error, -EBADMSG,
 						"unsupported Content-Type; send a form");
-	if (takes_file(request)) {
-		if (editor_tenants_begin_upload(exchange->site->tenants, request->editor) != 0)
-			return node_error_set(&request->error, -EBUSY,
-					      "too many files are being uploaded at once");
-		exchange->has_upload_slot = true;
-	}
+	if (takes_file(request) && take_upload_slot(exchange) != 0)
+		return -EBUSY;
 	exchange->multipart =
 		(struct editor_multipart){.fields = &request->form,
 					  .text_max = text_max,
@@ -269,8 +283,9 @@ bool editor_exchange_receive(struct editor_exchange *exchange, struct catalog_sp
 			catalog_buffer_reserve(&exchange->text, NODE_WIPE_RESERVED_BYTES);
 	if (exchange->body_error == 0)
 		exchange->body_error =
-			exchange->is_multipart
-				? editor_multipart_feed(&exchange->multipart, bytes)
+			exchange->is_multipart ? editor_multipart_feed(&exchange->multipart, bytes)
+			: exchange->request.upload.fd >= 0
+				? write_upload(&exchange->request, bytes)
 				: catalog_buffer_append(&exchange->text, bytes.bytes, bytes.len);
 	/* libmicrohttpd cannot respond in the middle of a body, so the rest is discarded. */
 	return exchange->received_len <=
@@ -292,6 +307,93 @@ static int finish_body(struct editor_exchange *exchange)
 		r = takes_file(request) ? create_upload(request) : -EBADMSG; /* an empty file */
 	memcpy(request->upload.name, exchange->multipart.file_name, sizeof request->upload.name);
 	return r != 0 ? r : editor_fields_finish(&request->form);
+}
+
+/* --- the API ------------------------------------------------------------------------------ */
+
+static int check_right(struct editor_request *request)
+{
+	unsigned rights = request->user.program.rights;
+	enum editor_role role = request->route->role;
+	const char *missing = NULL;
+	int r = role == EDITOR_TOKEN_PREVIEW
+			? editor_request_flag(request, "dry_run", &request->is_dry_run)
+			: 0;
+
+	if (r != 0 || role == EDITOR_TOKEN_ANY)
+		return r;
+	if (role == EDITOR_TOKEN_REQUESTS)
+		missing = (rights & EDITOR_RIGHT_REQUESTS) == 0 ? "requests" : NULL;
+	else if (request->is_dry_run)
+		missing = (rights & (EDITOR_RIGHT_PREVIEW | EDITOR_RIGHT_PUBLISH)) == 0 ? "preview"
+											: NULL;
+	else
+		missing = (rights & EDITOR_RIGHT_PUBLISH) == 0 ? "publish" : NULL;
+	return missing == NULL
+		       ? 0
+		       : node_error_set(&request->error, -EPERM,
+					"the token lacks the right \"%s\"; ask an approver for "
+					"a token that has it",
+					missing);
+}
+
+/* Identify the program, and check that it may use the route. */
+static int authorise(struct editor_exchange *exchange)
+{
+	struct editor_request *request = &exchange->request;
+	int r;
+
+	request->user = (struct editor_user){0};
+	if (request->route->role == EDITOR_ROLE_NONE)
+		return 0;
+	r = exchange->site->identify(request);
+	return r != 0 ? r : check_right(request);
+}
+
+static int admit_program(struct editor_exchange *exchange, const char *method, const char *path,
+			 uint64_t len)
+{
+	struct editor_request *request = &exchange->request;
+	int r = editor_routes_find(exchange->site->modules, method, path, &request->route,
+				   request->segment);
+
+	if (r == -ENOTSUP)
+		return refuse_method(request, exchange->site, path);
+	if (r != 0)
+		return node_error_set(&request->error, r,
+				      "no such route; see %s" EDITOR_API "v1/openapi.json",
+				      request->editor->url);
+	if ((r = authorise(exchange)) != 0)
+		return r;
+	exchange->received_max = request->route->body_max;
+	if (len > exchange->received_max)
+		return editor_response_too_large(request, len);
+	if (has_type(editor_request_header(request, "Content-Type"), "multipart/form-data")) {
+		(void)node_error_set(&request->error, 0,
+				     "send the content itself as the body, not a form; with curl, "
+				     "use --data-binary @FILE or -T FILE");
+		return editor_response_problem(request, 415, NULL);
+	}
+	if (takes_file(request) && (r = take_upload_slot(exchange)) == 0)
+		r = create_upload(request);
+	return r != 0 ? r : READ_BODY;
+}
+
+/* A body can take hours to arrive, and the token may have been revoked meanwhile. */
+static int check_program(struct editor_exchange *exchange)
+{
+	struct editor_request *request = &exchange->request;
+	int r = exchange->body_error;
+
+	request->content = catalog_buffer_span(&exchange->text);
+	if (r == 0 && request->is_post)
+		r = authorise(exchange);
+	if (r == 0 && needs_admission(exchange->site, request))
+		r = node_error_set(&request->error, -ENOKEY,
+				   "this member has not been admitted yet");
+	if (r == 0 && request->route->role != EDITOR_ROLE_NONE)
+		r = editor_member(request->editor, request->member, &request->error);
+	return r;
 }
 
 /* --- the request -------------------------------------------------------------------------- */
@@ -336,6 +438,8 @@ static int admit(struct editor_exchange *exchange, const struct editor_site *sit
 	 * removal. */
 	if (r == 0 && !request->editor->is_public && editor_request_check_host(request) == -EPERM)
 		return refuse_removed_tenant(request);
+	if (request->is_api)
+		return admit_program(exchange, method, path, len);
 	if (r == 0)
 		r = site->identify(request);
 	if (r != 0)
@@ -423,7 +527,8 @@ void editor_exchange_begin(struct editor_exchange *exchange, const struct editor
 	exchange->site = site;
 	exchange->is_begun = true;
 	exchange->has_body = len > 0 || editor_request_header(request, "Transfer-Encoding") != NULL;
-	request->is_post = strcmp(method, "POST") == 0;
+	request->is_post =
+		strcmp(method, "POST") == 0 || (request->is_api && strcmp(method, "PUT") == 0);
 	if (r == 0)
 		r = admit(exchange, site, strcmp(method, "HEAD") == 0 ? "GET" : method, len);
 	if (r != READ_BODY)
@@ -443,7 +548,7 @@ static int call_handler(struct editor_exchange *exchange)
 	if (r != 0)
 		return node_error_set(&request->error, r,
 				      "too many requests of hosted members are in progress");
-	if (exchange->site->add_menu != NULL)
+	if (exchange->site->add_menu != NULL && !request->is_api)
 		exchange->site->add_menu(request);
 	r = request->route->handle(request);
 	editor_tenants_end_handler(tenants, request->editor);
@@ -475,9 +580,18 @@ static int handle(struct editor_exchange *exchange)
 	return r != 0 ? r : call_handler(exchange);
 }
 
+static int handle_program(struct editor_exchange *exchange)
+{
+	int r = check_program(exchange);
+
+	if (exchange->body_error == -E2BIG)
+		return editor_response_too_large(&exchange->request, 0);
+	return r != 0 ? r : call_handler(exchange);
+}
+
 void editor_exchange_finish(struct editor_exchange *exchange)
 {
-	conclude(exchange, handle(exchange));
+	conclude(exchange, exchange->request.is_api ? handle_program(exchange) : handle(exchange));
 }
 
 void editor_exchange_close(struct editor_exchange *exchange)

@@ -2,7 +2,7 @@
  * and calls its handler.  The response is left in the request.
  *
  * A body is read only after the Host, the Origin and its announced size have been checked.  Only
- * signed-in users can cause a write to disk.
+ * signed-in users, and programs whose token has the route's right, can cause a write to disk.
  */
 #ifndef TOOLS_EDITOR_HTTP_EXCHANGE_H
 #define TOOLS_EDITOR_HTTP_EXCHANGE_H

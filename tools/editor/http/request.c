@@ -1,8 +1,10 @@
 #include "tools/editor/http/request.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <netdb.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 #include <unistd.h>
@@ -10,7 +12,9 @@
 #include <microhttpd.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
+#include "node/http/percent.h"
 #include "node/wipe.h"
 #include "tools/editor/http/assets.h"
 #include "tools/editor/http/embedded.h"
@@ -23,6 +27,61 @@ const char *editor_request_query(const struct editor_request *request, const cha
 const char *editor_request_field(const struct editor_request *request, const char *name)
 {
 	return editor_fields_text(&request->form, name);
+}
+
+int editor_request_flag(struct editor_request *request, const char *name, bool *ret_is_set)
+{
+	const char *text = editor_fields_at(&request->query, name, 0);
+
+	*ret_is_set = text != NULL && catalog_one_of_words(text, "true yes 1");
+	return text == NULL || *ret_is_set || catalog_one_of_words(text, "false no 0")
+		       ? 0
+		       : node_error_set(&request->error, -EINVAL, "%s must be true or false", name);
+}
+
+int editor_request_check_query(struct editor_request *request, const char *names)
+{
+	for (size_t i = 0; i < request->query.count; i++) {
+		const char *name = request->query.items[i].name;
+
+		if (!catalog_one_of_words(name, names))
+			return node_error_set(&request->error, -EINVAL,
+					      "unknown parameter \"%.60s\"; this route takes %s",
+					      name, names[0] != '\0' ? names : "none");
+		if (editor_fields_at(&request->query, name, 1) != NULL)
+			return node_error_set(&request->error, -EINVAL,
+					      "the parameter %s is given twice", name);
+	}
+	return 0;
+}
+
+int editor_request_path(struct editor_request *request, const char *name, char *ret_text,
+			size_t size)
+{
+	const char *template = request->route->path, *path = request->target;
+	size_t name_len = strlen(name), len;
+	char *text;
+	int r;
+
+	while (*template != '{' || strncmp(template + 1, name, name_len) != 0 ||
+	       template[name_len + 1] != '}') {
+		assert(strchr(template, '/') != NULL);
+		template = strchr(template, '/') + 1;
+		path = strchr(path, '/') + 1;
+	}
+	len = strcspn(path, "/?");
+	if ((text = malloc(len + 1)) == NULL)
+		return -ENOMEM;
+	if (node_http_percent_decode(path, len, 0, text) != 0)
+		r = node_error_set(&request->error, -EINVAL,
+				   "the %s in the path is not percent-encoded UTF-8", name);
+	else if ((size_t)snprintf(ret_text, size, "%s", text) >= size)
+		r = node_error_set(&request->error, -EINVAL,
+				   "the %s in the path is longer than %zu bytes", name, size - 1);
+	else
+		r = 0;
+	free(text);
+	return r;
 }
 
 const char *editor_request_header(const struct editor_request *request, const char *name)
@@ -151,6 +210,8 @@ static const char *choose_language(struct editor_request *request)
 {
 	const char *tag = editor_request_query(request, "lang");
 
+	if (request->is_api)
+		return "en";
 	if (request->editor->is_public) /* open_page() passes "lang" on */
 		return editor_request_header(request, "Accept-Language");
 	if (is_language(tag)) {
@@ -219,6 +280,8 @@ int editor_request_init(struct editor_request *request, struct editor *editor,
 	(void)MHD_get_connection_values(connection, MHD_HEADER_KIND, add_cookies,
 					&request->cookies); /* returns a count */
 	request->target = target;
+	request->is_api =
+		!editor->is_public && strncmp(target, EDITOR_API, strlen(EDITOR_API)) == 0;
 	request->status = MHD_HTTP_OK;
 	request->type = "text/html; charset=utf-8";
 	request->file_fd = request->upload.fd = -1;

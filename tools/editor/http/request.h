@@ -18,12 +18,30 @@
 
 struct MHD_Connection;
 
+enum editor_right {
+	EDITOR_RIGHT_PREVIEW = 1,
+	EDITOR_RIGHT_PUBLISH = 2,
+	EDITOR_RIGHT_REQUESTS = 4,
+};
+
+#define EDITOR_PROGRAM_ID_BYTES   17 /* each with the NUL */
+#define EDITOR_PROGRAM_NAME_BYTES 129
+
+/* A program, as its token identifies it (tools/editor/account/programs.h).  All zero: none. */
+struct editor_program {
+	char id[EDITOR_PROGRAM_ID_BYTES]; /* random hexadecimal digits; not a secret */
+	char name[EDITOR_PROGRAM_NAME_BYTES];
+	unsigned rights; /* of enum editor_right */
+	int64_t expires_s;
+};
+
 /* Filled in by tools/editor/account/gate.h. */
 struct editor_user {
 	char name[EDITOR_USER_BYTES]; /* "": not signed in */
 	enum editor_role role;
 	bool reads_requests, decides_requests;
 	char token[EDITOR_TOKEN_BYTES]; /* the form token; "": every POST is refused */
+	struct editor_program program;  /* in the API, it acts for this user */
 };
 
 struct editor_upload {
@@ -37,9 +55,12 @@ struct editor_request {
 	const struct editor_route *route;
 	const char *target;                 /* path and query, without editor->prefix */
 	char segment[EDITOR_SEGMENT_BYTES]; /* "{name}" of the route; safe as a file name */
-	bool is_post;
-	struct editor_fields query, form; /* "lang" in the query selects the language */
-	struct editor_upload upload;
+	bool is_post;                       /* also for PUT */
+	bool is_api, is_dry_run;            /* the second only with EDITOR_TOKEN_PREVIEW */
+	struct editor_fields query, form;   /* "lang" in the query selects the language */
+	struct editor_upload
+		upload; /* in the API, the body for EDITOR_BODY_UPLOAD; it has no name */
+	struct catalog_span content; /* in the API, any other body */
 	struct editor_user user;
 	char peer[INET6_ADDRSTRLEN];        /* the address of the client or its proxy */
 	char member[EDITOR_MEMBER_BYTES];   /* can be "" only on routes that need no role */
@@ -77,6 +98,19 @@ struct editor_request {
  * and absent fields, use fields.h with request->query or request->form. */
 const char *editor_request_query(const struct editor_request *request, const char *name);
 const char *editor_request_field(const struct editor_request *request, const char *name);
+
+/* For the API: read a parameter that is true, false or absent, as in the node's API.  Returns 0, or
+ * -EINVAL with request->error. */
+int editor_request_flag(struct editor_request *request, const char *name, bool *ret_is_set);
+
+/* For the API: check that the query has no parameter twice, and none but these, which are separated
+ * by spaces.  Returns as above. */
+int editor_request_check_query(struct editor_request *request, const char *names);
+
+/* For the API: decode the segment of the path that the route calls "{name}".  It is untrusted UTF-8
+ * that may contain slashes.  Returns as above, also if it needs more than size bytes. */
+int editor_request_path(struct editor_request *request, const char *name, char *ret_text,
+			size_t size);
 
 /* A header, or a cookie of editor_response_cookie(); NULL if it is absent. */
 const char *editor_request_header(const struct editor_request *request, const char *name);

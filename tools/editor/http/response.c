@@ -18,6 +18,7 @@
 #include "catalog/ledger/council/motion.h"
 #include "node/branding/branding.h"
 #include "node/http/page/names.h"
+#include "node/http/reply.h"
 #include "tools/command/call.h"
 #include "tools/editor/http/assets.h"
 #include "tools/editor/http/embedded.h"
@@ -328,8 +329,47 @@ static void begin_error(struct editor_request *request, unsigned status)
 	node_view_text(request->view, "detail", request->error.text);
 }
 
+/* Make a reply of the node's API the response, and close it.  r is the result of making it. */
+static int take_reply(struct editor_request *request, struct node_http_reply *reply, int r)
+{
+	if (r == 0)
+		r = editor_response_bytes(request, reply->type, NULL,
+					  catalog_buffer_span(&reply->body));
+	node_http_reply_close(reply);
+	return r;
+}
+
+int editor_response_json(struct editor_request *request, unsigned status,
+			 struct catalog_value *value)
+{
+	struct node_http_reply reply = {0};
+
+	request->status = status;
+	return take_reply(request, &reply, node_http_reply_json(&reply, value));
+}
+
+int editor_response_problem(struct editor_request *request, unsigned status,
+			    struct catalog_value *extra)
+{
+	struct node_http_reply reply = {0};
+	int r;
+
+	begin_error(request, status);
+	r = node_http_reply_problem(&reply, status, request->error.text, extra);
+	if (r == 0 && status == 401)
+		r = editor_response_header(request, "WWW-Authenticate", "Bearer");
+	if (r == 0 && (status == 429 || status == 503))
+		r = editor_response_header(request, "Retry-After", "60");
+	return take_reply(request, &reply, r);
+}
+
 static int finish_error(struct editor_request *request, const char *title, const char *text)
 {
+	if (request->is_api) {
+		if (request->error.text[0] == '\0')
+			(void)node_error_set(&request->error, 0, "%s. %s", title, text);
+		return editor_response_problem(request, request->status, NULL);
+	}
 	node_page_label(&request->page, request->view, "title", title);
 	node_page_label(&request->page, request->view, "text", text);
 	return editor_response_page(
@@ -399,6 +439,12 @@ int editor_response_too_large(struct editor_request *request, uint64_t len)
 	bool is_list = strcmp(request->route->path, "/upload") == 0;
 	struct node_view *sizes;
 
+	if (request->is_api) {
+		(void)node_error_set(&request->error, 0,
+				     "the body is larger than %zu bytes; send less data at once",
+				     request->route->body_max);
+		return editor_response_problem(request, 413, NULL);
+	}
 	begin_error(request, 413);
 	sizes = node_view_map(request->view, "sizes");
 	node_view_bytes(sizes, "size", len <= INT64_MAX ? (int64_t)len : 0);
@@ -515,6 +561,8 @@ int editor_response_failure(struct editor_request *request, int code)
 	const struct failure *failure = find_failure(code);
 	const char *text = failure->text;
 
+	if (code == -EKEYREJECTED && request->is_api && request->user.role == EDITOR_ROLE_NONE)
+		return editor_response_problem(request, 401, NULL);
 	if (code == -ETOOMANYREFS || code == -EXFULL)
 		return explain_drafts_limit(request, failure);
 	if (failure->status >= 500) {

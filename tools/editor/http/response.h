@@ -36,18 +36,27 @@ int editor_response_bytes(struct editor_request *request, const char *type, cons
 int editor_response_file(struct editor_request *request, const char *type, const char *name,
 			 int fd);
 
+/* For the API: send a value as JSON.  It is taken, and NULL is -ENOMEM. */
+int editor_response_json(struct editor_request *request, unsigned status,
+			 struct catalog_value *value);
+
+/* For the API: send request->error as the node's problem details (node/http/reply.h), with the
+ * fields of the map extra, which is taken and may be NULL. */
+int editor_response_problem(struct editor_request *request, unsigned status,
+			    struct catalog_value *extra);
+
 /* Add only the header that names a download. */
 int editor_response_attachment(struct editor_request *request, const char *name);
 
 /* Show an error page.  title and text are NODE_WORDS() texts; request->error, unless it is empty,
- * appears as the English detail. */
+ * appears as the English detail.  In the API, this and the next functions send problem details. */
 int editor_response_error(struct editor_request *request, unsigned status, const char *title,
 			  const char *text);
 
-/* Show the error page for a handler's result: -ENOENT 404, -EPERM 403, -EINVAL and -EBADMSG 400,
- * -E2BIG 413, -ESTALE 409, -EUSERS 429, -ENOSPC 507, -EBUSY 503, -ENOTCONN and -EPIPE 503 (the node
- * is down), otherwise 500.  After a 5xx status, the user can send the form again without retyping
- * it. */
+/* Show the error page for a handler's result: -EKEYREJECTED 401 (API), -ENOENT 404, -EPERM 403,
+ * -EINVAL and -EBADMSG 400, -E2BIG 413, -ESTALE 409, -EUSERS 429, -ENOSPC 507, -EBUSY 503,
+ * -ENOTCONN and -EPIPE 503 (the node is down), otherwise 500.  After a 5xx status, the user can
+ * send the form again without retyping it. */
 int editor_response_failure(struct editor_request *request, int code);
 
 /* For the server: show that the session has ended or the form token is outdated, and offer to send

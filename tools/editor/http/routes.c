@@ -36,12 +36,27 @@ void editor_routes_close(const struct editor_module *const *modules, struct edit
 	close_modules(modules, count, editor);
 }
 
+static bool matches_in_api(const char *template, const char *path)
+{
+	while (*template != '\0' && *path != '\0') {
+		if (*template == '{' && *path != '/') {
+			template += strcspn(template, "/");
+			path += strcspn(path, "/");
+		} else if (*template++ != *path++) {
+			return false;
+		}
+	}
+	return *template == *path;
+}
+
 /* Whether path matches a template.  *ret_len is the length of the segment for "{name}", or 0. */
 static bool matches(const char *template, const char *path, size_t *ret_len)
 {
 	size_t start = strcspn(template, "{");
 
 	*ret_len = 0;
+	if (strncmp(template, EDITOR_API, strlen(EDITOR_API)) == 0)
+		return matches_in_api(template, path);
 	if (template[start] == '\0')
 		return strcmp(template, path) == 0;
 	if (strncmp(template, path, start) != 0)
@@ -70,7 +85,8 @@ int editor_routes_find(const struct editor_module *const *modules, const char *m
 			if (strcmp(route->method, method) != 0) {
 				r = r == 0 ? 0 : -ENOTSUP;
 			} else if (r != 0 || len == 0) {
-				memcpy(ret_segment, path + strcspn(route->path, "{"), len);
+				memcpy(ret_segment,
+				       path + (len > 0 ? strcspn(route->path, "{") : 0), len);
 				ret_segment[len] = '\0';
 				*ret_route = route;
 				r = 0;

@@ -8,6 +8,9 @@
  *
  * Before it calls a handler, the server checks the Host, the user's role and the size of the body,
  * and for a POST also the Origin and the form token (the partial "token" writes its field).
+ *
+ * Paths below EDITOR_API are for programs.  There, the server checks a bearer token instead of the
+ * cookie, the Origin and the form token.  It does not parse the body, and its errors are JSON.
  */
 #ifndef TOOLS_EDITOR_HTTP_ROUTES_H
 #define TOOLS_EDITOR_HTTP_ROUTES_H
@@ -30,31 +33,39 @@
 #define EDITOR_SECOND(person)    "; second: " person
 #define EDITOR_NO_SECOND(reason) "; no second: " reason
 
+#define EDITOR_API "/api/"
+
 #define EDITOR_SEGMENT_BYTES 129 /* with the NUL */
 
 struct editor;
 struct editor_request;
 
-/* Each role includes those before it. */
+/* Each role of a person includes those before it. */
 enum editor_role {
 	EDITOR_ROLE_NONE, /* not signed in */
 	EDITOR_ROLE_EDITOR,
 	EDITOR_ROLE_APPROVER,
+	/* No person has the following.  They say which token a route of the API needs. */
+	EDITOR_TOKEN_ANY,
+	EDITOR_TOKEN_PREVIEW, /* "publish"; for request->is_dry_run, "preview" is enough */
+	EDITOR_TOKEN_PUBLISH,
+	EDITOR_TOKEN_REQUESTS,
 };
 
 struct editor_route {
-	const char *method; /* "GET", which also answers HEAD, or "POST" */
+	const char *method; /* "GET", which also answers HEAD, "POST", or in the API "PUT" */
 	/* At most one "{name}", which matches a segment of letters, digits, "-" and "_".  After it,
-	 * a final "*" matches any last segment.  A row without a name has priority. */
+	 * a final "*" matches any last segment.  A row without a name has priority.  In the
+	 * API, each "{name}" matches any segment; see editor_request_path(). */
 	const char *path;
 	enum editor_role role;
 	size_t body_max;
 	/* Returns the result of a function of response.h, or a negative errno with details in
 	 * request->error; see editor_response_failure(). */
 	int (*handle)(struct editor_request *request);
-	/* For POST, the actions that the handler can write to the audit log, separated by spaces,
-	 * or EDITOR_NO_AUDIT().  tests/editor/fuzz_requests.py compares them with the log.  NULL
-	 * for GET. */
+	/* For POST and PUT, the actions that the handler can write to the audit log, separated by
+	 * spaces, or EDITOR_NO_AUDIT().  tests/editor/fuzz_requests.py compares them with the log.
+	 * NULL for GET. */
 	const char *audit;
 };
 

@@ -1,0 +1,16 @@
+#include "tools/editor/api/module.h"
+
+#include "tools/editor/api/tokens.h"
+
+static const struct editor_route routes[] = {
+	{"GET", "/settings/tokens", EDITOR_ROLE_APPROVER, 0, editor_api_tokens_show, NULL},
+	{"POST", "/settings/tokens", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM,
+	 editor_api_tokens_create, "token-create"},
+	{"POST", "/settings/tokens/revoke", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM,
+	 editor_api_tokens_revoke, "token-revoke"},
+
+	{"GET", "/api/v1/token", EDITOR_TOKEN_ANY, 0, editor_api_tokens_describe, NULL},
+	{0},
+};
+
+const struct editor_module editor_api_module = {.routes = routes};
