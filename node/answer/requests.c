@@ -533,6 +533,7 @@ static const struct node_requests_row rows[] = {
 	 .effects = SIGNS | REVOCABLE,
 	 .parameters = {{"items", CATALOG_VALUE_LIST, OPTIONAL, 0},
 			{"withdraw_missing", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+			{"only_restrict", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 			{"absent_terms", CATALOG_VALUE_STRING, OPTIONAL, NAME_BYTES},
 			{"withdraw_percent", CATALOG_VALUE_INT, OPTIONAL, 0},
 			{"from_portal", CATALOG_VALUE_BOOL, OPTIONAL, 0},

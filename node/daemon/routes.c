@@ -740,7 +740,8 @@ static const struct node_http_route writes[] = {
 	{.method = "POST",
 	 .path = "/api/v1/listings",
 	 .forms = {NODE_HTTP_REQUEST_JSON},
-	 .parameters = "source dry_run withdraw_missing map answer default release absent_terms",
+	 .parameters = "source dry_run strict withdraw_missing map answer default release "
+		       "absent_terms",
 	 .repeated = "map answer default release",
 	 .body_max = NODE_HTTP_PUSH_LINES_MAX,
 	 .answer = node_http_upload_answer,

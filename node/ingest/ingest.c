@@ -194,7 +194,7 @@ static int end(struct node_ingest *run, const char *why, struct catalog_value **
 		     (run->ending != NODE_INGEST_WHOLE || why[0] != '\0' || run->is_rehearsal);
 	struct catalog_value *request = node_ingest_state_request(
 		run->ending == NODE_INGEST_BAD_RECORD ? "publish-abort" : "publish-end");
-	bool refuses = strcmp(missing_answer(run), "refuse") == 0;
+	bool refuses = strcmp(missing_answer(run), "refuse") == 0 && !run->only_restricts;
 	const char *purpose;
 	int r;
 
@@ -253,6 +253,8 @@ static int begin(struct node_ingest *run, char ret_member[CATALOG_MEMBER_NAME_BY
 				  catalog_map_of("by", catalog_value_new_string("harvest")));
 	catalog_map_optional(&request, "absent_terms",
 			     node_ingest_given_value(run->given, "absent-terms"));
+	if (run->only_restricts)
+		catalog_map_bool(&request, "only_restrict", true);
 	catalog_map_bool(&request, "yes", run->options.yes);
 	catalog_map_bool(&request, "dry", run->is_dry);
 	if (is_from_portal(run) || node_closed_links_has_portal(run->settings))

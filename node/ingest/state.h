@@ -115,6 +115,7 @@ struct node_ingest {
 	bool is_dry;
 	bool is_rehearsal;   /* it only finds the missing listings */
 	bool is_unconfirmed; /* they could not be confirmed to be gone, so they stay */
+	bool only_restricts; /* it signs only stricter terms and withdrawals of private records */
 
 	/* From node_ingest_prepare(). */
 	struct catalog_value *settings; /* of the source; NULL for whole listings */

@@ -11,10 +11,12 @@ struct node_policy {
 	bool permits_duplicates; /* of another source's listings */
 	bool absence_removes;    /* a restriction that a record lacks */
 	bool is_from_portal;     /* the whole input comes from public servers */
+	bool only_restricts; /* a new or changed record is left out, except for stricter terms */
 };
 
-/* Read "review", "verified", "erase_older", "yes", "absent_terms" and "from_portal" of a request.
- * The last two have the defaults of the source, whose settings may be NULL. */
+/* Read "review", "verified", "erase_older", "yes", "only_restrict", "absent_terms" and
+ * "from_portal" of a request.  The last two have the defaults of the source, whose settings may be
+ * NULL. */
 struct node_policy node_policy_decode(const struct catalog_value *request,
 				      const struct catalog_value *settings, bool has_public_portal);
 

@@ -23,7 +23,8 @@
  * the approver saw.  Step 2 then runs on a copy, and can only make the item stale.
  *
  * If the row had been held, step 2 would have ended with HELD.  Its record would then be merged on
- * trial, taking only stricter terms, and the outcome would have that listing as `restricted`.
+ * trial, taking only stricter terms, and the outcome would have that listing as `restricted`.  The
+ * policy only_restricts treats every changed record like that.
  *
  * INVARIANTS
  *
@@ -188,6 +189,22 @@ static int restrict_listing(struct node_evaluation *evaluation)
 	}
 	node_source_step_close(&trial);
 	return r;
+}
+
+/* Leave out a record that would be published.  Its row is not stored, so that the next run finds
+ * the same changes again. */
+static int postpone(struct node_evaluation *evaluation)
+{
+	struct node_source_step *step = &evaluation->step;
+	bool is_listed = step->outcome.verdict == NODE_VERDICT_CHANGED;
+
+	if (!is_listed && step->outcome.verdict != NODE_VERDICT_NEW)
+		return 0;
+	step->outcome.verdict = NODE_VERDICT_LEFT_OUT;
+	step->outcome.listing = NULL;
+	step->queue.len = 0;
+	catalog_map_drop(&step->merged.loosened);
+	return is_listed && !node_item_is_approved(step->item) ? restrict_listing(evaluation) : 0;
 }
 
 /* --- 4. the verdict --------------------------------------------------------------------------- */
@@ -395,6 +412,8 @@ int node_evaluate(struct node_evaluation *evaluation, struct catalog_txn *txn,
 		r = give_verdict(evaluation);
 	if (r == 0 && restricts(step))
 		r = restrict_listing(evaluation);
+	if (r == 0 && step->source->policy.only_restricts)
+		r = postpone(evaluation);
 	if (r == 0 && step->source->policy.erases_older)
 		r = node_source_step_older(step, &step->outcome);
 	if (r != 0)

@@ -208,7 +208,8 @@ static int store_result(struct catalog_txn *txn, void *arg)
 
 	if (settings != NULL)
 		catalog_value_free(catalog_value_take(settings, "rebuilt"));
-	catalog_map_put(&r, settings, "has_run", catalog_value_new_bool(true));
+	if (!source->policy.only_restricts) /* otherwise the next run must still adopt listings */
+		catalog_map_put(&r, settings, "has_run", catalog_value_new_bool(true));
 	if (ending->has_opaque_ids &&
 	    (source->kind == NODE_SOURCE_KIND_AUTOMATIC || source->kind == NODE_SOURCE_KIND_CONFIG))
 		catalog_map_put(&r, settings, "has_opaque_ids", catalog_value_new_bool(true));

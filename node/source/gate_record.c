@@ -346,8 +346,8 @@ static int merge(struct node_source_step *step, const struct catalog_value *take
 
 	gate.missed = missed;
 	gate.take = take;
-	if (r == 0 &&
-	    (has_source || has_erased || node_gate_terms_differ(step->last, step->offered)))
+	if (r == 0 && (has_source || has_erased || step->is_held ||
+		       node_gate_terms_differ(step->last, step->offered)))
 		r = node_merge_record(&input, merged);
 	if (r == 0 && has_source && step->unlinked != NULL && merged->base.len > 0)
 		r = identify_with_links(step);
@@ -360,7 +360,7 @@ static int merge(struct node_source_step *step, const struct catalog_value *take
 	catalog_value_free(choices);
 	if (!has_source) {
 		merged->base.len = 0;
-		if (merged->reason == NODE_REASON_NONE)
+		if (merged->reason == NODE_REASON_NONE && !step->is_held)
 			catalog_map_drop(&merged->listing);
 	}
 	return r;

@@ -144,6 +144,7 @@ THOROUGH_TESTS += %D%/source/test_source_links.sh
 THOROUGH_TESTS += %D%/source/test_source_markers.sh
 THOROUGH_TESTS += %D%/source/test_source_questions.sh
 THOROUGH_TESTS += %D%/source/test_source_shape.sh
+THOROUGH_TESTS += %D%/source/test_source_strict.sh
 THOROUGH_TESTS += %D%/source/test_source_rules.sh %D%/source/test_source_claims.sh
 THOROUGH_TESTS += %D%/source/test_source_chosen.sh
 THOROUGH_TESTS += %D%/source/test_source_automatic.sh

@@ -92,6 +92,10 @@ static const struct parameter {
 	{"reason", "Reason for the withdrawal, which is shown publicly.", NULL},
 	{"source", "Name of the source whose layout, mapping and ids apply to the file.", NULL},
 	{"dry_run", "Return the report without changing anything.", "true false"},
+	{"strict",
+	 "Publish nothing new, and respond with 422, if a record is rejected or a question is "
+	 "open. Listings of private records are still withdrawn, and stricter terms are signed.",
+	 "true false"},
 	{"withdraw_missing", "Withdraw the listings that the file lacks.", "true false"},
 	{"map", "COLUMN=PROPERTY: the property that a column of a table gives.", NULL},
 	{"answer",

@@ -24,6 +24,9 @@ struct upload {
 	struct node_ingest_input input;
 	struct node_ingest_part part;
 	struct node_body_lines lines;
+	bool is_strict;
+	bool fails_strict; /* a record is rejected or a question is open, so nothing new is signed
+			    */
 };
 
 /* --- the request ------------------------------------------------------------------------------ */
@@ -68,6 +71,8 @@ static int read_parameters(struct upload *upload)
 	r = read_flag(upload, "dry_run", &run->is_dry);
 	if (r == 0)
 		r = read_flag(upload, "withdraw_missing", &run->options.withdraws);
+	if (r == 0)
+		r = read_flag(upload, "strict", &upload->is_strict);
 	return r != 0 ? r : node_ingest_given_check(&upload->given);
 }
 
@@ -210,7 +215,15 @@ static int respond(struct upload *upload, const struct node_ingest_result *resul
 		      catalog_value_get_count(report, "rejected"));
 	complete(&report);
 	if (run->ending == NODE_INGEST_NODE) /* it has refused the withdrawals */
-		r = node_http_reply_problem(reply, 409, run->error.text, report);
+		r = node_http_reply_problem(reply, upload->fails_strict ? 422 : 409,
+					    run->error.text, report);
+	else if (upload->fails_strict)
+		r = node_http_reply_problem(
+			reply, 422,
+			"a record was rejected or a question is open, and strict is set, so "
+			"nothing "
+			"new was published; see \"rejections\" and \"questions\"",
+			report);
 	else if (catalog_value_get_count(report, "missing") > 0)
 		r = node_http_reply_problem(reply, 409, result->why, report);
 	else if (node_ingest_check_columns(run) != 0)
@@ -227,12 +240,49 @@ static int respond(struct upload *upload, const struct node_ingest_result *resul
 	return r == 0 ? 0 : node_ingest_state_no_memory(run);
 }
 
+static bool needs_person(const struct catalog_value *report)
+{
+	return catalog_value_get_count(report, "rejected") > 0 ||
+	       catalog_value_count(catalog_value_get(report, "questions")) > 0;
+}
+
+/* Make a dry run first, because signed entries cannot be undone.  If that needs a person, the real
+ * run only restricts, and keeps the missing listings.  Its report then gets the questions of the
+ * dry run, which include the one about those listings. */
+static int publish_strictly(struct upload *upload, struct node_ingest_result *ret_result)
+{
+	struct node_ingest *run = &upload->run;
+	struct catalog_value *rehearsal;
+	bool is_dry = run->is_dry;
+	int r;
+
+	run->is_dry = true;
+	r = node_ingest_publish(run, ret_result);
+	if (r != 0 || node_ingest_report_is_cut_short(run) || ret_result->report == NULL ||
+	    run->ending == NODE_INGEST_BAD_FILE || run->ending == NODE_INGEST_INTERRUPTED)
+		return r;
+	rehearsal = ret_result->report;
+	upload->fails_strict = needs_person(rehearsal);
+	if (is_dry)
+		return 0;
+	run->is_dry = false;
+	run->only_restricts = upload->fails_strict;
+	run->options.withdraws &= !upload->fails_strict;
+	r = node_ingest_publish(run, ret_result);
+	if (r == 0 && upload->fails_strict)
+		catalog_map_value(&ret_result->report, "questions",
+				  catalog_value_take(rehearsal, "questions"));
+	catalog_value_free(rehearsal);
+	return r;
+}
+
 static int publish(struct upload *upload, struct node_http_reply *reply)
 {
 	struct node_ingest *run = &upload->run;
 	struct node_ingest_result result;
 	struct node_error cause;
-	int r = node_ingest_publish(run, &result);
+	int r = upload->is_strict ? publish_strictly(upload, &result)
+				  : node_ingest_publish(run, &result);
 
 	if (r != 0)
 		return r;
@@ -246,7 +296,7 @@ static int publish(struct upload *upload, struct node_http_reply *reply)
 				   run->is_dry || run->tally.read == 0
 					   ? "nothing was changed"
 					   : "the records before the error were published");
-	else if (run->tally.read == 0 && !run->options.withdraws)
+	else if (run->tally.read == 0 && !run->options.withdraws && !upload->fails_strict)
 		r = node_error_set(&run->error, -EBADMSG,
 				   "the request body contains no listings; send one {\"id\": ..., "
 				   "\"listing\": {...}} per line, as written by 'fedcat export "
