@@ -33,6 +33,7 @@ DATA_TABLES += $(HARVEST_TABLES)
 nodist_libtools_a_SOURCES += $(HARVEST_TABLES)
 libtools_a_SOURCES = \
 	%D%/command/prove/belief.c %D%/command/prove/belief.h \
+	%D%/command/get/credentials.c %D%/command/get/credentials.h \
 	%D%/command/get/files.c %D%/command/get/files.h \
 	%D%/command/get/folder.c %D%/command/get/folder.h \
 	%D%/command/get/get.c %D%/command/get/get.h \

@@ -25,7 +25,7 @@
 #include "tools/web/link_header.h"
 #include "tools/web/outgoing.h"
 
-#define LOOPBACK_URL    "http?(s)://@(localhost|127.+([0-9.])|?::1?)[:/]*"
+#define LOOPBACK_URL    "http?(s)://@(localhost|127.+([0-9.])|?::1?)?([:/?#]*)"
 #define CONNECT_SECONDS 15
 #define SLOW_SECONDS    120
 #define SLOW_BYTES      10 /* per second */
@@ -240,7 +240,7 @@ static int make_headers(const struct tools_web_request *request, struct curl_sli
 						: NULL},
 		    {"Content-Type", request->body != NULL ? request->type : NULL}};
 	struct curl_slist *headers = NULL, *more;
-	char line[400];
+	char line[TOOLS_WEB_HEADER_BYTES_MAX + 32];
 
 	(void)snprintf(range, sizeof range, "bytes=%" PRIu64 "-", from);
 	for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
@@ -278,7 +278,7 @@ static void set_up(struct tools_web *web, const struct curl_slist *headers)
 	(void)curl_easy_setopt(curl, CURLOPT_PREREQFUNCTION, tools_guard_request);
 	(void)curl_easy_setopt(curl, CURLOPT_PREREQDATA, &web->guard);
 	tools_outgoing_apply(curl, web->limits.ca_file);
-	if (request->is_api &&
+	if ((request->is_api || (request->is_file && request->authorization != NULL)) &&
 	    fnmatch(LOOPBACK_URL, request->url, FNM_EXTMATCH | FNM_CASEFOLD) == 0)
 		(void)curl_easy_setopt(curl, CURLOPT_PROXY, ""); /* the key stays on this machine */
 	(void)curl_easy_setopt(curl, CURLOPT_CONNECTTIMEOUT,

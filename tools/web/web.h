@@ -19,6 +19,8 @@
 #define TOOLS_WEB_WAIT_S_MAX    900 /* give up if a server asks for a longer wait */
 #define TOOLS_WEB_URL_BYTES     4097
 
+constexpr size_t TOOLS_WEB_HEADER_BYTES_MAX = 8000; /* of a value in a request */
+
 struct tools_web_limits {
 	bool may_private;     /* allow private addresses */
 	bool may_first;       /* allow only the first address to be private */
@@ -48,9 +50,10 @@ struct tools_web_request {
 	const struct catalog_span *body; /* to send; NULL: none */
 	const char *type;                /* media type of the body */
 	const char *accept;              /* media types for the response; NULL: any */
-	const char *authorization;       /* the value of that header; or NULL */
-	const char *origin;              /* likewise */
-	const char *etag, *modified;     /* the server's validators for the cached copy, or NULL */
+	const char
+		*authorization; /* that header, or NULL; it follows no redirect to another origin */
+	const char *origin;     /* the value of that header; or NULL */
+	const char *etag, *modified; /* the server's validators for the cached copy, or NULL */
 	/* Receive the body: take gets it in pieces after begin, which may be called again on a
 	 * retry.  Both return 0 or a negative errno.  NULL: the body is discarded. */
 	int (*begin)(void *arg);

@@ -30,6 +30,7 @@
 #include "catalog/vocabulary/terms_wording.h"
 #include "catalog/vocabulary/use_wording.h"
 #include "node/file.h"
+#include "tools/command/get/credentials.h"
 #include "tools/command/get/files.h"
 #include "tools/command/get/folder.h"
 #include "tools/command/get/report.h"
@@ -729,8 +730,9 @@ static int report(const struct run *run)
 		tools_terminal_print(&call->out, "To check the folder later: fedcat verify ");
 		tools_terminal_argument(&call->out, run->path);
 		tools_terminal_print(&call->out, "%s\n",
-				     tools_call_option(call, "file") != NULL ? " --ignore-missing"
-									     : "");
+				     tools_call_option(call, "file") != NULL || run->access.len > 0
+					     ? " --ignore-missing"
+					     : "");
 		return 0;
 	}
 	map = catalog_map_new();
@@ -828,6 +830,35 @@ static int list_only(const struct run *run)
 		hint);
 }
 
+static int read_credentials(struct run *run)
+{
+	const char *path = tools_call_option(run->call, "credentials");
+	struct node_error error;
+	int r = path != NULL ? tools_credentials_read(path, &run->transfer.credentials, &error) : 0;
+
+	return r == 0 ? 0
+		      : tools_call_fail(run->call, TOOLS_EXIT_USAGE, "--credentials: %s",
+					error.text);
+}
+
+static bool is_bought(const struct run *run, const struct tools_file *file)
+{
+	return !file->is_sample &&
+	       tools_credentials_find(run->transfer.credentials, file->url) != NULL;
+}
+
+/* Select those files of a restricted listing that have a credential.  Returns whether any has. */
+static bool select_bought(struct run *run)
+{
+	bool has_any = false;
+
+	for (size_t i = 0; i < run->files.count; i++)
+		has_any |= is_bought(run, &run->files.each[i]);
+	for (size_t i = 0; has_any && i < run->files.count; i++)
+		run->files.each[i].is_selected = is_bought(run, &run->files.each[i]);
+	return has_any;
+}
+
 static int get(struct run *run)
 {
 	const struct tools_call *call = run->call;
@@ -835,13 +866,15 @@ static int get(struct run *run)
 	int written, status = tools_call_number(call, "tries", 1, TRIES_MAX, TRIES_DEFAULT, &tries);
 
 	if (status == 0)
+		status = read_credentials(run);
+	if (status == 0)
 		status = read_listing(run);
 	if (status != 0)
 		return status;
 	run->transfer.accepts_changed = tools_call_option(call, "accept-changed") != NULL;
 	show_terms(run);
 	if (run->files.count == 0 || tools_call_option(call, "list") != NULL ||
-	    (run->access.len > 0 && tools_call_option(call, "file") == NULL))
+	    (run->access.len > 0 && tools_call_option(call, "file") == NULL && !select_bought(run)))
 		return list_only(run);
 	status = download(run, (unsigned)tries);
 	if (status != 0)
@@ -859,6 +892,7 @@ int tools_command_get_run(const struct tools_call *call)
 	int status = get(&run);
 
 	tools_web_free(run.transfer.web);
+	catalog_value_free(run.transfer.credentials);
 	if (run.transfer.folder >= 0)
 		(void)close(run.transfer.folder); /* it was only read */
 	catalog_buffer_close(&run.access);

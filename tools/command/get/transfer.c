@@ -13,6 +13,7 @@
 #include "catalog/base/utf8.h"
 #include "catalog/model/file.h"
 #include "node/file.h"
+#include "tools/command/get/credentials.h"
 #include "tools/command/get/folder.h"
 #include "tools/command/output.h"
 #include "tools/command/progress.h"
@@ -35,7 +36,8 @@ struct download {
 	int64_t length;
 	unsigned bad_ranges; /* responses that did not continue the part */
 	bool was_resumed, has_answered, keeps_coding;
-	unsigned classes; /* of catalog/model/file.h */
+	const char *credential; /* may be NULL */
+	unsigned classes;       /* of catalog/model/file.h */
 	struct tools_progress progress;
 	/* Of the current request: */
 	struct tools_web_answer answer;
@@ -227,6 +229,7 @@ static int on_result(void *arg, int r)
 static int complete(struct download *download)
 {
 	const struct tools_web_request request = {.url = download->file->url,
+						  .authorization = download->credential,
 						  .is_file = true,
 						  .keeps_coding = download->keeps_coding,
 						  .range_from = &download->have,
@@ -423,9 +426,12 @@ static void explain(const struct download *download, int r)
 				     file->url, status,
 				     (download->answer.retry_after_s - 1) / 60 + 1);
 	else if (r == -EPROTO)
-		(void)node_error_set(
-			&file->note, r, "%s: the server returned HTTP %d%s", file->url, status,
-			status == 401 || status == 403 ? "; open the URL in a browser" : "");
+		(void)node_error_set(&file->note, r, "%s: the server returned HTTP %d%s", file->url,
+				     status,
+				     status != 401 && status != 403 ? ""
+				     : download->credential != NULL
+					     ? "; check the credential with the publisher"
+					     : "; open the URL in a browser, or use --credentials");
 	else if (r == -EIO && download->have > 0 &&
 		 !node_error_is(&file->note, NODE_ERROR_PROXY_REFUSED))
 		(void)node_error_set(&file->note, r,
@@ -445,6 +451,7 @@ int tools_transfer_run(const struct tools_transfer *transfer, struct tools_file 
 					    transfer->accepts_changed ? INT64_MAX : limit_of(file)};
 	int r;
 
+	download.credential = tools_credentials_find(transfer->credentials, file->url);
 	download.keeps_coding = (download.classes & CATALOG_FILE_GZIP) != 0;
 	(void)snprintf(download.part, sizeof download.part, "%s~part", file->name);
 	(void)snprintf(download.resume, sizeof download.resume, "%s~resume", file->name);

@@ -12,6 +12,7 @@
 struct tools_transfer {
 	int folder;
 	struct tools_web *web;
+	struct catalog_value *credentials; /* tools/command/get/credentials.h; may be NULL */
 	bool accepts_changed;
 	const struct tools_terminal *terminal; /* for the progress bar */
 };
