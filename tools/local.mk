@@ -327,4 +327,4 @@ PYTHON_CLIENT = %D%/python/pyproject.toml %D%/python/fedcat/__init__.py %D%/pyth
 	%D%/python/fedcat/_receipt.py %D%/python/fedcat/_transfer.py %D%/python/fedcat/_trust.py \
 	%D%/python/fedcat/_citation.py %D%/python/fedcat/_table.py %D%/python/fedcat/_values.py \
 	%D%/python/fedcat/_charsets.py %D%/python/fedcat/_formats.py %D%/python/fedcat/_typed.py \
-	%D%/python/fedcat/py.typed
+	%D%/python/fedcat/_credentials.py %D%/python/fedcat/_publisher.py %D%/python/fedcat/py.typed

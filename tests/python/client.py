@@ -189,7 +189,8 @@ class RealNode(Case):
         self.publish(self.file("a.csv"))
         for page in ("guides/researcher.md", "reference/python.md"):
             text = (Path(__file__).parents[2] / "docs" / page).read_text(encoding="utf-8")
-            text = re.sub(r"(?s)\n## Reproduce a study\n.*?\n## ", "", text)  # versions.py runs that section
+            # versions.py runs the first section.  test_credentials.py and test_publisher.py make the others' calls.
+            text = re.sub(r"(?s)\n## (Reproduce a study|Closed data|Publishing)\n.*?(?=\n## )", "", text)
             code, names = "".join(re.findall(r"(?s)```python\n(.*?)```", text)), {}
             code = code.replace('"https://data.example.org"', f'"{NODE}", private_addresses=True')
             exec(re.sub(r'dataset\(".*?"', 'dataset("nbs/rice"', code), names)

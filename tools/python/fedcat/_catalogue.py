@@ -3,7 +3,7 @@ import os
 import re
 import sys
 import time
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
@@ -11,6 +11,7 @@ from urllib.parse import quote, unquote, urlencode
 
 from ._charter import Charter
 from ._checkpoint import DAY_S
+from ._credentials import Credentials
 from ._dataset import Dataset
 from ._display import plain, table
 from ._encoding import lookup
@@ -114,8 +115,8 @@ def _path(owner: str, local: str) -> str:
 class Catalogue:
     """A federation's catalogue, as served by one site at a time. Use connect() to create it."""
 
-    def __init__(self, sites: Sites, trust: Trust, cache: Path, lang: str | None) -> None:
-        self._sites, self._trust, self._cache, self._lang = sites, trust, cache, lang
+    def __init__(self, sites: Sites, trust: Trust, cache: Path, lang: str | None, credentials: Credentials) -> None:
+        self._sites, self._trust, self._cache, self._lang, self._credentials = sites, trust, cache, lang, credentials
         self.name, self.federation = sites.charter.name, sites.charter.federation
         self._shown_url = ""
 
@@ -257,7 +258,8 @@ class Catalogue:
             raise NotFoundError(f"{owner} has no dataset {local!r}")
         if receipt.kind != PUT:
             raise NotFoundError(f"{name!r} was withdrawn: {plain(lookup(receipt.body, 'no reason given', 'reason'))}")
-        return Dataset(self._sites, _path(owner, local), charter, receipt, is_checked, self._cache, self._lang or "en")
+        return Dataset(self._sites, _path(owner, local), charter, receipt, is_checked, self._cache, self._lang or "en",
+                       self._credentials)
 
     def _receipt(self, node: Node, owner: str, local: str, pin: str) -> tuple[Charter, Receipt, bool]:
         """Fetch and verify the receipt of "N" or "N-HASH", or the newest for "". Also say whether it is consistent."""
@@ -327,7 +329,8 @@ def _user_directory(kind: str, unix: str, macos: str) -> Path:
 
 
 def connect(url: str | Iterable[str], *, federation: str | None = None, private_addresses: bool = False,
-            lang: str | None = None, state_dir: PathLike | None = None, cache_dir: PathLike | None = None) -> Catalogue:
+            lang: str | None = None, state_dir: PathLike | None = None, cache_dir: PathLike | None = None,
+            credentials: Mapping[str, str] | None = None) -> Catalogue:
     """Connect to any node of a federation, and verify its charter.
 
     `url` may also be that of a member's site, or of a dataset's page.
@@ -335,11 +338,17 @@ def connect(url: str | Iterable[str], *, federation: str | None = None, private_
     `federation` is a trusted federation id, or the hash of any amendment that the charter must contain.
     Without it, the first id seen at this URL is required from then on.
     `private_addresses` allows downloads from private networks. `lang` is the language of queries and titles.
+    `credentials` gives the Authorization header for files at an origin: {"https://files.example.org": "Bearer ..."}.
     """
+    secrets = Credentials(credentials)
+    del credentials  # a traceback may show local variables
+    if secrets.problem:
+        raise ValueError(f"invalid credentials: {secrets.problem}")
     state = Path(state_dir or _user_directory("state", ".local/state", "Library/Application Support"))
     cache = Path(cache_dir or _user_directory("cache", ".cache", "Library/Caches"))
     urls = [page.site if (page := read_page(each)) else each for each in ([url] if isinstance(url, str) else url)]
     if not urls:
         raise ValueError("the list of URLs is empty; name at least one site")
     trust = Trust(state.expanduser().absolute())
-    return Catalogue(Sites(urls, private_addresses, federation, trust), trust, cache.expanduser().absolute(), lang)
+    return Catalogue(Sites(urls, private_addresses, federation, trust), trust, cache.expanduser().absolute(), lang,
+                     secrets)

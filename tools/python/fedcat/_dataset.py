@@ -10,6 +10,7 @@ from typing import Any
 from ._charter import Charter
 from ._checkpoint import DAY_S
 from ._citation import cite
+from ._credentials import Credentials
 from ._display import plain, table
 from ._encoding import lookup, sha256
 from ._errors import AccessError, Error, NotFoundError, VerificationError, warn
@@ -44,7 +45,8 @@ class Dataset:
     """A dataset with a verified `listing`. Use Catalogue.dataset() to create it."""
 
     def __init__(self, sites: Sites, path: str, charter: Charter, receipt: Receipt, is_checked: bool, cache: Path,
-                 lang: str) -> None:
+                 lang: str, credentials: Credentials) -> None:
+        self._credentials = credentials
         self._sites, self._path, self._charter, self._cache = sites, path, charter, cache
         self._signer = charter.members[receipt.member].title
         self.receipt, self.member, self.id, self.listing = receipt, receipt.member, receipt.id, receipt.body
@@ -72,6 +74,19 @@ class Dataset:
         return lookup(self._sites.json(f"/api/v1/listings/{self._path}"), dict[str, Any](), "terms")
 
     def _select(self, pattern: str | File | None) -> list[File]:
+        try:
+            self._check_access(pattern)
+        except AccessError as error:
+            # The server of a file decides whether a credential is valid.
+            bought = [file for file in self.files if file is not self._sample and self._credentials.of(file.url)]
+            if error._status or not bought:
+                raise
+            return bought
+        if not self.files:
+            raise NotFoundError(f"the dataset has no files to download; see its links at {self.url}")
+        return select(self.files, pattern)
+
+    def _check_access(self, pattern: str | File | None) -> None:
         if self.receipt.claim == "superseded":
             # The node applies the current terms. It sends an earlier version only with links that are still public.
             answer = self._sites.json(f"/api/v1/listings/{self._path}?entry={self.entry}")
@@ -85,10 +100,12 @@ class Dataset:
                 raise AccessError("the dataset is not available, and its publisher takes no requests")
             if why in ("not-public", "restricted", "embargo"):
                 hint = f"get its sample with file={self._sample.name!r}" if self._sample else "try a file with file="
-                raise AccessError(f"the dataset is restricted; request access at {self.url}, or {hint}")
-        if not self.files:
-            raise NotFoundError(f"the dataset has no files to download; see its links at {self.url}")
-        return select(self.files, pattern)
+                raise AccessError(f"the dataset is restricted; request access at {self.url}, or {hint}; "
+                                  "if you have a credential for its files, give it to connect(credentials=...)")
+
+    def _transfer(self, file: File, folder: Path, accept_changed: bool, max_bytes: int | None) -> str:
+        secret = self._credentials.of(file.url)
+        return Transfer(file, folder, self._sites.private, secret, accept_changed, max_bytes).run()
 
     def _note_sample(self, files: list[File]) -> None:
         if files == [self._sample]:
@@ -112,7 +129,7 @@ class Dataset:
         path, result = folder / chosen.name, "missing" if refresh else outcome(folder, chosen, {})
         is_usable = result == "no-digest" or (result == "unverified" and accept_changed)
         if result != "verified" and not (is_usable and path.stat().st_mtime > time.time() - DAY_S):
-            result = Transfer(chosen, folder, self._sites.private, accept_changed, max_bytes).run()
+            result = self._transfer(chosen, folder, accept_changed, max_bytes)
         if result in WARNINGS:
             warn(f"{chosen.name} is not verified: {WARNINGS[result]}")
         return path
@@ -201,7 +218,7 @@ class Dataset:
     def _save(self, folder: Path, file: File, sums: dict[str, str], accept_changed: bool, max_bytes: int | None) -> str:
         result = outcome(folder, file, sums)
         if result in ("missing", "skipped"):
-            return Transfer(file, folder, self._sites.private, accept_changed, max_bytes).run()
+            return self._transfer(file, folder, accept_changed, max_bytes)
         if result == "no-digest" and file.name not in sums:
             raise Error(f"{folder / file.name} already exists; move it or choose a new folder")
         if result in ("verified", "no-digest") or (result == "unverified" and accept_changed):

@@ -1,6 +1,9 @@
 """Exceptions and warnings."""
 import inspect
 import warnings
+from collections.abc import Mapping
+from types import MappingProxyType
+from typing import Any
 
 
 class Error(Exception):
@@ -21,11 +24,18 @@ class NotFoundError(Error):
 
 
 class AccessError(Error):
-    """The data is restricted, hidden or at a private address."""
+    """The data is restricted, hidden or at a private address, or a token does not permit the request."""
 
 
 class DownloadError(Error):
     """A request failed, or its response is unusable."""
+
+
+class PublishError(Error):
+    """The editor or node refused a file. `report` is its JSON response, and `status` the HTTP status."""
+
+    status = 0
+    report: Mapping[str, Any] = MappingProxyType({})
 
 
 class VerificationWarning(UserWarning):

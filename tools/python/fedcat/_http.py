@@ -9,11 +9,12 @@ import socket
 import ssl
 import time
 import urllib.request
-from collections.abc import Container, Iterator
+from collections.abc import Container, Iterable, Iterator
 from contextlib import closing, contextmanager, suppress
-from typing import Any
+from typing import Any, NamedTuple
 from urllib.parse import SplitResult, quote, unquote, urljoin, urlsplit
 
+from ._credentials import Secret, is_loopback, origin_of
 from ._encoding import lookup
 from ._errors import AccessError, DownloadError, NotFoundError, outage
 
@@ -39,6 +40,11 @@ class Interrupted(DownloadError):
     """The response ended early."""
 
     _is_outage = True
+
+
+class Upload(NamedTuple):
+    method: str
+    body: Iterable[bytes]
 
 
 def is_public(text: str) -> bool:
@@ -100,9 +106,31 @@ def _tls() -> ssl.SSLContext:
     return ssl.create_default_context()
 
 
+def _hide(secret: Secret | None, text: str) -> str:
+    return secret.hide(text) if secret else text
+
+
+def _exchange(connection: http.client.HTTPConnection, target: str, headers: dict[str, str], secret: Secret | None,
+              upload: Upload | None) -> http.client.HTTPResponse:
+    connection.putrequest(upload.method if upload else "GET", target)
+    for name, value in ({"User-Agent": "fedcat-python", "Accept": "*/*"} | headers).items():
+        connection.putheader(name, value)
+    if secret:
+        connection.putheader("Authorization", secret.reveal())
+    connection.endheaders()
+    # A server may refuse an upload without reading it. Its response then says more than the broken connection.
+    with suppress(ConnectionError, ssl.SSLEOFError):
+        for block in upload.body if upload else ():
+            connection.send(block)
+    return connection.getresponse()
+
+
 @contextmanager
-def _send(url: str, private: bool, headers: dict[str, str], timeout_s: float) -> Iterator[http.client.HTTPResponse]:
+def send(url: str, private: bool, headers: dict[str, str], timeout_s: float, secret: Secret | None = None,
+         upload: Upload | None = None) -> Iterator[http.client.HTTPResponse]:
+    """Make one request, and yield its response of any status."""
     connection = None
+    response: http.client.HTTPResponse | None
     try:
         parts = urlsplit(url)
         if parts.scheme not in ("http", "https") or not parts.hostname:
@@ -110,7 +138,8 @@ def _send(url: str, private: bool, headers: dict[str, str], timeout_s: float) ->
         is_secure, host = parts.scheme == "https", parts.hostname.encode("idna").decode()
         port = parts.port or (443 if is_secure else 80)
         target = quote((parts.path or "/") + (f"?{parts.query}" if parts.query else ""), URL_CHARACTERS)
-        proxy = _proxy(parts.scheme, host)
+        # Without TLS, a proxy would see the secret.
+        proxy = urlsplit("") if secret and is_loopback(host) else _proxy(parts.scheme, host)
         addresses = [] if proxy.hostname and private else _resolve(host, port, private, bool(proxy.hostname))
         peer = (proxy.hostname, proxy.port or 80) if proxy.hostname else (host, port)
         connection = (http.client.HTTPSConnection(*peer, timeout=timeout_s, context=_tls()) if is_secure
@@ -118,8 +147,8 @@ def _send(url: str, private: bool, headers: dict[str, str], timeout_s: float) ->
         if proxy.hostname:
             if proxy.scheme != "http":
                 raise ValueError("only http:// proxies are supported")
-            secret = base64.b64encode(unquote(f"{proxy.username}:{proxy.password or ''}").encode()).decode()
-            login = {"Proxy-Authorization": f"Basic {secret}"} if proxy.username else {}
+            basic = base64.b64encode(unquote(f"{proxy.username}:{proxy.password or ''}").encode()).decode()
+            login = {"Proxy-Authorization": f"Basic {basic}"} if proxy.username else {}
             if is_secure:
                 connection.set_tunnel(host, port, login)
             else:
@@ -130,15 +159,20 @@ def _send(url: str, private: bool, headers: dict[str, str], timeout_s: float) ->
             connection.sock.settimeout(timeout_s)
             if is_secure:
                 connection.sock = _tls().wrap_socket(connection.sock, server_hostname=host)
-        connection.request("GET", target, headers={"User-Agent": "fedcat-python", "Accept": "*/*"} | headers)
-        response = connection.getresponse()
-    except (OSError, ValueError, http.client.HTTPException) as error:
+        response = _exchange(connection, target, headers, secret, upload)
+    except BaseException as error:
         if connection:
             connection.close()
+        if not isinstance(error, (OSError, ValueError, http.client.HTTPException)):
+            raise
         kind = Interrupted if isinstance(error, (ConnectionResetError, TimeoutError)) else DownloadError
-        failure = kind(f"cannot fetch {url!r}: {error}")
+        failure = kind(_hide(secret, f"cannot {'upload to' if upload else 'fetch'} {url!r}: {error}"))
         failure._is_outage = isinstance(error, (OSError, http.client.HTTPException))
-        raise failure from error
+        if not secret:
+            raise failure from error
+        response = None  # raise it below, without the frames of http.client, whose variables have the secret
+    if response is None or connection is None:
+        raise failure
     with closing(connection), response:
         yield response
 
@@ -168,12 +202,16 @@ def parse_json(data: bytes) -> Any:
 
 @contextmanager
 def request(url: str, private: bool, headers: dict[str, str], node: str = "", retried: Container[int] = RETRIED,
-            timeout_s: float | None = None) -> Iterator[http.client.HTTPResponse]:
-    """Yield a successful response. URLs below `node` may have a private address even without `private`."""
-    redirects, tries = 0, 1
+            timeout_s: float | None = None, secret: Secret | None = None) -> Iterator[http.client.HTTPResponse]:
+    """Yield a successful response. URLs below `node` may have a private address even without `private`.
+
+    `secret` is for the origin of `url`, and follows no redirect to another.
+    """
+    redirects, tries, origin = 0, 1, origin_of(url)
     while True:
         is_at_node = node != "" and url.startswith(f"{node}/")
-        with _send(url, private or is_at_node, headers, timeout_s or TIMEOUT_S) as response:
+        with send(url, private or is_at_node, headers, timeout_s or TIMEOUT_S,
+                  secret if origin and origin_of(url) == origin else None) as response:
             status, location = response.status, response.headers.get("Location")
             if status in (200, 203) or (status in (206, 416) and "Range" in headers):
                 yield response
@@ -185,15 +223,15 @@ def request(url: str, private: bool, headers: dict[str, str], node: str = "", re
                 except ValueError as error:
                     raise DownloadError(f"{url!r} redirects to an invalid URL") from error
                 if (redirects := redirects + 1) > REDIRECTS_MAX:
-                    raise DownloadError(f"too many redirects at {url!r}")
+                    raise DownloadError(_hide(secret, f"too many redirects at {url!r}"))
                 if is_downgrade:
-                    raise DownloadError(f"{url!r} redirects to the unencrypted URL {target!r}")
+                    raise DownloadError(_hide(secret, f"{url!r} redirects to the unencrypted URL {target!r}"))
                 url = target
                 continue
             if status not in retried or tries == TRIES:
-                problem = parse_json(next(blocks(response), b""))
+                problem = parse_json(_hide(secret, next(blocks(response), b"").decode(errors="replace")).encode())
                 detail = lookup(problem, "", "detail")[:300]
-                message = f"HTTP {status} from {url!r}" + (detail and f": {detail!r}")
+                message = f"HTTP {status} from {_hide(secret, url)!r}" + (detail and f": {detail!r}")
                 failure = ERRORS.get(status, DownloadError)(message)
                 failure._status, failure._is_outage = status, status in UNAVAILABLE
                 failure._is_hole = status == 409 and lookup(problem, "", "code") == "unavailable"

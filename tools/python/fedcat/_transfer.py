@@ -6,6 +6,7 @@ import zlib
 from contextlib import suppress
 from pathlib import Path
 
+from ._credentials import Secret
 from ._display import progress
 from ._encoding import lookup
 from ._errors import DownloadError, VerificationError
@@ -40,8 +41,9 @@ def _implausible(file: File, path: Path) -> str:
 class Transfer:
     """Works on files with unique names, so that several processes can share a cache."""
 
-    def __init__(self, file: File, folder: Path, private: bool, accept_changed: bool, max_bytes: int | None) -> None:
-        self._file, self._folder, self._private = file, folder, private
+    def __init__(self, file: File, folder: Path, private: bool, secret: Secret | None, accept_changed: bool,
+                 max_bytes: int | None) -> None:
+        self._file, self._folder, self._private, self._secret = file, folder, private, secret
         self._accept_changed, self._max_bytes = accept_changed, max_bytes
         self._raw, self._decoded = (folder / f"~{secrets.token_hex(8)}" for _ in range(2))
         self._coding, self._announced, self._is_resumed = "", 0, False
@@ -60,7 +62,8 @@ class Transfer:
     def _receive(self) -> None:
         # Only a signed digest can show that two parts belong together.
         done = self._raw.stat().st_size if self._file.digest and self._raw.exists() else 0
-        with request(self._file.url, self._private, {"Range": f"bytes={done}-"} if done else {}) as response:
+        with request(self._file.url, self._private, {"Range": f"bytes={done}-"} if done else {},
+                     secret=self._secret) as response:
             self._is_resumed = response.status in (206, 416)
             if response.status == 416:
                 return
