@@ -56,6 +56,7 @@ const char *node_http_reply_words(unsigned status)
 	case 421: return "Misdirected Request";
 	case 422: return "Unprocessable Content";
 	case 426: return "Upgrade Required";
+	case 428: return "Precondition Required";
 	case 429: return "Too Many Requests";
 	case 431: return "Request Header Fields Too Large";
 	case 451: return "Unavailable For Legal Reasons";

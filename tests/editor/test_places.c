@@ -34,10 +34,13 @@ static const struct {
 	 "editor/hosted/*/scan-proposal* editor/hosted/*/account-changes.json "
 	 "editor/hosted/*/successor.json"},
 	{"names of accounts, which the audit log has too", "editor/hosted/*/key-holders.json"},
+	{"names of tokens and their creators, likewise",
+	 "editor/tokens.json editor/hosted/*/tokens.json"},
 	{"deleted once it is sent or renamed", "editor/mail .fedcat~*"},
 	{"hashes, numbers and times",
 	 "usage links link-check/links clock editor/clock "
-	 "editor/mailed-* editor/reset-epoch recovery-time second-copy"},
+	 "editor/mailed-* editor/reset-epoch recovery-time second-copy editor/token-use.json "
+	 "editor/hosted/*/token-use.json"},
 	{"markers and sockets",
 	 "editor/two-people publish new recovering restoring lock control.sock "
 	 "editor/hosted/*/exposed-key.*"},

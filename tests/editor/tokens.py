@@ -12,6 +12,8 @@ import json
 from collections.abc import Sequence
 from typing import Any
 
+import jsonschema
+
 from client import Browser, Headers, Site
 
 RIGHTS = ("preview", "publish", "requests")
@@ -40,6 +42,19 @@ class Program:
                                                    else "application/problem+json"), page
         assert "Set-Cookie" not in page.headers, page
         return Reply(page.status, json.loads(page.body), page.headers)
+
+    def check_shape(self, route: str, reply: Reply) -> None:
+        """Compare a reply with the OpenAPI document, which must name all of its fields.  route is "GET /api/..."."""
+        method, path = route.split()
+        responses = read_openapi(self.site, self.base)["paths"][path][method.lower()]["responses"]
+        [content] = responses[str(reply.status) if reply.status < 400 else "default"]["content"].values()
+        jsonschema.validate(reply.json, content["schema"])
+        unknown = reply.json.keys() - content["schema"].get("properties", reply.json).keys()
+        assert reply.status >= 400 or not unknown, f"{route}: the document lacks {unknown}"
+
+
+def read_openapi(site: Site, base: str = "") -> Any:
+    return json.loads(site.visitor().get(f"{base}/api/openapi.json").body)
 
 
 def make_token(browser: Browser, base: str = "", name: str = "Nightly prices",

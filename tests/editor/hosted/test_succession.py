@@ -12,6 +12,7 @@ from client import Page  # noqa: E402
 from officer import ask  # noqa: E402
 from resetting import PASSWORD, Host, is_signed_in, running  # noqa: E402
 from runner import run_tests  # noqa: E402
+from tokens import make_token  # noqa: E402
 from hosted.enrolling import SPEC, Key  # noqa: E402
 
 BASE, KEYS = "/hosted/ngo", "/council/keys/ngo"
@@ -92,7 +93,10 @@ def test_notice() -> None:
         site.restart(hours=hours, is_jump=is_jump)
         assert users() == ["helper", "old"] and not as_member()["custody"]["succeeded"]
     old = site.enter("old")
+    program = make_token(old, BASE)
+    assert program.call("GET", "token").status == 200
     site.restart(hours=2)
+    assert program.call("GET", "token").status == 401
     assert users() == ["new@example.org"] and not is_signed_in(old) and site.mail("new@example.org", "successor_done")
     custody = as_member()["custody"]
     assert custody["succeeded"] and custody["is_current"], custody

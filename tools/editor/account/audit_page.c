@@ -108,7 +108,6 @@ static const struct {
 	{"remove-account", NODE_WORDS("Removed an account")},
 	{"token-create", NODE_WORDS("Created a token")},
 	{"token-revoke", NODE_WORDS("Revoked a token")},
-	{"token-end", NODE_WORDS("A token has ended")},
 	{"accept-invitation", NODE_WORDS("Accepted an invitation")},
 	{"sign-in", NODE_WORDS("Signed in")},
 	{"sign-in-failed", NODE_WORDS("Sign-in failed")},

@@ -1,3 +1,5 @@
 libeditor_a_SOURCES += \
 	%D%/module.c %D%/module.h \
+	%D%/openapi.c %D%/openapi.h \
+	%D%/requests.c %D%/requests.h \
 	%D%/tokens.c %D%/tokens.h

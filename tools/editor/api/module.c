@@ -1,5 +1,7 @@
 #include "tools/editor/api/module.h"
 
+#include "tools/editor/api/openapi.h"
+#include "tools/editor/api/requests.h"
 #include "tools/editor/api/tokens.h"
 
 static const struct editor_route routes[] = {
@@ -9,6 +11,11 @@ static const struct editor_route routes[] = {
 	{"POST", "/settings/tokens/revoke", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM,
 	 editor_api_tokens_revoke, "token-revoke"},
 
+	{"GET", "/api/openapi.json", EDITOR_ROLE_NONE, 0, editor_api_openapi_send, NULL},
+	{"GET", "/api/v1/requests", EDITOR_TOKEN_REQUESTS, 0, editor_api_requests_list, NULL},
+	{"GET", "/api/v1/requests/{id}", EDITOR_TOKEN_REQUESTS, 0, editor_api_requests_get, NULL},
+	{"POST", "/api/v1/requests/{id}", EDITOR_TOKEN_REQUESTS, EDITOR_BODY_FORM,
+	 editor_api_requests_answer, "inbox-grant inbox-refuse inbox-end inbox-ask inbox-failed"},
 	{"GET", "/api/v1/token", EDITOR_TOKEN_ANY, 0, editor_api_tokens_describe, NULL},
 	{0},
 };

@@ -14,9 +14,11 @@
 #include "tools/editor/account/programs.h"
 #include "tools/editor/account/session.h"
 #include "tools/editor/http/response.h"
+#include "tools/editor/mail/notify.h"
 
 constexpr int64_t DAY_S = 24 * 3600;
 constexpr int64_t DEFAULT_LIFETIME_S = 365 * DAY_S;
+constexpr int64_t WARNING_S = 30 * DAY_S;
 constexpr int DAY_LEN = sizeof "2027-01-31" - 1;
 
 static_assert(EDITOR_PROGRAM_NAME_BYTES > EDITOR_STORE_NAME_BYTES_MAX, "is checked as a user name");
@@ -33,7 +35,7 @@ static void add_token(struct node_view *view, const struct editor_program_token 
 
 	node_view_text(view, "id", token->program.id);
 	node_view_text(view, "name", token->program.name);
-	node_view_text(view, "creator", token->creator);
+	node_view_text(view, "account", token->creator);
 	node_view_text(view, "state", states[token->state]);
 	add_rights(view, token->program.rights);
 	editor_response_add_time(view, "expires", NODE_VIEW_DATE, token->program.expires_s);
@@ -73,6 +75,20 @@ int editor_api_tokens_show(struct editor_request *request)
 {
 	return render(request, &(struct editor_program){.rights = EDITOR_RIGHT_PREVIEW |
 								  EDITOR_RIGHT_PUBLISH});
+}
+
+void editor_api_tokens_add_home(struct editor_request *request)
+{
+	struct node_view *list = node_view_list(request->view, "expiring_tokens");
+	struct editor_program_tokens tokens;
+
+	if (request->user.role != EDITOR_ROLE_APPROVER ||
+	    editor_programs_list(request->editor->dir, &tokens, NULL) != 0)
+		return; /* their own page reports a failure */
+	for (size_t i = 0; i < tokens.count; i++)
+		if (tokens.items[i].state == EDITOR_PROGRAM_ACTIVE &&
+		    tokens.items[i].program.expires_s - time(NULL) <= WARNING_S)
+			add_token(node_view_map(list, NULL), &tokens.items[i]);
 }
 
 /* --- a new token ------------------------------------------------------------------------------ */
@@ -156,6 +172,7 @@ int editor_api_tokens_create(struct editor_request *request)
 			NODE_WORDS(
 				"There are too many tokens. Revoke one that you no longer need."));
 	if (r == 0 && (r = record(request, &program)) == 0) {
+		editor_notify_token(request->editor, false, program.name, creator.name);
 		node_view_text(request->view, "name", program.name);
 		node_view_text(request->view, "secret", text);
 		node_view_text(request->view, "url", request->editor->url);

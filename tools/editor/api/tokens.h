@@ -9,6 +9,9 @@ int editor_api_tokens_show(struct editor_request *request);
 int editor_api_tokens_create(struct editor_request *request);
 int editor_api_tokens_revoke(struct editor_request *request);
 
+/* Add the data of the partial "tokens-home". */
+void editor_api_tokens_add_home(struct editor_request *request);
+
 /* The handler of GET /api/v1/token. */
 int editor_api_tokens_describe(struct editor_request *request);
 

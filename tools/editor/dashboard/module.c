@@ -10,6 +10,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/model/entry.h"
 #include "tools/command/call.h"
+#include "tools/editor/api/tokens.h"
 #include "tools/editor/colleague/pending.h"
 #include "tools/editor/council/module.h"
 #include "tools/editor/staff_inbox/list.h"
@@ -289,6 +290,7 @@ static int show_home(struct editor_request *request)
 	editor_secretariat_add(request, ITEMS_SHOWN);
 	editor_revoked_add(request);
 	editor_stored_add_home(request);
+	editor_api_tokens_add_home(request);
 	editor_usage_add_home(request);
 	editor_response_warn_rotation(request);
 	if (editor_exposure_review(request))

@@ -130,7 +130,8 @@ static int refuse_method(struct editor_request *request, const struct editor_sit
 			len += snprintf(allowed + len, sizeof allowed - (size_t)len, "%s%s",
 					len > 0 ? ", " : "", i == 0 ? "GET, HEAD" : methods[i]);
 	if (request->is_api)
-		(void)node_error_set(&request->error, 0, "this route only accepts %s", allowed);
+		(void)node_error_set(&request->error, -ENOTSUP, "this route only accepts %s",
+				     allowed);
 	r = editor_response_header(request, "Allow", allowed);
 	return r != 0 ? r
 		      : editor_response_error(
@@ -167,7 +168,8 @@ static int redirect_to_current_url(struct editor_exchange *exchange)
 static int refuse_removed_tenant(struct editor_request *request)
 {
 	if (request->is_api) {
-		(void)node_error_set(&request->error, 0, "this member is no longer hosted here");
+		(void)node_error_set(&request->error, -EPERM,
+				     "this member is no longer hosted here");
 		return editor_response_problem(request, 410, NULL);
 	}
 	request->status = 410;
@@ -361,7 +363,7 @@ static int admit_program(struct editor_exchange *exchange, const char *method, c
 		return refuse_method(request, exchange->site, path);
 	if (r != 0)
 		return node_error_set(&request->error, r,
-				      "no such route; see %s" EDITOR_API "v1/openapi.json",
+				      "no such route; see %s" EDITOR_API "openapi.json",
 				      request->editor->url);
 	if ((r = authorise(exchange)) != 0)
 		return r;
@@ -369,7 +371,7 @@ static int admit_program(struct editor_exchange *exchange, const char *method, c
 	if (len > exchange->received_max)
 		return editor_response_too_large(request, len);
 	if (has_type(editor_request_header(request, "Content-Type"), "multipart/form-data")) {
-		(void)node_error_set(&request->error, 0,
+		(void)node_error_set(&request->error, -EBADMSG,
 				     "send the content itself as the body, not a form; with curl, "
 				     "use --data-binary @FILE or -T FILE");
 		return editor_response_problem(request, 415, NULL);
@@ -544,7 +546,7 @@ static int call_handler(struct editor_exchange *exchange)
 
 	if (request->route->role == EDITOR_ROLE_NONE)
 		return request->route->handle(request);
-	r = editor_tenants_begin_handler(tenants, request->editor);
+	r = editor_tenants_begin_handler(tenants, request->editor, request->is_api);
 	if (r != 0)
 		return node_error_set(&request->error, r,
 				      "too many requests of hosted members are in progress");

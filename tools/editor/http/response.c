@@ -367,7 +367,7 @@ static int finish_error(struct editor_request *request, const char *title, const
 {
 	if (request->is_api) {
 		if (request->error.text[0] == '\0')
-			(void)node_error_set(&request->error, 0, "%s. %s", title, text);
+			(void)node_error_set(&request->error, -EINVAL, "%s. %s", title, text);
 		return editor_response_problem(request, request->status, NULL);
 	}
 	node_page_label(&request->page, request->view, "title", title);
@@ -440,7 +440,7 @@ int editor_response_too_large(struct editor_request *request, uint64_t len)
 	struct node_view *sizes;
 
 	if (request->is_api) {
-		(void)node_error_set(&request->error, 0,
+		(void)node_error_set(&request->error, -E2BIG,
 				     "the body is larger than %zu bytes; send less data at once",
 				     request->route->body_max);
 		return editor_response_problem(request, 413, NULL);

@@ -109,8 +109,10 @@ int editor_tenants_find(struct editor_tenants *tenants, const char *name,
 	return r;
 }
 
-int editor_tenants_begin_handler(struct editor_tenants *tenants, struct editor *editor)
+int editor_tenants_begin_handler(struct editor_tenants *tenants, struct editor *editor,
+				 bool is_program)
 {
+	unsigned share = is_program ? 2 : 1;
 	struct timespec deadline;
 	int r = 0;
 
@@ -119,8 +121,8 @@ int editor_tenants_begin_handler(struct editor_tenants *tenants, struct editor *
 	(void)clock_gettime(CLOCK_MONOTONIC, &deadline); /* cannot fail with this clock */
 	deadline.tv_sec += EDITOR_TENANTS_WAIT_S;
 	pthread_mutex_lock(&tenants->slot_mutex);
-	while (r == 0 && (tenants->handler_count == EDITOR_TENANTS_HANDLERS_MAX ||
-			  editor->handler_count == EDITOR_TENANT_HANDLERS_MAX))
+	while (r == 0 && (tenants->handler_count >= EDITOR_TENANTS_HANDLERS_MAX / share ||
+			  editor->handler_count >= EDITOR_TENANT_HANDLERS_MAX / share))
 		r = pthread_cond_clockwait(&tenants->has_slot, &tenants->slot_mutex,
 					   CLOCK_MONOTONIC, &deadline);
 	if (r == 0) {

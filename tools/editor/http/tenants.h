@@ -38,8 +38,9 @@ int editor_tenants_find(struct editor_tenants *tenants, const char *name,
 			struct editor **ret_editor);
 
 /* Take a slot for a handler, waiting for at most EDITOR_TENANTS_WAIT_S, and release it.  The
- * host needs none.  Returns 0, -EBUSY. */
-int editor_tenants_begin_handler(struct editor_tenants *tenants, struct editor *editor);
+ * host needs none.  A program leaves half of the slots to people.  Returns 0, -EBUSY. */
+int editor_tenants_begin_handler(struct editor_tenants *tenants, struct editor *editor,
+				 bool is_program);
 void editor_tenants_end_handler(struct editor_tenants *tenants, struct editor *editor);
 
 /* The same for an upload, without waiting. */

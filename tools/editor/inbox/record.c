@@ -116,6 +116,8 @@ int editor_inbox_record_write(const struct editor_inbox_request *request, const 
 		catalog_map_count(&map, "cleaned_entry", (uint64_t)request->cleaned_entry);
 		catalog_map_count(&map, "cleaned", (uint64_t)request->cleaned_s);
 	}
+	if (request->stored_us > 0)
+		catalog_map_count(&map, "stored_us", (uint64_t)request->stored_us);
 	if (request->notice > 0)
 		catalog_map_count(&map, "notice", request->notice);
 	if (request->kind == EDITOR_INBOX_ACCESS) {
@@ -247,6 +249,8 @@ static bool read_request(const struct catalog_value *map, struct editor_inbox_re
 	for (size_t i = 0; i < catalog_value_count(messages); i++)
 		if (!read_message(catalog_value_at(messages, i, NULL), request))
 			return false;
+	request->stored_us =
+		catalog_value_get_int(map, "stored_us", request->changed_s * 1'000'000);
 	request->expires_s = find_expiry(request);
 	return true;
 }

@@ -132,6 +132,17 @@ static int write_file(int fd, const struct editor_inbox_request *request, const 
 	return r;
 }
 
+/* The caller holds the lock. */
+static int write_change(int fd, struct editor_inbox_request *request, const char *hash,
+			struct editor_inbox_request *ret_request)
+{
+	struct timespec now;
+
+	(void)clock_gettime(CLOCK_REALTIME, &now); /* cannot fail with this clock */
+	request->stored_us = (int64_t)now.tv_sec * 1'000'000 + now.tv_nsec / 1000;
+	return write_file(fd, request, hash, ret_request);
+}
+
 /* Call each for the name of every file, until it returns another result than 0. */
 static int walk(int fd, int (*each)(void *arg, int fd, const char *name), void *arg)
 {
@@ -294,9 +305,10 @@ static int visit_file(void *arg, int fd, const char *name)
 	return r;
 }
 
-static int visit_all(const char *dir, struct visitor visitor)
+static int visit_all(const char *dir, bool locks, struct visitor visitor)
 {
-	int fd = editor_directory_open(dir, EDITOR_INBOX_DIR, false);
+	int fd = locks ? lock_folder(dir, false)
+		       : editor_directory_open(dir, EDITOR_INBOX_DIR, false);
 	int r = fd >= 0 ? walk(fd, visit_file, &visitor) : fd == -ENOENT ? 0 : fd;
 
 	close_folder(fd);
@@ -305,12 +317,19 @@ static int visit_all(const char *dir, struct visitor visitor)
 
 int editor_inbox_each(const char *dir, editor_inbox_visit each, void *arg)
 {
-	return visit_all(dir, (struct visitor){each, arg, node_age_now(dir, time(NULL)), false});
+	return visit_all(dir, false,
+			 (struct visitor){each, arg, node_age_now(dir, time(NULL)), false});
+}
+
+int editor_inbox_each_locked(const char *dir, editor_inbox_visit each, void *arg)
+{
+	return visit_all(dir, true,
+			 (struct visitor){each, arg, node_age_now(dir, time(NULL)), false});
 }
 
 int editor_inbox_each_ever(const char *dir, editor_inbox_visit each, void *arg)
 {
-	return visit_all(dir, (struct visitor){each, arg, 0, true});
+	return visit_all(dir, false, (struct visitor){each, arg, 0, true});
 }
 
 /* --- writing ------------------------------------------------------------------------------ */
@@ -408,7 +427,7 @@ int editor_inbox_create(const char *dir, const char *token,
 		    : check_room(fd, request.kind, EDITOR_INBOX_WAITING_MAX,
 				 node_age_now(dir, request.created_s));
 	if (r == 0)
-		r = write_file(fd, &request, hash, ret_request);
+		r = write_change(fd, &request, hash, ret_request);
 	close_folder(fd);
 	return r;
 }
@@ -432,7 +451,7 @@ int editor_inbox_append(const char *dir, const char *id, size_t revision,
 	if (r == 0) {
 		request.messages[request.message_count++] = (struct editor_inbox_message){
 			message->state, (int64_t)time(NULL), message->user, text};
-		r = write_file(fd, &request, editor_inbox_record_hash(&request), ret_request);
+		r = write_change(fd, &request, editor_inbox_record_hash(&request), ret_request);
 	}
 	close_folder(fd);
 	editor_inbox_close(&request);
@@ -449,7 +468,7 @@ int editor_inbox_update(const char *dir, const char *id, editor_inbox_change cha
 	if (r == 0)
 		r = change(arg, &request);
 	if (r == 0)
-		r = write_file(fd, &request, editor_inbox_record_hash(&request), ret_request);
+		r = write_change(fd, &request, editor_inbox_record_hash(&request), ret_request);
 	close_folder(fd);
 	editor_inbox_close(&request);
 	return r;
@@ -502,8 +521,9 @@ static int erase_title(void *set, int fd, const char *name)
 		request.title = request.listing;
 		request.translation = request.own_title = request.terms.copy = "";
 		request.is_erased = true;
-		r = is_counted ? write_count(fd, name, &request)
-			       : write_file(fd, &request, editor_inbox_record_hash(&request), NULL);
+		r = is_counted
+			    ? write_count(fd, name, &request)
+			    : write_change(fd, &request, editor_inbox_record_hash(&request), NULL);
 	}
 	editor_inbox_close(&request);
 	return r;

@@ -90,6 +90,7 @@ struct editor_inbox_request {
 	enum editor_inbox_kind kind;
 	enum editor_inbox_state state;
 	int64_t created_s, changed_s;
+	int64_t stored_us;           /* the last change of any field, in microseconds since 1970 */
 	int64_t expires_s;           /* INT64_MAX until access ends */
 	const char *listing, *title; /* the id without the member; the title at that time */
 	const char *translation;     /* of the title, by a machine, if the requester saw one */
@@ -173,7 +174,11 @@ void editor_inbox_close(struct editor_inbox_request *request); /* {0} is allowed
 typedef int (*editor_inbox_visit)(void *arg, const struct editor_inbox_request *request);
 int editor_inbox_each(const char *dir, editor_inbox_visit each, void *arg);
 
-/* The same with the expired requests, of which only kind, listing and day may remain. */
+/* The same under the lock, so that every later change has a later stored_us. */
+int editor_inbox_each_locked(const char *dir, editor_inbox_visit each, void *arg);
+
+/* As editor_inbox_each(), with the expired requests, of which only kind, listing and day may
+ * remain. */
 int editor_inbox_each_ever(const char *dir, editor_inbox_visit each, void *arg);
 
 /* Add a message, with the current time, and take its state.  revision is the message_count that the

@@ -262,6 +262,33 @@ void editor_notify_key(struct editor *editor, const char *kind, const char *path
 	catalog_value_free(facts);
 }
 
+static int queue_for_token(const struct editor_account *account, void *notice)
+{
+	return account->is_approver && account->invitation.hash[0] == '\0'
+		       ? queue_for_holder(account, notice)
+		       : 0;
+}
+
+void editor_notify_token(struct editor *editor, bool has_ended, const char *name,
+			 const char *creator)
+{
+	char link[2 * NODE_CONFIG_URL_BYTES];
+	struct catalog_value *facts = catalog_map_of("account", catalog_value_new_string(creator));
+	/* A restore ends the tokens of all members. */
+	struct notice notice = {.editor = editor,
+				.message = {.kind = has_ended ? "token_ended" : "token_created",
+					    .link = link,
+					    .is_bulk = has_ended}};
+
+	catalog_map_text(&facts, "title", name);
+	notice.message.facts = facts;
+	snprintf(link, sizeof link, "%s/settings/tokens", editor->url);
+	if (editor_store_each(editor->dir, queue_for_token, &notice, NULL) != 0)
+		node_log_line(editor->log, NODE_LOG_WARNING,
+			      "cannot read the accounts for mail about %s", link);
+	catalog_value_free(facts);
+}
+
 bool editor_notify_invitation(struct editor *editor, const char *to, const char *language,
 			      const char *link)
 {

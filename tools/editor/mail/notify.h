@@ -24,6 +24,11 @@ void editor_notify_change(struct editor *editor, const char *path, const char *u
  * "download_requested", "downloaded" or "exposed". */
 void editor_notify_key(struct editor *editor, const char *kind, const char *path, const char *user);
 
+/* Tell the approvers that a program's token has been created, or has ended with its creator's
+ * account. */
+void editor_notify_token(struct editor *editor, bool has_ended, const char *name,
+			 const char *creator);
+
 /* Tell the officers about the short name that an entry of the register asks for. */
 void editor_notify_name(struct editor *host, const struct catalog_value *entry);
 

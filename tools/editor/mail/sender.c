@@ -24,6 +24,7 @@
 #include "tools/editor/inbox/offer.h"
 #include "tools/editor/mail/compose.h"
 #include "tools/editor/mail/concerns.h"
+#include "tools/editor/mail/ended_tokens.h"
 #include "tools/editor/mail/notify.h"
 #include "tools/editor/mail/smtp.h"
 
@@ -414,6 +415,7 @@ static void *run(void *arg)
 	if (is_on && node_clock_ms() >= sender->sources_ms) {
 		editor_notify_members(sender->host, sender->tenants, &sender->progress);
 		editor_concerns_notify(sender->host, sender->tenants);
+		editor_ended_tokens_notify(sender->host, sender->tenants);
 		editor_notify_motions(sender->host, (int64_t)time(NULL));
 		sender->sources_ms = node_clock_ms() + SOURCES_MS;
 	}

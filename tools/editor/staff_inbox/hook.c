@@ -16,7 +16,7 @@
 #include "catalog/base/map.h"
 #include "node/clock.h"
 #include "tools/editor/account/directory.h"
-#include "tools/editor/inbox/application.h"
+#include "tools/editor/staff_inbox/json.h"
 
 #define POLL_NS (20L * 1000 * 1000)
 
@@ -193,66 +193,15 @@ void editor_hook_close(struct editor_hook *hook)
 
 /* --- events ----------------------------------------------------------------------------------- */
 
-static struct catalog_value *describe_messages(const struct editor_inbox_request *request)
-{
-	struct catalog_value *list = catalog_value_new_list();
-	int r = 0;
-
-	for (size_t i = 0; i < request->message_count; i++) {
-		const struct editor_inbox_message *message = &request->messages[i];
-		struct catalog_value *map = catalog_map_new();
-
-		catalog_map_text(&map, "state", editor_inbox_hook_state_name(message->state));
-		catalog_map_time(&map, "time", message->time_s);
-		catalog_map_text(&map, "user", message->user);
-		catalog_map_text(&map, "text", message->text);
-		catalog_map_push(&r, list, map);
-	}
-	if (r == 0)
-		return list;
-	catalog_value_free(list);
-	return NULL;
-}
-
 static int describe(const struct editor_hook *hook, const struct editor_inbox_request *request,
 		    const char *link, struct event *event)
 {
-	char url[NODE_CONFIG_URL_BYTES + sizeof "//" EDITOR_APPLICATION_PATH +
-		 EDITOR_INBOX_ID_BYTES];
-	struct catalog_value *map = catalog_map_new();
+	struct catalog_value *map =
+		editor_staff_inbox_json(hook->editor, request, editor_inbox_hook_state_name);
 	int r;
 
-	(void)snprintf(url, sizeof url, "%s/%s/%s", hook->editor->url,
-		       request->kind == EDITOR_INBOX_APPLICATION ? EDITOR_APPLICATION_PATH
-		       : request->kind == EDITOR_INBOX_COMPLAINT ? EDITOR_INBOX_COMPLAINTS_PATH
-								 : "inbox",
-		       request->id); /* it fits */
 	catalog_map_text(&map, "event", event->name);
-	catalog_map_text(&map, "id", request->id);
-	catalog_map_text(&map, "kind", editor_inbox_kind_name(request->kind));
-	catalog_map_time(&map, "created", request->created_s);
-	catalog_map_text(&map, "editor_url", url);
 	catalog_map_text(&map, "status_url", link);
-	catalog_map_text(&map, "listing", request->listing);
-	catalog_map_text(&map, "title", request->title);
-	catalog_map_text(&map, "language", request->language);
-	catalog_map_text(&map, "name", request->name);
-	catalog_map_text(&map, "email", request->email);
-	catalog_map_text(&map, "institution", request->institution);
-	catalog_map_text(&map, "country", request->country);
-	catalog_map_text(&map, "period", request->period);
-	catalog_map_text(&map, "purpose", request->purpose);
-	if (request->kind == EDITOR_INBOX_ACCESS) {
-		catalog_map_text(&map, "category", request->terms.category);
-		catalog_map_text(&map, "country_code", request->terms.country);
-		catalog_map_count(&map, "accepted_entry", request->terms.entry);
-		catalog_map_bool(&map, "breaks_terms", request->terms.broken != 0);
-	}
-	if (request->kind == EDITOR_INBOX_APPLICATION) {
-		catalog_map_text(&map, "sector", request->application.sector);
-		catalog_map_bool(&map, "needs_host", request->application.needs_host);
-	}
-	catalog_map_value(&map, "messages", describe_messages(request));
 	r = map != NULL ? catalog_json_write(map, CATALOG_JSON_COMPACT, &event->json) : -ENOMEM;
 	catalog_value_free(map);
 	return r != 0 ? r : catalog_buffer_append(&event->json, "\n", 1);

@@ -96,6 +96,7 @@ static int audit(struct editor_request *request, const char *action,
 {
 	const struct editor_audit_event event = {.action = action,
 						 .user = request->user.name,
+						 .token = request->user.program.name,
 						 .client = request->peer,
 						 .detail = item->id,
 						 .ids = &item->listing,
@@ -223,34 +224,82 @@ static const struct reply *chosen_reply(const struct editor_request *request,
 	return NULL;
 }
 
-static int store_reply(struct editor_request *request, const struct reply *reply,
-		       const struct editor_inbox_request *item, const char *text)
+static bool declines(const struct editor_request *request, const struct reply *reply)
+{
+	return is_queue(request) && reply->state == EDITOR_INBOX_REFUSED;
+}
+
+/* Record, store and announce a reply.  The caller holds the desk's mutex, and closes *ret_changed.
+ * Returns as editor_inbox_append(), with request->error. */
+static int save_reply(struct editor_request *request, const struct reply *reply,
+		      const struct editor_inbox_request *item, const char *text,
+		      struct editor_inbox_request *ret_changed)
 {
 	const struct editor_inbox_message message = {
 		.state = reply->state, .user = request->user.name, .text = text};
 	const struct desk *desk = request->editor->desk;
-	struct editor_inbox_request changed;
-	bool declines = is_queue(request) && reply->state == EDITOR_INBOX_REFUSED;
-	int r = audit(request, declines ? "application-decline" : reply->action, item);
+	int r = audit(request, declines(request, reply) ? "application-decline" : reply->action,
+		      item);
 
-	if (r == 0 && declines)
+	if (r == 0 && declines(request, reply))
 		r = editor_offer_revoke(request, item->id);
 	if (r != 0)
 		return r;
 	r = editor_inbox_append(request->editor->dir, item->id, item->message_count, &message,
-				&changed);
-	if (r == 0) {
-		if (reply != &noted) {
-			editor_hook_notify(desk->hook, editor_inbox_hook_state_name(reply->state),
-					   &changed, NULL);
-			editor_notify_request(request->editor, &changed, NULL);
-		}
-		editor_inbox_close(&changed);
-		return editor_response_return(
-			request, declines ? NODE_WORDS("Application declined") : reply->notice,
-			request->target);
+				ret_changed);
+	if (r != 0) {
+		(void)audit(request, "inbox-failed",
+			    item); /* the user is told about the first failure */
+		return node_error_set(&request->error, r, "cannot save the reply: %s",
+				      node_error_words(r));
 	}
-	(void)audit(request, "inbox-failed", item); /* the user is told about the first failure */
+	if (reply != &noted) {
+		editor_hook_notify(desk->hook, editor_inbox_hook_state_name(reply->state),
+				   ret_changed, NULL);
+		editor_notify_request(request->editor, ret_changed, NULL);
+	}
+	return 0;
+}
+
+int editor_staff_inbox_send(struct editor_request *request, const char *id, size_t revision,
+			    enum editor_inbox_state state, const char *text,
+			    struct editor_inbox_request *ret_changed)
+{
+	struct desk *desk = request->editor->desk;
+	struct editor_inbox_request item = {0};
+	const struct reply *reply = &ending;
+	int r;
+
+	for (size_t i = 0; i < COUNT(replies); i++)
+		if (replies[i].state == state)
+			reply = &replies[i];
+	pthread_mutex_lock(&desk->mutex);
+	r = editor_staff_inbox_read(request, id, &item);
+	if (r == 0)
+		r = item.message_count != revision ? -ESTALE
+		    : text[0] == '\0' && reply->if_empty != NULL
+			    ? -ENOMSG
+			    : editor_inbox_check_message(&item, state, text);
+	if (r == 0)
+		r = save_reply(request, reply, &item, text, ret_changed);
+	pthread_mutex_unlock(&desk->mutex);
+	editor_inbox_close(&item);
+	return r;
+}
+
+static int store_reply(struct editor_request *request, const struct reply *reply,
+		       const struct editor_inbox_request *item, const char *text)
+{
+	struct editor_inbox_request changed = {0};
+	int r = save_reply(request, reply, item, text, &changed);
+
+	editor_inbox_close(&changed);
+	if (r == 0)
+		return editor_response_return(request,
+					      declines(request, reply)
+						      ? NODE_WORDS("Application declined")
+						      : reply->notice,
+					      request->target);
 	if (r == -ESTALE)
 		return reject_stale(request);
 	if (r == -EMLINK && (item->message_count == EDITOR_INBOX_MESSAGES_MAX ||
@@ -263,7 +312,7 @@ static int store_reply(struct editor_request *request, const struct reply *reply
 			request, 422, "reply",
 			NODE_WORDS("This conversation has no room for this message. Make a "
 				   "decision, or continue by email."));
-	return node_error_set(&request->error, r, "cannot save the reply: %s", node_error_words(r));
+	return r;
 }
 
 static int check_reply(struct editor_request *request, const struct editor_inbox_request *item,
@@ -351,7 +400,7 @@ static int delete_one(struct editor_request *request, const char *key, bool is_w
 	if (r == 0) {
 		r = editor_inbox_remove(request->editor->dir, id);
 		if (r != 0 && r != -ENOENT) {
-			(void)audit(request, "inbox-failed", &item); /* as in store_reply() */
+			(void)audit(request, "inbox-failed", &item); /* as in save_reply() */
 			r = node_error_set(&request->error, r, "cannot delete request %s: %s", id,
 					   node_error_words(r));
 		}

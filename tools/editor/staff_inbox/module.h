@@ -11,6 +11,14 @@ extern const struct editor_module editor_staff_inbox_module;
 /* Add "inbox_count", the number of requests that wait for a steward. */
 void editor_staff_inbox_add_menu(struct editor_request *request);
 
+/* For the API: reply to an access request as its page does, with the same audit record, email and
+ * hook.  text is clean (inbox/text.h), and the caller has checked the user's right.  Close
+ * *ret_changed after a success.  Returns as editor_inbox_append(), or -ENOMSG if this state needs a
+ * text. */
+int editor_staff_inbox_send(struct editor_request *request, const char *id, size_t revision,
+			    enum editor_inbox_state state, const char *text,
+			    struct editor_inbox_request *ret_changed);
+
 /* The officers' queue shares the following functions.  On its routes, they handle only
  * applications, and the caller must have checked that the user is an officer. */
 
