@@ -20,4 +20,4 @@ tests_fuzz_fuzz_assertion_SOURCES = tests/fuzz/fuzz_assertion.c $(FUZZ_MAIN)
 tests_fuzz_fuzz_assertion_LDADD = $(PROGRAM) $(FUZZ_ENGINE)
 
 THOROUGH_TESTS += %D%/usual/test_tokens.py %D%/usual/test_token_page.py %D%/usual/test_requests_api.py
-EXTRA_DIST += %D%/tokens.py
+EXTRA_DIST += %D%/api_mutations.py %D%/tokens.py

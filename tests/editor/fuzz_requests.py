@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Send changed forms and files to every route of the editor and the inbox, as each kind of user.
+"""Send changed forms and files to every route of the editor and the inbox, as each kind of user or program.
 
 A round starts a node and its editor, fills them with drafts, requests and motions, and collects the links and forms of
 all responses.  Each step then changes one of these for a route, and follows the resulting pages.  The round fails if a
@@ -29,6 +29,7 @@ import time
 import urllib.parse
 from random import Random
 
+import api_mutations
 import mutations
 from client import BUILD, SECRET_HEADER, USER_HEADER, Pairs, wait_for
 from downloading import path_of, put_file, stored
@@ -63,6 +64,7 @@ class Route:
     def __post_init__(self) -> None:
         pattern = re.sub(r"\\\{\w+\\\}", r"([\\w-]+)", re.escape(self.template))
         self.pattern = re.compile(pattern.replace(r"\*", "[^/]*"), re.ASCII)
+        self.is_api = self.template.startswith("/api/")
         self.actions = [] if self.audit.startswith("none: ") else self.audit.split()
         # Scripts send some fields that are in no form.
         names = re.findall(r'_(?:field|query|fields_\w+)\([^,()]+,\s*"([^"]+)"', self.source)
@@ -80,11 +82,12 @@ def read_routes() -> list[Route]:
     rows = subprocess.check_output([BUILD / "fedcat-editor", "--routes", "audit"], text=True).splitlines()
     audits = {(method, template): audit for method, template, audit in (row.split(" ", 2) for row in rows)}
     labelled = re.findall(r'\{"([a-z-]+)", NODE_WORDS', (SOURCES / "account/audit_page.c").read_text())
-    for line in subprocess.check_output([BUILD / "fedcat-editor", "--routes"], text=True).splitlines():
+    for line in "".join(subprocess.check_output([BUILD / "fedcat-editor", "--routes", part], text=True)
+                        for part in ("", "api")).splitlines():
         method, template = line.split()[:2]
         own = [text for text in code.values() if f'{{"{method}", "{template}"' in text]
         audit = re.sub("; (no )?second: .*", "", audits.get((method, template), ""))
-        assert bool(audit) == (method == "POST"), f"{method} {template}: only POST rows have an audit field"
+        assert bool(audit) == (method != "GET"), f"{method} {template}: only POST and PUT rows have an audit field"
         assert re.fullmatch("none: .+", audit) or set(audit.split()) <= set(labelled), f"no label for one of: {audit}"
         routes.append(Route(method, template, False, "".join(own) or code["secretariat"] + code["staff_inbox"], audit))
     public = re.findall(r'\{"(GET|POST)", ([^,]+),', (SOURCES / "inbox/listener.c").read_text())
@@ -197,6 +200,7 @@ class Round:
         self.history: collections.deque[tuple[str, bytes]] = collections.deque(maxlen=20)
         self.matches: dict[tuple[bool, str, str], Route | None] = {}
         self.sent = self.log_offset = 0
+        self.programs: list[tuple[User, str]] = []  # a creator, and a token with all rights
         self.audit_offsets: dict[pathlib.Path, int] = collections.defaultdict(int)
         self.users = [User("officer", account="amina"), User("editor", account="eli"),
                       User("hosted admin", "/hosted/ngo", "bo"), User("hosted approver", "/hosted/ngo", "cy"),
@@ -385,6 +389,10 @@ class Round:
                 self.get(user, path)
         self.submit(admin, self.get(admin, "/member").form("/member").fill({"homepage": EXAMPLES["url"]}))
         self.submit(officer, self.get(officer, "/sources/new/portal").form().fill({"url": EXAMPLES["url"]}))
+        for user in officer, admin:
+            form = self.get(user, "/settings/tokens").form("/tokens").fill({"name": "Job"})
+            page = self.submit(user, dataclasses.replace(form, pairs=[*form.pairs, ("rights", "requests")]))
+            self.programs.append((user, re.findall(r'id="secret">([\w-]+)', page.body.decode())[0]))
         self.submit(admin, self.get(admin, "/colleagues").form("/two-people"))
         self.submit(admin, self.get(admin, "/colleagues").form("/colleagues").fill({"name": "fay", "role": "approver"}))
         self.submit(admin, self.get(admin, "/upload").form("/upload"), table)
@@ -426,6 +434,9 @@ class Round:
         form = self.get(editor, "/listing/withdraw?id=spare").form("/withdraw").fill({"reason": "Outdated"})
         self.submit(editor, self.submit(editor, form).form("/discard"))
         self.submit(officer, self.get(officer, "/colleagues").form("/colleagues").fill({"name": "hal"}))
+        other = self.users[3]
+        self.submit(other, self.get(other, "/settings/tokens").form("/tokens").fill({"name": "Another job"}))
+        self.submit(other, self.get(other, "/settings/tokens").form("/revoke"))
         table = "spare.csv", b"id,title,shelf\nrye,Rye,North\n"
         form = self.submit(editor, self.get(editor, "/upload").form("/upload"), table).form("/columns")
         self.submit(editor, form.fill(dict([next(pair for pair in form.choices if pair not in form.pairs)])))
@@ -478,8 +489,32 @@ class Round:
             pairs.insert(0, ("_token", user.token))
         return self.submit(user, dataclasses.replace(form, pairs=pairs), file)
 
+    def call(self, route: Route, count: int) -> None:
+        """Send a program's request with this number of changes."""
+        user, token = self.programs[self.random.random() < 0.2]
+        inbox = sorted(path.stem for path in self.site.dir.glob("editor/inbox/*.json")
+                       if '"kind": "access"' in path.read_text())
+        target, headers, body = api_mutations.make_request(self.random, repr(route), inbox, self.workbook, count)
+        self.sent += 1
+        headers = {"Host": self.site.ready["listen"], "Authorization": f"Bearer {token}", **headers,
+                   "X-Forwarded-For": f"2001:db8:{self.sent % 65536:x}::1", "Content-Length": str(len(body))}
+        request = encode(f"{route.method} {user.prefix}{target} HTTP/1.0\r\n"
+                         + "".join(f"{name}: {value}\r\n" for name, value in headers.items()) + "\r\n") + body
+        self.history.append((f"a program of {user.label}: {route.method} {target[:200]} {body[:300]!r}", request))
+        head, _, content = self.exchange(user, request).partition(b"\r\n\r\n")
+        status = int(head[9:12] or 0)
+        assert status != 500 and not REPORT.search(content), f"status {status}: {content[:1000]!r}"
+        if b"\nContent-Type: application/" in head:
+            json.loads(content)
+        if route.method != "GET":
+            self.check_audit(route, headers["X-Forwarded-For"])
+        route.is_reached |= status in (200, 202)
+
     def step(self, number: int, route: Route, count: int) -> None:
         random = self.random = Random(f"{self.seed}/{number}")  # so that a difference in timing affects only one step
+        if route.is_api:
+            self.call(route, count)
+            return self.check_processes()
         user, form = self.choose(route, random.randrange(100))
         response = self.change(user, form, count)
         for _ in range(4 if form.file_field else 2 if form.method == "POST" else 0):
@@ -501,19 +536,22 @@ class Round:
         silent = [route for route in self.routes if route.is_completed and route.actions and not route.is_recorded]
         assert not silent, f"the audit log has none of the actions of {silent}"
         for route in self.routes:  # to collect the links and forms
-            if route.method == "GET" and "{" not in route.template and not route.is_reached:
+            if route.method == "GET" and "{" not in route.template and not route.is_reached and not route.is_api:
                 self.get(self.users[-1 if route.is_public else 0], route.template)
         # Request each route until its handler answers.  Those that may remove the objects of others come last.
-        for route in sorted(self.routes, key=lambda one: (one.method, "{" not in one.template,
+        for route in sorted(self.routes, key=lambda one: (not one.is_api, one.method, "{" not in one.template,
                                                           one.template.endswith(("discard", "withdraw")))):
             for turn in range(30):
                 if not route.is_reached:
                     self.random = Random(f"{self.seed}/{route}/{turn}")
-                    self.change(*self.choose(route, turn), 1 - turn % 2)
+                    if route.is_api:
+                        self.call(route, 1 - turn % 2)
+                    else:
+                        self.change(*self.choose(route, turn), 1 - turn % 2)
         order = Random(self.seed)
         weights = [1 if route.method == "GET" else
                    30 if route.template == "/upload" else
-                   8 if route.template.endswith(("listing", "/new", "/file")) else 2
+                   8 if route.is_api or route.template.endswith(("listing", "/new", "/file")) else 2
                    for route in self.routes]
         for number in range(steps):
             self.step(number, order.choices(self.routes, weights)[0], order.choice((1, 1, 1, 2, 3)))

@@ -22,6 +22,7 @@ sys.path.append(str(TOP / "tests/editor"))
 from client import Site  # noqa: E402
 
 PAGE = (TOP / "docs/recipes/single-sign-on.md").read_text()
+REFERENCE = (TOP / "docs/reference/editor.md").read_text()
 MODULES = pathlib.Path("/usr/lib/apache2/modules")
 AMINA = "amina@example.org"
 
@@ -41,7 +42,7 @@ class Recipe:
         self.url = f"https://{self.editor}"
 
     def block(self, containing: str) -> str:
-        text = next(one for one in re.findall(r"(?ms)^```\w+\n(.*?)^```$", PAGE) if containing in one)
+        text = next(one for one in re.findall(r"(?ms)^```\w+\n(.*?)^```$", PAGE + REFERENCE) if containing in one)
         for printed, actual in (("*:443", self.editor), ("edit.example.org", self.editor),
                                 ("login.example.org", self.login), ("127.0.0.1:7490", self.site.address),
                                 ("/var/lib/fedcat", self.site.dir), ("/etc/apache2", self.site.work),
@@ -59,7 +60,8 @@ class Recipe:
         work = self.site.work
         modules = ["mpm_event", "authn_core", "authz_core", "authz_user", "proxy",  # defaults and dependencies
                    *re.findall(r"a2enmod (.*)", PAGE)[0].split()]
-        editor = self.block("<VirtualHost").replace("</Location>\n", "</Location>\n" + self.block("/hosted/"))
+        additions = self.block("/hosted/") + self.block("/api/")
+        editor = self.block("<VirtualHost").replace("</Location>\n", "</Location>\n" + additions)
         return "\n".join([
             *(f"LoadModule {name}_module {MODULES}/mod_{name}.so" for name in modules),
             *(f"Listen {address}" for address in (self.editor, self.login, self.ready)),
@@ -138,6 +140,18 @@ def check_supplied_header(recipe: Recipe) -> None:
             assert page.status == status, (path, given, page)
 
 
+def check_program(recipe: Recipe, amina: Visitor) -> None:
+    """A token passes Apache, and a signed-in person gets nothing from the API."""
+    form = dict(re.findall(r'type="hidden" name="(.*?)" value="(.*?)"', amina.open("/settings/tokens").text))
+    form.update(name="Job", rights="preview", expires="2999-01-01")
+    token = re.findall(r'id="secret">([\w-]+)', amina.open("/settings/tokens", {"Origin": recipe.url}, form).text)[0]
+    program = Visitor(recipe)
+    assert AMINA in (response := program.open("/api/v1/token", {"Authorization": f"Bearer {token}"})).text, response
+    for visitor in program, amina:
+        response = visitor.open("/api/v1/token", {"Remote-User": AMINA})
+        assert response.status == 401 and "authentication required" in response.text, response
+
+
 def check_leaving(recipe: Recipe, amina: Visitor) -> None:
     other = Visitor(recipe)
     other.sign_in("amina")
@@ -180,6 +194,7 @@ def main() -> None:
             amina = check_invited_user(recipe)
             check_other_users(recipe)
             check_supplied_header(recipe)
+            check_program(recipe, amina)
             check_leaving(recipe, amina)
 
 
