@@ -335,7 +335,7 @@ int node_ingest_publish(struct node_ingest *run, struct node_ingest_result *ret_
 {
 	char member[CATALOG_MEMBER_NAME_BYTES_MAX + 1] = "";
 	struct node_ingest_result *result = ret_result;
-	struct catalog_value *answer = NULL;
+	struct catalog_value *answer = NULL, *description;
 	bool is_answerable;
 	uint64_t missing;
 	int r = open_pass(run);
@@ -359,11 +359,14 @@ int node_ingest_publish(struct node_ingest *run, struct node_ingest_result *ret_
 		run->error_code = r;
 	}
 	result->is_ended = run->ending != NODE_INGEST_NODE && run->ending != NODE_INGEST_BAD_RECORD;
-	result->report = node_ingest_report_make(run, result->is_ended ? answer : NULL);
+	result->report = node_ingest_report_make(run, node_client_counts(run->client),
+						 result->is_ended ? answer : NULL);
 	catalog_map_text(&result->report, "member", member);
 	catalog_map_optional(&result->report, "warning",
 			     catalog_value_text(catalog_value_get(answer, "warning")));
-	node_ingest_report_add_source(run, answer, &result->report);
+	description = node_source_description_take(&run->facts);
+	node_ingest_report_add_source(run, description, answer, &result->report);
+	catalog_value_free(description);
 	missing =
 		is_answerable && result->is_ended ? catalog_value_get_count(answer, "missing") : 0;
 	node_ingest_report_add_questions(&result->report, catalog_value_get(answer, "questions"),

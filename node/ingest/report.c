@@ -43,10 +43,10 @@ static struct catalog_value *with_kinds(struct catalog_value *report, const stru
 }
 
 struct catalog_value *node_ingest_report_make(const struct node_ingest *run,
+					      const struct node_client_counts *counts,
 					      const struct catalog_value *answer)
 {
 	const struct node_ingest_tally *tally = &run->tally;
-	const struct node_client_counts *counts = node_client_counts(run->client);
 	struct catalog_value *report = catalog_value_new_map();
 	uint64_t named = catalog_value_count(tally->rejections);
 
@@ -170,10 +170,10 @@ static struct catalog_value *list_omitted(const struct catalog_value *layout)
 	return list;
 }
 
-static void report_layout(struct node_ingest *run, struct catalog_value **report)
+static void report_layout(struct node_ingest *run, const struct catalog_value *description,
+			  struct catalog_value **report)
 {
-	struct catalog_value *description = node_source_description_take(&run->facts),
-			     *changes = NULL;
+	struct catalog_value *changes = NULL;
 
 	if (description == NULL ||
 	    (changes = node_layout_changes(catalog_value_get(run->settings, "layout"),
@@ -193,7 +193,6 @@ static void report_layout(struct node_ingest *run, struct catalog_value **report
 	if (catalog_value_count(catalog_value_get(changes, "asked")) > 0)
 		catalog_map_value(report, "asked", catalog_value_take(changes, "asked"));
 	catalog_value_free(changes);
-	catalog_value_free(description);
 }
 
 /* The node knows the listings that it has put, and the tally those that were withdrawn. */
@@ -215,7 +214,8 @@ static void add_changes(const struct node_ingest *run, const struct catalog_valu
 	catalog_map_value(report, "changes", changes);
 }
 
-void node_ingest_report_add_source(struct node_ingest *run, const struct catalog_value *answer,
+void node_ingest_report_add_source(struct node_ingest *run, const struct catalog_value *description,
+				   const struct catalog_value *answer,
 				   struct catalog_value **report)
 {
 	static const struct {
@@ -238,9 +238,33 @@ void node_ingest_report_add_source(struct node_ingest *run, const struct catalog
 			add_list(run, answer, fields[i].list, fields[i].what, report);
 	}
 	if (run->settings != NULL)
-		report_layout(run, report);
+		report_layout(run, description, report);
 	add_changes(run, answer, report);
 	catalog_map_value(report, "findings", node_ingest_findings_list(run->tally.finds));
+}
+
+void node_ingest_report_complete(struct catalog_value **report)
+{
+	struct catalog_value *old =
+		*report != NULL ? catalog_value_take(*report, "rejections") : NULL;
+	struct catalog_value *rejections = catalog_value_new_list();
+	int r = 0;
+
+	for (size_t i = 0; i < catalog_value_count(old); i++) {
+		struct catalog_value *one = catalog_value_clone(catalog_value_at(old, i, NULL));
+
+		catalog_map_text(&one, "record",
+				 catalog_value_text(catalog_value_get(one, "place")));
+		if (catalog_value_get(one, "id") == NULL)
+			catalog_map_null(&one, "id");
+		catalog_map_push(&r, rejections, one);
+	}
+	catalog_value_free(old);
+	if (r != 0)
+		catalog_map_drop(&rejections);
+	catalog_map_value(report, "rejections", rejections);
+	if (catalog_value_get(*report, "warning") == NULL)
+		catalog_map_null(report, "warning");
 }
 
 /* A row has only its first reason, which does not describe the licences and links that follow. */

@@ -95,6 +95,8 @@ static const struct sentence {
 	 "The input adds \"{now}\", which waits because the listing has stricter terms."},
 	{NODE_QUESTION_CHANGE, NULL, "A new {label} waits because the listing has stricter terms."},
 	{NODE_QUESTION_CHANGE, NULL, "The input has looser terms."},
+	{NODE_QUESTION_ROW, "renamed",
+	 "This row may be the missing listing {like} under a new id."},
 	{NODE_QUESTION_ROW, NULL, "This row may not be meant for publication."},
 	{NODE_QUESTION_LINKS, NULL, CLOSED_LINKS ", such as {example}." PUBLISH_LINKS},
 	{NODE_QUESTION_LINKS, NULL, CLOSED_LINKS "." PUBLISH_LINKS},

@@ -15,3 +15,5 @@ THOROUGH_TESTS += %D%/operate/test_prefix.py
 DEFAULT_TESTS += %D%/operate/test_server.py
 SLOW_TESTS += %D%/hosted/test_tenants.py
 EXTRA_DIST += tests/bench/bench_tenants
+THOROUGH_TESTS += %D%/usual/test_program_lists.py
+EXTRA_DIST += %D%/usual/nightly.py

@@ -14,8 +14,6 @@
 #include "node/ingest/ingest.h"
 #include "node/source/source.h"
 
-#define REJECTIONS_MAX 100 /* reported individually */
-
 struct upload {
 	struct node_http_context *context;
 	struct node_ingest run;
@@ -173,31 +171,6 @@ static int prepare(struct upload *upload)
 
 /* --- the response ----------------------------------------------------------------------------- */
 
-/* Add the fields that the API has, but the command leaves out. */
-static void complete(struct catalog_value **report)
-{
-	struct catalog_value *old =
-		*report != NULL ? catalog_value_take(*report, "rejections") : NULL;
-	struct catalog_value *rejections = catalog_value_new_list();
-	int r = 0;
-
-	for (size_t i = 0; i < catalog_value_count(old); i++) {
-		struct catalog_value *one = catalog_value_clone(catalog_value_at(old, i, NULL));
-
-		catalog_map_text(&one, "record",
-				 catalog_value_text(catalog_value_get(one, "place")));
-		if (catalog_value_get(one, "id") == NULL)
-			catalog_map_null(&one, "id");
-		catalog_map_push(&r, rejections, one);
-	}
-	catalog_value_free(old);
-	if (r != 0)
-		catalog_map_drop(&rejections);
-	catalog_map_value(report, "rejections", rejections);
-	if (catalog_value_get(*report, "warning") == NULL)
-		catalog_map_null(report, "warning");
-}
-
 /* Respond with the report, which is taken. */
 static int respond(struct upload *upload, const struct node_ingest_result *result,
 		   struct catalog_value *report, struct node_http_reply *reply)
@@ -213,7 +186,7 @@ static int respond(struct upload *upload, const struct node_ingest_result *resul
 		      upload->context->writer->token.name, good, good == 1 ? "" : "s",
 		      run->is_dry ? "checked" : "accepted",
 		      catalog_value_get_count(report, "rejected"));
-	complete(&report);
+	node_ingest_report_complete(&report);
 	if (run->ending == NODE_INGEST_NODE) /* it has refused the withdrawals */
 		r = node_http_reply_problem(reply, upload->fails_strict ? 422 : 409,
 					    run->error.text, report);
@@ -329,7 +302,7 @@ int node_http_upload_answer(struct node_http_context *context, struct node_http_
 			    .prefix = prefix,
 			    .required_prefix = prefix[0] != '\0' ? prefix : NULL,
 			    .confirmation = "add the parameter answer=missing:=accept",
-			    .rejections_max = REJECTIONS_MAX,
+			    .rejections_max = NODE_INGEST_REPORT_REJECTIONS_MAX,
 			    .withdraw_most = NODE_CONTROL_MISSING_PERCENT}};
 	for (unsigned i = 1; i < CATALOG_READER_HIDDEN_COUNT; i++)
 		run->reading.leave_out |= 1U << i;

@@ -1,4 +1,7 @@
 libeditor_a_SOURCES += \
+	%D%/drafting.c %D%/drafting.h \
+	%D%/listings.c %D%/listings.h \
+	%D%/listings_report.c %D%/listings_report.h \
 	%D%/module.c %D%/module.h \
 	%D%/openapi.c %D%/openapi.h \
 	%D%/requests.c %D%/requests.h \

@@ -1,5 +1,6 @@
 #include "tools/editor/api/module.h"
 
+#include "tools/editor/api/listings.h"
 #include "tools/editor/api/openapi.h"
 #include "tools/editor/api/requests.h"
 #include "tools/editor/api/tokens.h"
@@ -17,6 +18,10 @@ static const struct editor_route routes[] = {
 	{"POST", "/api/v1/requests/{id}", EDITOR_TOKEN_REQUESTS, EDITOR_BODY_FORM,
 	 editor_api_requests_answer, "inbox-grant inbox-refuse inbox-end inbox-ask inbox-failed"},
 	{"GET", "/api/v1/token", EDITOR_TOKEN_ANY, 0, editor_api_tokens_describe, NULL},
+	{"POST", "/api/v1/listings", EDITOR_TOKEN_PREVIEW, EDITOR_BODY_UPLOAD,
+	 editor_api_listings_post,
+	 "upload discard submit approve" EDITOR_SECOND(
+		 "an approver other than the token's creator")},
 	{0},
 };
 

@@ -44,6 +44,9 @@
 #define EDITOR_DRAFTS_REMOVAL_BYTES_FACTOR 2
 #define EDITOR_DRAFT_RESTRICTS             "restricts"
 
+/* The option with the name of the token that approves a draft as its creator. */
+#define EDITOR_DRAFT_TOKEN "token"
+
 /* The errors for the number of open drafts and for their space.  The subject is the limit. */
 #define EDITOR_DRAFTS_TOO_MANY  (-ETOOMANYREFS)
 #define EDITOR_DRAFTS_TOO_LARGE (-EXFULL)

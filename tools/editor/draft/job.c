@@ -127,7 +127,7 @@ int editor_job_end_published(struct editor_job *job, struct editor_attempt *atte
 	if (r == 0)
 		r = editor_drafts_get(drafts, job->id, &draft, &job->error);
 	if (r == 0) /* only informative */
-		(void)editor_draft_source_report(attempt->listings, job->id, job->plan,
+		(void)editor_draft_source_report(attempt->listings, &draft, job->plan,
 						 job->withdraws_missing, NULL);
 	if (r == 0) /* the changes are signed, so a failure is only logged below */
 		(void)editor_listings_call(

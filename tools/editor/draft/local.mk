@@ -19,6 +19,7 @@ libeditor_a_SOURCES += \
 	%D%/plan_item.c %D%/plan_item.h \
 	%D%/proposal.c %D%/proposal.h \
 	%D%/publisher.c %D%/publisher.h \
+	%D%/restriction.c %D%/restriction.h \
 	%D%/retention.c %D%/retention.h \
 	%D%/revision.c %D%/revision.h \
 	%D%/source.c %D%/source.h \

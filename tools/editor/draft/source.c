@@ -334,11 +334,13 @@ static void add_open_edits(struct catalog_value **result, const struct editor_pl
 		catalog_value_free(open);
 }
 
-int editor_draft_source_report(struct editor_listings *listings, const char *draft_id,
+int editor_draft_source_report(struct editor_listings *listings, const struct editor_draft *draft,
 			       const struct editor_plan *plan, bool withdraws_missing,
 			       struct node_error *ret_error)
 {
 	const struct editor_plan_summary *summary = editor_plan_summary(plan);
+	const struct catalog_value *more =
+		catalog_value_get(draft->options, EDITOR_DRAFT_SOURCE_RESULT);
 	struct catalog_value *request, *counts, *notes, *result;
 	char key[CATALOG_HASH_HEX_BYTES];
 
@@ -357,9 +359,11 @@ int editor_draft_source_report(struct editor_listings *listings, const char *dra
 					     key);
 		catalog_map_push(&(int){0}, notes, catalog_value_new_string(key)); /* a hint */
 	}
-	result = catalog_map_of("counts", counts);
+	result = catalog_value_has(more, "digest", summary->digest) ? catalog_value_clone(more)
+								    : catalog_map_new();
+	catalog_map_value(&result, "counts", counts);
 	catalog_map_value(&result, "note_keys", notes);
-	catalog_map_text(&result, "draft", draft_id);
+	catalog_map_text(&result, "draft", draft->id);
 	if (!withdraws_missing)
 		add_open(&result, "pending", plan, EDITOR_OUTCOME_MISSING);
 	add_open(&result, "renamed", plan, EDITOR_OUTCOME_LEFT_OUT);

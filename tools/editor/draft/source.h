@@ -69,10 +69,16 @@ void editor_draft_source_note_key(const struct editor_plan_summary *summary,
 				  const struct catalog_value *note,
 				  char ret_key[CATALOG_HASH_HEX_BYTES]);
 
+/* An option of a program's draft: further fields for the source's result.  They apply only to the
+ * plan whose "digest" they have, because a person may have answered since.  One of them counts the
+ * open questions about columns and links, which no row records. */
+#define EDITOR_DRAFT_SOURCE_RESULT    "result"
+#define EDITOR_DRAFT_SOURCE_QUESTIONS "open_questions"
+
 /* Store the counts and the note keys of a published plan as its source's last result.  Listings
  * with an open question are in "pending" (missing), "renamed" and "edited", each as {count, ids}.
  * The ids of "edited" are {id, path}. */
-int editor_draft_source_report(struct editor_listings *listings, const char *draft_id,
+int editor_draft_source_report(struct editor_listings *listings, const struct editor_draft *draft,
 			       const struct editor_plan *plan, bool withdraws_missing,
 			       struct node_error *ret_error);
 

@@ -16,6 +16,7 @@
 #include "node/wipe.h"
 #include "tools/editor/http/assets.h"
 #include "tools/editor/http/response.h"
+#include "tools/editor/http/turn.h"
 
 #define READ_BODY      1 /* a result: there is no response yet */
 #define LANGUAGE_AGE_S ((int64_t)365 * 24 * 3600)
@@ -584,11 +585,23 @@ static int handle(struct editor_exchange *exchange)
 
 static int handle_program(struct editor_exchange *exchange)
 {
-	int r = check_program(exchange);
+	enum editor_role role = exchange->request.route->role;
+	bool takes_turn = role == EDITOR_TOKEN_PREVIEW || role == EDITOR_TOKEN_PUBLISH;
+	struct editor_turn turn;
+	int r;
 
 	if (exchange->body_error == -E2BIG)
 		return editor_response_too_large(&exchange->request, 0);
-	return r != 0 ? r : call_handler(exchange);
+	if (takes_turn && editor_turn_begin(&turn) != 0)
+		return node_error_set(
+			&exchange->request.error, -EBUSY,
+			"too many programs are publishing; send the request again later");
+	r = check_program(exchange);
+	if (r == 0)
+		r = call_handler(exchange);
+	if (takes_turn)
+		editor_turn_end(&turn);
+	return r;
 }
 
 void editor_exchange_finish(struct editor_exchange *exchange)

@@ -14,7 +14,8 @@ libeditor_a_SOURCES += \
 	%D%/routes.c %D%/routes.h \
 	%D%/server.c %D%/server.h \
 	%D%/settings.c %D%/settings.h \
-	%D%/tenants.c %D%/tenants.h
+	%D%/tenants.c %D%/tenants.h \
+	%D%/turn.c %D%/turn.h
 
 # The tables of embedded.h.  Their rules run on every build, so that a new file needs no change here.
 EDITOR_MADE = %D%/assets_made.c %D%/scripts_made.c %D%/templates_made.c %D%/words_made.c

@@ -136,6 +136,7 @@ static int render(struct editor *host, const struct catalog_value *message,
 	node_view_copy(
 		page.view, facts,
 		"title wanted_name account accounts is_delayed is_host decision has_no_text");
+	node_view_copy(page.view, facts, "still_public");
 	node_view_time(page.view, "time", NODE_VIEW_MOMENT, catalog_value_get_text(facts, "time"));
 	add_invitation(node_view_map(page.view, "invitation"),
 		       catalog_value_get(message, "invitation"));

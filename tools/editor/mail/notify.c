@@ -32,6 +32,7 @@
 #define REMINDER_S        ((int64_t)72 * 3600) /* before a motion expires */
 #define REMINDER_AGE_S    ((int64_t)12 * 3600) /* but at least this long after its proposal */
 #define MONTH_QUEUED_MAX  1000                 /* bulk messages; more postpone the monthly email */
+#define IDS_MAX           20                   /* of listings in one message */
 #define MINUTE_MS         ((uint64_t)60000)
 
 #define TRANSLATIONS_FILE      "mailed-translations" /* {time} of the last such email */
@@ -213,9 +214,9 @@ void editor_notify_name(struct editor *host, const struct catalog_value *entry)
 			"members");
 }
 
-void editor_notify_draft(struct editor *editor, const char *id, const char *user)
+static void notify_draft(struct notice notice, const char *id)
 {
-	struct notice notice = {.editor = editor, .except = user};
+	struct editor *editor = notice.editor;
 	struct editor_draft draft = {0};
 
 	if (editor->settings.needs_two_people &&
@@ -223,6 +224,31 @@ void editor_notify_draft(struct editor *editor, const char *id, const char *user
 		notice.draft = &draft;
 	notify_approvers(notice, "draft", "drafts", id);
 	editor_draft_close(&draft);
+}
+
+void editor_notify_draft(struct editor *editor, const char *id, const char *user)
+{
+	notify_draft((struct notice){.editor = editor, .except = user}, id);
+}
+
+/* An erasure does not reach the queue, so the message has ids and no titles. */
+void editor_notify_program_draft(struct editor *editor, const char *id,
+				 const struct catalog_value *still_public)
+{
+	struct catalog_value *facts = catalog_map_new();
+	struct catalog_buffer ids = {0};
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(still_public) && i <= IDS_MAX; i++)
+		r = catalog_buffer_print(
+			&ids, "%s%s", i > 0 ? ", " : "",
+			i < IDS_MAX ? catalog_value_text(catalog_value_at(still_public, i, NULL))
+				    : "…");
+	if (ids.len > 0)
+		catalog_map_text_n(&facts, "still_public", (const char *)ids.bytes, ids.len);
+	notify_draft((struct notice){.editor = editor, .message.facts = facts}, id);
+	catalog_buffer_close(&ids);
+	catalog_value_free(facts);
 }
 
 void editor_notify_colleague(struct editor *editor, const char *id, const char *user,

@@ -13,6 +13,11 @@
 /* Notify the approvers who may publish a draft, except user. */
 void editor_notify_draft(struct editor *editor, const char *id, const char *user);
 
+/* The same for a program's draft, about which its creator does not know yet.  The message names the
+ * first of a list of ids (may be NULL) that stay public until the approval. */
+void editor_notify_program_draft(struct editor *editor, const char *id,
+				 const struct catalog_value *still_public);
+
 /* Notify the approvers, except user and subject, that an account change needs approval. */
 void editor_notify_colleague(struct editor *editor, const char *id, const char *user,
 			     const char *subject);

@@ -1,5 +1,6 @@
 #include "tools/editor/review/links.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -42,6 +43,46 @@ static const char *find_link(int *error, const struct node_closed_links *input,
 	return has_source ? verdict.first : verdict.first_unanswered;
 }
 
+/* The same for any item.  The link is borrowed from *ret_record, which the caller frees. */
+static const char *examine(int *error, const struct node_closed_links *input,
+			   const struct editor_item *item, struct catalog_value **ret_record,
+			   uint64_t *held_files)
+{
+	struct catalog_span bytes = item->record.len > 0 ? item->record : item->listing;
+
+	if (item->outcome > EDITOR_OUTCOME_UNCHANGED || item->hidden != 0 || bytes.len == 0 ||
+	    (input->settings == NULL && !editor_item_is_edit(item)) ||
+	    memmem(bytes.bytes, bytes.len, "://", strlen("://")) == NULL)
+		return NULL;
+	*error = editor_item_decode(bytes, ret_record);
+	return *error == 0 ? find_link(error, input, item, *ret_record, held_files) : NULL;
+}
+
+int editor_review_links_count(const struct editor_plan *plan, uint64_t *ret_count,
+			      char ret_id[CATALOG_ID_BYTES_MAX + 1])
+{
+	const struct catalog_value *source = editor_plan_summary(plan)->source;
+	struct catalog_licence_memory *memory = calloc(1, sizeof *memory); /* it is only a cache */
+	const struct node_closed_links input =
+		node_closed_links_open(source, node_closed_links_has_portal(source), memory);
+	bool is_open = node_closed_links_answer(source)[0] == '\0';
+	struct editor_item item;
+	int r = 0;
+
+	*ret_count = 0;
+	for (size_t cursor = 0; r == 0 && is_open && editor_plan_next(plan, &cursor, &item) == 0;) {
+		struct catalog_value *record = NULL;
+
+		if (examine(&r, &input, &item, &record, &(uint64_t){0}) != NULL &&
+		    ++*ret_count == 1)
+			(void)snprintf(ret_id, CATALOG_ID_BYTES_MAX + 1, "%s",
+				       item.id); /* it fits */
+		catalog_value_free(record);
+	}
+	free(memory);
+	return r;
+}
+
 int editor_review_links_add(const struct editor_review *review, uint64_t *ret_held_files)
 {
 	const struct catalog_value *source = review->plan != NULL ? review->summary->source : NULL;
@@ -57,16 +98,9 @@ int editor_review_links_add(const struct editor_review *review, uint64_t *ret_he
 	*ret_held_files = 0;
 	for (size_t cursor = 0; r == 0 && review->plan != NULL &&
 				editor_plan_next(review->plan, &cursor, &item) == 0;) {
-		struct catalog_span bytes = item.record.len > 0 ? item.record : item.listing;
 		struct catalog_value *record = NULL;
-		const char *link;
+		const char *link = examine(&r, &input, &item, &record, ret_held_files);
 
-		if (item.outcome > EDITOR_OUTCOME_UNCHANGED || item.hidden != 0 || bytes.len == 0 ||
-		    (source == NULL && !editor_item_is_edit(&item)) ||
-		    memmem(bytes.bytes, bytes.len, "://", strlen("://")) == NULL)
-			continue;
-		r = editor_item_decode(bytes, &record);
-		link = r == 0 ? find_link(&r, &input, &item, record, ret_held_files) : NULL;
 		if (link != NULL && source == NULL)
 			answer = (item.flags & EDITOR_ITEM_SHOWS_LINKS) != 0 ? "yes" : "no";
 		if (link != NULL && count == 0) {

@@ -10,4 +10,9 @@
  * published without theirs.  Returns 0, -EBADMSG, -ENOMEM. */
 int editor_review_links_add(const struct editor_review *review, uint64_t *ret_held_files);
 
+/* Count the items of a source's plan that wait for that answer, and name the first.  Returns
+ * likewise. */
+int editor_review_links_count(const struct editor_plan *plan, uint64_t *ret_count,
+			      char ret_id[CATALOG_ID_BYTES_MAX + 1]);
+
 #endif

@@ -150,6 +150,7 @@ static int trail_note_publishing(void *editor, const struct editor_publish_event
 					   .detail = trail_file_name(draft)};
 	int r = 0;
 
+	entry.token = catalog_value_get_text(draft->options, EDITOR_DRAFT_TOKEN);
 	if (strcmp(event->what, "erased") == 0) /* the draft's title may be the erased text */
 		return editor_audit_write(((struct editor *)editor)->dir,
 					  &(struct editor_audit_event){.action = "discard-erased",

@@ -216,6 +216,7 @@ static int show_source(struct editor_request *request, const struct catalog_valu
 
 	if (r == 0)
 		r = editor_source_view_details(request, catalog_value_first(sources));
+	node_view_text(request->view, "editor_url", request->editor->url);
 	node_view_flag(request->view, "makes_drafts", makes_drafts);
 	node_view_flag(request->view, "offers_drafts",
 		       makes_drafts || request->editor->settings.needs_two_people);

@@ -7,6 +7,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/model/exact.h"
 #include "tools/command/call.h"
+#include "tools/editor/draft/source.h"
 #include "tools/editor/review/changes.h"
 #include "tools/editor/review/session.h"
 
@@ -121,6 +122,14 @@ static void add_pending(struct task task, const struct catalog_value *pending)
 	finish(&task, has_more ? total : task.count);
 }
 
+static void add_questions(struct task task, size_t count)
+{
+	task.name = "questions";
+	if (count > 0)
+		begin(&task);
+	finish(&task, count);
+}
+
 static void add_failure(struct task task, const struct catalog_value *result,
 			const struct catalog_value *harvest)
 {
@@ -208,6 +217,7 @@ int editor_waiting_add(struct editor_request *request, struct node_view *view,
 			catalog_value_first(catalog_value_get(answer, "sources")), "result");
 	}
 	add_failure(task, result, harvest);
+	add_questions(task, catalog_value_get_count(result, EDITOR_DRAFT_SOURCE_QUESTIONS));
 	add_pending(task, catalog_value_get(result, "pending"));
 	if (r == 0 && result != NULL)
 		r = add_decisions(task, name, result);

@@ -34,6 +34,12 @@ void editor_pass_close(struct editor_pass *pass);
  * valid with this layout; or as node_reader_call() and drafts.h. */
 int editor_pass_run(struct editor_pass *pass, const struct catalog_value *layout);
 
+/* Whether a person has uploaded the file, and waits for its questions. */
+static inline bool editor_pass_is_attended(const struct editor_pass *pass)
+{
+	return pass->draft->kind == EDITOR_DRAFT_UPLOAD && !pass->state->is_unattended;
+}
+
 /* The reader's options that all passes share; they borrow from the pass. */
 struct catalog_reader_options editor_pass_options(const struct editor_pass *pass);
 

@@ -38,8 +38,7 @@ static bool has_undecided(const struct editor_pass *pass)
  * listings of such a value instead of waiting for its answer. */
 static bool asks_values(const struct editor_pass *pass, const struct catalog_value *findings)
 {
-	return pass->draft->kind == EDITOR_DRAFT_UPLOAD &&
-	       catalog_value_get(findings, "rows") == NULL &&
+	return editor_pass_is_attended(pass) && catalog_value_get(findings, "rows") == NULL &&
 	       (editor_description_asks(findings, "value") ||
 		catalog_values_contain_text(catalog_value_get(findings, "asked"),
 					    NODE_ASKS_ACCESS));
@@ -78,7 +77,7 @@ static int make_plan(struct editor_pass *pass, const struct catalog_value *sourc
 		catalog_value_free(changes);
 		return pass->failure;
 	}
-	if (r == 0 && pass->draft->kind == EDITOR_DRAFT_UPLOAD &&
+	if (r == 0 && editor_pass_is_attended(pass) &&
 	    (has_undecided(pass) || editor_description_asks(*findings, "rows")))
 		return UNDECIDED;
 	return r == 0 ? editor_builder_commit(pass->builder, &pass->error) : r;

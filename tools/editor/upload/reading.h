@@ -15,6 +15,9 @@ struct editor_reading_state {
 	atomic_bool is_stopped;
 	atomic_uint percent; /* of the file */
 	atomic_uint records;
+	/* Nobody sees the questions about the file, so it is read as in a run: a new column stays
+	 * undecided, and no question prevents a plan.  It is set before the reading. */
+	bool is_unattended;
 };
 
 /* Read the attached file with the draft's choices.  If that gives no plan, the description says

@@ -61,8 +61,8 @@ static struct node_plan_input input_of(const struct editor_pass *pass, const str
 		.salt = pass->draft->id,
 		.is_migrated = (origin->adopted != NULL && !origin->is_forgotten) ||
 			       catalog_value_get_bool(origin->stored, "open"),
-		.is_reviewed = true,
-		.notes_empty = pass->draft->kind == EDITOR_DRAFT_UPLOAD};
+		.is_reviewed = !pass->state->is_unattended,
+		.notes_empty = editor_pass_is_attended(pass)};
 }
 
 /* Drop the stored settings that cannot apply because the file was saved in another way. */
