@@ -135,6 +135,14 @@ url=$(sed -n 's/^   its editor: //p' "$work/out")
 "$demo" --more | grep -F "$url" >/dev/null || fail "a second --more replaces the invitation"
 [ "$(curl -sS --max-time 30 "$url" | grep -c 'type="password"')" -ge 1 ] || fail "$url is not an invitation"
 
+# Its command with a token works as printed, and another node gets the dataset.
+command=$(sed -n '/^A program publishes/,${//!p}' "$work/out")
+sh -ec "$command" >"$work/page"
+jq -e '.new == 1 and .questions == []' "$work/page" || fail "the token has not published: $(cat "$work/page")"
+has_boats() { curl -fsS --max-time 30 "${about%/about}" | grep 'Registered boats'; }
+within 60 has_boats
+sh -ec "${command/Registered/Licensed}" | jq -e '.changed == 1' || fail "the token has not changed the title"
+
 # The README's steps: a node misses a publication, and catches up.  Repeating a command does no harm.
 network=$(grep -om 1 'http://.*' "$work/end")
 has_in_sync() { [ "$(curl -fsS --max-time 30 "$network" | grep -c '>In sync<')" -eq "$1" ]; }
