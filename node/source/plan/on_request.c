@@ -49,22 +49,6 @@ bool node_on_request_yields(const struct catalog_value *plan,
 	return catalog_value_count(catalog_value_get(plan, "deciding")) > 0;
 }
 
-/* Whether a deciding column, which may be NULL, does more than keep rows private. */
-static bool may_give_access(const struct catalog_value *column)
-{
-	const struct catalog_value *values = catalog_value_get(column, "values");
-
-	for (size_t i = 0; i < catalog_value_count(values); i++) {
-		const struct catalog_value *one = catalog_value_at(values, i, NULL);
-		const char *meaning = catalog_value_get_text(one, "meaning");
-
-		if (strcmp(meaning, "none") != 0 && strcmp(meaning, "private") != 0 &&
-		    (meaning[0] != '\0' || catalog_value_get_text(one, "value")[0] != '\0'))
-			return true;
-	}
-	return column != NULL && catalog_value_count(values) == 0;
-}
-
 bool node_on_request_is_proposed(const struct catalog_value *plan,
 				 const struct catalog_value *description)
 {
@@ -77,13 +61,9 @@ bool node_on_request_is_proposed(const struct catalog_value *plan,
 		const char *target = node_layout_target(catalog_value_get(plan, "layout"), key);
 
 		if (target == NULL ||
-		    catalog_value_count(catalog_value_get(column, "samples")) == 0 ||
-		    strncmp(target, "purpose.", strlen("purpose.")) == 0 ||
-		    strcmp(target, "personal_data") == 0)
+		    catalog_value_count(catalog_value_get(column, "samples")) == 0)
 			continue;
-		if (strstr(target, "license") != NULL ||
-		    may_give_access(
-			    catalog_values_find(catalog_value_get(plan, "deciding"), "key", key)))
+		if (strstr(target, "license") != NULL)
 			return false;
 		has_fee |= strcmp(target, "fee") == 0;
 	}

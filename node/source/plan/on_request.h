@@ -18,7 +18,7 @@ bool node_on_request_is_offered(const struct catalog_value *plan);
 bool node_on_request_yields(const struct catalog_value *plan,
 			    const struct catalog_value *description);
 
-/* Whether to preselect it: the described file has prices, but no licences or levels of access. */
+/* Whether to preselect it: it is offered, and the described file has prices but no licences. */
 bool node_on_request_is_proposed(const struct catalog_value *plan,
 				 const struct catalog_value *description);
 

@@ -287,7 +287,8 @@ def test_the_review_shows_every_link(amina: Browser) -> None:
 @using(two_people)
 def test_two_people(site: Site, ann: Browser, ben: Browser) -> None:
     """Passing through the steps is no change, but an answer is."""
-    first = upload(ann, "register.csv", REGISTER)
+    unpriced = REGISTER.replace(b"GBP 5000", b"").replace(b"GBP 900", b"")  # prices would propose a default
+    first = upload(ann, "register.csv", unpriced)
     assert can_publish(review(ben.get(first.url))) and not can_publish(review(first))
     page = access(ben.get(first.url))
     page = review(page, meanings(page, {"Public": "open"}))
