@@ -21,6 +21,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		require(worded.len > strlen(fee.currency));
 		node_locale_close(&locale);
 	}
+	worded.len = 0;
+	require(node_fee_group(text, &worded) == 0 &&
+		(worded.len == 0 || worded.len > strlen(text)));
 	catalog_buffer_close(&worded);
 	free(text);
 	return 0;

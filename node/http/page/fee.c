@@ -9,6 +9,7 @@
 #include "catalog/model/translations.h"
 #include "catalog/vocabulary/price.h"
 
+#define DIGITS           "0123456789"
 #define FEE_BYTES        96
 #define NUMBER_MAX       INT64_C(99999999999)
 #define DIGITS_MAX       11
@@ -175,6 +176,46 @@ static bool is_zero(const char *text)
 	       !words.has_cost;
 }
 
+int node_fee_group(const char *text, struct catalog_buffer *grouped)
+{
+	struct catalog_price words;
+	int r = 0;
+
+	if (strchr(text, '.') == NULL)
+		return 0;
+	words = catalog_price_read(text, strlen(text));
+	if (!words.has_currency || words.has_other)
+		return 0;
+	for (const char *at = text; r == 0 && *at != '\0';) {
+		size_t len = strspn(at, DIGITS ".,"), whole = strspn(at, DIGITS);
+		size_t decimals = at[whole] == '.' ? strspn(at + whole + 1, DIGITS) : 0;
+		bool is_amount = *at != '0' && decimals > 0 && whole + 1 + decimals == len;
+
+		for (size_t i = 0; r == 0 && (i == 0 || i < len); i++, at++)
+			r = catalog_buffer_print(grouped, "%s%c",
+						 is_amount && i > 0 && i < whole &&
+								 (whole - i) % GROUP_DIGITS == 0
+							 ? ","
+							 : "",
+						 *at);
+	}
+	if (r != 0 || grouped->len == strlen(text))
+		grouped->len = 0;
+	return r;
+}
+
+static void add_as_written(struct node_view *view, const char *text)
+{
+	struct catalog_buffer grouped = {0};
+	int r = node_fee_group(text, &grouped);
+
+	if (r == 0 && grouped.len == 0)
+		node_view_flag(view, "fee_reading", false);
+	else
+		node_page_take(node_view_map(view, "fee_reading"), "grouped", &grouped, r);
+	catalog_buffer_close(&grouped);
+}
+
 void node_fee_add(struct node_page *page, struct node_view *view, const char *text,
 		  const char *member)
 {
@@ -189,7 +230,7 @@ void node_fee_add(struct node_page *page, struct node_view *view, const char *te
 	}
 	if (is_ascii(text) || catalog_translations_is_same_language(page->words->tag, "zh") ||
 	    !node_fee_read(text, seller != NULL ? seller->country : "", &fee)) {
-		node_view_flag(view, "fee_reading", false);
+		add_as_written(view, text);
 		return;
 	}
 	view = node_view_map(view, "fee_reading");

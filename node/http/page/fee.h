@@ -29,6 +29,12 @@ bool node_fee_read(const char *text, const char *country, struct node_fee *ret_f
 int node_fee_write(const struct node_fee *fee, struct node_locale *locale,
 		   struct catalog_buffer *text);
 
+/* Write a fee with commas in its long decimal amounts, which a workbook stores without them:
+ * "$4800.00" becomes "$4,800.00".  A whole amount stays, because a single comma can be mistaken for
+ * a decimal separator.  grouped must be empty, and stays so if nothing changes, or if the fee has
+ * no currency or has unknown words.  Returns 0, -ENOMEM. */
+int node_fee_group(const char *text, struct catalog_buffer *grouped);
+
 /* Add "fee_reading", the data of fee.html, for a fee of the named member. */
 void node_fee_add(struct node_page *page, struct node_view *view, const char *text,
 		  const char *member);

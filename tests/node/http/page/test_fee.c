@@ -150,12 +150,40 @@ static void test_only_the_word_is_free(void **state)
 	}
 }
 
+static void test_only_long_decimal_amounts_are_grouped(void **state)
+{
+	static const char *const cases[][2] = {
+		{"$4800.00", "$4,800.00"},
+		{"1200000.5 € / 12 months", "1,200,000.5 € / 12 months"},
+		{"Monthly price: 1200.00 GBP; Annual price: 12000.00 GBP",
+		 "Monthly price: 1,200.00 GBP; Annual price: 12,000.00 GBP"},
+		{"$4,800.00", ""},
+		{"$480.0000", ""},
+		{"4800 EUR", ""},
+		{"1.2000.00 EUR", ""},
+		{"0001.50 EUR", ""},
+		{"4800.00", ""},
+		{"See tariff 2024.10, in EUR", ""},
+		{"", ""}};
+
+	(void)state;
+	for (size_t i = 0; i < COUNT(cases); i++) {
+		struct catalog_buffer grouped = {0};
+
+		assert_int_equal(node_fee_group(cases[i][0], &grouped), 0);
+		assert_int_equal(catalog_buffer_append(&grouped, "", 1), 0);
+		assert_string_equal((const char *)grouped.bytes, cases[i][1]);
+		catalog_buffer_close(&grouped);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_a_whole_fee_is_worded_without_rounding),
 		cmocka_unit_test(test_anything_else_stays_as_it_is_written),
 		cmocka_unit_test(test_a_fee_per_use),
+		cmocka_unit_test(test_only_long_decimal_amounts_are_grouped),
 		cmocka_unit_test(test_the_yuan_depends_on_the_country),
 		cmocka_unit_test(test_only_the_word_is_free),
 	};
