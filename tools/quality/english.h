@@ -1,8 +1,8 @@
 /* tools/quality/english.h - decides whether a listing lacks an English title or description.
  *
  * 港口船期 lacks one, unless it has a signed translation.  "Ventas" is too short for detection, so
- * it lacks one only if its description or most of its source is Spanish.  "AIS tracks" in a Chinese
- * list has no Chinese letters, and is left alone.  Pure functions.
+ * it lacks one only if its description or its source is evidently Spanish.  "AIS tracks" in a
+ * Chinese list has no Chinese letters, and is left alone.  Pure functions.
  */
 #ifndef TOOLS_QUALITY_ENGLISH_H
 #define TOOLS_QUALITY_ENGLISH_H

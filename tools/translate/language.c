@@ -16,6 +16,7 @@
 #define LANGUAGES_MAX 16 /* of one source; further ones only count against a majority */
 #define SAMPLE_BYTES  600
 #define SCRIPTS_MAX   4 /* of one language */
+#define SHARE_MIN     4 /* a majority is detected in at least one of so many listings */
 #define KANA_MIN      2 /* Chinese titles also borrow a single one, such as の */
 
 /* --- letters ---------------------------------------------------------------------------------- */
@@ -72,7 +73,7 @@ struct tools_translate_tally {
 		const char *tag;
 		size_t count;
 	} languages[LANGUAGES_MAX];
-	size_t detected;
+	size_t total, detected;
 	char sample[SAMPLE_BYTES]; /* the first titles that were not detected */
 	char source[];
 };
@@ -104,6 +105,7 @@ int tools_translate_language_count_text(struct tools_translate_tally **tally, co
 		return -ENOMEM;
 	own = *tally;
 	memcpy(own->source, source, strlen(source) + 1);
+	own->total++;
 	if (tag == NULL) {
 		size_t len = strlen(own->sample);
 
@@ -129,20 +131,40 @@ void tools_translate_language_free(struct tools_translate_tally *tally)
 	}
 }
 
-const char *tools_translate_language_majority(const struct tools_translate_tally *tally,
-					      const char *source)
+static const struct tools_translate_tally *find_source(const struct tools_translate_tally *tally,
+						       const char *source)
 {
 	while (tally != NULL && strcmp(tally->source, source) != 0)
 		tally = tally->next;
-	if (tally == NULL)
-		return NULL;
-	if (tally->detected == 0)
-		return catalog_index_detect_tag((struct catalog_span){
-			(const uint8_t *)tally->sample, strlen(tally->sample)});
+	return tally;
+}
+
+/* The language of over half of the detected texts, if it has at least count_min of them. */
+static const char *most_detected(const struct tools_translate_tally *own, size_t count_min)
+{
 	for (size_t i = 0; i < LANGUAGES_MAX; i++)
-		if (2 * tally->languages[i].count > tally->detected)
-			return tally->languages[i].tag;
+		if (2 * own->languages[i].count > own->detected &&
+		    own->languages[i].count >= count_min)
+			return own->languages[i].tag;
 	return NULL;
+}
+
+const char *tools_translate_language_majority(const struct tools_translate_tally *tally,
+					      const char *source)
+{
+	tally = find_source(tally, source);
+	return tally != NULL ? most_detected(tally, (tally->total + SHARE_MIN - 1) / SHARE_MIN)
+			     : NULL;
+}
+
+/* A translator needs a language even where there is little evidence. */
+static const char *guess(const struct tools_translate_tally *own)
+{
+	if (own == NULL)
+		return NULL;
+	return own->detected > 0 ? most_detected(own, 1)
+				 : catalog_index_detect_tag((struct catalog_span){
+					   (const uint8_t *)own->sample, strlen(own->sample)});
 }
 
 static bool is_han(const char *tag)
@@ -171,7 +193,7 @@ const char *tools_translate_language_infer(const struct tools_translate_tally *t
 {
 	const char *tag = catalog_readable_detect(listing, property);
 	const char *most = tools_translate_language_needs_tally(listing, property)
-				   ? tools_translate_language_majority(tally, source)
+				   ? guess(find_source(tally, source))
 				   : NULL;
 
 	if (most != NULL && (tag == NULL || is_han(most)))

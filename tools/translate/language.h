@@ -20,7 +20,8 @@ int tools_translate_language_count_text(struct tools_translate_tally **tally, co
 					const char *text, const char *tag);
 void tools_translate_language_free(struct tools_translate_tally *tally);
 
-/* The language of most of a source's texts as a static tag, or NULL. */
+/* The language of most of a source's detected texts as a static tag.  NULL if there is none, or if
+ * it was detected in under a quarter of all texts: one foreign name says nothing about a list. */
 const char *tools_translate_language_majority(const struct tools_translate_tally *tally,
 					      const char *source);
 

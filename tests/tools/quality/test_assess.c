@@ -46,6 +46,8 @@ static const char *const cases[][2] = {
 	 "english-title"},
 	{"{'title':{'und':'港口船期','en-GB':'Sailings'}}", ""},
 	{"{'title':{'und':'Barcos'}}", ""},
+	{"{'title':{'und':'Fuel per trip, e.g. per day in port'}}", ""},
+	{"{'title':{'und':'La qualité des eaux'}}", "english-title"},
 	{"{'title':{'de':'The state of the forests'}}", ""},
 	{"{'title':{'zh':'AIS tracks'}}", ""},
 	{"{'title':{'fr':'2024'}}", ""},
