@@ -160,6 +160,51 @@ const char *catalog_casefold_find_words(const char *text, const char *words, boo
 	return find(text, words, is_plain, true, ret_len);
 }
 
+size_t catalog_casefold_separator(const char *lower)
+{
+	uint32_t character;
+	int len;
+
+	if ((signed char)lower[0] >= 'a' || (lower[0] >= '0' && lower[0] <= '9') ||
+	    lower[0] == '\0')
+		return 0;
+	if ((signed char)lower[0] > 0)
+		return strchr(CATALOG_CASEFOLD_GAP "\t\r\n()/'", lower[0]) != NULL;
+	len = catalog_utf8_next(lower, strnlen(lower, 4), &character);
+	return len > 0 && ((U_GET_GC_MASK((UChar32)character) & (U_GC_ZS_MASK | U_GC_PD_MASK)) !=
+				   0 ||
+			   u_strchr32(u"’·•・\u00ad\u200b", (UChar32)character) != NULL)
+		       ? (size_t)len
+		       : 0;
+}
+
+const char *catalog_casefold_find_joined(const char *text, const char *joined, size_t *ret_len)
+{
+	size_t len = strlen(text);
+
+	for (size_t start = 0; joined[0] != '\0' && start < len; start++) {
+		const char *rest = joined;
+		size_t at = start, written;
+
+		if ((signed char)(text[at] | text[at + 1]) >= 0 &&
+		    (text[at] | 0x20) != (*rest | 0x20))
+			continue; /* as in find() */
+		while (*rest != '\0' && at < len) {
+			char bytes[5] = "";
+
+			written = take(text, len, &at, true, bytes);
+			if (written > 0 && strncmp(rest, bytes, written) == 0)
+				rest += written;
+			else if (rest == joined || catalog_casefold_separator(bytes) == 0)
+				break;
+		}
+		*ret_len = at - start;
+		if (*rest == '\0')
+			return text + start;
+	}
+	return NULL;
+}
+
 size_t catalog_casefold_words(char *lower)
 {
 	size_t len = strlen(lower), used = 0;

@@ -30,6 +30,16 @@ size_t catalog_casefold_words(char *lower);
 const char *catalog_casefold_find_words(const char *text, const char *words, bool is_plain,
 					size_t *ret_len);
 
+/* The bytes of the separator at the start of a lower-case text, or 0.  Separators are the signs
+ * above and the others that divide a name or a telephone number: white space, dashes, brackets,
+ * slashes, apostrophes and middle dots.  Commas and the like divide a list, so they do not count.
+ */
+size_t catalog_casefold_separator(const char *lower);
+
+/* As catalog_casefold_find() with is_plain, but all separators in text are skipped, and joined has
+ * none: "josemuller" is in "José Müller". */
+const char *catalog_casefold_find_joined(const char *text, const char *joined, size_t *ret_len);
+
 /* A bit for each three consecutive bytes of lower-case words.  A text can only contain the words of
  * a query if its sieve has all bits of the query's.  {0} is empty. */
 struct catalog_casefold_sieve {

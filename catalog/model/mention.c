@@ -18,6 +18,7 @@
 #include "catalog/model/shown.h"
 
 #define PLAIN_BYTES  2048 /* a longer text is compared as it is typed */
+#define LONG_DIGITS  10
 #define MARKUP_SIGNS "&<*`"
 
 enum word_class { NO_WORD, LETTER, DIGIT };
@@ -48,7 +49,7 @@ static enum word_class class_at(const char *at)
 										      : NO_WORD;
 }
 
-static bool is_boundary(const char *text, const char *at)
+bool catalog_mention_is_boundary(const char *text, const char *at)
 {
 	const char *before = at;
 
@@ -60,7 +61,8 @@ static bool is_boundary(const char *text, const char *at)
 bool catalog_mention_counts(const char *text, const char *at, size_t len, size_t wanted_len)
 {
 	return wanted_len >= CATALOG_MENTION_SHORT_BYTES ||
-	       (is_boundary(text, at) && is_boundary(text, at + len));
+	       (catalog_mention_is_boundary(text, at) &&
+		catalog_mention_is_boundary(text, at + len));
 }
 
 static const char *next_words(const char *text, const char *from, const char *words,
@@ -81,17 +83,60 @@ static const char *next_words(const char *text, const char *from, const char *wo
 	return from;
 }
 
+size_t catalog_mention_join(const char *lower, char ret_joined[CATALOG_MENTION_JOINED_BYTES])
+{
+	size_t len = 0;
+
+	(void)catalog_casefold_write_as(lower, true, ret_joined,
+					CATALOG_MENTION_JOINED_BYTES); /* "" if it is too long */
+	for (const char *at = ret_joined; *at != '\0';) {
+		size_t separator = catalog_casefold_separator(at);
+
+		if (separator == 0)
+			ret_joined[len++] = *at++;
+		at += separator;
+	}
+	ret_joined[len] = '\0';
+	return len >= CATALOG_MENTION_SHORT_BYTES ? len : 0;
+}
+
+bool catalog_mention_is_long_number(const char *joined, size_t len)
+{
+	return len >= LONG_DIGITS && strspn(joined, "0123456789") >= len;
+}
+
+/* The first match of the words or of the joined form.  The words match only where the joined form
+ * occurs too, so a text without any match is read once. */
+static const char *next_match(const char *text, const char *from, const char *lower,
+			      size_t *ret_len)
+{
+	char words[PLAIN_BYTES], joined[CATALOG_MENTION_JOINED_BYTES];
+	size_t size = strlen(lower) + 1, joined_len = catalog_mention_join(lower, joined), len = 0;
+	const char *at = NULL, *first;
+
+	if (size > sizeof words)
+		return next_words(text, from, lower, ret_len);
+	if (joined_len > 0 && (at = catalog_casefold_find_joined(from, joined, &len)) == NULL)
+		return NULL;
+	while (at != NULL && !catalog_mention_is_long_number(joined, joined_len) &&
+	       !(catalog_mention_is_boundary(text, at) &&
+		 catalog_mention_is_boundary(text, at + len)))
+		at = catalog_casefold_find_joined(at + 1, joined, &len);
+	(void)catalog_casefold_words(memcpy(words, lower, size)); /* the length is not needed */
+	first = next_words(text, from, words, ret_len);
+	if (at == NULL || (first != NULL && first <= at))
+		return first;
+	*ret_len = len;
+	return at;
+}
+
 const char *catalog_mention_next(const char *text, const char *from, const char *lower,
 				 size_t *ret_len)
 {
 	size_t start = strspn(lower, CATALOG_CASEFOLD_GAP), end = strlen(lower);
-	char words[PLAIN_BYTES];
-	const char *at;
+	const char *at = next_match(text, from, lower, ret_len);
 
-	if (end >= sizeof words)
-		return next_words(text, from, lower, ret_len);
-	(void)catalog_casefold_words(memcpy(words, lower, end + 1)); /* the length is not needed */
-	if ((at = next_words(text, from, words, ret_len)) == NULL)
+	if (at == NULL)
 		return NULL;
 	/* Include the typed signs at both ends, as in "+49 30" and "Ltd.", if the text has them. */
 	for (; start > 0 && at > from && at[-1] == lower[start - 1]; start--, at--)

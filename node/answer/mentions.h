@@ -12,7 +12,7 @@
 
 #include "node/answer/control.h"
 
-#define NODE_MENTIONS_PHRASE_BYTES 4096 /* in a request */
+#define NODE_MENTIONS_PHRASE_BYTES 16384 /* in a request */
 
 /* Answer both.  The caller owns *ret_answer.  Returns 0, -ENOKEY, -EINVAL, -ENOMEM, -EIO. */
 int node_mentions_answer(const struct node_control_options *options,

@@ -8,11 +8,21 @@
 #include <sodium.h>
 
 #include "catalog/base/casefold.h"
+#include "catalog/base/count.h"
 #include "catalog/base/map.h"
 #include "catalog/base/number.h"
 #include "catalog/model/mention.h"
 
 #define EXACT_BYTES 4 /* zeros at the start of a salt mark a fingerprint as exact */
+#define MARK_BYTES  4 /* these follow, and name its form */
+
+enum form {
+	WORDS,  /* see catalog_casefold_words() */
+	SIGNS,  /* as in the fingerprints of 0.10.0, where only white space separates */
+	JOINED, /* see catalog_mention_join() */
+};
+
+static const char marks[][MARK_BYTES + 1] = {[WORDS] = "word", [JOINED] = "join"};
 
 struct fingerprint {
 	uint8_t len[2], sum;
@@ -24,15 +34,67 @@ static_assert(2 * sizeof(struct fingerprint) + 1 == NODE_PHRASE_TEXT_BYTES, "two
 /* Texts in lower case, with single spaces.  Each ends with a NUL, so no match spans two. */
 struct texts {
 	struct catalog_buffer bytes;
+	struct catalog_buffer breaks; /* if joined, whether a separator preceded each byte */
 	int error;
-	bool is_plain;    /* without accents */
-	bool keeps_signs; /* as in the fingerprints of 0.10.0, where only white space separates */
+	enum form form;
+	bool is_plain; /* without accents */
 };
+
+static const struct texts passes[] = {{.form = WORDS},
+				      {.form = WORDS, .is_plain = true},
+				      {.form = JOINED, .is_plain = true},
+				      {.form = SIGNS},
+				      {.form = SIGNS, .is_plain = true}};
+
+static void close_texts(struct texts *texts)
+{
+	catalog_buffer_close(&texts->bytes);
+	catalog_buffer_close(&texts->breaks);
+}
+
+/* Remove the separators from a text, and note where they were.  Returns the new length. */
+static size_t join(struct texts *texts, char *lower)
+{
+	size_t len = 0;
+	uint8_t *breaks;
+
+	texts->error = catalog_buffer_reserve(&texts->breaks, strlen(lower) + 1);
+	if (texts->error != 0)
+		return 0;
+	breaks = texts->breaks.bytes + texts->breaks.len;
+	breaks[0] = true;
+	for (const char *at = lower; *at != '\0';) {
+		size_t separator = catalog_casefold_separator(at);
+
+		if (separator == 0)
+			lower[len++] = *at++;
+		breaks[len] = separator > 0;
+		at += separator;
+	}
+	lower[len] = '\0';
+	texts->breaks.len += len + 1;
+	return len;
+}
+
+/* Reduce each run of white space to a space.  Returns the new length. */
+static size_t squeeze(char *lower)
+{
+	size_t len = 0;
+
+	for (const char *at = lower; *at != '\0';) {
+		size_t spaces = catalog_casefold_spaces(at);
+
+		lower[len++] = (char)(spaces > 0 ? ' ' : *at);
+		at += spaces > 0 ? spaces : 1;
+	}
+	lower[len] = '\0';
+	return len;
+}
 
 static void add_text(void *arg, const char *property, const char *text)
 {
 	struct texts *texts = arg;
-	size_t room = 2 * strlen(text) + 1, len = 0; /* a lower-case letter can be longer */
+	size_t room = 2 * strlen(text) + 1, len; /* a lower-case letter can be longer */
 	char *lower = texts->error == 0 ? malloc(room) : NULL;
 
 	(void)property;
@@ -41,17 +103,45 @@ static void add_text(void *arg, const char *property, const char *text)
 		return;
 	}
 	(void)catalog_casefold_write_as(text, texts->is_plain, lower, room); /* it fits */
-	for (const char *at = lower; *at != '\0';) {
-		size_t spaces = catalog_casefold_spaces(at);
-
-		lower[len++] = (char)(spaces > 0 ? ' ' : *at);
-		at += spaces > 0 ? spaces : 1;
-	}
-	lower[len] = '\0';
-	if (!texts->keeps_signs)
+	len = texts->form == JOINED ? join(texts, lower) : squeeze(lower);
+	if (texts->form == WORDS)
 		len = catalog_casefold_words(lower);
-	texts->error = catalog_buffer_append(&texts->bytes, lower, len + 1);
+	if (texts->error == 0)
+		texts->error = catalog_buffer_append(&texts->bytes, lower, len + 1);
 	free(lower);
+}
+
+static bool has_mark(const struct fingerprint *one, enum form form)
+{
+	return memcmp(one->salt + EXACT_BYTES, marks[form], MARK_BYTES) == 0;
+}
+
+/* Whether a fingerprint is compared with texts of this kind. */
+static bool suits(const struct texts *texts, const struct fingerprint *one)
+{
+	if (texts->is_plain && sodium_is_zero(one->salt, EXACT_BYTES))
+		return false;
+	return has_mark(one, JOINED)  ? texts->form == JOINED
+	       : has_mark(one, WORDS) ? texts->form == WORDS
+				      : texts->form != JOINED;
+}
+
+static bool is_break(const struct texts *texts, size_t at)
+{
+	const char *text = (const char *)texts->bytes.bytes;
+
+	return texts->breaks.bytes[at] || catalog_mention_is_boundary(text, text + at);
+}
+
+/* Whether the bytes at an offset, which have the hash of a fingerprint, mention its text. */
+static bool counts(const struct texts *texts, size_t at, size_t len)
+{
+	const char *text = (const char *)texts->bytes.bytes;
+
+	if (texts->form != JOINED)
+		return catalog_mention_counts(text, text + at, len, len);
+	return catalog_mention_is_long_number(text + at, len) ||
+	       (is_break(texts, at) && is_break(texts, at + len));
 }
 
 /* The first match, which has the length of the fingerprint, or NULL. */
@@ -61,45 +151,63 @@ static const char *find(const struct texts *texts, const struct fingerprint *wan
 	size_t len = (size_t)catalog_number_get(wanted->len, sizeof wanted->len);
 	uint8_t sum = 0, hash[sizeof wanted->hash];
 
-	if (texts->is_plain && sodium_is_zero(wanted->salt, EXACT_BYTES))
+	if (texts->error != 0 || !suits(texts, wanted))
 		return NULL;
 	for (size_t end = 1; end <= texts->bytes.len; end++) {
 		sum = (uint8_t)(sum + bytes[end - 1] - (end > len ? bytes[end - 1 - len] : 0));
 		if (end < len || sum != wanted->sum)
 			continue;
 		crypto_shorthash_siphash24(hash, bytes + end - len, len, wanted->salt);
-		if (memcmp(hash, wanted->hash, sizeof hash) == 0 &&
-		    catalog_mention_counts((const char *)bytes, (const char *)bytes + end - len,
-					   len, len))
+		if (memcmp(hash, wanted->hash, sizeof hash) == 0 && counts(texts, end - len, len))
 			return (const char *)bytes + end - len;
 	}
 	return NULL;
 }
 
-int node_phrase_fingerprint(const char *text, bool had_accents,
-			    char ret_fingerprint[NODE_PHRASE_TEXT_BYTES])
+/* Append the digits of a fingerprint. */
+static void add_fingerprint(const char *text, enum form form, bool is_exact, char *digits)
 {
 	struct fingerprint made = {0};
-	struct texts texts = {0};
+	size_t len = strlen(text);
+
+	(void)catalog_number_put(made.len, len, sizeof made.len);
+	for (size_t i = 0; i < len; i++)
+		made.sum = (uint8_t)(made.sum + text[i]);
+	randombytes_buf(made.salt, sizeof made.salt);
+	if (is_exact)
+		memset(made.salt, 0, EXACT_BYTES);
+	memcpy(made.salt + EXACT_BYTES, marks[form], MARK_BYTES);
+	crypto_shorthash_siphash24(made.hash, (const uint8_t *)text, len, made.salt);
+	sodium_bin2hex(digits + strlen(digits), NODE_PHRASE_TEXT_BYTES, (const uint8_t *)&made,
+		       sizeof made);
+}
+
+int node_phrase_fingerprints(const char *lower,
+			     char ret_digits[NODE_PHRASE_FORMS_MAX * NODE_PHRASE_TEXT_BYTES])
+{
+	struct texts typed = {.form = WORDS};
+	char plain[CATALOG_MENTION_JOINED_BYTES];
 	size_t len;
 
-	add_text(&texts, NULL, text);
-	len = texts.error == 0 ? texts.bytes.len - 1 : 0;
-	if (texts.error == 0 && (len == 0 || len > UINT16_MAX))
-		texts.error = -EINVAL;
-	if (texts.error == 0) {
-		(void)catalog_number_put(made.len, len, sizeof made.len);
-		for (size_t i = 0; i < len; i++)
-			made.sum = (uint8_t)(made.sum + texts.bytes.bytes[i]);
-		randombytes_buf(made.salt, sizeof made.salt);
-		if (had_accents && len < CATALOG_MENTION_SHORT_BYTES)
-			memset(made.salt, 0, EXACT_BYTES);
-		crypto_shorthash_siphash24(made.hash, texts.bytes.bytes, len, made.salt);
-		sodium_bin2hex(ret_fingerprint, NODE_PHRASE_TEXT_BYTES, (const uint8_t *)&made,
-			       sizeof made);
+	ret_digits[0] = '\0';
+	add_text(&typed, NULL, lower);
+	if (typed.error == 0 && (typed.bytes.len == 1 || typed.bytes.len - 1 > UINT16_MAX))
+		typed.error = -EINVAL;
+	if (typed.error == 0) {
+		const char *words = (const char *)typed.bytes.bytes;
+
+		/* As in catalog_mention_next(), "Lê" is not "le". */
+		len = catalog_casefold_write_as(words, true, plain, sizeof plain);
+		if (len > 2 && strcmp(plain, words) != 0)
+			add_fingerprint(plain, WORDS,
+					len < strlen(words) && len < CATALOG_MENTION_SHORT_BYTES,
+					ret_digits);
+		add_fingerprint(words, WORDS, false, ret_digits);
+		if (catalog_mention_join(lower, plain) > 0)
+			add_fingerprint(plain, JOINED, false, ret_digits);
 	}
-	catalog_buffer_close(&texts.bytes);
-	return texts.error;
+	close_texts(&typed);
+	return typed.error;
 }
 
 static bool decode(const char *digits, struct fingerprint *ret_fingerprint)
@@ -152,17 +260,27 @@ int node_phrase_store(struct catalog_txn *txn, uint32_t log, const char *fingerp
 	return r;
 }
 
+static bool is_needed(const struct texts *pass, struct catalog_span fingerprints)
+{
+	const struct fingerprint *all = (const void *)fingerprints.bytes;
+
+	for (size_t i = 0; i < fingerprints.len / sizeof *all; i++)
+		if (suits(pass, &all[i]))
+			return true;
+	return false;
+}
+
 bool node_phrase_is_in(int *error, const struct node_phrase_set *set, const char *key,
 		       const char *name, const struct catalog_value *value)
 {
 	const struct fingerprint *all = (const void *)set->fingerprints.bytes;
 	bool is_found = false;
 
-	for (int pass = 0; pass < 4 && !is_found && *error == 0 && set->fingerprints.len > 0;
-	     pass++) {
-		struct texts given = {.is_plain = pass % 2 == 1, .keeps_signs = pass >= 2};
-		struct texts published = given;
+	for (size_t pass = 0; pass < COUNT(passes) && !is_found && *error == 0; pass++) {
+		struct texts given = passes[pass], published = given;
 
+		if (!is_needed(&given, set->fingerprints))
+			continue;
 		if (name != NULL)
 			catalog_mention_text(name, add_text, &given);
 		catalog_mention_texts(key, value, add_text, &given);
@@ -174,8 +292,8 @@ bool node_phrase_is_in(int *error, const struct node_phrase_set *set, const char
 			is_found = find(&published, &all[i]) == NULL;
 		}
 		*error = given.error != 0 ? given.error : published.error;
-		catalog_buffer_close(&given.bytes);
-		catalog_buffer_close(&published.bytes);
+		close_texts(&given);
+		close_texts(&published);
 	}
 	return is_found;
 }
@@ -184,14 +302,14 @@ int node_phrase_recover(struct catalog_span fingerprints, const struct catalog_v
 			struct catalog_value *phrases)
 {
 	const struct fingerprint *all = (const void *)fingerprints.bytes;
-	struct texts given[2] = {{.is_plain = false}, {.is_plain = true}};
+	struct texts given[] = {passes[0], passes[1], passes[2]};
 	int r = 0;
 
-	for (size_t pass = 0; pass < 2; pass++)
+	for (size_t pass = 0; pass < COUNT(given); pass++)
 		catalog_mention_texts("extra", value, add_text, &given[pass]);
-	for (size_t i = 0; i < 2 * (fingerprints.len / sizeof *all); i++) {
-		const struct fingerprint *one = &all[i / 2];
-		const char *at = find(&given[i % 2], one);
+	for (size_t i = 0; i < COUNT(given) * (fingerprints.len / sizeof *all); i++) {
+		const struct fingerprint *one = &all[i / COUNT(given)];
+		const char *at = find(&given[i % COUNT(given)], one);
 
 		if (at != NULL)
 			catalog_map_push(
@@ -199,9 +317,9 @@ int node_phrase_recover(struct catalog_span fingerprints, const struct catalog_v
 				catalog_value_new_string_n(
 					at, (size_t)catalog_number_get(one->len, sizeof one->len)));
 	}
-	for (size_t pass = 0; pass < 2; pass++) {
+	for (size_t pass = 0; pass < COUNT(given); pass++) {
 		r = r != 0 ? r : given[pass].error;
-		catalog_buffer_close(&given[pass].bytes);
+		close_texts(&given[pass]);
 	}
 	return r;
 }

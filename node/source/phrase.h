@@ -2,10 +2,14 @@
  *
  * A fingerprint has the text's length, the low byte of the sum of its bytes, a random salt and the
  * salted hash.  The first two select the few places in a listing that need hashing.  Texts match as
- * in catalog/model/mention.h, but only the fingerprint of a text without accents ignores them.
+ * in catalog/model/mention.h: every mention is recognised by one of the text's fingerprints.
  *
  * For example, "Đức" is stored as "đức" and "duc".  The second fingerprint is *exact*: it matches
- * "Duc", but not the different word "dục".
+ * "Duc", but not the different word "dục".  "José Müller" is stored as "josé müller", as "jose
+ * muller", and in its joined form "josemuller".
+ *
+ * The salt says which form a fingerprint has.  Those of releases up to 0.11.0 have no such mark,
+ * and never match across a separator that their text lacks.
  */
 #ifndef NODE_SOURCE_PHRASE_H
 #define NODE_SOURCE_PHRASE_H
@@ -13,6 +17,7 @@
 #include "node/source/store.h"
 
 #define NODE_PHRASE_TEXT_BYTES 55    /* a fingerprint in hexadecimal, with the final NUL */
+#define NODE_PHRASE_FORMS_MAX  3     /* fingerprints of one text */
 #define NODE_PHRASE_STORED_MAX 10000 /* per log */
 
 /* Both are borrowed.  Texts that the listing (may be NULL) already has are ignored. */
@@ -21,10 +26,10 @@ struct node_phrase_set {
 	const struct catalog_value *listing;
 };
 
-/* had_accents: the caller has removed accents from text, and also stores the original's
- * fingerprint.  Returns 0, -ENOMEM, or -EINVAL if the text is empty or over 65,535 bytes. */
-int node_phrase_fingerprint(const char *text, bool had_accents,
-			    char ret_fingerprint[NODE_PHRASE_TEXT_BYTES]);
+/* Write the fingerprints of a lower-case text directly after each other.  Returns 0, -ENOMEM, or
+ * -EINVAL if the text has no word or is over 65,535 bytes. */
+int node_phrase_fingerprints(const char *lower,
+			     char ret_digits[NODE_PHRASE_FORMS_MAX * NODE_PHRASE_TEXT_BYTES]);
 
 /* Returns as in store.h, -EINVAL if it is malformed, or -E2BIG if the log has too many. */
 int node_phrase_store(struct catalog_txn *txn, uint32_t log, const char *fingerprint);

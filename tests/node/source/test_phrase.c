@@ -6,6 +6,7 @@
 #include <sodium.h>
 
 #include "catalog/base/casefold.h"
+#include "catalog/base/count.h"
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
 #include "catalog/base/span.h"
@@ -28,6 +29,15 @@ static int store_and_load(struct catalog_txn *txn, void *arg)
 	if (r == 0)
 		r = node_phrase_load(txn, 0, &storing->loaded);
 	return r != 0 ? r : -ECANCELED; /* the store stays empty */
+}
+
+static struct catalog_span fingerprints_of(const char *lower, struct catalog_buffer *all)
+{
+	char digits[NODE_PHRASE_FORMS_MAX * NODE_PHRASE_TEXT_BYTES];
+
+	assert_int_equal(node_phrase_fingerprints(lower, digits), 0);
+	assert_int_equal(node_phrase_parse(digits, all), 0);
+	return catalog_buffer_span(all);
 }
 
 static void make_text(unsigned *seed, int count, char ret_text[TEXT_BYTES])
@@ -57,9 +67,8 @@ static void test_a_fingerprint_matches_as_the_search_does(void **state)
 	(void)state;
 	print_message("SEED=%u\n", seed);
 	for (int i = 0; i < 3000; i++) {
-		char typed[TEXT_BYTES], lower[TEXT_BYTES], text[TEXT_BYTES],
-			digits[NODE_PHRASE_TEXT_BYTES];
-		struct storing storing = {.fingerprint = digits};
+		char typed[TEXT_BYTES], lower[TEXT_BYTES], text[TEXT_BYTES];
+		struct catalog_buffer all = {0};
 		struct node_phrase_set set = {0};
 		struct catalog_value *listing;
 		bool is_in, is_mentioned;
@@ -69,18 +78,8 @@ static void test_a_fingerprint_matches_as_the_search_does(void **state)
 		make_text(&seed, 1 + i % 40, text);
 		assert_true(catalog_casefold_write(typed, lower, sizeof lower) > 0);
 		if (catalog_casefold_words(lower) == 0)
-			continue;                                  /* the editor refuses it */
-		for (int is_plain = 0; is_plain < 2; is_plain++) { /* as the editor does */
-			if (catalog_casefold_write_as(lower, is_plain, typed, sizeof typed) <= 2 &&
-			    is_plain)
-				continue;
-			assert_int_equal(node_phrase_fingerprint(
-						 typed, strlen(typed) < strlen(lower), digits),
-					 0);
-			assert_int_equal(catalog_store_write(store, store_and_load, &storing),
-					 -ECANCELED);
-		}
-		set.fingerprints = catalog_buffer_span(&storing.loaded);
+			continue; /* the editor refuses it */
+		set.fingerprints = fingerprints_of(lower, &all);
 		listing = i % 2 == 0 ? catalog_map_of("title", catalog_value_new_string(text))
 				     : catalog_map_of(
 					       "extra",
@@ -96,7 +95,7 @@ static void test_a_fingerprint_matches_as_the_search_does(void **state)
 		assert_false(node_phrase_is_in(&error, &set, NULL, NULL, listing));
 		assert_int_equal(error, 0);
 		catalog_value_free(listing);
-		catalog_buffer_close(&storing.loaded);
+		catalog_buffer_close(&all);
 	}
 	assert_in_range(found, 300, 2700);
 	assert_int_equal(catalog_store_write(store, store_and_load,
@@ -106,19 +105,86 @@ static void test_a_fingerprint_matches_as_the_search_does(void **state)
 	scratch_remove(dir);
 }
 
-/* Release 0.10.0 hashed the punctuation of a text too. */
-static void test_an_older_fingerprint_still_matches(void **state)
+/* Scatter separators and other signs over a name or number, on both sides. */
+static void scatter(unsigned *seed, const char *const *letters, char ret_text[TEXT_BYTES])
 {
-	static const char text[] = "a.lee@example.org";
-	uint8_t stored[(NODE_PHRASE_TEXT_BYTES - 1) / 2] = {0, sizeof text - 1, 0, 1};
-	const struct node_phrase_set set = {{stored, sizeof stored}, NULL};
+	static const char *const signs[] = {" ",      "-",      ".",      "\n",     "(",
+					    "/",      "\u2019", "\u2013", "\u00a0", "\u3000",
+					    "\uff09", ",",      "x",      "7"};
+
+	for (char *end = ret_text;; end = stpcpy(end, *letters++)) {
+		for (*end = '\0'; rand_r(seed) % 4 == 0 && end < ret_text + 100;)
+			end = stpcpy(end, signs[(size_t)rand_r(seed) % COUNT(signs)]);
+		if (*letters == NULL)
+			return;
+	}
+}
+
+static void test_a_joined_mention_is_recognised_and_removed(void **state)
+{
+	static const char *const texts[][12] = {
+		{"J", "o", "s", "\u00e9", "M", "u\u0308", "l"},
+		{"1", "3", "6", "\uff11", "2", "3", "4", "5", "6", "7", "8"},
+		{"\u5f20", "\u4f1f"},
+		{"L", "i", "N", "a"}};
+	unsigned seed = 171, found = 0;
 
 	(void)state;
-	for (const char *at = text; *at != '\0'; at++)
+	print_message("SEED=%u\n", seed);
+	for (size_t i = 0; i < 8000; i++) {
+		char typed[TEXT_BYTES], lower[TEXT_BYTES], text[TEXT_BYTES];
+		struct catalog_value *listing, *phrases = catalog_value_new_list();
+		struct catalog_buffer all = {0};
+		struct node_phrase_set set;
+		bool is_mentioned, is_recovered = false;
+
+		scatter(&seed, texts[i % COUNT(texts)], typed);
+		scatter(&seed, texts[i % COUNT(texts)], text);
+		assert_true(catalog_casefold_write(typed, lower, sizeof lower) > 0);
+		set = (struct node_phrase_set){fingerprints_of(lower, &all), NULL};
+		listing = catalog_map_of("title", catalog_value_new_string(text));
+		is_mentioned = catalog_mention_each(listing, lower, NULL, NULL) > 0;
+		assert_int_equal(node_phrase_recover(set.fingerprints, listing, phrases), 0);
+		for (size_t k = 0; k < catalog_value_count(phrases); k++)
+			is_recovered |=
+				catalog_mention_each(
+					listing,
+					catalog_value_text(catalog_value_at(phrases, k, NULL)),
+					NULL, NULL) > 0;
+		if (is_mentioned &&
+		    !(is_recovered && node_phrase_is_in(&(int){0}, &set, NULL, NULL, listing)))
+			fail_msg("\"%s\" in \"%s\"", lower, text);
+		found += is_mentioned;
+		catalog_value_free(listing);
+		catalog_value_free(phrases);
+		catalog_buffer_close(&all);
+	}
+	assert_in_range(found, 2000, 6000);
+}
+
+/* Whether a fingerprint without a mark, as in releases up to 0.11.0, matches a text. */
+static bool older_matches(const char *hashed, const char *text)
+{
+	uint8_t stored[(NODE_PHRASE_TEXT_BYTES - 1) / 2] = {0, (uint8_t)strlen(hashed), 0, 1};
+	const struct node_phrase_set set = {{stored, sizeof stored}, NULL};
+
+	for (const char *at = hashed; *at != '\0'; at++)
 		stored[2] = (uint8_t)(stored[2] + *at);
-	crypto_shorthash_siphash24(stored + 19, (const uint8_t *)text, sizeof text - 1, stored + 3);
-	assert_true(node_phrase_is_in(&(int){0}, &set, NULL, "Ask A.Lee@example.org.", NULL));
-	assert_false(node_phrase_is_in(&(int){0}, &set, NULL, "Ask b.lee@example.org.", NULL));
+	crypto_shorthash_siphash24(stored + 19, (const uint8_t *)hashed, strlen(hashed),
+				   stored + 3);
+	return node_phrase_is_in(&(int){0}, &set, NULL, text, NULL);
+}
+
+static void test_an_older_fingerprint_matches_as_before(void **state)
+{
+	(void)state;
+	/* Release 0.10.0 hashed the punctuation of a text too. */
+	assert_true(older_matches("a.lee@example.org", "Ask A.Lee@example.org."));
+	assert_false(older_matches("a.lee@example.org", "Ask b.lee@example.org."));
+	assert_true(older_matches("peñalosa", "Pen\u0303alosa"));
+	assert_true(older_matches("jose muller", "José-Müller.csv"));
+	assert_true(older_matches("newman", "MrNewman"));
+	assert_false(older_matches("newman", "A new man"));
 }
 
 static void test_renamed_files_keep_distinct_links(void **state)
@@ -162,7 +228,20 @@ static void test_word_boundaries_and_accents(void **state)
 		{"hassan", "MrHassanAli", "MrXAli"},
 		{"ann lee", "Ann-Lee.csv ann_lee ANN.LEE ann+lee Ann - Lee", "X.csv X X X X"},
 		{"ann-lee", "Ann Lee", "X"},
-		{"ann lee", "Annlee, Ann, Lee", NULL},
+		{"ann lee", "Ann, Lee; JoannLee AnnLeeds", NULL},
+		{"ann lee", "Annlee, Ann Lee and AnnLee2020.csv", "X, X and X2020.csv"},
+		{"josé müller", "By JoseMuller (josemuller@a.example)", "By X ()"},
+		{"josemuller", "By José Müller.", "By X."},
+		{"o'brien", "O’Brien, OBrien, O Brien, no brien", "X, X, X, no brien"},
+		{"therese", "the research", NULL},
+		{"li na", "Lina", NULL},
+		{"136 1234 5678", "电话13612345678，+8613612345678", "电话X，+86X"},
+		{"13612345678", "136 1234 5678, 136–1234–5678, １３６ 1234 5678", "X, X, X"},
+		{"13612345678", "136,1234,5678", NULL},
+		{"(030) 123 456", "030/123456 or (030) 123 456", "X or X"},
+		{"123 456", "9123456 1234567", NULL},
+		{"张伟", "联系人：张　伟", "联系人：X"},
+		{"买买提·艾力", "买买提艾力", "X"},
 		{"ann lee", "See https://a.example/ann-lee or ann.lee@a.example.", "See  or ."},
 		{"+49 30 1234", "Call +49-30-1234 or 49 30 1234.", "Call X or X."},
 		{"zoe lee", "<p>By Zo&euml;&nbsp;Lee and Zo&#235; Lee.</p>", "By X and X."},
@@ -184,83 +263,65 @@ static void test_word_boundaries_and_accents(void **state)
 		{"かとう", "がとう か\u3099とう", NULL},
 		{"ごとう", "こ\u3099とう", "X"},
 		{"김하", "\u1100\u1175\u11b7\u1112\u1161 김한", "X 김한"},
-		/* Earlier releases stored only the fingerprint with accents. */
 		{"peñalosa", "Pen\u0303alosa", "X"},
 		{"đức", "Đức, Duc, giáo dục, product", "X, X, giáo dục, product"},
 		{"lê", "Lê et le lac", "X et le lac"},
 	};
-	char dir[SCRATCH_BYTES], digits[NODE_PHRASE_TEXT_BYTES];
-	struct catalog_store *store = scratch_store(dir, 1);
 
 	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct catalog_value *listing =
 			catalog_map_of("title", catalog_value_new_string(cases[i].text));
 		struct catalog_value *copy = catalog_mention_replace(listing, cases[i].lower, "X");
-		struct storing storing = {.fingerprint = digits};
+		struct catalog_buffer all = {0};
 		struct node_phrase_set set = {0};
 		bool is_mentioned = cases[i].replaced != NULL;
 
 		assert_string_equal(catalog_value_text(catalog_value_get(copy, "title")),
 				    is_mentioned ? cases[i].replaced : cases[i].text);
-		assert_int_equal(node_phrase_fingerprint(cases[i].lower, false, digits), 0);
-		assert_int_equal(catalog_store_write(store, store_and_load, &storing), -ECANCELED);
-		set.fingerprints = catalog_buffer_span(&storing.loaded);
+		set.fingerprints = fingerprints_of(cases[i].lower, &all);
 		assert_int_equal(node_phrase_is_in(&(int){0}, &set, NULL, NULL, listing),
 				 is_mentioned);
-		catalog_buffer_close(&storing.loaded);
+		catalog_buffer_close(&all);
 		catalog_value_free(listing);
 		catalog_value_free(copy);
 	}
-	catalog_store_close(store);
-	scratch_remove(dir);
 }
 
 static void test_a_short_text_does_not_match_other_accents(void **state)
 {
 	static const struct {
-		const char *lower, *plain, *text;
+		const char *lower, *text;
 		bool is_in;
 	} cases[] = {
-		{"đức", "duc", "Ông ĐỨC", true},
-		{"đức", "duc", "Đu\u031b\u0301c", true},
-		{"đức", "duc", "Mr Duc", true},
-		{"đức", "duc", "giáo dục", false},
-		{"đức", "duc", "giáo du\u0323c", false},
-		{"hùng", "hung", "Hưng Yên", false},
-		{"josé garcía", "jose garcia", "José Garcia", true},
+		{"đức", "Ông ĐỨC", true},
+		{"đức", "Đu\u031b\u0301c", true},
+		{"đức", "Mr Duc", true},
+		{"đức", "giáo dục", false},
+		{"đức", "giáo du\u0323c", false},
+		{"hùng", "Hưng Yên", false},
+		{"josé garcía", "José Garcia", true},
 	};
-	char dir[SCRATCH_BYTES], digits[NODE_PHRASE_TEXT_BYTES];
-	struct catalog_store *store = scratch_store(dir, 1);
 
 	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct catalog_value *listing =
 			catalog_map_of("title", catalog_value_new_string(cases[i].text));
-		struct storing storing = {.fingerprint = digits};
+		struct catalog_buffer all = {0};
 		struct node_phrase_set set = {0};
 
-		for (int is_plain = 0; is_plain < 2; is_plain++) {
-			const char *text = is_plain ? cases[i].plain : cases[i].lower;
-
-			assert_int_equal(node_phrase_fingerprint(text, is_plain, digits), 0);
-			assert_int_equal(catalog_store_write(store, store_and_load, &storing),
-					 -ECANCELED);
-		}
-		set.fingerprints = catalog_buffer_span(&storing.loaded);
+		set.fingerprints = fingerprints_of(cases[i].lower, &all);
 		assert_int_equal(node_phrase_is_in(&(int){0}, &set, NULL, NULL, listing),
 				 cases[i].is_in);
-		catalog_buffer_close(&storing.loaded);
+		catalog_buffer_close(&all);
 		catalog_value_free(listing);
 	}
-	catalog_store_close(store);
-	scratch_remove(dir);
 }
 
 static int fill(struct catalog_txn *txn, void *arg)
 {
 	const struct catalog_span mark = {(const uint8_t *)"", 1};
-	char digits[NODE_PHRASE_TEXT_BYTES];
+	char digits[NODE_PHRASE_FORMS_MAX * NODE_PHRASE_TEXT_BYTES];
 
 	(void)arg;
 	for (int i = 1; i < NODE_PHRASE_STORED_MAX; i++) {
@@ -269,11 +330,11 @@ static int fill(struct catalog_txn *txn, void *arg)
 			node_source_store_write(txn, 0, NODE_SOURCE_ERASED_PHRASE, digits, mark),
 			0);
 	}
-	assert_int_equal(node_phrase_fingerprint("", false, digits), -EINVAL);
-	assert_int_equal(node_phrase_fingerprint("the last", false, digits), 0);
+	assert_int_equal(node_phrase_fingerprints("", digits), -EINVAL);
+	assert_int_equal(node_phrase_fingerprints("last", digits), 0);
 	assert_int_equal(node_phrase_store(txn, 0, digits), 0);
 	assert_int_equal(node_phrase_store(txn, 0, digits), 0); /* a repeated attempt */
-	assert_int_equal(node_phrase_fingerprint("one more", false, digits), 0);
+	assert_int_equal(node_phrase_fingerprints("more", digits), 0);
 	assert_int_equal(node_phrase_store(txn, 1, digits), 0);
 	return node_phrase_store(txn, 0, digits);
 }
@@ -293,7 +354,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_a_fingerprint_matches_as_the_search_does),
-		cmocka_unit_test(test_an_older_fingerprint_still_matches),
+		cmocka_unit_test(test_a_joined_mention_is_recognised_and_removed),
+		cmocka_unit_test(test_an_older_fingerprint_matches_as_before),
 		cmocka_unit_test(test_renamed_files_keep_distinct_links),
 		cmocka_unit_test(test_word_boundaries_and_accents),
 		cmocka_unit_test(test_a_short_text_does_not_match_other_accents),

@@ -20,8 +20,9 @@
 struct editor_job {
 	struct editor_drafts *drafts;
 	char id[EDITOR_DRAFT_ID_BYTES];
-	char phrase[EDITOR_DRAFT_PHRASES_MAX * NODE_PHRASE_TEXT_BYTES]; /* as in attempt.h */
-	struct editor_plan *plan;                                       /* the caller closes it */
+	/* As in attempt.h. */
+	char phrase[EDITOR_DRAFT_PHRASES_MAX * NODE_PHRASE_FORMS_MAX * NODE_PHRASE_TEXT_BYTES];
+	struct editor_plan *plan; /* the caller closes it */
 	bool withdraws_missing, withdrew_missing, erases_older, is_partial;
 	const char *signer; /* the user whose browser signs; NULL: the node does */
 	bool uses_kept_key;

@@ -22,7 +22,7 @@
 #include "tools/editor/review/changes.h"
 
 #define SHOWN_MAX    100
-#define PHRASE_BYTES (EDITOR_DRAFT_PHRASES_MAX * NODE_PHRASE_TEXT_BYTES)
+#define PHRASE_BYTES (EDITOR_DRAFT_PHRASES_MAX * NODE_PHRASE_FORMS_MAX * NODE_PHRASE_TEXT_BYTES)
 #define CONTACTS_MAX (EDITOR_DRAFT_PHRASES_MAX - 1)
 
 struct removal {
@@ -215,25 +215,10 @@ static int add_contacts(struct removal *removal, const struct catalog_value *ite
 /* The fingerprints of the text and of the selected contact details. */
 static int make_phrase(const struct removal *removal, char phrase[PHRASE_BYTES])
 {
-	size_t spare = CONTACTS_MAX - removal->selected.count;
-	char lower[sizeof removal->lower], plain[sizeof lower];
-	int r = 0;
+	int r = node_phrase_fingerprints(removal->lower, phrase);
 
-	phrase[0] = '\0';
-	for (size_t i = 0; r == 0 && i <= removal->selected.count; i++) {
-		memcpy(lower, i == 0 ? removal->lower : removal->selected.texts[i - 1],
-		       sizeof lower);
-		(void)catalog_casefold_words(lower); /* the length is not needed */
-		if (catalog_casefold_write_as(lower, true, plain, sizeof plain) <= 2)
-			memcpy(plain, lower, sizeof plain); /* as in catalog_mention_next() */
-		r = node_phrase_fingerprint(plain, spare > 0 && strlen(plain) < strlen(lower),
-					    phrase + strlen(phrase));
-		/* Without its accents, a text may be so short that it matches only whole words. */
-		if (r == 0 && spare > 0 && strcmp(plain, lower) != 0) {
-			r = node_phrase_fingerprint(lower, false, phrase + strlen(phrase));
-			spare--;
-		}
-	}
+	for (size_t i = 0; r == 0 && i < removal->selected.count; i++)
+		r = node_phrase_fingerprints(removal->selected.texts[i], phrase + strlen(phrase));
 	return r;
 }
 
