@@ -10,6 +10,7 @@
 #include "catalog/ledger/log/view.h"
 #include "catalog/model/columns.h"
 #include "catalog/model/stored.h"
+#include "catalog/search/text/readable.h"
 #include "catalog/vocabulary/attached.h"
 #include "catalog/vocabulary/terms.h"
 #include "node/answer/answer.h"
@@ -19,6 +20,8 @@
 /* A page ends after so many rows of the view, or once it has so many files. */
 #define PAGE_ROWS  5000
 #define PAGE_FILES 500
+
+#define NAMED_VERSIONS_MAX 1000 /* of one listing */
 
 /* The newest entry of a listing, and the page that is being filled. */
 struct reader {
@@ -30,6 +33,7 @@ struct reader {
 	const struct catalog_value *listing; /* NULL unless its body mentions an attached file */
 	struct catalog_value *listings;
 	size_t file_count;
+	const char *lang; /* of titles; NULL unless names were asked for */
 };
 
 /* Returns 0, -ENOENT if the log has no listing with this key, -EIO. */
@@ -152,6 +156,52 @@ static struct catalog_value *list_files(const struct reader *reader)
 	return files;
 }
 
+static void name_files(const struct catalog_entry *entry, const struct catalog_value *listing,
+		       struct catalog_value **named)
+{
+	const struct catalog_value *all = catalog_value_get(listing, "distribution");
+	struct catalog_attached file;
+
+	for (size_t i = 0; i < catalog_value_count(all); i++) {
+		struct catalog_value *fields;
+
+		if (!catalog_attached_read(entry->id, catalog_value_at(all, i, NULL), &file))
+			continue;
+		fields = catalog_value_take(*named, file.sha256);
+		if (fields == NULL) /* the newest name counts */
+			fields = catalog_map_of("name", catalog_value_new_string(file.label));
+		catalog_map_value(&fields, "time", catalog_value_new_int(entry->time_s));
+		catalog_map_named(named, file.sha256, fields);
+	}
+}
+
+/* Add "title" and "named".  They only inform, so the first unreadable version ends the search. */
+static void add_names(struct reader *reader, struct catalog_value **fields)
+{
+	struct catalog_value *named = catalog_map_new();
+	struct catalog_entry entry = {.prev = reader->row.index};
+	bool erases = false;
+
+	for (size_t i = 0; i < NAMED_VERSIONS_MAX && entry.prev != CATALOG_ENTRY_PREV_NONE; i++) {
+		const struct catalog_value *listing;
+
+		if (node_answer_entry_as(reader->txn, reader->log, entry.prev, true,
+					 &reader->room.bytes, &entry) != 0 ||
+		    catalog_entry_erases(entry.kind, entry.body, &erases) != 0 || erases)
+			break;
+		if (entry.kind != CATALOG_ENTRY_PUT ||
+		    catalog_stored_read(entry.body, CATALOG_LISTING_ANY_KEYS, NULL,
+					&reader->room.body, &listing) != 0)
+			continue;
+		if (catalog_value_get(*fields, "title") == NULL)
+			catalog_map_text(fields, "title",
+					 catalog_readable_own(catalog_value_get(listing, "title"),
+							      reader->lang));
+		name_files(&entry, listing, &named);
+	}
+	catalog_map_value(fields, "named", named);
+}
+
 /* Add the listing of the row to the page, if it has files or was asked for. */
 static int add_listing(struct reader *reader, bool is_asked)
 {
@@ -176,6 +226,8 @@ static int add_listing(struct reader *reader, bool is_asked)
 			 r == 0         ? "current"
 			 : r == -ESTALE ? "withdrawn"
 					: "unreadable");
+	if (reader->lang != NULL)
+		add_names(reader, &fields);
 	return catalog_map_append(&fields, reader->listings);
 }
 
@@ -220,7 +272,8 @@ int node_attached_read_page(struct catalog_store *store, uint32_t log,
 			    const struct catalog_value *request, struct catalog_value **ret_page)
 {
 	const struct catalog_value *keys = catalog_value_get(request, "keys");
-	struct reader reader = {.log = log};
+	struct reader reader = {.log = log,
+				.lang = catalog_value_text(catalog_value_get(request, "names"))};
 	struct catalog_value *fields;
 	int r = catalog_store_begin(store, &reader.txn);
 

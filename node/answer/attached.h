@@ -7,7 +7,7 @@
  *        stale if the listing is withdrawn or erased, hidden if it is hidden or delisted, and
  *        unconfirmed while the log is being recovered, because an old version could look current.
  *
- * files  {[member], [after: KEY] | [keys: [KEY]]} -> {
+ * files  {[member], [names: LANG], [after: KEY] | [keys: [KEY]]} -> {
  *          confirmed               no other node is known or suspected to have a longer log
  *          recovering, size        whether "file" would fail for that reason; the log's size
  *          retention_days          with the charter's minimum; 0: unlimited
@@ -20,6 +20,9 @@
  *        "current", "withdrawn", or "unreadable", which says nothing about the listing's files.
  *        size is -1 if it is not stated, and open tells whether the terms allow serving the file.
  *        omits is true if the file has columns that its description leaves out.
+ *        With names, a listing also has its newest `title` in that language, and `named`:
+ *        {SHA256: {name, time}}, the files of its stored versions since the last erasure.  time is
+ *        that of the oldest such version with the file, in seconds.
  *
  * Threads  any.
  */

@@ -37,7 +37,8 @@ def search(company: Company, text: str = NAME) -> Page:
 
 
 def places(page: Page, section: str) -> set[str]:
-    return {row.attrs["id"].removeprefix("place-") for one in page.all(section) for row in one.all("li")}
+    return {row.attrs["id"].removeprefix("place-") for one in page.all(section) for row in one.all("li")
+            if "id" in row.attrs}
 
 
 def describe(company: Company, name: str, description: str) -> Page:
@@ -187,6 +188,49 @@ def test_chinese_name(host: Server, ferries: Company) -> None:
     assert download(ferries, "survey") == ("访谈.csv", b"year,answers\n2020,12\n")
     assert "网目尺寸，联系人。" in ferries.browser.get(draft).html
     assert not stored(host.dir / "editor", re.compile("(?i)张伟|%e5%bc%a0%e4%bc%9f".encode()))
+
+
+def test_gaps_are_ignored(host: Server, ferries: Company) -> None:
+    rows = "ID,Title,Description\ns1,Ships,Call 13612345678\ns2,Fuel,Counted by JoseMuller\ns3,Tides,By JoseMullerton\n"
+    publish(review(upload(ferries, rows)))
+    draft = save(ferries, "Ask JoseMuller on 136-1234-5678 first")
+    for text, written in ("136 1234 5678", "13612345678"), ("José Müller", "JoseMuller"):
+        found = search(ferries, text)
+        assert [one.text for one in found.all("mark")] == [written], found
+        assert publish(found.submit(REVIEW)).all("#removed")
+    assert "Ask  on  first" in ferries.browser.get(draft).html
+    publish(review(upload(ferries, rows + "s4,Nets,Call 1361 234 5678\ns5,Oars,By JOSEMULLER\ns6,Sails,Canvas\n")))
+    assert re.findall(r"(?i)136\d* ?2345|JoseMuller\w*|Nets|Oars|Sails", " ".join(re.findall(
+        r'"und":"([^"]*)"', host.fedcat("export", "--format", "native").stdout))) == ["JoseMullerton", "Sails"]
+
+
+def test_older_files_are_named_and_deleted(host: Server, ferries: Company) -> None:
+    def rows(page: Page, section: str) -> list[int]:
+        """The sizes tell the versions apart."""
+        pattern = r"crew\.csv Crew lists · \d+ \w+ \d{4} at \d\d:\d\d UTC · (\d+)"
+        return sorted(map(int, re.findall(pattern, page.all(section)[0].text)))
+
+    ana, delete = ferries.add_colleague("ana"), "Delete these older versions"
+    publish(attach(ferries, "x7", "crew.csv", b"year,clerk\n2020,Jane Example\n"))
+    publish(ferries.edit("x7", {"/title/en": "Crew lists"}))
+    assert delete not in search(ferries).text
+    for clerk in b"JaneExample", b"Bo", b"Ms Jane Example":
+        page = ferries.get("/listing", {"id": "x7"}).submit("Replace the file")
+        publish(page.submit("Upload", files={"file": ("crew.csv", b"year,clerk\n2020,%b\n" % clerk)}).submit(REVIEW))
+    assert rows(ferries.get("/settings/files"), "#unused") == [19, 28, 29]
+    assert rows(search(ferries), "#place-files") == [28, 29, 32]
+    helper = ferries.add_colleague("helper", "editor").get(ferries.base + "/personal-data")
+    assert delete not in helper.submit("Search", {"text": NAME}).text
+    ferries.post("/two-people")
+    search(ferries).submit(delete)
+    found = search(ferries)
+    assert found.text.count("proposed to delete this file") == 2 and delete not in found.text, found
+    assert len(stored(host.dir / "editor/hosted/ferries/files")) == 2
+    done = ana.get(ferries.base + "/personal-data").submit("Search", {"text": NAME}).submit(delete)
+    assert "The files are deleted." in done.text and rows(done, "#unused") == [19], done
+    assert rows(search(ferries), "#place-files") == [32]
+    audit = (host.dir / "editor/hosted/ferries/audit.jsonl").read_text()
+    assert (audit.count('"file-propose"'), audit.count('"file-delete"')) == (2, 2)
 
 
 def test_name_behind_markup(host: Server, ferries: Company) -> None:

@@ -45,6 +45,7 @@ static int ask(struct node_client *client, const struct editor *editor, struct c
 
 	catalog_map_optional(&request, "member", editor->hosted[0] != '\0' ? editor->hosted : NULL);
 	catalog_map_optional(&request, "after", after[0] != '\0' ? after : NULL);
+	catalog_map_optional(&request, "names", uses->lang);
 	if (keys != NULL)
 		catalog_map_value(&request, "keys", keys);
 	r = node_client_call(client, request, &page, error);
@@ -71,7 +72,7 @@ static void collect_key(void *keys, struct editor_attachment *file)
 }
 
 /* The host's connection is used, because erasures also apply after `fedcat host remove`. */
-int editor_deletion_find_uses(const struct editor *editor, bool has_current,
+int editor_deletion_find_uses(const struct editor *editor, bool has_current, const char *lang,
 			      struct editor_file_uses *ret_uses, struct node_error *ret_error)
 {
 	struct catalog_value *keys = catalog_map_new();
@@ -79,7 +80,8 @@ int editor_deletion_find_uses(const struct editor *editor, bool has_current,
 	struct node_client *client = NULL;
 	int r = editor_attachment_visit(editor->dir, collect_key, &keys);
 
-	*ret_uses = (struct editor_file_uses){.listings = catalog_map_new(), .is_confirmed = true};
+	*ret_uses = (struct editor_file_uses){
+		.listings = catalog_map_new(), .is_confirmed = true, .lang = lang};
 	if (r == 0 && (keys == NULL || ret_uses->listings == NULL))
 		r = -ENOMEM;
 	if (r == 0 && (has_current || catalog_value_count(keys) > 0))
@@ -190,7 +192,7 @@ int editor_deletion_run(const struct editor *editor, const struct node_erasures 
 {
 	struct run run = {.editor = editor, .erased = catalog_map_new()};
 	struct node_error error;
-	int r = editor_deletion_find_uses(editor, false, &run.uses, &error);
+	int r = editor_deletion_find_uses(editor, false, NULL, &run.uses, &error);
 
 	run.uses.log_size = MIN(run.uses.log_size, read_count); /* later ones may erase */
 	twalk_r(erasures->tree, add_erasure, &run);

@@ -27,12 +27,13 @@ struct editor_file_uses {
 	bool is_confirmed, is_recovering;
 	uint64_t log_size;
 	int64_t retention_s; /* 0: unlimited */
+	const char *lang;    /* of the titles; NULL: the listings have no titles or names */
 };
 
 /* Ask about the listings of all stored files, and with has_current also about all that name a file.
- * The caller frees ret_uses->listings, also after an error.  Returns as editor_connect() and
- * editor_attachment_visit(). */
-int editor_deletion_find_uses(const struct editor *editor, bool has_current,
+ * lang is as above.  The caller frees ret_uses->listings, also after an error.  Returns as
+ * editor_connect() and editor_attachment_visit(). */
+int editor_deletion_find_uses(const struct editor *editor, bool has_current, const char *lang,
 			      struct editor_file_uses *ret_uses, struct node_error *ret_error);
 
 /* Whether the current version of the file's listing names it, or cannot be read. */

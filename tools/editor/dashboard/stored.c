@@ -12,22 +12,24 @@
 #include "tools/command/operate/tree.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/account/session.h"
-#include "tools/editor/attachment/deletion.h"
 #include "tools/editor/attachment/hidden.h"
+#include "tools/editor/attachment/row.h"
 #include "tools/editor/form/selection.h"
 #include "tools/editor/form/tree.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/signing/state.h"
 
-#define PAGE "/settings/files"
+#define PAGE       "/settings/files"
+#define CHOSEN_MAX 100 /* files that one form deletes */
 
 struct page {
 	struct editor_request *request;
 	struct editor_file_uses uses;
 	struct node_view *missing, *used, *unused, *exposed;
 	struct catalog_value *hiding; /* see attachment/hidden.h */
-	int64_t bytes, outdated_count, proposed_count;
-	const char *sha256;        /* of the upload, or of the file to delete */
+	int64_t bytes, outdated_count, proposed_count, deleted_count;
+	const char *lang;          /* as in editor_file_uses */
+	const char *sha256;        /* of the upload */
 	const char *notice;        /* the outcome of a POST; NULL: no file was concerned */
 	struct catalog_value *ids; /* of the listings with outdated links */
 	const struct catalog_value *last_outdated;
@@ -40,7 +42,8 @@ static int each_named(struct page *page,
 				  const struct catalog_value *file))
 {
 	struct editor_request *request = page->request;
-	int r = editor_deletion_find_uses(request->editor, true, &page->uses, &request->error);
+	int r = editor_deletion_find_uses(request->editor, true, page->lang, &page->uses,
+					  &request->error);
 
 	for (size_t i = 0; r == 0 && i < catalog_value_count(page->uses.listings); i++) {
 		const struct catalog_value *listing =
@@ -89,7 +92,8 @@ static int add_named(struct page *page, const struct catalog_value *listing,
 	char url[CATALOG_URL_BYTES_MAX];
 
 	node_view_copy(view, listing, "id key");
-	node_view_copy(view, file, "name sha256 open");
+	node_view_copy(view, file, "open");
+	editor_attachment_row_name(listing, sha256, catalog_value_get_text(file, "name"), view);
 	if (catalog_value_get_int(file, "size", -1) >= 0)
 		node_view_bytes(view, "bytes", catalog_value_get_int(file, "size", 0));
 	if (is_stored && catalog_value_get_bool(file, "open") &&
@@ -108,24 +112,20 @@ static int add_named(struct page *page, const struct catalog_value *listing,
 static void add_stored(void *arg, struct editor_attachment *file)
 {
 	struct page *page = arg;
-	struct node_view *view;
 
 	page->bytes += (int64_t)file->bytes;
 	if (editor_deletion_is_used(&page->uses, file) || page->uses.is_recovering)
 		return;
-	view = node_view_map(page->unused, NULL);
-	node_view_text(view, "id", file->id);
-	node_view_text(view, "key", file->key);
-	node_view_text(view, "sha256", file->sha256);
-	node_view_text_n(view, "name", file->sha256, 12);
-	node_view_bytes(view, "bytes", (int64_t)file->bytes);
-	page->proposed_count += editor_consent_show(page->request, file->proposal, view);
+	page->proposed_count += editor_attachment_row_add(page->request, &page->uses, file,
+							  node_view_map(page->unused, NULL)) ==
+				EDITOR_ATTACHMENT_ROW_PROPOSED;
 }
 
-static int add_files(struct editor_request *request)
+static int add_files(struct editor_request *request, const char *lang)
 {
 	struct node_view *view = node_view_map(request->view, "files");
 	struct page page = {.request = request,
+			    .lang = lang,
 			    .missing = node_view_list(view, "missing"),
 			    .used = node_view_list(view, "used"),
 			    .unused = node_view_list(view, "unused"),
@@ -166,14 +166,14 @@ void editor_stored_add_home(struct editor_request *request)
 	bool may_have =
 		request->editor->hosted[0] != '\0' || editor_stored_is_shown(request->editor);
 
-	if (may_have && !request->has_moved && add_files(request) != 0)
+	if (may_have && !request->has_moved && add_files(request, NULL) != 0)
 		request->error = (struct node_error){0}; /* the page of the files reports it */
 }
 
 static int render(struct editor_request *request, const char *problem)
 {
 	const char *obstacle = editor_attachment_explain(editor_attachment_obstacle(request));
-	int r = add_files(request);
+	int r = add_files(request, request->page.locale.tag);
 
 	if (obstacle != NULL)
 		node_view_text(request->view, "obstacle", editor_request_words(request, obstacle));
@@ -243,6 +243,20 @@ int editor_stored_repair(struct editor_request *request)
 
 /* --- deleting ----------------------------------------------------------------------------- */
 
+/* The form has a "key" and a "sha256" for each file. */
+static bool is_chosen(const struct editor_request *request, const struct editor_attachment *file)
+{
+	const char *key, *sha256;
+
+	for (size_t i = 0;
+	     i < CHOSEN_MAX && (key = editor_fields_at(&request->form, "key", i)) != NULL &&
+	     (sha256 = editor_fields_at(&request->form, "sha256", i)) != NULL;
+	     i++)
+		if (strcmp(key, file->key) == 0 && strcmp(sha256, file->sha256) == 0)
+			return true;
+	return false;
+}
+
 static void decide(void *arg, struct editor_attachment *file)
 {
 	static const struct editor_consent_action deletion = {"file-propose", "file-delete",
@@ -250,18 +264,20 @@ static void decide(void *arg, struct editor_attachment *file)
 	struct page *page = arg;
 	struct editor_request *request = page->request;
 
-	if (strcmp(file->key, editor_request_field(request, "key")) != 0 ||
-	    strcmp(file->sha256, page->sha256) != 0 || page->uses.is_recovering ||
+	if (page->error != 0 || !is_chosen(request, file) || page->uses.is_recovering ||
 	    editor_deletion_is_used(&page->uses, file))
 		return;
 	page->error = editor_consent_step(request, &deletion, file->sha256, &file->proposal,
 					  &file->is_deleted);
-	page->notice = file->is_deleted ? NODE_WORDS("The file is deleted.") : "";
+	page->deleted_count += file->is_deleted;
+	page->notice = !file->is_deleted          ? ""
+		       : page->deleted_count == 1 ? NODE_WORDS("The file is deleted.")
+						  : NODE_WORDS("The files are deleted.");
 }
 
 int editor_stored_delete(struct editor_request *request)
 {
-	struct page page = {.request = request, .sha256 = editor_request_field(request, "sha256")};
+	struct page page = {.request = request};
 	int r;
 
 	if (editor_session_is_restricted(request))
@@ -269,7 +285,7 @@ int editor_stored_delete(struct editor_request *request)
 			request, 403, NODE_WORDS("Files"),
 			NODE_WORDS("Your account cannot do this for seven days after a reset, a "
 				   "succession or a restore of the server."));
-	r = editor_deletion_find_uses(request->editor, false, &page.uses, &request->error);
+	r = editor_deletion_find_uses(request->editor, false, NULL, &page.uses, &request->error);
 	if (r == 0)
 		r = editor_attachment_visit(request->editor->dir, decide, &page);
 	catalog_value_free(page.uses.listings);

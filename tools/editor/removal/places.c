@@ -2,6 +2,7 @@
 
 #include <errno.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <time.h>
 
@@ -9,13 +10,14 @@
 #include "catalog/base/date.h"
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
+#include "catalog/base/one_of.h"
 #include "catalog/base/span.h"
 #include "catalog/base/value_get.h"
 #include "node/source/mentions.h"
 #include "tools/editor/account/audit.h"
 #include "tools/editor/account/state.h"
 #include "tools/editor/account/store.h"
-#include "tools/editor/attachment/store.h"
+#include "tools/editor/attachment/row.h"
 #include "tools/editor/draft/mentions.h"
 #include "tools/editor/inbox/store.h"
 
@@ -27,6 +29,8 @@ struct editor_places_visit {
 	const char *phrase, *draft;
 	struct node_mentions mentions;
 	const struct editor_plan *result; /* in a removal, what it has signed; may be NULL */
+	struct catalog_buffer files;      /* stored attachments, which are noted by their index */
+	struct editor_file_uses uses;     /* if one of them is noted */
 };
 
 static bool removes(const struct editor_places_visit *visit)
@@ -283,44 +287,46 @@ static void visit_inbox(struct editor_places_visit *visit)
 				   editor_inbox_each(visit->editor->dir, visit_request, visit));
 }
 
-struct file_list {
-	struct catalog_buffer files;
-	int error;
-};
-
 static void list_file(void *arg, struct editor_attachment *file)
 {
-	struct file_list *list = arg;
+	struct editor_places_visit *visit = arg;
 
-	if (list->error == 0)
-		list->error = catalog_buffer_append(&list->files, file, sizeof *file);
+	node_mentions_fail(&visit->mentions,
+			   catalog_buffer_append(&visit->files, file, sizeof *file));
 }
 
 /* The files are read without the lock that all members share. */
 static void visit_files(struct editor_places_visit *visit)
 {
 	struct node_mentions *mentions = &visit->mentions;
-	struct file_list list = {0};
 	const struct editor_attachment *files;
+	bool is_noted = false;
 
 	if (removes(visit))
 		return;
-	node_mentions_fail(mentions, editor_attachment_visit(visit->editor->dir, list_file, &list));
-	node_mentions_fail(mentions, list.error);
-	files = (const void *)list.files.bytes;
-	for (size_t i = 0; mentions->error == 0 && i < list.files.len / sizeof *files; i++) {
+	node_mentions_fail(mentions, editor_attachment_visit(visit->editor->dir, list_file, visit));
+	files = (const void *)visit->files.bytes;
+	for (size_t i = 0; mentions->error == 0 && i < visit->files.len / sizeof *files; i++) {
 		enum node_mentions_file found = NODE_MENTIONS_ABSENT;
+		char index[24];
 		int file = -1;
 
 		if (editor_attachment_open(visit->editor->dir, files[i].key, files[i].sha256,
 					   &file) != -ENOENT)
 			found = node_mentions_in_file(mentions, file);
-		if (found != NODE_MENTIONS_ABSENT)
-			node_mentions_note(
-				mentions, found == NODE_MENTIONS_PRESENT ? "files" : "unread-files",
-				files[i].id, files[i].id);
+		if (found == NODE_MENTIONS_ABSENT)
+			continue;
+		(void)snprintf(index, sizeof index, "%06zu", i); /* it fits */
+		node_mentions_note(mentions,
+				   found == NODE_MENTIONS_PRESENT ? "files" : "unread-files", index,
+				   "");
+		is_noted = true;
 	}
-	catalog_buffer_close(&list.files);
+	if (is_noted)
+		node_mentions_fail(mentions,
+				   editor_deletion_find_uses(visit->editor, false,
+							     visit->request->page.locale.tag,
+							     &visit->uses, &visit->request->error));
 }
 
 static void visit_audit(struct editor_places_visit *visit)
@@ -403,13 +409,44 @@ const struct editor_place editor_places[] = {
 	{0},
 };
 
-static void add_place(struct node_view *list, const struct editor_place *place,
-		      const struct catalog_value *names)
+/* Only files that are known to have the text are offered for deletion. */
+static void add_files(const struct editor_places_visit *visit, const struct catalog_value *names,
+		      bool has_text, struct node_view *view)
+{
+	const struct editor_request *request = visit->request;
+	const struct editor_attachment *files = (const void *)visit->files.bytes;
+	struct node_view *rows = node_view_list(view, "attached"),
+			 *offered = node_view_list(view, "deletable");
+	const char *index;
+
+	for (size_t i = 0; i < catalog_value_count(names) && i < NODE_MENTIONS_NAMED_MAX; i++) {
+		const struct editor_attachment *file;
+		struct node_view *row;
+
+		(void)catalog_value_at(names, i, &index); /* only the key is needed */
+		file = &files[strtoul(index, NULL, 10)];
+		if (editor_attachment_row_add(request, &visit->uses, file,
+					      node_view_map(rows, NULL)) ==
+			    EDITOR_ATTACHMENT_ROW_KEPT ||
+		    !has_text || visit->mentions.error != 0)
+			continue;
+		row = node_view_map(offered, NULL);
+		node_view_text(row, "key", file->key);
+		node_view_text(row, "sha256", file->sha256);
+	}
+}
+
+static void add_place(const struct editor_places_visit *visit, struct node_view *list,
+		      const struct editor_place *place, const struct catalog_value *names)
 {
 	struct node_view *view = node_view_map(list, NULL), *items = node_view_list(view, "named");
 
 	node_view_text(view, "place", place->name);
 	node_view_flag(view, "has_more", catalog_value_count(names) > NODE_MENTIONS_NAMED_MAX);
+	if (catalog_one_of_words(place->name, "files unread-files")) {
+		add_files(visit, names, place->fate == STAYS, view);
+		return;
+	}
 	for (size_t i = 0; i < catalog_value_count(names) && i < NODE_MENTIONS_NAMED_MAX; i++) {
 		const char *name, *label = catalog_value_text(catalog_value_at(names, i, &name));
 		struct node_view *item;
@@ -444,13 +481,16 @@ static int show(struct editor_request *request, const char *phrase, const char *
 
 		/* Before the removal, both pages have their own list of datasets. */
 		if (names != NULL && (is_after || place != editor_places))
-			add_place(lists[is_after && place->fate == REMOVED ? STAYS : place->fate],
+			add_place(&visit,
+				  lists[is_after && place->fate == REMOVED ? STAYS : place->fate],
 				  place, names);
 		is_complete &= names == NULL;
 	}
 	node_view_flag(view, "is_after", is_after);
 	node_view_flag(view, "has_failed", visit.mentions.error != 0);
 	node_view_flag(view, "is_complete", is_complete && visit.mentions.error == 0);
+	catalog_buffer_close(&visit.files);
+	catalog_value_free(visit.uses.listings);
 	return node_mentions_close(&visit.mentions);
 }
 
