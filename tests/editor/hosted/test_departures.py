@@ -104,6 +104,17 @@ def test_removal_stops_the_recovery_file(site: Host) -> None:
     assert page.all("#key-exposed") and page.all("#keep") and company.officer_mail("key_exposed") == 1, page
     assert company.is_task("keys") and site.amina.get("/council/keys/ferries").all("#key-exposed")
 
+    dee = site.invite("dee", "ferries")
+    task = "/council/keys/ferries/dismiss"
+    assert company.post(task).status == 404
+    site.amina.get("/").form(task).submit()
+    assert not company.is_task("keys") and company.is_exposed()
+    assert "dismiss-exposure" in (site.dir / "editor/audit.jsonl").read_text()
+    assert site.amina.get("/council/keys/ferries").all("#key-exposed")
+    company.download(dee)
+    company.remove("dee")
+    assert company.is_task("keys")
+
     change = "member", "set", "--via", f"http://{site.listener('http')}", "--contact", "job@example.org"
     assert "Replace the key" in command(site, job, *change, status=4)
     assert company.details()["custody"] and not company.details().get("contact")

@@ -88,6 +88,7 @@ static const struct {
 	{"approve-download", NODE_WORDS("Agreed to the download of the key")},
 	{"cancel-download", NODE_WORDS("Cancelled the download of the key")},
 	{"download-key", NODE_WORDS("Downloaded the key")},
+	{"dismiss-exposure", NODE_WORDS("Dismissed the task for an exposed key")},
 	{"key-exposed", NODE_WORDS("A former approver may still have the key")},
 	{"change-propose", NODE_WORDS("Submitted for approval")},
 	{"change-approve", NODE_WORDS("Approved")},

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "catalog/base/date.h"
@@ -221,21 +222,48 @@ bool editor_holders_is_exposed(const char *dir, const struct catalog_key *key)
 	return tools_tree_check_absent(dir, NULL, name, NULL) != 0;
 }
 
+bool editor_holders_needs_officer(const char *dir, const struct catalog_key *key)
+{
+	char name[MARK_BYTES], path[NODE_DATADIR_PATH_BYTES];
+	struct stat status;
+
+	name_mark(key, name);
+	return editor_holders_is_exposed(dir, key) &&
+	       (node_datadir_path(dir, name, path, NULL) != 0 || lstat(path, &status) != 0 ||
+		status.st_size == 0);
+}
+
+/* Open a key's mark with these flags, and write a text into it. */
+static int write_mark(const char *dir, const struct catalog_key *key, int flags, const char *text)
+{
+	char name[MARK_BYTES];
+	int fd = editor_directory_open(dir, NULL, false), file, r;
+
+	if (fd < 0)
+		return fd;
+	name_mark(key, name);
+	r = file = editor_directory_open_file(fd, name, O_WRONLY | flags);
+	if (file >= 0) {
+		r = write(file, text, strlen(text)) >= 0 && fsync(fd) == 0 ? 0 : -errno;
+		if (close(file) != 0 && r == 0)
+			r = -errno;
+	}
+	(void)close(fd); /* flushed above */
+	return r;
+}
+
+int editor_holders_dismiss(const char *dir, const struct catalog_key *key)
+{
+	return write_mark(dir, key, 0, "dismissed\n");
+}
+
 /* Returns 1, or an error. */
 static int mark(const char *dir, const struct catalog_key *key, const char *account)
 {
-	char name[MARK_BYTES];
-	int fd, r = 0;
+	int r = editor_holders_needs_officer(dir, key)
+			? 0
+			: write_mark(dir, key, O_CREAT | O_TRUNC, "");
 
-	name_mark(key, name);
-	if (!editor_holders_is_exposed(dir, key)) {
-		fd = editor_directory_open(dir, NULL, false);
-		r = fd < 0 ? fd : editor_directory_open_file(fd, name, O_WRONLY | O_CREAT);
-		if (r >= 0)
-			r = close(r) == 0 && fsync(fd) == 0 ? 0 : -errno;
-		if (fd >= 0)
-			(void)close(fd); /* flushed above */
-	}
 	if (r == 0) /* The mark works without this event. */
 		(void)editor_audit_write(dir, &(struct editor_audit_event){.action = "key-exposed",
 									   .detail = account});

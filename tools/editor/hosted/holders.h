@@ -12,7 +12,8 @@
  *
  * Downloads are read from the audit log, and from a file that also outlasts a restore.
  *
- * Nothing ends an exposure, not even a restore over the same directory.
+ * Nothing ends an exposure, not even a restore over the same directory.  An officer can dismiss its
+ * task, which writes into the file.  The task returns when another holder leaves.
  *
  * Threads  any, and several processes.
  */
@@ -55,5 +56,12 @@ int editor_holders_expose(const struct editor_holders *holders,
 int editor_holders_review(const struct editor_holders *holders);
 
 bool editor_holders_is_exposed(const char *dir, const struct catalog_key *key);
+
+/* Whether a key is exposed, and no officer has dismissed that. */
+bool editor_holders_needs_officer(const char *dir, const struct catalog_key *key);
+
+/* Dismiss the task for a key.  Returns 0, -ENOENT if it is not exposed, or an error of the file
+ * system. */
+int editor_holders_dismiss(const char *dir, const struct catalog_key *key);
 
 #endif

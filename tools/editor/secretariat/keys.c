@@ -4,6 +4,7 @@
 #include <stdio.h>
 
 #include "tools/editor/account/directory.h"
+#include "tools/editor/account/gate.h"
 #include "tools/editor/account/outbox.h"
 #include "tools/editor/council/officer.h"
 #include "tools/editor/hosted/holders.h"
@@ -52,6 +53,21 @@ static int cancel(struct editor_request *request, const char *subject)
 	return r != 0 ? r
 		      : editor_response_redirect(request, NODE_WORDS("The change has been made."),
 						 "/" EDITOR_KEYS_PATH "/%s", request->segment);
+}
+
+int editor_keys_dismiss(struct editor_request *request)
+{
+	const struct catalog_member *member =
+		catalog_charter_member_named(request->charter, request->segment);
+	struct editor_succession next;
+	int r = editor_officer_require(request, "members");
+
+	if (r == 0)
+		r = member != NULL ? editor_succession_read(request, member->name, &next) : -ENOENT;
+	if (r == 0 && editor_holders_needs_officer(next.dir, &member->key) &&
+	    (r = editor_gate_record_first(request, "dismiss-exposure", member->name)) == 0)
+		r = editor_holders_dismiss(next.dir, &member->key);
+	return r != 0 ? r : editor_response_redirect(request, NULL, "/");
 }
 
 int editor_keys_handle(struct editor_request *request)

@@ -12,4 +12,7 @@ int editor_keys_handle(struct editor_request *request);
 /* POST /key/next in a hosted member's editor, which also tells the officers. */
 int editor_keys_take_request(struct editor_request *request);
 
+/* Remove a member's exposed key from the officers' tasks.  The key stays restricted. */
+int editor_keys_dismiss(struct editor_request *request);
+
 #endif

@@ -366,7 +366,8 @@ static void add_hosted_tasks(const struct editor_rows *rows)
 			node_page_member(&request->page, node_view_map(changes, NULL), "member",
 					 row->name);
 		if (row->key.hex[0] == '\0' && /* no new key has been requested */
-		    editor_holders_is_exposed(tenant.dir, &tenant.enrolment.member->key))
+		    row->stage != EDITOR_ROW_FORMER &&
+		    editor_holders_needs_officer(tenant.dir, &tenant.enrolment.member->key))
 			node_page_member(&request->page, node_view_map(keys, NULL), "member",
 					 row->name);
 	}
@@ -451,6 +452,8 @@ static const struct editor_route routes[] = {
 	 editor_keys_handle,
 	 "council-successor name-successor council-cancel-successor cancel-successor "
 	 "council-failed"},
+	{"POST", "/" EDITOR_KEYS_PATH "/{member}/dismiss", EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM,
+	 editor_keys_dismiss, "dismiss-exposure"},
 	{"GET", "/council/accounts/{member}", EDITOR_ROLE_EDITOR, 0, reset_handle, NULL},
 	{"POST", "/council/accounts/{member}", EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM, reset_handle,
 	 "council-reset request-reset council-account-change council-failed end-delay "
