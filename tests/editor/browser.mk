@@ -31,6 +31,7 @@ SLOW_TESTS += %D%/hosted/test_enrolment_restore.py
 EXTRA_DIST += %D%/usual/federation.py %D%/usual/logos.py
 THOROUGH_TESTS += %D%/usual/test_forgotten.py %D%/usual/test_limits.py
 THOROUGH_TESTS += %D%/usual/test_removal.py %D%/usual/test_removal_drafts.py
+THOROUGH_TESTS += %D%/usual/test_plain_lists.py
 THOROUGH_TESTS += %D%/usual/test_finding.py %D%/usual/test_english_titles.py
 DEFAULT_TESTS += %D%/usual/test_member_site.py %D%/usual/test_site_footer.py
 THOROUGH_TESTS += %D%/usual/test_host_loss.py %D%/usual/test_requests_desk.py
