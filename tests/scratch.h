@@ -27,10 +27,14 @@ static inline void scratch_remove(const char *dir)
 	DIR *files = opendir(dir);
 
 	assert_non_null(files);
+	if (files == NULL) /* the analyser does not know that the assertion ends the test */
+		return;
 	for (struct dirent *file; (file = readdir(files)) != NULL;) {
+		int fd = dirfd(files);
+
 		if (strcmp(file->d_name, ".") == 0 || strcmp(file->d_name, "..") == 0)
 			continue;
-		assert_int_equal(unlinkat(dirfd(files), file->d_name, 0), 0);
+		assert_true(fd >= 0 && unlinkat(fd, file->d_name, 0) == 0);
 	}
 	closedir(files);
 	assert_int_equal(rmdir(dir), 0);
