@@ -89,7 +89,7 @@ def test_an_ended_token_is_reported_once(host: Server, ferries: Company, mail: M
     make_token(host.enter(SECOND, ferries.base), ferries.base, "Weekly")
     make_token(ferries.add_colleague("third", "approver"), ferries.base, "Monthly")
     host.fedcat("editor", "remove", SECOND, "--member", "ferries")
-    assert "Weekly Ended" in row(ferries, "Weekly") and "Token: Weekly" in next_ended()
+    assert "Weekly No longer works" in row(ferries, "Weekly") and "Token: Weekly" in next_ended()
     host.fedcat("editor", "role", "third", "editor", "--member", "ferries")
     assert "Token: Monthly" in next_ended()
     assert not [message for _, message in mail.received if b"no longer works" in message]
