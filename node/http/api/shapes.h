@@ -146,8 +146,8 @@
 #define CHANGES                                                                                    \
 	"[{id:text,outcome:text,title?:text,question?:text,reason?:text,abridged?:bool,"           \
 	"properties?:[map]}]"
-#define PUBLISHED_SHAPE                                                                            \
-	"{member:text,dry_run:bool,complete:bool,read:int,new:int,changed:int,unchanged:int,"      \
+#define PUBLISHED_FIELDS                                                                           \
+	"member:text,dry_run:bool,complete:bool,read:int,new:int,changed:int,unchanged:int,"       \
 	"repaired:int,dropped:int,without_link:int,rejected:int,left_out:int,listed_copies:int,"   \
 	"withdrawn:int,left_out_as:map,rejected_as:map,withdrawn_as:map,missing:int,live:int,"     \
 	"wait_s:int,delisted?:int,withdrawals:[{id:text,reason:text}],notes:[map],findings:[map]," \
@@ -156,7 +156,7 @@
 	"source?:text,prefix?:text,layout?:map,accepted?:int,omitted_columns?:[text],"             \
 	"new_columns?:[text],new_sheets?:[text],unmatched_columns?:[text],new_values?:[map],"      \
 	"asked?:map,"                                                                              \
-	"changes:" CHANGES ",warning:text|null,checkpoint:" SIGNED ",input:" INPUT "," FINDINGS    \
-	"}"
+	"changes:" CHANGES ",warning:text|null,checkpoint:" SIGNED ",input:" INPUT "," FINDINGS
+#define PUBLISHED_SHAPE "{" PUBLISHED_FIELDS "}"
 
 #endif

@@ -131,9 +131,10 @@ def test_pages_of_requests_from_an_earlier_release(ferries: Company, program: Pr
     sale = Sale(ferries, "rates")
     known = [one["id"] for one in poll(program)[0]]
     record = {key: value for key, value in sale.stored().items() if key != "stored_us"}
+    record["created"] -= 900
     names = [f"{number:016x}" for number in range(200)]
     for name in names:
-        sale.file.with_stem(name).write_text(json.dumps({**record, "hash": name * 4, "created": record["created"] - 900}))
+        sale.file.with_stem(name).write_text(json.dumps({**record, "hash": name * 4}))
     first = program.call("GET", "requests").json
     assert [one["id"] for one in first["requests"]] == names[:100] and first["more"]
     assert program.call("POST", f"requests/{names[0]}", {"action": "refuse"}, {"If-Match": '"0"'}).status == 200

@@ -27,7 +27,7 @@ from hosted.kept_member import REVIEW, publish  # noqa: E402
 from runner import run_tests  # noqa: E402
 from tokens import RIGHTS, Program, Reply, make_token, read_openapi  # noqa: E402
 from uploading import review, settle  # noqa: E402
-from usual.federation import OPEN, URL, Company, Server, admit  # noqa: E402
+from usual.federation import OPEN, URL, Server, admit  # noqa: E402
 from usual.selling import Sale, sell  # noqa: E402
 
 ROUTES = {f"{method} {path}": (right, int(size)) for method, path, right, size in map(

@@ -10,7 +10,7 @@
 #include "tools/editor/api/requests.h"
 #include "tools/editor/http/response.h"
 
-constexpr size_t PARAMETERS_MAX = 6;
+constexpr size_t PARAMETERS_MAX = 4;
 
 /* Shapes are in the notation of node/http/api/schema.h. */
 struct parameter {
@@ -19,6 +19,13 @@ struct parameter {
 };
 
 #define REQUEST_ID {"path", "id", "text", "The id of the request.", true}
+#define DRY_RUN                                                                                    \
+	{"query", "dry_run", "bool", "Only return the report. The right \"preview\" is enough.",   \
+	 false}
+#define STRICT                                                                                     \
+	{"query", "strict", "bool",                                                                \
+	 "If a person is needed, publish nothing new, and respond with 422.", false}
+#define WAITS "The draft waits for an approver"
 
 static const struct operation {
 	const char *method, *path, *name, *summary;
@@ -32,6 +39,18 @@ static const struct operation {
 	 .name = "describe_token",
 	 .summary = "Describe the caller's token",
 	 .answer = "{name:text,member:text,creator:text,rights:[text],expires:text}"},
+	{.method = "post",
+	 .path = "/api/v1/listings",
+	 .name = "publish",
+	 .summary = "Update a source whose columns a person has confirmed (right: publish)",
+	 .parameters = {{"query", "source", "text", "The name of the source.", true},
+			{"query", "withdraw_missing", "bool",
+			 "Withdraw the listings that the file lacks.", false},
+			DRY_RUN,
+			STRICT},
+	 .body = "bytes",
+	 .answer = "{draft:text|null,still_public:[text]," PUBLISHED_FIELDS "}",
+	 .waits = WAITS},
 	{.method = "get",
 	 .path = "/api/v1/requests",
 	 .name = "list_requests",
