@@ -136,8 +136,10 @@ static void request(struct node_reader_profile *profile, enum node_reader_type t
 		return;
 	node_reader_wire_put_number(out, profile->confirmed.row);
 	node_reader_wire_put_text(out, profile->confirmed.digest);
-	if (type == NODE_READER_PROFILE_WORKBOOK && profile->visitor != NULL)
+	if (type == NODE_READER_PROFILE_WORKBOOK && profile->visitor != NULL) {
 		node_reader_wire_put_text(out, profile->visitor->wanted);
+		node_reader_wire_put_number(out, profile->visitor->lists_members);
+	}
 }
 
 /* Workbooks are ZIP or OLE2 files. */

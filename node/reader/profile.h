@@ -56,6 +56,7 @@ struct node_reader_profile_visitor {
 	int (*sheet)(void *arg, const struct catalog_reader_result_sheet *sheet);
 	void *arg;
 	bool tries_xml; /* read any other file as a workbook in XML, instead of as CSV */
+	bool lists_members;
 };
 
 /* If the file is a workbook, visit all its sheets in the same pass.  visitor is borrowed. */

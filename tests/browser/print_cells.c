@@ -48,8 +48,8 @@ static int print_sheet(void *arg, const struct catalog_reader_result_sheet *shee
 
 static int print_file(struct node_reader *reader, FILE *file)
 {
-	const struct node_reader_profile_visitor visitor = {"", print_row, print_sheet, NULL,
-							    false};
+	const struct node_reader_profile_visitor visitor = {"",   print_row, print_sheet,
+							    NULL, false,     false};
 	const struct node_reader_profile_result *result;
 	struct node_reader_profile *profile;
 	struct node_error error;

@@ -25,7 +25,7 @@ static int check_sheet(const struct catalog_reader_result_sheet *sheet)
 	return 0;
 }
 
-static const struct catalog_reader_book_visitor visitor = {"", check_row, check_sheet};
+static const struct catalog_reader_book_visitor visitor = {"", check_row, check_sheet, true};
 
 static struct catalog_reader_result result;
 

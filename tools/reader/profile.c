@@ -115,11 +115,14 @@ int tools_profile_workbook(struct tools_request *request)
 	struct catalog_reader_source source = {0};
 	int r = result == NULL ? -ENOMEM : catalog_reader_source_open("-", NULL, &source);
 	struct catalog_reader_result_header confirmed = take_header(&request->in);
-	struct catalog_reader_book_visitor visitor = {NULL, tools_cells_send_row, send_sheet};
+	struct catalog_reader_book_visitor visitor = {.row = tools_cells_send_row,
+						      .sheet = send_sheet};
 
 	if (request->in.rest.len > 0)
 		visitor.wanted =
 			node_reader_wire_text(&request->in, CATALOG_READER_RESULT_NAME_BYTES_MAX);
+	if (request->in.rest.len > 0)
+		visitor.lists_members = node_reader_wire_flag(&request->in);
 	if (r == 0)
 		r = catalog_reader_book_profile(&source, &confirmed,
 						visitor.wanted != NULL ? &visitor : NULL, result);

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "catalog/base/map.h"
 #include "catalog/model/file.h"
@@ -25,6 +26,7 @@ struct pass {
 		*trial; /* of the best sheet, and of the current one */
 	bool is_found, has_header;
 	unsigned depth;                           /* of the archives around the current file */
+	uint64_t members;                         /* so far */
 	uint64_t bytes_left;                      /* for their members */
 	uint64_t sheets;                          /* that have content, and are visible or wanted */
 	bool has_content;                         /* of the current sheet */
@@ -215,6 +217,58 @@ static bool is_page(const char *name, FILE *file)
 	       head[strspn(head, "\xef\xbb\xbf \t\r\n")] == '<';
 }
 
+static int visit_hash(const struct pass *pass, uint64_t line, const struct catalog_hash *hash)
+{
+	struct catalog_value *cells = catalog_value_new_list();
+	char hex[CATALOG_HASH_HEX_BYTES];
+	int r = 0;
+
+	catalog_hash_to_hex(hash, hex);
+	catalog_map_push(&r, cells, catalog_value_new_string(hex));
+	if (r == 0)
+		r = pass->visitor->row(&(struct catalog_reader_row){.cells = cells, .line = line});
+	catalog_value_free(cells);
+	return r;
+}
+
+/* The length of a first line that seems to have the headings of delimited text, or 0. */
+static size_t measure_headings(const char *name, const char *text)
+{
+	const char *dot = strrchr(name, '.');
+	size_t len = strcspn(text, "\r\n");
+	bool has_name = name[0] == '\0' || (dot != NULL && (strcasecmp(dot, ".csv") == 0 ||
+							    strcasecmp(dot, ".tsv") == 0 ||
+							    strcasecmp(dot, ".txt") == 0));
+
+	return has_name && text[len] != '\0' && strcspn(text, ",;\t") < len &&
+			       strchr("{[<#", text[strspn(text, "\xef\xbb\xbf ")]) == NULL
+		       ? len
+		       : 0;
+}
+
+/* Visit a member that is neither a workbook nor an archive. */
+static int visit_plain(const struct pass *pass, const char *name, FILE *file)
+{
+	char block[16 * 1024] = "";
+	struct catalog_hash hash;
+	size_t len, headings;
+	int r;
+
+	rewind(file);
+	len = fread(block, 1, sizeof block - 1, file);
+	headings = measure_headings(name, block);
+	catalog_hash_of(block, headings > 0 ? headings : len, &hash);
+	while (headings == 0 && (len = fread(block, 1, sizeof block, file)) > 0) {
+		const struct catalog_hash before = hash;
+		const struct catalog_span parts[] = {{before.bytes, sizeof before.bytes},
+						     {(const uint8_t *)block, len}};
+
+		catalog_hash_of_parts(parts, 2, &hash);
+	}
+	r = ferror(file) ? -EIO : visit_hash(pass, 1, &hash);
+	return r != 0 ? r : pass->visitor->sheet(&(struct catalog_reader_result_sheet){0});
+}
+
 /* Visit the sheets of a workbook in an archive, without describing one. */
 static int visit_member(void *arg, const char *name, struct catalog_reader_zip copy)
 {
@@ -222,10 +276,15 @@ static int visit_member(void *arg, const char *name, struct catalog_reader_zip c
 	struct catalog_reader_workbook *workbook = pass->parser.workbook;
 	struct catalog_reader_source source = {.file = copy.file, .total_bytes = copy.file_bytes};
 	struct catalog_reader_error error;
+	uint64_t number = ++pass->members;
+	struct catalog_hash hash;
 	int r;
 
 	if (ckd_sub(&pass->bytes_left, pass->bytes_left, copy.file_bytes))
 		return -E2BIG;
+	catalog_hash_of(name, strlen(name), &hash);
+	if (pass->visitor->lists_members && (r = visit_hash(pass, 0, &hash)) != 0)
+		return r;
 	catalog_reader_parser_close(&pass->parser);
 	pass->parser = (struct catalog_reader_parser){.workbook = workbook};
 	memset(workbook->tabs, 0, workbook->tab_count * sizeof *workbook->tabs);
@@ -234,8 +293,12 @@ static int visit_member(void *arg, const char *name, struct catalog_reader_zip c
 		.tabs = workbook->tabs,
 		.flat = catalog_reader_workbook_is(copy.file) ? NULL : &source};
 	r = catalog_reader_parser_open(&pass->parser, &error);
-	if (r == -EBADMSG)
-		return is_page(name, copy.file) ? r : visit_other(pass, copy);
+	if (r == -EBADMSG) {
+		r = is_page(name, copy.file) ? r : visit_other(pass, copy);
+		return r == 0 && pass->visitor->lists_members && pass->members == number
+			       ? visit_plain(pass, name, copy.file)
+			       : r;
+	}
 	for (size_t i = 0; r == 0 && i < workbook->tab_count; i++)
 		r = read_sheet(pass, i, false);
 	return r == -ENOENT ? 0 : r;

@@ -12,6 +12,10 @@ struct catalog_reader_book_visitor {
 	const char *wanted; /* the sheet to profile, if the workbook has it */
 	int (*row)(const struct catalog_reader_row *row);
 	int (*sheet)(const struct catalog_reader_result_sheet *sheet);
+	/* Each member of an archive begins with a row 0, whose cell is a hash of its name.  Unless
+	 * it is a workbook or an archive, it is then a sheet with one cell: a hash of its first
+	 * line if it seems to be delimited text, and else of its content. */
+	bool lists_members;
 };
 
 /* Profile the first visible sheet with a clear or confirmed header, or else the first with a table.

@@ -125,6 +125,29 @@ def test_a_missing_column_lifts_nothing(host: Server) -> None:
     assert job.listing("r3") == before and not job.listing("pilots")
 
 
+def test_a_source_without_columns_takes_no_table(host: Server) -> None:
+    company, job = hire(host, "portal")
+    catalogue = {"dataset": [{"identifier": "tides", "title": "Tide tables", "description": "Heights."}]}
+    publish(review(settle(company.get("/upload").form("/upload").submit(
+        files={"file": ("tides.json", json.dumps(catalogue).encode())}))))
+    before = job.entries()
+    assert job.program.call("POST", "listings?source=tides", catalogue).json["unchanged"] == 1
+    assert job.program.call("POST", "listings?source=tides", "ID,Title,Notes\nx,Gauges,secret\n").status == 409
+    assert job.entries() == before and not job.waiting()
+
+
+def test_a_program_undoes_no_erasure_or_withdrawal(host: Server) -> None:
+    company, job = hire(host, "erasing")
+    publish(company.erase(job.prefix + "r1"))
+    publish(company.withdraw(job.prefix + "r2"))
+    entries = job.entries()
+    assert counts(job.send(table()), "new held") == (200, 0, 2)
+    drafts = job.drafts()
+    assert counts(job.send(table(), "strict"), "new held") == (200, 0, 2) and job.drafts() == drafts
+    assert counts(job.send(table(r1=None, again="Berth 1,Calls at berth 1.,On request,Yes")), "new held") == (200, 0, 2)
+    assert job.entries() == entries
+
+
 def test_strict_only_restricts(host: Server) -> None:
     _, job = hire(host, "strict")
     rows: dict[str, Any] = {"r1": CHANGED, "r2": PRIVATE, "r7": STRICTER, "pilots": NEW, "r9": None}

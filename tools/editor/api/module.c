@@ -1,5 +1,6 @@
 #include "tools/editor/api/module.h"
 
+#include "tools/editor/api/files.h"
 #include "tools/editor/api/listings.h"
 #include "tools/editor/api/openapi.h"
 #include "tools/editor/api/requests.h"
@@ -22,6 +23,9 @@ static const struct editor_route routes[] = {
 	 editor_api_listings_post,
 	 "upload discard submit approve" EDITOR_SECOND(
 		 "an approver other than the token's creator")},
+	{"PUT", "/api/v1/listings/{id}/files/{name}", EDITOR_TOKEN_PREVIEW, EDITOR_BODY_UPLOAD,
+	 editor_api_files_put,
+	 "edit discard submit approve" EDITOR_SECOND("an approver other than the token's creator")},
 	{0},
 };
 

@@ -38,8 +38,8 @@ static int read_workbook(int file, bool *ret_hides)
 {
 	static const struct node_reader_options limits = {
 		.temporary_bytes = (uint64_t)2048 * 1024 * 1024, .total_ms = 60000};
-	const struct node_reader_profile_visitor visitor = {"", skip_row, note_sheet, ret_hides,
-							    true};
+	const struct node_reader_profile_visitor visitor = {"",        skip_row, note_sheet,
+							    ret_hides, true,     false};
 	const struct node_reader_profile_result *result;
 	struct node_reader_profile *pass = NULL;
 	struct node_reader *reader = NULL;

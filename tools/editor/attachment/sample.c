@@ -102,8 +102,8 @@ static int read_rows(int fd, struct reading *reading, struct node_error *ret_err
 	static const struct node_reader_options limits = {
 		.temporary_bytes = (uint64_t)512 * 1024 * 1024, .total_ms = 60000};
 	const struct catalog_reader_result_header header = {0, CATALOG_READER_RESULT_LIKELIEST};
-	const struct node_reader_profile_visitor visitor = {"", take_row, end_sheet, reading,
-							    false};
+	const struct node_reader_profile_visitor visitor = {"",      take_row, end_sheet,
+							    reading, false,    false};
 	const struct node_reader_cells_handler handler = {take_row, end_text, reading};
 	const struct node_reader_profile_result *result = NULL;
 	struct node_reader_profile *pass = NULL;

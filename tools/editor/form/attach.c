@@ -29,7 +29,8 @@ struct upload {
 	const char *replaces;              /* "": nothing */
 	int fd;
 	bool is_sample;
-	const char *given; /* the name as it was uploaded */
+	bool is_unattended; /* its columns alone are of no use */
+	const char *given;  /* the name as it was uploaded */
 	char name[CATALOG_ATTACHED_NAME_BYTES];
 	struct editor_form_profile profile;
 	/* NODE_WORDS() texts, or NULL. */
@@ -115,7 +116,8 @@ static void judge(struct upload *upload, const struct editor_form_state *state)
 	}
 	if (old == NULL && editor_form_files_count(state) >= CATALOG_ATTACHED_COUNT_MAX)
 		upload->refusal = NODE_WORDS("A dataset can have at most 20 attached files.");
-	else if (old != NULL || editor_form_grid_of(upload->profile.file) == NULL)
+	else if (old != NULL || upload->is_unattended ||
+		 editor_form_grid_of(upload->profile.file) == NULL)
 		upload->refusal = upload->obstacle;
 	if (old != NULL)
 		upload->notice =
@@ -206,10 +208,10 @@ static int save(void *arg, struct editor_form_state *state)
 	if (r == 0)
 		r = editor_form_state_save(drafts, upload->draft, request->user.name, state,
 					   &request->error);
-	if (r == 0)
+	if (r == 0 && !upload->is_unattended)
 		editor_form_history_record(request, EDITOR_DRAFT_FORM, upload->draft,
 					   catalog_value_text(state->id));
-	else if (is_first) /* the first error is the one to report */
+	else if (r != 0 && is_first) /* the first error is the one to report */
 		(void)editor_drafts_discard(drafts, upload->draft, &(struct node_error){0});
 	return r;
 }
@@ -258,14 +260,22 @@ static int examine(struct upload *upload)
 	return 0;
 }
 
-static int take(struct upload *upload)
+static int store(struct upload *upload)
 {
-	struct editor_request *request = upload->request;
 	int r = examine(upload);
 
 	if (r == 0 && upload->refusal == NULL)
-		r = editor_form_edit_visit(request, upload->draft, upload->id, save, upload);
+		r = editor_form_edit_visit(upload->request, upload->draft, upload->id, save,
+					   upload);
 	editor_form_profile_close(&upload->profile);
+	return r;
+}
+
+static int take(struct upload *upload)
+{
+	struct editor_request *request = upload->request;
+	int r = store(upload);
+
 	if (r != 0 || upload->refusal != NULL)
 		return r != 0 ? r : show(upload);
 	return editor_response_redirect(request, upload->notice,
@@ -335,4 +345,23 @@ int editor_form_attach_new(struct editor_request *request, int fd, const char *n
 		.obstacle = editor_attachment_explain(editor_attachment_obstacle(request))};
 
 	return take(&upload);
+}
+
+int editor_form_attach_to(struct editor_request *request, const char *id, const char *name,
+			  const char *replaces, char ret_draft[EDITOR_DRAFT_ID_BYTES],
+			  const char **ret_refusal)
+{
+	struct upload upload = {
+		.request = request,
+		.id = id,
+		.replaces = replaces,
+		.fd = request->upload.fd,
+		.is_unattended = true,
+		.given = name,
+		.obstacle = editor_attachment_explain(editor_attachment_obstacle(request))};
+	int r = store(&upload);
+
+	memcpy(ret_draft, upload.draft, sizeof upload.draft);
+	*ret_refusal = upload.refusal;
+	return r;
 }

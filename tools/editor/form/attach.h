@@ -8,6 +8,7 @@
 #ifndef TOOLS_EDITOR_FORM_ATTACH_H
 #define TOOLS_EDITOR_FORM_ATTACH_H
 
+#include "tools/editor/draft/drafts.h"
 #include "tools/editor/http/request.h"
 
 /* The handler, as in tools/editor/http/routes.h. */
@@ -17,5 +18,13 @@ int editor_form_attach_handle(struct editor_request *request);
  * header_row is as in profile.h. */
 int editor_form_attach_new(struct editor_request *request, int fd, const char *name,
 			   uint64_t header_row);
+
+/* Make a draft in which the request's file is attached to the listing id, or replaces a file unless
+ * that name is "".  If the file itself cannot be stored, there is no draft, and *ret_refusal is the
+ * English reason; otherwise it is NULL.  This makes no response and no audit record.  Returns as a
+ * handler. */
+int editor_form_attach_to(struct editor_request *request, const char *id, const char *name,
+			  const char *replaces, char ret_draft[EDITOR_DRAFT_ID_BYTES],
+			  const char **ret_refusal);
 
 #endif

@@ -713,12 +713,10 @@ static int cut_files(struct edit *edit, struct verdict *verdict)
 	return r != 0 ? r : verdict->is_valid;
 }
 
-/* Give the saved revision a plan.  Only a review waits for files that must lose columns. */
+/* Give the saved revision a plan.  has_work says that files must lose columns first. */
 static int plan(struct edit *edit, struct verdict *verdict, bool has_work)
 {
-	int r = !has_work                                      ? 1
-		: strcmp(field(edit, "action"), "review") == 0 ? cut_files(edit, verdict)
-							       : 0;
+	int r = has_work ? cut_files(edit, verdict) : 1;
 
 	return r != 1 ? r
 		      : editor_form_history_plan(edit->request, edit->draft, id_of(edit),
@@ -770,11 +768,44 @@ static int submit(struct edit *edit)
 		if (r == 0)
 			editor_form_history_record(request, EDITOR_DRAFT_FORM, edit->draft,
 						   id_of(edit));
-		if (r == 0 && is_ready && verdict.question == NULL)
+		/* Only a review waits for files that must lose columns. */
+		if (r == 0 && is_ready && verdict.question == NULL &&
+		    (!has_work || strcmp(field(edit, "action"), "review") == 0))
 			r = plan(edit, &verdict, has_work);
 	}
 	catalog_value_free(verdict.listing);
 	return r != 0 ? r : redirect(edit, is_ready);
+}
+
+int editor_form_edit_plan(struct editor_request *request, const char *draft,
+			  struct editor_form_obstacle *ret_obstacle)
+{
+	struct verdict verdict = {0};
+	bool is_closed = false;
+	struct edit edit;
+	int r = open_edit(request, &edit);
+
+	snprintf(edit.draft, sizeof edit.draft, "%s", draft);
+	pthread_mutex_lock(&saving);
+	if (r == 0)
+		r = load_newest(&edit, &edit.state, &is_closed);
+	if (r == 0)
+		r = editor_form_files_link(&edit.state, request->editor->public_side->url);
+	if (r == 0)
+		r = editor_form_state_save(edit.drafts, edit.draft, request->user.name, &edit.state,
+					   &request->error);
+	if (r == 0)
+		r = check(&edit, &verdict);
+	if (r == 0 && verdict.is_valid && verdict.question == NULL)
+		r = plan(&edit, &verdict, editor_form_cut_is_needed(request, draft, &edit.state));
+	pthread_mutex_unlock(&saving);
+	*ret_obstacle = (struct editor_form_obstacle){!verdict.is_valid          ? "invalid"
+						      : edit.cut.refusal != NULL ? edit.cut.refusal
+										 : verdict.question,
+						      edit.cut.row};
+	catalog_value_free(verdict.listing);
+	close_edit(&edit);
+	return r;
 }
 
 /* Show the terms that the form would give, without saving it. */

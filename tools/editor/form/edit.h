@@ -24,4 +24,16 @@ typedef int editor_form_edit_visitor(void *arg, struct editor_form_state *state)
 int editor_form_edit_visit(struct editor_request *request, const char *draft, const char *id,
 			   editor_form_edit_visitor *visit, void *arg);
 
+/* Why a form gets no plan. */
+struct editor_form_obstacle {
+	const char
+		*why; /* "invalid", a question of files.h or a refusal of cut.h; NULL: it has one */
+	uint64_t row; /* for the refusal "row" */
+};
+
+/* Give a draft with newly attached files its plan, as "Review changes" does, but without a response
+ * or an audit record.  Returns as a handler. */
+int editor_form_edit_plan(struct editor_request *request, const char *draft,
+			  struct editor_form_obstacle *ret_obstacle);
+
 #endif

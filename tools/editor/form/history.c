@@ -56,6 +56,7 @@ void editor_form_history_record(struct editor_request *request, enum editor_draf
 	const struct editor_audit_event event = {
 		.action = kind == EDITOR_DRAFT_RESTORE ? "restore" : "edit",
 		.user = request->user.name,
+		.token = request->user.program.name,
 		.client = request->peer,
 		.draft = draft,
 		.detail = removes ? editor_draft_kind_name(kind) : NULL,

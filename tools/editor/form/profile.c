@@ -258,9 +258,12 @@ int editor_form_profile_read(int fd, const char *name, struct editor_form_profil
 	struct catalog_reader_result_header header = {(uint32_t)profile->header_row,
 						      CATALOG_READER_RESULT_LIKELIEST};
 	struct editor_form_contents *contents = editor_form_contents_new();
-	const struct node_reader_profile_visitor visitor = {
-		profile->sheet, editor_form_contents_row, editor_form_contents_sheet, contents,
-		false};
+	const struct node_reader_profile_visitor visitor = {profile->sheet,
+							    editor_form_contents_row,
+							    editor_form_contents_sheet,
+							    contents,
+							    false,
+							    false};
 	const struct node_reader_profile_result *result = NULL;
 	struct node_reader_profile *pass = NULL;
 	struct catalog_scanned scan = {.rows = -1};
