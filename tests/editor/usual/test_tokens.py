@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Every route of the editor's API gets every kind of token.
 
-Each request in the table would succeed with a good token, which the last row shows.  With any other, it must be refused
+Each request in the table would succeed with a good token, as test_each_right() shows.  With any other, it must be refused
 before its body is read, and change nothing.
 """
 from __future__ import annotations
@@ -90,7 +90,7 @@ class Shop:
         """One request for each route and right.  The contents are new each time."""
         number, request = next(numbers), f"requests/{self.sale.file.stem}"
         revision = len(self.sale.stored()["messages"])
-        return [one for one in [
+        return [
             Call("GET /api/v1/token", "preview publish requests", "token"),
             Call("POST /api/v1/listings", "preview publish", "listings?source=prices&dry_run=true", prices(number)),
             Call("POST /api/v1/listings", "publish", "listings?source=prices", prices(number, column)),
@@ -101,7 +101,7 @@ class Shop:
             Call("GET /api/v1/requests", "requests", "requests"),
             Call("GET /api/v1/requests/{id}", "requests", request),
             Call("POST /api/v1/requests/{id}", "requests", request, '{"action": "reply", "message": "Hello"}',
-                 {"If-Match": f'"{revision}"'})] if one.route in ROUTES]
+                 {"If-Match": f'"{revision}"'})]
 
     def signing(self, column: str = "") -> list[Call]:
         return [call for call in self.table(column) if call.rights == "publish"]

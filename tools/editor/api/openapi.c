@@ -51,6 +51,20 @@ static const struct operation {
 	 .body = "bytes",
 	 .answer = "{draft:text|null,still_public:[text]," PUBLISHED_FIELDS "}",
 	 .waits = WAITS},
+	{.method = "put",
+	 .path = "/api/v1/listings/{id}/files/{name}",
+	 .name = "attach",
+	 .summary = "Attach a file to a published dataset, or replace its file of that name "
+		    "(right: publish)",
+	 .parameters = {{"path", "id", "text", "The id of the dataset.", true},
+			{"path", "name", "text", "The name of the file.", true},
+			DRY_RUN,
+			STRICT},
+	 .body = "bytes",
+	 .answer = "{outcome:text,id:text,name:text,dry_run:bool,sha256:text|null,size:int|null,"
+		   "left_out_columns:int,draft:text|null,"
+		   "questions:[{name:text,kind:text,subject:text,reason:text,text:text}]}",
+	 .waits = WAITS},
 	{.method = "get",
 	 .path = "/api/v1/requests",
 	 .name = "list_requests",
