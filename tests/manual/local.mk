@@ -6,3 +6,4 @@ THOROUGH_TESTS += %D%/test_operating.sh
 THOROUGH_TESTS += %D%/test_publishing.sh
 SLOW_TESTS += %D%/test_guides.sh
 THOROUGH_TESTS += %D%/test_ci_recipe.sh
+THOROUGH_TESTS += %D%/test_token_recipe.py

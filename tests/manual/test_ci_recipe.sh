@@ -1,5 +1,5 @@
 #!/bin/sh
-# Run the commands of the recipe "Publish from CI".
+# Run the recipe "Publish from CI" with a node's token and with --via.  test_token_recipe.py runs its first section.
 # shellcheck disable=SC2034 # its commands use the variables
 . "${srcdir:?}/tests/cli/via.sh"
 mv out request.txt
@@ -7,8 +7,8 @@ amend --admit-request request.txt
 on a host add ngo
 
 # Each block becomes the file block-NUMBER.
-awk '/^```/ { inside = !inside; n += inside; next } inside { print >("block-" n) }' \
-	"$srcdir/docs/recipes/publish-from-ci.md"
+sed -n '/^## With your own node/,$p' "$srcdir/docs/recipes/publish-from-ci.md" |
+	awk '/^```/ { inside = !inside; n += inside; next } inside { print >("block-" n) }'
 [ -s block-8 ] && [ ! -e block-9 ] || fail "the recipe has other blocks than this test runs"
 cp block-1 datasets.csv
 
@@ -35,7 +35,8 @@ jq -e '.status == 403' report.json >/dev/null || fail "a preview token has publi
 job 0 3 5
 [ "$(count a)" -eq 2 ] || fail "the job has not published"
 echo 'db-deals,Takeover targets,,Trade secret' >>datasets.csv
-job 1 3 5
+job 22 3 5
+jq -e '.status == 422 and .questions[0].kind == "value"' report.json >/dev/null || fail "no question: $(cat report.json)"
 [ "$(count a)" -eq 2 ] || fail "a row with an unknown value is public"
 
 cp block-1 datasets.csv

@@ -199,8 +199,8 @@ class Company:
     def edit(self, name: str, values: Values) -> Page:
         return self.get("/listing", {"id": name}).submit(REVIEW, values)
 
-    def attach(self, name: str, content: bytes) -> None:
-        page = self.get("/listing/file").submit("Upload", files={"file": (f"{name}.csv", content)})
+    def attach(self, name: str, content: bytes, file_name: str = "") -> None:
+        page = self.get("/listing/file").submit("Upload", files={"file": (file_name or f"{name}.csv", content)})
         publish(page.submit(REVIEW, {"id": name, **OPEN}))
 
     def withdraw(self, name: str) -> Page:
