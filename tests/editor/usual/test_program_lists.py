@@ -2,12 +2,17 @@
 """A program updates a confirmed list with a token: POST /api/v1/listings."""
 from __future__ import annotations
 
+import concurrent.futures
+import gzip
+import io
 import json
 import pathlib
 import sys
 import time
 import urllib.request
 from typing import Any
+
+import openpyxl
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
@@ -18,8 +23,8 @@ from runner import run_tests  # noqa: E402
 from smtp import MailServer  # noqa: E402
 from tokens import Reply, make_token  # noqa: E402
 from uploading import review, settle  # noqa: E402
-from usual.federation import Server  # noqa: E402
-from usual.nightly import Job, hire, mailing_host, mails, table, use_browser_key  # noqa: E402
+from usual.federation import Server, admit  # noqa: E402
+from usual.nightly import Job, confirm, hire, mailing_host, mails, table, use_browser_key  # noqa: E402
 
 CHANGED = "Berth 1,New soundings.,On request,Yes"
 PRIVATE = "Berth 2,Calls at berth 2.,On request,No"
@@ -125,6 +130,29 @@ def test_a_missing_column_lifts_nothing(host: Server) -> None:
     assert job.listing("r3") == before and not job.listing("pilots")
 
 
+def test_a_list_may_change_its_format(host: Server) -> None:
+    _, job = hire(host, "book")
+    for count, name in enumerate(("March", "April"), 11):
+        book, out = openpyxl.Workbook(), io.BytesIO()
+        book.active.title = name
+        for row in table(count).splitlines():
+            book.active.append(row.split(","))
+        book.save(out)
+        assert counts(job.send(out.getvalue(), "strict")) == (200, 1, 0, 0)
+    assert counts(job.send(gzip.compress(table(13).encode()), "strict")) == (200, 1, 0, 0)
+
+
+def test_closed_links_wait(host: Server) -> None:
+    company = admit(host, "links")
+    head = "ID,Title,Access,Download URL\nA1,Depths,Open,https://example.org/depths.csv\n"
+    confirm(company.browser, company.base, head)
+    reply = make_token(company.browser, company.base).call(
+        "POST", "listings?source=berths", head + "A2,Rates,On request,https://example.org/rates.csv\n")
+    assert (reply.status, [one["name"] for one in reply.json["questions"]]) == (200, ["links:"]), reply
+    assert "rates.csv" not in host.fedcat("export", "--format", "native").stdout
+    assert company.get("/").all("li.task-questions")
+
+
 def test_a_source_without_columns_takes_no_table(host: Server) -> None:
     company, job = hire(host, "portal")
     catalogue = {"dataset": [{"identifier": "tides", "title": "Tide tables", "description": "Heights."}]}
@@ -187,7 +215,9 @@ def test_two_people(host: Server, mail: MailServer) -> None:
     assert counts(first) == (202, 0, 2, 2) and first.json["still_public"] == public, first
     [message] = mails(host, mail)
     assert message.startswith("ana@") and first.json["draft"] in message and ", ".join(public) in message, message
-    assert job.send(text, "withdraw_missing").json["draft"] == first.json["draft"] and not mails(host, mail)
+    with concurrent.futures.ThreadPoolExecutor() as pool:
+        again = set(pool.map(lambda _: job.send(text, "withdraw_missing").json["draft"], range(3)))
+    assert again == {first.json["draft"]} and not mails(host, mail)
     assert job.send(table(), "dry_run").status == 200 and len(job.waiting()) == 1
     seen = job.open(first, ana)
     second = job.send(table(r1=CHANGED))

@@ -83,7 +83,7 @@ static int layout_try(struct editor_pass *pass, const struct layout *origin)
 	struct node_plan_input input = input_of(pass, origin);
 	int r = layout == NULL ? -ENOMEM : 0;
 
-	if (r == 0)
+	if (r == 0 && origin->first != NULL)
 		suit_file(origin->first, layout);
 	if (!node_layout_is_closed(origin->stored))
 		catalog_map_put(&r, layout, "open", catalog_value_new_bool(true));
@@ -641,6 +641,22 @@ static int conclude(struct search *search, struct catalog_value **findings,
 	return r != 0 ? r : catalog_map_close(&settings, ret_settings);
 }
 
+/* A program names its source.  If that layout fits, this pass also serves all later ones, which
+ * saves half of the work. */
+static int read_first(const struct search *search)
+{
+	const struct catalog_value *named =
+		catalog_value_get(search->all, catalog_value_get_text(search->choices, "source"));
+	const struct layout origin = origin_of(search, named);
+	struct editor_pass *pass = search->pass;
+	int r;
+
+	if (pass->state->is_unattended && node_layout_is_closed(origin.stored) &&
+	    ((r = layout_try(pass, &origin)) != 0 || pass->failure == 0))
+		return r;
+	return layout_try(pass, &(struct layout){0});
+}
+
 int editor_upload_source_find(struct editor_pass *pass, struct catalog_value **findings,
 			      struct catalog_value **ret_settings)
 {
@@ -660,7 +676,7 @@ int editor_upload_source_find(struct editor_pass *pass, struct catalog_value **f
 	if (r == 0)
 		r = node_source_evidence_new(search.salt, &pass->survey.evidence);
 	if (r == 0)
-		r = layout_try(pass, &(struct layout){0});
+		r = read_first(&search);
 	if (r == 0)
 		search.first = catalog_map_check(&r, catalog_value_clone(pass->description));
 	if (r == 0)
