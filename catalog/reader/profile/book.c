@@ -212,8 +212,8 @@ static bool is_page(const char *name, FILE *file)
 {
 	char head[64] = "";
 
-	rewind(file);
-	return is_workbook_name(name) && fread(head, 1, sizeof head - 1, file) > 0 &&
+	return is_workbook_name(name) && fseek(file, 0, SEEK_SET) == 0 &&
+	       fread(head, 1, sizeof head - 1, file) > 0 &&
 	       head[strspn(head, "\xef\xbb\xbf \t\r\n")] == '<';
 }
 
@@ -254,11 +254,13 @@ static int visit_plain(const struct pass *pass, const char *name, FILE *file)
 	size_t len, headings;
 	int r;
 
-	rewind(file);
+	if (fseek(file, 0, SEEK_SET) != 0)
+		return -EIO;
 	len = fread(block, 1, sizeof block - 1, file);
 	headings = measure_headings(name, block);
 	catalog_hash_of(block, headings > 0 ? headings : len, &hash);
-	while (headings == 0 && (len = fread(block, 1, sizeof block, file)) > 0) {
+	while (headings == 0 && !feof(file) && !ferror(file) &&
+	       (len = fread(block, 1, sizeof block, file)) > 0) {
 		const struct catalog_hash before = hash;
 		const struct catalog_span parts[] = {{before.bytes, sizeof before.bytes},
 						     {(const uint8_t *)block, len}};

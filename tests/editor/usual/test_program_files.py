@@ -147,7 +147,8 @@ def test_a_new_sheet_or_member_waits(host: Server) -> None:
     note, quiet = b"Weekly figures\n", [sales(n, buyer=None) for n in (1, 2)]
     cases = {
         "book.xlsx": (workbook(a=old, b=old), workbook(a=new, b=new), {
-            workbook(a=new, b=new, c=new): "part", workbook(a=new, b=wider): "part", workbook(a=wider, b=new): "column"}),
+            workbook(a=new, b=new, c=new): "part", workbook(a=new, b=wider): "part",
+            workbook(a=wider, b=new): "column"}),
         "all.zip": (archive({"a.csv": quiet[0], "README": note}), archive({"a.csv": quiet[1], "README": note}), {
             archive({"a.csv": quiet[1], "README": note, "b.csv": quiet[1]}): "part",
             archive({"a.csv": sales(2), "README": note}): "part", archive({"README": b"Other text\n"}): "part"}),
@@ -168,7 +169,8 @@ def test_refusals_leave_nothing(host: Server) -> None:
     share(job)
     before = job.entries(), job.drafts()
     for name, content, dataset, status in (
-            ("sales.csv", sales(1), "other", 404), ("sales.csv", b"", "sales", 400), ("../a.csv", sales(1), "sales", 400),
+            ("sales.csv", sales(1), "other", 404), ("sales.csv", b"", "sales", 400),
+            ("../a.csv", sales(1), "sales", 400),
             ("page.html", b"<html>", "sales", 422), ("page.csv", b"<html><script>", "sales", 422),
             ("closed.csv", sales(1), job.prefix + "r1", 422)):
         reply = put(job, name, content, dataset=dataset)
