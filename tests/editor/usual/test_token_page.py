@@ -37,6 +37,7 @@ def test_a_token_is_shown_once(host: Server, ferries: Company, mail: MailServer)
     ferries.add_colleague(SECOND, "approver")
     clerk = ferries.add_colleague(CLERK, "editor")
     assert clerk.get(ferries.base + PAGE).status == ferries.post(PAGE, clerk, name="Mine").status == 403
+    assert ferries.browser.get(ferries.get(PAGE).all("main")[0].all("p")[0].all("a")[0].attrs["href"]).status == 200
     first_day = day(365)
     page = create(ferries, {"name": "<Nightly> 价格"})
     secret, command = (page.all(name)[0].text for name in ("#secret", "#command"))

@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """Every route of the editor's API gets every kind of token.
 
-Each request in the table would succeed with a good token, as test_each_right() shows.  With any other, it must be refused
-before its body is read, and change nothing.
+Each request in the table would succeed with a good token, as test_each_right() shows.  With any other, it must
+be refused before its body is read, and change nothing.
 """
 from __future__ import annotations
 
