@@ -250,6 +250,18 @@ static int64_t last_use(const char *dir)
 	return newest_s;
 }
 
+/* A small workbook can unpack to gigabytes, and /tmp is often in memory.  Call this before any
+ * thread starts. */
+static int use_own_temporary_dir(const struct editor *editor, struct node_error *error)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+	int r = node_datadir_path(editor->dir, EDITOR_UPLOADS_DIR, path, error);
+
+	if (r == 0 && setenv("TMPDIR", path, 0) != 0)
+		r = node_error_set(error, -ENOMEM, "out of memory");
+	return r;
+}
+
 static int run(const struct tools_call *call, struct node_error *error)
 {
 	struct editor_settings settings;
@@ -274,6 +286,8 @@ static int run(const struct tools_call *call, struct node_error *error)
 		r = node_services_enter(settings.node_dir, NODE_SERVICE_INBOX, error);
 	if (r == 0)
 		r = editor_open(&settings, &editor, error);
+	if (r == 0)
+		r = use_own_temporary_dir(editor, error);
 	if (r == 0 && getenv("JOURNAL_STREAM") != NULL && !isatty(STDERR_FILENO))
 		node_log_set_format(editor->log, NODE_LOG_JOURNAL);
 	if (r == 0) {

@@ -297,6 +297,13 @@ static int abandon(struct node_reader *reader, int r, struct node_error *error)
 				      NODE_READER_CHILD_NAME " exceeded its time limit of %" PRIu64
 							     " s; split the file",
 				      reader->allowed_ms / 1000);
+	if (r == -EPIPE && signal_number == SIGKILL)
+		return node_error_set(
+			error, -ECHILD,
+			NODE_READER_CHILD_NAME
+			" crashed (%.250s), probably for lack of memory; try again, or "
+			"split the file",
+			why.text);
 	return node_error_set(error, -ECHILD,
 			      NODE_READER_CHILD_NAME
 			      " %s (%.250s); check the file, and report this "

@@ -295,7 +295,8 @@ class Site:
 
     def __init__(self, *options: str, proxy: bool = True, start: bool = True) -> None:
         self.work = pathlib.Path(tempfile.mkdtemp(prefix="fedcat.", dir="/tmp"))  # a socket's path must be short
-        self.environment = {name: value for name, value in os.environ.items() if not name.startswith("FEDCAT_")}
+        self.environment = {name: value for name, value in os.environ.items()
+                            if not name.startswith(("FEDCAT_", "TMPDIR"))}
         self.dir = self.work / "federation" / self.member
         self.options, self.secret, self.starts = list(options), secrets.token_hex(32), start
         self.address = self.url = ""

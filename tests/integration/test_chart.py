@@ -73,6 +73,9 @@ def test_memory() -> None:
         assert containers[name]["resources"]["limits"]["memory"] == f"{max(sizes)}Gi"
     services = yaml.safe_load((SOURCE / "member/compose.yaml").read_text())["services"]
     assert services["node"]["mem_limit"] == services["backup"]["mem_limit"] == f"${{NODE_MEMORY:-{max(sizes)}g}}"
+    assert all("mem_limit" in service for service in services.values())
+    for name in "editor", "harvester", "scanner", "links":
+        assert services[name]["mem_limit"] == containers[name]["resources"]["limits"]["memory"].replace("Gi", "g")
 
 
 def test_compose_embedder() -> None:

@@ -55,6 +55,18 @@ static void lower_limit(int resource, rlim_t value)
 	(void)setrlimit(resource, &limit); /* lowering is always permitted */
 }
 
+/* If the service reaches its memory limit, the kernel then kills this process and not its parent.
+ */
+static void volunteer_for_oom_killer(void)
+{
+	FILE *file = fopen("/proc/self/oom_score_adj", "we");
+
+	if (file == NULL)
+		return;
+	(void)fputs("1000", file); /* the reader also works without it */
+	(void)fclose(file);
+}
+
 /* --- files ----------------------------------------------------------------------------------- */
 
 /* Allow reading a file, or everything below a directory.  One that does not exist is skipped. */
@@ -231,6 +243,7 @@ struct tools_confine tools_confine_process(uint64_t memory_bytes)
 {
 	struct tools_confine result;
 
+	volunteer_for_oom_killer();
 	lower_limit(RLIMIT_DATA,
 		    mapped_bytes() + memory_bytes * (NODE_READER_CHILD_IS_SANITIZED ? 4 : 1));
 	lower_limit(RLIMIT_NOFILE, FILES_MAX);

@@ -266,6 +266,23 @@ def readers(site: Site) -> list[int]:
     return [int(pid) for pid in children]
 
 
+def test_a_large_file_cannot_exhaust_the_memory(site: Site, amina: Browser) -> None:
+    """It is unpacked on the volume, and at a memory limit the kernel kills only its reader."""
+    def unpacking() -> list[int]:
+        with contextlib.suppress(FileNotFoundError):  # a descriptor was closed
+            return [pid for pid in readers(site) for file in pathlib.Path(f"/proc/{pid}/fd").iterdir()
+                    if os.readlink(file).startswith(f"{site.dir}/editor/tmp/fedcat-")]
+        return []
+
+    content = gzip.compress(b"Title,Description\n" + b"".join(b"Set %d,x\n" % i for i in range(500000)), 1)
+    sent = amina.get("/upload").submit("Upload", files={"file": ("big.csv", content)}, follow=False)
+    reader = wait_for(unpacking, "the unpacked file")[0]
+    assert pathlib.Path(f"/proc/{reader}/oom_score_adj").read_text() == "1000\n"
+    os.kill(reader, signal.SIGKILL)
+    page = amina.wait(sent.headers["Location"], lambda now: "Refresh" not in now.headers)
+    assert "lack of memory" in page.text, page
+
+
 def test_slow_files(site: Site, amina: Browser) -> None:
     """Two suspended readers stand in for slow files."""
     content = gzip.compress(b"Title,Description\n" + b"".join(b"Set %d,x\n" % i for i in range(100000)))

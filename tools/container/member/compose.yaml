@@ -22,6 +22,7 @@ name: fedcat-member
 x-confined: &confined
   read_only: true
   tmpfs: [/tmp]
+  mem_limit: 1g # includes /tmp
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
   stop_grace_period: 15s
@@ -66,6 +67,7 @@ services:
     <<: [*confined, *image]
     build: {context: ../../.., dockerfile: tools/container/Containerfile, args: [HF_ENDPOINT]}
     entrypoint: [setup-member]
+    mem_limit: ${NODE_MEMORY:-6g} # it also restores
     restart: "no"
     healthcheck: {disable: true}
     env_file: [{path: .env, required: false}, proxy.env] # for the settings FEDCAT_...
@@ -137,6 +139,7 @@ services:
   editor:
     <<: *service
     entrypoint: [fedcat, editor, serve]
+    mem_limit: 2g
     healthcheck: {test: [CMD, fedcat-container, health, editor]}
     environment:
       <<: *platform
@@ -154,7 +157,8 @@ services:
 
   harvester:
     <<: *service
-    entrypoint: [harvest-when-ready]
+    entrypoint: [env, TMPDIR=/var/lib/fedcat/harvest, harvest-when-ready] # unpacks on the volume
+    mem_limit: 2g
     volumes:
       - &empty {type: tmpfs, target: /var/lib/fedcat} # instead of an unnamed volume
       - {type: volume, source: node, target: /var/lib/fedcat/harvest, volume: {subpath: harvest}}
@@ -166,7 +170,8 @@ services:
 
   scanner:
     <<: *service
-    entrypoint: [sh, -c, "trap exit TERM; until [ -S publish/sock ]; do sleep 2; done; exec fedcat scan --watch 7"]
+    entrypoint: [sh, -c, "trap exit TERM; until [ -S publish/sock ]; do sleep 2; done; TMPDIR=/var/lib/fedcat/scan exec fedcat scan --watch 7"]
+    mem_limit: 2g
     volumes: [*empty, *scan, *socket, *config]
 
   links:

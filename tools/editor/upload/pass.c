@@ -6,6 +6,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "catalog/format/spool/temporary.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/reader/input_counts.h"
@@ -72,10 +73,10 @@ static int pack_read(struct node_reader *reader, int file,
 		own.format_name = catalog_value_text(catalog_value_get(header, "format"));
 	for (size_t i = 0; r == 0 && i < catalog_value_count(pages); i++) {
 		const struct catalog_value *page = catalog_value_at(pages, i, NULL);
-		FILE *copy = tmpfile();
+		FILE *copy = NULL;
 
-		if (copy == NULL) {
-			r = node_temporary_failed(ret_error, -errno);
+		if ((r = catalog_reader_temporary_open(NULL, &copy)) != 0) {
+			r = node_temporary_failed(ret_error, r);
 			break;
 		}
 		own.name = own.base_url = catalog_value_get_text(page, "url");
