@@ -373,8 +373,7 @@ class Round:
                              ("/report?id=rice", FIELDS), ("/complain?id=nbs/rice", FIELDS), ("/apply", APPLICATION),
                              ("/apply", {**APPLICATION, "short_name": "port", "needs_host": "yes"})):
             self.submit(requester, self.get(requester, path).form().fill(values))
-        columns = self.submit(officer, self.get(officer, "/upload").form("/upload"), table)
-        review = self.submit(officer, columns.form("/columns").fill({"next": "review"}))
+        review = self.submit(officer, self.get(officer, "/upload").form("/upload"), table)
         self.submit(officer, review.form("/publish"))
         oats = re.findall(r"id=(\w+-oats)", review.body.decode())[0]
         form = self.get(editor, "/listing?id=beans").form("/listing")
@@ -438,7 +437,8 @@ class Round:
         self.submit(other, self.get(other, "/settings/tokens").form("/tokens").fill({"name": "Another job"}))
         self.submit(other, self.get(other, "/settings/tokens").form("/revoke"))
         table = "spare.csv", b"id,title,shelf\nrye,Rye,North\n"
-        form = self.submit(editor, self.get(editor, "/upload").form("/upload"), table).form("/columns")
+        draft = self.submit(editor, self.get(editor, "/upload").form("/upload"), table).target
+        form = self.get(editor, f"{draft}/columns").form("/columns")
         self.submit(editor, form.fill(dict([next(pair for pair in form.choices if pair not in form.pairs)])))
 
     # --- changed requests ---

@@ -20,18 +20,20 @@ def upload(browser: Browser, name: str, content: bytes) -> Page:
 
 
 def step(page: Page) -> str:
-    """The step of an upload that a page shows: "rows", "columns", "access" or "review".  Releases have no steps."""
+    """The page of an upload: "rows", "columns", "access" or "review".  Early releases have no field for it."""
     return page.form("/columns").fields.get("step", "columns") if page.path.endswith("/columns") else "review"
 
 
 def proceed(page: Page, values: Values | None = None) -> Page:
-    """Change fields of a step, and press its main button."""
+    """Change fields of a page, and apply them."""
+    if step(page) == "review":
+        return settle(page.submit("Apply the answers", values))
     buttons = page.all("button.primary")  # 0.4.0 and earlier mark none
     return settle(page.submit(buttons[0].text if buttons else "review", values))
 
 
 def columns(page: Page) -> Page:
-    """Open the columns of an upload, which are skipped if nothing is new.  Rows in doubt are datasets."""
+    """Open the columns of an upload, to which the review has a link.  Rows in doubt are datasets."""
     if step(page) == "rows":
         page = proceed(page, {"rows": "dataset"} if page.form("/columns").fields.get("rows", "data") == "data" else {})
     if step(page) == "columns":
@@ -41,7 +43,7 @@ def columns(page: Page) -> Page:
 
 
 def access(page: Page) -> Page:
-    """Open the step with all values of the deciding columns."""
+    """Open the page with all values of the deciding columns."""
     if step(page) == "access":
         return page
     return settle(page.browser.get(columns(page).path, {"step": "access"}))
@@ -55,18 +57,22 @@ def meanings(page: Page, answers: dict[str, str]) -> dict[str, str]:
     return {names[subject]: answer for subject, answer in answers.items()}
 
 
+def offered(page: Page) -> set[str]:
+    forms = [form for form in page.forms if form.action.endswith("/columns")]
+    return {control.attrs.get("name", "") for form in forms[:1] for control in form.controls}
+
+
 def review(page: Page, values: Values | None = None) -> Page:
-    """Go on to the review, and change each field in the first step that has it."""
+    """Go on to the review, and change each field on the first page that has it."""
     values = dict(values or {})
-    if step(page) == "rows" or (values and step(page) == "review"):
-        page = columns(page)
-    for _ in range(4):  # the columns, the access, and its warnings
-        if step(page) == "review":
-            break
-        if step(page) == "rows":
-            page = columns(page)
-        offered = {control.attrs.get("name", "") for control in page.form("/columns").controls}
-        page = proceed(page, {name: values.pop(name) for name in offered & values.keys()})
+    for visit in columns, access:
+        if step(page) == "rows" or (step(page) == "review" and not values.keys() <= offered(page)):
+            page = visit(page)
+        for _ in range(4):  # a release has up to three steps, and may repeat the last
+            if step(page) == "review" and not values.keys() & offered(page):
+                break
+            page = columns(page) if step(page) == "rows" else page
+            page = proceed(page, {name: values.pop(name) for name in offered(page) & values.keys()})
     assert step(page) == "review" and not values, (page, values)
     return page
 

@@ -12,7 +12,7 @@ TOP = Path(os.environ.get("srcdir", "."))
 STEWARD = TOP / "docs/steward"
 GUIDES = [TOP / "docs/guides/publisher.md", TOP / "docs/guides/secretariat.md"]
 BOLD = re.compile(r"\*\*([^*]+)\*\*")
-IMAGE = re.compile(r"^!\[[^\]]*\]\(\.\./images/editor-[\w-]+\.png\)$", re.MULTILINE)
+IMAGE = re.compile(r"^!\[[^\]]*\]\((?:\.\./)+images/editor-[\w-]+\.png\)$", re.MULTILINE)
 FORBIDDEN = {
     "a command or code block": r"^(    |\t| *```| *~~~| *\$ )|\b(sudo|systemctl|fedcatd)\b|`fedcat|(?<![\w-])--[a-z]",
     "a table": r"^ *\|",

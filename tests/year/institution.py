@@ -299,16 +299,14 @@ class Institution:
         page = settle(self.open(source, "/upload").submit("Upload and continue", files=files))
         if not any(row.id for row in source.rows):
             return review(page, {f"use-{source.columns.index('worker')}": "omit"})
-        if not page.path.endswith("/columns"):
-            assert columns(page).form("/columns").fields["source"] == source.name, page
-            return page
+        page = columns(page)
         if page.form("/columns").fields["source"] != source.name:
             # A file without a known row could be another department's, so the steward must choose.
             is_known = any(row.id and row.is_present for row in source.rows)
             assert source.copies or not is_known, f"the source was not recognised: {page}"
-            page = proceed(page, {"source": source.name})
+            page = columns(proceed(page, {"source": source.name}))
         if "visibility" in page.form("/columns").fields:  # the column is missing
-            page = proceed(page, {"visibility": source.headings["visibility"].lower()})
+            page = columns(proceed(page, {"visibility": source.headings["visibility"].lower()}))
             asked = {value for key, value in page.form("/columns").fields.items() if key.startswith("text-")}
             return review(page, meanings(page, {value: "none" if value in source.public else "private"
                                                 for value in asked & {*source.public, "no", "ask legal"}}))

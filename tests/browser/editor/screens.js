@@ -37,6 +37,20 @@ async function endOf(user, selector) {
 	return user.find(selector).evaluate((element) => Math.round(element.getBoundingClientRect().bottom + scrollY));
 }
 
+/**
+ * Save a page down to the end of an element, in Chinese and in English.
+ * @param {User} user
+ * @param {string} name
+ * @param {string} url
+ * @param {string} selector
+ */
+async function takeBoth(user, name, url, selector) {
+	for (const [language, suffix] of [["zh", "-zh"], ["en", ""]]) {
+		await user.page.goto(`${url}${url.includes("?") ? "&" : "?"}lang=${language}`);
+		await take(user, name + suffix, await endOf(user, selector) + MARGIN + (await user.count(".bar") > 0 ? BAR : 0));
+	}
+}
+
 /** Select links or buttons in turn. @param {User} user @param {string[]} labels */
 async function select(user, ...labels) {
 	for (const label of labels) await user.follow(`:is(a, button):text-is("${label}"), a:has(:text-is("${label}"))`);
@@ -89,20 +103,19 @@ async function admit(user) {
 	await user.press("#add-datasets summary");
 	await select(user, "Upload a list");
 	await user.upload(file);
-	await user.press("summary:has-text('Do the rows look wrong?')");
-	await user.select("#language", "English");
-	await select(user, "Continue");
-	await user.press("[name=date_order][value=day-first]");
-	await take(user, "columns", await endOf(user, "form > .page") + BAR);
-
-	await select(user, "Continue");
-	await take(user, "access", await endOf(user, "form > .page") + BAR);
-	await select(user, "Continue to review");
 	await user.find("#decision").waitFor();
-	await take(user, "review", await endOf(user, "section:has(#list-new)") + MARGIN + BAR);
+	const draft = user.page.url();
+	await takeBoth(user, "review", draft, "#changing");
+	await takeBoth(user, "columns", `${draft}/columns`, "form > .page");
+	await takeBoth(user, "access", `${draft}/columns?step=access`, "form > .page");
+	await user.page.goto(`${draft}/columns`);
+	await user.press("#file-settings > summary");
+	await user.select("#language", "English");
+	await select(user, "Continue to review", "Day first (03/04 is 3 April)");
+	await user.find("#decision").waitFor();
 	await publish(user);
 	await user.find("#spread:has-text('Already on 3')").waitFor();
-	await take(user, "result", await endOf(user, "ol.items") + MARGIN);
+	await takeBoth(user, "result", draft, "ol.items");
 
 	await select(user, "Datasets", "Passenger survey");
 	await take(user, "form", 885);

@@ -163,18 +163,17 @@ const steps = {
 			await editor.upload(site.file("inventory.csv", INVENTORY + UNTITLED_ROW));
 			await seeProgress(scene, editor, "reading");
 		});
-		await see(editor, "columns", COLUMNS);
+		await see(editor, "questions", "#table-questions");
 		await shows(editor, "Zeta", "#name-5");
 		await shows(editor, "weather", "#question-5");
-		assert(await editor.count("a[href='#date_order']") > 0, "no warning about the dates");
 		await editor.press("[name=use-5][value=more]");
 		await editor.select("[name=more-5]", "keyword");
-		await editor.press("[name=date_order][value=day-first]");
-		await editor.follow(TO_REVIEW);
-		await editor.follow(".steps a[href$='/columns']");
-		await see(editor, "columns-corrected", "form.upload");
-		assert.equal(await editor.count("a[href='#date_order'], .column-doubtful"), 0, "a warning remains");
-		await editor.follow(TO_REVIEW);
+		await editor.follow("[name=date_order][value=day-first]");
+		await editor.find(REVIEW).waitFor();
+		assert.equal(await editor.count("#table-questions"), 0, "a question remains");
+		await editor.follow("#public-columns .head a");
+		await see(editor, "columns", COLUMNS);
+		await editor.follow(".upload-bar .primary");
 	},
 
 	async "the editor reviews and submits"(scene) {

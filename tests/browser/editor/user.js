@@ -95,10 +95,10 @@ class User {
 		await this.submit("#file");
 	}
 
-	/** Pass the steps of an upload with their preselected answers.  The rows are datasets. */
+	/** Go from an upload to its review, with the preselected answers.  The rows are datasets. */
 	async passSteps() {
 		await this.page.waitForURL((url) => /\/drafts\/\w+(\/columns)?$/.test(url.pathname));
-		if (this.page.url().endsWith("step=rows")) await this.press("[name=rows][value=dataset]");
+		if (await this.count("[name=rows]") > 0) await this.press("[name=rows][value=dataset]");
 		while (this.page.url().includes("/columns")) {
 			await this.follow(".upload-bar .primary");
 			await this.page.waitForURL((url) => !url.pathname.endsWith("/reading"));

@@ -208,13 +208,12 @@ const steps = {
 		const tab = await scene.open({ storageState: await steward.page.context().storageState() });
 		await tab.page.goto(`${scene.editor}/upload`);
 		await tab.upload(federation.file("speech.csv", OWN_LIST));
-		await tab.press("[name=rows][value=dataset]");
-		await tab.follow(".upload-bar .primary");
+		await tab.follow("#private .head a");
 		for (const heading of Object.keys(KEPT))
 			await tab.page.locator("li", { hasText: heading }).getByRole("radio", { name: "Show on the page" }).check();
 		await scene.see(tab, "own-columns", ".upload-bar");
 		await tab.passSteps();
-		await scene.see(tab, "kept-review", "#shown-fields[open]:has-text('1200')");
+		await scene.see(tab, "kept-review", "#public-columns:has-text('1200')");
 		await publish(tab);
 
 		const reader = await scene.open();

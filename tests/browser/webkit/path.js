@@ -58,10 +58,6 @@ const steps = {
 		await browser.follow("#add-datasets a[href='/upload']");
 		await browser.type("#file", site.file("inventory.csv", INVENTORY));
 		await browser.follow("form:has(#file) button");
-		for (const next of ["columns", "access", "review"]) {
-			await inspect(`.upload-bar button[value=${next}]`);
-			await browser.follow(`.upload-bar button[value=${next}]`);
-		}
 		await inspect("#decision");
 		await browser.follow("form[action$='/publish'] button");
 		await browser.find("#receipts");

@@ -409,7 +409,7 @@ def test_hosted_source(url: str) -> None:
     browser = site.visitor().get(link).submit("Save the password", NEW_PASSWORD).browser
     page = browser.get("/hosted/ngo/sources/new/portal").submit("Fetch and review", {"url": url})
     harvest()
-    publish(settle(settle(browser.wait(page.url, lambda now: "/fetching" not in now.path)).submit("review")))
+    publish(settle(browser.wait(page.url, lambda now: "/fetching" not in now.path)))
     for word in b"Yields", b"Levels":
         (site.work / "wells.csv").write_bytes(TABLE.replace(b"Depths", word))
         harvest()

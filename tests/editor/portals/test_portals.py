@@ -235,7 +235,7 @@ def test_hosted(site: Site, portal: Portal) -> None:
     browser.get(invitation).submit("Save the password", {"password": PASSWORD, "repeat": PASSWORD})
     page = connect(browser, url, "/hosted/ngo")
     site.fedcat("harvest", "--once", *ALLOW)
-    publish(settle(fetched(page).submit("review")))  # it adopts the listing, so nothing needs a signature
+    publish(fetched(page))  # it adopts the listing, so nothing needs a signature
     assert run() == []
     portal.table = table.replace("Daily", "Hourly")
     first = run()

@@ -72,7 +72,7 @@ def test_changes(site: Site, eve: Browser, ann: Browser) -> None:
     site.publish([{"id": "rain", "listing": {"identifier": ["rain"], "title": {"und": "Changed meanwhile"}}}],
                  "--release", "rain")
     again = finish(refused.submit("Publish", {"number": "2"}))
-    assert "Review it again" in again.text and "Changed here and in the source" in again.text, again
+    assert "Review it again" in again.text and "comes from an edit or an Undo" in again.text, again
     assert "Changed meanwhile" in ann.get(draft + "/preview", {"id": "rain"}).text
     assert "has changed since you opened it" in page.click("Show all (1) Unchanged").text
     assert counts(again)["withdraw"] == 2, again

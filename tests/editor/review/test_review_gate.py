@@ -54,7 +54,7 @@ def test_decide_reopens_the_last_upload(site: Site, ann: Browser, ben: Browser) 
     run(site, "bees", bees.format(2020, "restricted,CC-BY-NC-4.0"), "list.csv", "--prefix", "bees-")
     page = update(ann, "bees", bees.format(2021, "public,CC0-1.0"))
     assert ids(page, "loosened") == ["bees-b"] and len(page.all(".values")) == 2, page
-    assert "Use looser terms for “Bee colonies”? Waiting" in page.text, page
+    assert "Make “Bee colonies” less restricted? Waiting" in page.text, page
     page = ben.get(page.path)
     assert "Publish 1 change" in page.all("#decision")[0].text, page
     publish(page)

@@ -251,7 +251,7 @@ def test_home_counts_a_conflict_with_an_edit(ann: Browser) -> None:
     publish(form.submit("Review changes", {control(form, "/title/"): "Blue jays"}))
     content = content.replace("Jays", "Grey jays").replace("Kites,restricted", "Kites,public")
     publish(prepare(ann, content, "birds.csv"))
-    assert tasks()[0].startswith("2 datasets need") and "Changed both here and in the source" in tasks()[0], tasks()
+    assert tasks()[0].startswith("2 datasets need") and "comes from an edit or an Undo" in tasks()[0], tasks()
     page = prepare(ann, content, "birds.csv")
     publish(press(page, "keep", "edited", *ids(page, "edited")))
     assert tasks()[0].startswith("1 dataset needs"), tasks()

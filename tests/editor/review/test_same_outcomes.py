@@ -16,11 +16,12 @@ import os
 import pathlib
 import random
 import sys
+import time
 from typing import Any
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
-from client import Browser, Page, Site  # noqa: E402
+from client import Browser, Page, Site, wait_for  # noqa: E402
 from review.reviewing import counts, ids  # noqa: E402
 from uploading import listings, proceed, step, upload  # noqa: E402
 
@@ -125,6 +126,9 @@ def interfere(site: Site, table: Table) -> str:
         site.publish([{"id": name, "listing": listing | {"title": {"und": table.words(3)}}}])
     else:
         site.fedcat("withdraw", name, *(("--erase", "--yes") if action == "erase" else ()))
+    if action == "erase":  # an upload of the same second would count as the earlier one, and be cleaned
+        second = int(time.time())
+        wait_for(lambda: time.time() > second + 1.1, "the next second")
     for row in table.rows:
         if action == "conflict" and row.description in listing["description"].values():
             table.retitle(row)
@@ -155,9 +159,7 @@ def reported(report: Any) -> Outcomes:
 def open_review(user: Browser, table: Table) -> Page:
     """Upload the list, and go as far as possible without an answer."""
     page = upload(user, "list.csv", table.text().encode())
-    for _ in "columns", "access", "warnings":
-        page = page if step(page) == "review" else proceed(page)
-    return page
+    return page if step(page) == "review" else proceed(page)
 
 
 def check_review(page: Page, report: Any) -> set[str]:

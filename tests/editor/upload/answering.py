@@ -29,7 +29,7 @@ def doubtful(page: Page) -> list[str]:
 
 
 def change(page: Page, values: Values) -> Page:
-    """Change fields of the columns step, and show that step again."""
+    """Change fields on the page of columns, and show that page again."""
     return columns(proceed(columns(page), values))
 
 
@@ -54,7 +54,7 @@ def decide(page: Page, key: str) -> Page:
     """Say that a column decides who can get the data."""
     page = access(page)
     index = next(name for name, text in page.form("/columns").fields.items() if name.startswith("key-") and text == key)
-    return proceed(page, {index.replace("key", "hold"): "yes"})
+    return access(proceed(page, {index.replace("key", "hold"): "yes"}))
 
 
 def titles(site: Site) -> dict[str, str]:

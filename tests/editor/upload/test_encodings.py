@@ -116,7 +116,7 @@ def test_editor_asks_about_a_later_file(site: Site, amina: Browser) -> None:
     publish(review(upload(amina, "list.csv", table(["Wells", "Lakes", "Rīgas skolēni"]).encode())))
     assert saved(site) == [None]
     page = upload(amina, "list.csv", table(["Wells", "Lakes", "Rīgas skolēni", "Ēkas"]).encode(BALTIC))
-    assert step(page) == "columns" and shown(page) == ("windows-1252", "Rîgas skolçni"), page
+    assert step(page) == "review" and shown(page) == ("windows-1252", "Rîgas skolçni"), page
     publish(review(proceed(page, {"encoding": BALTIC})))
     assert saved(site) == [BALTIC] and titles_of(site) == ["Lakes", "Rīgas skolēni", "Wells", "Ēkas"]
 
@@ -152,7 +152,7 @@ def test_editor_shows_a_changed_proposal(site: Site, amina: Browser) -> None:
     titles = [f"{subject} {kind}" for subject in LISTS[1][2].split() for kind in LISTS[1][3].split()]
     publish(review(upload(amina, "tw.csv", table(titles).encode("gbk"))))
     page = upload(amina, "tw.csv", table([*titles, "橋樑"]).encode("cp950"))
-    assert step(page) == "columns" and shown(page)[0] == "GB18030", page
+    assert step(page) == "review" and shown(page)[0] == "GB18030", page
     assert page.all("#encoding-other")[0].text in titles, page
     publish(review(proceed(page, {"encoding": "Big5"})))
     assert titles_of(site) == sorted(["橋樑", *titles]) and saved(site) == ["Big5"]

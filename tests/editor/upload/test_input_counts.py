@@ -27,7 +27,7 @@ def test_review(amina: Browser) -> None:
     page = review(page, {field(page, "Shelf"): "extra"})
     assert "Format · csv" in page.all("#input")[0].text and "open" not in page.all("#input")[0].attrs, page
     assert rows(page, "#input") == {"Rows": list("421010"), "Datasets": list("320010"), "Files": list("430010")}, page
-    assert rows(page, "#shown-fields") == {"Shelf": ["2", "<b>North</b>"]}, page
+    assert "Shelf changes to Shown on the page <b>North</b>" in page.all("#public-columns")[0].text, page
     publish(page)
 
     page.browser.site.fedcat("withdraw", "wells")

@@ -41,9 +41,7 @@ def names(listing: dict[str, Any]) -> list[str]:
 
 
 def accept_proposals(page: Page) -> None:
-    for expected in "rows", "columns", "access":
-        assert step(page) == expected and "Select the title" not in page.text, page
-        page = proceed(page)
+    assert step(page) == "review", page
     publish(page)
 
 
@@ -94,10 +92,11 @@ def test_questions_about_prices(site: Site, amina: Browser) -> None:
              b"a,Ticks,All trades,377,500,Active\nb,Bars,By minute,377,Free,Active\nc,Books,Depth,377,90,Planned\n")
     page = review(upload(amina, "a.csv", table))
     assert len(page.all(".price-question")) == 2 and not page.all("#no-currency"), page
-    page = proceed(settle(settle(page.submit("Do not publish")).submit("Use it as the fee")))
+    page = proceed(page, {"use-4": "fee"})
+    assert "Purchase price 377 It may be an internal amount" in page.all("#private-columns")[0].text, page
     assert not page.all(".price-question"), page
-    assert page.submit("Add the currency", {"currency": "5"}).status == 400
-    page = settle(page.submit("Add the currency", {"currency": "EUR"}))
+    assert page.submit("Apply the answers", {"currency": "5"}).status == 400
+    page = settle(page.submit("Apply the answers", {"currency": "EUR"}))
     assert not page.all("#no-currency"), page
     publish(page)
     assert fees(site) == ["Our price: 500 EUR", "Free"] and "377" not in str(listings(site)), listings(site)
@@ -116,7 +115,7 @@ def test_the_first_bare_price_of_an_update(site: Site, amina: Browser) -> None:
     publish(page)
     assert not (page := review(upload(amina, "a.csv", priced))).all("#no-currency"), page
     page = review(upload(amina, "a.csv", priced.replace(b"3000", b"4000")))
-    publish(settle(page.submit("Add the currency", {"currency": "EUR"})))
+    publish(settle(page.submit("Apply the answers", {"currency": "EUR"})))
     assert fees(site) == ["9 EUR", "4000 EUR"], listings(site)
 
 
@@ -166,8 +165,10 @@ def test_currency_cells(site: Site, amina: Browser) -> None:
 
 
 def test_list_without_descriptions(site: Site, amina: Browser) -> None:
-    accept_proposals(upload(amina, "a.csv", b"Title,Volume,Data Quality,Available Formats,Coverage,History,Pricing\n"
-                            b"Truck rates,2M,99%,.csv and .xml,240,4,$5 / month\n"))
+    page = upload(amina, "a.csv", b"Title,Volume,Data Quality,Available Formats,Coverage,History,Pricing\n"
+                  b"Truck rates,2M,99%,.csv and .xml,240,4,$5 / month\n")
+    assert page.all("#confirm-title"), page
+    accept_proposals(proceed(page))
     assert fees(site) == ["$5 / month"]
     addresses = dict(line.split()[:2] for line in (site.dir / "addresses").read_text().splitlines())
     portal = http.client.HTTPConnection(addresses["http"])
@@ -188,17 +189,17 @@ def test_chinese_headings(site: Site, amina: Browser) -> None:
 def test_likeliest_title(site: Site, amina: Browser) -> None:
     table = b"Our key,What we sell,Description,Price\nA-1,Truck rates,By lane,EUR 5\nA-2,Port calls,By ship,EUR 9\n"
     assert site.fedcat("publish", save(site, table), "--source=s", "--accept-layout", status=None).returncode != 0
-    accept_proposals(upload(amina, "a.csv", table))
+    publish(review(upload(amina, "a.csv", table)))
     assert sorted(titles(site).values()) == ["Port calls", "Truck rates"]
     assert upload(amina, "b.csv", b"Product,Quantity,Price\nJar,4,5\nTin,7,9\n").all("#is-data")
 
 
 def test_declined_proposal(site: Site, amina: Browser) -> None:
-    page = access(upload(amina, "products.csv", PRODUCTS))
-    assert page.all("#result-request"), page
-    page = access(proceed(page, {"access": ""}))
-    assert page.form("/columns").fields["access"] == "" and not page.all("#result-request"), page
-    publish(proceed(page))
+    page = upload(amina, "products.csv", PRODUCTS)
+    assert page.all("#proposed-request") and access(page).form("/columns").fields["access"] == RESTRICTED, page
+    page = proceed(access(page), {"access": ""})
+    assert access(page).form("/columns").fields["access"] == "" and not page.all("#proposed-request"), page
+    publish(page)
     assert set(levels(site).values()) == {""}
 
 

@@ -35,9 +35,9 @@ def test_an_older_source_shows_nothing_until_its_steward_says_so(site: Site, ami
     assert "nothing to publish" in page.text and "open" in page.all("#extra")[0].attrs, page
     assert SHOW in columns(page).text
     page = review(columns(page), {"shows_kept": "yes"})
-    assert page.all("#shown-fields") and SHOW in page.all("#source")[0].text and KEY not in page.html, page
+    assert not page.all("#extra") and SHOW in page.all("#source")[0].text and KEY not in page.html, page
     page = review(columns(page), {"shows_kept": None})
-    assert not page.all("#shown-fields")
+    assert page.all("#extra"), page
     page = amina.wait(page.submit(SHOW).url, lambda now: not now.path.endswith("/reading"))
     assert listings(site) == before
     publish(page)
@@ -89,7 +89,7 @@ def test_the_question_about_a_currency_asks_for_a_missing_unit(site: Site, amina
     for heading, label in (("Price per month", "Currency, such as EUR"), ("Price", "Currency and unit, such as")):
         page = review(upload(amina, "fees.csv", f"Code,Product name,{heading}\nF1,Ferry fares,800\n".encode()))
         assert label in page.all("#no-currency")[0].text and 'maxlength="24"' in page.html, page
-    page = page.submit("Add the currency", {"currency": "元" * 24})
+    page = page.submit("Apply the answers", {"currency": "元" * 24})
     publish(amina.wait(page.url, lambda now: not now.path.endswith("/reading")))
     assert "800 " + "元" * 24 in str(listings(site))
 

@@ -12,12 +12,17 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import Browser, Page, Site, wait_for  # noqa: E402
 from runner import run_tests  # noqa: E402
 from uploading import access, columns, listings, proceed, publish, review, settle, upload  # noqa: E402
-from upload.answering import change, doubtful, field, use, workbook  # noqa: E402
+from upload.answering import change, doubtful, field, use, value, workbook  # noqa: E402
 
 TABLE = ("Identifier;Title;Issued;Regal;Bemerkung X;Publish\n"
          "wells;Wells <b>;03/04/2019;Kisumu;ask Omar;yes\n"
          "lakes;Lakes;05/06/2019;Nakuru;old;yes\n"
          "staff;Staff;05/06/2019;Nairobi;secret;no\n").encode()
+
+
+def rows(page: Page) -> Page:
+    """Open the page that shows the first rows, and asks what one row is."""
+    return columns(page).click("What is one row")
 
 
 def cells(page: Page) -> list[list[str]]:
@@ -38,7 +43,7 @@ def test_columns(site: Site, amina: Browser) -> None:
     assert "<i>list.csv.gz" in page.text and "Wells <b>" in page.text, page
     page = columns(page)
     assert [use(page, name) for name in ("Title", "Issued", "Regal")] == ["title", "issued", "omit"]
-    assert doubtful(page) == ["Issued", "Regal", "Bemerkung X"], page
+    assert doubtful(page) == [] and use(page, "Bemerkung X") == "omit", page
     assert "month is unclear: 3" in page.text and "decide who can get the data" in page.text, page
     for values in ({field(page, "Regal"): "nothing"}, {"encoding": "x"}, {"date_order": "x"},
                    {field(page, "Regal"): "more", field(page, "Regal", "more"): "nothing"}):
@@ -48,7 +53,7 @@ def test_columns(site: Site, amina: Browser) -> None:
     page = change(page, {
         field(page, "Regal"): "more", field(page, "Regal", "more"): "spatial",
         field(page, "Title", "language"): "fr", "date_order": "day-first", "language": "en"})
-    assert doubtful(page) == ["Bemerkung X"] and "day first" in page.text, page
+    assert "month is unclear" not in page.text and "day first" in page.text, page
     publish(review(page))
     found = listings(site)
     assert sorted(found) == ["lakes", "wells"], found  # the marker works although it is not published
@@ -109,6 +114,8 @@ def test_no_title(amina: Browser) -> None:
 def test_sheets(amina: Browser) -> None:
     first, second = [["Title", "Description"], ["Old", "x"]], [["Title", "Description"], ["Current", "y"]]
     page = upload(amina, "a.ods", workbook({"2019": first, "Now": second}))
+    assert page.all("#unread-sheets")[0].text.startswith("Sheets that are not read: Now "), page
+    page = page.click("Choose the sheets")
     assert [value for name, value in page.form("/columns").pairs if name == "sheet"] == ["2019"], page
     assert "encoding" not in page.form("/columns").fields, page
     assert "Current" in (page := proceed(page, {"sheet": "Now"})).text
@@ -121,7 +128,7 @@ def test_values_of_all_sheets(amina: Browser) -> None:
     header = ["Title", "Description", "Publish"]
     page = upload(amina, "yards.ods", workbook({"East": [header, ["Yard 1", "x", "yes"]], "West": [
         header, ["Yard 2", "x", "yes"], ["Yard 3", "x", "ask the manager"]]}))
-    page = proceed(page, {"sheet": "all"})
+    page = proceed(columns(page), {"sheet": "all"})
     assert "yes Rows: 2" in (page := access(page)).text and "ask the manager Rows: 1" in page.text, page
 
 
@@ -136,7 +143,7 @@ def test_grouping(site: Site, amina: Browser) -> None:
                 if listing["title"].get("und") in ("Kilns", "Looms")}
 
     page = upload(amina, "crafts.csv", table("2021-06-25"))
-    assert page.form("/columns").fields["group"] == "title", page
+    assert "Rows with the same title become one dataset" in page.text and value(page, "group") == "title", page
     publish(review(page))
     grouped = files()
     assert list(grouped.values()) == [2, 2]
@@ -155,7 +162,7 @@ def test_grouping(site: Site, amina: Browser) -> None:
 
 
 def test_heading_row(site: Site, amina: Browser) -> None:
-    page = upload(amina, "bare.csv", b"Anvils,https://example.org/anvils\nForges,https://example.org/forges\n")
+    page = rows(upload(amina, "bare.csv", b"Anvils,https://example.org/anvils\nForges,https://example.org/forges\n"))
     assert page.form("/columns").submit({"heading_row": "0"}).status == 400
     assert [row[0] for row in cells(page)] == ["Anvils", "Forges"], page
     assert page.form("/columns").fields["headings"] == "none", page
@@ -168,7 +175,7 @@ def test_heading_row(site: Site, amina: Browser) -> None:
 
     # A row without a link is not a heading row, and choosing it does not drop the others silently.
     table = b"Kilns,https://example.org/kilns\nLooms,https://example.org/looms\nVats,none yet\nOvens,soon\n"
-    page = upload(amina, "late.csv", table)
+    page = columns(upload(amina, "late.csv", table))
     assert page.form("/columns").fields["headings"] == "none", page
     page = review(proceed(page, {"headings": "3"}), {"use-0": "title"})
     assert "Occurrences: 2 Line 1 Example: Kilns" in page.all("#notes")[0].text, page
@@ -177,19 +184,19 @@ def test_heading_row(site: Site, amina: Browser) -> None:
 
 
 def test_first_rows(site: Site, amina: Browser) -> None:
-    page = upload(amina, "mills.csv", b"Name,Summary\nTitle,Description\nMills,By the river\n")
+    page = columns(upload(amina, "mills.csv", b"Name,Summary\nTitle,Description\nMills,By the river\n"))
     assert [option.text for option in page.all("#headings")[0].all("option")][1:] == [
         "1: Name · Summary · …", "2: Title · Description · …", "3: Mills · By the river · …"], page
-    page = proceed(page, {"headings": "1"})
+    page = change(page, {"headings": "1"})
     assert page.form("/columns").fields["headings"] == "1" and use(page, "Summary") == "description", page
-    page = proceed(page, {"headings": "2"})
+    page = change(page, {"headings": "2"})
     assert page.form("/columns").fields["headings"] == "2" and use(page, "Description") == "description", page
     publish(review(page))
     found = [listing["title"].get("und") for listing in listings(site).values()]
     assert "Mills" in found and "Title" not in found, found
 
     wide = ",".join(f"Zz{i}" for i in range(45)) + ",Title\n" + "x," * 45 + "Sluices\n"
-    assert cells(upload(amina, "wide.csv", wide.encode())) == [["x"] * 4 + ["Sluices"]]
+    assert cells(rows(upload(amina, "wide.csv", wide.encode()))) == [["x"] * 4 + ["Sluices"]]
 
 
 def test_encoding(amina: Browser) -> None:

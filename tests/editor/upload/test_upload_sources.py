@@ -46,9 +46,10 @@ def test_same_template(site: Site, amina: Browser) -> None:
     publish(review(proceed(columns(page), {"source": "+"})))
     assert titles(site)[prefix(site, "x") + "1"] == "Tunnels"
 
-    assert "Published datasets without a source" not in upload(amina, "y.csv", b"ID,Title\n9,Ferries\n").text
+    assert "belong to no list" not in columns(upload(amina, "y.csv", b"ID,Title\n9,Ferries\n")).text
     site.fedcat("source", "remove", "roads")
-    assert "Published datasets without a source" in upload(amina, "y.csv", b"ID,Title\n9,Ferries\n").text
+    page = upload(amina, "y.csv", b"Code,Name,Summary\n9,Ferries,By day\n")
+    assert "earlier list" not in page.text and "belong to no list" in columns(page).text, page
     publish(review(upload(amina, "again.csv", ROADS)))
     assert sorted(listings(site)) == sorted(["1", "3", *roads, prefix(site, "x") + "1"])
 
@@ -99,8 +100,8 @@ def test_copy_of_deleted_row(site: Site, amina: Browser) -> None:
 
 
 def test_changing_file(site: Site, amina: Browser) -> None:
-    page = upload(amina, "a.csv", b"ID,Title,Ampel\n1,Wells,green\n2,Lakes,green\n3,Staff,red\n")
-    page = access(settle(amina.post(page.path, [*columns(page).form("/columns").pairs, ("visibility", "ampel")])))
+    page = columns(upload(amina, "a.csv", b"ID,Title,Ampel\n1,Wells,green\n2,Lakes,green\n3,Staff,red\n"))
+    page = access(settle(amina.post(page.path, [*page.form("/columns").pairs, ("visibility", "ampel")])))
     publish(review(page, meanings(page, {"green": "none", "red": "private"})))
     assert titles(site) == {"1": "Wells", "2": "Lakes"}
 
@@ -354,7 +355,7 @@ def test_sheets_and_open_drafts(site: Site, amina: Browser) -> None:
     assert sorted(titles(site).values()) == ["Bridges", "Budget", "Budget", "Clinics"]
 
     book = workbook({name: [["Title", "Description"], [name + "-row", name]] for name in ("North", "South")})
-    publish(review(proceed(upload(amina, "a.ods", book), {"sheet": "all"})))
+    publish(review(upload(amina, "a.ods", book), {"sheet": "all"}))
     assert "South-row" in columns(upload(amina, "b.ods", book)).text
     book = workbook({name: [["Title", heading], [name + "-row", name]]
                      for name, heading in (("East", "Description"), ("West", "Keywords"))})

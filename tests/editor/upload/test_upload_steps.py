@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The steps of a first upload: what one row is, the columns, and the meanings of values."""
+"""The page of a first upload, and those that change it: what one row is, the columns, and the meanings of values."""
 import json
 import pathlib
 import sys
@@ -9,8 +9,8 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import Browser, Page, Site  # noqa: E402
 from runner import run_tests, using  # noqa: E402
 from review.reviewing import two_people  # noqa: E402
-from upload.answering import decide, doubtful, field, new_site, titles, use  # noqa: E402
-from uploading import access, columns, listings, meanings, proceed, publish, review, step, upload  # noqa: E402
+from upload.answering import decide, field, new_site, titles, use  # noqa: E402
+from uploading import access, columns, listings, meanings, proceed, publish, review, settle, step, upload  # noqa: E402
 
 PRICE_LIST = pathlib.Path(__file__).resolve().parents[3] / "tools/demo-data/price-list.csv"
 INVENTORY = b"""ID,Title,Last updated,Officer,Description,Terms,Link,Status
@@ -29,6 +29,7 @@ REGISTER = b"""ID,Dataset name,Description,Data owner,Classification,Price,AI tr
 5,Shifts,Rota,Ann Lee,Internal,,No,Yes,
 6,Pylons,Towers,Ann Lee,,,No,No,
 """
+PARTS = ["table-questions", "sample", "public-columns", "private", "changing"]
 SURVEY = b"name,village,phone\nAda Obi,Kisii,0712345678\nBen Oru,Kisii,0723456789\n"
 
 
@@ -40,8 +41,18 @@ def answers(page: Page, key: str = "classification") -> dict[str, str]:
 
 
 def result(page: Page) -> dict[str, str]:
-    return {item.attrs["id"].removeprefix("result-"): item.all("small")[0].text
-            for item in page.all(".outcomes")[0].all("li")}
+    """The titles on the review, by their level of access, or "waiting" or "unpublished"."""
+    found: dict[str, list[str]] = {}
+    page = review(page)
+    for row in page.all("tr.row-new"):
+        found.setdefault(row.all(".badge")[0].text, []).append(row.all("a")[0].text)
+    for row in page.all("tr.row-left-out"):
+        found.setdefault("waiting" if row.all(".badge") else "unpublished", []).append(row.all("th")[0].text)
+    return {group: " · ".join(titles) for group, titles in found.items()}
+
+
+def named(page: Page, part: str) -> list[str]:
+    return [item.text for item in page.all(part)[0].all("li")]
 
 
 def level(site: Site, name: str) -> str:
@@ -53,26 +64,60 @@ def can_publish(page: Page) -> bool:
     return any(button.text.startswith("Publish") for button in page.all("button"))
 
 
-def test_each_step_is_shown_once(site: Site, amina: Browser) -> None:
-    page, steps = upload(amina, "inventory.csv", INVENTORY), []
-    assert page.form("/columns").fields["rows"] == "dataset" and "First title: Clinic visits" in page.text, page
-    while step(page) != "review":
-        steps.append(step(page))
-        assert len(page.all("button.primary")) == 1 and len(steps) <= 3, page
-        if step(page) == "columns":
-            assert doubtful(page) == ["Last updated", "Terms"], page
-            assert "names of people" in page.all(".column-private")[0].text and use(page, "Officer") == "omit", page
-        page = proceed(page)
-    assert steps == ["rows", "columns", "access"]
+def test_one_page_shows_everything(site: Site, amina: Browser) -> None:
+    page = upload(amina, "inventory.csv", INVENTORY)
+    assert [part.attrs["id"] for part in page.all("section") if part.attrs.get("id") in PARTS] == PARTS, page
+    assert len(page.all("button.primary")) == 2 and "1 question is waiting" in page.text, page
+    assert "Clinic visits by month" in page.all("#sample")[0].text, page
+    assert [item.split(" changes to ")[0] for item in named(page, "#public-columns")] == [
+        "ID", "Title", "Last updated", "Description", "Terms", "Link"], page
+    assert named(page, "#public-columns")[4] == "Terms changes to Licence CC BY 4.0", page
+    assert named(page, "#private-columns") == [
+        "Officer Wanjiru It may contain names of people.",
+        "Status draft It only decides which rows are published, and on which terms."], page
+    for name in "rejected", "left-out":
+        assert "open" in page.all("#private")[0].all(f"#list-{name}")[0].attrs, page
     publish(page)
     found = listings(site)
     assert {name: one["license"] for name, one in found.items()} == {
         "clinic-visits": "CC BY 4.0", "blood-stocks": "CC BY 4.0", "clinic-hours": "CC0"}, found
     assert "Wanjiru" not in str(found) and "Otieno" not in str(found), found
+    assert (rows := named(amina.get(page.url), "#unpublished-rows")) == [
+        "ambulances Line 5 Title: Enter a title, or select the title column in “Columns and settings”.",
+        "Staff survey Line 6 The column “Status” has the value “draft”."], rows
+    assert amina.get("/").all(".unpublished")[0].text == "Rows that were not published · ambulances · Staff survey"
+
+
+def test_an_answer_needs_a_new_approval(site: Site, amina: Browser) -> None:
+    page = upload(amina, "inventory.csv", INVENTORY)
+    answered = settle(page.submit("Day first"))
+    assert not answered.all("#table-questions") and "has changed since you opened it" in page.submit("Publish").text
+    assert not listings(site)
+    publish(answered)
+    assert listings(site)["clinic-visits"]["modified"] == "2025-06-05"
+
+
+def test_long_lists_have_pages(amina: Browser) -> None:
+    rows = "".join(f"{n},Set {n},About set {n},{'Draft' if n < 60 else 'Released'}\n" for n in range(105))
+    page = upload(amina, "long.csv", f"ID,Title,Description,Status\n{rows}".encode())
+    pages = [page, page.click("Next"), page.click("Next").click("Next")]
+    assert [row.attrs["data-id"] for one in pages for row in one.all("tr.row-new")] == list(map(str, range(60, 105)))
+    publish(page)
+    first = amina.get("/").click("Rows that were not published")
+    assert [item.split(" Line ")[0] for one in (first, first.click("Next")) for item in named(one, "#unpublished-rows")
+            ] == [f"Set {n}" for n in range(60)]
+
+
+def test_an_erasure_removes_the_names_of_unpublished_rows(site: Site, amina: Browser) -> None:
+    publish(page := upload(amina, "inventory.csv", INVENTORY))
+    publish(amina.get("/listing/erase", {"id": "blood-stocks"}).submit("Review changes", {"confirm": "on"}),
+            {"number": "1"})
+    for path in "/", page.path, page.path + "/unpublished":
+        assert "Staff survey" not in (shown := amina.get(path)).text and shown.status == 200, shown
 
 
 def test_the_price_list_of_the_demo_needs_no_answer(site: Site, amina: Browser) -> None:
-    publish(proceed(proceed(proceed(upload(amina, PRICE_LIST.name, PRICE_LIST.read_bytes())))))
+    publish(upload(amina, PRICE_LIST.name, PRICE_LIST.read_bytes()))
     found = listings(site)
     assert {name: one["extra"]["accessFee"] for name, one in found.items()} == {
         "pier-queues": "600 USD / year", "onboard-sales": "450 USD / year", "passenger-survey": "300 USD"}, found
@@ -87,7 +132,7 @@ def test_target_keeps_the_row_filter(site: Site, amina: Browser) -> None:
                       "Internal": "private", "": ""}, before
     for target in ("accessRights", "keyword", "omit", "accessRights"):
         page = proceed(columns(page), {field(page, "Classification"): target})
-        assert answers(page) == before, (target, page)
+        assert answers(access(page)) == before, (target, page)
     publish(review(page))
     assert titles(site) == {"1": "Substations"}
 
@@ -132,8 +177,7 @@ def test_an_unseen_target_is_shown(amina: Browser) -> None:
     page = columns(upload(amina, "a.csv", b"Title,Description\nWells,Deep\n"))
     page = columns(proceed(page, {field(page, "Description"): "omit"}))
     page = proceed(page, {field(page, "Description"): "more", field(page, "Description", "more"): "auto"})
-    assert step(page) == "columns" and use(page, "Description") == "description", page
-    assert step(proceed(page)) == "access"
+    assert named(page, "#public-columns")[1] == "Description changes to Description Deep", page
 
 
 def test_one_answer_changes_no_other_value(amina: Browser) -> None:
@@ -149,21 +193,21 @@ def test_one_answer_changes_no_other_value(amina: Browser) -> None:
 def test_access_rights_in_words(site: Site, amina: Browser) -> None:
     table = "标题,描述,开放属性\n甲,水,无条件开放\n乙,电,有条件开放\n丙,气,Public\n"
     page = access(upload(amina, "open.csv", table.encode()))
-    assert result(page) == {"unstated": "甲 · 丙", "request": "乙"}, page  # without a licence
+    assert result(page) == {"Terms not specified": "甲 · 丙", "On request": "乙"}, page  # without a licence
 
 
 def test_meanings(site: Site, amina: Browser) -> None:
     page = access(upload(amina, "register.csv", REGISTER))
-    assert result(page)["waiting"] == "Charging · Pylons" and not page.all("#links"), page
+    assert result(page)["waiting"] == "Charging · Pylons" and not review(page).all("#links"), page
     for name, value in (("meaning-0", "free"), ("meaning-0", "terms"), ("meaning-0", "permitted")):
         assert page.submit("Continue", {name: value}).status == 400, value
     chosen = {"Public": "open", "Restricted": "listed", "Commercial": "request"}
     page = proceed(page, {**meanings(page, chosen), "open-licence": CC_BY})
     assert "have a link: Charging Everyone" in page.all("#links")[0].text, page
-    assert answers(page).items() >= chosen.items() and page.form("/columns").fields["open-licence"] == CC_BY, page
-    assert result(page) == {"open": "Substations", "request": "Charging", "none": "Meters", "waiting": "Pylons",
-                            "unpublished": "Debts · Shifts"}, page
-    assert step(page := proceed(page)) == "review", page
+    assert answers(page) == {"": ""} and answers(access(page)).items() >= chosen.items(), page
+    assert access(page).form("/columns").fields["open-licence"] == CC_BY, page
+    assert result(page) == {"Open": "Substations", "On request": "Charging", "Not available": "Meters",
+                            "waiting": "Pylons", "unpublished": "Debts · Shifts"}, page
     publish(page)
     assert {name: one.get("license") for name, one in listings(site).items()} == {"1": CC_BY, "2": None, "3": None}
     assert [level(site, name) for name in "23"] == ["NON_PUBLIC", "RESTRICTED"]
@@ -188,7 +232,7 @@ def test_fee_purposes_and_saved_terms(site: Site, amina: Browser) -> None:
     page = columns(upload(amina, "register.csv", REGISTER))
     assert [use(page, name) for name in ("Price", "AI training", "Contains personal data")] == [
         "fee", "purpose.ai-training", "personal_data"], page
-    page = proceed(page)
+    page = access(page)
     chosen = meanings(page, {"Restricted": "terms", "aitraining=Yes": "prohibited",
                              "containspersonaldata=No": "personal"})
     menu = next(iter(chosen)).replace("meaning", "terms")
@@ -206,14 +250,14 @@ def test_fee_purposes_and_saved_terms(site: Site, amina: Browser) -> None:
 def test_deciding_columns(amina: Browser) -> None:
     table = b"Title,Description,Ampel\nWells,Deep,green\nStaff,Names,red\n"
     page = access(upload(amina, "a.csv", table))
-    assert "If a column should decide" in page.text and result(page) == {"unstated": "Wells · Staff"}, page
+    assert "Tick a column only if" in page.text and result(page) == {"Terms not specified": "Wells · Staff"}, page
     page = decide(page, "ampel")
     assert answers(page, "ampel") == {"green": "", "red": ""} and result(page) == {"waiting": "Wells · Staff"}, page
-    assert result(proceed(page, {"hold-2": None})) == {"unstated": "Wells · Staff"}
+    assert result(proceed(page, {"hold-2": None})) == {"Terms not specified": "Wells · Staff"}
 
 
 def test_an_empty_cell_is_not_a_yes(amina: Browser) -> None:
-    """In a column that an update adds, only a clear yes starts as "No effect"."""
+    """In a column that an update adds, only a clear yes starts as "Publish"."""
     rows = ["ID,Title,Description", "1,Wells,Depths", "2,Lakes,Levels", "3,Rain,Totals"]
     publish(review(upload(amina, "ticks.csv", "\n".join(rows).encode())))
     for cells in (["Public", "x", "", ""], ["Public", "yes", "", "no"], ["Publish", "yes", "", "no"]):
@@ -249,27 +293,19 @@ def test_doubtful_rows(site: Site, amina: Browser) -> None:
     assert set(titles(site).values()) == {"Survey"}
 
     # The answer does not stop the draft from updating a saved source instead.
-    page = proceed(upload(amina, "b.csv", b"Title,Description\nMills,Old\n"), {"rows": "file"})
-    publish(review(proceed(page, {"source": "a"})))
+    page = columns(upload(amina, "b.csv", b"Title,Description\nMills,Old\n")).click("What is one row")
+    publish(review(proceed(page, {"rows": "file"}), {"source": "a"}))
     assert "Mills" in titles(site).values()
 
 
 def test_a_displaced_column_is_named(amina: Browser) -> None:
     page = columns(upload(amina, "a.csv", b"Resource,Data,Description\nPPMI,Scans,Old\nPDBP,Samples,New\n"))
-    assert not page.all(".displaced") and "Other published columns: 2" in page.text, page
+    assert not page.all(".displaced") and "Published columns: 2" in page.text, page
     page = proceed(page, {(name := field(page, "Resource")): "more", name.replace("use", "more"): "title"})
     [notice] = page.all(".displaced")
-    assert notice.text.startswith("“Data”") and notice.text.endswith(". Check the columns"), notice.text
+    assert notice.text.startswith("“Data” will not be published, because"), notice.text
     page = columns(upload(amina, "b.csv", b"Title,Description\nScans,Old\n"))
     assert "Published columns: 2" in page.text and not page.all(".displaced"), page
-
-
-def test_a_repeated_step_says_why(amina: Browser) -> None:
-    page = proceed(columns(upload(amina, "register.csv", REGISTER)))
-    assert step(page) == "access" and not page.all("#repeated"), page
-    page = proceed(page, meanings(page, {"Commercial": "request"}))  # its row has a link
-    assert step(page) == "access" and page.all("#repeated") and page.all("#links"), page
-    assert step(proceed(page)) == "review"
 
 
 def test_the_review_shows_every_link(amina: Browser) -> None:
@@ -286,10 +322,9 @@ def test_the_review_shows_every_link(amina: Browser) -> None:
 
 @using(two_people)
 def test_two_people(site: Site, ann: Browser, ben: Browser) -> None:
-    """Passing through the steps is no change, but an answer is."""
-    unpriced = REGISTER.replace(b"GBP 5000", b"").replace(b"GBP 900", b"")  # prices would propose a default
-    first = upload(ann, "register.csv", unpriced)
-    assert can_publish(review(ben.get(first.url))) and not can_publish(review(first))
+    """Looking at the settings is no change, but an answer is."""
+    first = upload(ann, "register.csv", REGISTER)
+    assert can_publish(review(columns(ben.get(first.url)))) and not can_publish(review(first))
     page = access(ben.get(first.url))
     page = review(page, meanings(page, {"Public": "open"}))
     assert not can_publish(page), page

@@ -76,7 +76,7 @@ def test_edits_stay_and_are_counted(ferries: Company) -> None:
     rows = sorted(page.click(line(page)).all("li.question"), key=lambda one: one.attrs["data-id"])
     assert "EUR 160" in rows[0].text and "EUR 250" in rows[1].text, [one.text for one in rows]
     assert [one.text for one in rows[0].all("button") if one.attrs["aria-pressed"] == "true"] == [
-        "Keep the edited value"]
+        "Keep the published value"]
     publish(page)
     assert fees(ferries) == ["EUR 170", "EUR 270"]
 

@@ -64,7 +64,7 @@ def test_list_from_after_the_backup(host: Server, ferries: Company) -> None:
     publish(ferries.erase(prefix + "s3"))
     lose_host(host, ferries)
     page = upload(ferries, LIST)
-    assert step(page) == "rows" and LOST in (page := review(page, IGNORES_NOTES)).text, page
+    assert "New source" in page.text and LOST in (page := review(page, IGNORES_NOTES)).text, page
     assert "Restriction no longer stated" not in page.text, page
     publish(page)
     publish(review(upload(ferries, LIST.replace("by month", "by week"))))
@@ -80,7 +80,7 @@ def test_removed_source(host: Server, ferries: Company) -> None:
     publish(ferries.erase("s3"))
     for name in ("list.csv", "other.csv"):
         publish(ferries.get("/sources/list").forms[-1].submit())
-        assert step(page := upload(ferries, LIST, name)) == "rows", page
+        assert "Could these remarks" in (page := upload(ferries, LIST, name)).text, page
         publish(review(page, IGNORES_NOTES))
         assert_private(host)
         assert "EUR 5" in str(ferries.listing("s4"))
@@ -266,7 +266,7 @@ def test_removed_link_that_changes(host: Server, ferries: Company) -> None:
     publish_list(ferries)
     for period in ("week", "day"):
         page = review(upload(ferries, LIST.replace("secret1", "secret-" + period).replace("month", period)))
-        assert "Changed here and in the source" in page.text, page
+        assert "comes from an edit or an Undo" in page.text, page
         publish(page)
         assert "distribution" not in ferries.listing("s1")
 

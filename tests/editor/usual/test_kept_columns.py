@@ -65,8 +65,8 @@ def test_chosen_columns_are_shown(host: Server, ferries: Company) -> None:
     page = columns(upload(ferries, table))
     assert "Show on the page" in page.text and "Show kept columns" not in page.text, page
     page = review(page, {field(page, heading): "extra" for heading in KEPT})
-    [kept] = page.all("#shown-fields")
-    assert "open" in kept.attrs and {one.text for one in kept.all("tbody")[0].all("th")} == set(KEPT), page
+    [kept] = page.all("#public-columns")
+    assert {one.all("b")[0].text for one in kept.all("li") if "Shown on the page" in one.text} == set(KEPT), page
     assert "1200" in kept.text and KEY not in page.html and "<img src=x" not in page.html
     publish(page)
     assert [shown(ferries, name) for name in ("calls", "cars", "songs")] == [KEPT, KEPT[::2], KEPT[:2]]

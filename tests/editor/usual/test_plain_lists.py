@@ -43,6 +43,7 @@ def test_english_titles_and_currency_cells(host: Server, ferries: Company) -> No
     book.save(content)
     page = upload(ferries, "list.xlsx", content.getvalue())
     assert "English title" not in page.text, page
+    assert "Fee: $4,800.00" in page.text and "Fee: $120.50" in page.text, page
     publish(page)
     assert ferries.listing("a")["extra"]["accessFee"] == "$4800.00"
     for path in "/listing/ferries/a", "/?q=fuel":

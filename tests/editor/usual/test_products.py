@@ -126,14 +126,14 @@ def test_default_terms_reach_priced_rows(ferries: Company) -> None:
 def test_a_product_becomes_free(ferries: Company) -> None:
     table = "商品ID,商品名称,商品描述,销售定价\nM1,潮汐,每小时的潮位,300\nM2,风速,每天的风速,500\n"
     page = review(upload(ferries, "zh.csv", table.encode()))
-    publish(settle(page.submit("Add the currency", {"currency": "元"})))
+    publish(settle(page.submit("Apply the answers", {"currency": "元"})))
     publish(review(upload(ferries, "zh.csv", table.replace("300", "免费").encode())))
     assert [titled(ferries, title)["extra"]["accessFee"] for title in ("潮汐", "风速")] == ["免费", "500 元"]
 
 
 def test_a_free_row_takes_no_saved_fee(ferries: Company) -> None:
     table = b"Feed name,Summary,Fee,Tier\nBuoys,By hour.,EUR 5,Gold\nLights,By day.,EUR 6,Gold\n"
-    page = settle(access(upload(ferries, "tiers.csv", table)).submit("Update result", {"hold-3": "yes"}))
+    page = access(review(access(upload(ferries, "tiers.csv", table)), {"hold-3": "yes"}))
     publish(review(page, {**meanings(page, {"Gold": "terms"}), "terms-0": "Strict"}))
     publish(review(upload(ferries, "tiers.csv", table.replace(b"EUR 5", b"Free"))))
     assert titled(ferries, "Buoys")["extra"] == {"accessFee": "Free", "contractRequired": True}
@@ -146,7 +146,7 @@ def test_bans_outlast_a_removed_or_added_price(ferries: Company) -> None:
         if name.endswith(("tugs", "pilots")):
             publish(ferries.edit(name, {"/policy/purposes/ai-training": "prohibited"}))
     page = review(upload(ferries, "boats.csv", table.format("", "EUR 6").encode()))
-    assert "Changed here and in the source" not in page.text, page
+    assert "comes from an edit or an Undo" not in page.text, page
     publish(page.submit("Use new terms"))
     for title, is_paid in ("Tugs", False), ("Pilots", True):
         text = str(titled(ferries, title))

@@ -12,7 +12,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import Page, wait_for  # noqa: E402
 from hosted.kept_member import publish  # noqa: E402
 from runner import run_tests  # noqa: E402
-from uploading import review, settle, step  # noqa: E402
+from uploading import review, settle  # noqa: E402
 from usual.federation import OPEN, REVIEW, Company, Server, lone_host  # noqa: E402
 
 NAME = "Jane Example"
@@ -70,7 +70,6 @@ def test_open_uploads(host: Server, ferries: Company) -> None:
     ana = ferries.add_colleague("ana")
     ferries.post("/two-people")
     unanswered = upload(ferries, ROWS)
-    assert step(unanswered) == "rows"
     submitted = review(upload(ferries, f"Code,Name,Summary\nt1,Tides,By {NAME}\nt2,Winds,Speeds\n", "other.csv"))
     submitted.submit("Submit for approval")
     found = search(ferries)
@@ -78,7 +77,7 @@ def test_open_uploads(host: Server, ferries: Company) -> None:
     removal = found.submit(REVIEW)
     removal.submit("Submit for approval")
     publish(ana.get(removal.path))
-    assert ferries.browser.get(unanswered.path.removesuffix("/columns")).status == 404
+    assert ferries.browser.get(unanswered.path).status == 404
     assert not has_name(host.dir / "editor")
     page = ferries.browser.get(submitted.path + "/columns")
     assert "The file was deleted" in page.text and "Read the file again" not in page.text, page

@@ -1,4 +1,4 @@
-/* tools/editor/draft/description.h - the result of reading a draft's file, for the columns page.
+/* tools/editor/draft/description.h - the result of reading a draft's file, for the draft's pages.
  *
  * It is the map of node/source/layout/description.h with these members.  In drafts of release
  * 0.3.0, there is no source, and columns have no key.
@@ -10,6 +10,7 @@
  *   rows               the row check, only for a new source
  *   detected           the encoding, unless the user chose one
  *   new_encoding       nobody has confirmed the encoding (node/source/layout/encoding.h)
+ *   on_request         the plan has the proposed default "On request"
  *   choices            those with which the file was read (choices.h)
  *   problem, detail    if no plan was made: a kind (see reading.c), and the English message
  */

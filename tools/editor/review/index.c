@@ -25,17 +25,18 @@
 #include "tools/translate/language.h"
 
 #define FILE_NAME    "review-index"
-#define HEADER       "E %-12.12s %.64s " /* layout, program version, digest */
+#define HEADER       "F %-12.12s %.64s " /* layout, program version, digest */
 #define HEADER_BYTES 80
 #define EXAMPLES_MAX 5 /* new and known repairs of each property */
 #define PROPERTIES   (catalog_property_table[CATALOG_PROPERTY_DATASET].properties)
 
 static const char *const names[] = {
-	"loosened",  "absent",   "erased",   "wording",    "unchecked",  "rules",    "differs",
-	"edited",    "held",     "no-terms", "superseded", "waiting",    "renamed",  "missing",
-	"erase",     "withdraw", "moved",    "removed",    "terms",      "prices",   "new",
-	"field",     "added",    "again",    "changed",    "rejected",   "conflict", "left-out",
-	"unchanged", "repairs",  "files",    "licensed",   "no-english", "no-link",  "on-request"};
+	"loosened", "absent",   "erased",   "wording",    "unchecked",  "rules",
+	"differs",  "edited",   "held",     "no-terms",   "superseded", "waiting",
+	"renamed",  "missing",  "erase",    "withdraw",   "moved",      "removed",
+	"terms",    "prices",   "new",      "field",      "added",      "again",
+	"changed",  "rejected", "conflict", "left-out",   "unchanged",  "repairs",
+	"files",    "licensed", "linked",   "no-english", "no-link",    "on-request"};
 
 struct indexer {
 	struct catalog_buffer *out;
@@ -264,18 +265,28 @@ static void add_short_titles(struct indexer *indexer, const struct editor_plan *
 	}
 }
 
+/* Nobody is asked about a landing page, although it may give closed data away. */
+static bool has_closed_page(const struct catalog_value *listing)
+{
+	return catalog_value_get(listing, "landingPage") != NULL &&
+	       catalog_access_is_limited(catalog_value_get_text(listing, "accessRights"));
+}
+
 static void add_closed(struct indexer *indexer, const struct editor_item *item,
 		       const struct catalog_value *listing)
 {
 	struct catalog_value *terms =
 		listing != NULL && !indexer->has_request ? catalog_terms_read(listing) : NULL;
 	const char *access = catalog_value_get_text(terms, "access");
+	bool has_licence = node_on_request_has_licence(listing);
 
-	if (node_on_request_has_licence(listing)) {
+	if (has_licence || has_closed_page(listing)) {
 		struct catalog_value *old = decode_listing(indexer, item->old);
 
-		if (!node_on_request_has_licence(old))
+		if (has_licence && !node_on_request_has_licence(old))
 			add(indexer, EDITOR_LIST_LICENSED, NULL, 0, true);
+		if (has_closed_page(listing) && !has_closed_page(old))
+			add(indexer, EDITOR_LIST_LINKED, NULL, 0, true);
 		catalog_value_free(old);
 	}
 	indexer->has_request |=

@@ -48,6 +48,7 @@ enum editor_list {
 	EDITOR_LIST_REPAIRS,    /* examples for the notes */
 	EDITOR_LIST_FILES,      /* items that may add, change or remove attached files */
 	EDITOR_LIST_LICENSED,   /* listings that newly combine closed data with a public licence */
+	EDITOR_LIST_LINKED,     /* listings that newly combine closed data with a public page */
 	EDITOR_LIST_NO_ENGLISH, /* new and changed listings without an English title */
 	EDITOR_LIST_NO_LINK,    /* likewise without a link, unless they are closed or sold */
 	EDITOR_LIST_ON_REQUEST, /* the first new or changed listing that is on request */

@@ -83,7 +83,8 @@ int editor_review_links_count(const struct editor_plan *plan, uint64_t *ret_coun
 	return r;
 }
 
-int editor_review_links_add(const struct editor_review *review, uint64_t *ret_held_files)
+int editor_review_links_add(const struct editor_review *review, uint64_t *ret_held_files,
+			    bool *ret_asks)
 {
 	const struct catalog_value *source = review->plan != NULL ? review->summary->source : NULL;
 	const char *answer = node_closed_links_answer(source);
@@ -99,8 +100,15 @@ int editor_review_links_add(const struct editor_review *review, uint64_t *ret_he
 	for (size_t cursor = 0; r == 0 && review->plan != NULL &&
 				editor_plan_next(review->plan, &cursor, &item) == 0;) {
 		struct catalog_value *record = NULL;
-		const char *link = examine(&r, &input, &item, &record, ret_held_files);
+		bool waits = (item.flags & EDITOR_ITEM_UNDECIDED) != 0 &&
+			     item.outcome == EDITOR_OUTCOME_LEFT_OUT;
+		const char *link;
 
+		if (waits) { /* ask about its links now, so that one round of answers is enough */
+			item.outcome = EDITOR_OUTCOME_NEW;
+			item.hidden = 0;
+		}
+		link = examine(&r, &input, &item, &record, waits ? &(uint64_t){0} : ret_held_files);
 		if (link != NULL && source == NULL)
 			answer = (item.flags & EDITOR_ITEM_SHOWS_LINKS) != 0 ? "yes" : "no";
 		if (link != NULL && count == 0) {
@@ -120,5 +128,6 @@ int editor_review_links_add(const struct editor_review *review, uint64_t *ret_he
 	node_view_flag(view, "has_more", count > EXAMPLES_MAX);
 	node_view_flag(view, "is_edit", source == NULL);
 	node_view_text(view, "answer", answer);
+	*ret_asks = source != NULL && count > 0 && answer[0] == '\0';
 	return r;
 }

@@ -7,8 +7,10 @@
 #include "tools/editor/review/session.h"
 
 /* Add the data of review-links.html, if the draft has such links, and count the files that are
- * published without theirs.  Returns 0, -EBADMSG, -ENOMEM. */
-int editor_review_links_add(const struct editor_review *review, uint64_t *ret_held_files);
+ * published without theirs.  *ret_asks tells whether a source has no answer yet.  Returns 0,
+ * -EBADMSG, -ENOMEM. */
+int editor_review_links_add(const struct editor_review *review, uint64_t *ret_held_files,
+			    bool *ret_asks);
 
 /* Count the items of a source's plan that wait for that answer, and name the first.  Returns
  * likewise. */

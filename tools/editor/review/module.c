@@ -39,6 +39,7 @@
 #include "tools/editor/review/overview.h"
 #include "tools/editor/review/session.h"
 #include "tools/editor/review/settings.h"
+#include "tools/editor/review/unpublished.h"
 #include "tools/editor/signing/custody.h"
 #include "tools/editor/signing/json.h"
 #include "tools/editor/signing/page.h"
@@ -179,7 +180,8 @@ static int trail_note_publishing(void *editor, const struct editor_publish_event
 
 /* The page of a published draft, and its receipts.  The functions return as a handler does. */
 
-#define ITEMS_PER_PAGE 50
+#define ITEMS_PER_PAGE    50
+#define UNPUBLISHED_NAMED 10
 
 static const enum editor_outcome outcomes[] = {EDITOR_OUTCOME_NEW, EDITOR_OUTCOME_CHANGED,
 					       EDITOR_OUTCOME_WITHDRAW, EDITOR_OUTCOME_ERASE};
@@ -343,6 +345,9 @@ static int result_write(struct editor_review *review)
 		add_spread(review->request, site);
 	}
 	editor_places_show_draft(review->request, &review->draft);
+	if (review->draft.kind == EDITOR_DRAFT_UPLOAD)
+		editor_unpublished_add(review->request, view, review->draft.id, UNPUBLISHED_NAMED,
+				       false);
 	node_view_flag(view, "expired", review->plan == NULL);
 	if (editor_attachment_obstacle(review->request) == EDITOR_ATTACHMENT_READY)
 		(void)editor_listings_open(review->request->editor->drafts, &listings,
@@ -352,6 +357,17 @@ static int result_write(struct editor_review *review)
 	return r != 0 ? r
 		      : editor_response_page(review->request, "review-result",
 					     NODE_WORDS("Changes published"));
+}
+
+static int result_write_unpublished(struct editor_review *review)
+{
+	if (review->draft.state != EDITOR_DRAFT_PUBLISHED)
+		return editor_response_redirect(review->request, NULL, "/drafts/%s",
+						review->draft.id);
+	editor_unpublished_add(review->request, review->request->view, review->draft.id,
+			       ITEMS_PER_PAGE, true);
+	return editor_response_page(review->request, "review-unpublished",
+				    NODE_WORDS("Not published"));
 }
 
 /* Send the receipt for the entry that the draft signed for "?id=", even if a newer one exists. */
@@ -791,6 +807,7 @@ HANDLER(get_preview, editor_item_write_preview)
 HANDLER(get_attachment, editor_files_send)
 HANDLER(get_progress, show_progress)
 HANDLER(get_receipt, result_send_receipt)
+HANDLER(get_unpublished, result_write_unpublished)
 ROWS_HANDLER(post_rows, NULL)
 ROWS_HANDLER(post_submit, submit)
 HANDLER(post_discard, discard)
@@ -807,6 +824,7 @@ static const struct editor_route routes[] = {
 	{"GET", "/drafts/{draft}/attachment", EDITOR, 0, get_attachment, NULL},
 	{"GET", "/drafts/{draft}/progress", EDITOR, 0, get_progress, NULL},
 	{"GET", "/drafts/{draft}/receipt", EDITOR, 0, get_receipt, NULL},
+	{"GET", "/drafts/{draft}/unpublished", EDITOR, 0, get_unpublished, NULL},
 	{"GET", "/world.svg", EDITOR, 0, get_world, NULL},
 	{"POST", "/drafts/{draft}/rows", EDITOR, EDITOR_BODY_FORM, post_rows, "edit"},
 	{"POST", "/drafts/{draft}/submit", EDITOR, EDITOR_BODY_FORM, post_submit, "edit submit"},

@@ -37,10 +37,20 @@
 #include "tools/editor/review/lost.h"
 #include "tools/editor/review/rows.h"
 #include "tools/editor/review/settings.h"
+#include "tools/editor/review/table.h"
 #include "tools/editor/signing/agreement.h"
 #include "tools/editor/signing/state.h"
 
 #define STAYING_MAX 5 /* named in the warning */
+
+/* Whether the draft only creates a source and its datasets. */
+static bool is_first_list(const struct editor_review *review)
+{
+	const struct editor_plan_summary *summary = review->summary;
+
+	return summary->source != NULL && summary->old_source == NULL &&
+	       editor_plan_changes(summary, false) == summary->counts[EDITOR_OUTCOME_NEW];
+}
 
 /* --- input counts ----------------------------------------------------------------------------- */
 
@@ -95,11 +105,10 @@ static void add_units(struct node_view *view, const struct catalog_input_counts 
 	catalog_value_free(units);
 }
 
-/* List the fields that pages show apart from the others.  Offer to show a table's kept columns. */
+/* List the fields that pages do not show.  Offer to show a table's kept columns. */
 static void add_fields(struct node_view *view, const struct catalog_value *fields,
 		       const struct catalog_value *layout)
 {
-	struct node_view *kept = node_view_list(view, "kept_fields");
 	struct node_view *others = node_view_list(view, "fields");
 	bool shows = catalog_value_get_bool(layout, "shows_kept"), has_kept = false;
 
@@ -110,8 +119,8 @@ static void add_fields(struct node_view *view, const struct catalog_value *field
 		bool is_kept = target != NULL && strcmp(target, "extra") == 0;
 
 		has_kept |= is_kept;
-		node_view_copy(node_view_map(is_kept && shows ? kept : others, NULL), field,
-			       "field count example");
+		if (!is_kept || !shows)
+			node_view_copy(node_view_map(others, NULL), field, "field count example");
 	}
 	node_view_flag(view, "may_show", has_kept && !shows && node_layout_gives(layout, "title"));
 }
@@ -349,7 +358,10 @@ static int add_notes(struct editor_review *review, const struct catalog_buffer *
 
 		editor_draft_source_note_key(summary, note, key);
 		is_new = known != NULL && !catalog_values_contain_text(known, key);
-		has_new |= is_new;
+		/* The page of a first list has its columns, sheets and questions elsewhere. */
+		has_new |= is_new || (is_first_list(review) &&
+				      !catalog_one_of_words(catalog_value_get_text(note, "kind"),
+							    "column sheet encoding dates"));
 		node_view_flag(view, "is_new", is_new);
 		node_view_copy(view, note, "kind");
 		editor_review_add_excerpt(view, "name", catalog_value_get_text(note, "name"));
@@ -357,14 +369,16 @@ static int add_notes(struct editor_review *review, const struct catalog_buffer *
 					    catalog_value_get_text(note, "text"));
 	}
 	catalog_value_free(source);
-	node_view_flag(review->request->view, "new_notes",
-		       has_new || (summary->old_source != NULL && examples.open_count > 0));
 	for (size_t i = 0; i < catalog_value_count(summary->findings) && index < paging.end; i++) {
 		const struct catalog_value *finding = catalog_value_at(summary->findings, i, NULL);
 
+		has_new |= is_first_list(review) &&
+			   strcmp(catalog_value_get_text(finding, "what"), "dropped") == 0;
 		if (r == 0 && is_repair(finding) && index++ >= paging.first)
 			r = add_repair(review, node_view_map(repairs, NULL), finding, &examples);
 	}
+	node_view_flag(review->request->view, "new_notes",
+		       has_new || (summary->old_source != NULL && examples.open_count > 0));
 	return r;
 }
 
@@ -393,7 +407,8 @@ static int notes_add(struct editor_review *review, const struct catalog_buffer *
 
 #define ROWS_PER_PAGE 50
 #define FIRST_ROWS    10
-#define FIRST_CHANGES 5 /* of each property */
+#define NEW_PER_PAGE  20 /* on the review itself */
+#define FIRST_CHANGES 5  /* of each property */
 
 static bool matches(const struct editor_item *item, const char *query)
 {
@@ -416,6 +431,8 @@ static int add_rows(struct editor_review *review, struct node_view *view,
 		paging.end = ROWS_PER_PAGE;
 	else if (!is_alone && list->kind == EDITOR_LIST_UNCHANGED)
 		paging.end = 0;
+	else if (!is_alone && list->kind == EDITOR_LIST_NEW)
+		paging = editor_paging_add(review->request, list->count, NEW_PER_PAGE);
 	for (i = paging.first; r == 0 && i < list->count && shown < paging.end - paging.first;
 	     i++) {
 		struct editor_item item;
@@ -427,7 +444,7 @@ static int add_rows(struct editor_review *review, struct node_view *view,
 			shown++;
 		}
 	}
-	node_view_flag(view, "has_more", i < list->count);
+	node_view_flag(view, "has_more", i < list->count || paging.first > 0);
 	if (is_alone) {
 		node_view_flag(review->request->view, "no_matches", shown == 0);
 		node_view_flag(review->request->view, "more_matches", i < list->count);
@@ -456,10 +473,24 @@ static void add_heading(struct editor_review *review, struct node_view *view,
 	node_view_number(view, "size", (int64_t)list->count);
 	node_view_number(view, "open_count", (int64_t)list->open_count);
 	node_view_flag(view, "several", list->count > 1);
+	node_view_flag(view, "shows_terms", editor_plan_changes(review->summary, false) != 1);
 	node_view_flag(view, "is_one", list->open_count == 1);
 	node_view_flag(view, "has_puts",
 		       list->kind >= EDITOR_LIST_REMOVED && list->kind <= EDITOR_LIST_CHANGED);
 	node_view_flag(view, "risky", list->kind <= EDITOR_LIST_TERMS);
+}
+
+enum group { GROUP_QUESTIONS, GROUP_CHANGING, GROUP_STAYING, GROUP_PRIVATE, GROUPS };
+
+static enum group group_of(const struct editor_review *review, const struct editor_index_list *list)
+{
+	if ((review->draft.kind == EDITOR_DRAFT_UPLOAD ||
+	     review->draft.kind == EDITOR_DRAFT_HARVEST) &&
+	    (list->kind == EDITOR_LIST_REJECTED || list->kind == EDITOR_LIST_LEFT_OUT))
+		return GROUP_PRIVATE;
+	return list->kind <= EDITOR_LIST_MISSING   ? GROUP_QUESTIONS
+	       : list->kind <= EDITOR_LIST_CHANGED ? GROUP_CHANGING
+						   : GROUP_STAYING;
 }
 
 /* Whether a list starts unfolded. */
@@ -468,6 +499,8 @@ static bool is_unfolded(const struct editor_review *review, const struct editor_
 	uint64_t changes = editor_plan_changes(review->summary, false);
 
 	if (strcmp(list->name, editor_request_query(review->request, "open")) == 0)
+		return true;
+	if (group_of(review, list) == GROUP_PRIVATE)
 		return true;
 	if (list->kind >= EDITOR_LIST_REJECTED)
 		return changes == 0 && list->kind != EDITOR_LIST_UNCHANGED;
@@ -499,23 +532,24 @@ static int64_t count_differences(const struct editor_review *review,
 	return count;
 }
 
+/* undecided is the number of open questions that are not about single rows. */
 static int add_lists(struct editor_review *review, const struct catalog_buffer *index,
-		     const char *show)
+		     const char *show, int64_t undecided)
 {
-	static const char *const keys[] = {"questions", "changing", "staying_lists"};
-	struct node_view *root = review->request->view, *groups[3], *view;
+	static const char *const keys[GROUPS] = {"questions", "changing", "staying_lists",
+						 "private_lists"};
+	struct node_view *root = review->request->view, *groups[GROUPS], *view;
 	struct node_view *totals = node_view_list(root, "totals");
 	struct editor_index_list list = {0};
-	int64_t undecided = 0, rows[3] = {0};
+	int64_t rows[GROUPS] = {0};
 	bool seeks_successor = editor_request_query(review->request, "former")[0] != '\0';
 	bool has_fields = false;
 	int r = 0;
 
-	for (size_t i = 0; i < 3; i++)
+	for (size_t i = 0; i < GROUPS; i++)
 		groups[i] = node_view_list(root, keys[i]);
 	while (r == 0 && editor_index_next(index, &list) && list.kind < EDITOR_LIST_REPAIRS) {
-		size_t group = (size_t)(list.kind > EDITOR_LIST_MISSING) +
-			       (list.kind > EDITOR_LIST_CHANGED);
+		enum group group = group_of(review, &list);
 		bool is_alone = strcmp(list.name, show) == 0;
 
 		if (list.kind == EDITOR_LIST_DIFFERS && !is_alone) {
@@ -527,14 +561,16 @@ static int add_lists(struct editor_review *review, const struct catalog_buffer *
 		if (list.kind == EDITOR_LIST_MISSING &&
 		    editor_proposal_get(&review->draft).withdraws_missing)
 			list.open_count = 0;
-		undecided += group == 0 ? (int64_t)list.open_count : 0;
+		undecided += group == GROUP_QUESTIONS ? (int64_t)list.open_count : 0;
 		if (strcmp(list.name, "removed-license") == 0)
 			node_view_count(root, "lost_licences", (int64_t)list.open_count);
 		/* The lists of the properties show the changed listings, if they have any. */
 		if (list.kind == EDITOR_LIST_CHANGED && !is_alone && has_fields)
 			continue;
-		/* Questions that are all shown need no total. */
-		if (group == 0 ? list.count > FIRST_ROWS : group == 1 && list.open_count > 0)
+		/* Questions that are all shown need no total, and neither does a first list. */
+		if (group == GROUP_QUESTIONS ? list.count > FIRST_ROWS
+					     : group == GROUP_CHANGING && list.open_count > 0 &&
+						       !is_first_list(review))
 			add_heading(review, node_view_map(totals, NULL), &list);
 		if (show[0] != '\0' && !is_alone &&
 		    !(seeks_successor && list.kind == EDITOR_LIST_RENAMED))
@@ -545,8 +581,8 @@ static int add_lists(struct editor_review *review, const struct catalog_buffer *
 		r = add_rows(review, view, &list, is_alone);
 	}
 	node_view_count(root, "undecided_count", undecided);
-	node_view_count(root, "question_count", rows[0]);
-	node_view_number(root, "staying_total", rows[2]);
+	node_view_count(root, "question_count", rows[GROUP_QUESTIONS]);
+	node_view_number(root, "staying_total", rows[GROUP_STAYING]);
 	return r;
 }
 
@@ -585,7 +621,7 @@ static bool lacks_inbox(struct editor_request *request)
 /* Add the first rows of each list, or one page of the list that "?show=" selects.  With
  * "?former=ID", the new rows are offered as successors of that missing listing.  Returns 0,
  * -ENOENT, -EBADMSG, -ENOMEM.  signed_count is that of editor_plan_signed(). */
-static int sections_add(struct editor_review *review, uint64_t signed_count)
+static int sections_add(struct editor_review *review, uint64_t signed_count, size_t open_questions)
 {
 	struct editor_request *request = review->request;
 	const char *show = editor_request_query(request, "show"), *inbox;
@@ -597,7 +633,7 @@ static int sections_add(struct editor_review *review, uint64_t signed_count)
 
 	if (r == 0 && strcmp(show, "contacts") != 0 && strcmp(show, "notes") != 0 &&
 	    (!editor_index_find(&index, show, &list) ||
-	     (list.kind >= EDITOR_LIST_REPAIRS && strcmp(show, "licensed") != 0)))
+	     (list.kind >= EDITOR_LIST_REPAIRS && !catalog_one_of_words(show, "licensed linked"))))
 		show = "";
 	node_view_text(view, "show", show);
 	node_view_text(view, "query", editor_request_query(request, "q"));
@@ -611,6 +647,8 @@ static int sections_add(struct editor_review *review, uint64_t signed_count)
 		signed_count += list.count;
 	if (r == 0 && editor_index_find(&index, "licensed", &list))
 		add_titles(review, "closed_licensed", &list, show);
+	if (r == 0 && review->summary->source != NULL && editor_index_find(&index, "linked", &list))
+		add_titles(review, "closed_linked", &list, show);
 	if (r == 0 && editor_index_find(&index, "no-english", &list))
 		node_view_count(view, "no_english", (int64_t)list.count);
 	if (r == 0 && review->summary->source != NULL &&
@@ -625,10 +663,12 @@ static int sections_add(struct editor_review *review, uint64_t signed_count)
 		r = editor_files_add(review, &list);
 	}
 	if (r == 0)
-		r = add_lists(review, &index, show);
+		r = add_lists(review, &index, show, (int64_t)open_questions);
 	if (r == 0)
 		r = notes_add(review, &index, show);
-	if (r == 0 && show[0] == '\0' && editor_plan_changes(review->summary, false) == 1 &&
+	if (r == 0 && show[0] == '\0' &&
+	    (editor_plan_changes(review->summary, false) == 1 ||
+	     review->draft.kind == EDITOR_DRAFT_UPLOAD) &&
 	    editor_plan_at(review->plan, EDITOR_OUTCOME_NEW, 0, &item) == 0)
 		r = editor_item_add_preview(review, node_view_map(view, "single"), &item);
 	catalog_buffer_close(&index);
@@ -800,7 +840,8 @@ int editor_overview_write(struct editor_review *review, const char *mistake)
 	struct node_view *view = review->request->view, *counts = node_view_map(view, "counts");
 	const struct editor_proposal choices = get_choices(&review->draft);
 	uint64_t held_files;
-	int r = editor_review_links_add(review, &held_files);
+	bool asks_links;
+	int r = editor_review_links_add(review, &held_files, &asks_links);
 
 	if (r != 0 || (r = editor_lost_add_to_review(review)) != 0)
 		return r;
@@ -818,8 +859,10 @@ int editor_overview_write(struct editor_review *review, const char *mistake)
 	limit_add(review);
 	editor_places_show_draft(review->request, &review->draft);
 	editor_response_warn_rotation(review->request);
-	r = sections_add(review, editor_plan_signed(summary, choices.withdraws_missing,
-						    choices.erases_older));
+	r = sections_add(
+		review,
+		editor_plan_signed(summary, choices.withdraws_missing, choices.erases_older),
+		editor_review_table_add(review) + asks_links);
 	return r != 0 ? r
 		      : editor_response_page(review->request, "review",
 					     NODE_WORDS("Review changes"));

@@ -362,6 +362,20 @@ bool editor_review_may_leave_out(const struct editor_review *review, const struc
 	       (editor_draft_is_file(&review->draft) || item->hold[0] != '\0');
 }
 
+void editor_review_add_cause(struct editor_review *review, struct node_view *view,
+			     const struct editor_item *item)
+{
+	editor_review_add_item(review, view, item);
+	node_view_text(view, "hold",
+		       (item->flags & EDITOR_ITEM_UNTICKED) != 0 ? "unticked" : item->hold);
+	node_view_text(view, "cause", node_reason_named(item->hold)->waits_whole ? item->hold : "");
+	node_view_flag(view, "is_text", item->expected[0] == '\0');
+	node_view_flag(view, "is_waiting",
+		       (item->flags & EDITOR_ITEM_UNDECIDED) != 0 ||
+			       editor_item_may_be_renamed(item));
+	editor_review_add_excerpt(view, "column", item->hidden != 0 ? item->path : "");
+}
+
 int editor_review_add_row(struct editor_review *review, struct node_view *view,
 			  const struct editor_index_list *list, size_t position,
 			  const struct editor_item *item)
@@ -372,7 +386,7 @@ int editor_review_add_row(struct editor_review *review, struct node_view *view,
 	struct catalog_value *target =
 		list->kind == EDITOR_LIST_MOVED ? editor_item_paths(item, "move") : NULL;
 
-	editor_review_add_item(review, view, item);
+	editor_review_add_cause(review, view, item);
 	node_view_text(view, "moves_to", target != NULL ? catalog_value_text(target) : "");
 	catalog_value_free(target);
 	node_view_print(view, "position", "%zu", position);
@@ -381,9 +395,6 @@ int editor_review_add_row(struct editor_review *review, struct node_view *view,
 	node_view_flag(view, "undoes_new",
 		       list->kind == EDITOR_LIST_SUPERSEDED && item->listing.len == 0);
 	node_view_flag(view, "decided", !row->is_open);
-	node_view_text(view, "hold",
-		       (item->flags & EDITOR_ITEM_UNTICKED) != 0 ? "unticked" : item->hold);
-	node_view_text(view, "cause", node_reason_named(item->hold)->waits_whole ? item->hold : "");
 	node_view_text(view, "remark", editor_item_has_remark(item) ? item->found : "");
 	node_view_flag(view, "is_sum",
 		       editor_item_has_remark(item) && item->path[0] == '\0' &&
@@ -393,7 +404,6 @@ int editor_review_add_row(struct editor_review *review, struct node_view *view,
 			       node_question_record_is_ban(item->path, item->found));
 	node_view_flag(view, "refusal_withdraws",
 		       item->entry >= 0 && (item->flags & EDITOR_ITEM_UNLISTED) == 0);
-	node_view_flag(view, "is_text", item->expected[0] == '\0');
 	node_view_text(view, "match", list->kind == EDITOR_LIST_HELD ? item->expected : "");
 	node_view_flag(view, "undecided",
 		       !editor_item_has_remark(item) && item->hidden != CATALOG_READER_ROW_HIDDEN &&
@@ -401,7 +411,6 @@ int editor_review_add_row(struct editor_review *review, struct node_view *view,
 				(item->outcome == EDITOR_OUTCOME_WITHDRAW &&
 				 item->hidden == CATALOG_READER_PRIVATE) ||
 				review->summary->old_source == NULL));
-	editor_review_add_excerpt(view, "column", item->hidden != 0 ? item->path : "");
 	node_view_flag(view, "optional",
 		       !review->draft.is_partial && editor_review_may_leave_out(review, item));
 	node_view_flag(view, "is_left_out", editor_item_is_left_out(item));

@@ -20,4 +20,8 @@ bool editor_review_asks_together(const struct catalog_value *conflicts, size_t p
 /* Whether the conflict at part is the first of its question. */
 bool editor_review_is_question(const struct catalog_value *conflicts, size_t part);
 
+/* Add an item's texts, and the reason why it is not published, for review-cause.html. */
+void editor_review_add_cause(struct editor_review *review, struct node_view *view,
+			     const struct editor_item *item);
+
 #endif

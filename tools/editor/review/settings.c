@@ -2,12 +2,10 @@
 
 #include <string.h>
 
-#include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "catalog/reader/core/target.h"
 #include "node/http/page/names.h"
-#include "tools/editor/draft/description.h"
 #include "tools/editor/draft/source.h"
 #include "tools/editor/review/changes.h"
 #include "node/source/layout/layout.h"
@@ -183,70 +181,6 @@ static void add_meanings(struct editor_review *review, struct node_view *view)
 				    new);
 }
 
-/* Ask about columns that may be prices, and about a currency whenever rows would be signed. */
-static void add_prices(struct editor_review *review, const struct catalog_value *description)
-{
-	const struct catalog_value *columns = catalog_value_get(description, "columns");
-	const struct catalog_value *marks = catalog_value_get(description, "marks");
-	struct node_view *list = node_view_list(review->request->view, "price_columns");
-	const uint64_t *counts = review->summary->counts;
-	bool lacks_currency = false;
-
-	for (size_t i = 0; i < catalog_value_count(columns); i++) {
-		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
-		const char *key = catalog_value_get_text(column, "key");
-
-		lacks_currency |= catalog_value_get_bool(column, "lacks_currency");
-		if (strcmp(catalog_value_get_text(marks, key), "price") == 0 &&
-		    strcmp(catalog_value_get_text(column, "target"), "omit") == 0 &&
-		    editor_description_column(description, key) == column)
-			node_view_copy(node_view_map(list, NULL), column, "key name");
-	}
-	node_view_flag(review->request->view, "has_period",
-		       editor_description_has_period(description));
-	node_view_flag(review->request->view, "lacks_currency",
-		       lacks_currency &&
-			       counts[EDITOR_OUTCOME_NEW] + counts[EDITOR_OUTCOME_CHANGED] > 0);
-}
-
-/* Name the columns that have links, but are not published as links. */
-static void add_link_columns(struct editor_review *review, const struct catalog_value *description)
-{
-	const struct catalog_value *columns = catalog_value_get(description, "columns");
-	struct node_view *list = node_view_list(review->request->view, "link_columns");
-
-	for (size_t i = 0; i < catalog_value_count(columns); i++) {
-		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
-		const struct catalog_value *samples = catalog_value_get(column, "samples");
-		bool has_links = false;
-
-		for (size_t k = 0; k < catalog_value_count(samples); k++) {
-			const char *text = catalog_value_text(catalog_value_at(samples, k, NULL));
-
-			has_links |= text != NULL &&
-				     (strstr(text, "://") != NULL || strstr(text, "www.") != NULL);
-		}
-		if (has_links &&
-		    catalog_one_of_words(catalog_value_get_text(column, "target"), "omit extra"))
-			node_view_copy(node_view_map(list, NULL), column, "name");
-	}
-}
-
-/* The review is the last step of an upload, and warns of what the earlier ones left open. */
-static void add_upload(struct editor_review *review)
-{
-	struct catalog_value *description =
-		editor_description_load(review->request->editor->drafts, review->draft.id);
-	struct node_view *view = review->request->view;
-
-	node_view_flag(view, "has_rows_step", catalog_value_get(description, "rows") != NULL);
-	node_view_flag(view, "has_access_step", catalog_value_get(description, "top") != NULL);
-	node_view_count(view, "unclear_dates", catalog_value_get_int(description, "unclear", 0));
-	add_prices(review, description);
-	add_link_columns(review, description);
-	catalog_value_free(description);
-}
-
 void editor_review_add_settings(struct editor_review *review)
 {
 	static const char *const defaults[3] = {"defaults"};
@@ -257,7 +191,6 @@ void editor_review_add_settings(struct editor_review *review)
 
 	if (summary == NULL || summary->source == NULL)
 		return;
-	add_upload(review);
 	portal = catalog_value_get(summary->source, "portal");
 	view = node_view_map(page->view, "origin");
 	node_view_copy(view, summary->source, "name title");

@@ -13,13 +13,15 @@
 #include "tools/editor/draft/drafts.h"
 #include "tools/editor/http/paging.h"
 #include "tools/editor/review/meanings.h"
+#include "tools/editor/review/menus.h"
+#include "tools/editor/review/unpublished.h"
 #include "tools/editor/source/waiting.h"
-#include "tools/editor/upload/menus.h"
 #include "tools/harvest/plan.h"
 #include "tools/harvest/spool.h"
 #include "node/source/layout/layout.h"
 
-#define HELD_PER_PAGE 50
+#define HELD_PER_PAGE     50
+#define UNPUBLISHED_NAMED 5
 
 static void add_count(struct node_view *view, const char *key, const struct catalog_value *map,
 		      const char *name)
@@ -156,6 +158,12 @@ int editor_source_view_list(struct editor_request *request, const struct catalog
 		if (catalog_value_get(source, "result") != NULL)
 			add_result(node_view_map(view, "result"),
 				   catalog_value_get(source, "result"));
+		if (strcmp(catalog_value_get_text(source, "kind"), "file") == 0)
+			editor_unpublished_add(
+				request, view,
+				catalog_value_get_text(catalog_value_get(source, "result"),
+						       "draft"),
+				UNPUBLISHED_NAMED, false);
 		for (size_t k = 0; k < count; k++)
 			if (is_about(&drafts[k], name))
 				node_view_text(open, NULL, drafts[k].id);

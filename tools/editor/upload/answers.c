@@ -16,7 +16,7 @@
 #include "node/source/layout/description.h"
 #include "node/source/plan/plan.h"
 #include "node/source/plan/shape.h"
-#include "tools/editor/upload/menus.h"
+#include "tools/editor/review/menus.h"
 
 #define NAME_BYTES_MAX 255 /* of a sheet, a column's key or a source */
 

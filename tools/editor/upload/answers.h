@@ -1,4 +1,4 @@
-/* tools/editor/upload/answers.h - reads the posted form of any step of an upload. */
+/* tools/editor/upload/answers.h - reads the answers about an upload from a posted form. */
 #ifndef TOOLS_EDITOR_UPLOAD_ANSWERS_H
 #define TOOLS_EDITOR_UPLOAD_ANSWERS_H
 

@@ -89,20 +89,3 @@ struct catalog_value *editor_choices_filters(const struct catalog_value *descrip
 	}
 	return answers;
 }
-
-bool editor_choices_has_unseen(const struct catalog_value *description)
-{
-	const struct catalog_value *choices = catalog_value_get(description, "choices");
-	const struct catalog_value *targets =
-		catalog_value_get(catalog_value_get(description, "layout"), "columns");
-
-	for (size_t i = 0; i < catalog_value_count(targets); i++) {
-		const char *key, *target = catalog_value_text(catalog_value_at(targets, i, &key));
-
-		if (target != NULL && strcmp(target, "omit") != 0 &&
-		    text_in(choices, "columns", key)[0] == '\0' &&
-		    strcmp(target, text_in(choices, "shown", key)) != 0)
-			return catalog_value_count(catalog_value_get(choices, "shown")) > 0;
-	}
-	return false;
-}

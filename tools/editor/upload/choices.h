@@ -28,8 +28,4 @@ struct catalog_value *editor_choices_merge(const struct catalog_value *choices,
 struct catalog_value *editor_choices_filters(const struct catalog_value *description,
 					     const struct catalog_value *changes);
 
-/* Whether a column would be published otherwise than it was last shown, for example because an
- * answer has revealed that the file belongs to a saved source. */
-bool editor_choices_has_unseen(const struct catalog_value *description);
-
 #endif

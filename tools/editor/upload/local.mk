@@ -1,9 +1,7 @@
 libeditor_a_SOURCES += \
 	%D%/answers.c %D%/answers.h \
 	%D%/choices.c %D%/choices.h \
-	%D%/columns.c %D%/columns.h \
 	%D%/defaults.c %D%/defaults.h \
-	%D%/menus.c %D%/menus.h \
 	%D%/migration.c %D%/migration.h \
 	%D%/module.c %D%/module.h \
 	%D%/pass.c %D%/pass.h \

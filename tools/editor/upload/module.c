@@ -9,22 +9,17 @@
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
-#include "catalog/reader/core/target.h"
-#include "catalog/vocabulary/terms.h"
-#include "node/answer/brief.h"
-#include "node/http/page/terms.h"
-#include "node/source/layout/layout.h"
 #include "node/source/plan/on_request.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/draft/drafts.h"
 #include "tools/editor/form/attach.h"
 #include "tools/editor/form/saved.h"
-#include "tools/editor/http/form_choices.h"
 #include "tools/editor/http/request.h"
 #include "tools/editor/http/response.h"
+#include "tools/editor/review/columns.h"
+#include "tools/editor/review/values.h"
 #include "tools/editor/upload/answers.h"
 #include "tools/editor/upload/choices.h"
-#include "tools/editor/upload/columns.h"
 #include "tools/editor/upload/defaults.h"
 #include "tools/editor/draft/description.h"
 #include "tools/editor/upload/queue.h"
@@ -37,153 +32,16 @@
 /* The host and all tenants share the readers. */
 static struct editor_queue *queue;
 
-/* --- the access step -------------------------------------------------------------------------- */
-
-/* The step that gives a meaning to each value of a deciding column. */
-
-#define NAMED_MAX 4 /* datasets in each group of the result */
-
-struct meanings {
-	const struct catalog_value *description;
-	struct catalog_value *saved; /* {name: terms} */
-	const char *with_terms;      /* the key of the column that offers saved terms */
-	size_t count, asked;         /* the values so far, and the columns with a question */
-	bool is_all;
-};
-
-/* The answer that the form has for a map of terms.  purpose is that of the column, or "". */
-static const char *word_of(const struct catalog_value *terms, const char *purpose)
-{
-	const char *rule = catalog_value_text(
-		catalog_value_get(catalog_value_get(terms, "purposes"), purpose));
-
-	if (catalog_value_count(terms) == 1 && rule != NULL)
-		return rule[0] != '\0' ? rule : "unspecified";
-	if (catalog_value_count(terms) == 1 && catalog_value_get(terms, "personal_data") != NULL)
-		return catalog_value_get_bool(terms, "personal_data") ? "personal" : "impersonal";
-	return catalog_value_count(terms) == 2 && catalog_value_get(terms, "licence") != NULL &&
-			       strcmp(catalog_value_get_text(terms, "access"), "open") == 0
-		       ? "open"
-		       : "terms";
-}
-
-static void add_value(struct meanings *all, struct node_view *view,
-		      const struct catalog_value *value, const char *purpose)
-{
-	const struct catalog_value *terms = catalog_value_get(value, "terms");
-	struct node_view *options = node_view_list(view, "options");
-	const char *name, *selected = "", *word = catalog_value_get_text(value, "meaning");
-
-	for (size_t i = 0; i < catalog_value_count(all->saved); i++) {
-		struct node_view *option = node_view_map(options, NULL);
-
-		if (catalog_values_match(catalog_value_at(all->saved, i, &name), terms) &&
-		    selected[0] == '\0')
-			selected = name;
-		node_view_text(option, "value", name);
-		node_view_text(option, "label", name);
-		node_view_flag(option, "selected", selected == name);
-	}
-	node_view_copy(view, value, "value wording withdraws");
-	node_view_print(view, "index", "%zu", all->count++);
-	node_view_count(view, "rows", catalog_value_get_int(value, "rows", 0));
-	node_view_text(view, "saved", selected);
-	if (strcmp(word, "none") == 0 &&
-	    strcmp(catalog_value_get_text(value, "effect"), "request") == 0)
-		word = "request"; /* the text of the cell already says so */
-	node_view_text(view, "meaning",
-		       terms != NULL && selected[0] == '\0' ? word_of(terms, purpose) : word);
-}
-
-static void add_column(struct meanings *all, struct node_view *list,
-		       const struct catalog_value *column)
-{
-	const struct catalog_value *values = catalog_value_get(column, "values");
-	const char *key = catalog_value_get_text(column, "key");
-	const struct catalog_value *described = editor_description_column(all->description, key);
-	const char *target = catalog_value_get_text(described, "target");
-	const char *purpose = strncmp(target, "purpose.", 8) == 0 ? target + 8 : "";
-	bool is_yes_no = purpose[0] != '\0' || strcmp(target, "personal_data") == 0;
-	struct node_view *view = node_view_map(list, NULL);
-
-	if (catalog_value_get(catalog_value_get(all->description, "replacements"), key) != NULL)
-		return; /* its preselected target gives its values other meanings */
-	if (all->with_terms == NULL && !is_yes_no)
-		all->with_terms = key;
-	node_view_copy(view, column, "key name");
-	node_view_copy(view, described, "more_values");
-	if (catalog_value_get(catalog_value_get(all->description, "asked"), key) != NULL)
-		node_view_print(view, "asked", "%zu", all->asked++);
-	node_view_text(view, "purpose", purpose);
-	node_view_flag(view, "gives_terms", catalog_reader_target_gives_terms(target));
-	node_view_flag(view, "is_yes_no", is_yes_no);
-	node_view_flag(view, "offers_terms",
-		       all->with_terms == key && (catalog_value_count(all->saved) > 0 ||
-						  catalog_values_find(values, "meaning", "terms")));
-	list = node_view_list(view, "values");
-	for (size_t i = 0; i < catalog_value_count(values); i++) {
-		const struct catalog_value *value = catalog_value_at(values, i, NULL);
-
-		if (all->is_all || catalog_value_get_text(value, "meaning")[0] == '\0')
-			add_value(all, node_view_map(list, NULL), value, purpose);
-	}
-}
-
-/* Add the data of upload-meanings.html: all values, or only those without a meaning. */
-static void access_add(struct editor_request *request, const struct catalog_value *description,
-		       bool is_all)
-{
-	const struct catalog_value *deciding = catalog_value_get(description, "deciding");
-	static const char *const levels[] = {"open", "request", "none"};
-	const struct catalog_value *licence = NULL; /* of open rows */
-	struct meanings all = {description, editor_form_saved_terms(request), .is_all = is_all};
-	struct node_view *view = node_view_list(request->view, "deciding");
-
-	for (size_t i = 0; i < catalog_value_count(deciding); i++) {
-		const struct catalog_value *column = catalog_value_at(deciding, i, NULL);
-		const struct catalog_value *values = catalog_value_get(column, "values");
-
-		for (size_t k = 0; k < catalog_value_count(values); k++) {
-			const struct catalog_value *terms =
-				catalog_value_get(catalog_value_at(values, k, NULL), "terms");
-
-			if (node_layout_is_saved_terms(terms))
-				all.with_terms = catalog_value_get_text(column, "key");
-			else if (strcmp(word_of(terms, ""), "open") == 0 &&
-				 !catalog_values_contain(all.saved, terms))
-				licence = catalog_value_get(terms, "licence");
-		}
-	}
-	for (size_t i = 0; i < catalog_value_count(deciding); i++)
-		add_column(&all, view, catalog_value_at(deciding, i, NULL));
-	node_view_flag(request->view, "has_values", all.count > 0);
-	view = node_view_map(request->view, "words");
-	for (size_t i = 0; i < sizeof levels / sizeof *levels; i++)
-		node_page_label(&request->page, view, levels[i], node_terms_english(levels[i]));
-	view = node_view_map(request->view, "open_licence");
-	node_view_text(view, "current", catalog_value_text(licence));
-	editor_form_choices_add(&request->page, view, CATALOG_PROPERTY_LICENCE, licence);
-	catalog_value_free(all.saved);
-}
-
-/* Whether the page preselects the default "On request", which the draft does not have yet. */
-static bool proposes_request(const struct catalog_value *description)
-{
-	const struct catalog_value *choices = catalog_value_get(description, "choices");
-
-	return strcmp(catalog_value_get_text(catalog_value_get(description, "source"), "state"),
-		      "new") == 0 &&
-	       !node_on_request_is_default(choices) &&
-	       !catalog_value_get_bool(choices, "saw_request") &&
-	       node_on_request_is_proposed(description, description);
-}
+/* --- the page about access -------------------------------------------------------------------- */
 
 /* Add the data of upload-request.html. */
 static void access_add_default(struct node_view *view, const struct catalog_value *description)
 {
 	const struct catalog_value *source = catalog_value_get(description, "source");
 	const char *state = catalog_value_get_text(source, "state");
-	bool is_chosen = node_on_request_is_default(catalog_value_get(description, "choices"));
+	bool is_proposed = catalog_value_get_bool(description, "on_request");
+	bool is_chosen = is_proposed ||
+			 node_on_request_is_default(catalog_value_get(description, "choices"));
 
 	if (strcmp(state, "adopting") == 0 ||
 	    (!is_chosen && !node_on_request_is_offered(description)))
@@ -193,81 +51,11 @@ static void access_add_default(struct node_view *view, const struct catalog_valu
 		       strcmp(state, "saved") == 0 ? catalog_value_get_text(source, "name") : "");
 	node_view_text(view, "value", NODE_ON_REQUEST);
 	node_view_flag(view, "yields", node_on_request_yields(description, description));
-	node_view_flag(view, "is_proposed", proposes_request(description));
-	node_view_flag(view, "selected", is_chosen || proposes_request(description));
+	node_view_flag(view, "is_proposed", is_proposed);
+	node_view_flag(view, "selected", is_chosen);
 }
 
-/* The names of the groups are those of the levels of access, and these. */
-static const char *group_of(const struct editor_item *item, const struct catalog_value *use)
-{
-	const char *availability = catalog_value_get_text(use, "availability");
-
-	if ((item->flags & EDITOR_ITEM_UNDECIDED) != 0 || editor_item_may_be_renamed(item) ||
-	    (editor_item_is_left_out(item) && editor_item_waiting(item) != NODE_REASON_NONE))
-		return "waiting";
-	if (item->outcome > EDITOR_OUTCOME_UNCHANGED || editor_item_is_left_out(item))
-		return "unpublished";
-	if (strcmp(availability, "unspecified") != 0)
-		return availability;
-	return strcmp(catalog_value_get_text(use, "value"), "ask") == 0 ? "unclear" : "unstated";
-}
-
-/* Add the data of upload-access.html from a draft's plan to view, which may be NULL.  Returns
- * whether the page of data that is not open would become public. */
-static bool access_add_result(struct editor_request *request, const char *id, bool assumes_request,
-			      struct node_view *view)
-{
-	enum { GROUPS = 8 };
-	static const char *const names[GROUPS] = {"links",   "open",     "request", "none",
-						  "unclear", "unstated", "waiting", "unpublished"};
-	struct node_view *list = node_view_list(view, "result"), *groups[GROUPS], *titles[GROUPS];
-	struct editor_plan *plan = NULL;
-	struct editor_item item;
-	int64_t counts[GROUPS] = {0};
-
-	if (editor_drafts_plan(request->editor->drafts, id, &plan, &(struct node_error){0}) != 0)
-		return false;
-	for (size_t i = 0; i < GROUPS; i++)
-		titles[i] = node_view_list(groups[i] = node_view_map(list, NULL), "titles");
-	for (size_t cursor = 0; editor_plan_next(plan, &cursor, &item) == 0;) {
-		struct catalog_value *listing = NULL, *use;
-		const char *group;
-		bool warns;
-
-		if (editor_item_is_missing(&item) ||
-		    editor_item_decode(item.listing, &listing) != 0)
-			continue;
-		if (assumes_request && catalog_value_get(listing, "accessRights") == NULL)
-			catalog_map_text(&listing, "accessRights", NODE_ON_REQUEST);
-		use = listing != NULL ? node_brief_use(listing) : NULL;
-		group = group_of(&item, use);
-		warns = item.outcome != EDITOR_OUTCOME_UNCHANGED &&
-			catalog_value_get(listing, "landingPage") != NULL &&
-			catalog_one_of_words(group, "request none");
-		for (size_t i = 0; i < GROUPS; i++) {
-			if ((i == 0 ? !warns : strcmp(group, names[i]) != 0) ||
-			    counts[i]++ >= NAMED_MAX)
-				continue;
-			node_view_text(titles[i], NULL,
-				       item.title[0] != '\0' ? item.title : item.id);
-			if (counts[i] == 1 && !catalog_one_of_words(group, "waiting unpublished"))
-				(void)node_terms_add_use(&request->page, groups[i], use);
-		}
-		catalog_value_free(use);
-		catalog_value_free(listing);
-	}
-	for (size_t i = 0; i < GROUPS; i++) {
-		node_view_text(groups[i], "group", names[i]);
-		node_view_count(groups[i], "total", counts[i]);
-		node_view_count(groups[i], "others", counts[i] - NAMED_MAX);
-	}
-	editor_plan_close(plan);
-	return counts[0] > 0;
-}
-
-/* --- the rows step ---------------------------------------------------------------------------- */
-
-/* The step of a first upload that asks what one row is. */
+/* --- the question about rows ------------------------------------------------------------------ */
 
 #define SHOWN_COLUMNS 5
 #define SHOWN_ROWS    4
@@ -377,8 +165,6 @@ static int rows_describe_data(struct editor_request *request, const struct edito
 	(void)close(file); /* only read */
 	return r;
 }
-
-/* --- steps and routes ------------------------------------------------------------------------- */
 
 static struct editor_drafts *drafts_of(const struct editor_request *request)
 {
@@ -525,38 +311,33 @@ static bool has_columns(const struct upload *upload)
 	return catalog_value_count(catalog_value_get(upload->description, "columns")) > 0;
 }
 
-/* Whether the upload has the steps "rows", "columns" and "access".  Others have only "columns". */
+/* Whether the file is a table that no source has read before. */
 static bool is_first(const struct upload *upload)
 {
 	return upload->is_described && upload->draft.kind == EDITOR_DRAFT_UPLOAD &&
 	       catalog_value_get(upload->description, "rows") != NULL;
 }
 
-/* Go to the page that follows a reading.  next is a step, "review", or "" after an upload. "result"
- * is the review, unless new meanings give a warning.  "again" is the step "access" with a notice.
- */
+/* Whether nobody knows what one row is.  All other questions depend on that. */
+static bool asks_rows(const struct upload *upload)
+{
+	const struct catalog_value *layout = catalog_value_get(upload->description, "layout");
+
+	return is_first(upload) && (editor_description_asks(upload->description, "rows") ||
+				    catalog_value_get_text(layout, "rows")[0] == '\0');
+}
+
+/* Go to the page that follows a reading.  next is "columns", "review", or "" after an upload. */
 static int go_on(struct editor_request *request, const struct upload *upload, const char *next)
 {
-	const char *id = upload->draft.id;
+	bool needs_columns = strcmp(next, "columns") == 0 || asks_rows(upload) ||
+			     upload->draft.state == EDITOR_DRAFT_PREPARING ||
+			     (next[0] == '\0' && editor_columns_has_proposals(upload->description));
 
-	if (is_first(upload) && (next[0] == '\0' || strcmp(next, "rows") == 0 ||
-				 editor_description_asks(upload->description, "rows")))
-		next = "rows";
-	else if (upload->draft.state == EDITOR_DRAFT_PREPARING || strcmp(next, "rows") == 0 ||
-		 editor_choices_has_unseen(upload->description) ||
-		 (next[0] == '\0' && editor_columns_has_questions(upload->description)))
-		next = "columns";
-	else if (strcmp(next, "result") == 0 && access_add_result(request, id, false, NULL))
-		next = "again";
-	if (!is_editable(upload) || !catalog_one_of_words(next, "rows columns access again"))
-		return editor_response_redirect(request, NULL, "/drafts/%s", id);
-	if (strcmp(next, "again") == 0)
-		return editor_response_redirect(request, NULL,
-						"/drafts/%s/columns?step=access&again=yes", id);
-	return strcmp(next, "columns") == 0
-		       ? editor_response_redirect(request, NULL, "/drafts/%s/columns", id)
-		       : editor_response_redirect(request, NULL, "/drafts/%s/columns?step=%s", id,
-						  next);
+	return editor_response_redirect(request, NULL,
+					needs_columns && is_editable(upload) ? "/drafts/%s/columns"
+									     : "/drafts/%s",
+					upload->draft.id);
 }
 
 static int show_progress(struct editor_request *request,
@@ -602,32 +383,29 @@ static bool lacks_file(struct editor_request *request, const struct upload *uplo
 static int show_step(struct editor_request *request, const struct upload *upload, const char *step)
 {
 	const struct catalog_value *description = upload->is_described ? upload->description : NULL;
+	struct catalog_value *saved = editor_form_saved_terms(request);
 	const char *title =
 		has_columns(upload) ? NODE_WORDS("Check the columns") : NODE_WORDS("File settings");
 
-	if (is_first(upload) &&
-	    (strcmp(step, "rows") == 0 || editor_description_asks(description, "rows"))) {
+	if (asks_rows(upload) || (is_first(upload) && strcmp(step, "rows") == 0)) {
 		step = "rows";
 		title = NODE_WORDS("What is one row in this file?");
 	} else if (strcmp(step, "access") == 0 && catalog_value_get(description, "top") != NULL &&
 		   upload->draft.state != EDITOR_DRAFT_PREPARING) {
 		title = NODE_WORDS("Who can get the data?");
-		(void)access_add_result(request, upload->draft.id, proposes_request(description),
-					request->view);
 		access_add_default(request->view, description);
 	} else {
 		step = "columns";
 	}
 	node_view_text(request->view, "step", step);
-	node_view_flag(request->view, "is_repeated",
-		       editor_request_query(request, "again")[0] != '\0');
 	node_view_flag(request->view, "is_new_table", is_first(upload));
 	node_view_flag(request->view, "interrupted", !upload->is_described);
 	node_view_flag(request->view, "lacks_file",
 		       !upload->is_described && lacks_file(request, upload));
 	rows_add(request->view, description);
-	editor_columns_add(&request->page, description, upload->choices);
-	access_add(request, description, strcmp(step, "access") == 0);
+	(void)editor_columns_add(&request->page, description, upload->choices, false);
+	(void)editor_values_add(&request->page, description, saved, strcmp(step, "access") == 0);
+	catalog_value_free(saved);
 	editor_defaults_add(request, catalog_value_get(upload->choices, "defaults"));
 	return editor_response_page(request, "upload-columns", title);
 }
@@ -669,7 +447,7 @@ static int read_defaults(const struct editor_request *request, const struct uplo
 	if (editor_request_field(request, "defaults")[0] == '\0')
 		return 0;
 	defaults = editor_defaults_read(request, NULL);
-	if (proposes_request(upload->description) &&
+	if (catalog_value_get_bool(upload->description, "on_request") &&
 	    strcmp(editor_request_field(request, "step"), "access") == 0)
 		catalog_map_bool(changes, "saw_request", true);
 	if (defaults != NULL &&
@@ -696,7 +474,7 @@ static int apply(struct editor_request *request, const struct upload *upload,
 
 	catalog_value_free(merged);
 	catalog_value_free(filters);
-	/* Another kind of row or source needs new proposals, which the next step shows. */
+	/* Another kind of row or source needs new proposals, which the review shows. */
 	if (catalog_value_get(changes, "rows") != NULL ||
 	    catalog_value_get(changes, "source") != NULL) {
 		catalog_map_value(&choices, "shown", catalog_map_new());
@@ -738,35 +516,6 @@ static int apply(struct editor_request *request, const struct upload *upload,
 	return editor_queue_add(queue, drafts_of(request), upload->draft.id);
 }
 
-/* The step that the user asked for, unless the changes give something that has not been seen. */
-static const char *next_of(const struct editor_request *request, const struct upload *upload,
-			   const struct catalog_value *changes)
-{
-	const char *next = editor_request_field(request, "next");
-	const char *step = editor_request_field(request, "step");
-
-	if (changes_table(upload, changes) || catalog_value_get(changes, "encoding") != NULL ||
-	    catalog_value_get(changes, "source") != NULL ||
-	    (catalog_value_get(changes, "prefix") != NULL &&
-	     catalog_value_get_text(changes, "prefix")[0] == '\0'))
-		return "rows";
-	if (catalog_value_get_text(changes, "visibility")[0] != '\0')
-		return is_first(upload) ? "access" : "columns";
-	if (strcmp(step, "access") == 0 && catalog_value_get(changes, "holds") != NULL)
-		return strcmp(next, "review") == 0 ? "again" : step;
-	if (strcmp(step, "columns") == 0 && strcmp(next, "review") == 0 &&
-	    catalog_value_get(changes, "holds") != NULL)
-		return step; /* it asks about the values now */
-	if (catalog_one_of_words(next, "rows columns access"))
-		return next;
-	if (is_first(upload) && next[0] == '\0' && catalog_one_of_words(step, "rows columns") &&
-	    catalog_value_count(catalog_value_get(upload->description, "candidates")) > 0)
-		return "access";
-	if (catalog_value_get(changes, "meanings") != NULL)
-		return "result";
-	return upload->is_described ? "review" : "";
-}
-
 static int take_columns(struct editor_request *request)
 {
 	/* Two requests for one draft must not overwrite each other's changes. */
@@ -784,20 +533,24 @@ static int take_columns(struct editor_request *request)
 		r = read_defaults(request, &upload, &changes);
 	is_data = r == 0 && is_first(&upload) && catalog_value_get(changes, "columns") == NULL &&
 		  strcmp(catalog_value_get_text(changes, "rows"), "data") == 0 &&
-		  strcmp(next_of(request, &upload, changes), "rows") != 0;
+		  !changes_table(&upload, changes) &&
+		  catalog_value_get(changes, "encoding") == NULL &&
+		  catalog_value_get(changes, "source") == NULL;
 	if (is_data)
 		r = rows_describe_data(request, &upload.draft, upload.description);
 	/* Without a change, the plan stays, and the user does not become an author. */
 	else if (r == 0 && is_editable(&upload) &&
 		 (upload.is_described || !lacks_file(request, &upload)) &&
 		 (catalog_value_count(changes) > 0 || !upload.is_described ||
-		  upload.draft.state == EDITOR_DRAFT_PREPARING ||
-		  editor_choices_has_unseen(upload.description)))
+		  upload.draft.state == EDITOR_DRAFT_PREPARING))
 		r = apply(request, &upload, changes);
 	pthread_mutex_unlock(&mutex);
 	if (r == 0 && !is_data)
-		r = editor_response_redirect(request, NULL, "/drafts/%s/reading?next=%s",
-					     upload.draft.id, next_of(request, &upload, changes));
+		r = editor_response_redirect(
+			request, NULL, "/drafts/%s/reading?next=%s", upload.draft.id,
+			upload.is_described && catalog_value_get(changes, "source") == NULL
+				? "review"
+				: "");
 	catalog_value_free(saved);
 	catalog_value_free(changes);
 	close_upload(&upload);

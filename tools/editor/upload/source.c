@@ -9,6 +9,7 @@
 #include "catalog/base/values.h"
 #include "node/source/layout/encoding.h"
 #include "node/source/layout/layout.h"
+#include "node/source/plan/on_request.h"
 #include "node/source/plan/plan.h"
 #include "node/source/plan/renamed.h"
 #include "node/source/plan/shape.h"
@@ -609,6 +610,22 @@ static void check_forgotten(const struct search *search, const struct catalog_va
 	catalog_value_free(completed);
 }
 
+/* Offer a new price list on request, until the user has chosen its access.  The plan then has this
+ * default, so the review shows it. */
+static void propose_request(const struct search *search, struct catalog_value **findings,
+			    struct catalog_value **settings)
+{
+	if (search->found != NULL || search->fixed != NULL ||
+	    catalog_value_get(*findings, "rows") == NULL ||
+	    node_on_request_is_default(search->choices) ||
+	    catalog_value_get_bool(search->choices, "saw_request") ||
+	    !node_on_request_is_proposed(*findings, search->pass->description))
+		return;
+	node_plan_answers_put(settings, "defaults", "accessRights",
+			      catalog_value_new_string(NODE_ON_REQUEST));
+	catalog_map_bool(findings, "on_request", true);
+}
+
 static int conclude(struct search *search, struct catalog_value **findings,
 		    struct catalog_value **ret_settings)
 {
@@ -626,6 +643,7 @@ static int conclude(struct search *search, struct catalog_value **findings,
 		catalog_map_value(&settings, "portal", catalog_value_clone(portal));
 	if (r == 0) {
 		search->pass->failure = 0;
+		propose_request(search, findings, &settings);
 		catalog_map_value(&settings, "layout",
 				  catalog_value_clone(catalog_value_get(*findings, "layout")));
 		r = complete(search, &settings);

@@ -1,4 +1,4 @@
-#include "tools/editor/upload/columns.h"
+#include "tools/editor/review/columns.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -16,14 +16,12 @@
 #include "node/source/plan/plan.h"
 #include "tools/editor/http/form_choices.h"
 #include "tools/editor/draft/description.h"
-#include "tools/editor/upload/menus.h"
+#include "tools/editor/review/menus.h"
 
 #define KEY_BYTES    (CATALOG_HEADING_BYTES_MAX + 1)
 #define VALUES_SHOWN 12
 
 /* --- data contracts --------------------------------------------------------------------------- */
-
-/* The tables and columns of data contracts on the Columns page. */
 
 static bool is_new(const struct catalog_value *description, const struct catalog_value *column)
 {
@@ -94,7 +92,7 @@ static bool schema_add(struct node_view *parent, const struct catalog_value *des
 	return tables != NULL;
 }
 
-/* --- the Columns page ------------------------------------------------------------------------- */
+/* --- columns of tables ------------------------------------------------------------------------ */
 
 static const char *key_of(const struct catalog_value *column, char room[KEY_BYTES])
 {
@@ -115,6 +113,7 @@ struct table {
 	struct catalog_value *counts; /* of the columns with each key */
 	bool is_refused;              /* for lack of a title column */
 	bool is_update;               /* of a saved source */
+	bool is_review;
 };
 
 static void add_languages(struct node_page *page, struct node_view *parent,
@@ -157,16 +156,6 @@ static const char *doubt_of(const struct catalog_value *description,
 		       : mark;
 }
 
-static size_t count_doubts(const struct catalog_value *description)
-{
-	const struct catalog_value *columns = catalog_value_get(description, "columns");
-	size_t count = 0;
-
-	for (size_t i = 0; i < catalog_value_count(columns); i++)
-		count += doubt_of(description, catalog_value_at(columns, i, NULL))[0] != '\0';
-	return count;
-}
-
 static bool is_update(const struct catalog_value *description)
 {
 	return strcmp(catalog_value_get_text(catalog_value_get(description, "source"), "state"),
@@ -178,14 +167,18 @@ static bool has(const struct catalog_value *description, const char *list)
 	return catalog_value_count(catalog_value_get(description, list)) > 0;
 }
 
-bool editor_columns_has_questions(const struct catalog_value *description)
+bool editor_columns_has_proposals(const struct catalog_value *description)
 {
-	return catalog_value_get_count(description, "unclear") > 0 ||
-	       catalog_value_get_bool(description, "new_encoding") ||
-	       (has(description, "columns") &&
-		(!is_update(description) || count_doubts(description) > 0 ||
-		 has(description, "gone") || has(description, "asked") ||
-		 editor_description_asks(description, "value") || has(description, "new_sheets")));
+	const struct catalog_value *columns = catalog_value_get(description, "columns");
+
+	for (size_t i = 0; i < catalog_value_count(columns); i++) {
+		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
+
+		if (catalog_value_get(column, "grant") != NULL &&
+		    (!is_update(description) || is_new(description, column)))
+			return true;
+	}
+	return has(description, "replacements");
 }
 
 /* After a problem, the description has the reader's guesses, but the layout is what applies. */
@@ -201,22 +194,50 @@ static const char *target_of(const struct table *table, const struct catalog_val
 	return room;
 }
 
-/* The group in which the page shows a column; see upload-picks.html. */
+/* Whether a doubt needs an answer.  The review shows the other guesses in its sample. */
+static bool is_question(const struct table *table, const char *doubt)
+{
+	if (strcmp(doubt, "price") == 0)
+		return table->is_review && !node_layout_gives(table->layout, "fee");
+	return catalog_one_of_words(doubt, "renamed asked new filled");
+}
+
+/* The group in which a page shows a column. */
 static const char *place_of(const struct table *table, const struct catalog_value *column)
 {
 	char room[KEY_BYTES];
 	const char *doubt = doubt_of(table->description, column),
 		   *target = target_of(table, column, room);
-	bool is_omitted = strcmp(target, "omit") == 0;
 
-	if (is_omitted && !table->is_update && catalog_value_get_bool(column, "names") &&
-	    strcmp(doubt, "asked") != 0 && has(column, "samples"))
-		return "private";
-	if (doubt[0] != '\0')
+	if (is_question(table, doubt))
 		return "doubtful";
 	if (!has(column, "samples") && strcmp(target, "title") != 0)
 		return "none";
-	return is_omitted ? "private" : "public";
+	return strcmp(target, "omit") == 0 ? "private" : "public";
+}
+
+/* Why an omitted column is not published; review-private.html has a sentence for each reason. */
+static const char *reason_of(const struct table *table, const struct catalog_value *column,
+			     const char *key)
+{
+	const char *doubt = doubt_of(table->description, column);
+
+	if (is_question(table, doubt))
+		return "waiting";
+	if (editor_description_find(table->description, "deciding", "key", key) != NULL ||
+	    catalog_value_get_bool(column, "gives_access"))
+		return "decides";
+	if (catalog_value_get_text(table->chosen, key)[0] != '\0')
+		return "chosen";
+	if (table->is_update)
+		return "saved";
+	if (catalog_value_get_bool(column, "hidden"))
+		return "hidden";
+	if (catalog_value_get_bool(column, "names"))
+		return "names";
+	if (strcmp(doubt, "price") == 0)
+		return "amount";
+	return catalog_value_get_bool(column, "internal") ? "internal" : "unknown";
 }
 
 /* Show the values of a column that decides, or could. */
@@ -253,6 +274,17 @@ static void add_choice(const struct table *table, struct node_view *view, const 
 	node_view_flag(view, "shared", catalog_value_get_count(table->counts, key) > 1);
 }
 
+static bool has_links(const struct catalog_value *samples)
+{
+	for (size_t i = 0; i < catalog_value_count(samples); i++) {
+		const char *text = catalog_value_text(catalog_value_at(samples, i, NULL));
+
+		if (text != NULL && (strstr(text, "://") != NULL || strstr(text, "www.") != NULL))
+			return true;
+	}
+	return false;
+}
+
 static void add_column(const struct table *table, struct node_view *view,
 		       const struct catalog_value *column, size_t i)
 {
@@ -266,10 +298,14 @@ static void add_column(const struct table *table, struct node_view *view,
 	const char *likely = catalog_value_get_text(column, "recognised");
 	bool decides = editor_description_find(table->description, "deciding", "key", key) != NULL;
 	struct node_view *list;
-	size_t len = strcmp(replaced, "visibility") != 0 ? strcspn(replaced, "@") : 0;
+	size_t len = !table->is_review && strcmp(replaced, "visibility") != 0
+			     ? strcspn(replaced, "@")
+			     : 0;
 	struct catalog_value *language =
 		replaced[len] == '@' ? catalog_value_new_string(replaced + len + 1) : NULL;
-	bool is_open = catalog_one_of_words(doubt, "filled asked") && strcmp(target, "omit") == 0;
+	bool is_open = strcmp(target, "omit") == 0 &&
+		       (table->is_review ? is_question(table, doubt)
+					 : catalog_one_of_words(doubt, "filled asked"));
 
 	node_view_copy(view, column, "name sheet order hidden names more_values");
 	node_view_print(view, "index", "%zu", i);
@@ -296,6 +332,15 @@ static void add_column(const struct table *table, struct node_view *view,
 	node_view_text(view, "doubt", doubt);
 	node_view_text(view, "asks", question_of(table->description, key));
 	node_view_text(view, "place", place_of(table, column));
+	node_view_text(view, "reason",
+		       strcmp(target, "omit") == 0 ? reason_of(table, column, key) : "");
+	node_view_flag(view, "asks_price",
+		       strcmp(doubt, "price") == 0 && is_question(table, doubt));
+	node_view_flag(view, "has_downloads",
+		       strncmp(target, "distribution.", strlen("distribution.")) == 0 &&
+			       has_links(samples));
+	node_view_flag(view, "has_unused_links",
+		       catalog_one_of_words(target, "omit extra") && has_links(samples));
 	node_view_flag(view, "decides", decides);
 	node_view_flag(view, "gives_access",
 		       decides || catalog_value_get_bool(column, "gives_access"));
@@ -346,8 +391,9 @@ static bool proposes_title(const struct table *table, const struct catalog_value
 	return has_title;
 }
 
-static void add_columns(struct node_page *page, const struct catalog_value *description,
-			const struct catalog_value *choices)
+/* Returns the number of questions. */
+static size_t add_columns(struct node_page *page, const struct catalog_value *description,
+			  const struct catalog_value *choices, bool is_review)
 {
 	const struct catalog_value *columns = catalog_value_get(description, "columns");
 	struct table table = {
@@ -359,10 +405,12 @@ static void add_columns(struct node_page *page, const struct catalog_value *desc
 		.replacements = catalog_value_get(description, "replacements"),
 		.counts = catalog_value_new_map(),
 		.is_refused = strcmp(catalog_value_get_text(description, "problem"), "title") == 0,
-		.is_update = is_update(description)};
+		.is_update = is_update(description),
+		.is_review = is_review};
 	struct catalog_value *places = catalog_map_new();
 	struct node_view *list = node_view_list(page->view, "columns");
 	char room[KEY_BYTES];
+	size_t questions;
 
 	for (size_t i = 0; i < catalog_value_count(columns); i++) {
 		const char *key = key_of(catalog_value_at(columns, i, NULL), room);
@@ -383,11 +431,17 @@ static void add_columns(struct node_page *page, const struct catalog_value *desc
 	node_view_count(list, "doubtful", catalog_value_get_int(places, "doubtful", 0));
 	node_view_count(list, "private", catalog_value_get_int(places, "private", 0));
 	node_view_count(list, "public", catalog_value_get_int(places, "public", 0));
+	node_view_flag(list, "omitted",
+		       catalog_value_get(places, "private") != NULL ||
+			       catalog_value_get(places, "doubtful") != NULL);
+	node_view_count(list, "empty", catalog_value_get_int(places, "none", 0));
+	questions = catalog_value_get_count(places, "doubtful");
 	editor_menus_add_properties(page, page->view);
 	if (table.counts == NULL || places == NULL)
 		node_view_fail(page->view);
 	catalog_value_free(table.counts);
 	catalog_value_free(places);
+	return questions;
 }
 
 /* Whether a column without known gaps gives licences. */
@@ -491,6 +545,7 @@ static void add_sheets(struct node_view *settings, const struct catalog_value *d
 	const char *one = catalog_value_get_text(
 		catalog_value_get(layout, "sheet") != NULL ? layout : description, "sheet");
 	struct node_view *list = node_view_list(settings, "sheets");
+	struct node_view *unread = node_view_list(settings, "unread_sheets");
 
 	node_view_flag(settings, "has_other_sheets", catalog_value_count(sheets) > 1);
 	node_view_flag(settings, "has_several", several != NULL || strcmp(one, "all") == 0);
@@ -503,11 +558,14 @@ static void add_sheets(struct node_view *settings, const struct catalog_value *d
 		node_view_flag(view, "selected",
 			       several != NULL ? catalog_values_contain_text(several, name)
 					       : strcmp(name, one) == 0);
+		if (catalog_value_count(sheets) > 1 &&
+		    editor_description_find(description, "columns", "sheet", name) == NULL)
+			node_view_text(unread, NULL, name);
 	}
 }
 
-void editor_columns_add(struct node_page *page, const struct catalog_value *description,
-			const struct catalog_value *choices)
+size_t editor_columns_add(struct node_page *page, const struct catalog_value *description,
+			  const struct catalog_value *choices, bool is_review)
 {
 	const struct catalog_value *layout = catalog_value_get(description, "layout");
 	const char *problem = catalog_value_get_text(description, "problem");
@@ -541,8 +599,12 @@ void editor_columns_add(struct node_page *page, const struct catalog_value *desc
 	node_view_flag(settings, "has_encoding",
 		       catalog_value_get(description, "encoding") != NULL ||
 			       catalog_value_get(choices, "encoding") != NULL);
+	node_view_flag(page->view, "folds_columns",
+		       is_update(description) && strcmp(problem, "title") != 0 &&
+			       (problem[0] != '\0' || editor_columns_has_proposals(description)));
 	node_view_flag(page->view, "opens_settings",
-		       has(description, "new_sheets") || !has(description, "columns"));
+		       catalog_value_count(catalog_value_get(description, "sheets")) > 1 ||
+			       !has(description, "columns"));
 	node_view_flag(page->view, "retries",
 		       problem[0] != '\0' &&
 			       !catalog_one_of_words(problem, "title missing undecided"));
@@ -554,6 +616,5 @@ void editor_columns_add(struct node_page *page, const struct catalog_value *desc
 			? catalog_value_get_text(choices, "encoding")
 			: catalog_value_get_text(description, "proposed_encoding"));
 	add_sheets(settings, description, layout);
-	if (!is_contract)
-		add_columns(page, description, choices);
+	return is_contract ? 0 : add_columns(page, description, choices, is_review);
 }

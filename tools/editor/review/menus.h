@@ -1,6 +1,6 @@
-/* tools/editor/upload/menus.h - the values that the menus of the columns page offer. */
-#ifndef TOOLS_EDITOR_UPLOAD_MENUS_H
-#define TOOLS_EDITOR_UPLOAD_MENUS_H
+/* tools/editor/review/menus.h - the values that the menus of the columns page offer. */
+#ifndef TOOLS_EDITOR_REVIEW_MENUS_H
+#define TOOLS_EDITOR_REVIEW_MENUS_H
 
 #include "node/http/page/page.h"
 

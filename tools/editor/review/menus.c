@@ -1,4 +1,4 @@
-#include "tools/editor/upload/menus.h"
+#include "tools/editor/review/menus.h"
 
 #include <string.h>
 
