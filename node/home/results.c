@@ -40,9 +40,24 @@ static int open_file(const char *dir, const char *name, int flags)
 
 /* --- jobs ------------------------------------------------------------------------------------ */
 
+/* Each run shares a lock on the first byte.  The lock on the second lets one run at a time change
+ * the mark, or two that end together would each leave it for the other. */
+enum { RUN_BYTE, MARK_BYTE };
+
+static int lock_byte(int fd, off_t byte, short type)
+{
+	struct flock lock = {.l_type = type, .l_start = byte, .l_len = 1};
+	int r;
+
+	do
+		r = fcntl(fd, F_OFD_SETLKW, &lock);
+	while (r != 0 && errno == EINTR);
+	return r;
+}
+
 static bool has_other_run(int fd)
 {
-	struct flock lock = {.l_type = F_WRLCK};
+	struct flock lock = {.l_type = F_WRLCK, .l_start = RUN_BYTE, .l_len = 1};
 
 	return fcntl(fd, F_OFD_GETLK, &lock) == 0 && lock.l_type != F_UNLCK;
 }
@@ -139,15 +154,17 @@ void node_results_read(const char *dir, const char *name, struct node_result *re
 
 int node_results_begin(const char *dir, const char *name)
 {
-	struct flock lock = {.l_type = F_RDLCK};
 	struct node_result result;
 	int fd;
 
 	node_results_read(dir, name, &result);
 	fd = open_file(dir, name, O_RDWR | O_CREAT);
 	/* Without a lock, the mark would make every running job look killed. */
-	if (fd >= 0 && fcntl(fd, F_OFD_SETLK, &lock) == 0)
+	if (fd < 0 || lock_byte(fd, MARK_BYTE, F_WRLCK) != 0)
+		return fd;
+	if (lock_byte(fd, RUN_BYTE, F_RDLCK) == 0)
 		(void)save(fd, &result, true, false); /* the end reports an error */
+	(void)lock_byte(fd, MARK_BYTE, F_UNLCK);      /* or the end releases it */
 	return fd;
 }
 
@@ -156,7 +173,8 @@ int node_results_end(int fd, const char *failure, const char *kind)
 	struct node_result result;
 	int r;
 
-	(void)load(fd, &result); /* the mark is ours */
+	(void)lock_byte(fd, MARK_BYTE, F_WRLCK); /* the result is saved without it too */
+	(void)load(fd, &result);                 /* the mark is ours */
 	if (failure != NULL) {
 		result.time_s = time(NULL);
 		result.success_s = failure[0] == '\0' ? result.time_s : result.success_s;
@@ -164,7 +182,7 @@ int node_results_end(int fd, const char *failure, const char *kind)
 		(void)node_error_classify(&result.failure, -EIO, kind, "");
 	}
 	r = save(fd, &result, has_other_run(fd), failure != NULL && failure[0] == '\0');
-	(void)close(fd); /* it is synchronised */
+	(void)close(fd); /* it is synchronised, and both locks end together */
 	return r;
 }
 

@@ -86,3 +86,11 @@ fedcat restore "$(dir uni)" --dir founder >out || fail "not restored: $(cat out)
 
 echo nonsense >kept/charter
 ! fedcat restore kept --dir second 2>err || fail "restored a damaged backup"
+
+# Two backups that end together leave no mark of a killed run.
+for round in 1 2 3 4 5 6; do
+	fedcat backup one --keep 1 --dir "$(dir uni)" >/dev/null 2>&1 &
+	fedcat backup other --keep 1 --dir "$(dir uni)" >/dev/null 2>&1 || : # it may be refused as busy
+	wait $! || :
+	grep -q '"running":false' "$(dir uni)/backup.result" || fail "round $round: $(cat "$(dir uni)/backup.result")"
+done
