@@ -9,7 +9,7 @@ EXTRA_DIST += .dockerignore %D%/container/Containerfile %D%/container/compose.ya
 	%D%/container/backup-nightly %D%/container/harvest-when-ready %D%/container/links-weekly \
 	%D%/container/setup-member %D%/container/member/Caddyfile %D%/container/member/compose.yaml \
 	%D%/container/member/env.example %D%/container/relay-files %D%/container/audit-weekly %D%/container/chart \
-	%D%/container/check-volume %D%/container/fedcat-demo %D%/container/prepare-volume \
+	%D%/container/check-volume %D%/container/fedcat-demo %D%/container/prepare-volume %D%/container/member/retire \
 	%D%/container/member/proxy.env %D%/container/member/semantic.yaml %D%/make-model %D%/fetch-model
 EXTRA_DIST += %D%/package debian/changelog debian/control debian/copyright debian/docs debian/examples debian/postinst \
 	debian/postrm debian/rules debian/source/format debian/clean debian/fedcat-doc.doc-base debian/fedcat-doc.install \

@@ -163,8 +163,11 @@ def test_backups_continue(federation: Federation) -> None:
     assert "can be restored" in host.run(f"{OFFSITE} try") and NEW_DATA in host.run(f"{OFFSITE} sheet")
     assert health(host).startswith("ok"), health(host)
     print(host.run(f"{FEDCAT} doctor"))
-    federation.old_host.run(DELETE)
-    assert not federation.old_host.run("find . /var/lib/docker/volumes -name custody.key -o -name '*.tar'")
+    old = federation.old_host
+    old.run("docker compose run --rm --no-deps --entrypoint rm backup -f council-spare.key; rm -f council-spare.key")
+    print(old.run(DELETE, b"doctor passes\n"))
+    assert not old.run("find . /var/lib/docker/volumes -name custody.key -o -name '*.tar' -o -name .env "
+                       "-o -name backup-secret -o -name passphrase -o -name mail-password")
 
 
 run_scenario(None)
