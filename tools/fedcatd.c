@@ -16,6 +16,8 @@
 #include "node/daemon/daemon.h"
 #include "node/daemon/join.h"
 #include "node/home/config_file.h"
+#include "node/health/advice.h"
+#include "node/home/results.h"
 #include "node/home/sigbus.h"
 #include "tools/command/manual.h"
 #include "tools/command/publish/harvest_check.h"
@@ -127,6 +129,17 @@ static void explain_image(const struct node_config *config)
 			     (char *)NULL); /* only the image has it */
 }
 
+/* A restart does not repair the store, so the log must name the remedy. */
+static void explain_damage(const struct node_config *config, const struct node_error *error)
+{
+	if (node_error_is(error, NODE_ERROR_STORE_DAMAGED) ||
+	    node_results_store(config->dir, &(struct node_error){0}) != NODE_RESULTS_INTACT)
+		fprintf(stderr, "fedcatd: %s\n",
+			NODE_ADVICE("the store is damaged; check the disk, stop all services, and "
+				    "restore the newest backup with 'fedcat restore BACKUP --yes'; "
+				    "see docs/reference/troubleshooting.md#damaged-store"));
+}
+
 int main(int argc, char **argv)
 {
 	struct node_reload_source source;
@@ -172,6 +185,7 @@ int main(int argc, char **argv)
 		return check(&config);
 	if (node_daemon_run(&config, &source, &error) != 0) {
 		fprintf(stderr, "fedcatd: %s\n", error.text);
+		explain_damage(&config, &error);
 		explain_image(&config);
 		return EXIT_FAILURE;
 	}

@@ -339,6 +339,8 @@ static int open_all(const struct node_config *config, const struct node_home_sec
 	node_crash_watch(dir, log, (int64_t)time(NULL));
 	node_results_watch_store(dir);
 	r = node_datadir_store(dir, &home->store, ret_error);
+	if (r == -EBADMSG || r == -EIO)
+		return node_error_classify(ret_error, r, NODE_ERROR_STORE_DAMAGED, "");
 	if (r == 0)
 		catalog_store_search_later(home->store, later_of(config));
 	if (r == 0) /* an option overrides the file */

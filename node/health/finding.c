@@ -40,6 +40,7 @@ static const struct node_finding_row rows[NODE_CHECK_SERVICES + 1] = {
 	[NODE_CHECK_FILES] = {"files", "files", NODE_FINDING_ADVICE, false},
 	[NODE_CHECK_RECORDS] = {"records", "backup", NODE_FINDING_DEGRADED, false},
 	[NODE_CHECK_CONFIG] = {"config", "config", NODE_FINDING_ADVICE, true},
+	[NODE_CHECK_SETUP] = {"setup", "config", NODE_FINDING_DEGRADED, false},
 	[NODE_CHECK_LOG_LEVEL] = {"log-level", "config", NODE_FINDING_ADVICE, false},
 	[NODE_CHECK_CONTACT] = {"contact", "contact", NODE_FINDING_ADVICE, false},
 	[NODE_CHECK_ADDRESS] = {"address", "address", NODE_FINDING_ADVICE, false},

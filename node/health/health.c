@@ -1,12 +1,14 @@
 #include "node/health/health.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
 #include <time.h>
+#include <unistd.h>
 
 #include "catalog/base/value_get.h"
 #include "node/crash.h"
@@ -23,6 +25,19 @@
 #define DAMAGED_BYTES_MAX ((size_t)64 * 1024 * 1024)
 #define NAMED_MAX         3
 #define FREE_SPACE        "Free some disk space, or move the node directory to a larger disk."
+
+/* An unnamed file leaves nothing behind.  If this user or file system cannot create one, the count
+ * of inodes decides; it is 0 on file systems without a limit. */
+static bool can_create_file(const char *dir, const struct statvfs *disk)
+{
+	int fd = open(dir, O_TMPFILE | O_WRONLY | O_CLOEXEC, 0600);
+
+	if (fd < 0)
+		return errno != ENOSPC && errno != EDQUOT &&
+		       (disk->f_files == 0 || disk->f_favail > 0);
+	(void)close(fd); /* nothing was written */
+	return true;
+}
 
 static void check_disk(const char *dir, struct node_finding *findings)
 {
@@ -47,6 +62,13 @@ static void check_disk(const char *dir, struct node_finding *findings)
 					    ? "%s free on the disk of %s: the disk is full"
 					    : "only %s free on the disk of %s; free some space",
 				    text, dir);
+	else if (!can_create_file(dir, &disk))
+		node_finding_advise(
+			findings, NODE_CHECK_DISK, NODE_FINDING_UNHEALTHY,
+			"Check 'df -i' and any quota, and delete files that you do not need.",
+			"no file can be created in %s: there are no free inodes, or a "
+			"quota was reached",
+			dir);
 	else if (free_bytes < NODE_HEALTH_DISK_WORSE)
 		node_finding_advise(findings, NODE_CHECK_DISK, NODE_FINDING_DEGRADED, FREE_SPACE,
 				    "%s free on the disk of %s", text, dir);

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/resource.h>
+#include <sys/stat.h>
 #include <sys/timex.h>
 #include <unistd.h>
 
@@ -82,6 +83,21 @@ static void check_settings(struct node_health *health)
 			"Run 'fedcat setup --contact EMAIL', or add operator-contact = EMAIL to "
 			"the configuration file.",
 			"this node is public, but readers have no address for legal complaints");
+}
+
+/* tools/setup/full_disk.sh sets the size of this file. */
+static void check_unapplied(struct node_health *health)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+	struct stat file;
+
+	if (node_datadir_path(health->dir, "setup-unapplied", path, NULL) == 0 &&
+	    stat(path, &file) == 0 && file.st_size > 0)
+		node_finding_advise(health->findings, NODE_CHECK_SETUP, NODE_FINDING_DEGRADED,
+				    "Free some disk space, then run 'docker compose down' and "
+				    "'docker compose up -d'.",
+				    "a change in .env is not applied, because the setup could not "
+				    "save it");
 }
 
 static void check_address(struct node_health *health)
@@ -254,6 +270,7 @@ void node_setup_check(struct node_health *health)
 	check_time_sync(health->findings);
 	check_limits(health);
 	check_settings(health);
+	check_unapplied(health);
 	check_address(health);
 	check_spare_key(health->dir, "council-spare.key", health->findings);
 	check_spare_key(health->dir, "../council-spare.key", health->findings);

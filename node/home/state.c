@@ -168,6 +168,7 @@ const struct node_state node_state_table[] = {
 	ROW("replaced-*", SECRET, PLAIN, TREE | OMITTED, "the node that a restore replaced"),
 	ROW("editor-view", RUNTIME, PLAIN, TREE | EDITOR, ""),
 	ROW("proxy-sites", RUNTIME, PLAIN, TREE, ""),
+	ROW("setup-unapplied", RUNTIME, PLAIN, 0, ""),
 	ROW("lock", RUNTIME, PLAIN, 0, ""),
 	ROW("control.sock", RUNTIME, PLAIN, 0, ""),
 	ROW("crashes", RUNTIME, PLAIN, 0, ""),

@@ -88,13 +88,26 @@ move_file() {
 
 # write_file FILE MODE: replace FILE atomically with standard input.
 write_file() {
+	local draft=${1%/*}/.fedcat-setup
 	if is_given dry-run; then return; fi
+	[[ -z $may_postpone ]] || keep_previous "$1" || fail failed "cannot write $1"
 	# shellcheck disable=SC2016 # for the inner shell
-	on_file "$1" sh -c 'umask 077 && cat >"$1" && chmod "$2" "$1"' sh "${1%/*}/.fedcat-setup" "$2" &&
-		move_file "${1%/*}/.fedcat-setup" "$1" || fail failed "cannot write $1"
+	on_file "$1" sh -c 'umask 077 && cat >"$1" && chmod "$2" "$1"' sh "$draft" "$2" && move_file "$draft" "$1" && return
+	on_file "$1" rm -f "$draft" || :
+	fail failed "cannot write $1"
 }
 
+# has_secret FILE: whether the file already has standard input, and the mode and owner that write_file would give it.
+has_secret() {
+	[[ -f $1 && ! -L $1 && $(stat -c %a:%u "$1") == "600:$(on_file "$1" id -u)" ]] && on_file "$1" cmp -s - "$1"
+}
+
+# copy_file FROM TO: a pipe can be read only once, so it is not compared.
 copy_file() {
+	if [[ -f $1 ]] && has_secret "$2" <"$1"; then
+		echo "Keep $2 (up to date)"
+		return
+	fi
 	echo "Copy $1 to $2"
 	is_given dry-run || write_file "$2" 600 <"$1"
 }

@@ -11,7 +11,7 @@ FIRST_CHECK_SECONDS_MAX=120
 declare -A variable_of=() # for each option that came from a variable
 declare -A enforced=()    # the options that also apply to an edited file
 declare -A direct=()      # "node NAME" or "editor NAME", with the value of its variable FEDCAT_...
-env_text='' old_env_text='' is_first_start=''
+env_text='' old_env_text='' is_first_start='' has_own_options=''
 old_admin='' # the value of ADMIN before it was changed
 
 is_in_compose() { [[ -v SETUP_IN_COMPOSE ]]; }
@@ -146,7 +146,10 @@ read_variables() {
 	local name home=${FEDCAT_DIR:-$SERVICE_DIR}
 	[[ ! -r $home/container/env ]] || old_env_text=$(<"$home/container/env")
 	[[ -e $home/charter ]] || is_first_start=yes
-	for name in "${!given[@]}"; do enforced[$name]=yes; done
+	for name in "${!given[@]}"; do
+		enforced[$name]=yes
+		[[ $name == @(no-services|yes|dir) ]] || has_own_options=yes
+	done
 	read_table
 	read_direct_settings
 	[[ ${value[join]:+x}${value[create]:+x} == x || -z $is_first_start${value[join]-}${value[create]-} ]] ||
@@ -202,7 +205,7 @@ PASSPHRASE_FILE in .env"
 # update_file FILE TEXT: an existing node also starts with a full disk.
 update_file() {
 	if is_given dry-run || [[ -r $1 && $(<"$1") == "$2" ]]; then return; fi
-	(mkdir -p "${1%/*}" && write_file "$1" 644 <<<"$2") || :
+	(may_postpone='' && mkdir -p "${1%/*}" && write_file "$1" 644 <<<"$2") || is_incomplete=yes
 }
 
 # Print a site for each old name of the portal and each member's domain, for the Caddyfile.  Caddy refuses an address that
@@ -359,6 +362,7 @@ check_compose() {
 	check_restored_settings
 	check_passphrase
 	check_first_repository
+	allow_postponing
 	retire_old_admin
 }
 
@@ -369,4 +373,5 @@ finish_compose() {
 	update_file "$dir/proxy-sites/members.caddy" "$(render_sites)"
 	prepare-volume
 	check_repository
+	record_outcome
 }

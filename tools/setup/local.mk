@@ -6,7 +6,7 @@ SETUP_TEMPLATES = %D%/templates/node %D%/templates/editor %D%/templates/caddy-si
 	%D%/templates/nginx-site %D%/templates/nginx-route %D%/templates/nginx-redirect catalog/data/tables/countries.txt
 SETUP_FILES = tools/generate/setup.awk %D%/main.sh %D%/actions.sh %D%/options.sh %D%/proxy.sh \
 	%D%/questions.sh %D%/move.sh %D%/offsite.sh $(SETUP_TEMPLATES)
-SETUP_FILES += %D%/translation.sh %D%/compose.sh %D%/render.sh
+SETUP_FILES += %D%/translation.sh %D%/compose.sh %D%/render.sh %D%/full_disk.sh
 SETUP_TEMPLATES += %D%/templates/variables
 OFFSITE_TEMPLATES = %D%/offsite/templates/sheet %D%/offsite/templates/package %D%/offsite/templates/compose \
 	%D%/offsite/templates/chart

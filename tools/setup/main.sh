@@ -26,6 +26,7 @@ dir='' site='' password='' has_asked='' link='' request='' is_unsent='' takes_ap
 . tools/setup/move.sh
 . tools/setup/offsite.sh
 . tools/setup/compose.sh
+. tools/setup/full_disk.sh
 
 read_arguments() {
 	local argument
@@ -78,7 +79,8 @@ read_state() {
 	[[ -e $dir/charter ]] || return 0
 	if [[ -e $dir/joining ]]; then state=waiting; fi
 	status=$(fedcat status --json 2>&1) || [[ $state == waiting || ! -e $dir/store ]] ||
-		fail failed "cannot read the node in $dir; see 'fedcat status'"
+		fail failed "cannot read the node in $dir: $(json_field text "$status"); if the store is damaged, see \
+docs/reference/troubleshooting.md#damaged-store"
 	if ! [[ $status =~ \"member\":\"([a-z0-9-]+)\",\"members\" ]]; then
 		[[ -z ${value[create]-} ]] || fail refused "$dir already belongs to a federation; $(omit_advice create)"
 		[[ $state == waiting || ! -e $dir/store ]] ||
@@ -201,7 +203,7 @@ set_up_node() {
 	for name in mail-password-file mail-ca-file; do
 		[[ -z ${given[$name]-} ]] || copy_file "${given[$name]}" "$dir/editor/${value[$name]}"
 	done
-	if [[ $password ]]; then
+	if [[ $password ]] && ! has_secret "$dir/editor/${value[mail-password-file]}" <<<"$password"; then
 		echo "Write $dir/editor/${value[mail-password-file]}"
 		write_file "$dir/editor/${value[mail-password-file]}" 600 <<<"$password"
 	fi
@@ -363,6 +365,7 @@ finish() {
 	trap '' INT TERM HUP PIPE
 	set +e
 	[[ -z $scratch ]] || rm -rf "$scratch"
+	if ((status == 1)) && [[ $may_postpone ]] && is_disk_full; then postpone_changes; fi
 	[[ ${#saved_files[@]} == 0 ]] || undo_move >&2
 	if [[ $has_asked && -s $answers_file ]] && ! is_given dry-run; then
 		save_answers >&2

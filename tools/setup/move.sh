@@ -236,7 +236,9 @@ commit_move() {
 undo_move() {
 	local file arguments failed=
 	for file in "${saved_files[@]}"; do
-		if [[ -e $(copy_of "$file") ]]; then
+		if [[ $file -ef $(copy_of "$file") ]]; then # it was never replaced
+			on_file "$file" rm -f "$(copy_of "$file")"
+		elif [[ -e $(copy_of "$file") ]]; then
 			move_file "$(copy_of "$file")" "$file"
 		else
 			on_file "$file" rm -f "$file"
@@ -247,8 +249,8 @@ undo_move() {
 		systemctl $arguments || failed+=", 'systemctl $arguments'"
 	done
 	if [[ $failed ]]; then
-		say "The change of URLs was undone, except for ${failed:2}; see 'fedcat doctor'."
-	elif ! is_given json; then
+		say "The change${is_moving:+ of URLs} was undone, except for ${failed:2}; see 'fedcat doctor'."
+	elif [[ $is_moving ]] && ! is_given json; then
 		say "The change of URLs was undone."
 	fi
 }
