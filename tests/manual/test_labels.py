@@ -102,7 +102,7 @@ def main() -> int:
             problems[original] = ["must exist in English and in Chinese"]
             continue
         english = IMAGE.sub("", original.read_text(encoding="utf-8"))
-        chinese = translated.read_text(encoding="utf-8")
+        chinese = IMAGE.sub("", translated.read_text(encoding="utf-8"))
         problems[original] = [*check_markup(english, names), *check_english(english, translations)]
         problems[translated] = [*check_markup(chinese, names), *check_chinese(chinese, english, translations)]
     for page, messages in problems.items():

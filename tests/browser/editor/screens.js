@@ -47,7 +47,7 @@ async function endOf(user, selector) {
 async function takeBoth(user, name, url, selector) {
 	for (const [language, suffix] of [["zh", "-zh"], ["en", ""]]) {
 		await user.page.goto(`${url}${url.includes("?") ? "&" : "?"}lang=${language}`);
-		await take(user, name + suffix, await endOf(user, selector) + MARGIN + (await user.count(".bar") > 0 ? BAR : 0));
+		await take(user, name + suffix, await endOf(user, selector) + (await user.count(".bar") > 0 ? BAR : MARGIN));
 	}
 }
 
