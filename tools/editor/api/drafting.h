@@ -1,7 +1,7 @@
 /* tools/editor/api/drafting.h - publishes a program's draft, or leaves it for an approver.
  *
- * A token has at most one open draft of a subject, such as a source.  The server runs one of these
- * requests at a time (http/turn.h), so no other draft of that subject appears meanwhile.
+ * A token has at most one open draft of a subject, such as a source.  The server runs one of a
+ * member's requests at a time (http/turn.h), so no other draft of that subject appears meanwhile.
  *
  * Errors  as a handler, with request->error.
  */

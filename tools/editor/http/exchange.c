@@ -592,7 +592,7 @@ static int handle_program(struct editor_exchange *exchange)
 
 	if (exchange->body_error == -E2BIG)
 		return editor_response_too_large(&exchange->request, 0);
-	if (takes_turn && editor_turn_begin(&turn) != 0)
+	if (takes_turn && editor_turn_begin(&turn, exchange->request.editor) != 0)
 		return node_error_set(
 			&exchange->request.error, -EBUSY,
 			"too many programs are publishing; send the request again later");
