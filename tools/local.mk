@@ -10,6 +10,7 @@ EXTRA_DIST += .dockerignore %D%/container/Containerfile %D%/container/compose.ya
 	%D%/container/setup-member %D%/container/member/Caddyfile %D%/container/member/compose.yaml \
 	%D%/container/member/env.example %D%/container/relay-files %D%/container/audit-weekly %D%/container/chart \
 	%D%/container/check-volume %D%/container/fedcat-demo %D%/container/prepare-volume %D%/container/member/retire \
+	%D%/container/member/rollback \
 	%D%/container/member/proxy.env %D%/container/member/semantic.yaml %D%/make-model %D%/fetch-model
 EXTRA_DIST += %D%/package debian/changelog debian/control debian/copyright debian/docs debian/examples debian/postinst \
 	debian/postrm debian/rules debian/source/format debian/clean debian/fedcat-doc.doc-base debian/fedcat-doc.install \
@@ -67,6 +68,8 @@ libtools_a_SOURCES = \
 	%D%/command/backup/later.c %D%/command/backup/later.h \
 	%D%/command/backup/later_logs.c %D%/command/backup/later_logs.h \
 	%D%/command/backup/custody.c %D%/command/backup/custody.h \
+	%D%/command/backup/losses.c %D%/command/backup/losses.h \
+	%D%/command/backup/rollback.c %D%/command/backup/rollback.h \
 	%D%/command/backup/restore.c %D%/command/backup/restore.h \
 	%D%/command/operate/copy.c %D%/command/operate/copy.h \
 	%D%/command/prove/bundle.c %D%/command/prove/bundle.h \

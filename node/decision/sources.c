@@ -48,6 +48,11 @@ static bool has_other_choice(const struct catalog_value *a, const struct catalog
 	return false;
 }
 
+bool node_decision_sources_differ(const struct catalog_value *a, const struct catalog_value *b)
+{
+	return has_other_choice(a, b) || has_other_choice(b, a);
+}
+
 static const struct catalog_value *columns_of(const struct catalog_value *settings)
 {
 	return catalog_value_get(catalog_value_get(settings, "layout"), "columns");

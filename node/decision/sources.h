@@ -19,4 +19,7 @@ struct node_decision_bases {
  */
 int node_decision_sources_take_bases(struct catalog_txn *txn, void *bases);
 
+/* Whether two versions of a source's settings differ in more than the state of its runs. */
+bool node_decision_sources_differ(const struct catalog_value *a, const struct catalog_value *b);
+
 #endif

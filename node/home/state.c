@@ -166,6 +166,8 @@ const struct node_state node_state_table[] = {
 	ROW("second-copy", RUNTIME, PLAIN, 0, ""),
 	ROW("restoring", RUNTIME, PLAIN, 0, "marks an unfinished restore"),
 	ROW("replaced-*", SECRET, PLAIN, TREE | OMITTED, "the node that a restore replaced"),
+	ROW("rollback", RUNTIME, PLAIN, 0, ""),
+	ROW("rollback-*", WORK, PLAIN, TREE | OMITTED, "later entries and commands from a rollback"),
 	ROW("editor-view", RUNTIME, PLAIN, TREE | EDITOR, ""),
 	ROW("proxy-sites", RUNTIME, PLAIN, TREE, ""),
 	ROW("setup-unapplied", RUNTIME, PLAIN, 0, ""),

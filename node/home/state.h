@@ -79,7 +79,7 @@ struct node_state {
 	const char *description; /* for the manual; "": an internal file */
 };
 
-#define NODE_STATE_ROWS_MAX 128
+#define NODE_STATE_ROWS_MAX 160
 
 /* In the order of copying.  The last row has no pattern. */
 extern const struct node_state node_state_table[];

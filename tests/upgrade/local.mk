@@ -15,6 +15,7 @@ THOROUGH_TESTS += %D%/test_placeholder_ids.sh
 THOROUGH_TESTS += %D%/test_sources_release.sh
 THOROUGH_TESTS += %D%/test_store.sh
 RELEASES_TESTS += %D%/test_approved_drafts.py
+RELEASES_TESTS += %D%/test_rollback.py
 SLOW_TESTS += %D%/test_ckan_release.py
 SLOW_TESTS += %D%/test_hosts.py
 SERVICES_TESTS += %D%/test_offsite_release.py

@@ -798,6 +798,13 @@ int tools_later_keep(struct tools_later *later, struct catalog_charter *charter,
 				       name, node_error_words(r));
 }
 
+void tools_later_keep_mailed(const char *dir, const char *replaced)
+{
+	(void)keep_files(&(struct tools_later){.dir = dir, .replaced = replaced},
+			 &(struct node_state){.pattern = "editor/mailed-*",
+					      .format = NODE_STATE_LATEST}); /* or it is */
+}
+
 static bool lacks_last_line(const char *backup, const char *dir, const char *name)
 {
 	struct catalog_buffer saved = {0}, own = {0};

@@ -21,6 +21,9 @@ bool tools_later_is_same(const char *replaced, const struct tools_keys *keys);
 int tools_later_keep(struct tools_later *later, struct catalog_charter *charter,
 		     struct node_error *ret_error);
 
+/* Keep only the records of sent mail, if possible, so that it is not sent again. */
+void tools_later_keep_mailed(const char *dir, const char *replaced);
+
 /* Whether an audit log of the backup ends with an entry that the editor in dir lacks.  The backup
  * is then the later state, and tools_later_keep() would take its additions for removals. */
 bool tools_later_is_backup_newer(const char *backup, const char *dir);

@@ -106,6 +106,7 @@ struct restore {
 	tools_restore_resetter reset;
 	int reset_count; /* of accounts */
 	bool is_exact, was_empty;
+	const char *rollback; /* for a rollback, which merges no decisions: the name for `aside` */
 	bool is_newer;      /* the backup is newer than the node that it replaces */
 	bool is_merged;     /* later decisions are kept: it is the same node, without --exact */
 	bool has_kept_mail; /* the mail queue is the replaced node's */
@@ -222,6 +223,8 @@ static int choose_aside(struct restore *restore)
 	}
 	if (strncmp(name, "moving", strlen("moving")) == 0)
 		memcpy(restore->aside, restore->previous, sizeof restore->aside);
+	else if (restore->rollback != NULL && restore->rollback[0] != '\0')
+		r = node_datadir_path(restore->dir, restore->rollback, restore->aside, &error);
 	while (r == 0 && restore->aside[0] == '\0') {
 		catalog_date_from_seconds(now_s++, now);
 		(void)snprintf(name, sizeof name, "replaced-%s", now); /* it fits */
@@ -577,7 +580,7 @@ static int carry_out(struct restore *restore)
 	assert(restore->aside[0] == '\0' || restore->previous[0] != '\0');
 	r = move_aside(restore, &error);
 	is_same = !restore->was_empty && tools_later_is_same(restore->previous, &restore->keys);
-	restore->is_merged = is_same && !restore->is_exact;
+	restore->is_merged = is_same && !restore->is_exact && restore->rollback == NULL;
 	if (r == 0)
 		r = mark_step(restore, "copying", &error);
 	if (r == 0) /* first, so that an interrupted restore is marked too */
@@ -610,7 +613,7 @@ static int carry_out(struct restore *restore)
 						restore->is_exact, &error);
 	if (r == 0 && !restore->is_exact)
 		r = reset_accounts(restore, &error);
-	if (restore->is_exact && !restore->was_empty) /* these approvals may have been used */
+	if (!restore->is_merged && !restore->was_empty) /* these approvals may have been used */
 		(void)node_state_remove(restore->dir, "editor/hosted/*/key-download.json",
 					INT64_MAX);
 	if (r == 0)
@@ -915,7 +918,7 @@ static int replace(struct restore *restore)
 		tell(restore);
 	if (status == 0)
 		warn_if_newer(restore);
-	if (status == 0 && restore->aside[0] != '\0' &&
+	if (status == 0 && restore->aside[0] != '\0' && restore->rollback == NULL &&
 	    tools_call_option(restore->call, "yes") == NULL)
 		status = tools_call_fail(restore->call, TOOLS_EXIT_REFUSED,
 					 "%s already contains a node; nothing was changed; add "
@@ -931,6 +934,29 @@ static int replace(struct restore *restore)
 	if (status == 0)
 		resume_rotation(restore);
 	node_datadir_unlock(lock);
+	return status;
+}
+
+int tools_restore_go_back(const struct tools_call *call, tools_restore_resetter reset,
+			  bool is_exact, char replaced[NODE_DATADIR_PATH_BYTES])
+{
+	struct restore restore = {.call = call,
+				  .from = call->words[0],
+				  .reset = reset,
+				  .is_exact = is_exact,
+				  .rollback = replaced};
+	int status = tools_call_dir(call, restore.dir);
+
+	if (status == 0)
+		status = look_at_backup(&restore);
+	if (status == 0)
+		status = replace(&restore);
+	if (status == 0) {
+		(void)snprintf(replaced, NODE_DATADIR_PATH_BYTES, "%s",
+			       strrchr(restore.previous, '/') + 1); /* it fits */
+		tools_later_keep_mailed(restore.dir, restore.previous);
+	}
+	catalog_charter_free(restore.keys.charter);
 	return status;
 }
 

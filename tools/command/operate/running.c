@@ -10,7 +10,7 @@
 #include "node/home/datadir.h"
 #include "tools/command/call.h"
 
-#define REQUEST_BYTES_MAX 100
+#define REQUEST_BYTES_MAX 256
 #define SILENCE_MS        10000
 
 enum tools_running tools_running_ask(const char *dir, const char *op,

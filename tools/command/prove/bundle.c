@@ -388,8 +388,13 @@ int tools_command_bundle_check_sent(const struct tools_call *call, const char *d
 
 int tools_command_bundle_export(const struct tools_call *call)
 {
+	return tools_command_bundle_save(call, call->words[0], NULL);
+}
+
+int tools_command_bundle_save(const struct tools_call *call, const char *path, const char *vector)
+{
 	const char *only = tools_call_option(call, "member");
-	struct export export = {.call = call, .path = call->words[0], .lock = -1};
+	struct export export = {.call = call, .path = path, .lock = -1};
 	int status = open_store(&export);
 
 	tools_progress_init(&export.bar, &call->err, tools_progress_now_ms());
@@ -407,7 +412,7 @@ int tools_command_bundle_export(const struct tools_call *call)
 			status = out_of_memory(call);
 	}
 	if (status == 0)
-		status = read_since(&export);
+		status = vector != NULL ? read_vector(&export, vector) : read_since(&export);
 	if (status == 0) {
 		tools_interrupt_catch();
 		status = write_file(&export);

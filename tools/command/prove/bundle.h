@@ -10,6 +10,9 @@
 int tools_command_bundle_export(const struct tools_call *call);
 int tools_command_bundle_vector(const struct tools_call *call);
 
+/* Export to path the entries after a vector such as "nbs=1204,moh=88"; with NULL, after --since. */
+int tools_command_bundle_save(const struct tools_call *call, const char *path, const char *vector);
+
 /* Refuse if dir is a hosted member's and has unsent batches, which an imported log could
  * contradict.  Returns 0 or an exit status. */
 int tools_command_bundle_check_sent(const struct tools_call *call, const char *dir);

@@ -6,7 +6,7 @@
 #include <time.h>
 
 #include "catalog/base/map.h"
-#include "tools/command/backup/restore.h"
+#include "tools/command/backup/rollback.h"
 #include "tools/command/operate/tree.h"
 #include "tools/editor/account/audit.h"
 #include "tools/editor/account/session.h"
@@ -94,6 +94,11 @@ static int mark_editor(const char *host_dir, const char *dir, const char *backup
 int editor_restored_run(const struct tools_call *call)
 {
 	return tools_command_restore_run(call, mark_editor);
+}
+
+int editor_restored_run_rollback(const struct tools_call *call)
+{
+	return tools_command_rollback_run(call, mark_editor);
 }
 
 /* --- the end of the delay --------------------------------------------------------------------- */

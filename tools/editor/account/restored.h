@@ -20,8 +20,9 @@
 #include "tools/editor/account/store.h"
 #include "tools/editor/http/request.h"
 
-/* Run `fedcat restore` and `fedcat editor confirm`. */
+/* Run `fedcat restore`, `fedcat rollback` and `fedcat editor confirm`. */
 int editor_restored_run(const struct tools_call *call);
+int editor_restored_run_rollback(const struct tools_call *call);
 int editor_restored_run_end(const struct tools_call *call);
 
 /* host_dir is the directory of the host's editor, which has the clock. */
