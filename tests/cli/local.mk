@@ -46,6 +46,7 @@ THOROUGH_TESTS += %D%/operate/test_config.sh
 DEFAULT_TESTS += %D%/operate/test_confirm.sh
 DEFAULT_TESTS += %D%/operate/test_container_scripts.sh
 DEFAULT_TESTS += %D%/operate/test_full_start.sh %D%/operate/test_retire.sh
+DEFAULT_TESTS += %D%/operate/test_rollback.sh
 THOROUGH_TESTS += %D%/search/test_copies.sh
 DEFAULT_TESTS += %D%/test_council.sh
 DEFAULT_TESTS += %D%/council/test_rivals.sh

@@ -74,7 +74,8 @@ class Machine:
 
     def extract(self, *arguments: str, stdin: str = "") -> None:
         output = self.execute("fedcat-container", *arguments, stdin=stdin).stdout
-        private = {"mail-password": (10001, 0o600), ".env": (0, 0o600), "retire": (0, 0o755)}
+        private = {"mail-password": (10001, 0o600), ".env": (0, 0o600), "retire": (0, 0o755),
+                   "rollback": (0, 0o755)}
         with tarfile.open(fileobj=io.BytesIO(output)) as archive:
             for item in archive:
                 assert (item.uid, item.mode) == private.get(item.name, (0, 0o644))

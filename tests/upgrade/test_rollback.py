@@ -43,7 +43,8 @@ class Host(Server):
             screen.write(f"{typed}\n".encode())
             with open(device, "r+b", buffering=0) as ends:
                 process = subprocess.Popen([BUILD / "fedcat", "rollback", self.work / "before", "--dir", self.dir],
-                                           stdin=ends, stdout=ends, stderr=ends, env=self.environment | {"NO_COLOR": "1"})
+                                           stdin=ends, stdout=ends, stderr=ends,
+                                           env=self.environment | {"NO_COLOR": "1"})
             shown = b""
             with contextlib.suppress(OSError):  # the command has closed the terminal
                 while data := screen.read(4096):

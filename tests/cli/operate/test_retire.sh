@@ -101,6 +101,6 @@ expect 0 sh -c 'echo doctor passes | host/retire'
 says out "new credentials"
 says out "tls.key was kept"
 [ "$(ls volumes)" = other ] && [ "$(ls elsewhere)" = tls.key ] || fail "wrong volumes or secrets remain"
-[ "$(LC_ALL=C ls -A host | paste -sd " ")" = "Caddyfile ca.pem compose.yaml env.example proxy.env retire semantic.yaml" ] ||
+[ "$(LC_ALL=C ls -A host | paste -sd " ")" = "Caddyfile ca.pem compose.yaml env.example proxy.env retire rollback semantic.yaml" ] ||
 	fail "wrong files remain: $(ls -A host)"
 refuses 'doctor passes' "already retired"

@@ -168,7 +168,7 @@ static bool copy_newcomer(struct tools_losses *losses, const struct pair *pair)
 	(void)snprintf(folder, sizeof folder, HOSTED "%s", pair->member); /* it fits */
 	/* The editor can write any name, and this one goes into a command. */
 	if (strncmp(pair->name, folder, strlen(folder)) != 0 ||
-	    !catalog_member_name_is_valid(pair->member) ||
+	    pair->member[strspn(pair->member, "abcdefghijklmnopqrstuvwxyz0123456789-")] != '\0' ||
 	    (catalog_charter_member_named(losses->then->charter, pair->member) != NULL &&
 	     tools_tree_check_absent(losses->backup, NULL, folder, NULL) != 0))
 		return false;
@@ -182,8 +182,8 @@ static bool copy_newcomer(struct tools_losses *losses, const struct pair *pair)
 /* Each sign-in changes the file, so only the credentials and rights count. */
 static void compare_account(struct tools_losses *losses, const struct pair *pair)
 {
-	static const char *const keys[] = {"handle",   "revision", "password",        "email",
-					   "role",     "requests", "decides_requests"};
+	static const char *const keys[] = {"handle", "revision", "password",        "email",
+					   "role",   "requests", "decides_requests"};
 	const struct catalog_value *passkeys = catalog_value_get(pair->then, "passkeys"),
 				   *later = catalog_value_get(pair->now, "passkeys");
 	const char *name = catalog_value_get_text(pair->was ? pair->then : pair->now, "name");
@@ -372,7 +372,8 @@ static void name_source_row(struct tools_losses *losses, const struct node_snaps
 		if (then.len == 0 || now.len == 0 || catalog_value_decode(then, &a) != 0 ||
 		    catalog_value_decode(now, &b) != 0 || node_decision_sources_differ(a, b))
 			tools_losses_add(losses, losses->harms,
-					 "The source %s/%.*s has later decisions.", owner, len, name);
+					 "The source %s/%.*s has later decisions.", owner, len,
+					 name);
 		break;
 	default:
 		tools_losses_add(losses, losses->harms,
@@ -412,7 +413,8 @@ static void name_row(struct tools_losses *losses, const struct node_snapshot_row
 		break;
 	}
 	case NODE_SNAPSHOT_ROTATION:
-		tools_losses_add(losses, losses->harms, "A key rotation was prepared or cancelled.");
+		tools_losses_add(losses, losses->harms,
+				 "A key rotation was prepared or cancelled.");
 		break;
 	case NODE_SNAPSHOT_SOURCE: name_source_row(losses, row, then, now); break;
 	}

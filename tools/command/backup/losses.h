@@ -20,8 +20,8 @@ struct tools_losses {
 	const struct tools_keys *then, *now; /* of the backup and of the node */
 	struct catalog_value *harms;         /* irreplaceable changes */
 	struct catalog_value *notes;         /* changes that can be repeated */
-	/* Commands of the earlier release that repair the restored node, in its directory.  The shell
-	 * variable "old" is the directory of the replaced node. */
+	/* Commands of the earlier release that repair the restored node, in its directory.  The
+	 * shell variable "old" is the directory of the replaced node. */
 	struct catalog_value *commands;
 	int error; /* the first failure of tools_losses_add() */
 };

@@ -107,10 +107,10 @@ struct restore {
 	int reset_count; /* of accounts */
 	bool is_exact, was_empty;
 	const char *rollback; /* for a rollback, which merges no decisions: the name for `aside` */
-	bool is_newer;      /* the backup is newer than the node that it replaces */
-	bool is_merged;     /* later decisions are kept: it is the same node, without --exact */
-	bool has_kept_mail; /* the mail queue is the replaced node's */
-	bool has_kept_key;  /* so is the member key; unrelated to the kept keys of hosted members */
+	bool is_newer;        /* the backup is newer than the node that it replaces */
+	bool is_merged;       /* later decisions are kept: it is the same node, without --exact */
+	bool has_kept_mail;   /* the mail queue is the replaced node's */
+	bool has_kept_key; /* so is the member key; unrelated to the kept keys of hosted members */
 	char time[TOOLS_COPY_TIME_BYTES];
 	struct tools_keys keys;
 	bool has_store;

@@ -154,11 +154,12 @@ static int compare_log(struct rollback *rollback, struct catalog_txn *then, stru
 		return 0;
 	r = catalog_hole_next(now, member->index, CATALOG_HOLE_ANY, 0, &hole, NULL);
 	if (r == 0)
-		return node_error_set(error, CATALOG_HOLE_ERROR,
-				      "the log of %s has holes, so the earlier release could not "
-				      "fetch it again; nothing was changed; let that member publish "
-				      "or withdraw the listings that 'fedcat health' names",
-				      member->name);
+		return node_error_set(
+			error, CATALOG_HOLE_ERROR,
+			"the log of %s has holes, so the earlier release could not "
+			"fetch it again; nothing was changed; let that member publish "
+			"or withdraw the listings that 'fedcat health' names",
+			member->name);
 	note_later(rollback, "entries in the log of ", member->name);
 	return r == -ENOENT ? 0 : r;
 }
@@ -208,10 +209,11 @@ static int compare_stores(struct rollback *rollback)
 		return tools_call_fail(rollback->call, TOOLS_EXIT_REFUSED, "%s", error.text);
 	if (r != 0) {
 		rollback->has_later = false;
-		tools_losses_add(losses, losses->harms,
-				 "The store cannot be read (%s), so its later entries and decisions "
-				 "are unknown, and are not saved.",
-				 node_error_words(r));
+		tools_losses_add(
+			losses, losses->harms,
+			"The store cannot be read (%s), so its later entries and decisions "
+			"are unknown, and are not saved.",
+			node_error_words(r));
 	}
 	return 0;
 }
@@ -224,16 +226,18 @@ static int compare(struct rollback *rollback)
 	int status;
 
 	if (!tools_copy_is_one(backup))
-		return tools_call_fail(call, TOOLS_EXIT_NOT_FOUND,
-				       "%s is not a backup; give the directory that 'fedcat backup' "
-				       "wrote before the upgrade",
-				       backup);
+		return tools_call_fail(
+			call, TOOLS_EXIT_NOT_FOUND,
+			"%s is not a backup; give the directory that 'fedcat backup' "
+			"wrote before the upgrade",
+			backup);
 	if ((status = tools_keys_look(call, backup, true, &rollback->then)) != 0 ||
 	    (status = tools_keys_look(call, rollback->dir, true, &rollback->now)) != 0)
 		return status;
 	if (!tools_later_is_same(rollback->dir, &rollback->then))
 		return tools_call_fail(call, TOOLS_EXIT_REFUSED,
-				       "%s is a backup of another node; nothing was changed", backup);
+				       "%s is a backup of another node; nothing was changed",
+				       backup);
 	rollback->losses = (struct tools_losses){.backup = backup,
 						 .dir = rollback->dir,
 						 .then = &rollback->then,
@@ -257,7 +261,8 @@ static int compare(struct rollback *rollback)
 
 static int write_record(const char *dir, const char *text)
 {
-	return tools_tree_write(dir, RECORD, (struct catalog_span){(const uint8_t *)text, strlen(text)});
+	return tools_tree_write(dir, RECORD,
+				(struct catalog_span){(const uint8_t *)text, strlen(text)});
 }
 
 /* Show the harms that are not yet confirmed, and record the answer.  Returns 0 or an exit status.
@@ -279,7 +284,8 @@ static int confirm(struct rollback *rollback)
 		print_lines(call, "These changes are not in the backup:", rollback->losses.harms);
 		tools_terminal_say(
 			&call->out,
-			"A rollback keeps the requests, and writes commands that bring back the later "
+			"A rollback keeps the requests, and writes commands that bring back the "
+			"later "
 			"entries, keys and hosted members. You must repeat the other changes. All "
 			"accounts are then restricted for seven days, and each hosted member is "
 			"emailed.");
@@ -345,7 +351,8 @@ static int write_commands(const struct rollback *rollback, const char *replaced)
 		r = catalog_buffer_print(&text, "fedcat bundle import %s/bundle || status=1\n",
 					 rollback->folder);
 	if (r == 0)
-		r = catalog_buffer_print(&text, "exit $status\n\n# The backup lacks these changes:\n");
+		r = catalog_buffer_print(&text,
+					 "exit $status\n\n# The backup lacks these changes:\n");
 	if (r == 0 && (r = append_lines(&text, "# ", losses->harms)) == 0)
 		r = append_lines(&text, "# ", losses->notes);
 	(void)snprintf(name, sizeof name, "%s/commands", rollback->folder); /* it fits */
@@ -393,22 +400,25 @@ static void report(const struct rollback *rollback, const char *replaced)
 	bool is_in_compose = platform != NULL && strcmp(platform, "compose") == 0;
 
 	print_lines(rollback->call, "The rollback has discarded:", rollback->losses.notes);
-	tools_terminal_say(t, "The node is back at the backup, and the later files are in %s/%s. %s",
-			   rollback->dir, replaced,
-			   rollback->is_exact ? "Nobody is emailed or restricted."
-					      : "The accounts are restricted for seven days; 'fedcat "
-						"editor confirm' ends this.");
+	tools_terminal_say(
+		t, "The node is back at the backup, and the later files are in %s/%s. %s",
+		rollback->dir, replaced,
+		rollback->is_exact ? "Nobody is emailed or restricted."
+				   : "The accounts are restricted for seven days; 'fedcat "
+				     "editor confirm' ends this.");
 	if (!is_in_compose)
 		tools_terminal_say(t, "Install the earlier release before you start any service.");
 	if (rollback->is_exact && !rollback->has_later)
 		return;
-	tools_terminal_say(t, "%s",
-			   rollback->is_exact
-				   ? "Peers return any later entries. If none does, run:"
-				   : "Run these commands with the earlier release, and repeat the "
-				     "other changes that their file lists, before you start the node:");
+	tools_terminal_say(
+		t, "%s",
+		rollback->is_exact
+			? "Peers return any later entries. If none does, run:"
+			: "Run these commands with the earlier release, and repeat the "
+			  "other changes that their file lists, before you start the node:");
 	tools_terminal_print(t, "  %s ",
-			     is_in_compose ? "docker compose run --rm --no-deps --entrypoint sh backup"
+			     is_in_compose
+				     ? "docker compose run --rm --no-deps --entrypoint sh backup"
 			     : has_systemd ? "sudo -u fedcat sh"
 					   : "sh");
 	tools_terminal_argument(t, rollback->dir);
