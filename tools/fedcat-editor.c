@@ -31,6 +31,7 @@
 #include "tools/editor/inbox/listener.h"
 #include "tools/editor/inbox/store.h"
 #include "tools/editor/mail/alerts.h"
+#include "tools/editor/mail/moved.h"
 #include "tools/editor/mail/sender.h"
 #include "tools/editor/modules.h"
 #include "tools/editor/secretariat/register.h"
@@ -189,6 +190,7 @@ static int serve(const struct tools_call *call, struct editor *editor, struct no
 		struct editor_register_follower contacts = {.host = editor};
 		struct editor_succession_follower successions = {.host = editor};
 
+		editor_moved_announce(editor);
 		if (save_urls(editor, error) != 0) /* a full disk, too */
 			node_log_line(editor->log, NODE_LOG_WARNING, "%s", error->text);
 		editor_follower_tick(&follower);

@@ -64,6 +64,7 @@ libtools_a_SOURCES = \
 	%D%/command/backup/records.c %D%/command/backup/records.h \
 	%D%/command/backup/facts.c %D%/command/backup/facts.h \
 	%D%/command/backup/newcomers.c %D%/command/backup/newcomers.h \
+	%D%/command/backup/old_host.c %D%/command/backup/old_host.h \
 	%D%/command/backup/own_keys.c %D%/command/backup/own_keys.h \
 	%D%/command/backup/later.c %D%/command/backup/later.h \
 	%D%/command/backup/later_logs.c %D%/command/backup/later_logs.h \

@@ -38,6 +38,7 @@ THOROUGH_TESTS += %D%/usual/test_host_loss.py %D%/usual/test_requests_desk.py
 THOROUGH_TESTS += %D%/usual/test_findable.py %D%/usual/test_lost_batch.py
 SLOW_TESTS += %D%/usual/test_consent.py %D%/usual/test_other_host.py
 SERVICES_TESTS += %D%/usual/test_usual.py %D%/usual/test_offsite.py %D%/usual/test_old_host.py
+SERVICES_TESTS += %D%/usual/test_moving.py
 SERVICES_TESTS += %D%/usual/test_reverted_host.py %D%/usual/test_recovery_checks.py
 EXTRA_DIST += %D%/usual/repository.py
 THOROUGH_TESTS += %D%/usual/test_rebuild_export.py

@@ -23,6 +23,7 @@ static const struct {
 	 "joining proxy-options container ca.pem host seen restored-keys removed-keys site watch "
 	 "words config columns editor/config editor/hosted/*/config editor/set-aside "
 	 "editor/hosted/*/invitation editor-view proxy-sites crashes addresses announced-* "
+	 "setup-unapplied "
 	 "joining-options security-queue offsite backup.result embedder.result keys-saved "
 	 "backup-*.result damaged-files last-backup link-check/links.result"},
 	{"the council's records, which are named likewise",

@@ -11,14 +11,15 @@ static int take(void *arg, const void *bytes, size_t len)
 }
 
 /* The address is the user's own choice, and often that of a node next door. */
-static int ask(const struct tools_web_request *request, const char *ca_file, size_t bytes_max,
-	       struct tools_web_answer *ret_answer, struct node_error *ret_error)
+static int ask_within(const struct tools_web_request *request, const char *ca_file,
+		      unsigned seconds, size_t bytes_max, struct tools_web_answer *ret_answer,
+		      struct node_error *ret_error)
 {
 	const struct tools_web_limits limits = {.may_private = true,
 						.tries = 1,
 						.a_minute = 60000,
 						.bytes_max = bytes_max,
-						.seconds_max = TOOLS_FETCH_SECONDS,
+						.seconds_max = seconds,
 						.ca_file = ca_file};
 	struct tools_web *web = NULL;
 	int r = tools_web_new(&limits, &web);
@@ -31,14 +32,20 @@ static int ask(const struct tools_web_request *request, const char *ca_file, siz
 	return r;
 }
 
-static int get(const char *url, bool is_api, const char *ca_file, size_t bytes_max,
-	       struct catalog_buffer *ret_bytes, struct node_error *ret_error)
+static int ask(const struct tools_web_request *request, const char *ca_file, size_t bytes_max,
+	       struct tools_web_answer *ret_answer, struct node_error *ret_error)
+{
+	return ask_within(request, ca_file, TOOLS_FETCH_SECONDS, bytes_max, ret_answer, ret_error);
+}
+
+static int get(const char *url, bool is_api, const char *ca_file, unsigned seconds,
+	       size_t bytes_max, struct catalog_buffer *ret_bytes, struct node_error *ret_error)
 {
 	const struct tools_web_request request = {
 		.url = url, .is_api = is_api, .take = take, .arg = ret_bytes};
 	struct tools_web_answer answer;
 	size_t before = ret_bytes->len;
-	int r = ask(&request, ca_file, bytes_max, &answer, ret_error);
+	int r = ask_within(&request, ca_file, seconds, bytes_max, &answer, ret_error);
 
 	if (r == 0 && answer.status != 200) {
 		r = node_error_set(ret_error,
@@ -54,13 +61,19 @@ static int get(const char *url, bool is_api, const char *ca_file, size_t bytes_m
 int tools_fetch_get(const char *url, const char *ca_file, size_t bytes_max,
 		    struct catalog_buffer *ret_bytes, struct node_error *ret_error)
 {
-	return get(url, false, ca_file, bytes_max, ret_bytes, ret_error);
+	return get(url, false, ca_file, TOOLS_FETCH_SECONDS, bytes_max, ret_bytes, ret_error);
+}
+
+int tools_fetch_get_within(const char *url, unsigned seconds, size_t bytes_max,
+			   struct catalog_buffer *ret_bytes, struct node_error *ret_error)
+{
+	return get(url, false, NULL, seconds, bytes_max, ret_bytes, ret_error);
 }
 
 int tools_fetch_get_exact(const char *url, size_t bytes_max, struct catalog_buffer *ret_bytes,
 			  struct node_error *ret_error)
 {
-	return get(url, true, NULL, bytes_max, ret_bytes, ret_error);
+	return get(url, true, NULL, TOOLS_FETCH_SECONDS, bytes_max, ret_bytes, ret_error);
 }
 
 int tools_fetch_post(const char *url, const char *ca_file, struct catalog_span form,

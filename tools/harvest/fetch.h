@@ -20,7 +20,11 @@
 int tools_fetch_get(const char *url, const char *ca_file, size_t bytes_max,
 		    struct catalog_buffer *ret_bytes, struct node_error *ret_error);
 
-/* Likewise, but follow no redirect. */
+/* Likewise, with a shorter time limit. */
+int tools_fetch_get_within(const char *url, unsigned seconds, size_t bytes_max,
+			   struct catalog_buffer *ret_bytes, struct node_error *ret_error);
+
+/* As tools_fetch_get(), but follow no redirect. */
 int tools_fetch_get_exact(const char *url, size_t bytes_max, struct catalog_buffer *ret_bytes,
 			  struct node_error *ret_error);
 

@@ -125,6 +125,11 @@ invitations already sent stop working too. Hosted members must first send their 
 interrupted publication at $old_editor_url, and then need their recovery files to sign again"
 	add_step "Passkeys and earlier invitation links do not work under a new host name. Invite their users again with \
 'fedcat editor invite'. Hosted members must open their recovery files."
+	if [[ ${value[mail-server]-} ]]; then
+		add_step "At its start, the editor emails its new URL to all accounts that have an email address."
+	else
+		add_step "The editor has no mail server, so tell all its users the new URL yourself."
+	fi
 	if is_given change-editor-host; then return; fi
 	if ! is_interactive || is_given dry-run; then
 		unmet "the editor would move to ${value[editor-url]}: $warning. To confirm this, add --change-editor-host"
@@ -181,7 +186,7 @@ report_dropped() {
 	done <<<"$members"
 	[[ -z $list ]] || add_step "Warning: these members still use an address that is no longer served, so their \"Request \
 access\" buttons or file links fail, and the node is degraded. Give the name with --old-urls again, until each has done \
-the task on its editor's home page:" "${list:1}"
+the task on its editor's home page, or has run 'fedcat member set --inbox ${value[inbox-url]}/hosted/MEMBER':" "${list:1}"
 }
 
 plan_move() {
@@ -206,7 +211,8 @@ plan_move() {
 	if is_in_compose; then command="'docker compose run --rm setup --old-urls LIST'"; fi
 	[[ -z ${value[old-urls]} ]] ||
 		add_step "Keep the old host names pointing to this server. Pages redirect, and the API and the inbox still work, \
-at these URLs. Hosted members move at their next publication; see 'fedcat host addresses'. To drop a name, give the \
+at these URLs. Hosted members move at their next publication in the editor; see 'fedcat host addresses'. One that \
+uses --via is told to run 'fedcat member set --inbox ${value[inbox-url]}/hosted/MEMBER'. To drop a name, give the \
 others with $command:" "${value[old-urls]//,/$'\n'}"
 	[[ -z ${value[old-urls]} || -z ${CERTIFICATE_FILE-} ]] || ! is_in_compose ||
 		add_step "The certificate in CERTIFICATE_FILE must have the old host names as well as the new ones."

@@ -88,6 +88,7 @@
 #include "tools/command/backup/generations.h"
 #include "tools/command/backup/later.h"
 #include "tools/command/backup/newcomers.h"
+#include "tools/command/backup/old_host.h"
 #include "tools/command/backup/own_keys.h"
 #include "tools/command/operate/copy.h"
 #include "tools/command/operate/named_files.h"
@@ -108,6 +109,7 @@ struct restore {
 	bool is_exact, was_empty;
 	const char *rollback; /* for a rollback, which merges no decisions: the name for `aside` */
 	bool is_newer;        /* the backup is newer than the node that it replaces */
+	bool is_move;         /* --exact on a new machine, which states that nothing is missing */
 	bool is_merged;       /* later decisions are kept: it is the same node, without --exact */
 	bool has_kept_mail;   /* the mail queue is the replaced node's */
 	bool has_kept_key; /* so is the member key; unrelated to the kept keys of hosted members */
@@ -808,6 +810,16 @@ static void tell_decisions(const struct restore *restore)
 				? "The mail queue was kept, except for their invitations."
 				: "Any queued mail is there too, and will not be sent.");
 	tools_facts_warn(restore->call, restore->from, restore->was_empty);
+	if (restore->is_move)
+		return;
+	if (restore->is_exact) {
+		tools_terminal_say(
+			t,
+			"As requested, any decisions made after %s were discarded. Any later "
+			"changes to listings return only from peers or a bundle.",
+			when[0] != '\0' ? when : "the backup");
+		return;
+	}
 	if (!restore->later.has_entries && !node_via_is_hosted(restore->dir))
 		tools_terminal_say(t,
 				   "Later withdrawals, erasures and other changes to listings are "
@@ -833,7 +845,7 @@ static void tell_decisions(const struct restore *restore)
 			   "will ask its users to repeat their later changes. For seven days, "
 			   "restored accounts cannot download a key, erase, delete files or add "
 			   "colleagues; 'fedcat editor confirm' ends this.");
-	if (!restore->is_merged && !restore->is_exact &&
+	if (!restore->is_merged &&
 	    tools_tree_check_absent(restore->dir, NULL, "custody", NULL) != 0)
 		tools_terminal_say(
 			t, "Warning: later downloads of kept keys are forgotten. A key that "
@@ -860,9 +872,11 @@ static int report_restored(const struct restore *restore)
 		catalog_map_value(&answer, "kept", split_lines(&restore->later.kept));
 		catalog_map_value(&answer, "unknown", split_lines(&restore->later.unknown));
 		catalog_map_bool(&answer, "backup_newer", restore->is_newer);
-		catalog_map_bool(&answer, "entries_missing", !restore->later.has_entries);
+		catalog_map_bool(&answer, "entries_missing",
+				 !restore->is_move && !restore->later.has_entries);
 		catalog_map_bool(&answer, "decisions_missing",
-				 !restore->is_merged || restore->later.unknown.len > 0);
+				 !restore->is_move &&
+					 (!restore->is_merged || restore->later.unknown.len > 0));
 		status = tools_call_print_json(restore->call, answer);
 		catalog_value_free(answer);
 		return status;
@@ -960,6 +974,19 @@ int tools_restore_go_back(const struct tools_call *call, tools_restore_resetter 
 	return status;
 }
 
+/* Unless the directory has this node, or an interrupted restore, the original may run elsewhere. */
+static int check_original(struct restore *restore)
+{
+	bool has_charter =
+		tools_tree_check_absent(restore->dir, NULL, NODE_DATADIR_CHARTER, NULL) != 0;
+
+	if (tools_tree_check_absent(restore->dir, NULL, NODE_STATE_RESTORING, NULL) != 0 ||
+	    (has_charter && tools_later_is_same(restore->dir, &restore->keys)))
+		return 0;
+	restore->is_move = restore->is_exact;
+	return tools_old_host_check(restore->call, restore->from, &restore->keys);
+}
+
 int tools_command_restore_run(const struct tools_call *call, tools_restore_resetter reset)
 {
 	struct restore restore = {.call = call,
@@ -974,6 +1001,8 @@ int tools_command_restore_run(const struct tools_call *call, tools_restore_reset
 		restore.from = set.part; /* the backup was interrupted before its last rename */
 	if (status == 0)
 		status = look_at_backup(&restore);
+	if (status == 0)
+		status = check_original(&restore);
 	if (status == 0)
 		status = replace(&restore);
 	if (status == 0)

@@ -94,7 +94,8 @@ try() {
 	fi
 	run_restic restore latest --tag "$tag" --target "$scratch/backup" --exclude /editor/files \
 		--exclude '/editor/hosted/*/files' || fail "the trial restore failed: $(cause)"
-	fedcat restore "$scratch/backup" --dir "$scratch/node" >/dev/null || fail "the uploaded backup cannot be restored"
+	RESTORE_IS_TRIAL=yes fedcat restore "$scratch/backup" --dir "$scratch/node" >/dev/null ||
+		fail "the uploaded backup cannot be restored"
 	if grep -qsx wrong-passphrase "$scratch/backup/offsite/facts"; then
 		echo "Warning: the uploaded backup is intact, but the passphrase file did not open its keys; see 'fedcat doctor'."
 	elif grep -qs 'encrypted: ' "$scratch"/backup/{member,node,custody}.key; then
