@@ -81,6 +81,10 @@ const char *catalog_reader_meanings_find(const struct catalog_reader_columns *co
 	/* In an older source, a synonym would publish a waiting row of an unchanged file. */
 	if (found != NULL || !columns->options->takes_synonyms)
 		return found;
+	/* The word lists ignore signs, but "-1" is not "1", and "yes?" is not "yes". */
+	if (strpbrk(value, "-?") != NULL || strstr(value, "−") != NULL ||
+	    strstr(value, "？") != NULL)
+		return NULL;
 	if (!catalog_reader_names_is_among(value, strlen(value), synonyms))
 		synonyms = &catalog_list_release_no;
 	if (!catalog_reader_names_is_among(value, strlen(value), synonyms))
