@@ -43,7 +43,7 @@ run(Scene, "contract", async (scene) => {
 			await scene.see(steward, "columns", "[aria-label=crossings]");
 			assert(!await steward.find("label:has-text('crossings.captain') input").isChecked());
 			await steward.press("label:has-text('crossings.delay_minutes') input");
-			await steward.follow("button[value=review]");
+			await steward.follow(".upload-bar .primary");
 			await scene.see(steward, "review", "#decision");
 			await steward.follow("form[action$='/publish'] button");
 			await steward.find("#receipts").waitFor();

@@ -25,7 +25,7 @@ def rows(page: Page, selector: str) -> dict[str, list[str]]:
 def test_review(amina: Browser) -> None:
     page = upload(amina, "water.csv", TABLE)
     page = review(page, {field(page, "Shelf"): "extra"})
-    assert "Format · csv" in page.all("#input")[0].text and "open" not in page.all("#input")[0].attrs, page
+    assert "Format · csv" in page.all("#input")[0].text and "open" in page.all("#input")[0].attrs, "two rows merge"
     assert rows(page, "#input") == {"Rows": list("421010"), "Datasets": list("320010"), "Files": list("430010")}, page
     assert "Shelf changes to Shown on the page <b>North</b>" in page.all("#public-columns")[0].text, page
     publish(page)

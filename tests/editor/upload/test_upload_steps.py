@@ -9,7 +9,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import Browser, Page, Site  # noqa: E402
 from runner import run_tests, using  # noqa: E402
 from review.reviewing import two_people  # noqa: E402
-from upload.answering import decide, field, new_site, titles, use  # noqa: E402
+from upload.answering import decide, field, new_site, titles, use, workbook  # noqa: E402
 from uploading import access, columns, listings, meanings, proceed, publish, review, settle, step, upload  # noqa: E402
 
 PRICE_LIST = pathlib.Path(__file__).resolve().parents[3] / "tools/demo-data/price-list.csv"
@@ -86,6 +86,39 @@ def test_one_page_shows_everything(site: Site, amina: Browser) -> None:
         "ambulances Line 5 Title: Enter a title, or select the title column in “Columns and settings”.",
         "Staff survey Line 6 The column “Status” has the value “draft”."], rows
     assert amina.get("/").all(".unpublished")[0].text == "Rows that were not published · ambulances · Staff survey"
+
+
+def test_a_row_that_is_called_waiting_is_not_published(site: Site, amina: Browser) -> None:
+    for number, (yes, doubt) in enumerate((("1", "-1"), ("yes", "yes?"))):
+        table = f"ID,Title,Description,Published\na,Wells {number},Deep,{yes}\nb,Drafts {number},New,{doubt}\n"
+        page = review(upload(amina, f"{number}.csv", table.encode()), {"source": "+"} if number else {})
+        assert result(page)["waiting"] == f"Drafts {number}", page
+        publish(page)
+    assert sorted(titles(site).values()) == ["Wells 0", "Wells 1"]
+
+
+def test_the_result_names_withdrawn_rows_and_waiting_values(site: Site, amina: Browser) -> None:
+    table = b"ID,Title,Description,Classification\n" + b"".join(b"%d,Set %d,Text,Public\n" % (n, n) for n in range(6))
+    publish(upload(amina, "a.csv", table))
+    publish(amina.get("/listing", {"id": "2"}).submit("Review changes", {"/description/und": "Edited"}))
+    publish(page := upload(amina, "a.csv", table.replace(b"1,Text,Public", b"1,Text,Confidential")
+                           .replace(b"2,Text", b"2,Other")))
+    page = amina.get(page.url)
+    assert named(page, "#unpublished-rows") == [
+        "Set 1 Line 3 The column “Classification” has the value “Confidential”. Withdrawn"], page
+    assert page.all("#undecided")[0].text == "1 dataset needs your decision", page
+    assert "Set 1" in amina.get("/").all(".unpublished")[0].text
+    page = upload(amina, "a.csv", table.replace(b"2,Text", b"2,Other").replace(b"3,Text", b"3,New"))
+    publish(page := page.submit("Keep the published value"))
+    assert not amina.get(page.path).all("#undecided")
+
+
+def test_other_sheets_are_named(amina: Browser) -> None:
+    page = upload(amina, "a.ods", workbook({
+        "Datasets": [["ID", "Title", "Description"], ["a", "Wells", "Deep"]], "Memo": [["Ask Omar"]],
+        "Distribution": [["Dataset ID", "Download URL"], ["a", "https://example.org/a.csv"]]}))
+    assert page.all("#unread-sheets")[0].text.startswith("Sheets that are not read: Memo Choose"), page
+    assert page.all(".joined")[0].text.startswith("Distribution ·") and "{count}" not in page.text, page
 
 
 def test_an_answer_needs_a_new_approval(site: Site, amina: Browser) -> None:

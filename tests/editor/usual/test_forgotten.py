@@ -80,7 +80,7 @@ def test_removed_source(host: Server, ferries: Company) -> None:
     publish(ferries.erase("s3"))
     for name in ("list.csv", "other.csv"):
         publish(ferries.get("/sources/list").forms[-1].submit())
-        assert "Could these remarks" in (page := upload(ferries, LIST, name)).text, page
+        assert "These remarks may say" in (page := upload(ferries, LIST, name)).text, page
         publish(review(page, IGNORES_NOTES))
         assert_private(host)
         assert "EUR 5" in str(ferries.listing("s4"))

@@ -419,6 +419,13 @@ enum node_reason editor_item_waiting(const struct editor_item *item)
 	return NODE_REASON_NONE;
 }
 
+bool editor_item_has_open_value(const struct editor_item *item)
+{
+	/* A conflict with an edit has no reason. */
+	return !editor_item_is_left_out(item) && (editor_item_waiting(item) != NODE_REASON_NONE ||
+						  has_conflict(item, NODE_REASON_NONE, true));
+}
+
 uint64_t editor_plan_withdrawals(const struct editor_plan_summary *summary, bool withdraws_missing)
 {
 	return summary->counts[EDITOR_OUTCOME_WITHDRAW] + summary->counts[EDITOR_OUTCOME_ERASE] +

@@ -209,6 +209,9 @@ bool editor_item_is_kept_back(const struct editor_item *item, enum node_reason r
 /* The reason for which the gate holds an item or keeps back an unanswered value. */
 enum node_reason editor_item_waiting(const struct editor_item *item);
 
+/* Whether an item keeps a published value only because nobody has answered its question. */
+bool editor_item_has_open_value(const struct editor_item *item);
+
 /* Decode the listing, record or old version of an item.  The caller owns *ret_listing, which is
  * NULL if the bytes are empty or, as in a rejected item, not a valid listing.  Returns 0, -ENOMEM.
  */

@@ -545,7 +545,6 @@ static void add_sheets(struct node_view *settings, const struct catalog_value *d
 	const char *one = catalog_value_get_text(
 		catalog_value_get(layout, "sheet") != NULL ? layout : description, "sheet");
 	struct node_view *list = node_view_list(settings, "sheets");
-	struct node_view *unread = node_view_list(settings, "unread_sheets");
 
 	node_view_flag(settings, "has_other_sheets", catalog_value_count(sheets) > 1);
 	node_view_flag(settings, "has_several", several != NULL || strcmp(one, "all") == 0);
@@ -558,9 +557,6 @@ static void add_sheets(struct node_view *settings, const struct catalog_value *d
 		node_view_flag(view, "selected",
 			       several != NULL ? catalog_values_contain_text(several, name)
 					       : strcmp(name, one) == 0);
-		if (catalog_value_count(sheets) > 1 &&
-		    editor_description_find(description, "columns", "sheet", name) == NULL)
-			node_view_text(unread, NULL, name);
 	}
 }
 

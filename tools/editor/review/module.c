@@ -345,9 +345,11 @@ static int result_write(struct editor_review *review)
 		add_spread(review->request, site);
 	}
 	editor_places_show_draft(review->request, &review->draft);
-	if (review->draft.kind == EDITOR_DRAFT_UPLOAD)
+	if (review->draft.kind == EDITOR_DRAFT_UPLOAD) {
 		editor_unpublished_add(review->request, view, review->draft.id, UNPUBLISHED_NAMED,
 				       false);
+		editor_unpublished_add_waiting(review->request, review->draft.id);
+	}
 	node_view_flag(view, "expired", review->plan == NULL);
 	if (editor_attachment_obstacle(review->request) == EDITOR_ATTACHMENT_READY)
 		(void)editor_listings_open(review->request->editor->drafts, &listings,

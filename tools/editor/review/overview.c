@@ -102,6 +102,8 @@ static void add_units(struct node_view *view, const struct catalog_input_counts 
 		lost += catalog_input_counts_get(units, unit, "not_read");
 	}
 	node_view_flag(view, "not_read", lost > 0);
+	node_view_flag(view, "has_merged",
+		       catalog_input_counts_get(units, CATALOG_INPUT_ROWS, "merged") > 0);
 	catalog_value_free(units);
 }
 

@@ -40,6 +40,32 @@ static bool add_guesses(const struct editor_review *review, struct node_view *vi
 	return asks_source || asks_sheets || asks_encoding;
 }
 
+/* Name the sheets that give no datasets: those that add files to them, and the others. */
+static void add_other_sheets(const struct editor_review *review, struct node_view *view,
+			     const struct catalog_value *description)
+{
+	const struct catalog_value *sheets = catalog_value_get(description, "sheets");
+	struct node_view *joined = node_view_list(view, "joined_sheets");
+	struct node_view *unread = node_view_list(view, "unread_sheets");
+
+	for (size_t i = 0; catalog_value_count(sheets) > 1 && i < catalog_value_count(sheets);
+	     i++) {
+		const char *name =
+			catalog_value_get_text(catalog_value_at(sheets, i, NULL), "name");
+		bool is_joined = false;
+
+		for (size_t k = 0; k < catalog_value_count(review->summary->notes); k++) {
+			const struct catalog_value *note =
+				catalog_value_at(review->summary->notes, k, NULL);
+
+			is_joined |= catalog_value_has(note, "code", "joined") &&
+				     catalog_value_has(note, "name", name);
+		}
+		if (editor_description_find(description, "columns", "sheet", name) == NULL)
+			node_view_text(is_joined ? joined : unread, NULL, name);
+	}
+}
+
 size_t editor_review_table_add(struct editor_review *review)
 {
 	struct editor_request *request = review->request;
@@ -51,7 +77,7 @@ size_t editor_review_table_add(struct editor_review *review)
 
 	if (description == NULL)
 		return 0;
-	page->view = node_view_map(request->view, "table");
+	page->view = node_view_map(request->view, "upload");
 	count = editor_columns_add(page, description, catalog_value_get(description, "choices"),
 				   true);
 	count += editor_values_add(page, description, NULL, false);
@@ -60,6 +86,7 @@ size_t editor_review_table_add(struct editor_review *review)
 	node_view_flag(page->view, "has_questions",
 		       (add_guesses(review, page->view, description) || count > 0) &&
 			       !review->draft.is_partial);
+	add_other_sheets(review, page->view, description);
 	node_view_flag(page->view, "on_review", true);
 	node_view_flag(page->view, "has_access", catalog_value_get(description, "top") != NULL);
 	node_view_flag(page->view, "is_on_request",

@@ -12,7 +12,7 @@
 
 #include "tools/editor/review/session.h"
 
-/* Add "table", for review-answers.html, review-columns.html and review-private.html, if the draft
+/* Add "upload", for review-answers.html, review-columns.html and review-private.html, if the draft
  * has a file.  Returns the number of its open questions. */
 size_t editor_review_table_add(struct editor_review *review);
 

@@ -7,9 +7,12 @@
 
 #include "tools/editor/review/session.h"
 
-/* Add "unpublished", {key, count, rows, others}, to view if a published draft has such rows.  rows
+/* Add "unpublished", {key, all, rows, others}, to view if a published draft has such rows.  rows
  * has at most rows_max of them, or with is_paged one page of that size. */
 void editor_unpublished_add(struct editor_request *request, struct node_view *view,
 			    const char *draft_id, size_t rows_max, bool is_paged);
+
+/* Add "undecided_values": the number of listings that keep a value until somebody decides. */
+void editor_unpublished_add_waiting(struct editor_request *request, const char *draft_id);
 
 #endif
