@@ -44,8 +44,9 @@ def test_another_node_at_the_address_blocks_nothing() -> None:
 
 
 def test_via_is_told_of_the_new_inbox() -> None:
-    via = f"--via http://{host.listener('http')} --dir ngo"
-    host.shell(f"""fedcat join http://{host.listener('http')} --as ngo=Water,country=MW --hosted --wait no --dir ngo >request
+    url = f"http://{host.listener('http')}"
+    via = f"--via {url} --dir ngo"
+    host.shell(f"""fedcat join {url} --as ngo=Water,country=MW --hosted --wait no --dir ngo >request
         fedcat charter propose --admit-request request --dir node; fedcat host add ngo --dir node
         echo '{{"id":"wells","listing":{{"title":{{"en":"Wells"}}}}}}' >list.jsonl
         fedcat member set --inbox https://old.invalid/requests/hosted/ngo {via}""")
