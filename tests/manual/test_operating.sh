@@ -28,6 +28,14 @@ shows_at backup.md brought-back 'fedcat restore /var/backups/nbs --dir /var/lib/
 shows_at installation.md first-steps/nbs 'sudo fedcatd --dir /var/lib/fedcat --check' 'sudo ' ''
 shows containers.md first-steps/nbs 'docker compose exec node fedcat audit' 'docker compose exec node ' ''
 shows_at troubleshooting.md first-steps/nbs 'fedcat doctor' doctor 'doctor; [ $? = 1 ]'
+in_container='docker compose run --rm --no-deps --entrypoint'
+mkdir -p volume/offsite
+for name in Mon offsite/latest; do expect 0 fedcat backup "volume/$name" --dir brought-back; done
+typed brought-back "$in_container fedcat backup audit" "$in_container fedcat backup" fedcat
+typed brought-back "$in_container sh backup -c 'grep -s . /backup/*/backup /backup/offsite/latest/backup'" \
+	"$in_container sh backup" sh ' /backup/' ' volume/'
+says out "volume/Mon/backup:$(<volume/Mon/backup)"
+typed brought-back "$in_container fedcat backup restore /backup/Mon --yes" "$in_container fedcat backup" fedcat /backup/ volume/
 shows keys.md first-steps/nbs 'fedcat key show'
 shows charter.md first-steps/nbs 'fedcat charter show'
 printf 'listen = 0.0.0.0:7420\npeers = uni@node.uni.example:7420\n' >>first-steps/nbs/config
@@ -213,6 +221,8 @@ integration/test_container.sh docker build -t fedcat -f tools/container/Containe
 integration/test_container.sh docker run --rm -it --no-healthcheck -p 127.0.0.1:7500-7509:7500-7509 --entrypoint fedcat-demo fedcat
 - docker load -i fedcat-0.11.0-image-amd64.tar
 system/test_compose.py docker run --rm -p 127.0.0.1:7480:7480 --entrypoint fedcat-container localhost/fedcat:0.11.0 trial
+system/test_compose.py docker compose down
+system/test_compose.py docker compose up -d
 editor/usual/test_old_host.py sudo fedcat-offsite take-over
 cli/operate/test_first_start.sh docker run -v fedcat:/var/lib/fedcat -e FEDCAT_JOIN=https://example.org -e FEDCAT_JOIN_AS=moh=MoH,country=UG fedcat
 COMMANDS
