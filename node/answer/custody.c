@@ -61,6 +61,20 @@
 #define READING   "custody"
 #define NAMED_MAX 25 /* admissions recorded in one sweep; each write delays all publishing */
 
+/* After a start on a full disk, publishing must resume when there is space, without a restart. */
+static bool reuse_token(struct node_custody *custody, const char *path)
+{
+	struct catalog_buffer text = {0};
+	bool is_whole = node_datadir_read(path, sizeof custody->token, &text,
+					  &(struct node_error){0}) == 0 &&
+			text.len == sizeof custody->token - 1;
+
+	if (is_whole)
+		memcpy(custody->token, text.bytes, text.len);
+	catalog_buffer_close(&text);
+	return is_whole;
+}
+
 int node_custody_init(struct node_custody *custody, const char *dir, struct node_error *ret_error)
 {
 	uint8_t bytes[NODE_CUSTODY_TOKEN_BYTES / 2];
@@ -75,9 +89,10 @@ int node_custody_init(struct node_custody *custody, const char *dir, struct node
 	*strrchr(path, '/') = '\0';
 	(void)node_file_mkdir(path, 0700); /* it exists, or writing fails */
 	path[strlen(path)] = '/';
-	return node_datadir_write(
+	r = node_datadir_write(
 		path, (struct catalog_span){(uint8_t *)custody->token, strlen(custody->token)},
 		0600, ret_error);
+	return r != 0 && reuse_token(custody, path) ? 0 : r;
 }
 
 bool node_custody_is_token(const struct node_custody *custody, const char *token)

@@ -71,7 +71,8 @@ struct node_custody {
 	uint64_t swept_ms; /* on the monotonic clock; the writer's */
 };
 
-/* Choose the token, and write its file if it is needed.  Returns as node_datadir_write(). */
+/* Choose the token, and write its file if it is needed.  If that fails, the file's earlier token
+ * stays valid.  Without one, returns as node_datadir_write(). */
 int node_custody_init(struct node_custody *custody, const char *dir, struct node_error *ret_error);
 
 /* custody may be NULL. */

@@ -44,4 +44,5 @@ SANITIZE_TESTS += %D%/inbox/test_usage_counts.py
 SLOW_TESTS += %D%/inbox/test_usage_schedule.py
 DEFAULT_TESTS += %D%/operate/test_crashes.py
 THOROUGH_TESTS += %D%/hosted/test_memory.py
+THOROUGH_TESTS += %D%/usual/test_full_start.py
 THOROUGH_TESTS += %D%/usual/test_network.py
