@@ -184,7 +184,7 @@ def test_each_decision_is_named(host: Host, ferries: Company) -> None:
     host.fedcat("hide", "ferries", "--reason=other")
     host.halt()
     assert "rule for ferries was added" in host.roll_back(REFUSED)
-    host.roll_back(0, "roll back")
+    assert "drafts" not in host.roll_back(0, "roll back")
     host.run()
     assert program.call("GET", "token").status == 401
 

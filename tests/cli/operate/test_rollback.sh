@@ -13,7 +13,7 @@ cat >bin/docker <<'END'
 case "$*" in
 'run --rm --pull never --entrypoint fedcat-container localhost/fedcat:0.11.0 compose') tar -C "$WORK/earlier" -c compose.yaml ;;
 'compose down' | 'compose up -d') echo "$2" >>"$WORK/steps" ;;
-*' --entrypoint fedcat backup rollback /backup/manual') if [ -s "$WORK/steps" ]; then exit "$SECOND"; else exit "$FIRST"; fi ;;
+*' backup -c fedcat rollback '*' /backup/manual') if [ -s "$WORK/steps" ]; then exit "$SECOND"; else exit "$FIRST"; fi ;;
 *' --entrypoint grep backup -qx exact rollback') [ "$MODE" = exact ] ;;
 *) exit 125 ;;
 esac

@@ -340,7 +340,7 @@ void tools_losses_compare_files(struct tools_losses *losses)
 		[NODE_STATE_REGISTER] = {"", compare_register},
 		[NODE_STATE_ENROLMENT] = {"", compare_decision},
 		[NODE_STATE_HEADERS] = {"", compare_decision},
-		[NODE_STATE_DRAFTS] = {"/*", compare_draft},
+		[NODE_STATE_DRAFTS] = {"/*/draft.json", compare_draft},
 		[NODE_STATE_INBOX] = {"/*.json", compare_request},
 	};
 

@@ -207,6 +207,11 @@ static int compare_stores(struct rollback *rollback)
 		node_datadir_unlock(lock);
 	if (r == CATALOG_HOLE_ERROR)
 		return tools_call_fail(rollback->call, TOOLS_EXIT_REFUSED, "%s", error.text);
+	if (r == -EAGAIN || r == -EBUSY || r == -ENOMEM)
+		return tools_call_fail(rollback->call, TOOLS_EXIT_FAILED,
+				       "cannot read the store now: %s; nothing was changed; repeat "
+				       "the command",
+				       node_error_words(r));
 	if (r != 0) {
 		rollback->has_later = false;
 		tools_losses_add(
