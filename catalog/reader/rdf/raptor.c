@@ -6,6 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include <libxml/SAX2.h>
+#include <libxml/parser.h>
 #include <raptor2.h>
 
 #include "catalog/reader/core/xml.h"
@@ -16,6 +18,9 @@
 #define BASE "http://base.invalid/"
 
 #define SILENT_BYTES_MAX (2u * CATALOG_READER_RECORD_BYTES_MAX) /* of XML without a statement */
+
+/* raptor's time for an element grows with its depth. */
+static constexpr unsigned DEPTH_MAX = 1000;
 
 struct catalog_reader_raptor {
 	raptor_world *world;
@@ -29,6 +34,8 @@ struct catalog_reader_raptor {
 	int result; /* 0, -EBADMSG, -ENOMEM, or what each returned */
 	bool is_xml;
 	struct catalog_reader_xml_gate gate;
+	xmlParserCtxt *meter; /* reads XML before raptor, which does not reveal its depth */
+	unsigned depth;
 	uint64_t silent_bytes; /* XML since the last statement, with its entities expanded */
 	uint64_t newlines;     /* in the XML so far */
 };
@@ -139,6 +146,56 @@ static void on_statement(void *arg, raptor_statement *s)
 	raptor->result = raptor->each(raptor->arg, &statement);
 }
 
+static void on_start_tag(void *arg, const xmlChar *, const xmlChar *, const xmlChar *, int,
+			 const xmlChar **, int, int, const xmlChar **)
+{
+	struct catalog_reader_raptor *raptor = arg;
+
+	if (++raptor->depth <= DEPTH_MAX)
+		return;
+	fail(raptor, xmlSAX2GetLineNumber(raptor->meter),
+	     "elements are nested too deeply (limit 1,000 levels); convert the file to Turtle");
+	xmlStopParser(raptor->meter);
+}
+
+static void on_end_tag(void *arg, const xmlChar *, const xmlChar *, const xmlChar *)
+{
+	struct catalog_reader_raptor *raptor = arg;
+
+	raptor->depth--;
+}
+
+/* The gate allows no elements in an entity, so any character can replace it. */
+static xmlEntity *on_reference(void *, const xmlChar *)
+{
+	return xmlGetPredefinedEntity((const xmlChar *)"apos");
+}
+
+/* Check the depth of more XML.  Its other errors are left to raptor. */
+static int measure(struct catalog_reader_raptor *raptor, struct catalog_span bytes)
+{
+	xmlSAXHandler handler = {.initialized = XML_SAX2_MAGIC,
+				 .getEntity = on_reference,
+				 .startElementNs = on_start_tag,
+				 .endElementNs = on_end_tag};
+
+	if (raptor->meter == NULL &&
+	    (raptor->meter = catalog_reader_xml_parser_new(&handler, raptor)) == NULL)
+		return -ENOMEM;
+	(void)xmlParseChunk(raptor->meter, (const char *)bytes.bytes, (int)bytes.len, 0);
+	return raptor->result;
+}
+
+static void close_xml(struct catalog_reader_raptor *raptor)
+{
+	catalog_reader_xml_close(&raptor->gate);
+	if (raptor->meter != NULL)
+		xmlFreeDoc(raptor->meter->myDoc); /* holds the entities */
+	xmlFreeParserCtxt(raptor->meter);
+	raptor->meter = NULL;
+	raptor->depth = 0;
+}
+
 int catalog_reader_raptor_new(catalog_reader_raptor_each each, void *arg,
 			      struct catalog_reader_raptor **ret_raptor)
 {
@@ -174,7 +231,7 @@ void catalog_reader_raptor_free(struct catalog_reader_raptor *raptor)
 		raptor_free_uri(raptor->base);
 	if (raptor->world != NULL)
 		raptor_free_world(raptor->world);
-	catalog_reader_xml_close(&raptor->gate);
+	close_xml(raptor);
 	catalog_buffer_close(&raptor->subject);
 	catalog_buffer_close(&raptor->object);
 	free(raptor);
@@ -215,7 +272,7 @@ int catalog_reader_raptor_begin(struct catalog_reader_raptor *raptor,
 	raptor->result = 0;
 	raptor->is_xml = strcmp(name, "rdfxml") == 0;
 	raptor->silent_bytes = 0;
-	catalog_reader_xml_close(&raptor->gate);
+	close_xml(raptor);
 	raptor->parser = raptor_new_parser(raptor->world, name);
 	if (raptor->parser == NULL)
 		return -ENOMEM;
@@ -270,6 +327,7 @@ static int end_xml(struct catalog_reader_raptor *raptor)
 static int parse_xml(void *arg, struct catalog_span bytes)
 {
 	struct catalog_reader_raptor *raptor = arg;
+	int r;
 
 	/* raptor creates its parser with the first bytes.  In these encodings libxml2 then applies
 	 * the declared encoding at another offset, and could see other markup than the gate did. */
@@ -280,6 +338,8 @@ static int parse_xml(void *arg, struct catalog_span bytes)
 	if (is_answer(raptor->gate.root) &&
 	    raptor_parser_set_option(raptor->parser, RAPTOR_OPTION_SCANNING, NULL, 1) != 0)
 		return -ENOMEM;
+	if ((r = measure(raptor, bytes)) != 0)
+		return r;
 	raptor->silent_bytes += bytes.len;
 	for (size_t i = 0; i < bytes.len; i++) {
 		raptor->newlines += bytes.bytes[i] == '\n';

@@ -117,6 +117,36 @@ static void test_a_long_prolog_hides_no_doctype(void **state)
 	catalog_buffer_close(&text);
 }
 
+/* The root and the dataset are two more levels. */
+static void test_the_depth_of_xml_is_limited(void **state)
+{
+	(void)state;
+	for (size_t depth = 998; depth <= 999; depth++) {
+		struct catalog_buffer text = {0};
+		struct reading reading;
+		int r = catalog_buffer_print(
+			&text, "<!DOCTYPE r [<!ENTITY a 'A'>]><rdf:RDF "
+			       "xmlns:rdf='http://www.w3.org/1999/02/22-rdf-syntax-ns#' "
+			       "><Dataset rdf:about='urn:d' "
+			       "xmlns='http://www.w3.org/ns/dcat#'><title "
+			       "xmlns='http://purl.org/dc/terms/'>&a;</title><a/><!-- <a> -->");
+
+		for (size_t i = 0; i < 2 * depth; i++)
+			r |= catalog_buffer_print(&text, "%s",
+						  i < depth ? "<p rdf:parseType='Resource'>" : "</p>");
+		assert_int_equal(r | catalog_buffer_print(&text, "</Dataset></rdf:RDF>%c", '\0'), 0);
+		if (depth == 999) {
+			refused((const char *)text.bytes, CATALOG_READER_RDFXML, "1,000 levels");
+		} else {
+			reading_rdf((const char *)text.bytes, CATALOG_READER_RDFXML, &reading);
+			assert_int_equal(reading.result, 0);
+			assert_int_equal(reading.accepted, 1);
+			reading_close(&reading);
+		}
+		catalog_buffer_close(&text);
+	}
+}
+
 static void test_a_short_entity_does_not_grow_without_end(void **state)
 {
 	size_t len = 300000, at;
@@ -331,6 +361,7 @@ SHARED_DATA_TEST_MAIN("catalog/reader_rdf", cmocka_unit_test(test_a_long_text_co
 	  cmocka_unit_test(test_the_wrapper_checks_entities_in_every_encoding),
 	  cmocka_unit_test(test_a_long_prolog_hides_no_doctype),
 	  cmocka_unit_test(test_a_short_entity_does_not_grow_without_end),
+	  cmocka_unit_test(test_the_depth_of_xml_is_limited),
 	  cmocka_unit_test(test_loops_and_crowds_have_an_end),
 	  cmocka_unit_test(test_many_datasets_come_in_their_order),
 	  cmocka_unit_test(test_catalogues_of_others_are_read))
