@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
 #include <time.h>
@@ -23,7 +24,7 @@
 struct join {
 	const struct editor_usage_query *query;
 	struct catalog_value *requests; /* {MONTH: count, MONTH + id: count} */
-	struct catalog_value *pending;  /* {id: count} of the listings that are still missing */
+	struct catalog_value *pending;  /* {id: count}, which is 0 once the listing is added */
 	struct catalog_value *unerased; /* {id: count} of the requests since any erasure */
 	struct catalog_value *months, *listings;
 	char oldest[NODE_USAGE_MONTH_BYTES];
@@ -96,22 +97,18 @@ static void add_listing(struct join *join, const struct catalog_value *used)
 	catalog_map_value(&listing, "months", months);
 	catalog_map_count(&listing, "requests", catalog_value_get_count(join->pending, id));
 	catalog_map_push(&join->error, join->listings, listing);
-	catalog_value_free(catalog_value_take(join->pending, id));
+	if (catalog_value_get(join->pending, id) != NULL)
+		catalog_map_put(&join->error, join->pending, id, catalog_value_new_int(0));
 }
 
-/* Add the listing that has the most requests among those without views and clicks. */
-static void add_requested(struct join *join, struct node_client *client)
+/* Add a listing that has requests, but no views or clicks.  An erased one is only in the totals. */
+static void add_requested(struct join *join, struct node_client *client, const char *id)
 {
 	struct catalog_value *request = tools_call_request("show"), *answer = NULL;
 	struct catalog_value *used = catalog_map_new();
 	const struct catalog_value *title;
 	struct node_error ignored;
-	const char *id = "", *other;
 
-	for (size_t i = 0; i < catalog_value_count(join->pending); i++)
-		if (catalog_value_int(catalog_value_at(join->pending, i, &other)) >
-		    catalog_value_get_int(join->pending, id, 0))
-			id = other;
 	catalog_map_text(&request, "member", join->query->member);
 	catalog_map_text(&request, "id", id);
 	(void)node_client_call(client, request, &answer, &ignored); /* or it has no title */
@@ -121,12 +118,50 @@ static void add_requested(struct join *join, struct node_client *client)
 	catalog_map_bool(&used, "withdrawn", title == NULL);
 	catalog_map_count(&used, "views", 0);
 	catalog_map_count(&used, "clicks", 0);
-	if (title == NULL && catalog_value_get(join->unerased, id) == NULL) /* only in the totals */
-		catalog_value_free(catalog_value_take(join->pending, id));
-	else if (catalog_map_check(&join->error, used) != NULL)
+	if ((title != NULL || catalog_value_get(join->unerased, id) != NULL) &&
+	    catalog_map_check(&join->error, used) != NULL)
 		add_listing(join, used);
 	catalog_value_free(used);
 	catalog_value_free(answer);
+}
+
+struct requested {
+	size_t position; /* in pending */
+	int64_t count;
+};
+
+static int compare_requested(const void *a, const void *b)
+{
+	const struct requested *x = a, *y = b;
+
+	if (x->count != y->count)
+		return x->count > y->count ? -1 : 1;
+	return (x->position > y->position) - (x->position < y->position);
+}
+
+/* Add the listings that are still missing, those with the most requests first. */
+static void add_all_requested(struct join *join, struct node_client *client)
+{
+	size_t count = catalog_value_count(join->pending);
+	struct requested *all = calloc(count + 1, sizeof *all);
+
+	if (all == NULL) {
+		join->error = -ENOMEM;
+		return;
+	}
+	for (size_t i = 0; i < count; i++)
+		all[i] = (struct requested){
+			i, catalog_value_int(catalog_value_at(join->pending, i, NULL))};
+	qsort(all, count, sizeof *all, compare_requested);
+	for (size_t i = 0; join->error == 0 && all[i].count > 0 &&
+			   catalog_value_count(join->listings) < join->query->limit;
+	     i++) {
+		const char *id;
+
+		(void)catalog_value_at(join->pending, all[i].position, &id); /* only the key */
+		add_requested(join, client, id);
+	}
+	free(all);
 }
 
 /* Replace *answer with the next page, and add its listings. */
@@ -183,9 +218,8 @@ int editor_usage_read(struct node_client *client, const struct editor_usage_quer
 		catalog_value_count(join.listings) <
 			MIN(query->limit, catalog_value_get_count(answer, "total"))))
 		r = add_page(&join, client, &answer, ret_error);
-	while (r == 0 && join.error == 0 && catalog_value_count(join.pending) > 0 &&
-	       catalog_value_count(join.listings) < query->limit)
-		add_requested(&join, client);
+	if (r == 0)
+		add_all_requested(&join, client);
 	if (r == 0) /* fails without fedcatd */
 		(void)node_client_call(client, tools_call_request("config"), &config, &ignored);
 	setting = catalog_values_find(catalog_value_get(config, "settings"), "name", "usage");
