@@ -262,23 +262,30 @@ static void make_frame(struct making *making)
 	set(making, "organization", organization);
 }
 
-static void make_all(struct making *making)
+static void make_names(struct making *making, const char *slug)
 {
 	const struct catalog_value *listing = making->listing;
 	const char *title = catalog_listing_text(catalog_value_get(listing, "title"), NULL, NULL);
+
+	short_text(making, "title", title != NULL ? title : slug, SIZE_MAX);
+	short_text(making, "version", catalog_value_find_text(listing, "version"),
+		   VERSION_CHARACTERS_MAX);
+	make_people(making);
+}
+
+static void make_all(struct making *making)
+{
+	const struct catalog_value *listing = making->listing;
 	const char *notes =
 		catalog_listing_text(catalog_value_get(listing, "description"), NULL, NULL);
 	const char *landing = catalog_value_find_text(listing, "landingPage");
 
 	make_frame(making);
-	short_text(making, "title", title != NULL ? title : making->item->slug, SIZE_MAX);
+	make_names(making, making->item->slug);
 	text(making, "notes", notes != NULL ? notes : "");
 	make_translated(making, "title_translated", "title");
 	make_translated(making, "notes_translated", "description");
 	text(making, "url", catalog_storage_is_web(landing) ? landing : making->item->page);
-	short_text(making, "version", catalog_value_find_text(listing, "version"),
-		   VERSION_CHARACTERS_MAX);
-	make_people(making);
 	make_licence(making);
 	catalog_export_ckan_extra_add_all(&making->make, making->extras);
 	make_tags(making);
@@ -328,6 +335,17 @@ int catalog_export_ckan_make(const struct catalog_export_item *item,
 	catalog_value_free(copy);
 	free(making);
 	return r;
+}
+
+int catalog_export_ckan_make_names(const struct catalog_value *listing,
+				   struct catalog_value **ret_package)
+{
+	struct making making = {.listing = listing, .package = catalog_value_new_map()};
+
+	make_names(&making, "");
+	if (making.make.error != 0)
+		catalog_map_drop(&making.package);
+	return catalog_map_close(&making.package, ret_package);
 }
 
 int catalog_export_ckan_organization(const struct catalog_export_item *item,

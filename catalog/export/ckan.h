@@ -23,6 +23,11 @@ int catalog_export_ckan_make_exact(const struct catalog_export_item *item,
 				   const struct catalog_export_ckan_since *since,
 				   struct catalog_value **ret_package);
 
+/* Build only the title, version, author and maintainer of a valid listing's package, with their
+ * email addresses.  Returns 0, -ENOMEM. */
+int catalog_export_ckan_make_names(const struct catalog_value *listing,
+				   struct catalog_value **ret_package);
+
 /* Build the member's organization object for a package.  Only item's member and URN are used; the
  * URN may be that of any of the member's listings.  Returns as above. */
 int catalog_export_ckan_organization(const struct catalog_export_item *item,

@@ -174,6 +174,21 @@ int node_ckan_dataset_make_exact(const struct node_ckan *ckan, struct catalog_tx
 	return read_current(ckan, txn, at, site, base, catalog_export_ckan_make_exact, ret_dataset);
 }
 
+int node_ckan_dataset_names(struct catalog_txn *txn, struct node_ckan_entry at,
+			    struct node_answer_room *room, struct catalog_value **ret_dataset)
+{
+	static const struct catalog_value_unread unread[] = {
+		{"description", NULL}, {"distribution", NULL}, {"extra", NULL},
+		{"keyword", NULL},     {"original", NULL},     {NULL, NULL}};
+	const struct catalog_value *listing;
+	struct catalog_entry entry;
+	int r = node_answer_look(txn, at.log, at.index, unread, room, &entry, &listing);
+
+	if (r != 0)
+		return r != -EBADMSG ? r : -ENOENT;
+	return catalog_export_ckan_make_names(listing, ret_dataset);
+}
+
 int node_ckan_dataset_brief(const struct node_http_context *http, struct catalog_txn *txn,
 			    struct node_ckan_entry at, bool with_resources,
 			    struct node_answer_room *room, struct catalog_value **ret_dataset)

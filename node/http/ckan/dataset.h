@@ -24,6 +24,13 @@ int node_ckan_dataset_organization(const struct node_ckan *ckan,
 				   const struct catalog_member *member,
 				   struct catalog_value **ret_organization);
 
+/* Build only what the query fields below need, several times faster.  room is scratch memory.
+ * Returns as node_ckan_dataset_make(). */
+#define NODE_CKAN_DATASET_NAME_FIELDS                                                              \
+	"author author_email maintainer maintainer_email title_ngram title_string version"
+int node_ckan_dataset_names(struct catalog_txn *txn, struct node_ckan_entry at,
+			    struct node_answer_room *room, struct catalog_value **ret_dataset);
+
 /* Build only the url and, if with_resources, the resources with the fields below, several times
  * faster.  room is scratch memory.  Returns as node_ckan_dataset_make(). */
 #define NODE_CKAN_DATASET_BRIEF_FIELDS "name description url format mimetype"

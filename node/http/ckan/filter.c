@@ -167,6 +167,8 @@ static int scan(const struct node_ckan_match *match, const struct node_ckan_quer
 	bool is_brief =
 		is_url || node_ckan_call_is_among(node->field, strlen(node->field),
 						  "res_name res_description res_url res_format");
+	bool is_name = node_ckan_call_is_among(node->field, strlen(node->field),
+					       NODE_CKAN_DATASET_NAME_FIELDS);
 	struct node_answer_room room = {0};
 	int r = 0;
 
@@ -186,6 +188,8 @@ static int scan(const struct node_ckan_match *match, const struct node_ckan_quer
 		}
 		if (node_budget_is_spent())
 			r = -EBUSY;
+		else if (is_name)
+			r = node_ckan_dataset_names(match->txn, at, &room, &dataset);
 		else if (is_brief)
 			r = node_ckan_dataset_brief(http, match->txn, at, !is_url, &room, &dataset);
 		else

@@ -7,7 +7,7 @@ found nbs uni
 
 cat >nbs.jsonl <<'X'
 {"id":"rice-2024","listing":{"title":{"en":"Rice yield","sw":"Mavuno ya mpunga"},"description":{"en":"Tonnes per hectare by province."},"landingPage":"https://nbs.example.org/rice","identifier":["rice-yield-2024"],"keyword":{"en":["rice","R&D","farmer's choice"],"hi":["चावल"]},"theme":["http://publications.europa.eu/resource/authority/data-theme/AGRI"],"license":"https://creativecommons.org/licenses/by/4.0/","issued":"2025-03-01","modified":"2025-03-01","publisher":{"name":{"en":"National Bureau of Statistics"}},"contact":[{"name":"Data desk","email":"data@nbs.example.org"},{"name":"x","email":"no address"}],"spatial":[{"bbox":[33.9,-4.7,41.9,5.5]}],"distribution":[{"title":{"en":"Table"},"downloadURL":"https://nbs.example.org/rice.csv","mediaType":"text/csv","byteSize":20480},{"downloadURL":"https://nbs.example.org/rice.csv"},{"accessURL":"https://nbs.example.org/api","format":"XLS"},{"accessURL":"arn:aws:sns:us-east-1:1:rice","license":"CC0"}]}}
-{"id":"1","listing":{"title":{"en":"Wheat harvest"},"creator":[{"name":{"en":"Amina Otieno"}}],"keyword":{"en":["wheat","two words"]},"theme":["Health"]}}
+{"id":"1","listing":{"title":{"en":"Wheat harvest"},"creator":[{"name":{"en":"Amina Otieno"}}],"contact":[{"name":"王 Ｓｍｉｔｈ ٤٢ İpek"}],"keyword":{"en":["wheat","two words"]},"theme":["Health"]}}
 {"id":"a/b?稻","listing":{"title":{"und":"稻米"}}}
 X
 # Whatever a listing says is text: markup, quotes, backslashes, marks that turn the line, the end of CDATA.
@@ -95,6 +95,9 @@ finds 'fq=num_resources:4' $rice
 finds "fq=num_resources:%5B*+TO+2%5D+name:$rice" 0
 finds 'fq=res_name:table+maintainer:%22data+desk%22+maintainer_email:data@nbs.example.org' $rice
 finds 'fq=res_name:tab' 0
+finds 'fq=maintainer:SMITH+maintainer:42+maintainer:ipek+maintainer:smi*+maintainer:%E7%8E%8B' $wheat
+finds 'fq=maintainer:%EF%BC%A4esk' $rice # with a full-width D
+finds 'fq=maintainer:hectare' 0          # it is in another field
 finds 'fq=author:otieno' $wheat
 finds 'fq=res_name:tab*+author:bureau+license_title:CC*+res_type:file' $rice
 finds 'fq=url:%22https://nbs.example.org/rice%22+title_string:%22Rice+yield%22+title_ngram:iel' $rice
