@@ -3,6 +3,11 @@
 #include <assert.h>
 #include <errno.h>
 #include <stdlib.h>
+#include <sys/param.h>
+
+#include "catalog/upkeep/index_gather.h"
+
+static_assert(CATALOG_INDEX_GATHER_THREADS_MAX + 1 == NODE_JOBS_READS_MAX, "one for requests");
 
 #include "node/crash.h"
 
@@ -23,7 +28,7 @@ int node_jobs_new(uv_loop_t *loop, struct node_jobs **ret_jobs)
 	if (jobs == NULL)
 		return -ENOMEM;
 	jobs->loop = loop;
-	jobs->queues[NODE_JOBS_READ].running_max = NODE_JOBS_READS_MAX;
+	jobs->queues[NODE_JOBS_READ].running_max = MAX(catalog_index_gather_threads() + 1, 3);
 	jobs->queues[NODE_JOBS_WRITE].running_max = 1;
 	*ret_jobs = jobs;
 	return 0;

@@ -15,8 +15,8 @@
 
 #include <uv.h>
 
-#define NODE_JOBS_READS_MAX 3
-#define NODE_JOBS_WORKERS   "6" /* UV_THREADPOOL_SIZE, before there is any */
+#define NODE_JOBS_READS_MAX 5 /* one more than the threads that tokenize, but at least 3 */
+#define NODE_JOBS_WORKERS   "8" /* UV_THREADPOOL_SIZE, before there is any */
 
 enum node_jobs_kind { NODE_JOBS_READ, NODE_JOBS_WRITE };
 

@@ -16,8 +16,10 @@
 #include "catalog/ledger/log/hidden.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/log/view.h"
+#include "catalog/upkeep/index_gather.h"
 
-#define STEP_LISTINGS 500  /* of one transaction: half a batch, and little that others wait for */
+#define STEP_LISTINGS 2000 /* of one transaction: as in a first synchronisation */
+#define STEP_BYTES    ((size_t)4 * 1024 * 1024) /* or fewer, if they have this size */
 #define STEP_ENTRIES  5000 /* that are looked through for them */
 
 static const struct catalog_span marker_key = {(const uint8_t *)"rebuild", 7};
@@ -204,18 +206,15 @@ static int purge_hidden(struct catalog_txn *txn, const struct catalog_charter *c
 
 /* Do the next that came: looked up first, since what is read does not outlast a write. */
 static int redo_arrivals(struct catalog_txn *txn, const struct catalog_charter *charter,
-			 struct catalog_index_batch *batch, struct marker *marker)
+			 struct marker *marker)
 {
-	struct {
-		const struct catalog_member *member;
-		uint64_t index;
-	} found[STEP_LISTINGS];
+	struct catalog_index_gather_listing found[STEP_LISTINGS];
 	struct catalog_arrival_walk *walk = NULL;
 	struct catalog_arrival arrival;
-	size_t count = 0;
+	size_t count = 0, len = 0;
 	int r = catalog_arrival_walk_open(txn, marker->place, &walk);
 
-	while (r == 0 && count < STEP_LISTINGS) {
+	while (r == 0 && count < STEP_LISTINGS && len < STEP_BYTES) {
 		struct catalog_index_later_mark mark;
 
 		r = catalog_arrival_walk_next(walk, STEP_ENTRIES, &arrival);
@@ -227,6 +226,7 @@ static int redo_arrivals(struct catalog_txn *txn, const struct catalog_charter *
 		found[count].index = arrival.index;
 		if (r == 0 && found[count].member != NULL && arrival.index < mark.indexed)
 			count++;
+		len += arrival.entry.body.len;
 	}
 	if (r == 0 || r == -EAGAIN)
 		marker->place = catalog_arrival_walk_place(walk);
@@ -234,8 +234,8 @@ static int redo_arrivals(struct catalog_txn *txn, const struct catalog_charter *
 		marker->place = ALL_CAME;
 	catalog_arrival_walk_close(walk);
 	r = r == -EAGAIN || r == -ENOENT ? 0 : r;
-	for (size_t i = 0; r == 0 && i < count; i++)
-		r = redo(txn, batch, found[i].member, found[i].index);
+	if (r == 0)
+		r = catalog_index_gather_redo(txn, found, count, catalog_index_gather_threads());
 	marker->done += count;
 	return r;
 }
@@ -285,10 +285,26 @@ static int redo_missing(struct catalog_txn *txn, const struct catalog_member *me
 	return r;
 }
 
+/* Small members share a step, because a host has a thousand. */
+static int redo_members(struct catalog_txn *txn, const struct catalog_charter *charter,
+			struct marker *marker)
+{
+	struct catalog_index_batch *batch = NULL;
+	int r = catalog_index_batch_new(txn, &batch);
+
+	for (unsigned looked = 0; r == 0 && looked < STEP_ENTRIES &&
+				  marker->member < catalog_charter_member_count(charter);)
+		r = redo_missing(txn, catalog_charter_member_at(charter, marker->member), batch,
+				 marker, &looked);
+	if (r == 0)
+		r = catalog_index_batch_finish(batch);
+	catalog_index_batch_free(batch);
+	return r;
+}
+
 int catalog_index_rebuild_step(struct catalog_txn *txn, const struct catalog_charter *charter,
 			       uint64_t *ret_done, bool *ret_more)
 {
-	struct catalog_index_batch *batch = NULL;
 	struct marker marker;
 	int r = empty_other(txn);
 
@@ -312,17 +328,8 @@ int catalog_index_rebuild_step(struct catalog_txn *txn, const struct catalog_cha
 		return r;
 	}
 	if (r == 0)
-		r = catalog_index_batch_new(txn, &batch);
-	if (r == 0 && marker.place != ALL_CAME)
-		r = redo_arrivals(txn, charter, batch, &marker);
-	else /* small members share a step, because a host has a thousand */
-		for (unsigned looked = 0; r == 0 && looked < STEP_ENTRIES &&
-					  marker.member < catalog_charter_member_count(charter);)
-			r = redo_missing(txn, catalog_charter_member_at(charter, marker.member),
-					 batch, &marker, &looked);
-	if (r == 0)
-		r = catalog_index_batch_finish(batch);
-	catalog_index_batch_free(batch);
+		r = marker.place != ALL_CAME ? redo_arrivals(txn, charter, &marker)
+					     : redo_members(txn, charter, &marker);
 	if (r == 0)
 		r = put_marker(txn, &marker);
 	if (r == 0) {

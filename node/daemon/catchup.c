@@ -1,5 +1,5 @@
 /* node/daemon/catchup.c - parts go through a ring in their order: one is read at a time, since where the
- * next begins is known then; two have their words gathered; and what is gathered at the ring's
+ * next begins is known then; each processor gathers the words of one; and what is gathered at the ring's
  * beginning is written, several in one transaction.  Whatever fails ends the round: parts are
  * dropped, and the next round reads anew from where the index has come to.
  *
@@ -11,11 +11,11 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+#include "catalog/upkeep/index_gather.h"
 #include "catalog/upkeep/index_later_part.h"
 #include "catalog/search/index/lender.h"
 #include "node/error.h"
 
-#define GATHER_MAX     2
 #define OTHERS_MAX     2      /* writes of others between two of ours; more have the right of way */
 #define ENTRIES_A_LINE 50000u /* of the log */
 
@@ -298,7 +298,7 @@ static void gather_some(struct node_catchup *catchup)
 
 	for (size_t i = 0; i < catchup->count; i++)
 		gathering += place_at(catchup, i)->state == GATHERING;
-	for (size_t i = 0; i < catchup->count && gathering < GATHER_MAX; i++) {
+	for (size_t i = 0; i < catchup->count && gathering < catalog_index_gather_threads(); i++) {
 		struct place *place = place_at(catchup, i);
 
 		if (place->state != READ)

@@ -22,9 +22,10 @@ static_assert(CATALOG_LOG_TXN_ENTRIES_MAX <= CATALOG_INDEX_BATCH_DOCS_MAX, "one 
 
 /* --- before the transaction ------------------------------------------------------------------- */
 
-/* Tokenize the listing that an entry puts.  room is scratch memory. */
-static int gather(struct catalog_index_words *words, const struct catalog_member *member,
-		  struct catalog_log_entry *entry, struct catalog_buffer *room)
+int catalog_index_subscriber_gather_one(struct catalog_index_words *words,
+					const struct catalog_member *member,
+					struct catalog_log_entry *entry,
+					struct catalog_buffer *room)
 {
 	const struct catalog_value *listing;
 	uint32_t slot = CATALOG_INDEX_SUBSCRIBER_NO_WORDS;
@@ -59,7 +60,7 @@ int catalog_index_subscriber_gather(struct catalog_index_lender *lender,
 	if (r != 0)
 		return r;
 	for (size_t i = 0; i < count && r == 0; i++)
-		r = gather(words, member, &entries[i], &room);
+		r = catalog_index_subscriber_gather_one(words, member, &entries[i], &room);
 	catalog_buffer_close(&room);
 	if (r == 0)
 		r = catalog_index_words_sort(words);

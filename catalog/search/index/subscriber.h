@@ -25,6 +25,12 @@ int catalog_index_subscriber_gather(struct catalog_index_lender *lender,
 				    struct catalog_log_entry *entries, size_t count,
 				    struct catalog_index_words **ret_words);
 
+/* The same for one entry, whose listing is added to words.  room is scratch memory. */
+int catalog_index_subscriber_gather_one(struct catalog_index_words *words,
+					const struct catalog_member *member,
+					struct catalog_log_entry *entry,
+					struct catalog_buffer *room);
+
 /* Read a current put entry from its log and add it to a batch, unless it is hidden, erased or not a
  * valid listing.  Returns as catalog_index_batch_add(). */
 int catalog_index_subscriber_add_stored(struct catalog_txn *txn, struct catalog_index_batch *batch,

@@ -9,6 +9,7 @@
 #include "catalog/upkeep/audit.h"
 #include "catalog/ledger/log/erased.h"
 #include "catalog/search/query/index.h"
+#include "catalog/upkeep/index_gather.h"
 #include "catalog/upkeep/index_later_part.h"
 #include "catalog/search/index/lender.h"
 #include "catalog/ledger/log/back.h"
@@ -355,6 +356,51 @@ static void test_the_index_is_what_it_would_have_been(void **state)
 	assert_sound(pair);
 }
 
+struct redoing {
+	struct catalog_index_gather_listing listings[200];
+	size_t count, threads;
+};
+
+static int redo(struct catalog_txn *txn, void *arg)
+{
+	const struct redoing *redoing = arg;
+
+	return catalog_index_gather_redo(txn, redoing->listings, redoing->count, redoing->threads);
+}
+
+static int note_current(void *arg, uint64_t index, const struct catalog_hash *)
+{
+	struct redoing *redoing = arg;
+
+	redoing->listings[redoing->count].member = redoing->listings[0].member;
+	redoing->listings[redoing->count++].index = index;
+	return 0;
+}
+
+static void test_any_number_of_threads_rebuilds_the_same_index(void **state)
+{
+	struct pair *pair = *state;
+	struct redoing redoing = {.listings[0].member =
+					  catalog_charter_member(pair->charter, PAIR_SELF)};
+	struct catalog_txn *txn;
+
+	pair_publish(pair, 0, 70, "rice", 100);
+	pair_publish(pair, 70, 31, "maize", 100);
+	assert_int_equal(pair_pull(pair, 0, 1, 0, NULL), 0);
+	catch_up(pair);
+	txn = begin(pair);
+	assert_int_equal(catalog_log_current(txn, PAIR_SELF, note_current, &redoing), 0);
+	catalog_store_end(txn);
+	assert_int_equal(redoing.count, 101);
+	while (++redoing.threads <= CATALOG_INDEX_GATHER_THREADS_MAX) {
+		assert_int_equal(catalog_store_write(pair->stores[1], redo, &redoing), 0);
+		assert_int_equal(pair_find(pair, 1, "rice"), 70);
+		assert_int_equal(pair_find(pair, 1, "maize"), 31);
+		pair_assert_equal(pair, 0, 1);
+		assert_sound(pair);
+	}
+}
+
 #define LATER_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 TEST_MAIN("catalog/index_later", LATER_TEST(test_a_log_that_lacks_much_is_indexed_afterwards),
@@ -363,4 +409,5 @@ TEST_MAIN("catalog/index_later", LATER_TEST(test_a_log_that_lacks_much_is_indexe
 	  LATER_TEST(test_what_is_superseded_meanwhile_is_not_found),
 	  LATER_TEST(test_nothing_is_ever_indexed_if_all_is_for_later),
 	  LATER_TEST(test_parts_of_a_log_that_stepped_back_are_refused),
+	  LATER_TEST(test_any_number_of_threads_rebuilds_the_same_index),
 	  LATER_TEST(test_the_index_is_what_it_would_have_been))
