@@ -322,7 +322,8 @@ static int handle_begin(struct node_session *session, const struct catalog_value
 	int r = check_free(session, ret_error);
 
 	if (r == 0)
-		r = node_publish_begin(options, request, &session->run, ret_answer, ret_error);
+		r = node_publish_begin(options, request, &session->trail.publication, &session->run,
+				       ret_answer, ret_error);
 	if (r == 0)
 		session->control->publishing = session;
 	if (!knew_prefix && knows_prefix(options, request))

@@ -23,6 +23,7 @@
 #include "node/answer/via.h"
 #include "node/answer/withdrawing.h"
 #include "node/publish/tally.h"
+#include "node/source/publication.h"
 
 struct counts {
 	uint64_t created, changed, unchanged, rejected;
@@ -39,6 +40,7 @@ struct node_publish {
 	bool may_scan, needs_scan; /* to replace scan results that this run drops */
 	bool has_open_withdrawals; /* the last request was a publish-withdraw with "more" */
 	struct catalog_log_status before;
+	struct catalog_value *publication; /* its description */
 	char prefix[CATALOG_PREFIX_BYTES_MAX + 1]; /* of a run without a named source */
 	struct node_withdrawing *withdrawing;
 	struct counts counts;
@@ -121,9 +123,23 @@ static int open_source(struct node_publish *run, const struct catalog_value *req
 		       : check_rebuilt(source, request, error);
 }
 
+/* A batch that a crash left without its record would look like a loss (node/source/forgotten.h). */
+static int record_publication(struct catalog_txn *txn, void *arg)
+{
+	const struct node_publish *run = arg;
+	struct catalog_log_status status;
+	int r = catalog_log_status(txn, run->signing.log, &status);
+
+	if (r != 0 || run->publication == NULL || status.size <= run->before.size)
+		return r;
+	return node_publication_add(txn, run->signing.log, run->before.size, status.size,
+				    run->publication);
+}
+
 int node_publish_begin(const struct node_control_options *options,
-		       const struct catalog_value *request, struct node_publish **ret_run,
-		       struct catalog_value **ret_answer, struct node_error *ret_error)
+		       const struct catalog_value *request, struct catalog_value **publication,
+		       struct node_publish **ret_run, struct catalog_value **ret_answer,
+		       struct node_error *ret_error)
 {
 	struct node_publish *run = NULL;
 	struct catalog_value *fields;
@@ -155,6 +171,11 @@ int node_publish_begin(const struct node_control_options *options,
 		return r;
 	}
 	r = node_own_log_signing(options, &run->signing);
+	if (r == 0) {
+		run->publication = *publication;
+		*publication = NULL;
+		catalog_publisher_record(run->signing.publisher, record_publication, run);
+	}
 	if (r == 0 && !run->signing.is_dry)
 		r = node_via_add_details(options, run->signing.publisher);
 	if (r == 0)
@@ -183,6 +204,7 @@ void node_publish_free(struct node_publish *run)
 	if (run == NULL)
 		return;
 	node_sign_close(&run->signing);
+	catalog_value_free(run->publication);
 	if (run->needs_scan && run->options->kept != NULL)
 		node_scan_results_request(run->options->kept->host->dir, run->options->member->name);
 	else if (run->needs_scan)

@@ -10,11 +10,13 @@
 struct node_publish;
 
 /* The requests and answers are those of publish-begin, ... in node/answer/control.h.  The caller owns
- * *ret_run.  Returns 0, -ENOKEY, -EINPROGRESS (others must be asked first: node/answer/confirm.h),
+ * *ret_run.  The run takes *publication, and stores that record (node/source/publication.h) with each
+ * batch.  Returns 0, -ENOKEY, -EINPROGRESS (others must be asked first: node/answer/confirm.h),
  * -ESTALE (our own log is partial), -EPERM (it is marked), -EKEYREJECTED, -ENOMEM, -EIO. */
 int node_publish_begin(const struct node_control_options *options,
-		       const struct catalog_value *request, struct node_publish **ret_run,
-		       struct catalog_value **ret_answer, struct node_error *ret_error);
+		       const struct catalog_value *request, struct catalog_value **publication,
+		       struct node_publish **ret_run, struct catalog_value **ret_answer,
+		       struct node_error *ret_error);
 
 /* End a run; what publish-end did not answer for may or may not be there.  NULL is allowed. */
 void node_publish_free(struct node_publish *run);

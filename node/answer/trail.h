@@ -3,7 +3,7 @@
  * Signed changes are read back from the member's log, so the events show what was committed, also
  * when a run fails or is abandoned.  Without fedcatd they go to node/home/security_queue.h.
  *
- * The same entries are recorded as a publication.
+ * The same entries are recorded as a publication, unless a run has taken that over.
  *
  * Threads  the writer.
  * Limits   a run has an event for each of its first NODE_TRAIL_NAMED_MAX changes of each kind.

@@ -70,6 +70,12 @@ typedef int catalog_publisher_watcher(struct catalog_txn *txn, uint32_t log,
 				      struct catalog_span entry, struct catalog_span next);
 void catalog_publisher_watch(struct catalog_publisher *publisher, catalog_publisher_watcher *watch);
 
+/* Before the first entry: have record called in the transaction of each batch, after it is signed.
+ * That may be on another thread.  arg is borrowed.  An error drops the batch. */
+typedef int catalog_publisher_recorder(struct catalog_txn *txn, void *arg);
+void catalog_publisher_record(struct catalog_publisher *publisher,
+			      catalog_publisher_recorder *record, void *arg);
+
 /* Before the first entry: have screen called with each batch's encoded entries, in its transaction
  * and before it is signed.  An error drops the batch, and is returned as by flush. */
 typedef int catalog_publisher_screener(struct catalog_txn *txn, const struct catalog_member *member,

@@ -284,7 +284,7 @@ static int write_body(struct catalog_txn *txn, void *arg)
 	if (r == 0 && closed->attached.len > 0)
 		r = closed->store_attached(txn, signer->member->index,
 					   catalog_buffer_span(&closed->attached));
-	return r;
+	return r == 0 && signer->record != NULL ? signer->record(txn, signer->record_arg) : r;
 }
 
 int catalog_publisher_batch_commit(struct catalog_publisher_batch *batch)

@@ -32,6 +32,8 @@ struct catalog_publisher_signer {
 		     struct catalog_span next); /* see catalog_publisher_watch(); may be NULL */
 	int (*screen)(struct catalog_txn *txn, const struct catalog_member *member,
 		      const struct catalog_span *entries, size_t count, int64_t now_s); /* likewise */
+	int (*record)(struct catalog_txn *txn, void *arg); /* likewise */
+	void *record_arg;
 };
 
 /* Whether the charter lets who signs publish, as it is now.  Returns 0, -EKEYREJECTED if its key is
