@@ -2,7 +2,8 @@
  * lets a request wait without a thread.
  *
  * The HTTP workers (node/http/workers.h) and the control socket set a budget for each request.
- * Other threads have none.  Only HTTP requests are told to stop for their cost.
+ * Other threads have none.  Only HTTP requests are told to stop for their cost; a read request on
+ * the control socket stops when its client has gone.
  *
  * Threads  any; each has its own budget.
  */

@@ -3,6 +3,7 @@ libnode_a_SOURCES = \
 	%D%/answer/compare.c %D%/answer/compare.h \
 	%D%/answer/origin.c %D%/answer/origin.h \
 	%D%/answer/mentions.c %D%/answer/mentions.h \
+	%D%/answer/cleared.c %D%/answer/cleared.h \
 	%D%/answer/overview.c %D%/answer/overview.h %D%/answer/titles.c %D%/answer/titles.h \
 	%D%/answer/embedding.c %D%/answer/embedding.h \
 	%D%/answer/addresses.c %D%/answer/addresses.h \

@@ -94,8 +94,11 @@ static inline size_t take(const char *text, size_t len, size_t *at, bool is_plai
 
 size_t catalog_casefold_spaces(const char *text)
 {
-	size_t len = strspn(text, " \t\r\n");
+	size_t len;
 
+	if ((signed char)text[0] > ' ')
+		return 0;
+	len = strspn(text, " \t\r\n");
 	while (strncmp(text + len, "\xc2\xa0", 2) == 0)
 		len += 2 + strspn(text + len + 2, " \t\r\n");
 	return len;
@@ -168,6 +171,8 @@ size_t catalog_casefold_separator(const char *lower)
 	if ((signed char)lower[0] >= 'a' || (lower[0] >= '0' && lower[0] <= '9') ||
 	    lower[0] == '\0')
 		return 0;
+	if (lower[0] == ' ')
+		return 1;
 	if ((signed char)lower[0] > 0)
 		return strchr(CATALOG_CASEFOLD_GAP "\t\r\n()/'", lower[0]) != NULL;
 	len = catalog_utf8_next(lower, strnlen(lower, 4), &character);
@@ -210,7 +215,11 @@ size_t catalog_casefold_words(char *lower)
 	size_t len = strlen(lower), used = 0;
 
 	for (size_t at = 0; at < len;) {
-		size_t gap = gap_at(lower, len, at);
+		/* The short cuts are for a letter or digit, and for one space before a letter. */
+		size_t gap = (signed char)lower[at] >= '0' && lower[at] != '_' ? 0
+			     : lower[at] == ' ' && (signed char)lower[at + 1] >= 'a'
+				     ? 1
+				     : gap_at(lower, len, at);
 
 		if (gap == 0)
 			lower[used++] = lower[at++];
@@ -233,7 +242,10 @@ size_t catalog_casefold_write_as(const char *text, bool is_plain, char *ret_lowe
 			used = 0;
 			break;
 		}
-		memcpy(ret_lower + used, bytes, written);
+		if (written == 1)
+			ret_lower[used] = bytes[0];
+		else
+			memcpy(ret_lower + used, bytes, written);
 		used += written;
 	}
 	ret_lower[used] = '\0';

@@ -11,17 +11,21 @@
 #include "catalog/model/listing.h"
 #include "catalog/model/stored.h"
 #include "node/answer/answer.h"
+#include "node/answer/cleared.h"
+#include "node/budget.h"
 #include "node/source/mentions.h"
 #include "node/source/phrase.h"
 
-static void search_entry(struct node_mentions *mentions, struct catalog_txn *txn, uint32_t log,
+/* Returns whether the entry has the text. */
+static bool search_entry(struct node_mentions *mentions, struct catalog_txn *txn, uint32_t log,
 			 uint64_t index, const struct catalog_entry *entry)
 {
 	const char *title = NULL, *place = "entries";
 	struct catalog_value *body = NULL;
+	bool is_in_id = node_mentions_in_text(mentions, entry->id);
 	uint64_t newest = index;
 
-	if (node_mentions_in_text(mentions, entry->id))
+	if (is_in_id)
 		node_mentions_note(mentions, "ids", entry->id, entry->id);
 	if ((entry->kind == CATALOG_ENTRY_PUT
 		     ? catalog_stored_decode(entry->body, CATALOG_LISTING_KNOWN_KEYS, &body)
@@ -29,7 +33,7 @@ static void search_entry(struct node_mentions *mentions, struct catalog_txn *txn
 		node_mentions_fail(mentions, catalog_stored_texts(entry->body, &body));
 	if (!node_mentions_in(mentions, body, false)) {
 		catalog_value_free(body);
-		return;
+		return is_in_id;
 	}
 	if (entry->kind == CATALOG_ENTRY_PUT) {
 		place = "datasets";
@@ -46,24 +50,32 @@ static void search_entry(struct node_mentions *mentions, struct catalog_txn *txn
 	else
 		node_mentions_note(mentions, place, "", "");
 	catalog_value_free(body);
+	return true;
 }
 
-static void search_log(struct node_mentions *mentions, struct catalog_txn *txn, uint32_t log)
+static void search_log(struct node_mentions *mentions, struct catalog_txn *txn, uint32_t log,
+		       const char *phrase)
 {
 	struct catalog_buffer bytes = {0};
+	struct node_cleared cleared;
 	struct catalog_entry entry;
 	int r = 0;
 
+	node_cleared_take(txn, log, NODE_CLEARED_ENTRIES, phrase, &cleared);
 	for (uint64_t index = 0; r == 0 && (r = catalog_log_next(txn, log, index, &index)) == 0;
 	     index++) {
+		if (node_cleared_has(&cleared, index))
+			continue;
 		bytes.len = 0;
-		r = catalog_log_read(txn, log, index, &bytes);
+		r = node_budget_is_spent() ? -ECANCELED : catalog_log_read(txn, log, index, &bytes);
 		if (r == 0 && catalog_entry_decode(catalog_buffer_span(&bytes), &entry) != 0)
 			r = -EIO;
-		if (r == 0 && entry.kind != CATALOG_ENTRY_STATE)
-			search_entry(mentions, txn, log, index, &entry);
+		if (r == 0 && entry.kind != CATALOG_ENTRY_STATE &&
+		    !search_entry(mentions, txn, log, index, &entry) && mentions->error == 0)
+			node_cleared_add(&cleared, index);
 		r = r == -ENOENT ? 0 : r;
 	}
+	node_cleared_return(&cleared);
 	node_mentions_fail(mentions, r == -ENOENT ? 0 : r);
 	catalog_buffer_close(&bytes);
 }
@@ -99,7 +111,8 @@ int node_mentions_answer(const struct node_control_options *options,
 	if (catalog_value_get(request, "phrase") == NULL) {
 		add_stored(&mentions, txn, options->member->index);
 	} else if (mentions.error == 0) {
-		search_log(&mentions, txn, options->member->index);
+		search_log(&mentions, txn, options->member->index,
+			   catalog_value_get_text(request, "phrase"));
 		node_mentions_visit_sources(&mentions, txn, options->member->index, false);
 	}
 	catalog_store_end(txn);

@@ -16,7 +16,9 @@
 #include "catalog/search/text/readable.h"
 #include "node/answer/answer.h"
 #include "node/answer/brief.h"
+#include "node/answer/cleared.h"
 #include "node/answer/titles.h"
+#include "node/budget.h"
 #include "node/source/row.h"
 
 #define PLACES_MAX    6
@@ -52,6 +54,7 @@ struct overview {
 	size_t count, room, hidden_count, hidden_room, counts[STATE_COUNT];
 	struct catalog_value *by_source; /* counts by name */
 	const char *phrase;
+	struct node_cleared cleared; /* the newest entries of listings that lack the phrase */
 	struct catalog_casefold_sieve sieve;  /* of the words of the filter */
 	struct catalog_buffer bytes, scratch; /* of the last version that was read */
 	struct catalog_value *version;        /* the same, unless it is in scratch */
@@ -302,11 +305,12 @@ static bool is_erasure(const struct catalog_value *version)
 /* Only what an erasure can still remove or hide counts, so the search ends at the newest one. */
 static bool has_phrase(struct overview *overview, const struct line *line)
 {
-	size_t count =
-		catalog_mention_next(line->id, line->id, overview->phrase, &(size_t){0}) != NULL;
+	bool is_whole = true; /* a missing version may still arrive */
+	size_t count;
 
-	if (line->title == NULL)
+	if (line->title == NULL || node_cleared_has(&overview->cleared, line->title->entry))
 		return false;
+	count = catalog_mention_next(line->id, line->id, overview->phrase, &(size_t){0}) != NULL;
 	overview->is_older = false;
 	add_place(overview, "id", line->id);
 	for (uint64_t index = line->title->entry; index != CATALOG_ENTRY_PREV_NONE;) {
@@ -315,8 +319,11 @@ static bool has_phrase(struct overview *overview, const struct line *line)
 		if (is_erasure(version))
 			return overview->is_older && count > 0;
 		count += catalog_mention_each(version, overview->phrase, add_place, overview);
+		is_whole &= version != NULL;
 		overview->is_older = true;
 	}
+	if (count == 0 && is_whole)
+		node_cleared_add(&overview->cleared, line->title->entry);
 	return count > 0;
 }
 
@@ -353,9 +360,16 @@ static void filter(struct overview *overview)
 				   catalog_value_get_text(overview->request, "q"));
 	for (char *space = words; (space = strchr(space, ' ')) != NULL;)
 		*space++ = '\0';
+	if (overview->phrase[0] != '\0')
+		node_cleared_take(overview->txn, overview->log, NODE_CLEARED_HISTORIES,
+				  overview->phrase, &overview->cleared);
 	for (size_t i = 0; i < overview->count; i++) {
 		const struct line *line = &overview->lines[i];
 
+		if (node_budget_is_spent()) {
+			overview->error = -ECANCELED;
+			break;
+		}
 		if ((source[0] != '\0' &&
 		     strcmp(source, line->source[0] != '\0' ? line->source : ".") != 0) ||
 		    (terms[0] != '\0' && strcmp(terms, availability_of(line)) != 0) ||
@@ -515,6 +529,7 @@ int node_overview_answer(const struct node_control_options *options,
 			r = node_answer_failed(ret_error, r, "overview");
 		catalog_store_end(overview.txn);
 	}
+	node_cleared_return(&overview.cleared);
 	node_titles_return(overview.titles);
 	catalog_value_free(overview.texts);
 	catalog_value_free(overview.sources);

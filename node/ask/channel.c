@@ -26,6 +26,7 @@
 struct node_channel {
 	int fd;
 	int silence_ms;           /* node_channel_limit() */
+	int watched_fd;           /* node_channel_watch() */
 	bool closed;              /* the other side said its last */
 	int failed;               /* a negative errno that ended the channel, or 0 */
 	struct catalog_buffer in; /* replies, the first one's header first */
@@ -95,7 +96,7 @@ int node_channel_new(int fd, struct node_channel **ret_channel)
 	if (channel == NULL)
 		goto out;
 	channel->fd = fd;
-	channel->silence_ms = -1;
+	channel->silence_ms = channel->watched_fd = -1;
 	fd = -1; /* the channel's */
 	*ret_channel = channel;
 	r = 0;
@@ -117,6 +118,11 @@ void node_channel_free(struct node_channel *channel)
 void node_channel_limit(struct node_channel *channel, int silence_ms)
 {
 	channel->silence_ms = silence_ms;
+}
+
+void node_channel_watch(struct node_channel *channel, int fd)
+{
+	channel->watched_fd = fd;
 }
 
 /* Read what has come.  Returns 0, or a negative errno that ends the channel. */
@@ -141,16 +147,21 @@ static int read_some(struct node_channel *channel)
 /* Wait until something can be done, and read if that is it.  *ret_writable: may be written. */
 static int wait_for(struct node_channel *channel, short events, bool *ret_writable)
 {
-	struct pollfd poll_fd = {.fd = channel->fd, .events = events};
+	struct pollfd fds[] = {{.fd = channel->fd, .events = events},
+			       {.fd = channel->watched_fd, .events = POLLRDHUP}};
 	int n;
 
-	n = poll(&poll_fd, 1, channel->silence_ms);
+	n = poll(fds, 2, channel->silence_ms);
 	if (n < 0)
 		return errno == EINTR ? 0 : -errno;
 	if (n == 0)
 		return -ETIMEDOUT;
-	*ret_writable = (poll_fd.revents & (POLLOUT | POLLERR | POLLHUP)) != 0;
-	return (poll_fd.revents & (POLLIN | POLLERR | POLLHUP)) != 0 ? read_some(channel) : 0;
+	if (fds[1].revents != 0) {
+		(void)shutdown(channel->fd, SHUT_RDWR); /* or it is told when the channel is freed */
+		return -ECONNABORTED;
+	}
+	*ret_writable = (fds[0].revents & (POLLOUT | POLLERR | POLLHUP)) != 0;
+	return (fds[0].revents & (POLLIN | POLLERR | POLLHUP)) != 0 ? read_some(channel) : 0;
 }
 
 int node_channel_send(struct node_channel *channel, struct catalog_span frame)

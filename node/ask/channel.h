@@ -30,6 +30,9 @@ void node_channel_free(struct node_channel *channel); /* NULL is allowed */
  * at first. */
 void node_channel_limit(struct node_channel *channel, int silence_ms);
 
+/* See node_client_watch(). */
+void node_channel_watch(struct node_channel *channel, int fd);
+
 /* Send a frame (node_reply_frame).  That the other side is gone shows in
  * node_channel_receive(), after what it had said before.  Returns 0, -ENOMEM. */
 int node_channel_send(struct node_channel *channel, struct catalog_span frame);

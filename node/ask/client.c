@@ -264,6 +264,12 @@ bool node_client_is_there(const char *dir)
 	return is_there;
 }
 
+void node_client_watch(struct node_client *client, int fd)
+{
+	if (client->channel != NULL)
+		node_channel_watch(client->channel, fd);
+}
+
 bool node_client_running(const struct node_client *client)
 {
 	return client->channel != NULL && !client->is_signer_alone;

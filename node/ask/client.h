@@ -57,6 +57,10 @@ bool node_client_is_there(const char *dir);
 /* Whether fedcatd answers, rather than this process. */
 bool node_client_running(const struct node_client *client);
 
+/* From now on, end the connection to fedcatd when the peer of another socket hangs up; -1: none.
+ * The call that is waiting then returns -ECONNABORTED, and so do later ones.  fd is borrowed. */
+void node_client_watch(struct node_client *client, int fd);
+
 /* Ask and wait for the answer, which the caller owns.  Takes request, whatever happens; NULL (it
  * could not be made) is -ENOMEM.  Returns 0, the outcome's code (node/answer/control.h: -EINVAL
  * bad-request, -ENOENT not-found, -EBUSY busy, -EPERM refused, -ENOKEY no-key, -EKEYREJECTED,

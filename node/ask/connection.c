@@ -6,6 +6,7 @@
 
 #include <assert.h>
 #include <errno.h>
+#include <poll.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -54,6 +55,7 @@ struct node_connection {
 	size_t unsent;
 	bool reading, ended; /* ended: nothing more comes from the client */
 	bool closing;
+	atomic_bool is_abandoned; /* no reply can arrive, so workers stop long reads */
 	bool has_kept_batches; /* it may have signed for a tenant, also while it closes */
 	enum node_connection_socket socket;
 	unsigned handles, writes;
@@ -147,6 +149,7 @@ static void close_connection(struct node_connection *connection)
 	if (connection->closing)
 		return;
 	connection->closing = true;
+	connection->is_abandoned = true;
 	uv_close((uv_handle_t *)&connection->pipe, on_handle_closed);
 	uv_close((uv_handle_t *)&connection->timer, on_handle_closed);
 }
@@ -248,12 +251,20 @@ static void resume(void *arg)
 	node_jobs_add(request->connection->shared->jobs, NODE_JOBS_READ, &request->job);
 }
 
+static bool is_abandoned(void *arg)
+{
+	const struct request *request = arg;
+
+	return request->connection->is_abandoned;
+}
+
 static void run_handle(void *arg)
 {
 	struct request *request = arg;
 	bool may_wait = request->job.kind == NODE_JOBS_READ;
 
-	request->budget = (struct node_budget){.resume = may_wait ? resume : NULL,
+	request->budget = (struct node_budget){.must_stop = may_wait ? is_abandoned : NULL,
+					       .resume = may_wait ? resume : NULL,
 					       .arg = request,
 					       .waits = request->waits,
 					       .client = (uintptr_t)request->connection};
@@ -547,6 +558,14 @@ static void on_alloc(uv_handle_t *handle, size_t suggested, uv_buf_t *ret_buf)
 	*ret_buf = connection->shared->read;
 }
 
+/* Whether the client has closed its socket, and not only shut down the sending half. */
+static bool has_hung_up(uv_stream_t *stream)
+{
+	struct pollfd peer = {0};
+
+	return uv_fileno((uv_handle_t *)stream, &peer.fd) == 0 && poll(&peer, 1, 0) > 0;
+}
+
 static void on_read(uv_stream_t *stream, ssize_t n, const uv_buf_t *buf)
 {
 	struct node_connection *connection = stream->data;
@@ -557,6 +576,7 @@ static void on_read(uv_stream_t *stream, ssize_t n, const uv_buf_t *buf)
 		(void)uv_read_stop(stream); /* never fails */
 		connection->reading = false;
 		connection->ended = true;
+		connection->is_abandoned = has_hung_up(stream);
 		/* A client that sent its requests and shut its half still gets its replies; one
 		 * that waits would be waited for in vain. */
 		if (n != UV_EOF ||

@@ -2,7 +2,7 @@
 
 #include <assert.h>
 #include <errno.h>
-#include <stdlib.h>
+#include <pthread.h>
 #include <string.h>
 
 #include <sodium.h>
@@ -11,10 +11,14 @@
 #include "catalog/base/count.h"
 #include "catalog/base/map.h"
 #include "catalog/base/number.h"
+#include "catalog/base/scan.h"
 #include "catalog/model/mention.h"
 
 #define EXACT_BYTES 4 /* zeros at the start of a salt mark a fingerprint as exact */
 #define MARK_BYTES  4 /* these follow, and name its form */
+
+/* The sums of this many places are compared at once. */
+typedef uint8_t sum_block [[gnu::vector_size(16)]];
 
 enum form {
 	WORDS,  /* see catalog_casefold_words() */
@@ -35,9 +39,11 @@ static_assert(2 * sizeof(struct fingerprint) + 1 == NODE_PHRASE_TEXT_BYTES, "two
 struct texts {
 	struct catalog_buffer bytes;
 	struct catalog_buffer breaks; /* if joined, whether a separator preceded each byte */
+	struct catalog_buffer sums;   /* the low byte of the sum of the first 0, 1, 2... bytes */
 	int error;
 	enum form form;
-	bool is_plain; /* without accents */
+	bool is_plain;    /* without accents */
+	bool skips_ascii; /* the pass with accents has read the same bytes */
 };
 
 static const struct texts passes[] = {{.form = WORDS},
@@ -50,6 +56,7 @@ static void close_texts(struct texts *texts)
 {
 	catalog_buffer_close(&texts->bytes);
 	catalog_buffer_close(&texts->breaks);
+	catalog_buffer_close(&texts->sums);
 }
 
 /* Remove the separators from a text, and note where they were.  Returns the new length. */
@@ -64,7 +71,7 @@ static size_t join(struct texts *texts, char *lower)
 	breaks = texts->breaks.bytes + texts->breaks.len;
 	breaks[0] = true;
 	for (const char *at = lower; *at != '\0';) {
-		size_t separator = catalog_casefold_separator(at);
+		size_t separator = (signed char)*at >= 'a' ? 0 : catalog_casefold_separator(at);
 
 		if (separator == 0)
 			lower[len++] = *at++;
@@ -82,7 +89,10 @@ static size_t squeeze(char *lower)
 	size_t len = 0;
 
 	for (const char *at = lower; *at != '\0';) {
-		size_t spaces = catalog_casefold_spaces(at);
+		size_t spaces = (signed char)*at > ' ' ? 0
+				: *at == ' ' && (signed char)at[1] > ' '
+					? 1
+					: catalog_casefold_spaces(at);
 
 		lower[len++] = (char)(spaces > 0 ? ' ' : *at);
 		at += spaces > 0 ? spaces : 1;
@@ -91,24 +101,42 @@ static size_t squeeze(char *lower)
 	return len;
 }
 
+/* Take the len bytes that were written after the texts, and append their sums.  The zeros after
+ * those let find() read a whole block at the last place. */
+static void add_sums(struct texts *texts, size_t len)
+{
+	const uint8_t *bytes = texts->bytes.bytes + texts->bytes.len;
+	uint8_t *sums = texts->sums.bytes + texts->bytes.len;
+	uint8_t sum = sums[0] = texts->bytes.len > 0 ? sums[0] : 0;
+
+	for (size_t i = 0; i < len; i++)
+		sums[i + 1] = sum = (uint8_t)(sum + bytes[i]);
+	memset(sums + len + 1, 0, sizeof(sum_block));
+	texts->bytes.len += len;
+	texts->sums.len = texts->bytes.len + 1;
+}
+
 static void add_text(void *arg, const char *property, const char *text)
 {
 	struct texts *texts = arg;
-	size_t room = 2 * strlen(text) + 1, len; /* a lower-case letter can be longer */
-	char *lower = texts->error == 0 ? malloc(room) : NULL;
+	size_t len = strlen(text), room = 2 * len + 1; /* a lower-case letter can be longer */
+	char *lower;
 
 	(void)property;
-	if (lower == NULL) {
+	if (texts->skips_ascii && catalog_scan_ascii(text, len) == len)
+		return;
+	if (texts->error != 0 || catalog_buffer_reserve(&texts->bytes, room) != 0 ||
+	    catalog_buffer_reserve(&texts->sums, room + 1 + sizeof(sum_block)) != 0) {
 		texts->error = -ENOMEM;
 		return;
 	}
+	lower = (char *)texts->bytes.bytes + texts->bytes.len;
 	(void)catalog_casefold_write_as(text, texts->is_plain, lower, room); /* it fits */
 	len = texts->form == JOINED ? join(texts, lower) : squeeze(lower);
 	if (texts->form == WORDS)
 		len = catalog_casefold_words(lower);
 	if (texts->error == 0)
-		texts->error = catalog_buffer_append(&texts->bytes, lower, len + 1);
-	free(lower);
+		add_sums(texts, len + 1);
 }
 
 static bool has_mark(const struct fingerprint *one, enum form form)
@@ -149,31 +177,52 @@ static const char *find(const struct texts *texts, const struct fingerprint *wan
 {
 	const uint8_t *bytes = texts->bytes.bytes;
 	size_t len = (size_t)catalog_number_get(wanted->len, sizeof wanted->len);
-	uint8_t sum = 0, hash[sizeof wanted->hash];
+	uint8_t hash[sizeof wanted->hash];
 
-	if (texts->error != 0 || !suits(texts, wanted))
+	if (texts->error != 0 || len == 0 || !suits(texts, wanted))
 		return NULL;
-	for (size_t end = 1; end <= texts->bytes.len; end++) {
-		sum = (uint8_t)(sum + bytes[end - 1] - (end > len ? bytes[end - 1 - len] : 0));
-		if (end < len || sum != wanted->sum)
+	for (size_t first = 0; first + len <= texts->bytes.len; first += sizeof(sum_block)) {
+		sum_block before, after, is_equal;
+		uint64_t halves[2];
+
+		memcpy(&before, texts->sums.bytes + first, sizeof before);
+		memcpy(&after, texts->sums.bytes + first + len, sizeof after);
+		is_equal = (sum_block)(after - before == wanted->sum);
+		memcpy(halves, &is_equal, sizeof halves);
+		if ((halves[0] | halves[1]) == 0)
 			continue;
-		crypto_shorthash_siphash24(hash, bytes + end - len, len, wanted->salt);
-		if (memcmp(hash, wanted->hash, sizeof hash) == 0 && counts(texts, end - len, len))
-			return (const char *)bytes + end - len;
+		for (size_t at = first;
+		     at < first + sizeof is_equal && at + len <= texts->bytes.len; at++) {
+			if (is_equal[at - first] == 0)
+				continue;
+			crypto_shorthash_siphash24(hash, bytes + at, len, wanted->salt);
+			if (memcmp(hash, wanted->hash, sizeof hash) == 0 && counts(texts, at, len))
+				return (const char *)bytes + at;
+		}
 	}
 	return NULL;
+}
+
+static uint8_t salt_key[crypto_generichash_KEYBYTES];
+
+static void make_salt_key(void)
+{
+	randombytes_buf(salt_key, sizeof salt_key);
 }
 
 /* Append the digits of a fingerprint. */
 static void add_fingerprint(const char *text, enum form form, bool is_exact, char *digits)
 {
+	static pthread_once_t once = PTHREAD_ONCE_INIT;
 	struct fingerprint made = {0};
 	size_t len = strlen(text);
 
 	(void)catalog_number_put(made.len, len, sizeof made.len);
 	for (size_t i = 0; i < len; i++)
 		made.sum = (uint8_t)(made.sum + text[i]);
-	randombytes_buf(made.salt, sizeof made.salt);
+	(void)pthread_once(&once, make_salt_key); /* neither can fail with these arguments */
+	(void)crypto_generichash(made.salt, sizeof made.salt, (const uint8_t *)text, len, salt_key,
+				 sizeof salt_key);
 	if (is_exact)
 		memset(made.salt, 0, EXACT_BYTES);
 	memcpy(made.salt + EXACT_BYTES, marks[form], MARK_BYTES);
@@ -281,6 +330,7 @@ bool node_phrase_is_in(int *error, const struct node_phrase_set *set, const char
 
 		if (!is_needed(&given, set->fingerprints))
 			continue;
+		given.skips_ascii = given.is_plain && given.form != JOINED;
 		if (name != NULL)
 			catalog_mention_text(name, add_text, &given);
 		catalog_mention_texts(key, value, add_text, &given);

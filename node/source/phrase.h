@@ -1,12 +1,15 @@
 /* node/source/phrase.h - recognises a text that was removed as personal data, without storing it.
  *
- * A fingerprint has the text's length, the low byte of the sum of its bytes, a random salt and the
+ * A fingerprint has the text's length, the low byte of the sum of its bytes, a salt and the
  * salted hash.  The first two select the few places in a listing that need hashing.  Texts match as
  * in catalog/model/mention.h: every mention is recognised by one of the text's fingerprints.
  *
  * For example, "Đức" is stored as "đức" and "duc".  The second fingerprint is *exact*: it matches
  * "Duc", but not the different word "dục".  "José Müller" is stored as "josé müller", as "jose
  * muller", and in its joined form "josemuller".
+ *
+ * A process derives each salt from the text and a random key that it never stores.  So a repeated
+ * search has the same fingerprints, by which the node recognises it (node/answer/cleared.h).
  *
  * The salt says which form a fingerprint has.  Those of releases up to 0.11.0 have no such mark,
  * and never match across a separator that their text lacks.

@@ -18,6 +18,7 @@
 #include "tools/editor/form/selection.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/removal/places.h"
+#include "tools/editor/removal/search.h"
 #include "tools/editor/review/addresses.h"
 #include "tools/editor/review/changes.h"
 
@@ -225,14 +226,19 @@ static int make_phrase(const struct removal *removal, char phrase[PHRASE_BYTES])
 static int add_results(struct removal *removal)
 {
 	struct editor_request *request = removal->request;
-	struct catalog_value *message = new_search(removal), *answer = NULL;
+	struct catalog_value *message, *answer = NULL;
 	struct node_view *list = node_view_list(request->view, "found");
 	char phrase[PHRASE_BYTES];
 	const struct catalog_value *items;
-	int r;
+	struct editor_search search;
+	int r = editor_search_begin(request, &search);
 
+	if (r != 0)
+		return r;
+	message = new_search(removal);
 	catalog_map_count(&message, "limit", SHOWN_MAX);
 	r = editor_request_ask(request, message, &answer);
+	editor_search_end(&search);
 	items = catalog_value_get(answer, "items");
 	for (size_t i = 0; i < catalog_value_count(items); i++)
 		add_item(request, node_view_map(list, NULL), catalog_value_at(items, i, NULL));
@@ -255,14 +261,17 @@ static int add_results(struct removal *removal)
 static int make_draft(const struct removal *removal)
 {
 	struct catalog_value *ids = catalog_value_new_list(), *options = NULL;
+	struct editor_search search;
 	char phrase[PHRASE_BYTES];
 	int r = make_phrase(removal, phrase);
 
 	if (r == 0)
 		options = catalog_map_check(
 			&r, catalog_map_of("phrase", catalog_value_new_string(phrase)));
-	if (r == 0)
+	if (r == 0 && (r = editor_search_begin(removal->request, &search)) == 0) {
 		r = editor_form_selection_match(removal->request, new_search(removal), ids);
+		editor_search_end(&search);
+	}
 	if (r == 0)
 		r = editor_form_selection_review(removal->request, EDITOR_DRAFT_PERSONAL_DATA, "",
 						 options, ids, add_listing, removal);

@@ -478,7 +478,7 @@ static const struct failure {
 	 403,
 	 NODE_WORDS("You do not have permission"),
 	 NODE_WORDS("Ask an approver or the operator for help.")},
-	{{EINVAL, EBADMSG},
+	{{EINVAL, EBADMSG, ECONNABORTED},
 	 400,
 	 NODE_WORDS("The request is not valid"),
 	 NODE_WORDS("Go back, reload the page and try again.")},

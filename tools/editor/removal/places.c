@@ -20,12 +20,14 @@
 #include "tools/editor/attachment/row.h"
 #include "tools/editor/draft/mentions.h"
 #include "tools/editor/inbox/store.h"
+#include "tools/editor/removal/search.h"
 
 #define AUDIT_PAGE 10000
 
 struct editor_places_visit {
 	struct editor *editor;
 	struct editor_request *request; /* NULL in a removal */
+	struct editor_search search;    /* of that request */
 	const char *phrase, *draft;
 	struct node_mentions mentions;
 	const struct editor_plan *result; /* in a removal, what it has signed; may be NULL */
@@ -314,6 +316,7 @@ static void visit_files(struct editor_places_visit *visit)
 		if (editor_attachment_open(visit->editor->dir, files[i].key, files[i].sha256,
 					   &file) != -ENOENT)
 			found = node_mentions_in_file(mentions, file);
+		node_mentions_fail(mentions, editor_search_check(&visit->search));
 		if (found == NODE_MENTIONS_ABSENT)
 			continue;
 		(void)snprintf(index, sizeof index, "%06zu", i); /* it fits */
@@ -459,6 +462,21 @@ static void add_place(const struct editor_places_visit *visit, struct node_view 
 	}
 }
 
+static void search(struct editor_places_visit *visit)
+{
+	struct node_mentions *mentions = &visit->mentions;
+	int r = editor_search_begin(visit->request, &visit->search);
+
+	node_mentions_fail(mentions, r);
+	if (r != 0)
+		return;
+	for (const struct editor_place *place = editor_places; place->name != NULL; place++)
+		if (place->visit != NULL && mentions->error == 0 &&
+		    (mentions->error = editor_search_check(&visit->search)) == 0)
+			place->visit(visit);
+	editor_search_end(&visit->search);
+}
+
 /* draft is not searched.  With is_after, every match is a remainder. */
 static int show(struct editor_request *request, const char *phrase, const char *draft,
 		bool is_after)
@@ -472,9 +490,7 @@ static int show(struct editor_request *request, const char *phrase, const char *
 	bool is_complete = true;
 
 	node_mentions_init(&visit.mentions, phrase);
-	for (const struct editor_place *place = editor_places; place->name != NULL; place++)
-		if (place->visit != NULL && visit.mentions.error == 0)
-			place->visit(&visit);
+	search(&visit);
 	for (const struct editor_place *place = editor_places; place->name != NULL; place++) {
 		const struct catalog_value *names =
 			catalog_value_get(visit.mentions.found, place->name);

@@ -35,7 +35,8 @@ struct editor_place {
 /* The last row has no name. */
 extern const struct editor_place editor_places[];
 
-/* Add the data of removal-places.html to the view.  Returns as editor_request_ask(). */
+/* Add the data of removal-places.html to the view.  Returns as editor_request_ask() or
+ * editor_search_begin(). */
 int editor_places_show(struct editor_request *request, const char *phrase);
 
 /* The same for the review or the result of a draft, if it is a removal.  The page reports a
