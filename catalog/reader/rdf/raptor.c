@@ -182,7 +182,7 @@ static int measure(struct catalog_reader_raptor *raptor, struct catalog_span byt
 	if (raptor->meter == NULL &&
 	    (raptor->meter = catalog_reader_xml_parser_new(&handler, raptor)) == NULL)
 		return -ENOMEM;
-	(void)xmlParseChunk(raptor->meter, (const char *)bytes.bytes, (int)bytes.len, 0);
+	(void)catalog_reader_xml_feed(&raptor->gate, raptor->meter, bytes, false); /* it is open */
 	return raptor->result;
 }
 
