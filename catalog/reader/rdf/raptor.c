@@ -171,13 +171,19 @@ static xmlEntity *on_reference(void *, const xmlChar *)
 	return xmlGetPredefinedEntity((const xmlChar *)"apos");
 }
 
+/* Without this handler, libxml2 would call the global one that raptor has set. */
+static void ignore_error(void *, CATALOG_READER_XML_ERROR *)
+{
+}
+
 /* Check the depth of more XML.  Its other errors are left to raptor. */
 static int measure(struct catalog_reader_raptor *raptor, struct catalog_span bytes)
 {
 	xmlSAXHandler handler = {.initialized = XML_SAX2_MAGIC,
 				 .getEntity = on_reference,
 				 .startElementNs = on_start_tag,
-				 .endElementNs = on_end_tag};
+				 .endElementNs = on_end_tag,
+				 .serror = ignore_error};
 
 	if (raptor->meter == NULL &&
 	    (raptor->meter = catalog_reader_xml_parser_new(&handler, raptor)) == NULL)
