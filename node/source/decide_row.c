@@ -87,6 +87,16 @@ static int wait_for_cell(struct node_source_step *step, enum node_reason reason)
 	return r < 0 ? r : 0;
 }
 
+/* Whether the row was withdrawn as private for another cause than this undecided cell.  An answer
+ * about the cell must not publish it again. */
+static bool was_private_before(const struct node_source_step *step, const struct node_hold *hold)
+{
+	return step->state.was_private &&
+	       (step->waited.reason == NODE_REASON_WAS_PRIVATE ||
+		(step->state.hold == NODE_REASON_VISIBILITY && step->row.column[0] != '\0' &&
+		 strcmp(step->row.column, hold->column) != 0));
+}
+
 /* Store the hold of a record that is not public or is left out. */
 static int leave_out(struct node_source_step *step)
 {
@@ -104,7 +114,8 @@ static int leave_out(struct node_source_step *step)
 		return identify(step);
 	}
 	if (hold.reason == NODE_REASON_UNDECIDED &&
-	    node_source_decide_was_marked_by(step, "missing")) {
+	    (node_source_decide_was_marked_by(step, "missing") ||
+	     was_private_before(step, &hold))) {
 		step->waits = step->waited; /* an open question outlasts its column */
 		return identify(step);
 	}
