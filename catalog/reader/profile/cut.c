@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include <unicode/ucnv.h>
 
@@ -35,6 +36,11 @@ struct cell {
 struct row {
 	size_t cells, width; /* the width ends at the last filled cell */
 	bool has_tab, has_stray;
+};
+
+struct headings {
+	struct catalog_span texts[CATALOG_READER_RESULT_COLUMNS_MAX];
+	size_t count;
 };
 
 static int profile(struct catalog_span file, uint32_t header_row, struct layout *ret_layout)
@@ -168,14 +174,73 @@ static size_t count_kept(const struct catalog_reader_result_cut *cut, size_t col
 	return count;
 }
 
+static struct catalog_span unquoted(struct catalog_span text)
+{
+	return text.len >= 2 && text.bytes[0] == '"'
+		       ? (struct catalog_span){text.bytes + 1, text.len - 2}
+		       : text;
+}
+
+static void read_headings(struct cursor cursor, uint32_t header_row, struct headings *ret_headings)
+{
+	ret_headings->count = 0;
+	for (uint64_t number = 1; number <= header_row && cursor.at != cursor.end;) {
+		const struct cell cell = take_cell(&cursor);
+
+		if (number == header_row && ret_headings->count < CATALOG_READER_RESULT_COLUMNS_MAX)
+			ret_headings->texts[ret_headings->count++] = unquoted(cell.text);
+		number += cell.is_last;
+	}
+}
+
+/* Whether a cell has the heading of a removed column, or with is_removed false, of a kept one. */
+static bool is_heading(const struct cell *cell, const struct headings *headings,
+		       const struct catalog_reader_result_cut *cut, bool is_removed)
+{
+	const struct catalog_span text = unquoted(cell->text);
+
+	for (size_t i = 0; cell->is_filled && i < headings->count; i++)
+		if (cut->is_removed[i] == is_removed && headings->texts[i].len == text.len &&
+		    memcmp(headings->texts[i].bytes, text.bytes, text.len) == 0)
+			return true;
+	return false;
+}
+
+/* Whether a row heads another table, which has a removed column in a position that stays. */
+static bool moves_column(struct cursor cursor, const struct headings *headings,
+			 const struct catalog_reader_result_cut *cut, bool follows_gap)
+{
+	struct cursor again = cursor;
+	struct cell cell = {0};
+	bool moves = false;
+
+	for (size_t i = 0; !cell.is_last && !moves; i++) {
+		cell = take_cell(&cursor);
+		moves = (i >= headings->count || !cut->is_removed[i]) &&
+			is_heading(&cell, headings, cut, true) &&
+			!is_heading(&cell, headings, cut, false);
+	}
+	if (!moves || follows_gap)
+		return moves;
+	do {
+		cell = take_cell(&again);
+		if (is_heading(&cell, headings, cut, false))
+			return true;
+	} while (!cell.is_last);
+	return false;
+}
+
 static int copy_rows(struct cursor cursor, const struct layout *layout,
 		     const struct catalog_reader_result_cut *cut, bool quotes,
 		     struct catalog_buffer *out, uint64_t *ret_row)
 {
 	const size_t cells = layout->header_cells, kept = count_kept(cut, cells);
 	size_t fewest = SIZE_MAX, most = cells; /* cells in a row of data */
+	struct headings headings;
+	bool follows_gap = false; /* an empty row below the header */
 	int r = 0;
 
+	read_headings(cursor, layout->dialect.header_row, &headings);
 	for (uint64_t number = 1; r == 0 && cursor.at != cursor.end; number++) {
 		const struct row row = measure_row(cursor);
 		bool is_above = number < cut->header_row;
@@ -186,11 +251,15 @@ static int copy_rows(struct cursor cursor, const struct layout *layout,
 			*ret_row = row.cells > most ? number : *ret_row;
 			most = row.cells > most ? row.cells : most;
 		}
-		if (!is_above &&
-		    (row.width > cells || row.has_stray || (row.has_tab && row.cells < cells))) {
+		if ((!is_above &&
+		     (row.width > cells || row.has_stray || (row.has_tab && row.cells < cells))) ||
+		    (row.width > 1 && ((follows_gap && row.cells < cells) ||
+				       moves_column(cursor, &headings, cut, follows_gap)))) {
 			*ret_row = number;
 			return -EDOM;
 		}
+		if (row.width != 1) /* the next table may have a title */
+			follows_gap = row.width == 0 && number > layout->dialect.header_row + 1;
 		r = copy_row(&cursor, is_title ? NULL : cut,
 			     is_title && row.width <= 1 ? kept : SIZE_MAX, quotes && row.width > 0,
 			     out);

@@ -6,7 +6,8 @@
  * result, as it would a single column of "1,5", the result is UTF-8 with every cell quoted.
  *
  * Invariants: every row keeps its number.  No result is given if the columns of a row are in doubt,
- * because an unquoted delimiter could move a private cell into a column that stays.
+ * because an unquoted delimiter could move a private cell into a column that stays.  So could a
+ * second table, which shows itself by moved headings, or by a shorter row after an empty one.
  *
  * Memory   up to eight times the size of the file.
  */
