@@ -70,14 +70,18 @@ def review(form: Page, values: dict[str, str]) -> Page:
                                          if (name := one.attrs.get("name", "")).endswith("/headings")})
 
 
-def share(job: Job) -> None:
-    """A person publishes sales.csv without its buyers."""
-    page = job.browser.get(f"{job.base}/listing/file").submit("Upload", files={"file": ("sales.csv", sales(100))})
+def without_buyers(job: Job, content: bytes) -> Page:
+    page = job.browser.get(f"{job.base}/listing/file").submit("Upload", files={"file": ("sales.csv", content)})
     [action] = [value for one in page.all("button")
                 if (value := one.attrs.get("value", "")).startswith("omit:") and value.endswith("/1")]
     form = page.form(REVIEW)
     page = job.browser.post(form.action, {**form.fields, "action": action})
-    publish(review(page, {"id": "sales", **OPEN}))
+    return review(page, {"id": "sales", **OPEN})
+
+
+def share(job: Job) -> None:
+    """A person publishes sales.csv without its buyers."""
+    publish(without_buyers(job, sales(100)))
 
 
 def approve(job: Job, reply: Reply, browser: Browser | None = None) -> None:
@@ -127,6 +131,7 @@ def test_a_new_column_or_warning_waits(host: Server) -> None:
     wider = b"\n".join([head + b",margin", *(row + b",77" for row in rows)]) + b"\n"
     for content in wider, sales(200).replace(b"note", b"remark"), b"a,b\nx,1\ny,2\n":
         assert result(put(job, "sales.csv", content)) == (202, "changed", "column")
+    assert put(job, "sales.csv", wider, "?dry_run=true").json["questions"][0]["columns"] == ["buyer", "margin"]
     assert served(job) == [sales(100, buyer=None)] and len(job.waiting()) == 1
     assert result(put(job, "sales.csv", sales(100))) == (200, "unchanged") and not job.waiting()
     reply = put(job, "sales.csv", sales(200, "ask mara@example.org"))
@@ -137,6 +142,39 @@ def test_a_new_column_or_warning_waits(host: Server) -> None:
     approve(job, put(job, "sales.csv", wider))
     assert result(put(job, "sales.csv", wider.replace(b"200", b"400"))) == (200, "changed")
     assert b"margin" not in served(job)[0] and b"400" in served(job)[0]
+
+
+MOVED = b"buyer,region,tonnes,note\nSecret West,West,7,calm\n"
+WAGES = b"\ndriver,wage\nSecret Bob,100\n"
+
+
+def test_another_shape_is_not_published(host: Server) -> None:
+    _, job = hire(host, "shapes")
+    share(job)
+    approve(job, put(job, "whole.csv", sales(100)))
+    before, new = served(job), sales(200) + b"West,Secret West,7,calm\n" * 30
+    for content in new + b"\n" + MOVED, new + WAGES, new + WAGES[1:], new + b"Secret remark\n":
+        assert put(job, "sales.csv", content).status == 422, content
+        reply = put(job, "whole.csv", content)
+        assert result(reply) == (202, "changed", "shape"), (content, reply)
+    for content in new + MOVED, b"Secret export\n\n" + new:
+        assert put(job, "sales.csv", content).status == 422, content
+    for content in new[:-10], new[:-2], new.splitlines(keepends=True)[0]:
+        for name in "sales.csv", "whole.csv":
+            assert result(put(job, name, content)) == (202, "changed", "incomplete"), (name, content)
+    assert served(job) == before
+    for content in new + b"\n\n", sales(300, ""), sales(400, '"two\nlines"'), sales(500).replace(b"\n", b"\r\n"):
+        assert result(put(job, "sales.csv", content)) == (200, "changed"), content
+    approve(job, put(job, "titled.csv", b"Weekly sales\n\n" + new))
+    assert result(put(job, "titled.csv", b"Secret export\n\n" + new)) == (202, "changed", "shape")
+    assert result(put(job, "titled.csv", b"Weekly sales\n\n" + new.replace(b"200", b"300"))) == (200, "changed")
+
+
+def test_the_form_leaves_no_column_in_a_second_table(host: Server) -> None:
+    _, job = hire(host, "tables")
+    for content in sales(1) + b"\n" + MOVED, sales(1) + MOVED, sales(1) + WAGES:
+        page = without_buyers(job, content)
+        assert "do not match the headings, so no column can be removed" in page.text, (content, page)
 
 
 def test_a_new_sheet_or_member_waits(host: Server) -> None:

@@ -130,6 +130,22 @@ def test_a_missing_column_lifts_nothing(host: Server) -> None:
     assert job.listing("r3") == before and not job.listing("pilots")
 
 
+def test_a_broken_file_does_not_republish_a_private_row(host: Server) -> None:
+    company, job = hire(host, "again")
+    renamed = table().replace(",Public\n", ",Sensitivity level\n")
+    lacking = "".join(row.rpartition(",")[0] + "\n" for row in table().splitlines())
+    for cell in "No", "Perhaps":
+        job.send(table(r2=PRIVATE.replace("No", cell)))
+        for broken in table(), renamed, lacking, renamed:
+            job.send(broken, "withdraw_missing")
+            reply = job.send(table(), "withdraw_missing")
+            assert counts(reply) == (200, 0, 0, 0) and asked(job, reply) == ["row:r2"], (cell, broken, reply)
+    job.send(renamed)
+    page = company.get("/upload").form("/upload").submit(files={"file": ("berths.csv", table(r1=CHANGED).encode())})
+    publish(review(settle(page)))
+    assert has(job, "r1", "New soundings") and not job.listing("r2")
+
+
 def test_a_list_may_change_its_format(host: Server) -> None:
     _, job = hire(host, "book")
     for count, name in enumerate(("March", "April"), 11):
@@ -235,6 +251,52 @@ def test_two_people(host: Server, mail: MailServer) -> None:
     assert has(job, "r1", "New soundings") and not job.listing("r9")
     assert [(one["user"], one.get("token")) for one in job.audit() if one["action"] == "approve"][-1] == (
         "ana@example.org", None)
+
+
+def test_a_broken_file_keeps_a_waiting_withdrawal(host: Server) -> None:
+    company, job = hire(host, "keeping")
+    ana = company.add_colleague("ana@example.org")
+    company.post("/two-people")
+    first = job.send(table(r1=CHANGED, r2=PRIVATE))
+    lacking = "".join(row.rpartition(",")[0] + "\n" for row in table().splitlines())
+    for broken in lacking, table(2), table(r2=",No title.,On request,Yes"):
+        reply = job.send(broken)
+        assert (reply.status, reply.json["still_public"], reply.json["draft"]) == (
+            202, [job.prefix + "r2"], first.json["draft"]), reply
+    reply = job.send(lacking, "strict")
+    assert reply.status == 422 and "still public until an approver publishes" in reply.json["detail"], reply
+    publish(job.open(reply, ana))
+    assert not job.listing("r2")
+
+
+def test_a_revoked_token_leaves_no_draft(host: Server) -> None:
+    company, job = hire(host, "revoking")
+    company.add_colleague("ana@example.org")
+    company.post("/two-people")
+    other = make_token(company.browser, company.base, "Weekly <b>")
+    stays = job.send(table(r1=CHANGED))
+    reply = other.call("POST", "listings?source=berths", table(pilots=NEW))
+    assert job.open(reply).all("#by-program")[0].text == "A program made this draft with the token “Weekly <b>”."
+    page = company.get("/settings/tokens")
+    [token] = [one.attrs["value"] for one in page.all("button") if "Weekly" in one.text]
+    company.post("/settings/tokens/revoke", id=token)
+    assert job.waiting() == [stays.json["draft"].rpartition("/")[2]]
+
+
+def test_an_id_that_is_private_and_public_is_rejected(host: Server) -> None:
+    _, job = hire(host, "twice")
+    for text in table() + f"r2,{PRIVATE}\n", table(r2=PRIVATE) + "r2,Berth 2,Calls at berth 2.,On request,Yes\n":
+        reply = job.send(text, "strict")
+        assert (reply.status, [one["id"] for one in reply.json["rejections"]]) == (422, [job.prefix + "r2"]), reply
+
+
+def test_no_advice_needs_a_command_line(host: Server) -> None:
+    _, job = hire(host, "advice")
+    assert job.send("total,tip\n16.99,1.01\n").json["detail"] == (
+        "no title column found; send a list with the confirmed columns, or upload this file in the editor; "
+        "nothing was changed")
+    notes = json.dumps(job.send(table().replace(",Public\n", ",Sensitivity level\n")).json["notes"])
+    assert "still listed" in notes and "--map" not in notes and "fedcat" not in notes, notes
 
 
 def test_a_browser_key(host: Server, mail: MailServer) -> None:

@@ -7,8 +7,10 @@
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "node/answer/custody.h"
 #include "tools/editor/account/gate.h"
+#include "tools/editor/api/listings_report.h"
 #include "tools/editor/draft/allowance.h"
 #include "tools/editor/draft/proposal.h"
 #include "tools/editor/http/response.h"
@@ -22,6 +24,8 @@ constexpr unsigned PUBLISHING_WAIT_MS = 60'000;
  * for an approver, who may change it. */
 #define OWNER   "program_subject"
 #define CONTENT "program_content"
+
+#define TOKEN_ID "program_id"
 
 static struct editor_drafts *drafts_of(const struct editor_api_draft *draft)
 {
@@ -49,6 +53,9 @@ static int mark(const struct editor_api_draft *draft, const char *content, const
 
 	hash_with_token(draft, draft->subject, owner);
 	catalog_map_text(&options, OWNER, owner);
+	catalog_map_text(&options, TOKEN_ID, draft->request->user.program.id);
+	catalog_map_text(&options, "program",
+			 draft->request->user.program.name); /* for the review */
 	catalog_map_text(&options, CONTENT, content);
 	catalog_map_text(&options, EDITOR_DRAFT_TOKEN, signer);
 	r = options == nullptr ? -ENOMEM
@@ -71,6 +78,54 @@ int editor_api_draft_may_publish(const struct editor_api_draft *draft, bool need
 	return r;
 }
 
+/* Whether an older draft would withdraw or restrict an unclear id.  If so, note both. */
+static bool keeps(int *error, struct editor_api_draft *draft, const char *older)
+{
+	struct editor_plan *plan = nullptr;
+	struct catalog_value *ids = nullptr;
+	bool is_needed = false;
+
+	if (editor_drafts_plan(drafts_of(draft), older, &plan, nullptr) == 0)
+		ids = catalog_map_check(error, editor_api_listings_reduced(plan, false));
+	for (size_t i = 0; i < catalog_value_count(ids); i++) {
+		const char *id = catalog_value_text(catalog_value_at(ids, i, nullptr));
+
+		if (!tools_idset_has(&draft->unclear, id))
+			continue;
+		is_needed = true;
+		if (draft->kept_ids == nullptr)
+			draft->kept_ids = catalog_map_check(error, catalog_value_new_list());
+		if (*error == 0 && !catalog_values_contain_text(draft->kept_ids, id))
+			catalog_map_push(error, draft->kept_ids, catalog_value_new_string(id));
+	}
+	if (is_needed)
+		memcpy(draft->kept, older, sizeof draft->kept);
+	catalog_value_free(ids);
+	editor_plan_close(plan);
+	return is_needed || *error != 0;
+}
+
+static void discard(struct editor_request *request, const char *id)
+{
+	if (editor_drafts_discard(request->editor->drafts, id, nullptr) == 0)
+		editor_gate_note(request, "discard", id, nullptr);
+	/* Otherwise it is being signed, or the next request tries again. */
+}
+
+int editor_api_draft_discard_all(struct editor_request *request, const char *token_id)
+{
+	struct editor_draft *list = nullptr;
+	size_t count = 0;
+	int r = editor_drafts_list(request->editor->drafts, EDITOR_DRAFTS_UNPUBLISHED, &list,
+				   &count, &request->error);
+
+	for (size_t i = 0; i < count; i++)
+		if (catalog_value_has(list[i].options, TOKEN_ID, token_id))
+			discard(request, list[i].id);
+	editor_drafts_list_free(list, count);
+	return r;
+}
+
 /* Discard the older drafts, except one with this content (NULL: none), whose id is returned. */
 static int discard_older(struct editor_api_draft *draft, const char *content,
 			 char ret_equal[EDITOR_DRAFT_ID_BYTES])
@@ -90,9 +145,8 @@ static int discard_older(struct editor_api_draft *draft, const char *content,
 			continue;
 		if (content != nullptr && catalog_value_has(older->options, CONTENT, content))
 			memcpy(ret_equal, older->id, EDITOR_DRAFT_ID_BYTES);
-		else if (editor_drafts_discard(drafts_of(draft), older->id, nullptr) == 0)
-			editor_gate_note(draft->request, "discard", older->id, nullptr);
-		/* Otherwise it is being signed, or the next request tries again. */
+		else if (!keeps(&r, draft, older->id))
+			discard(draft->request, older->id);
 	}
 	editor_drafts_list_free(list, count);
 	return r;
@@ -216,16 +270,17 @@ int editor_api_draft_respond(const struct editor_api_draft *draft, unsigned prob
 {
 	struct editor_request *request = draft->request;
 	char url[sizeof request->editor->url + sizeof "/drafts/" + sizeof draft->id];
+	const bool has_kept = draft->kept[0] != '\0', waits = draft->waits || has_kept;
 
 	(void)snprintf(url, sizeof url, "%s/drafts/%s", request->editor->url,
-		       draft->id); /* it fits */
-	catalog_map_text(&report, "draft", draft->waits ? url : nullptr);
+		       has_kept ? draft->kept : draft->id); /* it fits */
+	catalog_map_text(&report, "draft", waits ? url : nullptr);
 	if (report == nullptr)
 		return -ENOMEM;
 	if (draft->failure != 0 || problem != 0)
 		return editor_response_problem(
 			request, draft->failure != 0 ? draft->failure : problem, report);
-	return editor_response_json(request, draft->waits ? 202 : 200, report);
+	return editor_response_json(request, waits ? 202 : 200, report);
 }
 
 void editor_api_draft_close(struct editor_api_draft *draft)

@@ -1,7 +1,8 @@
 /* tools/editor/api/drafting.h - publishes a program's draft, or leaves it for an approver.
  *
- * A token has at most one open draft of a subject, such as a source.  The server runs one of a
- * member's requests at a time (http/turn.h), so no other draft of that subject appears meanwhile.
+ * A token has one open draft of a subject, such as a source, except for `kept`.  The server runs
+ * one of a member's requests at a time (http/turn.h), so no other draft of that subject appears
+ * meanwhile.
  *
  * Errors  as a handler, with request->error.
  */
@@ -10,17 +11,23 @@
 
 #include "tools/editor/draft/drafts.h"
 #include "tools/editor/http/request.h"
+#include "tools/harvest/idset.h"
 
-/* The caller sets the first four fields, and zeroes the others. */
+/* The caller sets the first five fields, and zeroes the others. */
 struct editor_api_draft {
 	struct editor_request *request;
 	const char *subject;            /* borrowed; only its hash is stored */
 	char id[EDITOR_DRAFT_ID_BYTES]; /* "": none */
 	bool withdraws_missing;
+	/* Published ids of which the file says nothing reliable; owned.  An older draft that would
+	 * withdraw or restrict one of them is not replaced. */
+	struct tools_idset unclear;
 
-	bool waits;           /* the draft is open, and stays after the request */
-	bool is_published;    /* so it stays too */
-	unsigned failure;     /* the HTTP status if publishing failed; otherwise 0 */
+	char kept[EDITOR_DRAFT_ID_BYTES]; /* such a draft; "": none */
+	struct catalog_value *kept_ids;   /* the list of those ids, or NULL; owned */
+	bool waits;                       /* the draft is open, and stays after the request */
+	bool is_published;                /* so it stays too */
+	unsigned failure;                 /* the HTTP status if publishing failed; otherwise 0 */
 	bool is_over_a_limit; /* of a host, which is why it failed; nothing was signed */
 };
 
@@ -48,5 +55,8 @@ int editor_api_draft_respond(const struct editor_api_draft *draft, unsigned prob
 
 /* Discard the draft, unless it stays. */
 void editor_api_draft_close(struct editor_api_draft *draft);
+
+/* Discard the open drafts of a revoked token. */
+int editor_api_draft_discard_all(struct editor_request *request, const char *token_id);
 
 #endif

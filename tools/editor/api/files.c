@@ -26,7 +26,10 @@
 #include "tools/editor/form/attach.h"
 #include "tools/editor/form/edit.h"
 #include "tools/editor/form/files.h"
+#include "tools/editor/form/grid.h"
 #include "tools/editor/form/history.h"
+#include "tools/editor/form/omitted.h"
+#include "tools/editor/form/profile.h"
 #include "tools/editor/http/response.h"
 
 #define REFUSED (-EDOM) /* status 422 */
@@ -48,6 +51,11 @@ struct put {
 static const char *sha256_of(const struct catalog_value *file)
 {
 	return catalog_value_get_text(catalog_value_get(file, "checksum"), "value");
+}
+
+static bool has_reason(const struct put *put, const char *reason)
+{
+	return put->reason != nullptr && strcmp(put->reason, reason) == 0;
 }
 
 /* An editor_form_edit_visitor.  NAME is that in a file's link, or that under which it was sent. */
@@ -192,6 +200,12 @@ static int prepare(struct put *put)
 	if (put->reason == nullptr)
 		r = editor_api_files_compare(request->editor, put->draft.id, put->id, put->old,
 					     put->file, &put->reason);
+	if (r == 0 && has_reason(put, "shape") && editor_form_omitted_any(put->file))
+		return node_error_set(
+			&request->error, REFUSED,
+			"the lines above the headings have changed, or a row does not "
+			"fit the headings, so the private columns cannot be left out "
+			"safely; correct the file, or replace it in the editor");
 	put->is_unchanged =
 		put->reason == nullptr && strcmp(sha256_of(put->old), sha256_of(put->file)) == 0;
 	return r;
@@ -225,6 +239,8 @@ static const char *explain(const char *reason)
 		{"first", "The dataset has no file of this name yet, so a person must check it."},
 		{"column", "The file has a new column, or its headings need confirmation."},
 		{"part", "A sheet or a member of the archive is new, or has other headings."},
+		{"shape", "The lines above the headings have changed, or a row does not fit them."},
+		{"incomplete", "The file has no rows, or ends inside a row."},
 		{"personal",
 		 "The file may have a kind of personal data that the last one had not."},
 		{"unread", "The file's columns cannot be compared with those of the last one."},
@@ -234,6 +250,40 @@ static const char *explain(const char *reason)
 	while (strcmp(texts[i][0], reason) != 0)
 		i++;
 	return texts[i][1];
+}
+
+static bool has_column(const struct catalog_value *columns, const char *name)
+{
+	for (size_t i = 0; i < catalog_value_count(columns); i++)
+		if (catalog_value_has(catalog_value_at(columns, i, nullptr), "name", name))
+			return true;
+	return false;
+}
+
+/* The headings that the published file lacks; NULL when out of memory.  They include those that
+ * were left out, because their names are not stored. */
+static struct catalog_value *list_other_columns(const struct put *put)
+{
+	const struct catalog_value *old = editor_form_grid_columns(editor_form_grid_of(put->old));
+	const struct catalog_value *columns;
+	struct catalog_value *names = catalog_value_new_list();
+	struct editor_form_profile profile = {};
+	int r = 0;
+
+	(void)editor_form_profile_read(put->request->upload.fd, put->name, &profile,
+				       &(struct node_error){}); /* else none is named */
+	columns = editor_form_grid_columns(editor_form_grid_of(profile.file));
+	for (size_t i = 0; i < catalog_value_count(columns); i++) {
+		const char *name =
+			catalog_value_get_text(catalog_value_at(columns, i, nullptr), "name");
+
+		if (!has_column(old, name))
+			catalog_map_push(&r, names, catalog_value_new_string(name));
+	}
+	editor_form_profile_close(&profile);
+	if (r != 0)
+		catalog_map_drop(&names);
+	return names;
 }
 
 static struct catalog_value *list_questions(const struct put *put)
@@ -249,6 +299,8 @@ static struct catalog_value *list_questions(const struct put *put)
 	catalog_map_text(&question, "subject", put->name);
 	catalog_map_text(&question, "reason", put->reason);
 	catalog_map_text(&question, "text", explain(put->reason));
+	if (has_reason(put, "column"))
+		catalog_map_value(&question, "columns", list_other_columns(put));
 	if (catalog_map_append(&question, list) != 0)
 		catalog_map_drop(&list);
 	return list;

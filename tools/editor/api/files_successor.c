@@ -10,6 +10,7 @@
 #include "tools/editor/api/files_successor.h"
 
 #include <errno.h>
+#include <string.h>
 #include <unistd.h>
 
 #include "catalog/base/value_get.h"
@@ -17,6 +18,7 @@
 #include "catalog/model/columns.h"
 #include "catalog/model/scanned.h"
 #include "catalog/vocabulary/attached.h"
+#include "tools/editor/api/files_shape.h"
 #include "tools/editor/attachment/outline.h"
 #include "tools/editor/attachment/pending.h"
 #include "tools/editor/attachment/store.h"
@@ -39,6 +41,14 @@ static bool is_text_table(const struct catalog_value *file)
 
 	return editor_form_grid_of(file) != nullptr && catalog_scanned_read(file, &scan) &&
 	       scan.dialect.delimiter[0] != '\0';
+}
+
+static bool has_lost_its_rows(const struct catalog_value *old, const struct catalog_value *file)
+{
+	struct catalog_scanned before = {}, now = {};
+
+	return catalog_scanned_read(old, &before) && catalog_scanned_read(file, &now) &&
+	       before.rows > 0 && now.rows == 0;
 }
 
 static int compare_parts(int old, int file, const char **ret_reason)
@@ -122,8 +132,12 @@ int editor_api_files_compare(const struct editor *editor, const char *draft, con
 		r = editor_attachment_open(editor->dir, before.key, before.sha256, &stored);
 	if (r == 0)
 		r = editor_pending_open(editor->drafts, draft, now.sha256, &pending, nullptr);
-	if (r == 0 && !(is_text_table(old) && is_text_table(file)))
+	if (r == 0 && has_lost_its_rows(old, file))
+		*ret_reason = "incomplete";
+	else if (r == 0 && !(is_text_table(old) && is_text_table(file)))
 		r = compare_parts(stored, pending, ret_reason);
+	else if (r == 0 && strcmp(before.sha256, now.sha256) != 0)
+		r = editor_api_files_compare_shapes(stored, old, pending, file, ret_reason);
 	if (r == 0 && *ret_reason == nullptr) {
 		findings = editor_pending_findings(editor->drafts, draft, now.sha256);
 		r = findings == nullptr && editor_form_grid_of(file) != nullptr

@@ -33,6 +33,7 @@
 #include "tools/editor/api/drafting.h"
 #include "tools/editor/api/listings_report.h"
 #include "tools/editor/draft/description.h"
+#include "tools/editor/draft/plan_item.h"
 #include "tools/editor/draft/restriction.h"
 #include "tools/editor/draft/source.h"
 #include "tools/editor/http/response.h"
@@ -150,13 +151,17 @@ static int explain_problem(const struct update *update)
 		     {"node", -ENOTCONN},
 		     {"source", -ESTALE}};
 	const char *problem = catalog_value_get_text(update->description, "problem");
-	int code = -EINVAL;
+	const char *detail = catalog_value_get_text(update->description, "detail");
+	int code = -EINVAL, len = editor_api_listings_cause_len(detail);
 
 	for (size_t i = 0; i < sizeof codes / sizeof *codes; i++)
 		if (strcmp(problem, codes[i].problem) == 0)
 			code = codes[i].code;
-	return node_error_set(&update->request->error, code, "%.500s; nothing was changed",
-			      catalog_value_get_text(update->description, "detail"));
+	return node_error_set(&update->request->error, code, "%.*s%s; nothing was changed", len,
+			      detail,
+			      detail[len] != '\0' ? "; send a list with the confirmed columns, or "
+						    "upload this file in the editor"
+						  : "");
 }
 
 /* Without a confirmed layout, the reader would guess the columns.  A file without columns would
@@ -223,6 +228,36 @@ static enum editor_api_missing judge_missing(const struct update *update)
 			       count * 100 > total_of(update) * NODE_CONTROL_MISSING_PERCENT
 		       ? EDITOR_API_MISSING_WAITING
 		       : EDITOR_API_MISSING_WITHDRAWN;
+}
+
+static bool lacks_column(const struct update *update)
+{
+	const struct catalog_value *questions = catalog_value_get(update->report, "questions");
+
+	for (size_t i = 0; i < catalog_value_count(questions); i++)
+		if (catalog_value_has(catalog_value_at(questions, i, nullptr), "reason", "missing"))
+			return true;
+	return false;
+}
+
+/* Collect the ids that stay published although the file does not state their terms: their rows are
+ * absent, rejected or undecided, or a column that decides is missing. */
+static int find_unclear(struct update *update, bool withdraws_missing)
+{
+	const bool is_broken = lacks_column(update);
+	struct catalog_value *reduced =
+		editor_api_listings_reduced(update->plan, withdraws_missing);
+	struct editor_item item;
+	int r = reduced != nullptr ? 0 : -ENOMEM;
+
+	for (size_t cursor = 0; r == 0 && editor_plan_next(update->plan, &cursor, &item) == 0;)
+		if ((item.outcome == EDITOR_OUTCOME_REJECTED ||
+		     (item.entry >= 0 && (is_broken || editor_item_is_missing(&item) ||
+					  editor_item_is_hidden(&item)))) &&
+		    item.id[0] != '\0' && !catalog_values_contain_text(reduced, item.id))
+			r = tools_idset_add(&update->draft.unclear, item.id);
+	catalog_value_free(reduced);
+	return r;
 }
 
 /* As in a run, so many private rows suggest a mistake in the file. */
@@ -390,27 +425,47 @@ static void add_published(struct update *update)
 	editor_plan_close(result);
 }
 
+/* NULL when out of memory. */
+static struct catalog_value *list_still_public(const struct update *update)
+{
+	const struct editor_api_draft *draft = &update->draft;
+	struct catalog_value *ids =
+		draft->waits ? editor_api_listings_reduced(update->plan, draft->withdraws_missing)
+			     : catalog_value_new_list();
+	int r = ids != nullptr ? 0 : -ENOMEM;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(draft->kept_ids); i++)
+		catalog_map_push(
+			&r, ids,
+			catalog_value_clone(catalog_value_at(draft->kept_ids, i, nullptr)));
+	if (r != 0)
+		catalog_map_drop(&ids);
+	return ids;
+}
+
 static int respond(struct update *update, bool fails_strict)
 {
 	const struct editor_api_draft *draft = &update->draft;
-	struct catalog_value *report;
+	struct catalog_value *report, *still_public = list_still_public(update);
+	bool exposes = catalog_value_count(still_public) > 0;
 	uint64_t rejected = catalog_value_get_count(update->report, "rejected");
 	bool is_useless =
 		rejected > 0 && rejected == catalog_value_get_count(update->report, "read");
 
 	if (draft->is_published)
 		add_published(update);
-	catalog_map_value(
-		&update->report, "still_public",
-		draft->waits ? editor_api_listings_reduced(update->plan, draft->withdraws_missing)
-			     : catalog_value_new_list());
+	catalog_map_value(&update->report, "still_public", still_public);
 	if (draft->failure == 0 && (fails_strict || is_useless))
-		(void)node_error_set(&update->request->error, -EINVAL,
-				     "%s; see \"rejections\" and \"questions\"",
-				     is_useless
-					     ? "no record was accepted"
-					     : "a record was rejected or a question is open, and "
-					       "strict is set, so nothing new was published");
+		(void)node_error_set(
+			&update->request->error, -EINVAL,
+			"%s; see \"rejections\" and \"questions\"%s",
+			is_useless ? "no record was accepted"
+				   : "a record was rejected or a question is open, and "
+				     "strict is set, so nothing new was published",
+			exposes ? "; private or restricted rows are still public until an "
+				  "approver publishes the waiting draft; see "
+				  "\"still_public\" and \"draft\""
+				: "");
 	report = update->report;
 	update->report = nullptr;
 	return editor_api_draft_respond(draft, fails_strict || is_useless ? 422 : 0, report);
@@ -438,7 +493,8 @@ static int run(struct update *update)
 	fails_strict = update->is_strict &&
 		       (catalog_value_get_count(update->report, "rejected") > 0 ||
 			catalog_value_count(catalog_value_get(update->report, "questions")) > 0);
-	if (!request->is_dry_run && (!fails_strict || (r = postpone(update)) == 0))
+	r = find_unclear(update, update->missing == EDITOR_API_MISSING_WITHDRAWN && !fails_strict);
+	if (r == 0 && !request->is_dry_run && (!fails_strict || (r = postpone(update)) == 0))
 		r = decide(update);
 	if (r == 0 && update->draft.is_over_a_limit && !fails_strict)
 		r = publish_restrictions(update);
@@ -462,6 +518,8 @@ int editor_api_listings_post(struct editor_request *request)
 	else if (r == 0)
 		r = run(&update);
 	editor_api_draft_close(&update.draft);
+	tools_idset_close(&update.draft.unclear);
+	catalog_value_free(update.draft.kept_ids);
 	editor_plan_close(update.plan);
 	catalog_value_free(update.report);
 	catalog_value_free(update.description);

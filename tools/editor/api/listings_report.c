@@ -20,6 +20,7 @@
 #include "tools/editor/review/links.h"
 
 struct replay {
+	const struct editor_plan *plan;
 	struct node_ingest run;
 	struct node_source source; /* only its settings are read */
 	struct node_tally tally;
@@ -180,6 +181,16 @@ static void add_missing(struct replay *replay, const struct editor_item *item)
 	node_ingest_tally_missing(&replay->run.tally, item->id, is_withdrawn);
 }
 
+/* Whether a row is private, but another row publishes its id. */
+static bool is_contradicted(const struct editor_plan *plan, const struct editor_item *item)
+{
+	struct editor_item other;
+
+	return item->hidden == CATALOG_READER_PRIVATE && item->id[0] != '\0' &&
+	       editor_plan_find(plan, item->id, &other) == 0 &&
+	       other.action == EDITOR_ACTION_RECORD && other.outcome != EDITOR_OUTCOME_REJECTED;
+}
+
 static int add_item(struct replay *replay, const struct editor_item *item)
 {
 	const char *reason = catalog_reader_hidden_name(item->hidden);
@@ -187,6 +198,19 @@ static int add_item(struct replay *replay, const struct editor_item *item)
 
 	if (editor_item_is_missing(item)) {
 		add_missing(replay, item);
+		return 0;
+	}
+	if (is_contradicted(replay->plan, item)) {
+		static const struct catalog_problem problem = {
+			.path = "id",
+			.found = "a private row whose id another row publishes",
+			.expected = "one row for each id"};
+
+		node_ingest_tally_add(&replay->run.tally,
+				      &(struct catalog_reader_record){.place = item->place,
+								      .id = item->id,
+								      .problem = &problem},
+				      nullptr);
 		return 0;
 	}
 	r = add_record(replay, item);
@@ -207,6 +231,38 @@ static int add_item(struct replay *replay, const struct editor_item *item)
 }
 
 /* --- the report ------------------------------------------------------------------------------- */
+
+int editor_api_listings_cause_len(const char *text)
+{
+	const char *advice = strstr(text, " --"), *end = nullptr;
+
+	if (advice == nullptr && (advice = strstr(text, " 'fedcat ")) == nullptr)
+		return (int)strlen(text);
+	for (const char *at = text; (at = strstr(at, "; ")) != nullptr && at < advice; at++)
+		end = at;
+	return (int)(end != nullptr ? (size_t)(end - text) : strlen(text));
+}
+
+/* A token's user has no command line, and the questions say what a person can do. */
+static void shorten_notes(struct catalog_value **report)
+{
+	const struct catalog_value *notes = catalog_value_get(*report, "notes");
+	struct catalog_value *list = catalog_value_new_list();
+	int r = 0;
+
+	for (size_t i = 0; i < catalog_value_count(notes); i++) {
+		const struct catalog_value *note = catalog_value_at(notes, i, nullptr);
+		const char *text = catalog_value_get_text(note, "text");
+		struct catalog_value *copy = catalog_value_clone(note);
+
+		catalog_map_text_n(&copy, "text", text,
+				   (size_t)editor_api_listings_cause_len(text));
+		catalog_map_push(&r, list, copy);
+	}
+	if (r != 0)
+		catalog_map_drop(&list);
+	catalog_map_value(report, "notes", list);
+}
 
 static int replay_plan(struct replay *replay, const struct editor_plan *plan)
 {
@@ -252,7 +308,8 @@ struct catalog_value *editor_api_listings_report(const struct editor_plan *plan,
 	const struct editor_plan_summary *summary = editor_plan_summary(plan);
 	struct catalog_value *settings = catalog_value_clone(summary->source);
 	struct catalog_value *answer = nullptr, *report = nullptr;
-	struct replay replay = {.run = {.options.caller = NODE_INGEST_BY_HTTP,
+	struct replay replay = {.plan = plan,
+				.run = {.options.caller = NODE_INGEST_BY_HTTP,
 					.is_dry = is_dry,
 					.settings = settings,
 					.extent.is_whole = strcmp(summary->doubt, "partial") != 0},
@@ -277,6 +334,7 @@ struct catalog_value *editor_api_listings_report(const struct editor_plan *plan,
 		node_ingest_report_add_questions(&report, catalog_value_get(answer, "questions"),
 						 replay.withdrawn.kept);
 		node_ingest_report_complete(&report);
+		shorten_notes(&report);
 	}
 	node_tally_close(&replay.tally);
 	node_ingest_tally_close(&run->tally);

@@ -21,4 +21,7 @@ struct catalog_value *editor_api_listings_report(const struct editor_plan *plan,
 struct catalog_value *editor_api_listings_reduced(const struct editor_plan *plan,
 						  bool withdraws_missing);
 
+/* The length of a reader's message without its advice for the command line, if it has any. */
+int editor_api_listings_cause_len(const char *text);
+
 #endif

@@ -63,7 +63,8 @@ static const struct operation {
 	 .body = "bytes",
 	 .answer = "{outcome:text,id:text,name:text,dry_run:bool,sha256:text|null,size:int|null,"
 		   "left_out_columns:int,draft:text|null,"
-		   "questions:[{name:text,kind:text,subject:text,reason:text,text:text}]}",
+		   "questions:[{name:text,kind:text,subject:text,reason:text,text:text,columns:["
+		   "text]}]}",
 	 .waits = WAITS},
 	{.method = "get",
 	 .path = "/api/v1/requests",

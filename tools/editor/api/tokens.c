@@ -13,6 +13,7 @@
 #include "tools/editor/account/gate.h"
 #include "tools/editor/account/programs.h"
 #include "tools/editor/account/session.h"
+#include "tools/editor/api/drafting.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/mail/notify.h"
 
@@ -188,8 +189,10 @@ int editor_api_tokens_revoke(struct editor_request *request)
 	int r = editor_programs_remove(request->editor->dir, editor_request_field(request, "id"),
 				       &program, &request->error);
 
-	if (r == 0)
+	if (r == 0) {
 		editor_gate_note(request, "token-revoke", NULL, program.name);
+		r = editor_api_draft_discard_all(request, program.id);
+	}
 	return r != 0 && r != -ENOENT
 		       ? r
 		       : editor_response_redirect(request, NODE_WORDS("The token no longer works."),

@@ -67,6 +67,7 @@ static void add_draft(struct editor_review *review, struct node_view *view)
 						      : draft->kind));
 	node_view_text(view, "state", editor_draft_state_name(draft->state));
 	node_view_text(view, "creator", draft->creator);
+	node_view_text(view, "program", catalog_value_get_text(draft->options, "program"));
 	node_view_text(view, "submitter", draft->submitter);
 	node_view_text(view, "approver",
 		       draft->state == EDITOR_DRAFT_PUBLISHED ? editor_browser_signer(draft)
