@@ -152,7 +152,7 @@ def test_formats(user: Browser) -> None:
 def test_an_unclear_header_is_a_question(site: Site, user: Browser) -> None:
     for answer in ("no", "yes"):
         page = start(user, f"{answer}.csv", b"Zomba,Chala\nDedza,Lobi\nNtcheu,Bilila\n").submit(REVIEW, LICENSED)
-        assert "names of the columns?" in problem(page)
+        assert "Publish these columns?" in problem(page)
         publish(page.submit(REVIEW, {cell(page, "/headings"): answer}))
         assert ("Zomba" in str(stored(site, answer))) == (answer == "yes")
         record = stored(site, answer)["distribution"][0]["extra"]["fedcat:scan"]
@@ -173,7 +173,7 @@ def test_a_row_of_closed_data_is_neither_published_nor_kept(site: Site, user: Br
                 page = page.submit("Continue", {"rows": "data"})
             assert "Rows:" not in page.text, page  # it is unknown where the table starts
             page = page.submit(REVIEW, {"/terms/access": "request"})
-            assert "names of the columns?" in problem(page)
+            assert "Publish these columns?" in problem(page)
             publish(page.submit(REVIEW, {cell(page, "/headings"): "no"}))
             assert not is_kept(site, mark), (mark, route)
 

@@ -206,7 +206,7 @@ def test_a_new_column_is_left_out_until_it_is_kept() -> None:
     assert download("wider") == b"tonnes,gear\n8,Net\n9,Pot\n"
     publish(review(start(CUT), "other"))
     other = b"port,calls\nLamu,4\nTanga,7\n"
-    assert "names of the columns?" in problem(replace("other", other).submit(REVIEW))
+    assert "Publish these columns?" in problem(replace("other", other).submit(REVIEW))
     publish(review(replace("other", other)))
     assert download("other") == other
 
