@@ -59,11 +59,13 @@ static int read_shape(struct node_reader *reader, int fd, const struct catalog_v
 	const struct node_reader_cells_handler handler = {take_row, ignore_end, shape};
 	struct catalog_scanned scan = {};
 	char end[2] = {}; /* one character of UTF-16 */
+	char last;
 
 	if (!catalog_scanned_read(file, &scan) || pread(fd, end, 2, scan.size - 2) != 2)
 		return -EBADMSG;
 	shape->header_row = scan.dialect.header_row;
-	shape->ends_line = memchr("\r\n", end[end[1] != '\0'], 2) != nullptr;
+	last = end[end[1] != '\0'];
+	shape->ends_line = last == '\n' || last == '\r';
 	return node_reader_cells_read(reader, fd, "", &handler, &(struct node_error){});
 }
 
