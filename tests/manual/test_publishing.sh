@@ -3,7 +3,7 @@
 set -euo pipefail
 : "${srcdir:?}" "${top_builddir:?}"
 pages='editor sources tables publishing files inbox member-site harvesting input-formats mappings listing translation
-	usage write-api'
+	usage write-api editor-api'
 # shellcheck source=tests/manual/lib.sh
 . "$srcdir/tests/manual/lib.sh"
 prepare
@@ -165,4 +165,10 @@ integration/test_editor_unit.sh sudo systemctl enable --now fedcat-editor
 integration/test_compose_setup.py sudo fedcat setup --member-sites ferries=data.ferries.example
 editor/operate/test_invalid_listings.py fedcat show nbs/rice
 cli/source/test_source_forgotten.sh curl -H "Authorization: Bearer $TOKEN" --data-binary @inventory.xlsx 'localhost:7480/api/v1/listings?source=health'
+manual/test_token_recipe.py FEDCAT_TOKEN=...
+manual/test_token_recipe.py api=https://edit.example.org/hosted/ports/api/v1
+manual/test_token_recipe.py curl -H "Authorization: Bearer $FEDCAT_TOKEN" --data-binary @prices.xlsx "$api/listings?source=prices"
+manual/test_token_recipe.py curl -H "Authorization: Bearer $FEDCAT_TOKEN" -T calls.csv "$api/listings/port-calls/files/calls.csv"
+editor/usual/test_requests_api.py curl -H "Authorization: Bearer $FEDCAT_TOKEN" "$api/requests?cursor=$cursor"
+editor/usual/test_requests_api.py curl -H "Authorization: Bearer $FEDCAT_TOKEN" -H 'If-Match: "0"' \
 COMMANDS

@@ -18,7 +18,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import BUILD, Browser, Page, Site, wait_for  # noqa: E402
 from runner import run_tests, using  # noqa: E402
 from review.reviewing import ids, press  # noqa: E402
-from uploading import listings, publish, review, settle  # noqa: E402
+from uploading import listings, publish, review  # noqa: E402
 from portals.connecting import ALLOW, PASSWORD, Host, Portal, connect, fetched, titles  # noqa: E402
 
 EACH_RUN = "Make a draft for each run"

@@ -14,7 +14,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import BUILD, Page  # noqa: E402
 from hosted.kept_member import publish  # noqa: E402
 from runner import run_tests  # noqa: E402
-from uploading import review, settle, step, tick  # noqa: E402
+from uploading import review, settle, tick  # noqa: E402
 from usual.federation import REVIEW, Company, Server, lone_host  # noqa: E402
 
 LIST = ("ID,Title,Description,Access,Price,Link,Keywords,Owner,Notes\n"

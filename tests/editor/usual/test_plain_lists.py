@@ -33,9 +33,21 @@ def test_a_price_list_with_unknown_levels(host: Server) -> None:
     assert "客户名单" not in exported and "燃油消耗" not in exported
 
 
+def test_a_column_that_could_decide_is_offered(host: Server) -> None:
+    company = admit(host, "quays")
+    page = upload(company, "list.csv", b"Dataset,Description,Include\nTides,Hourly,TRUE\nDepths,By quay,TRUE\n"
+                                       b"Rail slots,Freight,TRUE\nRates,By line,FALSE\nTug costs,By month,FALSE\n")
+    [column] = page.all("#private-columns")[0].all("li")
+    assert "Include TRUE (3) · FALSE (2)" in column.text, column.text
+    [link] = column.all("a")
+    [fold] = company.browser.get(link.attrs["href"].partition("#")[0]).all("#deciding")
+    assert "open" in fold.attrs and "Include" in fold.text
+
+
 def test_english_titles_and_currency_cells(host: Server, ferries: Company) -> None:
     book, content = openpyxl.Workbook(), io.BytesIO()
-    for row in (("ID", "Title", "Description", "Price"), ("a", "Fuel use per trip", "Litres per km, e.g. per day", 4800),
+    for row in (("ID", "Title", "Description", "Price"),
+                ("a", "Fuel use per trip", "Litres per km, e.g. per day", 4800),
                 ("b", "Cost per tonne in port", "Daily", 120.5), ("c", "Calls per week", "Weekly", 9),
                 ("d", "Berths", "Hourly", 9), ("e", "Tides", "Hourly", 9)):
         book.active.append(row)

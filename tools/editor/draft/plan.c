@@ -146,7 +146,7 @@ int editor_plan_open(const char *path, struct editor_plan **ret_plan)
 	if (file < 0)
 		return errno != 0 ? -errno : -EIO;
 	len = fstat(file, &status) == 0 ? (size_t)status.st_size : 0;
-	mapping = mmap(NULL, len, PROT_READ, MAP_PRIVATE, file, 0);
+	mapping = len > 0 ? mmap(NULL, len, PROT_READ, MAP_PRIVATE, file, 0) : MAP_FAILED;
 	(void)close(file); /* only read */
 	if (mapping == MAP_FAILED)
 		return len == 0 ? -EBADMSG : -ENOMEM;

@@ -249,6 +249,7 @@ static void add_few_values(struct node_view *view, const struct catalog_value *d
 				   *values;
 	struct node_view *list = node_view_list(view, "few_values");
 
+	node_view_flag(view, "could_decide", found != NULL);
 	found = found != NULL ? found
 			      : editor_description_find(description, "deciding", "key", key);
 	values = catalog_value_get(found, "values");
