@@ -48,9 +48,26 @@ static bool has_other_choice(const struct catalog_value *a, const struct catalog
 	return false;
 }
 
+/* Any run raises the version of a layout, which nobody chooses. */
+static struct catalog_value *without_version(const struct catalog_value *settings)
+{
+	struct catalog_value *copy = catalog_value_clone(settings),
+			     *layout = copy != NULL ? catalog_value_take(copy, "layout") : NULL;
+
+	drop(layout, "version");
+	if (layout != NULL)
+		catalog_map_value(&copy, "layout", layout);
+	return copy;
+}
+
 bool node_decision_sources_differ(const struct catalog_value *a, const struct catalog_value *b)
 {
-	return has_other_choice(a, b) || has_other_choice(b, a);
+	struct catalog_value *x = without_version(a), *y = without_version(b);
+	bool differ = x == NULL || y == NULL || has_other_choice(x, y) || has_other_choice(y, x);
+
+	catalog_value_free(x);
+	catalog_value_free(y);
+	return differ;
 }
 
 static const struct catalog_value *columns_of(const struct catalog_value *settings)

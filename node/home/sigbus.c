@@ -12,8 +12,8 @@ static void tell(int number)
 {
 	static const char text[] =
 		": the store is damaged: data.mdb is truncated, or the disk cannot be read; "
-		"restore store/ from a backup, or move it away to replicate it again from other "
-		"nodes; see docs/reference/troubleshooting.md#damaged-store\n";
+		"restore the newest backup with 'fedcat restore BACKUP --yes'; "
+		"see docs/reference/troubleshooting.md#damaged-store\n";
 
 	(void)number;
 	/* NOLINTNEXTLINE(bugprone-signal-handler,cert-sig30-c,cert-msc54-cpp): see its header */

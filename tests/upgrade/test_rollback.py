@@ -17,7 +17,7 @@ from fixtures import UPGRADE, build_release, with_scripts  # noqa: E402
 from hosted.kept_member import publish  # noqa: E402
 from runner import run_tests, using  # noqa: E402
 from tokens import RIGHTS, make_token  # noqa: E402
-from uploading import review, settle  # noqa: E402
+from uploading import review, settle, upload  # noqa: E402
 from usual.federation import Company, Server, admit  # noqa: E402
 
 RELEASE = build_release((UPGRADE / "releases").read_text().splitlines()[-1].split()[0])
@@ -112,6 +112,16 @@ def test_harmless(host: Host, ferries: Company) -> None:
 
 
 @using(released_host, fresh=True)
+def test_nothing_has_happened(host: Host) -> None:
+    (host.dir / "columns").unlink(missing_ok=True)
+    host.upgrade()
+    (host.dir / "columns").touch()
+    report = host.go_back()
+    assert "Nobody is emailed or restricted" in report and "discarded" not in report, report
+    assert "was just rolled back" in host.roll_back(REFUSED)
+
+
+@using(released_host, fresh=True)
 def test_peer_returns_the_entries(host: Host, ferries: Company) -> None:
     with Server("north") as north:
         north.join(host)
@@ -119,6 +129,7 @@ def test_peer_returns_the_entries(host: Host, ferries: Company) -> None:
         host.fedcat("status", "--wait-equal", "1")
         host.upgrade(north)
         publish(ferries.describe("costs"))
+        publish(upload(ferries, "prices.csv", PRICES.replace(b"by hour", b"by minute")))
         host.fedcat("status", "--wait-equal", "1")
         assert "Nobody is emailed or restricted" in host.go_back()
         assert "costs" not in host.titles()
@@ -150,6 +161,7 @@ def test_commands_bring_back_a_new_company(host: Host, ferries: Company) -> None
 
     report = host.go_back("roll back")
     assert 'The account "later" of ferries.' in report, report
+    assert "was just rolled back" in host.roll_back(REFUSED, "roll back")
     host.run_commands(report)
     host.run()
     assert host.titles() == {"rates", "Tide tables", "flour", "costs"} and not host.json("token")["tokens"]
@@ -177,7 +189,7 @@ def test_each_decision_is_named(host: Host, ferries: Company) -> None:
     report = host.roll_back(BUSY, "roll back")
     for harm in ('"Nightly prices" of ferries was revoked', '"junior" of ferries was removed', "to ferries was removed",
                  f'"{ferries.user}" of ferries has other credentials or rights', "rule for ferries/rates was added",
-                 "The source host/own has later decisions", "two-people rule in editor/config"):
+                 'The source "own" of host has later decisions', "two-people rule in editor/config"):
         assert harm in report, report
 
     # The confirmation covers only the changes that were shown.

@@ -133,6 +133,20 @@ static void compare_decision(struct tools_losses *losses, const struct pair *pai
 				 change_of(pair));
 }
 
+/* The setup creates an empty file, which decides nothing. */
+static void compare_columns(struct tools_losses *losses, const struct pair *pair)
+{
+	if (pair->texts[0].len + pair->texts[1].len > 2)
+		compare_decision(losses, pair);
+}
+
+static void compare_enrolment(struct tools_losses *losses, const struct pair *pair)
+{
+	tools_losses_add(losses, losses->harms,
+			 "An application, invitation or proposal of %s was %s.", pair->member,
+			 change_of(pair));
+}
+
 static void compare_kept_key(struct tools_losses *losses, const struct pair *pair)
 {
 	const char *file = strchr(pair->name, '/') + 1;
@@ -332,13 +346,13 @@ void tools_losses_compare_files(struct tools_losses *losses)
 		comparison *compare;
 	} formats[NODE_STATE_FILES + 1] = {
 		[NODE_STATE_CONFIG] = {"", compare_config},
-		[NODE_STATE_COLUMNS] = {"", compare_decision},
+		[NODE_STATE_COLUMNS] = {"", compare_columns},
 		[NODE_STATE_TOKENS] = {"", compare_tokens},
 		[NODE_STATE_ACCOUNTS] = {"/*", compare_account},
 		[NODE_STATE_MARKER] = {"", compare_decision},
 		[NODE_STATE_GRANTS] = {"", compare_grants},
 		[NODE_STATE_REGISTER] = {"", compare_register},
-		[NODE_STATE_ENROLMENT] = {"", compare_decision},
+		[NODE_STATE_ENROLMENT] = {"", compare_enrolment},
 		[NODE_STATE_HEADERS] = {"", compare_decision},
 		[NODE_STATE_DRAFTS] = {"/*/draft.json", compare_draft},
 		[NODE_STATE_INBOX] = {"/*.json", compare_request},
@@ -372,8 +386,8 @@ static void name_source_row(struct tools_losses *losses, const struct node_snaps
 		if (then.len == 0 || now.len == 0 || catalog_value_decode(then, &a) != 0 ||
 		    catalog_value_decode(now, &b) != 0 || node_decision_sources_differ(a, b))
 			tools_losses_add(losses, losses->harms,
-					 "The source %s/%.*s has later decisions.", owner, len,
-					 name);
+					 "The source \"%.*s\" of %s has later decisions.", len,
+					 name, owner);
 		break;
 	default:
 		tools_losses_add(losses, losses->harms,

@@ -10,7 +10,8 @@
  *
  *   VECTOR HARMS exact|plain    the vector that a peer had, and the hash of the confirmed harms
  *
- * After the rollback, only the last word remains, for the script of Compose.
+ * After the rollback, only the last word remains.  The script of Compose reads it, and it prevents
+ * a repetition.
  *
  * For example, the first pass finds that the mill was admitted, and the operator confirms that.  If
  * a request arrives before the services have stopped, the second pass finds other harms, and asks
@@ -290,10 +291,9 @@ static int confirm(struct rollback *rollback)
 		tools_terminal_say(
 			&call->out,
 			"A rollback keeps the requests, and writes commands that bring back the "
-			"later "
-			"entries, keys and hosted members. You must repeat the other changes. All "
-			"accounts are then restricted for seven days, and each hosted member is "
-			"emailed.");
+			"later entries, keys and hosted members. You must repeat the other "
+			"changes. The backup's accounts are then restricted for seven days, and "
+			"its hosted members are emailed.");
 		if (!tools_question_read(call, "To continue, type \"" CONFIRMATION "\": ", answer,
 					 sizeof answer) ||
 		    strcmp(answer, CONFIRMATION) != 0)
@@ -356,8 +356,10 @@ static int write_commands(const struct rollback *rollback, const char *replaced)
 		r = catalog_buffer_print(&text, "fedcat bundle import %s/bundle || status=1\n",
 					 rollback->folder);
 	if (r == 0)
-		r = catalog_buffer_print(&text,
-					 "exit $status\n\n# The backup lacks these changes:\n");
+		r = catalog_buffer_print(
+			&text,
+			"exit $status\n\n# The backup lacks these changes. Repeat those that "
+			"the commands above do not bring back.\n");
 	if (r == 0 && (r = append_lines(&text, "# ", losses->harms)) == 0)
 		r = append_lines(&text, "# ", losses->notes);
 	(void)snprintf(name, sizeof name, "%s/commands", rollback->folder); /* it fits */
@@ -409,8 +411,8 @@ static void report(const struct rollback *rollback, const char *replaced)
 		t, "The node is back at the backup, and the later files are in %s/%s. %s",
 		rollback->dir, replaced,
 		rollback->is_exact ? "Nobody is emailed or restricted."
-				   : "The accounts are restricted for seven days; 'fedcat "
-				     "editor confirm' ends this.");
+				   : "The backup's accounts are restricted for seven days; "
+				     "'fedcat editor confirm' ends this.");
 	if (!is_in_compose)
 		tools_terminal_say(t, "Install the earlier release before you start any service.");
 	if (rollback->is_exact && !rollback->has_later)
@@ -453,6 +455,15 @@ static int check(struct rollback *rollback)
 	}
 	if (llabs((int64_t)time(NULL) - recorded_s) > RECORD_SECONDS_MAX)
 		rollback->record[0] = '\0';
+	/* A repetition would find the first run's own changes, and write a script without keys. */
+	if (rollback->record[0] != '\0' && strchr(rollback->record, ' ') == NULL &&
+	    !is_running(rollback->dir))
+		return tools_call_fail(
+			rollback->call, TOOLS_EXIT_REFUSED,
+			"this node was just rolled back; nothing was changed; continue with the "
+			"steps that were printed, or if you have upgraded again since, delete "
+			"%s/" RECORD " and repeat the command",
+			rollback->dir);
 	status = compare(rollback);
 	return status != 0 ? status : confirm(rollback);
 }
