@@ -16,13 +16,14 @@ import openpyxl
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
+from client import Page  # noqa: E402
 from hosted.enrolling import accept  # noqa: E402
 from hosted.kept_member import publish  # noqa: E402
 from officer import ask  # noqa: E402
 from runner import run_tests  # noqa: E402
 from smtp import MailServer  # noqa: E402
 from tokens import Reply, make_token  # noqa: E402
-from uploading import review, settle  # noqa: E402
+from uploading import access, meanings, proceed, review, settle  # noqa: E402
 from usual.federation import Server, admit  # noqa: E402
 from usual.nightly import Job, confirm, hire, mailing_host, mails, table, use_browser_key  # noqa: E402
 
@@ -132,18 +133,31 @@ def test_a_missing_column_lifts_nothing(host: Server) -> None:
 
 def test_a_broken_file_does_not_republish_a_private_row(host: Server) -> None:
     company, job = hire(host, "again")
-    renamed = table().replace(",Public\n", ",Sensitivity level\n")
-    lacking = "".join(row.rpartition(",")[0] + "\n" for row in table().splitlines())
-    for cell in "No", "Perhaps":
-        job.send(table(r2=PRIVATE.replace("No", cell)))
-        for broken in table(), renamed, lacking, renamed:
-            job.send(broken, "withdraw_missing")
-            reply = job.send(table(), "withdraw_missing")
-            assert counts(reply) == (200, 0, 0, 0) and asked(job, reply) == ["row:r2"], (cell, broken, reply)
-    job.send(renamed)
-    page = company.get("/upload").form("/upload").submit(files={"file": ("berths.csv", table(r1=CHANGED).encode())})
-    publish(review(settle(page)))
-    assert has(job, "r1", "New soundings") and not job.listing("r2")
+
+    def rates(level: str, heading: str = "Classification", text: str = "Tariffs") -> str:
+        levels = {"Maps": "Public", "Fuel": "On request", "Wages": level}
+        return f"ID,Title,Description,{heading}\n" + "".join(
+            f"{name.lower()},{name},{text} of {name}.,{cell}\n" for name, cell in levels.items())
+
+    def upload(text: str) -> Page:
+        return settle(company.get("/upload").form("/upload").submit(files={"file": ("rates.csv", text.encode())}))
+
+    def send(text: str) -> Reply:
+        return job.program.call("POST", "listings?source=rates&withdraw_missing=true", text)
+
+    good, renamed = rates("On request"), rates("On request", "Sensitivity level")
+    page = access(upload(good))
+    publish(review(proceed(page, meanings(page, {"On request": "request"}))))
+    assert counts(send(rates("Confidential"))) == (200, 0, 0, 1)
+    for broken in good, renamed, renamed:
+        send(broken)
+        reply = send(good)
+        assert counts(reply) == (200, 0, 0, 0), (broken, reply)
+        assert [one["reason"] for one in reply.json["questions"]] == ["was_private"], reply
+    send(renamed)
+    publish(review(upload(rates("On request", text="Prices"))))
+    exported = host.fedcat("export", "--format", "native").stdout
+    assert "Prices of Fuel" in exported and "of Wages" not in exported
 
 
 def test_a_list_may_change_its_format(host: Server) -> None:
