@@ -7,7 +7,6 @@
 #include "catalog/base/map.h"
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
-#include "catalog/base/values.h"
 #include "node/answer/custody.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/api/listings_report.h"
@@ -95,8 +94,10 @@ static bool keeps(int *error, struct editor_api_draft *draft, const char *older)
 		is_needed = true;
 		if (draft->kept_ids == nullptr)
 			draft->kept_ids = catalog_map_check(error, catalog_value_new_list());
-		if (*error == 0 && !catalog_values_contain_text(draft->kept_ids, id))
-			catalog_map_push(error, draft->kept_ids, catalog_value_new_string(id));
+		if (*error != 0 || tools_idset_has(&draft->kept_set, id))
+			continue;
+		*error = tools_idset_add(&draft->kept_set, id);
+		catalog_map_push(error, draft->kept_ids, catalog_value_new_string(id));
 	}
 	if (is_needed)
 		memcpy(draft->kept, older, sizeof draft->kept);

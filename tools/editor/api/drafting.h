@@ -25,6 +25,7 @@ struct editor_api_draft {
 
 	char kept[EDITOR_DRAFT_ID_BYTES]; /* such a draft; "": none */
 	struct catalog_value *kept_ids;   /* the list of those ids, or NULL; owned */
+	struct tools_idset kept_set;      /* the same ids; owned */
 	bool waits;                       /* the draft is open, and stays after the request */
 	bool is_published;                /* so it stays too */
 	unsigned failure;                 /* the HTTP status if publishing failed; otherwise 0 */

@@ -247,15 +247,20 @@ static int find_unclear(struct update *update, bool withdraws_missing)
 	const bool is_broken = lacks_column(update);
 	struct catalog_value *reduced =
 		editor_api_listings_reduced(update->plan, withdraws_missing);
+	struct tools_idset clear = {};
 	struct editor_item item;
 	int r = reduced != nullptr ? 0 : -ENOMEM;
 
+	for (size_t i = 0; r == 0 && i < catalog_value_count(reduced); i++)
+		r = tools_idset_add(&clear,
+				    catalog_value_text(catalog_value_at(reduced, i, nullptr)));
 	for (size_t cursor = 0; r == 0 && editor_plan_next(update->plan, &cursor, &item) == 0;)
 		if ((item.outcome == EDITOR_OUTCOME_REJECTED ||
 		     (item.entry >= 0 && (is_broken || editor_item_is_missing(&item) ||
 					  editor_item_is_hidden(&item)))) &&
-		    item.id[0] != '\0' && !catalog_values_contain_text(reduced, item.id))
+		    item.id[0] != '\0' && !tools_idset_has(&clear, item.id))
 			r = tools_idset_add(&update->draft.unclear, item.id);
+	tools_idset_close(&clear);
 	catalog_value_free(reduced);
 	return r;
 }
@@ -519,6 +524,7 @@ int editor_api_listings_post(struct editor_request *request)
 		r = run(&update);
 	editor_api_draft_close(&update.draft);
 	tools_idset_close(&update.draft.unclear);
+	tools_idset_close(&update.draft.kept_set);
 	catalog_value_free(update.draft.kept_ids);
 	editor_plan_close(update.plan);
 	catalog_value_free(update.report);
