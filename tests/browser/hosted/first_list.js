@@ -155,7 +155,7 @@ const steps = {
 		await steward.follow("#list-edited button[value='take edited']");
 		await publish(steward);
 		for (const [id, fee] of [["pier-queues", "650"], ["onboard-sales", "500"], ["tides", "200"]])
-			await waitFor(async () => (await (await fetch(`${beta.url}/listing/ngo/${id}`)).text()).includes(`USD ${fee}`), `${id} for ${fee}`);
+			await waitFor(async () => (await (await fetch(`${beta.url}/listing/ngo/${id}`)).text()).includes(`${fee} USD / year`), `${id} for ${fee}`);
 	},
 };
 
