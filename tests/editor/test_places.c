@@ -29,7 +29,7 @@ static const struct {
 	{"the council's records, which are named likewise",
 	 "charter editor/register.json editor/invitation-text editor/hosted/*/join-request.txt "
 	 "editor/hosted/*/application"},
-	{"an earlier backup, which is named likewise", "replaced-*"},
+	{"an earlier backup, which is named likewise", "replaced-* rollback-*"},
 	{"proposals that name only accounts, which are searched, and that end with their decision",
 	 "editor/account-changes.json editor/scan-proposal* editor/hosted/*/key-download.json "
 	 "editor/hosted/*/scan-proposal* editor/hosted/*/account-changes.json "
@@ -43,7 +43,7 @@ static const struct {
 	 "editor/mailed-* editor/reset-epoch recovery-time second-copy editor/token-use.json "
 	 "editor/hosted/*/token-use.json"},
 	{"markers and sockets",
-	 "editor/two-people publish new recovering restoring lock control.sock "
+	 "editor/two-people publish new recovering restoring rollback lock control.sock "
 	 "editor/hosted/*/exposed-key.*"},
 	{"directories whose files with text have rows of their own",
 	 "scan harvest spool link-check vectors"},

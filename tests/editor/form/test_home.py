@@ -91,7 +91,7 @@ def check_settings_and_help(site: Site, amina: Browser) -> None:
         return {link.attrs["href"] for link in browser.get("/").click("Settings").all("main")[0].all("a")}
 
     assert {"/account", "/member"} <= links(amina)
-    assert links(site.sign_in("chen")) - links(amina) == {"/colleagues", "/audit"}
+    assert links(site.sign_in("chen")) - links(amina) == {"/colleagues", "/settings/tokens", "/audit"}
     page = amina.get("/").click("Help")
     guide = page.all(".guide")[0]
     assert guide.all("h1")[0].text == "Help for data stewards" and not page.all(".notice"), page

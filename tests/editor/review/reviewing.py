@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator, Sequence
 
 from client import Browser, Element, Page, Site, Values, uncounted
-from uploading import review
+from uploading import offered, review
 
 HEADER = "Identifier,Title,Description,Keywords,Contact email\n"
 
@@ -16,7 +16,7 @@ def upload(browser: Browser, rows: Sequence[str]) -> Page:
     content = (HEADER + "".join(row + "\n" for row in rows)).encode()
     page = browser.get("/upload").submit("Upload", files={"file": ("list.csv", content)})
     page = browser.wait(page.url, lambda now: now.headers["Refresh"] is None)
-    return review(page, {"source": "list"} if page.all("#source") else None)
+    return review(page, {"source": "list"} if "source" in offered(page) else None)
 
 
 def finish(page: Page) -> Page:

@@ -113,7 +113,7 @@ def update(user: Browser, name: str, content: bytes) -> Page:
     """Upload a file to the source "a", which at first adopts the published listings."""
     page = upload(user, name, content)
     page = columns(page)
-    names = [option.attrs["value"] for option in page.all("#source")[0].all("option")]
+    names = [option.attrs["value"] for option in page.all("#replaced-source")[0].all("option")]
     return proceed(page, {"source": "a" if "a" in names else ":"})
 
 

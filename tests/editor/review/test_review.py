@@ -92,7 +92,7 @@ def test_long_draft(site: Site, ann: Browser) -> None:
     page = upload(ann, [f"n{i},Survey {i},,,p{i % 70}@example.org" for i in range(300)])
     assert "another approver must publish" in page.text and not has_button(page, "Publish"), page
     assert ann.post(page.path + "/publish", page.form("/submit").fields).status == 403
-    assert len(ids(page, "new")) == 10, page
+    assert ids(page, "new") + ids(page.click("Next"), "new") == [f"n{i}" for i in range(40)], page
     page = page.click("Show all (300)")
     assert page.size < 40000 and "Survey 50" not in page.text and "Survey 50" in page.click("Next").text
     assert ids(page.submit("Search", {"q": "survey 299"}), "new") == ["n299"]

@@ -4,13 +4,15 @@
 #include "catalog/upkeep/index_rebuild.h"
 #include "node/daemon/indexer.h"
 
-#define LISTINGS 1300u /* several steps */
+#define LISTINGS 5200u /* several steps */
+#define REQUEST  1300u /* listings in one */
 
 static int begin(void **state)
 {
 	int r = set_up_work(state);
 
-	publish_tracts(0, LISTINGS);
+	for (unsigned first = 0; first < LISTINGS; first += REQUEST)
+		publish_tracts(first, REQUEST);
 	return r;
 }
 

@@ -114,7 +114,9 @@ static int add_outcome(struct replay *replay, const struct editor_item *item)
 	bool is_hidden = editor_item_is_hidden(item), has_remark = editor_item_has_remark(item);
 	bool is_held = !is_hidden && editor_item_is_left_out(item) && item->hold[0] != '\0';
 	struct catalog_value *record = nullptr, *listing = nullptr, *hold = nullptr;
-	int r = item->outcome <= EDITOR_OUTCOME_CHANGED ? decode(item->listing, &listing) : 0;
+	int r = item->outcome <= EDITOR_OUTCOME_CHANGED
+			? editor_item_decode(item->listing, &listing)
+			: 0;
 	struct catalog_value *conflicts = catalog_map_check(&r, catalog_value_new_list());
 	struct node_outcome outcome = {.id = item->id,
 				       .current = item->old,
@@ -124,7 +126,7 @@ static int add_outcome(struct replay *replay, const struct editor_item *item)
 	outcome.waits = outcome.conflict != NODE_REASON_NONE || has_remark || waits_for_cell(item);
 	outcome.is_news = outcome.waits && (item->flags & EDITOR_ITEM_SAVES_ROW) != 0;
 	if (r == 0 && (outcome.waits || item->conflicts.len > 0))
-		r = decode(record_of(item), &record);
+		r = editor_item_decode(record_of(item), &record);
 	if (r == 0)
 		r = read_conflicts(item, conflicts);
 	if (is_held) {
