@@ -21,7 +21,7 @@ export FEDCAT_DIR=$work/node BACKUP_DIR=$work/backup SECRETS_DIR=$work/secrets O
 settings() { cat node/config node/editor/{config,mail-password} node/container/env && ls -A node/editor; }
 health() { fedcat health --json >out 2>err || :; }
 # leave BLOCKS: shrink the file system, which is quicker than filling it.
-leave() { mount -o remount,nr_blocks=$(($(stat -f -c '%b - %f' node) + $1)) node; }
+leave() { mount -o remount,nr_blocks=$(($(stat -f -c '%b - %f' node) + $1)) none node; }
 
 echo first >secrets/mail-password
 (umask 077 && echo 'a long passphrase' >secrets/passphrase)
