@@ -65,7 +65,7 @@ done
 sed -n 's/^skipped: //p' followed | sort -u | diff - <(sort not-run) || fail "a listed step is in no guide"
 {
 	sed -n 's/^image: \(.*\)/\1.png/p' followed
-	grep -ohE 'images/[a-z-]+\.png' "$srcdir/README.md" "$srcdir"/docs/steward/*.md | cut -d / -f 2
+	grep -ohE 'images/[a-z-]+\.png' "$srcdir/README.md" "$srcdir"/docs/steward/{,zh/}*.md | cut -d / -f 2
 } | sort -u | diff - <(ls -I diagrams "$srcdir/docs/images") ||
 	fail "docs/images does not contain exactly the images of the guides, the stewards' pages and the README"
 echo "ran $(grep -c '^command: ' followed) commands of the guides"
