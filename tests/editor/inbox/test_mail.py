@@ -273,8 +273,12 @@ def test_new_urls() -> None:
     site.start_editor("--url", "https://staff.example/edit", "--inbox-url", "https://ask.example")
     assert f"https://staff.example/edit/invitation/{token}" in server.take("moved@example.org")[1].splitlines()
     assert "https://ask.example/status/" + link.rpartition("/")[2] in server.take("asker@example.org")[1].splitlines()
-    assert "https://staff.example/edit/inbox/" in server.take(ANN)[1]
+    texts = dict(server.take(ANN) for _ in range(2))
+    assert "https://staff.example/edit/" in texts.pop("The catalogue editor has a new address").splitlines()
+    assert "https://staff.example/edit/inbox/" in texts.popitem()[1]
+    assert "https://staff.example/edit/hosted/ngo/" in server.take("editor@ngo.example")[1].splitlines()
     wait_for(lambda: not site.queued(), "an empty queue")
+    assert not server.received, server.received
     site.restart()
 
 
@@ -388,7 +392,8 @@ def test_sources() -> str:
         assert (result.returncode == 0) == works, result
         site.restart()
         if is_reported:
-            assert site.url + "/sources/wells" in server.take(ANN)[1] and ann.get("/sources/wells").status == 200
+            assert site.url + "/sources/wells" in (text := server.take(ANN)[1]), text
+            assert (page := ann.get("/sources/wells")).status == 200, page
         check_nothing_else()
     (site.dir / "config").write_text("")
     return url
