@@ -107,8 +107,13 @@ THOROUGH_TESTS += $(THOROUGH_UNIT_TESTS)
 SANITIZE_TESTS += $(UNIT_TESTS) $(THOROUGH_UNIT_TESTS)
 endif
 
+# Automake passes all distributed names to the shell in one argument, which Linux limits to 128 kB.  The hook therefore
+# copies the sources.
+override DISTFILES = $(DIST_COMMON) $(EXTRA_DIST)
+
 # Automake also copies tests/cases from the build directory, so its build products must be removed.
 dist-hook:
+	@tar -C $(srcdir) -cf - $(DIST_SOURCES) | tar -C $(distdir) -xf -
 	@to=`cd $(distdir) && pwd` && cd $(srcdir) && \
 	  printf '%s\n' $(TESTS) | grep -E '\.(sh|py)$$' | xargs cp -p --parents -t "$$to"
 	@cd $(distdir)/tests/cases && rm -rf .deps .dirstamp && find test_cases* ! -name test_cases.c -delete
