@@ -286,19 +286,54 @@ static bool has_links(const struct catalog_value *samples)
 	return false;
 }
 
+/* Add a column's first cells, and say whether their links are published. */
+static void add_samples(struct node_view *view, const struct catalog_value *column,
+			const char *target)
+{
+	const struct catalog_value *samples = catalog_value_get(column, "samples");
+	struct node_view *list = node_view_list(view, "samples");
+
+	for (size_t k = 0; k < catalog_value_count(samples); k++)
+		node_view_text(list, NULL, catalog_value_text(catalog_value_at(samples, k, NULL)));
+	node_view_flag(view, "has_downloads",
+		       strncmp(target, "distribution.", strlen("distribution.")) == 0 &&
+			       has_links(samples));
+	node_view_flag(view, "has_unused_links",
+		       catalog_one_of_words(target, "omit extra") && has_links(samples));
+}
+
+/* Add the property that a column has, or would most likely get. */
+static void add_likely(const struct table *table, struct node_view *view,
+		       const struct catalog_value *column, const char *target, const char *doubt)
+{
+	const char *likely = catalog_value_get_text(column, "recognised");
+	struct node_view *list;
+
+	if (strcmp(target, "extra") == 0 && editor_menus_is_property(doubt)) {
+		likely = doubt;
+		node_view_flag(view, "is_vague", true);
+	} else if (strcmp(target, "omit") != 0) {
+		likely = target;
+	} else if (strcmp(doubt, "price") == 0) {
+		likely = "fee";
+	}
+	if (editor_menus_is_property(likely)) {
+		node_view_text(list = node_view_map(view, "likely"), "value", likely);
+		node_view_flag(list, "selected", likely == target);
+		editor_menus_add_label(table->page, list, likely);
+	}
+}
+
 static void add_column(const struct table *table, struct node_view *view,
 		       const struct catalog_value *column, size_t i)
 {
-	const struct catalog_value *samples = catalog_value_get(column, "samples");
 	char room[KEY_BYTES], shown[KEY_BYTES], property[80];
 	const char *key = key_of(column, room), *target = target_of(table, column, shown);
 	const char *doubt = doubt_of(table->description, column);
 	const char *replaced = catalog_value_get_text(table->replacements, key);
 	const char *old =
 		catalog_value_get_text(catalog_value_get(table->description, "replaced"), key);
-	const char *likely = catalog_value_get_text(column, "recognised");
 	bool decides = editor_description_find(table->description, "deciding", "key", key) != NULL;
-	struct node_view *list;
 	size_t len = !table->is_review && strcmp(replaced, "visibility") != 0
 			     ? strcspn(replaced, "@")
 			     : 0;
@@ -337,11 +372,7 @@ static void add_column(const struct table *table, struct node_view *view,
 		       strcmp(target, "omit") == 0 ? reason_of(table, column, key) : "");
 	node_view_flag(view, "asks_price",
 		       strcmp(doubt, "price") == 0 && is_question(table, doubt));
-	node_view_flag(view, "has_downloads",
-		       strncmp(target, "distribution.", strlen("distribution.")) == 0 &&
-			       has_links(samples));
-	node_view_flag(view, "has_unused_links",
-		       catalog_one_of_words(target, "omit extra") && has_links(samples));
+	add_samples(view, column, target);
 	node_view_flag(view, "decides", decides);
 	node_view_flag(view, "gives_access",
 		       decides || catalog_value_get_bool(column, "gives_access"));
@@ -352,22 +383,7 @@ static void add_column(const struct table *table, struct node_view *view,
 		       strcmp(key, catalog_value_get_text(table->layout, "group")) == 0);
 	node_view_flag(view, "replaces_visibility", strcmp(replaced, "visibility") == 0);
 	add_choice(table, view, key, target);
-	list = node_view_list(view, "samples");
-	for (size_t k = 0; k < catalog_value_count(samples); k++)
-		node_view_text(list, NULL, catalog_value_text(catalog_value_at(samples, k, NULL)));
-	if (strcmp(target, "extra") == 0 && editor_menus_is_property(doubt)) {
-		likely = doubt;
-		node_view_flag(view, "is_vague", true);
-	} else if (strcmp(target, "omit") != 0) {
-		likely = target;
-	} else if (strcmp(doubt, "price") == 0) {
-		likely = "fee";
-	}
-	if (editor_menus_is_property(likely)) {
-		node_view_text(list = node_view_map(view, "likely"), "value", likely);
-		node_view_flag(list, "selected", likely == target);
-		editor_menus_add_label(table->page, list, likely);
-	}
+	add_likely(table, view, column, target, doubt);
 	if (editor_menus_is_text(target))
 		add_languages(table->page, view,
 			      language != NULL ? language : catalog_value_get(column, "language"));

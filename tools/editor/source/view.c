@@ -106,6 +106,19 @@ static bool is_about(const struct editor_draft *draft, const char *name)
 	       strcmp(draft->title, name) == 0;
 }
 
+/* Add the result of a source's last run, with the rows of a file that it did not publish. */
+static void add_last_run(struct editor_request *request, struct node_view *view,
+			 const struct catalog_value *source)
+{
+	const struct catalog_value *result = catalog_value_get(source, "result");
+
+	if (result != NULL)
+		add_result(node_view_map(view, "result"), result);
+	if (strcmp(catalog_value_get_text(source, "kind"), "file") == 0)
+		editor_unpublished_add(request, view, catalog_value_get_text(result, "draft"),
+				       UNPUBLISHED_NAMED, false);
+}
+
 int editor_source_view_list(struct editor_request *request, const struct catalog_value *sources,
 			    const struct catalog_value *counts, size_t rows_max)
 {
@@ -155,15 +168,7 @@ int editor_source_view_list(struct editor_request *request, const struct catalog
 			add_section(view, &plan, name);
 		}
 		needs_harvester |= portal != NULL || is_section;
-		if (catalog_value_get(source, "result") != NULL)
-			add_result(node_view_map(view, "result"),
-				   catalog_value_get(source, "result"));
-		if (strcmp(catalog_value_get_text(source, "kind"), "file") == 0)
-			editor_unpublished_add(
-				request, view,
-				catalog_value_get_text(catalog_value_get(source, "result"),
-						       "draft"),
-				UNPUBLISHED_NAMED, false);
+		add_last_run(request, view, source);
 		for (size_t k = 0; k < count; k++)
 			if (is_about(&drafts[k], name))
 				node_view_text(open, NULL, drafts[k].id);
