@@ -20,7 +20,7 @@
 
 extern const struct catalog_wordlist catalog_list_access_embargoed, catalog_list_access_restricted,
 	catalog_list_access_closed, catalog_list_access_values, catalog_list_release_yes,
-	catalog_list_release_no, catalog_list_claims_beside_level;
+	catalog_list_release_no, catalog_list_release_private, catalog_list_claims_beside_level;
 
 static bool is_value(const char *text, size_t len, const char *kind)
 {
@@ -120,6 +120,20 @@ bool catalog_access_is_unknown(const char *text)
 	return text != NULL && text[0] != '\0' && catalog_access_read(text) == 'u' &&
 	       ((unsigned char)text[0] >= 0xf0 || !catalog_access_is_yes_or_no(text)) &&
 	       !catalog_placeholder_is(text, strlen(text));
+}
+
+bool catalog_access_is_marking(const char *text)
+{
+	const struct catalog_wordlist *markings = &catalog_list_release_private;
+	char words[CATALOG_HEADING_BYTES_MAX + 1];
+
+	if (text == NULL)
+		return false;
+	catalog_heading_normalise(text, strlen(text), words);
+	for (size_t i = 0; i < markings->count; i++)
+		if (strstr(words, markings->entries[i].word) != NULL)
+			return catalog_access_read(text) == 'c' && catalog_url_check(text) != 0;
+	return false;
 }
 
 static bool is_entry(const char *text, const struct catalog_wordlist *list)

@@ -29,6 +29,11 @@ bool catalog_access_restricts_file(const struct catalog_value *distribution);
  * business use" is.  "For internal use only" and "Confidential, ask us" begin with their level. */
 bool catalog_access_is_buried(const char *text);
 
+/* Whether a text closes with a word that may classify the description as well as the data, as
+ * "Confidential" and "For internal use" do.  "Non-public" and the URL of a term describe the data.
+ */
+bool catalog_access_is_marking(const char *text);
+
 /* Whether a text states neither a known level nor yes or no, as "FTP" or "Board members". */
 bool catalog_access_is_unknown(const char *text);
 

@@ -67,7 +67,7 @@ enum catalog_claim catalog_claim_read(const char *key, const char *text)
 bool catalog_claim_is_unclear(const char *target, const char *text)
 {
 	if (strcmp(target, "accessRights") == 0)
-		return catalog_access_is_buried(text);
+		return catalog_access_is_marking(text) || catalog_access_is_buried(text);
 	if (strncmp(target, PURPOSE, strlen(PURPOSE)) == 0)
 		target += strlen(PURPOSE);
 	else if (strcmp(target, "personal_data") != 0)

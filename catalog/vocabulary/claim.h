@@ -18,8 +18,9 @@ enum catalog_claim {
 /* Read a cell of "personal_data", or of a purpose such as "commercial". */
 enum catalog_claim catalog_claim_read(const char *key, const char *text);
 
-/* Whether a cell needs an answer.  Besides the cells above, this is a sentence under "accessRights"
- * that only a word inside it would close or embargo: "Licensed for internal business use". */
+/* Whether a cell needs an answer.  Under "accessRights", this is a marking such as "Confidential",
+ * which may be said of the whole row, or a sentence that only a word inside it would close or
+ * embargo: "Free after a 30-day embargo". */
 bool catalog_claim_is_unclear(const char *target, const char *text);
 
 #endif

@@ -291,7 +291,7 @@ static int refuse(const struct node_withdrawing *withdrawing, uint64_t count, ui
 		(void)snprintf(under, sizeof under, " with prefix \"%s\"", withdrawing->prefix);
 	(void)node_error_set(
 		error, -EPERM,
-		"%s of the %s listings of %s%s (more than %u%%) %s; nothing was withdrawn%s",
+		"%s of the %s listings of %s%s (more than %u%%) %s; none of them was withdrawn%s",
 		number, live, withdrawing->options.control->member->name, under,
 		withdrawing->options.percent, what,
 		withdrawing->options.signing->is_dry
@@ -377,7 +377,7 @@ static int guard_rebuilt(const struct node_withdrawing *withdrawing, uint64_t co
 	(void)node_error_set(
 		error, -EPERM,
 		"the input lacks %s of the listings of %s, which may have belonged to "
-		"the rebuilt source %s; nothing was withdrawn%s",
+		"the rebuilt source %s; none of them was withdrawn%s",
 		number, options->control->member->name, options->evaluation->source->name,
 		options->signing->is_dry ? "" : ", but new and changed listings were published");
 	(void)node_error_advise(error, -EPERM, "add --yes to withdraw them");
@@ -458,9 +458,47 @@ static int carry_out(struct node_withdrawing *withdrawing, struct node_withdrawi
 		return r;
 	r = node_sign_flush(withdrawing->options.signing);
 	if (r == 0 && withdrawing->missing != NULL && withdrawing->prefix[0] != '\0' &&
-	    withdrawing->seen == 0 && counts->kept == 0)
+	    withdrawing->seen == 0 && counts->kept + counts->refused == 0)
 		r = catalog_store_write(withdrawing->options.control->store, forget, withdrawing);
 	return r;
+}
+
+/* Refuse to withdraw the missing listings if the input may be incomplete. */
+static int guard_missing(const struct node_withdrawing *withdrawing, uint64_t count, uint64_t of,
+			 struct node_error *error)
+{
+	int r = guard_rebuilt(withdrawing, count, error);
+
+	return r != 0 ? r
+		      : guard(withdrawing, NODE_SOURCE_MISSING_TOTAL, count, of,
+			      "are missing from the input, which may be incomplete",
+			      "to withdraw them", error);
+}
+
+static int guard_hidden(const struct node_withdrawing *withdrawing, struct node_error *error)
+{
+	uint64_t count = withdrawing->hidden_count;
+
+	return guard(withdrawing, NODE_SOURCE_HIDDEN_TOTAL,
+		     count > NODE_CONTROL_HIDDEN_FEW ? count : 0, withdrawing->options.live,
+		     "are now private, drafts or deleted at their source",
+		     "to withdraw them, or --include REASON to publish them", error);
+}
+
+/* An input that lacks many rows still states which of its own rows are private. */
+static int refuse_missing(struct node_withdrawing *withdrawing, uint64_t missing,
+			  struct node_withdrawing_counts *counts, struct node_error *error)
+{
+	struct node_error cause = {0};
+	int r = guard_hidden(withdrawing, &cause);
+
+	if (r != 0 && r != -EPERM)
+		return node_error_copy(error, r, &cause);
+	note_pending(withdrawing, counts->refused = missing, false);
+	if (r == -EPERM || (r = carry_out(withdrawing, counts)) == 0)
+		return -EPERM;
+	counts->refused = 0;
+	return node_own_log_failed(withdrawing->options.control, error, r);
 }
 
 int node_withdrawing_settle(struct node_withdrawing *withdrawing, bool keep_missing,
@@ -468,41 +506,27 @@ int node_withdrawing_settle(struct node_withdrawing *withdrawing, bool keep_miss
 			    struct node_error *ret_error)
 {
 	const struct node_withdrawing_options *options = &withdrawing->options;
-	struct node_withdrawing_counts counts = {0};
 	uint64_t missing = 0, others = 0;
 	int r = withdrawing->missing == NULL
 			? 0
 			: node_missing_count(withdrawing->missing, &missing, &others);
 
+	*ret_counts = (struct node_withdrawing_counts){0};
 	if (r != 0)
 		return node_own_log_failed(options->control, ret_error, r);
-	if (keep_missing)
-		counts.kept = missing;
-	else
-		counts.missing = missing;
-	if (withdrawing->missing != NULL && !keep_missing &&
-	    (r = guard_rebuilt(withdrawing, missing, ret_error)) == 0)
-		r = guard(withdrawing, NODE_SOURCE_MISSING_TOTAL, missing, options->live - others,
-			  "are missing from the input, which may be incomplete", "to withdraw them",
-			  ret_error);
+	if (withdrawing->missing != NULL && !keep_missing)
+		r = guard_missing(withdrawing, missing, options->live - others, ret_error);
 	if (r == -EPERM)
-		note_pending(withdrawing, ret_counts->refused = missing, false);
-	if (r != 0)
-		return r;
-	r = guard(withdrawing, NODE_SOURCE_HIDDEN_TOTAL,
-		  withdrawing->hidden_count > NODE_CONTROL_HIDDEN_FEW ? withdrawing->hidden_count
-								      : 0,
-		  options->live, "are now private, drafts or deleted at their source",
-		  "to withdraw them, or --include REASON to publish them", ret_error);
+		return refuse_missing(withdrawing, missing, ret_counts, ret_error);
+	if (r == 0)
+		r = guard_hidden(withdrawing, ret_error);
 	if (r == -EPERM)
 		note_pending(withdrawing, ret_counts->refused = withdrawing->hidden_count, true);
 	if (r != 0)
 		return r;
-	r = carry_out(withdrawing, &counts);
-	if (r != 0)
-		return node_own_log_failed(options->control, ret_error, r);
-	*ret_counts = counts;
-	return 0;
+	*(keep_missing ? &ret_counts->kept : &ret_counts->missing) = missing;
+	r = carry_out(withdrawing, ret_counts);
+	return r == 0 ? 0 : node_own_log_failed(options->control, ret_error, r);
 }
 
 void node_withdrawing_add_counts(struct catalog_value **fields,

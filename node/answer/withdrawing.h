@@ -57,9 +57,9 @@ const struct catalog_value *node_withdrawing_missing(const struct node_withdrawi
  * before _settle, which then finds none missing.  Returns 0, -ENOSPC, -ENOMEM, -EIO. */
 int node_withdrawing_keep(struct node_withdrawing *withdrawing, struct node_error *ret_error);
 
-/* Withdraw the missing and hidden listings, or none if there are too many.  With keep_missing,
- * withdraw only the hidden ones.  Everything so far must be committed.
- * Returns 0, -EPERM, -ESTALE, -ENOSPC, -ENOMEM, -EIO. */
+/* Withdraw the missing and hidden listings.  With keep_missing, or if too many are missing,
+ * withdraw only the hidden ones.  If too many are hidden, withdraw none.  Everything so far must be
+ * committed. Returns 0, -EPERM, -ESTALE, -ENOSPC, -ENOMEM, -EIO. */
 int node_withdrawing_settle(struct node_withdrawing *withdrawing, bool keep_missing,
 			    struct node_withdrawing_counts *ret_counts,
 			    struct node_error *ret_error);

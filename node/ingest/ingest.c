@@ -119,16 +119,32 @@ static int hide(struct node_ingest *run, uint64_t reason, struct catalog_value *
 		catalog_map_bool(&request, "keep", true);
 	r = node_client_call(run->client, request, &answer, &run->error);
 	listed = catalog_value_get(answer, "listed");
-	for (size_t i = 0; i < catalog_value_count(listed); i++) {
-		const char *id = catalog_value_text(catalog_value_at(listed, i, NULL));
-
-		if (reason >= NODE_INGEST_STAYS)
-			node_ingest_tally_stays(&run->tally, id, name);
-		else
-			node_ingest_tally_withdrawn(&run->tally, id, name);
+	for (size_t i = 0; reason >= NODE_INGEST_STAYS && i < catalog_value_count(listed); i++)
+		node_ingest_tally_stays(
+			&run->tally, catalog_value_text(catalog_value_at(listed, i, NULL)), name);
+	if (r != 0 || reason >= NODE_INGEST_STAYS) {
+		catalog_value_free(answer);
+		return r;
 	}
-	catalog_value_free(answer);
-	return r;
+	catalog_map_text(&answer, "reason", name);
+	return catalog_map_append(&answer, run->leaving) == 0 ? 0
+							      : node_ingest_state_no_memory(run);
+}
+
+/* Name the listings of private records, once the node has said that it withdrew them. */
+static void note_hidden(struct node_ingest *run, const struct catalog_value *answer)
+{
+	if (catalog_value_get_count(answer, "withdrawn") == 0)
+		return;
+	for (size_t i = 0; i < catalog_value_count(run->leaving); i++) {
+		const struct catalog_value *group = catalog_value_at(run->leaving, i, NULL);
+		const struct catalog_value *ids = catalog_value_get(group, "listed");
+
+		for (size_t k = 0; k < catalog_value_count(ids); k++)
+			node_ingest_tally_withdrawn(
+				&run->tally, catalog_value_text(catalog_value_at(ids, k, NULL)),
+				catalog_value_get_text(group, "reason"));
+	}
 }
 
 /* Have what was published before and is not public any more withdrawn.  An id that a public record
@@ -144,21 +160,30 @@ static int hide_all(struct node_ingest *run)
 	while (r == 0 && (r = catalog_reader_queue_next(run->hidden, &reason, &id)) == 0) {
 		bool is_public = false;
 
-		if (reason >= NODE_INGEST_MATCHED)
+		if (reason >= NODE_INGEST_MATCHED) {
 			reason -= NODE_INGEST_MATCHED;
-		else
+			is_public = catalog_reader_duplicates_has_any(&run->matched, id);
+		} else {
 			run->error_code = node_reader_read_has(
 				run->input->reader,
 				run->options.required_prefix != NULL && run->options.source == NULL
 					? node_ingest_record_id(run, id, room)
 					: id,
 				&is_public, &run->error);
+		}
 		assert(reason < sizeof ids / sizeof *ids);
 		if (run->error_code != 0) { /* the node is well, so the run can be ended */
 			run->ending = run->error_code == -EINTR ? NODE_INGEST_INTERRUPTED
 								: NODE_INGEST_BAD_FILE;
 			break;
 		}
+		if (is_public && reason == CATALOG_READER_PRIVATE)
+			node_ingest_findings_add(
+				run->tally.finds,
+				&(struct node_ingest_find){
+					.what = "still listed",
+					.kind = "another row with its id is public",
+					.id = node_ingest_record_id(run, id, room)});
 		if (is_public)
 			continue;
 		if (ids[reason] == NULL)
@@ -276,15 +301,18 @@ static void close_pass(struct node_ingest *run)
 	node_ingest_tally_close(&run->tally);
 	catalog_reader_queue_free(run->hidden);
 	run->hidden = NULL;
+	catalog_map_drop(&run->leaving);
+	catalog_reader_duplicates_close(&run->matched);
 	catalog_value_free(node_source_description_take(&run->facts));
 }
 
 static int open_pass(struct node_ingest *run)
 {
 	close_pass(run);
+	run->leaving = catalog_value_new_list();
 	if (node_ingest_tally_init(&run->tally, run->options.rejections_max, run->sink,
 				   run->sink_arg) != 0 ||
-	    catalog_reader_queue_new(NULL, &run->hidden) != 0)
+	    run->leaving == NULL || catalog_reader_queue_new(NULL, &run->hidden) != 0)
 		return node_ingest_state_no_memory(run);
 	run->tally.confirmation = run->options.confirmation;
 	run->error.text[0] = '\0';
@@ -351,6 +379,7 @@ int node_ingest_publish(struct node_ingest *run, struct node_ingest_result *ret_
 	node_ingest_tally_note_staying(&run->tally);
 	if (r == 0 && run->ending != NODE_INGEST_NODE)
 		r = end(run, result->why, &answer);
+	note_hidden(run, answer);
 	note_missing(run, answer);
 	if (run->is_rehearsal && answer != NULL)
 		result->missing_ids = catalog_value_take(answer, "missing_ids");
@@ -359,8 +388,9 @@ int node_ingest_publish(struct node_ingest *run, struct node_ingest_result *ret_
 		run->error_code = r;
 	}
 	result->is_ended = run->ending != NODE_INGEST_NODE && run->ending != NODE_INGEST_BAD_RECORD;
-	result->report = node_ingest_report_make(run, node_client_counts(run->client),
-						 result->is_ended ? answer : NULL);
+	result->report = node_ingest_report_make(
+		run, node_client_counts(run->client),
+		result->is_ended || catalog_value_get(answer, "refusal") != NULL ? answer : NULL);
 	catalog_map_text(&result->report, "member", member);
 	catalog_map_optional(&result->report, "warning",
 			     catalog_value_text(catalog_value_get(answer, "warning")));

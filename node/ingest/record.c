@@ -95,7 +95,9 @@ static int pass_on(struct node_ingest *run, const struct catalog_reader_record *
 		return 0;
 	id = node_ingest_record_id(run, read_id, room);
 	if (record->hidden == CATALOG_READER_SHOWN && record->problem == NULL)
-		return put(run, id, record);
+		return is_matched && catalog_reader_duplicates_add(&run->matched, read_id) != 0
+			       ? node_ingest_state_no_memory(run)
+			       : put(run, id, record);
 	if (run->settings != NULL && record->hidden != CATALOG_READER_SHOWN &&
 	    (r = put(run, id, record)) != 0)
 		return r;

@@ -149,10 +149,12 @@ struct node_ingest {
 	struct node_source_description facts;
 	uint64_t received, understood; /* records from the reader; those that were well-formed */
 	struct node_ingest_tally tally;
-	struct node_reader_read_extent extent; /* of the files, once they are read */
-	struct catalog_reader_queue *hidden;   /* ids of the records that are not public */
-	struct catalog_reader_duplicates seen; /* ids so far, if the input has supplements */
-	uint64_t bytes_before, bytes_total;    /* of the files: read before this one; in all */
+	struct node_reader_read_extent extent;    /* of the files, once they are read */
+	struct catalog_reader_queue *hidden;      /* ids of the records that are not public */
+	struct catalog_value *leaving;            /* [{reason, listed: [id]}]: their listings */
+	struct catalog_reader_duplicates seen;    /* ids so far, if the input has supplements */
+	struct catalog_reader_duplicates matched; /* ids that public records have been given */
+	uint64_t bytes_before, bytes_total;       /* of the files: read before this one; in all */
 	enum node_ingest_ending ending;
 	struct node_error error; /* of the node, or of a file */
 	int error_code;

@@ -43,20 +43,24 @@ static void test_answers(void **state)
 static void test_access(void **state)
 {
 	static const char *const clear[] = {
-		"Internal",
-		"For internal use only",
-		"Strictly confidential",
-		"Confidential, ask the director",
+		"Non-public",
+		"Not confidential",
 		"Embargoed until 1 May 2030",
 		"Under embargo",
 		"Restricted to internal partners",
-		"仅限内部使用",
+		"http://publications.europa.eu/resource/authority/access-right/CONFIDENTIAL",
 		"closedAccess",
 		"http://publications.europa.eu/resource/authority/access-right/NON_PUBLIC",
 		NULL};
-	static const char *const unclear[] = {"Licensed for internal business use",
+	static const char *const unclear[] = {"Internal",
+					      "For internal use only",
+					      "Strictly confidential",
+					      "Confidential, ask the director",
+					      "仅限内部使用",
+					      "Licensed for internal business use",
 					      "Internal business use under licence",
-					      "Free after a 30-day embargo", "可用于企业内部分析"};
+					      "Free after a 30-day embargo",
+					      "可用于企业内部分析"};
 
 	(void)state;
 	for (size_t i = 0; i < COUNT(clear); i++)

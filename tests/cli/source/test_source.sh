@@ -216,7 +216,8 @@ categories() {
 	printf 'ID,Title,Tier,Sensitivity\nm,Moles,Open,Eyes only\nv,Vaults,Open,Secret\n' >class.csv
 	gives '.new == 0' "$@"
 	gives '.new == 0' "$@" --map Sensitivity=omit
-	gives '.new == 2' "$@" --map Sensitivity=none --map Sensitivity=accessRights
+	gives '.new == 1' "$@" --map Sensitivity=none --map Sensitivity=accessRights
+	gives '.new == 1' "$@" --answer value:Sensitivity=Secret=none
 	is_public '"accessRights":"Secret"'
 }
 

@@ -57,12 +57,52 @@ update date 'Embargo until' '' 2999-01-01 '.new == 0'
 gone date-3
 update date 'Embargo until' '' 2001-01-01 '.new == 1'
 
-# Below "Access", the word is about the data.
+# Below "Access", a marking may be said of the data or of the whole row.  A level of access is said of the data.
 first access Access Public
-update access Access Public Confidential '.changed == 1'
+update access Access Public Non-public '.changed == 1 and .questions == []'
+for marking in Confidential 'For internal use only' Vertraulich; do
+	update access Access Public "$marking" "[.questions[].name] == [\"value:Access=$marking\"]"
+	gone access-3
+	update access Access Public Public '.new == 1'
+done
+update access Access Public Secret '.changed == 1 and .questions == []' --answer value:Access=Secret=none
+update access Access Public Confidential '.changed == 1 and .questions == []' --answer value:Access=Confidential=listed
 listed access-3
-update access Access Public Confidential '.new == 0' --answer value:Access=Paid=request
-gone access-3 # the column now decides
+table marked Disclosure Public Internal
+gives '.new == 9 and [.questions[].name] == ["value:Disclosure=Internal"]' publish marked.csv --prefix marked-
+
+# An empty cell says nothing in a column of levels, even if its heading could also take "yes".
+table level 機密等級 公開 ''
+gives '.new == 9 and [.questions[].name] == ["value:機密等級="]' publish level.csv --prefix level-
+table secret Confidential No ''
+gives '.new == 10' publish secret.csv --prefix secret-
+
+# A private row is withdrawn although too many other rows are missing.
+first short Classification Public
+table short Classification Public Confidential
+sed -i '7,$d' short.csv
+exits 4 publish short.csv --source short --withdraw-missing --json
+jq -e '.withdrawn == 1 and [.withdrawals[].id] == ["short-3"] and .questions[-1].name == "missing:"' out >/dev/null ||
+	fail "the report of a short file: $(cat out)"
+gone short-3
+listed short-9
+
+# If too many rows become private, the report does not say that they were withdrawn.
+seq 200 | sed 's/.*/&,Gauge &,Public/; 1i ID,Title,Classification' >many.csv
+gives '.new == 200' publish many.csv --source many --prefix many- --accept-layout
+sed -i 's/Public$/Secret/' many.csv
+exits 4 publish many.csv --source many --json
+jq -e '.withdrawn == 0 and .withdrawals == [] and all(.changes[]; .outcome != "withdrawn")' out >/dev/null ||
+	fail "the report of refused withdrawals: $(cat out)"
+listed many-7
+
+# Without ids, a private copy of a public row has that row's id.  Every run reports it, and none signs anything.
+printf '%s\n' Title,Description,Classification 'Rain gauge,Hourly rain,Public' 'Wind mast,Wind speed,Public' >copy.csv
+gives '.new == 2' publish copy.csv --source copy --accept-layout
+echo 'Rain gauge,Hourly rain,Confidential' >>copy.csv
+for _ in 1 2; do
+	gives '.unchanged == 2 and .withdrawn == 0 and any(.findings[]; .what == "still listed")' publish copy.csv --source copy
+done
 
 # A new column withdraws by a clear word, but not by the answer to another question.
 first added Description Wells

@@ -177,10 +177,6 @@ def check_review(page: Page, report: Any) -> set[str]:
     found["changed"] |= asked["looser"]
     for name in "edited", "absent", "loosened":  # these questions follow the one about the whole row
         found[name] |= expected[name] & asked["was private"]
-    # If a public and a private row have one id, a review prefers the public row.  A run cannot, because it streams.
-    if twins := expected["withdraw"] & found["left-out"]:
-        public = found["changed"] | set(ids(page.browser.get(page.path, {"show": "unchanged"}), "unchanged"))
-        found["withdraw"] |= twins & public
     # A row whose listing a person has removed is left out without a question.
     found["held"] = found["held"] - asked["was private"] | found["left-out"] & expected["held"]
     assert {name: found[name] for name in LISTS} == expected, (found, expected)
