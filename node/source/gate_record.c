@@ -470,6 +470,16 @@ int node_gate_record_terms(struct node_source_step *step)
 	return r == -EBADMSG ? 0 : r;
 }
 
+/* Whether a release ends a hold whose question said nothing of the record's personal data. */
+static bool overlooks_phrase(const struct node_source_step *step)
+{
+	enum node_reason hold = step->state.hold;
+
+	return step->has_phrase && step->source->settings != NULL &&
+	       ((hold != NODE_REASON_NONE && hold != NODE_REASON_VISIBILITY) ||
+		(step->state.row.is_released && step->waited.reason != NODE_REASON_LIKE_ERASED));
+}
+
 int node_gate_record_copies(struct node_source_step *step)
 {
 	const struct node_item *item = step->item;
@@ -478,8 +488,16 @@ int node_gate_record_copies(struct node_source_step *step)
 		item->choices.row == NODE_CHOICE_ACCEPT && item->operation != NODE_OP_RESTORE;
 	bool is_released = (is_accepted && may_confirm(step)) ||
 			   (step->state.row.is_released && is_reported(step));
-	int r = is_released || step->source->policy.is_verified ? 0 : node_gate_holds_check(step);
+	int r;
 
+	if (is_released && overlooks_phrase(step)) {
+		node_source_step_reject(step,
+					(struct catalog_problem){
+						.found = "a text that was removed as personal data",
+						.expected = "a row without removed personal data"});
+		return 0;
+	}
+	r = is_released || step->source->policy.is_verified ? 0 : node_gate_holds_check(step);
 	step->outcome.waits = step->waits.reason != NODE_REASON_NONE;
 	step->outcome.is_news = step->outcome.waits && step->waited.reason != step->waits.reason;
 	return r == 0 && (step->outcome.waits || step->merged.is_open) ? hash_record(step) : r;

@@ -299,6 +299,25 @@ def test_sources_ask_only_about_the_name(host: Server, ferries: Company) -> None
     assert [ferries.listing(name)["description"]["und"] for name in ("s1", "s2", "s3")] == ["By the crew", "By", "By"]
 
 
+def test_an_included_row_brings_back_no_name(host: Server, ferries: Company) -> None:
+    def include(text: str) -> Page:
+        page = review(upload(ferries, text))
+        return settle(page.browser.post(page.path + "/rows", {**page.form("/rows").fields, "choice": next(
+            value for button in page.all("button")
+            if (value := button.attrs.get("value", "")).startswith("in ") and value.endswith(" s1"))}))
+
+    rows = "ID,Title,Description\ns1,Ships,By Jane Example\ns2,Fuel,By Jane Example\n"
+    publish(review(upload(ferries, rows)))
+    publish(ferries.erase("s1"))
+    publish(search(ferries).submit(REVIEW))
+    page = include(rows + "s3,Tides,By the crew\n")
+    assert "Delete that text from your file" in page.text, page
+    publish(page)
+    assert NAME not in host.fedcat("export", "--format", "native").stdout
+    publish(include(rows.replace("Ships,By Jane Example", "Ships,By the crew")))
+    assert ferries.listing("s1")["description"] == {"und": "By the crew"}
+
+
 def test_older_workbook(host: Server, ferries: Company) -> None:
     publish(describe(ferries, "ports", "Calls by Jane Example"))
     book = ferries.get("/workbook/listings").body
