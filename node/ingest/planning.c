@@ -248,6 +248,7 @@ static int survey_first(struct node_ingest_planning *p)
 	if (r == 0 && !p->input.is_migrated)
 		r = suggest(survey, is_new);
 	p->input.adopts = survey->adopts || !is_new;
+	p->input.is_rebuilt = survey->adopts && is_new;
 	if (r == 0 && survey->adopts &&
 	    node_recognise_omit(&survey->pass, survey->description, survey->layout) != 0)
 		r = node_ingest_state_no_memory(run);

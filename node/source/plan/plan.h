@@ -56,6 +56,7 @@ struct node_plan_input {
 	const char *salt; /* any secret of the source or draft, for its first hashed value */
 	bool is_migrated; /* whatever plain `publish` has published stays published */
 	bool adopts;      /* the file has listings already, so it is no new source's */
+	bool is_rebuilt;  /* they come from a lost source, whose first proposal is made again */
 	bool is_stopped;  /* the reading failed */
 	/* Somebody sees the questions before anything is published.  New columns are then listed as
 	 * omitted, and a missing column stops the reading. */

@@ -81,7 +81,7 @@ static inline const char *node_plan_purpose(const struct node_layout_column *col
 /* Whether the rules for new sources apply, which would change published listings. */
 static inline bool node_plan_checks_rows(const struct node_planner *p)
 {
-	return p->is_first && !p->in->is_migrated && !p->in->adopts;
+	return p->is_first && !p->in->is_migrated && (!p->in->adopts || p->in->is_rebuilt);
 }
 
 /* Whether the heading of an unpublished column is about terms, and it has values. */

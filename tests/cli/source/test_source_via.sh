@@ -93,3 +93,11 @@ on ngo "$@" --answer missing:=refuse --json
 reports '.withdrawn == 0 and .questions == []'
 reviewed bees.csv --source bees --prefix bees- --map Keeper=omit --accept-layout --json
 reports '.rejected == 0 and .unchanged == 1'
+
+# A rebuilt source keeps the columns private that its first run did not publish.
+printf 'ID,Title,Description,curator\n1,Globes,Old globes,Adrian Edwards\n2,Maps,Old maps,Antonia Moon\n' >maps.csv
+reviewed maps.csv --source maps --prefix maps- --accept-layout
+rm -r "$(dir ngo)/store" "$(dir ngo)/decisions"
+echo '3,Atlases,Old atlases,Antonia Moon' >>maps.csv
+reviewed maps.csv --source maps --accept-layout --json
+reports '.new == 1 and .unchanged == 2 and .omitted_columns == ["curator"] and .questions == []'
