@@ -279,6 +279,13 @@ static bool is_too_much(const struct node_withdrawing *withdrawing, uint64_t cou
 	return count * 100 > of * withdrawing->options.percent;
 }
 
+static const char *published_others(const struct node_withdrawing_options *options)
+{
+	return options->signing->is_dry || options->evaluation->source->policy.only_restricts
+		       ? ""
+		       : ", but new and changed listings were published";
+}
+
 /* Refuse a run that would withdraw too much. */
 static int refuse(const struct node_withdrawing *withdrawing, uint64_t count, uint64_t of,
 		  const char *what, const char *way_on, struct node_error *error)
@@ -293,10 +300,7 @@ static int refuse(const struct node_withdrawing *withdrawing, uint64_t count, ui
 		error, -EPERM,
 		"%s of the %s listings of %s%s (more than %u%%) %s; none of them was withdrawn%s",
 		number, live, withdrawing->options.control->member->name, under,
-		withdrawing->options.percent, what,
-		withdrawing->options.signing->is_dry
-			? ""
-			: ", but new and changed listings were published");
+		withdrawing->options.percent, what, published_others(&withdrawing->options));
 	(void)node_error_advise(error, -EPERM, "add --yes %s", way_on);
 	return node_error_classify(error, -EPERM, NODE_ERROR_NEEDS_YES, way_on);
 }
@@ -374,12 +378,11 @@ static int guard_rebuilt(const struct node_withdrawing *withdrawing, uint64_t co
 	    !node_source_is_rebuilt_bare(options->evaluation->source->settings))
 		return 0;
 	node_verify_number(count, number);
-	(void)node_error_set(
-		error, -EPERM,
-		"the input lacks %s of the listings of %s, which may have belonged to "
-		"the rebuilt source %s; none of them was withdrawn%s",
-		number, options->control->member->name, options->evaluation->source->name,
-		options->signing->is_dry ? "" : ", but new and changed listings were published");
+	(void)node_error_set(error, -EPERM,
+			     "the input lacks %s of the listings of %s, which may have belonged to "
+			     "the rebuilt source %s; none of them was withdrawn%s",
+			     number, options->control->member->name,
+			     options->evaluation->source->name, published_others(options));
 	(void)node_error_advise(error, -EPERM, "add --yes to withdraw them");
 	return node_error_classify(error, -EPERM, NODE_ERROR_NEEDS_YES, "to withdraw them");
 }

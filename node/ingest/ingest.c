@@ -71,8 +71,7 @@ int node_ingest_check(struct node_ingest *run)
 	return open_columns(run);
 }
 
-/* Make a dry run.  Returns whether it would sign anything, or may do so. */
-static bool would_sign(struct node_ingest *run)
+bool node_ingest_would_sign(struct node_ingest *run)
 {
 	struct node_ingest_result result;
 	uint64_t count;
@@ -100,7 +99,7 @@ int node_ingest_prepare(struct node_ingest *run)
 	r = node_ingest_planning_decide(run);
 	if (r != 0 && run->ending == NODE_INGEST_BAD_FILE)
 		node_ingest_encoding_explain(run);
-	return r != 0 ? r : node_ingest_encoding_settle(run, would_sign);
+	return r != 0 ? r : node_ingest_encoding_settle(run, node_ingest_would_sign);
 }
 
 /* Tell the node of ids that the source hides for this reason, a number as in run->hidden; takes

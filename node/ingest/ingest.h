@@ -30,6 +30,10 @@ int node_ingest_prepare(struct node_ingest *run);
  * otherwise see run->ending. */
 int node_ingest_publish(struct node_ingest *run, struct node_ingest_result *ret_result);
 
+/* Make a dry run, and clear run->is_dry.  Returns whether a real run would sign anything, or may.
+ */
+bool node_ingest_would_sign(struct node_ingest *run);
+
 /* Returns -EBADMSG if the input lacks a column of its source, so that some changes wait. */
 int node_ingest_check_columns(struct node_ingest *run);
 

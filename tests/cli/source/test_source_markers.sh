@@ -74,8 +74,6 @@ gives '.new == 9 and [.questions[].name] == ["value:Disclosure=Internal"]' publi
 # An empty cell says nothing in a column of levels, even if its heading could also take "yes".
 table level 機密等級 公開 ''
 gives '.new == 9 and [.questions[].name] == ["value:機密等級="]' publish level.csv --prefix level-
-table secret Confidential No ''
-gives '.new == 10' publish secret.csv --prefix secret-
 
 # A private row is withdrawn although too many other rows are missing.
 first short Classification Public

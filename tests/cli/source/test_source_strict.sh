@@ -1,5 +1,5 @@
 #!/bin/sh
-# POST with strict=true publishes nothing new while a person is needed, but restrictions never wait.
+# A strict run publishes nothing new while a person is needed, but restrictions never wait.
 . "${srcdir:?}/tests/cli/source.sh"
 found nbs uni
 FEDCAT_DIR=$(dir nbs)
@@ -86,3 +86,23 @@ sends 422 strict=true whole.jsonl '.new == 0 and .changed == 1 and .rejected == 
 listed lakes '.title.en == "Lakes" and .accessRights == "restricted"'
 is_absent 'High tides'
 is_absent Soils
+
+# The command follows the same rule.  If nothing restricts, it only shows a dry run.
+printf '%s\n' ID,Title,Stage 1,Kilns,Cleared 2,Mills,Cleared 3,Forges,Cleared 4,Looms,Cleared >works.csv
+set -- publish works.csv --source works --strict --withdraw-missing --json
+exits 0 "$@" --prefix w- --accept-layout --map Stage=visibility --public Cleared --private Legal
+reports() { jq -e "$1" out >/dev/null || fail "not $1: $(cat out)"; }
+echo 5,Docks,Pending >>works.csv
+sed -i 's/Looms/Steam looms/' works.csv
+exits 5 "$@"
+reports '.dry_run and .changed == 1'
+sed -i '/^1,/s/Cleared/Legal/' works.csv
+exits 5 "$@"
+reports '(.dry_run | not) and .changed == 0 and [.withdrawals[].id, .questions[].name] == ["w-1", "value:Stage=Pending"]'
+is_absent Kilns
+sed -i '/^2,/s/Cleared/Legal/; /^[35],/d' works.csv
+exits 4 "$@"
+reports '[.withdrawals[].id, .questions[].name] == ["w-2", "missing:"]'
+is_absent Mills
+is_absent Steam
+is_public Forges
