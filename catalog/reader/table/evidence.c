@@ -3,7 +3,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/base/quote.h"
 #include "catalog/reader/table/guess.h"
 #include "catalog/reader/header/names.h"
 #include "catalog/reader/table/put.h"
@@ -14,8 +13,7 @@ extern const struct catalog_wordlist catalog_list_titles_any_names, catalog_list
 	catalog_list_patterns_row_count, catalog_list_patterns_column_count,
 	catalog_list_patterns_address;
 
-#define AMPLE         4  /* describing properties that outweigh any number of other columns */
-#define HEADING_BYTES 80 /* of a heading in a message */
+#define AMPLE 4 /* describing properties that outweigh any number of other columns */
 
 static bool is_specific(const struct catalog_reader_column *column)
 {
@@ -271,16 +269,14 @@ bool catalog_reader_evidence_lists_addresses(const struct catalog_reader_columns
 void catalog_reader_evidence_explain(const struct catalog_reader_column *title,
 				     struct catalog_reader_error *ret_error)
 {
-	bool fits = strlen(title->name) <= HEADING_BYTES;
-	const char *name = strpbrk(title->name, "\t\r\n") == NULL ? title->name : title->key;
-	char word[CATALOG_QUOTE_WORD_BYTES];
-
+	/* It names no column, because a user who copied "Name=title" could publish people's names.
+	 */
 	(void)snprintf(
 		ret_error->text, sizeof ret_error->text,
-		"the table may contain data rather than a list of datasets: %s; if each row is a "
-		"dataset, add --map %s",
+		"the table may contain data rather than a list of datasets: %s; attach a data file "
+		"in the "
+		"editor or, if each row is a dataset, select its title with --map 'COLUMN=title'",
 		is_numeric(title)
 			? "its titles are numbers"
-			: "too few of its columns describe datasets (description, link, licence)",
-		catalog_quote_word(word, "%s=title", fits ? name : "COLUMN"));
+			: "too few of its columns describe datasets (description, link, licence)");
 }

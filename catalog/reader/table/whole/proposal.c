@@ -1,5 +1,6 @@
 #include "catalog/reader/table/whole/proposal.h"
 
+#include "catalog/base/one_of.h"
 #include "catalog/base/url.h"
 #include "catalog/reader/header/names.h"
 #include "catalog/reader/table/fields.h"
@@ -83,8 +84,18 @@ bool catalog_reader_proposal_may_be_price(const struct catalog_reader_column *co
 	       catalog_price_is_mentioned(column->name);
 }
 
+/* Whether a table has the keys of a dataset in CKAN, which calls its description "notes". */
+static bool is_from_ckan(const struct catalog_reader_columns *columns)
+{
+	size_t found = 0;
+
+	for (size_t i = 0; i < columns->count; i++)
+		found += catalog_one_of_words(columns->columns[i].name, "name title notes");
+	return found == 3 && !catalog_reader_term_columns_lists_products(columns);
+}
+
 /* Whether a column of descriptions has remarks instead: it is "Notes", or any column beside a
- * better one with text.  CKAN calls its descriptions "notes", but has no prices. */
+ * better one with text. */
 static bool has_remarks(const struct catalog_reader_columns *columns,
 			const struct catalog_reader_census *censuses, size_t i)
 {
@@ -92,8 +103,7 @@ static bool has_remarks(const struct catalog_reader_columns *columns,
 
 	if (column->better != CATALOG_READER_COLUMNS_NONE)
 		return column->is_notes || censuses[column->better].filled > 0;
-	return column->is_notes && (strcmp(column->name, "notes") != 0 ||
-				    catalog_reader_term_columns_lists_products(columns));
+	return column->is_notes && !is_from_ckan(columns);
 }
 
 static bool may_have_links(const struct catalog_reader_column *column,
