@@ -74,7 +74,8 @@ def test_one_page_shows_everything(site: Site, amina: Browser) -> None:
     assert named(page, "#public-columns")[4] == "Terms changes to Licence CC BY 4.0", page
     assert named(page, "#private-columns") == [
         "Officer Wanjiru It may contain names of people.",
-        "Status draft It only decides which rows are published, and on which terms."], page
+        "Status draft It is not shown. Its values can keep rows private or set their terms, as under "
+        "“Change who can get the data”."], page
     for name in "rejected", "left-out":
         assert "open" in page.all("#private")[0].all(f"#list-{name}")[0].attrs, page
     publish(page)

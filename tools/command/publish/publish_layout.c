@@ -466,8 +466,9 @@ int tools_publish_layout_ask_consent(const struct tools_call *call,
 	tools_publish_report_show_counts(&call->out, report);
 	if (choose(call, "Publish now? This cannot be undone. [y/N] ", "yn") == 'y')
 		return 0;
-	return tools_interrupt_came() ? tools_call_fail(call, TOOLS_EXIT_INTERRUPTED,
-							"interrupted: nothing was changed")
-				      : tools_call_fail(call, TOOLS_EXIT_REFUSED,
-							"nothing was published: " NOT_CONFIRMED);
+	return tools_interrupt_came()
+		       ? tools_call_fail(call, TOOLS_EXIT_INTERRUPTED,
+					 "interrupted: nothing was changed")
+		       : tools_call_fail(call, TOOLS_EXIT_REFUSED,
+					 "cancelled; nothing was published or saved");
 }

@@ -263,7 +263,7 @@ static void show_without_link(const struct tools_terminal *t, const struct catal
 			     "\n%s %s no link to a page or to data.\n"
 			     "For a file saved from a portal, give the portal's URL with --base.\n"
 			     "For a table, select the column of links with --map.\n",
-			     count, n == 1 ? "listing has" : "listings have");
+			     count, n == 1 ? "record has" : "records have");
 }
 
 static void show_erased(const struct tools_terminal *t, const struct catalog_value *report)

@@ -270,7 +270,8 @@ const char *editor_attachment_explain(enum editor_attachment_obstacle obstacle)
 			NODE_WORDS("Files are downloaded from your inbox, which is off or not "
 				   "announced. Ask the server's operator."),
 		[EDITOR_ATTACHMENT_UNANNOUNCED] = NODE_WORDS(
-			"Files are downloaded from your inbox, which is not announced yet."),
+			"Files are downloaded from your inbox, which is not announced yet. Select "
+			"“Announce this address” under Settings, Member details."),
 		[EDITOR_ATTACHMENT_SAME_ORIGIN] =
 			NODE_WORDS("Files cannot be stored until the server's operator gives the "
 				   "inbox its own host name."),
