@@ -430,6 +430,10 @@ static int show_text(const struct tools_call *call, const struct catalog_charter
 	tools_terminal_print(t, "\n  fedcat publish data.json --dir ");
 	tools_terminal_text(t, TOOLS_TERMINAL_PLAIN, path);
 	tools_terminal_print(t, "\n");
+	if (count > 1)
+		tools_terminal_print(t, "If the charter has no address of that node, start the others with:\n"
+				     "  fedcatd --peers %s@HOST:7420\n",
+				     catalog_charter_member_at(charter, 0)->name);
 	if (founding->invited.count > 0)
 		tools_invitation_explain(t, out, path, founding->invited.count,
 					 founding->invited.named_count);
