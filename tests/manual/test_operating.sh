@@ -222,7 +222,9 @@ integration/test_container.sh docker run --rm -it --no-healthcheck -p 127.0.0.1:
 - docker load -i fedcat-0.11.0-image-amd64.tar
 system/test_compose.py docker run --rm -p 127.0.0.1:7480:7480 --entrypoint fedcat-container localhost/fedcat:0.11.0 trial
 system/test_compose.py docker compose down
+system/test_compose.py docker compose exec offsite fedcat-offsite sheet /backup/offsite/latest
 system/test_compose.py docker compose up -d
 editor/usual/test_old_host.py sudo fedcat-offsite take-over
+editor/usual/test_offsite.py sudo fedcat-offsite try
 cli/operate/test_first_start.sh docker run -v fedcat:/var/lib/fedcat -e FEDCAT_JOIN=https://example.org -e FEDCAT_JOIN_AS=moh=MoH,country=UG fedcat
 COMMANDS

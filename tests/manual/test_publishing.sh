@@ -11,8 +11,18 @@ prepare
 # tables.md, input-formats.md and mappings.md: dry runs
 block tables.md 1 | cmp - inventory.csv
 shows tables.md hd/nbs 'fedcat publish inventory.csv --dry-run --explain'
+inventory=$(cat out)
+block tables.md 3 >calls.csv
+shows tables.md hd/nbs 'fedcat publish calls.csv --dry-run'
+shows tables.md hd/nbs "fedcat publish calls.csv --dry-run --map 'Recording device=extra'"
+block tables.md 6 >rates.csv
+shows tables.md hd/nbs 'fedcat publish rates.csv --dry-run'
+block tables.md 8 >files.csv
+shows tables.md hd/nbs 'fedcat publish files.csv --dry-run'
+block tables.md 13 >patients.csv
+shows tables.md hd/nbs 'fedcat publish patients.csv' .csv '.csv; [ $? = 1 ]'
 counts=$(block publishing.md 3)
-[[ $(cat out) == *"$counts"* ]] || fail "publishing.md shows other input counts than: $(cat out)"
+[[ $inventory == *"$counts"* ]] || fail "publishing.md shows other input counts than: $inventory"
 gzip -k schools.json
 shows input-formats.md hd/nbs 'fedcat publish schools.json.gz --dry-run'
 printf 'ID,Title\n1,Skol\347ni\n' >list.csv
@@ -61,11 +71,10 @@ sed -i '/^BW-2/s/Public/Commercial/; $a BW-5,Leak reports,,,A. Okello,Partners' 
 typed sources/bw "$update"
 excerpt 4
 grep -qE '^ +changed +1$' out || fail "$(cat out)"
-sed -i 's/GBP 500 per year//' register.csv
+shows sources.md sources/bw "$update --answer value:Classification=Partners=request"
+sed -i 's/,GBP 500 per year/CC BY 4.0,/' register.csv
+shows sources.md sources/bw "$update --dry-run"
 typed sources/bw "$update"
-says out 'change:BW-3  Smart meter readings'
-says out 'The fee was "GBP 500 per year", and the input no longer states it.'
-says out 'Answers: accept, refuse'
 shows sources.md sources/bw 'fedcat source set assets --answer change:BW-3=refuse'
 shows sources.md sources/bw 'fedcat withdraw BW-1'
 typed sources/bw "$update"
@@ -73,6 +82,9 @@ says out 'BW-1: withdrawn'
 shows sources.md sources/bw 'fedcat source set assets --answer row:BW-1=accept'
 typed sources/bw "$update"
 grep -qE '^ +new +1$' out || fail "$(cat out)"
+sed -i '1s/$/,Download URL/; 2,$s|$|,https://example.org/data.csv|' register.csv
+typed sources/bw "$update"
+excerpt 9
 typed sources/bw 'fedcat source set assets --default license=CC-BY-4.0 --default country=KE'
 typed sources/bw 'fedcat publish register.csv --source assets --current-rules --dry-run'
 typed sources/bw 'fedcat source set assets --current-rules'
@@ -90,6 +102,7 @@ says links.csv since
 mkdir -p hd/nbs/editor
 block editor.md 2 >hd/nbs/editor/config
 shows editor.md hd/nbs 'sudo fedcat editor invite amina@example.org --role admin' 'sudo ' ''
+shows editor.md hd/nbs 'sudo fedcat editor users' 'sudo ' ''
 shows inbox.md hd/nbs 'fedcat member set --inbox https://example.org/requests'
 typed hd/nbs 'fedcat member set --applications yes'
 says out accepted

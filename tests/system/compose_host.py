@@ -74,7 +74,8 @@ class Federation:
         host.run("mkdir host")
         host.home += "/host"
         host.run(manual("compose | tar"))
-        lines = {line.partition("=")[0]: line for line in (manual("PORTAL_HOST=") + SETTINGS).splitlines(True)}
+        settings = manual("PORTAL_HOST=") + manual("OFFICERS=") + SETTINGS
+        lines = {line.partition("=")[0]: line for line in settings.splitlines(True)}
         host.put(".env", "".join(lines.values()).encode())
         host.put("mail-password", smtp.PASSWORD.encode())
         host.put("backup-secret", CREDENTIALS.encode())
