@@ -106,7 +106,7 @@ libnode_a_SOURCES = \
 	%D%/source/merge_links.c %D%/source/merge_links.h \
 	%D%/source/merge_columns.c %D%/source/merge_columns.h %D%/source/merge_edits.c \
 	%D%/source/gate_holds.c %D%/source/gate_holds.h \
-	%D%/source/owners.c %D%/source/owners.h \
+	%D%/source/plan/owners.c %D%/source/plan/owners.h \
 	%D%/source/forgotten.c %D%/source/forgotten.h \
 	%D%/source/wording.c %D%/source/wording.h \
 	%D%/source/derived.c %D%/source/derived.h \
@@ -290,7 +290,7 @@ libnode_a_SOURCES = \
 	%D%/answer/powers.c %D%/answer/powers.h \
 	%D%/answer/prove.c %D%/answer/prove.h \
 	%D%/answer/publish.c %D%/answer/publish.h \
-	%D%/source/published.c %D%/source/published.h \
+	%D%/source/plan/published.c %D%/source/plan/published.h \
 	%D%/answer/push.c %D%/answer/push.h \
 	%D%/home/reload.c %D%/home/reload.h \
 	%D%/ask/reply.c %D%/ask/reply.h \

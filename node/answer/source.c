@@ -22,7 +22,7 @@
 #include "node/source/gate.h"
 #include "node/source/gate_holds.h"
 #include "node/item/reason.h"
-#include "node/source/owners.h"
+#include "node/source/plan/owners.h"
 
 #define PAGE_ROWS       1000
 #define PAGE_FULL       1    /* ends a walk */

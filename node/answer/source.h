@@ -51,7 +51,7 @@
  * source-run        {name} -> {}
  *     Sets run_requested.
  * source-owners     {prefix, records} -> {owners}
- *     Finds the automatic sources that have the rows of a file; see node/source/owners.h.
+ *     Finds the automatic sources that have the rows of a file; see node/source/plan/owners.h.
  * source-addresses  {} -> {member, addresses: [text]}
  *     The federation's URN, and the URLs of its nodes in the charter, logs and configuration.
  * source-rows       {name, [prefix], [salt], [cursor], [held], [waiting], [edited]}

@@ -8,8 +8,9 @@
  * The steps, until one finds a source:
  *
  *   1. Read the first records as the run's options say, and let the node look them up
- *      (node/source/owners.h).  If the input is longer, try again with more.  To save a reading,
- *      begin with the layout of the likely source, since its update needs that description anyway.
+ *      (node/source/plan/owners.h).  If the input is longer, try again with more.  To save a
+ * reading, begin with the layout of the likely source, since its update needs that description
+ * anyway.
  *   2. A choice such as --sheet or --map can give a file other titles.  Read the input once for
  *      each different way of reading that a source has and that may fit it.
  *   3. Take a source that last had an input with this name, these headings and these ids.

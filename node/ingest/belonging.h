@@ -20,7 +20,7 @@ struct node_ingest_belonging {
 	struct catalog_value *description; /* of the input as read with its layout, or NULL */
 
 	/* The rest is private. */
-	struct catalog_value *owners; /* of the plain reading, as in node/source/owners.h */
+	struct catalog_value *owners; /* of the plain reading, as in node/source/plan/owners.h */
 	size_t samples;
 	bool is_cut;
 };

@@ -12,7 +12,7 @@
 #include "catalog/model/stored.h"
 #include "catalog/vocabulary/terms.h"
 #include "node/source/base.h"
-#include "node/source/published.h"
+#include "node/source/plan/published.h"
 
 #define SAMPLES_MAX 1000 /* listings, which one request can compare */
 #define COLUMNS_MAX 16   /* that are renamed at once */

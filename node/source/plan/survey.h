@@ -4,7 +4,7 @@
 #ifndef NODE_SOURCE_PLAN_SURVEY_H
 #define NODE_SOURCE_PLAN_SURVEY_H
 
-#include "node/source/published.h"
+#include "node/source/plan/published.h"
 #include "node/reader/read.h"
 #include "node/source/layout/description.h"
 #include "node/source/evidence.h"

@@ -9,7 +9,7 @@
 #include "node/answer/control.h"
 #include "node/ask/channel.h"
 #include "node/ask/reply.h"
-#include "node/source/published.h"
+#include "node/source/plan/published.h"
 #include "tools/command/call.h"
 #include "tools/editor/signing/token.h"
 

@@ -12,7 +12,7 @@
 #include "node/reader/input_counts.h"
 #include "node/reader/read.h"
 #include "node/source/layout/layout.h"
-#include "node/source/published.h"
+#include "node/source/plan/published.h"
 #include "node/temporary.h"
 #include "tools/command/call.h"
 #include "tools/editor/draft/listings.h"

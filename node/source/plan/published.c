@@ -1,4 +1,4 @@
-#include "node/source/published.h"
+#include "node/source/plan/published.h"
 
 #include <errno.h>
 #include <string.h>

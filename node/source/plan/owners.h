@@ -1,10 +1,10 @@
-/* node/source/owners.h - finds the automatic sources that have the rows of a file.
+/* node/source/plan/owners.h - finds the automatic sources that have the rows of a file.
  *
  * Each record is looked up in the index of rows and under its id, so the work does not depend on
  * the number of sources.
  */
-#ifndef NODE_SOURCE_OWNERS_H
-#define NODE_SOURCE_OWNERS_H
+#ifndef NODE_SOURCE_PLAN_OWNERS_H
+#define NODE_SOURCE_PLAN_OWNERS_H
 
 #include "node/source/source.h"
 

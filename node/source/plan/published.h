@@ -1,7 +1,8 @@
-/* node/source/published.h - the requests about published listings that runs and the editor share.
+/* node/source/plan/published.h - the requests about published listings that runs and the editor
+ * share.
  */
-#ifndef NODE_SOURCE_PUBLISHED_H
-#define NODE_SOURCE_PUBLISHED_H
+#ifndef NODE_SOURCE_PLAN_PUBLISHED_H
+#define NODE_SOURCE_PLAN_PUBLISHED_H
 
 #include "node/item/record.h"
 

@@ -1,4 +1,4 @@
-#include "node/source/owners.h"
+#include "node/source/plan/owners.h"
 
 #include <errno.h>
 #include <string.h>
