@@ -146,6 +146,18 @@ static void note_hidden(struct node_ingest *run, const struct catalog_value *ans
 	}
 }
 
+static void note_twin(struct node_ingest *run, const char *id)
+{
+	const struct catalog_reader_note note = {
+		.kind = "listed",
+		.name = id,
+		.text = "this dataset stays public, because it has a public row as well as a "
+			"private "
+			"one; mark or delete the public row to withdraw it"};
+
+	node_ingest_tally_noted(&run->tally, run->tally.file, &note);
+}
+
 /* Have what was published before and is not public any more withdrawn.  An id that a public record
  * has, too (a draft that began as its copy), stays that one's.  Returns 0, or the node's error. */
 static int hide_all(struct node_ingest *run)
@@ -177,12 +189,7 @@ static int hide_all(struct node_ingest *run)
 			break;
 		}
 		if (is_public && reason == CATALOG_READER_PRIVATE)
-			node_ingest_findings_add(
-				run->tally.finds,
-				&(struct node_ingest_find){
-					.what = "still listed",
-					.kind = "another row with its id is public",
-					.id = node_ingest_record_id(run, id, room)});
+			note_twin(run, node_ingest_record_id(run, id, room));
 		if (is_public)
 			continue;
 		if (ids[reason] == NULL)

@@ -31,6 +31,12 @@ static unsigned strictness(const struct catalog_value *part)
 		catalog_value_text(catalog_value_get(part, "accessRights")));
 }
 
+static bool is_limited(const struct catalog_value *part)
+{
+	return catalog_access_is_limited(
+		catalog_value_text(catalog_value_get(part, "accessRights")));
+}
+
 /* Copy the members of from that map lacks, except those in a list of words. */
 static void fill(int *error, struct catalog_value *map, const struct catalog_value *from,
 		 const char *skipped)
@@ -66,10 +72,12 @@ static int fill_record(struct catalog_value *record, const struct catalog_value 
 	skips_set = is_set(defaults) &&
 		    (states_terms || (catalog_value_get(record, "accessRights") != NULL &&
 				      strictness(record) != strictness(defaults)));
+	/* A licence that is no part of closed terms is meant for the open rows. */
 	fill(&r, record, defaults,
-	     skips_set      ? "extra accessRights " NODE_GATE_TERMS
-	     : states_terms ? "extra " NODE_GATE_TERMS
-			    : "extra");
+	     skips_set                                     ? "extra accessRights " NODE_GATE_TERMS
+	     : states_terms                                ? "extra " NODE_GATE_TERMS
+	     : is_limited(record) && !is_limited(defaults) ? "extra license"
+							   : "extra");
 	if (catalog_value_type(catalog_value_get(defaults, "extra")) != CATALOG_VALUE_MAP)
 		return r;
 	extra = catalog_value_take(record, "extra");
@@ -87,14 +95,10 @@ static int fill_record(struct catalog_value *record, const struct catalog_value 
 /* Whether defaults have a contract, bans or conditions, and are not those of open data. */
 static bool suit_fees(const struct catalog_value *defaults)
 {
-	bool is_limited = catalog_access_is_limited(
-		catalog_value_text(catalog_value_get(defaults, "accessRights")));
-
-	/* A licence that is no part of closed terms is meant for the open rows. */
 	if (catalog_value_get(defaults, "license") != NULL)
-		return is_limited && is_set(defaults);
+		return is_limited(defaults) && is_set(defaults);
 	return (is_set(defaults) || has_terms(defaults)) &&
-	       (is_limited || catalog_value_get(defaults, "accessRights") == NULL);
+	       (is_limited(defaults) || catalog_value_get(defaults, "accessRights") == NULL);
 }
 
 int node_merge_defaults(struct catalog_value *record, const struct catalog_value *defaults)

@@ -99,8 +99,16 @@ printf '%s\n' Title,Description,Classification 'Rain gauge,Hourly rain,Public' '
 gives '.new == 2' publish copy.csv --source copy --accept-layout
 echo 'Rain gauge,Hourly rain,Confidential' >>copy.csv
 for _ in 1 2; do
-	gives '.unchanged == 2 and .withdrawn == 0 and any(.findings[]; .what == "still listed")' publish copy.csv --source copy
+	gives '.unchanged == 2 and .withdrawn == 0' publish copy.csv --source copy
 done
+exits 0 publish copy.csv --source copy
+says 'this dataset stays public'
+
+# A default licence is meant for the open rows.
+printf '%s\n' ID,Title,Access 1,Weirs,Public 2,Locks,Restricted 3,Canals, >licensed.csv
+gives '.new == 3' publish licensed.csv --source licensed --prefix li- --accept-layout --default license=CC0-1.0
+[ "$(fedcat export --format native | jq -r 'select((.id | startswith("li-")) and .listing.license).id' | sort | xargs)" = \
+	'li-1 li-3' ] || fail "the default licence is not that of the open rows"
 
 # A new column withdraws by a clear word, but not by the answer to another question.
 first added Description Wells
