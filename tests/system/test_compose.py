@@ -187,12 +187,22 @@ def test_rollback(federation: Federation) -> None:
     host.run(task("Back up before"))
     federation.publish("mills", "Oat prices")
     federation.upload()
-    [commands] = (block for block in blocks((TOP / "docs/upgrading.md").read_text()) if "EARLIER" in block)
-    host.run(commands.replace("localhost/fedcat:EARLIER", IMAGE))
+    [command] = (block for block in blocks((TOP / "docs/upgrading.md").read_text()) if "./rollback" in block)
+    host.run(re.sub(r"\d+\.\d+\.\d+", IMAGE.partition(":")[2], command))
     federation.await_host()
-    wait_for("the alert", lambda: f"{OFFSITE} take-over" in health(host))
-    host.run(f"{OFFSITE} take-over")
     federation.publish("ferries", "Harbour fees")
+    federation.upload()
+    assert "take-over" not in health(host)
+
+
+def test_daily_tasks(federation: Federation) -> None:
+    host = federation.host
+    assert "accepted a test message" in host.run(task("Test the").replace("ADDRESS", "test@moh.example"))
+    assert "editor/hosted/ferries" in host.run(task("Show the disk space"))
+    for _ in range(2):
+        host.run(task("Change one member's").replace("NAME", "ferries") + "; docker compose restart editor")
+        federation.await_host()
+    assert "50 MB" in federation.steward("ferries").get("/hosted/ferries/settings/files").text
 
 
 def test_search_by_meaning(federation: Federation) -> None:
