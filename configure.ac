@@ -1,5 +1,5 @@
 AC_PREREQ([2.71])
-AC_INIT([fedcat], [0.11.0])
+AC_INIT([fedcat], [0.12.0])
 AC_CONFIG_SRCDIR([catalog/model/listing.h])
 AC_CONFIG_AUX_DIR([build-aux])
 AM_INIT_AUTOMAKE([1.16 foreign subdir-objects dist-xz no-dist-gzip tar-ustar -Wall -Werror])

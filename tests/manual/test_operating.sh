@@ -219,8 +219,8 @@ integration/test_container.sh buildah bud --format docker -t fedcat -f tools/con
 integration/test_container.sh docker compose exec -T bureau fedcat publish - <data.json
 integration/test_container.sh docker build -t fedcat -f tools/container/Containerfile .
 integration/test_container.sh docker run --rm -it --no-healthcheck -p 127.0.0.1:7500-7509:7500-7509 --entrypoint fedcat-demo fedcat
-- docker load -i fedcat-0.11.0-image-amd64.tar
-system/test_compose.py docker run --rm -p 127.0.0.1:7480:7480 --entrypoint fedcat-container localhost/fedcat:0.11.0 trial
+- docker load -i fedcat-0.12.0-image-amd64.tar
+system/test_compose.py docker run --rm -p 127.0.0.1:7480:7480 --entrypoint fedcat-container localhost/fedcat:0.12.0 trial
 system/test_compose.py docker compose down
 system/test_compose.py docker compose exec offsite fedcat-offsite sheet /backup/offsite/latest
 system/test_compose.py docker compose up -d

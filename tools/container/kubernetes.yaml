@@ -65,7 +65,7 @@ spec:
         # MAINTENANCE=yes it waits instead, so that you can restore or repair the node in it.
         - name: prepare
           command: [prepare-volume, --watch, scanner=9]
-          image: "localhost/fedcat:0.11.0"
+          image: "localhost/fedcat:0.12.0"
           imagePullPolicy: IfNotPresent
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
           terminationMessagePolicy: FallbackToLogsOnError
@@ -96,7 +96,7 @@ spec:
           startupProbe: {httpGet: {path: /metrics, port: http}, timeoutSeconds: 10, periodSeconds: 5, failureThreshold: 180}
           # Fails while the search index is rebuilt, and while the store is damaged.
           readinessProbe: {httpGet: {path: /readyz, port: http}, timeoutSeconds: 5}
-          image: "localhost/fedcat:0.11.0"
+          image: "localhost/fedcat:0.12.0"
           imagePullPolicy: IfNotPresent
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
           terminationMessagePolicy: FallbackToLogsOnError
@@ -127,7 +127,7 @@ spec:
             - {name: inbox, containerPort: 7491}
           livenessProbe: {httpGet: {path: /healthz, port: editor}, timeoutSeconds: 10}
           startupProbe: {httpGet: {path: /healthz, port: editor}, timeoutSeconds: 10, periodSeconds: 5, failureThreshold: 180}
-          image: "localhost/fedcat:0.11.0"
+          image: "localhost/fedcat:0.12.0"
           imagePullPolicy: IfNotPresent
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
           terminationMessagePolicy: FallbackToLogsOnError
@@ -149,7 +149,7 @@ spec:
             - {name: data, mountPath: /var/lib/fedcat/site, subPath: site, readOnly: true}
         - name: harvester
           command: [harvest-when-ready]
-          image: "localhost/fedcat:0.11.0"
+          image: "localhost/fedcat:0.12.0"
           imagePullPolicy: IfNotPresent
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
           terminationMessagePolicy: FallbackToLogsOnError
@@ -163,7 +163,7 @@ spec:
             - {name: data, mountPath: /var/lib/fedcat/config, subPath: config, readOnly: true}
         - name: scanner
           command: [sh, -c, "trap exit TERM; until [ -S publish/sock ]; do sleep 2; done; exec fedcat scan --watch 7"]
-          image: "localhost/fedcat:0.11.0"
+          image: "localhost/fedcat:0.12.0"
           imagePullPolicy: IfNotPresent
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
           terminationMessagePolicy: FallbackToLogsOnError
@@ -175,7 +175,7 @@ spec:
             - {name: data, mountPath: /var/lib/fedcat/config, subPath: config, readOnly: true}
         - name: links
           command: [links-weekly]
-          image: "localhost/fedcat:0.11.0"
+          image: "localhost/fedcat:0.12.0"
           imagePullPolicy: IfNotPresent
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
           terminationMessagePolicy: FallbackToLogsOnError
@@ -189,7 +189,7 @@ spec:
         # A CronJob on another machine could not mount the node's volume.
         - name: backup
           command: [sh, -c, "relay-files & audit-weekly & exec backup-nightly /backup"]
-          image: "localhost/fedcat:0.11.0"
+          image: "localhost/fedcat:0.12.0"
           imagePullPolicy: IfNotPresent
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
           terminationMessagePolicy: FallbackToLogsOnError
