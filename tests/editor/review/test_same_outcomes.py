@@ -22,7 +22,7 @@ from typing import Any
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from client import Browser, Page, Site, wait_for  # noqa: E402
-from review.reviewing import counts, ids  # noqa: E402
+from review.reviewing import counts  # noqa: E402
 from uploading import listings, proceed, step, upload  # noqa: E402
 
 SEED, ROUNDS = int(os.environ.get("OUTCOMES_SEED", 9)), int(os.environ.get("OUTCOMES_ROUNDS", 4))
