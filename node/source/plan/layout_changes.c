@@ -368,7 +368,9 @@ static void compare(struct node_planner *p)
 		node_shape_new_sheets(p->layout.settings, p->in->description);
 
 	add_lists(p);
-	if (node_plan_checks_rows(p) && catalog_value_get(p->layout.settings, "rows") == NULL &&
+	/* Adopted listings show that the rows have been accepted. */
+	if (node_plan_checks_rows(p) && !p->in->adopts &&
+	    catalog_value_get(p->layout.settings, "rows") == NULL &&
 	    (catalog_value_get(rows, "doubt") != NULL || node_plan_is(rows, "headings", "data")))
 		ask(p, (struct node_question){.kind = NODE_QUESTION_ROWS,
 					      .reason = catalog_value_get_text(rows, "doubt")});
