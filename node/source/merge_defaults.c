@@ -9,6 +9,7 @@
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "catalog/vocabulary/access.h"
+#include "catalog/vocabulary/licence_text.h"
 #include "catalog/vocabulary/terms.h"
 #include "node/source/derived.h"
 #include "node/source/duties.h"
@@ -35,6 +36,20 @@ static bool is_limited(const struct catalog_value *part)
 {
 	return catalog_access_is_limited(
 		catalog_value_text(catalog_value_get(part, "accessRights")));
+}
+
+/* Whether the default licence lets anyone pass data on, and is therefore meant for the open rows.
+ */
+static bool licenses_open_rows(const struct catalog_value *defaults)
+{
+	const char *text = catalog_value_get_text(defaults, "license");
+	unsigned closed =
+		CATALOG_LICENCES_NO_SHARING | CATALOG_LICENCES_ASK | CATALOG_LICENCES_NOTHING;
+	struct catalog_licence licence;
+
+	return !is_limited(defaults) &&
+	       catalog_licence_text_read(text, strlen(text), &licence) == 0 &&
+	       (licence.terms & closed) == 0;
 }
 
 /* Copy the members of from that map lacks, except those in a list of words. */
@@ -72,12 +87,11 @@ static int fill_record(struct catalog_value *record, const struct catalog_value 
 	skips_set = is_set(defaults) &&
 		    (states_terms || (catalog_value_get(record, "accessRights") != NULL &&
 				      strictness(record) != strictness(defaults)));
-	/* A licence that is no part of closed terms is meant for the open rows. */
 	fill(&r, record, defaults,
-	     skips_set                                     ? "extra accessRights " NODE_GATE_TERMS
-	     : states_terms                                ? "extra " NODE_GATE_TERMS
-	     : is_limited(record) && !is_limited(defaults) ? "extra license"
-							   : "extra");
+	     skips_set      ? "extra accessRights " NODE_GATE_TERMS
+	     : states_terms ? "extra " NODE_GATE_TERMS
+	     : is_limited(record) && licenses_open_rows(defaults) ? "extra license"
+								  : "extra");
 	if (catalog_value_type(catalog_value_get(defaults, "extra")) != CATALOG_VALUE_MAP)
 		return r;
 	extra = catalog_value_take(record, "extra");
@@ -95,6 +109,7 @@ static int fill_record(struct catalog_value *record, const struct catalog_value 
 /* Whether defaults have a contract, bans or conditions, and are not those of open data. */
 static bool suit_fees(const struct catalog_value *defaults)
 {
+	/* A licence that is no part of closed terms is meant for the open rows. */
 	if (catalog_value_get(defaults, "license") != NULL)
 		return is_limited(defaults) && is_set(defaults);
 	return (is_set(defaults) || has_terms(defaults)) &&

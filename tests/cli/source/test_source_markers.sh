@@ -109,6 +109,11 @@ printf '%s\n' ID,Title,Access 1,Weirs,Public 2,Locks,Restricted 3,Canals, >licen
 gives '.new == 3' publish licensed.csv --source licensed --prefix li- --accept-layout --default license=CC0-1.0
 [ "$(fedcat export --format native | jq -r 'select((.id | startswith("li-")) and .listing.license).id' | sort | xargs)" = \
 	'li-1 li-3' ] || fail "the default licence is not that of the open rows"
+printf '%s\n' ID,Title,Access 1,Tolls,Restricted >contract.csv
+gives '.new == 1' publish contract.csv --source contract --prefix co- --accept-layout \
+	--default license=https://example.org/contract
+[ "$(fedcat export --format native | jq -r 'select(.id == "co-1").listing.license')" = https://example.org/contract ] ||
+	fail "a restricted row lacks the member's own licence"
 
 # A new column withdraws by a clear word, but not by the answer to another question.
 first added Description Wells

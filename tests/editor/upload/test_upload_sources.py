@@ -246,7 +246,8 @@ def test_empty_columns(site: Site, amina: Browser) -> None:
 
 
 def test_lost_terms(site: Site, amina: Browser) -> None:
-    publish(review(upload(amina, "a.csv", b"ID,Title,Description,Access,Licence\n1,Wells,Deep,Restricted,CC BY 4.0\n")))
+    table = b"ID,Title,Description,Access,Licence\n1,Wells,Deep,Restricted,https://example.org/contract\n"
+    publish(review(upload(amina, "a.csv", table)))
     before = listings(site)["1"]
     table = b"ID,Title,Description,Zzz\n1,Wells,Deeper,gossip\n2,Staff,Names,gossip\n"
     page = settle(amina.get("/upload?source=a").submit("Upload", files={"file": ("a.csv", table)}))
