@@ -34,7 +34,8 @@ gives '.changes[0].properties[0] | .path == "/license" and (.was | tostring | te
 	publish b.csv --dry-run
 exits 5 publish b.csv --strict
 is_absent Winds
-gives '.new == 2 and .withdrawn == 1' publish b.csv --strict --answer value:Classification=Partners=request
+is_absent Berths
+gives '.new == 2 and .withdrawn == 0' publish b.csv --strict --answer value:Classification=Partners=request
 gives '.questions == [] and .new + .changed == 0' publish b.csv
 
 # A table with these rows has their source, which misses its deciding column, and keeps private rows out without it.

@@ -29,8 +29,8 @@ def write(site: Site, content: str | bytes, name: str = "table") -> pathlib.Path
 
 
 def check_command(site: Site, name: str, changed: int) -> None:
-    assert "--map 'Name=title'" in site.fedcat("publish", write(site, STRANGER, "staff"), status=None).stderr
-    assert "--map 'Name=title'" in site.fedcat("publish", write(site, OLD), "--prefix", "x:", status=None).stderr
+    assert "--map 'COLUMN=title'" in site.fedcat("publish", write(site, STRANGER, "staff"), status=None).stderr
+    assert "--map 'COLUMN=title'" in site.fedcat("publish", write(site, OLD), "--prefix", "x:", status=None).stderr
     report = site.json("publish", write(site, grown(name)))
     assert (report["new"], report["changed"], report["unchanged"]) == (1, changed, 2 - changed), report
 
@@ -44,7 +44,7 @@ def check_sheets(site: Site) -> None:
              ["soil", "https://example.org/4.csv", "2021-01-02 ", "yes"]]
     old = [line.split(",") for line in OLD.splitlines()]
     assert site.json("publish", write(site, workbook({"Old": old, "New": wanted})))["unchanged"] == 2
-    assert "--map 'Name=title'" in site.fedcat("publish", write(site, workbook({"Staff": STAFF})), status=None).stderr
+    assert "--map 'COLUMN=title'" in site.fedcat("publish", write(site, workbook({"Staff": STAFF})), status=None).stderr
     wide = [["title", *(f"c{i}" for i in range(500))], ["Rain"]]
     assert "limit 500" in site.fedcat("publish", write(site, workbook({"Wide": wide})), status=None).stderr
     report = site.fedcat("publish", write(site, workbook({"Staff": STAFF, "Dataset": wanted, "Files": files})),

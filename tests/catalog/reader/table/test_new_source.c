@@ -321,7 +321,8 @@ static void test_terms(void **state)
 	expect(COLUMNS, PLAIN, "Title,Licence,AI training\nA,CC0,Do not publish\n",
 	       "withdrawn Do not publish;");
 	expect(TERMS, NEW, "标题,开放属性\n甲,有条件开放\n乙,不予开放\n丙,内部\n",
-	       "request;none;none;");
+	       "request;none;"); /* the last row waits */
+	expect(COLUMNS, NEW, "标题,开放属性\n丙,内部\n", "held 内部;");
 }
 
 static void test_fees(void **state)
