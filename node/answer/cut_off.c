@@ -144,9 +144,9 @@ static int sign(const struct node_control_options *options, bool is_rotation,
 	struct catalog_publisher *publisher = NULL;
 	uint8_t salt[CATALOG_ENTRY_SALT_BYTES];
 	struct catalog_log_status status;
-	int r = node_own_log_check(
-		options, NULL, is_rotation ? "finish the key rotation" : "sign the corrected time",
-		&status, error);
+	int r = node_own_log_check(options, NULL,
+				   is_rotation ? "finish the key rotation" : "sign a new state",
+				   &status, error);
 
 	if (r != 0)
 		return r;
@@ -180,7 +180,8 @@ int node_cut_off_finish_rotation(const struct node_control_options *options,
 			options->log, NODE_LOG_INFO, "%s",
 			is_rotation
 				? "the new member key has signed the changes made during the vote"
-				: "this member's log had a future date; signed the current time");
+				: "this member's log had a future date or a revoked erasure; "
+				  "signed the current time");
 	/* An abandoned rotation must not suspend pruning for ever. */
 	if (r == 0 && has_key && options->dir != NULL &&
 	    !node_rotation_is_on(options->dir, NODE_DATADIR_KEY))

@@ -9,7 +9,7 @@
  * rotation-cancel  {} -> {was_pending}.  Pending rotations will keep nothing after their cut-offs.
  * rotation-finish  {} -> {changed}.  Signs the entries that an adopted rotation has kept, and
  *                  forgets pending rotations if member.key.next was removed.  It also signs a new
- *                  state if the log is dated in the future (catalog_publisher_needs_state()).
+ *                  state if catalog_publisher_needs_state() says so.
  * cut-off-check    {body} -> {warnings: [{member, text}]}.  Fails with -ENODATA if the
  *                  amendment's body (base64) has a cut-off whose state was pruned.
  *

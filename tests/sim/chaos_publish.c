@@ -128,7 +128,7 @@ void chaos_correct_time(struct chaos *chaos, size_t node)
 	CHAOS_MUST(chaos, r >= 0);
 	if (r == 0 || !chaos_prepare(chaos, node))
 		return;
-	chaos_trace(chaos, node, "signs the corrected time");
+	chaos_trace(chaos, node, "signs a new state");
 	r = catalog_publisher_new(net_store(chaos->net, node), net_charter(chaos->net, node),
 				  (uint32_t)node, net_secret(chaos->net, node), &publisher);
 	if (r == 0)

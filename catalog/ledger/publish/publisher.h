@@ -122,8 +122,9 @@ int catalog_publisher_finish_rotation(struct catalog_publisher *publisher, int64
 
 /* Decide whether a member should sign a new state, because the newest time in its log is in the
  * future.  If half of the other logs are in the future too, this clock is taken to be behind.
- * If some of their members have a node in the charter, only these count.
- * Returns 1 if it should, 0 if not, -EIO. */
+ * If some of their members have a node in the charter, only these count.  It should also sign if
+ * peers cannot fetch its log until an erasure is repeated, which every state does.
+ * Returns 1 if it should, 0 if not, -ENOMEM, -EIO. */
 int catalog_publisher_needs_state(struct catalog_txn *txn, const struct catalog_charter *charter,
 				  uint32_t member, int64_t now_s);
 

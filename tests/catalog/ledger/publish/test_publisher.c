@@ -12,6 +12,7 @@
 #include <sodium.h>
 
 #include "catalog/ledger/log/arrival.h"
+#include "catalog/ledger/log/erased.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/log/row.h"
 #include "catalog/ledger/publish/publisher.h"
@@ -171,6 +172,33 @@ static void test_the_members_of_a_host_do_not_outvote_other_clocks(void **state)
 	assert_int_equal(catalog_store_write(f->store, date_other_log, &ahead_s), 0);
 	assert_int_equal(needs_state(f, all, now_s), 0);
 	catalog_charter_free(all);
+}
+
+/* Record that the first entry, which puts "rice", has lost its text. */
+static int lose_rice(struct catalog_txn *txn, void *is_received)
+{
+	struct catalog_erased erased = {
+		.prev = CATALOG_ENTRY_PREV_NONE, .id = "rice", .is_received = *(bool *)is_received};
+
+	catalog_entry_thing(CATALOG_ENTRY_PUT, erased.id, &erased.thing);
+	return catalog_erased_put(txn, SELF, 0, &erased);
+}
+
+static void test_an_erasure_without_a_cut_off_is_repeated_once(void **state)
+{
+	struct fixture *f = *state;
+	int64_t now_s = 1795511520;
+
+	put(f, "rice", "Rice");
+	put(f, "oats", "Oats");
+	flush(f);
+	assert_int_equal(catalog_store_write(f->store, lose_rice, &(bool){true}), 0);
+	assert_int_equal(needs_state(f, f->charter, now_s), 0); /* only a peer says so */
+	assert_int_equal(catalog_store_write(f->store, lose_rice, &(bool){false}), 0);
+	assert_int_equal(needs_state(f, f->charter, now_s), 1);
+	assert_int_equal(catalog_publisher_sign_state(f->publisher, now_s, f->salt), 0);
+	assert_int_equal(status_of(f).live, 1);
+	assert_int_equal(needs_state(f, f->charter, now_s), 0);
 }
 
 /* Store the states of logs 0 and 1. */
@@ -568,6 +596,7 @@ TEST_MAIN("catalog/publisher", PUBLISHER_TEST(test_what_is_flushed_is_signed),
 	  PUBLISHER_TEST(test_nothing_is_signed_over_a_checkpoint_that_another_showed),
 	  PUBLISHER_TEST(test_a_future_date_needs_a_state_unless_the_clock_is_behind),
 	  PUBLISHER_TEST(test_the_members_of_a_host_do_not_outvote_other_clocks),
+	  PUBLISHER_TEST(test_an_erasure_without_a_cut_off_is_repeated_once),
 	  PUBLISHER_TEST(test_a_future_attestation_counts_as_a_future_date),
 	  PUBLISHER_TEST(test_a_faulty_log_confirms_no_date_and_needs_no_state),
 	  PUBLISHER_TEST(test_a_suspended_log_confirms_no_date),
